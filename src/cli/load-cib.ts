@@ -1,29 +1,54 @@
 import { readFileSync } from 'node:fs'
 import type { Cluster } from '../../gen/cluster.ts'
-import { sayFindings } from '../advise/corosync/file.ts'
 import type { Diagnostic } from '../core/diagnostic.ts'
+import { readCib } from '../formats/cib/read-cib.ts'
+import type { Element } from '../formats/cib/xml.ts'
 import type { CorosyncConf } from '../formats/corosync-conf.ts'
+import { textIn } from '../logs/decoded.ts'
 import { clusterOf, type Member } from '../runtime/resources/cluster.ts'
+import { print } from '../specs/problems.ts'
+import { isPacked, packed } from './other-kind.ts'
 
-/** A CIB from the disk. Without `cluster` it cannot be run, and `findings` says why, with the place. */
-export interface LoadedCib {
-  readonly cluster: Cluster | undefined
+interface Loaded {
   readonly text: string
   readonly diagnostics: readonly Diagnostic[]
-  /** For a person on stderr. */
+  /** For a person on stderr: the diagnostics, or why the file cannot be read. */
   readonly findings: string
 }
 
+/** Without `root` it is no CIB, and `findings` says why, with the place. */
+export interface OpenedCib extends Loaded {
+  readonly root: Element | undefined
+}
+
+/** Without `cluster` it cannot be run, and `findings` says why, with the place. */
+export interface LoadedCib extends Loaded {
+  readonly cluster: Cluster | undefined
+}
+
+/** The CIB in a file, or on standard input for `-`. Never throws. */
+export function openCib(file: string): OpenedCib {
+  return { root: undefined, ...loaded(file, text => readCib(text, file)) }
+}
+
+/** The same for nodes that are to run it. */
 export function loadCib(file: string, members: readonly Member[]): LoadedCib {
+  return { cluster: undefined, ...loaded(file, text => clusterOf(text, file, members)) }
+}
+
+function loaded<T extends Pick<Loaded, 'diagnostics'>>(file: string, read: (text: string) => T): Loaded | (Loaded & T) {
   let text: string
   try {
-    text = readFileSync(file, 'utf8')
+    const bytes = readFileSync(file === '-' ? 0 : file)
+    if (isPacked(bytes)) throw new Error(`it is ${packed}`)
+    text = textIn(bytes)
   } catch (error) {
     const findings = `muster: the CIB ${file} cannot be read: ${(error as Error).message}\n`
-    return { cluster: undefined, text: '', diagnostics: [], findings }
+    return { text: '', diagnostics: [], findings }
   }
-  const { cluster, diagnostics } = clusterOf(text, file, members)
-  return { cluster, text, diagnostics, findings: sayFindings(diagnostics, file, text) }
+  const found = read(text)
+  const findings = found.diagnostics.length === 0 ? '' : print(found.diagnostics, new Map([[file, text]]))
+  return { ...found, text, findings }
 }
 
 /** By the names that a CIB has for them. */

@@ -10,6 +10,7 @@ const logged = /\[(MAIN|TOTEM|QUORUM|SYNC|KNET|VOTEQ|SERV|QB|CFG|CPG|WD)\s*\]|co
 
 /** Whether it begins as a CIB does. Comments may stand before it. */
 export function isCib(file: string): boolean {
+  if (file === '-') return true
   return /^\s*<(?:.|\n)*?<?cib[\s>]/.test(textIn(beginOf(file) ?? Buffer.of()))
 }
 
