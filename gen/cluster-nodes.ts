@@ -139,7 +139,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster-nodes',
-  hash: 'e8549cbde65c8ef5c3cded1549a52337e3d54c7ad3f0572fa7f0458da6b5a148',
+  hash: '1db42c44ec21b45ccb3c6b9fc625d266f351a402a4ad4608c5f2cb6be5da157b',
   config: settings.fields,
   phases: [],
   state: rules.state,

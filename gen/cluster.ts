@@ -1454,7 +1454,7 @@ export const Controller: Machine<ControllerConfig, ControllerState> = {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster',
-  hash: '27f88893549c2ae606e1dd68ea90760e641d2203c0538f17d10c4e5246cd1337',
+  hash: '970d64bf73d22e359da8f4238e85ee41679a15b7b503246e5e2d625b880c965f',
   config: settings.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

@@ -9,7 +9,8 @@ export interface SchedulerTest {
   /** The time that it is to decide at; without one the CIB's, or now. */
   readonly at: string | undefined
   readonly cib: () => string
-  readonly graph: () => string
+  /** What Pacemaker makes of it: the graph, its drawing, the scores, and the text of a simulation. */
+  readonly expected: (kind: 'exp' | 'dot' | 'scores' | 'summary') => string
 }
 
 /** The tests that `tests.csv` lists. */
@@ -20,8 +21,8 @@ export function schedulerTests(folder: string): readonly SchedulerTest[] {
     const cells = cellsOf(line)
     const cell = (column: string) => cells[columns.indexOf(column)] ?? ''
     const name = cell('test')
-    const text = (kind: string) => () => readFileSync(path.join(folder, kind, `${name}.${kind}`), 'utf8')
-    return { name, tier: cell('tier'), at: cell('set_datetime') || undefined, cib: text('xml'), graph: text('exp') }
+    const text = (kind: string) => readFileSync(path.join(folder, kind, `${name}.${kind}`), 'utf8')
+    return { name, tier: cell('tier'), at: cell('set_datetime') || undefined, cib: () => text('xml'), expected: text }
   })
 }
 

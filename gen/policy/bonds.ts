@@ -4,7 +4,7 @@ import { alter, append, concat, given, has, meets, size } from '../../src/core/o
 import { partialOps } from '../../src/core/partial.ts'
 import { List, type SortedSet, same, setOf } from '../../src/core/value.ts'
 import { latest, plain, those, tie } from '../policy/actions.ts'
-import { pin, prevent, require } from '../policy/effects.ts'
+import { impossible, pin, prevent, require } from '../policy/effects.ts'
 import { type Flags, flagsOf, ownTask } from '../policy/flags.ts'
 import { compatible, put_ } from '../policy/placing.ts'
 import { instancesIn } from '../policy/replicas.ts'
@@ -16,7 +16,19 @@ import { type Bond, type Task, type Work_, promoted, roleOf, started, stopped, u
 const file = 'spec/policy/bonds.mu'
 const { itemAt, nested, replaceAt } = partialOps(file)
 
-/** All bonds of a tie, in the order in which they count. (spec/policy/bonds.mu:12) */
+/** In the order in which they count. */
+export const binding: List<Bond> = List.of<Bond>(
+  'Implies',
+  'Restarts',
+  'Implied',
+  'ImpliedPromoted',
+  'Blocks',
+  'Migrates',
+  'Else',
+  'OneWay',
+)
+
+/** All bonds of a tie. (spec/policy/bonds.mu:15) */
 export function byBonds(
   given2: Work_,
   first2: number,
@@ -26,17 +38,11 @@ export function byBonds(
   nextFlags: Flags,
 ): Work_ {
   let work: Work_ = given2
-  const host = itemAt(work.actions, next, '14:14').host
-  for (const bond of List.of<Bond>(
-    'Implies',
-    'Restarts',
-    'Implied',
-    'ImpliedPromoted',
-    'Blocks',
-    'Migrates',
-    'Else',
-    'OneWay',
-  ).items) {
+  const host = itemAt(work.actions, next, '17:14').host
+  if (has(bonds, 'ImpliesThere')) {
+    work = through(work, first2, next, itemAt(work.actions, first2, '19:40').host, flags, 'Implies')
+  }
+  for (const bond of binding.items) {
     if (has(bonds, bond)) {
       work = through(work, first2, next, host, flags, bond)
     }
@@ -44,7 +50,7 @@ export function byBonds(
   if (has(bonds, 'Unsettled')) {
     work = through(work, first2, next, host, flags, 'Blocks')
   }
-  const a = itemAt(work.actions, first2, '19:11')
+  const a = itemAt(work.actions, first2, '25:11')
   if (has(bonds, 'ShowsNext') && a.runnable && !flags.optional) {
     work = show(work, next)
   }
@@ -57,25 +63,27 @@ export function byBonds(
       a.resource,
       it =>
         it !== null
-          ? itemAt(work.resources, it, '26:20').blocked && !itemAt(work.resources, it, '26:54').managed
+          ? itemAt(work.resources, it, '32:20').blocked && !itemAt(work.resources, it, '32:54').managed
           : false,
     )
-  return unstoppable && meets(bonds, setOf<Bond>(['Implies', 'Implied', 'Restarts'])) ? prevent(work, next) : work
+  return unstoppable && meets(bonds, setOf<Bond>(['Implies', 'Implied', 'Restarts']))
+    ? impossible(work, next, itemAt(work.actions, next, '36:95').reason)
+    : work
 }
 
-/** spec/policy/bonds.mu:32 */
+/** spec/policy/bonds.mu:40 */
 export function show(given2: Work_, a: number): Work_ {
-  if (itemAt(given2.actions, a, '33:6').shown) {
+  if (itemAt(given2.actions, a, '41:6').shown) {
     return given2
   }
   let work: Work_ = given2
   work = alter(work, {
-    actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '35:3'), { shown: true }), '35:3'),
+    actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '43:3'), { shown: true }), '43:3'),
   })
   return work
 }
 
-/** Through the members of a group or a clone, too. (spec/policy/bonds.mu:40) */
+/** Through the members of a group or a clone, too. (spec/policy/bonds.mu:48) */
 export function through(
   given2: Work_,
   first2: number,
@@ -87,37 +95,37 @@ export function through(
   return nested(
     () => {
       const concerned = bond === 'Implied'
-        ? itemAt(given2.actions, first2, '41:43').resource
-        : itemAt(given2.actions, next, '41:78').resource
+        ? itemAt(given2.actions, first2, '49:43').resource
+        : itemAt(given2.actions, next, '49:78').resource
       if (concerned === null) return plainly(given2, first2, next, flags, bond)
-      const it = itemAt(given2.resources, concerned, '44:22').sort
+      const it = itemAt(given2.resources, concerned, '52:22').sort
       if (it === 'Primitive') return apply(given2, first2, next, flags, bond)
       if (it === 'Group') return toMembers(apply(given2, first2, next, flags, bond), first2, next, host, flags, bond)
       return toInstances(given2, first2, next, host, flags, bond)
     },
-    '40:1',
+    '48:1',
   )
 }
 
-/** Where no resource is concerned. (spec/policy/bonds.mu:53) */
+/** Where no resource is concerned. (spec/policy/bonds.mu:61) */
 export function plainly(given2: Work_, first2: number, next: number, flags: Flags, bond: Bond): Work_ {
   if (bond === 'Implies' && !flags.optional) {
-    return require(given2, next)
+    return require(given2, next, next)
   }
   if (bond === 'Blocks' && !flags.runnable) {
-    return prevent(given2, next)
+    return prevent(given2, next, first2)
   }
-  return bond === 'Implied' && !flags.optional ? prevent(given2, first2) : given2
+  return bond === 'Implied' && !flags.optional ? prevent(given2, first2, next) : given2
 }
 
-/** spec/policy/bonds.mu:59 */
+/** spec/policy/bonds.mu:67 */
 export function membersAfter(work: Work_, next: number): List<number> {
-  const r = itemAt(work.actions, next, '59:59').resource
+  const r = itemAt(work.actions, next, '67:59').resource
   if (r !== null) return instancesIn(work, r)
   return List.of<number>()
 }
 
-/** spec/policy/bonds.mu:64 */
+/** spec/policy/bonds.mu:72 */
 export function toMembers(
   given2: Work_,
   first2: number,
@@ -130,7 +138,7 @@ export function toMembers(
     () => {
       let work: Work_ = given2
       for (const m of membersAfter(work, next).items) {
-        const a = latest(work, m, itemAt(work.actions, next, '67:27').task, host)
+        const a = latest(work, m, itemAt(work.actions, next, '75:27').task, host)
         if (a !== null) {
           work = through(work, first2, a, host, flags, bond)
         } else {
@@ -139,11 +147,11 @@ export function toMembers(
       }
       return work
     },
-    '64:1',
+    '72:1',
   )
 }
 
-/** spec/policy/bonds.mu:75 */
+/** spec/policy/bonds.mu:83 */
 export function toInstances(
   given2: Work_,
   first2: number,
@@ -154,7 +162,7 @@ export function toInstances(
 ): Work_ {
   return nested(
     () => {
-      if (itemAt(given2.actions, next, '76:6').resource === null) {
+      if (itemAt(given2.actions, next, '84:6').resource === null) {
         return given2
       }
       if (interleaves(given2, first2, next)) {
@@ -162,7 +170,7 @@ export function toInstances(
       }
       let work: Work_ = apply(given2, first2, next, flags, bond)
       for (const i of membersAfter(work, next).items) {
-        const a = latest(work, i, itemAt(work.actions, next, '80:27').task, host)
+        const a = latest(work, i, itemAt(work.actions, next, '88:27').task, host)
         if (a !== null) {
           const seen = flagsOf(work, a, host)
           work = seen.flags.runnable ? through(seen.work, first2, a, host, flags, bond) : seen.work
@@ -172,37 +180,37 @@ export function toInstances(
       }
       return work
     },
-    '75:1',
+    '83:1',
   )
 }
 
-/** spec/policy/bonds.mu:91 */
+/** spec/policy/bonds.mu:99 */
 export function interleaves(work: Work_, first2: number, next: number): boolean {
-  const r = itemAt(work.actions, first2, '92:11').resource ?? -1
-  const s = itemAt(work.actions, next, '93:11').resource ?? -1
+  const r = itemAt(work.actions, first2, '100:11').resource ?? -1
+  const s = itemAt(work.actions, next, '101:11').resource ?? -1
   if (r < 0 || s < 0 || r === s || !several(work, r) || !several(work, s)) {
     return false
   }
-  const task = itemAt(work.actions, next, '95:14').task
+  const task = itemAt(work.actions, next, '103:14').task
   return interleaved(work, task === 'Stop' || task === 'Demote' ? r : s)
 }
 
-/** spec/policy/bonds.mu:99 */
+/** spec/policy/bonds.mu:107 */
 export function several(work: Work_, r: number): boolean {
-  return itemAt(work.resources, r, '99:40').sort === 'Clone' || itemAt(work.resources, r, '99:75').sort === 'Bundle'
+  return itemAt(work.resources, r, '107:40').sort === 'Clone' || itemAt(work.resources, r, '107:75').sort === 'Bundle'
 }
 
-/** Each instance waits for the one beside it alone. (spec/policy/bonds.mu:102) */
+/** Each instance waits for the one beside it alone. (spec/policy/bonds.mu:110) */
 export function pairwise(given2: Work_, first2: number, next: number, host: number | null, bond: Bond): Work_ {
   return nested(
     () => {
       let work: Work_ = given2
-      const r = itemAt(work.actions, first2, '104:11').resource ?? 0
-      const action = itemAt(work.actions, first2, '105:16')
+      const r = itemAt(work.actions, first2, '112:11').resource ?? 0
+      const action = itemAt(work.actions, first2, '113:16')
       const now = action.task === 'Stopped' || action.task === 'Demoted'
       const task = ownTask(
         work,
-        itemAt(itemAt(work.resources, r, '107:28').members, 0, '107:28'),
+        itemAt(itemAt(work.resources, r, '115:28').members, 0, '115:28'),
         action.key.about ?? action.task,
       )
       for (const i of membersAfter(work, next).items) {
@@ -214,9 +222,9 @@ export function pairwise(given2: Work_, first2: number, next: number, host: numb
             ownAct(
               work,
               i,
-              itemAt(work.actions, next, '113:25').task,
+              itemAt(work.actions, next, '121:25').task,
               host,
-              isOfRole(itemAt(work.actions, next, '113:65').task),
+              isOfRole(itemAt(work.actions, next, '121:65').task),
             ),
             host,
             bond,
@@ -229,16 +237,16 @@ export function pairwise(given2: Work_, first2: number, next: number, host: numb
       }
       return work
     },
-    '102:1',
+    '110:1',
   )
 }
 
 /**
  * Whoever follows a bundle waits for what runs inside of its containers, which is also what is promoted.
- * (spec/policy/bonds.mu:126)
+ * (spec/policy/bonds.mu:134)
  */
 export function ownAct(work: Work_, r: number, task: Task, host: number | null, inside: boolean): number | null {
-  const i = itemAt(work.resources, r, '126:83').inside
+  const i = itemAt(work.resources, r, '134:83').inside
   if (i !== null) {
     if (inside) {
       return latest(work, i, task, null)
@@ -249,12 +257,12 @@ export function ownAct(work: Work_, r: number, task: Task, host: number | null, 
   }
 }
 
-/** spec/policy/bonds.mu:131 */
+/** spec/policy/bonds.mu:139 */
 export function isOfRole(task: Task): boolean {
   return task === 'Promote' || task === 'Promoted' || task === 'Demote' || task === 'Demoted'
 }
 
-/** spec/policy/bonds.mu:133 */
+/** spec/policy/bonds.mu:141 */
 export function pair(
   given2: Work_,
   first2: number | null,
@@ -268,11 +276,11 @@ export function pair(
       return given2
       return given2
     },
-    '133:1',
+    '141:1',
   )
 }
 
-/** spec/policy/bonds.mu:141 */
+/** spec/policy/bonds.mu:149 */
 export function paired(given2: Work_, a: number, b: number, host: number | null, bond: Bond): Work_ {
   return nested(
     () => {
@@ -284,13 +292,13 @@ export function paired(given2: Work_, a: number, b: number, host: number | null,
       const seen = flagsOf(work, a, host)
       return through(seen.work, a, b, host, seen.flags, bond)
     },
-    '141:1',
+    '149:1',
   )
 }
 
-/** Beside it there will be nobody. (spec/policy/bonds.mu:150) */
+/** Beside it there will be nobody. (spec/policy/bonds.mu:158) */
 export function unplaced(given2: Work_, i: number, next: number): Work_ {
-  const before2 = itemAt(given2.resources, i, '151:16').place
+  const before2 = itemAt(given2.resources, i, '159:16').place
   let work: Work_ = put_(given2, i, null, true, true)
   if (before2 !== null) {
     work = alter(work, {
@@ -300,86 +308,88 @@ export function unplaced(given2: Work_, i: number, next: number): Work_ {
   return work
 }
 
-/** Between two actions themselves. (spec/policy/bonds.mu:158) */
+/** Between two actions themselves. (spec/policy/bonds.mu:166) */
 export function apply(given2: Work_, first2: number, next: number, flags: Flags, bond: Bond): Work_ {
-  const a = itemAt(given2.actions, first2, '159:11')
-  const b = itemAt(given2.actions, next, '160:11')
-  if (bond === 'Implies') return b.optional && !flags.optional && !a.migratable ? require(given2, next) : given2
+  const a = itemAt(given2.actions, first2, '167:11')
+  const b = itemAt(given2.actions, next, '168:11')
+  if (bond === 'Implies') return b.optional && !flags.optional && !a.migratable ? require(given2, next, first2) : given2
   if (bond === 'Restarts') return restart(given2, first2, next)
   if (bond === 'Implied') return implied(given2, first2, next, flags)
   if (bond === 'ImpliedPromoted') return !b.optional && roleAt(given2, next) === promoted
-    ? follows(require(given2, first2), first2, next)
+    ? follows(require(given2, first2, next), first2, next)
     : given2
-  if (bond === 'Blocks') return b.runnable && !flags.runnable ? pin(prevent(given2, next), next) : given2
+  if (bond === 'Blocks') return b.runnable && !flags.runnable
+    ? pin(prevent(given2, next, first2), next, first2)
+    : given2
   if (bond === 'Migrates') return migrates(given2, first2, next)
-  if (bond === 'Else') return a.runnable ? given2 : real(pin(given2, next), next)
+  if (bond === 'Else') return a.runnable ? given2 : real(pin(given2, next, first2), next)
   if (bond === 'OneWay') return oneWay(given2, first2, next)
   return given2
 }
 
-/** spec/policy/bonds.mu:175 */
+/** spec/policy/bonds.mu:184 */
 export function roleAt(work: Work_, a: number): number {
-  const r = itemAt(work.actions, a, '175:44').resource
-  if (r !== null) return itemAt(work.resources, r, '176:14').role
+  const r = itemAt(work.actions, a, '184:44').resource
+  if (r !== null) return itemAt(work.resources, r, '185:14').role
   return unknown_
 }
 
-/** spec/policy/bonds.mu:180 */
-export function follows(work: Work_, first2: number, next: number): Work_ {
-  return itemAt(work.actions, next, '180:58').migratable ? work : pin(work, first2)
-}
-
-/** spec/policy/bonds.mu:182 */
-export function implied(given2: Work_, first2: number, next: number, flags: Flags): Work_ {
-  const b = itemAt(given2.actions, next, '183:11')
-  if (b.optional) {
-    return given2
-  }
-  const work = !flags.optional ? require(given2, first2) : given2
-  return flags.migratable ? follows(work, first2, next) : work
-}
-
 /** spec/policy/bonds.mu:189 */
-export function migrates(given2: Work_, first2: number, next: number): Work_ {
-  const b = itemAt(given2.actions, next, '190:11')
-  const work = b.migratable && b.runnable ? given2 : prevent(given2, first2)
-  return b.optional ? work : require(work, first2)
+export function follows(work: Work_, first2: number, next: number): Work_ {
+  return itemAt(work.actions, next, '193:14').migratable ? work : pin(work, first2, next)
 }
 
 /** spec/policy/bonds.mu:195 */
+export function implied(given2: Work_, first2: number, next: number, flags: Flags): Work_ {
+  const b = itemAt(given2.actions, next, '196:11')
+  if (b.optional) {
+    return given2
+  }
+  const work = !flags.optional ? require(given2, first2, next) : given2
+  return flags.migratable ? follows(work, first2, next) : work
+}
+
+/** spec/policy/bonds.mu:202 */
+export function migrates(given2: Work_, first2: number, next: number): Work_ {
+  const b = itemAt(given2.actions, next, '203:11')
+  const work = b.migratable && b.runnable ? given2 : prevent(given2, first2, next)
+  return b.optional ? work : require(work, first2, next)
+}
+
+/** spec/policy/bonds.mu:208 */
 export function real(given2: Work_, a: number): Work_ {
-  if (!itemAt(given2.actions, a, '196:10').pseudo) {
+  if (!itemAt(given2.actions, a, '209:10').pseudo) {
     return given2
   }
   let work: Work_ = given2
   work = alter(work, {
-    actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '198:3'), { pseudo: false }), '198:3'),
+    actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '211:3'), { pseudo: false }), '211:3'),
   })
   work = alter(work, { moved: append(work.moved, a) })
   return work
 }
 
-/** A start that is needed, or that cannot be, needs the stop before it. (spec/policy/bonds.mu:204) */
+/** A start that is needed, or that cannot be, needs the stop before it. (spec/policy/bonds.mu:217) */
 export function restart(given2: Work_, first2: number, next: number): Work_ {
-  const b = itemAt(given2.actions, next, '205:11')
-  const same2 = itemAt(given2.actions, first2, '206:14').resource === b.resource
-  const managed = given(b.resource, it => it !== null ? itemAt(given2.resources, it, '208:16').managed : false)
+  const b = itemAt(given2.actions, next, '218:11')
+  const same2 = itemAt(given2.actions, first2, '219:14').resource === b.resource
+  const managed = given(b.resource, it => it !== null ? itemAt(given2.resources, it, '221:16').managed : false)
   if (b.optional && (b.runnable || !managed || !same2)) {
     return given2
   }
   let work: Work_ = given2
-  if (itemAt(work.actions, first2, '213:6').runnable || !b.optional) {
-    work = require(work, first2)
+  if (itemAt(work.actions, first2, '226:6').runnable || !b.optional) {
+    work = require(work, first2, next)
   }
   work = follows(work, first2, next)
-  const a = itemAt(work.actions, first2, '215:11')
-  return !a.optional && !a.runnable ? prevent(work, next) : work
+  const a = itemAt(work.actions, first2, '228:11')
+  return !a.optional && !a.runnable ? prevent(work, next, first2) : work
 }
 
-/** Who is there already needs nobody to come first. (spec/policy/bonds.mu:220) */
+/** Who is there already needs nobody to come first. (spec/policy/bonds.mu:233) */
 export function oneWay(given2: Work_, first2: number, next: number): Work_ {
-  const b = itemAt(given2.actions, next, '221:11')
-  if (itemAt(given2.actions, first2, '222:6').runnable) {
+  const b = itemAt(given2.actions, next, '234:11')
+  if (itemAt(given2.actions, first2, '235:6').runnable) {
     return given2
   }
   const done2 = b.optional &&
@@ -391,12 +401,12 @@ export function oneWay(given2: Work_, first2: number, next: number): Work_ {
           : b.task === 'Stop' && roleOf(given2, it) === stopped ||
               b.task === 'Start' &&
                 roleOf(given2, it) >= started &&
-                same(itemAt(given2.resources, it, '229:73').active, oneOf(b.host)),
+                same(itemAt(given2.resources, it, '242:73').active, oneOf(b.host)),
     )
-  return done2 ? given2 : prevent(require(given2, next), next)
+  return done2 ? given2 : prevent(require(given2, next, first2), next, first2)
 }
 
-/** spec/policy/bonds.mu:234 */
+/** spec/policy/bonds.mu:247 */
 export function oneOf(host: number | null): List<number> | null {
   if (host !== null) return List.of<number>(host)
   return null

@@ -4,12 +4,14 @@ import { alter, has, indices, size, toSet } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, maker, setOf } from '../../src/core/value.ts'
-import { act, order, orderTasks, plain, recurring } from '../policy/actions.ts'
+import { act, because, order, orderTasks, plain, recurring } from '../policy/actions.ts'
+import type { Cause } from '../policy/causes.ts'
 import type { Change, History, Outcome } from '../policy/cib.ts'
 import { timeoutOf, unexpired } from '../policy/failures.ts'
 import { sinceStart } from '../policy/history.ts'
 import { cancelMonitor, cancelled, enabled } from '../policy/recurring.ts'
 import { type Bond, type End, type Work_, available } from '../policy/state.ts'
+import { unfenced } from '../policy/unfencing.ts'
 
 /**
  * What changed in the configuration since an action was recorded: agents, parameters, and operations that are gone.
@@ -18,12 +20,12 @@ import { type Bond, type End, type Work_, available } from '../policy/state.ts'
 const file = 'spec/policy/changes.mu'
 const { itemAt, replaceAt } = partialOps(file)
 
-/** What a digest that was recorded says of the parameters of today. (spec/policy/changes.mu:11) */
+/** What a digest that was recorded says of the parameters of today. (spec/policy/changes.mu:12) */
 export type Match = 'Missing' | 'Equal' | 'Other'
 
 /**
  * Of all parameters, of those that want a restart, and of those that are no secret.
- * (spec/policy/changes.mu:13)
+ * (spec/policy/changes.mu:14)
  */
 export type Digests = Rec & { readonly all: Match; readonly restart: Match; readonly open: Match }
 
@@ -46,8 +48,10 @@ export const DigestsShape: RecordShape = {
 
 const Any$ = maker<End>('kind', 'resource', 'key')
 const Done$ = maker<End>('kind', 'action')
+const DeviceChanged$ = maker<Cause>('kind', 'reload')
+const Redefined$ = maker<Cause>('kind')
 
-/** `own`: the operation has parameters of its own, which no reload brings in. (spec/policy/changes.mu:16) */
+/** `own`: the operation has parameters of its own, which no reload brings in. (spec/policy/changes.mu:17) */
 export function changeOf(digests: Digests, own: boolean): Change {
   if (digests.restart !== 'Other' && digests.all === 'Equal') {
     return 'Same'
@@ -64,14 +68,14 @@ export function changeOf(digests: Digests, own: boolean): Change {
   return own || digests.restart === 'Missing' ? 'Restarting' : 'Reloadable'
 }
 
-/** spec/policy/changes.mu:24 */
+/** spec/policy/changes.mu:25 */
 export function withChanges(given2: Work_): Work_ {
   let work: Work_ = given2
   for (const h of indices(work.cib.nodes).items) {
-    const p = itemAt(work.cib.nodes, h, '27:11').peer
+    const p = itemAt(work.cib.nodes, h, '28:11').peer
     matched: {
       if (p !== null) {
-        if (itemAt(work.hosts, h, '28:21').maintenance || available(itemAt(work.hosts, h, '28:60'))) {
+        if (itemAt(work.hosts, h, '29:21').maintenance || available(itemAt(work.hosts, h, '29:60'))) {
           for (const one of p.histories.items) {
             for (const r of known(work, one).items) {
               work = compared(work, r, h, one)
@@ -89,28 +93,28 @@ export function withChanges(given2: Work_): Work_ {
   return work
 }
 
-/** Resources that history calls by this name. (spec/policy/changes.mu:40) */
+/** Resources that history calls by this name. (spec/policy/changes.mu:41) */
 export function known(work: Work_, one: History): List<number> {
   return new List<number>(
     indices(work.resources).items.filter(
-      r => itemAt(work.resources, r, '46:9').name === one.name &&
-        size(itemAt(work.resources, r, '47:9').members) === 0 &&
+      r => itemAt(work.resources, r, '47:9').name === one.name &&
+        size(itemAt(work.resources, r, '48:9').members) === 0 &&
         size(one.outcomes) !== 0 &&
-        (itemAt(work.resources, r, '49:13').renamed
-          ? itemAt(work.resources, r, '49:44').alias
-          : itemAt(work.resources, r, '49:73').number) ===
+        (itemAt(work.resources, r, '50:13').renamed
+          ? itemAt(work.resources, r, '50:44').alias
+          : itemAt(work.resources, r, '50:73').number) ===
           one.number
     ),
   )
 }
 
-/** spec/policy/changes.mu:52 */
+/** spec/policy/changes.mu:53 */
 export function compared(given2: Work_, r: number, h: number, one: History): Work_ {
-  const resource = itemAt(given2.resources, r, '53:18')
+  const resource = itemAt(given2.resources, r, '54:18')
   if (resource.removed) {
     return resource.parent === null ? cleaned(given2, r, h) : given2
   }
-  const entry = itemAt(given2.cib.resources, resource.entry, '55:15')
+  const entry = itemAt(given2.cib.resources, resource.entry, '56:15')
   const other = entry.class !== one.class || entry.provider !== one.provider || entry.type !== one.type
   if (!has(toSet(resource.active), h)) {
     return other ? cleaned(given2, r, h) : given2
@@ -119,23 +123,23 @@ export function compared(given2: Work_, r: number, h: number, one: History): Wor
   if (other) {
     work = cleaned(act(work, r, plain('Stop'), h, false).work, r, h)
     work = alter(work, {
-      resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '61:5'), { starting: true }), '61:5'),
+      resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '62:5'), { starting: true }), '62:5'),
     })
   }
   const since = sinceStart(one.outcomes)
   for (const i of indices(one.outcomes).items) {
     if (i >= since) {
-      work = withOutcome(work, r, h, itemAt(one.outcomes, i, '65:53'))
+      work = withOutcome(work, r, h, itemAt(one.outcomes, i, '66:53'))
     }
   }
   return work
 }
 
-/** Its history on a node is deleted, after a stop and before a start. (spec/policy/changes.mu:71) */
+/** Its history on a node is deleted, after a stop and before a start. (spec/policy/changes.mu:72) */
 export function cleaned(given2: Work_, r: number, h: number): Work_ {
-  if (itemAt(given2.resources, r, '72:6').failed ||
-    itemAt(given2.hosts, h, '72:35').unclean ||
-    !itemAt(given2.hosts, h, '72:65').online) {
+  if (itemAt(given2.resources, r, '73:6').failed ||
+    itemAt(given2.hosts, h, '73:35').unclean ||
+    !itemAt(given2.hosts, h, '73:65').online) {
     return given2
   }
   const work = orderTasks(
@@ -149,11 +153,11 @@ export function cleaned(given2: Work_, r: number, h: number): Work_ {
   return orderTasks(work, r, 'Delete', r, 'Start', setOf<Bond>(['After']))
 }
 
-/** spec/policy/changes.mu:79 */
+/** spec/policy/changes.mu:80 */
 export function withOutcome(given2: Work_, r: number, h: number, o: Outcome): Work_ {
-  const resource = itemAt(given2.resources, r, '80:18')
+  const resource = itemAt(given2.resources, r, '81:18')
   const repeats = o.interval > 0
-  if (repeats && (resource.maintenance || itemAt(given2.hosts, h, '82:43').maintenance)) {
+  if (repeats && (resource.maintenance || itemAt(given2.hosts, h, '83:43').maintenance)) {
     return ended(given2, r, h, o.interval)
   }
   if (!repeats && !(o.task === 'monitor' || o.task === 'start' || o.task === 'promote' || o.task === 'migrate_from')) {
@@ -169,14 +173,14 @@ export function withOutcome(given2: Work_, r: number, h: number, o: Outcome): Wo
   return forgotten(adapted(given2, r, h, o), r, h)
 }
 
-/** Failures of what was configured otherwise say nothing of today. (spec/policy/changes.mu:97) */
+/** Failures of what was configured otherwise say nothing of today. (spec/policy/changes.mu:98) */
 export function forgotten(work: Work_, r: number, h: number): Work_ {
   return unexpired(work, r, h, timeoutOf(work, r)).count === 0
     ? work
     : act(work, r, plain('ClearFailures'), h, false).work
 }
 
-/** spec/policy/changes.mu:105 */
+/** spec/policy/changes.mu:106 */
 export function ended(given2: Work_, r: number, h: number, interval: number): Work_ {
   const work = cancelMonitor(given2, r, interval, h)
   return order(
@@ -187,16 +191,16 @@ export function ended(given2: Work_, r: number, h: number, interval: number): Wo
   )
 }
 
-/** Nor do those of what is not configured any more. (spec/policy/changes.mu:111) */
+/** Nor do those of what is not configured any more. (spec/policy/changes.mu:112) */
 export function withoutOldFailures(given2: Work_): Work_ {
   let work: Work_ = given2
   if (!work.options.stopRemoved) {
     return work
   }
   for (const r of work.top.items) {
-    if (itemAt(work.resources, r, '115:8').removed) {
+    if (itemAt(work.resources, r, '116:8').removed) {
       for (const h of indices(work.hosts).items) {
-        if (itemAt(work.hosts, h, '117:12').online && unexpired(work, r, h, timeoutOf(work, r)).count > 0) {
+        if (itemAt(work.hosts, h, '118:12').online && unexpired(work, r, h, timeoutOf(work, r)).count > 0) {
           const made = act(work, r, plain('ClearFailures'), h, false)
           work = order(
             made.work,
@@ -213,7 +217,7 @@ export function withoutOldFailures(given2: Work_): Work_ {
 
 /**
  * Other parameters: a monitor begins anew, an agent reloads if it can, and restarts if it has to.
- * (spec/policy/changes.mu:128)
+ * (spec/policy/changes.mu:129)
  */
 export function adapted(given2: Work_, r: number, h: number, o: Outcome): Work_ {
   if (o.interval > 0) {
@@ -221,30 +225,38 @@ export function adapted(given2: Work_, r: number, h: number, o: Outcome): Work_ 
     let work: Work_ = made.work
     const key = made.action
     work = alter(work, {
-      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '132:5'), { anew: true }), '132:5'),
+      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '133:5'), { anew: true }), '133:5'),
     })
     return work
   }
-  if (o.parameters !== 'Reloadable') {
-    return act(given2, r, plain('Start'), null, false).work
-  }
-  const resource = itemAt(given2.resources, r, '136:18')
+  const reloads = o.parameters === 'Reloadable'
+  const work2 = itemAt(given2.resources, r, '137:17').device
+    ? unfenced(given2, h, DeviceChanged$({ kind: 'DeviceChanged', reload: reloads }))
+    : given2
+  return reloads
+    ? reloaded(work2, r, h)
+    : because(act(work2, r, plain('Start'), null, false), Redefined$({ kind: 'Redefined' }))
+}
+
+/** spec/policy/changes.mu:141 */
+export function reloaded(given2: Work_, r: number, h: number): Work_ {
+  const resource = itemAt(given2.resources, r, '142:18')
   if (!resource.managed || resource.failed) {
     return given2
   }
   if (resource.starting) {
     return act(given2, r, plain('Stop'), h, false).work
   }
-  const made2 = act(given2, r, plain('Reload'), h, false)
+  const made = act(given2, r, plain('Reload'), h, false)
   const bonds = setOf<Bond>(['After', 'Cancels'])
   return order(
     order(
-      made2.work,
-      Done$({ kind: 'Done', action: made2.action }),
+      because(made, Redefined$({ kind: 'Redefined' })),
+      Done$({ kind: 'Done', action: made.action }),
       Any$({ kind: 'Any', resource: r, key: plain('Stop') }),
       bonds,
     ),
-    Done$({ kind: 'Done', action: made2.action }),
+    Done$({ kind: 'Done', action: made.action }),
     Any$({ kind: 'Any', resource: r, key: plain('Demote') }),
     bonds,
   )

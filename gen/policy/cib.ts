@@ -150,7 +150,19 @@ export type Order = Rec & {
   readonly requireAll: boolean
 }
 
-/** spec/policy/cib.mu:84 */
+/**
+ * An order between members of two sets, where one member is enough of the set that is named: of `firstSet` on the way up, of
+ * `nextSet` on the way down. Otherwise it counts only for `neighbours`, the members at which the sets meet.
+ * (spec/policy/cib.mu:86)
+ */
+export type Among = Rec & {
+  readonly order: Order
+  readonly firstSet: string | null
+  readonly nextSet: string | null
+  readonly neighbours: boolean
+}
+
+/** spec/policy/cib.mu:87 */
 export type Ticket = Rec & {
   readonly ticket: string
   readonly resource: number
@@ -158,14 +170,15 @@ export type Ticket = Rec & {
   readonly loss: string
 }
 
-/** spec/policy/cib.mu:85 */
+/** spec/policy/cib.mu:88 */
 export type Constraint =
   | Rec & { readonly kind: 'Places'; readonly _1: Location }
   | Rec & { readonly kind: 'Together'; readonly _1: Colocation }
   | Rec & { readonly kind: 'Ordered'; readonly _1: Order }
+  | Rec & { readonly kind: 'OrderedAmong'; readonly _1: Among }
   | Rec & { readonly kind: 'Needs'; readonly _1: Ticket }
 
-/** spec/policy/cib.mu:87 */
+/** spec/policy/cib.mu:90 */
 export type Cib = Rec & {
   readonly now: number
   readonly quorate: boolean
@@ -375,6 +388,18 @@ export const OrderShape: RecordShape = {
   ],
 }
 
+export const AmongShape: RecordShape = {
+  kind: 'record',
+  name: 'Among',
+  tag: false,
+  fields: [
+    { name: 'order', shape: OrderShape },
+    { name: 'firstSet', shape: { kind: 'option', of: { kind: 'text' } } },
+    { name: 'nextSet', shape: { kind: 'option', of: { kind: 'text' } } },
+    { name: 'neighbours', shape: { kind: 'bool' } },
+  ],
+}
+
 export const TicketShape: RecordShape = {
   kind: 'record',
   name: 'Ticket',
@@ -394,6 +419,7 @@ export const ConstraintShape: EnumShape = {
     { name: 'Places', fields: [{ name: '_1', shape: LocationShape }] },
     { name: 'Together', fields: [{ name: '_1', shape: ColocationShape }] },
     { name: 'Ordered', fields: [{ name: '_1', shape: OrderShape }] },
+    { name: 'OrderedAmong', fields: [{ name: '_1', shape: AmongShape }] },
     { name: 'Needs', fields: [{ name: '_1', shape: TicketShape }] },
   ],
 }

@@ -5,6 +5,7 @@ import { partialOps } from '../../src/core/partial.ts'
 import type { EnumShape } from '../../src/core/shape.ts'
 import { type SortedSet, maker, setOf } from '../../src/core/value.ts'
 import { order, plain, withAction } from '../policy/actions.ts'
+import type { Cause } from '../policy/causes.ts'
 import { containerOf, lost } from '../policy/remotes.ts'
 import { type Bond, type End, type Work_, current, stopped } from '../policy/state.ts'
 
@@ -35,6 +36,8 @@ export const ContactShape: EnumShape = {
 
 const Done$ = maker<End>('kind', 'action')
 const Any$ = maker<End>('kind', 'resource', 'key')
+const CutOffActive$ = maker<Cause>('kind')
+const CutOffUnprobed$ = maker<Cause>('kind')
 
 /** spec/policy/contact.mu:10 */
 export function contact(work: Work_, r: number, h: number): Contact {
@@ -156,7 +159,7 @@ export function behind(work: Work_, connection: number, a: number, bonds: Sorted
     work,
     Any$({ kind: 'Any', resource: connection, key: plain('Start') }),
     Done$({ kind: 'Done', action: a }),
-    union(setOf<Bond>(['After', 'Blocks']), bonds),
+    union(setOf<Bond>(['OnlyOrder', 'Blocks']), bonds),
   )
 }
 
@@ -166,7 +169,7 @@ export function ahead(work: Work_, a: number, connection: number, bonds: SortedS
     work,
     Done$({ kind: 'Done', action: a }),
     Any$({ kind: 'Any', resource: connection, key: plain('Stop') }),
-    union(setOf<Bond>(['After']), bonds),
+    union(setOf<Bond>(['OnlyOrder']), bonds),
   )
 }
 
@@ -196,7 +199,7 @@ export function onRemote(given2: Work_, a: number, h: number, connection: number
     : given2
   return action.task === 'Stop' || action.task === 'MigrateTo' || action.task === 'MigrateFrom'
     ? state2 === 'Breaks'
-        ? lost(given2, h)
+        ? lost(given2, h, CutOffActive$({ kind: 'CutOffActive' }))
         : state2 === 'Holds' || ends
             ? ahead(given2, a, connection, setOf<Bond>(['Implied']))
             : behind(given2, connection, a, emptySet<Bond>())
@@ -208,7 +211,9 @@ export function onRemote(given2: Work_, a: number, h: number, connection: number
  * (spec/policy/contact.mu:118)
  */
 export function onceConnected(given2: Work_, a: number, h: number, connection: number, state2: Contact): Work_ {
-  const work = state2 === 'Breaks' && itemAt(given2.actions, a, '119:37').task === 'Monitor' ? lost(given2, h) : given2
+  const work = state2 === 'Breaks' && itemAt(given2.actions, a, '119:37').task === 'Monitor'
+    ? lost(given2, h, CutOffUnprobed$({ kind: 'CutOffUnprobed' }))
+    : given2
   return current(work, connection) !== null && state2 === 'Ends'
     ? ahead(work, a, connection, setOf<Bond>(['Blocks']))
     : behind(work, connection, a, emptySet<Bond>())

@@ -1,27 +1,30 @@
 // Written by `npm run gen` from spec/policy/fencing.mu. Do not edit.
 
-import { alter, append, given, has, indices, last, size } from '../../src/core/ops.ts'
+import { alter, append, drop, given, has, indices, last, size, toSet } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
-import { List, maker, setOf } from '../../src/core/value.ts'
+import { List, maker, same, setOf } from '../../src/core/value.ts'
 import { type Made, fence, latest, order, plain, those, tie, withAction } from '../policy/actions.ts'
+import type { Cause } from '../policy/causes.ts'
 import { toldOfFencing } from '../policy/notices.ts'
 import { containerOf, mayFence } from '../policy/remotes.ts'
-import { type Bond, type End, type Work_, topOf } from '../policy/state.ts'
+import { type Bond, type End, type Work_, promoted, topOf } from '../policy/state.ts'
+import { score } from '../policy/values.ts'
 
 /** Nodes that nobody can tell the state of are fenced; nodes that were asked to, shut down. */
 
 const file = 'spec/policy/fencing.mu'
-const { itemAt, replaceAt } = partialOps(file)
+const { int, itemAt, max, min, replaceAt, sum } = partialOps(file)
 
+const Departed$ = maker<Cause>('kind')
 const Made$ = maker<Made>('work', 'action')
 const Done$ = maker<End>('kind', 'action')
 
-/** spec/policy/fencing.mu:8 */
+/** spec/policy/fencing.mu:9 */
 export function anyManaged(work: Work_): boolean {
   return work.resources.items.some(r => r.managed)
 }
 
-/** spec/policy/fencing.mu:10 */
+/** spec/policy/fencing.mu:11 */
 export function withFencing(given2: Work_): Work_ {
   let work: Work_ = given2
   let fencing: List<number> = List.of<number>()
@@ -29,15 +32,26 @@ export function withFencing(given2: Work_): Work_ {
   let coordinator: number | null = null as number | null
   const managed = anyManaged(work)
   for (const h of indices(work.hosts).items) {
-    const host = itemAt(work.hosts, h, '17:16')
+    const host = itemAt(work.hosts, h, '18:16')
     const first2 = work.cib.coordinator === h
     if (host.reach === 'Guest') {
       if (host.renewed && managed && mayFence(work, h)) {
         work = withGuest(work, h)
       }
     } else if (host.unclean && managed && mayFence(work, h)) {
-      const made = fence(work, h, false)
+      const made = fence(work, h)
       work = around(made.work, made.action, h)
+      if (hasHeadStart(work, h)) {
+        const key = made.action
+        work = alter(work, {
+          actions: replaceAt(
+            work.actions,
+            key,
+            alter(itemAt(work.actions, key, '25:34'), { delay: work.options.priorityDelay }),
+            '25:34',
+          ),
+        })
+      }
       if (first2) {
         coordinator = made.action
       } else {
@@ -67,12 +81,12 @@ export function withFencing(given2: Work_): Work_ {
     }
   }
   if (coordinator !== null) {
-    if (itemAt(work.actions, coordinator, '42:10').task === 'Shutdown') {
+    if (itemAt(work.actions, coordinator, '44:10').task === 'Shutdown') {
       for (const b of leaving.items) {
         work = tie(work, b, coordinator, setOf<Bond>(['After']))
       }
     }
-    for (const b2 of fencing.items) {
+    for (const b2 of (work.options.concurrentFencing ? fencing : drop(fencing, size(fencing) - 1)).items) {
       work = tie(work, b2, coordinator, setOf<Bond>(['After']))
     }
   } else {
@@ -81,39 +95,80 @@ export function withFencing(given2: Work_): Work_ {
   return work
 }
 
-/** A guest is fenced by what is done to its container: an event stands for that. (spec/policy/fencing.mu:53) */
+/**
+ * Where we are no majority, the other side may be fencing us: it is to win if it has the most important resources.
+ * (spec/policy/fencing.mu:56)
+ */
+export function hasHeadStart(work: Work_, h: number): boolean {
+  if (work.options.priorityDelay === 0 ||
+    !same(itemAt(work.hosts, h, '57:41').cause, Departed$({ kind: 'Departed' }))) {
+    return false
+  }
+  const members = new List<number>(
+    indices(work.hosts).items.filter(n => itemAt(work.hosts, n, '58:55').reach === 'Member'),
+  )
+  const weights = new List<number>(members.items.map(n2 => importance(work, n2)))
+  const majority = 2 * size(new List<number>(members.items.filter(n3 => itemAt(work.hosts, n3, '60:53').online))) >
+    size(members)
+  return !majority && min(weights, '61:27') < max(weights, '61:42') && importance(work, h) === max(weights, '61:82')
+}
+
+/**
+ * Of what runs on a node and in its guests; a promoted instance counts for a little more.
+ * (spec/policy/fencing.mu:65)
+ */
+export function importance(work: Work_, h: number): number {
+  return sum(
+    work.resources.items.filter(
+      r => r.sort === 'Primitive' &&
+        !r.failed &&
+        score(r.meta, 'priority', 0) !== 0 &&
+        r.active.items.some(n => n === h || carries(work, h, n))
+    ).map(r => int(score(r.meta, 'priority', 0) + (r.role === promoted ? 1 : 0), '70:5')),
+    '68:10',
+  )
+}
+
+/** spec/policy/fencing.mu:79 */
+export function carries(work: Work_, h: number, guest: number): boolean {
+  const c = containerOf(work, guest)
+  if (c !== null) return has(toSet(itemAt(work.resources, c, '80:25').active), h)
+  return false
+}
+
+/** A guest is fenced by what is done to its container: an event stands for that. (spec/policy/fencing.mu:85) */
 export function withGuest(given2: Work_, h: number): Work_ {
   const c = containerOf(given2, h) ?? 0
   const stop = latest(given2, c, 'Stop', null)
-  const made = fence(given2, h, false)
+  const made = fence(given2, h)
   let work: Work_ = made.work
   const key = made.action
   work = alter(work, {
-    actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '58:3'), { pseudo: true }), '58:3'),
+    actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '90:3'), { pseudo: true }), '90:3'),
   })
   const key2 = made.action
   work = alter(work, {
-    actions: replaceAt(work.actions, key2, alter(itemAt(work.actions, key2, '59:3'), { runnable: true }), '59:3'),
+    actions: replaceAt(work.actions, key2, alter(itemAt(work.actions, key2, '91:3'), { runnable: true }), '91:3'),
   })
   const key3 = made.action
   work = alter(work, {
     actions: replaceAt(
       work.actions,
       key3,
-      alter(itemAt(work.actions, key3, '60:3'), {
-        key: alter(itemAt(work.actions, key3, '60:3').key, {
+      alter(itemAt(work.actions, key3, '92:3'), {
+        key: alter(itemAt(work.actions, key3, '92:3').key, {
           moment: latest(given2, c, 'Start', null) === null ? 'off' : 'reboot',
         }),
       }),
-      '60:3',
+      '92:3',
     ),
   })
   if (stop !== null) {
-    const host = itemAt(work.actions, stop, '63:18').host ?? 0
-    const first2 = itemAt(work.actions, stop, '64:22').pseudo ? fence(work, host, false) : Made$({ work, action: stop })
+    const host = itemAt(work.actions, stop, '95:18').host ?? 0
+    const first2 = itemAt(work.actions, stop, '96:22').pseudo ? fence(work, host) : Made$({ work, action: stop })
     work = tie(first2.work, first2.action, made.action, setOf<Bond>(['Implies', 'Blocks']))
   } else {
-    const a = latest(work, itemAt(work.hosts, h, '68:26').connection ?? 0, 'Stop', null)
+    const a = latest(work, itemAt(work.hosts, h, '100:26').connection ?? 0, 'Stop', null)
     if (a !== null) {
       work = tie(work, a, made.action, setOf<Bond>(['After']))
     } else {
@@ -123,25 +178,25 @@ export function withGuest(given2: Work_, h: number): Work_ {
   return around(work, made.action, h)
 }
 
-/** spec/policy/fencing.mu:77 */
+/** spec/policy/fencing.mu:109 */
 export function behindStops(given2: Work_, shutdown: number, h: number): Work_ {
   let work: Work_ = given2
   for (const a of indices(given2.actions).items) {
-    const action = itemAt(given2.actions, a, '80:18')
+    const action = itemAt(given2.actions, a, '112:18')
     const r = action.resource
     matched: {
       if (r !== null) {
         if (action.task === 'Stop' && action.host === h) {
-          const resource = itemAt(work.resources, r, '83:24')
+          const resource = itemAt(work.resources, r, '115:24')
           if (!resource.maintenance &&
-            !itemAt(work.hosts, h, '84:45').maintenance &&
+            !itemAt(work.hosts, h, '116:45').maintenance &&
             (resource.managed || resource.blocked)) {
             work = alter(work, {
               actions: replaceAt(
                 work.actions,
                 a,
-                alter(itemAt(work.actions, a, '85:11'), { optional: false }),
-                '85:11',
+                alter(itemAt(work.actions, a, '117:11'), { optional: false }),
+                '117:11',
               ),
             })
             work = order(
@@ -163,34 +218,34 @@ export function behindStops(given2: Work_, shutdown: number, h: number): Work_ {
   return work
 }
 
-/** What depends on the fencing of a node. (spec/policy/fencing.mu:96) */
+/** What depends on the fencing of a node. (spec/policy/fencing.mu:128) */
 export function around(given2: Work_, fencing: number, h: number): Work_ {
   let work: Work_ = given2
   for (const r of indices(given2.resources).items) {
-    if (size(itemAt(work.resources, r, '99:8').members) === 0 && itemAt(work.resources, r, '99:44').managed) {
+    if (size(itemAt(work.resources, r, '131:8').members) === 0 && itemAt(work.resources, r, '131:44').managed) {
       work = stopsAfter(startsAfter(work, r, fencing, h), r, fencing, h)
     }
   }
   return work
 }
 
-/** spec/policy/fencing.mu:106 */
+/** spec/policy/fencing.mu:138 */
 export function startsAfter(given2: Work_, r: number, fencing: number, h: number): Work_ {
   let work: Work_ = given2
-  for (const a of itemAt(work.acts, r, '108:12').items) {
-    const action = itemAt(work.actions, a, '109:18')
-    const resource = itemAt(work.resources, r, '110:20')
+  for (const a of itemAt(work.acts, r, '140:12').items) {
+    const action = itemAt(work.actions, a, '141:18')
+    const resource = itemAt(work.resources, r, '142:20')
     const known = has(resource.probed, h) ||
       given(
         resource.parent,
-        it => it !== null ? !resource.unique && has(itemAt(work.resources, it, '114:51').probed, h) : false,
+        it => it !== null ? !resource.unique && has(itemAt(work.resources, it, '146:51').probed, h) : false,
       )
     if (action.needs === 'Fencing') {
       work = tie(work, fencing, a, setOf<Bond>(['After']))
     }
     if (action.needs === 'Quorum' &&
       action.task === 'Start' &&
-      itemAt(resource.scores, h, '118:60') !== null &&
+      itemAt(resource.scores, h, '150:60') !== null &&
       !known) {
       work = tie(work, fencing, a, setOf<Bond>(['After', 'Blocks']))
     }
@@ -198,18 +253,18 @@ export function startsAfter(given2: Work_, r: number, fencing: number, h: number
   return work
 }
 
-/** A stop on a fenced node need not be done: it follows from the fencing. (spec/policy/fencing.mu:126) */
+/** A stop on a fenced node need not be done: it follows from the fencing. (spec/policy/fencing.mu:158) */
 export function stopsAfter(given2: Work_, r: number, fencing: number, h: number): Work_ {
   let work: Work_ = given2
-  const bundled = itemAt(work.resources, r, '129:17').bundle !== null
-  const waits = itemAt(work.resources, r, '130:15').needs === 'Fencing' ||
-    itemAt(work.hosts, h, '130:53').reach === 'Guest'
+  const bundled = itemAt(work.resources, r, '161:17').bundle !== null
+  const waits = itemAt(work.resources, r, '162:15').needs === 'Fencing' ||
+    itemAt(work.hosts, h, '162:53').reach === 'Guest'
   for (const a of those(work, r, plain('Stop'), h).items) {
     work = alter(work, {
-      actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '132:5'), { pseudo: true }), '132:5'),
+      actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '164:5'), { pseudo: true }), '164:5'),
     })
     work = alter(work, {
-      actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '133:5'), { runnable: true }), '133:5'),
+      actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '165:5'), { runnable: true }), '165:5'),
     })
     if (waits) {
       if (!bundled) {
@@ -222,19 +277,19 @@ export function stopsAfter(given2: Work_, r: number, fencing: number, h: number)
         // it has no parent
       }
     }
-    if (itemAt(work.resources, r, '141:8').notify) {
+    if (itemAt(work.resources, r, '173:8').notify) {
       work = toldOfFencing(work, r, fencing)
     }
   }
   for (const a2 of those(work, r, plain('Demote'), h).items) {
-    if (!itemAt(work.hosts, h, '144:12').online ||
-      itemAt(work.hosts, h, '144:36').unclean ||
-      itemAt(work.resources, r, '144:61').failed) {
+    if (!itemAt(work.hosts, h, '176:12').online ||
+      itemAt(work.hosts, h, '176:36').unclean ||
+      itemAt(work.resources, r, '176:61').failed) {
       work = alter(work, {
-        actions: replaceAt(work.actions, a2, alter(itemAt(work.actions, a2, '145:7'), { pseudo: true }), '145:7'),
+        actions: replaceAt(work.actions, a2, alter(itemAt(work.actions, a2, '177:7'), { pseudo: true }), '177:7'),
       })
       work = alter(work, {
-        actions: replaceAt(work.actions, a2, alter(itemAt(work.actions, a2, '146:7'), { runnable: true }), '146:7'),
+        actions: replaceAt(work.actions, a2, alter(itemAt(work.actions, a2, '178:7'), { runnable: true }), '178:7'),
       })
       if (waits && !bundled) {
         work = tie(work, fencing, a2, setOf<Bond>(['After', 'OnlyOrder']))

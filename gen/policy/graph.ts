@@ -1,11 +1,12 @@
 // Written by `npm run gen` from spec/policy/graph.mu. Do not edit.
 
-import { alter, emptySet, first, get, given, indices, negate, size, sortBy, toList } from '../../src/core/ops.ts'
+import { alter, emptyMap, first, get, given, indices, negate, size, sortBy } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
-import { List, type Rec, maker, same, setOf } from '../../src/core/value.ts'
+import { List, type Rec, maker } from '../../src/core/value.ts'
 import { latest } from '../policy/actions.ts'
 import { assigned } from '../policy/assign.ts'
+import { cautions, withCautions, withoutBlindStarts } from '../policy/caution.ts'
 import { withChanges, withoutOldFailures } from '../policy/changes.ts'
 import type { Cib, Ticket } from '../policy/cib.ts'
 import { withColocation } from '../policy/colocations.ts'
@@ -17,9 +18,10 @@ import { withHistory } from '../policy/history.ts'
 import { hostsOf } from '../policy/hosts.ts'
 import { withInner } from '../policy/inner.ts'
 import { withLocation, withLocations, withStickiness } from '../policy/locations.ts'
+import { withLocks } from '../policy/locks.ts'
 import { withNotices } from '../policy/notices.ts'
 import { optionsOf } from '../policy/options.ts'
-import { withOrder } from '../policy/orders.ts'
+import { withOrder, withOrderAmong } from '../policy/orders.ts'
 import { planned } from '../policy/plan.ts'
 import { prefer } from '../policy/preferences.ts'
 import { withProbes } from '../policy/probes.ts'
@@ -28,8 +30,8 @@ import { infinity } from '../policy/scores.ts'
 import { settled } from '../policy/settle.ts'
 import {
   type Action,
-  type Bond,
   type Chosen,
+  type Event,
   type Ordering,
   type Pull,
   type Reason,
@@ -41,6 +43,7 @@ import {
   type Work_,
   topOf,
 } from '../policy/state.ts'
+import { graphOrder, kept, tiesBefore, waits, withoutDeadlocks } from '../policy/synapses.ts'
 import { withTicket } from '../policy/tickets.ts'
 import { tied } from '../policy/ties.ts'
 
@@ -49,10 +52,13 @@ import { tied } from '../policy/ties.ts'
 const file = 'spec/policy/graph.mu'
 const { itemAt, replaceAt } = partialOps(file)
 
-/** An action, and those that have to be over before it. (spec/policy/graph.mu:30) */
-export type Synapse = Rec & { readonly action: number; readonly inputs: List<number> }
+/**
+ * An action, and those that have to be over before it. It would wait in vain for the `missing` ones, which are not in the graph.
+ * (spec/policy/graph.mu:33)
+ */
+export type Synapse = Rec & { readonly action: number; readonly inputs: List<number>; readonly missing: List<number> }
 
-/** spec/policy/graph.mu:31 */
+/** spec/policy/graph.mu:34 */
 export type Transition = Rec & { readonly work: Work_; readonly synapses: List<Synapse> }
 
 export const SynapseShape: RecordShape = {
@@ -62,6 +68,7 @@ export const SynapseShape: RecordShape = {
   fields: [
     { name: 'action', shape: { kind: 'int' } },
     { name: 'inputs', shape: { kind: 'list', of: { kind: 'int' } } },
+    { name: 'missing', shape: { kind: 'list', of: { kind: 'int' } } },
   ],
 }
 
@@ -72,8 +79,8 @@ export const TransitionShape: RecordShape = {
   fields: [{ name: 'work', shape: WorkShape }, { name: 'synapses', shape: { kind: 'list', of: SynapseShape } }],
 }
 
-const Synapse$ = maker<Synapse>('action', 'inputs')
 const Transition$ = maker<Transition>('work', 'synapses')
+const Synapse$ = maker<Synapse>('action', 'inputs', 'missing')
 const Work$ = maker<Work_>(
   'cib',
   'options',
@@ -92,6 +99,7 @@ const Work$ = maker<Work_>(
   'ties',
   'before',
   'after',
+  'losses',
   'broken',
   'moved',
   'shown',
@@ -99,21 +107,26 @@ const Work$ = maker<Work_>(
   'reasons',
 )
 
-/** spec/policy/graph.mu:33 */
+/** spec/policy/graph.mu:36 */
 export function schedule(cib: Cib): Transition {
   const placed = assigned(withChanges(withInner(withLimits(withConstraints(withHistory(found(cib)))))))
-  const work = withMaintenance(
-    withNotices(settled(tied(withFencing(withContact(planned(withoutOldFailures(withProbes(placed)))))))),
-  )
-  return Transition$({
-    work,
-    synapses: new List<Synapse>(
-      indices(work.actions).items.filter(a => kept(work, a)).map(a => Synapse$({ action: a, inputs: inputs(work, a) })),
-    ),
+  const drafted = withoutBlindStarts(tied(withFencing(withContact(planned(withoutOldFailures(withProbes(placed)))))))
+  const careful = cautions(drafted)
+  const work = withMaintenance(withNotices(withoutDeadlocks(withCautions(settled(drafted), careful))))
+  return Transition$({ work, synapses: new List<Synapse>(graphOrder(work).items.map(a => synapse(work, a))) })
+}
+
+/** spec/policy/graph.mu:44 */
+export function synapse(work: Work_, a: number): Synapse {
+  const all = new List<number>(tiesBefore(work, a).items.filter(t => waits(work, t)).map(t => t.first))
+  return Synapse$({
+    action: a,
+    inputs: new List<number>(all.items.filter(b => kept(work, b))),
+    missing: new List<number>(all.items.filter(b2 => !kept(work, b2))),
   })
 }
 
-/** The cluster as configured, before anything is known of its state. (spec/policy/graph.mu:45) */
+/** The cluster as configured, before anything is known of its state. (spec/policy/graph.mu:54) */
 export function found(cib: Cib): Work_ {
   const options = optionsOf(cib)
   let work: Work_ = Work$({
@@ -130,10 +143,11 @@ export function found(cib: Cib): Work_ {
     orderings: List.of<Ordering>(),
     actions: List.of<Action>(),
     acts: List.of<List<number>>(),
-    events: List.of<number>(),
+    events: emptyMap<Event, number>(),
     ties: List.of<Tie>(),
     before: List.of<List<number>>(),
     after: List.of<List<number>>(),
+    losses: List.of<number>(),
     broken: List.of<number>(),
     moved: List.of<number>(),
     shown: List.of<Shown>(),
@@ -141,39 +155,39 @@ export function found(cib: Cib): Work_ {
     reasons: List.of<Reason>(),
   })
   for (const e of indices(cib.resources).items) {
-    if (itemAt(cib.resources, e, '72:8').parent === null) {
+    if (itemAt(cib.resources, e, '82:8').parent === null) {
       work = withResource(work, e, null, null, false)
     }
   }
   work = alter(work, {
-    top: new List<number>(sortBy(work.top.items, r => [negate(itemAt(work.resources, r, '74:40').priority)])),
+    top: new List<number>(sortBy(work.top.items, r => [negate(itemAt(work.resources, r, '84:40').priority)])),
   })
   return withContainers(work)
 }
 
-/** spec/policy/graph.mu:78 */
+/** spec/policy/graph.mu:88 */
 export function withConstraints(given2: Work_): Work_ {
   let work: Work_ = withHealth(given2)
   for (const c of work.cib.constraints.items) {
     work = c.kind === 'Places'
       ? given(
           named(work, c._1.resource),
-          it6 => it6 !== null ? withLocation(work, alter(c._1, { resource: it6 })) : work,
+          it8 => it8 !== null ? withLocation(work, alter(c._1, { resource: it8 })) : work,
         )
       : c.kind === 'Together'
           ? given(
               named(work, c._1.dependent.resource),
-              it4 =>
-                it4 !== null
+              it6 =>
+                it6 !== null
                   ? given(
                       named(work, c._1.primary.resource),
-                      it5 =>
-                        it5 !== null
+                      it7 =>
+                        it7 !== null
                           ? withColocation(
                               work,
                               alter(c._1, {
-                                dependent: alter(c._1.dependent, { resource: it4 }),
-                                primary: alter(c._1.primary, { resource: it5 }),
+                                dependent: alter(c._1.dependent, { resource: it6 }),
+                                primary: alter(c._1.primary, { resource: it7 }),
                               }),
                             )
                           : work,
@@ -183,36 +197,53 @@ export function withConstraints(given2: Work_): Work_ {
           : c.kind === 'Ordered'
               ? given(
                   named(work, c._1.first),
-                  it2 =>
-                    it2 !== null
+                  it4 =>
+                    it4 !== null
                       ? given(
                           named(work, c._1.next),
-                          it3 => it3 !== null ? withOrder(work, alter(c._1, { first: it2, next: it3 })) : work,
+                          it5 => it5 !== null ? withOrder(work, alter(c._1, { first: it4, next: it5 })) : work,
                         )
                       : work,
                 )
-              : given(
-                  named(work, c._1.resource),
-                  it => it !== null ? withTicket(work, alter(c._1, { resource: it })) : work,
-                )
+              : c.kind === 'OrderedAmong'
+                  ? given(
+                      named(work, c._1.order.first),
+                      it2 =>
+                        it2 !== null
+                          ? given(
+                              named(work, c._1.order.next),
+                              it3 =>
+                                it3 !== null
+                                  ? withOrderAmong(
+                                      work,
+                                      alter(c._1, { order: alter(c._1.order, { first: it2, next: it3 }) }),
+                                    )
+                                  : work,
+                            )
+                          : work,
+                    )
+                  : given(
+                      named(work, c._1.resource),
+                      it => it !== null ? withTicket(work, alter(c._1, { resource: it })) : work,
+                    )
   }
-  return withStickiness(withLocations(work))
+  return withStickiness(withLocations(withLocks(work)))
 }
 
 /**
  * Whom a constraint means by a resource as configured. An instance of a clone stands for the clone, once it is known by name.
- * (spec/policy/graph.mu:113)
+ * (spec/policy/graph.mu:130)
  */
 export function named(work: Work_, e: number): number | null {
   const all = new List<number>(
-    indices(work.resources).items.filter(r => itemAt(work.resources, r, '114:55').entry === e),
+    indices(work.resources).items.filter(r => itemAt(work.resources, r, '131:55').entry === e),
   )
-  const r2 = first(new List<number>(all.items.filter(r3 => itemAt(work.resources, r3, '115:44').number === null)))
+  const r2 = first(new List<number>(all.items.filter(r3 => itemAt(work.resources, r3, '132:44').number === null)))
   if (r2 !== null) return r2
   const r4 = first(
     new List<number>(
       all.items.filter(
-        r5 => itemAt(work.resources, r5, '117:47').renamed && itemAt(work.resources, r5, '117:77').alias === null
+        r5 => itemAt(work.resources, r5, '134:47').renamed && itemAt(work.resources, r5, '134:77').alias === null
       ),
     ),
   )
@@ -222,87 +253,34 @@ export function named(work: Work_, e: number): number | null {
 
 /**
  * Who failed too often somewhere may not run there, and who is not looked for somewhere, neither.
- * (spec/policy/graph.mu:125)
+ * (spec/policy/graph.mu:142)
  */
 export function withLimits(given2: Work_): Work_ {
   let work: Work_ = given2
   for (const r of indices(work.resources).items) {
-    const resource = itemAt(work.resources, r, '128:20')
+    const resource = itemAt(work.resources, r, '145:20')
     for (const h of indices(work.hosts).items) {
       const forgiven = latest(work, r, 'ClearFailures', h) !== null
       if (size(resource.members) === 0 && !forgiven && isTired(work, r, h)) {
         const whole = resource.unique ? r : topOf(work, r)
         work = prefer(work, whole, h, negate(infinity), 'it failed there too often')
       }
-      const exclusive = resource.exclusive || itemAt(work.resources, topOf(work, r), '135:45').exclusive
+      const exclusive = resource.exclusive || itemAt(work.resources, topOf(work, r), '152:45').exclusive
       if (exclusive &&
-        itemAt(resource.scores, h, '136:24') !== null &&
+        itemAt(resource.scores, h, '153:24') !== null &&
         (get(resource.discovery, h) ?? 'Always') !== 'Exclusive') {
         work = alter(work, {
           resources: replaceAt(
             work.resources,
             r,
-            alter(itemAt(work.resources, r, '137:9'), {
-              scores: replaceAt(itemAt(work.resources, r, '137:9').scores, h, negate(infinity), '137:9'),
+            alter(itemAt(work.resources, r, '154:9'), {
+              scores: replaceAt(itemAt(work.resources, r, '154:9').scores, h, negate(infinity), '154:9'),
             }),
-            '137:9',
+            '154:9',
           ),
         })
       }
     }
   }
   return work
-}
-
-/** Whether an action is done: needed, possible, and where it can be done. (spec/policy/graph.mu:145) */
-export function kept(work: Work_, a: number): boolean {
-  const action = itemAt(work.actions, a, '146:16')
-  const managed = given(
-    action.resource,
-    it =>
-      it !== null
-        ? itemAt(work.resources, it, '148:16').managed || action.task === 'Monitor' || action.key.interval > 0
-        : true,
-  )
-  if (!action.runnable || action.optional && !action.shown || !managed) {
-    return false
-  }
-  return action.pseudo ||
-    action.task === 'Fence' ||
-    action.task === 'Shutdown' ||
-    given(
-      action.host,
-      it2 =>
-        it2 !== null
-          ? itemAt(work.hosts, it2, '158:11').reach === 'Guest' && !itemAt(work.hosts, it2, '158:48').renewed ||
-              itemAt(work.hosts, it2, '159:16').online && !itemAt(work.hosts, it2, '159:45').unclean
-          : false,
-    )
-}
-
-/** spec/policy/graph.mu:164 */
-export function inputs(work: Work_, a: number): List<number> {
-  return toList(
-    setOf<number>(
-      itemAt(work.before, a, '170:14').items.filter(
-        t => size(itemAt(work.ties, t, '171:11').bonds) !== 0 &&
-          kept(work, itemAt(work.ties, t, '171:51').first) &&
-          matters(work, t)
-      ).map(t => itemAt(work.ties, t, '169:5').first),
-    ),
-  )
-}
-
-/** Room that is made on one node is of no use to who goes to another. (spec/policy/graph.mu:176) */
-export function matters(work: Work_, t: number): boolean {
-  const tied = itemAt(work.ties, t, '177:14')
-  if (!same(tied.bonds, setOf<Bond>(['Room']))) {
-    return true
-  }
-  const next = itemAt(work.actions, tied.next, '179:14')
-  const there = given(
-    next.resource,
-    it => it !== null && next.task === 'MigrateTo' ? itemAt(work.resources, it, '181:45').place : next.host,
-  )
-  return there === itemAt(work.actions, tied.first, '184:19').host
 }

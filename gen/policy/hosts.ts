@@ -3,6 +3,7 @@
 import { alter, merge } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import { List, compare, maker } from '../../src/core/value.ts'
+import type { Cause } from '../policy/causes.ts'
 import type { Cib, NodeEntry, Peer, ResourceEntry } from '../policy/cib.ts'
 import type { Host, Options, Reach } from '../policy/state.ts'
 import { merged, nobody, room, truth, word } from '../policy/values.ts'
@@ -20,8 +21,10 @@ const Host$ = maker<Host>(
   'attributes',
   'online',
   'unclean',
+  'cause',
   'shutdown',
   'standby',
+  'failStandby',
   'maintenance',
   'pending',
   'heard',
@@ -31,13 +34,21 @@ const Host$ = maker<Host>(
   'load',
   'free',
 )
+const Inquorate$ = maker<Cause>('kind')
+const ControllerDown$ = maker<Cause>('kind')
+const NeverSeen$ = maker<Cause>('kind')
+const Rejected$ = maker<Cause>('kind')
+const Requested$ = maker<Cause>('kind')
+const JoinTimedOut$ = maker<Cause>('kind')
+const Departed$ = maker<Cause>('kind')
+const UnknownState$ = maker<Cause>('kind')
 
-/** spec/policy/hosts.mu:7 */
+/** spec/policy/hosts.mu:8 */
 export function hostsOf(cib: Cib, options: Options): List<Host> {
   return new List<Host>(cib.nodes.items.map(n => hostOf(cib, options, n)))
 }
 
-/** spec/policy/hosts.mu:9 */
+/** spec/policy/hosts.mu:10 */
 export function hostOf(cib: Cib, options: Options, n: NodeEntry): Host {
   const attributes = merge(merged(n.permanent, nobody), merged(n.transient, nobody))
   const reach = reachOf(word(attributes, '#kind', 'cluster'))
@@ -49,8 +60,10 @@ export function hostOf(cib: Cib, options: Options, n: NodeEntry): Host {
     attributes,
     online: false,
     unclean: options.startupFencing && reach === 'Member',
+    cause: null,
     shutdown: false,
     standby: false,
+    failStandby: false,
     maintenance: false,
     pending: false,
     heard: false,
@@ -71,19 +84,19 @@ export function hostOf(cib: Cib, options: Options, n: NodeEntry): Host {
   }
 }
 
-/** spec/policy/hosts.mu:38 */
+/** spec/policy/hosts.mu:41 */
 export function inBundle(cib: Cib, e: ResourceEntry): boolean {
   const p = e.parent
-  if (p !== null) return itemAt(cib.resources, p, '39:14').sort === 'Bundle'
+  if (p !== null) return itemAt(cib.resources, p, '42:14').sort === 'Bundle'
   return false
 }
 
-/** spec/policy/hosts.mu:43 */
+/** spec/policy/hosts.mu:46 */
 export function reachOf(kind: string): Reach {
   return kind === 'remote' ? 'Remote' : kind === 'container' ? 'Guest' : 'Member'
 }
 
-/** spec/policy/hosts.mu:45 */
+/** spec/policy/hosts.mu:48 */
 export function seen(cib: Cib, options: Options, fresh: Host, p: Peer): Host {
   const host = alter(fresh, {
     unclean: false,
@@ -92,10 +105,12 @@ export function seen(cib: Cib, options: Options, fresh: Host, p: Peer): Host {
     maintenance: truth(fresh.attributes, 'maintenance', false),
   })
   const found = options.fencing ? withFencing(cib, options, host, p) : withoutFencing(host, p)
-  return found.online && !options.quorate && options.policy === 'FenceAll' ? alter(found, { unclean: true }) : found
+  return found.online && !options.quorate && options.policy === 'FenceAll'
+    ? unclean(found, Inquorate$({ kind: 'Inquorate' }))
+    : found
 }
 
-/** spec/policy/hosts.mu:57 */
+/** spec/policy/hosts.mu:60 */
 export function withoutFencing(host: Host, p: Peer): Host {
   if (p.member <= 0) {
     return host
@@ -103,43 +118,53 @@ export function withoutFencing(host: Host, p: Peer): Host {
   if (p.online > 0) {
     return alter(host, { online: p.join === 'member' })
   }
-  return alter(host, { unclean: p.expected === 'member' && !host.shutdown })
+  return p.expected === 'member' && !host.shutdown ? unclean(host, ControllerDown$({ kind: 'ControllerDown' })) : host
 }
 
-/** spec/policy/hosts.mu:63 */
+/** spec/policy/hosts.mu:66 */
 export function withFencing(cib: Cib, options: Options, host: Host, p: Peer): Host {
   if (host.shutdown) {
     return alter(host, { online: p.online > 0 })
   }
   if (p.member < 0) {
-    return alter(host, { unclean: true })
+    return unclean(host, NeverSeen$({ kind: 'NeverSeen' }))
   }
   const seen2 = alter(host, { online: p.member > 0 })
   const asked = truth(host.attributes, 'terminate', compare(word(host.attributes, 'terminate', '0'), '0') > 0)
-  if (p.join === 'nack') {
-    return alter(seen2, { unclean: true })
+  if (p.join === 'nack' || p.join === 'banned') {
+    return unclean(seen2, Rejected$({ kind: 'Rejected' }))
   }
   if (asked) {
-    return alter(seen2, { unclean: !(p.member <= 0 && p.online <= 0 && p.join === 'down') })
+    return p.member <= 0 && p.online <= 0 && p.join === 'down'
+      ? seen2
+      : unclean(seen2, Requested$({ kind: 'Requested' }))
   }
   if ((p.expected ?? 'down') === 'down') {
     const late = options.pending > 0 &&
       p.member > 0 &&
       p.online <= 0 &&
-      cib.now >= int(p.member + options.pending, '73:86')
+      cib.now >= int(p.member + options.pending, '76:86')
     if (late) {
-      return alter(seen2, { unclean: true })
+      return unclean(seen2, JoinTimedOut$({ kind: 'JoinTimedOut' }))
     }
     const joining = p.member > 0 || p.online > 0
     return alter(seen2, { standby: seen2.standby || joining, pending: joining })
   }
-  if (p.member <= 0 || p.online <= 0) {
-    return alter(seen2, { unclean: true })
+  if (p.member <= 0) {
+    return unclean(seen2, Departed$({ kind: 'Departed' }))
+  }
+  if (p.online <= 0) {
+    return unclean(seen2, ControllerDown$({ kind: 'ControllerDown' }))
   }
   if (p.join === 'member') {
     return seen2
   }
   return p.join === 'pending' || p.join === 'down'
     ? alter(seen2, { standby: true, pending: true })
-    : alter(seen2, { unclean: true })
+    : unclean(seen2, UnknownState$({ kind: 'UnknownState' }))
+}
+
+/** spec/policy/hosts.mu:89 */
+export function unclean(host: Host, cause: Cause): Host {
+  return alter(host, { unclean: true, cause: host.cause ?? cause })
 }

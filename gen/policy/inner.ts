@@ -10,6 +10,7 @@ import { onRing } from '../policy/remotes.ts'
 import { cloneIn } from '../policy/replicas.ts'
 import { colocated, ordered } from '../policy/resources.ts'
 import { type Bond, type End, type Pull, type Replica, type Work_, topOf, unpromoted } from '../policy/state.ts'
+import { aroundUnfencing } from '../policy/unfencing.ts'
 
 /** Orders and colocations that nobody configures: within a primitive, a group, a clone. */
 
@@ -19,7 +20,7 @@ const { int, itemAt, nested } = partialOps(file)
 const Any$ = maker<End>('kind', 'resource', 'key')
 const Done$ = maker<End>('kind', 'action')
 
-/** spec/policy/inner.mu:11 */
+/** spec/policy/inner.mu:12 */
 export function withInner(given2: Work_): Work_ {
   let work: Work_ = given2
   for (const r of work.top.items) {
@@ -28,47 +29,50 @@ export function withInner(given2: Work_): Work_ {
   return work
 }
 
-/** spec/policy/inner.mu:17 */
+/** spec/policy/inner.mu:18 */
 export function within_(work: Work_, r: number): Work_ {
   return nested(
     () => {
-      const it = itemAt(work.resources, r, '17:45').sort
-      if (it === 'Primitive') return itemAt(work.resources, r, '18:19').managed ? ofPrimitive(work, r) : work
+      const it = itemAt(work.resources, r, '18:45').sort
+      if (it === 'Primitive') return itemAt(work.resources, r, '19:19').managed ? ofPrimitive(work, r) : work
       if (it === 'Group') return ofGroup(work, r)
       if (it === 'Clone') return ofClone(work, r)
       return ofBundle(work, r)
     },
-    '17:1',
+    '18:1',
   )
 }
 
-/** spec/policy/inner.mu:24 */
+/** spec/policy/inner.mu:25 */
 export function ofPrimitive(given2: Work_, r: number): Work_ {
   let work: Work_ = orderTasks(given2, r, 'Stop', r, 'Start', setOf<Bond>(['After', 'Implies', 'Restarts']))
-  if (itemAt(work.resources, topOf(work, r), '26:6').promotable ||
-    itemAt(work.resources, r, '26:51').role > unpromoted) {
+  if (itemAt(work.resources, topOf(work, r), '27:6').promotable ||
+    itemAt(work.resources, r, '27:51').role > unpromoted) {
     work = orderTasks(work, r, 'Demote', r, 'Stop', setOf<Bond>(['ImpliedPromoted']))
     work = orderTasks(work, r, 'Start', r, 'Promote', setOf<Bond>(['Blocks']))
   }
-  work = orderTasks(work, r, 'Delete', r, 'Monitor', setOf<Bond>(['SameNode', 'Cancels']))
-  if (itemAt(work.resources, r, '31:6').connects !== null || itemAt(work.resources, r, '31:44').device) {
+  if (work.options.shutdownLock !== null) {
+    work = orderTasks(work, r, 'ClearHistory', r, 'Monitor', setOf<Bond>(['SameNode', 'Cancels']))
+  }
+  work = aroundUnfencing(work, r)
+  if (itemAt(work.resources, r, '35:6').connects !== null || itemAt(work.resources, r, '35:44').device) {
     work = onRing(work, r)
   }
-  const c = itemAt(work.resources, r, '32:9').container
+  const c = itemAt(work.resources, r, '36:9').container
   if (c !== null) {
     work = insideOf(work, r, c)
   } else {
     // it runs on a node
   }
-  return work.options.placement === 'ByScore' || size(itemAt(work.resources, r, '36:50').uses) === 0
+  return work.options.placement === 'ByScore' || size(itemAt(work.resources, r, '40:50').uses) === 0
     ? work
     : makingRoom(work, r)
 }
 
-/** What leaves a node goes before what comes. (spec/policy/inner.mu:40) */
+/** What leaves a node goes before what comes. (spec/policy/inner.mu:44) */
 export function makingRoom(given2: Work_, r: number): Work_ {
   let work: Work_ = given2
-  for (const h of itemAt(given2.resources, r, '42:12').active.items) {
+  for (const h of itemAt(given2.resources, r, '46:12').active.items) {
     const made = unloaded(work, h)
     work = order(
       made.work,
@@ -78,7 +82,7 @@ export function makingRoom(given2: Work_, r: number): Work_ {
     )
   }
   for (const h2 of indices(given2.hosts).items) {
-    if (itemAt(itemAt(given2.resources, r, '47:8').scores, h2, '47:8') !== null) {
+    if (itemAt(itemAt(given2.resources, r, '51:8').scores, h2, '51:8') !== null) {
       const made2 = unloaded(work, h2)
       work = order(
         made2.work,
@@ -97,27 +101,27 @@ export function makingRoom(given2: Work_, r: number): Work_ {
   return work
 }
 
-/** What begins and ends a group or a clone as a whole. (spec/policy/inner.mu:57) */
+/** What begins and ends a group or a clone as a whole. (spec/policy/inner.mu:61) */
 export function ends(given2: Work_, r: number): Work_ {
   let work: Work_ = orderTasks(given2, r, 'Stop', r, 'Stopped', setOf<Bond>(['Blocks']))
   work = orderTasks(work, r, 'Stopped', r, 'Start', setOf<Bond>(['After']))
   return orderTasks(work, r, 'Start', r, 'Running', setOf<Bond>(['Blocks']))
 }
 
-/** spec/policy/inner.mu:63 */
+/** spec/policy/inner.mu:67 */
 export function ofGroup(given2: Work_, r: number): Work_ {
   return nested(
     () => {
       let work: Work_ = ends(given2, r)
-      const promotable = itemAt(work.resources, topOf(work, r), '65:20').promotable
+      const promotable = itemAt(work.resources, topOf(work, r), '69:20').promotable
       let before2: number | null = null as number | null
       let active: number | null = null as number | null
-      for (const m of itemAt(work.resources, r, '68:12').members.items) {
+      for (const m of itemAt(work.resources, r, '72:12').members.items) {
         work = withMember(within_(work, m), r, m, before2, promotable)
-        if (size(itemAt(work.resources, m, '70:8').active) !== 0) {
+        if (size(itemAt(work.resources, m, '74:8').active) !== 0) {
           matched: {
             if (before2 !== null) {
-              if (ordered(work, r) && size(itemAt(work.resources, before2, '73:15').active) === 0 && active !== null) {
+              if (ordered(work, r) && size(itemAt(work.resources, before2, '77:15').active) === 0 && active !== null) {
                 work = orderTasks(work, m, 'Stop', active ?? before2, 'Stop', setOf<Bond>(['After']))
                 break matched
               }
@@ -133,11 +137,11 @@ export function ofGroup(given2: Work_, r: number): Work_ {
       }
       return work
     },
-    '63:1',
+    '67:1',
   )
 }
 
-/** spec/policy/inner.mu:84 */
+/** spec/policy/inner.mu:88 */
 export function withMember(given2: Work_, r: number, m: number, before2: number | null, promotable: boolean): Work_ {
   const chained = ordered(given2, r)
   const leads = chained && before2 === null
@@ -167,19 +171,19 @@ export function withMember(given2: Work_, r: number, m: number, before2: number 
   return behind(work, before2, m, promotable)
 }
 
-/** A member of a group runs with the one before it. (spec/policy/inner.mu:114) */
+/** A member of a group runs with the one before it. (spec/policy/inner.mu:118) */
 export function withNext(work: Work_, m: number, before2: number): Pull {
   return alter(together('it stays with its group', m, before2), {
     explicit: false,
-    influence: itemAt(work.resources, m, '118:93').critical,
+    influence: itemAt(work.resources, m, '122:93').critical,
   })
 }
 
-/** One after the other; down in the opposite order. (spec/policy/inner.mu:121) */
+/** One after the other; down in the opposite order. (spec/policy/inner.mu:125) */
 export function behind(given2: Work_, b: number, m: number, promotable: boolean): Work_ {
   let work: Work_ = orderTasks(given2, b, 'Start', m, 'Start', setOf<Bond>(['Implies', 'Blocks']))
   work = orderTasks(work, m, 'Stop', b, 'Stop', setOf<Bond>(['After', 'Restarts']))
-  if (size(itemAt(work.resources, m, '124:6').active) !== 0 && size(itemAt(work.resources, b, '124:41').active) === 0) {
+  if (size(itemAt(work.resources, m, '128:6').active) !== 0 && size(itemAt(work.resources, b, '128:41').active) === 0) {
     work = orderTasks(work, m, 'Stop', b, 'Start', setOf<Bond>(['Implied', 'Blocks']))
   }
   if (!promotable) {
@@ -189,28 +193,28 @@ export function behind(given2: Work_, b: number, m: number, promotable: boolean)
   return orderTasks(work, m, 'Demote', b, 'Demote', setOf<Bond>(['After']))
 }
 
-/** spec/policy/inner.mu:132 */
+/** spec/policy/inner.mu:136 */
 export function ofClone(given2: Work_, r: number): Work_ {
   return nested(
     () => {
       let work: Work_ = orderTasks(given2, r, 'Stopped', r, 'Start', setOf<Bond>(['After']))
       work = orderTasks(work, r, 'Start', r, 'Running', setOf<Bond>(['Blocks']))
       work = orderTasks(work, r, 'Stop', r, 'Stopped', setOf<Bond>(['Blocks']))
-      const promotable = itemAt(work.resources, r, '136:20').promotable
+      const promotable = itemAt(work.resources, r, '140:20').promotable
       if (promotable) {
         work = orderTasks(work, r, 'Demoted', r, 'Stop', setOf<Bond>(['After']))
         work = orderTasks(work, r, 'Running', r, 'Promote', setOf<Bond>(['Blocks']))
       }
-      const members = itemAt(work.resources, r, '141:17').members
+      const members = itemAt(work.resources, r, '145:17').members
       for (const at2 of indices(members).items) {
-        const i = itemAt(members, at2, '143:13')
+        const i = itemAt(members, at2, '147:13')
         work = within_(work, i)
         work = orderTasks(work, r, 'Start', i, 'Start', setOf<Bond>(['Blocks', 'ShowsFirst']))
         work = orderTasks(work, i, 'Start', r, 'Running', setOf<Bond>(['ShowsNext']))
         work = orderTasks(work, r, 'Stop', i, 'Stop', setOf<Bond>(['ShowsFirst']))
         work = orderTasks(work, i, 'Stop', r, 'Stopped', setOf<Bond>(['ShowsNext']))
         if (ordered(work, r)) {
-          for (const later of drop(members, int(at2 + 1, '150:34')).items) {
+          for (const later of drop(members, int(at2 + 1, '154:34')).items) {
             work = orderTasks(work, i, 'Start', later, 'Start', setOf<Bond>(['After']))
             work = orderTasks(work, later, 'Stop', i, 'Stop', setOf<Bond>(['After']))
           }
@@ -218,11 +222,11 @@ export function ofClone(given2: Work_, r: number): Work_ {
       }
       return promotable ? ofPromotable(work, r) : work
     },
-    '132:1',
+    '136:1',
   )
 }
 
-/** Down before up. (spec/policy/inner.mu:160) */
+/** Down before up. (spec/policy/inner.mu:164) */
 export function turned(given2: Work_, r: number): Work_ {
   let work: Work_ = orderTasks(given2, r, 'Stopped', r, 'Promote', setOf<Bond>(['After']))
   work = orderTasks(work, r, 'Demoted', r, 'Start', setOf<Bond>(['After']))
@@ -231,23 +235,23 @@ export function turned(given2: Work_, r: number): Work_ {
   return orderTasks(work, r, 'Demote', r, 'Demoted', setOf<Bond>(['After']))
 }
 
-/** spec/policy/inner.mu:168 */
+/** spec/policy/inner.mu:172 */
 export function ofBundle(given2: Work_, r: number): Work_ {
   return nested(
     () => {
       let work: Work_ = given2
-      for (const p of itemAt(work.resources, r, '170:12').replicas.items) {
+      for (const p of itemAt(work.resources, r, '174:12').replicas.items) {
         work = ofReplica(work, r, p)
       }
       const c = cloneIn(work, r)
       if (c !== null) return aroundClone(work, r, c)
       return work
     },
-    '168:1',
+    '172:1',
   )
 }
 
-/** spec/policy/inner.mu:177 */
+/** spec/policy/inner.mu:181 */
 export function ofReplica(given2: Work_, r: number, p: Replica): Work_ {
   return nested(
     () => {
@@ -281,11 +285,11 @@ export function ofReplica(given2: Work_, r: number, p: Replica): Work_ {
       if (c !== null) return within_(work, c)
       return work
     },
-    '177:1',
+    '181:1',
   )
 }
 
-/** spec/policy/inner.mu:201 */
+/** spec/policy/inner.mu:205 */
 export function aroundClone(given2: Work_, r: number, clone: number): Work_ {
   return nested(
     () => {
@@ -293,7 +297,7 @@ export function aroundClone(given2: Work_, r: number, clone: number): Work_ {
       work = orderTasks(work, clone, 'Running', r, 'Running', setOf<Bond>(['ShowsNext']))
       work = orderTasks(work, r, 'Stop', clone, 'Stop', setOf<Bond>(['ShowsFirst']))
       work = within_(orderTasks(work, clone, 'Stopped', r, 'Stopped', setOf<Bond>(['ShowsNext'])), clone)
-      if (!itemAt(work.resources, clone, '206:10').promotable) {
+      if (!itemAt(work.resources, clone, '210:10').promotable) {
         return work
       }
       work = orderTasks(
@@ -309,15 +313,15 @@ export function aroundClone(given2: Work_, r: number, clone: number): Work_ {
       work = orderTasks(work, r, 'Promote', clone, 'Promote', setOf<Bond>(['ShowsFirst']))
       return orderTasks(work, clone, 'Promoted', r, 'Promoted', setOf<Bond>(['ShowsNext']))
     },
-    '201:1',
+    '205:1',
   )
 }
 
-/** spec/policy/inner.mu:214 */
+/** spec/policy/inner.mu:218 */
 export function ofPromotable(given2: Work_, r: number): Work_ {
   let work: Work_ = turned(given2, r)
   let before2: number | null = null as number | null
-  for (const i of itemAt(work.resources, r, '217:12').members.items) {
+  for (const i of itemAt(work.resources, r, '221:12').members.items) {
     work = orderTasks(work, i, 'Demote', i, 'Promote', setOf<Bond>(['After']))
     work = orderTasks(work, r, 'Promote', i, 'Promote', setOf<Bond>(['After']))
     work = orderTasks(work, i, 'Promote', r, 'Promoted', setOf<Bond>(['After']))

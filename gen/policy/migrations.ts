@@ -1,6 +1,6 @@
 // Written by `npm run gen` from spec/policy/migrations.mu. Do not edit.
 
-import { alter, append, first, get, has, indices, negate, size, toSet } from '../../src/core/ops.ts'
+import { alter, append, first, get, given, has, indices, negate, size, toSet } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import { List, maker, same } from '../../src/core/value.ts'
 import type { Outcome } from '../policy/cib.ts'
@@ -8,6 +8,7 @@ import { recorded } from '../policy/failures.ts'
 import { prefer } from '../policy/preferences.ts'
 import { infinity } from '../policy/scores.ts'
 import { type Migration, type Resource, type Work_, started, stopped } from '../policy/state.ts'
+import { word } from '../policy/values.ts'
 
 /** Where a resource is after a migration, finished or not. */
 
@@ -16,14 +17,14 @@ const { itemAt, nested, replaceAt, round } = partialOps(file)
 
 const Migration$ = maker<Migration>('source', 'target')
 
-/** spec/policy/migrations.mu:9 */
+/** spec/policy/migrations.mu:10 */
 export function hostNamed(work: Work_, name2: string | null): number | null {
-  return first(new List<number>(indices(work.hosts).items.filter(h => itemAt(work.hosts, h, '12:60').name === name2)))
+  return first(new List<number>(indices(work.hosts).items.filter(h => itemAt(work.hosts, h, '13:60').name === name2)))
 }
 
 /**
  * Whether `a` happened after `b`: on one node by their numbers, otherwise by the clock.
- * (spec/policy/migrations.mu:15)
+ * (spec/policy/migrations.mu:16)
  */
 export function newer(a: Outcome, b: Outcome, together: boolean): boolean {
   if (a.call < 0 && b.call < 0) {
@@ -38,7 +39,7 @@ export function newer(a: Outcome, b: Outcome, together: boolean): boolean {
   return a.call < 0
 }
 
-/** spec/policy/migrations.mu:22 */
+/** spec/policy/migrations.mu:23 */
 export function movedAfter(work: Work_, r: number, h: number, than: Outcome, from2: number): boolean {
   return recorded(work, r, h).items.some(
     o => !same(o, than) &&
@@ -47,14 +48,14 @@ export function movedAfter(work: Work_, r: number, h: number, than: Outcome, fro
   )
 }
 
-/** spec/policy/migrations.mu:34 */
+/** spec/policy/migrations.mu:35 */
 export function stoppedAfter(work: Work_, r: number, h: number, than: Outcome, from2: number): boolean {
   return recorded(work, r, h).items.some(
     o => o.task === 'monitor' && o.code === 7 && o.status === 0 && newer(o, than, h === from2)
   )
 }
 
-/** migrate_to succeeded on `h`: what became of migrate_from? (spec/policy/migrations.mu:44) */
+/** migrate_to succeeded on `h`: what became of migrate_from? (spec/policy/migrations.mu:45) */
 export function migrated(given2: Work_, r: number, h: number, o: Outcome): Work_ {
   let work: Work_ = given2
   const target = hostNamed(work, o.target)
@@ -79,16 +80,16 @@ export function migrated(given2: Work_, r: number, h: number, o: Outcome): Work_
     if (arrival !== null) {
       if (arrival.status === 0 && arrival.code === 0) {
         work = alter(work, {
-          resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '58:7'), { role: stopped }), '58:7'),
+          resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '59:7'), { role: stopped }), '59:7'),
         })
         work = alter(work, {
           resources: replaceAt(
             work.resources,
             r,
-            alter(itemAt(work.resources, r, '59:7'), {
-              dangling: append(itemAt(work.resources, r, '59:44').dangling, h),
+            alter(itemAt(work.resources, r, '60:7'), {
+              dangling: append(itemAt(work.resources, r, '60:44').dangling, h),
             }),
-            '59:7',
+            '60:7',
           ),
         })
         return work
@@ -97,28 +98,28 @@ export function migrated(given2: Work_, r: number, h: number, o: Outcome): Work_
     }
     {
       work = alter(work, {
-        resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '62:10'), { role: started }), '62:10'),
+        resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '63:10'), { role: started }), '63:10'),
       })
       break matched
     }
   }
-  const there = !elsewhere && itemAt(work.hosts, t, '64:33').online
+  const there = !elsewhere && itemAt(work.hosts, t, '65:33').online
   const failed = arrival !== null ? arrival.status !== -1 : false
   if (failed) {
     return there ? runsOn(work, r, t) : lost(work, r)
   }
-  if (itemAt(work.hosts, t, '70:6').online && size(recorded(work, r, t)) === 0) {
+  if (itemAt(work.hosts, t, '71:6').online && size(recorded(work, r, t)) === 0) {
     return work
   }
   if (there) {
     work = runsOn(work, r, t)
-    if (itemAt(work.hosts, h, '73:8').online) {
+    if (itemAt(work.hosts, h, '74:8').online) {
       work = alter(work, {
         resources: replaceAt(
           work.resources,
           r,
-          alter(itemAt(work.resources, r, '73:31'), { migration: Migration$({ source: h, target: t }) }),
-          '73:31',
+          alter(itemAt(work.resources, r, '74:31'), { migration: Migration$({ source: h, target: t }) }),
+          '74:31',
         ),
       })
     }
@@ -127,22 +128,22 @@ export function migrated(given2: Work_, r: number, h: number, o: Outcome): Work_
   return movedOn ? work : lost(work, r)
 }
 
-/** spec/policy/migrations.mu:79 */
+/** spec/policy/migrations.mu:80 */
 export function lost(given2: Work_, r: number): Work_ {
   let work: Work_ = given2
   work = alter(work, {
-    resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '81:3'), { failed: true }), '81:3'),
+    resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '82:3'), { failed: true }), '82:3'),
   })
   work = alter(work, {
-    resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '82:3'), { stops: true }), '82:3'),
+    resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '83:3'), { stops: true }), '83:3'),
   })
   work = alter(work, {
-    resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '83:3'), { migratable: false }), '83:3'),
+    resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '84:3'), { migratable: false }), '84:3'),
   })
   return work
 }
 
-/** A migration failed, on either side: the resource may be on the other one. (spec/policy/migrations.mu:88) */
+/** A migration failed, on either side: the resource may be on the other one. (spec/policy/migrations.mu:89) */
 export function leftOver(given2: Work_, r: number, h: number, o: Outcome): Work_ {
   let work: Work_ = given2
   const target = o.task === 'migrate_to'
@@ -152,7 +153,7 @@ export function leftOver(given2: Work_, r: number, h: number, o: Outcome): Work_
   }
   const other = found ?? 0
   work = alter(work, {
-    resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '94:3'), { role: started }), '94:3'),
+    resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '95:3'), { role: started }), '95:3'),
   })
   const history = recorded(work, r, other)
   const matching = first(
@@ -169,28 +170,28 @@ export function leftOver(given2: Work_, r: number, h: number, o: Outcome): Work_
   const at2 = matching === null ? h : other
   const since = movedAfter(work, r, other, than, at2) || stoppedAfter(work, r, other, than, at2)
   if (size(history) !== 0 && !since) {
-    return itemAt(work.hosts, other, '110:15').online ? runsOn(work, r, other) : work
+    return itemAt(work.hosts, other, '111:15').online ? runsOn(work, r, other) : work
   }
   if (target && !movedAfter(work, r, h, o, h)) {
     work = alter(work, {
       resources: replaceAt(
         work.resources,
         r,
-        alter(itemAt(work.resources, r, '113:5'), {
-          dangling: append(itemAt(work.resources, r, '113:42').dangling, h),
+        alter(itemAt(work.resources, r, '114:5'), {
+          dangling: append(itemAt(work.resources, r, '114:42').dangling, h),
         }),
-        '113:5',
+        '114:5',
       ),
     })
   }
   return work
 }
 
-/** It runs there, and so do its parents. (spec/policy/migrations.mu:119) */
+/** It runs there, and so do its parents. (spec/policy/migrations.mu:120) */
 export function runsOn(given2: Work_, r: number, h: number): Work_ {
   return nested(
     () => {
-      if (has(toSet(itemAt(given2.resources, r, '120:17').active), h)) {
+      if (has(toSet(itemAt(given2.resources, r, '121:17').active), h)) {
         return given2
       }
       let work: Work_ = given2
@@ -198,46 +199,46 @@ export function runsOn(given2: Work_, r: number, h: number): Work_ {
         resources: replaceAt(
           work.resources,
           r,
-          alter(itemAt(work.resources, r, '122:3'), { active: append(itemAt(work.resources, r, '122:38').active, h) }),
-          '122:3',
+          alter(itemAt(work.resources, r, '123:3'), { active: append(itemAt(work.resources, r, '123:38').active, h) }),
+          '123:3',
         ),
       })
-      if (itemAt(work.resources, r, '123:6').sort === 'Primitive' && itemAt(work.hosts, h, '123:46').maintenance) {
+      if (itemAt(work.resources, r, '124:6').sort === 'Primitive' && itemAt(work.hosts, h, '124:46').maintenance) {
         work = alter(work, {
           resources: replaceAt(
             work.resources,
             r,
-            alter(itemAt(work.resources, r, '124:5'), { managed: false }),
-            '124:5',
-          ),
-        })
-        work = alter(work, {
-          resources: replaceAt(
-            work.resources,
-            r,
-            alter(itemAt(work.resources, r, '125:5'), { maintenance: true }),
+            alter(itemAt(work.resources, r, '125:5'), { managed: false }),
             '125:5',
           ),
         })
+        work = alter(work, {
+          resources: replaceAt(
+            work.resources,
+            r,
+            alter(itemAt(work.resources, r, '126:5'), { maintenance: true }),
+            '126:5',
+          ),
+        })
       }
-      const resource = itemAt(work.resources, r, '127:18')
+      const resource = itemAt(work.resources, r, '128:18')
       if (!resource.managed) {
         work = prefer(work, r, h, infinity, 'it is not managed, and runs there')
         let above: number | null = resource.parent
         for (let turn = 0; above !== null; turn++) {
-          round(turn, 10, '131:5')
+          round(turn, 10, '132:5')
           const p = above ?? 0
           work = alter(work, {
             resources: replaceAt(
               work.resources,
               p,
-              alter(itemAt(work.resources, p, '133:7'), {
-                active: append(itemAt(work.resources, p, '133:42').active, h),
+              alter(itemAt(work.resources, p, '134:7'), {
+                active: append(itemAt(work.resources, p, '134:42').active, h),
               }),
-              '133:7',
+              '134:7',
             ),
           })
-          above = itemAt(work.resources, p, '134:16').parent
+          above = itemAt(work.resources, p, '135:16').parent
         }
         return work
       }
@@ -248,25 +249,25 @@ export function runsOn(given2: Work_, r: number, h: number): Work_ {
       if (p2 !== null) return runsOn(work, p2, h)
       return work
     },
-    '119:1',
+    '120:1',
   )
 }
 
-/** spec/policy/migrations.mu:145 */
+/** spec/policy/migrations.mu:146 */
 export function severally(work: Work_, resource: Resource): boolean {
   const counted = new List<number>(
     resource.active.items.filter(
       h => resource.needs === 'Fencing' ||
-        itemAt(work.hosts, h, '149:40').online && !itemAt(work.hosts, h, '149:69').unclean
+        itemAt(work.hosts, h, '150:40').online && !itemAt(work.hosts, h, '150:69').unclean
     ),
   )
   return size(counted) > 1
 }
 
-/** It runs on several nodes; multiple-active says what to do. (spec/policy/migrations.mu:155) */
+/** It runs on several nodes; multiple-active says what to do. (spec/policy/migrations.mu:156) */
 export function tooOften(given2: Work_, r: number): Work_ {
   let work: Work_ = given2
-  const policy = get(itemAt(work.resources, r, '157:20').meta, 'multiple-active')
+  const policy = get(itemAt(work.resources, r, '158:20').meta, 'multiple-active')
   matched: {
     if (policy !== null) {
       if (policy.text === 'stop_only') {
@@ -274,10 +275,10 @@ export function tooOften(given2: Work_, r: number): Work_ {
           resources: replaceAt(
             work.resources,
             r,
-            alter(itemAt(work.resources, r, '159:44'), {
+            alter(itemAt(work.resources, r, '160:44'), {
               scores: new List<number | null>(work.hosts.items.map(() => negate(infinity))),
             }),
-            '159:44',
+            '160:44',
           ),
         })
         break matched
@@ -285,22 +286,24 @@ export function tooOften(given2: Work_, r: number): Work_ {
     }
     if (policy !== null) {
       if (policy.text === 'block') {
-        work = alter(work, {
-          resources: replaceAt(
-            work.resources,
-            r,
-            alter(itemAt(work.resources, r, '161:7'), { managed: false }),
-            '161:7',
-          ),
-        })
-        work = alter(work, {
-          resources: replaceAt(
-            work.resources,
-            r,
-            alter(itemAt(work.resources, r, '162:7'), { blocked: true }),
-            '162:7',
-          ),
-        })
+        const whole = given(
+          itemAt(work.resources, r, '162:25').parent,
+          it =>
+            it !== null && (itemAt(work.resources, it, '163:23').sort !== 'Clone' &&
+              word(itemAt(work.resources, it, '164:20').meta, 'multiple-active', '') === 'block')
+              ? itemAt(work.resources, it, '164:81').members
+              : List.of<number>(r),
+        )
+        for (const m of whole.items) {
+          work = alter(work, {
+            resources: replaceAt(
+              work.resources,
+              m,
+              alter(itemAt(work.resources, m, '168:30'), { managed: false, blocked: true }),
+              '168:9',
+            ),
+          })
+        }
         break matched
       }
     }

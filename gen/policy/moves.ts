@@ -1,11 +1,13 @@
 // Written by `npm run gen` from spec/policy/moves.mu. Do not edit.
 
-import { alter, given, size } from '../../src/core/ops.ts'
+import { alter, concat, given, size } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
-import { List, type SortedMap, setOf } from '../../src/core/value.ts'
-import { act, orderTasks, plain, those } from '../policy/actions.ts'
+import { List, type SortedMap, maker, setOf } from '../../src/core/value.ts'
+import { act, because, orderTasks, plain, those } from '../policy/actions.ts'
+import type { Cause } from '../policy/causes.ts'
 import { withRecurring } from '../policy/recurring.ts'
 import { type Bond, type Work_, current, promoted, started, stopped, unknown_, unpromoted } from '../policy/state.ts'
+import { afterUnfencing, beforeUnfencing } from '../policy/unfencing.ts'
 import { type Value, word } from '../policy/values.ts'
 
 /** What a primitive has to do to get from where it is to where it is assigned, and into its role there. */
@@ -13,40 +15,49 @@ import { type Value, word } from '../policy/values.ts'
 const file = 'spec/policy/moves.mu'
 const { itemAt, replaceAt, unmatched } = partialOps(file)
 
-/** spec/policy/moves.mu:8 */
+const NoNode$ = maker<Cause>('kind')
+const MultiplyActive$ = maker<Cause>('kind')
+
+/** spec/policy/moves.mu:9 */
 export function withMoves(given2: Work_, r: number): Work_ {
   let work: Work_ = given2
-  if (itemAt(work.resources, r, '10:6').next === unknown_) {
+  if (itemAt(work.resources, r, '11:6').next === unknown_) {
     work = alter(work, {
       resources: replaceAt(
         work.resources,
         r,
-        alter(itemAt(work.resources, r, '11:5'), {
-          next: itemAt(work.resources, r, '11:34').place === null ? stopped : started,
+        alter(itemAt(work.resources, r, '12:5'), {
+          next: itemAt(work.resources, r, '12:34').place === null ? stopped : started,
         }),
-        '11:5',
+        '12:5',
       ),
     })
   }
   const now = current(work, r)
-  for (const h of itemAt(work.resources, r, '14:12').dangling.items) {
+  for (const h of itemAt(work.resources, r, '15:12').dangling.items) {
     const made = act(work, r, plain('Stop'), h, false)
     work = made.work
     const key = made.action
     work = alter(work, {
-      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '17:5'), { aborts: true }), '17:5'),
+      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '18:5'), { aborts: true }), '18:5'),
     })
   }
-  const resource = itemAt(work.resources, r, '19:18')
+  const resource = itemAt(work.resources, r, '20:18')
   const moves = now !== null && resource.place !== null && now !== resource.place && resource.next >= started
   let migrates: boolean = moves && mayMigrate(work, r, now ?? 0)
   const clean = new List<number>(
     resource.active.items.filter(
-      h2 => itemAt(work.hosts, h2, '22:49').online && !itemAt(work.hosts, h2, '22:78').unclean
+      h2 => itemAt(work.hosts, h2, '23:49').online && !itemAt(work.hosts, h2, '23:78').unclean
     ),
   )
   const many = resource.needs === 'Fencing' ? size(resource.active) > 1 : size(clean) > 1
   let restarts: boolean = moves
+  const spared = many &&
+    resource.migration === null &&
+    resource.next > stopped &&
+    word(resource.meta, 'multiple-active', '') === 'stop_unexpected'
+    ? resource.place
+    : null
   const m = resource.migration
   matched: {
     if (m !== null) {
@@ -59,7 +70,7 @@ export function withMoves(given2: Work_, r: number): Work_ {
       restarts = true as boolean
       migrates = false as boolean
       work = alter(work, {
-        resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '33:7'), { migration: null }), '33:7'),
+        resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '42:7'), { migration: null }), '42:7'),
       })
       break matched
     }
@@ -69,14 +80,14 @@ export function withMoves(given2: Work_, r: number): Work_ {
       }
       break matched
     }
-    unmatched('25:3')
+    unmatched('34:3')
   }
   if (resource.starting) {
     const made2 = act(work, r, plain('Start'), resource.place, true)
     work = made2.work
     const key2 = made2.action
     work = alter(work, {
-      actions: replaceAt(work.actions, key2, alter(itemAt(work.actions, key2, '44:5'), { shown: true }), '44:5'),
+      actions: replaceAt(work.actions, key2, alter(itemAt(work.actions, key2, '53:5'), { shown: true }), '53:5'),
     })
   }
   if (!moves) {
@@ -87,56 +98,72 @@ export function withMoves(given2: Work_, r: number): Work_ {
     } else if (resource.role > started && now !== null && resource.place !== null) {
       const made3 = act(work, r, plain('Start'), resource.place, true)
       work = made3.work
-      restarts = restarts || !itemAt(work.actions, made3.action, '54:35').optional
+      restarts = restarts || !itemAt(work.actions, made3.action, '63:35').optional
     }
   }
   const again2 = !moves && resource.failed && !resource.stops && resource.next === promoted
-  work = restarted(work, r, restarts, again2)
+  work = restarted(work, r, restarts, again2, spared)
   work = changed(work, r)
   work = withRecurring(work, r)
   return migrates ? migrate(work, r, now ?? 0) : work
 }
 
-/** spec/policy/moves.mu:64 */
+/** spec/policy/moves.mu:73 */
 export function again(meta: SortedMap<string, Value>): boolean {
   const policy = word(meta, 'multiple-active', 'stop_start')
   return policy === 'stop_start' || policy === 'stop_unexpected'
 }
 
-/** spec/policy/moves.mu:69 */
+/** spec/policy/moves.mu:78 */
 export function mayMigrate(work: Work_, r: number, from2: number): boolean {
-  const resource = itemAt(work.resources, r, '70:18')
+  const resource = itemAt(work.resources, r, '79:18')
   return resource.migratable &&
     resource.managed &&
     !resource.failed &&
     !resource.starting &&
-    !itemAt(work.hosts, from2, '76:15').unclean &&
-    given(resource.place, it => it !== null ? !itemAt(work.hosts, it, '78:24').unclean : false)
+    !itemAt(work.hosts, from2, '85:15').unclean &&
+    given(resource.place, it => it !== null ? !itemAt(work.hosts, it, '87:24').unclean : false)
 }
 
 /**
  * Down to a stop, and up to the same role again; optional unless something asks for it.
- * (spec/policy/moves.mu:84)
+ * (spec/policy/moves.mu:93)
  */
-export function restarted(given2: Work_, r: number, required: boolean, promotes: boolean): Work_ {
-  const resource = itemAt(given2.resources, r, '85:18')
+export function restarted(
+  given2: Work_,
+  r: number,
+  required: boolean,
+  promotes: boolean,
+  spared: number | null,
+): Work_ {
+  const resource = itemAt(given2.resources, r, '94:18')
   let work: Work_ = given2
   if (resource.role === promoted) {
-    work = demote(work, r, !required)
+    work = demote(work, r, !required, spared)
   }
   if (resource.role > stopped) {
-    work = stop(work, r, !required)
+    work = stop(work, r, !required, spared)
   }
   if (resource.role > resource.next || resource.role <= stopped || resource.blocked) {
     return work
   }
   work = start(work, r, !required)
-  return resource.role === promoted ? promote(work, r, !(required || promotes)) : work
+  if (resource.role === promoted) {
+    work = promote(work, r, !(required || promotes))
+  }
+  if (spared !== null) {
+    for (const a of concat(those(work, r, plain('Start'), spared), those(work, r, plain('Promote'), spared)).items) {
+      work = alter(work, {
+        actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '103:50'), { pseudo: true }), '103:50'),
+      })
+    }
+  }
+  return work
 }
 
-/** From its role to the next. (spec/policy/moves.mu:95) */
+/** From its role to the next. (spec/policy/moves.mu:109) */
 export function changed(given2: Work_, r: number): Work_ {
-  const resource = itemAt(given2.resources, r, '96:18')
+  const resource = itemAt(given2.resources, r, '110:18')
   const from2 = Math.max(stopped, resource.role)
   const next = resource.next
   if (from2 === next) {
@@ -147,7 +174,7 @@ export function changed(given2: Work_, r: number): Work_ {
     return next === promoted ? promote(up, r, false) : up
   }
   if (from2 === promoted) {
-    const down = demote(given2, r, false)
+    const down = demote(given2, r, false, null)
     return next === unpromoted ? down : stopFor(down, r, next)
   }
   if (next === promoted) {
@@ -156,79 +183,84 @@ export function changed(given2: Work_, r: number): Work_ {
   return from2 === started && next === unpromoted ? given2 : stopFor(given2, r, next)
 }
 
-/** spec/policy/moves.mu:112 */
+/** spec/policy/moves.mu:126 */
 export function stopFor(given2: Work_, r: number, next: number): Work_ {
-  const down = stop(given2, r, false)
+  const down = stop(given2, r, false, null)
   return next === started ? start(down, r, false) : down
 }
 
-/** spec/policy/moves.mu:117 */
-export function stop(given2: Work_, r: number, optional: boolean): Work_ {
+/** spec/policy/moves.mu:131 */
+export function stop(given2: Work_, r: number, optional: boolean, spared: number | null): Work_ {
   let work: Work_ = given2
-  const resource = itemAt(work.resources, r, '119:18')
+  const resource = itemAt(work.resources, r, '133:18')
   for (const h of resource.active.items) {
     const arrives = given(resource.migration, it => it !== null ? it.target === h && resource.place === h : false)
-    if (!arrives) {
+    if (!arrives && h !== spared) {
       const made = act(work, r, plain('Stop'), h, optional && resource.migration === null)
-      work = made.work
+      work = resource.place === null
+        ? because(made, NoNode$({ kind: 'NoNode' }))
+        : spared !== null ? because(made, MultiplyActive$({ kind: 'MultiplyActive' })) : made.work
       if (!resource.managed) {
         const key = made.action
         work = alter(work, {
           actions: replaceAt(
             work.actions,
             key,
-            alter(itemAt(work.actions, key, '128:33'), { runnable: false }),
-            '128:33',
+            alter(itemAt(work.actions, key, '145:33'), { runnable: false }),
+            '145:33',
           ),
         })
       }
+      work = beforeUnfencing(work, r, made.action, h)
     }
   }
   return work
 }
 
-/** spec/policy/moves.mu:134 */
+/** spec/policy/moves.mu:152 */
 export function start(given2: Work_, r: number, optional: boolean): Work_ {
-  const made = act(given2, r, plain('Start'), itemAt(given2.resources, r, '135:42').place, true)
-  let work: Work_ = made.work
-  if (itemAt(work.actions, made.action, '137:6').runnable && !optional) {
+  const made = act(given2, r, plain('Start'), itemAt(given2.resources, r, '153:42').place, true)
+  let work: Work_ = afterUnfencing(made.work, r, made.action, 'Implies')
+  if (itemAt(work.actions, made.action, '155:6').runnable && !optional) {
     const key = made.action
     work = alter(work, {
-      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '138:5'), { optional: false }), '138:5'),
+      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '156:5'), { optional: false }), '156:5'),
     })
   }
   return work
 }
 
-/** spec/policy/moves.mu:143 */
-export function demote(given2: Work_, r: number, optional: boolean): Work_ {
+/** spec/policy/moves.mu:161 */
+export function demote(given2: Work_, r: number, optional: boolean, spared: number | null): Work_ {
   let work: Work_ = given2
-  for (const h of itemAt(work.resources, r, '145:12').active.items) {
-    work = act(work, r, plain('Demote'), h, optional).work
+  for (const h of itemAt(work.resources, r, '163:12').active.items) {
+    if (h !== spared) {
+      work = act(work, r, plain('Demote'), h, optional).work
+    }
   }
   return work
 }
 
-/** Who cannot start there cannot be promoted. (spec/policy/moves.mu:150) */
+/** Who cannot start there cannot be promoted. (spec/policy/moves.mu:170) */
 export function promote(given2: Work_, r: number, optional: boolean): Work_ {
-  const place = itemAt(given2.resources, r, '151:15').place
+  const place = itemAt(given2.resources, r, '171:15').place
   const starts = place === null ? List.of<number>() : those(given2, r, plain('Start'), place)
-  if (starts.items.every(a => itemAt(given2.actions, a, '153:26').runnable)) {
+  if (starts.items.every(a => itemAt(given2.actions, a, '173:26').runnable)) {
     return act(given2, r, plain('Promote'), place, optional).work
   }
   let work: Work_ = given2
   for (const a2 of those(work, r, plain('Promote'), place).items) {
     work = alter(work, {
-      actions: replaceAt(work.actions, a2, alter(itemAt(work.actions, a2, '157:52'), { runnable: false }), '157:52'),
+      actions: replaceAt(work.actions, a2, alter(itemAt(work.actions, a2, '177:52'), { runnable: false }), '177:52'),
     })
   }
   return work
 }
 
-/** A start and a stop that are parts of a migration. (spec/policy/moves.mu:162) */
+/** A start and a stop that are parts of a migration. (spec/policy/moves.mu:182) */
 export function migrate(given2: Work_, r: number, from2: number): Work_ {
-  const place = itemAt(given2.resources, r, '163:15').place
-  const begun = itemAt(given2.resources, r, '164:15').migration !== null
+  const place = itemAt(given2.resources, r, '183:15').place
+  const begun = itemAt(given2.resources, r, '184:15').migration !== null
   const start2 = act(given2, r, plain('Start'), place, true)
   const stop2 = act(start2.work, r, plain('Stop'), from2, true)
   let work: Work_ = stop2.work
@@ -237,15 +269,15 @@ export function migrate(given2: Work_, r: number, from2: number): Work_ {
     work = leave.work
     const key = leave.action
     work = alter(work, {
-      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '171:5'), { migratable: true }), '171:5'),
+      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '191:5'), { migratable: true }), '191:5'),
     })
     const key2 = leave.action
     work = alter(work, {
       actions: replaceAt(
         work.actions,
         key2,
-        alter(itemAt(work.actions, key2, '172:5'), { needs: itemAt(work.actions, start2.action, '172:41').needs }),
-        '172:5',
+        alter(itemAt(work.actions, key2, '192:5'), { needs: itemAt(work.actions, start2.action, '192:41').needs }),
+        '192:5',
       ),
     })
   }
@@ -253,19 +285,19 @@ export function migrate(given2: Work_, r: number, from2: number): Work_ {
   work = arrive.work
   const key3 = arrive.action
   work = alter(work, {
-    actions: replaceAt(work.actions, key3, alter(itemAt(work.actions, key3, '176:3'), { migratable: true }), '176:3'),
+    actions: replaceAt(work.actions, key3, alter(itemAt(work.actions, key3, '196:3'), { migratable: true }), '196:3'),
   })
   const key4 = start2.action
   work = alter(work, {
-    actions: replaceAt(work.actions, key4, alter(itemAt(work.actions, key4, '177:3'), { migratable: true }), '177:3'),
+    actions: replaceAt(work.actions, key4, alter(itemAt(work.actions, key4, '197:3'), { migratable: true }), '197:3'),
   })
   const key5 = stop2.action
   work = alter(work, {
-    actions: replaceAt(work.actions, key5, alter(itemAt(work.actions, key5, '178:3'), { migratable: true }), '178:3'),
+    actions: replaceAt(work.actions, key5, alter(itemAt(work.actions, key5, '198:3'), { migratable: true }), '198:3'),
   })
   const key6 = start2.action
   work = alter(work, {
-    actions: replaceAt(work.actions, key6, alter(itemAt(work.actions, key6, '179:3'), { pseudo: true }), '179:3'),
+    actions: replaceAt(work.actions, key6, alter(itemAt(work.actions, key6, '199:3'), { pseudo: true }), '199:3'),
   })
   if (begun) {
     const key7 = arrive.action
@@ -273,8 +305,8 @@ export function migrate(given2: Work_, r: number, from2: number): Work_ {
       actions: replaceAt(
         work.actions,
         key7,
-        alter(itemAt(work.actions, key7, '181:5'), { needs: itemAt(work.actions, start2.action, '181:42').needs }),
-        '181:5',
+        alter(itemAt(work.actions, key7, '201:5'), { needs: itemAt(work.actions, start2.action, '201:42').needs }),
+        '201:5',
       ),
     })
     work = orderTasks(work, r, 'Monitor', r, 'MigrateFrom', setOf<Bond>(['After']))

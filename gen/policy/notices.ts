@@ -307,14 +307,25 @@ export function hear(given2: Work_, clone: number, r: number, h: number, task: T
   if (itemAt(work.actions, a, '229:6').runnable) {
     const made = act(work, r, alter(said, { about: task }), h, itemAt(work.actions, a, '230:71').optional)
     work = tie(tie(made.work, a, made.action, setOf<Bond>(['After'])), made.action, b, setOf<Bond>(['After']))
-    if (said.moment === 'post') {
+    if (itemAt(work.actions, made.action, '232:8').occasion === null) {
       const key = made.action
       work = alter(work, {
         actions: replaceAt(
           work.actions,
           key,
-          alter(itemAt(work.actions, key, '232:32'), { priority: infinity }),
-          '232:32',
+          alter(itemAt(work.actions, key, '233:7'), { occasion: said.about }),
+          '233:7',
+        ),
+      })
+    }
+    if (said.moment === 'post') {
+      const key2 = made.action
+      work = alter(work, {
+        actions: replaceAt(
+          work.actions,
+          key2,
+          alter(itemAt(work.actions, key2, '235:32'), { priority: infinity }),
+          '235:32',
         ),
       })
     }
@@ -322,8 +333,8 @@ export function hear(given2: Work_, clone: number, r: number, h: number, task: T
   if (said.moment !== 'post') {
     return work
   }
-  for (const m of itemAt(work.acts, r, '235:12').items) {
-    if (itemAt(work.actions, m, '236:8').key.interval > 0 && itemAt(work.actions, m, '236:45').task !== 'Cancel') {
+  for (const m of itemAt(work.acts, r, '238:12').items) {
+    if (itemAt(work.actions, m, '239:8').key.interval > 0 && itemAt(work.actions, m, '239:45').task !== 'Cancel') {
       work = tie(work, b, m, setOf<Bond>(['After']))
     }
   }

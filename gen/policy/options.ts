@@ -1,15 +1,15 @@
 // Written by `npm run gen` from spec/policy/options.mu. Do not edit.
 
 import { partialOps } from '../../src/core/partial.ts'
-import { maker } from '../../src/core/value.ts'
+import { type List, maker } from '../../src/core/value.ts'
 import type { Cib } from '../policy/cib.ts'
 import type { Options, Placement, Policy } from '../policy/state.ts'
-import { merged, nobody, time, truth, word } from '../policy/values.ts'
+import { type Block, merged, nobody, time, truth, word } from '../policy/values.ts'
 
 /** Cluster options, with their defaults; some have an older name, too. */
 
 const file = 'spec/policy/options.mu'
-const { div } = partialOps(file)
+const { div, int } = partialOps(file)
 
 const Options$ = maker<Options>(
   'quorate',
@@ -17,6 +17,9 @@ const Options$ = maker<Options>(
   'fencing',
   'devices',
   'startupFencing',
+  'unfencing',
+  'priorityDelay',
+  'shutdownLock',
   'fencesRemote',
   'concurrentFencing',
   'fenceAction',
@@ -40,8 +43,13 @@ export function optionsOf(cib: Cib): Options {
     fencing,
     devices: truth(given2, 'have-watchdog', false) || cib.resources.items.some(r => r.class === 'stonith'),
     startupFencing: fencing && truth(given2, 'startup-fencing', true),
+    unfencing: unfences(cib),
+    priorityDelay: div(int(time(given2, 'priority-fencing-delay', 0) + 500, '17:21'), 1000, '17:20'),
+    shutdownLock: truth(given2, 'shutdown-lock', false)
+      ? div(int(time(given2, 'shutdown-lock-limit', 0) + 500, '19:18'), 1000, '19:17')
+      : null,
     fencesRemote: truth(given2, 'fence-remote-without-quorum', false),
-    concurrentFencing: truth(given2, 'concurrent-fencing', false),
+    concurrentFencing: truth(given2, 'concurrent-fencing', true),
     fenceAction: word(given2, 'fencing-action', word(given2, 'stonith-action', 'reboot')),
     symmetric: truth(given2, 'symmetric-cluster', true),
     probes: truth(given2, 'enable-startup-probes', true),
@@ -50,16 +58,16 @@ export function optionsOf(cib: Cib): Options {
     stopRemoved: truth(given2, 'stop-removed-resources', truth(given2, 'stop-orphan-resources', true)),
     cancelRemoved: truth(given2, 'cancel-removed-actions', truth(given2, 'stop-orphan-actions', true)),
     placement: placementOf(word(given2, 'placement-strategy', 'default')),
-    pending: div(time(given2, 'node-pending-timeout', 0), 1000, '26:14'),
+    pending: div(time(given2, 'node-pending-timeout', 0), 1000, '31:14'),
   })
 }
 
-/** Fencing is on, and nothing can do it: then nothing is touched. (spec/policy/options.mu:31) */
+/** Fencing is on, and nothing can do it: then nothing is touched. (spec/policy/options.mu:36) */
 export function unarmed(options: Options): boolean {
   return options.fencing && !options.devices
 }
 
-/** spec/policy/options.mu:33 */
+/** spec/policy/options.mu:38 */
 export function placementOf(name2: string): Placement {
   if (name2 === 'utilization') return 'ByRoom'
   if (name2 === 'balanced') return 'Balanced'
@@ -67,7 +75,7 @@ export function placementOf(name2: string): Placement {
   return 'ByScore'
 }
 
-/** Nodes without quorum fence each other only if they are told to, or once had it. (spec/policy/options.mu:41) */
+/** Nodes without quorum fence each other only if they are told to, or once had it. (spec/policy/options.mu:46) */
 export function policyOf(cib: Cib, name2: string, fencing: boolean): Policy {
   if (name2 === 'ignore') {
     return 'Ignore'
@@ -79,4 +87,19 @@ export function policyOf(cib: Cib, name2: string, fencing: boolean): Policy {
     return 'DemoteAll'
   }
   return (name2 === 'fence' || name2 === 'suicide') && fencing && (cib.panics || cib.quorate) ? 'FenceAll' : 'Halt'
+}
+
+/**
+ * It is enough that one device provides unfencing, or that one resource asks for it.
+ * (spec/policy/options.mu:54)
+ */
+export function unfences(cib: Cib): boolean {
+  return namesUnfencing(cib.resourceDefaults) || cib.resources.items.some(r => namesUnfencing(r.meta))
+}
+
+/** spec/policy/options.mu:56 */
+export function namesUnfencing(blocks: List<Block>): boolean {
+  return blocks.items.some(
+    b => word(b.values, 'provides', '') === 'unfencing' || word(b.values, 'requires', '') === 'unfencing'
+  )
 }

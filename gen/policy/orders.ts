@@ -1,10 +1,10 @@
 // Written by `npm run gen` from spec/policy/orders.mu. Do not edit.
 
-import { alter, given, size, union } from '../../src/core/ops.ts'
+import { alter, emptySet, size, union } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
-import { type SortedSet, maker, setOf } from '../../src/core/value.ts'
-import { order, orderTasks, plain, withAction } from '../policy/actions.ts'
-import type { Order } from '../policy/cib.ts'
+import { List, type SortedSet, maker, setOf } from '../../src/core/value.ts'
+import { eventOn, order, orderTasks, plain, withAction } from '../policy/actions.ts'
+import type { Among, Order } from '../policy/cib.ts'
 import type { Bond, End, Key, Task, Work_ } from '../policy/state.ts'
 import { score } from '../policy/values.ts'
 
@@ -13,7 +13,6 @@ import { score } from '../policy/values.ts'
 const file = 'spec/policy/orders.mu'
 const { itemAt, replaceAt } = partialOps(file)
 
-const Key$ = maker<Key>('task', 'interval', 'about', 'moment')
 const Any$ = maker<End>('kind', 'resource', 'key')
 const Done$ = maker<End>('kind', 'action')
 
@@ -41,64 +40,128 @@ export function inverse(task: Task): Task {
 export function withOrder(given2: Work_, o: Order): Work_ {
   const first2 = taskOf(o.firstTask)
   const next = taskOf(o.nextTask)
-  const both = o.strength !== 'Serialize' && (o.symmetrical ?? true)
-  const bonds = given(
-    o.strength,
-    it =>
-      it === 'Mandatory'
-        ? !both
-            ? setOf<Bond>(['After', 'OneWay'])
-            : first2 === 'Start' || first2 === 'Promote'
-                ? setOf<Bond>(['After', 'Implies', 'Blocks'])
-                : setOf<Bond>(['After', 'Implies'])
-        : setOf<Bond>(['After']),
-  )
   const least2 = leastOf(given2, o)
-  const up = least2 > 0 ? enough(given2, o, least2, bonds) : orderTasks(given2, o.first, first2, o.next, next, bonds)
-  if (!both) {
-    return up
-  }
-  const back = o.strength === 'Mandatory' ? setOf<Bond>(['After', 'Implied']) : setOf<Bond>(['After'])
-  return orderTasks(up, o.next, inverse(next), o.first, inverse(first2), back)
+  const up = least2 === 0
+    ? orderTasks(given2, o.first, first2, o.next, next, forwards(o))
+    : enough(
+        given2,
+        alter(plain('Enough'), { moment: o.name }),
+        least2,
+        new List<End>(
+          itemAt(given2.resources, o.first, '34:38').members.items.map(
+            i => Any$({ kind: 'Any', resource: i, key: plain(first2) })
+          ),
+        ),
+        Any$({ kind: 'Any', resource: o.next, key: plain(next) }),
+        forwards(o),
+      )
+  return orderTasks(up, o.next, inverse(next), o.first, inverse(first2), backwards(o))
 }
 
-/** spec/policy/orders.mu:42 */
+/** spec/policy/orders.mu:41 */
+export function withOrderAmong(given2: Work_, among2: Among): Work_ {
+  const o = among2.order
+  const first2 = taskOf(o.firstTask)
+  const next = taskOf(o.nextTask)
+  const up = oneOfSet(
+    given2,
+    among2.firstSet,
+    among2.neighbours,
+    o.first,
+    first2,
+    Any$({ kind: 'Any', resource: o.next, key: plain(next) }),
+    forwards(o),
+  )
+  return oneOfSet(
+    up,
+    among2.nextSet,
+    among2.neighbours,
+    o.next,
+    inverse(next),
+    Any$({ kind: 'Any', resource: o.first, key: plain(inverse(first2)) }),
+    backwards(o),
+  )
+}
+
+/** What stops is waited for in whole, whatever the set says. (spec/policy/orders.mu:58) */
+export function oneOfSet(
+  work: Work_,
+  name2: string | null,
+  neighbours: boolean,
+  r: number,
+  task: Task,
+  next: End,
+  bonds: SortedSet<Bond>,
+): Work_ {
+  if (name2 !== null) {
+    if (rises(task) && size(bonds) !== 0) {
+      return enough(
+        work,
+        alter(plain('OneOfSet'), { moment: name2 }),
+        1,
+        List.of<End>(Any$({ kind: 'Any', resource: r, key: plain(task) })),
+        next,
+        bonds,
+      )
+    }
+  }
+  {
+    return neighbours ? order(work, Any$({ kind: 'Any', resource: r, key: plain(task) }), next, bonds) : work
+  }
+}
+
+/** spec/policy/orders.mu:72 */
+export function rises(task: Task): boolean {
+  return task === 'Start' || task === 'Promote'
+}
+
+/** spec/policy/orders.mu:74 */
+export function forwards(o: Order): SortedSet<Bond> {
+  const it = o.strength
+  if (it === 'Mandatory') return !(o.symmetrical ?? true)
+    ? setOf<Bond>(['After', 'OneWay'])
+    : rises(taskOf(o.firstTask)) ? setOf<Bond>(['After', 'Implies', 'Blocks']) : setOf<Bond>(['After', 'Implies'])
+  if (it === 'Optional') return setOf<Bond>(['After'])
+  return setOf<Bond>(['Serial'])
+}
+
+/** spec/policy/orders.mu:83 */
+export function backwards(o: Order): SortedSet<Bond> {
+  return o.strength === 'Serialize' || !(o.symmetrical ?? true)
+    ? emptySet<Bond>()
+    : o.strength === 'Mandatory' ? setOf<Bond>(['After', 'Implied']) : setOf<Bond>(['After'])
+}
+
+/** spec/policy/orders.mu:90 */
 export function leastOf(work: Work_, o: Order): number {
-  const resource = itemAt(work.resources, o.first, '43:18')
+  const resource = itemAt(work.resources, o.first, '91:18')
   if (resource.sort !== 'Clone') {
     return 0
   }
   return score(resource.meta, 'clone-min', o.requireAll ? 0 : 1)
 }
 
-/** An event for when so many instances are there. (spec/policy/orders.mu:49) */
-export function enough(given2: Work_, o: Order, least2: number, bonds: SortedSet<Bond>): Work_ {
-  const a = size(given2.actions)
-  let work: Work_ = withAction(
-    given2,
-    null,
-    Key$({ task: 'Enough', interval: 0, about: null, moment: o.name }),
-    null,
-    true,
-  )
+/** An event for when so many of these are there. (spec/policy/orders.mu:97) */
+export function enough(
+  given2: Work_,
+  key: Key,
+  least2: number,
+  firsts: List<End>,
+  next: End,
+  bonds: SortedSet<Bond>,
+): Work_ {
+  const a = eventOn(given2, key, null) ?? size(given2.actions)
+  let work: Work_ = a < size(given2.actions) ? given2 : withAction(given2, null, key, null, true)
   work = alter(work, {
-    actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '52:3'), { pseudo: true }), '52:3'),
+    actions: replaceAt(
+      work.actions,
+      a,
+      alter(itemAt(work.actions, a, '100:22'), { pseudo: true, least: least2 }),
+      '100:3',
+    ),
   })
-  work = alter(work, {
-    actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '53:3'), { least: least2 }), '53:3'),
-  })
-  for (const i of itemAt(work.resources, o.first, '54:12').members.items) {
-    work = order(
-      work,
-      Any$({ kind: 'Any', resource: i, key: plain(taskOf(o.firstTask)) }),
-      Done$({ kind: 'Done', action: a }),
-      setOf<Bond>(['Counts', 'ShowsNext']),
-    )
+  for (const first2 of firsts.items) {
+    work = order(work, first2, Done$({ kind: 'Done', action: a }), setOf<Bond>(['Counts', 'ShowsNext']))
   }
-  return order(
-    work,
-    Done$({ kind: 'Done', action: a }),
-    Any$({ kind: 'Any', resource: o.next, key: plain(taskOf(o.nextTask)) }),
-    union(bonds, setOf<Bond>(['Blocks'])),
-  )
+  return order(work, Done$({ kind: 'Done', action: a }), next, union(bonds, setOf<Bond>(['Blocks'])))
 }

@@ -3,13 +3,15 @@
 import { alter, first, get, given, has, indices, size, sortBy, toSet } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import { List, maker, setOf } from '../../src/core/value.ts'
-import { act, order, orderTasks, plain, those } from '../policy/actions.ts'
+import { act, order, orderTasks, plain, those, tie } from '../policy/actions.ts'
+import type { Cause } from '../policy/causes.ts'
 import { cutOff } from '../policy/contact.ts'
 import { connectionTo } from '../policy/containers.ts'
 import { containerOf, lost } from '../policy/remotes.ts'
 import { containers } from '../policy/replicas.ts'
 import { perNode } from '../policy/resources.ts'
 import { type Bond, type End, type Work_, placeOf, stopped, topOf } from '../policy/state.ts'
+import { afterUnfencing } from '../policy/unfencing.ts'
 import { truth } from '../policy/values.ts'
 
 /** Probes: on each node somebody has to look whether a resource runs there, before it is started anywhere. */
@@ -17,22 +19,37 @@ import { truth } from '../policy/values.ts'
 const file = 'spec/policy/probes.mu'
 const { itemAt, nested, replaceAt } = partialOps(file)
 
+const CutOff$ = maker<Cause>('kind')
 const Any$ = maker<End>('kind', 'resource', 'key')
 const Done$ = maker<End>('kind', 'action')
 
-/** spec/policy/probes.mu:12 */
+/** spec/policy/probes.mu:13 */
 export function withProbes(given2: Work_): Work_ {
   let work: Work_ = given2
   if (!work.options.probes) {
     return work
   }
-  for (const h of indices(work.hosts).items) {
-    if (!itemAt(work.hosts, h, '16:12').online && cutOff(work, h)) {
-      work = lost(work, h)
+  for (const r of work.top.items) {
+    if (itemAt(work.resources, r, '17:8').sort === 'Clone') {
+      work = alter(work, {
+        resources: replaceAt(
+          work.resources,
+          r,
+          alter(itemAt(work.resources, r, '18:7'), {
+            members: new List<number>(sortBy(itemAt(work.resources, r, '18:48').members.items, i => [i])),
+          }),
+          '18:7',
+        ),
+      })
     }
-    if (itemAt(work.hosts, h, '17:8').online && !itemAt(work.hosts, h, '17:37').unclean && !spared(work, h)) {
-      for (const r of work.top.items) {
-        work = probe(work, r, h)
+  }
+  for (const h of indices(work.hosts).items) {
+    if (!itemAt(work.hosts, h, '22:12').online && cutOff(work, h)) {
+      work = lost(work, h, CutOff$({ kind: 'CutOff' }))
+    }
+    if (itemAt(work.hosts, h, '23:8').online && !itemAt(work.hosts, h, '23:37').unclean && !spared(work, h)) {
+      for (const r2 of work.top.items) {
+        work = probe(work, r2, h)
       }
     }
   }
@@ -41,20 +58,20 @@ export function withProbes(given2: Work_): Work_ {
 
 /**
  * Nobody looks for anything on nodes beyond the ring that say so, if they can be fenced.
- * (spec/policy/probes.mu:25)
+ * (spec/policy/probes.mu:31)
  */
 export function spared(work: Work_, h: number): boolean {
-  const host = itemAt(work.hosts, h, '26:14')
+  const host = itemAt(work.hosts, h, '32:14')
   return host.reach !== 'Member' &&
     (host.reach === 'Guest' || work.options.fencing) &&
     !truth(host.attributes, 'resource-discovery-enabled', true)
 }
 
-/** spec/policy/probes.mu:33 */
+/** spec/policy/probes.mu:39 */
 export function probe(given2: Work_, r: number, h: number): Work_ {
   return nested(
     () => {
-      const resource = itemAt(given2.resources, r, '34:18')
+      const resource = itemAt(given2.resources, r, '40:18')
       if (resource.sort === 'Clone' && !resource.unique) {
         return probe(given2, anyInstance(given2, r, h), h)
       }
@@ -70,16 +87,16 @@ export function probe(given2: Work_, r: number, h: number): Work_ {
       }
       return work
     },
-    '33:1',
+    '39:1',
   )
 }
 
-/** spec/policy/probes.mu:45 */
+/** spec/policy/probes.mu:51 */
 export function inBundle(given2: Work_, bundle: number, h: number): Work_ {
   return nested(
     () => {
       let work: Work_ = given2
-      for (const p of itemAt(work.resources, bundle, '47:12').replicas.items) {
+      for (const p of itemAt(work.resources, bundle, '53:12').replicas.items) {
         const a = p.address
         if (a !== null) {
           work = probe(work, a, h)
@@ -109,13 +126,13 @@ export function inBundle(given2: Work_, bundle: number, h: number): Work_ {
       }
       return work
     },
-    '45:1',
+    '51:1',
   )
 }
 
 /**
  * Where a node has room for one replica, nobody starts there before it is known that no other runs there.
- * (spec/policy/probes.mu:66)
+ * (spec/policy/probes.mu:72)
  */
 export function apart(given2: Work_, bundle: number, container: number, h: number): Work_ {
   if (perNode(given2, bundle) > 1 || size(those(given2, container, plain('Monitor'), h)) === 0) {
@@ -132,7 +149,7 @@ export function apart(given2: Work_, bundle: number, container: number, h: numbe
 
 /**
  * It has to be known where a container is before anybody looks who is connected to it.
- * (spec/policy/probes.mu:80)
+ * (spec/policy/probes.mu:86)
  */
 export function afterContainer(given2: Work_, container: number, connection: number, h: number): Work_ {
   let work: Work_ = given2
@@ -149,39 +166,37 @@ export function afterContainer(given2: Work_, container: number, connection: num
 
 /**
  * Of an anonymous clone one instance is enough: one that was looked for there, one that will be there, or the first.
- * (spec/policy/probes.mu:92)
+ * (spec/policy/probes.mu:98)
  */
 export function anyInstance(work: Work_, clone: number, h: number): number {
-  const all = new List<number>(
-    sortBy(itemAt(work.resources, clone, '93:25').members.items, i => [itemAt(work.resources, i, '93:58').number ?? 0]),
-  )
-  const seen = first(new List<number>(all.items.filter(i2 => probedOn(work, i2, h))))
-  const comes = first(new List<number>(all.items.filter(i3 => placeOf(work, i3) === h)))
-  return seen ?? comes ?? itemAt(all, 0, '96:27')
+  const all = itemAt(work.resources, clone, '99:13').members
+  const seen = first(new List<number>(all.items.filter(i => probedOn(work, i, h))))
+  const comes = first(new List<number>(all.items.filter(i2 => placeOf(work, i2) === h)))
+  return seen ?? comes ?? itemAt(all, 0, '102:27')
 }
 
-/** spec/policy/probes.mu:99 */
+/** spec/policy/probes.mu:105 */
 export function probedOn(work: Work_, r: number, h: number): boolean {
   return nested(
     () => {
-      return size(itemAt(work.resources, r, '104:6').members) === 0
-        ? has(itemAt(work.resources, r, '104:48').probed, h)
-        : itemAt(work.resources, r, '105:20').members.items.some(m => probedOn(work, m, h))
+      return size(itemAt(work.resources, r, '110:6').members) === 0
+        ? has(itemAt(work.resources, r, '110:48').probed, h)
+        : itemAt(work.resources, r, '111:20').members.items.some(m => probedOn(work, m, h))
     },
-    '99:1',
+    '105:1',
   )
 }
 
-/** spec/policy/probes.mu:107 */
+/** spec/policy/probes.mu:113 */
 export function known(work: Work_, r: number, h: number): boolean {
-  const resource = itemAt(work.resources, r, '108:18')
-  const discovery = get(resource.discovery, h) ?? (itemAt(work.hosts, h, '109:53').closed ? 'Never' : 'Always')
-  const exclusive = resource.exclusive || itemAt(work.resources, topOf(work, r), '110:41').exclusive
+  const resource = itemAt(work.resources, r, '114:18')
+  const discovery = get(resource.discovery, h) ?? (itemAt(work.hosts, h, '115:53').closed ? 'Never' : 'Always')
+  const exclusive = resource.exclusive || itemAt(work.resources, topOf(work, r), '116:41').exclusive
   const onRing = resource.device || resource.connects !== null
-  if (onRing && itemAt(work.hosts, h, '112:17').reach !== 'Member') {
+  if (onRing && itemAt(work.hosts, h, '118:17').reach !== 'Member') {
     return true
   }
-  if (itemAt(work.hosts, h, '113:6').reach === 'Guest' && connectionTo(work, r) !== null) {
+  if (itemAt(work.hosts, h, '119:6').reach === 'Guest' && connectionTo(work, r) !== null) {
     return true
   }
   const inside = resource.container !== null && resource.connects === null
@@ -194,23 +209,23 @@ export function known(work: Work_, r: number, h: number): boolean {
 
 /**
  * In a guest that stops nothing runs any more, and in one that is stopped nothing does; it has to be known first that it is.
- * (spec/policy/probes.mu:120)
+ * (spec/policy/probes.mu:126)
  */
 export function probeIn(given2: Work_, r: number, h: number): Work_ {
   const c = containerOf(given2, h)
   if (c === null) return probeOne(given2, r, h)
-  return itemAt(given2.resources, c, '123:8').role === stopped
+  return itemAt(given2.resources, c, '129:8').role === stopped
     ? behindProbe(given2, c, topOf(given2, r))
     : ends(given2, c, h)
         ? orderTasks(given2, c, 'Stop', topOf(given2, r), 'Start', setOf<Bond>(['After']))
         : probeOne(given2, r, h)
 }
 
-/** spec/policy/probes.mu:128 */
+/** spec/policy/probes.mu:134 */
 export function behindProbe(work: Work_, container: number, r: number): Work_ {
-  const h = itemAt(work.resources, container, '128:66').place
+  const h = itemAt(work.resources, container, '134:66').place
   if (h !== null) {
-    if (!has(itemAt(work.resources, container, '129:26').probed, h)) {
+    if (!has(itemAt(work.resources, container, '135:26').probed, h)) {
       return orderTasks(work, container, 'Monitor', r, 'Start', setOf<Bond>(['After']))
     }
   }
@@ -219,32 +234,34 @@ export function behindProbe(work: Work_, container: number, r: number): Work_ {
   }
 }
 
-/** spec/policy/probes.mu:133 */
+/** spec/policy/probes.mu:139 */
 export function ends(work: Work_, c: number, h: number): boolean {
-  const container = itemAt(work.resources, c, '134:19')
+  const container = itemAt(work.resources, c, '140:19')
   const moves = given(
     container.place,
     it => it !== null ? container.role > stopped && !has(toSet(container.active), it) : false,
   )
-  return itemAt(work.hosts, h, '139:10').renewed ||
-    itemAt(work.hosts, h, '139:35').unclean ||
+  return itemAt(work.hosts, h, '145:10').renewed ||
+    itemAt(work.hosts, h, '145:35').unclean ||
     container.failed ||
     container.next === stopped ||
     moves
 }
 
-/** spec/policy/probes.mu:142 */
+/** spec/policy/probes.mu:148 */
 export function probeOne(given2: Work_, r: number, h: number): Work_ {
   const made = act(given2, r, plain('Monitor'), h, false)
-  let work: Work_ = made.work
-  const key = made.action
-  work = alter(work, {
-    actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '145:3'), { optional: false }), '145:3'),
-  })
+  let work: Work_ = afterUnfencing(made.work, r, made.action, 'After')
+  if (itemAt(work.actions, made.action, '151:6').optional) {
+    const key = made.action
+    work = alter(work, {
+      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '151:43'), { optional: false }), '151:43'),
+    })
+  }
   const top = topOf(work, r)
-  const whole = itemAt(work.resources, top, '147:18').sort === 'Clone' ? top : r
-  const bonds = itemAt(work.actions, made.action, '149:8').runnable ||
-    size(itemAt(work.resources, whole, '149:46').active) !== 0
+  const whole = itemAt(work.resources, top, '153:18').sort === 'Clone' ? top : r
+  const bonds = itemAt(work.actions, made.action, '155:8').runnable ||
+    size(itemAt(work.resources, whole, '155:46').active) !== 0
     ? setOf<Bond>(['After'])
     : setOf<Bond>(['After', 'Blocks'])
   work = order(
@@ -253,10 +270,8 @@ export function probeOne(given2: Work_, r: number, h: number): Work_ {
     Any$({ kind: 'Any', resource: whole, key: plain('Start') }),
     bonds,
   )
-  return order(
-    work,
-    Done$({ kind: 'Done', action: made.action }),
-    Any$({ kind: 'Any', resource: whole, key: plain('Reload') }),
-    setOf<Bond>(['After']),
-  )
+  for (const a of those(work, whole, plain('Reload'), null).items) {
+    work = tie(work, made.action, a, setOf<Bond>(['After']))
+  }
+  return work
 }

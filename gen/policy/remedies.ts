@@ -2,7 +2,9 @@
 
 import { alter, append, given, negate } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
+import { maker } from '../../src/core/value.ts'
 import { act, plain } from '../policy/actions.ts'
+import type { Cause } from '../policy/causes.ts'
 import { prefer } from '../policy/preferences.ts'
 import { lost } from '../policy/remotes.ts'
 import { infinity } from '../policy/scores.ts'
@@ -13,6 +15,10 @@ import { type Work_, stopped } from '../policy/state.ts'
 const file = 'spec/policy/remedies.mu'
 const { itemAt, replaceAt } = partialOps(file)
 
+const FailedThere$ = maker<Cause>('kind', 'resource')
+const ConnectionFailed$ = maker<Cause>('kind')
+const ActiveThere$ = maker<Cause>('kind', 'resource', 'revocable')
+
 /** spec/policy/remedies.mu:9 */
 export function remedied(given2: Work_, r: number, h: number, remedy: string, known: boolean): Work_ {
   let work: Work_ = given2
@@ -22,14 +28,19 @@ export function remedied(given2: Work_, r: number, h: number, remedy: string, kn
     })
     work = act(work, r, plain('Demote'), h, false).work
   } else if (remedy === 'fence') {
-    work = lost(work, h)
+    work = lost(work, h, FailedThere$({ kind: 'FailedThere', resource: r }))
   } else if (remedy === 'reset') {
     work = disconnected(work, r, h, known)
   } else if (remedy === 'container') {
     work = contained(work, r, h, known)
   } else if (remedy === 'standby') {
     work = alter(work, {
-      hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '19:18'), { standby: true }), '19:18'),
+      hosts: replaceAt(
+        work.hosts,
+        h,
+        alter(itemAt(work.hosts, h, '19:35'), { standby: true, failStandby: true }),
+        '19:18',
+      ),
     })
   } else if (remedy === 'block') {
     work = alter(work, {
@@ -75,7 +86,7 @@ export function disconnected(given2: Work_, r: number, h: number, known: boolean
       if (work.options.fencing &&
         itemAt(work.hosts, n, '45:11').reach === 'Remote' &&
         !itemAt(work.hosts, n, '46:15').fenced) {
-        work = lost(work, n)
+        work = lost(work, n, ConnectionFailed$({ kind: 'ConnectionFailed' }))
         break matched
       }
     }
@@ -122,7 +133,7 @@ export function withLoss(given2: Work_, r: number, h: number): Work_ {
     work = alter(work, {
       resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '73:7'), { stops: true }), '73:7'),
     })
-    work = lost(work, h)
+    work = lost(work, h, ActiveThere$({ kind: 'ActiveThere', resource: r, revocable: false }))
   } else {
     if (work.options.fencing) {
       const fails = given(
@@ -134,7 +145,7 @@ export function withLoss(given2: Work_, r: number, h: number): Work_ {
           hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '83:24'), { heard: false }), '83:24'),
         })
       }
-      work = lost(work, h)
+      work = lost(work, h, ActiveThere$({ kind: 'ActiveThere', resource: r, revocable: !fails }))
     }
   }
   return work

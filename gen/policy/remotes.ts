@@ -1,8 +1,9 @@
 // Written by `npm run gen` from spec/policy/remotes.mu. Do not edit.
 
-import { alter, given, has, indices, negate, size, toSet } from '../../src/core/ops.ts'
+import { alter, append, given, has, indices, negate, size, toSet } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import { List, compare } from '../../src/core/value.ts'
+import type { Cause } from '../policy/causes.ts'
 import type { Failures, Promotion } from '../policy/cib.ts'
 import { preferOne } from '../policy/preferences.ts'
 import { infinity } from '../policy/scores.ts'
@@ -17,47 +18,46 @@ import { merged, nobody, truth, word } from '../policy/values.ts'
 const file = 'spec/policy/remotes.mu'
 const { itemAt, replaceAt } = partialOps(file)
 
-/** spec/policy/remotes.mu:9 */
+/** spec/policy/remotes.mu:10 */
 export function containerOf(work: Work_, h: number): number | null {
-  const r = itemAt(work.hosts, h, '9:50').connection
-  if (r !== null) return itemAt(work.resources, r, '10:14').container
+  const r = itemAt(work.hosts, h, '10:50').connection
+  if (r !== null) return itemAt(work.resources, r, '11:14').container
   return null
 }
 
-/** Who is there, or will be as soon as its container is. (spec/policy/remotes.mu:15) */
+/** Who is there, or will be as soon as its container is. (spec/policy/remotes.mu:16) */
 export function reachable(h: Host): boolean {
   return h.online || h.reach === 'Guest' && !h.renewed
 }
 
-/** Its history says something once its connection is known to be up. (spec/policy/remotes.mu:20) */
+/** Its history says something once its connection is known to be up. (spec/policy/remotes.mu:21) */
 export function legible(work: Work_, h: number): boolean {
-  const r = itemAt(work.hosts, h, '20:46').connection
+  const r = itemAt(work.hosts, h, '21:46').connection
   if (r === null) return false
-  return itemAt(work.resources, r, '23:5').role === started &&
-    given(
-      itemAt(work.resources, r, '24:17').container,
-      it => it !== null ? itemAt(work.resources, it, '25:20').role === started : true,
-    )
+  const c = itemAt(work.resources, r, '23:20').container
+  if (c !== null) return itemAt(work.resources, r, '24:16').role === started &&
+    itemAt(work.resources, c, '24:54').role === started
+  return itemAt(work.resources, r, '25:13').role === started || work.options.shutdownLock !== null
 }
 
-/** What its connection says of a node. (spec/policy/remotes.mu:31) */
+/** What its connection says of a node. (spec/policy/remotes.mu:30) */
 export function reached(given2: Work_, h: number): Work_ {
-  const r = itemAt(given2.hosts, h, '31:47').connection
+  const r = itemAt(given2.hosts, h, '30:47').connection
   if (r === null) return given2
   return withHost(
     given2,
     h,
-    byConnection(given2, itemAt(given2.hosts, h, '33:53'), itemAt(given2.resources, r, '33:69')),
+    byConnection(given2, itemAt(given2.hosts, h, '32:53'), itemAt(given2.resources, r, '32:69')),
   )
 }
 
-/** spec/policy/remotes.mu:36 */
+/** spec/policy/remotes.mu:35 */
 export function byConnection(work: Work_, host: Host, connection: Resource): Host {
   const up = connection.role === started
   const seen = alter(host, { online: host.online || up, shutdown: host.shutdown || up && connection.next === stopped })
   const inside = given(
     connection.container,
-    it => it !== null ? List.of<Resource>(itemAt(work.resources, it, '40:17')) : List.of<Resource>(),
+    it => it !== null ? List.of<Resource>(itemAt(work.resources, it, '39:17')) : List.of<Resource>(),
   )
   if (inside.items.some(c => c.failed)) {
     return alter(seen, { online: false, renewed: true })
@@ -70,14 +70,14 @@ export function byConnection(work: Work_, host: Host, connection: Resource): Hos
   }
   const lost2 = size(inside) !== 0 &&
     size(connection.active) === 1 &&
-    connection.active.items.every(n => itemAt(work.hosts, n, '51:42').unclean && !itemAt(work.hosts, n, '51:72').online)
+    connection.active.items.every(n => itemAt(work.hosts, n, '50:42').unclean && !itemAt(work.hosts, n, '50:72').online)
   return lost2 ? alter(seen, { online: false, renewed: true }) : seen
 }
 
-/** What its own state says of it. (spec/policy/remotes.mu:56) */
+/** What its own state says of it. (spec/policy/remotes.mu:55) */
 export function heard(given2: Work_, h: number): Work_ {
-  const host = itemAt(given2.hosts, h, '57:14')
-  const managed = given(host.connection, it => it !== null ? itemAt(given2.resources, it, '59:16').managed : true)
+  const host = itemAt(given2.hosts, h, '56:14')
+  const managed = given(host.connection, it => it !== null ? itemAt(given2.resources, it, '58:16').managed : true)
   const clean = host.renewed ? host : alter(host, { unclean: false, heard: true })
   return withHost(
     given2,
@@ -91,26 +91,26 @@ export function heard(given2: Work_, h: number): Work_ {
   )
 }
 
-/** spec/policy/remotes.mu:75 */
+/** spec/policy/remotes.mu:74 */
 export function withHost(given2: Work_, h: number, host: Host): Work_ {
   let work: Work_ = given2
-  work = alter(work, { hosts: replaceAt(work.hosts, h, host, '77:3') })
+  work = alter(work, { hosts: replaceAt(work.hosts, h, host, '76:3') })
   return work
 }
 
-/** Who is to shut down is disconnected. (spec/policy/remotes.mu:82) */
+/** Who is to shut down is disconnected. (spec/policy/remotes.mu:81) */
 export function withConnections(given2: Work_, unread: List<number>): Work_ {
   let work: Work_ = given2
   for (const h of indices(given2.hosts).items) {
-    const r = itemAt(work.hosts, h, '85:11').connection
+    const r = itemAt(work.hosts, h, '84:11').connection
     if (r !== null) {
-      if (itemAt(work.hosts, h, '87:12').shutdown) {
+      if (itemAt(work.hosts, h, '86:12').shutdown) {
         work = alter(work, {
           resources: replaceAt(
             work.resources,
             r,
-            alter(itemAt(work.resources, r, '87:37'), { next: stopped }),
-            '87:37',
+            alter(itemAt(work.resources, r, '86:37'), { next: stopped }),
+            '86:37',
           ),
         })
       }
@@ -124,17 +124,17 @@ export function withConnections(given2: Work_, unread: List<number>): Work_ {
   return work
 }
 
-/** What agents once said there does not count. (spec/policy/remotes.mu:97) */
+/** What agents once said there does not count. (spec/policy/remotes.mu:96) */
 export function unheard(given2: Work_, h: number): Work_ {
   let work: Work_ = given2
-  const node = itemAt(work.cib.nodes, h, '99:14')
+  const node = itemAt(work.cib.nodes, h, '98:14')
   work = alter(work, {
     cib: alter(work.cib, {
       nodes: replaceAt(
         work.cib.nodes,
         h,
         alter(node, { promotions: List.of<Promotion>(), failures: List.of<Failures>() }),
-        '100:3',
+        '99:3',
       ),
     }),
   })
@@ -142,8 +142,8 @@ export function unheard(given2: Work_, h: number): Work_ {
     hosts: replaceAt(
       work.hosts,
       h,
-      alter(itemAt(work.hosts, h, '101:3'), { attributes: merged(node.permanent, nobody) }),
-      '101:3',
+      alter(itemAt(work.hosts, h, '100:3'), { attributes: merged(node.permanent, nobody) }),
+      '100:3',
     ),
   })
   return work
@@ -151,49 +151,54 @@ export function unheard(given2: Work_, h: number): Work_ {
 
 /**
  * A node that nobody can tell the state of. A guest is fenced by a new start of what it runs in.
- * (spec/policy/remotes.mu:108)
+ * (spec/policy/remotes.mu:107)
  */
-export function lost(given2: Work_, h: number): Work_ {
+export function lost(given2: Work_, h: number, cause: Cause): Work_ {
   let work: Work_ = given2
   const c = containerOf(given2, h)
   if (c !== null) {
-    const container = itemAt(work.resources, c, '112:23')
+    const container = itemAt(work.resources, c, '111:23')
     if (!container.failed && container.managed) {
       work = alter(work, {
-        hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '114:9'), { renewed: true }), '114:9'),
+        hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '113:9'), { renewed: true }), '113:9'),
       })
       work = alter(work, {
-        resources: replaceAt(work.resources, c, alter(itemAt(work.resources, c, '115:9'), { failed: true }), '115:9'),
+        resources: replaceAt(work.resources, c, alter(itemAt(work.resources, c, '114:9'), { failed: true }), '114:9'),
       })
       work = alter(work, {
-        resources: replaceAt(work.resources, c, alter(itemAt(work.resources, c, '116:9'), { stops: true }), '116:9'),
+        resources: replaceAt(work.resources, c, alter(itemAt(work.resources, c, '115:9'), { stops: true }), '115:9'),
       })
     }
   } else {
+    const host = itemAt(work.hosts, h, '119:18')
+    if (host.cause === null && (host.reach === 'Remote' || !host.unclean)) {
+      work = alter(work, { hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '121:9'), { cause }), '121:9') })
+      work = alter(work, { losses: append(work.losses, h) })
+    }
     work = alter(work, {
-      hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '120:7'), { unclean: true }), '120:7'),
+      hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '124:7'), { unclean: true }), '124:7'),
     })
-    if (itemAt(work.hosts, h, '121:10').reach === 'Remote') {
+    if (itemAt(work.hosts, h, '125:10').reach === 'Remote') {
       work = alter(work, {
-        hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '121:42'), { renewed: true }), '121:42'),
+        hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '125:42'), { renewed: true }), '125:42'),
       })
     }
   }
   return work
 }
 
-/** spec/policy/remotes.mu:127 */
+/** spec/policy/remotes.mu:131 */
 export function mayFence(work: Work_, h: number): boolean {
   const c = containerOf(work, h)
-  if (c !== null) return itemAt(work.resources, c, '128:26').active.items.every(
-    n => itemAt(work.hosts, n, '128:52').online || byDevice(work, work.options, n)
+  if (c !== null) return itemAt(work.resources, c, '132:26').active.items.every(
+    n => itemAt(work.hosts, n, '132:52').online || byDevice(work, work.options, n)
   )
   return byDevice(work, work.options, h)
 }
 
 /**
  * Without quorum only who is with us; others may have connected to a remote node by now.
- * (spec/policy/remotes.mu:133)
+ * (spec/policy/remotes.mu:137)
  */
 export function byDevice(work: Work_, options: Options, h: number): boolean {
   if (!options.fencing || !options.devices) {
@@ -202,40 +207,40 @@ export function byDevice(work: Work_, options: Options, h: number): boolean {
   if (options.quorate || options.policy === 'Ignore') {
     return true
   }
-  return itemAt(work.hosts, h, '137:5').online &&
+  return itemAt(work.hosts, h, '141:5').online &&
     given(
-      itemAt(work.hosts, h, '138:17').connection,
+      itemAt(work.hosts, h, '142:17').connection,
       it =>
         it !== null
           ? options.fencesRemote ||
               indices(work.hosts).items.every(
-                n => itemAt(itemAt(work.resources, it, '141:49').scores, n, '141:49') === null ||
-                  itemAt(work.hosts, n, '141:88').online
+                n => itemAt(itemAt(work.resources, it, '145:49').scores, n, '145:49') === null ||
+                  itemAt(work.hosts, n, '145:88').online
               )
           : true,
     )
 }
 
-/** Only nodes on the ring can connect to others, or fence. (spec/policy/remotes.mu:149) */
+/** Only nodes on the ring can connect to others, or fence. (spec/policy/remotes.mu:153) */
 export function onRing(given2: Work_, r: number): Work_ {
   let work: Work_ = given2
   for (const h of indices(given2.hosts).items) {
-    if (itemAt(given2.hosts, h, '152:8').connection !== null &&
-      itemAt(itemAt(given2.resources, r, '152:46').scores, h, '152:46') !== null) {
+    if (itemAt(given2.hosts, h, '156:8').connection !== null &&
+      itemAt(itemAt(given2.resources, r, '156:46').scores, h, '156:46') !== null) {
       work = preferOne(work, r, h, negate(infinity), 'it has to run on the ring')
     }
   }
   return work
 }
 
-/** Once it is known where a connection goes, its node will be there, or will not. (spec/policy/remotes.mu:160) */
+/** Once it is known where a connection goes, its node will be there, or will not. (spec/policy/remotes.mu:164) */
 export function connected(given2: Work_, r: number): Work_ {
-  const h = itemAt(given2.resources, r, '160:49').connects
+  const h = itemAt(given2.resources, r, '164:49').connects
   if (h === null) return given2
-  return withHost(given2, h, expected(itemAt(given2.hosts, h, '162:42'), itemAt(given2.resources, r, '162:58')))
+  return withHost(given2, h, expected(itemAt(given2.hosts, h, '166:42'), itemAt(given2.resources, r, '166:58')))
 }
 
-/** spec/policy/remotes.mu:165 */
+/** spec/policy/remotes.mu:169 */
 export function expected(host: Host, connection: Resource): Host {
   return connection.place === null || connection.next === stopped
     ? alter(host, { shutdown: true })

@@ -60,6 +60,8 @@ const Resource$ = maker<Resource>(
   'inside',
   'cast',
   'needs',
+  'needsUnfencing',
+  'lock',
   'ignoresFailures',
   'priority',
   'promotion',
@@ -199,6 +201,11 @@ export function resourceOf(work: Work_, e: number, parent: number | null, number
     inside: null,
     cast: false,
     needs: needOf(options, word(meta, 'requires', ''), device || connects !== null),
+    needsUnfencing: options.unfencing &&
+      options.fencing &&
+      !device &&
+      word(meta, 'requires', connects === null ? 'unfencing' : 'quorum') === 'unfencing',
+    lock: null,
     ignoresFailures: false,
     priority: score(meta, 'priority', 0),
     promotion: 0,
@@ -224,50 +231,50 @@ export function resourceOf(work: Work_, e: number, parent: number | null, number
   })
 }
 
-/** The node that a resource connects to has its name. (spec/policy/resources.mu:123) */
+/** The node that a resource connects to has its name. (spec/policy/resources.mu:128) */
 export function nodeOf(work: Work_, entry: ResourceEntry): number | null {
   return entry.type !== 'remote' || entry.provider !== 'pacemaker'
     ? null
     : first(
         new List<number>(
           indices(work.hosts).items.filter(
-            h => itemAt(work.hosts, h, '128:52').name === entry.name &&
-              itemAt(work.hosts, h, '128:89').reach !== 'Member'
+            h => itemAt(work.hosts, h, '133:52').name === entry.name &&
+              itemAt(work.hosts, h, '133:89').reach !== 'Member'
           ),
         ),
       )
 }
 
-/** spec/policy/resources.mu:130 */
+/** spec/policy/resources.mu:135 */
 export function numberOf(value: Value | null): number | null {
   if (value !== null) return value.number
   return null
 }
 
-/** What runs inside of what. Groups and clones do so by their members. (spec/policy/resources.mu:136) */
+/** What runs inside of what. Groups and clones do so by their members. (spec/policy/resources.mu:141) */
 export function withContainers(given2: Work_): Work_ {
   let work: Work_ = given2
   for (const r of indices(given2.resources).items) {
-    const place = numberOf(get(itemAt(given2.resources, r, '139:30').meta, '#container'))
-    if (place !== null && size(itemAt(given2.resources, r, '140:26').members) === 0) {
+    const place = numberOf(get(itemAt(given2.resources, r, '144:30').meta, '#container'))
+    if (place !== null && size(itemAt(given2.resources, r, '145:26').members) === 0) {
       for (const c of indices(given2.resources).items) {
-        if (itemAt(given2.resources, c, '142:17').entry === place && c !== r) {
+        if (itemAt(given2.resources, c, '147:17').entry === place && c !== r) {
           work = alter(work, {
             resources: replaceAt(
               work.resources,
               r,
-              alter(itemAt(work.resources, r, '143:11'), { container: c }),
-              '143:11',
+              alter(itemAt(work.resources, r, '148:11'), { container: c }),
+              '148:11',
             ),
           })
           work = alter(work, {
             resources: replaceAt(
               work.resources,
               c,
-              alter(itemAt(work.resources, c, '144:11'), {
-                contents: append(itemAt(work.resources, c, '144:48').contents, r),
+              alter(itemAt(work.resources, c, '149:11'), {
+                contents: append(itemAt(work.resources, c, '149:48').contents, r),
               }),
-              '144:11',
+              '149:11',
             ),
           })
         }
@@ -277,38 +284,38 @@ export function withContainers(given2: Work_): Work_ {
   return work
 }
 
-/** spec/policy/resources.mu:152 */
+/** spec/policy/resources.mu:157 */
 export function thresholdOf(given2: number): number {
   return given2 < 0 ? infinity : given2
 }
 
-/** Its own values, then its parents', then the defaults. (spec/policy/resources.mu:155) */
+/** Its own values, then its parents', then the defaults. (spec/policy/resources.mu:160) */
 export function metaOf(work: Work_, entry: ResourceEntry, parent: number | null): SortedMap<string, Value> {
   const about = alter(nobody, { class: entry.class, provider: entry.provider, type: entry.type })
-  const inherited = parent !== null ? itemAt(work.resources, parent, '158:16').meta : emptyMap<string, Value>()
+  const inherited = parent !== null ? itemAt(work.resources, parent, '163:16').meta : emptyMap<string, Value>()
   let own: SortedMap<string, Value> = merged(entry.meta, about)
   let above: number | null = entry.parent
   for (let turn = 0; above !== null; turn++) {
-    round(turn, 10, '163:3')
-    const e = itemAt(work.cib.resources, above ?? 0, '164:13')
+    round(turn, 10, '168:3')
+    const e = itemAt(work.cib.resources, above ?? 0, '169:13')
     own = merge(merged(e.meta, about), own)
     above = e.parent
   }
   return merge(merge(inherited, merged(work.cib.resourceDefaults, about)), own)
 }
 
-/** Only OCF agents and fencing know of instances that differ. (spec/policy/resources.mu:172) */
+/** Only OCF agents and fencing know of instances that differ. (spec/policy/resources.mu:177) */
 export function unique(cib: Cib, clone: ResourceEntry, meta: SortedMap<string, Value>): boolean {
   let leaf: ResourceEntry = clone
   for (let turn = 0; size(leaf.members) !== 0; turn++) {
-    round(turn, 10, '174:3')
-    leaf = itemAt(cib.resources, itemAt(leaf.members, 0, '174:61'), '174:47')
+    round(turn, 10, '179:3')
+    leaf = itemAt(cib.resources, itemAt(leaf.members, 0, '179:61'), '179:47')
   }
   return (leaf.class === 'ocf' || leaf.class === 'stonith') &&
     truth(meta, 'globally-unique', score(meta, 'clone-node-max', 1) > 1)
 }
 
-/** Fencing itself cannot wait for fencing, nor can connections. (spec/policy/resources.mu:181) */
+/** Fencing itself cannot wait for fencing, nor can connections. (spec/policy/resources.mu:186) */
 export function needOf(options: Options, asked: string, device: boolean): Need {
   if (asked === 'nothing') {
     return 'Nothing'
@@ -328,7 +335,7 @@ export function needOf(options: Options, asked: string, device: boolean): Need {
   return options.policy === 'Ignore' ? 'Nothing' : 'Quorum'
 }
 
-/** The role that target-role holds it to; `unknown` when it may have any. (spec/policy/resources.mu:191) */
+/** The role that target-role holds it to; `unknown` when it may have any. (spec/policy/resources.mu:196) */
 export function targetOf(meta: SortedMap<string, Value>, promotable: boolean): number {
   const role = word(meta, 'target-role', 'started')
   if (role === 'stopped') {
@@ -339,10 +346,10 @@ export function targetOf(meta: SortedMap<string, Value>, promotable: boolean): n
 
 /**
  * As many as there are nodes, if it does not say; those of bundles further on do not count.
- * (spec/policy/resources.mu:200)
+ * (spec/policy/resources.mu:205)
  */
 export function instances(work: Work_, clone: number): number {
-  const resource = itemAt(work.resources, clone, '201:18')
+  const resource = itemAt(work.resources, clone, '206:18')
   if (resource.sort === 'Bundle') {
     return size(resource.replicas)
   }
@@ -350,45 +357,45 @@ export function instances(work: Work_, clone: number): number {
   return Math.max(0, score(resource.meta, 'clone-max', Math.max(1, nodes)))
 }
 
-/** spec/policy/resources.mu:207 */
+/** spec/policy/resources.mu:212 */
 export function perNode(work: Work_, clone: number): number {
-  const resource = itemAt(work.resources, clone, '208:18')
+  const resource = itemAt(work.resources, clone, '213:18')
   if (resource.sort === 'Bundle') {
     return score(resource.meta, '#replicas-per-host', 1)
   }
   return resource.unique ? Math.max(0, score(resource.meta, 'clone-node-max', 1)) : 1
 }
 
-/** spec/policy/resources.mu:213 */
+/** spec/policy/resources.mu:218 */
 export function promotions(work: Work_, clone: number): number {
-  const meta = itemAt(work.resources, clone, '214:14').meta
+  const meta = itemAt(work.resources, clone, '219:14').meta
   return Math.max(0, score(meta, 'promoted-max', score(meta, 'master-max', 1)))
 }
 
-/** spec/policy/resources.mu:218 */
+/** spec/policy/resources.mu:223 */
 export function promotionsPerNode(work: Work_, clone: number): number {
-  const meta = itemAt(work.resources, clone, '219:14').meta
+  const meta = itemAt(work.resources, clone, '224:14').meta
   return Math.max(0, score(meta, 'promoted-node-max', score(meta, 'master-node-max', 1)))
 }
 
 /**
  * Members of a group run together and one after the other, unless its deprecated options say otherwise.
- * (spec/policy/resources.mu:224)
+ * (spec/policy/resources.mu:229)
  */
 export function colocated(work: Work_, group: number): boolean {
-  return truth(itemAt(work.resources, group, '224:52').meta, 'collocated', true)
+  return truth(itemAt(work.resources, group, '229:52').meta, 'collocated', true)
 }
 
-/** spec/policy/resources.mu:225 */
+/** spec/policy/resources.mu:230 */
 export function ordered(work: Work_, r: number): boolean {
   return truth(
-    itemAt(work.resources, r, '225:46').meta,
+    itemAt(work.resources, r, '230:46').meta,
     'ordered',
-    itemAt(work.resources, r, '225:81').sort === 'Group',
+    itemAt(work.resources, r, '230:81').sort === 'Group',
   )
 }
 
-/** spec/policy/resources.mu:226 */
+/** spec/policy/resources.mu:231 */
 export function interleaved(work: Work_, clone: number): boolean {
-  return truth(itemAt(work.resources, clone, '226:54').meta, 'interleave', false)
+  return truth(itemAt(work.resources, clone, '231:54').meta, 'interleave', false)
 }

@@ -87,36 +87,29 @@ export function together(sets: List<Members>): List<Pair> {
   return all
 }
 
-/** Who comes first, and what follows. (spec/policy/sets.mu:34) */
-export function ordered(sets: List<Members>): List<Pair> {
+/**
+ * Who comes first within a set, and what follows. Members that are kept apart wait for all before them.
+ * (spec/policy/sets.mu:34)
+ */
+export function orderedWithin(members: Members): List<Pair> {
   let all: List<Pair> = List.of<Pair>()
-  for (const s of indices(sets).items) {
-    const names = itemAt(sets, s, '37:17').names
-    if (itemAt(sets, s, '38:8').sequential) {
-      for (const i of indices(names).items) {
-        if (i > 0) {
-          all = append(
-            all,
-            Pair$({
-              one: itemAt(names, int(i - 1, '41:46'), '41:40'),
-              oneSet: s,
-              other: itemAt(names, i, '41:72'),
-              otherSet: s,
-            }),
-          )
-        }
-      }
+  for (const i of drop(indices(members.names), 1).items) {
+    const firsts = members.apart
+      ? take(members.names, i)
+      : members.sequential ? List.of<string>(itemAt(members.names, int(i - 1, '38:99'), '38:85')) : List.of<string>()
+    for (const f of firsts.items) {
+      all = append(all, Pair$({ one: f, oneSet: 0, other: itemAt(members.names, i, '40:57'), otherSet: 0 }))
     }
-    if (s > 0) {
-      const before2 = itemAt(sets, int(s - 1, '46:25'), '46:20')
-      const firsts = before2.sequential ? drop(before2.names, size(before2.names) - 1) : before2.names
-      const nexts = itemAt(sets, s, '48:22').sequential ? take(names, 1) : names
-      for (const f of firsts.items) {
-        all = concat(
-          all,
-          new List<Pair>(nexts.items.map(n => Pair$({ one: f, oneSet: int(s - 1, '50:44'), other: n, otherSet: s }))),
-        )
-      }
+  }
+  return all
+}
+
+/** Where two sets meet: at the ends of those that are sequential. (spec/policy/sets.mu:47) */
+export function orderedBetween(before2: Members, after: Members): List<Pair> {
+  let all: List<Pair> = List.of<Pair>()
+  for (const f of (before2.sequential ? drop(before2.names, size(before2.names) - 1) : before2.names).items) {
+    for (const n of (after.sequential ? take(after.names, 1) : after.names).items) {
+      all = append(all, Pair$({ one: f, oneSet: 0, other: n, otherSet: 1 }))
     }
   }
   return all

@@ -69,39 +69,37 @@ export function update(given2: Work_, next: number): Work_ {
 
 /** An event that needs some of those before it. (spec/policy/settle.mu:47) */
 export function counted(given2: Work_, next: number): Work_ {
-  const ready = size(
-    new List<number>(
-      itemAt(given2.before, next, '48:32').items.filter(
-        t => itemAt(given2.actions, itemAt(given2.ties, t, '48:71').first, '48:57').runnable
-      ),
-    ),
-  )
-  const possible = ready >= itemAt(given2.actions, next, '49:27').least
-  const needed = itemAt(given2.before, next, '51:17').items.some(
-    t2 => itemAt(given2.actions, itemAt(given2.ties, t2, '52:21').first, '52:7').runnable &&
-      !itemAt(given2.actions, itemAt(given2.ties, t2, '52:73').first, '52:59').optional
-  )
   let work: Work_ = given2
-  if (possible !== itemAt(work.actions, next, '54:18').runnable) {
+  let ready: number = 0
+  for (const t of itemAt(given2.before, next, '50:12').items) {
+    const first2 = itemAt(work.ties, t, '51:17').first
+    const seen = flagsFor(work, first2, null)
+    work = seen.work
+    if (seen.flags.runnable && has(itemAt(work.ties, t, '54:42').bonds, 'Counts')) {
+      ready = int(ready + 1, '54:72')
+    }
+    if (itemAt(work.actions, first2, '55:8').runnable && !seen.flags.optional) {
+      work = alter(work, {
+        actions: replaceAt(work.actions, next, alter(itemAt(work.actions, next, '55:67'), { shown: true }), '55:67'),
+      })
+    }
+  }
+  const possible = ready >= itemAt(work.actions, next, '57:27').least
+  if (possible !== itemAt(work.actions, next, '58:18').runnable) {
     work = alter(work, {
-      actions: replaceAt(work.actions, next, alter(itemAt(work.actions, next, '55:5'), { runnable: possible }), '55:5'),
+      actions: replaceAt(work.actions, next, alter(itemAt(work.actions, next, '59:5'), { runnable: possible }), '59:5'),
     })
     work = alter(work, { moved: append(work.moved, next) })
-  }
-  if (needed && possible) {
-    work = alter(work, {
-      actions: replaceAt(work.actions, next, alter(itemAt(work.actions, next, '58:28'), { shown: true }), '58:28'),
-    })
   }
   return work
 }
 
-/** spec/policy/settle.mu:62 */
+/** spec/policy/settle.mu:65 */
 export function hostOf(work: Work_, a: number): number | null {
-  const action = itemAt(work.actions, a, '63:16')
+  const action = itemAt(work.actions, a, '66:16')
   const r = action.resource
   if (r !== null) {
-    if (itemAt(work.resources, r, '65:19').sort === 'Group' && action.task === 'Start') {
+    if (itemAt(work.resources, r, '68:19').sort === 'Group' && action.task === 'Start') {
       return placeOf(work, r)
     }
   }
@@ -110,9 +108,9 @@ export function hostOf(work: Work_, a: number): number | null {
   }
 }
 
-/** spec/policy/settle.mu:70 */
+/** spec/policy/settle.mu:73 */
 export function byTie(given2: Work_, t: number): Work_ {
-  const tied = itemAt(given2.ties, t, '71:14')
+  const tied = itemAt(given2.ties, t, '74:14')
   if (size(tied.bonds) === 0) {
     return given2
   }
@@ -121,20 +119,20 @@ export function byTie(given2: Work_, t: number): Work_ {
   const there = hostOf(work, tied.next)
   if (has(tied.bonds, 'SameNode') && at2 !== null && there !== null && at2 !== there) {
     work = alter(work, {
-      ties: replaceAt(work.ties, t, alter(itemAt(work.ties, t, '77:5'), { bonds: emptySet<Bond>() }), '77:5'),
+      ties: replaceAt(work.ties, t, alter(itemAt(work.ties, t, '80:5'), { bonds: emptySet<Bond>() }), '80:5'),
     })
     return work
   }
-  if (has(tied.bonds, 'Unsettled') && !itemAt(work.actions, tied.first, '80:38').runnable && runs(work, tied.first)) {
+  if (has(tied.bonds, 'Unsettled') && !itemAt(work.actions, tied.first, '83:38').runnable && runs(work, tied.first)) {
     work = alter(work, {
-      ties: replaceAt(work.ties, t, alter(itemAt(work.ties, t, '81:5'), { bonds: emptySet<Bond>() }), '81:5'),
+      ties: replaceAt(work.ties, t, alter(itemAt(work.ties, t, '84:5'), { bonds: emptySet<Bond>() }), '84:5'),
     })
     return work
   }
-  if (has(tied.bonds, 'Cancels') && !itemAt(work.actions, tied.next, '84:36').optional) {
+  if (has(tied.bonds, 'Cancels') && !itemAt(work.actions, tied.next, '87:36').optional) {
     const key = tied.first
     work = alter(work, {
-      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '85:5'), { optional: true }), '85:5'),
+      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '88:5'), { optional: true }), '88:5'),
     })
   }
   const first2 = completed(work, tied.first, tied.next)
@@ -143,7 +141,7 @@ export function byTie(given2: Work_, t: number): Work_ {
     work = tie(work, first2, tied.next, tied.bonds)
     if (size(work.ties) > count) {
       work = alter(work, {
-        ties: replaceAt(work.ties, t, alter(itemAt(work.ties, t, '92:7'), { bonds: emptySet<Bond>() }), '92:7'),
+        ties: replaceAt(work.ties, t, alter(itemAt(work.ties, t, '95:7'), { bonds: emptySet<Bond>() }), '95:7'),
       })
       work = alter(work, { moved: append(work.moved, tied.next) })
     }
@@ -154,29 +152,29 @@ export function byTie(given2: Work_, t: number): Work_ {
   return byBonds(nextSeen.work, first2, tied.next, tied.bonds, firstSeen.flags, nextSeen.flags)
 }
 
-/** spec/policy/settle.mu:102 */
+/** spec/policy/settle.mu:105 */
 export function runs(work: Work_, a: number): boolean {
-  const r = itemAt(work.actions, a, '102:43').resource
-  if (r !== null) return size(itemAt(work.resources, r, '103:14').active) !== 0
+  const r = itemAt(work.actions, a, '105:43').resource
+  if (r !== null) return size(itemAt(work.resources, r, '106:14').active) !== 0
   return false
 }
 
 /**
  * Who waits for another group or clone waits until all of it is done, and has been told.
- * (spec/policy/settle.mu:108)
+ * (spec/policy/settle.mu:111)
  */
 export function completed(work: Work_, first2: number, next: number): number {
-  const action = itemAt(work.actions, first2, '109:16')
+  const action = itemAt(work.actions, first2, '112:16')
   const r = action.resource ?? -1
-  const s = itemAt(work.actions, next, '111:11').resource ?? -1
+  const s = itemAt(work.actions, next, '114:11').resource ?? -1
   if (r < 0 || s < 0 || r === s || above(work, s, r)) {
     return first2
   }
-  const resource = itemAt(work.resources, r, '113:18')
+  const resource = itemAt(work.resources, r, '116:18')
   if (size(resource.members) === 0 || action.key.about !== null || action.key.interval > 0) {
     return first2
   }
   const task = over(action.task)
-  const key = resource.notify && resource.sort === 'Clone' ? notice(task, 'confirmed-post') : plain(task)
+  const key = resource.notify && resource.sort !== 'Group' ? notice(task, 'confirmed-post') : plain(task)
   return last(those(work, r, key, null)) ?? first2
 }

@@ -4,6 +4,7 @@ import { append, first, has, size, toSet } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet } from '../../src/core/value.ts'
+import { type Cause, CauseShape } from '../policy/causes.ts'
 import {
   type Cib,
   CibShape,
@@ -24,22 +25,25 @@ import { type Value, ValueShape } from '../policy/values.ts'
 const file = 'spec/policy/state.mu'
 const { itemAt, max, nested, round } = partialOps(file)
 
-/** spec/policy/state.mu:14 */
+/** spec/policy/state.mu:15 */
 export type Policy = 'Ignore' | 'Freeze' | 'Halt' | 'DemoteAll' | 'FenceAll'
 
 /**
  * What decides between nodes of the same score: how many resources they have; also that there is room; how much room there is;
- * nothing but their names, so that few nodes are used. (spec/policy/state.mu:18)
+ * nothing but their names, so that few nodes are used. (spec/policy/state.mu:19)
  */
 export type Placement = 'ByScore' | 'ByRoom' | 'Balanced' | 'Minimal'
 
-/** spec/policy/state.mu:20 */
+/** spec/policy/state.mu:21 */
 export type Options = Rec & {
   readonly quorate: boolean
   readonly policy: Policy
   readonly fencing: boolean
   readonly devices: boolean
   readonly startupFencing: boolean
+  readonly unfencing: boolean
+  readonly priorityDelay: number
+  readonly shutdownLock: number | null
   readonly fencesRemote: boolean
   readonly concurrentFencing: boolean
   readonly fenceAction: string
@@ -55,11 +59,11 @@ export type Options = Rec & {
 
 /**
  * Members are on the ring. A resource connects to those that are not; guests run inside another one, too.
- * (spec/policy/state.mu:43)
+ * (spec/policy/state.mu:50)
  */
 export type Reach = 'Member' | 'Remote' | 'Guest'
 
-/** spec/policy/state.mu:45 */
+/** spec/policy/state.mu:52 */
 export type Host = Rec & {
   readonly name: string
   readonly reach: Reach
@@ -68,8 +72,10 @@ export type Host = Rec & {
   readonly attributes: SortedMap<string, Value>
   readonly online: boolean
   readonly unclean: boolean
+  readonly cause: Cause | null
   readonly shutdown: boolean
   readonly standby: boolean
+  readonly failStandby: boolean
   readonly maintenance: boolean
   readonly pending: boolean
   readonly heard: boolean
@@ -80,12 +86,12 @@ export type Host = Rec & {
   readonly free: SortedMap<string, number>
 }
 
-/** spec/policy/state.mu:69 */
+/** spec/policy/state.mu:79 */
 export type Discovery = 'Always' | 'Never' | 'Exclusive'
 
 /**
  * A primitive, group or clone, or an instance of one, which has a number. Of a score that is absent nobody has spoken: the
- * resource may not run there. (spec/policy/state.mu:73)
+ * resource may not run there. (spec/policy/state.mu:83)
  */
 export type Resource = Rec & {
   readonly name: string
@@ -122,6 +128,8 @@ export type Resource = Rec & {
   readonly inside: number | null
   readonly cast: boolean
   readonly needs: Need
+  readonly needsUnfencing: boolean
+  readonly lock: number | null
   readonly ignoresFailures: boolean
   readonly priority: number
   readonly promotion: number
@@ -144,7 +152,7 @@ export type Resource = Rec & {
   readonly busy: boolean
 }
 
-/** A container of a bundle with what belongs to it, and the node that it is. (spec/policy/state.mu:140) */
+/** A container of a bundle with what belongs to it, and the node that it is. (spec/policy/state.mu:153) */
 export type Replica = Rec & {
   readonly container: number
   readonly address: number | null
@@ -153,13 +161,13 @@ export type Replica = Rec & {
   readonly host: number | null
 }
 
-/** spec/policy/state.mu:142 */
+/** spec/policy/state.mu:155 */
 export type Migration = Rec & { readonly source: number; readonly target: number }
 
-/** What a start needs: the nodes that are lost to be fenced, or quorum. (spec/policy/state.mu:144) */
+/** What a start needs: the nodes that are lost to be fenced, or quorum. (spec/policy/state.mu:157) */
 export type Need = 'Nothing' | 'Quorum' | 'Fencing'
 
-/** spec/policy/state.mu:146 */
+/** spec/policy/state.mu:159 */
 export type Task =
   | 'Monitor'
   | 'Start'
@@ -177,17 +185,19 @@ export type Task =
   | 'Reload'
   | 'Cancel'
   | 'Delete'
+  | 'ClearHistory'
   | 'ClearFailures'
   | 'Fence'
   | 'Shutdown'
   | 'Enough'
+  | 'OneOfSet'
   | 'Unloaded'
   | 'Maintained'
 
 /**
  * An action is found by its key. A notification is `about` a task, at a moment: pre, post, confirmed-pre or confirmed-post. An
  * event that counts how many came before it has a name, and the fencing of a guest says whether it comes back: off or reboot.
- * (spec/policy/state.mu:174)
+ * Unfencing is a fencing at the moment `on`. (spec/policy/state.mu:192)
  */
 export type Key = Rec & {
   readonly task: Task
@@ -196,7 +206,10 @@ export type Key = Rec & {
   readonly moment: string
 }
 
-/** spec/policy/state.mu:176 */
+/** spec/policy/state.mu:194 */
+export type Event = Rec & { readonly host: number | null; readonly key: Key }
+
+/** spec/policy/state.mu:196 */
 export type Action = Rec & {
   readonly resource: number | null
   readonly key: Key
@@ -212,12 +225,16 @@ export type Action = Rec & {
   readonly anew: boolean
   readonly priority: number
   readonly least: number
+  readonly delay: number
+  readonly occasion: Task | null
+  readonly reason: Cause | null
 }
 
-/** What follows from one action for another that comes after it. (spec/policy/state.mu:199) */
+/** What follows from one action for another that comes after it. (spec/policy/state.mu:224) */
 export type Bond =
   | 'After'
   | 'Implies'
+  | 'ImpliesThere'
   | 'Implied'
   | 'ImpliedPromoted'
   | 'Blocks'
@@ -231,26 +248,27 @@ export type Bond =
   | 'Cancels'
   | 'Unsettled'
   | 'OnlyOrder'
+  | 'Serial'
   | 'Room'
   | 'SameNode'
   | 'SameNodeRequired'
   | 'Unmigrated'
 
-/** spec/policy/state.mu:233 */
+/** spec/policy/state.mu:262 */
 export type Tie = Rec & { readonly first: number; readonly next: number; readonly bonds: SortedSet<Bond> }
 
 /**
  * One end of an ordering that will be tied when all actions are known: an action, or all of a resource with a key.
- * (spec/policy/state.mu:236)
+ * (spec/policy/state.mu:265)
  */
 export type End =
   | Rec & { readonly kind: 'Done'; readonly action: number }
   | Rec & { readonly kind: 'Any'; readonly resource: number; readonly key: Key }
 
-/** spec/policy/state.mu:237 */
+/** spec/policy/state.mu:266 */
 export type Ordering = Rec & { readonly first: End; readonly next: End; readonly bonds: SortedSet<Bond> }
 
-/** A location constraint, with its score on each node that it speaks of. (spec/policy/state.mu:240) */
+/** A location constraint, with its score on each node that it speaks of. (spec/policy/state.mu:269) */
 export type Spot = Rec & {
   readonly name: string
   readonly resource: number
@@ -261,7 +279,7 @@ export type Spot = Rec & {
 
 /**
  * A colocation. `explicit` are those that somebody configured; with `influence` the dependent has a say in where the primary
- * goes. (spec/policy/state.mu:244)
+ * goes. (spec/policy/state.mu:273)
  */
 export type Pull = Rec & {
   readonly name: string
@@ -275,13 +293,13 @@ export type Pull = Rec & {
   readonly influence: boolean
 }
 
-/** Scores as they stood when a resource was assigned. (spec/policy/state.mu:257) */
+/** Scores as they stood when a resource was assigned. (spec/policy/state.mu:286) */
 export type Shown = Rec & { readonly sort: Sort; readonly resource: number; readonly scores: List<number | null> }
 
-/** spec/policy/state.mu:258 */
+/** spec/policy/state.mu:287 */
 export type Chosen = Rec & { readonly resource: number; readonly host: number | null; readonly score: number }
 
-/** Why a resource has a score on a node. (spec/policy/state.mu:261) */
+/** Why a resource has a score on a node. (spec/policy/state.mu:290) */
 export type Reason = Rec & {
   readonly resource: number
   readonly host: number
@@ -289,7 +307,7 @@ export type Reason = Rec & {
   readonly because: string
 }
 
-/** spec/policy/state.mu:263 */
+/** spec/policy/state.mu:292 */
 export type Work_ = Rec & {
   readonly cib: Cib
   readonly options: Options
@@ -304,10 +322,11 @@ export type Work_ = Rec & {
   readonly orderings: List<Ordering>
   readonly actions: List<Action>
   readonly acts: List<List<number>>
-  readonly events: List<number>
+  readonly events: SortedMap<Event, number>
   readonly ties: List<Tie>
   readonly before: List<List<number>>
   readonly after: List<List<number>>
+  readonly losses: List<number>
   readonly broken: List<number>
   readonly moved: List<number>
   readonly shown: List<Shown>
@@ -348,6 +367,9 @@ export const OptionsShape: RecordShape = {
     { name: 'fencing', shape: { kind: 'bool' } },
     { name: 'devices', shape: { kind: 'bool' } },
     { name: 'startupFencing', shape: { kind: 'bool' } },
+    { name: 'unfencing', shape: { kind: 'bool' } },
+    { name: 'priorityDelay', shape: { kind: 'int' } },
+    { name: 'shutdownLock', shape: { kind: 'option', of: { kind: 'int' } } },
     { name: 'fencesRemote', shape: { kind: 'bool' } },
     { name: 'concurrentFencing', shape: { kind: 'bool' } },
     { name: 'fenceAction', shape: { kind: 'text' } },
@@ -380,8 +402,10 @@ export const HostShape: RecordShape = {
     { name: 'attributes', shape: { kind: 'map', key: { kind: 'text' }, of: ValueShape } },
     { name: 'online', shape: { kind: 'bool' } },
     { name: 'unclean', shape: { kind: 'bool' } },
+    { name: 'cause', shape: { kind: 'option', of: CauseShape } },
     { name: 'shutdown', shape: { kind: 'bool' } },
     { name: 'standby', shape: { kind: 'bool' } },
+    { name: 'failStandby', shape: { kind: 'bool' } },
     { name: 'maintenance', shape: { kind: 'bool' } },
     { name: 'pending', shape: { kind: 'bool' } },
     { name: 'heard', shape: { kind: 'bool' } },
@@ -464,6 +488,8 @@ export const ResourceShape: RecordShape = {
     { name: 'inside', shape: { kind: 'option', of: { kind: 'int' } } },
     { name: 'cast', shape: { kind: 'bool' } },
     { name: 'needs', shape: NeedShape },
+    { name: 'needsUnfencing', shape: { kind: 'bool' } },
+    { name: 'lock', shape: { kind: 'option', of: { kind: 'int' } } },
     { name: 'ignoresFailures', shape: { kind: 'bool' } },
     { name: 'priority', shape: { kind: 'int' } },
     { name: 'promotion', shape: { kind: 'int' } },
@@ -507,10 +533,12 @@ export const TaskShape: EnumShape = {
     { name: 'Reload', fields: [] },
     { name: 'Cancel', fields: [] },
     { name: 'Delete', fields: [] },
+    { name: 'ClearHistory', fields: [] },
     { name: 'ClearFailures', fields: [] },
     { name: 'Fence', fields: [] },
     { name: 'Shutdown', fields: [] },
     { name: 'Enough', fields: [] },
+    { name: 'OneOfSet', fields: [] },
     { name: 'Unloaded', fields: [] },
     { name: 'Maintained', fields: [] },
   ],
@@ -526,6 +554,13 @@ export const KeyShape: RecordShape = {
     { name: 'about', shape: { kind: 'option', of: TaskShape } },
     { name: 'moment', shape: { kind: 'text' } },
   ],
+}
+
+export const EventShape: RecordShape = {
+  kind: 'record',
+  name: 'Event',
+  tag: false,
+  fields: [{ name: 'host', shape: { kind: 'option', of: { kind: 'int' } } }, { name: 'key', shape: KeyShape }],
 }
 
 export const ActionShape: RecordShape = {
@@ -547,6 +582,9 @@ export const ActionShape: RecordShape = {
     { name: 'anew', shape: { kind: 'bool' } },
     { name: 'priority', shape: { kind: 'int' } },
     { name: 'least', shape: { kind: 'int' } },
+    { name: 'delay', shape: { kind: 'int' } },
+    { name: 'occasion', shape: { kind: 'option', of: TaskShape } },
+    { name: 'reason', shape: { kind: 'option', of: CauseShape } },
   ],
 }
 
@@ -556,6 +594,7 @@ export const BondShape: EnumShape = {
   cases: [
     { name: 'After', fields: [] },
     { name: 'Implies', fields: [] },
+    { name: 'ImpliesThere', fields: [] },
     { name: 'Implied', fields: [] },
     { name: 'ImpliedPromoted', fields: [] },
     { name: 'Blocks', fields: [] },
@@ -569,6 +608,7 @@ export const BondShape: EnumShape = {
     { name: 'Cancels', fields: [] },
     { name: 'Unsettled', fields: [] },
     { name: 'OnlyOrder', fields: [] },
+    { name: 'Serial', fields: [] },
     { name: 'Room', fields: [] },
     { name: 'SameNode', fields: [] },
     { name: 'SameNodeRequired', fields: [] },
@@ -689,10 +729,11 @@ export const WorkShape: RecordShape = {
     { name: 'orderings', shape: { kind: 'list', of: OrderingShape } },
     { name: 'actions', shape: { kind: 'list', of: ActionShape } },
     { name: 'acts', shape: { kind: 'list', of: { kind: 'list', of: { kind: 'int' } } } },
-    { name: 'events', shape: { kind: 'list', of: { kind: 'int' } } },
+    { name: 'events', shape: { kind: 'map', key: EventShape, of: { kind: 'int' } } },
     { name: 'ties', shape: { kind: 'list', of: TieShape } },
     { name: 'before', shape: { kind: 'list', of: { kind: 'list', of: { kind: 'int' } } } },
     { name: 'after', shape: { kind: 'list', of: { kind: 'list', of: { kind: 'int' } } } },
+    { name: 'losses', shape: { kind: 'list', of: { kind: 'int' } } },
     { name: 'broken', shape: { kind: 'list', of: { kind: 'int' } } },
     { name: 'moved', shape: { kind: 'list', of: { kind: 'int' } } },
     { name: 'shown', shape: { kind: 'list', of: ShownShape } },
@@ -712,28 +753,28 @@ export const unpromoted: number = 3
 
 export const promoted: number = 4
 
-/** Its highest parent, or itself. The parts of a bundle stand for themselves. (spec/policy/state.mu:296) */
+/** Its highest parent, or itself. The parts of a bundle stand for themselves. (spec/policy/state.mu:327) */
 export function topOf(work: Work_, r: number): number {
   let at2: number = r
-  for (let turn = 0; itemAt(work.resources, at2, '298:9').parent !==
-    itemAt(work.resources, at2, '298:38').bundle; turn++) {
-    round(turn, 10, '298:3')
-    at2 = itemAt(work.resources, at2, '299:11').parent ?? at2
+  for (let turn = 0; itemAt(work.resources, at2, '329:9').parent !==
+    itemAt(work.resources, at2, '329:38').bundle; turn++) {
+    round(turn, 10, '329:3')
+    at2 = itemAt(work.resources, at2, '330:11').parent ?? at2
   }
   return at2
 }
 
-/** spec/policy/state.mu:304 */
+/** spec/policy/state.mu:335 */
 export function available(h: Host): boolean {
   return h.online && !h.shutdown && !h.unclean && !h.standby && !h.maintenance
 }
 
 /**
  * Where a resource runs now: of several nodes the first that is well, unless its start would wait for fencing.
- * (spec/policy/state.mu:307)
+ * (spec/policy/state.mu:338)
  */
 export function current(work: Work_, r: number): number | null {
-  const resource = itemAt(work.resources, r, '308:18')
+  const resource = itemAt(work.resources, r, '339:18')
   const m = resource.migration
   if (m !== null) {
     if (has(toSet(resource.active), m.source)) {
@@ -747,7 +788,7 @@ export function current(work: Work_, r: number): number | null {
     const h = first(
       new List<number>(
         resource.active.items.filter(
-          h2 => itemAt(work.hosts, h2, '313:58').online && !itemAt(work.hosts, h2, '313:87').unclean
+          h2 => itemAt(work.hosts, h2, '344:58').online && !itemAt(work.hosts, h2, '344:87').unclean
         ),
       ),
     )
@@ -756,45 +797,45 @@ export function current(work: Work_, r: number): number | null {
   }
 }
 
-/** The role of a primitive, or the highest among members. (spec/policy/state.mu:321) */
+/** The role of a primitive, or the highest among members. (spec/policy/state.mu:352) */
 export function roleOf(work: Work_, r: number): number {
   return nested(
     () => {
-      return itemAt(work.resources, r, '325:6').sort === 'Bundle'
+      return itemAt(work.resources, r, '356:6').sort === 'Bundle'
         ? unknown_
-        : size(itemAt(work.resources, r, '326:11').members) === 0
-            ? itemAt(work.resources, r, '326:48').role
+        : size(itemAt(work.resources, r, '357:11').members) === 0
+            ? itemAt(work.resources, r, '357:48').role
             : max(
-                new List<number>(itemAt(work.resources, r, '327:38').members.items.map(m => roleOf(work, m))),
-                '327:8',
+                new List<number>(itemAt(work.resources, r, '358:38').members.items.map(m => roleOf(work, m))),
+                '358:8',
               )
     },
-    '321:1',
+    '352:1',
   )
 }
 
-/** spec/policy/state.mu:329 */
+/** spec/policy/state.mu:360 */
 export function nextOf(work: Work_, r: number): number {
   return nested(
     () => {
-      return itemAt(work.resources, r, '333:6').sort === 'Bundle'
+      return itemAt(work.resources, r, '364:6').sort === 'Bundle'
         ? unknown_
-        : size(itemAt(work.resources, r, '334:11').members) === 0
-            ? itemAt(work.resources, r, '334:48').next
+        : size(itemAt(work.resources, r, '365:11').members) === 0
+            ? itemAt(work.resources, r, '365:48').next
             : max(
-                new List<number>(itemAt(work.resources, r, '335:38').members.items.map(m => nextOf(work, m))),
-                '335:8',
+                new List<number>(itemAt(work.resources, r, '366:38').members.items.map(m => nextOf(work, m))),
+                '366:8',
               )
     },
-    '329:1',
+    '360:1',
   )
 }
 
-/** Where the primitives of a resource are assigned to. (spec/policy/state.mu:338) */
+/** Where the primitives of a resource are assigned to. (spec/policy/state.mu:369) */
 export function placesOf(work: Work_, r: number): List<number> {
   return nested(
     () => {
-      const resource = itemAt(work.resources, r, '339:18')
+      const resource = itemAt(work.resources, r, '370:18')
       if (size(resource.members) === 0) {
         const h = resource.place
         if (h !== null) return List.of<number>(h)
@@ -810,12 +851,12 @@ export function placesOf(work: Work_, r: number): List<number> {
       }
       return all
     },
-    '338:1',
+    '369:1',
   )
 }
 
-/** Its place, if all primitives of a resource have the same. (spec/policy/state.mu:356) */
+/** Its place, if all primitives of a resource have the same. (spec/policy/state.mu:387) */
 export function placeOf(work: Work_, r: number): number | null {
   const all = placesOf(work, r)
-  return size(all) === 1 ? itemAt(all, 0, '358:38') : null
+  return size(all) === 1 ? itemAt(all, 0, '389:38') : null
 }

@@ -2,7 +2,8 @@
 
 import { alter, append, get, negate, size } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
-import { List } from '../../src/core/value.ts'
+import { List, maker } from '../../src/core/value.ts'
+import type { Cause } from '../policy/causes.ts'
 import type { Ticket } from '../policy/cib.ts'
 import { prefer } from '../policy/preferences.ts'
 import { lost } from '../policy/remotes.ts'
@@ -13,6 +14,8 @@ import { type Work_, promoted, unknown_ } from '../policy/state.ts'
 
 const file = 'spec/policy/tickets.mu'
 const { itemAt, nested, replaceAt } = partialOps(file)
+
+const TicketLost$ = maker<Cause>('kind')
 
 /**
  * What is to be done when a ticket is lost; usually a promoted instance is demoted, and anything else stopped.
@@ -71,7 +74,7 @@ export function without_(given2: Work_, r: number, t: Ticket): Work_ {
         if (concerned) {
           work = prefer(work, r, null, negate(infinity), t.ticket)
           for (const h of resource.active.items) {
-            work = lost(work, h)
+            work = lost(work, h, TicketLost$({ kind: 'TicketLost' }))
           }
         }
       } else {

@@ -1,11 +1,11 @@
 // Written by `npm run gen` from spec/policy/together.mu. Do not edit.
 
-import { abs, alter, get, given, has, indices, last, negate, size } from '../../src/core/ops.ts'
+import { abs, alter, first, get, given, has, indices, last, negate, size } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedSet, maker, mapOf, setOf } from '../../src/core/value.ts'
 import { like } from '../policy/colocations.ts'
-import { anyBlocked, compatible, put_ } from '../policy/placing.ts'
+import { anyBlocked, compatible, instanceAt, put_ } from '../policy/placing.ts'
 import { preferOne } from '../policy/preferences.ts'
 import { actor, containers, seat } from '../policy/replicas.ts'
 import { colocated, interleaved, perNode } from '../policy/resources.ts'
@@ -350,7 +350,7 @@ export function scoreThere(work: Work_, i: number): number {
 
 /** spec/policy/together.mu:230 */
 export function promotesWith(given2: Work_, r: number, clone: number, c: Pull): Applied {
-  const other = compatible(given2, r, clone, c.primaryRole, false)
+  const other = partner(given2, r, clone, c.primaryRole, c.attribute)
   if (other === null && c.score < infinity) {
     return Applied$({ work: given2, delta: 0 })
   }
@@ -367,4 +367,24 @@ export function promotesWith(given2: Work_, r: number, clone: number, c: Pull): 
     ),
   })
   return Applied$({ work, delta })
+}
+
+/** The instance of a clone on the node of a resource, or on one that is like it. (spec/policy/together.mu:240) */
+export function partner(work: Work_, r: number, clone: number, role: number, attribute: string): number | null {
+  const p = placeOf(work, r)
+  if (p !== null) {
+    if (attribute !== '#uname') {
+      return first(
+        new List<number>(
+          indices(work.hosts).items.filter(
+            h => like(itemAt(work.hosts, h, '246:18'), itemAt(work.hosts, p, '246:33'), attribute) &&
+              instanceAt(work, clone, h, role, false) !== null
+          ).map(h => instanceAt(work, clone, h, role, false) ?? r),
+        ),
+      )
+    }
+  }
+  {
+    return compatible(work, r, clone, role, false)
+  }
 }

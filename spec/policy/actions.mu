@@ -1,7 +1,8 @@
 /// Actions, and what ties them to each other.
 
+use policy/causes: Cause
 use policy/remotes: lost, mayFence, reachable
-use policy/state: Action, Bond, End, Key, Ordering, Resource, Task, Tie, Work, unpromoted
+use policy/state: Action, Bond, End, Event, Key, Ordering, Resource, Task, Tie, Work, unpromoted
 
 type Made = { work: Work, action: int }
 
@@ -78,14 +79,17 @@ fn withAction(given: Work, r: int?, key: Key, host: int?, optional: bool): Work 
       aborts: false,
       anew: false,
       priority: 0,
-      least: 0
+      least: 0,
+      delay: 0,
+      occasion: None,
+      reason: None
     )
   )
   work.before := append(work.before, [])
   work.after := append(work.after, [])
   match r {
     Some(known) => work.acts[known] := append(work.acts[known], a)
-    None => work.events := append(work.events, a)
+    None => work.events[Event(host: host, key: key)] := a
   }
   return work
 }
@@ -95,7 +99,7 @@ fn possible(given: Work, a: int): Work {
   var work = given
   let action = work.actions[a]
   let r = action.resource ?? 0
-  if action.pseudo { return work }
+  if action.pseudo or action.task == ClearHistory { return work }
   match action.host {
     None => work.actions[a].runnable := false
     Some(h) => {
@@ -103,7 +107,7 @@ fn possible(given: Work, a: int): Work {
       if not reachable(host) {
         work.actions[a].runnable := false
         if action.task == Stop and work.resources[r].managed and not host.unclean {
-          work := lost(work, h)
+          work := lost(work, h, Unstoppable)
         }
       } else if host.pending {
         work.actions[a].runnable := false
@@ -130,10 +134,10 @@ fn byQuorum(given: Work, a: int, r: int): Work {
     work.actions[a].runnable := true
   } else if options.policy == Freeze {
     if not active(work, resource) or resource.next > resource.role {
-      work.actions[a].runnable := false
+      work.actions[a] := work.actions[a] with { runnable: false, reason: Some(QuorumFrozen) }
     }
   } else {
-    work.actions[a].runnable := false
+    work.actions[a] := work.actions[a] with { runnable: false, reason: Some(NoQuorum) }
   }
   return work
 }
@@ -153,15 +157,11 @@ fn event(given: Work, r: int, task: Task, optional: bool, runnable: bool): Made 
   return Made(work: work, action: made.action)
 }
 
-fn eventOn(
-  work: Work,
-  task: Task,
-  h: int
-): int? = first([a for a in work.events where work.actions[a].task == task and work.actions[a].host == Some(h)])
+fn eventOn(work: Work, key: Key, host: int?): int? = get(work.events, Event(host: host, key: key))
 
 /// An event of a node, which always happens: what is to leave it has left.
 fn unloaded(given: Work, h: int): Made {
-  let known = eventOn(given, Unloaded, h)
+  let known = eventOn(given, plain(Unloaded), Some(h))
   let a = known ?? size(given.actions)
   if known != None { return Made(work: given, action: a) }
   var work = withAction(given, None, plain(Unloaded), Some(h), false)
@@ -170,20 +170,34 @@ fn unloaded(given: Work, h: int): Made {
 }
 
 /// Fencing of a node; required if anything can do it.
-fn fence(given: Work, h: int, optional: bool): Made {
+fn fence(given: Work, h: int): Made {
   var work = given
-  let known = eventOn(work, Fence, h)
+  let known = eventOn(work, plain(Fence), Some(h))
   let a = known ?? size(work.actions)
   if known == None { work := withAction(work, None, plain(Fence), Some(h), true) }
-  if not optional and mayFence(work, h) { work.actions[a].optional := false }
+  let host = work.hosts[h]
+  let usual: Cause = if host.reach == Guest then GuestUnclean else Unclean
+  work.actions[a].reason := Some(host.cause ?? usual)
+  if mayFence(work, h) { work.actions[a].optional := false }
   return Made(work: work, action: a)
+}
+
+/// With this reason, whatever it had before.
+fn because(made: Made, cause: Cause): Work {
+  var work = made.work
+  work.actions[made.action].reason := Some(cause)
+  return work
 }
 
 // ---------------------------------------------------------------- ties
 
 /// Ties two actions, unless they are tied in one of these ways already.
 fn tie(given: Work, first: int, next: int, bonds: set<Bond>): Work {
-  if bonds == {} or exists t in given.after[first]: given.ties[t].next == next and given.ties[t].bonds meets bonds {
+  // One end may have thousands of ties, as a fencing has; both seldom do.
+  let fewer = if size(given.after[first]) < size(given.before[next]) then given.after[first] else given.before[next]
+  if bonds == {}
+    or exists t in fewer:
+      given.ties[t].next == next and given.ties[t].first == first and given.ties[t].bonds meets bonds {
     return given
   }
   var work = given

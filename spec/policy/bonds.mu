@@ -1,18 +1,24 @@
 /// What one action means for another that comes after it, bond by bond.
 
 use policy/actions: latest, plain, those, tie
-use policy/effects: pin, prevent, require
+use policy/effects: impossible, pin, prevent, require
 use policy/flags: Flags, flagsOf, ownTask
 use policy/placing: compatible, put
 use policy/replicas: instancesIn
 use policy/resources: interleaved
 use policy/state: Bond, Task, Work, promoted, roleOf, started, stopped, unknown
 
-/// All bonds of a tie, in the order in which they count.
+/// In the order in which they count.
+const binding: list<Bond> = [Implies, Restarts, Implied, ImpliedPromoted, Blocks, Migrates, Else, OneWay]
+
+/// All bonds of a tie.
 fn byBonds(given: Work, first: int, next: int, bonds: set<Bond>, flags: Flags, nextFlags: Flags): Work {
   var work = given
   let host = work.actions[next].host
-  for bond in [Implies, Restarts, Implied, ImpliedPromoted, Blocks, Migrates, Else, OneWay] {
+  if ImpliesThere in bonds {
+    work := through(work, first, next, work.actions[first].host, flags, Implies)
+  }
+  for bond in binding {
     if bond in bonds { work := through(work, first, next, host, flags, bond) }
   }
   if Unsettled in bonds { work := through(work, first, next, host, flags, Blocks) }
@@ -26,7 +32,9 @@ fn byBonds(given: Work, first: int, next: int, bonds: set<Bond>, flags: Flags, n
         Some(r) => work.resources[r].blocked and not work.resources[r].managed
         None => false
       }
-  return if unstoppable and bonds meets { Implies, Implied, Restarts } then prevent(work, next) else work
+  return
+    if unstoppable and bonds meets { Implies, Implied, Restarts } then impossible(work, next, work.actions[next].reason)
+    else work
 }
 
 fn show(given: Work, a: int): Work {
@@ -51,9 +59,9 @@ fn through(given: Work, first: int, next: int, host: int?, flags: Flags, bond: B
 
 /// Where no resource is concerned.
 fn plainly(given: Work, first: int, next: int, flags: Flags, bond: Bond): Work {
-  if bond == Implies and not flags.optional { return require(given, next) }
-  if bond == Blocks and not flags.runnable { return prevent(given, next) }
-  return if bond == Implied and not flags.optional then prevent(given, first) else given
+  if bond == Implies and not flags.optional { return require(given, next, next) }
+  if bond == Blocks and not flags.runnable { return prevent(given, next, first) }
+  return if bond == Implied and not flags.optional then prevent(given, first, next) else given
 }
 
 fn membersAfter(work: Work, next: int): list<int> = match work.actions[next].resource {
@@ -159,14 +167,15 @@ fn apply(given: Work, first: int, next: int, flags: Flags, bond: Bond): Work {
   let a = given.actions[first]
   let b = given.actions[next]
   return match bond {
-    Implies => if b.optional and not flags.optional and not a.migratable then require(given, next) else given
+    Implies => if b.optional and not flags.optional and not a.migratable then require(given, next, first) else given
     Restarts => restart(given, first, next)
     Implied => implied(given, first, next, flags)
     ImpliedPromoted =>
-      if not b.optional and roleAt(given, next) == promoted then follows(require(given, first), first, next) else given
-    Blocks => if b.runnable and not flags.runnable then pin(prevent(given, next), next) else given
+      if not b.optional and roleAt(given, next) == promoted then follows(require(given, first, next), first, next)
+      else given
+    Blocks => if b.runnable and not flags.runnable then pin(prevent(given, next, first), next, first) else given
     Migrates => migrates(given, first, next)
-    Else => if a.runnable then given else real(pin(given, next), next)
+    Else => if a.runnable then given else real(pin(given, next, first), next)
     OneWay => oneWay(given, first, next)
     _ => given
   }
@@ -177,19 +186,23 @@ fn roleAt(work: Work, a: int): int = match work.actions[a].resource {
   None => unknown
 }
 
-fn follows(work: Work, first: int, next: int): Work = if work.actions[next].migratable then work else pin(work, first)
+fn follows(
+  work: Work,
+  first: int,
+  next: int
+): Work = if work.actions[next].migratable then work else pin(work, first, next)
 
 fn implied(given: Work, first: int, next: int, flags: Flags): Work {
   let b = given.actions[next]
   if b.optional { return given }
-  let work = if not flags.optional then require(given, first) else given
+  let work = if not flags.optional then require(given, first, next) else given
   return if flags.migratable then follows(work, first, next) else work
 }
 
 fn migrates(given: Work, first: int, next: int): Work {
   let b = given.actions[next]
-  let work = if b.migratable and b.runnable then given else prevent(given, first)
-  return if b.optional then work else require(work, first)
+  let work = if b.migratable and b.runnable then given else prevent(given, first, next)
+  return if b.optional then work else require(work, first, next)
 }
 
 fn real(given: Work, a: int): Work {
@@ -210,10 +223,10 @@ fn restart(given: Work, first: int, next: int): Work {
   }
   if b.optional and (b.runnable or not managed or not same) { return given }
   var work = given
-  if work.actions[first].runnable or not b.optional { work := require(work, first) }
+  if work.actions[first].runnable or not b.optional { work := require(work, first, next) }
   work := follows(work, first, next)
   let a = work.actions[first]
-  return if not a.optional and not a.runnable then prevent(work, next) else work
+  return if not a.optional and not a.runnable then prevent(work, next, first) else work
 }
 
 /// Who is there already needs nobody to come first.
@@ -228,7 +241,7 @@ fn oneWay(given: Work, first: int, next: int): Work {
           b.task == Stop and roleOf(given, r) == stopped
             or b.task == Start and roleOf(given, r) >= started and Some(given.resources[r].active) == oneOf(b.host)
       }
-  return if done then given else prevent(require(given, next), next)
+  return if done then given else prevent(require(given, next, first), next, first)
 }
 
 fn oneOf(host: int?): list<int>? = match host {

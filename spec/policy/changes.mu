@@ -1,11 +1,12 @@
 /// What changed in the configuration since an action was recorded: agents, parameters, and operations that are gone.
 
-use policy/actions: act, order, orderTasks, plain, recurring
+use policy/actions: act, because, order, orderTasks, plain, recurring
 use policy/cib: Change, History, Outcome
 use policy/failures: timeoutOf, unexpired
 use policy/history: sinceStart
 use policy/recurring: cancelMonitor, cancelled, enabled
 use policy/state: Bond, Work, available
+use policy/unfencing: unfenced
 
 /// What a digest that was recorded says of the parameters of today.
 type Match = Missing | Equal | Other
@@ -132,14 +133,19 @@ fn adapted(given: Work, r: int, h: int, o: Outcome): Work {
     work.actions[made.action].anew := true
     return work
   }
-  if o.parameters != Reloadable { return act(given, r, plain(Start), None, false).work }
+  let reloads = o.parameters == Reloadable
+  let work = if given.resources[r].device then unfenced(given, h, DeviceChanged(reloads)) else given
+  return if reloads then reloaded(work, r, h) else because(act(work, r, plain(Start), None, false), Redefined)
+}
+
+fn reloaded(given: Work, r: int, h: int): Work {
   let resource = given.resources[r]
   if not resource.managed or resource.failed { return given }
   if resource.starting { return act(given, r, plain(Stop), Some(h), false).work }
   let made = act(given, r, plain(Reload), Some(h), false)
   let bonds: set<Bond> = { After, Cancels }
   return order(
-    order(made.work, Done(made.action), Any(r, plain(Stop)), bonds),
+    order(because(made, Redefined), Done(made.action), Any(r, plain(Stop)), bonds),
     Done(made.action),
     Any(r, plain(Demote)),
     bonds

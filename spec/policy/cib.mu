@@ -81,8 +81,11 @@ type Order = {
   symmetrical: bool?,
   requireAll: bool
 }
+/// An order between members of two sets, where one member is enough of the set that is named: of `firstSet` on the way up, of
+/// `nextSet` on the way down. Otherwise it counts only for `neighbours`, the members at which the sets meet.
+type Among = { order: Order, firstSet: text?, nextSet: text?, neighbours: bool }
 type Ticket = { ticket: text, resource: int, role: int, loss: text }
-type Constraint = Places(Location) | Together(Colocation) | Ordered(Order) | Needs(Ticket)
+type Constraint = Places(Location) | Together(Colocation) | Ordered(Order) | OrderedAmong(Among) | Needs(Ticket)
 
 type Cib = {
   now: int,

@@ -87,14 +87,14 @@ fn behind(
   connection: int,
   a: int,
   bonds: set<Bond>
-): Work = order(work, Any(connection, plain(Start)), Done(a), { After, Blocks } + bonds)
+): Work = order(work, Any(connection, plain(Start)), Done(a), { OnlyOrder, Blocks } + bonds)
 
 fn ahead(
   work: Work,
   a: int,
   connection: int,
   bonds: set<Bond>
-): Work = order(work, Done(a), Any(connection, plain(Stop)), { After } + bonds)
+): Work = order(work, Done(a), Any(connection, plain(Stop)), { OnlyOrder } + bonds)
 
 fn onRemote(given: Work, a: int, h: int, connection: int): Work {
   let action = given.actions[a]
@@ -107,7 +107,7 @@ fn onRemote(given: Work, a: int, h: int, connection: int): Work {
     Demote => if state == Renews or state == Comes then behind(given, connection, a, {}) else given
     _ =>
       if action.task == Stop or action.task == MigrateTo or action.task == MigrateFrom
-        then if state == Breaks then lost(given, h)
+        then if state == Breaks then lost(given, h, CutOffActive)
         else if state == Holds or ends then ahead(given, a, connection, { Implied })
         else behind(given, connection, a, {})
       else onceConnected(given, a, h, connection, state)
@@ -116,7 +116,7 @@ fn onRemote(given: Work, a: int, h: int, connection: int): Work {
 
 /// Probes, notifications and the like. Of what cannot be looked for any more nobody knows whether it runs.
 fn onceConnected(given: Work, a: int, h: int, connection: int, state: Contact): Work {
-  let work = if state == Breaks and given.actions[a].task == Monitor then lost(given, h) else given
+  let work = if state == Breaks and given.actions[a].task == Monitor then lost(given, h, CutOffUnprobed) else given
   return
     if current(work, connection) != None and state == Ends then ahead(work, a, connection, { Blocks })
     else behind(work, connection, a, {})

@@ -1,32 +1,48 @@
 /// What may change about an action, and whom that concerns besides those who are tied to it.
 
 use policy/actions: latest
+use policy/causes: Cause
 use policy/colocations: followersOf
 use policy/scores: infinity
-use policy/state: Task, Work, promoted, topOf
+use policy/state: Action, Task, Work, promoted, topOf
 
-fn require(given: Work, a: int): Work {
-  if not given.actions[a].optional { return given }
+/// The first reason stays; what a resource does to itself needs none.
+fn reasonFor(work: Work, a: int, other: int, cause: Cause): Cause? {
+  let action = work.actions[a]
+  return if action.reason != None or action.resource == work.actions[other].resource then action.reason else Some(cause)
+}
+
+fn altered(given: Work, a: int, action: Action): Work {
   var work = given
-  work.actions[a].optional := false
+  work.actions[a] := action
   work.moved := append(work.moved, a)
   return work
 }
 
-fn prevent(given: Work, a: int): Work {
-  if not given.actions[a].runnable { return given }
-  var work = given
-  work.actions[a].runnable := false
-  work.moved := append(work.moved, a)
-  return blockFollowers(work, a)
+/// `other` is the action that it follows from.
+fn require(work: Work, a: int, other: int): Work {
+  if not work.actions[a].optional { return work }
+  return altered(
+    work,
+    a,
+    work.actions[a] with { optional: false, reason: reasonFor(work, a, other, ByRequired(other)) }
+  )
 }
 
-fn pin(given: Work, a: int): Work {
-  if not given.actions[a].migratable { return given }
-  var work = given
-  work.actions[a].migratable := false
-  work.moved := append(work.moved, a)
-  return work
+fn prevent(work: Work, a: int, other: int): Work = impossible(work, a, reasonFor(work, a, other, ByUnrunnable(other)))
+
+fn impossible(work: Work, a: int, reason: Cause?): Work {
+  if not work.actions[a].runnable { return work }
+  return blockFollowers(altered(work, a, work.actions[a] with { runnable: false, reason: reason }), a)
+}
+
+fn pin(work: Work, a: int, other: int): Work {
+  if not work.actions[a].migratable { return work }
+  return altered(
+    work,
+    a,
+    work.actions[a] with { migratable: false, reason: reasonFor(work, a, other, ByUnmigratable(other)) }
+  )
 }
 
 /// Who has to be where a resource cannot start, or be promoted, cannot either.
@@ -36,11 +52,11 @@ fn blockFollowers(given: Work, a: int): Work {
   if action.runnable or task != Start and task != Promote { return given }
   return match action.resource {
     None => given
-    Some(r) => blockAll(given, given.resources[r].bundle ?? topOf(given, r), task)
+    Some(r) => blockAll(given, given.resources[r].bundle ?? topOf(given, r), task, ByColocation(r))
   }
 }
 
-fn blockAll(given: Work, top: int, task: Task): Work {
+fn blockAll(given: Work, top: int, task: Task, cause: Cause): Work {
   let possible =
     exists m in given.resources[top].members:
       match latest(given, m, task, None) {
@@ -52,17 +68,19 @@ fn blockAll(given: Work, top: int, task: Task): Work {
   for i in followersOf(work, top) {
     let c = work.colocations[i]
     if c.score >= infinity and (task == Start or c.primaryRole == promoted) {
-      work := blocked(work, c.dependent, if c.dependentRole == promoted then Promote else Start)
+      work := blocked(work, c.dependent, if c.dependentRole == promoted then Promote else Start, cause)
     }
   }
   return work
 }
 
-fn blocked(given: Work, r: int, task: Task): Work {
+fn blocked(given: Work, r: int, task: Task, cause: Cause): Work {
   var work = given
   for a in work.acts[r] {
-    if work.actions[a].task == task { work := prevent(work, a) }
+    if work.actions[a].task == task {
+      work := impossible(work, a, Some(work.actions[a].reason ?? cause))
+    }
   }
-  for m in work.resources[r].members { work := blocked(work, m, task) }
+  for m in work.resources[r].members { work := blocked(work, m, task, cause) }
   return work
 }

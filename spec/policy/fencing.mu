@@ -3,7 +3,8 @@
 use policy/actions: Made, fence, latest, order, plain, those, tie, withAction
 use policy/notices: toldOfFencing
 use policy/remotes: containerOf, mayFence
-use policy/state: Work, topOf
+use policy/state: Work, promoted, topOf
+use policy/values: score
 
 fn anyManaged(work: Work): bool = exists r in work.resources: r.managed
 
@@ -19,8 +20,9 @@ fn withFencing(given: Work): Work {
     if host.reach == Guest {
       if host.renewed and managed and mayFence(work, h) { work := withGuest(work, h) }
     } else if host.unclean and managed and mayFence(work, h) {
-      let made = fence(work, h, false)
+      let made = fence(work, h)
       work := around(made.work, made.action, h)
+      if hasHeadStart(work, h) { work.actions[made.action].delay := work.options.priorityDelay }
       if first {
         coordinator := Some(made.action)
       } else {
@@ -42,18 +44,48 @@ fn withFencing(given: Work): Work {
       if work.actions[a].task == Shutdown {
         for b in leaving { work := tie(work, b, a, { After }) }
       }
-      for b in fencing { work := tie(work, b, a, { After }) }
+      for b in if work.options.concurrentFencing then fencing
+      else drop(fencing, size(fencing) - 1) { work := tie(work, b, a, { After }) }
     }
     None => ignore "it stays"
   }
   return work
 }
 
+/// Where we are no majority, the other side may be fencing us: it is to win if it has the most important resources.
+fn hasHeadStart(work: Work, h: int): bool {
+  if work.options.priorityDelay == 0 or work.hosts[h].cause != Some(Departed) { return false }
+  let members = [n for n in indices(work.hosts) where work.hosts[n].reach == Member]
+  let weights = [importance(work, n) for n in members]
+  let majority = 2 * size([n for n in members where work.hosts[n].online]) > size(members)
+  return not majority and min(weights) < max(weights) and importance(work, h) == max(weights)
+}
+
+/// Of what runs on a node and in its guests; a promoted instance counts for a little more.
+fn importance(
+  work: Work,
+  h: int
+): int = sum(
+  [
+    score(r.meta, "priority", 0) + (if r.role == promoted then 1 else 0)
+    for r in work.resources
+    where r.sort == Primitive
+      and not r.failed
+      and score(r.meta, "priority", 0) != 0
+      and exists n in r.active: n == h or carries(work, h, n)
+  ]
+)
+
+fn carries(work: Work, h: int, guest: int): bool = match containerOf(work, guest) {
+  Some(c) => h in toSet(work.resources[c].active)
+  None => false
+}
+
 /// A guest is fenced by what is done to its container: an event stands for that.
 fn withGuest(given: Work, h: int): Work {
   let c = containerOf(given, h) ?? 0
   let stop = latest(given, c, Stop, None)
-  let made = fence(given, h, false)
+  let made = fence(given, h)
   var work = made.work
   work.actions[made.action].pseudo := true
   work.actions[made.action].runnable := true
@@ -61,7 +93,7 @@ fn withGuest(given: Work, h: int): Work {
   match stop {
     Some(a) => {
       let host = work.actions[a].host ?? 0
-      let first = if work.actions[a].pseudo then fence(work, host, false) else Made(work: work, action: a)
+      let first = if work.actions[a].pseudo then fence(work, host) else Made(work: work, action: a)
       work := tie(first.work, first.action, made.action, { Implies, Blocks })
     }
     None => {

@@ -2,42 +2,51 @@
 
 use policy/actions: latest
 use policy/assign: assigned
+use policy/caution: cautions, withCautions, withoutBlindStarts
 use policy/changes: withChanges, withoutOldFailures
 use policy/cib: Cib
 use policy/colocations: withColocation
+use policy/contact: withContact, withMaintenance
+use policy/failures: isTired
 use policy/fencing: withFencing
 use policy/health: withHealth
 use policy/history: withHistory
 use policy/hosts: hostsOf
 use policy/inner: withInner
 use policy/locations: withLocation, withLocations, withStickiness
+use policy/locks: withLocks
+use policy/notices: withNotices
 use policy/options: optionsOf
-use policy/orders: withOrder
+use policy/orders: withOrder, withOrderAmong
 use policy/plan: planned
 use policy/preferences: prefer
 use policy/probes: withProbes
 use policy/resources: withContainers, withResource
 use policy/scores: infinity
 use policy/settle: settled
-use policy/notices: withNotices
-use policy/contact: withContact, withMaintenance
-use policy/failures: isTired
 use policy/state: Work, topOf
+use policy/synapses: graphOrder, kept, tiesBefore, waits, withoutDeadlocks
 use policy/tickets: withTicket
 use policy/ties: tied
 
-/// An action, and those that have to be over before it.
-type Synapse = { action: int, inputs: list<int> }
+/// An action, and those that have to be over before it. It would wait in vain for the `missing` ones, which are not in the graph.
+type Synapse = { action: int, inputs: list<int>, missing: list<int> }
 type Transition = { work: Work, synapses: list<Synapse> }
 
 fn schedule(cib: Cib): Transition {
   let placed = assigned(withChanges(withInner(withLimits(withConstraints(withHistory(found(cib)))))))
-  let work = withMaintenance(
-    withNotices(settled(tied(withFencing(withContact(planned(withoutOldFailures(withProbes(placed))))))))
-  )
-  return Transition(
-    work: work,
-    synapses: [Synapse(action: a, inputs: inputs(work, a)) for a in indices(work.actions) where kept(work, a)]
+  let drafted = withoutBlindStarts(tied(withFencing(withContact(planned(withoutOldFailures(withProbes(placed)))))))
+  let careful = cautions(drafted)
+  let work = withMaintenance(withNotices(withoutDeadlocks(withCautions(settled(drafted), careful))))
+  return Transition(work: work, synapses: [synapse(work, a) for a in graphOrder(work)])
+}
+
+fn synapse(work: Work, a: int): Synapse {
+  let all = [t.first for t in tiesBefore(work, a) where waits(work, t)]
+  return Synapse(
+    action: a,
+    inputs: [b for b in all where kept(work, b)],
+    missing: [b for b in all where not kept(work, b)]
   )
 }
 
@@ -58,7 +67,8 @@ fn found(cib: Cib): Work {
     orderings: [],
     actions: [],
     acts: [],
-    events: [],
+    events: {},
+    losses: [],
     ties: [],
     before: [],
     after: [],
@@ -100,13 +110,20 @@ fn withConstraints(given: Work): Work {
         }
         None => work
       }
+      OrderedAmong(a) => match named(work, a.order.first) {
+        Some(r) => match named(work, a.order.next) {
+          Some(s) => withOrderAmong(work, a with { order: a.order with { first: r, next: s } })
+          None => work
+        }
+        None => work
+      }
       Needs(t) => match named(work, t.resource) {
         Some(r) => withTicket(work, t with { resource: r })
         None => work
       }
     }
   }
-  return withStickiness(withLocations(work))
+  return withStickiness(withLocations(withLocks(work)))
 }
 
 /// Whom a constraint means by a resource as configured. An instance of a clone stands for the clone, once it is known by name.
@@ -139,47 +156,4 @@ fn withLimits(given: Work): Work {
     }
   }
   return work
-}
-
-/// Whether an action is done: needed, possible, and where it can be done.
-fn kept(work: Work, a: int): bool {
-  let action = work.actions[a]
-  let managed = match action.resource {
-    Some(r) => work.resources[r].managed or action.task == Monitor or action.key.interval > 0
-    None => true
-  }
-  if not action.runnable or action.optional and not action.shown or not managed { return false }
-  return
-    action.pseudo
-      or action.task == Fence
-      or action.task == Shutdown
-      or match action.host {
-        Some(h) =>
-          work.hosts[h].reach == Guest and not work.hosts[h].renewed
-            or work.hosts[h].online and not work.hosts[h].unclean
-        None => false
-      }
-}
-
-fn inputs(
-  work: Work,
-  a: int
-): list<int> = toList(
-  {
-    work.ties[t].first
-    for t in work.before[a]
-    where work.ties[t].bonds != {} and kept(work, work.ties[t].first) and matters(work, t)
-  }
-)
-
-/// Room that is made on one node is of no use to who goes to another.
-fn matters(work: Work, t: int): bool {
-  let tied = work.ties[t]
-  if tied.bonds != { Room } { return true }
-  let next = work.actions[tied.next]
-  let there = match next.resource {
-    Some(r) where next.task == MigrateTo => work.resources[r].place
-    _ => next.host
-  }
-  return there == work.actions[tied.first].host
 }

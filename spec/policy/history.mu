@@ -17,12 +17,16 @@ fn withHistory(given: Work): Work {
   var work = given
   // In the order in which the status has them: instances of a clone are numbered by it.
   var unread = [h for h in indices(work.cib.nodes) by score(work.hosts[h].attributes, "#state", 0)]
+  work.losses := [h for h in unread where work.hosts[h].cause != None]
   var more = true
   // What is read of one node may tell that another one is connected.
   while more limit 1_000 {
     more := false
     for h in unread {
-      let now = if work.hosts[h].reach == Member then work.options.fencing or work.hosts[h].online else legible(work, h)
+      let now =
+        if work.hosts[h].reach == Member
+          then work.options.fencing or work.options.shutdownLock != None or work.hosts[h].online
+        else legible(work, h)
       if now and work.cib.nodes[h].peer != None {
         work := withNode(work, h)
         unread := [o for o in unread where o != h]

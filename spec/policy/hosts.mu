@@ -1,5 +1,6 @@
 /// In which state each node is, by what the membership knows of it and by its attributes.
 
+use policy/causes: Cause
 use policy/cib: Cib, NodeEntry, Peer, ResourceEntry
 use policy/state: Host, Options, Reach
 use policy/values: merged, nobody, room, truth, word
@@ -18,8 +19,10 @@ fn hostOf(cib: Cib, options: Options, n: NodeEntry): Host {
     online: false,
     // Nobody has seen it yet, so nobody knows what it does.
     unclean: options.startupFencing and reach == Member,
+    cause: None,
     shutdown: false,
     standby: false,
+    failStandby: false,
     maintenance: false,
     pending: false,
     heard: false,
@@ -51,33 +54,36 @@ fn seen(cib: Cib, options: Options, fresh: Host, p: Peer): Host {
   }
   let found = if options.fencing then withFencing(cib, options, host, p) else withoutFencing(host, p)
   return
-    if found.online and not options.quorate and options.policy == FenceAll then found with { unclean: true } else found
+    if found.online and not options.quorate and options.policy == FenceAll then unclean(found, Inquorate) else found
 }
 
 fn withoutFencing(host: Host, p: Peer): Host {
   if p.member <= 0 { return host }
   if p.online > 0 { return host with { online: p.join == "member" } }
-  return host with { unclean: p.expected == Some("member") and not host.shutdown }
+  return if p.expected == Some("member") and not host.shutdown then unclean(host, ControllerDown) else host
 }
 
 fn withFencing(cib: Cib, options: Options, host: Host, p: Peer): Host {
   if host.shutdown { return host with { online: p.online > 0 } }
-  if p.member < 0 { return host with { unclean: true } }
+  if p.member < 0 { return unclean(host, NeverSeen) }
   let seen = host with { online: p.member > 0 }
   let asked = truth(host.attributes, "terminate", word(host.attributes, "terminate", "0") > "0")
-  if p.join == "nack" { return seen with { unclean: true } }
+  if p.join == "nack" or p.join == "banned" { return unclean(seen, Rejected) }
   if asked {
-    return seen with { unclean: not (p.member <= 0 and p.online <= 0 and p.join == "down") }
+    return if p.member <= 0 and p.online <= 0 and p.join == "down" then seen else unclean(seen, Requested)
   }
   if p.expected ?? "down" == "down" {
     let late = options.pending > 0 and p.member > 0 and p.online <= 0 and cib.now >= p.member + options.pending
-    if late { return seen with { unclean: true } }
+    if late { return unclean(seen, JoinTimedOut) }
     let joining = p.member > 0 or p.online > 0
     return seen with { standby: seen.standby or joining, pending: joining }
   }
-  if p.member <= 0 or p.online <= 0 { return seen with { unclean: true } }
+  if p.member <= 0 { return unclean(seen, Departed) }
+  if p.online <= 0 { return unclean(seen, ControllerDown) }
   if p.join == "member" { return seen }
   return
     if p.join == "pending" or p.join == "down" then seen with { standby: true, pending: true }
-    else seen with { unclean: true }
+    else unclean(seen, UnknownState)
 }
+
+fn unclean(host: Host, cause: Cause): Host = host with { unclean: true, cause: Some(host.cause ?? cause) }

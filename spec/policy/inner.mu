@@ -4,9 +4,10 @@ use policy/actions: order, orderTasks, plain, unloaded
 use policy/colocations: pulled, together
 use policy/containers: insideOf
 use policy/remotes: onRing
-use policy/resources: colocated, ordered
 use policy/replicas: cloneIn
+use policy/resources: colocated, ordered
 use policy/state: Bond, Pull, Replica, Work, topOf, unpromoted
+use policy/unfencing: aroundUnfencing
 
 fn withInner(given: Work): Work {
   var work = given
@@ -27,7 +28,10 @@ fn ofPrimitive(given: Work, r: int): Work {
     work := orderTasks(work, r, Demote, r, Stop, { ImpliedPromoted })
     work := orderTasks(work, r, Start, r, Promote, { Blocks })
   }
-  work := orderTasks(work, r, Delete, r, Monitor, { SameNode, Cancels })
+  if work.options.shutdownLock != None {
+    work := orderTasks(work, r, ClearHistory, r, Monitor, { SameNode, Cancels })
+  }
+  work := aroundUnfencing(work, r)
   if work.resources[r].connects != None or work.resources[r].device { work := onRing(work, r) }
   match work.resources[r].container {
     Some(c) => work := insideOf(work, r, c)

@@ -5,6 +5,7 @@ use policy/failures: recorded
 use policy/preferences: prefer
 use policy/scores: infinity
 use policy/state: Migration, Resource, Work, started, stopped
+use policy/values: word
 
 fn hostNamed(
   work: Work,
@@ -158,8 +159,14 @@ fn tooOften(given: Work, r: int): Work {
   match policy {
     Some(v) where v.text == "stop_only" => work.resources[r].scores := [Some(-infinity) for h in work.hosts]
     Some(v) where v.text == "block" => {
-      work.resources[r].managed := false
-      work.resources[r].blocked := true
+      let whole = match work.resources[r].parent {
+        Some(p) where work.resources[p].sort != Clone
+          and word(work.resources[p].meta, "multiple-active", "") == "block" => work.resources[p].members
+        _ => [r]
+      }
+      for m in whole {
+        work.resources[m] := work.resources[m] with { managed: false, blocked: true }
+      }
     }
     _ => ignore "it is stopped everywhere and started once"
   }

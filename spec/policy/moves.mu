@@ -1,8 +1,9 @@
 /// What a primitive has to do to get from where it is to where it is assigned, and into its role there.
 
-use policy/actions: act, orderTasks, plain, those
+use policy/actions: act, because, orderTasks, plain, those
 use policy/recurring: withRecurring
 use policy/state: Work, current, promoted, started, stopped, unknown, unpromoted
+use policy/unfencing: afterUnfencing, beforeUnfencing
 use policy/values: Value, word
 
 fn withMoves(given: Work, r: int): Work {
@@ -22,6 +23,14 @@ fn withMoves(given: Work, r: int): Work {
   let clean = [h for h in resource.active where work.hosts[h].online and not work.hosts[h].unclean]
   let many = if resource.needs == Fencing then size(resource.active) > 1 else size(clean) > 1
   var restarts = moves
+  // Of several that run, the one that is where it should be may be left alone.
+  let spared =
+    if many
+      and resource.migration == None
+      and resource.next > stopped
+      and word(resource.meta, "multiple-active", "") == "stop_unexpected"
+      then resource.place
+    else None
   match resource.migration {
     Some(m) where migrates
       and size(resource.active) == 2
@@ -55,7 +64,7 @@ fn withMoves(given: Work, r: int): Work {
     }
   }
   let again = not moves and resource.failed and not resource.stops and resource.next == promoted
-  work := restarted(work, r, restarts, again)
+  work := restarted(work, r, restarts, again, spared)
   work := changed(work, r)
   work := withRecurring(work, r)
   return if migrates then migrate(work, r, now ?? 0) else work
@@ -81,14 +90,19 @@ fn mayMigrate(work: Work, r: int, from: int): bool {
 }
 
 /// Down to a stop, and up to the same role again; optional unless something asks for it.
-fn restarted(given: Work, r: int, required: bool, promotes: bool): Work {
+fn restarted(given: Work, r: int, required: bool, promotes: bool, spared: int?): Work {
   let resource = given.resources[r]
   var work = given
-  if resource.role == promoted { work := demote(work, r, not required) }
-  if resource.role > stopped { work := stop(work, r, not required) }
+  if resource.role == promoted { work := demote(work, r, not required, spared) }
+  if resource.role > stopped { work := stop(work, r, not required, spared) }
   if resource.role > resource.next or resource.role <= stopped or resource.blocked { return work }
   work := start(work, r, not required)
-  return if resource.role == promoted then promote(work, r, not (required or promotes)) else work
+  if resource.role == promoted { work := promote(work, r, not (required or promotes)) }
+  if spared != None {
+    for a in those(work, r, plain(Start), spared)
+      + those(work, r, plain(Promote), spared) { work.actions[a].pseudo := true }
+  }
+  return work
 }
 
 /// From its role to the next.
@@ -102,7 +116,7 @@ fn changed(given: Work, r: int): Work {
     return if next == promoted then promote(up, r, false) else up
   }
   if from == promoted {
-    let down = demote(given, r, false)
+    let down = demote(given, r, false, None)
     return if next == unpromoted then down else stopFor(down, r, next)
   }
   if next == promoted { return promote(given, r, false) }
@@ -110,11 +124,11 @@ fn changed(given: Work, r: int): Work {
 }
 
 fn stopFor(given: Work, r: int, next: int): Work {
-  let down = stop(given, r, false)
+  let down = stop(given, r, false, None)
   return if next == started then start(down, r, false) else down
 }
 
-fn stop(given: Work, r: int, optional: bool): Work {
+fn stop(given: Work, r: int, optional: bool, spared: int?): Work {
   var work = given
   let resource = work.resources[r]
   for h in resource.active {
@@ -122,10 +136,14 @@ fn stop(given: Work, r: int, optional: bool): Work {
       Some(m) => m.target == h and resource.place == Some(h)
       None => false
     }
-    if not arrives {
+    if not arrives and Some(h) != spared {
       let made = act(work, r, plain(Stop), Some(h), optional and resource.migration == None)
-      work := made.work
+      work :=
+        if resource.place == None then because(made, NoNode)
+        else if spared != None then because(made, MultiplyActive)
+        else made.work
       if not resource.managed { work.actions[made.action].runnable := false }
+      work := beforeUnfencing(work, r, made.action, h)
     }
   }
   return work
@@ -133,16 +151,18 @@ fn stop(given: Work, r: int, optional: bool): Work {
 
 fn start(given: Work, r: int, optional: bool): Work {
   let made = act(given, r, plain(Start), given.resources[r].place, true)
-  var work = made.work
+  var work = afterUnfencing(made.work, r, made.action, Implies)
   if work.actions[made.action].runnable and not optional {
     work.actions[made.action].optional := false
   }
   return work
 }
 
-fn demote(given: Work, r: int, optional: bool): Work {
+fn demote(given: Work, r: int, optional: bool, spared: int?): Work {
   var work = given
-  for h in work.resources[r].active { work := act(work, r, plain(Demote), Some(h), optional).work }
+  for h in work.resources[r].active {
+    if Some(h) != spared { work := act(work, r, plain(Demote), Some(h), optional).work }
+  }
   return work
 }
 

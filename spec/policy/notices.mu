@@ -1,6 +1,6 @@
 /// Notifications: instances of a clone hear of what the others are about to do, and of what they did.
 
-use policy/actions: act, latest, tie, those
+use policy/actions: act, latest, those, tie
 use policy/replicas: cloneIn
 use policy/scores: infinity
 use policy/state: Key, Task, Work, stopped, topOf
@@ -229,6 +229,9 @@ fn hear(given: Work, clone: int, r: int, h: int, task: Task, said: Key, heard: K
   if work.actions[a].runnable {
     let made = act(work, r, said with { about: Some(task) }, Some(h), work.actions[a].optional)
     work := tie(tie(made.work, a, made.action, { After }), made.action, b, { After })
+    if work.actions[made.action].occasion == None {
+      work.actions[made.action].occasion := said.about
+    }
     if said.moment == "post" { work.actions[made.action].priority := infinity }
   }
   if said.moment != "post" { return work }

@@ -2,7 +2,7 @@
 
 use policy/cib: Cib
 use policy/state: Options, Placement, Policy
-use policy/values: merged, nobody, time, truth, word
+use policy/values: Block, merged, nobody, time, truth, word
 
 fn optionsOf(cib: Cib): Options {
   let given = merged(cib.settings, nobody)
@@ -13,8 +13,13 @@ fn optionsOf(cib: Cib): Options {
     fencing: fencing,
     devices: truth(given, "have-watchdog", false) or exists r in cib.resources: r.class == "stonith",
     startupFencing: fencing and truth(given, "startup-fencing", true),
+    unfencing: unfences(cib),
+    priorityDelay: (time(given, "priority-fencing-delay", 0) + 500) div 1_000,
+    shutdownLock: if truth(given, "shutdown-lock", false)
+      then Some((time(given, "shutdown-lock-limit", 0) + 500) div 1_000)
+    else None,
     fencesRemote: truth(given, "fence-remote-without-quorum", false),
-    concurrentFencing: truth(given, "concurrent-fencing", false),
+    concurrentFencing: truth(given, "concurrent-fencing", true),
     fenceAction: word(given, "fencing-action", word(given, "stonith-action", "reboot")),
     symmetric: truth(given, "symmetric-cluster", true),
     probes: truth(given, "enable-startup-probes", true),
@@ -44,3 +49,11 @@ fn policyOf(cib: Cib, name: text, fencing: bool): Policy {
   if name == "demote" { return DemoteAll }
   return if (name == "fence" or name == "suicide") and fencing and (cib.panics or cib.quorate) then FenceAll else Halt
 }
+
+/// It is enough that one device provides unfencing, or that one resource asks for it.
+fn unfences(cib: Cib): bool = namesUnfencing(cib.resourceDefaults) or exists r in cib.resources: namesUnfencing(r.meta)
+
+fn namesUnfencing(
+  blocks: list<Block>
+): bool =
+  exists b in blocks: word(b.values, "provides", "") == "unfencing" or word(b.values, "requires", "") == "unfencing"

@@ -1,8 +1,8 @@
 /// Order constraints.
 
-use policy/actions: order, orderTasks, plain, withAction
-use policy/cib: Order
-use policy/state: Bond, Key, Task, Work
+use policy/actions: eventOn, order, orderTasks, plain, withAction
+use policy/cib: Among, Order
+use policy/state: Bond, End, Key, Task, Work
 use policy/values: score
 
 fn taskOf(name: text): Task = match name {
@@ -24,20 +24,68 @@ fn inverse(task: Task): Task = match task {
 fn withOrder(given: Work, o: Order): Work {
   let first = taskOf(o.firstTask)
   let next = taskOf(o.nextTask)
-  let both = o.strength != Serialize and o.symmetrical ?? true
-  let bonds: set<Bond> = match o.strength {
-    Mandatory =>
-      if not both then { After, OneWay }
-      else if first == Start or first == Promote then { After, Implies, Blocks }
-      else { After, Implies }
-    _ => { After }
-  }
   let least = leastOf(given, o)
-  let up = if least > 0 then enough(given, o, least, bonds) else orderTasks(given, o.first, first, o.next, next, bonds)
-  if not both { return up }
-  let back: set<Bond> = if o.strength == Mandatory then { After, Implied } else { After }
-  return orderTasks(up, o.next, inverse(next), o.first, inverse(first), back)
+  let up =
+    if least == 0 then orderTasks(given, o.first, first, o.next, next, forwards(o))
+    else enough(
+      given,
+      plain(Enough) with { moment: o.name },
+      least,
+      [Any(i, plain(first)) for i in given.resources[o.first].members],
+      Any(o.next, plain(next)),
+      forwards(o)
+    )
+  return orderTasks(up, o.next, inverse(next), o.first, inverse(first), backwards(o))
 }
+
+fn withOrderAmong(given: Work, among: Among): Work {
+  let o = among.order
+  let first = taskOf(o.firstTask)
+  let next = taskOf(o.nextTask)
+  let up = oneOfSet(given, among.firstSet, among.neighbours, o.first, first, Any(o.next, plain(next)), forwards(o))
+  return oneOfSet(
+    up,
+    among.nextSet,
+    among.neighbours,
+    o.next,
+    inverse(next),
+    Any(o.first, plain(inverse(first))),
+    backwards(o)
+  )
+}
+
+/// What stops is waited for in whole, whatever the set says.
+fn oneOfSet(
+  work: Work,
+  name: text?,
+  neighbours: bool,
+  r: int,
+  task: Task,
+  next: End,
+  bonds: set<Bond>
+): Work = match name {
+  Some(named) where rises(task)
+    and bonds != {} => enough(work, plain(OneOfSet) with { moment: named }, 1, [Any(r, plain(task))], next, bonds)
+  _ => if neighbours then order(work, Any(r, plain(task)), next, bonds) else work
+}
+
+fn rises(task: Task): bool = task == Start or task == Promote
+
+fn forwards(o: Order): set<Bond> = match o.strength {
+  Mandatory =>
+    if not o.symmetrical ?? true then { After, OneWay }
+    else if rises(taskOf(o.firstTask)) then { After, Implies, Blocks }
+    else { After, Implies }
+  Optional => { After }
+  Serialize => { Serial }
+}
+
+fn backwards(
+  o: Order
+): set<Bond> =
+  if o.strength == Serialize or not o.symmetrical ?? true then {}
+  else if o.strength == Mandatory then { After, Implied }
+  else { After }
 
 fn leastOf(work: Work, o: Order): int {
   let resource = work.resources[o.first]
@@ -45,14 +93,11 @@ fn leastOf(work: Work, o: Order): int {
   return score(resource.meta, "clone-min", if o.requireAll then 0 else 1)
 }
 
-/// An event for when so many instances are there.
-fn enough(given: Work, o: Order, least: int, bonds: set<Bond>): Work {
-  let a = size(given.actions)
-  var work = withAction(given, None, Key(task: Enough, interval: 0, about: None, moment: o.name), None, true)
-  work.actions[a].pseudo := true
-  work.actions[a].least := least
-  for i in work.resources[o.first].members {
-    work := order(work, Any(i, plain(taskOf(o.firstTask))), Done(a), { Counts, ShowsNext })
-  }
-  return order(work, Done(a), Any(o.next, plain(taskOf(o.nextTask))), bonds + { Blocks })
+/// An event for when so many of these are there.
+fn enough(given: Work, key: Key, least: int, firsts: list<End>, next: End, bonds: set<Bond>): Work {
+  let a = eventOn(given, key, None) ?? size(given.actions)
+  var work = if a < size(given.actions) then given else withAction(given, None, key, None, true)
+  work.actions[a] := work.actions[a] with { pseudo: true, least: least }
+  for first in firsts { work := order(work, first, Done(a), { Counts, ShowsNext }) }
+  return order(work, Done(a), next, bonds + { Blocks })
 }

@@ -1,19 +1,25 @@
 /// Probes: on each node somebody has to look whether a resource runs there, before it is started anywhere.
 
-use policy/actions: act, order, orderTasks, plain, those
+use policy/actions: act, order, orderTasks, plain, those, tie
 use policy/contact: cutOff
 use policy/containers: connectionTo
 use policy/remotes: containerOf, lost
 use policy/replicas: containers
 use policy/resources: perNode
 use policy/state: Bond, Work, placeOf, stopped, topOf
+use policy/unfencing: afterUnfencing
 use policy/values: truth
 
 fn withProbes(given: Work): Work {
   var work = given
   if not work.options.probes { return work }
+  for r in work.top {
+    if work.resources[r].sort == Clone {
+      work.resources[r].members := [i for i in work.resources[r].members by i]
+    }
+  }
   for h in indices(work.hosts) {
-    if not work.hosts[h].online and cutOff(work, h) { work := lost(work, h) }
+    if not work.hosts[h].online and cutOff(work, h) { work := lost(work, h, CutOff) }
     if work.hosts[h].online and not work.hosts[h].unclean and not spared(work, h) {
       for r in work.top { work := probe(work, r, h) }
     }
@@ -90,7 +96,7 @@ fn afterContainer(given: Work, container: int, connection: int, h: int): Work {
 
 /// Of an anonymous clone one instance is enough: one that was looked for there, one that will be there, or the first.
 fn anyInstance(work: Work, clone: int, h: int): int {
-  let all = [i for i in work.resources[clone].members by work.resources[i].number ?? 0]
+  let all = work.resources[clone].members
   let seen = first([i for i in all where probedOn(work, i, h)])
   let comes = first([i for i in all where placeOf(work, i) == Some(h)])
   return seen ?? comes ?? all[0]
@@ -141,12 +147,13 @@ fn ends(work: Work, c: int, h: int): bool {
 
 fn probeOne(given: Work, r: int, h: int): Work {
   let made = act(given, r, plain(Monitor), Some(h), false)
-  var work = made.work
-  work.actions[made.action].optional := false
+  var work = afterUnfencing(made.work, r, made.action, After)
+  if work.actions[made.action].optional { work.actions[made.action].optional := false }
   let top = topOf(work, r)
   let whole = if work.resources[top].sort == Clone then top else r
   let bonds: set<Bond> =
     if work.actions[made.action].runnable or work.resources[whole].active != [] then { After } else { After, Blocks }
   work := order(work, Done(made.action), Any(whole, plain(Start)), bonds)
-  return order(work, Done(made.action), Any(whole, plain(Reload)), { After })
+  for a in those(work, whole, plain(Reload), None) { work := tie(work, made.action, a, { After }) }
+  return work
 }

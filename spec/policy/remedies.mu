@@ -13,10 +13,10 @@ fn remedied(given: Work, r: int, h: int, remedy: text, known: bool): Work {
       work.resources[r].failed := true
       work := act(work, r, plain(Demote), Some(h), false).work
     }
-    "fence" => work := lost(work, h)
+    "fence" => work := lost(work, h, FailedThere(r))
     "reset" => work := disconnected(work, r, h, known)
     "container" => work := contained(work, r, h, known)
-    "standby" => work.hosts[h].standby := true
+    "standby" => work.hosts[h] := work.hosts[h] with { standby: true, failStandby: true }
     "block" => {
       work.resources[r].managed := false
       work.resources[r].blocked := true
@@ -43,7 +43,7 @@ fn disconnected(given: Work, r: int, h: int, known: bool): Work {
   match work.resources[r].connects {
     Some(n) where work.options.fencing
       and work.hosts[n].reach == Remote
-      and not work.hosts[n].fenced => work := lost(work, n)
+      and not work.hosts[n].fenced => work := lost(work, n, ConnectionFailed)
     _ => ignore "it is not fenced, or was already"
   }
   if known { work := act(work, r, plain(Stop), Some(h), false).work }
@@ -71,7 +71,7 @@ fn withLoss(given: Work, r: int, h: int): Work {
     Guest => {
       work.resources[r].failed := true
       work.resources[r].stops := true
-      work := lost(work, h)
+      work := lost(work, h, ActiveThere(r, false))
     }
     _ => {
       if work.options.fencing {
@@ -81,7 +81,7 @@ fn withLoss(given: Work, r: int, h: int): Work {
         }
         // It need not be fenced if somebody else can connect to it.
         if not fails { work.hosts[h].heard := false }
-        work := lost(work, h)
+        work := lost(work, h, ActiveThere(r, not fails))
       }
     }
   }

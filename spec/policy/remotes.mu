@@ -1,6 +1,7 @@
 /// Nodes beyond the ring. A resource connects each of them, so what is known of it tells how they are. A guest runs inside another
 /// resource, too, and begins anew with it.
 
+use policy/causes: Cause
 use policy/preferences: preferOne
 use policy/scores: infinity
 use policy/state: Host, Options, Resource, Work, started, stopped
@@ -19,12 +20,10 @@ fn reachable(h: Host): bool = h.online or h.reach == Guest and not h.renewed
 /// Its history says something once its connection is known to be up.
 fn legible(work: Work, h: int): bool = match work.hosts[h].connection {
   None => false
-  Some(r) =>
-    work.resources[r].role == started
-      and match work.resources[r].container {
-        Some(c) => work.resources[c].role == started
-        None => true
-      }
+  Some(r) => match work.resources[r].container {
+    Some(c) => work.resources[r].role == started and work.resources[c].role == started
+    None => work.resources[r].role == started or work.options.shutdownLock != None
+  }
 }
 
 /// What its connection says of a node.
@@ -105,7 +104,7 @@ fn unheard(given: Work, h: int): Work {
 // ---------------------------------------------------------------- how they are lost
 
 /// A node that nobody can tell the state of. A guest is fenced by a new start of what it runs in.
-fn lost(given: Work, h: int): Work {
+fn lost(given: Work, h: int, cause: Cause): Work {
   var work = given
   match containerOf(given, h) {
     Some(c) => {
@@ -117,6 +116,11 @@ fn lost(given: Work, h: int): Work {
       }
     }
     None => {
+      let host = work.hosts[h]
+      if host.cause == None and (host.reach == Remote or not host.unclean) {
+        work.hosts[h].cause := Some(cause)
+        work.losses := append(work.losses, h)
+      }
       work.hosts[h].unclean := true
       if work.hosts[h].reach == Remote { work.hosts[h].renewed := true }
     }

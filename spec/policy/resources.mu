@@ -2,9 +2,9 @@
 
 use policy/cib: Cib, ResourceEntry
 use policy/replicas: withReplicas
+use policy/scores: infinity
 use policy/state: Need, Options, Resource, Work, stopped, unknown, unpromoted
 use policy/values: Value, merged, nobody, room, score, time, truth, word
-use policy/scores: infinity
 
 /// A resource with its members, behind all others.
 fn withResource(given: Work, e: int, parent: int?, number: int?, removed: bool): Work {
@@ -92,6 +92,11 @@ fn resourceOf(work: Work, e: int, parent: int?, number: int?): Resource {
     inside: None,
     cast: false,
     needs: needOf(options, word(meta, "requires", ""), device or connects != None),
+    needsUnfencing: options.unfencing
+      and options.fencing
+      and not device
+      and word(meta, "requires", if connects == None then "unfencing" else "quorum") == "unfencing",
+    lock: None,
     ignoresFailures: false,
     priority: score(meta, "priority", 0),
     promotion: 0,

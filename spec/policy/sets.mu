@@ -30,26 +30,25 @@ fn together(sets: list<Members>): list<Pair> {
   return all
 }
 
-/// Who comes first, and what follows.
-fn ordered(sets: list<Members>): list<Pair> {
+/// Who comes first within a set, and what follows. Members that are kept apart wait for all before them.
+fn orderedWithin(members: Members): list<Pair> {
   var all: list<Pair> = []
-  for s in indices(sets) {
-    let names = sets[s].names
-    if sets[s].sequential {
-      for i in indices(names) {
-        if i > 0 {
-          all := append(all, Pair(one: names[i - 1], oneSet: s, other: names[i], otherSet: s))
-        }
-      }
+  for i in drop(indices(members.names), 1) {
+    let firsts: list<text> =
+      if members.apart then take(members.names, i) else if members.sequential then [members.names[i - 1]] else []
+    for f in firsts {
+      all := append(all, Pair(one: f, oneSet: 0, other: members.names[i], otherSet: 0))
     }
-    if s > 0 {
-      let before = sets[s - 1]
-      let firsts = if before.sequential then drop(before.names, size(before.names) - 1) else before.names
-      let nexts = if sets[s].sequential then take(names, 1) else names
-      for f in firsts {
-        all := all + [Pair(one: f, oneSet: s - 1, other: n, otherSet: s) for n in nexts]
-      }
-    }
+  }
+  return all
+}
+
+/// Where two sets meet: at the ends of those that are sequential.
+fn orderedBetween(before: Members, after: Members): list<Pair> {
+  var all: list<Pair> = []
+  for f in if before.sequential then drop(before.names, size(before.names) - 1) else before.names {
+    for n in if after.sequential then take(after.names, 1)
+    else after.names { all := append(all, Pair(one: f, oneSet: 0, other: n, otherSet: 1)) }
   }
   return all
 }

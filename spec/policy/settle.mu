@@ -45,17 +45,20 @@ fn update(given: Work, next: int): Work {
 
 /// An event that needs some of those before it.
 fn counted(given: Work, next: int): Work {
-  let ready = size([t for t in given.before[next] where given.actions[given.ties[t].first].runnable])
-  let possible = ready >= given.actions[next].least
-  let needed =
-    exists t in given.before[next]:
-      given.actions[given.ties[t].first].runnable and not given.actions[given.ties[t].first].optional
   var work = given
+  var ready = 0
+  for t in given.before[next] {
+    let first = work.ties[t].first
+    let seen = flagsFor(work, first, None)
+    work := seen.work
+    if seen.flags.runnable and Counts in work.ties[t].bonds { ready := ready + 1 }
+    if work.actions[first].runnable and not seen.flags.optional { work.actions[next].shown := true }
+  }
+  let possible = ready >= work.actions[next].least
   if possible != work.actions[next].runnable {
     work.actions[next].runnable := possible
     work.moved := append(work.moved, next)
   }
-  if needed and possible { work.actions[next].shown := true }
   return work
 }
 
@@ -113,6 +116,6 @@ fn completed(work: Work, first: int, next: int): int {
   let resource = work.resources[r]
   if resource.members == [] or action.key.about != None or action.key.interval > 0 { return first }
   let task = over(action.task)
-  let key = if resource.notify and resource.sort == Clone then notice(task, "confirmed-post") else plain(task)
+  let key = if resource.notify and resource.sort != Group then notice(task, "confirmed-post") else plain(task)
   return last(those(work, r, key, None)) ?? first
 }

@@ -1,6 +1,7 @@
 /// What the policy engine works on: the cluster as it was found and as it is to be, the actions between the two, and what orders
 /// them.
 
+use policy/causes: Cause
 use policy/cib: Cib, Operation, Sort, Ticket
 use policy/values: Value
 
@@ -24,6 +25,12 @@ type Options = {
   // there is a device that could do it
   devices: bool,
   startupFencing: bool,
+  // nodes have to be let in before anything runs on them
+  unfencing: bool,
+  // the head start of the node with the most important resources when two halves fence each other, in seconds
+  priorityDelay: int,
+  // resources wait for a node that was shut down, for so many seconds; 0: for ever
+  shutdownLock: int?,
   // remote nodes are fenced without quorum, too
   fencesRemote: bool,
   concurrentFencing: bool,
@@ -51,8 +58,11 @@ type Host = {
   attributes: map<text, Value>,
   online: bool,
   unclean: bool,
+  cause: Cause?,
   shutdown: bool,
   standby: bool,
+  // it is on standby because of a failure
+  failStandby: bool,
   maintenance: bool,
   pending: bool,
   // of nodes beyond the ring: something is known of its present life; it was fenced since; it has to begin anew
@@ -112,6 +122,9 @@ type Resource = {
   // the roles of its instances are being chosen, or have been
   cast: bool,
   needs: Need,
+  needsUnfencing: bool,
+  // the node that was shut down, and that it waits for
+  lock: int?,
   ignoresFailures: bool,
   priority: int,
   promotion: int,
@@ -160,10 +173,14 @@ type Task =
   | Reload
   | Cancel
   | Delete
+  // its history on a node that may be down is cleared
+  | ClearHistory
   | ClearFailures
   | Fence
   | Shutdown
+  // so many instances of a clone are there, or one member of a set
   | Enough
+  | OneOfSet
   // what leaves a node has left it
   | Unloaded
   // nodes beyond the ring are told whether they are in maintenance
@@ -171,7 +188,10 @@ type Task =
 
 /// An action is found by its key. A notification is `about` a task, at a moment: pre, post, confirmed-pre or confirmed-post. An
 /// event that counts how many came before it has a name, and the fencing of a guest says whether it comes back: off or reboot.
+/// Unfencing is a fencing at the moment `on`.
 type Key = { task: Task, interval: int, about: Task?, moment: text }
+
+type Event = { host: int?, key: Key }
 
 type Action = {
   resource: int?,
@@ -192,7 +212,12 @@ type Action = {
   anew: bool,
   priority: int,
   // how many of those before it have to be possible; 0: all
-  least: int
+  least: int,
+  // of fencing: the seconds that it waits
+  delay: int,
+  // of a notification: the event that it tells of
+  occasion: Task?,
+  reason: Cause?
 }
 
 /// What follows from one action for another that comes after it.
@@ -201,6 +226,8 @@ type Bond =
   | After
   // `first` required: `next` too
   | Implies
+  // the same, for the instances on the node of `first`
+  | ImpliesThere
   // `next` required: `first` too
   | Implied
   // the same, for a resource that is promoted
@@ -222,8 +249,10 @@ type Bond =
   | Cancels
   // the same as `Blocks`, unless `first` is impossible for a resource that runs and stops
   | Unsettled
-  // no more than that something waits
+  // no more than that something waits; the engine's own, which may tie a container to what runs inside
   | OnlyOrder
+  // never at the same time, not even where `first` is part of a migration
+  | Serial
   // only where both are on one node, or the second one migrates there
   | Room
   | SameNode
@@ -278,11 +307,13 @@ type Work = {
   // actions by resource
   acts: list<list<int>>,
   // those of no resource, but of nodes
-  events: list<int>,
+  events: map<Event, int>,
   ties: list<Tie>,
   // ties by their two ends
   before: list<list<int>>,
   after: list<list<int>>,
+  // nodes to fence, as they were found
+  losses: list<int>,
   // containers to stop once it is known where they are
   broken: list<int>,
   // actions that changed and whose neighbours have to be looked at again

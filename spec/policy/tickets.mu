@@ -41,7 +41,7 @@ fn without(given: Work, r: int, t: Ticket): Work {
     "fence" => {
       if concerned {
         work := prefer(work, r, None, -infinity, t.ticket)
-        for h in resource.active { work := lost(work, h) }
+        for h in resource.active { work := lost(work, h, TicketLost) }
       }
     }
     _ => {

@@ -1,7 +1,7 @@
 /// What a colocation does to a resource, once it is known where the other one is.
 
 use policy/colocations: like
-use policy/placing: anyBlocked, compatible, put
+use policy/placing: anyBlocked, compatible, instanceAt, put
 use policy/preferences: preferOne
 use policy/replicas: actor, containers, seat
 use policy/resources: colocated, interleaved, perNode
@@ -228,10 +228,23 @@ fn scoreThere(work: Work, i: int): int {
 }
 
 fn promotesWith(given: Work, r: int, clone: int, c: Pull): Applied {
-  let other = compatible(given, r, clone, c.primaryRole, false)
+  let other = partner(given, r, clone, c.primaryRole, c.attribute)
   if other == None and c.score < infinity { return Applied(work: given, delta: 0) }
   let delta = if other == None then -infinity else c.score
   var work = given
   work.resources[r].priority := if other == None then delta else plus(work.resources[r].priority, delta)
   return Applied(work: work, delta: delta)
+}
+
+/// The instance of a clone on the node of a resource, or on one that is like it.
+fn partner(work: Work, r: int, clone: int, role: int, attribute: text): int? = match placeOf(work, r) {
+  Some(p) where attribute
+    != "#uname" => first(
+    [
+      instanceAt(work, clone, h, role, false) ?? r
+      for h in indices(work.hosts)
+      where like(work.hosts[h], work.hosts[p], attribute) and instanceAt(work, clone, h, role, false) != None
+    ]
+  )
+  _ => compatible(work, r, clone, role, false)
 }

@@ -1,10 +1,11 @@
-import type { Block, Rule } from '../../gen/policy/values.ts'
+import { type Block, passes, type Rule, type Test } from '../../gen/policy/values.ts'
 import { List, mapOf, rec } from '../core/value.ts'
 import { readDate } from '../formats/cib/dates.ts'
 import { readMs, readScore, readTruth } from '../formats/cib/readings.ts'
-import { childrenOf, type Element } from '../formats/cib/xml.ts'
+import { childrenOf, type Element, within } from '../formats/cib/xml.ts'
 import { type Document, resolvedChildren } from './document.ts'
 import { make, readingOf, valuesOf } from './records.ts'
+import { byVersion, valuesBelow } from './versions.ts'
 
 const always = rec({ kind: 'Known', holds: true }) as Rule
 
@@ -55,26 +56,59 @@ const tests: Readonly<Record<string, string>> = {
 
 const kinds: Readonly<Record<string, string>> = { integer: 'Whole', number: 'Decimal' }
 
+/** What the rule of a location may ask of its resource. */
+export interface RuleSubject {
+  /** The name of an attribute, with what the groups of the `rsc-pattern` caught in the place of `%1` and so on. */
+  readonly expanded: (name: string) => string
+  readonly textOf: (source: string, name: string) => string | undefined
+}
+
 /** A rule as the engine judges it; what it asks of the calendar is answered here. */
-export function ruleOf(document: Document, element: Element | undefined): Rule {
+export function ruleOf(document: Document, element: Element | undefined, subject?: RuleSubject): Rule {
   if (!element) return always
   const { attributes } = element
   const reference = attributes['id-ref']
-  if (reference !== undefined) return ruleOf(document, document.byId(reference))
-  const parts = new List(element.children.map(child => conditionOf(document, child)))
+  if (reference !== undefined) return ruleOf(document, document.byId(reference), subject)
+  const parts = new List(element.children.map(child => conditionOf(document, child, subject)))
   if (parts.size === 0) return always
   return rec({ kind: attributes['boolean-op']?.toLowerCase() === 'or' ? 'Any' : 'All', parts }) as Rule
 }
 
-function conditionOf(document: Document, { name, attributes: a, ...rest }: Element): Rule {
-  if (name === 'rule') return ruleOf(document, { name, attributes: a, ...rest })
-  if (name === 'expression') {
-    const test = tests[a.operation ?? '']
-    if (a.attribute === undefined || test === undefined || (a['value-source'] ?? 'literal') !== 'literal') return never
-    const ordered = ['Less', 'AtMost', 'More', 'AtLeast'].includes(test)
-    const as = kinds[a.type ?? (ordered ? 'number' : 'string')] ?? 'Text'
-    return rec({ kind: 'Attribute', name: a.attribute, test, than: readingOf(a.value ?? ''), as }) as Rule
-  }
+function attributeRule(name: string, test: string, than: string, as = 'Text'): Rule {
+  return rec({ kind: 'Attribute', name, test, than: readingOf(than), as }) as Rule
+}
+
+function expressionOf(document: Document, a: Element['attributes'], subject: RuleSubject | undefined): Rule {
+  const test = tests[a.operation ?? '']
+  if (a.attribute === undefined || test === undefined) return never
+  const name = subject?.expanded(a.attribute) ?? a.attribute
+  if (test === 'Defined' || test === 'Undefined') return attributeRule(name, test, '')
+  const source = a['value-source'] ?? 'literal'
+  const than = source === 'literal' ? a.value : subject?.textOf(source, a.value ?? '')
+  // What is absent equals only what is absent, too.
+  if (than === undefined)
+    return test === 'Equal' || test === 'Unequal'
+      ? attributeRule(name, test === 'Equal' ? 'Undefined' : 'Defined', '')
+      : never
+  if (a.type === 'version') return versionRule(document, name, test as Test, than)
+  const ordered = test !== 'Equal' && test !== 'Unequal'
+  return attributeRule(name, test, than, kinds[a.type ?? (ordered ? 'number' : 'string')])
+}
+
+/** The engine does not take texts apart: it is told which of the versions that nodes have would pass. */
+function versionRule({ configuration, status }: Document, name: string, test: Test, than: string): Rule {
+  const versions = new Set([...valuesBelow(within(configuration, 'nodes'), name), ...valuesBelow(status, name)])
+  const parts = [...versions]
+    .filter(one => passes(readingOf(String(Math.sign(byVersion(one, than)))), test, readingOf('0'), 'Whole'))
+    .map(one => attributeRule(name, 'Equal', one))
+  if (test === 'Unequal') parts.push(attributeRule(name, 'Undefined', ''))
+  return rec({ kind: 'Any', parts: new List(parts) }) as Rule
+}
+
+function conditionOf(document: Document, element: Element, subject: RuleSubject | undefined): Rule {
+  const { name, attributes: a } = element
+  if (name === 'rule') return ruleOf(document, element, subject)
+  if (name === 'expression') return expressionOf(document, a, subject)
   const text = (value: string | undefined) => value ?? null
   if (name === 'rsc_expression')
     return rec({ kind: 'Agent', class: text(a.class), provider: text(a.provider), type: text(a.type) }) as Rule
@@ -85,7 +119,7 @@ function conditionOf(document: Document, { name, attributes: a, ...rest }: Eleme
     }) as Rule
   return rec({
     kind: 'Known',
-    holds: name === 'date_expression' && readDate({ name, attributes: a, ...rest }, document.now),
+    holds: name === 'date_expression' && readDate(element, document.now),
   }) as Rule
 }
 

@@ -1,4 +1,4 @@
-import { type Members, MembersShape, ordered, type Pair, together } from '../../gen/policy/sets.ts'
+import { type Members, MembersShape, orderedBetween, orderedWithin, together } from '../../gen/policy/sets.ts'
 import { List } from '../core/value.ts'
 import { readScore, readTruth } from '../formats/cib/readings.ts'
 import { childrenOf, type Element } from '../formats/cib/xml.ts'
@@ -11,7 +11,8 @@ const members = makes<Members>(MembersShape)
 /** What a colocation of sets says, as one of two resources for each pair. */
 export function colocationSets({ attributes }: Element, sets: readonly Element[]): readonly Attributes[] {
   const score = (set: Element) => set.attributes.score ?? attributes.score ?? '0'
-  return pairs(together, sets, set => (readScore(score(set)) ?? 0) < 0).map(({ one, oneSet, other, otherSet }) => {
+  const all = sets.map(set => membersOf(set, says(set, 'sequential') ?? true, (readScore(score(set)) ?? 0) < 0))
+  return together(new List(all)).items.map(({ one, oneSet, other, otherSet }) => {
     const [dependent, primary] = [sets[oneSet] as Element, sets[otherSet] as Element]
     return without({
       ...{ ...attributes, rsc: one, 'with-rsc': other },
@@ -21,32 +22,54 @@ export function colocationSets({ attributes }: Element, sets: readonly Element[]
   })
 }
 
+/** An order of two resources that follows from sets; `among` where one member of a set is enough. */
+export interface SpeltOrder {
+  readonly attributes: Attributes
+  readonly among?: { readonly firstSet: string | null; readonly nextSet: string | null; readonly neighbours: boolean }
+}
+
 /** What an order of sets says, in the same way. */
-export function orderSets({ attributes }: Element, sets: readonly Element[]): readonly Attributes[] {
-  return pairs(ordered, sets, () => false).map(({ one, oneSet, other, otherSet }) => {
-    const [first, next] = [sets[oneSet] as Element, sets[otherSet] as Element]
-    return without({
-      ...{ ...attributes, first: one, then: other },
-      ...(oneSet === otherSet && first.attributes.kind !== undefined && { kind: first.attributes.kind }),
-      'first-action': first.attributes.action ?? 'start',
-      'then-action': next.attributes.action ?? 'start',
-    })
+export function orderSets({ attributes }: Element, sets: readonly Element[]): readonly SpeltOrder[] {
+  return sets.flatMap((set, at) => {
+    const before = sets[at - 1]
+    return [...ordersWithin(attributes, set), ...(before ? ordersBetween(attributes, before, set) : [])]
   })
 }
 
-function pairs(
-  spelt: (sets: List<Members>) => List<Pair>,
-  sets: readonly Element[],
-  apart: (set: Element) => boolean,
-): readonly Pair[] {
-  const all = sets.map(set =>
-    members({
-      names: new List(childrenOf(set, 'resource_ref').map(({ attributes: { id = '' } }) => id)),
-      sequential: readTruth(set.attributes.sequential ?? 'true') !== false,
-      apart: apart(set),
-    }),
-  )
-  return spelt(new List(all)).items
+function ordersWithin(constraint: Attributes, set: Element): readonly SpeltOrder[] {
+  const { kind = constraint.kind, symmetrical = constraint.symmetrical } = set.attributes
+  const shared = without({ ...constraint, kind, symmetrical, ...actionsOf(set, set) })
+  const pairs = orderedWithin(membersOf(set, says(set, 'sequential') ?? true, kind === 'Serialize'))
+  return pairs.items.map(({ one, other }) => ({ attributes: { ...shared, first: one, then: other } }))
+}
+
+/** Here Pacemaker takes a set for sequential only if it says so. */
+function ordersBetween(constraint: Attributes, first: Element, next: Element): readonly SpeltOrder[] {
+  const pairs = (ends: boolean) => {
+    const side = (set: Element) => membersOf(set, ends && says(set, 'sequential') === true, false)
+    return orderedBetween(side(first), side(next)).items
+  }
+  const enough = (set: Element) => (says(set, 'require-all') === false ? (set.attributes.id ?? '') : null)
+  const [firstSet, nextSet] = [enough(first), enough(next)]
+  const plain = firstSet === null && nextSet === null
+  const ends = new Set(plain ? [] : pairs(true).map(pair => pair.canonical))
+  return pairs(plain).map(pair => ({
+    attributes: { ...constraint, ...actionsOf(first, next), first: pair.one, then: pair.other },
+    ...(!plain && { among: { firstSet, nextSet, neighbours: ends.has(pair.canonical) } }),
+  }))
+}
+
+function actionsOf(first: Element, next: Element): Attributes {
+  return { 'first-action': first.attributes.action ?? 'start', 'then-action': next.attributes.action ?? 'start' }
+}
+
+function says(set: Element, name: string): boolean | null {
+  return readTruth(set.attributes[name] ?? '')
+}
+
+function membersOf(set: Element, sequential: boolean, apart: boolean): Members {
+  const names = new List(childrenOf(set, 'resource_ref').map(({ attributes: { id = '' } }) => id))
+  return members({ names, sequential, apart })
 }
 
 function without(attributes: Readonly<Record<string, string | undefined>>): Attributes {

@@ -2,16 +2,18 @@ import type { Constraint } from '../../gen/policy/cib.ts'
 import { rec } from '../core/value.ts'
 import { readRole, readScore, readTruth } from '../formats/cib/readings.ts'
 import { childrenOf, type Element, within } from '../formats/cib/xml.ts'
-import { ruleOf } from './blocks.ts'
-import { colocationSets, orderSets } from './constraint-sets.ts'
+import { type RuleSubject, ruleOf } from './blocks.ts'
+import { colocationSets, orderSets, type SpeltOrder } from './constraint-sets.ts'
 import { type Document, resolvedChildren } from './document.ts'
-import { fitting } from './patterns.ts'
+import { fitting, withGroups } from './patterns.ts'
 import { make, readingOf } from './records.ts'
 
 /** Whom an id means: a resource, those with a tag, or those made of a template; without an id all that have no parent. */
 export interface Named {
   readonly of: (id?: string) => readonly number[]
   readonly idOf: (resource: number) => string
+  /** A value in the sets of this name: the resource's own, its parents', or a default. */
+  readonly textOf: (resource: number, sets: string, name: string) => string | undefined
 }
 
 type Attributes = Element['attributes']
@@ -21,7 +23,7 @@ const booleanOf = (text: string | undefined) => (text === undefined ? null : rea
 /** All constraints, sets and tags spelt out. */
 export function constraintsOf(document: Document, named: Named): readonly Constraint[] {
   return (within(document.configuration, 'constraints')?.children ?? []).flatMap(element => {
-    const sets = resolvedChildren(document, element, 'resource_set')
+    const sets = resolvedChildren(document, element, 'resource_set').map(set => withoutTags(set, named))
     switch (element.name) {
       case 'rsc_location':
         return locations(document, element, sets, named).map(one => rec({ kind: 'Places', _1: one }) as Constraint)
@@ -30,15 +32,30 @@ export function constraintsOf(document: Document, named: Named): readonly Constr
           .flatMap(one => colocations(one, named))
           .map(one => rec({ kind: 'Together', _1: one }) as Constraint)
       case 'rsc_order':
-        return (sets.length > 0 ? orderSets(element, sets) : [element.attributes])
-          .flatMap(one => orders(one, named))
-          .map(one => rec({ kind: 'Ordered', _1: one }) as Constraint)
+        return (sets.length > 0 ? orderSets(element, sets) : [element]).flatMap(({ attributes, among }: SpeltOrder) =>
+          orders(attributes, named).map(
+            order =>
+              rec(
+                among ? { kind: 'OrderedAmong', _1: make.among({ order, ...among }) } : { kind: 'Ordered', _1: order },
+              ) as Constraint,
+          ),
+        )
       case 'rsc_ticket':
         return tickets(element, sets, named).map(one => rec({ kind: 'Needs', _1: one }) as Constraint)
       default:
         return []
     }
   })
+}
+
+/** A tag or a template in a set stands for its resources, one after the other. */
+function withoutTags(set: Element, named: Named): Element {
+  const children = childrenOf(set, 'resource_ref').flatMap(reference =>
+    named
+      .of(reference.attributes.id ?? '')
+      .map(resource => ({ ...reference, attributes: { id: named.idOf(resource) } })),
+  )
+  return { ...set, children }
 }
 
 function locations(document: Document, element: Element, sets: readonly Element[], named: Named) {
@@ -56,17 +73,24 @@ function locations(document: Document, element: Element, sets: readonly Element[
       ...{ resource, role: a.role, score: a.score },
     }),
   )
-  const rule = childrenOf(element, 'rule')[0]
-  return (sets.length > 0 ? whom : plain).flatMap(({ resource, role, score }) => {
+  // Before Pacemaker 3 a location could have several rules, each with its score.
+  const rules = a.node === undefined ? resolvedChildren(document, element, 'rule') : [undefined]
+  const each = (sets.length > 0 ? whom : plain).flatMap(one => rules.map(rule => ({ ...one, rule })))
+  return each.flatMap(({ resource, role, score, rule }) => {
+    const subject: RuleSubject = {
+      expanded: name => (pattern === undefined ? name : withGroups(name, pattern, named.idOf(resource))),
+      textOf: (source, name) =>
+        named.textOf(resource, source === 'meta' ? 'meta_attributes' : 'instance_attributes', name),
+    }
     const by: Readonly<Record<string, string | undefined>> | undefined =
       a.node === undefined ? rule?.attributes : { score }
     if (!by) return []
     const there = { kind: 'Attribute', name: '#uname', test: 'Equal', than: readingOf(a.node ?? ''), as: 'Text' }
     return make.location({
       ...{ name: a.id ?? '', resource, role: readRole(a.node === undefined ? by.role : role) },
-      rule: a.node === undefined ? ruleOf(document, rule) : (rec(there) as never),
+      rule: a.node === undefined ? ruleOf(document, rule, subject) : (rec(there) as never),
       score: readScore(by.score ?? '') ?? 0,
-      attribute: by['score-attribute'] ?? null,
+      attribute: by['score-attribute'] === undefined ? null : subject.expanded(by['score-attribute']),
       discovery: a['resource-discovery']?.toLowerCase() ?? 'always',
     })
   })

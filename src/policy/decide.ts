@@ -1,9 +1,10 @@
 import { schedule, type Transition } from '../../gen/policy/graph.ts'
-import type { Action, Tie, Work_ } from '../../gen/policy/state.ts'
+import type { Action, Resource, Work_ } from '../../gen/policy/state.ts'
+import { isLocal, tiesBefore } from '../../gen/policy/synapses.ts'
 import { type GraphAction, printDot, printGraph } from '../formats/cib/print-graph.ts'
 import type { Element } from '../formats/cib/xml.ts'
 import { inputOf, type PolicyInput } from './input.ts'
-import { nameAction } from './names.ts'
+import { drawnKey, nameAction } from './names.ts'
 
 /** What the policy engine makes of a CIB. */
 export interface Decision {
@@ -19,7 +20,7 @@ export function decide(root: Element, now: number): Decision {
   return { input, work, synapses }
 }
 
-/** The actions of the graph, in the order of their numbers. */
+/** The actions of the graph, in its order. */
 export function actionsOf({ work, synapses, input }: Decision): readonly GraphAction[] {
   return synapses.items.map(synapse => nameAction(synapse.action, work, input))
 }
@@ -49,34 +50,36 @@ export function graphText({ work, synapses, input }: Decision): string {
 
 /** The graph as a drawing, with what would be needed and cannot be. */
 export function dotText({ work, synapses, input }: Decision): string {
-  const done = new Map(synapses.items.map(({ action, inputs }) => [action, new Set(inputs.items)] as const))
+  const done = new Map(
+    synapses.items.map(({ action, inputs, missing }) => [action, new Set([...inputs, ...missing])] as const),
+  )
   const shown = new Map<number, string>()
   for (const [id, action] of work.actions.items.entries()) {
     const managed = action.resource === null || work.resources.at(action.resource)?.managed
     if (!done.has(id) && (!managed || action.optional)) continue
-    shown.set(id, drawnName(nameAction(id, work, input), action, input, work.options.fenceAction))
+    shown.set(id, drawnName(id, work, input))
   }
-  const edges = (work.ties.items as readonly Tie[]).flatMap(({ first, next, bonds }) => {
-    const [from, to] = [shown.get(first), shown.get(next)]
-    if (from === undefined || to === undefined || bonds.size === 0) return []
-    const waits = done.get(next)?.has(first) === true
-    // Room that is made matters only to who waits for it.
-    return !waits && work.actions.at(first)?.task === 'Unloaded' ? [] : [{ from, to, waits }]
-  })
+  const edges = [...shown].flatMap(([next, to]) =>
+    tiesBefore(work, next).items.flatMap(tie => {
+      const waits = done.get(next)?.has(tie.first) === true
+      // What counts on one node alone matters only to who waits for it.
+      const idle = !shown.has(tie.first) || (isLocal(tie) && (done.has(next) || tie.bonds.has('Room')))
+      return !waits && idle ? [] : [{ from: shown.get(tie.first) ?? drawnName(tie.first, work, input), to, waits }]
+    }),
+  )
   const actions = [...shown].map(([id, name]) => ({
     ...{ name, done: done.has(id), pseudo: work.actions.at(id)?.pseudo === true },
   }))
   return printDot(actions, edges)
 }
 
-function drawnName(
-  { key }: GraphAction,
-  { task, host, pseudo }: Action,
-  { nodes }: PolicyInput,
-  fencing: string,
-): string {
-  const node = host === null ? (pseudo ? '' : ' <none>') : ` ${nodes[host]?.name}`
-  if (task === 'Fence') return `stonith '${fencing}'${node}`
+function drawnName(id: number, work: Work_, input: PolicyInput): string {
+  const action = work.actions.at(id) as Action
+  const { task, host, pseudo, resource } = action
+  const node = host === null ? (pseudo ? '' : ' <none>') : ` ${input.nodes[host]?.name}`
+  if (task === 'Fence') return `stonith '${action.key.moment || work.options.fenceAction}'${node}`
   if (task === 'Shutdown') return `do_shutdown${node}`
+  const key =
+    resource === null ? nameAction(id, work, input).key : drawnKey(work.resources.at(resource) as Resource, action)
   return `${task === 'Cancel' ? 'Cancel ' : ''}${key}${node}`
 }

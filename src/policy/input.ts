@@ -1,4 +1,5 @@
 import type { Cib } from '../../gen/policy/cib.ts'
+import { nobody } from '../../gen/policy/values.ts'
 import { List, mapOf } from '../core/value.ts'
 import { readNumber } from '../formats/cib/readings.ts'
 import { childrenOf, type Element, within } from '../formats/cib/xml.ts'
@@ -6,6 +7,7 @@ import { blocksOf, isTrue } from './blocks.ts'
 import { constraintsOf, type Named } from './constraints.ts'
 import { type Document, documentOf } from './document.ts'
 import { type NodeName, nodeNames, nodesOf } from './nodes.ts'
+import { textsOf } from './parameters.ts'
 import { make } from './records.ts'
 import { type Configured, resourcesOf } from './resources.ts'
 
@@ -51,7 +53,15 @@ function namesIn(document: Document, resources: readonly Configured[]): Named {
     for (const { attributes } of childrenOf(tag, 'obj_ref'))
       for (const resource of byId.get(attributes.id ?? '') ?? []) add(tag.attributes.id ?? '', resource)
   const tops = resources.flatMap(({ entry }, at) => (entry.parent === null ? [at] : []))
+  const textOf = (at: number, sets: string, name: string): string | undefined => {
+    const one = resources[at]
+    const own = textsOf(document, one?.element ?? within(document.configuration, 'rsc_defaults'), sets, nobody).get(
+      name,
+    )
+    return own ?? (one && textOf(one.entry.parent ?? -1, sets, name))
+  }
   return {
+    textOf,
     idOf: (at: number) => resources[at]?.entry.name ?? '',
     of: id => (id === undefined ? tops : (byId.get(id) ?? [])),
   }

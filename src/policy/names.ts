@@ -8,7 +8,7 @@ const words: Readonly<Record<Task, string>> = {
   ...{ Notify: 'notify', Notified: 'notified', MigrateTo: 'migrate_to', MigrateFrom: 'migrate_from' },
   ...{ Reload: 'reload-agent', Cancel: 'cancel', Delete: 'delete', ClearFailures: 'clear_failcount' },
   ...{ Fence: 'stonith', Shutdown: 'do_shutdown', Enough: 'clone-one-or-more', Unloaded: 'load_stopped' },
-  Maintained: 'maintenance_nodes',
+  ...{ Maintained: 'maintenance_nodes', OneOfSet: 'one-or-more', ClearHistory: 'lrm_delete' },
 }
 
 /** An instance has a number behind its name. */
@@ -33,6 +33,12 @@ function keyText(name: string, { task, interval, about, moment }: Key): string {
   return about === null ? `${name}_${words[task]}_${interval}` : `${name}_${moment}_notify_${words[about]}_0`
 }
 
+/** In a drawing, a notification of an instance that history knows is called after its occasion. */
+export function drawnKey(resource: Resource, { key, occasion }: Action): string {
+  const name = shortName(resource)
+  return keyText(name, resource.renamed && occasion !== null ? ({ ...key, about: occasion } as Key) : key)
+}
+
 /** An action under the names that the controller and the agents have for it. */
 export function nameAction(id: number, work: Work_, input: PolicyInput): GraphAction {
   const action = work.actions.at(id) as Action
@@ -42,7 +48,7 @@ export function nameAction(id: number, work: Work_, input: PolicyInput): GraphAc
     const name =
       action.task === 'Maintained'
         ? operation
-        : action.task === 'Enough'
+        : action.task === 'Enough' || action.task === 'OneOfSet'
           ? `${operation}:${action.key.moment}`
           : action.task === 'Fence'
             ? `${operation}-${node?.name}-${action.key.moment || work.options.fenceAction}`
@@ -58,7 +64,12 @@ export function nameAction(id: number, work: Work_, input: PolicyInput): GraphAc
     }
   }
   const resource = work.resources.at(action.resource) as Resource
-  const element = action.task === 'ClearFailures' ? 'crm_event' : action.pseudo ? 'pseudo_event' : 'rsc_op'
+  const element =
+    action.task === 'ClearFailures' || action.task === 'ClearHistory'
+      ? 'crm_event'
+      : action.pseudo
+        ? 'pseudo_event'
+        : 'rsc_op'
   const [key, longKey] = [shortKey(resource, action.key), keyText(longName(resource), action.key)]
   return {
     ...{ element, id: id + 1, operation, key },

@@ -6,10 +6,11 @@ import { childrenOf, type Element, within } from '../formats/cib/xml.ts'
 import { blocksOf, roomOf } from './blocks.ts'
 import type { Document } from './document.ts'
 import { historiesOf } from './histories.ts'
-import { type Compare, comparing } from './parameters.ts'
+import { type Compare, comparing, parametersIn } from './parameters.ts'
 import { make, readingOf, valuesOf } from './records.ts'
-import { connects, remoteNodes } from './remotes.ts'
+import { connects, pairIn, remoteNodes } from './remotes.ts'
 import type { Configured } from './resources.ts'
+import { deviceChanged } from './unfencing.ts'
 
 /** A node by its name and its id, as configuration and status have them. */
 export interface NodeName {
@@ -61,28 +62,41 @@ export function nodesOf(
 ): List<NodeEntry> {
   const configured = childrenOf(within(document.configuration, 'nodes'), 'node')
   const states = childrenOf(document.status, 'node_state')
+  const options = within(document.configuration, 'crm_config')
+  const cluster = options && pairIn(options, 'cluster_property_set', 'cluster-name')
   const coordinator = document.root.attributes['dc-uuid']
   return new List(
     names.map(({ id, name, kind }) => {
       const element = configured.find(one => one.attributes.id === id)
       const state = states.find(one => one.attributes.id === id) ?? states.find(one => one.attributes.uname === name)
       const transient = within(state, 'transient_attributes')
-      const own = { '#uname': name, '#id': id, '#kind': kind, '#is_dc': String(id === coordinator) }
+      const site = (element && pairIn(element, 'instance_attributes', 'site-name')) ?? cluster
+      const own = {
+        ...(cluster && { '#cluster-name': cluster }),
+        ...(site && { '#site-name': site }),
+        '#uname': name,
+        '#id': id,
+        '#kind': kind,
+        '#is_dc': String(id === coordinator),
+      }
       const place = state ? { '#state': String(states.indexOf(state)) } : {}
       const { node_fenced: fenced, node_in_maintenance: maintained } = state?.attributes ?? {}
+      const attributes = attributesOf(element, transient)
+      const values = valuesOf([...attributes, ...Object.entries(own)])
+      const changed = deviceChanged(resources, attributes, parametersIn(document, resources, values))
       const builtIn = make.block({
         rule: always,
         values: valuesOf(
           Object.entries({
             ...own,
             ...place,
+            ...(changed && { '#device-changed': 'true' }),
             ...(fenced && { '#fenced': fenced }),
             ...(maintained && { '#maintained': maintained }),
           }),
         ),
       })
-      const attributes = attributesOf(element, transient)
-      const compare = comparing(document, resources, valuesOf([...attributes, ...Object.entries(own)]))
+      const compare = comparing(document, resources, values)
       return make.node({
         name,
         permanent: new List([

@@ -33,6 +33,17 @@ export interface Parameterized {
   readonly parameters: Texts
 }
 
+const primitives = new WeakMap<readonly Configured[], ReadonlyMap<string, Configured>>()
+
+function primitivesIn(resources: readonly Configured[]): ReadonlyMap<string, Configured> {
+  let byName = primitives.get(resources)
+  if (!byName) {
+    byName = new Map(resources.filter(({ entry }) => entry.sort === 'Primitive').map(one => [one.entry.name, one]))
+    primitives.set(resources, byName)
+  }
+  return byName
+}
+
 /** By the names of primitives. */
 export function parametersIn(
   document: Document,
@@ -42,8 +53,7 @@ export function parametersIn(
   const known = new Map<string, Parameterized>()
   return name => {
     const found = known.get(name)
-    const configured =
-      found?.configured ?? resources.find(({ entry }) => entry.name === name && entry.sort === 'Primitive')
+    const configured = found?.configured ?? primitivesIn(resources).get(name)
     if (found || !configured) return found
     const parameters = new Map<string, string>()
     const about = { ...nobody, attributes } as About
@@ -56,7 +66,7 @@ export function parametersIn(
 }
 
 /** Values of the sets that count, as they are written; the first goes. */
-function textsOf(document: Document, element: Element | undefined, name: string, about: About): Texts {
+export function textsOf(document: Document, element: Element | undefined, name: string, about: About): Texts {
   const texts = new Map<string, string>()
   for (const set of setsOf(document, element, name)) {
     if (!holds(ruleOf(document, childrenOf(set, 'rule')[0]), about)) continue

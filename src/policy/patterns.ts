@@ -31,3 +31,9 @@ export function fitting(pattern: string, names: readonly string[]): readonly boo
     throw new EndlessPattern(`the rsc-pattern ${JSON.stringify(pattern.slice(0, 80))} takes too long on the names here`)
   }
 }
+
+/** A text with what the groups of a pattern catch in a name in the place of `%0` to `%9`. The name is known to fit, in time. */
+export function withGroups(text: string, pattern: string, name: string): string {
+  if (pattern.startsWith('!')) return text
+  return text.replace(/%(\d)/g, (_, group: string) => new RegExp(pattern).exec(name)?.[Number(group)] ?? '')
+}

@@ -25,6 +25,7 @@ export const make = {
   colocation: makes<cib.Colocation>(cib.ColocationShape),
   party: makes<cib.Party>(cib.PartyShape),
   order: makes<cib.Order>(cib.OrderShape),
+  among: makes<cib.Among>(cib.AmongShape),
   ticket: makes<cib.Ticket>(cib.TicketShape),
 }
 

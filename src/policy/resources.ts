@@ -2,7 +2,7 @@ import type { Operation, ResourceEntry } from '../../gen/policy/cib.ts'
 import type { Rule } from '../../gen/policy/values.ts'
 import { List, rec } from '../core/value.ts'
 import { readMs, readRole } from '../formats/cib/readings.ts'
-import { childrenOf, type Element } from '../formats/cib/xml.ts'
+import { childrenOf, type Element, within } from '../formats/cib/xml.ts'
 import { blocksOf, roomOf } from './blocks.ts'
 import { type Document, resolved } from './document.ts'
 import { make, valuesOf } from './records.ts'
@@ -31,15 +31,37 @@ export function resourcesOf(document: Document): readonly Configured[] {
   }
   for (const child of document.resources) add(child, null)
   const places = new Map(all.map(({ entry }, at) => [entry.name, at]))
-  return all.map(one => ({ ...one, entry: withLinks(one, places) }))
+  const locks = locksIn(document)
+  return all.map(one => ({ ...one, entry: withLinks(one, places, locks.get(one.entry.name)) }))
+}
+
+type Lock = Readonly<Record<'#locked-to' | '#locked-since', string>>
+
+/** The shutdown locks that histories record, by resource. */
+function locksIn({ status }: Document): ReadonlyMap<string, Lock> {
+  const locks = new Map<string, Lock>()
+  for (const state of childrenOf(status, 'node_state'))
+    for (const { attributes } of within(state, 'lrm', 'lrm_resources')?.children ?? []) {
+      const since = attributes['shutdown-lock'] ?? '0'
+      if (since !== '0')
+        locks.set(attributes.id ?? '', { '#locked-to': state.attributes.uname ?? '', '#locked-since': since })
+    }
+  return locks
 }
 
 /** What a resource says of others goes by their places, under names that nobody can give. */
-function withLinks({ element, entry }: Configured, places: ReadonlyMap<string, number>): ResourceEntry {
+function withLinks(
+  { element, entry }: Configured,
+  places: ReadonlyMap<string, number>,
+  lock: Lock | undefined,
+): ResourceEntry {
   const container = places.get(pairIn(element, 'meta_attributes', 'container') ?? '')
   const pause = connects(element.attributes) ? pairIn(element, 'instance_attributes', 'reconnect_interval') : undefined
-  if (container === undefined && pause === undefined) return entry
+
+  if (container === undefined && pause === undefined && !lock) return entry
   const links = {
+    ...lock,
+
     ...(container !== undefined && { '#container': String(container) }),
     ...(pause && { '#pause': pause }),
   }
@@ -80,8 +102,8 @@ function operationsOf(document: Document, element: Element): Operation[] {
 /** What a template says, unless the resource says it itself; of operations those with another name or role. */
 function withTemplate(document: Document, element: Element): Element {
   const { template: reference } = element.attributes
-  const template = document.resources.find(one => one.name === 'template' && one.attributes.id === reference)
-  if (reference === undefined || !template) return element
+  const template = reference === undefined ? undefined : document.byId(reference)
+  if (template?.name !== 'template') return element
   const own = childrenOf(element, 'operations')[0]
   const inherited = childrenOf(template, 'operations')[0]
   const keyOf = ({ attributes: { name, role } }: Element) =>

@@ -22,7 +22,7 @@ export function scoresText({ work, input }: Decision): string {
   )
   const promoted = work.chosen.items.map(
     ({ resource: id, host, score }) =>
-      `${resource(id)} promotion score on ${host === null ? 'none' : input.nodes[host]?.name}: ${scoreText(score)}`,
+      `${resource(id)} promotion score ${host === null ? '(inactive)' : `on ${input.nodes[host]?.name}`}: ${scoreText(score)}`,
   )
   return [...assigned, ...promoted].map(line => `${line}\n`).join('')
 }

@@ -1,0 +1,129 @@
+/// A probe may find its resource running. Whatever would then have to wait for a stop, or would be restarted for nothing, waits for
+/// the probe.
+
+use policy/actions: Subject, plain, subject, those, tie
+use policy/bonds: several
+use policy/orders: inverse, rises
+use policy/placing: compatible
+use policy/resources: interleaved
+use policy/state: Bond, Tie, Work, topOf, unknown
+use policy/ties: actionsAt
+use policy/unfencing: letIn
+
+/// An action that waits for all probes of a resource.
+type Caution = { resource: int, action: int, bonds: set<Bond> }
+
+fn probesOf(work: Work, r: int): list<int> = those(work, r, plain(Monitor), None)
+
+/// They are found before orderings settle, which replaces ties, and tied afterwards: most concern what does not happen.
+fn cautions(work: Work): list<Caution> {
+  let probed = [probesOf(work, r) != [] for r in indices(work.resources)]
+  var all: list<Caution> = []
+  if exists r in work.resources: r.active != [] {
+    for r in [r for r in indices(probed) where probed[r]] {
+      for a in restartsBy(work, r) {
+        all := append(all, Caution(resource: r, action: a, bonds: { After }))
+      }
+    }
+  }
+  for o in work.orderings {
+    let first = subject(work, o.first)
+    match first.resource {
+      Some(r) where first.task == Stop and probed[r] and not isOwn(work, r, subject(work, o.next)) => {
+        let bonds: set<Bond> =
+          if o.bonds == { SameNodeRequired } or o.bonds == { Room } then o.bonds
+          else o.bonds & { Unmigrated, SameNode } + { After }
+        for a in actionsAt(work, o.next) {
+          all := append(all, Caution(resource: r, action: a, bonds: bonds))
+        }
+      }
+      _ => ignore "no stop that a probe could call for"
+    }
+  }
+  return all
+}
+
+/// Of the resource itself, or the stop of what it runs in.
+fn isOwn(
+  work: Work,
+  r: int,
+  next: Subject
+): bool = next.resource == Some(r) or next.task == Stop and next.resource == work.resources[r].container
+
+/// Stops and demotions of others that a start of this resource brings about.
+fn restartsBy(work: Work, r: int): list<int> {
+  var open: set<int> = {}
+  for p in probesOf(work, r) { open := open + { work.ties[t].next for t in work.after[p] } }
+  var seen = open
+  while open != {} limit size(work.actions) {
+    var more: set<int> = {}
+    for a in open {
+      more := more + { work.ties[t].next for t in work.after[a] where drags(work, r, work.ties[t]) }
+    }
+    open := more - seen
+    seen := seen + more
+  }
+  var all: list<int> = []
+  for a in seen {
+    let task = work.actions[a].task
+    match work.actions[a].resource {
+      Some(s) where s != r
+        and work.resources[s].sort == Primitive
+        and rises(
+          task
+        ) => all := all + [b for b in those(work, s, plain(inverse(task)), None) where not work.actions[b].pseudo]
+      _ => ignore "nothing goes down for it"
+    }
+  }
+  return all
+}
+
+/// Whether a restart travels along a tie: by an order, or from a whole to its members.
+fn drags(work: Work, r: int, tied: Tie): bool {
+  if Implies in tied.bonds { return true }
+  let whole = work.actions[tied.first].resource ?? -1
+  let member = work.actions[tied.next].resource ?? -1
+  if member < 0
+    or work.resources[member].parent != Some(whole)
+    or work.resources[r].parent == Some(whole)
+    or several(work, member) {
+    return false
+  }
+  return
+    not several(work, whole)
+      or not interleaved(work, whole)
+      or compatible(work, r, whole, unknown, false) == Some(member)
+}
+
+fn withCautions(given: Work, all: list<Caution>): Work {
+  var work = given
+  for c in all {
+    let next = work.actions[c.action]
+    if not next.optional or next.shown {
+      for p in probesOf(work, c.resource) {
+        let apart = next.host != None and next.host != work.actions[p].host
+        let needless = if apart then next.task == Shutdown or SameNode in c.bonds else next.key == letIn
+        if not needless { work := tie(work, p, c.action, c.bonds) }
+      }
+    }
+  }
+  return work
+}
+
+/// While a node cannot be asked, a clone that runs goes on, but no further instance starts.
+fn withoutBlindStarts(given: Work): Work {
+  var work = given
+  for p in [
+    a
+    for a in indices(given.actions)
+    where not given.actions[a].runnable and given.actions[a].key == plain(Monitor)
+  ] {
+    let clone = topOf(work, work.actions[p].resource ?? 0)
+    if work.resources[clone].sort == Clone and work.resources[clone].active != [] {
+      for i in [i for i in work.resources[clone].members where work.resources[i].active == []] {
+        for a in those(work, i, plain(Start), None) { work := tie(work, p, a, { After, Blocks }) }
+      }
+    }
+  }
+  return work
+}

@@ -1,0 +1,56 @@
+/// Shutdown locks: what ran on a node that was shut down waits for it, instead of moving.
+
+use policy/actions: act, plain
+use policy/preferences: preferOne
+use policy/resources: numberOf
+use policy/scores: infinity
+use policy/state: Work
+use policy/values: word
+
+fn withLocks(given: Work): Work {
+  var work = given
+  match work.options.shutdownLock {
+    Some(patience) => {
+      for r in indices(work.resources) {
+        let resource = work.resources[r]
+        let single = resource.sort == Primitive and resource.number == None and resource.bundle == None
+        if single and not resource.device and resource.connects == None {
+          work := withLock(work, r, patience)
+        }
+      }
+    }
+    None => ignore "resources move"
+  }
+  return work
+}
+
+/// A lock that was recorded ends when its time is over, or when the resource runs again.
+fn withLock(work: Work, r: int, patience: int): Work {
+  let resource = work.resources[r]
+  let since = numberOf(get(resource.meta, "#locked-since")) ?? 0
+  let over = resource.active != [] or patience > 0 and work.cib.now > since + patience
+  return match first(
+    [
+      h
+      for h in indices(work.hosts)
+      where word(work.hosts[h].attributes, "#uname", "") == word(resource.meta, "#locked-to", "")
+    ]
+  ) {
+    Some(h) => if over then act(work, r, plain(ClearHistory), Some(h), false).work else locked(work, r, h)
+    None => match first(resource.active) {
+      Some(h) where size(resource.active) == 1
+        and work.hosts[h].shutdown
+        and not work.hosts[h].unclean => locked(work, r, h)
+      _ => work
+    }
+  }
+}
+
+fn locked(given: Work, r: int, there: int): Work {
+  var work = given
+  work.resources[r].lock := Some(there)
+  for h in indices(work.hosts) {
+    if h != there { work := preferOne(work, r, h, -infinity, "shutdown-lock") }
+  }
+  return work
+}

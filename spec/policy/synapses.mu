@@ -1,0 +1,153 @@
+/// Which actions are in the graph, in which order, and what each waits for.
+
+use policy/actions: plain
+use policy/remotes: containerOf
+use policy/state: Bond, Tie, Work
+
+/// Whether an action is done: needed, possible, and where it can be done.
+fn kept(work: Work, a: int): bool {
+  let action = work.actions[a]
+  if not action.runnable or action.optional and not action.shown { return false }
+  let managed = match action.resource {
+    Some(r) => work.resources[r].managed or action.task == Monitor or action.key.interval > 0
+    None => true
+  }
+  if not managed { return false }
+  if action.pseudo or action.task == Fence or action.task == Shutdown or action.task == ClearHistory {
+    return true
+  }
+  return match action.host {
+    Some(h) =>
+      work.hosts[h].reach == Guest and not work.hosts[h].renewed or work.hosts[h].online and not work.hosts[h].unclean
+    None => false
+  }
+}
+
+/// Resource by resource, the newest action first; then the events of bundles and nodes, with lost nodes last.
+fn graphOrder(work: Work): list<int> {
+  var all: list<int> = []
+  var rest = values(work.events)
+  for top in work.top {
+    for r in parts(work, top) {
+      for a in reverse(work.acts[r]) {
+        if kept(work, a) { all := append(all, a) }
+      }
+    }
+    if work.resources[top].sort == Bundle { rest := rest + work.acts[top] }
+  }
+  return all + [a for a in rest where kept(work, a) by -age(work, a)]
+}
+
+fn age(work: Work, a: int): int = match work.actions[a].host {
+  Some(h) where work.actions[a].key == plain(Fence)
+    and work.hosts[h].cause != None => size(before(work.losses, h)) - size(work.losses)
+  _ => a
+}
+
+fn parts(work: Work, r: int): list<int> {
+  let resource = work.resources[r]
+  if resource.sort == Primitive or resource.sort == Group { return [r] + resource.members }
+  var all: list<int> = []
+  for m in resource.members {
+    if resource.sort == Clone or work.resources[m].sort == Clone { all := all + parts(work, m) }
+  }
+  for p in resource.replicas {
+    all := all + [m ?? r for m in [p.address, Some(p.container), p.connection] where m != None]
+  }
+  return if resource.sort == Clone then append(all, r) else all
+}
+
+/// What comes before an action: one tie for each other action, with all bonds between the two.
+fn tiesBefore(work: Work, a: int): list<Tie> {
+  var all: list<Tie> = []
+  for tied in [work.ties[t] for t in work.before[a] where valid(work, work.ties[t]) by work.ties[t].first] {
+    let end = size(all) - 1
+    if end >= 0 and all[end].first == tied.first {
+      all[end].bonds := all[end].bonds + tied.bonds
+    } else {
+      all := append(all, tied)
+    }
+  }
+  return all
+}
+
+/// Nobody can make a container wait for what happens inside of it.
+fn valid(work: Work, tied: Tie): bool {
+  let first = work.actions[tied.first]
+  let next = work.actions[tied.next].resource
+  return
+    tied.bonds != {}
+      and match first.host {
+        Some(h) where first.resource != None and next != None => containerOf(work, h) != next or OnlyOrder in tied.bonds
+        _ => true
+      }
+}
+
+const loose: set<Bond> = { After, ShowsFirst, ShowsNext }
+
+/// Whether the second action of a tie waits for the first, which may never come.
+fn waits(work: Work, tied: Tie): bool {
+  let first = work.actions[tied.first]
+  let bonds = tied.bonds
+  if not first.runnable and (bonds subset loose or Counts in bonds or Migrates in bonds) {
+    return false
+  }
+  if first.migratable and (Unmigrated in bonds or first.task == Stop and bonds == { After }) {
+    return false
+  }
+  if isLocal(tied) { return not first.optional and onOneNode(work, tied) }
+  return (not first.optional or first.shown) and not (first.task == Stop and isAbandoned(work, tied))
+}
+
+fn isLocal(tied: Tie): bool = size(tied.bonds) == 1 and (Room in tied.bonds or SameNodeRequired in tied.bonds)
+
+/// Room that is made on one node is of no use to who goes to another.
+fn onOneNode(work: Work, tied: Tie): bool {
+  let next = work.actions[tied.next]
+  let here = work.actions[tied.first].host
+  if Room not in tied.bonds { return here == None or next.host == None or here == next.host }
+  return
+    here
+      == match next.resource {
+        Some(r) where next.task == MigrateTo => work.resources[r].place
+        _ => next.host
+      }
+}
+
+/// A clone does not wait for what failed and is left alone.
+fn isAbandoned(work: Work, tied: Tie): bool {
+  let r = work.actions[tied.first].resource ?? -1
+  let s = work.actions[tied.next].resource ?? r
+  return r != s and work.resources[r].failed and not work.resources[r].managed and work.resources[s].sort == Clone
+}
+
+/// Two that change places by migration cannot both wait for the room of the other.
+fn withoutDeadlocks(given: Work): Work {
+  var work = given
+  if work.options.placement == ByScore { return work }
+  for a in reverse([a for a in indices(work.actions) where work.actions[a].task == MigrateTo]) {
+    for t in work.before[a] {
+      let tied = work.ties[t]
+      if tied.bonds == { Room } and waits(work, tied) and waitsInTheEnd(work, tied.first, a) {
+        work.ties[t].bonds := {}
+      }
+    }
+  }
+  return work
+}
+
+fn waitsInTheEnd(work: Work, a: int, other: int): bool {
+  var open = { a }
+  var seen = open
+  while open != {} and other not in seen limit size(work.actions) {
+    var more: set<int> = {}
+    for b in open {
+      more :=
+        more
+          + { work.ties[t].first for t in work.before[b] where valid(work, work.ties[t]) and waits(work, work.ties[t]) }
+    }
+    open := more - seen
+    seen := seen + more
+  }
+  return other in seen
+}

@@ -1,0 +1,64 @@
+/// Unfencing: where fencing takes disks or a network from a node, the node has to be given them before anything runs there.
+
+use policy/actions: Made, because, eventOn, order, plain, tie, withAction
+use policy/causes: Cause
+use policy/remotes: mayFence
+use policy/state: Bond, Key, Work
+use policy/values: truth, word
+
+const letIn: Key = Key(task: Fence, interval: 0, about: None, moment: "on")
+
+/// The unfencing of a node. It is needed by itself where a device is not what it was at the last one.
+fn unfence(work: Work, h: int): Made = match eventOn(work, letIn, Some(h)) {
+  Some(a) => Made(work: work, action: a)
+  None => Made(
+    work: withAction(
+      work,
+      None,
+      letIn,
+      Some(h),
+      not (truth(work.hosts[h].attributes, "#device-changed", false) and mayFence(work, h))
+    ),
+    action: size(work.actions)
+  )
+}
+
+/// Only a node that is there, and stays, is let in.
+fn unfenced(given: Work, h: int, cause: Cause): Work {
+  let host = given.hosts[h]
+  if not given.options.unfencing or not host.online or host.unclean or host.shutdown {
+    return given
+  }
+  let made = unfence(given, h)
+  var work = because(made, made.work.actions[made.action].reason ?? cause)
+  if mayFence(work, h) { work.actions[made.action].optional := false }
+  return work
+}
+
+/// A probe or a start waits for it, and asks for it where the node has not been let in since it booted.
+fn afterUnfencing(given: Work, r: int, a: int, bond: Bond): Work {
+  if not given.options.unfencing or given.actions[a].host == None { return given }
+  if not given.resources[r].device and not given.resources[r].needsUnfencing { return given }
+  let h = given.actions[a].host ?? 0
+  let made = unfence(given, h)
+  let work = tie(made.work, made.action, a, { bond })
+  return if word(work.hosts[h].attributes, "#node-unfenced", "0") == "0" then unfenced(work, h, NeededFor(a)) else work
+}
+
+fn beforeUnfencing(work: Work, r: int, stop: int, h: int): Work {
+  if not work.resources[r].needsUnfencing { return work }
+  let made = unfence(work, h)
+  return tie(made.work, stop, made.action, { Implied })
+}
+
+/// What runs on a node that is let in anew stops before that, and starts after it.
+fn aroundUnfencing(given: Work, r: int): Work {
+  if not given.resources[r].needsUnfencing { return given }
+  var work = given
+  for h in [h for h in indices(given.hosts) where given.resources[r].scores[h] != None] {
+    let made = unfence(work, h)
+    work := order(made.work, Any(r, plain(Stop)), Done(made.action), { After, SameNode })
+    work := order(work, Done(made.action), Any(r, plain(Start)), { ImpliesThere, SameNode })
+  }
+  return work
+}

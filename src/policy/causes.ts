@@ -1,0 +1,60 @@
+import type { Cause } from '../../gen/policy/causes.ts'
+import type { Action, Resource } from '../../gen/policy/state.ts'
+import type { Decision } from './decide.ts'
+import { longName, nameAction } from './names.ts'
+
+/** Scripts look for these words in what crm_simulate prints, so they are its own. */
+const words = {
+  NoQuorum: 'no quorum',
+  QuorumFrozen: 'quorum freeze',
+  Redefined: 'resource definition change',
+  NoNode: 'node availability',
+  MultiplyActive: 'being multiply active',
+  Unclean: 'node is unclean',
+  GuestUnclean: 'guest is unclean',
+  Inquorate: 'cluster does not have quorum',
+  Requested: 'fencing was requested',
+  NeverSeen: 'peer has not been seen by the cluster',
+  Rejected: 'peer failed Pacemaker membership criteria',
+  Departed: 'peer is no longer part of the cluster',
+  ControllerDown: 'peer process is no longer available',
+  JoinTimedOut: 'peer pending timed out on joining the process group',
+  UnknownState: 'peer was in an unknown state',
+  TicketLost: 'deadman ticket was lost',
+  Unstoppable: 'stop is unrunnable',
+  ConnectionFailed: 'remote connection is unrecoverable',
+  CutOff: 'the connection is unrecoverable',
+  CutOffActive: 'resources are active but connection is unrecoverable',
+  CutOffUnprobed: 'resources are in unknown state and connection is unrecoverable',
+}
+
+/** What follows "due to" in a summary, or stands behind a fencing. */
+export function causeText(cause: Cause, { work, input }: Pick<Decision, 'work' | 'input'>): string {
+  const resource = (id: number) => longName(work.resources.at(id) as Resource)
+  const action = (id: number) => {
+    const { resource: whose } = work.actions.at(id) as Action
+    return `${whose === null ? '' : `${resource(whose)} `}${nameAction(id, work, input).operation}`
+  }
+  switch (cause.kind) {
+    case 'ByRequired':
+      return `required ${action(cause.action)}`
+    case 'ByUnrunnable':
+      return `unrunnable ${action(cause.action)}`
+    case 'ByUnmigratable':
+      return `unmigrateable ${action(cause.action)}`
+    case 'ByColocation':
+      return `colocation with ${resource(cause.resource)}`
+    case 'FailedThere':
+      return `${resource(cause.resource)} failed there`
+    case 'ActiveThere':
+      return cause.revocable
+        ? `${resource(cause.resource)} is active there (fencing will be revoked if remote connection can be re-established elsewhere)`
+        : `${resource(cause.resource)} is thought to be active there`
+    case 'NeededFor':
+      return `required by ${action(cause.action)}`
+    case 'DeviceChanged':
+      return `Device parameters changed${cause.reload ? ' (reload)' : ''}`
+    default:
+      return words[cause.kind]
+  }
+}
