@@ -1,4 +1,5 @@
 import { Command } from 'commander'
+import { keepSpecs } from '../src/specs/earlier.ts'
 import { run, suites } from './run.ts'
 
 const command = new Command('conformance')
@@ -9,8 +10,10 @@ const command = new Command('conformance')
   .option('--no-daemons', 'only the others, which compute')
   .option('--json', 'print JSON')
   .option('--record', 'write the traces in traces/ anew, after a change of the specs')
+  .option('--keep <date>', 'keep the specs as those of a release, so that later ones can judge its traces')
   .action(async (names: string[], options) => {
     const write = (text: string) => void process.stdout.write(text)
+    if (options.keep) return write(`${await keepSpecs(options.keep)}\n`)
     process.exitCode = await run(names, { ...options, write })
   })
 await command.parseAsync()

@@ -1,10 +1,14 @@
-import { existsSync, readdirSync } from 'node:fs'
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
 import path from 'node:path'
+import { gunzipSync } from 'node:zlib'
 import type { TProgram } from '../src/lang/typed.ts'
 import { linkMachines, loadSpecs, packageRoot } from '../src/specs/load.ts'
 import { type SuiteResult, skipped } from './suite.ts'
 import { conform } from './traces/conform.ts'
+import type { Judgement } from './traces/judgement.ts'
 import { lawsOf } from './traces/laws.ts'
+import { recordedBy } from './traces/recorded-by.ts'
 import { record } from './traces/recordings.ts'
 
 /** Every trace in traces/ is judged as its name says: `<scenario>.<judgement>.jsonl`. */
@@ -12,15 +16,15 @@ export async function traces(): Promise<SuiteResult> {
   const suite = 'traces'
   const folder = path.join(packageRoot(), 'traces')
   const files = existsSync(folder)
-    ? readdirSync(folder)
-        .filter(name => name.endsWith('.jsonl'))
+    ? readdirSync(folder, { recursive: true, encoding: 'utf8' })
+        .filter(name => /\.jsonl(\.gz)?$/.test(name))
         .sort()
     : []
   if (files.length === 0) return skipped(suite, `no trace in ${folder}`)
-  const laws = await lawsOf(await shipped())
-  const judged = files.map(name => {
-    const judgement = conform([path.join(folder, name)], laws)
-    const expected = /\.(accepted|rejected|undetermined)\.jsonl$/.exec(name)?.[1]
+  const judgements: [string, Judgement][] = []
+  for (const name of files) judgements.push([name, await judge(path.join(folder, name))])
+  const judged = judgements.map(([name, judgement]) => {
+    const expected = /\.(accepted|rejected|undetermined)\.jsonl/.exec(name)?.[1]
     const why =
       judgement.judgement === 'rejected'
         ? [`${judgement.rejection.line}: ${judgement.rejection.why}`]
@@ -41,6 +45,19 @@ export async function traces(): Promise<SuiteResult> {
     looks: judged.reduce((sum, one) => sum + one.events, 0),
     failures: judged.filter(one => !one.matches),
     leftOut: [],
+  }
+}
+
+/** What earlier releases recorded is packed, and is never recorded anew. */
+async function judge(file: string): Promise<Judgement> {
+  if (!file.endsWith('.gz')) return conform([file], await lawsOf(await shipped()))
+  const folder = mkdtempSync(path.join(tmpdir(), 'muster-earlier-'))
+  const plain = path.join(folder, path.basename(file, '.gz'))
+  try {
+    writeFileSync(plain, gunzipSync(readFileSync(file)))
+    return conform([plain], await lawsOf(await recordedBy([plain], await shipped())))
+  } finally {
+    rmSync(folder, { recursive: true })
   }
 }
 

@@ -1,0 +1,53 @@
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import path from 'node:path'
+import { gunzipSync, gzipSync } from 'node:zlib'
+import type { TProgram } from '../lang/typed.ts'
+import { closure, loadSpecs, machinesOf, packageRoot, type Source } from './load.ts'
+
+/** The specs of an earlier release. A trace can only be replayed by the text that recorded it, so that text is shipped. */
+interface Release {
+  /** Of each machine, by its name. */
+  readonly hashes: Readonly<Record<string, string>>
+  readonly sources: readonly Source[]
+}
+
+const archive = () => path.join(packageRoot(), 'spec', 'earlier')
+const ending = '.json.gz'
+
+/** The specs of the latest release whose machines had these texts, with the models of this stack. */
+export async function earlierSpecs(
+  stack: string,
+  machines: readonly { readonly name: string; readonly hash: string }[],
+): Promise<TProgram | undefined> {
+  const files = readdirSync(archive()).filter(name => name.endsWith(ending))
+  for (const file of files.sort().reverse()) {
+    const { hashes, sources } = JSON.parse(gunzipSync(readFileSync(path.join(archive(), file))).toString()) as Release
+    if (!machines.every(({ name, hash }) => hashes[name] === hash)) continue
+    // Parsing takes seconds, and most modules have nothing to do with one stack.
+    const roots = sources.filter(({ text }) => text.includes(stack))
+    const needed = new Set(roots.length > 0 ? closure(sources, roots) : sources)
+    return (
+      await loadSpecs(
+        archive(),
+        sources.filter(one => needed.has(one)),
+      )
+    ).program
+  }
+  return undefined
+}
+
+/** Keeps the specs of a folder, by default the shipped ones, as those of a release. */
+export async function keepSpecs(name: string, folder?: string): Promise<string> {
+  const { program, sources } = await loadSpecs(folder)
+  if (!program) throw new Error('the specs have errors: muster check says which')
+  const release: Release = {
+    hashes: Object.fromEntries([...machinesOf(program)].map(([machine, { hash }]) => [machine, hash])),
+    sources: sources
+      .filter(({ module }) => !/^(mutants|scenarios)\//.test(module))
+      .map(({ module, text }) => ({ module, text, file: `spec@${name}/${module}.mu` })),
+  }
+  const file = path.join(archive(), name + ending)
+  mkdirSync(archive(), { recursive: true })
+  writeFileSync(file, gzipSync(JSON.stringify(release), { level: 9 }))
+  return file
+}
