@@ -139,7 +139,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster-nodes',
-  hash: '1db42c44ec21b45ccb3c6b9fc625d266f351a402a4ad4608c5f2cb6be5da157b',
+  hash: 'bb19460bbd70a9bb331f1b6a3e4e7e30fd144a4e34c26469d154f0a91c9de317',
   config: settings.fields,
   phases: [],
   state: rules.state,

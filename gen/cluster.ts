@@ -1454,7 +1454,7 @@ export const Controller: Machine<ControllerConfig, ControllerState> = {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster',
-  hash: '970d64bf73d22e359da8f4238e85ee41679a15b7b503246e5e2d625b880c965f',
+  hash: '7531a30e701a109aee6806702332681a3bf017929f2d92cce0e818d5e5271912',
   config: settings.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

@@ -1,9 +1,9 @@
 // Written by `npm run gen` from spec/policy/actions.mu. Do not edit.
 
-import { alter, append, emptySet, first, get, last, meets, put, size } from '../../src/core/ops.ts'
+import { alter, append, emptySet, first, get, meets, put, size } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
-import { List, type Rec, type SortedSet, maker, same, setOf } from '../../src/core/value.ts'
+import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
 import type { Cause } from '../policy/causes.ts'
 import { lost, mayFence, reachable } from '../policy/remotes.ts'
 import {
@@ -19,18 +19,19 @@ import {
   type Tie,
   WorkShape,
   type Work_,
+  nothing,
   unpromoted,
 } from '../policy/state.ts'
 
 /** Actions, and what ties them to each other. */
 
 const file = 'spec/policy/actions.mu'
-const { itemAt, nested, replaceAt } = partialOps(file)
+const { int, itemAt, nested, replaceAt, round, valueAt } = partialOps(file)
 
-/** spec/policy/actions.mu:7 */
+/** spec/policy/actions.mu:17 */
 export type Made = Rec & { readonly work: Work_; readonly action: number }
 
-/** spec/policy/actions.mu:236 */
+/** spec/policy/actions.mu:246 */
 export type Subject = Rec & { readonly resource: number | null; readonly task: Task }
 
 export const MadeShape: RecordShape = {
@@ -79,49 +80,62 @@ const Ordering$ = maker<Ordering>('first', 'next', 'bonds')
 const Any$ = maker<End>('kind', 'resource', 'key')
 const Subject$ = maker<Subject>('resource', 'task')
 
-/** spec/policy/actions.mu:9 */
-export function plain(task: Task): Key {
-  return Key$({ task, interval: 0, about: null, moment: '' })
+/** Those that are asked for all the time are made once. */
+export const frequent: SortedSet<Task> = setOf<Task>(
+  ['Monitor', 'Start', 'Running', 'Stop', 'Stopped', 'Promote', 'Promoted', 'Demote', 'Demoted', 'Reload'],
+)
+
+export const plainKeys: SortedMap<Task, Key> = mapOf<Task, Key>(
+  frequent.items.map(task => [task, Key$({ task, interval: 0, about: null, moment: '' })] as const),
+)
+
+/** spec/policy/actions.mu:11 */
+export function fits(action: Action, key: Key, host: number | null): boolean {
+  return action.key.task === key.task && (host === null || action.host === host) && same(action.key, key)
 }
 
-/** spec/policy/actions.mu:10 */
+/** spec/policy/actions.mu:19 */
+export function plain(task: Task): Key {
+  return get(plainKeys, task) ?? alter(valueAt(plainKeys, 'Monitor', '19:53'), { task })
+}
+
+/** spec/policy/actions.mu:20 */
 export function recurring(interval: number): Key {
   return Key$({ task: 'Monitor', interval, about: null, moment: '' })
 }
 
-/** Actions of a resource with this key, the oldest first; on this node, or on any. (spec/policy/actions.mu:13) */
+/** Actions of a resource with this key, the oldest first; on this node, or on any. (spec/policy/actions.mu:23) */
 export function those(work: Work_, r: number, key: Key, host: number | null): List<number> {
   return new List<number>(
-    itemAt(work.acts, r, '20:12').items.filter(
-      a => same(itemAt(work.actions, a, '21:9').key, key) &&
-        (host === null || itemAt(work.actions, a, '21:57').host === host)
-    ),
+    itemAt(work.acts, r, '28:28').items.filter(a => fits(itemAt(work.actions, a, '28:52'), key, host)),
   )
 }
 
-/** The newest that does this. (spec/policy/actions.mu:25) */
+/** The newest that does this. (spec/policy/actions.mu:31) */
 export function latest(work: Work_, r: number, task: Task, host: number | null): number | null {
-  return last(
-    new List<number>(
-      itemAt(work.acts, r, '31:15').items.filter(
-        a => itemAt(work.actions, a, '31:34').task === task &&
-          (host === null || itemAt(work.actions, a, '31:84').host === host)
-      ),
-    ),
-  )
+  const all = itemAt(work.acts, r, '32:13')
+  let at2: number = size(all) - 1
+  const limit = size(all)
+  for (let turn = 0; at2 >= 0 && !does(itemAt(work.actions, itemAt(all, at2, '34:43'), '34:30'), task, host); turn++) {
+    round(turn, limit, '34:3')
+    at2 = int(at2 - 1, '34:89')
+  }
+  return at2 < 0 ? null : itemAt(all, at2, '35:40')
+}
+
+/** spec/policy/actions.mu:38 */
+export function does(action: Action, task: Task, host: number | null): boolean {
+  return action.task === task && (host === null || action.host === host)
 }
 
 /**
  * The action of a resource with this key on a node, made if there is none. Who does not mind that it is not needed says
- * `optional`; who does makes it required for all. (spec/policy/actions.mu:36)
+ * `optional`; who does makes it required for all. (spec/policy/actions.mu:42)
  */
 export function act(given2: Work_, r: number, key: Key, host: number | null, optional: boolean): Made {
   const same2 = new List<number>(
-    itemAt(given2.acts, r, '39:14').items.filter(
-      a => same(itemAt(given2.actions, a, '40:11').key, key) &&
-        (host === null ||
-          itemAt(given2.actions, a, '41:28').host === null ||
-          itemAt(given2.actions, a, '41:61').host === host)
+    itemAt(given2.acts, r, '45:14').items.filter(
+      a => fits(itemAt(given2.actions, a, '46:16'), key, itemAt(given2.actions, a, '46:42').host === null ? null : host)
     ),
   )
   let work: Work_ = given2
@@ -130,57 +144,54 @@ export function act(given2: Work_, r: number, key: Key, host: number | null, opt
     work = withAction(work, r, key, host, optional)
   } else if (host !== null) {
     work = alter(work, {
-      actions: replaceAt(work.actions, a2, alter(itemAt(work.actions, a2, '48:5'), { host }), '48:5'),
+      actions: replaceAt(work.actions, a2, alter(itemAt(work.actions, a2, '53:5'), { host }), '53:5'),
     })
   }
-  const resource = itemAt(work.resources, r, '50:18')
-  const action = itemAt(work.actions, a2, '51:16')
+  const resource = itemAt(work.resources, r, '55:18')
+  const action = itemAt(work.actions, a2, '56:16')
   if (action.host !== null && !action.pseudo && !resource.managed && key.interval === 0) {
     work = alter(work, {
-      actions: replaceAt(work.actions, a2, alter(itemAt(work.actions, a2, '53:5'), { optional: true }), '53:5'),
+      actions: replaceAt(work.actions, a2, alter(itemAt(work.actions, a2, '58:5'), { optional: true }), '58:5'),
     })
-  } else if (!optional) {
+  } else if (action.optional && !optional) {
     work = alter(work, {
-      actions: replaceAt(work.actions, a2, alter(itemAt(work.actions, a2, '55:5'), { optional: false }), '55:5'),
+      actions: replaceAt(work.actions, a2, alter(itemAt(work.actions, a2, '60:5'), { optional: false }), '60:5'),
     })
   }
   return Made$({ work: possible(work, a2), action: a2 })
 }
 
-/** spec/policy/actions.mu:60 */
+/** spec/policy/actions.mu:65 */
 export function withAction(given2: Work_, r: number | null, key: Key, host: number | null, optional: boolean): Work_ {
-  let work: Work_ = given2
-  const a = size(work.actions)
-  work = alter(work, {
-    actions: append(
-      work.actions,
-      Action$({
-        resource: r,
-        key,
-        task: key.task,
-        host,
-        needs: r !== null && (key.task === 'Start' || key.task === 'Promote')
-          ? itemAt(work.resources, r, '71:71').needs
-          : 'Nothing',
-        optional,
-        runnable: true,
-        pseudo: false,
-        migratable: false,
-        shown: false,
-        aborts: false,
-        anew: false,
-        priority: 0,
-        least: 0,
-        delay: 0,
-        occasion: null,
-        reason: null,
-      }),
-    ),
+  const a = size(given2.actions)
+  const action = Action$({
+    resource: r,
+    key,
+    task: key.task,
+    host,
+    needs: r !== null && (key.task === 'Start' || key.task === 'Promote')
+      ? itemAt(given2.resources, r, '73:69').needs
+      : 'Nothing',
+    optional,
+    runnable: true,
+    pseudo: false,
+    migratable: false,
+    shown: false,
+    aborts: false,
+    anew: false,
+    priority: 0,
+    least: 0,
+    delay: 0,
+    occasion: null,
+    reason: null,
   })
-  work = alter(work, { before: append(work.before, List.of<number>()) })
-  work = alter(work, { after: append(work.after, List.of<number>()) })
+  let work: Work_ = alter(given2, {
+    actions: append(given2.actions, action),
+    before: append(given2.before, nothing),
+    after: append(given2.after, nothing),
+  })
   if (r !== null) {
-    work = alter(work, { acts: replaceAt(work.acts, r, append(itemAt(work.acts, r, '91:47'), a), '91:20') })
+    work = alter(work, { acts: replaceAt(work.acts, r, append(itemAt(work.acts, r, '95:47'), a), '95:20') })
   } else {
     const key2 = Event$({ host, key })
     work = alter(work, { events: put(work.events, key2, a) })
@@ -188,10 +199,10 @@ export function withAction(given2: Work_, r: number | null, key: Key, host: numb
   return work
 }
 
-/** Whether an action is possible where it is to happen, and by what it needs. (spec/policy/actions.mu:98) */
+/** Whether an action is possible where it is to happen, and by what it needs. (spec/policy/actions.mu:102) */
 export function possible(given2: Work_, a: number): Work_ {
   let work: Work_ = given2
-  const action = itemAt(work.actions, a, '100:16')
+  const action = itemAt(work.actions, a, '104:16')
   const r = action.resource ?? 0
   if (action.pseudo || action.task === 'ClearHistory') {
     return work
@@ -199,30 +210,28 @@ export function possible(given2: Work_, a: number): Work_ {
   const h = action.host
   if (h === null) {
     work = alter(work, {
-      actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '104:13'), { runnable: false }), '104:13'),
+      actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '108:13'), { runnable: false }), '108:13'),
     })
   } else {
-    const host = itemAt(work.hosts, h, '106:18')
+    const host = itemAt(work.hosts, h, '110:18')
     if (!reachable(host)) {
       work = alter(work, {
-        actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '108:9'), { runnable: false }), '108:9'),
+        actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '112:9'), { runnable: false }), '112:9'),
       })
-      if (action.task === 'Stop' && itemAt(work.resources, r, '109:36').managed && !host.unclean) {
+      if (action.task === 'Stop' && itemAt(work.resources, r, '113:36').managed && !host.unclean) {
         work = lost(work, h, Unstoppable$({ kind: 'Unstoppable' }))
       }
     } else if (host.pending) {
       work = alter(work, {
-        actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '113:9'), { runnable: false }), '113:9'),
+        actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '117:9'), { runnable: false }), '117:9'),
       })
     } else if (action.needs === 'Nothing') {
-      work = alter(work, {
-        actions: replaceAt(
-          work.actions,
-          a,
-          alter(itemAt(work.actions, a, '116:9'), { runnable: host.reach !== 'Guest' || mayFence(work, h) }),
-          '116:9',
-        ),
-      })
+      const runnable = host.reach !== 'Guest' || mayFence(work, h)
+      if (runnable !== action.runnable) {
+        work = alter(work, {
+          actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '121:42'), { runnable }), '121:42'),
+        })
+      }
     } else {
       work = byQuorum(work, a, r)
     }
@@ -230,15 +239,15 @@ export function possible(given2: Work_, a: number): Work_ {
   return work
 }
 
-/** spec/policy/actions.mu:125 */
+/** spec/policy/actions.mu:130 */
 export function byQuorum(given2: Work_, a: number, r: number): Work_ {
   let work: Work_ = given2
-  const resource = itemAt(work.resources, r, '127:18')
+  const resource = itemAt(work.resources, r, '132:18')
   const options = work.options
   const promotable = resource.role >= unpromoted
   if (options.quorate || options.policy === 'Ignore' || options.policy === 'FenceAll') {
     work = alter(work, {
-      actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '131:5'), { runnable: true }), '131:5'),
+      actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '136:5'), { runnable: true }), '136:5'),
     })
   } else if (options.policy === 'DemoteAll' && promotable) {
     if (resource.next > unpromoted) {
@@ -246,13 +255,13 @@ export function byQuorum(given2: Work_, a: number, r: number): Work_ {
         resources: replaceAt(
           work.resources,
           r,
-          alter(itemAt(work.resources, r, '133:37'), { next: unpromoted }),
-          '133:37',
+          alter(itemAt(work.resources, r, '138:37'), { next: unpromoted }),
+          '138:37',
         ),
       })
     }
     work = alter(work, {
-      actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '134:5'), { runnable: true }), '134:5'),
+      actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '139:5'), { runnable: true }), '139:5'),
     })
   } else if (options.policy === 'Freeze') {
     if (!active(work, resource) || resource.next > resource.role) {
@@ -260,11 +269,11 @@ export function byQuorum(given2: Work_, a: number, r: number): Work_ {
         actions: replaceAt(
           work.actions,
           a,
-          alter(itemAt(work.actions, a, '137:26'), {
+          alter(itemAt(work.actions, a, '142:26'), {
             runnable: false,
             reason: QuorumFrozen$({ kind: 'QuorumFrozen' }),
           }),
-          '137:7',
+          '142:7',
         ),
       })
     }
@@ -273,44 +282,44 @@ export function byQuorum(given2: Work_, a: number, r: number): Work_ {
       actions: replaceAt(
         work.actions,
         a,
-        alter(itemAt(work.actions, a, '140:24'), { runnable: false, reason: NoQuorum$({ kind: 'NoQuorum' }) }),
-        '140:5',
+        alter(itemAt(work.actions, a, '145:24'), { runnable: false, reason: NoQuorum$({ kind: 'NoQuorum' }) }),
+        '145:5',
       ),
     })
   }
   return work
 }
 
-/** Also where nobody knows better. (spec/policy/actions.mu:146) */
+/** Also where nobody knows better. (spec/policy/actions.mu:151) */
 export function active(work: Work_, resource: Resource): boolean {
   return resource.active.items.some(
-    h => itemAt(work.hosts, h, '149:40').unclean || itemAt(work.hosts, h, '149:65').online || !resource.managed
+    h => itemAt(work.hosts, h, '154:40').unclean || itemAt(work.hosts, h, '154:65').online || !resource.managed
   )
 }
 
-/** An event of a group or a clone. (spec/policy/actions.mu:152) */
+/** An event of a group or a clone. (spec/policy/actions.mu:157) */
 export function event(given2: Work_, r: number, task: Task, optional: boolean, runnable: boolean): Made {
   const made = act(given2, r, plain(task), null, optional)
   let work: Work_ = made.work
   const key = made.action
   work = alter(work, {
-    actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '155:3'), { pseudo: true }), '155:3'),
+    actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '160:3'), { pseudo: true }), '160:3'),
   })
   if (runnable) {
     const key2 = made.action
     work = alter(work, {
-      actions: replaceAt(work.actions, key2, alter(itemAt(work.actions, key2, '156:17'), { runnable: true }), '156:17'),
+      actions: replaceAt(work.actions, key2, alter(itemAt(work.actions, key2, '161:17'), { runnable: true }), '161:17'),
     })
   }
   return Made$({ work, action: made.action })
 }
 
-/** spec/policy/actions.mu:160 */
+/** spec/policy/actions.mu:165 */
 export function eventOn(work: Work_, key: Key, host: number | null): number | null {
   return get(work.events, Event$({ host, key }))
 }
 
-/** An event of a node, which always happens: what is to leave it has left. (spec/policy/actions.mu:163) */
+/** An event of a node, which always happens: what is to leave it has left. (spec/policy/actions.mu:168) */
 export function unloaded(given2: Work_, h: number): Made {
   const known = eventOn(given2, plain('Unloaded'), h)
   const a = known ?? size(given2.actions)
@@ -319,12 +328,12 @@ export function unloaded(given2: Work_, h: number): Made {
   }
   let work: Work_ = withAction(given2, null, plain('Unloaded'), h, false)
   work = alter(work, {
-    actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '168:3'), { pseudo: true }), '168:3'),
+    actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '173:3'), { pseudo: true }), '173:3'),
   })
   return Made$({ work, action: a })
 }
 
-/** Fencing of a node; required if anything can do it. (spec/policy/actions.mu:173) */
+/** Fencing of a node; required if anything can do it. (spec/policy/actions.mu:178) */
 export function fence(given2: Work_, h: number): Made {
   let work: Work_ = given2
   const known = eventOn(work, plain('Fence'), h)
@@ -332,58 +341,56 @@ export function fence(given2: Work_, h: number): Made {
   if (known === null) {
     work = withAction(work, null, plain('Fence'), h, true)
   }
-  const host = itemAt(work.hosts, h, '178:14')
+  const host = itemAt(work.hosts, h, '183:14')
   const usual = host.reach === 'Guest' ? GuestUnclean$({ kind: 'GuestUnclean' }) : Unclean$({ kind: 'Unclean' })
   work = alter(work, {
     actions: replaceAt(
       work.actions,
       a,
-      alter(itemAt(work.actions, a, '180:3'), { reason: host.cause ?? usual }),
-      '180:3',
+      alter(itemAt(work.actions, a, '185:3'), { reason: host.cause ?? usual }),
+      '185:3',
     ),
   })
   if (mayFence(work, h)) {
     work = alter(work, {
-      actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '181:26'), { optional: false }), '181:26'),
+      actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '186:26'), { optional: false }), '186:26'),
     })
   }
   return Made$({ work, action: a })
 }
 
-/** With this reason, whatever it had before. (spec/policy/actions.mu:186) */
+/** With this reason, whatever it had before. (spec/policy/actions.mu:191) */
 export function because(made: Made, cause: Cause): Work_ {
   let work: Work_ = made.work
   const key = made.action
   work = alter(work, {
-    actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '188:3'), { reason: cause }), '188:3'),
+    actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '193:3'), { reason: cause }), '193:3'),
   })
   return work
 }
 
-/** Ties two actions, unless they are tied in one of these ways already. (spec/policy/actions.mu:195) */
+/** Ties two actions, unless they are tied in one of these ways already. (spec/policy/actions.mu:200) */
 export function tie(given2: Work_, first2: number, next: number, bonds: SortedSet<Bond>): Work_ {
-  const fewer = size(itemAt(given2.after, first2, '197:23')) < size(itemAt(given2.before, next, '197:50'))
-    ? itemAt(given2.after, first2, '197:75')
-    : itemAt(given2.before, next, '197:99')
+  const fewer = size(itemAt(given2.after, first2, '202:23')) < size(itemAt(given2.before, next, '202:50'))
+    ? itemAt(given2.after, first2, '202:75')
+    : itemAt(given2.before, next, '202:99')
   if (size(bonds) === 0 ||
     fewer.items.some(
-      t => itemAt(given2.ties, t, '200:7').next === next &&
-        itemAt(given2.ties, t, '200:38').first === first2 &&
-        meets(itemAt(given2.ties, t, '200:71').bonds, bonds)
+      t => itemAt(given2.ties, t, '205:7').next === next &&
+        itemAt(given2.ties, t, '205:38').first === first2 &&
+        meets(itemAt(given2.ties, t, '205:71').bonds, bonds)
     )) {
     return given2
   }
-  let work: Work_ = given2
-  const t2 = size(work.ties)
-  work = alter(work, { ties: append(work.ties, Tie$({ first: first2, next, bonds })) })
-  work = alter(work, {
-    after: replaceAt(work.after, first2, append(itemAt(work.after, first2, '206:31'), t2), '206:3'),
-  })
-  work = alter(work, { before: replaceAt(work.before, next, append(itemAt(work.before, next, '207:31'), t2), '207:3') })
-  return work
+  const t2 = size(given2.ties)
+  let after: List<List<number>> = given2.after
+  let before2: List<List<number>> = given2.before
+  after = replaceAt(after, first2, append(itemAt(after, first2, '211:26'), t2), '211:3')
+  before2 = replaceAt(before2, next, append(itemAt(before2, next, '212:26'), t2), '212:3')
+  return alter(given2, { ties: append(given2.ties, Tie$({ first: first2, next, bonds })), after, before: before2 })
 }
 
-/** spec/policy/actions.mu:211 */
+/** spec/policy/actions.mu:220 */
 export function order(given2: Work_, first2: End, next: End, bonds: SortedSet<Bond>): Work_ {
   return nested(
     () => {
@@ -391,8 +398,11 @@ export function order(given2: Work_, first2: End, next: End, bonds: SortedSet<Bo
         return given2
       }
       const work = alter(given2, { orderings: append(given2.orderings, Ordering$({ first: first2, next, bonds })) })
-      const a = subject(work, first2)
       const b = subject(work, next)
+      if (b.resource === null || !itemAt(work.resources, b.resource ?? 0, '224:32').migratable) {
+        return work
+      }
+      const a = subject(work, first2)
       const r = a.resource
       if (r !== null) {
         const s = b.resource
@@ -407,11 +417,11 @@ export function order(given2: Work_, first2: End, next: End, bonds: SortedSet<Bo
       }
       return work
     },
-    '211:1',
+    '220:1',
   )
 }
 
-/** spec/policy/actions.mu:227 */
+/** spec/policy/actions.mu:237 */
 export function orderTasks(work: Work_, r: number, task: Task, s: number, next: Task, bonds: SortedSet<Bond>): Work_ {
   return nested(
     () => {
@@ -422,47 +432,43 @@ export function orderTasks(work: Work_, r: number, task: Task, s: number, next: 
         bonds,
       )
     },
-    '227:1',
+    '237:1',
   )
 }
 
-/** spec/policy/actions.mu:238 */
+/** spec/policy/actions.mu:248 */
 export function subject(work: Work_, end: End): Subject {
   if (end.kind === 'Done') {
     const { action: a } = end
     return Subject$({
-      resource: itemAt(work.actions, a, '239:32').resource,
-      task: itemAt(work.actions, a, '239:64').task,
+      resource: itemAt(work.actions, a, '249:32').resource,
+      task: itemAt(work.actions, a, '249:64').task,
     })
   }
   const { resource: r, key } = end
   return Subject$({ resource: r, task: key.task })
 }
 
-/** Whether `s` is a parent of `r`. (spec/policy/actions.mu:244) */
+/** Whether `s` is a parent of `r`. (spec/policy/actions.mu:254) */
 export function above(work: Work_, r: number, s: number): boolean {
   return nested(
     () => {
-      const p = itemAt(work.resources, r, '244:52').parent
+      const p = itemAt(work.resources, r, '254:52').parent
       if (p === null) return false
       return p === s || above(work, p, s)
     },
-    '244:1',
+    '254:1',
   )
 }
 
 /**
  * What is ordered for starts and stops is so for migrations that take their place.
- * (spec/policy/actions.mu:250)
+ * (spec/policy/actions.mu:260)
  */
 export function withMigrations(work: Work_, r: number, task: Task, s: number, next: Task): Work_ {
   return nested(
     () => {
-      const one = itemAt(work.resources, r, '251:13').migratable
-      const other = itemAt(work.resources, s, '252:15').migratable
-      if (!other) {
-        return work
-      }
+      const one = itemAt(work.resources, r, '261:13').migratable
       const either = one ? setOf<Bond>(['After', 'Unmigrated']) : setOf<Bond>(['After'])
       if (task === 'Start' && next === 'Start') {
         const both = one ? orderTasks(work, r, 'MigrateFrom', s, 'MigrateTo', setOf<Bond>(['After'])) : work
@@ -471,7 +477,7 @@ export function withMigrations(work: Work_, r: number, task: Task, s: number, ne
       if (task === 'Promote' && next === 'Start') {
         return orderTasks(work, r, 'Promote', s, 'MigrateTo', setOf<Bond>(['After']))
       }
-      const partial = itemAt(work.resources, s, '262:17').migration !== null
+      const partial = itemAt(work.resources, s, '271:17').migration !== null
       if (next === 'Stop' && (task === 'Stop' || task === 'Demote')) {
         const bonds = task === 'Stop' ? either : setOf<Bond>(['After'])
         const ahead = orderTasks(work, r, task, s, 'MigrateTo', bonds)
@@ -479,6 +485,6 @@ export function withMigrations(work: Work_, r: number, task: Task, s: number, ne
       }
       return work
     },
-    '250:1',
+    '260:1',
   )
 }

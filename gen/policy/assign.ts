@@ -1,13 +1,13 @@
 // Written by `npm run gen` from spec/policy/assign.mu. Do not edit.
 
-import { abs, alter, append, concat, first, given, has, indices, negate, size, sortBy } from '../../src/core/ops.ts'
+import { abs, alter, append, concat, first, given, has, indices, negate, size } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
-import { List, maker, setOf } from '../../src/core/value.ts'
+import { List, compare, maker, setOf } from '../../src/core/value.ts'
 import type { Sort } from '../policy/cib.ts'
 import { anyLeft, followersOf, pulled, together, wishesOf, withFollower } from '../policy/colocations.ts'
 import { isTired } from '../policy/failures.ts'
 import { unarmed } from '../policy/options.ts'
-import { crowd, put_, ranked, taken } from '../policy/placing.ts'
+import { put_, roomier, taken } from '../policy/placing.ts'
 import { prefer } from '../policy/preferences.ts'
 import { withRoles, withWishes } from '../policy/promotion.ts'
 import { byInstance, byNeed } from '../policy/ranking.ts'
@@ -224,20 +224,23 @@ export function best(work: Work_, r: number, host: number | null): number | null
   const resource = itemAt(work.resources, r, '112:18')
   const scores = resource.scores
   const now = current(work, r)
-  const order = new List<number>(
-    sortBy(
-      ranked(work, scores).items,
-      h => [effective(work, scores, h), crowd(work, h), h === now && work.options.placement !== 'Minimal' ? 0 : 1],
-    ),
-  )
-  if (size(order) === 0) {
+  let top: number = -1
+  let highest: number = 0
+  for (const h of indices(scores).items) {
+    const score = available(itemAt(work.hosts, h, '118:30')) ? itemAt(scores, h, '118:50') ?? 0 : negate(infinity)
+    if (itemAt(scores, h, '119:8') !== null &&
+      (top < 0 || score > highest || score === highest && rather(work, h, top, now))) {
+      top = h
+      highest = score
+    }
+  }
+  if (top < 0) {
     return null
   }
-  const top = itemAt(order, 0, '121:13')
   const wanted = host ?? top
   const asked = host !== null &&
-    available(itemAt(work.hosts, wanted, '124:32')) &&
-    (itemAt(scores, wanted, '124:56') ?? -1) >= Math.max(0, itemAt(scores, top, '124:87') ?? negate(infinity))
+    available(itemAt(work.hosts, wanted, '127:32')) &&
+    (itemAt(scores, wanted, '127:56') ?? -1) >= Math.max(0, itemAt(scores, top, '127:87') ?? negate(infinity))
   if (asked) {
     return host
   }
@@ -245,15 +248,15 @@ export function best(work: Work_, r: number, host: number | null): number | null
     resource.parent,
     it =>
       it !== null
-        ? itemAt(work.resources, it, '127:16').sort === 'Clone' && itemAt(work.resources, it, '127:52').unique
+        ? itemAt(work.resources, it, '130:16').sort === 'Clone' && itemAt(work.resources, it, '130:52').unique
         : false,
   )
   if (now !== null) {
     if (!many &&
-      available(itemAt(work.hosts, top, '132:21')) &&
-      (itemAt(scores, top, '133:11') ?? 0) > 0 &&
-      available(itemAt(work.hosts, now, '134:21')) &&
-      itemAt(scores, now, '135:11') === itemAt(scores, top, '135:24')) {
+      available(itemAt(work.hosts, top, '135:21')) &&
+      (itemAt(scores, top, '136:11') ?? 0) > 0 &&
+      available(itemAt(work.hosts, now, '137:21')) &&
+      itemAt(scores, now, '138:11') === itemAt(scores, top, '138:24')) {
       return now
     }
   }
@@ -262,65 +265,76 @@ export function best(work: Work_, r: number, host: number | null): number | null
   }
 }
 
-/** spec/policy/assign.mu:140 */
-export function effective(work: Work_, scores: List<number | null>, h: number): number {
-  return available(itemAt(work.hosts, h, '144:23')) ? negate(itemAt(scores, h, '144:45') ?? 0) : infinity
+/** Of two nodes with the same score. (spec/policy/assign.mu:144) */
+export function rather(work: Work_, h: number, than: number, now: number | null): boolean {
+  const one = itemAt(work.hosts, h, '145:13')
+  const other = itemAt(work.hosts, than, '146:15')
+  if (work.options.placement === 'Minimal') {
+    return compare(one.name, other.name) < 0
+  }
+  if (work.options.placement === 'Balanced' && (roomier(one, other) || roomier(other, one))) {
+    return roomier(one, other)
+  }
+  if (one.load !== other.load) {
+    return one.load < other.load
+  }
+  return now === h || now !== than && compare(one.name, other.name) < 0
 }
 
-/** spec/policy/assign.mu:146 */
+/** spec/policy/assign.mu:155 */
 export function assignGroup(given2: Work_, r: number, host: number | null, final: boolean): Work_ {
   return nested(
     () => {
       let work: Work_ = given2
       work = alter(work, {
-        resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '148:3'), { busy: true }), '148:3'),
+        resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '157:3'), { busy: true }), '157:3'),
       })
-      const leader = itemAt(itemAt(work.resources, r, '149:16').members, 0, '149:16')
+      const leader = itemAt(itemAt(work.resources, r, '158:16').members, 0, '158:16')
       work = alter(work, {
         resources: replaceAt(
           work.resources,
           r,
-          alter(itemAt(work.resources, r, '150:3'), { role: itemAt(work.resources, leader, '150:29').role }),
-          '150:3',
+          alter(itemAt(work.resources, r, '159:3'), { role: itemAt(work.resources, leader, '159:29').role }),
+          '159:3',
         ),
       })
       work = showing(work, r, 'Group')
-      for (const m of itemAt(work.resources, r, '152:12').members.items) {
+      for (const m of itemAt(work.resources, r, '161:12').members.items) {
         work = assign(work, m, host, final)
       }
       work = alter(work, {
         resources: replaceAt(
           work.resources,
           r,
-          alter(itemAt(work.resources, r, '153:3'), { next: itemAt(work.resources, leader, '153:29').next }),
-          '153:3',
+          alter(itemAt(work.resources, r, '162:3'), { next: itemAt(work.resources, leader, '162:29').next }),
+          '162:3',
         ),
       })
       work = alter(work, {
-        resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '154:3'), { busy: false }), '154:3'),
+        resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '163:3'), { busy: false }), '163:3'),
       })
       work = alter(work, {
-        resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '155:3'), { assigned: true }), '155:3'),
+        resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '164:3'), { assigned: true }), '164:3'),
       })
       return work
     },
-    '146:1',
+    '155:1',
   )
 }
 
-/** spec/policy/assign.mu:159 */
+/** spec/policy/assign.mu:168 */
 export function assignClone(given2: Work_, r: number, host: number | null, final: boolean): Work_ {
   return nested(
     () => {
       let work: Work_ = given2
       work = alter(work, {
-        resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '161:3'), { busy: true }), '161:3'),
+        resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '170:3'), { busy: true }), '170:3'),
       })
-      if (itemAt(work.resources, r, '162:6').promotable) {
+      if (itemAt(work.resources, r, '171:6').promotable) {
         work = withWishes(work, r)
       }
       for (const i of wishesOf(work, r).items) {
-        work = assign(work, itemAt(work.colocations, i, '163:53').primary, host, final)
+        work = assign(work, itemAt(work.colocations, i, '172:53').primary, host, final)
       }
       for (const i2 of followersOf(work, r).items) {
         work = withFollower(work, r, i2)
@@ -330,57 +344,57 @@ export function assignClone(given2: Work_, r: number, host: number | null, final
         resources: replaceAt(
           work.resources,
           r,
-          alter(itemAt(work.resources, r, '166:3'), {
-            members: byInstance(work, itemAt(work.resources, r, '166:49').members),
+          alter(itemAt(work.resources, r, '175:3'), {
+            members: byInstance(work, itemAt(work.resources, r, '175:49').members),
           }),
-          '166:3',
+          '175:3',
         ),
       })
-      work = assignInstances(work, r, itemAt(work.resources, r, '167:36').members)
-      if (itemAt(work.resources, r, '168:6').promotable) {
+      work = assignInstances(work, r, itemAt(work.resources, r, '176:36').members)
+      if (itemAt(work.resources, r, '177:6').promotable) {
         work = withRoles(work, r)
       }
       work = alter(work, {
-        resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '169:3'), { busy: false }), '169:3'),
+        resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '178:3'), { busy: false }), '178:3'),
       })
       work = alter(work, {
-        resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '170:3'), { assigned: true }), '170:3'),
+        resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '179:3'), { assigned: true }), '179:3'),
       })
       return work
     },
-    '159:1',
+    '168:1',
   )
 }
 
-/** The containers, then what belongs to each; and the roles of what runs inside. (spec/policy/assign.mu:175) */
+/** The containers, then what belongs to each; and the roles of what runs inside. (spec/policy/assign.mu:184) */
 export function assignBundle(given2: Work_, r: number, host: number | null, final: boolean): Work_ {
   return nested(
     () => {
       let work: Work_ = given2
       work = alter(work, {
-        resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '177:3'), { busy: true }), '177:3'),
+        resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '186:3'), { busy: true }), '186:3'),
       })
       work = showing(work, r, 'Bundle')
       work = assignInstances(work, r, byInstance(work, containers(work, r)))
-      for (const p of itemAt(work.resources, r, '180:12').replicas.items) {
+      for (const p of itemAt(work.resources, r, '189:12').replicas.items) {
         work = assignReplica(work, p, host, final)
       }
       const c = cloneIn(work, r)
       if (c !== null) {
-        const nodes = setOf<number | null>(itemAt(work.resources, r, '183:37').replicas.items.map(p2 => p2.host))
-        const scores = itemAt(work.resources, c, '184:20').scores
+        const nodes = setOf<number | null>(itemAt(work.resources, r, '192:37').replicas.items.map(p2 => p2.host))
+        const scores = itemAt(work.resources, c, '193:20').scores
         work = alter(work, {
           resources: replaceAt(
             work.resources,
             c,
-            alter(itemAt(work.resources, c, '185:7'), {
+            alter(itemAt(work.resources, c, '194:7'), {
               scores: new List<number | null>(
                 indices(scores).items.map(
-                  h => itemAt(scores, h, '186:12') === null ? null : has(nodes, h) ? 0 : negate(infinity)
+                  h => itemAt(scores, h, '195:12') === null ? null : has(nodes, h) ? 0 : negate(infinity)
                 ),
               ),
             }),
-            '185:7',
+            '194:7',
           ),
         })
         work = assign(work, c, host, final)
@@ -388,18 +402,18 @@ export function assignBundle(given2: Work_, r: number, host: number | null, fina
         // nothing that the cluster knows of runs inside
       }
       work = alter(work, {
-        resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '193:3'), { busy: false }), '193:3'),
+        resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '202:3'), { busy: false }), '202:3'),
       })
       work = alter(work, {
-        resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '194:3'), { assigned: true }), '194:3'),
+        resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '203:3'), { assigned: true }), '203:3'),
       })
       return work
     },
-    '175:1',
+    '184:1',
   )
 }
 
-/** spec/policy/assign.mu:198 */
+/** spec/policy/assign.mu:207 */
 export function assignReplica(given2: Work_, p: Replica, host: number | null, final: boolean): Work_ {
   return nested(
     () => {
@@ -420,51 +434,51 @@ export function assignReplica(given2: Work_, p: Replica, host: number | null, fi
       if (i !== null) return assignInside(work, i, p.host ?? 0, final)
       return work
     },
-    '198:1',
+    '207:1',
   )
 }
 
-/** Whoever is connected to a remote node connects to the containers there, too. (spec/policy/assign.mu:215) */
+/** Whoever is connected to a remote node connects to the containers there, too. (spec/policy/assign.mu:224) */
 export function nested_(work: Work_, connection: number, container: number): Work_ {
-  const h = itemAt(work.resources, container, '215:70').place
+  const h = itemAt(work.resources, container, '224:70').place
   if (h !== null) {
-    const other = itemAt(work.hosts, h, '216:20').connection
+    const other = itemAt(work.hosts, h, '225:20').connection
     if (other !== null) return pulled(work, together('it runs on a remote node', connection, other))
     return work
   }
   return work
 }
 
-/** spec/policy/assign.mu:223 */
+/** spec/policy/assign.mu:232 */
 export function assignInside(given2: Work_, i: number, there: number, final: boolean): Work_ {
   return nested(
     () => {
       let work: Work_ = given2
-      const scores = itemAt(work.resources, i, '225:16').scores
+      const scores = itemAt(work.resources, i, '234:16').scores
       const tired = isTired(work, i, there)
       work = alter(work, {
         resources: replaceAt(
           work.resources,
           i,
-          alter(itemAt(work.resources, i, '227:3'), {
+          alter(itemAt(work.resources, i, '236:3'), {
             scores: new List<number | null>(
               indices(scores).items.map(
-                h => itemAt(scores, h, '228:8') === null
+                h => itemAt(scores, h, '237:8') === null
                   ? null
-                  : h !== there ? negate(infinity) : tired ? itemAt(scores, h, '230:24') : infinity
+                  : h !== there ? negate(infinity) : tired ? itemAt(scores, h, '239:24') : infinity
               ),
             ),
           }),
-          '227:3',
+          '236:3',
         ),
       })
-      const clone = itemAt(work.resources, i, '234:15').parent ?? i
+      const clone = itemAt(work.resources, i, '243:15').parent ?? i
       work = alter(work, {
         resources: replaceAt(
           work.resources,
           clone,
-          alter(itemAt(work.resources, clone, '235:3'), { busy: true }),
-          '235:3',
+          alter(itemAt(work.resources, clone, '244:3'), { busy: true }),
+          '244:3',
         ),
       })
       work = assign(work, i, there, final)
@@ -472,19 +486,19 @@ export function assignInside(given2: Work_, i: number, there: number, final: boo
         resources: replaceAt(
           work.resources,
           clone,
-          alter(itemAt(work.resources, clone, '237:3'), { busy: false }),
-          '237:3',
+          alter(itemAt(work.resources, clone, '246:3'), { busy: false }),
+          '246:3',
         ),
       })
       return work
     },
-    '223:1',
+    '232:1',
   )
 }
 
 /**
  * Instances that run stay, as far as all nodes get their share; then come the others.
- * (spec/policy/assign.mu:244)
+ * (spec/policy/assign.mu:253)
  */
 export function assignInstances(given2: Work_, r: number, all: List<number>): Work_ {
   return nested(
@@ -494,8 +508,8 @@ export function assignInstances(given2: Work_, r: number, all: List<number>): Wo
         resources: replaceAt(
           work.resources,
           r,
-          alter(itemAt(work.resources, r, '246:3'), { counts: new List<number>(work.hosts.items.map(() => 0)) }),
-          '246:3',
+          alter(itemAt(work.resources, r, '255:3'), { counts: new List<number>(work.hosts.items.map(() => 0)) }),
+          '255:3',
         ),
       })
       const most = instances(work, r)
@@ -503,21 +517,21 @@ export function assignInstances(given2: Work_, r: number, all: List<number>): Wo
       const nodes = size(
         new List<number>(
           indices(work.hosts).items.filter(
-            h => available(itemAt(work.hosts, h, '250:53')) &&
-              itemAt(itemAt(work.resources, r, '250:72').scores, h, '250:72') !== null
+            h => available(itemAt(work.hosts, h, '259:53')) &&
+              itemAt(itemAt(work.resources, r, '259:72').scores, h, '259:72') !== null
           ),
         ),
       )
-      const fair = nodes > 0 ? Math.max(1, div(most, nodes, '252:39')) : 1
+      const fair = nodes > 0 ? Math.max(1, div(most, nodes, '261:39')) : 1
       let done2: number = 0
       for (const i of all.items) {
         const h2 = home(work, r, i, fair)
         matched: {
           if (h2 !== null) {
-            if (done2 < most && !itemAt(work.resources, i, '256:41').assigned) {
-              work = assignHome(work, r, i, h2, each, int(most - done2, '257:49'))
-              if (itemAt(work.resources, i, '258:12').assigned) {
-                done2 = int(done2 + 1, '258:49')
+            if (done2 < most && !itemAt(work.resources, i, '265:41').assigned) {
+              work = assignHome(work, r, i, h2, each, int(most - done2, '266:49'))
+              if (itemAt(work.resources, i, '267:12').assigned) {
+                done2 = int(done2 + 1, '267:49')
               }
               break matched
             }
@@ -529,30 +543,30 @@ export function assignInstances(given2: Work_, r: number, all: List<number>): Wo
         }
       }
       for (const i2 of all.items) {
-        if (!itemAt(work.resources, i2, '264:12').assigned) {
+        if (!itemAt(work.resources, i2, '273:12').assigned) {
           if (done2 >= most) {
             work = prefer(work, i2, null, negate(infinity), 'there are enough instances')
           } else {
             work = assignInstance(work, r, i2, null, each)
             if (size(placesOf(work, i2)) !== 0) {
-              done2 = int(done2 + 1, '269:46')
+              done2 = int(done2 + 1, '278:46')
             }
           }
         }
       }
       return work
     },
-    '244:1',
+    '253:1',
   )
 }
 
-/** spec/policy/assign.mu:276 */
+/** spec/policy/assign.mu:285 */
 export function home(work: Work_, r: number, i: number, fair: number): number | null {
   const h = current(work, i)
   if (h !== null) {
-    if (!itemAt(work.resources, i, '277:21').failed &&
-      available(itemAt(work.hosts, h, '278:19')) &&
-      itemAt(itemAt(work.resources, r, '279:9').counts, h, '279:9') < fair) {
+    if (!itemAt(work.resources, i, '286:21').failed &&
+      available(itemAt(work.hosts, h, '287:19')) &&
+      itemAt(itemAt(work.resources, r, '288:9').counts, h, '288:9') < fair) {
       return h
     }
   }
@@ -561,58 +575,66 @@ export function home(work: Work_, r: number, i: number, fair: number): number | 
   }
 }
 
-/** spec/policy/assign.mu:283 */
+/** spec/policy/assign.mu:292 */
 export function assignInstance(given2: Work_, r: number, i: number, host: number | null, each: number): Work_ {
   return nested(
     () => {
       let work: Work_ = given2
-      for (const h of indices(work.hosts).items) {
-        const fits = !itemAt(work.resources, i, '287:11').removed &&
-          available(itemAt(work.hosts, h, '288:23')) &&
-          (itemAt(itemAt(work.resources, r, '289:13').scores, h, '289:13') ?? -1) >= 0 &&
-          itemAt(itemAt(work.resources, r, '290:13').counts, h, '290:13') < each
-        if (!fits && itemAt(itemAt(work.resources, i, '291:21').scores, h, '291:21') !== null) {
-          for (const m of concat(List.of<number>(i), itemAt(work.resources, i, '292:22').members).items) {
-            if (itemAt(itemAt(work.resources, m, '293:12').scores, h, '293:12') !== null) {
-              work = alter(work, {
-                resources: replaceAt(
-                  work.resources,
-                  m,
-                  alter(itemAt(work.resources, m, '293:50'), {
-                    scores: replaceAt(itemAt(work.resources, m, '293:50').scores, h, negate(infinity), '293:50'),
-                  }),
-                  '293:50',
+      const whole = itemAt(work.resources, r, '294:15')
+      const instance = itemAt(work.resources, i, '295:18')
+      const shut = new List<boolean>(
+        indices(work.hosts).items.map(
+          h => itemAt(instance.scores, h, '297:5') !== null &&
+            (instance.removed ||
+              !available(itemAt(work.hosts, h, '298:46')) ||
+              (itemAt(whole.scores, h, '298:64') ?? -1) < 0 ||
+              itemAt(whole.counts, h, '298:93') >= each)
+        ),
+      )
+      for (const m of concat(List.of<number>(i), instance.members).items) {
+        const scores = itemAt(work.resources, m, '302:18').scores
+        work = alter(work, {
+          resources: replaceAt(
+            work.resources,
+            m,
+            alter(itemAt(work.resources, m, '303:5'), {
+              scores: new List<number | null>(
+                indices(scores).items.map(
+                  h2 => itemAt(shut, h2, '304:10') && itemAt(scores, h2, '304:22') !== null
+                    ? negate(infinity)
+                    : itemAt(scores, h2, '304:66')
                 ),
-              })
-            }
-          }
-        }
+              ),
+            }),
+            '303:5',
+          ),
+        })
       }
       work = assign(work, i, host, host === null)
-      const h2 = first(placesOf(work, i))
-      if (h2 !== null) return counted(work, r, h2)
+      const h3 = first(placesOf(work, i))
+      if (h3 !== null) return counted(work, r, h3)
       return work
     },
-    '283:1',
+    '292:1',
   )
 }
 
-/** spec/policy/assign.mu:304 */
+/** spec/policy/assign.mu:315 */
 export function counted(given2: Work_, r: number, h: number): Work_ {
   let work: Work_ = given2
   work = alter(work, {
     resources: replaceAt(
       work.resources,
       r,
-      alter(itemAt(work.resources, r, '306:3'), {
+      alter(itemAt(work.resources, r, '317:3'), {
         counts: replaceAt(
-          itemAt(work.resources, r, '306:3').counts,
+          itemAt(work.resources, r, '317:3').counts,
           h,
-          int(itemAt(itemAt(work.resources, r, '306:34').counts, h, '306:34') + 1, '306:34'),
-          '306:3',
+          int(itemAt(itemAt(work.resources, r, '317:34').counts, h, '317:34') + 1, '317:34'),
+          '317:3',
         ),
       }),
-      '306:3',
+      '317:3',
     ),
   })
   return work
@@ -620,46 +642,46 @@ export function counted(given2: Work_, r: number, h: number): Work_ {
 
 /**
  * Tries to leave an instance where it is. If it would rather go elsewhere, that place is kept for another one first.
- * (spec/policy/assign.mu:311)
+ * (spec/policy/assign.mu:322)
  */
 export function assignHome(given2: Work_, r: number, i: number, h: number, each: number, free: number): Work_ {
   return nested(
     () => {
-      if ((itemAt(itemAt(given2.resources, i, '312:6').scores, h, '312:6') ?? -1) < 0) {
+      if ((itemAt(itemAt(given2.resources, i, '323:6').scores, h, '323:6') ?? -1) < 0) {
         return given2
       }
       let work: Work_ = given2
-      const own = concat(List.of<number>(i), itemAt(work.resources, i, '314:19').members)
-      const scores = new List<List<number | null>>(own.items.map(m => itemAt(work.resources, m, '315:17').scores))
-      const counts = itemAt(work.resources, r, '316:16').counts
+      const own = concat(List.of<number>(i), itemAt(work.resources, i, '325:19').members)
+      const scores = new List<List<number | null>>(own.items.map(m => itemAt(work.resources, m, '326:17').scores))
+      const counts = itemAt(work.resources, r, '327:16').counts
       let kept: number = 0
       let home2: boolean = false as boolean
       for (let turn = 0; kept < free && !home2; turn++) {
-        round(turn, 10000, '319:3')
+        round(turn, 10000, '330:3')
         work = assignInstance(work, r, i, h, each)
         const places = placesOf(work, i)
-        home2 = size(places) !== 0 && itemAt(places, 0, '322:30') === h
+        home2 = size(places) !== 0 && itemAt(places, 0, '333:30') === h
         if (!home2) {
           work = taken(work, i)
           for (const m2 of indices(own).items) {
-            const key = itemAt(own, m2, '325:46')
+            const key = itemAt(own, m2, '336:46')
             work = alter(work, {
               resources: replaceAt(
                 work.resources,
                 key,
-                alter(itemAt(work.resources, key, '325:31'), { scores: itemAt(scores, m2, '325:64') }),
-                '325:31',
+                alter(itemAt(work.resources, key, '336:31'), { scores: itemAt(scores, m2, '336:64') }),
+                '336:31',
               ),
             })
           }
-          kept = size(places) === 0 ? free : int(kept + 1, '326:46')
+          kept = size(places) === 0 ? free : int(kept + 1, '337:46')
         }
       }
       work = alter(work, {
-        resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '329:3'), { counts }), '329:3'),
+        resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '340:3'), { counts }), '340:3'),
       })
       return home2 ? counted(work, r, h) : work
     },
-    '311:1',
+    '322:1',
   )
 }

@@ -1,6 +1,6 @@
 // Written by `npm run gen` from spec/policy/changes.mu. Do not edit.
 
-import { alter, has, indices, size, toSet } from '../../src/core/ops.ts'
+import { alter, includes, indices, size } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, maker, setOf } from '../../src/core/value.ts'
@@ -10,7 +10,7 @@ import type { Change, History, Outcome } from '../policy/cib.ts'
 import { timeoutOf, unexpired } from '../policy/failures.ts'
 import { sinceStart } from '../policy/history.ts'
 import { cancelMonitor, cancelled, enabled } from '../policy/recurring.ts'
-import { type Bond, type End, type Work_, available } from '../policy/state.ts'
+import { type Bond, type End, type Resource, type Work_, allNamed, available } from '../policy/state.ts'
 import { unfenced } from '../policy/unfencing.ts'
 
 /**
@@ -96,50 +96,49 @@ export function withChanges(given2: Work_): Work_ {
 /** Resources that history calls by this name. (spec/policy/changes.mu:41) */
 export function known(work: Work_, one: History): List<number> {
   return new List<number>(
-    indices(work.resources).items.filter(
-      r => itemAt(work.resources, r, '47:9').name === one.name &&
-        size(itemAt(work.resources, r, '48:9').members) === 0 &&
-        size(one.outcomes) !== 0 &&
-        (itemAt(work.resources, r, '50:13').renamed
-          ? itemAt(work.resources, r, '50:44').alias
-          : itemAt(work.resources, r, '50:73').number) ===
-          one.number
+    allNamed(work, one.name).items.filter(
+      r => size(one.outcomes) !== 0 && answersTo(itemAt(work.resources, r, '47:42'), one.number)
     ),
   )
 }
 
-/** spec/policy/changes.mu:53 */
+/** spec/policy/changes.mu:50 */
+export function answersTo(resource: Resource, number2: number | null): boolean {
+  return size(resource.members) === 0 && (resource.renamed ? resource.alias : resource.number) === number2
+}
+
+/** spec/policy/changes.mu:55 */
 export function compared(given2: Work_, r: number, h: number, one: History): Work_ {
-  const resource = itemAt(given2.resources, r, '54:18')
+  const resource = itemAt(given2.resources, r, '56:18')
   if (resource.removed) {
     return resource.parent === null ? cleaned(given2, r, h) : given2
   }
-  const entry = itemAt(given2.cib.resources, resource.entry, '56:15')
+  const entry = itemAt(given2.cib.resources, resource.entry, '58:15')
   const other = entry.class !== one.class || entry.provider !== one.provider || entry.type !== one.type
-  if (!has(toSet(resource.active), h)) {
+  if (!includes(resource.active, h)) {
     return other ? cleaned(given2, r, h) : given2
   }
   let work: Work_ = given2
   if (other) {
     work = cleaned(act(work, r, plain('Stop'), h, false).work, r, h)
     work = alter(work, {
-      resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '62:5'), { starting: true }), '62:5'),
+      resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '64:5'), { starting: true }), '64:5'),
     })
   }
   const since = sinceStart(one.outcomes)
   for (const i of indices(one.outcomes).items) {
     if (i >= since) {
-      work = withOutcome(work, r, h, itemAt(one.outcomes, i, '66:53'))
+      work = withOutcome(work, r, h, itemAt(one.outcomes, i, '68:53'))
     }
   }
   return work
 }
 
-/** Its history on a node is deleted, after a stop and before a start. (spec/policy/changes.mu:72) */
+/** Its history on a node is deleted, after a stop and before a start. (spec/policy/changes.mu:74) */
 export function cleaned(given2: Work_, r: number, h: number): Work_ {
-  if (itemAt(given2.resources, r, '73:6').failed ||
-    itemAt(given2.hosts, h, '73:35').unclean ||
-    !itemAt(given2.hosts, h, '73:65').online) {
+  if (itemAt(given2.resources, r, '75:6').failed ||
+    itemAt(given2.hosts, h, '75:35').unclean ||
+    !itemAt(given2.hosts, h, '75:65').online) {
     return given2
   }
   const work = orderTasks(
@@ -153,11 +152,11 @@ export function cleaned(given2: Work_, r: number, h: number): Work_ {
   return orderTasks(work, r, 'Delete', r, 'Start', setOf<Bond>(['After']))
 }
 
-/** spec/policy/changes.mu:80 */
+/** spec/policy/changes.mu:82 */
 export function withOutcome(given2: Work_, r: number, h: number, o: Outcome): Work_ {
-  const resource = itemAt(given2.resources, r, '81:18')
+  const resource = itemAt(given2.resources, r, '83:18')
   const repeats = o.interval > 0
-  if (repeats && (resource.maintenance || itemAt(given2.hosts, h, '83:43').maintenance)) {
+  if (repeats && (resource.maintenance || itemAt(given2.hosts, h, '85:43').maintenance)) {
     return ended(given2, r, h, o.interval)
   }
   if (!repeats && !(o.task === 'monitor' || o.task === 'start' || o.task === 'promote' || o.task === 'migrate_from')) {
@@ -173,14 +172,14 @@ export function withOutcome(given2: Work_, r: number, h: number, o: Outcome): Wo
   return forgotten(adapted(given2, r, h, o), r, h)
 }
 
-/** Failures of what was configured otherwise say nothing of today. (spec/policy/changes.mu:98) */
+/** Failures of what was configured otherwise say nothing of today. (spec/policy/changes.mu:100) */
 export function forgotten(work: Work_, r: number, h: number): Work_ {
   return unexpired(work, r, h, timeoutOf(work, r)).count === 0
     ? work
     : act(work, r, plain('ClearFailures'), h, false).work
 }
 
-/** spec/policy/changes.mu:106 */
+/** spec/policy/changes.mu:108 */
 export function ended(given2: Work_, r: number, h: number, interval: number): Work_ {
   const work = cancelMonitor(given2, r, interval, h)
   return order(
@@ -191,16 +190,16 @@ export function ended(given2: Work_, r: number, h: number, interval: number): Wo
   )
 }
 
-/** Nor do those of what is not configured any more. (spec/policy/changes.mu:112) */
+/** Nor do those of what is not configured any more. (spec/policy/changes.mu:114) */
 export function withoutOldFailures(given2: Work_): Work_ {
   let work: Work_ = given2
   if (!work.options.stopRemoved) {
     return work
   }
   for (const r of work.top.items) {
-    if (itemAt(work.resources, r, '116:8').removed) {
+    if (itemAt(work.resources, r, '118:8').removed) {
       for (const h of indices(work.hosts).items) {
-        if (itemAt(work.hosts, h, '118:12').online && unexpired(work, r, h, timeoutOf(work, r)).count > 0) {
+        if (itemAt(work.hosts, h, '120:12').online && unexpired(work, r, h, timeoutOf(work, r)).count > 0) {
           const made = act(work, r, plain('ClearFailures'), h, false)
           work = order(
             made.work,
@@ -217,7 +216,7 @@ export function withoutOldFailures(given2: Work_): Work_ {
 
 /**
  * Other parameters: a monitor begins anew, an agent reloads if it can, and restarts if it has to.
- * (spec/policy/changes.mu:129)
+ * (spec/policy/changes.mu:131)
  */
 export function adapted(given2: Work_, r: number, h: number, o: Outcome): Work_ {
   if (o.interval > 0) {
@@ -225,12 +224,12 @@ export function adapted(given2: Work_, r: number, h: number, o: Outcome): Work_ 
     let work: Work_ = made.work
     const key = made.action
     work = alter(work, {
-      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '133:5'), { anew: true }), '133:5'),
+      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '135:5'), { anew: true }), '135:5'),
     })
     return work
   }
   const reloads = o.parameters === 'Reloadable'
-  const work2 = itemAt(given2.resources, r, '137:17').device
+  const work2 = itemAt(given2.resources, r, '139:17').device
     ? unfenced(given2, h, DeviceChanged$({ kind: 'DeviceChanged', reload: reloads }))
     : given2
   return reloads
@@ -238,9 +237,9 @@ export function adapted(given2: Work_, r: number, h: number, o: Outcome): Work_ 
     : because(act(work2, r, plain('Start'), null, false), Redefined$({ kind: 'Redefined' }))
 }
 
-/** spec/policy/changes.mu:141 */
+/** spec/policy/changes.mu:143 */
 export function reloaded(given2: Work_, r: number, h: number): Work_ {
-  const resource = itemAt(given2.resources, r, '142:18')
+  const resource = itemAt(given2.resources, r, '144:18')
   if (!resource.managed || resource.failed) {
     return given2
   }

@@ -23,6 +23,7 @@ import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedSet, maker, setOf } from '../../src/core/value.ts'
 import { orderTasks } from '../policy/actions.ts'
 import type { Colocation, Sort } from '../policy/cib.ts'
+import { replaced } from '../policy/preferences.ts'
 import { containers, seat } from '../policy/replicas.ts'
 import { colocated } from '../policy/resources.ts'
 import { factor, infinity, plus, share } from '../policy/scores.ts'
@@ -47,7 +48,7 @@ const { fdiv, float, itemAt, max, nested, replaceAt } = partialOps(file)
 
 /**
  * `active`: nothing counts that would leave no node. `gentle`: no node that was good becomes a bad one.
- * (spec/policy/colocations.mu:184)
+ * (spec/policy/colocations.mu:187)
  */
 export type Spread = Rec & { readonly target: number; readonly active: boolean; readonly gentle: boolean }
 
@@ -77,7 +78,7 @@ const Spread$ = maker<Spread>('target', 'active', 'gentle')
 
 export const spoilt: number = -100000000
 
-/** spec/policy/colocations.mu:10 */
+/** spec/policy/colocations.mu:11 */
 export function withColocation(given2: Work_, c: Colocation): Work_ {
   return pulled(
     given2,
@@ -90,12 +91,12 @@ export function withColocation(given2: Work_, c: Colocation): Work_ {
       score: c.score,
       attribute: c.attribute,
       explicit: true,
-      influence: c.influence ?? itemAt(given2.resources, c.dependent.resource, '24:31').critical,
+      influence: c.influence ?? itemAt(given2.resources, c.dependent.resource, '25:31').critical,
     }),
   )
 }
 
-/** One that nobody configured: where the other one is, and in any role. (spec/policy/colocations.mu:29) */
+/** One that nobody configured: where the other one is, and in any role. (spec/policy/colocations.mu:30) */
 export function together(why: string, dependent: number, primary: number): Pull {
   return Pull$({
     name: why,
@@ -110,12 +111,12 @@ export function together(why: string, dependent: number, primary: number): Pull 
   })
 }
 
-/** Whoever is started is meant in any role. (spec/policy/colocations.mu:46) */
+/** Whoever is started is meant in any role. (spec/policy/colocations.mu:47) */
 export function roleFor(role: number): number {
   return role === 2 ? unknown_ : role
 }
 
-/** spec/policy/colocations.mu:48 */
+/** spec/policy/colocations.mu:49 */
 export function pulled(given2: Work_, c: Pull): Work_ {
   if (c.score === 0) {
     return given2
@@ -125,11 +126,11 @@ export function pulled(given2: Work_, c: Pull): Work_ {
   work = alter(work, { colocations: append(work.colocations, c) })
   const key = c.dependent
   work = alter(work, {
-    wishes: replaceAt(work.wishes, key, append(itemAt(work.wishes, c.dependent, '53:38'), i), '53:3'),
+    wishes: replaceAt(work.wishes, key, append(itemAt(work.wishes, c.dependent, '54:38'), i), '54:3'),
   })
   const key2 = c.primary
   work = alter(work, {
-    followers: replaceAt(work.followers, key2, append(itemAt(work.followers, c.primary, '54:39'), i), '54:3'),
+    followers: replaceAt(work.followers, key2, append(itemAt(work.followers, c.primary, '55:39'), i), '55:3'),
   })
   if (c.score > negate(infinity)) {
     return work
@@ -138,7 +139,7 @@ export function pulled(given2: Work_, c: Pull): Work_ {
   return apart(work, c.primary, c.primaryRole, c.dependent, c.dependentRole)
 }
 
-/** Of two that must not meet, one leaves a node before the other comes. (spec/policy/colocations.mu:61) */
+/** Of two that must not meet, one leaves a node before the other comes. (spec/policy/colocations.mu:62) */
 export function apart(given2: Work_, first2: number, firstRole: number, next: number, nextRole: number): Work_ {
   const leaves = firstRole === promoted
     ? List.of<Task>('Demote')
@@ -155,33 +156,35 @@ export function apart(given2: Work_, first2: number, firstRole: number, next: nu
   return work
 }
 
-/** spec/policy/colocations.mu:75 */
+/** spec/policy/colocations.mu:76 */
 export function sorted(work: Work_, all: List<number>, dependents: boolean): List<number> {
-  return new List<number>(
-    sortBy(
-      all.items,
-      i => [
-        negate(who(work, i, dependents).priority),
-        negate(breadth(who(work, i, dependents).sort)),
-        who(work, i, dependents).promotable ? 0 : 1,
-        who(work, i, dependents).name,
-        who(work, i, dependents).number,
-        negate(i),
-      ],
-    ),
-  )
+  return size(all) < 2
+    ? all
+    : new List<number>(
+        sortBy(
+          all.items,
+          i => [
+            negate(who(work, i, dependents).priority),
+            negate(breadth(who(work, i, dependents).sort)),
+            who(work, i, dependents).promotable ? 0 : 1,
+            who(work, i, dependents).name,
+            who(work, i, dependents).number,
+            negate(i),
+          ],
+        ),
+      )
 }
 
-/** spec/policy/colocations.mu:92 */
+/** spec/policy/colocations.mu:95 */
 export function who(work: Work_, i: number, dependent: boolean): Resource {
   return itemAt(
     work.resources,
-    dependent ? itemAt(work.colocations, i, '96:48').dependent : itemAt(work.colocations, i, '96:83').primary,
-    '96:15',
+    dependent ? itemAt(work.colocations, i, '99:48').dependent : itemAt(work.colocations, i, '99:83').primary,
+    '99:15',
   )
 }
 
-/** spec/policy/colocations.mu:98 */
+/** spec/policy/colocations.mu:101 */
 export function breadth(s: Sort): number {
   if (s === 'Primitive') return 0
   if (s === 'Group') return 1
@@ -189,138 +192,138 @@ export function breadth(s: Sort): number {
   return 3
 }
 
-/** spec/policy/colocations.mu:105 */
+/** spec/policy/colocations.mu:108 */
 export function explicit(work: Work_, all: List<number>): List<number> {
-  return new List<number>(all.items.filter(i => itemAt(work.colocations, i, '105:76').explicit))
+  return new List<number>(all.items.filter(i => itemAt(work.colocations, i, '108:76').explicit))
 }
 
 /**
  * Colocations with others that concern a resource, its parents' included, the most important first.
- * (spec/policy/colocations.mu:108)
+ * (spec/policy/colocations.mu:111)
  */
 export function wishesOf(work: Work_, r: number): List<number> {
   return sorted(work, wishesFor(work, r, r), false)
 }
 
-/** Colocations of others with a resource. (spec/policy/colocations.mu:110) */
+/** Colocations of others with a resource. (spec/policy/colocations.mu:113) */
 export function followersOf(work: Work_, r: number): List<number> {
   return sorted(work, followersFor(work, r, r), true)
 }
 
-/** spec/policy/colocations.mu:112 */
+/** spec/policy/colocations.mu:115 */
 export function wishesFor(work: Work_, r: number, asked: number): List<number> {
   return nested(
     () => {
-      const resource = itemAt(work.resources, r, '113:18')
+      const resource = itemAt(work.resources, r, '116:18')
       const above = given(resource.parent, it => it !== null ? wishesFor(work, it, asked) : List.of<number>())
       if (resource.sort === 'Primitive') {
         return r === asked
-          ? concat(itemAt(work.wishes, r, '119:31'), above)
-          : explicit(work, itemAt(work.wishes, r, '119:74'))
+          ? concat(itemAt(work.wishes, r, '122:31'), above)
+          : explicit(work, itemAt(work.wishes, r, '122:74'))
       }
       if (resource.sort === 'Clone') {
-        return concat(itemAt(work.wishes, r, '121:38'), above)
+        return concat(itemAt(work.wishes, r, '124:38'), above)
       }
       if (resource.sort === 'Bundle') {
-        return concerns(work, r, asked) ? itemAt(work.wishes, r, '122:72') : List.of<number>()
+        return concerns(work, r, asked) ? itemAt(work.wishes, r, '125:72') : List.of<number>()
       }
-      if (r !== asked && asked !== itemAt(resource.members, 0, '123:30')) {
+      if (r !== asked && asked !== itemAt(resource.members, 0, '126:30')) {
         return behindUnmanaged(work, r, asked)
       }
-      let all: List<number> = concat(itemAt(work.wishes, r, '124:13'), above)
+      let all: List<number> = concat(itemAt(work.wishes, r, '127:13'), above)
       if (colocated(work, r)) {
         for (const m of resource.members.items) {
           if (m !== asked) {
-            all = concat(all, explicit(work, itemAt(work.wishes, m, '127:51')))
+            all = concat(all, explicit(work, itemAt(work.wishes, m, '130:51')))
           }
         }
       }
       return all
     },
-    '112:1',
+    '115:1',
   )
 }
 
 /**
  * A later member of a group follows the first, unless one before it stays where it is whatever happens.
- * (spec/policy/colocations.mu:134)
+ * (spec/policy/colocations.mu:137)
  */
 export function behindUnmanaged(work: Work_, group: number, member: number): List<number> {
-  const before2 = before(itemAt(work.resources, group, '135:23').members, member)
-  return before2.items.some(m => !itemAt(work.resources, m, '137:32').managed)
+  const before2 = before(itemAt(work.resources, group, '138:23').members, member)
+  return before2.items.some(m => !itemAt(work.resources, m, '140:32').managed)
     ? new List<number>(
-        itemAt(work.wishes, group, '138:24').items.filter(i => itemAt(work.colocations, i, '138:49').score >= infinity),
+        itemAt(work.wishes, group, '141:24').items.filter(i => itemAt(work.colocations, i, '141:49').score >= infinity),
       )
     : List.of<number>()
 }
 
-/** spec/policy/colocations.mu:142 */
+/** spec/policy/colocations.mu:145 */
 export function followersFor(work: Work_, r: number, asked: number): List<number> {
   return nested(
     () => {
-      const resource = itemAt(work.resources, r, '143:18')
+      const resource = itemAt(work.resources, r, '146:18')
       if (resource.sort === 'Group' && r !== asked && last(resource.members) !== asked) {
         return List.of<number>()
       }
       if (resource.sort === 'Bundle') {
-        return concerns(work, r, asked) ? itemAt(work.followers, r, '145:72') : List.of<number>()
+        return concerns(work, r, asked) ? itemAt(work.followers, r, '148:72') : List.of<number>()
       }
       const above = given(resource.parent, it => it !== null ? followersFor(work, it, asked) : List.of<number>())
       if (resource.sort === 'Primitive') {
         return r === asked
-          ? concat(itemAt(work.followers, r, '151:31'), above)
-          : explicit(work, itemAt(work.followers, r, '151:77'))
+          ? concat(itemAt(work.followers, r, '154:31'), above)
+          : explicit(work, itemAt(work.followers, r, '154:77'))
       }
-      let all: List<number> = concat(itemAt(work.followers, r, '153:13'), above)
+      let all: List<number> = concat(itemAt(work.followers, r, '156:13'), above)
       if (resource.sort === 'Group' && colocated(work, r)) {
         for (const m of resource.members.items) {
           if (m !== asked) {
-            all = concat(all, explicit(work, itemAt(work.followers, m, '156:51')))
+            all = concat(all, explicit(work, itemAt(work.followers, m, '159:51')))
           }
         }
       }
       return all
     },
-    '142:1',
+    '145:1',
   )
 }
 
 /**
  * What is said of a bundle concerns its containers, and what runs inside once roles are chosen.
- * (spec/policy/colocations.mu:163)
+ * (spec/policy/colocations.mu:166)
  */
 export function concerns(work: Work_, bundle: number, asked: number): boolean {
   if (asked === bundle || has(toSet(containers(work, bundle)), asked)) {
     return true
   }
   const clone = topOf(work, asked)
-  return itemAt(work.resources, clone, '167:5').promotable &&
-    (asked === clone ? itemAt(work.resources, clone, '168:34').cast : itemAt(work.resources, asked, '168:66').assigned)
+  return itemAt(work.resources, clone, '170:5').promotable &&
+    (asked === clone ? itemAt(work.resources, clone, '171:34').cast : itemAt(work.resources, asked, '171:66').assigned)
 }
 
 /**
  * Who runs already is not moved for somebody who has no say, nor a container for the connection into it.
- * (spec/policy/colocations.mu:172)
+ * (spec/policy/colocations.mu:175)
  */
 export function influences(work: Work_, c: Pull, primary: number): boolean {
-  const dependent = itemAt(work.resources, c.dependent, '173:19')
-  const other = itemAt(work.resources, primary, '174:15')
+  const dependent = itemAt(work.resources, c.dependent, '176:19')
+  const other = itemAt(work.resources, primary, '177:15')
   if (dependent.connects !== null && dependent.bundle !== null && !other.failed && size(other.active) === 1) {
     return false
   }
   return c.influence || size(other.active) === 0
 }
 
-/** spec/policy/colocations.mu:186 */
+/** spec/policy/colocations.mu:189 */
 export function anyLeft(work: Work_, scores: List<number | null>): boolean {
   return indices(scores).items.some(
-    h => available(itemAt(work.hosts, h, '189:50')) && (itemAt(scores, h, '189:69') ?? -1) >= 0
+    h => available(itemAt(work.hosts, h, '192:50')) && (itemAt(scores, h, '192:69') ?? -1) >= 0
   )
 }
 
 /**
  * The scores of a target with those of `source` added as far as a colocation hands them on, and so on from there.
- * (spec/policy/colocations.mu:194)
+ * (spec/policy/colocations.mu:197)
  */
 export function spread(
   work: Work_,
@@ -336,11 +339,11 @@ export function spread(
       if (has(seen, source)) {
         return scores
       }
-      const resource = itemAt(work.resources, source, '196:18')
+      const resource = itemAt(work.resources, source, '199:18')
       if (resource.sort === 'Group') {
         return spread(
           work,
-          itemAt(resource.members, 0, '198:25'),
+          itemAt(resource.members, 0, '201:25'),
           scores,
           c,
           of2,
@@ -351,9 +354,9 @@ export function spread(
       let result: List<number | null> = added(work, source, scores, c, of2, how.gentle)
       if (anyLeft(work, result)) {
         for (const i of followersOf(work, source).items) {
-          const next = itemAt(work.colocations, i, '203:18')
+          const next = itemAt(work.colocations, i, '206:18')
           if (influences(work, next, next.primary)) {
-            const less = fdiv(float(of2 * float32(next.score), '205:20'), float32(infinity), '205:20')
+            const less = fdiv(float(of2 * float32(next.score), '208:20'), float32(infinity), '208:20')
             result = spread(
               work,
               next.dependent,
@@ -368,13 +371,13 @@ export function spread(
       } else if (how.active) {
         return scores
       }
-      return new List<number | null>(result.items.map(s => s === spoilt ? 1 : s))
+      return !how.gentle ? result : new List<number | null>(result.items.map(s => s === spoilt ? 1 : s))
     },
-    '194:1',
+    '197:1',
   )
 }
 
-/** spec/policy/colocations.mu:215 */
+/** spec/policy/colocations.mu:218 */
 export function added(
   work: Work_,
   source: number,
@@ -384,39 +387,45 @@ export function added(
   gentle: boolean,
 ): List<number | null> {
   const theirs = scoresFor(work, source, c)
-  let result: List<number | null> = scores
-  for (const h of indices(scores).items) {
-    const before2 = itemAt(scores, h, '219:18') ?? spoilt
-    const wish = bestLike(work, theirs, c.attribute, seat(work, h) ?? h)
-    const stays = of2 < 0 &&
-      wish < 0 &&
-      (itemAt(work.resources, c.primary, '225:11').stickiness >= negate(wish) ||
-        !influences(work, c, c.primary) ||
-        !onlyOne(itemAt(work.resources, c.dependent, '227:28').scores))
-    if (before2 !== spoilt && !stays) {
-      const after = plus(share(wish, of2), before2)
-      if (!gentle || after >= 0 || before2 < 0) {
-        result = replaceAt(result, h, after, '232:9')
-      } else if (before2 > 0) {
-        result = replaceAt(result, h, spoilt, '234:9')
-      }
-    }
+  return new List<number | null>(
+    indices(scores).items.map(
+      h => given(
+        itemAt(scores, h, '221:11'),
+        it =>
+          it !== null && it !== spoilt
+            ? withWish(work, it, bestLike(work, theirs, c.attribute, seat(work, h) ?? h), c, of2, gentle)
+            : it,
+      )
+    ),
+  )
+}
+
+/** Two dislikes make no wish, unless the dependent has a single node left. (spec/policy/colocations.mu:233) */
+export function withWish(work: Work_, own: number, wish: number, c: Pull, of2: number, gentle: boolean): number {
+  const stays = of2 < 0 &&
+    wish < 0 &&
+    (itemAt(work.resources, c.primary, '238:9').stickiness >= negate(wish) ||
+      !influences(work, c, c.primary) ||
+      !onlyOne(itemAt(work.resources, c.dependent, '240:26').scores))
+  if (wish === 0 || stays) {
+    return own
   }
-  return result
+  const after = plus(share(wish, of2), own)
+  return !gentle || after >= 0 || own < 0 ? after : own > 0 ? spoilt : own
 }
 
 /**
  * A later member of a group has the group's locations, where somebody is asked to run with it alone.
- * (spec/policy/colocations.mu:242)
+ * (spec/policy/colocations.mu:248)
  */
 export function scoresFor(work: Work_, r: number, c: Pull): List<number | null> {
-  const resource = itemAt(work.resources, r, '243:18')
+  const resource = itemAt(work.resources, r, '249:18')
   const p = resource.parent
   if (p !== null) {
     if (c.explicit &&
       c.dependent === r &&
-      itemAt(work.resources, p, '247:11').sort === 'Group' &&
-      itemAt(itemAt(work.resources, p, '248:11').members, 0, '248:11') !== r) {
+      itemAt(work.resources, p, '253:11').sort === 'Group' &&
+      itemAt(itemAt(work.resources, p, '254:11').members, 0, '254:11') !== r) {
       return withGroup(work, r, p)
     }
   }
@@ -425,16 +434,16 @@ export function scoresFor(work: Work_, r: number, c: Pull): List<number | null> 
   }
 }
 
-/** spec/policy/colocations.mu:253 */
+/** spec/policy/colocations.mu:259 */
 export function withGroup(work: Work_, r: number, group: number): List<number | null> {
-  let scores: List<number | null> = itemAt(work.resources, r, '254:16').scores
-  for (const l of work.locations.items) {
-    if (l.resource === group && l.role === unknown_) {
+  let scores: List<number | null> = itemAt(work.resources, r, '260:16').scores
+  for (const l of itemAt(work.resources, group, '261:12').locations.items) {
+    if (l.role === unknown_) {
       scores = new List<number | null>(
         indices(scores).items.map(
           h => given(
-            itemAt(l.scores, h, '258:15'),
-            it => it !== null ? plus(itemAt(scores, h, '259:32') ?? 0, it) : itemAt(scores, h, '260:19'),
+            itemAt(l.scores, h, '264:15'),
+            it => it !== null ? plus(itemAt(scores, h, '265:32') ?? 0, it) : itemAt(scores, h, '266:19'),
           )
         ),
       )
@@ -443,12 +452,12 @@ export function withGroup(work: Work_, r: number, group: number): List<number | 
   return scores
 }
 
-/** spec/policy/colocations.mu:269 */
+/** spec/policy/colocations.mu:275 */
 export function onlyOne(scores: List<number | null>): boolean {
   return size(new List<number | null>(scores.items.filter(s => (s ?? -1) >= 0))) === 1
 }
 
-/** spec/policy/colocations.mu:271 */
+/** spec/policy/colocations.mu:277 */
 export function like(a: Host, b: Host, attribute: string): boolean {
   const v = get(a.attributes, attribute)
   if (v !== null) {
@@ -461,12 +470,12 @@ export function like(a: Host, b: Host, attribute: string): boolean {
 
 /**
  * The best score on nodes that are like this one; usually that is the node itself.
- * (spec/policy/colocations.mu:280)
+ * (spec/policy/colocations.mu:286)
  */
 export function bestLike(work: Work_, scores: List<number | null>, attribute: string, h: number): number {
   if (attribute === '#uname') {
-    return available(itemAt(work.hosts, h, '282:25'))
-      ? Math.max(negate(infinity), itemAt(scores, h, '282:60') ?? negate(infinity))
+    return available(itemAt(work.hosts, h, '288:25'))
+      ? Math.max(negate(infinity), itemAt(scores, h, '288:60') ?? negate(infinity))
       : negate(infinity)
   }
   return max(
@@ -474,40 +483,34 @@ export function bestLike(work: Work_, scores: List<number | null>, attribute: st
       List.of<number>(negate(infinity)),
       new List<number>(
         indices(scores).items.filter(
-          other => available(itemAt(work.hosts, other, '289:25')) &&
-            like(itemAt(work.hosts, h, '289:53'), itemAt(work.hosts, other, '289:68'), attribute)
-        ).map(other => itemAt(scores, other, '287:9') ?? negate(infinity)),
+          other => available(itemAt(work.hosts, other, '295:25')) &&
+            like(itemAt(work.hosts, h, '295:53'), itemAt(work.hosts, other, '295:68'), attribute)
+        ).map(other => itemAt(scores, other, '293:9') ?? negate(infinity)),
       ),
     ),
-    '284:10',
+    '290:10',
   )
 }
 
-/** What those who are to run with a resource would like. (spec/policy/colocations.mu:295) */
+/** What those who are to run with a resource would like. (spec/policy/colocations.mu:301) */
 export function withFollower(given2: Work_, r: number, i: number): Work_ {
-  const c = itemAt(given2.colocations, i, '296:11')
+  const c = itemAt(given2.colocations, i, '302:11')
   if (!influences(given2, c, c.primary)) {
     return given2
   }
-  let work: Work_ = given2
-  const how = Spread$({ target: r, active: true, gentle: itemAt(work.resources, r, '299:53').sort === 'Clone' })
-  work = alter(work, {
-    resources: replaceAt(
-      work.resources,
-      r,
-      alter(itemAt(work.resources, r, '300:3'), {
-        scores: spread(
-          work,
-          c.dependent,
-          itemAt(work.resources, r, '300:57').scores,
-          c,
-          factor(c.score),
-          how,
-          emptySet<number>(),
-        ),
-      }),
-      '300:3',
+  const how = Spread$({ target: r, active: true, gentle: itemAt(given2.resources, r, '304:53').sort === 'Clone' })
+  return replaced(
+    given2,
+    r,
+    spread(
+      given2,
+      c.dependent,
+      itemAt(given2.resources, r, '305:56').scores,
+      c,
+      factor(c.score),
+      how,
+      emptySet<number>(),
     ),
-  })
-  return work
+    c.name,
+  )
 }

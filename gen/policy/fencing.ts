@@ -1,6 +1,6 @@
 // Written by `npm run gen` from spec/policy/fencing.mu. Do not edit.
 
-import { alter, append, drop, given, has, indices, last, size, toSet } from '../../src/core/ops.ts'
+import { alter, append, drop, given, has, includes, indices, last, size } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import { List, maker, same, setOf } from '../../src/core/value.ts'
 import { type Made, fence, latest, order, plain, those, tie, withAction } from '../policy/actions.ts'
@@ -132,7 +132,7 @@ export function importance(work: Work_, h: number): number {
 /** spec/policy/fencing.mu:79 */
 export function carries(work: Work_, h: number, guest: number): boolean {
   const c = containerOf(work, guest)
-  if (c !== null) return has(toSet(itemAt(work.resources, c, '80:25').active), h)
+  if (c !== null) return includes(itemAt(work.resources, c, '80:19').active, h)
   return false
 }
 

@@ -1,14 +1,14 @@
 // Written by `npm run gen` from spec/policy/graph.mu. Do not edit.
 
-import { alter, emptyMap, first, get, given, indices, negate, size, sortBy } from '../../src/core/ops.ts'
+import { alter, emptyMap, first, given, indices, negate, pairs, size, sortBy } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
-import { List, type Rec, maker } from '../../src/core/value.ts'
+import { List, type Rec, maker, mapOf, setOf } from '../../src/core/value.ts'
 import { latest } from '../policy/actions.ts'
 import { assigned } from '../policy/assign.ts'
 import { cautions, withCautions, withoutBlindStarts } from '../policy/caution.ts'
 import { withChanges, withoutOldFailures } from '../policy/changes.ts'
-import type { Cib, Ticket } from '../policy/cib.ts'
+import type { Cib, Failures, Ticket } from '../policy/cib.ts'
 import { withColocation } from '../policy/colocations.ts'
 import { withContact, withMaintenance } from '../policy/contact.ts'
 import { isTired } from '../policy/failures.ts'
@@ -23,10 +23,10 @@ import { withNotices } from '../policy/notices.ts'
 import { optionsOf } from '../policy/options.ts'
 import { withOrder, withOrderAmong } from '../policy/orders.ts'
 import { planned } from '../policy/plan.ts'
-import { prefer } from '../policy/preferences.ts'
+import { prefer, replaced } from '../policy/preferences.ts'
 import { withProbes } from '../policy/probes.ts'
 import { withContainers, withResource } from '../policy/resources.ts'
-import { infinity } from '../policy/scores.ts'
+import { infinity, onlyOn } from '../policy/scores.ts'
 import { settled } from '../policy/settle.ts'
 import {
   type Action,
@@ -34,13 +34,14 @@ import {
   type Event,
   type Ordering,
   type Pull,
-  type Reason,
   type Resource,
+  type Shift,
   type Shown,
   type Spot,
   type Tie,
   WorkShape,
   type Work_,
+  nothing,
   topOf,
 } from '../policy/state.ts'
 import { graphOrder, kept, tiesBefore, waits, withoutDeadlocks } from '../policy/synapses.ts'
@@ -50,7 +51,7 @@ import { tied } from '../policy/ties.ts'
 /** The whole way from a CIB to the transition graph. */
 
 const file = 'spec/policy/graph.mu'
-const { itemAt, replaceAt } = partialOps(file)
+const { itemAt } = partialOps(file)
 
 /**
  * An action, and those that have to be over before it. It would wait in vain for the `missing` ones, which are not in the graph.
@@ -86,6 +87,8 @@ const Work$ = maker<Work_>(
   'options',
   'hosts',
   'resources',
+  'entries',
+  'namesakes',
   'top',
   'locations',
   'colocations',
@@ -104,7 +107,7 @@ const Work$ = maker<Work_>(
   'moved',
   'shown',
   'chosen',
-  'reasons',
+  'shifts',
 )
 
 /** spec/policy/graph.mu:36 */
@@ -118,15 +121,20 @@ export function schedule(cib: Cib): Transition {
 
 /** spec/policy/graph.mu:44 */
 export function synapse(work: Work_, a: number): Synapse {
-  const all = new List<number>(tiesBefore(work, a).items.filter(t => waits(work, t)).map(t => t.first))
+  const all = size(itemAt(work.before, a, '45:16')) === 0
+    ? nothing
+    : new List<number>(tiesBefore(work, a).items.filter(t => waits(work, t)).map(t => t.first))
+  if (all.items.every(b => kept(work, b))) {
+    return Synapse$({ action: a, inputs: all, missing: nothing })
+  }
   return Synapse$({
     action: a,
-    inputs: new List<number>(all.items.filter(b => kept(work, b))),
-    missing: new List<number>(all.items.filter(b2 => !kept(work, b2))),
+    inputs: new List<number>(all.items.filter(b2 => kept(work, b2))),
+    missing: new List<number>(all.items.filter(b3 => !kept(work, b3))),
   })
 }
 
-/** The cluster as configured, before anything is known of its state. (spec/policy/graph.mu:54) */
+/** The cluster as configured, before anything is known of its state. (spec/policy/graph.mu:55) */
 export function found(cib: Cib): Work_ {
   const options = optionsOf(cib)
   let work: Work_ = Work$({
@@ -134,6 +142,10 @@ export function found(cib: Cib): Work_ {
     options,
     hosts: hostsOf(cib, options),
     resources: List.of<Resource>(),
+    entries: mapOf<string, number>(
+      indices(cib.resources).items.map(e => [itemAt(cib.resources, e, '81:16').name, e] as const),
+    ),
+    namesakes: new List<List<number>>(cib.resources.items.map(() => nothing)),
     top: List.of<number>(),
     locations: List.of<Spot>(),
     colocations: List.of<Pull>(),
@@ -152,20 +164,20 @@ export function found(cib: Cib): Work_ {
     moved: List.of<number>(),
     shown: List.of<Shown>(),
     chosen: List.of<Chosen>(),
-    reasons: List.of<Reason>(),
+    shifts: List.of<Shift>(),
   })
-  for (const e of indices(cib.resources).items) {
-    if (itemAt(cib.resources, e, '82:8').parent === null) {
-      work = withResource(work, e, null, null, false)
+  for (const e2 of indices(cib.resources).items) {
+    if (itemAt(cib.resources, e2, '85:8').parent === null) {
+      work = withResource(work, e2, null, null, false)
     }
   }
   work = alter(work, {
-    top: new List<number>(sortBy(work.top.items, r => [negate(itemAt(work.resources, r, '84:40').priority)])),
+    top: new List<number>(sortBy(work.top.items, r => [negate(itemAt(work.resources, r, '87:40').priority)])),
   })
   return withContainers(work)
 }
 
-/** spec/policy/graph.mu:88 */
+/** spec/policy/graph.mu:91 */
 export function withConstraints(given2: Work_): Work_ {
   let work: Work_ = withHealth(given2)
   for (const c of work.cib.constraints.items) {
@@ -232,18 +244,18 @@ export function withConstraints(given2: Work_): Work_ {
 
 /**
  * Whom a constraint means by a resource as configured. An instance of a clone stands for the clone, once it is known by name.
- * (spec/policy/graph.mu:130)
+ * (spec/policy/graph.mu:133)
  */
 export function named(work: Work_, e: number): number | null {
   const all = new List<number>(
-    indices(work.resources).items.filter(r => itemAt(work.resources, r, '131:55').entry === e),
+    itemAt(work.namesakes, e, '134:25').items.filter(r => itemAt(work.resources, r, '134:49').entry === e),
   )
-  const r2 = first(new List<number>(all.items.filter(r3 => itemAt(work.resources, r3, '132:44').number === null)))
+  const r2 = first(new List<number>(all.items.filter(r3 => itemAt(work.resources, r3, '135:44').number === null)))
   if (r2 !== null) return r2
   const r4 = first(
     new List<number>(
       all.items.filter(
-        r5 => itemAt(work.resources, r5, '134:47').renamed && itemAt(work.resources, r5, '134:77').alias === null
+        r5 => itemAt(work.resources, r5, '137:47').renamed && itemAt(work.resources, r5, '137:77').alias === null
       ),
     ),
   )
@@ -253,33 +265,31 @@ export function named(work: Work_, e: number): number | null {
 
 /**
  * Who failed too often somewhere may not run there, and who is not looked for somewhere, neither.
- * (spec/policy/graph.mu:142)
+ * (spec/policy/graph.mu:145)
  */
 export function withLimits(given2: Work_): Work_ {
   let work: Work_ = given2
+  const troubled = new List<number>(
+    indices(work.hosts).items.filter(h => size(itemAt(work.cib.nodes, h, '147:56').failures) !== 0),
+  )
   for (const r of indices(work.resources).items) {
-    const resource = itemAt(work.resources, r, '145:20')
-    for (const h of indices(work.hosts).items) {
-      const forgiven = latest(work, r, 'ClearFailures', h) !== null
-      if (size(resource.members) === 0 && !forgiven && isTired(work, r, h)) {
+    const resource = itemAt(work.resources, r, '149:20')
+    for (const h2 of troubled.items) {
+      if (size(resource.members) === 0 && isTired(work, r, h2) && latest(work, r, 'ClearFailures', h2) === null) {
         const whole = resource.unique ? r : topOf(work, r)
-        work = prefer(work, whole, h, negate(infinity), 'it failed there too often')
+        work = prefer(work, whole, h2, negate(infinity), 'it failed there too often')
       }
-      const exclusive = resource.exclusive || itemAt(work.resources, topOf(work, r), '152:45').exclusive
-      if (exclusive &&
-        itemAt(resource.scores, h, '153:24') !== null &&
-        (get(resource.discovery, h) ?? 'Always') !== 'Exclusive') {
-        work = alter(work, {
-          resources: replaceAt(
-            work.resources,
-            r,
-            alter(itemAt(work.resources, r, '154:9'), {
-              scores: replaceAt(itemAt(work.resources, r, '154:9').scores, h, negate(infinity), '154:9'),
-            }),
-            '154:9',
-          ),
-        })
-      }
+    }
+    if (resource.exclusive || itemAt(work.resources, topOf(work, r), '156:30').exclusive) {
+      const asked = setOf<number | null>(
+        pairs(resource.discovery).filter(([h3, discovery]) => discovery === 'Exclusive').map(([h3, discovery]) => h3),
+      )
+      work = replaced(
+        work,
+        r,
+        onlyOn(itemAt(work.resources, r, '158:40').scores, asked),
+        'resource-discovery is exclusive',
+      )
     }
   }
   return work

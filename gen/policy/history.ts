@@ -4,11 +4,15 @@ import {
   alter,
   append,
   concat,
+  emptySet,
   first,
   given,
   has,
+  includes,
   indices,
   negate,
+  only,
+  put,
   size,
   sortBy,
   toSet,
@@ -20,13 +24,24 @@ import { List, type Rec, maker, setOf } from '../../src/core/value.ts'
 import { act, plain, recurring } from '../policy/actions.ts'
 import type { History, Operation, Outcome, ResourceEntry } from '../policy/cib.ts'
 import { runsOn } from '../policy/migrations.ts'
-import { type Reading_, read } from '../policy/outcomes.ts'
+import { type Reading_, isProbe, read } from '../policy/outcomes.ts'
 import { prefer } from '../policy/preferences.ts'
 import { remedied, withLoss } from '../policy/remedies.ts'
 import { heard, legible, reached, withConnections } from '../policy/remotes.ts'
 import { withResource } from '../policy/resources.ts'
 import { infinity } from '../policy/scores.ts'
-import { WorkShape, type Work_, current, started, stopped, topOf, unknown_ } from '../policy/state.ts'
+import {
+  type Resource,
+  WorkShape,
+  type Work_,
+  allNamed,
+  current,
+  nothing,
+  started,
+  stopped,
+  topOf,
+  unknown_,
+} from '../policy/state.ts'
 import { type Block, score } from '../policy/values.ts'
 
 /** The state that resources are in, by what was recorded on each node. */
@@ -34,7 +49,7 @@ import { type Block, score } from '../policy/values.ts'
 const file = 'spec/policy/history.mu'
 const { int, itemAt, nested, replaceAt, round } = partialOps(file)
 
-/** spec/policy/history.mu:68 */
+/** spec/policy/history.mu:110 */
 export type Found = Rec & { readonly work: Work_; readonly resource: number | null }
 
 export const FoundShape: RecordShape = {
@@ -94,7 +109,7 @@ export function withHistory(given2: Work_): Work_ {
   for (const c of work.broken.items) {
     work = stoppedWhere(work, c)
   }
-  return withConnections(work, unread)
+  return withConnections(withAbsences(work), unread)
 }
 
 /** spec/policy/history.mu:46 */
@@ -118,15 +133,64 @@ export function withNode(given2: Work_, h: number): Work_ {
 /** spec/policy/history.mu:60 */
 export function withHistories(given2: Work_, h: number, histories: List<History>): Work_ {
   let work: Work_ = given2
+  let absent: List<number> = List.of<number>()
+  const failing = setOf<string>(itemAt(work.cib.nodes, h, '63:35').failures.items.map(f => f.name))
   for (const one of histories.items) {
-    if (size(one.outcomes) !== 0) {
+    const named = allNamed(work, one.name)
+    if (size(named) === 1 &&
+      isNegativeProbe(one.outcomes) &&
+      !has(failing, one.name) &&
+      isUnremarkable(itemAt(work.resources, itemAt(named, 0, '69:41'), '69:26'), one)) {
+      absent = append(absent, itemAt(named, 0, '70:32'))
+    } else if (size(one.outcomes) !== 0) {
       work = withOne(work, h, one)
     }
   }
+  work = alter(work, {
+    hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '75:3'), { absent: toSet(absent) }), '75:3'),
+  })
   return work
 }
 
-/** spec/policy/history.mu:70 */
+/** Nearly all histories of a large cluster: somebody looked, and it was not there. (spec/policy/history.mu:80) */
+export function isNegativeProbe(outcomes: List<Outcome>): boolean {
+  return size(outcomes) === 1 && outcomes.items.every(o => isProbe(o) && o.status === 0 && o.code === 7 && !o.latest)
+}
+
+/** Such a history changes nothing about it, except that it has been probed. (spec/policy/history.mu:85) */
+export function isUnremarkable(resource: Resource, history: History): boolean {
+  return resource.sort === 'Primitive' &&
+    resource.unique &&
+    resource.number === history.number &&
+    resource.next === resource.target &&
+    !resource.failed &&
+    resource.migration === null &&
+    size(resource.contents) === 0
+}
+
+/** spec/policy/history.mu:97 */
+export function withAbsences(given2: Work_): Work_ {
+  const hosts = setOf<number>(
+    indices(given2.hosts).items.filter(h => size(itemAt(given2.hosts, h, '98:55').absent) !== 0),
+  )
+  if (size(hosts) === 0) {
+    return given2
+  }
+  return alter(given2, {
+    resources: new List<Resource>(
+      indices(given2.resources).items.map(
+        r => alter(itemAt(given2.resources, r, '102:7'), {
+          probed: union(
+            itemAt(given2.resources, r, '103:17').probed,
+            only(hosts, h2 => has(itemAt(given2.hosts, h2, '103:75').absent, r)),
+          ),
+        })
+      ),
+    ),
+  })
+}
+
+/** spec/policy/history.mu:112 */
 export function withOne(given2: Work_, h: number, history: History): Work_ {
   const found = find(given2, h, history)
   const known = given(found.resource, it => it !== null ? found : unconfigured(found.work, history))
@@ -137,26 +201,23 @@ export function withOne(given2: Work_, h: number, history: History): Work_ {
 
 /**
  * The resource that a history is of: instances of an anonymous clone are told apart by where they run.
- * (spec/policy/history.mu:83)
+ * (spec/policy/history.mu:125)
  */
 export function find(work: Work_, h: number, history: History): Found {
   const named = new List<number>(
-    indices(work.resources).items.filter(
-      r => itemAt(work.resources, r, '87:11').name === history.name &&
-        size(itemAt(work.resources, r, '87:54').members) === 0
-    ),
+    allNamed(work, history.name).items.filter(r => size(itemAt(work.resources, r, '126:62').members) === 0),
   )
-  const anonymous = first(new List<number>(named.items.filter(r2 => !itemAt(work.resources, r2, '89:53').unique)))
+  const anonymous = first(new List<number>(named.items.filter(r2 => !itemAt(work.resources, r2, '127:53').unique)))
   if (anonymous !== null) return called(
     given(
-      itemAt(work.resources, anonymous, '92:13').bundle,
+      itemAt(work.resources, anonymous, '130:13').bundle,
       it =>
         it !== null
           ? Found$({
               work,
               resource: first(
                 new List<number>(
-                  itemAt(work.resources, it, '95:53').replicas.items.filter(p => p.host === h).map(
+                  itemAt(work.resources, it, '133:53').replicas.items.filter(p => p.host === h).map(
                     p => p.instance ?? anonymous
                   ),
                 ),
@@ -169,32 +230,32 @@ export function find(work: Work_, h: number, history: History): Found {
   return Found$({
     work,
     resource: first(
-      new List<number>(named.items.filter(r3 => itemAt(work.resources, r3, '101:71').number === history.number)),
+      new List<number>(named.items.filter(r3 => itemAt(work.resources, r3, '139:71').number === history.number)),
     ),
   })
 }
 
-/** History may know an instance by another name. (spec/policy/history.mu:106) */
+/** History may know an instance by another name. (spec/policy/history.mu:144) */
 export function called(given2: Found, history: History): Found {
   let work: Work_ = given2.work
   const r = given2.resource
   matched: {
     if (r !== null) {
-      if (itemAt(work.resources, r, '109:19').number !== history.number) {
+      if (itemAt(work.resources, r, '147:19').number !== history.number) {
         work = alter(work, {
           resources: replaceAt(
             work.resources,
             r,
-            alter(itemAt(work.resources, r, '110:7'), { renamed: true }),
-            '110:7',
+            alter(itemAt(work.resources, r, '148:7'), { renamed: true }),
+            '148:7',
           ),
         })
         work = alter(work, {
           resources: replaceAt(
             work.resources,
             r,
-            alter(itemAt(work.resources, r, '111:7'), { alias: history.number }),
-            '111:7',
+            alter(itemAt(work.resources, r, '149:7'), { alias: history.number }),
+            '149:7',
           ),
         })
         break matched
@@ -210,41 +271,41 @@ export function called(given2: Found, history: History): Found {
 
 /**
  * The member of this name in the instance that runs on the node already, or in the first that runs nowhere.
- * (spec/policy/history.mu:119)
+ * (spec/policy/history.mu:157)
  */
 export function instanceOn(given2: Work_, clone: number, h: number, name2: string): Found {
   let idle: number | null = null as number | null
   let here: number | null = null as number | null
   let skip: boolean = false as boolean
-  for (const i of itemAt(given2.resources, clone, '123:12').members.items) {
+  for (const i of itemAt(given2.resources, clone, '161:12').members.items) {
     if (here === null) {
       const r = memberNamed(given2, i, name2)
       const at2 = seenOn(given2, i)
       if (size(at2) !== 0) {
-        if (itemAt(at2, 0, '128:12') === h) {
-          if (size(itemAt(given2.resources, r, '129:14').active) === 0) {
+        if (itemAt(at2, 0, '166:12') === h) {
+          if (size(itemAt(given2.resources, r, '167:14').active) === 0) {
             here = r
           } else {
             skip = true as boolean
           }
         }
-      } else if (!skip && idle === null && !itemAt(given2.resources, i, '131:51').blocked) {
-        if ((itemAt(given2.resources, r, '132:12').pendingAt ?? h) === h) {
+      } else if (!skip && idle === null && !itemAt(given2.resources, i, '169:51').blocked) {
+        if ((itemAt(given2.resources, r, '170:12').pendingAt ?? h) === h) {
           idle = r
         }
       }
     }
   }
   const chosen = here === null && !skip ? idle : here
-  const host = itemAt(given2.hosts, h, '137:14')
+  const host = itemAt(given2.hosts, h, '175:14')
   const lost = chosen !== null
-    ? itemAt(given2.resources, chosen, '140:7').needs !== 'Fencing' &&
+    ? itemAt(given2.resources, chosen, '178:7').needs !== 'Fencing' &&
         (!host.online || host.unclean) &&
         host.reach !== 'Guest' &&
         size(
           new List<number>(
-            itemAt(given2.resources, clone, '143:30').members.items.filter(
-              i2 => !itemAt(given2.resources, i2, '143:71').removed
+            itemAt(given2.resources, clone, '181:30').members.items.filter(
+              i2 => !itemAt(given2.resources, i2, '181:71').removed
             ),
           ),
         ) !==
@@ -254,38 +315,38 @@ export function instanceOn(given2: Work_, clone: number, h: number, name2: strin
     return Found$({ work: given2, resource: chosen })
   }
   const entry = itemAt(
-    itemAt(given2.cib.resources, itemAt(given2.resources, clone, '148:35').entry, '148:15').members,
+    itemAt(given2.cib.resources, itemAt(given2.resources, clone, '186:35').entry, '186:15').members,
     0,
-    '148:15',
+    '186:15',
   )
   const made = size(given2.resources)
-  const work = withResource(given2, entry, clone, size(itemAt(given2.resources, clone, '150:64').members), true)
+  const work = withResource(given2, entry, clone, size(itemAt(given2.resources, clone, '188:64').members), true)
   return Found$({ work, resource: memberNamed(work, made, name2) })
 }
 
-/** spec/policy/history.mu:154 */
+/** spec/policy/history.mu:192 */
 export function memberNamed(work: Work_, r: number, name2: string): number {
-  return size(itemAt(work.resources, r, '159:6').members) === 0
+  return size(itemAt(work.resources, r, '197:6').members) === 0
     ? r
     : first(
         new List<number>(
-          itemAt(work.resources, r, '160:26').members.items.filter(
-            m => itemAt(work.resources, m, '160:58').name === name2
+          itemAt(work.resources, r, '198:26').members.items.filter(
+            m => itemAt(work.resources, m, '198:58').name === name2
           ),
         ),
       ) ??
         r
 }
 
-/** spec/policy/history.mu:162 */
+/** spec/policy/history.mu:200 */
 export function seenOn(work: Work_, r: number): List<number> {
   return nested(
     () => {
-      const resource = itemAt(work.resources, r, '163:18')
+      const resource = itemAt(work.resources, r, '201:18')
       if (size(resource.members) === 0) {
         const h = resource.pendingAt
         if (h !== null) {
-          if (!has(toSet(resource.active), h)) {
+          if (!includes(resource.active, h)) {
             return append(resource.active, h)
           }
         }
@@ -299,13 +360,13 @@ export function seenOn(work: Work_, r: number): List<number> {
       }
       return all
     },
-    '162:1',
+    '200:1',
   )
 }
 
-/** A resource that only history knows is stopped, or left alone. (spec/policy/history.mu:176) */
+/** A resource that only history knows is stopped, or left alone. (spec/policy/history.mu:214) */
 export function unconfigured(given2: Work_, history: History): Found {
-  if (given2.resources.items.some(r => r.name === history.name && size(r.members) !== 0)) {
+  if (allNamed(given2, history.name).items.some(r => size(itemAt(given2.resources, r, '215:49').members) !== 0)) {
     return Found$({ work: given2, resource: null })
   }
   let work: Work_ = given2
@@ -320,13 +381,18 @@ export function unconfigured(given2: Work_, history: History): Found {
     meta: List.of<Block>(),
     operations: List.of<Operation>(),
   })
+  if (!has(work.entries, history.name)) {
+    const key = history.name
+    work = alter(work, { entries: put(work.entries, key, size(work.cib.resources)) })
+  }
+  work = alter(work, { namesakes: append(work.namesakes, nothing) })
   work = alter(work, { cib: alter(work.cib, { resources: append(work.cib.resources, entry) }) })
   const r2 = size(work.resources)
   work = withResource(work, size(work.cib.resources) - 1, null, history.number, true)
-  const h = itemAt(work.resources, r2, '195:9').connects
+  const h = itemAt(work.resources, r2, '235:9').connects
   if (h !== null) {
     work = alter(work, {
-      hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '196:16'), { shutdown: true }), '196:16'),
+      hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '236:16'), { shutdown: true }), '236:16'),
     })
   } else {
     // it makes no node
@@ -335,18 +401,18 @@ export function unconfigured(given2: Work_, history: History): Found {
     work = prefer(work, r2, null, negate(infinity), 'it is not configured any more')
   } else {
     work = alter(work, {
-      resources: replaceAt(work.resources, r2, alter(itemAt(work.resources, r2, '202:5'), { managed: false }), '202:5'),
+      resources: replaceAt(work.resources, r2, alter(itemAt(work.resources, r2, '242:5'), { managed: false }), '242:5'),
     })
   }
   return Found$({ work, resource: r2 })
 }
 
-/** spec/policy/history.mu:207 */
+/** spec/policy/history.mu:247 */
 export function withOutcomes(given2: Work_, r: number, h: number, history: History): Work_ {
   let work: Work_ = given2
-  const before2 = itemAt(work.resources, r, '209:16').role
+  const before2 = itemAt(work.resources, r, '249:16').role
   work = alter(work, {
-    resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '210:3'), { role: unknown_ }), '210:3'),
+    resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '250:3'), { role: unknown_ }), '250:3'),
   })
   let reading: Reading_ = Reading$({ work, r, h, remedy: 'ignore', failure: null })
   for (const o of history.outcomes.items) {
@@ -354,30 +420,30 @@ export function withOutcomes(given2: Work_, r: number, h: number, history: Histo
   }
   work = withMonitors(reading.work, r, h, history.outcomes)
   work = withState(work, r, h, reading.remedy)
-  const target = itemAt(work.resources, r, '215:16').target
-  const next = itemAt(work.resources, r, '216:14').next
+  const target = itemAt(work.resources, r, '255:16').target
+  const next = itemAt(work.resources, r, '256:14').next
   if (target !== unknown_ && (next === unknown_ || target < next)) {
     work = alter(work, {
-      resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '217:65'), { next: target }), '217:65'),
+      resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '257:65'), { next: target }), '257:65'),
     })
   }
-  if (before2 > itemAt(work.resources, r, '218:15').role) {
+  if (before2 > itemAt(work.resources, r, '258:15').role) {
     work = alter(work, {
-      resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '218:40'), { role: before2 }), '218:40'),
+      resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '258:40'), { role: before2 }), '258:40'),
     })
   }
   return work
 }
 
-/** Recurring monitors that run since the last start. (spec/policy/history.mu:223) */
+/** Recurring monitors that run since the last start. (spec/policy/history.mu:263) */
 export function withMonitors(given2: Work_, r: number, h: number, outcomes: List<Outcome>): Work_ {
   let work: Work_ = given2
-  if (!itemAt(work.hosts, h, '225:10').online) {
+  if (!itemAt(work.hosts, h, '265:10').online) {
     return work
   }
   const since = sinceStart(outcomes)
   for (const i of indices(outcomes).items) {
-    const o = itemAt(outcomes, i, '228:13')
+    const o = itemAt(outcomes, i, '268:13')
     if (i >= since && o.interval > 0 && o.status !== -1 && o.task === 'monitor') {
       work = act(work, r, recurring(o.interval), h, true).work
     }
@@ -387,7 +453,7 @@ export function withMonitors(given2: Work_, r: number, h: number, outcomes: List
 
 /**
  * Where the history of today's life begins; a start may be known only by what followed from it.
- * (spec/policy/history.mu:237)
+ * (spec/policy/history.mu:277)
  */
 export function sinceStart(outcomes: List<Outcome>): number {
   let stop: number = -1
@@ -395,7 +461,7 @@ export function sinceStart(outcomes: List<Outcome>): number {
   let monitor: number = -1
   let change: number = -1
   for (const i of indices(outcomes).items) {
-    const o = itemAt(outcomes, i, '243:13')
+    const o = itemAt(outcomes, i, '283:13')
     if (o.task === 'stop' && o.status === 0) {
       stop = i
     } else if (o.task === 'start' || o.task === 'migrate_from') {
@@ -409,28 +475,28 @@ export function sinceStart(outcomes: List<Outcome>): number {
     }
   }
   const begin = start !== -1 ? start : change !== -1 ? change : monitor
-  return begin < stop ? Math.max(begin, int(stop + 1, '255:42')) : begin
+  return begin < stop ? Math.max(begin, int(stop + 1, '295:42')) : begin
 }
 
-/** What is to be done about failures, and where it runs. (spec/policy/history.mu:259) */
+/** What is to be done about failures, and where it runs. (spec/policy/history.mu:299) */
 export function withState(given2: Work_, r: number, h: number, asked: string): Work_ {
   let work: Work_ = given2
-  const host = itemAt(work.hosts, h, '261:14')
-  const known = itemAt(work.resources, r, '262:15').role > stopped
-  if (itemAt(work.resources, r, '263:6').role !== unknown_) {
+  const host = itemAt(work.hosts, h, '301:14')
+  const known = itemAt(work.resources, r, '302:15').role > stopped
+  if (itemAt(work.resources, r, '303:6').role !== unknown_) {
     work = withProbe(work, r, h)
   }
-  if (known && !host.online && !host.maintenance && itemAt(work.resources, r, '264:61').managed) {
+  if (known && !host.online && !host.maintenance && itemAt(work.resources, r, '304:61').managed) {
     work = withLoss(work, r, h)
   }
-  const remedy = itemAt(work.hosts, h, '267:19').unclean ? 'ignore' : asked
+  const remedy = itemAt(work.hosts, h, '307:19').unclean ? 'ignore' : asked
   work = remedied(work, r, h, remedy, known)
-  const n = itemAt(work.resources, r, '269:9').connects
+  const n = itemAt(work.resources, r, '309:9').connects
   matched: {
     if (n !== null) {
-      if (itemAt(work.resources, r, '270:19').failed && itemAt(work.hosts, n, '270:48').unclean) {
+      if (itemAt(work.resources, r, '310:19').failed && itemAt(work.hosts, n, '310:48').unclean) {
         work = alter(work, {
-          hosts: replaceAt(work.hosts, n, alter(itemAt(work.hosts, n, '270:73'), { heard: true }), '270:73'),
+          hosts: replaceAt(work.hosts, n, alter(itemAt(work.hosts, n, '310:73'), { heard: true }), '310:73'),
         })
         break matched
       }
@@ -444,41 +510,41 @@ export function withState(given2: Work_, r: number, h: number, asked: string): W
     work = runsOn(work, r, h)
     if (remedy !== 'ignore') {
       work = alter(work, {
-        resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '276:7'), { failed: true }), '276:7'),
+        resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '316:7'), { failed: true }), '316:7'),
       })
       if (remedy !== 'demote' && remedy !== 'block') {
         work = alter(work, {
           resources: replaceAt(
             work.resources,
             r,
-            alter(itemAt(work.resources, r, '277:53'), { stops: true }),
-            '277:53',
+            alter(itemAt(work.resources, r, '317:53'), { stops: true }),
+            '317:53',
           ),
         })
       }
     }
   } else {
-    for (const a of itemAt(work.acts, r, '280:14').items) {
-      if (itemAt(work.actions, a, '281:10').task === 'Stop' && itemAt(work.actions, a, '281:43').host === h) {
+    for (const a of itemAt(work.acts, r, '320:14').items) {
+      if (itemAt(work.actions, a, '321:10').task === 'Stop' && itemAt(work.actions, a, '321:43').host === h) {
         work = alter(work, {
-          actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '282:9'), { optional: true }), '282:9'),
+          actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '322:9'), { optional: true }), '322:9'),
         })
       }
     }
-    if (itemAt(work.resources, r, '285:8').alias !== null && itemAt(work.resources, r, '285:44').number !== null) {
+    if (itemAt(work.resources, r, '325:8').alias !== null && itemAt(work.resources, r, '325:44').number !== null) {
       work = alter(work, {
-        resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '286:7'), { renamed: false }), '286:7'),
+        resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '326:7'), { renamed: false }), '326:7'),
       })
       work = alter(work, {
-        resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '287:7'), { alias: null }), '287:7'),
+        resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '327:7'), { alias: null }), '327:7'),
       })
     }
   }
-  const m = itemAt(work.resources, r, '290:16').migration
+  const m = itemAt(work.resources, r, '330:16').migration
   if (m !== null) {
     if (m.source === h &&
-      itemAt(work.resources, r, '292:11').role === stopped &&
-      size(itemAt(work.resources, r, '293:11').active) !== 0) {
+      itemAt(work.resources, r, '332:11').role === stopped &&
+      size(itemAt(work.resources, r, '333:11').active) !== 0) {
       return withRole(work, r, started)
     }
   }
@@ -487,16 +553,16 @@ export function withState(given2: Work_, r: number, h: number, asked: string): W
   }
 }
 
-/** spec/policy/history.mu:298 */
+/** spec/policy/history.mu:338 */
 export function withRole(given2: Work_, r: number, role: number): Work_ {
   let work: Work_ = given2
   work = alter(work, {
-    resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '300:3'), { role }), '300:3'),
+    resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '340:3'), { role }), '340:3'),
   })
   return work
 }
 
-/** What is known of an instance is known of its anonymous clone. (spec/policy/history.mu:305) */
+/** What is known of an instance is known of its anonymous clone. (spec/policy/history.mu:345) */
 export function withProbe(given2: Work_, r: number, h: number): Work_ {
   return nested(
     () => {
@@ -505,15 +571,15 @@ export function withProbe(given2: Work_, r: number, h: number): Work_ {
         resources: replaceAt(
           work.resources,
           r,
-          alter(itemAt(work.resources, r, '307:3'), {
-            probed: union(itemAt(work.resources, r, '307:31').probed, setOf<number>([h])),
+          alter(itemAt(work.resources, r, '347:3'), {
+            probed: union(itemAt(work.resources, r, '347:31').probed, setOf<number>([h])),
           }),
-          '307:3',
+          '347:3',
         ),
       })
-      const p = itemAt(work.resources, r, '308:16').parent
+      const p = itemAt(work.resources, r, '348:16').parent
       if (p !== null) {
-        if (!itemAt(work.resources, r, '309:23').unique) {
+        if (!itemAt(work.resources, r, '349:23').unique) {
           return withProbe(work, p, h)
         }
       }
@@ -521,6 +587,6 @@ export function withProbe(given2: Work_, r: number, h: number): Work_ {
         return work
       }
     },
-    '305:1',
+    '345:1',
   )
 }

@@ -1,6 +1,6 @@
 // Written by `npm run gen` from spec/policy/hosts.mu. Do not edit.
 
-import { alter, merge } from '../../src/core/ops.ts'
+import { alter, emptySet, merge } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import { List, compare, maker } from '../../src/core/value.ts'
 import type { Cause } from '../policy/causes.ts'
@@ -31,6 +31,7 @@ const Host$ = maker<Host>(
   'fenced',
   'renewed',
   'maintained',
+  'absent',
   'load',
   'free',
 )
@@ -70,6 +71,7 @@ export function hostOf(cib: Cib, options: Options, n: NodeEntry): Host {
     fenced: compare(word(attributes, '#fenced', '0'), '0') > 0,
     renewed: false,
     maintained: false,
+    absent: emptySet<number>(),
     load: 0,
     free: room(attributes),
   })
@@ -84,19 +86,19 @@ export function hostOf(cib: Cib, options: Options, n: NodeEntry): Host {
   }
 }
 
-/** spec/policy/hosts.mu:41 */
+/** spec/policy/hosts.mu:42 */
 export function inBundle(cib: Cib, e: ResourceEntry): boolean {
   const p = e.parent
-  if (p !== null) return itemAt(cib.resources, p, '42:14').sort === 'Bundle'
+  if (p !== null) return itemAt(cib.resources, p, '43:14').sort === 'Bundle'
   return false
 }
 
-/** spec/policy/hosts.mu:46 */
+/** spec/policy/hosts.mu:47 */
 export function reachOf(kind: string): Reach {
   return kind === 'remote' ? 'Remote' : kind === 'container' ? 'Guest' : 'Member'
 }
 
-/** spec/policy/hosts.mu:48 */
+/** spec/policy/hosts.mu:49 */
 export function seen(cib: Cib, options: Options, fresh: Host, p: Peer): Host {
   const host = alter(fresh, {
     unclean: false,
@@ -110,7 +112,7 @@ export function seen(cib: Cib, options: Options, fresh: Host, p: Peer): Host {
     : found
 }
 
-/** spec/policy/hosts.mu:60 */
+/** spec/policy/hosts.mu:61 */
 export function withoutFencing(host: Host, p: Peer): Host {
   if (p.member <= 0) {
     return host
@@ -121,7 +123,7 @@ export function withoutFencing(host: Host, p: Peer): Host {
   return p.expected === 'member' && !host.shutdown ? unclean(host, ControllerDown$({ kind: 'ControllerDown' })) : host
 }
 
-/** spec/policy/hosts.mu:66 */
+/** spec/policy/hosts.mu:67 */
 export function withFencing(cib: Cib, options: Options, host: Host, p: Peer): Host {
   if (host.shutdown) {
     return alter(host, { online: p.online > 0 })
@@ -143,7 +145,7 @@ export function withFencing(cib: Cib, options: Options, host: Host, p: Peer): Ho
     const late = options.pending > 0 &&
       p.member > 0 &&
       p.online <= 0 &&
-      cib.now >= int(p.member + options.pending, '76:86')
+      cib.now >= int(p.member + options.pending, '77:86')
     if (late) {
       return unclean(seen2, JoinTimedOut$({ kind: 'JoinTimedOut' }))
     }
@@ -164,7 +166,7 @@ export function withFencing(cib: Cib, options: Options, host: Host, p: Peer): Ho
     : unclean(seen2, UnknownState$({ kind: 'UnknownState' }))
 }
 
-/** spec/policy/hosts.mu:89 */
+/** spec/policy/hosts.mu:90 */
 export function unclean(host: Host, cause: Cause): Host {
   return alter(host, { unclean: true, cause: host.cause ?? cause })
 }

@@ -8,7 +8,7 @@ import { preferOne } from '../policy/preferences.ts'
 import { cloneIn } from '../policy/replicas.ts'
 import { colocated } from '../policy/resources.ts'
 import { type Discovery, type Spot, type Work_, promoted, stopped, unknown_ } from '../policy/state.ts'
-import { holds, nobody } from '../policy/values.ts'
+import { holdsOn } from '../policy/values.ts'
 
 /** Location constraints: what they say of each node, and to whom. */
 
@@ -21,7 +21,7 @@ const Spot$ = maker<Spot>('name', 'resource', 'role', 'scores', 'discovery')
 export function withLocation(given2: Work_, l: Location): Work_ {
   const scores = new List<number | null>(
     given2.hosts.items.map(
-      h => holds(l.rule, alter(nobody, { attributes: h.attributes }))
+      h => holdsOn(l.rule, h.attributes)
         ? given(
             l.attribute,
             it => it === null ? l.score : given(get(h.attributes, it), it2 => it2 !== null ? it2.score : null),
@@ -49,10 +49,21 @@ export function withLocation(given2: Work_, l: Location): Work_ {
     })
   }
   work = alter(work, { locations: append(work.locations, spot) })
+  const key2 = l.resource
+  work = alter(work, {
+    resources: replaceAt(
+      work.resources,
+      key2,
+      alter(itemAt(work.resources, key2, '34:3'), {
+        locations: append(itemAt(work.resources, l.resource, '34:50').locations, spot),
+      }),
+      '34:3',
+    ),
+  })
   return work
 }
 
-/** All locations, the last first. (spec/policy/locations.mu:38) */
+/** All locations, the last first. (spec/policy/locations.mu:39) */
 export function withLocations(given2: Work_): Work_ {
   let work: Work_ = given2
   for (const l of reverse(work.locations).items) {
@@ -63,35 +74,35 @@ export function withLocations(given2: Work_): Work_ {
 
 /**
  * Members of a group follow the first, so the others only learn where they may run.
- * (spec/policy/locations.mu:45)
+ * (spec/policy/locations.mu:46)
  */
 export function applied(given2: Work_, r: number, l: Spot, counts: boolean): Work_ {
   return nested(
     () => {
       let work: Work_ = speaks(given2, r, l, counts)
-      const resource = itemAt(work.resources, r, '47:18')
+      const resource = itemAt(work.resources, r, '48:18')
       if (resource.sort === 'Bundle') {
         return onBundle(work, r, l)
       }
       const chained = resource.sort === 'Group' && colocated(work, r)
       for (const i of indices(resource.members).items) {
-        work = applied(work, itemAt(resource.members, i, '52:29'), l, counts && (i === 0 || !chained))
+        work = applied(work, itemAt(resource.members, i, '53:29'), l, counts && (i === 0 || !chained))
       }
       return work
     },
-    '45:1',
+    '46:1',
   )
 }
 
 /**
  * It is for the containers, with their addresses; what it says of roles is for what runs inside.
- * (spec/policy/locations.mu:57)
+ * (spec/policy/locations.mu:58)
  */
 export function onBundle(given2: Work_, bundle: number, l: Spot): Work_ {
   return nested(
     () => {
       let work: Work_ = given2
-      for (const p of itemAt(work.resources, bundle, '59:12').replicas.items) {
+      for (const p of itemAt(work.resources, bundle, '60:12').replicas.items) {
         work = speaks(work, p.container, l, true)
         const a = p.address
         if (a !== null) {
@@ -110,42 +121,42 @@ export function onBundle(given2: Work_, bundle: number, l: Spot): Work_ {
         return work
       }
     },
-    '57:1',
+    '58:1',
   )
 }
 
-/** spec/policy/locations.mu:72 */
+/** spec/policy/locations.mu:73 */
 export function speaks(given2: Work_, r: number, l: Spot, counts: boolean): Work_ {
-  if (l.role !== unknown_ && l.role !== itemAt(given2.resources, r, '73:38').next) {
+  if (l.role !== unknown_ && l.role !== itemAt(given2.resources, r, '74:38').next) {
     return given2
   }
   let work: Work_ = given2
-  for (const h of indices(l.scores).items) {
-    const s = itemAt(l.scores, h, '76:11')
+  for (const h2 of indices(l.scores).items.filter(h => itemAt(l.scores, h, '76:48') !== null)) {
+    const s = itemAt(l.scores, h2, '77:11')
     if (s !== null) {
-      const fresh = itemAt(itemAt(work.resources, r, '78:21').scores, h, '78:21') === null
+      const fresh = itemAt(itemAt(work.resources, r, '79:21').scores, h2, '79:21') === null
       const amount = counts ? s : 0
       if (fresh) {
         work = alter(work, {
           resources: replaceAt(
             work.resources,
             r,
-            alter(itemAt(work.resources, r, '80:20'), {
-              scores: replaceAt(itemAt(work.resources, r, '80:20').scores, h, 0, '80:20'),
+            alter(itemAt(work.resources, r, '81:20'), {
+              scores: replaceAt(itemAt(work.resources, r, '81:20').scores, h2, 0, '81:20'),
             }),
-            '80:20',
+            '81:20',
           ),
         })
       }
-      work = preferOne(work, r, h, amount, l.name)
-      if (rank(l.discovery) > rank(get(itemAt(work.resources, r, '82:41').discovery, h) ?? 'Always')) {
+      work = preferOne(work, r, h2, amount, l.name)
+      if (rank(l.discovery) > rank(get(itemAt(work.resources, r, '83:41').discovery, h2) ?? 'Always')) {
         if (l.discovery === 'Exclusive') {
           work = alter(work, {
             resources: replaceAt(
               work.resources,
               r,
-              alter(itemAt(work.resources, r, '83:41'), { exclusive: true }),
-              '83:41',
+              alter(itemAt(work.resources, r, '84:41'), { exclusive: true }),
+              '84:41',
             ),
           })
         }
@@ -153,10 +164,10 @@ export function speaks(given2: Work_, r: number, l: Spot, counts: boolean): Work
           resources: replaceAt(
             work.resources,
             r,
-            alter(itemAt(work.resources, r, '84:11'), {
-              discovery: put(itemAt(work.resources, r, '84:11').discovery, h, l.discovery),
+            alter(itemAt(work.resources, r, '85:11'), {
+              discovery: put(itemAt(work.resources, r, '85:11').discovery, h2, l.discovery),
             }),
-            '84:11',
+            '85:11',
           ),
         })
       }
@@ -167,21 +178,21 @@ export function speaks(given2: Work_, r: number, l: Spot, counts: boolean): Work
   return work
 }
 
-/** spec/policy/locations.mu:93 */
+/** spec/policy/locations.mu:94 */
 export function rank(d: Discovery): number {
   if (d === 'Always') return 0
   if (d === 'Never') return 1
   return 2
 }
 
-/** Where it runs, a managed resource would like to stay. (spec/policy/locations.mu:100) */
+/** Where it runs, a managed resource would like to stay. (spec/policy/locations.mu:101) */
 export function withStickiness(given2: Work_): Work_ {
   let work: Work_ = given2
   for (const r of indices(work.resources).items) {
-    const resource = itemAt(work.resources, r, '103:20')
+    const resource = itemAt(work.resources, r, '104:20')
     if (size(resource.members) === 0 && resource.managed && resource.stickiness > 0 && size(resource.active) === 1) {
-      const h = itemAt(resource.active, 0, '105:15')
-      if (work.options.symmetric || itemAt(resource.scores, h, '106:36') !== null) {
+      const h = itemAt(resource.active, 0, '106:15')
+      if (work.options.symmetric || itemAt(resource.scores, h, '107:36') !== null) {
         work = preferOne(work, r, h, resource.stickiness, 'stickiness')
       }
     }

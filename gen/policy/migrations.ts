@@ -1,6 +1,6 @@
 // Written by `npm run gen` from spec/policy/migrations.mu. Do not edit.
 
-import { alter, append, first, get, given, has, indices, negate, size, toSet } from '../../src/core/ops.ts'
+import { alter, append, first, get, given, includes, indices, negate, size } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import { List, maker, same } from '../../src/core/value.ts'
 import type { Outcome } from '../policy/cib.ts'
@@ -191,7 +191,7 @@ export function leftOver(given2: Work_, r: number, h: number, o: Outcome): Work_
 export function runsOn(given2: Work_, r: number, h: number): Work_ {
   return nested(
     () => {
-      if (has(toSet(itemAt(given2.resources, r, '121:17').active), h)) {
+      if (includes(itemAt(given2.resources, r, '121:11').active, h)) {
         return given2
       }
       let work: Work_ = given2

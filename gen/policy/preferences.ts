@@ -1,17 +1,19 @@
 // Written by `npm run gen` from spec/policy/preferences.mu. Do not edit.
 
-import { alter, append, indices, negate } from '../../src/core/ops.ts'
+import { abs, alter, append, concat, indices, negate } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
-import { List, maker } from '../../src/core/value.ts'
+import { List, maker, same } from '../../src/core/value.ts'
 import { infinity, plus } from '../policy/scores.ts'
-import type { Reason, Work_ } from '../policy/state.ts'
+import type { Reason, Shift, Work_ } from '../policy/state.ts'
 
 /** Who would like a resource on which node, and how much. */
 
 const file = 'spec/policy/preferences.mu'
-const { itemAt, nested, replaceAt } = partialOps(file)
+const { int, itemAt, nested, replaceAt } = partialOps(file)
 
 const Reason$ = maker<Reason>('resource', 'host', 'score', 'because')
+const OnOne$ = maker<Shift>('kind', 'reason')
+const OnAll$ = maker<Shift>('kind', 'resource', 'old', 'new', 'because')
 
 /**
  * Adds to the scores of a resource and its members, on one node or on all. Who may be nowhere is nowhere.
@@ -35,10 +37,8 @@ export function preferAll(given2: Work_, r: number, host: number | null, amount:
       for (const m of itemAt(work.resources, r, '15:12').members.items) {
         work = preferAll(work, m, host, amount, because)
       }
-      for (const h of indices(work.hosts).items) {
-        if ((host ?? h) === h) {
-          work = preferOne(work, r, h, amount, because)
-        }
+      for (const h of (host === null ? indices(work.hosts) : List.of<number>(host ?? 0)).items) {
+        work = preferOne(work, r, h, amount, because)
       }
       return work
     },
@@ -71,7 +71,12 @@ export function preferOne(given2: Work_, r: number, h: number, amount: number, b
     })
   }
   if (amount !== 0) {
-    work = alter(work, { reasons: append(work.reasons, Reason$({ resource: r, host: h, score: amount, because })) })
+    work = alter(work, {
+      shifts: append(
+        work.shifts,
+        OnOne$({ kind: 'OnOne', reason: Reason$({ resource: r, host: h, score: amount, because }) }),
+      ),
+    })
   }
   return work
 }
@@ -90,4 +95,64 @@ export function forbid(given2: Work_, r: number): Work_ {
     ),
   })
   return work
+}
+
+/** New scores on all nodes. (spec/policy/preferences.mu:47) */
+export function replaced(given2: Work_, r: number, scores: List<number | null>, because: string): Work_ {
+  const old = itemAt(given2.resources, r, '48:13').scores
+  if (same(old, scores)) {
+    return given2
+  }
+  let work: Work_ = alter(given2, {
+    shifts: append(given2.shifts, OnAll$({ kind: 'OnAll', resource: r, old, new: scores, because })),
+  })
+  work = alter(work, {
+    resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '51:3'), { scores }), '51:3'),
+  })
+  return work
+}
+
+/** All that was said for and against a resource, node by node. (spec/policy/preferences.mu:56) */
+export function reasonsOf(work: Work_, r: number): List<Reason> {
+  let all: List<Reason> = List.of<Reason>()
+  for (const shift of work.shifts.items) {
+    matched: {
+      if (shift.kind === 'OnOne') {
+        const { reason } = shift
+        if (reason.resource === r) {
+          all = append(all, reason)
+          break matched
+        }
+      }
+      if (shift.kind === 'OnAll') {
+        const { resource: whose, old, new: scores, because } = shift
+        if (whose === r) {
+          all = concat(
+            all,
+            new List<Reason>(
+              indices(old).items.filter(h => itemAt(old, h, '67:19') !== itemAt(scores, h, '67:29')).map(
+                h => Reason$({
+                  resource: r,
+                  host: h,
+                  score: gain(itemAt(old, h, '65:54') ?? 0, itemAt(scores, h, '65:67') ?? 0),
+                  because,
+                })
+              ),
+            ),
+          )
+          break matched
+        }
+      }
+      {
+        // it is about another one
+        break matched
+      }
+    }
+  }
+  return all
+}
+
+/** spec/policy/preferences.mu:75 */
+export function gain(old: number, score: number): number {
+  return abs(score) >= infinity ? score : int(score - old, '75:80')
 }

@@ -1,6 +1,6 @@
 // Written by `npm run gen` from spec/policy/probes.mu. Do not edit.
 
-import { alter, first, get, given, has, indices, size, sortBy, toSet } from '../../src/core/ops.ts'
+import { alter, first, get, given, has, includes, indices, size, sortBy } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import { List, maker, setOf } from '../../src/core/value.ts'
 import { act, order, orderTasks, plain, those, tie } from '../policy/actions.ts'
@@ -43,35 +43,49 @@ export function withProbes(given2: Work_): Work_ {
       })
     }
   }
+  const open = new List<number>(work.top.items.filter(r2 => !knownEverywhere(work, r2)))
   for (const h of indices(work.hosts).items) {
-    if (!itemAt(work.hosts, h, '22:12').online && cutOff(work, h)) {
+    if (!itemAt(work.hosts, h, '23:12').online && cutOff(work, h)) {
       work = lost(work, h, CutOff$({ kind: 'CutOff' }))
     }
-    if (itemAt(work.hosts, h, '23:8').online && !itemAt(work.hosts, h, '23:37').unclean && !spared(work, h)) {
-      for (const r2 of work.top.items) {
-        work = probe(work, r2, h)
+    if (itemAt(work.hosts, h, '24:8').online && !itemAt(work.hosts, h, '24:37').unclean && !spared(work, h)) {
+      for (const r3 of open.items) {
+        work = probe(work, r3, h)
       }
     }
   }
   return work
 }
 
+/** spec/policy/probes.mu:31 */
+export function knownEverywhere(work: Work_, r: number): boolean {
+  return nested(
+    () => {
+      const it = itemAt(work.resources, r, '31:54').sort
+      if (it === 'Primitive') return size(itemAt(work.resources, r, '32:21').probed) === size(work.hosts)
+      if (it === 'Group') return itemAt(work.resources, r, '33:24').members.items.every(m => knownEverywhere(work, m))
+      return false
+    },
+    '31:1',
+  )
+}
+
 /**
  * Nobody looks for anything on nodes beyond the ring that say so, if they can be fenced.
- * (spec/policy/probes.mu:31)
+ * (spec/policy/probes.mu:38)
  */
 export function spared(work: Work_, h: number): boolean {
-  const host = itemAt(work.hosts, h, '32:14')
+  const host = itemAt(work.hosts, h, '39:14')
   return host.reach !== 'Member' &&
     (host.reach === 'Guest' || work.options.fencing) &&
     !truth(host.attributes, 'resource-discovery-enabled', true)
 }
 
-/** spec/policy/probes.mu:39 */
+/** spec/policy/probes.mu:46 */
 export function probe(given2: Work_, r: number, h: number): Work_ {
   return nested(
     () => {
-      const resource = itemAt(given2.resources, r, '40:18')
+      const resource = itemAt(given2.resources, r, '47:18')
       if (resource.sort === 'Clone' && !resource.unique) {
         return probe(given2, anyInstance(given2, r, h), h)
       }
@@ -87,16 +101,16 @@ export function probe(given2: Work_, r: number, h: number): Work_ {
       }
       return work
     },
-    '39:1',
+    '46:1',
   )
 }
 
-/** spec/policy/probes.mu:51 */
+/** spec/policy/probes.mu:58 */
 export function inBundle(given2: Work_, bundle: number, h: number): Work_ {
   return nested(
     () => {
       let work: Work_ = given2
-      for (const p of itemAt(work.resources, bundle, '53:12').replicas.items) {
+      for (const p of itemAt(work.resources, bundle, '60:12').replicas.items) {
         const a = p.address
         if (a !== null) {
           work = probe(work, a, h)
@@ -126,13 +140,13 @@ export function inBundle(given2: Work_, bundle: number, h: number): Work_ {
       }
       return work
     },
-    '51:1',
+    '58:1',
   )
 }
 
 /**
  * Where a node has room for one replica, nobody starts there before it is known that no other runs there.
- * (spec/policy/probes.mu:72)
+ * (spec/policy/probes.mu:79)
  */
 export function apart(given2: Work_, bundle: number, container: number, h: number): Work_ {
   if (perNode(given2, bundle) > 1 || size(those(given2, container, plain('Monitor'), h)) === 0) {
@@ -149,7 +163,7 @@ export function apart(given2: Work_, bundle: number, container: number, h: numbe
 
 /**
  * It has to be known where a container is before anybody looks who is connected to it.
- * (spec/policy/probes.mu:86)
+ * (spec/policy/probes.mu:93)
  */
 export function afterContainer(given2: Work_, container: number, connection: number, h: number): Work_ {
   let work: Work_ = given2
@@ -166,37 +180,37 @@ export function afterContainer(given2: Work_, container: number, connection: num
 
 /**
  * Of an anonymous clone one instance is enough: one that was looked for there, one that will be there, or the first.
- * (spec/policy/probes.mu:98)
+ * (spec/policy/probes.mu:105)
  */
 export function anyInstance(work: Work_, clone: number, h: number): number {
-  const all = itemAt(work.resources, clone, '99:13').members
+  const all = itemAt(work.resources, clone, '106:13').members
   const seen = first(new List<number>(all.items.filter(i => probedOn(work, i, h))))
   const comes = first(new List<number>(all.items.filter(i2 => placeOf(work, i2) === h)))
-  return seen ?? comes ?? itemAt(all, 0, '102:27')
+  return seen ?? comes ?? itemAt(all, 0, '109:27')
 }
 
-/** spec/policy/probes.mu:105 */
+/** spec/policy/probes.mu:112 */
 export function probedOn(work: Work_, r: number, h: number): boolean {
   return nested(
     () => {
-      return size(itemAt(work.resources, r, '110:6').members) === 0
-        ? has(itemAt(work.resources, r, '110:48').probed, h)
-        : itemAt(work.resources, r, '111:20').members.items.some(m => probedOn(work, m, h))
+      return size(itemAt(work.resources, r, '117:6').members) === 0
+        ? has(itemAt(work.resources, r, '117:48').probed, h)
+        : itemAt(work.resources, r, '118:20').members.items.some(m => probedOn(work, m, h))
     },
-    '105:1',
+    '112:1',
   )
 }
 
-/** spec/policy/probes.mu:113 */
+/** spec/policy/probes.mu:120 */
 export function known(work: Work_, r: number, h: number): boolean {
-  const resource = itemAt(work.resources, r, '114:18')
-  const discovery = get(resource.discovery, h) ?? (itemAt(work.hosts, h, '115:53').closed ? 'Never' : 'Always')
-  const exclusive = resource.exclusive || itemAt(work.resources, topOf(work, r), '116:41').exclusive
+  const resource = itemAt(work.resources, r, '121:18')
+  const discovery = get(resource.discovery, h) ?? (itemAt(work.hosts, h, '122:53').closed ? 'Never' : 'Always')
+  const exclusive = resource.exclusive || itemAt(work.resources, topOf(work, r), '123:41').exclusive
   const onRing = resource.device || resource.connects !== null
-  if (onRing && itemAt(work.hosts, h, '118:17').reach !== 'Member') {
+  if (onRing && itemAt(work.hosts, h, '125:17').reach !== 'Member') {
     return true
   }
-  if (itemAt(work.hosts, h, '119:6').reach === 'Guest' && connectionTo(work, r) !== null) {
+  if (itemAt(work.hosts, h, '126:6').reach === 'Guest' && connectionTo(work, r) !== null) {
     return true
   }
   const inside = resource.container !== null && resource.connects === null
@@ -209,23 +223,23 @@ export function known(work: Work_, r: number, h: number): boolean {
 
 /**
  * In a guest that stops nothing runs any more, and in one that is stopped nothing does; it has to be known first that it is.
- * (spec/policy/probes.mu:126)
+ * (spec/policy/probes.mu:133)
  */
 export function probeIn(given2: Work_, r: number, h: number): Work_ {
   const c = containerOf(given2, h)
   if (c === null) return probeOne(given2, r, h)
-  return itemAt(given2.resources, c, '129:8').role === stopped
+  return itemAt(given2.resources, c, '136:8').role === stopped
     ? behindProbe(given2, c, topOf(given2, r))
     : ends(given2, c, h)
         ? orderTasks(given2, c, 'Stop', topOf(given2, r), 'Start', setOf<Bond>(['After']))
         : probeOne(given2, r, h)
 }
 
-/** spec/policy/probes.mu:134 */
+/** spec/policy/probes.mu:141 */
 export function behindProbe(work: Work_, container: number, r: number): Work_ {
-  const h = itemAt(work.resources, container, '134:66').place
+  const h = itemAt(work.resources, container, '141:66').place
   if (h !== null) {
-    if (!has(itemAt(work.resources, container, '135:26').probed, h)) {
+    if (!has(itemAt(work.resources, container, '142:26').probed, h)) {
       return orderTasks(work, container, 'Monitor', r, 'Start', setOf<Bond>(['After']))
     }
   }
@@ -234,34 +248,34 @@ export function behindProbe(work: Work_, container: number, r: number): Work_ {
   }
 }
 
-/** spec/policy/probes.mu:139 */
+/** spec/policy/probes.mu:146 */
 export function ends(work: Work_, c: number, h: number): boolean {
-  const container = itemAt(work.resources, c, '140:19')
+  const container = itemAt(work.resources, c, '147:19')
   const moves = given(
     container.place,
-    it => it !== null ? container.role > stopped && !has(toSet(container.active), it) : false,
+    it => it !== null ? container.role > stopped && !includes(container.active, it) : false,
   )
-  return itemAt(work.hosts, h, '145:10').renewed ||
-    itemAt(work.hosts, h, '145:35').unclean ||
+  return itemAt(work.hosts, h, '152:10').renewed ||
+    itemAt(work.hosts, h, '152:35').unclean ||
     container.failed ||
     container.next === stopped ||
     moves
 }
 
-/** spec/policy/probes.mu:148 */
+/** spec/policy/probes.mu:155 */
 export function probeOne(given2: Work_, r: number, h: number): Work_ {
   const made = act(given2, r, plain('Monitor'), h, false)
   let work: Work_ = afterUnfencing(made.work, r, made.action, 'After')
-  if (itemAt(work.actions, made.action, '151:6').optional) {
+  if (itemAt(work.actions, made.action, '158:6').optional) {
     const key = made.action
     work = alter(work, {
-      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '151:43'), { optional: false }), '151:43'),
+      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '158:43'), { optional: false }), '158:43'),
     })
   }
   const top = topOf(work, r)
-  const whole = itemAt(work.resources, top, '153:18').sort === 'Clone' ? top : r
-  const bonds = itemAt(work.actions, made.action, '155:8').runnable ||
-    size(itemAt(work.resources, whole, '155:46').active) !== 0
+  const whole = itemAt(work.resources, top, '160:18').sort === 'Clone' ? top : r
+  const bonds = itemAt(work.actions, made.action, '162:8').runnable ||
+    size(itemAt(work.resources, whole, '162:46').active) !== 0
     ? setOf<Bond>(['After'])
     : setOf<Bond>(['After', 'Blocks'])
   work = order(
@@ -270,6 +284,9 @@ export function probeOne(given2: Work_, r: number, h: number): Work_ {
     Any$({ kind: 'Any', resource: whole, key: plain('Start') }),
     bonds,
   )
+  if (size(itemAt(work.resources, whole, '164:6').active) === 0) {
+    return work
+  }
   for (const a of those(work, whole, plain('Reload'), null).items) {
     work = tie(work, made.action, a, setOf<Bond>(['After']))
   }

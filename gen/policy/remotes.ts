@@ -1,6 +1,6 @@
 // Written by `npm run gen` from spec/policy/remotes.mu. Do not edit.
 
-import { alter, append, given, has, indices, negate, size, toSet } from '../../src/core/ops.ts'
+import { alter, append, given, includes, indices, negate, size } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import { List, compare } from '../../src/core/value.ts'
 import type { Cause } from '../policy/causes.ts'
@@ -114,7 +114,7 @@ export function withConnections(given2: Work_, unread: List<number>): Work_ {
           ),
         })
       }
-      if (has(toSet(unread), h)) {
+      if (includes(unread, h)) {
         work = reached(unheard(work, h), h)
       }
     } else {

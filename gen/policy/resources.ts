@@ -13,7 +13,9 @@ import {
   type Options,
   type Replica,
   type Resource,
+  type Spot,
   type Work_,
+  nothing,
   stopped,
   unknown_,
   unpromoted,
@@ -23,7 +25,7 @@ import { type Value, merged, nobody, room, score, time, truth, word } from '../p
 /** Resources as their meta-attributes make them, and the instances of clones. */
 
 const file = 'spec/policy/resources.mu'
-const { int, itemAt, nested, range, replaceAt, round } = partialOps(file)
+const { int, itemAt, nested, range, replaceAt, round, valueAt } = partialOps(file)
 
 const Resource$ = maker<Resource>(
   'name',
@@ -75,6 +77,7 @@ const Resource$ = maker<Resource>(
   'pendingAt',
   'dangling',
   'migration',
+  'locations',
   'exclusive',
   'discovery',
   'scores',
@@ -97,19 +100,25 @@ export function withResource(
       let work: Work_ = given2
       const r = size(work.resources)
       const resource = alter(resourceOf(work, e, parent, number2), { removed })
-      work = alter(work, { resources: append(work.resources, resource) })
-      work = alter(work, { acts: append(work.acts, List.of<number>()) })
-      work = alter(work, { wishes: append(work.wishes, List.of<number>()) })
-      work = alter(work, { followers: append(work.followers, List.of<number>()) })
+      work = alter(work, {
+        resources: append(work.resources, resource),
+        acts: append(work.acts, nothing),
+        wishes: append(work.wishes, nothing),
+        followers: append(work.followers, nothing),
+      })
+      const entry = valueAt(work.entries, resource.name, '20:15')
+      work = alter(work, {
+        namesakes: replaceAt(work.namesakes, entry, append(itemAt(work.namesakes, entry, '21:35'), r), '21:3'),
+      })
       if (parent !== null) {
         work = alter(work, {
           resources: replaceAt(
             work.resources,
             parent,
-            alter(itemAt(work.resources, parent, '19:16'), {
-              members: append(itemAt(work.resources, parent, '19:52').members, r),
+            alter(itemAt(work.resources, parent, '23:16'), {
+              members: append(itemAt(work.resources, parent, '23:52').members, r),
             }),
-            '19:16',
+            '23:16',
           ),
         })
       } else {
@@ -118,25 +127,25 @@ export function withResource(
       const h = resource.connects
       if (h !== null) {
         work = alter(work, {
-          hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '24:7'), { connection: r }), '24:7'),
+          hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '28:7'), { connection: r }), '28:7'),
         })
         work = alter(work, {
           hosts: replaceAt(
             work.hosts,
             h,
-            alter(itemAt(work.hosts, h, '26:7'), {
-              unclean: work.options.startupFencing && itemAt(work.hosts, h, '26:64').reach === 'Remote',
+            alter(itemAt(work.hosts, h, '30:7'), {
+              unclean: work.options.startupFencing && itemAt(work.hosts, h, '30:64').reach === 'Remote',
             }),
-            '26:7',
+            '30:7',
           ),
         })
       } else {
         // it makes no node
       }
-      const members = itemAt(work.cib.resources, e, '30:17').members
+      const members = itemAt(work.cib.resources, e, '34:17').members
       if (resource.sort === 'Clone') {
-        for (const i of range(0, int(Math.max(1, instances(work, r)) - 1, '32:19'), '32:14').items) {
-          work = withResource(work, itemAt(members, 0, '33:34'), r, i, false)
+        for (const i of range(0, int(Math.max(1, instances(work, r)) - 1, '36:19'), '36:14').items) {
+          work = withResource(work, itemAt(members, 0, '37:34'), r, i, false)
         }
       } else {
         for (const m of members.items) {
@@ -149,18 +158,18 @@ export function withResource(
   )
 }
 
-/** spec/policy/resources.mu:41 */
+/** spec/policy/resources.mu:45 */
 export function resourceOf(work: Work_, e: number, parent: number | null, number2: number | null): Resource {
-  const entry = itemAt(work.cib.resources, e, '42:15')
+  const entry = itemAt(work.cib.resources, e, '46:15')
   const options = work.options
   const meta = metaOf(work, entry, parent)
-  const within2 = parent !== null && itemAt(work.resources, parent, '46:19').sort !== 'Bundle'
-    ? itemAt(work.resources, parent, '46:55').unique
+  const within2 = parent !== null && itemAt(work.resources, parent, '50:19').sort !== 'Bundle'
+    ? itemAt(work.resources, parent, '50:55').unique
     : entry.sort !== 'Clone' || unique(work.cib, entry, meta)
   const maintenance = options.maintenance || truth(meta, 'maintenance', false)
   const device = entry.class === 'stonith'
   const connects = nodeOf(work, entry)
-  const remote = connects !== null ? itemAt(work.hosts, connects, '53:16').reach === 'Remote' : false
+  const remote = connects !== null ? itemAt(work.hosts, connects, '57:16').reach === 'Remote' : false
   const promotable = truth(meta, 'promotable', false) && (entry.sort === 'Clone' || number2 !== null)
   return Resource$({
     name: entry.name,
@@ -193,9 +202,9 @@ export function resourceOf(work: Work_, e: number, parent: number | null, number
     container: null,
     contents: List.of<number>(),
     bundle: parent !== null
-      ? itemAt(work.resources, parent, '88:21').sort === 'Bundle'
+      ? itemAt(work.resources, parent, '92:21').sort === 'Bundle'
           ? parent
-          : itemAt(work.resources, parent, '88:71').bundle
+          : itemAt(work.resources, parent, '92:71').bundle
       : null,
     replicas: List.of<Replica>(),
     inside: null,
@@ -219,62 +228,63 @@ export function resourceOf(work: Work_, e: number, parent: number | null, number
     pendingAt: null,
     dangling: List.of<number>(),
     migration: null,
+    locations: List.of<Spot>(),
     exclusive: false,
     discovery: emptyMap<number, Discovery>(),
     scores: new List<number | null>(
       work.hosts.items.map(host => host.closed || !options.symmetric && (connects === null || remote) ? null : 0),
     ),
-    counts: new List<number>(work.hosts.items.map(() => 0)),
+    counts: nothing,
     place: null,
     assigned: false,
     busy: false,
   })
 }
 
-/** The node that a resource connects to has its name. (spec/policy/resources.mu:128) */
+/** The node that a resource connects to has its name. (spec/policy/resources.mu:133) */
 export function nodeOf(work: Work_, entry: ResourceEntry): number | null {
   return entry.type !== 'remote' || entry.provider !== 'pacemaker'
     ? null
     : first(
         new List<number>(
           indices(work.hosts).items.filter(
-            h => itemAt(work.hosts, h, '133:52').name === entry.name &&
-              itemAt(work.hosts, h, '133:89').reach !== 'Member'
+            h => itemAt(work.hosts, h, '138:52').name === entry.name &&
+              itemAt(work.hosts, h, '138:89').reach !== 'Member'
           ),
         ),
       )
 }
 
-/** spec/policy/resources.mu:135 */
+/** spec/policy/resources.mu:140 */
 export function numberOf(value: Value | null): number | null {
   if (value !== null) return value.number
   return null
 }
 
-/** What runs inside of what. Groups and clones do so by their members. (spec/policy/resources.mu:141) */
+/** What runs inside of what. Groups and clones do so by their members. (spec/policy/resources.mu:146) */
 export function withContainers(given2: Work_): Work_ {
   let work: Work_ = given2
   for (const r of indices(given2.resources).items) {
-    const place = numberOf(get(itemAt(given2.resources, r, '144:30').meta, '#container'))
-    if (place !== null && size(itemAt(given2.resources, r, '145:26').members) === 0) {
-      for (const c of indices(given2.resources).items) {
-        if (itemAt(given2.resources, c, '147:17').entry === place && c !== r) {
+    const place = numberOf(get(itemAt(given2.resources, r, '149:30').meta, '#container'))
+    if (place !== null && size(itemAt(given2.resources, r, '150:26').members) === 0) {
+      for (const c of itemAt(given2.namesakes, place ?? 0, '151:16').items) {
+        if (c !== r) {
           work = alter(work, {
             resources: replaceAt(
               work.resources,
               r,
-              alter(itemAt(work.resources, r, '148:11'), { container: c }),
-              '148:11',
+              alter(itemAt(work.resources, r, '153:11'), { container: c }),
+              '153:11',
             ),
           })
           work = alter(work, {
             resources: replaceAt(
               work.resources,
               c,
-              alter(itemAt(work.resources, c, '149:11'), {
-                contents: append(itemAt(work.resources, c, '149:48').contents, r),
+              alter(itemAt(work.resources, c, '154:11'), {
+                contents: append(itemAt(work.resources, c, '154:48').contents, r),
               }),
-              '149:11',
+              '154:11',
             ),
           })
         }
@@ -284,38 +294,38 @@ export function withContainers(given2: Work_): Work_ {
   return work
 }
 
-/** spec/policy/resources.mu:157 */
+/** spec/policy/resources.mu:162 */
 export function thresholdOf(given2: number): number {
   return given2 < 0 ? infinity : given2
 }
 
-/** Its own values, then its parents', then the defaults. (spec/policy/resources.mu:160) */
+/** Its own values, then its parents', then the defaults. (spec/policy/resources.mu:165) */
 export function metaOf(work: Work_, entry: ResourceEntry, parent: number | null): SortedMap<string, Value> {
   const about = alter(nobody, { class: entry.class, provider: entry.provider, type: entry.type })
-  const inherited = parent !== null ? itemAt(work.resources, parent, '163:16').meta : emptyMap<string, Value>()
+  const inherited = parent !== null ? itemAt(work.resources, parent, '168:16').meta : emptyMap<string, Value>()
   let own: SortedMap<string, Value> = merged(entry.meta, about)
   let above: number | null = entry.parent
   for (let turn = 0; above !== null; turn++) {
-    round(turn, 10, '168:3')
-    const e = itemAt(work.cib.resources, above ?? 0, '169:13')
+    round(turn, 10, '173:3')
+    const e = itemAt(work.cib.resources, above ?? 0, '174:13')
     own = merge(merged(e.meta, about), own)
     above = e.parent
   }
   return merge(merge(inherited, merged(work.cib.resourceDefaults, about)), own)
 }
 
-/** Only OCF agents and fencing know of instances that differ. (spec/policy/resources.mu:177) */
+/** Only OCF agents and fencing know of instances that differ. (spec/policy/resources.mu:182) */
 export function unique(cib: Cib, clone: ResourceEntry, meta: SortedMap<string, Value>): boolean {
   let leaf: ResourceEntry = clone
   for (let turn = 0; size(leaf.members) !== 0; turn++) {
-    round(turn, 10, '179:3')
-    leaf = itemAt(cib.resources, itemAt(leaf.members, 0, '179:61'), '179:47')
+    round(turn, 10, '184:3')
+    leaf = itemAt(cib.resources, itemAt(leaf.members, 0, '184:61'), '184:47')
   }
   return (leaf.class === 'ocf' || leaf.class === 'stonith') &&
     truth(meta, 'globally-unique', score(meta, 'clone-node-max', 1) > 1)
 }
 
-/** Fencing itself cannot wait for fencing, nor can connections. (spec/policy/resources.mu:186) */
+/** Fencing itself cannot wait for fencing, nor can connections. (spec/policy/resources.mu:191) */
 export function needOf(options: Options, asked: string, device: boolean): Need {
   if (asked === 'nothing') {
     return 'Nothing'
@@ -335,7 +345,7 @@ export function needOf(options: Options, asked: string, device: boolean): Need {
   return options.policy === 'Ignore' ? 'Nothing' : 'Quorum'
 }
 
-/** The role that target-role holds it to; `unknown` when it may have any. (spec/policy/resources.mu:196) */
+/** The role that target-role holds it to; `unknown` when it may have any. (spec/policy/resources.mu:201) */
 export function targetOf(meta: SortedMap<string, Value>, promotable: boolean): number {
   const role = word(meta, 'target-role', 'started')
   if (role === 'stopped') {
@@ -346,10 +356,10 @@ export function targetOf(meta: SortedMap<string, Value>, promotable: boolean): n
 
 /**
  * As many as there are nodes, if it does not say; those of bundles further on do not count.
- * (spec/policy/resources.mu:205)
+ * (spec/policy/resources.mu:210)
  */
 export function instances(work: Work_, clone: number): number {
-  const resource = itemAt(work.resources, clone, '206:18')
+  const resource = itemAt(work.resources, clone, '211:18')
   if (resource.sort === 'Bundle') {
     return size(resource.replicas)
   }
@@ -357,45 +367,45 @@ export function instances(work: Work_, clone: number): number {
   return Math.max(0, score(resource.meta, 'clone-max', Math.max(1, nodes)))
 }
 
-/** spec/policy/resources.mu:212 */
+/** spec/policy/resources.mu:217 */
 export function perNode(work: Work_, clone: number): number {
-  const resource = itemAt(work.resources, clone, '213:18')
+  const resource = itemAt(work.resources, clone, '218:18')
   if (resource.sort === 'Bundle') {
     return score(resource.meta, '#replicas-per-host', 1)
   }
   return resource.unique ? Math.max(0, score(resource.meta, 'clone-node-max', 1)) : 1
 }
 
-/** spec/policy/resources.mu:218 */
+/** spec/policy/resources.mu:223 */
 export function promotions(work: Work_, clone: number): number {
-  const meta = itemAt(work.resources, clone, '219:14').meta
+  const meta = itemAt(work.resources, clone, '224:14').meta
   return Math.max(0, score(meta, 'promoted-max', score(meta, 'master-max', 1)))
 }
 
-/** spec/policy/resources.mu:223 */
+/** spec/policy/resources.mu:228 */
 export function promotionsPerNode(work: Work_, clone: number): number {
-  const meta = itemAt(work.resources, clone, '224:14').meta
+  const meta = itemAt(work.resources, clone, '229:14').meta
   return Math.max(0, score(meta, 'promoted-node-max', score(meta, 'master-node-max', 1)))
 }
 
 /**
  * Members of a group run together and one after the other, unless its deprecated options say otherwise.
- * (spec/policy/resources.mu:229)
+ * (spec/policy/resources.mu:234)
  */
 export function colocated(work: Work_, group: number): boolean {
-  return truth(itemAt(work.resources, group, '229:52').meta, 'collocated', true)
+  return truth(itemAt(work.resources, group, '234:52').meta, 'collocated', true)
 }
 
-/** spec/policy/resources.mu:230 */
+/** spec/policy/resources.mu:235 */
 export function ordered(work: Work_, r: number): boolean {
   return truth(
-    itemAt(work.resources, r, '230:46').meta,
+    itemAt(work.resources, r, '235:46').meta,
     'ordered',
-    itemAt(work.resources, r, '230:81').sort === 'Group',
+    itemAt(work.resources, r, '235:81').sort === 'Group',
   )
 }
 
-/** spec/policy/resources.mu:231 */
+/** spec/policy/resources.mu:236 */
 export function interleaved(work: Work_, clone: number): boolean {
-  return truth(itemAt(work.resources, clone, '231:54').meta, 'interleave', false)
+  return truth(itemAt(work.resources, clone, '236:54').meta, 'interleave', false)
 }

@@ -1,12 +1,13 @@
 // Written by `npm run gen` from spec/policy/scores.mu. Do not edit.
 
-import { float32, negate, rounded } from '../../src/core/ops.ts'
+import { float32, has, indices, negate, rounded } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
+import { List, type SortedSet } from '../../src/core/value.ts'
 
 /** Scores, as the policy engine adds and multiplies them. */
 
 const file = 'spec/policy/scores.mu'
-const { fdiv, float, int } = partialOps(file)
+const { fdiv, float, int, itemAt } = partialOps(file)
 
 export const infinity: number = 1000000
 
@@ -34,4 +35,13 @@ export function share(score: number, of2: number): number {
     return clamped(part)
   }
   return of2 > 0 ? 1 : -1
+}
+
+/** Banned from all nodes but these. (spec/policy/scores.mu:27) */
+export function onlyOn(scores: List<number | null>, nodes: SortedSet<number | null>): List<number | null> {
+  return new List<number | null>(
+    indices(scores).items.map(
+      h => itemAt(scores, h, '30:21') === null || has(nodes, h) ? itemAt(scores, h, '30:64') : negate(infinity)
+    ),
+  )
 }

@@ -2,7 +2,7 @@
 
 import { alter, append, concat, emptySet, has, indices, last, reverse, size } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
-import { List } from '../../src/core/value.ts'
+import { List, same, setOf } from '../../src/core/value.ts'
 import { above, plain, those, tie } from '../policy/actions.ts'
 import { byBonds } from '../policy/bonds.ts'
 import { blockFollowers } from '../policy/effects.ts'
@@ -30,7 +30,7 @@ export function settled(given2: Work_): Work_ {
     round(turn, limit, '18:3')
     left = int(left - 1, '19:13')
     const a2 = itemAt(stack, left, '20:13')
-    if (itemAt(waiting, a2, '21:8')) {
+    if (itemAt(waiting, a2, '21:8') && size(itemAt(work.before, a2, '21:23')) !== 0) {
       waiting = replaceAt(waiting, a2, false, '22:7')
       work = update(work, a2)
       for (const b of (size(work.moved) === 0
@@ -111,7 +111,8 @@ export function hostOf(work: Work_, a: number): number | null {
 /** spec/policy/settle.mu:73 */
 export function byTie(given2: Work_, t: number): Work_ {
   const tied = itemAt(given2.ties, t, '74:14')
-  if (size(tied.bonds) === 0) {
+  if (size(tied.bonds) === 0 ||
+    itemAt(given2.actions, tied.first, '76:26').task === 'Monitor' && same(tied.bonds, setOf<Bond>(['After']))) {
     return given2
   }
   let work: Work_ = given2
@@ -119,20 +120,20 @@ export function byTie(given2: Work_, t: number): Work_ {
   const there = hostOf(work, tied.next)
   if (has(tied.bonds, 'SameNode') && at2 !== null && there !== null && at2 !== there) {
     work = alter(work, {
-      ties: replaceAt(work.ties, t, alter(itemAt(work.ties, t, '80:5'), { bonds: emptySet<Bond>() }), '80:5'),
+      ties: replaceAt(work.ties, t, alter(itemAt(work.ties, t, '83:5'), { bonds: emptySet<Bond>() }), '83:5'),
     })
     return work
   }
-  if (has(tied.bonds, 'Unsettled') && !itemAt(work.actions, tied.first, '83:38').runnable && runs(work, tied.first)) {
+  if (has(tied.bonds, 'Unsettled') && !itemAt(work.actions, tied.first, '86:38').runnable && runs(work, tied.first)) {
     work = alter(work, {
-      ties: replaceAt(work.ties, t, alter(itemAt(work.ties, t, '84:5'), { bonds: emptySet<Bond>() }), '84:5'),
+      ties: replaceAt(work.ties, t, alter(itemAt(work.ties, t, '87:5'), { bonds: emptySet<Bond>() }), '87:5'),
     })
     return work
   }
-  if (has(tied.bonds, 'Cancels') && !itemAt(work.actions, tied.next, '87:36').optional) {
+  if (has(tied.bonds, 'Cancels') && !itemAt(work.actions, tied.next, '90:36').optional) {
     const key = tied.first
     work = alter(work, {
-      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '88:5'), { optional: true }), '88:5'),
+      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '91:5'), { optional: true }), '91:5'),
     })
   }
   const first2 = completed(work, tied.first, tied.next)
@@ -141,7 +142,7 @@ export function byTie(given2: Work_, t: number): Work_ {
     work = tie(work, first2, tied.next, tied.bonds)
     if (size(work.ties) > count) {
       work = alter(work, {
-        ties: replaceAt(work.ties, t, alter(itemAt(work.ties, t, '95:7'), { bonds: emptySet<Bond>() }), '95:7'),
+        ties: replaceAt(work.ties, t, alter(itemAt(work.ties, t, '98:7'), { bonds: emptySet<Bond>() }), '98:7'),
       })
       work = alter(work, { moved: append(work.moved, tied.next) })
     }
@@ -152,25 +153,25 @@ export function byTie(given2: Work_, t: number): Work_ {
   return byBonds(nextSeen.work, first2, tied.next, tied.bonds, firstSeen.flags, nextSeen.flags)
 }
 
-/** spec/policy/settle.mu:105 */
+/** spec/policy/settle.mu:108 */
 export function runs(work: Work_, a: number): boolean {
-  const r = itemAt(work.actions, a, '105:43').resource
-  if (r !== null) return size(itemAt(work.resources, r, '106:14').active) !== 0
+  const r = itemAt(work.actions, a, '108:43').resource
+  if (r !== null) return size(itemAt(work.resources, r, '109:14').active) !== 0
   return false
 }
 
 /**
  * Who waits for another group or clone waits until all of it is done, and has been told.
- * (spec/policy/settle.mu:111)
+ * (spec/policy/settle.mu:114)
  */
 export function completed(work: Work_, first2: number, next: number): number {
-  const action = itemAt(work.actions, first2, '112:16')
+  const action = itemAt(work.actions, first2, '115:16')
   const r = action.resource ?? -1
-  const s = itemAt(work.actions, next, '114:11').resource ?? -1
+  const s = itemAt(work.actions, next, '117:11').resource ?? -1
   if (r < 0 || s < 0 || r === s || above(work, s, r)) {
     return first2
   }
-  const resource = itemAt(work.resources, r, '116:18')
+  const resource = itemAt(work.resources, r, '119:18')
   if (size(resource.members) === 0 || action.key.about !== null || action.key.interval > 0) {
     return first2
   }

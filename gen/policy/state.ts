@@ -1,6 +1,6 @@
 // Written by `npm run gen` from spec/policy/state.mu. Do not edit.
 
-import { append, first, has, size, toSet } from '../../src/core/ops.ts'
+import { append, first, get, includes, size } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet } from '../../src/core/value.ts'
@@ -25,16 +25,16 @@ import { type Value, ValueShape } from '../policy/values.ts'
 const file = 'spec/policy/state.mu'
 const { itemAt, max, nested, round } = partialOps(file)
 
-/** spec/policy/state.mu:15 */
+/** spec/policy/state.mu:17 */
 export type Policy = 'Ignore' | 'Freeze' | 'Halt' | 'DemoteAll' | 'FenceAll'
 
 /**
  * What decides between nodes of the same score: how many resources they have; also that there is room; how much room there is;
- * nothing but their names, so that few nodes are used. (spec/policy/state.mu:19)
+ * nothing but their names, so that few nodes are used. (spec/policy/state.mu:21)
  */
 export type Placement = 'ByScore' | 'ByRoom' | 'Balanced' | 'Minimal'
 
-/** spec/policy/state.mu:21 */
+/** spec/policy/state.mu:23 */
 export type Options = Rec & {
   readonly quorate: boolean
   readonly policy: Policy
@@ -59,11 +59,11 @@ export type Options = Rec & {
 
 /**
  * Members are on the ring. A resource connects to those that are not; guests run inside another one, too.
- * (spec/policy/state.mu:50)
+ * (spec/policy/state.mu:52)
  */
 export type Reach = 'Member' | 'Remote' | 'Guest'
 
-/** spec/policy/state.mu:52 */
+/** spec/policy/state.mu:54 */
 export type Host = Rec & {
   readonly name: string
   readonly reach: Reach
@@ -82,16 +82,17 @@ export type Host = Rec & {
   readonly fenced: boolean
   readonly renewed: boolean
   readonly maintained: boolean
+  readonly absent: SortedSet<number>
   readonly load: number
   readonly free: SortedMap<string, number>
 }
 
-/** spec/policy/state.mu:79 */
+/** spec/policy/state.mu:83 */
 export type Discovery = 'Always' | 'Never' | 'Exclusive'
 
 /**
  * A primitive, group or clone, or an instance of one, which has a number. Of a score that is absent nobody has spoken: the
- * resource may not run there. (spec/policy/state.mu:83)
+ * resource may not run there. (spec/policy/state.mu:87)
  */
 export type Resource = Rec & {
   readonly name: string
@@ -143,6 +144,7 @@ export type Resource = Rec & {
   readonly pendingAt: number | null
   readonly dangling: List<number>
   readonly migration: Migration | null
+  readonly locations: List<Spot>
   readonly exclusive: boolean
   readonly discovery: SortedMap<number, Discovery>
   readonly scores: List<number | null>
@@ -152,7 +154,7 @@ export type Resource = Rec & {
   readonly busy: boolean
 }
 
-/** A container of a bundle with what belongs to it, and the node that it is. (spec/policy/state.mu:153) */
+/** A container of a bundle with what belongs to it, and the node that it is. (spec/policy/state.mu:158) */
 export type Replica = Rec & {
   readonly container: number
   readonly address: number | null
@@ -161,13 +163,13 @@ export type Replica = Rec & {
   readonly host: number | null
 }
 
-/** spec/policy/state.mu:155 */
+/** spec/policy/state.mu:160 */
 export type Migration = Rec & { readonly source: number; readonly target: number }
 
-/** What a start needs: the nodes that are lost to be fenced, or quorum. (spec/policy/state.mu:157) */
+/** What a start needs: the nodes that are lost to be fenced, or quorum. (spec/policy/state.mu:162) */
 export type Need = 'Nothing' | 'Quorum' | 'Fencing'
 
-/** spec/policy/state.mu:159 */
+/** spec/policy/state.mu:164 */
 export type Task =
   | 'Monitor'
   | 'Start'
@@ -197,7 +199,7 @@ export type Task =
 /**
  * An action is found by its key. A notification is `about` a task, at a moment: pre, post, confirmed-pre or confirmed-post. An
  * event that counts how many came before it has a name, and the fencing of a guest says whether it comes back: off or reboot.
- * Unfencing is a fencing at the moment `on`. (spec/policy/state.mu:192)
+ * Unfencing is a fencing at the moment `on`. (spec/policy/state.mu:197)
  */
 export type Key = Rec & {
   readonly task: Task
@@ -206,10 +208,10 @@ export type Key = Rec & {
   readonly moment: string
 }
 
-/** spec/policy/state.mu:194 */
+/** spec/policy/state.mu:199 */
 export type Event = Rec & { readonly host: number | null; readonly key: Key }
 
-/** spec/policy/state.mu:196 */
+/** spec/policy/state.mu:201 */
 export type Action = Rec & {
   readonly resource: number | null
   readonly key: Key
@@ -230,7 +232,7 @@ export type Action = Rec & {
   readonly reason: Cause | null
 }
 
-/** What follows from one action for another that comes after it. (spec/policy/state.mu:224) */
+/** What follows from one action for another that comes after it. (spec/policy/state.mu:229) */
 export type Bond =
   | 'After'
   | 'Implies'
@@ -254,21 +256,21 @@ export type Bond =
   | 'SameNodeRequired'
   | 'Unmigrated'
 
-/** spec/policy/state.mu:262 */
+/** spec/policy/state.mu:267 */
 export type Tie = Rec & { readonly first: number; readonly next: number; readonly bonds: SortedSet<Bond> }
 
 /**
  * One end of an ordering that will be tied when all actions are known: an action, or all of a resource with a key.
- * (spec/policy/state.mu:265)
+ * (spec/policy/state.mu:270)
  */
 export type End =
   | Rec & { readonly kind: 'Done'; readonly action: number }
   | Rec & { readonly kind: 'Any'; readonly resource: number; readonly key: Key }
 
-/** spec/policy/state.mu:266 */
+/** spec/policy/state.mu:271 */
 export type Ordering = Rec & { readonly first: End; readonly next: End; readonly bonds: SortedSet<Bond> }
 
-/** A location constraint, with its score on each node that it speaks of. (spec/policy/state.mu:269) */
+/** A location constraint, with its score on each node that it speaks of. (spec/policy/state.mu:274) */
 export type Spot = Rec & {
   readonly name: string
   readonly resource: number
@@ -279,7 +281,7 @@ export type Spot = Rec & {
 
 /**
  * A colocation. `explicit` are those that somebody configured; with `influence` the dependent has a say in where the primary
- * goes. (spec/policy/state.mu:273)
+ * goes. (spec/policy/state.mu:278)
  */
 export type Pull = Rec & {
   readonly name: string
@@ -293,13 +295,13 @@ export type Pull = Rec & {
   readonly influence: boolean
 }
 
-/** Scores as they stood when a resource was assigned. (spec/policy/state.mu:286) */
+/** Scores as they stood when a resource was assigned. (spec/policy/state.mu:291) */
 export type Shown = Rec & { readonly sort: Sort; readonly resource: number; readonly scores: List<number | null> }
 
-/** spec/policy/state.mu:287 */
+/** spec/policy/state.mu:292 */
 export type Chosen = Rec & { readonly resource: number; readonly host: number | null; readonly score: number }
 
-/** Why a resource has a score on a node. (spec/policy/state.mu:290) */
+/** Why a resource has a score on a node. (spec/policy/state.mu:295) */
 export type Reason = Rec & {
   readonly resource: number
   readonly host: number
@@ -307,12 +309,25 @@ export type Reason = Rec & {
   readonly because: string
 }
 
-/** spec/policy/state.mu:292 */
+/** What was said of one node, or how the scores on all of them changed at once. (spec/policy/state.mu:298) */
+export type Shift =
+  | Rec & { readonly kind: 'OnOne'; readonly reason: Reason }
+  | Rec & {
+    readonly kind: 'OnAll'
+    readonly resource: number
+    readonly old: List<number | null>
+    readonly new: List<number | null>
+    readonly because: string
+  }
+
+/** spec/policy/state.mu:300 */
 export type Work_ = Rec & {
   readonly cib: Cib
   readonly options: Options
   readonly hosts: List<Host>
   readonly resources: List<Resource>
+  readonly entries: SortedMap<string, number>
+  readonly namesakes: List<List<number>>
   readonly top: List<number>
   readonly locations: List<Spot>
   readonly colocations: List<Pull>
@@ -331,7 +346,7 @@ export type Work_ = Rec & {
   readonly moved: List<number>
   readonly shown: List<Shown>
   readonly chosen: List<Chosen>
-  readonly reasons: List<Reason>
+  readonly shifts: List<Shift>
 }
 
 export const PolicyShape: EnumShape = {
@@ -412,6 +427,7 @@ export const HostShape: RecordShape = {
     { name: 'fenced', shape: { kind: 'bool' } },
     { name: 'renewed', shape: { kind: 'bool' } },
     { name: 'maintained', shape: { kind: 'bool' } },
+    { name: 'absent', shape: { kind: 'set', of: { kind: 'int' } } },
     { name: 'load', shape: { kind: 'int' } },
     { name: 'free', shape: { kind: 'map', key: { kind: 'text' }, of: { kind: 'int' } } },
   ],
@@ -447,6 +463,19 @@ export const MigrationShape: RecordShape = {
   name: 'Migration',
   tag: false,
   fields: [{ name: 'source', shape: { kind: 'int' } }, { name: 'target', shape: { kind: 'int' } }],
+}
+
+export const SpotShape: RecordShape = {
+  kind: 'record',
+  name: 'Spot',
+  tag: false,
+  fields: [
+    { name: 'name', shape: { kind: 'text' } },
+    { name: 'resource', shape: { kind: 'int' } },
+    { name: 'role', shape: { kind: 'int' } },
+    { name: 'scores', shape: { kind: 'list', of: { kind: 'option', of: { kind: 'int' } } } },
+    { name: 'discovery', shape: DiscoveryShape },
+  ],
 }
 
 export const ResourceShape: RecordShape = {
@@ -503,6 +532,7 @@ export const ResourceShape: RecordShape = {
     { name: 'pendingAt', shape: { kind: 'option', of: { kind: 'int' } } },
     { name: 'dangling', shape: { kind: 'list', of: { kind: 'int' } } },
     { name: 'migration', shape: { kind: 'option', of: MigrationShape } },
+    { name: 'locations', shape: { kind: 'list', of: SpotShape } },
     { name: 'exclusive', shape: { kind: 'bool' } },
     { name: 'discovery', shape: { kind: 'map', key: { kind: 'int' }, of: DiscoveryShape } },
     { name: 'scores', shape: { kind: 'list', of: { kind: 'option', of: { kind: 'int' } } } },
@@ -647,19 +677,6 @@ export const OrderingShape: RecordShape = {
   ],
 }
 
-export const SpotShape: RecordShape = {
-  kind: 'record',
-  name: 'Spot',
-  tag: false,
-  fields: [
-    { name: 'name', shape: { kind: 'text' } },
-    { name: 'resource', shape: { kind: 'int' } },
-    { name: 'role', shape: { kind: 'int' } },
-    { name: 'scores', shape: { kind: 'list', of: { kind: 'option', of: { kind: 'int' } } } },
-    { name: 'discovery', shape: DiscoveryShape },
-  ],
-}
-
 export const PullShape: RecordShape = {
   kind: 'record',
   name: 'Pull',
@@ -711,6 +728,23 @@ export const ReasonShape: RecordShape = {
   ],
 }
 
+export const ShiftShape: EnumShape = {
+  kind: 'enum',
+  name: 'Shift',
+  cases: [
+    { name: 'OnOne', fields: [{ name: 'reason', shape: ReasonShape }] },
+    {
+      name: 'OnAll',
+      fields: [
+        { name: 'resource', shape: { kind: 'int' } },
+        { name: 'old', shape: { kind: 'list', of: { kind: 'option', of: { kind: 'int' } } } },
+        { name: 'new', shape: { kind: 'list', of: { kind: 'option', of: { kind: 'int' } } } },
+        { name: 'because', shape: { kind: 'text' } },
+      ],
+    },
+  ],
+}
+
 export const WorkShape: RecordShape = {
   kind: 'record',
   name: 'Work',
@@ -720,6 +754,8 @@ export const WorkShape: RecordShape = {
     { name: 'options', shape: OptionsShape },
     { name: 'hosts', shape: { kind: 'list', of: HostShape } },
     { name: 'resources', shape: { kind: 'list', of: ResourceShape } },
+    { name: 'entries', shape: { kind: 'map', key: { kind: 'text' }, of: { kind: 'int' } } },
+    { name: 'namesakes', shape: { kind: 'list', of: { kind: 'list', of: { kind: 'int' } } } },
     { name: 'top', shape: { kind: 'list', of: { kind: 'int' } } },
     { name: 'locations', shape: { kind: 'list', of: SpotShape } },
     { name: 'colocations', shape: { kind: 'list', of: PullShape } },
@@ -738,7 +774,7 @@ export const WorkShape: RecordShape = {
     { name: 'moved', shape: { kind: 'list', of: { kind: 'int' } } },
     { name: 'shown', shape: { kind: 'list', of: ShownShape } },
     { name: 'chosen', shape: { kind: 'list', of: ChosenShape } },
-    { name: 'reasons', shape: { kind: 'list', of: ReasonShape } },
+    { name: 'shifts', shape: { kind: 'list', of: ShiftShape } },
   ],
 }
 
@@ -753,31 +789,40 @@ export const unpromoted: number = 3
 
 export const promoted: number = 4
 
-/** Its highest parent, or itself. The parts of a bundle stand for themselves. (spec/policy/state.mu:327) */
+export const nothing: List<number> = List.of<number>()
+
+/** spec/policy/state.mu:337 */
+export function allNamed(work: Work_, name2: string): List<number> {
+  const e = get(work.entries, name2)
+  if (e !== null) return itemAt(work.namesakes, e, '338:14')
+  return List.of<number>()
+}
+
+/** Its highest parent, or itself. The parts of a bundle stand for themselves. (spec/policy/state.mu:343) */
 export function topOf(work: Work_, r: number): number {
   let at2: number = r
-  for (let turn = 0; itemAt(work.resources, at2, '329:9').parent !==
-    itemAt(work.resources, at2, '329:38').bundle; turn++) {
-    round(turn, 10, '329:3')
-    at2 = itemAt(work.resources, at2, '330:11').parent ?? at2
+  for (let turn = 0; itemAt(work.resources, at2, '345:9').parent !==
+    itemAt(work.resources, at2, '345:38').bundle; turn++) {
+    round(turn, 10, '345:3')
+    at2 = itemAt(work.resources, at2, '346:11').parent ?? at2
   }
   return at2
 }
 
-/** spec/policy/state.mu:335 */
+/** spec/policy/state.mu:351 */
 export function available(h: Host): boolean {
   return h.online && !h.shutdown && !h.unclean && !h.standby && !h.maintenance
 }
 
 /**
  * Where a resource runs now: of several nodes the first that is well, unless its start would wait for fencing.
- * (spec/policy/state.mu:338)
+ * (spec/policy/state.mu:354)
  */
 export function current(work: Work_, r: number): number | null {
-  const resource = itemAt(work.resources, r, '339:18')
+  const resource = itemAt(work.resources, r, '355:18')
   const m = resource.migration
   if (m !== null) {
-    if (has(toSet(resource.active), m.source)) {
+    if (includes(resource.active, m.source)) {
       return m.source
     }
   }
@@ -788,7 +833,7 @@ export function current(work: Work_, r: number): number | null {
     const h = first(
       new List<number>(
         resource.active.items.filter(
-          h2 => itemAt(work.hosts, h2, '344:58').online && !itemAt(work.hosts, h2, '344:87').unclean
+          h2 => itemAt(work.hosts, h2, '360:58').online && !itemAt(work.hosts, h2, '360:87').unclean
         ),
       ),
     )
@@ -797,45 +842,45 @@ export function current(work: Work_, r: number): number | null {
   }
 }
 
-/** The role of a primitive, or the highest among members. (spec/policy/state.mu:352) */
+/** The role of a primitive, or the highest among members. (spec/policy/state.mu:368) */
 export function roleOf(work: Work_, r: number): number {
   return nested(
     () => {
-      return itemAt(work.resources, r, '356:6').sort === 'Bundle'
+      return itemAt(work.resources, r, '372:6').sort === 'Bundle'
         ? unknown_
-        : size(itemAt(work.resources, r, '357:11').members) === 0
-            ? itemAt(work.resources, r, '357:48').role
+        : size(itemAt(work.resources, r, '373:11').members) === 0
+            ? itemAt(work.resources, r, '373:48').role
             : max(
-                new List<number>(itemAt(work.resources, r, '358:38').members.items.map(m => roleOf(work, m))),
-                '358:8',
+                new List<number>(itemAt(work.resources, r, '374:38').members.items.map(m => roleOf(work, m))),
+                '374:8',
               )
     },
-    '352:1',
+    '368:1',
   )
 }
 
-/** spec/policy/state.mu:360 */
+/** spec/policy/state.mu:376 */
 export function nextOf(work: Work_, r: number): number {
   return nested(
     () => {
-      return itemAt(work.resources, r, '364:6').sort === 'Bundle'
+      return itemAt(work.resources, r, '380:6').sort === 'Bundle'
         ? unknown_
-        : size(itemAt(work.resources, r, '365:11').members) === 0
-            ? itemAt(work.resources, r, '365:48').next
+        : size(itemAt(work.resources, r, '381:11').members) === 0
+            ? itemAt(work.resources, r, '381:48').next
             : max(
-                new List<number>(itemAt(work.resources, r, '366:38').members.items.map(m => nextOf(work, m))),
-                '366:8',
+                new List<number>(itemAt(work.resources, r, '382:38').members.items.map(m => nextOf(work, m))),
+                '382:8',
               )
     },
-    '360:1',
+    '376:1',
   )
 }
 
-/** Where the primitives of a resource are assigned to. (spec/policy/state.mu:369) */
+/** Where the primitives of a resource are assigned to. (spec/policy/state.mu:385) */
 export function placesOf(work: Work_, r: number): List<number> {
   return nested(
     () => {
-      const resource = itemAt(work.resources, r, '370:18')
+      const resource = itemAt(work.resources, r, '386:18')
       if (size(resource.members) === 0) {
         const h = resource.place
         if (h !== null) return List.of<number>(h)
@@ -844,19 +889,22 @@ export function placesOf(work: Work_, r: number): List<number> {
       let all: List<number> = List.of<number>()
       for (const m of resource.members.items) {
         for (const h2 of placesOf(work, m).items) {
-          if (!has(toSet(all), h2)) {
+          if (!includes(all, h2)) {
             all = append(all, h2)
           }
         }
       }
       return all
     },
-    '369:1',
+    '385:1',
   )
 }
 
-/** Its place, if all primitives of a resource have the same. (spec/policy/state.mu:387) */
+/** Its place, if all primitives of a resource have the same. (spec/policy/state.mu:403) */
 export function placeOf(work: Work_, r: number): number | null {
+  if (size(itemAt(work.resources, r, '404:6').members) === 0) {
+    return itemAt(work.resources, r, '404:47').place
+  }
   const all = placesOf(work, r)
-  return size(all) === 1 ? itemAt(all, 0, '389:38') : null
+  return size(all) === 1 ? itemAt(all, 0, '406:38') : null
 }

@@ -27,7 +27,7 @@ import type { Bond, Tie, Work_ } from '../policy/state.ts'
 /** Which actions are in the graph, in which order, and what each waits for. */
 
 const file = 'spec/policy/synapses.mu'
-const { itemAt, nested, replaceAt, round } = partialOps(file)
+const { int, itemAt, nested, replaceAt, round } = partialOps(file)
 
 export const loose: SortedSet<Bond> = setOf<Bond>(['After', 'ShowsFirst', 'ShowsNext'])
 
@@ -126,18 +126,26 @@ export function parts(work: Work_, r: number): List<number> {
  * (spec/policy/synapses.mu:61)
  */
 export function tiesBefore(work: Work_, a: number): List<Tie> {
+  const ties = new List<Tie>(
+    sortBy(
+      itemAt(work.before, a, '62:49').items.map(t => itemAt(work.ties, t, '62:27')).filter(t2 => valid(work, t2)),
+      t2 => [t2.first],
+    ),
+  )
+  if (!indices(ties).items.some(
+    i => i > 0 && itemAt(ties, i, '63:39').first === itemAt(ties, int(i - 1, '63:61'), '63:56').first
+  )) {
+    return ties
+  }
   let all: List<Tie> = List.of<Tie>()
-  for (const tied of sortBy(
-    itemAt(work.before, a, '63:38').items.filter(t => valid(work, itemAt(work.ties, t, '63:71'))),
-    t => [itemAt(work.ties, t, '63:88').first],
-  ).map(t => itemAt(work.ties, t, '63:16'))) {
+  for (const tied of ties.items) {
     const end = size(all) - 1
-    if (end >= 0 && itemAt(all, end, '65:21').first === tied.first) {
+    if (end >= 0 && itemAt(all, end, '67:21').first === tied.first) {
       all = replaceAt(
         all,
         end,
-        alter(itemAt(all, end, '66:7'), { bonds: union(itemAt(all, end, '66:25').bonds, tied.bonds) }),
-        '66:7',
+        alter(itemAt(all, end, '68:7'), { bonds: union(itemAt(all, end, '68:25').bonds, tied.bonds) }),
+        '68:7',
       )
     } else {
       all = append(all, tied)
@@ -146,10 +154,10 @@ export function tiesBefore(work: Work_, a: number): List<Tie> {
   return all
 }
 
-/** Nobody can make a container wait for what happens inside of it. (spec/policy/synapses.mu:75) */
+/** Nobody can make a container wait for what happens inside of it. (spec/policy/synapses.mu:77) */
 export function valid(work: Work_, tied: Tie): boolean {
-  const first2 = itemAt(work.actions, tied.first, '76:15')
-  const next = itemAt(work.actions, tied.next, '77:14').resource
+  const first2 = itemAt(work.actions, tied.first, '78:15')
+  const next = itemAt(work.actions, tied.next, '79:14').resource
   return size(tied.bonds) !== 0 &&
     given(
       first2.host,
@@ -160,9 +168,9 @@ export function valid(work: Work_, tied: Tie): boolean {
     )
 }
 
-/** Whether the second action of a tie waits for the first, which may never come. (spec/policy/synapses.mu:89) */
+/** Whether the second action of a tie waits for the first, which may never come. (spec/policy/synapses.mu:91) */
 export function waits(work: Work_, tied: Tie): boolean {
-  const first2 = itemAt(work.actions, tied.first, '90:15')
+  const first2 = itemAt(work.actions, tied.first, '92:15')
   const bonds = tied.bonds
   if (!first2.runnable && (subset(bonds, loose) || has(bonds, 'Counts') || has(bonds, 'Migrates'))) {
     return false
@@ -177,38 +185,38 @@ export function waits(work: Work_, tied: Tie): boolean {
   return (!first2.optional || first2.shown) && !(first2.task === 'Stop' && isAbandoned(work, tied))
 }
 
-/** spec/policy/synapses.mu:102 */
+/** spec/policy/synapses.mu:104 */
 export function isLocal(tied: Tie): boolean {
   return size(tied.bonds) === 1 && (has(tied.bonds, 'Room') || has(tied.bonds, 'SameNodeRequired'))
 }
 
-/** Room that is made on one node is of no use to who goes to another. (spec/policy/synapses.mu:105) */
+/** Room that is made on one node is of no use to who goes to another. (spec/policy/synapses.mu:107) */
 export function onOneNode(work: Work_, tied: Tie): boolean {
-  const next = itemAt(work.actions, tied.next, '106:14')
-  const here = itemAt(work.actions, tied.first, '107:14').host
+  const next = itemAt(work.actions, tied.next, '108:14')
+  const here = itemAt(work.actions, tied.first, '109:14').host
   if (!has(tied.bonds, 'Room')) {
     return here === null || next.host === null || here === next.host
   }
   return here ===
     given(
       next.resource,
-      it => it !== null && next.task === 'MigrateTo' ? itemAt(work.resources, it, '112:49').place : next.host,
+      it => it !== null && next.task === 'MigrateTo' ? itemAt(work.resources, it, '114:49').place : next.host,
     )
 }
 
-/** A clone does not wait for what failed and is left alone. (spec/policy/synapses.mu:118) */
+/** A clone does not wait for what failed and is left alone. (spec/policy/synapses.mu:120) */
 export function isAbandoned(work: Work_, tied: Tie): boolean {
-  const r = itemAt(work.actions, tied.first, '119:11').resource ?? -1
-  const s = itemAt(work.actions, tied.next, '120:11').resource ?? r
+  const r = itemAt(work.actions, tied.first, '121:11').resource ?? -1
+  const s = itemAt(work.actions, tied.next, '122:11').resource ?? r
   return r !== s &&
-    itemAt(work.resources, r, '121:21').failed &&
-    !itemAt(work.resources, r, '121:54').managed &&
-    itemAt(work.resources, s, '121:84').sort === 'Clone'
+    itemAt(work.resources, r, '123:21').failed &&
+    !itemAt(work.resources, r, '123:54').managed &&
+    itemAt(work.resources, s, '123:84').sort === 'Clone'
 }
 
 /**
  * Two that change places by migration cannot both wait for the room of the other.
- * (spec/policy/synapses.mu:125)
+ * (spec/policy/synapses.mu:127)
  */
 export function withoutDeadlocks(given2: Work_): Work_ {
   let work: Work_ = given2
@@ -216,13 +224,13 @@ export function withoutDeadlocks(given2: Work_): Work_ {
     return work
   }
   for (const a2 of reverse(
-    new List<number>(indices(work.actions).items.filter(a => itemAt(work.actions, a, '128:60').task === 'MigrateTo')),
+    new List<number>(indices(work.actions).items.filter(a => itemAt(work.actions, a, '130:60').task === 'MigrateTo')),
   ).items) {
-    for (const t of itemAt(work.before, a2, '129:14').items) {
-      const tied = itemAt(work.ties, t, '130:18')
+    for (const t of itemAt(work.before, a2, '131:14').items) {
+      const tied = itemAt(work.ties, t, '132:18')
       if (same(tied.bonds, setOf<Bond>(['Room'])) && waits(work, tied) && waitsInTheEnd(work, tied.first, a2)) {
         work = alter(work, {
-          ties: replaceAt(work.ties, t, alter(itemAt(work.ties, t, '132:9'), { bonds: emptySet<Bond>() }), '132:9'),
+          ties: replaceAt(work.ties, t, alter(itemAt(work.ties, t, '134:9'), { bonds: emptySet<Bond>() }), '134:9'),
         })
       }
     }
@@ -230,21 +238,21 @@ export function withoutDeadlocks(given2: Work_): Work_ {
   return work
 }
 
-/** spec/policy/synapses.mu:139 */
+/** spec/policy/synapses.mu:141 */
 export function waitsInTheEnd(work: Work_, a: number, other: number): boolean {
   let open: SortedSet<number> = setOf<number>([a])
   let seen: SortedSet<number> = open
   const limit = size(work.actions)
   for (let turn = 0; size(open) !== 0 && !has(seen, other); turn++) {
-    round(turn, limit, '142:3')
+    round(turn, limit, '144:3')
     let more: SortedSet<number> = emptySet<number>()
     for (const b of open.items) {
       more = union(
         more,
         setOf<number>(
-          itemAt(work.before, b, '147:43').items.filter(
-            t => valid(work, itemAt(work.ties, t, '147:76')) && waits(work, itemAt(work.ties, t, '147:106'))
-          ).map(t => itemAt(work.ties, t, '147:15').first),
+          itemAt(work.before, b, '149:43').items.filter(
+            t => valid(work, itemAt(work.ties, t, '149:76')) && waits(work, itemAt(work.ties, t, '149:106'))
+          ).map(t => itemAt(work.ties, t, '149:15').first),
         ),
       )
     }

@@ -1,15 +1,15 @@
 // Written by `npm run gen` from spec/policy/together.mu. Do not edit.
 
-import { abs, alter, first, get, given, has, indices, last, negate, size } from '../../src/core/ops.ts'
+import { abs, alter, first, get, given, indices, last, negate, size } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedSet, maker, mapOf, setOf } from '../../src/core/value.ts'
 import { like } from '../policy/colocations.ts'
 import { anyBlocked, compatible, instanceAt, put_ } from '../policy/placing.ts'
-import { preferOne } from '../policy/preferences.ts'
+import { replaced } from '../policy/preferences.ts'
 import { actor, containers, seat } from '../policy/replicas.ts'
 import { colocated, interleaved, perNode } from '../policy/resources.ts'
-import { infinity, plus } from '../policy/scores.ts'
+import { infinity, onlyOn, plus } from '../policy/scores.ts'
 import {
   type Pull,
   WorkShape,
@@ -25,7 +25,7 @@ import {
 /** What a colocation does to a resource, once it is known where the other one is. */
 
 const file = 'spec/policy/together.mu'
-const { int, itemAt, nested, replaceAt, round } = partialOps(file)
+const { itemAt, nested, replaceAt, round } = partialOps(file)
 
 /** `delta` is what it changed about the priority for promotion. (spec/policy/together.mu:12) */
 export type Applied = Rec & { readonly work: Work_; readonly delta: number }
@@ -144,42 +144,13 @@ export function beside(work: Work_, score: number, h: number, place: number | nu
     : c.score >= infinity ? negate(infinity) : score
 }
 
-/** New scores, with what changed as reasons. (spec/policy/together.mu:79) */
-export function replaced(given2: Work_, r: number, scores: List<number | null>, because: string): Work_ {
-  let work: Work_ = given2
-  for (const h of indices(scores).items) {
-    const before2 = itemAt(itemAt(work.resources, r, '82:18').scores, h, '82:18') ?? 0
-    const after = itemAt(scores, h, '83:17') ?? 0
-    if (before2 !== after) {
-      work = preferOne(
-        work,
-        r,
-        h,
-        after <= negate(infinity) ? negate(infinity) : int(after - before2, '85:79'),
-        because,
-      )
-      work = alter(work, {
-        resources: replaceAt(
-          work.resources,
-          r,
-          alter(itemAt(work.resources, r, '86:7'), {
-            scores: replaceAt(itemAt(work.resources, r, '86:7').scores, h, itemAt(scores, h, '86:38'), '86:7'),
-          }),
-          '86:7',
-        ),
-      })
-    }
-  }
-  return work
-}
-
-/** For instances that have their place, it counts for promotion. (spec/policy/together.mu:93) */
+/** For instances that have their place, it counts for promotion. (spec/policy/together.mu:79) */
 export function promotes(given2: Work_, r: number, primary: number, c: Pull): Applied {
-  const resource = itemAt(given2.resources, r, '94:18')
-  const other = itemAt(given2.resources, primary, '95:15')
+  const resource = itemAt(given2.resources, r, '80:18')
+  const other = itemAt(given2.resources, primary, '81:15')
   const elsewhere = other.place !== null &&
     c.primaryRole !== unknown_ &&
-    c.primaryRole !== itemAt(given2.resources, actor(given2, primary), '97:75').next
+    c.primaryRole !== itemAt(given2.resources, actor(given2, primary), '83:75').next
   if (resource.place === null || elsewhere) {
     return Applied$({ work: given2, delta: 0 })
   }
@@ -191,7 +162,7 @@ export function promotes(given2: Work_, r: number, primary: number, c: Pull): Ap
         ? it === there ||
             c.attribute !== '#uname' &&
               there >= 0 &&
-              like(itemAt(given2.hosts, it, '102:69'), itemAt(given2.hosts, there, '102:85'), c.attribute)
+              like(itemAt(given2.hosts, it, '88:69'), itemAt(given2.hosts, there, '88:85'), c.attribute)
         : false,
   )
   const delta = together
@@ -202,19 +173,19 @@ export function promotes(given2: Work_, r: number, primary: number, c: Pull): Ap
     resources: replaceAt(
       work.resources,
       r,
-      alter(itemAt(work.resources, r, '110:3'), { priority: plus(delta, resource.priority) }),
-      '110:3',
+      alter(itemAt(work.resources, r, '96:3'), { priority: plus(delta, resource.priority) }),
+      '96:3',
     ),
   })
   return Applied$({ work, delta })
 }
 
-/** spec/policy/together.mu:114 */
+/** spec/policy/together.mu:100 */
 export function meetClone(given2: Work_, r: number, clone: number, c: Pull): Applied {
   return nested(
     () => {
-      const resource = itemAt(given2.resources, r, '115:18')
-      if (itemAt(given2.resources, clone, '116:6').promotable && c.primaryRole !== unknown_) {
+      const resource = itemAt(given2.resources, r, '101:18')
+      if (itemAt(given2.resources, clone, '102:6').promotable && c.primaryRole !== unknown_) {
         if (!resource.assigned) {
           return Applied$({ work: besideRole(given2, r, clone, c), delta: 0 })
         }
@@ -229,28 +200,28 @@ export function meetClone(given2: Work_, r: number, clone: number, c: Pull): App
       }
       if (c.score >= infinity) {
         const near = setOf<number | null>(
-          itemAt(given2.resources, clone, '127:45').members.items.filter(i2 => !anyBlocked(given2, i2)).map(
+          itemAt(given2.resources, clone, '113:45').members.items.filter(i2 => !anyBlocked(given2, i2)).map(
             i2 => placeOf(given2, i2)
           ),
         )
         return Applied$({ work: onlyNear(given2, r, near, c), delta: 0 })
       }
       let all: Applied = Applied$({ work: given2, delta: 0 })
-      for (const i3 of itemAt(given2.resources, clone, '131:12').members.items) {
+      for (const i3 of itemAt(given2.resources, clone, '117:12').members.items) {
         const one = meet(all.work, r, i3, c)
         all = Applied$({ work: one.work, delta: plus(all.delta, one.delta) })
       }
       return all
     },
-    '114:1',
+    '100:1',
   )
 }
 
-/** For others, a bundle is where its containers are. (spec/policy/together.mu:139) */
+/** For others, a bundle is where its containers are. (spec/policy/together.mu:125) */
 export function meetBundle(given2: Work_, r: number, bundle: number, c: Pull): Applied {
   return nested(
     () => {
-      const dependent = itemAt(given2.resources, c.dependent, '140:19').sort
+      const dependent = itemAt(given2.resources, c.dependent, '126:19').sort
       if (dependent === 'Clone' || dependent === 'Bundle') {
         const i = compatible(given2, r, bundle, unknown_, false)
         if (i !== null) return follow(given2, r, i, c)
@@ -266,56 +237,50 @@ export function meetBundle(given2: Work_, r: number, bundle: number, c: Pull): A
       }
       const near = setOf<number | null>(
         containers(given2, bundle).items.filter(
-          i3 => !itemAt(given2.resources, i3, '158:15').blocked &&
-            (c.primaryRole !== promoted || itemAt(given2.resources, actor(given2, i3), '159:41').next === promoted)
-        ).map(i3 => itemAt(given2.resources, i3, '156:5').place),
+          i3 => !itemAt(given2.resources, i3, '144:15').blocked &&
+            (c.primaryRole !== promoted || itemAt(given2.resources, actor(given2, i3), '145:41').next === promoted)
+        ).map(i3 => itemAt(given2.resources, i3, '142:5').place),
       )
       return Applied$({ work: onlyNear(given2, r, near, c), delta: 0 })
     },
-    '139:1',
+    '125:1',
   )
 }
 
-/** spec/policy/together.mu:164 */
-export function onlyNear(given2: Work_, r: number, near: SortedSet<number | null>, c: Pull): Work_ {
-  const scores = itemAt(given2.resources, r, '165:16').scores
-  const kept = new List<number | null>(
-    indices(scores).items.map(
-      h => itemAt(scores, h, '167:8') === null || has(near, h) ? itemAt(scores, h, '167:50') : negate(infinity)
-    ),
-  )
-  return replaced(given2, r, kept, c.name)
+/** spec/policy/together.mu:150 */
+export function onlyNear(work: Work_, r: number, near: SortedSet<number | null>, c: Pull): Work_ {
+  return replaced(work, r, onlyOn(itemAt(work.resources, r, '155:36').scores, near), c.name)
 }
 
-/** spec/policy/together.mu:173 */
+/** spec/policy/together.mu:157 */
 export function interleaves(work: Work_, c: Pull): boolean {
-  return (itemAt(work.resources, c.dependent, '177:4').sort === 'Clone' ||
-    itemAt(work.resources, c.dependent, '177:49').sort === 'Bundle') &&
+  return (itemAt(work.resources, c.dependent, '161:4').sort === 'Clone' ||
+    itemAt(work.resources, c.dependent, '161:49').sort === 'Bundle') &&
     interleaved(work, c.dependent) &&
     perNode(work, c.dependent) === perNode(work, c.primary)
 }
 
-/** Beside the instances that will have the role. (spec/policy/together.mu:182) */
+/** Beside the instances that will have the role. (spec/policy/together.mu:166) */
 export function besideRole(given2: Work_, r: number, clone: number, c: Pull): Work_ {
   const instances = new List<number>(
-    itemAt(given2.resources, clone, '185:14').members.items.filter(
+    itemAt(given2.resources, clone, '169:14').members.items.filter(
       i => placeOf(given2, i) !== null && nextOf(given2, i) === c.primaryRole
     ),
   )
-  let scores: List<number | null> = itemAt(given2.resources, r, '188:16').scores
+  let scores: List<number | null> = itemAt(given2.resources, r, '172:16').scores
   if (c.score < infinity) {
     for (const i2 of instances.items) {
       const p = placeOf(given2, i2)
       scores = new List<number | null>(
         indices(scores).items.map(
           h => given(
-            itemAt(scores, h, '193:15'),
+            itemAt(scores, h, '177:15'),
             it =>
               it !== null && (p === h ||
                 c.attribute !== '#uname' &&
-                  like(itemAt(given2.hosts, h, '196:24'), itemAt(given2.hosts, p ?? 0, '196:40'), c.attribute))
+                  like(itemAt(given2.hosts, h, '180:24'), itemAt(given2.hosts, p ?? 0, '180:40'), c.attribute))
                 ? plus(it, c.score)
-                : itemAt(scores, h, '197:16'),
+                : itemAt(scores, h, '181:16'),
           )
         ),
       )
@@ -327,7 +292,7 @@ export function besideRole(given2: Work_, r: number, clone: number, c: Pull): Wo
     scores = new List<number | null>(
       indices(scores).items.map(
         h2 => given(
-          itemAt(scores, h2, '205:13'),
+          itemAt(scores, h2, '189:13'),
           it2 => it2 === null ? null : given(get(near, h2), it3 => it3 !== null ? plus(it2, it3) : negate(infinity)),
         )
       ),
@@ -336,19 +301,19 @@ export function besideRole(given2: Work_, r: number, clone: number, c: Pull): Wo
   return replaced(given2, r, scores, c.name)
 }
 
-/** How much an instance wanted the place that it got. (spec/policy/together.mu:221) */
+/** How much an instance wanted the place that it got. (spec/policy/together.mu:205) */
 export function scoreThere(work: Work_, i: number): number {
   let r: number = i
-  for (let turn = 0; size(itemAt(work.resources, r, '223:9').members) !== 0; turn++) {
-    round(turn, 10, '223:3')
-    r = itemAt(itemAt(work.resources, r, '223:57').members, 0, '223:57')
+  for (let turn = 0; size(itemAt(work.resources, r, '207:9').members) !== 0; turn++) {
+    round(turn, 10, '207:3')
+    r = itemAt(itemAt(work.resources, r, '207:57').members, 0, '207:57')
   }
-  const h = itemAt(work.resources, r, '224:16').place
-  if (h !== null) return itemAt(itemAt(work.resources, r, '225:16').scores, h, '225:16') ?? 0
+  const h = itemAt(work.resources, r, '208:16').place
+  if (h !== null) return itemAt(itemAt(work.resources, r, '209:16').scores, h, '209:16') ?? 0
   return 0
 }
 
-/** spec/policy/together.mu:230 */
+/** spec/policy/together.mu:214 */
 export function promotesWith(given2: Work_, r: number, clone: number, c: Pull): Applied {
   const other = partner(given2, r, clone, c.primaryRole, c.attribute)
   if (other === null && c.score < infinity) {
@@ -360,16 +325,16 @@ export function promotesWith(given2: Work_, r: number, clone: number, c: Pull): 
     resources: replaceAt(
       work.resources,
       r,
-      alter(itemAt(work.resources, r, '235:3'), {
-        priority: other === null ? delta : plus(itemAt(work.resources, r, '235:71').priority, delta),
+      alter(itemAt(work.resources, r, '219:3'), {
+        priority: other === null ? delta : plus(itemAt(work.resources, r, '219:71').priority, delta),
       }),
-      '235:3',
+      '219:3',
     ),
   })
   return Applied$({ work, delta })
 }
 
-/** The instance of a clone on the node of a resource, or on one that is like it. (spec/policy/together.mu:240) */
+/** The instance of a clone on the node of a resource, or on one that is like it. (spec/policy/together.mu:224) */
 export function partner(work: Work_, r: number, clone: number, role: number, attribute: string): number | null {
   const p = placeOf(work, r)
   if (p !== null) {
@@ -377,7 +342,7 @@ export function partner(work: Work_, r: number, clone: number, role: number, att
       return first(
         new List<number>(
           indices(work.hosts).items.filter(
-            h => like(itemAt(work.hosts, h, '246:18'), itemAt(work.hosts, p, '246:33'), attribute) &&
+            h => like(itemAt(work.hosts, h, '230:18'), itemAt(work.hosts, p, '230:33'), attribute) &&
               instanceAt(work, clone, h, role, false) !== null
           ).map(h => instanceAt(work, clone, h, role, false) ?? r),
         ),

@@ -1,6 +1,6 @@
 // Written by `npm run gen` from spec/policy/values.mu. Do not edit.
 
-import { emptyMap, get, merge, pairs } from '../../src/core/ops.ts'
+import { alter, emptyMap, get, merge, pairs } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { type List, type Rec, type SortedMap, compare, maker, mapOf } from '../../src/core/value.ts'
@@ -202,7 +202,16 @@ export function holds(rule: Rule, about: About): boolean {
   )
 }
 
-/** spec/policy/values.mu:41 */
+/** Of a node. Most rules ask for its name, and nothing else. (spec/policy/values.mu:42) */
+export function holdsOn(rule: Rule, attributes: SortedMap<string, Value>): boolean {
+  if (rule.kind === 'Attribute') {
+    const { name: name2, test, than, as: as2 } = rule
+    return passes(get(attributes, name2), test, than, as2)
+  }
+  return holds(rule, alter(nobody, { attributes }))
+}
+
+/** spec/policy/values.mu:47 */
 export function passes(value: Value | null, test: Test, than: Value, as2: Kind): boolean {
   if (value === null) return test === 'Undefined' || test === 'Unequal'
   if (test === 'Defined') return true
@@ -215,17 +224,17 @@ export function passes(value: Value | null, test: Test, than: Value, as2: Kind):
   return order(value, than, as2) >= 0
 }
 
-/** Below 0 when `a` comes first. (spec/policy/values.mu:56) */
+/** Below 0 when `a` comes first. (spec/policy/values.mu:62) */
 export function order(a: Value, b: Value, as2: Kind): number {
   const x2 = as2 === 'Whole' ? a.number : as2 === 'Decimal' ? a.thousandths : null
   const y = as2 === 'Whole' ? b.number : as2 === 'Decimal' ? b.thousandths : null
   if (x2 !== null && y !== null) {
-    return int((x2 ?? 0) - (y ?? 0), '59:39')
+    return int((x2 ?? 0) - (y ?? 0), '65:39')
   }
   return a.text === b.text ? 0 : compare(a.text, b.text) < 0 ? -1 : 1
 }
 
-/** spec/policy/values.mu:63 */
+/** spec/policy/values.mu:69 */
 export function merged(blocks: List<Block>, about: About): SortedMap<string, Value> {
   let all: SortedMap<string, Value> = emptyMap<string, Value>()
   for (const block of blocks.items) {
@@ -236,7 +245,7 @@ export function merged(blocks: List<Block>, about: About): SortedMap<string, Val
   return all
 }
 
-/** Utilization stands among other values, with `#utilization:` before its name. (spec/policy/values.mu:72) */
+/** Utilization stands among other values, with `#utilization:` before its name. (spec/policy/values.mu:78) */
 export function room(values: SortedMap<string, Value>): SortedMap<string, number> {
   return mapOf<string, number>(
     pairs(values).filter(
@@ -245,28 +254,28 @@ export function room(values: SortedMap<string, Value>): SortedMap<string, number
   )
 }
 
-/** spec/policy/values.mu:80 */
+/** spec/policy/values.mu:86 */
 export function truth(values: SortedMap<string, Value>, name2: string, otherwise: boolean): boolean {
   const v = get(values, name2)
   if (v !== null) return v.truth ?? otherwise
   return otherwise
 }
 
-/** spec/policy/values.mu:85 */
+/** spec/policy/values.mu:91 */
 export function score(values: SortedMap<string, Value>, name2: string, otherwise: number): number {
   const v = get(values, name2)
   if (v !== null) return v.score ?? otherwise
   return otherwise
 }
 
-/** spec/policy/values.mu:90 */
+/** spec/policy/values.mu:96 */
 export function time(values: SortedMap<string, Value>, name2: string, otherwise: number): number {
   const v = get(values, name2)
   if (v !== null) return v.ms ?? otherwise
   return otherwise
 }
 
-/** spec/policy/values.mu:95 */
+/** spec/policy/values.mu:101 */
 export function word(values: SortedMap<string, Value>, name2: string, otherwise: string): string {
   const v = get(values, name2)
   if (v !== null) return v.text

@@ -2,11 +2,21 @@
 
 use policy/causes: Cause
 use policy/remotes: lost, mayFence, reachable
-use policy/state: Action, Bond, End, Event, Key, Ordering, Resource, Task, Tie, Work, unpromoted
+use policy/state: Action, Bond, End, Event, Key, Ordering, Resource, Task, Tie, Work, nothing, unpromoted
+
+/// Those that are asked for all the time are made once.
+const frequent: set<Task> = { Monitor, Start, Running, Stop, Stopped, Promote, Promoted, Demote, Demoted, Reload }
+const plainKeys: map<Task, Key> = { task: Key(task: task, interval: 0, about: None, moment: "") for task in frequent }
+
+fn fits(
+  action: Action,
+  key: Key,
+  host: int?
+): bool = action.key.task == key.task and (host == None or action.host == host) and action.key == key
 
 type Made = { work: Work, action: int }
 
-fn plain(task: Task): Key = Key(task: task, interval: 0, about: None, moment: "")
+fn plain(task: Task): Key = get(plainKeys, task) ?? plainKeys[Monitor] with { task: task }
 fn recurring(interval: int): Key = Key(task: Monitor, interval: interval, about: None, moment: "")
 
 /// Actions of a resource with this key, the oldest first; on this node, or on any.
@@ -15,21 +25,17 @@ fn those(
   r: int,
   key: Key,
   host: int?
-): list<int> = [
-  a
-  for a in work.acts[r]
-  where work.actions[a].key == key and (host == None or work.actions[a].host == host)
-]
+): list<int> = [a for a in work.acts[r] where fits(work.actions[a], key, host)]
 
 /// The newest that does this.
-fn latest(
-  work: Work,
-  r: int,
-  task: Task,
-  host: int?
-): int? = last(
-  [a for a in work.acts[r] where work.actions[a].task == task and (host == None or work.actions[a].host == host)]
-)
+fn latest(work: Work, r: int, task: Task, host: int?): int? {
+  let all = work.acts[r]
+  var at = size(all) - 1
+  while at >= 0 and not does(work.actions[all[at]], task, host) limit size(all) { at := at - 1 }
+  return if at < 0 then None else Some(all[at])
+}
+
+fn does(action: Action, task: Task, host: int?): bool = action.task == task and (host == None or action.host == host)
 
 /// The action of a resource with this key on a node, made if there is none. Who does not mind that it is not needed says
 /// `optional`; who does makes it required for all.
@@ -37,8 +43,7 @@ fn act(given: Work, r: int, key: Key, host: int?, optional: bool): Made {
   let same = [
     a
     for a in given.acts[r]
-    where given.actions[a].key == key
-      and (host == None or given.actions[a].host == None or given.actions[a].host == host)
+    where fits(given.actions[a], key, if given.actions[a].host == None then None else host)
   ]
   var work = given
   var a = first(same) ?? size(given.actions)
@@ -51,42 +56,41 @@ fn act(given: Work, r: int, key: Key, host: int?, optional: bool): Made {
   let action = work.actions[a]
   if action.host != None and not action.pseudo and not resource.managed and key.interval == 0 {
     work.actions[a].optional := true
-  } else if not optional {
+  } else if action.optional and not optional {
     work.actions[a].optional := false
   }
   return Made(work: possible(work, a), action: a)
 }
 
 fn withAction(given: Work, r: int?, key: Key, host: int?, optional: bool): Work {
-  var work = given
-  let a = size(work.actions)
-  work.actions := append(
-    work.actions,
-    Action(
-      resource: r,
-      key: key,
-      task: key.task,
-      host: host,
-      needs: match r {
-        Some(known) where key.task == Start or key.task == Promote => work.resources[known].needs
-        _ => Nothing
-      },
-      optional: optional,
-      runnable: true,
-      pseudo: false,
-      migratable: false,
-      shown: false,
-      aborts: false,
-      anew: false,
-      priority: 0,
-      least: 0,
-      delay: 0,
-      occasion: None,
-      reason: None
-    )
+  let a = size(given.actions)
+  let action = Action(
+    resource: r,
+    key: key,
+    task: key.task,
+    host: host,
+    needs: match r {
+      Some(known) where key.task == Start or key.task == Promote => given.resources[known].needs
+      _ => Nothing
+    },
+    optional: optional,
+    runnable: true,
+    pseudo: false,
+    migratable: false,
+    shown: false,
+    aborts: false,
+    anew: false,
+    priority: 0,
+    least: 0,
+    delay: 0,
+    occasion: None,
+    reason: None
   )
-  work.before := append(work.before, [])
-  work.after := append(work.after, [])
+  var work = given with {
+    actions: append(given.actions, action),
+    before: append(given.before, nothing),
+    after: append(given.after, nothing)
+  }
   match r {
     Some(known) => work.acts[known] := append(work.acts[known], a)
     None => work.events[Event(host: host, key: key)] := a
@@ -113,7 +117,8 @@ fn possible(given: Work, a: int): Work {
         work.actions[a].runnable := false
       } else if action.needs == Nothing {
         // What stops with its container does so only if that can be stopped.
-        work.actions[a].runnable := host.reach != Guest or mayFence(work, h)
+        let runnable = host.reach != Guest or mayFence(work, h)
+        if runnable != action.runnable { work.actions[a].runnable := runnable }
       } else {
         work := byQuorum(work, a, r)
       }
@@ -200,19 +205,24 @@ fn tie(given: Work, first: int, next: int, bonds: set<Bond>): Work {
       given.ties[t].next == next and given.ties[t].first == first and given.ties[t].bonds meets bonds {
     return given
   }
-  var work = given
-  let t = size(work.ties)
-  work.ties := append(work.ties, Tie(first: first, next: next, bonds: bonds))
-  work.after[first] := append(work.after[first], t)
-  work.before[next] := append(work.before[next], t)
-  return work
+  let t = size(given.ties)
+  var after = given.after
+  var before = given.before
+  after[first] := append(after[first], t)
+  before[next] := append(before[next], t)
+  return given with {
+    ties: append(given.ties, Tie(first: first, next: next, bonds: bonds)),
+    after: after,
+    before: before
+  }
 }
 
 fn order(given: Work, first: End, next: End, bonds: set<Bond>): Work {
   if bonds == {} { return given }
   let work = given with { orderings: append(given.orderings, Ordering(first: first, next: next, bonds: bonds)) }
-  let a = subject(work, first)
   let b = subject(work, next)
+  if b.resource == None or not work.resources[b.resource ?? 0].migratable { return work }
+  let a = subject(work, first)
   return match a.resource {
     Some(r) => match b.resource {
       Some(s) where r != s
@@ -249,8 +259,7 @@ fn above(work: Work, r: int, s: int): bool = match work.resources[r].parent {
 /// What is ordered for starts and stops is so for migrations that take their place.
 fn withMigrations(work: Work, r: int, task: Task, s: int, next: Task): Work {
   let one = work.resources[r].migratable
-  let other = work.resources[s].migratable
-  if not other { return work }
+
   let either: set<Bond> = if one then { After, Unmigrated } else { After }
   if task == Start and next == Start {
     let both = if one then orderTasks(work, r, MigrateFrom, s, MigrateTo, { After }) else work

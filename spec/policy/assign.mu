@@ -1,10 +1,10 @@
 /// Which resource goes where, one after the other. Whoever is to run with somebody waits for them to be assigned.
 
 use policy/cib: Sort
-use policy/colocations: anyLeft, followersOf, pulled, together, withFollower, wishesOf
+use policy/colocations: anyLeft, followersOf, pulled, together, wishesOf, withFollower
 use policy/failures: isTired
 use policy/options: unarmed
-use policy/placing: crowd, put, ranked, taken
+use policy/placing: put, roomier, taken
 use policy/preferences: prefer
 use policy/promotion: withRoles, withWishes
 use policy/ranking: byInstance, byNeed
@@ -112,13 +112,16 @@ fn best(work: Work, r: int, host: int?): int? {
   let resource = work.resources[r]
   let scores = resource.scores
   let now = current(work, r)
-  let order = [
-    h
-    for h in ranked(work, scores)
-    by effective(work, scores, h), crowd(work, h), if Some(h) == now and work.options.placement != Minimal then 0 else 1
-  ]
-  if order == [] { return None }
-  let top = order[0]
+  var top = -1
+  var highest = 0
+  for h in indices(scores) {
+    let score = if available(work.hosts[h]) then scores[h] ?? 0 else -infinity
+    if scores[h] != None and (top < 0 or score > highest or score == highest and rather(work, h, top, now)) {
+      top := h
+      highest := score
+    }
+  }
+  if top < 0 { return None }
   let wanted = host ?? top
   let asked =
     host != None and available(work.hosts[wanted]) and scores[wanted] ?? -1 >= max(0, scores[top] ?? -infinity)
@@ -137,11 +140,17 @@ fn best(work: Work, r: int, host: int?): int? {
   }
 }
 
-fn effective(
-  work: Work,
-  scores: list<int?>,
-  h: int
-): int = if available(work.hosts[h]) then -(scores[h] ?? 0) else infinity
+/// Of two nodes with the same score.
+fn rather(work: Work, h: int, than: int, now: int?): bool {
+  let one = work.hosts[h]
+  let other = work.hosts[than]
+  if work.options.placement == Minimal { return one.name < other.name }
+  if work.options.placement == Balanced and (roomier(one, other) or roomier(other, one)) {
+    return roomier(one, other)
+  }
+  if one.load != other.load { return one.load < other.load }
+  return now == Some(h) or now != Some(than) and one.name < other.name
+}
 
 fn assignGroup(given: Work, r: int, host: int?, final: bool): Work {
   var work = given
@@ -282,17 +291,19 @@ fn home(work: Work, r: int, i: int, fair: int): int? = match current(work, i) {
 
 fn assignInstance(given: Work, r: int, i: int, host: int?, each: int): Work {
   var work = given
-  for h in indices(work.hosts) {
-    let fits =
-      not work.resources[i].removed
-        and available(work.hosts[h])
-        and work.resources[r].scores[h] ?? -1 >= 0
-        and work.resources[r].counts[h] < each
-    if not fits and work.resources[i].scores[h] != None {
-      for m in [i] + work.resources[i].members {
-        if work.resources[m].scores[h] != None { work.resources[m].scores[h] := Some(-infinity) }
-      }
-    }
+  let whole = work.resources[r]
+  let instance = work.resources[i]
+  let shut = [
+    instance.scores[h] != None
+      and (instance.removed or not available(work.hosts[h]) or whole.scores[h] ?? -1 < 0 or whole.counts[h] >= each)
+    for h in indices(work.hosts)
+  ]
+  for m in [i] + instance.members {
+    let scores = work.resources[m].scores
+    work.resources[m].scores := [
+      if shut[h] and scores[h] != None then Some(-infinity) else scores[h]
+      for h in indices(scores)
+    ]
   }
   work := assign(work, i, host, host == None)
   return match first(placesOf(work, i)) {

@@ -5,7 +5,7 @@ use policy/cib: Change, History, Outcome
 use policy/failures: timeoutOf, unexpired
 use policy/history: sinceStart
 use policy/recurring: cancelMonitor, cancelled, enabled
-use policy/state: Bond, Work, available
+use policy/state: Bond, Resource, Work, allNamed, available
 use policy/unfencing: unfenced
 
 /// What a digest that was recorded says of the parameters of today.
@@ -43,19 +43,21 @@ fn known(
   one: History
 ): list<int> = [
   r
-  for r in indices(work.resources)
-  where work.resources[r].name == one.name
-    and work.resources[r].members == []
-    and one.outcomes != []
-    and (if work.resources[r].renamed then work.resources[r].alias else work.resources[r].number) == one.number
+  for r in allNamed(work, one.name)
+  where one.outcomes != [] and answersTo(work.resources[r], one.number)
 ]
+
+fn answersTo(
+  resource: Resource,
+  number: int?
+): bool = resource.members == [] and (if resource.renamed then resource.alias else resource.number) == number
 
 fn compared(given: Work, r: int, h: int, one: History): Work {
   let resource = given.resources[r]
   if resource.removed { return if resource.parent == None then cleaned(given, r, h) else given }
   let entry = given.cib.resources[resource.entry]
   let other = entry.class != one.class or entry.provider != one.provider or entry.type != one.type
-  if not h in toSet(resource.active) { return if other then cleaned(given, r, h) else given }
+  if not h in resource.active { return if other then cleaned(given, r, h) else given }
   var work = given
   if other {
     work := cleaned(act(work, r, plain(Stop), Some(h), false).work, r, h)

@@ -2,6 +2,7 @@
 
 use policy/actions: orderTasks
 use policy/cib: Colocation, Sort
+use policy/preferences: replaced
 use policy/replicas: containers, seat
 use policy/resources: colocated
 use policy/scores: factor, infinity, plus, share
@@ -76,18 +77,20 @@ fn sorted(
   work: Work,
   all: list<int>,
   dependents: bool
-): list<int> = [
-  i
-  for i in all
-  by -who(
-    work,
-    i,
-    dependents
-  ).priority, -breadth(
-    who(work, i, dependents).sort
-  ), if who(work, i, dependents).promotable then 0
-  else 1, who(work, i, dependents).name, who(work, i, dependents).number, -i
-]
+): list<int> =
+  if size(all) < 2 then all
+  else [
+    i
+    for i in all
+    by -who(
+      work,
+      i,
+      dependents
+    ).priority, -breadth(
+      who(work, i, dependents).sort
+    ), if who(work, i, dependents).promotable then 0
+    else 1, who(work, i, dependents).name, who(work, i, dependents).number, -i
+  ]
 
 fn who(
   work: Work,
@@ -209,33 +212,36 @@ fn spread(work: Work, source: int, scores: list<int?>, c: Pull, of: float32, how
   } else if how.active {
     return scores
   }
-  return [if s == Some(spoilt) then Some(1) else s for s in result]
+  return if not how.gentle then result else [if s == Some(spoilt) then Some(1) else s for s in result]
 }
 
 fn added(work: Work, source: int, scores: list<int?>, c: Pull, of: float32, gentle: bool): list<int?> {
   let theirs = scoresFor(work, source, c)
-  var result = scores
-  for h in indices(scores) {
-    let before = scores[h] ?? spoilt
-    let wish = bestLike(work, theirs, c.attribute, seat(work, Some(h)) ?? h)
-    let stays =
-      of < 0.0
-        and wish < 0
-        and (
-          work.resources[c.primary].stickiness >= -wish
-            or not influences(work, c, c.primary)
-            or not onlyOne(work.resources[c.dependent].scores)
-        )
-    if before != spoilt and not stays {
-      let after = plus(share(wish, of), before)
-      if not gentle or after >= 0 or before < 0 {
-        result[h] := Some(after)
-      } else if before > 0 {
-        result[h] := Some(spoilt)
-      }
+  return [
+    match scores[h] {
+      Some(own) where own
+        != spoilt => Some(
+        withWish(work, own, bestLike(work, theirs, c.attribute, seat(work, Some(h)) ?? h), c, of, gentle)
+      )
+      other => other
     }
-  }
-  return result
+    for h in indices(scores)
+  ]
+}
+
+/// Two dislikes make no wish, unless the dependent has a single node left.
+fn withWish(work: Work, own: int, wish: int, c: Pull, of: float32, gentle: bool): int {
+  let stays =
+    of < 0.0
+      and wish < 0
+      and (
+        work.resources[c.primary].stickiness >= -wish
+          or not influences(work, c, c.primary)
+          or not onlyOne(work.resources[c.dependent].scores)
+      )
+  if wish == 0 or stays { return own }
+  let after = plus(share(wish, of), own)
+  return if not gentle or after >= 0 or own < 0 then after else if own > 0 then spoilt else own
 }
 
 /// A later member of a group has the group's locations, where somebody is asked to run with it alone.
@@ -252,8 +258,8 @@ fn scoresFor(work: Work, r: int, c: Pull): list<int?> {
 
 fn withGroup(work: Work, r: int, group: int): list<int?> {
   var scores = work.resources[r].scores
-  for l in work.locations {
-    if l.resource == group and l.role == unknown {
+  for l in work.resources[group].locations {
+    if l.role == unknown {
       scores := [
         match l.scores[h] {
           Some(s) => Some(plus(scores[h] ?? 0, s))
@@ -295,8 +301,6 @@ fn bestLike(work: Work, scores: list<int?>, attribute: text, h: int): int {
 fn withFollower(given: Work, r: int, i: int): Work {
   let c = given.colocations[i]
   if not influences(given, c, c.primary) { return given }
-  var work = given
-  let how = Spread(target: r, active: true, gentle: work.resources[r].sort == Clone)
-  work.resources[r].scores := spread(work, c.dependent, work.resources[r].scores, c, factor(c.score), how, {})
-  return work
+  let how = Spread(target: r, active: true, gentle: given.resources[r].sort == Clone)
+  return replaced(given, r, spread(given, c.dependent, given.resources[r].scores, c, factor(c.score), how, {}), c.name)
 }

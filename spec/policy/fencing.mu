@@ -77,7 +77,7 @@ fn importance(
 )
 
 fn carries(work: Work, h: int, guest: int): bool = match containerOf(work, guest) {
-  Some(c) => h in toSet(work.resources[c].active)
+  Some(c) => h in work.resources[c].active
   None => false
 }
 

@@ -19,12 +19,12 @@ use policy/notices: withNotices
 use policy/options: optionsOf
 use policy/orders: withOrder, withOrderAmong
 use policy/plan: planned
-use policy/preferences: prefer
+use policy/preferences: prefer, replaced
 use policy/probes: withProbes
 use policy/resources: withContainers, withResource
-use policy/scores: infinity
+use policy/scores: infinity, onlyOn
 use policy/settle: settled
-use policy/state: Work, topOf
+use policy/state: Work, nothing, topOf
 use policy/synapses: graphOrder, kept, tiesBefore, waits, withoutDeadlocks
 use policy/tickets: withTicket
 use policy/ties: tied
@@ -42,7 +42,8 @@ fn schedule(cib: Cib): Transition {
 }
 
 fn synapse(work: Work, a: int): Synapse {
-  let all = [t.first for t in tiesBefore(work, a) where waits(work, t)]
+  let all = if work.before[a] == [] then nothing else [t.first for t in tiesBefore(work, a) where waits(work, t)]
+  if forall b in all: kept(work, b) { return Synapse(action: a, inputs: all, missing: nothing) }
   return Synapse(
     action: a,
     inputs: [b for b in all where kept(work, b)],
@@ -76,7 +77,9 @@ fn found(cib: Cib): Work {
     moved: [],
     shown: [],
     chosen: [],
-    reasons: []
+    shifts: [],
+    entries: { cib.resources[e].name: e for e in indices(cib.resources) },
+    namesakes: [nothing for e in cib.resources]
   )
   for e in indices(cib.resources) {
     if cib.resources[e].parent == None { work := withResource(work, e, None, None, false) }
@@ -128,7 +131,7 @@ fn withConstraints(given: Work): Work {
 
 /// Whom a constraint means by a resource as configured. An instance of a clone stands for the clone, once it is known by name.
 fn named(work: Work, e: int): int? {
-  let all = [r for r in indices(work.resources) where work.resources[r].entry == e]
+  let all = [r for r in work.namesakes[e] where work.resources[r].entry == e]
   return match first([r for r in all where work.resources[r].number == None]) {
     Some(r) => Some(r)
     None => match first([r for r in all where work.resources[r].renamed and work.resources[r].alias == None]) {
@@ -141,18 +144,18 @@ fn named(work: Work, e: int): int? {
 /// Who failed too often somewhere may not run there, and who is not looked for somewhere, neither.
 fn withLimits(given: Work): Work {
   var work = given
+  let troubled = [h for h in indices(work.hosts) where work.cib.nodes[h].failures != []]
   for r in indices(work.resources) {
     let resource = work.resources[r]
-    for h in indices(work.hosts) {
-      let forgiven = latest(work, r, ClearFailures, Some(h)) != None
-      if resource.members == [] and not forgiven and isTired(work, r, h) {
+    for h in troubled {
+      if resource.members == [] and isTired(work, r, h) and latest(work, r, ClearFailures, Some(h)) == None {
         let whole = if resource.unique then r else topOf(work, r)
         work := prefer(work, whole, Some(h), -infinity, "it failed there too often")
       }
-      let exclusive = resource.exclusive or work.resources[topOf(work, r)].exclusive
-      if exclusive and resource.scores[h] != None and get(resource.discovery, h) ?? Always != Exclusive {
-        work.resources[r].scores[h] := Some(-infinity)
-      }
+    }
+    if resource.exclusive or work.resources[topOf(work, r)].exclusive {
+      let asked = { Some(h) for h, discovery in resource.discovery where discovery == Exclusive }
+      work := replaced(work, r, onlyOn(work.resources[r].scores, asked), "resource-discovery is exclusive")
     }
   }
   return work

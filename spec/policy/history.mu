@@ -3,13 +3,13 @@
 use policy/actions: act, plain, recurring
 use policy/cib: History, Outcome, ResourceEntry
 use policy/migrations: runsOn
-use policy/outcomes: Reading, read
+use policy/outcomes: Reading, isProbe, read
 use policy/preferences: prefer
 use policy/remedies: remedied, withLoss
 use policy/remotes: heard, legible, reached, withConnections
 use policy/resources: withResource
 use policy/scores: infinity
-use policy/state: Work, current, started, stopped, topOf, unknown
+use policy/state: Resource, Work, allNamed, current, nothing, started, stopped, topOf, unknown
 use policy/values: score
 
 /// All histories of nodes that may run something: without fencing, what runs on a lost node is as good as gone.
@@ -40,7 +40,7 @@ fn withHistory(given: Work): Work {
   }
   // The containers whose connections failed are known to be somewhere only now.
   for c in work.broken { work := stoppedWhere(work, c) }
-  return withConnections(work, unread)
+  return withConnections(withAbsences(work), unread)
 }
 
 fn stoppedWhere(work: Work, container: int): Work = match current(work, container) {
@@ -59,10 +59,52 @@ fn withNode(given: Work, h: int): Work = match given.cib.nodes[h].peer {
 
 fn withHistories(given: Work, h: int, histories: list<History>): Work {
   var work = given
+  var absent: list<int> = []
+  let failing = { f.name for f in work.cib.nodes[h].failures }
   for one in histories {
-    if one.outcomes != [] { work := withOne(work, h, one) }
+    let named = allNamed(work, one.name)
+    if size(named) == 1
+      and isNegativeProbe(one.outcomes)
+      and one.name not in failing
+      and isUnremarkable(work.resources[named[0]], one) {
+      absent := append(absent, named[0])
+    } else if one.outcomes != [] {
+      work := withOne(work, h, one)
+    }
   }
+  work.hosts[h].absent := toSet(absent)
   return work
+}
+
+/// Nearly all histories of a large cluster: somebody looked, and it was not there.
+fn isNegativeProbe(
+  outcomes: list<Outcome>
+): bool = size(outcomes) == 1 and forall o in outcomes: isProbe(o) and o.status == 0 and o.code == 7 and not o.latest
+
+/// Such a history changes nothing about it, except that it has been probed.
+fn isUnremarkable(
+  resource: Resource,
+  history: History
+): bool =
+  resource.sort == Primitive
+    and resource.unique
+    and resource.number == history.number
+    and resource.next == resource.target
+    and not resource.failed
+    and resource.migration == None
+    and resource.contents == []
+
+fn withAbsences(given: Work): Work {
+  let hosts = { h for h in indices(given.hosts) where given.hosts[h].absent != {} }
+  if hosts == {} { return given }
+  return given with {
+    resources: [
+      given.resources[r] with {
+        probed: given.resources[r].probed + { h for h in hosts where r in given.hosts[h].absent }
+      }
+      for r in indices(given.resources)
+    ]
+  }
 }
 
 type Found = { work: Work, resource: int? }
@@ -81,11 +123,7 @@ fn withOne(given: Work, h: int, history: History): Work {
 
 /// The resource that a history is of: instances of an anonymous clone are told apart by where they run.
 fn find(work: Work, h: int, history: History): Found {
-  let named = [
-    r
-    for r in indices(work.resources)
-    where work.resources[r].name == history.name and work.resources[r].members == []
-  ]
+  let named = [r for r in allNamed(work, history.name) where work.resources[r].members == []]
   let anonymous = first([r for r in named where not work.resources[r].unique])
   return match anonymous {
     Some(r) => called(
@@ -163,7 +201,7 @@ fn seenOn(work: Work, r: int): list<int> {
   let resource = work.resources[r]
   if resource.members == [] {
     return match resource.pendingAt {
-      Some(h) where not h in toSet(resource.active) => append(resource.active, h)
+      Some(h) where not h in resource.active => append(resource.active, h)
       _ => resource.active
     }
   }
@@ -174,7 +212,7 @@ fn seenOn(work: Work, r: int): list<int> {
 
 /// A resource that only history knows is stopped, or left alone.
 fn unconfigured(given: Work, history: History): Found {
-  if exists r in given.resources: r.name == history.name and r.members != [] {
+  if exists r in allNamed(given, history.name): given.resources[r].members != [] {
     return Found(work: given, resource: None)
   }
   var work = given
@@ -189,6 +227,8 @@ fn unconfigured(given: Work, history: History): Found {
     meta: [],
     operations: []
   )
+  if history.name not in work.entries { work.entries[history.name] := size(work.cib.resources) }
+  work.namesakes := append(work.namesakes, nothing)
   work.cib.resources := append(work.cib.resources, entry)
   let r = size(work.resources)
   work := withResource(work, size(work.cib.resources) - 1, None, history.number, true)

@@ -29,6 +29,7 @@ fn hostOf(cib: Cib, options: Options, n: NodeEntry): Host {
     fenced: word(attributes, "#fenced", "0") > "0",
     renewed: false,
     maintained: false,
+    absent: {},
     load: 0,
     free: room(attributes)
   )

@@ -5,11 +5,11 @@ use policy/preferences: preferOne
 use policy/replicas: cloneIn
 use policy/resources: colocated
 use policy/state: Discovery, Spot, Work, promoted, stopped, unknown
-use policy/values: holds, nobody
+use policy/values: holdsOn
 
 fn withLocation(given: Work, l: Location): Work {
   let scores: list<int?> = [
-    if holds(l.rule, nobody with { attributes: h.attributes })
+    if holdsOn(l.rule, h.attributes)
       then match l.attribute {
         None => Some(l.score)
         Some(name) => match get(h.attributes, name) {
@@ -31,6 +31,7 @@ fn withLocation(given: Work, l: Location): Work {
   var work = given
   if spot.discovery == Exclusive { work.resources[l.resource].exclusive := true }
   work.locations := append(work.locations, spot)
+  work.resources[l.resource].locations := append(work.resources[l.resource].locations, spot)
   return work
 }
 
@@ -72,7 +73,7 @@ fn onBundle(given: Work, bundle: int, l: Spot): Work {
 fn speaks(given: Work, r: int, l: Spot, counts: bool): Work {
   if l.role != unknown and l.role != given.resources[r].next { return given }
   var work = given
-  for h in indices(l.scores) {
+  for h in [h for h in indices(l.scores) where l.scores[h] != None] {
     match l.scores[h] {
       Some(s) => {
         let fresh = work.resources[r].scores[h] == None

@@ -118,7 +118,7 @@ fn leftOver(given: Work, r: int, h: int, o: Outcome): Work {
 
 /// It runs there, and so do its parents.
 fn runsOn(given: Work, r: int, h: int): Work {
-  if h in toSet(given.resources[r].active) { return given }
+  if h in given.resources[r].active { return given }
   var work = given
   work.resources[r].active := append(work.resources[r].active, h)
   if work.resources[r].sort == Primitive and work.hosts[h].maintenance {

@@ -13,8 +13,8 @@ fn prefer(given: Work, r: int, host: int?, amount: int, because: text): Work {
 fn preferAll(given: Work, r: int, host: int?, amount: int, because: text): Work {
   var work = given
   for m in work.resources[r].members { work := preferAll(work, m, host, amount, because) }
-  for h in indices(work.hosts) {
-    if host ?? h == h { work := preferOne(work, r, h, amount, because) }
+  for h in if host == None then indices(work.hosts) else [host ?? 0] {
+    work := preferOne(work, r, h, amount, because)
   }
   return work
 }
@@ -31,7 +31,7 @@ fn preferOne(given: Work, r: int, h: int, amount: int, because: text): Work {
   let after = plus(before ?? usual, amount)
   if before != Some(after) { work.resources[r].scores[h] := Some(after) }
   if amount != 0 {
-    work.reasons := append(work.reasons, Reason(resource: r, host: h, score: amount, because: because))
+    work.shifts := append(work.shifts, OnOne(Reason(resource: r, host: h, score: amount, because: because)))
   }
   return work
 }
@@ -42,3 +42,34 @@ fn forbid(given: Work, r: int): Work {
   work.resources[r].scores := [Some(-infinity) for h in work.hosts]
   return work
 }
+
+/// New scores on all nodes.
+fn replaced(given: Work, r: int, scores: list<int?>, because: text): Work {
+  let old = given.resources[r].scores
+  if old == scores { return given }
+  var work = given with { shifts: append(given.shifts, OnAll(r, old, scores, because)) }
+  work.resources[r].scores := scores
+  return work
+}
+
+/// All that was said for and against a resource, node by node.
+fn reasonsOf(work: Work, r: int): list<Reason> {
+  var all: list<Reason> = []
+  for shift in work.shifts {
+    match shift {
+      OnOne(reason) where reason.resource == r => all := append(all, reason)
+      OnAll(whose, old, scores, because) where whose
+        == r => all :=
+        all
+          + [
+            Reason(resource: r, host: h, score: gain(old[h] ?? 0, scores[h] ?? 0), because: because)
+            for h in indices(old)
+            where old[h] != scores[h]
+          ]
+      _ => ignore "it is about another one"
+    }
+  }
+  return all
+}
+
+fn gain(old: int, score: int): int = if abs(score) >= infinity then score else score - old

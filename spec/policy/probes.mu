@@ -18,13 +18,20 @@ fn withProbes(given: Work): Work {
       work.resources[r].members := [i for i in work.resources[r].members by i]
     }
   }
+  let open = [r for r in work.top where not knownEverywhere(work, r)]
   for h in indices(work.hosts) {
     if not work.hosts[h].online and cutOff(work, h) { work := lost(work, h, CutOff) }
     if work.hosts[h].online and not work.hosts[h].unclean and not spared(work, h) {
-      for r in work.top { work := probe(work, r, h) }
+      for r in open { work := probe(work, r, h) }
     }
   }
   return work
+}
+
+fn knownEverywhere(work: Work, r: int): bool = match work.resources[r].sort {
+  Primitive => size(work.resources[r].probed) == size(work.hosts)
+  Group => forall m in work.resources[r].members: knownEverywhere(work, m)
+  _ => false
 }
 
 /// Nobody looks for anything on nodes beyond the ring that say so, if they can be fenced.
@@ -139,7 +146,7 @@ fn behindProbe(work: Work, container: int, r: int): Work = match work.resources[
 fn ends(work: Work, c: int, h: int): bool {
   let container = work.resources[c]
   let moves = match container.place {
-    Some(at) => container.role > stopped and not at in toSet(container.active)
+    Some(at) => container.role > stopped and not at in container.active
     None => false
   }
   return work.hosts[h].renewed or work.hosts[h].unclean or container.failed or container.next == stopped or moves
@@ -154,6 +161,7 @@ fn probeOne(given: Work, r: int, h: int): Work {
   let bonds: set<Bond> =
     if work.actions[made.action].runnable or work.resources[whole].active != [] then { After } else { After, Blocks }
   work := order(work, Done(made.action), Any(whole, plain(Start)), bonds)
+  if work.resources[whole].active == [] { return work }
   for a in those(work, whole, plain(Reload), None) { work := tie(work, made.action, a, { After }) }
   return work
 }

@@ -30,13 +30,11 @@ fn wish(work: Work, r: int, h: int): int? {
     let all = [wish(work, m, h) for m in resource.members]
     return if no s in all: s != None then None else Some(sum([s ?? 0 for s in all]))
   }
-  if not counts(work, r, h) { return None }
-  let said = work.cib.nodes[speaker(work, r, h)].promotions
+  let said = [p for p in work.cib.nodes[speaker(work, r, h)].promotions where p.name == resource.name]
+  if said == [] or not counts(work, r, h) { return None }
   let called = if resource.renamed then resource.alias else resource.number
-  let own = first([p.score for p in said where p.name == resource.name and p.number == called])
-  return
-    if own != None or resource.unique then own
-    else first([p.score for p in said where p.name == resource.name and p.number == None])
+  let own = first([p.score for p in said where p.number == called])
+  return if own != None or resource.unique then own else first([p.score for p in said where p.number == None])
 }
 
 /// Wishes of what runs in a container may be those of the node that the container runs on.
@@ -54,13 +52,13 @@ fn counts(work: Work, r: int, h: int): bool {
   let resource = work.resources[r]
   if resource.scores[h] ?? -1 < 0 { return false }
   let alike = [s for s in siblings(work, topOf(work, r)) where work.resources[s].name == resource.name]
-  let active = first([s for s in alike where h in toSet(work.resources[s].active)])
+  let active = first([s for s in alike where h in work.resources[s].active])
   if not resource.unique {
     if active == Some(r) { return true }
     if active == None and exists s in alike: h in work.resources[s].probed { return true }
   }
   if resource.active == [] and resource.probed == {} { return true }
-  return h in resource.probed or h in toSet(resource.active)
+  return h in resource.probed or h in resource.active
 }
 
 fn siblings(work: Work, r: int): list<int> {
@@ -73,9 +71,14 @@ fn siblings(work: Work, r: int): list<int> {
 /// Before instances are assigned: they would rather run where they could be promoted.
 fn withWishes(given: Work, clone: int): Work {
   var work = given
+  let asked = [
+    h
+    for h in indices(work.hosts)
+    where available(work.hosts[h]) and (work.cib.nodes[h].promotions != [] or work.hosts[h].reach == Guest)
+  ]
   for i in work.resources[clone].members {
-    for h in indices(work.hosts) {
-      let s = if available(work.hosts[h]) and work.resources[i].scores[h] != None then wish(work, i, h) ?? 0 else 0
+    for h in asked {
+      let s = if work.resources[i].scores[h] != None then wish(work, i, h) ?? 0 else 0
       if s > 0 { work.resources[i].scores[h] := Some(plus(work.resources[i].scores[h] ?? 0, s)) }
       if s > work.resources[i].priority { work.resources[i].priority := s }
     }
@@ -168,9 +171,8 @@ fn withPriority(given: Work, clone: int, i: int): Work {
   let next = nextOf(work, i)
   if next == unknown or next == started { work.resources[i].priority := wish(work, i, h) ?? -1 }
   if next == unpromoted or next == stopped { work.resources[i].priority := -infinity }
-  for l in work.locations {
-    if (l.resource == i or l.resource == clone or Some(l.resource) == work.resources[clone].bundle)
-      and l.role == promoted {
+  for l in work.resources[work.resources[clone].bundle ?? clone].locations {
+    if l.role == promoted {
       work.resources[i].priority := plus(work.resources[i].priority, l.scores[h] ?? 0)
     }
   }

@@ -84,7 +84,7 @@ fn withConnections(given: Work, unread: list<int>): Work {
     match work.hosts[h].connection {
       Some(r) => {
         if work.hosts[h].shutdown { work.resources[r].next := stopped }
-        if h in toSet(unread) { work := reached(unheard(work, h), h) }
+        if h in unread { work := reached(unheard(work, h), h) }
       }
       None => ignore "it is on the ring"
     }

@@ -3,7 +3,7 @@
 use policy/cib: Cib, ResourceEntry
 use policy/replicas: withReplicas
 use policy/scores: infinity
-use policy/state: Need, Options, Resource, Work, stopped, unknown, unpromoted
+use policy/state: Need, Options, Resource, Work, nothing, stopped, unknown, unpromoted
 use policy/values: Value, merged, nobody, room, score, time, truth, word
 
 /// A resource with its members, behind all others.
@@ -11,10 +11,14 @@ fn withResource(given: Work, e: int, parent: int?, number: int?, removed: bool):
   var work = given
   let r = size(work.resources)
   let resource = resourceOf(work, e, parent, number) with { removed: removed }
-  work.resources := append(work.resources, resource)
-  work.acts := append(work.acts, [])
-  work.wishes := append(work.wishes, [])
-  work.followers := append(work.followers, [])
+  work := work with {
+    resources: append(work.resources, resource),
+    acts: append(work.acts, nothing),
+    wishes: append(work.wishes, nothing),
+    followers: append(work.followers, nothing)
+  }
+  let entry = work.entries[resource.name]
+  work.namesakes[entry] := append(work.namesakes[entry], r)
   match parent {
     Some(p) => work.resources[p].members := append(work.resources[p].members, r)
     None => work.top := append(work.top, r)
@@ -110,6 +114,7 @@ fn resourceOf(work: Work, e: int, parent: int?, number: int?): Resource {
     pendingAt: None,
     dangling: [],
     migration: None,
+    locations: [],
     exclusive: false,
     discovery: {},
     // The connection to a guest goes where that is, so nobody need allow it.
@@ -117,7 +122,7 @@ fn resourceOf(work: Work, e: int, parent: int?, number: int?): Resource {
       if host.closed or not options.symmetric and (connects == None or remote) then None else Some(0)
       for host in work.hosts
     ],
-    counts: [0 for h in work.hosts],
+    counts: nothing,
     place: None,
     assigned: false,
     busy: false
@@ -143,8 +148,8 @@ fn withContainers(given: Work): Work {
   for r in indices(given.resources) {
     let place = numberOf(get(given.resources[r].meta, "#container"))
     if place != None and given.resources[r].members == [] {
-      for c in indices(given.resources) {
-        if Some(given.resources[c].entry) == place and c != r {
+      for c in given.namesakes[place ?? 0] {
+        if c != r {
           work.resources[r].container := Some(c)
           work.resources[c].contents := append(work.resources[c].contents, r)
         }

@@ -22,3 +22,9 @@ fn share(score: int, of: float32): int {
   if part != 0 or score == 0 or of == 0.0 { return clamped(part) }
   return if of > 0.0 then 1 else -1
 }
+
+/// Banned from all nodes but these.
+fn onlyOn(
+  scores: list<int?>,
+  nodes: set<int?>
+): list<int?> = [if scores[h] == None or Some(h) in nodes then scores[h] else Some(-infinity) for h in indices(scores)]

@@ -18,7 +18,7 @@ fn settled(given: Work): Work {
   while left > 0 limit 10_000 + 100 * (size(work.actions) + size(work.ties)) {
     left := left - 1
     let a = stack[left]
-    if waiting[a] {
+    if waiting[a] and work.before[a] != [] {
       waiting[a] := false
       work := update(work, a)
       for b in if work.moved == [] then [] else [a] + reverse(work.moved) {
@@ -72,7 +72,10 @@ fn hostOf(work: Work, a: int): int? {
 
 fn byTie(given: Work, t: int): Work {
   let tied = given.ties[t]
-  if tied.bonds == {} { return given }
+  // Most ties are of probes, and change nothing.
+  if tied.bonds == {} or given.actions[tied.first].task == Monitor and tied.bonds == { After } {
+    return given
+  }
   var work = given
   let at = hostOf(work, tied.first)
   let there = hostOf(work, tied.next)

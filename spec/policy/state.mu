@@ -12,6 +12,8 @@ const started: int = 2
 const unpromoted: int = 3
 const promoted: int = 4
 
+const nothing: list<int> = []
+
 type Policy = Ignore | Freeze | Halt | DemoteAll | FenceAll
 
 /// What decides between nodes of the same score: how many resources they have; also that there is room; how much room there is;
@@ -71,6 +73,8 @@ type Host = {
   renewed: bool,
   // whether its state says that it is in maintenance
   maintained: bool,
+  // resources of which its history has nothing but a probe that did not find them
+  absent: set<int>,
   // how many resources were assigned to it, and the room that they leave
   load: int,
   free: map<text, int>
@@ -140,6 +144,7 @@ type Resource = {
   // where a migration left it behind
   dangling: list<int>,
   migration: Migration?,
+  locations: list<Spot>,
   exclusive: bool,
   discovery: map<int, Discovery>,
   scores: list<int?>,
@@ -289,11 +294,17 @@ type Chosen = { resource: int, host: int?, score: int }
 /// Why a resource has a score on a node.
 type Reason = { resource: int, host: int, score: int, because: text }
 
+/// What was said of one node, or how the scores on all of them changed at once.
+type Shift = OnOne(reason: Reason) | OnAll(resource: int, old: list<int?>, new: list<int?>, because: text)
+
 type Work = {
   cib: Cib,
   options: Options,
   hosts: list<Host>,
   resources: list<Resource>,
+  // the entry of a name, and by entry all resources of that name
+  entries: map<text, int>,
+  namesakes: list<list<int>>,
   // resources without a parent, the most important first
   top: list<int>,
   locations: list<Spot>,
@@ -320,7 +331,12 @@ type Work = {
   moved: list<int>,
   shown: list<Shown>,
   chosen: list<Chosen>,
-  reasons: list<Reason>
+  shifts: list<Shift>
+}
+
+fn allNamed(work: Work, name: text): list<int> = match get(work.entries, name) {
+  Some(e) => work.namesakes[e]
+  None => []
 }
 
 /// Its highest parent, or itself. The parts of a bundle stand for themselves.
@@ -338,7 +354,7 @@ fn available(h: Host): bool = h.online and not h.shutdown and not h.unclean and 
 fn current(work: Work, r: int): int? {
   let resource = work.resources[r]
   return match resource.migration {
-    Some(m) where m.source in toSet(resource.active) => Some(m.source)
+    Some(m) where m.source in resource.active => Some(m.source)
     _ =>
       if resource.needs == Fencing then first(resource.active)
       else match first([h for h in resource.active where work.hosts[h].online and not work.hosts[h].unclean]) {
@@ -377,7 +393,7 @@ fn placesOf(work: Work, r: int): list<int> {
   var all: list<int> = []
   for m in resource.members {
     for h in placesOf(work, m) {
-      if not h in toSet(all) { all := append(all, h) }
+      if not h in all { all := append(all, h) }
     }
   }
   return all
@@ -385,6 +401,7 @@ fn placesOf(work: Work, r: int): list<int> {
 
 /// Its place, if all primitives of a resource have the same.
 fn placeOf(work: Work, r: int): int? {
+  if work.resources[r].members == [] { return work.resources[r].place }
   let all = placesOf(work, r)
   return if size(all) == 1 then Some(all[0]) else None
 }

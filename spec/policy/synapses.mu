@@ -59,8 +59,10 @@ fn parts(work: Work, r: int): list<int> {
 
 /// What comes before an action: one tie for each other action, with all bonds between the two.
 fn tiesBefore(work: Work, a: int): list<Tie> {
+  let ties = [t for t in [work.ties[t] for t in work.before[a]] where valid(work, t) by t.first]
+  if no i in indices(ties): i > 0 and ties[i].first == ties[i - 1].first { return ties }
   var all: list<Tie> = []
-  for tied in [work.ties[t] for t in work.before[a] where valid(work, work.ties[t]) by work.ties[t].first] {
+  for tied in ties {
     let end = size(all) - 1
     if end >= 0 and all[end].first == tied.first {
       all[end].bonds := all[end].bonds + tied.bonds

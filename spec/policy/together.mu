@@ -2,10 +2,10 @@
 
 use policy/colocations: like
 use policy/placing: anyBlocked, compatible, instanceAt, put
-use policy/preferences: preferOne
+use policy/preferences: replaced
 use policy/replicas: actor, containers, seat
 use policy/resources: colocated, interleaved, perNode
-use policy/scores: infinity, plus
+use policy/scores: infinity, onlyOn, plus
 use policy/state: Pull, Work, available, nextOf, placeOf, promoted, unknown, unpromoted
 
 /// `delta` is what it changed about the priority for promotion.
@@ -73,20 +73,6 @@ fn beside(work: Work, score: int, h: int, place: int?, c: Pull): int = match pla
       then if c.score < infinity then plus(c.score, score) else score
     else if c.score >= infinity then -infinity
     else score
-}
-
-/// New scores, with what changed as reasons.
-fn replaced(given: Work, r: int, scores: list<int?>, because: text): Work {
-  var work = given
-  for h in indices(scores) {
-    let before = work.resources[r].scores[h] ?? 0
-    let after = scores[h] ?? 0
-    if before != after {
-      work := preferOne(work, r, h, if after <= -infinity then -infinity else after - before, because)
-      work.resources[r].scores[h] := scores[h]
-    }
-  }
-  return work
 }
 
 /// For instances that have their place, it counts for promotion.
@@ -161,14 +147,12 @@ fn meetBundle(given: Work, r: int, bundle: int, c: Pull): Applied {
   return Applied(work: onlyNear(given, r, near, c), delta: 0)
 }
 
-fn onlyNear(given: Work, r: int, near: set<int?>, c: Pull): Work {
-  let scores = given.resources[r].scores
-  let kept: list<int?> = [
-    if scores[h] == None or Some(h) in near then scores[h] else Some(-infinity)
-    for h in indices(scores)
-  ]
-  return replaced(given, r, kept, c.name)
-}
+fn onlyNear(
+  work: Work,
+  r: int,
+  near: set<int?>,
+  c: Pull
+): Work = replaced(work, r, onlyOn(work.resources[r].scores, near), c.name)
 
 fn interleaves(
   work: Work,

@@ -38,6 +38,12 @@ fn holds(rule: Rule, about: About): bool = match rule {
   Operation(name, interval) => name == about.operation and interval ?? about.interval == about.interval
 }
 
+/// Of a node. Most rules ask for its name, and nothing else.
+fn holdsOn(rule: Rule, attributes: map<text, Value>): bool = match rule {
+  Attribute(name, test, than, as) => passes(get(attributes, name), test, than, as)
+  _ => holds(rule, nobody with { attributes: attributes })
+}
+
 fn passes(value: Value?, test: Test, than: Value, as: Kind): bool = match value {
   None => test == Undefined or test == Unequal
   Some(v) => match test {

@@ -1,3 +1,5 @@
+import { copyPlus } from './parts.ts'
+
 /**
  * A long list of which others are made by appending, and by taking from its ends: a part of an array that several of them share,
  * and the items behind it. None is ever changed; the array only grows, behind all that anybody sees of it.
@@ -31,7 +33,7 @@ export function itemsOf<T>({ shared, from, upTo, tail }: Long<T>): T[] {
 
 export function appended<T>(list: Long<T>, item: T): Long<T> {
   const { tail } = list
-  if (tail.length < short) return behind(list, [...tail, item])
+  if (tail.length < short) return behind(list, copyPlus(tail, item))
   // The last one stays behind: whoever replaces it leaves the array as it is.
   return behind(grown(list, tail.slice(0, -1)), [tail.at(-1) as T, item])
 }

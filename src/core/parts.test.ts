@@ -29,6 +29,14 @@ test('a long list that is written and appended to is what an array would be, and
   )
 })
 
+test('a list keeps its items while its tree grows by levels', () => {
+  let list = new List(many.slice(0, 130)).with(0, 0)
+  while (list.size < 33_000) list = list.append(list.size)
+  expect(list.items.findIndex((item, at) => item !== at)).toBe(-1)
+  expect(list.with(32_800, -1).at(32_800)).toBe(-1)
+  expect(list.append(0).at(33_001)).toBeUndefined()
+})
+
 test('halves are rounded away from zero', () => {
   expect([2.5, -2.5, 0.4, -0.4, 1.6].map(rounded)).toEqual([3, -3, 0, 0, 2])
 })

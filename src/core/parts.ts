@@ -1,35 +1,89 @@
 /**
- * A long list that is written to item by item: parts of equal size, shared with the lists that it was made of. A write copies one part
- * and the list of parts, and so does an item more.
+ * A long list that is written to item by item: a tree of small parts, shared with the lists that it was made of, and the last items
+ * apart. A write copies one part on each level; an item more copies the tail, most of the time.
  */
-export type Parts<T> = readonly (readonly T[])[]
-
-/** Shorter lists are copied as a whole, which is quicker. */
-export const worthParts = 1024
-const bits = 8
-const last = (1 << bits) - 1
-
-export function partsOf<T>(items: readonly T[]): Parts<T> {
-  return Array.from({ length: (items.length + last) >>> bits }, (_, i) => items.slice(i << bits, (i + 1) << bits))
+export interface Parts<T> {
+  readonly tree: Branch
+  /** By how many bits an index is shifted to choose among the branches at the root. */
+  readonly shift: number
+  /** How many items the tree has: whole parts only. */
+  readonly stored: number
+  readonly tail: readonly T[]
 }
 
-export function countOf(parts: Parts<unknown>): number {
-  return parts.length === 0 ? 0 : ((parts.length - 1) << bits) + (parts.at(-1) as readonly unknown[]).length
+type Branch = readonly unknown[]
+
+/** Shorter lists are copied as a whole, which is quicker. */
+export const worthParts = 128
+const bits = 5
+const width = 1 << bits
+const last = width - 1
+
+export function partsOf<T>(items: readonly T[]): Parts<T> {
+  let parts: Parts<T> = { tree: [], shift: bits, stored: 0, tail: items.slice(0, width) }
+  for (let at = width; at < items.length; at += width) parts = withTail(parts, items.slice(at, at + width))
+  return parts
+}
+
+export function countOf({ stored, tail }: Parts<unknown>): number {
+  return stored + tail.length
 }
 
 export function partItem<T>(parts: Parts<T>, index: number): T | undefined {
-  return index < 0 ? undefined : parts[index >>> bits]?.[index & last]
+  if (index >= parts.stored) return parts.tail[index - parts.stored]
+  if (index < 0) return undefined
+  let branch = parts.tree
+  for (let shift = parts.shift; shift > 0; shift -= bits) branch = branch[(index >>> shift) & last] as Branch
+  return branch[index & last] as T
+}
+
+export function allItems<T>(parts: Parts<T>): T[] {
+  const items: T[] = []
+  for (let i = 0, count = countOf(parts); i < count; i++) items.push(partItem(parts, i) as T)
+  return items
 }
 
 /** With another item at a place that it has. */
-export function rewritten<T>(parts: Parts<T>, index: number, item: T): Parts<T> {
-  const at = index >>> bits
-  const copy = parts.slice()
-  copy[at] = (parts[at] as readonly T[]).with(index & last, item)
-  return copy
+export function rewritten<T>({ tree, shift, stored, tail }: Parts<T>, index: number, item: T): Parts<T> {
+  return index < stored
+    ? { tree: grafted(tree, shift, 0, index, item), shift, stored, tail }
+    : { tree, shift, stored, tail: copyWith(tail, index - stored, item) }
 }
 
 export function lengthened<T>(parts: Parts<T>, item: T): Parts<T> {
-  const end = parts.at(-1)
-  return end === undefined || end.length > last ? [...parts, [item]] : [...parts.slice(0, -1), [...end, item]]
+  const { tree, shift, stored, tail } = parts
+  return tail.length < width ? { tree, shift, stored, tail: copyPlus(tail, item) } : withTail(parts, [item])
+}
+
+/** The full tail goes into the tree, which gets another level when it has no room. */
+function withTail<T>({ tree, shift, stored, tail }: Parts<T>, next: readonly T[]): Parts<T> {
+  const full = stored >>> shift === width
+  const higher = full ? shift + bits : shift
+  return {
+    tree: grafted(full ? [tree] : tree, higher, bits, stored, tail),
+    shift: higher,
+    stored: stored + width,
+    tail: next,
+  }
+}
+
+function grafted(branch: Branch, shift: number, downTo: number, index: number, graft: unknown): Branch {
+  const at = (index >>> shift) & last
+  return copyWith(
+    branch,
+    at,
+    shift === downTo ? graft : grafted((branch[at] ?? []) as Branch, shift - bits, downTo, index, graft),
+  )
+}
+
+/** Several times as quick as an array's own `with`. */
+export function copyWith<T>(items: readonly T[], index: number, item: T): T[] {
+  const copy = items.slice()
+  copy[index] = item
+  return copy
+}
+
+/** Of the exact length: spreading and pushing leave room for seventeen items more. */
+export function copyPlus<T>(items: readonly T[], item: T): T[] {
+  return items.toSpliced(items.length, 0, item)
 }

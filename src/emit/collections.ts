@@ -1,3 +1,4 @@
+import { isPlain } from '../core/shape.ts'
 import { within as exprsWithin } from '../lang/interpret/walk.ts'
 import type { Slot, TExpr, TGenerator } from '../lang/typed.ts'
 import { atom, type Code, calling, tight, within } from './code.ts'
@@ -19,7 +20,12 @@ export function emitCollection(expr: TExpr, body: Body): Code {
     case 'set': {
       const of = type.kind === 'set' ? type.of : type
       if (expr.items.length === 0) return calling([file.use('emptySet'), typeArgs(body, of)])
-      return calling([file.use('setOf'), typeArgs(body, of)], bracketed('[', expr.items.map(sub), ']'))
+      const made = calling([file.use('setOf'), typeArgs(body, of)], bracketed('[', expr.items.map(sub), ']'))
+      const cases = expr.items.flatMap(item => (item.kind === 'literal' ? [item.value] : []))
+      if (of.kind !== 'enum' || !isPlain(of) || cases.length < expr.items.length) return made
+      const name = [of.name, ...cases].join('$')
+      file.sets.set(name, made.doc)
+      return atom(name)
     }
     case 'list':
       return calling(

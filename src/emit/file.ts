@@ -85,6 +85,9 @@ export class File {
     { readonly name: string; readonly type: string; readonly fields: readonly string[] }
   >()
 
+  /** Sets of named cases, made once at the top of the file; by their names. */
+  readonly sets = new Map<string, Doc>()
+
   constructor(context: Context, module: TModule) {
     this.context = context
     this.module = module

@@ -78,6 +78,7 @@ function wholeFile(file: File, types: readonly Doc[], parts: readonly Doc[]): Do
     ...types,
     ...hoisted,
     ...(makers.length > 0 ? [lines(makers)] : []),
+    ...(file.sets.size > 0 ? [lines([...file.sets].map(([name, made]): Doc => [`const ${name} = `, made]))] : []),
     ...parts,
   ]
 }

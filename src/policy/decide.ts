@@ -15,7 +15,10 @@ export interface Decision {
 
 /** `now` is in seconds since 1970; it counts where the CIB has no time of its own. */
 export function decide(root: Element, now: number): Decision {
-  const input = inputOf(root, now)
+  return decideOn(inputOf(root, now))
+}
+
+export function decideOn(input: PolicyInput): Decision {
   const { work, synapses } = schedule(input.cib)
   return { input, work, synapses }
 }

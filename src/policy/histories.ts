@@ -1,30 +1,48 @@
 import type { Change, History, Outcome } from '../../gen/policy/cib.ts'
 import { List } from '../core/value.ts'
 import { readNumber } from '../formats/cib/readings.ts'
-import { childrenOf, type Element, within } from '../formats/cib/xml.ts'
+import { childrenOf, type Element, eachChild, within } from '../formats/cib/xml.ts'
 import type { Compare } from './parameters.ts'
 import { make } from './records.ts'
 
 /** What was recorded of each resource on a node. */
 export function historiesOf(state: Element, compare: Compare): List<History> {
-  const resources = childrenOf(within(state, 'lrm', 'lrm_resources'), 'lrm_resource')
-  return new List(
-    resources.map(element => {
-      const { id = '', class: standard = '', provider = '', type = '' } = element.attributes
-      const [, name = id, number] = /^(.*):(\d+)$/.exec(id) ?? []
-      return make.history({
-        ...{ name, number: number === undefined ? null : Number(number) },
-        ...{ class: standard, provider, type },
-        outcomes: new List(inOrder(childrenOf(element, 'lrm_rsc_op')).map(one => outcomeOf(one, compare(name, one)))),
-      })
-    }),
+  const all: History[] = []
+  for (const element of eachChild(within(state, 'lrm', 'lrm_resources')))
+    if (element.name === 'lrm_resource') all.push(historyOf(element, compare))
+  return new List(all)
+}
+
+function historyOf(element: Element, compare: Compare): History {
+  const { id = '', class: standard = '', provider = '', type = '' } = element.attributes
+  const instance = id.includes(':') ? /^(.*):(\d+)$/.exec(id) : null
+  const name = instance?.[1] ?? id
+  const outcomes = inOrder(childrenOf(element, 'lrm_rsc_op')).map(one =>
+    outcomeOf(one, foundNothing(one) ? 'Same' : compare(name, one)),
   )
+  return make.history({
+    name,
+    number: instance && Number(instance[2]),
+    class: standard,
+    provider,
+    type,
+    outcomes: new List(outcomes),
+  })
+}
+
+/** What did not run had no parameters to compare. */
+function foundNothing({ attributes: a }: Element): boolean {
+  return a['rc-code'] === '7' && a.interval === '0' && a.operation === 'monitor' && !isLastFailure(a)
+}
+
+function isLastFailure({ id }: Element['attributes']): boolean {
+  return id?.endsWith('_last_failure_0') === true
 }
 
 function outcomeOf({ attributes: a }: Element, parameters: Change): Outcome {
   const number = (text: string | undefined, otherwise: number) => readNumber(text ?? '') ?? otherwise
   // ACTION:TRANSITION:EXPECTED:COORDINATOR
-  const expected = a['transition-key']?.split(':')[2]
+  const expected = /^[^:]*:[^:]*:([^:]*)/.exec(a['transition-key'] ?? '')?.[1]
   return make.outcome({
     task: a.operation ?? '',
     interval: number(a.interval, 0),
@@ -33,7 +51,7 @@ function outcomeOf({ attributes: a }: Element, parameters: Change): Outcome {
     expected: number(expected, -1),
     call: number(a['call-id'], -1),
     changed: readNumber(a['last-rc-change'] ?? ''),
-    latest: a.id?.endsWith('_last_failure_0') === true,
+    latest: isLastFailure(a),
     source: a.migrate_source ?? null,
     target: a.migrate_target ?? null,
     parameters,
@@ -42,7 +60,7 @@ function outcomeOf({ attributes: a }: Element, parameters: Change): Outcome {
 
 /** Oldest first: by the number of the call, then by the clock; what is under way has no number, but a transition. */
 function inOrder(operations: readonly Element[]): readonly Element[] {
-  return [...operations].reverse().sort(byAge)
+  return operations.length < 2 ? operations : operations.toReversed().sort(byAge)
 }
 
 function byAge({ attributes: a }: Element, { attributes: b }: Element): number {

@@ -14,6 +14,7 @@ import { type Configured, resourcesOf } from './resources.ts'
 /** What the policy engine takes, and what it needs not know: names and elements, for whoever prints what it decided. */
 export interface PolicyInput {
   readonly cib: Cib
+  readonly document: Document
   readonly nodes: readonly NodeName[]
   readonly resources: readonly Configured[]
 }
@@ -39,7 +40,7 @@ export function inputOf(root: Element, now: number): PolicyInput {
     constraints: new List(constraintsOf(document, namesIn(document, resources))),
     tickets: ticketsOf(document),
   })
-  return { cib, nodes, resources }
+  return { cib, document, nodes, resources }
 }
 
 function namesIn(document: Document, resources: readonly Configured[]): Named {

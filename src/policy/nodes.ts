@@ -2,7 +2,7 @@ import type { Failures, NodeEntry, Promotion } from '../../gen/policy/cib.ts'
 import type { Rule } from '../../gen/policy/values.ts'
 import { List, rec } from '../core/value.ts'
 import { readNumber, readScore, readTruth } from '../formats/cib/readings.ts'
-import { childrenOf, type Element, within } from '../formats/cib/xml.ts'
+import { childrenOf, type Element, eachChild, within } from '../formats/cib/xml.ts'
 import { blocksOf, roomOf } from './blocks.ts'
 import type { Document } from './document.ts'
 import { historiesOf } from './histories.ts'
@@ -32,7 +32,7 @@ export function nodeNames(document: Document): readonly NodeName[] {
     all.set(name, { id: all.get(name)?.id ?? name, name, kind })
   // Connections that are configured no more may still be up.
   for (const state of childrenOf(document.status, 'node_state'))
-    for (const { attributes } of childrenOf(within(state, 'lrm', 'lrm_resources'), 'lrm_resource'))
+    for (const { attributes } of eachChild(within(state, 'lrm', 'lrm_resources'), 'type="remote"'))
       if (
         attributes.id !== undefined &&
         connects(attributes) &&

@@ -3,7 +3,7 @@ import { elementsAt } from './elements.ts'
 
 /** Whether a resource connects to a remote node; the node has its name. */
 export function connects({ class: standard, provider, type }: Element['attributes']): boolean {
-  return [standard, provider, type].map(part => part?.toLowerCase()).join(':') === 'ocf:pacemaker:remote'
+  return type === 'remote' && provider === 'pacemaker' && standard === 'ocf'
 }
 
 /** Connections to guest nodes, which are only hinted at by `remote-node`. */

@@ -1,11 +1,11 @@
 import type { Operation, ResourceEntry } from '../../gen/policy/cib.ts'
 import type { Rule } from '../../gen/policy/values.ts'
 import { List, rec } from '../core/value.ts'
-import { readMs, readRole } from '../formats/cib/readings.ts'
-import { childrenOf, type Element, within } from '../formats/cib/xml.ts'
+import { readRole } from '../formats/cib/readings.ts'
+import { childrenOf, type Element, eachChild, within } from '../formats/cib/xml.ts'
 import { blocksOf, roomOf } from './blocks.ts'
 import { type Document, resolved } from './document.ts'
-import { make, valuesOf } from './records.ts'
+import { make, readingOf, valuesOf } from './records.ts'
 import { connects, pairIn } from './remotes.ts'
 
 const sorts = { primitive: 'Primitive', group: 'Group', clone: 'Clone', master: 'Clone', bundle: 'Bundle' } as const
@@ -26,7 +26,8 @@ export function resourcesOf(document: Document): readonly Configured[] {
     const at = all.length
     all.push({ element, entry: entryOf(document, element, sort, parent) })
     const members = element.children.flatMap(child => add(child, at) ?? [])
-    all[at] = { element, entry: make.resource({ ...(all[at] as Configured).entry, members: new List(members) }) }
+    if (members.length > 0)
+      all[at] = { element, entry: make.resource({ ...(all[at] as Configured).entry, members: new List(members) }) }
     return at
   }
   for (const child of document.resources) add(child, null)
@@ -41,7 +42,7 @@ type Lock = Readonly<Record<'#locked-to' | '#locked-since', string>>
 function locksIn({ status }: Document): ReadonlyMap<string, Lock> {
   const locks = new Map<string, Lock>()
   for (const state of childrenOf(status, 'node_state'))
-    for (const { attributes } of within(state, 'lrm', 'lrm_resources')?.children ?? []) {
+    for (const { attributes } of eachChild(within(state, 'lrm', 'lrm_resources'), 'shutdown-lock')) {
       const since = attributes['shutdown-lock'] ?? '0'
       if (since !== '0')
         locks.set(attributes.id ?? '', { '#locked-to': state.attributes.uname ?? '', '#locked-since': since })
@@ -77,9 +78,15 @@ function entryOf(
 ): ResourceEntry {
   const { id = '', class: standard = '', provider = '', type = '' } = element.attributes
   const meta = [...blocksOf(document, element, 'meta_attributes').items, ...roomOf(document, element)]
-  const promotable = make.block({ rule: always, values: valuesOf([['promotable', 'true']]) })
+
   return make.resource({
-    ...{ name: id, sort, parent, members: new List<number>([]), class: standard, provider, type },
+    name: id,
+    sort,
+    parent,
+    members: new List<number>([]),
+    class: standard,
+    provider,
+    type,
     meta: new List(element.name === 'master' ? [promotable, ...meta] : meta),
     operations: new List(operationsOf(document, element)),
   })
@@ -87,13 +94,17 @@ function entryOf(
 
 const always = rec({ kind: 'Known', holds: true }) as Rule
 
+const promotable = make.block({ rule: always, values: valuesOf([['promotable', 'true']]) })
+
 function operationsOf(document: Document, element: Element): Operation[] {
   const [holder] = childrenOf(element, 'operations')
   return childrenOf(holder && resolved(document, holder), 'op').map(op => {
     const { name = '', interval, role } = op.attributes
     return make.operation({
-      ...{ name, interval: Math.max(0, readMs(interval ?? '0') ?? 0), role: readRole(role) },
-      values: valuesOf(Object.entries(op.attributes)),
+      name,
+      interval: Math.max(0, readingOf(interval ?? '0').ms ?? 0),
+      role: readRole(role),
+      values: valuesOf(Object.entries(op.attributes).filter(([key]) => key !== 'id')),
       blocks: blocksOf(document, op, 'meta_attributes'),
     })
   })

@@ -1,3 +1,4 @@
+import { reasonsOf } from '../../gen/policy/preferences.ts'
 import type { Resource } from '../../gen/policy/state.ts'
 import type { Decision } from './decide.ts'
 import { longName } from './names.ts'
@@ -60,9 +61,11 @@ export function placementsOf({ work, input }: Decision, name: string): readonly 
       scores: Object.fromEntries(
         last.items.flatMap((score, host) => (score === null ? [] : [[nodeName(host), scoreText(score)]])),
       ),
-      reasons: work.reasons.items
-        .filter(reason => reason.resource === id)
-        .map(({ host, score, because }) => ({ node: nodeName(host), score: scoreText(score), because })),
+      reasons: reasonsOf(work, id).items.map(({ host, score, because }) => ({
+        node: nodeName(host),
+        score: scoreText(score),
+        because,
+      })),
     }
   })
 }

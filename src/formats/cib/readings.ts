@@ -4,8 +4,8 @@ const infinity = 1_000_000
 
 /** The whole number that a text begins with, as strtoll finds it. */
 export function readNumber(text: string): number | null {
-  const found = /^\s*([+-]?\d+)/.exec(text)
-  return found ? Number(found[1]) : null
+  const number = text === '' ? Number.NaN : Number.parseInt(text, 10)
+  return Number.isNaN(number) ? null : number
 }
 
 /** A decimal as thousandths, which are exact enough for rules. */

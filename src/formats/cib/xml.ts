@@ -1,6 +1,8 @@
 import { SaxesParser } from 'saxes'
 import type { Diagnostic } from '../../core/diagnostic.ts'
 
+import { PlainHistories, places } from './plain-histories.ts'
+
 /** An element as it stands in the text; line and column count from 1. Text between elements means nothing in a CIB. */
 export interface Element {
   readonly name: string
@@ -11,7 +13,13 @@ export interface Element {
 }
 
 /** More than any real cluster has; what lies beyond is refused before anything is made of it. */
-export const limits = { characters: 256 * 1024 * 1024, depth: 64, attributes: 256 }
+export const limits = { characters: 256 * 1024 * 1024, depth: 64, attributes: 256, elements: 1_500_000 }
+
+/** Below so many characters the parser is done before the patterns for histories are compiled. */
+const worthSkimming = 1_000_000
+
+/** Histories that are known to be well-formed, and become elements when somebody asks. */
+const unread = new WeakMap<Element, { readonly text: string; readonly read: () => Iterable<Element> }>()
 
 /** Stops the parser at the first mistake: what follows from a broken element says little. */
 class Refusal extends Error {
@@ -26,11 +34,19 @@ class Refusal extends Error {
 export function readXml(
   text: string,
   file: string,
+  skim = text.length >= worthSkimming,
 ): { readonly root: Element | undefined; readonly diagnostics: readonly Diagnostic[] } {
   const parser = new SaxesParser({ position: true, xmlns: false })
   const top: Element[] = []
   const open: Element[] = []
+  const histories = new PlainHistories(text)
   let attributes = 0
+  let elements = 0
+  let skipped = 0
+  const withinLimit = () => {
+    if (elements + histories.elements > limits.elements)
+      throw new Refusal('CB003', `there are more than ${limits.elements} elements`)
+  }
   parser.on('error', error => {
     throw new Refusal('CB001', error.message.replace(/^\d+:\d+: /, ''))
   })
@@ -39,6 +55,8 @@ export function readXml(
   })
   parser.on('opentagstart', ({ name }) => {
     attributes = 0
+    elements++
+    withinLimit()
     if (open.length >= limits.depth) throw new Refusal('CB003', `elements are nested deeper than ${limits.depth}`)
     const column = Math.max(1, parser.column - name.length - 1)
     const element: Element = { name, attributes: {}, children: [], line: parser.line, column }
@@ -54,19 +72,55 @@ export function readXml(
   })
   parser.on('closetag', () => void open.pop())
   const refuse = (code: string, message: string) => {
-    const start = Math.min(parser.position, text.length)
+    const start = Math.min(parser.position + skipped, text.length)
     const span = { start, end: start, line: parser.line, column: parser.column + 1 }
     return { root: undefined, diagnostics: [{ severity: 'error', code, message, file, span } as const] }
   }
   if (text.length > limits.characters)
     return refuse('CB003', `the file is larger than ${limits.characters / 1024 / 1024} MiB`)
   try {
-    parser.write(text).close()
+    let at = 0
+    for (const { 0: tag, index } of skim ? text.matchAll(/<lrm_resources>/g) : []) {
+      parser.write(text.slice(at, index))
+      const depth = open.length
+      parser.write(tag)
+      at = index + tag.length
+      // In a comment the tag opens nothing.
+      if (open.length === depth || open.length + 2 > limits.depth) continue
+      const end = histories.end(at)
+      withinLimit()
+      const [from, start] = [at, { line: parser.line, column: parser.column + 1 }]
+      if (end > from) defer(open.at(-1) as Element, text.slice(from, end), () => histories.read(from, end, start))
+      const { line, column } = places(text, from, end, start)(end)
+      Object.assign(parser, { line, column: column - 1 })
+      skipped += end - from
+      at = end
+    }
+    parser.write(text.slice(at)).close()
   } catch (error) {
     if (error instanceof Refusal) return refuse(error.code, error.message)
     throw error
   }
   return { root: top[0], diagnostics: [] }
+}
+
+function defer(element: Element, text: string, read: () => Iterable<Element>): void {
+  let children: Element[] | undefined
+  unread.set(element, { text, read })
+  Object.defineProperty(element, 'children', {
+    get: () => {
+      unread.delete(element)
+      children ??= [...read()]
+      return children
+    },
+  })
+}
+
+/** The children one by one, so that long histories are never in memory as a whole; none if none of them has the word that is `sought`. */
+export function eachChild(element: Element | undefined, sought = ''): Iterable<Element> {
+  const deferred = element && unread.get(element)
+  if (!deferred) return element?.children ?? []
+  return deferred.text.includes(sought) ? deferred.read() : []
 }
 
 export function childrenOf(element: Element | undefined, name: string): readonly Element[] {

@@ -1,0 +1,157 @@
+import type { Element } from './xml.ts'
+
+/**
+ * Histories as Pacemaker writes them, which are nearly all of a large CIB: `lrm_resource` elements with empty `lrm_rsc_op` in them, one
+ * blank between attributes, and printable ASCII without entities in double quotes. Tags with the same attributes are matched by one
+ * pattern, ten times as fast as a parser for all of XML reads them. Whatever is written otherwise is left to that parser.
+ */
+export class PlainHistories {
+  readonly #text: string
+  readonly #resources = new Tags('lrm_resource')
+  readonly #operations = new Tags('lrm_rsc_op')
+  constructor(text: string) {
+    this.#text = text
+  }
+
+  /** How many elements `end` has passed over. */
+  get elements(): number {
+    return this.#resources.count + this.#operations.count
+  }
+
+  /** Where the plain histories that begin here end. */
+  end(from: number): number {
+    for (let at = from; ; ) {
+      const next = this.#behindResource(at)
+      if (next < 0) return at
+      at = next
+    }
+  }
+
+  /** The elements of a stretch that is known to be plain. */
+  *read(from: number, upTo: number, start: Place): Generator<Element> {
+    const text = this.#text
+    const placeOf = places(text, from, upTo, start)
+    const element = (tags: Tags, at: number): Element => {
+      const { line, column } = placeOf(at)
+      return { name: tags.name, attributes: tags.attributesAt(text, at), children: [], line, column }
+    }
+    for (let at = from; at < upTo; ) {
+      const resource = element(this.#resources, behindBlanks(text, at))
+      at = this.#resources.end
+      if (!isEmpty(text, at)) {
+        for (at = behindBlanks(text, at); text[at + 1] !== '/'; at = behindBlanks(text, this.#operations.end))
+          resource.children.push(element(this.#operations, at))
+        at += closing.length
+      }
+      yield resource
+    }
+  }
+
+  /** -1 where there is no plain one. */
+  #behindResource(from: number): number {
+    const text = this.#text
+    if (!this.#resources.standsAt(text, behindBlanks(text, from))) return -1
+    if (isEmpty(text, this.#resources.end)) return this.#resources.end
+    let at = behindBlanks(text, this.#resources.end)
+    while (text[at + 1] !== '/' && this.#operations.standsAt(text, at) && isEmpty(text, this.#operations.end))
+      at = behindBlanks(text, this.#operations.end)
+    return text.startsWith(closing, at) ? at + closing.length : -1
+  }
+}
+
+const closing = '</lrm_resource>'
+
+type Place = Pick<Element, 'line' | 'column'>
+
+/** The places of offsets in a stretch, asked for in rising order. */
+export function places(text: string, from: number, upTo: number, start: Place): (offset: number) => Place {
+  const stretch = text.slice(from, upTo)
+  let line = start.line
+  let lineBegins = 1 - start.column
+  let lineEnds = stretch.indexOf('\n')
+  return offset => {
+    for (; lineEnds >= 0 && lineEnds < offset - from; line++) {
+      lineBegins = lineEnds + 1
+      lineEnds = stretch.indexOf('\n', lineBegins)
+    }
+    return { line, column: offset - from - lineBegins + 1 }
+  }
+}
+
+function behindBlanks(text: string, from: number): number {
+  let at = from
+  while (text[at] === ' ' || text[at] === '\n' || text[at] === '\t' || (text[at] === '\r' && text[at + 1] === '\n'))
+    at++
+  return at
+}
+
+function isEmpty(text: string, behindTag: number): boolean {
+  return text[behindTag - 2] === '/'
+}
+
+/** Tags with the same attributes in the same order. */
+interface Form {
+  readonly pattern: RegExp
+  readonly attributes: (found: RegExpExecArray) => Element['attributes']
+}
+
+const value = '[^\\0-\\x1f"&<\\x7f-\\uffff]*'
+const mostForms = 32
+
+/** The tags of one element, in the forms that were seen so far. */
+class Tags {
+  readonly name: string
+  /** Behind the tag that was matched last. */
+  end = 0
+  count = 0
+  readonly #any: RegExp
+  readonly #forms: Form[] = []
+  constructor(name: string) {
+    this.name = name
+    this.#any = new RegExp(`<${name}(?: [a-z][\\w-]{0,40}="${value}"){1,40}/?>`, 'y')
+  }
+
+  standsAt(text: string, at: number): boolean {
+    const forms = this.#forms
+    for (let i = 0; i < forms.length; i++) {
+      const form = forms[i] as Form
+      form.pattern.lastIndex = at
+      if (!form.pattern.test(text)) continue
+      this.end = form.pattern.lastIndex
+      this.count++
+      // What is frequent comes to be tried first.
+      if (i > 0) forms.splice(i - 1, 2, form, forms[i - 1] as Form)
+      return true
+    }
+    return this.#learn(text, at) && this.standsAt(text, at)
+  }
+
+  attributesAt(text: string, at: number): Element['attributes'] {
+    for (const { pattern, attributes } of this.#forms) {
+      pattern.lastIndex = at
+      const found = pattern.exec(text)
+      if (!found) continue
+      this.end = pattern.lastIndex
+      return attributes(found)
+    }
+    throw new TypeError(`no plain ${this.name} at ${at}`)
+  }
+
+  #learn(text: string, at: number): boolean {
+    this.#any.lastIndex = at
+    const tag = this.#forms.length < mostForms ? this.#any.exec(text)?.[0] : undefined
+    if (tag === undefined) return false
+    const names = [...tag.matchAll(/ ([\w-]+)="[^"]*"/g)].map(found => found[1] as string)
+    if (new Set(names).size < names.length) return false
+    const blank = Object.fromEntries(names.map(name => [name, '']))
+    this.#forms.push({
+      pattern: new RegExp(`<${this.name}${names.map(name => ` ${name}="(${value})"`).join('')}/?>`, 'y'),
+      attributes: found => {
+        const attributes = { ...blank }
+        for (let i = 0; i < names.length; i++) attributes[names[i] as string] = found[i + 1] as string
+        return attributes
+      },
+    })
+    return true
+  }
+}
