@@ -57,6 +57,8 @@ export function episodes(): {
   let unsettled: Episode | undefined
   /** What corosync said last. */
   let said: string | undefined
+  /** The part of a list of members that has been read. */
+  let named: readonly NodeId[] = []
 
   function next(): void {
     if (now.ring || now.signs.length > 0 || now.members) done.push(now)
@@ -92,6 +94,7 @@ export function episodes(): {
   /** What is told of a ring belongs to the last one, also when the next signs have come before it. */
   function take(what: Happening, told: Told): void {
     const of = now.ring ? now : (unsettled ?? now)
+    if (what.kind !== 'members') named = []
     switch (what.kind) {
       case 'members': {
         if (what.begins) {
@@ -99,7 +102,11 @@ export function episodes(): {
           unsettled = undefined
         }
         const mine = what.begins ? now : of
-        mine.members = [...what.nodes].sort((a, b) => a - b)
+        // A long list goes on in the next line, and one that was cut off does not tell who is together.
+        named = union(named, what.nodes)
+        const whole = [what.nodes, named].find(list => list.length === what.count)
+        if (whole) mine.members = union([], whole)
+        if (whole || named.length > what.count) named = []
         if (!what.begins && mine.ring) mine.settled = true
         break
       }

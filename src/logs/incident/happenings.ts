@@ -25,8 +25,8 @@ export type Happening =
     }
   /** Who left without a word. */
   | { readonly kind: 'failed'; readonly nodes: readonly NodeId[] }
-  /** `begins`: services are about to be synchronised with them. */
-  | { readonly kind: 'members'; readonly nodes: readonly NodeId[]; readonly begins: boolean }
+  /** `begins`: services are about to be synchronised with them. Of `count` members a line may name only some. */
+  | { readonly kind: 'members'; readonly count: number; readonly nodes: readonly NodeId[]; readonly begins: boolean }
   | { readonly kind: 'came'; readonly nodes: readonly NodeId[] }
   | { readonly kind: 'gone'; readonly nodes: readonly NodeId[] }
   | { readonly kind: 'quorum'; readonly has: boolean }
@@ -91,8 +91,8 @@ const readings: readonly Reading[] = [
   ['KNET', /(?:[Cc]rypto|decrypt|[Dd]igest).*(?:fail|invalid|not match)/, () => ({ kind: 'strange' })],
   [
     'QUORUM',
-    /^(Sync m|M)embers\[\d+\]:((?: \d+)+)/,
-    ([how, nodes]) => ({ kind: 'members', nodes: idsIn(nodes), begins: how !== 'M' }),
+    /^(Sync m|M)embers\[(\d+)\]:((?: \d+)+)/,
+    ([how, count, nodes]) => ({ kind: 'members', nodes: idsIn(nodes), count: Number(count), begins: how !== 'M' }),
   ],
   ['QUORUM', /^Sync joined\[\d+\]:((?: \d+)+)/, ([nodes]) => ({ kind: 'came', nodes: idsIn(nodes) })],
   ['QUORUM', /^Sync left\[\d+\]:((?: \d+)+)/, ([nodes]) => ({ kind: 'gone', nodes: idsIn(nodes) })],

@@ -201,3 +201,16 @@ What to look at:
     expect(events.length).toBeLessThan(5_000)
   })
 })
+
+test.each([
+  ['a list of members that is cut off', ['Members[12]: 1 2'], 'nodes 8 and 9 left'],
+  ['one over two lines', ['Members[3]: 1 2', 'Members[3]: 3'], /nodes 1, 2 and 3 are together; .* is not lost$/],
+  ['a minority whose past is not told', ['Members[1]: 1'], /1 of 3 stay, and this log does not tell whether/],
+])('no more is told than the lines say: %s', async (_, lists, text) => {
+  const lines = [
+    '[TOTEM ] A new membership (1.d) was formed. Members left: 8 9',
+    ...lists.map(one => `[QUORUM] ${one}`),
+  ]
+  const { events } = await incident({ alpha: lines.map(one => `10:00:00 ${one}`).join('\n') })
+  expect(events[0]?.text).toEqual(typeof text === 'string' ? text : expect.stringMatching(text))
+})

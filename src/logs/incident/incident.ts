@@ -174,7 +174,9 @@ function timeOf(told: Told | undefined): Pick<IncidentEvent, 'time' | 'at'> {
 }
 
 function ringEvent(parts: readonly Part[]): IncidentEvent[] {
-  const telling = parts.filter(({ episode }) => episode.ring ?? (episode.left.length > 0 || episode.joined.length > 0))
+  const telling = parts.filter(
+    ({ episode }) => episode.ring ?? episode.members ?? (episode.left.length > 0 || episode.joined.length > 0),
+  )
   const [first] = telling
   if (!first) return []
   const { episode } = first
@@ -221,5 +223,7 @@ function sayQuorum({ episode, before, quorate }: Part, members: readonly NodeId[
   if (!episode.settled || episode.left.length === 0 || !members) return ''
   if (quorate === false) return 'still without quorum'
   const all = new Set([...before, ...members, ...episode.left])
-  return `${members.length} of ${all.size} stay, and quorum is not lost`
+  // corosync tells only changes of quorum: a minority may have had none before the log begins.
+  const unknown = quorate === undefined && 2 * members.length < all.size
+  return `${members.length} of ${all.size} stay, and ${unknown ? 'this log does not tell whether they have quorum' : 'quorum is not lost'}`
 }

@@ -41,7 +41,14 @@ function missedToken(part: Part): Statement[] {
     )
   if (!episode.ring)
     return !part.next ? [{ text: 'The log ends before it tells who was lost.', told: toldBy(late) }] : []
-  if (episode.joined.length > 0 || !episode.members || episode.ring.name === undefined) return []
+  if (episode.joined.length > 0 || !episode.members) return []
+  if (episode.ring.name === undefined)
+    return [
+      {
+        text: `The token was lost, and ${nodes(episode.members)} went on. This version of corosync does not tell who left, or why.`,
+        told: toldBy(late),
+      },
+    ]
   return [
     {
       text: 'The token was missed, and yet nobody left: for a moment the network or a machine stood still for longer than the timeout.',
@@ -103,9 +110,11 @@ function packets(part: Part): Statement[] {
   ]
 }
 
-function unsynchronised({ episode, next }: Part): Statement[] {
+function unsynchronised({ episode, previous, next }: Part): Statement[] {
   const { ring, ready, settled, end } = episode
   if (!ring?.name || ready || settled || next) return []
+  // An excerpt that lacks these lines after the ring before has been filtered.
+  if (previous?.ring && !previous.ready && !previous.settled && !episode.members) return []
   const waited = ring.told.at !== undefined && end?.at !== undefined ? end.at - ring.told.at : 0
   const how =
     waited > patience
