@@ -125,6 +125,17 @@ export class RealMember extends Process implements Member {
   reload(): Promise<boolean> {
     return this.#ask('corosync-cfgtool', '-R')
   }
+  /** The values below a key, as corosync-cmapctl prints them. */
+  values(prefix: string): ReadonlyMap<string, string> {
+    const args = ['-t', String(this.child?.pid), '-n', '-m', 'corosync-cmapctl', prefix]
+    const text = execFileSync('nsenter', args, { timeout: 10_000, encoding: 'utf8' })
+    return new Map(
+      [...text.matchAll(/^(\S+) \(\w+\) = (.*)$/gm)].map(([, key = '', value = '']) => [
+        key.slice(prefix.length),
+        value,
+      ]),
+    )
+  }
   /** Whether a tool on this node did it. */
   async #ask(...command: readonly string[]): Promise<boolean> {
     try {

@@ -3,6 +3,8 @@ export interface Case {
   readonly nodes: number
   readonly quorum: readonly string[]
   readonly votes?: readonly string[]
+  /** Timers of the section `totem`: what they come to is compared as well. */
+  readonly totem?: readonly string[]
 }
 
 const tieBreaker = (value: string): Case => ({
@@ -60,10 +62,18 @@ export const cases: readonly Case[] = [
   { nodes: 2, quorum: ['device {', 'model: net', 'master_wins: 2', '}', 'wait_for_all: 1'] },
   { nodes: 3, quorum: ['expected_votes: 5', 'expected_votes: 3'] },
   { nodes: 3, quorum: ['provider: corosync_votequorum'] },
+  ...[
+    [],
+    ['token: 0', 'consensus: 0', 'join: 0', 'merge: 0', 'hold: 0', 'token_retransmit: 0'],
+    ['window_size: 0', 'max_messages: 0', 'miss_count_const: 0', 'fail_recv_const: 0', 'seqno_unchanged_const: 0'],
+    ['token: 1001', 'token_coefficient: 33', 'token_retransmits_before_loss_const: 10'],
+    ['token: 700', 'token: 900', 'token_coefficient: 0', 'token_retransmit: 111'],
+    ['token_retransmits_before_loss_const: 0', 'consensus: 9000', 'hold: 50'],
+  ].map(totem => ({ nodes: 5, quorum: [], totem })),
 ]
 
 /** One line for a person. */
-export function nameOf({ nodes, quorum, votes }: Case): string {
-  const given = [...quorum, ...(votes ? [`quorum_votes: ${votes.join(' and ')}`] : [])]
+export function nameOf({ nodes, quorum, votes, totem = [] }: Case): string {
+  const given = [...totem, ...quorum, ...(votes ? [`quorum_votes: ${votes.join(' and ')}`] : [])]
   return `${nodes} nodes, ${given.join(' ') || 'no option'}`
 }

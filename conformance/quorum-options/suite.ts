@@ -46,20 +46,38 @@ export async function quorumOptions(_: SuiteOptions): Promise<SuiteResult> {
 }
 
 /** The node that runs has the id 2; the others are never there. */
-function confOf({ nodes, quorum, votes = [] }: Case, address: string): string {
+function confOf(
+  { nodes, quorum, votes = [], totem = ['token: 300', 'token_coefficient: 0'] }: Case,
+  address: string,
+): string {
   const list = Array.from({ length: nodes }, (_, i) => {
     const id = i + 1
     const own = votes[i] === undefined ? '' : `    quorum_votes: ${votes[i]}\n`
     return `  node {\n    ring0_addr: ${id === 2 ? address : `10.99.${id}.2`}\n    nodeid: ${id}\n${own}  }\n`
   })
   return [
-    'totem {\n  version: 2\n  transport: udpu\n  token: 300\n  token_coefficient: 0\n  crypto_cipher: none\n  crypto_hash: none\n}\n',
+    `totem {\n  version: 2\n  transport: udpu\n  ${totem.join('\n  ')}\n  crypto_cipher: none\n  crypto_hash: none\n}\n`,
     `nodelist {\n${list.join('')}}\n`,
     `quorum {\n  provider: corosync_votequorum\n${quorum.map(line => `  ${line}\n`).join('')}}\n`,
     'system {\n  sched_rr: no\n}\n',
     'logging {\n  to_stderr: no\n  to_syslog: no\n  to_logfile: yes\n  logfile: /var/log/corosync/corosync.log\n  debug: on\n}\n',
   ].join('')
 }
+
+/** By corosync's names, and by the reader's. */
+const timers = Object.entries({
+  token: 'token',
+  token_retransmit: 'tokenRetransmit',
+  hold: 'hold',
+  join: 'join',
+  consensus: 'consensus',
+  merge: 'merge',
+  window_size: 'windowSize',
+  max_messages: 'maxMessages',
+  miss_count_const: 'missCountConst',
+  fail_recv_const: 'failRecvConst',
+  seqno_unchanged_const: 'seqnoUnchangedConst',
+} as const)
 
 const refused = 'does not start'
 
@@ -81,7 +99,11 @@ async function daemon(text: string, network: Network, slot: number, folder: stri
       if (seen && seen.members.length > 0) {
         // The list stands nowhere but in the log. No node has the id 0.
         const listed = [...member.log().matchAll(/ATB nodelist\[\d+\] = (-?\d+)/g)].map(([, id]) => Number(id) >>> 0)
-        return shown({ ...seen, listed: listed.filter(id => id > 0) })
+        const values = member.values('runtime.config.totem.')
+        return [
+          shown({ ...seen, listed: listed.filter(id => id > 0) }),
+          ...timers.map(([key]) => `${key} ${values.get(key)}`),
+        ].join(', ')
       }
       if (Date.now() > until) return 'does not answer'
     }
@@ -99,7 +121,10 @@ async function muster(text: string): Promise<string> {
   const cluster = quorumCluster()
   cluster.start(2, node, true)
   const { autoTieBreaker, autoTieBreakerNode: chosen } = conf.quorum
-  return shown({ ...cluster.see(2), listed: autoTieBreaker && typeof chosen !== 'string' ? chosen : [] })
+  const listed = autoTieBreaker && typeof chosen !== 'string' ? chosen : []
+  return [shown({ ...cluster.see(2), listed }), ...timers.map(([key, field]) => `${key} ${conf.totem[field]}`)].join(
+    ', ',
+  )
 }
 
 interface Shown {

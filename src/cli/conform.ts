@@ -74,6 +74,11 @@ async function judge(
     return 4
   }
   const foreign = kind === 'trace' && !options.json ? files.find(file => notJudged(file) !== undefined) : undefined
+  const empty = files.find(file => nameOf(file) !== file && headOf(file, 1).length === 0)
+  if (empty !== undefined && !options.json) {
+    process.stdout.write(`undetermined: nothing came through ${nameOf(empty)}\n`)
+    return exitCodes.undetermined
+  }
   if (foreign !== undefined) {
     process.stdout.write(`undetermined: ${nameOf(foreign)} is ${notJudged(foreign)}\n`)
     return exitCodes.undetermined

@@ -21,7 +21,7 @@ export function otherKind(file: string): string | undefined {
   if (isCapture(bytes)) return 'a packet capture: muster conform judges it'
   if (isPacked(bytes)) return packed
   if (encodingOf(bytes) !== 'bytes') return 'a text in UTF-16, which corosync does not read: save it as UTF-8'
-  if (bytes.includes(13) && !bytes.includes(10))
+  if (bytes.includes(13) && !bytes.includes(10) && !bytes.includes(0))
     return 'one single line for corosync: its lines end with a carriage return, and a line feed is missing'
   const text = bytes.toString('utf8').replace(/^\uFEFF/, '')
   if (/^\s*<(\?xml|!--|[a-z])/i.test(text))

@@ -64,7 +64,9 @@ function placeOf({ meaning, remedy }: ConfFinding, { spans }: CorosyncConf): Spa
 
 /** What it says otherwise than the first file of the same cluster among those before it. */
 export function compared(one: Told, before: readonly Told[]): Told {
-  const found = before.flatMap(other => differences(other.conf, one.conf) ?? []).slice(0, mostDifferences)
+  const found = before
+    .flatMap(other => differences(other.conf, one.conf, [other.text, one.text]) ?? [])
+    .slice(0, mostDifferences)
   if (found.length === 0) return one
   const findings = [...one.check.findings, ...found].sort(graver)
   return { ...one, check: { ...one.check, verdict: 'violated', findings } }

@@ -1,22 +1,33 @@
+import type { Span } from '../../core/diagnostic.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
+import { writtenIn } from './differ-written.ts'
 import { type ConfFinding, faultsIn } from './finding.ts'
 
 /**
  * What two files of one cluster say otherwise, on the lines of the second; `undefined` when they are of two clusters. They
  * are of one when the name of the cluster is the same and some node has the same id and address in both. Logging is
- * each node's own.
+ * each node's own. `texts` are those of both files.
  */
-export function differences(first: CorosyncConf, second: CorosyncConf): readonly ConfFinding[] | undefined {
+export function differences(
+  first: CorosyncConf,
+  second: CorosyncConf,
+  texts: readonly [string, string] = ['', ''],
+): readonly ConfFinding[] | undefined {
   const known = new Set(first.nodes.map(node => `${node.id} ${node.address}`))
   const together = second.nodes.some(node => known.has(`${node.id} ${node.address}`))
   if (!together || first.totem.clusterName !== second.totem.clusterName) return undefined
-  const [before, after] = [valuesOf(first), valuesOf(second)]
+  const [before, after] = [valuesOf(first, texts[0]), valuesOf(second, texts[1])]
   const names = [...new Set([...before.keys(), ...after.keys()])]
   return names.flatMap(name => {
     const [was, is] = [before.get(name), after.get(name)]
     if (was?.value === is?.value) return []
     const key = is?.key ?? was?.key ?? name
-    const at = second.spans.get(key) ?? second.spans.get('quorum.provider')
+    const isVersion = name === 'totem.config_version'
+    const outcome =
+      isVersion && was && is
+        ? 'corosync ends on a node that joins others with a higher version'
+        : 'nodes of one cluster that are configured otherwise decide otherwise'
+    const at = is?.at ?? second.spans.get(key) ?? second.spans.get('quorum.provider')
     const finding: ConfFinding = {
       ...{
         property: `differing-${name.replaceAll(' ', '-')}`,
@@ -24,8 +35,8 @@ export function differences(first: CorosyncConf, second: CorosyncConf): readonly
         schedule: [],
         ...(at && { at }),
       },
-      severity: name.startsWith('totem.') ? 'warning' : 'error',
-      meaning: `${name} is ${is?.value ?? 'not there'} here and ${was?.value ?? 'not there'} in ${first.file}: nodes of one cluster that are configured otherwise decide otherwise.`,
+      severity: name.startsWith('totem.') && !isVersion ? 'warning' : 'error',
+      meaning: `${name} is ${is?.value ?? 'not there'} here and ${was?.value ?? 'not there'} in ${first.file}: ${outcome}.`,
       remedy: 'Copy one file to every node.',
     }
     return [finding]
@@ -36,10 +47,11 @@ interface Valued {
   readonly value: string
   /** Of `CorosyncConf.spans`. */
   readonly key: string
+  readonly at?: Span
 }
 
 /** Everything that decides, by a name that is the same in every file: nodes go by their ids, not by their places. */
-function valuesOf({ totem, quorum, nodes }: CorosyncConf): Map<string, Valued> {
+function valuesOf({ totem, quorum, nodes }: CorosyncConf, text: string): Map<string, Valued> {
   const found = new Map<string, Valued>()
   const add = (name: string, value: unknown, key = name) => {
     if (value !== undefined) found.set(name, { value: shown(value), key })
@@ -56,6 +68,8 @@ function valuesOf({ totem, quorum, nodes }: CorosyncConf): Map<string, Valued> {
     add(`the address of ${of}`, node.address, `nodelist.node.${i}.ring0_addr`)
     add(`the votes of ${of}`, node.votes, `nodelist.node.${i}.quorum_votes`)
   }
+  for (const [key, { value, valueSpan }] of writtenIn(text))
+    if (!found.has(key)) found.set(key, { value: shown(value), key, at: valueSpan })
   return found
 }
 

@@ -138,6 +138,13 @@ describe('files of one cluster', () => {
     expect(differences(read(a), read(a.replace('version: 2', 'version: 2\n  cluster_name: y')))).toBeUndefined()
   })
 
+  it('are held to the same config_version, which Muster does not use', () => {
+    const version = (n: number) => textOf(2, []).replace('version: 2', `version: 2\n  config_version: ${n}`)
+    expect(differences(read(version(1)), read(version(2)), [version(1), version(2)])).toMatchObject([
+      { property: 'differing-totem.config_version', severity: 'error', at: { line: 3 } },
+    ])
+  })
+
   it('do not have to list their nodes in one order', () => {
     const [first = '', second = ''] = textOf(2, []).match(/ {2}node \{[^}]*\}\n/g) ?? []
     expect(differences(read(textOf(2, [])), read(textOf(2, []).replace(first + second, second + first)))).toEqual([])

@@ -1,7 +1,7 @@
 import type { Survival } from './survival.ts'
 
 /** In the words of somebody who asks what the cluster survives. */
-export function survivalText({ nodes, without, stopsWithout, inTurn, halves, starts }: Survival): string[] {
+export function survivalText({ nodes, without, stopsWithout, inTurn, halves, starts, device }: Survival): string[] {
   if (nodes === 1) return ['one node: it is the cluster, and goes on as long as it runs']
   const some = (count: number) => `any ${count} of its ${nodes} nodes`
   const goes = without === 0 ? 'does not always go on without a node' : `goes on without ${some(without)}`
@@ -21,7 +21,7 @@ export function survivalText({ nodes, without, stopsWithout, inTurn, halves, sta
       one: halves.with === undefined ? 'one goes on' : `the one with node ${halves.with} goes on`,
     }[halves.going]
   return [
-    `${losses.join('; ')}${inTurn === undefined ? '' : `; lost one after the other, ${inTurn} may go`}`,
+    `${device ? 'with the votes of the quorum device it ' : ''}${losses.join('; ')}${inTurn === undefined ? '' : `; lost one after the other, ${inTurn} may go`}`,
     ...(parted ? [`split ${half}|${half}: ${parted}`] : []),
     starts === undefined
       ? 'after an outage it does not start, even with all nodes'

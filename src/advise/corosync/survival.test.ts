@@ -63,8 +63,12 @@ test.each([
   expect(await told(nodes, options)).toEqual(lines)
 })
 
-test('nothing is said where a quorum device or nobody counts votes', async () => {
-  await expect(
-    told(4, 'device {\n model: net\n votes: 1\n net {\n host: 127.0.0.9\n algorithm: ffsplit\n }\n }'),
-  ).rejects.toThrow()
+test('a quorum device lets one half go on', async () => {
+  expect(
+    await told(4, 'device {\n model: net\n votes: 1\n net {\n host: 127.0.0.9\n algorithm: ffsplit\n }\n }'),
+  ).toEqual([
+    'with the votes of the quorum device it goes on without any 2 of its 4 nodes; stops when 3 are lost at once',
+    'split 2|2: one goes on',
+    'after an outage it starts with any 2 of 4',
+  ])
 })

@@ -1,6 +1,8 @@
+import { HearShape, MetShape, SayShape } from '../../../gen/models/conf-device.ts'
 import { DeliverShape, MulticastShape, RegularShape } from '../../../gen/types.ts'
 import type { NodeId } from '../../core/machine.ts'
 import type { Node } from '../../core/stack.ts'
+import { rec } from '../../core/value.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 import { configureNode, machineConfigs, type Promises } from '../../runtime/control/configure.ts'
 import { createSim, type Sim } from '../../runtime/simulated/sim.ts'
@@ -9,6 +11,8 @@ import { generatedMachines } from '../../specs/load.ts'
 /** What a cluster with this configuration survives: seen by letting it happen, not by a formula. */
 export interface Survival {
   readonly nodes: number
+  /** All this holds while a quorum device votes for those who are left; of two halves for one. */
+  readonly device?: true
   /** It goes on when any so many nodes are lost at once. */
   readonly without: number
   /** It stops whenever so many are lost at once; absent when the last node goes on alone. */
@@ -28,23 +32,16 @@ const mostNumbers = 32
 /** Sets of nodes that differ, at most: each is tried. */
 const mostChoices = 600
 
-/** Nothing for a cluster that does not start or whose votes nobody counts, one with a quorum device, and a very large or mixed one. */
+/** Nothing for a cluster that does not start or whose votes nobody counts, and a very large or mixed one. */
 export async function survivalOf(conf: CorosyncConf, promises: Promises = 'Corosync31'): Promise<Survival | undefined> {
   const { nodes, quorum } = conf
-  if (quorum.provider === undefined || quorum.device || nodes.length > mostNodes) return undefined
-  const machine = (await generatedMachines(['Votequorum'])).get('Votequorum')
-  if (!machine) return undefined
+  if (quorum.provider === undefined || nodes.length > mostNodes) return undefined
   const ids = nodes.map(node => node.id).sort((a, b) => a - b)
   const kinds = kindsOf(conf, ids)
   if (kinds.reduce((sets, kind) => sets * (kind.length + 1), 1) > mostChoices) return undefined
-  const voters: Node[] = []
-  for (const id of ids) {
-    const made = configureNode({ name: 'Voting', machines: [machine] }, id, machineConfigs(conf, 'AtOnce', promises))
-    // corosync does not start with it: a finding says why.
-    if ('refused' in made) return undefined
-    voters.push(made.node)
-  }
-  const play = <T>(what: (sim: Sim) => T): T => what(together(voters))
+  const voters = await votersOf(conf, ids, promises)
+  if (!voters) return undefined
+  const play = <T>(what: (sim: Sim) => T): T => what(together(voters, quorum.device !== undefined))
   const all = (count: number, goesOn: (some: readonly NodeId[]) => boolean) => choices(kinds, count).map(goesOn)
 
   const lost = (some: readonly NodeId[]) =>
@@ -67,14 +64,39 @@ export async function survivalOf(conf: CorosyncConf, promises: Promises = 'Coros
       return acts(sim, ids)
     })
   const starts = last(1, ids.length, count => !all(count, started).every(Boolean)) + 1
-  const halves = ids.length % 2 === 0 ? halvesOf(ids, kinds, play) : undefined
+  const chooses = quorum.device !== undefined && quorum.device.algorithm !== 'test'
+  const halves = ids.length % 2 === 0 ? halvesOf(ids, kinds, play, chooses) : undefined
   return {
     ...{ nodes: ids.length, without },
     ...(stopsWithout < ids.length && { stopsWithout }),
     ...(inTurn > without && { inTurn }),
     ...(halves && { halves }),
+    ...(quorum.device && { device: true }),
     ...(starts <= ids.length && { starts }),
   }
+}
+
+async function votersOf(conf: CorosyncConf, ids: readonly NodeId[], promises: Promises): Promise<Node[] | undefined> {
+  const names = conf.quorum.device ? ['DeviceClient', 'Votequorum'] : ['Votequorum']
+  const machines = [...(await generatedMachines(names)).values()]
+  if (machines.length < names.length) return undefined
+  const configs = {
+    Votequorum: { ...machineConfigs(conf, 'AtOnce', promises).Votequorum, steadyDevice: true },
+    // The device has an id that no node has. It is no party to the network here, and votes for all who have not lost it.
+    DeviceClient: {
+      arbiter: [0, ...ids].map(id => id + 1).find(id => !ids.includes(id)) as NodeId,
+      everywhere: true,
+      all: 0,
+    },
+  }
+  const voters: Node[] = []
+  for (const id of ids) {
+    const made = configureNode({ name: 'Voting', machines }, id, configs)
+    // corosync does not start with it: a finding says why.
+    if ('refused' in made) return undefined
+    voters.push(made.node)
+  }
+  return voters
 }
 
 /** Up to which of these it holds, or the number before them. Of many, what holds for one is taken to hold for those below. */
@@ -90,17 +112,24 @@ function last(from: number, to: number, holds: (count: number) => boolean): numb
 
 type Play = <T>(what: (sim: Sim) => T) => T
 
-function halvesOf(ids: readonly NodeId[], kinds: readonly (readonly NodeId[])[], play: Play): Survival['halves'] {
+function halvesOf(
+  ids: readonly NodeId[],
+  kinds: readonly (readonly NodeId[])[],
+  play: Play,
+  deviceChooses: boolean,
+): Survival['halves'] {
   const parts = choices(kinds, ids.length / 2).map(one => {
     const other = ids.filter(id => !one.includes(id))
     return play(sim => {
       sim.reach.split([one, other])
       sim.reconnected()
+      if (deviceChooses) for (const id of other) sim.hear(id, rec({ kind: 'LoseArbiter' }))
       return { one, other, on: [one, other].filter(part => acts(sim, part)) }
     })
   })
   if (parts.some(({ on }) => on.length > 1)) return { going: 'both' }
   if (parts.some(({ on }) => on.length === 0)) return { going: 'neither' }
+  if (deviceChooses) return { going: 'one' }
   // The node that every half that goes on has.
   const decider = ids.find(id => parts.every(({ on }) => on[0]?.includes(id)))
   return { going: 'one', ...(decider !== undefined && { with: decider }) }
@@ -122,8 +151,10 @@ function longestWay(ids: readonly NodeId[], apart: number, play: Play): number {
 }
 
 /** All nodes are up and have one view. */
-function together(nodes: readonly Node[]): Sim {
-  const signals = { installed: RegularShape, multicast: MulticastShape, deliver: DeliverShape }
+function together(nodes: readonly Node[], device: boolean): Sim {
+  const signals = device
+    ? { installed: MetShape, multicast: SayShape, deliver: HearShape }
+    : { installed: RegularShape, multicast: MulticastShape, deliver: DeliverShape }
   const sim = createSim({ nodes, seed: 1, world: { kind: 'views', signals } })
   boot(
     sim,
@@ -141,7 +172,7 @@ function boot(sim: Sim, some: readonly NodeId[]): void {
 }
 
 function acts(sim: Sim, some: readonly NodeId[]): boolean {
-  return some.some(id => sim.up(id) && (sim.state(id)[0] as unknown as { quorate: boolean }).quorate)
+  return some.some(id => sim.up(id) && (sim.state(id).at(-1) as unknown as { quorate: boolean }).quorate)
 }
 
 /** Nodes that no option tells apart. */

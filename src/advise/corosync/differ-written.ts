@@ -1,0 +1,28 @@
+import { type ConfKey, type ConfSection, parseConf } from '../../formats/conf-tree.ts'
+import { report } from '../../formats/report.ts'
+
+/** Of `totem`: they are not in a `CorosyncConf`, and nodes have to agree on them all the same. */
+const ofTotem = /^(config_version|ip_version|link_mode|knet_\w+|send_join|downcheck|max_network_delay)$/
+
+/** Keys that decide nothing in Muster, as they are written, by a name that is the same in every file of a cluster. */
+export function writtenIn(text: string): ReadonlyMap<string, ConfKey> {
+  const root = parseConf(text, report('', []))
+  const found = new Map<string, ConfKey>()
+  const add = ({ keys }: ConfSection, wanted: RegExp, nameOf: (key: string) => string) => {
+    for (const key of keys) if (wanted.test(key.name)) found.set(nameOf(key.name), key)
+  }
+  for (const totem of below([root], 'totem')) add(totem, ofTotem, key => `totem.${key}`)
+  for (const link of below(below([root], 'totem'), 'interface'))
+    add(link, /^knet_/, key => `totem.interface.${given(link, 'linknumber') ?? given(link, 'ringnumber') ?? 0}.${key}`)
+  for (const node of below(below([root], 'nodelist'), 'node'))
+    add(node, /^(name|ring[1-7]_addr)$/, key => `${key} of node ${given(node, 'nodeid') ?? given(node, 'ring0_addr')}`)
+  return found
+}
+
+function below(sections: readonly ConfSection[], name: string): readonly ConfSection[] {
+  return sections.flatMap(one => one.sections.filter(inner => inner.name === name))
+}
+
+function given({ keys }: ConfSection, name: string): string | undefined {
+  return keys.findLast(key => key.name === name)?.value
+}
