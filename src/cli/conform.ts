@@ -10,6 +10,7 @@ import { explanationJson, reportExplanation } from '../../conformance/explain/re
 import { conform } from '../../conformance/traces/conform.ts'
 import { exitCodes } from '../../conformance/traces/judgement.ts'
 import { lawsOf } from '../../conformance/traces/laws.ts'
+import { recordedBy } from '../../conformance/traces/recorded-by.ts'
 import { report } from '../../conformance/traces/report.ts'
 import { captureHead, isCapture, readCapture } from '../formats/pcap.ts'
 import { printDiagnostics } from '../lang/print-diagnostic.ts'
@@ -93,7 +94,8 @@ async function judge(
   if (kind === 'capture') return await judgeAll(files, specs.program, json, options.explain === true)
   if (kind === 'log')
     return await conformLogs(files.map(logFileOf), specs.program, { json, config: options.config, nameOf })
-  const judgement = conform(files, await lawsOf(specs.program, options.model))
+  const program = options.spec === undefined ? await recordedBy(files, specs.program) : specs.program
+  const judgement = conform(files, await lawsOf(program, options.model))
   process.stdout.write(json ? `${JSON.stringify({ version: 1, ...judgement }, null, 2)}\n` : report(judgement))
   return exitCodes[judgement.judgement]
 }
