@@ -139,7 +139,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster-nodes',
-  hash: 'bb19460bbd70a9bb331f1b6a3e4e7e30fd144a4e34c26469d154f0a91c9de317',
+  hash: '203c3ecfa6175085b3aa934902c8776476ec6f9558a2ad29e17aec736cd7756b',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -1454,7 +1454,7 @@ export const Controller: Machine<ControllerConfig, ControllerState> = {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster',
-  hash: '7531a30e701a109aee6806702332681a3bf017929f2d92cce0e818d5e5271912',
+  hash: '9ce7af8d121a416dfa21c784b95e25efd1a98c1cf49ae470ce93145cb3887e17',
   config: settings.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

@@ -334,6 +334,10 @@ const CpgConfchg$ = maker<CpgConfchg>('kind', 'clients', 'group', 'members', 'le
 const CpgDeliver$ = maker<CpgDeliver>('kind', 'clients', 'group', 'node', 'pid', 'parts')
 const Fragments$ = maker<Fragments>('parts', 'bytes', 'clients')
 
+const Membership$Joining$Joined = setOf<Membership>(['Joining', 'Joined'])
+const Membership$Joined$Leaving = setOf<Membership>(['Joined', 'Leaving'])
+const Membership$Leaving$Closed = setOf<Membership>(['Leaving', 'Closed'])
+
 /** The largest message that a client hands in: libcpg's buffer is of 1 MiB, of which 1 KiB is for heads. */
 export const largest: number = 1047552
 

@@ -508,9 +508,14 @@ const Info$ = maker<Info>(
 const Settings$ = maker<Settings_>('votes', 'expectedVotes', 'twoNode', 'device')
 const Off$ = maker<TieBreaker>('kind')
 
-export const deviceFlags: SortedSet<Flag> = setOf<Flag>(
+const Flag$DeviceRegistered$DeviceAlive$DeviceCastsVote$DeviceMasterWins$DeviceInfoSet = setOf<Flag>(
   ['DeviceRegistered', 'DeviceAlive', 'DeviceCastsVote', 'DeviceMasterWins', 'DeviceInfoSet'],
 )
+const Flag$DeviceAlive$DeviceCastsVote = setOf<Flag>(['DeviceAlive', 'DeviceCastsVote'])
+const Flag$First$WaitingForAll = setOf<Flag>(['First', 'WaitingForAll'])
+const Flag$First = setOf<Flag>(['First'])
+
+export const deviceFlags: SortedSet<Flag> = Flag$DeviceRegistered$DeviceAlive$DeviceCastsVote$DeviceMasterWins$DeviceInfoSet
 
 /** spec/votequorum.mu:86 */
 export function nodelistVotes(votes: SortedMap<NodeId, number>): number {
@@ -1019,9 +1024,7 @@ function onPoll(x: VotequorumWork): void {
     put(
       state.known,
       self,
-      alter(valueAt(state.known, self, '725:5'), {
-        flags: without(mine(x).flags, setOf<Flag>(['DeviceAlive', 'DeviceCastsVote'])),
-      }),
+      alter(valueAt(state.known, self, '725:5'), { flags: without(mine(x).flags, Flag$DeviceAlive$DeviceCastsVote) }),
     ),
   )
   say(x)
@@ -1462,7 +1465,7 @@ function newcomer(x: VotequorumGiven): Standing {
   return Standing$({
     votes: ownVotes(x, config.votes),
     expected: expectedOf(givenOfVotequorum(x)),
-    flags: waitsWith(x, config.twoNode) ? setOf<Flag>(['First', 'WaitingForAll']) : setOf<Flag>(['First']),
+    flags: waitsWith(x, config.twoNode) ? Flag$First$WaitingForAll : Flag$First,
     member: true,
   })
 }

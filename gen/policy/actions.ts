@@ -80,10 +80,14 @@ const Ordering$ = maker<Ordering>('first', 'next', 'bonds')
 const Any$ = maker<End>('kind', 'resource', 'key')
 const Subject$ = maker<Subject>('resource', 'task')
 
-/** Those that are asked for all the time are made once. */
-export const frequent: SortedSet<Task> = setOf<Task>(
+const Task$Monitor$Start$Running$Stop$Stopped$Promote$Promoted$Demote$Demoted$Reload = setOf<Task>(
   ['Monitor', 'Start', 'Running', 'Stop', 'Stopped', 'Promote', 'Promoted', 'Demote', 'Demoted', 'Reload'],
 )
+const Bond$After$Unmigrated = setOf<Bond>(['After', 'Unmigrated'])
+const Bond$After = setOf<Bond>(['After'])
+
+/** Those that are asked for all the time are made once. */
+export const frequent: SortedSet<Task> = Task$Monitor$Start$Running$Stop$Stopped$Promote$Promoted$Demote$Demoted$Reload
 
 export const plainKeys: SortedMap<Task, Key> = mapOf<Task, Key>(
   frequent.items.map(task => [task, Key$({ task, interval: 0, about: null, moment: '' })] as const),
@@ -469,17 +473,17 @@ export function withMigrations(work: Work_, r: number, task: Task, s: number, ne
   return nested(
     () => {
       const one = itemAt(work.resources, r, '261:13').migratable
-      const either = one ? setOf<Bond>(['After', 'Unmigrated']) : setOf<Bond>(['After'])
+      const either = one ? Bond$After$Unmigrated : Bond$After
       if (task === 'Start' && next === 'Start') {
-        const both = one ? orderTasks(work, r, 'MigrateFrom', s, 'MigrateTo', setOf<Bond>(['After'])) : work
+        const both = one ? orderTasks(work, r, 'MigrateFrom', s, 'MigrateTo', Bond$After) : work
         return orderTasks(both, r, 'Start', s, 'MigrateTo', either)
       }
       if (task === 'Promote' && next === 'Start') {
-        return orderTasks(work, r, 'Promote', s, 'MigrateTo', setOf<Bond>(['After']))
+        return orderTasks(work, r, 'Promote', s, 'MigrateTo', Bond$After)
       }
       const partial = itemAt(work.resources, s, '271:17').migration !== null
       if (next === 'Stop' && (task === 'Stop' || task === 'Demote')) {
-        const bonds = task === 'Stop' ? either : setOf<Bond>(['After'])
+        const bonds = task === 'Stop' ? either : Bond$After
         const ahead = orderTasks(work, r, task, s, 'MigrateTo', bonds)
         return partial ? orderTasks(ahead, r, task, s, 'MigrateFrom', bonds) : ahead
       }

@@ -224,12 +224,13 @@ export function best(work: Work_, r: number, host: number | null): number | null
   const resource = itemAt(work.resources, r, '112:18')
   const scores = resource.scores
   const now = current(work, r)
+  const hosts = work.hosts
   let top: number = -1
   let highest: number = 0
   for (const h of indices(scores).items) {
-    const score = available(itemAt(work.hosts, h, '118:30')) ? itemAt(scores, h, '118:50') ?? 0 : negate(infinity)
-    if (itemAt(scores, h, '119:8') !== null &&
-      (top < 0 || score > highest || score === highest && rather(work, h, top, now))) {
+    const said = itemAt(scores, h, '119:16')
+    const score = available(itemAt(hosts, h, '120:30')) ? said ?? 0 : negate(infinity)
+    if (said !== null && (top < 0 || score > highest || score === highest && rather(work, h, top, now))) {
       top = h
       highest = score
     }
@@ -239,8 +240,8 @@ export function best(work: Work_, r: number, host: number | null): number | null
   }
   const wanted = host ?? top
   const asked = host !== null &&
-    available(itemAt(work.hosts, wanted, '127:32')) &&
-    (itemAt(scores, wanted, '127:56') ?? -1) >= Math.max(0, itemAt(scores, top, '127:87') ?? negate(infinity))
+    available(itemAt(work.hosts, wanted, '129:32')) &&
+    (itemAt(scores, wanted, '129:56') ?? -1) >= Math.max(0, itemAt(scores, top, '129:87') ?? negate(infinity))
   if (asked) {
     return host
   }
@@ -248,15 +249,15 @@ export function best(work: Work_, r: number, host: number | null): number | null
     resource.parent,
     it =>
       it !== null
-        ? itemAt(work.resources, it, '130:16').sort === 'Clone' && itemAt(work.resources, it, '130:52').unique
+        ? itemAt(work.resources, it, '132:16').sort === 'Clone' && itemAt(work.resources, it, '132:52').unique
         : false,
   )
   if (now !== null) {
     if (!many &&
-      available(itemAt(work.hosts, top, '135:21')) &&
-      (itemAt(scores, top, '136:11') ?? 0) > 0 &&
-      available(itemAt(work.hosts, now, '137:21')) &&
-      itemAt(scores, now, '138:11') === itemAt(scores, top, '138:24')) {
+      available(itemAt(work.hosts, top, '137:21')) &&
+      (itemAt(scores, top, '138:11') ?? 0) > 0 &&
+      available(itemAt(work.hosts, now, '139:21')) &&
+      itemAt(scores, now, '140:11') === itemAt(scores, top, '140:24')) {
       return now
     }
   }
@@ -265,10 +266,10 @@ export function best(work: Work_, r: number, host: number | null): number | null
   }
 }
 
-/** Of two nodes with the same score. (spec/policy/assign.mu:144) */
+/** Of two nodes with the same score. (spec/policy/assign.mu:146) */
 export function rather(work: Work_, h: number, than: number, now: number | null): boolean {
-  const one = itemAt(work.hosts, h, '145:13')
-  const other = itemAt(work.hosts, than, '146:15')
+  const one = itemAt(work.hosts, h, '147:13')
+  const other = itemAt(work.hosts, than, '148:15')
   if (work.options.placement === 'Minimal') {
     return compare(one.name, other.name) < 0
   }
@@ -281,60 +282,60 @@ export function rather(work: Work_, h: number, than: number, now: number | null)
   return now === h || now !== than && compare(one.name, other.name) < 0
 }
 
-/** spec/policy/assign.mu:155 */
+/** spec/policy/assign.mu:157 */
 export function assignGroup(given2: Work_, r: number, host: number | null, final: boolean): Work_ {
   return nested(
     () => {
       let work: Work_ = given2
       work = alter(work, {
-        resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '157:3'), { busy: true }), '157:3'),
+        resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '159:3'), { busy: true }), '159:3'),
       })
-      const leader = itemAt(itemAt(work.resources, r, '158:16').members, 0, '158:16')
+      const leader = itemAt(itemAt(work.resources, r, '160:16').members, 0, '160:16')
       work = alter(work, {
         resources: replaceAt(
           work.resources,
           r,
-          alter(itemAt(work.resources, r, '159:3'), { role: itemAt(work.resources, leader, '159:29').role }),
-          '159:3',
+          alter(itemAt(work.resources, r, '161:3'), { role: itemAt(work.resources, leader, '161:29').role }),
+          '161:3',
         ),
       })
       work = showing(work, r, 'Group')
-      for (const m of itemAt(work.resources, r, '161:12').members.items) {
+      for (const m of itemAt(work.resources, r, '163:12').members.items) {
         work = assign(work, m, host, final)
       }
       work = alter(work, {
         resources: replaceAt(
           work.resources,
           r,
-          alter(itemAt(work.resources, r, '162:3'), { next: itemAt(work.resources, leader, '162:29').next }),
-          '162:3',
+          alter(itemAt(work.resources, r, '164:3'), { next: itemAt(work.resources, leader, '164:29').next }),
+          '164:3',
         ),
       })
       work = alter(work, {
-        resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '163:3'), { busy: false }), '163:3'),
+        resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '165:3'), { busy: false }), '165:3'),
       })
       work = alter(work, {
-        resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '164:3'), { assigned: true }), '164:3'),
+        resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '166:3'), { assigned: true }), '166:3'),
       })
       return work
     },
-    '155:1',
+    '157:1',
   )
 }
 
-/** spec/policy/assign.mu:168 */
+/** spec/policy/assign.mu:170 */
 export function assignClone(given2: Work_, r: number, host: number | null, final: boolean): Work_ {
   return nested(
     () => {
       let work: Work_ = given2
       work = alter(work, {
-        resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '170:3'), { busy: true }), '170:3'),
+        resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '172:3'), { busy: true }), '172:3'),
       })
-      if (itemAt(work.resources, r, '171:6').promotable) {
+      if (itemAt(work.resources, r, '173:6').promotable) {
         work = withWishes(work, r)
       }
       for (const i of wishesOf(work, r).items) {
-        work = assign(work, itemAt(work.colocations, i, '172:53').primary, host, final)
+        work = assign(work, itemAt(work.colocations, i, '174:53').primary, host, final)
       }
       for (const i2 of followersOf(work, r).items) {
         work = withFollower(work, r, i2)
@@ -344,57 +345,57 @@ export function assignClone(given2: Work_, r: number, host: number | null, final
         resources: replaceAt(
           work.resources,
           r,
-          alter(itemAt(work.resources, r, '175:3'), {
-            members: byInstance(work, itemAt(work.resources, r, '175:49').members),
+          alter(itemAt(work.resources, r, '177:3'), {
+            members: byInstance(work, itemAt(work.resources, r, '177:49').members),
           }),
-          '175:3',
+          '177:3',
         ),
       })
-      work = assignInstances(work, r, itemAt(work.resources, r, '176:36').members)
-      if (itemAt(work.resources, r, '177:6').promotable) {
+      work = assignInstances(work, r, itemAt(work.resources, r, '178:36').members)
+      if (itemAt(work.resources, r, '179:6').promotable) {
         work = withRoles(work, r)
       }
       work = alter(work, {
-        resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '178:3'), { busy: false }), '178:3'),
+        resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '180:3'), { busy: false }), '180:3'),
       })
       work = alter(work, {
-        resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '179:3'), { assigned: true }), '179:3'),
+        resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '181:3'), { assigned: true }), '181:3'),
       })
       return work
     },
-    '168:1',
+    '170:1',
   )
 }
 
-/** The containers, then what belongs to each; and the roles of what runs inside. (spec/policy/assign.mu:184) */
+/** The containers, then what belongs to each; and the roles of what runs inside. (spec/policy/assign.mu:186) */
 export function assignBundle(given2: Work_, r: number, host: number | null, final: boolean): Work_ {
   return nested(
     () => {
       let work: Work_ = given2
       work = alter(work, {
-        resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '186:3'), { busy: true }), '186:3'),
+        resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '188:3'), { busy: true }), '188:3'),
       })
       work = showing(work, r, 'Bundle')
       work = assignInstances(work, r, byInstance(work, containers(work, r)))
-      for (const p of itemAt(work.resources, r, '189:12').replicas.items) {
+      for (const p of itemAt(work.resources, r, '191:12').replicas.items) {
         work = assignReplica(work, p, host, final)
       }
       const c = cloneIn(work, r)
       if (c !== null) {
-        const nodes = setOf<number | null>(itemAt(work.resources, r, '192:37').replicas.items.map(p2 => p2.host))
-        const scores = itemAt(work.resources, c, '193:20').scores
+        const nodes = setOf<number | null>(itemAt(work.resources, r, '194:37').replicas.items.map(p2 => p2.host))
+        const scores = itemAt(work.resources, c, '195:20').scores
         work = alter(work, {
           resources: replaceAt(
             work.resources,
             c,
-            alter(itemAt(work.resources, c, '194:7'), {
+            alter(itemAt(work.resources, c, '196:7'), {
               scores: new List<number | null>(
                 indices(scores).items.map(
-                  h => itemAt(scores, h, '195:12') === null ? null : has(nodes, h) ? 0 : negate(infinity)
+                  h => itemAt(scores, h, '197:12') === null ? null : has(nodes, h) ? 0 : negate(infinity)
                 ),
               ),
             }),
-            '194:7',
+            '196:7',
           ),
         })
         work = assign(work, c, host, final)
@@ -402,18 +403,18 @@ export function assignBundle(given2: Work_, r: number, host: number | null, fina
         // nothing that the cluster knows of runs inside
       }
       work = alter(work, {
-        resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '202:3'), { busy: false }), '202:3'),
+        resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '204:3'), { busy: false }), '204:3'),
       })
       work = alter(work, {
-        resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '203:3'), { assigned: true }), '203:3'),
+        resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '205:3'), { assigned: true }), '205:3'),
       })
       return work
     },
-    '184:1',
+    '186:1',
   )
 }
 
-/** spec/policy/assign.mu:207 */
+/** spec/policy/assign.mu:209 */
 export function assignReplica(given2: Work_, p: Replica, host: number | null, final: boolean): Work_ {
   return nested(
     () => {
@@ -434,51 +435,51 @@ export function assignReplica(given2: Work_, p: Replica, host: number | null, fi
       if (i !== null) return assignInside(work, i, p.host ?? 0, final)
       return work
     },
-    '207:1',
+    '209:1',
   )
 }
 
-/** Whoever is connected to a remote node connects to the containers there, too. (spec/policy/assign.mu:224) */
+/** Whoever is connected to a remote node connects to the containers there, too. (spec/policy/assign.mu:226) */
 export function nested_(work: Work_, connection: number, container: number): Work_ {
-  const h = itemAt(work.resources, container, '224:70').place
+  const h = itemAt(work.resources, container, '226:70').place
   if (h !== null) {
-    const other = itemAt(work.hosts, h, '225:20').connection
+    const other = itemAt(work.hosts, h, '227:20').connection
     if (other !== null) return pulled(work, together('it runs on a remote node', connection, other))
     return work
   }
   return work
 }
 
-/** spec/policy/assign.mu:232 */
+/** spec/policy/assign.mu:234 */
 export function assignInside(given2: Work_, i: number, there: number, final: boolean): Work_ {
   return nested(
     () => {
       let work: Work_ = given2
-      const scores = itemAt(work.resources, i, '234:16').scores
+      const scores = itemAt(work.resources, i, '236:16').scores
       const tired = isTired(work, i, there)
       work = alter(work, {
         resources: replaceAt(
           work.resources,
           i,
-          alter(itemAt(work.resources, i, '236:3'), {
+          alter(itemAt(work.resources, i, '238:3'), {
             scores: new List<number | null>(
               indices(scores).items.map(
-                h => itemAt(scores, h, '237:8') === null
+                h => itemAt(scores, h, '239:8') === null
                   ? null
-                  : h !== there ? negate(infinity) : tired ? itemAt(scores, h, '239:24') : infinity
+                  : h !== there ? negate(infinity) : tired ? itemAt(scores, h, '241:24') : infinity
               ),
             ),
           }),
-          '236:3',
+          '238:3',
         ),
       })
-      const clone = itemAt(work.resources, i, '243:15').parent ?? i
+      const clone = itemAt(work.resources, i, '245:15').parent ?? i
       work = alter(work, {
         resources: replaceAt(
           work.resources,
           clone,
-          alter(itemAt(work.resources, clone, '244:3'), { busy: true }),
-          '244:3',
+          alter(itemAt(work.resources, clone, '246:3'), { busy: true }),
+          '246:3',
         ),
       })
       work = assign(work, i, there, final)
@@ -486,19 +487,19 @@ export function assignInside(given2: Work_, i: number, there: number, final: boo
         resources: replaceAt(
           work.resources,
           clone,
-          alter(itemAt(work.resources, clone, '246:3'), { busy: false }),
-          '246:3',
+          alter(itemAt(work.resources, clone, '248:3'), { busy: false }),
+          '248:3',
         ),
       })
       return work
     },
-    '232:1',
+    '234:1',
   )
 }
 
 /**
  * Instances that run stay, as far as all nodes get their share; then come the others.
- * (spec/policy/assign.mu:253)
+ * (spec/policy/assign.mu:255)
  */
 export function assignInstances(given2: Work_, r: number, all: List<number>): Work_ {
   return nested(
@@ -508,8 +509,8 @@ export function assignInstances(given2: Work_, r: number, all: List<number>): Wo
         resources: replaceAt(
           work.resources,
           r,
-          alter(itemAt(work.resources, r, '255:3'), { counts: new List<number>(work.hosts.items.map(() => 0)) }),
-          '255:3',
+          alter(itemAt(work.resources, r, '257:3'), { counts: new List<number>(work.hosts.items.map(() => 0)) }),
+          '257:3',
         ),
       })
       const most = instances(work, r)
@@ -517,21 +518,21 @@ export function assignInstances(given2: Work_, r: number, all: List<number>): Wo
       const nodes = size(
         new List<number>(
           indices(work.hosts).items.filter(
-            h => available(itemAt(work.hosts, h, '259:53')) &&
-              itemAt(itemAt(work.resources, r, '259:72').scores, h, '259:72') !== null
+            h => available(itemAt(work.hosts, h, '261:53')) &&
+              itemAt(itemAt(work.resources, r, '261:72').scores, h, '261:72') !== null
           ),
         ),
       )
-      const fair = nodes > 0 ? Math.max(1, div(most, nodes, '261:39')) : 1
+      const fair = nodes > 0 ? Math.max(1, div(most, nodes, '263:39')) : 1
       let done2: number = 0
       for (const i of all.items) {
         const h2 = home(work, r, i, fair)
         matched: {
           if (h2 !== null) {
-            if (done2 < most && !itemAt(work.resources, i, '265:41').assigned) {
-              work = assignHome(work, r, i, h2, each, int(most - done2, '266:49'))
-              if (itemAt(work.resources, i, '267:12').assigned) {
-                done2 = int(done2 + 1, '267:49')
+            if (done2 < most && !itemAt(work.resources, i, '267:41').assigned) {
+              work = assignHome(work, r, i, h2, each, int(most - done2, '268:49'))
+              if (itemAt(work.resources, i, '269:12').assigned) {
+                done2 = int(done2 + 1, '269:49')
               }
               break matched
             }
@@ -543,30 +544,30 @@ export function assignInstances(given2: Work_, r: number, all: List<number>): Wo
         }
       }
       for (const i2 of all.items) {
-        if (!itemAt(work.resources, i2, '273:12').assigned) {
+        if (!itemAt(work.resources, i2, '275:12').assigned) {
           if (done2 >= most) {
             work = prefer(work, i2, null, negate(infinity), 'there are enough instances')
           } else {
             work = assignInstance(work, r, i2, null, each)
             if (size(placesOf(work, i2)) !== 0) {
-              done2 = int(done2 + 1, '278:46')
+              done2 = int(done2 + 1, '280:46')
             }
           }
         }
       }
       return work
     },
-    '253:1',
+    '255:1',
   )
 }
 
-/** spec/policy/assign.mu:285 */
+/** spec/policy/assign.mu:287 */
 export function home(work: Work_, r: number, i: number, fair: number): number | null {
   const h = current(work, i)
   if (h !== null) {
-    if (!itemAt(work.resources, i, '286:21').failed &&
-      available(itemAt(work.hosts, h, '287:19')) &&
-      itemAt(itemAt(work.resources, r, '288:9').counts, h, '288:9') < fair) {
+    if (!itemAt(work.resources, i, '288:21').failed &&
+      available(itemAt(work.hosts, h, '289:19')) &&
+      itemAt(itemAt(work.resources, r, '290:9').counts, h, '290:9') < fair) {
       return h
     }
   }
@@ -575,38 +576,38 @@ export function home(work: Work_, r: number, i: number, fair: number): number | 
   }
 }
 
-/** spec/policy/assign.mu:292 */
+/** spec/policy/assign.mu:294 */
 export function assignInstance(given2: Work_, r: number, i: number, host: number | null, each: number): Work_ {
   return nested(
     () => {
       let work: Work_ = given2
-      const whole = itemAt(work.resources, r, '294:15')
-      const instance = itemAt(work.resources, i, '295:18')
+      const whole = itemAt(work.resources, r, '296:15')
+      const instance = itemAt(work.resources, i, '297:18')
       const shut = new List<boolean>(
         indices(work.hosts).items.map(
-          h => itemAt(instance.scores, h, '297:5') !== null &&
+          h => itemAt(instance.scores, h, '299:5') !== null &&
             (instance.removed ||
-              !available(itemAt(work.hosts, h, '298:46')) ||
-              (itemAt(whole.scores, h, '298:64') ?? -1) < 0 ||
-              itemAt(whole.counts, h, '298:93') >= each)
+              !available(itemAt(work.hosts, h, '300:46')) ||
+              (itemAt(whole.scores, h, '300:64') ?? -1) < 0 ||
+              itemAt(whole.counts, h, '300:93') >= each)
         ),
       )
       for (const m of concat(List.of<number>(i), instance.members).items) {
-        const scores = itemAt(work.resources, m, '302:18').scores
+        const scores = itemAt(work.resources, m, '304:18').scores
         work = alter(work, {
           resources: replaceAt(
             work.resources,
             m,
-            alter(itemAt(work.resources, m, '303:5'), {
+            alter(itemAt(work.resources, m, '305:5'), {
               scores: new List<number | null>(
                 indices(scores).items.map(
-                  h2 => itemAt(shut, h2, '304:10') && itemAt(scores, h2, '304:22') !== null
+                  h2 => itemAt(shut, h2, '306:10') && itemAt(scores, h2, '306:22') !== null
                     ? negate(infinity)
-                    : itemAt(scores, h2, '304:66')
+                    : itemAt(scores, h2, '306:66')
                 ),
               ),
             }),
-            '303:5',
+            '305:5',
           ),
         })
       }
@@ -615,26 +616,26 @@ export function assignInstance(given2: Work_, r: number, i: number, host: number
       if (h3 !== null) return counted(work, r, h3)
       return work
     },
-    '292:1',
+    '294:1',
   )
 }
 
-/** spec/policy/assign.mu:315 */
+/** spec/policy/assign.mu:317 */
 export function counted(given2: Work_, r: number, h: number): Work_ {
   let work: Work_ = given2
   work = alter(work, {
     resources: replaceAt(
       work.resources,
       r,
-      alter(itemAt(work.resources, r, '317:3'), {
+      alter(itemAt(work.resources, r, '319:3'), {
         counts: replaceAt(
-          itemAt(work.resources, r, '317:3').counts,
+          itemAt(work.resources, r, '319:3').counts,
           h,
-          int(itemAt(itemAt(work.resources, r, '317:34').counts, h, '317:34') + 1, '317:34'),
-          '317:3',
+          int(itemAt(itemAt(work.resources, r, '319:34').counts, h, '319:34') + 1, '319:34'),
+          '319:3',
         ),
       }),
-      '317:3',
+      '319:3',
     ),
   })
   return work
@@ -642,46 +643,46 @@ export function counted(given2: Work_, r: number, h: number): Work_ {
 
 /**
  * Tries to leave an instance where it is. If it would rather go elsewhere, that place is kept for another one first.
- * (spec/policy/assign.mu:322)
+ * (spec/policy/assign.mu:324)
  */
 export function assignHome(given2: Work_, r: number, i: number, h: number, each: number, free: number): Work_ {
   return nested(
     () => {
-      if ((itemAt(itemAt(given2.resources, i, '323:6').scores, h, '323:6') ?? -1) < 0) {
+      if ((itemAt(itemAt(given2.resources, i, '325:6').scores, h, '325:6') ?? -1) < 0) {
         return given2
       }
       let work: Work_ = given2
-      const own = concat(List.of<number>(i), itemAt(work.resources, i, '325:19').members)
-      const scores = new List<List<number | null>>(own.items.map(m => itemAt(work.resources, m, '326:17').scores))
-      const counts = itemAt(work.resources, r, '327:16').counts
+      const own = concat(List.of<number>(i), itemAt(work.resources, i, '327:19').members)
+      const scores = new List<List<number | null>>(own.items.map(m => itemAt(work.resources, m, '328:17').scores))
+      const counts = itemAt(work.resources, r, '329:16').counts
       let kept: number = 0
       let home2: boolean = false as boolean
       for (let turn = 0; kept < free && !home2; turn++) {
-        round(turn, 10000, '330:3')
+        round(turn, 10000, '332:3')
         work = assignInstance(work, r, i, h, each)
         const places = placesOf(work, i)
-        home2 = size(places) !== 0 && itemAt(places, 0, '333:30') === h
+        home2 = size(places) !== 0 && itemAt(places, 0, '335:30') === h
         if (!home2) {
           work = taken(work, i)
           for (const m2 of indices(own).items) {
-            const key = itemAt(own, m2, '336:46')
+            const key = itemAt(own, m2, '338:46')
             work = alter(work, {
               resources: replaceAt(
                 work.resources,
                 key,
-                alter(itemAt(work.resources, key, '336:31'), { scores: itemAt(scores, m2, '336:64') }),
-                '336:31',
+                alter(itemAt(work.resources, key, '338:31'), { scores: itemAt(scores, m2, '338:64') }),
+                '338:31',
               ),
             })
           }
-          kept = size(places) === 0 ? free : int(kept + 1, '337:46')
+          kept = size(places) === 0 ? free : int(kept + 1, '339:46')
         }
       }
       work = alter(work, {
-        resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '340:3'), { counts }), '340:3'),
+        resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '342:3'), { counts }), '342:3'),
       })
       return home2 ? counted(work, r, h) : work
     },
-    '322:1',
+    '324:1',
   )
 }

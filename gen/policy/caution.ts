@@ -37,6 +37,12 @@ export const CautionShape: RecordShape = {
 
 const Caution$ = maker<Caution>('resource', 'action', 'bonds')
 
+const Bond$After = setOf<Bond>(['After'])
+const Bond$SameNodeRequired = setOf<Bond>(['SameNodeRequired'])
+const Bond$Room = setOf<Bond>(['Room'])
+const Bond$Unmigrated$SameNode = setOf<Bond>(['Unmigrated', 'SameNode'])
+const Bond$After$Blocks = setOf<Bond>(['After', 'Blocks'])
+
 /** spec/policy/caution.mu:16 */
 export function probesOf(work: Work_, r: number): List<number> {
   return those(work, r, plain('Monitor'), null)
@@ -47,12 +53,15 @@ export function probesOf(work: Work_, r: number): List<number> {
  * (spec/policy/caution.mu:19)
  */
 export function cautions(work: Work_): List<Caution> {
+  if (!work.options.probes) {
+    return List.of<Caution>()
+  }
   const probed = new List<boolean>(indices(work.resources).items.map(r => size(probesOf(work, r)) !== 0))
   let all: List<Caution> = List.of<Caution>()
   if (work.resources.items.some(r2 => size(r2.active) !== 0)) {
-    for (const r4 of indices(probed).items.filter(r3 => itemAt(probed, r3, '23:48'))) {
+    for (const r4 of indices(probed).items.filter(r3 => itemAt(probed, r3, '24:48'))) {
       for (const a of restartsBy(work, r4).items) {
-        all = append(all, Caution$({ resource: r4, action: a, bonds: setOf<Bond>(['After']) }))
+        all = append(all, Caution$({ resource: r4, action: a, bonds: Bond$After }))
       }
     }
   }
@@ -61,10 +70,10 @@ export function cautions(work: Work_): List<Caution> {
     const r5 = first2.resource
     matched: {
       if (r5 !== null) {
-        if (first2.task === 'Stop' && itemAt(probed, r5, '32:44') && !isOwn(work, r5, subject(work, o.next))) {
-          const bonds = same(o.bonds, setOf<Bond>(['SameNodeRequired'])) || same(o.bonds, setOf<Bond>(['Room']))
+        if (first2.task === 'Stop' && itemAt(probed, r5, '33:44') && !isOwn(work, r5, subject(work, o.next))) {
+          const bonds = same(o.bonds, Bond$SameNodeRequired) || same(o.bonds, Bond$Room)
             ? o.bonds
-            : union(intersect(o.bonds, setOf<Bond>(['Unmigrated', 'SameNode'])), setOf<Bond>(['After']))
+            : union(intersect(o.bonds, Bond$Unmigrated$SameNode), Bond$After)
           for (const a2 of actionsAt(work, o.next).items) {
             all = append(all, Caution$({ resource: r5, action: a2, bonds }))
           }
@@ -80,28 +89,28 @@ export function cautions(work: Work_): List<Caution> {
   return all
 }
 
-/** Of the resource itself, or the stop of what it runs in. (spec/policy/caution.mu:47) */
+/** Of the resource itself, or the stop of what it runs in. (spec/policy/caution.mu:48) */
 export function isOwn(work: Work_, r: number, next: Subject): boolean {
-  return next.resource === r || next.task === 'Stop' && next.resource === itemAt(work.resources, r, '51:78').container
+  return next.resource === r || next.task === 'Stop' && next.resource === itemAt(work.resources, r, '52:78').container
 }
 
-/** Stops and demotions of others that a start of this resource brings about. (spec/policy/caution.mu:54) */
+/** Stops and demotions of others that a start of this resource brings about. (spec/policy/caution.mu:55) */
 export function restartsBy(work: Work_, r: number): List<number> {
   let open: SortedSet<number> = emptySet<number>()
   for (const p of probesOf(work, r).items) {
-    open = union(open, setOf<number>(itemAt(work.after, p, '56:76').items.map(t => itemAt(work.ties, t, '56:49').next)))
+    open = union(open, setOf<number>(itemAt(work.after, p, '57:76').items.map(t => itemAt(work.ties, t, '57:49').next)))
   }
   let seen: SortedSet<number> = open
   const limit = size(work.actions)
   for (let turn = 0; size(open) !== 0; turn++) {
-    round(turn, limit, '58:3')
+    round(turn, limit, '59:3')
     let more: SortedSet<number> = emptySet<number>()
     for (const a of open.items) {
       more = union(
         more,
         setOf<number>(
-          itemAt(work.after, a, '61:51').items.filter(t2 => drags(work, r, itemAt(work.ties, t2, '61:86'))).map(
-            t2 => itemAt(work.ties, t2, '61:24').next
+          itemAt(work.after, a, '62:51').items.filter(t2 => drags(work, r, itemAt(work.ties, t2, '62:86'))).map(
+            t2 => itemAt(work.ties, t2, '62:24').next
           ),
         ),
       )
@@ -111,15 +120,15 @@ export function restartsBy(work: Work_, r: number): List<number> {
   }
   let all: List<number> = List.of<number>()
   for (const a2 of seen.items) {
-    const task = itemAt(work.actions, a2, '68:16').task
-    const s = itemAt(work.actions, a2, '69:11').resource
+    const task = itemAt(work.actions, a2, '69:16').task
+    const s = itemAt(work.actions, a2, '70:11').resource
     matched: {
       if (s !== null) {
-        if (s !== r && itemAt(work.resources, s, '71:13').sort === 'Primitive' && rises(task)) {
+        if (s !== r && itemAt(work.resources, s, '72:13').sort === 'Primitive' && rises(task)) {
           all = concat(
             all,
             new List<number>(
-              those(work, s, plain(inverse(task)), null).items.filter(b => !itemAt(work.actions, b, '74:92').pseudo),
+              those(work, s, plain(inverse(task)), null).items.filter(b => !itemAt(work.actions, b, '75:92').pseudo),
             ),
           )
           break matched
@@ -136,31 +145,31 @@ export function restartsBy(work: Work_, r: number): List<number> {
 
 /**
  * Whether a restart travels along a tie: by an order, or from a whole to its members.
- * (spec/policy/caution.mu:82)
+ * (spec/policy/caution.mu:83)
  */
 export function drags(work: Work_, r: number, tied: Tie): boolean {
   if (has(tied.bonds, 'Implies')) {
     return true
   }
-  const whole = itemAt(work.actions, tied.first, '84:15').resource ?? -1
-  const member = itemAt(work.actions, tied.next, '85:16').resource ?? -1
+  const whole = itemAt(work.actions, tied.first, '85:15').resource ?? -1
+  const member = itemAt(work.actions, tied.next, '86:16').resource ?? -1
   if (member < 0 ||
-    itemAt(work.resources, member, '87:8').parent !== whole ||
-    itemAt(work.resources, r, '88:8').parent === whole ||
+    itemAt(work.resources, member, '88:8').parent !== whole ||
+    itemAt(work.resources, r, '89:8').parent === whole ||
     several(work, member)) {
     return false
   }
   return !several(work, whole) || !interleaved(work, whole) || compatible(work, r, whole, unknown_, false) === member
 }
 
-/** spec/policy/caution.mu:98 */
+/** spec/policy/caution.mu:99 */
 export function withCautions(given2: Work_, all: List<Caution>): Work_ {
   let work: Work_ = given2
   for (const c of all.items) {
-    const next = itemAt(work.actions, c.action, '101:16')
+    const next = itemAt(work.actions, c.action, '102:16')
     if (!next.optional || next.shown) {
       for (const p of probesOf(work, c.resource).items) {
-        const apart = next.host !== null && next.host !== itemAt(work.actions, p, '104:56').host
+        const apart = next.host !== null && next.host !== itemAt(work.actions, p, '105:56').host
         const needless = apart ? next.task === 'Shutdown' || has(c.bonds, 'SameNode') : same(next.key, letIn)
         if (!needless) {
           work = tie(work, p, c.action, c.bonds)
@@ -173,22 +182,22 @@ export function withCautions(given2: Work_, all: List<Caution>): Work_ {
 
 /**
  * While a node cannot be asked, a clone that runs goes on, but no further instance starts.
- * (spec/policy/caution.mu:114)
+ * (spec/policy/caution.mu:115)
  */
 export function withoutBlindStarts(given2: Work_): Work_ {
   let work: Work_ = given2
   for (const p of indices(given2.actions).items.filter(
-    a => !itemAt(given2.actions, a, '119:15').runnable &&
-      same(itemAt(given2.actions, a, '119:45').key, plain('Monitor'))
+    a => !itemAt(given2.actions, a, '120:15').runnable &&
+      same(itemAt(given2.actions, a, '120:45').key, plain('Monitor'))
   )) {
-    const clone = topOf(work, itemAt(work.actions, p, '121:29').resource ?? 0)
-    if (itemAt(work.resources, clone, '122:8').sort === 'Clone' &&
-      size(itemAt(work.resources, clone, '122:48').active) !== 0) {
-      for (const i2 of itemAt(work.resources, clone, '123:28').members.items.filter(
-        i => size(itemAt(work.resources, i, '123:64').active) === 0
+    const clone = topOf(work, itemAt(work.actions, p, '122:29').resource ?? 0)
+    if (itemAt(work.resources, clone, '123:8').sort === 'Clone' &&
+      size(itemAt(work.resources, clone, '123:48').active) !== 0) {
+      for (const i2 of itemAt(work.resources, clone, '124:28').members.items.filter(
+        i => size(itemAt(work.resources, i, '124:64').active) === 0
       )) {
         for (const a2 of those(work, i2, plain('Start'), null).items) {
-          work = tie(work, p, a2, setOf<Bond>(['After', 'Blocks']))
+          work = tie(work, p, a2, Bond$After$Blocks)
         }
       }
     }

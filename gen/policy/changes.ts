@@ -1,6 +1,6 @@
 // Written by `npm run gen` from spec/policy/changes.mu. Do not edit.
 
-import { alter, includes, indices, size } from '../../src/core/ops.ts'
+import { alter, drop, includes, indices, size } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, maker, setOf } from '../../src/core/value.ts'
@@ -9,6 +9,7 @@ import type { Cause } from '../policy/causes.ts'
 import type { Change, History, Outcome } from '../policy/cib.ts'
 import { timeoutOf, unexpired } from '../policy/failures.ts'
 import { sinceStart } from '../policy/history.ts'
+import { type Reading_, ageOf, effective } from '../policy/outcomes.ts'
 import { cancelMonitor, cancelled, enabled } from '../policy/recurring.ts'
 import { type Bond, type End, type Resource, type Work_, allNamed, available } from '../policy/state.ts'
 import { unfenced } from '../policy/unfencing.ts'
@@ -18,14 +19,14 @@ import { unfenced } from '../policy/unfencing.ts'
  */
 
 const file = 'spec/policy/changes.mu'
-const { itemAt, replaceAt } = partialOps(file)
+const { int, itemAt, replaceAt } = partialOps(file)
 
-/** What a digest that was recorded says of the parameters of today. (spec/policy/changes.mu:12) */
+/** What a digest that was recorded says of the parameters of today. (spec/policy/changes.mu:13) */
 export type Match = 'Missing' | 'Equal' | 'Other'
 
 /**
  * Of all parameters, of those that want a restart, and of those that are no secret.
- * (spec/policy/changes.mu:14)
+ * (spec/policy/changes.mu:15)
  */
 export type Digests = Rec & { readonly all: Match; readonly restart: Match; readonly open: Match }
 
@@ -46,12 +47,16 @@ export const DigestsShape: RecordShape = {
   ],
 }
 
+const Reading$ = maker<Reading_>('work', 'r', 'h', 'remedy', 'failure')
 const Any$ = maker<End>('kind', 'resource', 'key')
 const Done$ = maker<End>('kind', 'action')
 const DeviceChanged$ = maker<Cause>('kind', 'reload')
 const Redefined$ = maker<Cause>('kind')
 
-/** `own`: the operation has parameters of its own, which no reload brings in. (spec/policy/changes.mu:17) */
+const Bond$After = setOf<Bond>(['After'])
+const Bond$After$Cancels = setOf<Bond>(['After', 'Cancels'])
+
+/** `own`: the operation has parameters of its own, which no reload brings in. (spec/policy/changes.mu:18) */
 export function changeOf(digests: Digests, own: boolean): Change {
   if (digests.restart !== 'Other' && digests.all === 'Equal') {
     return 'Same'
@@ -68,17 +73,19 @@ export function changeOf(digests: Digests, own: boolean): Change {
   return own || digests.restart === 'Missing' ? 'Restarting' : 'Reloadable'
 }
 
-/** spec/policy/changes.mu:25 */
+/** spec/policy/changes.mu:26 */
 export function withChanges(given2: Work_): Work_ {
   let work: Work_ = given2
   for (const h of indices(work.cib.nodes).items) {
-    const p = itemAt(work.cib.nodes, h, '28:11').peer
+    const p = itemAt(work.cib.nodes, h, '29:11').peer
     matched: {
       if (p !== null) {
-        if (itemAt(work.hosts, h, '29:21').maintenance || available(itemAt(work.hosts, h, '29:60'))) {
+        if (itemAt(work.hosts, h, '30:21').maintenance || available(itemAt(work.hosts, h, '30:60'))) {
           for (const one of p.histories.items) {
-            for (const r of known(work, one).items) {
-              work = compared(work, r, h, one)
+            for (const r of allNamed(work, one.name).items) {
+              if (size(one.outcomes) !== 0 && answersTo(itemAt(work.resources, r, '33:49'), one.number)) {
+                work = compared(work, r, h, one)
+              }
             }
           }
           break matched
@@ -93,27 +100,18 @@ export function withChanges(given2: Work_): Work_ {
   return work
 }
 
-/** Resources that history calls by this name. (spec/policy/changes.mu:41) */
-export function known(work: Work_, one: History): List<number> {
-  return new List<number>(
-    allNamed(work, one.name).items.filter(
-      r => size(one.outcomes) !== 0 && answersTo(itemAt(work.resources, r, '47:42'), one.number)
-    ),
-  )
-}
-
-/** spec/policy/changes.mu:50 */
+/** Whether history calls it by this number. (spec/policy/changes.mu:46) */
 export function answersTo(resource: Resource, number2: number | null): boolean {
   return size(resource.members) === 0 && (resource.renamed ? resource.alias : resource.number) === number2
 }
 
-/** spec/policy/changes.mu:55 */
+/** spec/policy/changes.mu:51 */
 export function compared(given2: Work_, r: number, h: number, one: History): Work_ {
-  const resource = itemAt(given2.resources, r, '56:18')
+  const resource = itemAt(given2.resources, r, '52:18')
   if (resource.removed) {
     return resource.parent === null ? cleaned(given2, r, h) : given2
   }
-  const entry = itemAt(given2.cib.resources, resource.entry, '58:15')
+  const entry = itemAt(given2.cib.resources, resource.entry, '54:15')
   const other = entry.class !== one.class || entry.provider !== one.provider || entry.type !== one.type
   if (!includes(resource.active, h)) {
     return other ? cleaned(given2, r, h) : given2
@@ -122,41 +120,39 @@ export function compared(given2: Work_, r: number, h: number, one: History): Wor
   if (other) {
     work = cleaned(act(work, r, plain('Stop'), h, false).work, r, h)
     work = alter(work, {
-      resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '64:5'), { starting: true }), '64:5'),
+      resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '60:5'), { starting: true }), '60:5'),
     })
   }
   const since = sinceStart(one.outcomes)
+  if (since > 0 &&
+    itemAt(one.outcomes, int(since - 1, '64:22'), '64:9').task === 'stop' &&
+    !drop(one.outcomes, since).items.some(o => o.code === 0 || o.code === 8 || o.task === 'start')) {
+    return work
+  }
   for (const i of indices(one.outcomes).items) {
     if (i >= since) {
-      work = withOutcome(work, r, h, itemAt(one.outcomes, i, '68:53'))
+      work = withOutcome(work, r, h, itemAt(one.outcomes, i, '69:53'))
     }
   }
   return work
 }
 
-/** Its history on a node is deleted, after a stop and before a start. (spec/policy/changes.mu:74) */
+/** Its history on a node is deleted, after a stop and before a start. (spec/policy/changes.mu:75) */
 export function cleaned(given2: Work_, r: number, h: number): Work_ {
-  if (itemAt(given2.resources, r, '75:6').failed ||
-    itemAt(given2.hosts, h, '75:35').unclean ||
-    !itemAt(given2.hosts, h, '75:65').online) {
+  if (itemAt(given2.resources, r, '76:6').failed ||
+    itemAt(given2.hosts, h, '76:35').unclean ||
+    !itemAt(given2.hosts, h, '76:65').online) {
     return given2
   }
-  const work = orderTasks(
-    act(given2, r, plain('Delete'), h, false).work,
-    r,
-    'Stop',
-    r,
-    'Delete',
-    setOf<Bond>(['After']),
-  )
-  return orderTasks(work, r, 'Delete', r, 'Start', setOf<Bond>(['After']))
+  const work = orderTasks(act(given2, r, plain('Delete'), h, false).work, r, 'Stop', r, 'Delete', Bond$After)
+  return orderTasks(work, r, 'Delete', r, 'Start', Bond$After)
 }
 
-/** spec/policy/changes.mu:82 */
+/** spec/policy/changes.mu:83 */
 export function withOutcome(given2: Work_, r: number, h: number, o: Outcome): Work_ {
-  const resource = itemAt(given2.resources, r, '83:18')
+  const resource = itemAt(given2.resources, r, '84:18')
   const repeats = o.interval > 0
-  if (repeats && (resource.maintenance || itemAt(given2.hosts, h, '85:43').maintenance)) {
+  if (repeats && (resource.maintenance || itemAt(given2.hosts, h, '86:43').maintenance)) {
     return ended(given2, r, h, o.interval)
   }
   if (!repeats && !(o.task === 'monitor' || o.task === 'start' || o.task === 'promote' || o.task === 'migrate_from')) {
@@ -166,46 +162,49 @@ export function withOutcome(given2: Work_, r: number, h: number, o: Outcome): Wo
   if (repeats && !configured) {
     return forgotten(given2.options.cancelRemoved ? ended(given2, r, h, o.interval) : given2, r, h)
   }
-  if (o.parameters === 'Same' || o.parameters === 'Secret') {
+  const expired = repeats &&
+    effective(o.code) !== o.expected &&
+    ageOf(Reading$({ work: given2, r, h, remedy: 'ignore', failure: null }), o).over
+  if (!expired && (o.parameters === 'Same' || o.parameters === 'Secret')) {
     return given2
   }
   return forgotten(adapted(given2, r, h, o), r, h)
 }
 
-/** Failures of what was configured otherwise say nothing of today. (spec/policy/changes.mu:100) */
+/** Failures of what was configured otherwise say nothing of today. (spec/policy/changes.mu:106) */
 export function forgotten(work: Work_, r: number, h: number): Work_ {
   return unexpired(work, r, h, timeoutOf(work, r)).count === 0
     ? work
     : act(work, r, plain('ClearFailures'), h, false).work
 }
 
-/** spec/policy/changes.mu:108 */
+/** spec/policy/changes.mu:114 */
 export function ended(given2: Work_, r: number, h: number, interval: number): Work_ {
   const work = cancelMonitor(given2, r, interval, h)
   return order(
     work,
     Any$({ kind: 'Any', resource: r, key: plain('Stop') }),
     Done$({ kind: 'Done', action: cancelled(work, r, interval, h) }),
-    setOf<Bond>(['After']),
+    Bond$After,
   )
 }
 
-/** Nor do those of what is not configured any more. (spec/policy/changes.mu:114) */
+/** Nor do those of what is not configured any more. (spec/policy/changes.mu:120) */
 export function withoutOldFailures(given2: Work_): Work_ {
   let work: Work_ = given2
   if (!work.options.stopRemoved) {
     return work
   }
   for (const r of work.top.items) {
-    if (itemAt(work.resources, r, '118:8').removed) {
+    if (itemAt(work.resources, r, '124:8').removed) {
       for (const h of indices(work.hosts).items) {
-        if (itemAt(work.hosts, h, '120:12').online && unexpired(work, r, h, timeoutOf(work, r)).count > 0) {
+        if (itemAt(work.hosts, h, '126:12').online && unexpired(work, r, h, timeoutOf(work, r)).count > 0) {
           const made = act(work, r, plain('ClearFailures'), h, false)
           work = order(
             made.work,
             Done$({ kind: 'Done', action: made.action }),
             Any$({ kind: 'Any', resource: r, key: plain('Stop') }),
-            setOf<Bond>(['After']),
+            Bond$After,
           )
         }
       }
@@ -216,7 +215,7 @@ export function withoutOldFailures(given2: Work_): Work_ {
 
 /**
  * Other parameters: a monitor begins anew, an agent reloads if it can, and restarts if it has to.
- * (spec/policy/changes.mu:131)
+ * (spec/policy/changes.mu:137)
  */
 export function adapted(given2: Work_, r: number, h: number, o: Outcome): Work_ {
   if (o.interval > 0) {
@@ -224,12 +223,12 @@ export function adapted(given2: Work_, r: number, h: number, o: Outcome): Work_ 
     let work: Work_ = made.work
     const key = made.action
     work = alter(work, {
-      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '135:5'), { anew: true }), '135:5'),
+      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '141:5'), { anew: true }), '141:5'),
     })
     return work
   }
   const reloads = o.parameters === 'Reloadable'
-  const work2 = itemAt(given2.resources, r, '139:17').device
+  const work2 = itemAt(given2.resources, r, '145:17').device
     ? unfenced(given2, h, DeviceChanged$({ kind: 'DeviceChanged', reload: reloads }))
     : given2
   return reloads
@@ -237,9 +236,9 @@ export function adapted(given2: Work_, r: number, h: number, o: Outcome): Work_ 
     : because(act(work2, r, plain('Start'), null, false), Redefined$({ kind: 'Redefined' }))
 }
 
-/** spec/policy/changes.mu:143 */
+/** spec/policy/changes.mu:149 */
 export function reloaded(given2: Work_, r: number, h: number): Work_ {
-  const resource = itemAt(given2.resources, r, '144:18')
+  const resource = itemAt(given2.resources, r, '150:18')
   if (!resource.managed || resource.failed) {
     return given2
   }
@@ -247,7 +246,7 @@ export function reloaded(given2: Work_, r: number, h: number): Work_ {
     return act(given2, r, plain('Stop'), h, false).work
   }
   const made = act(given2, r, plain('Reload'), h, false)
-  const bonds = setOf<Bond>(['After', 'Cancels'])
+  const bonds = Bond$After$Cancels
   return order(
     order(
       because(made, Redefined$({ kind: 'Redefined' })),

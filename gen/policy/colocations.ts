@@ -48,16 +48,16 @@ const { fdiv, float, itemAt, max, nested, replaceAt } = partialOps(file)
 
 /**
  * `active`: nothing counts that would leave no node. `gentle`: no node that was good becomes a bad one.
- * (spec/policy/colocations.mu:187)
+ * `upwards`: from dependents to their primaries, and not the other way. (spec/policy/colocations.mu:188)
  */
-export type Spread = Rec & { readonly target: number; readonly active: boolean; readonly gentle: boolean }
+export type Spread = Rec & { readonly upwards: boolean; readonly active: boolean; readonly gentle: boolean }
 
 export const SpreadShape: RecordShape = {
   kind: 'record',
   name: 'Spread',
   tag: false,
   fields: [
-    { name: 'target', shape: { kind: 'int' } },
+    { name: 'upwards', shape: { kind: 'bool' } },
     { name: 'active', shape: { kind: 'bool' } },
     { name: 'gentle', shape: { kind: 'bool' } },
   ],
@@ -74,7 +74,9 @@ const Pull$ = maker<Pull>(
   'explicit',
   'influence',
 )
-const Spread$ = maker<Spread>('target', 'active', 'gentle')
+const Spread$ = maker<Spread>('upwards', 'active', 'gentle')
+
+const Bond$SameNodeRequired = setOf<Bond>(['SameNodeRequired'])
 
 export const spoilt: number = -100000000
 
@@ -150,7 +152,7 @@ export function apart(given2: Work_, first2: number, firstRole: number, next: nu
   let work: Work_ = given2
   for (const a of leaves.items) {
     for (const b of comes.items) {
-      work = orderTasks(work, first2, a, next, b, setOf<Bond>(['SameNodeRequired']))
+      work = orderTasks(work, first2, a, next, b, Bond$SameNodeRequired)
     }
   }
   return work
@@ -314,16 +316,16 @@ export function influences(work: Work_, c: Pull, primary: number): boolean {
   return c.influence || size(other.active) === 0
 }
 
-/** spec/policy/colocations.mu:189 */
+/** spec/policy/colocations.mu:190 */
 export function anyLeft(work: Work_, scores: List<number | null>): boolean {
   return indices(scores).items.some(
-    h => available(itemAt(work.hosts, h, '192:50')) && (itemAt(scores, h, '192:69') ?? -1) >= 0
+    h => available(itemAt(work.hosts, h, '193:50')) && (itemAt(scores, h, '193:69') ?? -1) >= 0
   )
 }
 
 /**
  * The scores of a target with those of `source` added as far as a colocation hands them on, and so on from there.
- * (spec/policy/colocations.mu:197)
+ * (spec/policy/colocations.mu:198)
  */
 export function spread(
   work: Work_,
@@ -339,11 +341,11 @@ export function spread(
       if (has(seen, source)) {
         return scores
       }
-      const resource = itemAt(work.resources, source, '199:18')
+      const resource = itemAt(work.resources, source, '200:18')
       if (resource.sort === 'Group') {
         return spread(
           work,
-          itemAt(resource.members, 0, '201:25'),
+          itemAt(resource.members, 0, '202:25'),
           scores,
           c,
           of2,
@@ -353,13 +355,13 @@ export function spread(
       }
       let result: List<number | null> = added(work, source, scores, c, of2, how.gentle)
       if (anyLeft(work, result)) {
-        for (const i of followersOf(work, source).items) {
-          const next = itemAt(work.colocations, i, '206:18')
-          if (influences(work, next, next.primary)) {
-            const less = fdiv(float(of2 * float32(next.score), '208:20'), float32(infinity), '208:20')
+        for (const i of (how.upwards ? wishesOf(work, source) : followersOf(work, source)).items) {
+          const next = itemAt(work.colocations, i, '207:18')
+          if (how.upwards || influences(work, next, next.primary)) {
+            const less = fdiv(float(of2 * float32(next.score), '209:20'), float32(infinity), '209:20')
             result = spread(
               work,
-              next.dependent,
+              how.upwards ? next.primary : next.dependent,
               result,
               next,
               less,
@@ -373,11 +375,11 @@ export function spread(
       }
       return !how.gentle ? result : new List<number | null>(result.items.map(s => s === spoilt ? 1 : s))
     },
-    '197:1',
+    '198:1',
   )
 }
 
-/** spec/policy/colocations.mu:218 */
+/** spec/policy/colocations.mu:227 */
 export function added(
   work: Work_,
   source: number,
@@ -390,7 +392,7 @@ export function added(
   return new List<number | null>(
     indices(scores).items.map(
       h => given(
-        itemAt(scores, h, '221:11'),
+        itemAt(scores, h, '230:11'),
         it =>
           it !== null && it !== spoilt
             ? withWish(work, it, bestLike(work, theirs, c.attribute, seat(work, h) ?? h), c, of2, gentle)
@@ -400,13 +402,13 @@ export function added(
   )
 }
 
-/** Two dislikes make no wish, unless the dependent has a single node left. (spec/policy/colocations.mu:233) */
+/** Two dislikes make no wish, unless the dependent has a single node left. (spec/policy/colocations.mu:242) */
 export function withWish(work: Work_, own: number, wish: number, c: Pull, of2: number, gentle: boolean): number {
   const stays = of2 < 0 &&
     wish < 0 &&
-    (itemAt(work.resources, c.primary, '238:9').stickiness >= negate(wish) ||
+    (itemAt(work.resources, c.primary, '247:9').stickiness >= negate(wish) ||
       !influences(work, c, c.primary) ||
-      !onlyOne(itemAt(work.resources, c.dependent, '240:26').scores))
+      !onlyOne(itemAt(work.resources, c.dependent, '249:26').scores))
   if (wish === 0 || stays) {
     return own
   }
@@ -416,16 +418,16 @@ export function withWish(work: Work_, own: number, wish: number, c: Pull, of2: n
 
 /**
  * A later member of a group has the group's locations, where somebody is asked to run with it alone.
- * (spec/policy/colocations.mu:248)
+ * (spec/policy/colocations.mu:257)
  */
 export function scoresFor(work: Work_, r: number, c: Pull): List<number | null> {
-  const resource = itemAt(work.resources, r, '249:18')
+  const resource = itemAt(work.resources, r, '258:18')
   const p = resource.parent
   if (p !== null) {
     if (c.explicit &&
       c.dependent === r &&
-      itemAt(work.resources, p, '253:11').sort === 'Group' &&
-      itemAt(itemAt(work.resources, p, '254:11').members, 0, '254:11') !== r) {
+      itemAt(work.resources, p, '262:11').sort === 'Group' &&
+      itemAt(itemAt(work.resources, p, '263:11').members, 0, '263:11') !== r) {
       return withGroup(work, r, p)
     }
   }
@@ -434,16 +436,16 @@ export function scoresFor(work: Work_, r: number, c: Pull): List<number | null> 
   }
 }
 
-/** spec/policy/colocations.mu:259 */
+/** spec/policy/colocations.mu:268 */
 export function withGroup(work: Work_, r: number, group: number): List<number | null> {
-  let scores: List<number | null> = itemAt(work.resources, r, '260:16').scores
-  for (const l of itemAt(work.resources, group, '261:12').locations.items) {
+  let scores: List<number | null> = itemAt(work.resources, r, '269:16').scores
+  for (const l of itemAt(work.resources, group, '270:12').locations.items) {
     if (l.role === unknown_) {
       scores = new List<number | null>(
         indices(scores).items.map(
           h => given(
-            itemAt(l.scores, h, '264:15'),
-            it => it !== null ? plus(itemAt(scores, h, '265:32') ?? 0, it) : itemAt(scores, h, '266:19'),
+            itemAt(l.scores, h, '273:15'),
+            it => it !== null ? plus(itemAt(scores, h, '274:32') ?? 0, it) : itemAt(scores, h, '275:19'),
           )
         ),
       )
@@ -452,12 +454,12 @@ export function withGroup(work: Work_, r: number, group: number): List<number | 
   return scores
 }
 
-/** spec/policy/colocations.mu:275 */
+/** spec/policy/colocations.mu:284 */
 export function onlyOne(scores: List<number | null>): boolean {
   return size(new List<number | null>(scores.items.filter(s => (s ?? -1) >= 0))) === 1
 }
 
-/** spec/policy/colocations.mu:277 */
+/** spec/policy/colocations.mu:286 */
 export function like(a: Host, b: Host, attribute: string): boolean {
   const v = get(a.attributes, attribute)
   if (v !== null) {
@@ -470,12 +472,12 @@ export function like(a: Host, b: Host, attribute: string): boolean {
 
 /**
  * The best score on nodes that are like this one; usually that is the node itself.
- * (spec/policy/colocations.mu:286)
+ * (spec/policy/colocations.mu:295)
  */
 export function bestLike(work: Work_, scores: List<number | null>, attribute: string, h: number): number {
   if (attribute === '#uname') {
-    return available(itemAt(work.hosts, h, '288:25'))
-      ? Math.max(negate(infinity), itemAt(scores, h, '288:60') ?? negate(infinity))
+    return available(itemAt(work.hosts, h, '297:25'))
+      ? Math.max(negate(infinity), itemAt(scores, h, '297:60') ?? negate(infinity))
       : negate(infinity)
   }
   return max(
@@ -483,29 +485,29 @@ export function bestLike(work: Work_, scores: List<number | null>, attribute: st
       List.of<number>(negate(infinity)),
       new List<number>(
         indices(scores).items.filter(
-          other => available(itemAt(work.hosts, other, '295:25')) &&
-            like(itemAt(work.hosts, h, '295:53'), itemAt(work.hosts, other, '295:68'), attribute)
-        ).map(other => itemAt(scores, other, '293:9') ?? negate(infinity)),
+          other => available(itemAt(work.hosts, other, '304:25')) &&
+            like(itemAt(work.hosts, h, '304:53'), itemAt(work.hosts, other, '304:68'), attribute)
+        ).map(other => itemAt(scores, other, '302:9') ?? negate(infinity)),
       ),
     ),
-    '290:10',
+    '299:10',
   )
 }
 
-/** What those who are to run with a resource would like. (spec/policy/colocations.mu:301) */
+/** What those who are to run with a resource would like. (spec/policy/colocations.mu:310) */
 export function withFollower(given2: Work_, r: number, i: number): Work_ {
-  const c = itemAt(given2.colocations, i, '302:11')
+  const c = itemAt(given2.colocations, i, '311:11')
   if (!influences(given2, c, c.primary)) {
     return given2
   }
-  const how = Spread$({ target: r, active: true, gentle: itemAt(given2.resources, r, '304:53').sort === 'Clone' })
+  const how = Spread$({ upwards: false, active: true, gentle: itemAt(given2.resources, r, '313:58').sort === 'Clone' })
   return replaced(
     given2,
     r,
     spread(
       given2,
       c.dependent,
-      itemAt(given2.resources, r, '305:56').scores,
+      itemAt(given2.resources, r, '314:56').scores,
       c,
       factor(c.score),
       how,

@@ -39,6 +39,13 @@ const Any$ = maker<End>('kind', 'resource', 'key')
 const CutOffActive$ = maker<Cause>('kind')
 const CutOffUnprobed$ = maker<Cause>('kind')
 
+const Bond$After = setOf<Bond>(['After'])
+const Bond$OnlyOrder$Blocks = setOf<Bond>(['OnlyOrder', 'Blocks'])
+const Bond$OnlyOrder = setOf<Bond>(['OnlyOrder'])
+const Bond$Implies = setOf<Bond>(['Implies'])
+const Bond$Implied = setOf<Bond>(['Implied'])
+const Bond$Blocks = setOf<Bond>(['Blocks'])
+
 /** spec/policy/contact.mu:10 */
 export function contact(work: Work_, r: number, h: number): Contact {
   const resource = itemAt(work.resources, r, '11:18')
@@ -90,7 +97,7 @@ export function withContact(given2: Work_): Work_ {
             work,
             Done$({ kind: 'Done', action: a }),
             Any$({ kind: 'Any', resource: r, key: plain('Start') }),
-            setOf<Bond>(['After']),
+            Bond$After,
           )
           break matched
         }
@@ -143,7 +150,7 @@ export function across(given2: Work_, a: number, r: number, h: number, connectio
           work,
           Any$({ kind: 'Any', resource: connection, key: plain('Start') }),
           Done$({ kind: 'Done', action: b }),
-          setOf<Bond>(['After']),
+          Bond$After,
         )
       }
     }
@@ -159,7 +166,7 @@ export function behind(work: Work_, connection: number, a: number, bonds: Sorted
     work,
     Any$({ kind: 'Any', resource: connection, key: plain('Start') }),
     Done$({ kind: 'Done', action: a }),
-    union(setOf<Bond>(['OnlyOrder', 'Blocks']), bonds),
+    union(Bond$OnlyOrder$Blocks, bonds),
   )
 }
 
@@ -169,7 +176,7 @@ export function ahead(work: Work_, a: number, connection: number, bonds: SortedS
     work,
     Done$({ kind: 'Done', action: a }),
     Any$({ kind: 'Any', resource: connection, key: plain('Stop') }),
-    union(setOf<Bond>(['OnlyOrder']), bonds),
+    union(Bond$OnlyOrder, bonds),
   )
 }
 
@@ -179,21 +186,11 @@ export function onRemote(given2: Work_, a: number, h: number, connection: number
   const state2 = contact(given2, connection, h)
   const ends = itemAt(given2.resources, connection, '102:14').next === stopped
   if (action.key.interval > 0) {
-    return behind(given2, connection, a, setOf<Bond>(['Implies']))
+    return behind(given2, connection, a, Bond$Implies)
   }
   const it = action.task
-  if (it === 'Start') return behind(
-    given2,
-    connection,
-    a,
-    state2 === 'Breaks' ? setOf<Bond>(['Implies']) : emptySet<Bond>(),
-  )
-  if (it === 'Promote') return behind(
-    given2,
-    connection,
-    a,
-    state2 === 'Breaks' ? setOf<Bond>(['Implies']) : emptySet<Bond>(),
-  )
+  if (it === 'Start') return behind(given2, connection, a, state2 === 'Breaks' ? Bond$Implies : emptySet<Bond>())
+  if (it === 'Promote') return behind(given2, connection, a, state2 === 'Breaks' ? Bond$Implies : emptySet<Bond>())
   if (it === 'Demote') return state2 === 'Renews' || state2 === 'Comes'
     ? behind(given2, connection, a, emptySet<Bond>())
     : given2
@@ -201,7 +198,7 @@ export function onRemote(given2: Work_, a: number, h: number, connection: number
     ? state2 === 'Breaks'
         ? lost(given2, h, CutOffActive$({ kind: 'CutOffActive' }))
         : state2 === 'Holds' || ends
-            ? ahead(given2, a, connection, setOf<Bond>(['Implied']))
+            ? ahead(given2, a, connection, Bond$Implied)
             : behind(given2, connection, a, emptySet<Bond>())
     : onceConnected(given2, a, h, connection, state2)
 }
@@ -215,7 +212,7 @@ export function onceConnected(given2: Work_, a: number, h: number, connection: n
     ? lost(given2, h, CutOffUnprobed$({ kind: 'CutOffUnprobed' }))
     : given2
   return current(work, connection) !== null && state2 === 'Ends'
-    ? ahead(work, a, connection, setOf<Bond>(['Blocks']))
+    ? ahead(work, a, connection, Bond$Blocks)
     : behind(work, connection, a, emptySet<Bond>())
 }
 
@@ -223,10 +220,10 @@ export function onceConnected(given2: Work_, a: number, h: number, connection: n
 export function inGuest(given2: Work_, a: number, connection: number, container: number): Work_ {
   const task = itemAt(given2.actions, a, '126:14').task
   if (itemAt(given2.actions, a, '127:6').key.interval > 0) {
-    return task === 'Monitor' ? behind(given2, connection, a, setOf<Bond>(['Implies'])) : given2
+    return task === 'Monitor' ? behind(given2, connection, a, Bond$Implies) : given2
   }
   if (task === 'Start' || task === 'Promote') {
-    return behind(behind(given2, container, a, setOf<Bond>(['Implies'])), connection, a, emptySet<Bond>())
+    return behind(behind(given2, container, a, Bond$Implies), connection, a, emptySet<Bond>())
   }
   if (task === 'Stop' || task === 'Demote' || task === 'MigrateTo' || task === 'MigrateFrom') {
     return itemAt(given2.resources, container, '135:15').failed

@@ -18,6 +18,10 @@ import type { Bond, Work_ } from '../policy/state.ts'
 const file = 'spec/policy/containers.mu'
 const { itemAt } = partialOps(file)
 
+const Bond$After = setOf<Bond>(['After'])
+const Bond$Implies$Blocks = setOf<Bond>(['Implies', 'Blocks'])
+const Bond$Implied = setOf<Bond>(['Implied'])
+
 /** The connection to the node that a resource is, or has inside. (spec/policy/containers.mu:12) */
 export function connectionTo(work: Work_, r: number): number | null {
   return itemAt(work.resources, r, '16:6').connects !== null
@@ -35,14 +39,7 @@ export function connectionTo(work: Work_, r: number): number | null {
 export function insideOf(given2: Work_, r: number, container: number): Work_ {
   if (itemAt(given2.resources, r, '20:6').connects !== null) {
     const bundled = itemAt(given2.resources, r, '22:19').bundle !== null
-    const work = orderTasks(
-      bundled ? given2 : onRing(given2, container),
-      container,
-      'Monitor',
-      r,
-      'Stop',
-      setOf<Bond>(['After']),
-    )
+    const work = orderTasks(bundled ? given2 : onRing(given2, container), container, 'Monitor', r, 'Stop', Bond$After)
     return beside(work, r, container, bundled ? 10000 : infinity)
   }
   const c = connectionTo(given2, container)
@@ -64,7 +61,7 @@ export function onNodeOf(given2: Work_, r: number, connection: number): Work_ {
 
 /** spec/policy/containers.mu:43 */
 export function beside(given2: Work_, r: number, container: number, much: number): Work_ {
-  let work: Work_ = orderTasks(given2, container, 'Start', r, 'Start', setOf<Bond>(['Implies', 'Blocks']))
-  work = orderTasks(work, r, 'Stop', container, 'Stop', setOf<Bond>(['Implied']))
+  let work: Work_ = orderTasks(given2, container, 'Start', r, 'Start', Bond$Implies$Blocks)
+  work = orderTasks(work, r, 'Stop', container, 'Stop', Bond$Implied)
   return pulled(work, alter(together('it runs inside', r, container), { score: much }))
 }

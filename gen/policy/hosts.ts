@@ -6,7 +6,7 @@ import { List, compare, maker } from '../../src/core/value.ts'
 import type { Cause } from '../policy/causes.ts'
 import type { Cib, NodeEntry, Peer, ResourceEntry } from '../policy/cib.ts'
 import type { Host, Options, Reach } from '../policy/state.ts'
-import { merged, nobody, room, truth, word } from '../policy/values.ts'
+import { merged, nobody, room, score, truth, word } from '../policy/values.ts'
 
 /** In which state each node is, by what the membership knows of it and by its attributes. */
 
@@ -18,6 +18,7 @@ const Host$ = maker<Host>(
   'reach',
   'connection',
   'closed',
+  'score',
   'attributes',
   'online',
   'unclean',
@@ -58,6 +59,7 @@ export function hostOf(cib: Cib, options: Options, n: NodeEntry): Host {
     reach,
     connection: null,
     closed: reach === 'Guest' && cib.resources.items.some(e => e.name === n.name && inBundle(cib, e)),
+    score: score(attributes, '#score', 0),
     attributes,
     online: false,
     unclean: options.startupFencing && reach === 'Member',
@@ -86,19 +88,19 @@ export function hostOf(cib: Cib, options: Options, n: NodeEntry): Host {
   }
 }
 
-/** spec/policy/hosts.mu:42 */
+/** spec/policy/hosts.mu:43 */
 export function inBundle(cib: Cib, e: ResourceEntry): boolean {
   const p = e.parent
-  if (p !== null) return itemAt(cib.resources, p, '43:14').sort === 'Bundle'
+  if (p !== null) return itemAt(cib.resources, p, '44:14').sort === 'Bundle'
   return false
 }
 
-/** spec/policy/hosts.mu:47 */
+/** spec/policy/hosts.mu:48 */
 export function reachOf(kind: string): Reach {
   return kind === 'remote' ? 'Remote' : kind === 'container' ? 'Guest' : 'Member'
 }
 
-/** spec/policy/hosts.mu:49 */
+/** spec/policy/hosts.mu:50 */
 export function seen(cib: Cib, options: Options, fresh: Host, p: Peer): Host {
   const host = alter(fresh, {
     unclean: false,
@@ -112,7 +114,7 @@ export function seen(cib: Cib, options: Options, fresh: Host, p: Peer): Host {
     : found
 }
 
-/** spec/policy/hosts.mu:61 */
+/** spec/policy/hosts.mu:62 */
 export function withoutFencing(host: Host, p: Peer): Host {
   if (p.member <= 0) {
     return host
@@ -123,7 +125,7 @@ export function withoutFencing(host: Host, p: Peer): Host {
   return p.expected === 'member' && !host.shutdown ? unclean(host, ControllerDown$({ kind: 'ControllerDown' })) : host
 }
 
-/** spec/policy/hosts.mu:67 */
+/** spec/policy/hosts.mu:68 */
 export function withFencing(cib: Cib, options: Options, host: Host, p: Peer): Host {
   if (host.shutdown) {
     return alter(host, { online: p.online > 0 })
@@ -145,7 +147,7 @@ export function withFencing(cib: Cib, options: Options, host: Host, p: Peer): Ho
     const late = options.pending > 0 &&
       p.member > 0 &&
       p.online <= 0 &&
-      cib.now >= int(p.member + options.pending, '77:86')
+      cib.now >= int(p.member + options.pending, '78:86')
     if (late) {
       return unclean(seen2, JoinTimedOut$({ kind: 'JoinTimedOut' }))
     }
@@ -166,7 +168,7 @@ export function withFencing(cib: Cib, options: Options, host: Host, p: Peer): Ho
     : unclean(seen2, UnknownState$({ kind: 'UnknownState' }))
 }
 
-/** spec/policy/hosts.mu:90 */
+/** spec/policy/hosts.mu:91 */
 export function unclean(host: Host, cause: Cause): Host {
   return alter(host, { unclean: true, cause: host.cause ?? cause })
 }

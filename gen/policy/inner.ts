@@ -20,6 +20,24 @@ const { int, itemAt, nested } = partialOps(file)
 const Any$ = maker<End>('kind', 'resource', 'key')
 const Done$ = maker<End>('kind', 'action')
 
+const Bond$After$Implies$Restarts = setOf<Bond>(['After', 'Implies', 'Restarts'])
+const Bond$ImpliedPromoted = setOf<Bond>(['ImpliedPromoted'])
+const Bond$Blocks = setOf<Bond>(['Blocks'])
+const Bond$SameNode$Cancels = setOf<Bond>(['SameNode', 'Cancels'])
+const Bond$Room = setOf<Bond>(['Room'])
+const Bond$After = setOf<Bond>(['After'])
+const Bond$After$ShowsFirst = setOf<Bond>(['After', 'ShowsFirst'])
+const Bond$ShowsFirst = setOf<Bond>(['ShowsFirst'])
+const Bond$Implies = setOf<Bond>(['Implies'])
+const Bond$ShowsNext = setOf<Bond>(['ShowsNext'])
+const Bond$Blocks$Implies$ShowsNext = setOf<Bond>(['Blocks', 'Implies', 'ShowsNext'])
+const Bond$Implies$Blocks$ShowsFirst = setOf<Bond>(['Implies', 'Blocks', 'ShowsFirst'])
+const Bond$Implies$Blocks = setOf<Bond>(['Implies', 'Blocks'])
+const Bond$After$Restarts = setOf<Bond>(['After', 'Restarts'])
+const Bond$Implied$Blocks = setOf<Bond>(['Implied', 'Blocks'])
+const Bond$Blocks$ShowsFirst = setOf<Bond>(['Blocks', 'ShowsFirst'])
+const Bond$Implied = setOf<Bond>(['Implied'])
+
 /** spec/policy/inner.mu:12 */
 export function withInner(given2: Work_): Work_ {
   let work: Work_ = given2
@@ -45,14 +63,14 @@ export function within_(work: Work_, r: number): Work_ {
 
 /** spec/policy/inner.mu:25 */
 export function ofPrimitive(given2: Work_, r: number): Work_ {
-  let work: Work_ = orderTasks(given2, r, 'Stop', r, 'Start', setOf<Bond>(['After', 'Implies', 'Restarts']))
+  let work: Work_ = orderTasks(given2, r, 'Stop', r, 'Start', Bond$After$Implies$Restarts)
   if (itemAt(work.resources, topOf(work, r), '27:6').promotable ||
     itemAt(work.resources, r, '27:51').role > unpromoted) {
-    work = orderTasks(work, r, 'Demote', r, 'Stop', setOf<Bond>(['ImpliedPromoted']))
-    work = orderTasks(work, r, 'Start', r, 'Promote', setOf<Bond>(['Blocks']))
+    work = orderTasks(work, r, 'Demote', r, 'Stop', Bond$ImpliedPromoted)
+    work = orderTasks(work, r, 'Start', r, 'Promote', Bond$Blocks)
   }
   if (work.options.shutdownLock !== null) {
-    work = orderTasks(work, r, 'ClearHistory', r, 'Monitor', setOf<Bond>(['SameNode', 'Cancels']))
+    work = orderTasks(work, r, 'ClearHistory', r, 'Monitor', Bond$SameNode$Cancels)
   }
   work = aroundUnfencing(work, r)
   if (itemAt(work.resources, r, '35:6').connects !== null || itemAt(work.resources, r, '35:44').device) {
@@ -78,7 +96,7 @@ export function makingRoom(given2: Work_, r: number): Work_ {
       made.work,
       Any$({ kind: 'Any', resource: r, key: plain('Stop') }),
       Done$({ kind: 'Done', action: made.action }),
-      setOf<Bond>(['Room']),
+      Bond$Room,
     )
   }
   for (const h2 of indices(given2.hosts).items) {
@@ -88,13 +106,13 @@ export function makingRoom(given2: Work_, r: number): Work_ {
         made2.work,
         Done$({ kind: 'Done', action: made2.action }),
         Any$({ kind: 'Any', resource: r, key: plain('Start') }),
-        setOf<Bond>(['Room']),
+        Bond$Room,
       )
       work = order(
         work,
         Done$({ kind: 'Done', action: made2.action }),
         Any$({ kind: 'Any', resource: r, key: plain('MigrateTo') }),
-        setOf<Bond>(['Room']),
+        Bond$Room,
       )
     }
   }
@@ -103,9 +121,9 @@ export function makingRoom(given2: Work_, r: number): Work_ {
 
 /** What begins and ends a group or a clone as a whole. (spec/policy/inner.mu:61) */
 export function ends(given2: Work_, r: number): Work_ {
-  let work: Work_ = orderTasks(given2, r, 'Stop', r, 'Stopped', setOf<Bond>(['Blocks']))
-  work = orderTasks(work, r, 'Stopped', r, 'Start', setOf<Bond>(['After']))
-  return orderTasks(work, r, 'Start', r, 'Running', setOf<Bond>(['Blocks']))
+  let work: Work_ = orderTasks(given2, r, 'Stop', r, 'Stopped', Bond$Blocks)
+  work = orderTasks(work, r, 'Stopped', r, 'Start', Bond$After)
+  return orderTasks(work, r, 'Start', r, 'Running', Bond$Blocks)
 }
 
 /** spec/policy/inner.mu:67 */
@@ -122,7 +140,7 @@ export function ofGroup(given2: Work_, r: number): Work_ {
           matched: {
             if (before2 !== null) {
               if (ordered(work, r) && size(itemAt(work.resources, before2, '77:15').active) === 0 && active !== null) {
-                work = orderTasks(work, m, 'Stop', active ?? before2, 'Stop', setOf<Bond>(['After']))
+                work = orderTasks(work, m, 'Stop', active ?? before2, 'Stop', Bond$After)
                 break matched
               }
             }
@@ -145,10 +163,10 @@ export function ofGroup(given2: Work_, r: number): Work_ {
 export function withMember(given2: Work_, r: number, m: number, before2: number | null, promotable: boolean): Work_ {
   const chained = ordered(given2, r)
   const leads = chained && before2 === null
-  const down = leads ? setOf<Bond>(['After', 'ShowsFirst']) : setOf<Bond>(['ShowsFirst'])
-  const isDown = leads ? setOf<Bond>(['Implies']) : setOf<Bond>(['ShowsNext'])
-  const isUp = setOf<Bond>(['Blocks', 'Implies', 'ShowsNext'])
-  const loose = setOf<Bond>(['Implies', 'Blocks', 'ShowsFirst'])
+  const down = leads ? Bond$After$ShowsFirst : Bond$ShowsFirst
+  const isDown = leads ? Bond$Implies : Bond$ShowsNext
+  const isUp = Bond$Blocks$Implies$ShowsNext
+  const loose = Bond$Implies$Blocks$ShowsFirst
   let work: Work_ = given2
   if (before2 !== null && colocated(work, r)) {
     work = pulled(work, withNext(work, m, before2 ?? m))
@@ -157,11 +175,11 @@ export function withMember(given2: Work_, r: number, m: number, before2: number 
     work = orderTasks(work, r, 'Demote', m, 'Demote', down)
     work = orderTasks(work, m, 'Demote', r, 'Demoted', isDown)
     work = orderTasks(work, m, 'Promote', r, 'Promoted', isUp)
-    work = orderTasks(work, r, 'Promote', m, 'Promote', setOf<Bond>(['ShowsFirst']))
+    work = orderTasks(work, r, 'Promote', m, 'Promote', Bond$ShowsFirst)
   }
   work = orderTasks(work, r, 'Stop', m, 'Stop', down)
   work = orderTasks(work, m, 'Stop', r, 'Stopped', isDown)
-  work = orderTasks(work, r, 'Start', m, 'Start', setOf<Bond>(['ShowsFirst']))
+  work = orderTasks(work, r, 'Start', m, 'Start', Bond$ShowsFirst)
   work = orderTasks(work, m, 'Start', r, 'Running', isUp)
   if (!chained) {
     work = orderTasks(work, r, 'Start', m, 'Start', loose)
@@ -181,42 +199,42 @@ export function withNext(work: Work_, m: number, before2: number): Pull {
 
 /** One after the other; down in the opposite order. (spec/policy/inner.mu:125) */
 export function behind(given2: Work_, b: number, m: number, promotable: boolean): Work_ {
-  let work: Work_ = orderTasks(given2, b, 'Start', m, 'Start', setOf<Bond>(['Implies', 'Blocks']))
-  work = orderTasks(work, m, 'Stop', b, 'Stop', setOf<Bond>(['After', 'Restarts']))
+  let work: Work_ = orderTasks(given2, b, 'Start', m, 'Start', Bond$Implies$Blocks)
+  work = orderTasks(work, m, 'Stop', b, 'Stop', Bond$After$Restarts)
   if (size(itemAt(work.resources, m, '128:6').active) !== 0 && size(itemAt(work.resources, b, '128:41').active) === 0) {
-    work = orderTasks(work, m, 'Stop', b, 'Start', setOf<Bond>(['Implied', 'Blocks']))
+    work = orderTasks(work, m, 'Stop', b, 'Start', Bond$Implied$Blocks)
   }
   if (!promotable) {
     return work
   }
-  work = orderTasks(work, b, 'Promote', m, 'Promote', setOf<Bond>(['Implies', 'Blocks']))
-  return orderTasks(work, m, 'Demote', b, 'Demote', setOf<Bond>(['After']))
+  work = orderTasks(work, b, 'Promote', m, 'Promote', Bond$Implies$Blocks)
+  return orderTasks(work, m, 'Demote', b, 'Demote', Bond$After)
 }
 
 /** spec/policy/inner.mu:136 */
 export function ofClone(given2: Work_, r: number): Work_ {
   return nested(
     () => {
-      let work: Work_ = orderTasks(given2, r, 'Stopped', r, 'Start', setOf<Bond>(['After']))
-      work = orderTasks(work, r, 'Start', r, 'Running', setOf<Bond>(['Blocks']))
-      work = orderTasks(work, r, 'Stop', r, 'Stopped', setOf<Bond>(['Blocks']))
+      let work: Work_ = orderTasks(given2, r, 'Stopped', r, 'Start', Bond$After)
+      work = orderTasks(work, r, 'Start', r, 'Running', Bond$Blocks)
+      work = orderTasks(work, r, 'Stop', r, 'Stopped', Bond$Blocks)
       const promotable = itemAt(work.resources, r, '140:20').promotable
       if (promotable) {
-        work = orderTasks(work, r, 'Demoted', r, 'Stop', setOf<Bond>(['After']))
-        work = orderTasks(work, r, 'Running', r, 'Promote', setOf<Bond>(['Blocks']))
+        work = orderTasks(work, r, 'Demoted', r, 'Stop', Bond$After)
+        work = orderTasks(work, r, 'Running', r, 'Promote', Bond$Blocks)
       }
       const members = itemAt(work.resources, r, '145:17').members
       for (const at2 of indices(members).items) {
         const i = itemAt(members, at2, '147:13')
         work = within_(work, i)
-        work = orderTasks(work, r, 'Start', i, 'Start', setOf<Bond>(['Blocks', 'ShowsFirst']))
-        work = orderTasks(work, i, 'Start', r, 'Running', setOf<Bond>(['ShowsNext']))
-        work = orderTasks(work, r, 'Stop', i, 'Stop', setOf<Bond>(['ShowsFirst']))
-        work = orderTasks(work, i, 'Stop', r, 'Stopped', setOf<Bond>(['ShowsNext']))
+        work = orderTasks(work, r, 'Start', i, 'Start', Bond$Blocks$ShowsFirst)
+        work = orderTasks(work, i, 'Start', r, 'Running', Bond$ShowsNext)
+        work = orderTasks(work, r, 'Stop', i, 'Stop', Bond$ShowsFirst)
+        work = orderTasks(work, i, 'Stop', r, 'Stopped', Bond$ShowsNext)
         if (ordered(work, r)) {
           for (const later of drop(members, int(at2 + 1, '154:34')).items) {
-            work = orderTasks(work, i, 'Start', later, 'Start', setOf<Bond>(['After']))
-            work = orderTasks(work, later, 'Stop', i, 'Stop', setOf<Bond>(['After']))
+            work = orderTasks(work, i, 'Start', later, 'Start', Bond$After)
+            work = orderTasks(work, later, 'Stop', i, 'Stop', Bond$After)
           }
         }
       }
@@ -228,11 +246,11 @@ export function ofClone(given2: Work_, r: number): Work_ {
 
 /** Down before up. (spec/policy/inner.mu:164) */
 export function turned(given2: Work_, r: number): Work_ {
-  let work: Work_ = orderTasks(given2, r, 'Stopped', r, 'Promote', setOf<Bond>(['After']))
-  work = orderTasks(work, r, 'Demoted', r, 'Start', setOf<Bond>(['After']))
-  work = orderTasks(work, r, 'Demoted', r, 'Promote', setOf<Bond>(['After']))
-  work = orderTasks(work, r, 'Running', r, 'Promote', setOf<Bond>(['After']))
-  return orderTasks(work, r, 'Demote', r, 'Demoted', setOf<Bond>(['After']))
+  let work: Work_ = orderTasks(given2, r, 'Stopped', r, 'Promote', Bond$After)
+  work = orderTasks(work, r, 'Demoted', r, 'Start', Bond$After)
+  work = orderTasks(work, r, 'Demoted', r, 'Promote', Bond$After)
+  work = orderTasks(work, r, 'Running', r, 'Promote', Bond$After)
+  return orderTasks(work, r, 'Demote', r, 'Demoted', Bond$After)
 }
 
 /** spec/policy/inner.mu:172 */
@@ -256,27 +274,20 @@ export function ofReplica(given2: Work_, r: number, p: Replica): Work_ {
   return nested(
     () => {
       const container = p.container
-      let work: Work_ = orderTasks(
-        within_(given2, container),
-        r,
-        'Start',
-        container,
-        'Start',
-        setOf<Bond>(['Blocks', 'ShowsFirst']),
-      )
+      let work: Work_ = orderTasks(within_(given2, container), r, 'Start', container, 'Start', Bond$Blocks$ShowsFirst)
       const i = p.instance
       if (i !== null) {
-        work = orderTasks(work, r, 'Stop', i, 'Stop', setOf<Bond>(['ShowsFirst']))
+        work = orderTasks(work, r, 'Stop', i, 'Stop', Bond$ShowsFirst)
       } else {
         // nothing runs inside
       }
-      work = orderTasks(work, r, 'Stop', container, 'Stop', setOf<Bond>(['ShowsFirst']))
-      work = orderTasks(work, container, 'Start', r, 'Running', setOf<Bond>(['ShowsNext']))
-      work = orderTasks(work, container, 'Stop', r, 'Stopped', setOf<Bond>(['ShowsNext']))
+      work = orderTasks(work, r, 'Stop', container, 'Stop', Bond$ShowsFirst)
+      work = orderTasks(work, container, 'Start', r, 'Running', Bond$ShowsNext)
+      work = orderTasks(work, container, 'Stop', r, 'Stopped', Bond$ShowsNext)
       const a = p.address
       if (a !== null) {
-        work = orderTasks(within_(work, a), a, 'Start', container, 'Start', setOf<Bond>(['Blocks']))
-        work = orderTasks(work, container, 'Stop', a, 'Stop', setOf<Bond>(['Implied']))
+        work = orderTasks(within_(work, a), a, 'Start', container, 'Start', Bond$Blocks)
+        work = orderTasks(work, container, 'Stop', a, 'Stop', Bond$Implied)
         work = pulled(work, alter(withNext(work, a, container), { influence: true, explicit: true }))
       } else {
         // it has none of its own
@@ -293,25 +304,25 @@ export function ofReplica(given2: Work_, r: number, p: Replica): Work_ {
 export function aroundClone(given2: Work_, r: number, clone: number): Work_ {
   return nested(
     () => {
-      let work: Work_ = orderTasks(given2, r, 'Start', clone, 'Start', setOf<Bond>(['ShowsFirst']))
-      work = orderTasks(work, clone, 'Running', r, 'Running', setOf<Bond>(['ShowsNext']))
-      work = orderTasks(work, r, 'Stop', clone, 'Stop', setOf<Bond>(['ShowsFirst']))
-      work = within_(orderTasks(work, clone, 'Stopped', r, 'Stopped', setOf<Bond>(['ShowsNext'])), clone)
+      let work: Work_ = orderTasks(given2, r, 'Start', clone, 'Start', Bond$ShowsFirst)
+      work = orderTasks(work, clone, 'Running', r, 'Running', Bond$ShowsNext)
+      work = orderTasks(work, r, 'Stop', clone, 'Stop', Bond$ShowsFirst)
+      work = within_(orderTasks(work, clone, 'Stopped', r, 'Stopped', Bond$ShowsNext), clone)
       if (!itemAt(work.resources, clone, '210:10').promotable) {
         return work
       }
       work = orderTasks(
-        orderTasks(turned(work, r), r, 'Stopped', r, 'Start', setOf<Bond>(['After'])),
+        orderTasks(turned(work, r), r, 'Stopped', r, 'Start', Bond$After),
         r,
         'Demoted',
         r,
         'Stop',
-        setOf<Bond>(['After']),
+        Bond$After,
       )
-      work = orderTasks(work, r, 'Demote', clone, 'Demote', setOf<Bond>(['ShowsFirst']))
-      work = orderTasks(work, clone, 'Demoted', r, 'Demoted', setOf<Bond>(['ShowsNext']))
-      work = orderTasks(work, r, 'Promote', clone, 'Promote', setOf<Bond>(['ShowsFirst']))
-      return orderTasks(work, clone, 'Promoted', r, 'Promoted', setOf<Bond>(['ShowsNext']))
+      work = orderTasks(work, r, 'Demote', clone, 'Demote', Bond$ShowsFirst)
+      work = orderTasks(work, clone, 'Demoted', r, 'Demoted', Bond$ShowsNext)
+      work = orderTasks(work, r, 'Promote', clone, 'Promote', Bond$ShowsFirst)
+      return orderTasks(work, clone, 'Promoted', r, 'Promoted', Bond$ShowsNext)
     },
     '205:1',
   )
@@ -322,16 +333,16 @@ export function ofPromotable(given2: Work_, r: number): Work_ {
   let work: Work_ = turned(given2, r)
   let before2: number | null = null as number | null
   for (const i of itemAt(work.resources, r, '221:12').members.items) {
-    work = orderTasks(work, i, 'Demote', i, 'Promote', setOf<Bond>(['After']))
-    work = orderTasks(work, r, 'Promote', i, 'Promote', setOf<Bond>(['After']))
-    work = orderTasks(work, i, 'Promote', r, 'Promoted', setOf<Bond>(['After']))
-    work = orderTasks(work, r, 'Demote', i, 'Demote', setOf<Bond>(['ShowsFirst']))
-    work = orderTasks(work, i, 'Demote', r, 'Demoted', setOf<Bond>(['ShowsNext']))
+    work = orderTasks(work, i, 'Demote', i, 'Promote', Bond$After)
+    work = orderTasks(work, r, 'Promote', i, 'Promote', Bond$After)
+    work = orderTasks(work, i, 'Promote', r, 'Promoted', Bond$After)
+    work = orderTasks(work, r, 'Demote', i, 'Demote', Bond$ShowsFirst)
+    work = orderTasks(work, i, 'Demote', r, 'Demoted', Bond$ShowsNext)
     matched: {
       if (before2 !== null) {
         if (ordered(work, r)) {
-          work = orderTasks(work, before2, 'Promote', i, 'Promote', setOf<Bond>(['After']))
-          work = orderTasks(work, i, 'Demote', before2, 'Demote', setOf<Bond>(['After']))
+          work = orderTasks(work, before2, 'Promote', i, 'Promote', Bond$After)
+          work = orderTasks(work, i, 'Demote', before2, 'Demote', Bond$After)
           break matched
         }
       }

@@ -18,6 +18,10 @@ const { itemAt, replaceAt, unmatched } = partialOps(file)
 const NoNode$ = maker<Cause>('kind')
 const MultiplyActive$ = maker<Cause>('kind')
 
+const Bond$After = setOf<Bond>(['After'])
+const Bond$After$Migrates = setOf<Bond>(['After', 'Migrates'])
+const Bond$After$Migrates$Else = setOf<Bond>(['After', 'Migrates', 'Else'])
+
 /** spec/policy/moves.mu:9 */
 export function withMoves(given2: Work_, r: number): Work_ {
   let work: Work_ = given2
@@ -309,11 +313,11 @@ export function migrate(given2: Work_, r: number, from2: number): Work_ {
         '201:5',
       ),
     })
-    work = orderTasks(work, r, 'Monitor', r, 'MigrateFrom', setOf<Bond>(['After']))
+    work = orderTasks(work, r, 'Monitor', r, 'MigrateFrom', Bond$After)
   } else {
-    work = orderTasks(work, r, 'Monitor', r, 'MigrateTo', setOf<Bond>(['After']))
-    work = orderTasks(work, r, 'MigrateTo', r, 'MigrateFrom', setOf<Bond>(['After', 'Migrates']))
+    work = orderTasks(work, r, 'Monitor', r, 'MigrateTo', Bond$After)
+    work = orderTasks(work, r, 'MigrateTo', r, 'MigrateFrom', Bond$After$Migrates)
   }
-  work = orderTasks(work, r, 'MigrateFrom', r, 'Stop', setOf<Bond>(['After', 'Migrates']))
-  return orderTasks(work, r, 'MigrateFrom', r, 'Start', setOf<Bond>(['After', 'Migrates', 'Else']))
+  work = orderTasks(work, r, 'MigrateFrom', r, 'Stop', Bond$After$Migrates)
+  return orderTasks(work, r, 'MigrateFrom', r, 'Start', Bond$After$Migrates$Else)
 }

@@ -15,6 +15,9 @@ const { itemAt, nested, replaceAt } = partialOps(file)
 
 const Key$ = maker<Key>('task', 'interval', 'about', 'moment')
 
+const Bond$After = setOf<Bond>(['After'])
+const Bond$Implies = setOf<Bond>(['Implies'])
+
 /** spec/policy/notices.mu:8 */
 export function notice(task: Task, moment: string): Key {
   return Key$({ task: moment === 'pre' || moment === 'post' ? 'Notify' : 'Notified', interval: 0, about: task, moment })
@@ -59,7 +62,7 @@ export function announced(given2: Work_, r: number, task: Task, begin: number | 
     work = pseudo(pseudo(work, r, notice(task, 'pre'), begin), r, notice(task, 'confirmed-pre'), begin)
     const pre = find(work, r, notice(task, 'pre')) ?? begin
     const heard = find(work, r, notice(task, 'confirmed-pre')) ?? begin
-    work = tie(tie(work, pre, heard, setOf<Bond>(['After'])), heard, begin, setOf<Bond>(['After']))
+    work = tie(tie(work, pre, heard, Bond$After), heard, begin, Bond$After)
   } else {
     // nobody can be told before
   }
@@ -81,12 +84,12 @@ export function announced(given2: Work_, r: number, task: Task, begin: number | 
         ),
       })
     }
-    work = tie(tie(work, end, post, setOf<Bond>(['Implies'])), post, heard2, setOf<Bond>(['Implies']))
+    work = tie(tie(work, end, post, Bond$Implies), post, heard2, Bond$Implies)
     const before2 = find(work, r, notice(task, 'confirmed-pre'))
     matched: {
       if (before2 !== null) {
         if (begin !== null) {
-          work = tie(work, before2, post, setOf<Bond>(['After']))
+          work = tie(work, before2, post, Bond$After)
           break matched
         }
       }
@@ -106,7 +109,7 @@ export function betweenNotices(work: Work_, r: number, before2: Task, next: Task
   const a = find(work, r, notice(over(before2), 'confirmed-post'))
   if (a !== null) {
     const b = find(work, r, notice(next, 'pre'))
-    if (b !== null) return tie(work, a, b, setOf<Bond>(['After']))
+    if (b !== null) return tie(work, a, b, Bond$After)
     return work
   }
   return work
@@ -306,7 +309,7 @@ export function hear(given2: Work_, clone: number, r: number, h: number, task: T
   let work: Work_ = given2
   if (itemAt(work.actions, a, '229:6').runnable) {
     const made = act(work, r, alter(said, { about: task }), h, itemAt(work.actions, a, '230:71').optional)
-    work = tie(tie(made.work, a, made.action, setOf<Bond>(['After'])), made.action, b, setOf<Bond>(['After']))
+    work = tie(tie(made.work, a, made.action, Bond$After), made.action, b, Bond$After)
     if (itemAt(work.actions, made.action, '232:8').occasion === null) {
       const key = made.action
       work = alter(work, {
@@ -335,7 +338,7 @@ export function hear(given2: Work_, clone: number, r: number, h: number, task: T
   }
   for (const m of itemAt(work.acts, r, '238:12').items) {
     if (itemAt(work.actions, m, '239:8').key.interval > 0 && itemAt(work.actions, m, '239:45').task !== 'Cancel') {
-      work = tie(work, b, m, setOf<Bond>(['After']))
+      work = tie(work, b, m, Bond$After)
     }
   }
   return work

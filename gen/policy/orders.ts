@@ -16,6 +16,15 @@ const { itemAt, replaceAt } = partialOps(file)
 const Any$ = maker<End>('kind', 'resource', 'key')
 const Done$ = maker<End>('kind', 'action')
 
+const Bond$After$OneWay = setOf<Bond>(['After', 'OneWay'])
+const Bond$After$Implies$Blocks = setOf<Bond>(['After', 'Implies', 'Blocks'])
+const Bond$After$Implies = setOf<Bond>(['After', 'Implies'])
+const Bond$After = setOf<Bond>(['After'])
+const Bond$Serial = setOf<Bond>(['Serial'])
+const Bond$After$Implied = setOf<Bond>(['After', 'Implied'])
+const Bond$Counts$ShowsNext = setOf<Bond>(['Counts', 'ShowsNext'])
+const Bond$Blocks = setOf<Bond>(['Blocks'])
+
 /** spec/policy/orders.mu:8 */
 export function taskOf(name2: string): Task {
   if (name2 === 'start') return 'Start'
@@ -119,17 +128,17 @@ export function rises(task: Task): boolean {
 export function forwards(o: Order): SortedSet<Bond> {
   const it = o.strength
   if (it === 'Mandatory') return !(o.symmetrical ?? true)
-    ? setOf<Bond>(['After', 'OneWay'])
-    : rises(taskOf(o.firstTask)) ? setOf<Bond>(['After', 'Implies', 'Blocks']) : setOf<Bond>(['After', 'Implies'])
-  if (it === 'Optional') return setOf<Bond>(['After'])
-  return setOf<Bond>(['Serial'])
+    ? Bond$After$OneWay
+    : rises(taskOf(o.firstTask)) ? Bond$After$Implies$Blocks : Bond$After$Implies
+  if (it === 'Optional') return Bond$After
+  return Bond$Serial
 }
 
 /** spec/policy/orders.mu:83 */
 export function backwards(o: Order): SortedSet<Bond> {
   return o.strength === 'Serialize' || !(o.symmetrical ?? true)
     ? emptySet<Bond>()
-    : o.strength === 'Mandatory' ? setOf<Bond>(['After', 'Implied']) : setOf<Bond>(['After'])
+    : o.strength === 'Mandatory' ? Bond$After$Implied : Bond$After
 }
 
 /** spec/policy/orders.mu:90 */
@@ -161,7 +170,7 @@ export function enough(
     ),
   })
   for (const first2 of firsts.items) {
-    work = order(work, first2, Done$({ kind: 'Done', action: a }), setOf<Bond>(['Counts', 'ShowsNext']))
+    work = order(work, first2, Done$({ kind: 'Done', action: a }), Bond$Counts$ShowsNext)
   }
-  return order(work, Done$({ kind: 'Done', action: a }), next, union(bonds, setOf<Bond>(['Blocks'])))
+  return order(work, Done$({ kind: 'Done', action: a }), next, union(bonds, Bond$Blocks))
 }

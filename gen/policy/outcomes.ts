@@ -7,7 +7,7 @@ import { type Rec, maker } from '../../src/core/value.ts'
 import { act, plain } from '../policy/actions.ts'
 import { type Outcome, OutcomeShape } from '../policy/cib.ts'
 import { failuresOn, remedyOf, roleAfter, severity, timeoutOf, unexpired } from '../policy/failures.ts'
-import { leftOver, migrated } from '../policy/migrations.ts'
+import { hostNamed, leftOver, migrated } from '../policy/migrations.ts'
 import { forbid, prefer } from '../policy/preferences.ts'
 import { infinity } from '../policy/scores.ts'
 import { WorkShape, type Work_, promoted, started, stopped, topOf, unknown_, unpromoted } from '../policy/state.ts'
@@ -31,11 +31,11 @@ export type Reading_ = Rec & {
 
 /**
  * `over`: it is so old that it does not count; `clears`: the failures that were counted are to be forgotten.
- * (spec/policy/outcomes.mu:72)
+ * (spec/policy/outcomes.mu:73)
  */
 export type Age = Rec & { readonly over: boolean; readonly clears: boolean }
 
-/** spec/policy/outcomes.mu:121 */
+/** spec/policy/outcomes.mu:122 */
 export type Meaning = Rec & { readonly reading: Reading_; readonly status: number; readonly code: number }
 
 export const ReadingShape: RecordShape = {
@@ -127,7 +127,9 @@ export function read(given2: Reading_, o: Outcome): Reading_ {
       ? withRole(now.reading, unknown_)
       : now.reading
   }
-  if (over && now.code !== o.expected) {
+  const well = itemAt(given2.work.hosts, given2.h, '49:14').online &&
+    !itemAt(given2.work.hosts, given2.h, '49:55').unclean
+  if (over && now.code !== o.expected && (o.interval === 0 || well)) {
     return now.reading
   }
   if (masked(given2, o)) {
@@ -139,7 +141,7 @@ export function read(given2: Reading_, o: Outcome): Reading_ {
   return failed(now.reading, o, now.status, now.code)
 }
 
-/** spec/policy/outcomes.mu:58 */
+/** spec/policy/outcomes.mu:59 */
 export function matters(task: string): boolean {
   return task === 'monitor' ||
     task === 'start' ||
@@ -150,33 +152,33 @@ export function matters(task: string): boolean {
     task === 'migrate_from'
 }
 
-/** spec/policy/outcomes.mu:69 */
+/** spec/policy/outcomes.mu:70 */
 export function isSuccess(code: number): boolean {
   return code === ok || code === notRunning || code === runsPromoted
 }
 
-/** Only failures expire, and only all at once. (spec/policy/outcomes.mu:75) */
+/** Only failures expire, and only all at once. (spec/policy/outcomes.mu:76) */
 export function ageOf(given2: Reading_, o: Outcome): Age {
   if (o.status === absent) {
     return Age$({ over: false, clears: false })
   }
   const timeout = timeoutOf(given2.work, given2.r)
-  const resource = itemAt(given2.work.resources, given2.r, '78:18')
+  const resource = itemAt(given2.work.resources, given2.r, '79:18')
   const waits = resource.pause > 0 &&
     given2.work.options.fencing &&
     o.interval > 0 &&
-    given(resource.connects, it => it !== null ? !itemAt(given2.work.hosts, it, '84:24').fenced : false)
+    given(resource.connects, it => it !== null ? !itemAt(given2.work.hosts, it, '85:24').fenced : false)
   const old = !waits &&
     timeout > 0 &&
     o.changed !== null &&
-    given2.work.cib.now >= int((o.changed ?? 0) + timeout, '87:87')
+    given2.work.cib.now >= int((o.changed ?? 0) + timeout, '88:87')
   const all = failuresOn(given2.work, given2.r, given2.h).count
   const left = unexpired(given2.work, given2.r, given2.h, timeout).count
   const over = old && (all === 0 || left === 0)
   return Age$({ over, clears: over ? all > 0 || o.latest && resource.pause > 0 : isStale(given2, o) })
 }
 
-/** The last failure says little of parameters that have changed since. (spec/policy/outcomes.mu:95) */
+/** The last failure says little of parameters that have changed since. (spec/policy/outcomes.mu:96) */
 export function isStale(given2: Reading_, o: Outcome): boolean {
   return o.latest &&
     (o.task === 'start' || o.task === 'monitor') &&
@@ -184,35 +186,35 @@ export function isStale(given2: Reading_, o: Outcome): boolean {
     o.parameters !== 'Unrecorded'
 }
 
-/** spec/policy/outcomes.mu:101 */
+/** spec/policy/outcomes.mu:102 */
 export function withoutFailures(given2: Reading_): Reading_ {
   return alter(given2, { work: act(given2.work, given2.r, plain('ClearFailures'), given2.h, false).work })
 }
 
-/** spec/policy/outcomes.mu:105 */
+/** spec/policy/outcomes.mu:106 */
 export function withRole(given2: Reading_, role: number): Reading_ {
   let work: Work_ = given2.work
   const key = given2.r
   work = alter(work, {
-    resources: replaceAt(work.resources, key, alter(itemAt(work.resources, key, '107:3'), { role }), '107:3'),
+    resources: replaceAt(work.resources, key, alter(itemAt(work.resources, key, '108:3'), { role }), '108:3'),
   })
   return alter(given2, { work })
 }
 
-/** spec/policy/outcomes.mu:111 */
+/** spec/policy/outcomes.mu:112 */
 export function isAnonymousTop(work: Work_, r: number): number {
-  return itemAt(work.resources, r, '111:49').unique ? r : topOf(work, r)
+  return itemAt(work.resources, r, '112:49').unique ? r : topOf(work, r)
 }
 
-/** Active, in the lowest role that its clone knows. (spec/policy/outcomes.mu:114) */
+/** Active, in the lowest role that its clone knows. (spec/policy/outcomes.mu:115) */
 export function running(given2: Reading_): Reading_ {
   return withRole(
     given2,
-    itemAt(given2.work.resources, topOf(given2.work, given2.r), '118:6').promotable ? unpromoted : started,
+    itemAt(given2.work.resources, topOf(given2.work, given2.r), '119:6').promotable ? unpromoted : started,
   )
 }
 
-/** What an exit code means, whatever the status says. (spec/policy/outcomes.mu:124) */
+/** What an exit code means, whatever the status says. (spec/policy/outcomes.mu:125) */
 export function meaning(given2: Reading_, o: Outcome, over: boolean): Meaning {
   if (masked(given2, o)) {
     return Meaning$({ reading: given2, status: done_, code: notRunning })
@@ -225,7 +227,7 @@ export function meaning(given2: Reading_, o: Outcome, over: boolean): Meaning {
     return Meaning$({ reading: given2, status: o.status, code })
   }
   const usual = o.expected >= 0 && code === o.expected ? done_ : 4
-  const managed = itemAt(given2.work.resources, given2.r, '132:17').managed
+  const managed = itemAt(given2.work.resources, given2.r, '133:17').managed
   if (code === ok) {
     return Meaning$({ reading: given2, status: isProbe(o) ? done_ : usual, code })
   }
@@ -251,20 +253,20 @@ export function meaning(given2: Reading_, o: Outcome, over: boolean): Meaning {
   return Meaning$({ reading: given2, status: 4, code })
 }
 
-/** It does not run, as it should be; whatever went wrong before is over. (spec/policy/outcomes.mu:155) */
+/** It does not run, as it should be; whatever went wrong before is over. (spec/policy/outcomes.mu:156) */
 export function atRest(given2: Reading_): Reading_ {
   let work: Work_ = given2.work
   const key = given2.r
   work = alter(work, {
-    resources: replaceAt(work.resources, key, alter(itemAt(work.resources, key, '157:3'), { role: stopped }), '157:3'),
+    resources: replaceAt(work.resources, key, alter(itemAt(work.resources, key, '158:3'), { role: stopped }), '158:3'),
   })
   const key2 = given2.r
   work = alter(work, {
     resources: replaceAt(
       work.resources,
       key2,
-      alter(itemAt(work.resources, key2, '158:3'), { next: unknown_ }),
-      '158:3',
+      alter(itemAt(work.resources, key2, '159:3'), { next: unknown_ }),
+      '159:3',
     ),
   })
   return alter(given2, { work, remedy: 'ignore' })
@@ -272,7 +274,7 @@ export function atRest(given2: Reading_): Reading_ {
 
 /**
  * A stop that cannot work leaves a resource in an unknown state; only fencing could mend that.
- * (spec/policy/outcomes.mu:163)
+ * (spec/policy/outcomes.mu:164)
  */
 export function held(given2: Reading_, o: Outcome): Reading_ {
   const options = given2.work.options
@@ -282,21 +284,21 @@ export function held(given2: Reading_, o: Outcome): Reading_ {
   let work: Work_ = given2.work
   const key = given2.r
   work = alter(work, {
-    resources: replaceAt(work.resources, key, alter(itemAt(work.resources, key, '167:3'), { managed: false }), '167:3'),
+    resources: replaceAt(work.resources, key, alter(itemAt(work.resources, key, '168:3'), { managed: false }), '168:3'),
   })
   const key2 = given2.r
   work = alter(work, {
     resources: replaceAt(
       work.resources,
       key2,
-      alter(itemAt(work.resources, key2, '168:3'), { blocked: true }),
-      '168:3',
+      alter(itemAt(work.resources, key2, '169:3'), { blocked: true }),
+      '169:3',
     ),
   })
   return alter(given2, { work })
 }
 
-/** spec/policy/outcomes.mu:172 */
+/** spec/policy/outcomes.mu:173 */
 export function withMasked(given2: Reading_, o: Outcome): Reading_ {
   const seen = succeeded(given2, o, o.expected)
   return alter(seen, {
@@ -304,7 +306,7 @@ export function withMasked(given2: Reading_, o: Outcome): Reading_ {
   })
 }
 
-/** An action that is under way. (spec/policy/outcomes.mu:180) */
+/** An action that is under way. (spec/policy/outcomes.mu:181) */
 export function begun(given2: Reading_, o: Outcome): Reading_ {
   const newer = given(
     given2.failure,
@@ -323,8 +325,8 @@ export function begun(given2: Reading_, o: Outcome): Reading_ {
         resources: replaceAt(
           reading.work.resources,
           key,
-          alter(itemAt(reading.work.resources, key, '189:5'), { starting: true }),
-          '189:5',
+          alter(itemAt(reading.work.resources, key, '190:5'), { starting: true }),
+          '190:5',
         ),
       }),
     })
@@ -332,15 +334,28 @@ export function begun(given2: Reading_, o: Outcome): Reading_ {
   if (o.task === 'promote') {
     reading = withRole(reading, promoted)
   }
-  if (itemAt(reading.work.resources, given2.r, '192:6').pendingAt === null && !isProbe(o)) {
+  const t = hostNamed(given2.work, o.target)
+  matched: {
+    if (t !== null) {
+      if (o.task === 'migrate_to' && itemAt(given2.work.hosts, given2.h, '196:11').unclean) {
+        reading = alter(reading, { work: act(reading.work, given2.r, plain('Stop'), t, false).work })
+        break matched
+      }
+    }
+    {
+      // it will be heard of
+      break matched
+    }
+  }
+  if (itemAt(reading.work.resources, given2.r, '200:6').pendingAt === null && !isProbe(o)) {
     const key2 = given2.r
     reading = alter(reading, {
       work: alter(reading.work, {
         resources: replaceAt(
           reading.work.resources,
           key2,
-          alter(itemAt(reading.work.resources, key2, '193:5'), { pendingAt: given2.h }),
-          '193:5',
+          alter(itemAt(reading.work.resources, key2, '201:5'), { pendingAt: given2.h }),
+          '201:5',
         ),
       }),
     })
@@ -348,7 +363,7 @@ export function begun(given2: Reading_, o: Outcome): Reading_ {
   return reading
 }
 
-/** spec/policy/outcomes.mu:198 */
+/** spec/policy/outcomes.mu:206 */
 export function succeeded(given2: Reading_, o: Outcome, code: number): Reading_ {
   if (code === notInstalled || masked(given2, o)) {
     return withRole(given2, stopped)
@@ -356,7 +371,7 @@ export function succeeded(given2: Reading_, o: Outcome, code: number): Reading_ 
   if (code === notRunning) {
     return forgiven(given2)
   }
-  const role = itemAt(given2.work.resources, given2.r, '201:14').role
+  const role = itemAt(given2.work.resources, given2.r, '209:14').role
   const it = o.task
   if (it === 'monitor') {
     const f = given2.failure
@@ -381,7 +396,7 @@ export function succeeded(given2: Reading_, o: Outcome, code: number): Reading_ 
 
 /**
  * A success ends what an earlier failure asked for, unless that was meant to last.
- * (spec/policy/outcomes.mu:218)
+ * (spec/policy/outcomes.mu:226)
  */
 export function forgiven(given2: Reading_): Reading_ {
   const remedy = given2.remedy
@@ -391,23 +406,23 @@ export function forgiven(given2: Reading_): Reading_ {
   let work: Work_ = given2.work
   const key = given2.r
   work = alter(work, {
-    resources: replaceAt(work.resources, key, alter(itemAt(work.resources, key, '224:3'), { next: unknown_ }), '224:3'),
+    resources: replaceAt(work.resources, key, alter(itemAt(work.resources, key, '232:3'), { next: unknown_ }), '232:3'),
   })
   return alter(given2, { work, remedy: 'ignore' })
 }
 
-/** Who could not be reached is connected to again. (spec/policy/outcomes.mu:229) */
+/** Who could not be reached is connected to again. (spec/policy/outcomes.mu:237) */
 export function withoutConnection(given2: Reading_): Reading_ {
   let work: Work_ = given2.work
-  const c = itemAt(work.hosts, given2.h, '231:9').connection
+  const c = itemAt(work.hosts, given2.h, '239:9').connection
   matched: {
     if (c !== null) {
-      if (itemAt(work.resources, c, '232:19').managed) {
+      if (itemAt(work.resources, c, '240:19').managed) {
         work = alter(work, {
-          resources: replaceAt(work.resources, c, alter(itemAt(work.resources, c, '233:7'), { failed: true }), '233:7'),
+          resources: replaceAt(work.resources, c, alter(itemAt(work.resources, c, '241:7'), { failed: true }), '241:7'),
         })
         work = alter(work, {
-          resources: replaceAt(work.resources, c, alter(itemAt(work.resources, c, '234:7'), { stops: true }), '234:7'),
+          resources: replaceAt(work.resources, c, alter(itemAt(work.resources, c, '242:7'), { stops: true }), '242:7'),
         })
         break matched
       }
@@ -420,7 +435,7 @@ export function withoutConnection(given2: Reading_): Reading_ {
   return alter(given2, { work })
 }
 
-/** spec/policy/outcomes.mu:241 */
+/** spec/policy/outcomes.mu:249 */
 export function failed(given2: Reading_, o: Outcome, status: number, code: number): Reading_ {
   return nested(
     () => {
@@ -437,8 +452,8 @@ export function failed(given2: Reading_, o: Outcome, status: number, code: numbe
             resources: replaceAt(
               reading.work.resources,
               key,
-              alter(itemAt(reading.work.resources, key, '248:5'), { ignoresFailures: true }),
-              '248:5',
+              alter(itemAt(reading.work.resources, key, '256:5'), { ignoresFailures: true }),
+              '256:5',
             ),
           }),
         })
@@ -449,6 +464,9 @@ export function failed(given2: Reading_, o: Outcome, status: number, code: numbe
       }
       let reading2: Reading_ = withFailure(given2, o, code, remedy)
       const whom = isAnonymousTop(reading2.work, given2.r)
+      if (status === absent && remedy === 'ignore') {
+        reading2 = alter(reading2, { remedy: 'ban' })
+      }
       if (status === hard || status === absent) {
         reading2 = alter(reading2, {
           work: prefer(reading2.work, whom, given2.h, negate(infinity), 'it cannot work there'),
@@ -461,11 +479,11 @@ export function failed(given2: Reading_, o: Outcome, status: number, code: numbe
       }
       return reading2
     },
-    '241:1',
+    '249:1',
   )
 }
 
-/** spec/policy/outcomes.mu:263 */
+/** spec/policy/outcomes.mu:272 */
 export function withFailure(given2: Reading_, o: Outcome, code: number, remedy: string): Reading_ {
   let reading: Reading_ = alter(given2, {
     failure: o,
@@ -489,8 +507,8 @@ export function withFailure(given2: Reading_, o: Outcome, code: number, remedy: 
           resources: replaceAt(
             reading.work.resources,
             r,
-            alter(itemAt(reading.work.resources, r, '279:30'), { next: stopped }),
-            '279:30',
+            alter(itemAt(reading.work.resources, r, '288:30'), { next: stopped }),
+            '288:30',
           ),
         }),
       })
@@ -500,19 +518,19 @@ export function withFailure(given2: Reading_, o: Outcome, code: number, remedy: 
   }
   if (isProbe(o) && code === notInstalled) {
     reading = withRole(reading, stopped)
-  } else if (itemAt(reading.work.resources, r, '285:13').role < started) {
+  } else if (itemAt(reading.work.resources, r, '294:13').role < started) {
     reading = running(reading)
   }
-  const pauses = remedy === 'reset' && itemAt(reading.work.resources, r, '288:38').pause > 0
+  const pauses = remedy === 'reset' && itemAt(reading.work.resources, r, '297:38').pause > 0
   const after = pauses ? stopped : roleAfter(o.task, remedy)
-  if (after !== started && itemAt(reading.work.resources, r, '290:27').next < after) {
+  if (after !== started && itemAt(reading.work.resources, r, '299:27').next < after) {
     reading = alter(reading, {
       work: alter(reading.work, {
         resources: replaceAt(
           reading.work.resources,
           r,
-          alter(itemAt(reading.work.resources, r, '291:5'), { next: after }),
-          '291:5',
+          alter(itemAt(reading.work.resources, r, '300:5'), { next: after }),
+          '300:5',
         ),
       }),
     })

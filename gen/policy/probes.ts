@@ -23,6 +23,11 @@ const CutOff$ = maker<Cause>('kind')
 const Any$ = maker<End>('kind', 'resource', 'key')
 const Done$ = maker<End>('kind', 'action')
 
+const Bond$After$SameNode = setOf<Bond>(['After', 'SameNode'])
+const Bond$Unsettled = setOf<Bond>(['Unsettled'])
+const Bond$After = setOf<Bond>(['After'])
+const Bond$After$Blocks = setOf<Bond>(['After', 'Blocks'])
+
 /** spec/policy/probes.mu:13 */
 export function withProbes(given2: Work_): Work_ {
   let work: Work_ = given2
@@ -155,7 +160,7 @@ export function apart(given2: Work_, bundle: number, container: number, h: numbe
   let work: Work_ = given2
   for (const other of containers(given2, bundle).items) {
     if (other !== container) {
-      work = orderTasks(work, container, 'Monitor', other, 'Start', setOf<Bond>(['After', 'SameNode']))
+      work = orderTasks(work, container, 'Monitor', other, 'Start', Bond$After$SameNode)
     }
   }
   return work
@@ -172,7 +177,7 @@ export function afterContainer(given2: Work_, container: number, connection: num
       work,
       Any$({ kind: 'Any', resource: container, key: plain('Start') }),
       Done$({ kind: 'Done', action: a }),
-      setOf<Bond>(['Unsettled']),
+      Bond$Unsettled,
     )
   }
   return work
@@ -230,9 +235,7 @@ export function probeIn(given2: Work_, r: number, h: number): Work_ {
   if (c === null) return probeOne(given2, r, h)
   return itemAt(given2.resources, c, '136:8').role === stopped
     ? behindProbe(given2, c, topOf(given2, r))
-    : ends(given2, c, h)
-        ? orderTasks(given2, c, 'Stop', topOf(given2, r), 'Start', setOf<Bond>(['After']))
-        : probeOne(given2, r, h)
+    : ends(given2, c, h) ? orderTasks(given2, c, 'Stop', topOf(given2, r), 'Start', Bond$After) : probeOne(given2, r, h)
 }
 
 /** spec/policy/probes.mu:141 */
@@ -240,7 +243,7 @@ export function behindProbe(work: Work_, container: number, r: number): Work_ {
   const h = itemAt(work.resources, container, '141:66').place
   if (h !== null) {
     if (!has(itemAt(work.resources, container, '142:26').probed, h)) {
-      return orderTasks(work, container, 'Monitor', r, 'Start', setOf<Bond>(['After']))
+      return orderTasks(work, container, 'Monitor', r, 'Start', Bond$After)
     }
   }
   {
@@ -276,8 +279,8 @@ export function probeOne(given2: Work_, r: number, h: number): Work_ {
   const whole = itemAt(work.resources, top, '160:18').sort === 'Clone' ? top : r
   const bonds = itemAt(work.actions, made.action, '162:8').runnable ||
     size(itemAt(work.resources, whole, '162:46').active) !== 0
-    ? setOf<Bond>(['After'])
-    : setOf<Bond>(['After', 'Blocks'])
+    ? Bond$After
+    : Bond$After$Blocks
   work = order(
     work,
     Done$({ kind: 'Done', action: made.action }),
@@ -288,7 +291,7 @@ export function probeOne(given2: Work_, r: number, h: number): Work_ {
     return work
   }
   for (const a of those(work, whole, plain('Reload'), null).items) {
-    work = tie(work, made.action, a, setOf<Bond>(['After']))
+    work = tie(work, made.action, a, Bond$After)
   }
   return work
 }

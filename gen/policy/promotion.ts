@@ -48,7 +48,7 @@ const file = 'spec/policy/promotion.mu'
 const { int, itemAt, nested, replaceAt, sum } = partialOps(file)
 
 const Chosen$ = maker<Chosen>('resource', 'host', 'score')
-const Spread$ = maker<Spread>('target', 'active', 'gentle')
+const Spread$ = maker<Spread>('upwards', 'active', 'gentle')
 
 /** What agents said; none is no wish to be promoted. (spec/policy/promotion.mu:27) */
 export function wish(work: Work_, r: number, h: number): number | null {
@@ -452,7 +452,7 @@ export function ranked(given2: Work_, clone: number): Work_ {
   for (const i2 of followersOf(work, clone).items) {
     const c = itemAt(work.colocations, i2, '200:13')
     if (c.primaryRole === promoted && influences(work, c, c.primary)) {
-      const how = Spread$({ target: clone, active: true, gentle: true })
+      const how = Spread$({ upwards: false, active: true, gentle: true })
       work = alter(work, {
         resources: replaceAt(
           work.resources,

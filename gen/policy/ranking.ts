@@ -1,19 +1,19 @@
 // Written by `npm run gen` from spec/policy/ranking.mu. Do not edit.
 
-import { concat, emptySet, given, indices, negate, size, sortBy } from '../../src/core/ops.ts'
+import { concat, emptySet, given, indices, last, negate, size, sortBy } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
-import { List, maker } from '../../src/core/value.ts'
-import { type Spread, added, followersOf, influences, spread, wishesOf } from '../policy/colocations.ts'
+import { List, maker, setOf } from '../../src/core/value.ts'
+import { type Spread, anyLeft, followersOf, influences, spread, wishesOf } from '../policy/colocations.ts'
 import { ranked } from '../policy/placing.ts'
 import { factor, infinity } from '../policy/scores.ts'
-import { type Work_, available, current } from '../policy/state.ts'
+import { type Work_, available, current, nothing } from '../policy/state.ts'
 
 /** Which instances of a clone are kept, or promoted, first. */
 
 const file = 'spec/policy/ranking.mu'
 const { itemAt, nested } = partialOps(file)
 
-const Spread$ = maker<Spread>('target', 'active', 'gentle')
+const Spread$ = maker<Spread>('upwards', 'active', 'gentle')
 
 /** Where an instance runs, if it may stay there. (spec/policy/ranking.mu:9) */
 export function stays(work: Work_, i: number): number | null {
@@ -80,13 +80,13 @@ export function wanted(work: Work_, r: number, h: number): number {
   )
   for (const i of wishesOf(work, r).items) {
     const c = itemAt(work.colocations, i, '48:13')
-    const how = Spread$({ target: r, active: false, gentle: false })
+    const how = Spread$({ upwards: false, active: false, gentle: false })
     scores = spread(work, c.primary, scores, c, factor(c.score), how, emptySet<number>())
   }
   for (const i2 of followersOf(work, r).items) {
     const c2 = itemAt(work.colocations, i2, '53:13')
     if (influences(work, c2, r)) {
-      const how2 = Spread$({ target: r, active: false, gentle: true })
+      const how2 = Spread$({ upwards: false, active: false, gentle: true })
       scores = spread(work, c2.dependent, scores, c2, factor(c2.score), how2, emptySet<number>())
     }
   }
@@ -106,17 +106,28 @@ export function byNeed(given2: Work_): List<number> {
 
 /** spec/policy/ranking.mu:68 */
 export function need(work: Work_, r: number, nodes: List<number>): List<number> {
-  let scores: List<number | null> = itemAt(work.resources, r, '69:16').scores
-  for (const i of wishesOf(work, r).items) {
-    const c = itemAt(work.colocations, i, '71:13')
-    scores = added(work, c.primary, scores, c, factor(c.score), false)
+  const speaker = itemAt(work.resources, r, '70:20').sort === 'Group'
+    ? last(itemAt(work.resources, r, '70:62').members) ?? r
+    : r
+  let scores: List<number | null> = itemAt(work.resources, speaker, '71:16').scores
+  for (const i of (anyLeft(work, scores) ? wishesOf(work, speaker) : nothing).items) {
+    const c = itemAt(work.colocations, i, '73:13')
+    scores = spread(
+      work,
+      c.primary,
+      scores,
+      c,
+      factor(c.score),
+      Spread$({ upwards: true, active: true, gentle: false }),
+      setOf<number>([r, speaker]),
+    )
   }
   const here = given(
     current(work, r),
-    it => it !== null ? negate(itemAt(scores, it, '75:18') ?? negate(infinity)) : infinity,
+    it => it !== null ? negate(itemAt(scores, it, '85:18') ?? negate(infinity)) : infinity,
   )
   return concat(
     List.of<number>(here),
-    new List<number>(nodes.items.map(h => negate(itemAt(scores, h, '78:22') ?? negate(infinity)))),
+    new List<number>(nodes.items.map(h => negate(itemAt(scores, h, '88:22') ?? negate(infinity)))),
   )
 }

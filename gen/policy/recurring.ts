@@ -16,6 +16,10 @@ const { itemAt, replaceAt } = partialOps(file)
 const Any$ = maker<End>('kind', 'resource', 'key')
 const Done$ = maker<End>('kind', 'action')
 
+const Bond$Implies$Blocks = setOf<Bond>(['Implies', 'Blocks'])
+const Bond$After$Blocks = setOf<Bond>(['After', 'Blocks'])
+const Bond$Blocks = setOf<Bond>(['Blocks'])
+
 /** spec/policy/recurring.mu:8 */
 export function enabled(o: Operation): boolean {
   return truth(o.values, 'enabled', true)
@@ -108,20 +112,22 @@ export function whileActive(given2: Work_, r: number, o: Operation, h: number): 
     work,
     Any$({ kind: 'Any', resource: r, key: plain('Start') }),
     Done$({ kind: 'Done', action: made.action }),
-    setOf<Bond>(['Implies', 'Blocks']),
+    Bond$Implies$Blocks,
   )
-  work = order(
-    work,
-    Any$({ kind: 'Any', resource: r, key: plain('Reload') }),
-    Done$({ kind: 'Done', action: made.action }),
-    setOf<Bond>(['Implies', 'Blocks']),
-  )
+  for (const a2 of those(work, r, plain('Reload'), null).items) {
+    work = order(
+      work,
+      Done$({ kind: 'Done', action: a2 }),
+      Done$({ kind: 'Done', action: made.action }),
+      Bond$Implies$Blocks,
+    )
+  }
   if (resource.next === promoted) {
     return order(
       work,
       Any$({ kind: 'Any', resource: r, key: plain('Promote') }),
       Done$({ kind: 'Done', action: made.action }),
-      setOf<Bond>(['After', 'Blocks']),
+      Bond$After$Blocks,
     )
   }
   return resource.role === promoted
@@ -129,16 +135,16 @@ export function whileActive(given2: Work_, r: number, o: Operation, h: number): 
         work,
         Any$({ kind: 'Any', resource: r, key: plain('Demote') }),
         Done$({ kind: 'Done', action: made.action }),
-        setOf<Bond>(['After', 'Blocks']),
+        Bond$After$Blocks,
       )
     : work
 }
 
-/** It ends before the role changes. (spec/policy/recurring.mu:70) */
+/** It ends before the role changes. (spec/policy/recurring.mu:72) */
 export function ended(given2: Work_, r: number, o: Operation, h: number): Work_ {
   const work = cancelMonitor(given2, r, o.interval, h)
   const a = cancelled(work, r, o.interval, h)
-  const resource = itemAt(work.resources, r, '73:18')
+  const resource = itemAt(work.resources, r, '75:18')
   const before2 = resource.role === promoted
     ? 'Demote'
     : resource.role !== started && resource.role !== unpromoted
@@ -148,26 +154,26 @@ export function ended(given2: Work_, r: number, o: Operation, h: number): Work_ 
     work,
     Done$({ kind: 'Done', action: a }),
     Any$({ kind: 'Any', resource: r, key: plain(before2) }),
-    setOf<Bond>(['Blocks']),
+    Bond$Blocks,
   )
   return work
 }
 
-/** Monitors that make sure that it does not run, on all other nodes. (spec/policy/recurring.mu:87) */
+/** Monitors that make sure that it does not run, on all other nodes. (spec/policy/recurring.mu:89) */
 export function whileStopped(given2: Work_, r: number, o: Operation): Work_ {
   let work: Work_ = given2
   for (const h of indices(work.hosts).items) {
     const known = those(work, r, recurring(o.interval), h)
-    if (itemAt(work.resources, r, '91:8').place === h) {
+    if (itemAt(work.resources, r, '93:8').place === h) {
       if (size(known) !== 0) {
         work = cancelMonitor(work, r, o.interval, h)
-        if (itemAt(work.resources, r, '94:12').next === started ||
-          itemAt(work.resources, r, '94:49').next === unpromoted) {
+        if (itemAt(work.resources, r, '96:12').next === started ||
+          itemAt(work.resources, r, '96:49').next === unpromoted) {
           work = order(
             work,
             Done$({ kind: 'Done', action: cancelled(work, r, o.interval, h) }),
             Any$({ kind: 'Any', resource: r, key: plain('Start') }),
-            setOf<Bond>(['Blocks']),
+            Bond$Blocks,
           )
         }
       }
@@ -179,39 +185,34 @@ export function whileStopped(given2: Work_, r: number, o: Operation): Work_ {
   return work
 }
 
-/** spec/policy/recurring.mu:106 */
+/** spec/policy/recurring.mu:108 */
 export function behindStop(given2: Work_, r: number, a: number, h: number): Work_ {
   let work: Work_ = given2
-  const managed = itemAt(work.resources, r, '108:17').managed
+  const managed = itemAt(work.resources, r, '110:17').managed
   if (managed) {
     for (const p of those(work, r, plain('Monitor'), h).items) {
-      work = tie(work, p, a, setOf<Bond>(['Blocks']))
+      work = tie(work, p, a, Bond$Blocks)
     }
   }
   for (const s of those(work, r, plain('Stop'), h).items) {
-    const stop = itemAt(work.actions, s, '113:16')
+    const stop = itemAt(work.actions, s, '115:16')
     if (!stop.optional && !managed) {
       work = alter(work, {
-        actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '114:44'), { optional: true }), '114:44'),
+        actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '116:44'), { optional: true }), '116:44'),
       })
     }
     if (!stop.runnable) {
       work = alter(work, {
-        actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '115:28'), { runnable: false }), '115:28'),
+        actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '117:28'), { runnable: false }), '117:28'),
       })
     }
     if (managed) {
-      work = order(
-        work,
-        Done$({ kind: 'Done', action: s }),
-        Done$({ kind: 'Done', action: a }),
-        setOf<Bond>(['Implies', 'Blocks']),
-      )
+      work = order(work, Done$({ kind: 'Done', action: s }), Done$({ kind: 'Done', action: a }), Bond$Implies$Blocks)
     }
   }
-  if (!itemAt(work.hosts, h, '118:10').online || itemAt(work.hosts, h, '118:34').unclean) {
+  if (!itemAt(work.hosts, h, '120:10').online || itemAt(work.hosts, h, '120:34').unclean) {
     work = alter(work, {
-      actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '118:58'), { runnable: false }), '118:58'),
+      actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '120:58'), { runnable: false }), '120:58'),
     })
   }
   return work

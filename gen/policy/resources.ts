@@ -232,7 +232,9 @@ export function resourceOf(work: Work_, e: number, parent: number | null, number
     exclusive: false,
     discovery: emptyMap<number, Discovery>(),
     scores: new List<number | null>(
-      work.hosts.items.map(host => host.closed || !options.symmetric && (connects === null || remote) ? null : 0),
+      work.hosts.items.map(
+        host => host.closed || !options.symmetric && (connects === null || remote) ? null : host.score
+      ),
     ),
     counts: nothing,
     place: null,

@@ -6,7 +6,7 @@ import { List, same, setOf } from '../../src/core/value.ts'
 import { above, plain, those, tie } from '../policy/actions.ts'
 import { byBonds } from '../policy/bonds.ts'
 import { blockFollowers } from '../policy/effects.ts'
-import { flagsFor } from '../policy/flags.ts'
+import { flagsFor, raw } from '../policy/flags.ts'
 import { notice, over } from '../policy/notices.ts'
 import { type Bond, type Work_, placeOf } from '../policy/state.ts'
 
@@ -14,6 +14,8 @@ import { type Bond, type Work_, placeOf } from '../policy/state.ts'
 
 const file = 'spec/policy/settle.mu'
 const { int, itemAt, replaceAt, round } = partialOps(file)
+
+const Bond$After = setOf<Bond>(['After'])
 
 /** spec/policy/settle.mu:10 */
 export function settled(given2: Work_): Work_ {
@@ -112,7 +114,7 @@ export function hostOf(work: Work_, a: number): number | null {
 export function byTie(given2: Work_, t: number): Work_ {
   const tied = itemAt(given2.ties, t, '74:14')
   if (size(tied.bonds) === 0 ||
-    itemAt(given2.actions, tied.first, '76:26').task === 'Monitor' && same(tied.bonds, setOf<Bond>(['After']))) {
+    itemAt(given2.actions, tied.first, '76:26').task === 'Monitor' && same(tied.bonds, Bond$After)) {
     return given2
   }
   let work: Work_ = given2
@@ -148,30 +150,40 @@ export function byTie(given2: Work_, t: number): Work_ {
     }
     return work
   }
+  if (isPrimitive(work, first2) && isPrimitive(work, tied.next)) {
+    return byBonds(work, first2, tied.next, tied.bonds, raw(work, first2), raw(work, tied.next))
+  }
   const firstSeen = flagsFor(work, first2, there)
   const nextSeen = flagsFor(firstSeen.work, tied.next, at2)
   return byBonds(nextSeen.work, first2, tied.next, tied.bonds, firstSeen.flags, nextSeen.flags)
 }
 
-/** spec/policy/settle.mu:108 */
+/** spec/policy/settle.mu:111 */
+export function isPrimitive(work: Work_, a: number): boolean {
+  const r = itemAt(work.actions, a, '111:50').resource
+  if (r !== null) return itemAt(work.resources, r, '112:14').sort === 'Primitive'
+  return true
+}
+
+/** spec/policy/settle.mu:116 */
 export function runs(work: Work_, a: number): boolean {
-  const r = itemAt(work.actions, a, '108:43').resource
-  if (r !== null) return size(itemAt(work.resources, r, '109:14').active) !== 0
+  const r = itemAt(work.actions, a, '116:43').resource
+  if (r !== null) return size(itemAt(work.resources, r, '117:14').active) !== 0
   return false
 }
 
 /**
  * Who waits for another group or clone waits until all of it is done, and has been told.
- * (spec/policy/settle.mu:114)
+ * (spec/policy/settle.mu:122)
  */
 export function completed(work: Work_, first2: number, next: number): number {
-  const action = itemAt(work.actions, first2, '115:16')
+  const action = itemAt(work.actions, first2, '123:16')
   const r = action.resource ?? -1
-  const s = itemAt(work.actions, next, '117:11').resource ?? -1
+  const s = itemAt(work.actions, next, '125:11').resource ?? -1
   if (r < 0 || s < 0 || r === s || above(work, s, r)) {
     return first2
   }
-  const resource = itemAt(work.resources, r, '119:18')
+  const resource = itemAt(work.resources, r, '127:18')
   if (size(resource.members) === 0 || action.key.about !== null || action.key.interval > 0) {
     return first2
   }

@@ -29,7 +29,11 @@ import type { Bond, Tie, Work_ } from '../policy/state.ts'
 const file = 'spec/policy/synapses.mu'
 const { int, itemAt, nested, replaceAt, round } = partialOps(file)
 
-export const loose: SortedSet<Bond> = setOf<Bond>(['After', 'ShowsFirst', 'ShowsNext'])
+const Bond$After$ShowsFirst$ShowsNext = setOf<Bond>(['After', 'ShowsFirst', 'ShowsNext'])
+const Bond$After = setOf<Bond>(['After'])
+const Bond$Room = setOf<Bond>(['Room'])
+
+export const loose: SortedSet<Bond> = Bond$After$ShowsFirst$ShowsNext
 
 /** Whether an action is done: needed, possible, and where it can be done. (spec/policy/synapses.mu:8) */
 export function kept(work: Work_, a: number): boolean {
@@ -175,8 +179,7 @@ export function waits(work: Work_, tied: Tie): boolean {
   if (!first2.runnable && (subset(bonds, loose) || has(bonds, 'Counts') || has(bonds, 'Migrates'))) {
     return false
   }
-  if (first2.migratable &&
-    (has(bonds, 'Unmigrated') || first2.task === 'Stop' && same(bonds, setOf<Bond>(['After'])))) {
+  if (first2.migratable && (has(bonds, 'Unmigrated') || first2.task === 'Stop' && same(bonds, Bond$After))) {
     return false
   }
   if (isLocal(tied)) {
@@ -228,7 +231,7 @@ export function withoutDeadlocks(given2: Work_): Work_ {
   ).items) {
     for (const t of itemAt(work.before, a2, '131:14').items) {
       const tied = itemAt(work.ties, t, '132:18')
-      if (same(tied.bonds, setOf<Bond>(['Room'])) && waits(work, tied) && waitsInTheEnd(work, tied.first, a2)) {
+      if (same(tied.bonds, Bond$Room) && waits(work, tied) && waitsInTheEnd(work, tied.first, a2)) {
         work = alter(work, {
           ties: replaceAt(work.ties, t, alter(itemAt(work.ties, t, '134:9'), { bonds: emptySet<Bond>() }), '134:9'),
         })

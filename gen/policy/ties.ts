@@ -20,6 +20,8 @@ import {
 const file = 'spec/policy/ties.mu'
 const { itemAt } = partialOps(file)
 
+const Bond$Implies = setOf<Bond>(['Implies'])
+
 /** spec/policy/ties.mu:6 */
 export function tied(given2: Work_): Work_ {
   let work: Work_ = given2
@@ -73,9 +75,7 @@ export function expand(given2: Work_, o: Ordering): Work_ {
   }
   const nexts = actionsAt(work, o.next)
   for (const first2 of firsts.items) {
-    const bonds = itemAt(work.actions, first2, '38:31').aborts && r === s
-      ? without(o.bonds, setOf<Bond>(['Implies']))
-      : o.bonds
+    const bonds = itemAt(work.actions, first2, '38:31').aborts && r === s ? without(o.bonds, Bond$Implies) : o.bonds
     for (const next of nexts.items) {
       work = tie(work, first2, next, bonds)
     }

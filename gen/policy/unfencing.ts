@@ -22,6 +22,10 @@ const NeededFor$ = maker<Cause>('kind', 'action')
 const Any$ = maker<End>('kind', 'resource', 'key')
 const Done$ = maker<End>('kind', 'action')
 
+const Bond$Implied = setOf<Bond>(['Implied'])
+const Bond$After$SameNode = setOf<Bond>(['After', 'SameNode'])
+const Bond$ImpliesThere$SameNode = setOf<Bond>(['ImpliesThere', 'SameNode'])
+
 export const letIn: Key = Key$({ task: 'Fence', interval: 0, about: null, moment: 'on' })
 
 /**
@@ -85,7 +89,7 @@ export function beforeUnfencing(work: Work_, r: number, stop: number, h: number)
     return work
   }
   const made = unfence(work, h)
-  return tie(made.work, stop, made.action, setOf<Bond>(['Implied']))
+  return tie(made.work, stop, made.action, Bond$Implied)
 }
 
 /**
@@ -105,13 +109,13 @@ export function aroundUnfencing(given2: Work_, r: number): Work_ {
       made.work,
       Any$({ kind: 'Any', resource: r, key: plain('Stop') }),
       Done$({ kind: 'Done', action: made.action }),
-      setOf<Bond>(['After', 'SameNode']),
+      Bond$After$SameNode,
     )
     work = order(
       work,
       Done$({ kind: 'Done', action: made.action }),
       Any$({ kind: 'Any', resource: r, key: plain('Start') }),
-      setOf<Bond>(['ImpliesThere', 'SameNode']),
+      Bond$ImpliesThere$SameNode,
     )
   }
   return work

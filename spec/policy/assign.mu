@@ -112,11 +112,13 @@ fn best(work: Work, r: int, host: int?): int? {
   let resource = work.resources[r]
   let scores = resource.scores
   let now = current(work, r)
+  let hosts = work.hosts
   var top = -1
   var highest = 0
   for h in indices(scores) {
-    let score = if available(work.hosts[h]) then scores[h] ?? 0 else -infinity
-    if scores[h] != None and (top < 0 or score > highest or score == highest and rather(work, h, top, now)) {
+    let said = scores[h]
+    let score = if available(hosts[h]) then said ?? 0 else -infinity
+    if said != None and (top < 0 or score > highest or score == highest and rather(work, h, top, now)) {
       top := h
       highest := score
     }

@@ -21,6 +21,9 @@ fn byBonds(given: Work, first: int, next: int, bonds: set<Bond>, flags: Flags, n
   for bond in binding {
     if bond in bonds { work := through(work, first, next, host, flags, bond) }
   }
+  if After in bonds and interleaves(work, first, next) {
+    work := pairwise(work, first, next, host, After)
+  }
   if Unsettled in bonds { work := through(work, first, next, host, flags, Blocks) }
   let a = work.actions[first]
   if ShowsNext in bonds and a.runnable and not flags.optional { work := show(work, next) }

@@ -17,6 +17,7 @@ fn probesOf(work: Work, r: int): list<int> = those(work, r, plain(Monitor), None
 
 /// They are found before orderings settle, which replaces ties, and tied afterwards: most concern what does not happen.
 fn cautions(work: Work): list<Caution> {
+  if not work.options.probes { return [] }
   let probed = [probesOf(work, r) != [] for r in indices(work.resources)]
   var all: list<Caution> = []
   if exists r in work.resources: r.active != [] {

@@ -4,6 +4,7 @@ use policy/actions: act, because, order, orderTasks, plain, recurring
 use policy/cib: Change, History, Outcome
 use policy/failures: timeoutOf, unexpired
 use policy/history: sinceStart
+use policy/outcomes: Reading, ageOf, effective
 use policy/recurring: cancelMonitor, cancelled, enabled
 use policy/state: Bond, Resource, Work, allNamed, available
 use policy/unfencing: unfenced
@@ -28,7 +29,11 @@ fn withChanges(given: Work): Work {
     match work.cib.nodes[h].peer {
       Some(p) where work.hosts[h].maintenance or available(work.hosts[h]) => {
         for one in p.histories {
-          for r in known(work, one) { work := compared(work, r, h, one) }
+          for r in allNamed(work, one.name) {
+            if one.outcomes != [] and answersTo(work.resources[r], one.number) {
+              work := compared(work, r, h, one)
+            }
+          }
         }
       }
       _ => ignore "nothing can be done there"
@@ -37,16 +42,7 @@ fn withChanges(given: Work): Work {
   return work
 }
 
-/// Resources that history calls by this name.
-fn known(
-  work: Work,
-  one: History
-): list<int> = [
-  r
-  for r in allNamed(work, one.name)
-  where one.outcomes != [] and answersTo(work.resources[r], one.number)
-]
-
+/// Whether history calls it by this number.
 fn answersTo(
   resource: Resource,
   number: int?
@@ -64,6 +60,11 @@ fn compared(given: Work, r: int, h: int, one: History): Work {
     work.resources[r].starting := true
   }
   let since = sinceStart(one.outcomes)
+  if since > 0
+    and one.outcomes[since - 1].task == "stop"
+    and no o in drop(one.outcomes, since): o.code == 0 or o.code == 8 or o.task == "start" {
+    return work
+  }
   for i in indices(one.outcomes) {
     if i >= since { work := withOutcome(work, r, h, one.outcomes[i]) }
   }
@@ -92,7 +93,12 @@ fn withOutcome(given: Work, r: int, h: int, o: Outcome): Work {
   if repeats and not configured {
     return forgotten(if given.options.cancelRemoved then ended(given, r, h, o.interval) else given, r, h)
   }
-  if o.parameters == Same or o.parameters == Secret { return given }
+  // A monitor whose failure has expired begins anew, or a failure that lasts would never be told again.
+  let expired =
+    repeats
+      and effective(o.code) != o.expected
+      and ageOf(Reading(work: given, r: r, h: h, remedy: "ignore", failure: None), o).over
+  if not expired and (o.parameters == Same or o.parameters == Secret) { return given }
   return forgotten(adapted(given, r, h, o), r, h)
 }
 

@@ -184,7 +184,8 @@ fn influences(work: Work, c: Pull, primary: int): bool {
 // ---------------------------------------------------------------- how wishes travel
 
 /// `active`: nothing counts that would leave no node. `gentle`: no node that was good becomes a bad one.
-type Spread = { target: int, active: bool, gentle: bool }
+/// `upwards`: from dependents to their primaries, and not the other way.
+type Spread = { upwards: bool, active: bool, gentle: bool }
 
 fn anyLeft(
   work: Work,
@@ -202,11 +203,19 @@ fn spread(work: Work, source: int, scores: list<int?>, c: Pull, of: float32, how
   }
   var result = added(work, source, scores, c, of, how.gentle)
   if anyLeft(work, result) {
-    for i in followersOf(work, source) {
+    for i in if how.upwards then wishesOf(work, source) else followersOf(work, source) {
       let next = work.colocations[i]
-      if influences(work, next, next.primary) {
+      if how.upwards or influences(work, next, next.primary) {
         let less = of * float32(next.score) / float32(infinity)
-        result := spread(work, next.dependent, result, next, less, how with { active: true }, seen + { source })
+        result := spread(
+          work,
+          if how.upwards then next.primary else next.dependent,
+          result,
+          next,
+          less,
+          how with { active: true },
+          seen + { source }
+        )
       }
     }
   } else if how.active {
@@ -301,6 +310,6 @@ fn bestLike(work: Work, scores: list<int?>, attribute: text, h: int): int {
 fn withFollower(given: Work, r: int, i: int): Work {
   let c = given.colocations[i]
   if not influences(given, c, c.primary) { return given }
-  let how = Spread(target: r, active: true, gentle: given.resources[r].sort == Clone)
+  let how = Spread(upwards: false, active: true, gentle: given.resources[r].sort == Clone)
   return replaced(given, r, spread(given, c.dependent, given.resources[r].scores, c, factor(c.score), how, {}), c.name)
 }

@@ -22,6 +22,7 @@ fn withFencing(given: Work): Work {
     } else if host.unclean and managed and mayFence(work, h) {
       let made = fence(work, h)
       work := around(made.work, made.action, h)
+      work := beforeReconnecting(work, made.action, h)
       if hasHeadStart(work, h) { work.actions[made.action].delay := work.options.priorityDelay }
       if first {
         coordinator := Some(made.action)
@@ -50,6 +51,12 @@ fn withFencing(given: Work): Work {
     None => ignore "it stays"
   }
   return work
+}
+
+/// The failures of a connection that rests are not forgotten before its node is fenced.
+fn beforeReconnecting(given: Work, fencing: int, h: int): Work = match given.hosts[h].connection {
+  Some(c) where given.resources[c].pause > 0 => order(given, Done(fencing), Any(c, plain(ClearFailures)), { Implies })
+  _ => given
 }
 
 /// Where we are no majority, the other side may be fencing us: it is to win if it has the most important resources.

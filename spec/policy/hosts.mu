@@ -3,7 +3,7 @@
 use policy/causes: Cause
 use policy/cib: Cib, NodeEntry, Peer, ResourceEntry
 use policy/state: Host, Options, Reach
-use policy/values: merged, nobody, room, truth, word
+use policy/values: merged, nobody, room, score, truth, word
 
 fn hostsOf(cib: Cib, options: Options): list<Host> = [hostOf(cib, options, n) for n in cib.nodes]
 
@@ -15,6 +15,7 @@ fn hostOf(cib: Cib, options: Options, n: NodeEntry): Host {
     reach: reach,
     connection: None,
     closed: reach == Guest and exists e in cib.resources: e.name == n.name and inBundle(cib, e),
+    score: score(attributes, "#score", 0),
     attributes: attributes,
     online: false,
     // Nobody has seen it yet, so nobody knows what it does.

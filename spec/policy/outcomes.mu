@@ -3,7 +3,7 @@
 use policy/actions: act, plain
 use policy/cib: Outcome
 use policy/failures: failuresOn, remedyOf, roleAfter, severity, timeoutOf, unexpired
-use policy/migrations: leftOver, migrated
+use policy/migrations: hostNamed, leftOver, migrated
 use policy/preferences: forbid, prefer
 use policy/scores: infinity
 use policy/state: Work, promoted, started, stopped, topOf, unknown, unpromoted
@@ -46,7 +46,8 @@ fn read(given: Reading, o: Outcome): Reading {
   if over and masked(given, o) and o.code != o.expected {
     return if now.reading.work.resources[given.r].role <= stopped then withRole(now.reading, unknown) else now.reading
   }
-  if over and now.code != o.expected { return now.reading }
+  let well = given.work.hosts[given.h].online and not given.work.hosts[given.h].unclean
+  if over and now.code != o.expected and (o.interval == 0 or well) { return now.reading }
   if masked(given, o) { return withMasked(now.reading, o) }
   return match now.status {
     -1 => begun(now.reading, o)
@@ -189,6 +190,13 @@ fn begun(given: Reading, o: Outcome): Reading {
     reading.work.resources[given.r].starting := true
   }
   if o.task == "promote" { reading := withRole(reading, promoted) }
+  match hostNamed(given.work, o.target) {
+    // Nobody will tell how far it came.
+    Some(t) where o.task == "migrate_to"
+      and given.work.hosts[given.h].unclean => reading.work :=
+      act(reading.work, given.r, plain(Stop), Some(t), false).work
+    _ => ignore "it will be heard of"
+  }
   if reading.work.resources[given.r].pendingAt == None and not isProbe(o) {
     reading.work.resources[given.r].pendingAt := Some(given.h)
   }
@@ -251,6 +259,7 @@ fn failed(given: Reading, o: Outcome, status: int, code: int): Reading {
   }
   var reading = withFailure(given, o, code, remedy)
   let whom = isAnonymousTop(reading.work, given.r)
+  if status == absent and remedy == "ignore" { reading.remedy := "ban" }
   if status == hard or status == absent {
     reading.work := prefer(reading.work, whom, Some(given.h), -infinity, "it cannot work there")
   }

@@ -199,7 +199,7 @@ fn ranked(given: Work, clone: int): Work {
   for i in followersOf(work, clone) {
     let c = work.colocations[i]
     if c.primaryRole == promoted and influences(work, c, c.primary) {
-      let how = Spread(target: clone, active: true, gentle: true)
+      let how = Spread(upwards: false, active: true, gentle: true)
       work.resources[clone].scores := spread(
         work,
         c.dependent,

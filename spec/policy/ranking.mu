@@ -1,9 +1,9 @@
 /// Which instances of a clone are kept, or promoted, first.
 
-use policy/colocations: Spread, added, followersOf, influences, spread, wishesOf
+use policy/colocations: Spread, anyLeft, followersOf, influences, spread, wishesOf
 use policy/placing: ranked
 use policy/scores: factor, infinity
-use policy/state: Work, available, current
+use policy/state: Work, available, current, nothing
 
 /// Where an instance runs, if it may stay there.
 fn stays(work: Work, i: int): int? = match current(work, i) {
@@ -46,13 +46,13 @@ fn wanted(work: Work, r: int, h: int): int {
   var scores: list<int?> = [if other == h then Some(0) else None for other in indices(work.hosts)]
   for i in wishesOf(work, r) {
     let c = work.colocations[i]
-    let how = Spread(target: r, active: false, gentle: false)
+    let how = Spread(upwards: false, active: false, gentle: false)
     scores := spread(work, c.primary, scores, c, factor(c.score), how, {})
   }
   for i in followersOf(work, r) {
     let c = work.colocations[i]
     if influences(work, c, r) {
-      let how = Spread(target: r, active: false, gentle: true)
+      let how = Spread(upwards: false, active: false, gentle: true)
       scores := spread(work, c.dependent, scores, c, factor(c.score), how, {})
     }
   }
@@ -66,10 +66,20 @@ fn byNeed(given: Work): list<int> {
 }
 
 fn need(work: Work, r: int, nodes: list<int>): list<int> {
-  var scores = work.resources[r].scores
-  for i in wishesOf(work, r) {
+  // The last member of a group depends on all others.
+  let speaker = if work.resources[r].sort == Group then last(work.resources[r].members) ?? r else r
+  var scores = work.resources[speaker].scores
+  for i in if anyLeft(work, scores) then wishesOf(work, speaker) else nothing {
     let c = work.colocations[i]
-    scores := added(work, c.primary, scores, c, factor(c.score), false)
+    scores := spread(
+      work,
+      c.primary,
+      scores,
+      c,
+      factor(c.score),
+      Spread(upwards: true, active: true, gentle: false),
+      { r, speaker }
+    )
   }
   let here = match current(work, r) {
     Some(h) => -(scores[h] ?? -infinity)

@@ -58,7 +58,9 @@ fn whileActive(given: Work, r: int, o: Operation, h: int): Work {
   }
   if not resource.managed { return work }
   work := order(work, Any(r, plain(Start)), Done(made.action), { Implies, Blocks })
-  work := order(work, Any(r, plain(Reload)), Done(made.action), { Implies, Blocks })
+  for a in those(work, r, plain(Reload), None) {
+    work := order(work, Done(a), Done(made.action), { Implies, Blocks })
+  }
   if resource.next == promoted {
     return order(work, Any(r, plain(Promote)), Done(made.action), { After, Blocks })
   }

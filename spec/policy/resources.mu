@@ -119,7 +119,7 @@ fn resourceOf(work: Work, e: int, parent: int?, number: int?): Resource {
     discovery: {},
     // The connection to a guest goes where that is, so nobody need allow it.
     scores: [
-      if host.closed or not options.symmetric and (connects == None or remote) then None else Some(0)
+      if host.closed or not options.symmetric and (connects == None or remote) then None else Some(host.score)
       for host in work.hosts
     ],
     counts: nothing,

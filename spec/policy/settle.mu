@@ -3,7 +3,7 @@
 use policy/actions: above, plain, those, tie
 use policy/bonds: byBonds
 use policy/effects: blockFollowers
-use policy/flags: flagsFor
+use policy/flags: flagsFor, raw
 use policy/notices: notice, over
 use policy/state: Work, placeOf
 
@@ -100,9 +100,17 @@ fn byTie(given: Work, t: int): Work {
     }
     return work
   }
+  if isPrimitive(work, first) and isPrimitive(work, tied.next) {
+    return byBonds(work, first, tied.next, tied.bonds, raw(work, first), raw(work, tied.next))
+  }
   let firstSeen = flagsFor(work, first, there)
   let nextSeen = flagsFor(firstSeen.work, tied.next, at)
   return byBonds(nextSeen.work, first, tied.next, tied.bonds, firstSeen.flags, nextSeen.flags)
+}
+
+fn isPrimitive(work: Work, a: int): bool = match work.actions[a].resource {
+  Some(r) => work.resources[r].sort == Primitive
+  None => true
 }
 
 fn runs(work: Work, a: int): bool = match work.actions[a].resource {

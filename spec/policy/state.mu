@@ -57,6 +57,8 @@ type Host = {
   connection: int?,
   // only what belongs to its bundle may run there
   closed: bool,
+  // what every resource thinks of it at first
+  score: int,
   attributes: map<text, Value>,
   online: bool,
   unclean: bool,

@@ -12,12 +12,14 @@ import { fuzzCodec } from '../runtime/ring/fuzz-codec.ts'
 import { linkMachines, loadSpecs, machinesOf, packageRoot, readSources } from '../specs/load.ts'
 import { benchDelivery } from './delivery.ts'
 import { benchExplorer } from './explorer.ts'
+import { benchPolicy } from './policy.ts'
 import { benchReplay } from './replay.ts'
 
 /** Figures in CPU seconds of one run on one machine; only those of one run are to be compared. `npm run bench -- NAME…` */
 const parts: Readonly<Record<string, () => Promise<void>>> = {
   ...{ language, explorer, reducers, codec, captures },
   delivery: () => benchDelivery(line),
+  policy: () => benchPolicy(line),
   replay: () => benchReplay(line),
 }
 

@@ -21,7 +21,7 @@ export function emitCollection(expr: TExpr, body: Body): Code {
       const of = type.kind === 'set' ? type.of : type
       if (expr.items.length === 0) return calling([file.use('emptySet'), typeArgs(body, of)])
       const made = calling([file.use('setOf'), typeArgs(body, of)], bracketed('[', expr.items.map(sub), ']'))
-      const cases = expr.items.flatMap(item => (item.kind === 'literal' ? [item.value] : []))
+      const cases = expr.items.flatMap(item => (item.kind === 'case' ? [item.name] : []))
       if (of.kind !== 'enum' || !isPlain(of) || cases.length < expr.items.length) return made
       const name = [of.name, ...cases].join('$')
       file.sets.set(name, made.doc)

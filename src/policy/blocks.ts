@@ -7,6 +7,7 @@ import { type Document, resolvedChildren } from './document.ts'
 import { make, readingOf, valuesOf } from './records.ts'
 import { byVersion, valuesBelow } from './versions.ts'
 
+const noBlocks = new List<Block>([])
 const always = rec({ kind: 'Known', holds: true }) as Rule
 
 /** Sets of values, those with a higher score first, and of the same score the last; cluster options begin with the set that carries their usual name. */
@@ -26,6 +27,7 @@ export function setsOf(
 }
 
 export function blocksOf(document: Document, element: Element | undefined, name: string, first?: string): List<Block> {
+  if (!within(element, name)) return noBlocks
   const sets = setsOf(document, element, name, first)
   return new List(
     sets.map(set => make.block({ rule: ruleOf(document, childrenOf(set, 'rule')[0]), values: pairsOf(document, set) })),

@@ -1,4 +1,5 @@
 import type { Change, History, Outcome } from '../../gen/policy/cib.ts'
+import { isNegativeProbe } from '../../gen/policy/history.ts'
 import { List } from '../core/value.ts'
 import { readNumber } from '../formats/cib/readings.ts'
 import { childrenOf, type Element, eachChild, within } from '../formats/cib/xml.ts'
@@ -6,11 +7,27 @@ import type { Compare } from './parameters.ts'
 import { make } from './records.ts'
 
 /** What was recorded of each resource on a node. */
-export function historiesOf(state: Element, compare: Compare): List<History> {
+export function historiesOf(state: Element, compare: Compare, absences: Absences): List<History> {
   const all: History[] = []
-  for (const element of eachChild(within(state, 'lrm', 'lrm_resources')))
-    if (element.name === 'lrm_resource') all.push(historyOf(element, compare))
+  for (const element of eachChild(within(state, 'lrm', 'lrm_resources'))) {
+    if (element.name !== 'lrm_resource') continue
+    const history = historyOf(element, compare)
+    all.push(isNegativeProbe(history.outcomes) ? shared(history, absences) : history)
+  }
   return new List(all)
+}
+
+/** By the name of a resource, the history of a node that looked for it in vain: others are likely to have the same. */
+export type Absences = Map<string, History>
+
+/** The number of a call orders it among others of its resource, and there are none. */
+function shared(history: History, absences: Absences): History {
+  const known = absences.get(history.name)
+  const agent = known?.class === history.class && known.provider === history.provider && known.type === history.type
+  if (agent && known.number === history.number && known.outcomes.at(0)?.changed === history.outcomes.at(0)?.changed)
+    return known
+  absences.set(history.name, history)
+  return history
 }
 
 function historyOf(element: Element, compare: Compare): History {

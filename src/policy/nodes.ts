@@ -1,12 +1,12 @@
-import type { Failures, NodeEntry, Promotion } from '../../gen/policy/cib.ts'
+import type { Failures, History, NodeEntry, Promotion } from '../../gen/policy/cib.ts'
 import type { Rule } from '../../gen/policy/values.ts'
 import { List, rec } from '../core/value.ts'
 import { readNumber, readScore, readTruth } from '../formats/cib/readings.ts'
 import { childrenOf, type Element, eachChild, within } from '../formats/cib/xml.ts'
 import { blocksOf, roomOf } from './blocks.ts'
 import type { Document } from './document.ts'
-import { historiesOf } from './histories.ts'
-import { type Compare, comparing, parametersIn } from './parameters.ts'
+import { type Absences, historiesOf } from './histories.ts'
+import { comparing, parametersIn } from './parameters.ts'
 import { make, readingOf, valuesOf } from './records.ts'
 import { connects, pairIn, remoteNodes } from './remotes.ts'
 import type { Configured } from './resources.ts'
@@ -32,7 +32,7 @@ export function nodeNames(document: Document): readonly NodeName[] {
     all.set(name, { id: all.get(name)?.id ?? name, name, kind })
   // Connections that are configured no more may still be up.
   for (const state of childrenOf(document.status, 'node_state'))
-    for (const { attributes } of eachChild(within(state, 'lrm', 'lrm_resources'), 'type="remote"'))
+    for (const { attributes } of eachChild(within(state, 'lrm', 'lrm_resources'), /type="remote"/))
       if (
         attributes.id !== undefined &&
         connects(attributes) &&
@@ -64,6 +64,7 @@ export function nodesOf(
   const states = childrenOf(document.status, 'node_state')
   const options = within(document.configuration, 'crm_config')
   const cluster = options && pairIn(options, 'cluster_property_set', 'cluster-name')
+  const absences: Absences = new Map()
   const coordinator = document.root.attributes['dc-uuid']
   return new List(
     names.map(({ id, name, kind }) => {
@@ -90,6 +91,7 @@ export function nodesOf(
           Object.entries({
             ...own,
             ...place,
+            ...(element?.attributes.score && { '#score': element.attributes.score }),
             ...(changed && { '#device-changed': 'true' }),
             ...(fenced && { '#fenced': fenced }),
             ...(maintained && { '#maintained': maintained }),
@@ -113,7 +115,7 @@ export function nodesOf(
         health: new List(
           [...attributes].filter(([key]) => key.startsWith('#health')).map(([, text]) => readingOf(text)),
         ),
-        peer: state ? peerOf(document, state, compare) : null,
+        peer: state ? peerOf(document, state, historiesOf(state, compare, absences)) : null,
       })
     }),
   )
@@ -164,7 +166,7 @@ function promotionsOf(attributes: ReadonlyMap<string, string>): List<Promotion> 
   return new List(found)
 }
 
-function peerOf(document: Document, { attributes, ...rest }: Element, compare: Compare) {
+function peerOf(document: Document, { attributes }: Element, histories: List<History>) {
   const member = attributes.in_ccm === undefined ? null : readTruth(attributes.in_ccm)
   const when = readNumber(attributes.in_ccm ?? '')
   const crmd = attributes.crmd?.toLowerCase()
@@ -173,6 +175,6 @@ function peerOf(document: Document, { attributes, ...rest }: Element, compare: C
     online: crmd === 'online' ? 1 : Math.max(0, readNumber(crmd ?? '') ?? 0),
     join: attributes.join ?? '',
     expected: attributes.expected ?? null,
-    histories: historiesOf({ attributes, ...rest }, compare),
+    histories,
   })
 }

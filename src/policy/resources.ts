@@ -42,7 +42,7 @@ type Lock = Readonly<Record<'#locked-to' | '#locked-since', string>>
 function locksIn({ status }: Document): ReadonlyMap<string, Lock> {
   const locks = new Map<string, Lock>()
   for (const state of childrenOf(status, 'node_state'))
-    for (const { attributes } of eachChild(within(state, 'lrm', 'lrm_resources'), 'shutdown-lock')) {
+    for (const { attributes } of eachChild(within(state, 'lrm', 'lrm_resources'), /shutdown-lock/)) {
       const since = attributes['shutdown-lock'] ?? '0'
       if (since !== '0')
         locks.set(attributes.id ?? '', { '#locked-to': state.attributes.uname ?? '', '#locked-since': since })
@@ -99,14 +99,26 @@ const promotable = make.block({ rule: always, values: valuesOf([['promotable', '
 function operationsOf(document: Document, element: Element): Operation[] {
   const [holder] = childrenOf(element, 'operations')
   return childrenOf(holder && resolved(document, holder), 'op').map(op => {
-    const { name = '', interval, role } = op.attributes
-    return make.operation({
-      name,
-      interval: Math.max(0, readingOf(interval ?? '0').ms ?? 0),
-      role: readRole(role),
-      values: valuesOf(Object.entries(op.attributes).filter(([key]) => key !== 'id')),
-      blocks: blocksOf(document, op, 'meta_attributes'),
-    })
+    if (op.children.length > 0) return operationOf(document, op)
+    let written = ''
+    for (const name in op.attributes) if (name !== 'id') written += `${name}\0${op.attributes[name]}\0`
+    const operation = alike.get(written) ?? operationOf(document, op)
+    if (alike.size < 10_000) alike.set(written, operation)
+    return operation
+  })
+}
+
+/** Thousands of resources have the same few operations. */
+const alike = new Map<string, Operation>()
+
+function operationOf(document: Document, op: Element): Operation {
+  const { name = '', interval, role } = op.attributes
+  return make.operation({
+    name,
+    interval: Math.max(0, readingOf(interval ?? '0').ms ?? 0),
+    role: readRole(role),
+    values: valuesOf(Object.entries(op.attributes).filter(([key]) => key !== 'id')),
+    blocks: blocksOf(document, op, 'meta_attributes'),
   })
 }
 

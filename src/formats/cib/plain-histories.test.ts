@@ -43,7 +43,7 @@ test('skimmed histories are what the parser reads, with their places and mistake
 
 test('histories are passed over unread by who looks for what they do not have', () => {
   const { root } = readXml('<lrm><lrm_resources><lrm_resource id="web"/></lrm_resources></lrm>', 'cib.xml', true)
-  const ids = (sought: string) =>
+  const ids = (sought: RegExp) =>
     [...eachChild(within(root, 'lrm_resources'), sought)].map((one: Element) => one.attributes.id)
-  expect([ids('web'), ids('shutdown-lock')]).toEqual([['web'], []])
+  expect([ids(/web/), ids(/shutdown-lock/)]).toEqual([['web'], []])
 })

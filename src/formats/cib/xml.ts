@@ -116,11 +116,11 @@ function defer(element: Element, text: string, read: () => Iterable<Element>): v
   })
 }
 
-/** The children one by one, so that long histories are never in memory as a whole; none if none of them has the word that is `sought`. */
-export function eachChild(element: Element | undefined, sought = ''): Iterable<Element> {
+/** The children one by one, so that long histories are never in memory as a whole; maybe none if what is `sought` is not in their text. */
+export function eachChild(element: Element | undefined, sought?: RegExp): Iterable<Element> {
   const deferred = element && unread.get(element)
   if (!deferred) return element?.children ?? []
-  return deferred.text.includes(sought) ? deferred.read() : []
+  return sought?.test(deferred.text) === false ? [] : deferred.read()
 }
 
 export function childrenOf(element: Element | undefined, name: string): readonly Element[] {

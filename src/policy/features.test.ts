@@ -1,0 +1,67 @@
+import { expect, test } from 'vitest'
+import { causeText } from './causes.ts'
+import { actionsOf, dotText } from './decide.ts'
+import { changes, decided, dummy, type Parts, runs } from './testing/small-cib.ts'
+
+const pair = (set: string, name: string, value: string) =>
+  `<${set}_attributes><nvpair name="${name}" value="${value}"/></${set}_attributes>`
+const stopped = pair('meta', 'target-role', 'Stopped')
+const transient = (name: string, value: string) =>
+  `<transient_attributes>${pair('instance', name, value)}</transient_attributes>`
+const device = (inside = '') => `<primitive id="power" class="stonith" type="fence_scsi">${inside}</primitive>`
+const fencing = { 'stonith-enabled': 'true' }
+const keys = (parts: Parts) => actionsOf(decided(parts)).map(one => one.key)
+
+test('of a set that does not require all, one member is enough, and none is not', () => {
+  const constraints = `<rsc_order id="o"><resource_set id="paths" sequential="false" require-all="false">
+<resource_ref id="x"/><resource_ref id="y"/></resource_set><resource_set id="s"><resource_ref id="web"/></resource_set></rsc_order>`
+  const started = (y: string) => keys({ resources: dummy('x', stopped) + dummy('y', y) + dummy('web'), constraints })
+  expect(started('')).toEqual(expect.arrayContaining(['one-or-more:paths', 'web_start_0']))
+  expect(started(stopped)).not.toContain('web_start_0')
+})
+
+test('a restart names its cause, and waits for the probes that could make it needless', () => {
+  const decision = decided({
+    resources: dummy('disk') + dummy('web'),
+    constraints: '<rsc_order id="o" first="disk" then="web"/><rsc_location id="l" rsc="web" node="a" score="9"/>',
+    states: { a: runs('web') },
+  })
+  const reasons = decision.work.actions.items.flatMap(({ reason }) => (reason ? [causeText(reason, decision)] : []))
+  expect(reasons).toEqual(['required disk start'])
+  expect(dotText(decision)).toContain('"disk_monitor_0 b" -> "web_stop_0 a" [ style = bold]')
+})
+
+test('a node is unfenced before anything is looked for there, unless it was already', () => {
+  const resources = device(pair('meta', 'provides', 'unfencing')) + dummy('web')
+  const drawn = dotText(decided({ resources, options: fencing, states: { b: transient('#node-unfenced', '17') } }))
+  expect(drawn).toContain(`"stonith 'on' a" -> "web_monitor_0 a"`)
+  expect(drawn).not.toContain(`stonith 'on' b`)
+})
+
+test('the node with the important resources is fenced late', () => {
+  const delayOf = (runner: string) =>
+    decided({
+      resources: device() + dummy('web', pair('meta', 'priority', '5')),
+      options: { ...fencing, 'priority-fencing-delay': '15s' },
+      states: { [runner]: runs('web') },
+      lost: ['b'],
+    }).work.actions.items.find(one => one.task === 'Fence')?.delay
+  expect([delayOf('b'), delayOf('a')]).toEqual([15, 0])
+})
+
+test('with a shutdown lock a resource waits for its node', () => {
+  const parts = { resources: dummy('web'), states: { a: runs('web') + transient('shutdown', '17') } }
+  expect(changes(parts)).toEqual(['Move web a b'])
+  expect(changes({ ...parts, options: { 'shutdown-lock': 'true' } })).toEqual(['Stop web a'])
+})
+
+test.each([
+  ['versions part by part', 'rsc="web"', 'attribute="has-web" operation="gt" value="1.9" type="version"'],
+  ['with a parameter', 'rsc="web"', 'attribute="has-web" operation="eq" value="wants" value-source="param"'],
+  ['an attribute that the pattern names', 'rsc-pattern="^(w.*)"', 'attribute="has-%1" operation="eq" value="1.10"'],
+])('a rule compares %s', (_, whom, expression) => {
+  const resources = dummy('web', pair('instance', 'wants', '1.10'))
+  const nodes = { a: pair('instance', 'has-web', '1.2'), b: pair('instance', 'has-web', '1.10') }
+  const constraints = `<rsc_location id="l" ${whom}><rule id="r" score="9"><expression ${expression}/></rule></rsc_location>`
+  expect(changes({ resources, nodes, constraints })).toEqual(['Start web b'])
+})
