@@ -1,5 +1,6 @@
 #!/usr/bin/env node
 import { Command, InvalidArgumentError, Option } from 'commander'
+import { withPolicyOptions } from './policy-options.ts'
 
 /** Exit codes, the same for every verb; README.md has the table. */
 const misuse = 4
@@ -42,7 +43,12 @@ function program(): Command {
     'muster check Raft3211',
   )
     .option('--json', 'print JSON')
-    .option('--faults <k>', 'for a corosync.conf: at most this many faults in all', wholeNumber, 2)
+    .option(
+      '--faults <k>',
+      'at most this many faults in all (default: 2 for a corosync.conf, 1 for a CIB)',
+      wholeNumber,
+    )
+    .option('--exact', 'for a CIB: explore all resources together and every node, however large it is')
     .option('--commands <n>', "for a corosync.conf: how many of the faults may be an operator's commands", wholeNumber)
     .option('--abandoned <n>', 'for a corosync.conf: rings given up before their members heard each other', wholeNumber)
     .addOption(
@@ -238,21 +244,13 @@ function program(): Command {
   )
     .option('--state <folder>', "the node's state folder; by default that of the one in .muster")
     .action(async options => leave(withState(options, (await import('./reload.ts')).run)))
-  verb(
-    'policy [cib]',
-    'what a Pacemaker cluster with this CIB would do, and where',
-    'muster policy cib.xml --why database',
-  )
-    .option('--why <resource>', 'explain a placement by its scores, constraint by constraint')
-    .option('--json', 'print JSON')
-    .option('-x, --xml-file <cib>', 'the CIB, as crm_simulate takes it')
-    .option('-S, --simulate', 'accepted for the sake of crm_simulate: deciding is all that is done')
-    .option('-s, --show-scores', 'the scores by which resources were assigned')
-    .option('-Q, --quiet', 'no summary')
-    .option('-G, --save-graph <file>', 'write the transition graph as XML')
-    .option('-D, --save-dotfile <file>', 'write the transition graph as DOT')
-    .option('-t, --set-datetime <time>', 'decide as if it were then, as 2026-05-07T12:30Z')
-    .action(async (cib, options) => leave((await import('./policy.ts')).run(cib, options)))
+  withPolicyOptions(
+    verb(
+      'policy [cib]',
+      'what a Pacemaker cluster with this CIB would do, and where',
+      'muster policy cib.xml --why database',
+    ),
+  ).action(async (cib, options) => leave((await import('./policy.ts')).run(cib, options)))
   verb('gen', 'write gen/ from spec/, or a model as a TLA+ module', 'muster gen --tla TwoPhase3 --out /tmp')
     .option('--check', 'say what differs instead of writing; exit 1 if anything does')
     .option('--tla <model>', 'write MODEL.tla and MODEL.cfg, for TLC, instead')

@@ -1,5 +1,7 @@
-import type { Action, Resource, Task, Work_ } from '../../gen/policy/state.ts'
+import { leaves } from '../../gen/policy/notices.ts'
+import type { Action, Resource, Task } from '../../gen/policy/state.ts'
 import type { Decision } from './decide.ts'
+import { actionsFor, resourceAt, roleName } from './lookup.ts'
 import { longName } from './names.ts'
 
 /** What happens to a resource, in a word, and where. */
@@ -11,29 +13,30 @@ export interface Change {
   readonly blocked: boolean
 }
 
-const roles = ['', 'Stopped', 'Started', 'Unpromoted', 'Promoted']
-
 /** The changes of all primitives that have any, in the order in which they are decided about. */
 export function changesOf({ work, input }: Decision): readonly Change[] {
   const name = (host: number | null | undefined) => (typeof host === 'number' ? input.nodes[host]?.name : undefined)
-  return primitives(work).flatMap(([id, resource]) => {
-    const actions = (work.acts.at(id)?.items ?? []).map(a => work.actions.at(a) as Action)
-    const needed = (task: Task) => actions.find(action => action.task === task && !action.optional)
-    const word = wordFor(resource, needed, actions)
-    if (word === undefined || !resource.managed) return []
-    const staged = resource.role > 2 || resource.next > 3
-    const role = (number: number) => (staged ? `${roles[number]} ` : '')
-    const from = name(resource.active.at(0))
-    const to = word === 'Stop' ? undefined : name(resource.place)
-    const act = needed(word === 'Stop' ? 'Stop' : 'Start') ?? needed('Promote')
-    return [
-      {
-        ...{ what: word, resource: longName(resource), blocked: act !== undefined && !act.runnable },
-        ...(from !== undefined && { from: `${role(resource.role)}${from}` }),
-        ...(to !== undefined && { to: `${role(resource.next)}${to}` }),
-      },
-    ]
-  })
+  return work.top.items
+    .flatMap(top => leaves(work, top).items)
+    .flatMap(id => {
+      const resource = resourceAt(work, id)
+      const actions = actionsFor(work, id)
+      const needed = (task: Task) => actions.find(action => action.task === task && !action.optional)
+      const word = wordFor(resource, needed, actions)
+      if (word === undefined || !resource.managed) return []
+      const staged = resource.role > 2 || resource.next > 3
+      const role = (number: number) => (staged ? `${roleName(number)} ` : '')
+      const from = name(resource.active.at(0))
+      const to = word === 'Stop' ? undefined : name(resource.place)
+      const act = needed(word === 'Stop' ? 'Stop' : 'Start') ?? needed('Promote')
+      return [
+        {
+          ...{ what: word, resource: longName(resource), blocked: act !== undefined && !act.runnable },
+          ...(from !== undefined && { from: `${role(resource.role)}${from}` }),
+          ...(to !== undefined && { to: `${role(resource.next)}${to}` }),
+        },
+      ]
+    })
 }
 
 function wordFor(
@@ -51,28 +54,20 @@ function wordFor(
   return needed('Reload') ? 'Reload' : undefined
 }
 
-function primitives(work: Work_): readonly (readonly [number, Resource])[] {
-  const below = (id: number): readonly (readonly [number, Resource])[] => {
-    const resource = work.resources.at(id) as Resource
-    return resource.sort === 'Primitive' ? [[id, resource]] : resource.members.items.flatMap(below)
-  }
-  return work.top.items.flatMap(below)
-}
-
 /** Nodes that are fenced or leave. */
 export function nodeChanges({ work, input }: Decision): readonly { what: string; node: string }[] {
   return work.actions.items
     .filter(({ task, optional }) => !optional && (task === 'Fence' || task === 'Shutdown'))
-    .map(({ task, host }) => ({
-      what: task === 'Fence' ? `Fence (${work.options.fenceAction})` : 'Shutdown',
+    .map(({ task, host, key }) => ({
+      what: task === 'Fence' ? `Fence (${key.moment || work.options.fenceAction})` : 'Shutdown',
       node: input.nodes[host ?? -1]?.name ?? '',
     }))
 }
 
-/** As crm_simulate lists them. */
+/** The short form; `simulation/transition-summary.ts` has that of crm_simulate. */
 export function summaryText(decision: Decision): string {
   const changes = changesOf(decision)
-  const width = Math.max(0, ...changes.map(({ resource }) => resource.length)) + 2
+  const width = changes.reduce((most, { resource }) => Math.max(most, resource.length), 0) + 2
   const where = ({ from, to }: Change) =>
     from === undefined || to === undefined || from === to ? (to ?? from) : `${from} -> ${to}`
   const lines = [

@@ -1,0 +1,149 @@
+import { recorded } from '../../../gen/policy/failures.ts'
+import { configured } from '../../../gen/policy/recurring.ts'
+import { instances, perNode, promotions, promotionsPerNode } from '../../../gen/policy/resources.ts'
+import { type Action, current, promoted, type Task, topOf, type Work_ } from '../../../gen/policy/state.ts'
+import type { GraphAction } from '../../formats/cib/print-graph.ts'
+import type { Decision } from '../decide.ts'
+import { ocf } from '../exit-codes.ts'
+import { hostName, launcherOf, lineage, remembered, resourceAt } from '../lookup.ts'
+import { pairIn } from '../remotes.ts'
+import { elementOf, parametersOf, settingsOf, type Values } from './configuration.ts'
+import { fencingMeta } from './fencing.ts'
+import { announcedTask, noticeOf, occasionOf } from './notifications.ts'
+
+/** What goes with an action: `meta` reaches the agent with CRM_meta_ before each name. */
+export interface Attributes {
+  readonly parameters: Values
+  readonly meta: Values
+}
+
+/** The version of the format of graphs and histories that is written. */
+export const featureSet = '3.16.2'
+
+const notified: readonly Task[] = ['Start', 'Stop', 'Promote', 'Demote', 'Notify']
+
+/** For the actions of one decision. */
+export function attributesIn(decision: Decision): (action: Action, named: GraphAction) => Attributes {
+  const { work } = decision
+  const notice = remembered((clone: number) => noticeOf(work, clone))
+  const ofResource = remembered((id: number) => resourceMeta(decision, id))
+  return (action, { operation, node }) => {
+    const { resource, task } = action
+    const where = { on_node: node?.name, on_node_uuid: node?.id }
+    if (resource === null) return { parameters: {}, meta: { ...where, ...nodeMeta(decision, action) } }
+    const name = task === 'Cancel' ? 'monitor' : operation
+    const parameters = parametersOf(decision, action, name)
+    const top = topOf(work, resource)
+    const { sort, notify } = resourceAt(work, top)
+    const hears = sort === 'Clone' && notify && action.host !== null && !action.optional && notified.includes(task)
+    const meta = Object.assign(
+      {},
+      ofResource(resource),
+      settingsOf(decision, action, name, parameters),
+      taskMeta(work, action, resource),
+      guestMeta(work, action, resource),
+      occasionOf(action),
+      hears && notice(top),
+      where,
+    )
+    return { parameters: { pcmk_external_ip: addressOf(decision, resource), ...parameters }, meta }
+  }
+}
+
+function nodeMeta(decision: Decision, action: Action): Values {
+  if (action.task === 'Shutdown') return { op_no_wait: 'true' }
+  return action.task === 'Fence' ? fencingMeta(decision, action) : {}
+}
+
+function resourceMeta(decision: Decision, id: number): Values {
+  const { work } = decision
+  const { sort, number, container } = resourceAt(work, id)
+  const element = elementOf(decision, id)
+  const clone = lineage(work, id).find(one => resourceAt(work, one).sort === 'Clone')
+  return {
+    ...(clone !== undefined && cloneMeta(work, clone)),
+    ...(sort === 'Primitive' && {
+      clone: clone === undefined ? undefined : number?.toString(),
+      remote_node: element && pairIn(element, 'meta_attributes', 'remote-node'),
+      container: container === null ? undefined : resourceAt(work, container).name,
+    }),
+  }
+}
+
+function cloneMeta(work: Work_, clone: number): Values {
+  const { unique, notify, promotable } = resourceAt(work, clone)
+  const [all, each] = [String(promotions(work, clone)), String(promotionsPerNode(work, clone))]
+  return {
+    ...{ globally_unique: String(unique), notify: String(notify) },
+    ...{ clone_max: String(instances(work, clone)), clone_node_max: String(perNode(work, clone)) },
+    ...(promotable && { promoted_max: all, promoted_node_max: each, master_max: all, master_node_max: each }),
+  }
+}
+
+function taskMeta(work: Work_, action: Action, id: number): Values {
+  const { place, connects } = resourceAt(work, id)
+  switch (action.task) {
+    case 'Monitor':
+      return { op_target_rc: expectedOf(work, action, id)?.toString() }
+    case 'Cancel':
+      return { operation: 'monitor', call_id: obsoleteCall(work, action, id)?.toString() }
+    case 'ClearHistory':
+      return { 'on-fail': 'ignore' }
+    case 'ClearFailures':
+      return { op_no_wait: 'true' }
+    case 'MigrateTo':
+    case 'MigrateFrom':
+      return {
+        ...{ migrate_source: hostName(work, current(work, id)), migrate_target: hostName(work, place) },
+        ...(action.task === 'MigrateTo' && connects === null && { 'record-pending': 'true' }),
+      }
+    default:
+      return {}
+  }
+}
+
+/** The call of a monitor that ends because it is not wanted any more, rather than for a change of role. */
+function obsoleteCall(work: Work_, { host, key: { interval } }: Action, id: number): number | undefined {
+  const wanted = !resourceAt(work, id).maintenance && configured(work, id).items.some(one => one.interval === interval)
+  return wanted || host === null
+    ? undefined
+    : recorded(work, id, host).items.findLast(one => one.interval === interval)?.call
+}
+
+/** The exit code of a monitor, unless it is 0: a probe finds the state before the transition, others the one after it. */
+function expectedOf(work: Work_, { key, host }: Action, id: number): number | undefined {
+  const { active, place, role, next } = resourceAt(work, id)
+  const probes = key.interval === 0
+  if (probes ? !active.items.some(one => one === host) : place !== host) return ocf.notRunning
+  return (probes ? role : next) === promoted ? ocf.promoted : undefined
+}
+
+/** On a guest node the agent learns which machine it is on. */
+function guestMeta(work: Work_, action: Action, id: number): Values {
+  const launcher = launcherOf(work, action.host)
+  if (launcher === null) return {}
+  const [before, after] = [current(work, launcher), resourceAt(work, launcher).place]
+  const hosts: Partial<Record<Task, number | null>> = {
+    Stop: before,
+    Demote: before,
+    Start: after,
+    Promote: after,
+    Monitor: after,
+  }
+  const host = hostName(work, hosts[announcedTask(action)])
+  const target = resourceAt(work, id).meta.get('container-attribute-target')?.text
+  return host === undefined ? {} : { physical_host: host, container_attribute_target: target }
+}
+
+/** Of what runs in a bundle: the address of its replica. */
+function addressOf(decision: Pick<Decision, 'work' | 'input'>, id: number): string | undefined {
+  const { bundle, number } = resourceAt(decision.work, id)
+  return bundle === null || number === null
+    ? undefined
+    : replicaAddress(decision, resourceAt(decision.work, bundle).replicas.at(number)?.address ?? null)
+}
+
+export function replicaAddress(decision: Pick<Decision, 'work' | 'input'>, address: number | null): string | undefined {
+  const element = address === null ? undefined : elementOf(decision, address)
+  return element && pairIn(element, 'instance_attributes', 'ip')
+}

@@ -1,0 +1,120 @@
+import type { Action } from '../../../gen/policy/state.ts'
+import { promoted } from '../../../gen/policy/state.ts'
+import { type About, nobody } from '../../../gen/policy/values.ts'
+import { readInstant } from '../../formats/cib/dates.ts'
+import { readMs, readRole, readTruth } from '../../formats/cib/readings.ts'
+import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
+import type { Decision } from '../decide.ts'
+import { resolvedChildren } from '../document.ts'
+import { hostAt, lineage, resourceAt } from '../lookup.ts'
+import { textsOf } from '../parameters.ts'
+
+/** Values by name, as they are written: the engine has them in lower case only. */
+export type Values = Readonly<Record<string, string | undefined>>
+
+const usualTimeout = 20_000
+
+function valuesIn({ input }: Decision, element: Element | undefined, sets: string, about: About): Values {
+  return Object.fromEntries(textsOf(input.document, element, sets, about))
+}
+
+/** Nothing for a resource that only history knows. */
+export function elementOf({ work, input }: Pick<Decision, 'work' | 'input'>, resource: number): Element | undefined {
+  return input.resources[resourceAt(work, resource).entry]?.element
+}
+
+/** What the agent is told: the parameters of the operation, of the resource, and of its parents, the first that has one. */
+export function parametersOf(decision: Decision, { resource, host, key }: Action, operation: string): Values {
+  const { work } = decision
+  if (resource === null || resourceAt(work, resource).sort !== 'Primitive') return {}
+  const about = host === null ? nobody : ({ ...nobody, attributes: hostAt(work, host).attributes } as About)
+  const holders = [
+    definitionOf(operationsOf(decision, resource), operation, key.interval),
+    ...lineage(work, resource).map(id => elementOf(decision, id)),
+  ]
+  const all: Values = Object.assign(
+    {},
+    ...holders.reverse().map(one => valuesIn(decision, one, 'instance_attributes', about)),
+  )
+  const { container } = resourceAt(work, resource)
+  if (all.addr !== '#uname' || container === null) return all
+  // A container without an address is reached at the node that it runs on.
+  const { place, active } = resourceAt(work, container)
+  const at = place ?? active.at(0)
+  return at === undefined ? all : { ...all, addr: hostAt(work, at).name }
+}
+
+/** The meta-attributes of an operation with its defaults, times in ms. */
+export function settingsOf(
+  decision: Decision,
+  { resource, key: { interval } }: Action,
+  operation: string,
+  parameters: Values,
+): Values {
+  if (resource === null) return {}
+  const { class: standard = '', provider = '', type = '' } = elementOf(decision, resource)?.attributes ?? {}
+  const about = { ...nobody, class: standard, provider, type, operation, interval } as About
+  const operations = operationsOf(decision, resource)
+  const definition = definitionOf(operations, operation, interval)
+  const defaults = within(decision.input.document.configuration, 'op_defaults')
+  const own: Values = { ...valuesIn(decision, definition, 'meta_attributes', about), ...definition?.attributes }
+  const all = { ...valuesIn(decision, defaults, 'meta_attributes', about), ...own }
+  const monitors = monitorsIn(operations)
+  const probes = operation === 'monitor' && interval === 0
+  const ofDevice =
+    standard === 'stonith' && (probes || operation === 'start') ? parameters.pcmk_monitor_timeout : undefined
+  const timeout =
+    readMs(ofDevice ?? own.timeout ?? (probes ? monitors[0]?.timeout : undefined) ?? all.timeout ?? '') ?? 0
+  return {
+    ...all,
+    id: undefined,
+    interval: interval > 0 ? String(interval) : undefined,
+    timeout: String(timeout > 0 ? timeout : usualTimeout),
+    'start-delay': delayOf(all, interval, decision.input.cib.now)?.toString(),
+    'on-fail': onFailOf(all, operation, monitors),
+  }
+}
+
+function operationsOf(decision: Decision, resource: number): readonly Element[] {
+  return childrenOf(resolvedChildren(decision.input.document, elementOf(decision, resource), 'operations')[0], 'op')
+}
+
+const intervalOf = (values: Values) => readMs(values.interval ?? '') ?? 0
+
+function definitionOf(operations: readonly Element[], name: string, interval: number): Element | undefined {
+  const exact = operations.find(({ attributes }) => attributes.name === name && intervalOf(attributes) === interval)
+  return exact ?? (name.startsWith('migrate_') ? definitionOf(operations, 'migrate', 0) : undefined)
+}
+
+/** Those that recur, the most frequent first. */
+function monitorsIn(operations: readonly Element[]): readonly Values[] {
+  return operations
+    .map(one => one.attributes)
+    .filter(one => one.name === 'monitor' && intervalOf(one) > 0 && readTruth(one.enabled ?? '') !== false)
+    .sort((a, b) => intervalOf(a) - intervalOf(b))
+}
+
+/** An operation with an origin waits until a whole number of intervals has passed since then. */
+function delayOf(
+  { 'start-delay': delay, 'interval-origin': origin }: Values,
+  interval: number,
+  now: number,
+): number | undefined {
+  if (delay !== undefined) return Math.max(0, readMs(delay) ?? 0)
+  const since = origin === undefined || interval === 0 ? undefined : readInstant(origin)
+  return since === undefined ? undefined : ((((since - now) * 1000) % interval) + interval) % interval
+}
+
+/** A value that makes no sense for the operation is dropped; a demotion takes that of the promoted role's monitor. */
+function onFailOf(
+  { 'on-fail': given, role }: Values,
+  operation: string,
+  monitors: readonly Values[],
+): string | undefined {
+  if (given === undefined && operation === 'demote')
+    return monitors.findLast(one => readRole(one.role) === promoted && (one['on-fail'] ?? 'demote') !== 'demote')?.[
+      'on-fail'
+    ]
+  if (given === 'demote') return operation === 'promote' || readRole(role) === promoted ? given : undefined
+  return operation === 'stop' && (given === 'stop' || given === 'standby') ? undefined : given
+}

@@ -1,0 +1,152 @@
+import { type Action, current, type Resource, type Task, type Work_ } from '../../../gen/policy/state.ts'
+import { merged, nobody, truth, word } from '../../../gen/policy/values.ts'
+import type { GraphAction } from '../../formats/cib/print-graph.ts'
+import { printXml, type Tag, tag } from '../../formats/cib/print-xml.ts'
+import type { Decision } from '../decide.ts'
+import { actionAt, actionsFor, hostAt, hostName, launcherOf, remembered, resourceAt } from '../lookup.ts'
+import { longName, nameAction } from '../names.ts'
+import { type Attributes, attributesIn, featureSet } from './attributes.ts'
+import { fenceAction } from './fencing.ts'
+import { announcedTask } from './notifications.ts'
+
+/** The transition graph as the controller reads it: each action with what its agent is told, and those that it waits for. */
+export function graphText(decision: Decision): string {
+  const { work, synapses, input } = decision
+  const attributesOf = attributesIn(decision)
+  const named = remembered((id: number) => nameAction(id, work, input))
+  const head = remembered((id: number) => headOf(work, actionAt(work, id), named(id)))
+  const all = synapses.items.map(({ action: id, inputs }, at) => {
+    const action = actionAt(work, id)
+    const children = [
+      ...(action.resource === null || action.pseudo
+        ? []
+        : [tag('primitive', primitiveOf(work, resourceAt(work, action.resource)))]),
+      attributesTag(attributesOf(action, named(id))),
+      ...nodeLists(decision, action),
+    ]
+    const triggers = [...inputs.items].sort((a, b) => a - b).map(one => tag('trigger', {}, [head(one)]))
+    return tag('synapse', { id: at, priority: priorityOf(work, action) || undefined }, [
+      tag('action_set', {}, [
+        tag(head(id).name, { ...head(id).attributes, 'shutdown-lock': lockTime(work, action) }, children),
+      ]),
+      tag('inputs', {}, triggers),
+    ])
+  })
+  return printXml(tag('transition_graph', optionsOf(work), all))
+}
+
+export function priorityOf(work: Work_, { priority, resource }: Action): number {
+  return Math.max(0, priority, resource === null ? 0 : resourceAt(work, resource).priority)
+}
+
+export function startFailureIsFatal(work: Work_): boolean {
+  return truth(merged(work.cib.settings, nobody), 'start-failure-is-fatal', true)
+}
+
+function optionsOf(work: Work_): Tag['attributes'] {
+  const settings = merged(work.cib.settings, nobody)
+  const migrations = settings.get('migration-limit')?.number ?? 0
+  return {
+    'cluster-delay': word(settings, 'cluster-delay', '60s'),
+    'fencing-timeout': word(settings, 'fencing-timeout', word(settings, 'stonith-timeout', '60s')),
+    'failed-stop-offset': 'INFINITY',
+    'failed-start-offset': startFailureIsFatal(work) ? 'INFINITY' : '1',
+    'batch-limit': word(settings, 'batch-limit', '0'),
+    transition_id: 1,
+    'migration-limit': migrations > 0 ? migrations : undefined,
+  }
+}
+
+/** A resource as the executor knows it. */
+export type Primitive = {
+  readonly id: string
+  readonly 'long-id': string | undefined
+  readonly class: string | undefined
+  readonly provider: string | undefined
+  readonly type: string | undefined
+}
+
+/** Anonymous instances go by the name that they share, unless an old history has a number for them. */
+export function primitiveOf(work: Work_, resource: Resource): Primitive {
+  const { name, unique, removed, renamed, alias } = resource
+  const entry = work.cib.resources.at(resource.entry)
+  const agent = { class: entry?.class, provider: entry?.provider || undefined, type: entry?.type }
+  const numbered = renamed && alias !== null ? `${name}:${alias}` : undefined
+  if (removed && renamed) return { id: numbered ?? name, 'long-id': longName(resource), ...agent }
+  if (unique) return { id: longName(resource), 'long-id': undefined, ...agent }
+  return { id: name, 'long-id': numbered ?? longName(resource), ...agent }
+}
+
+function headOf(work: Work_, action: Action, { element, id, operation, key, longKey, node }: GraphAction): Tag {
+  return tag(element, {
+    mode: action.task === 'ClearHistory' ? 'cib' : undefined,
+    ...{ id, operation, operation_key: key, internal_operation_key: longKey },
+    ...(node && { on_node: node.name, on_node_uuid: node.id, router_node: hostName(work, routerOf(work, action)) }),
+  })
+}
+
+/** The stop that locks a resource to a node says when the node was told to shut down. */
+function lockTime(work: Work_, { resource, host, task }: Action): number | undefined {
+  if (task !== 'Stop' || resource === null || host === null || resourceAt(work, resource).lock !== host)
+    return undefined
+  return hostAt(work, host).attributes.get('shutdown')?.number ?? work.cib.now
+}
+
+const beforeMove: readonly Task[] = ['Cancel', 'Stop', 'Demote', 'MigrateTo', 'MigrateFrom']
+
+/** The member that holds the connection to a remote node at the time of an action there. */
+function routerOf(work: Work_, action: Action): number | null {
+  const connection = action.host === null || action.task === 'Fence' ? null : hostAt(work, action.host).connection
+  if (connection === null) return null
+  const { place, migration } = resourceAt(work, connection)
+  const now = current(work, connection)
+  return migration === null && beforeMove.includes(announcedTask(action)) ? (now ?? place) : (place ?? now)
+}
+
+/** A parameter whose name XML does not allow for an attribute gets an element. */
+function attributesTag({ parameters, meta }: Attributes): Tag {
+  const prefixed = Object.entries(meta).map(
+    ([name, value]) => [`CRM_meta_${name.replaceAll('-', '_')}`, value] as const,
+  )
+  const all = [...prefixed, ...Object.entries({ ...parameters, crm_feature_set: featureSet })]
+    .filter(([, value]) => value !== undefined)
+    .sort(([a], [b]) => (a < b ? -1 : 1))
+  const allowed = (name: string) => /^[A-Za-z_][\w.-]*$/.test(name)
+  return tag(
+    'attributes',
+    Object.fromEntries(all.filter(([name]) => allowed(name))),
+    all.filter(([name]) => !allowed(name)).map(([name, value]) => tag('param', { name, value })),
+  )
+}
+
+/** Nodes whose state the action changes, so that the controller is not surprised. */
+function nodeLists({ work, input }: Decision, action: Action): readonly Tag[] {
+  if (action.task === 'Maintained') {
+    const changed = work.hosts.items.flatMap(({ reach, maintenance, maintained }, at) =>
+      reach === 'Member' || maintenance === maintained
+        ? []
+        : [tag('node', { id: input.nodes[at]?.id, node_in_maintenance: Number(maintenance) })],
+    )
+    return [tag('maintenance', {}, changed)]
+  }
+  const downed = downedBy(work, action).map(host => tag('node', { id: input.nodes[host]?.id }))
+  return downed.length === 0 ? [] : [tag('downed', {}, downed)]
+}
+
+function downedBy(work: Work_, action: Action): readonly number[] {
+  const { task, host, resource, pseudo } = action
+  if (host === null) return []
+  if (task === 'Shutdown') return [host]
+  if (task === 'Fence') return fenceAction(work, action) === 'on' ? [] : [host, ...guestsOn(work, host)]
+  if (task !== 'Stop' || pseudo || resource === null) return []
+  const { connects } = resourceAt(work, resource)
+  return connects === null || actionsFor(work, resource).some(one => one.task === 'MigrateFrom') ? [] : [connects]
+}
+
+function guestsOn(work: Work_, host: number): readonly number[] {
+  return work.hosts.items.flatMap(({ connection }, guest) =>
+    connection !== null && launcherOf(work, guest) !== null && resourceAt(work, connection).active.items.includes(host)
+      ? [guest]
+      : [],
+  )
+}

@@ -1,0 +1,99 @@
+import {
+  type Action,
+  current,
+  promoted,
+  stopped,
+  type Task,
+  unpromoted,
+  type Work_,
+} from '../../../gen/policy/state.ts'
+import { actionsFor, hostAt, hostName, launcherOf, primitivesOf, resourceAt } from '../lookup.ts'
+import { longName } from '../names.ts'
+import type { Values } from './configuration.ts'
+
+/** An instance, and the node that it is named with. */
+type Entry = readonly [resource: number, host: number | null | undefined]
+
+/** What the instances of a clone are told of each other: which run where, and what each is about to do. */
+export function noticeOf(work: Work_, clone: number): Values {
+  const instances = primitivesOf(work, clone)
+  const being = (test: (role: number) => boolean) =>
+    instances.filter(id => test(resourceAt(work, id).role)).map((id): Entry => [id, resourceAt(work, id).active.at(0)])
+  const doing = (task: Task) =>
+    instances.flatMap(id =>
+      actionsFor(work, id)
+        .filter(action => action.task === task && happens(work, action))
+        .slice(0, 1)
+        .map(({ host }): Entry => [id, host]),
+    )
+  const [upper, lower] = [being(role => role === promoted), being(role => role === unpromoted)]
+  const lists = {
+    ...{ start: doing('Start'), stop: doing('Stop'), promote: doing('Promote'), demote: doing('Demote') },
+    ...{ active: being(role => role > stopped), promoted: upper, master: upper, unpromoted: lower, slave: lower },
+  }
+  const { scores, meta } = resourceAt(work, clone)
+  const hosts = [...work.hosts.items.keys()]
+  const names = (some: readonly number[]) => words(some.map(host => hostName(work, host)))
+  return {
+    ...Object.assign({}, ...Object.entries(lists).map(([name, entries]) => listed(work, name, entries))),
+    ...listed(
+      work,
+      'inactive',
+      being(role => role === stopped),
+    ),
+    notify_inactive_uname: undefined,
+    notify_available_uname: names(hosts.filter(host => scores.at(host) !== null)),
+    notify_all_uname: names(hosts),
+    notify_all_hosts:
+      meta.get('container-attribute-target')?.text === 'host'
+        ? names(hosts.map(host => machineOf(work, host)))
+        : undefined,
+  }
+}
+
+function happens(work: Work_, { optional, runnable, host, task }: Action): boolean {
+  return !optional && host !== null && (runnable || (task === 'Stop' && hostAt(work, host).unclean))
+}
+
+function machineOf(work: Work_, host: number): number {
+  const launcher = launcherOf(work, host)
+  return (launcher === null ? null : current(work, launcher)) ?? host
+}
+
+function listed(work: Work_, name: string, entries: readonly Entry[]): Values {
+  const sorted = entries
+    .map(([id, host]) => ({ resource: longName(resourceAt(work, id)), node: hostName(work, host) }))
+    .sort((a, b) => (a.resource < b.resource ? -1 : 1))
+  return {
+    [`notify_${name}_resource`]: words(sorted.map(one => one.resource)),
+    [`notify_${name}_uname`]: words(sorted.map(one => one.node)),
+  }
+}
+
+/** Agents get a blank for an empty list. */
+const words = (all: readonly (string | undefined)[]) => all.join(' ') || ' '
+
+/** The task that a notification is about, also where its key names the event that ends the task. */
+export function announcedTask({ task, key: { about } }: Action): Task {
+  const begun: Partial<Record<Task, Task>> = {
+    Running: 'Start',
+    Stopped: 'Stop',
+    Fence: 'Stop',
+    Promoted: 'Promote',
+    Demoted: 'Demote',
+  }
+  return about === null ? task : (begun[about] ?? about)
+}
+
+/** Which notification an action is; nothing for other actions. */
+export function occasionOf(action: Action): Values {
+  const { about, moment } = action.key
+  if (about === null) return {}
+  const event = action.occasion ?? about
+  return {
+    notify_key_type: moment,
+    notify_key_operation: event === 'Fence' ? 'stonith' : event.toLowerCase(),
+    notify_type: moment.replace('confirmed-', ''),
+    notify_operation: announcedTask(action).toLowerCase(),
+  }
+}

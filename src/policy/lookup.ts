@@ -1,0 +1,64 @@
+import type { Action, Host, Resource, Work_ } from '../../gen/policy/state.ts'
+
+/** By the numbers that roles have in the specs. */
+const roles = ['Unknown', 'Stopped', 'Started', 'Unpromoted', 'Promoted']
+
+export const roleName = (role: number): string => roles[role] ?? ''
+export const resourceAt = (work: Work_, id: number): Resource => work.resources.at(id) as Resource
+export const actionAt = (work: Work_, id: number): Action => work.actions.at(id) as Action
+export const hostAt = (work: Work_, id: number): Host => work.hosts.at(id) as Host
+
+export function hostName(work: Work_, id: number | null | undefined): string | undefined {
+  return typeof id === 'number' ? hostAt(work, id).name : undefined
+}
+
+/** All actions of a resource, also those that are not needed, the oldest first. */
+export function actionsFor(work: Work_, id: number): readonly Action[] {
+  return (work.acts.at(id)?.items ?? []).map(action => actionAt(work, action))
+}
+
+/** The primitives that a resource consists of; those of a bundle replica by replica. */
+export function primitivesOf(work: Work_, id: number): readonly number[] {
+  const { sort, members, replicas } = resourceAt(work, id)
+  if (sort === 'Primitive') return [id]
+  if (sort !== 'Bundle') return members.items.flatMap(member => primitivesOf(work, member))
+  return replicas.items.flatMap(one =>
+    [one.address, one.container, one.connection, one.instance].filter(part => part !== null),
+  )
+}
+
+export function allPrimitives(work: Work_): readonly number[] {
+  return work.top.items.flatMap(id => primitivesOf(work, id))
+}
+
+/** A resource and those that it is a part of, from the inside out. */
+export function lineage(work: Work_, id: number): readonly number[] {
+  const { parent } = resourceAt(work, id)
+  return parent === null ? [id] : [id, ...lineage(work, parent)]
+}
+
+/** The resource that a guest node runs in. */
+export function launcherOf(work: Work_, host: number | null): number | null {
+  const connection = host === null ? null : hostAt(work, host).connection
+  return connection === null ? null : resourceAt(work, connection).container
+}
+
+/** A function that computes each answer once. */
+export function remembered<K, V>(compute: (key: K) => V): (key: K) => V {
+  const known = new Map<K, V>()
+  return key => {
+    if (!known.has(key)) known.set(key, compute(key))
+    return known.get(key) as V
+  }
+}
+
+/** Values by their keys, both in the order given. */
+export function grouped<K, V>(pairs: Iterable<readonly [K, V]>): ReadonlyMap<K, readonly V[]> {
+  const groups = new Map<K, V[]>()
+  for (const [key, value] of pairs) {
+    const group = groups.get(key)
+    if (group) group.push(value)
+    else groups.set(key, [value])
+  }
+  return groups
+}

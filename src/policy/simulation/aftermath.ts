@@ -1,0 +1,84 @@
+import type { Work_ } from '../../../gen/policy/state.ts'
+import { digestOf } from '../../formats/cib/digest.ts'
+import type { Element } from '../../formats/cib/xml.ts'
+import type { Decision } from '../decide.ts'
+import { ocf } from '../exit-codes.ts'
+import { type Attributes, attributesIn } from '../graph/attributes.ts'
+import type { Values } from '../graph/configuration.ts'
+import { fenceAction } from '../graph/fencing.ts'
+import { draftOf, set, takeDown, transientPair } from './draft.ts'
+import type { Executed } from './execution.ts'
+import { countFailure, record } from './results.ts'
+
+/** The CIB with the results of these actions in its status, and the lines that say what was done. */
+export function aftermathOf(
+  decision: Decision,
+  executed: readonly Executed[],
+): { readonly root: Element; readonly lines: readonly string[] } {
+  const { work, input } = decision
+  const draft = draftOf(input.document.root)
+  const attributesOf = attributesIn(decision)
+  const apply = ({ action, named, subject, failure }: Executed): readonly string[] => {
+    const {
+      task,
+      key: { interval },
+    } = action
+    if (!named.node || action.pseudo) return []
+    const state = draft.stateOf(named.node)
+    if (task === 'Fence') fence(state, attributesOf(action, named).meta, work.cib.now)
+    if (!subject || named.element !== 'rsc_op' || task === 'Delete' || task === 'Notify') return []
+    const attributes = attributesOf(action, named)
+    const expected = Number(attributes.meta.op_target_rc ?? ocf.ok)
+    // After a reload the resource is as if it had been started with today's parameters.
+    const operation = task === 'Reload' ? 'start' : named.operation
+    record(
+      draft,
+      state,
+      { resource: subject.name, operation, interval, code: failure?.code ?? expected },
+      { primitive: subject.primitive, expected, now: work.cib.now, more: notesOf(attributes) },
+    )
+    return failure
+      ? [`Pretending action ${named.id} failed with rc=${failure.code}`, ...countFailure(work, state, failure)]
+      : []
+  }
+  return { root: draft.root, lines: executed.flatMap(one => [lineOf(work, one), ...apply(one)]) }
+}
+
+function fence(state: Element, meta: Values, now: number): void {
+  const marks = {
+    '#node-unfenced': String(now),
+    '#digests-all': meta.digests_all,
+    '#digests-secure': meta.digests_secure,
+  }
+  if (meta.stonith_action !== 'on') takeDown(state)
+  else for (const [name, value] of Object.entries(marks)) set(transientPair(state, name), { value })
+}
+
+function lineOf(work: Work_, { action, named: { element, operation, key, node }, subject }: Executed): string {
+  const on = node ? ` on ${node.name}` : ''
+  const { interval } = action.key
+  if (element === 'pseudo_event') return `Pseudo action:   ${key}${on}`
+  if (element === 'rsc_op')
+    return `Resource action: ${subject?.name.padEnd(15)} ${operation}${interval > 0 ? `=${interval}` : ''}${on}`
+  if (action.task === 'Fence') return `Fencing ${node?.name} (${fenceAction(work, action)})`
+  return `Cluster action:  ${operation}${subject ? ` for ${subject.primitive.id}` : ''}${on}`
+}
+
+/** Digests of an earlier action in the same slot go: they would pass for a change of parameters. */
+function notesOf({ parameters, meta }: Attributes): Values {
+  const digested = {
+    ...parameters,
+    id: undefined,
+    pcmk_external_ip: undefined,
+    CRM_meta_timeout: meta.interval && meta.timeout,
+  }
+  return {
+    'op-digest': digestOf(
+      new Map(Object.entries(digested).filter((pair): pair is [string, string] => pair[1] !== undefined)),
+    ),
+    'op-restart-digest': undefined,
+    'op-secure-digest': undefined,
+    migrate_source: meta.migrate_source,
+    migrate_target: meta.migrate_target,
+  }
+}

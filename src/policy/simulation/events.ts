@@ -1,0 +1,134 @@
+import { readTruth } from '../../formats/cib/readings.ts'
+import type { Element } from '../../formats/cib/xml.ts'
+import { ocf } from '../exit-codes.ts'
+import { primitiveOf } from '../graph/graph-text.ts'
+import { resourceAt } from '../lookup.ts'
+import type { NodeName } from '../nodes.ts'
+import { unknownName, WrongRequest } from '../wrong-request.ts'
+import { bringUp, type Draft, draftOf, pairOf, part, set, takeDown } from './draft.ts'
+import { primitiveNamed, readOperationSpec } from './operation-spec.ts'
+import { countFailure, record } from './results.ts'
+import type { Status } from './status.ts'
+
+/** What is to happen to a cluster before it decides, under the names of crm_simulate's options. */
+export interface Events {
+  readonly quorum?: string
+  readonly watchdog?: string
+  readonly nodeUp?: readonly string[]
+  readonly nodeDown?: readonly string[]
+  readonly nodeFail?: readonly string[]
+  readonly ticketGrant?: readonly string[]
+  readonly ticketRevoke?: readonly string[]
+  readonly ticketStandby?: readonly string[]
+  readonly ticketActivate?: readonly string[]
+  readonly opInject?: readonly string[]
+}
+
+interface Scene extends Status {
+  readonly draft: Draft
+  /** With those that join. */
+  readonly nodes: NodeName[]
+}
+
+/** Changes the draft, and says what it did. */
+type Effect = (scene: Scene, value: string) => string | readonly string[]
+
+/** In the order in which they are applied. */
+const effects: Readonly<Record<keyof Events, Effect>> = {
+  quorum: ({ draft }, value) => {
+    set(draft.root, { 'have-quorum': truthOf('--quorum', value) })
+    return `Setting quorum: ${value}`
+  },
+  watchdog: ({ draft }, value) => {
+    const options = part(part(draft.root, 'configuration'), 'crm_config')
+    set(pairOf(options, 'cluster_property_set', 'cib-bootstrap-options', 'have-watchdog'), {
+      value: truthOf('--watchdog', value),
+    })
+    return `Setting watchdog: ${value}`
+  },
+  nodeUp: (scene, name) => {
+    bringUp(
+      scene.draft.stateOf(scene.nodes.some(one => one.name === name) ? member(scene, name) : newMember(scene, name)),
+    )
+    return `Bringing node ${name} online`
+  },
+  nodeDown: (scene, name) => {
+    takeDown(scene.draft.stateOf(member(scene, name)))
+    return `Taking node ${name} offline`
+  },
+  nodeFail: (scene, name) => {
+    const state = scene.draft.stateOf(member(scene, name))
+    bringUp(state)
+    set(state, { in_ccm: 'false' })
+    return `Failing node ${name}`
+  },
+  ticketGrant: ticket({ granted: 'true' }, id => `Granting ticket ${id}`),
+  ticketRevoke: ticket({ granted: 'false' }, id => `Revoking ticket ${id}`),
+  ticketStandby: ticket({ standby: 'true' }, id => `Making ticket ${id} standby`),
+  ticketActivate: ticket({ standby: 'false' }, id => `Activating ticket ${id}`),
+  opInject: inject,
+}
+
+/** The CIB after the events, and a line for each change. The one given stays as it is. */
+export function afterEvents(
+  status: Status,
+  events: Events,
+): { readonly root: Element; readonly lines: readonly string[] } {
+  const { document, nodes } = status.input
+  const asked = Object.entries(effects).flatMap(([kind, effect]) =>
+    [events[kind as keyof Events] ?? []].flat().map(value => ({ effect, value })),
+  )
+  if (asked.length === 0) return { root: document.root, lines: [] }
+  const scene = { ...status, draft: draftOf(document.root), nodes: [...nodes] }
+  return { root: scene.draft.root, lines: asked.flatMap(({ effect, value }) => effect(scene, value)) }
+}
+
+function truthOf(option: string, value: string): string {
+  const truth = readTruth(value)
+  if (truth === null) throw new WrongRequest(`${option} takes true or false, not ${value}`)
+  return String(truth)
+}
+
+export function nodeNamed(nodes: readonly NodeName[], name: string): NodeName {
+  return (
+    nodes.find(one => one.name === name) ??
+    unknownName(
+      'node',
+      name,
+      nodes.map(one => one.name),
+    )
+  )
+}
+
+/** The membership says nothing of other nodes, so a change of it would quietly have no effect. */
+function member({ nodes }: Scene, name: string): NodeName {
+  const node = nodeNamed(nodes, name)
+  if (node.kind === 'cluster') return node
+  throw new WrongRequest(
+    `${name} is a remote or guest node, and has the state of its connection: use --op-inject ${name}_monitor_MILLISECONDS@NODE=CODE`,
+  )
+}
+
+function newMember({ draft, nodes }: Scene, name: string): NodeName {
+  const holder = nodes.find(one => one.id === name)
+  if (holder) throw new WrongRequest(`${name} is the id of node ${holder.name}: give its name`)
+  const node = { id: name, name, kind: 'cluster' } as const
+  draft.entry(part(part(draft.root, 'configuration'), 'nodes'), 'node', name, { uname: name })
+  nodes.push(node)
+  return node
+}
+
+function ticket(change: Element['attributes'], say: (id: string) => string): Effect {
+  return ({ draft }, id) => {
+    set(draft.entry(part(part(draft.root, 'status'), 'tickets'), 'ticket_state', id), change)
+    return say(id)
+  }
+}
+
+function inject({ draft, work, nodes }: Scene, text: string): readonly string[] {
+  const spec = readOperationSpec(text)
+  const primitive = primitiveOf(work, resourceAt(work, primitiveNamed(work, spec.resource)))
+  const state = draft.stateOf(nodeNamed(nodes, spec.node))
+  record(draft, state, spec, { primitive, expected: ocf.ok, now: work.cib.now })
+  return [`Injecting ${text} into the configuration`, ...countFailure(work, state, spec)]
+}

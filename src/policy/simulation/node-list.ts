@@ -1,0 +1,54 @@
+import { worth } from '../../../gen/policy/health.ts'
+import type { Host, Work_ } from '../../../gen/policy/state.ts'
+import { merged, nobody, word } from '../../../gen/policy/values.ts'
+import { readingOf } from '../records.ts'
+import { remarks, roll } from './outline.ts'
+
+const prefixes = { Member: '', Remote: 'Remote', Guest: 'Guest' }
+
+/** Nodes with something to say about them have a line each; the others are listed by state, except guests that are down. */
+export function nodeList(work: Work_): readonly string[] {
+  const states = nodeStates(work)
+  const having = (reach: Host['reach'], state: string) =>
+    work.hosts.items.filter((host, at) => host.reach === reach && states[at] === state).map(host => host.name)
+  return [
+    ...work.hosts.items.flatMap(({ reach, name }, at) =>
+      states[at] === 'online' || states[at] === 'OFFLINE' ? [] : [`${prefixes[reach]}Node ${name}: ${states[at]}`],
+    ),
+    ...roll('Online', having('Member', 'online')),
+    ...roll('OFFLINE', having('Member', 'OFFLINE')),
+    ...roll('RemoteOnline', having('Remote', 'online')),
+    ...roll('RemoteOFFLINE', having('Remote', 'OFFLINE')),
+    ...roll('GuestOnline', having('Guest', 'online')),
+  ]
+}
+
+/** The state of each node in words. */
+export function nodeStates(work: Work_): readonly string[] {
+  const busy = new Set(work.resources.items.flatMap(one => one.active.items))
+  return work.hosts.items.map((host, at) => stateOf(host, busy.has(at)) + remarks(healthOf(work, at)))
+}
+
+function stateOf({ unclean, online, pending, standby, maintenance, failStandby }: Host, busy: boolean): string {
+  if (unclean) return `UNCLEAN (${online ? 'online' : pending ? 'pending' : 'offline'})`
+  if (pending) return 'pending'
+  if (!online) return `OFFLINE${remarks(standby ? 'standby' : maintenance && 'maintenance')}`
+  if (standby) return `standby${remarks(failStandby ? 'on-fail' : busy && 'with active resources')}`
+  return maintenance ? 'maintenance' : 'online'
+}
+
+/** A number counts as the colour whose score it does not exceed. */
+function healthOf({ cib }: Work_, host: number): string | false {
+  const settings = merged(cib.settings, nobody)
+  const strategy = word(settings, 'node-health-strategy', 'none')
+  const scoreOf = (colour: string) => worth(settings, strategy, readingOf(colour))
+  const is = (colour: string) =>
+    (cib.nodes.at(host)?.health.items ?? []).some(
+      value =>
+        value.text === colour ||
+        (scoreOf(colour) !== scoreOf('green') &&
+          worth(settings, strategy, value) <= scoreOf(colour) &&
+          value.text !== 'yellow'),
+    )
+  return strategy !== 'none' && (is('red') ? 'health is RED' : is('yellow') && 'health is YELLOW')
+}

@@ -1,0 +1,91 @@
+import { plus } from '../../../gen/policy/scores.ts'
+import type { Work_ } from '../../../gen/policy/state.ts'
+import { readNumber, readScore } from '../../formats/cib/readings.ts'
+import type { Element } from '../../formats/cib/xml.ts'
+import { ocf } from '../exit-codes.ts'
+import { featureSet } from '../graph/attributes.ts'
+import type { Values } from '../graph/configuration.ts'
+import { type Primitive, startFailureIsFatal } from '../graph/graph-text.ts'
+import { scoreText } from '../scores.ts'
+import { append, type Draft, part, set, transientPair } from './draft.ts'
+
+/** How an operation ended. */
+export interface Result {
+  /** The name under which the node may have a history of the resource already. */
+  readonly resource: string
+  readonly operation: string
+  readonly interval: number
+  readonly code: number
+}
+
+/** What else the executor notes of it. */
+export interface Details {
+  readonly primitive: Primitive
+  readonly expected: number
+  readonly now: number
+  readonly more?: Values
+}
+
+/** Stands where the id of a coordinator would. */
+const coordinator = 'xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx'
+
+/** Writes a result into the history of a node. */
+export function record(
+  draft: Draft,
+  state: Element,
+  result: Result,
+  { primitive, expected, now, more }: Details,
+): void {
+  const { id, 'long-id': _, ...agent } = primitive
+  const { operation, interval, code } = result
+  const histories = part(part(state, 'lrm', state.attributes.id), 'lrm_resources')
+  const history = draft.find(histories, result.resource) ?? draft.entry(histories, 'lrm_resource', id, agent)
+  const call =
+    1 + history.children.reduce((most, one) => Math.max(most, readNumber(one.attributes['call-id'] ?? '') ?? 0), 0)
+  const transition = `${call}:-1:${expected}:${coordinator}`
+  const values = {
+    operation_key: `${id}_${operation}_${interval}`,
+    operation,
+    crm_feature_set: featureSet,
+    'transition-key': transition,
+    'transition-magic': `0:${code};${transition}`,
+    on_node: state.attributes.uname,
+    'call-id': String(call),
+    'rc-code': String(code),
+    'op-status': '0',
+    interval: String(interval),
+    'last-rc-change': String(now),
+    ...more,
+  }
+  for (const slot of slotsFor(result, expected)) {
+    const known = history.children.find(one => one.attributes.id === `${id}_${slot}`)
+    if (known) set(known, values)
+    else append(history, 'lrm_rsc_op', { id: `${id}_${slot}`, ...values })
+  }
+}
+
+/** A history keeps the last action, the last failure, and the last of each recurring action and step of a migration. */
+function slotsFor({ operation, interval, code }: Result, expected: number): readonly string[] {
+  const own = `${operation}_${interval}`
+  if (operation.startsWith('migrate_')) return [own]
+  if (code === expected) return [interval > 0 ? own : 'last_0']
+  return interval > 0 ? ['last_failure_0'] : ['last_failure_0', 'last_0']
+}
+
+/** Counts a failure in the attributes of a node, and says what was written. */
+export function countFailure(
+  work: Work_,
+  state: Element,
+  { resource, operation, interval, code }: Result,
+): readonly string[] {
+  if (code === ocf.ok || (code === ocf.notRunning && interval === 0)) return []
+  const { id } = state.attributes
+  const pair = (what: string) => transientPair(state, `${what}-${resource}#${operation}_${interval}`)
+  const [count, last] = [pair('fail-count'), pair('last-failure')]
+  const fatal = operation === 'stop' || (operation === 'start' && startFailureIsFatal(work))
+  set(count, { value: fatal ? 'INFINITY' : scoreText(plus(readScore(count.attributes.value ?? '') ?? 0, 1)) })
+  set(last, { value: String(work.cib.now) })
+  return [count, last].map(
+    ({ attributes: { name, value } }) => `Injecting attribute ${name}=${value} into /node_state '${id}'`,
+  )
+}

@@ -1,0 +1,38 @@
+import { found } from '../../../gen/policy/graph.ts'
+import { withHistory } from '../../../gen/policy/history.ts'
+import { withLocks } from '../../../gen/policy/locks.ts'
+import { stopped, unknown_, type Work_ } from '../../../gen/policy/state.ts'
+import type { PolicyInput } from '../input.ts'
+import { allPrimitives, resourceAt } from '../lookup.ts'
+import { nodeList } from './node-list.ts'
+import { section } from './outline.ts'
+import { resourceList } from './resource-list.ts'
+
+/** A cluster as its history has it, before anything is decided. */
+export interface Status {
+  readonly input: PolicyInput
+  readonly work: Work_
+}
+
+export function statusOf(input: PolicyInput): Status {
+  return { input, work: withLocks(withHistory(found(input.cib))) }
+}
+
+/** With `pending`, a resource is shown with the action that is under way. */
+export function statusText(heading: string, status: Status, show: { readonly pending: boolean }): string {
+  const nodes = status.work.hosts.size === 0 ? [] : [{ heading: 'Node List', items: nodeList(status.work) }, '']
+  return section(heading, [...nodes, { heading: 'Full List of Resources', items: resourceList(status, show) }])
+}
+
+/** Paragraphs on what keeps the cluster from acting. */
+export function warningsOf({ work }: Status): readonly string[] {
+  const all = allPrimitives(work)
+    .map(id => resourceAt(work, id))
+    .filter(one => !one.removed || one.role > stopped)
+  const disabled = all.filter(one => one.target !== unknown_).length
+  const blocked = all.filter(one => one.blocked).length
+  const maintenance =
+    '\n              *** Resource management is DISABLED ***\n  The cluster will not attempt to start, stop or recover services\n'
+  const counts = `${disabled} of ${all.length} resource instances DISABLED and ${blocked} BLOCKED from further action due to failure\n`
+  return [...(work.options.maintenance ? [maintenance] : []), ...(disabled + blocked > 0 ? [counts] : [])]
+}

@@ -1,0 +1,123 @@
+import { followersOf } from '../../../gen/policy/colocations.ts'
+import { infinity } from '../../../gen/policy/scores.ts'
+import type { Work_ } from '../../../gen/policy/state.ts'
+import { readScore } from '../../formats/cib/readings.ts'
+import { grouped, hostAt, lineage, primitivesOf, resourceAt } from '../lookup.ts'
+import { longName } from '../names.ts'
+import { type Placement, scoreText } from '../scores.ts'
+import { listText, type Said, type Share, shareWords, unavailability } from './reason-words.ts'
+
+/** Why a primitive is not on a node. */
+export interface Rejection extends Said {
+  readonly host: number
+  /** The nearer the node came to being chosen, the higher. */
+  readonly rank: number
+}
+
+interface Standing {
+  readonly host: number
+  readonly score: number | null
+  readonly shares: readonly Share[]
+}
+
+/** Below all scores: a node that is not there, and one that another instance has, say little about a choice. */
+export const ranks = { taken: -2 * infinity, unavailable: -3 * infinity }
+
+/** For each node that was not chosen, what decided against it; the closest rival first. */
+export function rejectionsOf(work: Work_, id: number, { reasons }: Placement): readonly Rejection[] {
+  const { place, scores } = resourceAt(work, id)
+  const byNode = grouped(reasons.map(one => [one.node, one] as const))
+  const standings = work.hosts.items.map(({ name }, host) => ({
+    ...{ host, score: scores.at(host) ?? null },
+    shares: (byNode.get(name) ?? []).map(({ because, score }) => ({ because, host, score: readScore(score) ?? 0 })),
+  }))
+  const siblings = siblingsOf(work, id)
+  const reject = (one: Standing): Omit<Rejection, 'host'> => {
+    const down = unavailability(hostAt(work, one.host))
+    if (down !== undefined) return { text: down, rank: ranks.unavailable }
+    if (one.score === null)
+      return { text: 'no location allows it there, and symmetric-cluster is false', rank: -infinity - 1 }
+    if (one.score < 0 && siblings.has(one.host)) return { text: 'another instance is there', rank: ranks.taken }
+    const winner = standings[place ?? -1]
+    return {
+      ...(winner && one.score >= 0 ? outscored(work, id, winner, one) : excluded(work, id, one)),
+      rank: one.score,
+    }
+  }
+  return standings
+    .filter(({ host }) => host !== place && !hostAt(work, host).closed)
+    .map(one => ({ host: one.host, ...reject(one) }))
+    .sort((a, b) => b.rank - a.rank)
+}
+
+/** The nodes of the other instances of its clone, or the other containers of its bundle. */
+function siblingsOf(work: Work_, id: number): ReadonlySet<number | null> {
+  const { bundle, name } = resourceAt(work, id)
+  const containers = bundle === null ? [] : resourceAt(work, bundle).replicas.items.map(one => one.container)
+  const clone = lineage(work, id).find(one => resourceAt(work, one).sort === 'Clone')
+  const all = containers.includes(id)
+    ? containers
+    : primitivesOf(work, clone ?? id).filter(one => resourceAt(work, one).name === name)
+  return new Set(all.map(one => resourceAt(work, one).place))
+}
+
+function excluded(work: Work_, id: number, { score, shares }: Standing): Said {
+  const [worst] = shares.filter(one => one.score < 0).sort((a, b) => a.score - b.score)
+  if (!worst) return { text: unrecorded(work, id, score ?? 0) }
+  const said = shareWords(work, id, worst)
+  return worst.score <= -infinity ? said : { ...said, text: `${said.text}, and a total below 0 rules a node out` }
+}
+
+/** Ways to lose a node that leave no entry among the engine's reasons. */
+function unrecorded(work: Work_, id: number, score: number): string {
+  const family = lineage(work, id)
+  if (family.some(one => resourceAt(work, one).exclusive))
+    return 'a location with resource-discovery=exclusive keeps it to other nodes'
+  if (score < 0) {
+    const followers = followersText(work, id)
+    return followers === undefined ? `its score there is ${scoreText(score)}` : `the node does not suit ${followers}`
+  }
+  const musts = family
+    .flatMap(one => work.wishes.at(one)?.items ?? [])
+    .flatMap(at => work.colocations.at(at) ?? [])
+    .filter(one => one.score >= infinity)
+  return musts.length === 0
+    ? 'it was given no node'
+    : `it finds no instance to run with by colocation ${listText(musts.map(one => one.name))}`
+}
+
+function followersText(work: Work_, id: number): string | undefined {
+  const names = followersOf(work, id).items.map(at =>
+    longName(resourceAt(work, work.colocations.at(at)?.dependent ?? id)),
+  )
+  return names.length === 0 ? undefined : `what is colocated with it (${listText([...new Set(names)])})`
+}
+
+/** The share that makes most of the difference between two nodes. */
+function outscored(work: Work_, id: number, winner: Standing, loser: Standing): Said {
+  const [high, low] = [winner.score ?? 0, loser.score ?? 0]
+  const { name } = hostAt(work, winner.host)
+  if (high <= low) return { text: tieWords(work, id, winner.host, high, low) }
+  const sum = ({ shares }: Standing, because?: string) =>
+    shares.reduce((total, one) => total + ((because ?? one.because) === one.because ? one.score : 0), 0)
+  const [best] = [...winner.shares, ...loser.shares]
+    .map(share => ({ share, gain: sum(winner, share.because) - sum(loser, share.because) }))
+    .sort((a, b) => b.gain - a.gain)
+  const result = `${name} wins by ${scoreText(high)} to ${scoreText(low)}`
+  if (best && best.gain > 0 && best.gain >= high - low - sum(winner) + sum(loser)) {
+    const said = shareWords(work, id, best.share)
+    return { ...said, text: `on ${hostAt(work, best.share.host).name}, ${said.text}; ${result}` }
+  }
+  const indirect = [resourceAt(work, id).promotable && 'its promotion score', followersText(work, id)].filter(Boolean)
+  return { text: indirect.length === 0 ? result : `${result} through ${indirect.join(' and ')}` }
+}
+
+function tieWords(work: Work_, id: number, host: number, high: number, low: number): string {
+  const { name } = hostAt(work, host)
+  if (high < low) return `it is held on ${name} although it scores ${scoreText(high)} there against ${scoreText(low)}`
+  const tie = `the scores are equal (${scoreText(high)}), and`
+  if (resourceAt(work, id).active.items.includes(host)) return `${tie} it runs on ${name} already`
+  const { placement } = work.options
+  const measure = placement === 'Minimal' ? '' : placement === 'Balanced' ? 'free capacity, load and ' : 'load and '
+  return `${tie} ${name} comes first by ${measure}name`
+}

@@ -1,0 +1,154 @@
+import { unarmed } from '../../../gen/policy/options.ts'
+import { current, promoted, stopped, unpromoted, type Work_ } from '../../../gen/policy/state.ts'
+import { causeText } from '../causes.ts'
+import type { Decision } from '../decide.ts'
+import { actionsFor, grouped, hostAt, hostName, launcherOf, lineage, remembered, resourceAt } from '../lookup.ts'
+import { longName } from '../names.ts'
+import { type Placement, placementsOf, scoreText } from '../scores.ts'
+import { stepsOf } from '../simulation/transition-summary.ts'
+import { unknownName } from '../wrong-request.ts'
+import { type Rejection, ranks, rejectionsOf } from './comparison.ts'
+import { failureWords, listText, type Said } from './reason-words.ts'
+
+/** A placement with what decided it, in words. */
+export interface Explanation extends Placement {
+  /** The first sentence is about the resource; those after it are about the resources that it follows. */
+  readonly explanation: readonly string[]
+  /** By node, why it is not there. */
+  readonly rejected: Readonly<Record<string, string>>
+  /** What the transition does to it. */
+  readonly steps: readonly string[]
+}
+
+/** How far a chain of colocations is followed. */
+const longestChain = 12
+
+/** One for each primitive of the resource. Throws `WrongRequest` if there is no such resource. */
+export function explanationsOf(decision: Decision, name: string): readonly Explanation[] {
+  const { work } = decision
+  const ids = new Map(work.resources.items.map((one, id) => [longName(one), id]))
+  const placements = placementsOf(decision, name)
+  if (placements.length === 0)
+    unknownName(
+      'resource',
+      name,
+      work.resources.items.map(one => one.name),
+    )
+  const verdict = remembered((id: number) => {
+    const own = longName(resourceAt(work, id))
+    const placement = placements.find(one => one.resource === own) ?? (placementsOf(decision, own)[0] as Placement)
+    const fixed = overriding(work, id)
+    const rejections = fixed ? [] : rejectionsOf(work, id, placement)
+    return { rejections, ...sentenceOf(decision, id, fixed ?? deciding(work, id, rejections)) }
+  })
+  return placements.map(placement => {
+    const id = ids.get(placement.resource) as number
+    const chain = new Set([id])
+    for (const one of chain) if (chain.size < longestChain) chain.add(verdict(one).leader ?? id)
+    return {
+      ...placement,
+      explanation: [...chain].map(one => verdict(one).text),
+      rejected: Object.fromEntries(verdict(id).rejections.map(({ host, text }) => [hostAt(work, host).name, text])),
+      steps: stepsOf(decision, id).map(({ what, where, why }) => `${what} ( ${where} ) ${why}`.trimEnd()),
+    }
+  })
+}
+
+export function explanationText({ explanation, rejected, steps, scores, reasons }: Explanation): string {
+  const alike = grouped(Object.entries(rejected).map(([node, text]) => [text, node] as const))
+  const table = Object.entries(scores).flatMap(([node, score]) => [
+    `  ${node}: ${score}`,
+    ...reasons.filter(one => one.node === node).map(one => `    ${one.score.padStart(9)}  ${one.because}`),
+  ])
+  const lines = [
+    ...explanation,
+    ...[...alike].map(([text, nodes]) => `Not on ${listText(nodes)}: ${text}.`),
+    ...steps.map(step => `Next: ${step}`),
+    ...(table.length === 0 ? [] : ['Scores:', ...table]),
+  ]
+  return `${lines.join('\n  ')}\n`
+}
+
+/** What settles the matter whatever the scores are. */
+function overriding(work: Work_, id: number): Said | undefined {
+  const { managed, target, removed, place, bundle, number } = resourceAt(work, id)
+  if (!managed) return { text: `${unmanagedWords(work, id)}, so the cluster leaves it as it is` }
+  if (place === null && target === stopped) return { text: 'its target-role is Stopped' }
+  if (work.options.stopAll) return { text: 'stop-all-resources is set' }
+  if (removed && place === null)
+    return { text: number === null ? 'it is not configured any more' : 'it is an instance too many' }
+  const container =
+    bundle === null ? undefined : resourceAt(work, bundle).replicas.items.find(one => one.instance === id)?.container
+  if (container !== undefined && (launcherOf(work, place) === container || resourceAt(work, container).place === null))
+    return { text: `it belongs in container ${resourceAt(work, container).name}`, leader: container }
+  return undefined
+}
+
+function unmanagedWords(work: Work_, id: number): string {
+  const { blocked, failed, maintenance, active } = resourceAt(work, id)
+  if (unarmed(work.options)) return 'fencing is enabled and there is no fence device'
+  if (maintenance) return work.options.maintenance ? 'maintenance-mode is set' : 'it or its node is in maintenance'
+  if (!blocked) return 'it is not managed'
+  if (active.size > 1) return 'it is blocked, being active on several nodes'
+  return failed ? `it is blocked after a failure${failureWords(work, id, active.at(0) ?? 0)}` : 'it is blocked'
+}
+
+/** Of a resource that has a node, what ruled out the one that it leaves and the closest rival; else what ruled out each. */
+function deciding(work: Work_, id: number, rejections: readonly Rejection[]): Said {
+  const [rival] = rejections
+  const { place, number } = resourceAt(work, id)
+  const left = rejections.find(one => one.host === current(work, id))
+  if (place === null) {
+    const telling = rejections.filter(one => one.rank > ranks.unavailable || one === left || number !== null)
+    return telling.length === 0 ? { text: 'no node is available' } : joined(work, telling)
+  }
+  const contest = rival !== undefined && rival.rank > ranks.taken
+  if (left) return joined(work, contest && left !== rival ? [left, rival] : [left])
+  if (contest) return joined(work, rival.rank >= 0 ? [rival] : rejections.filter(one => one.rank > ranks.taken))
+  return {
+    text: rival?.rank === ranks.taken ? 'all other available nodes have an instance' : 'no other node is available',
+  }
+}
+
+function joined(work: Work_, rejections: readonly Rejection[]): Said {
+  const texts = [...grouped(rejections.map(one => [one.text, one] as const))].map(([text, alike]) =>
+    alike.some(one => one.rank >= 0 || one.leader !== undefined)
+      ? text
+      : `on ${listText(alike.map(one => hostAt(work, one.host).name))}, ${text}`,
+  )
+  return {
+    text: [...texts.slice(0, 3), ...(texts.length > 3 ? ['other nodes have other reasons'] : [])].join('; '),
+    leader: rejections.find(one => one.leader !== undefined)?.leader,
+  }
+}
+
+function sentenceOf(decision: Decision, id: number, { text, leader }: Said): Said {
+  const { work } = decision
+  const resource = resourceAt(work, id)
+  const [name, node] = [longName(resource), hostName(work, resource.place)]
+  if (node === undefined) return { text: `${name} runs nowhere: ${text}.`, leader }
+  const start = actionsFor(work, id).find(one => one.task === 'Start' && !one.runnable && !one.optional)
+  if (!start || !resource.managed)
+    return { text: `${name} runs on ${node}: ${text}.${promotionWords(work, id)}`, leader }
+  const awaited = start.reason && 'action' in start.reason ? work.actions.at(start.reason.action)?.resource : undefined
+  return {
+    text: `${name} cannot start on ${node}: it is blocked ${start.reason ? `due to ${causeText(start.reason, decision)}` : blockWords(work)}.`,
+    leader: typeof awaited === 'number' && resourceAt(work, awaited).sort === 'Primitive' ? awaited : undefined,
+  }
+}
+
+function blockWords(work: Work_): string {
+  const unclean = work.hosts.items.filter(one => one.unclean).map(one => one.name)
+  return `by an action that cannot run${unclean.length === 0 ? '' : ` (not fenced yet: ${listText(unclean)})`}`
+}
+
+function promotionWords(work: Work_, id: number): string {
+  const family = lineage(work, id)
+  const chosen = work.chosen.items.findLast(one => family.includes(one.resource))
+  if (!chosen) return ''
+  const { next, target } = resourceAt(work, id)
+  const score = `its promotion score is ${scoreText(chosen.score)}`
+  if (next === promoted) return ` It is chosen for promotion: ${score}.`
+  if (target === unpromoted) return ' It is not promoted: its target-role is Unpromoted.'
+  return ` It is not promoted: ${score}${chosen.score < 0 ? ', and 0 or more is needed' : ''}.`
+}

@@ -1,0 +1,105 @@
+import { followersOf, wishesOf } from '../../../gen/policy/colocations.ts'
+import { failuresOn, recorded } from '../../../gen/policy/failures.ts'
+import { infinity } from '../../../gen/policy/scores.ts'
+import { type Host, type Pull, unknown_, type Work_ } from '../../../gen/policy/state.ts'
+import { exitText } from '../exit-codes.ts'
+import { hostAt, lineage, primitivesOf, resourceAt, roleName } from '../lookup.ts'
+import { longName } from '../names.ts'
+import { scoreText } from '../scores.ts'
+
+/** A reason in words. `leader` is the primitive whose own place lies behind it. */
+export interface Said {
+  readonly text: string
+  readonly leader?: number | undefined
+}
+
+/** What one constraint, or one rule of the engine, adds to the score of a resource on a node. */
+export interface Share {
+  readonly because: string
+  readonly host: number
+  readonly score: number
+}
+
+/** `a, b and c`; a long list is cut short. */
+export function listText(names: readonly string[]): string {
+  const shown = names.length > 6 ? [...names.slice(0, 5), `${names.length - 5} more`] : names
+  return shown.length < 2 ? shown.join('') : `${shown.slice(0, -1).join(', ')} and ${shown.at(-1)}`
+}
+
+/** Why nothing can run on a node. */
+export function unavailability(host: Host): string | undefined {
+  if (host.unclean) return host.online ? 'the node has to be fenced' : 'the node is lost'
+  if (host.pending) return 'the node is still joining'
+  if (!host.online) return 'the node is offline'
+  if (host.shutdown) return 'the node is shutting down'
+  if (host.standby) return `the node is on standby${host.failStandby ? ' after a failure (on-fail=standby)' : ''}`
+  return host.maintenance ? 'the node is in maintenance' : undefined
+}
+
+/** The engine names a constraint or ticket by its id, and has a phrase for anything else. */
+export function shareWords(work: Work_, id: number, share: Share): Said {
+  const { because, host, score } = share
+  const family = lineage(work, id)
+  const among = (some: readonly number[]) => some.map(at => work.colocations.at(at)).find(one => one?.name === because)
+  const pull = among([...wishesOf(work, id).items, ...family.flatMap(one => work.wishes.at(one)?.items ?? [])])
+  if (pull) return colocationWords(work, pull)
+  const follower = among(followersOf(work, id).items)
+  if (follower)
+    return {
+      text: `the preferences of ${resourceAt(work, follower.dependent).name}, which is colocated with it, count ${scoreText(score)}`,
+    }
+  if (because === 'shutdown-lock') return { text: 'shutdown-lock holds it for the node that was shut down' }
+  if (because === 'stickiness') return { text: `it runs there already, with a stickiness of ${scoreText(score)}` }
+  if (because === 'node health') return { text: `the health of the node counts ${scoreText(score)}` }
+  if (work.locations.items.some(one => one.name === because)) return { text: locationWords(share) }
+  if (work.tickets.items.some(one => one.ticket === because))
+    return {
+      text: `it needs ticket ${because}, which is ${work.cib.tickets.has(because) ? 'on standby' : 'not granted'}`,
+    }
+  return { text: because + (failurePhrases.test(because) ? failureWords(work, id, host) : '') }
+}
+
+const failurePhrases = /failed there|cannot work|configured wrongly|probe could not/
+
+function locationWords({ because, score }: Share): string {
+  const origin = /^cli-(ban|prefer)-/.test(because) ? ', left by a move or ban command,' : ''
+  return `location ${because}${origin} ${score <= -infinity ? 'bans it' : `counts ${scoreText(score)}`}`
+}
+
+function colocationWords(work: Work_, { name, dependent, primary, primaryRole, score }: Pull): Said {
+  const other = resourceAt(work, primary)
+  const parts = primitivesOf(work, primary)
+  // A group is where its last member is: that one needs all the others.
+  const candidates = other.sort === 'Group' && score >= infinity ? parts.slice(-1) : parts
+  const placed = candidates.filter(
+    id =>
+      resourceAt(work, id).place !== null && (primaryRole === unknown_ || resourceAt(work, id).next === primaryRole),
+  )
+  const nodes = [...new Set(placed.map(id => hostAt(work, resourceAt(work, id).place ?? 0).name))]
+  const state = primaryRole === unknown_ ? 'is placed' : `is ${roleName(primaryRole).toLowerCase()}`
+  const whom = `${longName(other)}, which ${state} ${nodes.length === 0 ? 'nowhere' : `on ${listText(nodes)}`}`
+  const leader = placed.length > 1 ? undefined : (placed[0] ?? candidates[0])
+  const whole = other.bundle ?? other.parent
+  if (whole !== null && lineage(work, dependent).includes(whole))
+    return { text: `as a part of ${resourceAt(work, whole).name} it follows ${whom}`, leader }
+  const force = Math.abs(score) >= infinity ? 'keeps it' : `(score ${score}) prefers it`
+  return { text: `colocation ${name} ${force} ${score > 0 ? 'with' : 'away from'} ${whom}`, leader }
+}
+
+/** The last failure on a node and the count, in brackets; nothing if there is none. */
+export function failureWords(work: Work_, id: number, host: number): string {
+  const last = recorded(work, id, host).items.findLast(one => one.latest)
+  const { count } = failuresOn(work, id, host)
+  const ending =
+    last && (last.status === timedOut ? 'timed out' : `returned ${last.code}, ${exitText(last.code).toLowerCase()}`)
+  const facts = [
+    ...(last ? [`${last.task} ${ending}`] : []),
+    ...(count > 0
+      ? [`fail count ${scoreText(count)}, migration-threshold ${scoreText(resourceAt(work, id).threshold)}`]
+      : []),
+  ]
+  return facts.length === 0 ? '' : ` (${facts.join('; ')})`
+}
+
+/** The executor's status for it. */
+const timedOut = 2
