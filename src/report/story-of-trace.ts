@@ -34,7 +34,14 @@ export function storyOfTrace(title: string, headers: readonly Header[], events: 
 }
 
 function kindOf({ input }: Event): string {
-  return { start: 'restart', message: 'deliver', timer: 'timer', signal: 'operator', stop: 'crash' }[input.kind]
+  return {
+    start: 'restart',
+    message: 'deliver',
+    timer: 'timer',
+    signal: 'operator',
+    configure: 'operator',
+    stop: 'crash',
+  }[input.kind]
 }
 
 function inputText({ input, effects }: Event): string {
