@@ -1,5 +1,4 @@
-import type { Action } from '../../../gen/policy/state.ts'
-import { promoted } from '../../../gen/policy/state.ts'
+import { type Action, promoted } from '../../../gen/policy/state.ts'
 import { type About, nobody } from '../../../gen/policy/values.ts'
 import { readInstant } from '../../formats/cib/dates.ts'
 import { readMs, readRole, readTruth } from '../../formats/cib/readings.ts'
@@ -12,29 +11,33 @@ import { textsOf } from '../parameters.ts'
 /** Values by name, as they are written: the engine has them in lower case only. */
 export type Values = Readonly<Record<string, string | undefined>>
 
+type Cluster = Pick<Decision, 'work' | 'input'>
+/** As much of an action as its configuration depends on. */
+type Call = Pick<Action, 'resource' | 'host'> & { readonly key: { readonly interval: number } }
+
 const usualTimeout = 20_000
 
-function valuesIn({ input }: Decision, element: Element | undefined, sets: string, about: About): Values {
+function valuesIn({ input }: Cluster, element: Element | undefined, sets: string, about: About): Values {
   return Object.fromEntries(textsOf(input.document, element, sets, about))
 }
 
 /** Nothing for a resource that only history knows. */
-export function elementOf({ work, input }: Pick<Decision, 'work' | 'input'>, resource: number): Element | undefined {
+export function elementOf({ work, input }: Cluster, resource: number): Element | undefined {
   return input.resources[resourceAt(work, resource).entry]?.element
 }
 
 /** What the agent is told: the parameters of the operation, of the resource, and of its parents, the first that has one. */
-export function parametersOf(decision: Decision, { resource, host, key }: Action, operation: string): Values {
-  const { work } = decision
+export function parametersOf(cluster: Cluster, { resource, host, key }: Call, operation: string): Values {
+  const { work } = cluster
   if (resource === null || resourceAt(work, resource).sort !== 'Primitive') return {}
   const about = host === null ? nobody : ({ ...nobody, attributes: hostAt(work, host).attributes } as About)
   const holders = [
-    definitionOf(operationsOf(decision, resource), operation, key.interval),
-    ...lineage(work, resource).map(id => elementOf(decision, id)),
+    definitionOf(operationsOf(cluster, resource), operation, key.interval),
+    ...lineage(work, resource).map(id => elementOf(cluster, id)),
   ]
   const all: Values = Object.assign(
     {},
-    ...holders.reverse().map(one => valuesIn(decision, one, 'instance_attributes', about)),
+    ...holders.reverse().map(one => valuesIn(cluster, one, 'instance_attributes', about)),
   )
   const { container } = resourceAt(work, resource)
   if (all.addr !== '#uname' || container === null) return all
@@ -46,19 +49,19 @@ export function parametersOf(decision: Decision, { resource, host, key }: Action
 
 /** The meta-attributes of an operation with its defaults, times in ms. */
 export function settingsOf(
-  decision: Decision,
-  { resource, key: { interval } }: Action,
+  cluster: Cluster,
+  { resource, key: { interval } }: Call,
   operation: string,
   parameters: Values,
 ): Values {
   if (resource === null) return {}
-  const { class: standard = '', provider = '', type = '' } = elementOf(decision, resource)?.attributes ?? {}
+  const { class: standard = '', provider = '', type = '' } = elementOf(cluster, resource)?.attributes ?? {}
   const about = { ...nobody, class: standard, provider, type, operation, interval } as About
-  const operations = operationsOf(decision, resource)
+  const operations = operationsOf(cluster, resource)
   const definition = definitionOf(operations, operation, interval)
-  const defaults = within(decision.input.document.configuration, 'op_defaults')
-  const own: Values = { ...valuesIn(decision, definition, 'meta_attributes', about), ...definition?.attributes }
-  const all = { ...valuesIn(decision, defaults, 'meta_attributes', about), ...own }
+  const defaults = within(cluster.input.document.configuration, 'op_defaults')
+  const own: Values = { ...valuesIn(cluster, definition, 'meta_attributes', about), ...definition?.attributes }
+  const all = { ...valuesIn(cluster, defaults, 'meta_attributes', about), ...own }
   const monitors = monitorsIn(operations)
   const probes = operation === 'monitor' && interval === 0
   const ofDevice =
@@ -70,13 +73,13 @@ export function settingsOf(
     id: undefined,
     interval: interval > 0 ? String(interval) : undefined,
     timeout: String(timeout > 0 ? timeout : usualTimeout),
-    'start-delay': delayOf(all, interval, decision.input.cib.now)?.toString(),
+    'start-delay': delayOf(all, interval, cluster.input.cib.now)?.toString(),
     'on-fail': onFailOf(all, operation, monitors),
   }
 }
 
-function operationsOf(decision: Decision, resource: number): readonly Element[] {
-  return childrenOf(resolvedChildren(decision.input.document, elementOf(decision, resource), 'operations')[0], 'op')
+function operationsOf(cluster: Cluster, resource: number): readonly Element[] {
+  return childrenOf(resolvedChildren(cluster.input.document, elementOf(cluster, resource), 'operations')[0], 'op')
 }
 
 const intervalOf = (values: Values) => readMs(values.interval ?? '') ?? 0

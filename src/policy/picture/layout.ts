@@ -40,7 +40,9 @@ export function boxesOf(decision: Decision, executed: readonly Executed[]): read
     const box: Box = shared ?? { host, column, row: cell.length, kind, labels: [], inputs: new Set() }
     if (!shared) cell.push(box)
     box.labels.push(labelOf(decision, one))
-    for (const input of inputs) box.inputs.add(input)
+    // Nearly everything waits for probes: lines from them would cover the drawing.
+    for (const input of inputs)
+      if (input.kind !== 'probes' || (input.host === host && input.column === column - 1)) box.inputs.add(input)
     drawn.set(one.id, [box])
   }
   return [...cells.values()].flat()

@@ -1,9 +1,8 @@
 import type { Work_ } from '../../../gen/policy/state.ts'
-import { digestOf } from '../../formats/cib/digest.ts'
 import type { Element } from '../../formats/cib/xml.ts'
 import type { Decision } from '../decide.ts'
 import { ocf } from '../exit-codes.ts'
-import { type Attributes, attributesIn } from '../graph/attributes.ts'
+import { attributesIn } from '../graph/attributes.ts'
 import type { Values } from '../graph/configuration.ts'
 import { fenceAction } from '../graph/fencing.ts'
 import { draftOf, set, takeDown, transientPair } from './draft.ts'
@@ -35,7 +34,7 @@ export function aftermathOf(
       draft,
       state,
       { resource: subject.name, operation, interval, code: failure?.code ?? expected },
-      { primitive: subject.primitive, expected, now: work.cib.now, more: notesOf(attributes) },
+      { primitive: subject.primitive, expected, now: work.cib.now, attributes },
     )
     return failure
       ? [`Pretending action ${named.id} failed with rc=${failure.code}`, ...countFailure(work, state, failure)]
@@ -62,23 +61,4 @@ function lineOf(work: Work_, { action, named: { element, operation, key, node },
     return `Resource action: ${subject?.name.padEnd(15)} ${operation}${interval > 0 ? `=${interval}` : ''}${on}`
   if (action.task === 'Fence') return `Fencing ${node?.name} (${fenceAction(work, action)})`
   return `Cluster action:  ${operation}${subject ? ` for ${subject.primitive.id}` : ''}${on}`
-}
-
-/** Digests of an earlier action in the same slot go: they would pass for a change of parameters. */
-function notesOf({ parameters, meta }: Attributes): Values {
-  const digested = {
-    ...parameters,
-    id: undefined,
-    pcmk_external_ip: undefined,
-    CRM_meta_timeout: meta.interval && meta.timeout,
-  }
-  return {
-    'op-digest': digestOf(
-      new Map(Object.entries(digested).filter((pair): pair is [string, string] => pair[1] !== undefined)),
-    ),
-    'op-restart-digest': undefined,
-    'op-secure-digest': undefined,
-    migrate_source: meta.migrate_source,
-    migrate_target: meta.migrate_target,
-  }
 }

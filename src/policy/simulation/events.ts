@@ -1,6 +1,7 @@
 import { readTruth } from '../../formats/cib/readings.ts'
 import type { Element } from '../../formats/cib/xml.ts'
 import { ocf } from '../exit-codes.ts'
+import { parametersOf, settingsOf } from '../graph/configuration.ts'
 import { primitiveOf } from '../graph/graph-text.ts'
 import { resourceAt } from '../lookup.ts'
 import type { NodeName } from '../nodes.ts'
@@ -125,10 +126,17 @@ function ticket(change: Element['attributes'], say: (id: string) => string): Eff
   }
 }
 
-function inject({ draft, work, nodes }: Scene, text: string): readonly string[] {
+/** The result is recorded with today's parameters: without them it would pass for outdated, and be forgiven. */
+function inject(scene: Scene, text: string): readonly string[] {
+  const { draft, work, nodes } = scene
   const spec = readOperationSpec(text)
-  const primitive = primitiveOf(work, resourceAt(work, primitiveNamed(work, spec.resource)))
+  const resource = primitiveNamed(work, spec.resource)
   const state = draft.stateOf(nodeNamed(nodes, spec.node))
-  record(draft, state, spec, { primitive, expected: ocf.ok, now: work.cib.now })
+  const host = work.hosts.items.findIndex(one => one.name === spec.node)
+  const call = { resource, host: host < 0 ? null : host, key: spec }
+  const parameters = parametersOf(scene, call, spec.operation)
+  const attributes = { parameters, meta: settingsOf(scene, call, spec.operation, parameters) }
+  const primitive = primitiveOf(work, resourceAt(work, resource))
+  record(draft, state, spec, { primitive, attributes, expected: ocf.ok, now: work.cib.now })
   return [`Injecting ${text} into the configuration`, ...countFailure(work, state, spec)]
 }

@@ -1,9 +1,10 @@
 import { plus } from '../../../gen/policy/scores.ts'
 import type { Work_ } from '../../../gen/policy/state.ts'
+import { digestOf } from '../../formats/cib/digest.ts'
 import { readNumber, readScore } from '../../formats/cib/readings.ts'
 import type { Element } from '../../formats/cib/xml.ts'
 import { ocf } from '../exit-codes.ts'
-import { featureSet } from '../graph/attributes.ts'
+import { type Attributes, featureSet } from '../graph/attributes.ts'
 import type { Values } from '../graph/configuration.ts'
 import { type Primitive, startFailureIsFatal } from '../graph/graph-text.ts'
 import { scoreText } from '../scores.ts'
@@ -23,7 +24,7 @@ export interface Details {
   readonly primitive: Primitive
   readonly expected: number
   readonly now: number
-  readonly more?: Values
+  readonly attributes: Attributes
 }
 
 /** Stands where the id of a coordinator would. */
@@ -34,7 +35,7 @@ export function record(
   draft: Draft,
   state: Element,
   result: Result,
-  { primitive, expected, now, more }: Details,
+  { primitive, expected, now, attributes }: Details,
 ): void {
   const { id, 'long-id': _, ...agent } = primitive
   const { operation, interval, code } = result
@@ -55,12 +56,31 @@ export function record(
     'op-status': '0',
     interval: String(interval),
     'last-rc-change': String(now),
-    ...more,
+    ...notesOf(attributes),
   }
   for (const slot of slotsFor(result, expected)) {
     const known = history.children.find(one => one.attributes.id === `${id}_${slot}`)
     if (known) set(known, values)
     else append(history, 'lrm_rsc_op', { id: `${id}_${slot}`, ...values })
+  }
+}
+
+/** Digests of an earlier action in the same slot go: they would pass for a change of parameters. */
+function notesOf({ parameters, meta }: Attributes): Values {
+  const digested = {
+    ...parameters,
+    id: undefined,
+    pcmk_external_ip: undefined,
+    CRM_meta_timeout: meta.interval && meta.timeout,
+  }
+  return {
+    'op-digest': digestOf(
+      new Map(Object.entries(digested).filter((pair): pair is [string, string] => pair[1] !== undefined)),
+    ),
+    'op-restart-digest': undefined,
+    'op-secure-digest': undefined,
+    migrate_source: meta.migrate_source,
+    migrate_target: meta.migrate_target,
   }
 }
 

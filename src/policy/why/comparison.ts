@@ -1,10 +1,10 @@
-import { followersOf } from '../../../gen/policy/colocations.ts'
+import { wishesOf } from '../../../gen/policy/colocations.ts'
+import { reasonsOf } from '../../../gen/policy/preferences.ts'
 import { infinity } from '../../../gen/policy/scores.ts'
 import type { Work_ } from '../../../gen/policy/state.ts'
-import { readScore } from '../../formats/cib/readings.ts'
-import { grouped, hostAt, lineage, primitivesOf, resourceAt } from '../lookup.ts'
-import { longName } from '../names.ts'
-import { type Placement, scoreText } from '../scores.ts'
+import { grouped, hostAt, lineage, primitivesOf, remembered, resourceAt } from '../lookup.ts'
+
+import { scoreText } from '../scores.ts'
 import { listText, type Said, type Share, shareWords, unavailability } from './reason-words.ts'
 
 /** Why a primitive is not on a node. */
@@ -24,23 +24,28 @@ interface Standing {
 export const ranks = { taken: -2 * infinity, unavailable: -3 * infinity }
 
 /** For each node that was not chosen, what decided against it; the closest rival first. */
-export function rejectionsOf(work: Work_, id: number, { reasons }: Placement): readonly Rejection[] {
-  const { place, scores } = resourceAt(work, id)
-  const byNode = grouped(reasons.map(one => [one.node, one] as const))
-  const standings = work.hosts.items.map(({ name }, host) => ({
-    ...{ host, score: scores.at(host) ?? null },
-    shares: (byNode.get(name) ?? []).map(({ because, score }) => ({ because, host, score: readScore(score) ?? 0 })),
-  }))
+export function rejectionsOf(work: Work_, id: number): readonly Rejection[] {
+  const { place, scores, device, connects } = resourceAt(work, id)
+  const sharesOf = remembered((whose: number) =>
+    grouped(reasonsOf(work, whose).items.map(one => [one.host, one] as const)),
+  )
+  const standings = scores.items.map((score, host) => ({ host, score, shares: sharesOf(id).get(host) ?? [] }))
+  // An instance may not go where its clone may not.
+  const inherited = ({ host }: Standing) => lineage(work, id).flatMap(whose => sharesOf(whose).get(host) ?? [])
   const siblings = siblingsOf(work, id)
   const reject = (one: Standing): Omit<Rejection, 'host'> => {
     const down = unavailability(hostAt(work, one.host))
     if (down !== undefined) return { text: down, rank: ranks.unavailable }
+    if (hostAt(work, one.host).reach !== 'Member' && (device || connects !== null))
+      return { text: 'it runs on cluster nodes only', rank: ranks.unavailable }
     if (one.score === null)
       return { text: 'no location allows it there, and symmetric-cluster is false', rank: -infinity - 1 }
     if (one.score < 0 && siblings.has(one.host)) return { text: 'another instance is there', rank: ranks.taken }
     const winner = standings[place ?? -1]
     return {
-      ...(winner && one.score >= 0 ? outscored(work, id, winner, one) : excluded(work, id, one)),
+      ...(winner && one.score >= 0
+        ? outscored(work, id, winner, one)
+        : excluded(work, id, { ...one, shares: inherited(one) })),
       rank: one.score,
     }
   }
@@ -63,34 +68,19 @@ function siblingsOf(work: Work_, id: number): ReadonlySet<number | null> {
 
 function excluded(work: Work_, id: number, { score, shares }: Standing): Said {
   const [worst] = shares.filter(one => one.score < 0).sort((a, b) => a.score - b.score)
-  if (!worst) return { text: unrecorded(work, id, score ?? 0) }
+  if (!worst || (score ?? 0) >= 0) return { text: unrecorded(work, id, score ?? 0) }
   const said = shareWords(work, id, worst)
   return worst.score <= -infinity ? said : { ...said, text: `${said.text}, and a total below 0 rules a node out` }
 }
 
 /** Ways to lose a node that leave no entry among the engine's reasons. */
 function unrecorded(work: Work_, id: number, score: number): string {
-  const family = lineage(work, id)
-  if (family.some(one => resourceAt(work, one).exclusive))
-    return 'a location with resource-discovery=exclusive keeps it to other nodes'
-  if (score < 0) {
-    const followers = followersText(work, id)
-    return followers === undefined ? `its score there is ${scoreText(score)}` : `the node does not suit ${followers}`
-  }
-  const musts = family
-    .flatMap(one => work.wishes.at(one)?.items ?? [])
-    .flatMap(at => work.colocations.at(at) ?? [])
+  if (score < 0) return `its score is ${scoreText(score)}`
+  const musts = wishesOf(work, id)
+    .items.flatMap(at => work.colocations.at(at) ?? [])
     .filter(one => one.score >= infinity)
-  return musts.length === 0
-    ? 'it was given no node'
-    : `it finds no instance to run with by colocation ${listText(musts.map(one => one.name))}`
-}
-
-function followersText(work: Work_, id: number): string | undefined {
-  const names = followersOf(work, id).items.map(at =>
-    longName(resourceAt(work, work.colocations.at(at)?.dependent ?? id)),
-  )
-  return names.length === 0 ? undefined : `what is colocated with it (${listText([...new Set(names)])})`
+  if (musts.length === 0) return 'the rest of its instance has no node'
+  return `it finds no instance to run with by colocation ${listText(musts.map(one => one.name))}`
 }
 
 /** The share that makes most of the difference between two nodes. */
@@ -106,10 +96,9 @@ function outscored(work: Work_, id: number, winner: Standing, loser: Standing): 
   const result = `${name} wins by ${scoreText(high)} to ${scoreText(low)}`
   if (best && best.gain > 0 && best.gain >= high - low - sum(winner) + sum(loser)) {
     const said = shareWords(work, id, best.share)
-    return { ...said, text: `on ${hostAt(work, best.share.host).name}, ${said.text}; ${result}` }
+    return { ...said, text: `${said.text}; ${result}` }
   }
-  const indirect = [resourceAt(work, id).promotable && 'its promotion score', followersText(work, id)].filter(Boolean)
-  return { text: indirect.length === 0 ? result : `${result} through ${indirect.join(' and ')}` }
+  return { text: resourceAt(work, id).promotable ? `${result} through its promotion score` : result }
 }
 
 function tieWords(work: Work_, id: number, host: number, high: number, low: number): string {

@@ -35,10 +35,8 @@ export function explanationsOf(decision: Decision, name: string): readonly Expla
       work.resources.items.map(one => one.name),
     )
   const verdict = remembered((id: number) => {
-    const own = longName(resourceAt(work, id))
-    const placement = placements.find(one => one.resource === own) ?? (placementsOf(decision, own)[0] as Placement)
     const fixed = overriding(work, id)
-    const rejections = fixed ? [] : rejectionsOf(work, id, placement)
+    const rejections = fixed ? [] : rejectionsOf(work, id)
     return { rejections, ...sentenceOf(decision, id, fixed ?? deciding(work, id, rejections)) }
   })
   return placements.map(placement => {
@@ -71,9 +69,11 @@ export function explanationText({ explanation, rejected, steps, scores, reasons 
 
 /** What settles the matter whatever the scores are. */
 function overriding(work: Work_, id: number): Said | undefined {
-  const { managed, target, removed, place, bundle, number } = resourceAt(work, id)
+  const { managed, target, removed, place, bundle, number, active, meta } = resourceAt(work, id)
   if (!managed) return { text: `${unmanagedWords(work, id)}, so the cluster leaves it as it is` }
   if (place === null && target === stopped) return { text: 'its target-role is Stopped' }
+  if (place === null && active.size > 1 && meta.get('multiple-active')?.text === 'stop_only')
+    return { text: 'it is active on several nodes, and multiple-active is stop_only' }
   if (work.options.stopAll) return { text: 'stop-all-resources is set' }
   if (removed && place === null)
     return { text: number === null ? 'it is not configured any more' : 'it is an instance too many' }

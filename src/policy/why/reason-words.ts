@@ -1,7 +1,7 @@
 import { followersOf, wishesOf } from '../../../gen/policy/colocations.ts'
 import { failuresOn, recorded } from '../../../gen/policy/failures.ts'
 import { infinity } from '../../../gen/policy/scores.ts'
-import { type Host, type Pull, unknown_, type Work_ } from '../../../gen/policy/state.ts'
+import { type Host, type Pull, stopped, unknown_, type Work_ } from '../../../gen/policy/state.ts'
 import { exitText } from '../exit-codes.ts'
 import { hostAt, lineage, primitivesOf, resourceAt, roleName } from '../lookup.ts'
 import { longName } from '../names.ts'
@@ -39,6 +39,7 @@ export function unavailability(host: Host): string | undefined {
 /** The engine names a constraint or ticket by its id, and has a phrase for anything else. */
 export function shareWords(work: Work_, id: number, share: Share): Said {
   const { because, host, score } = share
+  const node = hostAt(work, host).name
   const family = lineage(work, id)
   const among = (some: readonly number[]) => some.map(at => work.colocations.at(at)).find(one => one?.name === because)
   const pull = among([...wishesOf(work, id).items, ...family.flatMap(one => work.wishes.at(one)?.items ?? [])])
@@ -46,12 +47,17 @@ export function shareWords(work: Work_, id: number, share: Share): Said {
   const follower = among(followersOf(work, id).items)
   if (follower)
     return {
-      text: `the preferences of ${resourceAt(work, follower.dependent).name}, which is colocated with it, count ${scoreText(score)}`,
+      text: `the preferences of ${resourceAt(work, follower.dependent).name}, which is colocated with it, count ${scoreText(score)} for ${node}`,
     }
   if (because === 'shutdown-lock') return { text: 'shutdown-lock holds it for the node that was shut down' }
-  if (because === 'stickiness') return { text: `it runs there already, with a stickiness of ${scoreText(score)}` }
-  if (because === 'node health') return { text: `the health of the node counts ${scoreText(score)}` }
-  if (work.locations.items.some(one => one.name === because)) return { text: locationWords(share) }
+  // The engine has this name for whatever made Stopped the next role.
+  if (because === 'target-role' && resourceAt(work, id).target !== stopped)
+    return {
+      text: `it is kept stopped after a failure${work.hosts.items.map((_, at) => failureWords(work, id, at)).find(Boolean) ?? ''}`,
+    }
+  if (because === 'stickiness') return { text: `it runs on ${node} already, with a stickiness of ${scoreText(score)}` }
+  if (because === 'node health') return { text: `the health of ${node} counts ${scoreText(score)}` }
+  if (work.locations.items.some(one => one.name === because)) return { text: locationWords(share, node) }
   if (work.tickets.items.some(one => one.ticket === because))
     return {
       text: `it needs ticket ${because}, which is ${work.cib.tickets.has(because) ? 'on standby' : 'not granted'}`,
@@ -61,9 +67,9 @@ export function shareWords(work: Work_, id: number, share: Share): Said {
 
 const failurePhrases = /failed there|cannot work|configured wrongly|probe could not/
 
-function locationWords({ because, score }: Share): string {
+function locationWords({ because, score }: Share, node: string): string {
   const origin = /^cli-(ban|prefer)-/.test(because) ? ', left by a move or ban command,' : ''
-  return `location ${because}${origin} ${score <= -infinity ? 'bans it' : `counts ${scoreText(score)}`}`
+  return `location ${because}${origin} ${score <= -infinity ? 'bans it' : `gives ${node} a score of ${scoreText(score)}`}`
 }
 
 function colocationWords(work: Work_, { name, dependent, primary, primaryRole, score }: Pull): Said {
@@ -78,10 +84,14 @@ function colocationWords(work: Work_, { name, dependent, primary, primaryRole, s
   const nodes = [...new Set(placed.map(id => hostAt(work, resourceAt(work, id).place ?? 0).name))]
   const state = primaryRole === unknown_ ? 'is placed' : `is ${roleName(primaryRole).toLowerCase()}`
   const whom = `${longName(other)}, which ${state} ${nodes.length === 0 ? 'nowhere' : `on ${listText(nodes)}`}`
-  const leader = placed.length > 1 ? undefined : (placed[0] ?? candidates[0])
+  const leader =
+    placed.length > 1
+      ? undefined
+      : (placed[0] ?? candidates.find(id => resourceAt(work, id).place !== null) ?? candidates[0])
   const whole = other.bundle ?? other.parent
   if (whole !== null && lineage(work, dependent).includes(whole))
     return { text: `as a part of ${resourceAt(work, whole).name} it follows ${whom}`, leader }
+  if (resourceAt(work, dependent).container === primary) return { text: `it belongs to ${whom}`, leader }
   const force = Math.abs(score) >= infinity ? 'keeps it' : `(score ${score}) prefers it`
   return { text: `colocation ${name} ${force} ${score > 0 ? 'with' : 'away from'} ${whom}`, leader }
 }
