@@ -1,0 +1,52 @@
+import { createRequire } from 'node:module'
+import { gunzipSync } from 'node:zlib'
+
+export function isGzip(head: Uint8Array): boolean {
+  return head[0] === 0x1f && head[1] === 0x8b
+}
+
+export function isBzip2(head: Uint8Array): boolean {
+  return /^BZh[1-9]/.test(Buffer.from(head.subarray(0, 4)).toString('latin1'))
+}
+
+/** The most uniform CIBs shrink some two hundred times. */
+const mostRatio = 1_000
+const alwaysAllowed = 2 ** 20
+
+/** What gzip or bzip2 has packed, and other bytes as they are. Throws where they are damaged, or come to more than `limit`. */
+export function unpacked(bytes: Uint8Array, limit: number): Uint8Array {
+  if (!isGzip(bytes) && !isBzip2(bytes)) return bytes
+  const most = Math.min(limit, Math.max(alwaysAllowed, bytes.length * mostRatio))
+  try {
+    return isGzip(bytes) ? gunzipSync(bytes, { maxOutputLength: most }) : bunzip(bytes, most)
+  } catch (error) {
+    if (error instanceof RangeError)
+      throw new Error(`its ${bytes.length} bytes unpack to more than ${most}, which no real file does`)
+    throw new Error(`its ${isGzip(bytes) ? 'gzip' : 'bzip2'} data are damaged: ${(error as Error).message}`)
+  }
+}
+
+/** Of seek-bzip, which has no types. */
+interface Bunzip {
+  readonly Stream: new () => object
+  readonly decode: (input: object, output: { writeByte: (byte: number) => void }, multistream: boolean) => void
+}
+
+function bunzip(bytes: Uint8Array, most: number): Uint8Array {
+  const { decode, Stream } = createRequire(import.meta.url)('seek-bzip') as Bunzip
+  // The system gives memory only for what is written.
+  const plain = Buffer.allocUnsafe(most)
+  let read = 0
+  let written = 0
+  // Left to itself the library reads zeros behind the end.
+  const readByte = () => {
+    if (read >= bytes.length) throw new Error('unexpected end of file')
+    return bytes[read++]
+  }
+  const writeByte = (byte: number) => {
+    if (written === most) throw new RangeError()
+    plain[written++] = byte
+  }
+  decode(Object.assign(new Stream(), { readByte, eof: () => read >= bytes.length }), { writeByte }, true)
+  return plain.subarray(0, written)
+}
