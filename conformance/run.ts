@@ -7,11 +7,13 @@ import { apart } from './apart.ts'
 import { boothConf } from './booth/conf-suite.ts'
 import { ticketsLive } from './booth/live-suite.ts'
 import { captures } from './captures/suite.ts'
+import { cibTexts } from './cib-texts/suite.ts'
 import { corosyncConf } from './conf-suite.ts'
 import { explain } from './explain/suite.ts'
 import { findings } from './live/findings.ts'
 import { live } from './live/suite.ts'
 import { logs } from './logs/suite.ts'
+import { policyRandom } from './policy/random-suite.ts'
 import { policy } from './policy/suite.ts'
 import { incidents } from './posted/incidents-suite.ts'
 import { postedLogs } from './posted/suite.ts'
@@ -54,6 +56,8 @@ export const suites: Readonly<Record<string, (options: SuiteOptions) => Promise<
   incidents,
   policy,
   survival,
+  'policy-random': policyRandom,
+  'cib-texts': cibTexts,
   satellites: satellitesLive,
   resources: resourcesLive,
 }

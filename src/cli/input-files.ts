@@ -2,6 +2,7 @@ import {
   closeSync,
   createReadStream,
   createWriteStream,
+  fstatSync,
   mkdtempSync,
   openSync,
   readSync,
@@ -12,6 +13,27 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { pipeline } from 'node:stream/promises'
 import { constants, createGunzip, gunzipSync } from 'node:zlib'
+import { isGzip } from '../formats/packed.ts'
+
+/** A whole file or pipe, or standard input for `-`. Throws where it cannot be read, or has more than `most` bytes. */
+export function bytesOf(file: string, most: number): Uint8Array {
+  const open = file === '-' ? 0 : openSync(file, 'r')
+  try {
+    const stats = fstatSync(open)
+    const tooLarge = new Error(`it is larger than ${most / 2 ** 20} MiB`)
+    if (stats.size > most) throw tooLarge
+    // The system gives memory only for what is written.
+    const bytes = Buffer.allocUnsafe((stats.isFile() && stats.size > 0 ? stats.size : most) + 1)
+    for (let size = 0; size <= most; ) {
+      const read = readSync(open, bytes, size, bytes.length - size, null)
+      if (read === 0) return bytes.subarray(0, size)
+      size += read
+    }
+    throw tooLarge
+  } finally {
+    if (file !== '-') closeSync(open)
+  }
+}
 
 /** The first bytes of a file, fewer when it is shorter; none when it cannot be read. */
 export function headOf(file: string, bytes: number): Uint8Array {
@@ -37,10 +59,6 @@ export function plainHeadOf(file: string, bytes: number): Uint8Array {
   } catch {
     return new Uint8Array()
   }
-}
-
-function isGzip(head: Uint8Array): boolean {
-  return head[0] === 0x1f && head[1] === 0x8b
 }
 
 /** A file piece by piece, unpacked. */
@@ -81,7 +99,7 @@ export async function withFiles<T>(
   }
 }
 
-function isPipe(file: string): boolean {
+export function isPipe(file: string): boolean {
   const stats = statSync(file, { throwIfNoEntry: false })
   return stats !== undefined && (stats.isFIFO() || stats.isCharacterDevice())
 }

@@ -1,13 +1,13 @@
-import { readFileSync } from 'node:fs'
 import type { Cluster } from '../../gen/cluster.ts'
 import type { Diagnostic } from '../core/diagnostic.ts'
-import { readCib } from '../formats/cib/read-cib.ts'
-import type { Element } from '../formats/cib/xml.ts'
+import { readPosted } from '../formats/cib/read-posted.ts'
+import { type Element, limits } from '../formats/cib/xml.ts'
 import type { CorosyncConf } from '../formats/corosync-conf.ts'
+import { unpacked } from '../formats/packed.ts'
 import { textIn } from '../logs/decoded.ts'
 import { clusterOf, type Member } from '../runtime/resources/cluster.ts'
 import { print } from '../specs/problems.ts'
-import { isPacked, packed } from './other-kind.ts'
+import { bytesOf } from './input-files.ts'
 
 interface Loaded {
   readonly text: string
@@ -26,12 +26,12 @@ export interface LoadedCib extends Loaded {
   readonly cluster: Cluster | undefined
 }
 
-/** The CIB in a file, or on standard input for `-`. Never throws. */
+/** The CIB in a file, or on standard input for `-`: XML or the text of pcs or crm, packed or not. Never throws. */
 export function openCib(file: string): OpenedCib {
-  return { root: undefined, ...loaded(file, text => readCib(text, file)) }
+  return { root: undefined, ...loaded(file, text => readPosted(text, file)) }
 }
 
-/** The same for nodes that are to run it. */
+/** The same for nodes that are to run it. They take only XML, in which nothing is assumed. */
 export function loadCib(file: string, members: readonly Member[]): LoadedCib {
   return { cluster: undefined, ...loaded(file, text => clusterOf(text, file, members)) }
 }
@@ -39,9 +39,7 @@ export function loadCib(file: string, members: readonly Member[]): LoadedCib {
 function loaded<T extends Pick<Loaded, 'diagnostics'>>(file: string, read: (text: string) => T): Loaded | (Loaded & T) {
   let text: string
   try {
-    const bytes = readFileSync(file === '-' ? 0 : file)
-    if (isPacked(bytes)) throw new Error(`it is ${packed}`)
-    text = textIn(bytes)
+    text = textIn(unpacked(bytesOf(file, limits.characters), limits.characters))
   } catch (error) {
     const findings = `muster: the CIB ${file} cannot be read: ${(error as Error).message}\n`
     return { text: '', diagnostics: [], findings }

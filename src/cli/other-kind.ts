@@ -1,6 +1,9 @@
 import { closeSync, openSync, readSync } from 'node:fs'
+import { looksPosted } from '../formats/cib/read-posted.ts'
+import { isBzip2 } from '../formats/packed.ts'
 import { isCapture } from '../formats/pcap.ts'
 import { encodingOf, textIn } from '../logs/decoded.ts'
+import { isPipe, plainHeadOf } from './input-files.ts'
 
 /** As much of a file tells its kind. */
 const looked = 4_096
@@ -8,10 +11,21 @@ const looked = 4_096
 /** How corosync marks its lines, and how a journal names it. */
 const logged = /\[(MAIN|TOTEM|QUORUM|SYNC|KNET|VOTEQ|SERV|QB|CFG|CPG|WD)\s*\]|corosync\[\d+\]/
 
-/** Whether it begins as a CIB does. Comments may stand before it. */
+/** Whether it begins as a CIB does, in any of its forms. Of bzip2 and of standard input that is taken for granted. */
 export function isCib(file: string): boolean {
   if (file === '-') return true
-  return /^\s*<(?:.|\n)*?<?cib[\s>]/.test(textIn(beginOf(file) ?? Buffer.of()))
+  const head = isPipe(file) ? Buffer.of() : plainHeadOf(file, 4 * looked)
+  const text = textIn(head)
+  if (
+    isBzip2(head) ||
+    (head.length > 0 && /\.(?:crm|pcs)$/.test(file)) ||
+    /^\s*<(?:\?xml[^>]*>\s*<)?!DOCTYPE cib/.test(text)
+  )
+    return true
+  return (
+    !/^[ \t]*(?:(?:totem|nodelist|quorum)\s*\{|(?:site|arbitrator)\s*=\s*"?[\d:.]+"?$)|^\{"muster":/m.test(text) &&
+    looksPosted(text)
+  )
 }
 
 /** What a file is that is no configuration, and what takes it; nothing for a configuration, or what may be one. */
@@ -19,7 +33,7 @@ export function otherKind(file: string): string | undefined {
   const bytes = beginOf(file)
   if (bytes === undefined || bytes.length === 0) return undefined
   if (isCapture(bytes)) return 'a packet capture: muster conform judges it'
-  if (isPacked(bytes)) return packed
+  if (isBzip2(bytes)) return 'compressed with bzip2, in which only CIBs are read: unpack it with bunzip2 first'
   if (encodingOf(bytes) !== 'bytes') return 'a text in UTF-16, which corosync does not read: save it as UTF-8'
   if (bytes.includes(13) && !bytes.includes(10) && !bytes.includes(0))
     return 'one single line for corosync: its lines end with a carriage return, and a line feed is missing'
@@ -29,12 +43,6 @@ export function otherKind(file: string): string | undefined {
   if (/^\{"muster":/.test(text)) return 'a trace: muster conform judges it'
   if (logged.test(text) && !/^\s*\w+\s*\{\s*$/m.test(text)) return 'a log of corosync: muster conform judges it'
   return bytes.includes(0) ? 'no text' : undefined
-}
-
-/** As Pacemaker keeps its decisions. */
-export const packed = 'compressed with bzip2: unpack it with bunzip2 first'
-export function isPacked(bytes: Uint8Array): boolean {
-  return Buffer.from(bytes.subarray(0, 3)).toString('latin1') === 'BZh'
 }
 
 /** What a file is that nobody can judge; nothing for a trace, or what may be a damaged one. */

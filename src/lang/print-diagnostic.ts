@@ -17,10 +17,11 @@ export function printDiagnostics(
   const paint = (code: number) => (text: string) => (colour ? `\x1b[${code}m${text}\x1b[0m` : text)
   const [bold, dim, red, yellow] = [paint(1), paint(2), paint(31), paint(33)]
   const lines: string[] = []
+  const readers = new Map([...sources].map(([file, text]) => [file, lineReader(text)]))
   for (const { severity, code, message, file, span, hint } of [...diagnostics].sort(byPlace)) {
     const mark = severity === 'error' ? red : yellow
     lines.push(`${bold(`${clean(file)}:${span.line}:${span.column}:`)} ${mark(severity)} ${code}: ${clean(message)}`)
-    const line = sources.get(file)?.split('\n')[span.line - 1]?.replace(/\r$/, '')
+    const line = readers.get(file)?.(span.line)
     if (line !== undefined) {
       const { text, carets } = excerpt(line, span.column - 1, span.end - span.start)
       lines.push(`  ${text}`, `  ${mark(carets)}`)
@@ -28,6 +29,20 @@ export function printDiagnostics(
     if (hint !== undefined) lines.push(dim(`  hint: ${clean(hint)}`))
   }
   return lines.map(line => `${line}\n`).join('')
+}
+
+/** Lines by their numbers, fastest in rising order. A text may be too large to be split. */
+function lineReader(text: string): (line: number) => string | undefined {
+  let [at, begin] = [1, 0]
+  return line => {
+    if (line < at) [at, begin] = [1, 0]
+    let end = text.indexOf('\n', begin)
+    for (; at < line && end >= 0; at++) {
+      begin = end + 1
+      end = text.indexOf('\n', begin)
+    }
+    return at === line ? text.slice(begin, end < 0 ? undefined : end).replace(/\r$/, '') : undefined
+  }
 }
 
 function byPlace(a: Diagnostic, b: Diagnostic): number {

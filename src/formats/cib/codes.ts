@@ -13,8 +13,10 @@ export const cibCodes: Readonly<Record<string, { readonly title: string; readonl
   CB003: {
     title: 'The file is larger than any real one',
     explanation:
-      'Read are at most 256 MiB, elements nested 64 deep, 256 attributes of one element, and 1,000 instances of a clone or ' +
-      'bundle. What lies beyond is refused before anything is made of it.',
+      'Read are at most 256 MiB of XML or 4 MiB of other text, 1.5 million elements, nested 64 deep, ' +
+      ' 256 attributes of one element, and 1,000 instances of a clone or ' +
+      'bundle; sets, tags and references may stand for a million constraints and two million elements. ' +
+      'What lies beyond is refused before anything is made of it.',
   },
   CB004: {
     title: 'The file is no CIB',
@@ -39,5 +41,29 @@ export const cibCodes: Readonly<Record<string, { readonly title: string; readonl
     explanation:
       'Members of a Muster cluster hand each other the whole CIB when a ring is formed, as one message. Some 400 resources ' +
       'fit. `muster policy` takes CIBs of any size.',
+  },
+  CB008: {
+    title: 'A line of a text was not read',
+    explanation:
+      'The file is read as the output or the commands of pcs, crm or crm_mon. This line is none of those, or has a mistake ' +
+      'at the place shown. The answer does not take it into account; of a resource, what stands before the place counts. ' +
+      'Put `#` before a line of prose, or give the XML: `pcs cluster cib` or `cibadmin --query` prints it.',
+  },
+  CB009: {
+    title: 'Something that a text does not tell was assumed',
+    explanation:
+      'The text is only a part of a CIB. To replace an assumption, add what is missing to the file: the output of ' +
+      '`pcs config` and `pcs status --full`, or of `crm configure show` and `crm_mon -1Afr`.',
+  },
+  CB010: {
+    title: 'A setting of Pacemaker 1',
+    explanation:
+      'The schema of the CIB is older than pacemaker-3.0. Pacemaker 2 renames, moves or drops this setting before it ' +
+      'decides, and so does Muster. `cibadmin --upgrade` writes the change into the CIB.',
+  },
+  CB011: {
+    title: 'Resources that do not fit in each other',
+    explanation:
+      'A group has primitives in it, a clone a primitive or a group, and a bundle at most a primitive. The schema of Pacemaker allows nothing else.',
   },
 }

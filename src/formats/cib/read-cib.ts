@@ -1,14 +1,26 @@
 import type { Diagnostic } from '../../core/diagnostic.ts'
 import { nearest } from '../nearest.ts'
 import { tooManyInstances } from './instances.ts'
+import { unsoundIn } from './unsound.ts'
+import { upgraded } from './upgrade.ts'
 import { childrenOf, type Element, readXml, within } from './xml.ts'
 
-/** Reads a CIB. Never throws; `root` is absent when there is an error. */
-export function readCib(
-  text: string,
-  file: string,
-): { readonly root: Element | undefined; readonly diagnostics: readonly Diagnostic[] } {
-  const { root, diagnostics } = readXml(text, file)
+/** `root` is absent when there is an error. */
+export interface ReadCib {
+  readonly root: Element | undefined
+  readonly diagnostics: readonly Diagnostic[]
+}
+
+/** Of each kind. */
+const mostWarnings = 100
+
+/** Reads a CIB in XML. Never throws. */
+export function readCib(text: string, file: string): ReadCib {
+  return cibFrom(readXml(text, file), text, file)
+}
+
+/** Holds a tree to what a CIB has to be, and brings it to today's schema. */
+export function cibFrom({ root, diagnostics }: ReadCib, text: string, file: string): ReadCib {
   if (!root) return { root, diagnostics }
   const at = findingsIn(text, file)
   if (root.name !== 'cib' || !within(root, 'configuration')) {
@@ -20,23 +32,31 @@ export function readCib(
     const what = `${many.count} instances of a clone or bundle: no real cluster has so many`
     return { root: undefined, diagnostics: [at(many.at, 'error', 'CB003', what)] }
   }
+  const unsound = unsoundIn(within(root, 'configuration') as Element)
+  if (unsound) return { root: undefined, diagnostics: [at(unsound.at, 'error', unsound.code, unsound.what)] }
+  const changes: Diagnostic[] = []
+  const current = upgraded(root, (element, what) => {
+    if (changes.length < mostWarnings) changes.push(at(element, 'warning', 'CB010', `since Pacemaker 2 ${what}`))
+  })
+  return { root: current, diagnostics: [...diagnostics, ...missingIn(root, at), ...changes] }
+}
+
+function missingIn(root: Element, at: ReturnType<typeof findingsIn>): readonly Diagnostic[] {
   const ids = idsOf(within(root, 'configuration'))
   const missing = (within(root, 'configuration', 'constraints')?.children ?? []).flatMap(element =>
-    namesIn(element)
-      .filter(id => !ids.has(id))
-      .map(id => {
-        const close = nearest(id, ids)
-        const hint = close === undefined ? undefined : `did you mean ${close}?`
-        return at(
-          element,
-          'warning',
-          'CB005',
-          `${element.attributes.id ?? element.name} names ${id}, which is not configured`,
-          hint,
-        )
-      }),
+    namesIn(element).flatMap(id => (ids.has(id) ? [] : [{ element, id }])),
   )
-  return { root, diagnostics: missing.slice(0, 100) }
+  return missing.slice(0, mostWarnings).map(({ element, id }) => {
+    const close = nearest(id, ids)
+    const hint = close === undefined ? undefined : `did you mean ${close}?`
+    return at(
+      element,
+      'warning',
+      'CB005',
+      `${element.attributes.id ?? element.name} names ${id}, which is not configured`,
+      hint,
+    )
+  })
 }
 
 /** What is said of an element of this text. */
@@ -44,18 +64,15 @@ export function findingsIn(
   text: string,
   file: string,
 ): (element: Element, severity: Diagnostic['severity'], code: string, message: string, hint?: string) => Diagnostic {
+  // Findings are few and mostly in order, so lines are counted on from the last one.
+  let [line, begin] = [1, 0]
   return (element, severity, code, message, hint) => {
-    const start = offsetOf(text, element)
+    if (element.line < line) [line, begin] = [1, 0]
+    for (; line < element.line; line++) begin = text.indexOf('\n', begin) + 1
+    const start = begin + element.column - 1
     const span = { start, end: start + element.name.length + 1, line: element.line, column: element.column }
     return { severity, code, message, file, span, ...(hint !== undefined && { hint }) }
   }
-}
-
-/** Findings are few, so lines are counted when one is made. */
-function offsetOf(text: string, { line, column }: Element): number {
-  let start = 0
-  for (let i = 1; i < line; i++) start = text.indexOf('\n', start) + 1
-  return start + column - 1
 }
 
 function idsOf(configuration: Element | undefined): ReadonlySet<string> {

@@ -1,0 +1,209 @@
+import { nearest } from '../../nearest.ts'
+import { readRole } from '../readings.ts'
+import { mayHold } from '../unsound.ts'
+import { type Draft, top } from './draft.ts'
+import type { Place } from './lines.ts'
+import { descendants, type Part, pairsAt, part, section, valuesIn } from './parts.ts'
+import { addMonitors } from './pcs-resources.ts'
+import type { Status } from './status.ts'
+
+/** Fills in what a text does not tell, with what is usual and sound: a finding should come from what was posted. */
+export function complete(draft: Draft, status: Status): void {
+  namedResources(draft, status)
+  shapeResources(draft, status)
+  nodes(draft, status)
+  fencing(draft, status)
+  promotion(draft, status)
+  if (!status.at)
+    draft.assume(top, 'the text has no status: all nodes are assumed to be online, and nothing to run yet')
+}
+
+function some(names: readonly (string | undefined)[]): string {
+  return names.length > 8 ? `${names.slice(0, 8).join(', ')} and ${names.length - 8} more` : names.join(', ')
+}
+
+/** The resources that a constraint names, each with its role or action. */
+function partiesOf({ attributes: a, children }: Part): readonly (readonly [string | undefined, string | undefined])[] {
+  return [
+    [a.rsc, a['rsc-role'] ?? a.role ?? children[0]?.attributes.role],
+    [a['with-rsc'], a['with-rsc-role']],
+    [a.first, a['first-action']],
+    [a.then, a['then-action']],
+    ...children.flatMap(({ name, attributes, children: members }) =>
+      name === 'resource_set'
+        ? members.map(one => [one.attributes.id, attributes.role ?? attributes.action] as const)
+        : [],
+    ),
+  ]
+}
+
+function namedResources(draft: Draft, status: Status): void {
+  const tags = new Set(section(draft.others, 'tags').children.map(one => one.attributes.id))
+  const promoted = new Set<Part>()
+  for (const constraint of draft.constraints.values())
+    for (const [id, how = ''] of partiesOf(constraint)) {
+      if (id === undefined || tags.has(id)) continue
+      const one = draft.resource(id, constraint)
+      if (readRole(how) > readRole('Started') || how.endsWith('mote')) promoted.add(one)
+    }
+  for (const { resource, at, action } of status.failures) {
+    const one = draft.resource(resource.replace(/:\d+$/, ''), at)
+    // The monitor that failed is one that it has.
+    if (action?.interval && one.name === 'primitive' && !draft.defined.has(one))
+      section(one, 'operations').children = [part('op', at, { name: action.task, interval: `${action.interval}ms` })]
+  }
+  for (const one of status.active) if (one.promoted) promoted.add(one.resource)
+  for (const [id, one] of [...draft.resources]) {
+    if (draft.defined.has(one) || draft.parents.has(one) || one.attributes.type !== undefined) continue
+    if (one.name === 'primitive' && (promoted.has(one) || id.endsWith('-clone'))) one.name = 'clone'
+    if (one.name === 'clone' && promoted.has(one)) draft.setMeta(one, one, { promotable: 'true' })
+  }
+}
+
+function isPromotable(one: Part, draft: Draft): boolean {
+  const parent = draft.parents.get(one)
+  return parent
+    ? isPromotable(parent, draft)
+    : one.name === 'clone' && valuesIn(one, 'meta_attributes').get('promotable') === 'true'
+}
+
+function shapeResources(draft: Draft, status: Status): void {
+  const unknown = [...draft.resources.values()].filter(one => !draft.defined.has(one))
+  const known = [...draft.defined].map(one => one.attributes.id ?? '')
+  const names = unknown.map((one, i) => {
+    const { id = '' } = one.attributes
+    const close = i < 8 && !status.shown.has(one) ? nearest(id, known) : undefined
+    return close === undefined || close === id ? id : `${id} (or is ${close} meant?)`
+  })
+  if (unknown[0])
+    draft.assume(
+      unknown[0],
+      `the text does not show the configuration of ${some(names)}: assumed are default options, a monitor, and interleaved clones`,
+    )
+  // Members that are added on the way are visited, too.
+  for (const [id, one] of draft.resources) {
+    if ((one.name === 'clone' || one.name === 'group') && draft.membersOf(one).length === 0) {
+      if (draft.defined.has(one)) draft.assume(one, 'the text shows a group or clone without a member: one is assumed')
+      let name = id.replace(/-(?:clone|master)$/, '')
+      const isFree = (other?: Part) =>
+        !other || (mayHold.get(one.name)?.includes(other.name) && !draft.parents.has(other))
+      while (!isFree(draft.resources.get(name))) name += '-instance'
+      draft.adopt(one, draft.resource(name, one), one)
+    }
+    if (draft.defined.has(one)) continue
+    if (one.name === 'clone' && !valuesIn(one, 'meta_attributes').has('interleave'))
+      draft.setMeta(one, one, { interleave: 'true' })
+    if (one.name !== 'primitive') continue
+    if (one.attributes.type === undefined)
+      Object.assign(one.attributes, { class: 'ocf', provider: 'heartbeat', type: 'unknown' })
+    addMonitors(one, isPromotable(one, draft))
+  }
+}
+
+/** Names of remote and guest nodes. */
+export function remotesOf(draft: Draft, status: Status): ReadonlySet<string> {
+  const configured = [...draft.resources].flatMap(([id, one]) =>
+    one.attributes.type === 'remote' ? id : (valuesIn(one, 'meta_attributes').get('remote-node') ?? []),
+  )
+  return new Set([
+    ...configured,
+    ...[...status.nodes].flatMap(([name, { state }]) => (/^(?:remote|guest)/.test(state) ? name : [])),
+  ])
+}
+
+function nodes(draft: Draft, status: Status): void {
+  const remotes = remotesOf(draft, status)
+  const add = (name: string | undefined, at: Place) => name && !remotes.has(name) && draft.node(name, at)
+  for (const [name, { at }] of status.nodes) add(name, at)
+  for (const { node, at } of [...status.active, ...status.failures]) add(node, at)
+  for (const [name, one] of draft.nodes)
+    if (remotes.has(name)) Object.assign(one.attributes, { id: name, type: 'remote' })
+  if (!draft.complete.has('nodes')) {
+    for (const one of [...draft.constraints.values()].flatMap(descendants))
+      add(one.attributes.attribute === '#uname' ? one.attributes.value : one.attributes.node, one)
+    for (const one of draft.resources.values()) for (const name of fencedBy(one)) add(name, one)
+    for (let n = 1; draft.nodes.size < 2; n++) add(`node${n}`, top)
+    draft.assume(top, `the text does not list the nodes: assumed are ${some([...draft.nodes.keys()].sort())}`)
+  }
+  const ids = new Set([...draft.nodes.values()].map(one => one.attributes.id))
+  let next = 1
+  for (const { attributes } of draft.nodes.values()) {
+    while (ids.has(String(next))) next++
+    attributes.id ??= String(next++)
+  }
+}
+
+function fencedBy(device: Part): readonly string[] {
+  const values = valuesIn(device, 'instance_attributes')
+  const mapped = values
+    .get('pcmk_host_map')
+    ?.split(/[;\s]+/)
+    .map(one => one.split(/[:=]/)[0] ?? '')
+  return (mapped ?? values.get('pcmk_host_list')?.split(/[;,\s]+/) ?? []).filter(name => /^[\w.-]+$/.test(name))
+}
+
+function fencing(draft: Draft, status: Status): void {
+  const properties = valuesIn(section(draft.others, 'crm_config'), 'cluster_property_set')
+  const told = ['stonith-enabled', 'fencing-enabled', 'dc-version'].some(name => properties.has(name))
+  if (
+    told ||
+    draft.complete.has('properties') ||
+    [...draft.resources.values()].some(one => one.attributes.class === 'stonith')
+  )
+    return
+  const silent = 'the text shows neither a fence device nor stonith-enabled'
+  if (status.active.length === 0 && (status.idle || draft.complete.has('resources'))) {
+    draft.assume(top, `${silent}, and nothing runs: assumed is the default, true`)
+  } else if (draft.complete.has('resources')) {
+    draft.setProperties(pairsAt(status.at ?? top, { 'stonith-enabled': 'false' }))
+    draft.assume(top, `${silent}, and yet resources run: assumed is stonith-enabled=false`)
+  } else if (!draft.resources.has(device)) {
+    const resource = draft.define('primitive', device, top, { class: 'stonith', type: 'fence_unknown' })
+    addMonitors(resource, false)
+    draft.set(resource, 'instance_attributes', pairsAt(top, { pcmk_host_check: 'none', pcmk_delay_max: '15' }))
+    draft.setMeta(resource, top, { 'resource-stickiness': '1', 'failure-timeout': '10min' })
+    const node = [...draft.nodes.keys()].findLast(name => /^ online/.test(status.nodes.get(name)?.state ?? ' online'))
+    if (node) status.active.push({ at: top, resource, instance: '', node, promoted: false, failed: false })
+    status.shown.add(resource)
+    draft.assume(
+      top,
+      `${silent}: a working device is assumed (${device}). Without one nothing starts, unless stonith-enabled is false`,
+    )
+  }
+}
+
+const device = 'assumed-fencing'
+
+/** Agents set these scores, and only `crm_mon -A` shows them. */
+function promotion(draft: Draft, status: Status): void {
+  const told = new Set(
+    [
+      ...status.attributes.map(one => one.name),
+      ...[...draft.nodes.values()].flatMap(one => [...valuesIn(one, 'instance_attributes').keys()]),
+    ].map(name => name.replace(/:\d+$/, '')),
+  )
+  for (const clone of draft.resources.values()) {
+    if (clone.name !== 'clone' || !isPromotable(clone, draft)) continue
+    const members = draft.primitivesOf(clone)
+    draft.spend(clone, members.length * (status.active.length + 100 * draft.nodes.size))
+    const promoted = status.active
+      .filter(one => one.promoted && (one.resource === clone || members.includes(one.resource)))
+      .map(one => one.node)
+    const names = members.map(one => `master-${one.attributes.id}`)
+    // Where none is promoted, the agent may well refuse.
+    if (names.some(name => told.has(name)) || (status.shown.has(clone) && promoted.length === 0)) continue
+    for (const name of names)
+      for (const node of draft.nodes.keys())
+        status.attributes.push({
+          line: clone.line,
+          column: clone.column,
+          node,
+          name,
+          value: promoted.includes(node) ? '1000' : '5',
+        })
+    draft.assume(
+      clone,
+      'the text has no promotion scores: assumed is that any node may be promoted, and that agents prefer one that is',
+    )
+  }
+}

@@ -1,0 +1,134 @@
+import { addLevel, addTag, readCrm } from './crm.ts'
+import type { Draft } from './draft.ts'
+import type { Place } from './lines.ts'
+import { append, nvpair, pairsAt, part, section } from './parts.ts'
+import { constraintCommands, rule } from './pcs-constraints.ts'
+import { type Command, create, marks, resourceCommands } from './pcs-resources.ts'
+import { entry, identifier, NotUnderstood, type Word, Words } from './words.ts'
+
+/** Commands that print, or change nothing that a decision rests on. */
+const harmless = [
+  /^(?:crm_mon|crm(?: configure)?$|(?:pcs|crm) (?:status|config|host|pcsd|alert|acl|quorum|qdevice|ra|cib)\b)/,
+  /^(?:pcs|crm) cluster (?:cib|cib-push|auth|start|enable|disable|status|sync|verify)\b/,
+  /^pcs (?:resource(?: op)? defaults|constraint (?:location|order|colocation|ticket)|stonith level|node (?:attribute|utilization)|\w+)(?:$| (?:show|config|list|status|describe|ref|agents|providers|standards)(?: |$))/,
+  /^(?:pcs|crm) (?:resource|stonith) (?:restart|status|show|failcount show|history)(?: |$)/,
+]
+
+/** Does what a command of pcs or crm does. Of one that only prints it returns the words. */
+export function readCommand(given: readonly Word[], at: Place, draft: Draft): string | undefined {
+  const { rest, flags } = withoutFlags(given)
+  const texts = rest.slice(0, 6).map(word => word.text)
+  const line = texts.join(' ')
+  if (harmless.some(pattern => pattern.test(line))) return line
+  for (let length = 5; length > 1; length--) {
+    const command = entry(
+      commands,
+      texts
+        .slice(0, length)
+        .join(' ')
+        .replace(/ remove$/, ' delete'),
+    )
+    if (!command) continue
+    const words = new Words(rest.slice(length), at)
+    command(words, draft, flags)
+    words.end()
+    return undefined
+  }
+  throw new NotUnderstood(at, `"${texts.slice(0, 3).join(' ').slice(0, 60)}" is not among the commands that are read`)
+}
+
+function withoutFlags(words: readonly Word[]): { rest: Word[]; flags: Map<string, string> } {
+  const flags = new Map<string, string>()
+  const rest: Word[] = []
+  for (let i = 0; i < words.length; i++) {
+    const word = words[i] as Word
+    // Blogs print two hyphens as a dash.
+    const [, flag, value] = /^(?:--|[–—]|-(?=[a-zA-Z]$))([\w-]*)(?:=(.*))?$/.exec(word.text) ?? []
+    if (flag === undefined) rest.push(word)
+    else if (flag === 'clone' && rest[2]?.text === 'create') rest.push({ ...word, text: flag })
+    else
+      flags.set(
+        flag,
+        value ?? (/^(?:f|group|before|after|name|node|transport|token)$/.test(flag) ? (words[++i]?.text ?? '') : ''),
+      )
+  }
+  return { rest, flags }
+}
+
+function below(prefix: string, table: Readonly<Record<string, Command>>): Record<string, Command> {
+  return Object.fromEntries(Object.entries(table).map(([words, command]) => [`${prefix} ${words}`, command]))
+}
+
+function defaults(where: string): Command {
+  return (words, draft) => {
+    const holder = section(draft.others, where)
+    if (!words.take('set')) {
+      words.take('update')
+      draft.set(holder, 'meta_attributes', words.pairs())
+      return
+    }
+    words.need('"create"', 'create')
+    const set = part(
+      'meta_attributes',
+      words.start,
+      words.attributes(),
+      words.take('meta') ? words.pairs().map(nvpair) : [],
+    )
+    if (words.take('rule')) set.children.unshift(rule(words, {}))
+    append(holder, set)
+  }
+}
+
+function ofNodes(values: Readonly<Record<string, string>>): Command {
+  return (words, draft, flags) => {
+    const names = flags.has('all') ? [...draft.nodes.keys()] : [words.need('a node'), ...words.all(identifier)]
+    for (const name of names)
+      draft.set(draft.node(name, words.start), 'instance_attributes', pairsAt(words.start, values))
+  }
+}
+
+const standby = { standby: ofNodes({ standby: 'on' }), unstandby: ofNodes({ standby: '' }) }
+const [maintenance, unmaintenance] = [ofNodes({ maintenance: 'on' }), ofNodes({ maintenance: '' })]
+const { ban, clear, manage, unmanage, disable, 'move-with-constraint': move } = resourceCommands
+
+const commands: Readonly<Record<string, Command>> = {
+  ...below('pcs resource', {
+    ...resourceCommands,
+    defaults: defaults('rsc_defaults'),
+    'op defaults': defaults('op_defaults'),
+  }),
+  ...below('pcs stonith', resourceCommands),
+  ...below('pcs constraint', constraintCommands),
+  ...below('pcs cluster', standby),
+  ...below('pcs node', { ...standby, maintenance, unmaintenance }),
+  'pcs stonith create': create(words => ({ class: 'stonith', type: words.need('a fence agent', /^[\w/.-]+$/) })),
+  'pcs stonith level add': (words, draft) => {
+    const [index, target] = [words.need('a level', /^\d+$/), words.need('a node', /./)]
+    addLevel(draft, words.start, target, index, words.all(/^[^=]+$/).join(','))
+    words.pairs(/^id=/)
+  },
+  'pcs property set': (words, draft, flags) => {
+    const node = flags.get('node')
+    if (node === undefined) draft.setProperties(words.pairs())
+    else draft.set(draft.node(node, words.start), 'instance_attributes', words.pairs())
+  },
+  'pcs property unset': (words, draft) =>
+    draft.setProperties(words.all(identifier).flatMap(name => pairsAt(words.start, { [name]: '' }))),
+  'pcs node attribute': (words, draft) =>
+    draft.set(draft.node(words.need('a node'), words.start), 'instance_attributes', words.pairs()),
+  'pcs node utilization': (words, draft) =>
+    draft.set(draft.node(words.need('a node'), words.start), 'utilization', words.pairs()),
+  'pcs tag create': (words, draft) => addTag(words.need('a name'), words, draft),
+  'pcs cluster setup': (words, draft, flags) => {
+    if (!flags.has('name')) words.need('the name of the cluster')
+    for (const word of words.all(/^(?!(?:transport|totem|quorum)$)/))
+      if (!word.includes('=')) draft.node(word.split(',')[0] ?? word, words.start)
+    // The rest is for corosync.
+    words.all(/^/)
+    draft.complete.add('nodes').add('properties')
+  },
+  'crm configure': readCrm,
+  ...below('crm resource', { ban, move, migrate: move, clear, unmove: clear, unmigrate: clear, manage, unmanage }),
+  ...below('crm resource', { stop: disable, start: marks({ 'target-role': 'Started' }) }),
+  ...below('crm node', { standby: standby.standby, online: standby.unstandby, maintenance, ready: unmaintenance }),
+}

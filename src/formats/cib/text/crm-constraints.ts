@@ -1,0 +1,126 @@
+import { type Attributes, append, type Part, part } from './parts.ts'
+import { readRule } from './rules.ts'
+import { actions, capitalised, NotUnderstood, roles, scoreOf, scores, type Words } from './words.ts'
+
+/** The constraints of `crm configure`, from behind their keyword. */
+export const crmConstraints: Readonly<Record<string, (words: Words) => Part>> = {
+  location,
+  colocation,
+  collocation: colocation,
+  order,
+  rsc_ticket: ticket,
+}
+
+function location(words: Words): Part {
+  const id = words.need('a name')
+  const pattern = words.take(/^\/.*\/$/)?.slice(1, -1)
+  const sets = words.take('{') ? setsOf(words, 'role') : []
+  if (sets.length > 0) words.need('"}"', '}')
+  const rsc = pattern === undefined && sets.length === 0 ? words.need('a resource') : undefined
+  const one = part('rsc_location', words.start, { id, rsc, 'rsc-pattern': pattern, ...words.attributes() }, sets)
+  if (!words.sees('rule'))
+    Object.assign(one.attributes, { score: score(words), node: words.need('a node') }, words.attributes())
+  while (words.take('rule')) append(one, crmRule(words))
+  return one
+}
+
+/** From behind the word `rule`. */
+export function crmRule(words: Words): Part {
+  const at = words.place
+  const given = words.attributes(/^\$?(?:id|id-ref|role)=/)
+  if (given['id-ref'] !== undefined) return part('rule', at, given)
+  const weight = scoreOf(words.take(/:$/)?.slice(0, -1) ?? 'inf')
+  return readRule(words, {
+    ...given,
+    role: capitalised(given.role),
+    [scores.test(weight) ? 'score' : 'score-attribute']: weight,
+  })
+}
+
+const weights = /^[-+]?(?:\d+|inf|infinity|mandatory|advisory):$/i
+
+function score(words: Words): string {
+  return scoreOf(words.need('a score such as "inf:"', weights).slice(0, -1))
+}
+
+function colocation(words: Words): Part {
+  return between('rsc_colocation', { id: words.need('a name'), score: score(words) }, words, 'role', [
+    'rsc',
+    'with-rsc',
+  ])
+}
+
+function order(words: Words): Part {
+  const id = words.need('a name')
+  const kind = capitalised(words.take(/^(?:mandatory|optional|serialize):$/i)?.slice(0, -1))
+  words.take(':')
+  return between('rsc_order', { id, kind, score: words.sees(/:$/) ? score(words) : undefined }, words, 'action', [
+    'first',
+    'then',
+  ])
+}
+
+function ticket(words: Words): Part {
+  return between(
+    'rsc_ticket',
+    { id: words.need('a name'), ticket: words.need('a ticket', /:$/).slice(0, -1) },
+    words,
+    'role',
+    ['rsc'],
+  )
+}
+
+/** Just as many resources as the constraint has `sides` make a plain one; anything else makes sets. */
+function between(name: string, head: Attributes, words: Words, suffix: string, sides: readonly string[]): Part {
+  const plain =
+    sides.every((_, i) => words.sees(/^(?!_rsc_set_$)[^=()[\]]+$/, i)) && !words.sees(/^[^=]+$/, sides.length)
+  if (!plain) {
+    const sets = setsOf(words, suffix)
+    return part(name, words.start, { ...head, ...words.attributes() }, sets)
+  }
+  const parties = sides.flatMap(side => {
+    const [id, qualifier] = party(words.need('a resource', /./), suffix, words)
+    return [
+      [side, id],
+      [`${side}-${suffix}`, qualifier],
+    ]
+  })
+  return part(name, words.start, { ...head, ...Object.fromEntries(parties), ...words.attributes() })
+}
+
+/** `NAME[:ROLE]` or `NAME[:ACTION]` */
+function party(word: string, suffix: string, { start }: Words): readonly [string, string | undefined] {
+  const [id = '', qualifier] = word.split(':')
+  if (qualifier !== undefined && !(suffix === 'role' ? roles : actions).test(qualifier))
+    throw new NotUnderstood(start, `"${qualifier.slice(0, 60)}" is no ${suffix}`)
+  return [id, suffix === 'role' ? capitalised(qualifier) : qualifier?.toLowerCase()]
+}
+
+/** A bracket begins a new set, and so does another role or action. */
+function setsOf(words: Words, suffix: string): Part[] {
+  const tokens = words
+    .all(/^[^=}]+$|^(?:sequential|require-all)=/)
+    .flatMap(word => word.match(/[()[\]]|[^()[\]]+/g) ?? [])
+  const sets: Part[] = []
+  let open: Part | undefined
+  let bracket: Attributes = {}
+  for (const token of tokens) {
+    const [name = '', value] = token.split('=')
+    if (/^[()[\]]$/.test(token)) {
+      open = undefined
+      bracket =
+        token === '(' ? { sequential: 'false' } : token === '[' ? { sequential: 'false', 'require-all': 'false' } : {}
+    } else if (value !== undefined) {
+      if (open) open.attributes[name] = value
+      else bracket = { ...bracket, [name]: value }
+    } else if (token !== '_rsc_set_') {
+      const [id, qualifier] = party(token, suffix, words)
+      if (!open || open.attributes[suffix] !== qualifier) {
+        open = part('resource_set', words.start, { ...bracket, [suffix]: qualifier })
+        sets.push(open)
+      }
+      append(open, part('resource_ref', words.start, { id }))
+    }
+  }
+  return sets.length > 0 ? sets : words.fail('resources')
+}

@@ -1,0 +1,216 @@
+import { readXml } from '../xml.ts'
+import { crmConstraints, crmRule } from './crm-constraints.ts'
+import type { Draft } from './draft.ts'
+import type { Place } from './lines.ts'
+import { append, descendants, nvpair, operation, type Part, part, readAgent, section } from './parts.ts'
+import { entry, identifier, NotUnderstood, scoreOf, type Words } from './words.ts'
+
+type Read = (words: Words, draft: Draft) => void
+
+/** One statement of `crm configure`. */
+export function readCrm(words: Words, draft: Draft): void {
+  const keyword = words.need('a statement of crm configure')
+  const constraint = entry(crmConstraints, keyword)?.(words)
+  const read = entry(statements, keyword)
+  if (!constraint && !read) throw new NotUnderstood(words.start, `crm configure ${keyword} is not read`)
+  read?.(words, draft)
+  words.end()
+  if (constraint) draft.constrain(constraint)
+}
+
+const changesNothing: Read = words => void words.all(/^/)
+
+const statements: Readonly<Record<string, Read>> = {
+  node,
+  primitive: (words, draft) => primitive('primitive', words, draft),
+  rsc_template: (words, draft) => primitive('template', words, draft),
+  group: (words, draft) => collective('group', words, draft),
+  clone: (words, draft) => collective('clone', words, draft),
+  ms: promotable,
+  master: promotable,
+  bundle,
+  property: (words, draft) => options(words, draft, 'crm_config', 'cluster_property_set'),
+  rsc_defaults: (words, draft) => options(words, draft, 'rsc_defaults', 'meta_attributes'),
+  op_defaults: (words, draft) => options(words, draft, 'op_defaults', 'meta_attributes'),
+  fencing_topology: topology,
+  tag: (words, draft) => addTag(words.need('a name', /./).replace(/:$/, ''), words, draft),
+  delete: (words, draft) => {
+    for (const id of words.all(identifier))
+      if (!draft.constraints.delete(id)) draft.remove(draft.resource(id, words.start), words.start)
+  },
+  // Alerts take no part in a decision.
+  alert: changesNothing,
+  show: changesNothing,
+  commit: changesNothing,
+  verify: changesNothing,
+}
+
+export function addTag(id: string, words: Words, draft: Draft): Part {
+  const references = words.all(identifier).map(one => part('obj_ref', words.start, { id: one }))
+  return append(section(draft.others, 'tags'), part('tag', words.start, { id }, references))
+}
+
+function node(words: Words, draft: Draft): void {
+  const id = words.attributes().id ?? words.take(/:$/)?.slice(0, -1)
+  const [uname = '', type] = words.need('the name of a node', /^[\w.-]+(?::\w+)?$/).split(':')
+  const read = part('node', words.start, {
+    id,
+    uname,
+    type: type === 'normal' ? undefined : type,
+    ...words.attributes(),
+  })
+  sets(words, read)
+  words.end()
+  draft.nodes.set(uname, read)
+  draft.complete.add('nodes')
+}
+
+function primitive(kind: string, words: Words, draft: Draft): void {
+  const id = words.need('a name')
+  const template = words.take(/^@/)?.slice(1)
+  const agent = template === undefined ? readAgent(words) : { template }
+  const one = draft.define(kind, id, words.start, { ...agent, ...words.attributes(/^description=/) })
+  // The word `params` may be left out.
+  draft.set(one, 'instance_attributes', words.pairs())
+  for (sets(words, one); words.sees(/^(?:op|operations)$/); sets(words, one)) {
+    const at = words.place
+    const operations = section(one, 'operations', at)
+    if (words.take(/./) === 'operations') Object.assign(operations.attributes, words.attributes())
+    else
+      sets(words, append(operations, operation(words.need('an operation'), at, words.pairs())), /^op_(?:params|meta)$/)
+  }
+}
+
+function collective(kind: string, words: Words, draft: Draft): Part {
+  const id = words.need('a name')
+  const members = [words.need('a resource'), ...words.all(/^(?!meta$|params$|utilization$)[^=]+$/)]
+  const one = draft.define(kind, id, words.start, words.attributes(/^description=/))
+  for (const member of members) draft.adopt(one, draft.resource(member, words.start), words.start)
+  draft.set(one, 'instance_attributes', words.pairs())
+  sets(words, one)
+  return one
+}
+
+function promotable(words: Words, draft: Draft): void {
+  draft.setMeta(collective('clone', words, draft), words.start, { promotable: 'true' })
+}
+
+function bundle(words: Words, draft: Draft): void {
+  const one = draft.define('bundle', words.need('a name'), words.start, words.attributes())
+  for (; words.more; sets(words, one)) {
+    const at = words.place
+    const name = words.need(
+      'a part of a bundle',
+      /^(?:docker|podman|rkt|network|storage|(?:port|storage)-mapping|primitive)$/,
+    )
+    if (name === 'primitive') draft.adopt(one, draft.resource(words.need('a resource'), at), at)
+    else addToBundle(one, part(name, at, words.attributes()))
+  }
+}
+
+export function addToBundle(bundle: Part, one: Part): void {
+  const holder = entry({ 'port-mapping': 'network', 'storage-mapping': 'storage' }, one.name)
+  if (holder) append(section(bundle, holder, one), one)
+  else Object.assign(section(bundle, one.name, one).attributes, one.attributes)
+}
+
+function sets(words: Words, holder: Part, keywords = /^(?:params|attributes|meta|utilization)$/): void {
+  for (let at = words.place; words.sees(keywords); at = words.place) {
+    const keyword = words.need('', keywords)
+    const kind = keyword.endsWith('meta')
+      ? 'meta_attributes'
+      : keyword === 'utilization'
+        ? keyword
+        : 'instance_attributes'
+    append(holder, set(kind, words, at))
+  }
+}
+
+/** `[$id=ID | ID:] [SCORE:] [rule …] name=value … @reference …` */
+function set(kind: string, words: Words, at: Place): Part {
+  const given = words.attributes(/^\$id(?:-ref)?=/)
+  const id = words.take(/^(?!inf:)[a-z_][^=]*:$/i)?.slice(0, -1)
+  const score = words.take(/^[^=]+:$/)?.slice(0, -1)
+  const one = part(kind, at, { id, score: score && scoreOf(score), ...given })
+  while (words.take('rule')) append(one, crmRule(words))
+  while (words.sees(/^[^=\s(]+=|^@/)) {
+    for (const pair of words.pairs()) {
+      const [, own, name = pair.name] = /^\$([^:]+):(.*)$/.exec(pair.name) ?? []
+      Object.assign(append(one, nvpair({ ...pair, name })).attributes, own && { id: own })
+    }
+    const [reference, name] = words.take(/^@/)?.slice(1).split(':') ?? []
+    if (reference) append(one, part('nvpair', at, { 'id-ref': reference, name }))
+  }
+  return one
+}
+
+function options(words: Words, draft: Draft, where: string, kind: string): void {
+  const holder = section(draft.others, where)
+  if (words.sees(/^[^$=][^=]*=/)) draft.set(holder, kind, words.pairs())
+  else {
+    const one = set(kind, words, words.start)
+    words.end()
+    draft.spend(one, holder.children.length)
+    const { id } = one.attributes
+    holder.children = [...holder.children.filter(other => id === undefined || other.attributes.id !== id), one]
+  }
+  // Who lists the nodes has posted the output of `show`, and not single commands.
+  if (where === 'crm_config' && draft.complete.has('nodes')) draft.complete.add('properties')
+}
+
+/** `[TARGET:] DEVICES …`: each word is a level. Without a target they are those of all nodes. */
+function topology(words: Words, draft: Draft): void {
+  while (words.more) {
+    const at = words.place
+    const target = words.take(/:/)?.replace(/:$/, '') ?? 'pattern:.*'
+    for (const [i, devices] of words.all(/^[^:]*$/).entries()) addLevel(draft, at, target, String(i + 1), devices)
+  }
+}
+
+/** The target as crmsh or pcs writes it. */
+export function addLevel(draft: Draft, at: Place, target: string, index: string, devices: string): void {
+  const [, pattern] = /^(?:pattern:|regexp%)(.*)$/.exec(target) ?? []
+  const [, name, value] = /^(?:attr:|attrib%)?([^=]+)=(.*)$/.exec(target) ?? []
+  const whom = pattern
+    ? { 'target-pattern': pattern }
+    : name
+      ? { 'target-attribute': name, 'target-value': value }
+      : { target: target.replace(/^node%/, '') }
+  append(section(draft.others, 'fencing-topology'), part('fencing-level', at, { ...whom, index, devices }))
+}
+
+/** crmsh prints as XML what its own syntax cannot say. */
+export function readCrmXml(xml: string, at: Place, draft: Draft): void {
+  const { root, diagnostics } = readXml(xml, '')
+  if (!root) throw new NotUnderstood(at, diagnostics[0]?.message ?? 'expected XML')
+  const placed = (one: Part): Part => part(one.name, at, one.attributes, one.children.map(placed))
+  const one = placed(root)
+  const where = sectionFor(one)
+  if (where) append(section(draft.others, where), one)
+  else if (one.name.startsWith('rsc_')) draft.constrain(one)
+  else if (one.name === 'node') draft.nodes.set(one.attributes.uname ?? '', one)
+  else if (one.name === 'fencing-topology') section(draft.others, one.name).children = one.children
+  else if (resources.test(one.name)) defineAll(one, draft)
+  else throw new NotUnderstood(at, `the text does not tell where this ${one.name} belongs`)
+}
+
+function sectionFor(one: Part): string | undefined {
+  if (one.name !== 'meta_attributes')
+    return entry({ cluster_property_set: 'crm_config', alert: 'alerts', tag: 'tags' }, one.name)
+  const ofOperations = descendants(one).some(
+    ({ name, attributes }) =>
+      name === 'op_expression' || /^(?:timeout|on-fail|record-pending)$/.test(attributes.name ?? ''),
+  )
+  return ofOperations ? 'op_defaults' : 'rsc_defaults'
+}
+
+const resources = /^(?:primitive|template|group|clone|master|bundle)$/
+
+function defineAll(given: Part, draft: Draft): Part {
+  const one = draft.define(given.name.replace('master', 'clone'), given.attributes.id ?? '', given, given.attributes)
+  for (const child of given.children)
+    if (resources.test(child.name)) draft.adopt(one, defineAll(child, draft), given)
+    else append(one, child)
+  if (given.name === 'master') draft.setMeta(one, given, { promotable: 'true' })
+  return one
+}

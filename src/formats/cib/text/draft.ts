@@ -1,0 +1,156 @@
+import { mayHold } from '../unsound.ts'
+import type { Place } from './lines.ts'
+import { type Attributes, append, descendants, nvpair, type Part, pairsAt, part, section } from './parts.ts'
+import { NotUnderstood, type Pair } from './words.ts'
+
+export const top: Place = { line: 1, column: 1 }
+
+/** Elements that all statements of a text may look through, taken together. */
+const mostWork = 20_000_000
+
+/** A configuration while its text is read. Statements come in any order, and name what is defined later, or never. */
+export class Draft {
+  /** Its sections, but for nodes, resources and constraints. */
+  readonly others = part('configuration', top)
+  readonly nodes = new Map<string, Part>()
+  readonly resources = new Map<string, Part>()
+  readonly constraints = new Map<string, Part>()
+  readonly parents = new Map<Part, Part>()
+  /** Resources whose configuration the text has; others are only named in it. */
+  readonly defined = new Set<Part>()
+  /** What the text lists in full: what is not in such a list does not exist. */
+  readonly complete = new Set<'nodes' | 'properties' | 'resources'>()
+  readonly assumptions = new Map<string, Place>()
+  #work = 0
+
+  assume(at: Place, what: string): void {
+    if (!this.assumptions.has(what)) this.assumptions.set(what, at)
+  }
+
+  spend(at: Place, elements: number): void {
+    this.#work += elements
+    if (this.#work > mostWork) throw new NotUnderstood(at, 'the text changes more than any real one')
+  }
+
+  node(uname: string, at: Place): Part {
+    const node = this.nodes.get(uname) ?? part('node', at, { uname })
+    this.nodes.set(uname, node)
+    return node
+  }
+
+  /** A primitive without an agent, until a statement says what it is. */
+  resource(id: string, at: Place, kind?: string): Part {
+    const one = this.resources.get(id) ?? part('primitive', at, { id })
+    this.resources.set(id, one)
+    if (kind === undefined || kind === one.name) return one
+    const parent = this.parents.get(one)
+    if (one.name !== 'primitive' || this.defined.has(one) || (parent && !mayHold.get(parent.name)?.includes(kind)))
+      throw new NotUnderstood(at, `${id} cannot be a ${kind}: see line ${one.line}`)
+    return Object.assign(one, { name: kind, attributes: { id } })
+  }
+
+  /** Of two definitions the later counts, as when a listing follows the commands that made it. */
+  define(kind: string, id: string, at: Place, attributes: Attributes = {}): Part {
+    const one = this.resource(id, at, kind)
+    this.spend(at, one.children.length)
+    this.defined.add(one)
+    return Object.assign(one, part(kind, at, { ...attributes, id }, this.membersOf(one)))
+  }
+
+  membersOf(one: Part): Part[] {
+    return one.children.filter(child => this.parents.has(child))
+  }
+
+  primitivesOf(one: Part): Part[] {
+    return one.name === 'primitive' ? [one] : this.membersOf(one).flatMap(member => this.primitivesOf(member))
+  }
+
+  /** Makes it the last member. */
+  adopt(parent: Part, member: Part, at: Place): void {
+    const full = parent.name !== 'group' && this.membersOf(parent).some(other => other !== member)
+    if (full || !mayHold.get(parent.name)?.includes(member.name))
+      throw new NotUnderstood(at, `${member.attributes.id} cannot be in ${parent.attributes.id}`)
+    this.release(member, at)
+    this.parents.set(append(parent, member), parent)
+  }
+
+  release(member: Part, at: Place): void {
+    const parent = this.parents.get(member)
+    if (!parent) return
+    this.spend(at, parent.children.length)
+    parent.children = parent.children.filter(child => child !== member)
+    this.parents.delete(member)
+  }
+
+  /** With its members, the constraints on it, and a parent that is left empty. */
+  remove(one: Part, at: Place): void {
+    const parent = this.parents.get(one)
+    const gone = new Set(
+      descendants(one)
+        .filter(inner => inner === one || this.parents.has(inner))
+        .map(inner => inner.attributes.id ?? ''),
+    )
+    const names = (ids: readonly (string | undefined)[]) => ids.some(id => id !== undefined && gone.has(id))
+    this.unconstrain(at, ({ attributes: a, children }) => {
+      const sets = children.filter(child => child.name === 'resource_set')
+      for (const set of sets) set.children = set.children.filter(ref => !names([ref.attributes.id]))
+      return sets.length > 0
+        ? sets.every(set => set.children.length === 0)
+        : names([a.rsc, a['with-rsc'], a.first, a.then])
+    })
+    this.release(one, at)
+    for (const id of gone) this.resources.delete(id)
+    if (parent && parent.name !== 'bundle' && this.membersOf(parent).length === 0) this.remove(parent, at)
+  }
+
+  /** Changes the first set of its kind, as the tools do: an empty value takes the name out. */
+  set(holder: Part, kind: string, pairs: readonly Pair[]): void {
+    for (const pair of pairs) {
+      const set = section(holder, kind, pair)
+      this.spend(pair, holder.children.length + set.children.length)
+      set.children = set.children.filter(child => child.attributes.name !== pair.name)
+      if (pair.value !== '') append(set, nvpair(pair))
+    }
+  }
+
+  setMeta(resource: Part, at: Place, values: Readonly<Record<string, string>>): void {
+    this.set(resource, 'meta_attributes', pairsAt(at, values))
+  }
+
+  setProperties(pairs: readonly Pair[]): void {
+    this.set(section(this.others, 'crm_config'), 'cluster_property_set', pairs)
+  }
+
+  /** Without an id it gets the one that pcs would give. One that is told twice is there once. */
+  constrain(one: Part): Part {
+    const wanted = one.attributes.id ?? usualId(one)
+    let id = wanted
+    for (let n = 1; one.attributes.id === undefined && differs(this.constraints.get(id), one); n++) {
+      this.spend(one, 20)
+      id = `${wanted}-${n}`
+    }
+    one.attributes.id = id
+    this.constraints.set(id, one)
+    return one
+  }
+
+  unconstrain(at: Place, which: (constraint: Part) => boolean): void {
+    this.spend(at, this.constraints.size)
+    for (const [id, one] of this.constraints) if (which(one)) this.constraints.delete(id)
+  }
+}
+
+function usualId({ name, attributes: a }: Part): string {
+  const strength = name === 'rsc_order' ? (a.kind ?? a.score ?? 'Mandatory').replace('Mandatory', 'mandatory') : a.score
+  const words = [name.slice('rsc_'.length), a.ticket, a.rsc ?? a.first, a.node ?? a['with-rsc'] ?? a.then, strength]
+  return words.filter(word => word !== undefined).join('-')
+}
+
+function differs(known: Part | undefined, one: Part): boolean {
+  const meaning = ({ attributes }: Part) =>
+    Object.entries(attributes)
+      .filter(([name, value]) => name !== 'id' && value !== 'Started' && value !== 'Mandatory')
+      .sort()
+      .join()
+  return known !== undefined && (known.children.length > 0 || meaning(known) !== meaning(one))
+}

@@ -1,0 +1,150 @@
+import { digestOf } from '../digest.ts'
+import { readMs, readRole } from '../readings.ts'
+import { within } from '../xml.ts'
+import { remotesOf } from './assume.ts'
+import { type Draft, top } from './draft.ts'
+import type { Place } from './lines.ts'
+import { type Attributes, nvpair, type Part, pairsAt, part, valuesIn } from './parts.ts'
+import type { Active, Failure, Status } from './status.ts'
+
+/** What is known of one primitive on one node. */
+interface Known {
+  readonly primitive: Part
+  active?: Active
+  readonly failures: Failure[]
+}
+
+/** A status section for which Pacemaker would print this status. */
+export function statusSection(draft: Draft, status: Status): Part {
+  const remotes = remotesOf(draft, status)
+  const names = new Set([...draft.nodes.keys(), ...status.nodes.keys()])
+  const shown = [...new Set([...status.shown].flatMap(one => draft.primitivesOf(one)))]
+  const states = [...names].map(uname => {
+    const { state, at } = status.nodes.get(uname) ?? { state: 'online', at: top }
+    draft.spend(at, 100 * shown.length + status.active.length + status.failures.length + status.attributes.length)
+    const id = draft.nodes.get(uname)?.attributes.id ?? uname
+    const known = [...knownOn(uname, /offline|remote|guest/.test(state) ? [] : shown, draft, status)]
+    const values = [
+      ...status.attributes.filter(one => one.node === uname),
+      ...['standby', 'maintenance'].flatMap(name => (state.includes(name) ? pairsAt(at, { [name]: 'on' }) : [])),
+      // Nothing would run on a node that still had to be unfenced.
+      ...(known.some(([, one]) => one.active) ? pairsAt(at, { '#node-unfenced': '1' }) : []),
+      ...known.flatMap(([name, one]) => failCount(name, one)),
+    ]
+    const histories = known.map(([name, one]) => history(name, one, draft))
+    return part(
+      'node_state',
+      at,
+      { id, uname, ...(remotes.has(uname) ? { remote_node: 'true' } : membership(state)) },
+      [
+        part('transient_attributes', at, { id }, [
+          part('instance_attributes', at, { id: `status-${id}` }, values.map(nvpair)),
+        ]),
+        part('lrm', at, { id }, [part('lrm_resources', at, {}, histories)]),
+      ],
+    )
+  })
+  return part('status', status.at ?? top, {}, [...states, part('tickets', top, {}, status.tickets)])
+}
+
+function membership(state: string): Attributes {
+  if (state.includes('pending')) return { in_ccm: 'true', crmd: 'online', join: 'pending', expected: 'down' }
+  if (!state.includes('offline')) return { in_ccm: 'true', crmd: 'online', join: 'member', expected: 'member' }
+  return { in_ccm: 'false', crmd: 'offline', join: 'down', expected: state.includes('unclean') ? 'member' : 'down' }
+}
+
+function knownOn(node: string, probed: readonly Part[], draft: Draft, status: Status): ReadonlyMap<string, Known> {
+  const all = new Map<string, Known>()
+  const of = (primitive: Part, instance = '') => {
+    const name = `${primitive.attributes.id}${isUnique(primitive, draft) ? instance || ':0' : ''}`
+    const known = all.get(name) ?? { primitive, failures: [] }
+    all.set(name, known)
+    return known
+  }
+  for (const one of probed) of(one)
+  for (const active of status.active)
+    if (active.node === node)
+      for (const one of draft.primitivesOf(active.resource)) of(one, active.instance).active = active
+  for (const failure of status.failures.filter(one => one.node === node)) {
+    const [id = '', number] = failure.resource.split(':')
+    const primitive = draft.resources.get(id)
+    if (primitive?.name === 'primitive') of(primitive, number && `:${number}`).failures.push(failure)
+  }
+  return all
+}
+
+function isUnique(one: Part, draft: Draft): boolean {
+  const parent = draft.parents.get(one)
+  return parent
+    ? isUnique(parent, draft)
+    : one.name === 'clone' && valuesIn(one, 'meta_attributes').get('globally-unique') === 'true'
+}
+
+/** A failed start or stop counts as INFINITY, and a failed probe not at all. */
+function failCount(name: string, { failures }: Known) {
+  const [first] = failures
+  const { task = 'monitor', interval = 0 } = failures.find(one => one.action)?.action ?? {}
+  const usual = task === 'start' || task === 'stop' ? 'INFINITY' : task === 'monitor' && interval === 0 ? '0' : '1'
+  return first
+    ? pairsAt(first.at, { [`fail-count-${name}#${task}_${interval}`]: failures.find(one => one.count)?.count ?? usual })
+    : []
+}
+
+const notRunning = 7
+
+function history(id: string, { primitive, active, failures }: Known, draft: Draft): Part {
+  const template = draft.resources.get(primitive.attributes.template ?? '')
+  const { class: standard, provider, type } = (template ?? primitive).attributes
+  const parameters = [...valuesIn(template, 'instance_attributes'), ...parametersOf(primitive, draft)]
+  const operations = [primitive, template].flatMap(one => within(one, 'operations')?.children ?? [])
+  const monitor = operations.find(
+    ({ attributes: a }) => a.name === 'monitor' && (readRole(a.role) === readRole('Promoted')) === active?.promoted,
+  )
+  const recurring = { task: 'monitor', interval: intervalOf(monitor) }
+  draft.spend(primitive, parameters.length + operations.length)
+  const record = (name: string, at: Place, call: number, { task, interval, code }: NonNullable<Failure['action']>) => {
+    const op = operations.find(one => one.attributes.name === task && intervalOf(one) === interval)
+    const timeout = interval > 0 ? [['CRM_meta_timeout', timeoutOf(op, draft)] as const] : []
+    const digest = digestOf(new Map([...valuesIn(op, 'instance_attributes'), ...parameters, ...timeout]))
+    const key = `${call}:0:${task === 'monitor' && interval === 0 ? notRunning : 0}:00000000-0000-0000-0000-000000000000`
+    return part('lrm_rsc_op', at, {
+      ...{
+        id: `${id}_${name}_0`,
+        operation_key: `${id}_${task}_${interval}`,
+        operation: task,
+        interval: String(interval),
+      },
+      ...{ 'call-id': String(call), 'rc-code': String(code), 'op-status': '0', 'op-digest': digest },
+      ...{ 'transition-key': key, 'transition-magic': `0:${code};${key}` },
+    })
+  }
+  const failure = failures.find(one => one.action)
+  const failed = failure?.action ?? (active?.failed ? { ...recurring, code: 1 } : undefined)
+  const at = active?.at ?? primitive
+  const task = active ? (active.promoted ? 'promote' : 'start') : failed ? 'stop' : 'monitor'
+  // A failure is the last thing that happened only where the resource is shown as FAILED.
+  const last = record('last', at, active?.failed ? 1 : 3, {
+    task,
+    interval: 0,
+    code: task === 'monitor' ? notRunning : 0,
+  })
+  const records = failed ? [last, record('last_failure', failure?.at ?? at, 2, failed)] : [last]
+  return part('lrm_resource', at, { id, class: standard, provider, type }, records)
+}
+
+function intervalOf(op: Part | undefined): number {
+  return readMs(op?.attributes.interval ?? '') ?? 0
+}
+
+/** That of a recurring action is in its digest; with another digest a failure would be forgotten. */
+function timeoutOf(op: Part | undefined, draft: Draft): string {
+  const given =
+    op?.attributes.timeout ?? valuesIn(within(draft.others, 'op_defaults'), 'meta_attributes').get('timeout')
+  return String(readMs(given ?? '') ?? 20_000)
+}
+
+function parametersOf(one: Part | undefined, draft: Draft): (readonly [string, string])[] {
+  if (!one) return []
+  draft.spend(one, one.children.length)
+  return [...parametersOf(draft.parents.get(one), draft), ...valuesIn(one, 'instance_attributes')]
+}

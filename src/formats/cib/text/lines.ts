@@ -1,0 +1,131 @@
+import { stripVTControlCharacters } from 'node:util'
+
+/** Line and column count from 1. */
+export interface Place {
+  readonly line: number
+  readonly column: number
+}
+
+/** A command, or a line of a listing, together with the lines that go on with it. */
+export interface Statement extends Place {
+  text: string
+  readonly indent: number
+  /** How many double quotes it has. */
+  quotes: number
+  /** It was typed at a shell. */
+  readonly prompted: boolean
+  /** Where each of its lines begins in `text`, and in the file. */
+  readonly pieces: (Place & { readonly offset: number })[]
+}
+
+interface Line extends Place {
+  readonly text: string
+  readonly indent: number
+  readonly prompt: string
+}
+
+const prompts =
+  /^(?:(?:\[[^\]]{1,80}\] ?|[\w.@-]{1,80}(?::[^\s#$]{0,80} ?| ~ ?)?)[#$] |[\w.@-]{1,80}:[~/][^\s>]{0,80}> |\[[^\]]{1,80}\][#$]|crm\([^)]{0,80}\) ?(?:configure)?#|\$ )\s*/
+const tool = /^(?:sudo )?(?:\/usr\/s?bin\/)?(?:pcs|crm|crm_mon)(?:\s|$)/
+export const crmKeyword =
+  /^(?:node|primitive|group|clone|ms|master|bundle|rsc_template|location|coll?ocation|order|rsc_ticket|property|rsc_defaults|op_defaults|fencing_topology|tag|alert|xml)\s|^fencing_topology$/
+
+/** The statements of a text as it is posted: without quotation marks of mails, prompts and comments, wrapped lines joined. */
+export function statementsOf(text: string): readonly Statement[] {
+  const statements: Statement[] = []
+  const seen = new Set<string>()
+  let before: Line | undefined
+  for (const line of linesOf(text)) {
+    // Some mail programs put an empty line behind each.
+    if (line.text === '' && before?.text.endsWith('\\')) continue
+    const last = statements.at(-1)
+    const own = line.text.replace(/\\$/, '')
+    const quotes = own.split(/(?<!\\)"/).length - 1
+    const place = { line: line.line, column: line.column }
+    if (last && before && goesOn(last, before, line, seen)) {
+      last.pieces.push({ ...place, offset: last.text.length + 1 })
+      last.text += ` ${own}`
+      last.quotes += quotes
+    } else if (!isComment(line)) {
+      const pieces = [{ ...place, offset: 0 }]
+      statements.push({ ...place, text: own, quotes, indent: line.indent, prompted: line.prompt !== '', pieces })
+    }
+    before = statements.at(-1)?.pieces.at(-1)?.line === line.line ? line : undefined
+    for (const word of own.split(/[\s:]/)) seen.add(word)
+  }
+  return statements
+}
+
+function isComment({ text }: Line): boolean {
+  return /^(?:#|```|~~~|[-=_*]*$|\[\/?code\]$|<\/?(?:pre|code)>$)/i.test(text)
+}
+
+function linesOf(text: string): readonly Line[] {
+  const lines = text.split(/\r\n?|\n/).map(lineOf)
+  // `# pcs …` is root's prompt, unless other commands stand there without one: then it is a comment of a script.
+  const isScript = lines.some(one => one.prompt === '' && tool.test(one.text) && changes.test(one.text))
+  return lines.map(one => {
+    const [prompt = ''] = /^#\s*/.exec(one.text) ?? []
+    const rest = one.text.slice(prompt.length)
+    const asks = /\b(?:status|config|show|list|constraint|crm_mon|defaults|property)(?: -\S+)*$/.test(
+      rest.slice(0, 200),
+    )
+    if (prompt === '' || !tool.test(rest) || (isScript && !asks) || /^[a-z ]+, /.test(rest)) return one
+    return { ...one, text: rest, prompt, column: one.column + prompt.length }
+  })
+}
+
+const changes = /\b(?:create|add|set|then|prefers|avoids|primitive)\b|=/
+
+function lineOf(raw: string, at: number): Line {
+  const plain = stripVTControlCharacters(raw)
+    .replace(/[\u00a0\u2000-\u200b\u202f\ufeff]/g, ' ')
+    .replace(/[“”″]/g, '"')
+    .replace(/[‘’]/g, "'")
+    .trimEnd()
+  const [lead = '', blanks = ''] = /^(?:> ?){0,9}(\s*)/.exec(plain) ?? []
+  const [prompt = ''] = prompts.exec(`${plain.slice(lead.length)} `) ?? []
+  const from = lead.length + prompt.length
+  const indent = blanks.replaceAll('\t', '        ').length
+  return { text: plain.slice(from), indent, prompt, line: at + 1, column: from + 1 }
+}
+
+const mostPieces = 500
+const pair = /^"?[\w$#.:-]+"?=/
+const joints =
+  /^(?:op|op_params|op_meta|meta|params|operations|attributes|utilization|rule|and|or|then|with|set|setoptions|promotable|(?:storage|port)-mapping|--[a-z][\w-]*)(?:\s|$)/
+const dangling =
+  /(?:\s(?:then|with|set|setoptions|op|meta|params|Started|FAILED|pcs|--group)|\sthen (?:start|stop|promote|demote)|\swith (?:[Mm]aster|[Pp]romoted)|\(\w+:[^\s()]+\):|,)$/
+
+function goesOn(statement: Statement, before: Line, line: Line, seen: ReadonlySet<string>): boolean {
+  const { text } = line
+  if (text === '' || line.prompt !== '' || tool.test(text) || statement.pieces.length >= mostPieces) return false
+  if (before.text.endsWith('\\')) return true
+  const head = statement.text.slice(0, 200)
+  const isCommand = crmKeyword.test(head) || (tool.test(head) && !/\s(?:show|config|status|list|defaults)$/.test(head))
+  if (tool.test(head) && !isCommand) return false
+  if (/^(?!OCF_)[A-Z_\d]+=\S*$/.test(text) && line.indent === 0 && tool.test(head)) return false
+  if (pair.test(text) || /^(?:\(|\\$|#uname )/.test(text) || closes(before.text, text)) return true
+  if (statement.quotes % 2 === 1 && (isCommand || head.includes('=')) && line.indent === 0 && !crmKeyword.test(text))
+    return true
+  if (head.startsWith('Expression: date') && /^(?:[-+]?\d\d|to )/.test(text)) return true
+  if (/^(?:then|with|setoptions)\s/.test(text)) return true
+  if (isCommand && (joints.test(text) || /^(?:clone|master)(?:$| \S+=| meta)/.test(text))) return true
+  if (line.indent > 0 || crmKeyword.test(text) || isComment(line)) return false
+  const words = text.split(/\s+/)
+  // A mail program breaks a line only where the next word does not fit.
+  if (before.column + before.text.length + (words[0]?.length ?? 0) < 66) return false
+  if (dangling.test(before.text.slice(-200))) return !/^[A-Z][a-z]+:/.test(text)
+  const belongs = (word: string) =>
+    /=|^[-+]?(?:inf|INFINITY|\d+):?$|^[\\()[\]]$|^(?:ocf|lsb|systemd|stonith):/.test(word) ||
+    joints.test(word) ||
+    seen.has(word.replace(/(?:-clone|-master)?(?::.*)?$/, '')) ||
+    seen.has(word.split(':')[0] ?? '')
+  return isCommand && words.every(belongs)
+}
+
+/** Whether the second line ends a bracket that the first leaves open. */
+function closes(first: string, second: string): boolean {
+  const isOpen = (open: string, close: string) => first.lastIndexOf(open) > first.lastIndexOf(close)
+  return (isOpen('(', ')') && /^[^(]*\)/.test(second)) || (isOpen('[', ']') && /^[^[]*\]/.test(second))
+}

@@ -1,0 +1,79 @@
+import { addToBundle } from './crm.ts'
+import type { Draft } from './draft.ts'
+import type { Statement } from './lines.ts'
+import type { Nesting } from './nesting.ts'
+import { append, nvpair, operation, type Part, part, section } from './parts.ts'
+import { entry, type Words, wordsAt } from './words.ts'
+
+/** A line of a listing: what stands before its colon, and the words behind it. */
+export interface Labelled {
+  readonly at: Statement
+  readonly label: string
+  readonly words: Words
+}
+
+const sets = {
+  Attributes: 'instance_attributes',
+  'Meta Attrs': 'meta_attributes',
+  'Meta Attributes': 'meta_attributes',
+  Utilization: 'utilization',
+}
+const collectives = { Group: 'group', Clone: 'clone', Master: 'clone', Bundle: 'bundle' }
+
+export function beginsResource({ label, words }: Labelled): boolean {
+  return label === 'Resource'
+    ? words.sees(/^\((?:class|provider|type|template)=/, 1)
+    : entry(collectives, label) !== undefined
+}
+
+/** A line of `pcs resource config`. Returns the element that it is about; nothing if it is no such line. */
+export function listedResource(line: Labelled, nesting: Nesting, draft: Draft): Part | undefined {
+  const { at, label, words } = line
+  if (beginsResource(line)) return begin(line, nesting, draft)
+  const one = nesting.around(at)
+  if (!one) return undefined
+  draft.spend(at, one.children.length)
+  const kind = entry(sets, label)
+  if (kind) return append(one, listedSet(kind, line))
+  if (label === 'Description') one.attributes.description = words.all(/^/).join(' ')
+  else if (/^(?:Docker|Podman|Rkt|Network|(?:Port|Storage) Mapping)$/.test(label))
+    while (words.sees(/^[^=\s(]+=/))
+      addToBundle(one, part(label.toLowerCase().replace(' ', '-'), at, { ...words.attributes(), id: idBehind(words) }))
+  else if (label === 'Operations' || (label === '' && /^[a-z][\w-]*(?:: +\S+|:)? +[\w-]+=/.test(at.text)))
+    operations(one, words)
+  else return undefined
+  return one
+}
+
+function begin({ at, label, words }: Labelled, nesting: Nesting, draft: Draft): Part {
+  const id = words.need('a name')
+  const agent = wordsAt(at, words.all(/=/).join(' ').replace(/[()]/g, '')).attributes()
+  const one = draft.define(entry(collectives, label) ?? 'primitive', id, at, agent)
+  if (label === 'Master') draft.setMeta(one, at, { promotable: 'true' })
+  const parent = nesting.enter(one, at)
+  if (parent) draft.adopt(parent, one, at)
+  return one
+}
+
+/** Since pcs 0.11 the first line has the id and the score of a set, and the values follow. */
+export function listedSet(kind: string, { at, words }: Labelled): Part {
+  const id = words.take(/^[^=]+$/)
+  const own = id !== undefined && words.place.line === at.line ? words.attributes(/^score=/) : {}
+  return part(kind, at, { id, ...own }, words.pairs().map(nvpair))
+}
+
+/** `monitor interval=10s (ID)`, or since pcs 0.11 `monitor: ID interval=10s`. */
+function operations(one: Part, words: Words): void {
+  while (words.more) {
+    const at = words.place
+    const name = words.need('an operation', /^[\w-]+:?$/)
+    const before = name.endsWith(':') ? words.take(/^[^=]+$/) : undefined
+    const op = append(section(one, 'operations', at), operation(name.replace(':', ''), at, words.pairs()))
+    const id = before ?? idBehind(words)
+    if (id !== undefined) op.attributes.id = id
+  }
+}
+
+function idBehind(words: Words): string | undefined {
+  return words.take(/^\(.+\)$/)?.slice(1, -1)
+}

@@ -1,0 +1,50 @@
+import type { Draft } from './draft.ts'
+import type { Statement } from './lines.ts'
+import type { Part } from './parts.ts'
+
+interface Level {
+  readonly resource: Part
+  readonly indent: number
+  /** The indent of its first member. */
+  members?: number
+}
+
+/** Which resource a line of a listing is about. Indents tell it, and posts do not always keep them. */
+export class Nesting {
+  readonly #draft: Draft
+  #open: Level[] = []
+
+  constructor(draft: Draft) {
+    this.#draft = draft
+  }
+
+  close(): void {
+    this.#open = []
+  }
+
+  /** The innermost resource that is indented less; the last one where none is. */
+  around({ indent }: Statement): Part | undefined {
+    return (this.#open.findLast(level => level.indent < indent) ?? this.#open.at(-1))?.resource
+  }
+
+  /** Returns the resource that it is listed in. */
+  enter(resource: Part, at: Statement): Part | undefined {
+    this.#open.length = this.#open.findLastIndex(level => this.#holds(level, resource, at)) + 1
+    const level = this.#open.at(-1)
+    if (level) level.members ??= at.indent
+    if (level?.resource.name === 'group' && level.indent === at.indent)
+      this.#draft.assume(
+        at,
+        'the text has lost its indents: the resources that follow a group are assumed to be its members',
+      )
+    this.#open.push({ resource, indent: at.indent })
+    return level?.resource
+  }
+
+  #holds({ resource, indent, members }: Level, member: Part, at: Statement): boolean {
+    if (at.indent < (members ?? indent) || resource.name === 'primitive') return false
+    if (member.name !== 'primitive' && !(member.name === 'group' && resource.name === 'clone')) return false
+    if (resource.name === 'group') return at.indent > indent || member.attributes.class !== 'stonith'
+    return this.#draft.membersOf(resource).every(other => other === member)
+  }
+}

@@ -1,0 +1,101 @@
+import type { Place } from './lines.ts'
+import type { Pair, Words } from './words.ts'
+
+/** An element that later lines may change. */
+export interface Part {
+  name: string
+  attributes: Record<string, string>
+  children: Part[]
+  line: number
+  column: number
+}
+
+export type Attributes = Readonly<Record<string, string | undefined>>
+
+export function part(name: string, { line, column }: Place, given: Attributes = {}, children: Part[] = []): Part {
+  const attributes = Object.fromEntries(
+    Object.entries(given).filter((one): one is [string, string] => one[1] !== undefined),
+  )
+  return { name, attributes, children, line, column }
+}
+
+export function append(parent: Part, child: Part): Part {
+  parent.children.push(child)
+  return child
+}
+
+/** The first child of this name, which is made if there is none. */
+export function section(parent: Part, name: string, at: Place = parent): Part {
+  return parent.children.find(child => child.name === name) ?? append(parent, part(name, at))
+}
+
+export function nvpair({ name, value, ...at }: Pair): Part {
+  return part('nvpair', at, { name, value })
+}
+
+export function pairsAt({ line, column }: Place, values: Readonly<Record<string, string>>): Pair[] {
+  return Object.entries(values).map(([name, value]) => ({ name, value, line, column }))
+}
+
+/** The values in all sets of a kind, whatever their rules say. */
+export function valuesIn(holder: Part | undefined, kind: string): Map<string, string> {
+  const pairs = (holder?.children ?? []).flatMap(set => (set.name === kind ? set.children : []))
+  return new Map(
+    pairs.flatMap(({ attributes: { name, value } }) =>
+      name === undefined || value === undefined ? [] : [[name, value] as const],
+    ),
+  )
+}
+
+export function descendants(one: Part): Part[] {
+  return [one, ...one.children.flatMap(descendants)]
+}
+
+const ofOperations =
+  /^(?:id|interval|timeout|role|on-fail|enabled|start-delay|interval-origin|record-pending|description|requires)$/
+
+/** What the schema does not have as an attribute of an operation is a parameter of it. */
+export function operation(name: string, at: Place, pairs: readonly Pair[], interval = '0s'): Part {
+  const own = pairs.filter(one => ofOperations.test(one.name)).map(one => [one.name, one.value])
+  const others = pairs.filter(one => !ofOperations.test(one.name)).map(nvpair)
+  const children = others.length === 0 ? [] : [part('instance_attributes', at, {}, others)]
+  return part('op', at, { name, interval, ...Object.fromEntries(own) }, children)
+}
+
+/** Agents that only Pacemaker has; other short names are those of resource-agents. */
+const ofPacemaker = /^(?:ping|controld|remote|attribute|ifspeed|Health\w+)$/
+
+/** `ocf:heartbeat:IPaddr2`, `ocf::heartbeat:IPaddr2`, `systemd:nginx` or `IPaddr2`. */
+export function agentOf(text: string): Attributes {
+  const [first = '', ...rest] = text.split(/:+/)
+  if (rest.length === 0)
+    return { class: 'ocf', provider: ofPacemaker.test(first) ? 'pacemaker' : 'heartbeat', type: first }
+  if (first !== 'ocf') return { class: first, type: rest.join(':') }
+  return { class: first, provider: rest.length > 1 ? rest[0] : 'heartbeat', type: rest.at(-1) }
+}
+
+export function readAgent(words: Words): Attributes {
+  return agentOf(words.need('an agent', /^[\w/][^=\s]*$/))
+}
+
+const nameless = /^(?:operations|docker|podman|rkt|network|storage)$/
+
+/** Gives an id to each element in a section that needs one. */
+export function nameAll(sections: readonly Part[]): void {
+  const taken = new Set(sections.flatMap(descendants).map(one => one.attributes.id))
+  let count = 0
+  const name = (one: Part, above: string) => {
+    const { attributes: a } = one
+    if (a.id === undefined && a['id-ref'] === undefined && !nameless.test(one.name)) {
+      const wanted = `${above}-${a.name ?? one.name}`
+        .slice(0, 200)
+        .replace(/[^\w.-]/g, '.')
+        .replace(/^\d/, 'node-$&')
+      a.id = wanted
+      while (taken.has(a.id)) a.id = `${wanted}-${++count}`
+      taken.add(a.id)
+    }
+    for (const child of one.children) name(child, a.id ?? above)
+  }
+  for (const one of sections) for (const child of one.children) name(child, one.name)
+}

@@ -1,0 +1,129 @@
+import type { Draft } from './draft.ts'
+import { type Attributes, append, type Part, part } from './parts.ts'
+import { readRule } from './rules.ts'
+import { actions, capitalised, identifier, roles, scoreOf, scores, type Words, wordsAt } from './words.ts'
+
+/** `[ACTION] A then [ACTION] B [OPTIONS]`: commands and listings of pcs say it alike. */
+export function order(words: Words): Part {
+  if (words.sees('set')) return withSets('rsc_order', words)
+  const side = (name: string) => ({
+    [`${name}-action`]: (words.sees(/^(?!then$)[^=]+$/, 1) && words.take(actions)) || 'start',
+    [name]: words.need('a resource'),
+  })
+  const first = side('first')
+  words.need('"then"', 'then')
+  const sides = { ...first, ...side('then') }
+  const symmetrical = words.take('nonsymmetrical') && 'false'
+  return part('rsc_order', words.start, { ...sides, symmetrical, ...optionsOf(words) })
+}
+
+/** `[ROLE] A with [ROLE] B [SCORE] [OPTIONS]`; pcs 0.9 did without `with`. */
+export function colocation(words: Words): Part {
+  if (words.sees('set')) return withSets('rsc_colocation', words, { score: 'INFINITY' })
+  const first = party('rsc', words)
+  words.take('with')
+  const sides = { ...first, ...party('with-rsc', words) }
+  return part('rsc_colocation', words.start, {
+    ...sides,
+    score: scoreOf(words.take(scores) ?? 'inf'),
+    ...optionsOf(words),
+  })
+}
+
+export function ticket(words: Words, name?: string): Part {
+  if (words.sees('set')) return withSets('rsc_ticket', words)
+  return part('rsc_ticket', words.start, { ticket: name, ...party('rsc', words), ...optionsOf(words) })
+}
+
+function party(side: string, words: Words): Attributes {
+  const hasRole = words.sees(/^(?!with$)[^=]+$/, 1) && !words.sees(scores, 1)
+  return { [`${side}-role`]: hasRole ? capitalised(words.take(roles)) : undefined, [side]: words.need('a resource') }
+}
+
+/** They end the line. */
+function optionsOf(words: Words): Attributes {
+  const options = words.attributes()
+  words.end()
+  return { ...options, ...(options.kind && { kind: capitalised(options.kind) }) }
+}
+
+export function withSets(name: string, words: Words, usual: Attributes = {}): Part {
+  const sets: Part[] = []
+  for (let at = words.place; words.take('set'); at = words.place) {
+    const references = words.all(/^(?!set$|setoptions$)[^=]+$/).map(id => part('resource_ref', at, { id }))
+    sets.push(part('resource_set', at, words.attributes(), references))
+  }
+  words.take('setoptions')
+  return part(name, words.start, { ...usual, ...optionsOf(words) }, sets)
+}
+
+function subject(words: Words): Attributes {
+  const pattern = words.take(/^regexp%/)?.slice('regexp%'.length)
+  return pattern
+    ? { 'rsc-pattern': pattern }
+    : { rsc: words.take(/^resource%/)?.slice('resource%'.length) ?? words.need('a resource') }
+}
+
+function location(words: Words, draft: Draft): void {
+  const at = words.start
+  const whom = subject(words)
+  const verb = words.need('prefers, avoids or rule', /^(?:prefers|avoids|rule)$/)
+  if (verb === 'rule') {
+    const { 'constraint-id': id, 'resource-discovery': discovery, ...options } = words.attributes()
+    draft.constrain(part('rsc_location', at, { id, ...whom, 'resource-discovery': discovery }, [rule(words, options)]))
+    return
+  }
+  do {
+    const [node, given = 'inf'] = words.need('NODE or NODE=SCORE', /^[\w.-]+(?:=[-+]?(?:\d+|INFINITY))?$/i).split('=')
+    const score = verb === 'prefers' ? scoreOf(given) : `-${scoreOf(given)}`.replace('--', '')
+    draft.unconstrain(
+      at,
+      ({ attributes: a }) => a.node === node && a.rsc === whom.rsc && a['rsc-pattern'] === whom['rsc-pattern'],
+    )
+    draft.constrain(part('rsc_location', at, { ...whom, node, score }))
+  } while (words.more)
+}
+
+/** The rest of the line; pcs 0.12 takes it as one word. */
+export function rule(words: Words, options: Attributes): Part {
+  const at = words.place
+  const given = words.all(/^/)
+  const text = given.length === 1 ? given.join('') : given.map(word => (/\s/.test(word) ? `"${word}"` : word)).join(' ')
+  const inner = wordsAt(at, text.replace(/"[^"]*"|[()]/g, ' $& '))
+  const score = options['score-attribute'] === undefined ? 'INFINITY' : undefined
+  const read = readRule(inner, { score, ...options, role: capitalised(options.role) })
+  inner.end()
+  return read
+}
+
+function remove(words: Words, draft: Draft): void {
+  for (const id of words.all(identifier)) draft.constraints.delete(id)
+}
+
+/** By the words that follow `pcs constraint`. */
+export const constraintCommands: Readonly<Record<string, (words: Words, draft: Draft) => void>> = {
+  location,
+  'location add': (words, draft) => {
+    const head = { id: words.need('a name'), ...subject(words), node: words.need('a node'), score: words.take(scores) }
+    draft.constrain(part('rsc_location', words.start, { ...head, ...optionsOf(words) }))
+  },
+  'rule add': (words, draft) => {
+    const one = draft.constraints.get(words.need('a constraint')) ?? words.fail('a constraint of this text')
+    append(one, rule(words, words.attributes()))
+    one.attributes = part(one.name, one, { ...one.attributes, node: undefined, score: undefined }).attributes
+  },
+  order: (words, draft) => draft.constrain(order(words)),
+  colocation: (words, draft) => draft.constrain(colocation(words)),
+  'colocation add': (words, draft) => draft.constrain(colocation(words)),
+  ticket: (words, draft) => draft.constrain(ticket(words, words.take('add') && words.need('a ticket'))),
+  delete: remove,
+  'location delete': remove,
+  'order delete': (words, draft) => {
+    const ids = words.all(identifier)
+    draft.unconstrain(words.start, ({ attributes: a }) => ids.includes(a.first ?? '') || ids.includes(a.then ?? ''))
+  },
+  'colocation delete': (words, draft) => {
+    const [rsc, other] = [words.need('a resource'), words.need('a resource')]
+    draft.unconstrain(words.start, ({ attributes: a }) => a.rsc === rsc && a['with-rsc'] === other)
+  },
+}

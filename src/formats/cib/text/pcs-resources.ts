@@ -1,0 +1,174 @@
+import { addToBundle } from './crm.ts'
+import type { Draft } from './draft.ts'
+import type { Place } from './lines.ts'
+import { type Attributes, append, operation, type Part, part, readAgent, section } from './parts.ts'
+import { identifier, NotUnderstood, type Words } from './words.ts'
+
+/** `flags` are the `--options` of the line, wherever they stand. */
+export type Command = (words: Words, draft: Draft, flags: ReadonlyMap<string, string>) => void
+
+function named(words: Words, draft: Draft): Part {
+  return draft.resource(words.need('a resource'), words.start)
+}
+
+function allNamed(words: Words, draft: Draft): Part[] {
+  return words.all(identifier).map(id => draft.resource(id, words.start))
+}
+
+export function create(agent: (words: Words) => Attributes): Command {
+  return (words, draft, flags) => {
+    const at = words.start
+    const one = draft.define('primitive', words.need('a name'), at, agent(words))
+    words.take('params')
+    settings(one, words, draft)
+    const sort = words.take(/^(?:clone|promotable|master)$/) ?? ['clone', 'master'].find(flag => flags.has(flag))
+    const clone = sort === undefined ? undefined : cloned(one, sort, words, draft)
+    if (words.take('bundle')) draft.adopt(draft.resource(words.need('a bundle'), at, 'bundle'), one, at)
+    const group = words.take('group') ? words.need('a group') : flags.get('group')
+    if (group !== undefined) join(group, [one], at, draft, flags)
+    settings(one, words, draft)
+    if (flags.has('disabled')) draft.setMeta(clone ?? one, at, { 'target-role': 'Stopped' })
+    if (addMonitors(one, sort !== undefined && sort !== 'clone'))
+      draft.assume(at, 'pcs adds the operations that an agent advises: a monitor is assumed where a command names none')
+  }
+}
+
+/** Whether it had none. */
+export function addMonitors(one: Part, promotable: boolean): boolean {
+  const operations = section(one, 'operations')
+  if (operations.children.some(op => op.attributes.name === 'monitor')) return false
+  append(operations, part('op', one, { name: 'monitor', interval: '60s' }))
+  if (promotable) append(operations, part('op', one, { name: 'monitor', interval: '59s', role: 'Promoted' }))
+  return true
+}
+
+/** `[PARAMETERS] [op NAME OPTIONS …] [meta OPTIONS]`. An update replaces operations of the same name and role. */
+function settings(one: Part, words: Words, draft: Draft, updates = false): void {
+  draft.set(one, one.name === 'clone' ? 'meta_attributes' : 'instance_attributes', words.pairs())
+  while (words.sees(/^(?:op|meta)$/))
+    if (words.take(/./) === 'meta') draft.set(one, 'meta_attributes', words.pairs())
+    else
+      while (words.sees(/^(?!(?:op|meta|clone|promotable|master|bundle|group)$)[\w-]+$/))
+        addOperation(one, words, draft, updates)
+}
+
+function addOperation(one: Part, words: Words, draft: Draft, replaces: boolean): void {
+  const at = words.place
+  const name = words.need('an operation')
+  const op = operation(name, at, words.pairs(), name === 'monitor' ? '60s' : '0s')
+  const { children } = section(one, 'operations', at)
+  draft.spend(at, children.length)
+  const old = replaces
+    ? children.findIndex(({ attributes: a }) => a.name === name && a.role === op.attributes.role)
+    : -1
+  children[old < 0 ? children.length : old] = op
+}
+
+function cloned(one: Part, sort: string, words: Words, draft: Draft, given?: string): Part {
+  const id = given ?? words.take(/^(?!meta$|op$)[^=]+$/) ?? `${one.attributes.id}-${sort === 'master' ? sort : 'clone'}`
+  const clone = draft.define('clone', id, words.start)
+  draft.adopt(clone, one, words.start)
+  if (sort !== 'clone') draft.setMeta(clone, words.start, { promotable: 'true' })
+  do draft.set(clone, 'meta_attributes', words.pairs())
+  while (words.take('meta'))
+  return clone
+}
+
+function join(id: string, members: readonly Part[], at: Place, draft: Draft, flags: ReadonlyMap<string, string>): void {
+  const group = draft.resource(id, at, 'group')
+  draft.defined.add(group)
+  for (const one of members) draft.adopt(group, one, at)
+  const beside = flags.get('before') ?? flags.get('after')
+  if (beside === undefined) return
+  draft.spend(at, group.children.length)
+  const moved = group.children.splice(-members.length, members.length)
+  const index = group.children.findIndex(one => one.attributes.id === beside)
+  group.children.splice(index < 0 ? group.children.length : index + Number(flags.has('after')), 0, ...moved)
+}
+
+function dissolve(parent: Part, members: readonly Part[], at: Place, draft: Draft): void {
+  if (parent.name === 'primitive')
+    throw new NotUnderstood(at, `the text does not show what is in ${parent.attributes.id}`)
+  for (const one of members.length > 0 ? members : draft.membersOf(parent)) draft.release(one, at)
+  if (draft.membersOf(parent).length === 0) draft.remove(parent, at)
+}
+
+export function marks(values: Readonly<Record<string, string>>): Command {
+  return (words, draft) => {
+    for (const one of allNamed(words, draft)) draft.setMeta(one, words.start, values)
+  }
+}
+
+/** The constraints that crm_resource leaves behind. */
+function pins(bans: boolean): Command {
+  return (words, draft, flags) => {
+    const [rsc, node] = [words.need('a resource'), words.need('a node (the text does not tell where the resource ran)')]
+    words.end()
+    const ban = `cli-ban-${rsc}-on-${node}`
+    const role = flags.has('master') || flags.has('promoted') ? 'Promoted' : 'Started'
+    const [id, score] = bans ? [ban, '-INFINITY'] : [`cli-prefer-${rsc}`, 'INFINITY']
+    draft.constraints.delete(ban)
+    draft.constrain(part('rsc_location', words.start, { id, rsc, role, node, score }))
+  }
+}
+
+const ungroup: Command = (words, draft) => dissolve(named(words, draft), allNamed(words, draft), words.start, draft)
+
+/** By the words that follow `pcs resource`. */
+export const resourceCommands = {
+  create: create(readAgent),
+  update: (words, draft) => settings(named(words, draft), words, draft, true),
+  meta: (words, draft) => draft.set(named(words, draft), 'meta_attributes', words.pairs()),
+  utilization: (words, draft) => draft.set(named(words, draft), 'utilization', words.pairs()),
+  'op add': (words, draft) => addOperation(named(words, draft), words, draft, false),
+  'op delete': (words, draft) => {
+    const operations = section(named(words, draft), 'operations')
+    const which = Object.entries({ name: words.need('an operation'), ...words.attributes() })
+    operations.children = operations.children.filter(op => which.some(([name, value]) => op.attributes[name] !== value))
+  },
+  clone: (words, draft) => cloned(named(words, draft), 'clone', words, draft),
+  promotable: (words, draft) => cloned(named(words, draft), 'promotable', words, draft),
+  master: (words, draft) => {
+    const id = words.sees(/^(?!meta$)[^=]+$/, 1) ? words.need('a name') : undefined
+    cloned(named(words, draft), 'master', words, draft, id)
+  },
+  unclone: (words, draft) => {
+    const one = named(words, draft)
+    dissolve(draft.parents.get(one) ?? one, [], words.start, draft)
+  },
+  'group add': (words, draft, flags) => join(words.need('a group'), allNamed(words, draft), words.start, draft, flags),
+  'group delete': ungroup,
+  ungroup,
+  'bundle create': (words, draft) => {
+    const one = draft.define('bundle', words.need('a name'), words.start)
+    while (words.more) {
+      const keyword = words.need('a part of a bundle', /^(?:container|network|port-map|storage-map|meta)$/)
+      const name =
+        keyword === 'container'
+          ? (words.take(/^(?:docker|podman|rkt)$/) ?? 'docker')
+          : keyword.replace('-map', '-mapping')
+      if (name === 'meta') draft.set(one, 'meta_attributes', words.pairs())
+      else addToBundle(one, part(name, words.place, words.attributes()))
+    }
+  },
+  delete: (words, draft) => {
+    for (const one of allNamed(words, draft)) draft.remove(one, words.start)
+  },
+  disable: marks({ 'target-role': 'Stopped' }),
+  enable: marks({ 'target-role': '' }),
+  unmanage: marks({ 'is-managed': 'false' }),
+  manage: marks({ 'is-managed': '' }),
+  ban: pins(true),
+  'move-with-constraint': pins(false),
+  move: (words, draft, flags) => {
+    pins(false)(words, draft, flags)
+    draft.assume(words.start, 'a move is assumed to leave its constraint behind, as it does before pcs 0.11')
+  },
+  clear: (words, draft) => {
+    const [rsc, node] = [words.need('a resource'), words.take(identifier)]
+    draft.unconstrain(
+      words.start,
+      ({ attributes: a }) => a.rsc === rsc && /^cli-/.test(a.id ?? '') && (node ?? a.node) === a.node,
+    )
+  },
+} as const satisfies Readonly<Record<string, Command>>

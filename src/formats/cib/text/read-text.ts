@@ -1,0 +1,171 @@
+import type { Diagnostic } from '../../../core/diagnostic.ts'
+import type { Element } from '../xml.ts'
+import { complete } from './assume.ts'
+import { readCommand } from './commands.ts'
+import { readCrm, readCrmXml } from './crm.ts'
+import { Draft, top } from './draft.ts'
+import { statusSection } from './history.ts'
+import { crmKeyword, type Place, type Statement, statementsOf } from './lines.ts'
+import { Listing } from './listing.ts'
+import { nameAll, type Part, part, section, valuesIn } from './parts.ts'
+import { type Status, StatusReader } from './status.ts'
+import { NotUnderstood, type Word, Words, wordsOf } from './words.ts'
+
+const most = { characters: 4 * 2 ** 20, lines: 100_000, ofStatement: 50_000, remarks: 50 }
+
+/**
+ * Reads what pcs, crmsh and crm_mon print, and their commands, in any mixture. Elements have the places of the lines that they
+ * come from. Never throws; `root` is absent when there is an error.
+ */
+export function readText(
+  text: string,
+  file: string,
+): { readonly root: Element | undefined; readonly diagnostics: readonly Diagnostic[] } {
+  const lines = text.slice(0, most.characters).split(/(?<=\n|\r(?!\n))/, most.lines + 1)
+  const say = (
+    severity: Diagnostic['severity'],
+    code: string,
+    { line, column }: Place,
+    message: string,
+  ): Diagnostic => {
+    const begin = lines.slice(0, line - 1).reduce((sum, one) => sum + one.length, 0)
+    const start = begin + column - 1
+    return {
+      severity,
+      code,
+      message,
+      file,
+      span: { start, end: Math.max(start, begin + (lines[line - 1]?.trimEnd().length ?? 0)), line, column },
+    }
+  }
+  const refuse = (code: string, at: Place, message: string) => ({
+    root: undefined,
+    diagnostics: [say('error', code, at, message)],
+  })
+  if (text.length > most.characters || lines.length > most.lines)
+    return refuse(
+      'CB003',
+      top,
+      `this is no XML, and of other text at most ${most.characters / 2 ** 20} MiB in ${most.lines} lines are read`,
+    )
+  const { draft, status, unread } = readAll(statementsOf(text))
+  if (
+    draft.resources.size + draft.constraints.size + draft.nodes.size + status.nodes.size + status.failures.length ===
+    0
+  ) {
+    const cause = unread.find(one => one.message !== foreign)
+    return refuse(
+      'CB004',
+      cause?.at ?? top,
+      `this is no XML, and has no node, resource or constraint as pcs or crm write them${cause ? `: ${cause.message}` : ''}`,
+    )
+  }
+  try {
+    complete(draft, status)
+    const root = cibOf(draft, status)
+    const beyond = unread[most.remarks]
+    const diagnostics = [
+      ...unread.slice(0, most.remarks).map(({ at, message }) => say('warning', 'CB008', at, `not read: ${message}`)),
+      ...(beyond
+        ? [say('warning', 'CB008', beyond.at, `not read: ${unread.length - most.remarks} more lines from here on`)]
+        : []),
+      ...[...draft.assumptions].map(([what, at]) => say('warning', 'CB009', at, what)),
+    ]
+    return { root, diagnostics }
+  } catch (error) {
+    if (error instanceof NotUnderstood) return refuse('CB003', error.at, error.message)
+    throw error
+  }
+}
+
+const foreign = 'this is no line of pcs, crm or crm_mon that Muster knows'
+
+interface Readers {
+  readonly draft: Draft
+  readonly listing: Listing
+  readonly monitor: StatusReader
+}
+
+function readAll(statements: readonly Statement[]) {
+  const draft = new Draft()
+  const readers = { draft, listing: new Listing(draft), monitor: new StatusReader(draft) }
+  const unread: Pick<NotUnderstood, 'at' | 'message'>[] = []
+  for (const one of statements)
+    try {
+      if (one.text.length > most.ofStatement || !read(one, readers)) unread.push({ at: one, message: foreign })
+    } catch (error) {
+      if (!(error instanceof NotUnderstood)) throw error
+      unread.push({ at: error.at, message: error.message })
+    }
+  return { draft, status: readers.monitor.status, unread }
+}
+
+/** What pcs answers to a command, and what is typed between statements of crm. */
+const chatter =
+  /^(?:Adding \S+ \S+ \(kind: |Assumed agent name |CIB updated$|Warning: Defaults do not apply|(?:configure|commit|verify|show|end|up|quit|exit|bye|EOF)$)/
+
+function read(one: Statement, readers: Readers): boolean {
+  const { draft, listing, monitor } = readers
+  if (/^(?:sudo )?(?:\/usr\/s?bin\/)?(?:pcs|crm|crm_mon)(?:\s|$)/.test(one.text)) {
+    for (const words of commandsIn(one)) {
+      listing.expect('')
+      const prints = readCommand(words, words[0] ?? one, draft) ?? ''
+      listing.expect(prints)
+      if (/^(?:crm_mon|(?:pcs|crm) status$)/.test(prints)) monitor.anew(one)
+    }
+  } else if (/^xml\s+</.test(one.text)) readCrmXml(one.text.slice('xml'.length).trim(), one, draft)
+  // A resource may be called `group` or `master`.
+  else if (crmKeyword.test(one.text) && !/^\S+\s+(?:with |\(\w+:)/.test(one.text))
+    readCrm(new Words(wordsOf(one), one), draft)
+  else return chatter.test(one.text) || (!one.prompted && (monitor.read(one) || listing.read(one)))
+  return true
+}
+
+/** Those that `;` or `&&` join, up to a comment, a pipe or a redirection. */
+function commandsIn(one: Statement): readonly Word[][] {
+  const commands: Word[][] = [[]]
+  for (const word of wordsOf({ ...one, text: one.text.replace(/;\s*$/, '') })) {
+    const last = commands.at(-1) as Word[]
+    if (/^(?:#$|\||\d?>|<<)/.test(word.text)) break
+    if (word.text === ';' || word.text === '&&') commands.push([])
+    else if (last.length > 0) last.push(word)
+    else if (word.text !== 'sudo') last.push({ ...word, text: word.text.replace(/^\/usr\/s?bin\//, '') })
+  }
+  return commands.filter(words => words.length > 0)
+}
+
+function cibOf(draft: Draft, status: Status): Part {
+  const properties = section(draft.others, 'crm_config')
+  const [first] = properties.children
+  if (first && properties.children.every(one => one.attributes.id !== bootstrap)) first.attributes.id ??= bootstrap
+  const sections = [
+    properties,
+    part('nodes', top, {}, [...draft.nodes.values()]),
+    part(
+      'resources',
+      top,
+      {},
+      [...draft.resources.values()].filter(one => !draft.parents.has(one)),
+    ),
+    part('constraints', top, {}, [...draft.constraints.values()]),
+    ...draft.others.children.filter(one => one !== properties && one.children.length > 0),
+  ]
+  nameAll(sections)
+  const states = statusSection(draft, status)
+  const online = states.children.filter(one => one.attributes.crmd === 'online')
+  const coordinator = online.find(one => one.attributes.uname === status.coordinator) ?? online[0]
+  const attributes = {
+    ...{ 'validate-with': schemaOf(properties), admin_epoch: '0', epoch: '1', num_updates: '0' },
+    ...{ 'have-quorum': status.quorate === false ? '0' : '1', 'dc-uuid': coordinator?.attributes.id },
+  }
+  return part('cib', top, attributes, [part('configuration', top, {}, sections), states])
+}
+
+const bootstrap = 'cib-bootstrap-options'
+
+/** A text does not name its schema, but it may name the version of Pacemaker. */
+function schemaOf(properties: Part): string {
+  return valuesIn(properties, 'cluster_property_set').get('dc-version')?.startsWith('1.')
+    ? 'pacemaker-2.10'
+    : 'pacemaker-3.9'
+}

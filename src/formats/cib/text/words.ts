@@ -1,0 +1,133 @@
+import type { Place, Statement } from './lines.ts'
+
+/** Without its quotation marks. */
+export interface Word extends Place {
+  readonly text: string
+}
+
+export interface Pair extends Place {
+  readonly name: string
+  readonly value: string
+}
+
+/** Ends the reading of one statement; the others are read on. */
+export class NotUnderstood extends Error {
+  readonly at: Place
+  constructor(at: Place, message: string) {
+    super(message)
+    this.at = at
+  }
+}
+
+export const identifier = /^[\p{L}\p{N}_][\p{L}\p{N}_.-]{0,255}$/u
+export const roles = /^(?:master|slave|promoted|unpromoted|started|stopped)$/i
+export const actions = /^(?:start|stop|promote|demote)$/i
+export const scores = /^[-+]?(?:\d+|inf|infinity)$/i
+
+/** As a shell splits a line. */
+export function wordsOf({ text, pieces }: Pick<Statement, 'text' | 'pieces'>): Word[] {
+  let piece = 0
+  return [...text.matchAll(/(?:[^\s"'\\]+|\\\S|"(?:[^"\\]|\\.)*"|'[^']*'|["'])+/g)].map(({ 0: raw, index }) => {
+    while ((pieces[piece + 1]?.offset ?? Infinity) <= index) piece++
+    const { line, column, offset } = pieces[piece] as Statement['pieces'][number]
+    return { text: unquoted(raw), line, column: column + index - offset }
+  })
+}
+
+function unquoted(raw: string): string {
+  return raw.replace(
+    /\\(.)|"((?:[^"\\]|\\.)*)"|'([^']*)'/g,
+    (_, escaped?: string, double?: string, single?: string) =>
+      escaped ?? single ?? double?.replace(/\\(["\\])/g, '$1') ?? '',
+  )
+}
+
+/** The words of a part of a statement, all at one place. */
+export function wordsAt({ line, column }: Place, text: string): Words {
+  const words = wordsOf({ text, pieces: [{ line, column, offset: 0 }] })
+  return new Words(
+    words.map(word => ({ ...word, column })),
+    { line, column },
+  )
+}
+
+/** Words that are taken from left to right. */
+export class Words {
+  readonly start: Place
+  readonly #all: readonly Word[]
+  #next = 0
+
+  constructor(all: readonly Word[], start: Place) {
+    this.#all = all
+    this.start = start
+  }
+
+  get more(): boolean {
+    return this.#next < this.#all.length
+  }
+
+  get place(): Place {
+    return this.#all[this.#next] ?? this.#all.at(-1) ?? this.start
+  }
+
+  sees(pattern: RegExp | string, ahead = 0): boolean {
+    const text = this.#all[this.#next + ahead]?.text
+    return text !== undefined && (typeof pattern === 'string' ? text === pattern : pattern.test(text))
+  }
+
+  take(pattern: RegExp | string): string | undefined {
+    return this.sees(pattern) ? this.#all[this.#next++]?.text : undefined
+  }
+
+  need(what: string, pattern: RegExp | string = identifier): string {
+    return this.take(pattern) ?? this.fail(what)
+  }
+
+  all(pattern: RegExp): string[] {
+    const taken: string[] = []
+    for (let one = this.take(pattern); one !== undefined; one = this.take(pattern)) taken.push(one)
+    return taken
+  }
+
+  /** All `name=value` that follow. */
+  pairs(pattern = /^[^=\s(]+=/): Pair[] {
+    const pairs: Pair[] = []
+    while (this.sees(pattern)) {
+      const { text, line, column } = this.#all[this.#next++] as Word
+      const at = text.indexOf('=')
+      pairs.push({ name: text.slice(0, at), value: text.slice(at + 1), line, column })
+    }
+    return pairs
+  }
+
+  /** The same as attributes of an element. crmsh writes some of them with a dollar sign. */
+  attributes(pattern?: RegExp): Record<string, string> {
+    return Object.fromEntries(this.pairs(pattern).map(({ name, value }) => [name.replace(/^\$/, ''), value]))
+  }
+
+  end(): void {
+    if (this.more) this.fail('the end of the line')
+  }
+
+  fail(what: string): never {
+    const found = this.#all[this.#next]?.text.slice(0, 60)
+    throw new NotUnderstood(this.place, `expected ${what}${found === undefined ? '' : `, found "${found}"`}`)
+  }
+}
+
+/** As the schema spells roles and kinds. */
+export function capitalised(word: string | undefined): string | undefined {
+  return word && word.charAt(0).toUpperCase() + word.slice(1).toLowerCase()
+}
+
+export function scoreOf(word: string): string {
+  return word
+    .replace(/^\+/, '')
+    .replace(/^(-?)(?:inf|infinity|mandatory)$/i, '$1INFINITY')
+    .replace(/^advisory$/i, '0')
+}
+
+/** What a table has for a word of the text, which may be `constructor`. */
+export function entry<T>(table: Readonly<Record<string, T>>, word: string | undefined): T | undefined {
+  return word !== undefined && Object.hasOwn(table, word) ? table[word] : undefined
+}

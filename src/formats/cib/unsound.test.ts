@@ -1,0 +1,21 @@
+import { expect, test } from 'vitest'
+import { readCib } from './read-cib.ts'
+
+const doubling = Array.from(
+  { length: 25 },
+  (_, i) => `<rule id="r${i}">${`<rule id-ref="r${i + 1}"/>`.repeat(2)}</rule>`,
+)
+const set = `<resource_set>${'<resource_ref id="a"/>'.repeat(1_001)}</resource_set>`
+
+test.each([
+  ['no resource in it', 'resources', '<clone id="c"/>'],
+  ['a group cannot be in a group', 'resources', '<group id="g"><group id="h"><primitive id="a"/></group></group>'],
+  ['in a circle', 'constraints', '<rule id="r"><rule id-ref="r"/></rule>'],
+  ['references stand for more', 'constraints', doubling.join('')],
+  ['sets and tags stand for more', 'constraints', `<rsc_order>${set}${set}</rsc_order>`],
+])('refused with its place: %s', (why, section, inner) => {
+  expect(readCib(`<cib><configuration><${section}>\n${inner}</${section}></configuration></cib>`, 'x')).toMatchObject({
+    root: undefined,
+    diagnostics: [{ message: expect.stringContaining(why), span: { line: 2 } }],
+  })
+})

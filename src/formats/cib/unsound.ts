@@ -1,0 +1,97 @@
+import { childrenOf, type Element, within } from './xml.ts'
+
+/** Why nothing can be decided about a configuration. */
+export interface Unsound {
+  readonly at: Element
+  readonly code: 'CB003' | 'CB011'
+  readonly what: string
+}
+
+/** Far beyond any real cluster. */
+const most = { pairs: 1_000_000, referred: 2_000_000, depth: 64 }
+
+/** Resources that do not fit in each other, and a few lines that stand for endlessly much. */
+export function unsoundIn(configuration: Element): Unsound | undefined {
+  return (
+    misnested(within(configuration, 'resources')?.children ?? []) ??
+    endless(configuration) ??
+    tooManyPairs(configuration)
+  )
+}
+
+/** What each kind of resource may have as members. */
+export const mayHold: ReadonlyMap<string, readonly string[]> = new Map([
+  ['primitive', []],
+  ['group', ['primitive']],
+  ['clone', ['primitive', 'group']],
+  ['master', ['primitive', 'group']],
+  ['bundle', ['primitive']],
+])
+
+function misnested(resources: readonly Element[]): Unsound | undefined {
+  for (const one of resources) {
+    const members = one.children.filter(child => mayHold.has(child.name) && child.attributes.id !== undefined)
+    const stranger = members.find(member => mayHold.get(one.name)?.includes(member.name) === false)
+    if (stranger) return { at: stranger, code: 'CB011', what: `a ${stranger.name} cannot be in a ${one.name}` }
+    if (members.length === 0 && /^(?:group|clone|master)$/.test(one.name))
+      return { at: one, code: 'CB011', what: `this ${one.name} has no resource in it` }
+    const inner = misnested(members)
+    if (inner) return inner
+  }
+  return undefined
+}
+
+function visit(element: Element, look: (element: Element) => void): void {
+  look(element)
+  for (const child of element.children) visit(child, look)
+}
+
+function endless(configuration: Element): Unsound | undefined {
+  const references: Element[] = []
+  visit(configuration, one => one.attributes['id-ref'] !== undefined && references.push(one))
+  if (references.length === 0) return undefined
+  const byId = new Map<string | undefined, Element>()
+  visit(
+    configuration,
+    one => one.attributes.id === undefined || byId.has(one.attributes.id) || byId.set(one.attributes.id, one),
+  )
+  let left = most.referred
+  const ends = (one: Element, depth: number): boolean => {
+    const target = byId.get(one.attributes['id-ref'])
+    return left-- > 0 && depth < most.depth && (target ? [target] : one.children).every(inner => ends(inner, depth + 1))
+  }
+  const at = references.find(one => !ends(one, 0))
+  const what =
+    left > 0
+      ? `this id-ref leads in a circle, or more than ${most.depth} elements deep`
+      : `with this one, references stand for more than ${most.referred} elements`
+  return at && { at, code: 'CB003', what }
+}
+
+/** A constraint between sets, tags or templates is one between each two of their members. */
+function tooManyPairs(configuration: Element): Unsound | undefined {
+  const sizes = new Map<string | undefined, number>()
+  const sizeOf = (id: string | undefined) => sizes.get(id) ?? 1
+  const total = ({ children }: Element) => children.reduce((sum, one) => sum + sizeOf(one.attributes.id), 0)
+  for (const section of childrenOf(configuration, 'resources'))
+    visit(section, ({ attributes: { template } }) => template && sizes.set(template, (sizes.get(template) ?? 0) + 1))
+  let pairs = 0
+  for (const at of [
+    ...childrenOf(within(configuration, 'tags'), 'tag'),
+    ...(within(configuration, 'constraints')?.children ?? []),
+  ]) {
+    const { attributes: a } = at
+    if (at.name === 'tag') sizes.set(a.id ?? '', total(at))
+    pairs += at.name === 'tag' ? sizeOf(a.id) : sizeOf(a.rsc ?? a.first) * sizeOf(a['with-rsc'] ?? a.then)
+    const eachWithEach = a.kind === 'Serialize' || (at.name === 'rsc_colocation' && a.score?.startsWith('-'))
+    let before = 0
+    for (const set of childrenOf(at, 'resource_set')) {
+      const size = total(set)
+      pairs += size * (1 + before + (eachWithEach ? size / 2 : 0))
+      before = size
+    }
+    if (pairs > most.pairs)
+      return { at, code: 'CB003', what: `with this one, sets and tags stand for more than ${most.pairs} constraints` }
+  }
+  return undefined
+}
