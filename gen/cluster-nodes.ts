@@ -33,17 +33,17 @@ const Announced$ = maker<Announced>('kind', 'word', 'from')
  */
 export const controllers: string = 'muster-resources'
 
-/** A word as the body of a message, and back; nothing, where the bytes are none. (spec/cluster-nodes.mu:16) */
+/** A word as the body of a message, and back; nothing, where the bytes are none. (spec/cluster-nodes.mu:18) */
 export function written(word: CibWord): string {
   return external('cluster-nodes.written', word)
 }
 
-/** spec/cluster-nodes.mu:17 */
+/** spec/cluster-nodes.mu:19 */
 export function read(body2: string): List<CibWord> {
   return external('cluster-nodes.read', body2)
 }
 
-/** spec/cluster-nodes.mu:18 */
+/** spec/cluster-nodes.mu:20 */
 export function sizeOf(body2: string): number {
   return external('cluster-nodes.sizeOf', body2)
 }
@@ -86,7 +86,7 @@ function react(name: string): Reaction<ControllerWordsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster-nodes.mu:25 */
+/** spec/cluster-nodes.mu:27 */
 function onAnnounce(x: ControllerWordsWork, { word }: Announce): void {
   const body2 = written(word)
   x.emit(Multicast$({
@@ -95,7 +95,7 @@ function onAnnounce(x: ControllerWordsWork, { word }: Announce): void {
   }))
 }
 
-/** spec/cluster-nodes.mu:29 */
+/** spec/cluster-nodes.mu:31 */
 function onDeliver(x: ControllerWordsWork, { payload, from: peer }: Deliver): void {
   matched: {
     if (payload.kind === 'GroupMcast') {
@@ -121,7 +121,7 @@ const settings: Settings<ControllerWordsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'where', file, line: 31, column: 43, text: 'group == controllers' },
+  /* 0 */ { kind: 'where', file, line: 33, column: 43, text: 'group == controllers' },
 ]
 
 const rules: Rules<ControllerWordsConfig, ControllerWordsState> = {
@@ -133,13 +133,13 @@ const rules: Rules<ControllerWordsConfig, ControllerWordsState> = {
 
 /**
  * What controllers say to each other rides on the ring as what process groups say does.
- * (spec/cluster-nodes.mu:24)
+ * (spec/cluster-nodes.mu:26)
  */
 export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsState> = {
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster-nodes',
-  hash: '203c3ecfa6175085b3aa934902c8776476ec6f9558a2ad29e17aec736cd7756b',
+  hash: '66e0e3f37173d5ca63e4590d8e292e32155ed0aa7959e334b072bcb003af66a8',
   config: settings.fields,
   phases: [],
   state: rules.state,

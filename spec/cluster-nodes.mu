@@ -10,6 +10,8 @@ use views: Views
 use view-filter: ViewFilter
 use satellite: Parent
 use satellite-nodes: ParentWords
+use cluster/fencer: Fencer
+use nodelist: Nodelist
 use cluster: Controller, CibWord, Announce, Announced
 
 /// A word as the body of a message, and back; nothing, where the bytes are none.
@@ -35,7 +37,17 @@ machine ControllerWords {
   }
 }
 
-stack CorosyncController = Evs, Totempg, Sync, Cpg, Votequorum, Views, ViewFilter, ControllerWords, Controller
+stack CorosyncController = Evs,
+  Totempg,
+  Sync,
+  Cpg,
+  Votequorum,
+  Views,
+  ViewFilter,
+  ControllerWords,
+  Nodelist,
+  Fencer,
+  Controller
 stack CorosyncWhole = Evs,
   Totempg,
   Sync,
@@ -46,4 +58,6 @@ stack CorosyncWhole = Evs,
   ParentWords,
   Parent,
   ControllerWords,
+  Nodelist,
+  Fencer,
   Controller

@@ -11,13 +11,17 @@
 use types: Ring, SyncDone, Regular
 use votequorum: QuorumChanged
 use policy/cib: Cib
-use policy/values: Block, Value, merged, nobody, time, truth
+use policy/values: Value, merged, nobody, time, truth
 use cluster/outcomes: Job,
   Ending,
   Own,
   untouched,
   ownOf,
+  isNews,
   isProbe,
+  sameResource,
+  marked,
+  unfenced,
   failed,
   begun,
   ended,
@@ -30,7 +34,11 @@ use cluster/outcomes: Job,
   updated,
   absent,
   down
-use cluster/steps: Step, stepsOf
+use cluster/fencer: Request, FencingWanted, FencingOver
+use cluster/recovery: Notice, givenUp, noticesOn
+use cluster/roster: Seating, reseated, rosterOf
+use cluster/steps: Step, canonicalSteps, carriedOver, decided
+use nodelist: Snapshot, ShareNodelist, NodelistShared, RosterIs, Amend
 
 /// How far a CIB is: the last ring on which it changed with quorum, and how many changes there were on it.
 type Place = { ring: Ring, index: int }
@@ -63,6 +71,8 @@ type CibWord =
   | HasQuorum(now: bool)
   | Ran(job: Job, ending: Ending)
   | Fenced(node: Node, done: bool)
+  | Unfenced(node: Node, done: bool)
+  | Lists(snapshot: Snapshot)
   | Asked(id: int, order: Order)
   // the time, in seconds; nodes that are not there by now are not waited for
   | Ticks(now: int)
@@ -71,12 +81,12 @@ type CibWord =
 signal Announce(word: CibWord)
 signal Announced(word: CibWord, from: Node)
 
-/// To the executor: run this, and end a recurring operation of the same resource if it is in the way of a stop. And back.
-signal Run(job: Job)
+/// To the executor: run this, and end a recurring operation of the same resource if it is in the way of a stop or a demotion. And
+/// back. The task `settle` is a stop of what is stopped already; no other node hears of it.
+signal Run(job: Job, notice: Notice?)
 signal Ended(job: Job, ending: Ending)
-/// To the fencer: fence this node by this device. And back.
-signal Shoot(device: text, node: Node, name: text, action: text, timeout: int)
-signal Shot(device: text, node: Node, done: bool)
+/// From the executor, before a stop has ended: its agent asks for settling stops.
+signal Settles(job: Job)
 
 /// From whoever operates the cluster, with a number of his; and back, when all members have heard of it. Without quorum it is not
 /// done, since nobody would know of it later.
@@ -97,13 +107,9 @@ fn earlier(
   else one.index < other.index
 
 const yes: Value = Value(text: "true", truth: Some(true), score: None, ms: None, number: None, thousandths: None)
-fn attribute(name: text): Block = Block(rule: Known(true), values: { name: yes })
 
 /// What became of an operation while a ring was formed. What it means is for the CIB to say that all will have.
 type Late = { from: Node, job: Job, ending: Ending }
-
-/// What is left to be tried to fence a node.
-type Try = { devices: list<Device>, action: text }
 
 machine Controller {
   config {
@@ -133,11 +139,17 @@ machine Controller {
     late: list<Late> = []
     /// Nodes that were fenced while a ring was formed.
     fenced: set<Node> = {}
-    /// Devices that are still to be tried, by the node that is to be fenced.
-    tries: map<Node, Try> = {}
+    /// What the stops of this node are told, until they end.
+    notices: map<Job, Notice> = {}
+    /// Stops that announced a start here, to agents that want to hear if it is given up.
+    promised: set<Job> = {}
+    /// It has stopped all it had, and leaves once its agents have ended.
+    released: bool = false
   }
   state in Acting {
     steps: map<int, Step> = {}
+    /// How long the fencing of a node waits, in seconds, by its place in the CIB: `priority-fencing-delay`.
+    delays: map<int, int> = {}
     /// Something happened that the steps do not know of.
     stale: bool = true
     /// Nothing new is begun for now.
@@ -158,7 +170,6 @@ machine Controller {
     reports := {}
     late := []
     fenced := {}
-    tries := {}
     cancel enough
   }
   /// Behind the synchronisation of services, so that all know of their quorum.
@@ -178,6 +189,7 @@ machine Controller {
       Brings(theirs, report) => {
         when theirs == ring else "of an earlier ring"
         reports[from] := report
+        if from == self and report.quorate != quorate { emit Announce(word: HasQuorum(quorate)) }
         when members subset keys(reports) else "not all have said what they bring"
         if self == furthest() {
           emit Announce(word: Hands(ring, replica: replica with { cluster: common() }))
@@ -198,6 +210,8 @@ machine Controller {
       Fenced(node, done) => {
         if done { fenced := fenced + { node } }
       }
+      Unfenced(_, _) => ignore "it is unfenced anew"
+      Lists(snapshot) => emit NodelistShared(snapshot, from: from)
       Asked(_, _) => ignore "whoever asked asks again"
       Ticks(_) => ignore "another one comes"
       Enough => ignore "it is counted anew"
@@ -252,6 +266,8 @@ machine Controller {
     match word {
       Ran(job, ending) => ranAt(from, job, ending)
       Fenced(node, done) => fencedAt(node, done)
+      Unfenced(node, done) => unfencedAt(node, done)
+      Lists(snapshot) => emit NodelistShared(snapshot, from: from)
       Asked(id, order) => {
         let allowed = quorum() or order == Retire or order is CleanUp(_)
         if allowed {
@@ -292,7 +308,10 @@ machine Controller {
 
   routine ranAt(from: Node, job: Job, ending: Ending) {
     match get(replica.cluster.hosts, from) {
-      None => ignore "it has no part in this"
+      // It may be added to the CIB later.
+      None => if from in keys(reports) {
+        reports[from].own := ended(reports[from].own, job, ending, startIsFatal(replica.cluster))
+      }
       Some(h) => {
         learn(h, ended(known(h), job, ending, startIsFatal(replica.cluster)))
         replica.cluster.cib.now := max(replica.cluster.cib.now, ending.at)
@@ -317,12 +336,28 @@ machine Controller {
           steps := { id: s for id, s in steps where not s.begun or hostOf(s) != Some(h) }
         } else {
           steps := { id: s for id, s in steps where not s.begun or not fences(s, h) }
-          stale := true
-          waits := true
-          arm enough for config.pause
+          pause()
         }
       }
     }
+  }
+
+  routine unfencedAt(node: Node, done: bool) {
+    when node in keys(replica.cluster.hosts) else "it has no part in this"
+    let h = replica.cluster.hosts[node]
+    steps := { id: s for id, s in steps where not s.begun or s.deed != Fences(host: h, action: "on") }
+    if done {
+      learn(h, unfenced(known(h)))
+      if node == self { own := unfenced(own) }
+    } else {
+      pause()
+    }
+  }
+
+  routine pause() {
+    stale := true
+    waits := true
+    arm enough for config.pause
   }
 
   fn hostOf(step: Step): int? = match step.deed {
@@ -331,7 +366,7 @@ machine Controller {
     _ => None
   }
   fn fences(step: Step, host: int): bool = match step.deed {
-    Fences(h, _) => h == host
+    Fences(h, action) => h == host and action != "on"
     _ => false
   }
 
@@ -358,7 +393,11 @@ machine Controller {
         replica.cluster.cib.tickets := if granted then others + { ticket: standby } else others
       }
       SetStandby(node, on) => mark(node, "standby", on)
-      Retire => mark(from, "shutdown", true)
+      Retire => if from == self and place() == None {
+        emit Released
+      } else {
+        mark(from, "shutdown", true)
+      }
       CleanUp(resource) => {
         own := forgotten(own, resource)
         for n in members { forget(n, resource) }
@@ -378,9 +417,9 @@ machine Controller {
     match get(replica.cluster.hosts, node) {
       None => ignore "it has no part in this"
       Some(h) => {
-        let others = [b for b in replica.cluster.cib.nodes[h].transient where name not in keys(b.values)]
-        replica.cluster.cib.nodes[h].transient := if on then append(others, attribute(name)) else others
-        if node == self { own := own with { transient: replica.cluster.cib.nodes[h].transient } }
+        let now = marked(known(h), name, if on then Some(yes) else None)
+        replica.cluster.cib.nodes[h].transient := now.transient
+        if node == self { own := own with { transient: now.transient } }
       }
     }
   }
@@ -401,30 +440,68 @@ machine Controller {
             peer: known.peer
           }
         }
-        None => ignore "nobody has seen it yet"
+        None => ignore "it is new"
       }
     }
     cluster.cib.quorate := before.cib.quorate
     cluster.cib.now := before.cib.now
     cluster.cib.tickets := before.cib.tickets
+    adopt(cluster)
+  }
+
+  /// A CIB that may have other nodes, or have them in other places.
+  routine adopt(given: Cluster) {
+    let before = replica.cluster.hosts
+    var cluster = given
+    for n, h in given.hosts - keys(before) {
+      if n in members { cluster.cib.nodes[h] := present(cluster.cib.nodes[h], reports[n].own) }
+    }
     cluster.cib.coordinator := get(cluster.hosts, min(members))
+    steps := carriedOver(steps, { h: given.hosts[n] for n, h in before & keys(given.hosts) })
+    stale := true
     replica.cluster := cluster
   }
 
+  on ShareNodelist(snapshot) { emit Announce(word: Lists(snapshot)) }
+
+  on Amend(added, removed) in Acting {
+    let before = replica.cluster
+    let now = reseated(Seating(nodes: before.cib.nodes, hosts: before.hosts), added, removed)
+    adopt(before with { hosts: now.hosts, cib: before.cib with { nodes: now.nodes } })
+    go()
+  }
+  ignore Amend in Waiting because "it answers a roster, which only a ring with a CIB has"
+
   // ---------------------------------------------------------------- the transition
 
-  /// A graph that something came in between of is given up; a new one is made when nothing is under way any more.
   routine go() {
+    proceed()
+    emit RosterIs(roster: rosterOf(replica.cluster.cib, replica.cluster.hosts, members))
+  }
+
+  /// A graph that something came in between of is given up; a new one is made when nothing is under way any more.
+  routine proceed() {
     when not waits else "nodes may still come"
-    if stale and not underWay() {
-      steps := stepsOf(replica.cluster.cib)
-      stale := false
-    }
+    if stale and not underWay() { plan() }
     when not stale else "something is under way"
     var ready = readyNow()
     while ready != [] limit 10_000 {
       for id in ready { fire(id) }
       ready := readyNow()
+    }
+  }
+
+  routine plan() {
+    let transition = decided(replica.cluster.cib)
+    steps := canonicalSteps(transition)
+    delays := { a.host ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }
+    stale := false
+    match place() {
+      None => ignore "it has no part in this"
+      Some(h) => {
+        notices := notices & toSet(running + queue) + noticesOn(transition, h)
+        for job, notice in givenUp(transition, h, promised) { settle(job, notice) }
+      }
     }
   }
 
@@ -462,8 +539,8 @@ machine Controller {
       Fences(h, action) => {
         steps[id].begun := true
         for n, at in replica.cluster.hosts {
-          if at == h and self == fencerOf(n) {
-            shoot(n, devicesFor(replica.cluster.cib.nodes[h].name), action)
+          if at == h and self == fencerOf(n, action) {
+            emit FencingWanted(node: n, request: requestFor(h, action))
           }
         }
       }
@@ -471,7 +548,10 @@ machine Controller {
         steps := steps - { id }
         let node = replica.cluster.cib.nodes[h]
         replica.cluster.cib.nodes[h] := down(node) with { transient: node.transient }
-        if Some(h) == place() { emit Released }
+        if Some(h) == place() {
+          released := true
+          release()
+        }
       }
     }
   }
@@ -496,87 +576,94 @@ machine Controller {
 
   /// Never two operations of one resource at once.
   routine run(job: Job) {
-    if exists j in running: same(j, job) and not gives(j, job) {
+    if exists j in running: sameResource(j, job) and not gives(j, job) {
       queue := append(queue, job)
     } else {
       running := append(running, job)
-      emit Run(job)
+      emit Run(job, notice: get(notices, job))
     }
   }
   /// A monitor that hangs would put off the very stop that it calls for.
-  fn gives(way: Job, next: Job): bool = way.interval > 0 and next.task == "stop"
-  fn same(one: Job, other: Job): bool = one.name == other.name and one.number == other.number
+  fn gives(way: Job, next: Job): bool = way.interval > 0 and next.task in { "stop", "demote" }
 
   on again(job) { run(job) }
 
   on Ended(job, ending) {
     when job in toSet(running) else "nobody asked for it"
     running := [j for j in running where j != job]
-    match first([j for j in queue where same(j, job)]) {
-      Some(next) where no j in running: same(j, job) => {
+    concluded(job, ending)
+    match first([j for j in queue where sameResource(j, job)]) {
+      Some(next) where no j in running: sameResource(j, job) => {
         queue := [j for j in queue where j != next]
         run(next)
       }
       _ => ignore "nothing waits for it, or a stop ended it"
     }
+    release()
+    when job.task != "settle" else "even its failure changes nothing"
     when job.interval == 0 or job in recurring else "it was cancelled meanwhile"
     if job.interval > 0 { arm again(job) for job.interval * 1ms }
     // Only what a recurring operation has to say anew is of interest.
-    when job.interval == 0 or failed(job, ending) or pending(job) else "it is as it was"
+    when job.interval == 0 or isNews(own, job, ending) else "it is as it was"
     own := ended(own, job, ending, startIsFatal(replica.cluster))
     emit Announce(word: Ran(job, ending: ending))
   }
 
-  /// Nobody has heard of its first run yet.
-  fn pending(
-    job: Job
-  ): bool =
-    exists h in own.histories:
-      h.name == job.name
-        and h.number == job.number
-        and exists o in h.outcomes: o.interval == job.interval and o.task == job.task and o.status == -1
+  routine release() {
+    when released and no j in running: j.task == "settle" else "it stays"
+    released := false
+    emit Released
+  }
+
+  // ---------------------------------------------------------------- settling stops
+
+  fn promises(job: Job): bool = job in keys(notices) and notices[job].planned == Local
+
+  on Settles(job) {
+    when promises(job) else "it was promised nothing"
+    promised := { j for j in promised where not sameResource(j, job) } + { job }
+  }
+
+  /// A promise is over when the resource has started, or a stop has taken it back.
+  routine concluded(job: Job, ending: Ending) {
+    if job.task == "start" and not failed(job, ending) or job.task == "stop" and not promises(job) {
+      promised := { j for j in promised where not sameResource(j, job) }
+    }
+    notices := notices - { job }
+  }
+
+  routine settle(stop: Job, notice: Notice) {
+    let job = stop with { task: "settle" }
+    promised := promised - { stop }
+    notices[job] := notice
+    run(job)
+  }
 
   // ---------------------------------------------------------------- fencing
 
-  /// The first member. Nobody fences himself where another one can: he could not tell of it, and would be fenced again.
-  fn fencerOf(node: Node): Node {
+  /// The first member. Nobody fences himself where another one can: he could not tell of it, and would be fenced again. But a node
+  /// unfences itself, as reservations of disks require.
+  fn fencerOf(node: Node, action: text): Node {
     let others = members - { node }
-    return min(if others == {} then members else others)
+    return if action == "on" and node in members then node else min(if others == {} then members else others)
   }
 
-  fn devicesFor(name: text): list<Device> = [
-    d
-    for d in replica.cluster.devices
-    where match d.nodes {
-      Some(nodes) => name in nodes
-      None => true
-    }
-  ]
-
-  /// One device after the other, until one has done it.
-  routine shoot(node: Node, devices: list<Device>, action: text) {
-    tries[node] := Try(devices: devices, action: action)
-    match first(devices) {
-      None => emit Announce(word: Fenced(node, done: false))
-      Some(device) => emit Shoot(
-        device: device.name,
-        node: node,
-        name: replica.cluster.cib.nodes[replica.cluster.hosts[node]].name,
-        action: action,
-        timeout: time(merged(replica.cluster.cib.settings, nobody), "stonith-timeout", 60_000)
-      )
-    }
+  fn requestFor(host: int, action: text): Request {
+    let name = replica.cluster.cib.nodes[host].name
+    return Request(
+      name: name,
+      action: action,
+      timeout: time(merged(replica.cluster.cib.settings, nobody), "stonith-timeout", 60_000),
+      delay: if action == "on" then 0 else 1_000 * (get(delays, host) ?? 0),
+      devices: [d.name for d in replica.cluster.devices where name in d.nodes ?? { name }]
+    )
   }
 
-  on Shot(device, node, done) {
-    if done {
-      tries := tries - { node }
-      emit Announce(word: Fenced(node, done: true))
-    } else {
-      match get(tries, node) {
-        Some(t) where exists d in t.devices: d.name == device => shoot(node, drop(t.devices, 1), t.action)
-        _ => ignore "from before this ring"
-      }
-    }
+  on FencingOver(
+    node,
+    action,
+    done
+  ) {
+    emit Announce(word: if action == "on" then Unfenced(node, done: done) else Fenced(node, done: done))
   }
 }

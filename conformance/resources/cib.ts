@@ -34,7 +34,7 @@ export function cibOf(options: Readonly<Record<string, string>>, resources: read
 `
 }
 
-function primitive({ id, agent, parameters = {}, on, meta = {}, monitor, start }: Resource): string {
+export function primitive({ id, agent, parameters = {}, on, meta = {}, monitor, start }: Resource): string {
   const [standard, ...rest] = agent.split(':')
   const [type, provider] = rest.reverse()
   return `<primitive id="${id}" class="${standard}" ${provider ? `provider="${provider}"` : ''} type="${type}">

@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { readCorosyncConf } from '../../src/formats/corosync-conf.ts'
+import { type CorosyncConf, readCorosyncConf } from '../../src/formats/corosync-conf.ts'
 import { printCorosyncConf } from '../../src/formats/print-conf.ts'
 import { onLoopback } from '../../src/runtime/cluster.ts'
 import { type NodeProcess, nodeProcess } from '../../src/runtime/processes.ts'
@@ -13,12 +13,16 @@ import type { Judgement } from '../traces/judgement.ts'
 import { lawsOf } from '../traces/laws.ts'
 
 export const names = ['alpha', 'beta', 'gamma'] as const
-export type Name = (typeof names)[number]
+/** The last one is not listed at first, and not started. */
+const all = [...names, 'delta'] as const
+export type Name = (typeof all)[number]
 
 /** Three nodes, each a process, which run the resources of a CIB, and start again when they are fenced. */
 export interface Nodes {
   readonly node: (name: string) => NodeProcess
   readonly ask: (request: { readonly do: string } & Record<string, Json>) => Promise<Json>
+  /** Writes a nodelist of these, and has the three first nodes reload it. */
+  readonly relist: (listed: readonly Name[]) => Promise<void>
   /** Waits until this holds of what a node says that is up. */
   readonly until: (holds: (now: Now) => boolean) => Promise<boolean>
   /** Whether a node has logged it. */
@@ -37,23 +41,33 @@ export interface Now extends ResourcesStatus {
 
 export interface NodesOptions {
   readonly folder: string
-  /** Three nodes have the addresses 127.95.NET.1 to 3. */
+  /** Nodes have the addresses 127.95.NET.1 to 4. */
   readonly net: number
   readonly cib: string
+  readonly dynamic?: true
   /** A machine that starts anew has lost what was in its memory. */
   readonly lost?: (node: Name) => void
 }
 
 const patience = 20_000
 
-export async function startNodes({ folder, net, cib, lost }: NodesOptions): Promise<Nodes> {
+export async function startNodes({ folder, net, cib, dynamic, lost }: NodesOptions): Promise<Nodes> {
   mkdirSync(folder, { recursive: true })
   const [config, file] = [path.join(folder, 'corosync.conf'), path.join(folder, 'cib.xml')]
-  writeFileSync(config, await corosyncConf(net))
+  const conf = { ...(await corosyncConf(net)), ...(dynamic && { dynamic }) }
+  let configVersion = 0
+  const list = (listed: readonly Name[]) => {
+    const nodes = conf.nodes.filter(one => listed.includes(one.name as Name))
+    writeFileSync(
+      config,
+      printCorosyncConf({ ...conf, nodes, totem: { ...conf.totem, configVersion: ++configVersion } }),
+    )
+  }
+  list(names)
   writeFileSync(file, cib)
   const log: string[] = []
   const trace = (id: number) => path.join(folder, `node-${id}.jsonl`)
-  const nodes = names.map((name, i) =>
+  const nodes = all.map((name, i) =>
     nodeProcess({
       ...{ id: i + 1, config, folder: path.join(folder, `node-${i + 1}`), trace: trace(i + 1), seed: i + 1 },
       cli: path.join(packageRoot(), 'dist', 'src', 'cli', 'main.js'),
@@ -75,11 +89,16 @@ export async function startNodes({ folder, net, cib, lost }: NodesOptions): Prom
       is: node => status.nodes.find(one => one.name === node)?.is,
     }
   }
-  await Promise.all(nodes.map(one => one.start()))
+  const first = nodes.slice(0, names.length)
+  await Promise.all(first.map(one => one.start()))
   return {
     log,
-    node: name => nodes[names.indexOf(name as Name)] as NodeProcess,
+    node: name => nodes[all.indexOf(name as Name)] as NodeProcess,
     ask: request => up().ask(request),
+    relist: async listed => {
+      list(listed)
+      for (const one of first) await one.ask({ do: 'reload' })
+    },
     until: async holds => {
       for (const end = performance.now() + patience; performance.now() < end; await sleep(50)) {
         // Whoever is asked may just be fenced.
@@ -94,17 +113,17 @@ export async function startNodes({ folder, net, cib, lost }: NodesOptions): Prom
     judge: async () => {
       const { program } = await loadSpecs()
       if (!program) throw new Error('the specs have errors')
-      return conform([1, 2, 3].map(trace).filter(existsSync), await lawsOf(program))
+      return conform([1, 2, 3, 4].map(trace).filter(existsSync), await lawsOf(program))
     },
   }
 }
 
-async function corosyncConf(net: number): Promise<string> {
+async function corosyncConf(net: number): Promise<CorosyncConf> {
   const node = (name: string, i: number) =>
     `node {\nnodeid: ${i + 1}\nname: ${name}\nring0_addr: 127.95.${net}.${i + 1}\n}`
   const text = `totem {\nversion: 2\ntransport: udpu\ntoken: 2000\ntoken_coefficient: 0\n}
-nodelist {\n${names.map(node).join('\n')}\n}\nquorum {\nprovider: corosync_votequorum\n}\n`
+nodelist {\n${all.map(node).join('\n')}\n}\nquorum {\nprovider: corosync_votequorum\n}\n`
   const { conf } = readCorosyncConf(text, 'corosync.conf')
   if (!conf) throw new Error('the configuration has errors')
-  return printCorosyncConf(await onLoopback(conf))
+  return onLoopback(conf)
 }

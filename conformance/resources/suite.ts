@@ -5,6 +5,7 @@ import type { SuiteResult } from '../suite.ts'
 import type { Judgement } from '../traces/judgement.ts'
 import { report } from '../traces/report.ts'
 import { cibOf, type Resource } from './cib.ts'
+import { growingCluster } from './growing.ts'
 import { startNodes } from './nodes.ts'
 import { type Expect, resourcesIn, type Scene, scenesOf, serviceFile, unfenced } from './scenes.ts'
 
@@ -23,10 +24,10 @@ export async function resourcesLive(): Promise<SuiteResult> {
   let looks = 0
 
   /** On a cluster of their own, one after the other. */
-  async function play(net: number, cib: string, scenes: readonly Scene[]): Promise<Judgement> {
+  async function play(net: number, cib: string, scenes: readonly Scene[], dynamic?: true): Promise<Judgement> {
     const home = path.join(folder, `cluster-${net}`)
     const lost = (node: string) => rmSync(serviceFile(folder, node), { force: true })
-    const nodes = await startNodes({ folder: home, net, cib, lost })
+    const nodes = await startNodes({ folder: home, net, cib, ...(dynamic ? { dynamic } : { lost }) })
     try {
       for (const { name, play } of scenes) {
         const lines: string[] = []
@@ -55,17 +56,20 @@ export async function resourcesLive(): Promise<SuiteResult> {
   }
 
   const resources = resourcesIn(folder).filter(one => !missing.includes(one.id))
-  const [fenced, without] = await Promise.all([
+  const growing = growingCluster(folder)
+  const [fenced, without, grown] = await Promise.all([
     play(1, cibOf({}, resources), scenes),
     play(2, cibOf({ 'stonith-enabled': 'false' }, [slowToStop(folder)]), [unfenced]),
+    play(3, growing.cib, growing.scenes, true),
   ])
   judge('with fencing', fenced, fenced.judgement === 'accepted')
+  judge('with a dynamic nodelist', grown, grown.judgement === 'accepted')
   // A judge that sees nothing here would prove nothing above.
   const seen = without.judgement === 'rejected' && without.rejection.why.includes('runsOnce')
   judge('without fencing', without, seen)
   if (failures.length === 0) rmSync(folder, { recursive: true })
   else told.push(`traces and logs are in ${folder}`)
-  const played = scenes.length + 3
+  const played = scenes.length + growing.scenes.length + 4
   return { suite: 'resources', matched: played - failures.length, played, looks, failures, leftOut, told }
 }
 

@@ -1,5 +1,6 @@
+import type { Shoot, Survey } from '../../gen/cluster/fencer.ts'
 import type { Job } from '../../gen/cluster/outcomes.ts'
-import type { Run, Shoot } from '../../gen/cluster.ts'
+import type { Run } from '../../gen/cluster.ts'
 import type { Named, NodeId } from '../../src/core/machine.ts'
 import type { NodeStep } from '../../src/core/stack.ts'
 import { List, mapOf, rec, setOf } from '../../src/core/value.ts'
@@ -50,6 +51,12 @@ export function resources(fencing = true): Cast {
             const code = act(running, node, job)
             sim.hear(node, rec({ kind: 'Ended', job, ending: rec({ status: 0, code, at: 0 }) }))
           })
+        }
+        if (signal.kind === 'Survey') {
+          const topology = rec({ levels: new List([]), unfencers: setOf([]) })
+          sim.clock.at(sim.clock.now(), () =>
+            sim.hear(node, rec({ kind: 'Surveyed', node: (signal as Survey).node, topology })),
+          )
         }
         if (signal.kind === 'Shoot') {
           const { device, node: victim } = signal as unknown as Shoot

@@ -332,6 +332,8 @@ function sayInput({ input }: Event): string {
       return input.kept ? 'start, with what was kept' : 'start'
     case 'stop':
       return 'stop'
+    case 'configure':
+      return `another configuration of ${input.machine}`
     case 'message':
       return `${kind(input.message)} from ${input.from}`
     case 'signal':

@@ -1,5 +1,6 @@
 import { Breach, type Named, type NodeId } from '../../src/core/machine.ts'
 import { initialState, type Node, type NodeState, type NodeStep, nodeStep, takers } from '../../src/core/stack.ts'
+import { reconfigured } from '../../src/trace/configure.ts'
 import { digester } from '../../src/trace/digest.ts'
 import { effectsText } from '../../src/trace/effects.ts'
 import { decodeKept, encodeKept, type OutsideInput, type Unsuitable } from '../../src/trace/events.ts'
@@ -27,7 +28,7 @@ export type Kept = ReturnType<typeof encodeKept>
 
 export interface Replayed {
   readonly ok: true
-  /** Absent for `stop`. */
+  /** Absent for `stop` and `configure`. */
   readonly step?: NodeStep
   readonly outside?: OutsideInput
 }
@@ -49,6 +50,7 @@ export function beginLife(header: Header, node: Node, disk: readonly Kept[] | un
   const digest = digester()
   let state: NodeState = initialState(node)
   let before: NodeState = state
+  let configured = node
   let index = 0
   let time = 0
   let stopped = false
@@ -62,7 +64,7 @@ export function beginLife(header: Header, node: Node, disk: readonly Kept[] | un
       if ('why' in from) return { ok: false, ...from }
       state = from.state
     }
-    if (kind === 'stop') return stop(event)
+    if (kind === 'stop' || kind === 'configure') return withoutStep(event)
     const outside = take(node.stack, event)
     if ('why' in outside) return { ok: false, ...outside }
     return step(event, outside)
@@ -101,13 +103,13 @@ export function beginLife(header: Header, node: Node, disk: readonly Kept[] | un
     if (untaken) return { ok: false, path: ['input'], why: untaken }
     let made: NodeStep
     try {
-      made = nodeStep(node, state, input, machine === undefined ? {} : { machine })
+      made = nodeStep(configured, state, input, machine === undefined ? {} : { machine })
     } catch (error) {
       if (!(error instanceof Breach)) throw error
       return { ok: false, path: ['input'], why: `the spec breaks off at ${error.message}` }
     }
     if (event.digest !== digest(made.state) || !agree(event, made)) {
-      const explanation = explain(node, state, outside, event)
+      const explanation = explain(configured, state, outside, event)
       const { why, path, expected, found } = explanation
       return { ok: false, why, path, explanation, ...(expected && { expected }), ...(found && { found }) }
     }
@@ -129,11 +131,16 @@ export function beginLife(header: Header, node: Node, disk: readonly Kept[] | un
     return undefined
   }
 
-  function stop(event: Event): Replayed | Refused {
-    if (event.effects.length > 0) return { ok: false, path: ['effects'], why: 'a stop has no effects' }
+  function withoutStep(event: Event): Replayed | Refused {
+    const { input } = event
+    if (event.effects.length > 0) return { ok: false, path: ['effects'], why: `a ${input.kind} has no effects` }
     if (event.digest !== digest(state))
-      return { ok: false, path: ['digest'], why: 'the state at the stop is not that after the event before' }
-    stopped = true
+      return { ok: false, path: ['digest'], why: `the state at the ${input.kind} is not that after the event before` }
+    if (input.kind === 'configure') {
+      const made = reconfigured(configured, input)
+      if ('why' in made) return { ok: false, ...made }
+      configured = made
+    } else stopped = true
     goOn(event, state)
     return { ok: true }
   }

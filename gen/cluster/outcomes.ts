@@ -1,8 +1,8 @@
 // Written by `npm run gen` from spec/cluster/outcomes.mu. Do not edit.
 
-import { alter, append, concat, first, given, has, last, sortBy } from '../../src/core/ops.ts'
+import { alter, append, concat, first, given, has, keysOf, last, sortBy } from '../../src/core/ops.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
-import { List, type Rec, type SortedSet, maker } from '../../src/core/value.ts'
+import { List, type Rec, type SortedSet, maker, mapOf } from '../../src/core/value.ts'
 import {
   type Failures,
   FailuresShape,
@@ -13,7 +13,7 @@ import {
   type Peer,
 } from '../policy/cib.ts'
 import { infinity, plus } from '../policy/scores.ts'
-import { type Block, BlockShape } from '../policy/values.ts'
+import { type Block, BlockShape, type Rule, type Value } from '../policy/values.ts'
 
 /**
  * What a node knows of itself: what became of the operations that ran there, kept as Pacemaker's executor keeps it.
@@ -88,6 +88,7 @@ export const OwnShape: RecordShape = {
 }
 
 const Own$ = maker<Own>('transient', 'failures', 'histories')
+const Value$ = maker<Value>('text', 'truth', 'score', 'ms', 'number', 'thousandths')
 const Outcome$ = maker<Outcome>(
   'task',
   'interval',
@@ -103,6 +104,8 @@ const Outcome$ = maker<Outcome>(
 )
 const History$ = maker<History>('name', 'number', 'class', 'provider', 'type', 'outcomes')
 const Failures$ = maker<Failures>('name', 'number', 'count', 'last')
+const Known$ = maker<Rule>('kind', 'holds')
+const Block$ = maker<Block>('rule', 'values')
 const Peer$ = maker<Peer>('member', 'online', 'join', 'expected', 'histories')
 
 export const untouched: Own = Own$({
@@ -110,6 +113,8 @@ export const untouched: Own = Own$({
   failures: List.of<Failures>(),
   histories: List.of<History>(),
 })
+
+export const raised: Value = Value$({ text: '1', truth: true, score: 1, ms: 1000, number: 1, thousandths: 1000 })
 
 /** spec/cluster/outcomes.mu:28 */
 export function ownOf(node: NodeEntry): Own {
@@ -121,13 +126,18 @@ export function ownOf(node: NodeEntry): Own {
 }
 
 /** spec/cluster/outcomes.mu:37 */
+export function sameResource(one: Job, other: Job): boolean {
+  return one.name === other.name && one.number === other.number
+}
+
+/** spec/cluster/outcomes.mu:39 */
 export function isProbe(job: Job): boolean {
   return job.task === 'monitor' && job.interval === 0
 }
 
 /**
  * A probe asks what is there, so no clear answer is wrong. Agents may say that a resource works, but not well.
- * (spec/cluster/outcomes.mu:40)
+ * (spec/cluster/outcomes.mu:42)
  */
 export function failed(job: Job, ending: Ending): boolean {
   const code = ending.code === 190 ? 0 : ending.code === 191 ? 8 : ending.code
@@ -135,7 +145,7 @@ export function failed(job: Job, ending: Ending): boolean {
   return ending.status !== 0 || code !== job.expected && !answered
 }
 
-/** spec/cluster/outcomes.mu:46 */
+/** spec/cluster/outcomes.mu:48 */
 export function outcome(job: Job, status: number, code: number, at2: number, latest: boolean): Outcome {
   return Outcome$({
     task: job.task,
@@ -154,13 +164,13 @@ export function outcome(job: Job, status: number, code: number, at2: number, lat
 
 /**
  * The latest of what happens once, and of each recurring operation; beside them the latest failure.
- * (spec/cluster/outcomes.mu:67)
+ * (spec/cluster/outcomes.mu:69)
  */
 export function replaces(o: Outcome, job: Job): boolean {
   return !o.latest && o.interval === job.interval && (job.interval === 0 || o.task === job.task)
 }
 
-/** spec/cluster/outcomes.mu:72 */
+/** spec/cluster/outcomes.mu:74 */
 export function withOutcomes(own: Own, job: Job, outcomes: List<Outcome>): Own {
   const others = new List<History>(own.histories.items.filter(h => !(h.name === job.name && h.number === job.number)))
   const mine = History$({
@@ -174,7 +184,7 @@ export function withOutcomes(own: Own, job: Job, outcomes: List<Outcome>): Own {
   return alter(own, { histories: new List<History>(sortBy(append(others, mine).items, h2 => [h2.name])) })
 }
 
-/** spec/cluster/outcomes.mu:85 */
+/** spec/cluster/outcomes.mu:87 */
 export function outcomesOf(own: Own, job: Job): List<Outcome> {
   const outcomes = first(
     new List<List<Outcome>>(
@@ -185,7 +195,18 @@ export function outcomesOf(own: Own, job: Job): List<Outcome> {
   return List.of<Outcome>()
 }
 
-/** Notifications leave nothing behind. (spec/cluster/outcomes.mu:96) */
+/**
+ * Of a recurring operation: its first run, and a failure. One that goes on failing until its resource is stopped has failed once.
+ * (spec/cluster/outcomes.mu:98)
+ */
+export function isNews(own: Own, job: Job, ending: Ending): boolean {
+  const outcomes = outcomesOf(own, job)
+  const before2 = first(new List<Outcome>(outcomes.items.filter(o => replaces(o, job))))
+  if (before2 !== null) return before2.status === -1 || failed(job, ending)
+  return failed(job, ending) && !outcomes.items.some(o2 => o2.latest)
+}
+
+/** Notifications leave nothing behind. (spec/cluster/outcomes.mu:107) */
 export function begun(own: Own, job: Job): Own {
   return job.task === 'notify'
     ? own
@@ -201,7 +222,7 @@ export function begun(own: Own, job: Job): Own {
 
 /**
  * `fatal`: a failed start rules the node out at once, as a failed stop always does.
- * (spec/cluster/outcomes.mu:108)
+ * (spec/cluster/outcomes.mu:119)
  */
 export function ended(own: Own, job: Job, ending: Ending, fatal: boolean): Own {
   if (job.task === 'notify') {
@@ -226,7 +247,7 @@ export function ended(own: Own, job: Job, ending: Ending, fatal: boolean): Own {
   return isProbe(job) ? seen : counted(seen, job, ending.at, job.task === 'stop' || job.task === 'start' && fatal)
 }
 
-/** spec/cluster/outcomes.mu:127 */
+/** spec/cluster/outcomes.mu:138 */
 export function counted(own: Own, job: Job, at2: number, fatal: boolean): Own {
   const mine = first(new List<Failures>(own.failures.items.filter(f => f.name === job.name && f.number === job.number)))
   const before2 = mine !== null ? mine.count : 0
@@ -237,7 +258,7 @@ export function counted(own: Own, job: Job, at2: number, fatal: boolean): Own {
   return alter(own, { failures: new List<Failures>(sortBy(append(others, now).items, f3 => [f3.name])) })
 }
 
-/** Its failures are forgiven; so is the last one that was kept. (spec/cluster/outcomes.mu:144) */
+/** Its failures are forgiven; so is the last one that was kept. (spec/cluster/outcomes.mu:155) */
 export function forgiven(own: Own, name2: string): Own {
   return alter(own, {
     failures: new List<Failures>(own.failures.items.filter(f => f.name !== name2)),
@@ -251,7 +272,7 @@ export function forgiven(own: Own, name2: string): Own {
 
 /**
  * What was done for these resources was done with other parameters than they have now.
- * (spec/cluster/outcomes.mu:156)
+ * (spec/cluster/outcomes.mu:167)
  */
 export function outdated(own: Own, names: SortedSet<string>): Own {
   return alter(own, {
@@ -265,7 +286,7 @@ export function outdated(own: Own, names: SortedSet<string>): Own {
   })
 }
 
-/** Nothing is known of a resource any more: whoever wants to know has to look. (spec/cluster/outcomes.mu:167) */
+/** Nothing is known of a resource any more: whoever wants to know has to look. (spec/cluster/outcomes.mu:178) */
 export function forgotten(own: Own, name2: string): Own {
   return alter(own, {
     failures: new List<Failures>(own.failures.items.filter(f => f.name !== name2)),
@@ -273,7 +294,7 @@ export function forgotten(own: Own, name2: string): Own {
   })
 }
 
-/** spec/cluster/outcomes.mu:175 */
+/** spec/cluster/outcomes.mu:186 */
 export function unwatched(own: Own, job: Job): Own {
   return withOutcomes(
     own,
@@ -282,9 +303,27 @@ export function unwatched(own: Own, job: Job): Own {
   )
 }
 
+/** With this attribute for as long as the node lives, or without it. (spec/cluster/outcomes.mu:196) */
+export function marked(own: Own, name2: string, value: Value | null): Own {
+  const others = new List<Block>(own.transient.items.filter(b => !has(keysOf(b.values), name2)))
+  return alter(own, {
+    transient: value !== null
+      ? append(
+          others,
+          Block$({ rule: Known$({ kind: 'Known', holds: true }), values: mapOf<string, Value>([[name2, value]]) }),
+        )
+      : others,
+  })
+}
+
+/** Its devices have let it in, until it is fenced or starts anew. (spec/cluster/outcomes.mu:207) */
+export function unfenced(own: Own): Own {
+  return marked(own, '#node-unfenced', raised)
+}
+
 /**
  * Whether it runs, by the last thing that was heard of it. A stop that has not ended, or failed, may leave it running.
- * (spec/cluster/outcomes.mu:185)
+ * (spec/cluster/outcomes.mu:218)
  */
 export function runs(outcomes: List<Outcome>): boolean {
   const o = last(new List<Outcome>(outcomes.items.filter(o2 => !o2.latest && o2.interval === 0)))
@@ -294,14 +333,14 @@ export function runs(outcomes: List<Outcome>): boolean {
     : o.task === 'monitor' ? o.code === 0 || o.code === 8 : o.task !== 'stop' || o.code !== 0
 }
 
-/** Whether something is under way. (spec/cluster/outcomes.mu:194) */
+/** Whether something is under way. (spec/cluster/outcomes.mu:227) */
 export function busy(node: NodeEntry): boolean {
   const p = node.peer
   if (p !== null) return p.online > 0 && p.histories.items.some(h => h.outcomes.items.some(o => o.status === -1))
   return false
 }
 
-/** It is a member, and this is what it says of itself. (spec/cluster/outcomes.mu:202) */
+/** It is a member, and this is what it says of itself. (spec/cluster/outcomes.mu:235) */
 export function present(node: NodeEntry, own: Own): NodeEntry {
   return alter(node, {
     transient: own.transient,
@@ -312,7 +351,7 @@ export function present(node: NodeEntry, own: Own): NodeEntry {
 
 /**
  * What it says later. Of a node that was fenced meanwhile words may still come: they are of the past.
- * (spec/cluster/outcomes.mu:212)
+ * (spec/cluster/outcomes.mu:245)
  */
 export function updated(node: NodeEntry, own: Own): NodeEntry {
   const p = node.peer
@@ -332,7 +371,7 @@ export function updated(node: NodeEntry, own: Own): NodeEntry {
 
 /**
  * Nobody hears it. What it was doing it may still do, unless it had taken its leave.
- * (spec/cluster/outcomes.mu:223)
+ * (spec/cluster/outcomes.mu:256)
  */
 export function absent(node: NodeEntry): NodeEntry {
   return alter(node, {
@@ -340,7 +379,7 @@ export function absent(node: NodeEntry): NodeEntry {
   })
 }
 
-/** It does nothing any more: it was fenced, or stopped all it had. (spec/cluster/outcomes.mu:231) */
+/** It does nothing any more: it was fenced, or stopped all it had. (spec/cluster/outcomes.mu:264) */
 export function down(node: NodeEntry): NodeEntry {
   return alter(node, {
     transient: List.of<Block>(),

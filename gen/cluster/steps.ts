@@ -1,6 +1,19 @@
 // Written by `npm run gen` from spec/cluster/steps.mu. Do not edit.
 
-import { alter, dropKeys, first, given, toSet } from '../../src/core/ops.ts'
+import {
+  alter,
+  dropKeys,
+  emptyMap,
+  first,
+  given,
+  has,
+  indices,
+  keysOf,
+  pairs,
+  put,
+  sortBy,
+  toSet,
+} from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, setOf } from '../../src/core/value.ts'
@@ -8,13 +21,22 @@ import { type Job, JobShape } from '../cluster/outcomes.ts'
 import type { Cib, ResourceEntry } from '../policy/cib.ts'
 import { valuesOf_ } from '../policy/failures.ts'
 import { type Transition, schedule } from '../policy/graph.ts'
-import { type Action, type Key, type Resource, type Task, type Work_, promoted, stopped } from '../policy/state.ts'
+import {
+  type Action,
+  type Key,
+  KeyShape,
+  type Resource,
+  type Task,
+  type Work_,
+  promoted,
+  stopped,
+} from '../policy/state.ts'
 import { type Block, time } from '../policy/values.ts'
 
 /** A transition graph as things to do, each with those that have to be over before it. */
 
 const file = 'spec/cluster/steps.mu'
-const { itemAt } = partialOps(file)
+const { itemAt, valueAt } = partialOps(file)
 
 /** Nodes by their place in the CIB. (spec/cluster/steps.mu:11) */
 export type Deed =
@@ -26,8 +48,16 @@ export type Deed =
   | Rec & { readonly kind: 'Fences'; readonly host: number; readonly action: string }
   | Rec & { readonly kind: 'Releases'; readonly host: number }
 
-/** spec/cluster/steps.mu:23 */
+/** spec/cluster/steps.mu:24 */
 export type Step = Rec & { readonly deed: Deed; readonly after: SortedSet<number>; readonly begun: boolean }
+
+/** What an action is, whatever its number. (spec/cluster/steps.mu:44) */
+export type Identity = Rec & {
+  readonly name: string
+  readonly number: number | null
+  readonly key: Key
+  readonly host: number | null
+}
 
 export const DeedShape: EnumShape = {
   kind: 'enum',
@@ -54,36 +84,49 @@ export const StepShape: RecordShape = {
   ],
 }
 
+export const IdentityShape: RecordShape = {
+  kind: 'record',
+  name: 'Identity',
+  tag: false,
+  fields: [
+    { name: 'name', shape: { kind: 'text' } },
+    { name: 'number', shape: { kind: 'option', of: { kind: 'int' } } },
+    { name: 'key', shape: KeyShape },
+    { name: 'host', shape: { kind: 'option', of: { kind: 'int' } } },
+  ],
+}
+
 const Step$ = maker<Step>('deed', 'after', 'begun')
-const Passes$ = maker<Deed>('kind')
+const Identity$ = maker<Identity>('name', 'number', 'key', 'host')
+const Runs$ = maker<Deed>('kind', 'host', 'job')
 const Fences$ = maker<Deed>('kind', 'host', 'action')
+const Passes$ = maker<Deed>('kind')
 const Releases$ = maker<Deed>('kind', 'host')
 const Forgives$ = maker<Deed>('kind', 'host', 'name')
 const Forgets$ = maker<Deed>('kind', 'host', 'name')
 const Ends$ = maker<Deed>('kind', 'host', 'job')
-const Runs$ = maker<Deed>('kind', 'host', 'job')
 const Job$ = maker<Job>('name', 'number', 'class', 'provider', 'type', 'task', 'interval', 'timeout', 'expected')
 
 export const patience: number = 20000
 
-/** spec/cluster/steps.mu:25 */
+/** spec/cluster/steps.mu:26 */
 export function stepsOf(cib: Cib): SortedMap<number, Step> {
   return stepsIn(decided(cib))
 }
 
-/** spec/cluster/steps.mu:27 */
+/** spec/cluster/steps.mu:28 */
 export function decided(cib: Cib): Transition {
   return schedule(withoutMigration(cib))
 }
 
-/** spec/cluster/steps.mu:29 */
+/** spec/cluster/steps.mu:30 */
 export function stepsIn(transition: Transition): SortedMap<number, Step> {
   return mapOf<number, Step>(
     transition.synapses.items.map(
       s => [
         s.action,
         Step$({
-          deed: deedOf(transition.work, itemAt(transition.work.actions, s.action, '34:37')),
+          deed: deedOf(transition.work, itemAt(transition.work.actions, s.action, '35:37')),
           after: toSet(s.inputs),
           begun: false,
         }),
@@ -93,8 +136,78 @@ export function stepsIn(transition: Transition): SortedMap<number, Step> {
 }
 
 /**
+ * The steps numbered by what they are, so that what nodes do and record does not depend on the order in which actions were made.
+ * (spec/cluster/steps.mu:47)
+ */
+export function canonicalSteps(transition: Transition): SortedMap<number, Step> {
+  const steps = stepsIn(transition)
+  const order = new List<number>(
+    sortBy(keysOf(steps).items, a => [identityOf(transition.work, itemAt(transition.work.actions, a, '49:70'))]),
+  )
+  const numbers = mapOf<number, number>(indices(order).items.map(i => [itemAt(order, i, '50:19'), i] as const))
+  return mapOf<number, Step>(
+    pairs(steps).map(
+      ([a2, s]) => [
+        valueAt(numbers, a2, '51:12'),
+        alter(s, {
+          after: setOf<number>(s.after.items.filter(b => has(numbers, b)).map(b => valueAt(numbers, b, '51:42'))),
+        }),
+      ] as const
+    ),
+  )
+}
+
+/** spec/cluster/steps.mu:54 */
+export function identityOf(work: Work_, action: Action): Identity {
+  const r = action.resource
+  if (r !== null) return Identity$({
+    name: itemAt(work.resources, r, '56:11').name,
+    number: itemAt(work.resources, r, '57:13').number,
+    key: action.key,
+    host: action.host,
+  })
+  return Identity$({ name: '', number: null, key: action.key, host: action.host })
+}
+
+/**
+ * The steps that are under way, after their nodes have moved to other places of the CIB.
+ * (spec/cluster/steps.mu:65)
+ */
+export function carriedOver(steps: SortedMap<number, Step>, moves: SortedMap<number, number>): SortedMap<number, Step> {
+  let kept: SortedMap<number, Step> = emptyMap<number, Step>()
+  for (const [id, step] of pairs(steps)) {
+    const it = step.deed
+    matched: {
+      if (it.kind === 'Runs') {
+        const { host: h, job } = it
+        if (step.begun && has(keysOf(moves), h)) {
+          kept = put(kept, id, alter(step, { deed: Runs$({ kind: 'Runs', host: valueAt(moves, h, '70:74'), job }) }))
+          break matched
+        }
+      }
+      if (it.kind === 'Fences') {
+        const { host: h2, action } = it
+        if (step.begun && has(keysOf(moves), h2)) {
+          kept = put(
+            kept,
+            id,
+            alter(step, { deed: Fences$({ kind: 'Fences', host: valueAt(moves, h2, '72:76'), action }) }),
+          )
+          break matched
+        }
+      }
+      {
+        // the next graph decides anew
+        break matched
+      }
+    }
+  }
+  return kept
+}
+
+/**
  * Nodes cannot hand each other a resource that runs: it is stopped, and started elsewhere.
- * (spec/cluster/steps.mu:43)
+ * (spec/cluster/steps.mu:80)
  */
 export function withoutMigration(given2: Cib): Cib {
   return alter(given2, {
@@ -105,12 +218,12 @@ export function withoutMigration(given2: Cib): Cib {
   })
 }
 
-/** spec/cluster/steps.mu:49 */
+/** spec/cluster/steps.mu:86 */
 export function stopping(b: Block): Block {
   return alter(b, { values: dropKeys(b.values, setOf<string>(['allow-migrate'])) })
 }
 
-/** spec/cluster/steps.mu:51 */
+/** spec/cluster/steps.mu:88 */
 export function deedOf(work: Work_, action: Action): Deed {
   if (action.pseudo) {
     return Passes$({ kind: 'Passes' })
@@ -119,20 +232,25 @@ export function deedOf(work: Work_, action: Action): Deed {
   if (h === null) return Passes$({ kind: 'Passes' })
   const r = action.resource
   if (r === null) return action.task === 'Fence'
-    ? Fences$({ kind: 'Fences', host: h, action: work.options.fenceAction })
+    ? Fences$({ kind: 'Fences', host: h, action: action.key.moment === 'on' ? 'on' : work.options.fenceAction })
     : action.task === 'Shutdown' ? Releases$({ kind: 'Releases', host: h }) : Passes$({ kind: 'Passes' })
   const task = action.task
   if (task === 'ClearFailures') return Forgives$({
     kind: 'Forgives',
     host: h,
-    name: itemAt(work.resources, r, '61:50').name,
+    name: itemAt(work.resources, r, '99:50').name,
   })
-  if (task === 'Delete') return Forgets$({ kind: 'Forgets', host: h, name: itemAt(work.resources, r, '62:42').name })
+  if (task === 'Delete') return Forgets$({ kind: 'Forgets', host: h, name: itemAt(work.resources, r, '100:42').name })
+  if (task === 'ClearHistory') return Forgets$({
+    kind: 'Forgets',
+    host: h,
+    name: itemAt(work.resources, r, '101:48').name,
+  })
   if (task === 'Cancel') return Ends$({ kind: 'Ends', host: h, job: jobOf(work, r, 'monitor', action.key) })
   return Runs$({ kind: 'Runs', host: h, job: jobOf(work, r, called(task), action.key) })
 }
 
-/** As agents call it. (spec/cluster/steps.mu:71) */
+/** As agents call it. (spec/cluster/steps.mu:110) */
 export function called(task: Task): string {
   if (task === 'Start') return 'start'
   if (task === 'Stop') return 'stop'
@@ -145,10 +263,10 @@ export function called(task: Task): string {
   return 'monitor'
 }
 
-/** spec/cluster/steps.mu:85 */
+/** spec/cluster/steps.mu:124 */
 export function jobOf(work: Work_, r: number, task: string, key: Key): Job {
-  const resource = itemAt(work.resources, r, '86:18')
-  const entry = itemAt(work.cib.resources, resource.entry, '87:15')
+  const resource = itemAt(work.resources, r, '125:18')
+  const entry = itemAt(work.cib.resources, resource.entry, '126:15')
   const asked = time(valuesOf_(work, r, task, key.interval), 'timeout', patience)
   return Job$({
     name: resource.name,
@@ -163,7 +281,7 @@ export function jobOf(work: Work_, r: number, task: string, key: Key): Job {
   })
 }
 
-/** The exit code of a monitor when all is well: of a probe that nothing runs. (spec/cluster/steps.mu:103) */
+/** The exit code of a monitor when all is well: of a probe that nothing runs. (spec/cluster/steps.mu:142) */
 export function watched(resource: Resource, interval: number): number {
   if (interval === 0) {
     return 7

@@ -49,11 +49,18 @@ import {
   type Order,
   type Run,
   RunShape,
+} from '../cluster.ts'
+import {
   type Shoot,
   ShootShape,
   type Shot,
   ShotShape,
-} from '../cluster.ts'
+  type Survey,
+  SurveyShape,
+  type Surveyed,
+  SurveyedShape,
+  type Topology,
+} from '../cluster/fencer.ts'
 import { type Ending, type Job, JobShape } from '../cluster/outcomes.ts'
 import type { Cib, Constraint, Failures, NodeEntry, Operation, Promotion, ResourceEntry } from '../policy/cib.ts'
 import type { Block, Rule, Value } from '../policy/values.ts'
@@ -68,67 +75,67 @@ import { type QuorumChanged, QuorumChangedShape } from '../votequorum.ts'
 const file = 'spec/models/cluster.mu'
 const { int, min, valueAt } = partialOps(file)
 
-/** spec/models/cluster.mu:11 */
+/** spec/models/cluster.mu:12 */
 export type Carry = Rec & { readonly kind: 'Carry'; readonly ring: Ring; readonly word: CibWord }
 
-/** spec/models/cluster.mu:12 */
+/** spec/models/cluster.mu:13 */
 export type Ordered = Rec & { readonly kind: 'Ordered'; readonly word: CibWord; readonly from: NodeId }
 
-/** spec/models/cluster.mu:13 */
+/** spec/models/cluster.mu:14 */
 export type Formed = Rec & { readonly kind: 'Formed'; readonly ring: Ring; readonly members: SortedSet<NodeId> }
 
-/** spec/models/cluster.mu:14 */
+/** spec/models/cluster.mu:15 */
 export type Here = Rec & { readonly kind: 'Here' }
 
-/** spec/models/cluster.mu:15 */
+/** spec/models/cluster.mu:16 */
 export type Switch = Rec & { readonly kind: 'Switch'; readonly node: NodeId }
 
-/** spec/models/cluster.mu:16 */
+/** spec/models/cluster.mu:17 */
 export type Switched = Rec & { readonly kind: 'Switched'; readonly node: NodeId }
 
-/** spec/models/cluster.mu:17 */
+/** spec/models/cluster.mu:18 */
 export type PowerOff = Rec & { readonly kind: 'PowerOff' }
 
-/** spec/models/cluster.mu:19 */
+/** spec/models/cluster.mu:20 */
 export type Gone = Rec & { readonly kind: 'Gone'; readonly peer: NodeId }
 
 /**
  * Choices of the world: a node is apart from the others; the network is whole again; a resource dies.
- * (spec/models/cluster.mu:21)
+ * (spec/models/cluster.mu:22)
  */
 export type Part = Rec & { readonly kind: 'Part'; readonly alone: NodeId }
 
-/** spec/models/cluster.mu:22 */
+/** spec/models/cluster.mu:23 */
 export type Mend = Rec & { readonly kind: 'Mend' }
 
-/** spec/models/cluster.mu:23 */
+/** spec/models/cluster.mu:24 */
 export type Die = Rec & { readonly kind: 'Die' }
 
-/** The next operation on this node fails; the one that is under way fails now. (spec/models/cluster.mu:25) */
+/** The next operation on this node fails; the one that is under way fails now. (spec/models/cluster.mu:26) */
 export type Fail = Rec & { readonly kind: 'Fail' }
 
-/** spec/models/cluster.mu:26 */
+/** spec/models/cluster.mu:27 */
 export type Break = Rec & { readonly kind: 'Break' }
 
-/** Somebody grants a ticket. (spec/models/cluster.mu:28) */
+/** Somebody grants a ticket. (spec/models/cluster.mu:29) */
 export type Grant = Rec & { readonly kind: 'Grant' }
 
-/** Somebody configures that a failed start counts like any other failure. (spec/models/cluster.mu:30) */
+/** Somebody configures that a failed start counts like any other failure. (spec/models/cluster.mu:31) */
 export type Pardon = Rec & { readonly kind: 'Pardon' }
 
 /**
  * To whoever watches: the resource runs on this node, or no longer; a node has no power any more.
- * (spec/models/cluster.mu:33)
+ * (spec/models/cluster.mu:34)
  */
 export type Up = Rec & { readonly kind: 'Up' }
 
-/** spec/models/cluster.mu:34 */
+/** spec/models/cluster.mu:35 */
 export type Down = Rec & { readonly kind: 'Down' }
 
-/** spec/models/cluster.mu:35 */
+/** spec/models/cluster.mu:36 */
 export type Dark = Rec & { readonly kind: 'Dark' }
 
-/** Two operations of one resource at once. (spec/models/cluster.mu:191) */
+/** Two operations of one resource at once. (spec/models/cluster.mu:193) */
 export type Twice = Rec & { readonly kind: 'Twice' }
 
 export const CarryShape: RecordShape = {
@@ -247,6 +254,8 @@ const Announced$ = maker<Announced>('kind', 'word', 'from')
 const Regular$ = maker<Regular>('kind', 'ring', 'members')
 const QuorumChanged$ = maker<QuorumChanged>('kind', 'quorate', 'members', 'total', 'quorum', 'expected')
 const SyncDone$ = maker<SyncDone>('kind', 'ring')
+const Topology$ = maker<Topology>('levels', 'unfencers')
+const Surveyed$ = maker<Surveyed>('kind', 'node', 'topology')
 const Shot$ = maker<Shot>('kind', 'device', 'node', 'done')
 const Switch$ = maker<Switch>('kind', 'node')
 const Dark$ = maker<Dark>('kind')
@@ -262,17 +271,17 @@ const Up$ = maker<Up>('kind')
 
 export const whenever: Rule = Known$({ kind: 'Known', holds: true })
 
-/** spec/models/cluster.mu:218 */
+/** spec/models/cluster.mu:220 */
 export function value(t: string, truth: boolean | null, ms: number | null): Value {
   return Value$({ text: t, truth, score: null, ms, number: null, thousandths: null })
 }
 
-/** spec/models/cluster.mu:223 */
+/** spec/models/cluster.mu:225 */
 export function set(values: SortedMap<string, Value>): List<Block> {
   return List.of<Block>(Block$({ rule: whenever, values }))
 }
 
-/** spec/models/cluster.mu:225 */
+/** spec/models/cluster.mu:227 */
 export function trialNode(name2: string): NodeEntry {
   return NodeEntry$({
     name: name2,
@@ -285,7 +294,7 @@ export function trialNode(name2: string): NodeEntry {
   })
 }
 
-/** One resource that may run anywhere, and a device that fences everybody. (spec/models/cluster.mu:238) */
+/** One resource that may run anywhere, and a device that fences everybody. (spec/models/cluster.mu:240) */
 export function trial(names: List<string>, fencing: boolean, watched: List<number>): Cib {
   return Cib$({
     now: 0,
@@ -326,7 +335,7 @@ export function trial(names: List<string>, fencing: boolean, watched: List<numbe
   })
 }
 
-/** spec/models/cluster.mu:268 */
+/** spec/models/cluster.mu:270 */
 export function cluster(fencing: boolean, watched: List<number>): Cluster {
   return Cluster$({
     source: '',
@@ -339,7 +348,7 @@ export function cluster(fencing: boolean, watched: List<number>): Cluster {
   })
 }
 
-/** The same CIB, but a failed start counts like any other failure. (spec/models/cluster.mu:279) */
+/** The same CIB, but a failed start counts like any other failure. (spec/models/cluster.mu:281) */
 export function lenient(given2: Cluster): Cluster {
   return alter(given2, {
     cib: alter(given2.cib, {
@@ -397,24 +406,24 @@ function reactOfRoom(name: string): Reaction<RoomWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/cluster.mu:45 */
+/** spec/models/cluster.mu:46 */
 function onHere(x: RoomWork, peer: NodeId): void {
   const { state } = x
   form(x, union(keysOf(state.rings), setOf<NodeId>([peer])))
 }
 
-/** spec/models/cluster.mu:46 */
+/** spec/models/cluster.mu:47 */
 function onGone(x: RoomWork, { peer }: Gone): void {
   const { state } = x
   if (x.asked(4, has(keysOf(state.switched), peer))) {
-    x.send(Switched$({ kind: 'Switched', node: peer }), valueAt(state.switched, peer, '48:36'))
+    x.send(Switched$({ kind: 'Switched', node: peer }), valueAt(state.switched, peer, '49:36'))
     state.switched = x.wrote(5, dropKeys(state.switched, setOf<NodeId>([peer])))
   }
   if (!x.asked(6, has(keysOf(state.rings), peer))) return x.refuse(6) // it was switched off
   withoutOfRoom(x, peer)
 }
 
-/** spec/models/cluster.mu:54 */
+/** spec/models/cluster.mu:55 */
 function onPart(x: RoomWork, { alone }: Part): void {
   const { state } = x
   // there is nobody else
@@ -423,7 +432,7 @@ function onPart(x: RoomWork, { alone }: Part): void {
   form(x, setOf<NodeId>([alone]))
 }
 
-/** spec/models/cluster.mu:59 */
+/** spec/models/cluster.mu:60 */
 function onMend(x: RoomWork): void {
   const { state } = x
   // it is whole
@@ -431,14 +440,14 @@ function onMend(x: RoomWork): void {
     8,
     keysOf(state.rings).items.some(
       a => keysOf(state.rings).items.some(
-        b => !same(valueAt(state.rings, a, '60:38'), valueAt(state.rings, b, '60:50'))
+        b => !same(valueAt(state.rings, a, '61:38'), valueAt(state.rings, b, '61:50'))
       )
     ),
   )) return x.refuse(8)
   form(x, keysOf(state.rings))
 }
 
-/** spec/models/cluster.mu:63 */
+/** spec/models/cluster.mu:64 */
 function onSwitch(x: RoomWork, { node }: Switch, peer: NodeId): void {
   const { state } = x
   if (x.asked(9, has(keysOf(state.rings), node))) {
@@ -450,7 +459,7 @@ function onSwitch(x: RoomWork, { node }: Switch, peer: NodeId): void {
   }
 }
 
-/** spec/models/cluster.mu:84 */
+/** spec/models/cluster.mu:85 */
 function onCarry(x: RoomWork, { ring, word }: Carry, peer: NodeId): void {
   const { state } = x
   if (!x.asked(11, same(get(state.rings, peer), ring))) return x.refuse(11) // too late: the next ring asks anew
@@ -460,12 +469,12 @@ function onCarry(x: RoomWork, { ring, word }: Carry, peer: NodeId): void {
   )
 }
 
-/** spec/models/cluster.mu:73 */
+/** spec/models/cluster.mu:74 */
 function withoutOfRoom(x: RoomWork, node: NodeId): void {
   const { state } = x
   const others = without(
     setOf<NodeId>(
-      pairs(state.rings).filter(([n, r]) => same(r, valueAt(state.rings, node, '74:51'))).map(([n, r]) => n),
+      pairs(state.rings).filter(([n, r]) => same(r, valueAt(state.rings, node, '75:51'))).map(([n, r]) => n),
     ),
     setOf<NodeId>([node]),
   )
@@ -475,11 +484,11 @@ function withoutOfRoom(x: RoomWork, node: NodeId): void {
   }
 }
 
-/** spec/models/cluster.mu:78 */
+/** spec/models/cluster.mu:79 */
 function form(x: RoomWork, view: SortedSet<NodeId>): void {
   const { state } = x
-  state.highest = x.wrote(2, int(state.highest + 1, '79:16'))
-  const ring = Ring$({ rep: min(view, '80:26'), seq: state.highest })
+  state.highest = x.wrote(2, int(state.highest + 1, '80:16'))
+  const ring = Ring$({ rep: min(view, '81:26'), seq: state.highest })
   x.send(Formed$({ kind: 'Formed', ring, members: view }), view)
   state.rings = x.wrote(3, merge(state.rings, mapOf<NodeId, Ring>(view.items.map(n => [n, ring] as const))))
 }
@@ -491,18 +500,18 @@ const settingsOfRoom: Settings<RoomConfig> = {
 }
 
 const sitesOfRoom: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 75, column: 5, text: 'rings := rings - { node }', field: 'rings' },
-  /* 1 */ { kind: 'if', file, line: 76, column: 8, text: 'others != {}' },
-  /* 2 */ { kind: 'assign', file, line: 79, column: 5, text: 'highest := highest + 1', field: 'highest' },
-  /* 3 */ { kind: 'assign', file, line: 82, column: 5, text: 'rings := rings + { n: ring for n in view }', field: 'rings' },
-  /* 4 */ { kind: 'if', file, line: 47, column: 8, text: 'peer in keys(switched)' },
-  /* 5 */ { kind: 'assign', file, line: 49, column: 7, text: 'switched := switched - { peer }', field: 'switched' },
-  /* 6 */ { kind: 'when', file, line: 51, column: 10, text: 'peer in keys(rings)', reason: 'it was switched off' },
-  /* 7 */ { kind: 'when', file, line: 55, column: 10, text: 'size(keys(rings)) > 1 and alone in keys(rings)', reason: 'there is nobody else' },
-  /* 8 */ { kind: 'when', file, line: 60, column: 10, text: 'exists a, b in keys(rings): rings[a] != rings[b]', reason: 'it is whole' },
-  /* 9 */ { kind: 'if', file, line: 64, column: 8, text: 'node in keys(rings)' },
-  /* 10 */ { kind: 'assign', file, line: 65, column: 7, text: 'switched[node] := peer', field: 'switched' },
-  /* 11 */ { kind: 'when', file, line: 85, column: 10, text: 'get(rings, peer) == Some(ring)', reason: 'too late: the next ring asks anew' },
+  /* 0 */ { kind: 'assign', file, line: 76, column: 5, text: 'rings := rings - { node }', field: 'rings' },
+  /* 1 */ { kind: 'if', file, line: 77, column: 8, text: 'others != {}' },
+  /* 2 */ { kind: 'assign', file, line: 80, column: 5, text: 'highest := highest + 1', field: 'highest' },
+  /* 3 */ { kind: 'assign', file, line: 83, column: 5, text: 'rings := rings + { n: ring for n in view }', field: 'rings' },
+  /* 4 */ { kind: 'if', file, line: 48, column: 8, text: 'peer in keys(switched)' },
+  /* 5 */ { kind: 'assign', file, line: 50, column: 7, text: 'switched := switched - { peer }', field: 'switched' },
+  /* 6 */ { kind: 'when', file, line: 52, column: 10, text: 'peer in keys(rings)', reason: 'it was switched off' },
+  /* 7 */ { kind: 'when', file, line: 56, column: 10, text: 'size(keys(rings)) > 1 and alone in keys(rings)', reason: 'there is nobody else' },
+  /* 8 */ { kind: 'when', file, line: 61, column: 10, text: 'exists a, b in keys(rings): rings[a] != rings[b]', reason: 'it is whole' },
+  /* 9 */ { kind: 'if', file, line: 65, column: 8, text: 'node in keys(rings)' },
+  /* 10 */ { kind: 'assign', file, line: 66, column: 7, text: 'switched[node] := peer', field: 'switched' },
+  /* 11 */ { kind: 'when', file, line: 86, column: 10, text: 'get(rings, peer) == Some(ring)', reason: 'too late: the next ring asks anew' },
 ]
 
 const rulesOfRoom: Rules<RoomConfig, RoomState> = {
@@ -516,12 +525,12 @@ const rulesOfRoom: Rules<RoomConfig, RoomState> = {
   draft: (before, write) => produce<RoomState, Open<RoomState>>(before, write),
 }
 
-/** spec/models/cluster.mu:37 */
+/** spec/models/cluster.mu:38 */
 export const Room: Machine<RoomConfig, RoomState> = {
   kind: 'machine',
   name: 'Room',
   module: 'models/cluster',
-  hash: '750da7a62457d2a78adc4e0dd2fd28f2316151124d1e448d64b6c501423abd9d',
+  hash: 'ee3b7e74378da358cc8ebfb71b107903d1f9fc03e3979da007fffb78e6e72f98',
   config: settingsOfRoom.fields,
   phases: [],
   state: rulesOfRoom.state,
@@ -579,6 +588,7 @@ function reactOfRoomPort(name: string): Reaction<RoomPortWork> {
     .with('Announce', () => (x, { body }) => onAnnounce(x, body as Announce))
     .with('Ordered', () => (x, { body }) => onOrdered(x, body as Ordered))
     .with('Formed', () => (x, { body }) => onFormed(x, body as Formed))
+    .with('Survey', () => (x, { body }) => onSurvey(x, body as Survey))
     .with('Shoot', () => (x, { body }) => onShoot(x, body as Shoot))
     .with('Switched', () => (x, { body }) => onSwitched(x, body as Switched))
     .with('tells', () => (x, { body }) => onTells(x, body as Tells))
@@ -586,24 +596,24 @@ function reactOfRoomPort(name: string): Reaction<RoomPortWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/cluster.mu:103 */
+/** spec/models/cluster.mu:104 */
 function onStart(x: RoomPortWork): void {
   const { config } = x
   x.send(Here$({ kind: 'Here' }), config.room)
 }
 
-/** spec/models/cluster.mu:104 */
+/** spec/models/cluster.mu:105 */
 function onAnnounce(x: RoomPortWork, { word }: Announce): void {
   const { config, state } = x
   x.send(Carry$({ kind: 'Carry', ring: state.current, word }), config.room)
 }
 
-/** spec/models/cluster.mu:105 */
+/** spec/models/cluster.mu:106 */
 function onOrdered(x: RoomPortWork, { word, from: from2 }: Ordered): void {
   x.emit(Announced$({ kind: 'Announced', word, from: from2 }))
 }
 
-/** spec/models/cluster.mu:106 */
+/** spec/models/cluster.mu:107 */
 function onFormed(x: RoomPortWork, { ring, members }: Formed): void {
   const { config, state } = x
   state.current = x.wrote(0, ring)
@@ -615,12 +625,21 @@ function onFormed(x: RoomPortWork, { ring, members }: Formed): void {
     members,
     total: votes,
     quorum: config.quorum,
-    expected: int(int(2 * config.quorum, '115:17') - 1, '115:17'),
+    expected: int(int(2 * config.quorum, '116:17') - 1, '116:17'),
   }))
   x.emit(SyncDone$({ kind: 'SyncDone', ring }))
 }
 
-/** spec/models/cluster.mu:119 */
+/** spec/models/cluster.mu:120 */
+function onSurvey(x: RoomPortWork, { node }: Survey): void {
+  x.emit(Surveyed$({
+    kind: 'Surveyed',
+    node,
+    topology: Topology$({ levels: List.of<List<string>>(), unfencers: emptySet<string>() }),
+  }))
+}
+
+/** spec/models/cluster.mu:121 */
 function onShoot(x: RoomPortWork, { device, node }: Shoot): void {
   const { config } = x
   if (x.asked(1, device === 'broken')) {
@@ -630,7 +649,7 @@ function onShoot(x: RoomPortWork, { device, node }: Shoot): void {
   }
 }
 
-/** spec/models/cluster.mu:126 */
+/** spec/models/cluster.mu:128 */
 function onSwitched(x: RoomPortWork, { node }: Switched): void {
   const { config } = x
   if (x.asked(2, config.slow)) {
@@ -640,12 +659,12 @@ function onSwitched(x: RoomPortWork, { node }: Switched): void {
   }
 }
 
-/** spec/models/cluster.mu:129 */
+/** spec/models/cluster.mu:131 */
 function onTells(x: RoomPortWork, { node }: Tells): void {
   x.emit(Shot$({ kind: 'Shot', device: 'switch', node, done: true }))
 }
 
-/** spec/models/cluster.mu:130 */
+/** spec/models/cluster.mu:132 */
 function onPowerOff(x: RoomPortWork): void {
   x.emit(Dark$({ kind: 'Dark' }))
 }
@@ -663,9 +682,9 @@ const settingsOfRoomPort: Settings<RoomPortConfig> = {
 }
 
 const sitesOfRoomPort: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 107, column: 5, text: 'current := ring', field: 'current' },
-  /* 1 */ { kind: 'if', file, line: 120, column: 8, text: 'device == "broken"' },
-  /* 2 */ { kind: 'if', file, line: 127, column: 8, text: 'config.slow' },
+  /* 0 */ { kind: 'assign', file, line: 108, column: 5, text: 'current := ring', field: 'current' },
+  /* 1 */ { kind: 'if', file, line: 122, column: 8, text: 'device == "broken"' },
+  /* 2 */ { kind: 'if', file, line: 129, column: 8, text: 'config.slow' },
 ]
 
 const rulesOfRoomPort: Rules<RoomPortConfig, RoomPortState> = {
@@ -677,20 +696,20 @@ const rulesOfRoomPort: Rules<RoomPortConfig, RoomPortState> = {
   draft: (before, write) => produce<RoomPortState, Open<RoomPortState>>(before, write),
 }
 
-/** A node's end of it. (spec/models/cluster.mu:91) */
+/** A node's end of it. (spec/models/cluster.mu:92) */
 export const RoomPort: Machine<RoomPortConfig, RoomPortState> = {
   kind: 'machine',
   name: 'RoomPort',
   module: 'models/cluster',
-  hash: 'df2403244fecfe95ab4fd771c5f676e7aa339247bb5f3ca4d97b418be7145ef2',
+  hash: '994caec20ebc71d42b0a8627c0a20bb75187d05a09698ccc3c820ff897aba53a',
   config: settingsOfRoomPort.fields,
   phases: [],
   state: rulesOfRoomPort.state,
   timers: [{ kind: 'record', name: 'tells', tag: true, fields: [{ name: 'node', shape: { kind: 'node' } }] }],
   receives: [OrderedShape, FormedShape, SwitchedShape, PowerOffShape],
-  hears: [AnnounceShape, ShootShape],
+  hears: [AnnounceShape, SurveyShape, ShootShape],
   sends: [HereShape, CarryShape, SwitchShape],
-  emits: [AnnouncedShape, RegularShape, QuorumChangedShape, SyncDoneShape, ShotShape, DarkShape],
+  emits: [AnnouncedShape, RegularShape, QuorumChangedShape, SyncDoneShape, SurveyedShape, ShotShape, DarkShape],
   sites: sitesOfRoomPort,
   configure: (self, given) => configure(settingsOfRoomPort, self, given),
   initial: (context, kept) => firstState(rulesOfRoomPort, context, kept),
@@ -747,7 +766,7 @@ function reactOfTrials(name: string): Reaction<TrialsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/cluster.mu:142 */
+/** spec/models/cluster.mu:144 */
 function onRun(x: TrialsWork, { job }: Run): void {
   const { state } = x
   const other = state.doing
@@ -764,12 +783,12 @@ function onRun(x: TrialsWork, { job }: Run): void {
   x.arm(takes, 1000)
 }
 
-/** spec/models/cluster.mu:154 */
+/** spec/models/cluster.mu:156 */
 function onTakes(x: TrialsWork): void {
   finish(x)
 }
 
-/** spec/models/cluster.mu:155 */
+/** spec/models/cluster.mu:157 */
 function onBreak(x: TrialsWork): void {
   const { state } = x
   if (!x.asked(9, state.doing !== null)) return x.refuse(9) // it does nothing
@@ -777,13 +796,13 @@ function onBreak(x: TrialsWork): void {
   finish(x)
 }
 
-/** spec/models/cluster.mu:180 */
+/** spec/models/cluster.mu:182 */
 function onFail(x: TrialsWork): void {
   const { state } = x
   state.fails = x.wrote(11, true)
 }
 
-/** spec/models/cluster.mu:181 */
+/** spec/models/cluster.mu:183 */
 function onGrant(x: TrialsWork): void {
   x.emit(Ask$({
     kind: 'Ask',
@@ -792,7 +811,7 @@ function onGrant(x: TrialsWork): void {
   }))
 }
 
-/** spec/models/cluster.mu:182 */
+/** spec/models/cluster.mu:184 */
 function onPardon(x: TrialsWork): void {
   x.emit(Ask$({
     kind: 'Ask',
@@ -805,7 +824,7 @@ function onPardon(x: TrialsWork): void {
   }))
 }
 
-/** spec/models/cluster.mu:183 */
+/** spec/models/cluster.mu:185 */
 function onDie(x: TrialsWork): void {
   const { state } = x
   if (!x.asked(12, state.active)) return x.refuse(12) // it does not run
@@ -813,7 +832,7 @@ function onDie(x: TrialsWork): void {
   x.emit(Down$({ kind: 'Down' }))
 }
 
-/** spec/models/cluster.mu:160 */
+/** spec/models/cluster.mu:162 */
 function finish(x: TrialsWork): void {
   const { state } = x
   const job = state.doing
@@ -845,20 +864,20 @@ const settingsOfTrials: Settings<TrialsConfig> = {
 }
 
 const sitesOfTrials: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 164, column: 9, text: 'doing := None', field: 'doing' },
-  /* 1 */ { kind: 'if', file, line: 166, column: 12, text: 'failing' },
-  /* 2 */ { kind: 'assign', file, line: 166, column: 22, text: 'fails := false', field: 'fails' },
-  /* 3 */ { kind: 'if', file, line: 167, column: 12, text: 'job.task == "start" and not active and not failing' },
-  /* 4 */ { kind: 'assign', file, line: 168, column: 11, text: 'active := true', field: 'active' },
-  /* 5 */ { kind: 'if', file, line: 171, column: 12, text: 'job.task == "stop" and active and not failing' },
-  /* 6 */ { kind: 'assign', file, line: 172, column: 11, text: 'active := false', field: 'active' },
-  /* 7 */ { kind: 'if', file, line: 145, column: 25, text: 'other.interval > 0 and job.task == "stop"' },
-  /* 8 */ { kind: 'assign', file, line: 151, column: 5, text: 'doing := Some(job)', field: 'doing' },
-  /* 9 */ { kind: 'when', file, line: 156, column: 10, text: 'doing is Some(_)', reason: 'it does nothing' },
-  /* 10 */ { kind: 'assign', file, line: 157, column: 5, text: 'fails := true', field: 'fails' },
-  /* 11 */ { kind: 'assign', file, line: 180, column: 13, text: 'fails := true', field: 'fails' },
-  /* 12 */ { kind: 'when', file, line: 184, column: 10, text: 'active', reason: 'it does not run' },
-  /* 13 */ { kind: 'assign', file, line: 185, column: 5, text: 'active := false', field: 'active' },
+  /* 0 */ { kind: 'assign', file, line: 166, column: 9, text: 'doing := None', field: 'doing' },
+  /* 1 */ { kind: 'if', file, line: 168, column: 12, text: 'failing' },
+  /* 2 */ { kind: 'assign', file, line: 168, column: 22, text: 'fails := false', field: 'fails' },
+  /* 3 */ { kind: 'if', file, line: 169, column: 12, text: 'job.task == "start" and not active and not failing' },
+  /* 4 */ { kind: 'assign', file, line: 170, column: 11, text: 'active := true', field: 'active' },
+  /* 5 */ { kind: 'if', file, line: 173, column: 12, text: 'job.task == "stop" and active and not failing' },
+  /* 6 */ { kind: 'assign', file, line: 174, column: 11, text: 'active := false', field: 'active' },
+  /* 7 */ { kind: 'if', file, line: 147, column: 25, text: 'other.interval > 0 and job.task == "stop"' },
+  /* 8 */ { kind: 'assign', file, line: 153, column: 5, text: 'doing := Some(job)', field: 'doing' },
+  /* 9 */ { kind: 'when', file, line: 158, column: 10, text: 'doing is Some(_)', reason: 'it does nothing' },
+  /* 10 */ { kind: 'assign', file, line: 159, column: 5, text: 'fails := true', field: 'fails' },
+  /* 11 */ { kind: 'assign', file, line: 182, column: 13, text: 'fails := true', field: 'fails' },
+  /* 12 */ { kind: 'when', file, line: 186, column: 10, text: 'active', reason: 'it does not run' },
+  /* 13 */ { kind: 'assign', file, line: 187, column: 5, text: 'active := false', field: 'active' },
 ]
 
 const rulesOfTrials: Rules<TrialsConfig, TrialsState> = {
@@ -872,12 +891,12 @@ const rulesOfTrials: Rules<TrialsConfig, TrialsState> = {
   draft: (before, write) => produce<TrialsState, Open<TrialsState>>(before, write),
 }
 
-/** Agents that take their time. (spec/models/cluster.mu:134) */
+/** Agents that take their time. (spec/models/cluster.mu:136) */
 export const Trials: Machine<TrialsConfig, TrialsState> = {
   kind: 'machine',
   name: 'Trials',
   module: 'models/cluster',
-  hash: 'f9a89449a0e9623916fbbd85e174696f6be9ea75cfa7ca8795dec6f8b883cf7a',
+  hash: 'd7a242a644a3f9b31ace6e0aab54e71e6b23cd8262bf4e44177f332074bd3671',
   config: settingsOfTrials.fields,
   phases: [],
   state: rulesOfTrials.state,
@@ -937,7 +956,7 @@ function reactOfOnce(name: string): Reaction<OnceWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/cluster.mu:202 */
+/** spec/models/cluster.mu:204 */
 function onQuorumChanged(x: OnceWork, { quorate: now }: QuorumChanged, node: NodeId): void {
   const { state } = x
   state.quorate = x.wrote(
@@ -946,38 +965,38 @@ function onQuorumChanged(x: OnceWork, { quorate: now }: QuorumChanged, node: Nod
   )
 }
 
-/** spec/models/cluster.mu:205 */
+/** spec/models/cluster.mu:207 */
 function onRunOfOnce(x: OnceWork, { job }: Run, node: NodeId): void {
   const { state } = x
   x.assert(1, 'withQuorum', job.task !== 'start' || has(state.quorate, node))
 }
 
-/** spec/models/cluster.mu:206 */
+/** spec/models/cluster.mu:208 */
 function onUp(x: OnceWork, node: NodeId): void {
   const { state } = x
   x.assert(2, 'once', size(state.active) === 0)
   state.active = x.wrote(3, union(state.active, setOf<NodeId>([node])))
 }
 
-/** spec/models/cluster.mu:210 */
+/** spec/models/cluster.mu:212 */
 function onDown(x: OnceWork, node: NodeId): void {
   const { state } = x
   state.active = x.wrote(4, without(state.active, setOf<NodeId>([node])))
 }
 
-/** spec/models/cluster.mu:211 */
+/** spec/models/cluster.mu:213 */
 function onDark(x: OnceWork, node: NodeId): void {
   const { state } = x
   state.active = x.wrote(5, without(state.active, setOf<NodeId>([node])))
 }
 
-/** spec/models/cluster.mu:212 */
+/** spec/models/cluster.mu:214 */
 function onCrash(x: OnceWork, node: NodeId): void {
   const { state } = x
   state.active = x.wrote(6, without(state.active, setOf<NodeId>([node])))
 }
 
-/** spec/models/cluster.mu:213 */
+/** spec/models/cluster.mu:215 */
 function onTwice(x: OnceWork, node: NodeId): void {
   x.assert(7, 'oneAtATime', false)
 }
@@ -989,14 +1008,14 @@ const settingsOfOnce: Settings<OnceConfig> = {
 }
 
 const sitesOfOnce: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 203, column: 5, text: 'quorate := if now then quorate + { node } else quorate - { node }', field: 'quorate' },
-  /* 1 */ { kind: 'assert', file, line: 205, column: 44, text: 'job.task != "start" or node in quorate' },
-  /* 2 */ { kind: 'assert', file, line: 207, column: 18, text: 'active == {}' },
-  /* 3 */ { kind: 'assign', file, line: 208, column: 5, text: 'active := active + { node }', field: 'active' },
-  /* 4 */ { kind: 'assign', file, line: 210, column: 21, text: 'active := active - { node }', field: 'active' },
-  /* 5 */ { kind: 'assign', file, line: 211, column: 21, text: 'active := active - { node }', field: 'active' },
-  /* 6 */ { kind: 'assign', file, line: 212, column: 22, text: 'active := active - { node }', field: 'active' },
-  /* 7 */ { kind: 'assert', file, line: 213, column: 41, text: 'false' },
+  /* 0 */ { kind: 'assign', file, line: 205, column: 5, text: 'quorate := if now then quorate + { node } else quorate - { node }', field: 'quorate' },
+  /* 1 */ { kind: 'assert', file, line: 207, column: 44, text: 'job.task != "start" or node in quorate' },
+  /* 2 */ { kind: 'assert', file, line: 209, column: 18, text: 'active == {}' },
+  /* 3 */ { kind: 'assign', file, line: 210, column: 5, text: 'active := active + { node }', field: 'active' },
+  /* 4 */ { kind: 'assign', file, line: 212, column: 21, text: 'active := active - { node }', field: 'active' },
+  /* 5 */ { kind: 'assign', file, line: 213, column: 21, text: 'active := active - { node }', field: 'active' },
+  /* 6 */ { kind: 'assign', file, line: 214, column: 22, text: 'active := active - { node }', field: 'active' },
+  /* 7 */ { kind: 'assert', file, line: 215, column: 41, text: 'false' },
 ]
 
 const rulesOfOnce: Rules<OnceConfig, OnceState> = {
@@ -1009,12 +1028,12 @@ const rulesOfOnce: Rules<OnceConfig, OnceState> = {
   draft: (before, write) => produce<OnceState, Open<OnceState>>(before, write),
 }
 
-/** What is promised of one resource. (spec/models/cluster.mu:197) */
+/** What is promised of one resource. (spec/models/cluster.mu:199) */
 export const Once: Machine<OnceConfig, OnceState> = {
   kind: 'monitor',
   name: 'Once',
   module: 'models/cluster',
-  hash: '0a4edcfc460b1647d6144b2e3765b4e002ee7d1d8b5c52ccbf08108e29efc440',
+  hash: '6074e60d332b1ee1c8c996b93b87370cc507ecbf14222c13ccc785053d0716ad',
   config: settingsOfOnce.fields,
   phases: [],
   state: rulesOfOnce.state,

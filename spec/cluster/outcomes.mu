@@ -2,7 +2,7 @@
 
 use policy/cib: Failures, History, NodeEntry, Outcome, Peer
 use policy/scores: infinity, plus
-use policy/values: Block
+use policy/values: Block, Value
 
 /// An operation of a resource on a node. `expected` is the exit code that it is to have.
 type Job = {
@@ -33,6 +33,8 @@ fn ownOf(node: NodeEntry): Own = Own(
     None => []
   }
 )
+
+fn sameResource(one: Job, other: Job): bool = one.name == other.name and one.number == other.number
 
 fn isProbe(job: Job): bool = job.task == "monitor" and job.interval == 0
 
@@ -90,6 +92,15 @@ fn outcomesOf(
 ) {
   Some(outcomes) => outcomes
   None => []
+}
+
+/// Of a recurring operation: its first run, and a failure. One that goes on failing until its resource is stopped has failed once.
+fn isNews(own: Own, job: Job, ending: Ending): bool {
+  let outcomes = outcomesOf(own, job)
+  return match first([o for o in outcomes where replaces(o, job)]) {
+    Some(before) => before.status == -1 or failed(job, ending)
+    None => failed(job, ending) and no o in outcomes: o.latest
+  }
 }
 
 /// Notifications leave nothing behind.
@@ -179,6 +190,28 @@ fn unwatched(
   own,
   job,
   [o for o in outcomesOf(own, job) where o.interval != job.interval or o.task != job.task]
+)
+
+/// With this attribute for as long as the node lives, or without it.
+fn marked(own: Own, name: text, value: Value?): Own {
+  let others = [b for b in own.transient where name not in keys(b.values)]
+  return own with {
+    transient: match value {
+      Some(v) => append(others, Block(rule: Known(true), values: { name: v }))
+      None => others
+    }
+  }
+}
+
+/// Its devices have let it in, until it is fenced or starts anew.
+fn unfenced(own: Own): Own = marked(own, "#node-unfenced", Some(raised))
+const raised: Value = Value(
+  text: "1",
+  truth: Some(true),
+  score: Some(1),
+  ms: Some(1_000),
+  number: Some(1),
+  thousandths: Some(1_000)
 )
 
 /// Whether it runs, by the last thing that was heard of it. A stop that has not ended, or failed, may leave it running.

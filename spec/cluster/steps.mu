@@ -16,6 +16,7 @@ type Deed =
   | Ends(host: int, job: Job)
   | Forgives(host: int, name: text)
   | Forgets(host: int, name: text)
+  // with `on` it is unfenced
   | Fences(host: int, action: text)
   // it has stopped all it had, and may leave
   | Releases(host: int)
@@ -39,6 +40,42 @@ fn stepsIn(
   }
 }
 
+/// What an action is, whatever its number.
+type Identity = { name: text, number: int?, key: Key, host: int? }
+
+/// The steps numbered by what they are, so that what nodes do and record does not depend on the order in which actions were made.
+fn canonicalSteps(transition: Transition): map<int, Step> {
+  let steps = stepsIn(transition)
+  let order = [a for a in keys(steps) by identityOf(transition.work, transition.work.actions[a])]
+  let numbers = { order[i]: i for i in indices(order) }
+  return { numbers[a]: s with { after: { numbers[b] for b in s.after where b in numbers } } for a, s in steps }
+}
+
+fn identityOf(work: Work, action: Action): Identity = match action.resource {
+  Some(r) => Identity(
+    name: work.resources[r].name,
+    number: work.resources[r].number,
+    key: action.key,
+    host: action.host
+  )
+  None => Identity(name: "", number: None, key: action.key, host: action.host)
+}
+
+/// The steps that are under way, after their nodes have moved to other places of the CIB.
+fn carriedOver(steps: map<int, Step>, moves: map<int, int>): map<int, Step> {
+  var kept: map<int, Step> = {}
+  for id, step in steps {
+    match step.deed {
+      Runs(h, job) where step.begun
+        and h in keys(moves) => kept[id] := step with { deed: Runs(host: moves[h], job: job) }
+      Fences(h, action) where step.begun
+        and h in keys(moves) => kept[id] := step with { deed: Fences(host: moves[h], action: action) }
+      _ => ignore "the next graph decides anew"
+    }
+  }
+  return kept
+}
+
 /// Nodes cannot hand each other a resource that runs: it is stopped, and started elsewhere.
 fn withoutMigration(
   given: Cib
@@ -54,12 +91,14 @@ fn deedOf(work: Work, action: Action): Deed {
     None => Passes
     Some(h) => match action.resource {
       None =>
-        if action.task == Fence then Fences(host: h, action: work.options.fenceAction)
+        if action.task == Fence
+          then Fences(host: h, action: if action.key.moment == "on" then "on" else work.options.fenceAction)
         else if action.task == Shutdown then Releases(host: h)
         else Passes
       Some(r) => match action.task {
         ClearFailures => Forgives(host: h, name: work.resources[r].name)
         Delete => Forgets(host: h, name: work.resources[r].name)
+        ClearHistory => Forgets(host: h, name: work.resources[r].name)
         Cancel => Ends(host: h, job: jobOf(work, r, "monitor", action.key))
         task => Runs(host: h, job: jobOf(work, r, called(task), action.key))
       }

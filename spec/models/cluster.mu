@@ -6,7 +6,8 @@ use votequorum: QuorumChanged
 use policy/cib: Cib, NodeEntry, Operation, ResourceEntry
 use policy/values: Block, Rule, Value
 use cluster/outcomes: Job, Ending
-use cluster: Cluster, Controller, Device, CibWord, Announce, Announced, Run, Ended, Shoot, Shot, Ask, earlier
+use cluster: Cluster, Controller, Device, CibWord, Announce, Announced, Run, Ended, Ask, earlier
+use cluster/fencer: Fencer, Topology, Survey, Surveyed, Shoot, Shot
 
 message Carry(ring: Ring, word: CibWord)
 message Ordered(word: CibWord, from: Node)
@@ -116,6 +117,7 @@ machine RoomPort {
     )
     emit SyncDone(ring)
   }
+  on Survey(node) { emit Surveyed(node, topology: Topology(levels: [], unfencers: {})) }
   on Shoot(device, node) {
     if device == "broken" {
       emit Shot(device: device, node: node, done: false)
@@ -190,7 +192,7 @@ machine Trials {
 /// Two operations of one resource at once.
 signal Twice
 
-stack Controlled = RoomPort, Controller, Trials
+stack Controlled = RoomPort, Fencer, Controller, Trials
 stack Rooms = Room
 
 /// What is promised of one resource.
@@ -333,7 +335,7 @@ model ClusterMend of ClusterPart {
     operator Part(alone in { 1 }) at room <= 1
     operator Mend at room <= 1
   }
-  expect holds, distinct 19_055
+  expect holds, distinct 16_705
 }
 
 /// It starts anew after it was fenced.
@@ -356,7 +358,7 @@ model ClusterReturnsFirst of ClusterReturn {
     Controller { initial: cluster(true, []) }
   }
   nodes room: 1 of Rooms
-  expect holds, distinct 10_256
+  expect holds, distinct 10_213
 }
 
 /// The resource dies by itself, and is found out.
@@ -451,7 +453,7 @@ model ClusterCatchesUp {
         and a.Controller.ring == b.Controller.ring
         and a.replica.place == b.replica.place
         implies a.replica == b.replica
-  expect holds, distinct 118_336
+  expect holds, distinct 118_408
 }
 
 /// Whatever happened, in the end the resource runs.

@@ -1,13 +1,13 @@
 /// Faults of the controller.
 
 use cluster: Controller
-use models/cluster: ClusterCatchesUp, ClusterPart, ClusterOrders, ClusterReturnsFirst, ClusterWatched
+use cluster/fencer: Fencer
+use models/fencer: FencerLevels
+use models/cluster: ClusterCatchesUp, ClusterPart, ClusterOrders, ClusterWatched
 
 /// A device that could not fence is believed all the same.
-mutant BelievesEveryDevice of Controller on ClusterPart {
-  change `if done {
-      tries` to `if true {
-      tries`
+mutant BelievesEveryDevice of Fencer on ClusterPart {
+  change `done or not attempt.calls[0].required` to `true`
   caught by once
 }
 
@@ -25,7 +25,7 @@ mutant FirstCibGoesOn of Controller on ClusterOrders {
 
 /// Two monitors of one resource run at once.
 mutant WatchesTwice of Controller on ClusterWatched {
-  change `exists j in running: same(j, job) and not gives(j, job)` to `false`
+  change `exists j in running: sameResource(j, job) and not gives(j, job)` to `false`
   caught by oneAtATime
 }
 
@@ -43,8 +43,14 @@ mutant JudgesByOldCib of Controller on ClusterCatchesUp {
   caught by agreed
 }
 
-/// A node that was fenced and is back is taken for dead, since the device said it late.
-mutant BelievesLateNews of Controller on ClusterReturnsFirst {
-  change `when node not in members or exists _, s in steps: fences(s, h) else "it has come back since"` to ``
-  caught by once
+/// A node that was fenced, came back and is lost again is taken for dead, since the device said it late.
+mutant BelievesLateNews of Fencer on FencerLevels {
+  change `attempts[node].void := true` to `attempts[node].void := false`
+  caught by reallyFenced
+}
+
+/// One of two power supplies is taken for its whole level.
+mutant StopsAtFirstDevice of Fencer on FencerLevels {
+  change `not (attempt.void and c.required)` to `not c.required`
+  caught by reallyFenced
 }

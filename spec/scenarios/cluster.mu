@@ -15,7 +15,7 @@ scenario "a node that is cut off is fenced before its resource starts elsewhere"
   settle for 10s
   run Part(alone: 1) at 4
   settle for 10s
-  expect not 1.up and keys(2.tries) == { 1 } and not 2.Trials.active and not 3.Trials.active
+  expect not 1.up and keys(2.attempts) == { 1 } and not 2.Trials.active and not 3.Trials.active
   run Gone(peer: 1) at 4
   settle for 10s
   expect 2.Trials.active and not 3.Trials.active

@@ -31,8 +31,16 @@ describe('the shipped models', () => {
 const all = [...program.modules.values()].flatMap(module => module.mutants)
 /** Each shows within a second or two; the others are for `.ci/run`. */
 const soon = ['StartsTwice', 'RingIdRestored', 'BeginsWithHoles']
-/** A minute and more. */
-const late = ['KeepsLists']
+/** The first takes a minute and more; the others interpret the policy engine for some seconds each. */
+const late = [
+  'KeepsLists',
+  'DropsThePromise',
+  'SettlesAgain',
+  'TakesNoListForEmpty',
+  'AddsWhoeverJoins',
+  'GoesByOwnFile',
+  'SkipsPurge',
+]
 const mutants = thorough
   ? all.filter(({ name }) => nightly || !late.includes(name))
   : all.filter(({ name }) => soon.includes(name))

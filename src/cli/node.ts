@@ -1,10 +1,7 @@
 import { isIPv4 } from 'node:net'
 import path from 'node:path'
 import { loadCorosyncConf, sayFindings } from '../advise/corosync/file.ts'
-import type { Diagnostic } from '../core/diagnostic.ts'
 import type { CorosyncConf } from '../formats/corosync-conf.ts'
-import type { NodeConf } from '../formats/nodelist-options.ts'
-import { printCorosyncConf } from '../formats/print-conf.ts'
 import {
   configureFromConf,
   configureNode,
@@ -15,10 +12,11 @@ import {
   type ViewGroup,
 } from '../runtime/control/configure.ts'
 import { readListen } from '../runtime/control/metrics-server.ts'
-import type { Reread } from '../runtime/control/reload.ts'
 import { wrongGroup } from '../runtime/groups/request.ts'
 import { longestViewGroup } from '../runtime/groups/view-messages.ts'
 import { resolveAddresses, startLive } from '../runtime/live.ts'
+import type { Member } from '../runtime/resources/cluster.ts'
+import { nodelistConfig } from '../runtime/resources/nodelist.ts'
 import { parentConfig } from '../runtime/satellites/parenthood.ts'
 import {
   againstRing,
@@ -28,7 +26,8 @@ import {
 } from '../runtime/satellites/satellites-file.ts'
 import { controllerStack, corosyncStack, parentStack, satelliteMachine } from '../specs/stacks.ts'
 import { logger, ownOf, untilEnded } from './daemon.ts'
-import { loadCib, membersOf } from './load-cib.ts'
+import { loadCib } from './load-cib.ts'
+import { listedMembers, type Running, rereading } from './node-reread.ts'
 
 export interface NodeOptions {
   readonly config: string
@@ -75,7 +74,7 @@ export async function run(options: NodeOptions): Promise<number> {
   if (views && 'wrong' in views) return fail(views.wrong, misuse)
   const beyond = options.satellites === undefined ? undefined : satellitesOf(options.satellites, conf)
   if (beyond && 'wrong' in beyond) return fail(beyond.wrong.join('\nmuster node: '), misuse)
-  const members = membersOf(conf)
+  const members = listedMembers(conf)
   const cib = options.cib === undefined ? undefined : loadCib(options.cib, members)
   if (cib) process.stderr.write(cib.findings)
   const cluster = cib?.cluster
@@ -85,7 +84,10 @@ export async function run(options: NodeOptions): Promise<number> {
       ? configureNode(await (cluster ? controllerStack(beyond !== undefined) : parentStack()), self, {
           ...machineConfigs(conf, 'Synchronised', promisesOf(options), views),
           ...(beyond && { Parent: parentConfig(beyond) }),
-          ...(cluster && { Controller: { initial: cluster } }),
+          ...(cluster && {
+            Controller: { initial: cluster },
+            Nodelist: nodelistConfig(conf, members.find(one => one.id === self) as Member),
+          }),
         })
       : configureFromConf(conf, await corosyncStack(), self, promisesOf(options), views)
   if ('refused' in made) return fail(`${conf.file}: ${made.refused.join('; ')}`, misuse)
@@ -107,7 +109,10 @@ export async function run(options: NodeOptions): Promise<number> {
       seed: options.seed ?? Date.now() % 2 ** 32,
       log,
       names: new Map(conf.nodes.flatMap(node => (node.name === undefined ? [] : [[node.id, node.name] as const]))),
-      configuration: { settings: settingsOf(conf), reread: () => reread(conf, log) },
+      configuration: {
+        settings: settingsOf(conf),
+        reread: rereading({ conf, self, resources: cluster !== undefined, objection: objecting(conf, beyond), log }),
+      },
       ...(metrics && { metrics }),
       ...(cluster && { members }),
       ...(beyond && { parenthood: { file: beyond, satellite: await satelliteMachine() } }),
@@ -155,44 +160,20 @@ function viewGroup(
   return { wrong: `--view-nodes: ${viewNodes} is no list of nodes of ${conf.file}, as in 1,2` }
 }
 
-/** What the file says now. Nodes and their addresses stay as they are while this one runs. */
-async function reread(before: CorosyncConf, log: (event: string, text: string) => void): Promise<Reread> {
-  const { conf, diagnostics } = await loadCorosyncConf(before.file, 'Muster')
-  const [errors, warnings] = [diagnostics.filter(isError).map(shortly), diagnostics.filter(one => !isError(one))]
-  if (!conf) return { refused: errors.join('; ') }
-  for (const one of warnings) log('reload', shortly(one))
-  const other = conf.nodes.findIndex((node, i) => !sameNode(node, before.nodes[i]))
-  if (other < 0 && conf.nodes.length === before.nodes.length) {
-    for (const line of waiting(before, conf)) log('reload', `${conf.file}: after a restart: ${line}`)
-    return { settings: settingsOf(conf) }
+/** What is asked of nodes at the start is asked of those that a reload brings, too. */
+function objecting({ totem }: CorosyncConf, beyond: SatellitesFile | undefined): Running['objection'] {
+  return ({ file, nodes }, addresses) => {
+    const open = [...addresses.values()].find(address => !isLoopback(address))
+    if (!totem.encrypted && !totem.plain && open !== undefined) return notPlain(file, open)
+    return (
+      beyond &&
+      againstRing(
+        beyond,
+        nodes.map(node => node.id),
+        file,
+      )[0]
+    )
   }
-  const { line, column } = conf.spans.get(`nodelist.node.${Math.max(0, other)}.ring0_addr`) ?? { line: 1, column: 1 }
-  return { refused: `${conf.file}:${line}:${column}: nodes and addresses cannot change while nodes run; restart them` }
-}
-
-/** votequorum(5): these change at run time; `timeout` and `sync_timeout` are the device's. */
-const changeable = /^(votes|quorum_votes|expected_votes|two_node|model|timeout|sync_timeout):/
-
-/** The options that say something else now and are not heard before a restart. */
-function waiting(before: CorosyncConf, now: CorosyncConf): string[] {
-  const options = (conf: CorosyncConf) =>
-    printCorosyncConf(conf)
-      .split('\n')
-      .map(line => line.trim())
-  const old = new Set(options(before))
-  return options(now).filter(line => line.includes(':') && !old.has(line) && !changeable.test(line))
-}
-
-function isError({ severity }: Diagnostic): boolean {
-  return severity === 'error'
-}
-
-function shortly({ file, span, severity, code, message }: Diagnostic): string {
-  return `${file}:${span.line}:${span.column}: ${severity} ${code}: ${message}`
-}
-
-function sameNode(now: NodeConf, before: NodeConf | undefined): boolean {
-  return now.id === before?.id && now.address === before.address
 }
 
 function isLoopback(address: string): boolean {

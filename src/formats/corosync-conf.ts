@@ -10,7 +10,7 @@ import { type Report, report as reportOn } from './report.ts'
 import type { Reader } from './totem-crypto.ts'
 import { readTotem, type TotemConf } from './totem-options.ts'
 import { checkOnly, checkRoot } from './unknown-names.ts'
-import { resourcesWords, rootWords, systemWords, uidgidWords, watchedWords } from './vocabulary.ts'
+import { nodelistWords, resourcesWords, rootWords, systemWords, uidgidWords, watchedWords } from './vocabulary.ts'
 
 export type { NodeConf } from './nodelist-options.ts'
 export type { DeviceConf, QuorumConf } from './quorum-options.ts'
@@ -22,6 +22,8 @@ export interface CorosyncConf {
   readonly totem: TotemConf
   /** In the order of the file; at least one. Ids are unique; addresses need not be. */
   readonly nodes: readonly NodeConf[]
+  /** `nodelist.dynamic`: the nodes of the CIB follow the nodelist. */
+  readonly dynamic?: true
   readonly quorum: QuorumConf
   readonly logging: LoggingConf
   /**
@@ -58,6 +60,7 @@ function interpret(root: ConfSection, file: string, reader: Reader, report: Repo
   const named = (name: string): ConfSection[] => root.sections.filter(section => section.name === name)
   if (areTooMany(named('nodelist'), report)) return undefined
   checkRoot(root, report)
+  const dynamic = options('nodelist', named('nodelist'), nodelistWords, context).flag('dynamic')
   const listed = listNodes(named('nodelist'), root.nameSpan, context)
   const count = listed.filter(node => node.options.given('ring0_addr')).length
   const totem = readTotem(named('totem'), { nodes: count, root: root.nameSpan, reader }, context)
@@ -72,7 +75,15 @@ function interpret(root: ConfSection, file: string, reader: Reader, report: Repo
   // What nodes of Muster do not look at does not keep them from starting.
   const aside = reader === 'Muster' ? { report: { ...report, error: report.warn }, spans } : context
   readOthers(named, aside)
-  return { file, totem: conf, nodes, quorum, logging: readLogging(named('logging'), aside), spans }
+  return {
+    file,
+    totem: conf,
+    nodes,
+    ...(dynamic && { dynamic }),
+    quorum,
+    logging: readLogging(named('logging'), aside),
+    spans,
+  }
 }
 
 function isMisspeltQuorum({ name }: ConfSection): boolean {

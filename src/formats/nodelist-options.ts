@@ -7,7 +7,7 @@ import { type Context, type Options, options } from './options.ts'
 import type { Report } from './report.ts'
 import type { TotemConf } from './totem-options.ts'
 import { aside, shown, withoutDress } from './value-kinds.ts'
-import { nodelistWords, nodeWords } from './vocabulary.ts'
+import { nodeWords } from './vocabulary.ts'
 
 /** One `node` section. */
 export interface NodeConf {
@@ -39,7 +39,6 @@ type Rules = Pick<TotemConf, 'transport' | 'clearNodeHighBit'> & { readonly fami
 /** The node sections in the order of the file. */
 export function listNodes(sections: readonly ConfSection[], root: Span, context: Context): ListedNode[] {
   const { report } = context
-  options('nodelist', sections, nodelistWords, context)
   const listed = merged(sections)
   for (const inner of listed.flatMap(({ parts }) => parts.flatMap(part => part.sections)))
     if (inner.name === 'node') {

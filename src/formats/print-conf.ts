@@ -12,6 +12,7 @@ export function printCorosyncConf(conf: CorosyncConf): string {
     ...section('totem', [
       ['version', 2],
       ['cluster_name', totem.clusterName || undefined],
+      ['config_version', totem.configVersion],
       ['transport', totem.transport],
       ['crypto_cipher', totem.encrypted ? totem.cipher : totem.plain ? 'none' : undefined],
       ['crypto_hash', totem.encrypted ? 'sha256' : undefined],
@@ -39,9 +40,9 @@ export function printCorosyncConf(conf: CorosyncConf): string {
       ['clear_node_high_bit', yes(totem.clearNodeHighBit)],
       section('interface', [['mcastport', totem.port]]),
     ]),
-    ...section(
-      'nodelist',
-      conf.nodes.map(node =>
+    ...section('nodelist', [
+      ['dynamic', conf.dynamic && 1],
+      ...conf.nodes.map(node =>
         section('node', [
           ['ring0_addr', node.address],
           ['nodeid', node.id],
@@ -49,7 +50,7 @@ export function printCorosyncConf(conf: CorosyncConf): string {
           ['quorum_votes', node.votes],
         ]),
       ),
-    ),
+    ]),
     ...section('quorum', [
       ['provider', quorum.provider],
       ['expected_votes', quorum.expectedVotes],

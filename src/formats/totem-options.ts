@@ -11,6 +11,8 @@ export type Transport = 'udpu' | 'udp' | 'knet'
 /** The section `totem`, with corosync's defaults and derivations. All times are milliseconds. */
 export interface TotemConf extends TotemTimers, TotemCrypto {
   readonly clusterName: string
+  /** Tells which of two files is the newer. */
+  readonly configVersion?: number
   readonly transport: Transport
   /** UDP port of every node: the last `mcastport` of link 0, else 5405. */
   readonly port: number
@@ -54,6 +56,9 @@ export function readTotem(
   const interfaces = readInterfaces(sections, context)
   const conf: TotemConf = {
     clusterName: o.text('cluster_name') ?? '',
+    ...(o.given('config_version') && {
+      configVersion: Math.min(o.number('config_version') ?? 0, Number.MAX_SAFE_INTEGER),
+    }),
     transport,
     port: interfaces.find(({ link }) => link === 0)?.options.count('mcastport') ?? 5405,
     ...readTimers(o, nodes, report),

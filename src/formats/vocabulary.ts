@@ -118,7 +118,8 @@ export const interfaceWords: Vocabulary = {
 
 export const memberWords: Vocabulary = { keys: { memberaddr: text }, sections: [] }
 
-export const nodelistWords: Vocabulary = { keys: {}, sections: ['node'] }
+/** `dynamic` is Muster's own; corosync passes over it. */
+export const nodelistWords: Vocabulary = { keys: { dynamic: flag }, sections: ['node'] }
 
 export const nodeWords: Vocabulary = {
   keys: {

@@ -27,6 +27,7 @@ import type { Ports } from './host/ports.ts'
 import { openStore, type Store } from './host/store.ts'
 import { after } from './host/timer.ts'
 import { openTrace, type TraceFile } from './host/trace-file.ts'
+import { createPeers, type Nodes } from './peers.ts'
 import { writePidFile } from './resources/agents/pid-file.ts'
 import { createExecutor } from './resources/agents/run.ts'
 import type { Member } from './resources/cluster.ts'
@@ -56,7 +57,7 @@ export interface LiveOptions {
   /** What nodes are called, where that is not by their addresses. */
   readonly names?: ReadonlyMap<NodeId, string>
   /** For `reload`. */
-  readonly configuration?: Configuration
+  readonly configuration?: Configuration<Nodes>
   /** Where to answer scrapers of metrics. */
   readonly metrics?: Listen
   /** For a node with satellites. */
@@ -93,7 +94,9 @@ export async function startLive(options: LiveOptions): Promise<Live> {
   const hear = (signal: Named) => host.hear(signal)
   const groups = createGroups({ hear, tell: open.control.tell, deliver: open.control.deliver })
   const views = createViews({ node, hear, tell: open.control.tell })
-  const nameOf = (id: NodeId) => options.names?.get(id) ?? options.addresses.get(id) ?? ''
+  const peers = createPeers({ addresses: options.addresses, members: options.members ?? [] }, transport, () => host)
+  const nameOf = (id: NodeId) =>
+    options.names?.get(id) ?? options.addresses.get(id) ?? peers.members().find(one => one.id === id)?.name ?? ''
   const quorumNow = () => quorumStatus(node, host.state(), narrated.status(host.state()), nameOf)
   const quorum = createQuorum({ node, hear, tell: open.control.tell, status: quorumNow })
   const tally = createTally()
@@ -101,8 +104,8 @@ export async function startLive(options: LiveOptions): Promise<Live> {
     // What this very step sends goes out first.
     hears: kind => (kind === 'Leave' ? () => over && setImmediate(finish, 'stopped') : undefined),
   }
-  const resources = options.members && runResources(options, options.members, hear, () => host.state())
-  const tell = listening([leaver, groups, views, quorum, tally, narrated, ...(resources ? [resources] : [])])
+  const resources = options.members && runResources(options, peers.members, hear, () => host.state())
+  const tell = listening([leaver, groups, views, quorum, tally, narrated, ...(resources ? [resources, peers] : [])])
 
   const ports: Ports = {
     now: () => performance.timeOrigin + performance.now(),
@@ -162,7 +165,7 @@ export async function startLive(options: LiveOptions): Promise<Live> {
   parts.host = host
   const reload = reloader({
     ...{ configuration: options.configuration, keyfiles: options.sealed?.keyfiles },
-    ...{ transport, command: quorum.command, log },
+    ...{ transport, command: quorum.command, relist: peers.relist, log },
   })
   parts.metrics = () =>
     metricsText({
@@ -198,7 +201,7 @@ export async function startLive(options: LiveOptions): Promise<Live> {
 
 function runResources(
   { node, folder, log }: LiveOptions,
-  members: readonly Member[],
+  members: () => readonly Member[],
   hear: (signal: Named) => void,
   state: () => NodeState,
 ): Resources {

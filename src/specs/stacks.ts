@@ -10,9 +10,11 @@ export const corosyncMachines = ['Evs', 'Totempg', 'Sync', 'Cpg', 'Votequorum', 
 export const parentMachines = [...corosyncMachines, 'ParentWords', 'Parent']
 export const satelliteMachines = ['Satellite', 'Cpg']
 
+const resourceMachines = ['ControllerWords', 'Nodelist', 'Fencer', 'Controller']
+
 /** The stacks of `spec/cluster-nodes.mu`: nodes that run resources, without and with satellites. */
-export const controllerMachines = [...corosyncMachines, 'ControllerWords', 'Controller']
-export const wholeMachines = [...parentMachines, 'ControllerWords', 'Controller']
+export const controllerMachines = [...corosyncMachines, ...resourceMachines]
+export const wholeMachines = [...parentMachines, ...resourceMachines]
 
 /**
  * What a node of a corosync.conf runs: the generated machines. Reading the specs takes longer than starting a node, so

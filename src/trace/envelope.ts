@@ -115,6 +115,7 @@ const input = byKind({
   message: object({ kind: text, from: node, message: anything, 'left?': left }),
   signal: object({ kind: text, signal: anything, 'left?': left }),
   timer: object({ kind: text, machine: text, timer: anything, 'left?': left }),
+  configure: object({ kind: text, machine: text, config: every(anything) }),
   stop: object({ kind: text }),
 })
 

@@ -78,8 +78,9 @@ export function decodeInput(stack: Stack, input: TraceInput): OutsideInput | Uns
     }
     case 'start':
       return { input: { kind: 'start' } }
+    case 'configure':
     case 'stop':
-      throw new TypeError('a stop is no input of a machine')
+      throw new TypeError(`a ${input.kind} is no input of a machine`)
   }
 }
 

@@ -58,6 +58,8 @@ export type TraceInput =
   | ({ readonly kind: 'message'; readonly from: NodeId; readonly message: Json } & TraceTimed)
   | ({ readonly kind: 'signal'; readonly signal: Json } & TraceTimed)
   | ({ readonly kind: 'timer'; readonly machine: string; readonly timer: Json } & TraceTimed)
+  /** From here on these fields of a machine's configuration have these values; no machine takes a step. */
+  | { readonly kind: 'configure'; readonly machine: string; readonly config: { readonly [field: string]: Json } }
   /** The last event of a life that ended in good order; no machine sees it. */
   | { readonly kind: 'stop' }
 

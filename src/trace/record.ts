@@ -1,4 +1,5 @@
 import type { Node, NodeState, NodeStep } from '../core/stack.ts'
+import type { Configure } from './configure.ts'
 import { digester } from './digest.ts'
 import { effectsText } from './effects.ts'
 import { changedFields, encodeConfig, encodeInput, encodeKept, type OutsideInput } from './events.ts'
@@ -19,6 +20,7 @@ export interface Recorder {
   /** The first event: the step of `start` from `initialState(node, kept)`. */
   readonly start: (time: number, step: NodeStep, kept?: NodeState) => string
   readonly step: (time: number, input: OutsideInput, step: NodeStep) => string
+  readonly configure: (time: number, input: Configure) => string
   readonly stop: (time: number) => string
 }
 
@@ -49,6 +51,7 @@ export function recorder(node: Node, before: NodeState, options: RecordOptions):
     start: (time, step, kept) =>
       line(time, { kind: 'start', ...(kept && { kept: encodeKept(node.stack, kept) }) }, step),
     step: (time, input, step) => line(time, encodeInput(node.stack, input), step),
+    configure: (time, input) => line(time, input, undefined),
     stop: time => line(time, { kind: 'stop' }, undefined),
   }
 }

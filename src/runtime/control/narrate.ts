@@ -66,7 +66,7 @@ export function narrator(node: Node, say: (remark: Remark) => void): Narrator {
     // For the quorum device and for whoever asked.
     ...['NodeListChanged', 'Answered', 'Info', 'NoInfo'],
     // What runs is told when it has ended.
-    ...['Run', 'Shoot', 'Answer', 'Released'],
+    ...['Run', 'Shoot', 'Survey', 'Deferred', 'PeersAre', 'Answer', 'Released'],
     // These are for clients of process groups.
     ...['CpgAnswer', 'CpgDeliver', 'CpgConfchg', 'CpgTotemConfchg'],
     // And these for the process of a group with views.

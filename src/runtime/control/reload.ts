@@ -5,18 +5,19 @@ import { type Authkey, readAuthkeys } from '../ring/authkey.ts'
 import type { Transport } from '../ring/udp.ts'
 import type { MachineConfig } from './configure.ts'
 
-/** `settings`: as `settingsOf` makes them. `refused`: what is wrong with the file, and where. */
-export type Reread = { readonly settings: MachineConfig } | { readonly refused: string }
+/** `settings`: as `settingsOf` makes them. `nodes`: its nodelist, where that is of interest. `refused`: what is wrong with the file, and where. */
+export type Reread<Nodes> = { readonly settings: MachineConfig; readonly nodes?: Nodes } | { readonly refused: string }
 
 /** What a node was configured with, and how to read that again. */
-export interface Configuration {
+export interface Configuration<Nodes> {
   readonly settings: MachineConfig
-  readonly reread: () => Promise<Reread>
+  readonly reread: () => Promise<Reread<Nodes>>
 }
 
-export interface ReloadParts {
+export interface ReloadParts<Nodes> {
   /** Without it there are only keys to read. */
-  readonly configuration: Configuration | undefined
+  readonly configuration: Configuration<Nodes> | undefined
+  readonly relist: (nodes: Nodes) => void
   /** Of the envelope; none where datagrams go plain. */
   readonly keyfiles: readonly string[] | undefined
   readonly transport: Pick<Transport, 'rekey'>
@@ -28,15 +29,15 @@ export interface ReloadParts {
  * Reads the configuration and the keys anew (corosync-cfgtool(8), "-R"). Everything is read before anything changes;
  * votequorum is told either way, and has the last word. Resolves with why nothing changed.
  */
-export function reloader(parts: ReloadParts): () => Promise<string | undefined> {
-  const { configuration, keyfiles, transport, command, log } = parts
+export function reloader<Nodes>(parts: ReloadParts<Nodes>): () => Promise<string | undefined> {
+  const { configuration, keyfiles, transport, command, relist, log } = parts
   let last = configuration?.settings
 
-  async function read(): Promise<Read | { readonly refused: string }> {
+  async function read(): Promise<Read<Nodes> | { readonly refused: string }> {
     try {
       const conf = await configuration?.reread()
       if (conf && 'refused' in conf) return conf
-      return { keys: readAuthkeys(keyfiles ?? []), settings: conf?.settings }
+      return { keys: readAuthkeys(keyfiles ?? []), settings: conf?.settings, nodes: conf?.nodes }
     } catch (error) {
       return { refused: (error as Error).message }
     }
@@ -50,7 +51,7 @@ export function reloader(parts: ReloadParts): () => Promise<string | undefined> 
     return answer.result === 'Ok' ? undefined : `votequorum: ${answer.reason ?? answer.result}`
   }
 
-  function take(got: Read | { readonly refused: string }): string | undefined {
+  function take(got: Read<Nodes> | { readonly refused: string }): string | undefined {
     if ('refused' in got) {
       tell(last, false)
       return got.refused
@@ -59,6 +60,7 @@ export function reloader(parts: ReloadParts): () => Promise<string | undefined> 
     if (refused !== undefined) return refused
     last = got.settings
     transport.rekey(got.keys)
+    if (got.nodes) relist(got.nodes)
     return undefined
   }
 
@@ -70,7 +72,8 @@ export function reloader(parts: ReloadParts): () => Promise<string | undefined> 
   }
 }
 
-interface Read {
+interface Read<Nodes> {
+  readonly nodes: Nodes | undefined
   readonly keys: readonly Authkey[]
   readonly settings: MachineConfig | undefined
 }

@@ -7,6 +7,19 @@ export interface Listener {
   readonly hears: (kind: string) => ((signal: Named) => void) | undefined
 }
 
+/** Several as one. */
+export function together(listeners: readonly Listener[]): Listener {
+  return {
+    hears: kind => {
+      const all = listeners.flatMap(one => one.hears(kind) ?? [])
+      if (all.length === 0) return undefined
+      return signal => {
+        for (const hear of all) hear(signal)
+      }
+    },
+  }
+}
+
 /** Tells all signals of a step, in their order, to those who hear them: a busy ring says a hundred thousand a second. */
 export function listening(listeners: readonly Listener[]): (step: NodeStep) => void {
   const known = new Map<string, readonly ((signal: Named) => void)[]>()

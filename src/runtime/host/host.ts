@@ -1,6 +1,7 @@
 import { Breach, type Effect, type Named, type NodeId, type Remaining } from '../../core/machine.ts'
 import { initialState, type Node, type NodeState, type NodeStep, nodeStep, takers } from '../../core/stack.ts'
-import { key, same } from '../../core/value.ts'
+import { key, same, type Value } from '../../core/value.ts'
+import { encodeConfigure, reconfigured } from '../../trace/configure.ts'
 import type { OutsideInput } from '../../trace/events.ts'
 import { type Recorder, recorder } from '../../trace/record.ts'
 import type { Ports } from './ports.ts'
@@ -18,6 +19,8 @@ export interface Host {
   readonly hear: (signal: Named) => boolean
   /** Fires a timer before its time; `false` when it is not armed. */
   readonly fire: (machine: string, timer: Named) => boolean
+  /** Other values for these fields of a machine's configuration, from the next step on. The machine must not refuse them. */
+  readonly configure: (machine: string, fields: Readonly<Record<string, Value>>) => void
   /** No further step. With `orderly`, the trace says that this was meant. */
   readonly stop: (orderly: boolean) => void
   /** Why the node halted of itself: a spec's own run-time error, or a disk that does not keep what it is given. */
@@ -43,6 +46,7 @@ export interface Life {
 export function createHost(node: Node, ports: Ports, life: Life): Host {
   let state = initialState(node, life.kept)
   let kept = life.kept
+  let configured = node
   const { record } = ports
   const trace = record && recorder(node, state, life)
   let running = false
@@ -69,7 +73,7 @@ export function createHost(node: Node, ports: Ports, life: Life): Host {
   function step(outside: OutsideInput): void {
     const { input, machine } = outside
     try {
-      const made = nodeStep(node, state, input, { machine, left })
+      const made = nodeStep(configured, state, input, { machine, left })
       if (trace) write(trace, timed(outside), made)
       if (asked.length > 0) asked = []
       state = made.state
@@ -198,6 +202,13 @@ export function createHost(node: Node, ports: Ports, life: Life): Host {
       disarm(`${machine} ${key(timer)}`)
       take({ machine, input: { kind: 'timer', timer } })
       return true
+    },
+    configure: (machine, fields) => {
+      const input = encodeConfigure(node, machine, fields)
+      const made = reconfigured(configured, input)
+      if ('why' in made) throw new TypeError(made.why)
+      configured = made
+      if (running && trace) note(trace.configure(ports.now(), input))
     },
     stop: orderly => {
       if (running && orderly && trace) note(trace.stop(ports.now()))

@@ -1,4 +1,5 @@
 import { type Cluster, ClusterShape, type Device } from '../../../gen/cluster.ts'
+import type { NodeEntry } from '../../../gen/policy/cib.ts'
 import type { Diagnostic } from '../../core/diagnostic.ts'
 import type { NodeId } from '../../core/machine.ts'
 import { List, mapOf, rec, setOf } from '../../core/value.ts'
@@ -13,6 +14,16 @@ import { onRing } from './on-ring.ts'
 export interface Member {
   readonly id: NodeId
   readonly name: string
+  /** Of a dynamic nodelist: a CIB that does not name it gets it only when it joins. */
+  readonly unseen?: true
+}
+
+export function entryIn({ cib, hosts }: Cluster, id: NodeId): NodeEntry | undefined {
+  return cib.nodes.items[hosts.get(id) ?? -1]
+}
+
+export function nameIn(cluster: Cluster, id: NodeId): string {
+  return entryIn(cluster, id)?.name ?? `node ${id}`
 }
 
 /**
@@ -61,7 +72,7 @@ function withMembers(root: Element, members: readonly Member[]): Element {
   const listed = childrenOf(nodes, 'node').map(one => one.attributes)
   const { line, column } = nodes ?? configuration
   const added = members
-    .filter(({ id, name }) => !listed.some(one => one.id === String(id) || one.uname === name))
+    .filter(({ id, name, unseen }) => !unseen && !listed.some(one => one.id === String(id) || one.uname === name))
     .map(({ id, name }) => ({
       ...{ name: 'node', attributes: { id: String(id), uname: name }, children: [], line, column },
     }))

@@ -1,4 +1,5 @@
 import type { Job } from '../../../gen/cluster/outcomes.ts'
+import type { Notice } from '../../../gen/cluster/recovery.ts'
 import type { Cluster } from '../../../gen/cluster.ts'
 import { merged, nobody } from '../../../gen/policy/values.ts'
 import { mapOf } from '../../core/value.ts'
@@ -10,7 +11,8 @@ import type { Operation } from './agents/operation.ts'
 
 /** Tells agents what the CIB says of them. */
 export interface Operations {
-  readonly operationOf: (cluster: Cluster, host: number, job: Job) => Operation
+  readonly operationOf: (cluster: Cluster, host: number, job: Job, notice?: Notice | null) => Operation
+  readonly documentIn: (cluster: Cluster) => Document | undefined
   readonly parametersOf: (cluster: Cluster, host: number, resource: string) => ReadonlyMap<string, string>
 }
 
@@ -42,15 +44,31 @@ export function createOperations(): Operations {
 
   return {
     parametersOf,
-    operationOf: (cluster, host, job) => ({
-      resource: job.number === null ? job.name : `${job.name}:${job.number}`,
-      ...{ standard: job.class, provider: job.provider, type: job.type, task: job.task },
-      ...{ interval: job.interval, timeout: job.timeout },
-      parameters: parametersOf(cluster, host, job.name),
-      meta: new Map([
-        ['name', job.task],
-        ['on_node', cluster.cib.nodes.items[host]?.name ?? ''],
-      ]),
-    }),
+    documentIn: ({ source }) => read(source)?.document,
+    operationOf: (cluster, host, job, notice) => {
+      const task = job.task === 'settle' ? 'stop' : job.task
+      return {
+        resource: instanceOf(job),
+        ...{ standard: job.class, provider: job.provider, type: job.type, task },
+        ...{ interval: job.interval, timeout: job.timeout },
+        parameters: parametersOf(cluster, host, job.name),
+        meta: new Map([
+          ['name', task],
+          ['on_node', cluster.cib.nodes.items[host]?.name ?? ''],
+          ...(notice ? metaOf(notice) : []),
+        ]),
+      }
+    },
   }
+}
+
+/** As agents know it: `web`, or `web:1` of a unique clone. */
+export function instanceOf({ name, number }: Pick<Job, 'name' | 'number'>): string {
+  return number === null ? name : `${name}:${number}`
+}
+
+const intents = { Local: 'local', Elsewhere: 'elsewhere', Nowhere: 'none' } as const
+
+function metaOf({ planned, left }: Notice): (readonly [string, string])[] {
+  return [['start_planned', intents[planned]], ...(left === null ? [] : [['recoveries_left', String(left)] as const])]
 }

@@ -20,7 +20,7 @@ function stage(text = cib(`<primitive id="power" class="stonith" type="fence_tes
     ring: rec({ rep: 1, seq: 1 }),
   }
   const resources: Resources = createResources({
-    ...{ node, members, state: () => [{ ...controller, replica: { cluster } }] as unknown as NodeState },
+    ...{ node, members: () => members, state: () => [{ ...controller, replica: { cluster } }] as unknown as NodeState },
     hear: signal => heard.push(signal),
     executor: {
       run: async operation => {
@@ -51,7 +51,7 @@ describe('what the controller wants', () => {
   test('is run, and it hears how that ended, and when', async () => {
     const { says, asked, heard, logged } = stage()
     const start = job('web', 'start')
-    says('Run', { job: start })
+    says('Run', { job: start, notice: null })
     await rest()
     expect(asked).toMatchObject([{ resource: 'web', task: 'start', timeout: 5_000 }])
     expect(heard).toEqual([rec({ kind: 'Ended', job: start, ending: rec({ status: 0, code: 0, at: 1_000 }) })])
@@ -95,7 +95,6 @@ describe('what the controller wants', () => {
     ])
     expect(logged).toEqual([
       'reboot of beta by power, since nobody hears it',
-      'beta is fenced',
       'reboot of beta by power, since nobody hears it',
       'power could not fence beta: no route',
     ])

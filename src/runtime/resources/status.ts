@@ -1,5 +1,6 @@
 import { runs } from '../../../gen/cluster/outcomes.ts'
 import type { ControllerState } from '../../../gen/cluster.ts'
+import type { NodelistState } from '../../../gen/nodelist.ts'
 import type { Cib } from '../../../gen/policy/cib.ts'
 import { hostsOf } from '../../../gen/policy/hosts.ts'
 import { optionsOf } from '../../../gen/policy/options.ts'
@@ -7,6 +8,8 @@ import { infinity } from '../../../gen/policy/scores.ts'
 import type { Host } from '../../../gen/policy/state.ts'
 import type { Node, NodeState } from '../../core/stack.ts'
 import { ringName } from '../ring/ring-name.ts'
+import { nameIn } from './cluster.ts'
+import { obstacleText } from './nodelist.ts'
 import { failureText } from './words.ts'
 
 /** What runs where, for `muster resources`: as far as this node knows. */
@@ -47,6 +50,7 @@ export function resourcesStatus({ stack }: Node, state: NodeState): ResourcesSta
   const { replica, steps, stale, phase, waits, fresh, ring, members, reports, quorate } = state[
     at
   ] as unknown as ControllerState
+  const nodelist = state[stack.machines.findIndex(one => one.name === 'Nodelist')] as NodelistState | undefined
   const { cib } = replica.cluster
   const nodes = cib.nodes.items
   const hosts = hostsOf(cib, optionsOf(cib)).items
@@ -63,11 +67,7 @@ export function resourcesStatus({ stack }: Node, state: NodeState): ResourcesSta
     settled: phase === 'Acting' && !stale && !waits && steps.size === 0,
     ring: ringName(ring),
     waitsFor:
-      phase === 'Waiting'
-        ? [...members]
-            .filter(id => !reports.has(id))
-            .map(id => nodes[replica.cluster.hosts.get(id) ?? -1]?.name ?? `node ${id}`)
-        : [],
+      phase === 'Waiting' ? [...members].filter(id => !reports.has(id)).map(id => nameIn(replica.cluster, id)) : [],
     nodes: hosts.map(host => ({ name: host.name, is: stateOf(host) })),
     resources: all.map(({ name, ...agent }) => {
       const mine = seen.filter(one => one.history.name === name)
@@ -82,7 +82,10 @@ export function resourcesStatus({ stack }: Node, state: NodeState): ResourcesSta
       }
     }),
     tickets: Object.fromEntries([...cib.tickets].map(([name, standby]) => [name, standby ? 'standby' : 'granted'])),
-    notes: notesOn(cib, hosts, waits, waits && fresh),
+    notes: [
+      ...notesOn(cib, hosts, waits, waits && fresh),
+      ...[...(nodelist?.obstacles ?? [])].map(([id, why]) => obstacleText(id, why)),
+    ],
   }
 }
 

@@ -10,7 +10,7 @@ export function endedText(job: Job, { status, code, reason }: Ended): string | u
     return `${name} ${code === 0 ? 'runs' : 'does not run'} here`
   const why = reason === undefined ? '' : `: ${reason}`
   if (task === 'monitor' && code === 7) return `${name} does not run any more${why}`
-  return `${task} of ${name} ${code === expected ? 'done' : `failed with ${code}${why}`}`
+  return `${task === 'settle' ? 'settling stop' : task} of ${name} ${code === expected ? 'done' : `failed with ${code}${why}`}`
 }
 
 /** `start timed out`, `monitor found it stopped`. */

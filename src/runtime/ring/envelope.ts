@@ -32,6 +32,8 @@ export interface Envelope {
   readonly open: (bytes: Uint8Array) => { readonly from: NodeId; readonly bytes: Uint8Array } | Dropped
   /** From now on these keys: the first to seal with, all to open with. */
   readonly rekey: (keys: readonly Authkey[]) => void
+  /** From now on these peers. Sessions are kept, so that nothing can be sent again to a peer that comes back. */
+  readonly admit: (peers: readonly NodeId[]) => void
 }
 
 export type Dropped = 'greeting' | 'not sealed' | 'unknown key' | 'not authentic' | 'sent again' | 'not of a session'
@@ -66,10 +68,7 @@ const closed = data(null)
 
 export function createEnvelope(options: EnvelopeOptions): Envelope {
   const { self } = options
-  const peers = setOf(options.peers)
-  const configured = Sessions.configure(self, { peers, keys: idsOf(options.keys) })
-  if ('refused' in configured) throw new TypeError(configured.refused.join('; '))
-  const context = { self, config: configured.config }
+  let context = contextOf(options)
   const take = Sessions.quick ?? Sessions.step
   let state = Sessions.initial(context)
   let keys = byId(options.keys)
@@ -187,7 +186,16 @@ export function createEnvelope(options: EnvelopeOptions): Envelope {
       return decision?.kind === 'Dropped' ? reasons[decision.reason] : 'not authentic'
     },
     rekey,
+    admit: peers => {
+      context = contextOf({ ...options, peers })
+    },
   }
+}
+
+function contextOf({ self, peers, keys }: EnvelopeOptions) {
+  const configured = Sessions.configure(self, { peers: setOf(peers), keys: idsOf(keys) })
+  if ('refused' in configured) throw new TypeError(configured.refused.join('; '))
+  return { self, config: configured.config }
 }
 
 type Known = Map<NodeId, Map<number, Direction>>

@@ -35,6 +35,8 @@ export interface Transport {
   readonly flush: () => Promise<void>
   /** Other keys for the envelope; nothing, where there is none. */
   readonly rekey: Envelope['rekey']
+  /** From now on these are the nodes, this one included. */
+  readonly readdress: (addresses: UdpOptions['addresses']) => void
   readonly close: () => Promise<void>
 }
 
@@ -55,8 +57,9 @@ export async function openUdp(options: UdpOptions): Promise<Transport> {
 }
 
 function connect(socket: Socket, options: UdpOptions): Transport {
-  const { self, port, addresses, codec } = options
-  const owners = new Map([...addresses].map(([node, address]) => [address, node]))
+  const { self, port, codec } = options
+  let { addresses } = options
+  let owners = ownersOf(addresses)
   const cutIn = new Set<NodeId>()
   const cutOut = new Set<NodeId>()
   const count = counters()
@@ -150,6 +153,11 @@ function connect(socket: Socket, options: UdpOptions): Transport {
     counters: count,
     up: () => up,
     rekey: keys => envelope?.rekey(keys),
+    readdress: now => {
+      addresses = now
+      owners = ownersOf(now)
+      envelope?.admit([...now.keys()])
+    },
     flush: () => (leaving === 0 ? Promise.resolve() : new Promise(resolve => (idle = resolve))),
     close: () => {
       if (!open) return Promise.resolve()
@@ -157,6 +165,10 @@ function connect(socket: Socket, options: UdpOptions): Transport {
       return new Promise(resolve => socket.close(() => resolve()))
     },
   }
+}
+
+function ownersOf(addresses: UdpOptions['addresses']): ReadonlyMap<string, NodeId> {
+  return new Map([...addresses].map(([node, address]) => [address, node]))
 }
 
 function bind(socket: Socket, port: number, address: string): Promise<void> {

@@ -26,6 +26,7 @@ only when the process is gone. For trials: it cuts no power.</longdesc>
   <actions>
     <action name="reboot"/>
     <action name="off"/>
+    <action name="on"/>
     <action name="status"/>
     <action name="monitor"/>
     <action name="metadata"/>
@@ -54,6 +55,9 @@ try {
 /** Exit codes of fence agents: 0 done or on, 1 failed, 2 off. */
 async function act(action: string): Promise<number> {
   switch (action) {
+    // Nothing keeps a process from being started again.
+    case 'on':
+      return 0
     case 'metadata':
       process.stdout.write(metadata)
       return 0

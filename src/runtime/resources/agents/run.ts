@@ -33,7 +33,7 @@ export interface Executor {
   readonly close: () => Promise<void>
 }
 
-const systemPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'
+export const systemPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'
 
 export function createExecutor(options: ExecutorOptions): Executor {
   const places: Places = {

@@ -32,6 +32,13 @@ A file that gets a line for each start and stop that took effect: time, node, re
 <shortdesc lang="en">Journal</shortdesc>
 <content type="string"/>
 </parameter>
+<parameter name="stops" unique="0">
+<longdesc lang="en">
+A file that gets a line for each call of stop: node, resource, where a start is planned, and the recoveries left.
+</longdesc>
+<shortdesc lang="en">What stops were told</shortdesc>
+<content type="string"/>
+</parameter>
 <parameter name="delay" unique="0">
 <longdesc lang="en">
 How long start and stop take, such as 500ms or 2s. A number alone means seconds.
@@ -46,6 +53,13 @@ exists, all three fail. A monitor fails only where the resource runs.
 </longdesc>
 <shortdesc lang="en">What fails</shortdesc>
 <content type="string"/>
+</parameter>
+<parameter name="settling_stop" unique="0">
+<longdesc lang="en">
+Needs no value. By declaring it, this agent asks for one more stop when a planned start is given up.
+</longdesc>
+<shortdesc lang="en">Asks for settling stops</shortdesc>
+<content type="boolean"/>
 </parameter>
 </parameters>
 <actions>
@@ -98,6 +112,7 @@ async function act(): Promise<number> {
       return ok
     case 'stop':
     case 'migrate_to':
+      noteStop()
       await change('stop')
       return ok
     case 'monitor':
@@ -126,6 +141,11 @@ async function change(to: 'start' | 'stop'): Promise<void> {
   else rmSync(state, { force: true })
   // One line is one write: nodes can share a journal.
   if (journal) appendFileSync(journal, `${new Date().toISOString()} ${node} ${instance} ${to}\n`)
+}
+
+function noteStop(): void {
+  const { OCF_RESKEY_CRM_meta_start_planned: planned = '-', OCF_RESKEY_CRM_meta_recoveries_left: left = '-' } = env
+  if (env.OCF_RESKEY_stops) appendFileSync(env.OCF_RESKEY_stops, `${node} ${instance} ${planned} ${left}\n`)
 }
 
 function monitor(state: string): number {

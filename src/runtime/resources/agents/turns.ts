@@ -25,7 +25,10 @@ export interface Turns {
   readonly close: () => Promise<void>
 }
 
-const cancelled: Ended = { status: statuses.cancelled, code: codes.generic, reason: 'cancelled before it began' }
+/** What does not wait for a recurring monitor. */
+export const endsMonitors = (task: string) => task === 'stop' || task === 'demote'
+
+export const cancelled: Ended = { status: statuses.cancelled, code: codes.generic, reason: 'cancelled before it began' }
 
 /** One action of a resource at a time. */
 export function takeTurns(): Turns {
@@ -37,7 +40,7 @@ export function takeTurns(): Turns {
     const { resource, task, interval, timeout } = asked
     const before = waiting.get(resource) ?? []
     // A monitor that hangs would otherwise put off the very stop that it calls for.
-    if (task === 'stop') for (const turn of before) if (turn.recurring) turn.cancel()
+    if (endsMonitors(task)) for (const turn of before) if (turn.recurring) turn.cancel()
     const pulled = new AbortController()
     const held: Promise<unknown>[] = before.map(turn => turn.gone)
 

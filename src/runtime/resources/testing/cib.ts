@@ -26,3 +26,9 @@ export function job(name: string, task: string, more: Partial<Job> = {}): Job {
   const agent = { class: 'ocf', provider: 'muster', type: 'Trial' }
   return rec({ name, number: null, ...agent, task, interval: 0, timeout: 5_000, expected: 0, ...more }) as Job
 }
+
+/** A set of these values. */
+export function meta(values: Readonly<Record<string, string>>, element = 'meta_attributes'): string {
+  const pairs = Object.entries(values).map(([name, value]) => `<nvpair name="${name}" value="${value}"/>`)
+  return `<${element}>${pairs.join('')}</${element}>`
+}

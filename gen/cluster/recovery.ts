@@ -1,0 +1,260 @@
+// Written by `npm run gen` from spec/cluster/recovery.mu. Do not edit.
+
+import {
+  among,
+  append,
+  emptyMap,
+  emptySet,
+  has,
+  meets,
+  only,
+  put,
+  size,
+  toSet,
+  union,
+  without,
+} from '../../src/core/ops.ts'
+import { partialOps } from '../../src/core/partial.ts'
+import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
+import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, setOf } from '../../src/core/value.ts'
+import { type Job, JobShape, isProbe, sameResource } from '../cluster/outcomes.ts'
+import { jobOf } from '../cluster/steps.ts'
+import type { Cib, ResourceEntry } from '../policy/cib.ts'
+import { timeoutOf, unexpired } from '../policy/failures.ts'
+import type { Transition } from '../policy/graph.ts'
+import { infinity } from '../policy/scores.ts'
+import type { Action, Resource, Task, Work_ } from '../policy/state.ts'
+import { merged, nobody, truth } from '../policy/values.ts'
+
+/**
+ * What an agent is told when its resource is stopped: whether a start follows, and how many more failures its node is allowed.
+ * All of it is read from the finished transition, and changes nothing in it.
+ */
+
+const file = 'spec/cluster/recovery.mu'
+const { int, itemAt, min, nested, round } = partialOps(file)
+
+/** spec/cluster/recovery.mu:13 */
+export type Intent = 'Local' | 'Elsewhere' | 'Nowhere'
+
+/** `left` is absent where no failure that counts is the cause of the stop. (spec/cluster/recovery.mu:16) */
+export type Notice = Rec & { readonly planned: Intent; readonly left: number | null }
+
+/** An operation of the graph that an agent runs. (spec/cluster/recovery.mu:19) */
+export type Planned = Rec & { readonly resource: number; readonly host: number; readonly job: Job }
+
+/**
+ * A resource that is stopped because it failed, and the primitives, as configured, that are stopped for its sake.
+ * (spec/cluster/recovery.mu:61)
+ */
+export type Cause = Rec & { readonly resource: number; readonly left: number; readonly dependents: SortedSet<number> }
+
+export const IntentShape: EnumShape = {
+  kind: 'enum',
+  name: 'Intent',
+  cases: [{ name: 'Local', fields: [] }, { name: 'Elsewhere', fields: [] }, { name: 'Nowhere', fields: [] }],
+}
+
+export const NoticeShape: RecordShape = {
+  kind: 'record',
+  name: 'Notice',
+  tag: false,
+  fields: [{ name: 'planned', shape: IntentShape }, { name: 'left', shape: { kind: 'option', of: { kind: 'int' } } }],
+}
+
+export const PlannedShape: RecordShape = {
+  kind: 'record',
+  name: 'Planned',
+  tag: false,
+  fields: [
+    { name: 'resource', shape: { kind: 'int' } },
+    { name: 'host', shape: { kind: 'int' } },
+    { name: 'job', shape: JobShape },
+  ],
+}
+
+export const CauseShape: RecordShape = {
+  kind: 'record',
+  name: 'Cause',
+  tag: false,
+  fields: [
+    { name: 'resource', shape: { kind: 'int' } },
+    { name: 'left', shape: { kind: 'int' } },
+    { name: 'dependents', shape: { kind: 'set', of: { kind: 'int' } } },
+  ],
+}
+
+const Planned$ = maker<Planned>('resource', 'host', 'job')
+const Notice$ = maker<Notice>('planned', 'left')
+const Cause$ = maker<Cause>('resource', 'left', 'dependents')
+
+/** spec/cluster/recovery.mu:21 */
+export function plannedIn(transition: Transition, task: Task, called: string): List<Planned> {
+  const work = transition.work
+  return new List<Planned>(
+    transition.synapses.items.map(s => itemAt(work.actions, s.action, '25:15')).filter(
+      a => a.task === task && isReal(a)
+    ).map(
+      a => Planned$({ resource: a.resource ?? 0, host: a.host ?? 0, job: jobOf(work, a.resource ?? 0, called, a.key) })
+    ),
+  )
+}
+
+/** spec/cluster/recovery.mu:29 */
+export function isReal(action: Action): boolean {
+  return !action.pseudo && action.resource !== null && action.host !== null
+}
+
+/** For each stop on one node. (spec/cluster/recovery.mu:32) */
+export function noticesOn(transition: Transition, host: number): SortedMap<Job, Notice> {
+  const work = transition.work
+  const stops = new List<Planned>(plannedIn(transition, 'Stop', 'stop').items.filter(s => s.host === host))
+  if (size(stops) === 0) {
+    return emptyMap<Job, Notice>()
+  }
+  const starts = plannedIn(transition, 'Start', 'start')
+  const causes = causesOf(work, stops)
+  let notices: SortedMap<Job, Notice> = emptyMap<Job, Notice>()
+  for (const stop of stops.items) {
+    const planned = intentOf(starts, stop.job, host)
+    const tries = new List<number>(
+      causes.items.filter(
+        c => c.resource === stop.resource || has(c.dependents, itemAt(work.resources, stop.resource, '44:44').entry)
+      ).map(c => c.left),
+    )
+    const left = size(tries) === 0 ? null : planned === 'Local' ? min(tries, '46:76') : 0
+    const key = stop.job
+    notices = put(notices, key, Notice$({ planned, left }))
+  }
+  return notices
+}
+
+/** Instances of an anonymous clone are all the same to their agent. (spec/cluster/recovery.mu:53) */
+export function intentOf(starts: List<Planned>, job: Job, host: number): Intent {
+  const hosts = setOf<number>(starts.items.filter(s => sameResource(s.job, job)).map(s => s.host))
+  return has(hosts, host) ? 'Local' : size(hosts) === 0 ? 'Nowhere' : 'Elsewhere'
+}
+
+/** spec/cluster/recovery.mu:63 */
+export function causesOf(work: Work_, stops: List<Planned>): List<Cause> {
+  const stopping = setOf<number>(stops.items.map(s => itemAt(work.resources, s.resource, '64:20').entry))
+  let causes: List<Cause> = List.of<Cause>()
+  for (const stop of stops.items) {
+    const left = recoveriesLeft(work, stop.resource, stop.host)
+    if (left === null) {
+      // it has not failed here
+    } else {
+      const dependents = dependentsAmong(work.cib, itemAt(work.resources, stop.resource, '70:52').entry, stopping)
+      causes = append(causes, Cause$({ resource: stop.resource, left, dependents }))
+    }
+  }
+  return causes
+}
+
+/**
+ * `migration-threshold` less the failures on this node, the present one included.
+ * (spec/cluster/recovery.mu:79)
+ */
+export function recoveriesLeft(work: Work_, r: number, host: number): number | null {
+  const resource = itemAt(work.resources, r, '80:18')
+  const count = unexpired(work, r, host, timeoutOf(work, r)).count
+  if (!resource.failed || count === 0) {
+    return null
+  }
+  const unlimited = resource.threshold === 0 || resource.threshold >= infinity && count < infinity
+  return unlimited ? infinity : Math.max(0, int(resource.threshold - count, '84:54'))
+}
+
+/** Those of `among` that need a primitive, directly or through others of them. (spec/cluster/recovery.mu:88) */
+export function dependentsAmong(cib: Cib, entry: number, among2: SortedSet<number>): SortedSet<number> {
+  let found: SortedSet<number> = emptySet<number>()
+  let latest: SortedSet<number> = setOf<number>([entry])
+  for (let turn = 0; size(latest) !== 0; turn++) {
+    round(turn, 100000, '91:3')
+    let behind: SortedSet<number> = emptySet<number>()
+    for (const e of latest.items) {
+      behind = union(behind, orderedBehind(cib, e))
+    }
+    latest = only(without(among2, found), e2 => meets(lineage(cib, e2), behind))
+    found = union(found, latest)
+  }
+  return found
+}
+
+/**
+ * The later members of its group, and what a mandatory order starts after it or its parents.
+ * (spec/cluster/recovery.mu:101)
+ */
+export function orderedBehind(cib: Cib, entry: number): SortedSet<number> {
+  const own = lineage(cib, entry)
+  let behind: SortedSet<number> = emptySet<number>()
+  for (const parent of own.items.map(e => itemAt(cib.resources, e, '104:18'))) {
+    if (parent.sort === 'Group' && truth(merged(parent.meta, nobody), 'ordered', true)) {
+      behind = union(behind, setOf<number>(parent.members.items.filter(m => m > entry)))
+    }
+  }
+  for (const constraint of cib.constraints.items) {
+    matched: {
+      if (constraint.kind === 'Ordered') {
+        const { _1: o } = constraint
+        if (has(own, o.first) && o.strength === 'Mandatory') {
+          if (among<string>(o.firstTask, 'start', 'promote') && o.nextTask === 'start') {
+            behind = union(behind, setOf<number>([o.next]))
+          }
+          break matched
+        }
+      }
+      {
+        // it stops nothing for this one
+        break matched
+      }
+    }
+  }
+  return behind
+}
+
+/** A resource and its parents. (spec/cluster/recovery.mu:123) */
+export function lineage(cib: Cib, entry: number): SortedSet<number> {
+  return nested(
+    () => {
+      const parent = itemAt(cib.resources, entry, '123:52').parent
+      if (parent === null) return setOf<number>([entry])
+      return union(setOf<number>([entry]), lineage(cib, parent))
+    },
+    '123:1',
+  )
+}
+
+/**
+ * Of the stops that announced a start on this node, those whose start is given up with no other stop to say so.
+ * (spec/cluster/recovery.mu:131)
+ */
+export function givenUp(transition: Transition, host: number, promised: SortedSet<Job>): SortedMap<Job, Notice> {
+  if (size(promised) === 0) {
+    return emptyMap<Job, Notice>()
+  }
+  const starts = plannedIn(transition, 'Start', 'start')
+  const probes = new List<Planned>(
+    plannedIn(transition, 'Monitor', 'monitor').items.filter(p => p.host === host && isProbe(p.job)),
+  )
+  return mapOf<Job, Notice>(
+    promised.items.filter(
+      job => intentOf(starts, job, host) !== 'Local' &&
+        mayStop(transition.work, job, host) &&
+        !probes.items.some(p2 => sameResource(p2.job, job))
+    ).map(job => [job, Notice$({ planned: intentOf(starts, job, host), left: 0 })] as const),
+  )
+}
+
+/** It is inactive there, and nobody has taken it out of the cluster's hands. (spec/cluster/recovery.mu:145) */
+export function mayStop(work: Work_, job: Job, host: number): boolean {
+  const node = itemAt(work.hosts, host, '146:14')
+  const instances = new List<Resource>(
+    work.resources.items.filter(r => r.name === job.name && (job.number === null || r.number === job.number)),
+  )
+  return node.online &&
+    !node.unclean &&
+    !node.maintenance &&
+    !work.options.maintenance &&
+    instances.items.every(r2 => r2.managed && !has(toSet(r2.active), host))
+}

@@ -1,0 +1,88 @@
+// Written by `npm run gen` from spec/cluster/roster.mu. Do not edit.
+
+import type { NodeId } from '../../src/core/machine.ts'
+import {
+  concat,
+  drop,
+  dropKeys,
+  given,
+  has,
+  indices,
+  keepKeys,
+  mapValues,
+  merge,
+  pairs,
+  size,
+  take,
+  toSet,
+  valuesOf,
+} from '../../src/core/ops.ts'
+import { partialOps } from '../../src/core/partial.ts'
+import type { RecordShape } from '../../src/core/shape.ts'
+import { List, type Rec, type SortedMap, type SortedSet, compare, maker, mapOf, setOf } from '../../src/core/value.ts'
+import type { Roster } from '../nodelist.ts'
+import { type Cib, type NodeEntry, NodeEntryShape } from '../policy/cib.ts'
+import { optionsOf } from '../policy/options.ts'
+import type { Options } from '../policy/state.ts'
+
+/** Which node of the ring is which of the CIB, as nodes are added and removed. */
+
+const file = 'spec/cluster/roster.mu'
+const { itemAt, valueAt } = partialOps(file)
+
+/** The nodes of a CIB, and the place among them of each node of the ring. (spec/cluster/roster.mu:9) */
+export type Seating = Rec & { readonly nodes: List<NodeEntry>; readonly hosts: SortedMap<NodeId, number> }
+
+export const SeatingShape: RecordShape = {
+  kind: 'record',
+  name: 'Seating',
+  tag: false,
+  fields: [
+    { name: 'nodes', shape: { kind: 'list', of: NodeEntryShape } },
+    { name: 'hosts', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } } },
+  ],
+}
+
+const Roster$ = maker<Roster>('quorate', 'names', 'gone')
+const Seating$ = maker<Seating>('nodes', 'hosts')
+
+/** spec/cluster/roster.mu:11 */
+export function rosterOf(cib: Cib, hosts: SortedMap<NodeId, number>, members: SortedSet<NodeId>): Roster {
+  return Roster$({
+    quorate: cib.quorate,
+    names: mapValues(hosts, h => itemAt(cib.nodes, h, '17:15').name),
+    gone: setOf<NodeId>(
+      pairs(dropKeys(hosts, members)).filter(
+        ([n, h2]) => runsNothing(itemAt(cib.nodes, h2, '18:59'), optionsOf(cib))
+      ).map(([n, h2]) => n),
+    ),
+  })
+}
+
+/**
+ * Of a node that is away: it was fenced, took its leave, or would not be fenced anyway.
+ * (spec/cluster/roster.mu:22)
+ */
+export function runsNothing(node: NodeEntry, options: Options): boolean {
+  return !options.fencing || given(node.peer, it => it !== null ? it.expected === 'down' : !options.startupFencing)
+}
+
+/** What the CIB already says under the name of a new node is kept. (spec/cluster/roster.mu:30) */
+export function reseated(before2: Seating, added: SortedMap<NodeId, NodeEntry>, removed: SortedSet<NodeId>): Seating {
+  const vacated = toSet(valuesOf(keepKeys(before2.hosts, removed)))
+  let nodes: List<NodeEntry> = new List<NodeEntry>(
+    indices(before2.nodes).items.filter(h => !has(vacated, h)).map(h => itemAt(before2.nodes, h, '32:16')),
+  )
+  for (const entry of added.values) {
+    if (!nodes.items.some(e => e.name === entry.name)) {
+      const at2 = size(new List<NodeEntry>(nodes.items.filter(e2 => compare(e2.name, entry.name) < 0)))
+      nodes = concat(concat(take(nodes, at2), List.of<NodeEntry>(entry)), drop(nodes, at2))
+    }
+  }
+  const places = mapOf<string, number>(indices(nodes).items.map(h2 => [itemAt(nodes, h2, '39:18').name, h2] as const))
+  const stay = mapValues(
+    dropKeys(before2.hosts, removed),
+    h3 => valueAt(places, itemAt(before2.nodes, h3, '40:26').name, '40:19'),
+  )
+  return Seating$({ nodes, hosts: merge(stay, mapValues(added, entry2 => valueAt(places, entry2.name, '41:51'))) })
+}

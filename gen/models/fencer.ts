@@ -1,0 +1,373 @@
+// Written by `npm run gen` from spec/models/fencer.mu. Do not edit.
+
+import { produce } from 'immer'
+import { match } from 'ts-pattern'
+import type { Machine, Named, NodeId, Site } from '../../src/core/machine.ts'
+import { emptySet, union, without } from '../../src/core/ops.ts'
+import { quickStep } from '../../src/core/quick.ts'
+import {
+  type Reaction,
+  type Rules,
+  type Settings,
+  configure,
+  firstState,
+  ignoring,
+  takeStep,
+} from '../../src/core/reduce.ts'
+import type { RecordShape } from '../../src/core/shape.ts'
+import { List, type Rec, type SortedSet, maker, same, setOf } from '../../src/core/value.ts'
+import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import {
+  type FencingOver,
+  FencingOverShape,
+  type FencingWanted,
+  FencingWantedShape,
+  type Request,
+  type Shoot,
+  ShootShape,
+  type Shot,
+  ShotShape,
+  type Survey,
+  SurveyShape,
+  type Surveyed,
+  SurveyedShape,
+  type Topology,
+} from '../cluster/fencer.ts'
+import { type Regular, RegularShape, type Ring } from '../types.ts'
+
+/**
+ * The fencer of node 1, and node 2, which leaves and returns. Level 1 is its management board, level 2 its two power supplies.
+ */
+
+const file = 'spec/models/fencer.mu'
+
+/**
+ * Choices of the world: the node leaves the ring or is back; the call that is under way fails.
+ * (spec/models/fencer.mu:7)
+ */
+export type Flap = Rec & { readonly kind: 'Flap' }
+
+/** spec/models/fencer.mu:8 */
+export type Refuse = Rec & { readonly kind: 'Refuse' }
+
+export const FlapShape: RecordShape = { kind: 'record', name: 'Flap', tag: true, fields: [] }
+
+export const RefuseShape: RecordShape = { kind: 'record', name: 'Refuse', tag: true, fields: [] }
+
+const acts$ = maker<Acts>('kind', 'action')
+const answers$ = maker<Named>('kind')
+const Topology$ = maker<Topology>('levels', 'unfencers')
+const Surveyed$ = maker<Surveyed>('kind', 'node', 'topology')
+const Shot$ = maker<Shot>('kind', 'device', 'node', 'done')
+const Ring$ = maker<Ring>('rep', 'seq')
+const Regular$ = maker<Regular>('kind', 'ring', 'members')
+const Request$ = maker<Request>('name', 'action', 'timeout', 'delay', 'devices')
+const FencingWanted$ = maker<FencingWanted>('kind', 'node', 'request')
+
+export interface SwitchesConfig {}
+
+export interface SwitchesState {
+  readonly away: boolean
+  /** It has been without power since it was last on the ring. */
+  readonly dead: boolean
+  readonly off: SortedSet<string>
+  /** The device that was called last, and whether it did what it was told. */
+  readonly called: string
+  readonly worked: boolean
+  readonly believed: boolean
+  readonly armed: SortedSet<Named>
+}
+
+type SwitchesGiven = Given<SwitchesConfig>
+type SwitchesReading = Reading<SwitchesConfig, SwitchesState>
+type SwitchesWork = Work<SwitchesConfig, SwitchesState>
+
+type Acts = Rec & { readonly kind: 'acts'; readonly action: string }
+const acts = (action: string): Acts => acts$({ kind: 'acts', action })
+
+const answers: Named = answers$({ kind: 'answers' })
+
+/** The state before `start`. */
+function freshOfSwitches(): SwitchesState {
+  return {
+    away: false,
+    dead: false,
+    off: emptySet<string>(),
+    called: '',
+    worked: false,
+    believed: false,
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfSwitches(state: SwitchesState): Open<SwitchesState> {
+  return {
+    away: state.away,
+    dead: state.dead,
+    off: state.off,
+    called: state.called,
+    worked: state.worked,
+    believed: state.believed,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfSwitches(name: string): Reaction<SwitchesWork> {
+  return match<string, Reaction<SwitchesWork>>(name)
+    .with('start', () => x => onStart(x))
+    .with('Flap', () => x => onFlap(x))
+    .with('Survey', () => (x, { body }) => onSurvey(x, body as Survey))
+    .with('Shoot', () => (x, { body }) => onShoot(x, body as Shoot))
+    .with('Refuse', () => x => onRefuse(x))
+    .with('acts', () => (x, { body }) => onActs(x, body as Acts))
+    .with('answers', () => x => onAnswers(x))
+    .with('FencingOver', () => (x, { body }) => onFencingOver(x, body as FencingOver))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/models/fencer.mu:24 */
+function onStart(x: SwitchesWork): void {
+  install(x)
+}
+
+/** spec/models/fencer.mu:25 */
+function onFlap(x: SwitchesWork): void {
+  const { state } = x
+  state.away = x.wrote(1, !state.away)
+  state.dead = x.wrote(2, false)
+  state.believed = x.wrote(3, false)
+  state.off = x.wrote(4, emptySet<string>())
+  install(x)
+}
+
+/** spec/models/fencer.mu:41 */
+function onSurvey(x: SwitchesWork, { node }: Survey): void {
+  x.emit(Surveyed$({
+    kind: 'Surveyed',
+    node,
+    topology: Topology$({
+      levels: List.of<List<string>>(List.of<string>('board'), List.of<string>('left', 'right')),
+      unfencers: emptySet<string>(),
+    }),
+  }))
+}
+
+/** spec/models/fencer.mu:45 */
+function onShoot(x: SwitchesWork, { device, action }: Shoot): void {
+  const { state } = x
+  state.called = x.wrote(5, device)
+  state.worked = x.wrote(6, true)
+  x.arm(acts(action), 1000)
+}
+
+/** spec/models/fencer.mu:50 */
+function onRefuse(x: SwitchesWork): void {
+  const { state } = x
+  state.worked = x.wrote(7, false)
+}
+
+/** spec/models/fencer.mu:51 */
+function onActs(x: SwitchesWork, { action }: Acts): void {
+  const { state } = x
+  if (x.asked(8, state.worked)) {
+    state.off = x.wrote(
+      9,
+      action === 'off'
+        ? union(state.off, setOf<string>([state.called]))
+        : without(state.off, setOf<string>([state.called])),
+    )
+    state.dead = x.wrote(
+      10,
+      state.dead || state.called === 'board' || same(state.off, setOf<string>(['left', 'right'])),
+    )
+  }
+  x.arm(answers, 1000)
+}
+
+/** spec/models/fencer.mu:58 */
+function onAnswers(x: SwitchesWork): void {
+  const { state } = x
+  x.emit(Shot$({ kind: 'Shot', device: state.called, node: 2, done: state.worked }))
+}
+
+/** spec/models/fencer.mu:59 */
+function onFencingOver(x: SwitchesWork, { done: done2 }: FencingOver): void {
+  const { state } = x
+  state.believed = x.wrote(11, done2)
+}
+
+/** spec/models/fencer.mu:32 */
+function install(x: SwitchesWork): void {
+  const { self, state } = x
+  x.emit(Regular$({
+    kind: 'Regular',
+    ring: Ring$({ rep: self, seq: 1 }),
+    members: state.away ? setOf<NodeId>([1]) : setOf<NodeId>([1, 2]),
+  }))
+  if (x.asked(0, state.away)) {
+    x.emit(FencingWanted$({
+      kind: 'FencingWanted',
+      node: 2,
+      request: Request$({
+        name: 'b',
+        action: 'reboot',
+        timeout: 1000,
+        delay: 5000,
+        devices: List.of<string>('left', 'right', 'board'),
+      }),
+    }))
+  }
+}
+
+const settingsOfSwitches: Settings<SwitchesConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sitesOfSwitches: readonly Site[] = [
+  /* 0 */ { kind: 'if', file, line: 34, column: 8, text: 'away' },
+  /* 1 */ { kind: 'assign', file, line: 26, column: 5, text: 'away := not away', field: 'away' },
+  /* 2 */ { kind: 'assign', file, line: 27, column: 5, text: 'dead := false', field: 'dead' },
+  /* 3 */ { kind: 'assign', file, line: 28, column: 5, text: 'believed := false', field: 'believed' },
+  /* 4 */ { kind: 'assign', file, line: 29, column: 5, text: 'off := {}', field: 'off' },
+  /* 5 */ { kind: 'assign', file, line: 46, column: 5, text: 'called := device', field: 'called' },
+  /* 6 */ { kind: 'assign', file, line: 47, column: 5, text: 'worked := true', field: 'worked' },
+  /* 7 */ { kind: 'assign', file, line: 50, column: 15, text: 'worked := false', field: 'worked' },
+  /* 8 */ { kind: 'if', file, line: 52, column: 8, text: 'worked' },
+  /* 9 */ { kind: 'assign', file, line: 53, column: 7, text: 'off := if action == "off" then off + { called } else off - { called }', field: 'off' },
+  /* 10 */ { kind: 'assign', file, line: 54, column: 7, text: 'dead := dead or called == "board" or off == { "left", "right" }', field: 'dead' },
+  /* 11 */ { kind: 'assign', file, line: 59, column: 26, text: 'believed := done', field: 'believed' },
+]
+
+const rulesOfSwitches: Rules<SwitchesConfig, SwitchesState> = {
+  state: [
+    { name: 'away', shape: { kind: 'bool' }, durable: false },
+    { name: 'dead', shape: { kind: 'bool' }, durable: false },
+    { name: 'off', shape: { kind: 'set', of: { kind: 'text' } }, durable: false },
+    { name: 'called', shape: { kind: 'text' }, durable: false },
+    { name: 'worked', shape: { kind: 'bool' }, durable: false },
+    { name: 'believed', shape: { kind: 'bool' }, durable: false },
+  ],
+  fresh: freshOfSwitches,
+  react: reactOfSwitches,
+  draft: (before, write) => produce<SwitchesState, Open<SwitchesState>>(before, write),
+}
+
+/** spec/models/fencer.mu:10 */
+export const Switches: Machine<SwitchesConfig, SwitchesState> = {
+  kind: 'machine',
+  name: 'Switches',
+  module: 'models/fencer',
+  hash: '9d15fa97f1058cf27570da622fce49767fc54aa588f8c9f02d3671091e45c70b',
+  config: settingsOfSwitches.fields,
+  phases: [],
+  state: rulesOfSwitches.state,
+  timers: [
+    { kind: 'record', name: 'acts', tag: true, fields: [{ name: 'action', shape: { kind: 'text' } }] },
+    { kind: 'record', name: 'answers', tag: true, fields: [] },
+  ],
+  receives: [],
+  hears: [FlapShape, SurveyShape, ShootShape, RefuseShape, FencingOverShape],
+  sends: [],
+  emits: [RegularShape, FencingWantedShape, SurveyedShape, ShotShape],
+  sites: sitesOfSwitches,
+  configure: (self, given) => configure(settingsOfSwitches, self, given),
+  initial: (context, kept) => firstState(rulesOfSwitches, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfSwitches, context, state, input, watch),
+  quick: quickStep(rulesOfSwitches, copyOfSwitches),
+}
+
+export interface LevelsConfig {}
+
+export interface LevelsState {
+  readonly boardFailed: boolean
+  readonly armed: SortedSet<Named>
+}
+
+type LevelsGiven = Given<LevelsConfig>
+type LevelsReading = Reading<LevelsConfig, LevelsState>
+type LevelsWork = Work<LevelsConfig, LevelsState>
+
+/** The state before `start`. */
+function freshOfLevels(): LevelsState {
+  return {
+    boardFailed: false,
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfLevels(state: LevelsState): Open<LevelsState> {
+  return {
+    boardFailed: state.boardFailed,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfLevels(name: string): Reaction<LevelsWork> {
+  return match<string, Reaction<LevelsWork>>(name)
+    .with('start', () => () => {})
+    .with('Shot', () => (x, { body, at }) => onShot(x, body as Shot, at))
+    .with('Shoot', () => (x, { body, at }) => onShootOfLevels(x, body as Shoot, at))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/models/fencer.mu:68 */
+function onShot(x: LevelsWork, { device, done: done2 }: Shot, node: NodeId): void {
+  const { state } = x
+  if (x.asked(0, device === 'board')) {
+    state.boardFailed = x.wrote(1, !done2)
+  }
+}
+
+/** spec/models/fencer.mu:71 */
+function onShootOfLevels(x: LevelsWork, { device }: Shoot, node: NodeId): void {
+  const { state } = x
+  x.assert(2, 'lowestFirst', device === 'board' || state.boardFailed)
+}
+
+const settingsOfLevels: Settings<LevelsConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sitesOfLevels: readonly Site[] = [
+  /* 0 */ { kind: 'if', file, line: 69, column: 8, text: 'device == "board"' },
+  /* 1 */ { kind: 'assign', file, line: 69, column: 28, text: 'boardFailed := not done', field: 'boardFailed' },
+  /* 2 */ { kind: 'assert', file, line: 71, column: 50, text: 'device == "board" or boardFailed' },
+]
+
+const rulesOfLevels: Rules<LevelsConfig, LevelsState> = {
+  state: [
+    { name: 'boardFailed', shape: { kind: 'bool' }, durable: false },
+  ],
+  fresh: freshOfLevels,
+  react: reactOfLevels,
+  draft: (before, write) => produce<LevelsState, Open<LevelsState>>(before, write),
+}
+
+/** spec/models/fencer.mu:64 */
+export const Levels: Machine<LevelsConfig, LevelsState> = {
+  kind: 'monitor',
+  name: 'Levels',
+  module: 'models/fencer',
+  hash: '0586734e526d9e2af925fef6152e061082d7eff4782e7165d1f789abc3245ca0',
+  config: settingsOfLevels.fields,
+  phases: [],
+  state: rulesOfLevels.state,
+  timers: [],
+  receives: [],
+  hears: [ShotShape, ShootShape],
+  sends: [],
+  emits: [],
+  sites: sitesOfLevels,
+  configure: (self, given) => configure(settingsOfLevels, self, given),
+  initial: (context, kept) => firstState(rulesOfLevels, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfLevels, context, state, input, watch),
+  quick: quickStep(rulesOfLevels, copyOfLevels),
+}

@@ -1,0 +1,54 @@
+import type { Job } from '../../../../gen/cluster/outcomes.ts'
+import type { Announce, Announced, Cluster, Run } from '../../../../gen/cluster.ts'
+import { optionsOf } from '../../../../gen/policy/options.ts'
+import type { Named, NodeId } from '../../../core/machine.ts'
+import type { Document } from '../../../policy/document.ts'
+import type { Listener } from '../../groups/listeners.ts'
+import { nameIn } from '../cluster.ts'
+import { instanceOf } from '../operations.ts'
+import { type Alert, alertsOf } from './configured.ts'
+import { type AlertEvent, changeEvents, fencingEvent, resourceEvents } from './events.ts'
+import type { AlertSender } from './sender.ts'
+
+export interface AlertsOptions {
+  readonly self: NodeId
+  readonly cluster: () => Cluster
+  readonly document: () => Document | undefined
+  readonly send: AlertSender['send']
+}
+
+/** Makes alerts of what the controller says: of actions on the node that ran them, of all else on every node. */
+export function alerting({ self, cluster, document, send }: AlertsOptions): Listener {
+  const began = new Map<string, number>()
+  const keyOf = (job: Job) => `${instanceOf(job)} ${job.task} ${job.interval}`
+  let read: { readonly document: Document | undefined; readonly alerts: readonly Alert[] } | undefined
+  let seen: Cluster | undefined
+
+  function raise(events: () => readonly AlertEvent[]): void {
+    const now = document()
+    if (!read || read.document !== now) read = { document: now, alerts: now ? alertsOf(now) : [] }
+    if (read.alerts.length > 0) for (const event of events()) send(read.alerts, event)
+  }
+
+  const hearers: Readonly<Record<string, (signal: Named) => void>> = {
+    Run: signal => began.set(keyOf((signal as Run).job), performance.now()),
+    Announce: signal => {
+      const { word } = signal as Announce
+      if (word.kind !== 'Ran') return
+      const took = Math.round(performance.now() - (began.get(keyOf(word.job)) ?? 0))
+      raise(() => resourceEvents(nameIn(cluster(), self), word.job, word.ending, took))
+    },
+    Announced: signal => {
+      const { word, from } = signal as Announced
+      if (word.kind !== 'Fenced' && word.kind !== 'Unfenced') return
+      const action = word.kind === 'Unfenced' ? 'on' : optionsOf(cluster().cib).fenceAction
+      // A delisted node leaves the CIB in the very step that tells of its fencing.
+      raise(() => [fencingEvent(nameIn(seen ?? cluster(), word.node), nameIn(cluster(), from), action, word.done)])
+    },
+    RosterIs: () => {
+      raise(() => changeEvents(seen, cluster()))
+      seen = cluster()
+    },
+  }
+  return { hears: kind => hearers[kind] }
+}

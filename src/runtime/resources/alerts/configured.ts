@@ -1,0 +1,60 @@
+import { nobody } from '../../../../gen/policy/values.ts'
+import { readMs, readTruth } from '../../../formats/cib/readings.ts'
+import { childrenOf, type Element, within } from '../../../formats/cib/xml.ts'
+import type { Document } from '../../../policy/document.ts'
+import { textsOf } from '../../../policy/parameters.ts'
+import type { AlertEvent } from './events.ts'
+
+/** One call of an alert agent for each event that it selects: there is one for each recipient. */
+export interface Alert {
+  readonly id: string
+  readonly path: string
+  readonly recipient: string | undefined
+  /** Milliseconds. */
+  readonly timeout: number
+  readonly timestampFormat: string
+  /** Instance attributes, which the agent gets under their own names. */
+  readonly environment: ReadonlyMap<string, string>
+  readonly selects: (event: AlertEvent) => boolean
+}
+
+const usualTimeout = 30_000
+const longestTimer = 2 ** 31 - 1
+
+/** The `alerts` of a CIB. What a recipient says overrides what its alert says. */
+export function alertsOf(document: Document): readonly Alert[] {
+  return childrenOf(within(document.configuration, 'alerts'), 'alert').flatMap(alert => {
+    const recipients = childrenOf(alert, 'recipient')
+    return (recipients.length > 0 ? recipients : [undefined]).flatMap(recipient => {
+      const both = (name: string) => [alert, recipient].flatMap(one => [...textsOf(document, one, name, nobody)])
+      const pairs = both('meta_attributes')
+      if (pairs.some(([name, value]) => name === 'enabled' && readTruth(value) === false)) return []
+      const meta = new Map(pairs)
+      const timeout = readMs(meta.get('timeout') ?? '') ?? 0
+      return {
+        id: alert.attributes.id ?? '',
+        path: alert.attributes.path ?? '',
+        recipient: recipient?.attributes.value,
+        timeout: timeout > 0 ? Math.min(timeout, longestTimer) : usualTimeout,
+        timestampFormat: meta.get('timestamp-format') ?? '%H:%M:%S.%06N',
+        environment: new Map(both('instance_attributes')),
+        selects: (event: AlertEvent) => selects(within(alert, 'select'), event),
+      }
+    })
+  })
+}
+
+const selectors = {
+  node: 'select_nodes',
+  fencing: 'select_fencing',
+  resource: 'select_resources',
+  attribute: 'select_attributes',
+} as const
+
+/** Changes of attributes are only for those who ask for them. */
+function selects(select: Element | undefined, event: AlertEvent): boolean {
+  if (!select?.children.length) return event.kind !== 'attribute'
+  const selector = within(select, selectors[event.kind])
+  const names = childrenOf(selector, 'attribute').map(one => one.attributes.name)
+  return selector !== undefined && (names.length === 0 || names.some(name => name === event.attribute_name))
+}

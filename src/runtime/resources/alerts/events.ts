@@ -1,0 +1,92 @@
+import { type Ending, isProbe, type Job } from '../../../../gen/cluster/outcomes.ts'
+import type { Cluster } from '../../../../gen/cluster.ts'
+import type { NodeEntry } from '../../../../gen/policy/cib.ts'
+import { infinity } from '../../../../gen/policy/scores.ts'
+import { merged, nobody } from '../../../../gen/policy/values.ts'
+import { statuses } from '../agents/operation.ts'
+import { instanceOf } from '../operations.ts'
+
+/** What an alert agent is told of an event, by Pacemaker's names without `CRM_alert_`. */
+export interface AlertEvent {
+  readonly kind: 'node' | 'fencing' | 'resource' | 'attribute'
+  readonly node: string
+  readonly [variable: string]: string | number
+}
+
+/** Alert agents compare these with Pacemaker's. */
+const exitCodes = [
+  ...['ok', 'error', 'invalid parameter', 'unimplemented feature', 'insufficient privileges', 'not installed'],
+  ...['not configured', 'not running', 'promoted', 'promoted (failed)'],
+]
+const interruptions: Readonly<Record<number, string>> = {
+  [statuses.cancelled]: 'Cancelled',
+  [statuses.timedOut]: 'Timed Out',
+  [statuses.notInstalled]: 'Not installed',
+}
+
+/** A probe that finds nothing is no event. `took` is in milliseconds. */
+export function resourceEvents(node: string, job: Job, { status, code }: Ending, took: number): AlertEvent[] {
+  if (isProbe(job) && code === job.expected) return []
+  const desc = status === statuses.done ? (exitCodes[code] ?? 'degraded') : (interruptions[status] ?? 'error')
+  const { task, interval, expected } = job
+  return [
+    {
+      kind: 'resource',
+      node,
+      rsc: instanceOf(job),
+      task,
+      interval,
+      target_rc: expected,
+      rc: code,
+      status,
+      desc,
+      exec_time: took,
+    },
+  ]
+}
+
+export function fencingEvent(node: string, by: string, action: string, done: boolean): AlertEvent {
+  const desc = `Operation ${action} of ${node} by ${by}: ${done ? 'OK' : 'Error'}`
+  return { kind: 'fencing', node, task: 'st_notify_fence', rc: done ? 0 : 1, desc }
+}
+
+/** Nodes that have joined or are lost, and their attributes that have changed, between two states of the CIB. */
+export function changeEvents(before: Cluster | undefined, after: Cluster): AlertEvent[] {
+  return [...after.hosts].flatMap(([nodeid, host]) => {
+    const now = after.cib.nodes.items[host] as NodeEntry
+    const old = before?.cib.nodes.items[before.hosts.get(nodeid) ?? -1]
+    if (old === now) return []
+    const about = { node: now.name, nodeid }
+    const [had, has] = [attributesOf(old), attributesOf(now)]
+    const changed = [...new Set([...had.keys(), ...has.keys()])].filter(name => had.get(name) !== has.get(name))
+    const membership = isMember(old) === isMember(now) ? [] : [isMember(now) ? 'member' : 'lost']
+    return [
+      ...membership.map((desc): AlertEvent => ({ kind: 'node', ...about, desc })),
+      ...changed.map(
+        (name): AlertEvent => ({
+          kind: 'attribute',
+          ...about,
+          attribute_name: name,
+          attribute_value: has.get(name) ?? '',
+        }),
+      ),
+    ]
+  })
+}
+
+function isMember(node: NodeEntry | undefined): boolean {
+  return (node?.peer?.member ?? 0) > 0
+}
+
+/** Failures are counted for each resource; the count is named after the operation that failed last. */
+function attributesOf(node: NodeEntry | undefined): ReadonlyMap<string, string> {
+  if (!node) return new Map()
+  const all = new Map([...merged(node.transient, nobody)].map(([name, { text }]) => [name, text]))
+  for (const failures of node.failures) {
+    const history = node.peer?.histories.items.find(one => instanceOf(one) === instanceOf(failures))
+    const last = history?.outcomes.items.find(one => one.latest)
+    const name = `fail-count-${instanceOf(failures)}${last ? `#${last.task}_${last.interval}` : ''}`
+    all.set(name, failures.count >= infinity ? 'INFINITY' : String(failures.count))
+  }
+  return all
+}

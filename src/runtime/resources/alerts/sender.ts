@@ -1,0 +1,75 @@
+import path from 'node:path'
+import { endedOf } from '../agents/ended.ts'
+import { type Leash, runProgram } from '../agents/program.ts'
+import { systemPath } from '../agents/run.ts'
+import { limited } from '../limited.ts'
+import type { Alert } from './configured.ts'
+import type { AlertEvent } from './events.ts'
+
+/** Runs alert agents. Nothing in the cluster waits for them, and their failures are only logged. */
+export interface AlertSender {
+  readonly send: (alerts: readonly Alert[], event: AlertEvent) => void
+  /** Gives those that are under way a moment, and ends the rest. */
+  readonly close: () => Promise<void>
+}
+
+/** The release of Pacemaker whose variables these are. Agents refuse to run without one. */
+const version = '2.1.5'
+const atOnce = 4
+const mostWaiting = 1_000
+const lastMoment = 2_000
+
+export function createAlertSender(log: (text: string) => void, run = runProgram): AlertSender {
+  const inPlace = limited(atOnce)
+  const closing = new AbortController()
+  const underWay = new Set<Promise<void>>()
+  const usual = { PATH: systemPath, LC_ALL: 'C', ...(process.env.TZ !== undefined && { TZ: process.env.TZ }) }
+  let sequence = 0
+
+  /** `timestamp-format` is defined as that of date(1). */
+  async function timestamp(at: number, format: string, leash: Leash): Promise<string> {
+    const said = await run(
+      { file: 'date', args: ['-d', `@${(at / 1000).toFixed(3)}`, `+${format}`], env: usual },
+      leash,
+    )
+    return said.kind === 'exited' && said.code === 0 ? said.output.replace(/\n$/, '') : new Date(at).toISOString()
+  }
+
+  async function call(alert: Alert, event: AlertEvent, at: number): Promise<void> {
+    if (!path.isAbsolute(alert.path)) return log(`${alert.id}: its path "${alert.path}" is not absolute`)
+    const leash = { until: performance.now() + alert.timeout, signal: closing.signal, holds: () => undefined }
+    const told = {
+      ...event,
+      ...(alert.recipient !== undefined && { recipient: alert.recipient }),
+      version,
+      timestamp: await timestamp(at, alert.timestampFormat, leash),
+      timestamp_epoch: Math.floor(at / 1000),
+      timestamp_usec: (at % 1000) * 1000,
+    }
+    const variables = Object.entries(told).map(([name, value]) => [`CRM_alert_${name}`, String(value)])
+    const env = { ...usual, ...Object.fromEntries([...alert.environment, ...variables]) }
+    const outcome = await run({ file: alert.path, args: [], env }, leash)
+    const { code, reason } = endedOf(outcome, alert.path, alert.timeout, exit => exit)
+    if (code !== 0) log(`${alert.id}: ${reason ?? `${alert.path} failed with ${code}`}`)
+  }
+
+  return {
+    send: (alerts, event) => {
+      const at = Date.now()
+      for (const alert of alerts.filter(one => one.selects(event))) {
+        const numbered = { ...event, node_sequence: ++sequence }
+        if (underWay.size >= mostWaiting) {
+          log(`${alert.id}: an event is dropped, since ${mostWaiting} are waiting`)
+          continue
+        }
+        const sent = inPlace(() => call(alert, numbered, at)).finally(() => underWay.delete(sent))
+        underWay.add(sent)
+      }
+    },
+    close: async () => {
+      const timer = setTimeout(() => closing.abort(), lastMoment)
+      await Promise.all(underWay)
+      clearTimeout(timer)
+    },
+  }
+}

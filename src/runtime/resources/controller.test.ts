@@ -1,0 +1,138 @@
+import { copyFileSync, mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { expect, onTestFinished, test } from 'vitest'
+import { untouched } from '../../../gen/cluster/outcomes.ts'
+import { type Announce, type Cluster, Controller, type ControllerState, type Run } from '../../../gen/cluster.ts'
+import type { AnyMachine, Named } from '../../core/machine.ts'
+import { initialState, type Node, nodeStep, type Stack } from '../../core/stack.ts'
+import { rec, setOf, type Value } from '../../core/value.ts'
+import { configureNode } from '../control/configure.ts'
+import { openStore } from '../host/store.ts'
+import { clusterOf, type Member } from './cluster.ts'
+import { membersFor } from './nodelist.ts'
+import { resourcesStatus } from './status.ts'
+import { cib, clusterIn, members, meta, trial } from './testing/cib.ts'
+
+type Fields = Readonly<Record<string, Value>>
+const stack: Stack = { name: 'Alone', machines: [Controller as unknown as AnyMachine] }
+const nodeWith = (initial: Cluster) => (configureNode(stack, 1, { Controller: { initial } }) as { node: Node }).node
+
+/** The controller of node 1, on a ring with node 2, which the test plays. */
+function stage(initial: Cluster) {
+  const node = nodeWith(initial)
+  const said: Named[] = []
+  let state = initialState(node)
+  let seq = 0
+  const now = () => state[0] as unknown as ControllerState
+  function hear(kind: string, fields: Fields): void {
+    const step = nodeStep(node, state, { kind: 'signal', signal: rec({ kind, ...fields }) }, {})
+    state = step.state
+    const signals = step.effects.flatMap(({ effect }) => (effect.kind === 'emit' ? [effect.signal] : []))
+    said.push(...signals)
+    for (const one of signals) if (one.kind === 'Announce') hear('Announced', { word: (one as Announce).word, from: 1 })
+  }
+  const other = (kind: string, fields: Fields) => hear('Announced', { word: rec({ kind, ...fields }), from: 2 })
+  function form(...ids: number[]): void {
+    const ring = rec({ rep: 1, seq: ++seq })
+    hear('Regular', { ring, members: setOf(ids) })
+    hear('QuorumChanged', { quorate: true })
+    hear('SyncDone', { ring })
+    const report = rec({ place: now().replica.place, quorate: true, fresh: true, own: untouched })
+    if (ids.includes(2)) other('Brings', { ring, report })
+  }
+  /** Agents succeed, until none is called any more. */
+  function work(): void {
+    const deed = now().steps.values.find(one => one.begun && one.deed.kind === 'Runs')?.deed
+    if (deed?.kind !== 'Runs') return
+    const result = { job: deed.job, ending: rec({ status: 0, code: deed.job.expected, at: 0 }) }
+    if (deed.host === now().replica.cluster.hosts.get(1)) hear('Ended', result)
+    else other('Ran', result)
+    work()
+  }
+  form(1, 2)
+  const all = (kind: string) => said.filter(one => one.kind === kind)
+  return { hear, other, form, work, all, now, status: () => resourcesStatus(node, state) }
+}
+
+const device = (inside = '') => `<primitive id="power" class="stonith" type="fence_test">${inside}</primitive>`
+const among = (those: readonly Member[]) => clusterOf(cib(device() + trial('web')), 'CIB', those).cluster as Cluster
+
+test('the half of a pair with the more important resources gets a head start', () => {
+  const text = cib(device() + trial('web', meta({ priority: '5' })))
+    .replace(
+      '<crm_config/>',
+      `<crm_config>${meta({ 'priority-fencing-delay': '15s' }, 'cluster_property_set')}</crm_config>`,
+    )
+    .replace('<constraints/>', '<constraints><rsc_location id="l" rsc="web" node="beta" score="9"/></constraints>')
+  const { work, form, all } = stage(clusterIn(text))
+  work()
+  form(1)
+  expect(all('FencingWanted')).toMatchObject([{ node: 2, request: { action: 'reboot', delay: 15_000 } }])
+})
+
+test('a node unfences itself before it runs anything, once, and stays online', () => {
+  const { work, hear, other, form, all, status } = stage(
+    clusterIn(cib(device(meta({ provides: 'unfencing' })) + trial('web'))),
+  )
+  work()
+  hear('FencingOver', { node: 1, action: 'on', done: false })
+  other('Unfenced', { node: 2, done: true })
+  work()
+  expect(all('Run').filter(one => (one as Run).job.name === 'web')).toEqual([])
+  other('Enough', {})
+  hear('FencingOver', { node: 1, action: 'on', done: true })
+  work()
+  expect(status()).toMatchObject({ settled: true, nodes: [{ is: 'online' }, { is: 'online' }] })
+  form(1, 2)
+  const unfencing = { node: 1, request: { action: 'on' } }
+  expect(all('FencingWanted')).toMatchObject([unfencing, unfencing])
+})
+
+test('another CIB brings in a member without fencing it, while actions are under way', () => {
+  const alpha = { id: 1, name: 'alpha' }
+  const { hear, work, all, status } = stage(among([alpha]))
+  // Its name moves the other node to the second place.
+  const cluster = among([alpha, { id: 2, name: 'aleph' }])
+  hear('Ask', { id: 1, order: rec({ kind: 'Configure', cluster, changed: setOf([]) }) })
+  work()
+  expect(all('FencingWanted')).toEqual([])
+  expect(status()).toMatchObject({ settled: true, resources: [{ on: ['aleph'] }, { on: ['alpha'] }] })
+})
+
+test('a node that is not in the CIB may leave at once', () => {
+  const { hear, all } = stage(among(members.slice(1)))
+  hear('Ask', { id: 1, order: rec({ kind: 'Retire' }) })
+  expect(all('Released').length).toBe(1)
+})
+
+test('with a dynamic nodelist another CIB keeps a delisted node until it is fenced, and adds no unseen one', () => {
+  const { work, form, hear, now } = stage(among(members))
+  const listed = [
+    { id: 1, name: 'alpha', unseen: true },
+    { id: 3, name: 'gamma', unseen: true },
+  ] as const
+  work()
+  form(1)
+  expect(among(membersFor(listed, now())).hosts.keys).toEqual([1, 2])
+  hear('FencingOver', { node: 2, action: 'reboot', done: true })
+  expect(among(membersFor(listed, now())).hosts.keys).toEqual([1])
+})
+
+test('the CIB that an earlier release stored is opened and run', () => {
+  const folder = mkdtempSync(path.join(tmpdir(), 'muster-kept-'))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
+  copyFileSync(path.join(import.meta.dirname, '../../../traces/2026-12-23/kept_1'), path.join(folder, 'kept_1'))
+  const [kept] = openStore(folder, stack, 1).kept.state as unknown as [ControllerState]
+  const { other, hear, work, status } = stage(kept.replica.cluster)
+  other('Enough', {})
+  hear('FencingOver', { node: 3, action: 'reboot', done: true })
+  work()
+  expect(status()?.resources.map(({ name, on }) => `${name} ${on.length}`)).toEqual([
+    'power 1',
+    'address 1',
+    'web 1',
+    'worker 2',
+    'shop 0',
+  ])
+})

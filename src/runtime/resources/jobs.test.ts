@@ -1,0 +1,63 @@
+import { availableParallelism } from 'node:os'
+import { setImmediate as rest } from 'node:timers/promises'
+import { expect, test } from 'vitest'
+import type { Job } from '../../../gen/cluster/outcomes.ts'
+import type { Named } from '../../core/machine.ts'
+import { rec, type Value } from '../../core/value.ts'
+import type { Operation } from './agents/operation.ts'
+import type { Executor } from './agents/run.ts'
+import { jobs } from './jobs.ts'
+import { createOperations } from './operations.ts'
+import { cib, clusterIn, job, trial } from './testing/cib.ts'
+
+const cluster = clusterIn(cib(trial('web')))
+
+/** Recurring monitors hang, and all else prints this. */
+function stage(output = '') {
+  const [asked, heard]: [Operation[], Named[]] = [[], []]
+  const executor = {
+    run: operation => {
+      asked.push(operation)
+      return new Promise(resolve => operation.interval === 0 && resolve({ status: 0, code: 0, output }))
+    },
+  } as Executor
+  const { hears } = jobs({
+    cluster: () => cluster,
+    here: () => 0,
+    operations: createOperations(),
+    executor,
+    hear: one => heard.push(one),
+    log: () => undefined,
+  })
+  const run = (what: Job, notice: Value = null) => {
+    hears('Run')?.(rec({ kind: 'Run', job: what, notice }))
+    return rest()
+  }
+  return { asked, heard, run }
+}
+
+test('monitors that hang in all places keep no stop out, and one that waits for a place is cancelled', async () => {
+  const { run, heard } = stage()
+  for (let i = 0; i < 2 * availableParallelism(); i++) await run(job(`other-${i}`, 'monitor', { interval: 1 }))
+  await run(job('web', 'monitor', { interval: 1 }))
+  await run(job('web', 'stop'))
+  expect(heard).toMatchObject([
+    { job: { name: 'web', task: 'monitor' }, ending: { status: 1 } },
+    { job: { task: 'stop' }, ending: { status: 0 } },
+  ])
+})
+
+test.each([
+  ['<parameters><parameter name="settling_stop"/></parameters>', ['Settles', 'Ended']],
+  ['<!-- <parameters><parameter name="settling_stop"/></parameters> -->', ['Ended']],
+  ['<broken', ['Ended']],
+])('an agent with %s in its metadata is asked for it once', async (inside, signals) => {
+  const { run, heard, asked } = stage(`<!DOCTYPE resource-agent SYSTEM "x"><resource-agent>${inside}</resource-agent>`)
+  for (const left of [2, null]) await run(job('web', 'stop'), rec({ planned: 'Local', left }))
+  expect(heard.map(one => one.kind)).toEqual([...signals, ...signals])
+  expect(asked.map(({ task, meta }) => [task, meta.get('start_planned'), meta.get('recoveries_left')].join())).toEqual([
+    'stop,local,2',
+    'meta-data,,',
+    'stop,local,',
+  ])
+})

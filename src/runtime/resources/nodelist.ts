@@ -1,0 +1,57 @@
+import { rosterOf } from '../../../gen/cluster/roster.ts'
+import type { ControllerState } from '../../../gen/cluster.ts'
+import type { Amend, Deferred, Listing, Obstacle } from '../../../gen/nodelist.ts'
+import type { Named, NodeId } from '../../core/machine.ts'
+import { rec, setOf } from '../../core/value.ts'
+import type { CorosyncConf } from '../../formats/corosync-conf.ts'
+import type { MachineConfig } from '../control/configure.ts'
+import type { Listener } from '../groups/listeners.ts'
+import { clusterOf, type Member } from './cluster.ts'
+
+/** What a corosync.conf says to the machine `Nodelist`. */
+export function listingOf({ dynamic, totem, nodes }: CorosyncConf): Listing {
+  return rec({
+    dynamic: dynamic === true,
+    version: totem.configVersion ?? 0,
+    ids: setOf(nodes.map(node => node.id)),
+  }) as Listing
+}
+
+export function nodelistConfig(conf: CorosyncConf, { id, name }: Member): MachineConfig {
+  const { cluster } = clusterOf('<cib><configuration/></cib>', 'CIB', [{ id, name }])
+  return { listing: listingOf(conf), entry: cluster?.cib.nodes.items[0] ?? null }
+}
+
+/** The nodes for another CIB. Those of the present one stay while they are listed, or may still run something. */
+export function membersFor(listed: readonly Member[], { replica, members }: ControllerState): readonly Member[] {
+  if (!listed.some(one => one.unseen)) return listed
+  const { names, gone } = rosterOf(replica.cluster.cib, replica.cluster.hosts, members)
+  const kept = [...names].filter(([id]) => !gone.has(id) || listed.some(one => one.id === id))
+  return [...kept.map(([id, name]) => ({ id, name })), ...listed.filter(({ id }) => !names.has(id))]
+}
+
+const obstacles: Readonly<Record<Obstacle, string>> = {
+  Mismatch: 'is in the nodelist of some members only: give all the same corosync.conf, and reload it',
+  Unlisted: 'has joined and is not in the nodelist: it runs no resources',
+  NameTaken: 'has the name of another node of the CIB: it runs no resources until that one is removed',
+  StillOnline: 'is delisted and still online: it leaves the CIB when it has stopped',
+  Unclean: 'is delisted and may still run resources: it leaves the CIB when it is fenced',
+  NotDynamic: 'has no `dynamic: 1` in its nodelist: no node is added or removed until all members have it',
+}
+
+export function obstacleText(node: NodeId, obstacle: Obstacle): string {
+  return `Node ${node} ${obstacles[obstacle]}`
+}
+
+/** Logs what the machine `Nodelist` does and what it puts off. */
+export function nodelistNews(log: (text: string) => void): Listener {
+  const hearers: Readonly<Record<string, (signal: Named) => void>> = {
+    Amend: signal => {
+      const { added, removed } = signal as Amend
+      for (const id of removed) log(`Node ${id} is removed from the CIB`)
+      for (const [id, { name }] of added) log(`Node ${id} is added to the CIB as ${name}`)
+    },
+    Deferred: signal => log(obstacleText((signal as Deferred).node, (signal as Deferred).obstacle)),
+  }
+  return { hears: kind => hearers[kind] }
+}

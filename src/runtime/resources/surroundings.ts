@@ -1,0 +1,18 @@
+import type { Cluster } from '../../../gen/cluster.ts'
+import type { Named } from '../../core/machine.ts'
+import type { Executor } from './agents/run.ts'
+import type { Operations } from './operations.ts'
+
+/** What the parts that work for the controller of a node have in common. */
+export interface Surroundings {
+  readonly cluster: () => Cluster
+  /** This node's place in the CIB. */
+  readonly here: () => number
+  readonly operations: Operations
+  readonly executor: Executor
+  readonly hear: (signal: Named) => void
+  readonly log: (event: string, text: string) => void
+}
+
+/** The time as controllers have it. */
+export const seconds = () => Math.floor(Date.now() / 1000)
