@@ -18,6 +18,7 @@ import type { TProgram } from '../lang/typed.ts'
 import { isLog, logHead } from '../logs/recognise.ts'
 import { linkMachines, loadSpecs, machinesOf, packageRoot } from '../specs/load.ts'
 import { conformLogs } from './conform-logs.ts'
+import { seriesIn } from './conform-series.ts'
 import { headOf, plainHeadOf, withFiles } from './input-files.ts'
 import { notJudged } from './other-kind.ts'
 import { logFileOf } from './read-logs.ts'
@@ -46,10 +47,20 @@ export async function run(files: readonly string[], options: ConformOptions): Pr
     return 0
   }
   if (files.length === 0) {
-    process.stderr.write('muster: conform takes the traces of one run, the logs of one cluster, or captures\n')
+    process.stderr.write(
+      'muster: conform takes the traces of one run, the logs of one cluster, or captures; or pe-input files with their log\n',
+    )
     return 4
   }
-  return await withFiles(files, (kept, nameOf) => judge(kept, options, nameOf))
+  return await withFiles(files, async (kept, nameOf) => {
+    const series = seriesIn(kept)
+    if (!series) return await judge(kept, options, nameOf)
+    const other = (['config', 'explain', 'model', 'spec'] as const).find(name => options[name])
+    if (other === undefined)
+      return (await import('./conform-transitions.ts')).conformTransitions(series, options.json === true, nameOf)
+    process.stderr.write(`muster: --${other} is not for inputs of Pacemaker's scheduler\n`)
+    return 4
+  })
 }
 
 async function judge(

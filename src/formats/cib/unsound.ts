@@ -8,10 +8,12 @@ export interface Unsound {
 }
 
 /** Far beyond any real cluster. */
-const most = { pairs: 1_000_000, referred: 2_000_000, depth: 64 }
+const most = { nodes: 5_000, pairs: 1_000_000, referred: 2_000_000, depth: 64 }
 
 /** Resources that do not fit in each other, and a few lines that stand for endlessly much. */
 export function unsoundIn(configuration: Element): Unsound | undefined {
+  const beyond = within(configuration, 'nodes')?.children[most.nodes]
+  if (beyond) return { at: beyond, code: 'CB003', what: `there are more than ${most.nodes} nodes` }
   return (
     misnested(within(configuration, 'resources')?.children ?? []) ??
     endless(configuration) ??

@@ -29,7 +29,8 @@ export class Draft {
 
   spend(at: Place, elements: number): void {
     this.#work += elements
-    if (this.#work > mostWork) throw new NotUnderstood(at, 'the text changes more than any real one')
+    if (this.#work > mostWork)
+      throw new NotUnderstood(at, 'the text has more nodes, resources or changes than any real one')
   }
 
   node(uname: string, at: Place): Part {

@@ -21,7 +21,10 @@ export function statusSection(draft: Draft, status: Status): Part {
   const shown = [...new Set([...status.shown].flatMap(one => draft.primitivesOf(one)))]
   const states = [...names].map(uname => {
     const { state, at } = status.nodes.get(uname) ?? { state: 'online', at: top }
-    draft.spend(at, 100 * shown.length + status.active.length + status.failures.length + status.attributes.length)
+    draft.spend(
+      at,
+      100 * (20 + shown.length) + status.active.length + status.failures.length + status.attributes.length,
+    )
     const id = draft.nodes.get(uname)?.attributes.id ?? uname
     const known = [...knownOn(uname, /offline|remote|guest/.test(state) ? [] : shown, draft, status)]
     const values = [
