@@ -1,10 +1,11 @@
 import { execFileSync } from 'node:child_process'
 import { readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { schedule } from '../../gen/policy/graph.ts'
-import { placesOf, type Where } from '../../src/advise/cib/outlook.ts'
+import { planOf } from '../../gen/survival/reaction.ts'
+import { type Places, placesOf } from '../../src/advise/cib/overview.ts'
+import { Subject } from '../../src/advise/cib/subject.ts'
 import { readCib } from '../../src/formats/cib/read-cib.ts'
-import { inputOf } from '../../src/policy/input.ts'
+import { documentOf } from '../../src/policy/document.ts'
 
 /** As many transitions as a cluster of these sizes needs to come to rest. */
 const rounds = 3
@@ -27,10 +28,31 @@ export class Simulated {
     for (let round = 0; round < rounds; round++) {
       const next = `${this.#file}.next`
       const more = round === 0 ? happens : []
-      execFileSync('crm_simulate', ['-S', '-Q', '-x', this.#file, '-O', next, ...more], { stdio: 'pipe' })
+      const told = execFileSync('crm_simulate', ['-S', '-x', this.#file, '-O', next, ...more], { stdio: 'pipe' })
       writeFileSync(this.#file, readFileSync(next))
+      if (!/Resource action:.* (start|stop|promote|demote) |Fencing/.test(told.toString())) break
     }
     return this
+  }
+
+  standby(node: string, on: boolean): this {
+    const env = { ...process.env, CIB_file: this.#file }
+    execFileSync('crm_attribute', ['--type', 'nodes', '--node', node, '--name', 'standby', '--update', String(on)], {
+      stdio: 'pipe',
+      env,
+    })
+    return this.change()
+  }
+
+  /** crm_simulate counts a failed start as one failure, where the controller makes it INFINITY. */
+  failStart(resource: string, node: string): this {
+    const next = `${this.#file}.next`
+    execFileSync('crm_simulate', ['-Q', '-x', this.#file, '-I', next, '--op-inject', `${resource}_start_0@${node}=1`], {
+      stdio: 'pipe',
+    })
+    const count = `name="fail-count-${resource}#start_0" value=`
+    writeFileSync(this.#file, readFileSync(next, 'utf8').replaceAll(`${count}"1"`, `${count}"INFINITY"`))
+    return this.change()
   }
 
   /** A node that died knows nothing of its former life; the simulation would keep it. */
@@ -42,9 +64,13 @@ export class Simulated {
 }
 
 /** Where each resource runs by what a CIB records. */
-export function placesIn(text: string): ReadonlyMap<string, Where> {
+export function placesIn(text: string): Places {
+  const subject = subjectOf(text)
+  return placesOf(planOf(subject.input.cib).survey, subject)
+}
+
+export function subjectOf(text: string): Subject {
   const { root } = readCib(text, 'simulated')
-  if (!root) throw new Error('crm_simulate wrote no CIB')
-  const input = inputOf(root, Math.floor(Date.now() / 1000))
-  return placesOf(schedule(input.cib).work, input)
+  if (!root) throw new Error('this is no CIB')
+  return new Subject(documentOf(root, Math.floor(Date.now() / 1000)))
 }

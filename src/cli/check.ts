@@ -27,6 +27,7 @@ export interface CheckOptions extends Omit<CheckLimits, 'resumed'> {
   readonly commands?: number
   readonly searchOnly?: boolean
   readonly fix?: boolean
+  readonly exact?: boolean
   readonly matrix?: boolean
   readonly nodes?: string
   readonly candidates?: boolean
@@ -51,7 +52,7 @@ function provingBy({ searchOnly }: CheckOptions): { readonly proofWork?: number 
 /** Explores models by name, the models of `.mu` files, or the configuration of a corosync.conf; without targets, all shipped. */
 export async function run(targets: readonly string[], options: CheckOptions): Promise<number> {
   const files = targets.filter(one => one.endsWith('.mu'))
-  const confs = targets.filter(one => /\.(conf|xml|bz2)$|[\\/]/.test(one) && !one.endsWith('.mu'))
+  const confs = targets.filter(one => !files.includes(one) && (/\.(conf|xml|bz2)$|[\\/]/.test(one) || isCib(one)))
   const names = targets.filter(one => !files.includes(one) && !confs.includes(one))
   if (options.matrix || options.nodes !== undefined || options.candidates) {
     if (!options.matrix || targets.length > 0) return refuse('--matrix stands alone, with --nodes and --candidates')

@@ -3,9 +3,16 @@ import type { Finding, Report } from '../explore/report.ts'
 import type { Severity } from '../lang/tree.ts'
 import { plain, xml } from './escape.ts'
 
+/** Where a property can be violated in several places, each finding has its own grade and lines, and what tells it from the others. */
+export interface Located extends Finding {
+  readonly own?: { readonly severity: Severity; readonly lines: readonly number[]; readonly identity: string }
+}
+
 /** One model as it was checked. */
 export interface Checked {
-  readonly report: Report
+  readonly report: Omit<Report, 'findings'> & { readonly findings: readonly Located[] }
+  /** The search went on after each violation. */
+  readonly exhaustive?: boolean
   readonly cpuSeconds: number
   readonly unmet: readonly string[]
   /** What was not looked at in whole, and why; without it what the report says. */
@@ -45,10 +52,15 @@ export function whyOpen({ report, open }: Checked): string | undefined {
 
 function suite(checked: Checked): string {
   const { report, cpuSeconds, properties, file } = checked
-  const found = new Map(report.findings.map(one => [one.property, one]))
-  const names = [...new Set([...properties.map(one => one.name), ...found.keys()])]
+  const names = [...new Set([...properties.map(one => one.name), ...report.findings.map(one => one.property)])]
   const severity = (name: string) => properties.find(one => one.name === name)?.severity ?? 'error'
-  const cases = names.map(name => propertyCase(checked, name, severity(name), found.get(name)))
+  const cases = names.flatMap(name => {
+    const found = report.findings.filter(one => one.property === name)
+    if (found.length === 0) return propertyCase(checked, name, severity(name), undefined)
+    return found.map((one, i) =>
+      propertyCase(checked, i === 0 ? name : `${name} ${i + 1}`, one.own?.severity ?? severity(name), one),
+    )
+  })
   const search = searchCase(checked)
   const all = [...cases, search]
   const count = (mark: string) => all.filter(one => one.includes(mark)).length
@@ -75,10 +87,10 @@ function propertyCase(checked: Checked, name: string, severity: Severity, findin
 }
 
 /** Of a property that nothing was found of. */
-function whyUndecided({ report, open }: Checked, name: string): string | undefined {
+function whyUndecided({ report, open, exhaustive }: Checked, name: string): string | undefined {
   if (open) return open.properties.includes(name) ? 'not every history was looked at' : undefined
   if (report.limit !== undefined) return 'the search did not end'
-  return report.verdict === 'violated' ? 'the search ended at a violation of another' : undefined
+  return report.verdict === 'violated' && !exhaustive ? 'the search ended at a violation of another' : undefined
 }
 
 function searchCase(checked: Checked): string {

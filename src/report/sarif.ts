@@ -1,8 +1,7 @@
 import type { Diagnostic } from '../core/diagnostic.ts'
 import type { AnyMachine } from '../core/machine.ts'
-import type { Finding } from '../explore/report.ts'
 import { plain } from './escape.ts'
-import { type Checked, whyOpen } from './junit.ts'
+import { type Checked, type Located, whyOpen } from './junit.ts'
 
 const schema = 'https://json.schemastore.org/sarif-2.1.0.json'
 
@@ -51,10 +50,12 @@ const builtIn: Readonly<Record<string, string>> = {
   guard: 'a condition went one way only',
 }
 
-function violated(one: Checked, finding: Finding): object {
+function violated(one: Checked, finding: Located): object {
   const properties = new Map(one.properties.map(property => [property.name, property]))
   const place = properties.get(finding.property) ?? one
-  const location = locationOf(place.file, place.line)
+  const { own } = finding
+  const [line = place.line, ...more] = own?.lines ?? []
+  const location = locationOf(place.file, line)
   const steps = finding.steps.map((step, i) => ({
     location: { ...location, message: message(`${i + 1}. ${step.text}`) },
     nestingLevel: 0,
@@ -63,12 +64,17 @@ function violated(one: Checked, finding: Finding): object {
   }))
   return {
     ruleId: ruleOf(one, finding.property),
-    level: properties.get(finding.property)?.severity ?? 'error',
+    level: own?.severity ?? properties.get(finding.property)?.severity ?? 'error',
     message: message(
-      `${finding.property} is violated after ${finding.length} steps in ${one.report.model}: ${finding.text}`,
+      own
+        ? finding.text
+        : `${finding.property} is violated after ${finding.length} steps in ${one.report.model}: ${finding.text}`,
     ),
     locations: [location],
-    partialFingerprints: { 'muster/v1': `${one.report.model}/${finding.property}` },
+    ...(more.length > 0 && { relatedLocations: more.map(other => locationOf(place.file, other)) }),
+    partialFingerprints: {
+      'muster/v1': `${one.report.model}/${finding.property}${own ? `/${plain(own.identity)}` : ''}`,
+    },
     ...(steps.length > 0 && { codeFlows: [{ threadFlows: [{ locations: steps }] }] }),
   }
 }

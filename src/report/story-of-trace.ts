@@ -51,6 +51,8 @@ function inputText({ input, effects }: Event): string {
       return `receives ${name(input.message)} from ${input.from}${out}`
     case 'timer':
       return `${name(input.timer)}${out}`
+    case 'configure':
+      return `configures ${input.machine} anew${out}`
     case 'signal':
       return `${textOf(input.signal)}${out}`
     default:

@@ -1,202 +1,185 @@
 import { expect, test } from 'vitest'
-import { checkCib } from './check.ts'
+import { junit } from '../../report/junit.ts'
+import { sarif } from '../../report/sarif.ts'
 import { cibJson, cibText } from './report.ts'
+import { checkedOf } from './summary.ts'
+import { checked, clone, colocation, device, dummy, found, location, order, type Parts } from './testing/checked.ts'
 
-const now = 1_700_000_000
-
-interface Parts {
-  readonly nodes?: readonly string[]
-  readonly options?: Readonly<Record<string, string>>
-  readonly resources: string
-  readonly constraints?: string
-  readonly status?: string
-}
-
-const pair = (name: string, value: string, id = name) => `<nvpair id="${id}" name="${name}" value="${value}"/>`
-const meta = (of: string, name: string, value: string) =>
-  `<meta_attributes id="${of}-m-${name}">${pair(name, value, `${of}-${name}`)}</meta_attributes>`
-const dummy = (id: string, inside = '') =>
-  `<primitive id="${id}" class="ocf" provider="pacemaker" type="Dummy">${inside}` +
-  `<operations><op id="${id}-monitor" name="monitor" interval="10s"/></operations></primitive>`
-const device = '<primitive id="power" class="stonith" type="fence_ipmilan"/>'
-
-async function checked({ nodes = ['a', 'b'], options = {}, resources, constraints = '', status = '' }: Parts) {
-  const set = Object.entries(options).map(([name, value]) => pair(name, value))
-  const { check } = await checkCib(
-    `<cib have-quorum="1"><configuration>
-<crm_config><cluster_property_set id="o">${set.join('')}</cluster_property_set></crm_config>
-<nodes>${nodes.map(id => `<node id="${id}" uname="${id}"/>`).join('')}</nodes>
-<resources>${resources}</resources>
-<constraints>${constraints}</constraints>
-<rsc_defaults>${meta('all', 'resource-stickiness', '1')}</rsc_defaults></configuration><status>${status}</status></cib>`,
-    'cib.xml',
-    now,
-    async () => false,
-  )
-  if (!check) throw new Error('this is no CIB')
-  return check
-}
-
-const found = async (parts: Parts) =>
-  (await checked(parts)).findings.map(({ severity, property, meaning }) => `${severity} ${property}: ${meaning}`)
+const two = dummy('disk') + dummy('web')
+const group = `<group id="g">${two}</group>`
+const three = ['a', 'b', 'c']
+const unfenced = { options: { 'stonith-enabled': 'false' }, devices: '' }
+const level = (index: number, devices: string) =>
+  `<fencing-level id="l${index}" target-pattern=".*" index="${index}" devices="${devices}"/>`
 
 test('a cluster that survives: where everything goes', async () => {
-  const check = await checked({ resources: device + dummy('web') })
-  expect(check).toMatchObject({ verdict: 'holds', findings: [] })
-  const [before, after] = [check.prospect.whole, check.prospect.losses.map(one => one.without)].flat()
-  expect(before?.resources.get('web')?.on).toEqual(['b'])
-  expect(after?.resources.get('web')?.on).toEqual(['b'])
-  expect(cibText(check)).toBe(`cib.xml  holds  2 nodes, 2 resources; each node lost and back
-  without a: a is fenced; the others go on as before
-  without b: b is fenced; web to a
-`)
+  const check = await checked({})
+  expect(cibText(check)).toMatchInlineSnapshot(`
+    "cib.xml  holds  2 nodes, 2 resources; up to 1 fault, 12 states
+      on b: web (stickiness)
+      without a: a is fenced; nothing moves
+      without b: b is fenced; web to a
+    "
+  `)
+  expect(check.explored?.remembered).toBeGreaterThan(0)
   expect(cibJson([check])).toMatchObject({
-    version: 1,
     cibs: [
-      { verdict: 'holds', resources: { web: { on: ['b'] } }, losses: [{ node: 'a' }, { node: 'b', fenced: ['b'] }] },
+      { verdict: 'holds', cluster: { losses: [{ node: 'a' }, { fenced: ['b'], resources: { web: { on: ['a'] } } }] } },
     ],
   })
 })
 
-test('without fencing both halves of a pair run everything; of three nodes only one half does', async () => {
-  const options = { 'stonith-enabled': 'false' }
-  expect(await found({ options, resources: dummy('web') })).toEqual([
-    'error runsOnce: When the nodes lose each other, both sides run web: fencing is off.',
-  ])
-  expect(await found({ options, nodes: ['a', 'b', 'c'], resources: dummy('web') })).toEqual([
-    expect.stringMatching(/^warning runsOnce: What a lost node ran is started elsewhere while it may still run/),
-  ])
-  const ignoring = { ...options, 'no-quorum-policy': 'ignore' }
-  expect((await found({ options: ignoring, nodes: ['a', 'b', 'c'], resources: dummy('web') }))[0]).toMatch(
-    /^error runsOnce/,
-  )
+test.each<[string, Parts, RegExp]>([
+  ['a pair without fencing', unfenced, /^error runsOnce: .*both sides run web: fencing is off. \[a is cut off.*$/],
+  ['three nodes without fencing', { ...unfenced, nodes: three }, /^warning runsOnce: .*may still run web.*$/],
+  [
+    'a device that only says that it fences',
+    { devices: device('power', {}, 'null') },
+    /^error runsOnce: .*power is no real fencing/,
+  ],
+  [
+    'a node that no device covers',
+    { devices: device('power', { pcmk_host_list: 'a' }) },
+    /^error fenced: b cannot be fenced.*\[b is lost\]$/,
+  ],
+  [
+    'a device that the survivor may not use',
+    { constraints: location('l', 'power', 'a') },
+    /^error fenced: b cannot be fenced.*banned/,
+  ],
+  ['a watchdog', { devices: '', options: { 'have-watchdog': 'true', 'stonith-watchdog-timeout': '10' } }, /^$/],
+  [
+    'a ban',
+    { constraints: location('l', 'web', 'a') },
+    /^warning survives: web stays stopped. Not on a: l bans it. \[b is lost\] remove l$/,
+  ],
+  ['a ticket', { constraints: '<rsc_ticket id="t" rsc="web" ticket="site"/>' }, /^$/],
+  [
+    'a remote node',
+    {
+      resources: dummy('far', {}, 'remote') + dummy('web'),
+      constraints: location('l', 'web', 'a') + location('m', 'web', 'b'),
+    },
+    /^warning survives: web .*\[far is lost\] remove l\n/,
+  ],
+  [
+    'a start that is never given up',
+    { options: { 'start-failure-is-fatal': 'false' } },
+    /^warning settles: .*cannot start there again\] set migration-threshold=3/,
+  ],
+  [
+    'too little stickiness',
+    { constraints: location('l', 'web', 'a', '50') },
+    /^note staysPut: .*\[a is lost; a is back\] set resource-stickiness=100/,
+  ],
+  [
+    'an order without need',
+    { resources: two, constraints: order('o', 'disk', 'web') },
+    /undisturbed: web restarts.* set kind=Optional in o/,
+  ],
+  [
+    'a race, and two devices in one level',
+    { faults: 2, resources: '', devices: device('p') + device('q'), levels: level(1, 'p,q') },
+    /^warning noFenceRace.*\nnote fencedTwoWays: .*\[p stops answering; a is lost\]$/,
+  ],
+  [
+    'a delay, and two levels',
+    {
+      faults: 2,
+      resources: '',
+      devices: device('p', { pcmk_delay_base: 'a:5s' }) + device('q', { pcmk_delay_max: '5' }),
+      levels: level(1, 'p') + level(2, 'q'),
+    },
+    /^$/,
+  ],
+  [
+    'a threshold, and a failed stop',
+    { ...unfenced, faults: 2, defaults: { 'migration-threshold': '5' } },
+    /survives: .*fails 5 times.* set failure-timeout.*\nnote recovers: .*cannot be stopped/,
+  ],
+])('explored: %s', async (_, parts, expected) => {
+  expect(await found(parts)).toMatch(expected)
 })
 
-test('a device that only says that it fences is none', async () => {
-  const fake = '<primitive id="power" class="stonith" type="null"/>'
-  expect(await found({ resources: fake + dummy('web') })).toEqual([
-    'error runsOnce: When the nodes lose each other, both sides run web: power says that it fences, and does not.',
-  ])
-})
+const interleaved = { interleave: 'true' }
 
-test('fencing that is on and has no device starts nothing; one that fences only some leaves the others', async () => {
-  expect(await found({ resources: dummy('web') })).toEqual([
-    'error fenced: Nothing starts: fencing is on, and there is no fence device.',
-  ])
-  const some = `<primitive id="power" class="stonith" type="fence_ipmilan"><instance_attributes id="i">${pair('pcmk_host_list', 'a')}</instance_attributes></primitive>`
-  expect(await found({ resources: some + dummy('web') })).toEqual([
-    'error fenced: What b ran starts nowhere: b has to be fenced, and no device does that.',
-  ])
-})
-
-test('what a move left behind, and what it leads to', async () => {
-  const ban = (node: string) =>
-    `<rsc_location id="cli-ban-web-on-${node}" rsc="web" role="Started" node="${node}" score="-INFINITY"/>`
-  const resources = device + dummy('web')
-  expect(await found({ resources, constraints: ban('a') })).toEqual([
-    'warning cleared: web may not run on a: somebody moved or banned it, and cli-ban-web-on-a is left of that.',
-    'warning survives: Without b nobody runs web (a: cli-ban-web-on-a).',
-  ])
-  expect((await found({ resources, constraints: ban('a') + ban('b') }))[0]).toBe(
-    'error allRun: web runs nowhere, although all nodes are up (a: cli-ban-web-on-a and b: cli-ban-web-on-b).',
-  )
-})
-
-test('a stopped member takes along what stands behind it in its group', async () => {
-  const resources = `${device}<group id="g">${dummy('one')}${dummy('two', meta('two', 'target-role', 'Stopped'))}${dummy('three')}</group>`
-  expect(await found({ resources })).toEqual([
-    'warning allRun: two is to be stopped, and with it three: in a group nothing runs behind a stopped member.',
-  ])
-  expect(await found({ resources: device + dummy('web', meta('web', 'target-role', 'Stopped')) })).toEqual([])
-})
-
-test('a resource that restarts for ever, since an instance that it waits for can never run', async () => {
-  const clone = (id: string) => `<clone id="${id}s">${meta(id, 'interleave', 'true')}${dummy(id)}</clone>`
-  const check = await checked({
-    resources: device + clone('disk') + clone('mount') + dummy('web'),
-    constraints: `<rsc_order id="o1" first="disks" then="mounts"/><rsc_order id="o2" first="mounts" then="web"/>
-<rsc_location id="not-a" rsc="disks" node="a" score="-INFINITY"/>`,
-  })
-  expect(check.findings[0]).toMatchObject({ property: 'settles', severity: 'error' })
-  expect(check.findings[0]?.meaning).toContain('whenever it decides anew, web (restart)')
-})
-
-test('what moves again when a node returns', async () => {
-  const constraints = '<rsc_location id="likes-a" rsc="web" node="a" score="50"/>'
-  const resources = device + dummy('web')
-  expect(await found({ resources, constraints })).toEqual([
-    'note staysPut: When a node returns, web moves again: a second interruption.',
-  ])
-  const sticky = device + dummy('web', meta('web', 'resource-stickiness', '100'))
-  expect(await found({ resources: sticky, constraints })).toEqual([])
-})
-
-test.each([
+test.each<[string, Parts, RegExp]>([
+  ['no device', { devices: '' }, /^error fenced: Nothing starts.*$/],
   [
-    'a role that a resource never has',
-    device + dummy('ip') + dummy('web'),
-    '<rsc_colocation id="c" rsc="ip" rsc-role="Promoted" with-rsc="web" score="INFINITY"/>',
-    'warning effective: c is without effect: it asks for ip in the role Promoted, which it never has.',
+    'two leftovers',
+    { constraints: location('cli-ban-a', 'web', 'a') + location('cli-ban-b', 'web', 'b') },
+    /^error allRun: .* run pcs resource clear web.*\nwarning cleared/,
+  ],
+  ['a disabled resource', { resources: dummy('web', { 'target-role': 'Stopped' }) }, /^$/],
+  [
+    'a disabled member',
+    { resources: `<group id="g">${dummy('ip', { 'target-role': 'Stopped' })}${two}</group>` },
+    /ip is disabled, and that also stops disk and web/,
   ],
   [
-    'a member of a group',
-    `${device}<group id="g">${dummy('ip')}${dummy('web')}</group>${dummy('disk')}`,
-    '<rsc_colocation id="c" rsc="web" with-rsc="disk" score="INFINITY"/>',
-    'warning grouped: c names web, a member of the group g: the members before it are not bound by it.',
+    'endless restarts',
+    {
+      resources: clone('disk', interleaved) + clone('mount', interleaved) + dummy('web'),
+      constraints: order('o', 'disks', 'mounts') + order('p', 'mounts', 'web') + location('l', 'disks', 'a'),
+    },
+    /^error settles: .*web is restarted.* colocate mounts with disks/,
   ],
   [
-    'clones that wait for all of each other',
-    `${device}<clone id="disks">${dummy('disk')}</clone><clone id="webs">${dummy('web')}</clone>`,
-    '<rsc_order id="o" first="disks" then="webs"/>',
-    'warning interleaved: When a node joins, webs restarts on all others: by o it waits for disks everywhere.',
+    'a role that is never had',
+    { resources: two, constraints: '<rsc_colocation id="c" rsc="web" rsc-role="Promoted" with-rsc="disk" score="5"/>' },
+    /effective: c .*role Promoted/,
+  ],
+  ['a node that is none', { constraints: location('l', 'web', 'z') }, /effective: l .*no node z/],
+  ['a device that is none', { levels: level(1, 'powr') }, /effective: l1 .*no device powr/],
+  [
+    'wanted and banned',
+    { constraints: location('l', 'web', 'a', '5') + location('m', 'web', 'a') },
+    /consistent: .*the ban wins/,
   ],
   [
-    'an order that does not say where',
-    device + dummy('disk') + dummy('web'),
-    '<rsc_order id="o" first="disk" then="web"/>',
-    'note together: o says when web starts, not where: it may run on another node than disk.',
+    'together and apart',
+    { resources: two, constraints: colocation('c', 'web', 'disk') + colocation('d', 'disk', 'web', '-INFINITY') },
+    /consistent: d .*by c/,
   ],
   [
-    'a name of nothing',
-    device + dummy('web'),
-    '<rsc_order id="o" first="wbe" then="web"/>',
-    'error accepted: Pacemaker refuses this CIB: o names wbe, which is not configured.',
+    'an order against a group',
+    { resources: group, constraints: order('o', 'web', 'disk') },
+    /consistent: .*circle, by o/,
   ],
   [
-    'one id for two things',
-    device + dummy('web'),
-    '<rsc_location id="web" rsc="web" node="a" score="0"/>',
-    'error accepted: Pacemaker refuses this CIB: line 4 has the id web, too.',
+    'a colocation turned round',
+    { resources: two, constraints: order('o', 'disk', 'web') + colocation('c', 'disk', 'web') },
+    /directed: c/,
   ],
-  [
-    'an option that is misspelt',
-    device + dummy('web', meta('web', 'resource-stickyness', '1')),
-    '',
-    'warning known: web has no option resource-stickyness: Pacemaker takes it without a word, and it does nothing.',
-  ],
-  [
-    'a resource that nobody watches',
-    `${device}<primitive id="web" class="ocf" provider="pacemaker" type="Dummy"/>`,
-    '',
-    'warning monitored: Nobody notices when web fails: there is no monitor operation.',
-  ],
-  [
-    'failures that nobody forgives',
-    device + dummy('web', meta('web', 'migration-threshold', '1')),
-    '',
-    'note forgiven: A single failure on a node, however far apart, and the resource never runs there again until somebody cleans up.',
-  ],
-])('%s', async (_, resources, constraints, finding) => {
-  expect(await found({ resources, constraints })).toContain(finding)
+  ['a name of nothing', { constraints: order('o', 'wbe', 'web') }, /^error valid: .*o names wbe.*$/],
+  ['one id twice', { constraints: location('web', 'web', 'a') }, /^error valid: .*line 4 has the id web/],
+  ['a misspelt option', { defaults: { migration_treshold: '1' } }, /known: .*migration_treshold/],
+  ['a misplaced option', { options: { 'resource-stickiness': '1' } }, /known: .*resource-stickiness in the cluster/],
+  ['values that are none', { defaults: { 'is-managed': 'flase', priority: 'high' } }, /known: .*"flase".*\n.*"high"/],
+])('before any fault: %s', async (_, parts, expected) => {
+  expect(await found({ ...parts, faults: 0 })).toMatch(expected)
 })
 
 test('what ends early says how far it got', async () => {
-  const { check } = await checkCib(
-    `<cib><configuration><nodes><node id="1" uname="a"/><node id="2" uname="b"/></nodes><resources>${device}</resources></configuration></cib>`,
-    'cib.xml',
-    now,
-    async () => true,
-  )
-  expect(check?.verdict).toBe('incomplete')
-  expect(check && cibText(check)).toContain('looked at the loss of 0 of them')
+  expect(await checked({ over: async () => 'time' })).toMatchObject({
+    verdict: 'incomplete',
+    explored: { searched: 0 },
+  })
+})
+
+test('accepted findings do not count, and those that are gone are told', async () => {
+  const reasons = new Map(['runsOnce', 'cleared'].map((name, i) => [name, { reason: 'a lab', line: i + 1 }]))
+  const check = await checked({ ...unfenced, faults: 0, accepted: { file: 'x', reasons } })
+  expect(check).toMatchObject({ verdict: 'holds', outdated: ['x:2: cleared does not occur any more'] })
+})
+
+test('reports have each finding of a property, on its own line', async () => {
+  const check = checkedOf(await checked({ faults: 0, options: { 'batch-limt': '1' }, defaults: { priorty: '1' } }), 0)
+  const at = (startLine: number) => ({
+    ruleId: 'cib/known',
+    level: 'warning',
+    locations: [{ physicalLocation: { region: { startLine } } }],
+  })
+  expect(sarif([check], '0', [])).toMatchObject({ runs: [{ results: [at(2), at(7)] }] })
+  expect(junit([check])).toContain('failures="2" errors="0" skipped="0"')
 })

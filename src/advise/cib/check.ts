@@ -1,54 +1,151 @@
+import { schedule } from '../../../gen/policy/graph.ts'
 import type { Diagnostic } from '../../core/diagnostic.ts'
 import type { Verdict } from '../../explore/search.ts'
-import { readCib } from '../../formats/cib/read-cib.ts'
+import type { Element } from '../../formats/cib/xml.ts'
 import { documentOf } from '../../policy/document.ts'
+import { count } from '../../report/check-text.ts'
 import { graver } from '../../report/severity.ts'
-import { writtenIn } from './configured.ts'
+import type { Accepted } from '../corosync/accepted.ts'
 import { constraintFindings } from './constraints.ts'
-import type { CibFinding } from './finding.ts'
+import { contradictionFindings } from './contradictions.ts'
+import { type CibFinding, finding } from './finding.ts'
 import { foreseenFindings } from './foreseen.ts'
-import { type Over, type Prospect, prospectOf } from './outlook.ts'
+import { ignoredFindings } from './ignored.ts'
+import { ineffectiveFindings } from './ineffective.ts'
+import { leftoverFindings } from './leftovers.ts'
+import { type Overview, overviewOf } from './overview.ts'
+import { placedFindings } from './placed.ts'
 import { refusedFindings } from './refused.ts'
-import { resourceFindings } from './resources.ts'
+import { resourceFindings, unfencedFindings } from './resources.ts'
+import { type Bounds, prospectOf } from './search/prospect.ts'
+import { newTally, type Tally } from './search/reactor.ts'
+import { Subject } from './subject.ts'
+import { timeoutFindings } from './timeouts.ts'
+import { Trials } from './trials.ts'
 
 export interface CibCheck {
   readonly file: string
   readonly verdict: Verdict
-  readonly prospect: Prospect
   readonly findings: readonly CibFinding[]
+  /** Why not all was looked at. */
+  readonly reasons: readonly string[]
+  /** Findings that somebody accepted and that do not occur. */
+  readonly outdated: readonly string[]
+  /** Absent where Pacemaker would refuse the file. */
+  readonly explored?: Explored
 }
 
-/** Whether a cluster with this CIB survives the loss of any one node. Without `check` the text is no CIB. */
+/** `faults` were asked for; all schedules with `searched` were looked at. */
+export interface Explored extends Required<Bounds>, Readonly<Tally> {
+  readonly searched: number
+  readonly overview: Overview
+}
+
+export interface CibOptions extends Bounds {
+  /** Seconds since 1970. */
+  readonly now: number
+  readonly accepted?: Accepted
+  /** Hears how far the search is, and says why it is to end, if it is. */
+  readonly over?: (doing: () => string, states: number) => Promise<false | string>
+}
+
+/** What a cluster with this CIB does not survive, and what is wrong with the file. `diagnostics` are those of reading it. */
 export async function checkCib(
-  text: string,
   file: string,
-  now: number,
-  over: Over,
-): Promise<{ readonly check: CibCheck | undefined; readonly diagnostics: readonly Diagnostic[] }> {
-  const { root, diagnostics } = readCib(text, file)
-  if (!root) return { check: undefined, diagnostics }
-  const document = documentOf(root, now)
-  const resources = writtenIn(document)
-  const prospect = await prospectOf(root, now, over)
-  const findings = [
-    ...diagnostics.map(readFinding),
-    ...refusedFindings(document),
-    ...foreseenFindings(prospect, resources),
-    ...constraintFindings(document, resources),
-    ...resourceFindings(document, resources),
-  ].sort((a, b) => graver(a, b) || (a.line ?? 0) - (b.line ?? 0))
-  const counts = findings.some(one => one.severity !== 'note')
-  const verdict = counts ? 'violated' : prospect.stopped ? 'incomplete' : 'holds'
-  return { check: { file, verdict, prospect, findings }, diagnostics }
+  root: Element,
+  diagnostics: readonly Diagnostic[],
+  options: CibOptions,
+): Promise<CibCheck> {
+  const document = documentOf(root, options.now)
+  const read = [...diagnostics.map(readFinding), ...refusedFindings(document)]
+  const refused = read.filter(one => one.property === 'valid')
+  if (refused.length > 0 && !options.accepted?.reasons.has('valid'))
+    return { file, verdict: 'violated', findings: refused, reasons: [], outdated: [] }
+  const subject = new Subject(document)
+  const { explored, found, stopped } = await explore(subject, options)
+  const written = [
+    leftoverFindings,
+    ineffectiveFindings,
+    contradictionFindings,
+    ignoredFindings,
+    resourceFindings,
+    timeoutFindings,
+  ]
+  const { findings, outdated } = withAccepted(
+    [...read, ...found, ...written.flatMap(find => find(subject))],
+    options.accepted,
+  )
+  const reasons = [
+    ...(explored.searched < options.faults
+      ? [`the search was stopped (${stopped}) at fault ${explored.searched + 1} of ${options.faults}`]
+      : []),
+    ...(diagnostics.some(one => one.code === 'CB008') ? ['some lines were not understood'] : []),
+    ...(subject.input.nodes.length === 0 ? ['there are no nodes'] : []),
+  ]
+  const counts = findings.some(one => one.severity !== 'note' && one.accepted === undefined)
+  const verdict = counts ? 'violated' : reasons.length > 0 ? 'incomplete' : 'holds'
+  return { file, verdict, findings, reasons, outdated: reasons.length > 0 ? [] : outdated, explored }
+}
+
+async function explore(subject: Subject, options: CibOptions) {
+  const tally = newTally()
+  let doing = ''
+  let stopped: false | string = false
+  const over = async () => {
+    stopped ||= (await options.over?.(() => `${doing}, ${count(tally.distinct)} states`, tally.distinct)) ?? false
+    return stopped !== false
+  }
+  const prospect = await prospectOf(subject.document, subject.input, options, { tally, over }, what => {
+    doing = what
+  })
+  doing = 'trying remedies'
+  const { start, sightings, reduced, searched } = prospect
+  const { work } = schedule(start.at.cib)
+  const found = [
+    ...(await foreseenFindings(
+      sightings.filter(one => one.faults <= options.faults),
+      subject,
+      new Trials(prospect, over),
+    )),
+    ...placedFindings(subject, work, start.survey),
+    ...constraintFindings(subject, start.survey),
+  ]
+  if (!found.some(one => one.property === 'runsOnce' && one.schedule.length > 0))
+    found.push(...unfencedFindings(subject))
+  const explored = {
+    faults: options.faults,
+    searched,
+    reduced,
+    ...tally,
+    overview: overviewOf(subject, prospect, work),
+  }
+  return { explored, found, stopped }
+}
+
+/** Each finding once, the gravest first and the accepted last. */
+function withAccepted(
+  all: readonly CibFinding[],
+  accepted: Accepted | undefined,
+): Pick<CibCheck, 'findings' | 'outdated'> {
+  const findings = [...new Map(all.map(one => [`${one.meaning} ${one.lines}`, one])).values()]
+    .map(one => {
+      const reason = accepted?.reasons.get(one.property)?.reason
+      return reason === undefined ? one : { ...one, accepted: reason }
+    })
+    .sort(
+      (a, b) =>
+        Number('accepted' in a) - Number('accepted' in b) || graver(a, b) || (a.lines[0] ?? 0) - (b.lines[0] ?? 0),
+    )
+  const past = [...(accepted?.reasons ?? [])].filter(([name]) => !all.some(one => one.property === name))
+  return {
+    findings,
+    outdated: past.map(([name, { line }]) => `${accepted?.file}:${line}: ${name} does not occur any more`),
+  }
 }
 
 /** What the reader had to say. A name of nothing is more than a warning here: the cluster would not take the file. */
-function readFinding({ code, message, hint, span, severity }: Diagnostic): CibFinding {
-  const refused = code === 'CB005'
-  return {
-    ...{ property: refused ? 'accepted' : 'decided', severity: refused ? 'error' : severity, line: span.line },
-    meaning: refused ? `Pacemaker refuses this CIB: ${message}.` : `${message}.`,
-    ...(hint !== undefined && { remedy: hint }),
-    schedule: [],
-  }
+function readFinding({ code, message, hint, span }: Diagnostic): CibFinding {
+  return code === 'CB005'
+    ? finding('error', 'valid', [span.line], `Pacemaker refuses this CIB: ${message}.`, hint ?? 'remove the constraint')
+    : finding('note', 'read', [span.line], `${message}.`, hint)
 }

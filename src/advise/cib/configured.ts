@@ -69,3 +69,11 @@ export function outermost(one: Written): Written {
 export function isDevice({ element }: Written): boolean {
   return element.attributes.class === 'stonith'
 }
+
+/** Its own, and those of its template. */
+export function operationsOf(document: Document, { element }: Written): readonly Element[] {
+  const template = document.byId(element.attributes.template ?? '')
+  return [element, ...(template ? [template] : [])].flatMap(holder =>
+    resolvedChildren(document, holder, 'operations').flatMap(one => resolvedChildren(document, one, 'op')),
+  )
+}

@@ -1,122 +1,122 @@
-import { readRole, readScore } from '../../formats/cib/readings.ts'
-import { type Element, within } from '../../formats/cib/xml.ts'
-import type { Document } from '../../policy/document.ts'
-import { isClone, isPromotable, isTrue, outermost, type Written } from './configured.ts'
-import type { CibFinding } from './finding.ts'
+import type { Colocation } from '../../../gen/policy/cib.ts'
+import type { Survey } from '../../../gen/survival/survey.ts'
+import { type CibFinding, finding, some } from './finding.ts'
+import { edgesOf, reached } from './linked.ts'
+import { isBan, isMandatory, type Subject } from './subject.ts'
 
-type Resources = ReadonlyMap<string, Written>
-
-/** Constraints that do not do what they seem to say, and those that somebody forgot. */
-export function constraintFindings(document: Document, resources: Resources): readonly CibFinding[] {
-  const all = within(document.configuration, 'constraints')?.children ?? []
-  return all.flatMap(one => {
-    if (one.name === 'rsc_location') return leftover(one)
-    if (one.name === 'rsc_colocation') return [...withoutRole(one, resources), ...besideMember(one, resources)]
-    if (one.name === 'rsc_order') return [...jointly(one, resources), ...apart(one, all, resources)]
-    return []
+/** Colocations and orders that do less, or something else, than they seem to say. `survey` is of the cluster before any fault. */
+export function constraintFindings(subject: Subject, survey: Survey): readonly CibFinding[] {
+  const ties = subject.colocations.filter(one => isMandatory(one) && new Set(subject.ends(one)).size === 2)
+  const later = edgesOf(
+    subject.orders.map(one => {
+      const [first, next] = subject.ends(one)
+      return one.firstTask === 'stop' && one.nextTask === 'stop' ? ([next, first] as const) : ([first, next] as const)
+    }),
+  )
+  const precedes = (first: string, next: string) => reached(later, first).has(next)
+  const unordered = ties.filter(one => {
+    const [primary, dependent] = subject.ends(one)
+    return !precedes(primary, dependent) && !precedes(dependent, primary)
   })
-}
-
-/** `move` and `ban` write constraints that stay until somebody clears them. */
-function leftover({ attributes: { id = '', rsc = '', node, score }, line, children }: Element): CibFinding[] {
-  const by = /^cli-(ban|prefer|standby)-/.exec(id)
-  if (!by) return []
-  const where = node ?? children.flatMap(rule => rule.children).find(one => one.attributes.value)?.attributes.value
-  const banned = by[1] !== 'prefer' || (readScore(score ?? '') ?? 0) < 0
-  const on = where === undefined ? 'one node' : where
+  const turned = ties.filter(one => {
+    const [primary, dependent] = subject.ends(one)
+    const mutual = () => ties.some(other => subject.ends(other).join() === [dependent, primary].join())
+    return precedes(dependent, primary) && !precedes(primary, dependent) && !isAddress(dependent, subject) && !mutual()
+  })
   return [
-    {
-      ...{ property: 'cleared', severity: 'warning', line, schedule: [] },
-      meaning: banned
-        ? `${rsc} may not run on ${on}: somebody moved or banned it, and ${id} is left of that.`
-        : `${rsc} goes to ${on} whenever it can: somebody moved it there, and ${id} is left of that.`,
-      remedy: `pcs resource clear ${rsc}, or crm resource clear ${rsc}`,
-    },
+    ...ties.flatMap(one => besideMember(one, subject)),
+    ...subject.colocations.flatMap(one => shunning(one, subject)),
+    ...turned.map(one => turnedRound(one, subject)),
+    ...withoutOrder(
+      unordered.filter(one => !isAddress(subject.ends(one)[1], subject)),
+      subject,
+    ),
+    ...withoutColocation(subject, survey),
   ]
 }
 
-/** Only instances of clones with promotion ever have the role Promoted. */
-function withoutRole({ attributes: a, line }: Element, resources: Resources): CibFinding[] {
-  return [
-    { of: a.rsc, role: a['rsc-role'] },
-    { of: a['with-rsc'], role: a['with-rsc-role'] },
-  ].flatMap(({ of, role }) => {
-    const one = resources.get(of ?? '')
-    if (!one || readRole(role) !== promoted || isPromotable(outermost(one))) return []
-    return [
-      {
-        ...({ property: 'effective', severity: 'warning', line, schedule: [] } as const),
-        meaning: `${a.id} is without effect: it asks for ${of} in the role ${role}, which it never has.`,
-        remedy: isClone(outermost(one))
-          ? `promotable=true for ${outermost(one).id}, if its agent can be promoted; or leave out the role`
-          : `leave out the role of ${of}`,
-      },
-    ]
-  })
+/** An address often follows its service, whichever starts first. */
+function isAddress(id: string, subject: Subject): boolean {
+  const { members = [], element } = subject.resources.get(id) ?? {}
+  return members.length > 0
+    ? members.every(one => isAddress(one.id, subject))
+    : /IPaddr|IPv6addr/.test(element?.attributes.type ?? '')
 }
 
-const promoted = 4
-
-function besideMember({ attributes: a, line }: Element, resources: Resources): CibFinding[] {
-  return [a.rsc, a['with-rsc']].flatMap(id => {
-    const group = resources.get(id ?? '')?.parent
-    if (group?.element.name !== 'group') return []
-    return [
-      {
-        ...({ property: 'grouped', severity: 'warning', line, schedule: [] } as const),
-        meaning: `${a.id} names ${id}, a member of the group ${group.id}: the members before it are not bound by it.`,
-        remedy: `name the group: ${group.id}`,
-      },
-    ]
-  })
-}
-
-/** Without `interleave` an instance waits for all instances of the other clone, not for its neighbour. */
-function jointly({ attributes: a, line }: Element, resources: Resources): CibFinding[] {
-  const [first, next] = [resources.get(a.first ?? ''), resources.get(a.then ?? '')]
-  if (!first || !next || a.kind === 'Optional' || !isClone(first) || !isClone(next) || isTrue(next, 'interleave'))
-    return []
+function besideMember(one: Colocation, subject: Subject): CibFinding[] {
+  const member = subject.resources.get(subject.name(one.dependent.resource))
+  const group = member?.parent
+  if (group?.element.name !== 'group' || group.members[0] === member) return []
+  const meaning = `${one.name} names ${member?.id}, a member of ${group.id}. With Pacemaker 2.1.5 the members before it may start on another node, and it then stays stopped.`
   return [
-    {
-      ...{ property: 'interleaved', severity: 'warning', line, schedule: [] },
-      meaning: `When a node joins, ${next.id} restarts on all others: by ${a.id} it waits for ${first.id} everywhere.`,
-      remedy: `interleave=true for ${next.id}`,
-    },
+    finding(
+      'warning',
+      'grouped',
+      subject.lines(one.name),
+      meaning,
+      `colocate ${group.id} with ${subject.top(one.primary.resource)}`,
+    ),
   ]
 }
 
-/** An order says when, not where. */
-function apart({ attributes: a, line }: Element, all: readonly Element[], resources: Resources): CibFinding[] {
-  const [first, next] = [resources.get(a.first ?? ''), resources.get(a.then ?? '')]
-  if (!first || !next || a.kind === 'Optional' || a.kind === 'Serialize' || isClone(next)) return []
-  if (isClone(first) && a['first-action'] !== 'promote') return []
-  const [one, other] = [outermost(first).id, outermost(next).id]
-  if (one === other || bound(all, resources, one, other)) return []
+function shunning(one: Colocation, subject: Subject): CibFinding[] {
+  const [primary, dependent] = subject.ends(one)
+  if (one.score >= 0 || isBan(one) || subject.resources.get(dependent)?.element.name !== 'group') return []
+  const meaning = `${one.name} (${one.score}) makes the node of ${primary} negative for ${dependent}. Pacemaker 2.1.5 then leaves a failed member stopped rather than move the group there, however small the score.`
   return [
-    {
-      ...{ property: 'together', severity: 'note', line, schedule: [] },
-      meaning: `${a.id} says when ${next.id} starts, not where: it may run on another node than ${first.id}.`,
-      remedy: `if they belong together, add a colocation of ${next.id} with ${first.id}`,
-    },
+    finding('note', 'grouped', subject.lines(one.name), meaning, `remove ${one.name}, or clean up after each failure`),
   ]
 }
 
-/** Whether colocations bind them, through others as well. */
-function bound(all: readonly Element[], resources: Resources, one: string, other: string): boolean {
-  const top = (id: string | undefined) => {
-    const found = resources.get(id ?? '')
-    return found ? outermost(found).id : ''
-  }
-  const ties = all
-    .filter(each => each.name === 'rsc_colocation')
-    .map(each => {
-      const inSets = each.children.flatMap(set => set.children.map(ref => top(ref.attributes.id)))
-      return new Set([top(each.attributes.rsc), top(each.attributes['with-rsc']), ...inSets].filter(id => id !== ''))
-    })
-  const reached = new Set([one])
-  for (let before = 0; before < reached.size; ) {
-    before = reached.size
-    for (const tie of ties) if ([...tie].some(id => reached.has(id))) for (const id of tie) reached.add(id)
-  }
-  return reached.has(other)
+function turnedRound(one: Colocation, subject: Subject): CibFinding {
+  const [primary, dependent] = subject.ends(one)
+  const meaning = `${one.name} may be turned round: ${dependent} starts before ${primary}, yet follows it, and stops when ${primary} cannot run.`
+  const grave = subject.isCloned(dependent) && !subject.isCloned(primary)
+  return finding(
+    grave ? 'warning' : 'note',
+    'directed',
+    subject.lines(one.name),
+    meaning,
+    `colocate ${primary} with ${dependent} instead`,
+  )
+}
+
+function withoutOrder(ties: readonly Colocation[], subject: Subject): CibFinding[] {
+  if (ties.length === 0) return []
+  const pairs = ties.map(one => subject.ends(one))
+  const meaning = `Colocated, but started and stopped in any order: ${some(pairs.map(([a, b]) => `${b} with ${a}`))}.`
+  return [
+    finding(
+      'note',
+      'ordered',
+      subject.lines(...ties.map(one => one.name)),
+      meaning,
+      `if one needs the other, add an order: ${pairs[0]?.join(' then ')}`,
+    ),
+  ]
+}
+
+/** An order says when, not where. What waits for a promotion nearly always has to be beside it. */
+function withoutColocation(subject: Subject, { services }: Survey): CibFinding[] {
+  const where = (top: string) =>
+    some(
+      services.values.flatMap(one =>
+        one.top === top ? (one.cloned ? one.leaders : one.hosts).items.map(h => subject.node(h)) : [],
+      ),
+    )
+  return subject.orders.flatMap(order => {
+    const [first, next] = subject.ends(order)
+    const promotes = order.firstTask === 'promote'
+    if (order.strength !== 'Mandatory' || order.nextTask !== 'start' || subject.isCloned(next)) return []
+    if (subject.isCloned(first) !== promotes || subject.boundTo(first).has(next)) return []
+    if (subject.colocations.some(one => subject.ends(one).every(top => top === first || top === next))) return []
+    const [primary, here, there] = [promotes ? `the promoted ${first}` : first, where(next), where(first)]
+    const apart =
+      here && there && here !== there
+        ? `it runs on ${here}, and ${primary} on ${there}`
+        : `it may run on another node than ${primary}`
+    const meaning = `${order.name} says when ${next} starts, not where: ${apart}.`
+    const remedy = `if they belong together, colocate ${next} with ${primary}, score INFINITY`
+    return finding(promotes ? 'warning' : 'note', 'together', subject.lines(order.name), meaning, remedy)
+  })
 }

@@ -1,20 +1,73 @@
 import type { Severity } from '../../lang/tree.ts'
 import { listed } from '../../report/check-text.ts'
 
+/** What a CIB is held to. Findings are accepted, and reports name their rules, by these names. */
+export const properties = {
+  valid: 'Pacemaker takes the file',
+  read: 'all of the file was read as it stands',
+  fenced: 'every node can be fenced',
+  fencedTwoWays: 'every node can be fenced while a device does not answer',
+  noFenceRace: 'two nodes do not fence each other at once',
+  runsOnce: 'no resource is active twice',
+  settles: 'the cluster comes to rest',
+  allRun: 'every resource runs before any fault',
+  survives: 'no resource stays stopped while a node could run it',
+  recovers: 'no failure blocks a resource',
+  staysPut: 'no healthy resource moves without need',
+  undisturbed: 'no healthy resource restarts without need',
+  interleaved: 'instances of a clone depend only on those of their own node',
+  cleared: 'no constraint is left over from a move or ban',
+  forgiven: 'no past failure keeps a resource from a node for ever',
+  effective: 'every constraint can have an effect',
+  consistent: 'constraints do not contradict each other',
+  grouped: 'colocations move groups as a whole',
+  directed: 'colocations point the way that orders do',
+  together: 'what is ordered is colocated',
+  ordered: 'what is colocated is ordered',
+  everywhere: 'clones run on all nodes',
+  unprobed: 'a node that runs nothing is not probed',
+  promotable: 'agents that need promotion are in promotable clones',
+  managed: 'the cluster manages its resources',
+  monitored: 'every resource has a monitor',
+  patient: 'timeouts are as long as agents advise',
+  known: 'Pacemaker knows every option and value',
+} as const
+
 /** What was found out about a CIB, for whoever runs the cluster. Errors and warnings count; notes are to be known. */
 export interface CibFinding {
-  /** What does not hold, in a word: `allRun`, `runsOnce`. */
-  readonly property: string
+  readonly property: keyof typeof properties
   readonly severity: Severity
   readonly meaning: string
   readonly remedy?: string
-  /** Where the CIB says so. */
-  readonly line?: number
+  /** The changed CIB was explored, and is rid of it. */
+  readonly remedyChecked?: boolean
+  /** Where the CIB says so; the first is the one to look at first. */
+  readonly lines: readonly number[]
   /** What has to happen for it; nothing when it is so already. */
   readonly schedule: readonly string[]
+  /** The resources or nodes that it is about, where `meaning` may name only some. */
+  readonly names?: readonly string[]
+  /** Why somebody accepts it: it does not count then. */
+  readonly accepted?: string
+}
+
+/** A finding that needs nothing to happen. */
+export function finding(
+  severity: Severity,
+  property: CibFinding['property'],
+  lines: readonly number[],
+  meaning: string,
+  remedy?: string,
+): CibFinding {
+  return { property, severity, meaning, ...(remedy !== undefined && { remedy }), lines, schedule: [] }
 }
 
 /** Resources, nodes or reasons in a sentence, which many would make unreadable. */
 export function some(names: readonly string[]): string {
-  return listed(names, 6)
+  return listed([...new Set(names)], 6)
+}
+
+/** Names, and the form of a verb that goes with so many. */
+export function saying(names: readonly string[], one: string, many: string): string {
+  return `${some(names)} ${new Set(names).size === 1 ? one : many}`
 }

@@ -1,58 +1,71 @@
-import { isClone, isDevice, outermost, type Written } from './configured.ts'
-import { canStart, fencingFindings } from './fencing.ts'
-import { type CibFinding, some } from './finding.ts'
-import { idleFindings } from './idle.ts'
-import type { Prospect, Where } from './outlook.ts'
+import { candidatesFor } from './candidates.ts'
+import type { CibFinding } from './finding.ts'
+import { edgesOf } from './linked.ts'
+import type { Sighting } from './search/sightings.ts'
+import type { Subject } from './subject.ts'
+import type { Remedy, Trials } from './trials.ts'
+import { type Wording, wordingOf } from './wording.ts'
+import { eventText } from './words.ts'
 
-type Resources = ReadonlyMap<string, Written>
-
-/** What will happen to a cluster with this CIB: in one piece, when a node is lost or cut off, and once it is back. */
-export function foreseenFindings(prospect: Prospect, resources: Resources): readonly CibFinding[] {
-  return [
-    ...fencingFindings(prospect, resources),
-    ...(canStart(prospect) ? idleFindings(prospect, resources) : []),
-    ...restless(prospect),
-    ...returning(prospect, resources),
-  ]
+interface Told {
+  readonly sighting: Sighting
+  readonly wording: Wording
+  readonly remedy: Remedy | undefined
 }
 
-function restless({ whole, losses }: Prospect): readonly CibFinding[] {
-  const scenes = [
-    { scene: whole, schedule: [] },
-    ...losses.flatMap(({ node, without, back }) => [
-      { scene: without, schedule: [`${node} is lost`] },
-      { scene: back, schedule: [`${node} is lost`, `${node} is back`] },
-    ]),
-  ]
-  const first = scenes.find(one => !one.scene.settled)
-  if (!first) return []
-  const meaning = `The cluster never comes to rest: whenever it decides anew, ${some(first.scene.endless)}.`
-  const remedy =
-    'Mostly an instance of a clone is to run where what it needs cannot: keep it off that node, too, or make the order behind it optional.'
-  return [{ property: 'settles', severity: 'error', meaning, remedy, schedule: first.schedule }]
+/** What the searches saw, as findings with their remedies. */
+export async function foreseenFindings(
+  sightings: readonly Sighting[],
+  subject: Subject,
+  trials: Trials,
+): Promise<readonly CibFinding[]> {
+  const all: Told[] = []
+  // The grave ones first, while there is time to try remedies.
+  const ordered = sightings.toSorted(
+    (a, b) =>
+      Number(isDisturbance(a)) - Number(isDisturbance(b)) || a.faults - b.faults || a.events.length - b.events.length,
+  )
+  const split = sightings.some(one => one.violation.kind === 'SplitBrain')
+  const told = new Set<string>()
+  for (const sighting of ordered) {
+    if (split && sighting.violation.kind === 'Overlaps') continue
+    if (told.has(sighting.violation.canonical)) continue
+    const remedy = await trials.remedy(sighting, candidatesFor(sighting, subject))
+    if (isDisturbance(sighting) && !remedy) continue
+    told.add(sighting.violation.canonical)
+    all.push({ sighting, remedy, wording: wordingOf(sighting, remedy?.change, subject) })
+  }
+  const findings: CibFinding[] = []
+  for (const alike of edgesOf(
+    all.map(one => [`${one.wording.severity} ${one.wording.sentence(['*'])} ${one.remedy?.change.text}`, one] as const),
+  ).values())
+    findings.push(await findingOf(alike, subject, trials))
+  return findings
 }
 
-/** What moves a second time, only since a node is there again. */
-function returning({ losses }: Prospect, resources: Resources): readonly CibFinding[] {
-  const moves = losses.map(({ node, without, back }) => {
-    const again = [...back.resources].flatMap(([name, now]) => {
-      const one = resources.get(name)
-      const before = without.resources.get(name)
-      if (!one || !before || isDevice(one)) return []
-      const where = (at: Where) => (isClone(outermost(one)) ? at.promoted : at.on)
-      const [from, to] = [where(before), where(now)]
-      return from.length > 0 && to.length > 0 && !from.includes(to[0] as string) ? [name] : []
-    })
-    return { node, again }
-  })
-  const names = [...new Set(moves.flatMap(one => one.again))]
-  const first = moves.find(one => one.again.length > 0)
-  if (!first) return []
-  return [
-    {
-      ...{ property: 'staysPut', severity: 'note', schedule: [`${first.node} is lost`, `${first.node} is back`] },
-      meaning: `When a node returns, ${some(names)} ${names.length === 1 ? 'moves' : 'move'} again: a second interruption.`,
-      remedy: 'resource-stickiness above the sum of the scores that draw them there',
-    },
-  ]
+function isDisturbance({ violation: { kind } }: Sighting): boolean {
+  return kind === 'Moved' || kind === 'Restarted'
+}
+
+async function findingOf(alike: readonly Told[], subject: Subject, trials: Trials): Promise<CibFinding> {
+  const { sighting, wording, remedy } = alike[0] as Told
+  const names = [...new Set(alike.flatMap(one => one.wording.names))].sort(
+    (a, b) => subject.place(a) - subject.place(b),
+  )
+  const doubt =
+    (await trials.confirms(sighting)) === false ? ' This depends on how ties between equal nodes are broken.' : ''
+  const text = remedy?.change.text ?? wording.advice
+  return {
+    ...{ property: wording.property, severity: wording.severity, meaning: wording.sentence(names) + doubt },
+    ...(text !== undefined && { remedy: text, remedyChecked: alike.every(one => one.remedy?.checked) }),
+    ...{ lines: [...new Set(alike.flatMap(one => one.wording.lines))], schedule: scheduleOf(sighting, subject), names },
+  }
+}
+
+function scheduleOf({ violation: { kind }, events }: Sighting, subject: Subject): readonly string[] {
+  const steps = events.map(one => eventText(one, subject))
+  const last = events.at(-1)
+  if (last?.kind !== 'NodeLost' || !['SplitBrain', 'Overlaps', 'FenceRace'].includes(kind)) return steps
+  const cut = steps.with(-1, `${subject.node(last.host)} is cut off from the others`)
+  return kind === 'FenceRace' ? [...cut, 'both fence actions take effect'] : cut
 }

@@ -8,17 +8,52 @@ export const clusterOptions = new Set(
   stop-all-resources stop-orphan-resources stop-removed-resources stop-orphan-actions cancel-removed-actions
   remove-after-stop startup-fencing election-timeout shutdown-escalation join-integration-timeout join-finalization-timeout
   transition-delay batch-limit migration-limit load-threshold pe-error-series-max pe-warn-series-max pe-input-series-max
-  have-watchdog dc-version cluster-infrastructure cluster-name last-lrm-refresh default-resource-stickiness
-  default-action-timeout is-managed-default`.split(/\s+/),
+  have-watchdog dc-version cluster-infrastructure cluster-name last-lrm-refresh node-action-limit
+  fence-remote-without-quorum fencing-max-attempts`.split(/\s+/),
 )
 
 export const metaOptions = new Set(
   `priority target-role is-managed maintenance resource-stickiness requires migration-threshold failure-timeout
   multiple-active allow-migrate allow-unhealthy-nodes container-attribute-target critical remote-node remote-addr
   remote-port remote-connect-timeout remote-allow-migrate clone-max clone-node-max clone-min notify globally-unique ordered
-  interleave promotable promoted-max promoted-node-max master-max master-node-max container`.split(/\s+/),
+  interleave promotable promoted-max promoted-node-max master-max master-node-max container provides`.split(/\s+/),
 )
 
 export const operationOptions = new Set(
   'name interval timeout on-fail role enabled record-pending start-delay interval-origin description'.split(' '),
+)
+
+export const cloneOptions = new Set(
+  'clone-max clone-node-max clone-min interleave promotable promoted-max promoted-node-max master-max master-node-max'.split(
+    ' ',
+  ),
+)
+
+/** Names that are gone, or never were, and what stands for them. */
+export const replaced: ReadonlyMap<string, string> = new Map([
+  ['default-resource-stickiness', 'resource-stickiness in the resource defaults'],
+  ['default-resource-failure-stickiness', 'migration-threshold in the resource defaults'],
+  ['default-migration-threshold', 'migration-threshold in the resource defaults'],
+  ['is-managed-default', 'is-managed in the resource defaults'],
+  ['default-action-timeout', 'timeout in the operation defaults'],
+  ['resource-failure-stickiness', 'migration-threshold'],
+  ['stickiness', 'resource-stickiness'],
+])
+
+export const truths = new Set(
+  `stonith-enabled fencing-enabled symmetric-cluster maintenance-mode start-failure-is-fatal startup-fencing concurrent-fencing
+  is-managed maintenance allow-migrate critical notify globally-unique ordered interleave promotable`.split(/\s+/),
+)
+export const scores = new Set(['resource-stickiness', 'migration-threshold', 'priority', 'clone-max', 'promoted-max'])
+export const durations = new Set(['failure-timeout', 'timeout', 'stonith-timeout', 'cluster-recheck-interval'])
+
+export const choices: ReadonlyMap<string, readonly string[]> = new Map(
+  Object.entries({
+    'no-quorum-policy': 'stop freeze ignore demote fence suicide',
+    'stonith-action': 'reboot off poweroff',
+    'placement-strategy': 'default utilization minimal balanced',
+    'target-role': 'started stopped promoted unpromoted master slave',
+    'multiple-active': 'stop_start stop_only stop_unexpected block',
+    requires: 'nothing quorum fencing unfencing',
+  }).map(([name, values]) => [name, values.split(' ')]),
 )

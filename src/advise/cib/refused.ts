@@ -1,6 +1,6 @@
 import type { Element } from '../../formats/cib/xml.ts'
 import type { Document } from '../../policy/document.ts'
-import type { CibFinding } from './finding.ts'
+import { type CibFinding, finding } from './finding.ts'
 
 /** Elements that name another by its id, and nodes, whose ids are of their own. */
 const others = new Set(['obj_ref', 'resource_ref', 'role', 'node'])
@@ -14,7 +14,7 @@ export function refusedFindings({ configuration }: Document): readonly CibFindin
       const before = seen.get(id)
       const meaning = `Pacemaker refuses this CIB: line ${before} has the id ${id}, too.`
       if (before === undefined) seen.set(id, line)
-      else found.push({ property: 'accepted', severity: 'error', meaning, line, schedule: [] })
+      else found.push(finding('error', 'valid', [line, before], meaning, 'rename one of them'))
     }
     for (const child of children) look(child)
   }

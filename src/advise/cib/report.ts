@@ -1,72 +1,113 @@
-import { type Ink, wrapped } from '../../report/check-text.ts'
+import { count, type Ink, wrapped } from '../../report/check-text.ts'
 import { ink as terminal } from '../../search/explore-models.ts'
-import type { CibCheck } from './check.ts'
-import { type CibFinding, some } from './finding.ts'
-import type { Loss, Prospect, Scene, Where } from './outlook.ts'
+import type { CibCheck, Explored } from './check.ts'
+import { type CibFinding, saying, some } from './finding.ts'
+import { edgesOf } from './linked.ts'
+import type { Loss, Overview, Where } from './overview.ts'
 
-/** Of more nodes nobody reads a line each. */
-const mostNodes = 8
+/** Of more nobody reads a line each; `--json` has them all. */
+const most = { nodes: 8, deeds: 8, alike: 5, lines: 4 }
 
-/** For a person, within 100 columns. */
-export function cibText({ file, verdict, prospect, findings }: CibCheck, ink: Ink = terminal()): string {
-  const { nodes, whole, losses, stopped } = prospect
+/** For a person, within 100 columns. Of a file that Pacemaker refuses there is one line for each cause. */
+export function cibText(
+  { file, verdict, explored, findings, reasons, outdated }: CibCheck,
+  ink: Ink = terminal(),
+): string {
+  if (!explored)
+    return findings
+      .map(one => `${file}:${one.lines[0]}: ${ink.bad('error')}: ${one.meaning} Remedy: ${one.remedy}\n`)
+      .join('')
   const mark = verdict === 'holds' ? ink.good(verdict) : ink.bad(verdict)
-  const size = `${counted(nodes.length, 'node')}, ${counted(whole.resources.size, 'resource')}`
-  const looked = stopped ? `looked at the loss of ${losses.length} of them` : 'each node lost and back'
-  const lines = [`${ink.bold(file)}  ${mark}  ${ink.dim(nodes.length > 1 ? `${size}; ${looked}` : size)}`]
-  const runs = [...whole.resources.values()].some(one => one.on.length > 0)
-  if (nodes.length <= mostNodes && runs)
-    for (const loss of losses) lines.push(...wrapped(`  without ${loss.node}: ${lossText(loss, prospect)}`, 4))
-  return `${[...lines, ...findings.flatMap(one => findingText(one, file, ink))].join('\n')}\n`
+  const kinds = edgesOf(
+    findings.map(one => [one.accepted === undefined ? `${one.severity} ${one.property}` : one.property, one] as const),
+  )
+  const lines = [
+    `${ink.bold(file)}  ${mark}  ${ink.dim(extentText(explored))}`,
+    ...[...reasons, ...overviewText(explored.overview)].flatMap(one => wrapped(`  ${one}`, 4)),
+    ...[...kinds.values()].flatMap(alike => alikeText(alike, ink)),
+    ...outdated.map(one => `  ${one}`),
+  ]
+  return `${lines.join('\n')}\n`
 }
 
-function counted(count: number, what: string): string {
-  return `${count} ${what}${count === 1 ? '' : 's'}`
+function counted(n: number, what: string): string {
+  return `${count(n)} ${what}${n === 1 ? '' : 's'}`
+}
+
+function extentText({ overview: { nodes, resources }, searched, distinct, reduced }: Explored): string {
+  const size = `${counted(nodes.length, 'node')}, ${counted(Object.keys(resources).length, 'resource')}`
+  return `${size}; up to ${counted(searched, 'fault')}, ${counted(distinct, 'state')}${reduced ? ' (reduced)' : ''}`
+}
+
+function overviewText(overview: Overview): readonly string[] {
+  const { nodes, next, offline, losses, resources, devices, reasons, fenceRace } = overview
+  const running = Object.entries(resources).filter(([name, { on }]) => on.length > 0 && !devices.includes(name))
+  if (nodes.length > most.nodes || running.length === 0) return []
+  const placed = nodes.flatMap(node => {
+    const here = running.flatMap(([name, { on, promoted }]) =>
+      on.includes(node) ? [[promoted.includes(node) ? 'promoted' : some(reasons[name] ?? []), name] as const] : [],
+    )
+    const told = [...edgesOf(here)].map(([why, names]) => (why === '' ? some(names) : `${some(names)} (${why})`))
+    return told.length === 0 ? [] : `on ${node}: ${shortened(told)}`
+  })
+  return [
+    ...(next.length > 0 ? [`next: ${shortened(next)}`] : []),
+    ...(offline.length > 0 ? [`once ${saying(offline, 'is', 'are')} back:`] : []),
+    ...placed,
+    ...losses.map(loss => `without ${loss.node}: ${lossText(loss, running)}`),
+    ...(fenceRace ? ['in a split: each node fences the other; no delay decides the race'] : []),
+  ]
+}
+
+function shortened(all: readonly string[]): string {
+  return [...all.slice(0, most.deeds), ...(all.length > most.deeds ? ['…'] : [])].join('; ')
 }
 
 /** Where everything goes that the lost node ran. */
-function lossText({ node, without }: Loss, { whole, devices }: Prospect): string {
-  if (without.unfenced.length > 0) return 'nothing goes on'
-  const moves = new Map<string, string[]>()
-  const add = (what: string, name: string) => moves.set(what, [...(moves.get(what) ?? []), name])
-  for (const [name, before] of whole.resources) {
-    if (devices.some(one => one.name === name)) continue
-    const now = without.resources.get(name) ?? { on: [], promoted: [] }
-    const moved = changeOf(before, now, node)
-    if (moved !== undefined) add(moved, name)
-  }
-  const all = [...moves].map(([what, names]) => `${some(names)} ${what}`)
-  const first = without.fenced.length > 0 ? `${some(without.fenced)} is fenced; ` : ''
-  return `${first}${all.join('; ') || 'the others go on as before'}`
+function lossText({ fenced, blocked, resources }: Loss, running: readonly (readonly [string, Where])[]): string {
+  if (blocked) return 'all waits for fencing'
+  const moves = edgesOf(running.map(([name, before]) => [changeOf(before, resources[name] as Where), name] as const))
+  const all = [...moves].flatMap(([what, names]) => (what === undefined ? [] : `${some(names)} ${what}`))
+  return `${fenced.length > 0 ? `${saying(fenced, 'is', 'are')} fenced; ` : ''}${shortened(all) || 'nothing moves'}`
 }
 
-function changeOf(before: Where, now: Where, node: string): string | undefined {
-  const on = now.on.filter(one => one !== node)
-  if (before.on.length > 0 && on.length === 0) return 'stopped'
-  const promoted = now.promoted.find(one => one !== node && !before.promoted.includes(one))
-  if (promoted !== undefined && before.promoted.length > 0) return `promoted on ${promoted}`
-  const fresh = on.filter(one => !before.on.includes(one))
+function changeOf(before: Where, now: Where): string | undefined {
+  if (now.on.length === 0) return 'stopped'
+  if (now.promoted.length === 0 && before.promoted.length > 0) return 'not promoted'
+  const promoted = now.promoted.find(one => !before.promoted.includes(one))
+  if (promoted !== undefined) return `promoted on ${promoted}`
+  const fresh = now.on.filter(one => !before.on.includes(one))
   return fresh.length > 0 ? `to ${some(fresh)}` : undefined
 }
 
-function findingText({ severity, property, meaning, remedy, line, schedule }: CibFinding, file: string, ink: Ink) {
-  const shown = severity === 'error' ? ink.bad(severity) : ink.bold(severity)
+function alikeText(alike: readonly CibFinding[], ink: Ink): readonly string[] {
+  const { accepted, property } = alike[0] as CibFinding
+  if (accepted !== undefined) return wrapped(`  accepted ${property}: ${accepted}`, 4)
+  const more = alike.length - most.alike
   return [
-    ...wrapped(`  ${shown} ${property}${line === undefined ? '' : ` (${file}:${line})`}: ${meaning}`, 4),
-    ...(remedy === undefined ? [] : wrapped(`    ${remedy}`, 4).map(ink.dim)),
-    // One step is told by what it leads to.
-    ...(schedule.length < 2 ? [] : schedule).flatMap((text, i) => wrapped(`${String(i + 1).padStart(4)}. ${text}`, 6)),
+    ...alike.slice(0, most.alike).flatMap(one => findingText(one, ink)),
+    ...(more > 0 ? [ink.dim(`  and ${more} more of ${property}: see --json`)] : []),
+  ]
+}
+
+function findingText({ severity, property, meaning, remedy, remedyChecked, lines, schedule }: CibFinding, ink: Ink) {
+  const shown = severity === 'error' ? ink.bad(severity) : ink.bold(severity)
+  const numbers = `${lines.slice(0, most.lines).join(', ')}${lines.length > most.lines ? ', …' : ''}`
+  const at = lines.length === 0 ? '' : ` (line${lines.length > 1 ? 's' : ''} ${numbers})`
+  return [
+    ...wrapped(`  ${shown} ${property}${at}: ${meaning}`, 4),
+    ...schedule.flatMap((text, i) => wrapped(`    ${i + 1}. ${text}`, 7)),
+    ...(remedy === undefined
+      ? []
+      : wrapped(`    Remedy${remedyChecked ? ' (checked)' : ''}: ${remedy}`, 6).map(ink.dim)),
   ]
 }
 
 export function cibJson(checks: readonly CibCheck[]): object {
-  const placed = ({ resources }: Scene) => Object.fromEntries(resources)
-  const cibs = checks.map(({ file, verdict, findings, prospect: { nodes, whole, losses, stopped } }) => ({
-    ...{ file, verdict, nodes, stopped, findings, resources: placed(whole) },
-    losses: losses.map(({ node, without, back }) => ({
-      ...{ node, fenced: without.fenced, unfenced: without.unfenced },
-      ...{ without: placed(without), back: placed(back) },
-    })),
-  }))
+  const cibs = checks.map(({ explored, ...check }) => {
+    if (!explored) return check
+    const { overview, effort: _, ...search } = explored
+    return { ...check, ...search, cluster: overview }
+  })
   return { version: 1, cibs }
 }

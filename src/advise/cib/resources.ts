@@ -1,112 +1,145 @@
+import { optionsOf, unarmed } from '../../../gen/policy/options.ts'
 import { readMs, readTruth } from '../../formats/cib/readings.ts'
-import { type Element, within } from '../../formats/cib/xml.ts'
-import { nearest } from '../../formats/nearest.ts'
-import { type Document, resolvedChildren } from '../../policy/document.ts'
-import { isClone, isDevice, isPromotable, outermost, type Setting, settingsIn, type Written } from './configured.ts'
-import { type CibFinding, some } from './finding.ts'
-import { clusterOptions, metaOptions, operationOptions } from './options.ts'
+import { devicesOf, isReal } from '../../policy/devices.ts'
+import { isClone, isDevice, isPromotable, operationsOf, outermost, type Setting, type Written } from './configured.ts'
+import { type CibFinding, finding, saying } from './finding.ts'
+import type { Subject } from './subject.ts'
 
-/** Options of resources and of the cluster that are missing, misspelt, or forgotten. */
-export function resourceFindings(document: Document, resources: ReadonlyMap<string, Written>): readonly CibFinding[] {
-  const { configuration } = document
-  const defaults = within(configuration, 'rsc_defaults')
-  const cluster = within(configuration, 'crm_config')
-  const all = [...resources.values()]
-  const usual = defaults ? settingsIn(document, defaults, 'meta_attributes') : new Map<string, Setting>()
+/** Options of resources and of the cluster that are missing, or were forgotten. */
+export function resourceFindings(subject: Subject): readonly CibFinding[] {
+  const all = [...subject.resources.values()]
   return [
-    ...(cluster ? misspelt(settingsIn(document, cluster, 'cluster_property_set'), clusterOptions, 'the cluster') : []),
-    ...misspelt(usual, metaOptions, 'the defaults of resources'),
-    ...all.flatMap(one => misspelt(one.meta, metaOptions, one.id)),
-    ...all.flatMap(one => operationsOf(document, one).flatMap(operation => misspeltIn(document, operation, one.id))),
-    ...all.flatMap(unmanaged),
+    ...deviceless(subject),
+    ...unmanaged(subject, all),
     ...all.flatMap(plain),
-    ...unwatched(document, all),
-    ...forgetful(all, usual),
+    ...unwatched(subject, all),
+    ...forgetful(subject, all),
   ]
 }
 
-function operationsOf(document: Document, { element }: Written): readonly Element[] {
-  const template = document.byId(element.attributes.template ?? '')
-  return [element, ...(template ? [template] : [])].flatMap(holder =>
-    resolvedChildren(document, holder, 'operations').flatMap(one => resolvedChildren(document, one, 'op')),
+function deviceless(subject: Subject): readonly CibFinding[] {
+  if (!unarmed(optionsOf(subject.input.cib))) return []
+  const meaning = 'Nothing starts or moves: fencing is on, and there is no fence device.'
+  const remedy = 'configure a fence device and test it; stonith-enabled=false is only for resources that share no data'
+  return [finding('error', 'fenced', subject.optionLines('stonith-enabled', 'fencing-enabled'), meaning, remedy)]
+}
+
+/** For a cluster in which no split shows it today, as when nothing runs. */
+export function unfencedFindings(subject: Subject): readonly CibFinding[] {
+  const { document, input } = subject
+  const devices = devicesOf(document.root, input)
+  const { fencing } = optionsOf(input.cib)
+  if (input.nodes.length < 2 || (fencing && (devices.length === 0 || devices.some(isReal)))) return []
+  const fakes = fencing ? devices.map(one => one.name) : []
+  const meaning = `Nothing stops a node that is cut off: ${fencing ? `${saying(fakes, 'is', 'are')} no real fencing` : 'fencing is off'}.`
+  const lines = [...subject.lines(...fakes), ...subject.optionLines('stonith-enabled', 'fencing-enabled')]
+  return [finding('warning', 'runsOnce', lines, meaning, 'configure a fence device that cuts the power or the disks')]
+}
+
+function unmanaged({ options, defaults }: Subject, all: readonly Written[]): readonly CibFinding[] {
+  const holders = [...all, { id: 'every resource', meta: new Map([...options, ...defaults]) }]
+  return Object.entries({ 'is-managed': false, maintenance: true, 'maintenance-mode': true }).flatMap(
+    ([name, value]) => {
+      const found = holders.filter(one => readTruth(one.meta.get(name)?.value ?? '') === value)
+      if (found.length === 0) return []
+      const meaning = `${saying(
+        found.map(one => one.id),
+        'is',
+        'are',
+      )} neither started, stopped nor recovered: ${name} is ${value}.`
+      return finding(
+        'warning',
+        'managed',
+        found.flatMap(one => one.meta.get(name)?.line ?? []),
+        meaning,
+        `set ${name}=${!value}`,
+      )
+    },
   )
-}
-
-/** An operation hands its agent what it does not know itself: only what nearly is an option was meant as one. */
-function misspeltIn(document: Document, operation: Element, id: string): readonly CibFinding[] {
-  const whose = `the ${operation.attributes.name} operation of ${id}`
-  return ['instance_attributes', 'meta_attributes'].flatMap(sets =>
-    misspelt(settingsIn(document, operation, sets), operationOptions, whose),
-  )
-}
-
-function misspelt(
-  given: ReadonlyMap<string, Setting>,
-  known: ReadonlySet<string>,
-  whose: string,
-): readonly CibFinding[] {
-  return [...given].flatMap(([name, { line }]) => {
-    const meant = known.has(name) ? undefined : nearest(name, known)
-    if (meant === undefined) return []
-    const meaning = `${whose} has no option ${name}: Pacemaker takes it without a word, and it does nothing.`
-    return [{ property: 'known', severity: 'warning', meaning, remedy: `${meant} was meant?`, line, schedule: [] }]
-  })
-}
-
-function unmanaged({ id, meta }: Written): readonly CibFinding[] {
-  const managed = meta.get('is-managed')
-  if (!managed || readTruth(managed.value) !== false) return []
-  const meaning = `${id} is not managed: the cluster neither starts nor stops it, and does not move it when its node is lost.`
-  const remedy = `pcs resource manage ${id}, or crm resource manage ${id}`
-  return [{ property: 'managed', severity: 'warning', meaning, remedy, line: managed.line, schedule: [] }]
 }
 
 /** Agents whose instances all wait to be promoted. */
-const promoting = new Set(['drbd', 'pgsqlms', 'SAPHana', 'SAPHanaController', 'galera'])
+const promoting = new Set(['drbd', 'pgsqlms', 'SAPHana', 'SAPHanaController', 'galera', 'redis', 'Stateful'])
 
 function plain(one: Written): readonly CibFinding[] {
-  const { type = '' } = one.element.attributes
+  const { type = '', class: standard } = one.element.attributes
   const clone = outermost(one)
-  if (!promoting.has(type) || !isClone(clone) || isPromotable(clone)) return []
+  if (standard !== 'ocf' || !promoting.has(type) || !isClone(clone) || isPromotable(clone)) return []
   const meaning = `${clone.id} is a plain clone, so no instance of ${one.id} is ever promoted; ${type} needs one that is.`
-  const remedy = `promotable=true for ${clone.id}`
-  return [{ property: 'promotable', severity: 'warning', meaning, remedy, line: clone.element.line, schedule: [] }]
+  return [finding('warning', 'promotable', [clone.element.line], meaning, `set promotable=true for ${clone.id}`)]
 }
 
-function unwatched(document: Document, all: readonly Written[]): readonly CibFinding[] {
-  const found = all.filter(
-    one =>
-      one.element.name === 'primitive' &&
-      !isDevice(one) &&
-      !operationsOf(document, one).some(
-        ({ attributes: a }) => a.name === 'monitor' && (readMs(a.interval ?? '') ?? 0) > 0 && a.enabled !== 'false',
-      ),
+function unwatched({ document }: Subject, all: readonly Written[]): readonly CibFinding[] {
+  const monitors = (one: Written) =>
+    operationsOf(document, one).filter(
+      ({ attributes: a }) =>
+        a.name === 'monitor' && readMs(a.interval ?? '0') !== 0 && readTruth(a.enabled ?? '') !== false,
+    )
+  const primitives = all.filter(one => one.element.name === 'primitive' && !isDevice(one) && !isAssumed(one))
+  const leaders = primitives.filter(
+    one => isPromotable(outermost(one)) && outermost(one).element.name !== 'bundle' && monitors(one).length > 0,
   )
-  const [first] = found
-  if (!first) return []
-  const meaning = `Nobody notices when ${some(found.map(one => one.id))} ${found.length === 1 ? 'fails' : 'fail'}: there is no monitor operation.`
-  const remedy = 'add a monitor operation, with the interval that the agent advises'
-  return [{ property: 'monitored', severity: 'warning', meaning, remedy, line: first.element.line, schedule: [] }]
+  const told = (found: readonly Written[], which: string) => {
+    const meaning = `Nobody notices when ${saying(
+      found.map(one => one.id),
+      'fails',
+      'fail',
+    )}: there is no monitor operation${which}.`
+    return found.length === 0
+      ? []
+      : [
+          finding(
+            'warning',
+            'monitored',
+            found.map(one => one.element.line),
+            meaning,
+            `add a monitor operation${which}`,
+          ),
+        ]
+  }
+  return [
+    ...told(
+      primitives.filter(one => monitors(one).length === 0),
+      '',
+    ),
+    ...told(
+      leaders.filter(one => !monitors(one).some(each => /^(master|promoted)$/i.test(each.attributes.role ?? ''))),
+      ' for the role Promoted',
+    ),
+  ]
 }
 
-/** Who allows more means that failures do not count. */
-const few = 100
+/** Up to here failures that have nothing to do with each other soon add up. */
+const few = 3
 
 /** Failures count for ever without a `failure-timeout`. */
-function forgetful(all: readonly Written[], usual: ReadonlyMap<string, Setting>): readonly CibFinding[] {
-  const limits = [usual, ...all.map(one => one.meta)].flatMap(meta => {
-    const limit = meta.get('migration-threshold')
-    const kept = !meta.has('failure-timeout') && !usual.has('failure-timeout')
-    return limit && kept && Number(limit.value) > 0 && Number(limit.value) <= few ? [limit] : []
+function forgetful({ defaults }: Subject, all: readonly Written[]): readonly CibFinding[] {
+  const setting = (one: Written | undefined, name: string): Setting | undefined =>
+    one ? (one.meta.get(name) ?? setting(one.parent, name)) : defaults.get(name)
+  const found = all.flatMap(one => {
+    const { value = '', line = 0 } = setting(one, 'migration-threshold') ?? {}
+    const expires = (readMs(setting(one, 'failure-timeout')?.value ?? '') ?? 0) > 0
+    return one.members.length === 0 && !expires && Number(value) > 0 && Number(value) <= few
+      ? { id: one.id, value, line }
+      : []
   })
-  const [first] = limits
+  const [first] = found
   if (!first) return []
-  const times = first.value === '1' ? 'A single failure' : `${first.value} failures`
-  const meaning = `${times} on a node, however far apart, and the resource never runs there again until somebody cleans up.`
+  const names = found.filter(one => one.value === first.value).map(one => one.id)
+  const times = first.value === '1' ? 'one failure' : `${first.value} failures`
+  const meaning = `After ${times} on each node, however far apart, ${saying(names, 'stays', 'stay')} stopped: migration-threshold has no failure-timeout.`
   return [
-    {
-      ...{ property: 'forgiven', severity: 'note', meaning, line: first.line, schedule: [] },
-      remedy: 'failure-timeout, or a cleanup after each failure',
-    },
+    finding(
+      'note',
+      'forgiven',
+      [...new Set(found.map(one => one.line))],
+      meaning,
+      'set failure-timeout, or clean up after each failure',
+    ),
   ]
+}
+
+/** A posted text names it and does not define it. */
+function isAssumed({ element }: Written): boolean {
+  return element.attributes.type === 'unknown'
 }

@@ -1,0 +1,7 @@
+/** One scenario of the suite; `lines` are its differences. */
+export interface Played {
+  readonly name: string
+  readonly looks: number
+  readonly lines: readonly string[]
+  readonly leftOut?: string
+}

@@ -1,0 +1,423 @@
+// Written by `npm run gen` from spec/survival/lacks.mu. Do not edit.
+
+import {
+  abs,
+  among,
+  append,
+  before,
+  concat,
+  first,
+  get,
+  has,
+  indices,
+  keysOf,
+  mapValues,
+  negate,
+  pairs,
+  size,
+  sortBy,
+  toSet,
+  union,
+  without,
+} from '../../src/core/ops.ts'
+import { partialOps } from '../../src/core/partial.ts'
+import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
+import { List, type Rec, type SortedMap, type SortedSet, maker, same, setOf } from '../../src/core/value.ts'
+import type { Cib } from '../policy/cib.ts'
+import { isTired } from '../policy/failures.ts'
+import { reasonsOf } from '../policy/preferences.ts'
+import { instances, promotions } from '../policy/resources.ts'
+import { infinity } from '../policy/scores.ts'
+import {
+  type Reason,
+  type Resource,
+  type Spot,
+  type Work_,
+  available,
+  promoted,
+  stopped,
+  topOf,
+  unpromoted,
+} from '../policy/state.ts'
+
+/** What does not run, or is not promoted, in a cluster that has come to rest, and why. */
+
+const file = 'spec/survival/lacks.mu'
+const { itemAt, nested, round, sum, valueAt } = partialOps(file)
+
+/** That a primitive runs somewhere; with `leads`, in the role Promoted. (spec/survival/lacks.mu:11) */
+export type Goal = Rec & { readonly name: string; readonly leads: boolean }
+
+/** spec/survival/lacks.mu:13 */
+export type Obstacle =
+  | Rec & { readonly kind: 'Threshold'; readonly name: string }
+  | Rec & { readonly kind: 'Banned'; readonly constraint: string }
+  | Rec & { readonly kind: 'Unlisted' }
+  | Rec & { readonly kind: 'Unwilling' }
+  | Rec & { readonly kind: 'Colocated'; readonly constraint: string }
+  | Rec & { readonly kind: 'Scored'; readonly because: string }
+  | Rec & { readonly kind: 'Unexplained' }
+
+/** spec/survival/lacks.mu:26 */
+export type Bar = Rec & { readonly host: number; readonly obstacle: Obstacle }
+
+/** spec/survival/lacks.mu:28 */
+export type Cause =
+  | Rec & { readonly kind: 'Disabled' }
+  | Rec & { readonly kind: 'Unmanaged' }
+  | Rec & { readonly kind: 'Blocked' }
+  | Rec & { readonly kind: 'Inquorate' }
+  | Rec & { readonly kind: 'Ticketless'; readonly ticket: string }
+  | Rec & { readonly kind: 'Barred'; readonly bars: List<Bar> }
+
+/** `followers` are missing only because `goal` is. (spec/survival/lacks.mu:31) */
+export type Lack = Rec & { readonly goal: Goal; readonly cause: Cause; readonly followers: List<Goal> }
+
+export const GoalShape: RecordShape = {
+  kind: 'record',
+  name: 'Goal',
+  tag: false,
+  fields: [{ name: 'name', shape: { kind: 'text' } }, { name: 'leads', shape: { kind: 'bool' } }],
+}
+
+export const ObstacleShape: EnumShape = {
+  kind: 'enum',
+  name: 'Obstacle',
+  cases: [
+    { name: 'Threshold', fields: [{ name: 'name', shape: { kind: 'text' } }] },
+    { name: 'Banned', fields: [{ name: 'constraint', shape: { kind: 'text' } }] },
+    { name: 'Unlisted', fields: [] },
+    { name: 'Unwilling', fields: [] },
+    { name: 'Colocated', fields: [{ name: 'constraint', shape: { kind: 'text' } }] },
+    { name: 'Scored', fields: [{ name: 'because', shape: { kind: 'text' } }] },
+    { name: 'Unexplained', fields: [] },
+  ],
+}
+
+export const BarShape: RecordShape = {
+  kind: 'record',
+  name: 'Bar',
+  tag: false,
+  fields: [{ name: 'host', shape: { kind: 'int' } }, { name: 'obstacle', shape: ObstacleShape }],
+}
+
+export const CauseShape: EnumShape = {
+  kind: 'enum',
+  name: 'Cause',
+  cases: [
+    { name: 'Disabled', fields: [] },
+    { name: 'Unmanaged', fields: [] },
+    { name: 'Blocked', fields: [] },
+    { name: 'Inquorate', fields: [] },
+    { name: 'Ticketless', fields: [{ name: 'ticket', shape: { kind: 'text' } }] },
+    { name: 'Barred', fields: [{ name: 'bars', shape: { kind: 'list', of: BarShape } }] },
+  ],
+}
+
+export const LackShape: RecordShape = {
+  kind: 'record',
+  name: 'Lack',
+  tag: false,
+  fields: [
+    { name: 'goal', shape: GoalShape },
+    { name: 'cause', shape: CauseShape },
+    { name: 'followers', shape: { kind: 'list', of: GoalShape } },
+  ],
+}
+
+const Disabled$ = maker<Cause>('kind')
+const Lack$ = maker<Lack>('goal', 'cause', 'followers')
+const Unlisted$ = maker<Obstacle>('kind')
+const Unwilling$ = maker<Obstacle>('kind')
+const Blocked$ = maker<Cause>('kind')
+const Inquorate$ = maker<Cause>('kind')
+const Ticketless$ = maker<Cause>('kind', 'ticket')
+const Unmanaged$ = maker<Cause>('kind')
+const Barred$ = maker<Cause>('kind', 'bars')
+const Bar$ = maker<Bar>('host', 'obstacle')
+const Banned$ = maker<Obstacle>('kind', 'constraint')
+const Threshold$ = maker<Obstacle>('kind', 'name')
+const Colocated$ = maker<Obstacle>('kind', 'constraint')
+const Scored$ = maker<Obstacle>('kind', 'because')
+const Unexplained$ = maker<Obstacle>('kind')
+const Goal$ = maker<Goal>('name', 'leads')
+
+/** `missing` has an instance for each goal that is not met. (spec/survival/lacks.mu:34) */
+export function lacksOf(work: Work_, missing: SortedMap<Goal, number>): List<Lack> {
+  const causes = mapValues(missing, (r, g) => causeOf(work, g, r))
+  const awaited = mapValues(
+    missing,
+    (r2, g2) => new List<Goal>(
+      needs(work, g2, r2).items.filter(
+        n => has(keysOf(missing), n) &&
+          (!suffices(valueAt(causes, g2, '40:50')) ||
+            same(valueAt(causes, n, '40:64'), valueAt(causes, g2, '40:77')) &&
+              !same(valueAt(causes, g2, '40:91'), Disabled$({ kind: 'Disabled' })))
+      ),
+    ),
+  )
+  const roots = mapValues(missing, (_, g3) => rootOf(awaited, g3))
+  return new List<Lack>(
+    sortBy(pairs(missing).filter(([g4, r3]) => same(valueAt(roots, g4, '48:11'), g4)), ([g4, r3]) => [r3]).map(
+      ([g4, r3]) => Lack$({
+        goal: g4,
+        cause: valueAt(causes, g4, '46:26'),
+        followers: new List<Goal>(
+          sortBy(
+            pairs(missing).filter(([f, i]) => !same(f, g4) && same(valueAt(roots, f, '46:88'), g4)),
+            ([f, i]) => [i],
+          ).map(([f, i]) => f),
+        ),
+      })
+    ),
+  )
+}
+
+/** Whether it would be missing even if all that it needs were there. (spec/survival/lacks.mu:54) */
+export function suffices(cause: Cause): boolean {
+  if (cause.kind === 'Barred') {
+    const { bars } = cause
+    return bars.items.every(
+      b => b.obstacle.kind === 'Threshold' ||
+        b.obstacle.kind === 'Banned' ||
+        same(b.obstacle, Unlisted$({ kind: 'Unlisted' })) ||
+        same(b.obstacle, Unwilling$({ kind: 'Unwilling' }))
+    )
+  }
+  return true
+}
+
+/**
+ * The end of a chain of goals that wait for each other; of a cycle its least member.
+ * (spec/survival/lacks.mu:62)
+ */
+export function rootOf(awaited: SortedMap<Goal, List<Goal>>, goal: Goal): Goal {
+  let path: List<Goal> = List.of<Goal>()
+  let at2: Goal = goal
+  for (let turn = 0; size(valueAt(awaited, at2, '65:9')) !== 0 && !has(toSet(path), at2); turn++) {
+    round(turn, 100000, '65:3')
+    path = append(path, at2)
+    at2 = itemAt(valueAt(awaited, at2, '67:11'), 0, '67:11')
+  }
+  return size(valueAt(awaited, at2, '69:13')) === 0 ? at2 : first(without(toSet(path), toSet(before(path, at2)))) ?? at2
+}
+
+/** spec/survival/lacks.mu:72 */
+export function causeOf(work: Work_, goal: Goal, r: number): Cause {
+  const resource = itemAt(work.resources, r, '73:18')
+  if (isDisabled(work, goal, r)) {
+    return Disabled$({ kind: 'Disabled' })
+  }
+  if (resource.blocked && size(resource.active) !== 0 && !goal.leads) {
+    return Blocked$({ kind: 'Blocked' })
+  }
+  if (!work.options.quorate && work.options.policy !== 'Ignore') {
+    return Inquorate$({ kind: 'Inquorate' })
+  }
+  const line = lineOf(work, r)
+  const tickets = new List<string>(
+    work.tickets.items.filter(t => has(line, t.resource) && get(work.cib.tickets, t.ticket) !== false).map(
+      t => t.ticket
+    ),
+  )
+  if (size(tickets) !== 0) {
+    return Ticketless$({ kind: 'Ticketless', ticket: itemAt(tickets, 0, '84:48') })
+  }
+  if (line.items.some(i => !itemAt(work.resources, i, '85:28').managed)) {
+    return Unmanaged$({ kind: 'Unmanaged' })
+  }
+  return Barred$({ kind: 'Barred', bars: goal.leads ? barsToPromotion(work, r) : barsTo(work, r) })
+}
+
+/** spec/survival/lacks.mu:89 */
+export function isDisabled(work: Work_, goal: Goal, r: number): boolean {
+  const top = topOf(work, r)
+  if (goal.leads) {
+    return itemAt(work.resources, r, '91:26').target === unpromoted || promotions(work, top) === 0
+  }
+  return work.options.stopAll ||
+    itemAt(work.resources, r, '94:10').target === stopped ||
+    itemAt(work.resources, top, '95:10').sort === 'Clone' && instances(work, top) === 0
+}
+
+/** A resource and its parents. (spec/survival/lacks.mu:99) */
+export function lineOf(work: Work_, r: number): SortedSet<number> {
+  return nested(
+    () => {
+      const p = itemAt(work.resources, r, '99:49').parent
+      if (p !== null) return union(setOf<number>([r]), lineOf(work, p))
+      return setOf<number>([r])
+    },
+    '99:1',
+  )
+}
+
+/** What keeps it from each node that is up and of the right kind. (spec/survival/lacks.mu:107) */
+export function barsTo(work: Work_, r: number): List<Bar> {
+  const resource = itemAt(work.resources, r, '108:18')
+  const inside = resource.bundle !== null && topOf(work, r) !== r
+  const said = concat(reasonsOf(work, r), reasonsOf(work, topOf(work, r)))
+  const ringOnly = resource.device || resource.connects !== null
+  return new List<Bar>(
+    indices(work.hosts).items.filter(
+      h => available(itemAt(work.hosts, h, '115:21')) &&
+        (!ringOnly || itemAt(work.hosts, h, '116:28').reach === 'Member') &&
+        (inside ? bundleOf(work, h) === resource.bundle : !itemAt(work.hosts, h, '117:72').closed)
+    ).map(h => Bar$({ host: h, obstacle: obstacleOn(work, r, h, said) })),
+  )
+}
+
+/** spec/survival/lacks.mu:121 */
+export function bundleOf(work: Work_, h: number): number | null {
+  const c = itemAt(work.hosts, h, '121:47').connection
+  if (c !== null) return itemAt(work.resources, c, '122:14').bundle
+  return null
+}
+
+/** spec/survival/lacks.mu:126 */
+export function obstacleOn(work: Work_, r: number, h: number, said: List<Reason>): Obstacle {
+  const line = lineOf(work, r)
+  const spots = new List<Spot>(
+    sortBy(
+      work.locations.items.filter(
+        l => has(line, l.resource) && l.role !== promoted && itemAt(l.scores, h, '131:57') !== null
+      ),
+      l => [itemAt(l.scores, h, '132:8') ?? 0],
+    ),
+  )
+  if (size(spots) !== 0 &&
+    (itemAt(itemAt(spots, 0, '134:23').scores, h, '134:23') === negate(infinity) ||
+      sum(spots.items.map(l2 => itemAt(l2.scores, h, '134:69') ?? 0), '134:64') < 0)) {
+    return Banned$({ kind: 'Banned', constraint: itemAt(spots, 0, '135:31').name })
+  }
+  if (isTired(work, r, h)) {
+    return Threshold$({ kind: 'Threshold', name: itemAt(work.resources, r, '137:51').name })
+  }
+  if (size(spots) === 0 &&
+    !work.options.symmetric &&
+    !itemAt(work.hosts, h, '138:57').closed &&
+    itemAt(work.resources, r, '138:82').container === null) {
+    return Unlisted$({ kind: 'Unlisted' })
+  }
+  const against = new List<string>(
+    sortBy(said.items.filter(e => e.host === h && e.score < 0 && e.because !== 'target-role'), e => [e.score]).map(
+      e => e.because
+    ),
+  )
+  const pulls = new List<string>(
+    work.colocations.items.filter(c => c.explicit && has(line, c.dependent) && abs(c.score) >= infinity).map(
+      c => c.name
+    ),
+  )
+  const because = first(concat(against, pulls))
+  if (because !== null) return work.colocations.items.some(c2 => c2.name === because)
+    ? Colocated$({ kind: 'Colocated', constraint: because })
+    : Scored$({ kind: 'Scored', because })
+  return Unexplained$({ kind: 'Unexplained' })
+}
+
+/** spec/survival/lacks.mu:151 */
+export function barsToPromotion(work: Work_, r: number): List<Bar> {
+  const all = new List<Resource>(
+    work.resources.items.filter(i => i.entry === itemAt(work.resources, r, '152:57').entry && size(i.active) !== 0),
+  )
+  return new List<Bar>(
+    setOf<number>(all.items.map(i2 => itemAt(i2.active, 0, '155:16'))).items.filter(
+      h => available(itemAt(work.hosts, h, '156:21'))
+    ).map(h => Bar$({ host: h, obstacle: unpromotedOn(work, r, h) })),
+  )
+}
+
+/** spec/survival/lacks.mu:160 */
+export function unpromotedOn(work: Work_, r: number, h: number): Obstacle {
+  const line = lineOf(work, r)
+  if (!itemAt(work.cib.nodes, h, '162:14').promotions.items.some(
+    p => p.name === itemAt(work.resources, r, '162:54').name && p.score >= 0
+  )) {
+    return Unwilling$({ kind: 'Unwilling' })
+  }
+  const bans = new List<string>(
+    work.locations.items.filter(
+      l => has(line, l.resource) && l.role === promoted && (itemAt(l.scores, h, '165:98') ?? 0) < 0
+    ).map(l => l.name),
+  )
+  if (size(bans) !== 0) {
+    return Banned$({ kind: 'Banned', constraint: itemAt(bans, 0, '166:45') })
+  }
+  const pulls = new List<string>(
+    sortBy(
+      work.colocations.items.filter(
+        c => c.explicit &&
+          (has(line, c.dependent) && c.dependentRole === promoted || has(line, c.primary) && c.primaryRole === promoted)
+      ),
+      c => [has(line, c.dependent) ? 0 : 1],
+    ).map(c => c.name),
+  )
+  return size(pulls) === 0
+    ? Unexplained$({ kind: 'Unexplained' })
+    : Colocated$({ kind: 'Colocated', constraint: itemAt(pulls, 0, '174:69') })
+}
+
+/** spec/survival/lacks.mu:179 */
+export function needs(work: Work_, goal: Goal, r: number): List<Goal> {
+  const line = setOf<number>(lineOf(work, r).items.map(i => itemAt(work.resources, i, '180:16').entry))
+  let all: List<Goal> = new List<Goal>(
+    beneath(work, r).items.map(i2 => Goal$({ name: itemAt(work.resources, i2, '181:25').name, leads: false })),
+  )
+  for (const c of work.cib.constraints.items) {
+    matched: {
+      if (c.kind === 'Together') {
+        const { _1: t } = c
+        if (has(line, t.dependent.resource) && t.score >= infinity && (goal.leads || t.dependent.role !== promoted)) {
+          all = concat(all, goalsOf(work.cib, t.primary.resource, t.primary.role === promoted))
+          break matched
+        }
+      }
+      if (c.kind === 'Ordered') {
+        const { _1: o } = c
+        if (has(line, o.next) &&
+          o.strength === 'Mandatory' &&
+          among<string>(o.firstTask, 'start', 'promote') &&
+          (o.nextTask === 'start' || goal.leads && o.nextTask === 'promote')) {
+          all = concat(all, goalsOf(work.cib, o.first, o.firstTask === 'promote'))
+          break matched
+        }
+      }
+      {
+        // it can do without
+        break matched
+      }
+    }
+  }
+  return new List<Goal>(all.items.filter(g => !same(g, goal)))
+}
+
+/** The members before it in its group, and what it runs inside of. (spec/survival/lacks.mu:202) */
+export function beneath(work: Work_, r: number): List<number> {
+  const resource = itemAt(work.resources, r, '203:18')
+  const parent = itemAt(work.resources, resource.parent ?? r, '204:16')
+  return concat(
+    concat(
+      parent.sort === 'Group' ? before(parent.members, r) : List.of<number>(),
+      new List<number>(itemAt(work.resources, resource.bundle ?? r, '207:31').replicas.items.map(p => p.container)),
+    ),
+    List.of<number>(resource.container ?? r),
+  )
+}
+
+/** spec/survival/lacks.mu:211 */
+export function goalsOf(cib: Cib, e: number, leads: boolean): List<Goal> {
+  return nested(
+    () => {
+      const entry = itemAt(cib.resources, e, '212:15')
+      let all: List<Goal> = new List<Goal>(
+        setOf<boolean>([false, leads]).items.map(role => Goal$({ name: entry.name, leads: role })),
+      )
+      for (const m of entry.members.items) {
+        all = concat(all, goalsOf(cib, m, leads))
+      }
+      return all
+    },
+    '211:1',
+  )
+}

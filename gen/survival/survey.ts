@@ -1,0 +1,185 @@
+// Written by `npm run gen` from spec/survival/survey.mu. Do not edit.
+
+import { alter, emptyMap, emptySet, get, indices, merge, pairs, put, size, union } from '../../src/core/ops.ts'
+import { partialOps } from '../../src/core/partial.ts'
+import type { RecordShape } from '../../src/core/shape.ts'
+import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, setOf } from '../../src/core/value.ts'
+import { timeoutOf } from '../policy/failures.ts'
+import { unarmed } from '../policy/options.ts'
+import { infinity } from '../policy/scores.ts'
+import { type Host, type Replica, type Work_, available, promoted, topOf } from '../policy/state.ts'
+import { word } from '../policy/values.ts'
+import { type Goal, type Lack, LackShape, lacksOf } from '../survival/lacks.ts'
+
+/** What the search keeps of a run of the policy engine: where everything is, and what is missing. */
+
+const file = 'spec/survival/survey.mu'
+const { itemAt } = partialOps(file)
+
+/** A primitive with all its instances. (spec/survival/survey.mu:11) */
+export type Service = Rec & {
+  readonly instance: number
+  readonly top: string
+  readonly cloned: boolean
+  readonly promotable: boolean
+  readonly auxiliary: boolean
+  readonly critical: boolean
+  readonly threshold: number
+  readonly expires: boolean
+  readonly remembers: boolean
+  readonly hosts: SortedSet<number>
+  readonly leaders: SortedSet<number>
+}
+
+/** `lacks` is known only of a cluster at rest that can start anything at all. (spec/survival/survey.mu:30) */
+export type Survey = Rec & {
+  readonly services: SortedMap<string, Service>
+  readonly available: SortedSet<number>
+  readonly lacks: List<Lack>
+}
+
+export const ServiceShape: RecordShape = {
+  kind: 'record',
+  name: 'Service',
+  tag: false,
+  fields: [
+    { name: 'instance', shape: { kind: 'int' } },
+    { name: 'top', shape: { kind: 'text' } },
+    { name: 'cloned', shape: { kind: 'bool' } },
+    { name: 'promotable', shape: { kind: 'bool' } },
+    { name: 'auxiliary', shape: { kind: 'bool' } },
+    { name: 'critical', shape: { kind: 'bool' } },
+    { name: 'threshold', shape: { kind: 'int' } },
+    { name: 'expires', shape: { kind: 'bool' } },
+    { name: 'remembers', shape: { kind: 'bool' } },
+    { name: 'hosts', shape: { kind: 'set', of: { kind: 'int' } } },
+    { name: 'leaders', shape: { kind: 'set', of: { kind: 'int' } } },
+  ],
+}
+
+export const SurveyShape: RecordShape = {
+  kind: 'record',
+  name: 'Survey',
+  tag: false,
+  fields: [
+    { name: 'services', shape: { kind: 'map', key: { kind: 'text' }, of: ServiceShape } },
+    { name: 'available', shape: { kind: 'set', of: { kind: 'int' } } },
+    { name: 'lacks', shape: { kind: 'list', of: LackShape } },
+  ],
+}
+
+const Survey$ = maker<Survey>('services', 'available', 'lacks')
+const Service$ = maker<Service>(
+  'instance',
+  'top',
+  'cloned',
+  'promotable',
+  'auxiliary',
+  'critical',
+  'threshold',
+  'expires',
+  'remembers',
+  'hosts',
+  'leaders',
+)
+const Goal$ = maker<Goal>('name', 'leads')
+
+/** spec/survival/survey.mu:32 */
+export function surveyOf(work: Work_, resting: boolean): Survey {
+  const services = servicesOf(work)
+  return Survey$({
+    services,
+    available: setOf<number>(
+      indices(work.hosts).items.filter(
+        h => available(itemAt(work.hosts, h, '36:65')) && !itemAt(work.hosts, h, '36:88').closed
+      ),
+    ),
+    lacks: resting && !unarmed(work.options) && size(work.hosts) !== 0
+      ? lacksOf(work, missing(work, services))
+      : List.of<Lack>(),
+  })
+}
+
+/** spec/survival/survey.mu:42 */
+export function servicesOf(work: Work_): SortedMap<string, Service> {
+  let all: SortedMap<string, Service> = emptyMap<string, Service>()
+  for (const r of indices(work.resources).items) {
+    const resource = itemAt(work.resources, r, '45:20')
+    if (resource.sort === 'Primitive' && !resource.removed) {
+      const known = get(all, resource.name) ?? serviceOf(work, r)
+      const hosts = setOf<number>(resource.active.items.filter(h => itemAt(work.hosts, h, '48:54').online))
+      const key = resource.name
+      all = put(
+        all,
+        key,
+        alter(known, {
+          hosts: union(known.hosts, hosts),
+          leaders: resource.role === promoted ? union(known.leaders, hosts) : known.leaders,
+        }),
+      )
+    }
+  }
+  return all
+}
+
+/** spec/survival/survey.mu:58 */
+export function serviceOf(work: Work_, r: number): Service {
+  const resource = itemAt(work.resources, r, '59:18')
+  const top = itemAt(work.resources, topOf(work, r), '60:13')
+  const threshold = resource.threshold < infinity ? resource.threshold : 0
+  return Service$({
+    instance: r,
+    top: itemAt(work.resources, resource.bundle ?? topOf(work, r), '64:10').name,
+    cloned: top.sort === 'Clone',
+    promotable: top.promotable,
+    auxiliary: resource.device || resource.connects !== null,
+    critical: resource.critical,
+    threshold,
+    expires: timeoutOf(work, r) > 0,
+    remembers: threshold > 0 ||
+      resource.operations.items.some(o => o.name === 'monitor' && word(o.values, 'on-fail', 'restart') !== 'restart'),
+    hosts: emptySet<number>(),
+    leaders: emptySet<number>(),
+  })
+}
+
+/** spec/survival/survey.mu:78 */
+export function missing(work: Work_, services: SortedMap<string, Service>): SortedMap<Goal, number> {
+  return merge(
+    mapOf<Goal, number>(
+      pairs(services).filter(([name2, s]) => (size(s.hosts) === 0 || isStuck(work, s)) && !isSpare(work, s)).map(
+        ([name2, s]) => [Goal$({ name: name2, leads: false }), s.instance] as const
+      ),
+    ),
+    mapOf<Goal, number>(
+      pairs(services).filter(([name3, s2]) => s2.promotable && size(s2.hosts) !== 0 && size(s2.leaders) === 0).map(
+        ([name3, s2]) => [Goal$({ name: name3, leads: true }), s2.instance] as const
+      ),
+    ),
+  )
+}
+
+/** It failed, and the cluster may not touch it. (spec/survival/survey.mu:94) */
+export function isStuck(work: Work_, service: Service): boolean {
+  const resource = itemAt(work.resources, service.instance, '95:18')
+  return resource.blocked &&
+    !service.cloned &&
+    service.hosts.items.some(h => itemAt(work.cib.nodes, h, '99:50').failures.items.some(f => f.name === resource.name))
+}
+
+/**
+ * A bundle does with any one replica; its first container stands for all of them.
+ * (spec/survival/survey.mu:103)
+ */
+export function isSpare(work: Work_, service: Service): boolean {
+  const replicas = itemAt(
+    work.resources,
+    itemAt(work.resources, service.instance, '104:33').bundle ?? service.instance,
+    '104:18',
+  ).replicas
+  if (size(replicas) === 0) {
+    return false
+  }
+  const running = replicas.items.some(p => size(itemAt(work.resources, p.container, '106:39').active) !== 0)
+  return service.cloned ? !running : running || itemAt(replicas, 0, '107:61').container !== service.instance
+}

@@ -1,0 +1,216 @@
+/// What does not run, or is not promoted, in a cluster that has come to rest, and why.
+
+use policy/cib: Cib
+use policy/failures: isTired
+use policy/preferences: reasonsOf
+use policy/resources: instances, promotions
+use policy/scores: infinity
+use policy/state: Reason, Work, available, promoted, stopped, topOf, unpromoted
+
+/// That a primitive runs somewhere; with `leads`, in the role Promoted.
+type Goal = { name: text, leads: bool }
+
+type Obstacle =
+  // it reached its migration-threshold there
+  | Threshold(name: text)
+  | Banned(constraint: text)
+  // the cluster is not symmetric, and no location names the node
+  | Unlisted
+  // its agent gives no promotion score, or a negative one
+  | Unwilling
+  | Colocated(constraint: text)
+  // another reason of the policy engine
+  | Scored(because: text)
+  | Unexplained
+
+type Bar = { host: int, obstacle: Obstacle }
+
+type Cause = Disabled | Unmanaged | Blocked | Inquorate | Ticketless(ticket: text) | Barred(bars: list<Bar>)
+
+/// `followers` are missing only because `goal` is.
+type Lack = { goal: Goal, cause: Cause, followers: list<Goal> }
+
+/// `missing` has an instance for each goal that is not met.
+fn lacksOf(work: Work, missing: map<Goal, int>): list<Lack> {
+  let causes = { g: causeOf(work, g, r) for g, r in missing }
+  let awaited = {
+    g: [
+      n
+      for n in needs(work, g, r)
+      where n in keys(missing) and (not suffices(causes[g]) or causes[n] == causes[g] and causes[g] != Disabled)
+    ]
+    for g, r in missing
+  }
+  let roots = { g: rootOf(awaited, g) for g, _ in missing }
+  return [
+    Lack(goal: g, cause: causes[g], followers: [f for f, i in missing where f != g and roots[f] == g by i])
+    for g, r in missing
+    where roots[g] == g
+    by r
+  ]
+}
+
+/// Whether it would be missing even if all that it needs were there.
+fn suffices(cause: Cause): bool = match cause {
+  Barred(bars) =>
+    forall b in bars:
+      b.obstacle is Threshold(_) or b.obstacle is Banned(_) or b.obstacle == Unlisted or b.obstacle == Unwilling
+  _ => true
+}
+
+/// The end of a chain of goals that wait for each other; of a cycle its least member.
+fn rootOf(awaited: map<Goal, list<Goal>>, goal: Goal): Goal {
+  var path: list<Goal> = []
+  var at = goal
+  while awaited[at] != [] and at not in toSet(path) limit 100_000 {
+    path := append(path, at)
+    at := awaited[at][0]
+  }
+  return if awaited[at] == [] then at else first(toSet(path) - toSet(before(path, at))) ?? at
+}
+
+fn causeOf(work: Work, goal: Goal, r: int): Cause {
+  let resource = work.resources[r]
+  if isDisabled(work, goal, r) { return Disabled }
+
+  if resource.blocked and resource.active != [] and not goal.leads { return Blocked }
+  if not work.options.quorate and work.options.policy != Ignore { return Inquorate }
+  let line = lineOf(work, r)
+  let tickets = [
+    t.ticket
+    for t in work.tickets
+    where t.resource in line and get(work.cib.tickets, t.ticket) != Some(false)
+  ]
+  if tickets != [] { return Ticketless(ticket: tickets[0]) }
+  if exists i in line: not work.resources[i].managed { return Unmanaged }
+  return Barred(bars: if goal.leads then barsToPromotion(work, r) else barsTo(work, r))
+}
+
+fn isDisabled(work: Work, goal: Goal, r: int): bool {
+  let top = topOf(work, r)
+  if goal.leads { return work.resources[r].target == unpromoted or promotions(work, top) == 0 }
+  return
+    work.options.stopAll
+      or work.resources[r].target == stopped
+      or work.resources[top].sort == Clone and instances(work, top) == 0
+}
+
+/// A resource and its parents.
+fn lineOf(work: Work, r: int): set<int> = match work.resources[r].parent {
+  Some(p) => { r } + lineOf(work, p)
+  None => { r }
+}
+
+// ------------------------------------------------------------------ node by node
+
+/// What keeps it from each node that is up and of the right kind.
+fn barsTo(work: Work, r: int): list<Bar> {
+  let resource = work.resources[r]
+  let inside = resource.bundle != None and topOf(work, r) != r
+  let said = reasonsOf(work, r) + reasonsOf(work, topOf(work, r))
+  let ringOnly = resource.device or resource.connects != None
+  return [
+    Bar(host: h, obstacle: obstacleOn(work, r, h, said))
+    for h in indices(work.hosts)
+    where available(work.hosts[h])
+      and (not ringOnly or work.hosts[h].reach == Member)
+      and if inside then bundleOf(work, h) == resource.bundle else not work.hosts[h].closed
+  ]
+}
+
+fn bundleOf(work: Work, h: int): int? = match work.hosts[h].connection {
+  Some(c) => work.resources[c].bundle
+  None => None
+}
+
+fn obstacleOn(work: Work, r: int, h: int, said: list<Reason>): Obstacle {
+  let line = lineOf(work, r)
+  let spots = [
+    l
+    for l in work.locations
+    where l.resource in line and l.role != promoted and l.scores[h] != None
+    by l.scores[h] ?? 0
+  ]
+  if spots != [] and (spots[0].scores[h] == Some(-infinity) or sum([l.scores[h] ?? 0 for l in spots]) < 0) {
+    return Banned(constraint: spots[0].name)
+  }
+  if isTired(work, r, h) { return Threshold(name: work.resources[r].name) }
+  if spots == [] and not work.options.symmetric and not work.hosts[h].closed and work.resources[r].container == None {
+    return Unlisted
+  }
+  let against = [e.because for e in said where e.host == h and e.score < 0 and e.because != "target-role" by e.score]
+  let pulls = [c.name for c in work.colocations where c.explicit and c.dependent in line and abs(c.score) >= infinity]
+  return match first(against + pulls) {
+    Some(because) =>
+      if exists c in work.colocations: c.name == because then Colocated(constraint: because)
+      else Scored(because: because)
+    None => Unexplained
+  }
+}
+
+fn barsToPromotion(work: Work, r: int): list<Bar> {
+  let all = [i for i in work.resources where i.entry == work.resources[r].entry and i.active != []]
+  return [
+    Bar(host: h, obstacle: unpromotedOn(work, r, h))
+    for h in { i.active[0] for i in all }
+    where available(work.hosts[h])
+  ]
+}
+
+fn unpromotedOn(work: Work, r: int, h: int): Obstacle {
+  let line = lineOf(work, r)
+  if no p in work.cib.nodes[h].promotions: p.name == work.resources[r].name and p.score >= 0 {
+    return Unwilling
+  }
+  let bans = [l.name for l in work.locations where l.resource in line and l.role == promoted and l.scores[h] ?? 0 < 0]
+  if bans != [] { return Banned(constraint: bans[0]) }
+  let pulls = [
+    c.name
+    for c in work.colocations
+    where c.explicit
+      and (c.dependent in line and c.dependentRole == promoted or c.primary in line and c.primaryRole == promoted)
+    by if c.dependent in line then 0 else 1
+  ]
+  return if pulls == [] then Unexplained else Colocated(constraint: pulls[0])
+}
+
+// ------------------------------------------------------------------ what a resource cannot do without
+
+fn needs(work: Work, goal: Goal, r: int): list<Goal> {
+  let line = { work.resources[i].entry for i in lineOf(work, r) }
+  var all = [Goal(name: work.resources[i].name, leads: false) for i in beneath(work, r)]
+  for c in work.cib.constraints {
+    match c {
+      Together(t) where t.dependent.resource in line
+        and t.score >= infinity
+        and (
+          goal.leads or t.dependent.role != promoted
+        ) => all := all + goalsOf(work.cib, t.primary.resource, t.primary.role == promoted)
+      Ordered(o) where o.next in line
+        and o.strength == Mandatory
+        and o.firstTask in { "start", "promote" }
+        and (
+          o.nextTask == "start" or goal.leads and o.nextTask == "promote"
+        ) => all := all + goalsOf(work.cib, o.first, o.firstTask == "promote")
+      _ => ignore "it can do without"
+    }
+  }
+  return [g for g in all where g != goal]
+}
+
+/// The members before it in its group, and what it runs inside of.
+fn beneath(work: Work, r: int): list<int> {
+  let resource = work.resources[r]
+  let parent = work.resources[resource.parent ?? r]
+  return
+    (if parent.sort == Group then before(parent.members, r) else [])
+      + [p.container for p in work.resources[resource.bundle ?? r].replicas]
+      + [resource.container ?? r]
+}
+
+fn goalsOf(cib: Cib, e: int, leads: bool): list<Goal> {
+  let entry = cib.resources[e]
+  var all = [Goal(name: entry.name, leads: role) for role in { false, leads }]
+  for m in entry.members { all := all + goalsOf(cib, m, leads) }
+  return all
+}

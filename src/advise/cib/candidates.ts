@@ -1,0 +1,123 @@
+import type { Order } from '../../../gen/policy/cib.ts'
+import { infinity } from '../../../gen/policy/scores.ts'
+import type { Bar, Lack } from '../../../gen/survival/lacks.ts'
+import { adding, amending, type Change, cleaning, removing, settingDefault, settingMeta } from './changes.ts'
+import { isTrue } from './configured.ts'
+import { clearing, isLeftover } from './leftovers.ts'
+import { edgesOf, reached } from './linked.ts'
+import type { Sighting } from './search/sightings.ts'
+import type { Subject } from './subject.ts'
+
+/** Changes that might remove a violation, the gentlest first. Whether one does is for a search to say. */
+export function candidatesFor({ violation, events }: Sighting, subject: Subject): readonly Change[] {
+  switch (violation.kind) {
+    case 'Stranded':
+      return forLack(violation.lack, events.length === 0, subject)
+    case 'Moved':
+    case 'Flaps':
+      return stickier(subject.top(violation.name), subject)
+    case 'Restarted':
+      return ordersBefore(violation.name, subject).flatMap(one => loosened(one, subject))
+    case 'Restless': {
+      const orders = ordersBefore(violation.name, subject)
+      return [...orders.map(one => joined(one, subject)), ...orders.map(optional)]
+    }
+    case 'Retried':
+      return [
+        settingDefault('migration-threshold', '3'),
+        settingMeta(subject.top(violation.name), 'migration-threshold', '3'),
+      ]
+    default:
+      return []
+  }
+}
+
+function forLack({ goal, cause }: Lack, already: boolean, subject: Subject): readonly Change[] {
+  const top = subject.top(goal.name)
+  if (cause.kind === 'Unmanaged') return [settingMeta(top, 'is-managed', 'true')]
+  if (cause.kind !== 'Barred') return []
+  const failures = (one: Bar) => Number(one.obstacle.kind === 'Threshold')
+  return cause.bars.items
+    .toSorted((a, b) => failures(b) - failures(a))
+    .flatMap(({ host, obstacle }) => {
+      const node = subject.node(host)
+      switch (obstacle.kind) {
+        case 'Threshold': {
+          const recorded = subject.input.cib.nodes.at(host)?.failures.items.some(one => one.name === obstacle.name)
+          return already || recorded ? cleaning(obstacle.name) : settingDefault('failure-timeout', '10min')
+        }
+        case 'Banned':
+          return lifted(obstacle.constraint, subject)
+        case 'Colocated':
+          return untied(obstacle.constraint, subject)
+        case 'Unlisted':
+          return adding(`add a location with score 0 for ${top} on ${node}`, 'rsc_location', {
+            rsc: top,
+            node,
+            score: '0',
+          })
+        default:
+          return []
+      }
+    })
+}
+
+function lifted(id: string, { document, constraints }: Subject): Change | [] {
+  const element = document.byId(id)
+  // The engine makes locations of its own, for the health of nodes.
+  if (!element) return []
+  if (!isLeftover(element)) return removing([id])
+  const { rsc = '' } = element.attributes
+  const all = constraints.filter(one => isLeftover(one) && one.attributes.rsc === rsc)
+  return removing(
+    all.map(one => one.attributes.id ?? ''),
+    clearing(rsc),
+  )
+}
+
+/** `id` may be the engine's name for what holds a group together, which nobody can change. */
+function untied(id: string, subject: Subject): readonly Change[] {
+  const one = subject.colocations.find(each => each.name === id)
+  if (!one) return []
+  const [primary, dependent] = subject.ends(one)
+  const members = primary !== subject.name(one.primary.resource) || dependent !== subject.name(one.dependent.resource)
+  return [
+    ...(members ? [amending(id, { rsc: dependent, 'with-rsc': primary })] : []),
+    ...(Math.abs(one.score) >= infinity ? [amending(id, { score: String(1000 * Math.sign(one.score)) })] : []),
+    removing([id]),
+  ]
+}
+
+function stickier(top: string, { locations, colocations }: Subject): readonly Change[] {
+  const scores = [...locations, ...colocations].map(one => Math.abs(one.score)).filter(one => one < infinity / 10)
+  const enough = String(10 ** String(scores.reduce((a, b) => Math.max(a, b), 10)).length)
+  return [enough, 'INFINITY'].flatMap(value => [
+    settingDefault('resource-stickiness', value),
+    settingMeta(top, 'resource-stickiness', value),
+  ])
+}
+
+/** The mandatory orders that a resource waits behind, the nearest first. */
+function ordersBefore(name: string, subject: Subject): readonly Order[] {
+  const orders = subject.orders.filter(one => one.strength === 'Mandatory')
+  const earlier = edgesOf(orders.map(one => [subject.top(one.next), subject.top(one.first)] as const))
+  return [...reached(earlier, subject.top(name))].flatMap(top => orders.filter(one => subject.top(one.next) === top))
+}
+
+/** An order between resources that have to be together is taken to be needed. */
+function loosened(order: Order, subject: Subject): readonly Change[] {
+  const [first, next] = subject.ends(order)
+  const written = subject.resources.get(next)
+  if (subject.isCloned(first) && subject.isCloned(next))
+    return written && !isTrue(written, 'interleave') ? [settingMeta(next, 'interleave', 'true')] : []
+  return subject.boundTo(first).has(next) || order.firstTask !== 'start' ? [] : [optional(order)]
+}
+
+function optional({ name }: Order): Change {
+  return amending(name, { kind: 'Optional' })
+}
+
+function joined(order: Order, subject: Subject): Change {
+  const [first, next] = subject.ends(order)
+  return adding(`colocate ${next} with ${first}`, 'rsc_colocation', { rsc: next, 'with-rsc': first, score: 'INFINITY' })
+}

@@ -1,0 +1,80 @@
+import { cleaned } from '../../../gen/survival/faults.ts'
+import { setOf } from '../../core/value.ts'
+import type { Element } from '../../formats/cib/xml.ts'
+import { elementsAt } from '../../policy/elements.ts'
+import { reconfigured, type Scope, withSection } from './search/scope.ts'
+
+/** A small change of a CIB: in words, and as it is tried. */
+export interface Change {
+  readonly text: string
+  /** The ids of the elements that it is about. */
+  readonly ids: readonly string[]
+  readonly apply: (scope: Scope) => Scope
+}
+
+function editing(
+  text: string,
+  ids: readonly string[],
+  section: string,
+  edit: (children: Element[], root: Element) => Element[],
+): Change {
+  return {
+    text,
+    ids,
+    apply: scope =>
+      reconfigured(
+        scope,
+        withSection(scope.root, section, all => edit(all, scope.root)),
+      ),
+  }
+}
+
+export function removing(ids: readonly string[], text = `remove ${ids.join(' and ')}`): Change {
+  return editing(text, ids, 'constraints', all => all.filter(one => !ids.includes(one.attributes.id ?? '')))
+}
+
+export function amending(id: string, attributes: Element['attributes']): Change {
+  const text = `set ${Object.entries(attributes)
+    .map(pair => pair.join('='))
+    .join(' ')} in ${id}`
+  return editing(text, [id], 'constraints', all =>
+    all.map(one => (one.attributes.id === id ? { ...one, attributes: { ...one.attributes, ...attributes } } : one)),
+  )
+}
+
+export function adding(text: string, name: string, attributes: Element['attributes']): Change {
+  return editing(text, [], 'constraints', (all, root) => [
+    ...all,
+    elementsAt(root).element(name, { id: text, ...attributes }),
+  ])
+}
+
+/** For a resource, in place of what it and its members say. */
+export function settingMeta(id: string, name: string, value: string): Change {
+  return editing(`set ${name}=${value} for ${id}`, [id], 'resources', all =>
+    all.map(one =>
+      one.attributes.id === id
+        ? { ...one, children: withPair(one.children, one, 'meta_attributes', name, value) }
+        : one,
+    ),
+  )
+}
+
+export function settingDefault(name: string, value: string): Change {
+  return editing(`set ${name}=${value} in the resource defaults`, [], 'rsc_defaults', (all, root) =>
+    withPair(all, root, 'meta_attributes', name, value),
+  )
+}
+
+export function cleaning(name: string): Change {
+  const text = `repair ${name}, then run pcs resource cleanup ${name} (or crm resource cleanup)`
+  return { text, ids: [], apply: scope => ({ ...scope, start: cleaned(scope.start, setOf([name])) }) }
+}
+
+function withPair(children: Element[], at: Element, set: string, name: string, value: string): Element[] {
+  const without = (all: Element[]): Element[] =>
+    all
+      .filter(one => one.name !== 'nvpair' || one.attributes.name !== name)
+      .map(one => ({ ...one, children: without(one.children) }))
+  return [...without(children), elementsAt(at).pairs(set, name, { [name]: value })]
+}

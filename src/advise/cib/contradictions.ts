@@ -1,0 +1,75 @@
+import type { Colocation, Location } from '../../../gen/policy/cib.ts'
+import { promoted } from '../../../gen/policy/state.ts'
+import { type CibFinding, finding, some } from './finding.ts'
+import { bothWays, edgesOf, reached } from './linked.ts'
+import { isBan, isMandatory, type Subject } from './subject.ts'
+
+/** Constraints that cannot all be kept. */
+export function contradictionFindings(subject: Subject): readonly CibFinding[] {
+  return [...overruled(subject), ...tornApart(subject), ...circular(subject)]
+}
+
+function contradiction(subject: Subject, ids: readonly string[], meaning: string): CibFinding {
+  return finding('warning', 'consistent', subject.lines(...ids), meaning, 'remove the one that is not meant')
+}
+
+/** A ban beats every preference, INFINITY included. */
+function overruled(subject: Subject): CibFinding[] {
+  const about = (one: Location) => `${one.resource} ${one.rule.canonical}`
+  const bans = edgesOf(subject.locations.filter(isBan).map(one => [about(one), one] as const))
+  return subject.locations.flatMap(wish => {
+    const ban = bans.get(about(wish))?.find(one => one.role !== promoted || wish.role === promoted)
+    if (!ban || wish.score <= 0) return []
+    const where = subject.document.byId(wish.name)?.attributes.node ?? 'some nodes'
+    return contradiction(
+      subject,
+      [wish.name, ban.name],
+      `${wish.name} wants ${subject.name(wish.resource)} on ${where}, and ${ban.name} bans it from there: the ban wins.`,
+    )
+  })
+}
+
+/** Clones are left out: to be with one of their instances binds nobody to the others. */
+function tornApart(subject: Subject): CibFinding[] {
+  const isPlain = (one: Colocation) =>
+    one.attribute === '#uname' && !subject.ends(one).some(top => subject.isCloned(top))
+  const plain = subject.colocations.filter(isPlain)
+  const ties = plain.filter(isMandatory)
+  const edges = bothWays(ties.map(one => subject.ends(one)))
+  return plain.filter(isBan).flatMap(apart => {
+    const [primary, dependent] = subject.ends(apart)
+    const bound = reached(edges, primary)
+    if (!bound.has(dependent)) return []
+    const by =
+      primary === dependent ? [primary] : ties.filter(one => bound.has(subject.ends(one)[0])).map(one => one.name)
+    const pair = `${subject.name(apart.dependent.resource)} away from ${subject.name(apart.primary.resource)}`
+    return contradiction(
+      subject,
+      [apart.name, ...by],
+      `${apart.name} keeps ${pair}, but by ${some(by)} they have to be together.`,
+    )
+  })
+}
+
+/** Starts that wait for each other. A group begins before its first member and ends after its last. */
+function circular(subject: Subject): CibFinding[] {
+  const [begin, end] = [(at: number) => 2 * at, (at: number) => 2 * at + 1]
+  const orders = subject.orders.filter(
+    one => one.strength === 'Mandatory' && one.firstTask === 'start' && one.nextTask === 'start',
+  )
+  const inner = subject.input.resources.flatMap(({ entry: { members } }, at) => {
+    const chain = [begin(at), ...members.items.flatMap(one => [begin(one), end(one)]), end(at)]
+    return chain.slice(1).map((next, i) => [chain[i] as number, next] as const)
+  })
+  const edges = edgesOf([...inner, ...orders.map(one => [end(one.first), begin(one.next)] as const)])
+  const cyclic = orders.filter(one => reached(edges, begin(one.next)).has(end(one.first)))
+  if (cyclic.length === 0) return []
+  const ids = cyclic.map(one => one.name)
+  const names = cyclic.flatMap(one => [subject.name(one.first), subject.name(one.next)])
+  return [
+    {
+      ...contradiction(subject, ids, `The starts of ${some(names)} wait for each other in a circle, by ${some(ids)}.`),
+      severity: 'error',
+    },
+  ]
+}

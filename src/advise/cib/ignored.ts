@@ -1,0 +1,94 @@
+import { readMs, readScore, readTruth } from '../../formats/cib/readings.ts'
+import { within } from '../../formats/cib/xml.ts'
+import { nearest } from '../../formats/nearest.ts'
+import { isClone, operationsOf, outermost, type Setting, settingsIn, type Written } from './configured.ts'
+import { type CibFinding, finding } from './finding.ts'
+import {
+  choices,
+  cloneOptions,
+  clusterOptions,
+  durations,
+  metaOptions,
+  operationOptions,
+  replaced,
+  scores,
+  truths,
+} from './options.ts'
+import type { Subject } from './subject.ts'
+
+type Settings = ReadonlyMap<string, Setting>
+
+/** Options that Pacemaker takes without a word and does nothing with: misspelt, gone, misplaced, or with a value that is none. */
+export function ignoredFindings({ document, options, defaults, resources }: Subject): readonly CibFinding[] {
+  const usual = within(document.configuration, 'op_defaults')
+  return [
+    ...unknown(options, clusterOptions, 'the cluster'),
+    ...misplaced(options, name => metaOptions.has(name), 'the cluster', 'move it to the resource defaults'),
+    ...unknown(defaults, metaOptions, 'the resource defaults'),
+    ...misplaced(defaults, name => clusterOptions.has(name), 'the resource defaults', 'make it a cluster property'),
+    ...(usual
+      ? unknown(settingsIn(document, usual, 'meta_attributes'), operationOptions, 'the operation defaults')
+      : []),
+    ...[...resources.values()].flatMap(one => [
+      ...ofResource(one, settingsIn(document, one.element, 'instance_attributes')),
+      ...operationsOf(document, one).flatMap(operation =>
+        ['instance_attributes', 'meta_attributes'].flatMap(sets =>
+          unknown(
+            settingsIn(document, operation, sets),
+            operationOptions,
+            `the ${operation.attributes.name} operation of ${one.id}`,
+          ),
+        ),
+      ),
+    ]),
+  ]
+}
+
+/** Parameters of agents have no hyphens. */
+function ofResource(one: Written, parameters: Settings): readonly CibFinding[] {
+  return [
+    ...unknown(one.meta, metaOptions, one.id),
+    ...misplaced(
+      parameters,
+      name => name.includes('-') && metaOptions.has(name),
+      `the parameters of ${one.id}`,
+      'make it a meta-attribute',
+    ),
+    ...misplaced(
+      one.meta,
+      name => cloneOptions.has(name) && !isClone(outermost(one)),
+      `${one.id}, which is no clone`,
+      'remove it, or clone the resource',
+    ),
+  ]
+}
+
+function ignored(what: string, whose: string, line: number, remedy: string): CibFinding {
+  return finding('warning', 'known', [line], `Pacemaker ignores ${what} in ${whose}.`, remedy)
+}
+
+function misplaced(given: Settings, test: (name: string) => boolean, whose: string, remedy: string): CibFinding[] {
+  return [...given].flatMap(([name, { line }]) => (test(name) ? ignored(name, whose, line, remedy) : []))
+}
+
+/** Anybody may keep values of their own there: only what nearly is an option was meant as one. */
+function unknown(given: Settings, known: ReadonlySet<string>, whose: string): CibFinding[] {
+  return [...given].flatMap(([name, { value, line }]) => {
+    if (known.has(name)) {
+      const expected = expectedOf(name, value.toLowerCase())
+      return expected === undefined ? [] : ignored(`the value "${value}" of ${name}`, whose, line, `write ${expected}`)
+    }
+    const meant = replaced.get(name.replaceAll('_', '-')) ?? nearest(name.replaceAll('_', '-'), known)
+    return meant === undefined ? [] : ignored(name, whose, line, `write ${meant} instead`)
+  })
+}
+
+/** Nothing where the value is one. */
+function expectedOf(name: string, value: string): string | undefined {
+  if (value === '#default' || value === 'default') return undefined
+  if (truths.has(name) && readTruth(value) === null) return 'true or false'
+  if (scores.has(name) && readScore(value.toUpperCase()) === null) return 'a number or INFINITY'
+  if (durations.has(name) && readMs(value) === null && !value.startsWith('p')) return 'a duration such as 60s'
+  const all = choices.get(name)
+  return !all || all.includes(value) ? undefined : (nearest(value, all) ?? `one of ${all.join(', ')}`)
+}

@@ -1,0 +1,94 @@
+import { promoted } from '../../../gen/policy/state.ts'
+import { readRole, readScore } from '../../formats/cib/readings.ts'
+import type { Element } from '../../formats/cib/xml.ts'
+import { nearest } from '../../formats/nearest.ts'
+import { isClone, isPromotable, outermost } from './configured.ts'
+import { type CibFinding, finding } from './finding.ts'
+import { edgesOf } from './linked.ts'
+import { devicesIn, fencingLevels } from './search/site.ts'
+import type { Subject } from './subject.ts'
+
+/** Constraints and fencing levels that can have no effect, whatever happens. */
+export function ineffectiveFindings(subject: Subject): readonly CibFinding[] {
+  return [
+    ...subject.constraints.flatMap(one => [
+      ...withoutRole(one, subject),
+      ...withoutNode(one, subject),
+      ...empty(one, subject),
+    ]),
+    ...fencingLevels(subject.document).flatMap(one => [...withoutNode(one, subject), ...withoutDevice(one, subject)]),
+    ...repeated(subject),
+  ]
+}
+
+function inVain({ attributes: { id }, line }: Element, why: string, remedy: string): CibFinding {
+  return finding('warning', 'effective', [line], `${id} has no effect: ${why}.`, remedy)
+}
+
+/** Only instances of promotable clones ever have the role Promoted. */
+function withoutRole(element: Element, { resources }: Subject): CibFinding[] {
+  const { attributes: a, children } = element
+  const leads = (role: string | undefined) => readRole(role) === promoted
+  const changes = (action: string | undefined) => action === 'promote' || action === 'demote'
+  const asked = [
+    leads(a['rsc-role'] ?? a.role ?? (children.length === 1 ? children[0]?.attributes.role : undefined)) && a.rsc,
+    leads(a['with-rsc-role']) && a['with-rsc'],
+    changes(a['first-action']) && a.first,
+    changes(a['then-action'] ?? a['first-action']) && a.then,
+  ]
+  return asked.flatMap(id => {
+    const one = resources.get(id || '')
+    if (!one || isPromotable(outermost(one))) return []
+    const plain =
+      element.name === 'rsc_order' ? `name start or stop as the action of ${id}` : `leave out the role of ${id}`
+    const remedy = isClone(outermost(one)) ? `set promotable=true for ${outermost(one).id}, or ${plain}` : plain
+    return inVain(element, `it is about ${id} in the role Promoted, which that never has`, remedy)
+  })
+}
+
+function withoutNode(element: Element, { input }: Subject): CibFinding[] {
+  const [only, more] = element.children.flatMap(rule => rule.children.map(one => one.attributes))
+  const compared =
+    !more && only?.attribute === '#uname' && only.operation === 'eq' && !only['value-source'] ? only.value : undefined
+  const node = element.attributes.node ?? element.attributes.target ?? compared
+  const names = input.nodes.map(one => one.name)
+  if (node === undefined || names.length === 0 || names.some(one => one.toLowerCase() === node.toLowerCase())) return []
+  return [inVain(element, `there is no node ${node}`, corrected(node, names))]
+}
+
+function withoutDevice(level: Element, { resources }: Subject): CibFinding[] {
+  return devicesIn(level)
+    .filter(name => !resources.has(name) && name !== 'watchdog')
+    .map(name => inVain(level, `there is no device ${name}`, corrected(name, resources.keys())))
+}
+
+function corrected(name: string, known: Iterable<string>): string {
+  const meant = nearest(name, known)
+  return meant === undefined ? 'correct the name, or remove it' : `write ${meant} if that was meant, or remove it`
+}
+
+function empty(element: Element, { locations }: Subject): CibFinding[] {
+  const { name, attributes: a, children } = element
+  if (a['rsc-pattern'] !== undefined && !locations.some(one => one.name === a.id))
+    return [inVain(element, `no resource matches ${a['rsc-pattern']}`, 'correct the pattern')]
+  if (name !== 'rsc_colocation' || children.length > 0) return []
+  if (a.rsc === a['with-rsc']) return [inVain(element, `it colocates ${a.rsc} with itself`, 'name the other resource')]
+  return (readScore(a.score ?? '') ?? 0) === 0
+    ? [inVain(element, 'its score is 0', 'give it a score, or remove it')]
+    : []
+}
+
+/** Finite scores add up; all else says nothing new the second time. */
+function repeated({ constraints }: Subject): CibFinding[] {
+  const absolute = constraints.filter(one => one.children.length === 0 && !/^[+-]?\d/.test(one.attributes.score ?? ''))
+  const said = ({ attributes }: Element) =>
+    Object.entries({ ...attributes, id: '' })
+      .sort()
+      .join()
+  return [...edgesOf(absolute.map(one => [said(one), one] as const)).values()].flatMap(([first, ...again]) =>
+    again.map(one => ({
+      ...inVain(one, `${first?.attributes.id} says the same`, 'remove it'),
+      severity: 'note' as const,
+    })),
+  )
+}

@@ -1,0 +1,68 @@
+import type { Work_ } from '../../../gen/policy/state.ts'
+import { type Bar, barsTo } from '../../../gen/survival/lacks.ts'
+import type { Service, Survey } from '../../../gen/survival/survey.ts'
+import { cleaning } from './changes.ts'
+import { type CibFinding, finding, some } from './finding.ts'
+import type { Subject } from './subject.ts'
+import { barsText } from './words.ts'
+
+interface Placed {
+  readonly name: string
+  readonly service: Service
+  /** Of the nodes where it does not run. */
+  readonly bars: readonly Bar[]
+}
+
+/** Nodes that resources are kept from before any fault. `work` and `survey` are of that cluster. */
+export function placedFindings(subject: Subject, work: Work_, { services, available }: Survey): readonly CibFinding[] {
+  const all = [...services].flatMap(([name, service]) =>
+    service.hosts.size === 0
+      ? []
+      : { name, service, bars: barsTo(work, service.instance).items.filter(one => !service.hosts.has(one.host)) },
+  )
+  return [
+    ...all.flatMap(one => (one.service.expires ? [] : unforgiven(one, subject))),
+    ...all.flatMap(one => unlisted(one, subject)),
+    ...available.items.flatMap(host =>
+      probedInVain(
+        host,
+        all.filter(one => !one.service.auxiliary),
+        subject,
+        work,
+      ),
+    ),
+  ]
+}
+
+function unforgiven({ name, bars }: Placed, subject: Subject): CibFinding[] {
+  return bars.flatMap(({ host, obstacle }) => {
+    if (obstacle.kind !== 'Threshold') return []
+    const last = subject.input.cib.nodes.at(host)?.failures.items.find(one => one.name === name && one.last)?.last
+    const date = new Date(1000 * (last ?? Number.NaN)).toJSON()
+    const when = date ? ` at ${date.slice(0, 16).replace('T', ' ')} UTC` : ''
+    const meaning = `${name} may not run on ${subject.node(host)} since it failed there${when}, and no failure-timeout ends that.`
+    return finding('warning', 'forgiven', subject.lines(name), meaning, cleaning(name).text)
+  })
+}
+
+function unlisted({ service: { cloned, top }, bars }: Placed, subject: Subject): CibFinding[] {
+  const missed = bars.filter(one => one.obstacle.kind === 'Unlisted')
+  if (!cloned || missed.length === 0 || subject.resources.get(top)?.meta.has('clone-max')) return []
+  const meaning = `${top} does not run everywhere.${barsText(missed, subject)}`
+  return [finding('note', 'everywhere', subject.lines(top), meaning, `add a location with score 0 for ${top} there`)]
+}
+
+/** A node that only votes seldom has the software that a probe needs. */
+function probedInVain(host: number, all: readonly Placed[], subject: Subject, work: Work_): CibFinding[] {
+  const bans = all.flatMap(({ bars }) =>
+    bars.flatMap(({ host: h, obstacle }) => (h === host && obstacle.kind === 'Banned' ? obstacle.constraint : [])),
+  )
+  const probing = subject.locations
+    .filter(one => bans.includes(one.name) && one.discovery === 'always')
+    .map(one => one.name)
+  if (bans.length < all.length || probing.length === 0 || work.hosts.size < 3 || !work.options.probes) return []
+  const meaning = `Everything is banned from ${subject.node(host)}, but is still probed there. Without the software that may show as a failed probe or stop.`
+  return [
+    finding('note', 'unprobed', subject.lines(...probing), meaning, `set resource-discovery=never in ${some(probing)}`),
+  ]
+}

@@ -1,0 +1,110 @@
+import { type Event, faultsAt, repairsAt } from '../../../../gen/survival/faults.ts'
+import { type Scene, type Violation, violationsIn } from '../../../../gen/survival/promises.ts'
+import { same, setOf } from '../../../core/value.ts'
+import { type Likeness, likenessIn } from './likeness.ts'
+import { Reactor, type Tally } from './reactor.ts'
+import type { Scope } from './scope.ts'
+import { keepShortest, type Sighting, sightingOf } from './sightings.ts'
+
+/** What the searches of one check share. */
+export interface Run {
+  readonly tally: Tally
+  /** Asked before each event; once true, it stays so. */
+  readonly over: () => Promise<boolean>
+}
+
+export interface Visit {
+  readonly scene: Scene
+  readonly events: readonly Event[]
+}
+
+/** A search through one scope, breadth first by the number of faults. The end of a fault is an event that costs none. */
+export class Search {
+  readonly sightings = new Map<string, Sighting>()
+  readonly start: Scene
+  readonly #scope: Scope
+  readonly #run: Run
+  readonly #reactor: Reactor
+  /** With how many faults and events each scene was first reached. */
+  readonly #seen = new Map<string, readonly [number, number]>()
+
+  constructor(scope: Scope, run: Run) {
+    this.#scope = scope
+    this.#run = run
+    this.#reactor = new Reactor(scope.site, run.tally)
+    this.start = this.#reactor.settle(scope.start)
+    this.#note(violationsIn(this.start, null), [])
+  }
+
+  /** Gives the number of faults up to which all was looked at. `met` hears of every scene, new or not. */
+  async explore(faults: number, met: (visit: Visit) => void = () => {}): Promise<number> {
+    if (faults === 0) return 0
+    const likeness = likenessIn(this.#scope)
+    let frontier: Visit[] = [{ scene: this.start, events: [] }]
+    this.#seen.set(likeness.key(this.start), [0, 0])
+    for (let depth = 1; depth <= faults && frontier.length > 0; depth++) {
+      const next: Visit[] = []
+      for (const from of frontier.filter(goesOn).sort((a, b) => a.events.length - b.events.length)) {
+        const queue = this.#faults(from.scene, likeness).map(event => ({ from, event }))
+        for (let head = queue.shift(); head; head = queue.shift()) {
+          if (await this.#run.over()) return depth - 1
+          const visit = this.#take(head.from, head.event)
+          met(visit)
+          if (!this.#isNew(likeness.key(visit.scene), depth, visit.events.length) || !goesOn(visit)) continue
+          if (depth < faults) next.push(visit)
+          for (const event of repairsAt(visit.scene.at, visit.scene.survey)) queue.push({ from: visit, event })
+        }
+      }
+      frontier = next
+    }
+    return faults
+  }
+
+  /** Plays one schedule; nothing where one of its events cannot happen. */
+  replay(events: readonly Event[]): Scene | undefined {
+    const hosts = setOf(this.start.at.cib.nodes.items.keys())
+    let visit: Visit = { scene: this.start, events: [] }
+    for (const event of events) {
+      const { at, survey } = visit.scene
+      const possible = [
+        ...faultsAt(at, survey, hosts, this.#scope.failing, this.#scope.devices),
+        ...repairsAt(at, survey),
+      ]
+      if (!possible.some(one => same(one, event))) return undefined
+      visit = this.#take(visit, event)
+    }
+    return visit.scene
+  }
+
+  #faults(scene: Scene, likeness: Likeness): readonly Event[] {
+    const { failing, devices, tries } = this.#scope
+    const all = faultsAt(scene.at, scene.survey, likeness.hosts(scene), failing, devices).items
+    return tries === 'losses' ? all.filter(one => one.kind === 'NodeLost') : all
+  }
+
+  #take(from: Visit, event: Event): Visit {
+    const { scene, violations } = this.#reactor.step(this.start, from.scene, event)
+    const events = [...from.events, event]
+    this.#run.tally.generated++
+    this.#note(violations, events)
+    return { scene, events }
+  }
+
+  /** A scene is gone on from again when as many faults reach it in fewer events. */
+  #isNew(key: string, faults: number, events: number): boolean {
+    const known = this.#seen.get(key)
+    if (known && (known[0] < faults || known[1] <= events)) return false
+    if (!known) this.#run.tally.distinct++
+    this.#seen.set(key, [faults, events])
+    return true
+  }
+
+  #note(violations: Iterable<Violation>, events: readonly Event[]): void {
+    for (const one of violations) keepShortest(this.sightings, sightingOf(one, events, this.#scope))
+  }
+}
+
+/** A cluster that waits for fencing needs an operator, and so does one that a fault has made restless. */
+function goesOn({ scene: { finish }, events }: Visit): boolean {
+  return finish.kind === 'Rests' || (finish.kind === 'Loops' && events.length === 0)
+}

@@ -1,0 +1,66 @@
+import { schedule } from '../../../../gen/policy/graph.ts'
+import { room } from '../../../../gen/policy/values.ts'
+import { confirms } from '../../../../gen/survival/fencer.ts'
+import type { Scene } from '../../../../gen/survival/promises.ts'
+import { key, type SortedSet, setOf } from '../../../core/value.ts'
+import { digest } from './reactor.ts'
+import type { Scope } from './scope.ts'
+
+/** Which nodes, and which scenes, a search takes for the same. */
+export interface Likeness {
+  /** One of each kind. */
+  readonly hosts: (scene: Scene) => SortedSet<number>
+  readonly key: (scene: Scene) => string
+}
+
+/**
+ * Scenes are the same when all runs in the same places, with the same failures that still count. Where a scope tries only
+ * unlike nodes, it does not matter which of several like nodes is which. That is not exact: a tie goes by the nodes' names.
+ */
+export function likenessIn(scope: Scope): Likeness {
+  const kinds = scope.tries === 'unlike' ? kindsOf(scope) : scope.start.cib.nodes.items.map(one => one.name)
+  // Each node that cannot be fenced is to be named.
+  const isExposed = ({ at }: Scene, host: number) => at.silent.size > 0 && !confirms(scope.site.fencer, at, host)
+  const looks = (scene: Scene) =>
+    kinds.map((kind, host) => `${kind} ${stateOf(scene, host)} ${isExposed(scene, host) && host}`)
+  return {
+    hosts: scene => setOf(looks(scene).map((one, _, all) => all.indexOf(one))),
+    key: scene => {
+      const { silent, revoked, outvoted } = scene.at
+      const lacks = scene.survey.lacks.items.map(one => one.goal.name + one.cause.kind)
+      return digest([scene.finish.kind, key(silent), key(revoked), outvoted, lacks, ...looks(scene).sort()].join('\n'))
+    },
+  }
+}
+
+/** All that the configuration says of each node. Nodes beyond the ring differ by their connections. */
+function kindsOf({ start, site }: Scope): readonly string[] {
+  const { hosts, locations, colocations } = schedule(start.cib).work
+  const compared = [...new Set(colocations.items.map(one => one.attribute))].filter(one => one !== '#uname')
+  const devices = site.fencer.levels.items.flatMap(levels => levels.items.flatMap(level => level.items))
+  const scarce = devices.filter(one => one.hosts.size < start.cib.nodes.size - 1)
+  return hosts.items.map(({ connection, attributes }, host) =>
+    digest(
+      JSON.stringify([
+        connection,
+        locations.items.map(one => one.scores.at(host)),
+        compared.map(name => attributes.get(name)?.text),
+        key(room(attributes)),
+        start.cib.nodes.at(host)?.health.canonical,
+        site.fencer.levels.at(host)?.items.map(level => level.items.map(one => [one.real, one.hosts.size])),
+        scarce.map(one => one.hosts.has(host)),
+      ]),
+    ),
+  )
+}
+
+function stateOf({ at, survey: { services, available } }: Scene, host: number): string {
+  const { failures = [], promotions = [] } = at.cib.nodes.at(host) ?? {}
+  return [
+    [available, at.away, at.standby, at.maintenance].map(one => Number(one.has(host))),
+    services.values.map(one => Number(one.hosts.has(host)) + Number(one.leaders.has(host))),
+    at.defects.items.flatMap(one => (one.host === host ? [one.name, one.task] : [])),
+    [...failures].filter(one => one.count > 1 || services.get(one.name)?.remembers).map(key),
+    [...promotions].map(key).sort(),
+  ].join(';')
+}

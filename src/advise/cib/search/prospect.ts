@@ -1,0 +1,112 @@
+import { asRecorded, gathered } from '../../../../gen/survival/faults.ts'
+import { doubled, type Scene } from '../../../../gen/survival/promises.ts'
+import { planOf } from '../../../../gen/survival/reaction.ts'
+import { members } from '../../../../gen/survival/situation.ts'
+import { setOf } from '../../../core/value.ts'
+import type { Document } from '../../../policy/document.ts'
+import type { PolicyInput } from '../../../policy/input.ts'
+import { type Run, Search, type Visit } from './explore.ts'
+import { partsOf } from './parts.ts'
+import { sizeOf } from './reactor.ts'
+import type { Scope } from './scope.ts'
+import { keepShortest, type Sighting, sightingOf } from './sightings.ts'
+import { siteOf } from './site.ts'
+
+export interface Bounds {
+  readonly faults: number
+  /** Whether to use independence and symmetry; without it the size of the cluster decides. */
+  readonly reduced?: boolean
+}
+
+/** All that the searches found out about a cluster. */
+export interface Prospect {
+  readonly whole: Scope
+  /** Where a CIB with a status goes from there, if nothing happens. */
+  readonly recorded: { readonly scope: Scope; readonly scene: Scene } | undefined
+  /** At rest, with all nodes up. */
+  readonly start: Scene
+  /** After the loss of each node. */
+  readonly losses: ReadonlyMap<number, Scene>
+  readonly sightings: readonly Sighting[]
+  readonly reduced: boolean
+  /** All schedules with so many faults were looked at. */
+  readonly searched: number
+}
+
+/** The effort up to which a search goes without reductions: a few seconds. */
+const affordable = 50_000
+
+/** `doing` hears what is searched next. */
+export async function prospectOf(
+  document: Document,
+  input: PolicyInput,
+  bounds: Bounds,
+  run: Run,
+  doing: (what: string) => void,
+): Promise<Prospect> {
+  const given = scopeOf(document, input)
+  const recorded = members(input.cib).size > 0 ? new Search(given, run) : undefined
+  const { start } = new Search({ ...given, start: gathered(given.start, given.site) }, run)
+  const reduced = bounds.reduced ?? effortOf(start, bounds.faults) > affordable
+  const whole: Scope = { ...given, start: start.at, tries: reduced ? 'losses' : 'all' }
+  const search = new Search(whole, run)
+  const found = new Map(search.sightings)
+  const twice = recorded ? doubled(planOf(given.start.cib).survey).items.map(one => sightingOf(one, [], given)) : []
+  const losses = new Map<number, Scene>()
+  const met = ({ scene, events: [first, second] }: Visit) => {
+    if (first?.kind === 'NodeLost' && !second) losses.set(first.host, scene)
+  }
+  doing(reduced ? 'the loss of each node' : 'all faults')
+  let searched = await search.explore(reduced ? Math.min(1, bounds.faults) : bounds.faults, met)
+  if (reduced && searched > 0) searched = await inParts(whole, bounds.faults, found, run, doing)
+  for (const one of [...search.sightings.values(), ...twice, ...(recorded?.sightings.values() ?? [])])
+    keepShortest(found, one)
+  return {
+    ...{ whole, start, losses, reduced, searched, sightings: [...found.values()] },
+    recorded: recorded && { scope: given, scene: recorded.start },
+  }
+}
+
+/** A cluster as its CIB records it. */
+export function scopeOf(document: Document, input: PolicyInput): Scope {
+  const devices = setOf(input.resources.flatMap(({ entry }) => (entry.class === 'stonith' ? entry.name : [])))
+  const failing = setOf(input.resources.map(one => one.entry.name))
+  return {
+    root: document.root,
+    site: siteOf(document, input),
+    start: asRecorded(input.cib),
+    failing,
+    devices,
+    tries: 'all',
+  }
+}
+
+/** Roughly: there are three faults for each node and for each running instance. */
+function effortOf({ at, survey }: Scene, faults: number): number {
+  const places = survey.services.values.reduce((sum, one) => sum + one.hosts.size, at.cib.nodes.size)
+  return sizeOf(at.cib) * (3 * places) ** faults
+}
+
+/** All parts with one fault, then all with two: what ends early has looked at the likelier schedules. */
+async function inParts(
+  whole: Scope,
+  faults: number,
+  found: Map<string, Sighting>,
+  run: Run,
+  doing: (what: string) => void,
+): Promise<number> {
+  const parts = [...partsOf({ ...whole, tries: 'unlike' })]
+  const before = { distinct: run.tally.distinct, generated: run.tally.generated }
+  for (let depth = 1; depth <= faults; depth++) {
+    // Each pass goes through the states of the one before.
+    Object.assign(run.tally, before)
+    for (const [i, part] of parts.entries()) {
+      doing(`fault ${depth} of ${faults}, part ${i + 1} of ${parts.length}`)
+      const search = new Search(part, run)
+      const searched = await search.explore(depth)
+      for (const one of search.sightings.values()) if (one.events.length > 0) keepShortest(found, one)
+      if (searched < depth) return depth - 1
+    }
+  }
+  return faults
+}

@@ -1,0 +1,129 @@
+import { hash } from 'node:crypto'
+import type { Cib, NodeEntry } from '../../../../gen/policy/cib.ts'
+import { befallen, type Event, parted, type Site_ } from '../../../../gen/survival/faults.ts'
+import {
+  disturbances,
+  type Finish,
+  mayGoOn,
+  type Scene,
+  type Violation,
+  violationsApart,
+  violationsIn,
+} from '../../../../gen/survival/promises.ts'
+import { carriedOut, mostRounds, type Plan, planOf, type Round } from '../../../../gen/survival/reaction.ts'
+import type { Situation } from '../../../../gen/survival/situation.ts'
+import { List, rec, setOf } from '../../../core/value.ts'
+
+/** Counts the work of all reactors of one check. */
+export interface Tally {
+  /** Scenes, and the events that were tried. */
+  distinct: number
+  generated: number
+  /** Runs of the policy engine, and the answers that were remembered instead. */
+  runs: number
+  remembered: number
+  /** Runs, each weighed by the size of its CIB: a measure of time that is the same on every machine. */
+  effort: number
+}
+
+export function newTally(): Tally {
+  return { distinct: 1, generated: 0, runs: 0, remembered: 0, effort: 0 }
+}
+
+/** So many steps and services are kept in plans; then all are forgotten. */
+const mostKept = 500_000
+
+/** Lets clusters of one configuration react until they rest. The engine runs once for equal CIBs. */
+export class Reactor {
+  readonly #plans = new Map<string, Plan>()
+  readonly #site: Site_
+  readonly #tally: Tally
+  #kept = 0
+
+  constructor(site: Site_, tally: Tally) {
+    this.#site = site
+    this.#tally = tally
+  }
+
+  /** The scene after an event, and all that is wrong with it. */
+  step(start: Scene, was: Scene, event: Event): { readonly scene: Scene; readonly violations: readonly Violation[] } {
+    const { fencer } = this.#site
+    const struck = befallen(was.at, was.survey, this.#site, event)
+    const scene = this.settle(struck)
+    const violations = [...violationsIn(scene, start.survey), ...disturbances(was, event, scene)]
+    if (event.kind === 'NodeLost' && mayGoOn(fencer, struck, event.host)) {
+      const alone = this.settle(parted(was.at, setOf([event.host])))
+      violations.push(...violationsApart(fencer, was, event.host, scene, alone))
+    }
+    return { scene, violations }
+  }
+
+  /** Transition after transition, until there is none or a CIB repeats. */
+  settle(from: Situation): Scene {
+    const keys: string[] = []
+    const rounds: Round[] = []
+    for (let at = from; ; ) {
+      const key = keyOf(at.cib)
+      const plan = this.plan(at.cib, key)
+      const cycle = rounds.length < mostRounds(at.cib) ? keys.indexOf(key) : rounds.length - 2
+      if (plan.steps.size === 0 || cycle >= 0) {
+        const finish = plan.steps.size === 0 ? rests : finishOf(rounds.slice(cycle))
+        return rec({ at, survey: plan.survey, finish, done: deedsOf(rounds) })
+      }
+      const round = carriedOut(at, plan, this.#site.fencer)
+      keys.push(key)
+      rounds.push(round)
+      at = round.at
+    }
+  }
+
+  plan(cib: Cib, key = keyOf(cib)): Plan {
+    const known = this.#plans.get(key)
+    if (known) {
+      this.#tally.remembered++
+      return known
+    }
+    const plan = planOf(cib)
+    this.#tally.runs++
+    this.#tally.effort += sizeOf(cib)
+    this.#kept += 1 + plan.steps.size + plan.survey.services.size
+    if (this.#kept > mostKept) {
+      this.#plans.clear()
+      this.#kept = 0
+    }
+    this.#plans.set(key, plan)
+    return plan
+  }
+}
+
+export function sizeOf({ nodes, resources }: Cib): number {
+  return nodes.size * resources.size
+}
+
+const rests: Finish = rec({ kind: 'Rests' as const })
+
+function deedsOf(rounds: readonly Round[]): Round['done'] {
+  return new List(rounds.flatMap(one => one.done.items))
+}
+
+function finishOf(cycle: readonly Round[]): Finish {
+  const unanswered = setOf(cycle.flatMap(one => one.unanswered.items))
+  if (unanswered.size > 0) return rec({ kind: 'Waits' as const, unanswered })
+  return rec({ kind: 'Loops' as const, again: deedsOf(cycle), failed: setOf(cycle.flatMap(one => one.failed.items)) })
+}
+
+/** An event changes few nodes, so each node is digested once. */
+const digests = new WeakMap<NodeEntry, string>()
+
+export function digest(text: string): string {
+  return hash('sha1', text, 'base64')
+}
+
+/** Of all in a CIB that events and transitions change. */
+function keyOf({ nodes, quorate, panics, coordinator, tickets }: Cib): string {
+  const each = nodes.items.map(node => {
+    if (!digests.has(node)) digests.set(node, digest(node.canonical))
+    return digests.get(node)
+  })
+  return digest([quorate, panics, coordinator, tickets.canonical, ...each].join())
+}

@@ -1,0 +1,33 @@
+import { confined, type Site_ } from '../../../../gen/survival/faults.ts'
+import type { Situation } from '../../../../gen/survival/situation.ts'
+import type { SortedSet } from '../../../core/value.ts'
+import type { Element } from '../../../formats/cib/xml.ts'
+import { inputOf } from '../../../policy/input.ts'
+
+/** What one search goes through: a whole cluster, or some of its resources. */
+export interface Scope {
+  readonly root: Element
+  readonly site: Site_
+  readonly start: Situation
+  /** The resources that may fail, and the fence devices that may stop answering. */
+  readonly failing: SortedSet<string>
+  readonly devices: SortedSet<string>
+  /** Which faults are tried: all; all on one of several like nodes; only losses of nodes. */
+  readonly tries: 'all' | 'unlike' | 'losses'
+}
+
+/** The same cluster in the same state, with another configuration. */
+export function reconfigured(scope: Scope, root: Element): Scope {
+  const bare = { ...root, children: root.children.filter(one => one.name !== 'status') }
+  return { ...scope, root: bare, start: confined(scope.start, inputOf(bare, scope.start.cib.now).cib) }
+}
+
+/** With other children in a section of the configuration; a section that is missing is made. */
+export function withSection(root: Element, name: string, change: (children: Element[]) => Element[]): Element {
+  const inside = (configuration: Element): Element => {
+    const old = configuration.children.find(one => one.name === name)
+    const section = { ...(old ?? { ...configuration, name }), children: change(old?.children ?? []) }
+    return { ...configuration, children: [...configuration.children.filter(one => one !== old), section] }
+  }
+  return { ...root, children: root.children.map(one => (one.name === 'configuration' ? inside(one) : one)) }
+}

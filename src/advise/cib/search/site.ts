@@ -1,0 +1,108 @@
+import { schedule } from '../../../../gen/policy/graph.ts'
+import type { Work_ } from '../../../../gen/policy/state.ts'
+import { type Block, merged, nobody, type Rule } from '../../../../gen/policy/values.ts'
+import type { Site_ } from '../../../../gen/survival/faults.ts'
+import { type Device, usersOf } from '../../../../gen/survival/fencer.ts'
+import { List, mapOf, rec } from '../../../core/value.ts'
+import { readMs, readNumber } from '../../../formats/cib/readings.ts'
+import { childrenOf, type Element, within } from '../../../formats/cib/xml.ts'
+import { devicesOf, isReal } from '../../../policy/devices.ts'
+import type { Document } from '../../../policy/document.ts'
+import type { PolicyInput } from '../../../policy/input.ts'
+import { parametersIn } from '../../../policy/parameters.ts'
+import { fitting } from '../../../policy/patterns.ts'
+import { make, valuesOf } from '../../../policy/records.ts'
+
+type Texts = ReadonlyMap<string, string>
+
+/** What a CIB says that the policy engine does not read: how nodes are fenced, and which attributes agents set. */
+export function siteOf(document: Document, input: PolicyInput): Site_ {
+  const find = parametersIn(document, input.resources, mapOf<string, never>([]))
+  const parameters = (name: string): Texts => find(name)?.parameters ?? new Map()
+  const options = merged(input.cib.settings, nobody)
+  const isSet = (name: string) => (options.get(name)?.number ?? 0) !== 0
+  const fencer = rec({
+    levels: levelsOf(document, input, parameters),
+    watchdog: isSet('stonith-watchdog-timeout') || isSet('fencing-watchdog-timeout'),
+    priorities: isSet('priority-fencing-delay'),
+  })
+  const pings = input.resources.flatMap(({ entry }) =>
+    /^pingd?$/.test(entry.type) ? pinged(parameters(entry.name)) : [],
+  )
+  return rec({
+    fencer,
+    attributes: new List(input.cib.nodes.items.map(node => new List([...node.transient, ...pings]))),
+  })
+}
+
+/** The attribute of a ping resource that reaches all its hosts. */
+function pinged(told: Texts): Block {
+  const hosts = (told.get('host_list') ?? '').trim().split(/\s+/).length
+  const value = hosts * (readNumber(told.get('multiplier') ?? '') ?? 1)
+  const rule = rec({ kind: 'Known', holds: true }) as Rule
+  return make.block({ rule, values: valuesOf([[told.get('name') ?? 'pingd', String(value)]]) })
+}
+
+function levelsOf(document: Document, input: PolicyInput, parameters: (name: string) => Texts) {
+  // fence_kdump succeeds only for a node that writes a dump.
+  const devices = devicesOf(document.root, input).filter(one => one.type !== 'fence_kdump')
+  if (devices.length === 0) return new List(input.nodes.map(() => List.of<List<Device>>()))
+  const { work } = schedule(input.cib)
+  const users = new Map(devices.map(({ name }) => [name, usersOf(work, name)]))
+  return new List(
+    input.nodes.map(({ name: node }, host) => {
+      const able = devices.flatMap((one): Device[] => {
+        const [told, hosts] = [parameters(one.name), users.get(one.name)]
+        if (!hosts || !reaches(told, one.fences, node)) return []
+        // Nothing is known of the delay of a device that was assumed for a posted text.
+        const { delay, random } = delayOf(told, node)
+        return [
+          rec({ name: one.name, hosts, real: isReal(one), delay, random: random || one.type === 'fence_unknown' }),
+        ]
+      })
+      const topology = topologyFor(document, work, host)
+      const levels = topology.length > 0 ? topology : able.map(one => [one.name])
+      const whole = levels.filter(level => level.every(name => able.some(one => one.name === name)))
+      return new List(whole.map(level => new List(able.filter(one => level.includes(one.name)))))
+    }),
+  )
+}
+
+/** Agents of Linux-HA name their nodes in parameters of their own. */
+function reaches(told: Texts, listed: readonly string[] | undefined, node: string): boolean {
+  const names =
+    listed ?? (told.get('hostlist') ?? told.get('hostname'))?.split(/[\s,]+/).map(one => one.replace(/:.*/, ''))
+  return (
+    told.get('pcmk_host_check') === 'none' || (names?.some(one => one.toLowerCase() === node.toLowerCase()) ?? true)
+  )
+}
+
+/** `pcmk_delay_base` is a duration, or one for each node: `a:5s;b:0`. */
+function delayOf(told: Texts, node: string): Pick<Device, 'delay' | 'random'> {
+  const ms = (text: string | undefined) => readMs(text ?? '') ?? 0
+  const bases = (told.get('pcmk_delay_base') ?? '').split(/[\s;]+/)
+  const base = ms(bases.find(one => one.startsWith(`${node}:`) || !one.includes(':'))?.replace(/.*:/, ''))
+  return { delay: base + ms(told.get('delay')), random: ms(told.get('pcmk_delay_max')) > base }
+}
+
+export function fencingLevels({ configuration }: Document): readonly Element[] {
+  return childrenOf(within(configuration, 'fencing-topology'), 'fencing-level')
+}
+
+export function devicesIn(level: Element): readonly string[] {
+  return (level.attributes.devices ?? '').split(',').map(one => one.trim())
+}
+
+/** The devices of each level. Levels that name the node hide those that match it by a pattern or an attribute. */
+function topologyFor(document: Document, work: Work_, host: number): readonly (readonly string[])[] {
+  const { name = '', attributes } = work.hosts.at(host) ?? {}
+  const matches = ({ attributes: a }: Element) =>
+    a['target-pattern'] === undefined
+      ? a['target-value'] !== undefined &&
+        attributes?.get(a['target-attribute'] ?? '')?.text === a['target-value'].toLowerCase()
+      : fitting(a['target-pattern'], [name])[0]
+  const named = fencingLevels(document).filter(one => one.attributes.target === name)
+  return (named.length > 0 ? named : fencingLevels(document).filter(matches))
+    .sort((a, b) => Number(a.attributes.index) - Number(b.attributes.index))
+    .map(devicesIn)
+}

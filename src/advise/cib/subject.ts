@@ -1,0 +1,97 @@
+import type { Colocation, Location, Order } from '../../../gen/policy/cib.ts'
+import { infinity } from '../../../gen/policy/scores.ts'
+import { type Element, within } from '../../formats/cib/xml.ts'
+import type { Document } from '../../policy/document.ts'
+import { inputOf, type PolicyInput } from '../../policy/input.ts'
+import { type Setting, settingsIn, type Written, writtenIn } from './configured.ts'
+import { bothWays, reached } from './linked.ts'
+
+/** The CIB that is checked: as it is written, and with its sets, tags and patterns spelt out. */
+export class Subject {
+  readonly document: Document
+  readonly input: PolicyInput
+  readonly resources: ReadonlyMap<string, Written>
+  readonly constraints: readonly Element[]
+  readonly options: ReadonlyMap<string, Setting>
+  readonly defaults: ReadonlyMap<string, Setting>
+  readonly locations: readonly Location[]
+  readonly colocations: readonly Colocation[]
+  readonly orders: readonly Order[]
+  readonly #bonds: ReadonlyMap<string, readonly string[]>
+  readonly #places: ReadonlyMap<string, number>
+
+  constructor(document: Document) {
+    const settings = (section: string, sets: string) => {
+      const element = within(document.configuration, section)
+      return element ? settingsIn(document, element, sets) : new Map()
+    }
+    this.document = document
+    this.input = inputOf(document.root, document.now)
+    this.resources = writtenIn(document)
+    this.constraints = within(document.configuration, 'constraints')?.children ?? []
+    this.options = settings('crm_config', 'cluster_property_set')
+    this.defaults = settings('rsc_defaults', 'meta_attributes')
+    const all = this.input.cib.constraints.items
+    this.locations = all.flatMap(one => (one.kind === 'Places' ? one._1 : []))
+    this.colocations = all.flatMap(one => (one.kind === 'Together' ? one._1 : []))
+    this.orders = all.flatMap(one => (one.kind === 'Ordered' ? one._1 : []))
+    this.#places = new Map(this.input.resources.map((one, at) => [one.entry.name, at]))
+    this.#bonds = bothWays(this.colocations.filter(one => one.score > 0).map(one => this.ends(one)))
+  }
+
+  node(host: number): string {
+    return this.input.nodes[host]?.name ?? ''
+  }
+
+  name(resource: number): string {
+    return this.input.resources[resource]?.entry.name ?? ''
+  }
+
+  /** Where a resource stands in the configuration. */
+  place(name: string): number {
+    return this.#places.get(name) ?? -1
+  }
+
+  /** The outermost parent of a resource, or itself. */
+  top(resource: number | string): string {
+    const at = typeof resource === 'string' ? this.place(resource) : resource
+    const parent = this.input.resources[at]?.entry.parent ?? null
+    return parent === null ? this.name(at) : this.top(parent)
+  }
+
+  /** Whether it is, or is part of, a clone or bundle. */
+  isCloned(resource: number | string): boolean {
+    const sort = this.input.resources[this.place(this.top(resource))]?.entry.sort
+    return sort === 'Clone' || sort === 'Bundle'
+  }
+
+  /** The outermost resources of a constraint: the one that is depended on, then the one that depends. */
+  ends(one: Colocation | Order): readonly [string, string] {
+    return 'first' in one
+      ? [this.top(one.first), this.top(one.next)]
+      : [this.top(one.primary.resource), this.top(one.dependent.resource)]
+  }
+
+  /** The outermost resources that colocations draw together with this one, through others as well. */
+  boundTo(top: string): ReadonlySet<string> {
+    return reached(this.#bonds, top)
+  }
+
+  /** The lines of the elements with these ids. */
+  lines(...ids: readonly string[]): number[] {
+    const elements = ids.map(id => this.document.byId(id) ?? this.input.resources[this.place(id)]?.element)
+    return [...new Set(elements.flatMap(one => one?.line ?? []))]
+  }
+
+  optionLines(...names: readonly string[]): number[] {
+    return names.flatMap(name => this.options.get(name)?.line ?? [])
+  }
+}
+
+export function isMandatory({ score }: { readonly score: number }): boolean {
+  return score >= infinity
+}
+
+export function isBan({ score }: { readonly score: number }): boolean {
+  return score <= -infinity
+}

@@ -1,0 +1,245 @@
+import { optionsOf } from '../../../gen/policy/options.ts'
+import { isRepair } from '../../../gen/survival/faults.ts'
+import type { Bar, Goal, Lack } from '../../../gen/survival/lacks.ts'
+import type { Violation } from '../../../gen/survival/promises.ts'
+import { type Change, cleaning } from './changes.ts'
+import { type CibFinding, saying, some } from './finding.ts'
+import type { Sighting } from './search/sightings.ts'
+import { fencingLevels } from './search/site.ts'
+import type { Subject } from './subject.ts'
+import { barsText, constraintsIn } from './words.ts'
+
+/** A violation for a person. Those with the same sentence become one finding, with all their names. */
+export interface Wording extends Pick<CibFinding, 'property' | 'severity' | 'lines'> {
+  readonly names: readonly string[]
+  readonly sentence: (names: readonly string[]) => string
+  /** What to do where no change of the CIB was found that helps. */
+  readonly advice?: string
+}
+
+export function wordingOf(sighting: Sighting, change: Change | undefined, subject: Subject): Wording {
+  const { violation } = sighting
+  if (violation.kind === 'Stranded') return stranded(violation.lack, sighting, subject)
+  if (violation.kind === 'Unfenceable') return unfenceable(violation, sighting, subject)
+  if (violation.kind === 'FenceRace') return race(sighting, subject)
+  const about = { names: [violation.name], lines: subject.lines(...(change?.ids ?? []), violation.name) }
+  switch (violation.kind) {
+    case 'SplitBrain':
+    case 'Overlaps':
+      return { ...about, ...split(sighting, subject) }
+    case 'Moved':
+    case 'Restarted':
+      return { ...about, ...disturbed(sighting, change) }
+    case 'Doubled':
+      return {
+        ...{ ...about, property: 'runsOnce', severity: 'error' },
+        sentence: names => `${saying(names, 'is', 'are')} active on several nodes at once.`,
+        advice: 'check the data, and make sure that only the cluster starts it, not the boot of a node',
+      }
+    case 'Restless':
+      return {
+        ...{ ...about, property: 'settles', severity: 'error' },
+        sentence: names =>
+          `The cluster never comes to rest: ${saying(names, 'is', 'are')} restarted or moved each time that it decides.`,
+        advice: 'look for an order behind something that cannot start, and for scores that change with each move',
+      }
+    case 'Retried':
+      return {
+        ...{ ...about, property: 'settles', severity: 'warning' },
+        lines: [...subject.optionLines('start-failure-is-fatal'), ...about.lines],
+        sentence: names =>
+          `A failing operation of ${some(names)} is tried on the same node for ever: no migration-threshold ends it.`,
+      }
+    case 'Flaps':
+      return {
+        ...{ ...about, property: 'settles', severity: 'note' },
+        sentence: names =>
+          `After each failure-timeout ${saying(names, 'moves', 'move')} back to the node where a start fails, and away again.`,
+      }
+  }
+}
+
+function disturbed({ violation, events }: Sighting, change: Change | undefined): Omit<Wording, 'names' | 'lines'> {
+  if (violation.kind === 'Moved') {
+    const when = events.slice(-1).some(isRepair)
+      ? 'again when a fault is over: a second interruption'
+      : 'away from a node where nothing is wrong'
+    return { property: 'staysPut', severity: 'note', sentence: names => `${saying(names, 'moves', 'move')} ${when}.` }
+  }
+  const restarts = (names: readonly string[]) => `${saying(names, 'restarts', 'restart')} although healthy`
+  return change?.text.includes('interleave=')
+    ? {
+        property: 'interleaved',
+        severity: 'warning',
+        sentence: names => `${restarts(names)}: in an order each instance of a clone depends on those of all nodes.`,
+      }
+    : {
+        property: 'undisturbed',
+        severity: 'note',
+        sentence: names => `${restarts(names)}, only because of the order ${change?.ids[0]}.`,
+      }
+}
+
+function stranded({ goal, cause, followers }: Lack, { events, scope }: Sighting, subject: Subject): Wording {
+  const already = events.length === 0
+  const base = {
+    ...({ property: already ? 'allRun' : 'survives', severity: already ? 'error' : 'warning' } as const),
+    ...{ names: [goal.name], lines: subject.lines(goal.name) },
+  }
+  const missing = (names: readonly string[]) =>
+    goal.leads ? `No instance of ${some(names)} is promoted` : `${saying(names, 'stays', 'stay')} stopped`
+  const behind = followers.size === 0 ? '' : ` That also holds up ${some(followers.items.map(goalText))}.`
+  const because = (why: string) => (names: readonly string[]) => `${missing(names)}${why}${behind}`
+  switch (cause.kind) {
+    case 'Disabled':
+      return {
+        ...{ ...base, severity: 'warning' },
+        sentence: names =>
+          `${saying(names, 'is', 'are')} disabled, and that also stops ${some(followers.items.map(goalText))}.`,
+        advice: 'if they do not need it, give them groups of their own or remove the constraint between them',
+      }
+    case 'Blocked':
+      return { ...base, ...blocked(already, subject) }
+    case 'Unmanaged':
+      return {
+        ...base,
+        sentence: because(
+          `: ${optionsOf(scope.start.cib).maintenance ? 'the cluster is in maintenance' : `${subject.top(goal.name)} is not managed`}.`,
+        ),
+      }
+    case 'Inquorate':
+      return {
+        ...base,
+        sentence: names => `${saying(names, 'does', 'do')} not start: the cluster has no quorum.`,
+        advice: 'bring the other nodes back',
+      }
+    case 'Ticketless':
+      return { ...base, severity: 'note', sentence: because(`: the ticket ${cause.ticket} is not granted here.`) }
+    case 'Barred': {
+      const bars = cause.bars.items
+      const others = already
+        ? subject.input.nodes.filter((one, h) => one.kind === 'cluster' && !bars.some(bar => bar.host === h))
+        : []
+      const out =
+        others.length === 0 || goal.leads
+          ? ''
+          : ` ${saying(
+              others.map(one => one.name),
+              'is',
+              'are',
+            )} offline, on standby or in maintenance.`
+      return {
+        ...{ ...base, lines: subject.lines(...constraintsIn(bars), goal.name) },
+        sentence: because(`.${barsText(bars, subject)}${out}`),
+        advice: adviceFor(goal, bars),
+      }
+    }
+  }
+}
+
+function adviceFor({ name }: Goal, bars: readonly Bar[]): string {
+  const has = (kind: Bar['obstacle']['kind']) => bars.some(one => one.obstacle.kind === kind)
+  if (bars.length === 0) return 'make a node available'
+  if (has('Unwilling')) return "read the agent's log for why it refuses; no location outweighs a score of -INFINITY"
+  return has('Threshold') ? cleaning(name).text : `give ${name}, and all that it needs, another node to run on`
+}
+
+function goalText({ name, leads }: Goal): string {
+  return leads ? `the promotion of ${name}` : name
+}
+
+function blocked(already: boolean, subject: Subject): Omit<Wording, 'names' | 'lines'> {
+  const { fencing } = optionsOf(subject.input.cib)
+  const why = fencing ? 'on-fail is block' : 'without fencing nothing ends a failed stop'
+  return {
+    ...{ property: 'recovers', severity: already ? 'error' : 'note' },
+    sentence: names => `${saying(names, 'stays', 'stay')} blocked after a failure: ${why}.`,
+    advice: already
+      ? 'stop it by hand, then clean up its failure'
+      : fencing
+        ? 'remove on-fail=block'
+        : 'configure fencing',
+  }
+}
+
+const fencingOptions = ['stonith-enabled', 'fencing-enabled']
+
+function devicesOf({ scope }: Sighting) {
+  return scope.site.fencer.levels.items.flatMap(levels => levels.items.flatMap(level => level.items))
+}
+
+function split(sighting: Sighting, subject: Subject): Omit<Wording, 'names'> {
+  const { fencing, policy } = optionsOf(subject.input.cib)
+  const fakes = devicesOf(sighting).flatMap(one => (one.real || !fencing ? [] : one.name))
+  const cause = !fencing
+    ? 'fencing is off'
+    : fakes.length > 0
+      ? `${saying(fakes, 'is', 'are')} no real fencing`
+      : 'the start does not wait for fencing'
+  const ignored = policy === 'Ignore'
+  const why = ignored ? `${cause}, and no-quorum-policy is ignore` : cause
+  const lasting = sighting.violation.kind === 'SplitBrain'
+  const roles = (names: readonly string[]) =>
+    some(names.map(name => (subject.isCloned(name) ? `${name} (promoted)` : name)))
+  return {
+    ...{ property: 'runsOnce', severity: lasting ? 'error' : 'warning' },
+    lines: [
+      ...subject.lines(...fakes),
+      ...subject.optionLines(...fencingOptions, ...(ignored ? ['no-quorum-policy'] : [])),
+    ],
+    sentence: names =>
+      lasting
+        ? `When the nodes lose each other, both sides run ${roles(names)}: ${why}.`
+        : `A node that is cut off may still run ${roles(names)} when the others take over: ${why}.`,
+    advice: `configure a fence device that cuts the power or the disks${ignored ? '; do not ignore quorum (a pair has two_node in corosync.conf)' : ''}`,
+  }
+}
+
+function unfenceable(
+  { host, on, silent }: Extract<Violation, { kind: 'Unfenceable' }>,
+  { scope, events }: Sighting,
+  subject: Subject,
+): Wording {
+  const node = subject.node(host)
+  const own = scope.site.fencer.levels.at(host)?.items.flatMap(level => level.items.map(one => one.name)) ?? []
+  const levels = fencingLevels(subject.document).filter(one => one.attributes.target === node)
+  const worded = (why: string, advice: string): Wording => ({
+    ...{ property: 'fenced', severity: 'error', names: [node], advice },
+    lines: [...levels.map(one => one.line), ...subject.lines(...(own.length > 0 ? own : scope.devices))],
+    sentence: names =>
+      on
+        ? `Nothing starts on ${some(names)} before it is unfenced, and that fails: ${why}.`
+        : `${some(names)} cannot be fenced, and all recovery waits for that: ${why}.`,
+  })
+  if (events.some(one => one.kind === 'DeviceSilent'))
+    return {
+      ...worded(
+        'no other device takes over',
+        'add a second fencing level with another device, or watchdog fencing with sbd',
+      ),
+      ...{ property: 'fencedTwoWays', severity: 'note' },
+    }
+  const dead = own.filter(name => silent.has(name))
+  if (dead.length > 0)
+    return worded(`${some(dead)} failed to start on every node`, 'test the device by hand, then clean up its failures')
+  if (own.length > 0)
+    return worded(
+      `${saying(own, 'is', 'are')} disabled, or banned from the nodes that are left`,
+      'enable the device, and allow it on the other nodes',
+    )
+  if (levels.length > 0)
+    return worded(
+      'each fencing level has a device that cannot fence it',
+      'correct the levels, or the pcmk_host_list of their devices',
+    )
+  return worded('no device covers it', 'add a fence device with the node in its pcmk_host_list or pcmk_host_map')
+}
+
+function race(sighting: Sighting, subject: Subject): Wording {
+  const names = devicesOf(sighting).map(one => one.name)
+  return {
+    ...{ property: 'noFenceRace', severity: 'warning', names, lines: subject.lines(...names) },
+    sentence: () => 'Two nodes that lose each other fence each other after the same delay: both may go down.',
+    advice: 'set pcmk_delay_base for one of the nodes, or pcmk_delay_max, or priority-fencing-delay',
+  }
+}

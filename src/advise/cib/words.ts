@@ -1,0 +1,88 @@
+import type { Event } from '../../../gen/survival/faults.ts'
+import type { Bar, Obstacle } from '../../../gen/survival/lacks.ts'
+import { scoreText } from '../../policy/scores.ts'
+import { some } from './finding.ts'
+import { edgesOf } from './linked.ts'
+import { isBan, type Subject } from './subject.ts'
+
+export function eventText(event: Event, subject: Subject): string {
+  const node = 'host' in event ? subject.node(event.host) : ''
+  switch (event.kind) {
+    case 'NodeLost':
+      return `${node} is lost`
+    case 'NodeBack':
+      return `${node} is back`
+    case 'Standby':
+      return `${node} is put on standby`
+    case 'StandbyOver':
+      return `${node} leaves standby`
+    case 'Maintenance':
+      return `${node} is put in maintenance`
+    case 'MaintenanceOver':
+      return `${node} leaves maintenance`
+    case 'Fails':
+      return `${event.name} fails on ${node}`
+    case 'KeepsFailing':
+      return `${event.name} fails ${event.times} times on ${node}`
+    case 'CannotStart':
+      return `${event.name} fails on ${node} and cannot start there again`
+    case 'CannotStop':
+      return `${event.name} fails on ${node} and cannot be stopped`
+    case 'FailuresExpire':
+      return 'the failure-timeout passes'
+    case 'QuorumLost':
+      return 'quorum is lost'
+    case 'QuorumBack':
+      return 'quorum is back'
+    case 'TicketLost':
+      return `the ticket ${event.ticket} is lost`
+    case 'TicketBack':
+      return `the ticket ${event.ticket} is granted again`
+    case 'DeviceSilent':
+      return `${event.device} stops answering`
+  }
+}
+
+/** Sentences, each with a blank before it: ` Not on a and b: …` */
+export function barsText(bars: readonly Bar[], subject: Subject): string {
+  const nodes = [...edgesOf(bars.map(one => [obstacleText(one.obstacle, subject), subject.node(one.host)] as const))]
+  const more = nodes.slice(mostReasons).flatMap(([, names]) => names)
+  const told = nodes.slice(0, mostReasons).map(([why, names]) => ` Not on ${some(names)}: ${why}.`)
+  return told.join('') + (more.length > 0 ? ` Nor on ${some(more)}.` : '')
+}
+
+const mostReasons = 4
+
+export function constraintsIn(bars: readonly Bar[]): readonly string[] {
+  return bars.flatMap(({ obstacle }) => ('constraint' in obstacle ? obstacle.constraint : []))
+}
+
+function obstacleText(obstacle: Obstacle, subject: Subject): string {
+  switch (obstacle.kind) {
+    case 'Threshold':
+      return 'its failures there have reached the migration-threshold'
+    case 'Banned': {
+      const finite = subject.locations.every(one => one.name !== obstacle.constraint || !isBan(one))
+      return `${obstacle.constraint} ${finite ? 'makes its score negative, which acts as a ban' : 'bans it'}`
+    }
+    case 'Unlisted':
+      return 'symmetric-cluster is false, and no location allows it there'
+    case 'Unwilling':
+      return 'its agent sets a negative promotion score, or none'
+    case 'Colocated':
+      return colocationText(obstacle.constraint, subject)
+    case 'Scored':
+      return obstacle.because
+    case 'Unexplained':
+      return 'it waits for something that cannot start'
+  }
+}
+
+function colocationText(id: string, subject: Subject): string {
+  const [one, second] = subject.colocations.filter(each => each.name === id)
+  if (!one) return id
+  if (second) return `the colocation ${id} rules it out`
+  const [dependent, primary] = [subject.name(one.dependent.resource), subject.name(one.primary.resource)]
+  if (one.score > 0) return `${id} keeps ${dependent} with ${primary}`
+  return `${id} keeps ${dependent} away from ${primary}${isBan(one) ? '' : ` (${scoreText(one.score)}: a node with a negative score is not used)`}`
+}
