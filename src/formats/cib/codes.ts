@@ -13,7 +13,7 @@ export const cibCodes: Readonly<Record<string, { readonly title: string; readonl
   CB003: {
     title: 'The file is larger than any real one',
     explanation:
-      'Read are at most 256 MiB of XML or 4 MiB of other text, 1.5 million elements, nested 64 deep, ' +
+      'Read are at most 256 MiB of XML or 4 MiB of other text, 5,000 nodes, 1.5 million elements, nested 64 deep, ' +
       ' 256 attributes of one element, and 1,000 instances of a clone or ' +
       'bundle; sets, tags and references may stand for a million constraints and two million elements. ' +
       'What lies beyond is refused before anything is made of it.',

@@ -34,7 +34,7 @@ primitive ip IPaddr2 \\
 \tparams label="x y" \\
 \top monitor interval="10s" op stop timeout=5s interval=0
 group shop ip
-ms dbs db
+ms dbs db # one primary
 location l shop -50: b
 location m dbs rule -inf: not_defined p or p lt 1
 colocation c inf: shop dbs:Master

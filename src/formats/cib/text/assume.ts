@@ -115,10 +115,11 @@ function nodes(draft: Draft, status: Status): void {
   const remotes = remotesOf(draft, status)
   const add = (name: string | undefined, at: Place) => name && !remotes.has(name) && draft.node(name, at)
   for (const [name, { at }] of status.nodes) add(name, at)
-  for (const { node, at } of [...status.active, ...status.failures]) add(node, at)
+  for (const { node, at } of status.active) add(node, at)
   for (const [name, one] of draft.nodes)
     if (remotes.has(name)) Object.assign(one.attributes, { id: name, type: 'remote' })
   if (!draft.complete.has('nodes')) {
+    for (const { node, at } of status.failures) add(node, at)
     for (const one of [...draft.constraints.values()].flatMap(descendants))
       add(one.attributes.attribute === '#uname' ? one.attributes.value : one.attributes.node, one)
     for (const one of draft.resources.values()) for (const name of fencedBy(one)) add(name, one)

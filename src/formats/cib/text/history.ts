@@ -28,7 +28,9 @@ export function statusSection(draft: Draft, status: Status): Part {
     const id = draft.nodes.get(uname)?.attributes.id ?? uname
     const known = [...knownOn(uname, /offline|remote|guest/.test(state) ? [] : shown, draft, status)]
     const values = [
-      ...status.attributes.filter(one => one.node === uname),
+      ...status.attributes
+        .filter(one => one.node === uname)
+        .map(one => ({ ...one, name: withoutNumber(one.name, draft) })),
       ...['standby', 'maintenance'].flatMap(name => (state.includes(name) ? pairsAt(at, { [name]: 'on' }) : [])),
       // Nothing would run on a node that still had to be unfenced.
       ...(known.some(([, one]) => one.active) ? pairsAt(at, { '#node-unfenced': '1' }) : []),
@@ -68,12 +70,33 @@ function knownOn(node: string, probed: readonly Part[], draft: Draft, status: St
   for (const active of status.active)
     if (active.node === node)
       for (const one of draft.primitivesOf(active.resource)) of(one, active.instance).active = active
+  // A status does not show the connection to a guest, which runs beside its machine.
+  for (const { primitive, active } of [...all.values()]) {
+    const meta = valuesIn(primitive, 'meta_attributes')
+    const guest = status.nodes.get(meta.get('remote-node') ?? '')
+    if (active && guest && !guest.state.includes('offline'))
+      of(connectionOf(meta, guest.at)).active = { ...active, failed: false }
+  }
   for (const failure of status.failures.filter(one => one.node === node)) {
     const [id = '', number] = failure.resource.split(':')
     const primitive = draft.resources.get(id)
     if (primitive?.name === 'primitive') of(primitive, number && `:${number}`).failures.push(failure)
   }
   return all
+}
+
+function connectionOf(meta: ReadonlyMap<string, string>, at: Place): Part {
+  const parameters = ['addr', 'port'].map(name => part('nvpair', at, { name, value: meta.get(`remote-${name}`) }))
+  const agent = { class: 'ocf', provider: 'pacemaker', type: 'remote' }
+  return part('primitive', at, { id: meta.get('remote-node'), ...agent }, [
+    part('instance_attributes', at, {}, parameters),
+  ])
+}
+
+/** Old versions number the promotion scores of anonymous instances, and a status does not tell which instance is where. */
+function withoutNumber(attribute: string, draft: Draft): string {
+  const one = draft.resources.get(/^master-([^:]+):\d+$/.exec(attribute)?.[1] ?? '')
+  return one && !isUnique(one, draft) ? `master-${one.attributes.id}` : attribute
 }
 
 function isUnique(one: Part, draft: Draft): boolean {

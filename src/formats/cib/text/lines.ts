@@ -57,7 +57,7 @@ export function statementsOf(text: string): readonly Statement[] {
 }
 
 function isComment({ text }: Line): boolean {
-  return /^(?:#|```|~~~|[-=_*]*$|\[\/?code\]$|<\/?(?:pre|code)>$)/i.test(text)
+  return /^(?:#|```|~~~|[-=_*]*$|[[{]\/?(?:code|noformat)[\]}]$|(?:<\/?(?:pre|code)>)+$)/i.test(text)
 }
 
 function linesOf(text: string): readonly Line[] {
@@ -82,6 +82,8 @@ function lineOf(raw: string, at: number): Line {
     .replace(/[\u00a0\u2000-\u200b\u202f\ufeff]/g, ' ')
     .replace(/[“”″]/g, '"')
     .replace(/[‘’]/g, "'")
+    // GitHub draws this part of an agent's name.
+    .replaceAll('\u{1f493}', ':heartbeat:')
     .trimEnd()
   const [lead = '', blanks = ''] = /^(?:> ?){0,9}(\s*)/.exec(plain) ?? []
   const [prompt = ''] = prompts.exec(`${plain.slice(lead.length)} `) ?? []
@@ -95,13 +97,14 @@ const pair = /^"?[\w$#.:-]+"?=/
 const joints =
   /^(?:op|op_params|op_meta|meta|params|operations|attributes|utilization|rule|and|or|then|with|set|setoptions|promotable|(?:storage|port)-mapping|--[a-z][\w-]*)(?:\s|$)/
 const dangling =
-  /(?:\s(?:then|with|set|setoptions|op|meta|params|Started|FAILED|pcs|--group)|\sthen (?:start|stop|promote|demote)|\swith (?:[Mm]aster|[Pp]romoted)|\(\w+:[^\s()]+\):|,)$/
+  /(?:\s(?:then|with|set|setoptions|op|meta|params|Started|FAILED|-?inf:|Mandatory:|Optional:|pcs|--group)|\sthen (?:start|stop|promote|demote)|\swith (?:[Mm]aster|[Pp]romoted)|\(\w+:[^\s()]+\):|,)$/
 
 function goesOn(statement: Statement, before: Line, line: Line, seen: ReadonlySet<string>): boolean {
   const { text } = line
   if (text === '' || line.prompt !== '' || tool.test(text) || statement.pieces.length >= mostPieces) return false
   if (before.text.endsWith('\\')) return true
   const head = statement.text.slice(0, 200)
+  if (/^(?:primitive \S+ \S+:|node \S+:) ?\S/.test(text)) return false
   const isCommand = crmKeyword.test(head) || (tool.test(head) && !/\s(?:show|config|status|list|defaults)$/.test(head))
   if (tool.test(head) && !isCommand) return false
   if (/^(?!OCF_)[A-Z_\d]+=\S*$/.test(text) && line.indent === 0 && tool.test(head)) return false

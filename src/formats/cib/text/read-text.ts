@@ -116,7 +116,7 @@ function read(one: Statement, readers: Readers): boolean {
   } else if (/^xml\s+</.test(one.text)) readCrmXml(one.text.slice('xml'.length).trim(), one, draft)
   // A resource may be called `group` or `master`.
   else if (crmKeyword.test(one.text) && !/^\S+\s+(?:with |\(\w+:)/.test(one.text))
-    readCrm(new Words(wordsOf(one), one), draft)
+    readCrm(new Words(commandsIn(one).flat(), one), draft)
   else return chatter.test(one.text) || (!one.prompted && (monitor.read(one) || listing.read(one)))
   return true
 }

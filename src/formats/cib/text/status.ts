@@ -118,9 +118,9 @@ export class StatusReader {
         this.#cloneSet(id, member, sort === 'Clone' ? rest : `${rest} promotable`, at),
     ],
     [
-      /^(Masters|Slaves|Promoted|Unpromoted|Started|Stopped)(?: \([a-z ]+\))?: \[(.*)\]$/,
-      ([role, list], at) =>
-        this.#clone !== undefined && this.#runs(this.#clone, '', `${role?.replace(/s$/, '')} ${list}`, at),
+      /^(Masters|Slaves|Promoted|Unpromoted|Started|Stopped)( \([a-z ]+\))?: \[(.*)\]$/,
+      ([role, why = '', list], at) =>
+        this.#clone !== undefined && this.#runs(this.#clone, '', `${role?.replace(/s$/, '')}${why} ${list}`, at),
     ],
     [
       new RegExp(`^([\\w.-]+)(:\\d+)? (?:\\((\\w+:\\S+)\\):? ?)?((?:\\([^()]*\\) )?(?:${states})\\b.*)`),
@@ -243,6 +243,12 @@ export class StatusReader {
 
   #runs(resource: Part, instance: string, words: string, at: Place): void {
     const told = words.replace(/\([^()]*\)/g, '').split(/[ [\]]/)
+    // `Stopped (not installed)` is all that is shown of such a probe.
+    const code = entry(codes, /^Stopped \(([a-z ]+)\)/.exec(words)?.[1])
+    const probed = this.#draft.primitivesOf(resource)[0]?.attributes.id
+    if (code)
+      for (const node of namesIn(words))
+        this.#failure(probed, node, at, { action: { task: 'monitor', interval: 0, code } })
     if (told.includes('Stopped') || told.includes('Starting')) return
     const [promoted, failed] = [told.some(word => /^(?:Master|Promoted|Demoting)$/.test(word)), told.includes('FAILED')]
     for (const node of namesIn(words)) this.status.active.push({ at, resource, instance, node, promoted, failed })
