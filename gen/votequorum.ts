@@ -508,14 +508,13 @@ const Info$ = maker<Info>(
 const Settings$ = maker<Settings_>('votes', 'expectedVotes', 'twoNode', 'device')
 const Off$ = maker<TieBreaker>('kind')
 
-const Flag$DeviceRegistered$DeviceAlive$DeviceCastsVote$DeviceMasterWins$DeviceInfoSet = setOf<Flag>(
-  ['DeviceRegistered', 'DeviceAlive', 'DeviceCastsVote', 'DeviceMasterWins', 'DeviceInfoSet'],
-)
 const Flag$DeviceAlive$DeviceCastsVote = setOf<Flag>(['DeviceAlive', 'DeviceCastsVote'])
 const Flag$First$WaitingForAll = setOf<Flag>(['First', 'WaitingForAll'])
 const Flag$First = setOf<Flag>(['First'])
 
-export const deviceFlags: SortedSet<Flag> = Flag$DeviceRegistered$DeviceAlive$DeviceCastsVote$DeviceMasterWins$DeviceInfoSet
+export const deviceFlags: SortedSet<Flag> = setOf<Flag>(
+  ['DeviceRegistered', 'DeviceAlive', 'DeviceCastsVote', 'DeviceMasterWins', 'DeviceInfoSet'],
+)
 
 /** spec/votequorum.mu:86 */
 export function nodelistVotes(votes: SortedMap<NodeId, number>): number {

@@ -1,6 +1,7 @@
 import { type Element, readXml, within } from '../../src/formats/cib/xml.ts'
 import { actionsOf, type Decision, dotText } from '../../src/policy/decide.ts'
 import { scoresText } from '../../src/policy/scores.ts'
+import { simulationText } from '../../src/policy/simulation/simulate.ts'
 import type { SchedulerTest } from './corpus.ts'
 
 /** A way to compare a decision with Pacemaker's: what is missing (-), and what is too much (+). */
@@ -10,6 +11,8 @@ export const levels = {
   L1: (test, decision) => differences(actionsIn(test.expected('exp')), actionsDecided(decision)),
   L2: (test, decision) => differences(distinctLines(test.expected('dot')), distinctLines(dotText(decision))),
   L3v: (test, decision) => differences(scoreValues(test.expected('scores')), scoreValues(scoresText(decision))),
+  L4: (test, { input: { document } }) =>
+    firstDifference(test.expected('summary'), simulationText(document.root, document.now, test.at)),
 } satisfies Record<string, Level>
 
 export function differences(wanted: readonly string[], found: readonly string[]): readonly string[] {
@@ -34,6 +37,15 @@ export function actionsIn(graph: string): readonly string[] {
 
 export function actionsDecided(decision: Decision): readonly string[] {
   return actionsOf(decision).map(({ element, key, node }) => `${element} ${key} ${node?.name ?? ''}`)
+}
+
+/** Line by line, blanks apart. */
+function firstDifference(wanted: string, found: string): readonly string[] {
+  const lines = (text: string) => [...text.split('\n').filter(line => line.trim() !== ''), '(the end)']
+  const bare = (line = '') => line.replace(/\s/g, '')
+  const [theirs, ours] = [lines(wanted), lines(found)]
+  const at = theirs.findIndex((line, i) => bare(line) !== bare(ours[i]))
+  return at < 0 ? [] : [`-${theirs[at]?.trim()}`, `+${ours[at]?.trim()}`]
 }
 
 function distinctLines(text: string): readonly string[] {

@@ -59,5 +59,7 @@ function* play(seed: number, recent: boolean, folder: string): Generator<Played>
     const lines = differences(wanted, actionsDecided(decide(rootOf(read('input')), Math.floor(Date.now() / 1000))))
     yield { name: `MUSTER_SEED=${seed}: ${file('input')}`, looks: wanted.length, lines }
     status = /<status>.*<\/status>/s.exec(read(existsSync(file('output')) ? 'output' : 'input'))?.[0] ?? status
+    // crm_simulate records that it cancelled a monitor; a cluster deletes the monitor's record.
+    status = status.replace(/<lrm_rsc_op [^>]*operation="cancel"[^>]*>/g, '')
   }
 }

@@ -31,7 +31,7 @@ const { int, itemAt, nested, replaceAt, round, valueAt } = partialOps(file)
 /** spec/policy/actions.mu:17 */
 export type Made = Rec & { readonly work: Work_; readonly action: number }
 
-/** spec/policy/actions.mu:246 */
+/** spec/policy/actions.mu:247 */
 export type Subject = Rec & { readonly resource: number | null; readonly task: Task }
 
 export const MadeShape: RecordShape = {
@@ -80,14 +80,13 @@ const Ordering$ = maker<Ordering>('first', 'next', 'bonds')
 const Any$ = maker<End>('kind', 'resource', 'key')
 const Subject$ = maker<Subject>('resource', 'task')
 
-const Task$Monitor$Start$Running$Stop$Stopped$Promote$Promoted$Demote$Demoted$Reload = setOf<Task>(
-  ['Monitor', 'Start', 'Running', 'Stop', 'Stopped', 'Promote', 'Promoted', 'Demote', 'Demoted', 'Reload'],
-)
 const Bond$After$Unmigrated = setOf<Bond>(['After', 'Unmigrated'])
 const Bond$After = setOf<Bond>(['After'])
 
 /** Those that are asked for all the time are made once. */
-export const frequent: SortedSet<Task> = Task$Monitor$Start$Running$Stop$Stopped$Promote$Promoted$Demote$Demoted$Reload
+export const frequent: SortedSet<Task> = setOf<Task>(
+  ['Monitor', 'Start', 'Running', 'Stop', 'Stopped', 'Promote', 'Promoted', 'Demote', 'Demoted', 'Reload'],
+)
 
 export const plainKeys: SortedMap<Task, Key> = mapOf<Task, Key>(
   frequent.items.map(task => [task, Key$({ task, interval: 0, about: null, moment: '' })] as const),
@@ -230,10 +229,15 @@ export function possible(given2: Work_, a: number): Work_ {
         actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '117:9'), { runnable: false }), '117:9'),
       })
     } else if (action.needs === 'Nothing') {
+      if (action.reason !== null) {
+        work = alter(work, {
+          actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '120:36'), { reason: null }), '120:36'),
+        })
+      }
       const runnable = host.reach !== 'Guest' || mayFence(work, h)
       if (runnable !== action.runnable) {
         work = alter(work, {
-          actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '121:42'), { runnable }), '121:42'),
+          actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '122:42'), { runnable }), '122:42'),
         })
       }
     } else {
@@ -243,15 +247,15 @@ export function possible(given2: Work_, a: number): Work_ {
   return work
 }
 
-/** spec/policy/actions.mu:130 */
+/** spec/policy/actions.mu:131 */
 export function byQuorum(given2: Work_, a: number, r: number): Work_ {
   let work: Work_ = given2
-  const resource = itemAt(work.resources, r, '132:18')
+  const resource = itemAt(work.resources, r, '133:18')
   const options = work.options
   const promotable = resource.role >= unpromoted
   if (options.quorate || options.policy === 'Ignore' || options.policy === 'FenceAll') {
     work = alter(work, {
-      actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '136:5'), { runnable: true }), '136:5'),
+      actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '137:5'), { runnable: true }), '137:5'),
     })
   } else if (options.policy === 'DemoteAll' && promotable) {
     if (resource.next > unpromoted) {
@@ -259,13 +263,13 @@ export function byQuorum(given2: Work_, a: number, r: number): Work_ {
         resources: replaceAt(
           work.resources,
           r,
-          alter(itemAt(work.resources, r, '138:37'), { next: unpromoted }),
-          '138:37',
+          alter(itemAt(work.resources, r, '139:37'), { next: unpromoted }),
+          '139:37',
         ),
       })
     }
     work = alter(work, {
-      actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '139:5'), { runnable: true }), '139:5'),
+      actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '140:5'), { runnable: true }), '140:5'),
     })
   } else if (options.policy === 'Freeze') {
     if (!active(work, resource) || resource.next > resource.role) {
@@ -273,11 +277,11 @@ export function byQuorum(given2: Work_, a: number, r: number): Work_ {
         actions: replaceAt(
           work.actions,
           a,
-          alter(itemAt(work.actions, a, '142:26'), {
+          alter(itemAt(work.actions, a, '143:26'), {
             runnable: false,
             reason: QuorumFrozen$({ kind: 'QuorumFrozen' }),
           }),
-          '142:7',
+          '143:7',
         ),
       })
     }
@@ -286,44 +290,44 @@ export function byQuorum(given2: Work_, a: number, r: number): Work_ {
       actions: replaceAt(
         work.actions,
         a,
-        alter(itemAt(work.actions, a, '145:24'), { runnable: false, reason: NoQuorum$({ kind: 'NoQuorum' }) }),
-        '145:5',
+        alter(itemAt(work.actions, a, '146:24'), { runnable: false, reason: NoQuorum$({ kind: 'NoQuorum' }) }),
+        '146:5',
       ),
     })
   }
   return work
 }
 
-/** Also where nobody knows better. (spec/policy/actions.mu:151) */
+/** Also where nobody knows better. (spec/policy/actions.mu:152) */
 export function active(work: Work_, resource: Resource): boolean {
   return resource.active.items.some(
-    h => itemAt(work.hosts, h, '154:40').unclean || itemAt(work.hosts, h, '154:65').online || !resource.managed
+    h => itemAt(work.hosts, h, '155:40').unclean || itemAt(work.hosts, h, '155:65').online || !resource.managed
   )
 }
 
-/** An event of a group or a clone. (spec/policy/actions.mu:157) */
+/** An event of a group or a clone. (spec/policy/actions.mu:158) */
 export function event(given2: Work_, r: number, task: Task, optional: boolean, runnable: boolean): Made {
   const made = act(given2, r, plain(task), null, optional)
   let work: Work_ = made.work
   const key = made.action
   work = alter(work, {
-    actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '160:3'), { pseudo: true }), '160:3'),
+    actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '161:3'), { pseudo: true }), '161:3'),
   })
   if (runnable) {
     const key2 = made.action
     work = alter(work, {
-      actions: replaceAt(work.actions, key2, alter(itemAt(work.actions, key2, '161:17'), { runnable: true }), '161:17'),
+      actions: replaceAt(work.actions, key2, alter(itemAt(work.actions, key2, '162:17'), { runnable: true }), '162:17'),
     })
   }
   return Made$({ work, action: made.action })
 }
 
-/** spec/policy/actions.mu:165 */
+/** spec/policy/actions.mu:166 */
 export function eventOn(work: Work_, key: Key, host: number | null): number | null {
   return get(work.events, Event$({ host, key }))
 }
 
-/** An event of a node, which always happens: what is to leave it has left. (spec/policy/actions.mu:168) */
+/** An event of a node, which always happens: what is to leave it has left. (spec/policy/actions.mu:169) */
 export function unloaded(given2: Work_, h: number): Made {
   const known = eventOn(given2, plain('Unloaded'), h)
   const a = known ?? size(given2.actions)
@@ -332,12 +336,12 @@ export function unloaded(given2: Work_, h: number): Made {
   }
   let work: Work_ = withAction(given2, null, plain('Unloaded'), h, false)
   work = alter(work, {
-    actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '173:3'), { pseudo: true }), '173:3'),
+    actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '174:3'), { pseudo: true }), '174:3'),
   })
   return Made$({ work, action: a })
 }
 
-/** Fencing of a node; required if anything can do it. (spec/policy/actions.mu:178) */
+/** Fencing of a node; required if anything can do it. (spec/policy/actions.mu:179) */
 export function fence(given2: Work_, h: number): Made {
   let work: Work_ = given2
   const known = eventOn(work, plain('Fence'), h)
@@ -345,56 +349,56 @@ export function fence(given2: Work_, h: number): Made {
   if (known === null) {
     work = withAction(work, null, plain('Fence'), h, true)
   }
-  const host = itemAt(work.hosts, h, '183:14')
+  const host = itemAt(work.hosts, h, '184:14')
   const usual = host.reach === 'Guest' ? GuestUnclean$({ kind: 'GuestUnclean' }) : Unclean$({ kind: 'Unclean' })
   work = alter(work, {
     actions: replaceAt(
       work.actions,
       a,
-      alter(itemAt(work.actions, a, '185:3'), { reason: host.cause ?? usual }),
-      '185:3',
+      alter(itemAt(work.actions, a, '186:3'), { reason: host.cause ?? usual }),
+      '186:3',
     ),
   })
   if (mayFence(work, h)) {
     work = alter(work, {
-      actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '186:26'), { optional: false }), '186:26'),
+      actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '187:26'), { optional: false }), '187:26'),
     })
   }
   return Made$({ work, action: a })
 }
 
-/** With this reason, whatever it had before. (spec/policy/actions.mu:191) */
+/** With this reason, whatever it had before. (spec/policy/actions.mu:192) */
 export function because(made: Made, cause: Cause): Work_ {
   let work: Work_ = made.work
   const key = made.action
   work = alter(work, {
-    actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '193:3'), { reason: cause }), '193:3'),
+    actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '194:3'), { reason: cause }), '194:3'),
   })
   return work
 }
 
-/** Ties two actions, unless they are tied in one of these ways already. (spec/policy/actions.mu:200) */
+/** Ties two actions, unless they are tied in one of these ways already. (spec/policy/actions.mu:201) */
 export function tie(given2: Work_, first2: number, next: number, bonds: SortedSet<Bond>): Work_ {
-  const fewer = size(itemAt(given2.after, first2, '202:23')) < size(itemAt(given2.before, next, '202:50'))
-    ? itemAt(given2.after, first2, '202:75')
-    : itemAt(given2.before, next, '202:99')
+  const fewer = size(itemAt(given2.after, first2, '203:23')) < size(itemAt(given2.before, next, '203:50'))
+    ? itemAt(given2.after, first2, '203:75')
+    : itemAt(given2.before, next, '203:99')
   if (size(bonds) === 0 ||
     fewer.items.some(
-      t => itemAt(given2.ties, t, '205:7').next === next &&
-        itemAt(given2.ties, t, '205:38').first === first2 &&
-        meets(itemAt(given2.ties, t, '205:71').bonds, bonds)
+      t => itemAt(given2.ties, t, '206:7').next === next &&
+        itemAt(given2.ties, t, '206:38').first === first2 &&
+        meets(itemAt(given2.ties, t, '206:71').bonds, bonds)
     )) {
     return given2
   }
   const t2 = size(given2.ties)
   let after: List<List<number>> = given2.after
   let before2: List<List<number>> = given2.before
-  after = replaceAt(after, first2, append(itemAt(after, first2, '211:26'), t2), '211:3')
-  before2 = replaceAt(before2, next, append(itemAt(before2, next, '212:26'), t2), '212:3')
+  after = replaceAt(after, first2, append(itemAt(after, first2, '212:26'), t2), '212:3')
+  before2 = replaceAt(before2, next, append(itemAt(before2, next, '213:26'), t2), '213:3')
   return alter(given2, { ties: append(given2.ties, Tie$({ first: first2, next, bonds })), after, before: before2 })
 }
 
-/** spec/policy/actions.mu:220 */
+/** spec/policy/actions.mu:221 */
 export function order(given2: Work_, first2: End, next: End, bonds: SortedSet<Bond>): Work_ {
   return nested(
     () => {
@@ -403,7 +407,7 @@ export function order(given2: Work_, first2: End, next: End, bonds: SortedSet<Bo
       }
       const work = alter(given2, { orderings: append(given2.orderings, Ordering$({ first: first2, next, bonds })) })
       const b = subject(work, next)
-      if (b.resource === null || !itemAt(work.resources, b.resource ?? 0, '224:32').migratable) {
+      if (b.resource === null || !itemAt(work.resources, b.resource ?? 0, '225:32').migratable) {
         return work
       }
       const a = subject(work, first2)
@@ -421,11 +425,11 @@ export function order(given2: Work_, first2: End, next: End, bonds: SortedSet<Bo
       }
       return work
     },
-    '220:1',
+    '221:1',
   )
 }
 
-/** spec/policy/actions.mu:237 */
+/** spec/policy/actions.mu:238 */
 export function orderTasks(work: Work_, r: number, task: Task, s: number, next: Task, bonds: SortedSet<Bond>): Work_ {
   return nested(
     () => {
@@ -436,43 +440,43 @@ export function orderTasks(work: Work_, r: number, task: Task, s: number, next: 
         bonds,
       )
     },
-    '237:1',
+    '238:1',
   )
 }
 
-/** spec/policy/actions.mu:248 */
+/** spec/policy/actions.mu:249 */
 export function subject(work: Work_, end: End): Subject {
   if (end.kind === 'Done') {
     const { action: a } = end
     return Subject$({
-      resource: itemAt(work.actions, a, '249:32').resource,
-      task: itemAt(work.actions, a, '249:64').task,
+      resource: itemAt(work.actions, a, '250:32').resource,
+      task: itemAt(work.actions, a, '250:64').task,
     })
   }
   const { resource: r, key } = end
   return Subject$({ resource: r, task: key.task })
 }
 
-/** Whether `s` is a parent of `r`. (spec/policy/actions.mu:254) */
+/** Whether `s` is a parent of `r`. (spec/policy/actions.mu:255) */
 export function above(work: Work_, r: number, s: number): boolean {
   return nested(
     () => {
-      const p = itemAt(work.resources, r, '254:52').parent
+      const p = itemAt(work.resources, r, '255:52').parent
       if (p === null) return false
       return p === s || above(work, p, s)
     },
-    '254:1',
+    '255:1',
   )
 }
 
 /**
  * What is ordered for starts and stops is so for migrations that take their place.
- * (spec/policy/actions.mu:260)
+ * (spec/policy/actions.mu:261)
  */
 export function withMigrations(work: Work_, r: number, task: Task, s: number, next: Task): Work_ {
   return nested(
     () => {
-      const one = itemAt(work.resources, r, '261:13').migratable
+      const one = itemAt(work.resources, r, '262:13').migratable
       const either = one ? Bond$After$Unmigrated : Bond$After
       if (task === 'Start' && next === 'Start') {
         const both = one ? orderTasks(work, r, 'MigrateFrom', s, 'MigrateTo', Bond$After) : work
@@ -481,7 +485,7 @@ export function withMigrations(work: Work_, r: number, task: Task, s: number, ne
       if (task === 'Promote' && next === 'Start') {
         return orderTasks(work, r, 'Promote', s, 'MigrateTo', Bond$After)
       }
-      const partial = itemAt(work.resources, s, '271:17').migration !== null
+      const partial = itemAt(work.resources, s, '272:17').migration !== null
       if (next === 'Stop' && (task === 'Stop' || task === 'Demote')) {
         const bonds = task === 'Stop' ? either : Bond$After
         const ahead = orderTasks(work, r, task, s, 'MigrateTo', bonds)
@@ -489,6 +493,6 @@ export function withMigrations(work: Work_, r: number, task: Task, s: number, ne
       }
       return work
     },
-    '260:1',
+    '261:1',
   )
 }

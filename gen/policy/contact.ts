@@ -1,6 +1,6 @@
 // Written by `npm run gen` from spec/policy/contact.mu. Do not edit.
 
-import { alter, emptySet, indices, size, union } from '../../src/core/ops.ts'
+import { alter, emptySet, indices, reverse, size, union } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import type { EnumShape } from '../../src/core/shape.ts'
 import { type SortedSet, maker, setOf } from '../../src/core/value.ts'
@@ -87,7 +87,7 @@ export function withContact(given2: Work_): Work_ {
     return given2
   }
   let work: Work_ = given2
-  for (const a of indices(given2.actions).items) {
+  for (const a of reverse(indices(given2.actions)).items) {
     const action = itemAt(given2.actions, a, '41:18')
     const r = action.resource
     matched: {

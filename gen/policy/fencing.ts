@@ -1,19 +1,18 @@
 // Written by `npm run gen` from spec/policy/fencing.mu. Do not edit.
 
-import { alter, append, drop, given, has, includes, indices, last, size } from '../../src/core/ops.ts'
+import { alter, append, drop, given, has, indices, last, size } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import { List, maker, same, setOf } from '../../src/core/value.ts'
 import { type Made, fence, latest, order, plain, those, tie, withAction } from '../policy/actions.ts'
 import type { Cause } from '../policy/causes.ts'
 import { toldOfFencing } from '../policy/notices.ts'
 import { containerOf, mayFence } from '../policy/remotes.ts'
-import { type Bond, type End, type Work_, promoted, topOf } from '../policy/state.ts'
-import { score } from '../policy/values.ts'
+import { type Bond, type End, type Work_, topOf } from '../policy/state.ts'
 
 /** Nodes that nobody can tell the state of are fenced; nodes that were asked to, shut down. */
 
 const file = 'spec/policy/fencing.mu'
-const { int, itemAt, max, min, replaceAt, sum } = partialOps(file)
+const { itemAt, max, min, replaceAt } = partialOps(file)
 
 const Done$ = maker<End>('kind', 'action')
 const Any$ = maker<End>('kind', 'resource', 'key')
@@ -27,12 +26,12 @@ const Bond$After$Blocks = setOf<Bond>(['After', 'Blocks'])
 const Bond$OnlyOrder = setOf<Bond>(['OnlyOrder'])
 const Bond$After$OnlyOrder = setOf<Bond>(['After', 'OnlyOrder'])
 
-/** spec/policy/fencing.mu:9 */
+/** spec/policy/fencing.mu:8 */
 export function anyManaged(work: Work_): boolean {
   return work.resources.items.some(r => r.managed)
 }
 
-/** spec/policy/fencing.mu:11 */
+/** spec/policy/fencing.mu:10 */
 export function withFencing(given2: Work_): Work_ {
   let work: Work_ = given2
   let fencing: List<number> = List.of<number>()
@@ -40,7 +39,7 @@ export function withFencing(given2: Work_): Work_ {
   let coordinator: number | null = null as number | null
   const managed = anyManaged(work)
   for (const h of indices(work.hosts).items) {
-    const host = itemAt(work.hosts, h, '18:16')
+    const host = itemAt(work.hosts, h, '17:16')
     const first2 = work.cib.coordinator === h
     if (host.reach === 'Guest') {
       if (host.renewed && managed && mayFence(work, h)) {
@@ -56,8 +55,8 @@ export function withFencing(given2: Work_): Work_ {
           actions: replaceAt(
             work.actions,
             key,
-            alter(itemAt(work.actions, key, '26:34'), { delay: work.options.priorityDelay }),
-            '26:34',
+            alter(itemAt(work.actions, key, '25:34'), { delay: work.options.priorityDelay }),
+            '25:34',
           ),
         })
       }
@@ -90,7 +89,7 @@ export function withFencing(given2: Work_): Work_ {
     }
   }
   if (coordinator !== null) {
-    if (itemAt(work.actions, coordinator, '45:10').task === 'Shutdown') {
+    if (itemAt(work.actions, coordinator, '44:10').task === 'Shutdown') {
       for (const b of leaving.items) {
         work = tie(work, b, coordinator, Bond$After)
       }
@@ -106,12 +105,12 @@ export function withFencing(given2: Work_): Work_ {
 
 /**
  * The failures of a connection that rests are not forgotten before its node is fenced.
- * (spec/policy/fencing.mu:57)
+ * (spec/policy/fencing.mu:56)
  */
 export function beforeReconnecting(given2: Work_, fencing: number, h: number): Work_ {
-  const c = itemAt(given2.hosts, h, '57:72').connection
+  const c = itemAt(given2.hosts, h, '56:72').connection
   if (c !== null) {
-    if (itemAt(given2.resources, c, '58:17').pause > 0) {
+    if (itemAt(given2.resources, c, '57:17').pause > 0) {
       return order(
         given2,
         Done$({ kind: 'Done', action: fencing }),
@@ -127,46 +126,25 @@ export function beforeReconnecting(given2: Work_, fencing: number, h: number): W
 
 /**
  * Where we are no majority, the other side may be fencing us: it is to win if it has the most important resources.
- * (spec/policy/fencing.mu:63)
+ * (spec/policy/fencing.mu:62)
  */
 export function hasHeadStart(work: Work_, h: number): boolean {
   if (work.options.priorityDelay === 0 ||
-    !same(itemAt(work.hosts, h, '64:41').cause, Departed$({ kind: 'Departed' }))) {
+    !same(itemAt(work.hosts, h, '63:41').cause, Departed$({ kind: 'Departed' }))) {
     return false
   }
   const members = new List<number>(
-    indices(work.hosts).items.filter(n => itemAt(work.hosts, n, '65:55').reach === 'Member'),
+    indices(work.hosts).items.filter(n => itemAt(work.hosts, n, '64:55').reach === 'Member'),
   )
-  const weights = new List<number>(members.items.map(n2 => importance(work, n2)))
-  const majority = 2 * size(new List<number>(members.items.filter(n3 => itemAt(work.hosts, n3, '67:53').online))) >
+  const weights = new List<number>(members.items.map(n2 => itemAt(work.hosts, n2, '65:18').importance))
+  const majority = 2 * size(new List<number>(members.items.filter(n3 => itemAt(work.hosts, n3, '66:53').online))) >
     size(members)
-  return !majority && min(weights, '68:27') < max(weights, '68:42') && importance(work, h) === max(weights, '68:82')
+  return !majority &&
+    min(weights, '67:27') < max(weights, '67:42') &&
+    itemAt(work.hosts, h, '67:59').importance === max(weights, '67:87')
 }
 
-/**
- * Of what runs on a node and in its guests; a promoted instance counts for a little more.
- * (spec/policy/fencing.mu:72)
- */
-export function importance(work: Work_, h: number): number {
-  return sum(
-    work.resources.items.filter(
-      r => r.sort === 'Primitive' &&
-        !r.failed &&
-        score(r.meta, 'priority', 0) !== 0 &&
-        r.active.items.some(n => n === h || carries(work, h, n))
-    ).map(r => int(score(r.meta, 'priority', 0) + (r.role === promoted ? 1 : 0), '77:5')),
-    '75:10',
-  )
-}
-
-/** spec/policy/fencing.mu:86 */
-export function carries(work: Work_, h: number, guest: number): boolean {
-  const c = containerOf(work, guest)
-  if (c !== null) return includes(itemAt(work.resources, c, '87:19').active, h)
-  return false
-}
-
-/** A guest is fenced by what is done to its container: an event stands for that. (spec/policy/fencing.mu:92) */
+/** A guest is fenced by what is done to its container: an event stands for that. (spec/policy/fencing.mu:71) */
 export function withGuest(given2: Work_, h: number): Work_ {
   const c = containerOf(given2, h) ?? 0
   const stop = latest(given2, c, 'Stop', null)
@@ -174,31 +152,31 @@ export function withGuest(given2: Work_, h: number): Work_ {
   let work: Work_ = made.work
   const key = made.action
   work = alter(work, {
-    actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '97:3'), { pseudo: true }), '97:3'),
+    actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '76:3'), { pseudo: true }), '76:3'),
   })
   const key2 = made.action
   work = alter(work, {
-    actions: replaceAt(work.actions, key2, alter(itemAt(work.actions, key2, '98:3'), { runnable: true }), '98:3'),
+    actions: replaceAt(work.actions, key2, alter(itemAt(work.actions, key2, '77:3'), { runnable: true }), '77:3'),
   })
   const key3 = made.action
   work = alter(work, {
     actions: replaceAt(
       work.actions,
       key3,
-      alter(itemAt(work.actions, key3, '99:3'), {
-        key: alter(itemAt(work.actions, key3, '99:3').key, {
+      alter(itemAt(work.actions, key3, '78:3'), {
+        key: alter(itemAt(work.actions, key3, '78:3').key, {
           moment: latest(given2, c, 'Start', null) === null ? 'off' : 'reboot',
         }),
       }),
-      '99:3',
+      '78:3',
     ),
   })
   if (stop !== null) {
-    const host = itemAt(work.actions, stop, '102:18').host ?? 0
-    const first2 = itemAt(work.actions, stop, '103:22').pseudo ? fence(work, host) : Made$({ work, action: stop })
+    const host = itemAt(work.actions, stop, '81:18').host ?? 0
+    const first2 = itemAt(work.actions, stop, '82:22').pseudo ? fence(work, host) : Made$({ work, action: stop })
     work = tie(first2.work, first2.action, made.action, Bond$Implies$Blocks)
   } else {
-    const a = latest(work, itemAt(work.hosts, h, '107:26').connection ?? 0, 'Stop', null)
+    const a = latest(work, itemAt(work.hosts, h, '86:26').connection ?? 0, 'Stop', null)
     if (a !== null) {
       work = tie(work, a, made.action, Bond$After)
     } else {
@@ -208,25 +186,25 @@ export function withGuest(given2: Work_, h: number): Work_ {
   return around(work, made.action, h)
 }
 
-/** spec/policy/fencing.mu:116 */
+/** spec/policy/fencing.mu:95 */
 export function behindStops(given2: Work_, shutdown: number, h: number): Work_ {
   let work: Work_ = given2
   for (const a of indices(given2.actions).items) {
-    const action = itemAt(given2.actions, a, '119:18')
+    const action = itemAt(given2.actions, a, '98:18')
     const r = action.resource
     matched: {
       if (r !== null) {
         if (action.task === 'Stop' && action.host === h) {
-          const resource = itemAt(work.resources, r, '122:24')
+          const resource = itemAt(work.resources, r, '101:24')
           if (!resource.maintenance &&
-            !itemAt(work.hosts, h, '123:45').maintenance &&
+            !itemAt(work.hosts, h, '102:45').maintenance &&
             (resource.managed || resource.blocked)) {
             work = alter(work, {
               actions: replaceAt(
                 work.actions,
                 a,
-                alter(itemAt(work.actions, a, '124:11'), { optional: false }),
-                '124:11',
+                alter(itemAt(work.actions, a, '103:11'), { optional: false }),
+                '103:11',
               ),
             })
             work = order(
@@ -248,34 +226,34 @@ export function behindStops(given2: Work_, shutdown: number, h: number): Work_ {
   return work
 }
 
-/** What depends on the fencing of a node. (spec/policy/fencing.mu:135) */
+/** What depends on the fencing of a node. (spec/policy/fencing.mu:114) */
 export function around(given2: Work_, fencing: number, h: number): Work_ {
   let work: Work_ = given2
   for (const r of indices(given2.resources).items) {
-    if (size(itemAt(work.resources, r, '138:8').members) === 0 && itemAt(work.resources, r, '138:44').managed) {
+    if (size(itemAt(work.resources, r, '117:8').members) === 0 && itemAt(work.resources, r, '117:44').managed) {
       work = stopsAfter(startsAfter(work, r, fencing, h), r, fencing, h)
     }
   }
   return work
 }
 
-/** spec/policy/fencing.mu:145 */
+/** spec/policy/fencing.mu:124 */
 export function startsAfter(given2: Work_, r: number, fencing: number, h: number): Work_ {
   let work: Work_ = given2
-  for (const a of itemAt(work.acts, r, '147:12').items) {
-    const action = itemAt(work.actions, a, '148:18')
-    const resource = itemAt(work.resources, r, '149:20')
+  for (const a of itemAt(work.acts, r, '126:12').items) {
+    const action = itemAt(work.actions, a, '127:18')
+    const resource = itemAt(work.resources, r, '128:20')
     const known = has(resource.probed, h) ||
       given(
         resource.parent,
-        it => it !== null ? !resource.unique && has(itemAt(work.resources, it, '153:51').probed, h) : false,
+        it => it !== null ? !resource.unique && has(itemAt(work.resources, it, '132:51').probed, h) : false,
       )
     if (action.needs === 'Fencing') {
       work = tie(work, fencing, a, Bond$After)
     }
     if (action.needs === 'Quorum' &&
       action.task === 'Start' &&
-      itemAt(resource.scores, h, '157:60') !== null &&
+      itemAt(resource.scores, h, '136:60') !== null &&
       !known) {
       work = tie(work, fencing, a, Bond$After$Blocks)
     }
@@ -283,18 +261,18 @@ export function startsAfter(given2: Work_, r: number, fencing: number, h: number
   return work
 }
 
-/** A stop on a fenced node need not be done: it follows from the fencing. (spec/policy/fencing.mu:165) */
+/** A stop on a fenced node need not be done: it follows from the fencing. (spec/policy/fencing.mu:144) */
 export function stopsAfter(given2: Work_, r: number, fencing: number, h: number): Work_ {
   let work: Work_ = given2
-  const bundled = itemAt(work.resources, r, '168:17').bundle !== null
-  const waits = itemAt(work.resources, r, '169:15').needs === 'Fencing' ||
-    itemAt(work.hosts, h, '169:53').reach === 'Guest'
+  const bundled = itemAt(work.resources, r, '147:17').bundle !== null
+  const waits = itemAt(work.resources, r, '148:15').needs === 'Fencing' ||
+    itemAt(work.hosts, h, '148:53').reach === 'Guest'
   for (const a of those(work, r, plain('Stop'), h).items) {
     work = alter(work, {
-      actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '171:5'), { pseudo: true }), '171:5'),
+      actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '150:5'), { pseudo: true }), '150:5'),
     })
     work = alter(work, {
-      actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '172:5'), { runnable: true }), '172:5'),
+      actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '151:5'), { runnable: true }), '151:5'),
     })
     if (waits) {
       if (!bundled) {
@@ -307,19 +285,19 @@ export function stopsAfter(given2: Work_, r: number, fencing: number, h: number)
         // it has no parent
       }
     }
-    if (itemAt(work.resources, r, '180:8').notify) {
+    if (itemAt(work.resources, r, '159:8').notify) {
       work = toldOfFencing(work, r, fencing)
     }
   }
   for (const a2 of those(work, r, plain('Demote'), h).items) {
-    if (!itemAt(work.hosts, h, '183:12').online ||
-      itemAt(work.hosts, h, '183:36').unclean ||
-      itemAt(work.resources, r, '183:61').failed) {
+    if (!itemAt(work.hosts, h, '162:12').online ||
+      itemAt(work.hosts, h, '162:36').unclean ||
+      itemAt(work.resources, r, '162:61').failed) {
       work = alter(work, {
-        actions: replaceAt(work.actions, a2, alter(itemAt(work.actions, a2, '184:7'), { pseudo: true }), '184:7'),
+        actions: replaceAt(work.actions, a2, alter(itemAt(work.actions, a2, '163:7'), { pseudo: true }), '163:7'),
       })
       work = alter(work, {
-        actions: replaceAt(work.actions, a2, alter(itemAt(work.actions, a2, '185:7'), { runnable: true }), '185:7'),
+        actions: replaceAt(work.actions, a2, alter(itemAt(work.actions, a2, '164:7'), { runnable: true }), '164:7'),
       })
       if (waits && !bundled) {
         work = tie(work, fencing, a2, Bond$After$OnlyOrder)

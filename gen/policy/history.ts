@@ -27,7 +27,7 @@ import { runsOn } from '../policy/migrations.ts'
 import { type Reading_, isProbe, read } from '../policy/outcomes.ts'
 import { prefer } from '../policy/preferences.ts'
 import { remedied, withLoss } from '../policy/remedies.ts'
-import { heard, legible, reached, withConnections } from '../policy/remotes.ts'
+import { containerOf, heard, legible, reached, withConnections } from '../policy/remotes.ts'
 import { withResource } from '../policy/resources.ts'
 import { infinity } from '../policy/scores.ts'
 import {
@@ -37,6 +37,7 @@ import {
   allNamed,
   current,
   nothing,
+  promoted,
   started,
   stopped,
   topOf,
@@ -507,7 +508,7 @@ export function withState(given2: Work_, r: number, h: number, asked: string): W
     }
   }
   if (known) {
-    work = runsOn(work, r, h)
+    work = runsOn(asked === 'ignore' ? withImportance(work, r, h) : work, r, h)
     if (remedy !== 'ignore') {
       work = alter(work, {
         resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '316:7'), { failed: true }), '316:7'),
@@ -553,16 +554,46 @@ export function withState(given2: Work_, r: number, h: number, asked: string): W
   }
 }
 
-/** spec/policy/history.mu:338 */
+/** A promoted instance counts for a little more. (spec/policy/history.mu:339) */
+export function withImportance(given2: Work_, r: number, h: number): Work_ {
+  const resource = itemAt(given2.resources, r, '340:18')
+  if (resource.priority === 0) {
+    return given2
+  }
+  let work: Work_ = given2
+  const carriers = given(
+    containerOf(work, h),
+    it => it !== null ? itemAt(work.resources, it, '344:16').active : List.of<number>(h),
+  )
+  for (const n of carriers.items) {
+    work = alter(work, {
+      hosts: replaceAt(
+        work.hosts,
+        n,
+        alter(itemAt(work.hosts, n, '348:5'), {
+          importance: int(
+            int(itemAt(work.hosts, n, '349:7').importance + resource.priority, '349:7') +
+              (resource.role === promoted ? 1 : 0),
+            '349:7',
+          ),
+        }),
+        '348:5',
+      ),
+    })
+  }
+  return work
+}
+
+/** spec/policy/history.mu:354 */
 export function withRole(given2: Work_, r: number, role: number): Work_ {
   let work: Work_ = given2
   work = alter(work, {
-    resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '340:3'), { role }), '340:3'),
+    resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '356:3'), { role }), '356:3'),
   })
   return work
 }
 
-/** What is known of an instance is known of its anonymous clone. (spec/policy/history.mu:345) */
+/** What is known of an instance is known of its anonymous clone. (spec/policy/history.mu:361) */
 export function withProbe(given2: Work_, r: number, h: number): Work_ {
   return nested(
     () => {
@@ -571,15 +602,15 @@ export function withProbe(given2: Work_, r: number, h: number): Work_ {
         resources: replaceAt(
           work.resources,
           r,
-          alter(itemAt(work.resources, r, '347:3'), {
-            probed: union(itemAt(work.resources, r, '347:31').probed, setOf<number>([h])),
+          alter(itemAt(work.resources, r, '363:3'), {
+            probed: union(itemAt(work.resources, r, '363:31').probed, setOf<number>([h])),
           }),
-          '347:3',
+          '363:3',
         ),
       })
-      const p = itemAt(work.resources, r, '348:16').parent
+      const p = itemAt(work.resources, r, '364:16').parent
       if (p !== null) {
-        if (!itemAt(work.resources, r, '349:23').unique) {
+        if (!itemAt(work.resources, r, '365:23').unique) {
           return withProbe(work, p, h)
         }
       }
@@ -587,6 +618,6 @@ export function withProbe(given2: Work_, r: number, h: number): Work_ {
         return work
       }
     },
-    '345:1',
+    '361:1',
   )
 }

@@ -18,6 +18,7 @@ const Host$ = maker<Host>(
   'reach',
   'connection',
   'closed',
+  'importance',
   'score',
   'attributes',
   'online',
@@ -59,6 +60,7 @@ export function hostOf(cib: Cib, options: Options, n: NodeEntry): Host {
     reach,
     connection: null,
     closed: reach === 'Guest' && cib.resources.items.some(e => e.name === n.name && inBundle(cib, e)),
+    importance: 0,
     score: score(attributes, '#score', 0),
     attributes,
     online: false,
@@ -88,19 +90,19 @@ export function hostOf(cib: Cib, options: Options, n: NodeEntry): Host {
   }
 }
 
-/** spec/policy/hosts.mu:43 */
+/** spec/policy/hosts.mu:44 */
 export function inBundle(cib: Cib, e: ResourceEntry): boolean {
   const p = e.parent
-  if (p !== null) return itemAt(cib.resources, p, '44:14').sort === 'Bundle'
+  if (p !== null) return itemAt(cib.resources, p, '45:14').sort === 'Bundle'
   return false
 }
 
-/** spec/policy/hosts.mu:48 */
+/** spec/policy/hosts.mu:49 */
 export function reachOf(kind: string): Reach {
   return kind === 'remote' ? 'Remote' : kind === 'container' ? 'Guest' : 'Member'
 }
 
-/** spec/policy/hosts.mu:50 */
+/** spec/policy/hosts.mu:51 */
 export function seen(cib: Cib, options: Options, fresh: Host, p: Peer): Host {
   const host = alter(fresh, {
     unclean: false,
@@ -114,7 +116,7 @@ export function seen(cib: Cib, options: Options, fresh: Host, p: Peer): Host {
     : found
 }
 
-/** spec/policy/hosts.mu:62 */
+/** spec/policy/hosts.mu:63 */
 export function withoutFencing(host: Host, p: Peer): Host {
   if (p.member <= 0) {
     return host
@@ -125,7 +127,7 @@ export function withoutFencing(host: Host, p: Peer): Host {
   return p.expected === 'member' && !host.shutdown ? unclean(host, ControllerDown$({ kind: 'ControllerDown' })) : host
 }
 
-/** spec/policy/hosts.mu:68 */
+/** spec/policy/hosts.mu:69 */
 export function withFencing(cib: Cib, options: Options, host: Host, p: Peer): Host {
   if (host.shutdown) {
     return alter(host, { online: p.online > 0 })
@@ -147,7 +149,7 @@ export function withFencing(cib: Cib, options: Options, host: Host, p: Peer): Ho
     const late = options.pending > 0 &&
       p.member > 0 &&
       p.online <= 0 &&
-      cib.now >= int(p.member + options.pending, '78:86')
+      cib.now >= int(p.member + options.pending, '79:86')
     if (late) {
       return unclean(seen2, JoinTimedOut$({ kind: 'JoinTimedOut' }))
     }
@@ -168,7 +170,7 @@ export function withFencing(cib: Cib, options: Options, host: Host, p: Peer): Ho
     : unclean(seen2, UnknownState$({ kind: 'UnknownState' }))
 }
 
-/** spec/policy/hosts.mu:91 */
+/** spec/policy/hosts.mu:92 */
 export function unclean(host: Host, cause: Cause): Host {
   return alter(host, { unclean: true, cause: host.cause ?? cause })
 }

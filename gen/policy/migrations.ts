@@ -1,11 +1,11 @@
 // Written by `npm run gen` from spec/policy/migrations.mu. Do not edit.
 
-import { alter, append, first, get, given, includes, indices, negate, size } from '../../src/core/ops.ts'
+import { alter, append, first, get, given, includes, indices, size } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import { List, maker, same } from '../../src/core/value.ts'
 import type { Outcome } from '../policy/cib.ts'
 import { recorded } from '../policy/failures.ts'
-import { prefer } from '../policy/preferences.ts'
+import { forbid, prefer } from '../policy/preferences.ts'
 import { infinity } from '../policy/scores.ts'
 import { type Migration, type Resource, type Work_, started, stopped } from '../policy/state.ts'
 import { word } from '../policy/values.ts'
@@ -271,16 +271,7 @@ export function tooOften(given2: Work_, r: number): Work_ {
   matched: {
     if (policy !== null) {
       if (policy.text === 'stop_only') {
-        work = alter(work, {
-          resources: replaceAt(
-            work.resources,
-            r,
-            alter(itemAt(work.resources, r, '160:44'), {
-              scores: new List<number | null>(work.hosts.items.map(() => negate(infinity))),
-            }),
-            '160:44',
-          ),
-        })
+        work = forbid(work, r, 'it runs twice, and multiple-active says to stop')
         break matched
       }
     }

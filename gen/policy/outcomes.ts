@@ -9,6 +9,7 @@ import { type Outcome, OutcomeShape } from '../policy/cib.ts'
 import { failuresOn, remedyOf, roleAfter, severity, timeoutOf, unexpired } from '../policy/failures.ts'
 import { hostNamed, leftOver, migrated } from '../policy/migrations.ts'
 import { forbid, prefer } from '../policy/preferences.ts'
+import { mayFence } from '../policy/remotes.ts'
 import { infinity } from '../policy/scores.ts'
 import { WorkShape, type Work_, promoted, started, stopped, topOf, unknown_, unpromoted } from '../policy/state.ts'
 
@@ -19,7 +20,7 @@ const { int, itemAt, nested, replaceAt } = partialOps(file)
 
 /**
  * A resource on a node while its history is read. `remedy` is what the worst failure so far asks for.
- * (spec/policy/outcomes.mu:12)
+ * (spec/policy/outcomes.mu:13)
  */
 export type Reading_ = Rec & {
   readonly work: Work_
@@ -31,11 +32,11 @@ export type Reading_ = Rec & {
 
 /**
  * `over`: it is so old that it does not count; `clears`: the failures that were counted are to be forgotten.
- * (spec/policy/outcomes.mu:73)
+ * (spec/policy/outcomes.mu:74)
  */
 export type Age = Rec & { readonly over: boolean; readonly clears: boolean }
 
-/** spec/policy/outcomes.mu:122 */
+/** spec/policy/outcomes.mu:123 */
 export type Meaning = Rec & { readonly reading: Reading_; readonly status: number; readonly code: number }
 
 export const ReadingShape: RecordShape = {
@@ -94,27 +95,27 @@ export const runsPromoted: number = 8
 
 export const failedPromoted: number = 9
 
-/** spec/policy/outcomes.mu:27 */
+/** spec/policy/outcomes.mu:28 */
 export function isProbe(o: Outcome): boolean {
   return o.task === 'monitor' && o.interval === 0
 }
 
 /**
  * A probe that cannot even run says that nothing does; but in a bundle it has to.
- * (spec/policy/outcomes.mu:30)
+ * (spec/policy/outcomes.mu:31)
  */
 export function masked(given2: Reading_, o: Outcome): boolean {
-  return itemAt(given2.work.resources, given2.r, '34:3').bundle === null &&
+  return itemAt(given2.work.resources, given2.r, '35:3').bundle === null &&
     isProbe(o) &&
     (o.code === notInstalled || o.code === 2 || o.status === absent)
 }
 
-/** Agents may say that a resource works, but not well. (spec/policy/outcomes.mu:39) */
+/** Agents may say that a resource works, but not well. (spec/policy/outcomes.mu:40) */
 export function effective(code: number): number {
   return code === 190 ? ok : code === 191 ? runsPromoted : code
 }
 
-/** spec/policy/outcomes.mu:41 */
+/** spec/policy/outcomes.mu:42 */
 export function read(given2: Reading_, o: Outcome): Reading_ {
   if (o.status < pending || o.status === 1 || !matters(o.task)) {
     return given2
@@ -123,12 +124,12 @@ export function read(given2: Reading_, o: Outcome): Reading_ {
   const over = age.over && !(isProbe(o) && isSuccess(effective(o.code)))
   const now = meaning(age.clears ? withoutFailures(given2) : given2, o, over)
   if (over && masked(given2, o) && o.code !== o.expected) {
-    return itemAt(now.reading.work.resources, given2.r, '47:15').role <= stopped
+    return itemAt(now.reading.work.resources, given2.r, '48:15').role <= stopped
       ? withRole(now.reading, unknown_)
       : now.reading
   }
-  const well = itemAt(given2.work.hosts, given2.h, '49:14').online &&
-    !itemAt(given2.work.hosts, given2.h, '49:55').unclean
+  const well = itemAt(given2.work.hosts, given2.h, '50:14').online &&
+    !itemAt(given2.work.hosts, given2.h, '50:55').unclean
   if (over && now.code !== o.expected && (o.interval === 0 || well)) {
     return now.reading
   }
@@ -141,7 +142,7 @@ export function read(given2: Reading_, o: Outcome): Reading_ {
   return failed(now.reading, o, now.status, now.code)
 }
 
-/** spec/policy/outcomes.mu:59 */
+/** spec/policy/outcomes.mu:60 */
 export function matters(task: string): boolean {
   return task === 'monitor' ||
     task === 'start' ||
@@ -152,33 +153,33 @@ export function matters(task: string): boolean {
     task === 'migrate_from'
 }
 
-/** spec/policy/outcomes.mu:70 */
+/** spec/policy/outcomes.mu:71 */
 export function isSuccess(code: number): boolean {
   return code === ok || code === notRunning || code === runsPromoted
 }
 
-/** Only failures expire, and only all at once. (spec/policy/outcomes.mu:76) */
+/** Only failures expire, and only all at once. (spec/policy/outcomes.mu:77) */
 export function ageOf(given2: Reading_, o: Outcome): Age {
   if (o.status === absent) {
     return Age$({ over: false, clears: false })
   }
   const timeout = timeoutOf(given2.work, given2.r)
-  const resource = itemAt(given2.work.resources, given2.r, '79:18')
+  const resource = itemAt(given2.work.resources, given2.r, '80:18')
   const waits = resource.pause > 0 &&
     given2.work.options.fencing &&
     o.interval > 0 &&
-    given(resource.connects, it => it !== null ? !itemAt(given2.work.hosts, it, '85:24').fenced : false)
+    given(resource.connects, it => it !== null ? !itemAt(given2.work.hosts, it, '86:24').fenced : false)
   const old = !waits &&
     timeout > 0 &&
     o.changed !== null &&
-    given2.work.cib.now >= int((o.changed ?? 0) + timeout, '88:87')
+    given2.work.cib.now >= int((o.changed ?? 0) + timeout, '89:87')
   const all = failuresOn(given2.work, given2.r, given2.h).count
   const left = unexpired(given2.work, given2.r, given2.h, timeout).count
   const over = old && (all === 0 || left === 0)
   return Age$({ over, clears: over ? all > 0 || o.latest && resource.pause > 0 : isStale(given2, o) })
 }
 
-/** The last failure says little of parameters that have changed since. (spec/policy/outcomes.mu:96) */
+/** The last failure says little of parameters that have changed since. (spec/policy/outcomes.mu:97) */
 export function isStale(given2: Reading_, o: Outcome): boolean {
   return o.latest &&
     (o.task === 'start' || o.task === 'monitor') &&
@@ -186,35 +187,35 @@ export function isStale(given2: Reading_, o: Outcome): boolean {
     o.parameters !== 'Unrecorded'
 }
 
-/** spec/policy/outcomes.mu:102 */
+/** spec/policy/outcomes.mu:103 */
 export function withoutFailures(given2: Reading_): Reading_ {
   return alter(given2, { work: act(given2.work, given2.r, plain('ClearFailures'), given2.h, false).work })
 }
 
-/** spec/policy/outcomes.mu:106 */
+/** spec/policy/outcomes.mu:107 */
 export function withRole(given2: Reading_, role: number): Reading_ {
   let work: Work_ = given2.work
   const key = given2.r
   work = alter(work, {
-    resources: replaceAt(work.resources, key, alter(itemAt(work.resources, key, '108:3'), { role }), '108:3'),
+    resources: replaceAt(work.resources, key, alter(itemAt(work.resources, key, '109:3'), { role }), '109:3'),
   })
   return alter(given2, { work })
 }
 
-/** spec/policy/outcomes.mu:112 */
+/** spec/policy/outcomes.mu:113 */
 export function isAnonymousTop(work: Work_, r: number): number {
-  return itemAt(work.resources, r, '112:49').unique ? r : topOf(work, r)
+  return itemAt(work.resources, r, '113:49').unique ? r : topOf(work, r)
 }
 
-/** Active, in the lowest role that its clone knows. (spec/policy/outcomes.mu:115) */
+/** Active, in the lowest role that its clone knows. (spec/policy/outcomes.mu:116) */
 export function running(given2: Reading_): Reading_ {
   return withRole(
     given2,
-    itemAt(given2.work.resources, topOf(given2.work, given2.r), '119:6').promotable ? unpromoted : started,
+    itemAt(given2.work.resources, topOf(given2.work, given2.r), '120:6').promotable ? unpromoted : started,
   )
 }
 
-/** What an exit code means, whatever the status says. (spec/policy/outcomes.mu:125) */
+/** What an exit code means, whatever the status says. (spec/policy/outcomes.mu:126) */
 export function meaning(given2: Reading_, o: Outcome, over: boolean): Meaning {
   if (masked(given2, o)) {
     return Meaning$({ reading: given2, status: done_, code: notRunning })
@@ -227,7 +228,7 @@ export function meaning(given2: Reading_, o: Outcome, over: boolean): Meaning {
     return Meaning$({ reading: given2, status: o.status, code })
   }
   const usual = o.expected >= 0 && code === o.expected ? done_ : 4
-  const managed = itemAt(given2.work.resources, given2.r, '133:17').managed
+  const managed = itemAt(given2.work.resources, given2.r, '134:17').managed
   if (code === ok) {
     return Meaning$({ reading: given2, status: isProbe(o) ? done_ : usual, code })
   }
@@ -253,20 +254,20 @@ export function meaning(given2: Reading_, o: Outcome, over: boolean): Meaning {
   return Meaning$({ reading: given2, status: 4, code })
 }
 
-/** It does not run, as it should be; whatever went wrong before is over. (spec/policy/outcomes.mu:156) */
+/** It does not run, as it should be; whatever went wrong before is over. (spec/policy/outcomes.mu:157) */
 export function atRest(given2: Reading_): Reading_ {
   let work: Work_ = given2.work
   const key = given2.r
   work = alter(work, {
-    resources: replaceAt(work.resources, key, alter(itemAt(work.resources, key, '158:3'), { role: stopped }), '158:3'),
+    resources: replaceAt(work.resources, key, alter(itemAt(work.resources, key, '159:3'), { role: stopped }), '159:3'),
   })
   const key2 = given2.r
   work = alter(work, {
     resources: replaceAt(
       work.resources,
       key2,
-      alter(itemAt(work.resources, key2, '159:3'), { next: unknown_ }),
-      '159:3',
+      alter(itemAt(work.resources, key2, '160:3'), { next: unknown_ }),
+      '160:3',
     ),
   })
   return alter(given2, { work, remedy: 'ignore' })
@@ -274,11 +275,10 @@ export function atRest(given2: Reading_): Reading_ {
 
 /**
  * A stop that cannot work leaves a resource in an unknown state; only fencing could mend that.
- * (spec/policy/outcomes.mu:164)
+ * (spec/policy/outcomes.mu:165)
  */
 export function held(given2: Reading_, o: Outcome): Reading_ {
-  const options = given2.work.options
-  if (o.task !== 'stop' || options.fencing && options.devices) {
+  if (o.task !== 'stop' || mayFence(given2.work, given2.h)) {
     return given2
   }
   let work: Work_ = given2.work
@@ -536,7 +536,9 @@ export function withFailure(given2: Reading_, o: Outcome, code: number, remedy: 
     })
   }
   if (after === stopped) {
-    reading = alter(reading, { work: forbid(reading.work, isAnonymousTop(reading.work, r)) })
+    reading = alter(reading, {
+      work: forbid(reading.work, isAnonymousTop(reading.work, r), 'it failed, and on-fail says to stop'),
+    })
   }
   return reading
 }

@@ -82,24 +82,13 @@ export function preferOne(given2: Work_, r: number, h: number, amount: number, b
 }
 
 /** Nowhere at all, whatever was said of it before. (spec/policy/preferences.mu:40) */
-export function forbid(given2: Work_, r: number): Work_ {
-  let work: Work_ = given2
-  work = alter(work, {
-    resources: replaceAt(
-      work.resources,
-      r,
-      alter(itemAt(work.resources, r, '42:3'), {
-        scores: new List<number | null>(work.hosts.items.map(() => negate(infinity))),
-      }),
-      '42:3',
-    ),
-  })
-  return work
+export function forbid(work: Work_, r: number, because: string): Work_ {
+  return replaced(work, r, new List<number | null>(work.hosts.items.map(() => negate(infinity))), because)
 }
 
-/** New scores on all nodes. (spec/policy/preferences.mu:47) */
+/** New scores on all nodes. (spec/policy/preferences.mu:43) */
 export function replaced(given2: Work_, r: number, scores: List<number | null>, because: string): Work_ {
-  const old = itemAt(given2.resources, r, '48:13').scores
+  const old = itemAt(given2.resources, r, '44:13').scores
   if (same(old, scores)) {
     return given2
   }
@@ -107,12 +96,12 @@ export function replaced(given2: Work_, r: number, scores: List<number | null>, 
     shifts: append(given2.shifts, OnAll$({ kind: 'OnAll', resource: r, old, new: scores, because })),
   })
   work = alter(work, {
-    resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '51:3'), { scores }), '51:3'),
+    resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '47:3'), { scores }), '47:3'),
   })
   return work
 }
 
-/** All that was said for and against a resource, node by node. (spec/policy/preferences.mu:56) */
+/** All that was said for and against a resource, node by node. (spec/policy/preferences.mu:52) */
 export function reasonsOf(work: Work_, r: number): List<Reason> {
   let all: List<Reason> = List.of<Reason>()
   for (const shift of work.shifts.items) {
@@ -130,11 +119,11 @@ export function reasonsOf(work: Work_, r: number): List<Reason> {
           all = concat(
             all,
             new List<Reason>(
-              indices(old).items.filter(h => itemAt(old, h, '67:19') !== itemAt(scores, h, '67:29')).map(
+              indices(old).items.filter(h => itemAt(old, h, '63:19') !== itemAt(scores, h, '63:29')).map(
                 h => Reason$({
                   resource: r,
                   host: h,
-                  score: gain(itemAt(old, h, '65:54') ?? 0, itemAt(scores, h, '65:67') ?? 0),
+                  score: gain(itemAt(old, h, '61:54') ?? 0, itemAt(scores, h, '61:67') ?? 0),
                   because,
                 })
               ),
@@ -152,7 +141,7 @@ export function reasonsOf(work: Work_, r: number): List<Reason> {
   return all
 }
 
-/** spec/policy/preferences.mu:75 */
+/** spec/policy/preferences.mu:71 */
 export function gain(old: number, score: number): number {
-  return abs(score) >= infinity ? score : int(score - old, '75:80')
+  return abs(score) >= infinity ? score : int(score - old, '71:80')
 }

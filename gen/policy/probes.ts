@@ -91,6 +91,20 @@ export function probe(given2: Work_, r: number, h: number): Work_ {
   return nested(
     () => {
       const resource = itemAt(given2.resources, r, '47:18')
+      if (resource.sort === 'Clone' && resource.exclusive && (get(resource.discovery, h) ?? 'Always') !== 'Exclusive') {
+        let work: Work_ = given2
+        work = alter(work, {
+          resources: replaceAt(
+            work.resources,
+            r,
+            alter(itemAt(work.resources, r, '51:5'), {
+              scores: replaceAt(itemAt(work.resources, r, '51:5').scores, h, null, '51:5'),
+            }),
+            '51:5',
+          ),
+        })
+        return work
+      }
       if (resource.sort === 'Clone' && !resource.unique) {
         return probe(given2, anyInstance(given2, r, h), h)
       }
@@ -100,22 +114,22 @@ export function probe(given2: Work_, r: number, h: number): Work_ {
       if (size(resource.members) === 0) {
         return known(given2, r, h) ? given2 : probeIn(given2, r, h)
       }
-      let work: Work_ = given2
+      let work2: Work_ = given2
       for (const m of resource.members.items) {
-        work = probe(work, m, h)
+        work2 = probe(work2, m, h)
       }
-      return work
+      return work2
     },
     '46:1',
   )
 }
 
-/** spec/policy/probes.mu:58 */
+/** spec/policy/probes.mu:64 */
 export function inBundle(given2: Work_, bundle: number, h: number): Work_ {
   return nested(
     () => {
       let work: Work_ = given2
-      for (const p of itemAt(work.resources, bundle, '60:12').replicas.items) {
+      for (const p of itemAt(work.resources, bundle, '66:12').replicas.items) {
         const a = p.address
         if (a !== null) {
           work = probe(work, a, h)
@@ -145,13 +159,13 @@ export function inBundle(given2: Work_, bundle: number, h: number): Work_ {
       }
       return work
     },
-    '58:1',
+    '64:1',
   )
 }
 
 /**
  * Where a node has room for one replica, nobody starts there before it is known that no other runs there.
- * (spec/policy/probes.mu:79)
+ * (spec/policy/probes.mu:85)
  */
 export function apart(given2: Work_, bundle: number, container: number, h: number): Work_ {
   if (perNode(given2, bundle) > 1 || size(those(given2, container, plain('Monitor'), h)) === 0) {
@@ -168,7 +182,7 @@ export function apart(given2: Work_, bundle: number, container: number, h: numbe
 
 /**
  * It has to be known where a container is before anybody looks who is connected to it.
- * (spec/policy/probes.mu:93)
+ * (spec/policy/probes.mu:99)
  */
 export function afterContainer(given2: Work_, container: number, connection: number, h: number): Work_ {
   let work: Work_ = given2
@@ -185,37 +199,37 @@ export function afterContainer(given2: Work_, container: number, connection: num
 
 /**
  * Of an anonymous clone one instance is enough: one that was looked for there, one that will be there, or the first.
- * (spec/policy/probes.mu:105)
+ * (spec/policy/probes.mu:111)
  */
 export function anyInstance(work: Work_, clone: number, h: number): number {
-  const all = itemAt(work.resources, clone, '106:13').members
+  const all = itemAt(work.resources, clone, '112:13').members
   const seen = first(new List<number>(all.items.filter(i => probedOn(work, i, h))))
   const comes = first(new List<number>(all.items.filter(i2 => placeOf(work, i2) === h)))
-  return seen ?? comes ?? itemAt(all, 0, '109:27')
+  return seen ?? comes ?? itemAt(all, 0, '115:27')
 }
 
-/** spec/policy/probes.mu:112 */
+/** spec/policy/probes.mu:118 */
 export function probedOn(work: Work_, r: number, h: number): boolean {
   return nested(
     () => {
-      return size(itemAt(work.resources, r, '117:6').members) === 0
-        ? has(itemAt(work.resources, r, '117:48').probed, h)
-        : itemAt(work.resources, r, '118:20').members.items.some(m => probedOn(work, m, h))
+      return size(itemAt(work.resources, r, '123:6').members) === 0
+        ? has(itemAt(work.resources, r, '123:48').probed, h)
+        : itemAt(work.resources, r, '124:20').members.items.some(m => probedOn(work, m, h))
     },
-    '112:1',
+    '118:1',
   )
 }
 
-/** spec/policy/probes.mu:120 */
+/** spec/policy/probes.mu:126 */
 export function known(work: Work_, r: number, h: number): boolean {
-  const resource = itemAt(work.resources, r, '121:18')
-  const discovery = get(resource.discovery, h) ?? (itemAt(work.hosts, h, '122:53').closed ? 'Never' : 'Always')
-  const exclusive = resource.exclusive || itemAt(work.resources, topOf(work, r), '123:41').exclusive
+  const resource = itemAt(work.resources, r, '127:18')
+  const discovery = get(resource.discovery, h) ?? (itemAt(work.hosts, h, '128:53').closed ? 'Never' : 'Always')
+  const exclusive = resource.exclusive || itemAt(work.resources, topOf(work, r), '129:41').exclusive
   const onRing = resource.device || resource.connects !== null
-  if (onRing && itemAt(work.hosts, h, '125:17').reach !== 'Member') {
+  if (onRing && itemAt(work.hosts, h, '131:17').reach !== 'Member') {
     return true
   }
-  if (itemAt(work.hosts, h, '126:6').reach === 'Guest' && connectionTo(work, r) !== null) {
+  if (itemAt(work.hosts, h, '132:6').reach === 'Guest' && connectionTo(work, r) !== null) {
     return true
   }
   const inside = resource.container !== null && resource.connects === null
@@ -228,21 +242,21 @@ export function known(work: Work_, r: number, h: number): boolean {
 
 /**
  * In a guest that stops nothing runs any more, and in one that is stopped nothing does; it has to be known first that it is.
- * (spec/policy/probes.mu:133)
+ * (spec/policy/probes.mu:139)
  */
 export function probeIn(given2: Work_, r: number, h: number): Work_ {
   const c = containerOf(given2, h)
   if (c === null) return probeOne(given2, r, h)
-  return itemAt(given2.resources, c, '136:8').role === stopped
+  return itemAt(given2.resources, c, '142:8').role === stopped
     ? behindProbe(given2, c, topOf(given2, r))
     : ends(given2, c, h) ? orderTasks(given2, c, 'Stop', topOf(given2, r), 'Start', Bond$After) : probeOne(given2, r, h)
 }
 
-/** spec/policy/probes.mu:141 */
+/** spec/policy/probes.mu:147 */
 export function behindProbe(work: Work_, container: number, r: number): Work_ {
-  const h = itemAt(work.resources, container, '141:66').place
+  const h = itemAt(work.resources, container, '147:66').place
   if (h !== null) {
-    if (!has(itemAt(work.resources, container, '142:26').probed, h)) {
+    if (!has(itemAt(work.resources, container, '148:26').probed, h)) {
       return orderTasks(work, container, 'Monitor', r, 'Start', Bond$After)
     }
   }
@@ -251,34 +265,34 @@ export function behindProbe(work: Work_, container: number, r: number): Work_ {
   }
 }
 
-/** spec/policy/probes.mu:146 */
+/** spec/policy/probes.mu:152 */
 export function ends(work: Work_, c: number, h: number): boolean {
-  const container = itemAt(work.resources, c, '147:19')
+  const container = itemAt(work.resources, c, '153:19')
   const moves = given(
     container.place,
     it => it !== null ? container.role > stopped && !includes(container.active, it) : false,
   )
-  return itemAt(work.hosts, h, '152:10').renewed ||
-    itemAt(work.hosts, h, '152:35').unclean ||
+  return itemAt(work.hosts, h, '158:10').renewed ||
+    itemAt(work.hosts, h, '158:35').unclean ||
     container.failed ||
     container.next === stopped ||
     moves
 }
 
-/** spec/policy/probes.mu:155 */
+/** spec/policy/probes.mu:161 */
 export function probeOne(given2: Work_, r: number, h: number): Work_ {
   const made = act(given2, r, plain('Monitor'), h, false)
   let work: Work_ = afterUnfencing(made.work, r, made.action, 'After')
-  if (itemAt(work.actions, made.action, '158:6').optional) {
+  if (itemAt(work.actions, made.action, '164:6').optional) {
     const key = made.action
     work = alter(work, {
-      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '158:43'), { optional: false }), '158:43'),
+      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '164:43'), { optional: false }), '164:43'),
     })
   }
   const top = topOf(work, r)
-  const whole = itemAt(work.resources, top, '160:18').sort === 'Clone' ? top : r
-  const bonds = itemAt(work.actions, made.action, '162:8').runnable ||
-    size(itemAt(work.resources, whole, '162:46').active) !== 0
+  const whole = itemAt(work.resources, top, '166:18').sort === 'Clone' ? top : r
+  const bonds = itemAt(work.actions, made.action, '168:8').runnable ||
+    size(itemAt(work.resources, whole, '168:46').active) !== 0
     ? Bond$After
     : Bond$After$Blocks
   work = order(
@@ -287,7 +301,7 @@ export function probeOne(given2: Work_, r: number, h: number): Work_ {
     Any$({ kind: 'Any', resource: whole, key: plain('Start') }),
     bonds,
   )
-  if (size(itemAt(work.resources, whole, '164:6').active) === 0) {
+  if (size(itemAt(work.resources, whole, '170:6').active) === 0) {
     return work
   }
   for (const a of those(work, whole, plain('Reload'), null).items) {

@@ -1,6 +1,6 @@
 // Written by `npm run gen` from spec/policy/resources.mu. Do not edit.
 
-import { alter, append, emptyMap, emptySet, first, get, indices, merge, size } from '../../src/core/ops.ts'
+import { alter, append, emptyMap, emptySet, first, get, has, indices, merge, size } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import { List, type SortedMap, maker } from '../../src/core/value.ts'
 import type { Cib, ResourceEntry } from '../policy/cib.ts'
@@ -365,8 +365,10 @@ export function instances(work: Work_, clone: number): number {
   if (resource.sort === 'Bundle') {
     return size(resource.replicas)
   }
-  const nodes = size(new List<Host>(work.hosts.items.filter(h => !h.closed || h.connection !== null)))
-  return Math.max(0, score(resource.meta, 'clone-max', Math.max(1, nodes)))
+  if (has(resource.meta, 'clone-max')) {
+    return Math.max(0, score(resource.meta, 'clone-max', 1))
+  }
+  return Math.max(1, size(new List<Host>(work.hosts.items.filter(h => !h.closed || (h.connection ?? clone) < clone))))
 }
 
 /** spec/policy/resources.mu:217 */

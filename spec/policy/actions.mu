@@ -117,6 +117,7 @@ fn possible(given: Work, a: int): Work {
         work.actions[a].runnable := false
       } else if action.needs == Nothing {
         // What stops with its container does so only if that can be stopped.
+        if action.reason != None { work.actions[a].reason := None }
         let runnable = host.reach != Guest or mayFence(work, h)
         if runnable != action.runnable { work.actions[a].runnable := runnable }
       } else {

@@ -37,7 +37,7 @@ fn cutOff(work: Work, h: int): bool = match work.hosts[h].connection {
 fn withContact(given: Work): Work {
   if no host in given.hosts: host.connection != None { return given }
   var work = given
-  for a in indices(given.actions) {
+  for a in reverse(indices(given.actions)) {
     let action = given.actions[a]
     match action.resource {
       Some(r) where action.task == ClearFailures

@@ -3,8 +3,7 @@
 use policy/actions: Made, fence, latest, order, plain, those, tie, withAction
 use policy/notices: toldOfFencing
 use policy/remotes: containerOf, mayFence
-use policy/state: Work, promoted, topOf
-use policy/values: score
+use policy/state: Work, topOf
 
 fn anyManaged(work: Work): bool = exists r in work.resources: r.managed
 
@@ -63,29 +62,9 @@ fn beforeReconnecting(given: Work, fencing: int, h: int): Work = match given.hos
 fn hasHeadStart(work: Work, h: int): bool {
   if work.options.priorityDelay == 0 or work.hosts[h].cause != Some(Departed) { return false }
   let members = [n for n in indices(work.hosts) where work.hosts[n].reach == Member]
-  let weights = [importance(work, n) for n in members]
+  let weights = [work.hosts[n].importance for n in members]
   let majority = 2 * size([n for n in members where work.hosts[n].online]) > size(members)
-  return not majority and min(weights) < max(weights) and importance(work, h) == max(weights)
-}
-
-/// Of what runs on a node and in its guests; a promoted instance counts for a little more.
-fn importance(
-  work: Work,
-  h: int
-): int = sum(
-  [
-    score(r.meta, "priority", 0) + (if r.role == promoted then 1 else 0)
-    for r in work.resources
-    where r.sort == Primitive
-      and not r.failed
-      and score(r.meta, "priority", 0) != 0
-      and exists n in r.active: n == h or carries(work, h, n)
-  ]
-)
-
-fn carries(work: Work, h: int, guest: int): bool = match containerOf(work, guest) {
-  Some(c) => h in work.resources[c].active
-  None => false
+  return not majority and min(weights) < max(weights) and work.hosts[h].importance == max(weights)
 }
 
 /// A guest is fenced by what is done to its container: an event stands for that.

@@ -6,10 +6,10 @@ use policy/migrations: runsOn
 use policy/outcomes: Reading, isProbe, read
 use policy/preferences: prefer
 use policy/remedies: remedied, withLoss
-use policy/remotes: heard, legible, reached, withConnections
+use policy/remotes: containerOf, heard, legible, reached, withConnections
 use policy/resources: withResource
 use policy/scores: infinity
-use policy/state: Resource, Work, allNamed, current, nothing, started, stopped, topOf, unknown
+use policy/state: Resource, Work, allNamed, current, nothing, promoted, started, stopped, topOf, unknown
 use policy/values: score
 
 /// All histories of nodes that may run something: without fencing, what runs on a lost node is as good as gone.
@@ -311,7 +311,7 @@ fn withState(given: Work, r: int, h: int, asked: text): Work {
     _ => ignore "it makes no node, or nothing is wrong"
   }
   if known {
-    work := runsOn(work, r, h)
+    work := runsOn(if asked == "ignore" then withImportance(work, r, h) else work, r, h)
     if remedy != "ignore" {
       work.resources[r].failed := true
       if remedy != "demote" and remedy != "block" { work.resources[r].stops := true }
@@ -333,6 +333,22 @@ fn withState(given: Work, r: int, h: int, asked: text): Work {
       and work.resources[r].active != [] => withRole(work, r, started)
     _ => work
   }
+}
+
+/// A promoted instance counts for a little more.
+fn withImportance(given: Work, r: int, h: int): Work {
+  let resource = given.resources[r]
+  if resource.priority == 0 { return given }
+  var work = given
+  let carriers = match containerOf(work, h) {
+    Some(c) => work.resources[c].active
+    None => [h]
+  }
+  for n in carriers {
+    work.hosts[n].importance :=
+      work.hosts[n].importance + resource.priority + (if resource.role == promoted then 1 else 0)
+  }
+  return work
 }
 
 fn withRole(given: Work, r: int, role: int): Work {

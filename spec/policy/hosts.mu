@@ -31,6 +31,7 @@ fn hostOf(cib: Cib, options: Options, n: NodeEntry): Host {
     renewed: false,
     maintained: false,
     absent: {},
+    importance: 0,
     load: 0,
     free: room(attributes)
   )

@@ -2,7 +2,7 @@
 
 use policy/cib: Outcome
 use policy/failures: recorded
-use policy/preferences: prefer
+use policy/preferences: forbid, prefer
 use policy/scores: infinity
 use policy/state: Migration, Resource, Work, started, stopped
 use policy/values: word
@@ -157,7 +157,7 @@ fn tooOften(given: Work, r: int): Work {
   var work = given
   let policy = get(work.resources[r].meta, "multiple-active")
   match policy {
-    Some(v) where v.text == "stop_only" => work.resources[r].scores := [Some(-infinity) for h in work.hosts]
+    Some(v) where v.text == "stop_only" => work := forbid(work, r, "it runs twice, and multiple-active says to stop")
     Some(v) where v.text == "block" => {
       let whole = match work.resources[r].parent {
         Some(p) where work.resources[p].sort != Clone

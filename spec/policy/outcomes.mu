@@ -5,6 +5,7 @@ use policy/cib: Outcome
 use policy/failures: failuresOn, remedyOf, roleAfter, severity, timeoutOf, unexpired
 use policy/migrations: hostNamed, leftOver, migrated
 use policy/preferences: forbid, prefer
+use policy/remotes: mayFence
 use policy/scores: infinity
 use policy/state: Work, promoted, started, stopped, topOf, unknown, unpromoted
 
@@ -162,8 +163,7 @@ fn atRest(given: Reading): Reading {
 
 /// A stop that cannot work leaves a resource in an unknown state; only fencing could mend that.
 fn held(given: Reading, o: Outcome): Reading {
-  let options = given.work.options
-  if o.task != "stop" or options.fencing and options.devices { return given }
+  if o.task != "stop" or mayFence(given.work, given.h) { return given }
   var work = given.work
   work.resources[given.r].managed := false
   work.resources[given.r].blocked := true
@@ -299,6 +299,8 @@ fn withFailure(given: Reading, o: Outcome, code: int, remedy: text): Reading {
   if after != started and reading.work.resources[r].next < after {
     reading.work.resources[r].next := after
   }
-  if after == stopped { reading.work := forbid(reading.work, isAnonymousTop(reading.work, r)) }
+  if after == stopped {
+    reading.work := forbid(reading.work, isAnonymousTop(reading.work, r), "it failed, and on-fail says to stop")
+  }
   return reading
 }

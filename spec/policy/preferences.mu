@@ -37,11 +37,7 @@ fn preferOne(given: Work, r: int, h: int, amount: int, because: text): Work {
 }
 
 /// Nowhere at all, whatever was said of it before.
-fn forbid(given: Work, r: int): Work {
-  var work = given
-  work.resources[r].scores := [Some(-infinity) for h in work.hosts]
-  return work
-}
+fn forbid(work: Work, r: int, because: text): Work = replaced(work, r, [Some(-infinity) for h in work.hosts], because)
 
 /// New scores on all nodes.
 fn replaced(given: Work, r: int, scores: list<int?>, because: text): Work {

@@ -45,6 +45,12 @@ fn spared(work: Work, h: int): bool {
 
 fn probe(given: Work, r: int, h: int): Work {
   let resource = given.resources[r]
+  if resource.sort == Clone and resource.exclusive and get(resource.discovery, h) ?? Always != Exclusive {
+    // Its instances are not told of a node where nobody looks for them.
+    var work = given
+    work.resources[r].scores[h] := None
+    return work
+  }
   if resource.sort == Clone and not resource.unique {
     return probe(given, anyInstance(given, r, h), h)
   }

@@ -210,8 +210,8 @@ fn targetOf(meta: map<text, Value>, promotable: bool): int {
 fn instances(work: Work, clone: int): int {
   let resource = work.resources[clone]
   if resource.sort == Bundle { return size(resource.replicas) }
-  let nodes = size([h for h in work.hosts where not h.closed or h.connection != None])
-  return max(0, score(resource.meta, "clone-max", max(1, nodes)))
+  if "clone-max" in resource.meta { return max(0, score(resource.meta, "clone-max", 1)) }
+  return max(1, size([h for h in work.hosts where not h.closed or h.connection ?? clone < clone]))
 }
 
 fn perNode(work: Work, clone: int): int {

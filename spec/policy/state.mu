@@ -57,6 +57,8 @@ type Host = {
   connection: int?,
   // only what belongs to its bundle may run there
   closed: bool,
+  // the priorities of what runs well on it, and in its guests
+  importance: int,
   // what every resource thinks of it at first
   score: int,
   attributes: map<text, Value>,

@@ -24,6 +24,8 @@ export function emitCollection(expr: TExpr, body: Body): Code {
       const cases = expr.items.flatMap(item => (item.kind === 'case' ? [item.name] : []))
       if (of.kind !== 'enum' || !isPlain(of) || cases.length < expr.items.length) return made
       const name = [of.name, ...cases].join('$')
+      // A long one reads better as it is written.
+      if (name.length > 48) return made
       file.sets.set(name, made.doc)
       return atom(name)
     }

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { actionsOf, graphText } from './decide.ts'
+import { actionsOf } from './decide.ts'
+import { graphText } from './graph/graph-text.ts'
 import { changes, decided, dummy } from './testing/small-cib.ts'
 
 const bundle = (agent: string, network: string, inside = '') =>

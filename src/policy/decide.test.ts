@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { actionsOf, graphText } from './decide.ts'
+import { actionsOf } from './decide.ts'
+import { graphText } from './graph/graph-text.ts'
 import { placementsOf } from './scores.ts'
 import { changes, decided, dummy, type Parts, runs } from './testing/small-cib.ts'
 

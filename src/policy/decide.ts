@@ -1,7 +1,7 @@
 import { schedule, type Transition } from '../../gen/policy/graph.ts'
 import type { Action, Resource, Work_ } from '../../gen/policy/state.ts'
 import { isLocal, tiesBefore } from '../../gen/policy/synapses.ts'
-import { type GraphAction, printDot, printGraph } from '../formats/cib/print-graph.ts'
+import { type GraphAction, printDot } from '../formats/cib/print-graph.ts'
 import type { Element } from '../formats/cib/xml.ts'
 import { inputOf, type PolicyInput } from './input.ts'
 import { drawnKey, nameAction } from './names.ts'
@@ -26,29 +26,6 @@ export function decideOn(input: PolicyInput): Decision {
 /** The actions of the graph, in its order. */
 export function actionsOf({ work, synapses, input }: Decision): readonly GraphAction[] {
   return synapses.items.map(synapse => nameAction(synapse.action, work, input))
-}
-
-/** For the controller, with the options that it goes by. */
-export function graphText({ work, synapses, input }: Decision): string {
-  const option = (name: string, otherwise: string) =>
-    input.cib.settings.items.map(block => block.values.get(name)?.text).find(text => text !== undefined) ?? otherwise
-  const fatal = option('start-failure-is-fatal', 'true') === 'true'
-  const attributes = {
-    'cluster-delay': option('cluster-delay', '60s'),
-    'fencing-timeout': option('fencing-timeout', option('stonith-timeout', '60s')),
-    ...{ 'failed-stop-offset': 'INFINITY', 'failed-start-offset': fatal ? 'INFINITY' : '1' },
-    ...{ 'batch-limit': option('batch-limit', '0'), transition_id: 1 },
-  }
-  const named = new Map(synapses.items.map(({ action }) => [action, nameAction(action, work, input)]))
-  const nameOf = (action: number) => named.get(action) as GraphAction
-  return printGraph(
-    attributes,
-    synapses.items.map(({ action, inputs }) => {
-      const { priority, resource } = work.actions.at(action) as Action
-      const own = resource === null ? 0 : (work.resources.at(resource)?.priority ?? 0)
-      return { action: nameOf(action), inputs: inputs.items.map(nameOf), priority: Math.max(priority, own) }
-    }),
-  )
 }
 
 /** The graph as a drawing, with what would be needed and cannot be. */

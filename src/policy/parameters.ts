@@ -71,7 +71,8 @@ export function textsOf(document: Document, element: Element | undefined, name: 
   for (const set of setsOf(document, element, name)) {
     if (!holds(ruleOf(document, childrenOf(set, 'rule')[0]), about)) continue
     for (const { attributes: a } of resolvedChildren(document, childrenOf(set, 'attributes')[0] ?? set, 'nvpair'))
-      if (a.name !== undefined && a.value !== undefined && !texts.has(a.name)) texts.set(a.name, a.value)
+      if (a.name !== undefined && a.value !== undefined && a.value !== '#default' && !texts.has(a.name))
+        texts.set(a.name, a.value)
   }
   return texts
 }

@@ -69,11 +69,3 @@ export function placementsOf({ work, input }: Decision, name: string): readonly 
     }
   })
 }
-
-export function placementText({ resource, node, scores, reasons }: Placement): string {
-  const lines = Object.entries(scores).flatMap(([name, score]) => [
-    `  ${name}: ${score}`,
-    ...reasons.filter(one => one.node === name).map(one => `    ${one.score.padStart(9)}  ${one.because}`),
-  ])
-  return `${resource} ${node === undefined ? 'runs nowhere' : `runs on ${node}`}\n${lines.join('\n')}\n`
-}

@@ -1,5 +1,3 @@
-import { escapeAttribute } from './escape.ts'
-
 /** An action of a transition graph, as the controller reads it. */
 export interface GraphAction {
   readonly element: 'rsc_op' | 'pseudo_event' | 'crm_event'
@@ -15,46 +13,6 @@ export interface GraphAction {
     readonly longId?: string
     readonly agent: Readonly<Record<string, string>>
   }
-}
-
-export interface GraphSynapse {
-  readonly action: GraphAction
-  readonly inputs: readonly GraphAction[]
-  readonly priority: number
-}
-
-type Attributes = Readonly<Record<string, string | number | undefined>>
-
-function tag(name: string, attributes: Attributes, end: '>' | '/>'): string {
-  const pairs = Object.entries(attributes).filter(([, value]) => value !== undefined)
-  return `<${name}${pairs.map(([key, value]) => ` ${key}="${escapeAttribute(String(value))}"`).join('')}${end}`
-}
-
-function head({ element, id, operation, key, longKey, node }: GraphAction, end: '>' | '/>'): string {
-  const keys = { operation_key: key, internal_operation_key: longKey }
-  return tag(element, { id, operation, ...keys, on_node: node?.name, on_node_uuid: node?.id }, end)
-}
-
-/** The graph as XML: for each action those that have to be over before it. */
-export function printGraph(attributes: Attributes, synapses: readonly GraphSynapse[]): string {
-  const lines = [tag('transition_graph', attributes, '>')]
-  for (const [id, { action, inputs, priority }] of synapses.entries()) {
-    const { resource } = action
-    lines.push(`  ${tag('synapse', { id, priority: priority > 0 ? priority : undefined }, '>')}`, '    <action_set>')
-    lines.push(`      ${head(action, resource ? '>' : '/>')}`)
-    if (resource) {
-      const { id, longId, agent } = resource
-      lines.push(`        ${tag('primitive', { id, 'long-id': longId, ...agent }, '/>')}`, `      </${action.element}>`)
-    }
-    lines.push('    </action_set>')
-    if (inputs.length === 0) lines.push('    <inputs/>')
-    else {
-      const triggers = inputs.flatMap(input => ['      <trigger>', `        ${head(input, '/>')}`, '      </trigger>'])
-      lines.push('    <inputs>', ...triggers, '    </inputs>')
-    }
-    lines.push('  </synapse>')
-  }
-  return `${[...lines, '</transition_graph>'].join('\n')}\n`
 }
 
 /** An action in a drawing: `done` ones are in the graph; others were needed, and are impossible. */
