@@ -139,7 +139,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster-nodes',
-  hash: '66e0e3f37173d5ca63e4590d8e292e32155ed0aa7959e334b072bcb003af66a8',
+  hash: 'a1ee7b4a4e1ffac2cbed3b66b0beb8331ecc296ba6fdf9009c9b9cb96efe9c4f',
   config: settings.fields,
   phases: [],
   state: rules.state,

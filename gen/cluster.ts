@@ -1622,7 +1622,7 @@ export const Controller: Machine<ControllerConfig, ControllerState> = {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster',
-  hash: '83263b198c899e4b0a67b2aa1635635d9854902180c37d94cc7d82e80cb1a28e',
+  hash: '2e7d472e47a2e3f6a43942de09f5dd5f3ff40733dea08b09411f3633b66a4c2e',
   config: settings.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

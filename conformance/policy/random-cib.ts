@@ -24,6 +24,10 @@ interface Top {
   readonly primitives: readonly string[]
 }
 
+function isClone(sort: Top['sort']): boolean {
+  return sort === 'clone' || sort === 'promotable'
+}
+
 /**
  * A cluster drawn by lot, and what happens to it. Its nodes and resources stay; their options and constraints are drawn anew each time.
  * Unless the Pacemaker to compare with is `recent`, it keeps to what 2.1.5 decides as Pacemaker 3 does.
@@ -66,7 +70,20 @@ export class RandomCluster {
     const { pick } = this.#lot
     const node = pick(this.nodes)
     const failure = `--op-inject=${pick(pick(this.#tops).primitives)}_${pick(['monitor_10000', 'monitor_10000', 'start_0', 'stop_0'])}@${node}=${pick([1, 1, 7, 5])}`
-    return pick([[], [`--node-fail=${node}`], [`--node-up=${node}`], [failure], [failure], ['--ticket-revoke=site']])
+    return pick([
+      [],
+      [`--node-fail=${node}`],
+      [`--node-up=${node}`],
+      this.#recent ? [failure] : [],
+      ['--ticket-revoke=site'],
+    ])
+  }
+
+  /** Some monitors have found their resource dead. */
+  withFailures(status: string): string {
+    return status.replace(/<lrm_rsc_op id="\w+_monitor_1\d+"[^>]*>/g, record =>
+      this.#lot.chance(0.07) ? record.replace(/rc-code="\d+"/, 'rc-code="7"') : record,
+    )
   }
 
   #maybe<T>(probability: number, ...choices: readonly T[]): T | undefined {
@@ -119,7 +136,8 @@ export class RandomCluster {
 
   #primitive(id: string, sort: Top['sort']): string {
     const meta = pairs('meta_attributes', id, {
-      'resource-stickiness': this.#maybe(0.4, 1, 100, 1000),
+      // Else 2.1.5 shuffles instances that run, which later versions do not.
+      'resource-stickiness': this.#recent || !isClone(sort) ? this.#maybe(0.4, 1, 100, 1000) : 'INFINITY',
       'migration-threshold': this.#maybe(0.2, 1, 2),
       'target-role': this.#maybe(0.06, 'Stopped'),
       'is-managed': this.#ifRecent(0.04, false),
@@ -149,7 +167,7 @@ export class RandomCluster {
     const { chance, pick } = this.#lot
     const { id } = top
     const locations = this.nodes
-      .filter(() => chance(0.25))
+      .filter(() => chance(this.#recent || !isClone(top.sort) ? 0.25 : 0))
       .map(node =>
         tag('rsc_location', {
           id: `${id}-on-${node}`,

@@ -17,6 +17,8 @@ interface Played {
   readonly name: string
   readonly looks: number
   readonly lines: readonly string[]
+  /** crm_simulate's own graph cannot be carried out, so it is no measure. */
+  readonly invalid: boolean
 }
 
 /** The policy engine beside the crm_simulate of this machine, on CIBs that are drawn by lot: the same actions on the same nodes. */
@@ -29,12 +31,16 @@ export async function policyRandom(): Promise<SuiteResult> {
   const first = Number(process.env.MUSTER_SEED ?? 1)
   const seeds = Array.from({ length: Number(process.env.MUSTER_ROUNDS ?? 100) }, (_, i) => first + i)
   const folder = mkdtempSync(path.join(tmpdir(), 'muster-policy-'))
-  const played = seeds.flatMap(seed => [...play(seed, Number.parseInt(version, 10) >= 3, folder)])
+  const all = seeds.flatMap(seed => [...play(seed, Number.parseInt(version, 10) >= 3, folder)])
+  const played = all.filter(one => !one.invalid)
+  const leftOut = all
+    .filter(one => one.invalid)
+    .map(({ name }) => ({ name, reason: "crm_simulate's graph waits for an action that it does not have" }))
   const failures = played.filter(one => one.lines.length > 0)
   // What differs stays, to be looked at.
-  if (failures.length === 0) rmSync(folder, { recursive: true })
+  if (failures.length + leftOut.length === 0) rmSync(folder, { recursive: true })
   return {
-    ...{ suite, played: played.length, matched: played.length - failures.length, failures, leftOut: [] },
+    ...{ suite, played: played.length, matched: played.length - failures.length, failures, leftOut },
     looks: played.reduce((sum, one) => sum + one.looks, 0),
     told: [`beside crm_simulate ${version}, seeds ${first} to ${seeds.at(-1)}`],
   }
@@ -47,7 +53,7 @@ function* play(seed: number, recent: boolean, folder: string): Generator<Played>
   for (let step = 0; step < steps; step++) {
     const file = (kind: string) => path.join(folder, `${seed}-${step}.${kind}.xml`)
     const read = (kind: string) => readFileSync(file(kind), 'utf8')
-    writeFileSync(file('drawn'), cluster.cib(status))
+    writeFileSync(file('drawn'), cluster.cib(cluster.withFailures(status)))
     const events =
       step > 0 ? cluster.mishap() : ['--ticket-grant=site', ...cluster.nodes.map(node => `--node-up=${node}`)]
     const saved = ['input', 'graph', 'output'].map(kind => `--save-${kind}=${file(kind)}`)
@@ -57,9 +63,21 @@ function* play(seed: number, recent: boolean, folder: string): Generator<Played>
     if (!existsSync(file('graph'))) throw new Error(`crm_simulate made no graph of ${file('drawn')}: ${stderr}`)
     const wanted = actionsIn(read('graph'))
     const lines = differences(wanted, actionsDecided(decide(rootOf(read('input')), Math.floor(Date.now() / 1000))))
-    yield { name: `MUSTER_SEED=${seed}: ${file('input')}`, looks: wanted.length, lines }
+    yield {
+      name: `MUSTER_SEED=${seed}: ${file('input')}`,
+      looks: wanted.length,
+      lines,
+      invalid: lines.length > 0 && waitsInVain(read('graph')),
+    }
     status = /<status>.*<\/status>/s.exec(read(existsSync(file('output')) ? 'output' : 'input'))?.[0] ?? status
     // crm_simulate records that it cancelled a monitor; a cluster deletes the monitor's record.
     status = status.replace(/<lrm_rsc_op [^>]*operation="cancel"[^>]*>/g, '')
   }
+}
+
+function waitsInVain(graph: string): boolean {
+  const ids = (holder: string) =>
+    [...graph.matchAll(new RegExp(`<${holder}>\\s*<\\w+ id="(\\d+)"`, 'g'))].map(found => found[1])
+  const present = new Set(ids('action_set'))
+  return ids('trigger').some(id => !present.has(id))
 }

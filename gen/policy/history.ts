@@ -27,7 +27,7 @@ import { runsOn } from '../policy/migrations.ts'
 import { type Reading_, isProbe, read } from '../policy/outcomes.ts'
 import { prefer } from '../policy/preferences.ts'
 import { remedied, withLoss } from '../policy/remedies.ts'
-import { containerOf, heard, legible, reached, withConnections } from '../policy/remotes.ts'
+import { containerOf, heard, legible, reached, withConnections, withFormerGuests } from '../policy/remotes.ts'
 import { withResource } from '../policy/resources.ts'
 import { infinity } from '../policy/scores.ts'
 import {
@@ -150,7 +150,7 @@ export function withHistories(given2: Work_, h: number, histories: List<History>
   work = alter(work, {
     hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '75:3'), { absent: toSet(absent) }), '75:3'),
   })
-  return work
+  return withFormerGuests(work)
 }
 
 /** Nearly all histories of a large cluster: somebody looked, and it was not there. (spec/policy/history.mu:80) */

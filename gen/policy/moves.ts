@@ -152,22 +152,22 @@ export function restarted(
     return work
   }
   work = start(work, r, !required)
-  if (resource.role === promoted) {
+  if (resource.role === promoted && itemAt(work.resources, r, '101:36').next === promoted) {
     work = promote(work, r, !(required || promotes))
   }
   if (spared !== null) {
     for (const a of concat(those(work, r, plain('Start'), spared), those(work, r, plain('Promote'), spared)).items) {
       work = alter(work, {
-        actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '103:50'), { pseudo: true }), '103:50'),
+        actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '106:50'), { pseudo: true }), '106:50'),
       })
     }
   }
   return work
 }
 
-/** From its role to the next. (spec/policy/moves.mu:109) */
+/** From its role to the next. (spec/policy/moves.mu:112) */
 export function changed(given2: Work_, r: number): Work_ {
-  const resource = itemAt(given2.resources, r, '110:18')
+  const resource = itemAt(given2.resources, r, '113:18')
   const from2 = Math.max(stopped, resource.role)
   const next = resource.next
   if (from2 === next) {
@@ -175,7 +175,7 @@ export function changed(given2: Work_, r: number): Work_ {
   }
   if (from2 === stopped) {
     const up = start(given2, r, false)
-    return next === promoted ? promote(up, r, false) : up
+    return itemAt(up.resources, r, '119:15').next === promoted ? promote(up, r, false) : up
   }
   if (from2 === promoted) {
     const down = demote(given2, r, false, null)
@@ -187,16 +187,16 @@ export function changed(given2: Work_, r: number): Work_ {
   return from2 === started && next === unpromoted ? given2 : stopFor(given2, r, next)
 }
 
-/** spec/policy/moves.mu:126 */
+/** spec/policy/moves.mu:129 */
 export function stopFor(given2: Work_, r: number, next: number): Work_ {
   const down = stop(given2, r, false, null)
   return next === started ? start(down, r, false) : down
 }
 
-/** spec/policy/moves.mu:131 */
+/** spec/policy/moves.mu:134 */
 export function stop(given2: Work_, r: number, optional: boolean, spared: number | null): Work_ {
   let work: Work_ = given2
-  const resource = itemAt(work.resources, r, '133:18')
+  const resource = itemAt(work.resources, r, '136:18')
   for (const h of resource.active.items) {
     const arrives = given(resource.migration, it => it !== null ? it.target === h && resource.place === h : false)
     if (!arrives && h !== spared) {
@@ -210,8 +210,8 @@ export function stop(given2: Work_, r: number, optional: boolean, spared: number
           actions: replaceAt(
             work.actions,
             key,
-            alter(itemAt(work.actions, key, '145:33'), { runnable: false }),
-            '145:33',
+            alter(itemAt(work.actions, key, '148:33'), { runnable: false }),
+            '148:33',
           ),
         })
       }
@@ -221,23 +221,23 @@ export function stop(given2: Work_, r: number, optional: boolean, spared: number
   return work
 }
 
-/** spec/policy/moves.mu:152 */
+/** spec/policy/moves.mu:155 */
 export function start(given2: Work_, r: number, optional: boolean): Work_ {
-  const made = act(given2, r, plain('Start'), itemAt(given2.resources, r, '153:42').place, true)
+  const made = act(given2, r, plain('Start'), itemAt(given2.resources, r, '156:42').place, true)
   let work: Work_ = afterUnfencing(made.work, r, made.action, 'Implies')
-  if (itemAt(work.actions, made.action, '155:6').runnable && !optional) {
+  if (itemAt(work.actions, made.action, '158:6').runnable && !optional) {
     const key = made.action
     work = alter(work, {
-      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '156:5'), { optional: false }), '156:5'),
+      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '159:5'), { optional: false }), '159:5'),
     })
   }
   return work
 }
 
-/** spec/policy/moves.mu:161 */
+/** spec/policy/moves.mu:164 */
 export function demote(given2: Work_, r: number, optional: boolean, spared: number | null): Work_ {
   let work: Work_ = given2
-  for (const h of itemAt(work.resources, r, '163:12').active.items) {
+  for (const h of itemAt(work.resources, r, '166:12').active.items) {
     if (h !== spared) {
       work = act(work, r, plain('Demote'), h, optional).work
     }
@@ -245,26 +245,26 @@ export function demote(given2: Work_, r: number, optional: boolean, spared: numb
   return work
 }
 
-/** Who cannot start there cannot be promoted. (spec/policy/moves.mu:170) */
+/** Who cannot start there cannot be promoted. (spec/policy/moves.mu:173) */
 export function promote(given2: Work_, r: number, optional: boolean): Work_ {
-  const place = itemAt(given2.resources, r, '171:15').place
+  const place = itemAt(given2.resources, r, '174:15').place
   const starts = place === null ? List.of<number>() : those(given2, r, plain('Start'), place)
-  if (starts.items.every(a => itemAt(given2.actions, a, '173:26').runnable)) {
+  if (starts.items.every(a => itemAt(given2.actions, a, '176:26').runnable)) {
     return act(given2, r, plain('Promote'), place, optional).work
   }
   let work: Work_ = given2
   for (const a2 of those(work, r, plain('Promote'), place).items) {
     work = alter(work, {
-      actions: replaceAt(work.actions, a2, alter(itemAt(work.actions, a2, '177:52'), { runnable: false }), '177:52'),
+      actions: replaceAt(work.actions, a2, alter(itemAt(work.actions, a2, '180:52'), { runnable: false }), '180:52'),
     })
   }
   return work
 }
 
-/** A start and a stop that are parts of a migration. (spec/policy/moves.mu:182) */
+/** A start and a stop that are parts of a migration. (spec/policy/moves.mu:185) */
 export function migrate(given2: Work_, r: number, from2: number): Work_ {
-  const place = itemAt(given2.resources, r, '183:15').place
-  const begun = itemAt(given2.resources, r, '184:15').migration !== null
+  const place = itemAt(given2.resources, r, '186:15').place
+  const begun = itemAt(given2.resources, r, '187:15').migration !== null
   const start2 = act(given2, r, plain('Start'), place, true)
   const stop2 = act(start2.work, r, plain('Stop'), from2, true)
   let work: Work_ = stop2.work
@@ -273,15 +273,15 @@ export function migrate(given2: Work_, r: number, from2: number): Work_ {
     work = leave.work
     const key = leave.action
     work = alter(work, {
-      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '191:5'), { migratable: true }), '191:5'),
+      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '194:5'), { migratable: true }), '194:5'),
     })
     const key2 = leave.action
     work = alter(work, {
       actions: replaceAt(
         work.actions,
         key2,
-        alter(itemAt(work.actions, key2, '192:5'), { needs: itemAt(work.actions, start2.action, '192:41').needs }),
-        '192:5',
+        alter(itemAt(work.actions, key2, '195:5'), { needs: itemAt(work.actions, start2.action, '195:41').needs }),
+        '195:5',
       ),
     })
   }
@@ -289,19 +289,19 @@ export function migrate(given2: Work_, r: number, from2: number): Work_ {
   work = arrive.work
   const key3 = arrive.action
   work = alter(work, {
-    actions: replaceAt(work.actions, key3, alter(itemAt(work.actions, key3, '196:3'), { migratable: true }), '196:3'),
+    actions: replaceAt(work.actions, key3, alter(itemAt(work.actions, key3, '199:3'), { migratable: true }), '199:3'),
   })
   const key4 = start2.action
   work = alter(work, {
-    actions: replaceAt(work.actions, key4, alter(itemAt(work.actions, key4, '197:3'), { migratable: true }), '197:3'),
+    actions: replaceAt(work.actions, key4, alter(itemAt(work.actions, key4, '200:3'), { migratable: true }), '200:3'),
   })
   const key5 = stop2.action
   work = alter(work, {
-    actions: replaceAt(work.actions, key5, alter(itemAt(work.actions, key5, '198:3'), { migratable: true }), '198:3'),
+    actions: replaceAt(work.actions, key5, alter(itemAt(work.actions, key5, '201:3'), { migratable: true }), '201:3'),
   })
   const key6 = start2.action
   work = alter(work, {
-    actions: replaceAt(work.actions, key6, alter(itemAt(work.actions, key6, '199:3'), { pseudo: true }), '199:3'),
+    actions: replaceAt(work.actions, key6, alter(itemAt(work.actions, key6, '202:3'), { pseudo: true }), '202:3'),
   })
   if (begun) {
     const key7 = arrive.action
@@ -309,8 +309,8 @@ export function migrate(given2: Work_, r: number, from2: number): Work_ {
       actions: replaceAt(
         work.actions,
         key7,
-        alter(itemAt(work.actions, key7, '201:5'), { needs: itemAt(work.actions, start2.action, '201:42').needs }),
-        '201:5',
+        alter(itemAt(work.actions, key7, '204:5'), { needs: itemAt(work.actions, start2.action, '204:42').needs }),
+        '204:5',
       ),
     })
     work = orderTasks(work, r, 'Monitor', r, 'MigrateFrom', Bond$After)

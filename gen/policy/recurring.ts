@@ -65,6 +65,9 @@ export function withRecurring(given2: Work_, r: number): Work_ {
   }
   let work: Work_ = given2
   const runs = resource.place !== null && !inMaintenance && (resource.next !== stopped || !resource.managed)
+  if (runs && resource.role > resource.next) {
+    work = act(work, r, plain('Start'), resource.place, true).work
+  }
   for (const o of configured(work, r).items) {
     if (runs) {
       work = whileActive(work, r, o, resource.place ?? 0)
@@ -78,7 +81,7 @@ export function withRecurring(given2: Work_, r: number): Work_ {
 
 /**
  * Monitors with a role run in that role alone, others in any but the promoted one.
- * (spec/policy/recurring.mu:43)
+ * (spec/policy/recurring.mu:47)
  */
 export function whileActive(given2: Work_, r: number, o: Operation, h: number): Work_ {
   if (o.role === stopped) {
@@ -88,21 +91,21 @@ export function whileActive(given2: Work_, r: number, o: Operation, h: number): 
   let work: Work_ = started.work
   const start = started.action
   const known = those(work, r, recurring(o.interval), h)
-  const optional = itemAt(work.actions, start, '49:18').optional &&
+  const optional = itemAt(work.actions, start, '53:18').optional &&
     size(known) !== 0 &&
-    !known.items.some(a => itemAt(work.actions, a, '49:82').anew)
-  const resource = itemAt(work.resources, r, '50:18')
+    !known.items.some(a => itemAt(work.actions, a, '53:82').anew)
+  const resource = itemAt(work.resources, r, '54:18')
   const fits = o.role === unknown_ ? resource.next !== promoted : resource.next === o.role
   if (!fits) {
     return optional ? ended(work, r, o, h) : work
   }
   const made = act(work, r, recurring(o.interval), h, optional)
   work = made.work
-  const host = itemAt(work.hosts, h, '55:14')
-  if (!itemAt(work.actions, start, '56:10').runnable || !host.online || host.unclean) {
+  const host = itemAt(work.hosts, h, '59:14')
+  if (!itemAt(work.actions, start, '60:10').runnable || !host.online || host.unclean) {
     const key = made.action
     work = alter(work, {
-      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '57:5'), { runnable: false }), '57:5'),
+      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '61:5'), { runnable: false }), '61:5'),
     })
   }
   if (!resource.managed) {
@@ -140,11 +143,11 @@ export function whileActive(given2: Work_, r: number, o: Operation, h: number): 
     : work
 }
 
-/** It ends before the role changes. (spec/policy/recurring.mu:72) */
+/** It ends before the role changes. (spec/policy/recurring.mu:76) */
 export function ended(given2: Work_, r: number, o: Operation, h: number): Work_ {
   const work = cancelMonitor(given2, r, o.interval, h)
   const a = cancelled(work, r, o.interval, h)
-  const resource = itemAt(work.resources, r, '75:18')
+  const resource = itemAt(work.resources, r, '79:18')
   const before2 = resource.role === promoted
     ? 'Demote'
     : resource.role !== started && resource.role !== unpromoted
@@ -159,16 +162,16 @@ export function ended(given2: Work_, r: number, o: Operation, h: number): Work_ 
   return work
 }
 
-/** Monitors that make sure that it does not run, on all other nodes. (spec/policy/recurring.mu:89) */
+/** Monitors that make sure that it does not run, on all other nodes. (spec/policy/recurring.mu:93) */
 export function whileStopped(given2: Work_, r: number, o: Operation): Work_ {
   let work: Work_ = given2
   for (const h of indices(work.hosts).items) {
     const known = those(work, r, recurring(o.interval), h)
-    if (itemAt(work.resources, r, '93:8').place === h) {
+    if (itemAt(work.resources, r, '97:8').place === h) {
       if (size(known) !== 0) {
         work = cancelMonitor(work, r, o.interval, h)
-        if (itemAt(work.resources, r, '96:12').next === started ||
-          itemAt(work.resources, r, '96:49').next === unpromoted) {
+        if (itemAt(work.resources, r, '100:12').next === started ||
+          itemAt(work.resources, r, '100:49').next === unpromoted) {
           work = order(
             work,
             Done$({ kind: 'Done', action: cancelled(work, r, o.interval, h) }),
@@ -185,34 +188,34 @@ export function whileStopped(given2: Work_, r: number, o: Operation): Work_ {
   return work
 }
 
-/** spec/policy/recurring.mu:108 */
+/** spec/policy/recurring.mu:112 */
 export function behindStop(given2: Work_, r: number, a: number, h: number): Work_ {
   let work: Work_ = given2
-  const managed = itemAt(work.resources, r, '110:17').managed
+  const managed = itemAt(work.resources, r, '114:17').managed
   if (managed) {
     for (const p of those(work, r, plain('Monitor'), h).items) {
       work = tie(work, p, a, Bond$Blocks)
     }
   }
   for (const s of those(work, r, plain('Stop'), h).items) {
-    const stop = itemAt(work.actions, s, '115:16')
+    const stop = itemAt(work.actions, s, '119:16')
     if (!stop.optional && !managed) {
       work = alter(work, {
-        actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '116:44'), { optional: true }), '116:44'),
+        actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '120:44'), { optional: true }), '120:44'),
       })
     }
     if (!stop.runnable) {
       work = alter(work, {
-        actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '117:28'), { runnable: false }), '117:28'),
+        actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '121:28'), { runnable: false }), '121:28'),
       })
     }
     if (managed) {
       work = order(work, Done$({ kind: 'Done', action: s }), Done$({ kind: 'Done', action: a }), Bond$Implies$Blocks)
     }
   }
-  if (!itemAt(work.hosts, h, '120:10').online || itemAt(work.hosts, h, '120:34').unclean) {
+  if (!itemAt(work.hosts, h, '124:10').online || itemAt(work.hosts, h, '124:34').unclean) {
     work = alter(work, {
-      actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '120:58'), { runnable: false }), '120:58'),
+      actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '124:58'), { runnable: false }), '124:58'),
     })
   }
   return work

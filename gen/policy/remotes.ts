@@ -1,13 +1,13 @@
 // Written by `npm run gen` from spec/policy/remotes.mu. Do not edit.
 
-import { alter, append, given, includes, indices, negate, size } from '../../src/core/ops.ts'
+import { alter, append, given, includes, indices, negate, pairs, size, take } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import { List, compare } from '../../src/core/value.ts'
 import type { Cause } from '../policy/causes.ts'
 import type { Failures, Promotion } from '../policy/cib.ts'
 import { preferOne } from '../policy/preferences.ts'
 import { infinity } from '../policy/scores.ts'
-import { type Host, type Options, type Resource, type Work_, started, stopped } from '../policy/state.ts'
+import { type Host, type Options, type Resource, type Work_, allNamed, started, stopped } from '../policy/state.ts'
 import { merged, nobody, truth, word } from '../policy/values.ts'
 
 /**
@@ -150,55 +150,91 @@ export function unheard(given2: Work_, h: number): Work_ {
 }
 
 /**
+ * A guest that is configured no more is known to be one when history has named its connection and what it runs in.
+ * (spec/policy/remotes.mu:105)
+ */
+export function withFormerGuests(given2: Work_): Work_ {
+  let work: Work_ = given2
+  for (const h2 of indices(given2.hosts).items.filter(
+    h => itemAt(given2.hosts, h, '110:11').reach === 'Remote' && itemAt(given2.hosts, h, '110:46').connection !== null
+  )) {
+    const r = itemAt(given2.hosts, h2, '112:13').connection ?? 0
+    for (const name3 of pairs(itemAt(given2.hosts, h2, '113:38').attributes).filter(
+      ([name2, v]) => v.text === '#launcher'
+    ).map(([name2, v]) => name2)) {
+      for (const c of take(allNamed(work, name3), 1).items) {
+        work = alter(work, {
+          hosts: replaceAt(work.hosts, h2, alter(itemAt(work.hosts, h2, '115:9'), { reach: 'Guest' }), '115:9'),
+        })
+        work = alter(work, {
+          resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '116:9'), { container: c }), '116:9'),
+        })
+        work = alter(work, {
+          resources: replaceAt(
+            work.resources,
+            c,
+            alter(itemAt(work.resources, c, '117:9'), {
+              contents: append(itemAt(work.resources, c, '117:46').contents, r),
+            }),
+            '117:9',
+          ),
+        })
+      }
+    }
+  }
+  return work
+}
+
+/**
  * A node that nobody can tell the state of. A guest is fenced by a new start of what it runs in.
- * (spec/policy/remotes.mu:107)
+ * (spec/policy/remotes.mu:127)
  */
 export function lost(given2: Work_, h: number, cause: Cause): Work_ {
   let work: Work_ = given2
   const c = containerOf(given2, h)
   if (c !== null) {
-    const container = itemAt(work.resources, c, '111:23')
+    const container = itemAt(work.resources, c, '131:23')
     if (!container.failed && container.managed) {
       work = alter(work, {
-        hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '113:9'), { renewed: true }), '113:9'),
+        hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '133:9'), { renewed: true }), '133:9'),
       })
       work = alter(work, {
-        resources: replaceAt(work.resources, c, alter(itemAt(work.resources, c, '114:9'), { failed: true }), '114:9'),
+        resources: replaceAt(work.resources, c, alter(itemAt(work.resources, c, '134:9'), { failed: true }), '134:9'),
       })
       work = alter(work, {
-        resources: replaceAt(work.resources, c, alter(itemAt(work.resources, c, '115:9'), { stops: true }), '115:9'),
+        resources: replaceAt(work.resources, c, alter(itemAt(work.resources, c, '135:9'), { stops: true }), '135:9'),
       })
     }
   } else {
-    const host = itemAt(work.hosts, h, '119:18')
+    const host = itemAt(work.hosts, h, '139:18')
     if (host.cause === null && (host.reach === 'Remote' || !host.unclean)) {
-      work = alter(work, { hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '121:9'), { cause }), '121:9') })
+      work = alter(work, { hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '141:9'), { cause }), '141:9') })
       work = alter(work, { losses: append(work.losses, h) })
     }
     work = alter(work, {
-      hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '124:7'), { unclean: true }), '124:7'),
+      hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '144:7'), { unclean: true }), '144:7'),
     })
-    if (itemAt(work.hosts, h, '125:10').reach === 'Remote') {
+    if (itemAt(work.hosts, h, '145:10').reach === 'Remote') {
       work = alter(work, {
-        hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '125:42'), { renewed: true }), '125:42'),
+        hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '145:42'), { renewed: true }), '145:42'),
       })
     }
   }
   return work
 }
 
-/** spec/policy/remotes.mu:131 */
+/** spec/policy/remotes.mu:151 */
 export function mayFence(work: Work_, h: number): boolean {
   const c = containerOf(work, h)
-  if (c !== null) return itemAt(work.resources, c, '132:26').active.items.every(
-    n => itemAt(work.hosts, n, '132:52').online || byDevice(work, work.options, n)
+  if (c !== null) return itemAt(work.resources, c, '152:26').active.items.every(
+    n => itemAt(work.hosts, n, '152:52').online || byDevice(work, work.options, n)
   )
   return byDevice(work, work.options, h)
 }
 
 /**
  * Without quorum only who is with us; others may have connected to a remote node by now.
- * (spec/policy/remotes.mu:137)
+ * (spec/policy/remotes.mu:157)
  */
 export function byDevice(work: Work_, options: Options, h: number): boolean {
   if (!options.fencing || !options.devices) {
@@ -207,40 +243,40 @@ export function byDevice(work: Work_, options: Options, h: number): boolean {
   if (options.quorate || options.policy === 'Ignore') {
     return true
   }
-  return itemAt(work.hosts, h, '141:5').online &&
+  return itemAt(work.hosts, h, '161:5').online &&
     given(
-      itemAt(work.hosts, h, '142:17').connection,
+      itemAt(work.hosts, h, '162:17').connection,
       it =>
         it !== null
           ? options.fencesRemote ||
               indices(work.hosts).items.every(
-                n => itemAt(itemAt(work.resources, it, '145:49').scores, n, '145:49') === null ||
-                  itemAt(work.hosts, n, '145:88').online
+                n => itemAt(itemAt(work.resources, it, '165:49').scores, n, '165:49') === null ||
+                  itemAt(work.hosts, n, '165:88').online
               )
           : true,
     )
 }
 
-/** Only nodes on the ring can connect to others, or fence. (spec/policy/remotes.mu:153) */
+/** Only nodes on the ring can connect to others, or fence. (spec/policy/remotes.mu:173) */
 export function onRing(given2: Work_, r: number): Work_ {
   let work: Work_ = given2
   for (const h of indices(given2.hosts).items) {
-    if (itemAt(given2.hosts, h, '156:8').connection !== null &&
-      itemAt(itemAt(given2.resources, r, '156:46').scores, h, '156:46') !== null) {
+    if (itemAt(given2.hosts, h, '176:8').connection !== null &&
+      itemAt(itemAt(given2.resources, r, '176:46').scores, h, '176:46') !== null) {
       work = preferOne(work, r, h, negate(infinity), 'it has to run on the ring')
     }
   }
   return work
 }
 
-/** Once it is known where a connection goes, its node will be there, or will not. (spec/policy/remotes.mu:164) */
+/** Once it is known where a connection goes, its node will be there, or will not. (spec/policy/remotes.mu:184) */
 export function connected(given2: Work_, r: number): Work_ {
-  const h = itemAt(given2.resources, r, '164:49').connects
+  const h = itemAt(given2.resources, r, '184:49').connects
   if (h === null) return given2
-  return withHost(given2, h, expected(itemAt(given2.hosts, h, '166:42'), itemAt(given2.resources, r, '166:58')))
+  return withHost(given2, h, expected(itemAt(given2.hosts, h, '186:42'), itemAt(given2.resources, r, '186:58')))
 }
 
-/** spec/policy/remotes.mu:169 */
+/** spec/policy/remotes.mu:189 */
 export function expected(host: Host, connection: Resource): Host {
   return connection.place === null || connection.next === stopped
     ? alter(host, { shutdown: true })

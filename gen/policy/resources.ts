@@ -233,7 +233,9 @@ export function resourceOf(work: Work_, e: number, parent: number | null, number
     discovery: emptyMap<number, Discovery>(),
     scores: new List<number | null>(
       work.hosts.items.map(
-        host => host.closed || !options.symmetric && (connects === null || remote) ? null : host.score
+        host => host.closed || has(host.attributes, '#former') || !options.symmetric && (connects === null || remote)
+          ? null
+          : host.score
       ),
     ),
     counts: nothing,
@@ -243,50 +245,50 @@ export function resourceOf(work: Work_, e: number, parent: number | null, number
   })
 }
 
-/** The node that a resource connects to has its name. (spec/policy/resources.mu:133) */
+/** The node that a resource connects to has its name. (spec/policy/resources.mu:134) */
 export function nodeOf(work: Work_, entry: ResourceEntry): number | null {
   return entry.type !== 'remote' || entry.provider !== 'pacemaker'
     ? null
     : first(
         new List<number>(
           indices(work.hosts).items.filter(
-            h => itemAt(work.hosts, h, '138:52').name === entry.name &&
-              itemAt(work.hosts, h, '138:89').reach !== 'Member'
+            h => itemAt(work.hosts, h, '139:52').name === entry.name &&
+              itemAt(work.hosts, h, '139:89').reach !== 'Member'
           ),
         ),
       )
 }
 
-/** spec/policy/resources.mu:140 */
+/** spec/policy/resources.mu:141 */
 export function numberOf(value: Value | null): number | null {
   if (value !== null) return value.number
   return null
 }
 
-/** What runs inside of what. Groups and clones do so by their members. (spec/policy/resources.mu:146) */
+/** What runs inside of what. Groups and clones do so by their members. (spec/policy/resources.mu:147) */
 export function withContainers(given2: Work_): Work_ {
   let work: Work_ = given2
   for (const r of indices(given2.resources).items) {
-    const place = numberOf(get(itemAt(given2.resources, r, '149:30').meta, '#container'))
-    if (place !== null && size(itemAt(given2.resources, r, '150:26').members) === 0) {
-      for (const c of itemAt(given2.namesakes, place ?? 0, '151:16').items) {
+    const place = numberOf(get(itemAt(given2.resources, r, '150:30').meta, '#container'))
+    if (place !== null && size(itemAt(given2.resources, r, '151:26').members) === 0) {
+      for (const c of itemAt(given2.namesakes, place ?? 0, '152:16').items) {
         if (c !== r) {
           work = alter(work, {
             resources: replaceAt(
               work.resources,
               r,
-              alter(itemAt(work.resources, r, '153:11'), { container: c }),
-              '153:11',
+              alter(itemAt(work.resources, r, '154:11'), { container: c }),
+              '154:11',
             ),
           })
           work = alter(work, {
             resources: replaceAt(
               work.resources,
               c,
-              alter(itemAt(work.resources, c, '154:11'), {
-                contents: append(itemAt(work.resources, c, '154:48').contents, r),
+              alter(itemAt(work.resources, c, '155:11'), {
+                contents: append(itemAt(work.resources, c, '155:48').contents, r),
               }),
-              '154:11',
+              '155:11',
             ),
           })
         }
@@ -296,38 +298,38 @@ export function withContainers(given2: Work_): Work_ {
   return work
 }
 
-/** spec/policy/resources.mu:162 */
+/** spec/policy/resources.mu:163 */
 export function thresholdOf(given2: number): number {
   return given2 < 0 ? infinity : given2
 }
 
-/** Its own values, then its parents', then the defaults. (spec/policy/resources.mu:165) */
+/** Its own values, then its parents', then the defaults. (spec/policy/resources.mu:166) */
 export function metaOf(work: Work_, entry: ResourceEntry, parent: number | null): SortedMap<string, Value> {
   const about = alter(nobody, { class: entry.class, provider: entry.provider, type: entry.type })
-  const inherited = parent !== null ? itemAt(work.resources, parent, '168:16').meta : emptyMap<string, Value>()
+  const inherited = parent !== null ? itemAt(work.resources, parent, '169:16').meta : emptyMap<string, Value>()
   let own: SortedMap<string, Value> = merged(entry.meta, about)
   let above: number | null = entry.parent
   for (let turn = 0; above !== null; turn++) {
-    round(turn, 10, '173:3')
-    const e = itemAt(work.cib.resources, above ?? 0, '174:13')
+    round(turn, 10, '174:3')
+    const e = itemAt(work.cib.resources, above ?? 0, '175:13')
     own = merge(merged(e.meta, about), own)
     above = e.parent
   }
   return merge(merge(inherited, merged(work.cib.resourceDefaults, about)), own)
 }
 
-/** Only OCF agents and fencing know of instances that differ. (spec/policy/resources.mu:182) */
+/** Only OCF agents and fencing know of instances that differ. (spec/policy/resources.mu:183) */
 export function unique(cib: Cib, clone: ResourceEntry, meta: SortedMap<string, Value>): boolean {
   let leaf: ResourceEntry = clone
   for (let turn = 0; size(leaf.members) !== 0; turn++) {
-    round(turn, 10, '184:3')
-    leaf = itemAt(cib.resources, itemAt(leaf.members, 0, '184:61'), '184:47')
+    round(turn, 10, '185:3')
+    leaf = itemAt(cib.resources, itemAt(leaf.members, 0, '185:61'), '185:47')
   }
   return (leaf.class === 'ocf' || leaf.class === 'stonith') &&
     truth(meta, 'globally-unique', score(meta, 'clone-node-max', 1) > 1)
 }
 
-/** Fencing itself cannot wait for fencing, nor can connections. (spec/policy/resources.mu:191) */
+/** Fencing itself cannot wait for fencing, nor can connections. (spec/policy/resources.mu:192) */
 export function needOf(options: Options, asked: string, device: boolean): Need {
   if (asked === 'nothing') {
     return 'Nothing'
@@ -347,7 +349,7 @@ export function needOf(options: Options, asked: string, device: boolean): Need {
   return options.policy === 'Ignore' ? 'Nothing' : 'Quorum'
 }
 
-/** The role that target-role holds it to; `unknown` when it may have any. (spec/policy/resources.mu:201) */
+/** The role that target-role holds it to; `unknown` when it may have any. (spec/policy/resources.mu:202) */
 export function targetOf(meta: SortedMap<string, Value>, promotable: boolean): number {
   const role = word(meta, 'target-role', 'started')
   if (role === 'stopped') {
@@ -358,58 +360,65 @@ export function targetOf(meta: SortedMap<string, Value>, promotable: boolean): n
 
 /**
  * As many as there are nodes, if it does not say; those of bundles further on do not count.
- * (spec/policy/resources.mu:210)
+ * (spec/policy/resources.mu:211)
  */
 export function instances(work: Work_, clone: number): number {
-  const resource = itemAt(work.resources, clone, '211:18')
+  const resource = itemAt(work.resources, clone, '212:18')
   if (resource.sort === 'Bundle') {
     return size(resource.replicas)
   }
   if (has(resource.meta, 'clone-max')) {
     return Math.max(0, score(resource.meta, 'clone-max', 1))
   }
-  return Math.max(1, size(new List<Host>(work.hosts.items.filter(h => !h.closed || (h.connection ?? clone) < clone))))
+  return Math.max(
+    1,
+    size(
+      new List<Host>(
+        work.hosts.items.filter(h => !has(h.attributes, '#former') && (!h.closed || (h.connection ?? clone) < clone)),
+      ),
+    ),
+  )
 }
 
-/** spec/policy/resources.mu:217 */
+/** spec/policy/resources.mu:223 */
 export function perNode(work: Work_, clone: number): number {
-  const resource = itemAt(work.resources, clone, '218:18')
+  const resource = itemAt(work.resources, clone, '224:18')
   if (resource.sort === 'Bundle') {
     return score(resource.meta, '#replicas-per-host', 1)
   }
   return resource.unique ? Math.max(0, score(resource.meta, 'clone-node-max', 1)) : 1
 }
 
-/** spec/policy/resources.mu:223 */
+/** spec/policy/resources.mu:229 */
 export function promotions(work: Work_, clone: number): number {
-  const meta = itemAt(work.resources, clone, '224:14').meta
+  const meta = itemAt(work.resources, clone, '230:14').meta
   return Math.max(0, score(meta, 'promoted-max', score(meta, 'master-max', 1)))
 }
 
-/** spec/policy/resources.mu:228 */
+/** spec/policy/resources.mu:234 */
 export function promotionsPerNode(work: Work_, clone: number): number {
-  const meta = itemAt(work.resources, clone, '229:14').meta
+  const meta = itemAt(work.resources, clone, '235:14').meta
   return Math.max(0, score(meta, 'promoted-node-max', score(meta, 'master-node-max', 1)))
 }
 
 /**
  * Members of a group run together and one after the other, unless its deprecated options say otherwise.
- * (spec/policy/resources.mu:234)
+ * (spec/policy/resources.mu:240)
  */
 export function colocated(work: Work_, group: number): boolean {
-  return truth(itemAt(work.resources, group, '234:52').meta, 'collocated', true)
+  return truth(itemAt(work.resources, group, '240:52').meta, 'collocated', true)
 }
 
-/** spec/policy/resources.mu:235 */
+/** spec/policy/resources.mu:241 */
 export function ordered(work: Work_, r: number): boolean {
   return truth(
-    itemAt(work.resources, r, '235:46').meta,
+    itemAt(work.resources, r, '241:46').meta,
     'ordered',
-    itemAt(work.resources, r, '235:81').sort === 'Group',
+    itemAt(work.resources, r, '241:81').sort === 'Group',
   )
 }
 
-/** spec/policy/resources.mu:236 */
+/** spec/policy/resources.mu:242 */
 export function interleaved(work: Work_, clone: number): boolean {
-  return truth(itemAt(work.resources, clone, '236:54').meta, 'interleave', false)
+  return truth(itemAt(work.resources, clone, '242:54').meta, 'interleave', false)
 }

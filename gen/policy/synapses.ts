@@ -8,6 +8,7 @@ import {
   emptySet,
   given,
   has,
+  includes,
   indices,
   negate,
   reverse,
@@ -86,7 +87,7 @@ export function graphOrder(work: Work_): List<number> {
 export function age(work: Work_, a: number): number {
   const h = itemAt(work.actions, a, '41:41').host
   if (h !== null) {
-    if (same(itemAt(work.actions, a, '42:17').key, plain('Fence')) && itemAt(work.hosts, h, '42:57').cause !== null) {
+    if (same(itemAt(work.actions, a, '42:17').key, plain('Fence')) && includes(work.losses, h)) {
       return size(before(work.losses, h)) - size(work.losses)
     }
   }
@@ -95,17 +96,17 @@ export function age(work: Work_, a: number): number {
   }
 }
 
-/** spec/policy/synapses.mu:46 */
+/** spec/policy/synapses.mu:47 */
 export function parts(work: Work_, r: number): List<number> {
   return nested(
     () => {
-      const resource = itemAt(work.resources, r, '47:18')
+      const resource = itemAt(work.resources, r, '48:18')
       if (resource.sort === 'Primitive' || resource.sort === 'Group') {
         return concat(List.of<number>(r), resource.members)
       }
       let all: List<number> = List.of<number>()
       for (const m of resource.members.items) {
-        if (resource.sort === 'Clone' || itemAt(work.resources, m, '51:34').sort === 'Clone') {
+        if (resource.sort === 'Clone' || itemAt(work.resources, m, '52:34').sort === 'Clone') {
           all = concat(all, parts(work, m))
         }
       }
@@ -121,35 +122,35 @@ export function parts(work: Work_, r: number): List<number> {
       }
       return resource.sort === 'Clone' ? append(all, r) : all
     },
-    '46:1',
+    '47:1',
   )
 }
 
 /**
  * What comes before an action: one tie for each other action, with all bonds between the two.
- * (spec/policy/synapses.mu:60)
+ * (spec/policy/synapses.mu:61)
  */
 export function tiesBefore(work: Work_, a: number): List<Tie> {
   const ties = new List<Tie>(
     sortBy(
-      itemAt(work.before, a, '61:49').items.map(t => itemAt(work.ties, t, '61:27')).filter(t2 => valid(work, t2)),
+      itemAt(work.before, a, '62:49').items.map(t => itemAt(work.ties, t, '62:27')).filter(t2 => valid(work, t2)),
       t2 => [t2.first],
     ),
   )
   if (!indices(ties).items.some(
-    i => i > 0 && itemAt(ties, i, '62:39').first === itemAt(ties, int(i - 1, '62:61'), '62:56').first
+    i => i > 0 && itemAt(ties, i, '63:39').first === itemAt(ties, int(i - 1, '63:61'), '63:56').first
   )) {
     return ties
   }
   let all: List<Tie> = List.of<Tie>()
   for (const tied of ties.items) {
     const end = size(all) - 1
-    if (end >= 0 && itemAt(all, end, '66:21').first === tied.first) {
+    if (end >= 0 && itemAt(all, end, '67:21').first === tied.first) {
       all = replaceAt(
         all,
         end,
-        alter(itemAt(all, end, '67:7'), { bonds: union(itemAt(all, end, '67:25').bonds, tied.bonds) }),
-        '67:7',
+        alter(itemAt(all, end, '68:7'), { bonds: union(itemAt(all, end, '68:25').bonds, tied.bonds) }),
+        '68:7',
       )
     } else {
       all = append(all, tied)
@@ -158,10 +159,10 @@ export function tiesBefore(work: Work_, a: number): List<Tie> {
   return all
 }
 
-/** Nobody can make a container wait for what happens inside of it. (spec/policy/synapses.mu:76) */
+/** Nobody can make a container wait for what happens inside of it. (spec/policy/synapses.mu:77) */
 export function valid(work: Work_, tied: Tie): boolean {
-  const first2 = itemAt(work.actions, tied.first, '77:15')
-  const next = itemAt(work.actions, tied.next, '78:14').resource
+  const first2 = itemAt(work.actions, tied.first, '78:15')
+  const next = itemAt(work.actions, tied.next, '79:14').resource
   return size(tied.bonds) !== 0 &&
     given(
       first2.host,
@@ -172,9 +173,9 @@ export function valid(work: Work_, tied: Tie): boolean {
     )
 }
 
-/** Whether the second action of a tie waits for the first, which may never come. (spec/policy/synapses.mu:90) */
+/** Whether the second action of a tie waits for the first, which may never come. (spec/policy/synapses.mu:91) */
 export function waits(work: Work_, tied: Tie): boolean {
-  const first2 = itemAt(work.actions, tied.first, '91:15')
+  const first2 = itemAt(work.actions, tied.first, '92:15')
   const bonds = tied.bonds
   if (!first2.runnable && (subset(bonds, loose) || has(bonds, 'Counts') || has(bonds, 'Migrates'))) {
     return false
@@ -188,38 +189,38 @@ export function waits(work: Work_, tied: Tie): boolean {
   return (!first2.optional || first2.shown) && !(first2.task === 'Stop' && isAbandoned(work, tied))
 }
 
-/** spec/policy/synapses.mu:103 */
+/** spec/policy/synapses.mu:104 */
 export function isLocal(tied: Tie): boolean {
   return size(tied.bonds) === 1 && (has(tied.bonds, 'Room') || has(tied.bonds, 'SameNodeRequired'))
 }
 
-/** Room that is made on one node is of no use to who goes to another. (spec/policy/synapses.mu:106) */
+/** Room that is made on one node is of no use to who goes to another. (spec/policy/synapses.mu:107) */
 export function onOneNode(work: Work_, tied: Tie): boolean {
-  const next = itemAt(work.actions, tied.next, '107:14')
-  const here = itemAt(work.actions, tied.first, '108:14').host
+  const next = itemAt(work.actions, tied.next, '108:14')
+  const here = itemAt(work.actions, tied.first, '109:14').host
   if (!has(tied.bonds, 'Room')) {
     return here === null || next.host === null || here === next.host
   }
   return here ===
     given(
       next.resource,
-      it => it !== null && next.task === 'MigrateTo' ? itemAt(work.resources, it, '113:49').place : next.host,
+      it => it !== null && next.task === 'MigrateTo' ? itemAt(work.resources, it, '114:49').place : next.host,
     )
 }
 
-/** A clone does not wait for what failed and is left alone. (spec/policy/synapses.mu:119) */
+/** A clone does not wait for what failed and is left alone. (spec/policy/synapses.mu:120) */
 export function isAbandoned(work: Work_, tied: Tie): boolean {
-  const r = itemAt(work.actions, tied.first, '120:11').resource ?? -1
-  const s = itemAt(work.actions, tied.next, '121:11').resource ?? r
+  const r = itemAt(work.actions, tied.first, '121:11').resource ?? -1
+  const s = itemAt(work.actions, tied.next, '122:11').resource ?? r
   return r !== s &&
-    itemAt(work.resources, r, '122:21').failed &&
-    !itemAt(work.resources, r, '122:54').managed &&
-    itemAt(work.resources, s, '122:84').sort === 'Clone'
+    itemAt(work.resources, r, '123:21').failed &&
+    !itemAt(work.resources, r, '123:54').managed &&
+    itemAt(work.resources, s, '123:84').sort === 'Clone'
 }
 
 /**
  * Two that change places by migration cannot both wait for the room of the other.
- * (spec/policy/synapses.mu:126)
+ * (spec/policy/synapses.mu:127)
  */
 export function withoutDeadlocks(given2: Work_): Work_ {
   let work: Work_ = given2
@@ -227,13 +228,13 @@ export function withoutDeadlocks(given2: Work_): Work_ {
     return work
   }
   for (const a2 of reverse(
-    new List<number>(indices(work.actions).items.filter(a => itemAt(work.actions, a, '129:60').task === 'MigrateTo')),
+    new List<number>(indices(work.actions).items.filter(a => itemAt(work.actions, a, '130:60').task === 'MigrateTo')),
   ).items) {
-    for (const t of itemAt(work.before, a2, '130:14').items) {
-      const tied = itemAt(work.ties, t, '131:18')
+    for (const t of itemAt(work.before, a2, '131:14').items) {
+      const tied = itemAt(work.ties, t, '132:18')
       if (same(tied.bonds, Bond$Room) && waits(work, tied) && waitsInTheEnd(work, tied.first, a2)) {
         work = alter(work, {
-          ties: replaceAt(work.ties, t, alter(itemAt(work.ties, t, '133:9'), { bonds: emptySet<Bond>() }), '133:9'),
+          ties: replaceAt(work.ties, t, alter(itemAt(work.ties, t, '134:9'), { bonds: emptySet<Bond>() }), '134:9'),
         })
       }
     }
@@ -241,21 +242,21 @@ export function withoutDeadlocks(given2: Work_): Work_ {
   return work
 }
 
-/** spec/policy/synapses.mu:140 */
+/** spec/policy/synapses.mu:141 */
 export function waitsInTheEnd(work: Work_, a: number, other: number): boolean {
   let open: SortedSet<number> = setOf<number>([a])
   let seen: SortedSet<number> = open
   const limit = size(work.actions)
   for (let turn = 0; size(open) !== 0 && !has(seen, other); turn++) {
-    round(turn, limit, '143:3')
+    round(turn, limit, '144:3')
     let more: SortedSet<number> = emptySet<number>()
     for (const b of open.items) {
       more = union(
         more,
         setOf<number>(
-          itemAt(work.before, b, '148:43').items.filter(
-            t => valid(work, itemAt(work.ties, t, '148:76')) && waits(work, itemAt(work.ties, t, '148:106'))
-          ).map(t => itemAt(work.ties, t, '148:15').first),
+          itemAt(work.before, b, '149:43').items.filter(
+            t => valid(work, itemAt(work.ties, t, '149:76')) && waits(work, itemAt(work.ties, t, '149:106'))
+          ).map(t => itemAt(work.ties, t, '149:15').first),
         ),
       )
     }

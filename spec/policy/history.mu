@@ -6,7 +6,7 @@ use policy/migrations: runsOn
 use policy/outcomes: Reading, isProbe, read
 use policy/preferences: prefer
 use policy/remedies: remedied, withLoss
-use policy/remotes: containerOf, heard, legible, reached, withConnections
+use policy/remotes: containerOf, heard, legible, reached, withConnections, withFormerGuests
 use policy/resources: withResource
 use policy/scores: infinity
 use policy/state: Resource, Work, allNamed, current, nothing, promoted, started, stopped, topOf, unknown
@@ -73,7 +73,7 @@ fn withHistories(given: Work, h: int, histories: list<History>): Work {
     }
   }
   work.hosts[h].absent := toSet(absent)
-  return work
+  return withFormerGuests(work)
 }
 
 /// Nearly all histories of a large cluster: somebody looked, and it was not there.

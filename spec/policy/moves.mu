@@ -97,7 +97,10 @@ fn restarted(given: Work, r: int, required: bool, promotes: bool, spared: int?):
   if resource.role > stopped { work := stop(work, r, not required, spared) }
   if resource.role > resource.next or resource.role <= stopped or resource.blocked { return work }
   work := start(work, r, not required)
-  if resource.role == promoted { work := promote(work, r, not (required or promotes)) }
+  // A start without quorum may have lowered the next role.
+  if resource.role == promoted and work.resources[r].next == promoted {
+    work := promote(work, r, not (required or promotes))
+  }
   if spared != None {
     for a in those(work, r, plain(Start), spared)
       + those(work, r, plain(Promote), spared) { work.actions[a].pseudo := true }
@@ -113,7 +116,7 @@ fn changed(given: Work, r: int): Work {
   if from == next { return given }
   if from == stopped {
     let up = start(given, r, false)
-    return if next == promoted then promote(up, r, false) else up
+    return if up.resources[r].next == promoted then promote(up, r, false) else up
   }
   if from == promoted {
     let down = demote(given, r, false, None)

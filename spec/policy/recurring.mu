@@ -32,6 +32,10 @@ fn withRecurring(given: Work, r: int): Work {
   if resource.blocked or resource.maintenance { return given }
   var work = given
   let runs = resource.place != None and not inMaintenance and (resource.next != stopped or not resource.managed)
+  // Who is demoted by way of a stop has no start yet, and needs one even without a monitor.
+  if runs and resource.role > resource.next {
+    work := act(work, r, plain(Start), resource.place, true).work
+  }
   for o in configured(work, r) {
     if runs { work := whileActive(work, r, o, resource.place ?? 0) }
     if o.role == stopped and resource.unique { work := whileStopped(work, r, o) }

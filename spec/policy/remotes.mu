@@ -4,7 +4,7 @@
 use policy/causes: Cause
 use policy/preferences: preferOne
 use policy/scores: infinity
-use policy/state: Host, Options, Resource, Work, started, stopped
+use policy/state: Host, Options, Resource, Work, allNamed, started, stopped
 use policy/values: merged, nobody, truth, word
 
 fn containerOf(work: Work, h: int): int? = match work.hosts[h].connection {
@@ -98,6 +98,26 @@ fn unheard(given: Work, h: int): Work {
   let node = work.cib.nodes[h]
   work.cib.nodes[h] := node with { promotions: [], failures: [] }
   work.hosts[h].attributes := merged(node.permanent, nobody)
+  return work
+}
+
+/// A guest that is configured no more is known to be one when history has named its connection and what it runs in.
+fn withFormerGuests(given: Work): Work {
+  var work = given
+  for h in [
+    h
+    for h in indices(given.hosts)
+    where given.hosts[h].reach == Remote and given.hosts[h].connection != None
+  ] {
+    let r = given.hosts[h].connection ?? 0
+    for name in [name for name, v in given.hosts[h].attributes where v.text == "#launcher"] {
+      for c in take(allNamed(work, name), 1) {
+        work.hosts[h].reach := Guest
+        work.resources[r].container := Some(c)
+        work.resources[c].contents := append(work.resources[c].contents, r)
+      }
+    }
+  }
   return work
 }
 

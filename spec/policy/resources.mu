@@ -119,7 +119,8 @@ fn resourceOf(work: Work, e: int, parent: int?, number: int?): Resource {
     discovery: {},
     // The connection to a guest goes where that is, so nobody need allow it.
     scores: [
-      if host.closed or not options.symmetric and (connects == None or remote) then None else Some(host.score)
+      if host.closed or "#former" in host.attributes or not options.symmetric and (connects == None or remote) then None
+      else Some(host.score)
       for host in work.hosts
     ],
     counts: nothing,
@@ -211,7 +212,12 @@ fn instances(work: Work, clone: int): int {
   let resource = work.resources[clone]
   if resource.sort == Bundle { return size(resource.replicas) }
   if "clone-max" in resource.meta { return max(0, score(resource.meta, "clone-max", 1)) }
-  return max(1, size([h for h in work.hosts where not h.closed or h.connection ?? clone < clone]))
+  return max(
+    1,
+    size(
+      [h for h in work.hosts where "#former" not in h.attributes and (not h.closed or h.connection ?? clone < clone)]
+    )
+  )
 }
 
 fn perNode(work: Work, clone: int): int {

@@ -39,7 +39,8 @@ fn graphOrder(work: Work): list<int> {
 }
 
 fn age(work: Work, a: int): int = match work.actions[a].host {
-  Some(h) where work.actions[a].key == plain(Fence) and work.hosts[h].cause != None => size(before(work.losses, h)) - size(work.losses)
+  Some(h) where work.actions[a].key == plain(Fence)
+    and h in work.losses => size(before(work.losses, h)) - size(work.losses)
   _ => a
 }
 

@@ -65,3 +65,25 @@ test.each([
   const constraints = `<rsc_location id="l" ${whom}><rule id="r" score="9"><expression ${expression}/></rule></rsc_location>`
   expect(changes({ resources, nodes, constraints })).toEqual(['Start web b'])
 })
+
+test('an instance that failed and may not be promoted again starts unpromoted, even without a monitor', () => {
+  const failed = `<lrm_rsc_op id="db_last_failure_0" operation="promote" call-id="6" rc-code="1" op-status="0" interval="0"
+ transition-key="2:1:0:x" op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8"/>`
+  const resources = `<master id="dbs">${pair('meta', 'clone-max', '1')}${dummy('db')}</master>`
+  expect(keys({ resources, states: { a: runs('db', failed) } })).toEqual(
+    expect.arrayContaining(['db_stop_0', 'db_start_0']),
+  )
+})
+
+test('without quorum and with the policy demote, an instance that moves is not promoted again', () => {
+  const promoted = `<lrm_rsc_op id="db_promote_0" operation="promote" call-id="6" rc-code="0" op-status="0" interval="0"
+ transition-key="2:1:0:x" op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8"/>`
+  const parts = {
+    resources: `<master id="dbs">${pair('meta', 'clone-max', '1')}${dummy('db')}</master>`,
+    constraints: '<rsc_location id="l" rsc="dbs" node="b" role="Promoted" score="9"/>',
+    options: { 'no-quorum-policy': 'demote' },
+    states: { a: runs('db', promoted) + transient('standby', 'on') },
+  }
+  expect(keys(parts)).toContain('db_promote_0')
+  expect(keys({ ...parts, quorate: false })).not.toContain('db_promote_0')
+})

@@ -17,6 +17,8 @@ export interface NodeName {
   readonly name: string
   readonly id: string
   readonly kind: 'cluster' | 'remote' | 'container'
+  /** Of a guest that only history knows: the resource that it runs in. */
+  readonly launcher?: string | undefined
 }
 
 /** In the order that everything goes by: of the names, numbers in them by size. */
@@ -37,9 +39,14 @@ export function nodeNames(document: Document): readonly NodeName[] {
         attributes.id !== undefined &&
         connects(attributes) &&
         !configured.has(attributes.id) &&
-        !all.has(attributes.id)
+        all.get(attributes.id)?.kind !== 'cluster'
       )
-        all.set(attributes.id, { id: attributes.id, name: attributes.id, kind: 'remote' })
+        all.set(attributes.id, {
+          id: attributes.id,
+          name: attributes.id,
+          kind: 'remote',
+          launcher: attributes.container ?? all.get(attributes.id)?.launcher,
+        })
   return [...all.values()].sort((a, b) => byName(a.name, b.name))
 }
 
@@ -67,7 +74,7 @@ export function nodesOf(
   const absences: Absences = new Map()
   const coordinator = document.root.attributes['dc-uuid']
   return new List(
-    names.map(({ id, name, kind }) => {
+    names.map(({ id, name, kind, launcher }) => {
       const element = configured.find(one => one.attributes.id === id)
       const state = states.find(one => one.attributes.id === id) ?? states.find(one => one.attributes.uname === name)
       const transient = within(state, 'transient_attributes')
@@ -91,6 +98,9 @@ export function nodesOf(
           Object.entries({
             ...own,
             ...place,
+            ...(!element && kind === 'remote' && !document.byId(name) && { '#former': 'true' }),
+            // As a name, since values lose their capitals.
+            ...(launcher && { [launcher]: '#launcher' }),
             ...(element?.attributes.score && { '#score': element.attributes.score }),
             ...(changed && { '#device-changed': 'true' }),
             ...(fenced && { '#fenced': fenced }),

@@ -15,6 +15,10 @@ export interface Element {
 /** More than any real cluster has; what lies beyond is refused before anything is made of it. */
 export const limits = { characters: 256 * 1024 * 1024, depth: 64, attributes: 256, elements: 1_500_000 }
 
+/** Of what the parser itself reads, which costs it up to 40 bytes a character: from one tag to the next, and in all. */
+const mostParsed = { stretch: 2 * 1024 * 1024, attributes: 8_000_000, besideHistories: 1_500_000 }
+const piece = 65_536
+
 /** Below so many characters the parser is done before the patterns for histories are compiled. */
 const worthSkimming = 1_000_000
 
@@ -43,6 +47,17 @@ export function readXml(
   let attributes = 0
   let elements = 0
   let skipped = 0
+  const parsed = { stretch: 0, attributes: 0, besideHistories: 0 }
+  const write = (from: number, upTo: number) => {
+    for (let at = from; at < upTo; at += piece) {
+      parsed.stretch += Math.min(piece, upTo - at)
+      parser.write(text.slice(at, Math.min(upTo, at + piece)))
+      if (parsed.stretch > mostParsed.stretch)
+        throw new Refusal('CB003', `a tag, comment or text is longer than ${mostParsed.stretch} characters`)
+      if (parsed.attributes > mostParsed.attributes || parsed.besideHistories > mostParsed.besideHistories)
+        throw new Refusal('CB003', 'there are more elements and attributes than in any real CIB')
+    }
+  }
   const withinLimit = () => {
     if (elements + histories.elements > limits.elements)
       throw new Refusal('CB003', `there are more than ${limits.elements} elements`)
@@ -63,11 +78,16 @@ export function readXml(
     ;(open.at(-1)?.children ?? top).push(element)
     open.push(element)
   })
-  parser.on('attribute', ({ name }) => {
+  parser.on('attribute', ({ name, value }) => {
+    // Reading a character makes V8 join the pieces that entities and line ends have cut a value into.
+    value.charCodeAt(0)
     if (++attributes > limits.attributes)
       throw new Refusal('CB003', `an element has more than ${limits.attributes} attributes, ${name} among them`)
   })
   parser.on('opentag', tag => {
+    parsed.stretch = 0
+    parsed.attributes += attributes
+    if (!tag.name.startsWith('lrm_')) parsed.besideHistories += 3 + attributes
     Object.assign(open.at(-1) as { attributes: unknown }, { attributes: tag.attributes })
   })
   parser.on('closetag', () => void open.pop())
@@ -81,7 +101,7 @@ export function readXml(
   try {
     let at = 0
     for (const { 0: tag, index } of skim ? text.matchAll(/<lrm_resources>/g) : []) {
-      parser.write(text.slice(at, index))
+      write(at, index)
       const depth = open.length
       parser.write(tag)
       at = index + tag.length
@@ -96,7 +116,8 @@ export function readXml(
       skipped += end - from
       at = end
     }
-    parser.write(text.slice(at)).close()
+    write(at, text.length)
+    parser.close()
   } catch (error) {
     if (error instanceof Refusal) return refuse(error.code, error.message)
     throw error

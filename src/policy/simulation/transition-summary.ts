@@ -8,6 +8,7 @@ import {
   type Task,
   type Work_,
 } from '../../../gen/policy/state.ts'
+import { age } from '../../../gen/policy/synapses.ts'
 import { causeText } from '../causes.ts'
 import type { Decision } from '../decide.ts'
 import { fenceAction } from '../graph/fencing.ts'
@@ -42,9 +43,10 @@ export function transitionSummary(decision: Decision): string {
 
 export function fencingLines(decision: Decision): readonly string[] {
   const { work } = decision
-  return work.actions.items
+  return work.events.values
+    .toSorted((a, b) => age(work, b) - age(work, a))
+    .map(id => work.actions.at(id) as Action)
     .filter(({ task, optional }) => task === 'Fence' && !optional)
-    .reverse()
     .map(action => {
       const launcher = launcherOf(work, action.host)
       const inside = remarks(launcher !== null && `resource: ${resourceAt(work, launcher).name}`)

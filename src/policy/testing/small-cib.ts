@@ -11,6 +11,7 @@ export interface Parts {
   /** By node what its state has inside: history, attributes. */
   readonly states?: Readonly<Record<string, string>>
   readonly lost?: readonly string[]
+  readonly quorate?: boolean
 }
 
 export const dummy = (id: string, inside = '') =>
@@ -30,6 +31,7 @@ export function decided({
   nodes = {},
   states = {},
   lost = [],
+  quorate = true,
 }: Parts): Decision {
   const pairs = Object.entries({ 'stonith-enabled': 'false', ...options })
   const set = pairs.map(([name, value]) => `<nvpair id="o-${name}" name="${name}" value="${value}"/>`).join('')
@@ -38,7 +40,7 @@ export function decided({
     return `<node_state id="${node}" uname="${node}" ${there} join="member" expected="member">${states[node] ?? ''}</node_state>`
   }
   const { root, diagnostics } = readCib(
-    `<cib have-quorum="1"><configuration>
+    `<cib have-quorum="${Number(quorate)}"><configuration>
 <crm_config><cluster_property_set id="o">${set}</cluster_property_set></crm_config>
 <nodes>${['a', 'b'].map(id => `<node id="${id}" uname="${id}">${nodes[id] ?? ''}</node>`).join('')}</nodes>
 <resources>${resources}</resources><constraints>${constraints}</constraints></configuration>
