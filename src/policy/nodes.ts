@@ -39,7 +39,7 @@ export function nodeNames(document: Document): readonly NodeName[] {
         attributes.id !== undefined &&
         connects(attributes) &&
         !configured.has(attributes.id) &&
-        all.get(attributes.id)?.kind !== 'cluster'
+        (all.get(attributes.id)?.kind ?? 'remote') === 'remote'
       )
         all.set(attributes.id, {
           id: attributes.id,
