@@ -2,7 +2,6 @@
 
 import {
   abs,
-  among,
   append,
   before,
   concat,
@@ -16,6 +15,7 @@ import {
   pairs,
   size,
   sortBy,
+  subset,
   toSet,
   union,
   without,
@@ -23,8 +23,8 @@ import {
 import { partialOps } from '../../src/core/partial.ts'
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, same, setOf } from '../../src/core/value.ts'
-import type { Cib } from '../policy/cib.ts'
-import { isTired } from '../policy/failures.ts'
+import type { Cib, Order } from '../policy/cib.ts'
+import { isTired, recorded, remedyOf } from '../policy/failures.ts'
 import { reasonsOf } from '../policy/preferences.ts'
 import { instances, promotions } from '../policy/resources.ts'
 import { infinity } from '../policy/scores.ts'
@@ -55,13 +55,15 @@ export type Obstacle =
   | Rec & { readonly kind: 'Unlisted' }
   | Rec & { readonly kind: 'Unwilling' }
   | Rec & { readonly kind: 'Colocated'; readonly constraint: string }
+  | Rec & { readonly kind: 'Behind'; readonly constraint: string }
+  | Rec & { readonly kind: 'GivenUp' }
   | Rec & { readonly kind: 'Scored'; readonly because: string }
   | Rec & { readonly kind: 'Unexplained' }
 
-/** spec/survival/lacks.mu:26 */
+/** spec/survival/lacks.mu:30 */
 export type Bar = Rec & { readonly host: number; readonly obstacle: Obstacle }
 
-/** spec/survival/lacks.mu:28 */
+/** spec/survival/lacks.mu:32 */
 export type Cause =
   | Rec & { readonly kind: 'Disabled' }
   | Rec & { readonly kind: 'Unmanaged' }
@@ -70,7 +72,7 @@ export type Cause =
   | Rec & { readonly kind: 'Ticketless'; readonly ticket: string }
   | Rec & { readonly kind: 'Barred'; readonly bars: List<Bar> }
 
-/** `followers` are missing only because `goal` is. (spec/survival/lacks.mu:31) */
+/** `followers` are missing only because `goal` is. (spec/survival/lacks.mu:35) */
 export type Lack = Rec & { readonly goal: Goal; readonly cause: Cause; readonly followers: List<Goal> }
 
 export const GoalShape: RecordShape = {
@@ -89,6 +91,8 @@ export const ObstacleShape: EnumShape = {
     { name: 'Unlisted', fields: [] },
     { name: 'Unwilling', fields: [] },
     { name: 'Colocated', fields: [{ name: 'constraint', shape: { kind: 'text' } }] },
+    { name: 'Behind', fields: [{ name: 'constraint', shape: { kind: 'text' } }] },
+    { name: 'GivenUp', fields: [] },
     { name: 'Scored', fields: [{ name: 'because', shape: { kind: 'text' } }] },
     { name: 'Unexplained', fields: [] },
   ],
@@ -137,12 +141,14 @@ const Barred$ = maker<Cause>('kind', 'bars')
 const Bar$ = maker<Bar>('host', 'obstacle')
 const Banned$ = maker<Obstacle>('kind', 'constraint')
 const Threshold$ = maker<Obstacle>('kind', 'name')
+const Behind$ = maker<Obstacle>('kind', 'constraint')
+const GivenUp$ = maker<Obstacle>('kind')
 const Colocated$ = maker<Obstacle>('kind', 'constraint')
 const Scored$ = maker<Obstacle>('kind', 'because')
 const Unexplained$ = maker<Obstacle>('kind')
 const Goal$ = maker<Goal>('name', 'leads')
 
-/** `missing` has an instance for each goal that is not met. (spec/survival/lacks.mu:34) */
+/** `missing` has an instance for each goal that is not met. (spec/survival/lacks.mu:38) */
 export function lacksOf(work: Work_, missing: SortedMap<Goal, number>): List<Lack> {
   const causes = mapValues(missing, (r, g) => causeOf(work, g, r))
   const awaited = mapValues(
@@ -150,21 +156,21 @@ export function lacksOf(work: Work_, missing: SortedMap<Goal, number>): List<Lac
     (r2, g2) => new List<Goal>(
       needs(work, g2, r2).items.filter(
         n => has(keysOf(missing), n) &&
-          (!suffices(valueAt(causes, g2, '40:50')) ||
-            same(valueAt(causes, n, '40:64'), valueAt(causes, g2, '40:77')) &&
-              !same(valueAt(causes, g2, '40:91'), Disabled$({ kind: 'Disabled' })))
+          (!suffices(valueAt(causes, g2, '44:50')) ||
+            same(valueAt(causes, n, '44:64'), valueAt(causes, g2, '44:77')) &&
+              !same(valueAt(causes, g2, '44:91'), Disabled$({ kind: 'Disabled' })))
       ),
     ),
   )
   const roots = mapValues(missing, (_, g3) => rootOf(awaited, g3))
   return new List<Lack>(
-    sortBy(pairs(missing).filter(([g4, r3]) => same(valueAt(roots, g4, '48:11'), g4)), ([g4, r3]) => [r3]).map(
+    sortBy(pairs(missing).filter(([g4, r3]) => same(valueAt(roots, g4, '52:11'), g4)), ([g4, r3]) => [r3]).map(
       ([g4, r3]) => Lack$({
         goal: g4,
-        cause: valueAt(causes, g4, '46:26'),
+        cause: valueAt(causes, g4, '50:26'),
         followers: new List<Goal>(
           sortBy(
-            pairs(missing).filter(([f, i]) => !same(f, g4) && same(valueAt(roots, f, '46:88'), g4)),
+            pairs(missing).filter(([f, i]) => !same(f, g4) && same(valueAt(roots, f, '50:88'), g4)),
             ([f, i]) => [i],
           ).map(([f, i]) => f),
         ),
@@ -173,7 +179,7 @@ export function lacksOf(work: Work_, missing: SortedMap<Goal, number>): List<Lac
   )
 }
 
-/** Whether it would be missing even if all that it needs were there. (spec/survival/lacks.mu:54) */
+/** Whether it would be missing even if all that it needs were there. (spec/survival/lacks.mu:58) */
 export function suffices(cause: Cause): boolean {
   if (cause.kind === 'Barred') {
     const { bars } = cause
@@ -189,22 +195,22 @@ export function suffices(cause: Cause): boolean {
 
 /**
  * The end of a chain of goals that wait for each other; of a cycle its least member.
- * (spec/survival/lacks.mu:62)
+ * (spec/survival/lacks.mu:66)
  */
 export function rootOf(awaited: SortedMap<Goal, List<Goal>>, goal: Goal): Goal {
   let path: List<Goal> = List.of<Goal>()
   let at2: Goal = goal
-  for (let turn = 0; size(valueAt(awaited, at2, '65:9')) !== 0 && !has(toSet(path), at2); turn++) {
-    round(turn, 100000, '65:3')
+  for (let turn = 0; size(valueAt(awaited, at2, '69:9')) !== 0 && !has(toSet(path), at2); turn++) {
+    round(turn, 100000, '69:3')
     path = append(path, at2)
-    at2 = itemAt(valueAt(awaited, at2, '67:11'), 0, '67:11')
+    at2 = itemAt(valueAt(awaited, at2, '71:11'), 0, '71:11')
   }
-  return size(valueAt(awaited, at2, '69:13')) === 0 ? at2 : first(without(toSet(path), toSet(before(path, at2)))) ?? at2
+  return size(valueAt(awaited, at2, '73:13')) === 0 ? at2 : first(without(toSet(path), toSet(before(path, at2)))) ?? at2
 }
 
-/** spec/survival/lacks.mu:72 */
+/** spec/survival/lacks.mu:76 */
 export function causeOf(work: Work_, goal: Goal, r: number): Cause {
-  const resource = itemAt(work.resources, r, '73:18')
+  const resource = itemAt(work.resources, r, '77:18')
   if (isDisabled(work, goal, r)) {
     return Disabled$({ kind: 'Disabled' })
   }
@@ -221,82 +227,82 @@ export function causeOf(work: Work_, goal: Goal, r: number): Cause {
     ),
   )
   if (size(tickets) !== 0) {
-    return Ticketless$({ kind: 'Ticketless', ticket: itemAt(tickets, 0, '84:48') })
+    return Ticketless$({ kind: 'Ticketless', ticket: itemAt(tickets, 0, '88:48') })
   }
-  if (line.items.some(i => !itemAt(work.resources, i, '85:28').managed)) {
+  if (line.items.some(i => !itemAt(work.resources, i, '89:28').managed)) {
     return Unmanaged$({ kind: 'Unmanaged' })
   }
   return Barred$({ kind: 'Barred', bars: goal.leads ? barsToPromotion(work, r) : barsTo(work, r) })
 }
 
-/** spec/survival/lacks.mu:89 */
+/** spec/survival/lacks.mu:93 */
 export function isDisabled(work: Work_, goal: Goal, r: number): boolean {
   const top = topOf(work, r)
   if (goal.leads) {
-    return itemAt(work.resources, r, '91:26').target === unpromoted || promotions(work, top) === 0
+    return itemAt(work.resources, r, '95:26').target === unpromoted || promotions(work, top) === 0
   }
   return work.options.stopAll ||
-    itemAt(work.resources, r, '94:10').target === stopped ||
-    itemAt(work.resources, top, '95:10').sort === 'Clone' && instances(work, top) === 0
+    itemAt(work.resources, r, '98:10').target === stopped ||
+    itemAt(work.resources, top, '99:10').sort === 'Clone' && instances(work, top) === 0
 }
 
-/** A resource and its parents. (spec/survival/lacks.mu:99) */
+/** A resource and its parents. (spec/survival/lacks.mu:103) */
 export function lineOf(work: Work_, r: number): SortedSet<number> {
   return nested(
     () => {
-      const p = itemAt(work.resources, r, '99:49').parent
+      const p = itemAt(work.resources, r, '103:49').parent
       if (p !== null) return union(setOf<number>([r]), lineOf(work, p))
       return setOf<number>([r])
     },
-    '99:1',
+    '103:1',
   )
 }
 
-/** What keeps it from each node that is up and of the right kind. (spec/survival/lacks.mu:107) */
+/** What keeps it from each node that is up and of the right kind. (spec/survival/lacks.mu:111) */
 export function barsTo(work: Work_, r: number): List<Bar> {
-  const resource = itemAt(work.resources, r, '108:18')
+  const resource = itemAt(work.resources, r, '112:18')
   const inside = resource.bundle !== null && topOf(work, r) !== r
   const said = concat(reasonsOf(work, r), reasonsOf(work, topOf(work, r)))
   const ringOnly = resource.device || resource.connects !== null
   return new List<Bar>(
     indices(work.hosts).items.filter(
-      h => available(itemAt(work.hosts, h, '115:21')) &&
-        (!ringOnly || itemAt(work.hosts, h, '116:28').reach === 'Member') &&
-        (inside ? bundleOf(work, h) === resource.bundle : !itemAt(work.hosts, h, '117:72').closed)
+      h => available(itemAt(work.hosts, h, '119:21')) &&
+        (!ringOnly || itemAt(work.hosts, h, '120:28').reach === 'Member') &&
+        (inside ? bundleOf(work, h) === resource.bundle : !itemAt(work.hosts, h, '121:72').closed)
     ).map(h => Bar$({ host: h, obstacle: obstacleOn(work, r, h, said) })),
   )
 }
 
-/** spec/survival/lacks.mu:121 */
+/** spec/survival/lacks.mu:125 */
 export function bundleOf(work: Work_, h: number): number | null {
-  const c = itemAt(work.hosts, h, '121:47').connection
-  if (c !== null) return itemAt(work.resources, c, '122:14').bundle
+  const c = itemAt(work.hosts, h, '125:47').connection
+  if (c !== null) return itemAt(work.resources, c, '126:14').bundle
   return null
 }
 
-/** spec/survival/lacks.mu:126 */
+/** spec/survival/lacks.mu:130 */
 export function obstacleOn(work: Work_, r: number, h: number, said: List<Reason>): Obstacle {
   const line = lineOf(work, r)
   const spots = new List<Spot>(
     sortBy(
       work.locations.items.filter(
-        l => has(line, l.resource) && l.role !== promoted && itemAt(l.scores, h, '131:57') !== null
+        l => has(line, l.resource) && l.role !== promoted && itemAt(l.scores, h, '135:57') !== null
       ),
-      l => [itemAt(l.scores, h, '132:8') ?? 0],
+      l => [itemAt(l.scores, h, '136:8') ?? 0],
     ),
   )
   if (size(spots) !== 0 &&
-    (itemAt(itemAt(spots, 0, '134:23').scores, h, '134:23') === negate(infinity) ||
-      sum(spots.items.map(l2 => itemAt(l2.scores, h, '134:69') ?? 0), '134:64') < 0)) {
-    return Banned$({ kind: 'Banned', constraint: itemAt(spots, 0, '135:31').name })
+    (itemAt(itemAt(spots, 0, '138:23').scores, h, '138:23') === negate(infinity) ||
+      sum(spots.items.map(l2 => itemAt(l2.scores, h, '138:69') ?? 0), '138:64') < 0)) {
+    return Banned$({ kind: 'Banned', constraint: itemAt(spots, 0, '139:31').name })
   }
   if (isTired(work, r, h)) {
-    return Threshold$({ kind: 'Threshold', name: itemAt(work.resources, r, '137:51').name })
+    return Threshold$({ kind: 'Threshold', name: itemAt(work.resources, r, '141:51').name })
   }
   if (size(spots) === 0 &&
     !work.options.symmetric &&
-    !itemAt(work.hosts, h, '138:57').closed &&
-    itemAt(work.resources, r, '138:82').container === null) {
+    !itemAt(work.hosts, h, '142:57').closed &&
+    itemAt(work.resources, r, '142:82').container === null) {
     return Unlisted$({ kind: 'Unlisted' })
   }
   const against = new List<string>(
@@ -304,6 +310,13 @@ export function obstacleOn(work: Work_, r: number, h: number, said: List<Reason>
       e => e.because
     ),
   )
+  const orders = ordersBefore(work, r)
+  if (size(against) === 0 && size(orders) !== 0 && itemAt(work.resources, r, '147:41').place !== null) {
+    return Behind$({ kind: 'Behind', constraint: itemAt(orders, 0, '148:31').name })
+  }
+  if (size(against) === 0 && isGivenUp(work, r)) {
+    return GivenUp$({ kind: 'GivenUp' })
+  }
   const pulls = new List<string>(
     work.colocations.items.filter(c => c.explicit && has(line, c.dependent) && abs(c.score) >= infinity).map(
       c => c.name
@@ -316,33 +329,40 @@ export function obstacleOn(work: Work_, r: number, h: number, said: List<Reason>
   return Unexplained$({ kind: 'Unexplained' })
 }
 
-/** spec/survival/lacks.mu:151 */
+/** spec/survival/lacks.mu:160 */
+export function isGivenUp(work: Work_, r: number): boolean {
+  return indices(work.hosts).items.some(
+    h => recorded(work, r, h).items.some(o => o.latest && remedyOf(work, r, o.task, o.interval) === 'stop')
+  )
+}
+
+/** spec/survival/lacks.mu:167 */
 export function barsToPromotion(work: Work_, r: number): List<Bar> {
   const all = new List<Resource>(
-    work.resources.items.filter(i => i.entry === itemAt(work.resources, r, '152:57').entry && size(i.active) !== 0),
+    work.resources.items.filter(i => i.entry === itemAt(work.resources, r, '168:57').entry && size(i.active) !== 0),
   )
   return new List<Bar>(
-    setOf<number>(all.items.map(i2 => itemAt(i2.active, 0, '155:16'))).items.filter(
-      h => available(itemAt(work.hosts, h, '156:21'))
+    setOf<number>(all.items.map(i2 => itemAt(i2.active, 0, '171:16'))).items.filter(
+      h => available(itemAt(work.hosts, h, '172:21'))
     ).map(h => Bar$({ host: h, obstacle: unpromotedOn(work, r, h) })),
   )
 }
 
-/** spec/survival/lacks.mu:160 */
+/** spec/survival/lacks.mu:176 */
 export function unpromotedOn(work: Work_, r: number, h: number): Obstacle {
   const line = lineOf(work, r)
-  if (!itemAt(work.cib.nodes, h, '162:14').promotions.items.some(
-    p => p.name === itemAt(work.resources, r, '162:54').name && p.score >= 0
+  if (!itemAt(work.cib.nodes, h, '178:14').promotions.items.some(
+    p => p.name === itemAt(work.resources, r, '178:54').name && p.score >= 0
   )) {
     return Unwilling$({ kind: 'Unwilling' })
   }
   const bans = new List<string>(
     work.locations.items.filter(
-      l => has(line, l.resource) && l.role === promoted && (itemAt(l.scores, h, '165:98') ?? 0) < 0
+      l => has(line, l.resource) && l.role === promoted && (itemAt(l.scores, h, '181:98') ?? 0) < 0
     ).map(l => l.name),
   )
   if (size(bans) !== 0) {
-    return Banned$({ kind: 'Banned', constraint: itemAt(bans, 0, '166:45') })
+    return Banned$({ kind: 'Banned', constraint: itemAt(bans, 0, '182:45') })
   }
   const pulls = new List<string>(
     sortBy(
@@ -355,14 +375,14 @@ export function unpromotedOn(work: Work_, r: number, h: number): Obstacle {
   )
   return size(pulls) === 0
     ? Unexplained$({ kind: 'Unexplained' })
-    : Colocated$({ kind: 'Colocated', constraint: itemAt(pulls, 0, '174:69') })
+    : Colocated$({ kind: 'Colocated', constraint: itemAt(pulls, 0, '190:69') })
 }
 
-/** spec/survival/lacks.mu:179 */
+/** spec/survival/lacks.mu:195 */
 export function needs(work: Work_, goal: Goal, r: number): List<Goal> {
-  const line = setOf<number>(lineOf(work, r).items.map(i => itemAt(work.resources, i, '180:16').entry))
+  const line = setOf<number>(lineOf(work, r).items.map(i => itemAt(work.resources, i, '196:16').entry))
   let all: List<Goal> = new List<Goal>(
-    beneath(work, r).items.map(i2 => Goal$({ name: itemAt(work.resources, i2, '181:25').name, leads: false })),
+    beneath(work, r).items.map(i2 => Goal$({ name: itemAt(work.resources, i2, '197:25').name, leads: false })),
   )
   for (const c of work.cib.constraints.items) {
     matched: {
@@ -373,43 +393,72 @@ export function needs(work: Work_, goal: Goal, r: number): List<Goal> {
           break matched
         }
       }
-      if (c.kind === 'Ordered') {
-        const { _1: o } = c
-        if (has(line, o.next) &&
-          o.strength === 'Mandatory' &&
-          among<string>(o.firstTask, 'start', 'promote') &&
-          (o.nextTask === 'start' || goal.leads && o.nextTask === 'promote')) {
-          all = concat(all, goalsOf(work.cib, o.first, o.firstTask === 'promote'))
-          break matched
-        }
-      }
       {
         // it can do without
         break matched
       }
     }
   }
+  for (const o of ordersBefore(work, r).items) {
+    if (goal.leads || o.nextTask === 'start') {
+      all = concat(all, goalsOf(work.cib, o.first, o.firstTask === 'promote'))
+    }
+  }
   return new List<Goal>(all.items.filter(g => !same(g, goal)))
 }
 
-/** The members before it in its group, and what it runs inside of. (spec/survival/lacks.mu:202) */
+/** The mandatory orders that its start or promotion waits for. (spec/survival/lacks.mu:217) */
+export function ordersBefore(work: Work_, r: number): List<Order> {
+  const line = setOf<number>(lineOf(work, r).items.map(i => itemAt(work.resources, i, '218:16').entry))
+  let all: List<Order> = List.of<Order>()
+  for (const c of work.cib.constraints.items) {
+    matched: {
+      if (c.kind === 'Ordered') {
+        const { _1: o } = c
+        if (has(line, o.next)) {
+          all = append(all, o)
+          break matched
+        }
+      }
+      if (c.kind === 'OrderedAmong') {
+        const { _1: a } = c
+        if (has(line, a.order.next)) {
+          all = append(all, a.order)
+          break matched
+        }
+      }
+      {
+        // it is about something else
+        break matched
+      }
+    }
+  }
+  return new List<Order>(
+    all.items.filter(
+      o2 => o2.strength === 'Mandatory' &&
+        subset(setOf<string>([o2.firstTask, o2.nextTask]), setOf<string>(['start', 'promote']))
+    ),
+  )
+}
+
+/** The members before it in its group, and what it runs inside of. (spec/survival/lacks.mu:231) */
 export function beneath(work: Work_, r: number): List<number> {
-  const resource = itemAt(work.resources, r, '203:18')
-  const parent = itemAt(work.resources, resource.parent ?? r, '204:16')
+  const resource = itemAt(work.resources, r, '232:18')
+  const parent = itemAt(work.resources, resource.parent ?? r, '233:16')
   return concat(
     concat(
       parent.sort === 'Group' ? before(parent.members, r) : List.of<number>(),
-      new List<number>(itemAt(work.resources, resource.bundle ?? r, '207:31').replicas.items.map(p => p.container)),
+      new List<number>(itemAt(work.resources, resource.bundle ?? r, '236:31').replicas.items.map(p => p.container)),
     ),
     List.of<number>(resource.container ?? r),
   )
 }
 
-/** spec/survival/lacks.mu:211 */
+/** spec/survival/lacks.mu:240 */
 export function goalsOf(cib: Cib, e: number, leads: boolean): List<Goal> {
   return nested(
     () => {
-      const entry = itemAt(cib.resources, e, '212:15')
+      const entry = itemAt(cib.resources, e, '241:15')
       let all: List<Goal> = new List<Goal>(
         setOf<boolean>([false, leads]).items.map(role => Goal$({ name: entry.name, leads: role })),
       )
@@ -418,6 +467,6 @@ export function goalsOf(cib: Cib, e: number, leads: boolean): List<Goal> {
       }
       return all
     },
-    '211:1',
+    '240:1',
   )
 }

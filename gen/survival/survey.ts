@@ -1,13 +1,26 @@
 // Written by `npm run gen` from spec/survival/survey.mu. Do not edit.
 
-import { alter, emptyMap, emptySet, get, indices, merge, pairs, put, size, union } from '../../src/core/ops.ts'
+import {
+  alter,
+  emptyMap,
+  emptySet,
+  get,
+  indices,
+  merge,
+  pairs,
+  put,
+  size,
+  toSet,
+  union,
+  without,
+} from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, setOf } from '../../src/core/value.ts'
 import { timeoutOf } from '../policy/failures.ts'
 import { unarmed } from '../policy/options.ts'
 import { infinity } from '../policy/scores.ts'
-import { type Host, type Replica, type Work_, available, promoted, topOf } from '../policy/state.ts'
+import { type Host, type Replica, type Resource, type Work_, available, promoted, topOf } from '../policy/state.ts'
 import { word } from '../policy/values.ts'
 import { type Goal, type Lack, LackShape, lacksOf } from '../survival/lacks.ts'
 
@@ -107,7 +120,10 @@ export function servicesOf(work: Work_): SortedMap<string, Service> {
     const resource = itemAt(work.resources, r, '45:20')
     if (resource.sort === 'Primitive' && !resource.removed) {
       const known = get(all, resource.name) ?? serviceOf(work, r)
-      const hosts = setOf<number>(resource.active.items.filter(h => itemAt(work.hosts, h, '48:54').online))
+      const hosts = without(
+        setOf<number>(resource.active.items.filter(h => itemAt(work.hosts, h, '48:54').online)),
+        passing(resource),
+      )
       const key = resource.name
       all = put(
         all,
@@ -122,14 +138,21 @@ export function servicesOf(work: Work_): SortedMap<string, Service> {
   return all
 }
 
-/** spec/survival/survey.mu:58 */
+/** During a live migration a resource is recorded on both nodes, and runs on one. (spec/survival/survey.mu:59) */
+export function passing(resource: Resource): SortedSet<number> {
+  const m = resource.migration
+  if (m !== null) return setOf<number>([m.target])
+  return toSet(resource.dangling)
+}
+
+/** spec/survival/survey.mu:64 */
 export function serviceOf(work: Work_, r: number): Service {
-  const resource = itemAt(work.resources, r, '59:18')
-  const top = itemAt(work.resources, topOf(work, r), '60:13')
+  const resource = itemAt(work.resources, r, '65:18')
+  const top = itemAt(work.resources, topOf(work, r), '66:13')
   const threshold = resource.threshold < infinity ? resource.threshold : 0
   return Service$({
     instance: r,
-    top: itemAt(work.resources, resource.bundle ?? topOf(work, r), '64:10').name,
+    top: itemAt(work.resources, resource.bundle ?? topOf(work, r), '70:10').name,
     cloned: top.sort === 'Clone',
     promotable: top.promotable,
     auxiliary: resource.device || resource.connects !== null,
@@ -143,7 +166,7 @@ export function serviceOf(work: Work_, r: number): Service {
   })
 }
 
-/** spec/survival/survey.mu:78 */
+/** spec/survival/survey.mu:84 */
 export function missing(work: Work_, services: SortedMap<string, Service>): SortedMap<Goal, number> {
   return merge(
     mapOf<Goal, number>(
@@ -159,27 +182,29 @@ export function missing(work: Work_, services: SortedMap<string, Service>): Sort
   )
 }
 
-/** It failed, and the cluster may not touch it. (spec/survival/survey.mu:94) */
+/** It failed, and the cluster may not touch it. (spec/survival/survey.mu:100) */
 export function isStuck(work: Work_, service: Service): boolean {
-  const resource = itemAt(work.resources, service.instance, '95:18')
+  const resource = itemAt(work.resources, service.instance, '101:18')
   return resource.blocked &&
     !service.cloned &&
-    service.hosts.items.some(h => itemAt(work.cib.nodes, h, '99:50').failures.items.some(f => f.name === resource.name))
+    service.hosts.items.some(
+      h => itemAt(work.cib.nodes, h, '105:50').failures.items.some(f => f.name === resource.name)
+    )
 }
 
 /**
  * A bundle does with any one replica; its first container stands for all of them.
- * (spec/survival/survey.mu:103)
+ * (spec/survival/survey.mu:109)
  */
 export function isSpare(work: Work_, service: Service): boolean {
   const replicas = itemAt(
     work.resources,
-    itemAt(work.resources, service.instance, '104:33').bundle ?? service.instance,
-    '104:18',
+    itemAt(work.resources, service.instance, '110:33').bundle ?? service.instance,
+    '110:18',
   ).replicas
   if (size(replicas) === 0) {
     return false
   }
-  const running = replicas.items.some(p => size(itemAt(work.resources, p.container, '106:39').active) !== 0)
-  return service.cloned ? !running : running || itemAt(replicas, 0, '107:61').container !== service.instance
+  const running = replicas.items.some(p => size(itemAt(work.resources, p.container, '112:39').active) !== 0)
+  return service.cloned ? !running : running || itemAt(replicas, 0, '113:61').container !== service.instance
 }

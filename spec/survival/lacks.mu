@@ -1,7 +1,7 @@
 /// What does not run, or is not promoted, in a cluster that has come to rest, and why.
 
-use policy/cib: Cib
-use policy/failures: isTired
+use policy/cib: Cib, Order
+use policy/failures: isTired, recorded, remedyOf
 use policy/preferences: reasonsOf
 use policy/resources: instances, promotions
 use policy/scores: infinity
@@ -19,6 +19,10 @@ type Obstacle =
   // its agent gives no promotion score, or a negative one
   | Unwilling
   | Colocated(constraint: text)
+  // it has a place, and an order holds up its start
+  | Behind(constraint: text)
+  // an operation with on-fail=stop has failed
+  | GivenUp
   // another reason of the policy engine
   | Scored(because: text)
   | Unexplained
@@ -139,6 +143,11 @@ fn obstacleOn(work: Work, r: int, h: int, said: list<Reason>): Obstacle {
     return Unlisted
   }
   let against = [e.because for e in said where e.host == h and e.score < 0 and e.because != "target-role" by e.score]
+  let orders = ordersBefore(work, r)
+  if against == [] and orders != [] and work.resources[r].place != None {
+    return Behind(constraint: orders[0].name)
+  }
+  if against == [] and isGivenUp(work, r) { return GivenUp }
   let pulls = [c.name for c in work.colocations where c.explicit and c.dependent in line and abs(c.score) >= infinity]
   return match first(against + pulls) {
     Some(because) =>
@@ -147,6 +156,13 @@ fn obstacleOn(work: Work, r: int, h: int, said: list<Reason>): Obstacle {
     None => Unexplained
   }
 }
+
+fn isGivenUp(
+  work: Work,
+  r: int
+): bool =
+  exists h in indices(work.hosts):
+    exists o in recorded(work, r, h): o.latest and remedyOf(work, r, o.task, o.interval) == "stop"
 
 fn barsToPromotion(work: Work, r: int): list<Bar> {
   let all = [i for i in work.resources where i.entry == work.resources[r].entry and i.active != []]
@@ -186,16 +202,29 @@ fn needs(work: Work, goal: Goal, r: int): list<Goal> {
         and (
           goal.leads or t.dependent.role != promoted
         ) => all := all + goalsOf(work.cib, t.primary.resource, t.primary.role == promoted)
-      Ordered(o) where o.next in line
-        and o.strength == Mandatory
-        and o.firstTask in { "start", "promote" }
-        and (
-          o.nextTask == "start" or goal.leads and o.nextTask == "promote"
-        ) => all := all + goalsOf(work.cib, o.first, o.firstTask == "promote")
       _ => ignore "it can do without"
     }
   }
+  for o in ordersBefore(work, r) {
+    if goal.leads or o.nextTask == "start" {
+      all := all + goalsOf(work.cib, o.first, o.firstTask == "promote")
+    }
+  }
   return [g for g in all where g != goal]
+}
+
+/// The mandatory orders that its start or promotion waits for.
+fn ordersBefore(work: Work, r: int): list<Order> {
+  let line = { work.resources[i].entry for i in lineOf(work, r) }
+  var all: list<Order> = []
+  for c in work.cib.constraints {
+    match c {
+      Ordered(o) where o.next in line => all := append(all, o)
+      OrderedAmong(a) where a.order.next in line => all := append(all, a.order)
+      _ => ignore "it is about something else"
+    }
+  }
+  return [o for o in all where o.strength == Mandatory and { o.firstTask, o.nextTask } subset { "start", "promote" }]
 }
 
 /// The members before it in its group, and what it runs inside of.

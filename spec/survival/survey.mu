@@ -3,7 +3,7 @@
 use policy/failures: timeoutOf
 use policy/options: unarmed
 use policy/scores: infinity
-use policy/state: Work, available, promoted, topOf
+use policy/state: Resource, Work, available, promoted, topOf
 use policy/values: word
 use survival/lacks: Goal, Lack, lacksOf
 
@@ -45,7 +45,7 @@ fn servicesOf(work: Work): map<text, Service> {
     let resource = work.resources[r]
     if resource.sort == Primitive and not resource.removed {
       let known = get(all, resource.name) ?? serviceOf(work, r)
-      let hosts = { h for h in resource.active where work.hosts[h].online }
+      let hosts = { h for h in resource.active where work.hosts[h].online } - passing(resource)
       all[resource.name] := known with {
         hosts: known.hosts + hosts,
         leaders: if resource.role == promoted then known.leaders + hosts else known.leaders
@@ -53,6 +53,12 @@ fn servicesOf(work: Work): map<text, Service> {
     }
   }
   return all
+}
+
+/// During a live migration a resource is recorded on both nodes, and runs on one.
+fn passing(resource: Resource): set<int> = match resource.migration {
+  Some(m) => { m.target }
+  None => toSet(resource.dangling)
 }
 
 fn serviceOf(work: Work, r: int): Service {

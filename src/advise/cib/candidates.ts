@@ -6,7 +6,7 @@ import { isTrue } from './configured.ts'
 import { clearing, isLeftover } from './leftovers.ts'
 import { edgesOf, reached } from './linked.ts'
 import type { Sighting } from './search/sightings.ts'
-import type { Subject } from './subject.ts'
+import { isBan, isMandatory, type Subject } from './subject.ts'
 
 /** Changes that might remove a violation, the gentlest first. Whether one does is for a search to say. */
 export function candidatesFor({ violation, events }: Sighting, subject: Subject): readonly Change[] {
@@ -20,7 +20,7 @@ export function candidatesFor({ violation, events }: Sighting, subject: Subject)
       return ordersBefore(violation.name, subject).flatMap(one => loosened(one, subject))
     case 'Restless': {
       const orders = ordersBefore(violation.name, subject)
-      return [...orders.map(one => joined(one, subject)), ...orders.map(optional)]
+      return [...orders.map(one => joined(subject.ends(one))), ...orders.map(optional)]
     }
     case 'Retried':
       return [
@@ -75,16 +75,21 @@ function lifted(id: string, { document, constraints }: Subject): Change | [] {
   )
 }
 
-/** `id` may be the engine's name for what holds a group together, which nobody can change. */
+/** What has to be together is never parted, though that would start it: a server would run without its disk. */
 function untied(id: string, subject: Subject): readonly Change[] {
   const one = subject.colocations.find(each => each.name === id)
   if (!one) return []
   const [primary, dependent] = subject.ends(one)
+  const others = subject.colocations
+    .filter(each => isMandatory(one) && isMandatory(each))
+    .map(each => subject.ends(each))
+    .flatMap(([other, own]) => (own === dependent && other !== primary && !subject.isCloned(other) ? other : []))
   const members = primary !== subject.name(one.primary.resource) || dependent !== subject.name(one.dependent.resource)
   return [
     ...(members ? [amending(id, { rsc: dependent, 'with-rsc': primary })] : []),
-    ...(Math.abs(one.score) >= infinity ? [amending(id, { score: String(1000 * Math.sign(one.score)) })] : []),
-    removing([id]),
+    ...others.map(other => joined([primary, other])),
+    ...(isBan(one) ? [amending(id, { score: '-1000' })] : []),
+    ...(one.score < 0 ? [removing([id])] : []),
   ]
 }
 
@@ -117,7 +122,6 @@ function optional({ name }: Order): Change {
   return amending(name, { kind: 'Optional' })
 }
 
-function joined(order: Order, subject: Subject): Change {
-  const [first, next] = subject.ends(order)
+function joined([first, next]: readonly [string, string]): Change {
   return adding(`colocate ${next} with ${first}`, 'rsc_colocation', { rsc: next, 'with-rsc': first, score: 'INFINITY' })
 }

@@ -151,6 +151,11 @@ test.each<[string, Parts, RegExp]>([
     { resources: two, constraints: order('o', 'disk', 'web') + colocation('c', 'disk', 'web') },
     /directed: c/,
   ],
+  [
+    'an order that a group has',
+    { resources: group, constraints: order('o', 'disk', 'web') },
+    /^note effective: o .*group g/,
+  ],
   ['a name of nothing', { constraints: order('o', 'wbe', 'web') }, /^error valid: .*o names wbe.*$/],
   ['one id twice', { constraints: location('web', 'web', 'a') }, /^error valid: .*line 4 has the id web/],
   ['a misspelt option', { defaults: { migration_treshold: '1' } }, /known: .*migration_treshold/],

@@ -134,7 +134,10 @@ function withAccepted(
     })
     .sort(
       (a, b) =>
-        Number('accepted' in a) - Number('accepted' in b) || graver(a, b) || (a.lines[0] ?? 0) - (b.lines[0] ?? 0),
+        Number('accepted' in a) - Number('accepted' in b) ||
+        Number(a.property === 'read') - Number(b.property === 'read') ||
+        graver(a, b) ||
+        (a.lines[0] ?? 0) - (b.lines[0] ?? 0),
     )
   const past = [...(accepted?.reasons ?? [])].filter(([name]) => !all.some(one => one.property === name))
   return {

@@ -18,6 +18,7 @@ export function ineffectiveFindings(subject: Subject): readonly CibFinding[] {
     ]),
     ...fencingLevels(subject.document).flatMap(one => [...withoutNode(one, subject), ...withoutDevice(one, subject)]),
     ...repeated(subject),
+    ...subject.constraints.flatMap(one => withinGroup(one, subject)),
   ]
 }
 
@@ -91,4 +92,21 @@ function repeated({ constraints }: Subject): CibFinding[] {
       severity: 'note' as const,
     })),
   )
+}
+
+/** Members of a group already run together, and start in their order. */
+function withinGroup(element: Element, subject: Subject): CibFinding[] {
+  const { attributes: a } = element
+  const [first = '', next = ''] = element.name === 'rsc_order' ? [a.first, a.then] : [a['with-rsc'], a.rsc]
+  const group = subject.resources.get(first)?.parent
+  if (
+    !group ||
+    group !== subject.resources.get(next)?.parent ||
+    group.meta.has('ordered') ||
+    group.meta.has('collocated')
+  )
+    return []
+  const starts = [a['first-action'], a['then-action']].every(one => (one ?? 'start') === 'start')
+  if (!starts || a.score?.startsWith('-') || subject.place(first) >= subject.place(next)) return []
+  return [{ ...inVain(element, `the group ${group.id} says the same`, 'remove it'), severity: 'note' }]
 }

@@ -141,7 +141,10 @@ function adviceFor({ name }: Goal, bars: readonly Bar[]): string {
   const has = (kind: Bar['obstacle']['kind']) => bars.some(one => one.obstacle.kind === kind)
   if (bars.length === 0) return 'make a node available'
   if (has('Unwilling')) return "read the agent's log for why it refuses; no location outweighs a score of -INFINITY"
-  return has('Threshold') ? cleaning(name).text : `give ${name}, and all that it needs, another node to run on`
+  if (has('GivenUp')) return `${cleaning(name).text}; with on-fail=restart the cluster recovers by itself`
+  return has('Threshold')
+    ? `${cleaning(name).text}, or set failure-timeout`
+    : `give ${name}, and all that it needs, another node to run on`
 }
 
 function goalText({ name, leads }: Goal): string {

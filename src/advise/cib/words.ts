@@ -71,10 +71,14 @@ function obstacleText(obstacle: Obstacle, subject: Subject): string {
       return 'its agent sets a negative promotion score, or none'
     case 'Colocated':
       return colocationText(obstacle.constraint, subject)
+    case 'Behind':
+      return `it waits behind the order ${obstacle.constraint}`
+    case 'GivenUp':
+      return 'an operation with on-fail=stop has failed'
     case 'Scored':
       return obstacle.because
     case 'Unexplained':
-      return 'it waits for something that cannot start'
+      return 'it waits for an action that cannot be carried out'
   }
 }
 
