@@ -200,7 +200,7 @@ export function faultsAt(
   return at2.cib.quorate && size(up) > 1 ? append(all, QuorumLost$({ kind: 'QuorumLost' })) : all
 }
 
-/** To stop a device or a connection no agent is run, so that cannot fail. (spec/survival/faults.mu:54) */
+/** Devices, connections and what ends with its container always stop. (spec/survival/faults.mu:54) */
 export function failuresOf(name2: string, h: number, service: Service): List<Event> {
   const threshold = service.threshold
   let all: List<Event> = List.of<Event>(Fails$({ kind: 'Fails', name: name2, host: h }))
@@ -208,7 +208,9 @@ export function failuresOf(name2: string, h: number, service: Service): List<Eve
     all = append(all, KeepsFailing$({ kind: 'KeepsFailing', name: name2, host: h, times: threshold }))
   }
   all = append(all, CannotStart$({ kind: 'CannotStart', name: name2, host: h }))
-  return service.auxiliary ? all : append(all, CannotStop$({ kind: 'CannotStop', name: name2, host: h }))
+  return service.auxiliary || service.contained
+    ? all
+    : append(all, CannotStop$({ kind: 'CannotStop', name: name2, host: h }))
 }
 
 /** spec/survival/faults.mu:62 */

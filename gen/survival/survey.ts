@@ -36,6 +36,7 @@ export type Service = Rec & {
   readonly cloned: boolean
   readonly promotable: boolean
   readonly auxiliary: boolean
+  readonly contained: boolean
   readonly critical: boolean
   readonly threshold: number
   readonly expires: boolean
@@ -44,7 +45,7 @@ export type Service = Rec & {
   readonly leaders: SortedSet<number>
 }
 
-/** `lacks` is known only of a cluster at rest that can start anything at all. (spec/survival/survey.mu:30) */
+/** `lacks` is known only of a cluster at rest that can start anything at all. (spec/survival/survey.mu:32) */
 export type Survey = Rec & {
   readonly services: SortedMap<string, Service>
   readonly available: SortedSet<number>
@@ -61,6 +62,7 @@ export const ServiceShape: RecordShape = {
     { name: 'cloned', shape: { kind: 'bool' } },
     { name: 'promotable', shape: { kind: 'bool' } },
     { name: 'auxiliary', shape: { kind: 'bool' } },
+    { name: 'contained', shape: { kind: 'bool' } },
     { name: 'critical', shape: { kind: 'bool' } },
     { name: 'threshold', shape: { kind: 'int' } },
     { name: 'expires', shape: { kind: 'bool' } },
@@ -88,6 +90,7 @@ const Service$ = maker<Service>(
   'cloned',
   'promotable',
   'auxiliary',
+  'contained',
   'critical',
   'threshold',
   'expires',
@@ -97,14 +100,14 @@ const Service$ = maker<Service>(
 )
 const Goal$ = maker<Goal>('name', 'leads')
 
-/** spec/survival/survey.mu:32 */
+/** spec/survival/survey.mu:34 */
 export function surveyOf(work: Work_, resting: boolean): Survey {
   const services = servicesOf(work)
   return Survey$({
     services,
     available: setOf<number>(
       indices(work.hosts).items.filter(
-        h => available(itemAt(work.hosts, h, '36:65')) && !itemAt(work.hosts, h, '36:88').closed
+        h => available(itemAt(work.hosts, h, '38:65')) && !itemAt(work.hosts, h, '38:88').closed
       ),
     ),
     lacks: resting && !unarmed(work.options) && size(work.hosts) !== 0
@@ -113,15 +116,15 @@ export function surveyOf(work: Work_, resting: boolean): Survey {
   })
 }
 
-/** spec/survival/survey.mu:42 */
+/** spec/survival/survey.mu:44 */
 export function servicesOf(work: Work_): SortedMap<string, Service> {
   let all: SortedMap<string, Service> = emptyMap<string, Service>()
   for (const r of indices(work.resources).items) {
-    const resource = itemAt(work.resources, r, '45:20')
+    const resource = itemAt(work.resources, r, '47:20')
     if (resource.sort === 'Primitive' && !resource.removed) {
       const known = get(all, resource.name) ?? serviceOf(work, r)
       const hosts = without(
-        setOf<number>(resource.active.items.filter(h => itemAt(work.hosts, h, '48:54').online)),
+        setOf<number>(resource.active.items.filter(h => itemAt(work.hosts, h, '50:54').online)),
         passing(resource),
       )
       const key = resource.name
@@ -138,24 +141,25 @@ export function servicesOf(work: Work_): SortedMap<string, Service> {
   return all
 }
 
-/** During a live migration a resource is recorded on both nodes, and runs on one. (spec/survival/survey.mu:59) */
+/** During a live migration a resource is recorded on both nodes, and runs on one. (spec/survival/survey.mu:61) */
 export function passing(resource: Resource): SortedSet<number> {
   const m = resource.migration
   if (m !== null) return setOf<number>([m.target])
   return toSet(resource.dangling)
 }
 
-/** spec/survival/survey.mu:64 */
+/** spec/survival/survey.mu:66 */
 export function serviceOf(work: Work_, r: number): Service {
-  const resource = itemAt(work.resources, r, '65:18')
-  const top = itemAt(work.resources, topOf(work, r), '66:13')
+  const resource = itemAt(work.resources, r, '67:18')
+  const top = itemAt(work.resources, topOf(work, r), '68:13')
   const threshold = resource.threshold < infinity ? resource.threshold : 0
   return Service$({
     instance: r,
-    top: itemAt(work.resources, resource.bundle ?? topOf(work, r), '70:10').name,
+    top: itemAt(work.resources, resource.bundle ?? topOf(work, r), '72:10').name,
     cloned: top.sort === 'Clone',
     promotable: top.promotable,
     auxiliary: resource.device || resource.connects !== null,
+    contained: resource.container !== null,
     critical: resource.critical,
     threshold,
     expires: timeoutOf(work, r) > 0,
@@ -166,7 +170,7 @@ export function serviceOf(work: Work_, r: number): Service {
   })
 }
 
-/** spec/survival/survey.mu:84 */
+/** spec/survival/survey.mu:87 */
 export function missing(work: Work_, services: SortedMap<string, Service>): SortedMap<Goal, number> {
   return merge(
     mapOf<Goal, number>(
@@ -182,29 +186,29 @@ export function missing(work: Work_, services: SortedMap<string, Service>): Sort
   )
 }
 
-/** It failed, and the cluster may not touch it. (spec/survival/survey.mu:100) */
+/** It failed, and the cluster may not touch it. (spec/survival/survey.mu:103) */
 export function isStuck(work: Work_, service: Service): boolean {
-  const resource = itemAt(work.resources, service.instance, '101:18')
+  const resource = itemAt(work.resources, service.instance, '104:18')
   return resource.blocked &&
     !service.cloned &&
     service.hosts.items.some(
-      h => itemAt(work.cib.nodes, h, '105:50').failures.items.some(f => f.name === resource.name)
+      h => itemAt(work.cib.nodes, h, '108:50').failures.items.some(f => f.name === resource.name)
     )
 }
 
 /**
  * A bundle does with any one replica; its first container stands for all of them.
- * (spec/survival/survey.mu:109)
+ * (spec/survival/survey.mu:112)
  */
 export function isSpare(work: Work_, service: Service): boolean {
   const replicas = itemAt(
     work.resources,
-    itemAt(work.resources, service.instance, '110:33').bundle ?? service.instance,
-    '110:18',
+    itemAt(work.resources, service.instance, '113:33').bundle ?? service.instance,
+    '113:18',
   ).replicas
   if (size(replicas) === 0) {
     return false
   }
-  const running = replicas.items.some(p => size(itemAt(work.resources, p.container, '112:39').active) !== 0)
-  return service.cloned ? !running : running || itemAt(replicas, 0, '113:61').container !== service.instance
+  const running = replicas.items.some(p => size(itemAt(work.resources, p.container, '115:39').active) !== 0)
+  return service.cloned ? !running : running || itemAt(replicas, 0, '116:61').container !== service.instance
 }

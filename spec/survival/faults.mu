@@ -50,13 +50,13 @@ fn faultsAt(at: Situation, survey: Survey, hosts: set<int>, names: set<text>, de
   return if at.cib.quorate and size(up) > 1 then append(all, QuorumLost) else all
 }
 
-/// To stop a device or a connection no agent is run, so that cannot fail.
+/// Devices, connections and what ends with its container always stop.
 fn failuresOf(name: text, h: int, service: Service): list<Event> {
   let threshold = service.threshold
   var all: list<Event> = [Fails(name: name, host: h)]
   if threshold > 1 { all := append(all, KeepsFailing(name: name, host: h, times: threshold)) }
   all := append(all, CannotStart(name: name, host: h))
-  return if service.auxiliary then all else append(all, CannotStop(name: name, host: h))
+  return if service.auxiliary or service.contained then all else append(all, CannotStop(name: name, host: h))
 }
 
 fn repairsAt(at: Situation, survey: Survey): list<Event> {

@@ -16,6 +16,8 @@ type Service = {
   promotable: bool,
   // fence devices and connections serve the cluster, and no client
   auxiliary: bool,
+  // it ends with the container that it runs in
+  contained: bool,
   critical: bool,
   // 0: there is none
   threshold: int,
@@ -71,6 +73,7 @@ fn serviceOf(work: Work, r: int): Service {
     cloned: top.sort == Clone,
     promotable: top.promotable,
     auxiliary: resource.device or resource.connects != None,
+    contained: resource.container != None,
     critical: resource.critical,
     threshold: threshold,
     expires: timeoutOf(work, r) > 0,

@@ -1,4 +1,4 @@
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { close } from '../explore/close.ts'
 import { replay } from '../explore/path.ts'
@@ -45,6 +45,9 @@ export interface CheckOptions extends Omit<CheckLimits, 'resumed'> {
 /** Of a model that does not say how many states it has, where nobody named it; the search says that it stopped. */
 const mostUnnamed = 1_000_000
 
+/** Of a file that is missing only the name tells what it was to be. */
+const cibName = /\.(xml|bz2|gz|crm|pcs)$/
+
 function provingBy({ searchOnly }: CheckOptions): { readonly proofWork?: number } {
   return searchOnly ? { proofWork: 0 } : {}
 }
@@ -52,7 +55,9 @@ function provingBy({ searchOnly }: CheckOptions): { readonly proofWork?: number 
 /** Explores models by name, the models of `.mu` files, or the configuration of a corosync.conf; without targets, all shipped. */
 export async function run(targets: readonly string[], options: CheckOptions): Promise<number> {
   const files = targets.filter(one => one.endsWith('.mu'))
-  const confs = targets.filter(one => !files.includes(one) && (/\.(conf|xml|bz2)$|[\\/]/.test(one) || isCib(one)))
+  const confs = targets.filter(
+    one => !files.includes(one) && (/\.conf$|[\\/]/.test(one) || cibName.test(one) || isCib(one)),
+  )
   const names = targets.filter(one => !files.includes(one) && !confs.includes(one))
   if (options.matrix || options.nodes !== undefined || options.candidates) {
     if (!options.matrix || targets.length > 0) return refuse('--matrix stands alone, with --nodes and --candidates')
@@ -61,7 +66,8 @@ export async function run(targets: readonly string[], options: CheckOptions): Pr
   if (confs.length > 0) {
     if (files.length + names.length > 0)
       return refuse('a corosync.conf is checked on its own, not together with models')
-    if (confs.every(isCib)) return (await import('./check-cib.ts')).run(confs, options)
+    if (confs.every(one => isCib(one) || (cibName.test(one) && !existsSync(one))))
+      return (await import('./check-cib.ts')).run(confs, options)
     for (const file of confs) {
       const kind = otherKind(file)
       if (kind !== undefined) return refuse(`${file} is ${kind}`)
