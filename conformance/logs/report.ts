@@ -5,7 +5,7 @@ import type { LogJudgement, LogPlace } from './judge.ts'
 /** A judgement of logs in words, as the command prints it. */
 export function reportLogs(one: LogJudgement): string {
   const { judged, lines: read, nodes, laws, notes } = one
-  const extent = `${judged} lines of ${nodes.length} node${nodes.length === 1 ? '' : 's'}`
+  const extent = `${judged} line${judged === 1 ? '' : 's'} of ${nodes.length} node${nodes.length === 1 ? '' : 's'}`
   const lines: string[] = []
   switch (one.judgement) {
     case 'accepted':

@@ -10,7 +10,7 @@ import { judgeInput, seriesOf } from './judge.ts'
 import { reportSeries } from './report.ts'
 
 const { inputs = [], logs = [] } = seriesIn([path.join(import.meta.dirname, '..', 'examples', 'transitions')]) ?? {}
-const roots = inputs.map(file => [file, openCib(file).root as Element] as const)
+const roots = await Promise.all(inputs.map(async file => [file, (await openCib(file)).root as Element] as const))
 const real = readFileSync(logs[0] ?? '', 'utf8')
 
 async function judged(text: string, some = roots): Promise<string> {

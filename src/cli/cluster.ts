@@ -80,7 +80,7 @@ export async function runCluster(options: ClusterOptions, progress: (line: strin
   const seed = options.seed ?? Date.now() % 1_000_000
   const planned = plan(conf, options, seed)
   if (planned.refused) return { kind: 'refused', ...planned.refused }
-  const cib = options.cib === undefined ? undefined : loadCib(options.cib, membersOf(conf))
+  const cib = options.cib === undefined ? undefined : await loadCib(options.cib, membersOf(conf))
   if (cib && !cib.cluster) return { kind: 'refused', diagnostics: cib.diagnostics, why: cib.findings }
   const directory = emptyFolder(options.directory)
   if (directory === undefined) {

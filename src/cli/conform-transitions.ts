@@ -25,7 +25,7 @@ export async function conformTransitions(
   const named = new Set(logs.flatMap(log => log.transitions.map(one => one.input)))
   const judged: (readonly JudgedTransition[])[] = []
   for (const input of inputs.filter(one => named.has(inputName(one) ?? ''))) {
-    const { root, findings } = openCib(input)
+    const { root, findings } = await openCib(input)
     if (!root) return refuse(findings)
     try {
       for (const log of logs) judged.push(judgeInput(input, root, log))

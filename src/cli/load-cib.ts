@@ -1,11 +1,12 @@
 import type { Cluster } from '../../gen/cluster.ts'
 import type { Diagnostic } from '../core/diagnostic.ts'
-import { readPosted } from '../formats/cib/read-posted.ts'
+import { readCib } from '../formats/cib/read-cib.ts'
+import { isXml } from '../formats/cib/recognise.ts'
 import { type Element, limits } from '../formats/cib/xml.ts'
 import type { CorosyncConf } from '../formats/corosync-conf.ts'
 import { unpacked } from '../formats/packed.ts'
 import { textIn } from '../logs/decoded.ts'
-import { clusterOf, type Member } from '../runtime/resources/cluster.ts'
+import type { Member } from '../runtime/resources/cluster.ts'
 import { print } from '../specs/problems.ts'
 import { bytesOf } from './input-files.ts'
 
@@ -27,16 +28,23 @@ export interface LoadedCib extends Loaded {
 }
 
 /** The CIB in a file, or on standard input for `-`: XML or the text of pcs or crm, packed or not. Never throws. */
-export function openCib(file: string): OpenedCib {
-  return { root: undefined, ...loaded(file, text => readPosted(text, file)) }
+export async function openCib(file: string): Promise<OpenedCib> {
+  // Loading the readers of text takes longer than a small decision.
+  const read = async (text: string) =>
+    (isXml(text) ? readCib : (await import('../formats/cib/read-posted.ts')).readPosted)(text, file)
+  return { root: undefined, ...(await loaded(file, read)) }
 }
 
 /** The same for nodes that are to run it. They take only XML, in which nothing is assumed. */
-export function loadCib(file: string, members: readonly Member[]): LoadedCib {
-  return { cluster: undefined, ...loaded(file, text => clusterOf(text, file, members)) }
+export async function loadCib(file: string, members: readonly Member[]): Promise<LoadedCib> {
+  const { clusterOf } = await import('../runtime/resources/cluster.ts')
+  return { cluster: undefined, ...(await loaded(file, async text => clusterOf(text, file, members))) }
 }
 
-function loaded<T extends Pick<Loaded, 'diagnostics'>>(file: string, read: (text: string) => T): Loaded | (Loaded & T) {
+async function loaded<T extends Pick<Loaded, 'diagnostics'>>(
+  file: string,
+  read: (text: string) => Promise<T>,
+): Promise<Loaded | (Loaded & T)> {
   let text: string
   try {
     text = textIn(unpacked(bytesOf(file, limits.characters), limits.characters))
@@ -44,7 +52,7 @@ function loaded<T extends Pick<Loaded, 'diagnostics'>>(file: string, read: (text
     const findings = `muster: the CIB ${file} cannot be read: ${(error as Error).message}\n`
     return { text: '', diagnostics: [], findings }
   }
-  const found = read(text)
+  const found = await read(text)
   const findings = found.diagnostics.length === 0 ? '' : print(found.diagnostics, new Map([[file, text]]))
   return { ...found, text, findings }
 }

@@ -129,7 +129,7 @@ function program(): Command {
     .action(async (machines, options) => leave((await import('./mutate.ts')).run(machines, options)))
   verb(
     'conform [files...]',
-    "say what happened by corosync's logs, and judge logs, captures of the wire and recorded traces by the specs",
+    "say what happened by corosync's logs, and judge logs, captures of the wire, recorded traces, and pe-input files with their log",
     'journalctl -u corosync | muster conform -',
   )
     .option('--json', 'print JSON')

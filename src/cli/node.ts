@@ -75,7 +75,7 @@ export async function run(options: NodeOptions): Promise<number> {
   const beyond = options.satellites === undefined ? undefined : satellitesOf(options.satellites, conf)
   if (beyond && 'wrong' in beyond) return fail(beyond.wrong.join('\nmuster node: '), misuse)
   const members = listedMembers(conf)
-  const cib = options.cib === undefined ? undefined : loadCib(options.cib, members)
+  const cib = options.cib === undefined ? undefined : await loadCib(options.cib, members)
   if (cib) process.stderr.write(cib.findings)
   const cluster = cib?.cluster
   if (cib && !cluster) return misuse

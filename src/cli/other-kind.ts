@@ -1,5 +1,5 @@
 import { closeSync, openSync, readSync } from 'node:fs'
-import { looksPosted } from '../formats/cib/read-posted.ts'
+import { looksPosted } from '../formats/cib/recognise.ts'
 import { isBzip2 } from '../formats/packed.ts'
 import { isCapture } from '../formats/pcap.ts'
 import { encodingOf, textIn } from '../logs/decoded.ts'

@@ -17,7 +17,7 @@ export async function cibFrom(given: string | undefined, { xmlFile, xmlPipe, liv
   const [file] = files
   // As for crm_simulate, a file wins over --live-check: `-Ls -x FILE` is a common habit.
   if (files.length > 1) throw new WrongRequest(`give one CIB, not ${files.join(' and ')}`)
-  if (file !== undefined) return { name: file === '-' ? 'standard input' : file, ...openCib(file) }
+  if (file !== undefined) return { name: file === '-' ? 'standard input' : file, ...(await openCib(file)) }
   if (liveCheck) return liveCib()
   throw new WrongRequest('give a CIB: muster policy CIB.xml, --xml-pipe or --live-check')
 }

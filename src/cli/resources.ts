@@ -26,7 +26,7 @@ export async function run(options: ResourcesOptions): Promise<number> {
   if ([replace, cleanup, standby, online, watch || undefined].filter(one => one !== undefined).length > 1)
     return fail('one thing at a time', codes.misuse)
   // What is wrong with a CIB is said here, with its place, before anybody is asked.
-  const cib = replace === undefined ? undefined : loadCib(replace, [])
+  const cib = replace === undefined ? undefined : await loadCib(replace, [])
   if (cib) process.stderr.write(cib.findings)
   if (cib && !cib.cluster) return codes.misuse
   const socket = controlPath(options.state)

@@ -2,7 +2,8 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { factsOf } from '../../../conformance/cib-texts/facts.ts'
 import { actionsOf, decide } from '../../policy/decide.ts'
-import { looksPosted, readPosted } from './read-posted.ts'
+import { readPosted } from './read-posted.ts'
+import { looksPosted } from './recognise.ts'
 import { type Element, within } from './xml.ts'
 
 const xml = `[root@a ~]# cibadmin -Q

@@ -1,9 +1,10 @@
 import { cibFrom, type ReadCib, readCib } from './read-cib.ts'
+import { isXml } from './recognise.ts'
 import { readText } from './text/read-text.ts'
 
 /** Reads a CIB as XML, or as the text of pcs or crm. What a text leaves open is assumed, so this is for questions and not for running. */
 export function readPosted(text: string, file: string): ReadCib {
-  if (/^\s*(?:<(?!pre>|code>)|$)/.test(text)) return readCib(text, file)
+  if (isXml(text)) return readCib(text, file)
   // The command that printed it may stand before it.
   const begin = text.slice(0, 4_096).search(/^ *<cib[\s>]/m)
   if (begin < 0) return cibFrom(readText(text, file), text, file)
@@ -12,12 +13,4 @@ export function readPosted(text: string, file: string): ReadCib {
     text.slice(0, begin).replace(/./g, ' ') + text.slice(begin, end < 0 ? undefined : end + '</cib>'.length),
     file,
   )
-}
-
-const signs =
-  /(?:^|[\s#$])(?:pcs (?:-\S+|resource|constraint|stonith|property|status|config)|crm (?:configure|status))\s|^[>\t ]{0,20}(?:primitive \S+ \S|(?:coll?ocation|order|location) \S+ .{0,200}: |node (?:\d+:|\$id=))| \(class=\w| Constraints:|Online: \[|\((?:ocf|stonith):\S{1,200}\):/m
-
-/** Whether a text begins as one that `readPosted` is for. */
-export function looksPosted(head: string): boolean {
-  return /<cib[\s>]/.test(head) || signs.test(head)
 }

@@ -3,8 +3,8 @@ import { readRole } from '../readings.ts'
 import { mayHold } from '../unsound.ts'
 import { type Draft, top } from './draft.ts'
 import type { Place } from './lines.ts'
-import { descendants, type Part, pairsAt, part, section, valuesIn } from './parts.ts'
-import { addMonitors } from './pcs-resources.ts'
+import { append, descendants, type Part, pairsAt, part, section, valuesIn } from './parts.ts'
+
 import type { Status } from './status.ts'
 
 /** Fills in what a text does not tell, with what is usual and sound: a finding should come from what was posted. */
@@ -46,7 +46,8 @@ function namedResources(draft: Draft, status: Status): void {
       const one = draft.resource(id, constraint)
       if (readRole(how) > readRole('Started') || how.endsWith('mote')) promoted.add(one)
     }
-  for (const { resource, at, action } of status.failures) {
+  const remotes = remotesOf(draft, status)
+  for (const { resource, at, action } of status.failures.filter(one => !remotes.has(one.resource))) {
     const one = draft.resource(resource.replace(/:\d+$/, ''), at)
     // The monitor that failed is one that it has.
     if (action?.interval && one.name === 'primitive' && !draft.defined.has(one))
@@ -90,6 +91,11 @@ function shapeResources(draft: Draft, status: Status): void {
       while (!isFree(draft.resources.get(name))) name += '-instance'
       draft.adopt(one, draft.resource(name, one), one)
     }
+    if (draft.created.has(one) && addMonitors(one, isPromotable(one, draft)))
+      draft.assume(
+        one,
+        'pcs adds the operations that an agent advises: a monitor is assumed where a command names none',
+      )
     if (draft.defined.has(one)) continue
     if (one.name === 'clone' && !valuesIn(one, 'meta_attributes').has('interleave'))
       draft.setMeta(one, one, { interleave: 'true' })
@@ -207,4 +213,13 @@ function promotion(draft: Draft, status: Status): void {
       'the text has no promotion scores: assumed is that any node may be promoted, and that agents prefer one that is',
     )
   }
+}
+
+/** Whether it had none. */
+function addMonitors(one: Part, promotable: boolean): boolean {
+  const operations = section(one, 'operations')
+  if (operations.children.some(op => op.attributes.name === 'monitor')) return false
+  append(operations, part('op', one, { name: 'monitor', interval: '60s' }))
+  if (promotable) append(operations, part('op', one, { name: 'monitor', interval: '59s', role: 'Promoted' }))
+  return true
 }

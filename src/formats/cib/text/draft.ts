@@ -18,6 +18,8 @@ export class Draft {
   readonly parents = new Map<Part, Part>()
   /** Resources whose configuration the text has; others are only named in it. */
   readonly defined = new Set<Part>()
+  /** Primitives that a command of pcs has made, and given operations that the text does not show. */
+  readonly created = new Set<Part>()
   /** What the text lists in full: what is not in such a list does not exist. */
   readonly complete = new Set<'nodes' | 'properties' | 'resources'>()
   readonly assumptions = new Map<string, Place>()
@@ -55,6 +57,7 @@ export class Draft {
     const one = this.resource(id, at, kind)
     this.spend(at, one.children.length)
     this.defined.add(one)
+    this.created.delete(one)
     return Object.assign(one, part(kind, at, { ...attributes, id }, this.membersOf(one)))
   }
 

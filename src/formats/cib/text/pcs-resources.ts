@@ -1,7 +1,7 @@
 import { addToBundle } from './crm.ts'
 import type { Draft } from './draft.ts'
 import type { Place } from './lines.ts'
-import { type Attributes, append, operation, type Part, part, readAgent, section } from './parts.ts'
+import { type Attributes, operation, type Part, part, readAgent, section } from './parts.ts'
 import { identifier, NotUnderstood, type Words } from './words.ts'
 
 /** `flags` are the `--options` of the line, wherever they stand. */
@@ -28,18 +28,8 @@ export function create(agent: (words: Words) => Attributes): Command {
     if (group !== undefined) join(group, [one], at, draft, flags)
     settings(one, words, draft)
     if (flags.has('disabled')) draft.setMeta(clone ?? one, at, { 'target-role': 'Stopped' })
-    if (addMonitors(one, sort !== undefined && sort !== 'clone'))
-      draft.assume(at, 'pcs adds the operations that an agent advises: a monitor is assumed where a command names none')
+    draft.created.add(one)
   }
-}
-
-/** Whether it had none. */
-export function addMonitors(one: Part, promotable: boolean): boolean {
-  const operations = section(one, 'operations')
-  if (operations.children.some(op => op.attributes.name === 'monitor')) return false
-  append(operations, part('op', one, { name: 'monitor', interval: '60s' }))
-  if (promotable) append(operations, part('op', one, { name: 'monitor', interval: '59s', role: 'Promoted' }))
-  return true
 }
 
 /** `[PARAMETERS] [op NAME OPTIONS …] [meta OPTIONS]`. An update replaces operations of the same name and role. */
@@ -122,7 +112,9 @@ export const resourceCommands = {
   utilization: (words, draft) => draft.set(named(words, draft), 'utilization', words.pairs()),
   'op add': (words, draft) => addOperation(named(words, draft), words, draft, false),
   'op delete': (words, draft) => {
-    const operations = section(named(words, draft), 'operations')
+    const one = named(words, draft)
+    const operations = section(one, 'operations')
+    if (words.sees('monitor')) draft.created.delete(one)
     const which = Object.entries({ name: words.need('an operation'), ...words.attributes() })
     operations.children = operations.children.filter(op => which.some(([name, value]) => op.attributes[name] !== value))
   },
