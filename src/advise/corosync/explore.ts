@@ -1,6 +1,6 @@
 import { NotAlike } from '../../explore/orbits/payloads.ts'
 import { interrupted } from '../../search/drive.ts'
-import { fewOf, isLimited, isManyNodes, toldOfFew } from './few.ts'
+import { fewOf, isLimited, isManyNodes, many, toldOfFew } from './few.ts'
 import type { ConfFinding, Explored } from './finding.ts'
 import { mostHeard, mostLate, type Voters } from './model.ts'
 import { type ConfProof, proofOf } from './proof.ts'
@@ -96,7 +96,11 @@ async function exploredInPart(conf: Voters, limits: ExploreLimits): Promise<Resu
   const isWhole = all.limit === undefined || all.limit === interrupted
   const options = isWhole ? all : merged(all, await searchConf(conf, { ...within, late: false, only: 'options' }))
   const maxWork = Math.round(mostOfMany / conf.nodes.length)
-  return joined(options, await searchConf(conf, { ...within, maxWork, late: false, only: 'histories' }))
+  const result = joined(options, await searchConf(conf, { ...within, maxWork, late: false, only: 'histories' }))
+  if (result.limit === interrupted) return result
+  const why = `of more than ${many} nodes only some histories are searched, and no proof is tried, unless --max-seconds gives the time`
+  const reasons = [...new Set(result.explored.reasons.map(one => (one.startsWith(stoppedAt) ? why : one)))]
+  return { ...result, explored: { ...result.explored, reasons } }
 }
 
 /** A search with what is proved: that is decided, whatever was not looked at. */

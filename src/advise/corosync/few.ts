@@ -10,7 +10,7 @@ export interface Few {
 }
 
 /** Of more nodes little can be looked at in a minute. */
-const many = 16
+export const many = 16
 const few = 4
 
 /** Whoever gives a limit wants to know as much as it allows. */
