@@ -1,5 +1,6 @@
 import { writeFileSync } from 'node:fs'
 import type { Element } from '../formats/cib/xml.ts'
+import { compileBriefly } from '../policy/compile-briefly.ts'
 import { actionsOf, type Decision, decide, dotText } from '../policy/decide.ts'
 import { dated } from '../policy/effective-time.ts'
 import { EndlessPattern } from '../policy/patterns.ts'
@@ -43,6 +44,7 @@ export async function run(given: string | undefined, options: PolicyOptions): Pr
     const { name, root, findings } = await cibFrom(given, options)
     if (findings !== '') process.stderr.write(findings)
     if (!root) return codes.misuse
+    compileBriefly()
     const now = Math.floor(Date.now() / 1000)
     if (!Object.keys(options).every(key => plain.has(key)))
       return await simulated(name, root, now, options.opFail ? { ...options, simulate: true } : options)

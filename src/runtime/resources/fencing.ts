@@ -3,10 +3,10 @@ import type { Announced, Cluster } from '../../../gen/cluster.ts'
 import type { Named, NodeId } from '../../core/machine.ts'
 import { List, rec, setOf } from '../../core/value.ts'
 import { EndlessPattern } from '../../policy/patterns.ts'
+import { topologyOf } from '../../policy/topology.ts'
 import type { Listener } from '../groups/listeners.ts'
 import { entryIn, nameIn } from './cluster.ts'
 import type { Surroundings } from './surroundings.ts'
-import { topologyOf } from './topology.ts'
 import { fencedSince } from './words.ts'
 
 /** Calls the devices that the machine `Fencer` names, and logs what comes of it. */

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import { levelsOf, type Request } from '../../../gen/cluster/fencer.ts'
 import { List, rec } from '../../core/value.ts'
+import { topologyOf } from '../../policy/topology.ts'
 import { entryIn } from './cluster.ts'
 import { createOperations } from './operations.ts'
 import { cib, clusterIn, meta } from './testing/cib.ts'
-import { topologyOf } from './topology.ts'
 
 const disk = `<primitive id="disk" class="stonith" type="fence_scsi">${meta({ provides: 'unfencing' })}</primitive>`
 const nodes = `<nodes><node id="2" uname="beta">${meta({ rack: 'A' }, 'instance_attributes')}</node></nodes>`

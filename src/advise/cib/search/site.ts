@@ -1,5 +1,5 @@
 import { schedule } from '../../../../gen/policy/graph.ts'
-import type { Work_ } from '../../../../gen/policy/state.ts'
+
 import { type Block, merged, nobody, type Rule } from '../../../../gen/policy/values.ts'
 import type { Site_ } from '../../../../gen/survival/faults.ts'
 import { type Device, usersOf } from '../../../../gen/survival/fencer.ts'
@@ -10,8 +10,8 @@ import { devicesOf, isReal } from '../../../policy/devices.ts'
 import type { Document } from '../../../policy/document.ts'
 import type { PolicyInput } from '../../../policy/input.ts'
 import { parametersIn } from '../../../policy/parameters.ts'
-import { fitting } from '../../../policy/patterns.ts'
 import { make, valuesOf } from '../../../policy/records.ts'
+import { topologyOf } from '../../../policy/topology.ts'
 
 type Texts = ReadonlyMap<string, string>
 
@@ -60,7 +60,9 @@ function levelsOf(document: Document, input: PolicyInput, parameters: (name: str
           rec({ name: one.name, hosts, real: isReal(one), delay, random: random || one.type === 'fence_unknown' }),
         ]
       })
-      const topology = topologyFor(document, work, host)
+      const topology = topologyOf(document.configuration, work.cib, work.cib.nodes.at(host)).levels.items.map(
+        one => one.items,
+      )
       const levels = topology.length > 0 ? topology : able.map(one => [one.name])
       const whole = levels.filter(level => level.every(name => able.some(one => one.name === name)))
       return new List(whole.map(level => new List(able.filter(one => level.includes(one.name)))))
@@ -91,18 +93,4 @@ export function fencingLevels({ configuration }: Document): readonly Element[] {
 
 export function devicesIn(level: Element): readonly string[] {
   return (level.attributes.devices ?? '').split(',').map(one => one.trim())
-}
-
-/** The devices of each level. Levels that name the node hide those that match it by a pattern or an attribute. */
-function topologyFor(document: Document, work: Work_, host: number): readonly (readonly string[])[] {
-  const { name = '', attributes } = work.hosts.at(host) ?? {}
-  const matches = ({ attributes: a }: Element) =>
-    a['target-pattern'] === undefined
-      ? a['target-value'] !== undefined &&
-        attributes?.get(a['target-attribute'] ?? '')?.text === a['target-value'].toLowerCase()
-      : fitting(a['target-pattern'], [name])[0]
-  const named = fencingLevels(document).filter(one => one.attributes.target === name)
-  return (named.length > 0 ? named : fencingLevels(document).filter(matches))
-    .sort((a, b) => Number(a.attributes.index) - Number(b.attributes.index))
-    .map(devicesIn)
 }

@@ -1,9 +1,9 @@
-import type { Topology } from '../../../gen/cluster/fencer.ts'
-import type { Cib, NodeEntry } from '../../../gen/policy/cib.ts'
-import { merged, nobody } from '../../../gen/policy/values.ts'
-import { List, rec, setOf } from '../../core/value.ts'
-import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
-import { fitting } from '../../policy/patterns.ts'
+import type { Topology } from '../../gen/cluster/fencer.ts'
+import type { Cib, NodeEntry } from '../../gen/policy/cib.ts'
+import { merged, nobody } from '../../gen/policy/values.ts'
+import { List, rec, setOf } from '../core/value.ts'
+import { childrenOf, type Element, within } from '../formats/cib/xml.ts'
+import { fitting } from './patterns.ts'
 
 /** What a CIB says about fencing one node. Throws `EndlessPattern`. */
 export function topologyOf(configuration: Element | undefined, cib: Cib, node: NodeEntry | undefined): Topology {
