@@ -139,7 +139,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster-nodes',
-  hash: 'a1ee7b4a4e1ffac2cbed3b66b0beb8331ecc296ba6fdf9009c9b9cb96efe9c4f',
+  hash: '2c69f410d468c8895028e978949507950803217d2ba45fbec4224f870a070410',
   config: settings.fields,
   phases: [],
   state: rules.state,

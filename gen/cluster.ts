@@ -1622,7 +1622,7 @@ export const Controller: Machine<ControllerConfig, ControllerState> = {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster',
-  hash: '2e7d472e47a2e3f6a43942de09f5dd5f3ff40733dea08b09411f3633b66a4c2e',
+  hash: '3f70134e2c311c6b3c3d47e7d6405d922c34ecb3120652be8a158303022e6e66',
   config: settings.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

@@ -13,7 +13,7 @@ type Level = keyof typeof levels
 const names = Object.keys(levels) as Level[]
 
 /** So many of the 597 tests have matched; fewer is a step back. */
-const pinned: Readonly<Record<Level, number>> = { L1: 589, L2: 587, L3v: 581, L4: 577 }
+const pinned: Readonly<Record<Level, number>> = { L1: 592, L2: 590, L3v: 582, L4: 581 }
 
 /** For tests without a time of their own: later than all that they record, and the same in every run. */
 const usualTime = '2026-07-01'

@@ -4,6 +4,7 @@ import {
   alter,
   dropKeys,
   emptyMap,
+  emptySet,
   first,
   given,
   has,
@@ -11,8 +12,10 @@ import {
   keysOf,
   pairs,
   put,
+  size,
   sortBy,
   toSet,
+  union,
 } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
@@ -36,7 +39,7 @@ import { type Block, time } from '../policy/values.ts'
 /** A transition graph as things to do, each with those that have to be over before it. */
 
 const file = 'spec/cluster/steps.mu'
-const { itemAt, valueAt } = partialOps(file)
+const { itemAt, round, valueAt } = partialOps(file)
 
 /** Nodes by their place in the CIB. (spec/cluster/steps.mu:11) */
 export type Deed =
@@ -51,7 +54,7 @@ export type Deed =
 /** spec/cluster/steps.mu:24 */
 export type Step = Rec & { readonly deed: Deed; readonly after: SortedSet<number>; readonly begun: boolean }
 
-/** What an action is, whatever its number. (spec/cluster/steps.mu:44) */
+/** What an action is, whatever its number. (spec/cluster/steps.mu:55) */
 export type Identity = Rec & {
   readonly name: string
   readonly number: number | null
@@ -121,12 +124,13 @@ export function decided(cib: Cib): Transition {
 
 /** spec/cluster/steps.mu:30 */
 export function stepsIn(transition: Transition): SortedMap<number, Step> {
+  const never2 = hopeless(transition)
   return mapOf<number, Step>(
-    transition.synapses.items.map(
+    transition.synapses.items.filter(s => !has(never2, s.action)).map(
       s => [
         s.action,
         Step$({
-          deed: deedOf(transition.work, itemAt(transition.work.actions, s.action, '35:37')),
+          deed: deedOf(transition.work, itemAt(transition.work.actions, s.action, '34:37')),
           after: toSet(s.inputs),
           begun: false,
         }),
@@ -136,33 +140,55 @@ export function stepsIn(transition: Transition): SortedMap<number, Step> {
 }
 
 /**
+ * Actions that wait for one that is not in the graph, and those that wait for these.
+ * (spec/cluster/steps.mu:44)
+ */
+export function hopeless(transition: Transition): SortedSet<number> {
+  let all: SortedSet<number> = emptySet<number>()
+  let more: SortedSet<number> = setOf<number>(
+    transition.synapses.items.filter(s => size(s.missing) !== 0).map(s => s.action),
+  )
+  const limit = size(transition.synapses)
+  for (let turn = 0; size(more) !== 0; turn++) {
+    round(turn, limit, '47:3')
+    all = union(all, more)
+    more = setOf<number>(
+      transition.synapses.items.filter(s2 => !has(all, s2.action) && s2.inputs.items.some(a => has(all, a))).map(
+        s2 => s2.action
+      ),
+    )
+  }
+  return all
+}
+
+/**
  * The steps numbered by what they are, so that what nodes do and record does not depend on the order in which actions were made.
- * (spec/cluster/steps.mu:47)
+ * (spec/cluster/steps.mu:58)
  */
 export function canonicalSteps(transition: Transition): SortedMap<number, Step> {
   const steps = stepsIn(transition)
   const order = new List<number>(
-    sortBy(keysOf(steps).items, a => [identityOf(transition.work, itemAt(transition.work.actions, a, '49:70'))]),
+    sortBy(keysOf(steps).items, a => [identityOf(transition.work, itemAt(transition.work.actions, a, '60:70'))]),
   )
-  const numbers = mapOf<number, number>(indices(order).items.map(i => [itemAt(order, i, '50:19'), i] as const))
+  const numbers = mapOf<number, number>(indices(order).items.map(i => [itemAt(order, i, '61:19'), i] as const))
   return mapOf<number, Step>(
     pairs(steps).map(
       ([a2, s]) => [
-        valueAt(numbers, a2, '51:12'),
+        valueAt(numbers, a2, '62:12'),
         alter(s, {
-          after: setOf<number>(s.after.items.filter(b => has(numbers, b)).map(b => valueAt(numbers, b, '51:42'))),
+          after: setOf<number>(s.after.items.filter(b => has(numbers, b)).map(b => valueAt(numbers, b, '62:42'))),
         }),
       ] as const
     ),
   )
 }
 
-/** spec/cluster/steps.mu:54 */
+/** spec/cluster/steps.mu:65 */
 export function identityOf(work: Work_, action: Action): Identity {
   const r = action.resource
   if (r !== null) return Identity$({
-    name: itemAt(work.resources, r, '56:11').name,
-    number: itemAt(work.resources, r, '57:13').number,
+    name: itemAt(work.resources, r, '67:11').name,
+    number: itemAt(work.resources, r, '68:13').number,
     key: action.key,
     host: action.host,
   })
@@ -171,7 +197,7 @@ export function identityOf(work: Work_, action: Action): Identity {
 
 /**
  * The steps that are under way, after their nodes have moved to other places of the CIB.
- * (spec/cluster/steps.mu:65)
+ * (spec/cluster/steps.mu:76)
  */
 export function carriedOver(steps: SortedMap<number, Step>, moves: SortedMap<number, number>): SortedMap<number, Step> {
   let kept: SortedMap<number, Step> = emptyMap<number, Step>()
@@ -181,7 +207,7 @@ export function carriedOver(steps: SortedMap<number, Step>, moves: SortedMap<num
       if (it.kind === 'Runs') {
         const { host: h, job } = it
         if (step.begun && has(keysOf(moves), h)) {
-          kept = put(kept, id, alter(step, { deed: Runs$({ kind: 'Runs', host: valueAt(moves, h, '70:74'), job }) }))
+          kept = put(kept, id, alter(step, { deed: Runs$({ kind: 'Runs', host: valueAt(moves, h, '81:74'), job }) }))
           break matched
         }
       }
@@ -191,7 +217,7 @@ export function carriedOver(steps: SortedMap<number, Step>, moves: SortedMap<num
           kept = put(
             kept,
             id,
-            alter(step, { deed: Fences$({ kind: 'Fences', host: valueAt(moves, h2, '72:76'), action }) }),
+            alter(step, { deed: Fences$({ kind: 'Fences', host: valueAt(moves, h2, '83:76'), action }) }),
           )
           break matched
         }
@@ -207,7 +233,7 @@ export function carriedOver(steps: SortedMap<number, Step>, moves: SortedMap<num
 
 /**
  * Nodes cannot hand each other a resource that runs: it is stopped, and started elsewhere.
- * (spec/cluster/steps.mu:80)
+ * (spec/cluster/steps.mu:91)
  */
 export function withoutMigration(given2: Cib): Cib {
   return alter(given2, {
@@ -218,12 +244,12 @@ export function withoutMigration(given2: Cib): Cib {
   })
 }
 
-/** spec/cluster/steps.mu:86 */
+/** spec/cluster/steps.mu:97 */
 export function stopping(b: Block): Block {
   return alter(b, { values: dropKeys(b.values, setOf<string>(['allow-migrate'])) })
 }
 
-/** spec/cluster/steps.mu:88 */
+/** spec/cluster/steps.mu:99 */
 export function deedOf(work: Work_, action: Action): Deed {
   if (action.pseudo) {
     return Passes$({ kind: 'Passes' })
@@ -238,19 +264,19 @@ export function deedOf(work: Work_, action: Action): Deed {
   if (task === 'ClearFailures') return Forgives$({
     kind: 'Forgives',
     host: h,
-    name: itemAt(work.resources, r, '99:50').name,
+    name: itemAt(work.resources, r, '110:50').name,
   })
-  if (task === 'Delete') return Forgets$({ kind: 'Forgets', host: h, name: itemAt(work.resources, r, '100:42').name })
+  if (task === 'Delete') return Forgets$({ kind: 'Forgets', host: h, name: itemAt(work.resources, r, '111:42').name })
   if (task === 'ClearHistory') return Forgets$({
     kind: 'Forgets',
     host: h,
-    name: itemAt(work.resources, r, '101:48').name,
+    name: itemAt(work.resources, r, '112:48').name,
   })
   if (task === 'Cancel') return Ends$({ kind: 'Ends', host: h, job: jobOf(work, r, 'monitor', action.key) })
   return Runs$({ kind: 'Runs', host: h, job: jobOf(work, r, called(task), action.key) })
 }
 
-/** As agents call it. (spec/cluster/steps.mu:110) */
+/** As agents call it. (spec/cluster/steps.mu:121) */
 export function called(task: Task): string {
   if (task === 'Start') return 'start'
   if (task === 'Stop') return 'stop'
@@ -263,10 +289,10 @@ export function called(task: Task): string {
   return 'monitor'
 }
 
-/** spec/cluster/steps.mu:124 */
+/** spec/cluster/steps.mu:135 */
 export function jobOf(work: Work_, r: number, task: string, key: Key): Job {
-  const resource = itemAt(work.resources, r, '125:18')
-  const entry = itemAt(work.cib.resources, resource.entry, '126:15')
+  const resource = itemAt(work.resources, r, '136:18')
+  const entry = itemAt(work.cib.resources, resource.entry, '137:15')
   const asked = time(valuesOf_(work, r, task, key.interval), 'timeout', patience)
   return Job$({
     name: resource.name,
@@ -281,7 +307,7 @@ export function jobOf(work: Work_, r: number, task: string, key: Key): Job {
   })
 }
 
-/** The exit code of a monitor when all is well: of a probe that nothing runs. (spec/cluster/steps.mu:142) */
+/** The exit code of a monitor when all is well: of a probe that nothing runs. (spec/cluster/steps.mu:153) */
 export function watched(resource: Resource, interval: number): number {
   if (interval === 0) {
     return 7

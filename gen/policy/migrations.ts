@@ -34,7 +34,7 @@ export function newer(a: Outcome, b: Outcome, together: boolean): boolean {
     return a.call > b.call
   }
   if (a.call >= 0 && b.call >= 0) {
-    return (a.changed ?? -1) > (b.changed ?? -1) && a.changed !== null
+    return (a.changed ?? -1) > (b.changed ?? -1) && b.changed !== null
   }
   return a.call < 0
 }
@@ -166,7 +166,7 @@ export function leftOver(given2: Work_, r: number, h: number, o: Outcome): Work_
       ),
     ),
   )
-  const than = target ? matching ?? o : matching ?? o
+  const than = matching ?? o
   const at2 = matching === null ? h : other
   const since = movedAfter(work, r, other, than, at2) || stoppedAfter(work, r, other, than, at2)
   if (size(history) !== 0 && !since) {

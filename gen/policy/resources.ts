@@ -318,18 +318,24 @@ export function metaOf(work: Work_, entry: ResourceEntry, parent: number | null)
   return merge(merge(inherited, merged(work.cib.resourceDefaults, about)), own)
 }
 
-/** Only OCF agents and fencing know of instances that differ. (spec/policy/resources.mu:183) */
+/** Whether its instances differ from each other. (spec/policy/resources.mu:183) */
 export function unique(cib: Cib, clone: ResourceEntry, meta: SortedMap<string, Value>): boolean {
-  let leaf: ResourceEntry = clone
-  for (let turn = 0; size(leaf.members) !== 0; turn++) {
-    round(turn, 10, '185:3')
-    leaf = itemAt(cib.resources, itemAt(leaf.members, 0, '185:61'), '185:47')
-  }
-  return (leaf.class === 'ocf' || leaf.class === 'stonith') &&
-    truth(meta, 'globally-unique', score(meta, 'clone-node-max', 1) > 1)
+  return truth(meta, 'globally-unique', score(meta, 'clone-node-max', 1) > 1) && mayDiffer(cib, clone)
 }
 
-/** Fencing itself cannot wait for fencing, nor can connections. (spec/policy/resources.mu:192) */
+/** Only OCF agents and fencing know of instances that differ. (spec/policy/resources.mu:190) */
+export function mayDiffer(cib: Cib, entry: ResourceEntry): boolean {
+  return nested(
+    () => {
+      return size(entry.members) === 0
+        ? entry.class === 'ocf' || entry.class === 'stonith'
+        : entry.members.items.every(m => mayDiffer(cib, itemAt(cib.resources, m, '195:50')))
+    },
+    '190:1',
+  )
+}
+
+/** Fencing itself cannot wait for fencing, nor can connections. (spec/policy/resources.mu:198) */
 export function needOf(options: Options, asked: string, device: boolean): Need {
   if (asked === 'nothing') {
     return 'Nothing'
@@ -349,7 +355,7 @@ export function needOf(options: Options, asked: string, device: boolean): Need {
   return options.policy === 'Ignore' ? 'Nothing' : 'Quorum'
 }
 
-/** The role that target-role holds it to; `unknown` when it may have any. (spec/policy/resources.mu:202) */
+/** The role that target-role holds it to; `unknown` when it may have any. (spec/policy/resources.mu:208) */
 export function targetOf(meta: SortedMap<string, Value>, promotable: boolean): number {
   const role = word(meta, 'target-role', 'started')
   if (role === 'stopped') {
@@ -360,10 +366,10 @@ export function targetOf(meta: SortedMap<string, Value>, promotable: boolean): n
 
 /**
  * As many as there are nodes, if it does not say; those of bundles further on do not count.
- * (spec/policy/resources.mu:211)
+ * (spec/policy/resources.mu:217)
  */
 export function instances(work: Work_, clone: number): number {
-  const resource = itemAt(work.resources, clone, '212:18')
+  const resource = itemAt(work.resources, clone, '218:18')
   if (resource.sort === 'Bundle') {
     return size(resource.replicas)
   }
@@ -380,45 +386,45 @@ export function instances(work: Work_, clone: number): number {
   )
 }
 
-/** spec/policy/resources.mu:223 */
+/** spec/policy/resources.mu:229 */
 export function perNode(work: Work_, clone: number): number {
-  const resource = itemAt(work.resources, clone, '224:18')
+  const resource = itemAt(work.resources, clone, '230:18')
   if (resource.sort === 'Bundle') {
     return score(resource.meta, '#replicas-per-host', 1)
   }
   return resource.unique ? Math.max(0, score(resource.meta, 'clone-node-max', 1)) : 1
 }
 
-/** spec/policy/resources.mu:229 */
+/** spec/policy/resources.mu:235 */
 export function promotions(work: Work_, clone: number): number {
-  const meta = itemAt(work.resources, clone, '230:14').meta
+  const meta = itemAt(work.resources, clone, '236:14').meta
   return Math.max(0, score(meta, 'promoted-max', score(meta, 'master-max', 1)))
 }
 
-/** spec/policy/resources.mu:234 */
+/** spec/policy/resources.mu:240 */
 export function promotionsPerNode(work: Work_, clone: number): number {
-  const meta = itemAt(work.resources, clone, '235:14').meta
+  const meta = itemAt(work.resources, clone, '241:14').meta
   return Math.max(0, score(meta, 'promoted-node-max', score(meta, 'master-node-max', 1)))
 }
 
 /**
  * Members of a group run together and one after the other, unless its deprecated options say otherwise.
- * (spec/policy/resources.mu:240)
+ * (spec/policy/resources.mu:246)
  */
 export function colocated(work: Work_, group: number): boolean {
-  return truth(itemAt(work.resources, group, '240:52').meta, 'collocated', true)
+  return truth(itemAt(work.resources, group, '246:52').meta, 'collocated', true)
 }
 
-/** spec/policy/resources.mu:241 */
+/** spec/policy/resources.mu:247 */
 export function ordered(work: Work_, r: number): boolean {
   return truth(
-    itemAt(work.resources, r, '241:46').meta,
+    itemAt(work.resources, r, '247:46').meta,
     'ordered',
-    itemAt(work.resources, r, '241:81').sort === 'Group',
+    itemAt(work.resources, r, '247:81').sort === 'Group',
   )
 }
 
-/** spec/policy/resources.mu:242 */
+/** spec/policy/resources.mu:248 */
 export function interleaved(work: Work_, clone: number): boolean {
-  return truth(itemAt(work.resources, clone, '242:54').meta, 'interleave', false)
+  return truth(itemAt(work.resources, clone, '248:54').meta, 'interleave', false)
 }

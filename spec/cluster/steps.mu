@@ -27,9 +27,8 @@ fn stepsOf(cib: Cib): map<int, Step> = stepsIn(decided(cib))
 
 fn decided(cib: Cib): Transition = schedule(withoutMigration(cib))
 
-fn stepsIn(
-  transition: Transition
-): map<int, Step> {
+fn stepsIn(transition: Transition): map<int, Step> {
+  let never = hopeless(transition)
   return {
     s.action: Step(
       deed: deedOf(transition.work, transition.work.actions[s.action]),
@@ -37,7 +36,19 @@ fn stepsIn(
       begun: false
     )
     for s in transition.synapses
+    where s.action not in never
   }
+}
+
+/// Actions that wait for one that is not in the graph, and those that wait for these.
+fn hopeless(transition: Transition): set<int> {
+  var all: set<int> = {}
+  var more = { s.action for s in transition.synapses where s.missing != [] }
+  while more != {} limit size(transition.synapses) {
+    all := all + more
+    more := { s.action for s in transition.synapses where s.action not in all and exists a in s.inputs: a in all }
+  }
+  return all
 }
 
 /// What an action is, whatever its number.

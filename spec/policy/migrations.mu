@@ -16,7 +16,7 @@ fn hostNamed(
 fn newer(a: Outcome, b: Outcome, together: bool): bool {
   if a.call < 0 and b.call < 0 { return false }
   if together and a.call >= 0 and b.call >= 0 and a.call != b.call { return a.call > b.call }
-  if a.call >= 0 and b.call >= 0 { return a.changed ?? -1 > b.changed ?? -1 and a.changed != None }
+  if a.call >= 0 and b.call >= 0 { return a.changed ?? -1 > b.changed ?? -1 and b.changed != None }
   return a.call < 0
 }
 
@@ -104,7 +104,7 @@ fn leftOver(given: Work, r: int, h: int, o: Outcome): Work {
         and a.status == 0
     ]
   )
-  let than = if target then matching ?? o else matching ?? o
+  let than = matching ?? o
   let at = if matching == None then h else other
   let since = movedAfter(work, r, other, than, at) or stoppedAfter(work, r, other, than, at)
   if history != [] and not since {

@@ -179,14 +179,20 @@ fn metaOf(work: Work, entry: ResourceEntry, parent: int?): map<text, Value> {
   return inherited + merged(work.cib.resourceDefaults, about) + own
 }
 
+/// Whether its instances differ from each other.
+fn unique(
+  cib: Cib,
+  clone: ResourceEntry,
+  meta: map<text, Value>
+): bool = truth(meta, "globally-unique", score(meta, "clone-node-max", 1) > 1) and mayDiffer(cib, clone)
+
 /// Only OCF agents and fencing know of instances that differ.
-fn unique(cib: Cib, clone: ResourceEntry, meta: map<text, Value>): bool {
-  var leaf = clone
-  while leaf.members != [] limit 10 { leaf := cib.resources[leaf.members[0]] }
-  return
-    (leaf.class == "ocf" or leaf.class == "stonith")
-      and truth(meta, "globally-unique", score(meta, "clone-node-max", 1) > 1)
-}
+fn mayDiffer(
+  cib: Cib,
+  entry: ResourceEntry
+): bool =
+  if entry.members == [] then entry.class == "ocf" or entry.class == "stonith"
+  else forall m in entry.members: mayDiffer(cib, cib.resources[m])
 
 /// Fencing itself cannot wait for fencing, nor can connections.
 fn needOf(options: Options, asked: text, device: bool): Need {

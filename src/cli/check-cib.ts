@@ -5,7 +5,7 @@ import { type CibCheck, checkCib } from '../advise/cib/check.ts'
 import { cibJson, cibText } from '../advise/cib/report.ts'
 import { checkedOf } from '../advise/cib/summary.ts'
 import { readAccepted } from '../advise/corosync/accepted.ts'
-import { EndlessPattern } from '../policy/patterns.ts'
+import { Intractable } from '../policy/intractable.ts'
 import { type Checked, junit } from '../report/junit.ts'
 import { sarif } from '../report/sarif.ts'
 import { clearProgress } from '../search/explore-models.ts'
@@ -44,7 +44,7 @@ export async function run(files: readonly string[], options: CheckCibOptions): P
     for (const file of files) {
       const before = process.cpuUsage()
       const check = await checkFile(file, options, watch).catch(error => {
-        if (error instanceof EndlessPattern) return `muster: ${file}: ${error.message}\n`
+        if (error instanceof Intractable) return `muster: ${file}: ${error.message}\n`
         throw error
       })
       clearProgress()

@@ -2,7 +2,7 @@ import { exitCodes } from '../../conformance/traces/judgement.ts'
 import { type JudgedTransition, judgeInput, seriesOf } from '../../conformance/transitions/judge.ts'
 import { reportSeries } from '../../conformance/transitions/report.ts'
 import { inputName, type TransitionLog, transitionsIn } from '../logs/transitions.ts'
-import { EndlessPattern } from '../policy/patterns.ts'
+import { Intractable } from '../policy/intractable.ts'
 import type { Series } from './conform-series.ts'
 import { piecesOf } from './input-files.ts'
 import { openCib } from './load-cib.ts'
@@ -30,7 +30,7 @@ export async function conformTransitions(
     try {
       for (const log of logs) judged.push(judgeInput(input, root, log))
     } catch (error) {
-      if (error instanceof EndlessPattern) return refuse(`muster: ${input}: ${error.message}\n`)
+      if (error instanceof Intractable) return refuse(`muster: ${input}: ${error.message}\n`)
       throw error
     }
   }

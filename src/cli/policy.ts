@@ -3,7 +3,7 @@ import type { Element } from '../formats/cib/xml.ts'
 import { compileBriefly } from '../policy/compile-briefly.ts'
 import { actionsOf, type Decision, decide, dotText } from '../policy/decide.ts'
 import { dated } from '../policy/effective-time.ts'
-import { EndlessPattern } from '../policy/patterns.ts'
+import { Intractable } from '../policy/intractable.ts'
 import { scoresText } from '../policy/scores.ts'
 import type { Request, Simulation } from '../policy/simulation/simulate.ts'
 import { changesOf, nodeChanges, summaryText } from '../policy/summary.ts'
@@ -51,7 +51,7 @@ export async function run(given: string | undefined, options: PolicyOptions): Pr
     await answer(decide(dated(root, options.setDatetime), now), options)
     return codes.done
   } catch (error) {
-    if (!(error instanceof WrongRequest || error instanceof EndlessPattern)) throw error
+    if (!(error instanceof WrongRequest || error instanceof Intractable)) throw error
     warn(error.message)
     return codes.misuse
   }

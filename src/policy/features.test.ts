@@ -1,4 +1,8 @@
 import { expect, test } from 'vitest'
+import { stepsIn } from '../../gen/cluster/steps.ts'
+import { schedule } from '../../gen/policy/graph.ts'
+import { alter } from '../core/ops.ts'
+import { List } from '../core/value.ts'
 import { causeText } from './causes.ts'
 import { actionsOf, dotText } from './decide.ts'
 import { changes, decided, dummy, type Parts, runs } from './testing/small-cib.ts'
@@ -86,4 +90,40 @@ test('without quorum and with the policy demote, an instance that moves is not p
   }
   expect(keys(parts)).toContain('db_promote_0')
   expect(keys({ ...parts, quorate: false })).not.toContain('db_promote_0')
+})
+
+test('a month of a duration is one of the calendar', () => {
+  // The decision is made on the 14th of November 2023, at 22:13; October has 31 days.
+  const since = (start: string) =>
+    changes({
+      resources: dummy('web'),
+      constraints: `<rsc_location id="l" rsc="web"><rule id="r" score="-INFINITY">
+<date_expression operation="in_range" start="${start}"><duration months="1"/></date_expression></rule></rsc_location>`,
+    })
+  expect([since('2023-10-15'), since('2023-10-14')]).toEqual([[], ['Start web a']])
+})
+
+test('a number beyond all measure keeps nothing from moving', () => {
+  const resources = dummy('web', pair('meta', 'failure-timeout', '9'.repeat(30)))
+  expect(changes({ resources, states: { a: runs('web') + transient('standby', 'on') } })).toEqual(['Move web a b'])
+})
+
+test.each([
+  [30, '-10', /line 4: with all, colocations form more than/],
+  [400, '10', /line 4: with all, too many resources in a row/],
+])('a set of %i with the score %s is refused instead of being worked on for ever', (length, score, message) => {
+  const ids = Array.from({ length }, (_, i) => `r${i}`)
+  const set = `<resource_set id="s">${ids.map(id => `<resource_ref id="${id}"/>`).join('')}</resource_set>`
+  const constraints = `<rsc_colocation id="all" score="${score}">${set}</rsc_colocation>`
+  expect(() => decided({ resources: ids.map(id => dummy(id)).join(''), constraints })).toThrow(message)
+})
+
+test('nodes leave undone what waits for an action that is not in the graph, and all that follows', () => {
+  const { input } = decided({ resources: dummy('web', '<operations><op name="monitor" interval="5"/></operations>') })
+  const whole = schedule(input.cib)
+  const synapses = whole.synapses.items.map(one =>
+    whole.work.actions.at(one.action)?.task === 'Start' ? alter(one, { missing: List.of(99) }) : one,
+  )
+  // Two probes, the start, and the monitor.
+  expect([whole, alter(whole, { synapses: new List(synapses) })].map(one => stepsIn(one).size)).toEqual([4, 2])
 })

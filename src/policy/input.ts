@@ -4,6 +4,7 @@ import { List, mapOf } from '../core/value.ts'
 import { readNumber } from '../formats/cib/readings.ts'
 import { childrenOf, type Element, within } from '../formats/cib/xml.ts'
 import { blocksOf, isTrue } from './blocks.ts'
+import { checkChains } from './chains.ts'
 import { constraintsOf, type Named } from './constraints.ts'
 import { type Document, documentOf } from './document.ts'
 import { type NodeName, nodeNames, nodesOf } from './nodes.ts'
@@ -40,6 +41,7 @@ export function inputOf(root: Element, now: number): PolicyInput {
     constraints: new List(constraintsOf(document, namesIn(document, resources))),
     tickets: ticketsOf(document),
   })
+  checkChains(cib, document)
   return { cib, document, nodes, resources }
 }
 

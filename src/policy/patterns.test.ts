@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
-import { EndlessPattern, fitting } from './patterns.ts'
+import { Intractable } from './intractable.ts'
+import { fitting } from './patterns.ts'
 
 test('a pattern fits names, or all others, or nothing when it is none', () => {
   const names = ['web-1', 'web-2', 'db']
@@ -9,5 +10,5 @@ test('a pattern fits names, or all others, or nothing when it is none', () => {
 })
 
 test('a pattern that goes on for ever is stopped', () => {
-  expect(() => fitting('^(a+)+$', [`${'a'.repeat(64)}b`])).toThrow(EndlessPattern)
+  expect(() => fitting('^(a+)+$', [`${'a'.repeat(64)}b`])).toThrow(Intractable)
 })

@@ -1,10 +1,8 @@
 import { runInNewContext } from 'node:vm'
+import { Intractable } from './intractable.ts'
 
 /** For all names together, in milliseconds: a pattern that somebody means takes less than one. */
 const patience = 250
-
-/** A pattern that would go on for ever on some name. */
-export class EndlessPattern extends Error {}
 
 /**
  * Which names an `rsc-pattern` fits. Extended regular expressions of POSIX are nearly those of JavaScript; a leading `!` means all
@@ -28,7 +26,7 @@ export function fitting(pattern: string, names: readonly string[]): readonly boo
     return [...(fits as boolean[])].map(one => one !== inverted)
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw error
-    throw new EndlessPattern(`the rsc-pattern ${JSON.stringify(pattern.slice(0, 80))} takes too long on the names here`)
+    throw new Intractable(`the rsc-pattern ${JSON.stringify(pattern.slice(0, 80))} takes too long on the names here`)
   }
 }
 

@@ -5,7 +5,7 @@ import { List, rec, setOf } from '../core/value.ts'
 import { childrenOf, type Element, within } from '../formats/cib/xml.ts'
 import { fitting } from './patterns.ts'
 
-/** What a CIB says about fencing one node. Throws `EndlessPattern`. */
+/** What a CIB says about fencing one node. Throws `Intractable`. */
 export function topologyOf(configuration: Element | undefined, cib: Cib, node: NodeEntry | undefined): Topology {
   const all = childrenOf(within(configuration, 'fencing-topology'), 'fencing-level').map(one => one.attributes)
   const levels = (node ? levelsFor(all, node) : [])

@@ -36,24 +36,22 @@ export function readDate(element: Element, now: number): boolean {
   const from = start === undefined ? undefined : readInstant(start)
   const duration = childrenOf(element, 'duration')[0]
   const until =
-    end === undefined ? (duration && from !== undefined ? from + secondsOf(duration) : undefined) : readInstant(end)
+    end === undefined ? (duration && from !== undefined ? after(from, duration) : undefined) : readInstant(end)
   if (operation === 'gt') return from !== undefined && now > from
   if (operation === 'lt') return until !== undefined && now < until
   if (operation === 'date_spec') return childrenOf(element, 'date_spec').every(spec => fits(spec, now))
   return (from === undefined || now >= from) && (until === undefined || now <= until)
 }
 
-function secondsOf({ attributes }: Element): number {
-  const sizes = {
-    years: 31_536_000,
-    months: 2_592_000,
-    weeks: 604_800,
-    days: 86_400,
-    hours: 3_600,
-    minutes: 60,
-    seconds: 1,
-  }
-  return Object.entries(sizes).reduce((sum, [name, size]) => sum + Number(attributes[name] ?? 0) * size, 0)
+/** Months are those of the calendar: one after the 31st of January is the last of February. */
+function after(start: number, { attributes }: Element): number {
+  const amount = (name: string) => Number(attributes[name] ?? 0)
+  const date = new Date(start * 1000)
+  const day = date.getUTCDate()
+  date.setUTCMonth(date.getUTCMonth() + 12 * amount('years') + amount('months'))
+  if (date.getUTCDate() !== day) date.setUTCDate(0)
+  const sizes = { weeks: 604_800, days: 86_400, hours: 3_600, minutes: 60, seconds: 1 }
+  return Object.entries(sizes).reduce((sum, [name, size]) => sum + amount(name) * size, date.getTime() / 1000)
 }
 
 /** Each part of a `date_spec` is a number or a range. */

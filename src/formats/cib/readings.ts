@@ -2,15 +2,21 @@
 
 const infinity = 1_000_000
 
+/** So that the engine's sums stay exact. */
+function bounded(number: number): number {
+  const largest = 2 ** 46
+  return number > largest ? largest : number < -largest ? -largest : number
+}
+
 /** The whole number that a text begins with, as strtoll finds it. */
 export function readNumber(text: string): number | null {
   const number = text === '' ? Number.NaN : Number.parseInt(text, 10)
-  return Number.isNaN(number) ? null : number
+  return Number.isNaN(number) ? null : bounded(number)
 }
 
 /** A decimal as thousandths, which are exact enough for rules. */
 export function readThousandths(text: string): number | null {
-  return /^\s*[+-]?(\d+\.?\d*|\.\d+)\s*$/.test(text) ? Math.round(Number(text) * 1000) : null
+  return /^\s*[+-]?(\d+\.?\d*|\.\d+)\s*$/.test(text) ? bounded(Math.round(Number(text) * 1000)) : null
 }
 
 export function readScore(text: string): number | null {
@@ -44,11 +50,11 @@ export function readMs(text: string): number | null {
       number,
       number,
     ]
-    return ((((weeks * 7 + days) * 24 + hours) * 60 + minutes) * 60 + seconds) * 1000
+    return bounded(((((weeks * 7 + days) * 24 + hours) * 60 + minutes) * 60 + seconds) * 1000)
   }
   const found = /^\s*([+-]?\d+)(?:\.\d*)?\s*([a-z]*)\s*$/i.exec(text)
   const unit = units[found?.[2]?.toLowerCase() ?? '']
-  return found && unit !== undefined ? Math.trunc(Number(found[1]) * unit) : null
+  return found && unit !== undefined ? bounded(Math.trunc(Number(found[1]) * unit)) : null
 }
 
 const roles: Readonly<Record<string, number>> = {

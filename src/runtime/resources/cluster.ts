@@ -6,7 +6,8 @@ import { List, mapOf, rec, setOf } from '../../core/value.ts'
 import { readCib } from '../../formats/cib/read-cib.ts'
 import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
 import { devicesOf } from '../../policy/devices.ts'
-import { inputOf } from '../../policy/input.ts'
+import { inputOf, type PolicyInput } from '../../policy/input.ts'
+import { Intractable } from '../../policy/intractable.ts'
 import { textOf } from '../../trace/values.ts'
 import { onRing } from './on-ring.ts'
 
@@ -40,7 +41,20 @@ export function clusterOf(
   const able = onRing(given, text, file)
   const diagnostics = [...found, ...able.diagnostics]
   const root = withMembers(able.root, members)
-  const input = inputOf(root, 0)
+  const refused = (code: string, message: string) => {
+    const span = { start: 0, end: 0, line: 1, column: 1 }
+    return {
+      cluster: undefined,
+      diagnostics: [{ severity: 'error', code, message, file, span } as const, ...diagnostics],
+    }
+  }
+  let input: PolicyInput
+  try {
+    input = inputOf(root, 0)
+  } catch (error) {
+    if (error instanceof Intractable) return refused('CB003', error.message)
+    throw error
+  }
   const hosts = members.flatMap(({ id, name }) => {
     const at = input.nodes.findIndex(node => node.id === String(id) || node.name === name)
     return at < 0 ? [] : [[id, at] as const]
@@ -53,11 +67,7 @@ export function clusterOf(
   if (size <= largest) return { cluster, diagnostics }
   const kib = (bytes: number) => `${Math.ceil(bytes / 1024)} KiB`
   const message = `this CIB comes to ${kib(size)}, and members of a ring can hand each other ${kib(largest)}`
-  const span = { start: 0, end: 0, line: 1, column: 1 }
-  return {
-    cluster: undefined,
-    diagnostics: [{ severity: 'error', code: 'CB007', message, file, span }, ...diagnostics],
-  }
+  return refused('CB007', message)
 }
 
 /** A message of the ring has up to a mebibyte, and what happens to resources needs about as much as they do. */

@@ -2,7 +2,7 @@ import type { FencingOver, FencingWanted, Shoot, Survey } from '../../../gen/clu
 import type { Announced, Cluster } from '../../../gen/cluster.ts'
 import type { Named, NodeId } from '../../core/machine.ts'
 import { List, rec, setOf } from '../../core/value.ts'
-import { EndlessPattern } from '../../policy/patterns.ts'
+import { Intractable } from '../../policy/intractable.ts'
 import { topologyOf } from '../../policy/topology.ts'
 import type { Listener } from '../groups/listeners.ts'
 import { entryIn, nameIn } from './cluster.ts'
@@ -15,7 +15,7 @@ export function fencing({ cluster, here, operations, executor, hear, log }: Surr
     try {
       return topologyOf(operations.documentIn(cluster())?.configuration, cluster().cib, entryIn(cluster(), node))
     } catch (error) {
-      if (!(error instanceof EndlessPattern)) throw error
+      if (!(error instanceof Intractable)) throw error
       log('fencing', `fencing-topology: ${error.message.replace('rsc-pattern', 'target-pattern')}`)
       // A level without devices fails. With no level, one of two power supplies would pass for a fencing.
       return rec({ levels: new List([new List([])]), unfencers: setOf([]) })

@@ -1,0 +1,43 @@
+import type { Cib } from '../../gen/policy/cib.ts'
+import type { Document } from './document.ts'
+import { Intractable } from './intractable.ts'
+
+/** `depth` is in calls of the engine: three for a colocation, and one for each member of a group on the way. */
+const most = { chains: 1_000_000, depth: 900 }
+
+/**
+ * Scores are handed on along every chain of colocations, here as in Pacemaker, and n resources that all avoid each other make 2ⁿ
+ * chains. Throws `Intractable` where there are too many, or too long ones.
+ */
+export function checkChains({ resources, constraints }: Cib, document: Document): void {
+  const topOf = (at: number): number => {
+    const parent = resources.at(at)?.parent ?? null
+    return parent === null ? at : topOf(parent)
+  }
+  const dependents = new Map<number, { readonly name: string; readonly resource: number }[]>()
+  for (const one of constraints) {
+    if (one.kind !== 'Together' || one._1.score === 0) continue
+    const primary = topOf(one._1.primary.resource)
+    if (!dependents.has(primary)) dependents.set(primary, [])
+    dependents.get(primary)?.push({ name: one._1.name, resource: topOf(one._1.dependent.resource) })
+  }
+  const onTheWay = new Set<number>()
+  let chains = 0
+  const refuse = (id: string, why: string) =>
+    new Intractable(`line ${document.byId(id)?.line ?? 1}: with ${id}, ${why}`)
+  const follow = (at: number, by: string, above: number): void => {
+    const depth = above + 3 + (resources.at(at)?.members.size ?? 0)
+    if (depth > most.depth) throw refuse(by, 'too many resources in a row depend on each other')
+    if (++chains > most.chains)
+      throw refuse(
+        by,
+        `colocations form more than ${most.chains} chains; utilization keeps many resources apart without any`,
+      )
+    onTheWay.add(at)
+    for (const { name, resource } of dependents.get(at) ?? [])
+      if (!onTheWay.has(resource)) follow(resource, name, depth)
+    onTheWay.delete(at)
+  }
+  for (const [at, { name, sort }] of resources.items.entries())
+    if (sort === 'Group' || dependents.has(at)) follow(at, name, 0)
+}
