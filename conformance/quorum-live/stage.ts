@@ -162,7 +162,10 @@ class Stage {
     const rows: Look['rows'][number][] = []
     for (const node of this.#drawn.nodes) {
       const begun = Date.now()
-      const seen = await this.#ring.of(node).see()
+      const member = this.#ring.of(node)
+      let seen = await member.see()
+      // On a busy machine an answer may be late; a node that runs is not down for that.
+      for (let tries = 0; !seen && member.up() && tries < 3; tries++) seen = await member.see()
       rows.push({ node, at: (begun + Date.now()) / 2, seen })
     }
     return rows

@@ -40,89 +40,120 @@ export function readXml(
   file: string,
   skim = text.length >= worthSkimming,
 ): { readonly root: Element | undefined; readonly diagnostics: readonly Diagnostic[] } {
-  const parser = new SaxesParser({ position: true, xmlns: false })
-  const top: Element[] = []
-  const open: Element[] = []
-  const histories = new PlainHistories(text)
-  let attributes = 0
-  let elements = 0
-  let skipped = 0
-  const parsed = { stretch: 0, attributes: 0, besideHistories: 0 }
-  const write = (from: number, upTo: number) => {
-    for (let at = from; at < upTo; at += piece) {
-      parsed.stretch += Math.min(piece, upTo - at)
-      parser.write(text.slice(at, Math.min(upTo, at + piece)))
+  const reader = new Reader(text)
+  try {
+    return { root: reader.read(skim), diagnostics: [] }
+  } catch (error) {
+    if (!(error instanceof Refusal)) throw error
+    const { code, message } = error
+    return { root: undefined, diagnostics: [{ severity: 'error', code, message, file, span: reader.span }] }
+  }
+}
+
+/** Builds the tree from the parser's events, within the limits. */
+class Reader {
+  readonly #text: string
+  readonly #parser = new SaxesParser({ position: true, xmlns: false })
+  readonly #histories: PlainHistories
+  readonly #top: Element[] = []
+  readonly #open: Element[] = []
+  readonly #parsed = { stretch: 0, elements: 0, attributes: 0, ofThisTag: 0, besideHistories: 0 }
+  /** How far the text is read, and how much of that the parser has not seen. */
+  #at = 0
+  #skimmed = 0
+
+  constructor(text: string) {
+    this.#text = text
+    this.#histories = new PlainHistories(text)
+    this.#parser.on('error', error => {
+      throw new Refusal('CB001', error.message.replace(/^\d+:\d+: /, ''))
+    })
+    this.#parser.on('doctype', () => {
+      throw new Refusal('CB002', 'a CIB has no document type, and no entities of its own')
+    })
+    this.#parser.on('opentagstart', ({ name }) => this.#beginTag(name))
+    this.#parser.on('attribute', ({ name, value }) => this.#attribute(name, value))
+    this.#parser.on('opentag', ({ name, attributes }) => this.#endTag(name, attributes))
+    this.#parser.on('closetag', () => void this.#open.pop())
+  }
+
+  get span(): Diagnostic['span'] {
+    const { position, line, column } = this.#parser
+    const start = Math.min(position + this.#skimmed, this.#text.length)
+    return { start, end: start, line, column: column + 1 }
+  }
+
+  read(skim: boolean): Element | undefined {
+    if (this.#text.length > limits.characters)
+      throw new Refusal('CB003', `the file is larger than ${limits.characters / 1024 / 1024} MiB`)
+    for (const { 0: tag, index } of skim ? this.#text.matchAll(/<lrm_resources>/g) : []) {
+      this.#parseUpTo(index)
+      const depth = this.#open.length
+      this.#parseUpTo(index + tag.length)
+      // In a comment the tag opens nothing.
+      if (this.#open.length > depth && this.#open.length + 2 <= limits.depth) this.#skim()
+    }
+    this.#parseUpTo(this.#text.length)
+    this.#parser.close()
+    return this.#top[0]
+  }
+
+  #parseUpTo(end: number): void {
+    const parsed = this.#parsed
+    while (this.#at < end) {
+      const part = this.#text.slice(this.#at, Math.min(end, this.#at + piece))
+      this.#at += part.length
+      parsed.stretch += part.length
+      this.#parser.write(part)
       if (parsed.stretch > mostParsed.stretch)
         throw new Refusal('CB003', `a tag, comment or text is longer than ${mostParsed.stretch} characters`)
       if (parsed.attributes > mostParsed.attributes || parsed.besideHistories > mostParsed.besideHistories)
         throw new Refusal('CB003', 'there are more elements and attributes than in any real CIB')
     }
   }
-  const withinLimit = () => {
-    if (elements + histories.elements > limits.elements)
-      throw new Refusal('CB003', `there are more than ${limits.elements} elements`)
+
+  #skim(): void {
+    const [from, end] = [this.#at, this.#histories.end(this.#at)]
+    this.#checkCount()
+    if (end === from) return
+    const start = { line: this.#parser.line, column: this.#parser.column + 1 }
+    defer(this.#open.at(-1) as Element, this.#text.slice(from, end), () => this.#histories.read(from, end, start))
+    const { line, column } = places(this.#text, from, end, start)(end)
+    Object.assign(this.#parser, { line, column: column - 1 })
+    this.#skimmed += end - from
+    this.#at = end
   }
-  parser.on('error', error => {
-    throw new Refusal('CB001', error.message.replace(/^\d+:\d+: /, ''))
-  })
-  parser.on('doctype', () => {
-    throw new Refusal('CB002', 'a CIB has no document type, and no entities of its own')
-  })
-  parser.on('opentagstart', ({ name }) => {
-    attributes = 0
-    elements++
-    withinLimit()
-    if (open.length >= limits.depth) throw new Refusal('CB003', `elements are nested deeper than ${limits.depth}`)
-    const column = Math.max(1, parser.column - name.length - 1)
-    const element: Element = { name, attributes: {}, children: [], line: parser.line, column }
-    ;(open.at(-1)?.children ?? top).push(element)
-    open.push(element)
-  })
-  parser.on('attribute', ({ name, value }) => {
+
+  #beginTag(name: string): void {
+    this.#parsed.ofThisTag = 0
+    this.#parsed.elements++
+    this.#checkCount()
+    if (this.#open.length >= limits.depth) throw new Refusal('CB003', `elements are nested deeper than ${limits.depth}`)
+    const column = Math.max(1, this.#parser.column - name.length - 1)
+    const element: Element = { name, attributes: {}, children: [], line: this.#parser.line, column }
+    ;(this.#open.at(-1)?.children ?? this.#top).push(element)
+    this.#open.push(element)
+  }
+
+  #attribute(name: string, value: string): void {
     // Reading a character makes V8 join the pieces that entities and line ends have cut a value into.
     value.charCodeAt(0)
-    if (++attributes > limits.attributes)
+    if (++this.#parsed.ofThisTag > limits.attributes)
       throw new Refusal('CB003', `an element has more than ${limits.attributes} attributes, ${name} among them`)
-  })
-  parser.on('opentag', tag => {
+  }
+
+  #endTag(name: string, attributes: Element['attributes']): void {
+    const parsed = this.#parsed
     parsed.stretch = 0
-    parsed.attributes += attributes
-    if (!tag.name.startsWith('lrm_')) parsed.besideHistories += 3 + attributes
-    Object.assign(open.at(-1) as { attributes: unknown }, { attributes: tag.attributes })
-  })
-  parser.on('closetag', () => void open.pop())
-  const refuse = (code: string, message: string) => {
-    const start = Math.min(parser.position + skipped, text.length)
-    const span = { start, end: start, line: parser.line, column: parser.column + 1 }
-    return { root: undefined, diagnostics: [{ severity: 'error', code, message, file, span } as const] }
+    parsed.attributes += parsed.ofThisTag
+    if (!name.startsWith('lrm_')) parsed.besideHistories += 3 + parsed.ofThisTag
+    Object.assign(this.#open.at(-1) as Element, { attributes })
   }
-  if (text.length > limits.characters)
-    return refuse('CB003', `the file is larger than ${limits.characters / 1024 / 1024} MiB`)
-  try {
-    let at = 0
-    for (const { 0: tag, index } of skim ? text.matchAll(/<lrm_resources>/g) : []) {
-      write(at, index)
-      const depth = open.length
-      parser.write(tag)
-      at = index + tag.length
-      // In a comment the tag opens nothing.
-      if (open.length === depth || open.length + 2 > limits.depth) continue
-      const end = histories.end(at)
-      withinLimit()
-      const [from, start] = [at, { line: parser.line, column: parser.column + 1 }]
-      if (end > from) defer(open.at(-1) as Element, text.slice(from, end), () => histories.read(from, end, start))
-      const { line, column } = places(text, from, end, start)(end)
-      Object.assign(parser, { line, column: column - 1 })
-      skipped += end - from
-      at = end
-    }
-    write(at, text.length)
-    parser.close()
-  } catch (error) {
-    if (error instanceof Refusal) return refuse(error.code, error.message)
-    throw error
+
+  #checkCount(): void {
+    if (this.#parsed.elements + this.#histories.elements > limits.elements)
+      throw new Refusal('CB003', `there are more than ${limits.elements} elements`)
   }
-  return { root: top[0], diagnostics: [] }
 }
 
 function defer(element: Element, text: string, read: () => Iterable<Element>): void {
