@@ -32,7 +32,7 @@ interface Bunzip {
   readonly decode: (input: object, output: { writeByte: (byte: number) => void }, multistream: boolean) => void
 }
 
-function bunzip(bytes: Uint8Array, most: number): Uint8Array {
+export function bunzip(bytes: Uint8Array, most: number): Uint8Array {
   const { decode, Stream } = createRequire(import.meta.url)('seek-bzip') as Bunzip
   // The system gives memory only for what is written.
   const plain = Buffer.allocUnsafe(most)

@@ -1,0 +1,125 @@
+import {
+  createCipheriv,
+  createDecipheriv,
+  createHmac,
+  createSecretKey,
+  randomBytes,
+  randomFillSync,
+  timingSafeEqual,
+} from 'node:crypto'
+import { decodeFrame, type Frame } from './frame.ts'
+
+export const CIPHERS = ['none', 'aes128', 'aes192', 'aes256'] as const
+export const HASHES = ['none', 'md5', 'sha1', 'sha256', 'sha384', 'sha512'] as const
+export type Cipher = (typeof CIPHERS)[number]
+export type Hash = (typeof HASHES)[number]
+
+/** `crypto_cipher` and `crypto_hash` of corosync.conf. All of `crypto_model` give the same bytes. */
+export interface Crypto {
+  readonly cipher: Cipher
+  readonly hash: Hash
+}
+
+/** A datagram is the IV, the padded frame in AES-CBC, and the HMAC of both; without a cipher, the frame and its HMAC. */
+export interface Sealer extends Crypto {
+  readonly seal: (frame: Uint8Array) => Uint8Array
+  /** `undefined` unless signature and padding are right. Never throws. */
+  readonly open: (datagram: Uint8Array) => Uint8Array | undefined
+}
+
+/** In bytes. corosync refuses a shorter authkey, and ignores the rest of a longer one. */
+export const MIN_KEY = 128
+export const MAX_KEY = 4096
+export const BLOCK = 16
+export const HASH_LENGTH = { none: 0, md5: 16, sha1: 20, sha256: 32, sha384: 48, sha512: 64 } as const
+const keyBits = { aes128: 128, aes192: 192, aes256: 256 } as const
+
+type Layer = Pick<Sealer, 'seal' | 'open'>
+const clear: Layer = { seal: bytes => bytes, open: bytes => bytes }
+
+/** `key` is the content of the authkey file. The caller has checked its length, and that a cipher has a hash. */
+export function sealer({ cipher, hash }: Crypto, key: Uint8Array): Sealer {
+  if (hash === 'none' && cipher !== 'none') throw new TypeError('a cipher needs a hash')
+  if (hash === 'none') return { cipher, hash, ...clear }
+  const inner = cipher === 'none' ? clear : encryption(keyBits[cipher], key)
+  const outer = signature(hash, key)
+  return {
+    cipher,
+    hash,
+    seal: frame => outer.seal(inner.seal(frame)),
+    open: datagram => {
+      const signed = outer.open(datagram)
+      return signed && inner.open(signed)
+    },
+  }
+}
+
+/**
+ * The frame that the first fitting sealer finds. A signature does not tell ciphers apart, so the content has to be a frame, too.
+ * Put a sealer without a hash last: it takes a signature for payload.
+ */
+export function openFrame(sealers: readonly Sealer[], datagram: Uint8Array): Frame | undefined {
+  for (const { open } of sealers) {
+    const bytes = open(datagram)
+    const frame = bytes && decodeFrame(bytes)
+    if (frame && frame.kind !== 'malformed') return frame
+  }
+  return undefined
+}
+
+function signature(hash: Hash, key: Uint8Array): Layer {
+  const secret = createSecretKey(key.subarray(0, MAX_KEY))
+  const sign = (bytes: Uint8Array) => createHmac(hash, secret).update(bytes).digest()
+  return {
+    seal: bytes => Buffer.concat([bytes, sign(bytes)]),
+    open: datagram => {
+      const end = datagram.length - HASH_LENGTH[hash]
+      if (end <= 0) return undefined
+      const signed = datagram.subarray(0, end)
+      return timingSafeEqual(sign(signed), datagram.subarray(end)) ? signed : undefined
+    },
+  }
+}
+
+/**
+ * Setting up a cipher costs more than encrypting a datagram, so one CBC stream serves all. In CBC each block of ciphertext is the IV of
+ * the next: a random block in front of the frame encrypts to a random IV, and the receiver drops what the IV decrypts to
+ * (RFC 4346, 6.2.3.2).
+ */
+function encryption(bits: number, key: Uint8Array): Layer {
+  const setup = [`aes-${bits}-cbc`, key.subarray(0, bits / 8), randomBytes(BLOCK)] as const
+  const encrypt = createCipheriv(...setup).setAutoPadding(false)
+  const decrypt = createDecipheriv(...setup).setAutoPadding(false)
+  const salt = salts()
+  return {
+    seal: frame => {
+      const padding = BLOCK - (frame.length % BLOCK)
+      const plain = Buffer.allocUnsafe(BLOCK + frame.length + padding)
+      plain.set(salt())
+      plain.set(frame, BLOCK)
+      return encrypt.update(plain.fill(padding, BLOCK + frame.length))
+    },
+    open: bytes =>
+      bytes.length < 2 * BLOCK || bytes.length % BLOCK !== 0 ? undefined : unpadded(decrypt.update(bytes)),
+  }
+}
+
+/** Without the first block and the padding of PKCS #7. The signature was checked before, so timing tells a forger nothing. */
+function unpadded(plain: Buffer): Buffer | undefined {
+  const padding = plain[plain.length - 1] as number
+  if (padding < 1 || padding > BLOCK) return undefined
+  const end = plain.length - padding
+  for (let at = end; at < plain.length; at++) if (plain[at] !== padding) return undefined
+  return plain.subarray(BLOCK, end)
+}
+
+/** Random blocks, drawn many at a time. Each is valid until the next call. */
+function salts(): () => Uint8Array {
+  const pool = new Uint8Array(256 * BLOCK)
+  let left = 0
+  return () => {
+    if (left === 0) left = randomFillSync(pool).length
+    left -= BLOCK
+    return pool.subarray(left, left + BLOCK)
+  }
+}
