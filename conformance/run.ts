@@ -6,6 +6,7 @@ import { packageRoot } from '../src/specs/load.ts'
 import { apart } from './apart.ts'
 import { boothConf } from './booth/conf-suite.ts'
 import { ticketsLive } from './booth/live-suite.ts'
+import { knetCaptures } from './captures/knet/suite.ts'
 import { captures } from './captures/suite.ts'
 import { cibTexts } from './cib-texts/suite.ts'
 import { corosyncConf } from './conf-suite.ts'
@@ -51,6 +52,7 @@ export const suites: Readonly<Record<string, (options: SuiteOptions) => Promise<
   'quorum-options': quorumOptions,
   captures,
   explain,
+  'knet-captures': knetCaptures,
   logs,
   'posted-logs': postedLogs,
   incidents,

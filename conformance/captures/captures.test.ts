@@ -5,6 +5,8 @@ import { gzipSync } from 'node:zlib'
 import fc from 'fast-check'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { type ConformOptions, run } from '../../src/cli/conform.ts'
+import { sealer } from '../../src/formats/knet/crypto.ts'
+import { encodeFrame } from '../../src/formats/knet/frame.ts'
 import { captureHead, isCapture } from '../../src/formats/pcap.ts'
 import { ethernet, ipv4, ipv6, pcap, sll2, tagged, udp } from '../../src/formats/testing/captures.ts'
 import { encodePacket } from '../../src/runtime/ring/corosync/encode-packet.ts'
@@ -136,7 +138,7 @@ describe('muster conform on captures', () => {
       ].join(''),
     })
   })
-  test('knows knet, and says what can be judged instead', async () => {
+  test('knows knet, and says where its key is', async () => {
     const ping = Uint8Array.from([1, 0x81, 0, 1, 0, 0, 2, ...Array(16).fill(9), 0, 0, 1])
     const sealed = [80, 80, 112, 96].map((size, i) => Uint8Array.from({ length: size }, (_, at) => (at * 89 + i) & 255))
     const sent = (payloads: readonly Uint8Array[], port = 5405) =>
@@ -144,18 +146,35 @@ describe('muster conform on captures', () => {
         1,
         payloads.map(one => ethernet(ipv4(udp(port, port, one)))),
       )
-    const instead = 'what can be judged is a ring over udpu without encryption'
+    const where = 'the key is /etc/corosync/authkey on any node, unless corosync.conf names a keyfile'
     expect(await conform(put('knet.pcap', sent([ping], 7_000)))).toEqual({
       exit: 2,
-      text: `undetermined: knet.pcap: this is knet, not encrypted; ${instead}\n  judged by: WireLaws\n`,
+      text: expect.stringContaining('knet.pcap: this is knet, but there is no message of a ring in it'),
     })
     expect(await conform(put('sealed.pcap', sent(sealed)))).toEqual({
       exit: 2,
-      text: `undetermined: sealed.pcap: this looks like knet, encrypted; ${instead}\n  judged by: WireLaws\n`,
+      text: `undetermined: sealed.pcap: this looks like knet, encrypted: give --authkey FILE; ${where}\n  judged by: WireLaws\n`,
     })
     const others = [sent(sealed, 7_000), sent([...sealed, Uint8Array.of(1, 2, 3)]), sent([ping.subarray(0, 20)])]
     for (const one of others)
       expect((await conform(put('none.pcap', one))).text).toContain('there is nothing of corosync')
+  })
+  test('judges an encrypted ring with its key, and says what is wrong with another', async () => {
+    const key = Buffer.alloc(128, 7)
+    const { seal } = sealer({ cipher: 'aes128', hash: 'sha1' }, key)
+    const head = { kind: 'data', compression: 0, broadcast: false, fragments: 1, fragment: 0, channel: 0 } as const
+    const frames = fallen.map(({ by, to, packet }, seq) => {
+      const sealed = seal(encodeFrame({ ...head, node: by, seq, payload: encodePacket(packet) }))
+      return ethernet(ipv6(udp(5405, 5405, sealed), { from: by, to }))
+    })
+    const using = (bytes: Uint8Array) =>
+      conformed([put('ring.pcap', pcap(1, frames))], { authkey: [put('key', bytes)] })
+    expect(await using(key)).toEqual({ exit: 1, text: expect.stringContaining(`packet ${fallen.length - 1},`) })
+    expect(await using(Buffer.alloc(128))).toEqual({
+      exit: 2,
+      text: expect.stringContaining('not with a key that was given'),
+    })
+    expect((await using(key.subarray(1))).exit).toBe(4)
   })
   test('rejects nothing for the order of captures that were merged by clocks that differ', async () => {
     const frame = ({ by, to, packet }: Sent) => ethernet(ipv4(udp(5405, 5405, encodePacket(packet)), { from: by, to }))

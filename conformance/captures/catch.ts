@@ -2,6 +2,12 @@ import type { AnyMachine, Named, NodeId } from '../../src/core/machine.ts'
 import type { Datagram } from '../../src/formats/pcap.ts'
 import { type Codec, evsCodec } from '../../src/runtime/ring/codec.ts'
 
+/** A message of Totem. Over knet, where a node has an address on each link, the frames have told whose the addresses are. */
+export interface RingDatagram extends Datagram {
+  readonly sender?: NodeId
+  readonly receiver?: NodeId | undefined
+}
+
 /** A datagram of corosync, decoded. */
 export interface Caught {
   readonly message: Named
@@ -10,14 +16,14 @@ export interface Caught {
   readonly receiver: NodeId | undefined
   /** It was seen on its way before: now it comes to whom it was sent. */
   readonly arrived: boolean
-  readonly datagram: Datagram
+  readonly datagram: RingDatagram
   /** Its payload: equal for the copies of one message, and for what is sent again. */
   readonly bytes: string
 }
 
 /** What was met so far, beside what was caught. */
 export interface Catcher {
-  readonly take: (datagram: Datagram) => Caught | undefined
+  readonly take: (datagram: RingDatagram) => Caught | undefined
   readonly tally: {
     /** Datagrams of corosync that were decoded. */
     read: number
@@ -48,9 +54,11 @@ export function catcher(evs: AnyMachine): Catcher {
   const tally = { read: 0, unread: new Map<string, number>(), others: 0, unplaced: 0 }
 
   /** Whether this is the second sight of a datagram; which of the two comes first, the clocks of two cards may decide. */
-  function arrives({ direction, from, to }: Datagram, bytes: string): boolean {
+  function arrives({ direction, from, to, sender, receiver }: RingDatagram, bytes: string): boolean {
     if (direction !== 'in' && direction !== 'out') return false
-    const way = `${from.address}:${from.port} ${to.address}:${to.port} ${bytes}`
+    const ends =
+      receiver === undefined ? `${from.address}:${from.port} ${to.address}:${to.port}` : `${sender} ${receiver}`
+    const way = `${ends} ${bytes}`
     // Above 0 so many came in and have not gone out, below 0 the other way round.
     const before = underWay.get(way) ?? 0
     const after = before + (direction === 'in' ? 1 : -1)
@@ -69,7 +77,7 @@ export function catcher(evs: AnyMachine): Catcher {
     return made
   }
 
-  function take(datagram: Datagram): Caught | undefined {
+  function take(datagram: RingDatagram): Caught | undefined {
     const { payload, from, to } = datagram
     if (!begins(payload)) {
       tally.others++
@@ -84,14 +92,21 @@ export function catcher(evs: AnyMachine): Catcher {
     tally.read++
     const arrived = arrives(datagram, bytes)
     if (found.from !== undefined && !arrived) nodeOf.set(from.address, found.from)
-    const sender = found.from ?? nodeOf.get(from.address)
+    const sender = found.from ?? datagram.sender ?? nodeOf.get(from.address)
     if (sender === undefined && !arrived) tally.unplaced++
-    return { message: found.message, sender, receiver: nodeOf.get(to.address), arrived, datagram, bytes }
+    return {
+      message: found.message,
+      sender,
+      receiver: datagram.receiver ?? nodeOf.get(to.address),
+      arrived,
+      datagram,
+      bytes,
+    }
   }
   return { take, tally }
 }
 
 /** The magic of totemsrp, in either byte order. */
-function begins([first, second]: Uint8Array): boolean {
+export function begins([first, second]: Uint8Array): boolean {
   return (first === 0x70 && second === 0xc0) || (first === 0xc0 && second === 0x70)
 }

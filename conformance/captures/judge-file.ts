@@ -1,24 +1,31 @@
-import { emptyTally, readCapture } from '../../src/formats/pcap.ts'
+import { type CaptureFault, emptyTally, readCapture } from '../../src/formats/pcap.ts'
+import type { RingDatagram } from './catch.ts'
 import { type CaptureJudgement, judgeCapture, type WireLaws } from './judge.ts'
-import { type Knet, knetIn } from './knet.ts'
+import { judgeKnet } from './knet/judge.ts'
+import { survey } from './knet/survey.ts'
+import { type Unwrapping, unwrap } from './knet/unwrap.ts'
 import { isMerged } from './merged.ts'
 
 /**
  * Judges a capture as it lies in its file. Where the way in which it was caught allows no judgement, the cause is told, with the cure.
  */
-export function judgeFile(file: Uint8Array, laws: WireLaws): CaptureJudgement {
+export function judgeFile(file: Uint8Array, laws: WireLaws, keys: readonly Uint8Array[] = []): CaptureJudgement {
   const packets = emptyTally()
-  const judged = judgeCapture(readCapture(file, packets), laws)
-  const knet = judged.judgement === 'undetermined' && judged.datagrams === 0 ? knetIn(readCapture(file)) : undefined
-  if (knet) return ofKnet(judged, knet)
-  if (judged.judgement === 'rejected' && isMerged(readCapture(file))) return outOfOrder(judged)
+  const knet = survey(readCapture(file), keys)
+  const datagrams = readCapture(file, packets)
+  const judged = knet ? judgeKnet(datagrams, knet, keys, laws) : judgeCapture(datagrams, laws)
+  if (judged.judgement === 'rejected' && isMerged(readRing(file, keys, 'keep'))) return outOfOrder(judged)
   return packets.cutOff > 0 ? caughtInPart(judged, packets.cutOff) : judged
 }
 
-function ofKnet({ datagrams, nodes, laws }: CaptureJudgement, knet: Knet): CaptureJudgement {
-  const found = knet === 'plain' ? 'this is knet, not encrypted' : 'this looks like knet, encrypted'
-  const reasons = [`${found}; what can be judged is a ring over udpu without encryption`]
-  return { judgement: 'undetermined', reasons, datagrams, nodes, laws, notes: [] }
+/** The messages of Totem in a capture, whichever transport carried them, and the datagrams of other programs. */
+export function readRing(
+  file: Uint8Array,
+  keys: readonly Uint8Array[],
+  copies: Unwrapping['copies'] = 'drop',
+): Iterable<RingDatagram | CaptureFault> {
+  const knet = survey(readCapture(file), keys)
+  return knet ? unwrap(readCapture(file), { survey: knet, keys, copies }) : readCapture(file)
 }
 
 /** Laws take the order of the file for the order of events: what broke one here may only have come from another clock. */

@@ -10,6 +10,7 @@ import type { CaptureFault, Datagram } from '../../src/formats/pcap.ts'
 import type { TProgram } from '../../src/lang/typed.ts'
 import { linkMachines, machinesOf } from '../../src/specs/load.ts'
 import { type Laws, lawsOneByOne, noteBroken, sayBroken, stepper } from '../broken-laws.ts'
+import type { KnetStory } from './knet/story.ts'
 import { ears, type Heard } from './listen.ts'
 import { sayHeard, sayWay, sender, subjectOf } from './say.ts'
 
@@ -33,6 +34,7 @@ export interface CaptureCoverage {
   readonly laws: string
   /** What was not judged, and why. */
   readonly notes: readonly string[]
+  readonly knet?: KnetStory
 }
 
 /** One datagram that no run of the protocol has after those before it. */
@@ -66,15 +68,21 @@ export async function wireLawsOf(program: TProgram): Promise<WireLaws | undefine
   return { laws: lawsOneByOne(machineOf('WireLaws'), program), evs: machineOf('Evs') }
 }
 
+export const nothingToRead = 'there is nothing of corosync in it that can be read'
+
 /** Datagrams kept to tell what led to a rejection, and how many of them are told. */
 const mostKept = 512
 const mostTold = 6
 
 /**
  * Holds the datagrams of one capture against the laws, up to the first that breaks one. One pass: time grows with the
- * datagrams, memory with the nodes only.
+ * datagrams, memory with the nodes only. Times count from `since`, or from the first datagram.
  */
-export function judgeCapture(datagrams: Iterable<Datagram | CaptureFault>, { laws, evs }: WireLaws): CaptureJudgement {
+export function judgeCapture(
+  datagrams: Iterable<Datagram | CaptureFault>,
+  { laws, evs }: WireLaws,
+  since?: number,
+): CaptureJudgement {
   const context = contextOf(laws)
   const { step, broken } = stepper(laws)
   const { hear, tally } = ears(evs)
@@ -82,7 +90,7 @@ export function judgeCapture(datagrams: Iterable<Datagram | CaptureFault>, { law
   const kept: Heard[] = []
   let state: MachineState = laws.initial(context)
   let judged = 0
-  let begin: number | undefined
+  let begin = since
   let missing: readonly string[] = []
 
   const coverage = (more = broken().map(noteBroken)): CaptureCoverage => ({
@@ -115,7 +123,7 @@ export function judgeCapture(datagrams: Iterable<Datagram | CaptureFault>, { law
   }
   if (broken().length > 0) return { judgement: 'undetermined', reasons: broken().map(sayBroken), ...coverage([]) }
   if (tally.read > 0) return { judgement: 'accepted', ...coverage() }
-  return { judgement: 'undetermined', reasons: ['there is nothing of corosync in it that can be read'], ...coverage() }
+  return { judgement: 'undetermined', reasons: [nothingToRead], ...coverage() }
 
   function take({ signal, at, datagram }: Heard): Broken | undefined {
     const next = step(context, state, { kind: 'signal', signal, at }, () => `packet ${datagram.index}`)

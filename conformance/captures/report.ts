@@ -1,5 +1,6 @@
 import pc from 'picocolors'
 import type { CaptureJudgement } from './judge.ts'
+import { tellKnet } from './knet/tell.ts'
 
 /** A judgement of one capture in words, as the command prints it. */
 export function reportCapture(one: CaptureJudgement & { readonly file: string }): string {
@@ -26,6 +27,7 @@ export function reportCapture(one: CaptureJudgement & { readonly file: string })
       lines.push(`  accepted before it: ${extent}`)
     }
   }
+  if (one.knet) lines.push(...tellKnet(one.knet).map(line => `  ${line}`))
   lines.push(`  judged by: ${laws}`)
   for (const note of notes) lines.push(`  not judged: ${note}`)
   return `${lines.join('\n')}\n`

@@ -19,7 +19,7 @@ const tries = 50
 /**
  * Every capture of a real ring below the corpus keeps the laws of the wire, also when packets are taken out of it, and
  * 200 captures in which one thing was made wrong do not: each is rejected at the first packet that shows it, no earlier
- * and no later.
+ * and no later. Those below CORPUS/knet have a suite of their own.
  */
 export async function captures({ corpus }: SuiteOptions): Promise<SuiteResult> {
   const suite = 'captures'
@@ -27,13 +27,17 @@ export async function captures({ corpus }: SuiteOptions): Promise<SuiteResult> {
   const { program } = await loadSpecs()
   const laws = program && (await wireLawsOf(program))
   if (!laws) throw new TypeError('the shipped specs have no laws of the wire')
-  const judged = captureFiles(corpus).map(name => ({ name, judgement: judgeFile(bytesOf(corpus, name), laws) }))
+  const judged = captureFiles(corpus)
+    .filter(name => !name.startsWith(`knet${path.sep}`))
+    .map(name => ({ name, judgement: judgeFile(bytesOf(corpus, name), laws) }))
   const real = judged.filter(({ judgement }) => judgement.judgement !== 'undetermined')
   if (real.length === 0) return skipped(suite, `no capture of corosync below ${corpus}`)
   const rejected = real.flatMap(({ name, judgement }) =>
     judgement.judgement === 'rejected' ? [{ name, lines: [sayJudgement(judgement)] }] : [],
   )
-  const accepted = real.filter(({ judgement }) => judgement.judgement === 'accepted').map(({ name }) => name)
+  const accepted = real
+    .filter(({ judgement }) => judgement.judgement === 'accepted' && !judgement.knet)
+    .map(({ name }) => name)
   const sources = accepted.map(name => ({ name, datagrams: () => datagramsOf(corpus, name) }))
   const trials = tried(sources, laws)
   const thinned = thinnedOf(sources, laws)
@@ -110,7 +114,7 @@ export function tried(sources: readonly Source[], laws: WireLaws, count = mutant
 }
 
 /** Judges each capture with packets taken out of it, once in each way. */
-function thinnedOf(sources: readonly Source[], laws: WireLaws): Trial[] {
+export function thinnedOf(sources: readonly Source[], laws: WireLaws): Trial[] {
   const draw = random(seed).fork(mutants)
   return sources.flatMap(({ name, datagrams }) => {
     const all = datagrams()

@@ -1,7 +1,8 @@
 import type { CommitToken, EvsState, Join } from '../../gen/evs.ts'
 import type { AnyMachine, Named, NodeId } from '../../src/core/machine.ts'
-import type { Datagram } from '../../src/formats/pcap.ts'
+import type { RingDatagram } from '../captures/catch.ts'
 import { begunInRing } from './begin.ts'
+import { onOwnRing, withOwnMessages } from './own-ring.ts'
 import { explained, fits, lives, type Scene, type Seen, tidied, wouldSay } from './search.ts'
 import {
   alike,
@@ -9,6 +10,7 @@ import {
   type Hidden,
   type HiddenKind,
   hiddenKinds,
+  hiding,
   type Maker,
   type Said,
   type Shadow,
@@ -42,7 +44,7 @@ export interface Explanation {
 
 export interface Explainer {
   readonly comes: (came: Came) => void
-  readonly sends: (message: Named, to: NodeId | undefined, datagram: Datagram) => void
+  readonly sends: (message: Named, to: NodeId | undefined, datagram: RingDatagram) => void
   /** No more comes: explains what still waits for what follows it. */
   readonly end: () => Explanation
 }
@@ -65,6 +67,9 @@ const lookedBack = [1, 3, 8, 20, mostFrames]
 const ways = 2
 const moreWays = 24
 
+const overKnet = ({ datagram }: Seen) => datagram.sender !== undefined
+const blankOf = (by: Shadow) => thoughtOf(by.machine.initial(by.context) as EvsState, true)
+
 interface Frame {
   readonly thoughts: readonly Thought[]
   readonly seen: Seen
@@ -84,7 +89,9 @@ export function explainer(machine: AnyMachine, node: NodeId, maker: Maker, onSto
   /** Seen and not yet explained. */
   const waiting: Seen[] = []
   let first = true
-  let last: { readonly message: Named; readonly seen: Seen; readonly to: Set<string> } | undefined
+  /** The node is taken to have begun on a ring of its own. Until it passes on a token, that may prove wrong. */
+  let guessed = false
+  let last: { readonly message: Named; readonly seen: Seen; readonly to: Set<NodeId | string> } | undefined
   const stops: Stop[] = []
   let stopped = 0
   const hidden = new Map<HiddenKind, number>()
@@ -103,8 +110,8 @@ export function explainer(machine: AnyMachine, node: NodeId, maker: Maker, onSto
     lost += mostCame
   }
 
-  function sends(message: Named, to: NodeId | undefined, datagram: Datagram): void {
-    const { address } = datagram.to
+  function sends(message: Named, to: NodeId | undefined, datagram: RingDatagram): void {
+    const address = datagram.receiver ?? datagram.to.address
     count.packets++
     // A multicast is a datagram for each of the others: the copies follow one another.
     if (last?.message === message && !last.to.has(address)) {
@@ -136,7 +143,18 @@ export function explainer(machine: AnyMachine, node: NodeId, maker: Maker, onSto
 
   function follow(by: Shadow, seen: Seen): void {
     const found =
-      next(by, thoughts, waiting, frames.at(-1)?.seen, mostSteps, ways, by.steps > allowed() ? 1 : 4) ?? again(by)
+      next(by, thoughts, waiting, frames.at(-1)?.seen, mostSteps, ways, by.steps > allowed() ? 1 : 4) ??
+      alone(by, thoughts[0] as Thought, seen) ??
+      again(by)
+    if (!found && guessed) {
+      count.unshadowed += count.explained
+      count.explained = 0
+      thoughts = []
+      guessed = false
+      forget()
+      begin(seen)
+      return
+    }
     if (!found) {
       stopped++
       const stop = { node, seen, ...instead(by) }
@@ -146,10 +164,17 @@ export function explainer(machine: AnyMachine, node: NodeId, maker: Maker, onSto
       begin(seen)
       return
     }
+    if (seen.message.kind === 'Token') guessed = false
     frames.push({ thoughts, seen })
     if (frames.length > mostFrames) frames.shift()
     thoughts = found
     count.explained += seen.copies
+  }
+
+  function alone(by: Shadow, before: Thought, seen: Seen): readonly Thought[] | undefined {
+    if (!overKnet(seen) || by.steps > allowed()) return undefined
+    const from = onOwnRing(by, hiding(before, 'alone', 0) as Thought, seen.message, seen.came)
+    return from.length > 0 ? next(by, from, waiting, undefined, mostSteps, moreWays, 2) : undefined
   }
 
   /** Another way through the packets before this one: a dearer explanation of one of them may lead further. */
@@ -184,6 +209,7 @@ export function explainer(machine: AnyMachine, node: NodeId, maker: Maker, onSto
     slack = 0,
   ): readonly Thought[] | undefined {
     if (most <= 0) return undefined
+    const seen = ahead[0] as Seen
     const least = Math.min(...from.map(({ cost }) => cost))
     const found: Thought[] = []
     let enough = deepest
@@ -192,7 +218,7 @@ export function explainer(machine: AnyMachine, node: NodeId, maker: Maker, onSto
       for (const one of from) {
         const left = budget - (one.cost - least)
         if (left < 0) continue
-        for (const way of explained(scene, one, left)) {
+        for (const way of explained(scene, overKnet(seen) ? withOwnMessages(by, one, seen.message) : one, left)) {
           if (found.length === 0) enough = Math.min(deepest, budget + slack)
           if (!found.some(other => alike(other, way))) found.push(way)
           if (found.length >= wide) break
@@ -214,8 +240,10 @@ export function explainer(machine: AnyMachine, node: NodeId, maker: Maker, onSto
       const [said, ...rest] = one.said
       return said && fits(said, seen) ? [{ ...one, said: rest }] : []
     })
-    thoughts = found
-    if (found.length > 0) count.explained += seen.copies
+    const guess = shadow && first && found.length === 0 ? alone(shadow, blankOf(shadow), seen) : undefined
+    guessed = guess !== undefined
+    thoughts = guess ?? found
+    if (thoughts.length > 0) count.explained += seen.copies
     else count.unshadowed += seen.copies
   }
 
@@ -223,8 +251,7 @@ export function explainer(machine: AnyMachine, node: NodeId, maker: Maker, onSto
     if (first && message.kind === 'Join') {
       const { proc, failed, ringSeq, leaving } = message as unknown as Join
       if (proc.size !== 1 || failed.size > 0 || leaving || ringSeq < 1) return []
-      const blank = thoughtOf(by.machine.initial(by.context) as EvsState, true)
-      return [...lives(by, blank, upTo, ringSeq - 1)]
+      return [...lives(by, blankOf(by), upTo, ringSeq - 1)]
     }
     if (message.kind !== 'CommitToken') return []
     const one = begunInRing(by, message as unknown as CommitToken, upTo)

@@ -22,6 +22,7 @@ const words: Readonly<Record<HiddenKind, string>> = {
   doubled: 'multicasts doubled',
   leave: 'leaves',
   restart: 'restarts',
+  alone: 'rings of its own while no link was up',
 }
 
 /** How far a capture is explained, in words and 100 columns. */

@@ -2,7 +2,7 @@ import type { Join, Token } from '../../gen/evs.ts'
 import type { Body, Mcasted } from '../../gen/types.ts'
 import type { Named, NodeId } from '../../src/core/machine.ts'
 import { same } from '../../src/core/value.ts'
-import type { Datagram } from '../../src/formats/pcap.ts'
+import type { RingDatagram } from '../captures/catch.ts'
 import {
   type Came,
   hiding,
@@ -26,7 +26,7 @@ export interface Seen {
   /** As far as it is known whose address that is; a multicast has several. */
   readonly to: NodeId | undefined
   /** Its first copy, and how many copies there are. */
-  readonly datagram: Datagram
+  readonly datagram: RingDatagram
   copies: number
   /** How many messages had come to the node by then. */
   readonly came: number
@@ -232,10 +232,24 @@ function takesNext(scene: Scene, here: Thought): Thought | undefined {
   const place = Math.max(here.taken, scene.oldest)
   const came = scene.came(place)
   const next = { ...here, taken: place + 1 }
+  if (here.preferred.includes(place)) return { ...next, preferred: here.preferred.filter(one => one > place) }
   return came ? takes(scene, next, came, upTo(scene)) : next
 }
 
-function takes(scene: Scene, here: Thought, { message, from }: Came, after: number): Thought | undefined {
+/** Reads the other links before that of the next message, until the node sends something; `undefined` if nothing waits there. */
+function takesOtherLinks(scene: Scene, from: Thought): Thought | undefined {
+  const via = scene.came(from.taken)?.via
+  const end = Math.min(upTo(scene), from.taken + mostLooks)
+  let here: Thought | undefined = from
+  for (let place = from.taken + 1; via && here?.said.length === 0 && place < end; place++) {
+    const came = scene.came(place)
+    if (came && came.via !== via && !here.preferred.includes(place))
+      here = takes(scene, { ...here, preferred: [...here.preferred, place] }, came, upTo(scene))
+  }
+  return here === from ? undefined : here
+}
+
+function takes(scene: Scene, here: Thought, { message, from }: Omit<Came, 'via'>, after: number): Thought | undefined {
   if (message.kind === 'Token') return visited(scene, here, message as unknown as Token, from, after)
   return step(scene.shadow, here, { kind: 'message', message, from }, after)
 }
@@ -333,6 +347,7 @@ function* choices(scene: Scene, here: Thought, budget: number, first: boolean): 
     const next = ownFirst(scene, here) ? takesNext(scene, here) : takesOwn(scene, here)
     made.push(hiding(next, 'overtaken', prices.overtaken))
   }
+  made.push(hiding(takesOtherLinks(scene, here), 'overtaken', prices.overtaken))
   // What a node sends to itself it takes soon: nothing else is looked for in between.
   if (here.own.length > 0 && !first) {
     yield* made.filter(one => one !== undefined)

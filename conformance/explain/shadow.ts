@@ -17,6 +17,7 @@ export const hiddenKinds = [
   'doubled',
   'leave',
   'restart',
+  'alone',
 ] as const
 export type HiddenKind = (typeof hiddenKinds)[number]
 export type Hidden = Readonly<Partial<Record<HiddenKind, number>>>
@@ -37,6 +38,8 @@ export interface Own {
 export interface Came {
   readonly message: Named
   readonly from: NodeId
+  /** The address that it came to. A node has a socket for each link, and reads them in any order. */
+  readonly via: string
 }
 
 /** One way in which a node may have come to where it is: the state of its machine, and what is under way. */
@@ -44,6 +47,8 @@ export interface Thought {
   readonly state: EvsState
   /** How many of the messages that came to it were taken, or lost. */
   readonly taken: number
+  /** The places of later ones that were taken before them, from another link. */
+  readonly preferred: readonly number[]
   /** What it sent to itself and has not taken yet: that never is on the wire. */
   readonly own: readonly Own[]
   /** What it has sent and nobody saw yet. */
@@ -78,7 +83,7 @@ export function shadowOf(machine: AnyMachine, self: NodeId, maker: Maker): Shado
 }
 
 export function thoughtOf(state: EvsState, counted: boolean): Thought {
-  return { state, taken: 0, own: [], said: [], mute: 0, counted, cost: 0, hidden: {} }
+  return { state, taken: 0, preferred: [], own: [], said: [], mute: 0, counted, cost: 0, hidden: {} }
 }
 
 /** A node that starts, with what it had on disk. What came to its socket before is lost. */
@@ -164,6 +169,7 @@ export const leaving: Input = { kind: 'signal', signal: rec({ kind: 'Leave' }) a
 export function alike(a: Thought, b: Thought): boolean {
   return (
     a.taken === b.taken &&
+    a.preferred.join() === b.preferred.join() &&
     same(a.state, b.state) &&
     a.own.length === b.own.length &&
     a.own.every(({ message, after }, i) => after === b.own[i]?.after && same(message, b.own[i]?.message)) &&

@@ -1,22 +1,15 @@
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import pc from 'picocolors'
-import { boothIn, judgeTickets } from '../../conformance/booth/judge.ts'
-import { wireLawsOf } from '../../conformance/captures/judge.ts'
-import { judgeFile } from '../../conformance/captures/judge-file.ts'
-import { reportCapture } from '../../conformance/captures/report.ts'
-import { explainCapture } from '../../conformance/explain/explain.ts'
-import { explanationJson, reportExplanation } from '../../conformance/explain/report.ts'
 import { conform } from '../../conformance/traces/conform.ts'
 import { exitCodes } from '../../conformance/traces/judgement.ts'
 import { lawsOf } from '../../conformance/traces/laws.ts'
 import { recordedBy } from '../../conformance/traces/recorded-by.ts'
 import { report } from '../../conformance/traces/report.ts'
-import { captureHead, isCapture, readCapture } from '../formats/pcap.ts'
+import { captureHead, isCapture } from '../formats/pcap.ts'
 import { printDiagnostics } from '../lang/print-diagnostic.ts'
-import type { TProgram } from '../lang/typed.ts'
 import { isLog, logHead } from '../logs/recognise.ts'
-import { linkMachines, loadSpecs, machinesOf, packageRoot } from '../specs/load.ts'
+import { loadSpecs, packageRoot } from '../specs/load.ts'
 import { conformLogs } from './conform-logs.ts'
 import { seriesIn } from './conform-series.ts'
 import { headOf, plainHeadOf, withFiles } from './input-files.ts'
@@ -31,6 +24,8 @@ export interface ConformOptions {
   readonly schema?: boolean
   /** Captures are explained by the machine as well. */
   readonly explain?: boolean
+  /** Files with the keys of a captured ring over knet. */
+  readonly authkey?: readonly string[]
   /** The corosync.conf of the cluster whose logs are judged. */
   readonly config?: string
 }
@@ -55,7 +50,7 @@ export async function run(files: readonly string[], options: ConformOptions): Pr
   return await withFiles(files, async (kept, nameOf) => {
     const series = seriesIn(kept)
     if (!series) return await judge(kept, options, nameOf)
-    const other = (['config', 'explain', 'model', 'spec'] as const).find(name => options[name])
+    const other = (['authkey', 'config', 'explain', 'model', 'spec'] as const).find(name => options[name])
     if (other === undefined)
       return (await import('./conform-transitions.ts')).conformTransitions(series, options.json === true, nameOf)
     process.stderr.write(`muster: --${other} is not for inputs of Pacemaker's scheduler\n`)
@@ -81,8 +76,9 @@ async function judge(
     process.stderr.write(`muster: --config is for logs, and ${files[0]} is a ${kind}\n`)
     return 4
   }
-  if (options.explain && kind !== 'capture') {
-    process.stderr.write(`muster: --explain is for captures, and ${files[0]} is a ${kind}\n`)
+  const forCaptures = (['explain', 'authkey'] as const).find(name => options[name])
+  if (forCaptures && kind !== 'capture') {
+    process.stderr.write(`muster: --${forCaptures} is for captures, and ${files[0]} is a ${kind}\n`)
     return 4
   }
   const foreign = kind === 'trace' && !options.json ? files.find(file => notJudged(file) !== undefined) : undefined
@@ -102,39 +98,13 @@ async function judge(
     return 4
   }
   const json = options.json === true
-  if (kind === 'capture') return await judgeAll(files, specs.program, json, options.explain === true)
+  if (kind === 'capture') return (await import('./conform-captures.ts')).conformCaptures(files, specs.program, options)
   if (kind === 'log')
     return await conformLogs(files.map(logFileOf), specs.program, { json, config: options.config, nameOf })
   const program = options.spec === undefined ? await recordedBy(files, specs.program) : specs.program
   const judgement = conform(files, await lawsOf(program, options.model))
   process.stdout.write(json ? `${JSON.stringify({ version: 1, ...judgement }, null, 2)}\n` : report(judgement))
   return exitCodes[judgement.judgement]
-}
-
-async function judgeAll(files: readonly string[], program: TProgram, json: boolean, explain: boolean): Promise<number> {
-  const laws = await wireLawsOf(program)
-  if (!laws) {
-    process.stderr.write('muster: these specs have no monitor WireLaws, which captures are judged by\n')
-    return 4
-  }
-  const tickets = machinesOf(program).has('TicketLaws') ? (await linkMachines(program))('TicketLaws') : undefined
-  const all = files.map(file => {
-    const bytes = readFileSync(file)
-    const booth = tickets && boothIn(readCapture(bytes))
-    if (booth && booth.length > 0) return { file, ...judgeTickets(booth, tickets) }
-    const judged = judgeFile(bytes, laws)
-    const explains = explain && !('merged' in judged)
-    const explanation = explains ? { explanation: explainCapture(() => readCapture(bytes), laws.evs) } : {}
-    return { file, ...judged, ...explanation }
-  })
-  const told = all.map(
-    one => reportCapture(one) + (one.explanation ? reportExplanation({ file: one.file, ...one.explanation }) : ''),
-  )
-  const captures = all.map(one => (one.explanation ? { ...one, explanation: explanationJson(one.explanation) } : one))
-  process.stdout.write(json ? `${JSON.stringify({ version: 1, captures }, null, 2)}\n` : told.join(''))
-  const judgements = all.flatMap(one => [one.judgement, ...(one.explanation ? [one.explanation.judgement] : [])])
-  if (judgements.includes('rejected')) return exitCodes.rejected
-  return judgements.some(one => one === 'undetermined' || one === 'partly explained') ? exitCodes.undetermined : 0
 }
 
 /** A file that cannot be read is none of the others: the reader of traces says what is wrong with it. */

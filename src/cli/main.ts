@@ -135,6 +135,11 @@ function program(): Command {
     .option('--json', 'print JSON')
     .option('--model <name>', 'judge the properties of this model')
     .option('--config <file>', 'of logs: the corosync.conf of their cluster')
+    .option(
+      '--authkey <file>',
+      'of captures: the key of a ring over knet; may be repeated',
+      (file, before: readonly string[] = []) => several(file, before),
+    )
     .option('--explain', 'of captures: say step by step how the machine of the ring would have sent them')
     .option('--schema', 'print the JSON Schema of trace files')
     .option('--spec <folder>', 'specs to use instead of the shipped ones')
