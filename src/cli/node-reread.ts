@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util'
 import { loadCorosyncConf } from '../advise/corosync/file.ts'
 import type { Diagnostic } from '../core/diagnostic.ts'
 import type { NodeId } from '../core/machine.ts'
@@ -5,15 +6,19 @@ import type { CorosyncConf, NodeConf } from '../formats/corosync-conf.ts'
 import { printCorosyncConf } from '../formats/print-conf.ts'
 import { settingsOf } from '../runtime/control/configure.ts'
 import type { Reread } from '../runtime/control/reload.ts'
-import { resolveAddresses } from '../runtime/live.ts'
 import type { Nodes } from '../runtime/peers.ts'
 import type { Member } from '../runtime/resources/cluster.ts'
 import { listingOf } from '../runtime/resources/nodelist.ts'
+import { spokenKnet } from '../runtime/ring/knet/settings.ts'
+import { resolveAddresses } from '../runtime/ring/resolve.ts'
 import { membersOf } from './load-cib.ts'
+import { wireOf } from './node-wire.ts'
 
 export interface Running {
   readonly conf: CorosyncConf
   readonly self: NodeId
+  /** `--authkey` */
+  readonly authkey?: readonly string[] | undefined
   /** Only a node that runs resources can follow a dynamic nodelist. */
   readonly resources: boolean
   /** Why it would not have started with these nodes. */
@@ -22,7 +27,14 @@ export interface Running {
 }
 
 /** Reads the corosync.conf of a running node anew. Nodes come and go only in a dynamic nodelist, and keep their addresses. */
-export function rereading({ conf: first, self, resources, objection, log }: Running): () => Promise<Reread<Nodes>> {
+export function rereading({
+  conf: first,
+  self,
+  authkey,
+  resources,
+  objection,
+  log,
+}: Running): () => Promise<Reread<Nodes>> {
   let listed = first.nodes
   return async () => {
     const { conf, diagnostics } = await loadCorosyncConf(first.file, 'Muster')
@@ -31,13 +43,15 @@ export function rereading({ conf: first, self, resources, objection, log }: Runn
     const dynamic = resources && conf.dynamic
     const changed = dynamic ? movedNode(listed, conf, self) : changedNode(listed, conf)
     if (changed !== undefined) return { refused: changed }
-    const addresses = await resolveAddresses(dynamic ? conf.nodes : [])
+    const addresses = await resolveAddresses(dynamic ? conf.nodes : [], spokenKnet(first)?.family)
     const refused = objection(conf, addresses)
     if (refused !== undefined) return { refused }
-    for (const line of waiting(first, conf)) log('reload', `${conf.file}: after a restart: ${line}`)
+    const wire = spokenKnet(first) && spokenKnet(conf) && (await wireOf(conf, authkey, log))
+    const later = wire ? waitingOverKnet(first, conf) : waiting(first, conf)
+    for (const line of later) log('reload', `${conf.file}: after a restart: ${line}`)
     listed = conf.nodes
     const nodes = { listing: listingOf(conf), addresses, members: listedMembers(conf) }
-    return { settings: settingsOf(conf), ...(resources && { nodes }) }
+    return { settings: settingsOf(conf), ...(resources && { nodes }), ...(wire && { wire }) }
   }
 }
 
@@ -78,6 +92,17 @@ function waiting(before: CorosyncConf, now: CorosyncConf): string[] {
       .map(line => line.trim())
   const old = new Set(options(before))
   return options(now).filter(line => line.includes(':') && !old.has(line) && !changeable.test(line))
+}
+
+/** Key and cipher change at once, links do not. */
+function waitingOverKnet(before: CorosyncConf, now: CorosyncConf): string[] {
+  const stays = ({ id }: { readonly id: NodeId }) => [before, now].every(conf => conf.nodes.some(one => one.id === id))
+  const links = ({ knet }: CorosyncConf) => ({
+    ...{ ...knet, crypto: undefined, key: undefined },
+    links: knet?.links.map(one => ({ ...one, addresses: one.addresses.filter(stays) })),
+  })
+  const lines = waiting(before, now).filter(line => !/^(crypto_cipher|crypto_hash|keyfile):/.test(line))
+  return isDeepStrictEqual(links(before), links(now)) ? lines : [...lines, 'the links and options of knet']
 }
 
 function isError({ severity }: Diagnostic): boolean {

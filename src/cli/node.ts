@@ -14,9 +14,11 @@ import {
 import { readListen } from '../runtime/control/metrics-server.ts'
 import { wrongGroup } from '../runtime/groups/request.ts'
 import { longestViewGroup } from '../runtime/groups/view-messages.ts'
-import { resolveAddresses, startLive } from '../runtime/live.ts'
+import { startLive } from '../runtime/live.ts'
 import type { Member } from '../runtime/resources/cluster.ts'
 import { nodelistConfig } from '../runtime/resources/nodelist.ts'
+import { spokenKnet } from '../runtime/ring/knet/settings.ts'
+import { resolveAddresses } from '../runtime/ring/resolve.ts'
 import { parentConfig } from '../runtime/satellites/parenthood.ts'
 import {
   againstRing,
@@ -28,6 +30,7 @@ import { controllerStack, corosyncStack, parentStack, satelliteMachine } from '.
 import { logger, ownOf, untilEnded } from './daemon.ts'
 import { loadCib } from './load-cib.ts'
 import { listedMembers, type Running, rereading } from './node-reread.ts'
+import { wireOf } from './node-wire.ts'
 
 export interface NodeOptions {
   readonly config: string
@@ -67,7 +70,7 @@ export async function run(options: NodeOptions): Promise<number> {
   const { conf, diagnostics, text } = await loadCorosyncConf(options.config, 'Muster')
   process.stderr.write(sayFindings([...diagnostics, ...(conf ? leftOut(conf) : [])], options.config, text))
   if (!conf) return misuse
-  const addresses = await resolveAddresses(conf.nodes)
+  const addresses = await resolveAddresses(conf.nodes, spokenKnet(conf)?.family)
   const self = options.id ?? ownOf(addresses)
   if (self === undefined || !addresses.has(self)) return fail(noSuchNode(conf, options), misuse)
   const views = viewGroup(options, conf)
@@ -91,15 +94,17 @@ export async function run(options: NodeOptions): Promise<number> {
         })
       : configureFromConf(conf, await corosyncStack(), self, promisesOf(options), views)
   if ('refused' in made) return fail(`${conf.file}: ${made.refused.join('; ')}`, misuse)
-  const { encrypted, cipher, keyfile, plain } = conf.totem
+  const { encrypted, cipher } = conf.totem
   if (options.authkey && !encrypted)
     return fail(`${conf.file}: --authkey wants a configuration that encrypts: \`crypto_cipher: aes256\``, misuse)
   const open = [...addresses.values()].find(address => !isLoopback(address))
-  if (!encrypted && !plain && open !== undefined) return fail(notPlain(conf.file, open), misuse)
+  if (isUndecided(conf) && open !== undefined) return fail(notPlain(conf.file, open), misuse)
   const log = logger(self, `node ${self}`, options.json === true)
   if (!encrypted && open !== undefined)
     log('plain', `datagrams go plain: whoever reaches ${open} can forge members, tokens and votes of this cluster`)
   try {
+    const { authkey } = options
+    const { knet, keyfiles } = await wireOf(conf, authkey, log)
     const live = await startLive({
       node: made.node,
       addresses,
@@ -111,12 +116,20 @@ export async function run(options: NodeOptions): Promise<number> {
       names: new Map(conf.nodes.flatMap(node => (node.name === undefined ? [] : [[node.id, node.name] as const]))),
       configuration: {
         settings: settingsOf(conf),
-        reread: rereading({ conf, self, resources: cluster !== undefined, objection: objecting(conf, beyond), log }),
+        reread: rereading({
+          conf,
+          self,
+          authkey,
+          resources: cluster !== undefined,
+          objection: objecting(conf, beyond),
+          log,
+        }),
       },
       ...(metrics && { metrics }),
       ...(cluster && { members }),
       ...(beyond && { parenthood: { file: beyond, satellite: await satelliteMachine() } }),
-      ...(encrypted && { sealed: { cipher, keyfiles: options.authkey ?? [keyfile] } }),
+      ...(keyfiles && { sealed: { cipher, keyfiles } }),
+      ...(knet && { knet }),
       ...(options.control !== undefined && { control: options.control }),
       ...(options.trace !== undefined && { trace: options.trace }),
     })
@@ -161,10 +174,10 @@ function viewGroup(
 }
 
 /** What is asked of nodes at the start is asked of those that a reload brings, too. */
-function objecting({ totem }: CorosyncConf, beyond: SatellitesFile | undefined): Running['objection'] {
+function objecting(first: CorosyncConf, beyond: SatellitesFile | undefined): Running['objection'] {
   return ({ file, nodes }, addresses) => {
     const open = [...addresses.values()].find(address => !isLoopback(address))
-    if (!totem.encrypted && !totem.plain && open !== undefined) return notPlain(file, open)
+    if (isUndecided(first) && open !== undefined) return notPlain(file, open)
     return (
       beyond &&
       againstRing(
@@ -174,6 +187,11 @@ function objecting({ totem }: CorosyncConf, beyond: SatellitesFile | undefined):
       )[0]
     )
   }
+}
+
+/** A file for knet is taken as corosync takes it. */
+function isUndecided(conf: CorosyncConf): boolean {
+  return !conf.totem.encrypted && !conf.totem.plain && !spokenKnet(conf)
 }
 
 function isLoopback(address: string): boolean {

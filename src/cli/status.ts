@@ -1,6 +1,7 @@
 import { ask, controlPath } from '../runtime/control/control.ts'
 import type { Status } from '../runtime/control/narrate.ts'
 import type { ViewStatus } from '../runtime/groups/view-status.ts'
+import type { LinkStatus } from '../runtime/ring/knet/transport.ts'
 
 export interface StatusOptions {
   readonly state: string
@@ -30,12 +31,18 @@ export function printStatus(status: Status): string {
     ['expected votes', status.expectedVotes ?? 'unknown'],
     ['total votes', status.totalVotes ?? 'unknown'],
     ['quorum', status.quorum ?? 'unknown'],
+    ...(status.links ?? []).map(linkRow),
     ...(status.views ? viewRows(status.views) : []),
     ...(status.satellites ? satelliteRows(status.satellites) : []),
     ...Object.entries(status.counters).map(([reason, count]) => [`datagrams: ${reason}`, count] as const),
   ]
   const width = Math.max(...rows.map(([name]) => name.length))
   return rows.map(([name, value]) => `${name.padEnd(width)}  ${value}\n`).join('')
+}
+
+function linkRow({ node, link, address, up, mtu, udpu }: LinkStatus): readonly [string, string] {
+  const state = up ? `up, MTU ${mtu}` : 'down'
+  return [`link ${link} to node ${node}`, `${udpu ? 'udpu' : state} (${address})`]
 }
 
 function satelliteRows(satellites: NonNullable<Status['satellites']>): (readonly [string, string])[] {

@@ -103,9 +103,9 @@ export const confCodes: Readonly<Record<string, { readonly title: string; readon
   CF019: {
     title: 'Understood, but Muster does without',
     explanation:
-      'Muster speaks udpu over ring0, plain or in an envelope of its own (AES-GCM). knet, further rings and encryption do not ' +
-      'change what a cluster decides about membership and quorum, so a check of the configuration goes ahead; a node that is to meet ' +
-      'corosync on the wire needs `transport: udpu`, `crypto_cipher: none` and `crypto_hash: none`.',
+      'Muster speaks knet over UDP, and udpu. Where a file asks for something else (multicast, SCTP, a cipher without a hash), nodes ' +
+      'speak udpu over ring0, plain or in an envelope of their own (AES-GCM), and cannot meet corosync. That does not change what a ' +
+      'cluster decides about membership and quorum, so a check of the configuration goes ahead.',
   },
   CF020: {
     title: 'A key without effect',
@@ -143,7 +143,7 @@ export const confCodes: Readonly<Record<string, { readonly title: string; readon
   CF026: {
     title: 'corosync runs with it, and a node of Muster does not',
     explanation:
-      'Nodes of Muster take timers up to 2,147,483,647 ms, packets (`netmtu`) of 256 to 65,507 bytes, and nodes whose ids and addresses the ' +
+      'Nodes of Muster take timers up to 2,147,483,647 ms, packets (`netmtu`) of 256 to 65,507 bytes (65,536 over knet), and nodes whose ids and addresses the ' +
       'file tells apart. `muster check` does not care.',
   },
   CF030: {

@@ -1,5 +1,6 @@
 import type { Diagnostic, Span } from '../core/diagnostic.ts'
 import { type ConfSection, parseConf } from './conf-tree.ts'
+import { type KnetConf, readKnet } from './knet-options.ts'
 import { checkLinks } from './links.ts'
 import { type LoggingConf, readLogging } from './logging-options.ts'
 import { nearest } from './nearest.ts'
@@ -20,6 +21,8 @@ export type { TotemConf } from './totem-options.ts'
 export interface CorosyncConf {
   readonly file: string
   readonly totem: TotemConf
+  /** Where that is the transport. */
+  readonly knet?: KnetConf
   /** In the order of the file; at least one. Ids are unique; addresses need not be. */
   readonly nodes: readonly NodeConf[]
   /** `nodelist.dynamic`: the nodes of the CIB follow the nodelist. */
@@ -78,6 +81,7 @@ function interpret(root: ConfSection, file: string, reader: Reader, report: Repo
   return {
     file,
     totem: conf,
+    ...(transport === 'knet' && { knet: readKnet(totem, listed) }),
     nodes,
     ...(dynamic && { dynamic }),
     quorum,

@@ -1,3 +1,4 @@
+import type { Crypto } from './knet/crypto.ts'
 import type { Options } from './options.ts'
 import type { Report } from './report.ts'
 
@@ -14,10 +15,15 @@ export interface TotemCrypto {
 }
 
 /** knet's default is no encryption either, but `secauth` and `crypto_…` turn it on. */
-export function readCrypto(o: Options, transport: string, reader: Reader, report: Report): TotemCrypto {
+export function cryptoNames(o: Options): Crypto {
   const secured = o.text('secauth') === 'on'
   const cipher = o.text('crypto_cipher') ?? (secured ? 'aes256' : 'none')
   const hash = o.text('crypto_hash') ?? (secured ? 'sha256' : 'none')
+  return { cipher, hash } as Crypto
+}
+
+export function readCrypto(o: Options, transport: string, reader: Reader, report: Report): TotemCrypto {
+  const { cipher, hash } = cryptoNames(o)
   const encrypted = cipher !== 'none' || hash !== 'none'
   const span = o.span('crypto_cipher') ?? o.span('crypto_hash') ?? o.span('secauth')
   if (encrypted && span && reader === 'corosync') {

@@ -35,6 +35,7 @@ export interface TotemConf extends TotemTimers, TotemCrypto {
 
 export interface Totem {
   readonly conf: TotemConf
+  readonly options: Options
   readonly interfaces: readonly Interface[]
   /** Of the addresses that nodes may have, the preferred one first. */
   readonly families: readonly (4 | 6)[]
@@ -74,7 +75,7 @@ export function readTotem(
     clearNodeHighBit: o.text('clear_node_high_bit') === 'yes',
     ...crypto,
   }
-  return { conf, interfaces, families: familiesOf(o.text('ip_version'), transport) }
+  return { conf, options: o, interfaces, families: familiesOf(o.text('ip_version'), transport) }
 }
 
 function checkVersion(o: Options, place: Span, { report }: Context): void {

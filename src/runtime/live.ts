@@ -1,15 +1,12 @@
 import { randomBytes } from 'node:crypto'
-import { lookup } from 'node:dns/promises'
 import { mkdirSync } from 'node:fs'
-import { isIP } from 'node:net'
 import path from 'node:path'
 import type { Named, NodeId } from '../core/machine.ts'
 import { random } from '../core/random.ts'
 import type { Node, NodeState } from '../core/stack.ts'
 import { rec } from '../core/value.ts'
-import { canonicalAddress } from '../formats/addresses.ts'
-import type { NodeConf } from '../formats/nodelist-options.ts'
 import type { Json } from '../trace/values.ts'
+import { cfgListener } from './control/cfg.ts'
 import { type Control, controlPath, openControl, type Served } from './control/control.ts'
 import { metricsText } from './control/metrics.ts'
 import { type Listen, type MetricsServer, openMetrics } from './control/metrics-server.ts'
@@ -35,6 +32,7 @@ import { createResources, type Resources } from './resources/resources.ts'
 import { readAuthkeys } from './ring/authkey.ts'
 import { evsCodec } from './ring/codec.ts'
 import { createEnvelope, type EnvelopeOptions } from './ring/envelope.ts'
+import type { KnetSettings } from './ring/knet/settings.ts'
 import type { Cipher } from './ring/sealing.ts'
 import { openUdp, type Transport, type UdpOptions } from './ring/udp.ts'
 import type { ParentLinks } from './satellites/parent-links.ts'
@@ -46,6 +44,8 @@ export interface LiveOptions {
   readonly addresses: ReadonlyMap<NodeId, string>
   readonly port: number
   readonly blockUnlisted: boolean
+  /** Without it the node speaks udpu. */
+  readonly knet?: KnetSettings
   /** Seals datagrams with the keys of these files; without it they go plain. */
   readonly sealed?: { readonly cipher: Cipher; readonly keyfiles: readonly string[] }
   /** Holds the durable state and, unless `control` says otherwise, the control socket. One folder for one node. */
@@ -105,11 +105,21 @@ export async function startLive(options: LiveOptions): Promise<Live> {
     hears: kind => (kind === 'Leave' ? () => over && setImmediate(finish, 'stopped') : undefined),
   }
   const resources = options.members && runResources(options, peers.members, hear, () => host.state())
-  const tell = listening([leaver, groups, views, quorum, tally, narrated, ...(resources ? [resources, peers] : [])])
+  const cfg = transport.knet ? [followReloads(() => reload(), transport.knet.activateKey, log)] : []
+  const tell = listening([
+    ...cfg,
+    leaver,
+    groups,
+    views,
+    quorum,
+    tally,
+    narrated,
+    ...(resources ? [resources, peers] : []),
+  ])
 
   const ports: Ports = {
     now: () => performance.timeOrigin + performance.now(),
-    send: open.satellites ? among(open.satellites, transport) : transport.send,
+    ...sending(open),
     after,
     choose: random(options.seed).between,
     save: store.save,
@@ -159,6 +169,7 @@ export async function startLive(options: LiveOptions): Promise<Live> {
     incarnation,
     ...narrated.status(host.state()),
     ...satellitesOf(node, host.state()),
+    ...(transport.knet && { links: transport.knet.links() }),
     uptime: Math.round(performance.now() - began),
     counters: transport.counters.all(),
   })
@@ -197,6 +208,20 @@ export async function startLive(options: LiveOptions): Promise<Live> {
   if (open.metrics) log('metrics', `metrics at ${open.metrics.url}`)
   host.start()
   return { status, stop: leave, reload, ended }
+}
+
+/** One after the other: a key is read before it is used. */
+function followReloads(reload: Live['reload'], activateKey: () => void, log: LiveOptions['log']): Listener {
+  let last: Promise<unknown> = Promise.resolve()
+  return cfgListener({
+    reload: from => {
+      log('reload', `node ${from} asks for a reload`)
+      last = last.then(reload)
+    },
+    activateKey: () => {
+      last = last.then(activateKey)
+    },
+  })
 }
 
 function runResources(
@@ -260,8 +285,8 @@ async function openAll(options: LiveOptions, parts: Readonly<Parts>): Promise<Op
   }
 }
 
-function openTransport(options: LiveOptions, deliver: UdpOptions['deliver']): Promise<Transport> {
-  const { node, port, addresses, blockUnlisted, sealed } = options
+async function openTransport(options: LiveOptions, deliver: UdpOptions['deliver']): Promise<Transport> {
+  const { node, port, addresses, blockUnlisted, sealed, knet, log } = options
   const speaker = node.stack.machines.find(machine => machine.receives.some(one => one.name === 'Token'))
   if (!speaker) throw new TypeError(`no machine of ${node.stack.name} speaks to the network`)
   const { self } = node
@@ -271,15 +296,16 @@ function openTransport(options: LiveOptions, deliver: UdpOptions['deliver']): Pr
       ...{ self, keys: keys ?? [], cipher: sealed?.cipher ?? 'aes256', peers: [...addresses.keys()], greet },
       ...{ randomBytes, now: () => performance.now() },
     })
-  return openUdp({
-    ...{ self, port, addresses, blockUnlisted, codec: evsCodec(speaker), deliver },
-    ...(keys && { envelope }),
-  })
+  const udpu = { self, port, addresses, blockUnlisted, codec: evsCodec(speaker), deliver, ...(keys && { envelope }) }
+  if (!knet) return openUdp(udpu)
+  const { openKnet } = await import('./ring/knet/transport.ts')
+  return openKnet({ ...udpu, settings: knet, keys: keys ?? [], log })
 }
 
 /** Satellites are reached over connections of their own. */
-function among(satellites: ParentLinks, transport: Transport): Ports['send'] {
-  return (to, message) => (satellites.has(to) ? satellites : transport).send(to, message)
+function sending({ satellites, transport }: Open): Pick<Ports, 'send' | 'multicast'> {
+  if (satellites) return { send: (to, message) => (satellites.has(to) ? satellites : transport).send(to, message) }
+  return { send: transport.send, ...(transport.knet && { multicast: transport.knet.multicast }) }
 }
 
 function satellitesOf(node: Node, state: NodeState): Pick<Status, 'satellites'> {
@@ -349,15 +375,6 @@ function answer(
     default:
       return quorum.ask(client, request)
   }
-}
-
-/** Host names of the nodelist are looked up once, at the start, as corosync does. */
-export async function resolveAddresses(nodes: readonly NodeConf[]): Promise<Map<NodeId, string>> {
-  const resolved = nodes.map(async ({ id, address }) => {
-    const ip = isIP(address) ? address : (await lookup(address)).address
-    return [id, canonicalAddress(ip)] as const
-  })
-  return new Map(await Promise.all(resolved))
 }
 
 function ordinal(n: number): string {

@@ -6,6 +6,7 @@ import type { CorosyncConf, QuorumConf } from '../../formats/corosync-conf.ts'
 import { provideServices } from '../groups/services.ts'
 import { latin1 } from '../ring/corosync/payload.ts'
 import { overhead } from '../ring/envelope-bytes.ts'
+import { spokenKnet } from '../ring/knet/settings.ts'
 
 /** What a machine is configured with, by the names of its `config` fields; an option that is not there is `null`. */
 export type MachineConfig = Readonly<Record<string, Value>>
@@ -55,7 +56,7 @@ export function machineConfigs(
       safe: false,
       answersStaleJoins: false,
     },
-    Totempg: { wire: true, netmtu: totem.netmtu - (totem.encrypted ? overhead : 0) },
+    Totempg: { wire: true, netmtu: packetSize(conf) },
     Sync: { services: setOf([2, 5]) },
     // Four times the largest message, as corosync queues (MESSAGE_QUEUE_MAX).
     Cpg: { enabled: true, underWay: 4 * 2 ** 20 },
@@ -76,6 +77,16 @@ export function machineConfigs(
     // Half of a pair may have quorum alone; no process is there before a client comes.
     ViewFilter: { enabled: views !== undefined, participants, present: false, uniqueQuorum: !quorum.twoNode },
   }
+}
+
+/** The largest payload of a UDP datagram over IPv4. */
+export const largestUdp = 65_507
+
+/** knet cuts packets to size itself. Each still has to fit one datagram, for a peer that speaks udpu. */
+function packetSize(conf: CorosyncConf): number {
+  const { totem, spans } = conf
+  const netmtu = spokenKnet(conf) && !spans.has('totem.netmtu') ? largestUdp : Math.min(totem.netmtu, largestUdp)
+  return netmtu - (totem.encrypted ? overhead : 0)
 }
 
 /** What a corosync.conf says that may change while a node runs: `Settings` of `spec/votequorum.mu`, in their order. */

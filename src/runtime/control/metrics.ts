@@ -28,14 +28,36 @@ interface Metric {
  * that name, with its labels; what only Muster knows begins with `muster_`.
  */
 export function metricsText(measured: Measured): string {
-  return [...corosyncMetrics(measured), ...ownMetrics(measured)].map(print).join('')
+  return [...corosyncMetrics(measured), ...ownMetrics(measured), ...linkMetrics(measured.status)].map(print).join('')
 }
 
-function corosyncMetrics({ status, quorum, address, up }: Measured): Metric[] {
-  const ring = { ring_id: status.ring ?? '', node_id: status.node, number: 0, address }
+/** A link of knet is healthy when it is up to every peer. */
+function ringHealth({ status, address, up }: Measured): Sample[] {
+  const { links = [] } = status
+  const locals = new Map([[0, address], ...links.map(one => [one.link, one.local] as const)])
+  return [...locals].map(([number, local]) => {
+    const healthy = links.length === 0 ? up : links.every(one => one.link !== number || one.up || one.udpu)
+    return [{ ring_id: status.ring ?? '', node_id: status.node, number, address: local }, Number(healthy)]
+  })
+}
+
+function linkMetrics({ links }: Status): Metric[] {
+  if (!links) return []
+  const up = links.map(({ node, link, up }): Sample => [{ peer: node, link }, Number(up)])
+  const sizes = links.flatMap(({ node, link, mtu }): Sample[] => (mtu ? [[{ peer: node, link }, mtu]] : []))
+  return [
+    gauge('muster_link_up', 'Whether a link of knet to a peer is up.', up),
+    gauge('muster_link_mtu_bytes', 'The largest IP packet that is sent over a link.', sizes),
+  ]
+}
+
+function corosyncMetrics(measured: Measured): Metric[] {
+  const { quorum } = measured
+  const health = ringHealth(measured)
+  const faulty = health.filter(([, healthy]) => !healthy).length
   const rings = [
-    gauge('ha_cluster_corosync_rings', 'The status of each ring; 1 means healthy, 0 faulty.', [[ring, Number(up)]]),
-    gauge('ha_cluster_corosync_ring_errors', 'The number of faulty rings.', [[{}, Number(!up)]]),
+    gauge('ha_cluster_corosync_rings', 'The status of each ring; 1 means healthy, 0 faulty.', health),
+    gauge('ha_cluster_corosync_ring_errors', 'The number of faulty rings.', [[{}, faulty]]),
   ]
   if (!quorum) return rings
   const votes: readonly Sample[] = [

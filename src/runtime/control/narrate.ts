@@ -4,6 +4,7 @@ import type { Listener } from '../groups/listeners.ts'
 import { quorumInfo } from '../groups/quorum-info.ts'
 import { sayViewEvent, type ViewEvent } from '../groups/view-names.ts'
 import { type ViewStatus, viewStatus } from '../groups/view-status.ts'
+import type { LinkStatus } from '../ring/knet/transport.ts'
 import { ringName } from '../ring/ring-name.ts'
 
 /** How a node is, for `muster status`; what no machine of the stack knows is absent. */
@@ -22,6 +23,8 @@ export interface Status {
   readonly views?: ViewStatus
   /** By satellite the node that has it, or `null`; absent when there are none. */
   readonly satellites?: Readonly<Record<string, NodeId | null>>
+  /** Over knet: each link to each peer. */
+  readonly links?: readonly LinkStatus[]
   /** Milliseconds since its start. */
   readonly uptime: number
   /** Datagrams by what became of them. */

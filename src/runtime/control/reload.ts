@@ -2,11 +2,20 @@ import type { Named } from '../../core/machine.ts'
 import { rec } from '../../core/value.ts'
 import type { QuorumAnswer } from '../groups/quorum.ts'
 import { type Authkey, readAuthkeys } from '../ring/authkey.ts'
+import type { KnetSettings } from '../ring/knet/settings.ts'
 import type { Transport } from '../ring/udp.ts'
 import type { MachineConfig } from './configure.ts'
 
-/** `settings`: as `settingsOf` makes them. `nodes`: its nodelist, where that is of interest. `refused`: what is wrong with the file, and where. */
-export type Reread<Nodes> = { readonly settings: MachineConfig; readonly nodes?: Nodes } | { readonly refused: string }
+/** How datagrams go: sealed with the keys of these files or plain, over knet or udpu. */
+export interface Wire {
+  readonly keyfiles: readonly string[] | undefined
+  readonly knet: KnetSettings | undefined
+}
+
+/** `wire`: where that can change. `settings`: as `settingsOf` makes them. `nodes`: its nodelist, where that is of interest. `refused`: what is wrong with the file, and where. */
+export type Reread<Nodes> =
+  | { readonly settings: MachineConfig; readonly nodes?: Nodes; readonly wire?: Wire }
+  | { readonly refused: string }
 
 /** What a node was configured with, and how to read that again. */
 export interface Configuration<Nodes> {
@@ -18,7 +27,7 @@ export interface ReloadParts<Nodes> {
   /** Without it there are only keys to read. */
   readonly configuration: Configuration<Nodes> | undefined
   readonly relist: (nodes: Nodes) => void
-  /** Of the envelope; none where datagrams go plain. */
+  /** At the start; none where datagrams go plain. */
   readonly keyfiles: readonly string[] | undefined
   readonly transport: Pick<Transport, 'rekey'>
   readonly command: (signal: Named) => QuorumAnswer
@@ -30,14 +39,16 @@ export interface ReloadParts<Nodes> {
  * votequorum is told either way, and has the last word. Resolves with why nothing changed.
  */
 export function reloader<Nodes>(parts: ReloadParts<Nodes>): () => Promise<string | undefined> {
-  const { configuration, keyfiles, transport, command, relist, log } = parts
+  const { configuration, transport, command, relist, log } = parts
+  let { keyfiles } = parts
   let last = configuration?.settings
 
   async function read(): Promise<Read<Nodes> | { readonly refused: string }> {
     try {
       const conf = await configuration?.reread()
       if (conf && 'refused' in conf) return conf
-      return { keys: readAuthkeys(keyfiles ?? []), settings: conf?.settings, nodes: conf?.nodes }
+      const wire = conf?.wire ?? { keyfiles, knet: undefined }
+      return { wire, keys: readAuthkeys(wire.keyfiles ?? []), settings: conf?.settings, nodes: conf?.nodes }
     } catch (error) {
       return { refused: (error as Error).message }
     }
@@ -59,7 +70,8 @@ export function reloader<Nodes>(parts: ReloadParts<Nodes>): () => Promise<string
     const refused = tell(got.settings, true)
     if (refused !== undefined) return refused
     last = got.settings
-    transport.rekey(got.keys)
+    keyfiles = got.wire.keyfiles
+    transport.rekey(got.keys, got.wire.knet)
     if (got.nodes) relist(got.nodes)
     return undefined
   }
@@ -73,6 +85,7 @@ export function reloader<Nodes>(parts: ReloadParts<Nodes>): () => Promise<string
 }
 
 interface Read<Nodes> {
+  readonly wire: Wire
   readonly nodes: Nodes | undefined
   readonly keys: readonly Authkey[]
   readonly settings: MachineConfig | undefined

@@ -25,10 +25,30 @@ test.each([
 })
 
 test('what they do without is no more than a warning', () => {
-  const knet = file('  crypto_hash: sha256\n').replace('  transport: udpu\n', '')
-  const { conf } = readCorosyncConf(knet, 'c.conf')
+  const knet = file('  crypto_cipher: aes256\n').replace('  transport: udpu\n', '')
+  const { conf } = readCorosyncConf(knet, 'c.conf', 'Muster')
   expect(conf && forNodes(conf).map(one => `${one.severity} ${one.code} ${one.span.line}`)).toEqual([
     'warning CF019 2',
     'warning CF019 3',
+  ])
+})
+
+test('a file for knet is run as it is, with the defaults of corosync', () => {
+  const link = '  interface {\n    linknumber: 1\n    knet_link_priority: 5\n    knet_pong_count: 5\n  }\n'
+  const text = file(`  secauth: on\n  netmtu: 65536\n${link}`)
+    .replace('udpu', 'knet')
+    .replace(/ring0_addr: 10.0.0.(.)/g, '$&\n    ring1_addr: 10.0.1.$1')
+  const read = (one: string) => readCorosyncConf(one, 'c.conf', 'Muster').conf
+  const [conf, lacking] = [read(text), read(text.replace('ring1_addr: 10.0.1.2', ''))]
+  expect(conf && forNodes(conf)).toEqual([])
+  expect(conf?.knet).toMatchObject({
+    crypto: { cipher: 'aes256', hash: 'sha256' },
+    links: [
+      { port: 5405, priority: 1, pingInterval: 750, pingTimeout: 1500 },
+      { port: 5406, priority: 5, pingInterval: 300, pingTimeout: 600 },
+    ],
+  })
+  expect(lacking && forNodes(lacking).map(one => one.message)).toEqual([
+    'link 1 is not used: not every node has an address on it',
   ])
 })

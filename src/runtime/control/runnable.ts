@@ -1,10 +1,13 @@
 import type { Diagnostic, Span } from '../../core/diagnostic.ts'
 import { canonicalAddress } from '../../formats/addresses.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
+import { MAX_MESSAGE } from '../../formats/knet/frame.ts'
+import { againstKnet, spokenKnet } from '../ring/knet/settings.ts'
+import { largestUdp } from './configure.ts'
 
 /** What timers of Node take. */
 const longestTimer = 0x7fff_ffff
-const [leastPacket, mostPacket] = [256, 65_507]
+const leastPacket = 256
 
 type Say = (severity: Diagnostic['severity'], code: string, paths: string, message: string, hint?: string) => void
 
@@ -16,15 +19,25 @@ export function forNodes(conf: CorosyncConf): Diagnostic[] {
     const span = paths.split(' ').flatMap(path => conf.spans.get(path) ?? [])[0] ?? start
     found.push({ severity, code, message, file: conf.file, span, ...(hint !== undefined && { hint }) })
   }
-  sayOther(conf, say)
+  if (spokenKnet(conf)) sayUnusedLinks(conf, say)
+  else sayUdpu(conf, say)
   checkTimers(conf, say)
   checkNodes(conf, say)
   return found
 }
 
-function sayOther({ totem, nodes, spans }: CorosyncConf, say: Say): void {
+function sayUnusedLinks({ knet, spans }: CorosyncConf, say: Say): void {
+  for (const [link, path] of new Map([...spans.keys()].map(path => [/ring([1-7])_addr$/.exec(path)?.[1], path]))) {
+    const found = knet?.links.find(one => one.link === Number(link))
+    if (link === undefined || found?.sctp === false) continue
+    const why = found ? 'Muster has no SCTP' : 'not every node has an address on it'
+    say('warning', 'CF019', `totem.interface.${link}.knet_transport ${path}`, `link ${link} is not used: ${why}`)
+  }
+}
+
+function sayUdpu({ totem, knet, nodes, spans }: CorosyncConf, say: Say): void {
   if (totem.transport !== 'udpu') {
-    const message = `Muster speaks udpu; ${totem.transport} is what this cluster would use`
+    const message = `${knet ? againstKnet(knet) : 'Muster has no multicast'}: nodes speak udpu, not ${totem.transport}`
     say('warning', 'CF019', 'totem.transport totem.version', message)
   }
   if (totem.encrypted) {
@@ -33,10 +46,10 @@ function sayOther({ totem, nodes, spans }: CorosyncConf, say: Say): void {
   }
   const further = [...spans.keys()].find(path => /ring[1-7]_addr$/.test(path))
   if (further !== undefined && nodes.length > 0)
-    say('warning', 'CF019', further, 'Muster uses ring0_addr alone; further links are not used')
+    say('warning', 'CF019', further, 'over udpu Muster uses ring0_addr alone; further links are not used')
 }
 
-function checkTimers({ totem, spans }: CorosyncConf, say: Say): void {
+function checkTimers({ totem, knet, spans }: CorosyncConf, say: Say): void {
   const { token, tokenRetransmit, hold, join, consensus, merge } = totem
   const timers = { token, token_retransmit: tokenRetransmit, hold, join, consensus, merge }
   for (const [name, value] of Object.entries(timers)) {
@@ -45,6 +58,7 @@ function checkTimers({ totem, spans }: CorosyncConf, say: Say): void {
     const hint = `write ${path.slice(6)}: ${path === `totem.${name}` ? longestTimer : 10_000} or less`
     say('error', 'CF026', path, `a node of Muster takes no ${name} of ${value} ms`, hint)
   }
+  const mostPacket = knet ? MAX_MESSAGE : largestUdp
   if (totem.netmtu >= leastPacket && totem.netmtu <= mostPacket) return
   const message = `a node of Muster takes a netmtu from ${leastPacket} to ${mostPacket}, not ${totem.netmtu}`
   say('error', 'CF026', 'totem.netmtu', message, 'write netmtu: 1500')

@@ -124,7 +124,8 @@ export function createHost(node: Node, ports: Ports, life: Life): Host {
   function perform(machine: number, effect: Effect): void {
     switch (effect.kind) {
       case 'send':
-        for (const to of effect.to) ports.send(to, effect.message)
+        if (ports.multicast) ports.multicast(effect.to.items, effect.message)
+        else for (const to of effect.to) ports.send(to, effect.message)
         return
       case 'emit':
         return // whoever wants to know has observed it

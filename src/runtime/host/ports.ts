@@ -10,6 +10,8 @@ export interface Ports {
    * hands a node its own messages in the order in which it sent them.
    */
   readonly send: (to: NodeId, message: Named) => void
+  /** The same to several nodes, where that costs less than to one after the other. */
+  readonly multicast?: (to: readonly NodeId[], message: Named) => void
   /** Calls `fire` once, `ms` from now or a little later, never before it returns; gives what stops that. */
   readonly after: (ms: number, fire: () => void) => () => void
   /** Which of the durations that a ranged timer may take. */

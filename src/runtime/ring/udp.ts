@@ -1,9 +1,19 @@
-import { createSocket, type RemoteInfo, type Socket, type SocketOptions } from 'node:dgram'
-import { isIPv6 } from 'node:net'
+import type { RemoteInfo } from 'node:dgram'
 import type { Named, NodeId } from '../../core/machine.ts'
+import type { Authkey } from './authkey.ts'
 import type { Codec } from './codec.ts'
-import { type Counters, counters } from './counters.ts'
 import type { Envelope, EnvelopeOptions } from './envelope.ts'
+import type { KnetSettings } from './knet/settings.ts'
+import type { LinkStatus } from './knet/transport.ts'
+import {
+  bindEndpoint,
+  closeEndpoint,
+  createOutlet,
+  type Endpoint,
+  endpoint,
+  type Outlet,
+  type Traffic,
+} from './sockets.ts'
 
 export interface UdpOptions {
   readonly self: NodeId
@@ -19,22 +29,16 @@ export interface UdpOptions {
   readonly deliver: (from: NodeId, message: Named) => void
 }
 
-/** Which traffic with a node is cut: what we send, what we receive, or both. */
-export type CutDirection = 'both' | 'in' | 'out'
-
-export interface Transport {
+export interface Transport extends Traffic {
   readonly send: (to: NodeId, message: Named) => void
-  /** A fault for tests: traffic with these nodes is dropped here. Added to what is cut already. */
-  readonly cut: (nodes: Iterable<NodeId>, direction: CutDirection) => void
-  readonly heal: () => void
-  /** Datagrams and messages by what became of them: `sent`, `received`, and a reason for each that was dropped. */
-  readonly counters: Counters
-  /** The system took the last datagram that was to leave. */
-  readonly up: () => boolean
-  /** Resolves once everything sent before has been handed to the system. */
-  readonly flush: () => Promise<void>
-  /** Other keys for the envelope; nothing, where there is none. */
-  readonly rekey: Envelope['rekey']
+  /** Other keys and, over knet, what the configuration says now: its cipher, and where new nodes are. */
+  readonly rekey: (keys: readonly Authkey[], settings?: KnetSettings) => void
+  /** What knet has and udpu has not. */
+  readonly knet?: {
+    readonly multicast: (to: readonly NodeId[], message: Named) => void
+    readonly activateKey: () => void
+    readonly links: () => readonly LinkStatus[]
+  }
   /** From now on these are the nodes, this one included. */
   readonly readdress: (addresses: UdpOptions['addresses']) => void
   readonly close: () => Promise<void>
@@ -45,34 +49,34 @@ export interface Transport {
  * when the address is not ours or the port is taken.
  */
 export async function openUdp(options: UdpOptions): Promise<Transport> {
-  const address = options.addresses.get(options.self)
-  if (address === undefined) throw new Error(`node ${options.self} has no address`)
-  const family = isIPv6(address) ? 6 : 4
-  // All addresses are numbers already: nothing is looked up, and a datagram leaves in the turn that sends it.
-  const lookup: SocketOptions['lookup'] = (host, _, found) => found(null, host, family)
-  const socket = createSocket({ type: `udp${family}`, lookup })
-  await bind(socket, options.port, address)
-  growBuffers(socket)
-  return connect(socket, options)
+  const bound = await bindEndpoint(options.self, options, 2 ** 20)
+  const udpu = udpuOver(bound, createOutlet(), options)
+  bound.socket.on('message', (bytes, source) => udpu.arrive(udpu.accept(bytes, source)))
+  bound.socket.on('error', () => udpu.counters.count('socket error'))
+  return udpu
 }
 
-function connect(socket: Socket, options: UdpOptions): Transport {
-  const { self, port, codec } = options
-  let { addresses } = options
-  let owners = ownersOf(addresses)
-  const cutIn = new Set<NodeId>()
-  const cutOut = new Set<NodeId>()
-  const count = counters()
+/** The message in a datagram, or why it is dropped. */
+export type Arrival = { readonly from: NodeId; readonly message: Named } | string
+
+export interface Udpu extends Transport {
+  readonly accept: (bytes: Uint8Array, source: RemoteInfo) => Arrival
+  /** Counts it, and delivers it if it is a message. */
+  readonly arrive: (arrival: Arrival) => void
+}
+
+/** udpu on a socket that the caller listens to. */
+export function udpuOver(bound: Endpoint, outlet: Outlet, options: UdpOptions): Udpu {
+  const { self, codec } = options
+  let end = bound
+  const count = outlet.traffic.counters
   const own: Named[] = []
+  const launch = (to: NodeId, bytes: Uint8Array) => outlet.launch(end, to, bytes)
   const envelope = options.envelope?.(launch)
   let open = true
-  let leaving = 0
-  let idle: (() => void) | undefined
-  let up = true
 
-  /** The message in a datagram, or why it is dropped. */
-  function accept(bytes: Uint8Array, source: RemoteInfo): { from: NodeId; message: Named } | string {
-    const owner = owners.get(source.address)
+  function accept(bytes: Uint8Array, source: RemoteInfo): Arrival {
+    const owner = end.owners.get(source.address)
     if (owner === undefined && options.blockUnlisted) return 'unlisted address'
     const opened = envelope ? envelope.open(bytes) : { bytes, from: owner }
     if (typeof opened === 'string') return opened
@@ -84,12 +88,11 @@ function connect(socket: Socket, options: UdpOptions): Transport {
         return 'sender is not who it says'
     const from = decoded.from ?? opened.from
     if (from === undefined) return 'unlisted address'
-    return cutIn.has(from) ? 'cut' : { from, message: decoded.message }
+    return outlet.isCut(from) ? 'cut' : { from, message: decoded.message }
   }
 
-  function receive(bytes: Uint8Array, source: RemoteInfo): void {
+  function arrive(accepted: Arrival): void {
     if (!open) return
-    const accepted = accept(bytes, source)
     count.count(typeof accepted === 'string' ? accepted : 'received')
     if (typeof accepted !== 'string') options.deliver(accepted.from, accepted.message)
   }
@@ -114,83 +117,24 @@ function connect(socket: Socket, options: UdpOptions): Transport {
     else count.count('not yet acquainted')
   }
 
-  function launch(to: NodeId, bytes: Uint8Array): void {
-    const address = addresses.get(to)
-    if (address === undefined) count.count('no such node')
-    else if (cutOut.has(to)) count.count('cut')
-    else {
-      leaving++
-      socket.send(bytes, port, address, left)
-    }
-  }
-
-  /** The system took a datagram, or did not. */
-  function left(error: Error | null): void {
-    up = !error
-    count.count(error ? 'not sent' : 'sent')
-    leaving--
-    if (leaving === 0) idle?.()
-  }
-
-  socket.on('message', receive)
-  socket.on('error', () => count.count('socket error'))
   return {
+    ...outlet.traffic,
+    accept,
+    arrive,
     send: (to, message) => {
       if (!open) return
       if (to === self) loop(message)
       else transmit(to, message)
     },
-    cut: (nodes, direction) => {
-      for (const node of nodes) {
-        if (direction !== 'out') cutIn.add(node)
-        if (direction !== 'in') cutOut.add(node)
-      }
-    },
-    heal: () => {
-      cutIn.clear()
-      cutOut.clear()
-    },
-    counters: count,
-    up: () => up,
     rekey: keys => envelope?.rekey(keys),
     readdress: now => {
-      addresses = now
-      owners = ownersOf(now)
+      end = endpoint(end.socket, end.port, now)
       envelope?.admit([...now.keys()])
     },
-    flush: () => (leaving === 0 ? Promise.resolve() : new Promise(resolve => (idle = resolve))),
     close: () => {
       if (!open) return Promise.resolve()
       open = false
-      return new Promise(resolve => socket.close(() => resolve()))
+      return closeEndpoint(end)
     },
-  }
-}
-
-function ownersOf(addresses: UdpOptions['addresses']): ReadonlyMap<string, NodeId> {
-  return new Map([...addresses].map(([node, address]) => [address, node]))
-}
-
-function bind(socket: Socket, port: number, address: string): Promise<void> {
-  return new Promise((resolve, reject) => {
-    const failed = (error: Error): void => {
-      socket.close()
-      reject(error)
-    }
-    socket.once('error', failed)
-    socket.bind({ port, address, exclusive: true }, () => {
-      socket.off('error', failed)
-      resolve()
-    })
-  })
-}
-
-/** A join storm comes as a burst; the system may give less than is asked for, or nothing. */
-function growBuffers(socket: Socket): void {
-  try {
-    socket.setRecvBufferSize(1024 * 1024)
-    socket.setSendBufferSize(1024 * 1024)
-  } catch {
-    // The default is enough to go on with.
   }
 }

@@ -109,7 +109,7 @@ describe('bytes', () => {
     ['an index beyond the members', commit('02000000', '01000000'), 'index out of range', 33],
     ['an index of -1', commit('ffffffff', '01000000'), 'index out of range', 33],
     ['a ring sequence of 2^53', `${head('05')}010000000000000000002000`, 'ring sequence out of range', 17],
-    ['64 KiB', mcast('02').padEnd(2 * 65_508, '0'), 'too long', 65_507],
+    ['64 KiB', mcast('02').padEnd(2 * 65_537, '0'), 'too long', 65_536],
   ])('of %s are refused with the reason and the place', (_, text, refused, at) => {
     expect(decodePacket(hex(text))).toEqual({ refused, at })
   })

@@ -135,5 +135,5 @@ export const sizes = {
 export const mostRetransmits = 30
 /** PROCESSOR_COUNT_MAX of coroapi.h. */
 export const mostMembers = 384
-/** The largest payload of a UDP datagram over IPv4, in bytes. */
-export const largestDatagram = 65_507
+/** The largest message of knet, in bytes; a UDP datagram holds a little less. */
+export const largestDatagram = 65_536

@@ -1,0 +1,1337 @@
+// Written by `npm run gen` from spec/knet.mu. Do not edit.
+
+import { produce } from 'immer'
+import { match } from 'ts-pattern'
+import type { Machine, Named, NodeId, Site } from '../src/core/machine.ts'
+import {
+  alter,
+  append,
+  concat,
+  drop,
+  dropKeys,
+  emptyMap,
+  emptySet,
+  get,
+  has,
+  includes,
+  intersect,
+  keysOf,
+  negate,
+  put,
+  size,
+  sortBy,
+  union,
+  valuesOf,
+  without,
+} from '../src/core/ops.ts'
+import { partialOps } from '../src/core/partial.ts'
+import { quickStep } from '../src/core/quick.ts'
+import {
+  type Reaction,
+  type Rules,
+  type Settings,
+  configure,
+  firstState,
+  ignoring,
+  takeStep,
+} from '../src/core/reduce.ts'
+import type { EnumShape, RecordShape } from '../src/core/shape.ts'
+import { List, type Rec, type SortedMap, type SortedSet, maker, same, setOf } from '../src/core/value.ts'
+import type { Given, Open, Reading, Work } from '../src/core/work.ts'
+
+/**
+ * The links below a ring, as kronosnet (libknet 1.x) has them on the wire: which are up, which one a message takes, which
+ * message is a duplicate, how large a datagram may be, and which key seals it. Bytes and cryptography are the host's: a frame
+ * comes here once it is opened and its address is checked. Nothing is ever sent again; that is left to Totem.
+ */
+
+const file = 'spec/knet.mu'
+const { delay, div, int, itemAt, maxOf, mod, valueAt } = partialOps(file)
+
+/** One link to one peer. (spec/knet.mu:6) */
+export type Path = Rec & { readonly peer: NodeId; readonly link: number }
+
+/**
+ * `pongCount`: a link is up with one pong more than this. `leastMtu`, `mostMtu`: sizes of IP packets, in bytes.
+ * (spec/knet.mu:9)
+ */
+export type LinkOptions = Rec & {
+  readonly priority: number
+  readonly interval: number
+  readonly timeout: number
+  readonly pongCount: number
+  readonly leastMtu: number
+  readonly mostMtu: number
+}
+
+/** Which of the links that are up a message takes: the best one, all, or each in turn. (spec/knet.mu:12) */
+export type LinkMode = 'Passive' | 'Active' | 'RoundRobin'
+
+/** Why a frame goes no further. (spec/knet.mu:15) */
+export type Discard = 'Duplicate' | 'StalePong' | 'Unreachable'
+
+/** Down: a message for these peers. `Carry` says with which number and over what. (spec/knet.mu:18) */
+export type Submit = Rec & { readonly kind: 'Submit'; readonly receivers: SortedSet<NodeId> }
+
+/** spec/knet.mu:19 */
+export type Carry = Rec & {
+  readonly kind: 'Carry'
+  readonly seq: number
+  readonly paths: List<Path>
+  readonly overUdpu: SortedSet<NodeId>
+}
+
+/** Up: a whole message. It is `Accepted` or `Discarded`. (spec/knet.mu:21) */
+export type GotData = Rec & { readonly kind: 'GotData'; readonly path: Path; readonly seq: number }
+
+/** spec/knet.mu:22 */
+export type Accepted = Rec & { readonly kind: 'Accepted' }
+
+/** spec/knet.mu:23 */
+export type Discarded = Rec & { readonly kind: 'Discarded'; readonly reason: Discard }
+
+/**
+ * Up: a message without a frame of knet, as earlier releases of Muster send whatever their configuration says.
+ * (spec/knet.mu:25)
+ */
+export type GotUdpu = Rec & { readonly kind: 'GotUdpu'; readonly peer: NodeId }
+
+/**
+ * `stamp` rises from ping to ping, and comes back in the pong. `seq` is the number of the sender's last message, or 0.
+ * (spec/knet.mu:28)
+ */
+export type SendPing = Rec & {
+  readonly kind: 'SendPing'
+  readonly path: Path
+  readonly stamp: number
+  readonly seq: number
+  readonly timed: boolean
+}
+
+/** spec/knet.mu:29 */
+export type GotPing = Rec & {
+  readonly kind: 'GotPing'
+  readonly path: Path
+  readonly stamp: number
+  readonly seq: number
+}
+
+/** spec/knet.mu:30 */
+export type SendPong = Rec & { readonly kind: 'SendPong'; readonly path: Path; readonly stamp: number }
+
+/** spec/knet.mu:31 */
+export type GotPong = Rec & { readonly kind: 'GotPong'; readonly path: Path; readonly stamp: number }
+
+/** spec/knet.mu:33 */
+export type LinkUp = Rec & { readonly kind: 'LinkUp'; readonly path: Path }
+
+/** spec/knet.mu:34 */
+export type LinkDown = Rec & { readonly kind: 'LinkDown'; readonly path: Path }
+
+/** Out: the peer counts anew, and fragments that it sent before belong to nothing. (spec/knet.mu:36) */
+export type Renumbered = Rec & { readonly kind: 'Renumbered'; readonly peer: NodeId }
+
+/**
+ * Numbers that did not come, both ends included. Most never will: a sender has one counter for all its peers.
+ * (spec/knet.mu:41)
+ */
+export type Gap = Rec & { readonly low: number; readonly high: number }
+
+/**
+ * Everything up to `newest` came, but for the gaps. These numbers do not wrap; those on the wire do.
+ * (spec/knet.mu:43)
+ */
+export type Seen = Rec & { readonly newest: number; readonly gaps: List<Gap> }
+
+/**
+ * Only a pong with a stamp above `answered` counts. `misses`: how often the wait for one has run out since the last.
+ * (spec/knet.mu:70)
+ */
+export type Health = Rec & { readonly pongs: number; readonly answered: number; readonly misses: number }
+
+/** What the latest ping of a peer said. (spec/knet.mu:73) */
+export type Heartbeat = Rec & { readonly stamp: number; readonly seq: number }
+
+/** `bytes`: of the whole IP packet. (spec/knet.mu:264) */
+export type SendProbe = Rec & { readonly kind: 'SendProbe'; readonly path: Path; readonly bytes: number }
+
+/** spec/knet.mu:265 */
+export type GotProbe = Rec & { readonly kind: 'GotProbe'; readonly path: Path; readonly bytes: number }
+
+/** spec/knet.mu:266 */
+export type SendProbeReply = Rec & { readonly kind: 'SendProbeReply'; readonly path: Path; readonly bytes: number }
+
+/** spec/knet.mu:267 */
+export type GotProbeReply = Rec & { readonly kind: 'GotProbeReply'; readonly path: Path; readonly bytes: number }
+
+/** Out: a search has ended with another size than it began with. (spec/knet.mu:269) */
+export type MtuChanged = Rec & { readonly kind: 'MtuChanged'; readonly path: Path; readonly bytes: number }
+
+/**
+ * `good` gets through, `bad` does not, `trying` is under way; `before` was the MTU when the search began.
+ * (spec/knet.mu:272)
+ */
+export type Search = Rec & {
+  readonly good: number
+  readonly bad: number
+  readonly trying: number
+  readonly before: number
+}
+
+/**
+ * Down: the host has read another key, cipher or hash. Each such generation has the next number; the first is 0.
+ * (spec/knet.mu:336)
+ */
+export type KeyLoaded = Rec & { readonly kind: 'KeyLoaded' }
+
+/** Down: corosync says over the ring that every member has read it. (spec/knet.mu:338) */
+export type KeyActivated = Rec & { readonly kind: 'KeyActivated' }
+
+/** Up: a peer's frame opened with this generation. (spec/knet.mu:340) */
+export type KeyUsed = Rec & { readonly kind: 'KeyUsed'; readonly peer: NodeId; readonly generation: number }
+
+/** Out: from now on only the newest generation opens anything. (spec/knet.mu:342) */
+export type KeysRetired = Rec & { readonly kind: 'KeysRetired' }
+
+export const PathShape: RecordShape = {
+  kind: 'record',
+  name: 'Path',
+  tag: false,
+  fields: [{ name: 'peer', shape: { kind: 'node' } }, { name: 'link', shape: { kind: 'int' } }],
+}
+
+export const LinkOptionsShape: RecordShape = {
+  kind: 'record',
+  name: 'LinkOptions',
+  tag: false,
+  fields: [
+    { name: 'priority', shape: { kind: 'int' } },
+    { name: 'interval', shape: { kind: 'duration' } },
+    { name: 'timeout', shape: { kind: 'duration' } },
+    { name: 'pongCount', shape: { kind: 'int' } },
+    { name: 'leastMtu', shape: { kind: 'int' } },
+    { name: 'mostMtu', shape: { kind: 'int' } },
+  ],
+}
+
+export const LinkModeShape: EnumShape = {
+  kind: 'enum',
+  name: 'LinkMode',
+  cases: [{ name: 'Passive', fields: [] }, { name: 'Active', fields: [] }, { name: 'RoundRobin', fields: [] }],
+}
+
+export const DiscardShape: EnumShape = {
+  kind: 'enum',
+  name: 'Discard',
+  cases: [{ name: 'Duplicate', fields: [] }, { name: 'StalePong', fields: [] }, { name: 'Unreachable', fields: [] }],
+}
+
+export const SubmitShape: RecordShape = {
+  kind: 'record',
+  name: 'Submit',
+  tag: true,
+  fields: [{ name: 'receivers', shape: { kind: 'set', of: { kind: 'node' } } }],
+}
+
+export const CarryShape: RecordShape = {
+  kind: 'record',
+  name: 'Carry',
+  tag: true,
+  fields: [
+    { name: 'seq', shape: { kind: 'int' } },
+    { name: 'paths', shape: { kind: 'list', of: PathShape } },
+    { name: 'overUdpu', shape: { kind: 'set', of: { kind: 'node' } } },
+  ],
+}
+
+export const GotDataShape: RecordShape = {
+  kind: 'record',
+  name: 'GotData',
+  tag: true,
+  fields: [{ name: 'path', shape: PathShape }, { name: 'seq', shape: { kind: 'int' } }],
+}
+
+export const AcceptedShape: RecordShape = { kind: 'record', name: 'Accepted', tag: true, fields: [] }
+
+export const DiscardedShape: RecordShape = {
+  kind: 'record',
+  name: 'Discarded',
+  tag: true,
+  fields: [{ name: 'reason', shape: DiscardShape }],
+}
+
+export const GotUdpuShape: RecordShape = {
+  kind: 'record',
+  name: 'GotUdpu',
+  tag: true,
+  fields: [{ name: 'peer', shape: { kind: 'node' } }],
+}
+
+export const SendPingShape: RecordShape = {
+  kind: 'record',
+  name: 'SendPing',
+  tag: true,
+  fields: [
+    { name: 'path', shape: PathShape },
+    { name: 'stamp', shape: { kind: 'int' } },
+    { name: 'seq', shape: { kind: 'int' } },
+    { name: 'timed', shape: { kind: 'bool' } },
+  ],
+}
+
+export const GotPingShape: RecordShape = {
+  kind: 'record',
+  name: 'GotPing',
+  tag: true,
+  fields: [
+    { name: 'path', shape: PathShape },
+    { name: 'stamp', shape: { kind: 'int' } },
+    { name: 'seq', shape: { kind: 'int' } },
+  ],
+}
+
+export const SendPongShape: RecordShape = {
+  kind: 'record',
+  name: 'SendPong',
+  tag: true,
+  fields: [{ name: 'path', shape: PathShape }, { name: 'stamp', shape: { kind: 'int' } }],
+}
+
+export const GotPongShape: RecordShape = {
+  kind: 'record',
+  name: 'GotPong',
+  tag: true,
+  fields: [{ name: 'path', shape: PathShape }, { name: 'stamp', shape: { kind: 'int' } }],
+}
+
+export const LinkUpShape: RecordShape = {
+  kind: 'record',
+  name: 'LinkUp',
+  tag: true,
+  fields: [{ name: 'path', shape: PathShape }],
+}
+
+export const LinkDownShape: RecordShape = {
+  kind: 'record',
+  name: 'LinkDown',
+  tag: true,
+  fields: [{ name: 'path', shape: PathShape }],
+}
+
+export const RenumberedShape: RecordShape = {
+  kind: 'record',
+  name: 'Renumbered',
+  tag: true,
+  fields: [{ name: 'peer', shape: { kind: 'node' } }],
+}
+
+export const GapShape: RecordShape = {
+  kind: 'record',
+  name: 'Gap',
+  tag: false,
+  fields: [{ name: 'low', shape: { kind: 'int' } }, { name: 'high', shape: { kind: 'int' } }],
+}
+
+export const SeenShape: RecordShape = {
+  kind: 'record',
+  name: 'Seen',
+  tag: false,
+  fields: [{ name: 'newest', shape: { kind: 'int' } }, { name: 'gaps', shape: { kind: 'list', of: GapShape } }],
+}
+
+export const HealthShape: RecordShape = {
+  kind: 'record',
+  name: 'Health',
+  tag: false,
+  fields: [
+    { name: 'pongs', shape: { kind: 'int' } },
+    { name: 'answered', shape: { kind: 'int' } },
+    { name: 'misses', shape: { kind: 'int' } },
+  ],
+}
+
+export const HeartbeatShape: RecordShape = {
+  kind: 'record',
+  name: 'Heartbeat',
+  tag: false,
+  fields: [{ name: 'stamp', shape: { kind: 'int' } }, { name: 'seq', shape: { kind: 'int' } }],
+}
+
+export const SendProbeShape: RecordShape = {
+  kind: 'record',
+  name: 'SendProbe',
+  tag: true,
+  fields: [{ name: 'path', shape: PathShape }, { name: 'bytes', shape: { kind: 'int' } }],
+}
+
+export const GotProbeShape: RecordShape = {
+  kind: 'record',
+  name: 'GotProbe',
+  tag: true,
+  fields: [{ name: 'path', shape: PathShape }, { name: 'bytes', shape: { kind: 'int' } }],
+}
+
+export const SendProbeReplyShape: RecordShape = {
+  kind: 'record',
+  name: 'SendProbeReply',
+  tag: true,
+  fields: [{ name: 'path', shape: PathShape }, { name: 'bytes', shape: { kind: 'int' } }],
+}
+
+export const GotProbeReplyShape: RecordShape = {
+  kind: 'record',
+  name: 'GotProbeReply',
+  tag: true,
+  fields: [{ name: 'path', shape: PathShape }, { name: 'bytes', shape: { kind: 'int' } }],
+}
+
+export const MtuChangedShape: RecordShape = {
+  kind: 'record',
+  name: 'MtuChanged',
+  tag: true,
+  fields: [{ name: 'path', shape: PathShape }, { name: 'bytes', shape: { kind: 'int' } }],
+}
+
+export const SearchShape: RecordShape = {
+  kind: 'record',
+  name: 'Search',
+  tag: false,
+  fields: [
+    { name: 'good', shape: { kind: 'int' } },
+    { name: 'bad', shape: { kind: 'int' } },
+    { name: 'trying', shape: { kind: 'int' } },
+    { name: 'before', shape: { kind: 'int' } },
+  ],
+}
+
+export const KeyLoadedShape: RecordShape = { kind: 'record', name: 'KeyLoaded', tag: true, fields: [] }
+
+export const KeyActivatedShape: RecordShape = { kind: 'record', name: 'KeyActivated', tag: true, fields: [] }
+
+export const KeyUsedShape: RecordShape = {
+  kind: 'record',
+  name: 'KeyUsed',
+  tag: true,
+  fields: [{ name: 'peer', shape: { kind: 'node' } }, { name: 'generation', shape: { kind: 'int' } }],
+}
+
+export const KeysRetiredShape: RecordShape = { kind: 'record', name: 'KeysRetired', tag: true, fields: [] }
+
+const Gap$ = maker<Gap>('low', 'high')
+const Seen$ = maker<Seen>('newest', 'gaps')
+const beat$ = maker<Beat>('kind', 'link')
+const pong$ = maker<Pong>('kind', 'path')
+const trust$ = maker<Trust>('kind', 'peer')
+const Discarded$ = maker<Discarded>('kind', 'reason')
+const Health$ = maker<Health>('pongs', 'answered', 'misses')
+const SendPong$ = maker<SendPong>('kind', 'path', 'stamp')
+const Renumbered$ = maker<Renumbered>('kind', 'peer')
+const Heartbeat$ = maker<Heartbeat>('stamp', 'seq')
+const Path$ = maker<Path>('peer', 'link')
+const Carry$ = maker<Carry>('kind', 'seq', 'paths', 'overUdpu')
+const Accepted$ = maker<Accepted>('kind')
+const SendPing$ = maker<SendPing>('kind', 'path', 'stamp', 'seq', 'timed')
+const LinkUp$ = maker<LinkUp>('kind', 'path')
+const LinkDown$ = maker<LinkDown>('kind', 'path')
+const reply$ = maker<Reply>('kind', 'path')
+const again$ = maker<Again>('kind', 'path')
+const SendProbeReply$ = maker<SendProbeReply>('kind', 'path', 'bytes')
+const Search$ = maker<Search>('good', 'bad', 'trying', 'before')
+const MtuChanged$ = maker<MtuChanged>('kind', 'path', 'bytes')
+const SendProbe$ = maker<SendProbe>('kind', 'path', 'bytes')
+const linger$ = maker<Named>('kind')
+const KeysRetired$ = maker<KeysRetired>('kind')
+
+/** A message that is overtaken by more gaps than these is taken for a duplicate. */
+export const mostGaps: number = 64
+
+/** How far `seq` is ahead of `base` on a circle of `numbers`; negative when it is behind. (spec/knet.mu:49) */
+export function ahead(seq: number, base: number, numbers: number): number {
+  return int(
+    mod(int(int(seq - base, '49:53') + div(numbers, 2, '49:66'), '49:53'), numbers, '49:52') - div(numbers, 2, '49:95'),
+    '49:52',
+  )
+}
+
+/** spec/knet.mu:51 */
+export function isNew(seen: Seen, n: number): boolean {
+  return n > seen.newest || seen.gaps.items.some(gap => gap.low <= n && n <= gap.high)
+}
+
+/** spec/knet.mu:53 */
+export function latest(gaps: List<Gap>): List<Gap> {
+  return size(gaps) > int(2 * mostGaps, '53:57') ? drop(gaps, int(size(gaps) - mostGaps, '53:86')) : gaps
+}
+
+/** The sender has got as far as `n`, and none of these came. (spec/knet.mu:56) */
+export function skipped(seen: Seen, n: number): Seen {
+  return Seen$({ newest: n, gaps: latest(append(seen.gaps, Gap$({ low: int(seen.newest + 1, '56:91'), high: n }))) })
+}
+
+/** After a number that is new. (spec/knet.mu:59) */
+export function marked(seen: Seen, n: number): Seen {
+  if (n === int(seen.newest + 1, '60:11')) {
+    return alter(seen, { newest: n })
+  }
+  if (n > seen.newest) {
+    return alter(skipped(seen, int(n - 1, '61:45')), { newest: n })
+  }
+  const below = new List<Gap>(
+    seen.gaps.items.filter(gap => gap.low < n).map(
+      gap => Gap$({ low: gap.low, high: Math.min(gap.high, int(n - 1, '62:43')) })
+    ),
+  )
+  const above = new List<Gap>(
+    seen.gaps.items.filter(gap2 => gap2.high > n).map(
+      gap2 => Gap$({ low: Math.max(gap2.low, int(n + 1, '63:33')), high: gap2.high })
+    ),
+  )
+  return alter(seen, { gaps: latest(concat(below, above)) })
+}
+
+export interface LinksConfig {
+  /** Without this node. */
+  readonly peers: SortedSet<NodeId>
+  readonly links: SortedMap<number, LinkOptions>
+  readonly mode: LinkMode
+  /** So many pings go unanswered within a link's timeout before it is down. libknet sends one or two. */
+  readonly tries: number
+  /** The last link to a peer has so many times as long: there is none to switch to, and the peer may only be busy. */
+  readonly lastChance: number
+  /** Sequence numbers wrap here. */
+  readonly numbers: number
+  /** No ping is overtaken by so many messages, and no peer is left without a ping for more. */
+  readonly stride: number
+  /** The stamp to begin with. A host that keeps nothing on disk gives its monotonic clock in microseconds. */
+  readonly epoch: number
+}
+
+export interface LinksState {
+  readonly clock: number
+  /** Pongs to an earlier life do not count. */
+  readonly born: number
+  readonly seq: number
+  readonly health: SortedMap<Path, Health>
+  /** By peer: the links that are up, the one to take next first. */
+  readonly usable: SortedMap<NodeId, List<number>>
+  readonly heard: SortedMap<NodeId, Heartbeat>
+  readonly windows: SortedMap<NodeId, Seen>
+  readonly udpu: SortedSet<NodeId>
+  readonly armed: SortedSet<Named>
+}
+
+type LinksGiven = Given<LinksConfig>
+type LinksReading = Reading<LinksConfig, LinksState>
+type LinksWork = Work<LinksConfig, LinksState>
+
+/** Both are armed for what the options of their link say. */
+type Beat = Rec & { readonly kind: 'beat'; readonly link: number }
+const beat = (link: number): Beat => beat$({ kind: 'beat', link })
+
+type Pong = Rec & { readonly kind: 'pong'; readonly path: Path }
+const pong = (path: Path): Pong => pong$({ kind: 'pong', path })
+
+/** Runs while a peer's stamps rise. After it any stamp is believed: a machine that boots begins its clock anew. */
+type Trust = Rec & { readonly kind: 'trust'; readonly peer: NodeId }
+const trust = (peer: NodeId): Trust => trust$({ kind: 'trust', peer })
+
+/** The state before `start`. */
+function freshOfLinks({ config }: LinksGiven): LinksState {
+  return {
+    clock: config.epoch,
+    born: 0,
+    seq: 0,
+    health: emptyMap<Path, Health>(),
+    usable: emptyMap<NodeId, List<number>>(),
+    heard: emptyMap<NodeId, Heartbeat>(),
+    windows: emptyMap<NodeId, Seen>(),
+    udpu: emptySet<NodeId>(),
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfLinks(state: LinksState): Open<LinksState> {
+  return {
+    clock: state.clock,
+    born: state.born,
+    seq: state.seq,
+    health: state.health,
+    usable: state.usable,
+    heard: state.heard,
+    windows: state.windows,
+    udpu: state.udpu,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfLinks(name: string): Reaction<LinksWork> {
+  return match<string, Reaction<LinksWork>>(name)
+    .with('start', () => x => onStart(x))
+    .with('beat', () => (x, { body }) => onBeat(x, body as Beat))
+    .with('GotPong', () => (x, { body }) => onGotPong(x, body as GotPong))
+    .with('pong', () => (x, { body }) => onPong(x, body as Pong))
+    .with('GotPing', () => (x, { body }) => onGotPing(x, body as GotPing))
+    .with('trust', () => ignoring('it is only asked whether it runs'))
+    .with('Submit', () => (x, { body }) => onSubmit(x, body as Submit))
+    .with('GotData', () => (x, { body }) => onGotData(x, body as GotData))
+    .with('GotUdpu', () => (x, { body }) => onGotUdpu(x, body as GotUdpu))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/knet.mu:123 */
+function onStart(x: LinksWork): void {
+  const { config, state } = x
+  state.born = x.wrote(7, state.clock)
+  for (const link of keysOf(config.links).items) {
+    pingAll(x, link, true)
+    x.arm(beat(link), delay(valueAt(config.links, link, '127:26').interval, '127:7'))
+  }
+}
+
+/** spec/knet.mu:130 */
+function onBeat(x: LinksWork, { link }: Beat): void {
+  const { config } = x
+  pingAll(x, link, true)
+  x.arm(beat(link), delay(valueAt(config.links, link, '132:24').interval, '132:5'))
+}
+
+/** spec/knet.mu:144 */
+function onGotPong(x: LinksWork, { path, stamp }: GotPong): void {
+  const { config, state } = x
+  const before2 = healthOf(x, path)
+  if (x.asked(8, stamp <= before2.answered || stamp > state.clock)) {
+    x.emit(Discarded$({ kind: 'Discarded', reason: 'StalePong' }))
+  } else {
+    const enough = int(valueAt(config.links, path.link, '149:20').pongCount + 1, '149:20')
+    state.health = x.wrote(
+      9,
+      put(
+        state.health,
+        path,
+        Health$({ pongs: Math.min(int(before2.pongs + 1, '150:41'), enough), answered: stamp, misses: 0 }),
+      ),
+    )
+    x.cancel(pong(path))
+    if (x.asked(10, valueAt(state.health, path, '152:10').pongs === enough)) {
+      raise(x, path)
+    }
+  }
+}
+
+/** spec/knet.mu:156 */
+function onPong(x: LinksWork, { path }: Pong): void {
+  const { config, state } = x
+  const misses = int(healthOf(x, path).misses + 1, '157:18')
+  const allowed = same(linksTo(x, path.peer), List.of<number>(path.link))
+    ? int(config.tries * config.lastChance, '158:61')
+    : config.tries
+  if (x.asked(11, misses < allowed)) {
+    state.health = x.wrote(12, put(state.health, path, alter(healthOf(x, path), { misses })))
+    if (x.asked(13, isUp(x, path))) {
+      ping(x, path, true)
+    } else {
+      x.arm(pong(path), delay(patience(x, valueAt(config.links, path.link, '164:37')), '164:9'))
+    }
+  } else {
+    state.health = x.wrote(14, put(state.health, path, Health$({ pongs: 0, answered: state.clock, misses: 0 })))
+    lower(x, path)
+  }
+}
+
+/** spec/knet.mu:189 */
+function onGotPing(x: LinksWork, { path, stamp, seq: theirs }: GotPing): void {
+  const { config, state } = x
+  x.emit(SendPong$({ kind: 'SendPong', path, stamp }))
+  const peer = path.peer
+  // an old ping says nothing of the peer's numbers
+  if (!x.asked(
+    15,
+    !has(state.armed, trust(peer)) || stamp > valueAt(state.heard, peer, '192:44').stamp,
+  )) return x.refuse(15)
+  if (x.asked(16, countsAnew(x, peer, theirs))) {
+    state.windows = x.wrote(17, put(state.windows, peer, Seen$({ newest: theirs, gaps: List.of<Gap>() })))
+    x.emit(Renumbered$({ kind: 'Renumbered', peer }))
+  } else if (x.asked(18, lead(x, peer, theirs) >= config.stride)) {
+    state.windows = x.wrote(
+      19,
+      put(
+        state.windows,
+        peer,
+        skipped(
+          valueAt(state.windows, peer, '197:32'),
+          int(valueAt(state.windows, peer, '197:47').newest + lead(x, peer, theirs), '197:47'),
+        ),
+      ),
+    )
+  }
+  state.heard = x.wrote(20, put(state.heard, peer, Heartbeat$({ stamp, seq: theirs })))
+  x.arm(
+    trust(peer),
+    delay(int(2 * maxOf(valuesOf(config.links).items, options => options.timeout, [], '113:33'), '113:29'), '200:5'),
+  )
+}
+
+/** spec/knet.mu:214 */
+function onSubmit(x: LinksWork, { receivers }: Submit): void {
+  const { config, state } = x
+  let paths: List<Path> = List.of<Path>()
+  for (const peer of receivers.items) {
+    const links = linksTo(x, peer)
+    for (const link of links.items) {
+      if (x.asked(21, config.mode === 'Active' || link === itemAt(links, 0, '219:45'))) {
+        paths = append(paths, Path$({ peer, link }))
+      }
+    }
+    if (x.asked(22, config.mode === 'RoundRobin' && size(links) > 1)) {
+      state.usable = x.wrote(23, put(state.usable, peer, append(drop(links, 1), itemAt(links, 0, '222:48'))))
+    }
+  }
+  if (x.asked(24, size(paths) !== 0)) {
+    state.seq = x.wrote(25, int(mod(state.seq, int(config.numbers - 1, '226:38'), '226:29') + 1, '226:29'))
+  }
+  x.emit(Carry$({ kind: 'Carry', seq: state.seq, paths, overUdpu: intersect(state.udpu, receivers) }))
+  if (x.asked(26, size(paths) !== 0 && mod(state.seq, config.stride, '228:24') === 0)) {
+    for (const link2 of keysOf(config.links).items) {
+      pingAll(x, link2, false)
+    }
+  }
+}
+
+/** spec/knet.mu:233 */
+function onGotData(x: LinksWork, { path, seq: theirs }: GotData): void {
+  const { config, state } = x
+  const peer = path.peer
+  if (x.asked(27, size(linksTo(x, peer)) === 0 && healthOf(x, path).pongs === 0)) {
+    x.emit(Discarded$({ kind: 'Discarded', reason: 'Unreachable' }))
+  } else {
+    if (x.asked(28, !has(state.windows, peer))) {
+      state.windows = x.wrote(
+        29,
+        put(
+          state.windows,
+          peer,
+          skipped(Seen$({ newest: int(theirs - config.stride, '239:47'), gaps: List.of<Gap>() }), theirs),
+        ),
+      )
+    }
+    const n = int(valueAt(state.windows, peer, '241:15').newest + lead(x, peer, theirs), '241:15')
+    if (x.asked(30, isNew(valueAt(state.windows, peer, '242:16'), n))) {
+      state.windows = x.wrote(31, put(state.windows, peer, marked(valueAt(state.windows, peer, '243:33'), n)))
+      if (x.asked(32, size(linksTo(x, peer)) === 0)) {
+        raise(x, path)
+      }
+      x.emit(Accepted$({ kind: 'Accepted' }))
+    } else {
+      x.emit(Discarded$({ kind: 'Discarded', reason: 'Duplicate' }))
+    }
+  }
+}
+
+/** Nobody is spoken to over udpu first: corosync would log each datagram as an error. (spec/knet.mu:254) */
+function onGotUdpu(x: LinksWork, { peer }: GotUdpu): void {
+  const { state } = x
+  if (!x.asked(33, size(linksTo(x, peer)) === 0)) return x.refuse(33) // it speaks knet
+  state.udpu = x.wrote(34, union(state.udpu, setOf<NodeId>([peer])))
+  x.emit(Accepted$({ kind: 'Accepted' }))
+}
+
+/** spec/knet.mu:135 */
+function pingAll(x: LinksWork, link: number, timed: boolean): void {
+  const { config } = x
+  for (const peer of config.peers.items) {
+    ping(x, Path$({ peer, link }), timed)
+  }
+}
+
+/** spec/knet.mu:138 */
+function ping(x: LinksWork, path: Path, timed: boolean): void {
+  const { config, state } = x
+  state.clock = x.wrote(0, int(state.clock + 1, '139:14'))
+  x.emit(SendPing$({ kind: 'SendPing', path, stamp: state.clock, seq: state.seq, timed }))
+  if (x.asked(1, !has(state.armed, pong(path)))) {
+    x.arm(pong(path), delay(patience(x, valueAt(config.links, path.link, '141:60')), '141:32'))
+  }
+}
+
+/** The highest priority first, and of equals the lowest number. (spec/knet.mu:173) */
+function raise(x: LinksWork, path: Path): void {
+  const { config, state } = x
+  if (!x.asked(2, !isUp(x, path))) return // it is up already
+  const key = path.peer
+  state.usable = x.wrote(
+    3,
+    put(
+      state.usable,
+      key,
+      new List<number>(
+        sortBy(
+          append(linksTo(x, path.peer), path.link).items,
+          link => [int(link - int(8 * valueAt(config.links, link, '178:21').priority, '178:17'), '178:10')],
+        ),
+      ),
+    ),
+  )
+  state.udpu = x.wrote(4, without(state.udpu, setOf<NodeId>([path.peer])))
+  x.emit(LinkUp$({ kind: 'LinkUp', path }))
+}
+
+/** spec/knet.mu:183 */
+function lower(x: LinksWork, path: Path): void {
+  const { state } = x
+  if (!x.asked(5, isUp(x, path))) return // it is down already
+  const key = path.peer
+  state.usable = x.wrote(
+    6,
+    put(state.usable, key, new List<number>(linksTo(x, path.peer).items.filter(link => link !== path.link))),
+  )
+  x.emit(LinkDown$({ kind: 'LinkDown', path }))
+}
+
+/**
+ * The timeout counts from the last pong, this from the ping after it: a node that was held up itself blames no link.
+ * (spec/knet.mu:116)
+ */
+function patience({ config }: LinksGiven, options: LinkOptions): number {
+  return div(
+    Math.max(int(options.timeout - options.interval, '118:21'), div(options.timeout, 2, '118:57')),
+    config.tries,
+    '118:17',
+  )
+}
+
+/** spec/knet.mu:119 */
+function healthOf({ state }: LinksReading, path: Path): Health {
+  return get(state.health, path) ?? Health$({ pongs: 0, answered: state.born, misses: 0 })
+}
+
+/** spec/knet.mu:120 */
+function linksTo({ state }: LinksReading, peer: NodeId): List<number> {
+  return get(state.usable, peer) ?? List.of<number>()
+}
+
+/** spec/knet.mu:121 */
+function isUp(x: LinksReading, path: Path): boolean {
+  return includes(linksTo(x, path.peer), path.link)
+}
+
+/** spec/knet.mu:204 */
+function lead({ config, state }: LinksReading, peer: NodeId, theirs: number): number {
+  return ahead(theirs, valueAt(state.windows, peer, '204:57').newest, config.numbers)
+}
+
+/** Nothing on the wire names a life: a restart shows as a number that went back. (spec/knet.mu:207) */
+function countsAnew(x: LinksReading, peer: NodeId, theirs: number): boolean {
+  const { config, state } = x
+  if (!has(state.windows, peer) || lead(x, peer, theirs) < negate(config.stride)) {
+    return true
+  }
+  if (!has(state.heard, peer)) {
+    return false
+  }
+  const before2 = valueAt(state.heard, peer, '210:18').seq
+  return theirs === 0 ? before2 !== 0 : ahead(theirs, before2, config.numbers) < 0
+}
+
+const settingsOfLinks: Settings<LinksConfig> = {
+  fields: [
+    { name: 'peers', shape: { kind: 'set', of: { kind: 'node' } }, optional: false },
+    { name: 'links', shape: { kind: 'map', key: { kind: 'int' }, of: LinkOptionsShape }, optional: false },
+    { name: 'mode', shape: LinkModeShape, optional: true },
+    { name: 'tries', shape: { kind: 'int' }, optional: true },
+    { name: 'lastChance', shape: { kind: 'int' }, optional: true },
+    { name: 'numbers', shape: { kind: 'int' }, optional: true },
+    { name: 'stride', shape: { kind: 'int' }, optional: true },
+    { name: 'epoch', shape: { kind: 'int' }, optional: true },
+  ],
+  defaults: {
+    mode: () => 'Passive',
+    tries: () => 3,
+    lastChance: () => 4,
+    numbers: () => 65536,
+    stride: () => 8191,
+    epoch: () => 0,
+  },
+  requires: [
+    { holds: ({ config }) => size(config.links) > 0, reason: 'there is no link' },
+    {
+      holds: ({ config }) => int(2 * config.stride, '93:11') < config.numbers,
+      reason: 'peers could not tell a later number from an earlier one',
+    },
+  ],
+}
+
+const sitesOfLinks: readonly Site[] = [
+  /* 0 */ { kind: 'assign', file, line: 139, column: 5, text: 'clock := clock + 1', field: 'clock' },
+  /* 1 */ { kind: 'if', file, line: 141, column: 8, text: 'not armed(pong(path))' },
+  /* 2 */ { kind: 'when', file, line: 174, column: 10, text: 'not isUp(path)', reason: 'it is up already' },
+  /* 3 */ { kind: 'assign', file, line: 175, column: 5, text: 'usable[path.peer] := [ link for link in append(linksTo(path.peer), path.link) by link - 8 * config.links[link].priority ]', field: 'usable' },
+  /* 4 */ { kind: 'assign', file, line: 180, column: 5, text: 'udpu := udpu - { path.peer }', field: 'udpu' },
+  /* 5 */ { kind: 'when', file, line: 184, column: 10, text: 'isUp(path)', reason: 'it is down already' },
+  /* 6 */ { kind: 'assign', file, line: 185, column: 5, text: 'usable[path.peer] := [link for link in linksTo(path.peer) where link != path.link]', field: 'usable' },
+  /* 7 */ { kind: 'assign', file, line: 124, column: 5, text: 'born := clock', field: 'born' },
+  /* 8 */ { kind: 'if', file, line: 146, column: 8, text: 'stamp <= before.answered or stamp > clock' },
+  /* 9 */ { kind: 'assign', file, line: 150, column: 7, text: 'health[path] := Health(pongs: min(before.pongs + 1, enough), answered: stamp, misses: 0)', field: 'health' },
+  /* 10 */ { kind: 'if', file, line: 152, column: 10, text: 'health[path].pongs == enough' },
+  /* 11 */ { kind: 'if', file, line: 159, column: 8, text: 'misses < allowed' },
+  /* 12 */ { kind: 'assign', file, line: 160, column: 7, text: 'health[path] := healthOf(path) with { misses: misses }', field: 'health' },
+  /* 13 */ { kind: 'if', file, line: 161, column: 10, text: 'isUp(path)' },
+  /* 14 */ { kind: 'assign', file, line: 167, column: 7, text: 'health[path] := Health(pongs: 0, answered: clock, misses: 0)', field: 'health' },
+  /* 15 */ { kind: 'when', file, line: 192, column: 10, text: 'not armed(trust(peer)) or stamp > heard[peer].stamp', reason: 'an old ping says nothing of the peer\'s numbers' },
+  /* 16 */ { kind: 'if', file, line: 193, column: 8, text: 'countsAnew(peer, theirs)' },
+  /* 17 */ { kind: 'assign', file, line: 194, column: 7, text: 'windows[peer] := Seen(newest: theirs, gaps: [])', field: 'windows' },
+  /* 18 */ { kind: 'if', file, line: 196, column: 15, text: 'lead(peer, theirs) >= config.stride' },
+  /* 19 */ { kind: 'assign', file, line: 197, column: 7, text: 'windows[peer] := skipped(windows[peer], windows[peer].newest + lead(peer, theirs))', field: 'windows' },
+  /* 20 */ { kind: 'assign', file, line: 199, column: 5, text: 'heard[peer] := Heartbeat(stamp, seq: theirs)', field: 'heard' },
+  /* 21 */ { kind: 'if', file, line: 219, column: 12, text: 'config.mode == Active or link == links[0]' },
+  /* 22 */ { kind: 'if', file, line: 221, column: 10, text: 'config.mode == RoundRobin and size(links) > 1' },
+  /* 23 */ { kind: 'assign', file, line: 222, column: 9, text: 'usable[peer] := append(drop(links, 1), links[0])', field: 'usable' },
+  /* 24 */ { kind: 'if', file, line: 226, column: 8, text: 'paths != []' },
+  /* 25 */ { kind: 'assign', file, line: 226, column: 22, text: 'seq := seq mod (config.numbers - 1) + 1', field: 'seq' },
+  /* 26 */ { kind: 'if', file, line: 228, column: 8, text: 'paths != [] and seq mod config.stride == 0' },
+  /* 27 */ { kind: 'if', file, line: 235, column: 8, text: 'linksTo(peer) == [] and healthOf(path).pongs == 0' },
+  /* 28 */ { kind: 'if', file, line: 238, column: 10, text: 'peer not in windows' },
+  /* 29 */ { kind: 'assign', file, line: 239, column: 9, text: 'windows[peer] := skipped(Seen(newest: theirs - config.stride, gaps: []), theirs)', field: 'windows' },
+  /* 30 */ { kind: 'if', file, line: 242, column: 10, text: 'isNew(windows[peer], n)' },
+  /* 31 */ { kind: 'assign', file, line: 243, column: 9, text: 'windows[peer] := marked(windows[peer], n)', field: 'windows' },
+  /* 32 */ { kind: 'if', file, line: 245, column: 12, text: 'linksTo(peer) == []' },
+  /* 33 */ { kind: 'when', file, line: 255, column: 10, text: 'linksTo(peer) == []', reason: 'it speaks knet' },
+  /* 34 */ { kind: 'assign', file, line: 256, column: 5, text: 'udpu := udpu + { peer }', field: 'udpu' },
+]
+
+const rulesOfLinks: Rules<LinksConfig, LinksState> = {
+  state: [
+    { name: 'clock', shape: { kind: 'int' }, durable: true },
+    { name: 'born', shape: { kind: 'int' }, durable: false },
+    { name: 'seq', shape: { kind: 'int' }, durable: false },
+    { name: 'health', shape: { kind: 'map', key: PathShape, of: HealthShape }, durable: false },
+    {
+      name: 'usable',
+      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'list', of: { kind: 'int' } } },
+      durable: false,
+    },
+    { name: 'heard', shape: { kind: 'map', key: { kind: 'node' }, of: HeartbeatShape }, durable: false },
+    { name: 'windows', shape: { kind: 'map', key: { kind: 'node' }, of: SeenShape }, durable: false },
+    { name: 'udpu', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+  ],
+  fresh: freshOfLinks,
+  react: reactOfLinks,
+  draft: (before, write) => produce<LinksState, Open<LinksState>>(before, write),
+}
+
+/** spec/knet.mu:75 */
+export const Links: Machine<LinksConfig, LinksState> = {
+  kind: 'machine',
+  name: 'Links',
+  module: 'knet',
+  hash: 'ccb2eab3b42eb944e9b684fc438fa0b4b9bf57f5e9c2b48c91ad93f8bdab68b0',
+  config: settingsOfLinks.fields,
+  phases: [],
+  state: rulesOfLinks.state,
+  timers: [
+    { kind: 'record', name: 'beat', tag: true, fields: [{ name: 'link', shape: { kind: 'int' } }] },
+    { kind: 'record', name: 'pong', tag: true, fields: [{ name: 'path', shape: PathShape }] },
+    { kind: 'record', name: 'trust', tag: true, fields: [{ name: 'peer', shape: { kind: 'node' } }] },
+  ],
+  receives: [],
+  hears: [GotPongShape, GotPingShape, SubmitShape, GotDataShape, GotUdpuShape],
+  sends: [],
+  emits: [
+    SendPingShape,
+    LinkUpShape,
+    LinkDownShape,
+    DiscardedShape,
+    SendPongShape,
+    RenumberedShape,
+    CarryShape,
+    AcceptedShape,
+  ],
+  sites: sitesOfLinks,
+  configure: (self, given) => configure(settingsOfLinks, self, given),
+  initial: (context, kept) => firstState(rulesOfLinks, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfLinks, context, state, input, watch),
+  quick: quickStep(rulesOfLinks, copyOfLinks),
+}
+
+export interface PathMtuConfig {
+  readonly links: SortedMap<number, LinkOptions>
+  readonly every: number
+}
+
+export interface PathMtuState {
+  /** Of the paths that are up: the largest packet to send. */
+  readonly mtu: SortedMap<Path, number>
+  readonly searches: SortedMap<Path, Search>
+  readonly armed: SortedSet<Named>
+}
+
+type PathMtuGiven = Given<PathMtuConfig>
+type PathMtuReading = Reading<PathMtuConfig, PathMtuState>
+type PathMtuWork = Work<PathMtuConfig, PathMtuState>
+
+type Reply = Rec & { readonly kind: 'reply'; readonly path: Path }
+const reply = (path: Path): Reply => reply$({ kind: 'reply', path })
+
+type Again = Rec & { readonly kind: 'again'; readonly path: Path }
+const again = (path: Path): Again => again$({ kind: 'again', path })
+
+/** The state before `start`. */
+function freshOfPathMtu(): PathMtuState {
+  return {
+    mtu: emptyMap<Path, number>(),
+    searches: emptyMap<Path, Search>(),
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfPathMtu(state: PathMtuState): Open<PathMtuState> {
+  return {
+    mtu: state.mtu,
+    searches: state.searches,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfPathMtu(name: string): Reaction<PathMtuWork> {
+  return match<string, Reaction<PathMtuWork>>(name)
+    .with('start', () => () => {})
+    .with('LinkUp', () => (x, { body }) => onLinkUp(x, body as LinkUp))
+    .with('again', () => (x, { body }) => onAgain(x, body as Again))
+    .with('LinkDown', () => (x, { body }) => onLinkDown(x, body as LinkDown))
+    .with('GotProbe', () => (x, { body }) => onGotProbe(x, body as GotProbe))
+    .with('GotProbeReply', () => (x, { body }) => onGotProbeReply(x, body as GotProbeReply))
+    .with('reply', () => (x, { body }) => onReply(x, body as Reply))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/knet.mu:288 */
+function onLinkUp(x: PathMtuWork, { path }: LinkUp): void {
+  const { config, state } = x
+  state.mtu = x.wrote(4, put(state.mtu, path, valueAt(config.links, path.link, '289:18').leastMtu))
+  begin(x, path)
+}
+
+/** spec/knet.mu:292 */
+function onAgain(x: PathMtuWork, { path }: Again): void {
+  begin(x, path)
+}
+
+/** spec/knet.mu:293 */
+function onLinkDown(x: PathMtuWork, { path }: LinkDown): void {
+  const { state } = x
+  state.mtu = x.wrote(5, dropKeys(state.mtu, setOf<Path>([path])))
+  state.searches = x.wrote(6, dropKeys(state.searches, setOf<Path>([path])))
+  x.cancel(reply(path))
+  x.cancel(again(path))
+}
+
+/** spec/knet.mu:300 */
+function onGotProbe(x: PathMtuWork, { path, bytes }: GotProbe): void {
+  x.emit(SendProbeReply$({ kind: 'SendProbeReply', path, bytes }))
+}
+
+/** spec/knet.mu:301 */
+function onGotProbeReply(x: PathMtuWork, { path, bytes }: GotProbeReply): void {
+  const { state } = x
+  // no probe of this size is under way
+  if (!x.asked(
+    7,
+    has(state.searches, path) && valueAt(state.searches, path, '302:31').trying === bytes,
+  )) return x.refuse(7)
+  x.cancel(reply(path))
+  state.mtu = x.wrote(8, put(state.mtu, path, Math.max(valueAt(state.mtu, path, '304:22'), bytes)))
+  narrow(x, path, alter(valueAt(state.searches, path, '305:18'), { good: bytes }))
+}
+
+/** spec/knet.mu:307 */
+function onReply(x: PathMtuWork, { path }: Reply): void {
+  const { state } = x
+  const search = valueAt(state.searches, path, '308:18')
+  if (x.asked(9, search.trying <= valueAt(state.mtu, path, '309:25'))) {
+    state.mtu = x.wrote(10, put(state.mtu, path, search.good))
+  }
+  narrow(x, path, alter(search, { bad: search.trying }))
+}
+
+/** spec/knet.mu:313 */
+function begin(x: PathMtuWork, path: Path): void {
+  const { config, state } = x
+  const options = valueAt(config.links, path.link, '314:19')
+  probe(
+    x,
+    path,
+    Search$({
+      good: options.leastMtu,
+      bad: int(options.mostMtu + 1, '315:53'),
+      trying: options.mostMtu,
+      before: valueAt(state.mtu, path, '315:107'),
+    }),
+  )
+}
+
+/** spec/knet.mu:317 */
+function narrow(x: PathMtuWork, path: Path, search: Search): void {
+  const { config, state } = x
+  if (x.asked(0, int(search.bad - search.good, '318:8') > 1)) {
+    probe(x, path, alter(search, { trying: div(int(search.good + search.bad, '319:42'), 2, '319:41') }))
+  } else {
+    state.searches = x.wrote(1, dropKeys(state.searches, setOf<Path>([path])))
+    x.arm(again(path), config.every)
+    if (x.asked(2, valueAt(state.mtu, path, '323:10') !== search.before)) {
+      x.emit(MtuChanged$({ kind: 'MtuChanged', path, bytes: valueAt(state.mtu, path, '323:68') }))
+    }
+  }
+}
+
+/** spec/knet.mu:326 */
+function probe(x: PathMtuWork, path: Path, search: Search): void {
+  const { config, state } = x
+  state.searches = x.wrote(3, put(state.searches, path, search))
+  x.emit(SendProbe$({ kind: 'SendProbe', path, bytes: search.trying }))
+  x.arm(reply(path), delay(valueAt(config.links, path.link, '329:25').timeout, '329:5'))
+}
+
+const settingsOfPathMtu: Settings<PathMtuConfig> = {
+  fields: [
+    { name: 'links', shape: { kind: 'map', key: { kind: 'int' }, of: LinkOptionsShape }, optional: false },
+    { name: 'every', shape: { kind: 'duration' }, optional: true },
+  ],
+  defaults: {
+    every: () => 30000,
+  },
+  requires: [],
+}
+
+const sitesOfPathMtu: readonly Site[] = [
+  /* 0 */ { kind: 'if', file, line: 318, column: 8, text: 'search.bad - search.good > 1' },
+  /* 1 */ { kind: 'assign', file, line: 321, column: 7, text: 'searches := searches - { path }', field: 'searches' },
+  /* 2 */ { kind: 'if', file, line: 323, column: 10, text: 'mtu[path] != search.before' },
+  /* 3 */ { kind: 'assign', file, line: 327, column: 5, text: 'searches[path] := search', field: 'searches' },
+  /* 4 */ { kind: 'assign', file, line: 289, column: 5, text: 'mtu[path] := config.links[path.link].leastMtu', field: 'mtu' },
+  /* 5 */ { kind: 'assign', file, line: 294, column: 5, text: 'mtu := mtu - { path }', field: 'mtu' },
+  /* 6 */ { kind: 'assign', file, line: 295, column: 5, text: 'searches := searches - { path }', field: 'searches' },
+  /* 7 */ { kind: 'when', file, line: 302, column: 10, text: 'path in searches and searches[path].trying == bytes', reason: 'no probe of this size is under way' },
+  /* 8 */ { kind: 'assign', file, line: 304, column: 5, text: 'mtu[path] := max(mtu[path], bytes)', field: 'mtu' },
+  /* 9 */ { kind: 'if', file, line: 309, column: 8, text: 'search.trying <= mtu[path]' },
+  /* 10 */ { kind: 'assign', file, line: 309, column: 37, text: 'mtu[path] := search.good', field: 'mtu' },
+]
+
+const rulesOfPathMtu: Rules<PathMtuConfig, PathMtuState> = {
+  state: [
+    { name: 'mtu', shape: { kind: 'map', key: PathShape, of: { kind: 'int' } }, durable: false },
+    { name: 'searches', shape: { kind: 'map', key: PathShape, of: SearchShape }, durable: false },
+  ],
+  fresh: freshOfPathMtu,
+  react: reactOfPathMtu,
+  draft: (before, write) => produce<PathMtuState, Open<PathMtuState>>(before, write),
+}
+
+/**
+ * Tries the largest size first, and then halves. Each path is searched by itself, so a silent one holds up no other.
+ * (spec/knet.mu:275)
+ */
+export const PathMtu: Machine<PathMtuConfig, PathMtuState> = {
+  kind: 'machine',
+  name: 'PathMtu',
+  module: 'knet',
+  hash: 'fd213f62a796880edb397de49043da90a06254de8431cd3c11dfdf62414e82a4',
+  config: settingsOfPathMtu.fields,
+  phases: [],
+  state: rulesOfPathMtu.state,
+  timers: [
+    { kind: 'record', name: 'reply', tag: true, fields: [{ name: 'path', shape: PathShape }] },
+    { kind: 'record', name: 'again', tag: true, fields: [{ name: 'path', shape: PathShape }] },
+  ],
+  receives: [],
+  hears: [LinkUpShape, LinkDownShape, GotProbeShape, GotProbeReplyShape],
+  sends: [],
+  emits: [MtuChangedShape, SendProbeShape, SendProbeReplyShape],
+  sites: sitesOfPathMtu,
+  configure: (self, given) => configure(settingsOfPathMtu, self, given),
+  initial: (context, kept) => firstState(rulesOfPathMtu, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfPathMtu, context, state, input, watch),
+  quick: quickStep(rulesOfPathMtu, copyOfPathMtu),
+}
+
+export interface RekeyingConfig {
+  /** For what is still under way with an older generation. */
+  readonly linger: number
+}
+
+export interface RekeyingState {
+  readonly oldest: number
+  readonly newest: number
+  /** By peer, where it is not `oldest`: the generation to seal with. */
+  readonly using: SortedMap<NodeId, number>
+  readonly paths: SortedSet<Path>
+  readonly armed: SortedSet<Named>
+}
+
+type RekeyingGiven = Given<RekeyingConfig>
+type RekeyingReading = Reading<RekeyingConfig, RekeyingState>
+type RekeyingWork = Work<RekeyingConfig, RekeyingState>
+
+const linger: Named = linger$({ kind: 'linger' })
+
+/** The state before `start`. */
+function freshOfRekeying(): RekeyingState {
+  return {
+    oldest: 0,
+    newest: 0,
+    using: emptyMap<NodeId, number>(),
+    paths: emptySet<Path>(),
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfRekeying(state: RekeyingState): Open<RekeyingState> {
+  return {
+    oldest: state.oldest,
+    newest: state.newest,
+    using: state.using,
+    paths: state.paths,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfRekeying(name: string): Reaction<RekeyingWork> {
+  return match<string, Reaction<RekeyingWork>>(name)
+    .with('start', () => () => {})
+    .with('LinkUp', () => (x, { body }) => onLinkUpOfRekeying(x, body as LinkUp))
+    .with('LinkDown', () => (x, { body }) => onLinkDownOfRekeying(x, body as LinkDown))
+    .with('KeyLoaded', () => x => onKeyLoaded(x))
+    .with('KeyActivated', () => x => onKeyActivated(x))
+    .with('KeyUsed', () => (x, { body }) => onKeyUsed(x, body as KeyUsed))
+    .with('linger', () => x => onLinger(x))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/knet.mu:362 */
+function onLinkUpOfRekeying(x: RekeyingWork, { path }: LinkUp): void {
+  const { state } = x
+  state.paths = x.wrote(3, union(state.paths, setOf<Path>([path])))
+  review(x)
+}
+
+/** spec/knet.mu:366 */
+function onLinkDownOfRekeying(x: RekeyingWork, { path }: LinkDown): void {
+  const { state } = x
+  state.paths = x.wrote(4, without(state.paths, setOf<Path>([path])))
+  review(x)
+}
+
+/** spec/knet.mu:370 */
+function onKeyLoaded(x: RekeyingWork): void {
+  const { state } = x
+  state.newest = x.wrote(5, int(state.newest + 1, '371:15'))
+  review(x)
+}
+
+/** spec/knet.mu:374 */
+function onKeyActivated(x: RekeyingWork): void {
+  const { state } = x
+  if (!x.asked(6, state.oldest < state.newest)) return x.refuse(6) // nothing new was read
+  for (const path of state.paths.items) {
+    const key = path.peer
+    state.using = x.wrote(7, put(state.using, key, state.newest))
+  }
+  review(x)
+}
+
+/** spec/knet.mu:379 */
+function onKeyUsed(x: RekeyingWork, { peer, generation }: KeyUsed): void {
+  const { state } = x
+  if (!x.asked(8, generation > (get(state.using, peer) ?? state.oldest))) return x.refuse(8) // no peer goes back
+  state.using = x.wrote(9, put(state.using, peer, generation))
+  review(x)
+}
+
+/** spec/knet.mu:389 */
+function onLinger(x: RekeyingWork): void {
+  const { state } = x
+  state.oldest = x.wrote(10, state.newest)
+  state.using = x.wrote(11, emptyMap<NodeId, number>())
+  x.emit(KeysRetired$({ kind: 'KeysRetired' }))
+}
+
+/** spec/knet.mu:385 */
+function review(x: RekeyingWork): void {
+  const { config, state } = x
+  if (!x.asked(0, state.oldest < state.newest)) return // there is one generation
+  if (x.asked(1, !allFollow(x))) {
+    x.cancel(linger)
+  } else if (x.asked(2, !has(state.armed, linger))) {
+    x.arm(linger, config.linger)
+  }
+}
+
+/** spec/knet.mu:360 */
+function allFollow({ state }: RekeyingReading): boolean {
+  return state.paths.items.every(path => get(state.using, path.peer) === state.newest)
+}
+
+const settingsOfRekeying: Settings<RekeyingConfig> = {
+  fields: [
+    { name: 'linger', shape: { kind: 'duration' }, optional: true },
+  ],
+  defaults: {
+    linger: () => 3000,
+  },
+  requires: [],
+}
+
+const sitesOfRekeying: readonly Site[] = [
+  /* 0 */ { kind: 'when', file, line: 386, column: 10, text: 'oldest < newest', reason: 'there is one generation' },
+  /* 1 */ { kind: 'if', file, line: 387, column: 8, text: 'not allFollow()' },
+  /* 2 */ { kind: 'if', file, line: 387, column: 50, text: 'not armed(linger)' },
+  /* 3 */ { kind: 'assign', file, line: 363, column: 5, text: 'paths := paths + { path }', field: 'paths' },
+  /* 4 */ { kind: 'assign', file, line: 367, column: 5, text: 'paths := paths - { path }', field: 'paths' },
+  /* 5 */ { kind: 'assign', file, line: 371, column: 5, text: 'newest := newest + 1', field: 'newest' },
+  /* 6 */ { kind: 'when', file, line: 375, column: 10, text: 'oldest < newest', reason: 'nothing new was read' },
+  /* 7 */ { kind: 'assign', file, line: 376, column: 25, text: 'using[path.peer] := newest', field: 'using' },
+  /* 8 */ { kind: 'when', file, line: 380, column: 10, text: 'generation > get(using, peer) ?? oldest', reason: 'no peer goes back' },
+  /* 9 */ { kind: 'assign', file, line: 381, column: 5, text: 'using[peer] := generation', field: 'using' },
+  /* 10 */ { kind: 'assign', file, line: 390, column: 5, text: 'oldest := newest', field: 'oldest' },
+  /* 11 */ { kind: 'assign', file, line: 391, column: 5, text: 'using := {}', field: 'using' },
+]
+
+const rulesOfRekeying: Rules<RekeyingConfig, RekeyingState> = {
+  state: [
+    { name: 'oldest', shape: { kind: 'int' }, durable: false },
+    { name: 'newest', shape: { kind: 'int' }, durable: false },
+    { name: 'using', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } }, durable: false },
+    { name: 'paths', shape: { kind: 'set', of: PathShape }, durable: false },
+  ],
+  fresh: freshOfRekeying,
+  react: reactOfRekeying,
+  draft: (before, write) => produce<RekeyingState, Open<RekeyingState>>(before, write),
+}
+
+/**
+ * Nodes read a new key one by one. A peer is sent what it was last heard to use, and pings with the newest generation as
+ * well; the older ones go once no peer that is reachable needs them. (spec/knet.mu:346)
+ */
+export const Rekeying: Machine<RekeyingConfig, RekeyingState> = {
+  kind: 'machine',
+  name: 'Rekeying',
+  module: 'knet',
+  hash: 'f88012e21e735cbbeb30535bc6028f8b3cd72e8a55d5c9aa676d91b03d6bab7b',
+  config: settingsOfRekeying.fields,
+  phases: [],
+  state: rulesOfRekeying.state,
+  timers: [{ kind: 'record', name: 'linger', tag: true, fields: [] }],
+  receives: [],
+  hears: [LinkUpShape, LinkDownShape, KeyLoadedShape, KeyActivatedShape, KeyUsedShape],
+  sends: [],
+  emits: [KeysRetiredShape],
+  sites: sitesOfRekeying,
+  configure: (self, given) => configure(settingsOfRekeying, self, given),
+  initial: (context, kept) => firstState(rulesOfRekeying, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfRekeying, context, state, input, watch),
+  quick: quickStep(rulesOfRekeying, copyOfRekeying),
+}

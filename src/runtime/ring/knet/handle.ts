@@ -1,0 +1,243 @@
+import type * as spec from '../../../../gen/knet.ts'
+import type { Named, NodeId } from '../../../core/machine.ts'
+import { make } from '../../../core/ops.ts'
+import { maker, rec, setOf } from '../../../core/value.ts'
+import { compress, decompress } from '../../../formats/knet/compression.ts'
+import type { Sealer } from '../../../formats/knet/crypto.ts'
+import { reassembly, split } from '../../../formats/knet/fragments.ts'
+import {
+  type Data,
+  encodeFrame,
+  type Frame,
+  type Ping,
+  type Probe,
+  pingTime,
+  pingTimeMs,
+} from '../../../formats/knet/frame.ts'
+import { dataMtu, largestFrame, wireSize } from '../../../formats/knet/sizes.ts'
+import { createKeyring, type Keyring, type Secrets } from './keyring.ts'
+import { type Clock, createMachines, type Machines, type Said } from './machines.ts'
+import { familyOf, type KnetSettings, type Log } from './settings.ts'
+
+export interface HandleOptions {
+  readonly self: NodeId
+  readonly settings: KnetSettings
+  readonly secrets: Secrets
+  readonly clock: Clock
+  /** Never calls back before it returns. */
+  readonly launch: (link: number, to: NodeId, datagram: Uint8Array) => void
+  readonly log: Log
+}
+
+/** Why a datagram brings no message. The first three did all that they came for. */
+export type NoMessage =
+  | 'heartbeat'
+  | 'MTU probe'
+  | 'fragment'
+  | 'not authentic'
+  | 'no frame of knet'
+  | 'sender is not who it says'
+  | 'of another link'
+  | 'of another channel'
+  | 'not decompressed'
+  | 'duplicate'
+  | 'stale pong'
+  | 'link not up'
+
+const discards: Readonly<Record<spec.Discard, NoMessage>> = {
+  Duplicate: 'duplicate',
+  StalePong: 'stale pong',
+  Unreachable: 'link not up',
+}
+
+// What comes with every message: their makers at hand.
+const pathOf = maker<spec.Path>('peer', 'link')
+const gotData = maker<spec.GotData>('kind', 'path', 'seq')
+const submit = maker<spec.Submit>('kind', 'receivers')
+
+/** One node's end of knet, without sockets: messages to datagrams and back. Every decision is made in spec/knet.mu. */
+export class Handle {
+  readonly machines: Machines
+  readonly #options: HandleOptions
+  readonly #keyring: Keyring
+  readonly #families: ReadonlyMap<number, 4 | 6>
+  readonly #fragments = new Map<NodeId, ReturnType<typeof reassembly>>()
+
+  constructor(options: HandleOptions) {
+    const { self, settings, clock, secrets } = options
+    this.#options = options
+    this.#keyring = createKeyring(secrets)
+    this.#families = new Map(settings.links.map(one => [one.link, familyOf(one.addresses.get(self))]))
+    this.machines = createMachines(self, settings, clock, said => this.#perform(said))
+  }
+
+  /** Gives those of the receivers that have to be sent the message over udpu. */
+  send(receivers: readonly NodeId[], message: Uint8Array, broadcast: boolean): readonly NodeId[] {
+    let overUdpu: readonly NodeId[] = []
+    for (const said of this.machines.ask(submit({ kind: 'Submit', receivers: setOf(receivers) }))) {
+      if (said.kind === 'Carry') {
+        overUdpu = said.overUdpu.items
+        this.#carry(said, message, broadcast)
+      } else this.#perform(said)
+    }
+    return overUdpu
+  }
+
+  /** A datagram that came over this link from the address that `peer` has there. */
+  receive(link: number, peer: NodeId, datagram: Uint8Array): Uint8Array | NoMessage {
+    const opened = this.#keyring.open(datagram)
+    if (!opened) return this.#sealerFor(peer).hash === 'none' ? 'no frame of knet' : 'not authentic'
+    const { frame, generation } = opened
+    if (frame.node !== peer) return 'sender is not who it says'
+    if (frame.kind !== 'data' && frame.link !== link) return 'of another link'
+    if (generation !== this.machines.keys().oldest)
+      this.#tell(make<spec.KeyUsed>({ kind: 'KeyUsed', peer, generation }))
+    const path = pathOf({ peer, link })
+    if (frame.kind === 'data') return this.#data(path, frame)
+    return 'time' in frame ? this.#heartbeat(path, frame) : this.#probe(path, frame)
+  }
+
+  /** Whether a message that this peer sent over udpu counts. */
+  admitsUdpu(peer: NodeId): boolean {
+    const known = this.speaksUdpu(peer)
+    const admitted = this.machines
+      .ask(make<spec.GotUdpu>({ kind: 'GotUdpu', peer }))
+      .some(said => said.kind === 'Accepted')
+    if (admitted && !known)
+      this.#options.log('udpu', `node ${peer} speaks udpu, and is answered so until it speaks knet`)
+    return admitted
+  }
+
+  speaksUdpu(peer: NodeId): boolean {
+    return this.machines.links().udpu.has(peer)
+  }
+
+  /** The largest IP packet of a link; nothing while it is down. */
+  mtu(peer: NodeId, link: number): number | undefined {
+    return this.machines.sizes().mtu.get(pathOf({ peer, link }))
+  }
+
+  rekey(secrets: Secrets): void {
+    if (!this.#keyring.load(secrets)) return
+    const { cipher, hash } = secrets.crypto
+    this.#options.log('KeyLoaded', `new key or cipher (${cipher}/${hash}); the old one counts until all peers use it`)
+    this.#tell(rec({ kind: 'KeyLoaded' }))
+  }
+
+  activateKey(): void {
+    this.#tell(rec({ kind: 'KeyActivated' }))
+  }
+
+  /** Paths that are alike, as they nearly always are, are sent the very same datagrams. */
+  #carry({ seq, paths }: spec.Carry, message: Uint8Array, broadcast: boolean): void {
+    const { self: node, settings, launch } = this.#options
+    const { compression, payload } = compress(settings.compression, message)
+    let last: { sealer: Sealer; room: number; datagrams: readonly Uint8Array[] } | undefined
+    for (const path of paths.items) {
+      const sealer = this.#sealerFor(path.peer)
+      const room = dataMtu(sealer, this.machines.sizes().mtu.get(path) as number, this.#family(path))
+      if (last?.sealer !== sealer || last.room !== room) {
+        const frames = split({ kind: 'data', node, seq, compression, broadcast, channel: 0, payload }, room)
+        last = { sealer, room, datagrams: frames.map(frame => sealer.seal(encodeFrame(frame))) }
+      }
+      for (const datagram of last.datagrams) launch(path.link, path.peer, datagram)
+    }
+  }
+
+  #data(path: spec.Path, frame: Data): Uint8Array | NoMessage {
+    if (frame.channel !== 0) return 'of another channel'
+    if (!this.#fragments.has(path.peer)) this.#fragments.set(path.peer, reassembly())
+    const whole = this.#fragments.get(path.peer)?.add(frame)
+    if (!whole) return 'fragment'
+    const discarded = this.#tell(gotData({ kind: 'GotData', path, seq: frame.seq }))
+    return discarded ?? decompress(frame.compression, whole) ?? 'not decompressed'
+  }
+
+  #heartbeat(path: spec.Path, frame: Ping): NoMessage {
+    const micros = Math.round(pingTimeMs(frame.time) * 1000)
+    const stamp = Number.isSafeInteger(micros) ? micros : 0
+    const signal =
+      frame.kind === 'ping'
+        ? make<spec.GotPing>({ kind: 'GotPing', path, stamp, seq: frame.seq })
+        : make<spec.GotPong>({ kind: 'GotPong', path, stamp })
+    return this.#tell(signal, frame) ?? 'heartbeat'
+  }
+
+  #probe(path: spec.Path, frame: Probe): NoMessage {
+    const bytes = this.machines.sizes().searches.get(path)?.trying
+    if (frame.kind === 'probe') this.#tell(make<spec.GotProbe>({ kind: 'GotProbe', path, bytes: frame.size }))
+    else if (bytes !== undefined && this.#probeOf(path, bytes).size === frame.size)
+      this.#tell(make<spec.GotProbeReply>({ kind: 'GotProbeReply', path, bytes }))
+    return 'MTU probe'
+  }
+
+  /** A cipher makes whole blocks, so the probe for so many bytes may be a little smaller. */
+  #probeOf(path: spec.Path, bytes: number): { readonly length: number; readonly size: number } {
+    const [sealer, family] = [this.#sealerFor(path.peer), this.#family(path)]
+    const length = largestFrame(sealer, bytes, family)
+    return { length, size: wireSize(sealer, length, family) }
+  }
+
+  /** Gives why the machines discard it, if they do. A pong repeats the bytes of its `ping`. */
+  #tell(signal: Named, ping?: Ping): NoMessage | undefined {
+    for (const said of this.machines.ask(signal)) {
+      if (said.kind === 'Discarded') return discards[said.reason]
+      if (said.kind === 'SendPong' && ping)
+        this.#transmit(said.path, { ...ping, kind: 'pong', node: this.#options.self })
+      else this.#perform(said)
+    }
+    return undefined
+  }
+
+  #perform(said: Said): void {
+    const { self: node, log } = this.#options
+    switch (said.kind) {
+      case 'SendPing':
+        this.#ping(said)
+        break
+      case 'SendProbe': {
+        const { length, size } = this.#probeOf(said.path, said.bytes)
+        this.#transmit(said.path, { kind: 'probe', node, link: said.path.link, size }, length)
+        break
+      }
+      case 'SendProbeReply':
+        this.#transmit(said.path, { kind: 'probeReply', node, link: said.path.link, size: said.bytes })
+        break
+      case 'Renumbered':
+        this.#fragments.delete(said.peer)
+        break
+      case 'KeysRetired':
+        this.#keyring.retire()
+        log(said.kind, 'only the new key and cipher count from now on')
+        break
+      case 'LinkUp':
+      case 'LinkDown':
+        log(said.kind, `${named(said.path)} is ${said.kind === 'LinkUp' ? 'up' : 'down'}`)
+        break
+      case 'MtuChanged':
+        log(said.kind, `${named(said.path)} has an MTU of ${said.bytes}`)
+    }
+  }
+
+  #ping({ path, stamp, seq, timed }: spec.SendPing): void {
+    const { self: node, launch } = this.#options
+    const frame = encodeFrame({ kind: 'ping', node, link: path.link, time: pingTime(stamp / 1000), seq, timed })
+    const sealers = new Set([this.#sealerFor(path.peer), this.#keyring.sealerOf(this.machines.keys().newest)])
+    for (const sealer of sealers) launch(path.link, path.peer, sealer.seal(frame))
+  }
+
+  #transmit({ peer, link }: spec.Path, frame: Frame, length?: number): void {
+    this.#options.launch(link, peer, this.#sealerFor(peer).seal(encodeFrame(frame, length)))
+  }
+
+  #sealerFor(peer: NodeId): Sealer {
+    const { using, oldest } = this.machines.keys()
+    return this.#keyring.sealerOf(using.get(peer) ?? oldest)
+  }
+
+  #family({ link }: spec.Path): 4 | 6 {
+    return this.#families.get(link) ?? 4
+  }
+}
+
+const named = ({ peer, link }: spec.Path) => `link ${link} to node ${peer}`

@@ -1,0 +1,62 @@
+import { isDeepStrictEqual } from 'node:util'
+import { type Crypto, openFrame, type Sealer, sealer } from '../../../formats/knet/crypto.ts'
+import type { Frame } from '../../../formats/knet/frame.ts'
+import type { Authkey } from '../authkey.ts'
+import type { KnetSettings } from './settings.ts'
+
+/** The generations of key, cipher and hash that `Rekeying` of spec/knet.mu speaks of by number. */
+export interface Keyring {
+  /** Adds a generation, unless the newest is the same. */
+  readonly load: (secrets: Secrets) => boolean
+  readonly sealerOf: (generation: number) => Sealer
+  /** With the newest generation that opens it. */
+  readonly open: (datagram: Uint8Array) => { readonly frame: Frame; readonly generation: number } | undefined
+  /** Forgets all but the newest. */
+  readonly retire: () => void
+}
+
+export interface Secrets {
+  readonly crypto: Crypto
+  /** The first to seal with, all to open with. */
+  readonly keys: readonly Uint8Array[]
+}
+
+export function secretsOf({ crypto, key }: KnetSettings, files: readonly Authkey[]): Secrets {
+  if (crypto.hash === 'none') return { crypto, keys: [new Uint8Array()] }
+  // corosync takes `totem.key` with the NUL that ends it.
+  return { crypto, keys: key === undefined ? files.map(one => one.secret) : [Buffer.from(`${key}\0`)] }
+}
+
+export function createKeyring(first: Secrets): Keyring {
+  let newest = generationOf(0, first)
+  let all = [newest]
+  return {
+    load: secrets => {
+      if (isDeepStrictEqual(secrets, newest.secrets)) return false
+      newest = generationOf(newest.generation + 1, secrets)
+      // One without a hash goes last: it would take a signature for payload.
+      all = [newest, ...all].sort((a, b) => Number(a.plain) - Number(b.plain))
+      return true
+    },
+    sealerOf: generation => (all.find(one => one.generation === generation) ?? newest).sealers[0] as Sealer,
+    open: datagram => {
+      for (const { generation, sealers } of all) {
+        const frame = openFrame(sealers, datagram)
+        if (frame) return { frame, generation }
+      }
+      return undefined
+    },
+    retire: () => {
+      all = [newest]
+    },
+  }
+}
+
+function generationOf(generation: number, secrets: Secrets) {
+  return {
+    generation,
+    secrets,
+    plain: secrets.crypto.hash === 'none',
+    sealers: secrets.keys.map(key => sealer(secrets.crypto, key)),
+  }
+}

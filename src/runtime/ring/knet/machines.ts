@@ -1,0 +1,108 @@
+import type * as spec from '../../../../gen/knet.ts'
+import { Links, PathMtu, Rekeying } from '../../../../gen/knet.ts'
+import type { AnyMachine, Named, NodeId } from '../../../core/machine.ts'
+import type { Node } from '../../../core/stack.ts'
+import { setOf } from '../../../core/value.ts'
+import { createHost } from '../../host/host.ts'
+import type { Ports } from '../../host/ports.ts'
+import { type KnetSettings, linkOptions } from './settings.ts'
+
+/** What the machines say to their host. */
+export type Said =
+  | spec.Carry
+  | spec.Accepted
+  | spec.Discarded
+  | spec.SendPing
+  | spec.SendPong
+  | spec.SendProbe
+  | spec.SendProbeReply
+  | spec.LinkUp
+  | spec.LinkDown
+  | spec.Renumbered
+  | spec.MtuChanged
+  | spec.KeysRetired
+
+/** The stack of spec/knet.mu, running. */
+export interface Machines {
+  readonly start: () => void
+  /** One step, and what was said in it. */
+  readonly ask: (signal: Named) => readonly Said[]
+  readonly links: () => ReturnType<typeof Links.initial>
+  readonly sizes: () => ReturnType<typeof PathMtu.initial>
+  readonly keys: () => ReturnType<typeof Rekeying.initial>
+  readonly admit: (nodes: Iterable<NodeId>) => void
+  readonly stop: () => void
+}
+
+/** `now` goes on over restarts of the process. */
+export type Clock = Pick<Ports, 'now' | 'after'>
+
+/** `perform` hears what is said at the start and on timers. */
+export function createMachines(
+  self: NodeId,
+  settings: KnetSettings,
+  clock: Clock,
+  perform: (said: Said) => void,
+): Machines {
+  let answer: Said[] | undefined
+  const ports: Ports = {
+    ...clock,
+    send: () => undefined,
+    choose: least => least,
+    save: () => undefined,
+    record: undefined,
+    observe: ({ parts }) => {
+      for (const { effects } of parts)
+        for (const effect of effects) {
+          if (effect.kind !== 'emit') continue
+          if (answer) answer.push(effect.signal as Said)
+          else perform(effect.signal as Said)
+        }
+    },
+  }
+  const host = createHost(configured(self, settings, clock), ports, {
+    incarnation: 0,
+    changes: false,
+    onHalt: why => {
+      throw why
+    },
+  })
+  const stateOf =
+    <State>(machine: number) =>
+    () =>
+      host.state()[machine] as State
+  return {
+    start: host.start,
+    ask: signal => {
+      const said: Said[] = []
+      answer = said
+      host.hear(signal)
+      answer = undefined
+      return said
+    },
+    links: stateOf(0),
+    sizes: stateOf(1),
+    keys: stateOf(2),
+    admit: nodes => host.configure(Links.name, { peers: others(self, nodes) }),
+    stop: () => host.stop(false),
+  }
+}
+
+const modes = { passive: 'Passive', active: 'Active', rr: 'RoundRobin' } as const
+const others = (self: NodeId, nodes: Iterable<NodeId>) => setOf([...nodes].filter(node => node !== self))
+
+function configured(self: NodeId, settings: KnetSettings, clock: Clock): Node {
+  const links = linkOptions(self, settings)
+  const peers = others(self, settings.links[0]?.addresses.keys() ?? [])
+  const parts: readonly (readonly [AnyMachine, Record<string, unknown>])[] = [
+    [Links, { peers, links, mode: modes[settings.mode], epoch: Math.floor(clock.now() * 1000) }],
+    [PathMtu, { links, every: settings.pmtudInterval }],
+    [Rekeying, {}],
+  ]
+  const contexts = parts.map(([machine, given]) => {
+    const made = machine.configure(self, given)
+    if ('refused' in made) throw new TypeError(made.refused.join('; '))
+    return { self, config: made.config }
+  })
+  return { stack: { name: 'Knet', machines: parts.map(([machine]) => machine) }, self, contexts }
+}

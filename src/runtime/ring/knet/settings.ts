@@ -1,0 +1,96 @@
+import { readFileSync } from 'node:fs'
+import { isIPv6 } from 'node:net'
+import { networkInterfaces } from 'node:os'
+import type { NodeId } from '../../../core/machine.ts'
+import { mapOf, rec, type Value } from '../../../core/value.ts'
+import type { CorosyncConf } from '../../../formats/corosync-conf.ts'
+import type { KnetConf, LinkConf } from '../../../formats/knet-options.ts'
+import { resolveAddresses } from '../resolve.ts'
+
+/** `KnetConf`, with host names looked up. */
+export interface KnetSettings extends Omit<KnetConf, 'links'> {
+  readonly links: readonly LinkSettings[]
+}
+export interface LinkSettings extends Omit<LinkConf, 'addresses'> {
+  readonly addresses: ReadonlyMap<NodeId, string>
+}
+
+/** Why nodes speak udpu although their file says knet. */
+export function againstKnet({ crypto, links }: KnetConf): string | undefined {
+  if (crypto.cipher !== 'none' && crypto.hash === 'none') return 'knet has no crypto_cipher without a crypto_hash'
+  return links[0]?.sctp ? 'Muster has no SCTP' : undefined
+}
+
+/** Nothing, where the nodes of this file speak udpu. */
+export function spokenKnet({ knet }: CorosyncConf): KnetConf | undefined {
+  return knet && againstKnet(knet) === undefined ? knet : undefined
+}
+
+export type Log = (event: string, text: string) => void
+
+/** A node needs link 0. It runs without a further one that cannot be had, and says so. */
+export async function forEachLink<Link extends { readonly link: number }, Made>(
+  links: readonly Link[],
+  log: Log,
+  make: (link: Link) => Promise<Made>,
+): Promise<Made[]> {
+  const made: Made[] = []
+  for (const one of links)
+    try {
+      made.push(await make(one))
+    } catch (error) {
+      if (one.link === 0) throw error
+      log('link', `link ${one.link} is not used: ${(error as Error).message}`)
+    }
+  return made
+}
+
+export async function resolveKnet(knet: KnetConf, log: Log): Promise<KnetSettings> {
+  const links = await forEachLink(
+    knet.links.filter(one => !one.sctp),
+    log,
+    async one => ({
+      ...one,
+      addresses: await resolveAddresses(one.addresses, knet.family),
+    }),
+  )
+  return { ...knet, links }
+}
+
+export const familyOf = (address: string | undefined): 4 | 6 => (isIPv6(address ?? '') ? 6 : 4)
+
+/** What every path carries (RFC 791, RFC 8200). */
+const leastMtu = { 4: 576, 6: 1280 }
+/** libknet looks at its timers no more often, so shorter ones in a file were never in effect. */
+const shortest = 200
+
+/** `map<int, LinkOptions>` of spec/knet.mu. */
+export function linkOptions(self: NodeId, { links, mtu }: KnetSettings): Value {
+  return mapOf(
+    links.map(({ link, addresses, priority, pingInterval, pingTimeout, pongCount }) => {
+      const address = addresses.get(self)
+      const least = leastMtu[familyOf(address)]
+      const options = rec({
+        priority,
+        interval: Math.max(shortest, pingInterval),
+        timeout: Math.max(2 * shortest, pingTimeout),
+        pongCount,
+        leastMtu: least,
+        mostMtu: Math.max(least, Math.min(mtu ?? interfaceMtu(address), 0xffff)),
+      })
+      return [link, options] as const
+    }),
+  )
+}
+
+/** Node cannot forbid fragmentation, so a probe larger than this would get through in IP fragments. */
+function interfaceMtu(address: string | undefined): number {
+  const ethernet = 1500
+  try {
+    const [name] =
+      Object.entries(networkInterfaces()).find(([, all]) => all?.some(one => one.address === address)) ?? []
+    return (name && Number(readFileSync(`/sys/class/net/${name.split(':')[0]}/mtu`, 'utf8'))) || ethernet
+  } catch {
+    return ethernet
+  }
+}

@@ -1,0 +1,129 @@
+import { createSocket, type Socket, type SocketOptions } from 'node:dgram'
+import { isIPv6 } from 'node:net'
+import type { NodeId } from '../../core/machine.ts'
+import { type Counters, counters } from './counters.ts'
+
+/** Which traffic with a node is cut: what we send, what we receive, or both. */
+export type CutDirection = 'both' | 'in' | 'out'
+
+/** What all sockets of a node have in common. */
+export interface Traffic {
+  /** A fault for tests: traffic with these nodes is dropped here. Added to what is cut already. */
+  readonly cut: (nodes: Iterable<NodeId>, direction: CutDirection) => void
+  readonly heal: () => void
+  /** Datagrams and messages by what became of them: `sent`, `received`, and a reason for each that was dropped. */
+  readonly counters: Counters
+  /** The system took the last datagram that was to leave. */
+  readonly up: () => boolean
+  /** Resolves once everything sent before has been handed to the system. */
+  readonly flush: () => Promise<void>
+}
+
+/** A bound socket, and where the nodes are that it reaches. All use one port. */
+export interface Endpoint {
+  readonly socket: Socket
+  readonly port: number
+  readonly addresses: ReadonlyMap<NodeId, string>
+  readonly owners: ReadonlyMap<string, NodeId>
+}
+
+export interface Outlet {
+  readonly traffic: Traffic
+  readonly launch: (over: Endpoint, to: NodeId, bytes: Uint8Array) => void
+  /** What comes from this node is to be dropped. */
+  readonly isCut: (from: NodeId) => boolean
+}
+
+export function createOutlet(): Outlet {
+  const cutIn = new Set<NodeId>()
+  const cutOut = new Set<NodeId>()
+  const count = counters()
+  let leaving = 0
+  let idle: (() => void) | undefined
+  let up = true
+
+  /** The system took a datagram, or did not. */
+  function left(error: Error | null): void {
+    up = !error
+    count.count(error ? 'not sent' : 'sent')
+    leaving--
+    if (leaving === 0) idle?.()
+  }
+
+  return {
+    launch: ({ socket, port, addresses }, to, bytes) => {
+      const address = addresses.get(to)
+      if (address === undefined) count.count('no such node')
+      else if (cutOut.has(to)) count.count('cut')
+      else {
+        leaving++
+        socket.send(bytes, port, address, left)
+      }
+    },
+    isCut: from => cutIn.has(from),
+    traffic: {
+      cut: (nodes, direction) => {
+        for (const node of nodes) {
+          if (direction !== 'out') cutIn.add(node)
+          if (direction !== 'in') cutOut.add(node)
+        }
+      },
+      heal: () => {
+        cutIn.clear()
+        cutOut.clear()
+      },
+      counters: count,
+      up: () => up,
+      flush: () => (leaving === 0 ? Promise.resolve() : new Promise(resolve => (idle = resolve))),
+    },
+  }
+}
+
+export function endpoint(socket: Socket, port: number, addresses: Endpoint['addresses']): Endpoint {
+  return { socket, port, addresses, owners: new Map([...addresses].map(([node, address]) => [address, node])) }
+}
+
+/** Rejects with the system's reason when the address is not ours or the port is taken. `buffers` is a wish, in bytes. */
+export async function bindEndpoint(
+  self: NodeId,
+  { port, addresses }: Pick<Endpoint, 'port' | 'addresses'>,
+  buffers: number,
+): Promise<Endpoint> {
+  const address = addresses.get(self)
+  if (address === undefined) throw new Error(`node ${self} has no address`)
+  const family = isIPv6(address) ? 6 : 4
+  // All addresses are numbers already: nothing is looked up, and a datagram leaves in the turn that sends it.
+  const lookup: SocketOptions['lookup'] = (host, _, found) => found(null, host, family)
+  const socket = createSocket({ type: `udp${family}`, lookup })
+  await bind(socket, port, address)
+  growBuffers(socket, buffers)
+  return endpoint(socket, port, addresses)
+}
+
+export function closeEndpoint({ socket }: Endpoint): Promise<void> {
+  return new Promise(resolve => socket.close(() => resolve()))
+}
+
+function bind(socket: Socket, port: number, address: string): Promise<void> {
+  return new Promise((resolve, reject) => {
+    const failed = (error: Error): void => {
+      socket.close()
+      reject(error)
+    }
+    socket.once('error', failed)
+    socket.bind({ port, address, exclusive: true }, () => {
+      socket.off('error', failed)
+      resolve()
+    })
+  })
+}
+
+/** A join storm comes as a burst; the system may give less than is asked for, or nothing. */
+function growBuffers(socket: Socket, bytes: number): void {
+  try {
+    socket.setRecvBufferSize(bytes)
+    socket.setSendBufferSize(bytes)
+  } catch {
+    // The default is enough to go on with.
+  }
+}
