@@ -12,6 +12,7 @@ import { cibTexts } from './cib-texts/suite.ts'
 import { corosyncConf } from './conf-suite.ts'
 import { explain } from './explain/suite.ts'
 import { findings } from './live/findings.ts'
+import { knetLive } from './live/knet-suite.ts'
 import { live } from './live/suite.ts'
 import { logs } from './logs/suite.ts'
 import { policyRandom } from './policy/random-suite.ts'
@@ -47,6 +48,7 @@ export const suites: Readonly<Record<string, (options: SuiteOptions) => Promise<
   tla,
   wire,
   live,
+  'knet-live': knetLive,
   findings,
   'quorum-live': quorumLive,
   'quorum-options': quorumOptions,
@@ -65,7 +67,16 @@ export const suites: Readonly<Record<string, (options: SuiteOptions) => Promise<
 }
 
 /** These run daemons, wait for them and measure: one at a time. All others compute. */
-const daemons = ['tickets-live', 'live', 'findings', 'quorum-live', 'quorum-options', 'satellites', 'resources']
+const daemons = [
+  'tickets-live',
+  'live',
+  'knet-live',
+  'findings',
+  'quorum-live',
+  'quorum-options',
+  'satellites',
+  'resources',
+]
 
 export interface Options {
   readonly corpus?: string

@@ -1,21 +1,24 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import { readFileSync } from 'node:fs'
+import { availableParallelism, loadavg } from 'node:os'
 import { fileURLToPath } from 'node:url'
 import { connectGroup } from '../../src/client/index.ts'
 import { MusterMember, type RealMember } from './members.ts'
-import { Ring } from './ring.ts'
+import { encrypted, type KnetSetup, plain, Ring, sayTransport } from './ring.ts'
 import { missingHere } from './suite.ts'
 
 /**
  * `npm run bench:ring`: three nodes on this machine, Muster and corosync in turn: deliveries a second at each node, and what the three
  * daemons use of the CPU for one; and how long after a kill -9 the others are a ring without the one that died. All clients are
- * local processes; corosync's speak libcpg.
+ * local processes; corosync's speak libcpg. Arguments choose parts and transports: `npm run bench:ring -- deliveries knet`.
  */
 const sizes = [
   { bytes: 64, messages: 300_000 },
   { bytes: 1024, messages: 150_000 },
   { bytes: 8192, messages: 15_000 },
 ]
+const transports = { udpu: undefined, knet: plain, 'knet-aes': encrypted }
+type Kind = 'corosync' | 'muster'
 const nodes = [1, 2, 3]
 /**
  * Before each size all three send so many times as much, and nobody counts: nodes run for months, and their first seconds are not
@@ -97,8 +100,11 @@ function used(pids: readonly number[]): number[] {
   })
 }
 
-async function measure(kind: 'corosync' | 'muster'): Promise<void> {
-  const ring = new Ring(kind === 'corosync' ? nodes : [], kind === 'muster' ? nodes : [])
+/** Deliveries a second, by size and senders; NaN where not all came in time. */
+async function measure(kind: Kind, knet: KnetSetup | undefined): Promise<Map<string, number>> {
+  // The timeouts of links follow that of the token, and have to outlast a busy processor.
+  const ring = new Ring(kind === 'corosync' ? nodes : [], kind === 'muster' ? nodes : [], knet && { knet, token: 3000 })
+  const rates = new Map<string, number>()
   try {
     for (const node of nodes) ring.of(node).start()
     const wrong = await ring.settled()
@@ -112,36 +118,69 @@ async function measure(kind: 'corosync' | 'muster'): Promise<void> {
       )
     }
     await new Promise(resolve => setTimeout(resolve, 1500))
-    for (const { bytes, messages } of sizes)
-      for (const senders of [undefined, 1, 3]) {
-        const sending = senders ?? nodes.length
-        const each = Math.floor((senders ? messages : messages * warmUps) / sending)
-        const total = each * sending
-        const all = Promise.all(counters.map(one => one.count(total)))
-        await new Promise(resolve => setTimeout(resolve, 300))
-        const [began, cpu] = [performance.now(), used(pids)]
-        for (const one of counters.slice(0, sending)) one.burst(each, bytes)
-        const done = await Promise.race([all, new Promise<'late'>(resolve => setTimeout(resolve, longest, 'late'))])
-        const seconds = (performance.now() - began) / 1000
-        const rate =
-          done === 'late' ? `not all came in ${longest / 1000} s` : `${Math.round(total / seconds)} deliveries/s`
-        if (senders === undefined) continue
-        const costs = used(pids).map((all, i) => (((all - (cpu[i] as number)) / total) * 1e6).toFixed(0))
-        const what = `${kind}, ${senders} ${senders === 1 ? 'sender' : 'senders'}, ${bytes} bytes`
-        process.stdout.write(`${what.padEnd(40)} ${rate.padEnd(26)} ${costs.join(', ')} us of CPU a message\n`)
+    for (const { bytes, messages } of sizes) {
+      await timed(counters, pids, { senders: nodes.length, messages: messages * warmUps, bytes })
+      for (const senders of [1, 3]) {
+        const { rate, costs } = await timed(counters, pids, { senders, messages, bytes })
+        const what = `${senders} ${senders === 1 ? 'sender' : 'senders'}, ${bytes} bytes`
+        const said = Number.isNaN(rate) ? `not all came in ${longest / 1000} s` : `${rate} deliveries/s`
+        process.stdout.write(`${label(kind, knet, what)} ${said.padEnd(26)} ${costs.join(', ')} us of CPU a message\n`)
+        rates.set(what, rate)
       }
+    }
     for (const one of counters) await one.close()
   } finally {
     await ring.close()
   }
+  return rates
+}
+
+async function timed(
+  counters: readonly Counter[],
+  pids: readonly number[],
+  { senders, messages, bytes }: Record<'senders' | 'messages' | 'bytes', number>,
+) {
+  const each = Math.floor(messages / senders)
+  const total = each * senders
+  const all = Promise.all(counters.map(one => one.count(total)))
+  await new Promise(resolve => setTimeout(resolve, 300))
+  const [began, cpu] = [performance.now(), used(pids)]
+  for (const one of counters.slice(0, senders)) one.burst(each, bytes)
+  const done = await Promise.race([all, new Promise<'late'>(resolve => setTimeout(resolve, longest, 'late').unref())])
+  const rate = done === 'late' ? Number.NaN : Math.round((1000 * total) / (performance.now() - began))
+  return { rate, costs: used(pids).map((now, i) => (((now - (cpu[i] as number)) / total) * 1e6).toFixed(0)) }
+}
+
+const label = (kind: Kind, knet: KnetSetup | undefined, what: string) =>
+  `${kind}, ${sayTransport(knet)}, ${what}`.padEnd(58)
+
+/** Ends with a table that has a column for each transport. */
+async function deliveries(over: readonly (KnetSetup | undefined)[]): Promise<void> {
+  const load = `load ${loadavg()[0]?.toFixed(1)} on ${availableParallelism()} processors before the run`
+  const rows = new Map([['Muster / corosync', over.map(sayTransport)]])
+  for (const knet of over) {
+    const real = await measure('corosync', knet)
+    for (const [what, rate] of await measure('muster', knet)) {
+      const other = real.get(what) as number
+      rows.set(what, [...(rows.get(what) ?? []), `${rate} / ${other} = ${(rate / other).toFixed(2)}`])
+    }
+  }
+  const lines = [...rows].map(row =>
+    row
+      .flat()
+      .map(cell => cell.padEnd(26))
+      .join('')
+      .trimEnd(),
+  )
+  process.stdout.write(`\n${lines.join('\n')}\n${load}\n\n`)
 }
 
 const token = 1000
 const kills = 6
 
 /** Of the representative and of another node by turns: until both others show each other alone. In tokens, ascending. */
-async function failovers(kind: 'corosync' | 'muster'): Promise<number[]> {
-  const ring = new Ring(kind === 'corosync' ? nodes : [], kind === 'muster' ? nodes : [], { token })
+async function failovers(kind: Kind, knet: KnetSetup | undefined): Promise<number[]> {
+  const ring = new Ring(kind === 'corosync' ? nodes : [], kind === 'muster' ? nodes : [], { token, knet })
   const times: number[] = []
   try {
     for (const node of nodes) ring.of(node).start()
@@ -165,22 +204,30 @@ async function failovers(kind: 'corosync' | 'muster'): Promise<number[]> {
   return times.sort((a, b) => a - b)
 }
 
-async function failover(kind: 'corosync' | 'muster'): Promise<void> {
-  const times = await failovers(kind)
-  const [median, most] = [times[Math.floor(times.length / 2)] ?? 0, times.at(-1) ?? 0]
-  const what = `${kind}, a node dies, token ${token} ms`
-  process.stdout.write(`${what.padEnd(40)} ${median.toFixed(2)} tokens, at most ${most.toFixed(2)}, of ${kills}\n`)
+async function failover(over: readonly (KnetSetup | undefined)[]): Promise<void> {
+  for (const knet of over)
+    for (const kind of ['corosync', 'muster'] as const) {
+      const times = await failovers(kind, knet)
+      const [median, most] = [times[Math.floor(times.length / 2)] ?? 0, times.at(-1) ?? 0]
+      const what = label(kind, knet, `a node dies, token ${token} ms`)
+      process.stdout.write(`${what} ${median.toFixed(2)} tokens, at most ${most.toFixed(2)}, of ${kills}\n`)
+    }
 }
 
-const parts = { deliveries: measure, failover }
+/** Those that the arguments name, or all if they name none. */
+function chosen<T>(all: Readonly<Record<string, T>>): T[] {
+  const named = Object.entries(all).filter(([name]) => wanted.includes(name))
+  return named.length > 0 ? named.map(([, one]) => one) : Object.values(all)
+}
+
+const parts = { deliveries, failover }
 const wanted = process.argv.slice(2)
-const unknown = wanted.find(name => !Object.hasOwn(parts, name))
+const known = Object.keys({ ...parts, ...transports })
+const unknown = wanted.find(name => !known.includes(name))
 const missing = missingHere()
 if (unknown !== undefined) {
-  process.stderr.write(`there is no part ${unknown}: ${Object.keys(parts).join(', ')}\n`)
+  process.stderr.write(`there is no part or transport ${unknown}: ${known.join(', ')}\n`)
   process.exitCode = 2
 } else if (missing === undefined) {
-  for (const [name, part] of Object.entries(parts))
-    for (const kind of ['corosync', 'muster'] as const)
-      if (wanted.length === 0 || wanted.includes(name)) await part(kind)
+  for (const part of chosen(parts)) await part(chosen(transports))
 } else process.stdout.write(`left out: ${missing}\n`)

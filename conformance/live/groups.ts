@@ -204,3 +204,31 @@ export async function nodeDies(ring: Ring, all: readonly number[], node: number)
     if (!ring.of(node).up()) ring.of(node).start()
   }
 }
+
+/** Everybody sends messages of this size before, while and after something is done. All arrive in one order, and the ring stays. */
+export async function undisturbed(
+  ring: Ring,
+  all: readonly number[],
+  bytes: number,
+  act: () => Promise<string[]>,
+): Promise<string[]> {
+  const people = await gather(ring, all, 'undisturbed')
+  const ringNow = async () => (await ring.parted()).get(all[0] as number)?.ring
+  let sent = 0
+  const round = () => {
+    for (const one of people) one.send(Buffer.from(`on ${sent++}`.padEnd(bytes, ` ${sent}`)))
+  }
+  try {
+    if (!(await until(() => people.every(one => membersOf(one) === all.length)))) return ['they never came together']
+    const before = await ringNow()
+    round()
+    const talking = setInterval(round, 100)
+    const found = await act().finally(() => clearInterval(talking))
+    for (let i = 0; i < 10; i++) round()
+    found.push(...(await judged(people, all.length, 'all that was said', one => said(one, 'on') === sent)))
+    const after = await ringNow()
+    return after === before ? found : [...found, `ring ${before} gave way to ${after}`]
+  } finally {
+    await close(people)
+  }
+}

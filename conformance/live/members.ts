@@ -1,4 +1,4 @@
-import { type ChildProcess, execFileSync, spawn } from 'node:child_process'
+import { type ChildProcess, execFileSync, spawn, spawnSync } from 'node:child_process'
 import { closeSync, mkdirSync, openSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -21,6 +21,12 @@ export interface Seen {
   readonly flags: string
 }
 
+/** A link of knet to another node. */
+export interface Link {
+  readonly node: number
+  readonly link: number
+}
+
 /** A node of the ring that can be started, stopped and asked; its state stays on disk between its lives. */
 export interface Member {
   readonly node: number
@@ -32,6 +38,8 @@ export interface Member {
   readonly gone: () => Promise<void>
   /** `undefined` while it does not answer. */
   readonly see: () => Promise<Seen | undefined>
+  /** None while it does not answer. */
+  readonly linksUp: () => Promise<readonly Link[]>
   /** An operator asks for so many votes to be expected, or for a node to have so many: `false` when votequorum refuses it. */
   readonly expect: (votes: number) => Promise<boolean>
   readonly revote: (node: number, votes: number) => Promise<boolean>
@@ -134,6 +142,16 @@ export class RealMember extends Process implements Member {
         key.slice(prefix.length),
         value,
       ]),
+    )
+  }
+  async linksUp(): Promise<readonly Link[]> {
+    const args = ['-t', String(this.child?.pid), '-n', '-m', 'corosync-cfgtool', '-n']
+    const { stdout } = spawnSync('nsenter', args, { timeout: 3000, encoding: 'utf8' })
+    return stdout.split(/^nodeid: /m).flatMap(part =>
+      [...part.matchAll(/LINK: (\d).* connected/g)].map(([, link]) => ({
+        node: Number.parseInt(part, 10),
+        link: Number(link),
+      })),
     )
   }
   /** Whether a tool on this node did it. */
@@ -268,6 +286,11 @@ export class MusterMember extends Process implements Member {
     } catch {
       return false
     }
+  }
+  async linksUp(): Promise<readonly Link[]> {
+    const status = await ask(this.socket(), { do: 'status' }, 1000).catch(() => ({}))
+    const { links = [] } = status as { readonly links?: readonly (Link & { readonly up: boolean })[] }
+    return links.filter(one => one.up)
   }
   async #ask(request: { readonly do: string } & Json): Promise<boolean> {
     const answer = (await ask(this.socket(), request)) as unknown as QuorumAnswer

@@ -6,10 +6,13 @@ import { once } from 'node:events'
  * name begins with `prefix`. Needs root.
  */
 export class Network {
+  /** Each is a network of its own, through the same router. */
+  readonly links: readonly number[]
   readonly #prefix: string
   readonly #nodes: readonly number[]
 
-  constructor(prefix: string, nodes: readonly number[]) {
+  constructor(prefix: string, nodes: readonly number[], links = 1) {
+    this.links = Array.from({ length: links }, (_, link) => link)
     this.#prefix = prefix
     this.#nodes = nodes
     this.remove()
@@ -28,8 +31,8 @@ export class Network {
   of(node: number): string {
     return `${this.#prefix}${node}`
   }
-  address(node: number): string {
-    return `10.98.${node}.2`
+  address(node: number, link = 0): string {
+    return `${net(link)}.${node}.2`
   }
 
   /** Only nodes of one group reach each other; at once. */
@@ -42,6 +45,13 @@ export class Network {
   /** The two nodes of each pair do not reach each other, all others do; at once. */
   part(pairs: readonly (readonly [number, number])[]): void {
     this.#cut(pairs.flatMap(([a, b]) => [[a, b] as const, [b, a] as const]))
+  }
+  /** No node reaches another over this link. */
+  cutLink(link: number): void {
+    this.#cut(
+      this.#nodes.flatMap(from => this.#nodes.map(to => [from, to] as const)),
+      [link],
+    )
   }
   heal(): void {
     this.#cut([])
@@ -71,8 +81,8 @@ export class Network {
     return Number(execFileSync('ip', ['netns', 'exec', this.of(node), 'cat', counter], { encoding: 'utf8' }))
   }
   /** What tcpdump's expression `fitting` lets through on the way from a node, as a capture of so many packets. */
-  capture(node: number, fitting: string, packets: number): Uint8Array {
-    return execFileSync('ip', [...this.#tcpdump(node), '-c', String(packets), '-w', '-', fitting], {
+  capture(node: number, fitting: string, packets: number, ...options: readonly string[]): Uint8Array {
+    return execFileSync('ip', [...this.#tcpdump(node), ...options, '-c', String(packets), '-w', '-', fitting], {
       timeout: 5000,
       stdio: ['ignore', 'pipe', 'ignore'],
     })
@@ -88,7 +98,7 @@ export class Network {
     return { seen }
   }
   #tcpdump(node: number): string[] {
-    return ['netns', 'exec', this.#router, 'tcpdump', '-Z', 'root', '-n', '-U', '-i', `p${node}`]
+    return ['netns', 'exec', this.#router, 'tcpdump', '-Z', 'root', '-n', '-U', '-i', `p${node}l0`]
   }
 
   remove(): void {
@@ -105,20 +115,27 @@ export class Network {
   }
 
   #add(node: number): void {
-    const [own, port, router] = [this.of(node), `p${node}`, this.#router]
-    ip('netns', 'add', own)
-    ip('-n', own, 'link', 'set', 'lo', 'up')
-    ip('link', 'add', 'eth0', 'netns', own, 'type', 'veth', 'peer', 'name', port, 'netns', router)
-    ip('-n', own, 'addr', 'add', `${this.address(node)}/24`, 'dev', 'eth0')
-    ip('-n', router, 'addr', 'add', `10.98.${node}.1/24`, 'dev', port)
-    ip('-n', own, 'link', 'set', 'eth0', 'up')
+    ip('netns', 'add', this.of(node))
+    ip('-n', this.of(node), 'link', 'set', 'lo', 'up')
+    for (const link of this.links) this.#connect(node, link)
+  }
+
+  #connect(node: number, link: number): void {
+    const [own, card, port, router] = [this.of(node), `eth${link}`, `p${node}l${link}`, this.#router]
+    const gateway = `${net(link)}.${node}.1`
+    ip('link', 'add', card, 'netns', own, 'type', 'veth', 'peer', 'name', port, 'netns', router)
+    ip('-n', own, 'addr', 'add', `${this.address(node, link)}/24`, 'dev', card)
+    ip('-n', router, 'addr', 'add', `${gateway}/24`, 'dev', port)
+    ip('-n', own, 'link', 'set', card, 'up')
     ip('-n', router, 'link', 'set', port, 'up')
-    ip('-n', own, 'route', 'add', 'default', 'via', `10.98.${node}.1`)
+    ip('-n', own, 'route', 'add', link === 0 ? 'default' : `${net(link)}.0.0/16`, 'via', gateway)
   }
 
   /** One load of the whole table: no packet sees half of it. */
-  #cut(pairs: readonly (readonly [number, number])[]): void {
-    const rules = pairs.map(([from, to]) => `-A CUT -s ${this.address(from)} -d ${this.address(to)} -j DROP`)
+  #cut(pairs: readonly (readonly [number, number])[], links = this.links): void {
+    const rules = links.flatMap(link =>
+      pairs.map(([from, to]) => `-A CUT -s ${this.address(from, link)} -d ${this.address(to, link)} -j DROP`),
+    )
     const input = ['*filter', '-F CUT', ...rules, 'COMMIT', ''].join('\n')
     execFileSync('ip', ['netns', 'exec', this.#router, 'iptables-restore', '-n'], {
       input,
@@ -129,6 +146,8 @@ export class Network {
     run('ip', 'netns', 'exec', this.#router, 'iptables', ...args)
   }
 }
+
+const net = (link: number) => `10.${98 - link}`
 
 function ip(...args: readonly string[]): void {
   run('ip', ...args)

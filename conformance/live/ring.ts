@@ -1,7 +1,10 @@
+import { randomBytes } from 'node:crypto'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
+import type { Model } from '../../src/formats/knet/compression.ts'
+import type { Crypto } from '../../src/formats/knet/crypto.ts'
 import { type Member, MusterMember, type MusterOptions, RealMember, type Seen } from './members.ts'
 import { Network } from './network.ts'
 
@@ -18,6 +21,25 @@ export interface RingOptions extends Setup, Partial<Omit<MusterOptions, 'views'>
   readonly token?: number
   readonly views?: string
   readonly debug?: boolean
+  /** Without it the ring speaks udpu. */
+  readonly knet?: KnetSetup | undefined
+}
+
+export interface KnetSetup extends Crypto {
+  readonly links?: number
+  readonly mode?: 'passive' | 'active' | 'rr'
+  readonly compression?: Model
+}
+
+export const plain: Crypto = { cipher: 'none', hash: 'none' }
+export const encrypted: Crypto = { cipher: 'aes256', hash: 'sha256' }
+
+export function sayTransport(knet: KnetSetup | undefined): string {
+  if (!knet) return 'udpu'
+  const { cipher, hash, links = 1, mode, compression } = knet
+  return ['knet', hash !== 'none' && `${cipher}/${hash}`, links > 1 && `${links} links`, mode, compression]
+    .filter(Boolean)
+    .join(' ')
 }
 
 /** Of this process, so that several can be there at once. */
@@ -30,6 +52,9 @@ export class Ring {
   readonly #folder: string
   readonly #conf: string
   readonly #confOf: (setup: Setup) => string
+  readonly #keyfile: string
+  #knet: KnetSetup | undefined
+  #setup: Setup = {}
   #groups: readonly (readonly number[])[]
   /** Comparisons between what nodes show. */
   looks = 0
@@ -37,15 +62,26 @@ export class Ring {
   constructor(
     real: readonly number[],
     muster: readonly number[],
-    { token = 600, debug = false, likeCorosync = false, recorded = false, views: group, ...setup }: RingOptions = {},
+    {
+      token = 600,
+      debug = false,
+      likeCorosync = false,
+      recorded = false,
+      views: group,
+      knet,
+      ...setup
+    }: RingOptions = {},
   ) {
     const all = [...real, ...muster].sort((a, b) => a - b)
     this.#groups = [all]
-    this.#network = new Network(`mst${process.pid}${String.fromCharCode(97 + (rings++ % 26))}`, all)
+    this.#network = new Network(`mst${process.pid}${String.fromCharCode(97 + (rings++ % 26))}`, all, knet?.links)
     this.#folder = mkdtempSync(path.join(os.tmpdir(), 'muster-live-'))
     const folder = this.#folder
     this.#conf = path.join(folder, 'corosync.conf')
-    this.#confOf = one => confOf(all, this.#network, { token, debug, ...one })
+    this.#keyfile = path.join(folder, 'authkey')
+    this.#knet = knet
+    if (knet) this.#newKey()
+    this.#confOf = one => confOf(all, this.#network, transportOf(this.#knet, this.#keyfile), { token, debug, ...one })
     this.configure(setup)
     writeFileSync(path.join(folder, 'resolv'), '')
     const hosts = all.map(node => `${this.#network.address(node)} n${node}\n`)
@@ -63,9 +99,23 @@ export class Ring {
 
   /** Writes corosync.conf anew, for whoever reads it from now on; gives its text. */
   configure(setup: Setup): string {
+    this.#setup = setup
     const text = this.#confOf(setup)
     writeFileSync(this.#conf, text)
     return text
+  }
+
+  /** Writes another key, cipher and hash for the next reload; gives the key. */
+  rekey(crypto: Crypto): Uint8Array {
+    this.#knet = { ...this.#knet, ...crypto }
+    this.configure(this.#setup)
+    return this.#newKey()
+  }
+
+  #newKey(): Uint8Array {
+    const key = randomBytes(256)
+    writeFileSync(this.#keyfile, key, { mode: 0o600 })
+    return key
   }
 
   of(node: number): Member {
@@ -183,24 +233,37 @@ function text({ ring, quorate, expected, total, quorum }: Seen): string {
   return `ring ${ring}, ${quorate ? 'quorate' : 'not quorate'}, ${total} of ${expected} votes, quorum ${quorum}`
 }
 
+/** Lines for the section `totem`. */
+function transportOf(knet: KnetSetup | undefined, keyfile: string): string[] {
+  const { cipher, hash } = knet ?? plain
+  return [
+    `transport: ${knet ? 'knet' : 'udpu'}`,
+    `crypto_cipher: ${cipher}`,
+    `crypto_hash: ${hash}`,
+    ...(knet ? [`keyfile: ${keyfile}`] : []),
+    ...(knet?.mode ? [`link_mode: ${knet.mode}`] : []),
+    ...(knet?.compression ? [`knet_compression_model: ${knet.compression}`] : []),
+  ]
+}
+
 function confOf(
   nodes: readonly number[],
   network: Network,
+  transport: readonly string[],
   { token, debug, quorum = [], votes }: RingOptions & { readonly token: number },
 ): string {
   const list = nodes.map(node => {
     const own = votes?.get(node)
     const weight = own === undefined ? '' : `    quorum_votes: ${own}\n`
-    return `  node {\n    ring0_addr: ${network.address(node)}\n    name: n${node}\n    nodeid: ${node}\n${weight}  }\n`
+    const addresses = network.links.map(link => `    ring${link}_addr: ${network.address(node, link)}\n`)
+    return `  node {\n${addresses.join('')}    name: n${node}\n    nodeid: ${node}\n${weight}  }\n`
   })
   return `totem {
   version: 2
   cluster_name: muster
-  transport: udpu
+  ${transport.join('\n  ')}
   token: ${token}
   token_coefficient: 0
-  crypto_cipher: none
-  crypto_hash: none
 }
 nodelist {
 ${list.join('')}}

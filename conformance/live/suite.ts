@@ -2,19 +2,27 @@ import { execFileSync } from 'node:child_process'
 import { random } from '../../src/core/random.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
 import { apart, nodeDies, ordered } from './groups.ts'
-import { Ring } from './ring.ts'
+import { Ring, type RingOptions, sayTransport } from './ring.ts'
 import { viewGroup, viewsEvict, viewsOutlive } from './views.ts'
 
 /** Random rounds of faults on each ring; the seed repeats them. */
-const rounds = Number(process.env.MUSTER_ROUNDS ?? 10)
+export const rounds = Number(process.env.MUSTER_ROUNDS ?? 10)
 const seed = Number(process.env.MUSTER_SEED ?? 1)
 
-interface Scene {
+/** A ring, and what is played on it until something differs. */
+export interface Plan {
+  readonly real: readonly number[]
+  readonly muster: readonly number[]
+  readonly options: RingOptions
+  readonly scenes: readonly Scene[]
+  readonly rounds: number
+}
+export interface Scene {
   readonly name: string
   readonly play: (ring: Ring, cast: Cast) => Promise<string[]>
 }
 /** Which nodes are what, so that one scene fits both rings. */
-interface Cast {
+export interface Cast {
   readonly all: readonly number[]
   readonly real: number
   readonly muster: number
@@ -71,7 +79,9 @@ async function expectsFewer(ring: Ring, { all, real, muster }: Cast): Promise<st
   return [...found, ...refused, ...taken, ...lowered, ...told, ...(await ring.settled())]
 }
 
-const scenes: readonly Scene[] = [
+export const fewerVotes: Scene = { name: 'an operator expects fewer votes', play: expectsFewer }
+
+export const scenes: readonly Scene[] = [
   { name: 'a Muster node leaves and returns', play: (ring, { muster }) => leaves(ring, muster, 'SIGTERM') },
   { name: 'corosync leaves and returns', play: (ring, { real }) => leaves(ring, real, 'SIGTERM') },
   { name: 'a Muster node is killed and returns', play: (ring, { muster }) => leaves(ring, muster, 'SIGKILL') },
@@ -92,7 +102,7 @@ const scenes: readonly Scene[] = [
   { name: '30 % of all packets are lost', play: ring => loses(ring, 0.3) },
   { name: 'a Muster node freezes', play: (ring, { muster }) => freezes(ring, muster) },
   { name: 'corosync freezes', play: (ring, { real }) => freezes(ring, real) },
-  { name: 'an operator expects fewer votes', play: expectsFewer },
+  fewerVotes,
   {
     name: 'groups: numbered messages have one order, and clients that die',
     play: (ring, { all, real, muster }) => ordered(ring, all, [real, muster]),
@@ -126,23 +136,27 @@ const scenes: readonly Scene[] = [
 ]
 
 /** Muster nodes in rings with real corosync: after each fault all of them show the same members, ring, votes and quorum. */
-export async function live(): Promise<SuiteResult> {
-  const suite = 'live'
-  const missing = missingHere()
+export function live(): Promise<SuiteResult> {
+  return playPlans('live', [
+    { real: [1, 2, 3], muster: [4, 5], options: {}, scenes, rounds },
+    { real: [3], muster: [1, 2, 4, 5], options: {}, scenes, rounds },
+  ])
+}
+
+export async function playPlans(
+  suite: string,
+  plans: readonly Plan[],
+  ...tools: readonly string[]
+): Promise<SuiteResult> {
+  const missing = missingHere(...tools)
   if (missing !== undefined) {
     const failures = [{ name: suite, lines: [missing] }]
     return process.env.CI ? { suite, played: 1, matched: 0, looks: 0, failures, leftOut: [] } : skipped(suite, missing)
   }
   const failures: { name: string; lines: string[] }[] = []
   let [played, looks] = [0, 0]
-  for (const [real, muster] of [
-    [
-      [1, 2, 3],
-      [4, 5],
-    ],
-    [[3], [1, 2, 4, 5]],
-  ] as const) {
-    const made = await playRing(real, muster)
+  for (const plan of plans.filter(one => nameOf(one).includes(process.env.MUSTER_RINGS ?? ''))) {
+    const made = await playRing(plan)
     failures.push(...made.failures)
     played += made.played
     looks += made.looks
@@ -150,10 +164,15 @@ export async function live(): Promise<SuiteResult> {
   return { suite, played, matched: played - failures.length, looks, failures, leftOut: [] }
 }
 
-async function playRing(real: readonly number[], muster: readonly number[]) {
-  const name = (scene: string) => `${real.length} corosync and ${muster.length} Muster: ${scene}`
+function nameOf({ real, muster, options }: Plan): string {
+  return `${real.length} corosync and ${muster.length} Muster over ${sayTransport(options.knet)}`
+}
+
+async function playRing(plan: Plan) {
+  const { real, muster, options } = plan
+  const name = (scene: string) => `${nameOf(plan)}: ${scene}`
   const failures: { name: string; lines: string[] }[] = []
-  const ring = new Ring(real, muster, { views: viewGroup })
+  const ring = new Ring(real, muster, { ...options, views: viewGroup })
   const all = [...real, ...muster].sort((a, b) => a - b)
   const cast: Cast = {
     ...{ all, real: real.at(-1) as number, muster: muster.at(-1) as number, musters: muster },
@@ -173,10 +192,10 @@ async function playRing(real: readonly number[], muster: readonly number[]) {
       await pause(200)
     }
     if (!note('they boot', await ring.settled())) return { failures, played, looks: ring.looks }
-    for (const scene of scenes.filter(one => one.name.includes(process.env.MUSTER_SCENES ?? '')))
+    for (const scene of plan.scenes.filter(one => one.name.includes(process.env.MUSTER_SCENES ?? '')))
       if (!note(scene.name, await scene.play(ring, cast))) return { failures, played, looks: ring.looks }
     const chance = random(seed)
-    for (let round = 1; round <= rounds; round++)
+    for (let round = 1; round <= plan.rounds; round++)
       if (!note(`random round ${round} of seed ${seed}`, await randomRound(ring, all, chance))) break
   } finally {
     await ring.close()

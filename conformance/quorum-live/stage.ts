@@ -4,16 +4,18 @@ import type { Stack } from '../../src/core/stack.ts'
 import { rec } from '../../src/core/value.ts'
 import { type CorosyncConf, readCorosyncConf } from '../../src/formats/corosync-conf.ts'
 import { type MusterMember, RealMember } from '../live/members.ts'
-import { Ring, type Setup } from '../live/ring.ts'
+import { encrypted, Ring, type Setup } from '../live/ring.ts'
 import { votequorumNode } from '../quorum/play.ts'
 import type { Seen } from '../quorum/scenario.ts'
 import { type Drawn, type Step, window } from './draw.ts'
 import type { Ran } from './predict.ts'
 import { type Entry, streamOfLog, streamOfTrace } from './stream.ts'
 
+/** MUSTER_TRANSPORT=knet plays the scenarios over knet, whose links need a longer token timeout to stay up. */
+export const knet = process.env.MUSTER_TRANSPORT === 'knet' ? encrypted : undefined
 /** How long no ring may form before nodes are looked at; and the token timeout, both in milliseconds. */
 const still = 500
-const token = 500
+const token = knet ? 1_500 : 500
 
 /** What every node showed after one step; `undefined` does not run. */
 export interface Look {
@@ -37,7 +39,7 @@ export interface Reducers {
 /** Plays a scenario on a ring of its own, and gives what every node met and showed. Needs root. */
 export async function stage(drawn: Drawn, reducers: Reducers): Promise<Played> {
   const real = drawn.nodes.filter(node => !drawn.muster.includes(node))
-  const more = { token, debug: true, likeCorosync: true, recorded: true }
+  const more = { token, knet, debug: true, likeCorosync: true, recorded: true }
   const ring = new Ring(real, drawn.muster, { ...more, ...drawn.setup })
   try {
     return await new Stage(ring, drawn, reducers).play()

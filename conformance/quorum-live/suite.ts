@@ -5,7 +5,7 @@ import { type SuiteResult, skipped } from '../suite.ts'
 import { type Drawn, draw } from './draw.ts'
 import { agrees, type Judged, judge } from './judge.ts'
 import { sayDrawn, sayJudged } from './say.ts'
-import { type Reducers, stage } from './stage.ts'
+import { knet, type Reducers, stage } from './stage.ts'
 
 /** Scenarios are numbered by their seeds, from `seed` on. Every third has Muster nodes in its ring. */
 const rounds = Number(process.env.MUSTER_ROUNDS ?? 15)
@@ -68,7 +68,7 @@ interface Result extends Trial {
 }
 
 function again(seed: number): string {
-  return `MUSTER_SEED=${seed} MUSTER_ROUNDS=1 npm run conformance -- quorum-live`
+  return `${knet ? 'MUSTER_TRANSPORT=knet ' : ''}MUSTER_SEED=${seed} MUSTER_ROUNDS=1 npm run conformance -- quorum-live`
 }
 
 function sayResult({ seed, name, looks, lines, outside }: Result): string {
