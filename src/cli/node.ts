@@ -8,6 +8,7 @@ import {
   leftOut,
   machineConfigs,
   type Promises,
+  packetSizes,
   settingsOf,
   type ViewGroup,
 } from '../runtime/control/configure.ts'
@@ -129,7 +130,7 @@ export async function run(options: NodeOptions): Promise<number> {
       ...(cluster && { members }),
       ...(beyond && { parenthood: { file: beyond, satellite: await satelliteMachine() } }),
       ...(keyfiles && { sealed: { cipher, keyfiles } }),
-      ...(knet && { knet }),
+      ...(knet && { knet: { settings: knet, packets: packetSizes(conf) } }),
       ...(options.control !== undefined && { control: options.control }),
       ...(options.trace !== undefined && { trace: options.trace }),
     })

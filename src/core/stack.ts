@@ -44,8 +44,11 @@ export interface NodeStep {
   readonly idle: boolean
 }
 
-/** More signals than this within one node step is a breach: two machines that answer each other for ever. */
-const signalLimit = 10_000
+/**
+ * A longer chain of signals, each said in answer to the one before, is a breach: two machines that answer each other for ever.
+ * Their number has no limit: the packet that fills a gap may deliver many thousands of messages.
+ */
+const longestChain = 10_000
 
 /** Which machines of a stack take an input, lowest first. */
 export function takers(stack: Stack, input: Input): readonly number[] {
@@ -138,6 +141,8 @@ function among(told: readonly Remaining[]): (machine: number, timer: Named) => n
 interface Waiting {
   readonly machines: readonly number[]
   readonly input: Input
+  /** How many signals led to it. */
+  readonly depth: number
 }
 
 /** A node step under way. */
@@ -164,10 +169,10 @@ class Running {
 
   take(input: Input, machine: number | undefined): NodeStep {
     const waiting = this.#waiting
-    waiting.push({ machines: machine === undefined ? takersBy(this.#routes, input) : [machine], input })
+    waiting.push({ machines: machine === undefined ? takersBy(this.#routes, input) : [machine], input, depth: 0 })
     for (let item = waiting.pop(); item; item = waiting.pop()) {
       const from = waiting.length
-      for (const one of item.machines) this.#part(one, item.input)
+      for (const one of item.machines) this.#part(one, item)
       // Said in this order, and the first is next.
       if (waiting.length - from > 1) turn(waiting, from)
     }
@@ -176,9 +181,9 @@ class Running {
     return { state: states, effects: this.#effects, parts: this.#parts, idle }
   }
 
-  #part(machine: number, input: Input): void {
+  #part(machine: number, { input, depth }: Waiting): void {
     const { stack, contexts } = this.#node
-    if (this.#parts.length > signalLimit) throw new Breach(stack.name, `more than ${signalLimit} signals in one step`)
+    if (depth > longestChain) throw new Breach(stack.name, `more than ${longestChain} signals in one step`)
     const one = stack.machines[machine] as AnyMachine
     const { watch, left } = this.#options
     const { state, effects, refused } = (one.quick ?? one.step)(
@@ -191,13 +196,13 @@ class Running {
     this.#states[machine] = state
     this.#parts.push(refused ? { machine, input, effects, refused } : { machine, input, effects })
     if (!refused || effects.length > 0) this.#acted = true
-    for (let i = 0; i < effects.length; i++) this.#effect(machine, effects[i] as Effect)
+    for (let i = 0; i < effects.length; i++) this.#effect(machine, effects[i] as Effect, depth + 1)
   }
 
-  #effect(machine: number, effect: Effect): void {
+  #effect(machine: number, effect: Effect, depth: number): void {
     const machines = effect.kind === 'emit' ? this.#routes.signals.get(effect.signal.kind) : undefined
     if (machines === undefined) this.#effects.push({ machine, effect })
-    else this.#waiting.push({ machines, input: { kind: 'signal', signal: (effect as Emit).signal } })
+    else this.#waiting.push({ machines, input: { kind: 'signal', signal: (effect as Emit).signal }, depth })
   }
 }
 

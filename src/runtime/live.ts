@@ -45,7 +45,7 @@ export interface LiveOptions {
   readonly port: number
   readonly blockUnlisted: boolean
   /** Without it the node speaks udpu. */
-  readonly knet?: KnetSettings
+  readonly knet?: { readonly settings: KnetSettings; readonly packets: Readonly<Record<'knet' | 'udpu', number>> }
   /** Seals datagrams with the keys of these files; without it they go plain. */
   readonly sealed?: { readonly cipher: Cipher; readonly keyfiles: readonly string[] }
   /** Holds the durable state and, unless `control` says otherwise, the control socket. One folder for one node. */
@@ -266,7 +266,7 @@ async function openAll(options: LiveOptions, parts: Readonly<Parts>): Promise<Op
   let metrics: MetricsServer | undefined
   try {
     metrics = options.metrics && (await openMetrics(options.metrics, () => parts.metrics?.()))
-    transport = await openTransport(options, (from, message) => {
+    transport = await openTransport(options, parts, (from, message) => {
       if (parts.host?.deliver(from, message) === false) transport?.counters.count('nobody takes it')
     })
     const { counters } = transport
@@ -285,7 +285,11 @@ async function openAll(options: LiveOptions, parts: Readonly<Parts>): Promise<Op
   }
 }
 
-async function openTransport(options: LiveOptions, deliver: UdpOptions['deliver']): Promise<Transport> {
+async function openTransport(
+  options: LiveOptions,
+  parts: Readonly<Parts>,
+  deliver: UdpOptions['deliver'],
+): Promise<Transport> {
   const { node, port, addresses, blockUnlisted, sealed, knet, log } = options
   const speaker = node.stack.machines.find(machine => machine.receives.some(one => one.name === 'Token'))
   if (!speaker) throw new TypeError(`no machine of ${node.stack.name} speaks to the network`)
@@ -299,7 +303,8 @@ async function openTransport(options: LiveOptions, deliver: UdpOptions['deliver'
   const udpu = { self, port, addresses, blockUnlisted, codec: evsCodec(speaker), deliver, ...(keys && { envelope }) }
   if (!knet) return openUdp(udpu)
   const { openKnet } = await import('./ring/knet/transport.ts')
-  return openKnet({ ...udpu, settings: knet, keys: keys ?? [], log })
+  const onUdpu = (any: boolean) => parts.host?.configure('Totempg', { netmtu: knet.packets[any ? 'udpu' : 'knet'] })
+  return openKnet({ ...udpu, onUdpu, settings: knet.settings, keys: keys ?? [], log })
 }
 
 /** Satellites are reached over connections of their own. */

@@ -56,7 +56,7 @@ export function machineConfigs(
       safe: false,
       answersStaleJoins: false,
     },
-    Totempg: { wire: true, netmtu: packetSize(conf) },
+    Totempg: { wire: true, netmtu: packetSizes(conf)[spokenKnet(conf) ? 'knet' : 'udpu'] },
     Sync: { services: setOf([2, 5]) },
     // Four times the largest message, as corosync queues (MESSAGE_QUEUE_MAX).
     Cpg: { enabled: true, underWay: 4 * 2 ** 20 },
@@ -82,11 +82,11 @@ export function machineConfigs(
 /** The largest payload of a UDP datagram over IPv4. */
 export const largestUdp = 65_507
 
-/** knet cuts packets to size itself. Each still has to fit one datagram, for a peer that speaks udpu. */
-function packetSize(conf: CorosyncConf): number {
-  const { totem, spans } = conf
-  const netmtu = spokenKnet(conf) && !spans.has('totem.netmtu') ? largestUdp : Math.min(totem.netmtu, largestUdp)
-  return netmtu - (totem.encrypted ? overhead : 0)
+/** Totem's largest packet. knet cuts it to size itself; it still fits one datagram, should a peer turn out to speak udpu. */
+export function packetSizes({ totem, spans }: CorosyncConf): Readonly<Record<'knet' | 'udpu', number>> {
+  const sealing = totem.encrypted ? overhead : 0
+  const udpu = Math.min(totem.netmtu, largestUdp) - sealing
+  return { udpu, knet: spans.has('totem.netmtu') ? udpu : largestUdp - sealing }
 }
 
 /** What a corosync.conf says that may change while a node runs: `Settings` of `spec/votequorum.mu`, in their order. */

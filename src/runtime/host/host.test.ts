@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { type AnyMachine, Breach, type Input, type Named } from '../../core/machine.ts'
 import type { RecordShape } from '../../core/shape.ts'
+import { initialState, nodeStep } from '../../core/stack.ts'
 import { rec, SortedSet, setOf } from '../../core/value.ts'
 import { createHost, type Host, PortError } from './host.ts'
 import type { Ports } from './ports.ts'
@@ -227,4 +228,27 @@ test('the trace of a life begins with its header and ends with stop, unless it c
   other.host.start()
   other.host.stop(false)
   expect(kinds(other.lines)).toEqual(['trace', 'start'])
+})
+
+describe('signals within one step', () => {
+  const seen = { kind: 'emit', signal: rec({ kind: 'Seen' }) } as const
+  function halted(afterLook: number, afterSeen: number): string | undefined {
+    const machine: AnyMachine = {
+      ...counter,
+      hears: [shape('Look'), shape('Seen')],
+      step: (_, state, input) => {
+        const times = input.kind === 'signal' && input.signal === look ? afterLook : afterSeen
+        return { state, effects: Array(times).fill(seen) }
+      },
+    }
+    const node = { stack: { name: 'One', machines: [machine] }, self: 1, contexts: [{ self: 1, config: {} }] }
+    try {
+      nodeStep(node, initialState(node), { kind: 'signal', signal: look })
+      return undefined
+    } catch (error) {
+      return (error as Breach).message
+    }
+  }
+  test('may be many', () => expect(halted(20_000, 0)).toBeUndefined())
+  test('may not answer each other for ever', () => expect(halted(1, 2)).toContain('more than 10000 signals'))
 })

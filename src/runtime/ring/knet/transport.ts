@@ -14,6 +14,8 @@ export interface KnetOptions extends UdpOptions {
   readonly settings: KnetSettings
   readonly keys: readonly Authkey[]
   readonly log: Log
+  /** Some peer speaks udpu now, or none does any more. */
+  readonly onUdpu: (any: boolean) => void
 }
 
 /** As libknet has them: one visit of the token may bring more than a megabyte. */
@@ -45,6 +47,7 @@ function connect(ends: Map<number, Endpoint>, options: KnetOptions): Transport {
   const { self, codec, log } = options
   let { settings } = options
   let open = true
+  let anyUdpu = false
   const outlet = createOutlet()
   const { count } = outlet.traffic.counters
   const udpu = udpuOver(ends.get(0) as Endpoint, outlet, options)
@@ -94,6 +97,13 @@ function connect(ends: Map<number, Endpoint>, options: KnetOptions): Transport {
     return listed && handle.admitsUdpu(arrival.from) ? arrival : otherwise
   }
 
+  function arrive(arrival: Arrival): void {
+    const any = handle.machines.links().udpu.items.length > 0
+    if (any !== anyUdpu) options.onUdpu(any)
+    anyUdpu = any
+    udpu.arrive(arrival)
+  }
+
   /** A node that is spoken with keeps its addresses. */
   function readdress(nodes: Endpoint['addresses']): void {
     udpu.readdress(nodes)
@@ -105,7 +115,7 @@ function connect(ends: Map<number, Endpoint>, options: KnetOptions): Transport {
   }
 
   for (const [link, { socket }] of ends) {
-    socket.on('message', (datagram, source) => open && udpu.arrive(accept(link, datagram, source)))
+    socket.on('message', (datagram, source) => open && arrive(accept(link, datagram, source)))
     socket.on('error', () => count('socket error'))
   }
   handle.machines.start()
