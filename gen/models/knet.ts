@@ -68,7 +68,7 @@ import {
 const file = 'spec/models/knet.mu'
 const { int, max } = partialOps(file)
 
-/** spec/models/knet.mu:30 */
+/** spec/models/knet.mu:28 */
 export type KnetPing = Rec & {
   readonly kind: 'KnetPing'
   readonly link: number
@@ -76,10 +76,10 @@ export type KnetPing = Rec & {
   readonly seq: number
 }
 
-/** spec/models/knet.mu:31 */
+/** spec/models/knet.mu:29 */
 export type KnetPong = Rec & { readonly kind: 'KnetPong'; readonly link: number; readonly stamp: number }
 
-/** spec/models/knet.mu:32 */
+/** spec/models/knet.mu:30 */
 export type KnetData = Rec & {
   readonly kind: 'KnetData'
   readonly link: number
@@ -87,40 +87,40 @@ export type KnetData = Rec & {
   readonly id: number
 }
 
-/** spec/models/knet.mu:34 */
+/** spec/models/knet.mu:32 */
 export type Utter = Rec & { readonly kind: 'Utter' }
 
-/** spec/models/knet.mu:35 */
+/** spec/models/knet.mu:33 */
 export type Unplug = Rec & { readonly kind: 'Unplug'; readonly link: number }
 
-/** spec/models/knet.mu:36 */
+/** spec/models/knet.mu:34 */
 export type Replug = Rec & { readonly kind: 'Replug'; readonly link: number }
 
-/** spec/models/knet.mu:37 */
+/** spec/models/knet.mu:35 */
 export type Plugged = Rec & { readonly kind: 'Plugged' }
 
-/** A message has left over so many links that work; one has reached the other node. (spec/models/knet.mu:39) */
+/** A message has left over so many links that work; one has reached the other node. (spec/models/knet.mu:37) */
 export type Uttered = Rec & { readonly kind: 'Uttered'; readonly copies: number }
 
-/** spec/models/knet.mu:40 */
+/** spec/models/knet.mu:38 */
 export type Reached = Rec & { readonly kind: 'Reached'; readonly id: number }
 
-/** spec/models/knet.mu:304 */
+/** spec/models/knet.mu:302 */
 export type KnetProbe = Rec & { readonly kind: 'KnetProbe'; readonly bytes: number }
 
-/** spec/models/knet.mu:305 */
+/** spec/models/knet.mu:303 */
 export type KnetProbeReply = Rec & { readonly kind: 'KnetProbeReply'; readonly bytes: number }
 
-/** spec/models/knet.mu:306 */
+/** spec/models/knet.mu:304 */
 export type Narrow = Rec & { readonly kind: 'Narrow'; readonly bytes: number }
 
-/** spec/models/knet.mu:350 */
+/** spec/models/knet.mu:348 */
 export type KnetSealed = Rec & { readonly kind: 'KnetSealed'; readonly generation: number; readonly spare: boolean }
 
-/** spec/models/knet.mu:351 */
+/** spec/models/knet.mu:349 */
 export type ReadKey = Rec & { readonly kind: 'ReadKey' }
 
-/** spec/models/knet.mu:352 */
+/** spec/models/knet.mu:350 */
 export type Unopened = Rec & { readonly kind: 'Unopened' }
 
 export const KnetPingShape: RecordShape = {
@@ -302,14 +302,14 @@ function reactOfCables(name: string): Reaction<CablesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/knet.mu:53 */
+/** spec/models/knet.mu:51 */
 function onUnplug(x: CablesWork, { link }: Unplug): void {
   const { state } = x
   state.unplugged = x.wrote(0, union(state.unplugged, setOf<number>([link])))
   state.pings = x.wrote(1, dropKeys(state.pings, setOf<number>([link])))
 }
 
-/** spec/models/knet.mu:57 */
+/** spec/models/knet.mu:55 */
 function onReplug(x: CablesWork, { link }: Replug): void {
   const { state } = x
   if (!x.asked(2, has(state.unplugged, link))) return x.refuse(2) // plugged in
@@ -317,16 +317,16 @@ function onReplug(x: CablesWork, { link }: Replug): void {
   x.emit(Plugged$({ kind: 'Plugged' }))
 }
 
-/** spec/models/knet.mu:63 */
+/** spec/models/knet.mu:61 */
 function onUtter(x: CablesWork): void {
   x.emit(Submit$({ kind: 'Submit', receivers: setOf<NodeId>([2]) }))
 }
 
-/** spec/models/knet.mu:64 */
+/** spec/models/knet.mu:62 */
 function onCarry(x: CablesWork, { seq, paths }: Carry): void {
   const { state } = x
   if (!x.asked(4, size(paths) !== 0)) return x.refuse(4) // no link is up
-  state.uttered = x.wrote(5, int(state.uttered + 1, '66:16'))
+  state.uttered = x.wrote(5, int(state.uttered + 1, '64:16'))
   const working = new List<Path>(paths.items.filter(path => !has(state.unplugged, path.link)))
   for (const path2 of working.items) {
     x.send(KnetData$({ kind: 'KnetData', link: path2.link, seq, id: state.uttered }), path2.peer)
@@ -334,33 +334,33 @@ function onCarry(x: CablesWork, { seq, paths }: Carry): void {
   x.emit(Uttered$({ kind: 'Uttered', copies: size(working) }))
 }
 
-/** spec/models/knet.mu:71 */
+/** spec/models/knet.mu:69 */
 function onSendPing(x: CablesWork, { path, stamp, seq }: SendPing): void {
   const { state } = x
   if (!x.asked(6, !has(state.unplugged, path.link))) return x.refuse(6) // unplugged
   const key = path.link
-  state.pings = x.wrote(7, put(state.pings, key, int((get(state.pings, path.link) ?? 0) + 1, '73:25')))
+  state.pings = x.wrote(7, put(state.pings, key, int((get(state.pings, path.link) ?? 0) + 1, '71:25')))
   x.send(KnetPing$({ kind: 'KnetPing', link: path.link, stamp, seq }), path.peer)
 }
 
-/** spec/models/knet.mu:76 */
+/** spec/models/knet.mu:74 */
 function onSendPong(x: CablesWork, { path, stamp }: SendPong): void {
   x.send(KnetPong$({ kind: 'KnetPong', link: path.link, stamp }), path.peer)
 }
 
-/** spec/models/knet.mu:78 */
+/** spec/models/knet.mu:76 */
 function onKnetPing(x: CablesWork, { link, stamp, seq }: KnetPing, peer: NodeId): void {
   const { state } = x
   if (!x.asked(8, !has(state.unplugged, link))) return x.refuse(8) // unplugged
   x.emit(GotPing$({ kind: 'GotPing', path: Path$({ peer, link }), stamp, seq }))
 }
 
-/** spec/models/knet.mu:82 */
+/** spec/models/knet.mu:80 */
 function onKnetPong(x: CablesWork, { link, stamp }: KnetPong, peer: NodeId): void {
   x.emit(GotPong$({ kind: 'GotPong', path: Path$({ peer, link }), stamp }))
 }
 
-/** spec/models/knet.mu:83 */
+/** spec/models/knet.mu:81 */
 function onKnetData(x: CablesWork, { link, seq, id }: KnetData, peer: NodeId): void {
   x.emit(Reached$({ kind: 'Reached', id }))
   x.emit(GotData$({ kind: 'GotData', path: Path$({ peer, link }), seq }))
@@ -373,15 +373,15 @@ const settingsOfCables: Settings<CablesConfig> = {
 }
 
 const sitesOfCables: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 54, column: 5, text: 'unplugged := unplugged + { link }', field: 'unplugged' },
-  /* 1 */ { kind: 'assign', file, line: 55, column: 5, text: 'pings := pings - { link }', field: 'pings' },
-  /* 2 */ { kind: 'when', file, line: 58, column: 10, text: 'link in unplugged', reason: 'plugged in' },
-  /* 3 */ { kind: 'assign', file, line: 59, column: 5, text: 'unplugged := unplugged - { link }', field: 'unplugged' },
-  /* 4 */ { kind: 'when', file, line: 65, column: 10, text: 'paths != []', reason: 'no link is up' },
-  /* 5 */ { kind: 'assign', file, line: 66, column: 5, text: 'uttered := uttered + 1', field: 'uttered' },
-  /* 6 */ { kind: 'when', file, line: 72, column: 10, text: 'path.link not in unplugged', reason: 'unplugged' },
-  /* 7 */ { kind: 'assign', file, line: 73, column: 5, text: 'pings[path.link] := (get(pings, path.link) ?? 0) + 1', field: 'pings' },
-  /* 8 */ { kind: 'when', file, line: 79, column: 10, text: 'link not in unplugged', reason: 'unplugged' },
+  /* 0 */ { kind: 'assign', file, line: 52, column: 5, text: 'unplugged := unplugged + { link }', field: 'unplugged' },
+  /* 1 */ { kind: 'assign', file, line: 53, column: 5, text: 'pings := pings - { link }', field: 'pings' },
+  /* 2 */ { kind: 'when', file, line: 56, column: 10, text: 'link in unplugged', reason: 'plugged in' },
+  /* 3 */ { kind: 'assign', file, line: 57, column: 5, text: 'unplugged := unplugged - { link }', field: 'unplugged' },
+  /* 4 */ { kind: 'when', file, line: 63, column: 10, text: 'paths != []', reason: 'no link is up' },
+  /* 5 */ { kind: 'assign', file, line: 64, column: 5, text: 'uttered := uttered + 1', field: 'uttered' },
+  /* 6 */ { kind: 'when', file, line: 70, column: 10, text: 'path.link not in unplugged', reason: 'unplugged' },
+  /* 7 */ { kind: 'assign', file, line: 71, column: 5, text: 'pings[path.link] := (get(pings, path.link) ?? 0) + 1', field: 'pings' },
+  /* 8 */ { kind: 'when', file, line: 77, column: 10, text: 'link not in unplugged', reason: 'unplugged' },
 ]
 
 const rulesOfCables: Rules<CablesConfig, CablesState> = {
@@ -395,7 +395,7 @@ const rulesOfCables: Rules<CablesConfig, CablesState> = {
   draft: (before, write) => produce<CablesState, Open<CablesState>>(before, write),
 }
 
-/** The host and its cables: signals to datagrams and back. (spec/models/knet.mu:43) */
+/** The host and its cables: signals to datagrams and back. (spec/models/knet.mu:41) */
 export const Cables: Machine<CablesConfig, CablesState> = {
   kind: 'machine',
   name: 'Cables',
@@ -479,7 +479,7 @@ function reactOfDeliveries(name: string): Reaction<DeliveriesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/knet.mu:104 */
+/** spec/models/knet.mu:102 */
 function onUttered(x: DeliveriesWork, { copies }: Uttered, node: NodeId): void {
   const { state } = x
   state.told = x.wrote(0, false)
@@ -488,7 +488,7 @@ function onUttered(x: DeliveriesWork, { copies }: Uttered, node: NodeId): void {
   }
 }
 
-/** spec/models/knet.mu:108 */
+/** spec/models/knet.mu:106 */
 function onGotPing(x: DeliveriesWork, { seq }: GotPing, node: NodeId): void {
   const { state } = x
   if (x.asked(3, node === 2 && seq !== 0)) {
@@ -496,7 +496,7 @@ function onGotPing(x: DeliveriesWork, { seq }: GotPing, node: NodeId): void {
   }
 }
 
-/** spec/models/knet.mu:111 */
+/** spec/models/knet.mu:109 */
 function onLinkUp(x: DeliveriesWork, { path }: LinkUp, node: NodeId): void {
   const { state } = x
   if (x.asked(5, node === 2)) {
@@ -504,7 +504,7 @@ function onLinkUp(x: DeliveriesWork, { path }: LinkUp, node: NodeId): void {
   }
 }
 
-/** spec/models/knet.mu:114 */
+/** spec/models/knet.mu:112 */
 function onLinkDown(x: DeliveriesWork, { path }: LinkDown, node: NodeId): void {
   const { state } = x
   if (x.asked(7, node === 2)) {
@@ -512,7 +512,7 @@ function onLinkDown(x: DeliveriesWork, { path }: LinkDown, node: NodeId): void {
   }
 }
 
-/** spec/models/knet.mu:117 */
+/** spec/models/knet.mu:115 */
 function onCrash(x: DeliveriesWork, node: NodeId): void {
   const { state } = x
   if (x.asked(9, node === 2)) {
@@ -522,13 +522,13 @@ function onCrash(x: DeliveriesWork, node: NodeId): void {
   }
 }
 
-/** spec/models/knet.mu:121 */
+/** spec/models/knet.mu:119 */
 function onReached(x: DeliveriesWork, { id }: Reached, node: NodeId): void {
   const { state } = x
   state.arriving = x.wrote(12, id)
 }
 
-/** spec/models/knet.mu:122 */
+/** spec/models/knet.mu:120 */
 function onAccepted(x: DeliveriesWork, node: NodeId): void {
   const { state } = x
   x.assert(13, 'neverTwice', !has(state.delivered, state.arriving))
@@ -536,7 +536,7 @@ function onAccepted(x: DeliveriesWork, node: NodeId): void {
   state.arriving = x.wrote(15, 0)
 }
 
-/** spec/models/knet.mu:127 */
+/** spec/models/knet.mu:125 */
 function onDiscarded(x: DeliveriesWork, { reason }: Discarded, node: NodeId): void {
   const { state } = x
   if (x.asked(16, reason !== 'StalePong' && !has(state.delivered, state.arriving) && size(state.links) !== 0)) {
@@ -553,26 +553,26 @@ const settingsOfDeliveries: Settings<DeliveriesConfig> = {
 }
 
 const sitesOfDeliveries: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 105, column: 5, text: 'told := false', field: 'told' },
-  /* 1 */ { kind: 'if', file, line: 106, column: 8, text: 'copies == 0' },
-  /* 2 */ { kind: 'assign', file, line: 106, column: 22, text: 'wasted := true', field: 'wasted' },
-  /* 3 */ { kind: 'if', file, line: 109, column: 8, text: 'node == 2 and seq != 0' },
-  /* 4 */ { kind: 'assign', file, line: 109, column: 33, text: 'told := true', field: 'told' },
-  /* 5 */ { kind: 'if', file, line: 112, column: 8, text: 'node == 2' },
-  /* 6 */ { kind: 'assign', file, line: 112, column: 20, text: 'links := links + { path.link }', field: 'links' },
-  /* 7 */ { kind: 'if', file, line: 115, column: 8, text: 'node == 2' },
-  /* 8 */ { kind: 'assign', file, line: 115, column: 20, text: 'links := links - { path.link }', field: 'links' },
-  /* 9 */ { kind: 'if', file, line: 118, column: 8, text: 'node == 2' },
-  /* 10 */ { kind: 'assign', file, line: 118, column: 20, text: 'links := {}', field: 'links' },
-  /* 11 */ { kind: 'assign', file, line: 118, column: 41, text: 'unnoticed := not told', field: 'unnoticed' },
-  /* 12 */ { kind: 'assign', file, line: 121, column: 28, text: 'arriving := id', field: 'arriving' },
-  /* 13 */ { kind: 'assert', file, line: 123, column: 24, text: 'arriving not in delivered' },
-  /* 14 */ { kind: 'assign', file, line: 124, column: 5, text: 'delivered := delivered + { arriving }', field: 'delivered' },
-  /* 15 */ { kind: 'assign', file, line: 125, column: 5, text: 'arriving := 0', field: 'arriving' },
-  /* 16 */ { kind: 'if', file, line: 128, column: 8, text: 'reason != StalePong and arriving not in delivered and links != {}' },
-  /* 17 */ { kind: 'assign', file, line: 128, column: 76, text: 'lost := true', field: 'lost' },
-  /* 18 */ { kind: 'assert', file, line: 129, column: 22, text: 'not lost or unnoticed' },
-  /* 19 */ { kind: 'assign', file, line: 130, column: 5, text: 'arriving := 0', field: 'arriving' },
+  /* 0 */ { kind: 'assign', file, line: 103, column: 5, text: 'told := false', field: 'told' },
+  /* 1 */ { kind: 'if', file, line: 104, column: 8, text: 'copies == 0' },
+  /* 2 */ { kind: 'assign', file, line: 104, column: 22, text: 'wasted := true', field: 'wasted' },
+  /* 3 */ { kind: 'if', file, line: 107, column: 8, text: 'node == 2 and seq != 0' },
+  /* 4 */ { kind: 'assign', file, line: 107, column: 33, text: 'told := true', field: 'told' },
+  /* 5 */ { kind: 'if', file, line: 110, column: 8, text: 'node == 2' },
+  /* 6 */ { kind: 'assign', file, line: 110, column: 20, text: 'links := links + { path.link }', field: 'links' },
+  /* 7 */ { kind: 'if', file, line: 113, column: 8, text: 'node == 2' },
+  /* 8 */ { kind: 'assign', file, line: 113, column: 20, text: 'links := links - { path.link }', field: 'links' },
+  /* 9 */ { kind: 'if', file, line: 116, column: 8, text: 'node == 2' },
+  /* 10 */ { kind: 'assign', file, line: 116, column: 20, text: 'links := {}', field: 'links' },
+  /* 11 */ { kind: 'assign', file, line: 116, column: 41, text: 'unnoticed := not told', field: 'unnoticed' },
+  /* 12 */ { kind: 'assign', file, line: 119, column: 28, text: 'arriving := id', field: 'arriving' },
+  /* 13 */ { kind: 'assert', file, line: 121, column: 24, text: 'arriving not in delivered' },
+  /* 14 */ { kind: 'assign', file, line: 122, column: 5, text: 'delivered := delivered + { arriving }', field: 'delivered' },
+  /* 15 */ { kind: 'assign', file, line: 123, column: 5, text: 'arriving := 0', field: 'arriving' },
+  /* 16 */ { kind: 'if', file, line: 126, column: 8, text: 'reason != StalePong and arriving not in delivered and links != {}' },
+  /* 17 */ { kind: 'assign', file, line: 126, column: 76, text: 'lost := true', field: 'lost' },
+  /* 18 */ { kind: 'assert', file, line: 127, column: 22, text: 'not lost or unnoticed' },
+  /* 19 */ { kind: 'assign', file, line: 128, column: 5, text: 'arriving := 0', field: 'arriving' },
 ]
 
 const rulesOfDeliveries: Rules<DeliveriesConfig, DeliveriesState> = {
@@ -590,7 +590,7 @@ const rulesOfDeliveries: Rules<DeliveriesConfig, DeliveriesState> = {
   draft: (before, write) => produce<DeliveriesState, Open<DeliveriesState>>(before, write),
 }
 
-/** spec/models/knet.mu:91 */
+/** spec/models/knet.mu:89 */
 export const Deliveries: Machine<DeliveriesConfig, DeliveriesState> = {
   kind: 'monitor',
   name: 'Deliveries',
@@ -657,19 +657,19 @@ function reactOfOnlyOverLinksThatAreUp(name: string): Reaction<OnlyOverLinksThat
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/knet.mu:251 */
+/** spec/models/knet.mu:249 */
 function onLinkUpOfOnlyOverLinksThatAreUp(x: OnlyOverLinksThatAreUpWork, { path }: LinkUp, node: NodeId): void {
   const { state } = x
   state.paths = x.wrote(0, union(state.paths, setOf<Path>([path])))
 }
 
-/** spec/models/knet.mu:252 */
+/** spec/models/knet.mu:250 */
 function onLinkDownOfOnlyOverLinksThatAreUp(x: OnlyOverLinksThatAreUpWork, { path }: LinkDown, node: NodeId): void {
   const { state } = x
   state.paths = x.wrote(1, without(state.paths, setOf<Path>([path])))
 }
 
-/** spec/models/knet.mu:253 */
+/** spec/models/knet.mu:251 */
 function onCarryOfOnlyOverLinksThatAreUp(x: OnlyOverLinksThatAreUpWork, { paths: taken }: Carry, node: NodeId): void {
   const { state } = x
   x.assert(2, 'oneThatIsUp', size(taken) <= 1 && subset(toSet(taken), state.paths))
@@ -682,9 +682,9 @@ const settingsOfOnlyOverLinksThatAreUp: Settings<OnlyOverLinksThatAreUpConfig> =
 }
 
 const sitesOfOnlyOverLinksThatAreUp: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 251, column: 29, text: 'paths := paths + { path }', field: 'paths' },
-  /* 1 */ { kind: 'assign', file, line: 252, column: 31, text: 'paths := paths - { path }', field: 'paths' },
-  /* 2 */ { kind: 'assert', file, line: 254, column: 25, text: 'size(taken) <= 1 and toSet(taken) subset paths' },
+  /* 0 */ { kind: 'assign', file, line: 249, column: 29, text: 'paths := paths + { path }', field: 'paths' },
+  /* 1 */ { kind: 'assign', file, line: 250, column: 31, text: 'paths := paths - { path }', field: 'paths' },
+  /* 2 */ { kind: 'assert', file, line: 252, column: 25, text: 'size(taken) <= 1 and toSet(taken) subset paths' },
 ]
 
 const rulesOfOnlyOverLinksThatAreUp: Rules<OnlyOverLinksThatAreUpConfig, OnlyOverLinksThatAreUpState> = {
@@ -696,7 +696,7 @@ const rulesOfOnlyOverLinksThatAreUp: Rules<OnlyOverLinksThatAreUpConfig, OnlyOve
   draft: (before, write) => produce<OnlyOverLinksThatAreUpState, Open<OnlyOverLinksThatAreUpState>>(before, write),
 }
 
-/** spec/models/knet.mu:247 */
+/** spec/models/knet.mu:245 */
 export const OnlyOverLinksThatAreUp: Machine<OnlyOverLinksThatAreUpConfig, OnlyOverLinksThatAreUpState> = {
   kind: 'monitor',
   name: 'OnlyOverLinksThatAreUp',
@@ -758,7 +758,7 @@ function reactOfRises(name: string): Reaction<RisesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/knet.mu:286 */
+/** spec/models/knet.mu:284 */
 function onLinkUpOfRises(x: RisesWork, node: NodeId): void {
   const { state } = x
   if (!x.asked(0, node === 1)) return x.refuse(0) // the other end
@@ -766,7 +766,7 @@ function onLinkUpOfRises(x: RisesWork, node: NodeId): void {
   state.wasUp = x.wrote(2, true)
 }
 
-/** spec/models/knet.mu:291 */
+/** spec/models/knet.mu:289 */
 function onLinkDownOfRises(x: RisesWork, node: NodeId): void {
   const { state } = x
   if (x.asked(3, node === 1)) {
@@ -774,13 +774,13 @@ function onLinkDownOfRises(x: RisesWork, node: NodeId): void {
   }
 }
 
-/** spec/models/knet.mu:294 */
+/** spec/models/knet.mu:292 */
 function onPlugged(x: RisesWork, node: NodeId): void {
   const { state } = x
   state.wasUp = x.wrote(5, state.isUp)
 }
 
-/** spec/models/knet.mu:295 */
+/** spec/models/knet.mu:293 */
 function onCrashOfRises(x: RisesWork, node: NodeId): void {
   const { state } = x
   if (!x.asked(6, node === 1)) return x.refuse(6) // the other end
@@ -795,15 +795,15 @@ const settingsOfRises: Settings<RisesConfig> = {
 }
 
 const sitesOfRises: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 287, column: 10, text: 'node == 1', reason: 'the other end' },
-  /* 1 */ { kind: 'assign', file, line: 288, column: 5, text: 'isUp := true', field: 'isUp' },
-  /* 2 */ { kind: 'assign', file, line: 289, column: 5, text: 'wasUp := true', field: 'wasUp' },
-  /* 3 */ { kind: 'if', file, line: 292, column: 8, text: 'node == 1' },
-  /* 4 */ { kind: 'assign', file, line: 292, column: 20, text: 'isUp := false', field: 'isUp' },
-  /* 5 */ { kind: 'assign', file, line: 294, column: 24, text: 'wasUp := isUp', field: 'wasUp' },
-  /* 6 */ { kind: 'when', file, line: 296, column: 10, text: 'node == 1', reason: 'the other end' },
-  /* 7 */ { kind: 'assign', file, line: 297, column: 5, text: 'isUp := false', field: 'isUp' },
-  /* 8 */ { kind: 'assign', file, line: 298, column: 5, text: 'wasUp := false', field: 'wasUp' },
+  /* 0 */ { kind: 'when', file, line: 285, column: 10, text: 'node == 1', reason: 'the other end' },
+  /* 1 */ { kind: 'assign', file, line: 286, column: 5, text: 'isUp := true', field: 'isUp' },
+  /* 2 */ { kind: 'assign', file, line: 287, column: 5, text: 'wasUp := true', field: 'wasUp' },
+  /* 3 */ { kind: 'if', file, line: 290, column: 8, text: 'node == 1' },
+  /* 4 */ { kind: 'assign', file, line: 290, column: 20, text: 'isUp := false', field: 'isUp' },
+  /* 5 */ { kind: 'assign', file, line: 292, column: 24, text: 'wasUp := isUp', field: 'wasUp' },
+  /* 6 */ { kind: 'when', file, line: 294, column: 10, text: 'node == 1', reason: 'the other end' },
+  /* 7 */ { kind: 'assign', file, line: 295, column: 5, text: 'isUp := false', field: 'isUp' },
+  /* 8 */ { kind: 'assign', file, line: 296, column: 5, text: 'wasUp := false', field: 'wasUp' },
 ]
 
 const rulesOfRises: Rules<RisesConfig, RisesState> = {
@@ -818,7 +818,7 @@ const rulesOfRises: Rules<RisesConfig, RisesState> = {
 
 /**
  * Whether node 1 has had its link up since it started, or since the link was plugged in.
- * (spec/models/knet.mu:281)
+ * (spec/models/knet.mu:279)
  */
 export const Rises: Machine<RisesConfig, RisesState> = {
   kind: 'monitor',
@@ -883,7 +883,7 @@ function reactOfBottleneck(name: string): Reaction<BottleneckWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/knet.mu:315 */
+/** spec/models/knet.mu:313 */
 function onStart(x: BottleneckWork): void {
   const { self } = x
   if (x.asked(0, self === 1)) {
@@ -891,14 +891,14 @@ function onStart(x: BottleneckWork): void {
   }
 }
 
-/** spec/models/knet.mu:318 */
+/** spec/models/knet.mu:316 */
 function onNarrow(x: BottleneckWork, { bytes }: Narrow): void {
   const { state } = x
   state.width = x.wrote(1, bytes)
   state.steady = x.wrote(2, false)
 }
 
-/** spec/models/knet.mu:322 */
+/** spec/models/knet.mu:320 */
 function onSendProbe(x: BottleneckWork, { path, bytes }: SendProbe): void {
   const { state } = x
   if (x.asked(3, bytes === plainLink.mostMtu)) {
@@ -909,17 +909,17 @@ function onSendProbe(x: BottleneckWork, { path, bytes }: SendProbe): void {
   }
 }
 
-/** spec/models/knet.mu:326 */
+/** spec/models/knet.mu:324 */
 function onSendProbeReply(x: BottleneckWork, { path, bytes }: SendProbeReply): void {
   x.send(KnetProbeReply$({ kind: 'KnetProbeReply', bytes }), path.peer)
 }
 
-/** spec/models/knet.mu:327 */
+/** spec/models/knet.mu:325 */
 function onKnetProbe(x: BottleneckWork, { bytes }: KnetProbe, peer: NodeId): void {
   x.emit(GotProbe$({ kind: 'GotProbe', path: Path$({ peer, link: 0 }), bytes }))
 }
 
-/** spec/models/knet.mu:328 */
+/** spec/models/knet.mu:326 */
 function onKnetProbeReply(x: BottleneckWork, { bytes }: KnetProbeReply, peer: NodeId): void {
   x.emit(GotProbeReply$({ kind: 'GotProbeReply', path: Path$({ peer, link: 0 }), bytes }))
 }
@@ -931,12 +931,12 @@ const settingsOfBottleneck: Settings<BottleneckConfig> = {
 }
 
 const sitesOfBottleneck: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 316, column: 8, text: 'self == 1' },
-  /* 1 */ { kind: 'assign', file, line: 319, column: 5, text: 'width := bytes', field: 'width' },
-  /* 2 */ { kind: 'assign', file, line: 320, column: 5, text: 'steady := false', field: 'steady' },
-  /* 3 */ { kind: 'if', file, line: 323, column: 8, text: 'bytes == plainLink.mostMtu' },
-  /* 4 */ { kind: 'assign', file, line: 323, column: 37, text: 'steady := true', field: 'steady' },
-  /* 5 */ { kind: 'if', file, line: 324, column: 8, text: 'bytes <= width' },
+  /* 0 */ { kind: 'if', file, line: 314, column: 8, text: 'self == 1' },
+  /* 1 */ { kind: 'assign', file, line: 317, column: 5, text: 'width := bytes', field: 'width' },
+  /* 2 */ { kind: 'assign', file, line: 318, column: 5, text: 'steady := false', field: 'steady' },
+  /* 3 */ { kind: 'if', file, line: 321, column: 8, text: 'bytes == plainLink.mostMtu' },
+  /* 4 */ { kind: 'assign', file, line: 321, column: 37, text: 'steady := true', field: 'steady' },
+  /* 5 */ { kind: 'if', file, line: 322, column: 8, text: 'bytes <= width' },
 ]
 
 const rulesOfBottleneck: Rules<BottleneckConfig, BottleneckState> = {
@@ -949,7 +949,7 @@ const rulesOfBottleneck: Rules<BottleneckConfig, BottleneckState> = {
   draft: (before, write) => produce<BottleneckState, Open<BottleneckState>>(before, write),
 }
 
-/** The path from node 1 to node 2, which drops what is too large without a word. (spec/models/knet.mu:309) */
+/** The path from node 1 to node 2, which drops what is too large without a word. (spec/models/knet.mu:307) */
 export const Bottleneck: Machine<BottleneckConfig, BottleneckState> = {
   kind: 'machine',
   name: 'Bottleneck',
@@ -1015,39 +1015,39 @@ function reactOfKeyholder(name: string): Reaction<KeyholderWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/knet.mu:365 */
+/** spec/models/knet.mu:363 */
 function onStartOfKeyholder(x: KeyholderWork): void {
   const { config } = x
   x.emit(LinkUp$({ kind: 'LinkUp', path: Path$({ peer: config.peer, link: 0 }) }))
   x.arm(speak, 1000)
 }
 
-/** spec/models/knet.mu:369 */
+/** spec/models/knet.mu:367 */
 function onReadKey(x: KeyholderWork): void {
   const { state } = x
-  if (!x.asked(0, max(state.held, '370:10') < 2)) return x.refuse(0) // two changes are enough
-  state.held = x.wrote(1, union(state.held, setOf<number>([int(max(state.held, '371:22') + 1, '371:22')])))
+  if (!x.asked(0, max(state.held, '368:10') < 2)) return x.refuse(0) // two changes are enough
+  state.held = x.wrote(1, union(state.held, setOf<number>([int(max(state.held, '369:22') + 1, '369:22')])))
   x.emit(KeyLoaded$({ kind: 'KeyLoaded' }))
 }
 
-/** spec/models/knet.mu:374 */
+/** spec/models/knet.mu:372 */
 function onKeysRetired(x: KeyholderWork): void {
   const { state } = x
-  state.sealing = x.wrote(2, max(state.held, '375:16'))
+  state.sealing = x.wrote(2, max(state.held, '373:16'))
   state.held = x.wrote(3, setOf<number>([state.sealing]))
 }
 
-/** spec/models/knet.mu:378 */
+/** spec/models/knet.mu:376 */
 function onSpeak(x: KeyholderWork): void {
   const { config, state } = x
   x.send(KnetSealed$({ kind: 'KnetSealed', generation: state.sealing, spare: false }), config.peer)
-  if (x.asked(4, state.sealing !== max(state.held, '380:19'))) {
-    x.send(KnetSealed$({ kind: 'KnetSealed', generation: max(state.held, '380:47'), spare: true }), config.peer)
+  if (x.asked(4, state.sealing !== max(state.held, '378:19'))) {
+    x.send(KnetSealed$({ kind: 'KnetSealed', generation: max(state.held, '378:47'), spare: true }), config.peer)
   }
   x.arm(speak, 1000)
 }
 
-/** spec/models/knet.mu:383 */
+/** spec/models/knet.mu:381 */
 function onKnetSealed(x: KeyholderWork, { generation, spare }: KnetSealed, peer: NodeId): void {
   const { state } = x
   if (x.asked(5, has(state.held, generation))) {
@@ -1067,14 +1067,14 @@ const settingsOfKeyholder: Settings<KeyholderConfig> = {
 }
 
 const sitesOfKeyholder: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 370, column: 10, text: 'max(held) < 2', reason: 'two changes are enough' },
-  /* 1 */ { kind: 'assign', file, line: 371, column: 5, text: 'held := held + { max(held) + 1 }', field: 'held' },
-  /* 2 */ { kind: 'assign', file, line: 375, column: 5, text: 'sealing := max(held)', field: 'sealing' },
-  /* 3 */ { kind: 'assign', file, line: 376, column: 5, text: 'held := { sealing }', field: 'held' },
-  /* 4 */ { kind: 'if', file, line: 380, column: 8, text: 'sealing != max(held)' },
-  /* 5 */ { kind: 'if', file, line: 384, column: 8, text: 'generation in held' },
-  /* 6 */ { kind: 'assign', file, line: 385, column: 7, text: 'sealing := max(sealing, generation)', field: 'sealing' },
-  /* 7 */ { kind: 'if', file, line: 387, column: 15, text: 'not spare' },
+  /* 0 */ { kind: 'when', file, line: 368, column: 10, text: 'max(held) < 2', reason: 'two changes are enough' },
+  /* 1 */ { kind: 'assign', file, line: 369, column: 5, text: 'held := held + { max(held) + 1 }', field: 'held' },
+  /* 2 */ { kind: 'assign', file, line: 373, column: 5, text: 'sealing := max(held)', field: 'sealing' },
+  /* 3 */ { kind: 'assign', file, line: 374, column: 5, text: 'held := { sealing }', field: 'held' },
+  /* 4 */ { kind: 'if', file, line: 378, column: 8, text: 'sealing != max(held)' },
+  /* 5 */ { kind: 'if', file, line: 382, column: 8, text: 'generation in held' },
+  /* 6 */ { kind: 'assign', file, line: 383, column: 7, text: 'sealing := max(sealing, generation)', field: 'sealing' },
+  /* 7 */ { kind: 'if', file, line: 385, column: 15, text: 'not spare' },
 ]
 
 const rulesOfKeyholder: Rules<KeyholderConfig, KeyholderState> = {
@@ -1089,7 +1089,7 @@ const rulesOfKeyholder: Rules<KeyholderConfig, KeyholderState> = {
 
 /**
  * Seals and opens as the host does. A `spare` datagram is the second copy of a ping, which may be of no use.
- * (spec/models/knet.mu:355)
+ * (spec/models/knet.mu:353)
  */
 export const Keyholder: Machine<KeyholderConfig, KeyholderState> = {
   kind: 'machine',
@@ -1143,7 +1143,7 @@ function reactOfOpens(name: string): Reaction<OpensWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/knet.mu:396 */
+/** spec/models/knet.mu:394 */
 function onUnopened(x: OpensWork, node: NodeId): void {
   x.assert(0, 'noGap', false)
 }
@@ -1155,7 +1155,7 @@ const settingsOfOpens: Settings<OpensConfig> = {
 }
 
 const sitesOfOpens: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 396, column: 39, text: 'false' },
+  /* 0 */ { kind: 'assert', file, line: 394, column: 39, text: 'false' },
 ]
 
 const rulesOfOpens: Rules<OpensConfig, OpensState> = {
@@ -1165,7 +1165,7 @@ const rulesOfOpens: Rules<OpensConfig, OpensState> = {
   draft: (before, write) => produce<OpensState, Open<OpensState>>(before, write),
 }
 
-/** spec/models/knet.mu:395 */
+/** spec/models/knet.mu:393 */
 export const Opens: Machine<OpensConfig, OpensState> = {
   kind: 'monitor',
   name: 'Opens',
