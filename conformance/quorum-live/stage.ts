@@ -162,15 +162,16 @@ class Stage {
 
   async #look(): Promise<Look['rows']> {
     const rows: Look['rows'][number][] = []
-    for (const node of this.#drawn.nodes) {
-      const begun = Date.now()
-      const member = this.#ring.of(node)
-      let seen = await member.see()
-      // On a busy machine an answer may be late; a node that runs is not down for that.
-      for (let tries = 0; !seen && member.up() && tries < 3; tries++) seen = await member.see()
-      rows.push({ node, at: (begun + Date.now()) / 2, seen })
-    }
+    for (const node of this.#drawn.nodes) rows.push(await this.#row(node))
     return rows
+  }
+
+  /** On a busy machine a node that runs may miss a question. */
+  async #row(node: NodeId, tries = 3): Promise<Look['rows'][number]> {
+    const member = this.#ring.of(node)
+    const begun = Date.now()
+    const seen = await member.see()
+    return !seen && member.up() && tries > 1 ? this.#row(node, tries - 1) : { node, at: (begun + Date.now()) / 2, seen }
   }
 
   #configure(setup: Setup): void {
