@@ -103,7 +103,7 @@ function explainAs(
     if (!arrived && sender !== undefined) nodeOf(sender)?.sends(message, receiver, datagram)
     // What is not seen to arrive is taken to arrive at once; the explanation may drop it.
     if (arrived !== arrivalsShow) return
-    const came = { message, from: sender ?? 0, via: datagram.to.address }
+    const came = { message, from: sender ?? 0, via: datagram.receiver === undefined ? undefined : datagram.to.address }
     const known = datagram.receiver ?? addresses.get(datagram.to.address)
     if (known !== undefined) nodeOf(known)?.comes(came)
     else {

@@ -38,8 +38,8 @@ export interface Own {
 export interface Came {
   readonly message: Named
   readonly from: NodeId
-  /** The address that it came to. A node has a socket for each link, and reads them in any order. */
-  readonly via: string
+  /** Over knet, the address that it came to. A node has a socket for each link, and reads them in any order. */
+  readonly via: string | undefined
 }
 
 /** One way in which a node may have come to where it is: the state of its machine, and what is under way. */

@@ -114,7 +114,7 @@ describe('the story', () => {
 
   test('tells of a new ring, of a token that stops, and nothing of links that work', () => {
     const gathers = (second: number) => (second === 6 ? formed.flatMap((one, i) => carried(one, i, 1, second)) : [])
-    expect(during(1, gathers)).toContain('a new membership follows: ring 1.5')
+    expect(during(1, gathers)).toContain('the membership changes meanwhile: ring 1.5')
     expect(during(1, second => (second < 3 ? failover(second) : []))).toContain(
       'the token of ring 1.5 is last passed on at +2.0 s',
     )

@@ -74,7 +74,7 @@ function sayMoves(outages: readonly Outage[]): string[] {
 
 function sayEffect({ kept, formed, from, until }: LinkFailure, { rings }: KnetStory): string[] {
   if (kept !== undefined) return [`ring ${kept} goes on: no new membership`]
-  if (formed.length > 0) return [`a new membership follows: ${named('ring', formed)}`]
+  if (formed.length > 0) return [`the membership changes meanwhile: ${named('ring', formed)}`]
   const before = rings.findLast(one => one.from <= from && one.until < until)
   return before ? [`the token of ring ${before.ring} is last passed on at ${at(before.until)}`] : []
 }
