@@ -152,24 +152,24 @@ export type Health = Rec & { readonly pongs: number; readonly answered: number; 
 /** What the latest ping of a peer said. (spec/knet.mu:73) */
 export type Heartbeat = Rec & { readonly stamp: number; readonly seq: number }
 
-/** `bytes`: of the whole IP packet. (spec/knet.mu:264) */
+/** `bytes`: of the whole IP packet. (spec/knet.mu:267) */
 export type SendProbe = Rec & { readonly kind: 'SendProbe'; readonly path: Path; readonly bytes: number }
 
-/** spec/knet.mu:265 */
+/** spec/knet.mu:268 */
 export type GotProbe = Rec & { readonly kind: 'GotProbe'; readonly path: Path; readonly bytes: number }
 
-/** spec/knet.mu:266 */
+/** spec/knet.mu:269 */
 export type SendProbeReply = Rec & { readonly kind: 'SendProbeReply'; readonly path: Path; readonly bytes: number }
 
-/** spec/knet.mu:267 */
+/** spec/knet.mu:270 */
 export type GotProbeReply = Rec & { readonly kind: 'GotProbeReply'; readonly path: Path; readonly bytes: number }
 
-/** Out: a search has ended with another size than it began with. (spec/knet.mu:269) */
+/** Out: a search has ended with another size than it began with. (spec/knet.mu:272) */
 export type MtuChanged = Rec & { readonly kind: 'MtuChanged'; readonly path: Path; readonly bytes: number }
 
 /**
  * `good` gets through, `bad` does not, `trying` is under way; `before` was the MTU when the search began.
- * (spec/knet.mu:272)
+ * (spec/knet.mu:275)
  */
 export type Search = Rec & {
   readonly good: number
@@ -180,17 +180,17 @@ export type Search = Rec & {
 
 /**
  * Down: the host has read another key, cipher or hash. Each such generation has the next number; the first is 0.
- * (spec/knet.mu:336)
+ * (spec/knet.mu:339)
  */
 export type KeyLoaded = Rec & { readonly kind: 'KeyLoaded' }
 
-/** Down: corosync says over the ring that every member has read it. (spec/knet.mu:338) */
+/** Down: corosync says over the ring that every member has read it. (spec/knet.mu:341) */
 export type KeyActivated = Rec & { readonly kind: 'KeyActivated' }
 
-/** Up: a peer's frame opened with this generation. (spec/knet.mu:340) */
+/** Up: a peer's frame opened with this generation. (spec/knet.mu:343) */
 export type KeyUsed = Rec & { readonly kind: 'KeyUsed'; readonly peer: NodeId; readonly generation: number }
 
-/** Out: from now on only the newest generation opens anything. (spec/knet.mu:342) */
+/** Out: from now on only the newest generation opens anything. (spec/knet.mu:345) */
 export type KeysRetired = Rec & { readonly kind: 'KeysRetired' }
 
 export const PathShape: RecordShape = {
@@ -422,12 +422,12 @@ const Seen$ = maker<Seen>('newest', 'gaps')
 const beat$ = maker<Beat>('kind', 'link')
 const pong$ = maker<Pong>('kind', 'path')
 const trust$ = maker<Trust>('kind', 'peer')
+const Path$ = maker<Path>('peer', 'link')
 const Discarded$ = maker<Discarded>('kind', 'reason')
 const Health$ = maker<Health>('pongs', 'answered', 'misses')
 const SendPong$ = maker<SendPong>('kind', 'path', 'stamp')
 const Renumbered$ = maker<Renumbered>('kind', 'peer')
 const Heartbeat$ = maker<Heartbeat>('stamp', 'seq')
-const Path$ = maker<Path>('peer', 'link')
 const Carry$ = maker<Carry>('kind', 'seq', 'paths', 'overUdpu')
 const Accepted$ = maker<Accepted>('kind')
 const SendPing$ = maker<SendPing>('kind', 'path', 'stamp', 'seq', 'timed')
@@ -592,134 +592,138 @@ function onStart(x: LinksWork): void {
 
 /** spec/knet.mu:130 */
 function onBeat(x: LinksWork, { link }: Beat): void {
-  const { config } = x
+  const { config, state } = x
+  for (const peer of without(keysOf(state.usable), config.peers).items) {
+    lower(x, Path$({ peer, link }))
+  }
+  state.udpu = x.wrote(8, intersect(state.udpu, config.peers))
   pingAll(x, link, true)
-  x.arm(beat(link), delay(valueAt(config.links, link, '132:24').interval, '132:5'))
+  x.arm(beat(link), delay(valueAt(config.links, link, '135:24').interval, '135:5'))
 }
 
-/** spec/knet.mu:144 */
+/** spec/knet.mu:147 */
 function onGotPong(x: LinksWork, { path, stamp }: GotPong): void {
   const { config, state } = x
   const before2 = healthOf(x, path)
-  if (x.asked(8, stamp <= before2.answered || stamp > state.clock)) {
+  if (x.asked(9, stamp <= before2.answered || stamp > state.clock)) {
     x.emit(Discarded$({ kind: 'Discarded', reason: 'StalePong' }))
   } else {
-    const enough = int(valueAt(config.links, path.link, '149:20').pongCount + 1, '149:20')
+    const enough = int(valueAt(config.links, path.link, '152:20').pongCount + 1, '152:20')
     state.health = x.wrote(
-      9,
+      10,
       put(
         state.health,
         path,
-        Health$({ pongs: Math.min(int(before2.pongs + 1, '150:41'), enough), answered: stamp, misses: 0 }),
+        Health$({ pongs: Math.min(int(before2.pongs + 1, '153:41'), enough), answered: stamp, misses: 0 }),
       ),
     )
     x.cancel(pong(path))
-    if (x.asked(10, valueAt(state.health, path, '152:10').pongs === enough)) {
+    if (x.asked(11, valueAt(state.health, path, '155:10').pongs === enough)) {
       raise(x, path)
     }
   }
 }
 
-/** spec/knet.mu:156 */
+/** spec/knet.mu:159 */
 function onPong(x: LinksWork, { path }: Pong): void {
   const { config, state } = x
-  const misses = int(healthOf(x, path).misses + 1, '157:18')
+  const misses = int(healthOf(x, path).misses + 1, '160:18')
   const allowed = same(linksTo(x, path.peer), List.of<number>(path.link))
-    ? int(config.tries * config.lastChance, '158:61')
+    ? int(config.tries * config.lastChance, '161:61')
     : config.tries
-  if (x.asked(11, misses < allowed)) {
-    state.health = x.wrote(12, put(state.health, path, alter(healthOf(x, path), { misses })))
-    if (x.asked(13, isUp(x, path))) {
+  if (x.asked(12, misses < allowed)) {
+    state.health = x.wrote(13, put(state.health, path, alter(healthOf(x, path), { misses })))
+    if (x.asked(14, isUp(x, path))) {
       ping(x, path, true)
     } else {
-      x.arm(pong(path), delay(patience(x, valueAt(config.links, path.link, '164:37')), '164:9'))
+      x.arm(pong(path), delay(patience(x, valueAt(config.links, path.link, '167:37')), '167:9'))
     }
   } else {
-    state.health = x.wrote(14, put(state.health, path, Health$({ pongs: 0, answered: state.clock, misses: 0 })))
+    state.health = x.wrote(15, put(state.health, path, Health$({ pongs: 0, answered: state.clock, misses: 0 })))
     lower(x, path)
   }
 }
 
-/** spec/knet.mu:189 */
+/** spec/knet.mu:192 */
 function onGotPing(x: LinksWork, { path, stamp, seq: theirs }: GotPing): void {
   const { config, state } = x
   x.emit(SendPong$({ kind: 'SendPong', path, stamp }))
   const peer = path.peer
   // an old ping says nothing of the peer's numbers
   if (!x.asked(
-    15,
-    !has(state.armed, trust(peer)) || stamp > valueAt(state.heard, peer, '192:44').stamp,
-  )) return x.refuse(15)
-  if (x.asked(16, countsAnew(x, peer, theirs))) {
-    state.windows = x.wrote(17, put(state.windows, peer, Seen$({ newest: theirs, gaps: List.of<Gap>() })))
+    16,
+    !has(state.armed, trust(peer)) || stamp > valueAt(state.heard, peer, '195:44').stamp,
+  )) return x.refuse(16)
+  if (x.asked(17, countsAnew(x, peer, theirs))) {
+    state.windows = x.wrote(18, put(state.windows, peer, Seen$({ newest: theirs, gaps: List.of<Gap>() })))
     x.emit(Renumbered$({ kind: 'Renumbered', peer }))
-  } else if (x.asked(18, lead(x, peer, theirs) >= config.stride)) {
+  } else if (x.asked(19, lead(x, peer, theirs) >= config.stride)) {
     state.windows = x.wrote(
-      19,
+      20,
       put(
         state.windows,
         peer,
         skipped(
-          valueAt(state.windows, peer, '197:32'),
-          int(valueAt(state.windows, peer, '197:47').newest + lead(x, peer, theirs), '197:47'),
+          valueAt(state.windows, peer, '200:32'),
+          int(valueAt(state.windows, peer, '200:47').newest + lead(x, peer, theirs), '200:47'),
         ),
       ),
     )
   }
-  state.heard = x.wrote(20, put(state.heard, peer, Heartbeat$({ stamp, seq: theirs })))
+  state.heard = x.wrote(21, put(state.heard, peer, Heartbeat$({ stamp, seq: theirs })))
   x.arm(
     trust(peer),
-    delay(int(2 * maxOf(valuesOf(config.links).items, options => options.timeout, [], '113:33'), '113:29'), '200:5'),
+    delay(int(2 * maxOf(valuesOf(config.links).items, options => options.timeout, [], '113:33'), '113:29'), '203:5'),
   )
 }
 
-/** spec/knet.mu:214 */
+/** spec/knet.mu:217 */
 function onSubmit(x: LinksWork, { receivers }: Submit): void {
   const { config, state } = x
   let paths: List<Path> = List.of<Path>()
   for (const peer of receivers.items) {
     const links = linksTo(x, peer)
     for (const link of links.items) {
-      if (x.asked(21, config.mode === 'Active' || link === itemAt(links, 0, '219:45'))) {
+      if (x.asked(22, config.mode === 'Active' || link === itemAt(links, 0, '222:45'))) {
         paths = append(paths, Path$({ peer, link }))
       }
     }
-    if (x.asked(22, config.mode === 'RoundRobin' && size(links) > 1)) {
-      state.usable = x.wrote(23, put(state.usable, peer, append(drop(links, 1), itemAt(links, 0, '222:48'))))
+    if (x.asked(23, config.mode === 'RoundRobin' && size(links) > 1)) {
+      state.usable = x.wrote(24, put(state.usable, peer, append(drop(links, 1), itemAt(links, 0, '225:48'))))
     }
   }
-  if (x.asked(24, size(paths) !== 0)) {
-    state.seq = x.wrote(25, int(mod(state.seq, int(config.numbers - 1, '226:38'), '226:29') + 1, '226:29'))
+  if (x.asked(25, size(paths) !== 0)) {
+    state.seq = x.wrote(26, int(mod(state.seq, int(config.numbers - 1, '229:38'), '229:29') + 1, '229:29'))
   }
   x.emit(Carry$({ kind: 'Carry', seq: state.seq, paths, overUdpu: intersect(state.udpu, receivers) }))
-  if (x.asked(26, size(paths) !== 0 && mod(state.seq, config.stride, '228:24') === 0)) {
+  if (x.asked(27, size(paths) !== 0 && mod(state.seq, config.stride, '231:24') === 0)) {
     for (const link2 of keysOf(config.links).items) {
       pingAll(x, link2, false)
     }
   }
 }
 
-/** spec/knet.mu:233 */
+/** spec/knet.mu:236 */
 function onGotData(x: LinksWork, { path, seq: theirs }: GotData): void {
   const { config, state } = x
   const peer = path.peer
-  if (x.asked(27, size(linksTo(x, peer)) === 0 && healthOf(x, path).pongs === 0)) {
+  if (x.asked(28, size(linksTo(x, peer)) === 0 && healthOf(x, path).pongs === 0)) {
     x.emit(Discarded$({ kind: 'Discarded', reason: 'Unreachable' }))
   } else {
-    if (x.asked(28, !has(state.windows, peer))) {
+    if (x.asked(29, !has(state.windows, peer))) {
       state.windows = x.wrote(
-        29,
+        30,
         put(
           state.windows,
           peer,
-          skipped(Seen$({ newest: int(theirs - config.stride, '239:47'), gaps: List.of<Gap>() }), theirs),
+          skipped(Seen$({ newest: int(theirs - config.stride, '242:47'), gaps: List.of<Gap>() }), theirs),
         ),
       )
     }
-    const n = int(valueAt(state.windows, peer, '241:15').newest + lead(x, peer, theirs), '241:15')
-    if (x.asked(30, isNew(valueAt(state.windows, peer, '242:16'), n))) {
-      state.windows = x.wrote(31, put(state.windows, peer, marked(valueAt(state.windows, peer, '243:33'), n)))
-      if (x.asked(32, size(linksTo(x, peer)) === 0)) {
+    const n = int(valueAt(state.windows, peer, '244:15').newest + lead(x, peer, theirs), '244:15')
+    if (x.asked(31, isNew(valueAt(state.windows, peer, '245:16'), n))) {
+      state.windows = x.wrote(32, put(state.windows, peer, marked(valueAt(state.windows, peer, '246:33'), n)))
+      if (x.asked(33, size(linksTo(x, peer)) === 0)) {
         raise(x, path)
       }
       x.emit(Accepted$({ kind: 'Accepted' }))
@@ -729,15 +733,15 @@ function onGotData(x: LinksWork, { path, seq: theirs }: GotData): void {
   }
 }
 
-/** Nobody is spoken to over udpu first: corosync would log each datagram as an error. (spec/knet.mu:254) */
+/** Nobody is spoken to over udpu first: corosync would log each datagram as an error. (spec/knet.mu:257) */
 function onGotUdpu(x: LinksWork, { peer }: GotUdpu): void {
   const { state } = x
-  if (!x.asked(33, size(linksTo(x, peer)) === 0)) return x.refuse(33) // it speaks knet
-  state.udpu = x.wrote(34, union(state.udpu, setOf<NodeId>([peer])))
+  if (!x.asked(34, size(linksTo(x, peer)) === 0)) return x.refuse(34) // it speaks knet
+  state.udpu = x.wrote(35, union(state.udpu, setOf<NodeId>([peer])))
   x.emit(Accepted$({ kind: 'Accepted' }))
 }
 
-/** spec/knet.mu:135 */
+/** spec/knet.mu:138 */
 function pingAll(x: LinksWork, link: number, timed: boolean): void {
   const { config } = x
   for (const peer of config.peers.items) {
@@ -745,17 +749,17 @@ function pingAll(x: LinksWork, link: number, timed: boolean): void {
   }
 }
 
-/** spec/knet.mu:138 */
+/** spec/knet.mu:141 */
 function ping(x: LinksWork, path: Path, timed: boolean): void {
   const { config, state } = x
-  state.clock = x.wrote(0, int(state.clock + 1, '139:14'))
+  state.clock = x.wrote(0, int(state.clock + 1, '142:14'))
   x.emit(SendPing$({ kind: 'SendPing', path, stamp: state.clock, seq: state.seq, timed }))
   if (x.asked(1, !has(state.armed, pong(path)))) {
-    x.arm(pong(path), delay(patience(x, valueAt(config.links, path.link, '141:60')), '141:32'))
+    x.arm(pong(path), delay(patience(x, valueAt(config.links, path.link, '144:60')), '144:32'))
   }
 }
 
-/** The highest priority first, and of equals the lowest number. (spec/knet.mu:173) */
+/** The highest priority first, and of equals the lowest number. (spec/knet.mu:176) */
 function raise(x: LinksWork, path: Path): void {
   const { config, state } = x
   if (!x.asked(2, !isUp(x, path))) return // it is up already
@@ -768,7 +772,7 @@ function raise(x: LinksWork, path: Path): void {
       new List<number>(
         sortBy(
           append(linksTo(x, path.peer), path.link).items,
-          link => [int(link - int(8 * valueAt(config.links, link, '178:21').priority, '178:17'), '178:10')],
+          link => [int(link - int(8 * valueAt(config.links, link, '181:21').priority, '181:17'), '181:10')],
         ),
       ),
     ),
@@ -777,7 +781,7 @@ function raise(x: LinksWork, path: Path): void {
   x.emit(LinkUp$({ kind: 'LinkUp', path }))
 }
 
-/** spec/knet.mu:183 */
+/** spec/knet.mu:186 */
 function lower(x: LinksWork, path: Path): void {
   const { state } = x
   if (!x.asked(5, isUp(x, path))) return // it is down already
@@ -816,12 +820,12 @@ function isUp(x: LinksReading, path: Path): boolean {
   return includes(linksTo(x, path.peer), path.link)
 }
 
-/** spec/knet.mu:204 */
+/** spec/knet.mu:207 */
 function lead({ config, state }: LinksReading, peer: NodeId, theirs: number): number {
-  return ahead(theirs, valueAt(state.windows, peer, '204:57').newest, config.numbers)
+  return ahead(theirs, valueAt(state.windows, peer, '207:57').newest, config.numbers)
 }
 
-/** Nothing on the wire names a life: a restart shows as a number that went back. (spec/knet.mu:207) */
+/** Nothing on the wire names a life: a restart shows as a number that went back. (spec/knet.mu:210) */
 function countsAnew(x: LinksReading, peer: NodeId, theirs: number): boolean {
   const { config, state } = x
   if (!has(state.windows, peer) || lead(x, peer, theirs) < negate(config.stride)) {
@@ -830,7 +834,7 @@ function countsAnew(x: LinksReading, peer: NodeId, theirs: number): boolean {
   if (!has(state.heard, peer)) {
     return false
   }
-  const before2 = valueAt(state.heard, peer, '210:18').seq
+  const before2 = valueAt(state.heard, peer, '213:18').seq
   return theirs === 0 ? before2 !== 0 : ahead(theirs, before2, config.numbers) < 0
 }
 
@@ -863,41 +867,42 @@ const settingsOfLinks: Settings<LinksConfig> = {
 }
 
 const sitesOfLinks: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 139, column: 5, text: 'clock := clock + 1', field: 'clock' },
-  /* 1 */ { kind: 'if', file, line: 141, column: 8, text: 'not armed(pong(path))' },
-  /* 2 */ { kind: 'when', file, line: 174, column: 10, text: 'not isUp(path)', reason: 'it is up already' },
-  /* 3 */ { kind: 'assign', file, line: 175, column: 5, text: 'usable[path.peer] := [ link for link in append(linksTo(path.peer), path.link) by link - 8 * config.links[link].priority ]', field: 'usable' },
-  /* 4 */ { kind: 'assign', file, line: 180, column: 5, text: 'udpu := udpu - { path.peer }', field: 'udpu' },
-  /* 5 */ { kind: 'when', file, line: 184, column: 10, text: 'isUp(path)', reason: 'it is down already' },
-  /* 6 */ { kind: 'assign', file, line: 185, column: 5, text: 'usable[path.peer] := [link for link in linksTo(path.peer) where link != path.link]', field: 'usable' },
+  /* 0 */ { kind: 'assign', file, line: 142, column: 5, text: 'clock := clock + 1', field: 'clock' },
+  /* 1 */ { kind: 'if', file, line: 144, column: 8, text: 'not armed(pong(path))' },
+  /* 2 */ { kind: 'when', file, line: 177, column: 10, text: 'not isUp(path)', reason: 'it is up already' },
+  /* 3 */ { kind: 'assign', file, line: 178, column: 5, text: 'usable[path.peer] := [ link for link in append(linksTo(path.peer), path.link) by link - 8 * config.links[link].priority ]', field: 'usable' },
+  /* 4 */ { kind: 'assign', file, line: 183, column: 5, text: 'udpu := udpu - { path.peer }', field: 'udpu' },
+  /* 5 */ { kind: 'when', file, line: 187, column: 10, text: 'isUp(path)', reason: 'it is down already' },
+  /* 6 */ { kind: 'assign', file, line: 188, column: 5, text: 'usable[path.peer] := [link for link in linksTo(path.peer) where link != path.link]', field: 'usable' },
   /* 7 */ { kind: 'assign', file, line: 124, column: 5, text: 'born := clock', field: 'born' },
-  /* 8 */ { kind: 'if', file, line: 146, column: 8, text: 'stamp <= before.answered or stamp > clock' },
-  /* 9 */ { kind: 'assign', file, line: 150, column: 7, text: 'health[path] := Health(pongs: min(before.pongs + 1, enough), answered: stamp, misses: 0)', field: 'health' },
-  /* 10 */ { kind: 'if', file, line: 152, column: 10, text: 'health[path].pongs == enough' },
-  /* 11 */ { kind: 'if', file, line: 159, column: 8, text: 'misses < allowed' },
-  /* 12 */ { kind: 'assign', file, line: 160, column: 7, text: 'health[path] := healthOf(path) with { misses: misses }', field: 'health' },
-  /* 13 */ { kind: 'if', file, line: 161, column: 10, text: 'isUp(path)' },
-  /* 14 */ { kind: 'assign', file, line: 167, column: 7, text: 'health[path] := Health(pongs: 0, answered: clock, misses: 0)', field: 'health' },
-  /* 15 */ { kind: 'when', file, line: 192, column: 10, text: 'not armed(trust(peer)) or stamp > heard[peer].stamp', reason: 'an old ping says nothing of the peer\'s numbers' },
-  /* 16 */ { kind: 'if', file, line: 193, column: 8, text: 'countsAnew(peer, theirs)' },
-  /* 17 */ { kind: 'assign', file, line: 194, column: 7, text: 'windows[peer] := Seen(newest: theirs, gaps: [])', field: 'windows' },
-  /* 18 */ { kind: 'if', file, line: 196, column: 15, text: 'lead(peer, theirs) >= config.stride' },
-  /* 19 */ { kind: 'assign', file, line: 197, column: 7, text: 'windows[peer] := skipped(windows[peer], windows[peer].newest + lead(peer, theirs))', field: 'windows' },
-  /* 20 */ { kind: 'assign', file, line: 199, column: 5, text: 'heard[peer] := Heartbeat(stamp, seq: theirs)', field: 'heard' },
-  /* 21 */ { kind: 'if', file, line: 219, column: 12, text: 'config.mode == Active or link == links[0]' },
-  /* 22 */ { kind: 'if', file, line: 221, column: 10, text: 'config.mode == RoundRobin and size(links) > 1' },
-  /* 23 */ { kind: 'assign', file, line: 222, column: 9, text: 'usable[peer] := append(drop(links, 1), links[0])', field: 'usable' },
-  /* 24 */ { kind: 'if', file, line: 226, column: 8, text: 'paths != []' },
-  /* 25 */ { kind: 'assign', file, line: 226, column: 22, text: 'seq := seq mod (config.numbers - 1) + 1', field: 'seq' },
-  /* 26 */ { kind: 'if', file, line: 228, column: 8, text: 'paths != [] and seq mod config.stride == 0' },
-  /* 27 */ { kind: 'if', file, line: 235, column: 8, text: 'linksTo(peer) == [] and healthOf(path).pongs == 0' },
-  /* 28 */ { kind: 'if', file, line: 238, column: 10, text: 'peer not in windows' },
-  /* 29 */ { kind: 'assign', file, line: 239, column: 9, text: 'windows[peer] := skipped(Seen(newest: theirs - config.stride, gaps: []), theirs)', field: 'windows' },
-  /* 30 */ { kind: 'if', file, line: 242, column: 10, text: 'isNew(windows[peer], n)' },
-  /* 31 */ { kind: 'assign', file, line: 243, column: 9, text: 'windows[peer] := marked(windows[peer], n)', field: 'windows' },
-  /* 32 */ { kind: 'if', file, line: 245, column: 12, text: 'linksTo(peer) == []' },
-  /* 33 */ { kind: 'when', file, line: 255, column: 10, text: 'linksTo(peer) == []', reason: 'it speaks knet' },
-  /* 34 */ { kind: 'assign', file, line: 256, column: 5, text: 'udpu := udpu + { peer }', field: 'udpu' },
+  /* 8 */ { kind: 'assign', file, line: 133, column: 5, text: 'udpu := udpu & config.peers', field: 'udpu' },
+  /* 9 */ { kind: 'if', file, line: 149, column: 8, text: 'stamp <= before.answered or stamp > clock' },
+  /* 10 */ { kind: 'assign', file, line: 153, column: 7, text: 'health[path] := Health(pongs: min(before.pongs + 1, enough), answered: stamp, misses: 0)', field: 'health' },
+  /* 11 */ { kind: 'if', file, line: 155, column: 10, text: 'health[path].pongs == enough' },
+  /* 12 */ { kind: 'if', file, line: 162, column: 8, text: 'misses < allowed' },
+  /* 13 */ { kind: 'assign', file, line: 163, column: 7, text: 'health[path] := healthOf(path) with { misses: misses }', field: 'health' },
+  /* 14 */ { kind: 'if', file, line: 164, column: 10, text: 'isUp(path)' },
+  /* 15 */ { kind: 'assign', file, line: 170, column: 7, text: 'health[path] := Health(pongs: 0, answered: clock, misses: 0)', field: 'health' },
+  /* 16 */ { kind: 'when', file, line: 195, column: 10, text: 'not armed(trust(peer)) or stamp > heard[peer].stamp', reason: 'an old ping says nothing of the peer\'s numbers' },
+  /* 17 */ { kind: 'if', file, line: 196, column: 8, text: 'countsAnew(peer, theirs)' },
+  /* 18 */ { kind: 'assign', file, line: 197, column: 7, text: 'windows[peer] := Seen(newest: theirs, gaps: [])', field: 'windows' },
+  /* 19 */ { kind: 'if', file, line: 199, column: 15, text: 'lead(peer, theirs) >= config.stride' },
+  /* 20 */ { kind: 'assign', file, line: 200, column: 7, text: 'windows[peer] := skipped(windows[peer], windows[peer].newest + lead(peer, theirs))', field: 'windows' },
+  /* 21 */ { kind: 'assign', file, line: 202, column: 5, text: 'heard[peer] := Heartbeat(stamp, seq: theirs)', field: 'heard' },
+  /* 22 */ { kind: 'if', file, line: 222, column: 12, text: 'config.mode == Active or link == links[0]' },
+  /* 23 */ { kind: 'if', file, line: 224, column: 10, text: 'config.mode == RoundRobin and size(links) > 1' },
+  /* 24 */ { kind: 'assign', file, line: 225, column: 9, text: 'usable[peer] := append(drop(links, 1), links[0])', field: 'usable' },
+  /* 25 */ { kind: 'if', file, line: 229, column: 8, text: 'paths != []' },
+  /* 26 */ { kind: 'assign', file, line: 229, column: 22, text: 'seq := seq mod (config.numbers - 1) + 1', field: 'seq' },
+  /* 27 */ { kind: 'if', file, line: 231, column: 8, text: 'paths != [] and seq mod config.stride == 0' },
+  /* 28 */ { kind: 'if', file, line: 238, column: 8, text: 'linksTo(peer) == [] and healthOf(path).pongs == 0' },
+  /* 29 */ { kind: 'if', file, line: 241, column: 10, text: 'peer not in windows' },
+  /* 30 */ { kind: 'assign', file, line: 242, column: 9, text: 'windows[peer] := skipped(Seen(newest: theirs - config.stride, gaps: []), theirs)', field: 'windows' },
+  /* 31 */ { kind: 'if', file, line: 245, column: 10, text: 'isNew(windows[peer], n)' },
+  /* 32 */ { kind: 'assign', file, line: 246, column: 9, text: 'windows[peer] := marked(windows[peer], n)', field: 'windows' },
+  /* 33 */ { kind: 'if', file, line: 248, column: 12, text: 'linksTo(peer) == []' },
+  /* 34 */ { kind: 'when', file, line: 258, column: 10, text: 'linksTo(peer) == []', reason: 'it speaks knet' },
+  /* 35 */ { kind: 'assign', file, line: 259, column: 5, text: 'udpu := udpu + { peer }', field: 'udpu' },
 ]
 
 const rulesOfLinks: Rules<LinksConfig, LinksState> = {
@@ -925,7 +930,7 @@ export const Links: Machine<LinksConfig, LinksState> = {
   kind: 'machine',
   name: 'Links',
   module: 'knet',
-  hash: 'ccb2eab3b42eb944e9b684fc438fa0b4b9bf57f5e9c2b48c91ad93f8bdab68b0',
+  hash: '96f3805e2a31b3e7e2712415762754d5b9858cce2f3cbcfc32f6c1ae9f446b92',
   config: settingsOfLinks.fields,
   phases: [],
   state: rulesOfLinks.state,
@@ -1007,19 +1012,19 @@ function reactOfPathMtu(name: string): Reaction<PathMtuWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/knet.mu:288 */
+/** spec/knet.mu:291 */
 function onLinkUp(x: PathMtuWork, { path }: LinkUp): void {
   const { config, state } = x
-  state.mtu = x.wrote(4, put(state.mtu, path, valueAt(config.links, path.link, '289:18').leastMtu))
+  state.mtu = x.wrote(4, put(state.mtu, path, valueAt(config.links, path.link, '292:18').leastMtu))
   begin(x, path)
 }
 
-/** spec/knet.mu:292 */
+/** spec/knet.mu:295 */
 function onAgain(x: PathMtuWork, { path }: Again): void {
   begin(x, path)
 }
 
-/** spec/knet.mu:293 */
+/** spec/knet.mu:296 */
 function onLinkDown(x: PathMtuWork, { path }: LinkDown): void {
   const { state } = x
   state.mtu = x.wrote(5, dropKeys(state.mtu, setOf<Path>([path])))
@@ -1028,70 +1033,70 @@ function onLinkDown(x: PathMtuWork, { path }: LinkDown): void {
   x.cancel(again(path))
 }
 
-/** spec/knet.mu:300 */
+/** spec/knet.mu:303 */
 function onGotProbe(x: PathMtuWork, { path, bytes }: GotProbe): void {
   x.emit(SendProbeReply$({ kind: 'SendProbeReply', path, bytes }))
 }
 
-/** spec/knet.mu:301 */
+/** spec/knet.mu:304 */
 function onGotProbeReply(x: PathMtuWork, { path, bytes }: GotProbeReply): void {
   const { state } = x
   // no probe of this size is under way
   if (!x.asked(
     7,
-    has(state.searches, path) && valueAt(state.searches, path, '302:31').trying === bytes,
+    has(state.searches, path) && valueAt(state.searches, path, '305:31').trying === bytes,
   )) return x.refuse(7)
   x.cancel(reply(path))
-  state.mtu = x.wrote(8, put(state.mtu, path, Math.max(valueAt(state.mtu, path, '304:22'), bytes)))
-  narrow(x, path, alter(valueAt(state.searches, path, '305:18'), { good: bytes }))
+  state.mtu = x.wrote(8, put(state.mtu, path, Math.max(valueAt(state.mtu, path, '307:22'), bytes)))
+  narrow(x, path, alter(valueAt(state.searches, path, '308:18'), { good: bytes }))
 }
 
-/** spec/knet.mu:307 */
+/** spec/knet.mu:310 */
 function onReply(x: PathMtuWork, { path }: Reply): void {
   const { state } = x
-  const search = valueAt(state.searches, path, '308:18')
-  if (x.asked(9, search.trying <= valueAt(state.mtu, path, '309:25'))) {
+  const search = valueAt(state.searches, path, '311:18')
+  if (x.asked(9, search.trying <= valueAt(state.mtu, path, '312:25'))) {
     state.mtu = x.wrote(10, put(state.mtu, path, search.good))
   }
   narrow(x, path, alter(search, { bad: search.trying }))
 }
 
-/** spec/knet.mu:313 */
+/** spec/knet.mu:316 */
 function begin(x: PathMtuWork, path: Path): void {
   const { config, state } = x
-  const options = valueAt(config.links, path.link, '314:19')
+  const options = valueAt(config.links, path.link, '317:19')
   probe(
     x,
     path,
     Search$({
       good: options.leastMtu,
-      bad: int(options.mostMtu + 1, '315:53'),
+      bad: int(options.mostMtu + 1, '318:53'),
       trying: options.mostMtu,
-      before: valueAt(state.mtu, path, '315:107'),
+      before: valueAt(state.mtu, path, '318:107'),
     }),
   )
 }
 
-/** spec/knet.mu:317 */
+/** spec/knet.mu:320 */
 function narrow(x: PathMtuWork, path: Path, search: Search): void {
   const { config, state } = x
-  if (x.asked(0, int(search.bad - search.good, '318:8') > 1)) {
-    probe(x, path, alter(search, { trying: div(int(search.good + search.bad, '319:42'), 2, '319:41') }))
+  if (x.asked(0, int(search.bad - search.good, '321:8') > 1)) {
+    probe(x, path, alter(search, { trying: div(int(search.good + search.bad, '322:42'), 2, '322:41') }))
   } else {
     state.searches = x.wrote(1, dropKeys(state.searches, setOf<Path>([path])))
     x.arm(again(path), config.every)
-    if (x.asked(2, valueAt(state.mtu, path, '323:10') !== search.before)) {
-      x.emit(MtuChanged$({ kind: 'MtuChanged', path, bytes: valueAt(state.mtu, path, '323:68') }))
+    if (x.asked(2, valueAt(state.mtu, path, '326:10') !== search.before)) {
+      x.emit(MtuChanged$({ kind: 'MtuChanged', path, bytes: valueAt(state.mtu, path, '326:68') }))
     }
   }
 }
 
-/** spec/knet.mu:326 */
+/** spec/knet.mu:329 */
 function probe(x: PathMtuWork, path: Path, search: Search): void {
   const { config, state } = x
   state.searches = x.wrote(3, put(state.searches, path, search))
   x.emit(SendProbe$({ kind: 'SendProbe', path, bytes: search.trying }))
-  x.arm(reply(path), delay(valueAt(config.links, path.link, '329:25').timeout, '329:5'))
+  x.arm(reply(path), delay(valueAt(config.links, path.link, '332:25').timeout, '332:5'))
 }
 
 const settingsOfPathMtu: Settings<PathMtuConfig> = {
@@ -1106,17 +1111,17 @@ const settingsOfPathMtu: Settings<PathMtuConfig> = {
 }
 
 const sitesOfPathMtu: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 318, column: 8, text: 'search.bad - search.good > 1' },
-  /* 1 */ { kind: 'assign', file, line: 321, column: 7, text: 'searches := searches - { path }', field: 'searches' },
-  /* 2 */ { kind: 'if', file, line: 323, column: 10, text: 'mtu[path] != search.before' },
-  /* 3 */ { kind: 'assign', file, line: 327, column: 5, text: 'searches[path] := search', field: 'searches' },
-  /* 4 */ { kind: 'assign', file, line: 289, column: 5, text: 'mtu[path] := config.links[path.link].leastMtu', field: 'mtu' },
-  /* 5 */ { kind: 'assign', file, line: 294, column: 5, text: 'mtu := mtu - { path }', field: 'mtu' },
-  /* 6 */ { kind: 'assign', file, line: 295, column: 5, text: 'searches := searches - { path }', field: 'searches' },
-  /* 7 */ { kind: 'when', file, line: 302, column: 10, text: 'path in searches and searches[path].trying == bytes', reason: 'no probe of this size is under way' },
-  /* 8 */ { kind: 'assign', file, line: 304, column: 5, text: 'mtu[path] := max(mtu[path], bytes)', field: 'mtu' },
-  /* 9 */ { kind: 'if', file, line: 309, column: 8, text: 'search.trying <= mtu[path]' },
-  /* 10 */ { kind: 'assign', file, line: 309, column: 37, text: 'mtu[path] := search.good', field: 'mtu' },
+  /* 0 */ { kind: 'if', file, line: 321, column: 8, text: 'search.bad - search.good > 1' },
+  /* 1 */ { kind: 'assign', file, line: 324, column: 7, text: 'searches := searches - { path }', field: 'searches' },
+  /* 2 */ { kind: 'if', file, line: 326, column: 10, text: 'mtu[path] != search.before' },
+  /* 3 */ { kind: 'assign', file, line: 330, column: 5, text: 'searches[path] := search', field: 'searches' },
+  /* 4 */ { kind: 'assign', file, line: 292, column: 5, text: 'mtu[path] := config.links[path.link].leastMtu', field: 'mtu' },
+  /* 5 */ { kind: 'assign', file, line: 297, column: 5, text: 'mtu := mtu - { path }', field: 'mtu' },
+  /* 6 */ { kind: 'assign', file, line: 298, column: 5, text: 'searches := searches - { path }', field: 'searches' },
+  /* 7 */ { kind: 'when', file, line: 305, column: 10, text: 'path in searches and searches[path].trying == bytes', reason: 'no probe of this size is under way' },
+  /* 8 */ { kind: 'assign', file, line: 307, column: 5, text: 'mtu[path] := max(mtu[path], bytes)', field: 'mtu' },
+  /* 9 */ { kind: 'if', file, line: 312, column: 8, text: 'search.trying <= mtu[path]' },
+  /* 10 */ { kind: 'assign', file, line: 312, column: 37, text: 'mtu[path] := search.good', field: 'mtu' },
 ]
 
 const rulesOfPathMtu: Rules<PathMtuConfig, PathMtuState> = {
@@ -1131,7 +1136,7 @@ const rulesOfPathMtu: Rules<PathMtuConfig, PathMtuState> = {
 
 /**
  * Tries the largest size first, and then halves. Each path is searched by itself, so a silent one holds up no other.
- * (spec/knet.mu:275)
+ * (spec/knet.mu:278)
  */
 export const PathMtu: Machine<PathMtuConfig, PathMtuState> = {
   kind: 'machine',
@@ -1211,28 +1216,28 @@ function reactOfRekeying(name: string): Reaction<RekeyingWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/knet.mu:362 */
+/** spec/knet.mu:365 */
 function onLinkUpOfRekeying(x: RekeyingWork, { path }: LinkUp): void {
   const { state } = x
   state.paths = x.wrote(3, union(state.paths, setOf<Path>([path])))
   review(x)
 }
 
-/** spec/knet.mu:366 */
+/** spec/knet.mu:369 */
 function onLinkDownOfRekeying(x: RekeyingWork, { path }: LinkDown): void {
   const { state } = x
   state.paths = x.wrote(4, without(state.paths, setOf<Path>([path])))
   review(x)
 }
 
-/** spec/knet.mu:370 */
+/** spec/knet.mu:373 */
 function onKeyLoaded(x: RekeyingWork): void {
   const { state } = x
-  state.newest = x.wrote(5, int(state.newest + 1, '371:15'))
+  state.newest = x.wrote(5, int(state.newest + 1, '374:15'))
   review(x)
 }
 
-/** spec/knet.mu:374 */
+/** spec/knet.mu:377 */
 function onKeyActivated(x: RekeyingWork): void {
   const { state } = x
   if (!x.asked(6, state.oldest < state.newest)) return x.refuse(6) // nothing new was read
@@ -1243,7 +1248,7 @@ function onKeyActivated(x: RekeyingWork): void {
   review(x)
 }
 
-/** spec/knet.mu:379 */
+/** spec/knet.mu:382 */
 function onKeyUsed(x: RekeyingWork, { peer, generation }: KeyUsed): void {
   const { state } = x
   if (!x.asked(8, generation > (get(state.using, peer) ?? state.oldest))) return x.refuse(8) // no peer goes back
@@ -1251,7 +1256,7 @@ function onKeyUsed(x: RekeyingWork, { peer, generation }: KeyUsed): void {
   review(x)
 }
 
-/** spec/knet.mu:389 */
+/** spec/knet.mu:392 */
 function onLinger(x: RekeyingWork): void {
   const { state } = x
   state.oldest = x.wrote(10, state.newest)
@@ -1259,7 +1264,7 @@ function onLinger(x: RekeyingWork): void {
   x.emit(KeysRetired$({ kind: 'KeysRetired' }))
 }
 
-/** spec/knet.mu:385 */
+/** spec/knet.mu:388 */
 function review(x: RekeyingWork): void {
   const { config, state } = x
   if (!x.asked(0, state.oldest < state.newest)) return // there is one generation
@@ -1270,7 +1275,7 @@ function review(x: RekeyingWork): void {
   }
 }
 
-/** spec/knet.mu:360 */
+/** spec/knet.mu:363 */
 function allFollow({ state }: RekeyingReading): boolean {
   return state.paths.items.every(path => get(state.using, path.peer) === state.newest)
 }
@@ -1286,18 +1291,18 @@ const settingsOfRekeying: Settings<RekeyingConfig> = {
 }
 
 const sitesOfRekeying: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 386, column: 10, text: 'oldest < newest', reason: 'there is one generation' },
-  /* 1 */ { kind: 'if', file, line: 387, column: 8, text: 'not allFollow()' },
-  /* 2 */ { kind: 'if', file, line: 387, column: 50, text: 'not armed(linger)' },
-  /* 3 */ { kind: 'assign', file, line: 363, column: 5, text: 'paths := paths + { path }', field: 'paths' },
-  /* 4 */ { kind: 'assign', file, line: 367, column: 5, text: 'paths := paths - { path }', field: 'paths' },
-  /* 5 */ { kind: 'assign', file, line: 371, column: 5, text: 'newest := newest + 1', field: 'newest' },
-  /* 6 */ { kind: 'when', file, line: 375, column: 10, text: 'oldest < newest', reason: 'nothing new was read' },
-  /* 7 */ { kind: 'assign', file, line: 376, column: 25, text: 'using[path.peer] := newest', field: 'using' },
-  /* 8 */ { kind: 'when', file, line: 380, column: 10, text: 'generation > get(using, peer) ?? oldest', reason: 'no peer goes back' },
-  /* 9 */ { kind: 'assign', file, line: 381, column: 5, text: 'using[peer] := generation', field: 'using' },
-  /* 10 */ { kind: 'assign', file, line: 390, column: 5, text: 'oldest := newest', field: 'oldest' },
-  /* 11 */ { kind: 'assign', file, line: 391, column: 5, text: 'using := {}', field: 'using' },
+  /* 0 */ { kind: 'when', file, line: 389, column: 10, text: 'oldest < newest', reason: 'there is one generation' },
+  /* 1 */ { kind: 'if', file, line: 390, column: 8, text: 'not allFollow()' },
+  /* 2 */ { kind: 'if', file, line: 390, column: 50, text: 'not armed(linger)' },
+  /* 3 */ { kind: 'assign', file, line: 366, column: 5, text: 'paths := paths + { path }', field: 'paths' },
+  /* 4 */ { kind: 'assign', file, line: 370, column: 5, text: 'paths := paths - { path }', field: 'paths' },
+  /* 5 */ { kind: 'assign', file, line: 374, column: 5, text: 'newest := newest + 1', field: 'newest' },
+  /* 6 */ { kind: 'when', file, line: 378, column: 10, text: 'oldest < newest', reason: 'nothing new was read' },
+  /* 7 */ { kind: 'assign', file, line: 379, column: 25, text: 'using[path.peer] := newest', field: 'using' },
+  /* 8 */ { kind: 'when', file, line: 383, column: 10, text: 'generation > get(using, peer) ?? oldest', reason: 'no peer goes back' },
+  /* 9 */ { kind: 'assign', file, line: 384, column: 5, text: 'using[peer] := generation', field: 'using' },
+  /* 10 */ { kind: 'assign', file, line: 393, column: 5, text: 'oldest := newest', field: 'oldest' },
+  /* 11 */ { kind: 'assign', file, line: 394, column: 5, text: 'using := {}', field: 'using' },
 ]
 
 const rulesOfRekeying: Rules<RekeyingConfig, RekeyingState> = {
@@ -1314,7 +1319,7 @@ const rulesOfRekeying: Rules<RekeyingConfig, RekeyingState> = {
 
 /**
  * Nodes read a new key one by one. A peer is sent what it was last heard to use, and pings with the newest generation as
- * well; the older ones go once no peer that is reachable needs them. (spec/knet.mu:346)
+ * well; the older ones go once no peer that is reachable needs them. (spec/knet.mu:349)
  */
 export const Rekeying: Machine<RekeyingConfig, RekeyingState> = {
   kind: 'machine',

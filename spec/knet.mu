@@ -128,6 +128,9 @@ machine Links {
     }
   }
   on beat(link) {
+    // A node that has left the nodelist is not pinged, so no missing pong would take its links down.
+    for peer in keys(usable) - config.peers { lower(Path(peer, link)) }
+    udpu := udpu & config.peers
     pingAll(link, true)
     arm beat(link) for config.links[link].interval
   }

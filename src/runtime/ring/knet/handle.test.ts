@@ -152,6 +152,16 @@ describe('two ends of knet', () => {
     if (to !== plain) expect(pair.receive(old as Datagram)).toBe('not authentic')
   })
 
+  test('a peer that is delisted has no links, until it is listed again', () => {
+    const pair = new Pair()
+    pair.node(1).machines.admit([1])
+    pair.wait(1000)
+    expect(pair.node(1).machines.keys().paths.items).toEqual([])
+    pair.node(1).machines.admit([1, 2])
+    pair.wait(3000)
+    expect(pair.say('a')).toEqual(['a'])
+  })
+
   test('udpu is spoken to who speaks it, until a link is up', () => {
     const pair = new Pair()
     const overUdpu = () => pair.node(1).send([2], Buffer.from('a'), true)

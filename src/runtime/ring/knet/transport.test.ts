@@ -1,0 +1,56 @@
+import { afterEach, expect, test, vi } from 'vitest'
+import { Evs } from '../../../../gen/evs.ts'
+import { rec } from '../../../core/value.ts'
+import { authkey } from '../authkey.ts'
+import { evsCodec } from '../codec.ts'
+import { openUdp, type Transport } from '../udp.ts'
+import type { KnetSettings } from './settings.ts'
+import { openKnet } from './transport.ts'
+
+const port = 20_000 + (process.pid % 10_000)
+const on = (link: number, nodes: number[]) => new Map(nodes.map(node => [node, `127.54.${link}.${node}`]))
+const message = rec({ kind: 'MergeDetect', ring: rec({ rep: 2, seq: 4 }) })
+const soon = (check: () => void) => vi.waitFor(check, { timeout: 20_000, interval: 10 })
+
+const opened: Transport[] = []
+afterEach(() => Promise.all(opened.splice(0).map(one => one.close())))
+
+function settingsOf(nodes: number[], hash: 'none' | 'sha1' = 'none'): KnetSettings {
+  const timers = { pingInterval: 200, pingTimeout: 60_000, pongCount: 0 }
+  return {
+    ...{ mode: 'passive', crypto: { cipher: 'none', hash }, compression: { model: 'none', threshold: 100 } },
+    ...{ pmtudInterval: 30_000, mtu: undefined, key: undefined, family: undefined },
+    links: [0, 1].map(link => ({ link, port, sctp: false, priority: 1, ...timers, addresses: on(link, nodes) })),
+  }
+}
+
+async function open(self: number, nodes: number[], over: 'knet' | 'udpu' = 'knet') {
+  const [heard, onUdpu] = [vi.fn(), vi.fn()]
+  const udpu = { self, port, addresses: on(0, nodes), blockUnlisted: true, codec: evsCodec(Evs), deliver: heard }
+  const knet = { ...udpu, settings: settingsOf(nodes), keys: [], log: () => undefined, onUdpu }
+  const transport = await (over === 'knet' ? openKnet(knet) : openUdp(udpu))
+  opened.push(transport)
+  return { ...transport, heard, onUdpu }
+}
+
+test('a stranger is not answered until it is listed, and then on every link', async () => {
+  const [one, two] = [await open(1, [1]), await open(2, [1, 2])]
+  await soon(() => expect(Object.keys(one.counters.all())).toEqual(['unlisted address']))
+  one.rekey([], settingsOf([1, 2]))
+  one.readdress(on(0, [1, 2]))
+  for (const node of [one, two]) await soon(() => expect(node.knet?.links().map(link => link.up)).toEqual([true, true]))
+  two.send(1, message)
+  await soon(() => expect(one.heard).toHaveBeenCalledWith(2, message))
+})
+
+test('a peer that speaks udpu is answered so, but not once encryption is turned on', async () => {
+  const [one, two] = [await open(1, [1, 2]), await open(2, [1, 2], 'udpu')]
+  two.send(1, message)
+  await soon(() => expect(one.onUdpu).toHaveBeenCalledWith(true))
+  one.send(2, message)
+  await soon(() => expect(two.heard).toHaveBeenCalledWith(1, message))
+  one.rekey([authkey(Buffer.alloc(128))], settingsOf([1, 2], 'sha1'))
+  two.send(1, message)
+  await soon(() => expect(Object.keys(one.counters.all()).join()).toMatch(/no frame of knet|not authentic/))
+  expect(one.heard).toHaveBeenCalledTimes(1)
+})
