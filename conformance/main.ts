@@ -1,6 +1,6 @@
 import { Command } from 'commander'
 import { keepSpecs } from '../src/specs/earlier.ts'
-import { run, suites } from './run.ts'
+import { run, suites } from './suites/run.ts'
 
 const command = new Command('conformance')
   .description(`Plays what others recorded, and what Muster recorded. Suites: ${Object.keys(suites).join(', ')}.`)

@@ -44,7 +44,15 @@ const mayImport: Record<string, readonly string[]> = {
   client: ['formats'],
   policy: ['core', 'formats', 'gen'],
   logs: ['core', 'formats', 'runtime/ring', 'report'],
-  report: [...language, 'explore', 'trace'],
+  report: [
+    ...language,
+    'explore',
+    'trace',
+    'runtime/groups',
+    'runtime/resources',
+    'runtime/model',
+    'runtime/simulated',
+  ],
   'runtime/host': ['core', 'trace'],
   'runtime/ring': ring,
   'runtime/groups': groups,
@@ -170,7 +178,7 @@ describe('tidy', () => {
         'src/runtime/resources/agents/trial.ts',
         'src/runtime/resources/agents/fence-muster.ts',
       ],
-      ...['src/client/index.ts', 'conformance/main.ts', 'conformance/live/bench-ring.ts'],
+      ...['src/client/index.ts', 'conformance/main.ts', 'conformance/suites/live/bench-ring.ts'],
     ]
     const byName = new Map(all.map(source => [source.file, source]))
     const seen = new Set<string>()

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process'
 import path from 'node:path'
-import { missingForSpin, type SpinRun, type Verifier, verifier } from '../../conformance/spin/spin.ts'
-import { references } from '../../conformance/spin/suite.ts'
+import { missingForSpin, type SpinRun, type Verifier, verifier } from '../../conformance/suites/spin/spin.ts'
+import { references } from '../../conformance/suites/spin/suite.ts'
 import { loadSpecs, modelsOf, packageRoot } from '../specs/load.ts'
 import { median, writeFigures } from './figures.ts'
 

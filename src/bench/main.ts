@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
-import { judgeCapture, wireLawsOf } from '../../conformance/captures/judge.ts'
+import { judgeCapture, wireLawsOf } from '../../conformance/checker/captures/judge.ts'
 import type { AnyMachine, Context, Input, Named } from '../core/machine.ts'
 import { mapOf, rec, setOf } from '../core/value.ts'
 import { readCapture } from '../formats/pcap.ts'

@@ -1,4 +1,4 @@
-import { missingForMpi, muster } from '../../conformance/mpi/mpirun.ts'
+import { missingForMpi, muster } from '../../conformance/suites/mpi/mpirun.ts'
 import { statesEach } from '../explore/spread/batches.ts'
 import { count } from '../report/check-text.ts'
 import { median, writeFigures } from './figures.ts'

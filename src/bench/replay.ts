@@ -1,8 +1,8 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { conform } from '../../conformance/traces/conform.ts'
-import { lawsOf } from '../../conformance/traces/laws.ts'
+import { conform } from '../../conformance/checker/traces/conform.ts'
+import { lawsOf } from '../../conformance/checker/traces/laws.ts'
 import { loadSpecs } from '../specs/load.ts'
 import { benchCluster, benchMessage } from './cluster.ts'
 

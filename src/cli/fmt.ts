@@ -4,7 +4,7 @@ import { format } from '../lang/format.ts'
 import { parse } from '../lang/parse.ts'
 import { projectRoot, readSources, specFolder } from '../specs/load.ts'
 import { print } from '../specs/problems.ts'
-import { refuse } from './refuse.ts'
+import { refuse } from './shared/refuse.ts'
 
 /**
  * Writes files in the one layout; with `check`, only says which are not. A folder stands for the specs in it, and no

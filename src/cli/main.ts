@@ -1,9 +1,9 @@
 #!/usr/bin/env node
 import { Command, InvalidArgumentError, Option } from 'commander'
-import { withPolicyOptions } from './policy-options.ts'
+import { withPolicyOptions } from './policy/options.ts'
 import { addProjectVerbs } from './project-verbs.ts'
-import { refuse } from './refuse.ts'
-import { withRunOptions } from './run-options.ts'
+import { withRunOptions } from './run/options.ts'
+import { refuse } from './shared/refuse.ts'
 
 /** Exit codes, the same for every verb; README.md has the table. */
 const misuse = 4
@@ -103,7 +103,7 @@ function program(): Command {
     .option('--resume <file>', 'go on where a checkpoint was written')
     .option('--nightly', 'the shipped models of more than a million states, which are left out without a name')
     .option('--expect', 'exit 0 when every model does what its `expect` says, else 1')
-    .action(async (targets, options) => leave((await import('./check.ts')).run(targets, options)))
+    .action(async (targets, options) => leave((await import('./check/check.ts')).run(targets, options)))
   verb(
     'simulate <models...>',
     'walk at random through models, deep, and shrink what goes wrong',
@@ -116,7 +116,7 @@ function program(): Command {
     .option('--max-memory <mb>', 'stop when the walks hold this much, in MB', wholeNumber)
     .option('--spec <folder>', "specs to use instead of the project's or the shipped ones")
     .option('--json', 'print JSON')
-    .action(async (models, options) => leave((await import('./simulate.ts')).run(models, options)))
+    .action(async (models, options) => leave((await import('./simulate/simulate.ts')).run(models, options)))
   verb(
     'mutate <machines...>',
     'put small faults into machines and see which the models notice',
@@ -129,7 +129,7 @@ function program(): Command {
     .option('--max-states <n>', 'run models that are pinned to at most so many states', wholeNumber)
     .option('--spec <folder>', "specs to use instead of the project's or the shipped ones")
     .option('--json', 'print JSON')
-    .action(async (machines, options) => leave((await import('./mutate.ts')).run(machines, options)))
+    .action(async (machines, options) => leave((await import('./mutate/mutate.ts')).run(machines, options)))
   verb(
     'conform [files...]',
     "say what happened by corosync's logs, and judge logs, captures of the wire, recorded traces, and pe-input files with their log",
@@ -148,7 +148,7 @@ function program(): Command {
     .option('--explain', 'of captures: say step by step how the machine of the ring would have sent them')
     .option('--schema', 'print the JSON Schema of trace files')
     .option('--spec <folder>', "specs to use instead of the project's or the shipped ones")
-    .action(async (files, options) => leave((await import('./conform.ts')).run(files, options)))
+    .action(async (files, options) => leave((await import('./conform/conform.ts')).run(files, options)))
   verb(
     'show <files...>',
     'draw recorded runs, or what logs tell',
@@ -163,7 +163,7 @@ function program(): Command {
       'muster run Lock --node 1',
     ),
     wholeNumber,
-  ).action(async (model, options) => leave((await import('./run.ts')).run(model, options)))
+  ).action(async (model, options) => leave((await import('./run/run.ts')).run(model, options)))
   verb('node', 'run one node of a corosync.conf', 'muster node --config corosync.conf --id 1')
     .requiredOption('--config <file>', 'the corosync.conf')
     .option('--id <nodeid>', 'which node of its nodelist to be', wholeNumber)
@@ -186,7 +186,7 @@ function program(): Command {
     )
     .option('--registry', 'of a booth.conf: never two owners, if all members are run so')
     .option('--json', 'log JSON lines')
-    .action(async options => leave((await import('./node.ts')).run(options)))
+    .action(async options => leave((await import('./node/node.ts')).run(options)))
   verb(
     'satellite',
     'run a node beyond the ring, which has a parent there',
@@ -213,7 +213,7 @@ function program(): Command {
     .option('--views <group>', 'give the nodes this group with views, and run a process in it beside each')
     .option('--cib <file>', 'the nodes run the resources of this CIB; its device fence_muster fences them')
     .option('--json', 'print JSON')
-    .action(async options => leave((await import('./cluster.ts')).run(options)))
+    .action(async options => leave((await import('./cluster/cluster.ts')).run(options)))
   verb('status', 'ask a running node how it is', 'muster status --state /var/lib/muster/1')
     .option('--state <folder>', "the node's state folder; by default that of the one in .muster")
     .option('--json', 'print JSON')
@@ -268,7 +268,7 @@ function program(): Command {
       'what a Pacemaker cluster with this CIB would do, and where',
       'muster policy cib.xml --why database',
     ),
-  ).action(async (cib, options) => leave((await import('./policy.ts')).run(cib, options)))
+  ).action(async (cib, options) => leave((await import('./policy/policy.ts')).run(cib, options)))
   addProjectVerbs(verb, leave)
   verb('explain <code>', 'say more about a diagnostic', 'muster explain MU012').action(async code =>
     leave((await import('./explain.ts')).run(code)),
@@ -289,7 +289,7 @@ async function withState<T extends { readonly state: string }>(
   run: (options: T) => Promise<number>,
 ): Promise<number> {
   if (options.state !== undefined) return run(options)
-  const found = (await import('./state-folder.ts')).stateFolder()
+  const found = (await import('./shared/state-folder.ts')).stateFolder()
   if ('state' in found) return run({ ...options, ...found })
   process.stderr.write(`muster: ${found.wrong}\n`)
   return misuse

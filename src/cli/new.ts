@@ -7,7 +7,7 @@ import { templateFiles } from '../project/template.ts'
 import { conventionsOf } from '../project/tsconfig.ts'
 import { loadModel, simulate } from '../runtime/index.ts'
 import { loadSpecs } from '../specs/load.ts'
-import { refuse } from './refuse.ts'
+import { refuse } from './shared/refuse.ts'
 
 /** Makes a project in a folder, which may exist as long as nothing in it would be overwritten. */
 export async function run(folder: string): Promise<number> {

@@ -1,9 +1,9 @@
 import { closeSync, openSync, readSync } from 'node:fs'
 import { looksPosted } from '../formats/cib/recognise.ts'
+import { isPipe, plainHeadOf } from '../formats/input/files.ts'
 import { isBzip2 } from '../formats/packed.ts'
 import { isCapture } from '../formats/pcap.ts'
 import { encodingOf, textIn } from '../logs/decoded.ts'
-import { isPipe, plainHeadOf } from './input-files.ts'
 
 /** As much of a file tells its kind. */
 const looked = 4_096

@@ -12,7 +12,7 @@ export function addProjectVerbs(verb: Verb, leave: (code: Promise<number>) => Pr
     .option('--app <module>', 'for traces: your JavaScript that exports `externs`')
     .option('--map <file>', "for traces: the mapping from a program's names to the spec's")
     .option(...spec)
-    .action(async options => leave((await import('./test-project.ts')).run(options)))
+    .action(async options => leave((await import('./test/project.ts')).run(options)))
   verb('gen', 'write gen/ from spec/, or a model as a TLA+ module', 'muster gen --tla TwoPhase3 --out /tmp')
     .option('--check', 'say what differs instead of writing; exit 1 if anything does')
     .option('--tla <model>', 'write MODEL.tla and MODEL.cfg, for TLC, instead')
@@ -21,8 +21,8 @@ export function addProjectVerbs(verb: Verb, leave: (code: Promise<number>) => Pr
     .action(async ({ tla, ...options }) =>
       leave(
         tla === undefined
-          ? (await import('./gen.ts')).run(options)
-          : (await import('./gen-tla.ts')).run(tla, options.out ?? '.', options.spec),
+          ? (await import('./gen/gen.ts')).run(options)
+          : (await import('./gen/tla.ts')).run(tla, options.out ?? '.', options.spec),
       ),
     )
   verb('fmt [files...]', "give specs their one layout; by default the project's", 'muster fmt spec/evs.mu')

@@ -1,8 +1,8 @@
+import { quorumLine, quorumText } from '../report/quorum-text.ts'
 import { ask, controlPath, follow } from '../runtime/control/control.ts'
 import type { QuorumAnswer } from '../runtime/groups/quorum.ts'
 import type { QuorumStatus } from '../runtime/groups/quorum-info.ts'
 import type { Json } from '../trace/values.ts'
-import { quorumLine, quorumText } from './quorum-text.ts'
 
 export interface QuorumOptions {
   readonly state: string

@@ -1,9 +1,9 @@
+import { resourcesLine, resourcesText } from '../report/resources-text.ts'
 import { ask, controlPath, Refusal } from '../runtime/control/control.ts'
 import type { ResourceRequest } from '../runtime/groups/request.ts'
 import { sleep } from '../runtime/host/timer.ts'
 import type { ResourcesStatus } from '../runtime/resources/status.ts'
-import { loadCib } from './load-cib.ts'
-import { resourcesLine, resourcesText } from './resources-text.ts'
+import { loadCib } from './shared/load-cib.ts'
 
 export interface ResourcesOptions {
   readonly state: string

@@ -3,7 +3,7 @@ import { configureNode } from '../runtime/control/configure.ts'
 import { satelliteConfig, startSatellite } from '../runtime/satellites/satellite-live.ts'
 import { readSatellitesFile, type SatellitesFile } from '../runtime/satellites/satellites-file.ts'
 import { parentMachine, satelliteStack } from '../specs/stacks.ts'
-import { logger, ownOf, untilEnded } from './daemon.ts'
+import { logger, ownOf, untilEnded } from './shared/daemon.ts'
 
 export interface SatelliteOptions {
   readonly config: string

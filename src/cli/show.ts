@@ -1,4 +1,5 @@
-import { merge } from '../../conformance/traces/merge.ts'
+import { merge } from '../../conformance/checker/traces/merge.ts'
+import { plainHeadOf } from '../formats/input/files.ts'
 import { printDiagnostics } from '../lang/print-diagnostic.ts'
 import { incidentOf } from '../logs/incident/incident.ts'
 import { pictureOf } from '../logs/incident/picture.ts'
@@ -7,9 +8,8 @@ import type { Story } from '../report/story.ts'
 import { storyOfTrace } from '../report/story-of-trace.ts'
 import { draw, drawings, wantedReport, written } from '../search/reports.ts'
 import type { Event, Header } from '../trace/format.ts'
-import { isPlainTrace } from './conform-traces.ts'
-import { plainHeadOf } from './input-files.ts'
-import { logFileOf, tellersIn } from './read-logs.ts'
+import { isPlainTrace } from './conform/traces.ts'
+import { logFileOf, tellersIn } from './shared/read-logs.ts'
 
 export interface ShowOptions {
   readonly report: readonly string[]

@@ -1,5 +1,5 @@
-import type { Growth } from '../explore/growth.ts'
-import type { Finding, Report } from '../explore/search.ts'
+import type { Growth } from '../explore/results/growth.ts'
+import type { Finding, Report } from '../explore/search/search.ts'
 
 /** How the text is coloured; a plain one is given where colours do not belong. */
 export interface Ink {

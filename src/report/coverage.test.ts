@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { explore } from '../explore/search.ts'
+import { explore } from '../explore/search/search.ts'
 import { ballot, closedOf } from '../explore/testing/closed-of.ts'
 import { annotated, coverageOf, coverageText, missing } from './coverage.ts'
 

@@ -1,6 +1,6 @@
 import type { AnyMachine, Site } from '../core/machine.ts'
-import type { SiteCounts } from '../explore/coverage.ts'
-import type { Report } from '../explore/report.ts'
+import type { SiteCounts } from '../explore/results/coverage.ts'
+import type { Report } from '../explore/results/report.ts'
 import { count } from './check-text.ts'
 
 /** What all models together went through of one machine. */

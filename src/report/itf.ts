@@ -1,8 +1,8 @@
 import { List, type Rec, SortedMap, SortedSet } from '../core/value.ts'
-import type { Locals } from '../explore/locals.ts'
-import { replay } from '../explore/path.ts'
-import type { Finding } from '../explore/report.ts'
-import type { Space } from '../explore/space.ts'
+import { replay } from '../explore/results/path.ts'
+import type { Finding } from '../explore/results/report.ts'
+import type { Locals } from '../explore/state/locals.ts'
+import type { Space } from '../explore/world/space.ts'
 
 /**
  * A counterexample in the Informal Trace Format of Apalache and Quint (Apalache's ADR 015), which their viewers open: one

@@ -1,5 +1,5 @@
 import type { Diagnostic } from '../core/diagnostic.ts'
-import type { Finding, Report } from '../explore/report.ts'
+import type { Finding, Report } from '../explore/results/report.ts'
 import type { Severity } from '../lang/tree.ts'
 import { plain, xml } from './escape.ts'
 

@@ -1,9 +1,9 @@
-import { actionKinds } from '../explore/actions.ts'
-import { show } from '../explore/difference.ts'
-import type { Locals } from '../explore/locals.ts'
-import type { Finding } from '../explore/report.ts'
-import type { Space } from '../explore/space.ts'
-import { changesOf, textOf } from '../explore/words.ts'
+import { show } from '../explore/results/difference.ts'
+import type { Finding } from '../explore/results/report.ts'
+import { changesOf, textOf } from '../explore/results/words.ts'
+import type { Locals } from '../explore/state/locals.ts'
+import { actionKinds } from '../explore/world/actions.ts'
+import type { Space } from '../explore/world/space.ts'
 import type { NodePicture, Story, StoryStep } from './story.ts'
 
 /** A counterexample as a story: its path is gone again. */

@@ -1,5 +1,5 @@
 import { setFlagsFromString } from 'node:v8'
-import type { SearchOptions } from '../explore/search.ts'
+import type { SearchOptions } from '../explore/search/search.ts'
 
 /** Eight times the usual: what a function must have run before V8 compiles it with optimization, in bytes of its code. */
 const budget = 540_672

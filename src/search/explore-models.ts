@@ -1,12 +1,12 @@
 import { availableParallelism } from 'node:os'
 import pc from 'picocolors'
 import type { AnyMachine } from '../core/machine.ts'
-import { type Checkpoint, hashOf } from '../explore/checkpoint.ts'
-import { close } from '../explore/close.ts'
-import type { ClosedModel } from '../explore/closed.ts'
-import { depthFirst } from '../explore/depth.ts'
+import { close } from '../explore/model/close.ts'
+import type { ClosedModel } from '../explore/model/closed.ts'
 import type { Reduction } from '../explore/reduce/engine.ts'
 import { type Exchangeable, exchangeable } from '../explore/reduce/exchangeable.ts'
+import { type Checkpoint, hashOf } from '../explore/search/checkpoint.ts'
+import { depthFirst } from '../explore/search/depth.ts'
 import {
   exploring,
   type Limits,
@@ -16,7 +16,7 @@ import {
   type Report,
   type SearchOptions,
   usual,
-} from '../explore/search.ts'
+} from '../explore/search/search.ts'
 import type { TModel, TProgram } from '../lang/typed.ts'
 import { count, type Ink, plain } from '../report/check-text.ts'
 import { writeCheckpoint } from './checkpoint-file.ts'

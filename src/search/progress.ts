@@ -1,4 +1,4 @@
-import type { Progress } from '../explore/report.ts'
+import type { Progress } from '../explore/results/report.ts'
 import { count, growthText } from '../report/check-text.ts'
 
 /** Milliseconds. A terminal's line is written anew; a log gets one more, each after twice the pause before. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { close } from '../explore/close.ts'
-import { explore, noLimits } from '../explore/search.ts'
+import { close } from '../explore/model/close.ts'
+import { explore, noLimits } from '../explore/search/search.ts'
 import { linkMachines, loadModels, modelsOf } from '../specs/load.ts'
 import { teamOf } from './team.ts'
 

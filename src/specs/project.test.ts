@@ -1,7 +1,7 @@
 import { mkdirSync, readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { run as gen } from '../cli/gen.ts'
+import { run as gen } from '../cli/gen/gen.ts'
 import * as support from '../core/generated.ts'
 import { configureNode } from '../core/index.ts'
 import { generatedMachines, linkMachines, loadSpecs, machinesOf, modelsOf } from './load.ts'

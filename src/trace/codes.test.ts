@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { traceCodes } from './codes.ts'
 
 it('every code that the reader of traces gives is explained, and every explained code is given', () => {
-  const readers = ['./read.ts', '../../conformance/traces/plain/entries.ts']
+  const readers = ['./read.ts', '../../conformance/checker/traces/plain/entries.ts']
   const text = readers.map(file => readFileSync(new URL(file, import.meta.url), 'utf8')).join()
   const given = new Set([...text.matchAll(/'(TR\d{3})'/g)].map(found => found[1] as string))
   expect([...given].sort()).toEqual(Object.keys(traceCodes).sort())

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { beginLife } from '../../conformance/traces/life.ts'
+import { beginLife } from '../../conformance/checker/traces/life.ts'
 import type { Stack } from '../core/stack.ts'
 import { rec, setOf } from '../core/value.ts'
 import { createHost } from '../runtime/host/host.ts'

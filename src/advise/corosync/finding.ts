@@ -1,6 +1,6 @@
 import type { Span } from '../../core/diagnostic.ts'
 import type { NodeId } from '../../core/machine.ts'
-import type { Verdict } from '../../explore/search.ts'
+import type { Verdict } from '../../explore/search/search.ts'
 import type { Severity } from '../../lang/tree.ts'
 import type { Few } from './few.ts'
 import type { Survival } from './survival.ts'

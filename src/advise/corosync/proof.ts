@@ -1,4 +1,4 @@
-import { close } from '../../explore/close.ts'
+import { close } from '../../explore/model/close.ts'
 import { proving } from '../../explore/modular/proof.ts'
 import { likenessOf } from '../../explore/orbits/likeness.ts'
 import { drive, enough, interruptible } from '../../search/drive.ts'

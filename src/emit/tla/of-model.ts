@@ -1,6 +1,6 @@
 import type { AnyMachine } from '../../core/machine.ts'
-import { beginningOf } from '../../explore/beginning.ts'
-import { close } from '../../explore/close.ts'
+import { close } from '../../explore/model/close.ts'
+import { beginningOf } from '../../explore/world/beginning.ts'
 import type { TModel, TProgram } from '../../lang/typed.ts'
 import { emitTla, type TlaModule } from './tla.ts'
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { beginningOf } from '../../explore/beginning.ts'
-import { close } from '../../explore/close.ts'
+import { close } from '../../explore/model/close.ts'
+import { beginningOf } from '../../explore/world/beginning.ts'
 import { check } from '../../lang/check.ts'
 import { interpretMachine } from '../../lang/interpret/machine.ts'
 import type { TModel, TProgram } from '../../lang/typed.ts'

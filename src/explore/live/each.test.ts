@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { exchangeable } from '../reduce/exchangeable.ts'
-import { explore, noLimits, usual } from '../search.ts'
+import { explore, noLimits, usual } from '../search/search.ts'
 import { closedOf, modelOf } from '../testing/closed-of.ts'
 
 /** Each node works off its jobs, but for the one that it is stuck on. */

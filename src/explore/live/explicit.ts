@@ -1,9 +1,9 @@
 import type { FairKind } from '../../lang/typed.ts'
-import { type ActionKind, actionKinds } from '../actions.ts'
-import type { Judge } from '../judge.ts'
-import { Interner } from '../pairs.ts'
-import type { Space } from '../space.ts'
-import { Store } from '../store.ts'
+import type { Judge } from '../search/judge.ts'
+import { Interner } from '../tables/pairs.ts'
+import { Store } from '../tables/store.ts'
+import { type ActionKind, actionKinds } from '../world/actions.ts'
+import type { Space } from '../world/space.ts'
 import type { Graph } from './graph.ts'
 
 /** The whole state space as a graph, with each edge's place among the actions of its state. */

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import { depthFirst } from '../depth.ts'
-import { noLimits } from '../report.ts'
-import { explore } from '../search.ts'
+import { noLimits } from '../results/report.ts'
+import { depthFirst } from '../search/depth.ts'
+import { explore } from '../search/search.ts'
 import { ballot, closedOf } from '../testing/closed-of.ts'
 
 const ballots = (more: string, world = '') => `${ballot}

@@ -1,8 +1,8 @@
 import { key, SortedMap, type Value } from '../../core/value.ts'
 import { type Environment, evaluate } from '../../lang/interpret/evaluate.ts'
 import type { TExpr, TProperty, TRange } from '../../lang/typed.ts'
-import type { Obligation, View } from '../closed.ts'
-import { show } from '../difference.ts'
+import type { Obligation, View } from '../model/closed.ts'
+import { show } from '../results/difference.ts'
 
 type Choice = Readonly<Record<string, Value>>
 

@@ -1,6 +1,6 @@
-import type { ClosedProperty, Obligation } from '../closed.ts'
-import { Judge, rulingOf, viewOf } from '../judge.ts'
-import type { Parts } from '../parts.ts'
+import type { ClosedProperty, Obligation } from '../model/closed.ts'
+import { Judge, rulingOf, viewOf } from '../search/judge.ts'
+import type { Parts } from '../state/parts.ts'
 import type { Explicit } from './explicit.ts'
 import type { Promised } from './violation.ts'
 

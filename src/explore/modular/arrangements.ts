@@ -1,4 +1,4 @@
-import type { ClosedModel } from '../closed.ts'
+import type { ClosedModel } from '../model/closed.ts'
 import type { Orbit } from '../orbits/moves.ts'
 import { anywhere } from '../orbits/splits.ts'
 import type { Templates } from '../orbits/templates.ts'

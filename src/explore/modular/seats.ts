@@ -1,9 +1,9 @@
 import type { MachineState } from '../../core/machine.ts'
 import type { Move } from '../orbits/template.ts'
 import type { Templates } from '../orbits/templates.ts'
-import { packed } from '../packing.ts'
-import type { Parts } from '../parts.ts'
-import { crashed } from '../successor.ts'
+import type { Parts } from '../state/parts.ts'
+import { packed } from '../tables/packing.ts'
+import { crashed } from '../world/successor.ts'
 import { type Counts, choices } from './counts.ts'
 
 /** One node in a ring that it has installed; of the others only what it may still hear of them, by buckets of its template. */

@@ -1,4 +1,4 @@
-import { packed } from '../packing.ts'
+import { packed } from '../tables/packing.ts'
 import type { Course, Part } from './course.ts'
 import { CourseSteps } from './course-steps.ts'
 import { Courses, endless, mostCourses, type Way } from './courses.ts'

@@ -1,5 +1,5 @@
-import type { RingOrder } from '../order-text.ts'
-import { packed } from '../packing.ts'
+import { packed } from '../tables/packing.ts'
+import type { RingOrder } from '../views/order-text.ts'
 import { arranged, type Group, merged, written } from './crowd.ts'
 import { equalNumbers, itsTurn, type Speakers, type Word } from './hearing.ts'
 

@@ -1,5 +1,5 @@
 import { roundLimit } from '../../core/views.ts'
-import { type RingOrder, turn } from '../order-text.ts'
+import { type RingOrder, turn } from '../views/order-text.ts'
 import { beforeTurn, type Course, canonical, nameOf, type Part, speakersFor } from './course.ts'
 import type { CourseSteps, Next } from './course-steps.ts'
 import { equalNumbers, Hearing, type Word } from './hearing.ts'

@@ -1,4 +1,4 @@
-import { mix } from '../packing.ts'
+import { mix } from '../tables/packing.ts'
 /**
  * Nodes of one kind together: of one template, in one block of the network, and of whom everybody says the same.
  */

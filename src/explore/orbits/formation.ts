@@ -1,5 +1,5 @@
-import { places, spent, staysSo } from '../budgets.ts'
-import type { ClosedModel } from '../closed.ts'
+import type { ClosedModel } from '../model/closed.ts'
+import { places, spent, staysSo } from '../state/budgets.ts'
 import type { Assembly } from './assembly.ts'
 import type { Way } from './courses.ts'
 import type { Crowd, Group } from './crowd.ts'

@@ -1,5 +1,5 @@
-import { packed } from '../packing.ts'
-import { Interner } from '../pairs.ts'
+import { packed } from '../tables/packing.ts'
+import { Interner } from '../tables/pairs.ts'
 import type { Outlooks } from './outlooks.ts'
 import type { Pulse } from './pulse.ts'
 import type { Move } from './template.ts'

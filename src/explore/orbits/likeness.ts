@@ -1,10 +1,10 @@
 import type { Telling } from '../../lang/alike.ts'
 import { type Chosen, goesOn } from '../../lang/ordering.ts'
 import type { TMachine, TModel } from '../../lang/typed.ts'
-import type { ClosedModel } from '../closed.ts'
 import { isLive } from '../live/liveness.ts'
+import type { ClosedModel } from '../model/closed.ts'
+import { toldApart } from '../model/told-apart.ts'
 import { classesOf } from '../reduce/classes.ts'
-import { toldApart } from '../told-apart.ts'
 import type { Likeness } from './engine.ts'
 import type { Ordering } from './order.ts'
 

@@ -1,8 +1,8 @@
 import type { AnyMachine, Named, NodeId } from '../../core/machine.ts'
 import type { RecordShape } from '../../core/shape.ts'
 import { key, type Value } from '../../core/value.ts'
-import { Interner } from '../pairs.ts'
 import { renamed } from '../reduce/renaming.ts'
+import { Interner } from '../tables/pairs.ts'
 import { named } from './marks.ts'
 
 /** A payload as its sender says it, which names nobody but itself. */

@@ -1,15 +1,25 @@
 import type { Named } from '../../core/machine.ts'
 import type { Node } from '../../core/stack.ts'
 import type { Value } from '../../core/value.ts'
-import { type ActionKind, actionKinds } from '../actions.ts'
-import { allowed } from '../budgets.ts'
-import type { Locals, Outcome } from '../locals.ts'
-import { full, type Mode, over, own } from '../modes.ts'
-import { brokenText, halted, heardIn, isTurn, openText, orderText, plain, type RingOrder, turn } from '../order-text.ts'
-import type { Parts } from '../parts.ts'
-import { crashed } from '../successor.ts'
-import type { OpenRing } from '../surroundings.ts'
-import { delivered, installed, turnOf, type ViewShapes } from '../view-inputs.ts'
+import { allowed } from '../state/budgets.ts'
+import type { Locals, Outcome } from '../state/locals.ts'
+import type { Parts } from '../state/parts.ts'
+import type { OpenRing } from '../state/surroundings.ts'
+import { full, type Mode, over, own } from '../views/modes.ts'
+import {
+  brokenText,
+  halted,
+  heardIn,
+  isTurn,
+  openText,
+  orderText,
+  plain,
+  type RingOrder,
+  turn,
+} from '../views/order-text.ts'
+import { delivered, installed, turnOf, type ViewShapes } from '../views/view-inputs.ts'
+import { type ActionKind, actionKinds } from '../world/actions.ts'
+import { crashed } from '../world/successor.ts'
 import type { Deed } from './moves.ts'
 import type { Rung } from './regroup.ts'
 

@@ -1,5 +1,5 @@
-import { packed } from '../packing.ts'
-import { Interner } from '../pairs.ts'
+import { packed } from '../tables/packing.ts'
+import { Interner } from '../tables/pairs.ts'
 
 /** How a node stands to a view that its component has installed, whose members have not heard all yet. */
 export interface Standing {

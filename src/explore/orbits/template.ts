@@ -1,4 +1,4 @@
-import type { Outcome } from '../locals.ts'
+import type { Outcome } from '../state/locals.ts'
 import type { Hole } from './forgetting.ts'
 
 /**

@@ -1,5 +1,5 @@
-import type { ActionKind } from '../actions.ts'
-import { type Parts, places } from '../parts.ts'
+import { type Parts, places } from '../state/parts.ts'
+import type { ActionKind } from '../world/actions.ts'
 import type { Features } from './features.ts'
 
 /** The surroundings that faults of the network lead to: splits and heals, cuts and mends, pauses and their ends. */

@@ -1,5 +1,5 @@
-import type { Inboxes } from '../inbox.ts'
-import type { Parts } from '../parts.ts'
+import type { Inboxes } from '../state/inbox.ts'
+import type { Parts } from '../state/parts.ts'
 import { type Layout, Overflow, type PackedField } from './layout.ts'
 import { netWords } from './macros.ts'
 

@@ -1,4 +1,4 @@
-import { PairTable } from '../pairs.ts'
+import { PairTable } from '../tables/pairs.ts'
 import type { Codec } from './codec.ts'
 import type { Features } from './features.ts'
 import type { Heap } from './heap.ts'

@@ -1,4 +1,4 @@
-import { places } from '../parts.ts'
+import { places } from '../state/parts.ts'
 import type { Features } from './features.ts'
 import { privateOffset, slot } from './heap.ts'
 import type { Layout } from './layout.ts'

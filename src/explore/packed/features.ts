@@ -1,4 +1,4 @@
-import type { ClosedModel } from '../closed.ts'
+import type { ClosedModel } from '../model/closed.ts'
 
 /** What of the world a kernel has to know: all that is constant in a model, so that nothing else is asked in the loop. */
 export interface Features {

@@ -1,5 +1,5 @@
-import type { Parts } from '../parts.ts'
-import { Vectors } from '../vectors.ts'
+import type { Parts } from '../state/parts.ts'
+import { Vectors } from '../tables/vectors.ts'
 import type { Codec } from './codec.ts'
 import { logWords, range } from './macros.ts'
 

@@ -1,5 +1,5 @@
-import type { Judge, Ruling } from '../judge.ts'
-import type { Parts } from '../parts.ts'
+import type { Judge, Ruling } from '../search/judge.ts'
+import type { Parts } from '../state/parts.ts'
 import type { Codec } from './codec.ts'
 import { Hashed } from './hashed.ts'
 import { type Heap, slot } from './heap.ts'

@@ -1,5 +1,5 @@
-import type { Ruling } from '../judge.ts'
-import type { Parts } from '../parts.ts'
+import type { Ruling } from '../search/judge.ts'
+import type { Parts } from '../state/parts.ts'
 import type { Codec } from './codec.ts'
 import type { Heap } from './heap.ts'
 import { judgeText } from './judge-text.ts'

@@ -1,5 +1,5 @@
-import type { Locals } from '../locals.ts'
-import type { Parts } from '../parts.ts'
+import type { Locals } from '../state/locals.ts'
+import type { Parts } from '../state/parts.ts'
 import type { Codec } from './codec.ts'
 import { rounded } from './entries.ts'
 import type { Features } from './features.ts'

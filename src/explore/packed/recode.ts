@@ -1,4 +1,4 @@
-import type { Parts } from '../parts.ts'
+import type { Parts } from '../state/parts.ts'
 import type { Codec, Message } from './codec.ts'
 import { type Heap, slot } from './heap.ts'
 import { type Engine, linkKernel } from './kernels.ts'

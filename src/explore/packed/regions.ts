@@ -1,4 +1,4 @@
-import { type Parts, places } from '../parts.ts'
+import { type Parts, places } from '../state/parts.ts'
 import type { Heap } from './heap.ts'
 
 /** The slots of the regions that the expansion reads, and what else of the parts its text depends on. */

@@ -1,5 +1,5 @@
-import type { Outcome } from '../locals.ts'
-import type { Space } from '../space.ts'
+import type { Outcome } from '../state/locals.ts'
+import type { Space } from '../world/space.ts'
 import type { Buffers } from './buffers.ts'
 import type { Codec } from './codec.ts'
 import { expandText } from './expand-text.ts'

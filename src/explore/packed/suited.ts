@@ -1,5 +1,5 @@
-import type { Locals } from '../locals.ts'
-import type { Parts } from '../parts.ts'
+import type { Locals } from '../state/locals.ts'
+import type { Parts } from '../state/parts.ts'
 import { featuresOf } from './features.ts'
 import { type Layout, layoutOf } from './layout.ts'
 import { rowOf, sleepPlan } from './sleep.ts'

@@ -1,5 +1,5 @@
 import { random } from '../../core/random.ts'
-import type { Space } from '../space.ts'
+import type { Space } from '../world/space.ts'
 
 const walks = 12
 const longest = 80

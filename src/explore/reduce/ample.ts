@@ -2,10 +2,10 @@ import type { NodeId } from '../../core/machine.ts'
 import type { Value } from '../../core/value.ts'
 import { maySend, type Sending } from '../../lang/may-send.ts'
 import type { TModel } from '../../lang/typed.ts'
-import { kindOf } from '../actions.ts'
-import type { Judge } from '../judge.ts'
-import type { Locals, Outcome } from '../locals.ts'
-import { type Parts, places } from '../parts.ts'
+import type { Judge } from '../search/judge.ts'
+import type { Locals, Outcome } from '../state/locals.ts'
+import { type Parts, places } from '../state/parts.ts'
+import { kindOf } from '../world/actions.ts'
 
 /** An enabled action of the state that is looked at, with its successor. */
 export interface Enabled {

@@ -1,7 +1,7 @@
 import type { AnyMachine, Named } from '../../core/machine.ts'
 import { key, type Value } from '../../core/value.ts'
 import type { TModel } from '../../lang/typed.ts'
-import type { ClosedModel } from '../closed.ts'
+import type { ClosedModel } from '../model/closed.ts'
 import { type Rename, renamed, renamedRec } from './renaming.ts'
 
 /** Two nodes may be exchanged when that leaves every configuration and every clause of the world as it was. */

@@ -1,10 +1,10 @@
 import type { AnyMachine } from '../../core/machine.ts'
 import type { TModel } from '../../lang/typed.ts'
-import type { Ruling } from '../judge.ts'
 import type { Asked } from '../packed/judges.ts'
 import type { Told } from '../packed/rounds.ts'
-import type { Space } from '../space.ts'
-import { hashOf, Store } from '../store.ts'
+import type { Ruling } from '../search/judge.ts'
+import { hashOf, Store } from '../tables/store.ts'
+import type { Space } from '../world/space.ts'
 import { Ample, type Enabled } from './ample.ts'
 import { Symmetry } from './symmetry.ts'
 

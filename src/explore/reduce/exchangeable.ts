@@ -2,8 +2,8 @@ import type { AnyMachine, NodeId } from '../../core/machine.ts'
 import { key, type Value } from '../../core/value.ts'
 import { Alike, type Telling } from '../../lang/alike.ts'
 import type { TModel } from '../../lang/typed.ts'
-import type { ClosedModel } from '../closed.ts'
-import { toldApart } from '../told-apart.ts'
+import type { ClosedModel } from '../model/closed.ts'
+import { toldApart } from '../model/told-apart.ts'
 import { classesOf } from './classes.ts'
 
 /** Which nodes of a model may be exchanged for each other without anything else becoming possible. */

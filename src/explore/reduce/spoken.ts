@@ -1,6 +1,6 @@
 import type { Named } from '../../core/machine.ts'
 import type { Field, Shape } from '../../core/shape.ts'
-import type { ClosedModel } from '../closed.ts'
+import type { ClosedModel } from '../model/closed.ts'
 
 /** Shapes of what the nodes of a model say to each other. */
 export class Spoken {

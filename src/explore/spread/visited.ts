@@ -2,7 +2,7 @@ import type { Codec } from '../packed/codec.ts'
 import type { Engine } from '../packed/kernels.ts'
 import type { Layout } from '../packed/layout.ts'
 import { logWords, range } from '../packed/macros.ts'
-import type { Parts } from '../parts.ts'
+import type { Parts } from '../state/parts.ts'
 import { gatherWords, joined, type Ranks, sum, type Together } from './ranks.ts'
 import { Shard } from './shard.ts'
 

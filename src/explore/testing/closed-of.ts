@@ -1,8 +1,8 @@
 import { check } from '../../lang/check.ts'
 import { interpretMachine } from '../../lang/interpret/machine.ts'
 import type { TMachine, TModel } from '../../lang/typed.ts'
-import { close } from '../close.ts'
-import type { ClosedModel } from '../closed.ts'
+import { close } from '../model/close.ts'
+import type { ClosedModel } from '../model/closed.ts'
 
 /** The last model of a text, or the one of this name, closed over the interpreter's machines. */
 export function closedOf(text: string, name?: string): ClosedModel {

@@ -1,7 +1,7 @@
 import type { Named } from '../../core/machine.ts'
 import { armed, initialState, type NodeState, type NodeStep, nodeStep } from '../../core/stack.ts'
 import { key } from '../../core/value.ts'
-import type { ClosedModel } from '../closed.ts'
+import type { ClosedModel } from '../model/closed.ts'
 
 /** What the naive twin's states are made of: plain lists, and functions that go through them. */
 

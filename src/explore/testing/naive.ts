@@ -2,8 +2,8 @@ import { Breach, type Named } from '../../core/machine.ts'
 import { initialState, type Node, type NodeState, takers } from '../../core/stack.ts'
 import { key, rec, type Value } from '../../core/value.ts'
 import { type RoundRules, round, speak } from '../../core/views.ts'
-import type { ClosedAct, ClosedModel, View } from '../closed.ts'
-import { delivered, installed, turnOf } from '../view-inputs.ts'
+import type { ClosedAct, ClosedModel, View } from '../model/closed.ts'
+import { delivered, installed, turnOf } from '../views/view-inputs.ts'
 import {
   arrives,
   down,

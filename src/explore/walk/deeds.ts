@@ -1,9 +1,9 @@
-import { actionKinds, kindOf } from '../actions.ts'
-import type { Outcome } from '../locals.ts'
-import { advancesOf } from '../passing.ts'
-import type { StepReport } from '../path.ts'
-import type { Space } from '../space.ts'
-import { changesOf, textOf } from '../words.ts'
+import type { StepReport } from '../results/path.ts'
+import { changesOf, textOf } from '../results/words.ts'
+import type { Outcome } from '../state/locals.ts'
+import { actionKinds, kindOf } from '../world/actions.ts'
+import { advancesOf } from '../world/passing.ts'
+import type { Space } from '../world/space.ts'
 
 /** What an action is, whatever else is enabled beside it: by this it is found again when other steps are left out. */
 export type Deed = string

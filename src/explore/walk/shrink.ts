@@ -1,5 +1,5 @@
-import type { StepReport } from '../path.ts'
-import type { Space } from '../space.ts'
+import type { StepReport } from '../results/path.ts'
+import type { Space } from '../world/space.ts'
 import { type Deed, type Met, visit } from './deeds.ts'
 import type { Watcher, Wrong } from './wrong.ts'
 

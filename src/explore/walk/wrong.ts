@@ -1,5 +1,5 @@
-import { Judge } from '../judge.ts'
-import type { Space } from '../space.ts'
+import { Judge } from '../search/judge.ts'
+import type { Space } from '../world/space.ts'
 import type { Met } from './deeds.ts'
 
 /** What is wrong with a step or a state: the property, and what it says. */

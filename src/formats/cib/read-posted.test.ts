@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { factsOf } from '../../../conformance/cib-texts/facts.ts'
+import { factsOf } from '../../../conformance/suites/cib-texts/facts.ts'
 import { actionsOf, decide } from '../../policy/decide.ts'
 import { readPosted } from './read-posted.ts'
 import { looksPosted } from './recognise.ts'

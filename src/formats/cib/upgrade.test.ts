@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { factsOf } from '../../../conformance/cib-texts/facts.ts'
+import { factsOf } from '../../../conformance/suites/cib-texts/facts.ts'
 import { readCib } from './read-cib.ts'
 import { upgraded } from './upgrade.ts'
 import { type Element, readXml } from './xml.ts'

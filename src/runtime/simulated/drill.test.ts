@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { close } from '../../explore/close.ts'
+import { close } from '../../explore/model/close.ts'
 import { closedOf } from '../../explore/testing/closed-of.ts'
 import { check } from '../../lang/check.ts'
 import { modelsOf } from '../../specs/load.ts'

@@ -1,6 +1,6 @@
-import { close } from '../../explore/close.ts'
-import type { ClosedModel } from '../../explore/closed.ts'
 import { isLive } from '../../explore/live/liveness.ts'
+import { close } from '../../explore/model/close.ts'
+import type { ClosedModel } from '../../explore/model/closed.ts'
 import { hasKernel } from '../../explore/packed/features.ts'
 import { single } from '../../explore/spread/ranks.ts'
 import { pagedLog } from '../../explore/spread/saved.ts'

@@ -1,5 +1,5 @@
 import type { Named, NodeId } from '../../../core/machine.ts'
-import type { ClosedModel } from '../../../explore/closed.ts'
+import type { ClosedModel } from '../../../explore/model/closed.ts'
 import { signalOf } from '../../host/signals.ts'
 import type { Sim } from '../../simulated/sim.ts'
 import { linkOf, type Sending } from './fault.ts'

@@ -1,4 +1,4 @@
-import type { ClosedModel } from '../../../explore/closed.ts'
+import type { ClosedModel } from '../../../explore/model/closed.ts'
 
 /** How long a message is under way, in milliseconds. `most` is infinite where the model allows any time. */
 export interface Latency {

@@ -1,0 +1,23 @@
+import { expect, test } from 'vitest'
+import { encodeDatagram } from '../../../src/runtime/tickets/wire.ts'
+import { generatedMachines } from '../../../src/specs/load.ts'
+import { boothIn, judgeTickets } from './judge.ts'
+
+const laws = (await generatedMachines(['TicketLaws'])).get('TicketLaws')
+
+/** A heartbeat of this owner, and the answer of member 3. */
+function renewal(owner: number, seconds: number) {
+  const common = { options: 0, reason: '', result: '', ticket: 'shop', leader: owner, term: 0, validFor: 6000 }
+  const ends = { from: { address: '192.0.2.3', port: 9929 }, to: { address: `192.0.2.${owner}`, port: 9929 } }
+  return [
+    { from: owner, cmd: 'HrtB', request: '' },
+    { from: 3, cmd: 'Ack.', request: 'HrtB' },
+  ].map((one, index) => ({ ...ends, index, time: seconds * 1e6, payload: encodeDatagram({ ...common, ...one }) }))
+}
+
+test('a second owner is named while the lease of the first goes on, and not after it', () => {
+  if (!laws) throw new Error('gen/ is empty')
+  const judged = (seconds: number) => judgeTickets(boothIn([...renewal(1, 0), ...renewal(2, seconds)]), laws)
+  expect(judged(5)).toMatchObject({ judgement: 'rejected', rejection: { law: 'oneOwner', node: 2 } })
+  expect(judged(7)).toMatchObject({ judgement: 'accepted' })
+})

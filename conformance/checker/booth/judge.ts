@@ -1,0 +1,71 @@
+import type { AnyMachine, NodeId } from '../../../src/core/machine.ts'
+import { rec } from '../../../src/core/value.ts'
+import type { CaptureFault, Datagram } from '../../../src/formats/pcap.ts'
+import { decodeDatagram, type Datagram as Message } from '../../../src/runtime/tickets/wire.ts'
+import type { CaptureJudgement } from '../captures/judge.ts'
+
+interface Heard {
+  readonly datagram: Datagram
+  readonly message: Message
+}
+
+/** Whether a capture has something of booth in it: it is then judged by the laws of tickets. */
+export function boothIn(datagrams: Iterable<Datagram | CaptureFault>): readonly Heard[] {
+  const heard: Heard[] = []
+  for (const datagram of datagrams) {
+    if ('error' in datagram) break
+    const read = decodeDatagram(datagram.payload)
+    if (!('refused' in read)) heard.push({ datagram, message: read.message })
+  }
+  return heard
+}
+
+/** Up to the first datagram with which a ticket has a second owner. */
+export function judgeTickets(heard: readonly Heard[], laws: AnyMachine): CaptureJudgement {
+  const made = laws.configure(0, {})
+  if ('refused' in made) throw new TypeError(`the monitor ${laws.name} has a configuration`)
+  const context = { self: 0, config: made.config }
+  const members = new Set<NodeId>(heard.map(one => one.message.from))
+  const begin = heard[0]?.datagram.time ?? 0
+  // Whole seconds are small numbers. A lease of more than 16 minutes is taken for a shorter one, and nobody is accused for it.
+  const longest = Math.max(...heard.map(one => one.message.validFor))
+  const unit = longest < 1000 ? 1000 : 1
+  const states = new Map<string, ReturnType<AnyMachine['initial']>>()
+  const coverage = (datagrams: number) => ({
+    ...{ datagrams, nodes: [...members].sort((a, b) => a - b), laws: laws.name, notes: [] },
+  })
+
+  for (const [i, { datagram, message }] of heard.entries()) {
+    const { ticket, from, leader } = message
+    const after = datagram.time - begin
+    const step = (signal: object) => {
+      const state = states.get(ticket) ?? laws.initial(context)
+      const next = laws.step(context, state, { kind: 'signal', signal: rec(signal) as never, at: from })
+      states.set(ticket, next.state)
+      return next.effects.find(effect => effect.kind === 'failed')
+    }
+    if (!states.has(ticket)) {
+      const valid = Math.max(...heard.filter(one => one.message.ticket === ticket).map(one => one.message.validFor))
+      step({ kind: 'TicketWatched', members: members.size, lease: valid > 0 ? valid * unit : null })
+    }
+    const signal = signalOf(message, Math.floor(after / 1000))
+    const broken = signal && step(signal)
+    if (!broken) continue
+    const site = laws.sites[broken.site]
+    const rejection = {
+      ...{ packet: datagram.index, time: datagram.time, after, node: leader, kind: 'Heartbeat acknowledged', led: [] },
+      way: `${datagram.from.address} to ${datagram.to.address}`,
+      what: `the ticket ${ticket} has two owners: ${datagram.to.address} owns it now, and the lease of another site goes on`,
+      ...{ law: broken.property, ...(site && { site }) },
+    }
+    return { judgement: 'rejected', rejection, ...coverage(i) }
+  }
+  return { judgement: 'accepted', ...coverage(heard.length) }
+}
+
+function signalOf({ cmd, request, leader }: Message, time: number): object | undefined {
+  if (cmd === 'HrtB') return { kind: 'HeartbeatSent' }
+  if (cmd === 'Ack.' && request === 'HrtB') return { kind: 'HeartbeatAcked', owner: leader, time }
+  if (cmd === 'Revk' || (cmd === 'VtFr' && request === '')) return { kind: 'TicketGivenBack' }
+  return undefined
+}

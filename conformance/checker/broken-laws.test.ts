@@ -1,0 +1,167 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { afterAll, describe, expect, test } from 'vitest'
+import { Evs } from '../../gen/evs.ts'
+import { LogLaws } from '../../gen/log-laws.ts'
+import type { AnyMachine } from '../../src/core/machine.ts'
+import { check } from '../../src/lang/check.ts'
+import { interpretMachine } from '../../src/lang/interpret/machine.ts'
+import type { TProgram } from '../../src/lang/typed.ts'
+import { createSim } from '../../src/runtime/simulated/sim.ts'
+import { calmLinks } from '../../src/runtime/simulated/sim-net.ts'
+import { lawsOneByOne } from './broken-laws.ts'
+import { judgeCapture } from './captures/judge.ts'
+import { captured, formed } from './captures/testing/ring.ts'
+import { judgeLogs } from './logs/judge.ts'
+import { linesOf, logsOf } from './logs/testing/logs.ts'
+import { conform } from './traces/conform.ts'
+import { lawsOf } from './traces/laws.ts'
+
+function specs(text: string): TProgram {
+  const { program, diagnostics } = check([{ module: 'm', file: 'm.mu', text }])
+  if (!program) throw new Error(diagnostics.map(one => `${one.span.line}: ${one.message}`).join('\n'))
+  return program
+}
+function lawsIn(text: string) {
+  const program = specs(text)
+  const typed = program.modules.get('m')?.machines[0]
+  if (!typed) throw new Error('no monitor')
+  return lawsOneByOne(interpretMachine(typed, program), program)
+}
+const muster = (law: string, where: string) => `by a fault of Muster the law ${law} breaks off at m.mu:${where}`
+
+describe('a law that breaks off rejects no log', () => {
+  const laws = lawsIn(`
+signal LogGap
+signal LogMembers(members: set<Node>)
+signal LogPrimary(primary: bool)
+monitor LogLaws {
+  state { told: int = 0 }
+  on LogGap at node {}
+  on LogMembers(members) at node {
+    assert odd: 1 div told == 1
+    assert few: size(members) < 3
+  }
+  on LogPrimary(primary) at node { told := 1 div told }
+}
+`)
+  const judge = (...said: string[]) => judgeLogs(logsOf({ 1: said }), laws)
+
+  test('and is told with its place', async () => {
+    expect(await judge('QUORUM Members[1]: 1', 'QUORUM Members[2]: 1 2')).toMatchObject({
+      judgement: 'undetermined',
+      reasons: [`${muster('odd', '9:17')}: 1 div 0, first for logs/n1:1:56`],
+      judged: 2,
+    })
+  })
+  test('while the others judge on', async () => {
+    expect(await judge('QUORUM Members[1]: 1', 'QUORUM Members[3]: 1 2 3')).toMatchObject({
+      judgement: 'rejected',
+      rejection: { line: 2, law: 'few' },
+      notes: [expect.stringContaining(`what odd says: ${muster('odd', '9:17')}`), expect.anything()],
+    })
+  })
+  test('nor does a monitor that breaks off outside its laws', async () => {
+    const primary = 'QUORUM This node is within the primary component and will provide service.'
+    expect(await judge(primary)).toMatchObject({ reasons: [expect.stringContaining(muster('LogLaws', '12:'))] })
+    expect(await judge(primary, 'QUORUM Members[3]: 1 2 3')).toMatchObject({ rejection: { law: 'few' } })
+  })
+})
+
+test('a start of which the log tells no members breaks no law off', async () => {
+  const said = [
+    'MAIN Corosync Cluster Engine 3.0.3 starting up',
+    'TOTEM A new membership (1.5) was formed. Members joined: 1',
+    'QUORUM Members[1]: 1',
+  ]
+  expect(linesOf(said)).toHaveLength(3)
+  expect(await judgeLogs(logsOf({ 1: said }), LogLaws as AnyMachine)).toMatchObject({ judgement: 'accepted' })
+})
+
+test('a law that breaks off rejects no capture', () => {
+  const laws = (most: number) =>
+    lawsIn(`
+signal JoinSent
+signal CommitTokenSent
+monitor WireLaws {
+  state { joins: int = 0 }
+  on JoinSent at node {
+    assert odd: 1 div 0 == 1
+    assert few: joins < ${most}
+    joins := joins + 1
+  }
+}
+`)
+  const judge = (most: number) => judgeCapture(captured(formed), { laws: laws(most), evs: Evs as AnyMachine })
+  expect(judge(6)).toMatchObject({
+    judgement: 'undetermined',
+    reasons: [`${muster('odd', '7:17')}: 1 div 0, first for packet 0`],
+    datagrams: formed.length,
+  })
+  expect(judge(5)).toMatchObject({ rejection: { packet: 5, law: 'few' }, notes: [expect.stringContaining('odd')] })
+})
+
+describe('a property that breaks off rejects no trace', () => {
+  const folder = mkdtempSync(path.join(tmpdir(), 'muster-broken-'))
+  afterAll(() => rmSync(folder, { recursive: true }))
+
+  async function judge(most: number) {
+    const program = specs(`
+signal Counted(x: int)
+machine Clock {
+  state { x: int = 0 }
+  timer beat = 10ms
+  on start { arm beat }
+  on beat {
+    x := x + 1
+    emit Counted(x: x)
+    arm beat
+  }
+}
+stack S = Clock
+monitor Counts {
+  on Counted(x) at node {
+    assert odd: 1 div (x - 2) <= 1
+    assert fewTold: x < ${most}
+  }
+}
+model M {
+  nodes 1 of S
+  monitors Counts
+  always uneven: forall a in alive: 1 div (a.x - 1) <= 1
+  always few: forall a in alive: a.x < 5
+}
+`)
+    const typed = program.modules.get('m')?.machines[0]
+    if (!typed) throw new Error('no machine')
+    const machine = interpretMachine(typed, program)
+    const node = { stack: { name: 'S', machines: [machine] }, self: 1, contexts: [{ self: 1, config: {} }] }
+    const lines: string[] = []
+    const sim = createSim({
+      ...{ nodes: [node], seed: 1, world: { kind: 'links', links: calmLinks } },
+      record: (_, line) => lines.push(line),
+    })
+    sim.start(1)
+    sim.run(most === 4 ? 55 : 35)
+    const file = path.join(folder, `${most}.jsonl`)
+    writeFileSync(file, `${lines.join('\n')}\n`)
+    // Event by event, as the machines of Muster's own nodes are judged.
+    const { machineOf, judgeOf } = await lawsOf(program)
+    return conform([file], { machineOf, judgeOf })
+  }
+
+  test('and is told with its place, as are laws of monitors', async () => {
+    expect(await judge(9)).toMatchObject({
+      judgement: 'undetermined',
+      reasons: [expect.stringContaining(muster('uneven', '')), expect.stringContaining(muster('odd', ''))],
+      properties: ['Counts', 'few'],
+    })
+  })
+  test('while the others judge on', async () => {
+    expect(await judge(4)).toMatchObject({
+      judgement: 'rejected',
+      rejection: { why: expect.stringMatching(/^fewTold/) },
+    })
+  })
+})

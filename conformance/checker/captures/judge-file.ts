@@ -1,0 +1,51 @@
+import { type CaptureFault, emptyTally, readCapture } from '../../../src/formats/pcap.ts'
+import type { RingDatagram } from './catch.ts'
+import { type CaptureJudgement, judgeCapture, type WireLaws } from './judge.ts'
+import { judgeKnet } from './knet/judge.ts'
+import { survey } from './knet/survey.ts'
+import { type Unwrapping, unwrap } from './knet/unwrap.ts'
+import { isMerged } from './merged.ts'
+
+/**
+ * Judges a capture as it lies in its file. Where the way in which it was caught allows no judgement, the cause is told, with the cure.
+ */
+export function judgeFile(file: Uint8Array, laws: WireLaws, keys: readonly Uint8Array[] = []): CaptureJudgement {
+  const packets = emptyTally()
+  const knet = survey(readCapture(file), keys)
+  const datagrams = readCapture(file, packets)
+  const judged = knet ? judgeKnet(datagrams, knet, keys, laws) : judgeCapture(datagrams, laws)
+  if (judged.judgement === 'rejected' && isMerged(readRing(file, keys, 'keep'))) return outOfOrder(judged)
+  return packets.cutOff > 0 ? caughtInPart(judged, packets.cutOff) : judged
+}
+
+/** The messages of Totem in a capture, whichever transport carried them, and the datagrams of other programs. */
+export function readRing(
+  file: Uint8Array,
+  keys: readonly Uint8Array[],
+  copies: Unwrapping['copies'] = 'drop',
+): Iterable<RingDatagram | CaptureFault> {
+  const knet = survey(readCapture(file), keys)
+  return knet ? unwrap(readCapture(file), { survey: knet, keys, copies }) : readCapture(file)
+}
+
+/** Laws take the order of the file for the order of events: what broke one here may only have come from another clock. */
+function outOfOrder({ datagrams, nodes, laws, notes }: CaptureJudgement): CaptureJudgement {
+  const cause = 'these are captures of several machines in one file, and their order contradicts itself'
+  const reasons = [`${cause}: judge the capture of each machine alone`]
+  return { judgement: 'undetermined', merged: true, reasons, datagrams, nodes, laws, notes }
+}
+
+/** Where more was cut off than judged, that the rest breaks no law says little. */
+function caughtInPart(judged: CaptureJudgement, cutOff: number): CaptureJudgement {
+  const cure = 'which "tcpdump -s 0" catches whole'
+  if (judged.judgement === 'rejected' || (judged.judgement === 'accepted' && cutOff <= judged.datagrams))
+    return { ...judged, notes: [...judged.notes, `packets caught in part only, ${cure}: ${cutOff}`] }
+  const { datagrams, nodes, laws, notes } = judged
+  const reasons = [
+    `${cutOff} packets were caught in part only, ${cure}`,
+    ...(judged.judgement === 'undetermined'
+      ? judged.reasons
+      : [`the ${datagrams} datagrams caught whole break no law`]),
+  ]
+  return { judgement: 'undetermined', reasons, datagrams, nodes, laws, notes }
+}

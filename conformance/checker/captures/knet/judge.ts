@@ -1,0 +1,54 @@
+import type { CaptureFault, Datagram } from '../../../../src/formats/pcap.ts'
+import { type CaptureJudgement, judgeCapture, nothingToRead, type WireLaws } from '../judge.ts'
+import { storyteller } from './story.ts'
+import type { Survey } from './survey.ts'
+import { type Unread, unwrap } from './unwrap.ts'
+
+const keyFile = 'the key is /etc/corosync/authkey on any node, unless corosync.conf names a keyfile'
+
+/** Judges the ring in a capture of knet, and tells of its links. The story goes on behind a rejection. */
+export function judgeKnet(
+  datagrams: Iterable<Datagram | CaptureFault>,
+  survey: Survey,
+  keys: readonly Uint8Array[],
+  laws: WireLaws,
+): CaptureJudgement {
+  const teller = storyteller(survey)
+  const unread = { sealed: 0, damaged: 0, 'other channel': 0 }
+  const witness = { frame: teller.frame, unread: (why: Unread) => void unread[why]++ }
+  const messages = unwrap(datagrams, { survey, keys, copies: 'drop', witness })
+  const next = () => {
+    const one = messages.next()
+    if (!one.done && !('error' in one.value)) teller.message(one.value)
+    return one
+  }
+  // An iterator without `return` stays open when the judge stops early.
+  const judged = judgeCapture({ [Symbol.iterator]: () => ({ next }) }, laws, survey.begin)
+  while (!next().done);
+  const knet = teller.end()
+  if (knet.frames === 0) return undetermined({ ...judged, notes: [] }, sayLocked(survey, keys))
+  const told = { ...judged, knet, notes: [...judged.notes, ...notesOf(unread)] }
+  if (judged.judgement !== 'rejected' && unread.sealed > knet.frames)
+    return undetermined(told, `most of it cannot be opened; ${keyFile}`)
+  if (judged.judgement === 'undetermined' && judged.reasons[0] === nothingToRead)
+    return undetermined(told, 'this is knet, but there is no message of a ring in it')
+  return told
+}
+
+function undetermined(judged: CaptureJudgement, reason: string): CaptureJudgement {
+  return { ...judged, judgement: 'undetermined', reasons: [reason] }
+}
+
+function sayLocked({ signed }: Survey, keys: readonly Uint8Array[]): string {
+  const found = signed ? 'this is knet, signed' : 'this looks like knet, encrypted'
+  return `${found}${keys.length === 0 ? ': give --authkey FILE' : ', but not with a key that was given'}; ${keyFile}`
+}
+
+function notesOf(unread: Readonly<Record<Unread, number>>): string[] {
+  const notes = [
+    ['of knet, but damaged or sealed with another key (give --authkey once for each key)', unread.sealed],
+    ['messages of knet that cannot be decompressed', unread.damaged],
+    ["of knet, but not on the ring's channel", unread['other channel']],
+  ] as const
+  return notes.filter(([, count]) => count > 0).map(([what, count]) => `${what}: ${count}`)
+}

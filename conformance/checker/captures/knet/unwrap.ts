@@ -1,0 +1,122 @@
+import { crc32 } from 'node:zlib'
+import { decompress } from '../../../../src/formats/knet/compression.ts'
+import { type Reassembly, reassembly } from '../../../../src/formats/knet/fragments.ts'
+import type { Data } from '../../../../src/formats/knet/frame.ts'
+import type { CaptureFault, Datagram } from '../../../../src/formats/pcap.ts'
+import type { RingDatagram } from '../catch.ts'
+import { clearFrame, isSigned, notEncrypted, type Opened, opener } from './opener.ts'
+import { type Survey, socketOf } from './survey.ts'
+
+/** Why a datagram or message of knet gives Totem nothing. */
+export type Unread = 'sealed' | 'damaged' | 'other channel'
+
+/** Is told of what lies below Totem. */
+export interface Witness {
+  readonly frame: (opened: Opened, datagram: Datagram) => void
+  readonly unread: (why: Unread) => void
+}
+
+export interface Unwrapping {
+  readonly survey: Survey
+  readonly keys: readonly Uint8Array[]
+  readonly copies: 'drop' | 'keep'
+  readonly witness?: Witness
+}
+
+/** Pairs of sockets with fragments under way, and messages remembered to know their copies. */
+const mostWays = 1_024
+const mostRemembered = 32_768
+/** In microseconds. An equal message with the same number after that is a new one. */
+const longestDelay = 5e6
+
+/**
+ * The messages of Totem in a capture of knet, as if each had been one datagram: with the time, place and addresses of its last fragment.
+ * Datagrams of other programs pass unchanged. Memory is bounded.
+ */
+export function* unwrap(
+  datagrams: Iterable<Datagram | CaptureFault>,
+  how: Unwrapping,
+): Generator<RingDatagram | CaptureFault> {
+  const { survey, witness } = how
+  const open = frames(how)
+  const messageOf = messages(how)
+  for (const datagram of datagrams) {
+    if (
+      'error' in datagram ||
+      !(survey.nodes.has(socketOf(datagram.from)) || survey.sealedPorts.has(datagram.to.port))
+    ) {
+      yield datagram
+      continue
+    }
+    const opened = open(datagram)
+    if (opened) witness?.frame(opened, datagram)
+    else witness?.unread('sealed')
+    const message = opened?.frame.kind === 'data' ? messageOf(opened.frame, datagram) : undefined
+    if (typeof message === 'string') witness?.unread(message)
+    else if (message) yield message
+  }
+}
+
+/** A signed frame whose key is missing is not read: its signature would pass for payload. */
+function frames({ survey, keys }: Unwrapping): (datagram: Datagram) => Opened | undefined {
+  const open = opener(keys)
+  const signs = new Map<number, boolean>()
+  return ({ payload }) => {
+    const opened = open(payload)
+    if (opened) signs.set(opened.frame.node, false)
+    const frame = opened ? undefined : clearFrame(payload)
+    if (!frame) return opened
+    const signed = isSigned(frame, payload) ?? signs.get(frame.node) ?? survey.signed
+    signs.set(frame.node, signed)
+    return signed ? undefined : { frame, crypto: notEncrypted }
+  }
+}
+
+function messages({
+  survey,
+  copies,
+}: Unwrapping): (frame: Data, datagram: Datagram) => RingDatagram | Unread | undefined {
+  const join = fragments()
+  const isCopy = copyFinder()
+  return (frame, datagram) => {
+    if (frame.channel !== 0) return 'other channel'
+    const packed = join(frame, datagram)
+    if (!packed) return undefined
+    const receiver = survey.nodes.get(socketOf(datagram.to))
+    // The content belongs to the name, as a node that restarts uses its numbers again.
+    const name = `${frame.node} ${receiver ?? datagram.to.address} ${datagram.direction} ${frame.seq} ${crc32(packed)}`
+    if (copies === 'drop' && isCopy(name, datagram.time)) return undefined
+    const plain = decompress(frame.compression, packed)
+    if (!plain) return 'damaged'
+    return {
+      ...datagram,
+      payload: new Uint8Array(plain.buffer, plain.byteOffset, plain.length),
+      sender: frame.node,
+      receiver,
+    }
+  }
+}
+
+/** All fragments of a message take one link. Those that were left over long ago must not complete a later message. */
+function fragments(): (frame: Data, datagram: Datagram) => Uint8Array | undefined {
+  const ways = new Map<string, { readonly parts: Reassembly; readonly time: number }>()
+  return (frame, { from, to, direction, time, interface: card }) => {
+    const way = `${socketOf(from)} ${socketOf(to)} ${direction} ${card}`
+    const known = ways.get(way)
+    if (frame.fragments === 1) return known ? known.parts.add(frame) : frame.payload
+    const parts = known && time - known.time < longestDelay ? known.parts : reassembly()
+    ways.set(way, { parts, time })
+    if (ways.size > mostWays) ways.delete(ways.keys().next().value as string)
+    return parts.add(frame)
+  }
+}
+
+function copyFinder(): (name: string, time: number) => boolean {
+  let [older, newer] = [new Map<string, number>(), new Map<string, number>()]
+  return (name, time) => {
+    const before = newer.get(name) ?? older.get(name)
+    if (newer.size >= mostRemembered) [older, newer] = [newer, new Map()]
+    newer.set(name, time)
+    return before !== undefined && time - before < longestDelay
+  }
+}

@@ -1,0 +1,49 @@
+import type { CommitToken, Join, MergeDetect } from '../../../gen/evs.ts'
+import type { Named } from '../../../src/core/machine.ts'
+import { same } from '../../../src/core/value.ts'
+import { type Shadow, started, step, type Thought } from './shadow.ts'
+
+/** A node starts one number above the ring it had stored, and the ring that it then forms is four above that. */
+const fromStored = 5
+/** Steps until the token of a ring of one node rests, and more. */
+const mostSteps = 200
+/** Of what came to a node while it was alone, knet may have let the last few through. */
+const mostEarly = 12
+
+/**
+ * knet sends nothing while no link is up, so a node that starts or is cut off forms a ring of its own unseen. These are its states on
+ * that ring, if `sent` can be its first packet from there; `came` messages have come to it by then.
+ */
+export function onOwnRing(shadow: Shadow, before: Thought, sent: Named, came: number): Thought[] {
+  const seq = ownSeq(shadow, sent)
+  if (seq < fromStored || seq <= before.state.stored) return []
+  let here = started(shadow, before, seq - fromStored, came)
+  for (let i = 0; here?.own[0] && i < mostSteps; i++) {
+    const input = { kind: 'message', message: here.own[0].message, from: shadow.self } as const
+    here = step(shadow, { ...here, own: here.own.slice(1) }, input, came)
+  }
+  if (!here) return []
+  const alone = { ...here, said: [], mute: 0, counted: false }
+  const length = Math.min(mostEarly, came - before.taken) + 1
+  return Array.from({ length }, (_, early) => ({ ...alone, taken: came - early }))
+}
+
+/** How many messages a node sent on its own ring, only its entry in the next commit token tells. */
+export function withOwnMessages({ self }: Shadow, before: Thought, sent: Named): Thought {
+  const { state } = before
+  if (sent.kind !== 'CommitToken' || state.members.size !== 1 || state.phase === 'Recovery') return before
+  const { members, entries } = sent as unknown as CommitToken
+  const mine = [...entries][[...members].indexOf(self)]
+  if (!mine || !same(mine.oldRing, state.oldRing) || mine.aru <= state.aru) return before
+  const { aru } = mine
+  const counts = { aru, high: aru, delivered: aru, released: aru, oldAru: aru, oldHigh: aru }
+  return { ...before, counted: false, state: { ...state, ...counts } }
+}
+
+/** 0 if the packet names no ring that could be the sender's own. */
+function ownSeq({ self }: Shadow, sent: Named): number {
+  if (sent.kind === 'Join') return (sent as unknown as Join).ringSeq
+  if (sent.kind !== 'MergeDetect') return 0
+  const { ring } = sent as unknown as MergeDetect
+  return ring.rep === self ? ring.seq : 0
+}

@@ -1,0 +1,29 @@
+import type { NodeId } from '../../../src/core/machine.ts'
+import { type LogText, linesOf } from '../../../src/logs/lines.ts'
+import { type HeardLine, type LogFault, type LogTally, listener } from './listen.ts'
+
+/** The logs of one node, in the order of time. */
+export interface NodeLogs {
+  readonly node: NodeId
+  readonly texts: readonly LogText[]
+  /** Starts would be told in them; where not, one may lie between any two rings. */
+  readonly tellsStarts?: boolean
+}
+
+export type LogItem = (HeardLine | LogFault) & { readonly file: string }
+
+/** One log, read piece by piece into what the laws hear. */
+export async function* heardOf(text: LogText, tally: (of: LogTally) => void): AsyncGenerator<LogItem[]> {
+  const { file } = text
+  const { hear, tally: of } = listener()
+  tally(of)
+  try {
+    for await (const lines of text.lines?.() ?? linesOf(text)) yield lines.flatMap(line => withFile(hear(line), file))
+  } catch (error) {
+    yield [{ error: (error as Error).message, line: of.lines + 1, column: 1, file }]
+  }
+}
+
+function withFile(one: HeardLine | LogFault | undefined, file: string): LogItem[] {
+  return one ? [{ ...one, file }] : []
+}

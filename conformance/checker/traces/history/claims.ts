@@ -1,0 +1,159 @@
+import type { NodeId } from '../../../../src/core/machine.ts'
+import { same } from '../../../../src/core/value.ts'
+import { close, readsOf } from '../../../../src/explore/model/close.ts'
+import type { FieldRead } from '../../../../src/explore/model/closed.ts'
+import type { TExpr, TGroup, TMachine, TModel, TProperty, TWorld } from '../../../../src/lang/typed.ts'
+import { modelsOf } from '../../../../src/specs/load.ts'
+import { looksAround } from '../reads.ts'
+import { absentFrom, type Groups, groupOf, groupsOf, showsFault } from './groups.ts'
+import { type History, receivedIn } from './history.ts'
+import type { Specs } from './observer.ts'
+
+/** A property, or the assertions of a monitor, with what a run can say of it. */
+export interface Claim {
+  readonly name: string
+  readonly model: TModel
+  /** Absent for a monitor. */
+  readonly property?: TProperty
+  readonly groups: Groups
+  readonly fields: readonly FieldRead[]
+  /** Those that have to follow the run for it. */
+  readonly monitors: readonly string[]
+  /** It speaks of each node alone, so the order between nodes does not matter. */
+  readonly local: boolean
+  /** Why it cannot be judged at all. */
+  readonly obstacle: string | undefined
+  /** Why a violation would say nothing against the run. */
+  readonly excuse: string | undefined
+  /** Why a violation would not be certain. */
+  readonly doubt: string | undefined
+}
+
+export interface Subject extends Specs {
+  readonly history: History
+  readonly model: TModel
+  /** Other models about the same stacks are left out. */
+  readonly alone: boolean
+  /** The names of the nodes' groups, where the traces tell them. */
+  readonly told?: ReadonlyMap<NodeId, string>
+}
+
+/** All that the model of a run claims, and then what other models about its stacks claim besides. */
+export function claimsOf(subject: Subject): Claim[] {
+  const { model, program, history, alone } = subject
+  const stacks = ({ groups }: TModel) => [...new Set(groups.map(group => group.stack.name))].sort().join()
+  const others = [...modelsOf(program).values()]
+    .filter(one => !alone && one !== model && stacks(one) === stacks(model))
+    .map(one => ({ one, excuse: excuseOf(one, subject) }))
+    .sort((a, b) => Number(a.excuse !== undefined) - Number(b.excuse !== undefined))
+  const senders = new Set([...history.values()].flat().flatMap(step => receivedIn(step)?.from ?? []))
+  const unheard = [...senders].filter(node => !history.has(node)).sort((a, b) => a - b)
+  const claims = new Map<string, Claim>()
+  for (const { one, excuse } of [{ one: model, excuse: undefined }, ...others])
+    for (const claim of claimsIn(settingOf(one, subject, unheard), excuse)) {
+      const { name, property } = claim
+      const id = `${name} ${property?.temporal} ${property?.text} ${property?.goal?.span.start}`
+      if (!claims.has(id)) claims.set(id, claim)
+    }
+  return [...claims.values()]
+}
+
+/** Another model binds a run if it has the same nodes, and its world can do every kind of thing that the run's can. */
+function excuseOf(other: TModel, { model, program, machineOf }: Subject): string | undefined {
+  if (showsFault(other)) return `${other.name} expects a violation`
+  const configs = (one: TModel) => close(one, program, machineOf).nodes.flatMap(node => node.contexts)
+  const [ours, theirs] = [configs(model), configs(other)]
+  if (ours.length !== theirs.length || ours.some((one, i) => !same(one, theirs[i])))
+    return `${other.name} has other nodes or configurations than ${model.name}`
+  const allowed = libertiesOf(other.world)
+  const covers = libertiesOf(model.world).every(one => allowed.includes(one))
+  return covers ? undefined : `the world of ${other.name} allows less than that of ${model.name}`
+}
+
+function libertiesOf({ faults, lossy, duplicating, timersEarly, transport, clocks, operators }: TWorld): string[] {
+  const budgets = Object.entries({ ...faults, lossy, duplicating, timersEarly }).concat(
+    operators.map(one => [one.signal.name, one.most]),
+  )
+  const kinds = budgets.flatMap(([name, most]) =>
+    most > 0 ? [name, ...(most === Infinity ? [`any ${name}`] : [])] : [],
+  )
+  return [transport, clocks ? 'timed' : 'untimed', ...kinds]
+}
+
+interface Setting {
+  readonly model: TModel
+  readonly groups: Groups
+  /** Why what needs the whole run cannot be judged, or not with certainty. */
+  readonly partial: string | undefined
+  readonly incomplete: string | undefined
+}
+
+function settingOf(model: TModel, { history, told }: Subject, unheard: readonly NodeId[]): Setting {
+  const firsts = [...history.values()].flatMap(steps => steps[0] ?? [])
+  const members = new Map(
+    firsts.map(({ node: { self, stack } }) => {
+      const runs = (group: TGroup) => group.stack.name === stack.name
+      return [self, model.groups.find(one => runs(one) && one.name === told?.get(self)) ?? groupOf(model, self, runs)]
+    }),
+  )
+  const lacking = (nodes: readonly NodeId[]) =>
+    nodes.length > 0 ? `it needs all nodes, and there is no trace of node ${nodes.slice(0, 8).join(', ')}` : undefined
+  const resumed = firsts.find(step => step.incarnation > 0)
+  return {
+    ...{ model, groups: groupsOf(model, members), partial: lacking(unheard) },
+    incomplete:
+      lacking(absentFrom(model, members).map(([node]) => node)) ??
+      (resumed && `node ${resumed.node.self} ran before its trace begins`),
+  }
+}
+
+function claimsIn(setting: Setting, excuse: string | undefined): Claim[] {
+  const { monitors, properties } = setting.model
+  return [...monitors.map(one => ofMonitor(one, setting)), ...properties.map(one => ofProperty(one, setting))].map(
+    claim => ({ ...claim, excuse }),
+  )
+}
+
+function ofMonitor({ name, handlers }: TMachine, { model, groups, partial, incomplete }: Setting): Claim {
+  const tick = model.world.running?.tells?.name
+  const timed = tick !== undefined && handlers.some(one => one.shape?.name === tick)
+  return {
+    ...{ name, model, groups, fields: [], monitors: [name], local: false, excuse: undefined, doubt: incomplete },
+    obstacle: timed ? `it hears ${tick}, which only a simulated world says` : partial,
+  }
+}
+
+function ofProperty(property: TProperty, { model, groups, partial, incomplete }: Setting): Claim {
+  const { name, condition, goal, monitor } = property
+  const reads = [condition, ...(goal ? [goal] : [])].map(one => readsOf(one, monitor))
+  const monitors = reads.some(one => one.monitors) ? model.monitors.map(one => one.name) : []
+  const over = property.temporal === 'always' && monitors.length === 0 ? universalOver(condition) : undefined
+  const empty = over?.find(group => groups.get(group)?.length === 0)
+  const network = reads.some(one => one.network)
+    ? 'it speaks of the network or of pauses, which no trace has'
+    : undefined
+  return {
+    ...{
+      name,
+      model,
+      property,
+      groups,
+      monitors,
+      fields: reads.flatMap(one => one.fields),
+      local: over?.length === 1 && !model.world.views,
+    },
+    obstacle: network ?? (over ? empty && `no node of ${empty} has a trace here` : partial),
+    excuse: undefined,
+    doubt: over ? undefined : incomplete,
+  }
+}
+
+/** The groups of a condition that speaks of all choices of nodes, and of those chosen alone: a part of the nodes can break it. */
+function universalOver(condition: TExpr): string[] | undefined {
+  if (!looksAround(condition)) return []
+  if (condition.kind !== 'quantified' || condition.quantifier === 'exists') return undefined
+  const { ranges, body, quantifier } = condition
+  if (ranges.some(({ source }) => source.kind !== 'group' && looksAround(source))) return undefined
+  const inner = quantifier === 'no' && looksAround(body) ? undefined : universalOver(body)
+  return inner && [...ranges.flatMap(({ source }) => (source.kind === 'group' ? [source.group] : [])), ...inner]
+}

@@ -1,0 +1,69 @@
+import { Breach } from '../../../../src/core/machine.ts'
+import { show } from '../../../../src/explore/results/difference.ts'
+import type { Coverage, Judgement, Outcome, Rejection } from '../judgement.ts'
+import { type Claim, claimsOf, type Subject } from './claims.ts'
+import { placeOf, receivedIn, rejectionAt, type Step } from './history.ts'
+import { Observer, Untraced } from './observer.ts'
+import type { Order } from './order.ts'
+import { judgeProgress } from './progress.ts'
+import { type Finding, judgeSafety } from './safety.ts'
+
+/** Judges every property over a history whose steps are those of the machines. */
+export function judgeHistory(subject: Subject, order: Order, before: Coverage): Judgement {
+  const [stuck] = order.stuck
+  if (stuck) return { judgement: 'rejected', rejection: neverSent(stuck), ...before, events: order.steps.length }
+  const found = claimsOf(subject).map(claim => ({ claim, ...findingOf(claim, subject, order) }))
+  const outcomes = found.map(({ claim: { name, property, model }, outcome, detail }): Outcome => {
+    return { name, kind: property?.temporal ?? 'monitor', model: model.name, outcome, detail }
+  })
+  const coverage = {
+    ...{ ...before, model: subject.model.name, order: order.by, outcomes },
+    properties: outcomes.filter(one => one.outcome === 'held' || one.outcome === 'violated').map(one => one.name),
+    notes: [...before.notes, ...notesOn(subject, order)],
+  }
+  const [earliest] = found
+    .flatMap(({ rejection }) => (rejection ? [{ rejection, events: stepsBefore(rejection, order) }] : []))
+    .sort((a, b) => a.events - b.events)
+  if (earliest) return { judgement: 'rejected', ...coverage, ...earliest }
+  const reasons = outcomes.filter(one => one.outcome === 'undetermined').map(one => one.detail)
+  if (reasons.length > 0) return { judgement: 'undetermined', reasons, diagnostics: [], ...coverage }
+  return { judgement: 'accepted', ...coverage }
+}
+
+export function neverSent(step: Step): Rejection {
+  const got = receivedIn(step)
+  return rejectionAt(step, {
+    why: `node ${got?.from} has sent no such message to node ${step.node.self}`,
+    ...{ expected: `a message that node ${got?.from} sent before`, found: show(got?.message) },
+  })
+}
+
+function stepsBefore({ file, line }: Rejection, { steps }: Order): number {
+  return steps.findIndex(step => step.line === line && step.file === file)
+}
+
+function findingOf(claim: Claim, subject: Subject, order: Order): Finding {
+  const { property, obstacle, excuse, name } = claim
+  if (obstacle) return { outcome: 'not judged', detail: obstacle }
+  const liveness = property && property.temporal !== 'always'
+  try {
+    const observer = new Observer(claim, subject)
+    if (liveness) return judgeProgress(property, observer, subject.history, order)
+    return judgeSafety(observer, subject.history, order)
+  } catch (error) {
+    if (error instanceof Untraced) return { outcome: 'not judged', detail: error.message }
+    if (!(error instanceof Breach)) throw error
+    const detail = `${name} could not be evaluated: ${error.message}`
+    return { outcome: excuse || liveness ? 'not judged' : 'undetermined', detail }
+  }
+}
+
+function notesOn({ model: { name, world } }: Subject, { notes, repeated: [copy] }: Order): string[] {
+  const all = [...notes]
+  if (copy && world.duplicating === 0)
+    all.push(
+      `the network: the message of ${placeOf(copy)} arrives more often than it is sent, which it never does in ${name}`,
+    )
+  if (world.clocks) all.push('how long timers and messages took')
+  return all
+}

@@ -1,0 +1,147 @@
+import type { AnyMachine, MachineState, NodeId, Site } from '../../../../src/core/machine.ts'
+import { Breach } from '../../../../src/core/machine.ts'
+import { environment } from '../../../../src/explore/model/close.ts'
+import type { View } from '../../../../src/explore/model/closed.ts'
+import { show } from '../../../../src/explore/results/difference.ts'
+import { type Environment, evaluate } from '../../../../src/lang/interpret/evaluate.ts'
+import type { TExpr, TProgram } from '../../../../src/lang/typed.ts'
+import type { Claim } from './claims.ts'
+import type { History } from './history.ts'
+import { Moment } from './moments.ts'
+import { unsettled } from './views.ts'
+
+/** A global state of a run: how far each node is, and what the monitors made of the way there. */
+export interface Cut {
+  readonly moments: readonly Moment[]
+  readonly monitors: readonly MachineState[]
+  /** The first assertion of a monitor that failed on the way. */
+  readonly failed?: Failure | undefined
+}
+
+export interface Failure {
+  readonly property: string
+  readonly why: string
+  readonly site: Site | undefined
+  /** The values that it looked at. */
+  readonly seen: string
+}
+
+export interface Specs {
+  readonly program: TProgram
+  readonly machineOf: (name: string) => AnyMachine
+}
+
+type Fields = Readonly<Record<string, unknown>>
+
+/** Looks at the cuts of a run for one claim, as the explorer looks at states. */
+export class Observer {
+  readonly claim: Claim
+  readonly view: View
+  readonly environment: Environment
+  readonly #monitors: readonly { readonly machine: AnyMachine; readonly context: { self: 0; config: unknown } }[]
+  #cut: Cut = { moments: [], monitors: [] }
+  #places = new Map<NodeId, number>()
+
+  constructor(claim: Claim, { program, machineOf }: Specs) {
+    this.claim = claim
+    this.#monitors = claim.monitors.map(name => {
+      const machine = machineOf(name)
+      const made = machine.configure(0, {})
+      if ('refused' in made) throw new Breach(name, made.refused.join('; '))
+      return { machine, context: { self: 0, config: made.config } }
+    })
+    this.view = {
+      field: (node, machine, name) => fieldOf(this.#at(node, machine), machine, name),
+      config: (node, machine) => {
+        const moment = this.#at(node, machine)
+        return moment.step.node.contexts[placeIn(moment, machine)]?.config
+      },
+      up: node => this.#at(node).up,
+      monitorField: (monitor, name) => (this.#cut.monitors[claim.monitors.indexOf(monitor)] as unknown as Fields)[name],
+      ...{ paused: () => false, healed: false, settled: true, connected: () => false },
+    }
+    this.environment = environment(program, claim.groups, this.view)
+  }
+
+  /** As in a model, all nodes have started in the first state. */
+  first(history: History): Cut {
+    this.#places = new Map([...history.keys()].map((node, i) => [node, i]))
+    const { world } = this.claim.model
+    const moments = [...history.values()].map(steps => new Moment({ steps, world }))
+    const monitors = this.#monitors.map(({ machine, context }) => machine.initial(context))
+    return moments.reduce<Cut>((cut, moment) => this.#heard(cut, moment), { moments, monitors })
+  }
+
+  /** After the next step of the node at this place. */
+  after(cut: Cut, place: number): Cut {
+    const next = cut.moments[place]?.next as Moment
+    return this.#heard({ moments: cut.moments.with(place, next), monitors: cut.monitors }, next)
+  }
+
+  hears({ signals }: Moment): boolean {
+    return signals.some(({ kind }) => this.#monitors.some(({ machine }) => hasHandler(machine, kind)))
+  }
+
+  /** Whether the model has a state for this cut. */
+  settled({ moments }: Cut): boolean {
+    return !this.claim.model.world.views || unsettled(moments).length === 0
+  }
+
+  /** From now on the view shows this cut. */
+  look(cut: Cut): void {
+    this.#cut = cut
+  }
+
+  holds(condition: TExpr, file: string): boolean {
+    return evaluate(condition, this.environment, file) === true
+  }
+
+  #heard(cut: Cut, moment: Moment): Cut {
+    if (!this.hears(moment)) return cut
+    const [monitors, at] = [[...cut.monitors], moment.step.node.self]
+    let { failed } = cut
+    for (const signal of moment.signals)
+      for (const [i, { machine, context }] of this.#monitors.entries()) {
+        if (!hasHandler(machine, signal.kind)) continue
+        const { state, effects } = machine.step(context, monitors[i], { kind: 'signal', signal, at })
+        const refused = effects.find(effect => effect.kind === 'failed')
+        if (refused)
+          failed ??= {
+            ...{ property: refused.property, site: machine.sites[refused.site] },
+            why: `the monitor ${machine.name} refuses ${show(signal)} at node ${at}`,
+            seen: sayMonitor(machine.name, monitors[i] as MachineState),
+          }
+        monitors[i] = state
+      }
+    return { moments: cut.moments, monitors, failed }
+  }
+
+  #at(node: NodeId, machine?: string): Moment {
+    const moment = this.#cut.moments[this.#places.get(node) ?? -1]
+    if (!moment) throw new Untraced(`it reads node ${node}, which has no trace here`)
+    if (machine !== undefined && placeIn(moment, machine) < 0)
+      throw new Untraced(`it reads ${machine} at node ${node}, which runs other machines`)
+    return moment
+  }
+}
+
+/** A property names a node that the run does not have. */
+export class Untraced extends Error {}
+
+function hasHandler(machine: AnyMachine, signal: string): boolean {
+  return machine.hears.some(shape => shape.name === signal)
+}
+
+function placeIn({ step }: Moment, machine: string): number {
+  return step.node.stack.machines.findIndex(one => one.name === machine)
+}
+
+export function fieldOf(moment: Moment, machine: string, name: string): unknown {
+  return (moment.state[placeIn(moment, machine)] as unknown as Fields | undefined)?.[name]
+}
+
+export function sayMonitor(name: string, { armed: _, ...fields }: MachineState): string {
+  return Object.entries(fields)
+    .map(([field, value]) => `${name}.${field} = ${show(value)}`)
+    .join(', ')
+}

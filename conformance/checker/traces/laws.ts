@@ -1,0 +1,75 @@
+import { type AnyMachine, Breach } from '../../../src/core/machine.ts'
+import type { TModel, TProgram } from '../../../src/lang/typed.ts'
+import { linkMachines, machinesOf } from '../../../src/specs/load.ts'
+import { lawsOneByOne, stepper } from '../broken-laws.ts'
+import type { Laws } from './conform.ts'
+import { judgeHistory } from './history/judge.ts'
+import { orderOf } from './history/order.ts'
+import { isAuthors } from './own.ts'
+import { modelFor, runJudge } from './properties.ts'
+import { readsOf } from './reads.ts'
+
+/** Judging by the machines and models of a program. A trace of another text of a machine is not judged. */
+export async function lawsOf(program: TProgram, model?: string): Promise<Laws> {
+  const machineOf = await linkMachines(program)
+  const known = machinesOf(program)
+  return {
+    machineOf: (name, hash) => {
+      const machine = known.get(name)
+      if (!machine) return { missing: `there is no machine ${name} in these specs` }
+      if (machine.hash === hash) return machineOf(name)
+      const short = (text: string) => text.slice(0, 12)
+      return {
+        missing: `it ran another text of ${name} (${short(hash)}, here is ${short(machine.hash)}); --spec FOLDER judges by that text`,
+      }
+    },
+    historyJudgeOf: (stacks, named) => {
+      const found = modelFor(stacks, { program, machineOf, model: model ?? named })
+      if ('none' in found || !stacks.some(stack => isAuthors(stack.machines))) return undefined
+      const subject = { program, machineOf, model: found, alone: model !== undefined }
+      return (history, coverage) =>
+        judgeHistory({ ...subject, history }, orderOf(history, found.world.duplicating > 0), coverage)
+    },
+    judgeOf: (stacks, named, without) => {
+      const monitors: ReturnType<typeof patient>[] = []
+      const monitorOf = (name: string) => {
+        const made = patient(machineOf(name), program)
+        monitors.push(made)
+        return made.machine
+      }
+      const judging = without.size === 0 ? program : lessOf(program, without)
+      const judge = runJudge(stacks, { program: judging, machineOf: monitorOf, model: model ?? named })
+      return 'none' in judge ? judge : { ...judge, broken: () => monitors.flatMap(one => one.broken()) }
+    },
+  }
+}
+
+/** A monitor that judges on where one of its laws breaks off. */
+function patient(machine: AnyMachine, program: TProgram) {
+  const { step, broken } = stepper(lawsOneByOne(machine, program))
+  const judging: AnyMachine = {
+    ...machine,
+    step: (context, state, input) => {
+      const made = step(context, state, input)
+      if (made instanceof Breach) throw made
+      return made
+    },
+  }
+  return { machine: judging, broken }
+}
+
+/** Models without the monitors and properties of these names; what reads a monitor goes with it. */
+function lessOf(program: TProgram, without: ReadonlySet<string>): TProgram {
+  const less = (model: TModel): TModel => {
+    const monitors = model.monitors.filter(one => !without.has(one.name))
+    const blind = monitors.length < model.monitors.length
+    const properties = model.properties.filter(
+      one => !without.has(one.name) && !(blind && readsOf(one.condition).monitors),
+    )
+    return { ...model, monitors, properties }
+  }
+  const modules = [...program.modules].map(
+    ([name, module]) => [name, { ...module, models: module.models.map(less) }] as const,
+  )
+  return { ...program, modules: new Map(modules) }
+}

@@ -1,0 +1,29 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { expect, it } from 'vitest'
+import type { AnyMachine } from '../../../src/core/machine.ts'
+import { loadSpecs } from '../../../src/specs/load.ts'
+import { boots, rehearse, stops } from '../../suites/traces/rehearse.ts'
+import { conform } from './conform.ts'
+import { lawsOf } from './laws.ts'
+
+// It has all the votes that it takes before it is in any view.
+it('accepts a cluster of one node', async () => {
+  const { program } = await loadSpecs()
+  if (!program) throw new Error('the shipped specs have errors')
+  const laws = await lawsOf(program)
+  const hash = (name: string) => [...program.modules.values()].flatMap(m => m.machines).find(m => m.name === name)?.hash
+  const machineOf = (name: string) => laws.machineOf(name, hash(name) as string) as AnyMachine
+  const lines = rehearse(machineOf, { nodes: 1, seed: 1, acts: [...boots(0, 1), ...stops(900, 1)] })
+  const folder = mkdtempSync(path.join(tmpdir(), 'muster-one-'))
+  try {
+    const file = path.join(folder, 'node-1.jsonl')
+    writeFileSync(file, lines.map(one => `${one.line}\n`).join(''))
+    const judgement = conform([file], laws)
+    expect(judgement).toMatchObject({ judgement: 'accepted', nodes: [1], lives: 1 })
+    expect(judgement.properties).toContain('oneQuorate')
+  } finally {
+    rmSync(folder, { recursive: true })
+  }
+})

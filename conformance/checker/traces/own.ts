@@ -1,0 +1,11 @@
+import { existsSync } from 'node:fs'
+import path from 'node:path'
+import { machines as generated } from '../../../gen/index.ts'
+import { shippedFolder } from '../../../src/specs/load.ts'
+
+/** Whether a stack has a machine that is none of those that Muster's own nodes run. */
+export function isAuthors(machines: readonly { readonly name: string; readonly module: string }[]): boolean {
+  const shipped = (module: string) =>
+    !module.startsWith('models/') && existsSync(path.join(shippedFolder(), `${module}.mu`))
+  return machines.some(({ name, module }) => !Object.hasOwn(generated, name) || !shipped(module))
+}

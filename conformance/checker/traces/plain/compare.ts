@@ -1,0 +1,124 @@
+import type { Site } from '../../../../src/core/machine.ts'
+import { type NodeState, type NodeStep, nodeStep, takers } from '../../../../src/core/stack.ts'
+import { key, same } from '../../../../src/core/value.ts'
+import { show } from '../../../../src/explore/results/difference.ts'
+import type { TMachine } from '../../../../src/lang/typed.ts'
+import type { OutsideInput } from '../../../../src/trace/events.ts'
+import { rejectionAt, type Step, sentBy, signalsOf } from '../history/history.ts'
+import type { Rejection } from '../judgement.ts'
+import type { Place } from './entries.ts'
+import type { Output, Turn } from './turns.ts'
+import type { Given } from './vocabulary.ts'
+
+/** Where the lines of a step are not what the spec does. */
+export interface Mismatch {
+  readonly place: Place
+  readonly why: string
+  readonly expected: string
+  readonly found: string
+  readonly field?: Given
+}
+
+export function sayOutput({ message, to }: Output): string {
+  return to === undefined ? `emit ${show(message)}` : `send ${show(message)} to ${to}`
+}
+
+const sayAll = (outputs: readonly Output[]) => outputs.slice(0, 8).map(sayOutput).join(', ') || 'nothing'
+const nameOf = ({ message, to }: Output) => `${to} ${key(message)}`
+
+/** What a step sends, and of what it emits the kinds that the program writes down. */
+export function outputsOf(step: NodeStep, logged: (signal: string) => boolean): Output[] {
+  return [...sentBy(step), ...signalsOf(step).flatMap(message => (logged(message.kind) ? [{ message }] : []))]
+}
+
+/** The difference of two multisets. */
+export function without<T extends Output>(all: readonly T[], others: readonly Output[]): T[] {
+  const counts = new Map<string, number>()
+  for (const name of others.map(nameOf)) counts.set(name, (counts.get(name) ?? 0) + 1)
+  return all.filter(one => {
+    const count = counts.get(nameOf(one)) ?? 0
+    counts.set(nameOf(one), count - 1)
+    return count <= 0
+  })
+}
+
+/** Outputs may come in any order, but over `streams` the messages to one node may not. */
+export function outputMismatch(
+  { entry, outputs, last }: Turn,
+  due: readonly Output[],
+  streams: boolean,
+): Mismatch | undefined {
+  const [[extra], missing] = [without(outputs, due), without(due, outputs)]
+  if (extra) {
+    const meant = missing.filter(one => one.message.kind === extra.message.kind)
+    const expected =
+      missing.length === 0 && due.length > 0 ? `only ${sayAll(due)}` : sayAll(meant.length > 0 ? meant : missing)
+    return { place: extra.entry, why: 'the program does what the spec does not', expected, found: sayOutput(extra) }
+  }
+  if (missing.length > 0 && !last) {
+    const found = outputs.length > 0 ? `only ${sayAll(outputs)}` : 'nothing'
+    return { place: entry, why: 'the program leaves out what the spec does', expected: sayAll(missing), found }
+  }
+  for (const to of new Set(streams ? outputs.flatMap(one => one.to ?? []) : [])) {
+    const [should, did] = [due.filter(one => one.to === to), outputs.filter(one => one.to === to)]
+    const early = did.find((one, i) => !same(one.message, should[i]?.message))
+    if (early)
+      return { place: early.entry, why: 'a connection keeps the order', expected: sayAll(should), found: sayAll(did) }
+  }
+  return undefined
+}
+
+export function stateMismatch(told: Turn['state'], state: NodeState): Mismatch | undefined {
+  for (const one of told) {
+    const { name } = one.field
+    const value = (state[one.machine] as unknown as Record<string, unknown>)[name]
+    if (same(value, one.value)) continue
+    const [expected, found] = [`${name} = ${show(value)}`, `${name} = ${show(one.value)}`]
+    return { place: one.entry, why: `${name} has another value than by the spec`, expected, found, field: one }
+  }
+  return undefined
+}
+
+/** Takes the step again, watched, to name the line of the spec: the assignment, the guard that refused, or else the handler. */
+export function explained(mismatch: Mismatch, step: Step, before: NodeState, texts: readonly TMachine[]): Rejection {
+  const { place, field, ...words } = mismatch
+  const { node, act } = step
+  const asked: { readonly machine: number; readonly site: Site; readonly held: boolean | undefined }[] = []
+  const watch = (machine: number, site: number, held?: boolean) =>
+    void asked.push({ machine, site: node.stack.machines[machine]?.sites[site] as Site, held })
+  if (typeof act === 'object') nodeStep(node, before, act.input, { watch, machine: act.machine })
+  const decisive =
+    asked.findLast(one => field && one.machine === field.machine && one.site.field === field.field.name) ??
+    asked.find(one => one.site.kind === 'when' && one.held === false)
+  const way = asked.flatMap(({ site, held }) => (held === undefined ? [] : [{ site, held }]))
+  return rejectionAt(step, {
+    ...{ ...words, file: place.file, line: place.line, way },
+    ...(decisive && { site: decisive.site }),
+    ...(typeof act === 'object' && handlerOf(step, act, before, texts)),
+  })
+}
+
+/** Where the spec says what to do with an input. */
+export function handlerOf(
+  { node }: Step,
+  act: OutsideInput,
+  before: NodeState,
+  texts: readonly TMachine[],
+): Pick<Rejection, 'handler'> {
+  const { input, machine = takers(node.stack, input)[0] ?? 0 } = act
+  const { file, span, handlers, ignores, name: owner } = texts[machine] as TMachine
+  const [name, phase] = [inputName(act), before[machine]?.phase]
+  const found = [...handlers, ...ignores].find(
+    one => (one.shape?.name ?? one.input) === name && (phase === undefined || one.phases.includes(phase)),
+  )
+  const { line, column } = found?.span ?? span
+  const taken = `${name}${phase === undefined ? '' : ` in ${phase}`}`
+  const text = found ? `${'body' in found ? 'on' : 'ignore'} ${taken}` : `machine ${owner}`
+  return { handler: { file, line, column, text } }
+}
+
+function inputName({ input }: OutsideInput): string {
+  if (input.kind === 'start') return 'start'
+  if (input.kind === 'message') return input.message.kind
+  return input.kind === 'signal' ? input.signal.kind : input.timer.kind
+}

@@ -1,0 +1,206 @@
+import { Breach, type Named, type Remaining } from '../../../../src/core/machine.ts'
+import { armed, initialState, type Node, type NodeState, type NodeStep, nodeStep } from '../../../../src/core/stack.ts'
+import { same } from '../../../../src/core/value.ts'
+import { show } from '../../../../src/explore/results/difference.ts'
+import type { OutsideInput } from '../../../../src/trace/events.ts'
+import { placeOf, postsOf, rejectionAt, type Step } from '../history/history.ts'
+import type { Rejection } from '../judgement.ts'
+import { explained, handlerOf, outputMismatch, outputsOf, sayOutput, stateMismatch, without } from './compare.ts'
+import { type Entry, member, Problem, reading } from './entries.ts'
+import { isObject } from './mapping.ts'
+import type { Role } from './roles.ts'
+import { type Turn, turnsOf } from './turns.ts'
+import { named, translated } from './values.ts'
+import { givenIn } from './vocabulary.ts'
+
+/** The lines of one node, put through its machines. */
+export interface Replayed {
+  /** With a rejection, the last is the one that is rejected. */
+  readonly steps: readonly Step[]
+  readonly rejection?: Rejection
+  readonly problem?: Problem
+  /** Last steps of lives that lack outputs, in words. */
+  readonly unfinished: readonly string[]
+  /** Signals that the spec emitted, of kinds that no line has. */
+  readonly unlogged: ReadonlySet<string>
+}
+
+interface Chain {
+  readonly step: Step
+  readonly before: Chain | undefined
+}
+
+/** One way in which the node may have come here. There are several when it is not known whether a last step reached the disk. */
+interface Candidate {
+  readonly state: NodeState
+  readonly chain?: Chain
+  readonly rejection?: Rejection
+}
+
+const mostCandidates = 64
+
+export function replay(entries: readonly Entry[], role: Role, streams: boolean, spoken: ReadonlySet<string>): Replayed {
+  const node = new Replay(entries, role, streams)
+  try {
+    for (const turn of turnsOf(entries, role.words, spoken)) if (!node.take(turn)) break
+    return node.result()
+  } catch (error) {
+    if (!(error instanceof Problem)) throw error
+    return { ...node.result(), problem: error }
+  }
+}
+
+class Replay {
+  readonly #role: Role
+  readonly #streams: boolean
+  readonly #logged: ReadonlySet<string | undefined>
+  readonly #unlogged = new Set<string>()
+  readonly #unfinished = new Set<string>()
+  #candidates: readonly Candidate[] = [{ state: [] }]
+  #node: Node | undefined
+  #incarnation = -1
+  #index = 0
+
+  constructor(entries: readonly Entry[], role: Role, streams: boolean) {
+    this.#role = role
+    this.#streams = streams
+    this.#logged = new Set(
+      entries.filter(one => one.event === 'emit').map(one => named(role.words.emit, one.name)?.thing.name),
+    )
+  }
+
+  /** False when the spec has no such step. */
+  take(turn: Turn): boolean {
+    const { entry, act } = turn
+    if (entry.event === 'start') {
+      this.#node = reading(entry, () => this.#role.configured(entry))
+      this.#incarnation++
+      this.#index = 0
+    }
+    const { file, line, time } = entry
+    const step = {
+      file,
+      line,
+      time,
+      incarnation: this.#incarnation,
+      index: this.#index++,
+      node: this.#node as Node,
+      act,
+      posts: [],
+    }
+    const next = this.#candidates.flatMap(one =>
+      entry.event === 'start' ? this.#start(one, turn, step) : this.#step(one, turn, step),
+    )
+    const left = distinct(next.filter(one => !one.rejection))
+    if (left.length > mostCandidates)
+      throw new Problem(entry, 'too many crashes leave open what is on disk: write "state" after each start')
+    this.#candidates = left.length > 0 ? left : next
+    return left.length > 0
+  }
+
+  result(): Replayed {
+    const { chain, rejection } = this.#candidates[0] as Candidate
+    const steps: Step[] = []
+    for (let link = chain; link; link = link.before) steps.push(link.step)
+    return {
+      steps: steps.reverse(),
+      unfinished: [...this.#unfinished],
+      unlogged: this.#unlogged,
+      ...(rejection && { rejection }),
+    }
+  }
+
+  /** In the first life `kept` is taken as it is; later it has to be what was saved. */
+  #start(from: Candidate, turn: Turn, step: Step): Candidate[] {
+    const { entry } = turn
+    const told = reading(entry, () => givenIn(entry, 'kept', this.#role.words)).map(one => ({ ...one, entry }))
+    const onDisk = (machine: number) =>
+      told.filter(one => one.machine === machine).map(one => [one.field.name, one.value])
+    const kept = from.chain
+      ? from.state
+      : initialState(step.node).map((one, i) => ({ ...one, ...Object.fromEntries(onDisk(i)) }))
+    const state = initialState(step.node, kept)
+    const lost = stateMismatch(told, state)
+    if (!lost) return this.#step({ ...from, state }, turn, { ...step, kept })
+    const rejection = rejectionAt(step, {
+      why: 'it comes back with what it did not save',
+      expected: lost.expected,
+      found: lost.found,
+    })
+    return [{ state, chain: { step, before: from.chain }, rejection }]
+  }
+
+  #step(from: Candidate, turn: Turn, bare: Step): Candidate[] {
+    const texts = this.#role.group.stack.machines
+    const unmoved = { state: from.state, chain: { step: bare, before: from.chain } }
+    if (typeof bare.act === 'string') {
+      const wrong = stateMismatch(turn.state, from.state)
+      return [wrong ? { ...unmoved, rejection: explained(wrong, bare, from.state, texts) } : unmoved]
+    }
+    const taken = stepOf(bare.node, from.state, bare.act, turn.entry)
+    if ('why' in taken)
+      return [
+        { ...unmoved, rejection: rejectionAt(bare, { ...taken, ...handlerOf(bare, bare.act, from.state, texts) }) },
+      ]
+    const { made, act } = taken
+    const step = { ...bare, act, posts: postsOf(bare.node.self, made) }
+    const due = outputsOf(made, signal => this.#logged.has(signal))
+    const wrong = outputMismatch(turn, due, this.#streams) ?? stateMismatch(turn.state, made.state)
+    if (wrong) return [{ ...unmoved, rejection: explained(wrong, step, from.state, texts) }]
+    for (const { effect } of made.effects)
+      if (effect.kind === 'emit' && !this.#logged.has(effect.signal.kind)) this.#unlogged.add(effect.signal.kind)
+    const after = { state: made.state, chain: { step, before: from.chain } }
+    if (!turn.last) return [after]
+    const [missing] = without(due, turn.outputs)
+    if (missing) this.#unfinished.add(`${placeOf(step)} lacks "${sayOutput(missing)}"`)
+    // What a step saves is on disk before anything leaves. A generated node records the whole step first.
+    if (turn.outputs.length > 0 && !turn.entry.generated) return [after]
+    return [after, from.chain ? from : { ...after, state: from.state }]
+  }
+}
+
+function distinct(all: readonly Candidate[]): Candidate[] {
+  const alike = (a: Candidate, b: Candidate) => a.state.every((state, i) => same(state, b.state[i]))
+  return all.filter((one, i) => all.findIndex(other => alike(one, other)) === i)
+}
+
+/** The step of the machines, with an input that has what they asked of the clock; or why there is none. */
+function stepOf(
+  node: Node,
+  state: NodeState,
+  act: OutsideInput,
+  entry: Entry,
+): { readonly made: NodeStep; readonly act: OutsideInput } | Pick<Rejection, 'why' | 'expected' | 'found'> {
+  const { input, machine } = act
+  if (input.kind === 'timer' && !state[machine ?? 0]?.armed.has(input.timer)) {
+    const running = armed(state)
+      .map(one => show(one.timer))
+      .join(', ')
+    const expected = running ? `one of the timers ${running}` : 'no timer'
+    return { why: `the timer ${input.timer.kind} is not armed`, expected, found: show(input.timer) }
+  }
+  const left: Remaining[] = []
+  const ask = (owner: number, timer: Named) => {
+    const ms = leftIn(entry, timer)
+    left.push({ machine: owner, timer, ms })
+    return ms
+  }
+  try {
+    const made = nodeStep(node, state, input, { machine, left: ask })
+    return { made, act: input.kind === 'start' ? act : { ...act, input: { ...input, left } } }
+  } catch (error) {
+    if (!(error instanceof Breach)) throw error
+    return { why: `the spec breaks off at ${error.message}` }
+  }
+}
+
+function leftIn(entry: Entry, { kind }: Named): number {
+  const json = member(entry, 'left')
+  const told = Object.entries(isObject(json) ? json : {}).map(([word, ms]) => ({
+    name: translated(entry.mapping, word) ?? '',
+    ms,
+  }))
+  const ms = named(told, kind)?.ms
+  if (Number.isFinite(ms)) return Math.floor(ms as number)
+  throw new Problem(entry, `the spec asks left(${kind}) in this step: write "left": {"${kind}": milliseconds}`)
+}

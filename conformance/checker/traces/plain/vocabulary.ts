@@ -1,0 +1,83 @@
+import type { AnyMachine } from '../../../../src/core/machine.ts'
+import type { Field, RecordShape, Shape } from '../../../../src/core/shape.ts'
+import type { Stack } from '../../../../src/core/stack.ts'
+import type { Value } from '../../../../src/core/value.ts'
+import { type Entry, member } from './entries.ts'
+import { isObject } from './mapping.ts'
+import { named, required, translated, Unreadable, valueIn } from './values.ts'
+
+/** Something of one machine of a stack, under one of its names: `term` or `Raft.term`. */
+export interface Owned<T> {
+  readonly name: string
+  readonly machine: number
+  readonly thing: T
+}
+
+/** What lines can name of a stack, by their event or key. */
+export type Vocabulary = Readonly<
+  Record<'receive' | 'signal' | 'timer' | 'send' | 'emit', readonly Owned<RecordShape>[]> &
+    Record<'state' | 'config' | 'kept', readonly Owned<Field>[]>
+> & { readonly stack: Stack }
+
+export function vocabularyOf(stack: Stack): Vocabulary {
+  const owned = <T extends { readonly name: string }>(of: (machine: AnyMachine) => readonly T[]): Owned<T>[] =>
+    stack.machines.flatMap((one, machine) =>
+      of(one).flatMap(thing => [thing.name, `${one.name}.${thing.name}`].map(name => ({ name, machine, thing }))),
+    )
+  return {
+    ...{ stack, receive: owned(one => one.receives), signal: owned(one => one.hears), timer: owned(one => one.timers) },
+    ...{ send: owned(one => one.sends), emit: owned(one => one.emits), config: owned(one => one.config) },
+    state: owned<Field>(one => [...phaseOf(one), ...one.state]),
+    kept: owned(one => one.state.filter(field => field.durable)),
+  }
+}
+
+function phaseOf({ phases }: AnyMachine): Field[] {
+  const shape: Shape = { kind: 'enum', name: 'phase', cases: phases.map(name => ({ name, fields: [] })) }
+  return phases.length > 0 ? [{ name: 'phase', shape }] : []
+}
+
+/** Everything of this name: at least one. */
+export function meanings<T>(known: readonly Owned<T>[], name: string, lack: string): [Owned<T>, ...Owned<T>[]] {
+  const first =
+    named(known, name) ??
+    required(
+      known.filter(one => !one.name.includes('.')),
+      name,
+      lack,
+    )
+  return [first, ...known.filter(one => one !== first && one.name === first.name)]
+}
+
+export function unambiguous<T>(all: readonly [Owned<T>, ...Owned<T>[]], { machines }: Stack): Owned<T> {
+  if (all.length === 1) return all[0]
+  const names = all.map(({ machine, name }) => `${machines[machine]?.name}.${name}`)
+  throw new Unreadable(`several machines have ${all[0].name}: write ${names.join(' or ')}`)
+}
+
+export interface Given {
+  readonly machine: number
+  readonly field: Field
+  readonly value: Value
+}
+
+/** The fields that a line has under this key. A configuration goes to each machine that has one of its name. */
+export function givenIn(entry: Entry, key: 'state' | 'config' | 'kept', words: Vocabulary): Given[] {
+  const json = member(entry, key) ?? {}
+  if (!isObject(json)) throw new Unreadable(`${key}: expected an object`)
+  // The line itself has other members too; and a generated node may have run an earlier text.
+  const lenient = json === entry.json || entry.generated
+  if (json === entry.json && entry.event !== (key === 'state' ? 'state' : 'start')) return []
+  return Object.entries(json).flatMap(([word, value]) => {
+    const name = translated(entry.mapping, word, key)
+    if (name === null || (lenient && !named(words[key], name))) return []
+    const all = meanings(
+      words[key],
+      name,
+      `the ${key === 'kept' ? 'durable state' : key} of ${words.stack.name} has no`,
+    )
+    return (key === 'config' ? all : [unambiguous(all, words.stack)]).map(({ machine, thing }) => {
+      return { machine, field: thing, value: valueIn(thing.shape, value, entry.mapping, `${key}.${word}`) }
+    })
+  })
+}

@@ -1,0 +1,331 @@
+import {
+  type AnyMachine,
+  Breach,
+  type Context,
+  type MachineState,
+  type Named,
+  type NodeId,
+  type Site,
+} from '../../../src/core/machine.ts'
+import type { NodeState, Stack } from '../../../src/core/stack.ts'
+import { rec, same, type Value } from '../../../src/core/value.ts'
+import { crash } from '../../../src/lang/interpret/machine.ts'
+import type { TModel, TProgram, TProperty } from '../../../src/lang/typed.ts'
+import { compileConditions, type Run } from './conditions.ts'
+import type { Failed, RunJudge } from './conform.ts'
+import { acted, ofActed, type Reads, readsOf } from './reads.ts'
+
+export interface JudgeOptions {
+  readonly program: TProgram
+  readonly machineOf: (name: string) => AnyMachine
+  /** The model whose monitors and properties judge; without it the one that the trace names, else one about the stack. */
+  readonly model?: string | undefined
+}
+
+/**
+ * The monitors and `always` properties of a model, over a run of its stacks. `nodes` are those that started so far and
+ * `alive` those that run. What speaks of the network (`healed`, `connected`) is left out: a trace does not know it.
+ */
+export function runJudge(stacks: readonly Stack[], options: JudgeOptions): RunJudge | { readonly none: string } {
+  const model = modelFor(stacks, options)
+  return 'none' in model ? model : new Properties(stacks, model, options).judge()
+}
+
+/** By default the first model about just these stacks that is not there to show a violation. */
+export function modelFor(
+  stacks: readonly Stack[],
+  { program, model: wanted }: JudgeOptions,
+): TModel | { readonly none: string } {
+  const models = [...program.modules.values()].flatMap(module => module.models)
+  const ran = new Set(stacks.map(one => one.name))
+  const about = (model: TModel) => new Set(model.groups.map(group => group.stack.name))
+  const names = [...ran].join(' and ')
+  if (wanted !== undefined) {
+    const named = models.find(model => model.name === wanted)
+    if (!named) return { none: `there is no model ${wanted}: no property was judged` }
+    const stranger = [...ran].find(one => !about(named).has(one))
+    if (stranger === undefined) return named
+    return { none: `the model ${wanted} is not about ${stranger}: no property was judged` }
+  }
+  const isAbout = (model: TModel) => {
+    const its = about(model)
+    return its.size === ran.size && [...ran].every(one => its.has(one))
+  }
+  const found = models.find(model => isAbout(model) && model.expect.violated.length === 0)
+  return found ?? { none: `no model is about ${names}${ran.size > 1 ? ' together' : ''}: no property was judged` }
+}
+
+interface Watched {
+  readonly property: TProperty
+  readonly site: Site
+  readonly monitors: boolean
+  /** What it reads of a node: places among all fields that properties read. */
+  readonly fields: readonly number[]
+  readonly holds: () => unknown
+  /** What is left to ask of it after a step of one node; all of it, where that does not follow from the text. */
+  readonly afterStep: readonly (() => unknown)[]
+}
+
+/** What properties read of a machine. */
+interface MachineFields {
+  readonly machine: string
+  readonly names: readonly string[]
+  /** Of the first of them, among all. */
+  readonly first: number
+}
+
+/** Where the machines of a stack lie in the state of its nodes, by name; and those that properties read, by place. */
+interface Places {
+  readonly of: ReadonlyMap<string, number>
+  readonly read: readonly (MachineFields & { readonly place: number })[]
+}
+
+class Properties {
+  readonly #model: TModel
+  readonly #monitors: { readonly machine: AnyMachine; readonly context: Context<unknown>; state: MachineState }[]
+  readonly #watched: readonly Watched[]
+  /** Of all fields that properties read, whether the last step changed it. */
+  readonly #changed: boolean[] = []
+  /** By stack. */
+  readonly #places: ReadonlyMap<string, Places>
+  /** The stack that each node runs. */
+  readonly #runs = new Map<NodeId, string>()
+  readonly #leftOut: readonly string[]
+  readonly #states = new Map<NodeId, NodeState>()
+  readonly #up = new Set<NodeId>()
+  #nodes: readonly NodeId[] = []
+  #alive: readonly NodeId[] = []
+  /** The node whose step it was. */
+  #acted: NodeId = 0
+
+  constructor(stacks: readonly Stack[], model: TModel, { program, machineOf }: JudgeOptions) {
+    this.#model = model
+    this.#monitors = model.monitors.map(({ name }) => {
+      const machine = machineOf(name)
+      const made = machine.configure(0, {})
+      if ('refused' in made) throw new TypeError(`the monitor ${name} has a configuration`)
+      const context = { self: 0, config: made.config }
+      return { machine, context, state: machine.initial(context) }
+    })
+    const always = model.properties.filter(property => property.temporal === 'always')
+    const all = always.map(property => ({ property, reads: readsOf(property.condition) }))
+    const judged = all.filter(({ reads }) => !reads.network && !reads.config)
+    const fields = fieldsOf(judged.map(({ reads }) => reads))
+    this.#places = new Map(stacks.map(stack => [stack.name, placesIn(stack, fields)]))
+    const parts = judged.map(({ property, reads }) =>
+      reads.monitors ? [property.condition] : ofActed(property.condition),
+    )
+    const compiled = compileConditions(
+      program,
+      judged.flatMap(({ property: { condition, file } }, i) =>
+        [condition, ...(parts[i] ?? [])].map(one => ({ condition: one, file })),
+      ),
+      this.#world(),
+    )
+    this.#watched = judged.map(({ property, reads }, i) => ({
+      property,
+      site: siteOf(property),
+      monitors: reads.monitors,
+      holds: compiled.shift() as () => unknown,
+      afterStep: compiled.splice(0, parts[i]?.length),
+      fields: fields.flatMap(({ machine, names, first }) =>
+        names.flatMap((name, i) => (reads.fields.get(machine)?.has(name) ? [first + i] : [])),
+      ),
+    }))
+    this.#leftOut = [
+      ...all
+        .filter(({ reads }) => reads.network)
+        .map(({ property }) => `${property.name} speaks of the network, which a trace does not know`),
+      ...all
+        .filter(({ reads }) => reads.config)
+        .map(({ property }) => `${property.name} speaks of configurations, which a run's states do not hold`),
+      ...model.properties
+        .filter(one => one.temporal !== 'always')
+        .map(one => `${one.name} (${one.temporal}) says nothing of a single run's prefix`),
+    ]
+  }
+
+  #world(): Run {
+    return {
+      viewState: (node, machine) => this.#machine(node, machine),
+      viewUp: node => this.#up.has(node),
+      group: name => this.#group(name),
+      viewPaused: () => false,
+      healed: false,
+      connected: () => false,
+      monitorField: (monitor, field) => {
+        const found = this.#monitors.find(one => one.machine.name === monitor)
+        if (!found) throw new TypeError(`${monitor} is no monitor of this model`)
+        return (found.state as unknown as Record<string, Value>)[field] as Value
+      },
+    }
+  }
+
+  judge(): RunJudge {
+    return {
+      properties: [
+        ...this.#model.monitors.map(monitor => monitor.name),
+        ...this.#watched.map(({ property }) => property.name),
+      ],
+      notes: this.#leftOut.map(note => `${this.#model.name}: ${note}`),
+      runs: (node, stack) => void this.#runs.set(node, stack.name),
+      after: (node, state, signals) => this.#after(node, state, signals),
+      down: (node, crashed) => this.#down(node, crashed),
+    }
+  }
+
+  #after(node: NodeId, state: NodeState, signals: readonly Named[]): Failed | undefined {
+    const before = this.#states.get(node)
+    const rose = !this.#up.has(node)
+    this.#states.set(node, state)
+    if (rose) {
+      this.#up.add(node)
+      this.#regroup()
+    }
+    for (const signal of signals) {
+      const failed = this.#tell(signal, node)
+      if (failed) return failed
+    }
+    if (rose || !before) return this.#judgeAll()
+    this.#acted = node
+    this.#compare(node, before, state)
+    const heard = signals.length > 0
+    for (const one of this.#watched) {
+      if (!(heard && one.monitors) && !one.fields.some(field => this.#changed[field])) continue
+      const failed = this.#ask(one, one.afterStep)
+      if (failed) return failed
+    }
+    return undefined
+  }
+
+  /** Which fields are others than before. */
+  #compare(node: NodeId, before: NodeState, after: NodeState): void {
+    if (this.#places.size > 1) this.#changed.fill(false)
+    for (const { place, names, first } of this.#placesOf(node).read) {
+      const [old, now] = [before[place], after[place]] as unknown as [Fields, Fields]
+      const touched = old !== now
+      for (let i = 0; i < names.length; i++) {
+        const name = names[i] as string
+        this.#changed[first + i] = touched && !same(old[name], now[name])
+      }
+    }
+  }
+
+  #down(node: NodeId, crashed: boolean): Failed | undefined {
+    this.#up.delete(node)
+    this.#regroup()
+    const failed = crashed ? this.#tell(rec({ kind: crash.name }), node) : undefined
+    return failed ?? this.#judgeAll()
+  }
+
+  #regroup(): void {
+    this.#nodes = [...this.#states.keys()].sort((a, b) => a - b)
+    this.#alive = this.#nodes.filter(node => this.#up.has(node))
+  }
+
+  #tell(signal: Named, at: NodeId): Failed | undefined {
+    for (const monitor of this.#monitors) {
+      const { machine, context } = monitor
+      if (!machine.hears.some(shape => shape.name === signal.kind)) continue
+      try {
+        const step = machine.step(context, monitor.state, { kind: 'signal', signal, at })
+        monitor.state = step.state
+        for (const effect of step.effects)
+          if (effect.kind === 'failed')
+            return failedAssertion(machine, effect.property, machine.sites[effect.site], signal, at)
+      } catch (error) {
+        if (!(error instanceof Breach)) throw error
+        return { property: machine.name, why: error.message, broken: true }
+      }
+    }
+    return undefined
+  }
+
+  #judgeAll(): Failed | undefined {
+    for (const one of this.#watched) {
+      const failed = this.#ask(one, [one.holds])
+      if (failed) return failed
+    }
+    return undefined
+  }
+
+  #ask({ property, site }: Watched, conditions: readonly (() => unknown)[]): Failed | undefined {
+    try {
+      for (const holds of conditions) if (holds() !== true) return { property: property.name, why: property.text, site }
+    } catch (error) {
+      if (!(error instanceof Breach)) throw error
+      return { property: property.name, why: error.message, site, broken: true }
+    }
+    return undefined
+  }
+
+  #placesOf(node: NodeId): Places {
+    const places = this.#places.get(this.#runs.get(node) ?? '')
+    if (!places) throw new TypeError(`nobody said what node ${node} runs`)
+    return places
+  }
+
+  #machine(node: NodeId, machine: string): Readonly<Record<string, Value>> {
+    const place = this.#placesOf(node).of.get(machine) ?? -1
+    const state = this.#states.get(node)?.[place] as unknown as Record<string, Value> | undefined
+    if (!state) throw new Breach(this.#model.file, `node ${node} has not started`)
+    return state
+  }
+
+  #group(name: string): readonly NodeId[] {
+    if (name.startsWith(acted)) {
+      const group = this.#group(name.slice(acted.length))
+      return group.includes(this.#acted) ? [this.#acted] : []
+    }
+    if (name === 'nodes') return this.#nodes
+    if (name === 'alive') return this.#alive
+    const { groups } = this.#model
+    const group = groups.find(one => one.name === name)
+    if (!group) return []
+    // A run has other nodes than the model, and maybe more of them: what a node runs tells its group, where that is one of one.
+    if (groups.length > 1 && groups.filter(one => one.stack.name === group.stack.name).length === 1)
+      return this.#nodes.filter(node => this.#runs.get(node) === group.stack.name)
+    return this.#nodes.filter(node => node >= group.first && node < group.first + group.count)
+  }
+}
+
+/** All fields that properties read, machine by machine. */
+function fieldsOf(reads: readonly Reads[]): MachineFields[] {
+  let first = 0
+  const machines = new Set(reads.flatMap(one => [...one.fields.keys()]))
+  return [...machines].map(machine => {
+    const names = [...new Set(reads.flatMap(one => [...(one.fields.get(machine) ?? [])]))]
+    const made = { machine, names, first }
+    first += names.length
+    return made
+  })
+}
+
+function placesIn({ machines }: Stack, fields: readonly MachineFields[]): Places {
+  const of = new Map(machines.map(({ name }, place) => [name, place]))
+  const read = fields.flatMap(one => {
+    const place = of.get(one.machine)
+    return place === undefined ? [] : [{ ...one, place }]
+  })
+  return { of, read }
+}
+
+export function siteOf({ span, file, text }: TProperty): Site {
+  return { kind: 'assert', file, line: span.line, column: span.column, text }
+}
+
+type Fields = Readonly<Record<string, unknown>>
+
+function failedAssertion(
+  machine: AnyMachine,
+  property: string,
+  site: Site | undefined,
+  signal: Named,
+  at: NodeId,
+): Failed {
+  return {
+    property,
+    why: `the monitor ${machine.name} refuses ${signal.kind} at node ${at}${site ? ` (${site.text})` : ''}`,
+    ...(site && { site }),
+  }
+}

@@ -1,0 +1,38 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { check } from '../../../../src/lang/check.ts'
+import { linkMachines } from '../../../../src/specs/load.ts'
+import type { Specs } from '../history/observer.ts'
+import type { Judgement } from '../judgement.ts'
+import { conformPlain, type PlainOptions } from '../plain/conform.ts'
+
+export async function specsOf(text: string): Promise<Specs> {
+  const { program, diagnostics } = check([{ module: 'm', file: 'm.mu', text }])
+  if (!program) throw new Error(diagnostics.map(one => one.message).join('\n'))
+  return { program, machineOf: await linkMachines(program) }
+}
+
+export type File = readonly (object | string)[]
+
+/** Of files with these lines, which the judgement calls a, b, c. */
+export function judged(files: readonly File[], judge: PlainOptions | ((files: string[]) => Judgement)): Judgement {
+  const folder = mkdtempSync(path.join(tmpdir(), 'muster-plain-'))
+  try {
+    const names = files.map((lines, i) => {
+      const name = path.join(folder, String.fromCharCode(97 + i))
+      writeFileSync(name, lines.map(line => (typeof line === 'string' ? line : JSON.stringify(line))).join('\n'))
+      return name
+    })
+    const judgement = typeof judge === 'function' ? judge(names) : conformPlain(names, judge)
+    return JSON.parse(JSON.stringify(judgement).replaceAll(folder + path.sep, ''))
+  } finally {
+    rmSync(folder, { recursive: true })
+  }
+}
+
+export const line = (node: number, event: string, name?: string, more: object = {}) => ({ node, event, name, ...more })
+
+export function byNode<T extends { readonly node: number }>(lines: readonly T[]): T[][] {
+  return [...new Set(lines.map(one => one.node))].map(node => lines.filter(one => one.node === node))
+}

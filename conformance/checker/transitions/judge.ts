@@ -1,0 +1,118 @@
+import { readNumber } from '../../../src/formats/cib/readings.ts'
+import { childrenOf, type Element, within } from '../../../src/formats/cib/xml.ts'
+import { inputName, type LoggedTransition, type TransitionLog } from '../../../src/logs/transitions.ts'
+import { decide } from '../../../src/policy/decide.ts'
+import { type Difference, differences } from './compare.ts'
+
+type Judgement = 'accepted' | 'rejected' | 'undetermined'
+
+export interface JudgedTransition {
+  readonly number: number
+  readonly input: string
+  /** Where the log says that it was calculated. */
+  readonly file: string
+  readonly line: number
+  readonly judgement: Judgement
+  readonly planned: readonly string[]
+  readonly initiated: readonly string[]
+  /** False where it was aborted, or the log does not have its end. */
+  readonly completed: boolean
+  readonly differences: readonly Difference[]
+}
+
+export interface JudgedSeries {
+  readonly judgement: Judgement
+  readonly transitions: readonly JudgedTransition[]
+  /** What was not judged. */
+  readonly notes: readonly string[]
+}
+
+/** Holds the transitions that a log tells of one input against what the policy engine makes of that input. */
+export function judgeInput(input: string, root: Element, log: TransitionLog): readonly JudgedTransition[] {
+  const saved = readNumber(root.attributes['execution-date'] ?? '')
+  const name = inputName(input)
+  const named = log.transitions.filter(one => one.input === name && mayBeOf(one.host, root))
+  // Numbers of files are used again, after some thousands.
+  const firsts = named.filter(one => !one.repeats)
+  const first = firsts.findLast(one => isAt(one, saved)) ?? firsts.at(-1)
+  if (!first) return []
+  const seen = isMasked(within(root, 'configuration') ?? root) ? root : withSecrets(root)
+  return named
+    .filter(one => (one.repeats ?? one) === first)
+    .map(one => {
+      const now = (saved ?? writtenAt(root)) + Math.max(0, (one.at ?? 0) - (first.at ?? 0))
+      const found = differences(
+        one,
+        log,
+        decide({ ...seen, attributes: { ...root.attributes, 'execution-date': String(now) } }, now),
+      )
+      const doubt = { line: one.line, text: `${input} was saved at another time: it may have been overwritten since` }
+      const all =
+        found.length === 0 || isAt(first, saved) ? found : [doubt, ...found].map(each => ({ ...each, certain: false }))
+      return {
+        ...{ number: one.number, input, file: one.file, line: one.line },
+        judgement: worstOf(all.map(({ certain }) => (certain ? 'rejected' : 'undetermined'))),
+        ...{
+          planned: [...one.planned.keys()],
+          initiated: [...one.initiated.keys()],
+          completed: one.completed !== undefined,
+          differences: all,
+        },
+      }
+    })
+}
+
+/** crm_report replaces passwords with stars. */
+function isMasked({ attributes, children }: Element): boolean {
+  return /^\*{4,}$/.test(attributes.value ?? '') || children.some(isMasked)
+}
+
+/** A simulation forgives a changed secret, since it may have been masked. The daemon does not. */
+function withSecrets(element: Element): Element {
+  const { 'op-secure-digest': _, ...attributes } = element.attributes
+  return element.name === 'configuration'
+    ? element
+    : { ...element, attributes, children: element.children.map(withSecrets) }
+}
+
+function writtenAt({ attributes }: Element): number {
+  return Date.parse(`${attributes['cib-last-written']} UTC`) / 1000 || 0
+}
+
+/** Each node numbers its own inputs, which it saves while it is the coordinator. */
+function mayBeOf(host: string | undefined, root: Element): boolean {
+  const nodes = childrenOf(within(root, 'configuration', 'nodes'), 'node').filter(
+    one => one.attributes.uname?.split('.')[0] === host?.split('.')[0],
+  )
+  return nodes.length === 0 || nodes.some(one => one.attributes.id === root.attributes['dc-uuid'])
+}
+
+/** A log names no time zone, but zones differ by whole quarters of an hour. Deciding takes some seconds. */
+function isAt({ at }: LoggedTransition, saved: number | null): boolean {
+  return at === undefined || saved === null || (((at - saved + 2) % 900) + 900) % 900 < 60
+}
+
+function worstOf(all: readonly Judgement[]): Judgement {
+  return all.includes('rejected') ? 'rejected' : all.includes('undetermined') ? 'undetermined' : 'accepted'
+}
+
+export function seriesOf(
+  inputs: readonly string[],
+  logs: readonly TransitionLog[],
+  judged: readonly JudgedTransition[],
+): JudgedSeries {
+  const used = new Set(judged.map(one => one.input))
+  const unused = inputs.filter(one => !used.has(one))
+  const without = logs.reduce((sum, log) => sum + log.others + log.transitions.length, 0) - judged.length
+  const notes = [
+    unused.length > 0 && `inputs that the log does not name: ${unused.length}, such as ${unused[0]}`,
+    without > 0 && `transitions whose input was not given: ${without}`,
+    judged.length > 0 && !logs.some(log => log.plans) && 'what was planned: the log has no summary of the scheduler',
+    judged.length > 0 && !logs.some(log => log.initiates) && 'what was done: the log has no actions of the controller',
+  ]
+  return {
+    judgement: judged.length === 0 ? 'undetermined' : worstOf(judged.map(one => one.judgement)),
+    transitions: judged.toSorted((a, b) => (a.file === b.file ? a.line - b.line : a.file < b.file ? -1 : 1)),
+    notes: notes.filter(one => one !== false),
+  }
+}

@@ -1,0 +1,52 @@
+import path from 'node:path'
+import { clean } from '../../../src/lang/print-diagnostic.ts'
+import type { JudgedSeries, JudgedTransition } from './judge.ts'
+
+const mostShown = 8
+
+/** Each transition that did something, or differs; then the judgement. */
+export function reportSeries({ judgement, transitions, notes }: JudgedSeries): string {
+  const accepted = transitions.filter(one => one.judgement === 'accepted')
+  const idle = new Set(accepted.filter(one => one.planned.length + one.initiated.length === 0))
+  const actions = accepted.reduce((sum, one) => sum + one.initiated.length, 0)
+  const differing = transitions.find(one => one.judgement === 'rejected')
+  const lines = [
+    ...transitions.filter(one => !idle.has(one)).flatMap(transitionLines),
+    transitions.length === 0
+      ? `${judgement}: no log names one of these inputs: give pacemaker.log, or the journal, of the node that saved them`
+      : `${judgement}: ${accepted.length} of ${transitions.length} transitions are what the policy engine says (actions: ${actions}, transitions without any: ${idle.size})`,
+    ...notes.map(one => `  not judged: ${one}`),
+    ...(differing
+      ? [`  the engine decides as Pacemaker 3 does; for its reasons: muster policy ${differing.input} --why RESOURCE`]
+      : []),
+  ]
+  return lines.map(line => `${clean(line)}\n`).join('')
+}
+
+function transitionLines({
+  number,
+  input,
+  file,
+  judgement,
+  planned,
+  initiated,
+  completed,
+  differences,
+}: JudgedTransition): readonly string[] {
+  const head = `transition ${number} (${path.basename(input)})`
+  if (judgement !== 'accepted')
+    return [
+      `${head}: ${judgement}`,
+      ...first(
+        differences.map(one => `${file}:${one.line}: ${one.text}`),
+        mostShown,
+      ).map(line => `  ${line}`),
+    ]
+  return [
+    `${head}: ${first(planned.length > 0 ? planned : initiated, 3).join(', ')}${completed ? '' : '; not seen to its end'}`,
+  ]
+}
+
+function first(all: readonly string[], count: number): readonly string[] {
+  return all.length > count ? [...all.slice(0, count), `and ${all.length - count} more`] : all
+}

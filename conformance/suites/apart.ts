@@ -1,0 +1,24 @@
+import { spawn } from 'node:child_process'
+import { fileURLToPath } from 'node:url'
+import type { SuiteOptions, SuiteResult } from './suite.ts'
+
+/** What these suites find when another process runs them. Throws when it ends without an answer. */
+export async function apart(names: readonly string[], { corpus }: SuiteOptions): Promise<readonly SuiteResult[]> {
+  const main = fileURLToPath(new URL('../main.js', import.meta.url))
+  const env = { ...process.env, ...(corpus !== undefined && { MUSTER_CORPUS: corpus }) }
+  const child = spawn(process.execPath, [main, ...names, '--json'], { env, stdio: ['ignore', 'pipe', 'inherit'] })
+  const end = () => void child.kill()
+  process.once('exit', end)
+  let text = ''
+  child.stdout.setEncoding('utf8').on('data', more => {
+    text += more
+  })
+  const how = await new Promise<number | string>((resolve, reject) => {
+    child.once('error', reject)
+    child.once('close', (code, signal) => resolve(code ?? signal ?? 'nothing'))
+  })
+  process.off('exit', end)
+  // 1: something does not match, and the answer says what.
+  if (how !== 0 && how !== 1) throw new Error(`the process that ran ${names.join(', ')} ended with ${how}`)
+  return (JSON.parse(text) as { readonly suites: readonly SuiteResult[] }).suites
+}

@@ -1,0 +1,92 @@
+import { existsSync, readFileSync } from 'node:fs'
+import path from 'node:path'
+import type { Datagram } from '../../../src/formats/pcap.ts'
+import { loadSpecs } from '../../../src/specs/load.ts'
+import { type WireLaws, wireLawsOf } from '../../checker/captures/judge.ts'
+import { judgeFile, readRing } from '../../checker/captures/judge-file.ts'
+import type { KnetStory } from '../../checker/captures/knet/story.ts'
+import { reportCapture } from '../../checker/captures/report.ts'
+import { explainCapture } from '../../checker/explain/explain.ts'
+import { totals } from '../../checker/explain/report.ts'
+import { type SuiteOptions, type SuiteResult, skipped } from '../suite.ts'
+import { captureFiles, thinnedOf, tried } from './suite.ts'
+
+/** What was done to a ring, or seen of it, at `t` seconds since 1970. */
+interface Event {
+  readonly t: number
+  readonly event: string
+  readonly members?: readonly number[]
+}
+
+interface Run {
+  readonly name: string
+  readonly bytes: Uint8Array
+  readonly keys: readonly Uint8Array[]
+  readonly events: readonly Event[]
+}
+
+const mutants = 60
+/** In microseconds: a cut shows with the next ping. */
+const tolerance = 1.5e6
+
+/**
+ * Each capture below CORPUS/knet is accepted and explained to its end, and its story has the rings and cuts that NAME.json lists. Without
+ * NAME.authkey an encrypted one asks for its key. Mutants of the messages are rejected.
+ */
+export async function knetCaptures({ corpus }: SuiteOptions): Promise<SuiteResult> {
+  const suite = 'knet-captures'
+  const folder = corpus && path.join(corpus, 'knet')
+  if (!folder || !existsSync(folder))
+    return skipped(suite, 'no folder knet in the corpus: give --corpus DIR or set MUSTER_CORPUS')
+  const { program } = await loadSpecs()
+  const laws = program && (await wireLawsOf(program))
+  if (!laws) throw new TypeError('the shipped specs have no laws of the wire')
+  const runs = captureFiles(folder).map(name => runOf(folder, name))
+  const sources = runs.map(run => ({ name: run.name, datagrams: () => messagesOf(run) }))
+  const checked = runs.map(run => check(run, laws))
+  const trials = [...thinnedOf(sources, laws), ...tried(sources, laws, mutants)]
+  // A few short rings do not have a place for every kind of mutant.
+  const placed = trials.filter(({ line }) => !line?.startsWith('no capture has a place'))
+  const all = [...checked, ...placed.map(({ name, line }) => ({ name, lines: line === undefined ? [] : [line] }))]
+  const failures = all.filter(({ lines }) => lines.length > 0).map(({ name, lines }) => ({ name, lines }))
+  return {
+    ...{ suite, played: all.length, matched: all.length - failures.length, failures, leftOut: [] },
+    looks: checked.reduce((sum, { looks }) => sum + looks, 0),
+    told: [`${runs.length} captures, and ${placed.length} made of them with messages taken out or made wrong`],
+  }
+}
+
+function runOf(folder: string, name: string): Run {
+  const file = path.join(folder, name)
+  const beside = (ending: string) =>
+    [file.replace(/\.\w+(\.gz)?$/, ending)].filter(existsSync).map(one => readFileSync(one))
+  const events = beside('.json').flatMap(text => (JSON.parse(String(text)) as { events?: Event[] }).events ?? [])
+  return { name, bytes: readFileSync(file), keys: beside('.authkey'), events }
+}
+
+function messagesOf({ bytes, keys }: Run): Datagram[] {
+  return [...readRing(bytes, keys)].filter((one): one is Datagram => !('error' in one))
+}
+
+function check({ name, bytes, keys, events }: Run, laws: WireLaws) {
+  const judged = judgeFile(bytes, laws, keys)
+  const { explained, packets } = totals(explainCapture(() => readRing(bytes, keys), laws.evs))
+  const asksForKey = () => reportCapture({ file: name, ...judgeFile(bytes, laws) }).includes('give --authkey')
+  const lines = [
+    ...(judged.judgement === 'accepted' ? judged.notes : reportCapture({ file: name, ...judged }).split('\n')),
+    ...(explained === packets ? [] : [`${explained} of ${packets} packets explained`]),
+    ...(keys.length === 0 || asksForKey() ? [] : ['without the key it is not asked for']),
+    ...events.filter(one => !judged.knet || !tells(judged.knet, one)).map(one => `not told: ${JSON.stringify(one)}`),
+  ]
+  return { name, lines, looks: judged.datagrams }
+}
+
+function tells({ begin, rings, failures }: KnetStory, { t, event, members }: Event): boolean {
+  const after = t * 1e6 - begin
+  if (event === 'ring') return rings.findLast(one => one.from <= after)?.members?.join() === members?.join()
+  const [, link, what] = /^link (\d) (cut|healed)/.exec(event) ?? []
+  const near = (time: number) => Math.abs(time - after) < tolerance
+  return (
+    link === undefined || failures.some(one => one.link === Number(link) && near(what === 'cut' ? one.from : one.until))
+  )
+}

@@ -1,0 +1,51 @@
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import path from 'node:path'
+import { readCib } from '../../../src/formats/cib/read-cib.ts'
+import { readPosted } from '../../../src/formats/cib/read-posted.ts'
+import { type SuiteOptions, type SuiteResult, skipped } from '../suite.ts'
+import { factsOf } from './facts.ts'
+
+const suite = 'cib-texts'
+
+/** Where the XML was not made from the text alone. */
+const otherwise: Readonly<Record<string, string>> = {
+  '08-address-with-a-role-it-has-not.pcs': 'the XML does not have failure-timeout on the primitive',
+  '21-both-halves-run-it.pcs': 'the XML has other resources in the groups',
+  '24-one-group-for-all-volumes.pcs': 'the text has placeholders for names',
+  '33-failed-primary-comes-back-first.pcs': 'the XML lacks parameters of the fence device',
+}
+
+/**
+ * Texts of pcs and crm as people published them, beside the XML of the same cluster. Those of crm are whole, and have to say just
+ * what the XML says. Those of pcs are parts: every line has to be read, and all that is not assumed has to be in the XML.
+ */
+export async function cibTexts({ corpus }: SuiteOptions): Promise<SuiteResult> {
+  const folder = corpus && path.join(corpus, 'cibs-as-published')
+  if (!folder || !existsSync(folder))
+    return skipped(suite, folder ? `${folder} is not there` : 'no corpus: give --corpus DIR or set MUSTER_CORPUS')
+  const names = readdirSync(folder)
+    .filter(name => /\.(?:crm|pcs)$/.test(name))
+    .sort()
+  const played = names.filter(name => !otherwise[name]).map(name => ({ name, ...compare(path.join(folder, name)) }))
+  const failures = played.filter(one => one.lines.length > 0).map(({ name, lines }) => ({ name, lines }))
+  const leftOut = names.flatMap(name => (otherwise[name] ? [{ name, reason: otherwise[name] }] : []))
+  const looks = played.reduce((sum, one) => sum + one.looks, 0)
+  return { suite, played: played.length, matched: played.length - failures.length, looks, failures, leftOut }
+}
+
+const assumed = /assumed-fencing|type=unknown|op\(interval=(?:60|59)000 name=monitor|name=interleave/
+
+function compare(file: string): { readonly looks: number; readonly lines: readonly string[] } {
+  const text = readPosted(readFileSync(file, 'utf8'), file)
+  const xml = readCib(readFileSync(file.replace(/\w+$/, 'xml'), 'utf8'), file)
+  if (!text.root || !xml.root) return { looks: 0, lines: ['cannot be read'] }
+  const [ours, theirs] = [factsOf(text.root), factsOf(xml.root)]
+  const isWhole = file.endsWith('.crm')
+  const told = [...ours].filter(fact => isWhole || !assumed.test(fact))
+  const lines = [
+    ...text.diagnostics.filter(one => one.code === 'CB008').map(one => `line ${one.span.line}: ${one.message}`),
+    ...told.filter(fact => !theirs.has(fact)).map(fact => `only in the text: ${fact}`),
+    ...[...theirs].filter(fact => isWhole && !ours.has(fact)).map(fact => `only in the XML: ${fact}`),
+  ]
+  return { looks: told.length, lines }
+}

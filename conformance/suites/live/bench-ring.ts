@@ -1,0 +1,257 @@
+import { type ChildProcess, spawn } from 'node:child_process'
+import { readFileSync } from 'node:fs'
+import { availableParallelism, loadavg } from 'node:os'
+import { fileURLToPath } from 'node:url'
+import { connectGroup } from '../../../src/client/index.ts'
+import { MusterMember, type RealMember } from '../../lab/members.ts'
+import { encrypted, type KnetSetup, plain, Ring, sayTransport } from '../../lab/ring.ts'
+import { missingHere } from './suite.ts'
+
+/**
+ * `npm run bench:ring`: three nodes on this machine, Muster and corosync in turn: deliveries a second at each node, and what the three
+ * daemons use of the CPU for one; and how long after a kill -9 the others are a ring without the one that died. All clients are
+ * local processes; corosync's speak libcpg. Arguments choose parts and transports: `npm run bench:ring -- deliveries knet`.
+ */
+const sizes = [
+  { bytes: 64, messages: 100_000 },
+  { bytes: 1024, messages: 50_000 },
+  { bytes: 8192, messages: 7_500 },
+]
+const transports = { udpu: undefined, knet: plain, 'knet-aes': encrypted }
+type Kind = 'corosync' | 'muster'
+const nodes = [1, 2, 3]
+/**
+ * Before each size all three send so many times as much, and nobody counts: nodes run for months, and their first seconds are not
+ * what they are like.
+ */
+const warmUps = 4
+const turns = 5
+const longest = 120_000
+/** A client has so many messages on their way to its node at most: as many as the library puts into one request. */
+const together = 256
+
+/** A client that sends and counts. */
+interface Counter {
+  readonly count: (messages: number) => Promise<void>
+  readonly burst: (messages: number, bytes: number) => void
+  readonly close: () => Promise<void>
+}
+
+const program = fileURLToPath(new URL('../../../../conformance/examples/clients/cpg-client.py', import.meta.url))
+
+function realCounter(pid: number): Counter {
+  const command = ['-t', String(pid), '-n', '-m', 'python3', program, 'bench']
+  const child: ChildProcess = spawn('nsenter', command, { stdio: ['pipe', 'pipe', 'ignore'] })
+  const gone = new Promise<void>(resolve => child.once('exit', () => resolve()))
+  let counted: () => void = () => undefined
+  child.stdin?.on('error', () => undefined)
+  child.stdout?.setEncoding('utf8').on('data', (text: string) => {
+    if (text.includes('"counted"')) counted()
+  })
+  return {
+    count: messages =>
+      new Promise(resolve => {
+        counted = resolve
+        child.stdin?.write(`count ${messages}\n`)
+      }),
+    burst: (messages, bytes) => void child.stdin?.write(`burst ${messages} ${bytes}\n`),
+    close: async () => {
+      child.kill('SIGKILL')
+      await gone
+    },
+  }
+}
+
+async function musterCounter(socket: string): Promise<Counter> {
+  let left = 0
+  let counted: () => void = () => undefined
+  const client = await connectGroup({
+    socket,
+    onEvent: ({ event }) => {
+      if (event === 'deliver' && --left === 0) counted()
+    },
+  })
+  await client.join('bench')
+  return {
+    count: messages =>
+      new Promise(resolve => {
+        left = messages
+        counted = resolve
+      }),
+    burst: async (messages, bytes) => {
+      const body = Buffer.alloc(bytes, 'x')
+      let unsent = messages
+      const keepSending = async () => {
+        while (unsent-- > 0) await client.send(body)
+      }
+      await Promise.all(Array.from({ length: together }, keepSending))
+    },
+    close: client.close,
+  }
+}
+
+/** Seconds of CPU that each of these processes used so far. */
+function used(pids: readonly number[]): number[] {
+  return pids.map(pid => {
+    const fields = readFileSync(`/proc/${pid}/stat`, 'utf8')
+      .replace(/^.*\) /, '')
+      .split(' ')
+    return (Number(fields[11]) + Number(fields[12])) / 100
+  })
+}
+
+/** A ring that runs, with a client at each node. */
+interface Contender {
+  readonly kind: Kind
+  readonly counters: readonly Counter[]
+  readonly pids: readonly number[]
+}
+type Load = Record<'senders' | 'messages' | 'bytes', number>
+
+async function withRing<T>(kind: Kind, knet: KnetSetup | undefined, use: (one: Contender) => Promise<T>): Promise<T> {
+  // The timeouts of links follow that of the token, and have to outlast a busy processor.
+  const ring = new Ring(kind === 'corosync' ? nodes : [], kind === 'muster' ? nodes : [], { knet, token: 3000 })
+  const counters: Counter[] = []
+  try {
+    for (const node of nodes) ring.of(node).start()
+    const wrong = await ring.settled()
+    if (wrong.length > 0) throw new Error(wrong.join('; '))
+    const pids = nodes.map(node => (ring.of(node) as RealMember | MusterMember).pid())
+    for (const node of nodes) {
+      const member = ring.of(node)
+      counters.push(
+        member instanceof MusterMember ? await musterCounter(member.socket()) : realCounter(pids[node - 1] as number),
+      )
+    }
+    await new Promise(resolve => setTimeout(resolve, 1500))
+    return await use({ kind, counters, pids })
+  } finally {
+    for (const one of counters) await one.close()
+    await ring.close()
+  }
+}
+
+/** Deliveries a second of each, by size and senders; NaN where not all came in time. */
+async function measure(both: readonly Contender[], knet: KnetSetup | undefined): Promise<Map<string, number[]>> {
+  const rates = new Map<string, number[]>()
+  for (const { bytes, messages } of sizes) {
+    for (const one of both) await timed(one, { senders: nodes.length, messages: messages * warmUps, bytes })
+    for (const senders of [1, 3]) {
+      const what = `${senders} ${senders === 1 ? 'sender' : 'senders'}, ${bytes} bytes`
+      const medians = await byTurns(both, { senders, messages, bytes })
+      for (const { kind, rate, costs } of medians) {
+        const said = Number.isNaN(rate) ? `not all came in ${longest / 1000} s` : `${rate} deliveries/s`
+        process.stdout.write(`${label(kind, knet, what)} ${said.padEnd(26)} ${costs.join(', ')} us of CPU a message\n`)
+      }
+      rates.set(
+        what,
+        medians.map(one => one.rate),
+      )
+    }
+  }
+  return rates
+}
+
+/** The median run of each, or one that failed. A shared machine is a third faster in one minute than in the next. */
+async function byTurns(both: readonly Contender[], load: Load): Promise<Run[]> {
+  const runs: Run[] = []
+  for (let turn = 0; turn < turns; turn++) for (const one of both) runs.push(await timed(one, load))
+  return both.map(({ kind }) => {
+    const own = runs.filter(one => one.kind === kind).sort((a, b) => a.rate - b.rate)
+    return own.find(one => Number.isNaN(one.rate)) ?? (own[turns >> 1] as Run)
+  })
+}
+
+type Run = Awaited<ReturnType<typeof timed>>
+
+async function timed({ kind, counters, pids }: Contender, { senders, messages, bytes }: Load) {
+  const each = Math.floor(messages / senders)
+  const total = each * senders
+  const all = Promise.all(counters.map(one => one.count(total)))
+  await new Promise(resolve => setTimeout(resolve, 300))
+  const [began, cpu] = [performance.now(), used(pids)]
+  for (const one of counters.slice(0, senders)) one.burst(each, bytes)
+  const done = await Promise.race([all, new Promise<'late'>(resolve => setTimeout(resolve, longest, 'late').unref())])
+  const rate = done === 'late' ? Number.NaN : Math.round((1000 * total) / (performance.now() - began))
+  return { kind, rate, costs: used(pids).map((now, i) => (((now - (cpu[i] as number)) / total) * 1e6).toFixed(0)) }
+}
+
+const label = (kind: Kind, knet: KnetSetup | undefined, what: string) =>
+  `${kind}, ${sayTransport(knet)}, ${what}`.padEnd(58)
+
+/** Ends with a table that has a column for each transport. */
+async function deliveries(over: readonly (KnetSetup | undefined)[]): Promise<void> {
+  const load = `load ${loadavg()[0]?.toFixed(1)} on ${availableParallelism()} processors before the run`
+  const rows = new Map([['Muster / corosync', over.map(sayTransport)]])
+  for (const knet of over) {
+    const rates = await withRing('corosync', knet, real => withRing('muster', knet, own => measure([real, own], knet)))
+    for (const [what, [other = 0, rate = 0]] of rates) {
+      rows.set(what, [...(rows.get(what) ?? []), `${rate} / ${other} = ${(rate / other).toFixed(2)}`])
+    }
+  }
+  const lines = [...rows].map(row =>
+    row
+      .flat()
+      .map(cell => cell.padEnd(26))
+      .join('')
+      .trimEnd(),
+  )
+  process.stdout.write(`\n${lines.join('\n')}\n${load}\n\n`)
+}
+
+const token = 1000
+const kills = 6
+
+/** Of the representative and of another node by turns: until both others show each other alone. In tokens, ascending. */
+async function failovers(kind: Kind, knet: KnetSetup | undefined): Promise<number[]> {
+  const ring = new Ring(kind === 'corosync' ? nodes : [], kind === 'muster' ? nodes : [], { token, knet })
+  const times: number[] = []
+  try {
+    for (const node of nodes) ring.of(node).start()
+    for (let i = 0; i < kills; i++) {
+      const wrong = await ring.settled()
+      if (wrong.length > 0) throw new Error(wrong.join('; '))
+      const victim = i % 2 === 0 ? 3 : 1
+      const others = nodes.filter(node => node !== victim)
+      // Somewhere within the rotation of the token.
+      await new Promise(resolve => setTimeout(resolve, 1000 + 37 * i))
+      const began = performance.now()
+      ring.of(victim).signal('SIGKILL')
+      for (const node of others) while ((await ring.of(node).see())?.members.join() !== others.join());
+      times.push((performance.now() - began) / token)
+      await ring.of(victim).gone()
+      ring.of(victim).start()
+    }
+  } finally {
+    await ring.close()
+  }
+  return times.sort((a, b) => a - b)
+}
+
+async function failover(over: readonly (KnetSetup | undefined)[]): Promise<void> {
+  for (const knet of over)
+    for (const kind of ['corosync', 'muster'] as const) {
+      const times = await failovers(kind, knet)
+      const [median, most] = [times[Math.floor(times.length / 2)] ?? 0, times.at(-1) ?? 0]
+      const what = label(kind, knet, `a node dies, token ${token} ms`)
+      process.stdout.write(`${what} ${median.toFixed(2)} tokens, at most ${most.toFixed(2)}, of ${kills}\n`)
+    }
+}
+
+/** Those that the arguments name, or all if they name none. */
+function chosen<T>(all: Readonly<Record<string, T>>): T[] {
+  const named = Object.entries(all).filter(([name]) => wanted.includes(name))
+  return named.length > 0 ? named.map(([, one]) => one) : Object.values(all)
+}
+
+const parts = { deliveries, failover }
+const wanted = process.argv.slice(2)
+const known = Object.keys({ ...parts, ...transports })
+const unknown = wanted.find(name => !known.includes(name))
+const missing = missingHere()
+if (unknown !== undefined) {
+  process.stderr.write(`there is no part or transport ${unknown}: ${known.join(', ')}\n`)
+  process.exitCode = 2
+} else if (missing === undefined) {
+  for (const part of chosen(parts)) await part(chosen(transports))
+} else process.stdout.write(`left out: ${missing}\n`)

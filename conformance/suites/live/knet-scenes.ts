@@ -1,0 +1,84 @@
+import { type Crypto, openFrame, sealer } from '../../../src/formats/knet/crypto.ts'
+import { readCapture } from '../../../src/formats/pcap.ts'
+import type { Ring } from '../../lab/ring.ts'
+import { undisturbed } from './groups.ts'
+import { pause } from './played.ts'
+import type { Cast, Scene } from './suite.ts'
+
+/** In milliseconds. For so long after a link came up, libknet notices a cut later than Totem does. */
+const lenient = 11_000
+const patience = 25_000
+
+export const largeMessages: Scene = {
+  name: 'all send messages of 60 KB',
+  play: (ring, { all }) => undisturbed(ring, all, 60_000, () => linksAre(ring, ring.network.links)),
+}
+
+/** The links are cut one after the other, so the first has to carry the ring again. */
+export function linksCut(...links: readonly number[]): Scene {
+  return {
+    name: `link ${links.join(' and then link ')} is cut and healed without a new membership`,
+    play: async (ring, { all }) => {
+      const every = ring.network.links
+      const found = await linksAre(ring, every)
+      await pause(lenient)
+      for (const link of links) found.push(...(await undisturbed(ring, all, 3_000, () => cutAndHeal(ring, link))))
+      return found
+    },
+  }
+}
+
+export function cryptoChanged(crypto: Crypto): Scene {
+  return {
+    name: `a new key and ${crypto.cipher}/${crypto.hash} are loaded without a new membership`,
+    play: (ring, cast) => undisturbed(ring, cast.all, 3_000, () => rekey(ring, cast, crypto)),
+  }
+}
+
+async function cutAndHeal(ring: Ring, link: number): Promise<string[]> {
+  const { links } = ring.network
+  ring.network.cutLink(link)
+  const found = await linksAre(
+    ring,
+    links.filter(other => other !== link),
+  )
+  ring.heal()
+  return [...found, ...(await linksAre(ring, links))]
+}
+
+/** Only corosync is told: the others have to learn of it over the ring. The wire shows whether they did. */
+async function rekey(ring: Ring, { all, real }: Cast, crypto: Crypto): Promise<string[]> {
+  const next = sealer(crypto, ring.rekey(crypto))
+  if (!(await ring.of(real).reload())) return ['corosync refuses the reload']
+  const usesIt = (node: number) =>
+    [...readCapture(ring.network.capture(node, 'inbound and udp', 2, '--immediate-mode'))].every(
+      one => !('error' in one) && openFrame([next], one.payload),
+    )
+  return eventually(async () => all.filter(node => !usesIt(node)).map(node => `node ${node} does not use them`))
+}
+
+/** Waits until every node shows just these links to every other as up. */
+function linksAre(ring: Ring, up: readonly number[]): Promise<string[]> {
+  const nodes = [...ring.members.keys()]
+  return eventually(async () => {
+    const found: string[] = []
+    for (const node of nodes) {
+      const shown = await ring.of(node).linksUp()
+      ring.looks++
+      for (const peer of nodes.filter(other => other !== node)) {
+        const links = shown.filter(one => one.node === peer).map(one => one.link)
+        if (links.join() !== up.join()) found.push(`node ${node} has links [${links}] up to node ${peer}, not [${up}]`)
+      }
+    }
+    return found
+  })
+}
+
+async function eventually(differences: () => Promise<string[]>): Promise<string[]> {
+  const end = Date.now() + patience
+  for (;;) {
+    const found = await differences()
+    if (found.length === 0 || Date.now() > end) return found
+    await pause(250)
+  }
+}

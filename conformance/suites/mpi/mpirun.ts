@@ -1,0 +1,44 @@
+import { type ChildProcess, spawn, spawnSync } from 'node:child_process'
+import path from 'node:path'
+import { packageRoot } from '../../../src/specs/load.ts'
+
+export interface Ran {
+  readonly code: number | null
+  readonly stdout: string
+  readonly stderr: string
+}
+
+export interface Launching {
+  /** Without any there is no `mpirun`. */
+  readonly ranks?: number
+  /** What stands before Node on the command line: options of `mpirun`, or a wrapper. */
+  readonly before?: readonly string[]
+  /** Called at the first line of progress. */
+  readonly underWay?: (launcher: ChildProcess) => void
+}
+
+/** Only what hangs takes so long, in milliseconds. */
+const timeout = 300_000
+
+export function missingForMpi(): string | undefined {
+  const { stdout } = spawnSync('mpirun', ['--version'], { encoding: 'utf8' })
+  return stdout?.includes('Open MPI') ? undefined : 'the mpirun of Open MPI is not installed (openmpi-bin)'
+}
+
+/** Runs `muster` on this machine, whatever processors it has. */
+export function muster(args: readonly string[], { ranks, before = [], underWay }: Launching = {}): Promise<Ran> {
+  const main = path.join(packageRoot(), 'dist', 'src', 'cli', 'main.js')
+  const mpirun = ['mpirun', '--allow-run-as-root', '--oversubscribe', '--bind-to', 'none', '-n', `${ranks}`]
+  const [command, ...rest] = [...(ranks ? mpirun : []), ...before, process.execPath, main, ...args]
+  const child = spawn(command as string, rest, { cwd: packageRoot(), stdio: ['ignore', 'pipe', 'pipe'], timeout })
+  const said = { stdout: '', stderr: '' }
+  let waiting = underWay
+  for (const name of ['stdout', 'stderr'] as const)
+    child[name].setEncoding('utf8').on('data', text => {
+      said[name] += text
+      if (!said.stderr.includes('at the fullest rank')) return
+      waiting?.(child)
+      waiting = undefined
+    })
+  return new Promise((resolve, reject) => child.on('error', reject).on('close', code => resolve({ code, ...said })))
+}

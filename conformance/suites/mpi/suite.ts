@@ -1,0 +1,124 @@
+import assert from 'node:assert/strict'
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { gunzipSync } from 'node:zlib'
+import { packageRoot } from '../../../src/specs/load.ts'
+import { type SuiteResult, skipped } from '../suite.ts'
+import { missingForMpi, muster, type Ran } from './mpirun.ts'
+
+/** Throws what is not as it should be. */
+type Scene = (folder: string) => Promise<unknown>
+
+const scenes: Readonly<Record<string, Scene>> = {
+  'two ranks search': () => same(2, 'check Raft3211 Raft3100'),
+  'three ranks search in JavaScript, and find a counterexample': async folder => {
+    const { code, stderr } = await same(3, `check ${committing(folder, 7)} --engine javascript`)
+    assert.equal(code, 1)
+    assert.match(stderr, /on 3 ranks: .* [1-9]\d* MB sent/)
+  },
+  'liveness and views are left to rank 0': async () => {
+    const { stderr } = await same(2, 'check TwoPhaseDecides Majority3')
+    assert.match(stderr, /liveness is not spread[\s\S]*views is not spread/)
+  },
+  'a checkpoint goes from one process to three ranks, to two, and to one process': async folder => {
+    const file = path.join(folder, 'search')
+    for (const [i, ranks] of [0, 3, 2].entries()) {
+      const args = ['check', 'TwoPhase7', '--max-states', `${(i + 1) * 50_000}`, '--checkpoint', file]
+      assert.equal((await muster([...args, ...(i > 0 ? ['--resume', file] : [])], { ranks })).code, 2)
+    }
+    const { stdout } = await muster(['check', 'TwoPhase7', '--resume', file])
+    assert.match(stdout, /holds {2}296,448 distinct, 2,744,706 generated, depth 23/)
+  },
+  'a checkpoint of release 0.1.0 goes on with the specs of then': async folder => {
+    const [kept, file] = [
+      path.join(packageRoot(), 'conformance/suites/mpi/evs2-0.1.0.checkpoint.gz'),
+      path.join(folder, 'old'),
+    ]
+    writeFileSync(file, gunzipSync(readFileSync(kept)))
+    const { stdout, stderr } = await same(2, `check Evs2 --resume ${file}`)
+    assert.match(stderr, /an earlier release wrote the checkpoint/)
+    assert.match(stdout, /"distinct": 75844/)
+  },
+  'a signal ends all ranks': async folder => {
+    const { code, stdout } = await muster(['check', committing(folder, 11)], {
+      ranks: 2,
+      underWay: launcher => launcher.kill('SIGUSR2'),
+    })
+    assert.match(stdout, /incomplete[\s\S]*limit of Ctrl-C/)
+    assert.equal(code, 2)
+  },
+  'a rank is killed': async folder => {
+    const pid = path.join(folder, 'pid')
+    const { code, stdout } = await muster(['check', committing(folder, 11)], {
+      ranks: 2,
+      before: [
+        '--mca',
+        'odls_base_sigkill_timeout',
+        '2',
+        'sh',
+        '-c',
+        'echo $$ > "$0$OMPI_COMM_WORLD_RANK"; exec "$@"',
+        pid,
+      ],
+      underWay: () => process.kill(Number(readFileSync(`${pid}1`, 'utf8')), 'SIGKILL'),
+    })
+    assert.match(stdout, /incomplete[\s\S]*limit of a lost rank/)
+    assert.notEqual(code, 0)
+  },
+  'the library is missing': async folder => {
+    const before = ['-x', `MUSTER_MPI_LIBRARY=${path.join(folder, 'libmpi.so')}`]
+    const { code, stderr } = await muster(['check', 'TwoPhase3'], { ranks: 2, before })
+    assert.match(stderr, /cannot load .* \(openmpi-bin/)
+    assert.equal(code, 4)
+  },
+  walks: () => same(3, 'simulate Raft3211 SnapshotUnordered --seed 1 --runs 24'),
+}
+
+const nightly: Readonly<Record<string, Scene>> = {
+  'larger searches': () => same(3, 'check Raft3300 TwoPhase8 Evs2Split TwoCrash'),
+  'rows of the table': () => same(2, 'check --matrix --nodes 1 --faults 0 --search-only --workers 1'),
+  candidates: () => same(3, 'check --matrix --candidates --nodes 2 --faults 1'),
+  drills: () => same(2, 'simulate Steps --seed 1 --runs 5'),
+  mutants: () => same(2, 'mutate Manager --sample 4'),
+}
+
+/** Ranks of Open MPI on this machine say what a single process says. */
+export async function mpi(): Promise<SuiteResult> {
+  const suite = 'mpi'
+  const missing = missingForMpi()
+  if (missing && !process.env.CI) return skipped(suite, missing)
+  const folder = mkdtempSync(path.join(tmpdir(), 'muster-mpi-'))
+  const all = Object.entries({ ...scenes, ...(process.env.MUSTER_NIGHTLY && nightly) })
+  const failures: { name: string; lines: string[] }[] = []
+  for (const [name, scene] of all)
+    await scene(folder).catch((error: Error) => failures.push({ name, lines: (missing ?? error.message).split('\n') }))
+  rmSync(folder, { recursive: true })
+  return { suite, matched: all.length - failures.length, played: all.length, looks: all.length, failures, leftOut: [] }
+}
+
+/** Exit code and JSON are those of a single process, but for time and memory. */
+async function same(ranks: number, command: string): Promise<Ran> {
+  const args = [...command.split(' '), '--json']
+  const [alone, spread] = await Promise.all([muster(args), muster(args, { ranks })])
+  const told = ({ code, stdout, stderr }: Ran) => {
+    assert.ok(stdout, stderr)
+    return [code, JSON.parse(stdout, (name, value) => (name === 'cpuSeconds' || name === 'bytes' ? 0 : value))]
+  }
+  assert.deepEqual(told(spread), told(alone))
+  return spread
+}
+
+/** A file with two-phase commit of so many resources, and a property that only its last states violate. */
+function committing(folder: string, resources: number): string {
+  const file = path.join(folder, 'committing.mu')
+  const text = `use models/reference/two-phase: TwoPhase3, Managing, Holding
+model Committing of TwoPhase3 {
+  nodes manager: 1 of Managing { resources: resources }
+  nodes resources: ${resources} of Holding { manager: 1 }
+  always unfinished: exists r in resources: r.phase != Committed
+}
+`
+  writeFileSync(file, text)
+  return file
+}

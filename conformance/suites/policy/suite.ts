@@ -1,0 +1,77 @@
+import { existsSync } from 'node:fs'
+import path from 'node:path'
+import { readInstant } from '../../../src/formats/cib/dates.ts'
+import { readCib } from '../../../src/formats/cib/read-cib.ts'
+import { decide } from '../../../src/policy/decide.ts'
+import { type SuiteOptions, type SuiteResult, skipped } from '../suite.ts'
+import { type SchedulerTest, schedulerTests } from './corpus.ts'
+import { levels } from './levels.ts'
+
+const suite = 'policy'
+
+type Level = keyof typeof levels
+const names = Object.keys(levels) as Level[]
+
+/** So many of the 597 tests have matched; fewer is a step back. */
+const pinned: Readonly<Record<Level, number>> = { L1: 592, L2: 590, L3v: 582, L4: 581 }
+
+/** For tests without a time of their own: later than all that they record, and the same in every run. */
+const usualTime = '2026-07-01'
+
+interface Result {
+  readonly test: SchedulerTest
+  readonly differences: ReadonlyMap<Level, readonly string[]>
+  /** CPU time of reading and deciding. */
+  readonly seconds: number
+}
+
+/** The policy engine against the regression tests of Pacemaker's scheduler, which are read where they lie. */
+export async function policy({ corpus }: SuiteOptions): Promise<SuiteResult> {
+  const folder = corpus && path.join(corpus, 'pacemaker-scheduler')
+  if (!folder || !existsSync(folder))
+    return skipped(suite, folder ? `${folder} is not there` : 'no corpus: give --corpus DIR or set MUSTER_CORPUS')
+  const results = schedulerTests(folder).map(compare)
+  const tiers = [...new Set(results.map(one => one.test.tier))].sort()
+  const seconds = results.reduce((sum, one) => sum + one.seconds, 0)
+  return {
+    ...{ suite, matched: matching(results, 'L1'), played: results.length, pinned: pinned.L1 },
+    looks: results.length * names.length,
+    failures: names
+      .filter(level => matching(results, level) < pinned[level])
+      .map(level => ({ name: `fewer than before at ${level}`, lines: [`${pinned[level]} tests have matched`] })),
+    leftOut: [],
+    told: [
+      ...tiers.map(tier => `tier ${tier}: ${tally(results.filter(one => one.test.tier === tier))}`),
+      `all: ${tally(results)}; read and decided in ${seconds.toFixed(1)} CPU seconds`,
+      ...(process.env.MUSTER_VERBOSE === undefined ? [] : results.flatMap(details)),
+    ],
+  }
+}
+
+function matching(results: readonly Result[], level: Level): number {
+  return results.filter(one => one.differences.get(level)?.length === 0).length
+}
+
+function tally(results: readonly Result[]): string {
+  return `of ${results.length}, ${names.map(level => `${level} ${matching(results, level)}`).join(', ')}`
+}
+
+function details({ test, differences }: Result): readonly string[] {
+  return [...differences]
+    .filter(([, lines]) => lines.length > 0)
+    .map(([level, lines]) => `${test.name} ${level}: ${lines.slice(0, 6).join(', ')}`)
+}
+
+function compare(test: SchedulerTest): Result {
+  try {
+    const before = process.cpuUsage()
+    const { root, diagnostics } = readCib(test.cib(), test.name)
+    if (!root) throw new Error(diagnostics[0]?.message)
+    const decision = decide(root, readInstant(test.at ?? usualTime) ?? 0)
+    const { user, system } = process.cpuUsage(before)
+    const differences = new Map(names.map(level => [level, levels[level](test, decision)]))
+    return { test, differences, seconds: (user + system) / 1e6 }
+  } catch (error) {
+    return { test, differences: new Map(names.map(level => [level, [(error as Error).message]])), seconds: 0 }
+  }
+}

@@ -1,0 +1,65 @@
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import path from 'node:path'
+import type { NodeId } from '../../../src/core/machine.ts'
+import { incidentOf } from '../../../src/logs/incident/incident.ts'
+import { type SuiteOptions, type SuiteResult, skipped } from '../suite.ts'
+import { tellersIn } from './tellers.ts'
+
+interface Done {
+  readonly ev: string
+  readonly node?: NodeId
+  readonly sig?: string
+}
+
+/**
+ * What the logs of a cluster tell of an incident, beside what was done to it: who was killed died, who was asked to stop was stopped,
+ * and where the network was cut nodes lost each other.
+ */
+export async function incidents({ corpus }: SuiteOptions): Promise<SuiteResult> {
+  const suite = 'incidents'
+  const folder = corpus && path.join(corpus, 'corosync', 'logs')
+  if (!folder || !existsSync(folder)) return skipped(suite, `${folder ?? 'the corpus'} is not there`)
+  const runs = readdirSync(folder).filter(name => existsSync(path.join(folder, name, 'events.json')))
+  const failures: { name: string; lines: string[] }[] = []
+  for (const name of runs.sort()) {
+    const run = path.join(folder, name)
+    const logs = readdirSync(run).filter(file => file.endsWith('.log.gz'))
+    const { causes } = await incidentOf(await tellersIn(logs.sort().map(file => path.join(run, file))))
+    const lines = compared(
+      causes.map(({ text }) => text),
+      JSON.parse(readFileSync(path.join(run, 'events.json'), 'utf8')) as readonly Done[],
+    )
+    if (lines.length > 0) failures.push({ name, lines })
+  }
+  return {
+    ...{ suite, matched: runs.length - failures.length, played: runs.length },
+    ...{ looks: 3 * runs.length, failures, leftOut: [] },
+  }
+}
+
+function compared(said: readonly string[], done: readonly Done[]): string[] {
+  // A daemon that refuses its configuration can be killed, and is not there.
+  const refused = new Set(nodesIn(said, /^Corosync ended by itself on node (\d+)/))
+  const nodes = (wanted: (one: Done) => boolean) =>
+    unique(done.flatMap(one => (one.node !== undefined && wanted(one) && !refused.has(one.node) ? [one.node] : [])))
+  const killed = nodes(({ ev, sig }) => ev === 'signal' && sig === 'SIGKILL')
+  const asked = nodes(({ ev, sig }) => (ev === 'signal' && sig === 'SIGTERM') || ev === 'cfgtool -H')
+  const cut = done.some(({ ev }) => ev.startsWith('cut') || ev.startsWith('link down'))
+  const told = {
+    killed: nodesIn(said, /^Node (\d+) (?:died|was lost, and its own log ends)/),
+    stopped: nodesIn(said, /^Node (\d+) was (?:stopped|shut down)/),
+    cut: said.some(text => text.includes('lost each other')),
+  }
+  return Object.entries({ killed, stopped: asked, cut }).flatMap(([what, was]) => {
+    const is = told[what as keyof typeof told]
+    return String(was) === String(is) ? [] : [`${what}: ${was}, and the logs tell ${is}`]
+  })
+}
+
+function nodesIn(said: readonly string[], pattern: RegExp): NodeId[] {
+  return unique(said.flatMap(text => pattern.exec(text)?.[1] ?? []).map(Number))
+}
+
+function unique(ids: readonly NodeId[]): NodeId[] {
+  return [...new Set(ids)].sort((a, b) => a - b)
+}

@@ -1,0 +1,80 @@
+import { existsSync, readdirSync } from 'node:fs'
+import path from 'node:path'
+import { incidentOf } from '../../../src/logs/incident/incident.ts'
+import { linesIn } from '../../../src/logs/survey.ts'
+import { loadSpecs } from '../../../src/specs/load.ts'
+import { judgeLogs, logLawsOf } from '../../checker/logs/judge.ts'
+import { type SuiteOptions, type SuiteResult, skipped } from '../suite.ts'
+import { tellersIn } from './tellers.ts'
+
+/** What the people who posted these logs wanted to know: words of the answer, by the number of the excerpt. */
+const answers: Readonly<Record<string, RegExp>> = {
+  '01': /link to node 3 went down 3 s before/,
+  '02': /Node 24 was shut down by an administrator/,
+  '03': /never got through to node 1363126464.*some 107 rings/,
+  '04': /Node 2 stopped passing on the token.*some 59 rings/,
+  '06': /ends before it tells who was lost/,
+  '07': /nobody left/,
+  '08': /no link to node 2 when the token was missed/,
+  '09': /links to it went down right after/,
+  '11': /services hang/,
+  '15': /Packet 6724 never got through.*MTU/,
+  '20': /Nodes 3 and 4 stopped passing on the token/,
+  '21': /link to node 2 went down before/,
+  '22': /link to node 2 went down 4 s before/,
+  '23': /Node 2 stopped passing on the token.*back after 2 s/,
+  '26': /harmless by itself/,
+  '28': /Both links to node 2 went down 1 s before.*back after 52 min/,
+  '30': /Node 2 stopped passing on the token/,
+  '31': /link to node 6 went down/,
+  '35': /Node 2 stopped passing on the token/,
+  '36': /Node 3232261507 stopped passing on the token/,
+}
+
+/** Of these small files the verdict is another one than accepted. */
+const verdicts: Readonly<Record<string, string>> = { 'grep-totem-quorum-restart.log': 'undetermined' }
+
+/**
+ * Logs as they were posted in public: none is rejected, since none of them shows a fault of the protocol, and each gets the answer
+ * that its poster was looking for.
+ */
+export async function postedLogs({ corpus }: SuiteOptions): Promise<SuiteResult> {
+  const suite = 'posted-logs'
+  const folder = corpus && path.join(corpus, 'logs-as-posted')
+  if (!folder || !existsSync(folder)) return skipped(suite, `${folder ?? 'the corpus'} is not there`)
+  const { program } = await loadSpecs()
+  const laws = program && (await logLawsOf(program))
+  if (!laws) throw new TypeError('the shipped specs have no laws of logs')
+  const logs = [folder, path.join(folder, 'small')].flatMap(where =>
+    readdirSync(where)
+      .filter(name => name.endsWith('.log'))
+      .sort()
+      .map(name => path.join(where, name)),
+  )
+  const failures: { name: string; lines: string[] }[] = []
+  let looks = 0
+  for (const file of logs) {
+    const name = path.basename(file)
+    const tellers = await tellersIn([file])
+    const judged = await judgeLogs(
+      tellers.map(({ node, logs: all }) => ({
+        node,
+        texts: all.map(log => ({ ...log.text, lines: () => linesIn(log) })),
+        tellsStarts: all.some(one => one.tellsStarts),
+      })),
+      laws,
+    )
+    const { causes } = await incidentOf(tellers)
+    const said = causes.map(({ text }) => text).join(' ')
+    const small = path.basename(path.dirname(file)) === 'small'
+    const answer = small ? undefined : answers[name.slice(0, 2)]
+    const right = small ? judged.judgement === (verdicts[name] ?? 'accepted') : judged.judgement !== 'rejected'
+    const lines = [
+      ...(right ? [] : [`judged: ${judged.judgement}`]),
+      ...(answer && !answer.test(said) ? [`expected ${answer}, told: ${said || 'nothing'}`] : []),
+    ]
+    looks += answer ? 2 : 1
+    if (lines.length > 0) failures.push({ name, lines })
+  }
+  return { suite, matched: logs.length - failures.length, played: logs.length, looks, failures, leftOut: [] }
+}

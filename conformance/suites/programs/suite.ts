@@ -1,0 +1,118 @@
+import { execFileSync, spawnSync } from 'node:child_process'
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { packageRoot } from '../../../src/specs/load.ts'
+import { type SuiteResult, skipped } from '../suite.ts'
+import { launch } from './processes.ts'
+
+interface Scene {
+  readonly name: string
+  readonly bug?: readonly [file: string, right: string, wrong: string]
+  /** All nodes write one file. */
+  readonly shared?: boolean
+  /** The clock of the Go client is an hour behind. */
+  readonly skewed?: boolean
+  readonly says: RegExp
+}
+
+const [python, go] = ['python/lock.py', 'go/client.go']
+const accepted = (order: string) =>
+  new RegExp(
+    `^accepted: .* 4 lives, 1 crash.*order of the ${order}.*Fencing: held\n.*exclusive: held\n.*served: met`,
+    's',
+  )
+
+const scenes: readonly Scene[] = [
+  { name: 'a file for each node', says: accepted('times') },
+  { name: 'one file', shared: true, says: accepted('(lines|times)') },
+  { name: 'clocks that differ', skewed: true, says: accepted('messages') },
+  {
+    name: 'the server forgets its state in a crash',
+    bug: [python, 'os.path.exists("server.json")', 'False'],
+    says: /^rejected at 1\.jsonl:\d+.*\(life 1\).*expected: .*handler spec\/lock\.mu:\d+/s,
+  },
+  {
+    name: 'the server counts tokens wrongly',
+    bug: [python, '+= 1', '+= 2'],
+    says: /^rejected at 1\.jsonl:3:.*expected: send Grant\(attempt: 1, token: 1\).*found: +send Grant\(attempt: 1, token: 2\)/s,
+  },
+  {
+    name: 'the Python client does not release',
+    bug: [python, 'send(1, "Release", token=token)', 'pass'],
+    says: /^rejected at 2\.jsonl.*expected: send Release.*found: +nothing.*on Done in Holding/s,
+  },
+  {
+    name: 'the Go client does not cancel its timer',
+    bug: [go, 'c.resend = nil', 'c.resend = time.After(0)'],
+    says: /^rejected at 3\.jsonl.*the timer retry is not armed/s,
+  },
+  {
+    name: 'the Go client releases another token',
+    bug: [go, 'Token: c.token}', 'Token: c.token - 1}'],
+    shared: true,
+    says: /^rejected at all\.jsonl.* of node 3.*expected: send Release.*found: +send Release/s,
+  },
+]
+
+/** Programs in Python and Go speak over UDP while their server is killed; `muster conform` accepts them, and rejects each bug. */
+export async function programs(): Promise<SuiteResult> {
+  const suite = 'programs'
+  const missing = ['python3', 'go'].find(tool => spawnSync(tool, ['--help']).error)
+  if (missing && !process.env.CI) return skipped(suite, `${missing} is not installed`)
+  const failures: { name: string; lines: string[] }[] = []
+  for (const scene of scenes) {
+    const said = missing ? `${missing} is not installed` : await play(scene).catch(String)
+    if (process.env.MUSTER_VERBOSE) process.stderr.write(`${scene.name}\n${said}\n`)
+    if (!scene.says.test(said))
+      failures.push({ name: scene.name, lines: [`expected ${scene.says}`, ...said.split('\n')] })
+  }
+  const played = scenes.length
+  return { suite, played, matched: played - failures.length, looks: played, failures, leftOut: [] }
+}
+
+async function play({ bug, shared, skewed }: Scene): Promise<string> {
+  const cwd = mkdtempSync(path.join(tmpdir(), 'muster-programs-'))
+  const change = (file: string, from: string, to: string) =>
+    writeFileSync(path.join(cwd, file), readFileSync(path.join(cwd, file), 'utf8').replace(from, to))
+  try {
+    cpSync(path.join(packageRoot(), 'conformance', 'examples', 'programs'), cwd, { recursive: true })
+    if (bug) change(...bug)
+    if (skewed) change('go/trace.go', 'time.Now()', 'time.Now().Add(-time.Hour)')
+    execFileSync('go', ['build', '-o', 'client', go, 'go/trace.go'], { cwd })
+    const traceOf = (node: number) => `${shared ? 'all' : node}.jsonl`
+    await runNodes(cwd, traceOf)
+    const traces = new Set([1, 2, 3].map(traceOf))
+    const muster = [path.join(packageRoot(), 'dist', 'src', 'cli', 'main.js'), 'conform', '--map', 'go/map.json']
+    const env = { ...process.env, NO_COLOR: '1' }
+    const { stdout, stderr } = spawnSync(process.execPath, [...muster, ...traces], { cwd, env, encoding: 'utf8' })
+    return stdout + stderr
+  } finally {
+    rmSync(cwd, { recursive: true })
+  }
+}
+
+const times = 5
+
+async function runNodes(cwd: string, traceOf: (node: number) => string): Promise<void> {
+  const all: ReturnType<typeof launch>[] = []
+  const start = (node: number, port: string) => {
+    const one = launch(
+      [...(node === 3 ? ['./client'] : ['python3', python]), `${node}`, traceOf(node), port, `${times}`],
+      cwd,
+    )
+    all.push(one)
+    return one
+  }
+  try {
+    const server = start(1, '0')
+    const port = await server.printed(1)
+    const first = start(2, port)
+    await first.printed(2)
+    await server.kill()
+    start(1, port)
+    await Promise.all([first.printed(times - 2), start(3, port).printed(times)])
+  } finally {
+    await Promise.all(all.map(one => one.stop()))
+  }
+}

@@ -1,0 +1,113 @@
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import path from 'node:path'
+import { text as textOf } from 'node:stream/consumers'
+import { packageRoot } from '../../../src/specs/project.ts'
+
+/** Only for what hangs. */
+const patience = 300_000
+
+/** Somebody with a shell and the pages. Whatever does not go as a page says is thrown. */
+export class Reader {
+  folder: string
+  looks = 0
+  #output = ''
+
+  constructor(folder: string) {
+    this.folder = folder
+  }
+
+  /** Runs the `sh` blocks, writes or patches those with `file=`, and looks for the lines of `text output`. */
+  async follow(page: string): Promise<void> {
+    const text = readFileSync(path.join(packageRoot(), page), 'utf8')
+    for (const [, info = '', body = ''] of text.matchAll(/^```(.*)\n([\s\S]*?)^```/gm)) {
+      const [language, file] = info.split(' file=')
+      if (file !== undefined) this.write(file, language === 'diff' ? patched(this.read(file), body) : body)
+      else if (info === 'sh') await this.run(body)
+      else if (info === 'text output') this.sees(body)
+      else if (info !== 'text') throw new Error(`${page}: a block of ${info} that says nothing of its file`)
+    }
+  }
+
+  read(file: string): string {
+    return readFileSync(path.join(this.folder, file), 'utf8')
+  }
+
+  write(file: string, text: string): void {
+    mkdirSync(path.dirname(path.join(this.folder, file)), { recursive: true })
+    writeFileSync(path.join(this.folder, file), text)
+  }
+
+  /** Each line has to end with the code of its comment `# exit N`, or with 0. */
+  async run(lines: string): Promise<void> {
+    this.#output = ''
+    const background: Promise<string | undefined>[] = []
+    for (const line of lines.trim().split('\n')) {
+      if (line.startsWith('cd ')) this.folder = path.resolve(this.folder, line.slice('cd '.length))
+      else if (line.endsWith('&')) background.push(this.#failureOf(line.slice(0, -1)))
+      else {
+        const failure = (await Promise.all(line === 'wait' ? background : [this.#failureOf(line)])).find(Boolean)
+        if (failure) throw new Error(failure)
+      }
+    }
+  }
+
+  /** The last commands printed these lines, in this order; `…` stands for anything. */
+  sees(lines: string): void {
+    let from = 0
+    for (const part of lines
+      .split(/\n|…/)
+      .map(one => one.trim())
+      .filter(Boolean)) {
+      this.looks++
+      const at = this.#output.indexOf(part, from)
+      if (at < 0) throw new Error(`expected "${part}" in\n${this.#output}`)
+      from = at + part.length
+    }
+  }
+
+  async #failureOf(line: string): Promise<string | undefined> {
+    this.looks++
+    const started = Date.now()
+    const child = spawn('bash', ['-c', `exec 2>&1; ${line}`], {
+      cwd: this.folder,
+      env: environment(),
+      stdio: ['ignore', 'pipe', 'ignore'],
+      detached: true,
+    })
+    const timer = setTimeout(() => child.pid && process.kill(-child.pid, 'SIGKILL'), patience)
+    const [output, [code]] = await Promise.all([textOf(child.stdout), once(child, 'close')]).finally(() =>
+      clearTimeout(timer),
+    )
+    this.#output += output
+    if (process.env.MUSTER_VERBOSE) process.stderr.write(`$ ${line} (${Date.now() - started} ms)\n${output}`)
+    return code === Number(/# exit (\d+)$/.exec(line)?.[1] ?? 0) ? undefined : `${line}: exit ${code}\n${output}`
+  }
+}
+
+/** Without the checkout's programs, and with nothing hoisted: a project may import only what it depends on. */
+function environment(): NodeJS.ProcessEnv {
+  const folders = (process.env.PATH ?? '').split(path.delimiter).filter(one => !one.includes('node_modules'))
+  return {
+    ...process.env,
+    PATH: folders.join(path.delimiter),
+    NO_COLOR: '1',
+    npm_config_install_strategy: 'shallow',
+    npm_config_prefer_offline: 'true',
+    npm_config_audit: 'false',
+    npm_config_fund: 'false',
+  }
+}
+
+function patched(text: string, diff: string): string {
+  const without = (sign: string) =>
+    diff
+      .split('\n')
+      .filter(line => !line.startsWith(sign))
+      .map(line => line.slice(1))
+      .join('\n')
+  const parts = text.split(without('+'))
+  if (parts.length !== 2) throw new Error(`this change fits ${parts.length - 1} places:\n${diff}`)
+  return parts.join(without('-'))
+}

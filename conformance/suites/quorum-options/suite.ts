@@ -1,0 +1,143 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import os from 'node:os'
+import path from 'node:path'
+import { readCorosyncConf } from '../../../src/formats/corosync-conf.ts'
+import { RealMember } from '../../lab/members.ts'
+import { Network } from '../../lab/network.ts'
+import { missingHere } from '../live/suite.ts'
+import { quorumCluster } from '../quorum/cluster.ts'
+import { votequorumNode } from '../quorum/play.ts'
+import { type SuiteOptions, type SuiteResult, skipped } from '../suite.ts'
+import { type Case, cases, nameOf } from './cases.ts'
+
+/** How many daemons run at once: they mostly wait. */
+const atOnce = 8
+const patience = 20_000
+
+/**
+ * How the options of the section `quorum` are written, and what a daemon makes of them: whether it starts, and what it then shows of a
+ * node that is alone. The reader and the reducer have to come to the same.
+ */
+export async function quorumOptions(_: SuiteOptions): Promise<SuiteResult> {
+  const suite = 'quorum-options'
+  const missing = missingHere()
+  if (missing !== undefined) return skipped(suite, missing)
+  const slots = Array.from({ length: atOnce }, (_, i) => i + 1)
+  const network = new Network(`mso${process.pid}`, slots)
+  const folder = mkdtempSync(path.join(os.tmpdir(), 'muster-options-'))
+  const failures: { name: string; lines: string[] }[] = []
+  const queue = [...cases]
+  const work = async (slot: number) => {
+    for (let one = queue.shift(); one; one = queue.shift()) {
+      const text = confOf(one, network.address(slot))
+      const [expected, found] = [await daemon(text, network, slot, folder), await muster(text)]
+      if (expected !== found)
+        failures.push({ name: nameOf(one), lines: [`corosync: ${expected}`, `Muster:   ${found}`] })
+    }
+  }
+  try {
+    await Promise.all(slots.map(work))
+  } finally {
+    network.remove()
+    rmSync(folder, { recursive: true, force: true })
+  }
+  const played = cases.length
+  return { suite, matched: played - failures.length, played, looks: played, failures, leftOut: [] }
+}
+
+/** The node that runs has the id 2; the others are never there. */
+function confOf(
+  { nodes, quorum, votes = [], totem = ['token: 300', 'token_coefficient: 0'] }: Case,
+  address: string,
+): string {
+  const list = Array.from({ length: nodes }, (_, i) => {
+    const id = i + 1
+    const own = votes[i] === undefined ? '' : `    quorum_votes: ${votes[i]}\n`
+    return `  node {\n    ring0_addr: ${id === 2 ? address : `10.99.${id}.2`}\n    nodeid: ${id}\n${own}  }\n`
+  })
+  return [
+    `totem {\n  version: 2\n  transport: udpu\n  ${totem.join('\n  ')}\n  crypto_cipher: none\n  crypto_hash: none\n}\n`,
+    `nodelist {\n${list.join('')}}\n`,
+    `quorum {\n  provider: corosync_votequorum\n${quorum.map(line => `  ${line}\n`).join('')}}\n`,
+    'system {\n  sched_rr: no\n}\n',
+    'logging {\n  to_stderr: no\n  to_syslog: no\n  to_logfile: yes\n  logfile: /var/log/corosync/corosync.log\n  debug: on\n}\n',
+  ].join('')
+}
+
+/** By corosync's names, and by the reader's. */
+const timers = Object.entries({
+  token: 'token',
+  token_retransmit: 'tokenRetransmit',
+  hold: 'hold',
+  join: 'join',
+  consensus: 'consensus',
+  merge: 'merge',
+  window_size: 'windowSize',
+  max_messages: 'maxMessages',
+  miss_count_const: 'missCountConst',
+  fail_recv_const: 'failRecvConst',
+  seqno_unchanged_const: 'seqnoUnchangedConst',
+} as const)
+
+const refused = 'does not start'
+
+async function daemon(text: string, network: Network, slot: number, folder: string): Promise<string> {
+  const own = mkdtempSync(path.join(folder, 'one-'))
+  const conf = path.join(own, 'corosync.conf')
+  mkdirSync(own, { recursive: true })
+  writeFileSync(conf, text)
+  writeFileSync(path.join(own, 'resolv'), '')
+  writeFileSync(path.join(own, 'hosts'), '127.0.0.1 localhost\n')
+  const member = new RealMember(slot, network, own, conf)
+  member.start()
+  try {
+    const until = Date.now() + patience
+    for (;;) {
+      await new Promise(resolve => setTimeout(resolve, 100))
+      if (!member.up()) return refused
+      const seen = await member.see()
+      if (seen && seen.members.length > 0) {
+        // The list stands nowhere but in the log. No node has the id 0.
+        const listed = [...member.log().matchAll(/ATB nodelist\[\d+\] = (-?\d+)/g)].map(([, id]) => Number(id) >>> 0)
+        const values = member.values('runtime.config.totem.')
+        return [
+          shown({ ...seen, listed: listed.filter(id => id > 0) }),
+          ...timers.map(([key]) => `${key} ${values.get(key)}`),
+        ].join(', ')
+      }
+      if (Date.now() > until) return 'does not answer'
+    }
+  } finally {
+    member.signal('SIGKILL')
+    await member.gone()
+  }
+}
+
+async function muster(text: string): Promise<string> {
+  const { conf } = readCorosyncConf(text, 'corosync.conf')
+  const { Votequorum: votequorum } = await import('../../../gen/votequorum.ts')
+  const node = conf && votequorumNode(conf, votequorum, 2, 'AtOnce')
+  if (!node) return refused
+  const cluster = quorumCluster()
+  cluster.start(2, node, true)
+  const { autoTieBreaker, autoTieBreakerNode: chosen } = conf.quorum
+  const listed = autoTieBreaker && typeof chosen !== 'string' ? chosen : []
+  return [shown({ ...cluster.see(2), listed }), ...timers.map(([key, field]) => `${key} ${conf.totem[field]}`)].join(
+    ', ',
+  )
+}
+
+interface Shown {
+  readonly quorate: boolean
+  readonly expected?: number
+  readonly highest?: number
+  readonly total?: number
+  readonly quorum?: number
+  readonly flags?: string
+  readonly listed: readonly number[]
+}
+
+function shown({ quorate, expected, highest, total, quorum, flags, listed }: Shown): string {
+  const verdict = quorate ? 'quorate' : 'not quorate'
+  return `${verdict}, ${total} of ${expected} votes (highest ${highest}), quorum ${quorum}, ${flags || 'no flags'}, tie-breakers ${listed.join(' ') || 'not listed'}`
+}

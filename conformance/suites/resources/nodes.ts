@@ -1,0 +1,129 @@
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
+import path from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { type CorosyncConf, readCorosyncConf } from '../../../src/formats/corosync-conf.ts'
+import { printCorosyncConf } from '../../../src/formats/print-conf.ts'
+import { onLoopback } from '../../../src/runtime/cluster.ts'
+import { type NodeProcess, nodeProcess } from '../../../src/runtime/processes.ts'
+import type { ResourceStatus, ResourcesStatus } from '../../../src/runtime/resources/status.ts'
+import { loadSpecs, packageRoot } from '../../../src/specs/load.ts'
+import type { Json } from '../../../src/trace/values.ts'
+import { conform } from '../../checker/traces/conform.ts'
+import type { Judgement } from '../../checker/traces/judgement.ts'
+import { lawsOf } from '../../checker/traces/laws.ts'
+
+export const names = ['alpha', 'beta', 'gamma'] as const
+/** The last one is not listed at first, and not started. */
+const all = [...names, 'delta'] as const
+export type Name = (typeof all)[number]
+
+/** Three nodes, each a process, which run the resources of a CIB, and start again when they are fenced. */
+export interface Nodes {
+  readonly node: (name: string) => NodeProcess
+  readonly ask: (request: { readonly do: string } & Record<string, Json>) => Promise<Json>
+  /** Writes a nodelist of these, and has the three first nodes reload it. */
+  readonly relist: (listed: readonly Name[]) => Promise<void>
+  /** Waits until this holds of what a node says that is up. */
+  readonly until: (holds: (now: Now) => boolean) => Promise<boolean>
+  /** Whether a node has logged it. */
+  readonly said: (what: RegExp) => boolean
+  readonly log: readonly string[]
+  readonly surprises: () => readonly string[]
+  readonly stop: () => Promise<void>
+  readonly judge: () => Promise<Judgement>
+}
+
+/** What runs where. */
+export interface Now extends ResourcesStatus {
+  readonly of: (resource: string) => ResourceStatus
+  readonly is: (node: string) => string | undefined
+}
+
+export interface NodesOptions {
+  readonly folder: string
+  /** Nodes have the addresses 127.95.NET.1 to 4. */
+  readonly net: number
+  readonly cib: string
+  readonly dynamic?: true
+  /** A machine that starts anew has lost what was in its memory. */
+  readonly lost?: (node: Name) => void
+}
+
+const patience = 20_000
+
+export async function startNodes({ folder, net, cib, dynamic, lost }: NodesOptions): Promise<Nodes> {
+  mkdirSync(folder, { recursive: true })
+  const [config, file] = [path.join(folder, 'corosync.conf'), path.join(folder, 'cib.xml')]
+  const conf = { ...(await corosyncConf(net)), ...(dynamic && { dynamic }) }
+  let configVersion = 0
+  const list = (listed: readonly Name[]) => {
+    const nodes = conf.nodes.filter(one => listed.includes(one.name as Name))
+    writeFileSync(
+      config,
+      printCorosyncConf({ ...conf, nodes, totem: { ...conf.totem, configVersion: ++configVersion } }),
+    )
+  }
+  list(names)
+  writeFileSync(file, cib)
+  const log: string[] = []
+  const trace = (id: number) => path.join(folder, `node-${id}.jsonl`)
+  const nodes = all.map((name, i) =>
+    nodeProcess({
+      ...{ id: i + 1, config, folder: path.join(folder, `node-${i + 1}`), trace: trace(i + 1), seed: i + 1 },
+      cli: path.join(packageRoot(), 'dist', 'src', 'cli', 'main.js'),
+      more: ['--cib', file],
+      ...{ startLimit: 30_000, stopLimit: 30_000, rebooted: () => undefined },
+      log: line => {
+        log.push(line)
+        if (line.endsWith('was fenced, and starts again')) lost?.(name)
+      },
+    }),
+  )
+  const up = () => nodes.find(one => one.up()) as NodeProcess
+  const now = async (): Promise<Now> => {
+    const status = (await up().ask({ do: 'resources' })) as unknown as ResourcesStatus
+    const nothing = { name: '', agent: '', on: [], doing: [], failures: [] }
+    return {
+      ...status,
+      of: resource => status.resources.find(one => one.name === resource) ?? nothing,
+      is: node => status.nodes.find(one => one.name === node)?.is,
+    }
+  }
+  const first = nodes.slice(0, names.length)
+  await Promise.all(first.map(one => one.start()))
+  return {
+    log,
+    node: name => nodes[all.indexOf(name as Name)] as NodeProcess,
+    ask: request => up().ask(request),
+    relist: async listed => {
+      list(listed)
+      for (const one of first) await one.ask({ do: 'reload' })
+    },
+    until: async holds => {
+      for (const end = performance.now() + patience; performance.now() < end; await sleep(50)) {
+        // Whoever is asked may just be fenced.
+        const seen = await now().catch(() => undefined)
+        if (seen && holds(seen)) return true
+      }
+      return false
+    },
+    said: what => log.some(line => what.test(line)),
+    surprises: () => nodes.flatMap(one => one.surprises()),
+    stop: async () => void (await Promise.all(nodes.map(one => one.stop()))),
+    judge: async () => {
+      const { program } = await loadSpecs()
+      if (!program) throw new Error('the specs have errors')
+      return conform([1, 2, 3, 4].map(trace).filter(existsSync), await lawsOf(program))
+    },
+  }
+}
+
+async function corosyncConf(net: number): Promise<CorosyncConf> {
+  const node = (name: string, i: number) =>
+    `node {\nnodeid: ${i + 1}\nname: ${name}\nring0_addr: 127.95.${net}.${i + 1}\n}`
+  const text = `totem {\nversion: 2\ntransport: udpu\ntoken: 2000\ntoken_coefficient: 0\n}
+nodelist {\n${all.map(node).join('\n')}\n}\nquorum {\nprovider: corosync_votequorum\n}\n`
+  const { conf } = readCorosyncConf(text, 'corosync.conf')
+  if (!conf) throw new Error('the configuration has errors')
+  return onLoopback(conf)
+}

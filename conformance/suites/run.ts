@@ -1,0 +1,172 @@
+import { existsSync } from 'node:fs'
+import { availableParallelism } from 'node:os'
+import path from 'node:path'
+import pc from 'picocolors'
+import { packageRoot } from '../../src/specs/load.ts'
+import { apart } from './apart.ts'
+import { boothConf } from './booth/conf-suite.ts'
+import { ticketsLive } from './booth/live-suite.ts'
+import { knetCaptures } from './captures/knet-suite.ts'
+import { captures } from './captures/suite.ts'
+import { cibTexts } from './cib-texts/suite.ts'
+import { corosyncConf } from './conf/suite.ts'
+import { explain } from './explain/suite.ts'
+import { findings } from './findings/suite.ts'
+import { knetLive } from './live/knet-suite.ts'
+import { live } from './live/suite.ts'
+import { logs } from './logs/suite.ts'
+import { mpi } from './mpi/suite.ts'
+import { policyRandom } from './policy/random-suite.ts'
+import { policy } from './policy/suite.ts'
+import { incidents } from './posted/incidents-suite.ts'
+import { postedLogs } from './posted/suite.ts'
+import { programs } from './programs/suite.ts'
+import { project } from './project/suite.ts'
+import { quorumCaptures } from './quorum/captures-suite.ts'
+import { quorumLogs, quorumTable, vqsim } from './quorum/suites.ts'
+import { quorumLive } from './quorum-live/suite.ts'
+import { quorumOptions } from './quorum-options/suite.ts'
+import { resourcesLive } from './resources/suite.ts'
+import { runtime } from './runtime/suite.ts'
+import { satellitesLive } from './satellites/suite.ts'
+import { spin } from './spin/suite.ts'
+import type { SuiteOptions, SuiteResult } from './suite.ts'
+import { survival } from './survival/suite.ts'
+import { tlaReferences } from './tla/references.ts'
+import { tla } from './tla/suite.ts'
+import { recordTraces, traces } from './traces/suite.ts'
+import { viewer } from './viewer/suite.ts'
+import { wire } from './wire/suite.ts'
+
+/** Muster against the outside world: what other programs were seen to do, and what its own nodes recorded. */
+export const suites: Readonly<Record<string, (options: SuiteOptions) => Promise<SuiteResult>>> = {
+  'quorum-table': quorumTable,
+  'quorum-logs': quorumLogs,
+  'quorum-captures': quorumCaptures,
+  vqsim,
+  traces,
+  programs,
+  'corosync-conf': corosyncConf,
+  'booth-conf': boothConf,
+  'tickets-live': ticketsLive,
+  spin,
+  mpi,
+  viewer,
+  project,
+  tla,
+  'tla-references': tlaReferences,
+  wire,
+  live,
+  'knet-live': knetLive,
+  findings,
+  'quorum-live': quorumLive,
+  'quorum-options': quorumOptions,
+  captures,
+  explain,
+  'knet-captures': knetCaptures,
+  logs,
+  'posted-logs': postedLogs,
+  incidents,
+  policy,
+  survival,
+  'policy-random': policyRandom,
+  'cib-texts': cibTexts,
+  satellites: satellitesLive,
+  resources: resourcesLive,
+  runtime,
+}
+
+/** These run daemons, wait for them and measure: one at a time. All others compute. */
+const daemons = [
+  'tickets-live',
+  'live',
+  'knet-live',
+  'findings',
+  'quorum-live',
+  'quorum-options',
+  'satellites',
+  'resources',
+]
+
+export interface Options {
+  readonly corpus?: string
+  /** Only suites that run daemons, or only the others. */
+  readonly daemons?: boolean
+  readonly json?: boolean
+  readonly record?: boolean
+  readonly write: (text: string) => void
+}
+
+/**
+ * Runs these suites, or all. Exit codes: 0 all that was played matches, 1 something does not, 4 misuse.
+ */
+export async function run(names: readonly string[], options: Options): Promise<number> {
+  const unknown = names.filter(name => !Object.hasOwn(suites, name))
+  if (unknown.length > 0) {
+    options.write(`no suite ${unknown.join(', ')}; there are ${Object.keys(suites).join(', ')}\n`)
+    return 4
+  }
+  if (options.record) {
+    options.write(`${(await recordTraces()).map(name => `recorded traces/${name}`).join('\n')}\n`)
+    return 0
+  }
+  const corpus = options.corpus ?? process.env.MUSTER_CORPUS ?? beside()
+  if (options.corpus !== undefined && !existsSync(options.corpus)) {
+    options.write(`${options.corpus} is not there\n`)
+    return 4
+  }
+  const chosen = Object.keys(suites).filter(
+    name =>
+      (names.length === 0 || names.includes(name)) &&
+      (options.daemons === undefined || options.daemons === daemons.includes(name)),
+  )
+  const results = await resultsOf(chosen, { corpus })
+  options.write(
+    options.json ? `${JSON.stringify({ version: 1, suites: results }, null, 2)}\n` : results.map(report).join(''),
+  )
+  const failed = results.some(one => one.failures.length > 0)
+  // The recorded runs are not part of the project: a suite that does not find them says so, and that is no failure.
+  return failed ? 1 : 0
+}
+
+/** In the order of their names here. Those that compute do so beside those that mostly wait, where there is a processor for each. */
+async function resultsOf(names: readonly string[], options: SuiteOptions): Promise<readonly SuiteResult[]> {
+  const waiting = names.filter(name => daemons.includes(name))
+  const computing = names.filter(name => !daemons.includes(name))
+  if (waiting.length === 0 || computing.length === 0 || availableParallelism() < 2) return inTurn(names, options)
+  const [waited, computed] = await Promise.all([inTurn(waiting, options), apart(computing, options)])
+  const found = new Map([...waiting, ...computing].map((name, i) => [name, [...waited, ...computed][i] as SuiteResult]))
+  return names.map(name => found.get(name) as SuiteResult)
+}
+
+async function inTurn(names: readonly string[], options: SuiteOptions): Promise<readonly SuiteResult[]> {
+  const results: SuiteResult[] = []
+  for (const name of names) results.push(await (suites[name] as (typeof suites)[string])(options))
+  return results
+}
+
+function beside(): string | undefined {
+  const folder = path.resolve(packageRoot(), '..', 'shared', 'corpus')
+  return existsSync(folder) ? folder : undefined
+}
+
+function report({
+  suite,
+  matched,
+  played,
+  pinned = played,
+  looks,
+  failures,
+  leftOut,
+  told,
+  skipped,
+}: SuiteResult): string {
+  if (skipped !== undefined) return `${pc.yellow('skipped')} ${suite}: ${skipped}\n`
+  const head = matched >= pinned ? pc.green('matched') : pc.red('differs')
+  const lines = [`${head} ${suite}: ${matched} of ${played} scenarios, ${looks} comparisons`]
+  for (const line of told ?? []) lines.push(`  ${line}`)
+  for (const { name, lines: differences } of failures)
+    lines.push(`  ${name}`, ...differences.map(line => `    ${line}`))
+  for (const { name, reason } of leftOut) lines.push(`  left out: ${name}: ${reason}`)
+  return `${lines.join('\n')}\n`
+}

@@ -1,0 +1,74 @@
+import { type ChildProcess, spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { packageRoot } from '../../../src/specs/load.ts'
+
+export interface Started {
+  readonly child: ChildProcess
+  /** Waits until its output from now on has this text; rejects if it ends before. */
+  readonly says: (text: string) => Promise<void>
+  /** All its output; rejects if it ends with another code. */
+  readonly ends: (code: number | null) => Promise<string>
+}
+
+/** Milliseconds after which a process counts as hanging. */
+const timeout = 180_000
+
+/** An author's folder outside the checkout, which reaches the package by its exports alone. */
+export class Folder {
+  readonly #path = mkdtempSync(path.join(tmpdir(), 'muster-runtime-'))
+  readonly #children: ChildProcess[] = []
+
+  constructor() {
+    this.write('package.json', '{ "type": "module" }')
+    const modules = path.join(this.#path, 'node_modules')
+    mkdirSync(modules)
+    symlinkSync(packageRoot(), path.join(modules, 'muster-ha'))
+    for (const name of ['@types', '.bin'])
+      symlinkSync(path.join(packageRoot(), 'node_modules', name), path.join(modules, name))
+  }
+
+  write(name: string, text: string): void {
+    mkdirSync(path.dirname(path.join(this.#path, name)), { recursive: true })
+    writeFileSync(path.join(this.#path, name), text)
+  }
+
+  muster(words: string): Started {
+    return this.node('node_modules/muster-ha/dist/src/cli/main.js', ...words.split(' '))
+  }
+
+  node(...args: readonly string[]): Started {
+    const env = { ...process.env, NO_COLOR: '1' }
+    const child = spawn(process.execPath, args, { cwd: this.#path, env, timeout, killSignal: 'SIGKILL' })
+    this.#children.push(child)
+    let output = ''
+    for (const stream of [child.stdout, child.stderr])
+      stream.on('data', chunk => {
+        output += chunk
+        child.emit('output')
+      })
+    const closed = once(child, 'close')
+    const failure = (what: string) => new Error(`${args.join(' ')}: ${what}\n${output}`)
+    return {
+      child,
+      says: text =>
+        new Promise((resolve, reject) => {
+          const from = output.length
+          child.on('output', () => output.includes(text, from) && resolve())
+          void closed.then(() => reject(failure(`ended without saying ${text}`)))
+        }),
+      ends: async expected => {
+        const [code] = await closed
+        if (code !== expected) throw failure(`exit ${code}, not ${expected}`)
+        return output
+      },
+    }
+  }
+
+  remove(): void {
+    for (const child of this.#children) child.kill('SIGKILL')
+    rmSync(this.#path, { recursive: true, force: true, maxRetries: 3 })
+  }
+}

@@ -1,0 +1,145 @@
+import assert from 'node:assert/strict'
+import { readFileSync } from 'node:fs'
+import path from 'node:path'
+import { spec } from '../../../src/runtime/model/testing/examples.ts'
+import { freeAddresses } from '../../../src/runtime/model/testing/ports.ts'
+import { packageRoot } from '../../../src/specs/load.ts'
+import type { SuiteResult } from '../suite.ts'
+import { Folder } from './folder.ts'
+
+/** The examples of the page of `muster-ha/runtime`, compiled and run, and what only real processes show. */
+export async function runtime(): Promise<SuiteResult> {
+  const scenes = { commands, library, finding, silence, quorum }
+  const failures = []
+  for (const [name, scene] of Object.entries(scenes)) {
+    const folder = new Folder()
+    try {
+      await scene(folder)
+    } catch (error) {
+      failures.push({ name, lines: String(error).split('\n') })
+    } finally {
+      folder.remove()
+    }
+  }
+  const played = Object.keys(scenes).length
+  return { suite: 'runtime', played, matched: played - failures.length, looks: played, failures, leftOut: [] }
+}
+
+function blocks(language: string): string[] {
+  const page = readFileSync(path.join(packageRoot(), 'src/runtime/model/README.md'), 'utf8')
+  return [...page.matchAll(/^```(\w+)\n([\s\S]*?)^```/gm)].flatMap(([, of, text = '']) => (of === language ? text : []))
+}
+
+function commandsOf(block = ''): string[] {
+  return [...block.matchAll(/^\$ .*npx muster (.*?)(?: &)?$/gm)].map(found => found[1] ?? '')
+}
+
+/** The usual ports may be somebody else's. */
+async function elsewhere(nodes: number): Promise<string> {
+  const pairs = Object.entries(await freeAddresses(nodes)).map(pair => pair.join('='))
+  return `--address ${pairs.join()}`
+}
+
+/** What the types of the generated machines have to refuse. */
+const mistyped = `import type { App } from 'muster-ha/runtime'
+import type { model } from './app.js'
+import { Server } from './gen/counter.js'
+export const app: App<typeof model> = node => {
+  // @ts-expect-error
+  node.signal({ kind: 'Wish' })
+  // @ts-expect-error
+  node.on('Got', signal => signal.numeral)
+  // @ts-expect-error
+  node.state(Server).first
+}`
+
+async function compile(folder: Folder, edit = (text: string) => text): Promise<void> {
+  folder.write('spec/counter.mu', edit(blocks('mu').join('')))
+  const own = `node: id, addresses: ${JSON.stringify(await freeAddresses(3))},`
+  for (const text of blocks('ts'))
+    folder.write(text.slice('// '.length, text.indexOf('\n')), text.replace('node: id,', own))
+  folder.write('mistyped.ts', mistyped)
+  const compilerOptions = { strict: true, module: 'nodenext', target: 'es2023', lib: ['es2023'], types: ['node'] }
+  folder.write('tsconfig.json', JSON.stringify({ compilerOptions }))
+  await folder.muster('gen').ends(0)
+  await folder.node('node_modules/.bin/tsc').ends(0)
+}
+
+async function commands(folder: Folder): Promise<void> {
+  folder.write('spec/counter.mu', blocks('mu').join(''))
+  await folder.muster('check Counter').ends(0)
+  const [first, second, judge = ''] = commandsOf(blocks('text')[0])
+  const addresses = await elsewhere(3)
+  const [server, client] = [folder.muster(`${first} ${addresses}`), folder.muster(`${second} ${addresses}`)]
+  client.child.stdin?.end('Want\n')
+  assert.match(await client.ends(0), /^\{"kind":"Got","number":1\}$/m)
+  await server.ends(0)
+  assert.match(await folder.muster(judge).ends(0), /^accepted: \d+ events of 2 nodes/)
+}
+
+/** The server is killed again and again, and no number comes twice. */
+async function library(folder: Folder): Promise<void> {
+  await compile(folder)
+  await folder.node('simulate.js').ends(0)
+  await folder.muster('run Counter --simulate --seed 1 --app codec.js --trace all.jsonl').ends(0)
+  await folder.muster('conform all.jsonl').ends(0)
+  const client = folder.node('node.js', '2')
+  await client.says('runs Wanting')
+  for (let life = 0; life < 3; life++) {
+    const server = folder.node('node.js', '1')
+    await server.says('runs Serving')
+    await client.says('\n')
+    server.child.kill('SIGKILL')
+    await server.ends(null)
+  }
+  client.child.kill('SIGINT')
+  const numbers = (await client.ends(0)).match(/^\d+$/gm) ?? []
+  assert(numbers.length >= 3 && new Set(numbers).size === numbers.length, `got ${numbers}`)
+  assert.match(await folder.muster('conform runs/1.jsonl runs/2.jsonl').ends(0), /4 lives, 3 crashes/)
+}
+
+async function finding(folder: Folder): Promise<void> {
+  await compile(folder, text => text.replace('durable', 'state'))
+  const shown = blocks('text')[1] ?? ''
+  const said = await folder.muster(`${commandsOf(shown)[0]} --trace found.jsonl`).ends(1)
+  assert.equal(said, shown.slice(shown.indexOf('\n') + 1))
+  assert.match(await folder.muster('conform found.jsonl').ends(1), /unique/)
+}
+
+/** A peer that hangs closes no connection. */
+async function silence(folder: Folder): Promise<void> {
+  folder.write('spec/feed.mu', readFileSync(path.join(spec, 'feed.mu'), 'utf8'))
+  folder.write('externs.js', 'export const externs = { shout: body => body.toUpperCase() }')
+  const run = `run Feed --app externs.js ${await elsewhere(2)} --node`
+  const [one, two] = [folder.muster(`${run} 1`), folder.muster(`${run} 2 --signal Put{"body":"a"}`)]
+  await one.says('{"kind":"Fed","body":"A"}')
+  two.child.kill('SIGSTOP')
+  await one.says('{"kind":"Broke","peer":2}')
+  two.child.kill('SIGCONT')
+  await Promise.all([two.says('{"kind":"Broke","peer":1}'), one.says('connected with node 2')])
+}
+
+const overQuorum = `use muster/evs: Evs
+use muster/totempg: Totempg
+use muster/sync: Sync
+use muster/cpg: Cpg
+use muster/votequorum: Votequorum, QuorumChanged
+message Follow
+signal Led(leader: Node)
+machine Mine {
+  on QuorumChanged(quorate, members) { if quorate and first(members) == Some(self) { send Follow to members } }
+  on Follow from leader { emit Led(leader) }
+}
+stack Member = Evs, Totempg, Sync, Cpg, Votequorum, Mine
+model Members {
+  nodes 3 of Member { Evs { peers: nodes }, Votequorum { votes: { n: 1 for n in nodes }, speaking: Synchronised } }
+  world { links datagram, lossy }
+}`
+
+/** Two of three nodes, with the library's ring and quorum under a machine that has a message of its own. */
+async function quorum(folder: Folder): Promise<void> {
+  folder.write('spec/members.mu', overQuorum)
+  const addresses = await elsewhere(3)
+  const nodes = [2, 3].map(id => folder.muster(`run Members --node ${id} ${addresses}`))
+  await Promise.all(nodes.map(node => node.says('{"kind":"Led","leader":2}')))
+}

@@ -1,0 +1,96 @@
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { type Event, faultsAt, gathered } from '../../../gen/survival/faults.ts'
+import type { Scene } from '../../../gen/survival/promises.ts'
+import { isUp } from '../../../gen/survival/situation.ts'
+import { placesOf } from '../../../src/advise/cib/overview.ts'
+import { Search } from '../../../src/advise/cib/search/explore.ts'
+import { scopeOf } from '../../../src/advise/cib/search/prospect.ts'
+import { newTally } from '../../../src/advise/cib/search/reactor.ts'
+import type { Scope } from '../../../src/advise/cib/search/scope.ts'
+import type { Subject } from '../../../src/advise/cib/subject.ts'
+import { eventText } from '../../../src/advise/cib/words.ts'
+import { rec } from '../../../src/core/value.ts'
+import type { Played } from './played.ts'
+import { placesIn, Simulated, subjectOf } from './simulated.ts'
+
+/** Where everything is with all nodes, and after faults and their ends: by Muster, and by crm_simulate. */
+export function besideSimulation(name: string, text: string): Played {
+  const subject = subjectOf(text)
+  const scope = scopeOf(subject.document, subject.input)
+  const search = new Search(
+    { ...scope, start: gathered(scope.start, scope.site) },
+    { tally: newTally(), over: async () => false },
+  )
+  const leftOut = (why: string) => ({ name, looks: 0, lines: [], leftOut: why })
+  if (search.start.finish.kind === 'Waits') return leftOut('its fence device fails, and none does in crm_simulate')
+  const folder = mkdtempSync(path.join(tmpdir(), 'muster-survival-'))
+  try {
+    const cluster = new Simulated(folder, text)
+    try {
+      cluster.change('--quorum', 'true', ...subject.input.nodes.flatMap(node => ['--node-up', node.name]))
+    } catch (error) {
+      return leftOut(`crm_simulate refuses it: ${firstLine(error)}`)
+    }
+    const whole = cluster.text
+    if (differences(search.start, whole, subject).length > 0)
+      return leftOut('this Pacemaker places resources otherwise than the latest')
+    const schedules = schedulesFrom(search.start, scope)
+    const lines = schedules.flatMap(events => compared(events, search, new Simulated(folder, whole), subject))
+    return { name, looks: 1 + schedules.flat().length, lines }
+  } finally {
+    rmSync(folder, { recursive: true })
+  }
+}
+
+/** The loss of each node, one standby, and their ends; one resource that cannot start any more. */
+function schedulesFrom({ at, survey }: Scene, { failing, devices, start }: Scope): readonly (readonly Event[])[] {
+  const faults = faultsAt(at, survey, survey.available, failing, devices).items
+  // Agents ask to be promoted when they start, and a simulation runs none.
+  const length = survey.services.values.some(one => one.promotable) ? 1 : 2
+  if (length === 1 && !start.cib.nodes.items.every(isUp)) return []
+  const ended = (fault: Event & { host: number }, kind: 'NodeBack' | 'StandbyOver') =>
+    [fault, rec({ kind, host: fault.host })].slice(0, length)
+  return [
+    ...faults.filter(one => one.kind === 'NodeLost').map(one => ended(one, 'NodeBack')),
+    ...faults
+      .filter(one => one.kind === 'Standby')
+      .slice(0, 1)
+      .map(one => ended(one, 'StandbyOver')),
+    ...faults
+      .filter(one => one.kind === 'CannotStart' && !survey.services.get(one.name)?.cloned)
+      .slice(0, 1)
+      .map(one => [one]),
+  ]
+}
+
+function compared(events: readonly Event[], search: Search, cluster: Simulated, subject: Subject): readonly string[] {
+  return events.flatMap((event, i) => {
+    const scene = search.replay(events.slice(0, i + 1))
+    const node = 'host' in event ? subject.node(event.host) : ''
+    if (event.kind === 'NodeLost') cluster.change('--node-fail', node)
+    else if (event.kind === 'NodeBack') cluster.forget(node).change('--node-up', node)
+    else if (event.kind === 'CannotStart') cluster.failStart(event.name, node)
+    else cluster.standby(node, event.kind === 'Standby')
+    const lines = !scene
+      ? ['cannot happen']
+      : scene.finish.kind === 'Loops'
+        ? []
+        : differences(scene, cluster.text, subject)
+    return lines.map(line => `${eventText(event, subject)}: ${line}`)
+  })
+}
+
+function differences({ survey }: Scene, simulated: string, subject: Subject): readonly string[] {
+  const theirs = placesIn(simulated)
+  return Object.entries(placesOf(survey, subject)).flatMap(([name, where]) => {
+    const [ours, other] = [JSON.stringify(where), JSON.stringify(theirs[name])]
+    return ours === other ? [] : [`${name} ${ours}, with crm_simulate ${other}`]
+  })
+}
+
+function firstLine(error: unknown): string {
+  const { stderr, message } = error as { stderr?: Buffer; message: string }
+  return (stderr?.toString() || message).split('\n')[0]?.slice(0, 120) ?? ''
+}

@@ -1,0 +1,299 @@
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import path from 'node:path'
+import { close } from '../../explore/model/close.ts'
+import { replay } from '../../explore/results/path.ts'
+import { Space } from '../../explore/world/space.ts'
+import type { TModel } from '../../lang/typed.ts'
+import { checkJson } from '../../report/check-json.ts'
+import { checkText } from '../../report/check-text.ts'
+import { annotated, coverageOf, coverageText, missing } from '../../report/coverage.ts'
+import { type Resumed, readCheckpoint } from '../../search/checkpoint-file.ts'
+import type { Explorable } from '../../search/earlier-checkpoint.ts'
+import { type CheckLimits, clearProgress, exploreModel, ink, type ModelResult } from '../../search/explore-models.ts'
+import type { Leader } from '../../search/mpi/leader.ts'
+import { onRanks } from '../../search/mpi/on-ranks.ts'
+import { drawings, summaries, wantedReport, writeReports } from '../../search/reports.ts'
+import {
+  linkMachines,
+  loadFiles,
+  loadModels,
+  loadSpecs,
+  type Source,
+  type Specs,
+  specFolder,
+} from '../../specs/load.ts'
+import { printProblems } from '../../specs/problems.ts'
+import { isCib, otherKind } from '../other-kind.ts'
+import { codeOfWorst, exitCodes, misuse } from '../shared/verdict-code.ts'
+import { playScenarios, scenariosJson, scenariosText } from './play-scenarios.ts'
+import { chosen } from './selection.ts'
+
+export interface CheckOptions extends Omit<CheckLimits, 'resumed'> {
+  readonly resume?: string
+  readonly json?: boolean
+  readonly faults?: number
+  readonly abandoned?: number
+  readonly promises?: 'manual' | 'corosync31'
+  readonly commands?: number
+  readonly searchOnly?: boolean
+  readonly fix?: boolean
+  readonly exact?: boolean
+  readonly matrix?: boolean
+  readonly nodes?: string
+  readonly candidates?: boolean
+  readonly spec?: string
+  readonly path?: string
+  readonly expect?: boolean
+  /** Instead of all models those that are too large to be looked at every time. */
+  readonly nightly?: boolean
+  readonly report?: readonly string[]
+  /** Print the coverage; with a folder's name also write the specs there, annotated. */
+  readonly coverage?: string | true
+  readonly strict?: boolean
+}
+
+/** Of a model that does not say how many states it has, where nobody named it; the search says that it stopped. */
+const mostUnnamed = 1_000_000
+
+/** Of a file that is missing only the name tells what it was to be. */
+const cibName = /\.(xml|bz2|gz|crm|pcs)$/
+
+function provingBy({ searchOnly }: CheckOptions): { readonly proofWork?: number } {
+  return searchOnly ? { proofWork: 0 } : {}
+}
+
+/** Explores models by name, the models of `.mu` files, or the configuration of a corosync.conf; without targets, all shipped. */
+export function run(targets: readonly string[], options: CheckOptions): Promise<number> {
+  const tasks = async () => [
+    options.matrix
+      ? (await import('../../advise/corosync/table-jobs.ts')).tableTask
+      : (await import('../../search/mpi/search-task.ts')).searchTask,
+  ]
+  return onRanks(tasks, leader => check(targets, options, leader))
+}
+
+async function check(targets: readonly string[], options: CheckOptions, leader: Leader | undefined): Promise<number> {
+  const files = targets.filter(one => one.endsWith('.mu'))
+  const confs = targets.filter(
+    one => !files.includes(one) && (/\.conf$|[\\/]/.test(one) || cibName.test(one) || isCib(one)),
+  )
+  const names = targets.filter(one => !files.includes(one) && !confs.includes(one))
+  if (options.matrix || options.nodes !== undefined || options.candidates) {
+    if (!options.matrix || targets.length > 0) return refuse('--matrix stands alone, with --nodes and --candidates')
+    return (await import('./matrix.ts')).run({ ...options, ...provingBy(options) }, leader)
+  }
+  if (confs.length > 0) {
+    if (files.length + names.length > 0)
+      return refuse('a corosync.conf is checked on its own, not together with models')
+    leader?.alone('the check of a configuration')
+    if (confs.every(one => isCib(one) || (cibName.test(one) && !existsSync(one))))
+      return (await import('./cib.ts')).run(confs, options)
+    for (const file of confs) {
+      const kind = otherKind(file)
+      if (kind !== undefined) return refuse(`${file} is ${kind}`)
+    }
+    const booth = await import('./booth.ts')
+    if (confs.some(booth.isBooth)) return booth.run(confs, options)
+    return (await import('./conf.ts')).run(confs, { ...options, ...provingBy(options) })
+  }
+  let more: Source[]
+  try {
+    more = files.map(file => ({ module: path.basename(file, '.mu'), file, text: readFileSync(file, 'utf8') }))
+  } catch (error) {
+    return refuse((error as Error).message)
+  }
+  const specs =
+    files.length === 0
+      ? await loadModels(names, options.spec)
+      : names.length === 0
+        ? await loadFiles(more, options.spec)
+        : await specsWith(options.spec ?? specFolder(), more)
+  printProblems(specs)
+  if (!specs.program) return misuse
+  if (options.nightly && targets.length > 0) return refuse('--nightly stands for the models that it names')
+  const selection = chosen(specs, { files, names, nightly: options.nightly === true })
+  if (typeof selection === 'string') return refuse(selection)
+  const { models } = selection
+  const machineOf = await linkMachines(specs.program)
+  if (options.path !== undefined) return replayPath(specs, models, options.path, machineOf)
+  const wanted = (options.report ?? []).map(wantedReport)
+  const none = wanted.indexOf(undefined)
+  if (none >= 0)
+    return refuse(`there is no report ${options.report?.[none]}; there are ${[...summaries, ...drawings].join(', ')}`)
+  // A report on standard output stands there alone.
+  const quiet = options.json === true || wanted.some(one => one?.file === undefined)
+  if ((options.resume ?? options.checkpoint) !== undefined && models.length !== 1)
+    return refuse('a checkpoint is of one model')
+  if (options.search === 'depth' && (options.resume ?? options.checkpoint) !== undefined)
+    return refuse('a search that goes deep first cannot be put away')
+  if (options.symmetry || options.partialOrder) {
+    const other = conflicting(options)
+    if (other !== undefined) return refuse(`a reduced search goes without ${other}`)
+  }
+  let resume: Resumed | undefined
+  try {
+    resume = options.resume === undefined ? undefined : readCheckpoint(options.resume)
+  } catch (error) {
+    return refuse((error as Error).message)
+  }
+  const today = { models, program: specs.program, sources: specs.sources, machineOf }
+  const explorable = resume ? await asResumed(resume, today) : today
+  const explore = await explorerOf(leader, explorable, resume)
+  const results: { model: TModel; result: ModelResult }[] = []
+  const judged = options.expect === true || (targets.length === 0 && !quiet)
+  for (const model of explorable.models) {
+    const found = await explore(model, {
+      ...(targets.length === 0 && model.expect.verdict === undefined && { maxStates: mostUnnamed }),
+      ...options,
+    })
+    clearProgress()
+    if (found.refused.length > 0) return refuse(`${model.name}: ${found.refused.join('; ')}`)
+    const result = judged ? held(model, found) : found
+    results.push({ model, result })
+    if (!quiet) print(result, options.expect === true)
+  }
+  const played = playScenarios(selection.scenarios, specs.program, machineOf)
+  const astray = played.some(one => !one.ok)
+  if (options.json) {
+    const told = {
+      ...checkJson(results.map(one => one.result)),
+      ...(played.length > 0 && { scenarios: scenariosJson(played) }),
+    }
+    process.stdout.write(`${JSON.stringify(told, null, 2)}\n`)
+  } else if (quiet && astray) process.stderr.write(scenariosText(played))
+  const reports = writeReports(
+    wanted.flatMap(one => one ?? []),
+    results.map(one => ({ ...one, closed: one.result.closed })),
+  )
+  const missed = showCoverage(results, explorable.sources, options, quiet)
+  if (!quiet) for (const file of reports) process.stdout.write(`wrote ${file}\n`)
+  if (!quiet) {
+    for (const note of selection.notes) process.stdout.write(`${note}\n`)
+    process.stdout.write(scenariosText(played))
+  }
+  if (judged) {
+    const unmet = results.filter(one => one.result.unmet.length > 0)
+    if (!quiet)
+      process.stdout.write(
+        `${results.length - unmet.length} of ${results.length} models do what their \`expect\` says\n`,
+      )
+    return unmet.length > 0 || astray ? 1 : 0
+  }
+  if (astray) return exitCodes.violated
+  const verdict = codeOfWorst(results.map(one => one.result.report.verdict))
+  return verdict === 0 && options.strict && missed > 0 ? exitCodes.vacuous : verdict
+}
+
+async function asResumed({ checkpoint }: Resumed, today: Explorable): Promise<Explorable> {
+  const earlier = await (await import('../../search/earlier-checkpoint.ts')).earlierModel(checkpoint, today)
+  if (earlier)
+    process.stderr.write(`muster: an earlier release wrote the checkpoint: going on with ${earlier.models[0]?.file}\n`)
+  return earlier ?? today
+}
+
+async function explorerOf(
+  leader: Leader | undefined,
+  explorable: Explorable,
+  resumed: Resumed | undefined,
+): Promise<(model: TModel, limits: CheckLimits) => Promise<ModelResult>> {
+  if (leader || (resumed && 'parts' in resumed))
+    return (await import('../../search/mpi/spread-models.ts')).spreadExplorer(leader, explorable, resumed)
+  const { program, machineOf } = explorable
+  return (model, limits) => exploreModel(model, program, machineOf, { ...limits, ...(resumed && { resumed }) })
+}
+
+/** A model that does not say what to expect of it is expected to hold. */
+export function held(model: TModel, result: ModelResult): ModelResult {
+  if (model.expect.verdict !== undefined || result.report.verdict === 'holds') return result
+  const unmet = `it has no \`expect\`, so it should hold; found ${result.report.verdict}`
+  return { ...result, unmet: [...result.unmet, unmet] }
+}
+
+/** `.mu` files beside the shipped specs; a file that is one of the shipped ones replaces it. */
+async function specsWith(folder: string, more: readonly Source[]): Promise<Specs> {
+  const shipped = await loadSpecs(folder)
+  const fresh = more.filter(one => !shipped.sources.some(known => known.text === one.text))
+  return fresh.length === 0 ? shipped : loadSpecs(folder, fresh)
+}
+
+/** What all models together did not go through; how much that is. */
+function showCoverage(
+  results: readonly { readonly result: ModelResult }[],
+  sources: readonly Source[],
+  { coverage, strict }: CheckOptions,
+  quiet: boolean,
+): number {
+  if (coverage === undefined && !strict) return 0
+  const machines = new Map(
+    results.flatMap(({ result: { closed } }) =>
+      [...closed.nodes.flatMap(node => node.stack.machines), ...closed.monitors.map(one => one.machine)].map(
+        one => [one.name, one] as const,
+      ),
+    ),
+  )
+  const all = coverageOf(
+    [...machines.values()],
+    results.map(one => one.result.report),
+  )
+  if (!quiet) process.stdout.write(coverageText(all))
+  if (typeof coverage === 'string')
+    for (const { file, text } of sources.filter(one =>
+      all.some(({ machine }) => machine.sites[0]?.file === one.file),
+    )) {
+      const to = path.join(coverage, `${file}.txt`)
+      mkdirSync(path.dirname(to), { recursive: true })
+      writeFileSync(to, annotated(text, file, all))
+      if (!quiet) process.stdout.write(`wrote ${to}\n`)
+    }
+  const missed = all.reduce((sum, one) => sum + missing(one).length, 0)
+  if (strict && missed > 0 && !quiet)
+    process.stdout.write(`vacuous: ${missed} conditions, assignments and inputs that no model went through\n`)
+  return missed
+}
+
+function print(result: ModelResult, expecting: boolean): void {
+  const met = result.unmet.length === 0
+  if (expecting && met) {
+    const { model, verdict, distinct } = result.report
+    process.stdout.write(`ok  ${model}: ${verdict}, ${distinct} distinct, ${result.cpuSeconds.toFixed(2)} s CPU\n`)
+    return
+  }
+  process.stdout.write(checkText(result.report, result.cpuSeconds, ink()))
+  for (const one of result.notes) process.stdout.write(`  ${one}\n`)
+  if (result.report.reduced)
+    process.stdout.write(`  partial order: ${result.report.reduced} states did with some of their actions\n`)
+  for (const one of result.unmet) process.stdout.write(`  not as expected: ${one}\n`)
+}
+
+function replayPath(
+  specs: Specs,
+  models: readonly TModel[],
+  given: string,
+  machineOf: Parameters<typeof close>[2],
+): number {
+  const [model, second] = models
+  const path = given.split('/').map(Number)
+  if (!model || second) return refuse('--path replays one model')
+  if (path.some(one => !Number.isSafeInteger(one) || one < 0))
+    return refuse('--path takes action indices such as 0/3/1')
+  const space = new Space(close(model, specs.program as NonNullable<Specs['program']>, machineOf), () => {})
+  const { steps, stuck } = replay(space, path)
+  for (const [i, step] of steps.entries()) {
+    process.stdout.write(`${String(i + 1).padStart(4)}. ${step.text}\n`)
+    for (const change of step.changes) process.stdout.write(`        ${change}\n`)
+  }
+  if (stuck) return refuse(`step ${stuck.at + 1}: there are ${stuck.choices} actions here, 0 to ${stuck.choices - 1}`)
+  return 0
+}
+
+function conflicting({ search, checkpoint, resume, workers }: CheckOptions): string | undefined {
+  if (search === 'depth') return '--search depth'
+  if (checkpoint !== undefined) return '--checkpoint'
+  if (resume !== undefined) return '--resume'
+  return (workers ?? 1) > 1 ? '--workers' : undefined
+}
+
+function refuse(why: string): number {
+  process.stderr.write(`muster: ${why}\n`)
+  return misuse
+}

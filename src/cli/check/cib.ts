@@ -1,0 +1,94 @@
+import { readFileSync } from 'node:fs'
+import path from 'node:path'
+import { setImmediate } from 'node:timers/promises'
+import { type CibCheck, checkCib } from '../../advise/cib/check.ts'
+import { cibJson, cibText } from '../../advise/cib/report.ts'
+import { checkedOf } from '../../advise/cib/summary.ts'
+import { readAccepted } from '../../advise/corosync/accepted.ts'
+import { Intractable } from '../../policy/intractable.ts'
+import { type Checked, junit } from '../../report/junit.ts'
+import { sarif } from '../../report/sarif.ts'
+import { clearProgress } from '../../search/explore-models.ts'
+import { summaries, type Wanted, wantedReport, written } from '../../search/reports.ts'
+import { type Watch, watching } from '../../search/watch.ts'
+import { packageRoot } from '../../specs/load.ts'
+import { openCib } from '../shared/load-cib.ts'
+import { codeOfWorst, misuse } from '../shared/verdict-code.ts'
+
+export interface CheckCibOptions {
+  readonly json?: boolean
+  readonly report?: readonly string[]
+  readonly faults?: number
+  /** No reductions, however large the cluster is. */
+  readonly exact?: boolean
+  readonly maxSeconds?: number
+  readonly maxStates?: number
+}
+
+/** Whoever asks for several faults expects to wait. */
+const patientSeconds = 900
+
+/** Says whether clusters with these CIBs survive, and what is wrong with them. The exit code is that of the worst verdict. */
+export async function run(files: readonly string[], options: CheckCibOptions): Promise<number> {
+  const none = options.report?.find(text => !summaries.some(one => one === wantedReport(text)?.format))
+  if (none !== undefined) {
+    process.stderr.write(`muster: of a CIB there are the reports ${summaries.join(', ')}, not ${none}\n`)
+    return misuse
+  }
+  const reports = [...(options.json ? ['json'] : []), ...(options.report ?? [])].flatMap(one => wantedReport(one) ?? [])
+  const quiet = reports.some(one => one.file === undefined)
+  const watch = watching(options.maxSeconds ?? ((options.faults ?? 1) > 1 ? patientSeconds : undefined))
+  const checks: CibCheck[] = []
+  const checked: Checked[] = []
+  try {
+    for (const file of files) {
+      const before = process.cpuUsage()
+      const check = await checkFile(file, options, watch).catch(error => {
+        if (error instanceof Intractable) return `muster: ${file}: ${error.message}\n`
+        throw error
+      })
+      clearProgress()
+      if (typeof check === 'string') {
+        process.stderr.write(check)
+        return misuse
+      }
+      checks.push(check)
+      checked.push(checkedOf(check, process.cpuUsage(before).user / 1e6))
+      if (!quiet) process.stdout.write(cibText(check))
+    }
+  } finally {
+    watch.release()
+  }
+  for (const { format, file } of reports) {
+    const name = written(file, reportText(format, checks, checked))
+    if (!quiet) process.stdout.write(`wrote ${name}\n`)
+  }
+  return codeOfWorst(checks.map(one => one.verdict))
+}
+
+/** Gives the text of the errors when the file is no CIB. */
+async function checkFile(
+  file: string,
+  { faults = 1, exact, maxStates }: CheckCibOptions,
+  watch: Watch,
+): Promise<CibCheck | string> {
+  const { root, diagnostics, findings } = await openCib(file)
+  if (!root) return findings
+  const accepted = readAccepted(file)
+  if (typeof accepted === 'string') return `muster check: ${accepted}\n`
+  return checkCib(file, root, diagnostics, {
+    ...{ faults, now: Math.floor(Date.now() / 1000), ...(exact && { reduced: false }), ...(accepted && { accepted }) },
+    over: async (doing, states) => {
+      watch.tell(() => `${file}: ${doing()}`)
+      // Ctrl-C is heard between two events.
+      await setImmediate()
+      return maxStates !== undefined && states >= maxStates ? 'states' : watch.over()
+    },
+  })
+}
+
+function reportText(format: Wanted['format'], checks: readonly CibCheck[], checked: readonly Checked[]): string {
+  if (format === 'junit') return junit(checked)
+  const { version } = JSON.parse(readFileSync(path.join(packageRoot(), 'package.json'), 'utf8')) as { version: string }
+  return `${JSON.stringify(format === 'json' ? cibJson(checks) : sarif(checked, version, []), null, 2)}\n`
+}

@@ -1,0 +1,101 @@
+import { type AdviceOptions, checkConf, compared } from '../../advise/corosync/check.ts'
+import { type Fix, fixOf, type Offered } from '../../advise/corosync/fix.ts'
+import { type Recommended, recommended } from '../../advise/corosync/recommend.ts'
+import { confJson, confText, fixText, recommendedText } from '../../advise/corosync/report.ts'
+import { confSummary, type Told } from '../../advise/corosync/summary.ts'
+import { type Survival, survivalOf } from '../../advise/corosync/survival.ts'
+import type { CorosyncConf } from '../../formats/corosync-conf.ts'
+import { clearProgress } from '../../search/explore-models.ts'
+import { summaries, type Wanted, wantedReport, written } from '../../search/reports.ts'
+import { type Watch, watching } from '../../search/watch.ts'
+import { codeOfWorst, misuse } from '../shared/verdict-code.ts'
+
+export interface CheckConfOptions extends AdviceOptions {
+  readonly json?: boolean
+  /** Look for the smallest change of options that removes the findings. */
+  readonly fix?: boolean
+  readonly report?: readonly string[]
+}
+
+async function offered({ conf, ...fix }: Fix, options: CheckConfOptions): Promise<Offered> {
+  return { ...fix, ...(await surviving(conf, options)) }
+}
+
+async function surviving(
+  conf: CorosyncConf,
+  { promises }: CheckConfOptions,
+): Promise<{ readonly survival?: Survival }> {
+  const survival = await survivalOf(conf, promises === 'manual' ? 'Manual' : 'Corosync31')
+  return survival ? { survival } : {}
+}
+
+/**
+ * Checks each corosync.conf; those of one cluster are compared as well, since its nodes should all have the same. The exit
+ * code is that of the worst verdict. All of it has one limit of time, and Ctrl-C ends all of it.
+ */
+export async function run(files: readonly string[], options: CheckConfOptions): Promise<number> {
+  const wanted = (options.report ?? []).map(text => ({ text, report: wantedReport(text) }))
+  const none = wanted.find(({ report }) => !summaries.some(one => one === report?.format))
+  if (none) {
+    process.stderr.write(`muster: of a configuration there are the reports ${summaries.join(', ')}, not ${none.text}\n`)
+    return misuse
+  }
+  const watch = watching(options.maxSeconds)
+  try {
+    const within = { ...options, ...shareOf(options, files.length), watch }
+    const told = await toldOf(files, within)
+    if (typeof told === 'string') {
+      process.stderr.write(told)
+      return misuse
+    }
+    const reports = wanted.flatMap(({ report }) => report ?? [])
+    await say(told, within, reports)
+    return codeOfWorst(told.map(one => one.check.verdict))
+  } finally {
+    watch.release()
+  }
+}
+
+/** Of the time that is given each file has as much as any other, and what is to be changed as much as what is found. */
+function shareOf({ maxSeconds, fix }: CheckConfOptions, files: number): Pick<CheckConfOptions, 'maxSeconds'> {
+  return maxSeconds === undefined ? {} : { maxSeconds: maxSeconds / files / (fix ? 2 : 1) }
+}
+
+/** Gives the text of the errors when a file is no configuration. */
+async function toldOf(files: readonly string[], options: CheckConfOptions): Promise<readonly Told[] | string> {
+  const told: Told[] = []
+  for (const file of files) {
+    const one = await checkConf(file, { ...options, tell: text => void process.stderr.write(text) })
+    clearProgress()
+    if (typeof one === 'string') return one
+    const { check, ...more } = compared(one, told)
+    told.push({ ...more, check: { ...check, ...(await surviving(one.conf, options)) } })
+  }
+  return told
+}
+
+/** What was found of each file is there before anybody looks for a change of it. */
+async function say(told: readonly Told[], options: Watched, reports: readonly Wanted[]): Promise<void> {
+  const quiet = options.json === true || reports.some(({ file }) => file === undefined)
+  const cures: { readonly fix?: Offered; readonly recommended: Recommended }[] = []
+  for (const one of told) {
+    if (!quiet) process.stdout.write(confText(one.check))
+    if (!options.fix) continue
+    const found = await fixOf(one, options)
+    const fix = found && (await offered(found, options))
+    clearProgress()
+    if (!quiet) process.stdout.write(fixText(fix, one.check, options.watch.over() !== false))
+    const more = await recommended(one, options)
+    clearProgress()
+    cures.push({ ...(fix && { fix }), recommended: more })
+    if (!quiet) process.stdout.write(recommendedText(more))
+  }
+  const json = confJson(told.map(({ check }, i) => ({ check, ...cures[i] })))
+  if (options.json) process.stdout.write(`${JSON.stringify(json, null, 2)}\n`)
+  for (const { format, file } of reports) {
+    const name = written(file, confSummary(format, told, json))
+    if (!quiet) process.stdout.write(`wrote ${name}\n`)
+  }
+}
+
+type Watched = CheckConfOptions & { readonly watch: Watch }

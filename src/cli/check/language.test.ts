@@ -1,0 +1,74 @@
+import { readFileSync } from 'node:fs'
+import path from 'node:path'
+import { describe, expect, test } from 'vitest'
+import { close } from '../../explore/model/close.ts'
+import { explore, noLimits, usual } from '../../explore/search/search.ts'
+import { check } from '../../lang/check.ts'
+import { builtins } from '../../lang/elaborate/builtins.ts'
+import { format } from '../../lang/format.ts'
+import { reserved } from '../../lang/lexer.ts'
+import { mutated } from '../../lang/mutate.ts'
+import { parse } from '../../lang/parse.ts'
+import { formsMissingIn } from '../../lang/testing/forms.ts'
+import type { TModel, TProgram } from '../../lang/typed.ts'
+import { unmetOf } from '../../search/explore-models.ts'
+import { linkMachines, modelsOf, packageRoot } from '../../specs/load.ts'
+import { playScenarios } from './play-scenarios.ts'
+
+/** spec/language.md teaches by example; an example that is wrong teaches the wrong thing. */
+const page = readFileSync(path.join(packageRoot(), 'spec', 'language.md'), 'utf8')
+const examples = [...page.matchAll(/```mu\n([\s\S]*?)```/g)].map((found, i) => ({
+  number: i + 1,
+  text: found[1] ?? '',
+}))
+
+const pieces = [...page.matchAll(/```\w*\n([\s\S]*?)```|`([^`]+)`/g)].map(found => found[1] ?? found[2] ?? '')
+
+async function searched(program: TProgram, name: string, wanted: readonly string[]) {
+  const closed = close(modelsOf(program).get(name) as TModel, program, await linkMachines(program))
+  return explore(closed, noLimits, () => {}, wanted, { ...usual, expand: 'reference' })
+}
+
+describe('spec/language.md', () => {
+  test('is at most 700 lines long and has examples', () => {
+    expect(page.split('\n').length).toBeLessThanOrEqual(700)
+    expect(examples.length).toBeGreaterThan(5)
+  })
+
+  test('shows every form of the grammar', () => {
+    expect(formsMissingIn(new Set(pieces))).toEqual([])
+    expect(formsMissingIn(['signal A'])).toContain('act -> expect expr')
+  })
+
+  test('names every reserved word and built-in function', () => {
+    expect(pieces.map(one => one.split(/\s+/))).toContainEqual([...reserved])
+    expect(builtins.filter(name => !pieces.some(one => one.split('(')[0] === name))).toEqual([])
+  })
+
+  test.each(examples)('example $number has the verdicts, scenarios and mutants that it says', async ({ text }) => {
+    const files = [{ module: 'example', file: 'example.mu', text }]
+    const checked = check(files)
+    expect(checked.diagnostics.map(one => `${one.span.line}: ${one.message}`)).toEqual([])
+    const program = checked.program as TProgram
+    const { models = [], scenarios = [], mutants = [] } = program.modules.get('example') ?? {}
+    for (const model of models) {
+      const report = await searched(
+        program,
+        model.name,
+        model.expect.violated.map(one => one.property),
+      )
+      expect([model.name, report.verdict, ...unmetOf(model, report)]).toEqual([model.name, model.expect.verdict])
+    }
+    expect(playScenarios(scenarios, program, await linkMachines(program)).filter(one => !one.ok)).toEqual([])
+    for (const mutant of mutants)
+      for (const { name } of mutant.models) {
+        const { findings } = await searched(mutated(files, mutant).program as TProgram, name, mutant.caught)
+        expect(findings.map(one => one.property)).toEqual(mutant.caught)
+      }
+  })
+
+  test.each(examples)('example $number is in the one layout', ({ text }) => {
+    const { tree } = parse(text, 'example.mu')
+    expect(tree && format(tree)).toBe(text)
+  })
+})

@@ -1,0 +1,54 @@
+import { describe, expect, test } from 'vitest'
+import { exploreModel } from '../../search/explore-models.ts'
+import { linkMachines, loadSpecs, modelsOf } from '../../specs/load.ts'
+import { nightly, thorough } from '../../testing/random.ts'
+import { violatedBy } from '../mutate/named-mutants.ts'
+
+const { program, sources } = await loadSpecs()
+if (!program) throw new Error('the specs have errors: muster check says which')
+const machineOf = await linkMachines(program)
+
+/** Enough to see that models are judged by what they say. `.ci/run` judges all of them: `muster check --expect`. */
+const largest = 500
+const models = [...modelsOf(program).values()].filter(
+  ({ expect, world }) =>
+    expect.verdict !== undefined && (expect.distinct ?? largest + 1) <= largest && world.faults.abandoned === 0,
+)
+
+describe('the shipped models', () => {
+  test.each(models.map(model => [model.name, model] as const))('%s does what its expect says', async (_, model) => {
+    expect((await exploreModel(model, program, machineOf)).unmet).toEqual([])
+  })
+
+  test('two-phase commit has the counts that TLC and Stateright give', async () => {
+    const count = async (name: string) =>
+      (await exploreModel(modelsOf(program).get(name) as never, program, machineOf)).report
+    expect(await count('TwoPhase3')).toMatchObject({ distinct: 288, generated: 1146, verdict: 'holds' })
+    expect(await count('TwoPhase5')).toMatchObject({ distinct: 8832, verdict: 'holds' })
+  })
+})
+
+const all = [...program.modules.values()].flatMap(module => module.mutants)
+/** Each shows within a second or two; the others are for `.ci/run`. */
+const soon = ['StartsTwice', 'RingIdRestored', 'BeginsWithHoles']
+/** The first takes a minute and more; the others interpret the policy engine for some seconds each. */
+const late = [
+  'KeepsLists',
+  'DropsThePromise',
+  'SettlesAgain',
+  'TakesNoListForEmpty',
+  'AddsWhoeverJoins',
+  'GoesByOwnFile',
+  'SkipsPurge',
+]
+const mutants = thorough
+  ? all.filter(({ name }) => nightly || !late.includes(name))
+  : all.filter(({ name }) => soon.includes(name))
+
+describe('the mutants of spec/mutants', () => {
+  test('are there', () => expect(mutants.length).toBeGreaterThanOrEqual(soon.length))
+  test.each(mutants.map(one => [one.name, one] as const))('%s is caught by the property that it names', (_, mutant) => {
+    for (const { properties } of violatedBy(sources, mutant))
+      expect(properties).toEqual(expect.arrayContaining([...mutant.caught]))
+  })
+})

@@ -1,0 +1,113 @@
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { Ajv } from 'ajv'
+import { afterAll, afterEach, describe, expect, it, vi } from 'vitest'
+import { type CheckOptions, run } from './check.ts'
+
+const folder = mkdtempSync(path.join(tmpdir(), 'muster-own-'))
+afterAll(() => rmSync(folder, { recursive: true }))
+afterEach(() => vi.restoreAllMocks())
+
+/** Two nodes that tell each other how often they were asked to count. */
+const counters = `
+message Ping(n: int)
+signal Count
+
+machine Counter {
+  config { peers: set<Node> }
+  state { heard: int = 0 }
+  on Count { send Ping(n: 1) to config.peers - { self } }
+  on Ping(n) from peer { heard := heard + n }
+}
+
+stack Counting = Counter
+`
+const model = (name: string, rest: string, links = 'links datagram') => `
+model ${name} {
+  nodes 2 of Counting { Counter { peers: nodes } }
+  world {
+    ${links}
+    operator Count at any node <= 1
+  }
+  ${rest}
+}
+`
+const quiet = 'always quiet: forall n in nodes: n.heard == 0'
+
+let count = 0
+/** Checks a folder of specs with this one file in it; or, with `named`, the file by its name. */
+async function check(text: string, options: CheckOptions = {}, named = false) {
+  const own = path.join(folder, String(count++))
+  mkdirSync(own)
+  const file = path.join(own, 'own.mu')
+  writeFileSync(file, counters + text)
+  let said = ''
+  const hear = (chunk: unknown) => {
+    said += chunk
+    return true
+  }
+  vi.spyOn(process.stdout, 'write').mockImplementation(hear)
+  vi.spyOn(process.stderr, 'write').mockImplementation(hear)
+  const code = await run(named ? [file] : [], { ...options, spec: own })
+  return { code, said }
+}
+
+describe('specs of one’s own', () => {
+  it('with a model that does not say what to expect: it should hold', async () => {
+    for (const options of [{}, { expect: true }]) {
+      const { code, said } = await check(model('Quiet', quiet), options)
+      expect(said).toContain('it has no `expect`, so it should hold; found violated')
+      expect(said).toContain('0 of 1 models do what their `expect` says')
+      expect(code).toBe(1)
+    }
+    expect((await check(model('Quiet', quiet), { expect: true }, true)).code).toBe(1)
+    expect((await check(model('Quiet', quiet.replace('==', '>=')))).code).toBe(0)
+  })
+  it('with one that says so is judged by that', async () => {
+    expect((await check(model('Quiet', `${quiet} expect violated quiet`))).code).toBe(0)
+  })
+  it('leave out a beginning that others are made of', async () => {
+    const { code, said } = await check(`${model('Base', quiet)}\nmodel Real of Base { expect violated quiet }\n`)
+    expect(said).toContain('1 of 1 models')
+    expect(code).toBe(0)
+  })
+  it('without any model are misuse', async () => {
+    expect(await check('')).toEqual({ code: 4, said: 'muster: there is no model in these specs\n' })
+  })
+  it('whose world has no links hold nothing: what is sent never arrives', async () => {
+    const { code, said } = await check(model('Quiet', quiet, ''), {}, true)
+    expect(said).toContain('Ping never arrived: the world has no `links`')
+    expect(code).toBe(3)
+  })
+})
+
+describe('scenarios of one’s own specs', () => {
+  const base = model('Talk', 'expect holds')
+  const right = 'scenario "they talk" on Talk { run Count at 1  settle  expect 2.heard == 1 }\n'
+  const wrong = 'scenario "they shout" on Talk { run Count at 1  settle  expect 2.heard == 2 }\n'
+  it('are played', async () => {
+    const { code, said } = await check(base + right)
+    expect(said).toContain('1 of 1 scenarios go as they say')
+    expect(code).toBe(0)
+  })
+  it.each([
+    ['of a folder', false],
+    ['of a file', true],
+  ])('%s that go wrong end the check with 1, and tell the line and what was there', async (_, named) => {
+    const { code, said } = await check(base + right + wrong, {}, named)
+    expect(said).toMatch(
+      /scenario "they shout" fails \(.*own\.mu:\d+\): expected 2\.heard == 2\n +2\.Counter\.heard: 1\n/,
+    )
+    expect(said).toContain('1 of 2 scenarios go as they say')
+    expect(code).toBe(1)
+  })
+  it('are in the JSON, by the schema', async () => {
+    const { code, said } = await check(base + wrong, { json: true })
+    const schema = JSON.parse(readFileSync(new URL('../../report/check.schema.json', import.meta.url), 'utf8'))
+    const json = JSON.parse(said)
+    expect(json.scenarios).toMatchObject([{ title: 'they shout', ok: false }])
+    expect(new Ajv({ strict: false }).validate(schema, json)).toBe(true)
+    expect(code).toBe(1)
+  })
+})

@@ -1,0 +1,71 @@
+import { readFileSync } from 'node:fs'
+import path from 'node:path'
+import { isLibrary } from '../../lang/library.ts'
+import type { TModel, TScenario } from '../../lang/typed.ts'
+import { modelsOf, packageRoot, readSources, type Source, type Specs } from '../../specs/load.ts'
+import { noModel } from '../../specs/no-model.ts'
+
+/** What one call of `muster check` looks at. */
+export interface Selection {
+  readonly models: readonly TModel[]
+  /** Scripted tests; of models that are named, none. */
+  readonly scenarios: readonly TScenario[]
+  /** What is left out although somebody may count on it, and why. */
+  readonly notes: readonly string[]
+}
+
+interface Asked {
+  readonly files: readonly string[]
+  readonly names: readonly string[]
+  readonly nightly: boolean
+}
+
+/** Models larger than this are for the night: without a name they are left out. */
+export const largest = 1_000_000
+
+/**
+ * All models of these files and of these names. Without any, all that say what to expect of them; of a folder of one's own also those
+ * that do not, but for models that others are made of: these may be no more than a beginning.
+ */
+export function chosen(specs: Specs, { files, names, nightly }: Asked): Selection | string {
+  const program = specs.program as NonNullable<Specs['program']>
+  const all = modelsOf(program)
+  const unknown = names.find(name => !all.has(name))
+  if (unknown !== undefined) return noModel(unknown, all)
+  const modules = [...program.modules.entries()]
+  if (files.length + names.length > 0) {
+    const texts = new Set(files.map(file => readFileSync(file, 'utf8')))
+    const inFiles = new Set(specs.sources.filter(one => texts.has(one.text)).map(one => one.module))
+    const models = [...all.values()].filter(model => inFiles.has(model.module))
+    const scenarios = modules.flatMap(([name, one]) => (inFiles.has(name) ? one.scenarios : []))
+    if (files.length > 0 && models.length + names.length + scenarios.length === 0)
+      return 'there is no model in these files'
+    return { models: [...models, ...names.map(name => all.get(name) as TModel)], scenarios, notes: [] }
+  }
+  const expecting = [...all.values()].filter(
+    model =>
+      !isLibrary(model) && model.expect.verdict !== undefined && (model.expect.distinct ?? 0) > largest === nightly,
+  )
+  if (nightly) return { models: expecting, scenarios: [], notes: [] }
+  const scenarios = modules.flatMap(([, one]) => one.scenarios)
+  const silent = silentIn(specs.sources, [...all.values()])
+  const played = silent.filter(model => model.world.running)
+  const models = [...expecting, ...silent.filter(model => !model.world.running)]
+  if (models.length + scenarios.length + played.length === 0) return 'there is no model in these specs'
+  const notes = played.map(({ name }) => `${name} is not explored, since its clocks run: muster simulate ${name}`)
+  return { models, scenarios, notes }
+}
+
+/** Of files that are not shipped like this, models without `expect` that no other is made of. */
+function silentIn(sources: readonly Source[], models: readonly TModel[]): TModel[] {
+  const shipped = new Set(readSources(path.join(packageRoot(), 'spec')).map(one => one.text))
+  const own = new Set(sources.filter(one => !shipped.has(one.text)).map(one => one.module))
+  const bases = basesIn(sources)
+  return models.filter(one => one.expect.verdict === undefined && own.has(one.module) && !bases.has(one.name))
+}
+
+/** The names of the models that others are made of. */
+export function basesIn(sources: readonly Source[]): Set<string | undefined> {
+  const own = sources.filter(one => !isLibrary(one))
+  return new Set(own.flatMap(({ text }) => [...text.matchAll(/^model \w+ of (\w+)/gm)].map(one => one[1])))
+}

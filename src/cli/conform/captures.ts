@@ -1,0 +1,69 @@
+import { accessSync, constants, readFileSync } from 'node:fs'
+import { boothIn, judgeTickets } from '../../../conformance/checker/booth/judge.ts'
+import { wireLawsOf } from '../../../conformance/checker/captures/judge.ts'
+import { judgeFile, readRing } from '../../../conformance/checker/captures/judge-file.ts'
+import { reportCapture } from '../../../conformance/checker/captures/report.ts'
+import { explainCapture } from '../../../conformance/checker/explain/explain.ts'
+import { explanationJson, reportExplanation } from '../../../conformance/checker/explain/report.ts'
+import { exitCodes } from '../../../conformance/checker/traces/judgement.ts'
+import { headOf } from '../../formats/input/files.ts'
+import { MAX_KEY, MIN_KEY } from '../../formats/knet/crypto.ts'
+import { readCapture } from '../../formats/pcap.ts'
+import type { TProgram } from '../../lang/typed.ts'
+import { linkMachines, machinesOf } from '../../specs/load.ts'
+import type { ConformOptions } from './conform.ts'
+
+/** Judges each capture for itself, and gives the exit code. */
+export async function conformCaptures(
+  files: readonly string[],
+  program: TProgram,
+  { json, explain, authkey = [] }: ConformOptions,
+): Promise<number> {
+  const read = authkey.map(keyIn)
+  const keys = read.filter(one => typeof one !== 'string')
+  if (keys.length < read.length) {
+    process.stderr.write(`muster: --authkey ${read.find(one => typeof one === 'string')}\n`)
+    return 4
+  }
+  const laws = await wireLawsOf(program)
+  if (!laws) {
+    process.stderr.write('muster: these specs have no monitor WireLaws, which captures are judged by\n')
+    return 4
+  }
+  const tickets = machinesOf(program).has('TicketLaws') ? (await linkMachines(program))('TicketLaws') : undefined
+  const all = files.map(file => {
+    const bytes = readFileSync(file)
+    const booth = tickets && boothIn(readCapture(bytes))
+    if (booth && booth.length > 0) return { file, ...judgeTickets(booth, tickets) }
+    const judged = judgeFile(bytes, laws, keys)
+    const explains = explain && !('merged' in judged)
+    const explanation = explains
+      ? {
+          explanation: {
+            ...explainCapture(() => readRing(bytes, keys), laws.evs),
+            ...(judged.knet && { begin: judged.knet.begin }),
+          },
+        }
+      : {}
+    return { file, ...judged, ...explanation }
+  })
+  const told = all.map(
+    one => reportCapture(one) + (one.explanation ? reportExplanation({ file: one.file, ...one.explanation }) : ''),
+  )
+  const captures = all.map(one => (one.explanation ? { ...one, explanation: explanationJson(one.explanation) } : one))
+  process.stdout.write(json ? `${JSON.stringify({ version: 1, captures }, null, 2)}\n` : told.join(''))
+  const judgements = all.flatMap(one => [one.judgement, ...(one.explanation ? [one.explanation.judgement] : [])])
+  if (judgements.includes('rejected')) return exitCodes.rejected
+  return judgements.some(one => one === 'undetermined' || one === 'partly explained') ? exitCodes.undetermined : 0
+}
+
+/** The key, or what is wrong with its file. */
+function keyIn(file: string): Uint8Array | string {
+  try {
+    accessSync(file, constants.R_OK)
+  } catch (error) {
+    return `${file} cannot be read (${(error as NodeJS.ErrnoException).code})`
+  }
+  const key = headOf(file, MAX_KEY)
+  return key.length >= MIN_KEY ? key : `${file} has ${key.length} bytes, and a key of corosync has at least ${MIN_KEY}`
+}

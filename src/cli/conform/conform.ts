@@ -1,0 +1,123 @@
+import { readFileSync } from 'node:fs'
+import path from 'node:path'
+import { exitCodes } from '../../../conformance/checker/traces/judgement.ts'
+import { report } from '../../../conformance/checker/traces/report.ts'
+import { headOf, plainHeadOf, withFiles } from '../../formats/input/files.ts'
+import { captureHead, isCapture } from '../../formats/pcap.ts'
+import { isLog, logHead } from '../../logs/recognise.ts'
+import { loadSpecs, packageRoot, shippedFolder } from '../../specs/load.ts'
+import { notJudged } from '../other-kind.ts'
+import { logFileOf } from '../shared/read-logs.ts'
+import { conformLogs } from './logs.ts'
+import { seriesIn } from './series.ts'
+import { isPlainTrace, judgeTraces, programOf, type TraceOptions } from './traces.ts'
+
+export interface ConformOptions extends TraceOptions {
+  readonly json?: boolean
+  readonly schema?: boolean
+  /** Captures are explained by the machine as well. */
+  readonly explain?: boolean
+  /** Files with the keys of a captured ring over knet. */
+  readonly authkey?: readonly string[]
+  /** The corosync.conf of the cluster whose logs are judged. */
+  readonly config?: string
+}
+
+/**
+ * Judges the traces of one run, or the logs of one cluster, all files together, or captures of the wire, each file for
+ * itself; which they are, their content tells. Of logs FILE=ID says whose they are. Exit codes: accepted 0, rejected 1, undetermined 2, misuse 4; of several captures the first that is
+ * rejected gives the code, else the first that is undetermined. An explanation that does not reach the end makes 2: the machine
+ * cannot do what was seen, which may be the fault of either.
+ */
+export async function run(files: readonly string[], options: ConformOptions): Promise<number> {
+  if (options.schema) {
+    process.stdout.write(readFileSync(path.join(packageRoot(), 'src', 'trace', 'trace.schema.json'), 'utf8'))
+    return 0
+  }
+  if (files.length === 0) {
+    process.stderr.write(
+      'muster: conform takes the traces of one run, the logs of one cluster, or captures; or pe-input files with their log\n',
+    )
+    return 4
+  }
+  return await withFiles(files, async (kept, nameOf) => {
+    const series = seriesIn(kept)
+    if (!series) return await judge(kept, options, nameOf)
+    const other = (['app', 'authkey', 'config', 'explain', 'map', 'model', 'spec'] as const).find(name => options[name])
+    if (other === undefined)
+      return (await import('./transitions.ts')).conformTransitions(series, options.json === true, nameOf)
+    process.stderr.write(`muster: --${other} is not for inputs of Pacemaker's scheduler\n`)
+    return 4
+  })
+}
+
+async function judge(
+  files: readonly string[],
+  options: ConformOptions,
+  nameOf: (file: string) => string,
+): Promise<number> {
+  // Events may stand among lines of any other kind.
+  const plain = options.map !== undefined || files.some(isPlainTrace)
+  const kinds = files.map(file => (plain ? 'trace' : kindOf(file)))
+  const [kind = 'trace'] = kinds
+  const other = kinds.findIndex(one => one !== kind)
+  if (other >= 0) {
+    process.stderr.write(
+      `muster: ${nameOf(files[0] ?? '')} is a ${kind}, ${nameOf(files[other] ?? '')} a ${kinds[other]}: judge them one by one\n`,
+    )
+    return 4
+  }
+  if (options.config !== undefined && kind !== 'log') {
+    process.stderr.write(`muster: --config is for logs, and ${files[0]} is a ${kind}\n`)
+    return 4
+  }
+  const forCaptures = (['explain', 'authkey'] as const).find(name => options[name])
+  if (forCaptures && kind !== 'capture') {
+    process.stderr.write(`muster: --${forCaptures} is for captures, and ${files[0]} is a ${kind}\n`)
+    return 4
+  }
+  const foreign =
+    kind === 'trace' && !plain && !options.json ? files.find(file => notJudged(file) !== undefined) : undefined
+  const empty = files.find(file => nameOf(file) !== file && headOf(file, 1).length === 0)
+  if (empty !== undefined && !options.json) {
+    process.stdout.write(`undetermined: nothing came through ${nameOf(empty)}\n`)
+    return exitCodes.undetermined
+  }
+  if (foreign !== undefined) {
+    process.stdout.write(`undetermined: ${nameOf(foreign)} is ${notJudged(foreign)}\n`)
+    return exitCodes.undetermined
+  }
+  if (kind === 'trace') return await conformTraces(files, options, nameOf)
+  const program = programOf(await loadSpecs(options.spec ?? shippedFolder()))
+  if (typeof program === 'string') return misuse(program)
+  if (kind === 'capture') return (await import('./captures.ts')).conformCaptures(files, program, options)
+  return await conformLogs(files.map(logFileOf), program, {
+    json: options.json === true,
+    config: options.config,
+    nameOf,
+  })
+}
+
+async function conformTraces(
+  files: readonly string[],
+  options: ConformOptions,
+  nameOf: (file: string) => string,
+): Promise<number> {
+  const judgement = await judgeTraces(files, options)
+  if (typeof judgement === 'string') return misuse(judgement)
+  const text = options.json ? `${JSON.stringify({ version: 1, ...judgement }, null, 2)}\n` : report(judgement)
+  process.stdout.write(files.reduce((all, file) => all.replaceAll(file, () => nameOf(file)), text))
+  return exitCodes[judgement.judgement]
+}
+
+function misuse(text: string): number {
+  process.stderr.write(text)
+  return 4
+}
+
+/** A file that cannot be read is none of the others: the reader of traces says what is wrong with it. */
+function kindOf(argument: string): 'trace' | 'capture' | 'log' {
+  const { file, node } = logFileOf(argument)
+  if (isCapture(headOf(file, captureHead))) return 'capture'
+  return node !== undefined || isLog(plainHeadOf(file, logHead)) ? 'log' : 'trace'
+}

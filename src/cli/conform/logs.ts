@@ -1,0 +1,66 @@
+import { judgeLogs, type LogJudgement, logLawsOf } from '../../../conformance/checker/logs/judge.ts'
+import { reportLogs } from '../../../conformance/checker/logs/report.ts'
+import type { NodeLogs } from '../../../conformance/checker/logs/source.ts'
+import { exitCodes } from '../../../conformance/checker/traces/judgement.ts'
+import { loadCorosyncConf, sayFindings } from '../../advise/corosync/file.ts'
+import { survivalOf } from '../../advise/corosync/survival.ts'
+import { survivalText } from '../../advise/corosync/survival-text.ts'
+import type { TProgram } from '../../lang/typed.ts'
+import { incidentOf } from '../../logs/incident/incident.ts'
+import { reportIncident } from '../../logs/incident/report.ts'
+import { linesIn } from '../../logs/survey.ts'
+import type { Teller } from '../../logs/tellers.ts'
+import { type LogFile, tellersIn } from '../shared/read-logs.ts'
+
+export interface LogOptions {
+  readonly json: boolean
+  /** The corosync.conf of the cluster. */
+  readonly config: string | undefined
+  readonly nameOf: (file: string) => string
+}
+
+/** Judges the logs of the nodes of one cluster, all together. */
+export async function conformLogs(
+  files: readonly LogFile[],
+  program: TProgram,
+  { json, config, nameOf }: LogOptions,
+): Promise<number> {
+  const laws = await logLawsOf(program)
+  if (!laws) return misuse('these specs have no monitor LogLaws, which logs are judged by')
+  const read = config === undefined ? undefined : await loadCorosyncConf(config)
+  if (read && !read.conf) {
+    process.stderr.write(sayFindings(read.diagnostics, config ?? '', read.text))
+    return 4
+  }
+  const tellers = await tellersIn(files, read?.conf, nameOf)
+  if (typeof tellers === 'string') return misuse(tellers)
+  const incident = await incidentOf(tellers)
+  const judgement = withOpenNodes(await judgeLogs(tellers.map(nodeLogs), laws, read?.conf), tellers)
+  const survival = read?.conf && incident.events.some(({ left }) => left) ? await survivalOf(read.conf) : undefined
+  const survives = survival ? survivalText(survival) : []
+  process.stdout.write(
+    json
+      ? `${JSON.stringify({ version: 1, ...judgement, incident }, null, 2)}\n`
+      : reportIncident(incident, survives) + reportLogs(judgement),
+  )
+  return exitCodes[judgement.judgement]
+}
+
+function misuse(text: string): number {
+  process.stderr.write(`muster: ${text}\n`)
+  return 4
+}
+
+function nodeLogs({ node, logs }: Teller): NodeLogs {
+  const texts = logs.map(log => ({ ...log.text, lines: () => linesIn(log) }))
+  return { node, texts, tellsStarts: logs.some(({ tellsStarts }) => tellsStarts) }
+}
+
+function withOpenNodes(judgement: LogJudgement, tellers: readonly Teller[]): LogJudgement {
+  const open = tellers.filter(({ known }) => !known)
+  const notes = open.map(({ logs, node, maybe }) => {
+    const [{ text, host } = { text: { file: '' }, host: undefined }] = logs
+    return `what only node ${node} could say: ${host ?? text.file} may be ${maybe.length === 0 || maybe.length > 6 ? 'another one' : maybe.join(' or ')}`
+  })
+  return { ...judgement, notes: [...judgement.notes, ...notes] }
+}

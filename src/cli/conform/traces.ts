@@ -1,0 +1,121 @@
+import pc from 'picocolors'
+import { conform } from '../../../conformance/checker/traces/conform.ts'
+import type { Judgement } from '../../../conformance/checker/traces/judgement.ts'
+import { lawsOf } from '../../../conformance/checker/traces/laws.ts'
+import { isAuthors } from '../../../conformance/checker/traces/own.ts'
+import { conformPlain } from '../../../conformance/checker/traces/plain/conform.ts'
+import { headerOf, looksPlain } from '../../../conformance/checker/traces/plain/lines.ts'
+import { type Mapping, parseMapping } from '../../../conformance/checker/traces/plain/mapping.ts'
+import { recordedBy } from '../../../conformance/checker/traces/recorded-by.ts'
+import { bytesOf, headOf } from '../../formats/input/files.ts'
+import { printDiagnostics } from '../../lang/print-diagnostic.ts'
+import type { TProgram } from '../../lang/typed.ts'
+import { SetupError } from '../../runtime/model/errors.ts'
+import { provideExterns } from '../../runtime/model/externs.ts'
+import {
+  linkMachines,
+  loadModels,
+  loadSpecs,
+  machinesOf,
+  modelsOf,
+  projectRoot,
+  type Specs,
+  shippedFolder,
+} from '../../specs/load.ts'
+import type { Header } from '../../trace/format.ts'
+import { readTrace } from '../../trace/read.ts'
+import { importApp } from '../shared/load-app.ts'
+
+export interface TraceOptions {
+  readonly model?: string | undefined
+  /** A folder of specs to judge by instead of the project's or the shipped ones. */
+  readonly spec?: string | undefined
+  /** A file that translates the words of a program to those of its spec. */
+  readonly map?: string | undefined
+  /** A module that exports `externs`. */
+  readonly app?: string | undefined
+}
+
+export function isPlainTrace(file: string): boolean {
+  return looksPlain(Buffer.from(headOf(file, 2 ** 20)).toString('latin1'))
+}
+
+/** A generated node wrote it, though it may be damaged. */
+function isMarked(file: string): boolean {
+  return /"(muster|digest)"/.test(Buffer.from(headOf(file, 2 ** 16)).toString('latin1'))
+}
+
+/** The judgement of the traces of one run, plain or recorded by generated nodes; or the text of a misuse. */
+export async function judgeTraces(files: readonly string[], options: TraceOptions = {}): Promise<Judgement | string> {
+  const mapping = options.map === undefined ? undefined : mappingIn(options.map)
+  if (typeof mapping === 'string') return `muster: ${mapping}\n`
+  const headers = files.flatMap(file => headerOf(file) ?? [])
+  const unmarked = headers.length === 0 && projectRoot() !== undefined && !files.some(isMarked)
+  const plain = mapping !== undefined || unmarked || files.some(isPlainTrace)
+  const own = plain || (await ranOwnModel(headers))
+  const program = programOf(await loadSpecs(options.spec ?? (own ? undefined : shippedFolder())))
+  if (typeof program === 'string') return program
+  const { model, spec, app } = options
+  const refused = app === undefined ? undefined : await provideFrom(app, program)
+  if (refused !== undefined) return `muster: ${refused}\n`
+  // An author edits the spec all the time, and wants to know whether the runs on file still fit it.
+  const edited = own && spec === undefined ? editedSince(files, program) : []
+  if (!plain && edited.length === 0)
+    return unlessExtern(
+      conform(files, await lawsOf(spec === undefined ? await recordedBy(files, program) : program, model)),
+    )
+  const judgement = conformPlain(files, { program, machineOf: await linkMachines(program), mapping, model })
+  const notes = edited.map(name => `the text of ${name} that ran: it has changed, and today's is used`)
+  return unlessExtern({ ...judgement, notes: [...judgement.notes, ...notes] })
+}
+
+async function provideFrom(app: string, program: TProgram): Promise<string | undefined> {
+  try {
+    provideExterns(program, (await importApp(app)).externs ?? {})
+    return undefined
+  } catch (error) {
+    if (!(error instanceof SetupError)) throw error
+    return error.message
+  }
+}
+
+/** A step that cannot be replayed for want of a function says nothing against the run. */
+function unlessExtern(judgement: Judgement): Judgement {
+  if (judgement.judgement !== 'rejected') return judgement
+  const { rejection, ...rest } = judgement
+  if (!rejection.why.includes('nobody provides this function')) return judgement
+  const why = `${rejection.file}:${rejection.line}: ${rejection.why}; --app FILE gives extern functions`
+  return { ...rest, judgement: 'undetermined', reasons: [why], diagnostics: [] }
+}
+
+/** Or its errors, printed. */
+export function programOf({ program, sources, diagnostics }: Specs): TProgram | string {
+  const texts = new Map(sources.map(source => [source.file, source.text]))
+  return program ?? printDiagnostics(diagnostics, texts, { colour: pc.isColorSupported })
+}
+
+/** Inside a project too, Muster's own nodes and examples are judged by the shipped specs. */
+async function ranOwnModel([header]: readonly Header[]): Promise<boolean> {
+  if (!header || projectRoot() === undefined) return false
+  if (header.model === undefined) return isAuthors(header.machines)
+  const { program } = await loadSpecs()
+  if (program && modelsOf(program).has(header.model)) return true
+  const shipped = (await loadModels([header.model], shippedFolder())).program
+  return !shipped || header.machines.some(({ name }) => !machinesOf(shipped).has(name))
+}
+
+function editedSince(files: readonly string[], program: TProgram): string[] {
+  const known = machinesOf(program)
+  const ran: Header['machines'][number][] = []
+  for (const file of files)
+    for (const line of readTrace(file)) if (line.kind === 'header') ran.push(...line.header.machines)
+  return [...new Set(ran.filter(({ name, hash }) => (known.get(name)?.hash ?? hash) !== hash).map(one => one.name))]
+}
+
+function mappingIn(file: string): Mapping | string {
+  try {
+    return parseMapping(new TextDecoder().decode(bytesOf(file, 2 ** 20)), file)
+  } catch (error) {
+    return `${file} cannot be read: ${(error as Error).message}`
+  }
+}

@@ -1,0 +1,45 @@
+import { exitCodes } from '../../../conformance/checker/traces/judgement.ts'
+import { type JudgedTransition, judgeInput, seriesOf } from '../../../conformance/checker/transitions/judge.ts'
+import { reportSeries } from '../../../conformance/checker/transitions/report.ts'
+import { piecesOf } from '../../formats/input/files.ts'
+import { inputName, type TransitionLog, transitionsIn } from '../../logs/transitions.ts'
+import { Intractable } from '../../policy/intractable.ts'
+import { openCib } from '../shared/load-cib.ts'
+import { misuse } from '../shared/verdict-code.ts'
+import type { Series } from './series.ts'
+
+/** Judges the transitions of a Pacemaker cluster, with one input in memory at a time. */
+export async function conformTransitions(
+  { inputs, logs: files }: Series,
+  json: boolean,
+  nameOf: (file: string) => string,
+): Promise<number> {
+  const wanted = new Set(inputs.flatMap(one => inputName(one) ?? []))
+  const logs: TransitionLog[] = []
+  for (const file of files)
+    try {
+      logs.push(await transitionsIn({ file: nameOf(file), pieces: () => piecesOf(file) }, wanted))
+    } catch (error) {
+      return refuse(`muster: the log ${nameOf(file)} cannot be read: ${(error as Error).message}\n`)
+    }
+  const named = new Set(logs.flatMap(log => log.transitions.map(one => one.input)))
+  const judged: (readonly JudgedTransition[])[] = []
+  for (const input of inputs.filter(one => named.has(inputName(one) ?? ''))) {
+    const { root, findings } = await openCib(input)
+    if (!root) return refuse(findings)
+    try {
+      for (const log of logs) judged.push(judgeInput(input, root, log))
+    } catch (error) {
+      if (error instanceof Intractable) return refuse(`muster: ${input}: ${error.message}\n`)
+      throw error
+    }
+  }
+  const series = seriesOf(inputs, logs, judged.flat())
+  process.stdout.write(json ? `${JSON.stringify({ version: 1, ...series }, null, 2)}\n` : reportSeries(series))
+  return exitCodes[series.judgement]
+}
+
+function refuse(text: string): number {
+  process.stderr.write(text)
+  return misuse
+}

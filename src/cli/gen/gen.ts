@@ -1,0 +1,93 @@
+import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import path from 'node:path'
+import { generatedFiles, isGenerated } from '../../emit/files.ts'
+import { conventionsOf } from '../../project/tsconfig.ts'
+import { loadSpecs, packageRoot, shippedFolder, specFolder } from '../../specs/load.ts'
+import { printProblems } from '../../specs/problems.ts'
+import { refuse } from '../shared/refuse.ts'
+import { misuse } from '../shared/verdict-code.ts'
+
+export interface GenOptions {
+  readonly check?: boolean
+  readonly out?: string
+  readonly spec?: string
+}
+
+/** One way in which a folder differs from what the specs come to. */
+export interface Drift {
+  readonly file: string
+  readonly how: 'missing' | 'changed' | 'stale'
+}
+
+/**
+ * Writes gen/ from spec/: only the files that change, and removes those whose spec is gone. With `check` it says what
+ * differs and writes nothing. Exit codes: 0, 1 for a difference under `check`, 4 when the specs have errors.
+ */
+export async function run(options: GenOptions): Promise<number> {
+  const folder = path.resolve(options.spec ?? specFolder())
+  const root = path.dirname(folder)
+  const out = path.resolve(options.out ?? path.join(root, 'gen'))
+  const own = folder !== shippedFolder()
+  if (out === path.join(packageRoot(), 'gen')) {
+    if (own) return refuse(`${out} is Muster's own; name another folder with --out`)
+    if (path.basename(path.dirname(root)) === 'node_modules')
+      return refuse('there is no spec/ with a .mu file here or above; `muster new DIR` makes a project')
+  }
+  const specs = await loadSpecs(folder)
+  printProblems(specs)
+  if (!specs.program) return misuse
+  const files = generatedFiles(specs.program, own ? conventionsOf(root) : undefined)
+  const foreign = own && [...files.keys()].map(file => path.join(out, file)).find(isHandwritten)
+  if (foreign) return refuse(`${foreign} was not generated and would be overwritten; move it, or use --out`)
+  return brought(out, files, options.check === true)
+}
+
+function isHandwritten(file: string): boolean {
+  return existsSync(file) && !isGenerated(readFileSync(file, 'utf8'))
+}
+
+/** The same, where it is known what belongs there. */
+export function brought(folder: string, files: ReadonlyMap<string, string>, check: boolean): number {
+  const drift = driftOf(folder, files)
+  if (!check) for (const one of drift) write(folder, one, files.get(one.file))
+  const shown = path.relative(process.cwd(), folder) || '.'
+  for (const one of drift) process.stdout.write(`${shown}/${one.file}: ${check ? one.how : done[one.how]}\n`)
+  if (check && drift.length > 0) process.stdout.write('npm run gen writes what the specs come to\n')
+  return check && drift.length > 0 ? 1 : 0
+}
+
+const done = { missing: 'written', changed: 'written', stale: 'removed' } as const
+
+/** What a folder lacks, has otherwise, or has left over, by path. Files that were not generated are left alone. */
+export function driftOf(folder: string, files: ReadonlyMap<string, string>): Drift[] {
+  const drift: Drift[] = []
+  for (const [file, text] of files) {
+    const at = path.join(folder, file)
+    if (!existsSync(at)) drift.push({ file, how: 'missing' })
+    else if (readFileSync(at, 'utf8') !== text) drift.push({ file, how: 'changed' })
+  }
+  for (const file of present(folder)) {
+    if (!files.has(file) && isGenerated(readFileSync(path.join(folder, file), 'utf8')))
+      drift.push({ file, how: 'stale' })
+  }
+  return drift.sort((a, b) => (a.file < b.file ? -1 : 1))
+}
+
+function present(folder: string): string[] {
+  if (!existsSync(folder)) return []
+  return readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    .map(file => file.split(path.sep).join('/'))
+    .filter(file => file.endsWith('.ts') || file.endsWith('.md'))
+}
+
+/** A file is replaced whole: whoever reads it meanwhile sees the old or the new text. */
+function write(folder: string, drift: Drift, text: string | undefined): void {
+  const at = path.join(folder, drift.file)
+  if (text === undefined) {
+    rmSync(at)
+    return
+  }
+  mkdirSync(path.dirname(at), { recursive: true })
+  writeFileSync(`${at}.new`, text)
+  renameSync(`${at}.new`, at)
+}

@@ -1,0 +1,41 @@
+import { mkdirSync, writeFileSync } from 'node:fs'
+import path from 'node:path'
+import { tlaOf } from '../../emit/tla/of-model.ts'
+import { tlcConfig } from '../../emit/tla/tla.ts'
+import { linkMachines, loadModels, modelsOf } from '../../specs/load.ts'
+import { noModel } from '../../specs/no-model.ts'
+import { printProblems } from '../../specs/problems.ts'
+
+/**
+ * Writes MODEL.tla and MODEL.cfg, for TLC. Exit codes: 0, 4 when there is no such model, the specs have errors, or the
+ * model has something that the translation does not.
+ */
+export async function run(name: string, folder: string, spec?: string): Promise<number> {
+  const specs = await loadModels([name], spec)
+  if (!specs.program) {
+    printProblems(specs)
+    return 4
+  }
+  const models = modelsOf(specs.program)
+  const model = models.get(name)
+  if (!model) {
+    process.stderr.write(`muster: ${noModel(name, models)}\n`)
+    return 4
+  }
+  const made = tlaOf(model, specs.program, await linkMachines(specs.program))
+  if ('refused' in made) {
+    for (const why of made.refused) process.stderr.write(`${name}: not in TLA+: ${why}\n`)
+    return 4
+  }
+  mkdirSync(folder, { recursive: true })
+  for (const [ending, text] of [
+    ['tla', made.text],
+    ['cfg', tlcConfig(made, [...made.always.values()])],
+  ] as const) {
+    const file = path.join(folder, `${name}.${ending}`)
+    writeFileSync(file, text)
+    process.stdout.write(`${path.relative(process.cwd(), file)}: written\n`)
+  }
+  for (const one of made.leftOut) process.stdout.write(`left out: ${one}\n`)
+  return 0
+}

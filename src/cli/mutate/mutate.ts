@@ -1,0 +1,213 @@
+import { random } from '../../core/random.ts'
+import { close } from '../../explore/model/close.ts'
+import { explore, noLimits, type Report, usual } from '../../explore/search/search.ts'
+import { check } from '../../lang/check.ts'
+import { isLibrary } from '../../lang/library.ts'
+import { applied, type Mutant, mutantsOf, operators } from '../../lang/mutants.ts'
+import type { TModel, TMutant, TProgram } from '../../lang/typed.ts'
+import { type Fate, mutationJson, mutationText, type Outcome } from '../../report/mutation.ts'
+import { isEnding } from '../../search/drive.ts'
+import { clearProgress, ink } from '../../search/explore-models.ts'
+import type { Leader } from '../../search/mpi/leader.ts'
+import { onRanks } from '../../search/mpi/on-ranks.ts'
+import type { Task } from '../../search/mpi/task.ts'
+import { linkMachines, loaded, loadSpecs, machinesOf, modelsOf, type Source } from '../../specs/load.ts'
+import { printProblems } from '../../specs/problems.ts'
+import { violatedBy } from './named-mutants.ts'
+
+export interface MutateOptions {
+  readonly model?: readonly string[]
+  readonly operators?: readonly string[]
+  readonly sample?: number
+  readonly seed?: number
+  readonly maxStates?: number
+  readonly json?: boolean
+  readonly spec?: string
+}
+
+const misuse = 4
+/** Models larger than this are not run for every mutant. */
+const usualStates = 50_000
+
+/** The models that mutants of one machine are tried on, and how many states of each. */
+interface Trial {
+  readonly sources: readonly Source[]
+  readonly models: readonly string[]
+  readonly states: number
+}
+
+interface NamedOutcome {
+  readonly name: string
+  readonly caught: boolean
+  readonly by: readonly string[]
+}
+
+const mutantsTask = {
+  name: 'mutants',
+  prepare: async ({ sources, models: names, states }: Trial) => {
+    const program = (await loaded(sources)).program as TProgram
+    const models = names.map(name => modelsOf(program).get(name) as TModel)
+    const base = await reportsOf(program, models, states)
+    return async (mutant: Mutant) => ({ mutant, ...(await fateOf(mutant, sources, models, base, states)) })
+  },
+} satisfies Task<Trial, Mutant, Outcome>
+
+/** Named mutants, by their places in the program. */
+const namedTask: Task<readonly Source[], number, NamedOutcome> = {
+  name: 'named mutants',
+  prepare: async sources => {
+    const all = namedIn((await loaded(sources)).program as TProgram)
+    return async place => namedOutcome(sources, all[place] as TMutant)
+  },
+}
+
+/** Puts small faults into machines and asks the models which of them they notice; exit 1 when one that is named is missed. */
+export function run(names: readonly string[], options: MutateOptions): Promise<number> {
+  return onRanks(
+    async () => [mutantsTask, namedTask],
+    leader => mutate(names, options, leader),
+  )
+}
+
+async function mutate(names: readonly string[], options: MutateOptions, leader?: Leader): Promise<number> {
+  const specs = await loadSpecs(options.spec)
+  printProblems(specs)
+  const { program } = specs
+  if (!program) return misuse
+  const machines = machinesOf(program)
+  const unknown = [...names].find(name => !machines.has(name))
+  if (unknown !== undefined)
+    return refuse(`there is no machine ${unknown}; there are ${[...machines.keys()].join(', ')}`)
+  const strange = options.operators?.find(one => !operators.includes(one as (typeof operators)[number]))
+  if (strange !== undefined) return refuse(`there is no operator ${strange}; there are ${operators.join(', ')}`)
+  const most = options.maxStates ?? usualStates
+  const results: Outcome[] = []
+  for (const name of names) {
+    const machine = machines.get(name)
+    const text = specs.sources.find(one => one.file === machine?.file)?.text
+    const models = modelsFor(program, name, options.model, most)
+    if (!machine || text === undefined) continue
+    if (models.length === 0) return refuse(`no model of ${name} has its counts pinned to at most ${most} states`)
+    if (isEnding()) break
+    const all = mutantsOf(machine, text).filter(
+      one => !options.operators?.length || options.operators.includes(one.operator),
+    )
+    const trial = { sources: specs.sources, models: models.map(one => one.name), states: most * 4 }
+    const mutants = sampled(all, options)
+    results.push(...(await (leader ? leader.farm(mutantsTask, trial, mutants) : inTurn(name, trial, mutants))))
+  }
+  clearProgress()
+  const named = isEnding() ? [] : await namedMutants(program, specs.sources, names, leader)
+  const text = options.json
+    ? `${JSON.stringify(mutationJson(results, named), null, 2)}\n`
+    : mutationText(results, named, ink())
+  process.stdout.write(text)
+  if (isEnding()) process.stderr.write('muster: Ctrl-C: not all mutants were tried\n')
+  return named.some(one => !one.caught) ? 1 : isEnding() ? 2 : 0
+}
+
+async function inTurn(machine: string, trial: Trial, mutants: readonly Mutant[]): Promise<Outcome[]> {
+  const outcomeOf = await mutantsTask.prepare(trial)
+  const outcomes: Outcome[] = []
+  for (const mutant of mutants) {
+    if (process.stderr.isTTY) process.stderr.write(`\r\x1b[K${machine}: ${outcomes.length} of ${mutants.length}`)
+    outcomes.push(await outcomeOf(mutant))
+  }
+  return outcomes
+}
+
+/** Those that run the machine and whose counts are pinned, the smallest first; without any, those of unknown size. */
+function modelsFor(program: TProgram, machine: string, wanted: readonly string[] | undefined, most: number): TModel[] {
+  const all = [...modelsOf(program).values()].filter(model =>
+    model.groups.some(group => group.stack.machines.some(one => one.name === machine)),
+  )
+  if (wanted && wanted.length > 0) return all.filter(model => wanted.includes(model.name))
+  const size = (model: TModel) =>
+    model.expect.distinct ?? (model.expect.verdict === 'violated' ? 0 : Number.POSITIVE_INFINITY)
+  const pinned = all
+    .filter(model => model.expect.verdict !== undefined && size(model) <= most)
+    .sort((a, b) => size(a) - size(b))
+  if (pinned.length > 0) return pinned
+  return all.filter(model => !isLibrary(model) && !model.world.running && model.expect.distinct === undefined)
+}
+
+function sampled(all: readonly Mutant[], { sample, seed }: MutateOptions): readonly Mutant[] {
+  if (sample === undefined || sample >= all.length) return all
+  const chance = random(seed ?? 1)
+  const left = [...all]
+  while (left.length > sample) left.splice(chance.between(0, left.length - 1), 1)
+  return left
+}
+
+async function reportsOf(program: TProgram, models: readonly TModel[], states: number): Promise<(Report | string)[]> {
+  const machineOf = await linkMachines(program)
+  return models.map(model => {
+    const closed = close(model, program, machineOf)
+    if (closed.refused.length > 0) return closed.refused.join('; ')
+    return explore(closed, { ...noLimits, states }, () => {}, [], usual)
+  })
+}
+
+async function fateOf(
+  mutant: Mutant,
+  sources: readonly Source[],
+  models: readonly TModel[],
+  base: readonly (Report | string)[],
+  states: number,
+): Promise<{ readonly fate: Fate; readonly by?: string }> {
+  const changed = sources.map(one => (one.file === mutant.file ? { ...one, text: applied(one.text, mutant) } : one))
+  const { program } = check(changed)
+  if (!program) return { fate: 'does not check' }
+  const known = modelsOf(program)
+  let [same, decided] = [true, true]
+  for (const [i, model] of models.entries()) {
+    const [was] = [base[i]]
+    const [is] = await reportsOf(program, [known.get(model.name) as TModel], states)
+    if (typeof is === 'string' || typeof was === 'string' || !is || !was)
+      return { fate: 'killed', by: `${model.name}: refused` }
+    const killer = killedBy(was, is)
+    if (killer !== undefined) return { fate: 'killed', by: `${model.name}: ${killer}` }
+    if (is.verdict === 'incomplete') decided = false
+    if (is.distinct !== was.distinct || is.generated !== was.generated || is.depth !== was.depth) same = false
+  }
+  return { fate: !decided ? 'undecided' : same ? 'looks equivalent' : 'survived' }
+}
+
+/** What a model notices: a property that did not fail before, one that no longer does, or that something was never seen. */
+function killedBy(was: Report, is: Report): string | undefined {
+  const failed = new Set(was.findings.map(one => one.property))
+  const fresh = is.findings.find(one => !failed.has(one.property))
+  if (fresh) return fresh.property
+  if (was.verdict === 'violated' && is.verdict !== 'violated' && is.verdict !== 'incomplete')
+    return `${[...failed].join(', ')} is no longer violated`
+  const unseen = is.vacuous.find(one => !was.vacuous.includes(one))
+  return unseen === undefined ? undefined : `never seen: ${unseen}`
+}
+
+/** The mutants of spec/mutants that belong to these machines: each must be caught by the property that it names. */
+async function namedMutants(
+  program: TProgram,
+  sources: readonly Source[],
+  machines: readonly string[],
+  leader: Leader | undefined,
+): Promise<NamedOutcome[]> {
+  const all = namedIn(program)
+  const own = all.filter(one => machines.includes(one.machine.name))
+  const places = own.map(one => all.indexOf(one))
+  return leader ? leader.farm(namedTask, sources, places) : own.map(one => namedOutcome(sources, one))
+}
+
+function namedIn(program: TProgram): TMutant[] {
+  return [...program.modules.values()].flatMap(one => one.mutants)
+}
+
+function namedOutcome(sources: readonly Source[], mutant: TMutant): NamedOutcome {
+  const { name, caught: by } = mutant
+  const caught = violatedBy(sources, mutant).every(({ properties }) => by.every(one => properties.includes(one)))
+  return { name, caught, by }
+}
+
+function refuse(why: string): number {
+  process.stderr.write(`muster: ${why}\n`)
+  return misuse
+}

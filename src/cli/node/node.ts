@@ -1,0 +1,218 @@
+import { isIPv4 } from 'node:net'
+import path from 'node:path'
+import { loadCorosyncConf, sayFindings } from '../../advise/corosync/file.ts'
+import type { CorosyncConf } from '../../formats/corosync-conf.ts'
+import {
+  configureFromConf,
+  configureNode,
+  leftOut,
+  machineConfigs,
+  type Promises,
+  packetSizes,
+  settingsOf,
+  type ViewGroup,
+} from '../../runtime/control/configure.ts'
+import { readListen } from '../../runtime/control/metrics-server.ts'
+import { wrongGroup } from '../../runtime/groups/request.ts'
+import { longestViewGroup } from '../../runtime/groups/view-messages.ts'
+import { startLive } from '../../runtime/live.ts'
+import type { Member } from '../../runtime/resources/cluster.ts'
+import { nodelistConfig } from '../../runtime/resources/nodelist.ts'
+import { spokenKnet } from '../../runtime/ring/knet/settings.ts'
+import { resolveAddresses } from '../../runtime/ring/resolve.ts'
+import { parentConfig } from '../../runtime/satellites/parenthood.ts'
+import {
+  againstRing,
+  type Mistakes,
+  readSatellitesFile,
+  type SatellitesFile,
+} from '../../runtime/satellites/satellites-file.ts'
+import { controllerStack, corosyncStack, parentStack, satelliteMachine } from '../../specs/stacks.ts'
+import { logger, ownOf, untilEnded } from '../shared/daemon.ts'
+import { loadCib } from '../shared/load-cib.ts'
+import { listedMembers, type Running, rereading } from './reread.ts'
+import { wireOf } from './wire.ts'
+
+export interface NodeOptions {
+  readonly config: string
+  /** Without it: the node of the nodelist whose address this machine has. */
+  readonly id?: number
+  readonly state?: string
+  readonly trace?: string
+  /** Files of keys, the first to seal with; without it that of the configuration, if that encrypts. */
+  readonly authkey?: readonly string[]
+  /** The control socket, when it is not to be in the state folder. */
+  readonly control?: string
+  readonly seed?: number
+  /** Whether votequorum keeps to its manual, or does as corosync 3.1 does where that differs. */
+  readonly promises?: 'manual' | 'corosync31'
+  /** `[ADDRESS:]PORT` */
+  readonly metrics?: string
+  /** The group with views that the node takes part in. */
+  readonly views?: string
+  /** Node ids, separated by commas: who takes part in it, when not all nodes do. */
+  readonly viewNodes?: string
+  /** Of a corosync.conf: the CIB whose resources to run. Of a booth.conf: what tells the CIB; see `node-booth.ts`. */
+  readonly cib?: string
+  /** Of a booth.conf: whether never to have two owners. */
+  readonly registry?: boolean
+  /** The file that says which satellites there are. */
+  readonly satellites?: string
+  readonly json?: boolean
+}
+
+const misuse = 4
+
+/** Runs one node until SIGTERM, SIGINT, `stop` over the control socket (0), or until it halts (1). */
+export async function run(options: NodeOptions): Promise<number> {
+  if ((await import('../check/booth.ts')).isBooth(options.config)) return (await import('./booth.ts')).run(options)
+  const metrics = options.metrics === undefined ? undefined : readListen(options.metrics)
+  if (metrics === null) return fail(`--metrics: ${options.metrics} is no [ADDRESS:]PORT, as in 127.0.0.1:9664`, misuse)
+  const { conf, diagnostics, text } = await loadCorosyncConf(options.config, 'Muster')
+  process.stderr.write(sayFindings([...diagnostics, ...(conf ? leftOut(conf) : [])], options.config, text))
+  if (!conf) return misuse
+  const addresses = await resolveAddresses(conf.nodes, spokenKnet(conf)?.family)
+  const self = options.id ?? ownOf(addresses)
+  if (self === undefined || !addresses.has(self)) return fail(noSuchNode(conf, options), misuse)
+  const views = viewGroup(options, conf)
+  if (views && 'wrong' in views) return fail(views.wrong, misuse)
+  const beyond = options.satellites === undefined ? undefined : satellitesOf(options.satellites, conf)
+  if (beyond && 'wrong' in beyond) return fail(beyond.wrong.join('\nmuster node: '), misuse)
+  const members = listedMembers(conf)
+  const cib = options.cib === undefined ? undefined : await loadCib(options.cib, members)
+  if (cib) process.stderr.write(cib.findings)
+  const cluster = cib?.cluster
+  if (cib && !cluster) return misuse
+  const made =
+    beyond || cluster
+      ? configureNode(await (cluster ? controllerStack(beyond !== undefined) : parentStack()), self, {
+          ...machineConfigs(conf, 'Synchronised', promisesOf(options), views),
+          ...(beyond && { Parent: parentConfig(beyond) }),
+          ...(cluster && {
+            Controller: { initial: cluster },
+            Nodelist: nodelistConfig(conf, members.find(one => one.id === self) as Member),
+          }),
+        })
+      : configureFromConf(conf, await corosyncStack(), self, promisesOf(options), views)
+  if ('refused' in made) return fail(`${conf.file}: ${made.refused.join('; ')}`, misuse)
+  const { encrypted, cipher } = conf.totem
+  if (options.authkey && !encrypted)
+    return fail(`${conf.file}: --authkey wants a configuration that encrypts: \`crypto_cipher: aes256\``, misuse)
+  const open = [...addresses.values()].find(address => !isLoopback(address))
+  if (isUndecided(conf) && open !== undefined) return fail(notPlain(conf.file, open), misuse)
+  const log = logger(self, `node ${self}`, options.json === true)
+  if (!encrypted && open !== undefined)
+    log('plain', `datagrams go plain: whoever reaches ${open} can forge members, tokens and votes of this cluster`)
+  try {
+    const { authkey } = options
+    const { knet, keyfiles } = await wireOf(conf, authkey, log)
+    const live = await startLive({
+      node: made.node,
+      addresses,
+      port: conf.totem.port,
+      blockUnlisted: conf.totem.blockUnlistedIps,
+      folder: options.state ?? path.join('.muster', `node-${self}`),
+      seed: options.seed ?? Date.now() % 2 ** 32,
+      log,
+      names: new Map(conf.nodes.flatMap(node => (node.name === undefined ? [] : [[node.id, node.name] as const]))),
+      configuration: {
+        settings: settingsOf(conf),
+        reread: rereading({
+          conf,
+          self,
+          authkey,
+          resources: cluster !== undefined,
+          objection: objecting(conf, beyond),
+          log,
+        }),
+      },
+      ...(metrics && { metrics }),
+      ...(cluster && { members }),
+      ...(beyond && { parenthood: { file: beyond, satellite: await satelliteMachine() } }),
+      ...(keyfiles && { sealed: { cipher, keyfiles } }),
+      ...(knet && { knet: { settings: knet, packets: packetSizes(conf) } }),
+      ...(options.control !== undefined && { control: options.control }),
+      ...(options.trace !== undefined && { trace: options.trace }),
+    })
+    const reload = () => void live.reload()
+    process.on('SIGHUP', reload)
+    // Only where another process of Node started this one for itself.
+    if (process.connected) process.on('disconnect', live.stop)
+    const code = await untilEnded(live, log)
+    process.off('disconnect', live.stop)
+    if (process.connected) process.disconnect()
+    process.off('SIGHUP', reload)
+    return code
+  } catch (error) {
+    return fail((error as Error).message, 1)
+  }
+}
+
+function promisesOf({ promises }: NodeOptions): Promises {
+  return promises === 'corosync31' ? 'Corosync31' : 'Manual'
+}
+
+function satellitesOf(file: string, conf: CorosyncConf): SatellitesFile | Mistakes {
+  const read = readSatellitesFile(file)
+  if ('wrong' in read) return read
+  const ids = conf.nodes.map(node => node.id)
+  const wrong = againstRing(read, ids, conf.file)
+  return wrong.length > 0 ? { wrong } : read
+}
+
+function viewGroup(
+  { views: group, viewNodes }: NodeOptions,
+  conf: CorosyncConf,
+): ViewGroup | { readonly wrong: string } | undefined {
+  if (group === undefined) return viewNodes === undefined ? undefined : { wrong: '--view-nodes wants --views' }
+  const wrong = wrongGroup(group, longestViewGroup)
+  if (wrong !== undefined) return { wrong: wrong.replace('"group"', '--views') }
+  if (viewNodes === undefined) return { group }
+  const participants = viewNodes.split(',').map(Number)
+  const stranger = participants.find(id => !conf.nodes.some(node => node.id === id))
+  if (stranger === undefined) return { group, participants }
+  return { wrong: `--view-nodes: ${viewNodes} is no list of nodes of ${conf.file}, as in 1,2` }
+}
+
+/** What is asked of nodes at the start is asked of those that a reload brings, too. */
+function objecting(first: CorosyncConf, beyond: SatellitesFile | undefined): Running['objection'] {
+  return ({ file, nodes }, addresses) => {
+    const open = [...addresses.values()].find(address => !isLoopback(address))
+    if (isUndecided(first) && open !== undefined) return notPlain(file, open)
+    return (
+      beyond &&
+      againstRing(
+        beyond,
+        nodes.map(node => node.id),
+        file,
+      )[0]
+    )
+  }
+}
+
+/** A file for knet is taken as corosync takes it. */
+function isUndecided(conf: CorosyncConf): boolean {
+  return !conf.totem.encrypted && !conf.totem.plain && !spokenKnet(conf)
+}
+
+function isLoopback(address: string): boolean {
+  return address === '::1' || (isIPv4(address) && address.startsWith('127.'))
+}
+
+function notPlain(file: string, address: string): string {
+  return (
+    `${file}: nothing says whether datagrams to ${address} may go plain, where anybody could forge them; ` +
+    '`crypto_cipher: aes256` in `totem` seals them, `crypto_cipher: none` lets them go as they are'
+  )
+}
+
+function noSuchNode(conf: CorosyncConf, options: NodeOptions): string {
+  const known = conf.nodes.map(node => node.id).join(', ')
+  if (options.id !== undefined) return `${conf.file} has no node ${options.id}; it has ${known}`
+  return `this machine has none of the addresses in ${conf.file}; say which node to be with --id (${known})`
+}
+
+function fail(message: string, code: number): number {
+  process.stderr.write(`muster node: ${message}\n`)
+  return code
+}

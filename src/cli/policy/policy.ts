@@ -1,0 +1,116 @@
+import { writeFileSync } from 'node:fs'
+import type { Element } from '../../formats/cib/xml.ts'
+import { compileBriefly } from '../../policy/compile-briefly.ts'
+import { actionsOf, type Decision, decide, dotText } from '../../policy/decide.ts'
+import { dated } from '../../policy/effective-time.ts'
+import { Intractable } from '../../policy/intractable.ts'
+import { scoresText } from '../../policy/scores.ts'
+import type { Request, Simulation } from '../../policy/simulation/simulate.ts'
+import { changesOf, nodeChanges, summaryText } from '../../policy/summary.ts'
+import { WrongRequest } from '../../policy/wrong-request.ts'
+import { cibFrom, type Source } from './source.ts'
+
+export interface PolicyOptions extends Source, Request {
+  readonly run?: boolean
+  readonly quiet?: boolean
+  readonly saveInput?: string
+  readonly saveOutput?: string
+  readonly saveGraph?: string
+  readonly saveDotfile?: string
+  readonly html?: string
+  readonly why?: string
+  readonly json?: boolean
+}
+
+const codes = { done: 0, invalid: 1, misuse: 4 }
+
+/** These need a decision and no more; the modules of the simulation are loaded only for the other options. */
+const plain: ReadonlySet<string> = new Set<keyof PolicyOptions>([
+  'xmlFile',
+  'xmlPipe',
+  'liveCheck',
+  'setDatetime',
+  'showScores',
+  'quiet',
+  'saveGraph',
+  'saveDotfile',
+  'why',
+  'json',
+])
+
+/** Prints what a cluster with this CIB would do; 1 when the transition cannot end, 4 when the CIB or an option is wrong. */
+export async function run(given: string | undefined, options: PolicyOptions): Promise<number> {
+  try {
+    const { name, root, findings } = await cibFrom(given, options)
+    if (findings !== '') process.stderr.write(findings)
+    if (!root) return codes.misuse
+    compileBriefly()
+    const now = Math.floor(Date.now() / 1000)
+    if (!Object.keys(options).every(key => plain.has(key)))
+      return await simulated(name, root, now, options.opFail ? { ...options, simulate: true } : options)
+    await answer(decide(dated(root, options.setDatetime), now), options)
+    return codes.done
+  } catch (error) {
+    if (!(error instanceof WrongRequest || error instanceof Intractable)) throw error
+    warn(error.message)
+    return codes.misuse
+  }
+}
+
+async function simulated(name: string, root: Element, now: number, options: PolicyOptions): Promise<number> {
+  const { simulate, reportOf } = await import('../../policy/simulation/simulate.ts')
+  const { printXml } = await import('../../formats/cib/print-xml.ts')
+  const simulation = simulate(root, now, options)
+  const { decision, outcome } = simulation
+  const input = decision.input.document.root
+  await save(options.saveInput, () => printXml(input))
+  await save(options.saveOutput, () => printXml(outcome?.root ?? input))
+  await save(options.html, async () => (await import('../../policy/picture/page.ts')).pageOf(name, simulation))
+  await answer(decision, options, options.run || options.simulate ? () => reportOf(simulation, options) : undefined)
+  return judged(simulation)
+}
+
+function judged({ outcome }: Simulation): number {
+  for (const spec of outcome?.unmet ?? []) warn(`--op-fail ${spec} had no effect: no such action was carried out`)
+  if (!outcome?.stuck) return codes.done
+  warn(`the transition is invalid: ${outcome.stuck} of its actions would wait for ever`)
+  return codes.invalid
+}
+
+/** `report` takes the place of the short summary. */
+async function answer(decision: Decision, options: PolicyOptions, report?: () => string): Promise<void> {
+  await save(options.saveGraph, async () => (await import('../../policy/graph/graph-text.ts')).graphText(decision))
+  await save(options.saveDotfile, () => dotText(decision))
+  process.stdout.write(await textOf(decision, options, report))
+}
+
+async function textOf(
+  decision: Decision,
+  { why, json, quiet, showScores }: PolicyOptions,
+  report?: () => string,
+): Promise<string> {
+  const jsonText = (fields: object) => `${JSON.stringify({ version: 1, ...fields }, null, 2)}\n`
+  if (why !== undefined) {
+    const { explanationsOf, explanationText } = await import('../../policy/why/explanation.ts')
+    const placements = explanationsOf(decision, why)
+    return json ? jsonText({ placements }) : placements.map(explanationText).join('\n')
+  }
+  if (json)
+    return jsonText({ nodes: nodeChanges(decision), resources: changesOf(decision), actions: actionsOf(decision) })
+  if (report && !quiet) return report()
+  return (showScores ? scoresText(decision) : '') + (quiet ? '' : summaryText(decision))
+}
+
+async function save(file: string | undefined, make: () => string | Promise<string>): Promise<void> {
+  if (file === undefined) return
+  const text = await make()
+  try {
+    writeFileSync(file, text)
+  } catch (error) {
+    throw new WrongRequest(`${file} cannot be written: ${(error as Error).message}`)
+  }
+}
+
+function warn(message: string): void {
+  process.stderr.write(`muster policy: ${message}\n`)
+}

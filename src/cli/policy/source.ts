@@ -1,0 +1,40 @@
+import { readCib } from '../../formats/cib/read-cib.ts'
+import { limits } from '../../formats/cib/xml.ts'
+import { WrongRequest } from '../../policy/wrong-request.ts'
+import { type OpenedCib, openCib } from '../shared/load-cib.ts'
+
+/** Where the CIB comes from, under the names of crm_simulate's options. */
+export interface Source {
+  readonly xmlFile?: string
+  readonly xmlPipe?: boolean
+  readonly liveCheck?: boolean
+}
+
+type Named = Pick<OpenedCib, 'root' | 'findings'> & { readonly name: string }
+
+export async function cibFrom(given: string | undefined, { xmlFile, xmlPipe, liveCheck }: Source): Promise<Named> {
+  const files = [given, xmlFile, xmlPipe ? '-' : undefined].filter(one => one !== undefined)
+  const [file] = files
+  // As for crm_simulate, a file wins over --live-check: `-Ls -x FILE` is a common habit.
+  if (files.length > 1) throw new WrongRequest(`give one CIB, not ${files.join(' and ')}`)
+  if (file !== undefined) return { name: file === '-' ? 'standard input' : file, ...(await openCib(file)) }
+  if (liveCheck) return liveCib()
+  throw new WrongRequest('give a CIB: muster policy CIB.xml, --xml-pipe or --live-check')
+}
+
+/** Pacemaker's own client knows how to reach its cluster, and honours CIB_file and CIB_shadow. */
+async function liveCib(): Promise<Named> {
+  const { spawnSync } = await import('node:child_process')
+  const { print } = await import('../../specs/problems.ts')
+  const name = 'cibadmin --query'
+  const { error, status, stdout, stderr } = spawnSync('cibadmin', ['--query'], {
+    encoding: 'utf8',
+    maxBuffer: limits.characters,
+    timeout: 60_000,
+  })
+  if (error && 'code' in error && error.code === 'ENOENT')
+    throw new WrongRequest("--live-check needs Pacemaker's cibadmin, which is not on the PATH")
+  if (error || status !== 0) throw new WrongRequest(`${name} failed: ${error?.message ?? stderr.trim()}`)
+  const { root, diagnostics } = readCib(stdout, name)
+  return { name, root, findings: diagnostics.length === 0 ? '' : print(diagnostics, new Map([[name, stdout]])) }
+}

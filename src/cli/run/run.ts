@@ -1,0 +1,123 @@
+import { setImmediate } from 'node:timers/promises'
+import { byName, type Shapes } from '../../core/codec.ts'
+import { textOf } from '../../core/json.ts'
+import type { Named } from '../../core/machine.ts'
+import { loadModel, type Model, type RunningNode, runNode, SetupError, simulate } from '../../runtime/index.ts'
+import { messageOf, placedMessageOf } from '../../runtime/model/errors.ts'
+import { activate, nodeOf } from '../../runtime/model/model.ts'
+import { type Log, logger, untilEnded } from '../shared/daemon.ts'
+import { type AppModule, importApp } from '../shared/load-app.ts'
+import { inBackground, linesOf, readSignal } from './signals.ts'
+
+export interface Options {
+  readonly app?: string
+  readonly trace?: string
+  /** Milliseconds. */
+  readonly duration?: number
+  readonly spec?: string
+  readonly json?: boolean
+  readonly node?: number
+  readonly signal?: readonly string[]
+  readonly address?: Readonly<Record<number, string>>
+  readonly port?: number
+  readonly listen?: string
+  readonly transport?: 'udp' | 'tcp'
+  readonly state?: string
+  readonly simulate?: boolean
+  readonly seed?: number
+  readonly runs?: number
+  readonly maxSeconds?: number
+  readonly operator?: boolean
+}
+
+const misuse = 4
+/** Milliseconds. */
+const grace = 2000
+
+/** Exit 0 when the node was stopped or nothing was found, 1 when it halted or something was, 2 when runs ended early. */
+export async function run(name: string, options: Options): Promise<number> {
+  try {
+    const own = options.app === undefined ? {} : await importApp(options.app)
+    const model = await loadModel(name, { ...own, spec: options.spec })
+    if (options.simulate) return await simulated(model, own, options)
+    if (options.node !== undefined) return await real(model, options.node, own, options)
+    const nodes = model.nodes.map(({ id, group }) => (group === 'nodes' ? id : `${id} (${group})`))
+    throw new SetupError(`say which --node of ${name} to be: ${nodes.join(', ')}; or --simulate them all`)
+  } catch (error) {
+    if (!(error instanceof SetupError)) throw error
+    process.stderr.write(`muster: ${error.message.trimEnd()}\n`)
+    return misuse
+  }
+}
+
+async function simulated(model: Model, own: AppModule, options: Options): Promise<number> {
+  const { report, ...result } = await simulate(model, { ...options, ...own, app: own.app })
+  const { found } = result
+  if (options.json) process.stdout.write(`${JSON.stringify({ version: 1, ...result }, null, 2)}\n`)
+  else process.stdout.write(found ? `${report}  again: ${again(model, found.seed, options)}\n` : report)
+  if (found) return 1
+  return result.flooded > 0 ? 2 : 0
+}
+
+function again({ name }: Model, seed: number, { spec, app, duration, operator }: Options): string {
+  const quoted = (word: string) => (/^[\w./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`)
+  const flags = Object.entries({ spec, app, duration: duration && duration / 1000, seed, runs: 1 })
+    .filter(([, value]) => value !== undefined)
+    .map(([flag, value]) => `--${flag} ${quoted(String(value))}`)
+  return `muster run ${name} --simulate ${operator ? '--operator ' : ''}${flags.join(' ')}`
+}
+
+async function real(model: Model, id: number, own: AppModule, options: Options): Promise<number> {
+  const linked = activate(model)
+  const { machines } = nodeOf(linked, id).stack
+  const heard = byName(machines.flatMap(machine => machine.hears))
+  const inner = [...heard.keys(), linked.closed.world.views?.multicast.name]
+  const leaving = byName(machines.flatMap(machine => machine.emits).filter(shape => !inner.includes(shape.name)))
+  const first = (options.signal ?? []).map(text => givenSignal(heard, text))
+  const log = logger(id, `node ${id}`, options.json === true)
+  const node = await runNode(model, {
+    ...{ ...options, node: id, addresses: options.address, migrate: own.migrate },
+    log: text => log('runtime', text),
+    app: node => {
+      for (const [kind, shape] of leaving) node.on(kind, signal => process.stdout.write(`${textOf(shape, signal)}\n`))
+      for (const signal of first) node.signal({ ...signal })
+      return own.app?.(node)
+    },
+  })
+  const stop = () => void node.stop()
+  if (options.duration !== undefined) node.after(options.duration, stop)
+  // A node goes on when its input ends or fails: a service has none.
+  if (!inBackground()) obey(node, heard, log).catch(() => {})
+  const halted = (why: unknown) => {
+    log('halted', `halted: ${placedMessageOf(why)}`)
+    return 'halted' as const
+  }
+  const code = await untilEnded({ stop, ended: node.ended.then(() => 'stopped' as const, halted) }, log)
+  process.stdin.destroy()
+  // What the app left open must not keep a process without a node alive.
+  if (own.app) setTimeout(() => process.exit(code), grace).unref()
+  return code
+}
+
+function givenSignal(heard: Shapes, text: string): Named {
+  try {
+    return readSignal(heard, text)
+  } catch (error) {
+    throw new SetupError(`--signal ${text}: ${messageOf(error)}`, { cause: error })
+  }
+}
+
+async function obey(node: RunningNode, heard: Shapes, log: Log): Promise<void> {
+  let number = 0
+  for await (const line of linesOf(process.stdin)) {
+    number++
+    if (process.stdin.readableAborted) return
+    try {
+      if (line.trim() !== '') node.signal({ ...readSignal(heard, line) })
+    } catch (error) {
+      log('refused', `stdin:${number}: ${messageOf(error)}`)
+    }
+    // Messages and timers have their turn, however many lines wait.
+    await setImmediate()
+  }
+}

@@ -1,0 +1,39 @@
+import { networkInterfaces } from 'node:os'
+import type { NodeId } from '../../core/machine.ts'
+import { canonicalAddress } from '../../formats/addresses.ts'
+
+/** What runs until it is stopped, or halts. */
+export interface Daemon {
+  readonly stop: () => void
+  readonly ended: Promise<'stopped' | 'halted'>
+}
+
+export type Log = (event: string, text: string) => void
+
+/** To stderr: plain, under this name, or a JSON object a line. */
+export function logger(self: NodeId, name: string, json: boolean): Log {
+  return (event, text) => {
+    const time = new Date().toISOString()
+    const line = json ? JSON.stringify({ time, node: self, event, text }) : `${time} ${name}: ${text}`
+    process.stderr.write(`${line}\n`)
+  }
+}
+
+/** Until SIGTERM, SIGINT or `stop` over the control socket (0), or until it halts (1). */
+export async function untilEnded({ stop, ended }: Daemon, log: Log): Promise<number> {
+  process.on('SIGTERM', stop)
+  process.on('SIGINT', stop)
+  const how = await ended
+  process.off('SIGTERM', stop)
+  process.off('SIGINT', stop)
+  if (how === 'stopped') log('stopped', 'stopped')
+  return how === 'stopped' ? 0 : 1
+}
+
+/** Like corosync: the one whose address is one of this machine's; with several, nobody can tell. */
+export function ownOf(addresses: Iterable<readonly [NodeId, string]>): NodeId | undefined {
+  const interfaces = Object.values(networkInterfaces()).flatMap(all => all ?? [])
+  const here = new Set(interfaces.map(one => canonicalAddress(one.address)))
+  const own = [...addresses].filter(([, address]) => here.has(canonicalAddress(address)))
+  return own.length === 1 ? own[0]?.[0] : undefined
+}

@@ -1,0 +1,34 @@
+import { existsSync } from 'node:fs'
+import { pathToFileURL } from 'node:url'
+import type { ModelOptions, RunOptions, SimulateOptions } from '../../runtime/index.ts'
+import { messageOf, SetupError } from '../../runtime/model/errors.ts'
+
+/** What the module of `--app` exports: options of the library, by their names there. */
+export type AppModule = Pick<ModelOptions, 'codec' | 'externs' | 'machines'> &
+  Pick<RunOptions, 'app' | 'migrate'> &
+  Pick<SimulateOptions, 'beforeRun'>
+
+const isFunction = (value: unknown) => typeof value === 'function'
+
+const exported: Readonly<Record<keyof AppModule, readonly [string, (value: unknown) => boolean]>> = {
+  app: ['a function', isFunction],
+  codec: ['an object with encode and decode', value => [Object(value).encode, Object(value).decode].every(isFunction)],
+  externs: ['an object of functions', value => value instanceof Object && Object.values(value).every(isFunction)],
+  machines: ['an array of machines', value => Array.isArray(value) && value.every(one => isFunction(one?.step))],
+  migrate: ['a function', isFunction],
+  beforeRun: ['a function', isFunction],
+}
+
+export async function importApp(file: string): Promise<AppModule> {
+  if (!existsSync(file)) throw new SetupError(`${file}: there is no such file`)
+  const module: Record<string, unknown> = await import(pathToFileURL(file).href).catch(error => {
+    const unknown = error?.code === 'ERR_UNKNOWN_FILE_EXTENSION'
+    const why = unknown ? 'this Node runs only JavaScript: compile it, and name the .js file' : messageOf(error)
+    throw new SetupError(`${file}: ${why}`, { cause: error })
+  })
+  const given = Object.entries(exported).filter(([name]) => module[name] !== undefined)
+  if (given.length === 0) throw new SetupError(`${file} exports none of ${Object.keys(exported).join(', ')}`)
+  for (const [name, [expected, fits]] of given)
+    if (!fits(module[name])) throw new SetupError(`${file}: its export ${name} has to be ${expected}`)
+  return Object.fromEntries(given.map(([name]) => [name, module[name]]))
+}

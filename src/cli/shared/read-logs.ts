@@ -1,0 +1,41 @@
+import { existsSync } from 'node:fs'
+import type { NodeId } from '../../core/machine.ts'
+import type { CorosyncConf } from '../../formats/corosync-conf.ts'
+import { headOf, piecesOf } from '../../formats/input/files.ts'
+import type { LogText } from '../../logs/lines.ts'
+import { survey } from '../../logs/survey.ts'
+import { type GivenLog, namesIn, type Teller, tellersOf } from '../../logs/tellers.ts'
+import { nodeOf } from '../../logs/who.ts'
+
+export interface LogFile {
+  readonly file: string
+  /** As FILE=ID says. */
+  readonly node: NodeId | undefined
+}
+
+/** A file's name, and whose log it is when the argument says so; a file may also be called like that. */
+export function logFileOf(argument: string): LogFile {
+  const at = argument.lastIndexOf('=')
+  const node = at > 0 && !existsSync(argument) ? nodeOf(argument.slice(at + 1)) : undefined
+  return node === undefined ? { file: argument, node } : { file: argument.slice(0, at), node }
+}
+
+/** The logs of a cluster by the node that wrote them; or what is wrong with how they were given. */
+export async function tellersIn(
+  files: readonly LogFile[],
+  conf: CorosyncConf | undefined,
+  nameOf: (file: string) => string,
+): Promise<readonly Teller[] | string> {
+  const given: GivenLog[] = []
+  for (const { file, node } of files) {
+    const name = nameOf(file)
+    if (headOf(file, 1).length === 0) return `${name} cannot be read, or is empty`
+    const text: LogText = { file: name, pieces: () => piecesOf(file) }
+    const logs = await survey(text)
+    if (node !== undefined && logs.length > 1)
+      return `${name} has lines of ${logs.map(({ host }) => host ?? 'a nameless host').join(', ')}: leave out =${node}`
+    given.push(...logs.map(log => ({ log, told: node })))
+  }
+  const { tellers, unknown } = tellersOf(given, namesIn(conf))
+  return unknown ? `${unknown.text.file} does not tell which node wrote it: say ${unknown.text.file}=ID` : tellers
+}

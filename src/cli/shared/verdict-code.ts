@@ -1,0 +1,10 @@
+import type { Verdict } from '../../explore/search/search.ts'
+
+/** How `muster check` ends, whatever it checked. */
+export const exitCodes: Readonly<Record<Verdict, number>> = { holds: 0, violated: 1, incomplete: 2, vacuous: 3 }
+export const misuse = 4
+
+export function codeOfWorst(verdicts: readonly Verdict[]): number {
+  const worst = (['violated', 'incomplete', 'vacuous'] as const).find(one => verdicts.includes(one))
+  return exitCodes[worst ?? 'holds']
+}

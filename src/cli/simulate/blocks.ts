@@ -1,0 +1,117 @@
+import { close } from '../../explore/model/close.ts'
+import type { ClosedModel } from '../../explore/model/closed.ts'
+import { noLimits, type OneSided } from '../../explore/results/report.ts'
+import { sum } from '../../explore/spread/ranks.ts'
+import { type Simulation, simulating, type Walks } from '../../explore/walk/simulate.ts'
+import type { TModel, TProgram } from '../../lang/typed.ts'
+import { type Drills, drilling } from '../../runtime/simulated/drill.ts'
+import { drive } from '../../search/drive.ts'
+import type { Leader } from '../../search/mpi/leader.ts'
+import type { Task } from '../../search/mpi/task.ts'
+import { linkMachines, loaded, modelsOf, type Source } from '../../specs/load.ts'
+
+// Walks and drills in blocks of consecutive seeds, each at some rank. Put together they are those of a single process.
+
+export interface Simulated {
+  readonly sources: readonly Source[]
+  readonly model: string
+  readonly maxMemory: number | undefined
+}
+
+export interface TimedSimulation {
+  readonly simulation: Simulation
+  readonly cpuSeconds: number
+}
+
+/** In a block. Each block of walks has to learn the steps of the machines anew. */
+const most = { walks: 10_000, drills: 4 } as const
+
+export const walksTask: Task<Simulated, Required<Walks>, TimedSimulation> = {
+  name: 'walks',
+  prepare: async (simulated, { ranks, rooms }) => {
+    const closed = await closedOf(simulated)
+    const bytes = simulated.maxMemory === undefined ? (rooms[ranks.rank] as number) : simulated.maxMemory * 2 ** 20
+    return async (walks, enough) => {
+      const before = process.cpuUsage()
+      const all = await drive(simulating(closed, walks, { ...noLimits, bytes, enough }), () => {})
+      const { user, system } = process.cpuUsage(before)
+      return { simulation: { ...all, runs: all.runs - walks.first }, cpuSeconds: (user + system) / 1e6 }
+    }
+  },
+}
+
+export const drillsTask: Task<Simulated, { readonly seed: number; readonly runs: number }, Drills> = {
+  name: 'drills',
+  prepare: async simulated => {
+    const closed = await closedOf(simulated)
+    return ({ seed, runs }, ended) =>
+      drive(
+        drilling(closed, seed, runs, () => ended() !== false),
+        () => {},
+      )
+  },
+}
+
+export async function spreadWalks(
+  leader: Leader,
+  simulated: Simulated,
+  walks: Walks,
+  ended: () => false | string,
+): Promise<TimedSimulation> {
+  const jobs = blocks(walks.runs, leader.size, most.walks, (first, runs) => ({ ...walks, first, runs }))
+  const done = await leader.farm(walksTask, simulated, jobs, { ended, isLast: one => 'found' in one.simulation })
+  const all = done.map(one => one.simulation)
+  const runs = sum(all.map(one => one.runs))
+  const { found } = all.at(-1) as Simulation
+  const limit = !found && runs < walks.runs && (all.find(one => one.limit)?.limit ?? ended())
+  const simulation = {
+    ...{ model: simulated.model, seed: walks.seed, runs, steps: sum(all.map(one => one.steps)) },
+    ...(found && { found }),
+    unseen: all.map(one => one.unseen).reduce((a, b) => a.filter(name => b.includes(name))),
+    oneSided: all.map(one => one.oneSided).reduce(stillOneSided),
+    ...(limit && { limit }),
+  }
+  return { simulation, cpuSeconds: sum(done.map(one => one.cpuSeconds)) }
+}
+
+export async function spreadDrills(
+  leader: Leader,
+  simulated: Simulated,
+  { seed, runs }: Pick<Drills, 'seed' | 'runs'>,
+  ended: () => false | string,
+): Promise<Drills> {
+  const jobs = blocks(runs, leader.size, most.drills, (from, to) => ({ seed: seed + from, runs: to - from }))
+  const all = await leader.farm(drillsTask, simulated, jobs, { ended, isLast: one => 'found' in one })
+  return all.reduce((a, b) => ({
+    ...b,
+    seed,
+    runs: a.runs + b.runs,
+    steps: a.steps + b.steps,
+    played: a.played + b.played,
+  }))
+}
+
+/** At least one, and where there are enough runs at least one for each rank. */
+function* blocks<T>(
+  runs: number,
+  ranks: number,
+  longest: number,
+  block: (from: number, to: number) => T,
+): Generator<T> {
+  const size = Math.max(1, Math.min(longest, Math.ceil(runs / ranks)))
+  for (let from = 0; from === 0 || from < runs; from += size) yield block(from, Math.min(runs, from + size))
+}
+
+/** The conditions that did not go both ways in two blocks together. */
+function stillOneSided(a: readonly OneSided[], b: readonly OneSided[]): OneSided[] {
+  return a.flatMap(one => {
+    const other = b.find(({ machine, site }) => machine === one.machine && site === one.site)
+    if (other && one.seen === 'never') return [other]
+    return other?.seen === 'never' || other?.seen === one.seen ? [one] : []
+  })
+}
+
+async function closedOf({ sources, model }: Simulated): Promise<ClosedModel> {
+  const program = (await loaded(sources)).program as TProgram
+  return close(modelsOf(program).get(model) as TModel, program, await linkMachines(program))
+}

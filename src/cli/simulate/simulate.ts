@@ -1,0 +1,115 @@
+import { randomInt } from 'node:crypto'
+import { close } from '../../explore/model/close.ts'
+import type { ClosedModel } from '../../explore/model/closed.ts'
+import { type Limits, noLimits } from '../../explore/results/report.ts'
+import { simulating, type Walks } from '../../explore/walk/simulate.ts'
+import { drillsText } from '../../report/drills-text.ts'
+import { simulationJson, simulationText } from '../../report/simulation.ts'
+import { type Drills, drilling } from '../../runtime/simulated/drill.ts'
+import { drive, enough, interruptible, roomForSearch } from '../../search/drive.ts'
+import { clearProgress, ink } from '../../search/explore-models.ts'
+import type { Leader } from '../../search/mpi/leader.ts'
+import { onRanks } from '../../search/mpi/on-ranks.ts'
+import { linkMachines, loadModels, modelsOf } from '../../specs/load.ts'
+import { noModel } from '../../specs/no-model.ts'
+import { printProblems } from '../../specs/problems.ts'
+import { drillsTask, spreadDrills, spreadWalks, type TimedSimulation, walksTask } from './blocks.ts'
+
+export interface SimulateOptions {
+  readonly seed?: number
+  readonly runs?: number
+  readonly depth?: number
+  readonly maxSeconds?: number
+  readonly maxMemory?: number
+  readonly json?: boolean
+  readonly spec?: string
+}
+
+const misuse = 4
+const usualRuns = 10_000
+const usualDepth = 500
+const usualDrills = 100
+const usualSeconds = 60
+
+/** Walks at random through models, or plays those whose clocks run; exit 1 when something was found, 2 when a limit was met before, 0 when all walks went well. */
+export function run(names: readonly string[], options: SimulateOptions): Promise<number> {
+  return onRanks(
+    async () => [walksTask, drillsTask],
+    leader => simulate(names, options, leader),
+  )
+}
+
+async function simulate(names: readonly string[], options: SimulateOptions, leader?: Leader): Promise<number> {
+  const specs = await loadModels(names, options.spec)
+  printProblems(specs)
+  if (!specs.program) return misuse
+  const all = modelsOf(specs.program)
+  const unknown = names.find(name => !all.has(name))
+  if (names.length === 0) return refuse('which model?')
+  if (unknown !== undefined) return refuse(noModel(unknown, all))
+  const machineOf = await linkMachines(specs.program)
+  const seed = options.seed ?? randomInt(1_000_000)
+  const results: TimedSimulation[] = []
+  const drilled: Drills[] = []
+  for (const name of names) {
+    const model = all.get(name)
+    const closed = model && close(model, specs.program, machineOf)
+    if (!model || !closed) continue
+    const { refused } = closed
+    if (refused.length > 0) return refuse(`${name}: ${refused.join('; ')}`)
+    const interrupt = interruptible()
+    const limits = {
+      ...noLimits,
+      bytes: options.maxMemory === undefined ? roomForSearch() : options.maxMemory * 2 ** 20,
+      enough: enough(interrupt, options.maxSeconds ?? usualSeconds),
+    }
+    const simulated = { sources: specs.sources, model: name, maxMemory: options.maxMemory }
+    if (model.world.running) {
+      const seeds = { seed, runs: options.runs ?? usualDrills }
+      const drills = await (leader
+        ? spreadDrills(leader, simulated, seeds, limits.enough)
+        : drill(closed, seeds, limits))
+      interrupt.release()
+      clearProgress()
+      drilled.push(drills)
+      if (!options.json) process.stdout.write(drillsText(drills, ink()))
+      continue
+    }
+    const walks = { seed, runs: options.runs ?? usualRuns, depth: options.depth ?? usualDepth }
+    const result = await (leader ? spreadWalks(leader, simulated, walks, limits.enough) : walk(closed, walks, limits))
+    interrupt.release()
+    clearProgress()
+    results.push(result)
+    if (!options.json)
+      process.stdout.write(simulationText(result.simulation, result.cpuSeconds, again(name, walks), ink()))
+  }
+  if (options.json)
+    process.stdout.write(`${JSON.stringify({ ...simulationJson(results), drills: drilled }, null, 2)}\n`)
+  if (results.some(one => one.simulation.found) || drilled.some(one => one.found)) return 1
+  return results.some(one => one.simulation.limit !== undefined) ? 2 : 0
+}
+
+function drill(model: ClosedModel, { seed, runs }: Pick<Drills, 'seed' | 'runs'>, limits: Limits): Promise<Drills> {
+  const drills = drilling(model, seed, runs, () => limits.enough() !== false)
+  return drive(drills, now => progress(model.name, now.runs, now.steps))
+}
+
+async function walk(model: ClosedModel, walks: Walks, limits: Limits): Promise<TimedSimulation> {
+  const before = process.cpuUsage()
+  const simulation = await drive(simulating(model, walks, limits), now => progress(model.name, now.runs, now.steps))
+  const used = process.cpuUsage(before)
+  return { simulation, cpuSeconds: (used.user + used.system) / 1e6 }
+}
+
+function again(name: string, walks: { seed: number; runs: number; depth: number }): string {
+  return `muster simulate ${name} --seed ${walks.seed} --runs ${walks.runs} --depth ${walks.depth}`
+}
+
+function progress(name: string, runs: number, steps: number): void {
+  if (process.stderr.isTTY) process.stderr.write(`\r\x1b[K${name}: ${runs} walks, ${steps} steps`)
+}
+
+function refuse(why: string): number {
+  process.stderr.write(`muster: ${why}\n`)
+  return misuse
+}

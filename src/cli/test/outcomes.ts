@@ -1,0 +1,136 @@
+import { existsSync, readdirSync, statSync } from 'node:fs'
+import path from 'node:path'
+import { report } from '../../../conformance/checker/traces/report.ts'
+import { close } from '../../explore/model/close.ts'
+import { isLibrary } from '../../lang/library.ts'
+import { mutated } from '../../lang/mutate.ts'
+import type { TModel, TMutant, TProgram } from '../../lang/typed.ts'
+import { checkText, count } from '../../report/check-text.ts'
+import { drillsText } from '../../report/drills-text.ts'
+import { type Drills, drilling } from '../../runtime/simulated/drill.ts'
+import { runScenario } from '../../runtime/simulated/scenario.ts'
+import { clearProgress, exploreModel, ink } from '../../search/explore-models.ts'
+import { linkMachines, type Source, specFolder } from '../../specs/load.ts'
+import { basesIn, largest } from '../check/selection.ts'
+import { judgeTraces, type TraceOptions } from '../conform/traces.ts'
+import { violatedBy } from '../mutate/named-mutants.ts'
+
+export interface Outcome {
+  readonly status: 'ok' | 'FAILED' | 'skipped'
+  readonly title: string
+  /** Shown if it failed. */
+  readonly details?: string
+}
+
+const drills = 20
+
+const outcome = (ok: boolean, title: string, ...details: readonly string[]): Outcome => ({
+  status: ok ? 'ok' : 'FAILED',
+  title,
+  details: details.join('\n'),
+})
+
+/** Tries all that a project says about itself, one thing after the other. */
+export async function* outcomesOf(
+  program: TProgram,
+  sources: readonly Source[],
+  options: TraceOptions,
+): AsyncGenerator<Outcome> {
+  const own = [...program.modules.values()].filter(one => !isLibrary(one))
+  const bases = basesIn(sources)
+  for (const model of own.flatMap(one => one.models)) {
+    const skipped = (why: string): Outcome => ({ status: 'skipped', title: `model ${model.name}: ${why}` })
+    if (model.expect.verdict === undefined && bases.has(model.name)) yield skipped('a base of others, without `expect`')
+    else if ((model.expect.distinct ?? 0) > largest) yield skipped('large; `muster check --nightly` explores it')
+    else yield model.world.running ? drilled(model, program) : explored(model, program)
+  }
+  const machineOf = await linkMachines(program)
+  for (const scenario of own.flatMap(one => one.scenarios)) {
+    const result = runScenario(scenario, { program, machineOf })
+    const title = `scenario "${scenario.title}"`
+    if (result.ok) yield outcome(true, title)
+    else {
+      const { file, line, why, values } = result.failure
+      yield outcome(false, title, `${file}:${line}: ${why}`, ...values.map(one => `${one.name}: ${one.value}`))
+    }
+  }
+  for (const mutant of own.flatMap(one => one.mutants)) yield caught(mutant, sources)
+  const traces = path.relative('.', path.join(options.spec ?? specFolder(), '..', 'traces')) || '.'
+  for (const { name, files } of runsIn(traces)) yield rechecked(name, files, options)
+}
+
+async function explored(model: TModel, program: TProgram): Promise<Outcome> {
+  // An edit may have made the model endless, and a test has to end.
+  const result = await exploreModel(model, program, await linkMachines(program), { maxStates: 2 * largest })
+  clearProgress()
+  if (result.refused.length > 0) return outcome(false, `model ${model.name}`, ...result.refused)
+  const { verdict, distinct } = result.report
+  const ok = result.unmet.length === 0 && verdict === (model.expect.verdict ?? 'holds')
+  const title = `model ${model.name}: ${verdict}${ok && verdict !== 'holds' ? ' as expected' : ''}, ${count(distinct)} states`
+  return outcome(ok, title, ...result.unmet, ...result.notes, checkText(result.report, result.cpuSeconds, ink()))
+}
+
+async function drilled(model: TModel, program: TProgram): Promise<Outcome> {
+  const closed = close(model, program, await linkMachines(program))
+  if (closed.refused.length > 0) return outcome(false, `model ${model.name}`, ...closed.refused)
+  const all = [...drilling(closed, 1, drills, () => false)].at(-1) as Drills
+  const expected = model.expect.violated.map(one => one.property)
+  const ok = all.found ? expected.includes(all.found.property) : expected.length === 0
+  return outcome(
+    ok,
+    `model ${model.name}: ${all.found ? 'violated' : 'nothing found'} in ${all.runs} drills`,
+    drillsText(all, ink()),
+  )
+}
+
+function caught(mutant: TMutant, sources: readonly Source[]): Outcome {
+  const title = `mutant ${mutant.name}`
+  const errors = mutated(sources, mutant).diagnostics.filter(one => one.severity === 'error')
+  if (errors.length > 0)
+    return outcome(
+      false,
+      `${title}: its change does not apply`,
+      ...errors.map(one => `${one.file}:${one.span.line}: ${one.message}`),
+    )
+  const missed = violatedBy(sources, mutant).filter(one => mutant.caught.some(name => !one.properties.includes(name)))
+  return outcome(
+    missed.length === 0,
+    `${title}: ${missed.length === 0 ? '' : 'not '}caught by ${mutant.caught.join(', ')}`,
+    ...missed.map(
+      one =>
+        `${mutant.file}:${mutant.decl.span.line}: in ${one.model} it violates ${one.properties.join(', ') || 'nothing'}`,
+    ),
+  )
+}
+
+/** A file is a run, and so is a folder with the files of several nodes. */
+function runsIn(folder: string): { readonly name: string; readonly files: readonly string[] }[] {
+  const entries = (of: string) =>
+    readdirSync(of)
+      .sort()
+      .map(name => path.join(of, name))
+  const isTrace = (file: string) => file.endsWith('.jsonl')
+  const below = (of: string): string[] =>
+    entries(of)
+      .filter(name => statSync(name, { throwIfNoEntry: false })?.isDirectory())
+      .flatMap(name => [name, ...below(name)])
+  if (!existsSync(folder)) return []
+  return [
+    ...entries(folder)
+      .filter(isTrace)
+      .map(name => ({ name, files: [name] })),
+    ...below(folder).map(name => ({ name, files: entries(name).filter(isTrace) })),
+  ].filter(one => one.files.length > 0)
+}
+
+async function rechecked(name: string, files: readonly string[], options: TraceOptions): Promise<Outcome> {
+  const expected = /\.(rejected|undetermined)(\.|$)/.exec(path.basename(name))?.[1] ?? 'accepted'
+  const found = await judgeTraces(files, options)
+  if (typeof found === 'string') return outcome(false, `trace ${name}`, found)
+  return outcome(
+    found.judgement === expected,
+    `trace ${name}: ${found.judgement}, ${count(found.events)} events`,
+    `expected: ${expected}`,
+    report(found),
+  )
+}

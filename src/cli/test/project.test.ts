@@ -1,0 +1,34 @@
+import path from 'node:path'
+import { expect, test } from 'vitest'
+import { templateFiles } from '../../project/template.ts'
+import { folderWith, said } from '../../specs/testing/folder.ts'
+import { run } from './project.ts'
+
+const lock = templateFiles('lock', '').get(path.join('spec', 'lock.mu')) as string
+
+function tested(text: string, more = {}) {
+  return said(() => run({ spec: path.join(folderWith({ 'spec/lock.mu': text, ...more }), 'spec') }))
+}
+
+test('the spec of a new project passes, without a warning', async () => {
+  expect(await tested(lock)).toEqual({ code: 0, text: expect.stringMatching(/^(ok .*\n){3}3 passed, 0 failed\n$/) })
+})
+
+test.each([
+  ['links datagram', 'links datagram reboots <= 1', /FAILED {2}model Lock: violated/],
+  ['expect 3.phase == Holding', 'expect 3.phase == Idle', /FAILED {2}scenario .*\n +spec\/lock.mu:\d+/],
+  ['to `true`', 'to `size(queue) < 2`', /FAILED {2}mutant GrantsAtOnce: not caught/],
+  ['change `size', 'change `length', /FAILED {2}mutant .*\n.*occurs 0 times/],
+])('muster test fails when %s becomes %s', async (from, to, told) => {
+  expect(await tested(lock.replace(from, to))).toEqual({ code: 1, text: expect.stringMatching(told) })
+})
+
+test('a trace that cannot be read does not pass for a rejected one', async () => {
+  const { code, text } = await tested(lock, { 'traces/old/run.rejected/1.jsonl': '{\n' })
+  expect(text).toMatch(/FAILED {2}trace .*run.rejected: undetermined/)
+  expect(code).toBe(1)
+})
+
+test('nothing to test is no success', async () => {
+  expect((await tested('')).code).toBe(4)
+})

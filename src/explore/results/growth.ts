@@ -1,0 +1,132 @@
+import type { AnyMachine, MachineState, Named } from '../../core/machine.ts'
+import type { Field, Shape } from '../../core/shape.ts'
+import type { SortedMap } from '../../core/value.ts'
+import type { Inboxes } from '../state/inbox.ts'
+import type { Locals } from '../state/locals.ts'
+import type { Parts } from '../state/parts.ts'
+
+/** A variable, a field of a message, or the messages under way, that a search saw larger again and again. */
+export interface Growth {
+  readonly what: string
+  /** Whether a number in it grows, or how many items it has. */
+  readonly measure: 'value' | 'size'
+  readonly reached: number
+}
+
+/** Of each part this many values are looked at, and as many of the latest: a search asks while it runs. */
+const samples = 256
+/** What rose less often than this tells nothing. */
+const fewestRises = 3
+
+/**
+ * The likely reasons why a search does not end: what broke its own record most often, and has no bound by its type.
+ * Parts number their values in the order in which the search met them, so nothing has to be counted on the way.
+ */
+export function growing({ locals, inboxes, monitors, model }: Parts): Growth[] {
+  const watchers = model.monitors.map(one => one.machine)
+  const all = [
+    ...locals.flatMap(({ states, node }) =>
+      risesAmong(states.size, id => ofMachines(node.stack.machines, states.at(id).state)),
+    ),
+    ...risesAmong(monitors.size, id => ofMachines(watchers, monitors.at(id))),
+    ...inboxes.flatMap((inbox, to) => risesAmong(inbox.size, id => ofInbox(inbox, locals[to] as Locals, id))),
+    ...locals.flatMap(local => risesAmong(local.inputs.size, id => ofMessage(local, id))),
+  ].sort((a, b) => b.rises - a.rises)
+  const least = Math.max(fewestRises, (all[0]?.rises ?? 0) / 4)
+  return all
+    .filter(({ record, rises }, i) => rises >= least && all.findIndex(one => one.record.what === record.what) === i)
+    .slice(0, 3)
+    .map(one => one.record)
+}
+
+function risesAmong(count: number, measured: (id: number) => Iterable<Growth>): { record: Growth; rises: number }[] {
+  const found = new Map<string, { record: Growth; rises: number }>()
+  const [stride, latest] = [Math.ceil(count / samples), count - samples]
+  for (let id = 0; id < count; id = id < latest ? Math.min(id + stride, latest) : id + 1)
+    for (const record of measured(id)) {
+      const name = `${record.measure} ${record.what}`
+      const known = found.get(name)
+      if (!known || Math.abs(record.reached) > Math.abs(known.record.reached))
+        found.set(name, { record, rises: known ? known.rises + 1 : 0 })
+    }
+  return [...found.values()]
+}
+
+function* ofMachines(machines: readonly AnyMachine[], states: readonly MachineState[]): Generator<Growth> {
+  for (const [i, { name, state, timers }] of machines.entries()) {
+    yield* ofFields(name, state, states[i])
+    for (const timer of states[i]?.armed ?? [])
+      yield* ofFields(`timer ${name}.${timer.kind}`, fieldsOf(timers, timer), timer)
+  }
+}
+
+function* ofInbox(inbox: Inboxes, { inputs }: Locals, id: number): Generator<Growth> {
+  const counts = new Map<string, number>()
+  for (const letter of inbox.contents(id)) {
+    const { input } = inputs.at(inbox.input(letter))
+    if (input.kind === 'message') counts.set(input.message.kind, (counts.get(input.message.kind) ?? 0) + 1)
+  }
+  for (const [kind, reached] of counts) yield { what: `${kind} messages under way`, measure: 'size', reached }
+}
+
+function* ofMessage({ inputs, node }: Locals, id: number): Generator<Growth> {
+  const { input } = inputs.at(id)
+  if (input.kind !== 'message') return
+  const known = node.stack.machines.flatMap(one => one.receives)
+  yield* ofFields(`message ${input.message.kind}`, fieldsOf(known, input.message), input.message)
+}
+
+function fieldsOf(among: readonly { name: string; fields: readonly Field[] }[], { kind }: Named): readonly Field[] {
+  return among.find(one => one.name === kind)?.fields ?? []
+}
+
+type Part = readonly [Shape, unknown]
+
+function* ofFields(owner: string, fields: readonly Field[], record: unknown): Generator<Growth> {
+  for (const field of fields) {
+    let [number, size] = [0, 0]
+    const waiting = [partOf(record, field)]
+    for (let next = waiting.pop(); next; next = waiting.pop()) {
+      const [shape, value] = next
+      // A reduction may have left a field without a value.
+      if (value === undefined || value === null) continue
+      if (isEndless(shape) && Math.abs(value as number) > Math.abs(number)) number = value as number
+      const inner = partsOf(shape, value)
+      if (shape.kind === 'list' || shape.kind === 'enum') size += inner.length
+      for (const part of inner) waiting.push(part)
+    }
+    const what = `${owner}.${field.name}`
+    yield { what, measure: 'size', reached: size }
+    yield { what, measure: 'value', reached: number }
+  }
+}
+
+/** Sets and maps need no measure of their own: they grow without end only if what is in them does. */
+function isEndless(shape: Shape): boolean {
+  return shape.kind === 'int' ? shape.max === undefined : shape.kind === 'duration' || shape.kind === 'float32'
+}
+
+function partOf(record: unknown, { name, shape }: Field): Part {
+  return [shape, (record as Record<string, unknown> | undefined)?.[name]]
+}
+
+function partsOf(shape: Shape, value: unknown): Part[] {
+  const each = (of: Shape, items: unknown) => Array.from(items as Iterable<unknown>, (item): Part => [of, item])
+  switch (shape.kind) {
+    case 'option':
+      return [[shape.of, value]]
+    case 'list':
+    case 'set':
+      return each(shape.of, value)
+    case 'map': {
+      const { keys, values } = value as SortedMap<unknown, unknown>
+      return [...each(shape.key, keys), ...each(shape.of, values)]
+    }
+    case 'record':
+      return shape.fields.map(field => partOf(value, field))
+    case 'enum':
+      return fieldsOf(shape.cases, value as Named).map(field => partOf(value, field))
+    default:
+      return []
+  }
+}

@@ -1,0 +1,105 @@
+import {
+  closeSync,
+  createReadStream,
+  createWriteStream,
+  fstatSync,
+  mkdtempSync,
+  openSync,
+  readSync,
+  rmSync,
+  statSync,
+} from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { pipeline } from 'node:stream/promises'
+import { constants, createGunzip, gunzipSync } from 'node:zlib'
+import { isGzip } from '../packed.ts'
+
+/** A whole file or pipe, or standard input for `-`. Throws where it cannot be read, or has more than `most` bytes. */
+export function bytesOf(file: string, most: number): Uint8Array {
+  const open = file === '-' ? 0 : openSync(file, 'r')
+  try {
+    const stats = fstatSync(open)
+    const tooLarge = new Error(`it is larger than ${most / 2 ** 20} MiB`)
+    if (stats.size > most) throw tooLarge
+    // The system gives memory only for what is written.
+    const bytes = Buffer.allocUnsafe((stats.isFile() && stats.size > 0 ? stats.size : most) + 1)
+    for (let size = 0; size <= most; ) {
+      const read = readSync(open, bytes, size, bytes.length - size, null)
+      if (read === 0) return bytes.subarray(0, size)
+      size += read
+    }
+    throw tooLarge
+  } finally {
+    if (file !== '-') closeSync(open)
+  }
+}
+
+/** The first bytes of a file, fewer when it is shorter; none when it cannot be read. */
+export function headOf(file: string, bytes: number): Uint8Array {
+  const head = new Uint8Array(bytes)
+  let open: number | undefined
+  try {
+    open = openSync(file, 'r')
+    return head.subarray(0, readSync(open, head))
+  } catch {
+    return new Uint8Array()
+  } finally {
+    if (open !== undefined) closeSync(open)
+  }
+}
+
+/** The same of what is packed in it, where it is gzipped. */
+export function plainHeadOf(file: string, bytes: number): Uint8Array {
+  const head = headOf(file, bytes)
+  if (!isGzip(head)) return head
+  try {
+    const options = { finishFlush: constants.Z_SYNC_FLUSH, maxOutputLength: 2 ** 24 }
+    return gunzipSync(head, options).subarray(0, bytes)
+  } catch {
+    return new Uint8Array()
+  }
+}
+
+/** A file piece by piece, unpacked. */
+export function piecesOf(file: string): AsyncIterable<Uint8Array> {
+  const stream = createReadStream(file)
+  if (!isGzip(headOf(file, 2))) return stream
+  const unpack = createGunzip()
+  stream.on('error', error => unpack.destroy(error))
+  return stream.pipe(unpack)
+}
+
+/**
+ * Files that can be read more than once: `-` and what comes through a pipe are kept in a folder until the work is done.
+ * `names` has what the user calls them.
+ */
+export async function withFiles<T>(
+  files: readonly string[],
+  work: (files: readonly string[], nameOf: (file: string) => string) => Promise<T>,
+): Promise<T> {
+  const names = new Map<string, string>()
+  let folder: string | undefined
+  try {
+    const kept: string[] = []
+    for (const file of files) {
+      if (file !== '-' && !isPipe(file)) {
+        kept.push(file)
+        continue
+      }
+      folder ??= mkdtempSync(path.join(tmpdir(), 'muster-'))
+      const copy = path.join(folder, `input-${names.size + 1}`)
+      await pipeline(file === '-' ? process.stdin : createReadStream(file), createWriteStream(copy))
+      names.set(copy, file)
+      kept.push(copy)
+    }
+    return await work(kept, file => names.get(file) ?? file)
+  } finally {
+    if (folder !== undefined) rmSync(folder, { recursive: true })
+  }
+}
+
+export function isPipe(file: string): boolean {
+  const stats = statSync(file, { throwIfNoEntry: false })
+  return stats !== undefined && (stats.isFIFO() || stats.isCharacterDevice())
+}
