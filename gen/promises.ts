@@ -1,0 +1,671 @@
+// Written by `npm run gen` from spec/promises.mu. Do not edit.
+
+import { produce } from 'immer'
+import { match } from 'ts-pattern'
+import type { Machine, Named, NodeId, Site } from '../src/core/machine.ts'
+import {
+  alter,
+  dropKeys,
+  emptyMap,
+  emptySet,
+  get,
+  has,
+  intersect,
+  keepKeys,
+  keysOf,
+  mapValues,
+  merge,
+  only,
+  pairs,
+  put,
+  size,
+  subset,
+  union,
+  without,
+} from '../src/core/ops.ts'
+import { partialOps } from '../src/core/partial.ts'
+import { quickStep } from '../src/core/quick.ts'
+import {
+  type Reaction,
+  type Rules,
+  type Settings,
+  configure,
+  firstState,
+  ignoring,
+  takeStep,
+} from '../src/core/reduce.ts'
+import type { RecordShape } from '../src/core/shape.ts'
+import { type Rec, type SortedMap, type SortedSet, mapOf, same, setOf } from '../src/core/value.ts'
+import type { Given, Open, Reading, Work } from '../src/core/work.ts'
+import { type FencingOver, FencingOverShape, type Shoot, ShootShape } from './cluster/fencer.ts'
+import { type Revision, RevisionShape } from './cluster/revisions.ts'
+import { type Ring, RingShape } from './types.ts'
+
+/**
+ * What a cluster guarantees, in terms of what happens on its machines rather than what its nodes believe. Models, the simulation and
+ * `muster conform` check this text. Whoever plays the machines emits the signals.
+ *
+ * Assumptions:
+ *
+ * - Fencing and `startup-fencing` are on, resources require fencing and are probed, and only the cluster starts them.
+ * - Agents tell the truth. A fence device that succeeds has acted on the node that its host list, `list` or `status` accepted. An
+ * operator confirms the fencing of a node only if it is off.
+ * - Across sites: members run with `--registry`, and clocks drift by at most one part in a hundred. A site that loses a ticket
+ * involuntarily stops or fences what depends on it within `acquire-after`. That takes managed resources, a running daemon on each of
+ * their machines or a quorate partition that can fence them, and time for a membership change. Where a stop can take longer, or
+ * fail, only `loss-policy=fence` meets this.
+ * - An acknowledged change survives while one disk that stored it does.
+ */
+
+const file = 'spec/promises.mu'
+const { round, valueAt } = partialOps(file)
+
+/**
+ * A promoted instance has both roles of its resource. With two sites, resources have one name only if they depend on one ticket.
+ * (spec/promises.mu:22)
+ */
+export type Role = Rec & { readonly resource: string; readonly promoted: boolean }
+
+/** At a machine. `most`: 1 for a primitive, else `clone-max` or `promoted-max`. (spec/promises.mu:26) */
+export type Activated = Rec & { readonly kind: 'Activated'; readonly role: Role; readonly most: number }
+
+/** spec/promises.mu:27 */
+export type Deactivated = Rec & { readonly kind: 'Deactivated'; readonly role: Role }
+
+/** The machine loses its power or is isolated; it boots. A daemon that dies is neither. (spec/promises.mu:29) */
+export type PoweredOff = Rec & { readonly kind: 'PoweredOff'; readonly machine: NodeId }
+
+/** spec/promises.mu:30 */
+export type PoweredOn = Rec & { readonly kind: 'PoweredOn'; readonly machine: NodeId }
+
+/**
+ * From the nodes of one cluster: a change is stored; the operator is told that it is done; a new ring replaces the stored
+ * configuration, whose text is `preserved` if it stays on disk and any conflict is reported; a quorate ring acts on a configuration.
+ * (spec/promises.mu:65)
+ */
+export type Revised = Rec & { readonly kind: 'Revised'; readonly revision: Revision; readonly parent: Revision }
+
+/** spec/promises.mu:66 */
+export type Acknowledged = Rec & { readonly kind: 'Acknowledged'; readonly revision: Revision }
+
+/** spec/promises.mu:67 */
+export type Superseded = Rec & {
+  readonly kind: 'Superseded'
+  readonly old: Revision
+  readonly new: Revision
+  readonly preserved: boolean
+}
+
+/** spec/promises.mu:68 */
+export type InForce = Rec & { readonly kind: 'InForce'; readonly ring: Ring; readonly revision: Revision }
+
+/**
+ * Whether any two quorate partitions share a node with an intact disk: not with `two_node`, nor after a disk is lost or stale.
+ * (spec/promises.mu:70)
+ */
+export type QuorumsIntersect = Rec & { readonly kind: 'QuorumsIntersect'; readonly always: boolean }
+
+/**
+ * Faults have ended long enough ago, there is quorum, and some member can fence each lost node. `runnable`: how many instances the CIB
+ * and the fail counts allow on the nodes that are up. `idle`: no agent runs but recurring monitors, and no transition is open.
+ * (spec/promises.mu:144)
+ */
+export type Quiescent = Rec & {
+  readonly kind: 'Quiescent'
+  readonly runnable: SortedMap<Role, number>
+  readonly idle: boolean
+}
+
+export const RoleShape: RecordShape = {
+  kind: 'record',
+  name: 'Role',
+  tag: false,
+  fields: [{ name: 'resource', shape: { kind: 'text' } }, { name: 'promoted', shape: { kind: 'bool' } }],
+}
+
+export const ActivatedShape: RecordShape = {
+  kind: 'record',
+  name: 'Activated',
+  tag: true,
+  fields: [{ name: 'role', shape: RoleShape }, { name: 'most', shape: { kind: 'int' } }],
+}
+
+export const DeactivatedShape: RecordShape = {
+  kind: 'record',
+  name: 'Deactivated',
+  tag: true,
+  fields: [{ name: 'role', shape: RoleShape }],
+}
+
+export const PoweredOffShape: RecordShape = {
+  kind: 'record',
+  name: 'PoweredOff',
+  tag: true,
+  fields: [{ name: 'machine', shape: { kind: 'node' } }],
+}
+
+export const PoweredOnShape: RecordShape = {
+  kind: 'record',
+  name: 'PoweredOn',
+  tag: true,
+  fields: [{ name: 'machine', shape: { kind: 'node' } }],
+}
+
+export const RevisedShape: RecordShape = {
+  kind: 'record',
+  name: 'Revised',
+  tag: true,
+  fields: [{ name: 'revision', shape: RevisionShape }, { name: 'parent', shape: RevisionShape }],
+}
+
+export const AcknowledgedShape: RecordShape = {
+  kind: 'record',
+  name: 'Acknowledged',
+  tag: true,
+  fields: [{ name: 'revision', shape: RevisionShape }],
+}
+
+export const SupersededShape: RecordShape = {
+  kind: 'record',
+  name: 'Superseded',
+  tag: true,
+  fields: [
+    { name: 'old', shape: RevisionShape },
+    { name: 'new', shape: RevisionShape },
+    { name: 'preserved', shape: { kind: 'bool' } },
+  ],
+}
+
+export const InForceShape: RecordShape = {
+  kind: 'record',
+  name: 'InForce',
+  tag: true,
+  fields: [{ name: 'ring', shape: RingShape }, { name: 'revision', shape: RevisionShape }],
+}
+
+export const QuorumsIntersectShape: RecordShape = {
+  kind: 'record',
+  name: 'QuorumsIntersect',
+  tag: true,
+  fields: [{ name: 'always', shape: { kind: 'bool' } }],
+}
+
+export const QuiescentShape: RecordShape = {
+  kind: 'record',
+  name: 'Quiescent',
+  tag: true,
+  fields: [
+    { name: 'runnable', shape: { kind: 'map', key: RoleShape, of: { kind: 'int' } } },
+    { name: 'idle', shape: { kind: 'bool' } },
+  ],
+}
+
+/** spec/promises.mu:32 */
+export function placesOf(active: SortedMap<Role, SortedSet<NodeId>>, role: Role): SortedSet<NodeId> {
+  return get(active, role) ?? emptySet<NodeId>()
+}
+
+/** spec/promises.mu:33 */
+export function activated(
+  active: SortedMap<Role, SortedSet<NodeId>>,
+  role: Role,
+  machine: NodeId,
+): SortedMap<Role, SortedSet<NodeId>> {
+  return merge(
+    active,
+    mapOf<Role, SortedSet<NodeId>>([[role, union(placesOf(active, role), setOf<NodeId>([machine]))]]),
+  )
+}
+
+/** spec/promises.mu:38 */
+export function deactivated(
+  active: SortedMap<Role, SortedSet<NodeId>>,
+  roles: SortedSet<Role>,
+  machine: NodeId,
+): SortedMap<Role, SortedSet<NodeId>> {
+  return merge(
+    dropKeys(active, roles),
+    mapOf<Role, SortedSet<NodeId>>(
+      pairs(keepKeys(active, roles)).filter(([r, nodes]) => !same(nodes, setOf<NodeId>([machine]))).map(
+        ([r, nodes]) => [r, without(nodes, setOf<NodeId>([machine]))] as const
+      ),
+    ),
+  )
+}
+
+/** spec/promises.mu:44 */
+export function withinLimit(active: SortedMap<Role, SortedSet<NodeId>>, role: Role, most: number): boolean {
+  return size(placesOf(active, role)) <= most
+}
+
+/** spec/promises.mu:146 */
+export function recovered(
+  active: SortedMap<Role, SortedSet<NodeId>>,
+  runnable: SortedMap<Role, number>,
+  idle: boolean,
+): boolean {
+  return idle && pairs(runnable).every(([role, count]) => size(placesOf(active, role)) === count)
+}
+
+export interface ActiveOnceConfig {}
+
+export interface ActiveOnceState {
+  readonly active: SortedMap<Role, SortedSet<NodeId>>
+  readonly armed: SortedSet<Named>
+}
+
+type ActiveOnceGiven = Given<ActiveOnceConfig>
+type ActiveOnceReading = Reading<ActiveOnceConfig, ActiveOnceState>
+type ActiveOnceWork = Work<ActiveOnceConfig, ActiveOnceState>
+
+/** The state before `start`. */
+function freshOfActiveOnce(): ActiveOnceState {
+  return {
+    active: emptyMap<Role, SortedSet<NodeId>>(),
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfActiveOnce(state: ActiveOnceState): Open<ActiveOnceState> {
+  return {
+    active: state.active,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfActiveOnce(name: string): Reaction<ActiveOnceWork> {
+  return match<string, Reaction<ActiveOnceWork>>(name)
+    .with('start', () => () => {})
+    .with('Activated', () => (x, { body, at }) => onActivated(x, body as Activated, at))
+    .with('Deactivated', () => (x, { body, at }) => onDeactivated(x, body as Deactivated, at))
+    .with('PoweredOff', () => (x, { body, at }) => onPoweredOff(x, body as PoweredOff, at))
+    .with('Quiescent', () => (x, { body, at }) => onQuiescent(x, body as Quiescent, at))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/promises.mu:50 */
+function onActivated(x: ActiveOnceWork, { role, most }: Activated, node: NodeId): void {
+  const { state } = x
+  state.active = x.wrote(0, activated(state.active, role, node))
+  x.assert(1, 'once', withinLimit(state.active, role, most))
+}
+
+/** spec/promises.mu:54 */
+function onDeactivated(x: ActiveOnceWork, { role }: Deactivated, node: NodeId): void {
+  const { state } = x
+  state.active = x.wrote(2, deactivated(state.active, setOf<Role>([role, alter(role, { promoted: true })]), node))
+}
+
+/** spec/promises.mu:57 */
+function onPoweredOff(x: ActiveOnceWork, { machine }: PoweredOff, node: NodeId): void {
+  const { state } = x
+  state.active = x.wrote(3, deactivated(state.active, keysOf(state.active), machine))
+}
+
+/** spec/promises.mu:58 */
+function onQuiescent(x: ActiveOnceWork, { runnable, idle }: Quiescent, node: NodeId): void {
+  const { state } = x
+  x.assert(4, 'recovers', recovered(state.active, runnable, idle))
+}
+
+const settingsOfActiveOnce: Settings<ActiveOnceConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sitesOfActiveOnce: readonly Site[] = [
+  /* 0 */ { kind: 'assign', file, line: 51, column: 5, text: 'active := activated(active, role, node)', field: 'active' },
+  /* 1 */ { kind: 'assert', file, line: 52, column: 18, text: 'withinLimit(active, role, most)' },
+  /* 2 */ { kind: 'assign', file, line: 55, column: 5, text: 'active := deactivated(active, { role, role with { promoted: true } }, node)', field: 'active' },
+  /* 3 */ { kind: 'assign', file, line: 57, column: 36, text: 'active := deactivated(active, keys(active), machine)', field: 'active' },
+  /* 4 */ { kind: 'assert', file, line: 58, column: 59, text: 'recovered(active, runnable, idle)' },
+]
+
+const rulesOfActiveOnce: Rules<ActiveOnceConfig, ActiveOnceState> = {
+  state: [
+    {
+      name: 'active',
+      shape: { kind: 'map', key: RoleShape, of: { kind: 'set', of: { kind: 'node' } } },
+      durable: false,
+    },
+  ],
+  fresh: freshOfActiveOnce,
+  react: reactOfActiveOnce,
+  draft: (before, write) => produce<ActiveOnceState, Open<ActiveOnceState>>(before, write),
+}
+
+/** spec/promises.mu:46 */
+export const ActiveOnce: Machine<ActiveOnceConfig, ActiveOnceState> = {
+  kind: 'monitor',
+  name: 'ActiveOnce',
+  module: 'promises',
+  hash: '95a4568a6891bef43d35da6a256b2ebfe3733d3480bcdac4d37c1872e639a14c',
+  config: settingsOfActiveOnce.fields,
+  phases: [],
+  state: rulesOfActiveOnce.state,
+  timers: [],
+  receives: [],
+  hears: [ActivatedShape, DeactivatedShape, PoweredOffShape, QuiescentShape],
+  sends: [],
+  emits: [],
+  sites: sitesOfActiveOnce,
+  configure: (self, given) => configure(settingsOfActiveOnce, self, given),
+  initial: (context, kept) => firstState(rulesOfActiveOnce, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfActiveOnce, context, state, input, watch),
+  quick: quickStep(rulesOfActiveOnce, copyOfActiveOnce),
+}
+
+export interface ChangesKeptConfig {}
+
+export interface ChangesKeptState {
+  readonly parents: SortedMap<Revision, Revision>
+  readonly acknowledged: SortedSet<Revision>
+  readonly intersecting: boolean
+  readonly armed: SortedSet<Named>
+}
+
+type ChangesKeptGiven = Given<ChangesKeptConfig>
+type ChangesKeptReading = Reading<ChangesKeptConfig, ChangesKeptState>
+type ChangesKeptWork = Work<ChangesKeptConfig, ChangesKeptState>
+
+/** The state before `start`. */
+function freshOfChangesKept(): ChangesKeptState {
+  return {
+    parents: emptyMap<Revision, Revision>(),
+    acknowledged: emptySet<Revision>(),
+    intersecting: false,
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfChangesKept(state: ChangesKeptState): Open<ChangesKeptState> {
+  return {
+    parents: state.parents,
+    acknowledged: state.acknowledged,
+    intersecting: state.intersecting,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfChangesKept(name: string): Reaction<ChangesKeptWork> {
+  return match<string, Reaction<ChangesKeptWork>>(name)
+    .with('start', () => () => {})
+    .with('QuorumsIntersect', () => (x, { body, at }) => onQuorumsIntersect(x, body as QuorumsIntersect, at))
+    .with('Revised', () => (x, { body, at }) => onRevised(x, body as Revised, at))
+    .with('Acknowledged', () => (x, { body, at }) => onAcknowledged(x, body as Acknowledged, at))
+    .with('Superseded', () => (x, { body, at }) => onSuperseded(x, body as Superseded, at))
+    .with('InForce', () => (x, { body, at }) => onInForce(x, body as InForce, at))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/promises.mu:94 */
+function onQuorumsIntersect(x: ChangesKeptWork, { always: now }: QuorumsIntersect, node: NodeId): void {
+  const { state } = x
+  state.intersecting = x.wrote(0, now)
+}
+
+/** spec/promises.mu:95 */
+function onRevised(x: ChangesKeptWork, { revision, parent }: Revised, node: NodeId): void {
+  const { state } = x
+  state.parents = x.wrote(1, put(state.parents, revision, parent))
+}
+
+/** spec/promises.mu:96 */
+function onAcknowledged(x: ChangesKeptWork, { revision }: Acknowledged, node: NodeId): void {
+  const { state } = x
+  state.acknowledged = x.wrote(2, union(state.acknowledged, setOf<Revision>([revision])))
+}
+
+/** spec/promises.mu:97 */
+function onSuperseded(x: ChangesKeptWork, { old, new: new2, preserved }: Superseded, node: NodeId): void {
+  const { state } = x
+  // nothing that was acknowledged is lost
+  if (!x.asked(3, lacks(x, new2, intersect(state.acknowledged, changesIn(x, old))))) return x.refuse(3)
+  x.assert(4, 'neverReverted', !subset(changesIn(x, new2), changesIn(x, old)))
+  x.assert(5, 'loserKept', preserved)
+}
+
+/** spec/promises.mu:102 */
+function onInForce(x: ChangesKeptWork, { ring, revision }: InForce, node: NodeId): void {
+  const { state } = x
+  x.assert(
+    6,
+    'neverMissed',
+    !state.intersecting || !lacks(x, revision, only(state.acknowledged, c => c.ring.seq < ring.seq)),
+  )
+}
+
+/** spec/promises.mu:79 */
+function changesIn({ state }: ChangesKeptReading, revision: Revision): SortedSet<Revision> {
+  let all: SortedSet<Revision> = setOf<Revision>([revision])
+  let at2: Revision = revision
+  for (let turn = 0; has(keysOf(state.parents), at2); turn++) {
+    round(turn, 1000000, '82:5')
+    at2 = valueAt(state.parents, at2, '83:13')
+    all = union(all, setOf<Revision>([at2]))
+  }
+  return only(all, r => r.epoch > 0)
+}
+
+/** Traces may lack the nodes that made a change, and then its ancestors are unknown. (spec/promises.mu:89) */
+function lacks(x: ChangesKeptReading, revision: Revision, changes: SortedSet<Revision>): boolean {
+  const { state } = x
+  const known = changesIn(x, revision)
+  return without(changes, known).items.some(
+    c => !without(known, keysOf(state.parents)).items.some(r => r.epoch > c.epoch)
+  )
+}
+
+const settingsOfChangesKept: Settings<ChangesKeptConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sitesOfChangesKept: readonly Site[] = [
+  /* 0 */ { kind: 'assign', file, line: 94, column: 46, text: 'intersecting := now', field: 'intersecting' },
+  /* 1 */ { kind: 'assign', file, line: 95, column: 42, text: 'parents[revision] := parent', field: 'parents' },
+  /* 2 */ { kind: 'assign', file, line: 96, column: 39, text: 'acknowledged := acknowledged + { revision }', field: 'acknowledged' },
+  /* 3 */ { kind: 'when', file, line: 98, column: 10, text: 'lacks(new, acknowledged & changesIn(old))', reason: 'nothing that was acknowledged is lost' },
+  /* 4 */ { kind: 'assert', file, line: 99, column: 27, text: 'not changesIn(new) subset changesIn(old)' },
+  /* 5 */ { kind: 'assert', file, line: 100, column: 23, text: 'preserved' },
+  /* 6 */ { kind: 'assert', file, line: 106, column: 25, text: 'not intersecting or not lacks(revision, { c for c in acknowledged where c.ring.seq < ring.seq })' },
+]
+
+const rulesOfChangesKept: Rules<ChangesKeptConfig, ChangesKeptState> = {
+  state: [
+    { name: 'parents', shape: { kind: 'map', key: RevisionShape, of: RevisionShape }, durable: false },
+    { name: 'acknowledged', shape: { kind: 'set', of: RevisionShape }, durable: false },
+    { name: 'intersecting', shape: { kind: 'bool' }, durable: false },
+  ],
+  fresh: freshOfChangesKept,
+  react: reactOfChangesKept,
+  draft: (before, write) => produce<ChangesKeptState, Open<ChangesKeptState>>(before, write),
+}
+
+/** spec/promises.mu:72 */
+export const ChangesKept: Machine<ChangesKeptConfig, ChangesKeptState> = {
+  kind: 'monitor',
+  name: 'ChangesKept',
+  module: 'promises',
+  hash: '55fafc358b1a752e0d5cedc01f9655cc9d59260f28e0735f47f9c0c42f46c13c',
+  config: settingsOfChangesKept.fields,
+  phases: [],
+  state: rulesOfChangesKept.state,
+  timers: [],
+  receives: [],
+  hears: [QuorumsIntersectShape, RevisedShape, AcknowledgedShape, SupersededShape, InForceShape],
+  sends: [],
+  emits: [],
+  sites: sitesOfChangesKept,
+  configure: (self, given) => configure(settingsOfChangesKept, self, given),
+  initial: (context, kept) => firstState(rulesOfChangesKept, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfChangesKept, context, state, input, watch),
+  quick: quickStep(rulesOfChangesKept, copyOfChangesKept),
+}
+
+export interface FencedIsOffConfig {}
+
+export interface FencedIsOffState {
+  readonly off: SortedSet<NodeId>
+  /** By fencer, the targets that it has called a device for, and those of them that have not been off since. */
+  readonly targets: SortedMap<NodeId, SortedSet<NodeId>>
+  readonly survivors: SortedMap<NodeId, SortedSet<NodeId>>
+  readonly armed: SortedSet<Named>
+}
+
+type FencedIsOffGiven = Given<FencedIsOffConfig>
+type FencedIsOffReading = Reading<FencedIsOffConfig, FencedIsOffState>
+type FencedIsOffWork = Work<FencedIsOffConfig, FencedIsOffState>
+
+/** The state before `start`. */
+function freshOfFencedIsOff(): FencedIsOffState {
+  return {
+    off: emptySet<NodeId>(),
+    targets: emptyMap<NodeId, SortedSet<NodeId>>(),
+    survivors: emptyMap<NodeId, SortedSet<NodeId>>(),
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfFencedIsOff(state: FencedIsOffState): Open<FencedIsOffState> {
+  return {
+    off: state.off,
+    targets: state.targets,
+    survivors: state.survivors,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfFencedIsOff(name: string): Reaction<FencedIsOffWork> {
+  return match<string, Reaction<FencedIsOffWork>>(name)
+    .with('start', () => () => {})
+    .with('Shoot', () => (x, { body, at }) => onShoot(x, body as Shoot, at))
+    .with('PoweredOff', () => (x, { body, at }) => onPoweredOffOfFencedIsOff(x, body as PoweredOff, at))
+    .with('PoweredOn', () => (x, { body, at }) => onPoweredOn(x, body as PoweredOn, at))
+    .with('FencingOver', () => (x, { body, at }) => onFencingOver(x, body as FencingOver, at))
+    .with('crash', () => (x, { at }) => onCrash(x, at))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/promises.mu:119 */
+function onShoot(x: FencedIsOffWork, { node: target }: Shoot, node: NodeId): void {
+  const { state } = x
+  // a further call of the same fencing
+  if (!x.asked(0, !has(get(state.targets, node) ?? emptySet<NodeId>(), target))) return x.refuse(0)
+  state.targets = x.wrote(
+    1,
+    put(state.targets, node, union(get(state.targets, node) ?? emptySet<NodeId>(), setOf<NodeId>([target]))),
+  )
+  state.survivors = x.wrote(
+    2,
+    put(
+      state.survivors,
+      node,
+      without(union(get(state.survivors, node) ?? emptySet<NodeId>(), setOf<NodeId>([target])), state.off),
+    ),
+  )
+}
+
+/** spec/promises.mu:124 */
+function onPoweredOffOfFencedIsOff(x: FencedIsOffWork, { machine }: PoweredOff, node: NodeId): void {
+  const { state } = x
+  state.off = x.wrote(3, union(state.off, setOf<NodeId>([machine])))
+  state.survivors = x.wrote(4, mapValues(state.survivors, alive => without(alive, setOf<NodeId>([machine]))))
+}
+
+/** spec/promises.mu:128 */
+function onPoweredOn(x: FencedIsOffWork, { machine }: PoweredOn, node: NodeId): void {
+  const { state } = x
+  state.off = x.wrote(5, without(state.off, setOf<NodeId>([machine])))
+}
+
+/** spec/promises.mu:129 */
+function onFencingOver(x: FencedIsOffWork, { node: target, action, done: done2 }: FencingOver, node: NodeId): void {
+  const { state } = x
+  const hit = without(get(state.targets, node) ?? emptySet<NodeId>(), get(state.survivors, node) ?? emptySet<NodeId>())
+  x.assert(6, 'reallyOff', !done2 || action === 'on' || has(union(hit, state.off), target))
+  state.targets = x.wrote(
+    7,
+    put(state.targets, node, without(get(state.targets, node) ?? emptySet<NodeId>(), setOf<NodeId>([target]))),
+  )
+}
+
+/** spec/promises.mu:134 */
+function onCrash(x: FencedIsOffWork, node: NodeId): void {
+  const { state } = x
+  state.targets = x.wrote(8, dropKeys(state.targets, setOf<NodeId>([node])))
+  state.survivors = x.wrote(9, dropKeys(state.survivors, setOf<NodeId>([node])))
+}
+
+const settingsOfFencedIsOff: Settings<FencedIsOffConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sitesOfFencedIsOff: readonly Site[] = [
+  /* 0 */ { kind: 'when', file, line: 120, column: 10, text: 'target not in get(targets, node) ?? {}', reason: 'a further call of the same fencing' },
+  /* 1 */ { kind: 'assign', file, line: 121, column: 5, text: 'targets[node] := (get(targets, node) ?? {}) + { target }', field: 'targets' },
+  /* 2 */ { kind: 'assign', file, line: 122, column: 5, text: 'survivors[node] := (get(survivors, node) ?? {}) + { target } - off', field: 'survivors' },
+  /* 3 */ { kind: 'assign', file, line: 125, column: 5, text: 'off := off + { machine }', field: 'off' },
+  /* 4 */ { kind: 'assign', file, line: 126, column: 5, text: 'survivors := { n: alive - { machine } for n, alive in survivors }', field: 'survivors' },
+  /* 5 */ { kind: 'assign', file, line: 128, column: 35, text: 'off := off - { machine }', field: 'off' },
+  /* 6 */ { kind: 'assert', file, line: 131, column: 23, text: 'not done or action == "on" or target in hit + off' },
+  /* 7 */ { kind: 'assign', file, line: 132, column: 5, text: 'targets[node] := (get(targets, node) ?? {}) - { target }', field: 'targets' },
+  /* 8 */ { kind: 'assign', file, line: 135, column: 5, text: 'targets := targets - { node }', field: 'targets' },
+  /* 9 */ { kind: 'assign', file, line: 136, column: 5, text: 'survivors := survivors - { node }', field: 'survivors' },
+]
+
+const rulesOfFencedIsOff: Rules<FencedIsOffConfig, FencedIsOffState> = {
+  state: [
+    { name: 'off', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    {
+      name: 'targets',
+      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'set', of: { kind: 'node' } } },
+      durable: false,
+    },
+    {
+      name: 'survivors',
+      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'set', of: { kind: 'node' } } },
+      durable: false,
+    },
+  ],
+  fresh: freshOfFencedIsOff,
+  react: reactOfFencedIsOff,
+  draft: (before, write) => produce<FencedIsOffState, Open<FencedIsOffState>>(before, write),
+}
+
+/** spec/promises.mu:112 */
+export const FencedIsOff: Machine<FencedIsOffConfig, FencedIsOffState> = {
+  kind: 'monitor',
+  name: 'FencedIsOff',
+  module: 'promises',
+  hash: 'de0da37cf440a1a6689d0fa6ff2ba82642c5fb1855cd84f85ceceba6dffe88f3',
+  config: settingsOfFencedIsOff.fields,
+  phases: [],
+  state: rulesOfFencedIsOff.state,
+  timers: [],
+  receives: [],
+  hears: [
+    ShootShape,
+    PoweredOffShape,
+    PoweredOnShape,
+    FencingOverShape,
+    { kind: 'record', name: 'crash', tag: true, fields: [] },
+  ],
+  sends: [],
+  emits: [],
+  sites: sitesOfFencedIsOff,
+  configure: (self, given) => configure(settingsOfFencedIsOff, self, given),
+  initial: (context, kept) => firstState(rulesOfFencedIsOff, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfFencedIsOff, context, state, input, watch),
+  quick: quickStep(rulesOfFencedIsOff, copyOfFencedIsOff),
+}
