@@ -1,6 +1,7 @@
 import { changedTo } from '../trace/events.ts'
 import type { Event, Header } from '../trace/format.ts'
 import type { Json } from '../trace/values.ts'
+import { withoutCib } from '../trace/without-cib.ts'
 import type { NodePicture, Story, StoryStep } from './story.ts'
 
 /** Recorded events in one order as a story; `headers` are those of the lives that the events belong to, first seen first. */
@@ -12,7 +13,9 @@ export function storyOfTrace(title: string, headers: readonly Header[], events: 
   const values = nodes.map(() => new Map<string, Json>())
   /** By destination and content, the steps that sent it. */
   const flights = new Map<string, number[]>()
-  const steps = events.map((event, i): StoryStep => {
+  const hasCib = headers.some(({ machines }) => machines.some(one => one.name === 'ControllerWords'))
+  const steps = events.map((recorded, i): StoryStep => {
+    const event = hasCib ? withoutCib(recorded) : recorded
     const at = place(event.node)
     const { input } = event
     const before = pictures[at] as NodePicture

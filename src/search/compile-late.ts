@@ -3,6 +3,8 @@ import type { SearchOptions } from '../explore/search/search.ts'
 
 /** Eight times the usual: what a function must have run before V8 compiles it with optimization, in bytes of its code. */
 const budget = 540_672
+/** Later releases of V8 have no such flag, and print an error. They count calls, and have a cheaper compiler in between. */
+const hasBudget = process.versions.node.startsWith('20.')
 
 /**
  * Lets V8 wait longer before it optimizes. A search runs each reducer a few thousand times and its kernels hundreds of
@@ -11,6 +13,6 @@ const budget = 540_672
  * what V8 compiles besides, to go on in the midst of a call (`--use-osr`), comes too late to be of use.
  */
 export function compileLate(kernels: SearchOptions['expand']): void {
-  setFlagsFromString(`--interrupt-budget=${budget}`)
+  if (hasBudget) setFlagsFromString(`--interrupt-budget=${budget}`)
   setFlagsFromString(kernels === 'javascript' ? '--no-use-osr' : '--use-osr')
 }

@@ -1,6 +1,7 @@
 import type { MachineState } from '../core/machine.ts'
 import type { NodeState } from '../core/stack.ts'
 import { key, List, SortedMap, SortedSet } from '../core/value.ts'
+import { withoutKeys } from './keys.ts'
 
 /**
  * The digest of a node state: 64 bits as 16 hexadecimal digits, from the canonical keys of the machines' states. It
@@ -112,8 +113,9 @@ function together(kind: number, ...all: readonly (readonly unknown[])[]): Part {
   return { a, b }
 }
 
-/** Two FNV-like mixes of one text with different multipliers. */
-function hash(text: string): Part {
+/** Two FNV-like mixes of one text with different multipliers. Keys do not count, since a replay does not have them. */
+function hash(given: string): Part {
+  const text = withoutKeys(given)
   let a = 0x811c9dc5 | 0
   let b = 0x1000193 ^ text.length
   for (let i = 0; i < text.length; i++) {

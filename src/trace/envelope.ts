@@ -106,6 +106,7 @@ const header = object({
   machines: listOf(object({ name: text, module: text, hash: text })),
   config: fields,
   'model?': text,
+  'clear?': listOf(text),
 })
 
 const left = listOf(object({ machine: text, timer: anything, ms: count }))
@@ -135,4 +136,5 @@ const event = object({
   effects: listOf(effect),
   digest,
   'changed?': every(anything),
+  'clear?': listOf(text),
 })

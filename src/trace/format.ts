@@ -8,6 +8,8 @@ import type { Json } from './values.ts'
  *
  * A life that does not end with `stop` ended in a crash. Its last line may be torn: a line that is no JSON is taken as
  * torn when the file ends there or a header follows, and is an error anywhere else.
+ *
+ * With `--trace-secrets` any line may have a member `clear`, for people: the plain form of its encrypted texts (`encrypted.ts`).
  */
 export const formatVersion = 2
 

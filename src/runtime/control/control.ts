@@ -1,6 +1,7 @@
-import { unlinkSync } from 'node:fs'
+import { chmodSync, unlinkSync } from 'node:fs'
 import { createConnection, createServer, type Server } from 'node:net'
 import path from 'node:path'
+import { isMainThread } from 'node:worker_threads'
 import type { DeliveryParts } from '../../formats/control-frames.ts'
 import type { Json } from '../../trace/values.ts'
 import { type Client, converse, type Served } from './conversation.ts'
@@ -115,14 +116,24 @@ function answers(path: string): Promise<boolean> {
   })
 }
 
+/**
+ * Whoever can connect can replace the CIB, so the socket has mode 0600 from its first moment: `listen` binds before it returns.
+ * A worker thread cannot set the umask, and changes the mode right afterwards.
+ */
 function listen(server: Server, path: string): Promise<void> {
   return new Promise((resolve, reject) => {
     server.once('error', reject)
-    server.listen(path, () => {
-      server.off('error', reject)
-      server.on('error', () => undefined)
-      resolve()
-    })
+    const umask = isMainThread ? process.umask(0o177) : undefined
+    try {
+      server.listen({ path, exclusive: true }, () => {
+        server.off('error', reject)
+        server.on('error', () => undefined)
+        resolve()
+      })
+    } finally {
+      if (umask !== undefined) process.umask(umask)
+      else if (server.listening) chmodSync(path, 0o600)
+    }
   })
 }
 

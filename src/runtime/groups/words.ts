@@ -2,6 +2,7 @@ import { provide } from '../../core/external.ts'
 import type { AnyMachine } from '../../core/machine.ts'
 import type { Shape } from '../../core/shape.ts'
 import { List, type Value } from '../../core/value.ts'
+import { keysFirst, keysInPlace } from '../../trace/keys.ts'
 import { packedText, unpackText } from './packed.ts'
 
 /** Machines whose words ride on the ring as messages of a process group: the module of each, and the signal with its words. */
@@ -16,9 +17,9 @@ export function provideWords({ name, hears }: Pick<AnyMachine, 'name' | 'hears'>
   const word: Shape | undefined = hears.find(one => one.name === signal)?.fields[0]?.shape
   if (!word) return
   provide({
-    [`${module}.written`]: (said: Value) => packedText(word, said),
+    [`${module}.written`]: (said: Value) => keysFirst(packedText(word, said)),
     [`${module}.read`]: (body: string) => {
-      const said = unpackText(word, body)
+      const said = unpackText(word, keysInPlace(body))
       return new List(said === undefined ? [] : [said])
     },
     [`${module}.sizeOf`]: (body: string) => body.length,

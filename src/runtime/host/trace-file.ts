@@ -1,5 +1,7 @@
-import { closeSync, fstatSync, ftruncateSync, mkdirSync, openSync, readSync, writeSync } from 'node:fs'
+import { closeSync, fchmodSync, fstatSync, ftruncateSync, mkdirSync, openSync, readSync, writeSync } from 'node:fs'
 import path from 'node:path'
+import { revealing } from '../../trace/encrypted.ts'
+import { withoutKeys } from '../../trace/keys.ts'
 import { PortError } from './host.ts'
 
 export interface TraceFile {
@@ -11,10 +13,14 @@ export interface TraceFile {
   readonly close: () => void
 }
 
-/** Opens a trace to append another life to it. What a crash tore off at its end keeps a line of its own. */
-export function openTrace(file: string): TraceFile {
+/**
+ * Opens a trace for appending, readable by its owner only. What a crash tore off at its end keeps a line of its own. Encrypted
+ * texts lose their keys on the way.
+ */
+export function openTrace(file: string, secrets: 'hidden' | 'clear' = 'hidden'): TraceFile {
+  const revealed = secrets === 'clear' ? revealing() : undefined
   mkdirSync(path.dirname(path.resolve(file)), { recursive: true })
-  const handle = openSync(file, 'a+')
+  const handle = openSync(file, 'a+', 0o600)
   const write = (text: string) => {
     try {
       writeWhole(handle, Buffer.from(text))
@@ -23,6 +29,7 @@ export function openTrace(file: string): TraceFile {
     }
   }
   try {
+    restrict(handle)
     if (isTorn(handle)) write('\n')
   } catch (error) {
     closeSync(handle)
@@ -31,13 +38,19 @@ export function openTrace(file: string): TraceFile {
   let open = true
   return {
     record: line => {
-      if (open) write(`${line}\n`)
+      if (open) write(`${withoutKeys(revealed?.(line) ?? line)}\n`)
     },
     close: () => {
       if (open) closeSync(handle)
       open = false
     },
   }
+}
+
+/** A file that exists keeps its mode when it is opened. Devices, pipes and other users' files are not ours to change. */
+function restrict(handle: number): void {
+  const stats = fstatSync(handle)
+  if (stats.isFile() && stats.uid === process.geteuid?.()) fchmodSync(handle, 0o600)
 }
 
 /** A disk that fills up takes a part first, and refuses only the rest: that part is taken back. */

@@ -7,6 +7,7 @@ import { readCib } from '../../formats/cib/read-cib.ts'
 import { type Document, documentOf } from '../../policy/document.ts'
 import { type Parameterized, parametersIn } from '../../policy/parameters.ts'
 import { type Configured, resourcesOf } from '../../policy/resources.ts'
+import { decrypted } from '../../trace/encrypted.ts'
 import type { Operation } from './agents/operation.ts'
 
 /** Tells agents what the CIB says of them. */
@@ -24,7 +25,7 @@ export function createOperations(): Operations {
 
   function read(source: string): typeof last {
     if (last?.source === source) return last
-    const { root } = readCib(source, 'CIB')
+    const { root } = readCib(decrypted(source), 'CIB')
     if (!root) return undefined
     const document = documentOf(root, 0)
     last = { source, document, resources: resourcesOf(document) }
