@@ -1,0 +1,57 @@
+import { json, leave, promises, Verb, wholeNumber } from './verb.ts'
+
+function daemon(verb: Verb): Verb {
+  return verb
+    .option('--state <folder>', 'folder for persistent state and the control socket')
+    .option('--control <path>', 'path of the control socket (default: in the state folder)')
+    .option('--trace <file>', 'record a trace')
+    .option('--seed <n>', 'seed for randomised timeouts', wholeNumber)
+    .option('--json', 'log JSON lines')
+}
+
+export const node: Verb = daemon(
+  new Verb(
+    'node',
+    'run one node of a corosync.conf, or one member of a booth.conf',
+    'muster node --config corosync.conf --id 1',
+  )
+    .requiredOption('--config <file>', 'the corosync.conf or booth.conf')
+    .option('--id <nodeid>', 'nodeid of this node', wholeNumber),
+)
+  .option('--authkey <files...>', 'key files; the first is used for sending (default: `keyfile`, if crypto is enabled)')
+  .option('--metrics <[address:]port>', 'serve Prometheus metrics at /metrics (default address: loopback)')
+  .option('--views <group>', 'join this group with views (virtual synchrony)')
+  .option('--view-nodes <ids>', 'nodes of that group, such as 1,2 (default: all)')
+  .option('--satellites <file>', 'the satellites file, identical on every ring node')
+  .addOption(promises('manual'))
+  .option(
+    '--cib <file>',
+    "run the resources of this CIB; for a booth.conf: the command, or a node's state folder, that receives ticket changes",
+  )
+  .option('--registry', 'for a booth.conf: never two owners of a ticket, if all members use this option')
+  .action(async options => leave((await import('../node/node.ts')).run(options)))
+
+export const satellite: Verb = daemon(
+  new Verb(
+    'satellite',
+    'run a node outside the ring, attached to a parent in it',
+    'muster satellite --config satellites --id 101',
+  )
+    .requiredOption('--config <file>', 'the satellites file')
+    .option('--id <nodeid>', 'nodeid of this satellite', wholeNumber),
+).action(async options => leave((await import('../satellite.ts')).run(options)))
+
+export const cluster: Verb = new Verb(
+  'cluster',
+  'run all nodes of a corosync.conf on loopback, inject faults, and check the traces',
+  'muster cluster --config corosync.conf --seed 7',
+)
+  .requiredOption('--config <file>', 'the corosync.conf')
+  .option('--faults <script>', 'fault script, with lines such as `2s kill 3`')
+  .option('--seed <n>', 'inject random faults from this seed', wholeNumber)
+  .option('--duration <seconds>', 'how long to run', wholeNumber)
+  .option('--directory <folder>', 'folder for traces and state')
+  .option('--views <group>', 'add this group with views, and run one member process per node')
+  .option('--cib <file>', 'run the resources of this CIB; use fence_muster as its fence agent')
+  .option(...json)
+  .action(async options => leave((await import('../cluster/cluster.ts')).run(options)))

@@ -1,0 +1,29 @@
+import { json, leave, repeated, spec, Verb } from './verb.ts'
+
+export const conform: Verb = new Verb(
+  'conform [files...]',
+  'explain corosync logs; check logs, packet captures, traces and pe-input files against the specs',
+  'journalctl -u corosync | muster conform -',
+  'muster conform ring.pcap --authkey authkey',
+)
+  .option(...json)
+  .option(...spec)
+  .optionsGroup('For logs:')
+  .option('--config <file>', "the cluster's corosync.conf")
+  .optionsGroup('For packet captures:')
+  .option('--authkey <file>', 'key that decrypts knet traffic; may be repeated', repeated)
+  .option('--explain', 'reproduce the packets step by step with the Totem spec')
+  .optionsGroup('For traces:')
+  .option('--model <name>', 'check the properties of this model')
+  .option('--app <file>', "module that implements the spec's extern functions, as for run")
+  .option('--map <file>', "mapping from the names in a program's plain traces to those of the spec")
+  .option('--schema', 'print the JSON Schema of trace files')
+  .action(async (files, options) => leave((await import('../conform/conform.ts')).run(files, options)))
+
+export const show: Verb = new Verb(
+  'show <files...>',
+  'draw traces or corosync logs as a sequence diagram',
+  'muster show traces/split-and-heal.accepted.jsonl --report html=run.html',
+)
+  .option('--report <format[=file]>', 'html, shiviz or mermaid; may be repeated', repeated, [])
+  .action(async (files, options) => leave((await import('../show.ts')).run(files, options)))

@@ -1,0 +1,72 @@
+import { refuse } from '../shared/refuse.ts'
+import { json, leave, Verb, wholeNumber } from './verb.ts'
+
+const state = ['--state <folder>', 'state folder of the running node (default: the only one in .muster)'] as const
+const watch = ['--watch', 'keep running and print every change'] as const
+
+export const status: Verb = new Verb(
+  'status',
+  'show the status of a running node',
+  'muster status --state /var/lib/muster/1',
+)
+  .option(...state)
+  .option(...json)
+  .action(async options => leave(withState(options, (await import('../status.ts')).run)))
+
+export const quorum: Verb = new Verb(
+  'quorum',
+  'show quorum or change votes, like corosync-quorumtool',
+  'muster quorum --state /var/lib/muster/1',
+)
+  .option(...state)
+  .option(...watch)
+  .option('--expected <votes>', 'set expected votes on all nodes', wholeNumber)
+  .option('--votes <votes>', 'set the votes of a node', wholeNumber)
+  .option('--node <nodeid>', 'the node for --votes (default: the local node)', wholeNumber)
+  .option('--cancel-wait-for-all', 'cancel wait_for_all on all nodes')
+  .option(...json)
+  .action(async options => leave(withState(options, (await import('../quorum.ts')).run)))
+
+export const resources: Verb = new Verb(
+  'resources',
+  'show or manage the resources of a running cluster',
+  'muster resources --state /var/lib/muster/1 --watch',
+)
+  .option(...state)
+  .option(...watch)
+  .option('--replace <cib>', "replace the cluster's CIB")
+  .option('--cleanup <resource>', 'clear its fail count and probe it again')
+  .option('--standby <node>', 'put the node in standby')
+  .option('--online <node>', 'take the node out of standby')
+  .option(...json)
+  .action(async options => leave(withState(options, (await import('../resources.ts')).run)))
+
+export const ticket: Verb = new Verb(
+  'ticket <action> [ticket]',
+  'list, grant or revoke booth tickets',
+  'muster ticket grant shop --state .muster/a',
+)
+  .option(...state)
+  .option('--immediate', 'grant even though an unreachable site may own the ticket')
+  .option(...json)
+  .action(async (action, name, options) =>
+    leave(withState(options, async all => (await import('../ticket.ts')).run(action, name, all))),
+  )
+
+export const reload: Verb = new Verb(
+  'reload',
+  'reload the corosync.conf and keys of a running node',
+  'muster reload --state /var/lib/muster/1',
+)
+  .option(...state)
+  .action(async options => leave(withState(options, (await import('../reload.ts')).run)))
+
+/** Fills in the default of `--state`. */
+async function withState<T extends { readonly state: string }>(
+  options: T & { readonly state?: string },
+  run: (options: T) => Promise<number>,
+): Promise<number> {
+  if (options.state !== undefined) return run(options)
+  const found = (await import('../shared/state-folder.ts')).stateFolder()
+  return 'state' in found ? run({ ...options, ...found }) : refuse(found.wrong)
+}

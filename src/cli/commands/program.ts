@@ -1,0 +1,34 @@
+import { Command } from 'commander'
+import { check } from './check.ts'
+import { cluster, node, satellite } from './daemons.ts'
+import { conform, show } from './incidents.ts'
+import { explain, tour } from './learning.ts'
+import { quorum, reload, resources, status, ticket } from './operating.ts'
+import { policy } from './policy.ts'
+import { fmt, gen, lsp, mutate, newProject, simulate, test } from './protocols.ts'
+import { run } from './run.ts'
+import type { Verb } from './verb.ts'
+
+/** All verbs by use, in the order of `muster --help` and of the command reference. */
+export const verbs: Readonly<Record<string, readonly Verb[]>> = {
+  'Check a cluster or a model': [check, policy],
+  'Explain an incident': [conform, show],
+  'Run a cluster': [node, satellite, cluster, status, quorum, resources, ticket, reload],
+  'Write a protocol': [newProject, test, simulate, mutate, run, gen, fmt, lsp],
+  'Get help': [tour, explain],
+}
+
+/** The command line, ready to parse. */
+export function program(): Command {
+  const muster = new Command('muster')
+    .description('High-availability cluster protocols: model-check them, run them, and check their traces.')
+    .version('0.1.0')
+    .exitOverride()
+    .showHelpAfterError('(muster --help lists the commands)')
+    .addHelpText('after', '\nmuster COMMAND --help shows its options and examples.')
+  for (const [use, group] of Object.entries(verbs)) {
+    muster.commandsGroup(`${use}:`)
+    for (const verb of group) muster.addCommand(verb.copyInheritedSettings(muster))
+  }
+  return muster.helpCommand(true)
+}

@@ -1,0 +1,67 @@
+import { json, leave, repeated, spec, Verb, wholeNumber } from './verb.ts'
+
+export const newProject: Verb = new Verb(
+  'new <folder>',
+  'create a project for your own protocol',
+  'muster new lock',
+).action(async folder => leave((await import('../new.ts')).run(folder)))
+
+export const test: Verb = new Verb('test', "check a project's models, scenarios, mutants and traces", 'muster test')
+  .option('--app <module>', 'for traces: JavaScript module that exports `externs`')
+  .option('--map <file>', "for traces: mapping from a program's names to those of the spec")
+  .option(...spec)
+  .action(async options => leave((await import('../test/project.ts')).run(options)))
+
+export const simulate: Verb = new Verb(
+  'simulate <models...>',
+  'run random walks through models and shrink any counterexample',
+  'muster simulate LowestMoves',
+)
+  .option('--seed <n>', 'random seed, to reproduce the walks', wholeNumber)
+  .option('--runs <n>', 'number of walks', wholeNumber)
+  .option('--depth <n>', 'steps per walk', wholeNumber)
+  .option('--max-seconds <s>', 'stop after this many seconds', wholeNumber)
+  .option('--max-memory <mb>', 'stop when the walks use this many MB', wholeNumber)
+  .option(...spec)
+  .option(...json)
+  .action(async (models, options) => leave((await import('../simulate/simulate.ts')).run(models, options)))
+
+export const mutate: Verb = new Verb(
+  'mutate <machines...>',
+  'mutation testing: report which faults in a machine its models catch',
+  'muster mutate Manager',
+)
+  .option('--model <name>', 'use only this model; may be repeated', repeated, [])
+  .option('--operators <names>', 'use only these mutation operators, separated by commas', text => text.split(','))
+  .option('--sample <n>', 'test a random sample of this many mutants', wholeNumber)
+  .option('--seed <n>', 'random seed, to reproduce the sample', wholeNumber)
+  .option('--max-states <n>', 'use only models that expect at most this many states', wholeNumber)
+  .option(...spec)
+  .option(...json)
+  .action(async (machines, options) => leave((await import('../mutate/mutate.ts')).run(machines, options)))
+
+export const gen: Verb = new Verb(
+  'gen',
+  'generate gen/ from spec/, or export a model to TLA+',
+  'muster gen --tla TwoPhase3 --out /tmp',
+)
+  .option('--check', 'write nothing; list outdated files and exit 1 if there are any')
+  .option('--tla <model>', 'write MODEL.tla and MODEL.cfg for TLC')
+  .option('--out <folder>', 'output folder (default: gen/, or with --tla the current folder)')
+  .option(...spec)
+  .action(async ({ tla, ...options }) =>
+    leave(
+      tla === undefined
+        ? (await import('../gen/gen.ts')).run(options)
+        : (await import('../gen/tla.ts')).run(tla, options.out ?? '.', options.spec),
+    ),
+  )
+
+export const fmt: Verb = new Verb('fmt [files...]', "format specs (default: the project's)", 'muster fmt spec/evs.mu')
+  .option('--check', 'write nothing; list unformatted files and exit 1 if there are any')
+  .action(async (files, options) => leave((await import('../fmt.ts')).run(files, options)))
+
+export const lsp: Verb = new Verb('lsp', 'run the language server for editors', 'muster lsp')
+  .option('--stdio', 'use standard input and output (the default)')
+  .option('--clientProcessId <pid>', 'exit when this process exits')
+  .action(async () => leave((await import('../lsp.ts')).run()))

@@ -1,0 +1,40 @@
+import { Command, InvalidArgumentError, Option } from 'commander'
+
+/** The definition of a verb. Its action imports the implementation, so that `muster --help` loads none of them. */
+export class Verb extends Command {
+  readonly examples: readonly string[]
+
+  constructor(usage: string, about: string, ...examples: readonly [string, ...string[]]) {
+    const [name, ...operands] = usage.split(' ')
+    super(name)
+    this.examples = examples
+    for (const operand of operands) this.argument(operand)
+    this.description(about)
+    this.addHelpText('after', [examples.length > 1 ? '\nExamples:' : '\nExample:', ...examples].join('\n  '))
+  }
+}
+
+/** Sets the exit code rather than exiting, so that buffered output is still written. */
+export async function leave(code: Promise<number>): Promise<void> {
+  process.exitCode = await code
+}
+
+export function wholeNumber(text: string): number {
+  const value = Number(text)
+  if (!Number.isSafeInteger(value) || value < 0) throw new InvalidArgumentError('Expected a non-negative integer.')
+  return value
+}
+
+/** Collects the values of an option that may be repeated. */
+export function repeated(text: string, before: readonly string[] = []): readonly string[] {
+  return [...before, text]
+}
+
+export const json = ['--json', 'print JSON'] as const
+export const spec = ['--spec <folder>', "use these specs instead of the project's or the shipped ones"] as const
+
+export function promises(usual: 'manual' | 'corosync31'): Option {
+  return new Option('--promises <whose>', 'which behaviour to follow where corosync 3.1 differs from votequorum(5)')
+    .choices(['manual', 'corosync31'])
+    .default(usual)
+}
