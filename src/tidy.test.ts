@@ -8,7 +8,7 @@ const root = path.resolve(import.meta.dirname, '..')
 const language = ['core', 'lang']
 const ring = ['core', 'trace', 'formats', 'gen', 'runtime/host']
 const groups = [...ring, 'runtime/ring']
-const running = [...groups, 'runtime/groups', 'runtime/control']
+const running = [...groups, 'runtime/groups', 'runtime/control', 'runtime/daemon']
 /** New services, a room for each. */
 const services = ['runtime/tickets', 'runtime/satellites', 'runtime/resources']
 const anything = [
@@ -58,6 +58,7 @@ const mayImport: Record<string, readonly string[]> = {
   'runtime/groups': groups,
   'runtime/control': [...groups, 'runtime/groups'],
   'runtime/simulated': [...language, 'runtime/host', 'runtime/ring'],
+  'runtime/daemon': running,
   'runtime/tickets': running,
   'runtime/satellites': running,
   'runtime/resources': [...running, 'policy'],

@@ -2,6 +2,7 @@ import type { Named, NodeId } from '../../core/machine.ts'
 import type { Node, NodeStep } from '../../core/stack.ts'
 import { rec } from '../../core/value.ts'
 import type { Json } from '../../trace/values.ts'
+import type { Clock } from '../host/clock.ts'
 import type { Listener } from './listeners.ts'
 import type { QuorumStatus } from './quorum-info.ts'
 import { refusalOf } from './refusal.ts'
@@ -29,6 +30,7 @@ export type QuorumAnswer =
 
 export interface QuorumPorts {
   readonly node: Node
+  readonly clock: Clock
   /** Gives the node a signal; it is observed before this returns. `false` when nobody hears it. */
   readonly hear: (signal: Named) => boolean
   /** One line for a client, without its newline. */
@@ -44,7 +46,7 @@ interface Answered {
 
 const noVotequorum = { error: 'this node counts no votes' }
 
-export function createQuorum({ node, hear, tell, status }: QuorumPorts): Quorum {
+export function createQuorum({ node, clock, hear, tell, status }: QuorumPorts): Quorum {
   const { self, stack } = node
   const machine = stack.machines.findIndex(one => one.name === 'Votequorum')
   /** What the step that is under way has said to whoever asked. */
@@ -137,7 +139,7 @@ export function createQuorum({ node, hear, tell, status }: QuorumPorts): Quorum 
       if (due || watching.size === 0 || state === seen) return
       seen = state
       due = true
-      setImmediate(look)
+      clock.soon(look)
     },
   }
 }

@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto'
-import { closeSync, fsyncSync, mkdirSync, openSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import type { NodeId } from '../../core/machine.ts'
 import type { NodeState, Stack } from '../../core/stack.ts'
 import { decodeKept, encodeKept } from '../../trace/events.ts'
 import type { Json } from '../../trace/values.ts'
+import { type Files, realFiles, replaceFile } from './files.ts'
 import { PortError } from './host.ts'
 
 /** What a node finds on its disk. */
@@ -47,23 +47,33 @@ export type Stored = Readonly<Record<string, Readonly<Record<string, Json>>>>
 /** What to start with instead of what is stored, or why not at all. */
 type Adapt = (stored: Stored) => Stored | string
 
+export interface StoreOptions {
+  readonly adapt?: Adapt
+  readonly files?: Files
+  /** For a node that can rejoin without its state: a damaged file is renamed instead of refused, and this logs it. */
+  readonly onDamage?: (text: string) => void
+}
+
 /**
- * Opens a node's store and counts this life in it. A missing file is a first life; a damaged one is a `StoreError`,
- * never silently a first life, since a node that forgets its ring sequence may form an old ring anew.
+ * Opens a node's store and counts this start in it. A missing file is a first start; a damaged one is never that in silence,
+ * since a node that forgets its ring sequence may reuse a ring id.
  */
-export function openStore(folder: string, stack: Stack, self: NodeId, adapt: Adapt = stored => stored): Store {
+export function openStore(folder: string, stack: Stack, self: NodeId, options: StoreOptions = {}): Store {
+  const { files = realFiles } = options
   try {
-    mkdirSync(folder, { recursive: true })
+    files.makeFolder(folder)
   } catch (error) {
     throw new StoreError(folder, `cannot be made: ${(error as Error).message}`)
   }
   const file = path.join(folder, `kept_${self}`)
-  const kept = load(file, stack, self, adapt)
+  const kept = load(file, stack, self, options)
   const incarnation = kept.incarnation
   const write = (state: NodeState | undefined) => {
     const content = { node: self, lives: incarnation + 1, kept: state ? encodeKept(stack, state) : null }
     try {
-      replace(file, sealed(content))
+      const text = sealed(content)
+      if (Buffer.byteLength(text) > largest) throw new RangeError(`more than ${largest} bytes would not be read again`)
+      replaceFile(files, file, text)
     } catch (error) {
       throw new PortError(`${file}: the state cannot be saved: ${(error as Error).message}`, { cause: error })
     }
@@ -84,12 +94,13 @@ function sealed(content: Content): string {
   return `${line}\n${createHash('sha256').update(line).digest('hex')}\n`
 }
 
-function load(file: string, stack: Stack, self: NodeId, adapt: Adapt): Kept {
-  const text = contentOf(file)
+function load(file: string, stack: Stack, self: NodeId, options: StoreOptions): Kept {
+  const { adapt = stored => stored, files = realFiles } = options
+  const text = contentOf(files, file)
   if (text === undefined) return { incarnation: 0 }
   const [line = '', sum = ''] = text.split('\n')
   if (`${line}\n${sum}\n` !== text || createHash('sha256').update(line).digest('hex') !== sum)
-    throw new StoreError(file, 'is damaged: its checksum does not fit; restore it, or remove it if no peer runs')
+    return setAside(file, options)
   const content = JSON.parse(line) as Content & { readonly version: number }
   if (content.version !== version) throw new StoreError(file, `is of version ${content.version}, not ${version}`)
   if (content.node !== self) throw new StoreError(file, `belongs to node ${content.node}, not to node ${self}`)
@@ -101,35 +112,27 @@ function load(file: string, stack: Stack, self: NodeId, adapt: Adapt): Kept {
   return { incarnation: content.lives, state }
 }
 
-function contentOf(file: string): string | undefined {
+function setAside(file: string, { files = realFiles, onDamage }: StoreOptions): Kept {
+  const damaged = 'is damaged: its checksum does not match'
+  const advice = 'Move it away and start this node while the others are running: it then joins them without its state'
+  if (!onDamage) throw new StoreError(file, `${damaged}. ${advice}`)
   try {
-    if (statSync(file).size > largest) throw new StoreError(file, `is longer than ${largest} bytes`)
-    return readFileSync(file, 'utf8')
+    files.rename(file, `${file}.damaged`)
   } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined
+    throw new StoreError(file, `${damaged}, and it cannot be renamed: ${(error as Error).message}`)
+  }
+  onDamage(`${file} ${damaged}. It is kept as ${file}.damaged; this node rejoins without its state`)
+  return { incarnation: 0 }
+}
+
+function contentOf(files: Files, file: string): string | undefined {
+  try {
+    const size = files.size(file)
+    if (size === undefined) return undefined
+    if (size > largest) throw new StoreError(file, `is longer than ${largest} bytes`)
+    return files.read(file)
+  } catch (error) {
     if (error instanceof StoreError) throw error
     throw new StoreError(file, `cannot be read: ${(error as Error).message}`)
-  }
-}
-
-/** Written beside, brought to disk, then put in place: a crash at any instant leaves the old file or the new one. */
-function replace(file: string, text: string): void {
-  if (Buffer.byteLength(text) > largest) throw new RangeError(`more than ${largest} bytes would not be read again`)
-  const beside = `${file}.new`
-  withFile(beside, 'w', handle => {
-    // In whole: a disk that fills up takes a part first.
-    writeFileSync(handle, text)
-    fsyncSync(handle)
-  })
-  renameSync(beside, file)
-  withFile(path.dirname(file), 'r', fsyncSync)
-}
-
-function withFile(name: string, flags: string, use: (handle: number) => void): void {
-  const handle = openSync(name, flags, 0o600)
-  try {
-    use(handle)
-  } finally {
-    closeSync(handle)
   }
 }

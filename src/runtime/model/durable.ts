@@ -9,11 +9,13 @@ export function openDurable(folder: string, { stack, self }: Node, migrate: Migr
   const durable = stack.machines.flatMap(({ name, state }) =>
     state.filter(field => field.durable).map(field => `${name}.${field.name}`),
   )
-  return openStore(folder, stack, self, stored => {
-    const kept = migrate(stored)
-    const lost = Object.entries(kept)
-      .flatMap(([machine, fields]) => Object.keys(fields).map(field => `${machine}.${field}`))
-      .find(field => !durable.includes(field))
-    return lost === undefined ? kept : `${lost} is kept, and no longer durable`
+  return openStore(folder, stack, self, {
+    adapt: stored => {
+      const kept = migrate(stored)
+      const lost = Object.entries(kept)
+        .flatMap(([machine, fields]) => Object.keys(fields).map(field => `${machine}.${field}`))
+        .find(field => !durable.includes(field))
+      return lost === undefined ? kept : `${lost} is kept, and no longer durable`
+    },
   })
 }

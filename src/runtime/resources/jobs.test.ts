@@ -4,8 +4,10 @@ import { expect, test } from 'vitest'
 import type { Job } from '../../../gen/cluster/outcomes.ts'
 import type { Named } from '../../core/machine.ts'
 import { rec, type Value } from '../../core/value.ts'
+import { realSystem } from '../daemon/system.ts'
 import type { Operation } from './agents/operation.ts'
 import type { Executor } from './agents/run.ts'
+import { realAgents } from './agents/system.ts'
 import { jobs } from './jobs.ts'
 import { createOperations } from './operations.ts'
 import { cib, clusterIn, job, trial } from './testing/cib.ts'
@@ -22,6 +24,7 @@ function stage(output = '') {
     },
   } as Executor
   const { hears } = jobs({
+    system: { ...realSystem, ...realAgents },
     cluster: () => cluster,
     here: () => 0,
     operations: createOperations(),

@@ -1,4 +1,3 @@
-import { availableParallelism } from 'node:os'
 import type { Run } from '../../../gen/cluster.ts'
 import { rec } from '../../core/value.ts'
 import { childrenOf, readXml, within } from '../../formats/cib/xml.ts'
@@ -11,8 +10,8 @@ import { type Surroundings, seconds } from './surroundings.ts'
 import { endedText } from './words.ts'
 
 /** Runs the agents that the controller names, and tells it how that ended. */
-export function jobs({ cluster, here, operations, executor, hear, log }: Surroundings): Listener {
-  const throttled = throttling(executor)
+export function jobs({ cluster, here, operations, executor, hear, log, system }: Surroundings): Listener {
+  const throttled = throttling(executor, system.cores)
   const settles = askingAgents(executor)
   /** A stop undoes what was started, also when the CIB says something else by now, or nothing any more. */
   const runsWith = new Map<string, ReadonlyMap<string, string>>()
@@ -31,7 +30,7 @@ export function jobs({ cluster, here, operations, executor, hear, log }: Surroun
     const text = endedText(job, ended)
     if (text !== undefined) log('resource', text)
     if (settling) hear(rec({ kind: 'Settles', job }))
-    hear(rec({ kind: 'Ended', job, ending: rec({ status, code, at: seconds() }) }))
+    hear(rec({ kind: 'Ended', job, ending: rec({ status, code, at: seconds(system.clock) }) }))
   }
 
   return { hears: kind => (kind === 'Run' ? signal => void run(signal as Run) : undefined) }
@@ -41,8 +40,8 @@ export function jobs({ cluster, here, operations, executor, hear, log }: Surroun
  * As Pacemaker's `node-action-limit`: a node that starts a hundred agents at once loses its token. Recurring monitors have places
  * of their own, or those that hang would keep out the stops that end them.
  */
-function throttling(executor: Executor): Executor['run'] {
-  const [once, recurring] = [limited(2 * availableParallelism()), limited(2 * availableParallelism())]
+function throttling(executor: Executor, cores: number): Executor['run'] {
+  const [once, recurring] = [limited(2 * cores), limited(2 * cores)]
   /** By resource, what cancels a monitor that has no place yet. */
   const waiting = new Map<string, () => void>()
   return operation => {

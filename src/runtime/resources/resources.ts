@@ -3,9 +3,14 @@ import type { Named } from '../../core/machine.ts'
 import type { Node, NodeState } from '../../core/stack.ts'
 import { rec, type SortedSet, setOf } from '../../core/value.ts'
 import type { Json } from '../../trace/values.ts'
+import { answering, type Service } from '../daemon/service.ts'
+import { realSystem, type System } from '../daemon/system.ts'
 import { type Listener, together } from '../groups/listeners.ts'
 import type { ResourceRequest } from '../groups/request.ts'
+import { atMost, every } from '../host/clock.ts'
+import type { AgentSystem } from './agents/program.ts'
 import type { Executor } from './agents/run.ts'
+import { realAgents } from './agents/system.ts'
 import { alerting } from './alerts/alerts.ts'
 import { createAlertSender } from './alerts/sender.ts'
 import { clusterOf, type Member } from './cluster.ts'
@@ -17,7 +22,8 @@ import { resourcesStatus } from './status.ts'
 import { seconds } from './surroundings.ts'
 
 /** Runs for the machine `Controller` what it wants to be run on this node, and asks it for what operators want. */
-export interface Resources extends Listener {
+export interface Resources extends Service {
+  readonly hears: Listener['hears']
   readonly ask: (request: ResourceRequest) => Json | Promise<Json>
   /** Lets the resources of this node go elsewhere; settles when they have, or when nobody takes care of that any more. */
   readonly retire: () => Promise<void>
@@ -28,6 +34,7 @@ export interface ResourcesOptions {
   readonly node: Node
   readonly state: () => NodeState
   readonly hear: (signal: Named) => void
+  readonly system?: System & AgentSystem
   readonly executor: Executor
   /** As corosync.conf lists them now. */
   readonly members: () => readonly Member[]
@@ -40,22 +47,23 @@ const tries = 5
 /** Stops take their time, but nobody who ends a node waits for ever. */
 const longestRetirement = 120_000
 /** How often controllers hear how late it is. */
-const clock = 60_000
+const tick = 60_000
 
-export function createResources({ node, state, hear, executor, members, log }: ResourcesOptions): Resources {
+export function createResources(options: ResourcesOptions): Resources {
+  const { node, state, hear, executor, members, log, system = { ...realSystem, ...realAgents } } = options
+  const { clock } = system
   const at = node.stack.machines.findIndex(machine => machine.name === 'Controller')
   const operations = createOperations()
   const asked = new Map<number, (done: boolean) => void>()
-  const alerts = createAlertSender(text => log('alert', text))
+  const alerts = createAlertSender(text => log('alert', text), system.spawn, system)
   let released: (() => void) | undefined
   let count = 0
   const controller = () => state()[at] as unknown as ControllerState
   const cluster = (): Cluster => controller().replica.cluster
   const nodes = () => membersFor(members(), controller())
   const here = () => cluster().hosts.get(node.self) ?? -1
-  const around = { cluster, here, operations, executor, hear, log }
-  const ticking = setInterval(() => hear(rec({ kind: 'Clock', now: seconds() })), clock)
-  ticking.unref()
+  const around = { cluster, here, operations, executor, hear, log, system }
+  const stopTicking = every(clock, tick, () => hear(rec({ kind: 'Clock', now: seconds(clock) })))
 
   /** Also those that were configured once, and may still run. */
   const primitives = () => (resourcesStatus(node, state())?.resources ?? []).map(one => one.name)
@@ -73,9 +81,9 @@ export function createResources({ node, state, hear, executor, members, log }: R
     const id = ++count
     for (let i = 0; i < tries; i++) {
       const done = await new Promise<boolean | undefined>(resolve => {
-        const timer = setTimeout(resolve, again, undefined)
+        const cancel = clock.after(again, () => resolve(undefined))
         asked.set(id, answer => {
-          clearTimeout(timer)
+          cancel()
           resolve(answer)
         })
         hear(rec({ kind: 'Ask', id, order: what }))
@@ -102,14 +110,24 @@ export function createResources({ node, state, hear, executor, members, log }: R
     Released: () => released?.(),
   }
 
-  return {
+  const resources: Resources = {
     ...together([
       { hears: kind => hearers[kind] },
       jobs(around),
       fencing(around),
       nodelistNews(text => log('nodelist', text)),
-      alerting({ self: node.self, cluster, document: () => operations.documentIn(cluster()), send: alerts.send }),
+      alerting({
+        self: node.self,
+        clock,
+        cluster,
+        document: () => operations.documentIn(cluster()),
+        send: alerts.send,
+      }),
     ]),
+    requests: answering(
+      ['resources', 'resources-configure', 'resources-cleanup', 'resources-standby', 'resources-ticket'],
+      request => resources.ask(request),
+    ),
     ask: request => {
       switch (request.do) {
         case 'resources':
@@ -140,15 +158,18 @@ export function createResources({ node, state, hear, executor, members, log }: R
       }
     },
     retire: async () => {
-      const gone = new Promise<void>(resolve => {
-        released = resolve
-        setTimeout(resolve, longestRetirement).unref()
-      })
+      const gone = atMost(clock, longestRetirement, new Promise<void>(resolve => (released = resolve)))
       if (await order(rec({ kind: 'Retire' }) as unknown as Order)) await gone
     },
+    shutdown: hurried => {
+      log('leaving', 'resources go elsewhere first; stop again to leave at once')
+      return Promise.race([resources.retire(), hurried])
+    },
     close: async () => {
-      clearInterval(ticking)
+      stopTicking()
+      released?.()
       await Promise.all([executor.close(), alerts.close()])
     },
   }
+  return resources
 }

@@ -1,5 +1,8 @@
 import type { Cluster } from '../../../gen/cluster.ts'
 import type { Named } from '../../core/machine.ts'
+import type { System } from '../daemon/system.ts'
+import type { Clock } from '../host/clock.ts'
+import type { AgentSystem } from './agents/program.ts'
 import type { Executor } from './agents/run.ts'
 import type { Operations } from './operations.ts'
 
@@ -9,10 +12,11 @@ export interface Surroundings {
   /** This node's place in the CIB. */
   readonly here: () => number
   readonly operations: Operations
+  readonly system: System & AgentSystem
   readonly executor: Executor
   readonly hear: (signal: Named) => void
   readonly log: (event: string, text: string) => void
 }
 
 /** The time as controllers have it. */
-export const seconds = () => Math.floor(Date.now() / 1000)
+export const seconds = (clock: Clock): number => Math.floor(clock.wall() / 1000)

@@ -3,7 +3,7 @@ import { endedOf } from './ended.ts'
 import { fenceInput, type Target } from './fence-input.ts'
 import { codes, type Ended } from './operation.ts'
 import { pause } from './pause.ts'
-import { findIn, type Places } from './places.ts'
+import type { Places } from './places.ts'
 import { type Leash, type Outcome, runProgram } from './program.ts'
 import { shippedAgent } from './shipped.ts'
 
@@ -16,7 +16,7 @@ export interface FenceAgent {
 /** Among all system programs only fence agents: `stonith:reboot` is none. */
 export function findFenceAgent(type: string, places: Places): FenceAgent | { readonly why: string } {
   const env = { PATH: places.path, LC_ALL: 'C' }
-  const found = findIn(places.fenceFolders, type)
+  const found = places.find(places.fenceFolders, type)
   if (!type.startsWith('fence_')) return { why: `${places.fenceFolders[0]}/${type}: fence agents are named fence_…` }
   if ('file' in found) return { file: found.file, args: [], env }
   const [file, ...args] = shippedAgent('stonith', '', type) ?? []
@@ -44,13 +44,13 @@ export async function runFenceAgent(agent: FenceAgent, asked: FenceAction, leash
   const timeout = readMs(parameters.get(`pcmk_${action}_timeout`) ?? '') ?? asked.timeout
   const tries = readNumber(parameters.get(`pcmk_${action}_retries`) ?? '') ?? usualTries
   const input = fenceInput(action, parameters, target, argument)
-  const began = performance.now()
+  const began = leash.system.clock.now()
   for (let tried = 1; ; tried++) {
     const outcome = await runProgram({ ...agent, input }, { ...leash, until: began + timeout })
     const failed = outcome.kind === 'killed' || (outcome.kind === 'exited' && outcome.code !== 0)
-    if (!failed || tried >= tries || performance.now() - began >= 0.7 * timeout)
+    if (!failed || tried >= tries || leash.system.clock.now() - began >= 0.7 * timeout)
       return fenceEnded(outcome, action, timeout)
-    await pause(betweenTries, leash.signal)
+    await pause(betweenTries, leash)
   }
 }
 

@@ -53,7 +53,7 @@ export function fenceDevices(places: Places): FenceDevices {
     const agent = findFenceAgent(device.type, places)
     if ('why' in agent) return notInstalled(agent.why)
     const { reboot, argument } = await traitsOf(device.type, agent, leash)
-    await pause(delayBefore(fencing, Math.random), leash.signal)
+    await pause(delayBefore(fencing, leash.system.random), leash)
     const possible = action === 'reboot' && !reboot ? 'off' : action
     return runFenceAgent(agent, { action: possible, parameters: device.parameters, timeout, target, argument }, leash)
   }

@@ -14,7 +14,7 @@ const longest = 5_000
 /** Nothing when the agent does not describe itself; it may do its work all the same. */
 export async function readFenceTraits(agent: FenceAgent, leash: Leash): Promise<FenceTraits | undefined> {
   const asked = { ...agent, input: 'action=metadata\n' }
-  const said = await runProgram(asked, { ...leash, until: performance.now() + longest })
+  const said = await runProgram(asked, { ...leash, until: leash.system.clock.now() + longest })
   if (said.kind !== 'exited' || said.code !== 0) return undefined
   const names = (element: string) =>
     [...said.output.matchAll(new RegExp(`<${element}\\s[^>]*\\bname=["']([^"']*)`, 'g'))].map(found => found[1])

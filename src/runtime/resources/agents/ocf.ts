@@ -3,7 +3,7 @@ import path from 'node:path'
 import { endedOf, notInstalled, reasonPrefix } from './ended.ts'
 import { thisLife } from './lives.ts'
 import { codes, type Ended, type Operation } from './operation.ts'
-import { findIn, type Places } from './places.ts'
+import type { Places } from './places.ts'
 import { type Leash, runProgram } from './program.ts'
 import { shippedAgent } from './shipped.ts'
 
@@ -13,7 +13,7 @@ const usualRoot = '/usr/lib/ocf'
 /** Runs `resource.d/PROVIDER/TYPE TASK`. All else that an agent has to know is in its environment. */
 export async function runOcf(operation: Operation, places: Places, leash: Leash): Promise<Ended> {
   const { provider, type, task, timeout } = operation
-  const found = findIn(
+  const found = places.find(
     places.ocfRoots.map(root => path.join(root, 'resource.d')),
     provider,
     type,

@@ -1,6 +1,15 @@
-import { setTimeout as wait } from 'node:timers/promises'
+import type { Leash } from './program.ts'
 
 /** Waits, unless it is called off: then it is over at once. */
-export async function pause(ms: number, signal: AbortSignal): Promise<void> {
-  await wait(Math.max(0, ms), undefined, { signal }).catch(() => {})
+export function pause(ms: number, { signal, system }: Leash): Promise<void> {
+  if (signal.aborted) return Promise.resolve()
+  return new Promise(resolve => {
+    const cancel = system.clock.after(Math.max(0, ms), end)
+    signal.addEventListener('abort', end)
+    function end(): void {
+      cancel()
+      signal.removeEventListener('abort', end)
+      resolve()
+    }
+  })
 }

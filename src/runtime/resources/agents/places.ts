@@ -3,6 +3,7 @@ import path from 'node:path'
 
 /** Where agents are looked for. */
 export interface Places {
+  readonly find: typeof findIn
   /** Each has `resource.d/PROVIDER/TYPE`. */
   readonly ocfRoots: readonly string[]
   readonly fenceFolders: readonly string[]

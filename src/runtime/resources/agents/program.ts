@@ -1,5 +1,7 @@
 import { type ChildProcess, spawn } from 'node:child_process'
+import type { Clock } from '../../host/clock.ts'
 import { keepOutput } from './kept-output.ts'
+import type { Found } from './places.ts'
 
 export interface Program {
   readonly file: string
@@ -10,9 +12,23 @@ export interface Program {
   readonly input?: string
 }
 
+/** What running agents asks of the operating system, which may be a simulated one. */
+export interface AgentSystem {
+  readonly clock: Clock
+  /** From 0 up to 1. */
+  readonly random: () => number
+  readonly cores: number
+  /** For `fence_muster`. */
+  readonly writePidFile: (file: string) => void
+  /** An executable under the first of the roots that has it. */
+  readonly find: (roots: readonly string[], ...names: readonly string[]) => Found
+  readonly spawn: (program: Program, leash: Leash) => Promise<Outcome>
+}
+
 /** How long a program may run, and what ends it before. */
 export interface Leash {
-  /** A time of `performance.now()`. */
+  readonly system: AgentSystem
+  /** A time of `system.clock.now()`. */
   readonly until: number
   readonly signal: AbortSignal
   /** Told of each program, with a promise that resolves when its process is gone, however late that is. */
@@ -34,11 +50,15 @@ const stuckAfter = 5_000
 /** A daemon that an agent has started may keep the agent's output open for as long as it lives. */
 const lastWords = 50
 
+export function runProgram(program: Program, leash: Leash): Promise<Outcome> {
+  return leash.system.spawn(program, leash)
+}
+
 /**
  * Runs a program in a process group of its own. When its time is over, or the leash is pulled, the whole group gets
  * SIGKILL; an agent that ended in time leaves its daemons running.
  */
-export function runProgram(program: Program, leash: Leash): Promise<Outcome> {
+export function spawnProgram(program: Program, leash: Leash): Promise<Outcome> {
   if (leash.signal.aborted) return Promise.resolve({ kind: 'cancelled', stuck: false })
   const launched = launch(program)
   if ('kind' in launched) return Promise.resolve(launched)
@@ -61,7 +81,7 @@ export function runProgram(program: Program, leash: Leash): Promise<Outcome> {
       stuck = setTimeout(() => finish({ kind: why, stuck: true }), stuckAfter)
     }
     const cancel = () => end('cancelled')
-    const late = setTimeout(() => end('timed out'), Math.max(0, leash.until - performance.now()))
+    const late = setTimeout(() => end('timed out'), Math.max(0, leash.until - leash.system.clock.now()))
     leash.signal.addEventListener('abort', cancel)
 
     function finish(outcome: Outcome): void {

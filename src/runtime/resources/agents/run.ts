@@ -3,12 +3,14 @@ import { fenceDevices } from './fence-devices.ts'
 import { runOcf } from './ocf.ts'
 import { type Ended, type Fencing, type Operation, statuses } from './operation.ts'
 import type { Places } from './places.ts'
-import type { Leash } from './program.ts'
+import type { AgentSystem, Leash } from './program.ts'
 import { runLsb, runService } from './services.ts'
+import { realAgents } from './system.ts'
 import { runSystemd } from './systemd.ts'
 import { takeTurns } from './turns.ts'
 
 export interface ExecutorOptions {
+  readonly system?: AgentSystem
   /** Folders with `resource.d/PROVIDER/TYPE`, the first first. */
   readonly ocfRoots?: readonly string[]
   /** Folders with `fence_…`. */
@@ -36,14 +38,16 @@ export interface Executor {
 export const systemPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'
 
 export function createExecutor(options: ExecutorOptions): Executor {
+  const { system = realAgents } = options
   const places: Places = {
+    find: system.find,
     ocfRoots: options.ocfRoots ?? ['/usr/lib/ocf'],
     fenceFolders: options.fenceFolders ?? ['/usr/sbin'],
     initFolder: options.initFolder ?? '/etc/init.d',
     path: options.path ?? systemPath,
     ...(options.nodes !== undefined && { nodes: options.nodes }),
   }
-  const turns = takeTurns()
+  const turns = takeTurns(system)
   const devices = fenceDevices(places)
 
   async function work(operation: Operation, leash: Leash): Promise<Ended> {

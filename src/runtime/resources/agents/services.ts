@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs'
 import path from 'node:path'
 import { endedOf, notInstalled } from './ended.ts'
 import { codes, type Ended, type Operation } from './operation.ts'
-import { findIn, type Places } from './places.ts'
+import type { Places } from './places.ts'
 import { type Leash, runProgram } from './program.ts'
 import { runSystemd } from './systemd.ts'
 
@@ -15,7 +15,7 @@ export function runService(operation: Operation, places: Places, leash: Leash): 
 /** An init script, whose word for `monitor` is `status` (LSB 5.0, "Init Script Actions"). */
 export async function runLsb(operation: Operation, places: Places, leash: Leash): Promise<Ended> {
   const { type, task, timeout } = operation
-  const found = findIn([places.initFolder], type)
+  const found = places.find([places.initFolder], type)
   if ('why' in found) return notInstalled(found.why)
   const args = [task === 'monitor' ? 'status' : task]
   const outcome = await runProgram({ file: found.file, args, env: { PATH: places.path, LC_ALL: 'C' } }, leash)

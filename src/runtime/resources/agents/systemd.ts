@@ -32,7 +32,7 @@ export async function runSystemd(operation: Operation, places: Places, leash: Le
     const active = ['active', 'reloading', 'refreshing'].includes(state)
     const changing = ['activating', 'deactivating', 'maintenance'].includes(state)
     if (!changing && !(task === 'stop' && active)) return settled(task, type, state, active)
-    await pause(Math.min(ms, leash.until - performance.now()), leash.signal)
+    await pause(Math.min(ms, leash.until - leash.system.clock.now()), leash)
   }
 }
 

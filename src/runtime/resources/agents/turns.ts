@@ -1,5 +1,7 @@
+import type { Clock } from '../../host/clock.ts'
 import { codes, type Ended, statuses } from './operation.ts'
-import type { Leash } from './program.ts'
+import type { AgentSystem, Leash } from './program.ts'
+import { realAgents } from './system.ts'
 
 interface Turn {
   /** Reported; what it ran may still be there. */
@@ -31,7 +33,7 @@ export const endsMonitors = (task: string) => task === 'stop' || task === 'demot
 export const cancelled: Ended = { status: statuses.cancelled, code: codes.generic, reason: 'cancelled before it began' }
 
 /** One action of a resource at a time. */
-export function takeTurns(): Turns {
+export function takeTurns(system: AgentSystem = realAgents): Turns {
   const waiting = new Map<string, readonly Turn[]>()
   let closed = false
 
@@ -46,7 +48,7 @@ export function takeTurns(): Turns {
 
     async function begin(): Promise<Ended> {
       await Promise.all(before.map(turn => turn.ended))
-      if (!(await within(Promise.all(held), timeout, pulled.signal)) && !pulled.signal.aborted)
+      if (!(await within(system.clock, Promise.all(held), timeout, pulled.signal)) && !pulled.signal.aborted)
         return {
           status: statuses.timedOut,
           code: codes.generic,
@@ -55,7 +57,7 @@ export function takeTurns(): Turns {
       if (pulled.signal.aborted) return cancelled
       const holds = (gone: Promise<void>) => void held.push(gone)
       try {
-        return await work({ until: performance.now() + timeout, signal: pulled.signal, holds })
+        return await work({ system, until: system.clock.now() + timeout, signal: pulled.signal, holds })
       } catch (error) {
         return { status: statuses.error, code: codes.generic, reason: (error as Error).message }
       }
@@ -89,13 +91,13 @@ export function takeTurns(): Turns {
 }
 
 /** Whether something happened before a time was over, or the wait was given up. */
-async function within(event: Promise<unknown>, ms: number, signal: AbortSignal): Promise<boolean> {
+async function within(clock: Clock, event: Promise<unknown>, ms: number, signal: AbortSignal): Promise<boolean> {
   let give = () => {}
   const over = new Promise<false>(resolve => (give = () => resolve(false)))
-  const timer = setTimeout(give, ms)
+  const cancel = clock.after(ms, give)
   signal.addEventListener('abort', give, { once: true })
   const happened = await Promise.race([event.then(() => true), over])
-  clearTimeout(timer)
+  cancel()
   signal.removeEventListener('abort', give)
   return happened
 }

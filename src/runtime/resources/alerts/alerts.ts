@@ -4,6 +4,7 @@ import { optionsOf } from '../../../../gen/policy/options.ts'
 import type { Named, NodeId } from '../../../core/machine.ts'
 import type { Document } from '../../../policy/document.ts'
 import type { Listener } from '../../groups/listeners.ts'
+import type { Clock } from '../../host/clock.ts'
 import { nameIn } from '../cluster.ts'
 import { instanceOf } from '../operations.ts'
 import { type Alert, alertsOf } from './configured.ts'
@@ -12,13 +13,14 @@ import type { AlertSender } from './sender.ts'
 
 export interface AlertsOptions {
   readonly self: NodeId
+  readonly clock: Clock
   readonly cluster: () => Cluster
   readonly document: () => Document | undefined
   readonly send: AlertSender['send']
 }
 
 /** Makes alerts of what the controller says: of actions on the node that ran them, of all else on every node. */
-export function alerting({ self, cluster, document, send }: AlertsOptions): Listener {
+export function alerting({ self, clock, cluster, document, send }: AlertsOptions): Listener {
   const began = new Map<string, number>()
   const keyOf = (job: Job) => `${instanceOf(job)} ${job.task} ${job.interval}`
   let read: { readonly document: Document | undefined; readonly alerts: readonly Alert[] } | undefined
@@ -31,11 +33,11 @@ export function alerting({ self, cluster, document, send }: AlertsOptions): List
   }
 
   const hearers: Readonly<Record<string, (signal: Named) => void>> = {
-    Run: signal => began.set(keyOf((signal as Run).job), performance.now()),
+    Run: signal => began.set(keyOf((signal as Run).job), clock.now()),
     Announce: signal => {
       const { word } = signal as Announce
       if (word.kind !== 'Ran') return
-      const took = Math.round(performance.now() - (began.get(keyOf(word.job)) ?? 0))
+      const took = Math.round(clock.now() - (began.get(keyOf(word.job)) ?? 0))
       raise(() => resourceEvents(nameIn(cluster(), self), word.job, word.ending, took))
     },
     Announced: signal => {

@@ -1,7 +1,8 @@
 import path from 'node:path'
 import { endedOf } from '../agents/ended.ts'
-import { type Leash, runProgram } from '../agents/program.ts'
+import { type AgentSystem, type Leash, runProgram } from '../agents/program.ts'
 import { systemPath } from '../agents/run.ts'
+import { realAgents } from '../agents/system.ts'
 import { limited } from '../limited.ts'
 import type { Alert } from './configured.ts'
 import type { AlertEvent } from './events.ts'
@@ -19,7 +20,11 @@ const atOnce = 4
 const mostWaiting = 1_000
 const lastMoment = 2_000
 
-export function createAlertSender(log: (text: string) => void, run = runProgram): AlertSender {
+export function createAlertSender(
+  log: (text: string) => void,
+  run = runProgram,
+  system: AgentSystem = realAgents,
+): AlertSender {
   const inPlace = limited(atOnce)
   const closing = new AbortController()
   const underWay = new Set<Promise<void>>()
@@ -37,7 +42,7 @@ export function createAlertSender(log: (text: string) => void, run = runProgram)
 
   async function call(alert: Alert, event: AlertEvent, at: number): Promise<void> {
     if (!path.isAbsolute(alert.path)) return log(`${alert.id}: its path "${alert.path}" is not absolute`)
-    const leash = { until: performance.now() + alert.timeout, signal: closing.signal, holds: () => undefined }
+    const leash = { system, until: system.clock.now() + alert.timeout, signal: closing.signal, holds: () => undefined }
     const told = {
       ...event,
       ...(alert.recipient !== undefined && { recipient: alert.recipient }),
@@ -55,7 +60,7 @@ export function createAlertSender(log: (text: string) => void, run = runProgram)
 
   return {
     send: (alerts, event) => {
-      const at = Date.now()
+      const at = system.clock.wall()
       for (const alert of alerts.filter(one => one.selects(event))) {
         const numbered = { ...event, node_sequence: ++sequence }
         if (underWay.size >= mostWaiting) {
@@ -67,9 +72,9 @@ export function createAlertSender(log: (text: string) => void, run = runProgram)
       }
     },
     close: async () => {
-      const timer = setTimeout(() => closing.abort(), lastMoment)
+      const cancel = system.clock.after(lastMoment, () => closing.abort())
       await Promise.all(underWay)
-      clearTimeout(timer)
+      cancel()
     },
   }
 }

@@ -1,0 +1,192 @@
+import { random } from '../../core/random.ts'
+import type { Node, NodeStep } from '../../core/stack.ts'
+import type { Json } from '../../trace/values.ts'
+import { type Control, controlPath } from '../control/control.ts'
+import { listening } from '../groups/listeners.ts'
+import type { Request } from '../groups/request.ts'
+import { createHost, type Host } from '../host/host.ts'
+import type { Ports } from '../host/ports.ts'
+import { openStore, type StoreOptions } from '../host/store.ts'
+import { openTrace } from '../host/trace-file.ts'
+import type { Handlers, Service } from './service.ts'
+import { realSystem, type System } from './system.ts'
+
+export type Log = (event: string, text: string) => void
+/** 'halted' after a run-time error of a spec, or when the disk failed. */
+export type Exit = 'stopped' | 'halted'
+
+export interface DaemonOptions {
+  /** Holds the durable state and, unless `control` says otherwise, the control socket. One folder for one daemon. */
+  readonly folder: string
+  readonly control?: string
+  readonly trace?: string
+  /** For the ranged timers. */
+  readonly seed: number
+  readonly log: Log
+  /** Without it, the real one. */
+  readonly system?: System
+}
+
+/** A running ring node, satellite or booth member. */
+export interface Daemon {
+  readonly status: () => object
+  readonly metrics: () => string
+  /** Resolves with the reason if nothing has changed. */
+  readonly reload: () => Promise<string | undefined>
+  /** Shuts the services down, closes everything, and resolves `ended`. */
+  readonly stop: () => void
+  readonly ended: Promise<Exit>
+}
+
+export interface HostOptions extends Pick<Ports, 'send' | 'multicast'>, Omit<StoreOptions, 'files'> {
+  /** These three are for a daemon with several hosts. */
+  readonly name?: string
+  readonly folder?: string
+  readonly trace?: string
+}
+
+export interface ServedHost extends Host {
+  /** How often it was started before. */
+  readonly incarnation: number
+  /** Adds services that take the signals of this host. */
+  readonly serve: (services: readonly Service[]) => void
+}
+
+/** A daemon while it is put together. */
+export interface Assembly extends Daemon, Pick<Control, 'tell' | 'deliver'> {
+  readonly system: System
+  readonly log: Log
+  /** Adds services that take no signals. */
+  readonly serve: (services: readonly Service[]) => void
+  /** Opens the store and the trace. The host starts when the assembly is complete. */
+  readonly host: (node: Node, options: HostOptions) => ServedHost
+}
+
+/**
+ * Starts the hosts and services that `assemble` adds; if that throws, closes them again and rejects. `unanswered` is the error for a
+ * request that no service takes.
+ */
+export async function startDaemon(
+  options: DaemonOptions,
+  unanswered: (request: Request) => string,
+  assemble: (daemon: Assembly) => Promise<void>,
+): Promise<Daemon> {
+  const { folder, log, system = realSystem } = options
+  const services: Service[] = []
+  const hosts: Host[] = []
+  const [ended, hurried] = [deferred<Exit>(), deferred<void>()]
+  let phase: 'starting' | 'running' | 'stopping' | 'over' = 'starting'
+
+  const daemon: Daemon = {
+    status: () => Object.assign({}, ...services.map(one => one.status?.())),
+    metrics: () => services.map(one => one.metrics?.() ?? '').join(''),
+    reload: async () => (await Promise.all(services.map(one => one.reload?.()))).find(why => why !== undefined),
+    stop: () => (phase === 'running' ? void shutDown() : hurried.resolve()),
+    ended: ended.promise,
+  }
+  const handlers: Handlers = {
+    status: () => daemon.status() as Json,
+    reload: async request => {
+      const error = services.some(one => one.reload) ? await daemon.reload() : unanswered(request)
+      return error === undefined ? { done: true } : { error }
+    },
+    stop: () => {
+      // The answer leaves first.
+      system.clock.soon(daemon.stop)
+      return { done: true }
+    },
+  }
+
+  function answer(request: Request, client: number): Json | Promise<Json> {
+    if (phase === 'starting') return { error: 'the node is starting' }
+    const handler = handlers[request.do]
+    return handler ? handler(request as never, client) : { error: unanswered(request) }
+  }
+
+  function serve(more: readonly Service[]): void {
+    services.push(...more)
+    Object.assign(handlers, ...more.map(one => one.requests))
+  }
+
+  function host(node: Node, given: HostOptions): ServedHost {
+    const made = openHost(node, { ...options, ...given, system }, serve, why => {
+      log('halted', `${given.name === undefined ? '' : `${given.name}: `}halted: ${why.message}`)
+      void finish('halted')
+    })
+    hosts.push(made)
+    return made
+  }
+
+  async function shutDown(): Promise<void> {
+    phase = 'stopping'
+    for (const { shutdown } of services.toReversed())
+      if (shutdown && phase === 'stopping') await shutdown(hurried.promise)
+    await finish('stopped')
+  }
+
+  async function finish(how: Exit): Promise<void> {
+    if (phase === 'over') return
+    phase = 'over'
+    hurried.resolve()
+    for (const one of hosts) one.stop(how === 'stopped')
+    await Promise.all(services.map(one => one.close?.()))
+    await control.close()
+    // The last line of the trace may be the one that cannot be written.
+    ended.resolve(hosts.some(one => one.halted()) ? 'halted' : how)
+  }
+
+  system.files.makeFolder(folder)
+  // The control socket comes first: it tells whether this daemon runs already, before its state is touched.
+  const control = await system.openControl(options.control ?? controlPath(folder), {
+    answer,
+    gone: client => {
+      for (const one of services) one.gone?.(client)
+    },
+  })
+  try {
+    await assemble({ ...daemon, system, log, serve, host, tell: control.tell, deliver: control.deliver })
+  } catch (error) {
+    await finish('halted')
+    throw error
+  }
+  phase = 'running'
+  for (const one of hosts) if (phase === 'running') one.start()
+  return daemon
+}
+
+function openHost(
+  node: Node,
+  options: HostOptions & DaemonOptions & { readonly system: System },
+  serve: Assembly['serve'],
+  onHalt: (why: Error) => void,
+): ServedHost {
+  const { send, multicast } = options
+  const { clock, files } = options.system
+  const trace = options.trace === undefined ? undefined : openTrace(options.trace)
+  if (trace) serve([{ close: trace.close }])
+  const { kept, save } = openStore(options.folder, node.stack, node.self, { ...options, files })
+  const observers: ((step: NodeStep) => void)[] = []
+  const ports: Ports = {
+    ...{ now: clock.now, after: clock.after, send, ...(multicast && { multicast }), save, record: trace?.record },
+    choose: random(options.seed).between,
+    observe: step => {
+      for (const observe of observers) observe(step)
+    },
+  }
+  const { incarnation, state } = kept
+  return {
+    ...createHost(node, ports, { incarnation, changes: true, onHalt, ...(state && { kept: state }) }),
+    incarnation,
+    serve: services => {
+      serve(services)
+      observers.push(listening(services.flatMap(({ hears }) => (hears ? [{ hears }] : []))))
+      observers.push(...services.flatMap(one => one.observe ?? []))
+    },
+  }
+}
+
+function deferred<T>(): { readonly promise: Promise<T>; readonly resolve: (value: T) => void } {
+  let resolve: (value: T) => void = () => undefined
+  const promise = new Promise<T>(settle => (resolve = settle))
+  return { promise, resolve }
+}

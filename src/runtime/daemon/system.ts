@@ -1,0 +1,16 @@
+import { ask, openControl } from '../control/control.ts'
+import { type Clock, realClock } from '../host/clock.ts'
+import { type Files, realFiles } from '../host/files.ts'
+import { openUdp } from '../ring/udp.ts'
+
+/** What a daemon asks of its operating system. The simulation has another, and changes nothing else. */
+export interface System {
+  readonly clock: Clock
+  readonly files: Files
+  readonly openUdp: typeof openUdp
+  readonly openControl: typeof openControl
+  /** A request to the control socket of another daemon on this machine. */
+  readonly ask: typeof ask
+}
+
+export const realSystem: System = { clock: realClock, files: realFiles, openUdp, openControl, ask }

@@ -1,0 +1,15 @@
+import { availableParallelism } from 'node:os'
+import { realClock } from '../../host/clock.ts'
+import { writePidFile } from './pid-file.ts'
+import { findIn } from './places.ts'
+import { type AgentSystem, spawnProgram } from './program.ts'
+
+/** Agents as processes of this machine. */
+export const realAgents: AgentSystem = {
+  clock: realClock,
+  random: () => Math.random(),
+  cores: availableParallelism(),
+  writePidFile,
+  find: findIn,
+  spawn: spawnProgram,
+}

@@ -1,0 +1,34 @@
+import path from 'node:path'
+import type { Assembly } from '../daemon/daemon.ts'
+import type { Service } from '../daemon/service.ts'
+import type { Host } from '../host/host.ts'
+import type { AgentSystem } from './agents/program.ts'
+import { createExecutor } from './agents/run.ts'
+import { realAgents } from './agents/system.ts'
+import type { Member } from './cluster.ts'
+import { createResources } from './resources.ts'
+
+export interface ResourceServiceOptions {
+  readonly folder: string
+  /** Without it, agents are processes of this machine. */
+  readonly agents?: AgentSystem
+}
+
+/** The resource manager of a ring node whose state is in `folder`. */
+export function resourceService(
+  daemon: Assembly,
+  { node, state, hear }: Host,
+  { folder, agents = realAgents }: ResourceServiceOptions,
+  members: () => readonly Member[],
+): Service {
+  const { log } = daemon
+  const system = { ...agents, ...daemon.system }
+  try {
+    system.writePidFile(path.join(folder, 'pid'))
+  } catch (error) {
+    log('agent', `fence_muster cannot fence this node: ${(error as Error).message}`)
+  }
+  const nodes = path.dirname(path.resolve(folder))
+  const executor = createExecutor({ system, nodes, log: text => log('agent', text) })
+  return createResources({ node, state, hear, executor, members, log, system })
+}
