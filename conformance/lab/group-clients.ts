@@ -1,6 +1,7 @@
-import { type ChildProcess, spawn } from 'node:child_process'
+import { spawn } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { connectGroup, type GroupClient, type GroupEvent, type Member as Process } from '../../src/client/index.ts'
+import { beside } from './namespaces.ts'
 
 /** A process in a group, on a real or a Muster node. */
 export interface GroupPerson {
@@ -15,31 +16,40 @@ export interface GroupPerson {
 
 const program = fileURLToPath(new URL('../../../conformance/examples/clients/cpg-client.py', import.meta.url))
 
-/** A client over libcpg, in the namespaces of a running corosync. */
-export function realPerson(node: number, pid: number, group: string): GroupPerson {
-  const command = ['-t', String(pid), '-n', '-m', 'python3', program, group]
-  const child: ChildProcess = spawn('nsenter', command, { stdio: ['pipe', 'pipe', 'ignore'] })
+export interface CpgClient {
+  readonly command: (line: string) => void
+  readonly close: () => Promise<void>
+}
+
+/** Runs cpg-client.py, a client over libcpg, in the namespaces of a running corosync. */
+export function cpgClient(pid: number, group: string, onLine: (line: string) => void): CpgClient {
+  const child = spawn('nsenter', beside(pid, 'python3', program, group), { stdio: ['pipe', 'pipe', 'ignore'] })
   const gone = new Promise<void>(resolve => child.once('exit', () => resolve()))
-  const told: string[] = []
   let rest = ''
-  child.stdin?.on('error', () => undefined)
-  child.stdout?.setEncoding('utf8').on('data', (text: string) => {
+  child.stdin.on('error', () => undefined)
+  child.stdout.setEncoding('utf8').on('data', (text: string) => {
     const lines = (rest + text).split('\n')
     rest = lines.pop() ?? ''
-    for (const line of lines) {
-      const event = JSON.parse(line) as GroupEvent & { readonly body?: string }
-      const body = event.body === undefined ? {} : { body: Uint8Array.from(Buffer.from(event.body, 'base64')) }
-      told.push(word({ ...event, ...body } as GroupEvent))
-    }
+    for (const line of lines) onLine(line)
   })
   return {
-    ...{ node, told },
-    send: body => void child.stdin?.write(`send ${Buffer.from(body).toString('base64')}\n`),
+    command: line => void child.stdin.write(`${line}\n`),
     close: async () => {
       child.kill('SIGKILL')
       await gone
     },
   }
+}
+
+/** A group member on a real corosync node. */
+export function realPerson(node: number, pid: number, group: string): GroupPerson {
+  const told: string[] = []
+  const { command, close } = cpgClient(pid, group, line => {
+    const event = JSON.parse(line) as GroupEvent & { readonly body?: string }
+    const body = event.body === undefined ? {} : { body: Uint8Array.from(Buffer.from(event.body, 'base64')) }
+    told.push(word({ ...event, ...body } as GroupEvent))
+  })
+  return { node, told, close, send: body => command(`send ${Buffer.from(body).toString('base64')}`) }
 }
 
 /** A client over the control socket of a Muster node. */

@@ -7,6 +7,7 @@ import type { QuorumAnswer } from '../../src/runtime/groups/quorum.ts'
 import type { QuorumStatus } from '../../src/runtime/groups/quorum-info.ts'
 import type { Json } from '../../src/trace/values.ts'
 import { type GroupPerson, musterPerson, realPerson } from './group-clients.ts'
+import { beside } from './namespaces.ts'
 import type { Network } from './network.ts'
 
 /** How a node sees its cluster, in the words of corosync-quorumtool. */
@@ -135,7 +136,7 @@ export class RealMember extends Process implements Member {
   }
   /** The values below a key, as corosync-cmapctl prints them. */
   values(prefix: string): ReadonlyMap<string, string> {
-    const args = ['-t', String(this.child?.pid), '-n', '-m', 'corosync-cmapctl', prefix]
+    const args = beside(this.child?.pid, 'corosync-cmapctl', prefix)
     const text = execFileSync('nsenter', args, { timeout: 10_000, encoding: 'utf8' })
     return new Map(
       [...text.matchAll(/^(\S+) \(\w+\) = (.*)$/gm)].map(([, key = '', value = '']) => [
@@ -145,7 +146,7 @@ export class RealMember extends Process implements Member {
     )
   }
   async linksUp(): Promise<readonly Link[]> {
-    const args = ['-t', String(this.child?.pid), '-n', '-m', 'corosync-cfgtool', '-n']
+    const args = beside(this.child?.pid, 'corosync-cfgtool', '-n')
     const { stdout } = spawnSync('nsenter', args, { timeout: 3000, encoding: 'utf8' })
     return stdout.split(/^nodeid: /m).flatMap(part =>
       [...part.matchAll(/LINK: (\d).* connected/g)].map(([, link]) => ({
@@ -157,7 +158,7 @@ export class RealMember extends Process implements Member {
   /** Whether a tool on this node did it. */
   async #ask(...command: readonly string[]): Promise<boolean> {
     try {
-      execFileSync('nsenter', ['-t', String(this.child?.pid), '-n', '-m', ...command], {
+      execFileSync('nsenter', beside(this.child?.pid, ...command), {
         timeout: 5000,
         stdio: 'ignore',
       })
@@ -174,7 +175,7 @@ export class RealMember extends Process implements Member {
   async see(): Promise<Seen | undefined> {
     if (!this.up()) return undefined
     try {
-      const args = ['-t', String(this.child?.pid), '-n', '-m', 'corosync-quorumtool', '-s']
+      const args = beside(this.child?.pid, 'corosync-quorumtool', '-s')
       // Its exit status is that of the quorum.
       const text = execFileSync('nsenter', args, { timeout: 3000, stdio: ['ignore', 'pipe', 'ignore'] }).toString()
       return readQuorumtool(text)
@@ -190,7 +191,7 @@ export class RealMember extends Process implements Member {
 
   /** A quorum device with this name, that casts its vote on this node from now on; or that is there and never does. */
   device(name: string, votes: 'always' | 'never'): ChildProcess {
-    const command = ['-t', String(this.child?.pid), '-n', '-m', 'python3', deviceProgram, name, votes]
+    const command = beside(this.child?.pid, 'python3', deviceProgram, name, votes)
     const out = openSync(path.join(this.#folder, 'device'), 'a')
     const child = spawn('nsenter', command, { stdio: ['ignore', out, out] })
     closeSync(out)

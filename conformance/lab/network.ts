@@ -1,5 +1,6 @@
 import { execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
+import { addNamespace, ip, removeNamespace, runIn } from './namespaces.ts'
 
 /**
  * One network namespace for each node behind a router's, where packets between them are dropped. Nothing leaves them. Every
@@ -17,9 +18,8 @@ export class Network {
     this.#nodes = nodes
     this.remove()
     const router = this.#router
-    ip('netns', 'add', router)
-    ip('-n', router, 'link', 'set', 'lo', 'up')
-    run('ip', 'netns', 'exec', router, 'sysctl', '-qw', 'net.ipv4.ip_forward=1')
+    addNamespace(router)
+    runIn(router, 'sysctl', '-qw', 'net.ipv4.ip_forward=1')
     for (const node of nodes) this.#add(node)
     for (const chain of ['CUT', 'LOSS']) {
       this.#tables('-N', chain)
@@ -78,7 +78,7 @@ export class Network {
   /** How many packets a node has sent. */
   sent(node: number): number {
     const counter = '/sys/class/net/eth0/statistics/tx_packets'
-    return Number(execFileSync('ip', ['netns', 'exec', this.of(node), 'cat', counter], { encoding: 'utf8' }))
+    return Number(runIn(this.of(node), 'cat', counter))
   }
   /** What tcpdump's expression `fitting` lets through on the way from a node, as a capture of so many packets. */
   capture(node: number, fitting: string, packets: number, ...options: readonly string[]): Uint8Array {
@@ -102,12 +102,7 @@ export class Network {
   }
 
   remove(): void {
-    for (const name of [this.#router, ...this.#nodes.map(node => this.of(node))])
-      try {
-        ip('netns', 'del', name)
-      } catch {
-        // It was not there.
-      }
+    for (const name of [this.#router, ...this.#nodes.map(node => this.of(node))]) removeNamespace(name)
   }
 
   get #router(): string {
@@ -115,8 +110,7 @@ export class Network {
   }
 
   #add(node: number): void {
-    ip('netns', 'add', this.of(node))
-    ip('-n', this.of(node), 'link', 'set', 'lo', 'up')
+    addNamespace(this.of(node))
     for (const link of this.links) this.#connect(node, link)
   }
 
@@ -143,16 +137,8 @@ export class Network {
     })
   }
   #tables(...args: readonly string[]): void {
-    run('ip', 'netns', 'exec', this.#router, 'iptables', ...args)
+    runIn(this.#router, 'iptables', ...args)
   }
 }
 
 const net = (link: number) => `10.${98 - link}`
-
-function ip(...args: readonly string[]): void {
-  run('ip', ...args)
-}
-
-function run(command: string, ...args: readonly string[]): void {
-  execFileSync(command, args, { stdio: ['ignore', 'ignore', 'pipe'] })
-}

@@ -1,21 +1,18 @@
 import { merge } from '../../conformance/checker/traces/merge.ts'
-import { plainHeadOf } from '../formats/input/files.ts'
+import { isPlainTrace, recordingKind } from '../formats/input/detect.ts'
 import { printDiagnostics } from '../lang/print-diagnostic.ts'
 import { incidentOf } from '../logs/incident/incident.ts'
 import { pictureOf } from '../logs/incident/picture.ts'
-import { isLog, logHead } from '../logs/recognise.ts'
 import type { Story } from '../report/story.ts'
 import { storyOfTrace } from '../report/story-of-trace.ts'
 import { draw, drawings, wantedReport, written } from '../search/reports.ts'
 import type { Event, Header } from '../trace/format.ts'
-import { isPlainTrace } from './conform/traces.ts'
 import { logFileOf, tellersIn } from './shared/read-logs.ts'
+import { misuse } from './shared/verdict-code.ts'
 
 export interface ShowOptions {
   readonly report: readonly string[]
 }
-
-const misuse = 4
 
 /** Draws recorded runs, or what the logs of a cluster tell: all files together, in one order of all nodes. */
 export async function run(files: readonly string[], options: ShowOptions): Promise<number> {
@@ -30,7 +27,7 @@ export async function run(files: readonly string[], options: ShowOptions): Promi
     process.stderr.write(`muster: ${plain} is a plain trace, which is not drawn: muster conform judges it\n`)
     return misuse
   }
-  if (files.every(file => isLog(plainHeadOf(file, logHead)))) {
+  if (files.every(file => recordingKind(file) === 'log')) {
     const tellers = await tellersIn(files.map(logFileOf), undefined, file => file)
     if (typeof tellers === 'string') {
       process.stderr.write(`muster: ${tellers}\n`)

@@ -1,7 +1,7 @@
 import { ask, controlPath } from '../runtime/control/control.ts'
 import type { Status } from '../runtime/control/narrate.ts'
 import type { ViewStatus } from '../runtime/groups/view-status.ts'
-import type { LinkStatus } from '../runtime/ring/knet/transport.ts'
+import type { LinkStatus } from '../runtime/ring/udp.ts'
 
 export interface StatusOptions {
   readonly state: string

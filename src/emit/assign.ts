@@ -4,7 +4,7 @@ import { calling, hugging, textOf, tight, within } from './code.ts'
 import { emitExpr, member, place } from './expr.ts'
 import type { Body } from './file.ts'
 import { type Doc, record } from './layout.ts'
-import { emitValue, ranged, widened } from './stmt.ts'
+import { emitValue, ranged, widened } from './stored-value.ts'
 
 type Assign = TStmt & { kind: 'assign' }
 

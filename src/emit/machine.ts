@@ -8,7 +8,7 @@ import { documented, emitFn, emitHandler, emitRoutine, handlerName, type Machine
 import { block, bracketed, type Doc, group, hard, indent, join, line, lines, record } from './layout.ts'
 import { capital, property, quoted } from './names.ts'
 import { emitReact } from './reactions.ts'
-import { ranged } from './stmt.ts'
+import { ranged } from './stored-value.ts'
 import { comment, shapeDoc, typeText } from './types.ts'
 
 /** Gives a machine and its parts their names in the file. Machines of one file do not share any. */

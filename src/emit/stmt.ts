@@ -1,7 +1,5 @@
-import { hasRange } from '../core/fits.ts'
-import type { Shape } from '../core/shape.ts'
 import { expressionsIn } from '../lang/interpret/walk.ts'
-import type { TBlock, TExpr, TStmt, TValue, Type } from '../lang/typed.ts'
+import type { TBlock, TExpr, TStmt, TValue } from '../lang/typed.ts'
 import { emitAssign } from './assign.ts'
 import { type Code, calling, hugging, tight, within } from './code.ts'
 import { itemsOf, slotsIn } from './collections.ts'
@@ -11,6 +9,7 @@ import { block, type Doc, hard, lines, widthOf } from './layout.ts'
 import { quoted } from './names.ts'
 import { isPrimitive } from './operators.ts'
 import { bindingsOf, isFlat, simpleSubject, testsOf } from './patterns.ts'
+import { emitValue, ranged, widened } from './stored-value.ts'
 import { typeText } from './types.ts'
 
 /** Whose body it is: a handler's guards refuse its input. */
@@ -117,28 +116,6 @@ function emitWhen(stmt: TStmt & { kind: 'when' }, body: Body, of: BodyOf): Doc[]
 
 function oneLine(text: string): string {
   return text.replace(/\s+/g, ' ')
-}
-
-/** An expression, or the call of a routine. */
-export function emitValue(value: TValue, body: Body): Code {
-  if (value.kind !== 'routineCall') return emitExpr(value, body)
-  return calling(body.file.own(value.routine), 'x', ...value.args.map(arg => emitExpr(arg, body).doc))
-}
-
-/**
- * A literal assigned to a place of a wider type is written with that type: otherwise TypeScript goes on believing that
- * nothing else can be there, also after a call that writes it.
- */
-export function widened(value: TValue, code: Code, type: Type, body: Body): Doc {
-  const narrow =
-    value.kind === 'none' ||
-    (value.kind === 'case' && type.kind === 'enum') ||
-    (value.kind === 'literal' && typeof value.value === 'boolean') ||
-    value.kind === 'if'
-  const union = ['enum', 'option', 'bool'].includes(type.kind)
-  return narrow && union
-    ? [within(code, tight.relational), body.file.typed(` as ${typeText(body.file, type)}`)]
-    : code.doc
 }
 
 /** `return value`; a match or a choice between matches as statements of its own. */
@@ -284,26 +261,4 @@ function emitArm(stmt: TStmt & { kind: 'arm' }, body: Body): Doc {
   const zero = stmt.least.kind === 'literal' && stmt.least.value === 0
   const to: Doc = zero && sure(stmt.most) ? most : calling(file.use('delay'), most, place(stmt), least).doc
   return calling('x.arm', timer, from, to).doc
-}
-
-/** A value that leaves the step or stays in the state keeps the ranges of its type. */
-export function ranged(type: Type, value: Doc, stmt: { readonly span: TStmt['span'] }, body: Body, expr?: TValue): Doc {
-  if (type.kind === 'view' || !hasRange(type)) return value
-  const { file } = body
-  if (type.kind === 'int' && type.min !== undefined && type.max !== undefined) {
-    if (expr?.kind === 'literal' && Number(expr.value) >= type.min && Number(expr.value) <= type.max) return value
-    return calling(file.use('within'), value, String(type.min), String(type.max), place(stmt)).doc
-  }
-  return calling(file.use('inRange'), hoisted(type, body), value, place(stmt)).doc
-}
-
-function hoisted(shape: Shape, body: Body): Doc {
-  const { file } = body
-  const named = file.shapeName(shape)
-  if (named) return named
-  const known = file.shapes.find(one => one.shape === shape)
-  if (known) return known.name
-  const name = file.names.claim(`shape${file.shapes.length + 1}`)
-  file.shapes.push({ name, shape })
-  return name
 }

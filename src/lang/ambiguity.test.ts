@@ -4,10 +4,11 @@ import { random } from '../core/random.ts'
 import { seed, usually } from '../testing/random.ts'
 import { format } from './format.ts'
 import grammar from './grammar.gen.ts'
-import { lex, type Token } from './lexer.ts'
+import { lex } from './lexer.ts'
 import { parse } from './parse.ts'
 import { bare } from './testing/bare.ts'
 import { sentences } from './testing/sentences.ts'
+import type { Token } from './token.ts'
 
 /**
  * Every sentence of the grammar has one parse. An Earley parser builds all trees that there are, so an ambiguity costs

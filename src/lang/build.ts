@@ -1,5 +1,5 @@
 import type { Span } from '../core/diagnostic.ts'
-import type { Token } from './lexer.ts'
+import type { Token } from './token.ts'
 
 /**
  * What the rules of the grammar make of their parts. nearley hands over nested arrays of tokens and nodes, with `null` for

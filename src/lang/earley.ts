@@ -1,7 +1,7 @@
 import nearley from 'nearley'
 import { accepts, type Column, type Rules } from './expected.ts'
 import grammar from './grammar.gen.ts'
-import type { Token } from './lexer.ts'
+import type { Token } from './token.ts'
 
 export type Outcome =
   | { readonly kind: 'parsed'; readonly tree: unknown }

@@ -1,4 +1,4 @@
-import type { Token } from './lexer.ts'
+import type { Token } from './token.ts'
 
 /** The part of nearley's Earley columns that is read here. */
 export interface Column {

@@ -2,32 +2,8 @@ import moo from 'moo'
 import type { Diagnostic, Span } from '../core/diagnostic.ts'
 import { habitOfSign } from './hints/syntax.ts'
 import { readNumber, readText } from './literals.ts'
-import { docAbove, docLine, docOfFile, type Remark, remarkOf } from './remarks.ts'
-
-export type TokenType = 'word' | 'name' | 'Name' | 'number' | 'float' | 'duration' | 'text' | 'code' | 'op' | 'bad'
-
-export interface Token {
-  readonly type: TokenType
-  /** As written. */
-  readonly text: string
-  /** Decoded: of numbers, floats and durations (in ms) a number, of texts and code what is between the quotes. */
-  readonly value: string | number
-  readonly span: Span
-  /** The `///` lines right above. */
-  readonly doc: readonly string[]
-  /** A blank line stands between this and what comes before, comments included. */
-  readonly afterBlank: boolean
-}
-
-export interface Lexed {
-  readonly tokens: readonly Token[]
-  readonly remarks: readonly Remark[]
-  /** The remarks that became the doc of the file. */
-  readonly headDoc: readonly Remark[]
-  /** The remarks that became the doc of a token, by its index. */
-  readonly docs: ReadonlyMap<number, readonly Remark[]>
-  readonly diagnostics: readonly Diagnostic[]
-}
+import { docAbove, docLine, docOfFile, type Lexed, type Remark, remarkOf } from './remarks.ts'
+import type { Token, TokenType } from './token.ts'
 
 /** The words that cannot be names. All others (`state`, `from`, `timer` …) mean something only in their place. */
 export const reserved: ReadonlySet<string> = new Set(

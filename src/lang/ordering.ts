@@ -1,6 +1,6 @@
 import type { Span } from '../core/diagnostic.ts'
-import { namesNodes, type Telling } from './alike.ts'
 import { expressionsIn, expressionsOf, partsOf, partsOfStmt, statementsIn, within } from './interpret/walk.ts'
+import { namesNodes, type Telling } from './telling.ts'
 import type { TExpr, TFn, TMachine, TStmt } from './typed.ts'
 
 /** `field := Some(min(nodes))`: the first of some nodes by id is put down; or the last, with `max`. */

@@ -1,5 +1,5 @@
-import type { Span } from '../core/diagnostic.ts'
-import type { Lexed } from './lexer.ts'
+import type { Diagnostic, Span } from '../core/diagnostic.ts'
+import type { Token } from './token.ts'
 import type { Comment } from './tree.ts'
 
 /** A comment, and where it stands among the tokens. */
@@ -77,4 +77,14 @@ export function placeRemarks(lexed: Lexed, documented: ReadonlySet<number>): { c
     if (remark.afterBlank) gaps.push(remark.comment.span.start)
   }
   return { comments, gaps: gaps.sort((a, b) => a - b) }
+}
+
+export interface Lexed {
+  readonly tokens: readonly Token[]
+  readonly remarks: readonly Remark[]
+  /** The remarks that became the doc of the file. */
+  readonly headDoc: readonly Remark[]
+  /** The remarks that became the doc of a token, by its index. */
+  readonly docs: ReadonlyMap<number, readonly Remark[]>
+  readonly diagnostics: readonly Diagnostic[]
 }

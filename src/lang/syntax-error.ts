@@ -3,7 +3,7 @@ import { type Column, expectedIn, wants, wantsName } from './expected.ts'
 import { foreignFunction } from './hints/names.ts'
 import { type Attempt, missingComma, misspelt, slipped } from './hints/repairs.ts'
 import { habitAt } from './hints/syntax.ts'
-import type { Token } from './lexer.ts'
+import type { Token } from './token.ts'
 
 interface Stuck extends Attempt {
   readonly column: Column

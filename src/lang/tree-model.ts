@@ -1,4 +1,4 @@
-import type { Arg, Documented, Expr, Ident, QuantRange, Source, TimerRef, TreeNode } from './tree.ts'
+import type { Arg, Documented, Expr, Ident, PropertyDecl, Source, TimerRef, TreeNode } from './tree-machine.ts'
 
 /** Models, mutants and scenarios: the part of the tree that says what is explored. */
 
@@ -34,25 +34,6 @@ export type ModelPart =
   /** `begins NAME: expr`: the search begins where this first holds, on a calm way there from the start of all nodes. */
   | (Documented & { readonly kind: 'begins'; readonly name: Ident; readonly when: Expr })
   | PropertyDecl
-
-/** `always eventually`: again and again, for ever. */
-export type Temporal = 'always' | 'sometimes' | 'leadsTo' | 'eventually' | 'always eventually'
-
-/** How much a violation matters to whoever reads the report. Nothing else depends on it. */
-export type Severity = 'error' | 'warning' | 'note'
-
-export interface PropertyDecl extends Documented {
-  readonly kind: 'property'
-  readonly temporal: Temporal
-  /** Absent: an error. */
-  readonly severity?: Severity
-  readonly name: Ident
-  /** `for n in nodes`: promised of each choice by itself. */
-  readonly each?: readonly QuantRange[]
-  readonly condition: Expr
-  /** `leadsTo name: condition ~> goal`. */
-  readonly goal?: Expr
-}
 
 /** `Votequorum { expected: 5 }` for one machine of a stack, or `expected: 5` when the node is one machine. */
 export type Config =

@@ -1,7 +1,7 @@
 import type { Span } from '../core/diagnostic.ts'
 import type { RecordShape } from '../core/shape.ts'
-import type { Act, Fault, MutantDecl, Severity, Temporal } from './tree.ts'
-import type { TExpr, TMachine, TRange, TStack } from './typed.ts'
+import type { Act, Fault, MutantDecl } from './tree.ts'
+import type { TExpr, TMachine, TProperty, TStack } from './typed-machine.ts'
 
 /** Models, mutants and scenarios, checked. */
 
@@ -95,26 +95,6 @@ export interface TOperator {
   /** Absent: at any node. A set of node ids. */
   readonly at?: TExpr
   readonly most: number
-}
-export interface TProperty {
-  readonly temporal: Temporal
-  /** `error` unless the text says otherwise. */
-  readonly severity: Severity
-  readonly name: string
-  readonly doc: readonly string[]
-  readonly span: Span
-  readonly file: string
-  /** As the formatter prints it, on one line. */
-  readonly text: string
-  readonly condition: TExpr
-  readonly goal?: TExpr
-  /**
-   * `for n in nodes`. Then `condition` and `goal` are both `exists` over these ranges, which keeps them closed for
-   * whoever analyses them; their bodies are what is promised of each choice.
-   */
-  readonly each?: readonly TRange[]
-  /** Declared in a monitor: its fields may be read. */
-  readonly monitor?: string
 }
 export interface TMutant {
   readonly name: string

@@ -1,8 +1,8 @@
 import { type LogLine, logLine } from '../formats/corosync-log.ts'
+import { decoded } from '../formats/input/decoded.ts'
+import { plainLine } from '../formats/input/plain-line.ts'
 import { timeIn } from '../formats/log-times.ts'
 import { lineSplitter, type TextLine } from '../formats/text-lines.ts'
-import { decoded } from './decoded.ts'
-import { fromJournal } from './journal.ts'
 
 /** A log, and how it is read: unpacked, piece by piece, each time from its beginning. */
 export interface LogText {
@@ -29,7 +29,6 @@ const lost = /Suppressed \d+ messages|lost \d+ messages|drop messages due to rat
 const leftOut = /^\W*(?:\.{2,}|\u00e2\u0080\u00a6|-{2,}|snip\w*|cut|omitted|-- \S.* --)\W*$/i
 /** The rest of a line that a mail program, or a terminal, has wrapped. */
 const wrapped = /^\s*(?:Members\b|joined:|left:|failed:|\d+(?: \d+)*\s*$)/
-const timeBehind = / {3,}(\d\d:\d\d:\d\d)\s*$/
 
 /** The lines of a log, piece by piece. */
 export async function* linesOf(text: LogText): AsyncGenerator<LoggedLine[]> {
@@ -73,17 +72,4 @@ function cleaner(): (lines: readonly TextLine[] | undefined) => LoggedLine[] {
 /** Somebody speaks, and not a program: what came in between may be missing. `journalctl -x` explains itself behind dashes. */
 function isProse(text: string): boolean {
   return /^(?!-- )[^\s#]/.test(text) && timeIn(text) === undefined && !/^\S+(?:\[\d+\])?: /.test(text)
-}
-
-/** As it was before it went through the journal's JSON, a page in Markdown, or a web browser. */
-export function plainLine(line: string): string {
-  let text = fromJournal(line) ?? line
-  const moved = timeBehind.exec(text)
-  if (moved && timeIn(text.slice(0, moved.index)) === undefined) text = `${moved[1]} ${text.slice(0, moved.index)}`
-  if (text.includes('\u00a0')) text = text.replace(/\u00c2\u00a0|(?<![\u0080-\u00ff])\u00a0/g, ' ')
-  if (!text.includes('\\[')) return text
-  return text
-    .replace(/\\([[\]])/g, '$1')
-    .replace(/[\][ ]*\[([A-Z]{2,6} *)\][\][ ]*/, ' [$1] ')
-    .replace(/([^\]])\]+$/, '$1')
 }

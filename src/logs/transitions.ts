@@ -1,3 +1,4 @@
+import { inputName } from '../formats/input/series.ts'
 import { millisecondsOf, timeIn } from '../formats/log-times.ts'
 import { type LoggedLine, type LogText, linesOf } from './lines.ts'
 
@@ -29,10 +30,6 @@ export interface TransitionLog {
   /** Whether it has such lines at all: it may be filtered, or of a version that words them otherwise. */
   plans: boolean
   initiates: boolean
-}
-
-export function inputName(file: string): string | undefined {
-  return /(?:^|[\\/])(pe-(?:input|warn|error)-\d+)(?:\.\w+)*$/.exec(file)?.[1]
 }
 
 /** Which instance of a clone gets which number is of no consequence. */

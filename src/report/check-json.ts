@@ -1,4 +1,4 @@
-import type { Report } from '../explore/search/search.ts'
+import type { Report } from '../explore/results/report.ts'
 
 /** The machine-readable result of `muster check`, version 1. */
 export function checkJson(

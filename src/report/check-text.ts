@@ -1,5 +1,5 @@
 import type { Growth } from '../explore/results/growth.ts'
-import type { Finding, Report } from '../explore/search/search.ts'
+import type { Finding, Report } from '../explore/results/report.ts'
 
 /** How the text is coloured; a plain one is given where colours do not belong. */
 export interface Ink {

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { explore, noLimits } from '../explore/search/search.ts'
+import { noLimits } from '../explore/results/report.ts'
+import { explore } from '../explore/search/search.ts'
 import { ballot, closedOf } from '../explore/testing/closed-of.ts'
 import { checkJson } from './check-json.ts'
 import { checkText, wrapped } from './check-text.ts'

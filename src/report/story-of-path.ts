@@ -1,4 +1,4 @@
-import { show } from '../explore/results/difference.ts'
+import { show } from '../explore/model/difference.ts'
 import type { Finding } from '../explore/results/report.ts'
 import { changesOf, textOf } from '../explore/results/words.ts'
 import type { Locals } from '../explore/state/locals.ts'

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import { closeSync, fstatSync, fsyncSync, openSync, readFileSync, readSync, renameSync, writeSync } from 'node:fs'
+import type { Checkpoint } from '../explore/results/checkpoint.ts'
 import type { Put } from '../explore/results/report.ts'
-import type { Checkpoint } from '../explore/search/checkpoint.ts'
 import type { Head } from '../explore/spread/saved.ts'
 
 /** What the first line begins with; after it the SHA-256 of all that follows. */

@@ -1,6 +1,6 @@
 import type { AnyMachine } from '../core/machine.ts'
 import { close } from '../explore/model/close.ts'
-import { type Checkpoint, hashOf, machinesIn } from '../explore/search/checkpoint.ts'
+import { type Checkpoint, hashOf, machinesIn } from '../explore/results/checkpoint.ts'
 import type { TModel, TProgram } from '../lang/typed.ts'
 import { earlierRelease } from '../specs/earlier.ts'
 import { linkMachines, modelsOf, readSources, type Source, shippedFolder } from '../specs/load.ts'

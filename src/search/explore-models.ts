@@ -5,18 +5,10 @@ import { close } from '../explore/model/close.ts'
 import type { ClosedModel } from '../explore/model/closed.ts'
 import type { Reduction } from '../explore/reduce/engine.ts'
 import { type Exchangeable, exchangeable } from '../explore/reduce/exchangeable.ts'
-import { type Checkpoint, hashOf } from '../explore/search/checkpoint.ts'
+import { type Checkpoint, hashOf } from '../explore/results/checkpoint.ts'
+import { type Limits, noLimits, type Progress, type Put, type Report } from '../explore/results/report.ts'
 import { depthFirst } from '../explore/search/depth.ts'
-import {
-  exploring,
-  type Limits,
-  noLimits,
-  type Progress,
-  type Put,
-  type Report,
-  type SearchOptions,
-  usual,
-} from '../explore/search/search.ts'
+import { exploring, type SearchOptions, usual } from '../explore/search/search.ts'
 import type { TModel, TProgram } from '../lang/typed.ts'
 import { count, type Ink, plain } from '../report/check-text.ts'
 import { writeCheckpoint } from './checkpoint-file.ts'

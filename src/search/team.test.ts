@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { close } from '../explore/model/close.ts'
-import { explore, noLimits } from '../explore/search/search.ts'
+import { noLimits } from '../explore/results/report.ts'
+import { explore } from '../explore/search/search.ts'
 import { linkMachines, loadModels, modelsOf } from '../specs/load.ts'
 import { teamOf } from './team.ts'
 

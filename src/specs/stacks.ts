@@ -1,6 +1,6 @@
 import type { AnyMachine } from '../core/machine.ts'
 import type { Stack } from '../core/stack.ts'
-import { provideWords } from '../runtime/groups/words.ts'
+import { provideWords } from './externs/words.ts'
 import { generatedMachines, linkMachines, loadSpecs, shippedFolder } from './load.ts'
 
 /** The stack of `spec/corosync.mu`, lowest first; a test holds the two together. */

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 import type { CaptureFault, Datagram, Direction } from '../../../src/formats/pcap.ts'
-import { decodePacket } from '../../../src/runtime/ring/corosync/decode-packet.ts'
+import { decodePacket } from '../../../src/formats/totem/decode-packet.ts'
 
 /** Tokens and messages between two addresses, either way. */
 interface Between {

@@ -1,6 +1,7 @@
 import { readNumber } from '../../../src/formats/cib/readings.ts'
 import { childrenOf, type Element, within } from '../../../src/formats/cib/xml.ts'
-import { inputName, type LoggedTransition, type TransitionLog } from '../../../src/logs/transitions.ts'
+import { inputName } from '../../../src/formats/input/series.ts'
+import type { LoggedTransition, TransitionLog } from '../../../src/logs/transitions.ts'
 import { decide } from '../../../src/policy/decide.ts'
 import { type Difference, differences } from './compare.ts'
 

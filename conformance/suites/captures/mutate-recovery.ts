@@ -1,15 +1,9 @@
 import type { Random } from '../../../src/core/random.ts'
 import type { Datagram } from '../../../src/formats/pcap.ts'
-import type { RingId } from '../../../src/runtime/ring/corosync/bytes.ts'
-import { encodePacket } from '../../../src/runtime/ring/corosync/encode-packet.ts'
-import type {
-  CommitToken,
-  EncapsulatedMcast,
-  Mcast,
-  OrfToken,
-  Packet,
-} from '../../../src/runtime/ring/corosync/packet.ts'
-import { encodePayload } from '../../../src/runtime/ring/corosync/payload.ts'
+import type { RingId } from '../../../src/formats/totem/bytes.ts'
+import { encodePacket } from '../../../src/formats/totem/encode-packet.ts'
+import type { CommitToken, EncapsulatedMcast, Mcast, OrfToken, Packet } from '../../../src/formats/totem/packet.ts'
+import { encodePayload } from '../../../src/formats/totem/payload.ts'
 import { at, firstOf, type Mutated, type Recorded, sameRing, type Told } from './recorded.ts'
 
 /**

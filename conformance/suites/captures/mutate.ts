@@ -1,7 +1,7 @@
 import type { Random } from '../../../src/core/random.ts'
 import type { Datagram } from '../../../src/formats/pcap.ts'
-import { encodePacket } from '../../../src/runtime/ring/corosync/encode-packet.ts'
-import type { Join, Mcast, OrfToken, Packet } from '../../../src/runtime/ring/corosync/packet.ts'
+import { encodePacket } from '../../../src/formats/totem/encode-packet.ts'
+import type { Join, Mcast, OrfToken, Packet } from '../../../src/formats/totem/packet.ts'
 import { plainInRecovery } from './mutate-recovery.ts'
 import { at, firstOf, type Mutated, type Mutation, type Recorded, sameRing, type Told } from './recorded.ts'
 

@@ -1,8 +1,8 @@
 import type { Random } from '../../../src/core/random.ts'
 import type { Datagram } from '../../../src/formats/pcap.ts'
-import type { RingId } from '../../../src/runtime/ring/corosync/bytes.ts'
-import { decodePacket } from '../../../src/runtime/ring/corosync/decode-packet.ts'
-import type { Packet } from '../../../src/runtime/ring/corosync/packet.ts'
+import type { RingId } from '../../../src/formats/totem/bytes.ts'
+import { decodePacket } from '../../../src/formats/totem/decode-packet.ts'
+import type { Packet } from '../../../src/formats/totem/packet.ts'
 
 /** A datagram of corosync in a capture, decoded; `place` is where it stands in `Recorded.datagrams`. */
 export interface Told<P extends Packet = Packet> {

@@ -1,6 +1,7 @@
+import { setTimeout as pause } from 'node:timers/promises'
 import type { Seen } from '../../lab/members.ts'
 import { Ring } from '../../lab/ring.ts'
-import { type Finding, on, type Played, pause, votesOf } from '../live/played.ts'
+import { type Finding, on, type Played, votesOf } from '../live/played.ts'
 
 /** What is done next; a node that leaves does so in good order. */
 type Step =

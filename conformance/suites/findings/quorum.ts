@@ -1,6 +1,7 @@
+import { setTimeout as pause } from 'node:timers/promises'
 import { RealMember, type Seen } from '../../lab/members.ts'
 import { Ring } from '../../lab/ring.ts'
-import { on, type Played, pause, votesOf } from '../live/played.ts'
+import { on, type Played, votesOf } from '../live/played.ts'
 
 /** Three of five nodes, of which two never boot; six votes are to be expected, so that three are no majority. */
 export function unheard(token: number): Promise<Played> {

@@ -1,8 +1,9 @@
+import { setTimeout as pause } from 'node:timers/promises'
 import { readCapture } from '../../../src/formats/pcap.ts'
-import { decodePacket } from '../../../src/runtime/ring/corosync/decode-packet.ts'
+import { decodePacket } from '../../../src/formats/totem/decode-packet.ts'
+import { missingHere } from '../../lab/namespaces.ts'
 import { Ring } from '../../lab/ring.ts'
-import { type Finding, on, type Played, pause } from '../live/played.ts'
-import { missingHere } from '../live/suite.ts'
+import { type Finding, on, type Played } from '../live/played.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
 import { downscaled } from './downscale.ts'
 import {

@@ -1,5 +1,6 @@
+import { setTimeout as pause } from 'node:timers/promises'
 import { Ring } from '../../lab/ring.ts'
-import { on, type Played, pause } from '../live/played.ts'
+import { on, type Played } from '../live/played.ts'
 
 /** In one play. It showed in 3 of 130 with a token of 300 ms, and in none of 93 with longer ones. */
 const tries = Number(process.env.MUSTER_TRIES ?? 10)

@@ -1,11 +1,10 @@
-import { type ChildProcess, spawn } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { availableParallelism, loadavg } from 'node:os'
-import { fileURLToPath } from 'node:url'
 import { connectGroup } from '../../../src/client/index.ts'
+import { cpgClient } from '../../lab/group-clients.ts'
 import { MusterMember, type RealMember } from '../../lab/members.ts'
+import { missingHere } from '../../lab/namespaces.ts'
 import { encrypted, type KnetSetup, plain, Ring, sayTransport } from '../../lab/ring.ts'
-import { missingHere } from './suite.ts'
 
 /**
  * `npm run bench:ring`: three nodes on this machine, Muster and corosync in turn: deliveries a second at each node, and what the three
@@ -37,28 +36,19 @@ interface Counter {
   readonly close: () => Promise<void>
 }
 
-const program = fileURLToPath(new URL('../../../../conformance/examples/clients/cpg-client.py', import.meta.url))
-
 function realCounter(pid: number): Counter {
-  const command = ['-t', String(pid), '-n', '-m', 'python3', program, 'bench']
-  const child: ChildProcess = spawn('nsenter', command, { stdio: ['pipe', 'pipe', 'ignore'] })
-  const gone = new Promise<void>(resolve => child.once('exit', () => resolve()))
   let counted: () => void = () => undefined
-  child.stdin?.on('error', () => undefined)
-  child.stdout?.setEncoding('utf8').on('data', (text: string) => {
+  const { command, close } = cpgClient(pid, 'bench', text => {
     if (text.includes('"counted"')) counted()
   })
   return {
     count: messages =>
       new Promise(resolve => {
         counted = resolve
-        child.stdin?.write(`count ${messages}\n`)
+        command(`count ${messages}`)
       }),
-    burst: (messages, bytes) => void child.stdin?.write(`burst ${messages} ${bytes}\n`),
-    close: async () => {
-      child.kill('SIGKILL')
-      await gone
-    },
+    burst: (messages, bytes) => command(`burst ${messages} ${bytes}`),
+    close,
   }
 }
 

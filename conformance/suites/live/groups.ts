@@ -1,10 +1,9 @@
+import { setTimeout as pause } from 'node:timers/promises'
 import type { GroupPerson } from '../../lab/group-clients.ts'
 import type { Ring } from '../../lab/ring.ts'
 
 /** How long clients may take until they were told the same, in milliseconds. */
 const patience = 30_000
-
-const pause = (ms: number) => new Promise<void>(resolve => setTimeout(resolve, ms))
 
 /** One client on each node of these, all of one group and aware of each other. */
 async function gather(ring: Ring, nodes: readonly number[], group: string): Promise<GroupPerson[]> {

@@ -1,8 +1,8 @@
+import { setTimeout as pause } from 'node:timers/promises'
 import { type Crypto, openFrame, sealer } from '../../../src/formats/knet/crypto.ts'
 import { readCapture } from '../../../src/formats/pcap.ts'
 import type { Ring } from '../../lab/ring.ts'
 import { undisturbed } from './groups.ts'
-import { pause } from './played.ts'
 import type { Cast, Scene } from './suite.ts'
 
 /** In milliseconds. For so long after a link came up, libknet notices a cut later than Totem does. */

@@ -15,8 +15,6 @@ export interface Finding {
   readonly play: (token: number) => Promise<Played>
 }
 
-export const pause = (ms: number) => new Promise<void>(resolve => setTimeout(resolve, ms))
-
 /** A ring of real corosync that is closed whatever happens. */
 export async function on<T>(ring: Ring, nodes: readonly number[], play: () => Promise<T>): Promise<T> {
   try {

@@ -1,5 +1,6 @@
-import { execFileSync } from 'node:child_process'
+import { setTimeout as pause } from 'node:timers/promises'
 import { random } from '../../../src/core/random.ts'
+import { missingHere } from '../../lab/namespaces.ts'
 import { Ring, type RingOptions, sayTransport } from '../../lab/ring.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
 import { apart, nodeDies, ordered } from './groups.ts'
@@ -30,8 +31,6 @@ export interface Cast {
   /** The lowest of all: the representative. */
   readonly first: number
 }
-
-const pause = (ms: number) => new Promise<void>(resolve => setTimeout(resolve, ms))
 
 async function leaves(ring: Ring, node: number, how: 'SIGTERM' | 'SIGKILL'): Promise<string[]> {
   ring.of(node).signal(how)
@@ -235,21 +234,4 @@ async function randomRound(ring: Ring, all: readonly number[], chance: ReturnTyp
   await pause(500)
   for (const node of all) if (!ring.of(node).up()) ring.of(node).start()
   return ring.settled()
-}
-
-/** What these suites need and this machine does not have. */
-export function missingHere(...more: readonly string[]): string | undefined {
-  for (const command of ['corosync', 'corosync-quorumtool', 'ip', 'iptables', 'unshare', 'nsenter', 'python3', ...more])
-    try {
-      execFileSync('sh', ['-c', `command -v ${command}`], { stdio: 'ignore' })
-    } catch {
-      return `there is no ${command} here`
-    }
-  try {
-    const name = `mst${process.pid}try`
-    for (const act of ['add', 'del']) execFileSync('ip', ['netns', act, name], { stdio: 'ignore' })
-  } catch {
-    return 'network namespaces cannot be made here: that needs root'
-  }
-  return undefined
 }

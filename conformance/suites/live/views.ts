@@ -1,3 +1,4 @@
+import { setTimeout as pause } from 'node:timers/promises'
 import { connectViews, type ViewsClient, type ViewsEvent } from '../../../src/client/index.ts'
 import type { MusterMember } from '../../lab/members.ts'
 import type { Ring } from '../../lab/ring.ts'
@@ -13,8 +14,6 @@ interface Person {
   readonly client: ViewsClient
   readonly events: ViewsEvent[]
 }
-
-const pause = (ms: number) => new Promise<void>(resolve => setTimeout(resolve, ms))
 
 async function gather(ring: Ring, nodes: readonly number[]): Promise<Person[]> {
   const people: Person[] = []

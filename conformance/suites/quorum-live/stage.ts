@@ -1,4 +1,5 @@
 import { existsSync } from 'node:fs'
+import { setTimeout as pause } from 'node:timers/promises'
 import type { AnyMachine, Named, NodeId } from '../../../src/core/machine.ts'
 import type { Stack } from '../../../src/core/stack.ts'
 import { rec } from '../../../src/core/value.ts'
@@ -204,8 +205,4 @@ class Stage {
     // Before its first life there is none.
     return existsSync(file) ? streamOfTrace(file, this.#reducers.stack, this.#confAt) : []
   }
-}
-
-function pause(ms: number): Promise<void> {
-  return new Promise(resolve => setTimeout(resolve, ms))
 }

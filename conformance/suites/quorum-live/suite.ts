@@ -1,6 +1,6 @@
 import { random } from '../../../src/core/random.ts'
 import { corosyncStack } from '../../../src/specs/stacks.ts'
-import { missingHere } from '../live/suite.ts'
+import { missingHere } from '../../lab/namespaces.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
 import { type Drawn, draw } from './draw.ts'
 import { agrees, type Judged, judge } from './judge.ts'

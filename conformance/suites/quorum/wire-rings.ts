@@ -1,10 +1,10 @@
 import type { Named, NodeId } from '../../../src/core/machine.ts'
 import type { Rec } from '../../../src/core/value.ts'
 import type { CaptureFault, Datagram } from '../../../src/formats/pcap.ts'
-import { decodeServices } from '../../../src/runtime/groups/services.ts'
-import { decodePacket } from '../../../src/runtime/ring/corosync/decode-packet.ts'
-import type { CommitToken, Mcast } from '../../../src/runtime/ring/corosync/packet.ts'
-import { decodePayload, latin1 } from '../../../src/runtime/ring/corosync/payload.ts'
+import { decodePacket } from '../../../src/formats/totem/decode-packet.ts'
+import type { CommitToken, Mcast } from '../../../src/formats/totem/packet.ts'
+import { decodePayload, latin1 } from '../../../src/formats/totem/payload.ts'
+import { decodeServices } from '../../../src/specs/externs/services.ts'
 import { nothingOpen, type Open, reassemble } from '../wire/reassemble.ts'
 
 /** A ring as a capture shows it: how it was formed, and what its members said on it of synchronisation and votes. */

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import type { Payload } from '../../../src/runtime/ring/corosync/payload.ts'
+import type { Payload } from '../../../src/formats/totem/payload.ts'
 import { nothingOpen, reassemble } from './reassemble.ts'
 
 const hex = (text: string) => Uint8Array.from(Buffer.from(text, 'hex'))

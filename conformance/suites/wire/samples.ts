@@ -1,7 +1,7 @@
-import { decodePacket } from '../../../src/runtime/ring/corosync/decode-packet.ts'
-import { encodePacket } from '../../../src/runtime/ring/corosync/encode-packet.ts'
-import type { CommitEntry, Mcast, Packet, RetransmitItem } from '../../../src/runtime/ring/corosync/packet.ts'
-import { decodePayload } from '../../../src/runtime/ring/corosync/payload.ts'
+import { decodePacket } from '../../../src/formats/totem/decode-packet.ts'
+import { encodePacket } from '../../../src/formats/totem/encode-packet.ts'
+import type { CommitEntry, Mcast, Packet, RetransmitItem } from '../../../src/formats/totem/packet.ts'
+import { decodePayload } from '../../../src/formats/totem/payload.ts'
 
 /** A datagram in hex, and what another reader found in it. */
 export interface Sample {

@@ -1,9 +1,9 @@
 import { isDeepStrictEqual } from 'node:util'
-import type { ByteOrder, Refused } from '../../../src/runtime/ring/corosync/bytes.ts'
-import { decodePacket } from '../../../src/runtime/ring/corosync/decode-packet.ts'
-import { encodePacket } from '../../../src/runtime/ring/corosync/encode-packet.ts'
-import type { ServiceMessage, SyncMessage } from '../../../src/runtime/ring/corosync/messages.ts'
-import type { Mcast, Packet } from '../../../src/runtime/ring/corosync/packet.ts'
+import type { ByteOrder, Refused } from '../../../src/formats/totem/bytes.ts'
+import { decodePacket } from '../../../src/formats/totem/decode-packet.ts'
+import { encodePacket } from '../../../src/formats/totem/encode-packet.ts'
+import type { ServiceMessage, SyncMessage } from '../../../src/formats/totem/messages.ts'
+import type { Mcast, Packet } from '../../../src/formats/totem/packet.ts'
 import {
   decodeGroupMessage,
   decodePayload,
@@ -11,8 +11,8 @@ import {
   encodePayload,
   type GroupMessage,
   type Payload,
-} from '../../../src/runtime/ring/corosync/payload.ts'
-import { decodeService, decodeSync, encodeService, encodeSync } from '../../../src/runtime/ring/corosync/service.ts'
+} from '../../../src/formats/totem/payload.ts'
+import { decodeService, decodeSync, encodeService, encodeSync } from '../../../src/formats/totem/service.ts'
 import { nothingOpen, type Open, reassemble } from './reassemble.ts'
 
 /** What was read and written back so far; `of` has the name of what was read, and how often. */

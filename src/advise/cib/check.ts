@@ -1,6 +1,6 @@
 import { schedule } from '../../../gen/policy/graph.ts'
 import type { Diagnostic } from '../../core/diagnostic.ts'
-import type { Verdict } from '../../explore/search/search.ts'
+import type { Verdict } from '../../explore/results/report.ts'
 import type { Element } from '../../formats/cib/xml.ts'
 import { documentOf } from '../../policy/document.ts'
 import { count } from '../../report/check-text.ts'

@@ -1,13 +1,6 @@
+import type { Few } from './finding.ts'
 import type { Voters } from './model.ts'
 import type { ConfLimits, Result } from './search.ts'
-
-/** What the same options come to with so few nodes that all can be looked at. */
-export interface Few {
-  readonly nodes: number
-  /** Properties that hold with any number of faults, and those that do not hold. */
-  readonly proved: readonly string[]
-  readonly violated: readonly string[]
-}
 
 /** Of more nodes little can be looked at in a minute. */
 export const many = 16

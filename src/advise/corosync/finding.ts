@@ -1,8 +1,7 @@
 import type { Span } from '../../core/diagnostic.ts'
 import type { NodeId } from '../../core/machine.ts'
-import type { Verdict } from '../../explore/search/search.ts'
+import type { Verdict } from '../../explore/results/report.ts'
 import type { Severity } from '../../lang/tree.ts'
-import type { Few } from './few.ts'
 import type { Survival } from './survival.ts'
 
 /** What was found out about one configuration. */
@@ -111,4 +110,12 @@ export type Faults = Pick<ConfFinding, 'partitions' | 'crashes' | 'losses' | 'le
 export function faultsIn(schedule: readonly Scene[]): Faults {
   const count = (what: Scene['fault']) => schedule.filter(one => one.fault === what).length
   return { partitions: count('partition'), crashes: count('crash'), losses: count('loss'), leaves: count('leave') }
+}
+
+/** What the same options come to with so few nodes that all can be looked at. */
+export interface Few {
+  readonly nodes: number
+  /** Properties that hold with any number of faults, and those that do not hold. */
+  readonly proved: readonly string[]
+  readonly violated: readonly string[]
 }

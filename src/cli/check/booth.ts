@@ -2,32 +2,17 @@ import { readFileSync, statSync } from 'node:fs'
 import pc from 'picocolors'
 import { advise } from '../../advise/booth/advise.ts'
 import type { Diagnostic } from '../../core/diagnostic.ts'
-import { largestFile, looksLikeBooth, readBoothConf } from '../../formats/booth/booth-conf.ts'
+import { readBoothConf } from '../../formats/booth/booth-conf.ts'
+import { isBooth } from '../../formats/input/detect.ts'
 import { printDiagnostics } from '../../lang/print-diagnostic.ts'
-
-/** A file that is a booth.conf by its content, whatever it is called. */
-export function isBooth(file: string): boolean {
-  return textOf(file) !== undefined
-}
-
-function textOf(file: string): string | undefined {
-  try {
-    const text = statSync(file).size <= largestFile ? readFileSync(file, 'utf8') : ''
-    return looksLikeBooth(text) ? text : undefined
-  } catch {
-    return undefined
-  }
-}
+import { refuse } from '../shared/refuse.ts'
 
 /** Exit codes: 0 boothd starts with all of them, 1 it does not, 4 not all are files of booth. */
 export function run(files: readonly string[], { json }: { readonly json?: boolean }): number {
   const told: { file: string; text: string; starts: boolean; findings: readonly Diagnostic[] }[] = []
   for (const file of files) {
-    const text = textOf(file)
-    if (text === undefined) {
-      process.stderr.write(`muster: ${file} is no booth.conf, and others are: check them one by one\n`)
-      return 4
-    }
+    if (!isBooth(file)) return refuse(`${file} is not a booth.conf, but other files are: check them separately`)
+    const text = readFileSync(file, 'utf8')
     const { conf, diagnostics } = readBoothConf(text, file, { keySize })
     told.push({ file, text, starts: conf !== undefined, findings: conf ? advise(conf) : diagnostics })
   }

@@ -1,12 +1,14 @@
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { close } from '../../explore/model/close.ts'
 import { replay } from '../../explore/results/path.ts'
 import { Space } from '../../explore/world/space.ts'
+import { notConfiguration, type TargetKind, targetKind } from '../../formats/input/detect.ts'
 import type { TModel } from '../../lang/typed.ts'
 import { checkJson } from '../../report/check-json.ts'
 import { checkText } from '../../report/check-text.ts'
 import { annotated, coverageOf, coverageText, missing } from '../../report/coverage.ts'
+import { scenariosJson, scenariosText } from '../../report/scenarios.ts'
 import { type Resumed, readCheckpoint } from '../../search/checkpoint-file.ts'
 import type { Explorable } from '../../search/earlier-checkpoint.ts'
 import { type CheckLimits, clearProgress, exploreModel, ink, type ModelResult } from '../../search/explore-models.ts'
@@ -23,9 +25,9 @@ import {
   specFolder,
 } from '../../specs/load.ts'
 import { printProblems } from '../../specs/problems.ts'
-import { isCib, otherKind } from '../other-kind.ts'
+import { refuse } from '../shared/refuse.ts'
 import { codeOfWorst, exitCodes, misuse } from '../shared/verdict-code.ts'
-import { playScenarios, scenariosJson, scenariosText } from './play-scenarios.ts'
+import { playScenarios } from './play-scenarios.ts'
 import { chosen } from './selection.ts'
 
 export interface CheckOptions extends Omit<CheckLimits, 'resumed'> {
@@ -55,9 +57,6 @@ export interface CheckOptions extends Omit<CheckLimits, 'resumed'> {
 /** Of a model that does not say how many states it has, where nobody named it; the search says that it stopped. */
 const mostUnnamed = 1_000_000
 
-/** Of a file that is missing only the name tells what it was to be. */
-const cibName = /\.(xml|bz2|gz|crm|pcs)$/
-
 function provingBy({ searchOnly }: CheckOptions): { readonly proofWork?: number } {
   return searchOnly ? { proofWork: 0 } : {}
 }
@@ -73,11 +72,10 @@ export function run(targets: readonly string[], options: CheckOptions): Promise<
 }
 
 async function check(targets: readonly string[], options: CheckOptions, leader: Leader | undefined): Promise<number> {
-  const files = targets.filter(one => one.endsWith('.mu'))
-  const confs = targets.filter(
-    one => !files.includes(one) && (/\.conf$|[\\/]/.test(one) || cibName.test(one) || isCib(one)),
-  )
-  const names = targets.filter(one => !files.includes(one) && !confs.includes(one))
+  const kinds = targets.map(targetKind)
+  const of = (...wanted: readonly TargetKind[]): string[] =>
+    targets.filter((_, i) => wanted.some(one => one === kinds[i]))
+  const [files, names, confs] = [of('spec'), of('model'), of('cib', 'booth', 'corosync')]
   if (options.matrix || options.nodes !== undefined || options.candidates) {
     if (!options.matrix || targets.length > 0) return refuse('--matrix stands alone, with --nodes and --candidates')
     return (await import('./matrix.ts')).run({ ...options, ...provingBy(options) }, leader)
@@ -86,19 +84,17 @@ async function check(targets: readonly string[], options: CheckOptions, leader: 
     if (files.length + names.length > 0)
       return refuse('a corosync.conf is checked on its own, not together with models')
     leader?.alone('the check of a configuration')
-    if (confs.every(one => isCib(one) || (cibName.test(one) && !existsSync(one))))
-      return (await import('./cib.ts')).run(confs, options)
+    if (kinds.every(one => one === 'cib')) return (await import('./cib.ts')).run(confs, options)
     for (const file of confs) {
-      const kind = otherKind(file)
+      const kind = notConfiguration(file)
       if (kind !== undefined) return refuse(`${file} is ${kind}`)
     }
-    const booth = await import('./booth.ts')
-    if (confs.some(booth.isBooth)) return booth.run(confs, options)
+    if (kinds.includes('booth')) return (await import('./booth.ts')).run(confs, options)
     return (await import('./conf.ts')).run(confs, { ...options, ...provingBy(options) })
   }
   let more: Source[]
   try {
-    more = files.map(file => ({ module: path.basename(file, '.mu'), file, text: readFileSync(file, 'utf8') }))
+    more = files.map(file => ({ module: path.parse(file).name, file, text: readFileSync(file, 'utf8') }))
   } catch (error) {
     return refuse((error as Error).message)
   }
@@ -291,9 +287,4 @@ function conflicting({ search, checkpoint, resume, workers }: CheckOptions): str
   if (checkpoint !== undefined) return '--checkpoint'
   if (resume !== undefined) return '--resume'
   return (workers ?? 1) > 1 ? '--workers' : undefined
-}
-
-function refuse(why: string): number {
-  process.stderr.write(`muster: ${why}\n`)
-  return misuse
 }

@@ -11,7 +11,7 @@ import type { Leader } from '../../search/mpi/leader.ts'
 import { wantedReport, written } from '../../search/reports.ts'
 import { mostProcesses } from '../../search/side-by-side.ts'
 import { packageRoot } from '../../specs/load.ts'
-import { misuse } from '../shared/verdict-code.ts'
+import { refuse } from '../shared/refuse.ts'
 
 export interface CheckMatrixOptions extends CheckLimits {
   readonly json?: boolean
@@ -119,9 +119,4 @@ function sizesOf(text: string): number[] | undefined {
   const [from, to] = [Number(found[1]), Number(found[2] ?? found[1])]
   if (from < 1 || to < from || to > mostNodes) return undefined
   return Array.from({ length: to - from + 1 }, (_, i) => from + i)
-}
-
-function refuse(why: string): number {
-  process.stderr.write(`muster: ${why}\n`)
-  return misuse
 }

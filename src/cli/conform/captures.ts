@@ -11,7 +11,7 @@ import { MAX_KEY, MIN_KEY } from '../../formats/knet/crypto.ts'
 import { readCapture } from '../../formats/pcap.ts'
 import type { TProgram } from '../../lang/typed.ts'
 import { linkMachines, machinesOf } from '../../specs/load.ts'
-import type { ConformOptions } from './conform.ts'
+import type { ConformOptions } from './options.ts'
 
 /** Judges each capture for itself, and gives the exit code. */
 export async function conformCaptures(

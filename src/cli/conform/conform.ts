@@ -2,26 +2,14 @@ import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { exitCodes } from '../../../conformance/checker/traces/judgement.ts'
 import { report } from '../../../conformance/checker/traces/report.ts'
-import { headOf, plainHeadOf, withFiles } from '../../formats/input/files.ts'
-import { captureHead, isCapture } from '../../formats/pcap.ts'
-import { isLog, logHead } from '../../logs/recognise.ts'
+import { isPlainTrace, notTrace, type RecordingKind, recordingKind } from '../../formats/input/detect.ts'
+import { withFiles } from '../../formats/input/files.ts'
+import { seriesIn } from '../../formats/input/series.ts'
 import { loadSpecs, packageRoot, shippedFolder } from '../../specs/load.ts'
-import { notJudged } from '../other-kind.ts'
 import { logFileOf } from '../shared/read-logs.ts'
 import { conformLogs } from './logs.ts'
-import { seriesIn } from './series.ts'
-import { isPlainTrace, judgeTraces, programOf, type TraceOptions } from './traces.ts'
-
-export interface ConformOptions extends TraceOptions {
-  readonly json?: boolean
-  readonly schema?: boolean
-  /** Captures are explained by the machine as well. */
-  readonly explain?: boolean
-  /** Files with the keys of a captured ring over knet. */
-  readonly authkey?: readonly string[]
-  /** The corosync.conf of the cluster whose logs are judged. */
-  readonly config?: string
-}
+import type { ConformOptions } from './options.ts'
+import { judgeTraces, programOf } from './traces.ts'
 
 /**
  * Judges the traces of one run, or the logs of one cluster, all files together, or captures of the wire, each file for
@@ -77,14 +65,11 @@ async function judge(
     return 4
   }
   const foreign =
-    kind === 'trace' && !plain && !options.json ? files.find(file => notJudged(file) !== undefined) : undefined
-  const empty = files.find(file => nameOf(file) !== file && headOf(file, 1).length === 0)
-  if (empty !== undefined && !options.json) {
-    process.stdout.write(`undetermined: nothing came through ${nameOf(empty)}\n`)
-    return exitCodes.undetermined
-  }
+    kind === 'trace' && !plain && !options.json ? files.find(file => notTrace(file) !== undefined) : undefined
   if (foreign !== undefined) {
-    process.stdout.write(`undetermined: ${nameOf(foreign)} is ${notJudged(foreign)}\n`)
+    process.stdout.write(
+      `undetermined: ${nameOf(foreign) === '-' ? 'standard input' : nameOf(foreign)} is ${notTrace(foreign)}\n`,
+    )
     return exitCodes.undetermined
   }
   if (kind === 'trace') return await conformTraces(files, options, nameOf)
@@ -115,9 +100,9 @@ function misuse(text: string): number {
   return 4
 }
 
-/** A file that cannot be read is none of the others: the reader of traces says what is wrong with it. */
-function kindOf(argument: string): 'trace' | 'capture' | 'log' {
+/** FILE=ID marks a text as a log, whatever it looks like. */
+function kindOf(argument: string): RecordingKind {
   const { file, node } = logFileOf(argument)
-  if (isCapture(headOf(file, captureHead))) return 'capture'
-  return node !== undefined || isLog(plainHeadOf(file, logHead)) ? 'log' : 'trace'
+  const kind = recordingKind(file)
+  return kind === 'trace' && node !== undefined ? 'log' : kind
 }

@@ -4,10 +4,11 @@ import type { Judgement } from '../../../conformance/checker/traces/judgement.ts
 import { lawsOf } from '../../../conformance/checker/traces/laws.ts'
 import { isAuthors } from '../../../conformance/checker/traces/own.ts'
 import { conformPlain } from '../../../conformance/checker/traces/plain/conform.ts'
-import { headerOf, looksPlain } from '../../../conformance/checker/traces/plain/lines.ts'
+import { headerOf } from '../../../conformance/checker/traces/plain/lines.ts'
 import { type Mapping, parseMapping } from '../../../conformance/checker/traces/plain/mapping.ts'
 import { recordedBy } from '../../../conformance/checker/traces/recorded-by.ts'
-import { bytesOf, headOf } from '../../formats/input/files.ts'
+import { isPlainTrace, isRecordedTrace } from '../../formats/input/detect.ts'
+import { bytesOf } from '../../formats/input/files.ts'
 import { printDiagnostics } from '../../lang/print-diagnostic.ts'
 import type { TProgram } from '../../lang/typed.ts'
 import { SetupError } from '../../runtime/model/errors.ts'
@@ -36,21 +37,12 @@ export interface TraceOptions {
   readonly app?: string | undefined
 }
 
-export function isPlainTrace(file: string): boolean {
-  return looksPlain(Buffer.from(headOf(file, 2 ** 20)).toString('latin1'))
-}
-
-/** A generated node wrote it, though it may be damaged. */
-function isMarked(file: string): boolean {
-  return /"(muster|digest)"/.test(Buffer.from(headOf(file, 2 ** 16)).toString('latin1'))
-}
-
 /** The judgement of the traces of one run, plain or recorded by generated nodes; or the text of a misuse. */
 export async function judgeTraces(files: readonly string[], options: TraceOptions = {}): Promise<Judgement | string> {
   const mapping = options.map === undefined ? undefined : mappingIn(options.map)
   if (typeof mapping === 'string') return `muster: ${mapping}\n`
   const headers = files.flatMap(file => headerOf(file) ?? [])
-  const unmarked = headers.length === 0 && projectRoot() !== undefined && !files.some(isMarked)
+  const unmarked = headers.length === 0 && projectRoot() !== undefined && !files.some(isRecordedTrace)
   const plain = mapping !== undefined || unmarked || files.some(isPlainTrace)
   const own = plain || (await ranOwnModel(headers))
   const program = programOf(await loadSpecs(options.spec ?? (own ? undefined : shippedFolder())))

@@ -2,11 +2,11 @@ import { exitCodes } from '../../../conformance/checker/traces/judgement.ts'
 import { type JudgedTransition, judgeInput, seriesOf } from '../../../conformance/checker/transitions/judge.ts'
 import { reportSeries } from '../../../conformance/checker/transitions/report.ts'
 import { piecesOf } from '../../formats/input/files.ts'
-import { inputName, type TransitionLog, transitionsIn } from '../../logs/transitions.ts'
+import { inputName, type Series } from '../../formats/input/series.ts'
+import { type TransitionLog, transitionsIn } from '../../logs/transitions.ts'
 import { Intractable } from '../../policy/intractable.ts'
 import { openCib } from '../shared/load-cib.ts'
 import { misuse } from '../shared/verdict-code.ts'
-import type { Series } from './series.ts'
 
 /** Judges the transitions of a Pacemaker cluster, with one input in memory at a time. */
 export async function conformTransitions(

@@ -1,6 +1,7 @@
 import { random } from '../../core/random.ts'
 import { close } from '../../explore/model/close.ts'
-import { explore, noLimits, type Report, usual } from '../../explore/search/search.ts'
+import { noLimits, type Report } from '../../explore/results/report.ts'
+import { explore, usual } from '../../explore/search/search.ts'
 import { check } from '../../lang/check.ts'
 import { isLibrary } from '../../lang/library.ts'
 import { applied, type Mutant, mutantsOf, operators } from '../../lang/mutants.ts'
@@ -13,6 +14,8 @@ import { onRanks } from '../../search/mpi/on-ranks.ts'
 import type { Task } from '../../search/mpi/task.ts'
 import { linkMachines, loaded, loadSpecs, machinesOf, modelsOf, type Source } from '../../specs/load.ts'
 import { printProblems } from '../../specs/problems.ts'
+import { refuse } from '../shared/refuse.ts'
+import { misuse } from '../shared/verdict-code.ts'
 import { violatedBy } from './named-mutants.ts'
 
 export interface MutateOptions {
@@ -25,7 +28,6 @@ export interface MutateOptions {
   readonly spec?: string
 }
 
-const misuse = 4
 /** Models larger than this are not run for every mutant. */
 const usualStates = 50_000
 
@@ -205,9 +207,4 @@ function namedOutcome(sources: readonly Source[], mutant: TMutant): NamedOutcome
   const { name, caught: by } = mutant
   const caught = violatedBy(sources, mutant).every(({ properties }) => by.every(one => properties.includes(one)))
   return { name, caught, by }
-}
-
-function refuse(why: string): number {
-  process.stderr.write(`muster: ${why}\n`)
-  return misuse
 }

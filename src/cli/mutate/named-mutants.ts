@@ -1,6 +1,7 @@
 import { close } from '../../explore/model/close.ts'
 import type { ClosedModel } from '../../explore/model/closed.ts'
-import { explore, noLimits, usual } from '../../explore/search/search.ts'
+import { noLimits } from '../../explore/results/report.ts'
+import { explore, usual } from '../../explore/search/search.ts'
 import { simulating } from '../../explore/walk/simulate.ts'
 import { interpretMachine } from '../../lang/interpret/machine.ts'
 import { mutated } from '../../lang/mutate.ts'

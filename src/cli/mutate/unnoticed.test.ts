@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { close } from '../../explore/model/close.ts'
-import { explore, noLimits, usual } from '../../explore/search/search.ts'
+import { noLimits } from '../../explore/results/report.ts'
+import { explore, usual } from '../../explore/search/search.ts'
 import { check } from '../../lang/check.ts'
 import { interpretMachine } from '../../lang/interpret/machine.ts'
 import { mutated } from '../../lang/mutate.ts'

@@ -14,7 +14,6 @@ import {
 } from '../../runtime/control/configure.ts'
 import { readListen } from '../../runtime/control/metrics-server.ts'
 import { wrongGroup } from '../../runtime/groups/request.ts'
-import { longestViewGroup } from '../../runtime/groups/view-messages.ts'
 import { startLive } from '../../runtime/live.ts'
 import type { Member } from '../../runtime/resources/cluster.ts'
 import { nodelistConfig } from '../../runtime/resources/nodelist.ts'
@@ -27,6 +26,7 @@ import {
   readSatellitesFile,
   type SatellitesFile,
 } from '../../runtime/satellites/satellites-file.ts'
+import { longestViewGroup } from '../../specs/externs/view-messages.ts'
 import { controllerStack, corosyncStack, parentStack, satelliteMachine } from '../../specs/stacks.ts'
 import { logger, ownOf, untilEnded } from '../shared/daemon.ts'
 import { loadCib } from '../shared/load-cib.ts'
@@ -65,7 +65,8 @@ const misuse = 4
 
 /** Runs one node until SIGTERM, SIGINT, `stop` over the control socket (0), or until it halts (1). */
 export async function run(options: NodeOptions): Promise<number> {
-  if ((await import('../check/booth.ts')).isBooth(options.config)) return (await import('./booth.ts')).run(options)
+  if ((await import('../../formats/input/detect.ts')).isBooth(options.config))
+    return (await import('./booth.ts')).run(options)
   const metrics = options.metrics === undefined ? undefined : readListen(options.metrics)
   if (metrics === null) return fail(`--metrics: ${options.metrics} is no [ADDRESS:]PORT, as in 127.0.0.1:9664`, misuse)
   const { conf, diagnostics, text } = await loadCorosyncConf(options.config, 'Muster')

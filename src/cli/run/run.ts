@@ -7,6 +7,7 @@ import { messageOf, placedMessageOf } from '../../runtime/model/errors.ts'
 import { activate, nodeOf } from '../../runtime/model/model.ts'
 import { type Log, logger, untilEnded } from '../shared/daemon.ts'
 import { type AppModule, importApp } from '../shared/load-app.ts'
+import { misuse } from '../shared/verdict-code.ts'
 import { inBackground, linesOf, readSignal } from './signals.ts'
 
 export interface Options {
@@ -30,7 +31,6 @@ export interface Options {
   readonly operator?: boolean
 }
 
-const misuse = 4
 /** Milliseconds. */
 const grace = 2000
 

@@ -1,4 +1,4 @@
-import type { Verdict } from '../../explore/search/search.ts'
+import type { Verdict } from '../../explore/results/report.ts'
 
 /** How `muster check` ends, whatever it checked. */
 export const exitCodes: Readonly<Record<Verdict, number>> = { holds: 0, violated: 1, incomplete: 2, vacuous: 3 }

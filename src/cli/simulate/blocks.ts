@@ -1,6 +1,7 @@
 import { close } from '../../explore/model/close.ts'
 import type { ClosedModel } from '../../explore/model/closed.ts'
-import { noLimits, type OneSided } from '../../explore/results/report.ts'
+import type { OneSided } from '../../explore/results/coverage.ts'
+import { noLimits } from '../../explore/results/report.ts'
 import { sum } from '../../explore/spread/ranks.ts'
 import { type Simulation, simulating, type Walks } from '../../explore/walk/simulate.ts'
 import type { TModel, TProgram } from '../../lang/typed.ts'

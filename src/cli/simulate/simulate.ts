@@ -13,6 +13,8 @@ import { onRanks } from '../../search/mpi/on-ranks.ts'
 import { linkMachines, loadModels, modelsOf } from '../../specs/load.ts'
 import { noModel } from '../../specs/no-model.ts'
 import { printProblems } from '../../specs/problems.ts'
+import { refuse } from '../shared/refuse.ts'
+import { misuse } from '../shared/verdict-code.ts'
 import { drillsTask, spreadDrills, spreadWalks, type TimedSimulation, walksTask } from './blocks.ts'
 
 export interface SimulateOptions {
@@ -25,7 +27,6 @@ export interface SimulateOptions {
   readonly spec?: string
 }
 
-const misuse = 4
 const usualRuns = 10_000
 const usualDepth = 500
 const usualDrills = 100
@@ -107,9 +108,4 @@ function again(name: string, walks: { seed: number; runs: number; depth: number 
 
 function progress(name: string, runs: number, steps: number): void {
   if (process.stderr.isTTY) process.stderr.write(`\r\x1b[K${name}: ${runs} walks, ${steps} steps`)
-}
-
-function refuse(why: string): number {
-  process.stderr.write(`muster: ${why}\n`)
-  return misuse
 }

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { exchangeable } from '../reduce/exchangeable.ts'
-import { explore, noLimits, usual } from '../search/search.ts'
+import { noLimits } from '../results/report.ts'
+import { explore, usual } from '../search/search.ts'
 import { closedOf, modelOf } from '../testing/closed-of.ts'
 
 /** Each node works off its jobs, but for the one that it is stuck on. */

@@ -1,5 +1,5 @@
 import type { FairKind } from '../../lang/typed.ts'
-import type { Judge } from '../search/judge.ts'
+import type { Judge } from '../state/judge.ts'
 import { Interner } from '../tables/pairs.ts'
 import { Store } from '../tables/store.ts'
 import { type ActionKind, actionKinds } from '../world/actions.ts'

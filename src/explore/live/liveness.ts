@@ -1,7 +1,7 @@
 import type { ClosedProperty } from '../model/closed.ts'
 import { replay } from '../results/path.ts'
 import type { Finding } from '../results/report.ts'
-import { Judge } from '../search/judge.ts'
+import { Judge } from '../state/judge.ts'
 import type { Space } from '../world/space.ts'
 import { type Explicit, explicit } from './explicit.ts'
 import type { Run } from './graph.ts'

@@ -1,5 +1,5 @@
 import type { ClosedProperty, Obligation } from '../model/closed.ts'
-import { Judge, rulingOf, viewOf } from '../search/judge.ts'
+import { Judge, rulingOf, viewOf } from '../state/judge.ts'
 import type { Parts } from '../state/parts.ts'
 import type { Explicit } from './explicit.ts'
 import type { Promised } from './violation.ts'

@@ -4,11 +4,11 @@ import type { Node } from '../../core/stack.ts'
 import { List, Rec, rec, SortedSet, type Value } from '../../core/value.ts'
 import { type Environment, evaluate } from '../../lang/interpret/evaluate.ts'
 import type { TExpr, TFn, TModel, TProgram, TProperty, TScheduled, TWorld } from '../../lang/typed.ts'
-import { obligationsOf } from '../live/obligations.ts'
-import { renumbered } from '../state/surroundings.ts'
+import { renumbered } from '../tables/packing.ts'
 import { antecedentsOf } from './antecedents.ts'
 import type { ClosedAct, ClosedModel, ClosedProperty, FieldRead, Reads, View } from './closed.ts'
 import { instancesOf } from './instances.ts'
+import { obligationsOf } from './obligations.ts'
 
 /** Closes a model: configures its machines, computes what its operator may choose, prepares its properties. */
 export function close(model: TModel, program: TProgram, machineOf: (name: string) => AnyMachine): ClosedModel {

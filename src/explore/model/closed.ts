@@ -2,7 +2,6 @@ import type { AnyMachine, Input, NodeId } from '../../core/machine.ts'
 import type { Node } from '../../core/stack.ts'
 import type { Temporal } from '../../lang/tree.ts'
 import type { TFair, TProgram, TWorld } from '../../lang/typed.ts'
-import type { Instances } from './instances.ts'
 
 /** A closed system, ready to be explored: what a model's text comes to once its machines are linked. */
 export interface ClosedModel {
@@ -99,4 +98,19 @@ export interface View {
   readonly settled: boolean
   readonly connected: (a: NodeId, b: NodeId) => boolean
   readonly monitorField: (monitor: string, name: string) => unknown
+}
+
+/**
+ * A condition that begins with a quantifier over one node or two, taken apart: the same condition for each choice of them,
+ * in the order in which the quantifier asks. Its value is that of `forall`, or of `exists`, or the opposite.
+ */
+export interface Instances {
+  readonly all: boolean
+  readonly negated: boolean
+  readonly each: readonly Instance[]
+}
+
+export interface Instance {
+  readonly nodes: readonly NodeId[]
+  readonly evaluate: (view: View) => boolean
 }

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { PackedEngine } from '../packed/engine.ts'
-import { Judge } from '../search/judge.ts'
+import { Judge } from '../state/judge.ts'
 import { ballots, closedOf } from '../testing/closed-of.ts'
 import { Space } from '../world/space.ts'
 import type { ClosedProperty } from './closed.ts'

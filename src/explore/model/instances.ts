@@ -2,21 +2,7 @@ import type { NodeId } from '../../core/machine.ts'
 import type { Value } from '../../core/value.ts'
 import { type Environment, evaluate } from '../../lang/interpret/evaluate.ts'
 import type { TExpr } from '../../lang/typed.ts'
-import type { ClosedModel, View } from './closed.ts'
-
-/**
- * A condition that begins with a quantifier over one node or two, taken apart: the same condition for each choice of them,
- * in the order in which the quantifier asks. Its value is that of `forall`, or of `exists`, or the opposite.
- */
-export interface Instances {
-  readonly all: boolean
-  readonly negated: boolean
-  readonly each: readonly Instance[]
-}
-export interface Instance {
-  readonly nodes: readonly NodeId[]
-  readonly evaluate: (view: View) => boolean
-}
+import type { ClosedModel, Instance, Instances, View } from './closed.ts'
 
 /** More would not be worth the memory. */
 const most = 4096

@@ -1,10 +1,11 @@
 import type { AnyMachine } from '../../core/machine.ts'
 import { rec, type Value } from '../../core/value.ts'
-import { Alike, type Telling } from '../../lang/alike.ts'
+import { Alike } from '../../lang/alike.ts'
 import { Influence } from '../../lang/influence.ts'
 import { partsOfStmt, statementsIn, within } from '../../lang/interpret/walk.ts'
 import { Made } from '../../lang/made.ts'
 import type { Chosen } from '../../lang/ordering.ts'
+import type { Telling } from '../../lang/telling.ts'
 import type { THandler, TMachine, TModel } from '../../lang/typed.ts'
 import type { ClosedModel } from './closed.ts'
 

@@ -1,4 +1,4 @@
-import { turn } from '../views/order-text.ts'
+import { turn } from '../state/views/order-text.ts'
 import { apart, type Course, type Part } from './course.ts'
 import type { Move } from './template.ts'
 import type { Templates } from './templates.ts'

@@ -1,7 +1,7 @@
-import { packed } from '../tables/packing.ts'
-import type { RingOrder } from '../views/order-text.ts'
+import type { RingOrder } from '../state/views/order-text.ts'
+import { equalNumbers, packed } from '../tables/packing.ts'
 import { arranged, type Group, merged, written } from './crowd.ts'
-import { equalNumbers, itsTurn, type Speakers, type Word } from './hearing.ts'
+import { itsTurn, type Speakers, type Word } from './hearing.ts'
 
 /** Members of a ring on its way. `block` is the group of the ring's beginning that they were in, and `who` their places in it. */
 export interface Part extends Group {

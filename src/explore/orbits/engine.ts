@@ -1,4 +1,3 @@
-import type { AnyMachine } from '../../core/machine.ts'
 import { allowed } from '../state/budgets.ts'
 import type { Parts } from '../state/parts.ts'
 import { packed, unpacked } from '../tables/packing.ts'
@@ -7,22 +6,14 @@ import { arranged, inOrder, likeKind, merged, readCrowd, written } from './crowd
 import type { Forgetting } from './forgetting.ts'
 import { type Needless, needed } from './known-order.ts'
 import { isWithin, type Known, parted } from './less-known.ts'
+import type { Likeness } from './likeness.ts'
 import { type Deed, Moves, type Orbit, type Tell } from './moves.ts'
-import type { Choices, Ordering } from './order.ts'
+import type { Choices } from './order.ts'
 import { Outlooks } from './outlooks.ts'
 import type { Pulse } from './pulse.ts'
 import { rested } from './regroup.ts'
 import { Standings } from './standings.ts'
 import { Templates } from './templates.ts'
-
-/** Nodes that are alike, and what of their machines makes no difference. */
-export interface Likeness {
-  /** Every node is in one, by index. */
-  readonly roles: readonly (readonly number[])[]
-  readonly idle: (machine: AnyMachine) => ReadonlySet<string>
-  /** What their machines do with the order of ids, if anything; then all nodes are in one role. */
-  readonly ordering?: Ordering
-}
 
 /**
  * States by number, each once for all those that differ by names of nodes, that know no less of an order of ids, and that have no

@@ -11,7 +11,8 @@ import {
   setOf,
   type Value,
 } from '../../core/value.ts'
-import { Anew, Forgetting, forAll, forgetful, type Hole, holesIn } from './forgetting.ts'
+import { Anew, Forgetting, forAll, forgetful, holesIn } from './forgetting.ts'
+import type { Hole } from './guards.ts'
 
 type Notes = SortedMap<number, Rec & { readonly moods: SortedSet<Value> }>
 

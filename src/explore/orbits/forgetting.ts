@@ -1,31 +1,9 @@
 import type { AnyMachine, MachineState, NodeId } from '../../core/machine.ts'
 import { alter } from '../../core/ops.ts'
 import { key, type Rec, SortedMap, SortedSet, type Value } from '../../core/value.ts'
-import { Guard, heldIn } from './guards.ts'
+import { Guard, type Held, type Hole, heldIn, type Part } from './guards.ts'
 
-/**
- * What a machine keeps of every other node, as a set in a record in a map by node: flags of others that it heard last, for the most
- * part. It is forgotten, as long as the search finds it to make no difference. In the middle of a ring (`meanwhile`) more
- * makes a difference than between two; what is forgotten in the one is not what is forgotten in the other, and is refuted by itself.
- */
-export interface Part {
-  readonly machine: number
-  readonly field: string
-  readonly part: string
-  /** Of the part, whatever the stack. */
-  readonly name: string
-}
-
-export type Held = SortedSet<Value>
 type Place = Pick<Hole, 'part' | 'node'>
-
-/** Something forgotten in a local state. */
-export interface Hole {
-  readonly part: Part
-  readonly node: NodeId
-  /** What stands there. */
-  readonly held: Held
-}
 
 /** What was found out in vain so far is no longer true: the search begins anew, and knows more. */
 export class Anew extends Error {}

@@ -1,6 +1,6 @@
+import { full, type Mode, over, own } from '../state/views/modes.ts'
+import { halt } from '../state/views/order-text.ts'
 import { packed } from '../tables/packing.ts'
-import { full, type Mode, over, own } from '../views/modes.ts'
-import { halt } from '../views/order-text.ts'
 import { type Course, canonical, nameOf, type Part } from './course.ts'
 import type { CourseSteps } from './course-steps.ts'
 import { costs, type Pulse } from './pulse.ts'

@@ -1,5 +1,5 @@
+import type { NodeId } from '../../core/machine.ts'
 import { type Rec, SortedSet, type Value } from '../../core/value.ts'
-import type { Held, Hole, Part } from './forgetting.ts'
 
 /** Stands in a state for a set that was forgotten: it answers what all its values answer alike, and else calls `look`, which throws. */
 export class Guard {
@@ -54,4 +54,27 @@ function setOf(guard: Guard): SortedSet<Value> {
   })
   guards.set(made, guard)
   return made
+}
+
+/**
+ * What a machine keeps of every other node, as a set in a record in a map by node: flags of others that it heard last, for the most
+ * part. It is forgotten, as long as the search finds it to make no difference. In the middle of a ring (`meanwhile`) more
+ * makes a difference than between two; what is forgotten in the one is not what is forgotten in the other, and is refuted by itself.
+ */
+export interface Part {
+  readonly machine: number
+  readonly field: string
+  readonly part: string
+  /** Of the part, whatever the stack. */
+  readonly name: string
+}
+
+export type Held = SortedSet<Value>
+
+/** Something forgotten in a local state. */
+export interface Hole {
+  readonly part: Part
+  readonly node: NodeId
+  /** What stands there. */
+  readonly held: Held
 }

@@ -1,4 +1,4 @@
-import { packed } from '../tables/packing.ts'
+import { equalNumbers, packed } from '../tables/packing.ts'
 import { Interner } from '../tables/pairs.ts'
 import type { Outlooks } from './outlooks.ts'
 import type { Pulse } from './pulse.ts'
@@ -258,8 +258,4 @@ function byText(a: Speakers, b: Speakers): number {
   if (a.bucket !== b.bucket) return a.bucket - b.bucket
   const [x, y] = [packed(a.queue), packed(b.queue)]
   return x < y ? -1 : x > y ? 1 : 0
-}
-
-export function equalNumbers(a: readonly number[], b: readonly number[]): boolean {
-  return a.length === b.length && a.every((one, i) => one === b[i])
 }

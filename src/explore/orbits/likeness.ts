@@ -1,11 +1,11 @@
-import type { Telling } from '../../lang/alike.ts'
+import type { AnyMachine } from '../../core/machine.ts'
 import { type Chosen, goesOn } from '../../lang/ordering.ts'
+import type { Telling } from '../../lang/telling.ts'
 import type { TMachine, TModel } from '../../lang/typed.ts'
 import { isLive } from '../live/liveness.ts'
 import type { ClosedModel } from '../model/closed.ts'
 import { toldApart } from '../model/told-apart.ts'
 import { classesOf } from '../reduce/classes.ts'
-import type { Likeness } from './engine.ts'
 import type { Ordering } from './order.ts'
 
 /** Which nodes of a world of views are alike, or why that says nothing: `telling`. */
@@ -56,4 +56,13 @@ function orderingOf(
   return telling.length > 0
     ? { telling }
     : { ordering: { op: first.op, machine: first.machine, field: first.field }, telling }
+}
+
+/** Nodes that are alike, and what of their machines makes no difference. */
+export interface Likeness {
+  /** Every node is in one, by index. */
+  readonly roles: readonly (readonly number[])[]
+  readonly idle: (machine: AnyMachine) => ReadonlySet<string>
+  /** What their machines do with the order of ids, if anything; then all nodes are in one role. */
+  readonly ordering?: Ordering
 }

@@ -1,7 +1,7 @@
 import type { AnyMachine, MachineState, NodeId } from '../../core/machine.ts'
 import type { Field, Shape } from '../../core/shape.ts'
 import { key, type List, type Rec, type SortedMap, type SortedSet, type Value } from '../../core/value.ts'
-import { namesNodes } from '../../lang/alike.ts'
+import { namesNodes } from '../../lang/telling.ts'
 import { sketched } from '../reduce/renaming.ts'
 
 /** Told what a value says of a node, without naming any. */

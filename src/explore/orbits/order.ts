@@ -1,6 +1,6 @@
 import type { AnyMachine, NodeId } from '../../core/machine.ts'
 import type { Rename } from '../reduce/renaming.ts'
-import type { Sites } from '../state/parts.ts'
+import type { Sites } from '../state/sites.ts'
 import { NotAlike } from './payloads.ts'
 
 /** The one thing that machines do with the order of ids: in one field the first of several is put down, to be compared. */

@@ -5,7 +5,7 @@ import { allowed } from '../state/budgets.ts'
 import type { Locals, Outcome } from '../state/locals.ts'
 import type { Parts } from '../state/parts.ts'
 import type { OpenRing } from '../state/surroundings.ts'
-import { full, type Mode, over, own } from '../views/modes.ts'
+import { full, type Mode, over, own } from '../state/views/modes.ts'
 import {
   brokenText,
   halted,
@@ -16,8 +16,8 @@ import {
   plain,
   type RingOrder,
   turn,
-} from '../views/order-text.ts'
-import { delivered, installed, turnOf, type ViewShapes } from '../views/view-inputs.ts'
+} from '../state/views/order-text.ts'
+import { delivered, installed, turnOf, type ViewShapes } from '../state/views/view-inputs.ts'
 import { type ActionKind, actionKinds } from '../world/actions.ts'
 import { crashed } from '../world/successor.ts'
 import type { Deed } from './moves.ts'

@@ -1,5 +1,5 @@
+import { type RingOrder, renamedOrder } from '../state/views/order-text.ts'
 import { packed } from '../tables/packing.ts'
-import { type RingOrder, renamedOrder } from '../views/order-text.ts'
 import { splitOff } from './course.ts'
 import type { Way } from './courses.ts'
 import { arranged, type Crowd, drawn, type Group, inOrder, likeKind, merged, written } from './crowd.ts'

@@ -1,7 +1,7 @@
 import type { AnyMachine, MachineState, NodeId } from '../../core/machine.ts'
 import type { Shape } from '../../core/shape.ts'
 import { key, type SortedMap, type Value } from '../../core/value.ts'
-import { namesNodes } from '../../lang/alike.ts'
+import { namesNodes } from '../../lang/telling.ts'
 import type { FieldRead } from '../model/closed.ts'
 import { marksOf, textOf } from './marks.ts'
 import type { Templates } from './templates.ts'

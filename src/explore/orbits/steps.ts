@@ -1,10 +1,10 @@
-import type { AnyMachine, MachineState, Named, NodeId } from '../../core/machine.ts'
-import { Breach } from '../../core/machine.ts'
+import { type AnyMachine, Breach, type MachineState, type Named, type NodeId } from '../../core/machine.ts'
 import { key } from '../../core/value.ts'
 import { type Rename, renamedRec, renamedState } from '../reduce/renaming.ts'
 import { type LocalInput, type Locals, nothing, type Outcome } from '../state/locals.ts'
 import type { Parts } from '../state/parts.ts'
-import { type Forgetting, forAll, type Hole, type Part } from './forgetting.ts'
+import { type Forgetting, forAll } from './forgetting.ts'
+import type { Hole, Part } from './guards.ts'
 import { type Choices, cellsOf, namingBy, type Ordering, ordersOf, Unordered } from './order.ts'
 import { costs, type Pulse } from './pulse.ts'
 

@@ -1,5 +1,5 @@
 import type { ClosedProperty, View } from '../model/closed.ts'
-import { type Ruling, rulingOf } from '../search/judge.ts'
+import { type Ruling, rulingOf } from '../state/judge.ts'
 import { packed } from '../tables/packing.ts'
 import { Interner } from '../tables/pairs.ts'
 import { arranged, inOrder, merged, written } from './crowd.ts'

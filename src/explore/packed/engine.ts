@@ -1,5 +1,5 @@
 import type { ClosedModel } from '../model/closed.ts'
-import type { Ruling } from '../search/judge.ts'
+import type { Ruling } from '../state/judge.ts'
 import type { Parts } from '../state/parts.ts'
 import type { Space } from '../world/space.ts'
 import { backingFor } from './backing.ts'

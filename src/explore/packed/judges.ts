@@ -1,4 +1,4 @@
-import type { Judge, Ruling } from '../search/judge.ts'
+import type { Judge, Ruling } from '../state/judge.ts'
 import type { Parts } from '../state/parts.ts'
 import type { Codec } from './codec.ts'
 import { Hashed } from './hashed.ts'

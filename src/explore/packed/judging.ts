@@ -1,4 +1,4 @@
-import type { Ruling } from '../search/judge.ts'
+import type { Ruling } from '../state/judge.ts'
 import type { Parts } from '../state/parts.ts'
 import type { Codec } from './codec.ts'
 import type { Heap } from './heap.ts'

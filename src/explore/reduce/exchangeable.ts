@@ -1,6 +1,7 @@
 import type { AnyMachine, NodeId } from '../../core/machine.ts'
 import { key, type Value } from '../../core/value.ts'
-import { Alike, type Telling } from '../../lang/alike.ts'
+import { Alike } from '../../lang/alike.ts'
+import type { Telling } from '../../lang/telling.ts'
 import type { TModel } from '../../lang/typed.ts'
 import type { ClosedModel } from '../model/closed.ts'
 import { toldApart } from '../model/told-apart.ts'

@@ -1,9 +1,9 @@
 import type { AnyMachine } from '../../core/machine.ts'
 import type { ClosedModel } from '../model/closed.ts'
-import { type Budget, type Parts, places, type Sites } from '../state/parts.ts'
+import { type Budget, type Parts, places } from '../state/parts.ts'
+import type { Sites } from '../state/sites.ts'
 import { type ActionKind, actionKinds, kindOf } from '../world/actions.ts'
 import type { Space } from '../world/space.ts'
-import type { OneSided, Report } from './report.ts'
 import { actText } from './words.ts'
 
 /** How often the steps of a machine asked each of its conditions, and made each of its assignments. */
@@ -65,7 +65,7 @@ export class Coverage {
 }
 
 /** Inputs that no node ever took although its machine has something to say about them. */
-export function neverTaken({ locals }: Parts): Report['neverTaken'] {
+export function neverTaken({ locals }: Parts): { readonly machine: string; readonly input: string }[] {
   const untaken = new Map<string, Set<string>>()
   const took = (name: string) => (input: string) =>
     locals.some(local => local.node.stack.machines.some((one, i) => one.name === name && local.took(i, input)))
@@ -114,4 +114,10 @@ export function neverFired({ parts, fired, model }: Space): string[] {
     ...unasked.map(one => `operator ${one.signal.name} never happened`),
     ...[...parts.unheard].map(name => `${name} never arrived: the world has no \`links\``),
   ]
+}
+
+export interface OneSided {
+  readonly machine: string
+  readonly site: number
+  readonly seen: 'never' | 'true' | 'false'
 }

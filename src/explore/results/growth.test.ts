@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest'
 import { depthFirst } from '../search/depth.ts'
-import { explore, noLimits } from '../search/search.ts'
+import { explore } from '../search/search.ts'
 import { closedOf } from '../testing/closed-of.ts'
+import { noLimits } from './report.ts'
 
 test.each([
   ['round := round + 1', 'Beacon.round'],

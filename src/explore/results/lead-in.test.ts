@@ -1,8 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import { depthFirst } from '../search/depth.ts'
-import { explore, noLimits } from '../search/search.ts'
+import { explore } from '../search/search.ts'
 import { closedOf } from '../testing/closed-of.ts'
 import { simulating } from '../walk/simulate.ts'
+import { noLimits } from './report.ts'
 
 const counting = (forbidden: number, begins = '') =>
   closedOf(`

@@ -1,16 +1,8 @@
-import type { Failure } from '../state/monitors.ts'
 import type { Parts } from '../state/parts.ts'
-import { stepReport, type Taken } from './path.ts'
+import type { EarlyStep } from '../world/taken.ts'
+import { stepReport } from './path.ts'
 import type { Finding } from './report.ts'
 import { changesOf } from './words.ts'
-
-/** A step before the first state of a search: the start of all nodes, or with `taken` one on the way to `begins`. */
-export interface EarlyStep {
-  readonly from: Int32Array
-  readonly next: Int32Array
-  readonly taken?: Taken
-  readonly failed: readonly Failure[]
-}
 
 /** A finding without a path gets the steps that came before the first state, up to the one that failed. */
 export function withLeadIn(space: { parts: Parts; early: readonly EarlyStep[] }, finding: Finding): Finding {

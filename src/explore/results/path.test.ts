@@ -1,9 +1,10 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { explore, noLimits } from '../search/search.ts'
+import { explore } from '../search/search.ts'
 import { ballot, census, closedOf } from '../testing/closed-of.ts'
 import { Space } from '../world/space.ts'
 import { replay } from './path.ts'
+import { noLimits } from './report.ts'
 
 const spaceOf = (text: string) => new Space(closedOf(text), () => {})
 

@@ -1,6 +1,7 @@
 import type { Outcome } from '../state/locals.ts'
 import type { Parts } from '../state/parts.ts'
 import type { Space } from '../world/space.ts'
+import type { Taken } from '../world/taken.ts'
 import { changesOf, textOf } from './words.ts'
 
 export interface StepReport {
@@ -10,17 +11,6 @@ export interface StepReport {
   readonly text: string
   /** What changed by it: `node 2 quorate: false → true`. */
   readonly changes: readonly string[]
-}
-
-/** An action as it was met while a state was expanded, with its successor. */
-export interface Taken {
-  readonly action: number
-  readonly kind: number
-  readonly node: number
-  readonly arg: number
-  readonly next: Int32Array
-  readonly why?: string
-  readonly breach?: string
 }
 
 /** States that were visited, by index, each with that of the one it was reached from first; -1 of the first. */

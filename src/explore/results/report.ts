@@ -1,5 +1,5 @@
-import type { Checkpoint } from '../search/checkpoint.ts'
-import type { SiteCounts } from './coverage.ts'
+import type { Checkpoint } from './checkpoint.ts'
+import type { OneSided, SiteCounts } from './coverage.ts'
 import type { Growth } from './growth.ts'
 import type { StepReport } from './path.ts'
 
@@ -77,12 +77,6 @@ export interface Report {
 /** How a search ended. */
 export type Conclusion = Pick<Report, 'verdict' | 'findings' | 'vacuous'> &
   Partial<Pick<Report, 'limit' | 'unseen' | 'grew' | 'growing'>>
-
-export interface OneSided {
-  readonly machine: string
-  readonly site: number
-  readonly seen: 'never' | 'true' | 'false'
-}
 
 /** A search as it can be put away, to be gone on with later. */
 export interface Put {

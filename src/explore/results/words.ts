@@ -1,13 +1,13 @@
 import type { Input } from '../../core/machine.ts'
 import { writeDuration } from '../../lang/literals.ts'
 import type { ClosedAct, ClosedModel } from '../model/closed.ts'
+import { difference, show } from '../model/difference.ts'
 import type { Clock } from '../state/clock.ts'
 import type { Locals } from '../state/locals.ts'
 import type { Parts } from '../state/parts.ts'
 import { actionKinds } from '../world/actions.ts'
 import { advancesOf } from '../world/passing.ts'
-import { difference, show } from './difference.ts'
-import type { Taken } from './path.ts'
+import type { Taken } from '../world/taken.ts'
 
 /** An action in an operator's words. */
 export function textOf(parts: Parts, before: Int32Array, { kind, node, arg, next }: Taken): string {

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
+import { noLimits } from '../results/report.ts'
 import { ballot, ballots, census, closedOf, oneWins } from '../testing/closed-of.ts'
-import { explore, noLimits } from './search.ts'
+import { explore } from './search.ts'
 
 describe('a search', () => {
   const small = ['links datagram', 'operator Go at any node <= 2', 'timers early <= 0']

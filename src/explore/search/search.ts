@@ -5,6 +5,15 @@ import { HeapFull } from '../packed/heap.ts'
 import type { Asked } from '../packed/judges.ts'
 import type { Told } from '../packed/rounds.ts'
 import { type Reduction, TupleEngine } from '../reduce/engine.ts'
+import {
+  type Checkpoint,
+  hashOf,
+  restoreCoverage,
+  restoreParts,
+  type SearchState,
+  saveCoverage,
+  saveParts,
+} from '../results/checkpoint.ts'
 import { Coverage, neverFired, neverTaken } from '../results/coverage.ts'
 import { growing } from '../results/growth.ts'
 import { withLeadIn } from '../results/lead-in.ts'
@@ -20,28 +29,9 @@ import {
   type Report,
 } from '../results/report.ts'
 import type { SpreadEngine } from '../spread/engine.ts'
+import { Judge } from '../state/judge.ts'
 import type { Outcome } from '../state/locals.ts'
 import { Space } from '../world/space.ts'
-import {
-  type Checkpoint,
-  hashOf,
-  restoreCoverage,
-  restoreParts,
-  type SearchState,
-  saveCoverage,
-  saveParts,
-} from './checkpoint.ts'
-import { Judge } from './judge.ts'
-
-export {
-  type Finding,
-  type Limits,
-  noLimits,
-  type Progress,
-  type Put,
-  type Report,
-  type Verdict,
-} from '../results/report.ts'
 
 /** How a breadth-first search is run; nothing of it but `reduce` changes what is found. */
 export interface SearchOptions extends EngineOptions {

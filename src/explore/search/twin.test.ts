@@ -1,9 +1,10 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { usually } from '../../testing/random.ts'
+import { noLimits } from '../results/report.ts'
 import { ballot, ballots, census, closedOf, oneWins } from '../testing/closed-of.ts'
 import { naive } from '../testing/naive.ts'
-import { explore, noLimits } from './search.ts'
+import { explore } from './search.ts'
 
 /** Of random worlds a test; those that have more states than the twin likes are left out. */
 const runs = usually(5)

@@ -1,6 +1,6 @@
 import type { Layout } from '../packed/layout.ts'
 import { logWords } from '../packed/macros.ts'
-import type { Checkpoint } from '../search/checkpoint.ts'
+import type { Checkpoint } from '../results/checkpoint.ts'
 import { noWords, type Segment } from './frontier.ts'
 import type { Page } from './visited.ts'
 

@@ -2,7 +2,7 @@ import { Breach, type MachineState, type Named } from '../../core/machine.ts'
 import { key } from '../../core/value.ts'
 import type { ClosedModel } from '../model/closed.ts'
 import { Interner, PairTable } from '../tables/pairs.ts'
-import type { Sites } from './parts.ts'
+import type { Sites } from './sites.ts'
 import { StateIds } from './state-ids.ts'
 
 /** An assertion that did not hold, or a breach of a monitor's own. */

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { List, mapOf, rec, setOf } from '../../core/value.ts'
-import { difference, show } from '../results/difference.ts'
+import { difference, show } from '../model/difference.ts'
 import { Interner, PairTable, Trie } from '../tables/pairs.ts'
 import { Store, share } from '../tables/store.ts'
 import { Inboxes, type Transport } from './inbox.ts'

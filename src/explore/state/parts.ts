@@ -1,16 +1,14 @@
 import type { NodeId } from '../../core/machine.ts'
 import type { ClosedModel } from '../model/closed.ts'
-import { RingOrders } from '../views/ring-orders.ts'
-import { ViewInputs } from '../views/view-inputs.ts'
-import { ViewRounds } from '../views/view-rounds.ts'
 import { Clock } from './clock.ts'
 import { Inboxes, type Transport } from './inbox.ts'
 import { Locals } from './locals.ts'
 import { Monitors } from './monitors.ts'
+import type { Sites } from './sites.ts'
 import { World } from './surroundings.ts'
-
-/** Told of each condition that a machine or monitor asks, and of each value that it assigns. */
-export type Sites = (machine: string, site: number, held?: boolean, value?: unknown) => void
+import { RingOrders } from './views/ring-orders.ts'
+import { ViewInputs } from './views/view-inputs.ts'
+import { ViewRounds } from './views/view-rounds.ts'
 
 export { type Budget, budgets, places } from './budgets.ts'
 

@@ -1,4 +1,5 @@
 import { key, type Value } from '../../core/value.ts'
+import { renumbered } from '../tables/packing.ts'
 import { Interner, PairTable, remembered } from '../tables/pairs.ts'
 import { spent } from './budgets.ts'
 
@@ -194,14 +195,4 @@ function splitsOf(blocks: readonly number[]): readonly (readonly number[])[] {
     }
   }
   return found
-}
-
-/** Blocks numbered in the order of first sight. */
-export function renumbered(blocks: readonly number[]): number[] {
-  const names = new Map<number, number>()
-  return blocks.map(block => {
-    const known = names.get(block) ?? names.size
-    names.set(block, known)
-    return known
-  })
 }

@@ -30,3 +30,17 @@ export function mix(a: number, b: number): number {
   h = Math.imul(h ^ (h >>> 15), 0x2c1b3c6d)
   return h ^ (h >>> 13)
 }
+
+export function equalNumbers(a: readonly number[], b: readonly number[]): boolean {
+  return a.length === b.length && a.every((one, i) => one === b[i])
+}
+
+/** Blocks numbered in the order of first sight. */
+export function renumbered(blocks: readonly number[]): number[] {
+  const names = new Map<number, number>()
+  return blocks.map(block => {
+    const known = names.get(block) ?? names.size
+    names.set(block, known)
+    return known
+  })
+}

@@ -3,7 +3,7 @@ import { initialState, type Node, type NodeState, takers } from '../../core/stac
 import { key, rec, type Value } from '../../core/value.ts'
 import { type RoundRules, round, speak } from '../../core/views.ts'
 import type { ClosedAct, ClosedModel, View } from '../model/closed.ts'
-import { delivered, installed, turnOf } from '../views/view-inputs.ts'
+import { delivered, installed, turnOf } from '../state/views/view-inputs.ts'
 import {
   arrives,
   down,

@@ -1,4 +1,4 @@
-import { Judge } from '../search/judge.ts'
+import { Judge } from '../state/judge.ts'
 import type { Space } from '../world/space.ts'
 import type { Met } from './deeds.ts'
 

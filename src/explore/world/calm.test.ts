@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { replay } from '../results/path.ts'
-import { explore, noLimits, usual } from '../search/search.ts'
+import { noLimits } from '../results/report.ts'
+import { explore, usual } from '../search/search.ts'
 import { closedOf } from '../testing/closed-of.ts'
 import { Space } from './space.ts'
 

@@ -1,7 +1,17 @@
-import type { EarlyStep } from '../results/lead-in.ts'
-import { Judge } from '../search/judge.ts'
-import { kindOf } from './actions.ts'
-import type { Space } from './space.ts'
+import type { ClosedModel } from '../model/closed.ts'
+import { Judge } from '../state/judge.ts'
+import type { Parts } from '../state/parts.ts'
+import { kindOf, type Visit } from './actions.ts'
+import type { EarlyStep } from './taken.ts'
+
+/** What the fault-free start needs of the state space. */
+interface Space {
+  readonly model: ClosedModel
+  readonly parts: Parts
+  readonly next: Int32Array
+  readonly early: EarlyStep[]
+  expand(state: Int32Array, visit: Visit): void
+}
 
 /** A calm way that is longer than this leads nowhere. */
 const longest = 10_000

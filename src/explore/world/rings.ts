@@ -2,9 +2,9 @@ import { key } from '../../core/value.ts'
 import { nothing, type Outcome } from '../state/locals.ts'
 import { type Parts, places } from '../state/parts.ts'
 import type { OpenRing } from '../state/surroundings.ts'
+import { brokenText, openText, orderText } from '../state/views/order-text.ts'
+import type { End, Heard, Ring, RingOrders } from '../state/views/ring-orders.ts'
 import { Trie } from '../tables/pairs.ts'
-import { brokenText, openText, orderText } from '../views/order-text.ts'
-import type { End, Heard, Ring, RingOrders } from '../views/ring-orders.ts'
 import type { Successor } from './successor.ts'
 
 /** One of the things that a change of membership may come to. */

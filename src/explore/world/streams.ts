@@ -2,7 +2,14 @@ import { hears } from '../../core/stack.ts'
 import type { Breakage, Inboxes } from '../state/inbox.ts'
 import type { Locals } from '../state/locals.ts'
 import type { Parts } from '../state/parts.ts'
-import type { Successor } from './successor.ts'
+
+/** What streams need of the state under construction. */
+interface Successor {
+  readonly next: Int32Array
+  readonly surroundings: number
+  isUp(node: number): boolean
+  set(at: number, value: number): void
+}
 
 /**
  * Connections of streams, one between each two nodes. One breaks when its ends do not reach each other any more, in either

@@ -1,4 +1,4 @@
-import type { Element } from './xml.ts'
+import type { Element } from './element.ts'
 
 /**
  * Histories as Pacemaker writes them, which are nearly all of a large CIB: `lrm_resource` elements with empty `lrm_rsc_op` in them, one

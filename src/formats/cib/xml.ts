@@ -1,16 +1,10 @@
 import { SaxesParser } from 'saxes'
 import type { Diagnostic } from '../../core/diagnostic.ts'
+import type { Element } from './element.ts'
 
 import { PlainHistories, places } from './plain-histories.ts'
 
-/** An element as it stands in the text; line and column count from 1. Text between elements means nothing in a CIB. */
-export interface Element {
-  readonly name: string
-  readonly attributes: Readonly<Record<string, string>>
-  readonly children: Element[]
-  readonly line: number
-  readonly column: number
-}
+export type { Element }
 
 /** More than any real cluster has; what lies beyond is refused before anything is made of it. */
 export const limits = { characters: 256 * 1024 * 1024, depth: 64, attributes: 256, elements: 1_500_000 }

@@ -1,4 +1,4 @@
-import type { CodeText } from '../codes.ts'
+import type { CodeText } from '../code-text.ts'
 
 const lamp = (inside: string) =>
   `signal Press\nsignal Lit(on: bool)\nmessage Hello(n: int)\nmachine Lamp {\n  phases Dark, Bright\n  state {\n    count: int = 0\n  }\n  timer out = 1s\n${inside}\n}`

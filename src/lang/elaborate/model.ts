@@ -1,4 +1,4 @@
-import { statementsIn } from '../interpret/walk.ts'
+import { assertsOf } from '../asserts.ts'
 import type { Config, ModelDecl, ModelPart, StackDecl } from '../tree.ts'
 import {
   fairKinds,
@@ -280,14 +280,6 @@ function configsOf(
       report(group, 'MU055', span, `${machine.name} must be given ${missing.map(one => `\`${one.name}\``).join(', ')}`)
   }
   return made
-}
-
-export function assertsOf(monitors: readonly TMachine[]): string[] {
-  return monitors.flatMap(one =>
-    [...one.handlers, ...one.routines].flatMap(({ body }) =>
-      [...statementsIn(body)].flatMap(stmt => (stmt.kind === 'assert' ? [stmt.name] : [])),
-    ),
-  )
 }
 
 function expectOf(

@@ -1,7 +1,8 @@
 import { earley, type Start } from '../earley.ts'
 import type { Rules } from '../expected.ts'
-import { lex, type Token } from '../lexer.ts'
+import { lex } from '../lexer.ts'
 import { distance, near } from '../near.ts'
+import type { Token } from '../token.ts'
 
 /** Where the parser began, and the token that it could not take. */
 export interface Attempt {

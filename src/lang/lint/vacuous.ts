@@ -1,5 +1,5 @@
 import type { Diagnostic } from '../../core/diagnostic.ts'
-import { assertsOf } from '../elaborate/model.ts'
+import { assertsOf } from '../asserts.ts'
 import { within } from '../interpret/walk.ts'
 import { didYouMean } from '../near.ts'
 import { isStateful, reached } from '../reads-state.ts'

@@ -1,5 +1,5 @@
+import type { Chapter, Statement } from './chapter.ts'
 import type { Told } from './episodes.ts'
-import type { Chapter, Statement } from './incident.ts'
 import { signs } from './signs.ts'
 import { clockOf, duration, nodes } from './words.ts'
 

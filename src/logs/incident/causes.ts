@@ -1,4 +1,4 @@
-import type { Chapter, Statement } from './incident.ts'
+import type { Chapter, Statement } from './chapter.ts'
 import { losses } from './losses.ts'
 import { troubles } from './troubles.ts'
 

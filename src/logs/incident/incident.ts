@@ -5,6 +5,7 @@ import { linesIn } from '../survey.ts'
 import type { Teller } from '../tellers.ts'
 import { adviceFor } from './advice.ts'
 import { causesOf } from './causes.ts'
+import type { Chapter, Part, Statement } from './chapter.ts'
 import { type Episode, episodes, type Sign, type Told } from './episodes.ts'
 import { nodes, sayWhat, sequenceOf } from './words.ts'
 
@@ -37,36 +38,6 @@ export interface IncidentEvent {
   readonly quorate?: boolean
   /** Of a ring: who was on the last one, and is not on this. */
   readonly left?: readonly NodeId[]
-}
-
-/** Something that follows from lines, and from which. */
-export interface Statement {
-  readonly text: string
-  readonly told: readonly Told[]
-}
-
-/** What one node tells of a ring. */
-export interface Part {
-  readonly node: NodeId
-  /** What to call it. */
-  readonly self: string
-  readonly episode: Episode
-  /** Who was with it before, as far as it told. */
-  readonly before: readonly NodeId[]
-  /** Whether it had quorum before. */
-  readonly quorate: boolean | undefined
-  /** Its log has lines of links, so a link that goes down would be told. */
-  readonly tellsLinks: boolean
-  readonly previous: Episode | undefined
-  /** What it tells after this; nothing where its log ends. */
-  next?: Part
-}
-
-/** A ring, and all that led there. */
-export interface Chapter {
-  order: number
-  readonly ring?: string
-  readonly parts: Part[]
 }
 
 export async function incidentOf(tellers: readonly Teller[]): Promise<Incident> {

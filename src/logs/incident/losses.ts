@@ -1,6 +1,6 @@
 import type { NodeId } from '../../core/machine.ts'
+import type { Chapter, Part, Statement } from './chapter.ts'
 import type { Sign } from './episodes.ts'
-import type { Chapter, Part, Statement } from './incident.ts'
 import { linksDown, patience, signs, toldBy } from './signs.ts'
 import { capital, duration, nodes } from './words.ts'
 

@@ -1,6 +1,7 @@
 import { listed } from '../../report/check-text.ts'
+import type { Statement } from './chapter.ts'
 import type { Told } from './episodes.ts'
-import type { Incident, Statement } from './incident.ts'
+import type { Incident } from './incident.ts'
 import { clockOf } from './words.ts'
 
 /** More events are too many to read: the latest are shown. */

@@ -1,6 +1,6 @@
+import type { Part } from './chapter.ts'
 import type { Sign, Told } from './episodes.ts'
 import type { Happening } from './happenings.ts'
-import type { Part } from './incident.ts'
 
 /** What follows within so many milliseconds belongs to it; nor do services take longer to synchronise. */
 export const patience = 10_000

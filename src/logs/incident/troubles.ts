@@ -1,4 +1,4 @@
-import type { Chapter, Part, Statement } from './incident.ts'
+import type { Chapter, Part, Statement } from './chapter.ts'
 import { cutOff } from './losses.ts'
 import { patience, signs, toldBy } from './signs.ts'
 import { duration, nodes, sequenceOf } from './words.ts'

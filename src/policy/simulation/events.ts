@@ -6,10 +6,10 @@ import { primitiveOf } from '../graph/graph-text.ts'
 import { resourceAt } from '../lookup.ts'
 import type { NodeName } from '../nodes.ts'
 import { unknownName, WrongRequest } from '../wrong-request.ts'
+import type { Status } from './cluster-status.ts'
 import { bringUp, type Draft, draftOf, pairOf, part, set, takeDown } from './draft.ts'
 import { primitiveNamed, readOperationSpec } from './operation-spec.ts'
 import { countFailure, record } from './results.ts'
-import type { Status } from './status.ts'
 
 /** What is to happen to a cluster before it decides, under the names of crm_simulate's options. */
 export interface Events {

@@ -4,8 +4,8 @@ import { promoted, type Resource, started, stopped, topOf, unpromoted, type Work
 import { exitText } from '../exit-codes.ts'
 import { elementOf } from '../graph/configuration.ts'
 import { grouped, hostAt, hostName, resourceAt, roleName } from '../lookup.ts'
+import type { Status } from './cluster-status.ts'
 import { remarks } from './outline.ts'
-import type { Status } from './status.ts'
 
 interface Recorded {
   readonly host: number

@@ -5,6 +5,7 @@ import { childrenOf, within } from '../../formats/cib/xml.ts'
 import { replicaAddress } from '../graph/attributes.ts'
 import { grouped, hostAt, primitivesOf, resourceAt } from '../lookup.ts'
 import { longName } from '../names.ts'
+import type { Status } from './cluster-status.ts'
 import { type Item, remarks, roll } from './outline.ts'
 import {
   type Display,
@@ -15,7 +16,6 @@ import {
   primitiveLine,
   unusualOutcomes,
 } from './primitive-line.ts'
-import type { Status } from './status.ts'
 
 /** All resources that are configured, and those that are not but still run. */
 export function resourceList(status: Status, { pending }: { readonly pending: boolean }): readonly Item[] {

@@ -4,11 +4,12 @@ import { dated } from '../effective-time.ts'
 import { inputOf } from '../input.ts'
 import { scoresText } from '../scores.ts'
 import { aftermathOf } from './aftermath.ts'
+import type { Status } from './cluster-status.ts'
 import { afterEvents, type Events, nodeNamed } from './events.ts'
 import { type Executed, executionOf } from './execution.ts'
 import { primitiveNamed, readOperationSpec } from './operation-spec.ts'
 import { section } from './outline.ts'
-import { type Status, statusOf, statusText, warningsOf } from './status.ts'
+import { statusOf, statusText, warningsOf } from './status.ts'
 import { transitionSummary } from './transition-summary.ts'
 
 /** What is asked of a simulation, under the names of crm_simulate's options. */

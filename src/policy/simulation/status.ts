@@ -1,18 +1,13 @@
 import { found } from '../../../gen/policy/graph.ts'
 import { withHistory } from '../../../gen/policy/history.ts'
 import { withLocks } from '../../../gen/policy/locks.ts'
-import { stopped, unknown_, type Work_ } from '../../../gen/policy/state.ts'
+import { stopped, unknown_ } from '../../../gen/policy/state.ts'
 import type { PolicyInput } from '../input.ts'
 import { allPrimitives, resourceAt } from '../lookup.ts'
+import type { Status } from './cluster-status.ts'
 import { nodeList } from './node-list.ts'
 import { section } from './outline.ts'
 import { resourceList } from './resource-list.ts'
-
-/** A cluster as its history has it, before anything is decided. */
-export interface Status {
-  readonly input: PolicyInput
-  readonly work: Work_
-}
 
 export function statusOf(input: PolicyInput): Status {
   return { input, work: withLocks(withHistory(found(input.cib))) }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { rec } from '../../core/value.ts'
-import { decodeServices } from '../groups/services.ts'
+import { decodeServices } from '../../specs/externs/services.ts'
 import { cfgListener } from './cfg.ts'
 
 /** As corosync 3.1.7 sent them; it leaves padding as it finds it. */

@@ -4,8 +4,8 @@ import type { Listener } from '../groups/listeners.ts'
 import { quorumInfo } from '../groups/quorum-info.ts'
 import { sayViewEvent, type ViewEvent } from '../groups/view-names.ts'
 import { type ViewStatus, viewStatus } from '../groups/view-status.ts'
-import type { LinkStatus } from '../ring/knet/transport.ts'
 import { ringName } from '../ring/ring-name.ts'
+import type { LinkStatus } from '../ring/udp.ts'
 
 /** How a node is, for `muster status`; what no machine of the stack knows is absent. */
 export interface Status {

@@ -1,11 +1,11 @@
 import type { NodeId } from '../../core/machine.ts'
 import { type Frame, frameKind } from '../../formats/control-frames.ts'
+import type { RingId } from '../../formats/totem/bytes.ts'
+import { longestViewGroup, viewPrefix } from '../../specs/externs/view-messages.ts'
 import { firstError, placeOf } from '../../trace/json-place.ts'
 import type { JsonPath } from '../../trace/values.ts'
-import type { RingId } from '../ring/corosync/bytes.ts'
 import { readRing, readRingOfLineage } from '../ring/ring-name.ts'
 import type { CutDirection } from '../ring/sockets.ts'
-import { longestViewGroup, viewPrefix } from './view-messages.ts'
 
 /** What may be asked of a running node: one JSON object a line, or one frame, and one comes back. */
 export type Request =

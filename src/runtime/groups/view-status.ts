@@ -1,6 +1,6 @@
 import type { NodeId } from '../../core/machine.ts'
 import type { Node, NodeState } from '../../core/stack.ts'
-import { bytesOfLatin1 } from '../ring/corosync/payload.ts'
+import { bytesOfLatin1 } from '../../formats/totem/payload.ts'
 import { reasons, type View, type ViewId, viewName } from './view-names.ts'
 
 /** How the group with views of a node is. */

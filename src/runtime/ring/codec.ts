@@ -1,10 +1,10 @@
 import type { AnyMachine, Named, NodeId } from '../../core/machine.ts'
 import { List, maker, type Rec, rec, type SortedSet, setOf, type Value } from '../../core/value.ts'
-import { Malformed, type Refused, type RingId, reading, Unsendable } from './corosync/bytes.ts'
-import { decodePacket } from './corosync/decode-packet.ts'
-import { encodePacket } from './corosync/encode-packet.ts'
-import type { Mcast, Packet } from './corosync/packet.ts'
-import { decodeText, encodeText } from './corosync/payload.ts'
+import { Malformed, type Refused, type RingId, reading, Unsendable } from '../../formats/totem/bytes.ts'
+import { decodePacket } from '../../formats/totem/decode-packet.ts'
+import { encodePacket } from '../../formats/totem/encode-packet.ts'
+import type { Mcast, Packet } from '../../formats/totem/packet.ts'
+import { decodeText, encodeText } from '../../formats/totem/payload.ts'
 
 /** Bytes to messages and back. Neither direction throws, whatever the bytes and the values are. */
 export interface Codec {

@@ -1,4 +1,4 @@
-import type { RingId } from './corosync/bytes.ts'
+import type { RingId } from '../../formats/totem/bytes.ts'
 
 /** As corosync 3 writes it, everywhere: representative and sequence, both in hexadecimal. Other node ids are decimal. */
 export function ringName({ rep, seq }: RingId): string {

@@ -3,7 +3,6 @@ import type { Authkey } from './authkey.ts'
 import type { Codec } from './codec.ts'
 import type { Envelope, EnvelopeOptions } from './envelope.ts'
 import type { KnetSettings } from './knet/settings.ts'
-import type { LinkStatus } from './knet/transport.ts'
 import { bindEndpoint, createOutlet, type Endpoint, endpoint, type Outlet, type Traffic } from './sockets.ts'
 
 export interface UdpOptions {
@@ -128,4 +127,18 @@ export function udpuOver(bound: Endpoint, outlet: Outlet, options: UdpOptions): 
       return end.datagrams.close()
     },
   }
+}
+
+/** One link to one peer, as this node sees it. */
+export interface LinkStatus {
+  readonly node: NodeId
+  readonly link: number
+  /** The peer's address on this link, and our own. */
+  readonly address: string
+  readonly local: string
+  readonly up: boolean
+  /** The largest IP packet, while it is up. */
+  readonly mtu?: number
+  /** The peer speaks udpu here, which has no pings. */
+  readonly udpu?: true
 }

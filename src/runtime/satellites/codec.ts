@@ -1,6 +1,6 @@
 import type { AnyMachine, Named } from '../../core/machine.ts'
 import type { EnumShape } from '../../core/shape.ts'
-import { pack, unpack } from '../groups/packed.ts'
+import { pack, unpack } from '../../specs/externs/packed.ts'
 
 /** The messages that a machine takes, as bytes. */
 export interface MessageCodec {

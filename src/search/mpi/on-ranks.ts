@@ -1,9 +1,6 @@
 import { lacksManager, launchOf } from './launcher.ts'
-import type { Leader } from './leader.ts'
+import type { Verb } from './rank.ts'
 import type { AnyTask } from './task.ts'
-
-/** A verb, with its exit code. It gets a leader when there are other ranks. */
-export type Verb = (leader?: Leader) => Promise<number>
 
 /** Runs a verb; of several ranks only the first does, and may give the others these tasks. Without them nothing of MPI is loaded. */
 export async function onRanks(tasks: () => Promise<readonly AnyTask[]>, verb: Verb): Promise<number> {

@@ -8,7 +8,6 @@ import type { Launch } from './launcher.ts'
 import { Leader } from './leader.ts'
 import { openMpi } from './library.ts'
 import { mailboxOf } from './mailbox.ts'
-import type { Verb } from './on-ranks.ts'
 import { hearSignals } from './signals.ts'
 import type { AnyTask } from './task.ts'
 
@@ -60,3 +59,6 @@ async function refuse({ rank }: Launch, why: string): Promise<number> {
   process.stderr.write(`muster: rank ${rank} on ${hostname()}: ${why}\n`)
   return misuse
 }
+
+/** A verb, with its exit code. It gets a leader when there are other ranks. */
+export type Verb = (leader?: Leader) => Promise<number>

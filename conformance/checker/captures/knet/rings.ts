@@ -1,6 +1,6 @@
 import type { NodeId } from '../../../../src/core/machine.ts'
-import { decodePacket } from '../../../../src/runtime/ring/corosync/decode-packet.ts'
-import { type CommitToken, type Join, type OrfToken, types } from '../../../../src/runtime/ring/corosync/packet.ts'
+import { decodePacket } from '../../../../src/formats/totem/decode-packet.ts'
+import { type CommitToken, type Join, type OrfToken, types } from '../../../../src/formats/totem/packet.ts'
 import { ringName } from '../../../../src/runtime/ring/ring-name.ts'
 
 /** A ring whose token was seen. Times are microseconds since the first datagram. */

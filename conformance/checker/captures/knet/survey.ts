@@ -1,6 +1,6 @@
 import type { NodeId } from '../../../../src/core/machine.ts'
 import type { CaptureFault, Datagram, Endpoint } from '../../../../src/formats/pcap.ts'
-import { decodePacket } from '../../../../src/runtime/ring/corosync/decode-packet.ts'
+import { decodePacket } from '../../../../src/formats/totem/decode-packet.ts'
 import { begins } from '../catch.ts'
 import { clearFrame, isSigned, opener } from './opener.ts'
 

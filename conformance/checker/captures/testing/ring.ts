@@ -1,5 +1,5 @@
 import type { Datagram } from '../../../../src/formats/pcap.ts'
-import { encodePacket } from '../../../../src/runtime/ring/corosync/encode-packet.ts'
+import { encodePacket } from '../../../../src/formats/totem/encode-packet.ts'
 import type {
   CommitToken,
   EncapsulatedMcast,
@@ -9,8 +9,8 @@ import type {
   MergeDetect,
   OrfToken,
   Packet,
-} from '../../../../src/runtime/ring/corosync/packet.ts'
-import { encodePayload } from '../../../../src/runtime/ring/corosync/payload.ts'
+} from '../../../../src/formats/totem/packet.ts'
+import { encodePayload } from '../../../../src/formats/totem/payload.ts'
 
 /** One packet on its way from a node to a node. */
 export interface Sent {

@@ -7,7 +7,7 @@ import { modelsOf } from '../../../../src/specs/load.ts'
 import { looksAround } from '../reads.ts'
 import { absentFrom, type Groups, groupOf, groupsOf, showsFault } from './groups.ts'
 import { type History, receivedIn } from './history.ts'
-import type { Specs } from './observer.ts'
+import type { Specs } from './specs.ts'
 
 /** A property, or the assertions of a monitor, with what a run can say of it. */
 export interface Claim {

@@ -1,5 +1,5 @@
 import { key, same } from '../../../../src/core/value.ts'
-import { show } from '../../../../src/explore/results/difference.ts'
+import { show } from '../../../../src/explore/model/difference.ts'
 import { siteOf } from '../properties.ts'
 import { type History, placeOf, type Step } from './history.ts'
 import type { Moment } from './moments.ts'

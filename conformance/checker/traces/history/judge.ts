@@ -1,5 +1,5 @@
 import { Breach } from '../../../../src/core/machine.ts'
-import { show } from '../../../../src/explore/results/difference.ts'
+import { show } from '../../../../src/explore/model/difference.ts'
 import type { Coverage, Judgement, Outcome, Rejection } from '../judgement.ts'
 import { type Claim, claimsOf, type Subject } from './claims.ts'
 import { placeOf, receivedIn, rejectionAt, type Step } from './history.ts'

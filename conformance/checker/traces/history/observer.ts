@@ -1,13 +1,13 @@
-import type { AnyMachine, MachineState, NodeId, Site } from '../../../../src/core/machine.ts'
-import { Breach } from '../../../../src/core/machine.ts'
+import { type AnyMachine, Breach, type MachineState, type NodeId, type Site } from '../../../../src/core/machine.ts'
 import { environment } from '../../../../src/explore/model/close.ts'
 import type { View } from '../../../../src/explore/model/closed.ts'
-import { show } from '../../../../src/explore/results/difference.ts'
+import { show } from '../../../../src/explore/model/difference.ts'
 import { type Environment, evaluate } from '../../../../src/lang/interpret/evaluate.ts'
-import type { TExpr, TProgram } from '../../../../src/lang/typed.ts'
+import type { TExpr } from '../../../../src/lang/typed.ts'
 import type { Claim } from './claims.ts'
 import type { History } from './history.ts'
 import { Moment } from './moments.ts'
+import type { Specs } from './specs.ts'
 import { unsettled } from './views.ts'
 
 /** A global state of a run: how far each node is, and what the monitors made of the way there. */
@@ -24,11 +24,6 @@ export interface Failure {
   readonly site: Site | undefined
   /** The values that it looked at. */
   readonly seen: string
-}
-
-export interface Specs {
-  readonly program: TProgram
-  readonly machineOf: (name: string) => AnyMachine
 }
 
 type Fields = Readonly<Record<string, unknown>>

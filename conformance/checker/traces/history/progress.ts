@@ -1,5 +1,5 @@
-import { obligationsOf } from '../../../../src/explore/live/obligations.ts'
 import type { Obligation } from '../../../../src/explore/model/closed.ts'
+import { obligationsOf } from '../../../../src/explore/model/obligations.ts'
 import type { TProperty } from '../../../../src/lang/typed.ts'
 import { Lattice } from './cuts.ts'
 import { type History, placeOf, type Step } from './history.ts'

@@ -1,7 +1,7 @@
 import type { Site } from '../../../../src/core/machine.ts'
 import { type NodeState, type NodeStep, nodeStep, takers } from '../../../../src/core/stack.ts'
 import { key, same } from '../../../../src/core/value.ts'
-import { show } from '../../../../src/explore/results/difference.ts'
+import { show } from '../../../../src/explore/model/difference.ts'
 import type { TMachine } from '../../../../src/lang/typed.ts'
 import type { OutsideInput } from '../../../../src/trace/events.ts'
 import { rejectionAt, type Step, sentBy, signalsOf } from '../history/history.ts'

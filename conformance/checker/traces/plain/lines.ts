@@ -23,14 +23,6 @@ export function headerOf(file: string): Header | undefined {
   return first?.kind === 'header' ? first.header : undefined
 }
 
-/** Whether a file that begins like this has lines of a plain trace. */
-export function looksPlain(head: string): boolean {
-  if (/^\W*\{\s*"muster"\s*:/.test(head)) return false
-  return head
-    .split('\n')
-    .some(line => /"event"\s*:\s*"/.test(line) && /"node"\s*:/.test(line) && !line.includes('"digest":'))
-}
-
 /** Throws a `Problem` at the first line that is meant as an event and is none. */
 export function readLines(files: readonly string[], mapping: Mapping, spoken: ReadonlySet<string>): Lines {
   const reader = new Reader(mapping, spoken)

@@ -1,7 +1,7 @@
 import { Breach, type Named, type Remaining } from '../../../../src/core/machine.ts'
 import { armed, initialState, type Node, type NodeState, type NodeStep, nodeStep } from '../../../../src/core/stack.ts'
 import { same } from '../../../../src/core/value.ts'
-import { show } from '../../../../src/explore/results/difference.ts'
+import { show } from '../../../../src/explore/model/difference.ts'
 import type { OutsideInput } from '../../../../src/trace/events.ts'
 import { placeOf, postsOf, rejectionAt, type Step } from '../history/history.ts'
 import type { Rejection } from '../judgement.ts'

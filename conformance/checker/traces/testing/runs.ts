@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { check } from '../../../../src/lang/check.ts'
 import { linkMachines } from '../../../../src/specs/load.ts'
-import type { Specs } from '../history/observer.ts'
+import type { Specs } from '../history/specs.ts'
 import type { Judgement } from '../judgement.ts'
 import { conformPlain, type PlainOptions } from '../plain/conform.ts'
 

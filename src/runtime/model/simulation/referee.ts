@@ -1,7 +1,7 @@
 import { Breach, type Named, type NodeId } from '../../../core/machine.ts'
 import type { Node, NodeState, NodeStep } from '../../../core/stack.ts'
 import type { ClosedModel, ClosedProperty, Obligation, View } from '../../../explore/model/closed.ts'
-import { rulingOf } from '../../../explore/search/judge.ts'
+import { rulingOf } from '../../../explore/state/judge.ts'
 import { fieldOf, simView } from '../../simulated/drill-properties.ts'
 import type { Sim } from '../../simulated/sim.ts'
 import { type Watching, watchers } from '../../simulated/sim-monitors.ts'

@@ -1,5 +1,5 @@
-import { faultText } from './fault.ts'
-import type { Totals } from './simulate.ts'
+import { type Fault, faultText } from './fault.ts'
+import type { Violation } from './referee.ts'
 
 /** Faults that are listed; the result has them all. */
 const mostListed = 50
@@ -47,3 +47,32 @@ function coverage({ seed, injected, unseen, pending, flooded }: Totals): string[
 function counted(count: number, noun: string): string {
   return `${count.toLocaleString('en-US')} ${noun}${count === 1 ? '' : 's'}`
 }
+
+export interface Simulation {
+  readonly model: string
+  readonly seed: number
+  readonly runs: number
+  readonly steps: number
+  /** Milliseconds of all runs together. */
+  readonly simulated: number
+  /** How many faults of each kind there were. */
+  readonly injected: Readonly<Partial<Record<Fault['kind'], number>>>
+  /** The `sometimes` properties, and a `begins`, that came true in no run. */
+  readonly unseen: readonly string[]
+  /** The liveness properties that still waited at the end of a run, each with the first such seed. */
+  readonly pending: Readonly<Record<string, number>>
+  /** Runs that were ended early, since ever more happened in ever less time. */
+  readonly flooded: number
+  readonly found?: Violation & {
+    readonly seed: number
+    /** Shrunk, from so many as `drawn` says. */
+    readonly faults: readonly Fault[]
+    readonly drawn: number
+    /** `false`: the same faults gave another run, so the app has a clock, chance or memory of its own. */
+    readonly repeatable: boolean
+  }
+  /** All of this for a person. */
+  readonly report: string
+}
+
+export type Totals = Omit<Simulation, 'report'>

@@ -7,7 +7,7 @@ import { activate, type Linked, type Model } from '../model.ts'
 import type { Fault } from './fault.ts'
 import { type Pace, RandomFaults } from './random-faults.ts'
 import type { Violation } from './referee.ts'
-import { reportOf } from './report.ts'
+import { reportOf, type Simulation, type Totals } from './report.ts'
 import { Run, type Setting } from './run.ts'
 import { shrink } from './shrink.ts'
 import { type FaultSource, scripted } from './source.ts'
@@ -30,33 +30,6 @@ export interface SimulateOptions<Of extends Model = Model> {
   readonly replay?: { readonly seed: number; readonly faults: readonly Fault[] } | undefined
   /** The file that is replaced by the trace of the shrunk run, or of the last one if nothing was found. */
   readonly trace?: string | undefined
-}
-
-export interface Simulation {
-  readonly model: string
-  readonly seed: number
-  readonly runs: number
-  readonly steps: number
-  /** Milliseconds of all runs together. */
-  readonly simulated: number
-  /** How many faults of each kind there were. */
-  readonly injected: Readonly<Partial<Record<Fault['kind'], number>>>
-  /** The `sometimes` properties, and a `begins`, that came true in no run. */
-  readonly unseen: readonly string[]
-  /** The liveness properties that still waited at the end of a run, each with the first such seed. */
-  readonly pending: Readonly<Record<string, number>>
-  /** Runs that were ended early, since ever more happened in ever less time. */
-  readonly flooded: number
-  readonly found?: Violation & {
-    readonly seed: number
-    /** Shrunk, from so many as `drawn` says. */
-    readonly faults: readonly Fault[]
-    readonly drawn: number
-    /** `false`: the same faults gave another run, so the app has a clock, chance or memory of its own. */
-    readonly repeatable: boolean
-  }
-  /** All of this for a person. */
-  readonly report: string
 }
 
 type Play = (seed: number, source: FaultSource, more?: Partial<Setting>) => Promise<Run>
@@ -90,8 +63,6 @@ export async function simulate<Of extends Model>(
     return { ...all, report: reportOf(all) }
   }
 }
-
-export type Totals = Omit<Simulation, 'report'>
 
 function wholeNumber(name: string, value: number, least: number): number {
   if (Number.isSafeInteger(value) && value >= least) return value

@@ -2,7 +2,7 @@ import type { Named, NodeId } from '../../../core/machine.ts'
 import { after } from '../../host/timer.ts'
 import type { Authkey } from '../authkey.ts'
 import { bindEndpoint, createOutlet, type Endpoint, endpoint } from '../sockets.ts'
-import { type Arrival, type Transport, type UdpOptions, udpuOver } from '../udp.ts'
+import { type Arrival, type LinkStatus, type Transport, type UdpOptions, udpuOver } from '../udp.ts'
 import { Handle } from './handle.ts'
 import { secretsOf } from './keyring.ts'
 import type { Clock } from './machines.ts'
@@ -135,20 +135,6 @@ function connect(ends: Map<number, Endpoint>, options: KnetOptions): Transport {
       await Promise.all([...ends].map(([link, end]) => (link === 0 ? udpu.close() : end.datagrams.close())))
     },
   }
-}
-
-/** One link to one peer, as this node sees it. */
-export interface LinkStatus {
-  readonly node: NodeId
-  readonly link: number
-  /** The peer's address on this link, and our own. */
-  readonly address: string
-  readonly local: string
-  readonly up: boolean
-  /** The largest IP packet, while it is up. */
-  readonly mtu?: number
-  /** The peer speaks udpu here, which has no pings. */
-  readonly udpu?: true
 }
 
 function linksOf(self: NodeId, ends: ReadonlyMap<number, Endpoint>, handle: Handle): LinkStatus[] {

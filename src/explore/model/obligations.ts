@@ -1,0 +1,36 @@
+import { key, SortedMap, type Value } from '../../core/value.ts'
+import { type Environment, evaluate } from '../../lang/interpret/evaluate.ts'
+import type { TExpr, TProperty, TRange } from '../../lang/typed.ts'
+import type { Obligation, View } from './closed.ts'
+import { show } from './difference.ts'
+
+type Choice = Readonly<Record<string, Value>>
+
+/** Of a property with `for`: the choices in a state whose goal is due. While a ring is open nothing is judged. */
+export function obligationsOf(
+  { each = [], condition, goal, file }: TProperty,
+  environment: (view: View) => Environment,
+): (view: View) => Obligation[] {
+  const value = (expr: TExpr, view: View, choice: Choice) =>
+    evaluate(expr, Object.create(environment(view), { locals: { value: choice } }), file)
+  const holds = (expr: TExpr, view: View, choice: Choice) =>
+    value(expr.kind === 'quantified' ? expr.body : expr, view, choice) === true
+  const slots = each.flatMap(range => range.slots)
+  return view => {
+    let choices: Choice[] = view.settled ? [{}] : []
+    for (const range of each)
+      choices = choices.flatMap(choice => widened(choice, range, value(range.source, view, choice)))
+    return choices
+      .filter(choice => !goal || holds(condition, view, choice))
+      .map(choice => ({
+        key: slots.map(({ slot }) => key(choice[slot])).join(),
+        instance: slots.map(({ name, slot }) => `${name} = ${show(choice[slot])}`).join(', '),
+        met: later => !later.settled || holds(goal ?? condition, later, choice),
+      }))
+  }
+}
+
+function widened(choice: Choice, { slots }: TRange, source: Value): Choice[] {
+  const rows = source instanceof SortedMap ? [...source] : Array.from(source as Iterable<Value>, item => [item])
+  return rows.map(row => ({ ...choice, ...Object.fromEntries(slots.map(({ slot }, i) => [slot, row[i] as Value])) }))
+}

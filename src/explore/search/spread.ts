@@ -1,0 +1,140 @@
+import type { ClosedModel } from '../model/closed.ts'
+import { PackedEngine } from '../packed/engine.ts'
+import { HeapFull } from '../packed/heap.ts'
+import { Limited, type Limits, type Progress, type Put, type Report } from '../results/report.ts'
+import { SpreadEngine, type SpreadEngineOptions } from '../spread/engine.ts'
+import { gatherItems, gatherNamed, RankLost, sum, type Together } from '../spread/ranks.ts'
+import { type Head, type Part, pagedLog } from '../spread/saved.ts'
+import { Search } from './search.ts'
+
+export interface SpreadOptions extends SpreadEngineOptions {
+  /** See `EngineOptions`. Until a kernel takes over, every rank has all states. */
+  readonly warm: number
+  /** A checkpoint from before a kernel took over; or a later one, with the parts that this rank is to read. */
+  readonly resume?: Put | (Head & { readonly parts: readonly Part[] })
+  /** Where the search is put away: when that is due at some rank, and when it ends incomplete. */
+  readonly keeper?: {
+    readonly due: () => boolean
+    readonly keep: (saved: Put | (Head & { readonly part: Part })) => Together<void>
+  }
+}
+
+/** What the ranks hold and have sent, in bytes. */
+export interface Usage {
+  readonly bytes: number
+  /** The most that one rank has held so far. */
+  readonly fullest: number
+  readonly sent: number
+}
+
+/**
+ * One rank's part in a breadth-first search. All ranks come to the report of a single process, but for its `bytes`. A limit
+ * that one rank meets ends all; that of memory is of each rank.
+ */
+export class SpreadSearch extends Search {
+  usage: Usage = { bytes: 0, fullest: 0, sent: 0 }
+  /** Some rank has ceased to answer: nothing more can be done together. */
+  lost = false
+  readonly #options: SpreadOptions
+  readonly #sentBefore: number
+
+  constructor(model: ClosedModel, limits: Limits, wanted: readonly string[], options: SpreadOptions) {
+    const { expand, warm, resume } = options
+    super(model, limits, wanted, { expand, warm, expected: 0, ...(resume && 'log' in resume && { resume }) })
+    this.#options = options
+    this.#sentBefore = options.ranks.sent()
+  }
+
+  override *run(): Generator<Progress, Report> {
+    const report = yield* super.run()
+    try {
+      if (!this.lost) yield* this.#waiting(this.#agree(undefined, report.verdict === 'incomplete'))
+    } catch (error) {
+      if (!this.lost) throw error
+    }
+    return { ...report, bytes: this.usage.bytes }
+  }
+
+  protected override *begin(): Generator<Progress, boolean> {
+    // No rank may stop by itself in the middle of a round.
+    this.space.parts.pulse = () => {}
+    const { resume } = this.#options
+    if (!resume || 'log' in resume) return yield* super.begin()
+    this.restore(resume.checkpoint)
+    yield* this.#waiting(this.#spread(resume.checkpoint.engine, resume.pages, resume.parts))
+    return true
+  }
+
+  protected override *advance(): Generator<Progress, void> {
+    const limit = yield* this.#waiting(this.#agree(this.limit(), this.#options.keeper?.due() === true))
+    if (limit !== undefined) throw new Limited(limit)
+    if (this.engine instanceof PackedEngine) yield* this.#waiting(this.#takeOver(this.engine))
+    if (this.engine instanceof SpreadEngine) yield* this.#waiting(this.#batch(this.engine))
+    else this.expand()
+    yield this.progress(this.parent)
+  }
+
+  *#batch(engine: SpreadEngine): Together<void> {
+    const { next, bounded } = yield* engine.advance(this.parent, this.to, this.limits.states)
+    this.parent = next
+    this.bounded += bounded
+    yield* this.#trace(engine)
+  }
+
+  /** At once, not at the end: then a counterexample outlives a rank that holds some of its states. */
+  *#trace(engine: SpreadEngine): Together<void> {
+    for (const { index } of this.found.values()) yield* engine.trace(index)
+  }
+
+  *#takeOver(packed: PackedEngine): Together<void> {
+    packed.warmUp()
+    if (packed.engine === 'reference') return
+    const { log, ...saved } = packed.save()
+    const { pages, part } = pagedLog(log, saved.layout, this.parent)
+    yield* this.#spread(saved, pages, this.#options.ranks.rank === 0 ? [part] : [])
+  }
+
+  *#spread(saved: Head['checkpoint']['engine'], pages: Head['pages'], parts: readonly Part[]): Together<void> {
+    const engine = new SpreadEngine(this.space, this.asked, this.#options, this.told, saved, pages)
+    this.engine = engine
+    yield* engine.adopt(parts)
+    yield* this.#trace(engine)
+  }
+
+  /** The limit of the lowest rank that has met one. Without any, puts the search away if some rank wants that. */
+  *#agree(limit: string | undefined, keep: boolean): Together<string | undefined> {
+    const { ranks, keeper } = this.#options
+    const all = yield* gatherNamed(ranks, {
+      ...{ limited: Number(limit !== undefined), keep: Number(keep) },
+      ...{ bytes: this.bytes, sent: ranks.sent() - this.#sentBefore },
+    })
+    this.usage = { bytes: sum(all.bytes), fullest: Math.max(this.usage.fullest, ...all.bytes), sent: sum(all.sent) }
+    if (sum(all.limited) > 0) return (yield* gatherItems(ranks, limit === undefined ? [] : [limit]))[0]
+    if (!keeper || sum(all.keep) === 0) return undefined
+    if (this.engine instanceof PackedEngine) yield* keeper.keep(this.put(this.engine))
+    if (this.engine instanceof SpreadEngine) {
+      const { engine, pages, part } = this.engine.save()
+      yield* keeper.keep({ checkpoint: this.checkpoint(engine), pages, part })
+    }
+    return undefined
+  }
+
+  *#waiting<T>(together: Together<T>): Generator<Progress, T> {
+    try {
+      for (let now: Progress | undefined; ; ) {
+        const { done, value } = together.next()
+        if (done) return value
+        now ??= this.progress(this.parent)
+        yield now
+      }
+    } catch (error) {
+      // To a single process this is a limit; here the other ranks would wait for ever.
+      if (error instanceof HeapFull) throw new Error(`${error.message}: give --max-memory`)
+      if (!(error instanceof RankLost)) throw error
+      this.lost = true
+      for (const [property, { index }] of this.found)
+        if (this.engine instanceof SpreadEngine && !this.engine.isTraced(index)) this.found.delete(property)
+      throw new Limited(error.message)
+    }
+  }
+}

@@ -1,0 +1,20 @@
+import type { Failure } from '../state/monitors.ts'
+
+/** An action as it was met while a state was expanded, with its successor. */
+export interface Taken {
+  readonly action: number
+  readonly kind: number
+  readonly node: number
+  readonly arg: number
+  readonly next: Int32Array
+  readonly why?: string
+  readonly breach?: string
+}
+
+/** A step before the first state of a search: the start of all nodes, or with `taken` one on the way to `begins`. */
+export interface EarlyStep {
+  readonly from: Int32Array
+  readonly next: Int32Array
+  readonly taken?: Taken
+  readonly failed: readonly Failure[]
+}

@@ -1,0 +1,66 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { expect, test } from 'vitest'
+import { notConfiguration, notTrace, targetKind } from './detect.ts'
+
+const root = path.resolve(import.meta.dirname, '..', '..', '..')
+
+test.each([
+  ['conformance/examples/cib/shop.xml', /a CIB: use muster check/],
+  ['conformance/examples/logs/alpha.log', /a corosync log: use muster conform/],
+  ['traces/boot.accepted.jsonl', /a trace: use muster conform/],
+  ['package-lock.json', undefined],
+  ['conformance/examples/two-nodes.conf', undefined],
+  ['not/there', undefined],
+])('%s', (file, kind) => {
+  const found = notConfiguration(path.join(root, file))
+  if (kind) expect(found).toMatch(kind)
+  else expect(found).toBeUndefined()
+})
+
+test.each([
+  ['conformance/examples/cib/shop.xml', /a CIB: use muster check/],
+  ['conformance/examples/two-nodes.conf', /a corosync.conf: use muster check/],
+  ['traces/boot.accepted.jsonl', undefined],
+  ['not/there', undefined],
+])('%s, given as a trace', (file, kind) => {
+  const found = notTrace(path.join(root, file))
+  if (kind) expect(found).toMatch(kind)
+  else expect(found).toBeUndefined()
+})
+
+test('a text that corosync cannot read says how it is written', () => {
+  const folder = mkdtempSync(path.join(tmpdir(), 'muster-kind-'))
+  const kindOf = (content: string | Buffer) => {
+    writeFileSync(path.join(folder, 'x.conf'), content)
+    return notConfiguration(path.join(folder, 'x.conf'))
+  }
+  const conf = 'totem {\n  version: 2\n}\n'
+  expect(kindOf(conf)).toBeUndefined()
+  expect(kindOf(Buffer.from(`\ufeff${conf}`, 'utf16le'))).toContain('UTF-16')
+  expect(kindOf(conf.replaceAll('\n', '\r'))).toContain('carriage return')
+  expect(kindOf(conf.replaceAll('\n', '\r\n'))).toBeUndefined()
+  expect(kindOf('BZh91AY&SY')).toContain('bunzip2')
+  for (const blank of ['', ' \n', '\ufeff']) expect(kindOf(blank)).toBe('empty')
+  rmSync(folder, { recursive: true })
+})
+
+test.each([
+  ['Lock', 'model'],
+  ['lock.mu', 'spec'],
+  ['spec/lock.MU', 'spec'],
+  ['missing.XML', 'cib'],
+  ['missing.CONF', 'corosync'],
+  [path.join(root, 'conformance/examples/cib/shop.xml'), 'cib'],
+])('%s names a %s', (target, kind) => expect(targetKind(target)).toBe(kind))
+
+test('a journal without entries is not taken for a trace', () => {
+  const folder = mkdtempSync(path.join(tmpdir(), 'muster-kind-'))
+  const file = path.join(folder, 'journal')
+  for (const before of ['', 'No journal files were found.\n', '-- Logs begin at Mon 2026-05-04 10:00:00 UTC. --\n']) {
+    writeFileSync(file, `${before}-- No entries --\n`)
+    expect(notTrace(file)).toContain('no lines of corosync')
+  }
+  rmSync(folder, { recursive: true })
+})

@@ -1,0 +1,123 @@
+import { statSync } from 'node:fs'
+import { largestFile, looksLikeBooth } from '../booth/booth-conf.ts'
+import { looksPosted } from '../cib/recognise.ts'
+import { logLine } from '../corosync-log.ts'
+import { logTime } from '../log-times.ts'
+import { isBzip2 } from '../packed.ts'
+import { captureHead, isCapture } from '../pcap.ts'
+import { encodingOf, textIn } from './decoded.ts'
+import { headOf, isPipe, plainHeadOf } from './files.ts'
+import { plainLine } from './plain-line.ts'
+
+// Detection never fails on a file that is missing or damaged: the reader of its likely format reports that.
+
+export type TargetKind = 'model' | 'spec' | 'cib' | 'booth' | 'corosync'
+export type RecordingKind = 'capture' | 'log' | 'trace'
+
+/** How many bytes from the start of a file are inspected. */
+const inspected = { any: 4_096, cib: 16_384, log: 65_536, trace: 2 ** 20 }
+
+const cibName = /\.(xml|bz2|gz|crm|pcs)$/i
+/** The subsystem tags of corosync, or its name in a journal. */
+const corosyncTag = /\[(MAIN|TOTEM|QUORUM|SYNC|KNET|VOTEQ|SERV|QB|CFG|CPG|WD)\s*\]|corosync\[\d+\]/
+/** The prefix that syslog and the journal give to a line of any program. */
+const syslog = new RegExp(`^${logTime} \\S+ [^\\s:]+: `)
+/** All that journalctl prints when no entry matches, with its hint on permissions. */
+const emptyJournal = /^(?:-- .* --|No journal files were .*|Hint: .*| {6}\S.*)?$/
+
+/** What an argument of `muster check` names. The content of a file decides, and its name where there is no content. */
+export function targetKind(target: string): TargetKind {
+  if (/\.mu$/i.test(target)) return 'spec'
+  if (isCib(target)) return 'cib'
+  if (cibName.test(target)) {
+    if (!statSync(target, { throwIfNoEntry: false })) return 'cib'
+  } else if (!/\.conf$|[\\/]/i.test(target)) return 'model'
+  return isBooth(target) ? 'booth' : 'corosync'
+}
+
+/** What a file given to `muster conform` or `muster show` holds. */
+export function recordingKind(file: string): RecordingKind {
+  if (isCapture(headOf(file, captureHead))) return 'capture'
+  return isLog(plainHeadOf(file, inspected.log)) ? 'log' : 'trace'
+}
+
+/** What a file is instead, if it cannot be a corosync.conf or booth.conf. Completes "FILE is …". */
+export function notConfiguration(file: string): string | undefined {
+  if (isBlank(file)) return 'empty'
+  const bytes = peek(file, inspected.any)
+  if (bytes.length === 0) return undefined
+  if (isCapture(bytes)) return 'a packet capture: use muster conform'
+  if (isBzip2(bytes)) return 'compressed with bzip2, which is supported only for CIBs: run bunzip2 first'
+  if (encodingOf(bytes) !== 'bytes') return 'encoded in UTF-16, which corosync does not read: save it as UTF-8'
+  if (bytes.includes(13) && !bytes.includes(10) && !bytes.includes(0))
+    return 'a single line to corosync: its lines end with a carriage return and no line feed'
+  const text = textIn(bytes)
+  if (/^\s*<(\?xml|!--|[a-z])/i.test(text))
+    return /<cib[\s>]/.test(text) ? 'a CIB: use muster check, with CIBs only' : 'XML, but not a CIB'
+  if (/^\{"muster":/.test(text)) return 'a trace: use muster conform'
+  if (corosyncTag.test(text) && !/^\s*\w+\s*\{\s*$/m.test(text)) return 'a corosync log: use muster conform'
+  return bytes.includes(0) ? 'not a text file' : undefined
+}
+
+/** What a file is instead, if it cannot even be a damaged trace. Completes "FILE is …". */
+export function notTrace(file: string): string | undefined {
+  if (isBlank(file)) return 'empty'
+  const text = peek(file, inspected.any).toString('latin1')
+  if (/^\s*(\{|$)/.test(text)) return undefined
+  if (/^\s*(totem|nodelist|quorum|logging)\s*\{/m.test(text)) return 'a corosync.conf: use muster check'
+  if (text.split(/\r?\n/).every(line => emptyJournal.test(line)))
+    return 'a journal with no lines of corosync: check the unit, the time range and your permissions'
+  return notConfiguration(file)
+}
+
+export function isBooth(file: string): boolean {
+  const head = peek(file, largestFile + 1)
+  return head.length <= largestFile && looksLikeBooth(head.toString('utf8'))
+}
+
+/** Whether a text that starts like this is a log of corosync, or a system log in which corosync may appear later. */
+export function isLog(head: Uint8Array): boolean {
+  const text = encodingOf(head) === 'bytes' ? Buffer.from(head).toString('latin1') : textIn(head)
+  return text
+    .split(/\r\n|\n|\r/)
+    .map(plainLine)
+    .some(line => !line.startsWith('{') && (logLine(line) !== undefined || syslog.test(line)))
+}
+
+/** Whether a hand-written program logged events in the file, possibly among other lines. */
+export function isPlainTrace(file: string): boolean {
+  const head = peek(file, inspected.trace).toString('latin1')
+  if (/^\W*\{\s*"muster"\s*:/.test(head)) return false
+  return head
+    .split('\n')
+    .some(line => /"event"\s*:\s*"/.test(line) && /"node"\s*:/.test(line) && !line.includes('"digest":'))
+}
+
+/** Whether a generated node recorded the file, even if it is damaged. */
+export function isRecordedTrace(file: string): boolean {
+  return /"(muster|digest)"/.test(peek(file, inspected.log).toString('latin1'))
+}
+
+/** XML, or the text of pcs or crm. Standard input and bzip2 files are assumed to be CIBs. */
+function isCib(file: string): boolean {
+  if (file === '-') return true
+  if (isPipe(file) || isBlank(file)) return false
+  const head = plainHeadOf(file, inspected.cib)
+  const text = textIn(head)
+  if (isBzip2(head) || (head.length > 0 && /\.(?:crm|pcs)$/i.test(file))) return true
+  if (/^\s*<(?:\?xml[^>]*>\s*<)?!DOCTYPE cib/.test(text)) return true
+  return (
+    !/^[ \t]*(?:(?:totem|nodelist|quorum)\s*\{|(?:site|arbitrator)\s*=\s*"?[\d:.]+"?$)|^\{"muster":/m.test(text) &&
+    looksPosted(text)
+  )
+}
+
+function isBlank(file: string): boolean {
+  const [stats, head] = [statSync(file, { throwIfNoEntry: false }), peek(file, inspected.any)]
+  return stats?.isFile() === true && stats.size === head.length && textIn(head).trim() === ''
+}
+
+/** A pipe is left unread, since its reader would miss those bytes. */
+function peek(file: string, bytes: number): Buffer {
+  return Buffer.from(isPipe(file) ? new Uint8Array() : headOf(file, bytes))
+}

@@ -1,0 +1,17 @@
+import { timeIn } from '../log-times.ts'
+import { fromJournal } from './journal.ts'
+
+const timeBehind = / {3,}(\d\d:\d\d:\d\d)\s*$/
+
+/** As it was before it went through the journal's JSON, a page in Markdown, or a web browser. */
+export function plainLine(line: string): string {
+  let text = fromJournal(line) ?? line
+  const moved = timeBehind.exec(text)
+  if (moved && timeIn(text.slice(0, moved.index)) === undefined) text = `${moved[1]} ${text.slice(0, moved.index)}`
+  if (text.includes('\u00a0')) text = text.replace(/\u00c2\u00a0|(?<![\u0080-\u00ff])\u00a0/g, ' ')
+  if (!text.includes('\\[')) return text
+  return text
+    .replace(/\\([[\]])/g, '$1')
+    .replace(/[\][ ]*\[([A-Z]{2,6} *)\][\][ ]*/, ' [$1] ')
+    .replace(/([^\]])\]+$/, '$1')
+}

@@ -1,0 +1,43 @@
+import type { Span } from '../core/diagnostic.ts'
+import type { Shape } from '../core/shape.ts'
+import type { Type } from './typed.ts'
+
+/** A place that may tell one node from another: nodes are not alike to who does this. */
+export interface Telling {
+  readonly file: string
+  readonly span: Span
+  readonly what: string
+}
+
+const naming = new WeakMap<Type, boolean>()
+
+/** Whether values of this type say something of nodes. */
+export function namesNodes(type: Type): boolean {
+  const known = naming.get(type)
+  if (known !== undefined) return known
+  const made = names(type, new Set())
+  naming.set(type, made)
+  return made
+}
+
+function names(type: Type, seen: ReadonlySet<unknown>): boolean {
+  if (seen.has(type)) return false
+  const inner = (one: Shape) => names(one, new Set([...seen, type]))
+  switch (type.kind) {
+    case 'node':
+    case 'view':
+      return true
+    case 'option':
+    case 'list':
+    case 'set':
+      return inner(type.of)
+    case 'map':
+      return inner(type.key) || inner(type.of)
+    case 'record':
+      return type.fields.some(field => inner(field.shape))
+    case 'enum':
+      return type.cases.some(one => one.fields.some(field => inner(field.shape)))
+    default:
+      return false
+  }
+}
