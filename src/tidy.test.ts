@@ -7,7 +7,7 @@ const root = path.resolve(import.meta.dirname, '..')
 
 const language = ['core', 'lang']
 const ring = ['core', 'trace', 'formats', 'gen', 'runtime/host']
-const groups = [...ring, 'runtime/ring']
+const groups = [...ring, 'specs', 'runtime/ring']
 const running = [...groups, 'runtime/groups', 'runtime/control', 'runtime/daemon']
 /** New services, a room for each. */
 const services = ['runtime/tickets', 'runtime/satellites', 'runtime/resources']
@@ -44,15 +44,7 @@ const mayImport: Record<string, readonly string[]> = {
   client: ['formats'],
   policy: ['core', 'formats', 'gen'],
   logs: ['core', 'formats', 'runtime/ring', 'report'],
-  report: [
-    ...language,
-    'explore',
-    'trace',
-    'runtime/groups',
-    'runtime/resources',
-    'runtime/model',
-    'runtime/simulated',
-  ],
+  report: [...language, 'explore', 'trace', ...running, ...services, 'runtime/simulated'],
   'runtime/host': ['core', 'trace'],
   'runtime/ring': ring,
   'runtime/groups': groups,
@@ -64,7 +56,7 @@ const mayImport: Record<string, readonly string[]> = {
   'runtime/resources': [...running, 'policy'],
   'runtime/model': [...groups, 'lang', 'explore', 'specs', 'runtime/simulated'],
   runtime: [...running, ...services, 'runtime/simulated', 'runtime/model'],
-  specs: [...language, 'formats', 'gen', 'runtime/groups', 'runtime/satellites'],
+  specs: [...language, 'formats', 'gen', 'trace'],
   search: [...language, 'explore', 'report', 'specs'],
   advise: [
     'policy',
@@ -80,10 +72,21 @@ const mayImport: Record<string, readonly string[]> = {
   ],
   editor: [...language, 'specs'],
   project: ['specs', 'emit'],
-  conformance: anything,
-  bench: [...anything, 'conformance'],
-  cli: [...anything, 'conformance'],
+  'conformance/checker': anything,
+  'conformance/lab': [...anything, 'conformance/checker'],
+  'conformance/suites': [...anything, 'conformance/checker', 'conformance/lab'],
+  conformance: ['specs', 'conformance/suites'],
+  bench: [...anything, 'conformance/checker', 'conformance/suites'],
+  cli: [...anything, 'conformance/checker'],
 }
+
+/** Expressions and statements contain each other, so the passes over them are mutually recursive. */
+const recursive = [
+  /^src\/emit\/(collections|expr|operators|views)\.ts/,
+  /^src\/emit\/tla\/(collections|expr|functions|loops|operators|routines|stmt)\.ts/,
+  /^src\/lang\/elaborate\/(builtins|expr|operators|patterns|references)\.ts/,
+  /^src\/lang\/interpret\/(expressions|statements)\.ts/,
+]
 
 /** In these folders the same input gives the same output, always. */
 const pure = ['core', 'explore', 'gen']
@@ -128,14 +131,58 @@ function importsOf(source: Source): string[] {
 
 function folderOf(file: string): string {
   const [top = '', folder = '', room = '', ...more] = file.split('/')
+  if (top === 'conformance' && room !== '') return `${top}/${folder}`
   if (top !== 'src') return top
   return folder === 'runtime' && more.length > 0 && room !== 'testing' ? `${folder}/${room}` : folder
+}
+
+type Edge = readonly [from: string, to: string]
+
+/** One cycle for each back edge of a depth-first search. */
+function cyclesIn(edges: readonly Edge[]): string[] {
+  const next = new Map<string, Set<string>>()
+  for (const [from, to] of edges) if (from !== to) next.set(from, (next.get(from) ?? new Set<string>()).add(to))
+  const visit = (node: string, trail: readonly string[]): string[] => {
+    if (trail.includes(node)) return [[...trail.slice(trail.indexOf(node)), node].join(' -> ')]
+    const targets = [...(next.get(node) ?? [])]
+    next.delete(node)
+    return targets.flatMap(to => visit(to, [...trail, node]))
+  }
+  return [...next.keys()].flatMap(node => visit(node, []))
+}
+
+/** The two sibling folders that an import connects, if it connects any. */
+function betweenFolders(edge: Edge): Edge[] {
+  const [from = [], to = []] = edge.map(file => file.split('/').slice(0, -1))
+  const depth = from.findIndex((name, i) => name !== to[i]) + 1
+  // The folders of src and conformance are siblings: the CLI uses the checker, which uses the core.
+  const folder = (names: readonly string[]): string => names.slice(0, Math.max(depth, 2)).join('/')
+  return depth > 0 && depth <= to.length ? [[folder(from), folder(to)]] : []
 }
 
 const all = sources()
 const code = all.filter(source => !source.test && !source.file.endsWith('.gen.ts'))
 
+const imports = code
+  .filter(source => source.folder !== 'gen')
+  .flatMap(source => importsOf(source).map((to): Edge => [source.file, to]))
+
 describe('tidy', () => {
+  test('sibling folders form no import cycle, at any depth', () => {
+    expect(cyclesIn(imports.flatMap(betweenFolders))).toEqual([])
+  })
+
+  test('files form no import cycle, not even for a type, except in recursive passes', () => {
+    const unit = (file: string): string => String(recursive.find(pass => pass.test(file)) ?? file)
+    expect(cyclesIn(imports.map(([from, to]) => [unit(from), unit(to)]))).toEqual([])
+  })
+
+  test('the reference semantics of the explorer imports no optimised engine', () => {
+    const reference = /^src\/explore\/(tables|model|state|world|live|walk|search\/depth)/
+    const engines = /^src\/explore\/(kernel|packed|reduce|spread|orbits|modular)/
+    expect(imports.filter(([from, to]) => reference.test(from) && engines.test(to))).toEqual([])
+  })
+
   test('imports go one way', () => {
     const wrong = code.flatMap(source =>
       importsOf(source)

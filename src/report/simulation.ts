@@ -1,4 +1,4 @@
-import type { Simulation } from '../explore/walk/simulate.ts'
+import type { Simulation } from '../explore/search/simulate.ts'
 import { count, findingText, type Ink, plain } from './check-text.ts'
 
 /** What walks at random came to, for a person, within 100 columns; `again` is the command that repeats them. */

@@ -8,6 +8,7 @@ import { report } from '../../../conformance/checker/traces/report.ts'
 import { loadCorosyncConf, sayFindings } from '../../advise/corosync/file.ts'
 import type { Diagnostic } from '../../core/diagnostic.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
+import { processIs } from '../../report/status-text.ts'
 import { type ClusterRun, type ClusterOptions as RunOptions, runProcesses } from '../../runtime/cluster.ts'
 import { leftOut } from '../../runtime/control/configure.ts'
 import { wrongGroup } from '../../runtime/groups/request.ts'
@@ -16,7 +17,6 @@ import { type FaultAct, printFaults, randomFaults, readFaults } from '../../runt
 import { longestViewGroup } from '../../specs/externs/view-messages.ts'
 import { loadSpecs, packageRoot, shippedFolder } from '../../specs/load.ts'
 import { loadCib, membersOf } from '../shared/load-cib.ts'
-import { processIs } from '../status.ts'
 import { viewMembers } from './view-members.ts'
 
 export interface ClusterOptions {

@@ -10,7 +10,7 @@ import { notYet, ticketNode } from '../../runtime/tickets/configure.ts'
 import { startMember } from '../../runtime/tickets/member.ts'
 import { generatedMachines } from '../../specs/load.ts'
 import { logger, ownOf, untilEnded } from '../shared/daemon.ts'
-import type { NodeOptions } from './node.ts'
+import type { NodeOptions } from './options.ts'
 
 const misuse = 4
 

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { depthFirst } from '../search/depth.ts'
 import { explore } from '../search/search.ts'
+import { simulating } from '../search/simulate.ts'
 import { closedOf } from '../testing/closed-of.ts'
-import { simulating } from '../walk/simulate.ts'
 import { noLimits } from './report.ts'
 
 const counting = (forbidden: number, begins = '') =>

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { printStatus } from '../../cli/status.ts'
+import { printStatus } from '../../report/status-text.ts'
 import { listening } from '../groups/listeners.ts'
 import { createSim } from '../simulated/sim.ts'
 import { calmLinks } from '../simulated/sim-net.ts'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { printStatus } from '../../cli/status.ts'
 import type { NodeId } from '../../core/machine.ts'
 import { rec, setOf } from '../../core/value.ts'
+import { printStatus } from '../../report/status-text.ts'
 import { configureNode } from '../control/configure.ts'
 import { narrator } from '../control/narrate.ts'
 import { createSim } from '../simulated/sim.ts'

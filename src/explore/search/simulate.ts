@@ -3,12 +3,12 @@ import type { ClosedModel } from '../model/closed.ts'
 import { Coverage, type OneSided } from '../results/coverage.ts'
 import { replay } from '../results/path.ts'
 import type { Finding, Limits } from '../results/report.ts'
-import { explore, usual } from '../search/search.ts'
+import { type Deed, visit } from '../walk/deeds.ts'
+import { play, type Run, shrink } from '../walk/shrink.ts'
+import { Watcher, type Wrong } from '../walk/wrong.ts'
 import { type ActionKind, actionKinds } from '../world/actions.ts'
 import { Space } from '../world/space.ts'
-import { type Deed, visit } from './deeds.ts'
-import { play, type Run, shrink } from './shrink.ts'
-import { Watcher, type Wrong } from './wrong.ts'
+import { explore, usual } from './search.ts'
 
 export interface Walks {
   readonly seed: number

@@ -2,14 +2,14 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { replay } from '../results/path.ts'
 import { noLimits } from '../results/report.ts'
-import { depthFirst } from '../search/depth.ts'
-import { explore } from '../search/search.ts'
 import { ballot, census, closedOf } from '../testing/closed-of.ts'
+import { play, type Run, shrink } from '../walk/shrink.ts'
+import { Watcher } from '../walk/wrong.ts'
 import { actionKinds } from '../world/actions.ts'
 import { Space } from '../world/space.ts'
-import { play, type Run, shrink } from './shrink.ts'
+import { depthFirst } from './depth.ts'
+import { explore } from './search.ts'
 import { simulating } from './simulate.ts'
-import { Watcher } from './wrong.ts'
 
 /** Runs a search that yields to its end. */
 function ended<R>(search: Generator<unknown, R>): R {

@@ -1,0 +1,55 @@
+import type { Status } from '../runtime/control/narrate.ts'
+import type { ViewStatus } from '../runtime/groups/view-status.ts'
+import type { LinkStatus } from '../runtime/ring/udp.ts'
+
+export function printStatus(status: Status): string {
+  const yes = (value: boolean | undefined) => (value === undefined ? 'unknown' : value ? 'yes' : 'no')
+  const rows: readonly (readonly [string, string | number])[] = [
+    ['node', `${status.node} (up ${(status.uptime / 1000).toFixed(1)} s, life ${status.incarnation + 1})`],
+    ['phase', status.phase ?? 'unknown'],
+    ['ring', status.ring ?? 'none'],
+    ['members', status.members?.join(' ') ?? 'none'],
+    ['quorate', yes(status.quorate)],
+    ['expected votes', status.expectedVotes ?? 'unknown'],
+    ['total votes', status.totalVotes ?? 'unknown'],
+    ['quorum', status.quorum ?? 'unknown'],
+    ...(status.links ?? []).map(linkRow),
+    ...(status.views ? viewRows(status.views) : []),
+    ...(status.satellites ? satelliteRows(status.satellites) : []),
+    ...Object.entries(status.counters).map(([reason, count]) => [`datagrams: ${reason}`, count] as const),
+  ]
+  const width = Math.max(...rows.map(([name]) => name.length))
+  return rows.map(([name, value]) => `${name.padEnd(width)}  ${value}\n`).join('')
+}
+
+function linkRow({ node, link, address, up, mtu, udpu }: LinkStatus): readonly [string, string] {
+  const state = up ? `up, MTU ${mtu}` : 'down'
+  return [`link ${link} to node ${node}`, `${udpu ? 'udpu' : state} (${address})`]
+}
+
+function satelliteRows(satellites: NonNullable<Status['satellites']>): (readonly [string, string])[] {
+  const having = new Map<number | null, string[]>()
+  for (const [id, parent] of Object.entries(satellites)) having.set(parent, [...(having.get(parent) ?? []), id])
+  return [...having].map(([parent, ids]) => [
+    parent === null ? 'satellites without a parent' : `satellites of node ${parent}`,
+    ids.join(' '),
+  ])
+}
+
+/** Of a process in a group with views: who is active has state. */
+export const processIs = { clean: 'clean', active: 'dirty', evicted: 'evicted', left: 'none' } as const
+
+function viewRows(views: ViewStatus): (readonly [string, string])[] {
+  const { group, phase, reason, standing, view, reports, waitsFor } = views
+  const named = (one: { readonly lineage: string; readonly generation: number }) =>
+    `view ${one.generation} of lineage ${one.lineage}`
+  const dirty = reports.map(one => `${one.node} ${processIs[one.standing]}${one.view ? `, ${named(one.view)}` : ''}`)
+  return [
+    ['group with views', group],
+    ['its state', reason === undefined ? phase : `${phase}: ${reason}`],
+    ['its process here', processIs[standing]],
+    ...(view ? [['last view here', `${named(view)}, of ${view.members.join(' ')}`] as const] : []),
+    ...dirty.map(line => ['said by node', line] as const),
+    ...(waitsFor.length > 0 ? [['waits for', waitsFor.join(' ')] as const] : []),
+  ]
+}
