@@ -22,6 +22,7 @@ import { newTally, type Tally } from './search/reactor.ts'
 import { Subject } from './subject.ts'
 import { timeoutFindings } from './timeouts.ts'
 import { Trials } from './trials.ts'
+import { unsupportedFindings } from './unsupported.ts'
 
 export interface CibCheck {
   readonly file: string
@@ -72,7 +73,7 @@ export async function checkCib(
     timeoutFindings,
   ]
   const { findings, outdated } = withAccepted(
-    [...read, ...found, ...written.flatMap(find => find(subject))],
+    [...read, ...found, ...written.flatMap(find => find(subject)), ...unsupportedFindings(root)],
     options.accepted,
   )
   const reasons = [

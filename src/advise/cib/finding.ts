@@ -31,6 +31,7 @@ export const properties = {
   monitored: 'every resource has a monitor',
   patient: 'timeouts are as long as agents advise',
   known: 'Pacemaker knows every option and value',
+  supported: 'Muster nodes accept the CIB',
 } as const
 
 /** What was found out about a CIB, for whoever runs the cluster. Errors and warnings count; notes are to be known. */

@@ -24,6 +24,7 @@ export const node: Verb = daemon(
   .option('--view-nodes <ids>', 'nodes of that group, such as 1,2 (default: all)')
   .option('--satellites <file>', 'the satellites file, identical on every ring node')
   .addOption(promises('manual'))
+  .option('--trace-secrets', 'with --trace: also record each CIB in clear, with its passwords')
   .option(
     '--cib <file>',
     "run the resources of this CIB; for a booth.conf: the command, or a node's state folder, that receives ticket changes",

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs'
 import { isIPv4 } from 'node:net'
 import path from 'node:path'
 import { loadCorosyncConf, sayFindings } from '../../advise/corosync/file.ts'
@@ -15,7 +16,7 @@ import {
 import { readListen } from '../../runtime/control/metrics-server.ts'
 import { wrongGroup } from '../../runtime/groups/request.ts'
 import { startLive } from '../../runtime/live.ts'
-import type { Member } from '../../runtime/resources/cluster.ts'
+import { type Member, withEncryptedSource } from '../../runtime/resources/cluster.ts'
 import { nodelistConfig } from '../../runtime/resources/nodelist.ts'
 import { spokenKnet } from '../../runtime/ring/knet/settings.ts'
 import { resolveAddresses } from '../../runtime/ring/resolve.ts'
@@ -53,9 +54,12 @@ export async function run(options: NodeOptions): Promise<number> {
   const beyond = options.satellites === undefined ? undefined : satellitesOf(options.satellites, conf)
   if (beyond && 'wrong' in beyond) return fail(beyond.wrong.join('\nmuster node: '), misuse)
   const members = listedMembers(conf)
-  const cib = options.cib === undefined ? undefined : await loadCib(options.cib, members)
+  const folder = options.state ?? path.join('.muster', `node-${self}`)
+  // A node that has run before continues with its stored CIB, whatever the file asks for.
+  const stored = existsSync(path.join(folder, `kept_${self}`))
+  const cib = options.cib === undefined ? undefined : await loadCib(options.cib, members, { stored })
   if (cib) process.stderr.write(cib.findings)
-  const cluster = cib?.cluster
+  const cluster = cib?.cluster && withEncryptedSource(cib.cluster)
   if (cib && !cluster) return misuse
   const made =
     beyond || cluster
@@ -85,7 +89,7 @@ export async function run(options: NodeOptions): Promise<number> {
       addresses,
       port: conf.totem.port,
       blockUnlisted: conf.totem.blockUnlistedIps,
-      folder: options.state ?? path.join('.muster', `node-${self}`),
+      folder,
       seed: options.seed ?? Date.now() % 2 ** 32,
       log,
       names: new Map(conf.nodes.flatMap(node => (node.name === undefined ? [] : [[node.id, node.name] as const]))),
@@ -106,7 +110,7 @@ export async function run(options: NodeOptions): Promise<number> {
       ...(keyfiles && { sealed: { cipher, keyfiles } }),
       ...(knet && { knet: { settings: knet, packets: packetSizes(conf) } }),
       ...(options.control !== undefined && { control: options.control }),
-      ...(options.trace !== undefined && { trace: options.trace }),
+      ...(options.trace !== undefined && { trace: options.trace, traceSecrets: options.traceSecrets === true }),
     })
     const reload = () => void live.reload()
     process.on('SIGHUP', reload)

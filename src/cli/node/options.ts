@@ -4,6 +4,7 @@ export interface NodeOptions {
   readonly id?: number
   readonly state?: string
   readonly trace?: string
+  readonly traceSecrets?: boolean
   /** Files of keys, the first to seal with; without it that of the configuration, if that encrypts. */
   readonly authkey?: readonly string[]
   /** The control socket, when it is not to be in the state folder. */

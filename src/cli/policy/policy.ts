@@ -1,4 +1,5 @@
 import { writeFileSync } from 'node:fs'
+import { masked } from '../../formats/cib/secrets.ts'
 import type { Element } from '../../formats/cib/xml.ts'
 import { compileBriefly } from '../../policy/compile-briefly.ts'
 import { actionsOf, type Decision, decide, dotText } from '../../policy/decide.ts'
@@ -105,7 +106,8 @@ async function save(file: string | undefined, make: () => string | Promise<strin
   if (file === undefined) return
   const text = await make()
   try {
-    writeFileSync(file, text)
+    // Saved CIBs and graphs are input for other programs, and keep their passwords.
+    writeFileSync(file, text, { mode: masked(text) === text ? 0o666 : 0o600 })
   } catch (error) {
     throw new WrongRequest(`${file} cannot be written: ${(error as Error).message}`)
   }

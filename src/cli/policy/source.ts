@@ -1,4 +1,5 @@
 import { readCib } from '../../formats/cib/read-cib.ts'
+import { masked } from '../../formats/cib/secrets.ts'
 import { limits } from '../../formats/cib/xml.ts'
 import { WrongRequest } from '../../policy/wrong-request.ts'
 import { type OpenedCib, openCib } from '../shared/load-cib.ts'
@@ -36,5 +37,5 @@ async function liveCib(): Promise<Named> {
     throw new WrongRequest("--live-check needs Pacemaker's cibadmin, which is not on the PATH")
   if (error || status !== 0) throw new WrongRequest(`${name} failed: ${error?.message ?? stderr.trim()}`)
   const { root, diagnostics } = readCib(stdout, name)
-  return { name, root, findings: diagnostics.length === 0 ? '' : print(diagnostics, new Map([[name, stdout]])) }
+  return { name, root, findings: diagnostics.length === 0 ? '' : print(diagnostics, new Map([[name, masked(stdout)]])) }
 }

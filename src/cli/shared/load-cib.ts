@@ -2,12 +2,13 @@ import type { Cluster } from '../../../gen/cluster.ts'
 import type { Diagnostic } from '../../core/diagnostic.ts'
 import { readCib } from '../../formats/cib/read-cib.ts'
 import { isXml } from '../../formats/cib/recognise.ts'
+import { masked } from '../../formats/cib/secrets.ts'
 import { type Element, limits } from '../../formats/cib/xml.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 import { textIn } from '../../formats/input/decoded.ts'
 import { bytesOf } from '../../formats/input/files.ts'
 import { unpacked } from '../../formats/packed.ts'
-import type { Member } from '../../runtime/resources/cluster.ts'
+import type { Admission, Member } from '../../runtime/resources/cluster.ts'
 import { print } from '../../specs/problems.ts'
 
 interface Loaded {
@@ -36,9 +37,13 @@ export async function openCib(file: string): Promise<OpenedCib> {
 }
 
 /** The same for nodes that are to run it. They take only XML, in which nothing is assumed. */
-export async function loadCib(file: string, members: readonly Member[]): Promise<LoadedCib> {
+export async function loadCib(file: string, members: readonly Member[], admission: Admission = {}): Promise<LoadedCib> {
+  const toolsOf = (await import('../../runtime/resources/agents/tools.ts')).installedTools()
   const { clusterOf } = await import('../../runtime/resources/cluster.ts')
-  return { cluster: undefined, ...(await loaded(file, async text => clusterOf(text, file, members))) }
+  return {
+    cluster: undefined,
+    ...(await loaded(file, async text => clusterOf(text, file, members, { toolsOf, ...admission }))),
+  }
 }
 
 async function loaded<T extends Pick<Loaded, 'diagnostics'>>(
@@ -53,7 +58,7 @@ async function loaded<T extends Pick<Loaded, 'diagnostics'>>(
     return { text: '', diagnostics: [], findings }
   }
   const found = await read(text)
-  const findings = found.diagnostics.length === 0 ? '' : print(found.diagnostics, new Map([[file, text]]))
+  const findings = found.diagnostics.length === 0 ? '' : print(found.diagnostics, new Map([[file, masked(text)]]))
   return { ...found, text, findings }
 }
 

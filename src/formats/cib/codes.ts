@@ -31,10 +31,11 @@ export const cibCodes: Readonly<Record<string, { readonly title: string; readonl
       '`muster check` says; `muster policy` decides as if the constraint were not there.',
   },
   CB006: {
-    title: 'Something that nodes of Muster do not run',
+    title: 'A feature that Muster nodes cannot run safely',
     explanation:
-      'Nodes of Muster run no bundles, remote or guest nodes. The rest of the CIB is run as if these were not there. ' +
-      '`muster policy` decides about them as well.',
+      'A node refuses such a CIB at its first start and with --replace. If the cluster has stored it already, the node starts, ' +
+      'reports the feature in its log and status, and neither starts nor promotes the affected resources. ' +
+      '`muster check` and `muster policy` accept these features, as Pacemaker does.',
   },
   CB007: {
     title: 'The CIB is too large for a ring',
@@ -65,5 +66,10 @@ export const cibCodes: Readonly<Record<string, { readonly title: string; readonl
     title: 'Resources that do not fit in each other',
     explanation:
       'A group has primitives in it, a clone a primitive or a group, and a bundle at most a primitive. The schema of Pacemaker allows nothing else.',
+  },
+  CB012: {
+    title: 'A setting that Muster nodes treat differently',
+    explanation:
+      'Nodes accept this CIB, but do not act on the setting as Pacemaker does. The message says what they do instead.',
   },
 }

@@ -22,8 +22,10 @@ export const featureSet = '3.16.2'
 
 const notified: readonly Task[] = ['Start', 'Stop', 'Promote', 'Demote', 'Notify']
 
-/** For the actions of one decision. */
-export function attributesIn(decision: Decision): (action: Action, named: GraphAction) => Attributes {
+/** For the actions of one decision: in its transition graph, and in the environment of the agents that a node runs. */
+export function attributesIn(
+  decision: Decision,
+): (action: Action, named: Pick<GraphAction, 'operation' | 'node'>) => Attributes {
   const { work } = decision
   const notice = remembered((clone: number) => noticeOf(work, clone))
   const ofResource = remembered((id: number) => resourceMeta(decision, id))

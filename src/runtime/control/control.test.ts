@@ -1,4 +1,4 @@
-import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { createConnection } from 'node:net'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
@@ -17,6 +17,12 @@ afterEach(async () => {
 let sockets = 0
 const served = (answer: Served['answer'] = () => ({})): Served => ({ answer, gone: () => undefined })
 const fresh = () => path.join(folder, `c${sockets++}`)
+
+test('only its owner can use the socket', async () => {
+  const socket = fresh()
+  open.push(await openControl(socket, served()))
+  expect(statSync(socket).mode & 0o777).toBe(0o600)
+})
 
 describe('a request', () => {
   test.each([

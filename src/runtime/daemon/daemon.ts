@@ -20,6 +20,8 @@ export interface DaemonOptions {
   readonly folder: string
   readonly control?: string
   readonly trace?: string
+  /** The trace has each CIB in clear, too. */
+  readonly traceSecrets?: boolean
   /** For the ranged timers. */
   readonly seed: number
   readonly log: Log
@@ -162,7 +164,8 @@ function openHost(
 ): ServedHost {
   const { send, multicast } = options
   const { clock, files } = options.system
-  const trace = options.trace === undefined ? undefined : openTrace(options.trace)
+  const trace =
+    options.trace === undefined ? undefined : openTrace(options.trace, options.traceSecrets ? 'clear' : 'hidden')
   if (trace) serve([{ close: trace.close }])
   const { kept, save } = openStore(options.folder, node.stack, node.self, { ...options, files })
   const observers: ((step: NodeStep) => void)[] = []

@@ -1,7 +1,8 @@
-import { appendFileSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { appendFileSync, chmodSync, mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterAll, expect, test } from 'vitest'
+import { decrypted, encrypted } from '../../trace/encrypted.ts'
 import { openTrace } from './trace-file.ts'
 
 const folder = mkdtempSync(path.join(tmpdir(), 'muster-trace-'))
@@ -26,4 +27,16 @@ test('a line is in the file when record returns', () => {
   trace.record('{}')
   expect(readFileSync(file, 'utf8')).toBe('{}\n')
   trace.close()
+})
+
+test('a trace has no keys, and only its owner can read it, also if others could before', () => {
+  const file = path.join(folder, 'private.jsonl')
+  openTrace(file).close()
+  expect(statSync(file).mode & 0o777).toBe(0o600)
+  chmodSync(file, 0o644)
+  const trace = openTrace(file)
+  trace.record(JSON.stringify({ source: encrypted('hunter2') }))
+  trace.close()
+  expect(statSync(file).mode & 0o777).toBe(0o600)
+  expect(decrypted(JSON.parse(readFileSync(file, 'utf8')).source)).toBe('')
 })

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import { clusterOf } from './cluster.ts'
-import { cib, clusterIn, members, trial } from './testing/cib.ts'
+import { key } from '../../core/value.ts'
+import { clusterOf, withEncryptedSource } from './cluster.ts'
+import { cib, clusterIn, members, meta, trial } from './testing/cib.ts'
 
 const names = (text: string) => clusterIn(text).cib.nodes.items.map(one => one.name)
 const found = (text: string) =>
@@ -81,11 +82,11 @@ describe('a file that cannot be run is refused at its place', () => {
   })
 })
 
-test('what nodes beyond the ring would take is left out, with a warning', () => {
-  const far = '<primitive id="far" class="ocf" provider="pacemaker" type="remote"/>'
-  const guest = '<meta_attributes id="m"><nvpair id="g" name="remote-node" value="guest"/></meta_attributes>'
-  const text = cib(far + trial('web').replace('>', `>${guest}`), '<nodes><node id="far" type="remote"/></nodes>')
-  expect(names(text)).toEqual(['alpha', 'beta'])
-  expect(clusterIn(text).cib.resources.items.map(one => one.name)).toEqual(['web'])
-  expect(found(text).map(one => one.split(' ')[0])).toEqual(['CB006', 'CB006', 'CB006'])
+test('what machines get of a CIB has no secret, wherever the CIB has one', () => {
+  const set = (element: string) => meta({ password: 'hunter2', url: 'db://me:hunter2@host', rack: 'left' }, element)
+  const nodes = `<nodes><node id="1" uname="alpha">${set('instance_attributes')}</node></nodes>`
+  const text = cib(trial('web', set('meta_attributes') + meta({ unusual: 'hunter2' }, 'instance_attributes')), nodes)
+  const given = key(withEncryptedSource(clusterIn(text)))
+  expect(given).not.toContain('hunter2')
+  expect(given).toContain('left')
 })

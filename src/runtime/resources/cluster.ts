@@ -3,13 +3,18 @@ import type { NodeEntry } from '../../../gen/policy/cib.ts'
 import type { Diagnostic } from '../../core/diagnostic.ts'
 import type { NodeId } from '../../core/machine.ts'
 import { List, mapOf, rec, setOf } from '../../core/value.ts'
-import { readCib } from '../../formats/cib/read-cib.ts'
+import { findingsIn, readCib } from '../../formats/cib/read-cib.ts'
+import { isSecretName, masked } from '../../formats/cib/secrets.ts'
 import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
 import { devicesOf } from '../../policy/devices.ts'
 import { inputOf, type PolicyInput } from '../../policy/input.ts'
 import { Intractable } from '../../policy/intractable.ts'
+import type { ToolsOf } from '../../policy/support/agents.ts'
+import { descendants } from '../../policy/support/limitation.ts'
+import { limitationsOf } from '../../policy/support/limitations.ts'
+import { onRing } from '../../policy/support/on-ring.ts'
+import { encrypted } from '../../trace/encrypted.ts'
 import { textOf } from '../../trace/values.ts'
-import { onRing } from './on-ring.ts'
 
 /** A node of the ring, and what it is called there. */
 export interface Member {
@@ -27,6 +32,17 @@ export function nameIn(cluster: Cluster, id: NodeId): string {
   return entryIn(cluster, id)?.name ?? `node ${id}`
 }
 
+export interface Admission {
+  readonly toolsOf?: ToolsOf | undefined
+  /** The cluster may run this CIB already, so unsafe features are only warned of. `unsupported.ts` contains them. */
+  readonly stored?: boolean
+}
+
+/** Whatever a live node hands to its machines ends up in traces. */
+export function withEncryptedSource(cluster: Cluster): Cluster {
+  return rec({ ...cluster, source: encrypted(cluster.source) }) as Cluster
+}
+
 /**
  * What controllers are given of a CIB. Nodes that it does not list are added, as Pacemaker adds them; what it says of a cluster's
  * state is of another life, or of another cluster, and left out.
@@ -35,12 +51,13 @@ export function clusterOf(
   text: string,
   file: string,
   members: readonly Member[],
+  admission: Admission = {},
 ): { readonly cluster: Cluster | undefined; readonly diagnostics: readonly Diagnostic[] } {
   const { root: given, diagnostics: found } = readCib(text, file)
   if (!given) return { cluster: undefined, diagnostics: found }
-  const able = onRing(given, text, file)
-  const diagnostics = [...found, ...able.diagnostics]
-  const root = withMembers(able.root, members)
+  const diagnostics = [...found, ...unsupportedIn(given, findingsIn(text, file), admission)]
+  if (diagnostics.some(one => one.severity === 'error')) return { cluster: undefined, diagnostics }
+  const root = withoutSecrets(withMembers(onRing(given).root, members))
   const refused = (code: string, message: string) => {
     const span = { start: 0, end: 0, line: 1, column: 1 }
     return {
@@ -66,12 +83,44 @@ export function clusterOf(
   const size = textOf(ClusterShape, cluster).length
   if (size <= largest) return { cluster, diagnostics }
   const kib = (bytes: number) => `${Math.ceil(bytes / 1024)} KiB`
-  const message = `this CIB comes to ${kib(size)}, and members of a ring can hand each other ${kib(largest)}`
+  const message = `this CIB takes ${kib(size)}, and nodes can synchronise at most ${kib(largest)}`
   return refused('CB007', message)
 }
 
 /** A message of the ring has up to a mebibyte, and what happens to resources needs about as much as they do. */
 const largest = 400 * 1024
+
+/** Of each severity. */
+const mostFindings = 100
+
+function unsupportedIn(root: Element, at: ReturnType<typeof findingsIn>, { toolsOf, stored }: Admission): Diagnostic[] {
+  const all = limitationsOf(root, toolsOf)
+  return [true, false].flatMap(unsafe =>
+    all
+      .filter(one => one.unsafe === unsafe)
+      .slice(0, mostFindings)
+      .map(one => at(one.at, unsafe && !stored ? 'error' : 'warning', unsafe ? 'CB006' : 'CB012', one.message)),
+  )
+}
+
+/** The scheduler's input has node attributes, meta attributes and options in clear. It needs no secret that no rule refers to. */
+function withoutSecrets(root: Element): Element {
+  const referred = new Set(
+    descendants(root).flatMap(one =>
+      Object.entries(one.attributes).flatMap(([key, text]) =>
+        key.endsWith('attribute') || (key === 'value' && one.name === 'expression') ? [text] : [],
+      ),
+    ),
+  )
+  const without = (element: Element): Element => {
+    if (element.name === 'utilization') return element
+    if (element.name !== 'nvpair') return { ...element, children: element.children.map(without) }
+    const { name = '', value } = element.attributes
+    if (value === undefined || referred.has(name) || /^(?:master-|#|pcmk_)/.test(name)) return element
+    return { ...element, attributes: { ...element.attributes, value: isSecretName(name) ? '***' : masked(value) } }
+  }
+  return without(root)
+}
 
 /** Attributes of the root that say how a cluster was when it wrote the file. */
 const ofItsState = ['have-quorum', 'dc-uuid', 'execution-date']

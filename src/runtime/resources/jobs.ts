@@ -1,66 +1,64 @@
+import type { Job } from '../../../gen/cluster/outcomes.ts'
 import type { Run } from '../../../gen/cluster.ts'
+import type { Transition } from '../../../gen/policy/graph.ts'
+import type { Named } from '../../core/machine.ts'
 import { rec } from '../../core/value.ts'
 import { childrenOf, readXml, within } from '../../formats/cib/xml.ts'
 import type { Listener } from '../groups/listeners.ts'
-import type { Ended, Operation } from './agents/operation.ts'
+import { codes, type Operation, statuses, undegraded } from './agents/operation.ts'
 import type { Executor } from './agents/run.ts'
-import { cancelled, endsMonitors } from './agents/turns.ts'
-import { limited } from './limited.ts'
+import { endsMonitors } from './agents/turns.ts'
+import { createCalls } from './calls.ts'
+import { instanceOf } from './operations.ts'
 import { type Surroundings, seconds } from './surroundings.ts'
-import { endedText } from './words.ts'
+import { createThrottle } from './throttle.ts'
+import { degradedText, endedText } from './words.ts'
 
-/** Runs the agents that the controller names, and tells it how that ended. */
-export function jobs({ cluster, here, operations, executor, hear, log, system }: Surroundings): Listener {
-  const throttled = throttling(executor, system.cores)
+export interface Jobs extends Listener {
+  /** Drops the jobs that have not begun. */
+  readonly close: () => void
+}
+
+/** Runs the jobs of this node, and reports their results to the controller. */
+export function jobs({ cluster, here, executor, hear, log, system }: Surroundings): Jobs {
+  const calls = createCalls(cluster, here)
+  const throttle = createThrottle(executor.run, system.clock, system.cores)
   const settles = askingAgents(executor)
-  /** A stop undoes what was started, also when the CIB says something else by now, or nothing any more. */
-  const runsWith = new Map<string, ReadonlyMap<string, string>>()
+  /** Recurring monitors whose last result was degraded: that is logged when it changes. */
+  const degraded = new Set<string>()
 
   async function run({ job, notice }: Run): Promise<void> {
-    const operation = operations.operationOf(cluster(), here(), job, notice)
-    const { resource, task, parameters } = operation
-    if (task === 'start') runsWith.set(resource, parameters)
-    const undone = task === 'stop' ? (runsWith.get(resource) ?? parameters) : parameters
+    const { operation, delay } = calls.callOf(job, notice)
+    const { resource, task, interval } = operation
+    if (task === 'start') calls.activeWith(operation)
     const [ended, settling] = await Promise.all([
-      throttled({ ...operation, parameters: undone }),
+      throttle.run(operation, delay),
       notice?.planned === 'Local' && settles(operation),
     ])
     const { status, code } = ended
-    if (task === 'monitor' && status === 0 && code === 0) runsWith.set(resource, parameters)
+    const active = status === statuses.done && (undegraded(code) === codes.ok || undegraded(code) === codes.promoted)
+    if (task === 'monitor' && interval === 0 && active) calls.activeWith(operation)
     const text = endedText(job, ended)
     if (text !== undefined) log('resource', text)
+    const monitor = `${resource} ${interval}`
+    if (interval > 0 && active && degraded.has(monitor) !== (undegraded(code) !== code)) {
+      if (!degraded.delete(monitor)) degraded.add(monitor)
+      log('resource', degradedText(job, ended))
+    }
     if (settling) hear(rec({ kind: 'Settles', job }))
     hear(rec({ kind: 'Ended', job, ending: rec({ status, code, at: seconds(system.clock) }) }))
   }
 
-  return { hears: kind => (kind === 'Run' ? signal => void run(signal as Run) : undefined) }
-}
-
-/**
- * As Pacemaker's `node-action-limit`: a node that starts a hundred agents at once loses its token. Recurring monitors have places
- * of their own, or those that hang would keep out the stops that end them.
- */
-function throttling(executor: Executor, cores: number): Executor['run'] {
-  const [once, recurring] = [limited(2 * cores), limited(2 * cores)]
-  /** By resource, what cancels a monitor that has no place yet. */
-  const waiting = new Map<string, () => void>()
-  return operation => {
-    const { resource, task, interval } = operation
-    if (endsMonitors(task)) {
-      waiting.get(resource)?.()
-      waiting.delete(resource)
-    }
-    if (interval === 0) return once(() => executor.run(operation))
-    return new Promise<Ended>(resolve => {
-      const cancel = () => resolve(cancelled)
-      waiting.set(resource, cancel)
-      void recurring(async () => {
-        if (waiting.get(resource) !== cancel) return
-        waiting.delete(resource)
-        resolve(await executor.run(operation))
-      })
-    })
+  const hearers: Readonly<Record<string, (signal: Named) => void>> = {
+    Planned: signal => calls.planned((signal as Named & { transition: Transition }).transition),
+    Execute: signal => {
+      const { job, action } = signal as Named & { job: Job; action: number }
+      calls.initiated(job, action)
+      if (endsMonitors(job.task)) throttle.hurry(instanceOf(job))
+    },
+    Run: signal => void run(signal as Run),
   }
+  return { hears: kind => hearers[kind], close: throttle.close }
 }
 
 const metadataTimeout = 5_000

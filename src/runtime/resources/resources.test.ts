@@ -156,7 +156,7 @@ describe('an order', () => {
     const { resources, heard } = stage()
     void resources.ask({ do: 'resources-configure', cib: cib(trial('other')) })
     expect(heard).toMatchObject([
-      { kind: 'Ask', order: { kind: 'Configure', cluster: clusterIn(cib(trial('other'))) } },
+      { kind: 'Ask', order: { kind: 'Configure', cluster: { cib: clusterIn(cib(trial('other'))).cib } } },
     ])
   })
 })

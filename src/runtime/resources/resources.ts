@@ -1,7 +1,7 @@
 import type { Answer, Cluster, ControllerState, Order } from '../../../gen/cluster.ts'
 import type { Named } from '../../core/machine.ts'
 import type { Node, NodeState } from '../../core/stack.ts'
-import { rec, type SortedSet, setOf } from '../../core/value.ts'
+import { rec } from '../../core/value.ts'
 import type { Json } from '../../trace/values.ts'
 import { answering, type Service } from '../daemon/service.ts'
 import { realSystem, type System } from '../daemon/system.ts'
@@ -13,13 +13,15 @@ import type { Executor } from './agents/run.ts'
 import { realAgents } from './agents/system.ts'
 import { alerting } from './alerts/alerts.ts'
 import { createAlertSender } from './alerts/sender.ts'
-import { clusterOf, type Member } from './cluster.ts'
+import type { Member } from './cluster.ts'
 import { fencing } from './fencing.ts'
 import { jobs } from './jobs.ts'
 import { membersFor, nodelistNews } from './nodelist.ts'
 import { createOperations } from './operations.ts'
+import { replacementOf } from './replacement.ts'
 import { resourcesStatus } from './status.ts'
 import { seconds } from './surroundings.ts'
+import { guarded, unsupportedLog } from './unsupported.ts'
 
 /** Runs for the machine `Controller` what it wants to be run on this node, and asks it for what operators want. */
 export interface Resources extends Service {
@@ -62,19 +64,12 @@ export function createResources(options: ResourcesOptions): Resources {
   const cluster = (): Cluster => controller().replica.cluster
   const nodes = () => membersFor(members(), controller())
   const here = () => cluster().hosts.get(node.self) ?? -1
-  const around = { cluster, here, operations, executor, hear, log, system }
+  const around = { cluster, here, operations, executor: guarded(executor, cluster), hear, log, system }
+  const running = jobs(around)
   const stopTicking = every(clock, tick, () => hear(rec({ kind: 'Clock', now: seconds(clock) })))
 
   /** Also those that were configured once, and may still run. */
   const primitives = () => (resourcesStatus(node, state())?.resources ?? []).map(one => one.name)
-
-  /** Resources that have other parameters in this CIB than now. */
-  function changedIn(given: Cluster): SortedSet<string> {
-    const told = (cluster: Cluster, name: string) =>
-      JSON.stringify([...operations.parametersOf(cluster, cluster.hosts.get(node.self) ?? -1, name)].sort())
-    const before = new Map(primitives().map(name => [name, told(cluster(), name)]))
-    return setOf([...before].flatMap(([name, text]) => (told(given, name) === text ? [] : [name])))
-  }
 
   /** `undefined`: nobody has answered. */
   async function order(what: Order): Promise<boolean | undefined> {
@@ -113,7 +108,8 @@ export function createResources(options: ResourcesOptions): Resources {
   const resources: Resources = {
     ...together([
       { hears: kind => hearers[kind] },
-      jobs(around),
+      running,
+      unsupportedLog(cluster, text => log('cib', text)),
       fencing(around),
       nodelistNews(text => log('nodelist', text)),
       alerting({
@@ -133,11 +129,11 @@ export function createResources(options: ResourcesOptions): Resources {
         case 'resources':
           return (resourcesStatus(node, state()) ?? null) as unknown as Json
         case 'resources-configure': {
-          const { cluster: given, diagnostics } = clusterOf(request.cib, 'CIB', nodes())
-          if (given)
-            return obeyed(rec({ kind: 'Configure', cluster: given, changed: changedIn(given) }) as unknown as Order)
-          const [first] = diagnostics
-          return { error: first ? `${first.span.line}:${first.span.column}: ${first.message}` : 'this is no CIB' }
+          const made = replacementOf(request.cib, cluster(), nodes(), system.installedTools?.())
+          if ('error' in made) return made
+          const { warnings, ...change } = made
+          const answer = obeyed(rec({ kind: 'Configure', ...change }) as unknown as Order)
+          return warnings.length > 0 ? answer.then(done => ({ ...(done as object), warnings })) : answer
         }
         case 'resources-cleanup': {
           const known = primitives()
@@ -167,6 +163,7 @@ export function createResources(options: ResourcesOptions): Resources {
     },
     close: async () => {
       stopTicking()
+      running.close()
       released?.()
       await Promise.all([executor.close(), alerts.close()])
     },

@@ -29,6 +29,11 @@ export function resourceService(
     log('agent', `fence_muster cannot fence this node: ${(error as Error).message}`)
   }
   const nodes = path.dirname(path.resolve(folder))
-  const executor = createExecutor({ system, nodes, log: text => log('agent', text) })
+  const executor = createExecutor({
+    system,
+    nodes,
+    inFlight: path.join(folder, 'in-flight'),
+    log: text => log('agent', text),
+  })
   return createResources({ node, state, hear, executor, members, log, system })
 }

@@ -10,6 +10,7 @@ import type { Node, NodeState } from '../../core/stack.ts'
 import { ringName } from '../ring/ring-name.ts'
 import { nameIn } from './cluster.ts'
 import { obstacleText } from './nodelist.ts'
+import { unsupportedNotes } from './unsupported.ts'
 import { failureText } from './words.ts'
 
 /** What runs where, for `muster resources`: as far as this node knows. */
@@ -83,6 +84,7 @@ export function resourcesStatus({ stack }: Node, state: NodeState): ResourcesSta
     }),
     tickets: Object.fromEntries([...cib.tickets].map(([name, standby]) => [name, standby ? 'standby' : 'granted'])),
     notes: [
+      ...unsupportedNotes(replica.cluster),
       ...notesOn(cib, hosts, waits, waits && fresh),
       ...[...(nodelist?.obstacles ?? [])].map(([id, why]) => obstacleText(id, why)),
     ],

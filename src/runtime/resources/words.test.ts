@@ -8,12 +8,14 @@ import { endedText, fencedSince } from './words.ts'
 const watch = { interval: 1_000 }
 test.each([
   [job('web', 'start'), { status: 0, code: 0 }, 'start of web done'],
-  [job('web', 'start'), { status: 2, code: 1, reason: 'too slow' }, 'start of web failed with 1: too slow'],
+  [job('web', 'start'), { status: 2, code: 1, reason: 'too slow' }, 'start of web failed with 1 (error): too slow'],
   [job('web', 'monitor', { expected: 7 }), { status: 0, code: 7 }, 'web does not run here'],
   [job('web', 'monitor', { expected: 7 }), { status: 0, code: 0 }, 'web runs here'],
-  [job('web', 'monitor', { expected: 7 }), { status: 7, code: 5 }, 'monitor of web failed with 5'],
+  [job('web', 'monitor', { expected: 7 }), { status: 7, code: 5 }, 'monitor of web failed with 5 (not installed)'],
   [job('web', 'monitor', watch), { status: 0, code: 7, reason: 'no file' }, 'web does not run any more: no file'],
-  [job('web', 'monitor', watch), { status: 0, code: 1 }, 'monitor of web failed with 1'],
+  [job('web', 'monitor', watch), { status: 0, code: 1 }, 'monitor of web failed with 1 (error)'],
+  [job('web', 'monitor', watch), { status: 0, code: 190 }, undefined],
+  [job('web', 'monitor', { expected: 7 }), { status: 0, code: 191 }, 'web runs here, promoted'],
   [job('web', 'monitor', watch), { status: 0, code: 0 }, undefined],
   [job('web', 'monitor', watch), { status: 1, code: 1, reason: 'monitor was cancelled' }, undefined],
 ])('%j that ended so (%j) is logged so: %s', (one, how, text) => expect(endedText(one, how)).toBe(text))

@@ -1,16 +1,39 @@
 import type { Job } from '../../../gen/cluster/outcomes.ts'
 import type { NodeEntry, Outcome } from '../../../gen/policy/cib.ts'
-import { type Ended, statuses } from './agents/operation.ts'
+import { codes, type Ended, statuses, undegraded } from './agents/operation.ts'
 
 /** What a node logs of an action that has ended; nothing where a monitor found what it should, or gave way to a stop. */
-export function endedText(job: Job, { status, code, reason }: Ended): string | undefined {
+export function endedText(job: Job, { status, code: exit, reason }: Ended): string | undefined {
   const { name, task, interval, expected } = job
+  const code = undegraded(exit)
   if (interval > 0 && (code === expected || status === statuses.cancelled)) return undefined
-  if (task === 'monitor' && interval === 0 && (code === 0 || code === 7))
-    return `${name} ${code === 0 ? 'runs' : 'does not run'} here`
+  const probed = task === 'monitor' && interval === 0 ? probeResults[code] : undefined
+  if (probed !== undefined) return `${name} ${probed}`
   const why = reason === undefined ? '' : `: ${reason}`
-  if (task === 'monitor' && code === 7) return `${name} does not run any more${why}`
-  return `${task === 'settle' ? 'settling stop' : task} of ${name} ${code === expected ? 'done' : `failed with ${code}${why}`}`
+  if (task === 'monitor' && code === codes.notRunning) return `${name} does not run any more${why}`
+  const result = code === expected ? 'done' : `failed with ${codeText(exit)}${why}`
+  return `${task === 'settle' ? 'settling stop' : task} of ${name} ${result}`
+}
+
+const probeResults: Readonly<Record<number, string>> = {
+  0: 'runs here',
+  7: 'does not run here',
+  8: 'runs here, promoted',
+}
+
+/** By exit code, in the terms of the OCF resource agent API. */
+const meanings: readonly string[] = [
+  ...['ok', 'error', 'invalid parameter', 'unimplemented', 'insufficient privileges', 'not installed'],
+  ...['not configured', 'not running', 'promoted', 'promoted and failed'],
+]
+
+function codeText(code: number): string {
+  return `${code} (${meanings[undegraded(code)] ?? 'error'})`
+}
+
+export function degradedText({ name }: Job, { code, reason }: Ended): string {
+  if (undegraded(code) === code) return `${name} is no longer degraded`
+  return `${name} is active but degraded${reason === undefined ? '' : `: ${reason}`}`
 }
 
 /** `start timed out`, `monitor found it stopped`. */

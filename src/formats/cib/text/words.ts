@@ -1,3 +1,4 @@
+import { isSecretName, masked } from '../secrets.ts'
 import type { Place, Statement } from './lines.ts'
 
 /** Without its quotation marks. */
@@ -110,7 +111,11 @@ export class Words {
   }
 
   fail(what: string): never {
-    const found = this.#all[this.#next]?.text.slice(0, 60)
+    // A word has lost its quotation marks, so all behind the name may be a secret.
+    const word = this.#all[this.#next]?.text.replace(/^([^=]*)=.*/s, (all, name) =>
+      isSecretName(name) ? `${name}=***` : all,
+    )
+    const found = word && masked(word).slice(0, 60)
     throw new NotUnderstood(this.place, `expected ${what}${found === undefined ? '' : `, found "${found}"`}`)
   }
 }

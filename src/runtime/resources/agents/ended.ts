@@ -28,7 +28,7 @@ export function endedOf(outcome: Outcome, task: string, timeout: number, mapped:
       }
     }
     case 'killed':
-      return { status: statuses.error, code: generic, reason: `the agent was ended by ${outcome.by}` }
+      return { status: statuses.error, code: generic, reason: `the agent was killed by ${outcome.by}` }
     case 'timed out': {
       const left = outcome.stuck ? ', and its process does not end even when killed' : ''
       return { status: statuses.timedOut, code: generic, reason: `${task} took longer than ${timeout} ms${left}` }
@@ -46,7 +46,15 @@ export function endedOf(outcome: Outcome, task: string, timeout: number, mapped:
 function reasonIn(errors: string, code: number): string | undefined {
   const at = errors.lastIndexOf(reasonPrefix)
   const line = at >= 0 ? errors.slice(at + reasonPrefix.length).split('\n', 1)[0] : lastLine(errors, code)
-  return line?.trim().slice(0, longestReason) || undefined
+  return printable(line?.trim().slice(0, longestReason) ?? '') || undefined
+}
+
+/** What an agent prints must not drive the terminal of whoever reads the log, or pass for another line. */
+export function printable(line: string): string {
+  return line.replaceAll('\t', ' ').replace(/[\p{Cc}\u2028-\u202e\u2066-\u2069]/gu, control => {
+    const hex = control.charCodeAt(0).toString(16)
+    return hex.length > 2 ? `\\u${hex}` : `\\x${hex.padStart(2, '0')}`
+  })
 }
 
 function lastLine(errors: string, code: number): string | undefined {

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs'
 import path from 'node:path'
 import { endedOf, notInstalled, reasonPrefix } from './ended.ts'
 import { thisLife } from './lives.ts'
-import { codes, type Ended, type Operation } from './operation.ts'
+import { codes, type Ended, type Operation, undegraded } from './operation.ts'
 import type { Places } from './places.ts'
 import { type Leash, runProgram } from './program.ts'
 import { shippedAgent } from './shipped.ts'
@@ -45,11 +45,14 @@ export function ocfEnvironment(operation: Operation, searched: string, root: str
     OCF_RESOURCE_INSTANCE: resource,
     OCF_RESOURCE_TYPE: type,
     OCF_RESOURCE_PROVIDER: provider,
+    OCF_OUTPUT_FORMAT: 'text',
+    HA_cluster_type: 'corosync',
+    HA_quorum_type: 'corosync',
     OCF_EXIT_REASON_PREFIX: reasonPrefix,
   }
 }
 
-/** 190 and 191 are degraded: active, though more likely to fail soon. What the standard does not know is an error. */
+/** What the standard does not know is an error. */
 function ocfCode(code: number): number {
-  return code <= 9 || code === 190 || code === 191 ? code : codes.generic
+  return undegraded(code) <= 9 ? code : codes.generic
 }

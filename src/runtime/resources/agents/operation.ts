@@ -60,4 +60,12 @@ export const codes = {
   notInstalled: 5,
   notConfigured: 6,
   notRunning: 7,
+  promoted: 8,
+  degraded: 190,
+  degradedPromoted: 191,
 } as const
+
+/** A degraded resource is active, though more likely to fail soon. */
+export function undegraded(code: number): number {
+  return code === codes.degraded ? codes.ok : code === codes.degradedPromoted ? codes.promoted : code
+}

@@ -22,7 +22,7 @@ export type Found = { readonly file: string; readonly root: string } | { readonl
 export function findIn(roots: readonly string[], ...names: readonly string[]): Found {
   const [first = ''] = roots
   const bad = names.find(name => name === '' || /^[-.]|[/\0]|\.\./.test(name))
-  if (bad !== undefined) return { why: `${[first, ...names].join('/')}: '${bad}' is no name of an agent` }
+  if (bad !== undefined) return { why: `${[first, ...names].join('/')}: '${bad}' is not a valid agent name` }
   for (const root of roots) {
     const file = path.join(root, ...names)
     const why = fault(file)
@@ -35,7 +35,7 @@ function fault(file: string): string | undefined {
   try {
     const stats = statSync(file, { throwIfNoEntry: false })
     if (stats === undefined) return 'absent'
-    if (!stats.isFile()) return 'no file'
+    if (!stats.isFile()) return 'not a regular file'
     accessSync(file, constants.X_OK)
     return undefined
   } catch (error) {

@@ -1,6 +1,10 @@
 import { type ChildProcess, spawn } from 'node:child_process'
+import type { Readable } from 'node:stream'
+import type { ToolsOf } from '../../../policy/support/agents.ts'
 import type { Clock } from '../../host/clock.ts'
+import type { InFlight } from './in-flight.ts'
 import { keepOutput } from './kept-output.ts'
+import { openPipe } from './pipes.ts'
 import type { Found } from './places.ts'
 
 export interface Program {
@@ -23,6 +27,11 @@ export interface AgentSystem {
   /** An executable under the first of the roots that has it. */
   readonly find: (roots: readonly string[], ...names: readonly string[]) => Found
   readonly spawn: (program: Program, leash: Leash) => Promise<Outcome>
+  /** This and the following are absent in a simulation, which must not touch the real machine. */
+  readonly openInFlight?: (folder: string, log: (text: string) => void) => InFlight
+  readonly installedTools?: () => ToolsOf
+  /** Where systemd reads overrides of units that last until the next boot. */
+  readonly unitFolder?: string
 }
 
 /** How long a program may run, and what ends it before. */
@@ -35,6 +44,12 @@ export interface Leash {
   readonly holds: (gone: Promise<void>) => void
   /** Told what the program said on its standard error, however it ended. */
   readonly hears?: (errors: string) => void
+  /** Called with each process; what it returns is called when that has exited. */
+  readonly spawned?: (pid: number) => () => void
+  /** For the log, also when the action succeeds. */
+  readonly warn?: (text: string) => void
+  /** Applied to its standard error before any of it is quoted or cut. */
+  readonly conceal?: (errors: string) => string
 }
 
 export type Outcome =
@@ -62,9 +77,12 @@ export function spawnProgram(program: Program, leash: Leash): Promise<Outcome> {
   if (leash.signal.aborted) return Promise.resolve({ kind: 'cancelled', stuck: false })
   const launched = launch(program)
   if ('kind' in launched) return Promise.resolve(launched)
-  const child: Piped = launched
-  const output = keepOutput(child.stdout, 'beginning')
-  const errors = keepOutput(child.stderr, 'end')
+  const { child, stdout, stderr } = launched
+  if (child.pid !== undefined && leash.spawned) child.once('exit', leash.spawned(child.pid))
+  const output = keepOutput(stdout, 'beginning')
+  const errors = keepOutput(stderr, 'end')
+  const errorText = () => leash.conceal?.(errors.text()) ?? errors.text()
+  const closed = Promise.all([stdout, stderr].map(stream => new Promise(done => stream.once('close', done))))
   // It need not read what it is told.
   child.stdin?.on('error', () => {}).end(program.input)
 
@@ -88,8 +106,8 @@ export function spawnProgram(program: Program, leash: Leash): Promise<Outcome> {
       clearTimeout(late)
       clearTimeout(stuck)
       leash.signal.removeEventListener('abort', cancel)
-      for (const stream of child.stdio) stream?.destroy()
-      leash.hears?.(errors.text())
+      for (const stream of [child.stdin, stdout, stderr]) stream?.destroy()
+      leash.hears?.(errorText())
       resolve(outcome)
     }
 
@@ -104,10 +122,10 @@ export function spawnProgram(program: Program, leash: Leash): Promise<Outcome> {
       if (code === null) return finish({ kind: 'killed', by: signal ?? 'a signal' })
       output.hurry()
       errors.hurry()
-      const exited = () => finish({ kind: 'exited', code, output: output.text(), errors: errors.text() })
+      const exited = () => finish({ kind: 'exited', code, output: output.text(), errors: errorText() })
       // Between a timer and what is immediate, everything that is in the pipes is read.
       const open = setTimeout(() => setImmediate(exited), lastWords)
-      child.once('close', () => {
+      void closed.then(() => {
         clearTimeout(open)
         exited()
       })
@@ -115,22 +133,33 @@ export function spawnProgram(program: Program, leash: Leash): Promise<Outcome> {
   })
 }
 
-type Piped = ChildProcess & {
-  readonly stdout: NonNullable<ChildProcess['stdout']>
-  readonly stderr: NonNullable<ChildProcess['stderr']>
+interface Launched {
+  readonly child: ChildProcess
+  readonly stdout: Readable
+  readonly stderr: Readable
 }
 
-function launch({ file, args, env, input }: Program): Piped | Outcome {
+function launch({ file, args, env, input }: Program): Launched | Outcome {
+  const [out, err] = [openPipe(), openPipe()]
   try {
     const stdin = input === undefined ? 'ignore' : 'pipe'
-    const child = spawn(file, args, { env, detached: true, stdio: [stdin, 'pipe', 'pipe'] })
-    if (child.stdout !== null && child.stderr !== null && child.stdout !== undefined) return child as Piped
+    const child = spawn(file, args, {
+      env,
+      detached: true,
+      stdio: [stdin, out?.writer ?? 'pipe', err?.writer ?? 'pipe'],
+    })
+    const [stdout, stderr] = [out?.reader ?? child.stdout, err?.reader ?? child.stderr]
+    if (stdout && stderr) return { child, stdout, stderr }
     // No file descriptors are left, not even for its output; it says so once more as an event.
     child.on('error', () => {})
     return { kind: 'not started', code: 'EMFILE', why: `spawn ${file} EMFILE` }
   } catch (error) {
     // A zero byte in a parameter, for one.
     return notStarted(error as NodeJS.ErrnoException)
+  } finally {
+    // Without a child, the readers see the end at once and close.
+    out?.closeWriter()
+    err?.closeWriter()
   }
 }
 

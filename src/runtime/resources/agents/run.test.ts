@@ -50,9 +50,12 @@ describe('an agent', () => {
     const told = readFileSync(`${folder}/env`, 'utf8').replace(/^(PWD|_|SHLVL|OLDPWD)=.*\n/gm, '')
     expect(told.replaceAll(folder, 'FOLDER')).toBe(
       [
+        'HA_cluster_type=corosync',
+        'HA_quorum_type=corosync',
         'LC_ALL=C',
         'OCF_CHECK_LEVEL=10',
         'OCF_EXIT_REASON_PREFIX=ocf-exit-reason:',
+        'OCF_OUTPUT_FORMAT=text',
         'OCF_RA_VERSION_MAJOR=1',
         'OCF_RA_VERSION_MINOR=1',
         'OCF_RESKEY_CRM_meta_clone_max=2',

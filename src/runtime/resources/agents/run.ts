@@ -1,4 +1,5 @@
-import { notInstalled, reasonPrefix } from './ended.ts'
+import { concealing } from '../../../formats/cib/secrets.ts'
+import { notInstalled, printable, reasonPrefix } from './ended.ts'
 import { fenceDevices } from './fence-devices.ts'
 import { runOcf } from './ocf.ts'
 import { type Ended, type Fencing, type Operation, statuses } from './operation.ts'
@@ -7,7 +8,7 @@ import type { AgentSystem, Leash } from './program.ts'
 import { runLsb, runService } from './services.ts'
 import { realAgents } from './system.ts'
 import { runSystemd } from './systemd.ts'
-import { takeTurns } from './turns.ts'
+import { type Asked, cancelled, takeTurns, within } from './turns.ts'
 
 export interface ExecutorOptions {
   readonly system?: AgentSystem
@@ -19,6 +20,8 @@ export interface ExecutorOptions {
   readonly initFolder?: string
   /** The folder with the state folders of trial nodes, for `fence_muster`. */
   readonly nodes?: string
+  /** A folder that records the running actions, for the next incarnation of the node. */
+  readonly inFlight?: string
   /** PATH of everything that is run. */
   readonly path?: string
   /** What agents say beside how they ended. */
@@ -49,6 +52,15 @@ export function createExecutor(options: ExecutorOptions): Executor {
   }
   const turns = takeTurns(system)
   const devices = fenceDevices(places)
+  const inFlight = options.inFlight === undefined ? undefined : system.openInFlight?.(options.inFlight, options.log)
+  for (const { resource, task, left, gone } of inFlight?.orphans ?? []) {
+    options.log(`${task} of ${resource} is still running from before the restart: its next action waits for it`)
+    void turns.take({ resource, task, interval: 0, timeout: left }, async ({ holds, signal }) => {
+      holds(gone)
+      await within(system.clock, gone, left, signal)
+      return cancelled
+    })
+  }
 
   async function work(operation: Operation, leash: Leash): Promise<Ended> {
     switch (operation.standard) {
@@ -63,19 +75,24 @@ export function createExecutor(options: ExecutorOptions): Executor {
       case 'stonith':
         return devices.run(operation, leash)
       default:
-        return notInstalled(`there are no agents of standard '${operation.standard}'`)
+        return notInstalled(`resource class '${operation.standard}' is not supported`)
     }
   }
 
   /** In turn, with what the agent had to say where it did not succeed. */
-  async function take(resource: string, task: string, interval: number, timeout: number, work: Work): Promise<Ended> {
+  async function take(asked: Asked, parameters: Operation['parameters'], work: Work): Promise<Ended> {
+    const { resource, task, timeout } = asked
+    const warn = (line: string) => options.log(`${resource} ${task}: ${line}`)
     let said = ''
     const hears = (errors: string) => {
       said = errors
     }
-    const ended = await turns.take({ resource, task, interval, timeout }, leash => work({ ...leash, hears }))
+    const changes = !['monitor', 'meta-data'].includes(task)
+    const recorded = inFlight && changes && { spawned: (pid: number) => inFlight.record(pid, resource, task, timeout) }
+    const conceal = concealing(parameters)
+    const ended = await turns.take(asked, leash => work({ ...leash, hears, warn, conceal, ...recorded }))
     const fine = ended.status === statuses.done && !failures.includes(ended.code)
-    if (!fine) for (const line of lastLines(said)) options.log(`${resource} ${task}: ${line}`)
+    if (!fine) for (const line of lastLines(said)) warn(line)
     return ended
   }
 
@@ -83,13 +100,22 @@ export function createExecutor(options: ExecutorOptions): Executor {
     run: operation => {
       const { resource, task, interval } = operation
       const timeout = boundedTime(operation.timeout)
-      return take(resource, task, interval, timeout, leash => work({ ...operation, timeout }, leash))
+      return take({ resource, task, interval, timeout }, operation.parameters, leash =>
+        work({ ...operation, timeout }, leash),
+      )
     },
-    // Devices take turns, too: few can do two things at once.
+    // A device fences one node at a time, but does not wait for its own monitor or start, which may hang.
     fence: fencing => {
       const timeout = boundedTime(fencing.timeout)
       const { device, action } = fencing
-      return take(device.resource, action, 0, timeout, leash => devices.fence({ ...fencing, timeout }, leash))
+      const asked = {
+        resource: device.resource,
+        queue: `fencing by ${device.resource}`,
+        task: action,
+        interval: 0,
+        timeout,
+      }
+      return take(asked, device.parameters, leash => devices.fence({ ...fencing, timeout }, leash))
     },
     close: turns.close,
   }
@@ -105,7 +131,7 @@ function lastLines(text: string): string[] {
     .split('\n')
     .filter(line => line.trim() !== '' && !line.startsWith(reasonPrefix))
     .slice(-20)
-    .map(line => line.slice(0, 500))
+    .map(line => printable(line.slice(0, 500)))
 }
 
 /** Of an action without a timeout: that of the cluster option `default-action-timeout`. */

@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs'
+import { mkdirSync, readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { bench, operation } from './testing/operations.ts'
 
@@ -82,4 +82,19 @@ test('a service without an init script is a unit of systemd', async () => {
   const { executor, asked } = systemd()
   expect((await executor.run(operation('start', { ...unit, standard: 'service' }))).code).toBe(0)
   expect(asked()[0]).toBe('start web.service')
+})
+
+test('systemd does not restart a service between its start and its stop', async () => {
+  const { executor, folder, script } = bench()
+  mkdirSync(`${folder}/units`)
+  script(
+    'bin/systemctl',
+    `cd ${folder}; case $1 in start) echo active >state;; stop) echo inactive >state;; is-active) exec cat state;; esac
+    echo $1 $(cat units/web.service.d/*.conf) >>asked`,
+  )
+  for (const task of ['start', 'stop']) expect((await executor.run(operation(task, unit))).code).toBe(0)
+  expect(readFileSync(`${folder}/asked`, 'utf8').trim().split('\n')).toEqual([
+    ...['daemon-reload', 'start', 'stop'].map(verb => `${verb} [Service] Restart=no`),
+    'daemon-reload',
+  ])
 })

@@ -1,8 +1,10 @@
 import { availableParallelism } from 'node:os'
 import { realClock } from '../../host/clock.ts'
+import { openInFlight } from './in-flight.ts'
 import { writePidFile } from './pid-file.ts'
 import { findIn } from './places.ts'
 import { type AgentSystem, spawnProgram } from './program.ts'
+import { installedTools } from './tools.ts'
 
 /** Agents as processes of this machine. */
 export const realAgents: AgentSystem = {
@@ -12,4 +14,7 @@ export const realAgents: AgentSystem = {
   writePidFile,
   find: findIn,
   spawn: spawnProgram,
+  openInFlight,
+  installedTools,
+  unitFolder: '/run/systemd/system',
 }

@@ -1,3 +1,5 @@
+import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
+import path from 'node:path'
 import { endedOf, notInstalled, unimplemented } from './ended.ts'
 import { codes, type Ended, type Operation, statuses } from './operation.ts'
 import { pause } from './pause.ts'
@@ -7,12 +9,60 @@ import { type Leash, type Outcome, runProgram } from './program.ts'
 /** What `systemctl` exits with where it knows no such unit. */
 const noSuchUnit = 5
 
-/** After a start or stop the unit is asked for its state: only that tells whether it stayed so. */
+/**
+ * Recovery is the cluster's decision: a unit that systemd restarts hides its failures, and may come back after the cluster has
+ * started it elsewhere. So a service has an override from before its start until it has stopped.
+ */
 export async function runSystemd(operation: Operation, places: Places, leash: Leash): Promise<Ended> {
   const { type, task, timeout } = operation
-  if (!/^[\w:.@\\][\w:.@\\-]*$/.test(type)) return notInstalled(`'${type}' is no name of a systemd unit`)
-  const call = (verb: string) =>
-    runProgram({ file: 'systemctl', args: [verb, type], env: { PATH: places.path, LC_ALL: 'C' } }, leash)
+  if (!/^[\w:.@\\][\w:.@\\-]*$/.test(type)) return notInstalled(`'${type}' is not a valid systemd unit name`)
+  const override = overrideOf(type, leash.system.unitFolder)
+  const reload = () => systemctl(['daemon-reload'], places, leash)
+  if (override && task === 'start' && written(override, leash)) {
+    const outcome = await reload()
+    if (outcome.kind !== 'exited') return endedOf(outcome, task, timeout, () => codes.generic)
+  }
+  const ended = await runUnit(operation, places, leash)
+  if (override && task === 'stop' && ended.code === codes.ok && removed(override)) await reload()
+  return ended
+}
+
+function systemctl(args: readonly string[], places: Places, leash: Leash): Promise<Outcome> {
+  return runProgram({ file: 'systemctl', args, env: { PATH: places.path, LC_ALL: 'C' } }, leash)
+}
+
+/** Only services restart, and the folder exists only where systemd runs. */
+function overrideOf(unit: string, unitFolder: string | undefined): string | undefined {
+  if (/\.(?:socket|(?:auto)?mount|timer|path|target|swap|slice|scope|device)$/.test(unit)) return undefined
+  if (unitFolder === undefined || !existsSync(unitFolder)) return undefined
+  return path.join(unitFolder, `${unit.replace(/\.service$/, '')}.service.d`, '50-muster.conf')
+}
+
+/** A node that is not root may be allowed to start units, but not to override them. */
+function written(override: string, { warn }: Leash): boolean {
+  try {
+    mkdirSync(path.dirname(override), { recursive: true })
+    writeFileSync(override, '[Service]\nRestart=no\n', { mode: 0o644 })
+    return true
+  } catch (error) {
+    warn?.(`cannot turn off restarts by systemd: ${(error as Error).message}`)
+    return false
+  }
+}
+
+/** An override that stays is no reason to fail a stop, and fence the node. */
+function removed(override: string): boolean {
+  try {
+    rmSync(override)
+    return true
+  } catch {
+    return false
+  }
+}
+
+/** After a start or stop the unit is asked for its state: only that tells whether it stayed so. */
+async function runUnit({ type, task, timeout }: Operation, places: Places, leash: Leash): Promise<Ended> {
+  const call = (verb: string) => systemctl([verb, type], places, leash)
   const ended = (outcome: Outcome) => endedOf(outcome, task, timeout, code => (code === 0 ? codes.ok : codes.generic))
 
   if (task === 'start' || task === 'stop') {

@@ -47,7 +47,7 @@ test('nothing is begun beside a process that cannot be ended, and its resource a
   expect(stuck.status).toBe(2)
   expect(await take({ ...asked, task: 'stop' }, async () => done)).toEqual({
     ...{ status: 2, code: 1 },
-    reason: 'an earlier action of web does not end',
+    reason: 'an earlier action of web is still running',
   })
   expect(await take({ ...asked, resource: 'other' }, async () => done)).toEqual(done)
   end()

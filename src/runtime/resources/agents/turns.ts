@@ -14,6 +14,8 @@ interface Turn {
 
 export interface Asked {
   readonly resource: string
+  /** Where it takes its turn, if not among the actions of its resource. */
+  readonly queue?: string
   readonly task: string
   readonly interval: number
   /** Milliseconds, from when its turn comes. */
@@ -39,8 +41,8 @@ export function takeTurns(system: AgentSystem = realAgents): Turns {
 
   function take(asked: Asked, work: (leash: Leash) => Promise<Ended>): Promise<Ended> {
     if (closed) return Promise.resolve(cancelled)
-    const { resource, task, interval, timeout } = asked
-    const before = waiting.get(resource) ?? []
+    const { resource, queue = resource, task, interval, timeout } = asked
+    const before = waiting.get(queue) ?? []
     // A monitor that hangs would otherwise put off the very stop that it calls for.
     if (endsMonitors(task)) for (const turn of before) if (turn.recurring) turn.cancel()
     const pulled = new AbortController()
@@ -52,7 +54,7 @@ export function takeTurns(system: AgentSystem = realAgents): Turns {
         return {
           status: statuses.timedOut,
           code: codes.generic,
-          reason: `an earlier action of ${resource} does not end`,
+          reason: `an earlier action of ${resource} is still running`,
         }
       if (pulled.signal.aborted) return cancelled
       const holds = (gone: Promise<void>) => void held.push(gone)
@@ -71,11 +73,11 @@ export function takeTurns(system: AgentSystem = realAgents): Turns {
       cancel: () => pulled.abort(),
     }
     function leave(): void {
-      const left = waiting.get(resource)?.filter(one => one !== turn) ?? []
-      if (left.length > 0) waiting.set(resource, left)
-      else waiting.delete(resource)
+      const left = waiting.get(queue)?.filter(one => one !== turn) ?? []
+      if (left.length > 0) waiting.set(queue, left)
+      else waiting.delete(queue)
     }
-    waiting.set(resource, [...before, turn])
+    waiting.set(queue, [...before, turn])
     return ended
   }
 
@@ -91,7 +93,7 @@ export function takeTurns(system: AgentSystem = realAgents): Turns {
 }
 
 /** Whether something happened before a time was over, or the wait was given up. */
-async function within(clock: Clock, event: Promise<unknown>, ms: number, signal: AbortSignal): Promise<boolean> {
+export async function within(clock: Clock, event: Promise<unknown>, ms: number, signal: AbortSignal): Promise<boolean> {
   let give = () => {}
   const over = new Promise<false>(resolve => (give = () => resolve(false)))
   const cancel = clock.after(ms, give)

@@ -1,4 +1,5 @@
 import path from 'node:path'
+import { concealing, isWebhook } from '../../../formats/cib/secrets.ts'
 import { endedOf } from '../agents/ended.ts'
 import { type AgentSystem, type Leash, runProgram } from '../agents/program.ts'
 import { systemPath } from '../agents/run.ts'
@@ -53,7 +54,9 @@ export function createAlertSender(
     }
     const variables = Object.entries(told).map(([name, value]) => [`CRM_alert_${name}`, String(value)])
     const env = { ...usual, ...Object.fromEntries([...alert.environment, ...variables]) }
-    const outcome = await run({ file: alert.path, args: [], env }, leash)
+    const { recipient = '' } = alert
+    const conceal = concealing([...alert.environment, [isWebhook(recipient) ? 'webhook' : 'recipient', recipient]])
+    const outcome = await run({ file: alert.path, args: [], env }, { ...leash, conceal })
     const { code, reason } = endedOf(outcome, alert.path, alert.timeout, exit => exit)
     if (code !== 0) log(`${alert.id}: ${reason ?? `${alert.path} failed with ${code}`}`)
   }

@@ -4,6 +4,7 @@ import path from 'node:path'
 import { onTestFinished } from 'vitest'
 import type { Operation } from '../operation.ts'
 import { createExecutor, type Executor, type ExecutorOptions } from '../run.ts'
+import { realAgents } from '../system.ts'
 
 /** A folder of the test's own, and an executor that looks for agents there first; both are gone after the test. */
 export interface Bench {
@@ -21,6 +22,7 @@ export function bench(options: Partial<ExecutorOptions> = {}): Bench {
     ocfRoots: [folder, '/usr/lib/ocf'],
     fenceFolders: [path.join(folder, 'sbin'), '/usr/sbin'],
     initFolder: path.join(folder, 'init.d'),
+    system: { ...realAgents, unitFolder: path.join(folder, 'units') },
     path: `${path.join(folder, 'bin')}:/usr/sbin:/usr/bin:/sbin:/bin`,
     log: text => logged.push(text),
     ...options,

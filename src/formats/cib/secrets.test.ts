@@ -1,0 +1,45 @@
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { readPosted } from './read-posted.ts'
+import { concealing, isSecretName, masked } from './secrets.ts'
+
+test('secrets are known by their names', () => {
+  const secret =
+    'passwd snmp_priv_passwd monpassword test_pass PGPASSWORD secret_key apikey api_token community erlang_cookie'
+  const open = 'ip password_script key_file smb_passdb_backend passive bypass tokens'
+  expect(`${secret} ${open}`.split(' ').filter(isSecretName)).toEqual(secret.split(' '))
+})
+
+// What stands between the brackets is secret.
+test.each([
+  '<nvpair id="a" name="password" value="[a b]"/><nvpair name="ip" value="10.0.0.1"/>',
+  "<nvpair value='[a>b]'\n name='passwd'></nvpair>",
+  '<nvpair name="password" value="[a&b<c"d]"/>',
+  '<nvpair name="password" value="[torn]\n</cib>',
+  '<nvpair name="options" value="user=me,password=[abc]"/>',
+  '<nvpair name="url" value="postgres://me:[a@b]@db/shop"/>',
+  '<nvpair name="cmdline" value="--password [abc] --verbose"/>',
+  '<recipient id="r" value="[https://chat.example/hook/abc]"/><recipient value="me@example.com"/>',
+  `pcs stonith create p fence_x ip=a password="[a \\" b]" passwd='[c d]' secret=[e] lanplus=1`,
+])('%s', text => {
+  expect(masked(text.replace(/[[\]]/g, ''))).toBe(text.replace(/\[(.*?)\]/g, (_, one) => '*'.repeat(one.length)))
+})
+
+test('masking keeps every line and column', () => {
+  const piece = fc.constantFrom(...'<nvpair | name=| value=|password|=|"|\'|/>|\n|\\|://|:|@|x| '.split('|'))
+  const property = fc.property(fc.array(piece, { maxLength: 40, size: 'max' }), pieces => {
+    const text = pieces.join('')
+    expect(masked(text).replace(/./g, '.')).toBe(text.replace(/./g, '.'))
+  })
+  fc.assert(property, { seed: 1, numRuns: 500 })
+})
+
+test('output loses the values of secret parameters, and secrets within other values', () => {
+  const conceal = concealing(Object.entries({ passwd: 'a/b', options: 'password=xyz,ro=1', use_password: 'true' }))
+  expect(conceal('a/b a%2Fb xyz true')).toBe('*** *** *** true')
+})
+
+test('a message about a line of crm does not quote a password', () => {
+  const { diagnostics } = readPosted('primitive a Dummy\nprimitive password="my hunter2"\n', 'crm')
+  expect(diagnostics.map(one => one.message).join()).toContain('found "password=***"')
+})

@@ -1,0 +1,99 @@
+import { promoted } from '../../../gen/policy/state.ts'
+import { readMs, readRole } from '../../formats/cib/readings.ts'
+import { type Element, within } from '../../formats/cib/xml.ts'
+import { isTrue } from '../blocks.ts'
+import { type Document, documentOf } from '../document.ts'
+import { remembered } from '../lookup.ts'
+import { type Configured, resourcesOf } from '../resources.ts'
+import { agentLimitations, type ToolsOf } from './agents.ts'
+import { descendants, differs, type Limitation, pairsOf, unsafe } from './limitation.ts'
+import { onRing } from './on-ring.ts'
+import { optionLimitations } from './options.ts'
+
+/** A transition waits for a delayed action, so no `start-delay` is longer. */
+export const longestStartDelay = 300_000
+
+/** All that Muster nodes would not run as Pacemaker does, in the order of the text. Without `toolsOf`, agents go by their names. */
+export function limitationsOf(given: Element, toolsOf: ToolsOf = () => []): readonly Limitation[] {
+  const { root, limitations } = onRing(given)
+  const document = documentOf(root, 0)
+  return [
+    ...limitations,
+    ...optionLimitations(document),
+    ...resourceLimitations(document, toolsOf),
+    ...descendants(document.configuration).flatMap(elementLimitations),
+  ].sort((a, b) => a.at.line - b.at.line || a.at.column - b.at.column)
+}
+
+function resourceLimitations(document: Document, toolsOf: ToolsOf): readonly Limitation[] {
+  const resources = resourcesOf(document)
+  const lineage = (one: Configured | undefined): readonly Element[] =>
+    one ? [one.element, ...lineage(resources[one.entry.parent ?? -1])] : []
+  const defaults = pairsOf(document, within(document.configuration, 'rsc_defaults'), 'meta_attributes')
+  const isPromotable = remembered((holder: Element) => {
+    if (holder.name !== 'clone') return holder.name === 'master'
+    const own = pairsOf(document, holder, 'meta_attributes').filter(({ name }) => name === 'promotable')
+    return (own.length > 0 ? own : defaults).some(({ name, value }) => name === 'promotable' && isTrue(value))
+  })
+  const scored = scoredIn(document)
+  return resources.flatMap(one => {
+    const { element, entry } = one
+    if (entry.sort !== 'Primitive') return []
+    const holders = lineage(one)
+    const parameters = holders.flatMap(holder => pairsOf(document, holder, 'instance_attributes'))
+    const promotion = {
+      promotable: holders.some(isPromotable),
+      scored: holders.some(({ attributes }) => scored.has(attributes.id)),
+    }
+    return [
+      ...agentLimitations({ element, parameters, ...promotion }, toolsOf),
+      ...parameters
+        .filter(({ value }) => value === 'lrm://')
+        .map(({ at, name }) =>
+          unsafe(at, `${entry.name}: cibsecret (lrm://) is not supported for ${name}`, entry.name),
+        ),
+    ]
+  })
+}
+
+/** Resources for which the CIB itself may yield a promotion score. */
+function scoredIn({ configuration }: Document): ReadonlySet<string | undefined> {
+  const byAttribute = descendants(within(configuration, 'nodes')).flatMap(
+    ({ attributes }) => /^master-([^:]+)/.exec(attributes.name ?? '')?.[1] ?? [],
+  )
+  const byLocation = (within(configuration, 'constraints')?.children ?? [])
+    .filter(one => one.name === 'rsc_location')
+    .map(one => [one, ...descendants(one)].map(part => part.attributes))
+    .filter(parts => parts.some(part => readRole(part.role) === promoted))
+    .flatMap(parts => parts.map(part => part.rsc ?? part.id))
+  return new Set([...byAttribute, ...byLocation])
+}
+
+function elementLimitations(element: Element): readonly Limitation[] {
+  const { name = '', value = '', interval = '' } = element.attributes
+  switch (element.name) {
+    case 'date_expression':
+      return [unsafe(element, 'rules with dates are not supported: they do not follow the clock')]
+    case 'nvpair':
+      return ofSetting(element, name, value)
+    case 'op':
+      return [
+        ...Object.entries(element.attributes).flatMap(pair => ofSetting(element, ...pair)),
+        ...(!['monitor', 'start', 'stop', 'promote', 'demote'].includes(name) && (readMs(interval) ?? 0) > 0
+          ? [differs(element, `the recurring operation ${name} is not run: only monitor recurs`)]
+          : []),
+      ]
+    default:
+      return []
+  }
+}
+
+function ofSetting(at: Element, name: string, value: string): readonly Limitation[] {
+  if (name === 'allow-migrate' && isTrue(value))
+    return [differs(at, 'allow-migrate is ignored: a resource moves by stop and start')]
+  if (name === 'interval-origin')
+    return [differs(at, 'interval-origin is ignored: intervals count from the start of the resource')]
+  if (name === 'start-delay' && (readMs(value) ?? 0) > longestStartDelay)
+    return [differs(at, `start-delay is shortened to ${longestStartDelay / 1000} s`)]
+  return []
+}

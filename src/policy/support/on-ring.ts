@@ -1,0 +1,47 @@
+import { infinity } from '../../../gen/policy/scores.ts'
+import { readScore } from '../../formats/cib/readings.ts'
+import { type Element, within } from '../../formats/cib/xml.ts'
+import { grouped } from '../lookup.ts'
+import { connects } from '../remotes.ts'
+import { type Limitation, unsafe } from './limitation.ts'
+
+/** Muster runs resources on the members of the ring only. This is a CIB without its bundles, remote nodes and guest nodes. */
+export function onRing(root: Element): { readonly root: Element; readonly limitations: readonly Limitation[] } {
+  const limitations: Limitation[] = []
+  const dependents = grouped(within(root, 'configuration', 'constraints')?.children.flatMap(dependencyOf) ?? [])
+  const without = (element: Element): Element => ({
+    ...element,
+    children: element.children.flatMap(child => {
+      const what = beyond(child)
+      if (what === undefined) return [without(child)]
+      const { id, value = id } = child.attributes
+      limitations.push({ ...unsafe(child, `${what} are not supported`), blocks: dependents.get(value ?? '') ?? [] })
+      return []
+    }),
+  })
+  const configuration = (element: Element): Element => ({
+    ...element,
+    children: element.children.map(child =>
+      child.name === 'configuration'
+        ? configuration(child)
+        : child.name === 'resources' || child.name === 'nodes'
+          ? without(child)
+          : child,
+    ),
+  })
+  return { root: configuration(root), limitations }
+}
+
+function beyond({ name, attributes: a }: Element): string | undefined {
+  if (name === 'primitive' && connects(a)) return `${a.id}: connections to remote nodes`
+  if (name === 'bundle') return `${a.id}: bundles`
+  if (name === 'node' && a.type?.toLowerCase() === 'remote') return `${a.uname ?? a.id}: remote nodes`
+  if (name === 'nvpair' && a.name === 'remote-node') return `${a.value}: guest nodes`
+  return undefined
+}
+
+/** A mandatory constraint is dropped with the resource that it names, and the other one would start without it. */
+function dependencyOf({ attributes: a }: Element): readonly (readonly [needed: string, dependent: string])[] {
+  if (a.first && a.then && (a.kind ?? 'Mandatory') === 'Mandatory' && a.score !== '0') return [[a.first, a.then]]
+  return a.rsc && a['with-rsc'] && readScore(a.score ?? '') === infinity ? [[a['with-rsc'], a.rsc]] : []
+}

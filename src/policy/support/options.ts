@@ -1,0 +1,47 @@
+import { readMs, readNumber, readTruth } from '../../formats/cib/readings.ts'
+import { within } from '../../formats/cib/xml.ts'
+import { isTrue } from '../blocks.ts'
+import type { Document } from '../document.ts'
+import { differs, type Limitation, pairsOf, unsafe } from './limitation.ts'
+
+/** The names of an option, the values that matter, and what nodes do. */
+type Option = readonly [names: string, matters: (value: string) => boolean, instead: string]
+
+const any = (): boolean => true
+const nonzero = (value: string): boolean => (readNumber(value) ?? 0) !== 0
+
+const refused: readonly Option[] = [
+  [
+    'stonith-watchdog-timeout fencing-watchdog-timeout',
+    nonzero,
+    'no watchdog resets a lost node, so it never counts as fenced. Use a fence device',
+  ],
+  ['shutdown-lock', isTrue, 'the resources of a node that shuts down start elsewhere'],
+]
+
+/** Options of the scheduler are absent, since nodes run it; so are those for elections and files that Muster does not have. */
+const ignored: readonly Option[] = [
+  ['have-watchdog', isTrue, 'only fence devices fence'],
+  ['enable-acl', isTrue, 'the user of the node and root have full access, and all others none'],
+  ['batch-limit node-action-limit load-threshold', nonzero, 'a node throttles actions by its number of cores'],
+  ['stonith-max-attempts fencing-max-attempts', any, 'fencing is retried until it succeeds'],
+  ['fence-reaction fencing-reaction', value => value === 'panic', 'a node never reboots its machine itself'],
+  ['transition-delay', nonzero, 'a transition starts at once'],
+  ['dc-deadtime', value => readMs(value) !== 20_000, 'a starting cluster waits 20 s for absent nodes'],
+  ['shutdown-escalation', any, 'a shutdown waits for the stops of the node'],
+  ['cluster-recheck-interval', value => (readMs(value) ?? Infinity) < 60_000, 'the cluster rechecks once a minute'],
+  ['node-pending-timeout', nonzero, 'a member without a controller is waited for, and not fenced'],
+  ['remove-after-stop', value => readTruth(value) === true, 'the history of a stopped resource stays'],
+]
+
+export function optionLimitations(document: Document): readonly Limitation[] {
+  const pairs = pairsOf(document, within(document.configuration, 'crm_config'), 'cluster_property_set')
+  return pairs.flatMap(({ at, name, value }) => {
+    const among = (options: readonly Option[]) =>
+      options.filter(([names, matters]) => names.split(' ').includes(name) && matters(value))
+    return [
+      ...among(refused).map(([, , instead]) => unsafe(at, `${name} is not supported: ${instead}`)),
+      ...among(ignored).map(([, , instead]) => differs(at, `${name} is ignored: ${instead}`)),
+    ]
+  })
+}

@@ -1,0 +1,49 @@
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { readdirSync, writeFileSync } from 'node:fs'
+import { expect, onTestFinished, test } from 'vitest'
+import { openInFlight } from './in-flight.ts'
+import { agent, bench, operation } from './testing/operations.ts'
+
+test('a probe waits for the start that an earlier incarnation began, and other resources do not', async () => {
+  const { folder, script } = bench()
+  const options = { inFlight: `${folder}/in-flight`, ocfRoots: [folder] }
+  script(
+    agent,
+    `cd ${folder}; [ $1 = monitor ] || { until [ -e go ]; do sleep 0.02; done; touch up; }; [ -e up ] || exit 7`,
+  )
+  const earlier = bench(options).executor
+  void earlier.run(operation('start'))
+  await earlier.run(operation('monitor', { resource: 'other' }))
+  const { executor } = bench(options)
+  const probe = executor.run(operation('monitor'))
+  expect((await executor.run(operation('monitor', { resource: 'other' }))).code).toBe(7)
+  writeFileSync(`${folder}/go`, '')
+  expect((await probe).code).toBe(0)
+  expect(readdirSync(options.inFlight)).toEqual([])
+})
+
+test('an orphan is killed at its timeout, and another process with its number is not', async () => {
+  const { folder } = bench()
+  const child = spawn('sleep', ['60'], { detached: true, stdio: 'ignore' })
+  onTestFinished(() => void child.kill())
+  writeFileSync(
+    `${folder}/${child.pid}`,
+    JSON.stringify({ resource: 'web', task: 'start', since: 'earlier', until: 0 }),
+  )
+  writeFileSync(`${folder}/torn`, '{')
+  const { orphans, record } = openInFlight(folder, expect.unreachable)
+  expect([orphans, readdirSync(folder)]).toEqual([[], []])
+  record(child.pid as number, 'web', 'start', 0)
+  expect(openInFlight(folder, expect.unreachable).orphans).toMatchObject([{ resource: 'web', left: 0 }])
+  expect(await once(child, 'exit')).toEqual([null, 'SIGKILL'])
+})
+
+test('fencing does not wait for a monitor of its device', async () => {
+  const { executor, script } = bench()
+  script('sbin/fence_slow', 'if grep -q action=monitor; then sleep 600; fi')
+  const device = { resource: 'power', type: 'fence_slow', parameters: new Map() }
+  void executor.run(operation('monitor', { ...device, standard: 'stonith', interval: 1_000, timeout: 600_000 }))
+  const fencing = executor.fence({ device, action: 'off', target: { name: 'beta', id: 2 }, timeout: 20_000 })
+  expect(await fencing).toMatchObject({ status: 0, code: 0 })
+})

@@ -1,0 +1,85 @@
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { uptime } from 'node:os'
+import path from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { lifeOf } from './lives.ts'
+
+/**
+ * Agents outlive a node that is killed. If its next incarnation probed during a start, it would find the resource stopped, and the
+ * cluster would start it elsewhere as well. So each running action has a file, named after its process.
+ */
+export interface InFlight {
+  /** The actions that an earlier incarnation has left running. */
+  readonly orphans: readonly Orphan[]
+  /** Returns what deletes the record. `timeout` is in milliseconds. */
+  readonly record: (pid: number, resource: string, task: string, timeout: number) => () => void
+}
+
+export interface Orphan {
+  readonly resource: string
+  readonly task: string
+  /** Milliseconds until it times out. */
+  readonly left: number
+  /** It may finish, since half a start can leave a daemon that is yet to come up. At its timeout it is killed. */
+  readonly gone: Promise<void>
+}
+
+interface Entry {
+  readonly resource: string
+  readonly task: string
+  /** Tells the process from a later one with its number. */
+  readonly since: string
+  /** Milliseconds since the machine booted. */
+  readonly until: number
+}
+
+const poll = 50
+const sinceBoot = (): number => uptime() * 1000
+
+/** Nothing is synced, since no agent outlives the machine. A full disk keeps no action from running. */
+export function openInFlight(folder: string, log: (text: string) => void): InFlight {
+  return {
+    orphans: (attempt(() => readdirSync(folder)) ?? []).flatMap(name => orphanOf(path.join(folder, name)) ?? []),
+    record: (pid, resource, task, timeout) => {
+      const file = path.join(folder, String(pid))
+      const life = lifeOf(pid)
+      if (life.kind !== 'there') return () => undefined
+      const entry: Entry = { resource, task, since: life.since, until: sinceBoot() + timeout }
+      try {
+        mkdirSync(folder, { recursive: true, mode: 0o700 })
+        writeFileSync(file, JSON.stringify(entry), { mode: 0o600 })
+      } catch (error) {
+        log(`cannot record that ${task} of ${resource} is running: ${(error as Error).message}`)
+      }
+      return () => attempt(() => rmSync(file))
+    },
+  }
+}
+
+function orphanOf(file: string): Orphan | undefined {
+  const pid = Number(path.basename(file))
+  const entry = attempt((): Entry | null => JSON.parse(readFileSync(file, 'utf8')))
+  const isRunning = (): boolean => {
+    const life = lifeOf(pid)
+    return life.kind === 'there' && life.since === entry?.since
+  }
+  if (!entry || !Number.isSafeInteger(pid) || pid <= 1 || !isRunning()) {
+    attempt(() => rmSync(file))
+    return undefined
+  }
+  const { resource, task, until } = entry
+  async function watch(): Promise<void> {
+    for (; isRunning(); await sleep(poll, undefined, { ref: false }))
+      if (sinceBoot() >= until) attempt(() => process.kill(-pid, 'SIGKILL'))
+    attempt(() => rmSync(file))
+  }
+  return { resource, task, left: Math.max(0, until - sinceBoot()), gone: watch() }
+}
+
+function attempt<T>(work: () => T): T | undefined {
+  try {
+    return work()
+  } catch {
+    return undefined
+  }
+}

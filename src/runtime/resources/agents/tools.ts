@@ -1,0 +1,26 @@
+import { readFileSync, statSync } from 'node:fs'
+import path from 'node:path'
+import { remembered } from '../../../policy/lookup.ts'
+import type { ToolsOf } from '../../../policy/support/agents.ts'
+import { findIn } from './places.ts'
+
+const tools = /\b(?:crm_(?:master|attribute|resource|node|mon|ticket)|attrd_updater|cibadmin|ocf_promotion_score)\b/g
+const largest = 1024 * 1024
+
+/** Searches the text of installed agents, without running them. Calls in the libraries of an agent are not found. */
+export function installedTools(root = '/usr/lib/ocf'): ToolsOf {
+  const toolsIn = remembered((file: string) => [...new Set(codeOf(file).match(tools))])
+  return (provider, type) => {
+    const found = findIn([path.join(root, 'resource.d')], provider, type)
+    return 'file' in found ? toolsIn(found.file) : []
+  }
+}
+
+/** Without comments and descriptions. */
+function codeOf(file: string): string {
+  try {
+    return statSync(file).size > largest ? '' : readFileSync(file, 'latin1').replace(/^[ \t]*#.*|<longdesc[^<]*/gm, '')
+  } catch {
+    return ''
+  }
+}

@@ -1,0 +1,146 @@
+import type { Job } from '../../../gen/cluster/outcomes.ts'
+import type { Notice } from '../../../gen/cluster/recovery.ts'
+import type { Cluster } from '../../../gen/cluster.ts'
+import type { Transition } from '../../../gen/policy/graph.ts'
+import type { Action, Work_ } from '../../../gen/policy/state.ts'
+import { key, rec } from '../../core/value.ts'
+import { type Attributes, attributesIn, featureSet } from '../../policy/graph/attributes.ts'
+import type { Values } from '../../policy/graph/configuration.ts'
+import { actionAt } from '../../policy/lookup.ts'
+import { nodeNames } from '../../policy/nodes.ts'
+import { longestStartDelay } from '../../policy/support/limitations.ts'
+import type { Operation } from './agents/operation.ts'
+import { configurationOf } from './configuration.ts'
+import { instanceOf, parametersOf } from './operations.ts'
+
+/** Turns the jobs of this node into agent calls, with the attributes that their actions have in the transition graph. */
+export interface Calls {
+  readonly planned: (transition: Transition) => void
+  /** `action` is an index into the actions of the latest transition. */
+  readonly initiated: (job: Job, action: number) => void
+  /** `delay` is the `start-delay` in milliseconds, which only the first run has. */
+  readonly callOf: (job: Job, notice: Notice | null) => { readonly operation: Operation; readonly delay: number }
+  /** The resource is active with the parameters of this call, or may be. */
+  readonly activeWith: (operation: Operation) => void
+}
+
+type Texts = ReadonlyMap<string, string>
+
+interface Plan {
+  readonly cluster: Cluster
+  readonly host: number
+  readonly work: Work_
+  readonly attributesOf: (action: Action, task: string) => Attributes
+}
+
+interface Call {
+  /** The CIB that it was made from. */
+  readonly source: string
+  readonly action: Action | undefined
+  /** The parameters of the resource, without those of the operation. */
+  readonly ofResource: Texts
+  readonly attributes: Attributes
+  readonly first: boolean
+}
+
+export function createCalls(cluster: () => Cluster, here: () => number): Calls {
+  let plan: Plan | undefined
+  const calls = new Map<string, Call>()
+  const active = new Map<string, Texts>()
+
+  /** A job that no transition has asked for gets the parameters of its resource, and the node. */
+  function unplanned(job: Job): Call {
+    const { source, cib } = cluster()
+    const ofResource = parametersOf(cluster(), here(), job.name)
+    const attributes = { parameters: Object.fromEntries(ofResource), meta: { on_node: cib.nodes.at(here())?.name } }
+    return { source, action: undefined, ofResource, attributes, first: false }
+  }
+
+  return {
+    planned: transition => {
+      plan = planOf(cluster(), here(), transition)
+    },
+    initiated: (job, action) => {
+      if (plan) calls.set(key(job), callIn(plan, job, actionAt(plan.work, action)))
+    },
+    activeWith: ({ resource, parameters }) => void active.set(resource, parameters),
+    callOf: (given, notice) => {
+      const job = given.task === 'settle' ? (rec({ ...given, task: 'stop' }) as Job) : given
+      const { task, interval } = job
+      const stored = calls.get(key(job)) ?? unplanned(job)
+      const call = plan && interval > 0 ? refreshed(stored, job, plan) : stored
+      // A settling stop may follow a stop.
+      if (interval > 0 || task === 'stop') calls.set(key(job), { ...call, first: false })
+      else calls.delete(key(job))
+      const { meta } = call.attributes
+      const resource = instanceOf(job)
+      const operation = {
+        ...{ resource, standard: job.class, provider: job.provider, type: job.type, task, interval },
+        timeout: Number(meta.timeout ?? job.timeout),
+        parameters: parametersFor(call, task === 'stop' ? active.get(resource) : undefined),
+        meta: defined({ ...meta, ...(notice && metaOf(notice)) }),
+      }
+      return { operation, delay: stored.first ? Math.min(Number(meta['start-delay'] ?? 0), longestStartDelay) : 0 }
+    },
+  }
+}
+
+function planOf(cluster: Cluster, host: number, { work, synapses }: Transition): Plan | undefined {
+  const configuration = configurationOf(cluster)
+  if (!configuration) return undefined
+  const { document, resources } = configuration
+  const listed = nodeNames(document)
+  // Members that the XML does not list go by their node ids.
+  const nodes = work.cib.nodes.items.map(({ name }, at) => {
+    const id = String(cluster.hosts.keys[cluster.hosts.values.indexOf(at)])
+    return listed.find(one => one.name === name) ?? { id, name, kind: 'cluster' as const }
+  })
+  const attributes = attributesIn({ work, synapses, input: { cib: work.cib, document, resources, nodes } })
+  return {
+    ...{ cluster, host, work },
+    attributesOf: (action, operation) => {
+      const node = nodes[action.host ?? -1]
+      return attributes(action, { operation, ...(node && { node }) })
+    },
+  }
+}
+
+function callIn({ cluster, host, attributesOf }: Plan, { name, task }: Job, action: Action): Call {
+  const ofResource = parametersOf(cluster, host, name)
+  return { source: cluster.source, action, ofResource, attributes: attributesOf(action, task), first: true }
+}
+
+/**
+ * A recurring monitor follows changes of its operation. It keeps the parameters of its resource: when those change, what runs has
+ * the old ones until it is restarted.
+ */
+function refreshed(call: Call, job: Job, plan: Plan): Call {
+  const { work, host, cluster } = plan
+  if (call.source === cluster.source || !call.action) return call
+  const resource = work.resources.items.findIndex(
+    ({ name, number, unique, removed, active }) =>
+      name === job.name && !removed && (unique ? number === job.number : active.items.includes(host)),
+  )
+  if (resource < 0) return call
+  const now = callIn(plan, job, rec({ ...call.action, resource, host }) as Action)
+  const textOf = ({ ofResource }: Call) => JSON.stringify([...ofResource].sort())
+  if (textOf(now) !== textOf(call)) return call
+  const meta = { ...now.attributes.meta, op_target_rc: call.attributes.meta.op_target_rc }
+  return { ...now, attributes: { ...now.attributes, meta } }
+}
+
+/** A stop undoes what was `started`, whatever the CIB says by now. Only the parameters of the stop operation itself are new. */
+function parametersFor({ attributes, ofResource }: Call, started: Texts | undefined): Texts {
+  const all = defined({ ...attributes.parameters, crm_feature_set: featureSet })
+  return started ? new Map([...started, ...[...all].filter(([name, value]) => ofResource.get(name) !== value)]) : all
+}
+
+function defined(values: Values): Texts {
+  return new Map(Object.entries(values).flatMap(([name, value]) => (value === undefined ? [] : [[name, value]])))
+}
+
+const intents = { Local: 'local', Elsewhere: 'elsewhere', Nowhere: 'none' } as const
+
+function metaOf({ planned, left }: Notice): Values {
+  return { start_planned: intents[planned], recoveries_left: left?.toString() }
+}

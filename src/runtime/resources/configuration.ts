@@ -1,0 +1,35 @@
+import type { Cluster } from '../../../gen/cluster.ts'
+import { readCib } from '../../formats/cib/read-cib.ts'
+import { type Document, documentOf } from '../../policy/document.ts'
+import { type Configured, resourcesOf } from '../../policy/resources.ts'
+import type { Limitation } from '../../policy/support/limitation.ts'
+import { limitationsOf } from '../../policy/support/limitations.ts'
+import { onRing } from '../../policy/support/on-ring.ts'
+import { decrypted } from '../../trace/encrypted.ts'
+
+/** The XML of a running cluster, which has what the controller does not need: parameters, alerts, line numbers. */
+export interface Configuration {
+  readonly document: Document
+  /** In the order of `cib.resources`. */
+  readonly resources: readonly Configured[]
+  readonly limitations: readonly Limitation[]
+}
+
+const cache = new Map<string, Configuration>()
+/** The CIB before and after a change, for two simulated sites. */
+const cached = 4
+
+export function configurationOf({ source }: Pick<Cluster, 'source'>): Configuration | undefined {
+  const found = cache.get(source) ?? read(source)
+  cache.delete(source)
+  if (found) cache.set(source, found)
+  for (const oldest of cache.keys()) if (cache.size > cached) cache.delete(oldest)
+  return found
+}
+
+function read(source: string): Configuration | undefined {
+  const { root } = readCib(decrypted(source), 'CIB')
+  if (!root) return undefined
+  const document = documentOf(onRing(root).root, 0)
+  return { document, resources: resourcesOf(document), limitations: limitationsOf(root) }
+}

@@ -1,0 +1,112 @@
+import { expect, test } from 'vitest'
+import type { Cluster } from '../../../gen/cluster.ts'
+import type { Executor } from './agents/run.ts'
+import { bench, operation } from './agents/testing/operations.ts'
+import { installedTools } from './agents/tools.ts'
+import { type Admission, clusterOf } from './cluster.ts'
+import { replacementOf } from './replacement.ts'
+import { cib, clusterIn, members, meta, trial } from './testing/cib.ts'
+import { guarded, unsupportedNotes } from './unsupported.ts'
+
+const agent = (name: string, content = '') => {
+  const [standard, provider, type] = name.split(':')
+  return `<primitive id="r" class="${standard}" provider="${provider}" type="${type}">${content}</primitive>`
+}
+const promotable = (inside: string) => `<clone id="c">${meta({ promotable: 'true' })}${inside}</clone>`
+const parameters = (values: Record<string, string>) => meta(values, 'instance_attributes')
+const option = (name: string, value: string) =>
+  cib('').replace('<crm_config/>', `<crm_config>${meta({ [name]: value }, 'cluster_property_set')}</crm_config>`)
+const scored = `<nodes><node id="1" uname="alpha">${parameters({ 'master-r': '10' })}</node></nodes>`
+const op = (attributes: string) => cib(trial('r', `<operations><op interval="9s" ${attributes}/></operations>`))
+
+function verdict(text: string, admission: Admission = {}): string {
+  const { cluster, diagnostics } = clusterOf(text, 'CIB', members, admission)
+  return `${cluster ? 'accepted' : 'refused'} ${diagnostics.map(one => one.code)}`.trim()
+}
+
+test.each(
+  Object.entries({
+    'a bundle': cib('<bundle id="b"/>'),
+    'a remote node': cib(agent('ocf:pacemaker:remote')),
+    'a guest node': cib(trial('vm', meta({ 'remote-node': 'guest' }))),
+    'a watchdog timeout': option('stonith-watchdog-timeout', '10s'),
+    'a watchdog timeout from sbd': option('fencing-watchdog-timeout', '-1'),
+    'shutdown-lock': option('shutdown-lock', 'true'),
+    sbd: cib(agent('stonith::fence_sbd')),
+    'a Linux-HA plugin': cib(agent('stonith::external/ssh')),
+    nagios: cib(agent('nagios::check_tcp')),
+    ping: cib(agent('ocf:pacemaker:ping')),
+    'ping by a template': cib(
+      `${agent('ocf:pacemaker:ping').replaceAll('primitive', 'template')}<primitive id="p" template="r"/>`,
+    ),
+    'promotable redis, even with scores': cib(promotable(agent('ocf:heartbeat:redis')), scored),
+    'streaming pgsql': cib(agent('ocf:heartbeat:pgsql', parameters({ rep_mode: 'sync' }))),
+    'Stateful without scores': cib(promotable(agent('ocf:pacemaker:Stateful'))),
+    cibsecret: cib(trial('r', parameters({ passwd: 'lrm://' }))),
+    'a date': cib(
+      trial(
+        'r',
+        '<meta_attributes><rule><date_expression operation="gt" start="2020-01-01"/></rule></meta_attributes>',
+      ),
+    ),
+  }),
+)('%s is refused, unless it may be stored', (_, text) => {
+  expect([verdict(text), verdict(text, { stored: true })]).toEqual(['refused CB006', 'accepted CB006'])
+})
+
+test.each(
+  Object.entries({
+    'allow-migrate': cib(trial('r', meta({ 'allow-migrate': 'true' }))),
+    'enable-acl': option('enable-acl', 'true'),
+    'batch-limit': option('batch-limit', '30'),
+    'interval-origin': op('name="monitor" interval-origin="02:00"'),
+    'a long start-delay': op('name="monitor" start-delay="1h"'),
+    'a recurring backup': op('name="backup"'),
+    'Stateful with scores': cib(promotable(agent('ocf:pacemaker:Stateful')), scored),
+    'a clone that nothing promotes': cib(promotable(trial('r'))),
+  }),
+)('%s gets a warning', (_, text) => expect(verdict(text)).toBe('accepted CB012'))
+
+test.each(
+  Object.entries({
+    'a single redis': cib(agent('ocf:heartbeat:redis')),
+    'a watchdog that is off': option('stonith-watchdog-timeout', '0'),
+    'a short start-delay': op('name="monitor" start-delay="10s"'),
+    'a promotable clone with scores': cib(promotable(trial('r')), scored),
+  }),
+)('%s is accepted', (_, text) => expect(verdict(text)).toBe('accepted'))
+
+test('an agent that is not known by name goes by the tools in its code', () => {
+  const { folder, script } = bench()
+  script('resource.d/own/Scoring', 'crm_master -v 5')
+  script('resource.d/own/Plain', '# no crm_master here')
+  const texts = [promotable(agent('ocf:own:Scoring')), agent('ocf:own:Scoring'), agent('ocf:own:Plain')]
+  const verdicts = texts.map(one => verdict(cib(one), { toolsOf: installedTools(folder) }))
+  expect(verdicts).toEqual(['refused CB006', 'accepted CB012', 'accepted'])
+})
+
+test('a replacement names every feature with its line and column', () => {
+  const replaced = (text: string) => replacementOf(text, clusterIn(cib('')), members)
+  expect(replaced(cib('<bundle id="a"/>\n  <bundle id="b"/>'))).toEqual({
+    error: '4:12: a: bundles are not supported\n5:3: b: bundles are not supported',
+  })
+  expect(replaced(option('enable-acl', 'true'))).toMatchObject({
+    warnings: [expect.stringMatching(/^2:50: enable-acl/)],
+  })
+})
+
+test('of a stored CIB, what is unsafe can only be monitored and stopped, and the rest runs', async () => {
+  const resources = `<bundle id="b"/>${promotable(agent('ocf:heartbeat:redis'))}<group id="g">${trial('after')}</group>${trial('web')}`
+  const text = cib(resources).replace(
+    '<constraints/>',
+    '<constraints><rsc_order id="o" first="b" then="g"/></constraints>',
+  )
+  const cluster = clusterOf(text, 'CIB', members, { stored: true }).cluster as Cluster
+  const { run } = guarded({ run: async _ => ({ status: 0, code: 0 }) } as Executor, () => cluster)
+  const codes = (resource: string) =>
+    Promise.all(
+      ['start', 'promote', 'monitor', 'stop'].map(async task => (await run(operation(task, { resource }))).code),
+    )
+  expect((await Promise.all(['r', 'after', 'web'].map(codes))).map(String)).toEqual(['6,6,0,0', '6,6,0,0', '0,0,0,0'])
+  expect(unsupportedNotes(cluster).join('\n')).toMatch(/^UNSUPPORTED.* 4:12: b: bundles.*\nUNSUPPORTED.*redis/)
+})

@@ -1,0 +1,54 @@
+import type { Cluster } from '../../../gen/cluster.ts'
+import type { Limitation } from '../../policy/support/limitation.ts'
+import type { Listener } from '../groups/listeners.ts'
+import { printable } from './agents/ended.ts'
+import { codes, type Ended, statuses } from './agents/operation.ts'
+import type { Executor } from './agents/run.ts'
+import { configurationOf } from './configuration.ts'
+
+// An earlier release may have stored a CIB that is refused today. A node still has to open it, to stop what runs and take another.
+
+/** For the status and the log. */
+export function unsupportedNotes(cluster: Cluster): readonly string[] {
+  return (configurationOf(cluster)?.limitations ?? []).filter(one => one.unsafe).map(noteOf)
+}
+
+function noteOf({ at, message, blocks }: Limitation): string {
+  const blocked = blocks.length > 0 ? ` Not started or promoted: ${blocks.join(', ')}.` : ''
+  return printable(
+    `UNSUPPORTED in the cluster's CIB at ${at.line}:${at.column}: ${message}.${blocked} Correct it with muster resources --replace`,
+  )
+}
+
+/** Logs once for each CIB. */
+export function unsupportedLog(cluster: () => Cluster, log: (text: string) => void): Listener {
+  let logged: string | undefined
+  const check = (): void => {
+    if (logged === cluster().source) return
+    logged = cluster().source
+    for (const one of configurationOf(cluster())?.limitations ?? [])
+      log(one.unsafe ? noteOf(one) : printable(`warning: CIB at ${one.at.line}:${one.at.column}: ${one.message}`))
+  }
+  return { hears: kind => (kind === 'Regular' || kind === 'Planned' ? check : undefined) }
+}
+
+/** An affected resource fails to start, to be promoted or to fence, as "not configured". It is still monitored and stopped. */
+export function guarded(executor: Executor, cluster: () => Cluster): Executor {
+  function refusal(instance: string): Promise<Ended> | undefined {
+    const { resources = [], limitations = [] } = configurationOf(cluster()) ?? {}
+    const name = instance.replace(/:\d+$/, '')
+    for (let at = resources.find(one => one.entry.name === name); at; at = resources[at.entry.parent ?? -1]) {
+      const id = at.entry.name
+      const found = limitations.find(one => one.blocks.includes(id))
+      if (found)
+        return Promise.resolve({ status: statuses.done, code: codes.notConfigured, reason: printable(found.message) })
+    }
+    return undefined
+  }
+  return {
+    ...executor,
+    run: operation =>
+      (['start', 'promote'].includes(operation.task) && refusal(operation.resource)) || executor.run(operation),
+    fence: fencing => refusal(fencing.device.resource) ?? executor.fence(fencing),
+  }
+}
