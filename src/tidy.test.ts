@@ -10,7 +10,7 @@ const ring = ['core', 'trace', 'formats', 'gen', 'runtime/host']
 const groups = [...ring, 'specs', 'runtime/ring']
 const running = [...groups, 'runtime/groups', 'runtime/control', 'runtime/daemon']
 /** New services, a room for each. */
-const services = ['runtime/tickets', 'runtime/satellites', 'runtime/resources']
+const services = ['runtime/tickets', 'runtime/satellites', 'runtime/resources', 'runtime/node']
 const anything = [
   ...[
     ...language,
@@ -49,7 +49,8 @@ const mayImport: Record<string, readonly string[]> = {
   'runtime/ring': ring,
   'runtime/groups': groups,
   'runtime/control': [...groups, 'runtime/groups'],
-  'runtime/simulated': [...language, 'runtime/host', 'runtime/ring'],
+  'runtime/simulated': [...language, ...running, ...services, 'emit', 'policy'],
+  'runtime/node': [...running, ...services],
   'runtime/daemon': running,
   'runtime/tickets': running,
   'runtime/satellites': running,

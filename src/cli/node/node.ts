@@ -15,7 +15,7 @@ import {
 } from '../../runtime/control/configure.ts'
 import { readListen } from '../../runtime/control/metrics-server.ts'
 import { wrongGroup } from '../../runtime/groups/request.ts'
-import { startLive } from '../../runtime/live.ts'
+import { startLive } from '../../runtime/node/live.ts'
 import { type Member, withEncryptedSource } from '../../runtime/resources/cluster.ts'
 import { nodelistConfig } from '../../runtime/resources/nodelist.ts'
 import { spokenKnet } from '../../runtime/ring/knet/settings.ts'

@@ -27,6 +27,8 @@ export interface DaemonOptions {
   readonly log: Log
   /** Without it, the real one. */
   readonly system?: System
+  /** One more service for each host, the first to take its signals. */
+  readonly observer?: (host: Host) => Service
 }
 
 /** A running ring node, satellite or booth member. */
@@ -116,6 +118,7 @@ export async function startDaemon(
       void finish('halted')
     })
     hosts.push(made)
+    if (options.observer) made.serve([options.observer(made)])
     return made
   }
 
@@ -171,6 +174,7 @@ function openHost(
   const observers: ((step: NodeStep) => void)[] = []
   const ports: Ports = {
     ...{ now: clock.now, after: clock.after, send, ...(multicast && { multicast }), save, record: trace?.record },
+    traceTime: () => performance.timeOrigin + performance.now(),
     choose: random(options.seed).between,
     observe: step => {
       for (const observe of observers) observe(step)

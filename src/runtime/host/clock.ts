@@ -2,7 +2,7 @@ import { after } from './timer.ts'
 
 /** Time as one process sees it. Services use no other, so that they run in simulated time as well. */
 export interface Clock {
-  /** Milliseconds on the monotonic clock. */
+  /** Milliseconds on the monotonic clock, which the processes of a machine share. */
   readonly now: () => number
   /** Milliseconds since 1970. It may step in either direction. */
   readonly wall: () => number
@@ -13,7 +13,10 @@ export interface Clock {
 }
 
 export const realClock: Clock = {
-  now: () => performance.timeOrigin + performance.now(),
+  now: () => {
+    const [seconds, nanoseconds] = process.hrtime()
+    return seconds * 1e3 + nanoseconds / 1e6
+  },
   wall: () => Date.now(),
   after,
   soon: run => void setImmediate(run),

@@ -11,6 +11,8 @@ export interface Host {
   readonly node: Node
   /** After the last step; before `start`, the initial state. */
   readonly state: () => NodeState
+  /** For observers: when the current step read its timers, if it did; else now. A slow disk must not prolong a lease. */
+  readonly stepTime: () => number
   /** The first step; what it causes happens before this returns. */
   readonly start: () => void
   /** One message from the network. A message that no machine of the stack takes is dropped: `false`. */
@@ -55,6 +57,7 @@ export function createHost(node: Node, ports: Ports, life: Life): Host {
   const waiting: OutsideInput[] = []
   const timers = new Map<string, Running>()
   let asked: Remaining[] = []
+  let readAt: number | undefined
   const sameDurable = comparingDurable(node)
 
   /** Inputs that arrive during a step (from a port that calls back all the same) wait for its end. */
@@ -84,6 +87,8 @@ export function createHost(node: Node, ports: Ports, life: Life): Host {
       // A machine breaches, a disk fails: either way this node must not say another word.
       halt(error instanceof Error ? error : new Error(String(error)))
       if (!(error instanceof Breach) && !(error instanceof PortError)) throw error
+    } finally {
+      readAt = undefined
     }
   }
 
@@ -95,7 +100,8 @@ export function createHost(node: Node, ports: Ports, life: Life): Host {
 
   function left(machine: number, timer: Named): number {
     const running = timers.get(`${machine} ${key(timer)}`)
-    const ms = running ? Math.max(0, Math.floor(running.due - ports.now())) : 0
+    readAt ??= ports.now()
+    const ms = running ? Math.max(0, Math.floor(running.due - readAt)) : 0
     asked.push({ machine, timer, ms })
     return ms
   }
@@ -143,9 +149,10 @@ export function createHost(node: Node, ports: Ports, life: Life): Host {
   function arm(machine: number, timer: Named, least: number, most: number): void {
     const name = `${machine} ${key(timer)}`
     disarm(name)
-    const ms = least < most ? ports.choose(least, most) : least
+    const now = ports.now()
+    const ms = (least < most ? ports.choose(least, most) : least) - (now - (readAt ?? now))
     const running: Running = {
-      due: ports.now() + ms,
+      due: now + ms,
       stop: ports.after(Math.max(0, ms), () => {
         // It may have been stopped, or armed anew, while its firing was on its way here.
         if (timers.get(name) !== running) return
@@ -178,6 +185,7 @@ export function createHost(node: Node, ports: Ports, life: Life): Host {
   return {
     node,
     state: () => state,
+    stepTime: () => readAt ?? ports.now(),
     halted: () => halted,
     start: () => {
       if (running || halted) throw new Error('a host starts once')

@@ -23,7 +23,8 @@ export interface Traffic {
 
 /** A bound socket, and where the nodes are that it reaches. All use one port. */
 export interface Endpoint {
-  readonly socket: Socket
+  /** Absent in a simulation. */
+  readonly socket?: Socket | undefined
   readonly datagrams: Datagrams
   readonly addresses: ReadonlyMap<NodeId, string>
   readonly owners: ReadonlyMap<string, NodeId>

@@ -15,6 +15,8 @@ export interface UdpOptions {
   readonly codec: Codec
   /** Makes what seals and opens datagrams; without it they go as they are, as between nodes of corosync. */
   readonly envelope?: (greet: EnvelopeOptions['greet']) => Envelope
+  /** Defers the node's messages to itself; `setImmediate` without it. */
+  readonly soon?: (run: () => void) => void
   /** Never called while `send` runs. */
   readonly deliver: (from: NodeId, message: Named) => void
 }
@@ -42,7 +44,7 @@ export async function openUdp(options: UdpOptions): Promise<Transport> {
   const bound = await bindEndpoint(options.self, options, 2 ** 20)
   const udpu = udpuOver(bound, createOutlet(), options)
   bound.datagrams.listen((bytes, source) => udpu.arrive(udpu.accept(bytes, source)))
-  bound.socket.on('error', () => udpu.counters.count('socket error'))
+  bound.socket?.on('error', () => udpu.counters.count('socket error'))
   return udpu
 }
 
@@ -57,7 +59,7 @@ export interface Udpu extends Transport {
 
 /** udpu on a socket that the caller listens to. */
 export function udpuOver(bound: Endpoint, outlet: Outlet, options: UdpOptions): Udpu {
-  const { self, codec } = options
+  const { self, codec, soon = setImmediate } = options
   let end = bound
   const count = outlet.traffic.counters
   const own: Named[] = []
@@ -91,7 +93,7 @@ export function udpuOver(bound: Endpoint, outlet: Outlet, options: UdpOptions): 
   function loop(message: Named): void {
     own.push(message)
     if (own.length > 1) return
-    setImmediate(() => {
+    soon(() => {
       for (const one of own.splice(0)) if (open) options.deliver(self, one)
     })
   }

@@ -55,7 +55,8 @@ export function reach(): Reach {
   const cuts = new Set<string>()
   return {
     reaches: (from, to) =>
-      from === to || ((blocks.get(from) ?? 0) === (blocks.get(to) ?? 0) && !cuts.has(`${from} ${to}`)),
+      from === to ||
+      ((blocks.get(from) ?? 0) === (blocks.get(to) ?? 0) && (cuts.size === 0 || !cuts.has(`${from} ${to}`))),
     healed: () => blocks.size === 0 && cuts.size === 0,
     split: groups => {
       blocks.clear()

@@ -1,6 +1,7 @@
 import { randomInt } from 'node:crypto'
 import { existsSync, truncateSync } from 'node:fs'
 import { openTrace, type TraceFile } from '../../host/trace-file.ts'
+import { shrink } from '../../simulated/shrink.ts'
 import type { App } from '../app.ts'
 import { messageOf, SetupError } from '../errors.ts'
 import { activate, type Linked, type Model } from '../model.ts'
@@ -9,7 +10,6 @@ import { type Pace, RandomFaults } from './random-faults.ts'
 import type { Violation } from './referee.ts'
 import { reportOf, type Simulation, type Totals } from './report.ts'
 import { Run, type Setting } from './run.ts'
-import { shrink } from './shrink.ts'
 import { type FaultSource, scripted } from './source.ts'
 
 export interface SimulateOptions<Of extends Model = Model> {
@@ -101,7 +101,8 @@ async function examine(run: Run, violation: Violation, seed: number, play: Play,
   const replay = (faults: readonly Fault[]) => play(seed, scripted(faults))
   const again = await replay(run.faults)
   const repeatable = again.steps === run.steps && again.referee.violation?.at === violation.at
-  const { faults, referee } = repeatable && shrinking ? await shrink(run, replay) : run
+  const { faults, referee } =
+    repeatable && shrinking ? await shrink(run, replay, one => one.referee.violation?.property) : run
   return { ...(referee.violation ?? violation), seed, faults, drawn: run.faults.length, repeatable }
 }
 

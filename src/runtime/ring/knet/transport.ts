@@ -33,7 +33,7 @@ export async function openKnet(options: KnetOptions): Promise<Transport> {
   const ends = new Map(
     await forEachLink(settings.links, log, async one => [one.link, await bindEndpoint(self, one, buffers)] as const),
   )
-  const granted = (ends.get(0) as Endpoint).socket.getRecvBufferSize()
+  const granted = (ends.get(0) as Endpoint).socket?.getRecvBufferSize() ?? buffers
   if (granted < buffers / 2)
     log('link', `sockets hold ${granted} bytes, so bursts are lost and sent again: set net.core.rmem_max to ${buffers}`)
   return connect(ends, {
@@ -115,7 +115,7 @@ function connect(ends: Map<number, Endpoint>, options: KnetOptions): Transport {
 
   for (const [link, { socket, datagrams }] of ends) {
     datagrams.listen((datagram, source) => open && arrive(accept(link, datagram, source)))
-    socket.on('error', () => count('socket error'))
+    socket?.on('error', () => count('socket error'))
   }
   handle.machines.start()
   return {

@@ -1,5 +1,12 @@
-import type { Fault } from './fault.ts'
-import type { Run } from './run.ts'
+interface Timed {
+  readonly at: number
+  readonly kind: string
+}
+
+interface Played<Fault> {
+  readonly faults: readonly Fault[]
+  readonly steps: number
+}
 
 /** Steps that shrinking may take in all; no clock decides, so that one seed has one result. */
 const effort = 1_000_000
@@ -10,15 +17,19 @@ const overhead = 100
  * Leaves out faults for as long as the same property fails (delta debugging): whole kinds first, then halves, quarters and
  * so on, until no single one can go. What is left is moved towards the start.
  */
-export async function shrink(failed: Run, replay: (faults: readonly Fault[]) => Promise<Run>): Promise<Run> {
-  let best = failed
+export async function shrink<Fault extends Timed, Run extends Played<Fault>>(
+  failed: Run & Played<Fault>,
+  replay: (faults: readonly Fault[]) => Promise<Run>,
+  violated: (run: Run) => string | undefined,
+): Promise<Run> {
+  let best: Run = failed
   let spent = 0
 
   async function attempt(faults: readonly Fault[]): Promise<boolean> {
     if (spent > effort) return false
     const run = await replay(faults)
     spent += run.steps + overhead
-    if (run.referee.violation?.property !== failed.referee.violation?.property || !simpler(run, best)) return false
+    if (violated(run) !== violated(failed) || !simpler(run, best)) return false
     best = run
     return true
   }
@@ -57,11 +68,11 @@ export async function shrink(failed: Run, replay: (faults: readonly Fault[]) => 
   return best
 }
 
-function advanced(faults: readonly Fault[], from: number, ms: number): Fault[] {
+function advanced<Fault extends Timed>(faults: readonly Fault[], from: number, ms: number): Fault[] {
   return faults.map((fault, i) => (i < from ? fault : { ...fault, at: fault.at - ms }))
 }
 
-function simpler(run: Run, than: Run): boolean {
-  const time = ({ faults }: Run) => faults.reduce((sum, fault) => sum + fault.at, 0)
+function simpler(run: Played<Timed>, than: Played<Timed>): boolean {
+  const time = ({ faults }: Played<Timed>) => faults.reduce((sum, fault) => sum + fault.at, 0)
   return (run.faults.length - than.faults.length || Math.round(time(run) - time(than))) < 0
 }

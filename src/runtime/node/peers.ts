@@ -1,10 +1,10 @@
-import type { Listing, PeersAre } from '../../gen/nodelist.ts'
-import type { NodeId } from '../core/machine.ts'
-import { rec } from '../core/value.ts'
-import type { Listener } from './groups/listeners.ts'
-import type { Host } from './host/host.ts'
-import type { Member } from './resources/cluster.ts'
-import type { Transport } from './ring/udp.ts'
+import type { Listing, PeersAre } from '../../../gen/nodelist.ts'
+import type { NodeId } from '../../core/machine.ts'
+import { rec } from '../../core/value.ts'
+import type { Listener } from '../groups/listeners.ts'
+import type { Host } from '../host/host.ts'
+import type { Member } from '../resources/cluster.ts'
+import type { Transport } from '../ring/udp.ts'
 
 /** The nodelist of a corosync.conf that was read anew. */
 export interface Nodes {

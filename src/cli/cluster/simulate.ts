@@ -1,0 +1,87 @@
+import { loadCorosyncConf, sayFindings } from '../../advise/corosync/file.ts'
+import { counterexampleLines, tallyText } from '../../report/cluster-simulation.ts'
+import { leftOut } from '../../runtime/control/configure.ts'
+import { ConfigurationError, type Spec } from '../../runtime/simulated/cluster/daemons.ts'
+import { runSchedule } from '../../runtime/simulated/cluster/run.ts'
+import type { Setup } from '../../runtime/simulated/cluster/setup.ts'
+import { type Campaign, drawTrial, simulateClusters } from '../../runtime/simulated/cluster/simulate.ts'
+import { mutatedSpec, shippedSpec, simulatedMutants } from '../../runtime/simulated/cluster/spec.ts'
+import { loadCib, membersOf } from '../shared/load-cib.ts'
+import type { ClusterOptions } from './cluster.ts'
+
+export interface SimulateOptions extends Partial<ClusterOptions> {
+  readonly runs?: number
+  readonly mutant?: string
+  readonly logs?: boolean
+}
+
+const longestDuration = 86_400
+
+/** 0: no seed violates a property; 1: one does; 4: misuse. */
+export async function run(options: SimulateOptions): Promise<number> {
+  try {
+    return await simulate(options)
+  } catch (error) {
+    if (!(error instanceof ConfigurationError)) throw error
+    process.stderr.write(`muster cluster: ${error.message}\n`)
+    return 4
+  }
+}
+
+async function simulate(options: SimulateOptions): Promise<number> {
+  const { seed = Date.now() % 1_000_000, runs = 100, duration = 60 } = options
+  const live = (['faults', 'directory', 'views'] as const).find(flag => options[flag] !== undefined)
+  if (live) throw new ConfigurationError(`--${live} cannot be combined with --simulate`)
+  if (runs < 1) throw new ConfigurationError('--runs must be at least 1')
+  if (duration > longestDuration) throw new ConfigurationError(`--duration must be at most ${longestDuration}`)
+  const campaign = { seed, runs, duration: 1000 * duration, setup: await setupOf(options), spec: await specOf(options) }
+  const result = await simulateClusters(campaign)
+  const { found } = result
+  const flags = (['config', 'cib', 'duration', 'mutant'] as const).filter(flag => options[flag] !== undefined)
+  const command = [
+    'muster cluster --simulate',
+    ...flags.map(flag => `--${flag} ${quoted(String(options[flag]))}`),
+  ].join(' ')
+  const lines = options.json
+    ? [JSON.stringify({ version: 1, kind: 'simulated', seed, ...result }, null, 2)]
+    : [
+        ...(options.logs ? await logsOf(campaign, seed + result.runs - 1, found?.log) : []),
+        tallyText(seed, result),
+        ...(found ? counterexampleLines(found, command) : ['no property is violated']),
+      ]
+  process.stdout.write(`${lines.join('\n')}\n`)
+  return found ? 1 : 0
+}
+
+/** A drawn CIB comes first. A user's own is not printed: it may hold secrets. */
+async function logsOf(campaign: Campaign, seed: number, known: readonly string[] | undefined): Promise<string[]> {
+  const trial = drawTrial(campaign, seed)
+  const lines = campaign.setup ? [] : trial.setup.sites.map(one => one.cib)
+  if (!known) await runSchedule(trial, trial.faults, line => lines.push(line))
+  return lines.concat(known ?? [])
+}
+
+async function setupOf({ config, cib }: SimulateOptions): Promise<Setup | undefined> {
+  if (config === undefined && cib === undefined) return undefined
+  if (config === undefined || cib === undefined)
+    throw new ConfigurationError('--simulate takes both --config and --cib, or neither for random clusters')
+  const { conf, diagnostics, text } = await loadCorosyncConf(config, 'Muster')
+  process.stderr.write(sayFindings([...diagnostics, ...(conf ? leftOut(conf) : [])], config, text))
+  if (!conf) throw new ConfigurationError(`nodes cannot run ${config}`)
+  const loaded = await loadCib(cib, membersOf(conf))
+  process.stderr.write(loaded.findings)
+  if (!loaded.cluster) throw new ConfigurationError(`nodes cannot run ${cib}`)
+  return { sites: [{ conf, cib: loaded.text, switches: new Map() }], summary: `${config} with ${cib}` }
+}
+
+async function specOf({ mutant }: SimulateOptions): Promise<Spec> {
+  if (mutant === undefined) return shippedSpec()
+  const all = await simulatedMutants()
+  const found = all.find(one => one.name === mutant)
+  if (!found) throw new ConfigurationError(`no mutant ${mutant}; there are ${all.map(one => one.name).join(', ')}`)
+  return mutatedSpec(found)
+}
+
+function quoted(word: string): string {
+  return /^[\w./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`
+}

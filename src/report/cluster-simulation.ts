@@ -1,0 +1,22 @@
+import { faultText } from '../runtime/simulated/cluster/schedule.ts'
+import type { Counterexample, Tally } from '../runtime/simulated/cluster/simulate.ts'
+
+export function tallyText(seed: number, { runs, faults, simulated, excused }: Tally): string {
+  const seeds = runs === 1 ? `seed ${seed}` : `seeds ${seed} to ${seed + runs - 1}`
+  const beyond = excused > 0 ? `; in ${excused} of them, sites overlapped under faults beyond the assumptions` : ''
+  return `${seeds}: ${faults} faults and commands in ${Math.round(simulated / 60_000)} simulated minutes${beyond}`
+}
+
+/** `command`: what runs the same simulation, without a seed. */
+export function counterexampleLines(
+  { seed, cluster, violation, drawn, faults }: Counterexample,
+  command: string,
+): string[] {
+  return [
+    `seed ${seed} violates ${violation.property} at ${violation.at / 1000}s: ${violation.text}`,
+    `cluster: ${cluster}`,
+    `schedule, shrunk from ${drawn} to ${faults.length}:`,
+    ...faults.map(fault => `  ${fault.at / 1000}s ${faultText(fault)}`),
+    `to repeat it, with the logs: ${command} --seed ${seed} --runs 1 --logs`,
+  ]
+}

@@ -1,0 +1,101 @@
+import { inMaintenance, isQuorate } from './beliefs.ts'
+import { isAgentFault, isFencingFault } from './schedule.ts'
+import { faultOn, type Machine, runs, type Site, type World } from './world.ts'
+
+/**
+ * `spec/promises.mu` assumes that a site which loses a ticket involuntarily can stop or fence within `acquire-after`. Random faults do
+ * not keep to that, so this follows whether they did.
+ */
+export interface Assumptions {
+  /** To be called at each tick and at each fault. */
+  readonly sample: () => void
+  /** The site's member was in trouble, and in the last `acquire-after` the site never had the time and means to clear this machine. */
+  readonly excuses: (machine: Machine) => boolean
+}
+
+/** For a membership change, a fencing and a stop, with the timeouts of two-site setups. */
+const needed = 12_000
+
+export function watchAssumptions(world: World): Assumptions {
+  const { booth } = world.setup
+  const ticket = booth?.conf.tickets[0]
+  if (!booth || !ticket) return { sample: () => undefined, excuses: () => false }
+  const { now } = world.clock
+  const members = world.machines.filter(one => one.units.includes('booth'))
+  const records = world.machines.map(() => ({
+    hinderedAt: 0,
+    hadTimeAt: 0,
+    activatedAt: 0,
+    troubleAt: -ticket.expire,
+    links: '',
+  }))
+  const recordOf = (machine: Machine) => records[machine.index] as (typeof records)[0]
+  const handedOver = new Set<Machine>()
+  const disturb = ({ site }: Machine): void => {
+    for (const one of site?.machines ?? []) recordOf(one).hinderedAt = now()
+  }
+
+  function canRenew(site: Site): boolean {
+    const member = site.machines[0] as Machine
+    if (handedOver.has(member)) return true
+    return (
+      runs(member, 'booth') &&
+      members.some(one => one !== member && runs(one, 'booth') && connected(world, member, one))
+    )
+  }
+
+  world.observers.push({
+    role: (machine, resource, _, active) => {
+      if (active && booth.dependents.has(resource)) recordOf(machine).activatedAt = now()
+    },
+    started: ({ machine, unit }) => (unit === 'node' ? disturb(machine) : handedOver.delete(machine)),
+    exited: ({ machine, unit, exit }) => {
+      if (unit === 'node') disturb(machine)
+      else if (exit === 'stopped' && runs(machine, 'node')) handedOver.add(machine)
+    },
+  })
+  return {
+    sample: () => {
+      for (const site of world.sites) {
+        const links = site.machines
+          .flatMap(a => site.machines.map(b => runs(a, 'node') && connected(world, a, b)))
+          .join()
+        for (const machine of site.machines) {
+          const record = recordOf(machine)
+          if (!canRenew(site)) record.troubleAt = now()
+          if (links !== record.links || !canBeCleared(world, machine)) record.hinderedAt = now()
+          if (now() - record.hinderedAt >= needed) record.hadTimeAt = now()
+          record.links = links
+        }
+      }
+    },
+    excuses: machine => {
+      const { troubleAt, activatedAt, hadTimeAt } = recordOf(machine)
+      return troubleAt > activatedAt - ticket.expire && hadTimeAt - needed < now() - ticket.acquireAfter
+    },
+  }
+}
+
+function connected(world: World, a: Machine, b: Machine): boolean {
+  const { reaches } = world.net.reach
+  return (
+    reaches(a.index, b.index) && reaches(b.index, a.index) && ![a, b].some(one => faultOn(world, one, 'packet-loss'))
+  )
+}
+
+function canBeCleared(world: World, machine: Machine): boolean {
+  const { machines, banned } = machine.site as Site
+  const { booth } = world.setup
+  const inSite = (name: string): boolean => machines.some(one => one.name === name)
+  const faults = [...world.faults].filter(one => one.on.every(inSite))
+  // Under these the membership may never settle.
+  const unsettled = machines.length > 1 && faults.some(one => one.kind === 'one-way-cut' || one.kind === 'packet-loss')
+  if (unsettled || machines.some(inMaintenance)) return false
+  const fenceable =
+    !faults.some(isFencingFault) && machines.some(one => one.name !== banned && runs(one, 'node') && isQuorate(one))
+  if (!runs(machine, 'node')) return fenceable
+  const stopsInTime =
+    !machines.some(one => [...one.agents].some(agent => booth?.dependents.has(agent.hinders ?? ''))) &&
+    !faults.some(one => isAgentFault(one) && booth?.dependents.has(one.subject ?? ''))
+  return booth?.lossPolicy === 'fence' ? fenceable : stopsInTime
+}

@@ -1,0 +1,34 @@
+import type { Cluster, ControllerState } from '../../../../gen/cluster.ts'
+import { optionsOf } from '../../../../gen/policy/options.ts'
+import { quorumInfo } from '../../groups/quorum-info.ts'
+import { resourcesStatus } from '../../resources/status.ts'
+import type { Machine } from './world.ts'
+
+/* All that the simulation reads from the daemons' own state. Where a resource runs is never among it. */
+
+export function clusterAt(machine: Machine): Cluster | undefined {
+  const host = machine.processes.get('node')?.host
+  const at = host?.node.stack.machines.findIndex(one => one.name === 'Controller') ?? -1
+  return (host?.state()[at] as ControllerState | undefined)?.replica.cluster
+}
+
+export function inMaintenance(machine: Machine): boolean {
+  const cluster = clusterAt(machine)
+  return cluster !== undefined && optionsOf(cluster.cib).maintenance
+}
+
+export function isQuorate(machine: Machine): boolean {
+  const host = machine.processes.get('node')?.host
+  return host !== undefined && quorumInfo(host.node, host.state())?.quorate === true
+}
+
+/** No transition is open. */
+export function isSettled(machine: Machine): boolean {
+  const host = machine.processes.get('node')?.host
+  return host !== undefined && resourcesStatus(host.node, host.state())?.settled === true
+}
+
+export function ownsTicket(machine: Machine): boolean {
+  const status = machine.processes.get('booth')?.daemon?.status() as { tickets: { granted: boolean }[] } | undefined
+  return status?.tickets[0]?.granted === true
+}

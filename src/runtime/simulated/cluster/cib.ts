@@ -1,0 +1,110 @@
+import { promoted } from '../../../../gen/policy/state.ts'
+import { merged, nobody } from '../../../../gen/policy/values.ts'
+import { printXml, type Tag, tag } from '../../../formats/cib/print-xml.ts'
+import { readCib } from '../../../formats/cib/read-cib.ts'
+import type { Element } from '../../../formats/cib/xml.ts'
+import { inputOf } from '../../../policy/input.ts'
+import type { SiteSetup } from './setup.ts'
+
+/** What the simulation needs to know of a CIB. */
+export interface CibFacts {
+  readonly root: Element
+  /** Without fence devices. */
+  readonly primitives: ReadonlyMap<string, Primitive>
+  readonly tickets: readonly string[]
+  /** The longest interval of a monitor, in milliseconds. */
+  readonly longestInterval: number
+}
+
+export interface Primitive {
+  readonly agent: string
+  /** The outermost group or clone around it, or itself. */
+  readonly top: string
+  /** `clone-max` and `promoted-max`. */
+  readonly mostActive: number
+  readonly mostPromoted: number
+  /** A recurring monitor watches it in each of its roles. */
+  readonly monitored: boolean
+}
+
+export function factsOf(site: SiteSetup): CibFacts {
+  const root = readCib(site.cib, 'CIB').root as Element
+  const { cib } = inputOf(root, 0)
+  const entries = cib.resources.items
+  const primitives = new Map<string, Primitive>()
+  for (const entry of entries) {
+    if (entry.sort !== 'Primitive' || entry.class === 'stonith') continue
+    let top = entry
+    while (top.parent !== null) top = entries[top.parent] as typeof top
+    const meta = new Map([...merged(cib.resourceDefaults, nobody), ...merged(top.meta, nobody)])
+    const monitors = entry.operations.items.filter(
+      one => one.interval > 0 && one.values.get('enabled')?.truth !== false,
+    )
+    primitives.set(entry.name, {
+      ...{ agent: entry.type, top: top.name },
+      mostActive: top.sort === 'Clone' ? (meta.get('clone-max')?.score ?? site.conf.nodes.length) : 1,
+      mostPromoted: (meta.get('promoted-max') ?? meta.get('master-max'))?.score ?? 1,
+      monitored:
+        monitors.some(one => one.role !== promoted) &&
+        (!meta.get('promotable')?.truth || monitors.some(one => one.role === promoted)),
+    })
+  }
+  const tickets = new Set(cib.constraints.items.flatMap(one => (one.kind === 'Needs' ? [one._1.ticket] : [])))
+  const longestInterval = Math.max(0, ...entries.flatMap(one => one.operations.items.map(op => op.interval)))
+  return { root, primitives, tickets: [...tickets], longestInterval }
+}
+
+export const edits = ['disable', 'move', 'reconfigure', 'delete'] as const
+
+/** How an operator's CIB differs from the first one. */
+export interface Version {
+  readonly serial: number
+  readonly maintenance: boolean
+  readonly edit?: { readonly how: (typeof edits)[number]; readonly resource: string; readonly node: string }
+}
+
+export function editedCib({ root, primitives }: CibFacts, { serial, maintenance, edit }: Version): string {
+  const id = `simulated-change-${serial}`
+  const top = edit && primitives.get(edit.resource)?.top
+  const deleted = new Set<unknown>(
+    edit?.how === 'delete' ? [top, ...[...primitives].flatMap(([name, one]) => (one.top === top ? [name] : []))] : [],
+  )
+  const mentions = ({ attributes, children }: Tag): boolean =>
+    Object.values(attributes).some(value => deleted.has(value)) || children.some(mentions)
+
+  function added({ name, attributes }: Tag): Tag[] {
+    if (name === 'crm_config') return [pairs('cluster_property_set', id, { 'maintenance-mode': String(maintenance) })]
+    if (name === 'constraints' && edit?.how === 'move')
+      return [tag('rsc_location', { id, rsc: top, node: edit.node, score: 'INFINITY' })]
+    if (name !== 'primitive' || attributes.id !== edit?.resource) return []
+    if (edit?.how === 'disable') return [pairs('meta_attributes', id, { 'target-role': 'Stopped' })]
+    return edit?.how === 'reconfigure' ? [pairs('instance_attributes', id, { serial })] : []
+  }
+  function stays(child: Tag, parent: string): boolean {
+    if (parent === 'cluster_property_set') return child.attributes.name !== 'maintenance-mode'
+    if (parent === 'resources') return !deleted.has(child.attributes.id)
+    return parent === 'constraints' ? !mentions(child) : child.name !== 'status'
+  }
+  function rewritten(one: Tag): Tag {
+    const children = one.children.filter(child => stays(child, one.name))
+    if (one.name === 'configuration' && !children.some(child => child.name === 'crm_config'))
+      children.push(tag('crm_config'))
+    return tag(one.name, one.attributes, [...added(one), ...children.map(rewritten)])
+  }
+  return printXml(rewritten(root))
+}
+
+/** Of the version that a text is; 0 for the first CIB. */
+export function serialOf(cib: string): number {
+  return Number(/simulated-change-(\d+)/.exec(cib)?.[1] ?? 0)
+}
+
+/** A set of name-value pairs. */
+export function pairs(element: string, owner: string, values: Tag['attributes']): Tag {
+  const id = `${owner}-${element}`
+  return tag(
+    element,
+    { id },
+    Object.entries(values).map(([name, value]) => tag('nvpair', { id: `${id}-${name}`, name, value })),
+  )
+}

@@ -1,0 +1,159 @@
+import type { AnyMachine, NodeId } from '../../../core/machine.ts'
+import type { Node } from '../../../core/stack.ts'
+import type { BoothConf } from '../../../formats/booth/booth-conf.ts'
+import { controllerMachines } from '../../../specs/stacks.ts'
+import { configureNode, machineConfigs } from '../../control/configure.ts'
+import type { Daemon, DaemonOptions } from '../../daemon/daemon.ts'
+import type { System } from '../../daemon/system.ts'
+import { together } from '../../groups/listeners.ts'
+import { PortError } from '../../host/host.ts'
+import { StoreError } from '../../host/store.ts'
+import { startLive } from '../../node/live.ts'
+import { clusterOf } from '../../resources/cluster.ts'
+import { nodelistConfig } from '../../resources/nodelist.ts'
+import { openCib } from '../../tickets/cib.ts'
+import { ticketNode } from '../../tickets/configure.ts'
+import { startMember } from '../../tickets/member.ts'
+import { agentsOf } from './agents.ts'
+import type { Unit } from './schedule.ts'
+import { bothSupplies } from './setup.ts'
+import { systemOf } from './system.ts'
+import {
+  endProcess,
+  faultOn,
+  folders,
+  type Machine,
+  type Process,
+  type Site,
+  setPower,
+  violate,
+  type World,
+} from './world.ts'
+
+/** The machines and monitors of the spec by name. */
+export type Spec = (name: string) => AnyMachine
+type Start = (process: Process) => Promise<Daemon>
+
+const restartDelay = 5000
+
+/** The nodes refuse their configuration. */
+export class ConfigurationError extends Error {}
+
+/** Returns what boots the machines and starts the daemons that no fault keeps down, as firmware and systemd would. */
+export function supervisor(world: World, spec: Spec): () => void {
+  const units = world.machines.flatMap(machine =>
+    machine.units.map(unit => ({
+      machine,
+      unit,
+      start: (unit === 'node' ? ringNode : boothMember)(world, spec, machine),
+    })),
+  )
+  return () => {
+    const now = world.clock.now()
+    for (const { machine, unit, start } of units) {
+      if (!machine.on && now >= machine.notBefore.boot && !faultOn(world, machine, 'power-off')) {
+        if (machine.switchedOff.size === bothSupplies.length) machine.switchedOff.clear()
+        setPower(world, machine, true)
+      }
+      if (
+        machine.on &&
+        !machine.processes.has(unit) &&
+        now >= machine.notBefore[unit] &&
+        !keptDown(world, machine, unit)
+      )
+        void live(world, { machine, unit, alive: true, hangUps: new Set() }, start)
+    }
+  }
+}
+
+export function keptDown({ faults }: World, { name }: Machine, unit: Unit): boolean {
+  return [...faults].some(
+    one => one.on.includes(name) && (one.kind === 'power-off' || (one.unit === unit && one.kind !== 'sigstop')),
+  )
+}
+
+async function live(world: World, process: Process, start: Start): Promise<void> {
+  const { machine, unit } = process
+  machine.processes.set(unit, process)
+  for (const one of world.observers) one.started?.(process)
+  let error: Error | undefined
+  try {
+    process.daemon = await start(process)
+    process.exit = await process.daemon.ended
+    error = process.host?.halted()
+  } catch (thrown) {
+    error = thrown as Error
+  }
+  if (!process.alive) return
+  world.log(machine.name, `[${unit} exits${error ? `: ${error.message}` : ''}]`)
+  // The operator follows the advice in the refusal. A ring node has to manage unaided.
+  if (error instanceof StoreError && unit === 'booth') machine.disk.restore(folders.booth, -1)
+  else if (error && !(error instanceof PortError))
+    violate(world, 'crash', `${unit} on ${machine.name}: ${error.message}`)
+  if (error) machine.notBefore[unit] = world.clock.now() + restartDelay
+  endProcess(world, process)
+}
+
+function optionsOf(
+  world: World,
+  process: Process,
+  peers: ReadonlyMap<NodeId, Machine>,
+): DaemonOptions & { readonly system: System } {
+  const { machine, unit } = process
+  return {
+    ...{ folder: folders[unit], seed: machine.r.next(), system: systemOf(world, process, peers) },
+    log: (_, text) => process.alive && world.log(unit === 'node' ? machine.name : `${machine.name} booth`, text),
+    observer: host => {
+      process.host = host
+      return unit === 'node'
+        ? together(world.observers.map(one => ({ hears: kind => one.hears?.(machine, kind) })))
+        : {}
+    },
+  }
+}
+
+function ringNode(world: World, spec: Spec, machine: Machine): Start {
+  const { conf, cib, machines } = machine.site as Site
+  const members = machines.map(({ nodeid, name }) => ({ id: nodeid, name }))
+  const { cluster, diagnostics } = clusterOf(cib, 'CIB', members)
+  if (!cluster) throw new ConfigurationError(diagnostics.map(one => one.message).join('; '))
+  const node = accepted(
+    configureNode({ name: 'CorosyncController', machines: controllerMachines.map(spec) }, machine.nodeid, {
+      ...machineConfigs(conf),
+      Controller: { initial: cluster },
+      Nodelist: nodelistConfig(conf, { id: machine.nodeid, name: machine.name }),
+    }),
+  )
+  const addresses = new Map(conf.nodes.map(one => [one.id, one.address]))
+  return process => {
+    const options = optionsOf(world, process, new Map(machines.map(one => [one.nodeid, one])))
+    for (const orphan of machine.agents) orphan.kill()
+    const agents = agentsOf(world, process, options.system.clock)
+    return startLive({ ...options, agents, node, addresses, members, port: conf.totem.port, blockUnlisted: true })
+  }
+}
+
+function boothMember(world: World, spec: Spec, machine: Machine): Start {
+  const conf = world.setup.booth?.conf as BoothConf
+  const machines = world.machines.filter(one => one.units.includes('booth'))
+  const peers = new Map(conf.members.map(({ id }, i) => [id as NodeId, machines[i] as Machine]))
+  const addresses = new Map(conf.members.map(({ id, ip }) => [id as NodeId, ip as string]))
+  const self = conf.members[machines.indexOf(machine)]?.id as NodeId
+  const nodes = new Map(
+    conf.tickets.map(one => [one.name, accepted(ticketNode(spec('Ticket'), conf, one, self, 'Registry'))]),
+  )
+  const { fractions, maxtimeskew } = conf
+  return process => {
+    const options = optionsOf(world, process, peers)
+    return startMember({
+      ...{ ...options, self, addresses, nodes, fractions, maxtimeskew, members: new Set(peers.keys()) },
+      ...{ port: 9929, patience: 3000 },
+      ...(machine.site && { cib: openCib(folders.node, options.log) }),
+    })
+  }
+}
+
+function accepted(made: { readonly node: Node } | { readonly refused: readonly string[] }): Node {
+  if ('refused' in made) throw new ConfigurationError(made.refused.join('; '))
+  return made.node
+}

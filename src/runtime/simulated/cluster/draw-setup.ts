@@ -1,0 +1,145 @@
+import type { Random } from '../../../core/random.ts'
+import { readBoothConf } from '../../../formats/booth/booth-conf.ts'
+import { printXml, type Tag, tag } from '../../../formats/cib/print-xml.ts'
+import { type CorosyncConf, readCorosyncConf } from '../../../formats/corosync-conf.ts'
+import { pairs } from './cib.ts'
+import { drawFencing } from './draw-fencing.ts'
+import type { Setup, SiteSetup } from './setup.ts'
+
+type Dependents = NonNullable<Setup['booth']>['dependents']
+
+const boothConf = `site = 10.0.1.1
+site = 10.0.2.1
+arbitrator = 10.0.3.1
+ticket = shop
+  expire = 10
+  timeout = 1
+  retries = 3
+  acquire-after = 20
+`
+
+/** A random topology with random CIBs. */
+export function drawSetup(r: Random): Setup {
+  const geo = r.chance(0.3)
+  const lossPolicy = r.pick(['stop', 'stop', 'fence'])
+  const dependents: Dependents = new Map(
+    geo || r.chance(0.15) ? [['shop', r.chance(0.8) ? 'Started' : 'Promoted']] : [],
+  )
+  const sizes = geo ? [r.pick([1, 2, 3, 3]), r.pick([1, 1, 2])] : [r.pick([1, 2, 2, 2, 3, 3, 3, 3, 3, 4, 5])]
+  const sites = sizes.map((size, i) => {
+    const names = Array.from({ length: size }, (_, n) => `${'ab'[i]}${n + 1}`)
+    return drawSite(r, names, drawConf(r, names, i + 1, geo), { geo, dependents, lossPolicy })
+  })
+  const conf = geo ? readBoothConf(boothConf, 'booth.conf').conf : undefined
+  const summary = sites.map(one => one.summary).join('; ')
+  return { sites, summary, ...(conf && { booth: { conf, dependents, lossPolicy } }) }
+}
+
+function drawConf(r: Random, names: readonly string[], site: number, geo: boolean): CorosyncConf {
+  const section = (name: string, ...lines: string[]): string => [`${name} {`, ...lines, '}\n'].join('\n')
+  const nodes = names.map((name, i) =>
+    section('node', `name: ${name}`, `nodeid: ${i + 1}`, `ring0_addr: 10.0.${site}.${i + 1}`),
+  )
+  // Most seeds let an idle token rest early: its rotations are the dearest part of a run.
+  const idling = r.chance(0.9) ? ['seqno_unchanged_const: 3', 'merge: 1000'] : []
+  const token = [`token: ${geo ? 1500 : r.pick([1000, 3000, 3000])}`, 'token_coefficient: 0']
+  const pair = names.length === 2 && r.chance(0.9) ? ['two_node: 1', `wait_for_all: ${r.between(0, 1)}`] : []
+  const text =
+    section('totem', 'version: 2', 'transport: udpu', ...token, ...idling) +
+    section('nodelist', ...nodes) +
+    section('quorum', 'provider: corosync_votequorum', ...pair)
+  return readCorosyncConf(text, 'corosync.conf', 'Muster').conf as CorosyncConf
+}
+
+interface Ticketing {
+  readonly geo: boolean
+  readonly dependents: Dependents
+  readonly lossPolicy: string
+}
+
+function drawSite(
+  r: Random,
+  names: readonly string[],
+  conf: CorosyncConf,
+  ticketing: Ticketing,
+): SiteSetup & { readonly summary: string } {
+  const fencing = drawFencing(r, names)
+  const resources = drawResources(r, names.length, ticketing)
+  const ids = resources.map(one => String(one.attributes.id))
+  const scores = (name: string): Tag =>
+    pairs('instance_attributes', name, { 'master-db': r.between(1, 9), 'master-shop': r.between(1, 9) })
+  const options = {
+    'stonith-action': r.pick(['reboot', 'reboot', 'off']),
+    'stonith-timeout': '20s',
+    'no-quorum-policy': ticketing.geo ? 'stop' : r.pick(['stop', 'stop', 'freeze', 'demote']),
+    'start-failure-is-fatal': String(r.chance(0.8)),
+  }
+  const defaults = { 'resource-stickiness': r.pick([0, 100]), 'migration-threshold': r.pick([1, 3, 5]) }
+  const configuration = [
+    tag('crm_config', {}, [pairs('cluster_property_set', 'options', options)]),
+    tag(
+      'nodes',
+      {},
+      names.map((uname, i) => tag('node', { id: i + 1, uname }, [scores(uname)])),
+    ),
+    tag('resources', {}, [...fencing.devices, ...resources]),
+    tag('constraints', {}, [...fencing.constraints, ...drawConstraints(r, names, ids, ticketing)]),
+    tag('fencing-topology', {}, fencing.levels),
+    tag('rsc_defaults', {}, [pairs('meta_attributes', 'resources', defaults)]),
+    tag('op_defaults', {}, [pairs('meta_attributes', 'operations', { timeout: r.pick(['10s', '20s', '60s']) })]),
+  ]
+  const cib = printXml(tag('cib', { 'validate-with': 'pacemaker-3.7' }, [tag('configuration', {}, configuration)]))
+  const nodes = `${names.join(' ')}${conf.quorum.twoNode ? ' (two_node)' : ''}`
+  return { ...fencing.hardware, conf, cib, summary: `${nodes} with ${ids.join(', ')}, fenced by ${fencing.summary}` }
+}
+
+function drawResources(r: Random, size: number, { geo, dependents }: Ticketing): Tag[] {
+  const primitive = (id: string, roles: readonly (string | undefined)[] = [undefined]): Tag => {
+    const monitors = roles.map((role, i) => tag('op', { id: `${id}-${i}`, name: 'monitor', interval: 10 + i, role }))
+    return tag('primitive', { id, class: 'ocf', provider: 'simulated', type: 'Service' }, [
+      tag('operations', {}, monitors),
+    ])
+  }
+  const clone = (id: string, promotable: boolean): Tag =>
+    tag('clone', { id: `${id}-clone` }, [
+      pairs('meta_attributes', id, {
+        ...{ promotable: String(promotable), notify: String(r.chance(0.5)), interleave: String(r.chance(0.5)) },
+        'clone-max': r.chance(0.7) ? size : r.between(1, size),
+      }),
+      primitive(id, promotable ? ['Promoted', 'Unpromoted'] : undefined),
+    ])
+  const menu = [
+    primitive('mail'),
+    tag('group', { id: 'site' }, [primitive('address'), primitive('web')]),
+    clone('worker', false),
+    clone('db', true),
+  ]
+  const chosen = [
+    ...menu.filter(() => r.chance(geo ? 0.15 : 0.4)),
+    ...[...dependents].map(([id, role]) => (role === 'Promoted' ? clone(id, true) : primitive(id))),
+  ]
+  return chosen.length > 0 ? chosen : [r.pick(menu)]
+}
+
+function drawConstraints(r: Random, names: readonly string[], ids: readonly string[], ticketing: Ticketing): Tag[] {
+  const all: Tag[] = []
+  const add = (name: string, attributes: Tag['attributes']): void =>
+    void all.push(tag(name, { id: `constraint-${all.length}`, ...attributes }))
+  const free = ids.filter(id => !id.startsWith('shop'))
+  for (const rsc of ids) if (r.chance(0.4)) add('rsc_location', { rsc, node: r.pick(names), score: r.pick([50, 500]) })
+  for (const [i, rsc] of free.entries()) {
+    const first = free[i + 1]
+    if (first === undefined) break
+    const promoted = first === 'db-clone' && !rsc.endsWith('clone')
+    const score = r.pick(['INFINITY', 'INFINITY', '-INFINITY', '50'])
+    if (r.chance(0.5))
+      add('rsc_colocation', { rsc, 'with-rsc': first, score, ...(promoted && { 'with-rsc-role': 'Promoted' }) })
+    const order = { first, then: rsc, 'first-action': promoted ? 'promote' : 'start', 'then-action': 'start' }
+    if (r.chance(0.5)) add('rsc_order', order)
+  }
+  for (const [id, role] of ticketing.dependents) {
+    const subject = role === 'Promoted' ? { rsc: `${id}-clone`, 'rsc-role': role } : { rsc: id }
+    add('rsc_ticket', { ...subject, ticket: 'shop', 'loss-policy': ticketing.lossPolicy })
+  }
+  return all
+}

@@ -1,0 +1,102 @@
+import type { Json } from '../../../trace/values.ts'
+import { editedCib, type Version } from './cib.ts'
+import type { Fault, Unit } from './schedule.ts'
+import { request } from './system.ts'
+import { type Machine, runs, type Site, type World } from './world.ts'
+
+/** Gives commands through control sockets, and remembers the answers. */
+export interface Operator {
+  /** Returns what undoes it, if it is a command that lasts. */
+  readonly command: (fault: Fault, machine: Machine) => (() => void) | undefined
+  readonly endMaintenance: (site: Site) => void
+  /** Whether a replacement was sent after this version was acknowledged, and was acknowledged too. */
+  readonly overwrote: (site: Site, serial: number) => boolean
+  /** Whether a member confirmed a grant, and no revoke has been sent since that grant was. */
+  readonly granted: () => boolean
+  readonly waiting: () => boolean
+}
+
+interface Replacement extends Version {
+  readonly site: Site
+  readonly sent: number
+  acknowledged?: number
+}
+
+export function createOperator(world: World): Operator {
+  const { clock } = world
+  const replacements = world.sites.map(
+    (site): Replacement => ({ site, serial: 0, maintenance: false, sent: -1, acknowledged: -1 }),
+  )
+  let [revokedAt, grantedAt, open] = [-1, -1, 0]
+
+  async function ask(machine: Machine, unit: Unit, what: string, asked: object): Promise<Json | undefined> {
+    // Any node of the cluster will do.
+    const at =
+      unit === 'node' && !runs(machine, unit)
+        ? (machine.site?.machines.find(one => runs(one, unit)) ?? machine)
+        : machine
+    open++
+    try {
+      const answer = await request(world, at, unit, asked)
+      world.log('operator', `${what} on ${at.name}: ${JSON.stringify(answer)}`)
+      return answer
+    } catch (error) {
+      return void world.log('operator', `${what} on ${at.name} fails: ${(error as Error).message}`)
+    } finally {
+      open--
+    }
+  }
+
+  async function replace(machine: Machine, change: Partial<Version>): Promise<void> {
+    const site = machine.site as Site
+    const { acknowledged: _, ...last } = replacements.findLast(one => one.site === site) as Replacement
+    const next: Replacement = { ...last, ...change, serial: last.serial + 1, sent: clock.now() }
+    replacements.push(next)
+    const asked = { do: 'resources-configure', cib: editedCib(site, next) }
+    if (await ask(machine, 'node', `change ${next.serial} of the CIB`, asked)) next.acknowledged = clock.now()
+  }
+
+  async function setTicket(machine: Machine, kind: 'grant' | 'revoke', ticket: string): Promise<void> {
+    if (!world.setup.booth)
+      return void ask(machine, 'node', kind, { do: 'resources-ticket', ticket, granted: kind === 'grant' })
+    const sent = clock.now()
+    if (kind === 'revoke') revokedAt = sent
+    const answer = await ask(machine, 'booth', kind, { do: `ticket-${kind}`, ticket })
+    if (kind === 'grant' && (answer as { result?: string } | undefined)?.result === 'Success') grantedAt = sent
+  }
+
+  function command({ kind, subject = '', action }: Fault, machine: Machine): (() => void) | undefined {
+    const node = machine.name
+    const standby = (on: boolean): void =>
+      void ask(machine, 'node', `standby=${on} of ${node}`, { do: 'resources-standby', node, on })
+    switch (kind) {
+      case 'replace':
+        return void replace(machine, { edit: { how: action, resource: subject, node } } as Partial<Version>)
+      case 'cleanup':
+        return void ask(machine, 'node', kind, { do: 'resources-cleanup', resource: subject })
+      case 'grant':
+      case 'revoke':
+        return void setTicket(machine, kind, subject)
+      case 'standby':
+        standby(true)
+        return () => standby(false)
+      case 'maintenance':
+        void replace(machine, { maintenance: true })
+        return () => void replace(machine, { maintenance: false })
+      default:
+        return undefined
+    }
+  }
+
+  return {
+    command,
+    endMaintenance: site => void replace(site.machines[0] as Machine, { maintenance: false }),
+    overwrote: (site, serial) => {
+      const done = replacements.filter(one => one.site === site && one.acknowledged !== undefined)
+      const since = done.find(one => one.serial === serial)?.acknowledged
+      return since !== undefined && done.some(one => one.sent > since)
+    },
+    granted: () => grantedAt > revokedAt,
+    waiting: () => open > 0,
+  }
+}

@@ -1,0 +1,93 @@
+import type { Role } from '../../../../gen/promises.ts'
+import { recovered } from '../../../../gen/promises.ts'
+import { mapOf, rec } from '../../../core/value.ts'
+import { decrypted } from '../../../trace/encrypted.ts'
+import { clusterAt, inMaintenance, isQuorate, isSettled, ownsTicket } from './beliefs.ts'
+import { serialOf } from './cib.ts'
+import { keptDown } from './daemons.ts'
+import type { Operator } from './operator.ts'
+import { holdersOf, isShared, type Oracle, roleOf } from './oracle.ts'
+import { type Demand, runnableIn } from './runnable.ts'
+import { faultOn, type Machine, runs, type Site, violate, type World } from './world.ts'
+
+/** No agent has run for so long in an idle cluster. */
+const quiet = 3000
+
+/** Whether the clusters have recovered as far as the remaining faults allow. With `overdue`, it is a violation if not. */
+export function hasRecovered(world: World, oracle: Oracle, operator: Operator, overdue: boolean): boolean {
+  const sites = world.sites.filter(site => world.faults.size === 0 || mustRecover(world, site))
+  for (const site of sites) if (!operator.waiting() && site.machines.some(inMaintenance)) operator.endMaintenance(site)
+  const busy = world.machines.filter(one => !isIdle(world, one, sites.includes(one.site as Site)))
+  const idle = busy.length === 0 && !(sites.length === world.sites.length && operator.waiting())
+  if (!idle && !overdue) return false
+  const wanted = demands(world, sites, operator.granted() && !oracle.forgot('booth'))
+  const runnable = mapOf(wanted.map(({ role, count }) => [role, count] as const))
+  if (!overdue && !recovered(oracle.activity(), runnable, idle)) return false
+  oracle.tell(rec({ kind: 'Quiescent', runnable, idle }), () => {
+    const wrong = wanted.filter(one => one.found !== one.count)
+    const counts = wrong.map(
+      one => `${one.resource} is ${one.promoted ? 'promoted' : 'active'} on ${one.found} nodes instead of ${one.count}`,
+    )
+    return [
+      ...counts,
+      ...(idle ? [] : [`not idle: ${busy.map(one => one.name).join(' ') || 'a command has no answer'}`]),
+    ].join('; ')
+  })
+  for (const site of sites.filter(oracle.quorumsIntersect)) checkVersion(world, operator, site)
+  return true
+}
+
+/** There is quorum, and some member can fence each node. */
+function mustRecover(world: World, { machines, banned }: Site): boolean {
+  const staying = machines.filter(one => !keptDown(world, one, 'node'))
+  const fencers = staying.filter(
+    one => one.name !== banned && !faultOn(world, one, 'fencing-fails') && !faultOn(world, one, 'fencing-slow'),
+  )
+  return staying.some(isQuorate) && fencers.length > 0
+}
+
+function isIdle(world: World, machine: Machine, checked: boolean): boolean {
+  const { units, processes, agents, busyAt } = machine
+  if (units.some(unit => !keptDown(world, machine, unit) && !runs(machine, unit))) return false
+  if (!checked || !runs(machine, 'node')) return true
+  if (processes.get('node')?.leaving || world.clock.now() - busyAt < quiet) return false
+  return [...agents].every(one => one.recurring) && isSettled(machine) && !inMaintenance(machine)
+}
+
+interface Compared extends Demand {
+  readonly role: Role
+  readonly found: number
+}
+
+/** `owed`: some site has to own the ticket once everything is repaired. */
+function demands(world: World, sites: readonly Site[], owed: boolean): Compared[] {
+  const repaired = world.faults.size === 0
+  const owner =
+    sites.find(site => site.machines.some(one => ownsTicket(one) && runs(one, 'node'))) ??
+    (owed && repaired ? sites[0] : undefined)
+  return sites.flatMap(site =>
+    runnableIn(site, world.setup.booth && (site === owner ? site.tickets : [])).flatMap(demand => {
+      const { resource, promoted } = demand
+      const shared = isShared(world, resource, promoted)
+      // What an unchecked site still holds is a matter of safety alone.
+      if (shared && (owner ? site !== owner : !repaired)) return []
+      if (shared && holdersOf(world, resource, promoted).some(one => !sites.includes(one.site as Site))) return []
+      const found = holdersOf(shared ? world : site, resource, promoted).length
+      return [{ ...demand, found, role: roleOf(world, site, resource, promoted) }]
+    }),
+  )
+}
+
+/** `ChangesKept` follows the revisions that nodes report. This compares the text that they run with what the operator was told. */
+function checkVersion(world: World, operator: Operator, site: Site): void {
+  for (const machine of site.machines) {
+    const cluster = clusterAt(machine)
+    const serial = cluster && serialOf(decrypted(cluster.source))
+    if (serial !== undefined && operator.overwrote(site, serial))
+      violate(
+        world,
+        'lostUpdate',
+        `${machine.name} runs change ${serial} of the CIB, although a later one was acknowledged`,
+      )
+  }
+}

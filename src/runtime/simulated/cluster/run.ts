@@ -1,0 +1,130 @@
+import { watchAssumptions } from './assumptions.ts'
+import type { CibFacts } from './cib.ts'
+import { type Spec, supervisor } from './daemons.ts'
+import { inject } from './inject.ts'
+import { createOperator } from './operator.ts'
+import { createOracle } from './oracle.ts'
+import { hasRecovered } from './recovery.ts'
+import type { Fault } from './schedule.ts'
+import type { Setup } from './setup.ts'
+import { createWorld, type Violation, violate, type World } from './world.ts'
+
+/** With a schedule, this determines a run. */
+export interface Trial {
+  readonly spec: Spec
+  readonly setup: Setup
+  readonly facts: readonly CibFacts[]
+  readonly seed: number
+}
+
+export interface Run {
+  /** Those that had begun by its end. */
+  readonly faults: readonly Fault[]
+  readonly violation: Violation | undefined
+  readonly steps: number
+  /** Milliseconds. */
+  readonly simulated: number
+  readonly excused: number
+}
+
+const tick = 500
+/** Beside the longest monitor interval, and the time in which an agent is slow or hangs. */
+const recoveryTime = 180_000
+const mostStepsInTick = 500_000
+
+/** Plays the schedule; awaits recovery with the faults that last until repaired; repairs those; and awaits recovery again. */
+export async function runSchedule(
+  { spec, setup, facts, seed }: Trial,
+  faults: readonly Fault[],
+  log?: (line: string) => void,
+): Promise<Run> {
+  const world = createWorld(setup, facts, seed, log)
+  const { clock } = world
+  const assumptions = watchAssumptions(world)
+  const oracle = createOracle(world, spec, assumptions.excuses)
+  const operator = createOperator(world)
+  const supervise = supervisor(world, spec)
+  const repairs: (() => void)[] = []
+  let steps = 0
+
+  async function pass(ms: number): Promise<void> {
+    for (const end = clock.now() + ms; clock.now() < end && !world.violation; ) {
+      clock.at(clock.now(), supervise)
+      steps += await advance(world, clock.now() + tick)
+      assumptions.sample()
+    }
+  }
+  async function recover(): Promise<void> {
+    await pass(Math.max(...setup.sites.map(({ conf: { totem } }) => totem.token + totem.consensus)))
+    let left = recoveryTime + Math.max(...facts.map(one => one.longestInterval))
+    const late = world.machines.flatMap(one =>
+      [...one.agents].filter(agent => agent.hinders).map(agent => agent.timeout),
+    )
+    left += Math.max(0, ...late)
+    for (; !world.violation && !hasRecovered(world, oracle, operator, left <= 0); left -= 4 * tick) await pass(4 * tick)
+  }
+
+  for (const fault of faults)
+    clock.at(fault.at, () => {
+      const end = inject(world, operator, fault)
+      assumptions.sample()
+      if (fault.ms === undefined) repairs.push(end)
+      else clock.at(fault.at + fault.ms, end)
+    })
+  await catchingRejections(world, async () => {
+    await pass(Math.max(0, ...faults.map(one => one.at + (one.ms ?? 0))))
+    await recover()
+    if (repairs.length === 0 || world.violation) return
+    // A lasting fault may cost a site its ticket only later.
+    await pass(Math.max(0, ...(setup.booth?.conf.tickets ?? []).map(one => one.expire + one.acquireAfter)))
+    for (const repair of repairs) repair()
+    await recover()
+  })
+  const simulated = clock.now()
+  return {
+    faults: faults.filter(one => one.at <= simulated),
+    violation: world.violation,
+    steps,
+    simulated,
+    excused: oracle.excused(),
+  }
+}
+
+/** Services use promises. After each event all their continuations run, as in Node's own loop, so their order is determined. */
+function advance(world: World, until: number): Promise<number> {
+  return new Promise(resolve => {
+    const resolved = Promise.resolve()
+    let steps = 0
+    const counted = (): boolean => ++steps > 0
+    // A tick that a microtask asks for comes when there are no more microtasks.
+    const afterMicrotasks = (): void => process.nextTick(next)
+    function next(): void {
+      const before = steps
+      try {
+        world.clock.run(until, counted)
+      } catch (error) {
+        crashed(world, error)
+      }
+      if (steps > mostStepsInTick) violate(world, 'livelock', `more than ${mostStepsInTick} events in ${tick} ms`)
+      if (steps === before || world.violation) resolve(steps)
+      else void resolved.then(afterMicrotasks)
+    }
+    next()
+  })
+}
+
+/** An unhandled rejection would end a real daemon. */
+async function catchingRejections(world: World, work: () => Promise<void>): Promise<void> {
+  const rejected = (error: unknown): void => crashed(world, error)
+  process.on('unhandledRejection', rejected)
+  try {
+    await work()
+    await new Promise(setImmediate)
+  } finally {
+    process.off('unhandledRejection', rejected)
+  }
+}
+
+function crashed(world: World, error: unknown): void {
+  violate(world, 'crash', (error as Error).stack ?? String(error))
+}

@@ -1,0 +1,42 @@
+import type { BoothConf } from '../../../formats/booth/booth-conf.ts'
+import type { CorosyncConf } from '../../../formats/corosync-conf.ts'
+
+/** What is simulated: configuration files, and the hardware behind them. */
+export interface Setup {
+  readonly sites: readonly SiteSetup[]
+  /** With two sites. Each has its member on its first machine, and the arbitrator has a machine of its own. */
+  readonly booth?: {
+    readonly conf: BoothConf
+    /** Resources that depend on the ticket, in any role or only when promoted. */
+    readonly dependents: ReadonlyMap<string, 'Started' | 'Promoted'>
+    readonly lossPolicy: string
+  }
+  /** One line for reports. */
+  readonly summary: string
+}
+
+export interface SiteSetup {
+  readonly conf: CorosyncConf
+  readonly cib: string
+  /** By the `ip` parameter of a fence device. Any other device switches the node that it is asked for. */
+  readonly switches: ReadonlyMap<string, PowerSwitch>
+  /** A node that the CIB bans from using the fence devices, and that cannot reach them. */
+  readonly banned?: string
+}
+
+export interface PowerSwitch {
+  /** The machine at each plug. */
+  readonly plugs: ReadonlyMap<string, string>
+  /** Which power supplies of a machine it switches. With none it reports success and does nothing. */
+  readonly supplies: readonly Supply[]
+  /** Whether its agent has the action `list`. */
+  readonly lists: boolean
+}
+
+export type Supply = 'left' | 'right'
+export const bothSupplies: readonly Supply[] = ['left', 'right']
+export const arbitrator = 'arbitrator'
+
+export function namesIn({ conf }: SiteSetup): string[] {
+  return conf.nodes.map(one => one.name ?? one.address)
+}
