@@ -3,6 +3,7 @@ import path from 'node:path'
 import type { ResourcesStatus } from '../../../src/runtime/resources/status.ts'
 import { cibOf, type Resource } from './cib.ts'
 import { type Nodes, type Now, names } from './nodes.ts'
+import { password } from './secrets.ts'
 
 /** Something that goes wrong, or that an operator does. `expect` waits for it, and says what never came true. */
 export interface Scene {
@@ -18,7 +19,7 @@ export function resourcesIn(folder: string): readonly Resource[] {
   const parameters = { state: `${folder}/trials/`, journal: path.join(folder, 'journal') }
   const trial = { agent: 'ocf:muster:Trial', parameters }
   return [
-    { id: 'power', agent: 'stonith:fence_muster' },
+    { id: 'power', agent: 'stonith:fence_muster', parameters: { password } },
     { id: 'web', ...trial, monitor: 1_000 },
     {
       ...{ id: 'service', agent: 'ocf:heartbeat:Dummy', on: node => ({ state: serviceFile(folder, node) }) },
@@ -60,7 +61,7 @@ export function scenesOf(folder: string): readonly Scene[] {
         await expect('slow runs elsewhere', seen => runsOn(seen, 'slow', node => node !== 'beta'))
         await expect('its failure is told', seen => seen.of('slow').failures.some(one => one.includes('on beta')))
         await expect('the log says why', () =>
-          nodes.said(/node 2: start of slow failed with 1: start took longer than 2000 ms/),
+          nodes.said(/node 2: start of slow failed with 1 \(error\): start took longer than 2000 ms/),
         )
       },
     },

@@ -8,6 +8,7 @@ import { cibOf, type Resource } from './cib.ts'
 import { growingCluster } from './growing.ts'
 import { startNodes } from './nodes.ts'
 import { type Expect, resourcesIn, type Scene, scenesOf, serviceFile, unfenced } from './scenes.ts'
+import { leaksIn } from './secrets.ts'
 
 const dummy = '/usr/lib/ocf/resource.d/heartbeat/Dummy'
 
@@ -46,6 +47,8 @@ export async function resourcesLive(): Promise<SuiteResult> {
     }
     if (nodes.surprises().length > 0)
       failures.push({ name: 'nodes that ended by themselves', lines: nodes.surprises() })
+    const leaks = leaksIn(home)
+    if (leaks.length > 0) failures.push({ name: 'secrets', lines: leaks })
     return nodes.judge()
   }
 

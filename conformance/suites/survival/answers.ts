@@ -44,7 +44,7 @@ export async function answered(file: string, text: string): Promise<Played> {
   const check = await checkCib(file, root, diagnostics, { faults: 1, now: 1_800_000_000 })
   if (!answer) return { name, looks: 0, lines: [], leftOut: 'no answer is recorded for it' }
   const found = [...new Set(check.findings.map(one => one.property))]
-    .filter(one => one !== 'read')
+    .filter(one => one !== 'read' && one !== 'supported')
     .sort()
     .join(' ')
   const lines = [

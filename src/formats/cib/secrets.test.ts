@@ -20,6 +20,7 @@ test.each([
   '<nvpair name="url" value="postgres://me:[a@b]@db/shop"/>',
   '<nvpair name="cmdline" value="--password [abc] --verbose"/>',
   '<recipient id="r" value="[https://chat.example/hook/abc]"/><recipient value="me@example.com"/>',
+  'echo [abc] | passwd --stdin hacluster\npcs host auth a b -u hacluster -p [abc]',
   `pcs stonith create p fence_x ip=a password="[a \\" b]" passwd='[c d]' secret=[e] lanplus=1`,
 ])('%s', text => {
   expect(masked(text.replace(/[[\]]/g, ''))).toBe(text.replace(/\[(.*?)\]/g, (_, one) => '*'.repeat(one.length)))

@@ -82,6 +82,14 @@ function* embeddedIn(text: string): Iterable<Range> {
     const separator = secret.search(/[,;&]\w+=/)
     if (separator > 0) yield [start, start + separator]
   }
-  for (const { 0: all, 1: secret = '', index } of text.matchAll(/:\/\/[^\s:/@]{0,200}:([^\s/]{1,500})@/g))
-    yield [index + all.length - secret.length - 1, index + all.length - 1]
+  for (const pattern of unnamed)
+    for (const { 0: all, 1: secret = '', index } of text.matchAll(pattern))
+      yield [index + all.length - secret.length, index + all.length]
 }
+
+/** Each ends with the secret: in a URL, and in the commands with which setup scripts give hacluster its password. */
+const unnamed: readonly RegExp[] = [
+  /:\/\/[^\s:/@]{0,200}:([^\s/]{1,500})(?=@)/g,
+  /\becho ([^\n]{1,200}?)(?= ?\| ?(?:sudo )?(?:ch)?passwd\b)/g,
+  / auth [^\n]{0,200}?-p ("[^"\n]{0,200}"|'[^'\n]{0,200}'|\S+)/g,
+]
