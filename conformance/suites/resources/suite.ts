@@ -6,7 +6,7 @@ import { report } from '../../checker/traces/report.ts'
 import type { SuiteResult } from '../suite.ts'
 import { cibOf, type Resource } from './cib.ts'
 import { growingCluster } from './growing.ts'
-import { startNodes } from './nodes.ts'
+import { type Nodes, startNodes } from './nodes.ts'
 import { type Expect, resourcesIn, type Scene, scenesOf, serviceFile, unfenced } from './scenes.ts'
 import { leaksIn } from './secrets.ts'
 
@@ -25,7 +25,7 @@ export async function resourcesLive(): Promise<SuiteResult> {
   let looks = 0
 
   /** On a cluster of their own, one after the other. */
-  async function play(net: number, cib: string, scenes: readonly Scene[], dynamic?: true): Promise<Judgement> {
+  async function play(net: number, cib: string, scenes: readonly Scene[], dynamic?: true): Promise<Nodes> {
     const home = path.join(folder, `cluster-${net}`)
     const lost = (node: string) => rmSync(serviceFile(folder, node), { force: true })
     const nodes = await startNodes({ folder: home, net, cib, ...(dynamic ? { dynamic } : { lost }) })
@@ -49,7 +49,7 @@ export async function resourcesLive(): Promise<SuiteResult> {
       failures.push({ name: 'nodes that ended by themselves', lines: nodes.surprises() })
     const leaks = leaksIn(home)
     if (leaks.length > 0) failures.push({ name: 'secrets', lines: leaks })
-    return nodes.judge()
+    return nodes
   }
 
   function judge(name: string, judgement: Judgement, fine: boolean): void {
@@ -60,11 +60,13 @@ export async function resourcesLive(): Promise<SuiteResult> {
 
   const resources = resourcesIn(folder).filter(one => !missing.includes(one.id))
   const growing = growingCluster(folder)
-  const [fenced, without, grown] = await Promise.all([
+  const [first, second, third] = await Promise.all([
     play(1, cibOf({}, resources), scenes),
     play(2, cibOf({ 'stonith-enabled': 'false' }, [slowToStop(folder)]), [unfenced]),
     play(3, growing.cib, growing.scenes, true),
   ])
+  // Checking traces blocks this process, and requests to a cluster that still runs would time out.
+  const [fenced, without, grown] = await Promise.all([first.judge(), second.judge(), third.judge()])
   judge('with fencing', fenced, fenced.judgement === 'accepted')
   judge('with a dynamic nodelist', grown, grown.judgement === 'accepted')
   // A judge that sees nothing here would prove nothing above.
