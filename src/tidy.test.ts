@@ -223,6 +223,7 @@ describe('tidy', () => {
         'src/search/team-worker.ts',
         'src/advise/corosync/matrix-worker.ts',
         'src/specs/keep-trees.ts',
+        'conformance/lab/hosts/observer.ts',
         'src/editor/build-vsix.ts',
         'src/runtime/resources/agents/trial.ts',
         'src/runtime/resources/agents/fence-muster.ts',

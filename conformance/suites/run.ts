@@ -29,6 +29,7 @@ import { quorumOptions } from './quorum-options/suite.ts'
 import { resourcesLive } from './resources/suite.ts'
 import { runtime } from './runtime/suite.ts'
 import { satellitesLive } from './satellites/suite.ts'
+import { services } from './services/suite.ts'
 import { spin } from './spin/suite.ts'
 import type { SuiteOptions, SuiteResult } from './suite.ts'
 import { survival } from './survival/suite.ts'
@@ -73,6 +74,7 @@ export const suites: Readonly<Record<string, (options: SuiteOptions) => Promise<
   'cib-texts': cibTexts,
   satellites: satellitesLive,
   resources: resourcesLive,
+  services,
   runtime,
 }
 
@@ -86,6 +88,7 @@ const daemons = [
   'quorum-options',
   'satellites',
   'resources',
+  'services',
 ]
 
 export interface Options {

@@ -1,0 +1,32 @@
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
+
+/**
+ * What is active on the host with this first process, according to the kernel: floating addresses, `nginx`, `ext4` for a
+ * mount on /run/data, and each Witness as `NAME` and `NAME.promoted`.
+ */
+export function activeOn(pidFile: string): readonly string[] {
+  try {
+    const proc = `/proc/${Number(readFileSync(pidFile, 'utf8'))}`
+    const mounted = existsSync(`${proc}/root/run/data/lost+found`)
+    return [
+      ...new Set(readFileSync(`${proc}/net/fib_trie`, 'utf8').match(/10\.77\.0\.1\d\d/g)),
+      ...(isRunning(`${proc}/root`, 'nginx') ? ['nginx'] : []),
+      ...(mounted ? ['ext4'] : []),
+      ...readdirSync(`${proc}/root/run/witness`),
+    ]
+  } catch (error) {
+    // Any other error must not pass for a host that is off.
+    if (['ENOENT', 'ESRCH', 'EINVAL', 'EACCES'].includes((error as NodeJS.ErrnoException).code ?? '')) return []
+    throw error
+  }
+}
+
+/** Whether the process of /run/NAME.pid exists on the host with this root folder. */
+export function isRunning(root: string, name: string): boolean {
+  const file = `${root}/run/${name}.pid`
+  try {
+    return existsSync(file) && existsSync(`${root}/proc/${Number(readFileSync(file, 'utf8'))}`)
+  } catch {
+    return false
+  }
+}

@@ -1,0 +1,108 @@
+import { type ChildProcess, spawn } from 'node:child_process'
+import { randomBytes } from 'node:crypto'
+import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs'
+import path from 'node:path'
+import { createInterface } from 'node:readline'
+import { fileURLToPath } from 'node:url'
+import { addressOf, Bridge } from './bridge.ts'
+import { Host } from './host.ts'
+import type { Sample } from './observer.ts'
+import { PowerSwitch } from './power.ts'
+
+const open = new Set<Bridge>()
+let made = 0
+
+/** Hosts on a bridge, with a power switch and an observer. Any number of labs can run at once. */
+export class Lab {
+  /** Has the disks, and `journal` with all that was done and observed. */
+  readonly folder: string
+  readonly bridge: Bridge
+  readonly hosts: readonly Host[]
+  readonly power: PowerSwitch
+  readonly samples: Sample[] = []
+  readonly #observer: ChildProcess
+
+  constructor(folder: string, nodes: number) {
+    if (made === 0) removeNamespacesAtExit()
+    this.folder = folder
+    this.bridge = new Bridge(`muster-lab-${process.pid}-${made++}`)
+    open.add(this.bridge)
+    this.hosts = Array.from({ length: nodes }, (_, i) => new Host(i + 1, folder, this.bridge))
+    this.power = new PowerSwitch(path.join(folder, 'power'), this.hosts, text => this.log(text))
+    this.write(
+      'etc/hosts',
+      `127.0.0.1 localhost\n${this.hosts.map(one => `${addressOf(one.id)} ${one.name}\n`).join('')}`,
+    )
+    this.write('etc/corosync.conf', corosyncConf(this.hosts))
+    writeFileSync(path.join(folder, 'etc/authkey'), randomBytes(256), { mode: 0o600 })
+    this.#observer = this.#observe()
+  }
+
+  /** The hosts on which the observer sees this resource now. */
+  active(resource: string): readonly string[] {
+    if ((this.#observer.exitCode ?? this.#observer.signalCode) !== null) throw new Error('the observer has exited')
+    return this.samples.at(-1)?.active[resource] ?? []
+  }
+
+  /** Writes a file that all hosts see, and returns its path there. */
+  write(file: string, text: string): string {
+    mkdirSync(path.dirname(path.join(this.folder, file)), { recursive: true })
+    writeFileSync(path.join(this.folder, file), text)
+    return `/run/lab/${file}`
+  }
+
+  log(text: string, at: number = Date.now()): void {
+    appendFileSync(path.join(this.folder, 'journal'), `${new Date(at).toISOString().slice(11, 23)} ${text}\n`)
+  }
+
+  /** Ends all processes and namespaces; the folder stays. */
+  async close(): Promise<void> {
+    this.#observer.stdout?.destroy()
+    this.#observer.kill()
+    this.power.close()
+    await Promise.all(this.hosts.map(host => host.powerOff()))
+    this.bridge.remove()
+    open.delete(this.bridge)
+  }
+
+  #observe(): ChildProcess {
+    const program = fileURLToPath(new URL('./observer.js', import.meta.url))
+    const observer = [process.execPath, program, this.folder, ...this.hosts.map(host => host.name)]
+    const child = spawn('ip', ['netns', 'exec', this.bridge.namespace, ...observer], {
+      stdio: ['pipe', 'pipe', 'inherit'],
+      detached: true,
+    })
+    createInterface(child.stdout).on('line', line => {
+      const sample = JSON.parse(line) as Sample
+      this.samples.push(sample)
+      const places = Object.entries(sample.active).map(([name, hosts]) => `${name}@${hosts.join('+')}`)
+      this.log(`observed: ${places.join(' ') || 'nothing'}`, sample.at)
+    })
+    return child
+  }
+}
+
+/** Hosts and observers end with this process by themselves; the names of their namespaces would stay. */
+function removeNamespacesAtExit(): void {
+  process.once('exit', () => {
+    for (const bridge of open) bridge.remove()
+  })
+  process.once('SIGINT', () => process.exit(130))
+  process.once('SIGTERM', () => process.exit(143))
+}
+
+function corosyncConf(hosts: readonly Host[]): string {
+  const section = (name: string, ...lines: readonly string[]): string => `${name} {\n${lines.join('\n')}\n}\n`
+  const token = `token: ${process.env.MUSTER_TOKEN ?? 3000}`
+  const nodes = hosts.map(({ id, name }) =>
+    section('node', `name: ${name}`, `nodeid: ${id}`, `ring0_addr: ${addressOf(id)}`),
+  )
+  return [
+    section('totem', 'version: 2', 'cluster_name: lab', token, 'crypto_cipher: aes256', 'crypto_hash: sha256'),
+    section('system', 'sched_rr: no', 'move_to_root_cgroup: no'),
+    section('logging', 'to_stderr: yes', 'to_syslog: no'),
+    section('resources', 'watchdog_device: off'),
+    section('quorum', 'provider: corosync_votequorum', `two_node: ${Number(hosts.length === 2)}`),
+    section('nodelist', ...nodes),
+  ].join('')
+}

@@ -1,0 +1,48 @@
+import { existsSync } from 'node:fs'
+import path from 'node:path'
+import { ask } from '../../../src/runtime/control/control.ts'
+import type { ResourcesStatus } from '../../../src/runtime/resources/status.ts'
+import { command } from './command.ts'
+import type { Host } from './host.ts'
+import { firstCib, type Stack, type Status } from './stack.ts'
+
+const state = '/var/lib/muster'
+
+/** Muster from a built checkout, which hosts cannot see below /run or /var. */
+export function muster(name: string, checkout: string): Stack {
+  const main = path.resolve(checkout, 'dist/src/cli/main.js')
+  if (!existsSync(main)) throw new Error(`${checkout} is not a built checkout of Muster: ${main} is missing`)
+  const cli = [process.execPath, main]
+  const resources = [...cli, 'resources', '--state', state]
+  const node = [...cli, 'node', '--config', '/etc/corosync/corosync.conf', '--state', state, '--cib', firstCib]
+  return {
+    kind: 'muster',
+    name,
+    daemons: ['muster'],
+    storedCib: host => `${state}/kept_${host.id}`,
+    install: host => host.shell(`mkdir ${state}`),
+    start: host => host.daemon('muster', ...node, '--id', String(host.id), '--trace', '/var/log/trace.jsonl'),
+    status: host => statusOf(host).catch(() => undefined),
+    replace: (host, cib) => host.run(...resources, '--replace', cib),
+    standby: (host, node, on) => host.run(...resources, on ? '--standby' : '--online', node),
+    conform: async hosts => {
+      const traces = hosts.map(host => host.disk('log/trace.jsonl')).filter(file => existsSync(file))
+      if (traces.length === 0) return undefined
+      const { ok, code, output } = await command(['nice', ...cli, 'conform', ...traces], 900)
+      return { verdict: ok ? 'accepted' : code === 1 ? 'rejected' : 'undetermined', report: output }
+    },
+  }
+}
+
+/** Over the control socket: to poll with the command would cost more than the cluster does. */
+async function statusOf(host: Host): Promise<Status> {
+  const answer = await ask(host.file(`${state}/control`), { do: 'resources' })
+  const { quorate, settled, nodes, resources } = answer as unknown as ResourcesStatus
+  return {
+    idle: quorate && settled,
+    members: nodes.filter(node => node.is !== 'offline' && node.is !== 'unclean').map(node => node.name),
+    standby: nodes.filter(node => node.is === 'standby').map(node => node.name),
+    resources: resources.map(one => one.name),
+    failed: resources.filter(one => one.failures.length > 0).map(one => one.name),
+  }
+}

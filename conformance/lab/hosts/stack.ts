@@ -1,0 +1,39 @@
+import type { Exit } from './command.ts'
+import type { Host } from './host.ts'
+
+/** A cluster stack, as an operator uses it. Paths are those on the host. */
+export interface Stack {
+  readonly kind: 'muster' | 'pacemaker'
+  readonly name: string
+  /** In the order in which they start; the first runs the membership protocol. */
+  readonly daemons: readonly [string, ...string[]]
+  /** The file in which the host stores its CIB. */
+  readonly storedCib: (host: Host) => string
+  /** Prepares the disk before the first start, with the CIB in `firstCib`. */
+  readonly install: (host: Host) => Promise<void>
+  readonly start: (host: Host) => Promise<void>
+  /** Undefined while the stack does not answer. */
+  readonly status: (host: Host) => Promise<Status | undefined>
+  readonly replace: (host: Host, cib: string) => Promise<Exit>
+  readonly standby: (host: Host, node: string, on: boolean) => Promise<Exit>
+  /** Checks the traces of a finished run, if the stack records any. */
+  readonly conform?: (hosts: readonly Host[]) => Promise<Conformance | undefined>
+}
+
+/** What a node believes. Scenarios wait for it; what is active where they take from the observer. */
+export interface Status {
+  /** Quorate, with no transition in progress. */
+  readonly idle: boolean
+  readonly members: readonly string[]
+  readonly standby: readonly string[]
+  readonly resources: readonly string[]
+  /** Resources with a failed operation. */
+  readonly failed: readonly string[]
+}
+
+export interface Conformance {
+  readonly verdict: 'accepted' | 'rejected' | 'undetermined'
+  readonly report: string
+}
+
+export const firstCib = '/run/lab/cib.xml'

@@ -1,0 +1,52 @@
+import { Lab } from '../../lab/hosts/lab.ts'
+import type { Stack } from '../../lab/hosts/stack.ts'
+import { Cluster, namesOf } from './cluster.ts'
+import { activeTwice, downtime } from './history.ts'
+import type { Scenario } from './scenario.ts'
+
+export interface Run {
+  readonly scenario: Scenario
+  readonly nodes: number
+  readonly stack: Stack
+}
+
+export interface Outcome extends Run {
+  /** Empty if the run passed. */
+  readonly failures: readonly string[]
+  /** It ended at an expectation that Pacemaker is known to miss. */
+  readonly missed: boolean
+  readonly fenced: readonly string[]
+  readonly downtime: number | undefined
+  readonly remark: string | undefined
+  readonly checks: number
+}
+
+/** Runs a scenario on new hosts, then checks what holds for all: nothing active twice, who was fenced, the traces. */
+export async function play(run: Run, folder: string): Promise<Outcome> {
+  const { scenario, nodes, stack } = run
+  const lab = new Lab(folder, nodes)
+  const cluster = new Cluster(lab, stack)
+  const ending = await scenario.run(cluster).catch((error: Error) => error)
+  const down = downtime(lab.samples, scenario.service ?? 'http', Date.now())
+  if (ending instanceof Error) {
+    lab.log(ending.message)
+    for (const host of lab.hosts) lab.log(`status of ${host.name}: ${JSON.stringify(await stack.status(host))}`)
+  }
+  await lab.close()
+
+  const twice = activeTwice(lab.samples, scenario.clones ?? [])
+  const failures = scenario.unsafe ? (twice.length > 0 ? [] : ['expected: a resource is active twice']) : twice
+  const fenced = [...lab.power.fenced].sort()
+  const known = stack.kind === 'pacemaker' ? scenario.pacemakerMisses : undefined
+  const missed = ending instanceof Error && known?.expectation.test(ending.message) === true
+  if (ending instanceof Error) {
+    if (!missed) failures.push(ending.message)
+  } else if (fenced.join(', ') !== namesOf(ending.fenced))
+    failures.push(`fenced: ${fenced.join(', ') || 'no node'}; expected: ${namesOf(ending.fenced) || 'no node'}`)
+
+  const traces = failures.length === 0 ? await stack.conform?.(lab.hosts) : undefined
+  if (traces && traces.verdict !== (scenario.unsafe ? 'rejected' : 'accepted'))
+    failures.push(`muster conform: ${traces.verdict}`, ...traces.report.split('\n').slice(0, 8))
+  const remark = ending instanceof Error ? (missed ? known?.remark : undefined) : ending.remark
+  return { ...run, failures, missed, fenced, downtime: down, remark, checks: cluster.checks + (traces ? 3 : 2) }
+}

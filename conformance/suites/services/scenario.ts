@@ -1,0 +1,24 @@
+import type { Host } from '../../lab/hosts/host.ts'
+import type { Cluster } from './cluster.ts'
+
+export interface Scenario {
+  readonly name: string
+  /** The sizes of cluster on which it runs; 3 and 2 by default. Two nodes have `two_node`. */
+  readonly nodes?: readonly number[]
+  /** The resource whose downtime is measured; `http` by default. */
+  readonly service?: string
+  /** Resources that may be active on several nodes. */
+  readonly clones?: readonly string[]
+  /** A control: the observer must see a resource active twice, and `muster conform` must reject the traces. */
+  readonly unsafe?: true
+  /** An expectation that Pacemaker is known to miss. That is reported, and does not fail the suite. */
+  readonly pacemakerMisses?: { readonly expectation: RegExp; readonly remark: string }
+  readonly run: (cluster: Cluster) => Promise<Ending>
+}
+
+export interface Ending {
+  /** Exactly these must have been fenced during the run. */
+  readonly fenced: readonly Host[]
+  /** Which outcome it was, where several are right. */
+  readonly remark?: string
+}

@@ -1,0 +1,132 @@
+import { availableParallelism } from 'node:os'
+import { addressOf } from '../../../lab/hosts/bridge.ts'
+import { command } from '../../../lab/hosts/command.ts'
+import { callsIn } from '../calls.ts'
+import { type Configuration, clone, monitor, primitive, roleMonitors, web, withWitness, witness } from '../cib.ts'
+import type { Cluster } from '../cluster.ts'
+import { placements } from '../history.ts'
+import type { Scenario } from '../scenario.ts'
+
+const promotable = { promotable: true, notify: true }
+
+/** Resources fail or hang, and agents depend on their environment. */
+export const agents: readonly Scenario[] = [
+  {
+    name: 'service_crash',
+    async run(c) {
+      await c.up()
+      await c.last.signal('nginx', 'TERM')
+      await c.reports(c.first, 'the failure', ({ failed }) => failed.includes('web'))
+      await c.idle()
+      await c.served(c.last)
+      return { fenced: [] }
+    },
+  },
+  {
+    name: 'hanging_stop',
+    async run(c) {
+      await c.up(withWitness(web(c.nodes), 'db', c.nodes))
+      await c.active('db', c.last)
+      c.inject(`db-stop-${c.last.name}`, 'sleep 999')
+      c.inject(`db-monitor-${c.last.name}`, 'exit 1')
+      await c.active('db', ...c.others)
+      await c.served(...c.others)
+      await c.idle(c.others)
+      return { fenced: [c.last] }
+    },
+  },
+  {
+    name: 'hanging_monitors',
+    service: 'db',
+    async run(c) {
+      // As many as the default job limit of a node.
+      const slow = Array.from({ length: 2 * availableParallelism() }, (_, i) => `slow${i}`)
+      const add = (base: Configuration, id: string): Configuration =>
+        withWitness(base, id, 1, [{ ...monitor, timeout: '300s' }])
+      await c.up([...slow, 'db'].reduce(add, { resources: [] }))
+      await c.active('db', c.first)
+      for (const id of slow) c.inject(`${id}-monitor`, ': >"$state.hanging"; sleep 250')
+      await c.until('the monitors hang', () => slow.every(id => c.isActive(`${id}.hanging`)))
+      await c.first.shell('rm /run/witness/db')
+      const starts = (): number =>
+        callsIn(c.first.log('agent-calls')).filter(one => one.resource === 'db' && one.action === 'start').length
+      await c.until('db is recovered', () => starts() === 2 && c.isActive('db'), 60)
+      return { fenced: [] }
+    },
+  },
+  {
+    name: 'failing_notify',
+    service: 'db.promoted',
+    clones: ['db'],
+    async run(c) {
+      c.inject('db-notify', 'exit 1')
+      const resources = [clone('db-clone', witness('db', roleMonitors), promotable)]
+      await c.up({ resources, attributes: { 1: { 'master-db': 10 } } })
+      await c.active('db.promoted', c.first)
+      const notifications = (): number =>
+        c.hosts.flatMap(host => callsIn(host.log('agent-calls'))).filter(one => one.action === 'notify').length
+      await c.stays(
+        'each node is notified after the start, and before and after the promotion',
+        () => notifications() === 3 * c.nodes,
+        10,
+      )
+      return { fenced: [] }
+    },
+  },
+  {
+    name: 'cloned_ext4',
+    async run(c) {
+      const device = '/run/lab/disk.img'
+      const parameters = {
+        device,
+        directory: '/run/data',
+        fstype: 'ext4',
+        options: 'loop',
+        run_fsck: 'no',
+        force_unmount: false,
+      }
+      const fs = primitive('fs', 'ocf:heartbeat:Filesystem', parameters, [monitor])
+      await c.install({ resources: [clone('fs-clone', fs)] })
+      await c.first.shell(`mkfs.ext4 -q ${device} 16M`)
+      await c.start(...c.hosts)
+      await c.idle()
+      c.expect('the agent refuses to mount a cloned ext4', placements(c.lab.samples, 'ext4').length === 0)
+      await c.reports(c.first, 'the failure', ({ failed }) => failed.includes('fs'))
+      // The same parameters work without the clone, so that was the reason.
+      await c.replace({ resources: [primitive('data', 'ocf:heartbeat:Filesystem', parameters, [monitor])] })
+      await c.active('ext4')
+      await c.idle()
+      return { fenced: [] }
+    },
+  },
+  {
+    name: 'redis',
+    async run(c) {
+      const actions = ['start', 'stop', 'promote', 'demote', 'notify'].map(name => ({ name, timeout: '120s' }))
+      const config = '/var/lib/redis/redis.conf'
+      const redis = primitive('redis', 'ocf:heartbeat:redis', { config }, [...roleMonitors, ...actions])
+      await c.install({ resources: [clone('redis-clone', redis, promotable)] })
+      for (const host of c.hosts) {
+        c.lab.write(`${host.name}/lib/redis/redis.conf`, 'port 6379\nprotected-mode no\ndir /var/lib/redis\n')
+        await host.shell('install -d -o redis /var/lib/redis /var/log/redis')
+      }
+      await c.start(...c.hosts)
+      const refused = (): boolean =>
+        c.hosts.every(host => !c.runsStack(host) && /redis.*crm_(master|attribute)/s.test(host.log('muster.log')))
+      await c.until('redis starts, or the CIB is refused by name', async () => refused() || (await writable(c)) > 0)
+      if (refused()) return { fenced: [], remark: 'refuses the CIB' }
+      await c.idle()
+      await c.until('an instance accepts writes', async () => (await writable(c)) > 0)
+      await c.stays('exactly one instance accepts writes', async () => (await writable(c)) === 1, 10)
+      return { fenced: [], remark: 'one master' }
+    },
+  },
+]
+
+async function writable({ hosts, lab }: Cluster): Promise<number> {
+  const client = ['ip', 'netns', 'exec', lab.bridge.namespace, 'redis-cli']
+  const answers = await Promise.all(
+    hosts.map(({ id }) => command([...client, '-h', addressOf(id), 'SET', 'key', 'value'])),
+  )
+  return answers.filter(({ output }) => output === 'OK').length
+}

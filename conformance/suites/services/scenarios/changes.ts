@@ -1,0 +1,163 @@
+import path from 'node:path'
+import type { Host } from '../../../lab/hosts/host.ts'
+import { address, otherAddress, web, withWitness } from '../cib.ts'
+import type { Cluster } from '../cluster.ts'
+import { placements } from '../history.ts'
+import type { Scenario } from '../scenario.ts'
+
+/** CIB changes during faults, and faults of the disk that stores them. */
+export const changes: readonly Scenario[] = [
+  {
+    name: 'all_restart',
+    async run(c) {
+      await c.up()
+      await c.replace(web(c.nodes, otherAddress))
+      // Only Muster promises that an acknowledged change is on disk.
+      if (c.stack.kind === 'pacemaker')
+        await c.until(
+          'the change is stored',
+          async () => (await c.first.run('grep', '-qF', otherAddress, c.stack.storedCib(c.first))).ok,
+        )
+      await c.powerOff(...c.hosts)
+      await c.start(...c.hosts)
+      await changeKept(c)
+      return { fenced: [] }
+    },
+  },
+  {
+    name: 'pair_forgets',
+    async run(c) {
+      const site = { prefers: { site: 1 } }
+      await c.up({ ...web(c.nodes), ...site })
+      c.isolate(c.last)
+      await c.fenced(c.last)
+      await c.idle()
+      c.heal()
+      await c.replace(withWitness({ ...web(c.nodes, otherAddress), ...site }, 'db', 1))
+      await c.active(otherAddress)
+      await c.active('db')
+      await c.idle()
+      await c.start(c.last)
+      await changeKept(c)
+      c.expect('the new resource never stops', placements(c.lab.samples, 'db').length === 1)
+      return { fenced: [c.last] }
+    },
+  },
+  {
+    name: 'pair_both_change',
+    nodes: [2],
+    async run(c) {
+      const added = (host: Host): string => `added-on-${host.name}`
+      await c.up()
+      c.lab.power.unreachableFrom = c.hosts
+      c.isolate(c.last)
+      for (const host of c.hosts) {
+        await c.until(`${host.name} attempts fencing`, () => c.lab.power.requests.some(one => one.from === host.name))
+        await c.replace(withWitness(web(2), added(host), 1), host)
+        await c.until(`${host.name} stores its change`, () => stores(c, host, added(host)))
+      }
+      await c.powerOff(...c.hosts)
+      c.heal()
+      c.lab.power.unreachableFrom = []
+      await c.start(...c.hosts)
+      await c.served()
+      await c.idle()
+      const losers = c.hosts.filter(host => !c.isActive(added(host)))
+      c.expect('exactly one of the changes is in effect', losers.length === 1)
+      const loser = losers[0] as Host
+      for (const host of c.hosts)
+        await c.reports(host, 'the winning CIB', ({ resources }) => !resources.includes(added(loser)))
+      c.expect('the losing CIB is kept on disk', await stores(c, loser, added(loser)))
+      if (c.stack.kind === 'muster')
+        c.expect('the losing CIB is reported', /conflict|diverge|supersed/i.test(loser.log('muster.log')))
+      return { fenced: [] }
+    },
+  },
+  {
+    name: 'change_at_cut',
+    async run(c) {
+      await c.up({ ...web(c.nodes), prefers: { site: 1 } })
+      c.isolate(c.last)
+      const acknowledged = await c.tryReplace(c.last, { ...web(c.nodes, otherAddress), prefers: { site: 1 } })
+      await c.fenced(c.last)
+      await c.idle()
+      c.heal()
+      await c.start(c.last)
+      await c.idle()
+      await c.served()
+      if (acknowledged) await changeKept(c)
+      return { fenced: [c.last], remark: acknowledged ? 'acknowledged and kept' : 'not acknowledged' }
+    },
+  },
+  {
+    name: 'disk_full',
+    async run(c) {
+      await c.install(web(c.nodes))
+      const folder = stateFolder(c, c.last)
+      await c.last.shell('cp -a $1 /run/old; mount -t tmpfs -o size=1m tmpfs $1; cp -a /run/old/. $1', folder)
+      await c.start(...c.hosts)
+      await c.served(c.last)
+      await c.idle()
+      const { output } = await c.last.run('cp', '/dev/zero', `${folder}/filler`)
+      c.expect('the disk is full', output.includes('No space left'))
+      await c.stays('the idle node keeps running', () => c.runsStack(c.last) && c.isActive('nginx', c.last), 80)
+      await c.idle()
+      await c.served(c.last)
+      return { fenced: [] }
+    },
+  },
+  {
+    name: 'state_truncated',
+    async run(c) {
+      await c.up()
+      await c.replace(web(c.nodes, otherAddress))
+      await c.active(otherAddress)
+      await c.idle()
+      for (const damage of [`truncate -s 500 ${c.stack.storedCib(c.first)}`, `rm -r ${stateFolder(c, c.first)}/*`]) {
+        await c.powerOff(c.first)
+        await c.idle()
+        await c.first.boot()
+        await c.first.shell(damage)
+        await c.start(c.first)
+        await changeKept(c)
+      }
+      return { fenced: [c.first] }
+    },
+  },
+  {
+    name: 'state_deleted',
+    async run(c) {
+      // Only op1 keeps the change, and it starts last: op2 loses its disk, and op3 was down.
+      const [, wiped, ...stale] = c.hosts as [Host, Host, ...Host[]]
+      await c.up()
+      for (const host of stale) await c.stop(host)
+      await c.idle([c.first, wiped])
+      await c.replace(web(c.nodes, otherAddress))
+      await c.active(otherAddress)
+      await c.idle([c.first, wiped])
+      await c.powerOff(...c.hosts)
+      await Promise.all(c.hosts.map(host => host.boot()))
+      await wiped.shell(`rm -r ${stateFolder(c, wiped)}/*`)
+      await c.start(wiped, ...stale)
+      await c.stays('the old address stays down', () => !c.isActive(address), 10)
+      await c.start(c.first)
+      await changeKept(c)
+      return { fenced: [] }
+    },
+  },
+]
+
+async function changeKept(c: Cluster): Promise<void> {
+  await c.served()
+  await c.idle()
+  await c.stays('the change is kept', () => c.isActive(otherAddress) && !c.isActive(address), 5)
+  await c.served()
+}
+
+function stateFolder(c: Cluster, host: Host): string {
+  return path.dirname(c.stack.storedCib(host))
+}
+
+async function stores(c: Cluster, host: Host, text: string): Promise<boolean> {
+  return (await host.run('grep', '-rqF', text, stateFolder(c, host))).ok
+}
