@@ -27,28 +27,30 @@ import type { Given, Open, Reading, Work } from '../src/core/work.ts'
  * An owner renews in two steps: a heartbeat that a majority acknowledges extends its lease, and an update then tells the
  * others. Whoever misses the update has a lease that ends before the owner's, and so two sites come to own one ticket.
  * `Registry` does not let that happen. To acknowledge a heartbeat is then to promise a whole lease, and the owner
- * counts its own from before it asked, shorter by what clocks may differ. That holds as long as a site whose member of
- * this protocol dies runs nothing that depends on the ticket.
+ * counts its own from before it asked, shorter by what clocks may differ. The grant in the site's cluster expires with it.
+ *
+ * A voluntary handover (revoke, shutdown) renews the lease until the site reports that its resources have stopped. After an
+ * involuntary loss nobody can be asked: the site has `acquireAfter` to stop them or to fence their nodes.
  */
 
 const file = 'spec/ticket.mu'
 const { delay, div, int, mod, unmatched } = partialOps(file)
 
-/** Why an election is held. (spec/ticket.mu:12) */
+/** Why an election is held. (spec/ticket.mu:14) */
 export type Reason = 'Admin' | 'TicketLost' | 'Reacquire' | 'StepDown'
 
-/** What is to be acknowledged. (spec/ticket.mu:14) */
+/** What is to be acknowledged. (spec/ticket.mu:16) */
 export type Request = 'OfHeartbeat' | 'OfUpdate' | 'OfRevoke'
 
-/** spec/ticket.mu:15 */
+/** spec/ticket.mu:17 */
 export type Refusal = 'TermOutdated' | 'TermStillValid' | 'YouOutdated'
 
-/** Whose promise is kept: what boothd does, or that no two sites own a ticket. (spec/ticket.mu:17) */
+/** Whose promise is kept: what boothd does, or that no two sites own a ticket. (spec/ticket.mu:19) */
 export type Keeping = 'Booth' | 'Registry'
 
 /**
- * What an operator is told. `Pending`: won, but a site that did not answer may still own it; `Redirect`: ask the owner.
- * (spec/ticket.mu:19)
+ * What an operator is told. `Pending`: won, but a site that did not answer may still own it; `Redirect`: ask the owner;
+ * `Revoking`: the revoke is stored, and completes when the resources have stopped. (spec/ticket.mu:22)
  */
 export type Result =
   | Rec & { readonly kind: 'Success' }
@@ -58,11 +60,19 @@ export type Result =
   | Rec & { readonly kind: 'Idle' }
   | Rec & { readonly kind: 'Redirect'; readonly owner: NodeId }
   | Rec & { readonly kind: 'NoSite' }
+  | Rec & { readonly kind: 'Revoking' }
 
-/** `validFor` is what is left of the owner's lease, as far as the sender knows. (spec/ticket.mu:22) */
+/**
+ * `AllStopped`: the ticket is revoked in the CIB, and nothing that depends on it is active. `Unobserved`: it is revoked, and the
+ * resources cannot be observed. `NodeShutDown`: the cluster node beside this member was shut down, so no report will come.
+ * (spec/ticket.mu:25)
+ */
+export type SiteStatus = 'AllStopped' | 'Unobserved' | 'NodeShutDown'
+
+/** `validFor` is what is left of the owner's lease, as far as the sender knows. (spec/ticket.mu:28) */
 export type AskStatus = Rec & { readonly kind: 'AskStatus' }
 
-/** spec/ticket.mu:23 */
+/** spec/ticket.mu:29 */
 export type MyIndex = Rec & {
   readonly kind: 'MyIndex'
   readonly leader: NodeId | null
@@ -70,13 +80,13 @@ export type MyIndex = Rec & {
   readonly validFor: number
 }
 
-/** spec/ticket.mu:24 */
+/** spec/ticket.mu:30 */
 export type RequestVote = Rec & { readonly kind: 'RequestVote'; readonly term: number; readonly reason: Reason }
 
-/** For nobody: an owner gives the ticket away. (spec/ticket.mu:26) */
+/** For nobody: an owner gives the ticket away. (spec/ticket.mu:32) */
 export type VoteFor = Rec & { readonly kind: 'VoteFor'; readonly leader: NodeId | null; readonly term: number }
 
-/** `round` says which heartbeat is acknowledged. boothd has none, and says 0. (spec/ticket.mu:28) */
+/** `round` says which heartbeat is acknowledged. boothd has none, and says 0. (spec/ticket.mu:34) */
 export type Heartbeat = Rec & {
   readonly kind: 'Heartbeat'
   readonly term: number
@@ -84,22 +94,29 @@ export type Heartbeat = Rec & {
   readonly round: number
 }
 
-/** spec/ticket.mu:29 */
+/** spec/ticket.mu:35 */
 export type Update = Rec & { readonly kind: 'Update'; readonly term: number; readonly validFor: number }
 
-/** spec/ticket.mu:30 */
-export type Revoke = Rec & { readonly kind: 'Revoke'; readonly term: number }
+/**
+ * `drained`: the resources of the sender's site have stopped. boothd does not wait for that.
+ * (spec/ticket.mu:37)
+ */
+export type Revoke = Rec & { readonly kind: 'Revoke'; readonly term: number; readonly drained: boolean }
 
-/** spec/ticket.mu:31 */
+/**
+ * `blank`: the sender started without stored state, and may have forgotten a lease that it promised to another site.
+ * (spec/ticket.mu:39)
+ */
 export type Ack = Rec & {
   readonly kind: 'Ack'
   readonly request: Request
   readonly leader: NodeId | null
   readonly term: number
   readonly round: number
+  readonly blank: boolean
 }
 
-/** spec/ticket.mu:32 */
+/** spec/ticket.mu:40 */
 export type Rejected = Rec & {
   readonly kind: 'Rejected'
   readonly result: Refusal
@@ -108,19 +125,22 @@ export type Rejected = Rec & {
   readonly validFor: number
 }
 
-/** `immediate`: although a site that does not answer may own it. (spec/ticket.mu:35) */
+/** `immediate`: although a site that does not answer may own it. (spec/ticket.mu:43) */
 export type GrantTicket = Rec & { readonly kind: 'GrantTicket'; readonly immediate: boolean }
 
-/** spec/ticket.mu:36 */
+/** spec/ticket.mu:44 */
 export type RevokeTicket = Rec & { readonly kind: 'RevokeTicket' }
 
-/** spec/ticket.mu:37 */
+/** spec/ticket.mu:45 */
 export type Answered = Rec & { readonly kind: 'Answered'; readonly result: Result }
 
-/** The member is about to end. (spec/ticket.mu:39) */
+/** The member is asked to exit, and does so after `MayExit`. (spec/ticket.mu:47) */
 export type ShutDown = Rec & { readonly kind: 'ShutDown' }
 
-/** Into the CIB of this site: whether it may run what depends on the ticket. (spec/ticket.mu:41) */
+/** spec/ticket.mu:48 */
+export type MayExit = Rec & { readonly kind: 'MayExit' }
+
+/** Into the CIB of this site: whether it may run what depends on the ticket. (spec/ticket.mu:50) */
 export type WriteTicket = Rec & {
   readonly kind: 'WriteTicket'
   readonly granted: boolean
@@ -128,6 +148,21 @@ export type WriteTicket = Rec & {
   readonly term: number
   readonly validFor: number
 }
+
+/**
+ * To the site: put the ticket in standby with this lease, and revoke it once the resources have stopped.
+ * (spec/ticket.mu:52)
+ */
+export type DrainTicket = Rec & { readonly kind: 'DrainTicket'; readonly term: number; readonly validFor: number }
+
+/** The answer to the latest revocation or `DrainTicket`. (spec/ticket.mu:54) */
+export type SiteReported = Rec & { readonly kind: 'SiteReported'; readonly status: SiteStatus }
+
+/**
+ * At a start, the CIB has the ticket granted: by boothd, or by a member with another state folder.
+ * (spec/ticket.mu:56)
+ */
+export type GrantFound = Rec & { readonly kind: 'GrantFound'; readonly term: number; readonly validFor: number }
 
 export const ReasonShape: EnumShape = {
   kind: 'enum',
@@ -173,7 +208,14 @@ export const ResultShape: EnumShape = {
     { name: 'Idle', fields: [] },
     { name: 'Redirect', fields: [{ name: 'owner', shape: { kind: 'node' } }] },
     { name: 'NoSite', fields: [] },
+    { name: 'Revoking', fields: [] },
   ],
+}
+
+export const SiteStatusShape: EnumShape = {
+  kind: 'enum',
+  name: 'SiteStatus',
+  cases: [{ name: 'AllStopped', fields: [] }, { name: 'Unobserved', fields: [] }, { name: 'NodeShutDown', fields: [] }],
 }
 
 export const AskStatusShape: RecordShape = { kind: 'record', name: 'AskStatus', tag: true, fields: [] }
@@ -228,7 +270,7 @@ export const RevokeShape: RecordShape = {
   kind: 'record',
   name: 'Revoke',
   tag: true,
-  fields: [{ name: 'term', shape: { kind: 'int' } }],
+  fields: [{ name: 'term', shape: { kind: 'int' } }, { name: 'drained', shape: { kind: 'bool' } }],
 }
 
 export const AckShape: RecordShape = {
@@ -240,6 +282,7 @@ export const AckShape: RecordShape = {
     { name: 'leader', shape: { kind: 'option', of: { kind: 'node' } } },
     { name: 'term', shape: { kind: 'int' } },
     { name: 'round', shape: { kind: 'int' } },
+    { name: 'blank', shape: { kind: 'bool' } },
   ],
 }
 
@@ -273,6 +316,8 @@ export const AnsweredShape: RecordShape = {
 
 export const ShutDownShape: RecordShape = { kind: 'record', name: 'ShutDown', tag: true, fields: [] }
 
+export const MayExitShape: RecordShape = { kind: 'record', name: 'MayExit', tag: true, fields: [] }
+
 export const WriteTicketShape: RecordShape = {
   kind: 'record',
   name: 'WriteTicket',
@@ -285,6 +330,27 @@ export const WriteTicketShape: RecordShape = {
   ],
 }
 
+export const DrainTicketShape: RecordShape = {
+  kind: 'record',
+  name: 'DrainTicket',
+  tag: true,
+  fields: [{ name: 'term', shape: { kind: 'int' } }, { name: 'validFor', shape: { kind: 'duration' } }],
+}
+
+export const SiteReportedShape: RecordShape = {
+  kind: 'record',
+  name: 'SiteReported',
+  tag: true,
+  fields: [{ name: 'status', shape: SiteStatusShape }],
+}
+
+export const GrantFoundShape: RecordShape = {
+  kind: 'record',
+  name: 'GrantFound',
+  tag: true,
+  fields: [{ name: 'term', shape: { kind: 'int' } }, { name: 'validFor', shape: { kind: 'duration' } }],
+}
+
 const expires$ = maker<Named>('kind')
 const lost$ = maker<Named>('kind')
 const again$ = maker<Named>('kind')
@@ -293,41 +359,48 @@ const renew$ = maker<Named>('kind')
 const commit$ = maker<Named>('kind')
 const stopping$ = maker<Named>('kind')
 const pledge$ = maker<Named>('kind')
+const hold$ = maker<Named>('kind')
+const grace$ = maker<Named>('kind')
+const amnesia$ = maker<Named>('kind')
+const inherited$ = maker<Named>('kind')
 const AskStatus$ = maker<AskStatus>('kind')
 const MyIndex$ = maker<MyIndex>('kind', 'leader', 'term', 'validFor')
-const Ack$ = maker<Ack>('kind', 'request', 'leader', 'term', 'round')
-const NoSite$ = maker<Result>('kind')
+const Pending$ = maker<Result>('kind')
 const Answered$ = maker<Answered>('kind', 'result')
+const NoSite$ = maker<Result>('kind')
 const Overgrant$ = maker<Result>('kind')
 const More$ = maker<Result>('kind')
 const Idle$ = maker<Result>('kind')
 const Redirect$ = maker<Result>('kind', 'owner')
-const Success$ = maker<Result>('kind')
-const VoteFor$ = maker<VoteFor>('kind', 'leader', 'term')
+const Revoking$ = maker<Result>('kind')
 const WriteTicket$ = maker<WriteTicket>('kind', 'granted', 'owner', 'term', 'validFor')
 const RequestVote$ = maker<RequestVote>('kind', 'term', 'reason')
 const Rejected$ = maker<Rejected>('kind', 'result', 'leader', 'term', 'validFor')
+const VoteFor$ = maker<VoteFor>('kind', 'leader', 'term')
 const Heartbeat$ = maker<Heartbeat>('kind', 'term', 'validFor', 'round')
 const Update$ = maker<Update>('kind', 'term', 'validFor')
-const Revoke$ = maker<Revoke>('kind', 'term')
-const Pending$ = maker<Result>('kind')
+const Revoke$ = maker<Revoke>('kind', 'term', 'drained')
+const Success$ = maker<Result>('kind')
+const Ack$ = maker<Ack>('kind', 'request', 'leader', 'term', 'round', 'blank')
+const DrainTicket$ = maker<DrainTicket>('kind', 'term', 'validFor')
+const MayExit$ = maker<MayExit>('kind')
 
 /**
  * Whether a datagram that its key vouches for is recent enough; all in seconds. boothd also takes an old one that is newer than
- * the last it saw, and so believes a captured one after a restart. (spec/ticket.mu:45)
+ * the last it saw, and so believes a captured one after a restart. (spec/ticket.mu:60)
  */
 export function recent(sent: number, now: number, maxtimeskew: number): boolean {
-  return Math.max(int(sent - now, '45:62'), int(now - sent, '45:74')) <= maxtimeskew
+  return Math.max(int(sent - now, '60:62'), int(now - sent, '60:74')) <= maxtimeskew
 }
 
-/** How often an owner renews its lease: half way, unless that is said. (spec/ticket.mu:48) */
+/** How often an owner renews its lease: half way, unless that is said. (spec/ticket.mu:63) */
 export function renewalOf(said: number, expire: number): number {
-  return said > 0 ? said : div(expire, 2, '48:88')
+  return said > 0 ? said : div(expire, 2, '63:88')
 }
 
-/** boothd starts only if all tries to reach a member end before the next renewal. (spec/ticket.mu:51) */
+/** boothd starts only if all tries to reach a member end before the next renewal. (spec/ticket.mu:66) */
 export function triesFit(timeout: number, retries: number, renewal: number): boolean {
-  return int(timeout * int(retries + 1, '51:84'), '51:73') < renewal
+  return int(timeout * int(retries + 1, '66:84'), '66:73') < renewal
 }
 
 export type TicketPhase = 'Init' | 'Follower' | 'Candidate' | 'Leader'
@@ -345,6 +418,12 @@ export interface TicketConfig {
   readonly drift: number
   /** For `Registry`: after so many heartbeats their numbers come again. */
   readonly rounds: number
+  /** Whether a cluster answers with `SiteReported`. */
+  readonly reports: boolean
+  /** For reports about traces. */
+  readonly addresses: SortedMap<NodeId, string>
+  /** For models: the state folder is lost at each restart. */
+  readonly volatile: boolean
 }
 
 export interface TicketState {
@@ -355,6 +434,16 @@ export interface TicketState {
   readonly revoked: boolean
   /** What the CIB says. */
   readonly granted: boolean
+  /** Resources that depend on the ticket may be active at this site. */
+  readonly active: boolean
+  /** A revoke waits for them to stop. */
+  readonly revoking: boolean
+  /** For `Registry`: the owner lost the ticket, and an election is due, after a restart too. */
+  readonly vacant: boolean
+  /**
+   * For `Registry`: no lease that this member promised is missing here. A first start looks like a lost state folder.
+   */
+  readonly complete: boolean
   /** The last term in which somebody owned it. */
   readonly committed: number
   readonly votedFor: NodeId | null
@@ -364,6 +453,13 @@ export interface TicketState {
   readonly acked: SortedSet<NodeId>
   readonly retry: number
   readonly round: number
+  /** Those of `acked` whose acknowledgement is `blank`. */
+  readonly blanks: SortedSet<NodeId>
+  /** An operator vouches that no other site owns the ticket. */
+  readonly forced: boolean
+  /** A shutdown waits for the resources to stop. */
+  readonly leaving: boolean
+  readonly retired: boolean
   readonly votes: SortedMap<NodeId, NodeId>
   /** A majority acknowledged a heartbeat. */
   readonly confirmed: boolean
@@ -397,6 +493,20 @@ const stopping: Named = stopping$({ kind: 'stopping' })
 /** What the owner's lease comes to if the heartbeat is acknowledged. */
 const pledge: Named = pledge$({ kind: 'pledge' })
 
+/**
+ * A former owner was part of its own majority: until then it supports no other site, unless its resources have stopped.
+ */
+const hold: Named = hold$({ kind: 'hold' })
+
+/** By then resources that cannot be observed count as stopped. */
+const grace: Named = grace$({ kind: 'grace' })
+
+/** By then every lease that was promised before the start is over. */
+const amnesia: Named = amnesia$({ kind: 'amnesia' })
+
+/** For `Booth`: the end of a grant from before the start. */
+const inherited: Named = inherited$({ kind: 'inherited' })
+
 /** The state before `start`. */
 function fresh(): TicketState {
   return {
@@ -405,6 +515,10 @@ function fresh(): TicketState {
     term: 0,
     revoked: false,
     granted: false,
+    active: false,
+    revoking: false,
+    vacant: false,
+    complete: false,
     committed: -1,
     votedFor: null,
     reason: 'TicketLost',
@@ -412,6 +526,10 @@ function fresh(): TicketState {
     acked: emptySet<NodeId>(),
     retry: 0,
     round: 0,
+    blanks: emptySet<NodeId>(),
+    forced: false,
+    leaving: false,
+    retired: false,
     votes: emptyMap<NodeId, NodeId>(),
     confirmed: false,
     armed: emptySet(),
@@ -426,6 +544,10 @@ function copy(state: TicketState): Open<TicketState> {
     term: state.term,
     revoked: state.revoked,
     granted: state.granted,
+    active: state.active,
+    revoking: state.revoking,
+    vacant: state.vacant,
+    complete: state.complete,
     committed: state.committed,
     votedFor: state.votedFor,
     reason: state.reason,
@@ -433,6 +555,10 @@ function copy(state: TicketState): Open<TicketState> {
     acked: state.acked,
     retry: state.retry,
     round: state.round,
+    blanks: state.blanks,
+    forced: state.forced,
+    leaving: state.leaving,
+    retired: state.retired,
     votes: state.votes,
     confirmed: state.confirmed,
     armed: state.armed,
@@ -458,6 +584,12 @@ function settleOfTicket(state: Open<TicketState>, first: TicketState): boolean {
 function react(name: string, phase: TicketPhase): Reaction<TicketWork> {
   return match<string, Reaction<TicketWork>>(name)
     .with('start', () => x => onStart(x))
+    .with('amnesia', () => x => onAmnesia(x))
+    .with('SiteReported', () => (x, { body }) => onSiteReported(x, body as SiteReported))
+    .with('grace', () => x => onGrace(x))
+    .with('hold', () => x => onHold(x))
+    .with('GrantFound', () => (x, { body }) => onGrantFound(x, body as GrantFound))
+    .with('inherited', () => x => onInherited(x))
     .with('AskStatus', () => match<TicketPhase, Reaction<TicketWork>>(phase)
       .with('Init', 'Follower', 'Leader', () => (x, { from }) => onAskStatus(x, from))
       .with('Candidate', () => ignoring('an election will tell'))
@@ -525,28 +657,105 @@ function react(name: string, phase: TicketPhase): Reaction<TicketWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket.mu:122 */
+/** spec/ticket.mu:167 */
 function onStart(x: TicketWork): void {
   const { config, self, state } = x
-  if (x.asked(53, state.leader !== null || state.revoked)) {
-    state.committed = x.wrote(54, state.term)
+  if (x.asked(93, config.volatile)) {
+    forget(x)
   }
-  if (x.asked(55, strict(x) && state.granted)) {
+  if (x.asked(94, state.leader !== null || state.revoked)) {
+    state.committed = x.wrote(95, state.term)
+  }
+  if (x.asked(96, strict(x) && state.leader === self)) {
+    state.vacant = x.wrote(97, true)
+  }
+  if (x.asked(98, isBlank(x))) {
+    x.arm(amnesia, delay(int(config.expire + config.acquireAfter, '157:19'), '171:20'))
+  }
+  if (x.asked(99, state.granted || isBlank(x) && config.reports)) {
+    state.active = x.wrote(100, true)
+  }
+  if (x.asked(101, strict(x) && state.active)) {
+    x.arm(hold, delay(int(config.expire + config.acquireAfter, '153:16'), '173:30'))
+  }
+  if (x.asked(102, state.granted && !strict(x))) {
+    x.arm(inherited, config.expire)
+  } else if (x.asked(103, state.active)) {
     write(x, false)
   }
-  if (x.asked(56, strict(x) && state.revoked)) {
+  if (x.asked(104, strict(x) && state.revoked)) {
     x.arm(stopping, config.acquireAfter)
   }
-  if (x.asked(57, state.leader !== null && state.leader !== self)) {
-    x.become(58, 'Follower')
-    x.arm(expires, delay(strict(x) ? int(config.expire + config.acquireAfter, '130:40') : config.expire, '130:7'))
+  if (x.asked(105, state.leader !== null && state.leader !== self)) {
+    x.become(106, 'Follower')
+    x.arm(expires, delay(strict(x) ? int(config.expire + config.acquireAfter, '180:40') : config.expire, '180:7'))
   } else {
     x.arm(again, config.timeout)
   }
   x.send(AskStatus$({ kind: 'AskStatus' }), others(x))
 }
 
-/** spec/ticket.mu:145 */
+/** spec/ticket.mu:198 */
+function onAmnesia(x: TicketWork): void {
+  const { state } = x
+  state.complete = x.wrote(107, true)
+}
+
+/** spec/ticket.mu:220 */
+function onSiteReported(x: TicketWork, { status }: SiteReported): void {
+  const { state } = x
+  // the ticket is granted again
+  if (!x.asked(108, !state.granted || state.revoking || state.leaving)) return x.refuse(108)
+  if (status === 'AllStopped') {
+    state.active = x.wrote(109, false)
+  } else if (status === 'Unobserved') {
+    allowForStop(x)
+  } else {
+    exit(x)
+  }
+  handOver(x)
+}
+
+/** spec/ticket.mu:229 */
+function onGrace(x: TicketWork): void {
+  const { state } = x
+  state.active = x.wrote(110, false)
+  handOver(x)
+}
+
+/** spec/ticket.mu:233 */
+function onHold(x: TicketWork): void {
+  const { state } = x
+  if (x.asked(111, state.phase !== 'Leader')) {
+    exit(x)
+  }
+}
+
+/** spec/ticket.mu:237 */
+function onGrantFound(x: TicketWork, { term: theirs, validFor }: GrantFound): void {
+  const { config, self, state } = x
+  if (x.asked(112, state.phase === 'Init' && state.leader === null && !state.revoked)) {
+    state.leader = x.wrote(113, self)
+    state.term = x.wrote(114, Math.max(state.term, theirs))
+    state.committed = x.wrote(115, state.term)
+    x.arm(again, config.timeout)
+  }
+  if (!x.asked(116, state.phase !== 'Leader')) return x.refuse(116) // the next renewal replaces it
+  state.active = x.wrote(117, true)
+  if (x.asked(118, strict(x) || state.leader !== null && state.leader !== self || state.revoked)) {
+    write(x, false)
+  } else {
+    state.granted = x.wrote(119, true)
+    x.arm(inherited, delay(Math.min(config.expire, validFor), '250:7'))
+  }
+}
+
+/** spec/ticket.mu:253 */
+function onInherited(x: TicketWork): void {
+  write(x, false)
+}
+
+/** spec/ticket.mu:257 */
 function onAskStatus(x: TicketWork, peer: NodeId): void {
   const { state } = x
   x.send(
@@ -554,333 +763,411 @@ function onAskStatus(x: TicketWork, peer: NodeId): void {
       kind: 'MyIndex',
       leader: state.leader,
       term: state.term,
-      validFor: x.left('spec/ticket.mu:146:48', expires),
+      validFor: x.left('spec/ticket.mu:258:48', expires),
     }),
     peer,
   )
 }
 
-/** spec/ticket.mu:150 */
+/** spec/ticket.mu:262 */
 function onMyIndex(x: TicketWork, { leader: owner, term: theirs, validFor }: MyIndex, peer: NodeId): void {
   const { config, self, state } = x
-  if (!x.asked(59, validFor > 0 && theirs >= state.committed)) return x.refuse(59) // it knows nothing of an owner
-  if (!x.asked(60, !has(state.armed, expires))) return x.refuse(60) // there is a lease here
+  if (!x.asked(120, validFor > 0 && theirs >= state.committed)) return x.refuse(120) // it knows nothing of an owner
+  if (!x.asked(121, !has(state.armed, expires))) return x.refuse(121) // there is a lease here
   matched: {
     if (owner === null) {
       x.ignore('nobody owns it')
       break matched
     }
     if (owner !== null) {
-      if (x.asked(61, owner === self)) {
+      if (x.asked(122, owner === self)) {
         x.ignore('it is about an earlier life of ours')
         break matched
       }
     }
     if (owner !== null) {
-      follow(x, owner, theirs, Math.min(config.expire, validFor))
+      follow(x, owner, theirs, Math.min(config.expire, validFor), peer)
       break matched
     }
-    unmatched('153:5')
+    unmatched('265:5')
   }
 }
 
-/** spec/ticket.mu:190 */
+/** spec/ticket.mu:310 */
 function onExpiresInFollower(x: TicketWork): void {
   const { config } = x
-  if (x.asked(62, strict(x) || config.acquireAfter === 0)) {
+  if (x.asked(123, strict(x) || config.acquireAfter === 0)) {
     lose(x, 'TicketLost')
   } else {
     x.arm(lost, config.acquireAfter)
   }
 }
 
-/** spec/ticket.mu:193 */
+/** spec/ticket.mu:313 */
 function onLost(x: TicketWork): void {
   lose(x, 'TicketLost')
 }
 
-/** spec/ticket.mu:194 */
+/** spec/ticket.mu:314 */
 function onExpiresInLeader(x: TicketWork): void {
+  const { config, state } = x
+  if (x.asked(124, strict(x) && state.active)) {
+    x.arm(hold, delay(Math.max(x.left('spec/ticket.mu:315:47', hold), config.acquireAfter), '315:30'))
+  }
   lose(x, 'Reacquire')
 }
 
-/** spec/ticket.mu:208 */
+/** spec/ticket.mu:332 */
 function onDelay(x: TicketWork): void {
   const { state } = x
   elect(x, state.reason)
 }
 
-/** spec/ticket.mu:225 */
+/** spec/ticket.mu:350 */
 function onRequestVote(x: TicketWork, { term: theirs, reason: why }: RequestVote, peer: NodeId): void {
   const { self, state } = x
   const owned = has(state.armed, expires) && state.leader !== peer
   const givenAway = why === 'StepDown' && state.leader !== self && !strict(x)
-  if (x.asked(63, state.revoked && why === 'TicketLost')) {
+  const outdated = why === 'TicketLost' || strict(x) && why === 'Reacquire' && theirs <= state.committed
+  if (x.asked(125, state.revoked && outdated)) {
     reject(x, 'YouOutdated', peer)
-  } else if (x.asked(64, owned && !givenAway)) {
+  } else if (x.asked(126, owned && !givenAway)) {
     reject(x, 'TermStillValid', peer)
-  } else if (x.asked(65, theirs < state.term)) {
+  } else if (x.asked(127, theirs < state.term)) {
     reject(x, 'TermOutdated', peer)
-  } else {
+  } else if (x.asked(128, !has(state.armed, hold))) {
     vote(x, peer, theirs)
   }
 }
 
-/** spec/ticket.mu:265 */
+/** spec/ticket.mu:392 */
 function onVoteForInCandidate(x: TicketWork, { leader: choice, term: theirs }: VoteFor, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(66, choice !== null && theirs === state.term)) return x.refuse(66) // it is not about this election
-  state.votes = x.wrote(67, merge(mapOf<NodeId, NodeId>([[peer, choice ?? peer]]), state.votes))
-  if (x.asked(68, same(keysOf(state.votes), members(x)) && int(2 * mine(x), '269:37') > size(members(x)))) {
+  if (!x.asked(129, choice !== null && theirs === state.term)) return x.refuse(129) // it is not about this election
+  state.votes = x.wrote(130, merge(mapOf<NodeId, NodeId>([[peer, choice ?? peer]]), state.votes))
+  if (x.asked(131, same(keysOf(state.votes), members(x)) && int(2 * mine(x), '396:37') > size(members(x)))) {
     win(x)
   }
 }
 
-/** spec/ticket.mu:271 */
+/** spec/ticket.mu:398 */
 function onVoteForInFollower(x: TicketWork, { leader: choice, term: theirs }: VoteFor, peer: NodeId): void {
   const { state } = x
   // the election is over
-  if (!x.asked(69, choice === null && state.leader === peer && theirs === state.term)) return x.refuse(69)
+  if (!x.asked(132, choice === null && state.leader === peer && theirs === state.term)) return x.refuse(132)
   lose(x, 'StepDown')
 }
 
-/** spec/ticket.mu:279 */
+/** spec/ticket.mu:406 */
 function onAgainInCandidate(x: TicketWork): void {
   const { config, state } = x
-  if (x.asked(70, int(2 * mine(x), '280:8') > size(members(x)))) {
+  if (x.asked(133, int(2 * mine(x), '407:8') > size(members(x)))) {
     win(x)
   } else {
-    if (x.asked(71, int(2 * mine(x), '284:10') === size(state.votes))) {
-      state.committed = x.wrote(72, state.term)
+    if (x.asked(134, int(2 * mine(x), '411:10') === size(state.votes))) {
+      state.committed = x.wrote(135, state.term)
     }
-    x.become(73, 'Follower')
-    state.votedFor = x.wrote(74, null)
-    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '287:7', 0))
+    x.become(136, 'Follower')
+    state.votedFor = x.wrote(137, null)
+    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '414:7', 0))
   }
 }
 
-/** spec/ticket.mu:291 */
+/** spec/ticket.mu:418 */
 function onRejected(x: TicketWork, { result, leader: owner, term: theirs, validFor }: Rejected, peer: NodeId): void {
   const { config, self, state } = x
-  if (!x.asked(75, owner !== self)) return x.refuse(75) // it takes us for the owner, and will see
+  if (!x.asked(138, owner !== self)) return x.refuse(138) // it takes us for the owner, and will see
   if (owner !== null) {
-    follow(x, owner, theirs, Math.max(validFor, config.timeout))
+    follow(x, owner, theirs, Math.max(validFor, config.timeout), peer)
   } else {
-    if (x.asked(76, result === 'YouOutdated')) {
-      x.become(77, 'Init')
+    if (x.asked(139, result === 'YouOutdated')) {
+      x.become(140, 'Init')
       settle(x, null)
-      state.revoked = x.wrote(78, true)
-      state.term = x.wrote(79, Math.max(state.term, theirs))
+      state.revoked = x.wrote(141, true)
+      state.term = x.wrote(142, Math.max(state.term, theirs))
+      if (x.asked(143, state.granted)) {
+        write(x, false)
+      }
+      handOver(x)
     } else {
-      state.term = x.wrote(80, Math.max(state.term, theirs))
-      x.become(81, 'Follower')
-      state.votedFor = x.wrote(82, null)
+      state.term = x.wrote(144, Math.max(state.term, theirs))
+      x.become(145, 'Follower')
+      state.votedFor = x.wrote(146, null)
       x.cancel(again)
-      x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '306:9', 0))
+      x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '435:9', 0))
     }
   }
 }
 
-/** spec/ticket.mu:354 */
+/** spec/ticket.mu:486 */
 function onRenew(x: TicketWork): void {
   beat(x)
 }
 
-/** spec/ticket.mu:357 */
-function onAck(x: TicketWork, { request, leader: owner, term: theirs, round: theirRound }: Ack, peer: NodeId): void {
+/** spec/ticket.mu:489 */
+function onAck(
+  x: TicketWork,
+  { request, leader: owner, term: theirs, round: theirRound, blank }: Ack,
+  peer: NodeId,
+): void {
   const { config, self, state } = x
-  if (!x.asked(83, state.asked === request && theirs === state.term)) return x.refuse(83) // nobody waits for it
+  if (!x.asked(147, state.asked === request && theirs === state.term)) return x.refuse(147) // nobody waits for it
   // it is for another heartbeat
-  if (!x.asked(84, request !== 'OfHeartbeat' || owner === self && theirRound === state.round)) return x.refuse(84)
-  state.acked = x.wrote(85, union(state.acked, setOf<NodeId>([peer])))
-  if (x.asked(86, subset(config.sites, state.acked))) {
+  if (!x.asked(148, request !== 'OfHeartbeat' || owner === self && theirRound === state.round)) return x.refuse(148)
+  // the lease is over
+  if (!x.asked(
+    149,
+    request !== 'OfHeartbeat' ||
+      !strict(x) ||
+      x.left('spec/ticket.mu:492:52', pledge) > 0 && x.left('spec/ticket.mu:492:74', expires) > 0,
+  )) return x.refuse(149)
+  state.acked = x.wrote(150, union(state.acked, setOf<NodeId>([peer])))
+  if (x.asked(151, blank && strict(x) && !state.confirmed)) {
+    state.blanks = x.wrote(152, union(state.blanks, setOf<NodeId>([peer])))
+  }
+  if (x.asked(153, subset(config.sites, state.acked))) {
     x.cancel(commit)
   }
-  if (x.asked(87, request === 'OfHeartbeat' && isMajority(x, state.acked))) {
-    confirm(x)
-  } else if (x.asked(88, request === 'OfUpdate' && !state.granted)) {
+  if (x.asked(154, request === 'OfHeartbeat' && isMajority(x, state.acked))) {
+    if (x.asked(155, isSoleOwner(x))) {
+      confirm(x)
+    } else if (x.asked(156, has(state.armed, commit))) {
+      x.emit(Answered$({ kind: 'Answered', result: Pending$({ kind: 'Pending' }) }))
+    }
+  } else if (x.asked(157, request === 'OfUpdate' && !state.granted)) {
     commitTicket(x)
   }
-  if (x.asked(89, same(state.acked, members(x)))) {
-    state.asked = x.wrote(90, null)
+  if (x.asked(158, same(state.acked, members(x)))) {
+    state.asked = x.wrote(159, null)
     x.cancel(again)
   }
 }
 
-/** spec/ticket.mu:391 */
+/** spec/ticket.mu:544 */
 function onCommit(x: TicketWork): void {
   commitTicket(x)
 }
 
-/** spec/ticket.mu:393 */
+/** spec/ticket.mu:546 */
 function onStopping(x: TicketWork): void {
   commitTicket(x)
 }
 
-/** spec/ticket.mu:399 */
+/** spec/ticket.mu:552 */
 function onHeartbeat(x: TicketWork, { term: theirs, validFor, round: theirRound }: Heartbeat, peer: NodeId): void {
   const { state } = x
   const other = state.leader !== null && state.leader !== peer
   // its term is over
-  if (!x.asked(91, theirs > state.committed || theirs === state.committed && !state.revoked)) return x.refuse(91)
-  if (x.asked(92, state.phase === 'Leader' || strict(x) && other && has(state.armed, expires))) {
+  if (!x.asked(160, theirs > state.committed || theirs === state.committed && !state.revoked)) return x.refuse(160)
+  if (x.asked(161, state.phase === 'Leader' || strict(x) && other && has(state.armed, expires))) {
     reject(x, 'TermStillValid', peer)
-  } else if (x.asked(93, other && theirs < state.term)) {
+  } else if (x.asked(162, other && theirs < state.term)) {
     reject(x, 'TermOutdated', peer)
   } else {
-    follow(x, peer, theirs, validFor)
-    x.send(
-      Ack$({ kind: 'Ack', request: 'OfHeartbeat', leader: state.leader, term: state.term, round: theirRound }),
-      peer,
-    )
+    follow(x, peer, theirs, validFor, peer)
+    acknowledge(x, 'OfHeartbeat', theirRound, peer)
   }
 }
 
-/** spec/ticket.mu:412 */
+/** spec/ticket.mu:565 */
 function onUpdate(x: TicketWork, { term: theirs, validFor }: Update, peer: NodeId): void {
-  const { state } = x
+  const { config, state } = x
   // its term is over
-  if (!x.asked(94, theirs > state.committed || theirs === state.committed && !state.revoked)) return x.refuse(94)
-  if (x.asked(95, state.leader !== null && state.leader !== peer)) {
+  if (!x.asked(163, theirs > state.committed || theirs === state.committed && !state.revoked)) return x.refuse(163)
+  if (x.asked(164, state.leader !== null && state.leader !== peer)) {
     reject(x, 'TermStillValid', peer)
   } else {
-    follow(x, peer, theirs, validFor)
+    follow(x, peer, theirs, isBlank(x) ? config.expire : validFor, peer)
+    recover(x)
     write(x, false)
-    x.send(Ack$({ kind: 'Ack', request: 'OfUpdate', leader: state.leader, term: state.term, round: 0 }), peer)
+    acknowledge(x, 'OfUpdate', 0, peer)
   }
 }
 
-/** spec/ticket.mu:423 */
-function onRevoke(x: TicketWork, { term: theirs }: Revoke, peer: NodeId): void {
-  const { state } = x
-  if (!x.asked(96, state.revoked || state.leader === peer)) return x.refuse(96) // it is not granted there
-  if (x.asked(97, !state.revoked)) {
+/** spec/ticket.mu:582 */
+function onRevoke(x: TicketWork, { term: theirs, drained }: Revoke, peer: NodeId): void {
+  const { config, state } = x
+  if (!x.asked(165, state.revoked || state.leader === peer)) return x.refuse(165) // it is not granted there
+  // it was granted again since
+  if (!x.asked(166, state.revoked || !strict(x) || theirs >= state.term)) return x.refuse(166)
+  if (x.asked(167, !state.revoked)) {
     free(x, theirs)
+    if (x.asked(168, strict(x) && !drained)) {
+      x.arm(stopping, config.acquireAfter)
+    }
   }
-  x.send(Ack$({ kind: 'Ack', request: 'OfRevoke', leader: null, term: state.term, round: 0 }), peer)
+  acknowledge(x, 'OfRevoke', 0, peer)
 }
 
-/** spec/ticket.mu:441 */
+/** spec/ticket.mu:603 */
 function onAgainInInit(x: TicketWork): void {
   const { self, state } = x
-  if (x.asked(98, state.leader === self)) {
+  if (x.asked(169, state.leader === self)) {
     elect(x, 'Reacquire')
+  } else if (x.asked(170, state.vacant || state.revoking)) {
+    elect(x, 'TicketLost')
   } else {
     repeat(x)
   }
 }
 
-/** spec/ticket.mu:444 */
+/** spec/ticket.mu:612 */
 function onAgainInFollower(x: TicketWork): void {
   const { state } = x
   elect(x, state.reason)
 }
 
-/** spec/ticket.mu:445 */
+/** spec/ticket.mu:613 */
 function onAgainInLeader(x: TicketWork): void {
   repeat(x)
 }
 
-/** spec/ticket.mu:464 */
+/** spec/ticket.mu:632 */
 function onGrantTicket(x: TicketWork, { immediate }: GrantTicket): void {
   const { config, self, state } = x
-  if (x.asked(99, !has(config.sites, self))) {
+  if (x.asked(171, !has(config.sites, self))) {
     x.emit(Answered$({ kind: 'Answered', result: NoSite$({ kind: 'NoSite' }) }))
-  } else if (x.asked(100, state.leader !== null)) {
+  } else if (x.asked(172, state.leader !== null || state.revoking)) {
     x.emit(Answered$({ kind: 'Answered', result: Overgrant$({ kind: 'Overgrant' }) }))
   } else {
     x.emit(Answered$({ kind: 'Answered', result: More$({ kind: 'More' }) }))
-    if (x.asked(101, immediate)) {
+    state.forced = x.wrote(173, immediate && strict(x))
+    if (x.asked(174, immediate)) {
       x.cancel(commit)
       x.cancel(stopping)
     } else {
-      x.arm(commit, delay(int(config.expire + config.acquireAfter, '111:18'), '475:9'))
+      x.arm(commit, delay(int(config.expire + config.acquireAfter, '147:18'), '644:9'))
     }
-    if (x.asked(102, state.phase !== 'Candidate')) {
+    if (x.asked(175, state.phase !== 'Candidate')) {
       elect(x, 'Admin')
     }
   }
 }
 
-/** spec/ticket.mu:481 */
+/** spec/ticket.mu:650 */
 function onRevokeTicket(x: TicketWork): void {
   const { self, state } = x
   const owner = state.leader
   matched: {
     if (owner === null) {
-      x.emit(Answered$({ kind: 'Answered', result: Idle$({ kind: 'Idle' }) }))
-      break matched
-    }
-    if (owner !== null) {
-      if (x.asked(103, owner !== self)) {
-        x.emit(Answered$({ kind: 'Answered', result: Redirect$({ kind: 'Redirect', owner }) }))
+      if (x.asked(176, !state.vacant && !state.revoking && !state.granted)) {
+        x.emit(Answered$({ kind: 'Answered', result: Idle$({ kind: 'Idle' }) }))
         break matched
       }
     }
     if (owner !== null) {
-      free(x, state.term)
-      ask(x, 'OfRevoke')
-      say(x, 'OfRevoke', others(x))
-      x.emit(Answered$({ kind: 'Answered', result: Success$({ kind: 'Success' }) }))
+      if (x.asked(177, owner !== self)) {
+        x.emit(Answered$({ kind: 'Answered', result: Redirect$({ kind: 'Redirect', owner }) }))
+        break matched
+      }
+    }
+    {
+      state.revoking = x.wrote(178, true)
+      drain(x)
+      if (x.asked(179, state.revoking)) {
+        x.emit(Answered$({ kind: 'Answered', result: Revoking$({ kind: 'Revoking' }) }))
+      }
       break matched
     }
-    unmatched('482:5')
   }
 }
 
 /**
- * boothd leaves the ticket to its site when it ends. Here the promise ends with the member that keeps it.
- * (spec/ticket.mu:495)
+ * boothd leaves the ticket to its site when it exits. With `Registry` the owner hands it over.
+ * (spec/ticket.mu:663)
  */
 function onShutDown(x: TicketWork): void {
   const { self, state } = x
-  if (!x.asked(104, strict(x) && state.leader === self)) return x.refuse(104) // the ticket stays
-  lose(x, 'StepDown')
-  x.cancel(delayTimer)
-  x.send(VoteFor$({ kind: 'VoteFor', leader: null, term: state.term }), others(x))
+  state.leaving = x.wrote(180, true)
+  if (x.asked(181, strict(x) && state.leader === self)) {
+    drain(x)
+  } else {
+    exit(x)
+  }
 }
 
-/** spec/ticket.mu:137 */
+/** spec/ticket.mu:187 */
+function forget(x: TicketWork): void {
+  const { state } = x
+  state.leader = x.wrote(0, null)
+  state.term = x.wrote(1, 0)
+  state.revoked = x.wrote(2, false)
+  state.granted = x.wrote(3, false)
+  state.active = x.wrote(4, false)
+  state.revoking = x.wrote(5, false)
+  state.vacant = x.wrote(6, false)
+  state.complete = x.wrote(7, false)
+}
+
+/** spec/ticket.mu:202 */
 function write(x: TicketWork, now: boolean): void {
   const { config, self, state } = x
-  if (!x.asked(0, has(config.sites, self))) return // an arbitrator has no CIB
-  state.granted = x.wrote(1, now)
+  if (!x.asked(8, has(config.sites, self))) return // an arbitrator has no CIB
+  state.granted = x.wrote(9, now)
   x.emit(WriteTicket$({
     kind: 'WriteTicket',
     granted: now,
     owner: state.leader,
     term: state.term,
-    validFor: x.left('spec/ticket.mu:140:73', expires),
+    validFor: x.left('spec/ticket.mu:205:73', expires),
   }))
-}
-
-/**
- * With `Registry` a promise is never shortened, and lasts until the owner has had time to stop.
- * (spec/ticket.mu:162)
- */
-function follow(x: TicketWork, owner: NodeId, theirs: number, validFor: number): void {
-  const { config, state } = x
-  const promised: number = strict(x)
-    ? Math.max(x.left('spec/ticket.mu:163:41', expires), int(validFor + config.acquireAfter, '163:56'))
-    : validFor
-  x.become(2, 'Follower')
-  settle(x, owner)
-  state.revoked = x.wrote(3, false)
-  state.term = x.wrote(4, theirs)
-  x.arm(expires, delay(promised, '168:5'))
-  if (x.asked(5, state.granted)) {
-    write(x, false)
+  x.cancel(inherited)
+  if (x.asked(10, now)) {
+    state.active = x.wrote(11, true)
+    x.cancel(grace)
+    x.cancel(hold)
+  } else if (x.asked(12, !config.reports)) {
+    allowForStop(x)
   }
 }
 
-/** Whatever was under way here is over. (spec/ticket.mu:173) */
+/** spec/ticket.mu:216 */
+function allowForStop(x: TicketWork): void {
+  const { config, state } = x
+  if (x.asked(13, !strict(x))) {
+    state.active = x.wrote(14, false)
+  } else if (x.asked(15, state.active && !has(state.armed, grace))) {
+    x.arm(grace, config.acquireAfter)
+  }
+}
+
+/**
+ * With `Registry` a promise is never shortened, and lasts until the owner has had time to stop. What another follower reports
+ * includes that time: if it were added again, two followers would prolong a dead owner's lease for ever.
+ * (spec/ticket.mu:275)
+ */
+function follow(x: TicketWork, owner: NodeId, theirs: number, validFor: number, source: NodeId): void {
+  const { config, state } = x
+  const margin: number = source === owner ? config.acquireAfter : 0
+  const promised: number = strict(x)
+    ? Math.max(x.left('spec/ticket.mu:277:41', expires), int(validFor + margin, '277:56'))
+    : validFor
+  x.become(16, 'Follower')
+  settle(x, owner)
+  state.revoked = x.wrote(17, false)
+  state.term = x.wrote(18, theirs)
+  x.arm(expires, delay(promised, '282:5'))
+  if (x.asked(19, state.granted)) {
+    write(x, false)
+  }
+  if (x.asked(20, strict(x))) {
+    state.committed = x.wrote(21, Math.min(state.committed, theirs))
+  }
+  endRevoke(x, Redirect$({ kind: 'Redirect', owner }))
+  exit(x)
+}
+
+/** Whatever was under way here is over. (spec/ticket.mu:290) */
 function settle(x: TicketWork, owner: NodeId | null): void {
   const { state } = x
-  state.leader = x.wrote(6, owner)
-  state.votedFor = x.wrote(7, null)
-  state.asked = x.wrote(8, null)
-  state.acked = x.wrote(9, emptySet<NodeId>())
-  state.retry = x.wrote(10, 0)
+  state.leader = x.wrote(22, owner)
+  state.votedFor = x.wrote(23, null)
+  state.asked = x.wrote(24, null)
+  state.acked = x.wrote(25, emptySet<NodeId>())
+  state.blanks = x.wrote(26, emptySet<NodeId>())
+  state.forced = x.wrote(27, false)
+  state.vacant = x.wrote(28, false)
+  state.retry = x.wrote(29, 0)
   x.cancel(expires)
   x.cancel(lost)
   x.cancel(again)
@@ -890,36 +1177,38 @@ function settle(x: TicketWork, owner: NodeId | null): void {
   x.cancel(pledge)
 }
 
-/** spec/ticket.mu:198 */
+/** spec/ticket.mu:321 */
 function lose(x: TicketWork, why: Reason): void {
   const { config, self, state } = x
-  state.committed = x.wrote(11, state.term)
-  x.become(12, 'Follower')
+  state.committed = x.wrote(30, state.term)
+  x.become(31, 'Follower')
   settle(x, null)
-  if (!x.asked(13, has(config.sites, self))) return // an arbitrator only votes
+  if (!x.asked(32, has(config.sites, self))) return // an arbitrator only votes
   write(x, false)
-  state.reason = x.wrote(14, why)
-  x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '205:5', 0))
+  state.vacant = x.wrote(33, strict(x))
+  state.reason = x.wrote(34, why)
+  x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '329:5', 0))
 }
 
-/** A term is new when the one before had an owner. (spec/ticket.mu:212) */
+/** A term is new when the one before had an owner. (spec/ticket.mu:336) */
 function elect(x: TicketWork, why: Reason): void {
   const { config, self, state } = x
-  if (x.asked(15, state.committed >= state.term)) {
-    state.term = x.wrote(16, int(state.term + 1, '213:36'))
+  if (!x.asked(35, !state.retired)) return // the member is about to exit
+  if (x.asked(36, state.committed >= state.term)) {
+    state.term = x.wrote(37, int(state.term + 1, '338:36'))
   }
-  x.become(17, 'Candidate')
-  state.leader = x.wrote(18, null)
-  state.votedFor = x.wrote(19, self)
-  state.votes = x.wrote(20, mapOf<NodeId, NodeId>([[self, self]]))
-  state.reason = x.wrote(21, why)
+  x.become(38, 'Candidate')
+  state.leader = x.wrote(39, null)
+  state.votedFor = x.wrote(40, self)
+  state.votes = x.wrote(41, mapOf<NodeId, NodeId>([[self, self]]))
+  state.reason = x.wrote(42, why)
   x.cancel(delayTimer)
   x.cancel(expires)
   x.send(RequestVote$({ kind: 'RequestVote', term: state.term, reason: why }), others(x))
   x.arm(again, config.timeout)
 }
 
-/** spec/ticket.mu:240 */
+/** spec/ticket.mu:367 */
 function reject(x: TicketWork, why: Refusal, peer: NodeId): void {
   const { state } = x
   x.send(
@@ -928,179 +1217,274 @@ function reject(x: TicketWork, why: Refusal, peer: NodeId): void {
       result: why,
       leader: state.leader,
       term: state.term,
-      validFor: x.left('spec/ticket.mu:243:72', expires),
+      validFor: x.left('spec/ticket.mu:370:72', expires),
     }),
     peer,
   )
 }
 
-/** Once in each term. Who waits for an election of its own lets this one end first. (spec/ticket.mu:246) */
+/** Once in each term. Who waits for an election of its own lets this one end first. (spec/ticket.mu:373) */
 function vote(x: TicketWork, peer: NodeId, theirs: number): void {
   const { config, self, state } = x
   const newer = theirs > state.term
-  if (x.asked(22, newer)) {
-    state.term = x.wrote(23, theirs)
-    state.votedFor = x.wrote(24, null)
+  if (x.asked(43, newer)) {
+    state.term = x.wrote(44, theirs)
+    state.votedFor = x.wrote(45, null)
   }
-  state.votedFor = x.wrote(25, state.votedFor ?? peer)
-  if (x.asked(26, !has(state.armed, expires))) {
-    state.leader = x.wrote(27, null)
+  state.votedFor = x.wrote(46, state.votedFor ?? peer)
+  if (x.asked(47, !has(state.armed, expires))) {
+    state.leader = x.wrote(48, null)
     x.cancel(lost)
   }
   x.send(VoteFor$({ kind: 'VoteFor', leader: state.votedFor, term: state.term }), peer)
   // nothing else was under way
-  if (!x.asked(28, state.phase === 'Follower' || state.phase === 'Candidate' && newer)) return
-  if (!x.asked(29, !has(state.armed, expires))) return // its owner asks for it again
-  x.become(30, 'Follower')
+  if (!x.asked(49, state.phase === 'Follower' || state.phase === 'Candidate' && newer)) return
+  if (!x.asked(50, !has(state.armed, expires))) return // its owner asks for it again
+  x.become(51, 'Follower')
   x.cancel(delayTimer)
-  if (x.asked(31, has(config.sites, self))) {
+  if (x.asked(52, has(config.sites, self))) {
     x.arm(again, config.timeout)
   }
 }
 
-/** spec/ticket.mu:314 */
+/** spec/ticket.mu:443 */
 function win(x: TicketWork): void {
   const { config, self, state } = x
   const safe = !has(state.armed, commit) || subset(config.sites, keysOf(state.votes))
-  const waits = x.left('spec/ticket.mu:317:17', commit)
-  x.become(32, 'Leader')
+  const waits = x.left('spec/ticket.mu:446:17', commit)
+  const vouched = state.forced
+  x.become(53, 'Leader')
   settle(x, self)
-  state.revoked = x.wrote(33, false)
-  state.committed = x.wrote(34, state.term)
-  if (x.asked(35, !safe)) {
-    x.arm(commit, delay(waits, '322:19'))
+  state.forced = x.wrote(54, vouched)
+  state.revoked = x.wrote(55, false)
+  state.committed = x.wrote(56, state.term)
+  if (x.asked(57, !safe)) {
+    x.arm(commit, delay(waits, '453:19'))
   }
   x.arm(
     expires,
     delay(
       strict(x)
-        ? int(config.expire - div(int(2 * config.expire, '323:54'), config.drift, '323:54'), '323:38')
+        ? int(config.expire - div(int(2 * config.expire, '454:54'), config.drift, '454:54'), '454:38')
         : config.expire,
-      '323:5',
+      '454:5',
     ),
   )
   beat(x)
 }
 
-/** spec/ticket.mu:327 */
+/** spec/ticket.mu:458 */
 function beat(x: TicketWork): void {
   const { config, state } = x
-  if (x.asked(36, strict(x))) {
-    state.round = x.wrote(37, mod(int(state.round + 1, '329:17'), config.rounds, '329:16'))
+  if (x.asked(58, strict(x))) {
+    state.round = x.wrote(59, mod(int(state.round + 1, '460:17'), config.rounds, '460:16'))
     x.arm(
       pledge,
-      delay(int(config.expire - div(int(2 * config.expire, '115:34'), config.drift, '115:34'), '115:18'), '330:7'),
+      delay(int(config.expire - div(int(2 * config.expire, '151:34'), config.drift, '151:34'), '151:18'), '461:7'),
     )
   }
   ask(x, 'OfHeartbeat')
   say(x, 'OfHeartbeat', others(x))
 }
 
-/** spec/ticket.mu:336 */
+/** spec/ticket.mu:467 */
 function ask(x: TicketWork, what: Request): void {
   const { config, self, state } = x
-  state.asked = x.wrote(38, what)
-  state.acked = x.wrote(39, setOf<NodeId>([self]))
-  state.retry = x.wrote(40, 0)
+  state.asked = x.wrote(60, what)
+  state.acked = x.wrote(61, setOf<NodeId>([self]))
+  state.blanks = x.wrote(62, isBlank(x) ? setOf<NodeId>([self]) : emptySet<NodeId>())
+  state.retry = x.wrote(63, 0)
   x.arm(again, config.timeout)
 }
 
-/** spec/ticket.mu:343 */
+/** spec/ticket.mu:475 */
 function say(x: TicketWork, what: Request, whom: SortedSet<NodeId>): void {
   const { config, state } = x
   if (what === 'OfHeartbeat') {
-    const valid: number = strict(x) ? config.expire : x.left('spec/ticket.mu:346:57', expires)
+    const valid: number = strict(x) ? config.expire : x.left('spec/ticket.mu:478:57', expires)
     x.send(Heartbeat$({ kind: 'Heartbeat', term: state.term, validFor: valid, round: state.round }), whom)
   } else if (what === 'OfUpdate') {
-    x.send(Update$({ kind: 'Update', term: state.term, validFor: x.left('spec/ticket.mu:349:47', expires) }), whom)
+    x.send(Update$({ kind: 'Update', term: state.term, validFor: x.left('spec/ticket.mu:481:47', expires) }), whom)
   } else {
-    x.send(Revoke$({ kind: 'Revoke', term: state.term }), whom)
+    x.send(Revoke$({ kind: 'Revoke', term: state.term, drained: strict(x) }), whom)
   }
 }
 
-/** A majority takes this site for the owner, for another lease. (spec/ticket.mu:375) */
+/** With one confirmed owner, no forgotten lease matters. (spec/ticket.mu:512) */
+function recover(x: TicketWork): void {
+  const { state } = x
+  state.complete = x.wrote(64, strict(x))
+  x.cancel(amnesia)
+}
+
+/** A majority takes this site for the owner, for another lease. (spec/ticket.mu:518) */
 function confirm(x: TicketWork): void {
   const { config, state } = x
-  x.arm(expires, delay(strict(x) ? x.left('spec/ticket.mu:376:38', pledge) : config.expire, '376:5'))
+  x.arm(expires, delay(strict(x) ? x.left('spec/ticket.mu:519:38', pledge) : config.expire, '519:5'))
   x.cancel(pledge)
-  state.confirmed = x.wrote(41, true)
+  state.confirmed = x.wrote(65, true)
+  state.forced = x.wrote(66, false)
+  recover(x)
   x.arm(renew, config.renewalFreq)
   ask(x, 'OfUpdate')
   say(x, 'OfUpdate', others(x))
-  if (x.asked(42, has(state.armed, commit) || has(state.armed, stopping))) {
+  if (x.asked(67, state.revoking || state.leaving)) {
+    drain(x)
+  } else if (x.asked(68, has(state.armed, commit) || has(state.armed, stopping))) {
     x.emit(Answered$({ kind: 'Answered', result: Pending$({ kind: 'Pending' }) }))
   } else {
     commitTicket(x)
   }
 }
 
-/** spec/ticket.mu:385 */
+/** spec/ticket.mu:536 */
 function commitTicket(x: TicketWork): void {
   const { state } = x
   // another site may own it, or not have stopped yet
-  if (!x.asked(43, state.confirmed && !has(state.armed, commit) && !has(state.armed, stopping))) return
-  if (x.asked(44, !state.granted)) {
+  if (!x.asked(69, state.confirmed && !has(state.armed, commit) && !has(state.armed, stopping))) return
+  if (!x.asked(70, !state.revoking && !state.leaving && !state.retired)) return // it is being handed over
+  if (!x.asked(71, !strict(x) || x.left('spec/ticket.mu:539:26', expires) > 0)) return // the lease is over
+  if (x.asked(72, !state.granted)) {
     x.emit(Answered$({ kind: 'Answered', result: Success$({ kind: 'Success' }) }))
   }
   write(x, true)
 }
 
-/** spec/ticket.mu:430 */
-function free(x: TicketWork, last2: number): void {
-  const { config, state } = x
-  state.committed = x.wrote(45, last2)
-  x.become(46, 'Init')
-  settle(x, null)
-  state.revoked = x.wrote(47, true)
-  write(x, false)
-  if (x.asked(48, strict(x))) {
-    x.arm(stopping, config.acquireAfter)
-  }
+/** spec/ticket.mu:577 */
+function acknowledge(x: TicketWork, request: Request, number2: number, peer: NodeId): void {
+  const { state } = x
+  if (!x.asked(73, !has(state.armed, hold))) return // resources may still be active here
+  x.send(
+    Ack$({ kind: 'Ack', request, leader: state.leader, term: state.term, round: number2, blank: isBlank(x) }),
+    peer,
+  )
 }
 
-/** spec/ticket.mu:447 */
+/** spec/ticket.mu:593 */
+function free(x: TicketWork, last2: number): void {
+  const { state } = x
+  state.committed = x.wrote(74, last2)
+  x.become(75, 'Init')
+  settle(x, null)
+  state.revoked = x.wrote(76, true)
+  write(x, false)
+}
+
+/** spec/ticket.mu:615 */
 function repeat(x: TicketWork): void {
   const { config, state } = x
   const what = state.asked
   if (what === null) {
     // everybody has answered
   } else {
-    if (x.asked(49, state.retry < config.retries)) {
-      state.retry = x.wrote(50, int(state.retry + 1, '451:18'))
+    if (x.asked(77, state.retry < config.retries)) {
+      state.retry = x.wrote(78, int(state.retry + 1, '619:18'))
       say(x, what, without(members(x), state.acked))
       x.arm(again, config.timeout)
     } else {
-      state.asked = x.wrote(51, null)
-      if (x.asked(52, what === 'OfHeartbeat')) {
+      state.asked = x.wrote(79, null)
+      if (x.asked(80, what === 'OfHeartbeat')) {
         beat(x)
       }
     }
   }
 }
 
-/** spec/ticket.mu:117 */
+/** spec/ticket.mu:668 */
+function drain(x: TicketWork): void {
+  const { config, state } = x
+  if (x.asked(81, state.granted && config.reports)) {
+    x.emit(DrainTicket$({ kind: 'DrainTicket', term: state.term, validFor: x.left('spec/ticket.mu:670:40', expires) }))
+  } else if (x.asked(82, state.granted)) {
+    write(x, false)
+  }
+  handOver(x)
+}
+
+/** Completes whatever waited for the resources to stop. (spec/ticket.mu:678) */
+function handOver(x: TicketWork): void {
+  const { self, state } = x
+  if (!x.asked(83, !state.active)) return // resources may still be active
+  x.cancel(hold)
+  x.cancel(grace)
+  if (x.asked(84, state.revoking && state.leader === self)) {
+    free(x, state.term)
+    ask(x, 'OfRevoke')
+    say(x, 'OfRevoke', others(x))
+  } else if (x.asked(85, state.leaving && state.leader === self)) {
+    lose(x, 'StepDown')
+    x.cancel(delayTimer)
+    x.send(VoteFor$({ kind: 'VoteFor', leader: null, term: state.term }), others(x))
+    state.term = x.wrote(86, int(state.term + 1, '691:15'))
+  }
+  if (x.asked(87, state.revoked)) {
+    endRevoke(x, Success$({ kind: 'Success' }))
+  }
+  exit(x)
+}
+
+/** spec/ticket.mu:697 */
+function endRevoke(x: TicketWork, result: Result): void {
+  const { state } = x
+  if (x.asked(88, state.revoking)) {
+    x.emit(Answered$({ kind: 'Answered', result }))
+  }
+  state.revoking = x.wrote(89, false)
+}
+
+/**
+ * The member may still wait for another ticket: it votes meanwhile, but stands in no election.
+ * (spec/ticket.mu:703)
+ */
+function exit(x: TicketWork): void {
+  const { state } = x
+  if (!x.asked(90, state.leaving)) return // no shutdown waits
+  state.leaving = x.wrote(91, false)
+  state.retired = x.wrote(92, true)
+  x.emit(MayExit$({ kind: 'MayExit' }))
+}
+
+/** spec/ticket.mu:161 */
 function members({ config }: TicketGiven): SortedSet<NodeId> {
   return union(config.sites, config.arbitrators)
 }
 
-/** spec/ticket.mu:118 */
+/** spec/ticket.mu:162 */
 function others({ config, self }: TicketGiven): SortedSet<NodeId> {
   return without(union(config.sites, config.arbitrators), setOf<NodeId>([self]))
 }
 
-/** spec/ticket.mu:119 */
+/** spec/ticket.mu:163 */
 function isMajority(x: TicketGiven, some: SortedSet<NodeId>): boolean {
   return 2 * size(some) > size(members(x))
 }
 
-/** spec/ticket.mu:120 */
+/** spec/ticket.mu:164 */
 function strict({ config }: TicketGiven): boolean {
   return config.keeps === 'Registry'
 }
 
-/** spec/ticket.mu:277 */
+/** spec/ticket.mu:165 */
+function isBlank(x: TicketReading): boolean {
+  const { state } = x
+  return strict(x) && !state.complete
+}
+
+/** spec/ticket.mu:404 */
 function mine({ self, state }: TicketReading): number {
   return size(setOf<NodeId>(pairs(state.votes).filter(([n, choice]) => choice === self).map(([n, choice]) => n)))
+}
+
+/**
+ * A blank member may have promised a lease to a site that does not answer, so it helps no new owner to a majority.
+ * (spec/ticket.mu:509)
+ */
+function isSoleOwner(x: TicketReading): boolean {
+  const { config, state } = x
+  return state.confirmed ||
+    state.forced ||
+    isMajority(x, without(state.acked, state.blanks)) ||
+    subset(config.sites, state.acked)
 }
 
 const settings: Settings<TicketConfig> = {
@@ -1115,6 +1499,9 @@ const settings: Settings<TicketConfig> = {
     { name: 'keeps', shape: KeepingShape, optional: true },
     { name: 'drift', shape: { kind: 'int' }, optional: true },
     { name: 'rounds', shape: { kind: 'int' }, optional: true },
+    { name: 'reports', shape: { kind: 'bool' }, optional: true },
+    { name: 'addresses', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'text' } }, optional: true },
+    { name: 'volatile', shape: { kind: 'bool' }, optional: true },
   ],
   defaults: {
     arbitrators: () => emptySet<NodeId>(),
@@ -1126,133 +1513,210 @@ const settings: Settings<TicketConfig> = {
     keeps: () => 'Booth',
     drift: () => 100,
     rounds: () => 1000000000,
+    reports: () => false,
+    addresses: () => emptyMap<NodeId, string>(),
+    volatile: () => false,
   },
   requires: [
     {
       holds: ({ config, self }) => has(union(config.sites, config.arbitrators), self),
-      reason: 'this node is no member',
+      reason: 'this node is neither a site nor an arbitrator',
     },
-    {
-      holds: ({ config }) => config.renewalFreq < config.expire,
-      reason: 'the ticket would run out before it is renewed',
-    },
+    { holds: ({ config }) => config.renewalFreq < config.expire, reason: 'renewal-freq must be less than expire' },
     {
       holds: ({ config }) => config.keeps === 'Booth' || config.acquireAfter > 0,
-      reason: 'a site needs time to stop what it may run no longer',
+      reason: '--registry needs acquire-after above 0',
     },
     {
       holds: ({ config }) => config.drift > 2 && config.rounds > 1,
-      reason: 'clocks must be better than that, and heartbeats told apart',
+      reason: 'drift must be above 2, and rounds above 1',
     },
   ],
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 138, column: 10, text: 'self in config.sites', reason: 'an arbitrator has no CIB' },
-  /* 1 */ { kind: 'assign', file, line: 139, column: 5, text: 'granted := now', field: 'granted' },
-  /* 2 */ { kind: 'assign', file, line: 164, column: 5, text: 'become Follower', field: 'phase' },
-  /* 3 */ { kind: 'assign', file, line: 166, column: 5, text: 'revoked := false', field: 'revoked' },
-  /* 4 */ { kind: 'assign', file, line: 167, column: 5, text: 'term := theirs', field: 'term' },
-  /* 5 */ { kind: 'if', file, line: 169, column: 8, text: 'granted' },
-  /* 6 */ { kind: 'assign', file, line: 174, column: 5, text: 'leader := owner', field: 'leader' },
-  /* 7 */ { kind: 'assign', file, line: 175, column: 5, text: 'votedFor := None', field: 'votedFor' },
-  /* 8 */ { kind: 'assign', file, line: 176, column: 5, text: 'asked := None', field: 'asked' },
-  /* 9 */ { kind: 'assign', file, line: 177, column: 5, text: 'acked := {}', field: 'acked' },
-  /* 10 */ { kind: 'assign', file, line: 178, column: 5, text: 'retry := 0', field: 'retry' },
-  /* 11 */ { kind: 'assign', file, line: 199, column: 5, text: 'committed := term', field: 'committed' },
-  /* 12 */ { kind: 'assign', file, line: 200, column: 5, text: 'become Follower', field: 'phase' },
-  /* 13 */ { kind: 'when', file, line: 202, column: 10, text: 'self in config.sites', reason: 'an arbitrator only votes' },
-  /* 14 */ { kind: 'assign', file, line: 204, column: 5, text: 'reason := why', field: 'reason' },
-  /* 15 */ { kind: 'if', file, line: 213, column: 8, text: 'committed >= term' },
-  /* 16 */ { kind: 'assign', file, line: 213, column: 28, text: 'term := term + 1', field: 'term' },
-  /* 17 */ { kind: 'assign', file, line: 214, column: 5, text: 'become Candidate', field: 'phase' },
-  /* 18 */ { kind: 'assign', file, line: 215, column: 5, text: 'leader := None', field: 'leader' },
-  /* 19 */ { kind: 'assign', file, line: 216, column: 5, text: 'votedFor := Some(self)', field: 'votedFor' },
-  /* 20 */ { kind: 'assign', file, line: 217, column: 5, text: 'votes := { self: self }', field: 'votes' },
-  /* 21 */ { kind: 'assign', file, line: 218, column: 5, text: 'reason := why', field: 'reason' },
-  /* 22 */ { kind: 'if', file, line: 248, column: 8, text: 'newer' },
-  /* 23 */ { kind: 'assign', file, line: 249, column: 7, text: 'term := theirs', field: 'term' },
-  /* 24 */ { kind: 'assign', file, line: 250, column: 7, text: 'votedFor := None', field: 'votedFor' },
-  /* 25 */ { kind: 'assign', file, line: 252, column: 5, text: 'votedFor := Some(votedFor ?? peer)', field: 'votedFor' },
-  /* 26 */ { kind: 'if', file, line: 253, column: 8, text: 'not armed(expires)' },
-  /* 27 */ { kind: 'assign', file, line: 254, column: 7, text: 'leader := None', field: 'leader' },
-  /* 28 */ { kind: 'when', file, line: 258, column: 10, text: 'phase == Follower or phase == Candidate and newer', reason: 'nothing else was under way' },
-  /* 29 */ { kind: 'when', file, line: 259, column: 10, text: 'not armed(expires)', reason: 'its owner asks for it again' },
-  /* 30 */ { kind: 'assign', file, line: 260, column: 5, text: 'become Follower', field: 'phase' },
-  /* 31 */ { kind: 'if', file, line: 262, column: 8, text: 'self in config.sites' },
-  /* 32 */ { kind: 'assign', file, line: 318, column: 5, text: 'become Leader', field: 'phase' },
-  /* 33 */ { kind: 'assign', file, line: 320, column: 5, text: 'revoked := false', field: 'revoked' },
-  /* 34 */ { kind: 'assign', file, line: 321, column: 5, text: 'committed := term', field: 'committed' },
-  /* 35 */ { kind: 'if', file, line: 322, column: 8, text: 'not safe' },
-  /* 36 */ { kind: 'if', file, line: 328, column: 8, text: 'strict()' },
-  /* 37 */ { kind: 'assign', file, line: 329, column: 7, text: 'round := (round + 1) mod config.rounds', field: 'round' },
-  /* 38 */ { kind: 'assign', file, line: 337, column: 5, text: 'asked := Some(what)', field: 'asked' },
-  /* 39 */ { kind: 'assign', file, line: 338, column: 5, text: 'acked := { self }', field: 'acked' },
-  /* 40 */ { kind: 'assign', file, line: 339, column: 5, text: 'retry := 0', field: 'retry' },
-  /* 41 */ { kind: 'assign', file, line: 378, column: 5, text: 'confirmed := true', field: 'confirmed' },
-  /* 42 */ { kind: 'if', file, line: 382, column: 8, text: 'armed(commit) or armed(stopping)' },
-  /* 43 */ { kind: 'when', file, line: 386, column: 10, text: 'confirmed and not armed(commit) and not armed(stopping)', reason: 'another site may own it, or not have stopped yet' },
-  /* 44 */ { kind: 'if', file, line: 387, column: 8, text: 'not granted' },
-  /* 45 */ { kind: 'assign', file, line: 431, column: 5, text: 'committed := last', field: 'committed' },
-  /* 46 */ { kind: 'assign', file, line: 432, column: 5, text: 'become Init', field: 'phase' },
-  /* 47 */ { kind: 'assign', file, line: 434, column: 5, text: 'revoked := true', field: 'revoked' },
-  /* 48 */ { kind: 'if', file, line: 436, column: 8, text: 'strict()' },
-  /* 49 */ { kind: 'if', file, line: 450, column: 24, text: 'retry < config.retries' },
-  /* 50 */ { kind: 'assign', file, line: 451, column: 9, text: 'retry := retry + 1', field: 'retry' },
-  /* 51 */ { kind: 'assign', file, line: 455, column: 9, text: 'asked := None', field: 'asked' },
-  /* 52 */ { kind: 'if', file, line: 457, column: 12, text: 'what == OfHeartbeat' },
-  /* 53 */ { kind: 'if', file, line: 123, column: 8, text: 'leader is Some(_) or revoked' },
-  /* 54 */ { kind: 'assign', file, line: 123, column: 39, text: 'committed := term', field: 'committed' },
-  /* 55 */ { kind: 'if', file, line: 124, column: 8, text: 'strict() and granted' },
-  /* 56 */ { kind: 'if', file, line: 126, column: 8, text: 'strict() and revoked' },
-  /* 57 */ { kind: 'if', file, line: 127, column: 8, text: 'leader is Some(_) and leader != Some(self)' },
-  /* 58 */ { kind: 'assign', file, line: 129, column: 7, text: 'become Follower', field: 'phase' },
-  /* 59 */ { kind: 'when', file, line: 151, column: 10, text: 'validFor > 0s and theirs >= committed', reason: 'it knows nothing of an owner' },
-  /* 60 */ { kind: 'when', file, line: 152, column: 10, text: 'not armed(expires)', reason: 'there is a lease here' },
-  /* 61 */ { kind: 'where', file, line: 155, column: 23, text: 'one == self' },
-  /* 62 */ { kind: 'if', file, line: 191, column: 8, text: 'strict() or config.acquireAfter == 0s' },
-  /* 63 */ { kind: 'if', file, line: 229, column: 8, text: 'revoked and why == TicketLost' },
-  /* 64 */ { kind: 'if', file, line: 231, column: 15, text: 'owned and not givenAway' },
-  /* 65 */ { kind: 'if', file, line: 233, column: 15, text: 'theirs < term' },
-  /* 66 */ { kind: 'when', file, line: 266, column: 10, text: 'choice is Some(_) and theirs == term', reason: 'it is not about this election' },
-  /* 67 */ { kind: 'assign', file, line: 267, column: 5, text: 'votes := { peer: choice ?? peer } + votes', field: 'votes' },
-  /* 68 */ { kind: 'if', file, line: 269, column: 8, text: 'keys(votes) == members() and 2 * mine() > size(members())' },
-  /* 69 */ { kind: 'when', file, line: 272, column: 10, text: 'choice == None and leader == Some(peer) and theirs == term', reason: 'the election is over' },
-  /* 70 */ { kind: 'if', file, line: 280, column: 8, text: '2 * mine() > size(members())' },
-  /* 71 */ { kind: 'if', file, line: 284, column: 10, text: '2 * mine() == size(votes)' },
-  /* 72 */ { kind: 'assign', file, line: 284, column: 38, text: 'committed := term', field: 'committed' },
-  /* 73 */ { kind: 'assign', file, line: 285, column: 7, text: 'become Follower', field: 'phase' },
-  /* 74 */ { kind: 'assign', file, line: 286, column: 7, text: 'votedFor := None', field: 'votedFor' },
-  /* 75 */ { kind: 'when', file, line: 292, column: 10, text: 'owner != Some(self)', reason: 'it takes us for the owner, and will see' },
-  /* 76 */ { kind: 'if', file, line: 296, column: 18, text: 'result == YouOutdated' },
-  /* 77 */ { kind: 'assign', file, line: 297, column: 9, text: 'become Init', field: 'phase' },
-  /* 78 */ { kind: 'assign', file, line: 299, column: 9, text: 'revoked := true', field: 'revoked' },
-  /* 79 */ { kind: 'assign', file, line: 300, column: 9, text: 'term := max(term, theirs)', field: 'term' },
-  /* 80 */ { kind: 'assign', file, line: 302, column: 9, text: 'term := max(term, theirs)', field: 'term' },
-  /* 81 */ { kind: 'assign', file, line: 303, column: 9, text: 'become Follower', field: 'phase' },
-  /* 82 */ { kind: 'assign', file, line: 304, column: 9, text: 'votedFor := None', field: 'votedFor' },
-  /* 83 */ { kind: 'when', file, line: 358, column: 10, text: 'asked == Some(request) and theirs == term', reason: 'nobody waits for it' },
-  /* 84 */ { kind: 'when', file, line: 359, column: 10, text: 'request != OfHeartbeat or owner == Some(self) and theirRound == round', reason: 'it is for another heartbeat' },
-  /* 85 */ { kind: 'assign', file, line: 360, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
-  /* 86 */ { kind: 'if', file, line: 361, column: 8, text: 'config.sites subset acked' },
-  /* 87 */ { kind: 'if', file, line: 362, column: 8, text: 'request == OfHeartbeat and isMajority(acked)' },
-  /* 88 */ { kind: 'if', file, line: 364, column: 15, text: 'request == OfUpdate and not granted' },
-  /* 89 */ { kind: 'if', file, line: 367, column: 8, text: 'acked == members()' },
-  /* 90 */ { kind: 'assign', file, line: 368, column: 7, text: 'asked := None', field: 'asked' },
-  /* 91 */ { kind: 'when', file, line: 401, column: 10, text: 'theirs > committed or theirs == committed and not revoked', reason: 'its term is over' },
-  /* 92 */ { kind: 'if', file, line: 402, column: 8, text: 'phase == Leader or strict() and other and armed(expires)' },
-  /* 93 */ { kind: 'if', file, line: 404, column: 15, text: 'other and theirs < term' },
-  /* 94 */ { kind: 'when', file, line: 413, column: 10, text: 'theirs > committed or theirs == committed and not revoked', reason: 'its term is over' },
-  /* 95 */ { kind: 'if', file, line: 414, column: 8, text: 'leader is Some(_) and leader != Some(peer)' },
-  /* 96 */ { kind: 'when', file, line: 424, column: 10, text: 'revoked or leader == Some(peer)', reason: 'it is not granted there' },
-  /* 97 */ { kind: 'if', file, line: 425, column: 8, text: 'not revoked' },
-  /* 98 */ { kind: 'if', file, line: 442, column: 8, text: 'leader == Some(self)' },
-  /* 99 */ { kind: 'if', file, line: 465, column: 8, text: 'not self in config.sites' },
-  /* 100 */ { kind: 'if', file, line: 467, column: 15, text: 'leader is Some(_)' },
-  /* 101 */ { kind: 'if', file, line: 471, column: 10, text: 'immediate' },
-  /* 102 */ { kind: 'if', file, line: 477, column: 10, text: 'phase != Candidate' },
-  /* 103 */ { kind: 'where', file, line: 484, column: 25, text: 'owner != self' },
-  /* 104 */ { kind: 'when', file, line: 496, column: 10, text: 'strict() and leader == Some(self)', reason: 'the ticket stays' },
+  /* 0 */ { kind: 'assign', file, line: 188, column: 5, text: 'leader := None', field: 'leader' },
+  /* 1 */ { kind: 'assign', file, line: 189, column: 5, text: 'term := 0', field: 'term' },
+  /* 2 */ { kind: 'assign', file, line: 190, column: 5, text: 'revoked := false', field: 'revoked' },
+  /* 3 */ { kind: 'assign', file, line: 191, column: 5, text: 'granted := false', field: 'granted' },
+  /* 4 */ { kind: 'assign', file, line: 192, column: 5, text: 'active := false', field: 'active' },
+  /* 5 */ { kind: 'assign', file, line: 193, column: 5, text: 'revoking := false', field: 'revoking' },
+  /* 6 */ { kind: 'assign', file, line: 194, column: 5, text: 'vacant := false', field: 'vacant' },
+  /* 7 */ { kind: 'assign', file, line: 195, column: 5, text: 'complete := false', field: 'complete' },
+  /* 8 */ { kind: 'when', file, line: 203, column: 10, text: 'self in config.sites', reason: 'an arbitrator has no CIB' },
+  /* 9 */ { kind: 'assign', file, line: 204, column: 5, text: 'granted := now', field: 'granted' },
+  /* 10 */ { kind: 'if', file, line: 207, column: 8, text: 'now' },
+  /* 11 */ { kind: 'assign', file, line: 208, column: 7, text: 'active := true', field: 'active' },
+  /* 12 */ { kind: 'if', file, line: 211, column: 15, text: 'not config.reports' },
+  /* 13 */ { kind: 'if', file, line: 217, column: 8, text: 'not strict()' },
+  /* 14 */ { kind: 'assign', file, line: 217, column: 23, text: 'active := false', field: 'active' },
+  /* 15 */ { kind: 'if', file, line: 217, column: 49, text: 'active and not armed(grace)' },
+  /* 16 */ { kind: 'assign', file, line: 278, column: 5, text: 'become Follower', field: 'phase' },
+  /* 17 */ { kind: 'assign', file, line: 280, column: 5, text: 'revoked := false', field: 'revoked' },
+  /* 18 */ { kind: 'assign', file, line: 281, column: 5, text: 'term := theirs', field: 'term' },
+  /* 19 */ { kind: 'if', file, line: 283, column: 8, text: 'granted' },
+  /* 20 */ { kind: 'if', file, line: 284, column: 8, text: 'strict()' },
+  /* 21 */ { kind: 'assign', file, line: 284, column: 19, text: 'committed := min(committed, theirs)', field: 'committed' },
+  /* 22 */ { kind: 'assign', file, line: 291, column: 5, text: 'leader := owner', field: 'leader' },
+  /* 23 */ { kind: 'assign', file, line: 292, column: 5, text: 'votedFor := None', field: 'votedFor' },
+  /* 24 */ { kind: 'assign', file, line: 293, column: 5, text: 'asked := None', field: 'asked' },
+  /* 25 */ { kind: 'assign', file, line: 294, column: 5, text: 'acked := {}', field: 'acked' },
+  /* 26 */ { kind: 'assign', file, line: 295, column: 5, text: 'blanks := {}', field: 'blanks' },
+  /* 27 */ { kind: 'assign', file, line: 296, column: 5, text: 'forced := false', field: 'forced' },
+  /* 28 */ { kind: 'assign', file, line: 297, column: 5, text: 'vacant := false', field: 'vacant' },
+  /* 29 */ { kind: 'assign', file, line: 298, column: 5, text: 'retry := 0', field: 'retry' },
+  /* 30 */ { kind: 'assign', file, line: 322, column: 5, text: 'committed := term', field: 'committed' },
+  /* 31 */ { kind: 'assign', file, line: 323, column: 5, text: 'become Follower', field: 'phase' },
+  /* 32 */ { kind: 'when', file, line: 325, column: 10, text: 'self in config.sites', reason: 'an arbitrator only votes' },
+  /* 33 */ { kind: 'assign', file, line: 327, column: 5, text: 'vacant := strict()', field: 'vacant' },
+  /* 34 */ { kind: 'assign', file, line: 328, column: 5, text: 'reason := why', field: 'reason' },
+  /* 35 */ { kind: 'when', file, line: 337, column: 10, text: 'not retired', reason: 'the member is about to exit' },
+  /* 36 */ { kind: 'if', file, line: 338, column: 8, text: 'committed >= term' },
+  /* 37 */ { kind: 'assign', file, line: 338, column: 28, text: 'term := term + 1', field: 'term' },
+  /* 38 */ { kind: 'assign', file, line: 339, column: 5, text: 'become Candidate', field: 'phase' },
+  /* 39 */ { kind: 'assign', file, line: 340, column: 5, text: 'leader := None', field: 'leader' },
+  /* 40 */ { kind: 'assign', file, line: 341, column: 5, text: 'votedFor := Some(self)', field: 'votedFor' },
+  /* 41 */ { kind: 'assign', file, line: 342, column: 5, text: 'votes := { self: self }', field: 'votes' },
+  /* 42 */ { kind: 'assign', file, line: 343, column: 5, text: 'reason := why', field: 'reason' },
+  /* 43 */ { kind: 'if', file, line: 375, column: 8, text: 'newer' },
+  /* 44 */ { kind: 'assign', file, line: 376, column: 7, text: 'term := theirs', field: 'term' },
+  /* 45 */ { kind: 'assign', file, line: 377, column: 7, text: 'votedFor := None', field: 'votedFor' },
+  /* 46 */ { kind: 'assign', file, line: 379, column: 5, text: 'votedFor := Some(votedFor ?? peer)', field: 'votedFor' },
+  /* 47 */ { kind: 'if', file, line: 380, column: 8, text: 'not armed(expires)' },
+  /* 48 */ { kind: 'assign', file, line: 381, column: 7, text: 'leader := None', field: 'leader' },
+  /* 49 */ { kind: 'when', file, line: 385, column: 10, text: 'phase == Follower or phase == Candidate and newer', reason: 'nothing else was under way' },
+  /* 50 */ { kind: 'when', file, line: 386, column: 10, text: 'not armed(expires)', reason: 'its owner asks for it again' },
+  /* 51 */ { kind: 'assign', file, line: 387, column: 5, text: 'become Follower', field: 'phase' },
+  /* 52 */ { kind: 'if', file, line: 389, column: 8, text: 'self in config.sites' },
+  /* 53 */ { kind: 'assign', file, line: 448, column: 5, text: 'become Leader', field: 'phase' },
+  /* 54 */ { kind: 'assign', file, line: 450, column: 5, text: 'forced := vouched', field: 'forced' },
+  /* 55 */ { kind: 'assign', file, line: 451, column: 5, text: 'revoked := false', field: 'revoked' },
+  /* 56 */ { kind: 'assign', file, line: 452, column: 5, text: 'committed := term', field: 'committed' },
+  /* 57 */ { kind: 'if', file, line: 453, column: 8, text: 'not safe' },
+  /* 58 */ { kind: 'if', file, line: 459, column: 8, text: 'strict()' },
+  /* 59 */ { kind: 'assign', file, line: 460, column: 7, text: 'round := (round + 1) mod config.rounds', field: 'round' },
+  /* 60 */ { kind: 'assign', file, line: 468, column: 5, text: 'asked := Some(what)', field: 'asked' },
+  /* 61 */ { kind: 'assign', file, line: 469, column: 5, text: 'acked := { self }', field: 'acked' },
+  /* 62 */ { kind: 'assign', file, line: 470, column: 5, text: 'blanks := if isBlank() then { self } else {}', field: 'blanks' },
+  /* 63 */ { kind: 'assign', file, line: 471, column: 5, text: 'retry := 0', field: 'retry' },
+  /* 64 */ { kind: 'assign', file, line: 513, column: 5, text: 'complete := strict()', field: 'complete' },
+  /* 65 */ { kind: 'assign', file, line: 521, column: 5, text: 'confirmed := true', field: 'confirmed' },
+  /* 66 */ { kind: 'assign', file, line: 522, column: 5, text: 'forced := false', field: 'forced' },
+  /* 67 */ { kind: 'if', file, line: 527, column: 8, text: 'revoking or leaving' },
+  /* 68 */ { kind: 'if', file, line: 529, column: 15, text: 'armed(commit) or armed(stopping)' },
+  /* 69 */ { kind: 'when', file, line: 537, column: 10, text: 'confirmed and not armed(commit) and not armed(stopping)', reason: 'another site may own it, or not have stopped yet' },
+  /* 70 */ { kind: 'when', file, line: 538, column: 10, text: 'not revoking and not leaving and not retired', reason: 'it is being handed over' },
+  /* 71 */ { kind: 'when', file, line: 539, column: 10, text: 'not strict() or left(expires) > 0s', reason: 'the lease is over' },
+  /* 72 */ { kind: 'if', file, line: 540, column: 8, text: 'not granted' },
+  /* 73 */ { kind: 'when', file, line: 578, column: 10, text: 'not armed(hold)', reason: 'resources may still be active here' },
+  /* 74 */ { kind: 'assign', file, line: 594, column: 5, text: 'committed := last', field: 'committed' },
+  /* 75 */ { kind: 'assign', file, line: 595, column: 5, text: 'become Init', field: 'phase' },
+  /* 76 */ { kind: 'assign', file, line: 597, column: 5, text: 'revoked := true', field: 'revoked' },
+  /* 77 */ { kind: 'if', file, line: 618, column: 24, text: 'retry < config.retries' },
+  /* 78 */ { kind: 'assign', file, line: 619, column: 9, text: 'retry := retry + 1', field: 'retry' },
+  /* 79 */ { kind: 'assign', file, line: 623, column: 9, text: 'asked := None', field: 'asked' },
+  /* 80 */ { kind: 'if', file, line: 625, column: 12, text: 'what == OfHeartbeat' },
+  /* 81 */ { kind: 'if', file, line: 669, column: 8, text: 'granted and config.reports' },
+  /* 82 */ { kind: 'if', file, line: 671, column: 15, text: 'granted' },
+  /* 83 */ { kind: 'when', file, line: 679, column: 10, text: 'not active', reason: 'resources may still be active' },
+  /* 84 */ { kind: 'if', file, line: 682, column: 8, text: 'revoking and leader == Some(self)' },
+  /* 85 */ { kind: 'if', file, line: 686, column: 15, text: 'leaving and leader == Some(self)' },
+  /* 86 */ { kind: 'assign', file, line: 691, column: 7, text: 'term := term + 1', field: 'term' },
+  /* 87 */ { kind: 'if', file, line: 693, column: 8, text: 'revoked' },
+  /* 88 */ { kind: 'if', file, line: 698, column: 8, text: 'revoking' },
+  /* 89 */ { kind: 'assign', file, line: 699, column: 5, text: 'revoking := false', field: 'revoking' },
+  /* 90 */ { kind: 'when', file, line: 704, column: 10, text: 'leaving', reason: 'no shutdown waits' },
+  /* 91 */ { kind: 'assign', file, line: 705, column: 5, text: 'leaving := false', field: 'leaving' },
+  /* 92 */ { kind: 'assign', file, line: 706, column: 5, text: 'retired := true', field: 'retired' },
+  /* 93 */ { kind: 'if', file, line: 168, column: 8, text: 'config.volatile' },
+  /* 94 */ { kind: 'if', file, line: 169, column: 8, text: 'leader is Some(_) or revoked' },
+  /* 95 */ { kind: 'assign', file, line: 169, column: 39, text: 'committed := term', field: 'committed' },
+  /* 96 */ { kind: 'if', file, line: 170, column: 8, text: 'strict() and leader == Some(self)' },
+  /* 97 */ { kind: 'assign', file, line: 170, column: 44, text: 'vacant := true', field: 'vacant' },
+  /* 98 */ { kind: 'if', file, line: 171, column: 8, text: 'isBlank()' },
+  /* 99 */ { kind: 'if', file, line: 172, column: 8, text: 'granted or isBlank() and config.reports' },
+  /* 100 */ { kind: 'assign', file, line: 172, column: 50, text: 'active := true', field: 'active' },
+  /* 101 */ { kind: 'if', file, line: 173, column: 8, text: 'strict() and active' },
+  /* 102 */ { kind: 'if', file, line: 174, column: 8, text: 'granted and not strict()' },
+  /* 103 */ { kind: 'if', file, line: 174, column: 59, text: 'active' },
+  /* 104 */ { kind: 'if', file, line: 176, column: 8, text: 'strict() and revoked' },
+  /* 105 */ { kind: 'if', file, line: 177, column: 8, text: 'leader is Some(_) and leader != Some(self)' },
+  /* 106 */ { kind: 'assign', file, line: 179, column: 7, text: 'become Follower', field: 'phase' },
+  /* 107 */ { kind: 'assign', file, line: 198, column: 16, text: 'complete := true', field: 'complete' },
+  /* 108 */ { kind: 'when', file, line: 221, column: 10, text: 'not granted or revoking or leaving', reason: 'the ticket is granted again' },
+  /* 109 */ { kind: 'assign', file, line: 223, column: 21, text: 'active := false', field: 'active' },
+  /* 110 */ { kind: 'assign', file, line: 230, column: 5, text: 'active := false', field: 'active' },
+  /* 111 */ { kind: 'if', file, line: 234, column: 8, text: 'phase != Leader' },
+  /* 112 */ { kind: 'if', file, line: 238, column: 8, text: 'phase == Init and leader == None and not revoked' },
+  /* 113 */ { kind: 'assign', file, line: 239, column: 7, text: 'leader := Some(self)', field: 'leader' },
+  /* 114 */ { kind: 'assign', file, line: 240, column: 7, text: 'term := max(term, theirs)', field: 'term' },
+  /* 115 */ { kind: 'assign', file, line: 241, column: 7, text: 'committed := term', field: 'committed' },
+  /* 116 */ { kind: 'when', file, line: 244, column: 10, text: 'phase != Leader', reason: 'the next renewal replaces it' },
+  /* 117 */ { kind: 'assign', file, line: 245, column: 5, text: 'active := true', field: 'active' },
+  /* 118 */ { kind: 'if', file, line: 246, column: 8, text: 'strict() or leader is Some(_) and leader != Some(self) or revoked' },
+  /* 119 */ { kind: 'assign', file, line: 249, column: 7, text: 'granted := true', field: 'granted' },
+  /* 120 */ { kind: 'when', file, line: 263, column: 10, text: 'validFor > 0s and theirs >= committed', reason: 'it knows nothing of an owner' },
+  /* 121 */ { kind: 'when', file, line: 264, column: 10, text: 'not armed(expires)', reason: 'there is a lease here' },
+  /* 122 */ { kind: 'where', file, line: 267, column: 23, text: 'one == self' },
+  /* 123 */ { kind: 'if', file, line: 311, column: 8, text: 'strict() or config.acquireAfter == 0s' },
+  /* 124 */ { kind: 'if', file, line: 315, column: 8, text: 'strict() and active' },
+  /* 125 */ { kind: 'if', file, line: 356, column: 8, text: 'revoked and outdated' },
+  /* 126 */ { kind: 'if', file, line: 358, column: 15, text: 'owned and not givenAway' },
+  /* 127 */ { kind: 'if', file, line: 360, column: 15, text: 'theirs < term' },
+  /* 128 */ { kind: 'if', file, line: 362, column: 15, text: 'not armed(hold)' },
+  /* 129 */ { kind: 'when', file, line: 393, column: 10, text: 'choice is Some(_) and theirs == term', reason: 'it is not about this election' },
+  /* 130 */ { kind: 'assign', file, line: 394, column: 5, text: 'votes := { peer: choice ?? peer } + votes', field: 'votes' },
+  /* 131 */ { kind: 'if', file, line: 396, column: 8, text: 'keys(votes) == members() and 2 * mine() > size(members())' },
+  /* 132 */ { kind: 'when', file, line: 399, column: 10, text: 'choice == None and leader == Some(peer) and theirs == term', reason: 'the election is over' },
+  /* 133 */ { kind: 'if', file, line: 407, column: 8, text: '2 * mine() > size(members())' },
+  /* 134 */ { kind: 'if', file, line: 411, column: 10, text: '2 * mine() == size(votes)' },
+  /* 135 */ { kind: 'assign', file, line: 411, column: 38, text: 'committed := term', field: 'committed' },
+  /* 136 */ { kind: 'assign', file, line: 412, column: 7, text: 'become Follower', field: 'phase' },
+  /* 137 */ { kind: 'assign', file, line: 413, column: 7, text: 'votedFor := None', field: 'votedFor' },
+  /* 138 */ { kind: 'when', file, line: 419, column: 10, text: 'owner != Some(self)', reason: 'it takes us for the owner, and will see' },
+  /* 139 */ { kind: 'if', file, line: 423, column: 18, text: 'result == YouOutdated' },
+  /* 140 */ { kind: 'assign', file, line: 424, column: 9, text: 'become Init', field: 'phase' },
+  /* 141 */ { kind: 'assign', file, line: 426, column: 9, text: 'revoked := true', field: 'revoked' },
+  /* 142 */ { kind: 'assign', file, line: 427, column: 9, text: 'term := max(term, theirs)', field: 'term' },
+  /* 143 */ { kind: 'if', file, line: 428, column: 12, text: 'granted' },
+  /* 144 */ { kind: 'assign', file, line: 431, column: 9, text: 'term := max(term, theirs)', field: 'term' },
+  /* 145 */ { kind: 'assign', file, line: 432, column: 9, text: 'become Follower', field: 'phase' },
+  /* 146 */ { kind: 'assign', file, line: 433, column: 9, text: 'votedFor := None', field: 'votedFor' },
+  /* 147 */ { kind: 'when', file, line: 490, column: 10, text: 'asked == Some(request) and theirs == term', reason: 'nobody waits for it' },
+  /* 148 */ { kind: 'when', file, line: 491, column: 10, text: 'request != OfHeartbeat or owner == Some(self) and theirRound == round', reason: 'it is for another heartbeat' },
+  /* 149 */ { kind: 'when', file, line: 492, column: 10, text: 'request != OfHeartbeat or not strict() or left(pledge) > 0s and left(expires) > 0s', reason: 'the lease is over' },
+  /* 150 */ { kind: 'assign', file, line: 493, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
+  /* 151 */ { kind: 'if', file, line: 494, column: 8, text: 'blank and strict() and not confirmed' },
+  /* 152 */ { kind: 'assign', file, line: 494, column: 47, text: 'blanks := blanks + { peer }', field: 'blanks' },
+  /* 153 */ { kind: 'if', file, line: 495, column: 8, text: 'config.sites subset acked' },
+  /* 154 */ { kind: 'if', file, line: 496, column: 8, text: 'request == OfHeartbeat and isMajority(acked)' },
+  /* 155 */ { kind: 'if', file, line: 497, column: 10, text: 'isSoleOwner()' },
+  /* 156 */ { kind: 'if', file, line: 497, column: 46, text: 'armed(commit)' },
+  /* 157 */ { kind: 'if', file, line: 498, column: 15, text: 'request == OfUpdate and not granted' },
+  /* 158 */ { kind: 'if', file, line: 501, column: 8, text: 'acked == members()' },
+  /* 159 */ { kind: 'assign', file, line: 502, column: 7, text: 'asked := None', field: 'asked' },
+  /* 160 */ { kind: 'when', file, line: 554, column: 10, text: 'theirs > committed or theirs == committed and not revoked', reason: 'its term is over' },
+  /* 161 */ { kind: 'if', file, line: 555, column: 8, text: 'phase == Leader or strict() and other and armed(expires)' },
+  /* 162 */ { kind: 'if', file, line: 557, column: 15, text: 'other and theirs < term' },
+  /* 163 */ { kind: 'when', file, line: 566, column: 10, text: 'theirs > committed or theirs == committed and not revoked', reason: 'its term is over' },
+  /* 164 */ { kind: 'if', file, line: 567, column: 8, text: 'leader is Some(_) and leader != Some(peer)' },
+  /* 165 */ { kind: 'when', file, line: 583, column: 10, text: 'revoked or leader == Some(peer)', reason: 'it is not granted there' },
+  /* 166 */ { kind: 'when', file, line: 584, column: 10, text: 'revoked or not strict() or theirs >= term', reason: 'it was granted again since' },
+  /* 167 */ { kind: 'if', file, line: 585, column: 8, text: 'not revoked' },
+  /* 168 */ { kind: 'if', file, line: 587, column: 10, text: 'strict() and not drained' },
+  /* 169 */ { kind: 'if', file, line: 604, column: 8, text: 'leader == Some(self)' },
+  /* 170 */ { kind: 'if', file, line: 606, column: 15, text: 'vacant or revoking' },
+  /* 171 */ { kind: 'if', file, line: 633, column: 8, text: 'not self in config.sites' },
+  /* 172 */ { kind: 'if', file, line: 635, column: 15, text: 'leader is Some(_) or revoking' },
+  /* 173 */ { kind: 'assign', file, line: 639, column: 7, text: 'forced := immediate and strict()', field: 'forced' },
+  /* 174 */ { kind: 'if', file, line: 640, column: 10, text: 'immediate' },
+  /* 175 */ { kind: 'if', file, line: 646, column: 10, text: 'phase != Candidate' },
+  /* 176 */ { kind: 'where', file, line: 652, column: 18, text: 'not vacant and not revoking and not granted' },
+  /* 177 */ { kind: 'where', file, line: 653, column: 25, text: 'owner != self' },
+  /* 178 */ { kind: 'assign', file, line: 655, column: 9, text: 'revoking := true', field: 'revoking' },
+  /* 179 */ { kind: 'if', file, line: 657, column: 12, text: 'revoking' },
+  /* 180 */ { kind: 'assign', file, line: 664, column: 5, text: 'leaving := true', field: 'leaving' },
+  /* 181 */ { kind: 'if', file, line: 665, column: 8, text: 'strict() and leader == Some(self)' },
 ]
 
 const rules: Rules<TicketConfig, TicketState> = {
@@ -1261,6 +1725,10 @@ const rules: Rules<TicketConfig, TicketState> = {
     { name: 'term', shape: { kind: 'int' }, durable: true },
     { name: 'revoked', shape: { kind: 'bool' }, durable: true },
     { name: 'granted', shape: { kind: 'bool' }, durable: true },
+    { name: 'active', shape: { kind: 'bool' }, durable: true },
+    { name: 'revoking', shape: { kind: 'bool' }, durable: true },
+    { name: 'vacant', shape: { kind: 'bool' }, durable: true },
+    { name: 'complete', shape: { kind: 'bool' }, durable: true },
     { name: 'committed', shape: { kind: 'int' }, durable: false },
     { name: 'votedFor', shape: { kind: 'option', of: { kind: 'node' } }, durable: false },
     { name: 'reason', shape: ReasonShape, durable: false },
@@ -1268,6 +1736,10 @@ const rules: Rules<TicketConfig, TicketState> = {
     { name: 'acked', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'retry', shape: { kind: 'int' }, durable: false },
     { name: 'round', shape: { kind: 'int' }, durable: false },
+    { name: 'blanks', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'forced', shape: { kind: 'bool' }, durable: false },
+    { name: 'leaving', shape: { kind: 'bool' }, durable: false },
+    { name: 'retired', shape: { kind: 'bool' }, durable: false },
     {
       name: 'votes',
       shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'node' } },
@@ -1281,16 +1753,16 @@ const rules: Rules<TicketConfig, TicketState> = {
   draft: (before, write) => produce<TicketState, Open<TicketState>>(before, write),
 }
 
-/** spec/ticket.mu:53 */
+/** spec/ticket.mu:68 */
 export const Ticket: Machine<TicketConfig, TicketState, {
-  hears: GrantTicket | RevokeTicket | ShutDown,
-  emits: WriteTicket | Answered,
+  hears: SiteReported | GrantFound | GrantTicket | RevokeTicket | ShutDown,
+  emits: WriteTicket | Answered | DrainTicket | MayExit,
   messages: AskStatus | MyIndex | RequestVote | VoteFor | Rejected | Ack | Heartbeat | Update | Revoke,
 }> = {
   kind: 'machine',
   name: 'Ticket',
   module: 'ticket',
-  hash: '1e7d4762f781035d801faac84bf07a8d8471c8708d71c6cdb2e8f4aad4db9d29',
+  hash: 'be82657b663eddcc92e37d69aaa8a655122bcd538c978f49f7b7ccab6a0fe23f',
   config: settings.fields,
   phases: ['Init', 'Follower', 'Candidate', 'Leader'],
   state: rules.state,
@@ -1303,6 +1775,10 @@ export const Ticket: Machine<TicketConfig, TicketState, {
     { kind: 'record', name: 'commit', tag: true, fields: [] },
     { kind: 'record', name: 'stopping', tag: true, fields: [] },
     { kind: 'record', name: 'pledge', tag: true, fields: [] },
+    { kind: 'record', name: 'hold', tag: true, fields: [] },
+    { kind: 'record', name: 'grace', tag: true, fields: [] },
+    { kind: 'record', name: 'amnesia', tag: true, fields: [] },
+    { kind: 'record', name: 'inherited', tag: true, fields: [] },
   ],
   receives: [
     AskStatusShape,
@@ -1315,7 +1791,7 @@ export const Ticket: Machine<TicketConfig, TicketState, {
     UpdateShape,
     RevokeShape,
   ],
-  hears: [GrantTicketShape, RevokeTicketShape, ShutDownShape],
+  hears: [SiteReportedShape, GrantFoundShape, GrantTicketShape, RevokeTicketShape, ShutDownShape],
   sends: [
     RequestVoteShape,
     RejectedShape,
@@ -1323,11 +1799,11 @@ export const Ticket: Machine<TicketConfig, TicketState, {
     HeartbeatShape,
     UpdateShape,
     RevokeShape,
+    AckShape,
     AskStatusShape,
     MyIndexShape,
-    AckShape,
   ],
-  emits: [WriteTicketShape, AnsweredShape],
+  emits: [WriteTicketShape, AnsweredShape, DrainTicketShape, MayExitShape],
   sites,
   configure: (self, given) => configure(settings, self, given),
   initial: (context, kept) => firstState(rules, context, kept),

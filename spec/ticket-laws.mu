@@ -1,6 +1,8 @@
 /// What a capture of booth may show of one ticket: never two owners. A site owns it from the moment in which a majority has
 /// acknowledged its heartbeat, for a whole lease, or until it gives it back. Times are those of the capture.
 
+use ticket: WriteTicket, DrainTicket
+
 /// First of all: how many members speak in the capture, and the longest lease that is told in it; none of a manual ticket.
 signal TicketWatched(members: int, lease: duration?)
 signal HeartbeatSent
@@ -33,4 +35,24 @@ monitor TicketLaws {
     }
   }
   on TicketGivenBack at node { owners := owners - { node } }
+}
+
+/// From `muster conform`, ahead of the signals of a recorded step: its time, by the clock of its node.
+signal RecordedAt(time: duration)
+
+/// For the traces of members. A site has the ticket until its member revokes it or the lease that it wrote ends, whether the member
+/// runs, is paused or has died.
+monitor GrantsApart {
+  state {
+    now: duration = 0s
+    until: map<Node, duration> = {}
+  }
+  on RecordedAt(time) at node { now := time }
+  on DrainTicket(validFor) at node { until[node] := now + validFor }
+  on WriteTicket(granted, validFor) at node {
+    until := until - { node }
+    when granted else "it is revoked there"
+    assert oneOwner: forall _, end in until: end <= now
+    until[node] := now + validFor
+  }
 }

@@ -5,8 +5,10 @@
 /// An owner renews in two steps: a heartbeat that a majority acknowledges extends its lease, and an update then tells the
 /// others. Whoever misses the update has a lease that ends before the owner's, and so two sites come to own one ticket.
 /// `Registry` does not let that happen. To acknowledge a heartbeat is then to promise a whole lease, and the owner
-/// counts its own from before it asked, shorter by what clocks may differ. That holds as long as a site whose member of
-/// this protocol dies runs nothing that depends on the ticket.
+/// counts its own from before it asked, shorter by what clocks may differ. The grant in the site's cluster expires with it.
+///
+/// A voluntary handover (revoke, shutdown) renews the lease until the site reports that its resources have stopped. After an
+/// involuntary loss nobody can be asked: the site has `acquireAfter` to stop them or to fence their nodes.
 
 /// Why an election is held.
 type Reason = Admin | TicketLost | Reacquire | StepDown
@@ -15,8 +17,12 @@ type Request = OfHeartbeat | OfUpdate | OfRevoke
 type Refusal = TermOutdated | TermStillValid | YouOutdated
 /// Whose promise is kept: what boothd does, or that no two sites own a ticket.
 type Keeping = Booth | Registry
-/// What an operator is told. `Pending`: won, but a site that did not answer may still own it; `Redirect`: ask the owner.
-type Result = Success | More | Pending | Overgrant | Idle | Redirect(owner: Node) | NoSite
+/// What an operator is told. `Pending`: won, but a site that did not answer may still own it; `Redirect`: ask the owner;
+/// `Revoking`: the revoke is stored, and completes when the resources have stopped.
+type Result = Success | More | Pending | Overgrant | Idle | Redirect(owner: Node) | NoSite | Revoking
+/// `AllStopped`: the ticket is revoked in the CIB, and nothing that depends on it is active. `Unobserved`: it is revoked, and the
+/// resources cannot be observed. `NodeShutDown`: the cluster node beside this member was shut down, so no report will come.
+type SiteStatus = AllStopped | Unobserved | NodeShutDown
 
 /// `validFor` is what is left of the owner's lease, as far as the sender knows.
 message AskStatus
@@ -27,18 +33,27 @@ message VoteFor(leader: Node?, term: int)
 /// `round` says which heartbeat is acknowledged. boothd has none, and says 0.
 message Heartbeat(term: int, validFor: duration, round: int)
 message Update(term: int, validFor: duration)
-message Revoke(term: int)
-message Ack(request: Request, leader: Node?, term: int, round: int)
+/// `drained`: the resources of the sender's site have stopped. boothd does not wait for that.
+message Revoke(term: int, drained: bool)
+/// `blank`: the sender started without stored state, and may have forgotten a lease that it promised to another site.
+message Ack(request: Request, leader: Node?, term: int, round: int, blank: bool)
 message Rejected(result: Refusal, leader: Node?, term: int, validFor: duration)
 
 /// `immediate`: although a site that does not answer may own it.
 signal GrantTicket(immediate: bool)
 signal RevokeTicket
 signal Answered(result: Result)
-/// The member is about to end.
+/// The member is asked to exit, and does so after `MayExit`.
 signal ShutDown
+signal MayExit
 /// Into the CIB of this site: whether it may run what depends on the ticket.
 signal WriteTicket(granted: bool, owner: Node?, term: int, validFor: duration)
+/// To the site: put the ticket in standby with this lease, and revoke it once the resources have stopped.
+signal DrainTicket(term: int, validFor: duration)
+/// The answer to the latest revocation or `DrainTicket`.
+signal SiteReported(status: SiteStatus)
+/// At a start, the CIB has the ticket granted: by boothd, or by a member with another state folder.
+signal GrantFound(term: int, validFor: duration)
 
 /// Whether a datagram that its key vouches for is recent enough; all in seconds. boothd also takes an old one that is newer than
 /// the last it saw, and so believes a captured one after a restart.
@@ -64,12 +79,18 @@ machine Ticket {
     drift: int = 100
     /// For `Registry`: after so many heartbeats their numbers come again.
     rounds: int = 1_000_000_000
+    /// Whether a cluster answers with `SiteReported`.
+    reports: bool = false
+    /// For reports about traces.
+    addresses: map<Node, text> = {}
+    /// For models: the state folder is lost at each restart.
+    volatile: bool = false
   }
 
-  require self in config.sites + config.arbitrators else "this node is no member"
-  require config.renewalFreq < config.expire else "the ticket would run out before it is renewed"
-  require config.keeps == Booth or config.acquireAfter > 0s else "a site needs time to stop what it may run no longer"
-  require config.drift > 2 and config.rounds > 1 else "clocks must be better than that, and heartbeats told apart"
+  require self in config.sites + config.arbitrators else "this node is neither a site nor an arbitrator"
+  require config.renewalFreq < config.expire else "renewal-freq must be less than expire"
+  require config.keeps == Booth or config.acquireAfter > 0s else "--registry needs acquire-after above 0"
+  require config.drift > 2 and config.rounds > 1 else "drift must be above 2, and rounds above 1"
 
   phases Init, Follower, Candidate, Leader
   durable {
@@ -79,6 +100,14 @@ machine Ticket {
     revoked: bool = false
     /// What the CIB says.
     granted: bool = false
+    /// Resources that depend on the ticket may be active at this site.
+    active: bool = false
+    /// A revoke waits for them to stop.
+    revoking: bool = false
+    /// For `Registry`: the owner lost the ticket, and an election is due, after a restart too.
+    vacant: bool = false
+    /// For `Registry`: no lease that this member promised is missing here. A first start looks like a lost state folder.
+    complete: bool = false
   }
   state {
     /// The last term in which somebody owned it.
@@ -90,6 +119,13 @@ machine Ticket {
     acked: set<Node> = {}
     retry: int = 0
     round: int = 0
+    /// Those of `acked` whose acknowledgement is `blank`.
+    blanks: set<Node> = {}
+    /// An operator vouches that no other site owns the ticket.
+    forced: bool = false
+    /// A shutdown waits for the resources to stop.
+    leaving: bool = false
+    retired: bool = false
   }
   state in Candidate {
     votes: map<Node, Node> = {}
@@ -113,15 +149,29 @@ machine Ticket {
   timer stopping = config.acquireAfter
   /// What the owner's lease comes to if the heartbeat is acknowledged.
   timer pledge = config.expire - 2 * config.expire div config.drift
+  /// A former owner was part of its own majority: until then it supports no other site, unless its resources have stopped.
+  timer hold = config.expire + config.acquireAfter
+  /// By then resources that cannot be observed count as stopped.
+  timer grace = config.acquireAfter
+  /// By then every lease that was promised before the start is over.
+  timer amnesia = config.expire + config.acquireAfter
+  /// For `Booth`: the end of a grant from before the start.
+  timer inherited = config.expire
 
   fn members(): set<Node> = config.sites + config.arbitrators
   fn others(): set<Node> = config.sites + config.arbitrators - { self }
   fn isMajority(some: set<Node>): bool = 2 * size(some) > size(members())
   fn strict(): bool = config.keeps == Registry
+  fn isBlank(): bool = strict() and not complete
 
   on start {
+    if config.volatile { forget() }
     if leader is Some(_) or revoked { committed := term }
-    if strict() and granted { write(false) }
+    if strict() and leader == Some(self) { vacant := true }
+    if isBlank() { arm amnesia }
+    if granted or isBlank() and config.reports { active := true }
+    if strict() and active { arm hold }
+    if granted and not strict() { arm inherited } else if active { write(false) }
     // How long ago it was given back nobody remembers.
     if strict() and revoked { arm stopping }
     if leader is Some(_) and leader != Some(self) {
@@ -134,11 +184,73 @@ machine Ticket {
     send AskStatus to others()
   }
 
+  routine forget() {
+    leader := None
+    term := 0
+    revoked := false
+    granted := false
+    active := false
+    revoking := false
+    vacant := false
+    complete := false
+  }
+
+  on amnesia { complete := true }
+
+  // ---------------------------------------------------------------- the cluster of this site
+
   routine write(now: bool) {
     when self in config.sites else "an arbitrator has no CIB"
     granted := now
     emit WriteTicket(granted: now, owner: leader, term: term, validFor: left(expires))
+    cancel inherited
+    if now {
+      active := true
+      cancel grace
+      cancel hold
+    } else if not config.reports {
+      allowForStop()
+    }
   }
+
+  routine allowForStop() {
+    if not strict() { active := false } else if active and not armed(grace) { arm grace }
+  }
+
+  on SiteReported(status) {
+    when not granted or revoking or leaving else "the ticket is granted again"
+    match status {
+      AllStopped => active := false
+      Unobserved => allowForStop()
+      NodeShutDown => exit()
+    }
+    handOver()
+  }
+  on grace {
+    active := false
+    handOver()
+  }
+  on hold {
+    if phase != Leader { exit() }
+  }
+
+  on GrantFound(term: theirs, validFor) {
+    if phase == Init and leader == None and not revoked {
+      leader := Some(self)
+      term := max(term, theirs)
+      committed := term
+      arm again
+    }
+    when phase != Leader else "the next renewal replaces it"
+    active := true
+    if strict() or leader is Some(_) and leader != Some(self) or revoked {
+      write(false)
+    } else {
+      granted := true
+      arm inherited for min(config.expire, validFor)
+    }
+  }
+  on inherited { write(false) }
 
   // ---------------------------------------------------------------- what members know of each other
 
@@ -153,20 +265,25 @@ machine Ticket {
     match owner {
       None => ignore "nobody owns it"
       Some(one) where one == self => ignore "it is about an earlier life of ours"
-      Some(one) => follow(one, theirs, min(config.expire, validFor))
+      Some(one) => follow(one, theirs, min(config.expire, validFor), peer)
     }
   }
   ignore MyIndex in Candidate, Leader because "it comes too late"
 
-  /// With `Registry` a promise is never shortened, and lasts until the owner has had time to stop.
-  routine follow(owner: Node, theirs: int, validFor: duration) {
-    let promised = if strict() then max(left(expires), validFor + config.acquireAfter) else validFor
+  /// With `Registry` a promise is never shortened, and lasts until the owner has had time to stop. What another follower reports
+  /// includes that time: if it were added again, two followers would prolong a dead owner's lease for ever.
+  routine follow(owner: Node, theirs: int, validFor: duration, source: Node) {
+    let margin = if source == owner then config.acquireAfter else 0s
+    let promised = if strict() then max(left(expires), validFor + margin) else validFor
     become Follower
     settle(Some(owner))
     revoked := false
     term := theirs
     arm expires for promised
     if granted { write(false) }
+    if strict() { committed := min(committed, theirs) }
+    endRevoke(Redirect(owner))
+    exit()
   }
 
   /// Whatever was under way here is over.
@@ -175,6 +292,9 @@ machine Ticket {
     votedFor := None
     asked := None
     acked := {}
+    blanks := {}
+    forced := false
+    vacant := false
     retry := 0
     cancel expires
     cancel lost
@@ -191,7 +311,10 @@ machine Ticket {
     if strict() or config.acquireAfter == 0s { lose(TicketLost) } else { arm lost }
   }
   on lost in Follower { lose(TicketLost) }
-  on expires in Leader { lose(Reacquire) }
+  on expires in Leader {
+    if strict() and active { arm hold for max(left(hold), config.acquireAfter) }
+    lose(Reacquire)
+  }
   ignore expires, lost in Init, Candidate because "nobody owns it"
   ignore lost in Leader because "it is ours"
 
@@ -201,6 +324,7 @@ machine Ticket {
     settle(None)
     when self in config.sites else "an arbitrator only votes"
     write(false)
+    vacant := strict()
     reason := why
     arm delay
   }
@@ -210,6 +334,7 @@ machine Ticket {
 
   /// A term is new when the one before had an owner.
   routine elect(why: Reason) {
+    when not retired else "the member is about to exit"
     if committed >= term { term := term + 1 }
     become Candidate
     leader := None
@@ -226,13 +351,15 @@ machine Ticket {
     let owned = armed(expires) and leader != Some(peer)
     // A ticket that was given away may still look valid.
     let givenAway = why == StepDown and leader != Some(self) and not strict()
-    if revoked and why == TicketLost {
+    // A former owner that was down has missed the revoke.
+    let outdated = why == TicketLost or strict() and why == Reacquire and theirs <= committed
+    if revoked and outdated {
       reject(YouOutdated, peer)
     } else if owned and not givenAway {
       reject(TermStillValid, peer)
     } else if theirs < term {
       reject(TermOutdated, peer)
-    } else {
+    } else if not armed(hold) {
       vote(peer, theirs)
     }
   }
@@ -292,12 +419,14 @@ machine Ticket {
     when owner != Some(self) else "it takes us for the owner, and will see"
     match owner {
       // Who rejects for the last moment of a lease is not asked again within the same moment.
-      Some(one) => follow(one, theirs, max(validFor, config.timeout))
+      Some(one) => follow(one, theirs, max(validFor, config.timeout), peer)
       None => if result == YouOutdated {
         become Init
         settle(None)
         revoked := true
         term := max(term, theirs)
+        if granted { write(false) }
+        handOver()
       } else {
         term := max(term, theirs)
         become Follower
@@ -315,8 +444,10 @@ machine Ticket {
     // All sites have answered: none of them owns it.
     let safe = not armed(commit) or config.sites subset keys(votes)
     let waits = left(commit)
+    let vouched = forced
     become Leader
     settle(Some(self))
+    forced := vouched
     revoked := false
     committed := term
     if not safe { arm commit for waits }
@@ -336,6 +467,7 @@ machine Ticket {
   routine ask(what: Request) {
     asked := Some(what)
     acked := { self }
+    blanks := if isBlank() then { self } else {}
     retry := 0
     arm again
   }
@@ -347,20 +479,22 @@ machine Ticket {
         send Heartbeat(term, validFor: valid, round: round) to whom
       }
       OfUpdate => send Update(term, validFor: left(expires)) to whom
-      OfRevoke => send Revoke(term) to whom
+      OfRevoke => send Revoke(term, drained: strict()) to whom
     }
   }
 
   on renew in Leader { beat() }
   ignore renew in Init, Follower, Candidate because "it is not ours"
 
-  on Ack(request, leader: owner, term: theirs, round: theirRound) from peer in Init, Leader {
+  on Ack(request, leader: owner, term: theirs, round: theirRound, blank) from peer in Init, Leader {
     when asked == Some(request) and theirs == term else "nobody waits for it"
     when request != OfHeartbeat or owner == Some(self) and theirRound == round else "it is for another heartbeat"
+    when request != OfHeartbeat or not strict() or left(pledge) > 0s and left(expires) > 0s else "the lease is over"
     acked := acked + { peer }
+    if blank and strict() and not confirmed { blanks := blanks + { peer } }
     if config.sites subset acked { cancel commit }
     if request == OfHeartbeat and isMajority(acked) {
-      confirm()
+      if isSoleOwner() { confirm() } else if armed(commit) { emit Answered(result: Pending) }
     } else if request == OfUpdate and not granted {
       commitTicket()
     }
@@ -371,19 +505,38 @@ machine Ticket {
   }
   ignore Ack in Follower, Candidate because "it is not ours"
 
+  /// A blank member may have promised a lease to a site that does not answer, so it helps no new owner to a majority.
+  fn isSoleOwner(): bool = confirmed or forced or isMajority(acked - blanks) or config.sites subset acked
+
+  /// With one confirmed owner, no forgotten lease matters.
+  routine recover() {
+    complete := strict()
+    cancel amnesia
+  }
+
   /// A majority takes this site for the owner, for another lease.
   routine confirm() {
     arm expires for if strict() then left(pledge) else config.expire
     cancel pledge
     confirmed := true
+    forced := false
+    recover()
     arm renew
     ask(OfUpdate)
     say(OfUpdate, others())
-    if armed(commit) or armed(stopping) { emit Answered(result: Pending) } else { commitTicket() }
+    if revoking or leaving {
+      drain()
+    } else if armed(commit) or armed(stopping) {
+      emit Answered(result: Pending)
+    } else {
+      commitTicket()
+    }
   }
 
   routine commitTicket() {
     when confirmed and not armed(commit) and not armed(stopping) else "another site may own it, or not have stopped yet"
+    when not revoking and not leaving and not retired else "it is being handed over"
+    when not strict() or left(expires) > 0s else "the lease is over"
     if not granted { emit Answered(result: Success) }
     write(true)
   }
@@ -404,8 +557,8 @@ machine Ticket {
     } else if other and theirs < term {
       reject(TermOutdated, peer)
     } else {
-      follow(peer, theirs, validFor)
-      send Ack(request: OfHeartbeat, leader: leader, term: term, round: theirRound) to peer
+      follow(peer, theirs, validFor, peer)
+      acknowledge(OfHeartbeat, theirRound, peer)
     }
   }
 
@@ -414,16 +567,26 @@ machine Ticket {
     if leader is Some(_) and leader != Some(peer) {
       reject(TermStillValid, peer)
     } else {
-      follow(peer, theirs, validFor)
+      follow(peer, theirs, if isBlank() then config.expire else validFor, peer)
+      recover()
       write(false)
-      send Ack(request: OfUpdate, leader: leader, term: term, round: 0) to peer
+      acknowledge(OfUpdate, 0, peer)
     }
   }
 
-  on Revoke(term: theirs) from peer in Init, Follower {
+  routine acknowledge(request: Request, number: int, peer: Node) {
+    when not armed(hold) else "resources may still be active here"
+    send Ack(request, leader: leader, term: term, round: number, blank: isBlank()) to peer
+  }
+
+  on Revoke(term: theirs, drained) from peer in Init, Follower {
     when revoked or leader == Some(peer) else "it is not granted there"
-    if not revoked { free(theirs) }
-    send Ack(request: OfRevoke, leader: None, term: term, round: 0) to peer
+    when revoked or not strict() or theirs >= term else "it was granted again since"
+    if not revoked {
+      free(theirs)
+      if strict() and not drained { arm stopping }
+    }
+    acknowledge(OfRevoke, 0, peer)
   }
   ignore Revoke in Candidate, Leader because "it is not granted there"
 
@@ -433,13 +596,18 @@ machine Ticket {
     settle(None)
     revoked := true
     write(false)
-    if strict() { arm stopping }
   }
 
   // ---------------------------------------------------------------- what takes too long
 
   on again in Init {
-    if leader == Some(self) { elect(Reacquire) } else { repeat() }
+    if leader == Some(self) {
+      elect(Reacquire)
+    } else if vacant or revoking {
+      elect(TicketLost)
+    } else {
+      repeat()
+    }
   }
   on again in Follower { elect(reason) }
   on again in Leader { repeat() }
@@ -464,10 +632,11 @@ machine Ticket {
   on GrantTicket(immediate) {
     if not self in config.sites {
       emit Answered(result: NoSite)
-    } else if leader is Some(_) {
+    } else if leader is Some(_) or revoking {
       emit Answered(result: Overgrant)
     } else {
       emit Answered(result: More)
+      forced := immediate and strict()
       if immediate {
         cancel commit
         cancel stopping
@@ -480,22 +649,61 @@ machine Ticket {
 
   on RevokeTicket {
     match leader {
-      None => emit Answered(result: Idle)
+      None where not vacant and not revoking and not granted => emit Answered(result: Idle)
       Some(owner) where owner != self => emit Answered(result: Redirect(owner))
-      Some(_) => {
-        free(term)
-        ask(OfRevoke)
-        say(OfRevoke, others())
-        emit Answered(result: Success)
+      _ => {
+        revoking := true
+        drain()
+        if revoking { emit Answered(result: Revoking) }
       }
     }
   }
 
-  /// boothd leaves the ticket to its site when it ends. Here the promise ends with the member that keeps it.
+  /// boothd leaves the ticket to its site when it exits. With `Registry` the owner hands it over.
   on ShutDown {
-    when strict() and leader == Some(self) else "the ticket stays"
-    lose(StepDown)
-    cancel delay
-    send VoteFor(leader: None, term: term) to others()
+    leaving := true
+    if strict() and leader == Some(self) { drain() } else { exit() }
+  }
+
+  routine drain() {
+    if granted and config.reports {
+      emit DrainTicket(term, validFor: left(expires))
+    } else if granted {
+      write(false)
+    }
+    handOver()
+  }
+
+  /// Completes whatever waited for the resources to stop.
+  routine handOver() {
+    when not active else "resources may still be active"
+    cancel hold
+    cancel grace
+    if revoking and leader == Some(self) {
+      free(term)
+      ask(OfRevoke)
+      say(OfRevoke, others())
+    } else if leaving and leader == Some(self) {
+      lose(StepDown)
+      cancel delay
+      send VoteFor(leader: None, term: term) to others()
+      // A late copy of that message must not end a lease that this site gets after a restart.
+      term := term + 1
+    }
+    if revoked { endRevoke(Success) }
+    exit()
+  }
+
+  routine endRevoke(result: Result) {
+    if revoking { emit Answered(result) }
+    revoking := false
+  }
+
+  /// The member may still wait for another ticket: it votes meanwhile, but stands in no election.
+  routine exit() {
+    when leaving else "no shutdown waits"
+    leaving := false
+    retired := true
+    emit MayExit
   }
 }

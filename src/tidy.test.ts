@@ -52,7 +52,7 @@ const mayImport: Record<string, readonly string[]> = {
   'runtime/simulated': [...language, ...running, ...services, 'emit', 'policy'],
   'runtime/node': [...running, ...services],
   'runtime/daemon': running,
-  'runtime/tickets': running,
+  'runtime/tickets': [...running, 'policy'],
   'runtime/satellites': running,
   'runtime/resources': [...running, 'policy'],
   'runtime/model': [...groups, 'lang', 'explore', 'specs', 'runtime/simulated'],

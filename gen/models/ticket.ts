@@ -58,7 +58,7 @@ function react(name: string): Reaction<OperatorWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/ticket.mu:8 */
+/** spec/models/ticket.mu:9 */
 function onStart(x: OperatorWork): void {
   x.emit(GrantTicket$({ kind: 'GrantTicket', immediate: true }))
 }
@@ -78,12 +78,12 @@ const rules: Rules<OperatorConfig, OperatorState> = {
   draft: (before, write) => produce<OperatorState, Open<OperatorState>>(before, write),
 }
 
-/** An operator gives the ticket to this site as soon as it is up. (spec/models/ticket.mu:7) */
+/** An operator gives the ticket to this site as soon as it is up. (spec/models/ticket.mu:8) */
 export const Operator: Machine<OperatorConfig, OperatorState, { hears: never, emits: GrantTicket, messages: never }> = {
   kind: 'machine',
   name: 'Operator',
   module: 'models/ticket',
-  hash: 'e7ab9f6dfda5e0e59757c4b4e2847e862dbd6230b4fbcd50ebf70d9fdfdf6855',
+  hash: '37fcf19161b5f2c4f3b29d1b34751705ae96ec815d05d7dbbe06e7d60c4789de',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -2,6 +2,7 @@
 /// what stands in the CIB of a site, and so what it runs.
 
 use ticket: Ticket, GrantTicket, RevokeTicket
+use ticket-laws: GrantsApart
 
 /// An operator gives the ticket to this site as soon as it is up.
 machine Operator {
@@ -11,7 +12,17 @@ machine Operator {
 stack Tickets = Ticket
 stack Granted = Ticket, Operator
 
-/// For scenarios, and for what members of a booth.conf recorded: nobody has it yet.
+/// What `muster conform` checks the traces of members against.
+model TicketRecorded {
+  nodes 3 of Tickets { sites: { 1, 2 }, arbitrators: { 3 } }
+  world {
+    links datagram, delay 0s .. 0s
+    clocks timed, tick 5s
+  }
+  monitors GrantsApart
+}
+
+/// For scenarios: nobody has it yet.
 model TicketGiven {
   nodes sites: 2 of Tickets {
     sites: { 1, 2 },
@@ -115,7 +126,7 @@ model TicketRegistry of TicketLostUpdate {
     drift: 1_000,
     rounds: 2
   }
-  expect holds, distinct 142_136
+  expect holds, distinct 114_380
 }
 /// A member dies and is back at once. Renewals are few, so that much depends on each.
 model TicketRegistryReboot of TicketRegistry {
@@ -153,7 +164,7 @@ model TicketRegistryReboot of TicketRegistry {
     }
   }
   within early: forall n in nodes: n.term <= 1 and (n.granted implies n.id == 1)
-  expect holds, distinct 17_319
+  expect holds, distinct 20_125
 }
 /// Clocks that gain or lose up to a quarter. Timers that are as short as a tick may fire at once here, so those of elections are longer.
 model TicketRegistryDrift of TicketRegistry {
@@ -191,7 +202,7 @@ model TicketRegistryDrift of TicketRegistry {
     }
   }
   within early: forall n in nodes: n.term <= 1 and n.round <= 2 and (n.granted implies n.id == 1)
-  expect holds, distinct 249_584
+  expect holds, distinct 369_898
 }
 /// Clocks that are worse than stated.
 model TicketRegistryLoose of TicketRegistryDrift {

@@ -1,18 +1,19 @@
 import { printStatus } from '../report/status-text.ts'
 import { ask, controlPath } from '../runtime/control/control.ts'
 import type { Status } from '../runtime/control/narrate.ts'
+import type { MemberStatus } from '../runtime/tickets/member.ts'
 
 export interface StatusOptions {
   readonly state: string
   readonly json?: boolean
 }
 
-/** Prints how a running node is: 0 when it is quorate, 1 when it is not, 4 when nobody answers. */
+/** Prints how a running node is: 0 when it is quorate or a booth member, 1 when it is not, 4 when nobody answers. */
 export async function run(options: StatusOptions): Promise<number> {
   try {
-    const status = (await ask(controlPath(options.state), { do: 'status' })) as unknown as Status
+    const status = (await ask(controlPath(options.state), { do: 'status' })) as unknown as Status | MemberStatus
     process.stdout.write(options.json ? `${JSON.stringify(status, null, 2)}\n` : printStatus(status))
-    return status.quorate ? 0 : 1
+    return 'tickets' in status || status.quorate ? 0 : 1
   } catch (error) {
     process.stderr.write(`muster status: ${options.state}: ${(error as Error).message}\n`)
     return 4

@@ -1,4 +1,6 @@
+import { printOwner } from '../report/status-text.ts'
 import { ask, controlPath } from '../runtime/control/control.ts'
+import type { TicketStatus } from '../runtime/tickets/ticket.ts'
 
 export interface TicketOptions {
   readonly state: string
@@ -6,39 +8,31 @@ export interface TicketOptions {
   readonly json?: boolean
 }
 
-interface Listed {
-  readonly ticket: string
-  readonly leader: string | null
-  readonly term: number
-  readonly granted: boolean
-}
-
-/** Longer than any election. */
+/** Longer than a member waits for an election or a revoke. */
 const patience = 65_000
 
 const words: Readonly<Record<string, string>> = {
   Success: 'done',
-  More: 'asked for; nobody has won yet',
-  Pending: 'won; it is granted once no other site can own it (--immediate does not wait)',
-  Overgrant: 'refused: it is granted already',
-  Idle: 'nobody owns it',
-  NoSite: 'refused: an arbitrator owns nothing',
-  Redirect: 'refused: ask the owner',
+  More: 'requested; the election has no result yet',
+  Pending: 'pending: it is granted once no other site can own it (--immediate does not wait)',
+  Revoking: 'not revoked yet: the revoke completes when the cluster confirms that its resources have stopped',
+  Overgrant: 'refused: it is already granted',
+  Idle: 'not granted to any site',
+  NoSite: 'refused: an arbitrator cannot own a ticket',
+  Redirect: 'refused: revoke it at the owner',
 }
 
 /** 0 done, 1 refused or not yet, 4 nobody answers. */
 export async function run(act: string, ticket: string | undefined, options: TicketOptions): Promise<number> {
-  if (!['list', 'grant', 'revoke'].includes(act)) return fail(`there is list, grant and revoke, and no ${act}`)
-  if ((act === 'list') !== (ticket === undefined)) return fail(`${act} ${ticket ? 'takes no' : 'wants a'} ticket`)
+  if (!['list', 'grant', 'revoke'].includes(act)) return fail(`unknown action ${act}; expected list, grant or revoke`)
+  if ((act === 'list') !== (ticket === undefined)) return fail(`${act} ${ticket ? 'takes no' : 'needs a'} ticket`)
   const immediate = act === 'grant' && options.immediate === true
   const request = { do: `ticket-${act}`, ...(ticket !== undefined && { ticket }), ...(immediate && { immediate }) }
   try {
     const answer = await ask(controlPath(options.state), request, patience)
     if (options.json) process.stdout.write(`${JSON.stringify(answer)}\n`)
     if (act === 'list') {
-      const lines = (answer as unknown as Listed[]).map(
-        one => `${one.ticket}: ${one.leader ?? 'nobody'}, term ${one.term}\n`,
-      )
+      const lines = (answer as unknown as TicketStatus[]).map(one => `${one.ticket}: ${printOwner(one)}\n`)
       if (!options.json) process.stdout.write(lines.join(''))
       return 0
     }

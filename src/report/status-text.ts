@@ -1,10 +1,34 @@
 import type { Status } from '../runtime/control/narrate.ts'
 import type { ViewStatus } from '../runtime/groups/view-status.ts'
 import type { LinkStatus } from '../runtime/ring/udp.ts'
+import type { MemberStatus } from '../runtime/tickets/member.ts'
+import type { TicketStatus } from '../runtime/tickets/ticket.ts'
 
-export function printStatus(status: Status): string {
+export function printStatus(status: Status | MemberStatus): string {
+  const rows = [
+    ...('tickets' in status ? memberRows(status) : nodeRows(status)),
+    ...Object.entries(status.counters).map(([reason, count]) => [`datagrams: ${reason}`, count] as const),
+  ]
+  const width = Math.max(...rows.map(([name]) => name.length))
+  return rows.map(([name, value]) => `${name.padEnd(width)}  ${value}\n`).join('')
+}
+
+function memberRows({ address, uptime, tickets }: MemberStatus): (readonly [string, string])[] {
+  return [
+    ['booth member', `${address} (up ${(uptime / 1000).toFixed(1)} s)`],
+    ...tickets.map(
+      one => [`ticket ${one.ticket}`, `${one.granted ? '' : 'not '}granted here; owner ${printOwner(one)}`] as const,
+    ),
+  ]
+}
+
+export function printOwner({ leader, term, releasing }: TicketStatus): string {
+  return `${leader ?? 'nobody'}, term ${term}${releasing ? ', waiting for its resources to stop' : ''}`
+}
+
+function nodeRows(status: Status): (readonly [string, string | number])[] {
   const yes = (value: boolean | undefined) => (value === undefined ? 'unknown' : value ? 'yes' : 'no')
-  const rows: readonly (readonly [string, string | number])[] = [
+  return [
     ['node', `${status.node} (up ${(status.uptime / 1000).toFixed(1)} s, life ${status.incarnation + 1})`],
     ['phase', status.phase ?? 'unknown'],
     ['ring', status.ring ?? 'none'],
@@ -16,10 +40,7 @@ export function printStatus(status: Status): string {
     ...(status.links ?? []).map(linkRow),
     ...(status.views ? viewRows(status.views) : []),
     ...(status.satellites ? satelliteRows(status.satellites) : []),
-    ...Object.entries(status.counters).map(([reason, count]) => [`datagrams: ${reason}`, count] as const),
   ]
-  const width = Math.max(...rows.map(([name]) => name.length))
-  return rows.map(([name, value]) => `${name.padEnd(width)}  ${value}\n`).join('')
 }
 
 function linkRow({ node, link, address, up, mtu, udpu }: LinkStatus): readonly [string, string] {

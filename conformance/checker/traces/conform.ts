@@ -5,6 +5,7 @@ import type { Event, Header } from '../../../src/trace/format.ts'
 import { type LinePlace, problemAt } from '../../../src/trace/read.ts'
 import { decode, type Json, show } from '../../../src/trace/values.ts'
 import { kindOf, senderOf } from '../../../src/trace/written.ts'
+import { addressesOf, inWholeSeconds } from '../booth/traces.ts'
 import { type BrokenLaw, noteBroken, sayBroken } from '../broken-laws.ts'
 import { type History, mostSteps, type Step, signalsOf } from './history/history.ts'
 import { record } from './history/recorded.ts'
@@ -42,7 +43,7 @@ export interface RunJudge {
   readonly runs?: (node: NodeId, stack: Stack) => void
   /** Laws of monitors that could not be evaluated, while the others judged on. */
   readonly broken?: () => readonly BrokenLaw[]
-  readonly after: (node: NodeId, state: NodeState, signals: readonly Named[]) => Failed | undefined
+  readonly after: (node: NodeId, state: NodeState, signals: readonly Named[], time?: number) => Failed | undefined
   readonly down: (node: NodeId, crashed: boolean) => Failed | undefined
 }
 
@@ -206,9 +207,13 @@ class Run {
     const { step } = replayed
     if (step)
       for (const { effect } of step.effects)
-        if (effect.kind === 'send') this.#sends.sent(life.self, effect.to, effect.message)
+        if (effect.kind === 'send') {
+          this.#sends.sent(life.self, effect.to, effect.message)
+          const rounded = inWholeSeconds(this.#nodes.get(life.self) as Node, effect.message)
+          if (rounded) this.#sends.sent(life.self, effect.to, rounded)
+        }
     if (kindOf(next.event) === 'message' && !this.#traced.has(senderOf(next.event))) this.#unverified++
-    const failed = this.#judge?.after(life.self, life.state(), step ? signalsOf(step) : [])
+    const failed = this.#judge?.after(life.self, life.state(), step ? signalsOf(step) : [], next.event.time)
     if (failed) {
       const broken = brokenBy(failed, `${next.at.file}:${next.at.line}`)
       if (broken) return broken
@@ -272,7 +277,9 @@ class Run {
   }
 
   #coverage(broken = this.#allBroken().map(noteBroken)) {
+    const addresses = [...this.#nodes.values()].flatMap(addressesOf)
     return {
+      ...(addresses.length > 0 && { addresses: Object.fromEntries(addresses) }),
       events: this.#events,
       nodes: [...this.#traced].sort((a, b) => a - b),
       lives: this.#lives.size,

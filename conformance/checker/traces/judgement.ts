@@ -19,6 +19,8 @@ export interface Coverage {
   /** In the merged order of all nodes, before the rejection if there is one: the longest accepted prefix. */
   readonly events: number
   readonly nodes: readonly NodeId[]
+  /** Of booth members, by id. */
+  readonly addresses?: Readonly<Record<string, string>>
   readonly lives: number
   readonly crashes: number
   /** Messages that were received from nodes whose trace is not here: taken as they are. */

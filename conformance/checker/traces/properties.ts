@@ -162,6 +162,7 @@ class Properties {
   }
 
   judge(): RunJudge {
+    const timed = this.#monitors.some(({ machine }) => machine.hears.some(shape => shape.name === 'RecordedAt'))
     return {
       properties: [
         ...this.#model.monitors.map(monitor => monitor.name),
@@ -169,7 +170,8 @@ class Properties {
       ],
       notes: this.#leftOut.map(note => `${this.#model.name}: ${note}`),
       runs: (node, stack) => void this.#runs.set(node, stack.name),
-      after: (node, state, signals) => this.#after(node, state, signals),
+      after: (node, state, signals, time = 0) =>
+        this.#after(node, state, timed ? [rec({ kind: 'RecordedAt', time: Math.floor(time) }), ...signals] : signals),
       down: (node, crashed) => this.#down(node, crashed),
     }
   }

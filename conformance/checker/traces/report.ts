@@ -25,7 +25,7 @@ export function report(judgement: Judgement): string {
   lines.push(...ofModel(judgement))
   if (unverified > 0) lines.push(`  ${plural(unverified, 'message')} came from nodes without a trace here`)
   for (const note of notes) lines.push(`  not judged: ${note}`)
-  return `${lines.join('\n')}\n`
+  return `${lines.join('\n')}\n`.replace(/(?<=\b(?:node|from|to) )\d+\b/g, id => judgement.addresses?.[id] ?? id)
 }
 
 function ofModel({ model, order, outcomes = [] }: Judgement): string[] {

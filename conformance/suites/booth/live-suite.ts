@@ -64,7 +64,8 @@ export async function ticketsLive(): Promise<SuiteResult> {
     inside('ip', 'link', 'set', 'lo', 'up')
     const [file, key] = [path.join(folder, 'booth.conf'), path.join(folder, 'key')]
     writeFileSync(file, conf(key))
-    writeFileSync(key, 'a key for one scene', { mode: 0o600 })
+    // boothd reads 64 bytes, and does not trim a binary key.
+    writeFileSync(key, Buffer.from(`${'\xf0'.repeat(63)}\nignored`, 'latin1'), { mode: 0o600 })
     execFileSync('chown', ['65534', key])
     writeFileSync(path.join(folder, 'crm_ticket'), crmTicket)
     for (const one of [folder, path.join(folder, 'crm_ticket')]) chmodSync(one, 0o755)
@@ -80,6 +81,11 @@ export async function ticketsLive(): Promise<SuiteResult> {
     for (let i = 0; i < 300 && !existsSync(path.join(at, 'control')); i++) await sleep(100)
     inside(...muster, 'ticket', 'grant', 'shop', '--state', at)
     await comesTo('granted here', true, false)
+    inside(...muster, 'ticket', 'revoke', 'shop', '--state', at)
+    await sleep(6000)
+    await comesTo('revoked: boothd does not take it over', false, false)
+    inside(...muster, 'ticket', 'grant', 'shop', '--state', at)
+    await comesTo('granted again', true, false)
     for (const way of [
       ['-s', own, '!', '-d', own],
       ['-d', own, '!', '-s', own],

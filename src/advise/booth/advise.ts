@@ -14,20 +14,31 @@ export function advise(conf: BoothConf): Diagnostic[] {
   adviseMembers(conf, warn)
   for (const name of notInherited) {
     const given = conf.defaults.written.get(name)
-    if (given) warn(given.at, `\`__defaults__\` does not hand on \`${name}\``, 'say it below each ticket')
+    if (given) warn(given.at, `tickets do not inherit \`${name}\` from \`__defaults__\``, 'set it for each ticket')
   }
   for (const ticket of [conf.defaults, ...conf.tickets]) adviseTicket(ticket, warn)
   if (conf.tickets.length === 0) warn(top, 'there is no ticket', 'ticket = "NAME"')
   return said
 }
 
+/** What the file relies on, and only the CIBs of the sites can show. */
+export function assumptionsOf({ tickets }: BoothConf): string[] {
+  return tickets
+    .filter(one => !one.manual)
+    .map(
+      ({ name, acquireAfter }) =>
+        `a site that loses ticket ${name} involuntarily has ${acquireAfter / 1000} s (acquire-after) to stop its resources. ` +
+        'If a stop can fail or take longer, only loss-policy=fence, with fencing within that time, keeps them from running at two sites',
+    )
+}
+
 type Warn = (span: Span, message: string, hint: string, code?: string) => void
 
 function adviseMembers({ members, port, spans }: BoothConf, warn: Warn): void {
   const portAt = spans.get('port') ?? top
-  if (port < 1 || port > 65535) warn(portAt, 'this is no port: no member will reach another', 'port = 9929')
+  if (port < 1 || port > 65535) warn(portAt, 'invalid port: no member will reach another', 'port = 9929')
   else if (members.some(one => one.port !== port))
-    warn(portAt, 'a port counts only for the members below it', 'move `port` above the first `site`')
+    warn(portAt, '`port` applies only to the members below it', 'move `port` above the first `site`')
   for (const { address, ip, at } of members)
     if (ip !== undefined && /^[\d.]+$/.test(address) && address !== ip)
       warn(at, `${address} is read as ${ip}: a number that begins with 0 is octal`, address.replace(/\b0+(?=\d)/g, ''))
@@ -41,8 +52,8 @@ function adviseMembers({ members, port, spans }: BoothConf, warn: Warn): void {
   else if (members.length % 2 === 0)
     warn(
       members.at(-1)?.at ?? top,
-      `${members.length} members: when half of them are away, the others have no majority, and no ticket moves`,
-      'add an `arbitrator` at a third place',
+      `${members.length} members: when half of them are unreachable, the others have no majority, and no ticket moves`,
+      'add an `arbitrator` at a third location',
     )
 }
 
@@ -51,21 +62,25 @@ function adviseTicket(ticket: TicketConf, warn: Warn): void {
   const key = (of: string) => written.get(of)
   const [mode, weights, renewal, lease] = [key('mode'), key('weights'), key('renewal-freq'), key('expire')]
   if (mode && !/^(manual|auto|automatic)$/i.test(mode.value))
-    warn(mode.at, `${mode.value} is taken for automatic`, 'mode = manual, or leave it out')
+    warn(mode.at, `${mode.value} is read as automatic`, 'mode = manual, or leave it out')
   if (weights) warn(weights.at, 'boothd reads weights and never uses them', 'leave them out')
   if (lease && Number.parseInt(lease.value, 10) * (lease.value.endsWith('ms') ? 1 : 1000) !== expire)
-    warn(lease.at, `boothd keeps times in 32 bits, and makes ${sayTime(expire)} of this`, 'expire = 2147483 at most')
+    warn(
+      lease.at,
+      `boothd stores times in 32 bits, so this overflows to ${sayTime(expire)}`,
+      'expire = 2147483 at most',
+    )
   if (name === '__defaults__' || manual) return
   if (renewal && renewalOf(ticket) >= expire)
     warn(
       renewal.at,
-      'the ticket runs out before it is renewed, and moves each time',
+      'the ticket expires before it is renewed, and moves each time',
       `renewal-freq = ${sayTime(expire / 2)}`,
     )
   else if (acquireAfter === 0)
     warn(
       key('acquire-after')?.at ?? at,
-      `${name} may be taken over while the site that lost it still stops what it ran`,
+      `${name} may be taken over while the site that lost it is still stopping its resources`,
       `acquire-after = ${sayTime(renewalOf(ticket))}, or as long as stopping takes, if that is longer`,
       'BC004',
     )

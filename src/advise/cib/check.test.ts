@@ -57,7 +57,12 @@ test.each<[string, Parts, RegExp]>([
     { constraints: location('l', 'web', 'a') },
     /^warning survives: web stays stopped. Not on a: l bans it. \[b is lost\] remove l$/,
   ],
-  ['a ticket', { constraints: '<rsc_ticket id="t" rsc="web" ticket="site"/>' }, /^$/],
+  [
+    'a ticket',
+    { constraints: '<rsc_ticket id="t" rsc="web" ticket="site"/>' },
+    /^note oneSite: .*acquire-after/,
+  ],
+  ['a ticket that fences', { constraints: '<rsc_ticket id="t" rsc="web" ticket="site" loss-policy="fence"/>' }, /^$/],
   [
     'a remote node',
     {

@@ -20,6 +20,7 @@ import { resourceFindings, unfencedFindings } from './resources.ts'
 import { type Bounds, prospectOf } from './search/prospect.ts'
 import { newTally, type Tally } from './search/reactor.ts'
 import { Subject } from './subject.ts'
+import { ticketFindings } from './tickets.ts'
 import { timeoutFindings } from './timeouts.ts'
 import { Trials } from './trials.ts'
 import { unsupportedFindings } from './unsupported.ts'
@@ -70,6 +71,7 @@ export async function checkCib(
     contradictionFindings,
     ignoredFindings,
     resourceFindings,
+    ticketFindings,
     timeoutFindings,
   ]
   const { findings, outdated } = withAccepted(

@@ -9,6 +9,7 @@ export const properties = {
   fencedTwoWays: 'every node can be fenced while a device does not answer',
   noFenceRace: 'two nodes do not fence each other at once',
   runsOnce: 'no resource is active twice',
+  oneSite: 'a site that loses a ticket is fenced before another takes over',
   settles: 'the cluster comes to rest',
   allRun: 'every resource runs before any fault',
   survives: 'no resource stays stopped while a node could run it',

@@ -4,9 +4,12 @@ import path from 'node:path'
 import { sayFindings } from '../../advise/corosync/file.ts'
 import type { NodeId } from '../../core/machine.ts'
 import { type BoothConf, readBoothConf } from '../../formats/booth/booth-conf.ts'
+import { readBoothKey } from '../../formats/booth/key.ts'
+import type { TicketConf } from '../../formats/booth/tickets.ts'
 import { controlPath } from '../../runtime/control/control.ts'
-import { openCib, usualCommand } from '../../runtime/tickets/cib.ts'
+import { realClock } from '../../runtime/host/clock.ts'
 import { notYet, ticketNode } from '../../runtime/tickets/configure.ts'
+import { findCib, findCommand } from '../../runtime/tickets/find-cib.ts'
 import { startMember } from '../../runtime/tickets/member.ts'
 import { generatedMachines } from '../../specs/load.ts'
 import { logger, ownOf, untilEnded } from '../shared/daemon.ts'
@@ -25,28 +28,31 @@ export async function run(options: NodeOptions): Promise<number> {
   const { id: self, role, port } = own
   const machine = (await generatedMachines(['Ticket'])).get('Ticket')
   if (!machine) return fail('there is no machine for tickets: npm run gen')
+  const command = role === 'site' ? (options.cib ?? findCommand('crm_ticket')) : undefined
+  const mode = { keeps: options.registry ? 'Registry' : 'Booth', reports: command !== undefined } as const
   const nodes = new Map()
   for (const ticket of conf.tickets) {
-    const made = ticketNode(machine, conf, ticket, self, options.registry ? 'Registry' : 'Booth')
-    if ('refused' in made) return fail(`${conf.file}: ${ticket.name}: ${made.refused.join('; ')}`)
+    const made = ticketNode(machine, conf, ticket, self, mode)
+    if ('refused' in made) return fail(made.refused.map(why => refusal(conf, ticket, why)).join('\n'))
     nodes.set(ticket.name, made.node)
   }
   const log = logger(self, own.ip, options.json === true)
-  const command = role === 'site' ? (options.cib ?? usualCommand()) : undefined
   if (role === 'site' && command === undefined)
-    log('cib', 'there is no crm_ticket here: no cluster hears of tickets (--cib)')
+    log('cib', 'crm_ticket is not in PATH and --cib is not given: tickets are written to no CIB')
   const folder = options.state ?? path.join('.muster', `booth-${own.ip}`)
   try {
-    const key = conf.authfile === undefined ? undefined : trimmed(readFileSync(conf.authfile))
+    const key = conf.authfile === undefined ? undefined : keyIn(conf.authfile)
     const addresses = new Map(conf.members.map(one => [one.id as NodeId, one.ip as string]))
-    const { fractions, maxtimeskew, tickets } = conf
+    const { fractions, maxtimeskew, tickets, name = path.parse(conf.file).name } = conf
     const member = await startMember({
       ...{ self, addresses, port, nodes, folder, fractions, maxtimeskew, log, members: new Set(addresses.keys()) },
       control: options.control ?? controlPath(folder),
       seed: options.seed ?? Date.now() % 2 ** 32,
       patience: Math.min(60_000, Math.max(...tickets.map(one => one.timeout)) * 2 + 1000),
       ...(key && { key }),
-      ...(command !== undefined && { cib: openCib(command, log) }),
+      ...(command !== undefined && {
+        cib: findCib(command, { name, expiring: options.registry === true, clock: realClock }),
+      }),
       ...(options.trace !== undefined && { trace: options.trace }),
     })
     return await untilEnded(member, log)
@@ -75,14 +81,19 @@ type Own = { readonly id: NodeId; readonly ip: string; readonly role: 'site' | '
 
 function ownMember({ file, members }: BoothConf, place: number | undefined): Own | string {
   const own = members[place === undefined ? (ownOf(members.map(({ ip }, i) => [i, ip ?? ''])) ?? -1) : place - 1]
-  return own ? (own as Own) : `${file}: say which member to be, --id 1 to ${members.length}, in the order of the file`
+  return own ? (own as Own) : `${file}: choose a member with --id 1 to ${members.length}, in the order of the file`
 }
 
-/** As boothd reads a key: without blanks at its ends. */
-function trimmed(key: Buffer): Buffer {
-  const text = key.toString('latin1').replace(/^\s+|\s+$/g, '')
-  if (text.length < 8 || text.length > 64) throw new Error('the key of `authfile` has to have 8 to 64 bytes')
-  return Buffer.from(text, 'latin1')
+/** At the line of the option that the reason names, else at that of the ticket. */
+function refusal({ file }: BoothConf, ticket: TicketConf, why: string): string {
+  const { at } = why.split(' ').flatMap(word => ticket.written.get(word) ?? [])[0] ?? ticket
+  return `${file}:${at.line}: ${why} for ticket ${ticket.name}`
+}
+
+function keyIn(file: string): Uint8Array {
+  const key = readBoothKey(readFileSync(file))
+  if (!key) throw new Error(`${file}: the key of \`authfile\` needs at least 8 bytes`)
+  return key
 }
 
 function fail(message: string): number {

@@ -133,7 +133,11 @@ describe('a model as a TLA+ module', () => {
         'SatelliteRules',
       ],
       ...['32', 'Adopted', 'Cut', 'Forget', 'Hear', 'Part', 'Reboot', 'Storm', 'Twice'].map(one => `Satellites${one}`),
-      ...['Squall', 'Steps', 'Storm', 'TicketGiven', 'TicketLostUpdate'],
+      ...modelsIn(shipped)
+        .map(one => one.name)
+        .filter(name => name.startsWith('Sites'))
+        .sort(),
+      ...['Squall', 'Steps', 'Storm', 'TicketGiven', 'TicketLostUpdate', 'TicketRecorded'],
       ...['', 'Drift', 'Loose', 'Reboot'].map(one => `TicketRegistry${one}`),
       ...['TicketWaits', 'TwoCrash', 'WaitsApart'],
     ])

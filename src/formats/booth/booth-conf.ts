@@ -21,6 +21,7 @@ export interface BoothConf {
   readonly members: readonly Member[]
   readonly tickets: readonly TicketConf[]
   readonly port: number
+  readonly name?: string
   readonly authfile?: string
   /** Seconds. */
   readonly maxtimeskew: number
@@ -59,7 +60,10 @@ export function readBoothConf(
   const tickets: TicketConf[] = []
   const spans = new Map<string, Span>()
   const defaults = fresh('__defaults__', { start: 0, end: 0, line: 1, column: 1 })
-  const given: { port: number; authfile?: string; maxtimeskew: number } = { port: 9929, maxtimeskew: 600 }
+  const given: { port: number; name?: string; authfile?: string; maxtimeskew: number } = {
+    port: 9929,
+    maxtimeskew: 600,
+  }
   let current: TicketConf | undefined
 
   const settle = (last: boolean) => {
@@ -102,6 +106,7 @@ export function readBoothConf(
     if (key === 'site' || key === 'arbitrator') addMember(key, value, valueAt)
     else if (key === 'ticket') addTicket(value, valueAt)
     else if (key === 'port') given.port = readLoosely(value)
+    else if (key === 'name') given.name = value
     else if (key === 'authfile') given.authfile = value
     else if (key === 'maxtimeskew') given.maxtimeskew = readLoosely(value)
     else if (key === 'transport') {
@@ -121,8 +126,7 @@ export function readBoothConf(
     const size = system.keySize?.(given.authfile)
     const at = spans.get('authfile') as Span
     if (size === 'missing') refuse(at, `there is no key ${given.authfile}`, 'booth-keygen makes one')
-    else if (size !== undefined && (size < 8 || size > 64))
-      refuse(at, 'a key has 8 to 64 bytes', 'booth-keygen makes one')
+    else if (size !== undefined && size < 8) refuse(at, 'a key needs at least 8 bytes', 'booth-keygen makes one')
   }
   if (diagnostics.length > 0) return { conf: undefined, diagnostics }
   const fractions = [defaults, ...tickets].some(one => one.fractions)

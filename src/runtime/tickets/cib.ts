@@ -1,103 +1,111 @@
-import { execFile } from 'node:child_process'
-import { accessSync, constants, statSync } from 'node:fs'
-import path from 'node:path'
-import { ask, controlPath } from '../control/control.ts'
+import type { SiteStatus } from '../../../gen/ticket.ts'
+import type { Clock } from '../host/clock.ts'
 
-/** What a site tells its CIB of one ticket. */
+/** What a site writes to its CIB about one ticket. */
 export interface Grant {
-  readonly granted: boolean
+  /** In standby the resources stop without the loss policy, and the lease still runs. */
+  readonly state: 'granted' | 'standby' | 'revoked'
   readonly owner: number | null
   readonly term: number
-  /** Seconds since 1970. */
+  /** The end of the lease in seconds since 1970, and in milliseconds on the machine's monotonic clock. */
   readonly expires: number
+  readonly until: number
+  /** Whether the member waits for the resources to stop. */
+  readonly awaited: boolean
 }
 
+/** `Active`: the write is done, and the resources are not known to have stopped. */
+export type Written = SiteStatus | 'Active'
+
+/** The cluster of a site. Calls reject when they fail. */
 export interface Cib {
-  readonly write: (ticket: string, grant: Grant) => void
-  /** For the end: settles when nothing is being written. */
-  readonly idle: () => Promise<void>
+  readonly write: (ticket: string, grant: Grant) => Promise<Written>
+  /** The grant that the CIB has, if any. */
+  readonly read?: (ticket: string) => Promise<Pick<Grant, 'term' | 'expires'> | undefined>
+  /** A cluster that restarts forgets a grant, so it is repeated after this many milliseconds. */
+  readonly repeats?: number
 }
 
-/** A command that hangs is as bad as one that fails. */
-const patience = 20_000
-const again = 1_000
+export interface WriterOptions {
+  /** Asked at each call: a node's state folder may be created after the member starts. */
+  readonly cib: () => Cib
+  readonly clock: Clock
+  readonly log: (text: string) => void
+  readonly found: (grant: Pick<Grant, 'term' | 'expires'>) => void
+  readonly report: (status: SiteStatus) => void
+}
 
-/** Tells a cluster of one ticket; what went wrong comes back. */
-type Tell = (ticket: string, grant: Grant) => Promise<string | undefined>
+export interface Writer {
+  readonly write: (grant: Grant) => void
+  /** Resolves when the latest write has been attempted. */
+  readonly close: () => Promise<void>
+}
+
+const retryMs = 500
 
 /**
- * `to` is the state folder of a node that runs resources, or a command, which is run as boothd runs `crm_ticket`. One call at a time for
- * each ticket, and of those that wait only the last.
+ * Reads the ticket from the CIB, then keeps the CIB at the latest write: one call at a time, repeated until it succeeds and, where that
+ * is awaited, the resources have stopped. `CibWriter` in spec/models/sites.mu is its model.
  */
-export function openCib(to: string, log: (event: string, text: string) => void): Cib {
-  const isFolder = statSync(to, { throwIfNoEntry: false })?.isDirectory() === true
-  const tell: Tell = isFolder
-    ? (ticket, grant) => tellNode(to, ticket, grant)
-    : (ticket, grant) => run(to, argumentsOf(ticket, grant))
-  const running = new Map<string, Promise<void>>()
-  const waiting = new Map<string, Grant>()
-  let over = false
+export function openWriter(ticket: string, { cib, clock, log, found, report }: WriterOptions): Writer {
+  let latest: Grant | undefined
+  let attempted: Grant | undefined
+  let queue: Promise<void> = read()
+  let cancel: (() => void) | undefined
+  let failure: string | undefined
+  let grants = 0
+  let closed = false
 
-  async function work(ticket: string): Promise<void> {
-    for (let next = waiting.get(ticket); next; next = waiting.get(ticket)) {
-      waiting.delete(ticket)
-      const why = await tell(ticket, next)
-      if (why === undefined) continue
-      log('cib', `${ticket}: ${to} failed, so the CIB does not know: ${why}`)
-      // A node may be starting, or its ring forming: it is told until it knows. A command is run again at the next change.
-      if (!isFolder || over) continue
-      await new Promise(resolve => setTimeout(resolve, again))
-      if (!waiting.has(ticket)) waiting.set(ticket, next)
+  async function read(): Promise<void> {
+    try {
+      const grant = await cib().read?.(ticket)
+      if (grant) found(grant)
+    } catch (error) {
+      log(`the CIB cannot be read: ${(error as Error).message}`)
     }
-    running.delete(ticket)
+  }
+
+  function write(grant: Grant): void {
+    latest = grant
+    if (grant.state === 'granted') grants++
+    cancel?.()
+    queue = queue.then(async () => {
+      if (!latest || latest === attempted) return
+      const next = latest
+      attempted = next
+      const pause = await attempt(next).catch((error: Error) => failed(error.message))
+      if (pause !== undefined && latest === next && !closed) cancel = clock.after(pause, () => write({ ...next }))
+    })
+  }
+
+  /** Resolves with the time until the next attempt, if one is due. */
+  async function attempt(wanted: Grant): Promise<number | undefined> {
+    const [target, before] = [cib(), grants]
+    const revoked: Grant = { ...wanted, state: 'revoked' }
+    const grant = wanted.until > clock.now() ? wanted : revoked
+    let status = await target.write(ticket, grant)
+    if (grant.state === 'standby' && status === 'AllStopped') status = await target.write(ticket, revoked)
+    // A grant in the meantime outdates the answer.
+    if (wanted.awaited && status !== 'Active' && grants === before) report(status)
+    if (status === 'NodeShutDown') return failed('no cluster node is running there')
+    if (failure !== undefined) log('the CIB write succeeded')
+    failure = undefined
+    if (wanted.state === 'granted') return target.repeats
+    return wanted.awaited && status === 'Active' ? retryMs : undefined
+  }
+
+  function failed(why: string): number {
+    if (why !== failure) log(`the CIB write failed and is repeated: ${why}`)
+    failure = why
+    return retryMs
   }
 
   return {
-    write: (ticket, grant) => {
-      waiting.set(ticket, grant)
-      if (!running.has(ticket)) running.set(ticket, work(ticket))
-    },
-    idle: async () => {
-      over = true
-      await Promise.all(running.values())
+    write,
+    close: () => {
+      closed = true
+      cancel?.()
+      return queue
     },
   }
-}
-
-async function tellNode(folder: string, ticket: string, { granted }: Grant): Promise<string | undefined> {
-  try {
-    const request = { do: 'resources-ticket', ticket, granted }
-    await ask(controlPath(folder), request, patience)
-    return undefined
-  } catch (error) {
-    return (error as Error).message
-  }
-}
-
-export function argumentsOf(ticket: string, { granted, owner, term, expires }: Grant): string[] {
-  const attributes = { owner: owner ?? 0, expires, term }
-  const sets = Object.entries(attributes).flatMap(([name, value]) => ['-S', name, `-v${value}`])
-  return ['-t', ticket, granted ? '-g' : '-r', '--force', ...sets]
-}
-
-function run(command: string, args: readonly string[]): Promise<string | undefined> {
-  return new Promise(resolve => {
-    execFile(command, args, { timeout: patience }, (error, _, stderr) =>
-      resolve(error ? stderr.trim().split('\n')[0] || error.message.split('\n')[0] : undefined),
-    )
-  })
-}
-
-/** `crm_ticket`, where this machine has it. */
-export function usualCommand(): string | undefined {
-  for (const folder of (process.env.PATH ?? '').split(path.delimiter)) {
-    const file = path.join(folder, 'crm_ticket')
-    try {
-      accessSync(file, constants.X_OK)
-      return file
-    } catch {
-      // Not in this folder.
-    }
-  }
-  return undefined
 }

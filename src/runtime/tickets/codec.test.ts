@@ -21,13 +21,14 @@ const messages = fc.oneof(
   fc.record({ kind: fc.constant('VoteFor'), leader, term }),
   fc.record({ kind: fc.constant('Heartbeat'), term, validFor, round: fc.nat() }),
   fc.record({ kind: fc.constant('Update'), term, validFor }),
-  fc.record({ kind: fc.constant('Revoke'), term }),
+  fc.record({ kind: fc.constant('Revoke'), term, drained: fc.boolean() }),
   fc.record({
     kind: fc.constant('Ack'),
     request: fc.constantFrom('OfHeartbeat', 'OfUpdate', 'OfRevoke'),
     leader,
     term,
     round: fc.nat(),
+    blank: fc.boolean(),
   }),
   fc.record({
     ...{ kind: fc.constant('Rejected'), result: fc.constantFrom('TermOutdated', 'TermStillValid', 'YouOutdated') },

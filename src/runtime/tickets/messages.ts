@@ -10,8 +10,10 @@ const commands = {
 const requests = { OfHeartbeat: 'HrtB', OfUpdate: 'UpdE', OfRevoke: 'Revk' } as const
 const reasons = { Admin: 'Admn', TicketLost: 'TLst', Reacquire: 'Racq', StepDown: 'Spdn' } as const
 const refusals = { TermOutdated: 'TOdt', TermStillValid: 'TVld', YouOutdated: 'Outd' } as const
+/** Muster's own flags go where boothd does not look: this as the reason of an Ack, `drained` in the options of a Revoke. */
+const blank = 'Blnk'
 
-type Fields = Named & Readonly<Record<string, string | number | null | undefined>>
+type Fields = Named & Readonly<Record<string, string | number | boolean | null | undefined>>
 
 function keyOf<T extends string>(table: Readonly<Record<T, string>>, value: string): T | undefined {
   return (Object.keys(table) as T[]).find(one => table[one] === value)
@@ -30,8 +32,8 @@ export function toDatagram(message: Named, self: NodeId, ticket: string, fractio
   return {
     ...{ from: self, cmd: commands[kind], ticket, leader: (owner as number | null | undefined) ?? noOne },
     request: request[kind as keyof typeof request] ?? '',
-    options: Number(said.round ?? 0),
-    reason: kind === 'Revoke' ? 'Admn' : (reasons[said.reason as keyof typeof reasons] ?? ''),
+    options: Number(said.round ?? said.drained ?? 0),
+    reason: kind === 'Revoke' ? 'Admn' : said.blank ? blank : (reasons[said.reason as keyof typeof reasons] ?? ''),
     result: refusals[said.result as keyof typeof refusals] ?? '',
     term: Number(said.term ?? 0),
     validFor: fractions ? valid : Math.floor(valid / 1000),
@@ -63,11 +65,11 @@ export function fromDatagram(
       if (leader !== from) return { refused: 'it speaks for another leader' }
       return rec({ kind: 'Update', term, validFor })
     case 'Revoke':
-      return rec({ kind: 'Revoke', term })
+      return rec({ kind: 'Revoke', term, drained: options === 1 })
     case 'Ack': {
       const what = keyOf(requests, request)
       return what
-        ? rec({ kind: 'Ack', request: what, leader, term, round: options })
+        ? rec({ kind: 'Ack', request: what, leader, term, round: options, blank: reason === blank })
         : { refused: 'it answers nothing' }
     }
     case 'Rejected': {

@@ -11,9 +11,9 @@ import { StoreError } from '../../host/store.ts'
 import { startLive } from '../../node/live.ts'
 import { clusterOf } from '../../resources/cluster.ts'
 import { nodelistConfig } from '../../resources/nodelist.ts'
-import { openCib } from '../../tickets/cib.ts'
 import { ticketNode } from '../../tickets/configure.ts'
 import { startMember } from '../../tickets/member.ts'
+import { nodeCib } from '../../tickets/node-cib.ts'
 import { agentsOf } from './agents.ts'
 import type { Unit } from './schedule.ts'
 import { bothSupplies } from './setup.ts'
@@ -140,7 +140,10 @@ function boothMember(world: World, spec: Spec, machine: Machine): Start {
   const addresses = new Map(conf.members.map(({ id, ip }) => [id as NodeId, ip as string]))
   const self = conf.members[machines.indexOf(machine)]?.id as NodeId
   const nodes = new Map(
-    conf.tickets.map(one => [one.name, accepted(ticketNode(spec('Ticket'), conf, one, self, 'Registry'))]),
+    conf.tickets.map(one => [
+      one.name,
+      accepted(ticketNode(spec('Ticket'), conf, one, self, { keeps: 'Registry', reports: Boolean(machine.site) })),
+    ]),
   )
   const { fractions, maxtimeskew } = conf
   return process => {
@@ -148,7 +151,7 @@ function boothMember(world: World, spec: Spec, machine: Machine): Start {
     return startMember({
       ...{ ...options, self, addresses, nodes, fractions, maxtimeskew, members: new Set(peers.keys()) },
       ...{ port: 9929, patience: 3000 },
-      ...(machine.site && { cib: openCib(folders.node, options.log) }),
+      ...(machine.site && { cib: () => nodeCib(folders.node, options.system) }),
     })
   }
 }

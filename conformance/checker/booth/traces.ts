@@ -1,0 +1,15 @@
+import type { Named, NodeId } from '../../../src/core/machine.ts'
+import type { Node } from '../../../src/core/stack.ts'
+import { rec } from '../../../src/core/value.ts'
+
+/** A booth.conf without fractions of a second makes the wire carry whole seconds: what such a receiver records of this message. */
+export function inWholeSeconds({ stack }: Node, message: Named): Named | undefined {
+  if (stack.name !== 'Tickets' || !('validFor' in message) || typeof message.validFor !== 'number') return undefined
+  return rec({ ...message, validFor: Math.floor(message.validFor / 1000) * 1000 })
+}
+
+/** The id of a booth member is a checksum of its address, which is what operators know it by. */
+export function addressesOf({ stack, contexts }: Node): readonly (readonly [NodeId, string])[] {
+  const { addresses = [] } = (contexts[0]?.config ?? {}) as { readonly addresses?: Iterable<readonly [NodeId, string]> }
+  return stack.name === 'Tickets' && stack.machines[0]?.name === 'Ticket' ? [...addresses] : []
+}

@@ -1,0 +1,79 @@
+import { type ChildProcess, spawn } from 'node:child_process'
+import path from 'node:path'
+import type { Clock } from '../host/clock.ts'
+import type { Cib, Grant } from './cib.ts'
+import { attributesOf, commandCib, outputOf, queryTicket } from './command-cib.ts'
+
+export interface PacemakerOptions {
+  /** Of the booth configuration. */
+  readonly name: string
+  /** Whether a grant is revoked at the end of its lease even if the member is dead. */
+  readonly expiring: boolean
+  readonly clock: Clock
+}
+
+/** Tells the standby of a handover from one that an operator has set, which stays. */
+const marker = 'muster-handover'
+
+/** Pacemaker ignores `expires`. This outlives the member, and revokes the ticket unless the CIB has another lease by then. */
+const expiry = `sleep "$3"
+for attempt in $(seq 600); do
+  if now=$("$1" -t "$2" -G expires -d none); then
+    [ "$now" != "$4" ] || "$1" -t "$2" -r --force && exit
+  fi
+  sleep 1
+done`
+
+/** A Pacemaker cluster, through `crm_ticket` and the `cibadmin` and `crmadmin` beside it. */
+export function pacemakerCib(command: string, { name, expiring, clock }: PacemakerOptions): Cib {
+  const tool = (program: string, ...args: string[]): Promise<string> =>
+    outputOf(path.join(path.dirname(command), program), args)
+  const guards = new Set<{ readonly ticket: string; readonly expires: number; readonly child: ChildProcess }>()
+
+  function guard(ticket: string, { until, expires }: Grant): void {
+    if ([...guards].some(one => one.ticket === ticket && one.expires === expires)) return
+    const seconds = (Math.max(0, until - clock.now()) / 1000).toFixed(3)
+    const args = ['-c', expiry, 'ticket-expiry', command, ticket, seconds, String(expires)]
+    const one = { ticket, expires, child: spawn('/bin/sh', args, { detached: true, stdio: 'ignore' }) }
+    for (const event of ['exit', 'error']) one.child.on(event, () => guards.delete(one))
+    if (one.child.pid === undefined) throw new Error('the process that expires the ticket cannot be started')
+    one.child.unref()
+    guards.add(one)
+  }
+
+  function dismiss(ticket: string, { state, expires }: Grant): void {
+    for (const one of guards) {
+      if (one.ticket !== ticket || (state !== 'revoked' && one.expires === expires)) continue
+      guards.delete(one)
+      process.kill(-(one.child.pid as number))
+    }
+  }
+
+  /** A start in flight need not be in the CIB. With `CIB_file` there is no controller. */
+  async function idle(): Promise<boolean> {
+    if (process.env.CIB_file) return true
+    const coordinator = (await tool('crmadmin', '--dc_lookup')).trim().split(/\s/).at(-1) ?? ''
+    return (await tool('crmadmin', '--status', coordinator)).includes('S_IDLE')
+  }
+
+  return {
+    ...commandCib(command, name),
+    repeats: 5_000,
+    write: async (ticket, grant) => {
+      const flags = flagsOf(grant, await queryTicket(command, ticket))
+      if (grant.state !== 'revoked' && grant.until <= clock.now()) throw new Error('the lease has expired')
+      if (expiring && grant.state !== 'revoked') guard(ticket, grant)
+      await outputOf(command, ['-t', ticket, ...flags, ...attributesOf(grant, name)])
+      dismiss(ticket, grant)
+      if (!grant.awaited || !(await idle())) return 'Active'
+      // The scheduler is loaded only by a site that needs it.
+      const { dependentsStopped } = await import('./dependents.ts')
+      return dependentsStopped(await tool('cibadmin', '--query'), ticket, clock.wall()) ? 'AllStopped' : 'Active'
+    },
+  }
+}
+
+function flagsOf({ state }: Grant, before: Readonly<Record<string, string>>): string[] {
+  if (state === 'standby') return before.standby === 'true' ? [] : ['--standby', '-S', marker, '-vtrue']
+  return [state === 'granted' ? '-g' : '-r', ...(before[marker] === undefined ? [] : ['--activate', '-D', marker])]
+}
