@@ -33,17 +33,17 @@ const Announced$ = maker<Announced>('kind', 'word', 'from')
  */
 export const controllers: string = 'muster-resources'
 
-/** A word as the body of a message, and back; nothing, where the bytes are none. (spec/cluster-nodes.mu:18) */
+/** A word as the body of a message, and back; nothing, where the bytes are none. (spec/cluster-nodes.mu:22) */
 export function written(word: CibWord): string {
   return external('cluster-nodes.written', word)
 }
 
-/** spec/cluster-nodes.mu:19 */
+/** spec/cluster-nodes.mu:23 */
 export function read(body2: string): List<CibWord> {
   return external('cluster-nodes.read', body2)
 }
 
-/** spec/cluster-nodes.mu:20 */
+/** spec/cluster-nodes.mu:24 */
 export function sizeOf(body2: string): number {
   return external('cluster-nodes.sizeOf', body2)
 }
@@ -86,7 +86,7 @@ function react(name: string): Reaction<ControllerWordsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster-nodes.mu:27 */
+/** spec/cluster-nodes.mu:31 */
 function onAnnounce(x: ControllerWordsWork, { word }: Announce): void {
   const body2 = written(word)
   x.emit(Multicast$({
@@ -95,7 +95,7 @@ function onAnnounce(x: ControllerWordsWork, { word }: Announce): void {
   }))
 }
 
-/** spec/cluster-nodes.mu:31 */
+/** spec/cluster-nodes.mu:35 */
 function onDeliver(x: ControllerWordsWork, { payload, from: peer }: Deliver): void {
   matched: {
     if (payload.kind === 'GroupMcast') {
@@ -121,7 +121,7 @@ const settings: Settings<ControllerWordsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'where', file, line: 33, column: 43, text: 'group == controllers' },
+  /* 0 */ { kind: 'where', file, line: 37, column: 43, text: 'group == controllers' },
 ]
 
 const rules: Rules<ControllerWordsConfig, ControllerWordsState> = {
@@ -133,7 +133,7 @@ const rules: Rules<ControllerWordsConfig, ControllerWordsState> = {
 
 /**
  * What controllers say to each other rides on the ring as what process groups say does.
- * (spec/cluster-nodes.mu:26)
+ * (spec/cluster-nodes.mu:30)
  */
 export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsState, {
   hears: Announce | Deliver,
@@ -143,7 +143,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster-nodes',
-  hash: '080d3183af9a8a3f99e58f133cb1be722e33a7fd7058f74fa4cf527b95398e9d',
+  hash: 'cac492a0eea3a59eb1f0b197ac5a1e1945810835765f526fe58384c0afcdb558',
   config: settings.fields,
   phases: [],
   state: rules.state,

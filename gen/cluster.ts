@@ -5,9 +5,6 @@ import { match } from 'ts-pattern'
 import type { Machine, Named, NodeId, Site } from '../src/core/machine.ts'
 import {
   alter,
-  among,
-  append,
-  concat,
   dropKeys,
   emptyMap,
   emptySet,
@@ -17,14 +14,12 @@ import {
   keepKeys,
   keepPairs,
   keysOf,
-  meets,
+  mapValues,
   merge,
-  only,
   pairs,
   put,
   size,
   subset,
-  toSet,
   union,
   without,
 } from '../src/core/ops.ts'
@@ -37,18 +32,14 @@ import {
   configure,
   firstState,
   ignoring,
+  onlyFor,
   takeStep,
 } from '../src/core/reduce.ts'
 import type { EnumShape, RecordShape } from '../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../src/core/work.ts'
-import {
-  type FencingOver,
-  FencingOverShape,
-  type FencingWanted,
-  FencingWantedShape,
-  type Request,
-} from './cluster/fencer.ts'
+import { type Call, CallShape, barredOn } from './cluster/fence-levels.ts'
+import { type FencingOver, FencingOverShape, type Request, RequestShape } from './cluster/fencer.ts'
 import {
   type Ending,
   EndingShape,
@@ -56,10 +47,8 @@ import {
   JobShape,
   type Own,
   OwnShape,
-  absent,
   begun,
   busy,
-  down,
   ended,
   failed,
   forgiven,
@@ -69,19 +58,38 @@ import {
   marked,
   outdated,
   ownOf,
-  present,
-  sameResource,
   unfenced,
   untouched,
   unwatched,
-  updated,
 } from './cluster/outcomes.ts'
-import { type Notice, NoticeShape, givenUp, noticesOn } from './cluster/recovery.ts'
-import { type Seating, reseated, rosterOf } from './cluster/roster.ts'
-import { type Deed, type Step, StepShape, canonicalSteps, carriedOver, decided } from './cluster/steps.ts'
 import {
-  type Amend,
-  AmendShape,
+  type Absence,
+  AbsenceShape,
+  absenceOf,
+  accounted,
+  activeIn,
+  departed,
+  down,
+  present,
+  updated,
+} from './cluster/peers.ts'
+import { type Notice, NoticeShape } from './cluster/recovery.ts'
+import { type Revision, RevisionShape } from './cluster/revisions.ts'
+import { rosterOf } from './cluster/roster.ts'
+import {
+  type Deed,
+  type Step,
+  StepShape,
+  canonicalSteps,
+  carriedOver,
+  decided,
+  fencingIn,
+  hostOf,
+  inFlight,
+  ready,
+} from './cluster/steps.ts'
+import { assumingActive, overdue, urgentSteps, vacated } from './cluster/ticket-loss.ts'
+import {
   type NodelistShared,
   NodelistSharedShape,
   type RosterIs,
@@ -91,139 +99,217 @@ import {
   type Snapshot,
   SnapshotShape,
 } from './nodelist.ts'
-import { type Cib, CibShape } from './policy/cib.ts'
+import { type Cib, CibShape, type History } from './policy/cib.ts'
+import { type Transition, TransitionShape } from './policy/graph.ts'
 import { type Value, merged, nobody, time, truth } from './policy/values.ts'
-import { type Regular, RegularShape, type Ring, RingShape, type SyncDone, SyncDoneShape } from './types.ts'
+import { type Regular, RegularShape, type Ring, RingShape, type Transitional, TransitionalShape } from './types.ts'
 import { type QuorumChanged, QuorumChangedShape } from './votequorum.ts'
 
 /**
- * The controller of resources: a cluster that does what its CIB says.
+ * The controller of resources: a cluster that does what its CIB says. `promises` has what it guarantees.
  *
- * The CIB is a replicated state machine over the ring's one order. Nobody is elected: all members have the same CIB at the same
- * place of the order, compute the same transition graph from it, and each does its own part. The first member fences others; the
- * next one fences the first.
+ * Nobody is elected. All members have the same configuration and status at the same point of the ring's order, compute the same
+ * transition graph from them, and each does its own part. Status is not stored: on a new ring it is rebuilt from the members' reports.
  *
- * On a new ring every member says how far its CIB is and what it knows of itself; the one that is furthest hands its CIB to all.
- * Only with quorum does a CIB get further, so no partition without it can take anything back. It still does what the CIB says of
- * a partition without quorum, which usually is to stop everything.
+ * Beside it in a stack are `cluster/replication` for the configuration and requests, `cluster/leases` for tickets,
+ * `cluster/fence-scheduler` and `cluster/fencer`, and `cluster/executor` for this node's operations. Their messages and signals are here.
  */
 
 const file = 'spec/cluster.mu'
-const { delay, int, itemAt, min, replaceAt, round, valueAt } = partialOps(file)
+const { delay, int, itemAt, max, maxOf, min, replaceAt, round, valueAt } = partialOps(file)
 
-/**
- * How far a CIB is: the last ring on which it changed with quorum, and how many changes there were on it.
- * (spec/cluster.mu:44)
- */
+/** A point of the order: a ring, and how many events it has had. (spec/cluster.mu:42) */
 export type Place = Rec & { readonly ring: Ring; readonly index: number }
 
-/** A fence device, and the nodes that it can fence; without any: all. (spec/cluster.mu:47) */
-export type Device = Rec & { readonly name: string; readonly nodes: SortedSet<string> | null }
-
 /**
- * What all members agree on. `source` is the CIB as it was written, for whoever runs agents; `hosts` says which node of the ring
- * is which of the CIB. (spec/cluster.mu:51)
+ * `source` is the CIB as it was written, for whoever runs agents; `hosts` says which node of the ring is which of the CIB.
+ * (spec/cluster.mu:45)
  */
-export type Cluster = Rec & {
-  readonly source: string
-  readonly cib: Cib
-  readonly hosts: SortedMap<NodeId, number>
-  readonly devices: List<Device>
-}
+export type Cluster = Rec & { readonly source: string; readonly cib: Cib; readonly hosts: SortedMap<NodeId, number> }
 
-/** spec/cluster.mu:52 */
+/** With its status. (spec/cluster.mu:47) */
 export type Replica = Rec & { readonly place: Place; readonly cluster: Cluster }
 
 /**
- * What a member says on a new ring. `fresh`: it has not been in a cluster since it started.
- * (spec/cluster.mu:55)
+ * Without status, as it is stored. `standby` was set by command. `defined`: when the parameters of a resource last changed.
+ * `imported`: the revision that was taken from a release which kept no lineage. (spec/cluster.mu:50)
  */
-export type Report = Rec & {
-  readonly place: Place
-  readonly quorate: boolean
-  readonly fresh: boolean
-  readonly own: Own
+export type Configuration = Rec & {
+  readonly cluster: Cluster
+  readonly lineage: List<Revision>
+  readonly standby: SortedMap<NodeId, boolean>
+  readonly defined: SortedMap<string, Revision>
+  readonly imported: Revision | null
 }
 
-/** What somebody wants of the cluster. (spec/cluster.mu:58) */
+/** spec/cluster.mu:57 */
+export type Grant = Rec & { readonly place: Place; readonly standby: boolean; readonly leased: boolean }
+
+/**
+ * What a member reports on a new ring. `fresh`: it has not been in a cluster since it started. `departed`: it has shut down but for
+ * its exit. `panics`: its cluster has had quorum. (spec/cluster.mu:61)
+ */
+export type Report = Rec & {
+  readonly quorate: boolean
+  readonly fresh: boolean
+  readonly departed: boolean
+  readonly panics: boolean
+  readonly now: number
+  readonly own: Own
+  readonly absences: SortedMap<NodeId, Absence>
+  readonly seen: SortedMap<NodeId, number>
+}
+
+/** A request to the cluster. (spec/cluster.mu:73) */
 export type Order =
   | Rec & { readonly kind: 'Configure'; readonly cluster: Cluster; readonly changed: SortedSet<string> }
-  | Rec & { readonly kind: 'SetTicket'; readonly ticket: string; readonly granted: boolean; readonly standby: boolean }
   | Rec & { readonly kind: 'SetStandby'; readonly node: NodeId; readonly on: boolean }
+  | Rec & { readonly kind: 'SetTicket'; readonly ticket: string; readonly granted: boolean; readonly standby: boolean }
+  | Rec & {
+    readonly kind: 'LeaseTicket'
+    readonly ticket: string
+    readonly validFor: number
+    readonly standby: boolean
+  }
   | Rec & { readonly kind: 'CleanUp'; readonly resource: string }
+  | Rec & { readonly kind: 'ConfirmFenced'; readonly node: NodeId }
   | Rec & { readonly kind: 'Retire' }
+  | Rec & { readonly kind: 'Barrier' }
 
-/** What controllers say to each other, in the ring's order. (spec/cluster.mu:68) */
+/** What members send each other, in the ring's order. (spec/cluster.mu:89) */
 export type CibWord =
+  | Rec & { readonly kind: 'Offers'; readonly ring: Ring; readonly revision: Revision; readonly served: boolean }
+  | Rec & { readonly kind: 'Hands'; readonly ring: Ring; readonly configuration: Configuration }
+  | Rec & { readonly kind: 'KeepsAside'; readonly revisions: List<Revision> }
+  | Rec & { readonly kind: 'Asked'; readonly id: number; readonly order: Order; readonly base: number }
+  | Rec & { readonly kind: 'Applied'; readonly asker: NodeId; readonly id: number }
+  | Rec & { readonly kind: 'Lists'; readonly snapshot: Snapshot }
+  | Rec & {
+    readonly kind: 'Holds'
+    readonly ring: Ring
+    readonly grants: SortedMap<string, Grant>
+    readonly revoked: SortedMap<string, Place>
+  }
+  | Rec & { readonly kind: 'Expired'; readonly ring: Ring; readonly ticket: string; readonly place: Place }
   | Rec & { readonly kind: 'Brings'; readonly ring: Ring; readonly report: Report }
-  | Rec & { readonly kind: 'Hands'; readonly ring: Ring; readonly replica: Replica }
   | Rec & { readonly kind: 'HasQuorum'; readonly now: boolean }
   | Rec & { readonly kind: 'Ran'; readonly job: Job; readonly ending: Ending }
-  | Rec & { readonly kind: 'Fenced'; readonly node: NodeId; readonly done: boolean }
+  | Rec & {
+    readonly kind: 'Fenced'
+    readonly node: NodeId
+    readonly done: boolean
+    readonly succeeded: SortedSet<Call>
+  }
   | Rec & { readonly kind: 'Unfenced'; readonly node: NodeId; readonly done: boolean }
-  | Rec & { readonly kind: 'Lists'; readonly snapshot: Snapshot }
-  | Rec & { readonly kind: 'Asked'; readonly id: number; readonly order: Order }
   | Rec & { readonly kind: 'Ticks'; readonly now: number }
   | Rec & { readonly kind: 'Enough' }
 
-/** spec/cluster.mu:81 */
+/** spec/cluster.mu:111 */
 export type Announce = Rec & { readonly kind: 'Announce'; readonly word: CibWord }
 
-/** spec/cluster.mu:82 */
+/** spec/cluster.mu:112 */
 export type Announced = Rec & { readonly kind: 'Announced'; readonly word: CibWord; readonly from: NodeId }
 
 /**
- * To the executor: run this, and end a recurring operation of the same resource if it is in the way of a stop or a demotion. And
- * back. The task `settle` is a stop of what is stopped already; no other node hears of it.
- * (spec/cluster.mu:86)
+ * Run this, and end a recurring operation of the same resource if it is in the way of a stop or a demotion. And back. The task
+ * `settle` is a stop of what is stopped already; no other node hears of it. (spec/cluster.mu:118)
  */
 export type Run = Rec & { readonly kind: 'Run'; readonly job: Job; readonly notice: Notice | null }
 
-/** spec/cluster.mu:87 */
+/** spec/cluster.mu:119 */
 export type Ended = Rec & { readonly kind: 'Ended'; readonly job: Job; readonly ending: Ending }
 
-/** From the executor, before a stop has ended: its agent asks for settling stops. (spec/cluster.mu:89) */
+/** Before a stop has ended: its agent asks for settling stops. (spec/cluster.mu:121) */
 export type Settles = Rec & { readonly kind: 'Settles'; readonly job: Job }
 
 /**
- * From whoever operates the cluster, with a number of his; and back, when all members have heard of it. Without quorum it is not
- * done, since nobody would know of it later. (spec/cluster.mu:93)
+ * A request, with a number above 0. It is `done` when all members have applied it, and is repeated on each new ring until it is answered
+ * or withdrawn. (spec/cluster.mu:124)
  */
 export type Ask = Rec & { readonly kind: 'Ask'; readonly id: number; readonly order: Order }
 
-/** spec/cluster.mu:94 */
+/** spec/cluster.mu:125 */
 export type Answer = Rec & { readonly kind: 'Answer'; readonly id: number; readonly done: boolean }
 
-/**
- * From the host, now and then: how late it is, in seconds. Failures expire, and dates pass.
- * (spec/cluster.mu:96)
- */
+/** spec/cluster.mu:126 */
+export type Withdraw = Rec & { readonly kind: 'Withdraw'; readonly id: number }
+
+/** Now and then: the time in seconds, so that failures expire. (spec/cluster.mu:128) */
 export type Clock = Rec & { readonly kind: 'Clock'; readonly now: number }
 
-/** This node has stopped all it had, and may leave. (spec/cluster.mu:98) */
+/**
+ * This node may exit. Unless it has shut down cleanly, one of the next two comes before.
+ * (spec/cluster.mu:130)
+ */
 export type Released = Rec & { readonly kind: 'Released' }
 
+/** spec/cluster.mu:131 */
+export type ShutdownEscalated = Rec & { readonly kind: 'ShutdownEscalated' }
+
+/** spec/cluster.mu:132 */
+export type FencedAlive = Rec & { readonly kind: 'FencedAlive' }
+
+/** After a revocation or standby: nothing in this site is active that needs the ticket. (spec/cluster.mu:134) */
+export type TicketStopped = Rec & { readonly kind: 'TicketStopped'; readonly ticket: string }
+
 /**
- * What became of an operation while a ring was formed. What it means is for the CIB to say that all will have.
- * (spec/cluster.mu:112)
+ * With replication. `Synchronized`: all members of a new ring have this configuration. `Serving`: and the same status.
+ * (spec/cluster.mu:139)
  */
-export type Late = Rec & { readonly from: NodeId; readonly job: Job; readonly ending: Ending }
+export type FirstCib = Rec & { readonly kind: 'FirstCib'; readonly cluster: Cluster }
+
+/** spec/cluster.mu:140 */
+export type Loaded = Rec & { readonly kind: 'Loaded'; readonly cluster: Cluster }
+
+/** spec/cluster.mu:141 */
+export type Synchronized = Rec & {
+  readonly kind: 'Synchronized'
+  readonly cluster: Cluster
+  readonly changed: SortedSet<string>
+}
+
+/** spec/cluster.mu:142 */
+export type Serving = Rec & { readonly kind: 'Serving'; readonly quorate: boolean }
+
+/** spec/cluster.mu:143 */
+export type Reconfigured = Rec & {
+  readonly kind: 'Reconfigured'
+  readonly cluster: Cluster
+  readonly changed: SortedSet<string>
+}
+
+/** spec/cluster.mu:144 */
+export type Obey = Rec & { readonly kind: 'Obey'; readonly order: Order; readonly from: NodeId }
+
+/** From the leases: what is granted; with true, on standby. (spec/cluster.mu:146) */
+export type TicketsAre = Rec & { readonly kind: 'TicketsAre'; readonly tickets: SortedMap<string, boolean> }
+
+/** To the fence scheduler: all fencing that the transition waits for. (spec/cluster.mu:148) */
+export type FencingNeeded = Rec & { readonly kind: 'FencingNeeded'; readonly requests: SortedMap<NodeId, Request> }
+
+/**
+ * With the executor. `host` is this node in the transition, `action` one of its actions.
+ * (spec/cluster.mu:150)
+ */
+export type Planned = Rec & { readonly kind: 'Planned'; readonly transition: Transition; readonly host: number }
+
+/** spec/cluster.mu:151 */
+export type Execute = Rec & { readonly kind: 'Execute'; readonly job: Job; readonly action: number }
+
+/** spec/cluster.mu:152 */
+export type CancelRecurring = Rec & { readonly kind: 'CancelRecurring'; readonly job: Job }
+
+/** spec/cluster.mu:153 */
+export type Finished = Rec & { readonly kind: 'Finished'; readonly job: Job; readonly ending: Ending }
+
+/** spec/cluster.mu:154 */
+export type Drain = Rec & { readonly kind: 'Drain' }
 
 export const PlaceShape: RecordShape = {
   kind: 'record',
   name: 'Place',
   tag: false,
   fields: [{ name: 'ring', shape: RingShape }, { name: 'index', shape: { kind: 'int' } }],
-}
-
-export const DeviceShape: RecordShape = {
-  kind: 'record',
-  name: 'Device',
-  tag: false,
-  fields: [
-    { name: 'name', shape: { kind: 'text' } },
-    { name: 'nodes', shape: { kind: 'option', of: { kind: 'set', of: { kind: 'text' } } } },
-  ],
 }
 
 export const ClusterShape: RecordShape = {
@@ -234,7 +320,6 @@ export const ClusterShape: RecordShape = {
     { name: 'source', shape: { kind: 'text' } },
     { name: 'cib', shape: CibShape },
     { name: 'hosts', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } } },
-    { name: 'devices', shape: { kind: 'list', of: DeviceShape } },
   ],
 }
 
@@ -245,15 +330,43 @@ export const ReplicaShape: RecordShape = {
   fields: [{ name: 'place', shape: PlaceShape }, { name: 'cluster', shape: ClusterShape }],
 }
 
+export const ConfigurationShape: RecordShape = {
+  kind: 'record',
+  name: 'Configuration',
+  tag: false,
+  fields: [
+    { name: 'cluster', shape: ClusterShape },
+    { name: 'lineage', shape: { kind: 'list', of: RevisionShape } },
+    { name: 'standby', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'bool' } } },
+    { name: 'defined', shape: { kind: 'map', key: { kind: 'text' }, of: RevisionShape } },
+    { name: 'imported', shape: { kind: 'option', of: RevisionShape } },
+  ],
+}
+
+export const GrantShape: RecordShape = {
+  kind: 'record',
+  name: 'Grant',
+  tag: false,
+  fields: [
+    { name: 'place', shape: PlaceShape },
+    { name: 'standby', shape: { kind: 'bool' } },
+    { name: 'leased', shape: { kind: 'bool' } },
+  ],
+}
+
 export const ReportShape: RecordShape = {
   kind: 'record',
   name: 'Report',
   tag: false,
   fields: [
-    { name: 'place', shape: PlaceShape },
     { name: 'quorate', shape: { kind: 'bool' } },
     { name: 'fresh', shape: { kind: 'bool' } },
+    { name: 'departed', shape: { kind: 'bool' } },
+    { name: 'panics', shape: { kind: 'bool' } },
+    { name: 'now', shape: { kind: 'int' } },
     { name: 'own', shape: OwnShape },
+    { name: 'absences', shape: { kind: 'map', key: { kind: 'node' }, of: AbsenceShape } },
+    { name: 'seen', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } } },
   ],
 }
 
@@ -269,6 +382,10 @@ export const OrderShape: EnumShape = {
       ],
     },
     {
+      name: 'SetStandby',
+      fields: [{ name: 'node', shape: { kind: 'node' } }, { name: 'on', shape: { kind: 'bool' } }],
+    },
+    {
       name: 'SetTicket',
       fields: [
         { name: 'ticket', shape: { kind: 'text' } },
@@ -277,11 +394,17 @@ export const OrderShape: EnumShape = {
       ],
     },
     {
-      name: 'SetStandby',
-      fields: [{ name: 'node', shape: { kind: 'node' } }, { name: 'on', shape: { kind: 'bool' } }],
+      name: 'LeaseTicket',
+      fields: [
+        { name: 'ticket', shape: { kind: 'text' } },
+        { name: 'validFor', shape: { kind: 'duration' } },
+        { name: 'standby', shape: { kind: 'bool' } },
+      ],
     },
     { name: 'CleanUp', fields: [{ name: 'resource', shape: { kind: 'text' } }] },
+    { name: 'ConfirmFenced', fields: [{ name: 'node', shape: { kind: 'node' } }] },
     { name: 'Retire', fields: [] },
+    { name: 'Barrier', fields: [] },
   ],
 }
 
@@ -289,17 +412,60 @@ export const CibWordShape: EnumShape = {
   kind: 'enum',
   name: 'CibWord',
   cases: [
+    {
+      name: 'Offers',
+      fields: [
+        { name: 'ring', shape: RingShape },
+        { name: 'revision', shape: RevisionShape },
+        { name: 'served', shape: { kind: 'bool' } },
+      ],
+    },
+    {
+      name: 'Hands',
+      fields: [{ name: 'ring', shape: RingShape }, { name: 'configuration', shape: ConfigurationShape }],
+    },
+    { name: 'KeepsAside', fields: [{ name: 'revisions', shape: { kind: 'list', of: RevisionShape } }] },
+    {
+      name: 'Asked',
+      fields: [
+        { name: 'id', shape: { kind: 'int' } },
+        { name: 'order', shape: OrderShape },
+        { name: 'base', shape: { kind: 'int' } },
+      ],
+    },
+    { name: 'Applied', fields: [{ name: 'asker', shape: { kind: 'node' } }, { name: 'id', shape: { kind: 'int' } }] },
+    { name: 'Lists', fields: [{ name: 'snapshot', shape: SnapshotShape }] },
+    {
+      name: 'Holds',
+      fields: [
+        { name: 'ring', shape: RingShape },
+        { name: 'grants', shape: { kind: 'map', key: { kind: 'text' }, of: GrantShape } },
+        { name: 'revoked', shape: { kind: 'map', key: { kind: 'text' }, of: PlaceShape } },
+      ],
+    },
+    {
+      name: 'Expired',
+      fields: [
+        { name: 'ring', shape: RingShape },
+        { name: 'ticket', shape: { kind: 'text' } },
+        { name: 'place', shape: PlaceShape },
+      ],
+    },
     { name: 'Brings', fields: [{ name: 'ring', shape: RingShape }, { name: 'report', shape: ReportShape }] },
-    { name: 'Hands', fields: [{ name: 'ring', shape: RingShape }, { name: 'replica', shape: ReplicaShape }] },
     { name: 'HasQuorum', fields: [{ name: 'now', shape: { kind: 'bool' } }] },
     { name: 'Ran', fields: [{ name: 'job', shape: JobShape }, { name: 'ending', shape: EndingShape }] },
-    { name: 'Fenced', fields: [{ name: 'node', shape: { kind: 'node' } }, { name: 'done', shape: { kind: 'bool' } }] },
+    {
+      name: 'Fenced',
+      fields: [
+        { name: 'node', shape: { kind: 'node' } },
+        { name: 'done', shape: { kind: 'bool' } },
+        { name: 'succeeded', shape: { kind: 'set', of: CallShape } },
+      ],
+    },
     {
       name: 'Unfenced',
       fields: [{ name: 'node', shape: { kind: 'node' } }, { name: 'done', shape: { kind: 'bool' } }],
     },
-    { name: 'Lists', fields: [{ name: 'snapshot', shape: SnapshotShape }] },
-    { name: 'Asked', fields: [{ name: 'id', shape: { kind: 'int' } }, { name: 'order', shape: OrderShape }] },
     { name: 'Ticks', fields: [{ name: 'now', shape: { kind: 'int' } }] },
     { name: 'Enough', fields: [] },
   ],
@@ -354,6 +520,13 @@ export const AnswerShape: RecordShape = {
   fields: [{ name: 'id', shape: { kind: 'int' } }, { name: 'done', shape: { kind: 'bool' } }],
 }
 
+export const WithdrawShape: RecordShape = {
+  kind: 'record',
+  name: 'Withdraw',
+  tag: true,
+  fields: [{ name: 'id', shape: { kind: 'int' } }],
+}
+
 export const ClockShape: RecordShape = {
   kind: 'record',
   name: 'Clock',
@@ -363,55 +536,150 @@ export const ClockShape: RecordShape = {
 
 export const ReleasedShape: RecordShape = { kind: 'record', name: 'Released', tag: true, fields: [] }
 
-export const LateShape: RecordShape = {
+export const ShutdownEscalatedShape: RecordShape = { kind: 'record', name: 'ShutdownEscalated', tag: true, fields: [] }
+
+export const FencedAliveShape: RecordShape = { kind: 'record', name: 'FencedAlive', tag: true, fields: [] }
+
+export const TicketStoppedShape: RecordShape = {
   kind: 'record',
-  name: 'Late',
-  tag: false,
-  fields: [
-    { name: 'from', shape: { kind: 'node' } },
-    { name: 'job', shape: JobShape },
-    { name: 'ending', shape: EndingShape },
-  ],
+  name: 'TicketStopped',
+  tag: true,
+  fields: [{ name: 'ticket', shape: { kind: 'text' } }],
 }
 
+export const FirstCibShape: RecordShape = {
+  kind: 'record',
+  name: 'FirstCib',
+  tag: true,
+  fields: [{ name: 'cluster', shape: ClusterShape }],
+}
+
+export const LoadedShape: RecordShape = {
+  kind: 'record',
+  name: 'Loaded',
+  tag: true,
+  fields: [{ name: 'cluster', shape: ClusterShape }],
+}
+
+export const SynchronizedShape: RecordShape = {
+  kind: 'record',
+  name: 'Synchronized',
+  tag: true,
+  fields: [{ name: 'cluster', shape: ClusterShape }, { name: 'changed', shape: { kind: 'set', of: { kind: 'text' } } }],
+}
+
+export const ServingShape: RecordShape = {
+  kind: 'record',
+  name: 'Serving',
+  tag: true,
+  fields: [{ name: 'quorate', shape: { kind: 'bool' } }],
+}
+
+export const ReconfiguredShape: RecordShape = {
+  kind: 'record',
+  name: 'Reconfigured',
+  tag: true,
+  fields: [{ name: 'cluster', shape: ClusterShape }, { name: 'changed', shape: { kind: 'set', of: { kind: 'text' } } }],
+}
+
+export const ObeyShape: RecordShape = {
+  kind: 'record',
+  name: 'Obey',
+  tag: true,
+  fields: [{ name: 'order', shape: OrderShape }, { name: 'from', shape: { kind: 'node' } }],
+}
+
+export const TicketsAreShape: RecordShape = {
+  kind: 'record',
+  name: 'TicketsAre',
+  tag: true,
+  fields: [{ name: 'tickets', shape: { kind: 'map', key: { kind: 'text' }, of: { kind: 'bool' } } }],
+}
+
+export const FencingNeededShape: RecordShape = {
+  kind: 'record',
+  name: 'FencingNeeded',
+  tag: true,
+  fields: [{ name: 'requests', shape: { kind: 'map', key: { kind: 'node' }, of: RequestShape } }],
+}
+
+export const PlannedShape: RecordShape = {
+  kind: 'record',
+  name: 'Planned',
+  tag: true,
+  fields: [{ name: 'transition', shape: TransitionShape }, { name: 'host', shape: { kind: 'int' } }],
+}
+
+export const ExecuteShape: RecordShape = {
+  kind: 'record',
+  name: 'Execute',
+  tag: true,
+  fields: [{ name: 'job', shape: JobShape }, { name: 'action', shape: { kind: 'int' } }],
+}
+
+export const CancelRecurringShape: RecordShape = {
+  kind: 'record',
+  name: 'CancelRecurring',
+  tag: true,
+  fields: [{ name: 'job', shape: JobShape }],
+}
+
+export const FinishedShape: RecordShape = {
+  kind: 'record',
+  name: 'Finished',
+  tag: true,
+  fields: [{ name: 'job', shape: JobShape }, { name: 'ending', shape: EndingShape }],
+}
+
+export const DrainShape: RecordShape = { kind: 'record', name: 'Drain', tag: true, fields: [] }
+
 const Value$ = maker<Value>('text', 'truth', 'score', 'ms', 'number', 'thousandths')
-const again$ = maker<Again>('kind', 'job')
 const enough$ = maker<Named>('kind')
+const escalation$ = maker<Named>('kind')
 const Ring$ = maker<Ring>('rep', 'seq')
 const Place$ = maker<Place>('ring', 'index')
 const Replica$ = maker<Replica>('place', 'cluster')
-const Report$ = maker<Report>('place', 'quorate', 'fresh', 'own')
+const FirstCib$ = maker<FirstCib>('kind', 'cluster')
+const Report$ = maker<Report>('quorate', 'fresh', 'departed', 'panics', 'now', 'own', 'absences', 'seen')
 const Brings$ = maker<CibWord>('kind', 'ring', 'report')
 const Announce$ = maker<Announce>('kind', 'word')
 const HasQuorum$ = maker<CibWord>('kind', 'now')
-const Hands$ = maker<CibWord>('kind', 'ring', 'replica')
-const Late$ = maker<Late>('from', 'job', 'ending')
+const Absence$ = maker<Absence>('seq', 'clean', 'active')
 const NodelistShared$ = maker<NodelistShared>('kind', 'snapshot', 'from')
-const Retire$ = maker<Order>('kind')
-const Answer$ = maker<Answer>('kind', 'id', 'done')
 const Enough$ = maker<CibWord>('kind')
 const Ticks$ = maker<CibWord>('kind', 'now')
-const Asked$ = maker<CibWord>('kind', 'id', 'order')
 const Lists$ = maker<CibWord>('kind', 'snapshot')
-const Seating$ = maker<Seating>('nodes', 'hosts')
+const Retire$ = maker<Order>('kind')
+const ShutdownEscalated$ = maker<ShutdownEscalated>('kind')
+const Drain$ = maker<Drain>('kind')
 const Ran$ = maker<CibWord>('kind', 'job', 'ending')
-const Unfenced$ = maker<CibWord>('kind', 'node', 'done')
-const Fenced$ = maker<CibWord>('kind', 'node', 'done')
+const Serving$ = maker<Serving>('kind', 'quorate')
 const Runs$ = maker<Deed>('kind', 'host', 'job')
+const FencedAlive$ = maker<FencedAlive>('kind')
 const Fences$ = maker<Deed>('kind', 'host', 'action')
-const Released$ = maker<Released>('kind')
 const RosterIs$ = maker<RosterIs>('kind', 'roster')
-const FencingWanted$ = maker<FencingWanted>('kind', 'node', 'request')
-const Run$ = maker<Run>('kind', 'job', 'notice')
-const Request$ = maker<Request>('name', 'action', 'timeout', 'delay', 'devices')
+const FencingNeeded$ = maker<FencingNeeded>('kind', 'requests')
+const TicketStopped$ = maker<TicketStopped>('kind', 'ticket')
+const Planned$ = maker<Planned>('kind', 'transition', 'host')
+const Execute$ = maker<Execute>('kind', 'job', 'action')
+const CancelRecurring$ = maker<CancelRecurring>('kind', 'job')
+const Barrier$ = maker<Order>('kind')
+const Ask$ = maker<Ask>('kind', 'id', 'order')
+const Request$ = maker<Request>('name', 'action', 'timeout', 'delay', 'barred', 'succeeded')
 
-export const yes: Value = Value$({ text: 'true', truth: true, score: null, ms: null, number: null, thousandths: null })
+/** The number of the request by which a node makes sure that all know of its clean shutdown. */
+export const farewell: number = 0
 
-/** Whether one place comes before another. (spec/cluster.mu:101) */
+/** spec/cluster.mu:156 */
 export function earlier(one: Place, other: Place): boolean {
   return one.ring.seq !== other.ring.seq
     ? one.ring.seq < other.ring.seq
     : one.ring.rep !== other.ring.rep ? one.ring.rep < other.ring.rep : one.index < other.index
+}
+
+/** spec/cluster.mu:164 */
+export function flag(on: boolean): Value {
+  return Value$({ text: on ? 'true' : 'false', truth: on, score: null, ms: null, number: null, thousandths: null })
 }
 
 export type ControllerPhase = 'Waiting' | 'Acting'
@@ -421,40 +689,39 @@ export interface ControllerConfig {
   readonly initial: Cluster
   /** How long a cluster that starts waits for nodes that nobody has seen yet, before it fences them. */
   readonly joining: number
-  /** How long a fencing that failed is not tried again. */
-  readonly pause: number
+  /** How long a node that runs nothing waits for a ring to take its shutdown. */
+  readonly parting: number
 }
 
 export interface ControllerState {
   readonly phase: ControllerPhase
+  /** By node, the last ring on which it may have started something. */
+  readonly seen: SortedMap<NodeId, number>
   readonly replica: Replica
+  /** By node, the ring as of which the replica knows it. */
+  readonly asOf: SortedMap<NodeId, number>
   readonly ring: Ring
   readonly members: SortedSet<NodeId>
   readonly quorate: boolean
   readonly fresh: boolean
   readonly own: Own
-  /** Operations that run here, and those that wait for one of the same resource to end. */
-  readonly running: List<Job>
-  readonly queue: List<Job>
-  /** Recurring operations, between their runs too. */
-  readonly recurring: SortedSet<Job>
   readonly reports: SortedMap<NodeId, Report>
-  readonly late: List<Late>
-  /** Nodes that were fenced while a ring was formed. */
+  /** Nodes that this one has fenced, until all members know. */
   readonly fenced: SortedSet<NodeId>
-  /** What the stops of this node are told, until they end. */
-  readonly notices: SortedMap<Job, Notice>
-  /** Stops that announced a start here, to agents that want to hear if it is given up. */
-  readonly promised: SortedSet<Job>
-  /** It has stopped all it had, and leaves once its agents have ended. */
   readonly released: boolean
   readonly steps: SortedMap<number, Step>
-  /** How long the fencing of a node waits, in seconds, by its place in the CIB: `priority-fencing-delay`. */
-  readonly delays: SortedMap<number, number>
-  /** Something happened that the steps do not know of. */
+  /** The transition is aborted: something happened that the steps do not know of. */
   readonly stale: boolean
-  /** Nothing new is begun for now. */
+  /** The steps are only the urgent ones. */
+  readonly partial: boolean
+  /** The cluster is starting, and waits for its nodes. */
   readonly waits: boolean
+  /** Of the transition: `priority-fencing-delay` in seconds by host, and the devices that this node may not call. */
+  readonly delays: SortedMap<number, number>
+  readonly barred: SortedSet<string>
+  readonly fencing: SortedMap<NodeId, Request>
+  /** Tickets that were revoked or put on standby: whether what needs them has stopped. */
+  readonly vacant: SortedMap<string, boolean>
   readonly armed: SortedSet<Named>
 }
 
@@ -462,34 +729,33 @@ type ControllerGiven = Given<ControllerConfig>
 type ControllerReading = Reading<ControllerConfig, ControllerState>
 type ControllerWork = Work<ControllerConfig, ControllerState>
 
-type Again = Rec & { readonly kind: 'again'; readonly job: Job }
-const again = (job: Job): Again => again$({ kind: 'again', job })
-
 const enough: Named = enough$({ kind: 'enough' })
+
+const escalation: Named = escalation$({ kind: 'escalation' })
 
 /** The state before `start`. */
 function fresh({ config, self }: ControllerGiven): ControllerState {
   return {
     phase: 'Waiting',
+    seen: emptyMap<NodeId, number>(),
     replica: Replica$({ place: Place$({ ring: Ring$({ rep: self, seq: 0 }), index: 0 }), cluster: config.initial }),
+    asOf: emptyMap<NodeId, number>(),
     ring: Ring$({ rep: self, seq: 0 }),
     members: emptySet<NodeId>(),
     quorate: false,
     fresh: true,
     own: untouched,
-    running: List.of<Job>(),
-    queue: List.of<Job>(),
-    recurring: emptySet<Job>(),
     reports: emptyMap<NodeId, Report>(),
-    late: List.of<Late>(),
     fenced: emptySet<NodeId>(),
-    notices: emptyMap<Job, Notice>(),
-    promised: emptySet<Job>(),
     released: false,
     steps: emptyMap<number, Step>(),
-    delays: emptyMap<number, number>(),
     stale: true,
+    partial: false,
     waits: false,
+    delays: emptyMap<number, number>(),
+    barred: emptySet<string>(),
+    fencing: emptyMap<NodeId, Request>(),
+    vacant: emptyMap<string, boolean>(),
     armed: emptySet(),
   }
 }
@@ -498,47 +764,63 @@ function fresh({ config, self }: ControllerGiven): ControllerState {
 function copy(state: ControllerState): Open<ControllerState> {
   return {
     phase: state.phase,
+    seen: state.seen,
     replica: state.replica,
+    asOf: state.asOf,
     ring: state.ring,
     members: state.members,
     quorate: state.quorate,
     fresh: state.fresh,
     own: state.own,
-    running: state.running,
-    queue: state.queue,
-    recurring: state.recurring,
     reports: state.reports,
-    late: state.late,
     fenced: state.fenced,
-    notices: state.notices,
-    promised: state.promised,
     released: state.released,
     steps: state.steps,
-    delays: state.delays,
     stale: state.stale,
+    partial: state.partial,
     waits: state.waits,
+    delays: state.delays,
+    barred: state.barred,
+    fencing: state.fencing,
+    vacant: state.vacant,
     armed: state.armed,
   }
 }
 
 /** Fields that are tied to other phases go back to what they were at first; whether any was not there. */
-function settleOfController(state: Open<ControllerState>, first: ControllerState): boolean {
+function settle(state: Open<ControllerState>, first: ControllerState): boolean {
   const { phase } = state
   let settled = false
   if (phase !== 'Acting' && !same(state.steps, first.steps)) {
     state.steps = first.steps
     settled = true
   }
-  if (phase !== 'Acting' && !same(state.delays, first.delays)) {
-    state.delays = first.delays
-    settled = true
-  }
   if (phase !== 'Acting' && !same(state.stale, first.stale)) {
     state.stale = first.stale
     settled = true
   }
+  if (phase !== 'Acting' && !same(state.partial, first.partial)) {
+    state.partial = first.partial
+    settled = true
+  }
   if (phase !== 'Acting' && !same(state.waits, first.waits)) {
     state.waits = first.waits
+    settled = true
+  }
+  if (phase !== 'Acting' && !same(state.delays, first.delays)) {
+    state.delays = first.delays
+    settled = true
+  }
+  if (phase !== 'Acting' && !same(state.barred, first.barred)) {
+    state.barred = first.barred
+    settled = true
+  }
+  if (phase !== 'Acting' && !same(state.fencing, first.fencing)) {
+    state.fencing = first.fencing
+    settled = true
+  }
+  if (phase !== 'Acting' && !same(state.vacant, first.vacant)) {
+    state.vacant = first.vacant
     settled = true
   }
   return settled
@@ -547,12 +829,19 @@ function settleOfController(state: Open<ControllerState>, first: ControllerState
 /** Which handler takes an input of this name, or why none does. */
 function react(name: string, phase: ControllerPhase): Reaction<ControllerWork> {
   return match<string, Reaction<ControllerWork>>(name)
-    .with('start', () => () => {})
+    .with('start', () => x => onStart(x))
+    .with('Loaded', () => (x, { body }) => onLoaded(x, body as Loaded))
+    .with('Transitional', () => x => onTransitional(x))
     .with('Regular', () => (x, { body }) => onRegular(x, body as Regular))
-    .with('SyncDone', () => (x, { body }) => onSyncDone(x, body as SyncDone))
+    .with('Synchronized', () => (x, { body }) => onSynchronized(x, body as Synchronized))
     .with('QuorumChanged', () => (x, { body }) => onQuorumChanged(x, body as QuorumChanged))
     .with('Announced', () => match<ControllerPhase, Reaction<ControllerWork>>(phase)
-      .with('Waiting', () => (x, { body }) => onAnnouncedInWaiting(x, body as Announced))
+      .with('Waiting', () => onlyFor(
+        'word',
+        ['Brings', 'HasQuorum', 'Ran', 'Fenced', 'Lists'],
+        'it is for another machine, or its sender\'s report will have it',
+        (x, { body }) => onAnnouncedInWaiting(x, body as Announced),
+      ))
       .with('Acting', () => (x, { body }) => onAnnouncedInActing(x, body as Announced))
       .exhaustive())
     .with('enough', () => match<ControllerPhase, Reaction<ControllerWork>>(phase)
@@ -560,328 +849,484 @@ function react(name: string, phase: ControllerPhase): Reaction<ControllerWork> {
       .with('Waiting', () => ignoring('a new ring came in between'))
       .exhaustive())
     .with('Clock', () => (x, { body }) => onClock(x, body as Clock))
-    .with('Ask', () => (x, { body }) => onAsk(x, body as Ask))
     .with('ShareNodelist', () => (x, { body }) => onShareNodelist(x, body as ShareNodelist))
-    .with('Amend', () => match<ControllerPhase, Reaction<ControllerWork>>(phase)
-      .with('Acting', () => (x, { body }) => onAmend(x, body as Amend))
-      .with('Waiting', () => ignoring('it answers a roster, which only a ring with a CIB has'))
+    .with('Obey', () => match<ControllerPhase, Reaction<ControllerWork>>(phase)
+      .with('Acting', () => (x, { body }) => onObey(x, body as Obey))
+      .with('Waiting', () => ignoring('requests are applied only while the controller serves'))
       .exhaustive())
-    .with('again', () => (x, { body }) => onAgain(x, body as Again))
-    .with('Ended', () => (x, { body }) => onEnded(x, body as Ended))
-    .with('Settles', () => (x, { body }) => onSettles(x, body as Settles))
+    .with('TicketsAre', () => (x, { body }) => onTicketsAre(x, body as TicketsAre))
+    .with('Reconfigured', () => (x, { body }) => onReconfigured(x, body as Reconfigured))
+    .with('Ask', () => (x, { body }) => onAsk(x, body as Ask))
+    .with('escalation', () => x => onEscalation(x))
+    .with('Answer', () => (x, { body }) => onAnswer(x, body as Answer))
+    .with('Finished', () => (x, { body }) => onFinished(x, body as Finished))
     .with('FencingOver', () => (x, { body }) => onFencingOver(x, body as FencingOver))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster.mu:166 */
-function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular): void {
-  const { state } = x
-  x.become(80, 'Waiting')
-  state.ring = x.wrote(81, installed)
-  state.members = x.wrote(82, all)
-  state.reports = x.wrote(83, emptyMap<NodeId, Report>())
-  state.late = x.wrote(84, List.of<Late>())
-  state.fenced = x.wrote(85, emptySet<NodeId>())
-  x.cancel(enough)
+/** spec/cluster.mu:234 */
+function onStart(x: ControllerWork): void {
+  const { config } = x
+  x.emit(FirstCib$({ kind: 'FirstCib', cluster: config.initial }))
 }
 
-/** Behind the synchronisation of services, so that all know of their quorum. (spec/cluster.mu:176) */
-function onSyncDone(x: ControllerWork, { ring: done2 }: SyncDone): void {
+/** spec/cluster.mu:235 */
+function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
   const { state } = x
-  if (!x.asked(86, same(done2, state.ring))) return x.refuse(86) // of an earlier ring
-  const report = Report$({ place: state.replica.place, quorate: state.quorate, fresh: state.fresh, own: state.own })
+  state.replica = x.wrote(78, alter(state.replica, { cluster }))
+}
+
+/** What is delivered from here on may have gaps. (spec/cluster.mu:240) */
+function onTransitional(x: ControllerWork): void {
+  const { state } = x
+  suspend(x)
+  state.members = x.wrote(79, emptySet<NodeId>())
+}
+
+/** spec/cluster.mu:244 */
+function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular): void {
+  const { state } = x
+  suspend(x)
+  state.ring = x.wrote(80, installed)
+  state.members = x.wrote(81, all)
+}
+
+/** spec/cluster.mu:255 */
+function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): void {
+  const { state } = x
+  configureOfController(x, cluster, changed)
+  if (!x.asked(82, size(state.members) !== 0)) return x.refuse(82) // the ring has ended
+  state.seen = x.wrote(
+    83,
+    merge(state.seen, mapOf<NodeId, number>(state.members.items.map(n => [n, state.ring.seq] as const))),
+  )
+  for (const h of keepKeys(cluster.hosts, state.fenced).values) {
+    state.replica = x.wrote(
+      84,
+      alter(state.replica, {
+        cluster: alter(state.replica.cluster, {
+          cib: alter(state.replica.cluster.cib, {
+            nodes: replaceAt(
+              state.replica.cluster.cib.nodes,
+              h,
+              down(itemAt(state.replica.cluster.cib.nodes, h, '260:44')),
+              '260:7',
+            ),
+          }),
+        }),
+      }),
+    )
+  }
+  state.fenced = x.wrote(85, emptySet<NodeId>())
+  const cib = state.replica.cluster.cib
+  const absences = mapOf<NodeId, Absence>(
+    pairs(dropKeys(cluster.hosts, state.members)).filter(
+      ([n2, h2]) => itemAt(cib.nodes, h2, '267:13').peer !== null
+    ).map(([n2, h2]) => [n2, absenceOf(itemAt(cib.nodes, h2, '265:20'), get(state.asOf, n2) ?? 0)] as const),
+  )
+  const report = Report$({
+    quorate: state.quorate,
+    fresh: state.fresh,
+    departed: state.released,
+    panics: cib.panics,
+    now: cib.now,
+    own: state.own,
+    absences,
+    seen: dropKeys(state.seen, state.members),
+  })
   x.emit(Announce$({ kind: 'Announce', word: Brings$({ kind: 'Brings', ring: state.ring, report }) }))
 }
 
-/** spec/cluster.mu:181 */
+/** spec/cluster.mu:281 */
 function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): void {
   const { self, state } = x
-  if (!x.asked(87, now !== state.quorate)) return x.refuse(87) // it is as it was
-  state.quorate = x.wrote(88, now)
-  if (x.asked(89, has(keysOf(state.reports), self))) {
+  if (!x.asked(86, now !== state.quorate)) return x.refuse(86) // it is as it was
+  state.quorate = x.wrote(87, now)
+  if (x.asked(88, has(keysOf(state.reports), self))) {
     x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now }) }))
   }
 }
 
-/** spec/cluster.mu:187 */
+/** spec/cluster.mu:287 */
 function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announced): void {
   const { self, state } = x
-  if (word.kind === 'Brings') {
-    const { ring: theirs, report } = word
-    if (!x.asked(90, same(theirs, state.ring))) return x.refuse(90) // of an earlier ring
-    state.reports = x.wrote(91, put(state.reports, from2, report))
-    if (x.asked(92, from2 === self && report.quorate !== state.quorate)) {
-      x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now: state.quorate }) }))
+  matched: {
+    if (word.kind === 'Brings') {
+      const { ring: theirs, report } = word
+      if (x.asked(89, same(theirs, state.ring) && has(state.members, from2))) {
+        state.reports = x.wrote(90, put(state.reports, from2, report))
+        if (x.asked(91, from2 === self && report.quorate !== state.quorate)) {
+          x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now: state.quorate }) }))
+        }
+        if (x.asked(92, subset(state.members, keysOf(state.reports)))) {
+          begin(x)
+        }
+        break matched
+      }
     }
-    // not all have said what they bring
-    if (!x.asked(93, subset(state.members, keysOf(state.reports)))) return x.refuse(93)
-    if (x.asked(94, self === furthest(x))) {
-      x.emit(Announce$({
-        kind: 'Announce',
-        word: Hands$({ kind: 'Hands', ring: state.ring, replica: alter(state.replica, { cluster: common(x) }) }),
-      }))
+    if (word.kind === 'HasQuorum') {
+      const { now } = word
+      if (x.asked(93, has(keysOf(state.reports), from2))) {
+        state.reports = x.wrote(
+          94,
+          put(state.reports, from2, alter(valueAt(state.reports, from2, '294:53'), { quorate: now })),
+        )
+        break matched
+      }
     }
-  } else if (word.kind === 'Hands') {
-    const { ring: theirs2, replica: given2 } = word
-    if (!x.asked(95, same(theirs2, state.ring))) return x.refuse(95) // of an earlier ring
-    begin(x, given2)
-  } else if (word.kind === 'HasQuorum') {
-    const { now } = word
-    if (!x.asked(96, has(keysOf(state.reports), from2))) return x.refuse(96) // it will say so
-    state.reports = x.wrote(
-      97,
-      put(state.reports, from2, alter(valueAt(state.reports, from2, '204:9'), { quorate: now })),
-    )
-  } else if (word.kind === 'Ran') {
-    const { job, ending } = word
-    if (!x.asked(98, has(keysOf(state.reports), from2))) return x.refuse(98) // it will say so
-    state.late = x.wrote(99, append(state.late, Late$({ from: from2, job, ending })))
-  } else if (word.kind === 'Fenced') {
-    const { node, done: done2 } = word
-    if (x.asked(100, done2)) {
-      state.fenced = x.wrote(101, union(state.fenced, setOf<NodeId>([node])))
+    if (word.kind === 'Ran') {
+      const { job, ending } = word
+      if (x.asked(95, has(keysOf(state.reports), from2))) {
+        state.reports = x.wrote(
+          96,
+          put(
+            state.reports,
+            from2,
+            alter(valueAt(state.reports, from2, '295:55'), {
+              own: after(x, valueAt(state.reports, from2, '295:82').own, job, ending),
+            }),
+          ),
+        )
+        break matched
+      }
     }
-  } else if (word.kind === 'Unfenced') {
-    x.ignore('it is unfenced anew')
-  } else if (word.kind === 'Lists') {
-    const { snapshot } = word
-    x.emit(NodelistShared$({ kind: 'NodelistShared', snapshot, from: from2 }))
-  } else if (word.kind === 'Asked') {
-    x.ignore('whoever asked asks again')
-  } else if (word.kind === 'Ticks') {
-    x.ignore('another one comes')
-  } else {
-    x.ignore('it is counted anew')
+    if (word.kind === 'Fenced') {
+      const { node, done: done2 } = word
+      if (x.asked(97, done2 && has(keysOf(state.reports), from2))) {
+        state.reports = x.wrote(
+          98,
+          put(
+            state.reports,
+            from2,
+            alter(valueAt(state.reports, from2, '297:9'), {
+              absences: put(
+                valueAt(state.reports, from2, '297:9').absences,
+                node,
+                Absence$({
+                  seq: get(valueAt(state.reports, from2, '297:58').seen, node) ?? 0,
+                  clean: true,
+                  active: List.of<History>(),
+                }),
+              ),
+            }),
+          ),
+        )
+        if (x.asked(99, from2 === self)) {
+          state.fenced = x.wrote(100, without(state.fenced, setOf<NodeId>([node])))
+        }
+        break matched
+      }
+    }
+    if (word.kind === 'Lists') {
+      const { snapshot } = word
+      x.emit(NodelistShared$({ kind: 'NodelistShared', snapshot, from: from2 }))
+      break matched
+    }
+    {
+      x.ignore('it is for another machine, or its sender\'s report will have it')
+      break matched
+    }
   }
 }
 
-/** spec/cluster.mu:264 */
+/** spec/cluster.mu:355 */
 function onAnnouncedInActing(x: ControllerWork, { word, from: from2 }: Announced): void {
-  const { self, state } = x
-  if (x.asked(102, quorum(x))) {
-    state.replica = x.wrote(
-      103,
-      alter(state.replica, {
-        place: alter(state.replica.place, { index: int(state.replica.place.index + 1, '265:42') }),
-      }),
-    )
-  }
-  if (word.kind === 'Ran') {
-    const { job, ending } = word
-    ranAt(x, from2, job, ending)
-  } else if (word.kind === 'Fenced') {
-    const { node, done: done2 } = word
-    fencedAt(x, node, done2)
-  } else if (word.kind === 'Unfenced') {
-    const { node: node2, done: done3 } = word
-    unfencedAt(x, node2, done3)
-  } else if (word.kind === 'Lists') {
-    const { snapshot } = word
-    x.emit(NodelistShared$({ kind: 'NodelistShared', snapshot, from: from2 }))
-  } else if (word.kind === 'Asked') {
-    const { id, order } = word
-    const allowed = quorum(x) || same(order, Retire$({ kind: 'Retire' })) || order.kind === 'CleanUp'
-    if (x.asked(104, allowed)) {
-      obey(x, order, from2)
-      state.stale = x.wrote(105, true)
+  const { state } = x
+  matched: {
+    if (word.kind === 'Ran') {
+      const { job, ending } = word
+      ranAt(x, from2, job, ending)
+      break matched
     }
-    if (x.asked(106, from2 === self)) {
-      x.emit(Answer$({ kind: 'Answer', id, done: allowed }))
+    if (word.kind === 'Fenced') {
+      const { node, done: done2 } = word
+      if (x.asked(101, done2)) {
+        fencedAt(x, node)
+        break matched
+      }
     }
-  } else if (word.kind === 'HasQuorum') {
-    const { now } = word
-    if (!x.asked(107, has(keysOf(state.reports), from2))) return x.refuse(107) // of an earlier ring
-    state.reports = x.wrote(
-      108,
-      put(state.reports, from2, alter(valueAt(state.reports, from2, '281:9'), { quorate: now })),
-    )
-    state.replica = x.wrote(
-      109,
-      alter(state.replica, {
-        cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { quorate: quorum(x) }) }),
-      }),
-    )
-    state.stale = x.wrote(110, true)
-  } else if (word.kind === 'Ticks') {
-    const { now: now2 } = word
-    state.replica = x.wrote(
-      111,
-      alter(state.replica, {
-        cluster: alter(state.replica.cluster, {
-          cib: alter(state.replica.cluster.cib, { now: Math.max(state.replica.cluster.cib.now, now2) }),
+    if (word.kind === 'Unfenced') {
+      const { node: node2, done: done3 } = word
+      if (x.asked(102, done3)) {
+        unfencedAt(x, node2)
+        break matched
+      }
+    }
+    if (word.kind === 'Lists') {
+      const { snapshot } = word
+      x.emit(NodelistShared$({ kind: 'NodelistShared', snapshot, from: from2 }))
+      break matched
+    }
+    if (word.kind === 'HasQuorum') {
+      const { now } = word
+      if (x.asked(103, has(keysOf(state.reports), from2))) {
+        state.reports = x.wrote(
+          104,
+          put(state.reports, from2, alter(valueAt(state.reports, from2, '362:9'), { quorate: now })),
+        )
+        recount(x)
+        break matched
+      }
+    }
+    if (word.kind === 'Ticks') {
+      const { now: now2 } = word
+      state.replica = x.wrote(
+        105,
+        alter(state.replica, {
+          cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { now: now2 }) }),
         }),
-      }),
-    )
-    state.stale = x.wrote(112, true)
-  } else if (word.kind === 'Enough') {
-    state.waits = x.wrote(113, false)
-    state.fresh = x.wrote(114, false)
-    state.stale = x.wrote(115, true)
-  } else if (word.kind === 'Brings') {
-    x.ignore('of an earlier ring')
-  } else {
-    x.ignore('of an earlier ring')
+      )
+      if (x.asked(106, size(inFlight(state.steps)) === 0)) {
+        state.stale = x.wrote(107, true)
+      }
+      break matched
+    }
+    if (word.kind === 'Enough') {
+      state.waits = x.wrote(108, false)
+      state.fresh = x.wrote(109, false)
+      break matched
+    }
+    {
+      return
+      break matched
+    }
   }
   go(x)
 }
 
-/** spec/cluster.mu:373 */
+/** spec/cluster.mu:430 */
 function onEnough(x: ControllerWork): void {
   const { self, state } = x
-  if (!x.asked(116, self === min(state.members, '374:18'))) return x.refuse(116) // the first member says it
+  if (!x.asked(110, self === min(state.members, '431:18'))) return x.refuse(110) // the first member says it
   x.emit(Announce$({ kind: 'Announce', word: Enough$({ kind: 'Enough' }) }))
 }
 
-/** spec/cluster.mu:379 */
+/** spec/cluster.mu:436 */
 function onClock(x: ControllerWork, { now }: Clock): void {
   const { self, state } = x
   // the first member says it
-  if (!x.asked(117, size(state.members) !== 0 && self === min(state.members, '380:36'))) return x.refuse(117)
+  if (!x.asked(111, size(state.members) !== 0 && self === min(state.members, '437:36'))) return x.refuse(111)
   x.emit(Announce$({ kind: 'Announce', word: Ticks$({ kind: 'Ticks', now }) }))
 }
 
-/** spec/cluster.mu:386 */
-function onAsk(x: ControllerWork, { id, order }: Ask): void {
-  x.emit(Announce$({ kind: 'Announce', word: Asked$({ kind: 'Asked', id, order }) }))
-}
-
-/** spec/cluster.mu:465 */
+/** spec/cluster.mu:440 */
 function onShareNodelist(x: ControllerWork, { snapshot }: ShareNodelist): void {
   x.emit(Announce$({ kind: 'Announce', word: Lists$({ kind: 'Lists', snapshot }) }))
 }
 
-/** spec/cluster.mu:467 */
-function onAmend(x: ControllerWork, { added, removed }: Amend): void {
+/** spec/cluster.mu:444 */
+function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
   const { state } = x
-  const before2 = state.replica.cluster
-  const now = reseated(Seating$({ nodes: before2.cib.nodes, hosts: before2.hosts }), added, removed)
-  adopt(x, alter(before2, { hosts: now.hosts, cib: alter(before2.cib, { nodes: now.nodes }) }))
-  go(x)
-}
-
-/** spec/cluster.mu:589 */
-function onAgain(x: ControllerWork, { job }: Again): void {
-  run(x, job)
-}
-
-/** spec/cluster.mu:591 */
-function onEnded(x: ControllerWork, { job, ending }: Ended): void {
-  const { state } = x
-  if (!x.asked(118, has(toSet(state.running), job))) return x.refuse(118) // nobody asked for it
-  state.running = x.wrote(119, new List<Job>(state.running.items.filter(j => !same(j, job))))
-  concluded(x, job, ending)
-  const next = first(new List<Job>(state.queue.items.filter(j2 => sameResource(j2, job))))
   matched: {
-    if (next !== null) {
-      if (x.asked(120, !state.running.items.some(j4 => sameResource(j4, job)))) {
-        state.queue = x.wrote(121, new List<Job>(state.queue.items.filter(j3 => !same(j3, next))))
-        run(x, next)
+    if (order.kind === 'Retire') {
+      retire(x, from2)
+      break matched
+    }
+    if (order.kind === 'CleanUp') {
+      const { resource } = order
+      state.own = x.wrote(112, forgotten(state.own, resource))
+      for (const h of keepKeys(state.replica.cluster.hosts, state.members).values) {
+        learn(x, h, forgotten(known(x, h), resource))
+      }
+      state.stale = x.wrote(113, true)
+      break matched
+    }
+    if (order.kind === 'ConfirmFenced') {
+      const { node } = order
+      if (x.asked(114, !has(state.members, node))) {
+        fencedAt(x, node)
         break matched
       }
     }
+    if (order.kind === 'SetTicket') {
+      const { ticket, granted, standby } = order
+      watch(x, ticket, standby || !granted)
+      break matched
+    }
+    if (order.kind === 'LeaseTicket') {
+      const { ticket: ticket2, standby: standby2 } = order
+      watch(x, ticket2, standby2)
+      break matched
+    }
     {
-      x.ignore('nothing waits for it, or a stop ended it')
+      return
       break matched
     }
   }
-  release(x)
-  if (!x.asked(122, job.task !== 'settle')) return x.refuse(122) // even its failure changes nothing
-  // it was cancelled meanwhile
-  if (!x.asked(123, job.interval === 0 || has(state.recurring, job))) return x.refuse(123)
-  if (x.asked(124, job.interval > 0)) {
-    x.arm(again(job), delay(int(job.interval * 1, '605:46'), '605:27'))
+  if (x.asked(115, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
+    go(x)
   }
-  if (!x.asked(125, job.interval === 0 || isNews(state.own, job, ending))) return x.refuse(125) // it is as it was
-  state.own = x.wrote(126, ended(state.own, job, ending, startIsFatal(state.replica.cluster)))
+}
+
+/** spec/cluster.mu:468 */
+function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
+  const { state } = x
+  if (x.asked(116, !same(tickets, state.replica.cluster.cib.tickets))) {
+    state.stale = x.wrote(117, true)
+  }
+  state.replica = x.wrote(
+    118,
+    alter(state.replica, {
+      cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { tickets }) }),
+    }),
+  )
+  if (x.asked(119, state.phase === 'Acting')) {
+    go(x)
+  }
+}
+
+/** spec/cluster.mu:474 */
+function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): void {
+  const { state } = x
+  configureOfController(x, cluster, changed)
+  if (x.asked(120, state.phase === 'Acting')) {
+    go(x)
+  }
+}
+
+/** spec/cluster.mu:507 */
+function onAsk(x: ControllerWork, { order }: Ask): void {
+  const { config, state } = x
+  if (!x.asked(121, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(121) // it is for replication
+  x.arm(escalation, delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), '509:5'))
+}
+
+/** Only a shutdown that is blocked is given up. Actions have their own timeouts. (spec/cluster.mu:526) */
+function onEscalation(x: ControllerWork): void {
+  const { config, state } = x
+  if (x.asked(122, state.phase === 'Acting' && underWay(x))) {
+    x.arm(escalation, config.parting)
+  } else {
+    x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
+    x.emit(Drain$({ kind: 'Drain' }))
+  }
+}
+
+/** spec/cluster.mu:535 */
+function onAnswer(x: ControllerWork, { id }: Answer): void {
+  if (!x.asked(123, id === farewell)) return x.refuse(123) // it is for the host
+  x.cancel(escalation)
+  x.emit(Drain$({ kind: 'Drain' }))
+}
+
+/** spec/cluster.mu:645 */
+function onFinished(x: ControllerWork, { job, ending }: Finished): void {
+  const { state } = x
+  // a recurring operation finds what it did before
+  if (!x.asked(124, job.interval === 0 || isNews(state.own, job, ending))) return x.refuse(124)
+  state.own = x.wrote(125, after(x, state.own, job, ending))
   x.emit(Announce$({ kind: 'Announce', word: Ran$({ kind: 'Ran', job, ending }) }))
 }
 
-/** spec/cluster.mu:622 */
-function onSettles(x: ControllerWork, { job }: Settles): void {
-  const { state } = x
-  if (!x.asked(127, promises(x, job))) return x.refuse(127) // it was promised nothing
-  state.promised = x.wrote(128, union(only(state.promised, j => !sameResource(j, job)), setOf<Job>([job])))
-}
-
-/** spec/cluster.mu:662 */
+/** To fence a member ends the ring, so the announcement may come too late for it. (spec/cluster.mu:652) */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
-  x.emit(Announce$({
-    kind: 'Announce',
-    word: action === 'on'
-      ? Unfenced$({ kind: 'Unfenced', node, done: done2 })
-      : Fenced$({ kind: 'Fenced', node, done: done2 }),
-  }))
+  const { state } = x
+  if (x.asked(126, done2 && action !== 'on')) {
+    state.fenced = x.wrote(127, union(state.fenced, setOf<NodeId>([node])))
+  }
 }
 
-/** spec/cluster.mu:239 */
-function begin(x: ControllerWork, given2: Replica): void {
+/** spec/cluster.mu:249 */
+function suspend(x: ControllerWork): void {
+  const { state } = x
+  x.become(0, 'Waiting')
+  state.reports = x.wrote(1, emptyMap<NodeId, Report>())
+  x.cancel(enough)
+}
+
+/** spec/cluster.mu:305 */
+function begin(x: ControllerWork): void {
   const { config, state } = x
-  x.become(0, 'Acting')
-  let cluster: Cluster = given2.cluster
-  for (const l of state.late.items) {
-    const key = l.from
-    state.reports = x.wrote(
-      1,
-      put(
-        state.reports,
-        key,
-        alter(valueAt(state.reports, key, '243:7'), {
-          own: ended(valueAt(state.reports, l.from, '243:36').own, l.job, l.ending, startIsFatal(cluster)),
-        }),
-      ),
-    )
-  }
-  state.late = x.wrote(2, List.of<Late>())
-  for (const [n, h] of pairs(cluster.hosts)) {
-    const known2 = itemAt(cluster.cib.nodes, h, '247:19')
-    cluster = alter(cluster, {
-      cib: alter(cluster.cib, {
+  x.become(2, 'Acting')
+  let cib: Cib = state.replica.cluster.cib
+  for (const [n, h] of pairs(state.replica.cluster.hosts)) {
+    if (x.asked(3, has(state.members, n))) {
+      const node = present(itemAt(cib.nodes, h, '310:28'), valueAt(state.reports, n, '310:42').own)
+      cib = alter(cib, {
+        nodes: replaceAt(cib.nodes, h, valueAt(state.reports, n, '311:28').departed ? departed(node) : node, '311:9'),
+      })
+    } else {
+      state.seen = x.wrote(
+        4,
+        put(state.seen, n, max(new List<number>(state.reports.values.map(r => get(r.seen, n) ?? 0)), '313:20')),
+      )
+      cib = alter(cib, {
         nodes: replaceAt(
-          cluster.cib.nodes,
+          cib.nodes,
           h,
-          has(state.members, n)
-            ? present(known2, valueAt(state.reports, n, '249:45').own)
-            : has(state.fenced, n) ? down(known2) : absent(known2),
-          '248:7',
+          accounted(
+            itemAt(cib.nodes, h, '315:11'),
+            new List<Absence>(
+              state.reports.values.filter(r2 => has(keysOf(r2.absences), n)).map(
+                r2 => valueAt(r2.absences, n, '316:12')
+              ),
+            ),
+            valueAt(state.seen, n, '317:11'),
+          ),
+          '314:9',
         ),
-      }),
-    })
+      })
+    }
   }
-  cluster = alter(cluster, { cib: alter(cluster.cib, { quorate: quorum(x) }) })
-  cluster = alter(cluster, {
-    cib: alter(cluster.cib, { coordinator: get(cluster.hosts, min(state.members, '252:51')) }),
-  })
+  state.asOf = x.wrote(5, state.seen)
+  cib = alter(cib, { now: maxOf(state.reports.values, r3 => r3.now, [], '322:16') })
+  cib = alter(cib, { panics: state.reports.values.some(r4 => r4.panics) })
+  cib = alter(cib, { coordinator: get(state.replica.cluster.hosts, min(state.members, '324:51')) })
   state.replica = x.wrote(
-    3,
-    Replica$({ place: quorum(x) ? Place$({ ring: state.ring, index: 0 }) : given2.place, cluster }),
-  )
-  state.steps = x.wrote(4, emptyMap<number, Step>())
-  state.stale = x.wrote(5, true)
-  state.waits = x.wrote(
     6,
-    state.reports.values.every(report => report.fresh) && !subset(keysOf(cluster.hosts), state.members),
+    Replica$({ place: Place$({ ring: state.ring, index: 0 }), cluster: alter(state.replica.cluster, { cib }) }),
   )
-  if (x.asked(7, state.waits)) {
+  state.waits = x.wrote(
+    7,
+    state.reports.values.every(r5 => r5.fresh) && !subset(keysOf(state.replica.cluster.hosts), state.members),
+  )
+  if (x.asked(8, state.waits)) {
     x.arm(enough, config.joining)
   } else {
-    state.fresh = x.wrote(8, false)
+    state.fresh = x.wrote(9, false)
   }
+  state.reports = x.wrote(
+    10,
+    mapValues(state.reports, (r6, n2) => spent(r6, has(keysOf(state.replica.cluster.hosts), n2))),
+  )
+  recount(x)
   go(x)
 }
 
-/** spec/cluster.mu:304 */
-function learn(x: ControllerWork, host: number, own: Own): void {
+/** spec/cluster.mu:346 */
+function recount(x: ControllerWork): void {
   const { state } = x
   state.replica = x.wrote(
-    9,
+    11,
+    alter(state.replica, {
+      cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { quorate: quorum(x) }) }),
+    }),
+  )
+  if (x.asked(12, quorum(x))) {
+    state.replica = x.wrote(
+      13,
+      alter(state.replica, {
+        cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { panics: true }) }),
+      }),
+    )
+  }
+  state.stale = x.wrote(14, true)
+  x.emit(Serving$({ kind: 'Serving', quorate: quorum(x) }))
+}
+
+/** spec/cluster.mu:379 */
+function learn(x: ControllerWork, host: number, now: Own): void {
+  const { state } = x
+  state.replica = x.wrote(
+    15,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             host,
-            updated(itemAt(state.replica.cluster.cib.nodes, host, '307:50'), own),
-            '307:7',
+            updated(itemAt(state.replica.cluster.cib.nodes, host, '382:50'), now),
+            '382:7',
           ),
         }),
       }),
@@ -889,27 +1334,27 @@ function learn(x: ControllerWork, host: number, own: Own): void {
   )
 }
 
-/** spec/cluster.mu:309 */
+/** spec/cluster.mu:384 */
 function ranAt(x: ControllerWork, from2: NodeId, job: Job, ending: Ending): void {
   const { state } = x
   const h = get(state.replica.cluster.hosts, from2)
   if (h === null) {
-    if (x.asked(10, has(keysOf(state.reports), from2))) {
+    if (x.asked(16, has(keysOf(state.reports), from2))) {
       state.reports = x.wrote(
-        11,
+        17,
         put(
           state.reports,
           from2,
-          alter(valueAt(state.reports, from2, '313:9'), {
-            own: ended(valueAt(state.reports, from2, '313:36').own, job, ending, startIsFatal(state.replica.cluster)),
+          alter(valueAt(state.reports, from2, '387:9'), {
+            own: after(x, valueAt(state.reports, from2, '387:36').own, job, ending),
           }),
         ),
       )
     }
   } else {
-    learn(x, h, ended(known(x, h), job, ending, startIsFatal(state.replica.cluster)))
+    learn(x, h, after(x, known(x, h), job, ending))
     state.replica = x.wrote(
-      12,
+      18,
       alter(state.replica, {
         cluster: alter(state.replica.cluster, {
           cib: alter(state.replica.cluster.cib, { now: Math.max(state.replica.cluster.cib.now, ending.at) }),
@@ -921,226 +1366,169 @@ function ranAt(x: ControllerWork, from2: NodeId, job: Job, ending: Ending): void
         ([id, s]) => id
       ),
     )
-    if (x.asked(13, size(mine) === 0 || failed(job, ending) || isProbe(job) && ending.code !== job.expected)) {
-      state.stale = x.wrote(14, true)
-    }
-    state.steps = x.wrote(15, dropKeys(state.steps, mine))
-  }
-}
-
-/** spec/cluster.mu:328 */
-function fencedAt(x: ControllerWork, node: NodeId, done2: boolean): void {
-  const { state } = x
-  const h = get(state.replica.cluster.hosts, node)
-  if (h === null) {
-    // it has no part in this
-  } else {
-    if (x.asked(16, done2)) {
-      // it has come back since
-      if (!x.asked(17, !has(state.members, node) || state.steps.values.some(s => fences(s, h)))) return
-      state.replica = x.wrote(
-        18,
-        alter(state.replica, {
-          cluster: alter(state.replica.cluster, {
-            cib: alter(state.replica.cluster.cib, {
-              nodes: replaceAt(
-                state.replica.cluster.cib.nodes,
-                h,
-                down(itemAt(state.replica.cluster.cib.nodes, h, '334:48')),
-                '334:11',
-              ),
-            }),
-          }),
-        }),
-      )
-      state.steps = x.wrote(19, keepPairs(state.steps, (id, s2) => !s2.begun || hostOf(s2) !== h))
-    } else {
-      state.steps = x.wrote(20, keepPairs(state.steps, (id2, s3) => !s3.begun || !fences(s3, h)))
-      pause(x)
+    state.steps = x.wrote(19, dropKeys(state.steps, mine))
+    // its result is not recorded, so another transition would only repeat it
+    if (!x.asked(20, job.task !== 'notify')) return
+    if (x.asked(21, size(mine) === 0 || failed(job, ending) || isProbe(job) && ending.code !== job.expected)) {
+      state.stale = x.wrote(22, true)
     }
   }
 }
 
-/** spec/cluster.mu:345 */
-function unfencedAt(x: ControllerWork, node: NodeId, done2: boolean): void {
+/** spec/cluster.mu:403 */
+function fencedAt(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
-  if (!x.asked(21, has(keysOf(state.replica.cluster.hosts), node))) return // it has no part in this
-  const h = valueAt(state.replica.cluster.hosts, node, '347:13')
+  state.fenced = x.wrote(23, without(state.fenced, setOf<NodeId>([node])))
+  if (!x.asked(24, has(keysOf(state.replica.cluster.hosts), node))) return // it has no part in this
+  const h = valueAt(state.replica.cluster.hosts, node, '406:13')
+  state.replica = x.wrote(
+    25,
+    alter(state.replica, {
+      cluster: alter(state.replica.cluster, {
+        cib: alter(state.replica.cluster.cib, {
+          nodes: replaceAt(
+            state.replica.cluster.cib.nodes,
+            h,
+            down(itemAt(state.replica.cluster.cib.nodes, h, '407:42')),
+            '407:5',
+          ),
+        }),
+      }),
+    }),
+  )
+  const over = setOf<number>(pairs(state.steps).filter(([id, s]) => s.begun && hostOf(s) === h).map(([id, s]) => id))
+  if (x.asked(26, has(state.members, node) || size(over) === 0)) {
+    state.stale = x.wrote(27, true)
+  }
+  state.steps = x.wrote(28, dropKeys(state.steps, over))
+  fence(x, dropKeys(state.fencing, setOf<NodeId>([node])))
+  if (x.asked(29, node === self)) {
+    x.emit(FencedAlive$({ kind: 'FencedAlive' }))
+    x.emit(Drain$({ kind: 'Drain' }))
+  }
+}
+
+/** spec/cluster.mu:420 */
+function unfencedAt(x: ControllerWork, node: NodeId): void {
+  const { self, state } = x
+  // nobody waits for it
+  if (!x.asked(
+    30,
+    has(keysOf(state.fencing), node) &&
+      valueAt(state.fencing, node, '421:36').action === 'on' &&
+      has(keysOf(state.replica.cluster.hosts), node),
+  )) return
+  const h = valueAt(state.replica.cluster.hosts, node, '423:13')
   state.steps = x.wrote(
-    22,
+    31,
     keepPairs(state.steps, (id, s) => !s.begun || !same(s.deed, Fences$({ kind: 'Fences', host: h, action: 'on' }))),
   )
-  if (x.asked(23, done2)) {
-    learn(x, h, unfenced(known(x, h)))
-    if (x.asked(24, node === self)) {
-      state.own = x.wrote(25, unfenced(state.own))
-    }
-  } else {
-    pause(x)
+  fence(x, dropKeys(state.fencing, setOf<NodeId>([node])))
+  learn(x, h, unfenced(known(x, h)))
+  if (x.asked(32, node === self)) {
+    state.own = x.wrote(33, unfenced(state.own))
   }
 }
 
-/** spec/cluster.mu:357 */
-function pause(x: ControllerWork): void {
-  const { config, state } = x
-  state.stale = x.wrote(26, true)
-  state.waits = x.wrote(27, true)
-  x.arm(enough, config.pause)
-}
-
-/** spec/cluster.mu:388 */
-function obey(x: ControllerWork, order: Order, from2: NodeId): void {
-  const { self, state } = x
-  if (order.kind === 'Configure') {
-    const { cluster, changed } = order
-    configureOfController(x, cluster, changed)
-  } else if (order.kind === 'SetTicket') {
-    const { ticket, granted, standby } = order
-    const others = dropKeys(state.replica.cluster.cib.tickets, setOf<string>([ticket]))
-    state.replica = x.wrote(
-      28,
-      alter(state.replica, {
-        cluster: alter(state.replica.cluster, {
-          cib: alter(state.replica.cluster.cib, {
-            tickets: granted ? merge(others, mapOf<string, boolean>([[ticket, standby]])) : others,
-          }),
-        }),
-      }),
-    )
-  } else if (order.kind === 'SetStandby') {
-    const { node, on } = order
-    mark(x, node, 'standby', on)
-  } else if (order.kind === 'Retire') {
-    if (x.asked(29, from2 === self && place(x) === null)) {
-      x.emit(Released$({ kind: 'Released' }))
-    } else {
-      mark(x, from2, 'shutdown', true)
-    }
-  } else {
-    const { resource } = order
-    state.own = x.wrote(30, forgotten(state.own, resource))
-    for (const n of state.members.items) {
-      forget(x, n, resource)
-    }
-  }
-}
-
-/** spec/cluster.mu:408 */
-function forget(x: ControllerWork, node: NodeId, resource: string): void {
+/** spec/cluster.mu:462 */
+function watch(x: ControllerWork, ticket: string, leaving: boolean): void {
   const { state } = x
-  const h = get(state.replica.cluster.hosts, node)
-  if (h === null) {
-    // it has no part in this
-  } else {
-    learn(x, h, forgotten(known(x, h), resource))
-  }
+  if (!x.asked(34, leaving !== has(keysOf(state.vacant), ticket))) return // it is as it was
+  state.vacant = x.wrote(
+    35,
+    leaving
+      ? merge(state.vacant, mapOf<string, boolean>([[ticket, false]]))
+      : dropKeys(state.vacant, setOf<string>([ticket])),
+  )
+  state.stale = x.wrote(36, true)
 }
 
-/** Sets an attribute of a node, for as long as it lives. (spec/cluster.mu:416) */
-function mark(x: ControllerWork, node: NodeId, name2: string, on: boolean): void {
-  const { self, state } = x
-  const h = get(state.replica.cluster.hosts, node)
-  if (h === null) {
-    // it has no part in this
-  } else {
-    const now = marked(known(x, h), name2, on ? yes : null)
-    state.replica = x.wrote(
-      31,
-      alter(state.replica, {
-        cluster: alter(state.replica.cluster, {
-          cib: alter(state.replica.cluster.cib, {
-            nodes: replaceAt(
-              state.replica.cluster.cib.nodes,
-              h,
-              alter(itemAt(state.replica.cluster.cib.nodes, h, '421:9'), { transient: now.transient }),
-              '421:9',
-            ),
-          }),
-        }),
-      }),
-    )
-    if (x.asked(32, node === self)) {
-      state.own = x.wrote(33, alter(state.own, { transient: now.transient }))
-    }
-  }
-}
-
-/** Another configuration, with what is known of the nodes. (spec/cluster.mu:428) */
+/**
+ * Another configuration under the present status. It may have other nodes, or have them in other places.
+ * (spec/cluster.mu:480)
+ */
 function configureOfController(x: ControllerWork, given2: Cluster, changed: SortedSet<string>): void {
-  const { state } = x
-  state.own = x.wrote(34, outdated(state.own, changed))
+  const { self, state } = x
+  state.own = x.wrote(37, outdated(state.own, changed))
   const before2 = state.replica.cluster
-  let cluster: Cluster = given2
-  for (const [n, h] of pairs(given2.hosts)) {
-    const old = get(before2.hosts, n)
-    if (old !== null) {
-      const node = itemAt(before2.cib.nodes, old, '435:22')
-      const known2 = updated(node, outdated(ownOf(node), changed))
-      cluster = alter(cluster, {
-        cib: alter(cluster.cib, {
-          nodes: replaceAt(
-            cluster.cib.nodes,
-            h,
-            alter(itemAt(given2.cib.nodes, h, '437:35'), {
-              transient: known2.transient,
-              failures: known2.failures,
-              peer: known2.peer,
-            }),
-            '437:11',
-          ),
-        }),
-      })
-    } else {
-      // it is new
-    }
-  }
-  cluster = alter(cluster, { cib: alter(cluster.cib, { quorate: before2.cib.quorate }) })
-  cluster = alter(cluster, { cib: alter(cluster.cib, { now: before2.cib.now }) })
-  cluster = alter(cluster, { cib: alter(cluster.cib, { tickets: before2.cib.tickets }) })
-  adopt(x, cluster)
-}
-
-/** A CIB that may have other nodes, or have them in other places. (spec/cluster.mu:453) */
-function adopt(x: ControllerWork, given2: Cluster): void {
-  const { state } = x
-  const before2 = state.replica.cluster.hosts
-  let cluster: Cluster = given2
-  for (const [n, h] of pairs(dropKeys(given2.hosts, keysOf(before2)))) {
-    if (x.asked(35, has(state.members, n))) {
-      cluster = alter(cluster, {
-        cib: alter(cluster.cib, {
-          nodes: replaceAt(
-            cluster.cib.nodes,
-            h,
-            present(itemAt(cluster.cib.nodes, h, '457:57'), valueAt(state.reports, n, '457:79').own),
-            '457:25',
-          ),
-        }),
-      })
-    }
-  }
-  cluster = alter(cluster, {
-    cib: alter(cluster.cib, { coordinator: get(cluster.hosts, min(state.members, '459:51')) }),
+  let cib: Cib = alter(given2.cib, {
+    now: before2.cib.now,
+    quorate: before2.cib.quorate,
+    panics: before2.cib.panics,
+    tickets: before2.cib.tickets,
   })
+  for (const [n, h] of pairs(given2.hosts)) {
+    if (x.asked(38, has(keysOf(before2.hosts), n))) {
+      const old = itemAt(before2.cib.nodes, valueAt(before2.hosts, n, '491:36'), '491:19')
+      cib = alter(cib, {
+        nodes: replaceAt(
+          cib.nodes,
+          h,
+          updated(alter(itemAt(cib.nodes, h, '492:33'), { peer: old.peer }), outdated(ownOf(old), changed)),
+          '492:9',
+        ),
+      })
+    } else if (x.asked(39, has(keysOf(state.reports), n))) {
+      cib = alter(cib, {
+        nodes: replaceAt(
+          cib.nodes,
+          h,
+          present(itemAt(cib.nodes, h, '494:33'), valueAt(state.reports, n, '494:47').own),
+          '494:9',
+        ),
+      })
+    }
+  }
+  cib = alter(cib, { coordinator: get(given2.hosts, first(state.members) ?? self) })
   state.steps = x.wrote(
-    36,
+    40,
     carriedOver(
       state.steps,
       mapOf<number, number>(
-        pairs(keepKeys(before2, keysOf(given2.hosts))).map(
-          ([n2, h2]) => [h2, valueAt(given2.hosts, n2, '460:38')] as const
+        pairs(keepKeys(before2.hosts, keysOf(given2.hosts))).map(
+          ([n2, h2]) => [h2, valueAt(given2.hosts, n2, '498:38')] as const
         ),
       ),
     ),
   )
-  state.stale = x.wrote(37, true)
-  state.replica = x.wrote(38, alter(state.replica, { cluster }))
+  state.stale = x.wrote(41, true)
+  state.replica = x.wrote(42, alter(state.replica, { cluster: alter(given2, { cib }) }))
 }
 
-/** spec/cluster.mu:477 */
+/** spec/cluster.mu:512 */
+function retire(x: ControllerWork, node: NodeId): void {
+  const { self, state } = x
+  const h = get(state.replica.cluster.hosts, node)
+  if (h === null) {
+    if (x.asked(43, node === self)) {
+      x.emit(Drain$({ kind: 'Drain' }))
+    }
+  } else {
+    learn(x, h, marked(known(x, h), 'shutdown', flag(true)))
+    state.stale = x.wrote(44, true)
+    if (!x.asked(45, node === self)) return // another node shuts down
+    state.own = x.wrote(46, marked(state.own, 'shutdown', flag(true)))
+    x.arm(escalation, delay(patience(x), '520:9'))
+  }
+}
+
+/** spec/cluster.mu:543 */
 function go(x: ControllerWork): void {
   const { state } = x
-  proceed(x)
+  state.replica = x.wrote(
+    47,
+    alter(state.replica, {
+      place: alter(state.replica.place, { index: int(state.replica.place.index + 1, '544:28') }),
+    }),
+  )
+  advance(x)
+  if (x.asked(
+    48,
+    !underWay(x) && (state.partial || size(state.steps) === 0 && state.vacant.values.some(done2 => !done2)),
+  )) {
+    state.stale = x.wrote(49, true)
+    advance(x)
+  }
   x.emit(RosterIs$({
     kind: 'RosterIs',
     roster: rosterOf(state.replica.cluster.cib, state.replica.cluster.hosts, state.members),
@@ -1148,521 +1536,464 @@ function go(x: ControllerWork): void {
 }
 
 /**
- * A graph that something came in between of is given up; a new one is made when nothing is under way any more.
- * (spec/cluster.mu:483)
+ * An aborted transition is followed by another when its actions have ended. Fencing goes on across transitions.
+ * (spec/cluster.mu:557)
  */
-function proceed(x: ControllerWork): void {
+function advance(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(39, !state.waits)) return // nodes may still come
-  if (x.asked(40, state.stale && !underWay(x))) {
+  if (!x.asked(50, !state.waits)) return // nodes may still come
+  if (x.asked(51, state.stale && (!underWay(x) || overdue(state.replica.cluster.cib)))) {
     plan(x)
   }
-  if (!x.asked(41, !state.stale)) return // something is under way
-  let ready: List<number> = readyNow(x)
-  for (let turn = 0; x.asked(42, size(ready) !== 0); turn++) {
-    round(turn, 10000, '488:5')
-    for (const id of ready.items) {
+  if (!x.asked(52, !state.stale)) return // actions are in flight
+  let next: List<number> = ready(state.steps)
+  for (let turn = 0; x.asked(53, size(next) !== 0); turn++) {
+    round(turn, 10000, '562:5')
+    for (const id of next.items) {
       fire(x, id)
     }
-    ready = readyNow(x)
+    next = ready(state.steps)
   }
+  const actions = fencingIn(state.steps)
+  fence(
+    x,
+    mapOf<NodeId, Request>(
+      pairs(state.replica.cluster.hosts).filter(([n, h]) => has(keysOf(actions), h)).map(
+        ([n, h]) => [n, requestFor(x, h, valueAt(actions, h, '567:30'))] as const
+      ),
+    ),
+  )
 }
 
-/** spec/cluster.mu:494 */
+/** spec/cluster.mu:570 */
+function fence(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
+  const { state } = x
+  if (!x.asked(54, !same(requests, state.fencing))) return // it goes on
+  state.fencing = x.wrote(55, requests)
+  x.emit(FencingNeeded$({ kind: 'FencingNeeded', requests }))
+}
+
+/** spec/cluster.mu:576 */
 function plan(x: ControllerWork): void {
   const { state } = x
-  const transition = decided(state.replica.cluster.cib)
-  state.steps = x.wrote(43, canonicalSteps(transition))
+  const cib = state.replica.cluster.cib
+  state.partial = x.wrote(56, underWay(x))
+  state.stale = x.wrote(57, false)
+  const transition = decided(state.partial ? assumingActive(cib) : cib)
+  const all = canonicalSteps(transition)
+  state.steps = x.wrote(58, state.partial ? urgentSteps(all, state.steps, cib) : all)
   state.delays = x.wrote(
-    44,
+    59,
     mapOf<number, number>(
       transition.work.actions.items.filter(a => a.delay > 0).map(a => [a.host ?? 0, a.delay] as const),
     ),
   )
-  state.stale = x.wrote(45, false)
+  for (const [ticket, done2] of pairs(state.vacant)) {
+    state.vacant = x.wrote(60, put(state.vacant, ticket, !state.partial && vacated(transition.work, all, ticket)))
+    if (x.asked(61, valueAt(state.vacant, ticket, '586:10') && !done2)) {
+      x.emit(TicketStopped$({ kind: 'TicketStopped', ticket }))
+    }
+  }
   const h = place(x)
   if (h === null) {
-    // it has no part in this
+    state.barred = x.wrote(62, setOf<string>(cib.resources.items.map(r => r.name)))
   } else {
-    state.notices = x.wrote(
-      46,
-      merge(keepKeys(state.notices, toSet(concat(state.running, state.queue))), noticesOn(transition, h)),
-    )
-    for (const [job, notice] of pairs(givenUp(transition, h, state.promised))) {
-      settle(x, job, notice)
-    }
+    state.barred = x.wrote(63, barredOn(transition.work, h))
+    x.emit(Planned$({ kind: 'Planned', transition, host: h }))
   }
 }
 
-/** spec/cluster.mu:511 */
+/** spec/cluster.mu:609 */
 function fire(x: ControllerWork, id: number): void {
-  const { self, state } = x
-  const it = valueAt(state.steps, id, '512:11').deed
-  if (it.kind === 'Passes') {
-    state.steps = x.wrote(47, dropKeys(state.steps, setOf<number>([id])))
-  } else if (it.kind === 'Runs') {
+  const { state } = x
+  const step = valueAt(state.steps, id, '610:16')
+  if (x.asked(64, hostOf(step) === null)) {
+    state.steps = x.wrote(65, dropKeys(state.steps, setOf<number>([id])))
+  } else {
+    state.steps = x.wrote(66, put(state.steps, id, alter(valueAt(state.steps, id, '611:64'), { begun: true })))
+  }
+  const it = step.deed
+  if (it.kind === 'Runs') {
     const { host: h, job } = it
-    state.steps = x.wrote(48, put(state.steps, id, alter(valueAt(state.steps, id, '515:9'), { begun: true })))
     learn(x, h, begun(known(x, h), job))
-    if (x.asked(49, h === place(x))) {
-      perform(x, job)
-    }
+    if (!x.asked(67, h === place(x))) return // another node runs it
+    state.own = x.wrote(68, begun(state.own, job))
+    x.emit(Execute$({ kind: 'Execute', job, action: step.action }))
   } else if (it.kind === 'Ends') {
     const { host: h2, job: job2 } = it
-    state.steps = x.wrote(50, dropKeys(state.steps, setOf<number>([id])))
     learn(x, h2, unwatched(known(x, h2), job2))
-    if (x.asked(51, h2 === place(x))) {
-      state.own = x.wrote(52, unwatched(state.own, job2))
-      rest(
-        x,
-        only(state.recurring, j => j.name === job2.name && j.number === job2.number && j.interval === job2.interval),
-      )
-    }
+    if (!x.asked(69, h2 === place(x))) return // another node cancels it
+    state.own = x.wrote(70, unwatched(state.own, job2))
+    x.emit(CancelRecurring$({ kind: 'CancelRecurring', job: job2 }))
   } else if (it.kind === 'Forgives') {
     const { host: h3, name: name2 } = it
-    state.steps = x.wrote(53, dropKeys(state.steps, setOf<number>([id])))
     learn(x, h3, forgiven(known(x, h3), name2))
-    if (x.asked(54, h3 === place(x))) {
-      state.own = x.wrote(55, forgiven(state.own, name2))
+    if (x.asked(71, h3 === place(x))) {
+      state.own = x.wrote(72, forgiven(state.own, name2))
     }
   } else if (it.kind === 'Forgets') {
     const { host: h4, name: name3 } = it
-    state.steps = x.wrote(56, dropKeys(state.steps, setOf<number>([id])))
     learn(x, h4, forgotten(known(x, h4), name3))
-    if (x.asked(57, h4 === place(x))) {
-      state.own = x.wrote(58, forgotten(state.own, name3))
+    if (x.asked(73, h4 === place(x))) {
+      state.own = x.wrote(74, forgotten(state.own, name3))
     }
-  } else if (it.kind === 'Fences') {
-    const { host: h5, action } = it
-    state.steps = x.wrote(59, put(state.steps, id, alter(valueAt(state.steps, id, '540:9'), { begun: true })))
-    for (const [n, at2] of pairs(state.replica.cluster.hosts)) {
-      if (x.asked(60, at2 === h5 && self === fencerOf(x, n, action))) {
-        x.emit(FencingWanted$({ kind: 'FencingWanted', node: n, request: requestFor(x, h5, action) }))
-      }
-    }
-  } else {
-    const { host: h6 } = it
-    state.steps = x.wrote(61, dropKeys(state.steps, setOf<number>([id])))
-    const node = itemAt(state.replica.cluster.cib.nodes, h6, '549:20')
+  } else if (it.kind === 'Releases') {
+    const { host: h5 } = it
     state.replica = x.wrote(
-      62,
+      75,
       alter(state.replica, {
         cluster: alter(state.replica.cluster, {
           cib: alter(state.replica.cluster.cib, {
             nodes: replaceAt(
               state.replica.cluster.cib.nodes,
-              h6,
-              alter(down(node), { transient: node.transient }),
-              '550:9',
+              h5,
+              departed(itemAt(state.replica.cluster.cib.nodes, h5, '634:50')),
+              '634:9',
             ),
           }),
         }),
       }),
     )
-    if (x.asked(63, h6 === place(x))) {
-      state.released = x.wrote(64, true)
-      release(x)
-    }
-  }
-}
-
-/** A resource is not watched while something is done to it. (spec/cluster.mu:562) */
-function perform(x: ControllerWork, job: Job): void {
-  const { state } = x
-  state.own = x.wrote(65, begun(state.own, job))
-  if (x.asked(66, job.interval > 0)) {
-    state.recurring = x.wrote(67, union(state.recurring, setOf<Job>([job])))
+    if (!x.asked(76, h5 === place(x))) return // another node leaves
+    state.released = x.wrote(77, true)
+    x.emit(Ask$({ kind: 'Ask', id: farewell, order: Barrier$({ kind: 'Barrier' }) }))
   } else {
-    rest(x, only(state.recurring, j => job.task !== 'notify' && j.name === job.name && j.number === job.number))
-  }
-  run(x, job)
-}
-
-/** spec/cluster.mu:571 */
-function rest(x: ControllerWork, those: SortedSet<Job>): void {
-  const { state } = x
-  for (const job of those.items) {
-    x.cancel(again(job))
-  }
-  state.recurring = x.wrote(68, without(state.recurring, those))
-  state.queue = x.wrote(69, new List<Job>(state.queue.items.filter(j => !has(those, j))))
-}
-
-/** Never two operations of one resource at once. (spec/cluster.mu:578) */
-function run(x: ControllerWork, job: Job): void {
-  const { state } = x
-  if (x.asked(70, state.running.items.some(j => sameResource(j, job) && !gives(j, job)))) {
-    state.queue = x.wrote(71, append(state.queue, job))
-  } else {
-    state.running = x.wrote(72, append(state.running, job))
-    x.emit(Run$({ kind: 'Run', job, notice: get(state.notices, job) }))
+    // an event, or fencing
   }
 }
 
-/** spec/cluster.mu:612 */
-function release(x: ControllerWork): void {
-  const { state } = x
-  if (!x.asked(73, state.released && !state.running.items.some(j => j.task === 'settle'))) return // it stays
-  state.released = x.wrote(74, false)
-  x.emit(Released$({ kind: 'Released' }))
-}
-
-/** A promise is over when the resource has started, or a stop has taken it back. (spec/cluster.mu:628) */
-function concluded(x: ControllerWork, job: Job, ending: Ending): void {
-  const { state } = x
-  if (x.asked(75, job.task === 'start' && !failed(job, ending) || job.task === 'stop' && !promises(x, job))) {
-    state.promised = x.wrote(76, only(state.promised, j => !sameResource(j, job)))
-  }
-  state.notices = x.wrote(77, dropKeys(state.notices, setOf<Job>([job])))
-}
-
-/** spec/cluster.mu:635 */
-function settle(x: ControllerWork, stop: Job, notice: Notice): void {
-  const { state } = x
-  const job = alter(stop, { task: 'settle' })
-  state.promised = x.wrote(78, without(state.promised, setOf<Job>([stop])))
-  state.notices = x.wrote(79, put(state.notices, job, notice))
-  run(x, job)
-}
-
-/** spec/cluster.mu:161 */
+/** spec/cluster.mu:224 */
 function place({ self, state }: ControllerReading): number | null {
   return get(state.replica.cluster.hosts, self)
 }
 
-/** spec/cluster.mu:162 */
+/** spec/cluster.mu:225 */
 function quorum({ state }: ControllerReading): boolean {
   return subset(state.members, keysOf(state.reports)) && state.reports.values.every(report => report.quorate)
 }
 
-/** Without what members say of themselves: they have just done so. (spec/cluster.mu:222) */
-function common({ state }: ControllerReading): Cluster {
-  let cluster: Cluster = state.replica.cluster
-  for (const [n, h] of pairs(cluster.hosts)) {
-    if (has(state.members, n)) {
-      cluster = alter(cluster, {
-        cib: alter(cluster.cib, {
-          nodes: replaceAt(cluster.cib.nodes, h, present(itemAt(cluster.cib.nodes, h, '225:57'), untouched), '225:25'),
-        }),
-      })
-    }
-  }
-  return cluster
+/** spec/cluster.mu:226 */
+function idle({ state }: ControllerReading): boolean {
+  return state.phase === 'Acting' && !state.stale && !state.partial && !state.waits && size(state.steps) === 0
 }
 
-/** Who is furthest; of several the first. (spec/cluster.mu:231) */
-function furthest({ state }: ControllerReading): NodeId {
-  let best: NodeId = min(state.members, '232:16')
-  for (const [n, report] of pairs(state.reports)) {
-    if (earlier(valueAt(state.reports, best, '234:18').place, report.place)) {
-      best = n
-    }
-  }
-  return best
+/** spec/cluster.mu:227 */
+function settings({ state }: ControllerReading): SortedMap<string, Value> {
+  return merged(state.replica.cluster.cib.settings, nobody)
 }
 
-/** spec/cluster.mu:300 */
-function startIsFatal(cluster: Cluster): boolean {
-  return truth(merged(cluster.cib.settings, nobody), 'start-failure-is-fatal', true)
+/** spec/cluster.mu:228 */
+function after(x: ControllerReading, before2: Own, job: Job, ending: Ending): Own {
+  return ended(before2, job, ending, truth(settings(x), 'start-failure-is-fatal', true))
 }
 
-/** What a node says of itself, as all know it. (spec/cluster.mu:303) */
-function known({ state }: ControllerReading, host: number): Own {
-  return ownOf(itemAt(state.replica.cluster.cib.nodes, host, '303:36'))
-}
-
-/** spec/cluster.mu:363 */
-function hostOf(step: Step): number | null {
-  const it = step.deed
-  if (it.kind === 'Runs') {
-    const { host: h } = it
-    return h
-  }
-  if (it.kind === 'Fences') {
-    const { host: h2 } = it
-    return h2
-  }
-  return null
-}
-
-/** spec/cluster.mu:368 */
-function fences(step: Step, host: number): boolean {
-  const it = step.deed
-  if (it.kind === 'Fences') {
-    const { host: h, action } = it
-    return h === host && action !== 'on'
-  }
-  return false
-}
-
-/** spec/cluster.mu:508 */
-function underWay({ state }: ControllerReading): boolean {
-  return state.steps.values.some(s => s.begun) || state.replica.cluster.cib.nodes.items.some(node => busy(node))
-}
-
-/** spec/cluster.mu:509 */
-function readyNow({ state }: ControllerReading): List<number> {
-  return new List<number>(
-    pairs(state.steps).filter(([id, s]) => !s.begun && !meets(s.after, keysOf(state.steps))).map(([id, s]) => id),
-  )
-}
-
-/** A monitor that hangs would put off the very stop that it calls for. (spec/cluster.mu:587) */
-function gives(way: Job, next: Job): boolean {
-  return way.interval > 0 && among<string>(next.task, 'stop', 'demote')
-}
-
-/** spec/cluster.mu:620 */
-function promises({ state }: ControllerReading, job: Job): boolean {
-  return has(keysOf(state.notices), job) && valueAt(state.notices, job, '620:58').planned === 'Local'
-}
-
-/**
- * The first member. Nobody fences himself where another one can: he could not tell of it, and would be fenced again. But a node
- * unfences itself, as reservations of disks require. (spec/cluster.mu:646)
- */
-function fencerOf({ state }: ControllerReading, node: NodeId, action: string): NodeId {
-  const others = without(state.members, setOf<NodeId>([node]))
-  return action === 'on' && has(state.members, node) ? node : min(size(others) === 0 ? state.members : others, '648:65')
-}
-
-/** spec/cluster.mu:651 */
-function requestFor({ state }: ControllerReading, host: number, action: string): Request {
-  const name2 = itemAt(state.replica.cluster.cib.nodes, host, '652:16').name
-  return Request$({
-    name: name2,
-    action,
-    timeout: time(merged(state.replica.cluster.cib.settings, nobody), 'stonith-timeout', 60000),
-    delay: action === 'on' ? 0 : int(1000 * (get(state.delays, host) ?? 0), '657:44'),
-    devices: new List<string>(
-      state.replica.cluster.devices.items.filter(d => has(d.nodes ?? setOf<string>([name2]), name2)).map(d => d.name),
-    ),
+/** A member that the CIB lacks may be added later, and then its own state is needed. (spec/cluster.mu:335) */
+function spent(report: Report, listed: boolean): Report {
+  return alter(report, {
+    fresh: false,
+    panics: false,
+    own: listed ? untouched : report.own,
+    absences: emptyMap<NodeId, Absence>(),
+    seen: emptyMap<NodeId, number>(),
   })
 }
 
-const settings: Settings<ControllerConfig> = {
+/** spec/cluster.mu:378 */
+function known({ state }: ControllerReading, host: number): Own {
+  return ownOf(itemAt(state.replica.cluster.cib.nodes, host, '378:36'))
+}
+
+/** spec/cluster.mu:505 */
+function patience(x: ControllerReading): number {
+  return int(time(settings(x), 'shutdown-escalation', 1200000) * 1, '505:29')
+}
+
+/** spec/cluster.mu:554 */
+function underWay({ state }: ControllerReading): boolean {
+  return size(inFlight(state.steps)) !== 0 || state.replica.cluster.cib.nodes.items.some(node => busy(node))
+}
+
+/** spec/cluster.mu:597 */
+function requestFor(x: ControllerReading, host: number, action: string): Request {
+  const { state } = x
+  return Request$({
+    name: itemAt(state.replica.cluster.cib.nodes, host, '601:11').name,
+    action,
+    timeout: time(settings(x), 'stonith-timeout', 60000),
+    delay: action === 'on' ? 0 : int(1000 * (get(state.delays, host) ?? 0), '604:42'),
+    barred: state.barred,
+    succeeded: emptySet<Call>(),
+  })
+}
+
+const settingsOfController: Settings<ControllerConfig> = {
   fields: [
     { name: 'initial', shape: ClusterShape, optional: false },
     { name: 'joining', shape: { kind: 'duration' }, optional: true },
-    { name: 'pause', shape: { kind: 'duration' }, optional: true },
+    { name: 'parting', shape: { kind: 'duration' }, optional: true },
   ],
   defaults: {
     joining: () => 20000,
-    pause: () => 10000,
+    parting: () => 15000,
   },
   requires: [],
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 240, column: 5, text: 'become Acting', field: 'phase' },
-  /* 1 */ { kind: 'assign', file, line: 243, column: 7, text: 'reports[l.from].own := ended(reports[l.from].own, l.job, l.ending, startIsFatal(cluster))', field: 'reports' },
-  /* 2 */ { kind: 'assign', file, line: 245, column: 5, text: 'late := []', field: 'late' },
-  /* 3 */ { kind: 'assign', file, line: 253, column: 5, text: 'replica := Replica(place: if quorum() then Place(ring: ring, index: 0) else given.place, cluster: cluster)', field: 'replica' },
-  /* 4 */ { kind: 'assign', file, line: 254, column: 5, text: 'steps := {}', field: 'steps' },
-  /* 5 */ { kind: 'assign', file, line: 255, column: 5, text: 'stale := true', field: 'stale' },
-  /* 6 */ { kind: 'assign', file, line: 257, column: 5, text: 'waits := (forall _, report in reports: report.fresh) and not keys(cluster.hosts) subset members', field: 'waits' },
-  /* 7 */ { kind: 'if', file, line: 258, column: 8, text: 'waits' },
-  /* 8 */ { kind: 'assign', file, line: 258, column: 36, text: 'fresh := false', field: 'fresh' },
-  /* 9 */ { kind: 'assign', file, line: 307, column: 7, text: 'replica.cluster.cib.nodes[host] := updated(replica.cluster.cib.nodes[host], own)', field: 'replica' },
-  /* 10 */ { kind: 'if', file, line: 312, column: 18, text: 'from in keys(reports)' },
-  /* 11 */ { kind: 'assign', file, line: 313, column: 9, text: 'reports[from].own := ended(reports[from].own, job, ending, startIsFatal(replica.cluster))', field: 'reports' },
-  /* 12 */ { kind: 'assign', file, line: 317, column: 9, text: 'replica.cluster.cib.now := max(replica.cluster.cib.now, ending.at)', field: 'replica' },
-  /* 13 */ { kind: 'if', file, line: 320, column: 12, text: 'mine == {} or failed(job, ending) or isProbe(job) and ending.code != job.expected' },
-  /* 14 */ { kind: 'assign', file, line: 321, column: 11, text: 'stale := true', field: 'stale' },
-  /* 15 */ { kind: 'assign', file, line: 323, column: 9, text: 'steps := steps - mine', field: 'steps' },
-  /* 16 */ { kind: 'if', file, line: 332, column: 12, text: 'done' },
-  /* 17 */ { kind: 'when', file, line: 333, column: 16, text: 'node not in members or exists _, s in steps: fences(s, h)', reason: 'it has come back since' },
-  /* 18 */ { kind: 'assign', file, line: 334, column: 11, text: 'replica.cluster.cib.nodes[h] := down(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 19 */ { kind: 'assign', file, line: 336, column: 11, text: 'steps := { id: s for id, s in steps where not s.begun or hostOf(s) != Some(h) }', field: 'steps' },
-  /* 20 */ { kind: 'assign', file, line: 338, column: 11, text: 'steps := { id: s for id, s in steps where not s.begun or not fences(s, h) }', field: 'steps' },
-  /* 21 */ { kind: 'when', file, line: 346, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'it has no part in this' },
-  /* 22 */ { kind: 'assign', file, line: 348, column: 5, text: 'steps := { id: s for id, s in steps where not s.begun or s.deed != Fences(host: h, action: "on") }', field: 'steps' },
-  /* 23 */ { kind: 'if', file, line: 349, column: 8, text: 'done' },
-  /* 24 */ { kind: 'if', file, line: 351, column: 10, text: 'node == self' },
-  /* 25 */ { kind: 'assign', file, line: 351, column: 25, text: 'own := unfenced(own)', field: 'own' },
-  /* 26 */ { kind: 'assign', file, line: 358, column: 5, text: 'stale := true', field: 'stale' },
-  /* 27 */ { kind: 'assign', file, line: 359, column: 5, text: 'waits := true', field: 'waits' },
-  /* 28 */ { kind: 'assign', file, line: 393, column: 9, text: 'replica.cluster.cib.tickets := if granted then others + { ticket: standby } else others', field: 'replica' },
-  /* 29 */ { kind: 'if', file, line: 396, column: 20, text: 'from == self and place() == None' },
-  /* 30 */ { kind: 'assign', file, line: 402, column: 9, text: 'own := forgotten(own, resource)', field: 'own' },
-  /* 31 */ { kind: 'assign', file, line: 421, column: 9, text: 'replica.cluster.cib.nodes[h].transient := now.transient', field: 'replica' },
-  /* 32 */ { kind: 'if', file, line: 422, column: 12, text: 'node == self' },
-  /* 33 */ { kind: 'assign', file, line: 422, column: 27, text: 'own := own with { transient: now.transient }', field: 'own' },
-  /* 34 */ { kind: 'assign', file, line: 429, column: 5, text: 'own := outdated(own, changed)', field: 'own' },
-  /* 35 */ { kind: 'if', file, line: 457, column: 10, text: 'n in members' },
-  /* 36 */ { kind: 'assign', file, line: 460, column: 5, text: 'steps := carriedOver(steps, { h: given.hosts[n] for n, h in before & keys(given.hosts) })', field: 'steps' },
-  /* 37 */ { kind: 'assign', file, line: 461, column: 5, text: 'stale := true', field: 'stale' },
-  /* 38 */ { kind: 'assign', file, line: 462, column: 5, text: 'replica.cluster := cluster', field: 'replica' },
-  /* 39 */ { kind: 'when', file, line: 484, column: 10, text: 'not waits', reason: 'nodes may still come' },
-  /* 40 */ { kind: 'if', file, line: 485, column: 8, text: 'stale and not underWay()' },
-  /* 41 */ { kind: 'when', file, line: 486, column: 10, text: 'not stale', reason: 'something is under way' },
-  /* 42 */ { kind: 'while', file, line: 488, column: 11, text: 'ready != []' },
-  /* 43 */ { kind: 'assign', file, line: 496, column: 5, text: 'steps := canonicalSteps(transition)', field: 'steps' },
-  /* 44 */ { kind: 'assign', file, line: 497, column: 5, text: 'delays := { a.host ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
-  /* 45 */ { kind: 'assign', file, line: 498, column: 5, text: 'stale := false', field: 'stale' },
-  /* 46 */ { kind: 'assign', file, line: 502, column: 9, text: 'notices := notices & toSet(running + queue) + noticesOn(transition, h)', field: 'notices' },
-  /* 47 */ { kind: 'assign', file, line: 513, column: 17, text: 'steps := steps - { id }', field: 'steps' },
-  /* 48 */ { kind: 'assign', file, line: 515, column: 9, text: 'steps[id].begun := true', field: 'steps' },
-  /* 49 */ { kind: 'if', file, line: 517, column: 12, text: 'Some(h) == place()' },
-  /* 50 */ { kind: 'assign', file, line: 520, column: 9, text: 'steps := steps - { id }', field: 'steps' },
-  /* 51 */ { kind: 'if', file, line: 522, column: 12, text: 'Some(h) == place()' },
-  /* 52 */ { kind: 'assign', file, line: 523, column: 11, text: 'own := unwatched(own, job)', field: 'own' },
-  /* 53 */ { kind: 'assign', file, line: 530, column: 9, text: 'steps := steps - { id }', field: 'steps' },
-  /* 54 */ { kind: 'if', file, line: 532, column: 12, text: 'Some(h) == place()' },
-  /* 55 */ { kind: 'assign', file, line: 532, column: 33, text: 'own := forgiven(own, name)', field: 'own' },
-  /* 56 */ { kind: 'assign', file, line: 535, column: 9, text: 'steps := steps - { id }', field: 'steps' },
-  /* 57 */ { kind: 'if', file, line: 537, column: 12, text: 'Some(h) == place()' },
-  /* 58 */ { kind: 'assign', file, line: 537, column: 33, text: 'own := forgotten(own, name)', field: 'own' },
-  /* 59 */ { kind: 'assign', file, line: 540, column: 9, text: 'steps[id].begun := true', field: 'steps' },
-  /* 60 */ { kind: 'if', file, line: 542, column: 14, text: 'at == h and self == fencerOf(n, action)' },
-  /* 61 */ { kind: 'assign', file, line: 548, column: 9, text: 'steps := steps - { id }', field: 'steps' },
-  /* 62 */ { kind: 'assign', file, line: 550, column: 9, text: 'replica.cluster.cib.nodes[h] := down(node) with { transient: node.transient }', field: 'replica' },
-  /* 63 */ { kind: 'if', file, line: 551, column: 12, text: 'Some(h) == place()' },
-  /* 64 */ { kind: 'assign', file, line: 552, column: 11, text: 'released := true', field: 'released' },
-  /* 65 */ { kind: 'assign', file, line: 563, column: 5, text: 'own := begun(own, job)', field: 'own' },
-  /* 66 */ { kind: 'if', file, line: 564, column: 8, text: 'job.interval > 0' },
-  /* 67 */ { kind: 'assign', file, line: 565, column: 7, text: 'recurring := recurring + { job }', field: 'recurring' },
-  /* 68 */ { kind: 'assign', file, line: 573, column: 5, text: 'recurring := recurring - those', field: 'recurring' },
-  /* 69 */ { kind: 'assign', file, line: 574, column: 5, text: 'queue := [j for j in queue where j not in those]', field: 'queue' },
-  /* 70 */ { kind: 'if', file, line: 579, column: 8, text: 'exists j in running: sameResource(j, job) and not gives(j, job)' },
-  /* 71 */ { kind: 'assign', file, line: 580, column: 7, text: 'queue := append(queue, job)', field: 'queue' },
-  /* 72 */ { kind: 'assign', file, line: 582, column: 7, text: 'running := append(running, job)', field: 'running' },
-  /* 73 */ { kind: 'when', file, line: 613, column: 10, text: 'released and no j in running: j.task == "settle"', reason: 'it stays' },
-  /* 74 */ { kind: 'assign', file, line: 614, column: 5, text: 'released := false', field: 'released' },
-  /* 75 */ { kind: 'if', file, line: 629, column: 8, text: 'job.task == "start" and not failed(job, ending) or job.task == "stop" and not promises(job)' },
-  /* 76 */ { kind: 'assign', file, line: 630, column: 7, text: 'promised := { j for j in promised where not sameResource(j, job) }', field: 'promised' },
-  /* 77 */ { kind: 'assign', file, line: 632, column: 5, text: 'notices := notices - { job }', field: 'notices' },
-  /* 78 */ { kind: 'assign', file, line: 637, column: 5, text: 'promised := promised - { stop }', field: 'promised' },
-  /* 79 */ { kind: 'assign', file, line: 638, column: 5, text: 'notices[job] := notice', field: 'notices' },
-  /* 80 */ { kind: 'assign', file, line: 167, column: 5, text: 'become Waiting', field: 'phase' },
-  /* 81 */ { kind: 'assign', file, line: 168, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 82 */ { kind: 'assign', file, line: 169, column: 5, text: 'members := all', field: 'members' },
-  /* 83 */ { kind: 'assign', file, line: 170, column: 5, text: 'reports := {}', field: 'reports' },
-  /* 84 */ { kind: 'assign', file, line: 171, column: 5, text: 'late := []', field: 'late' },
-  /* 85 */ { kind: 'assign', file, line: 172, column: 5, text: 'fenced := {}', field: 'fenced' },
-  /* 86 */ { kind: 'when', file, line: 177, column: 10, text: 'done == ring', reason: 'of an earlier ring' },
-  /* 87 */ { kind: 'when', file, line: 182, column: 10, text: 'now != quorate', reason: 'it is as it was' },
-  /* 88 */ { kind: 'assign', file, line: 183, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 89 */ { kind: 'if', file, line: 184, column: 8, text: 'self in keys(reports)' },
-  /* 90 */ { kind: 'when', file, line: 190, column: 14, text: 'theirs == ring', reason: 'of an earlier ring' },
-  /* 91 */ { kind: 'assign', file, line: 191, column: 9, text: 'reports[from] := report', field: 'reports' },
-  /* 92 */ { kind: 'if', file, line: 192, column: 12, text: 'from == self and report.quorate != quorate' },
-  /* 93 */ { kind: 'when', file, line: 193, column: 14, text: 'members subset keys(reports)', reason: 'not all have said what they bring' },
-  /* 94 */ { kind: 'if', file, line: 194, column: 12, text: 'self == furthest()' },
-  /* 95 */ { kind: 'when', file, line: 199, column: 14, text: 'theirs == ring', reason: 'of an earlier ring' },
-  /* 96 */ { kind: 'when', file, line: 203, column: 14, text: 'from in keys(reports)', reason: 'it will say so' },
-  /* 97 */ { kind: 'assign', file, line: 204, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 98 */ { kind: 'when', file, line: 207, column: 14, text: 'from in keys(reports)', reason: 'it will say so' },
-  /* 99 */ { kind: 'assign', file, line: 208, column: 9, text: 'late := append(late, Late(from: from, job: job, ending: ending))', field: 'late' },
-  /* 100 */ { kind: 'if', file, line: 211, column: 12, text: 'done' },
-  /* 101 */ { kind: 'assign', file, line: 211, column: 19, text: 'fenced := fenced + { node }', field: 'fenced' },
-  /* 102 */ { kind: 'if', file, line: 265, column: 8, text: 'quorum()' },
-  /* 103 */ { kind: 'assign', file, line: 265, column: 19, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
-  /* 104 */ { kind: 'if', file, line: 273, column: 12, text: 'allowed' },
-  /* 105 */ { kind: 'assign', file, line: 275, column: 11, text: 'stale := true', field: 'stale' },
-  /* 106 */ { kind: 'if', file, line: 277, column: 12, text: 'from == self' },
-  /* 107 */ { kind: 'when', file, line: 280, column: 14, text: 'from in keys(reports)', reason: 'of an earlier ring' },
-  /* 108 */ { kind: 'assign', file, line: 281, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 109 */ { kind: 'assign', file, line: 282, column: 9, text: 'replica.cluster.cib.quorate := quorum()', field: 'replica' },
-  /* 110 */ { kind: 'assign', file, line: 283, column: 9, text: 'stale := true', field: 'stale' },
-  /* 111 */ { kind: 'assign', file, line: 286, column: 9, text: 'replica.cluster.cib.now := max(replica.cluster.cib.now, now)', field: 'replica' },
-  /* 112 */ { kind: 'assign', file, line: 287, column: 9, text: 'stale := true', field: 'stale' },
-  /* 113 */ { kind: 'assign', file, line: 290, column: 9, text: 'waits := false', field: 'waits' },
-  /* 114 */ { kind: 'assign', file, line: 291, column: 9, text: 'fresh := false', field: 'fresh' },
-  /* 115 */ { kind: 'assign', file, line: 292, column: 9, text: 'stale := true', field: 'stale' },
-  /* 116 */ { kind: 'when', file, line: 374, column: 10, text: 'self == min(members)', reason: 'the first member says it' },
-  /* 117 */ { kind: 'when', file, line: 380, column: 10, text: 'members != {} and self == min(members)', reason: 'the first member says it' },
-  /* 118 */ { kind: 'when', file, line: 592, column: 10, text: 'job in toSet(running)', reason: 'nobody asked for it' },
-  /* 119 */ { kind: 'assign', file, line: 593, column: 5, text: 'running := [j for j in running where j != job]', field: 'running' },
-  /* 120 */ { kind: 'where', file, line: 596, column: 24, text: 'no j in running: sameResource(j, job)' },
-  /* 121 */ { kind: 'assign', file, line: 597, column: 9, text: 'queue := [j for j in queue where j != next]', field: 'queue' },
-  /* 122 */ { kind: 'when', file, line: 603, column: 10, text: 'job.task != "settle"', reason: 'even its failure changes nothing' },
-  /* 123 */ { kind: 'when', file, line: 604, column: 10, text: 'job.interval == 0 or job in recurring', reason: 'it was cancelled meanwhile' },
-  /* 124 */ { kind: 'if', file, line: 605, column: 8, text: 'job.interval > 0' },
-  /* 125 */ { kind: 'when', file, line: 607, column: 10, text: 'job.interval == 0 or isNews(own, job, ending)', reason: 'it is as it was' },
-  /* 126 */ { kind: 'assign', file, line: 608, column: 5, text: 'own := ended(own, job, ending, startIsFatal(replica.cluster))', field: 'own' },
-  /* 127 */ { kind: 'when', file, line: 623, column: 10, text: 'promises(job)', reason: 'it was promised nothing' },
-  /* 128 */ { kind: 'assign', file, line: 624, column: 5, text: 'promised := { j for j in promised where not sameResource(j, job) } + { job }', field: 'promised' },
+  /* 0 */ { kind: 'assign', file, line: 250, column: 5, text: 'become Waiting', field: 'phase' },
+  /* 1 */ { kind: 'assign', file, line: 251, column: 5, text: 'reports := {}', field: 'reports' },
+  /* 2 */ { kind: 'assign', file, line: 306, column: 5, text: 'become Acting', field: 'phase' },
+  /* 3 */ { kind: 'if', file, line: 309, column: 10, text: 'n in members' },
+  /* 4 */ { kind: 'assign', file, line: 313, column: 9, text: 'seen[n] := max([get(r.seen, n) ?? 0 for _, r in reports])', field: 'seen' },
+  /* 5 */ { kind: 'assign', file, line: 321, column: 5, text: 'asOf := seen', field: 'asOf' },
+  /* 6 */ { kind: 'assign', file, line: 325, column: 5, text: 'replica := Replica(place: Place(ring: ring, index: 0), cluster: replica.cluster with { cib: cib })', field: 'replica' },
+  /* 7 */ { kind: 'assign', file, line: 327, column: 5, text: 'waits := (forall _, r in reports: r.fresh) and not keys(replica.cluster.hosts) subset members', field: 'waits' },
+  /* 8 */ { kind: 'if', file, line: 328, column: 8, text: 'waits' },
+  /* 9 */ { kind: 'assign', file, line: 328, column: 36, text: 'fresh := false', field: 'fresh' },
+  /* 10 */ { kind: 'assign', file, line: 329, column: 5, text: 'reports := { n: spent(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
+  /* 11 */ { kind: 'assign', file, line: 347, column: 5, text: 'replica.cluster.cib.quorate := quorum()', field: 'replica' },
+  /* 12 */ { kind: 'if', file, line: 348, column: 8, text: 'quorum()' },
+  /* 13 */ { kind: 'assign', file, line: 348, column: 19, text: 'replica.cluster.cib.panics := true', field: 'replica' },
+  /* 14 */ { kind: 'assign', file, line: 349, column: 5, text: 'stale := true', field: 'stale' },
+  /* 15 */ { kind: 'assign', file, line: 382, column: 7, text: 'replica.cluster.cib.nodes[host] := updated(replica.cluster.cib.nodes[host], now)', field: 'replica' },
+  /* 16 */ { kind: 'if', file, line: 386, column: 18, text: 'from in keys(reports)' },
+  /* 17 */ { kind: 'assign', file, line: 387, column: 9, text: 'reports[from].own := after(reports[from].own, job, ending)', field: 'reports' },
+  /* 18 */ { kind: 'assign', file, line: 391, column: 9, text: 'replica.cluster.cib.now := max(replica.cluster.cib.now, ending.at)', field: 'replica' },
+  /* 19 */ { kind: 'assign', file, line: 393, column: 9, text: 'steps := steps - mine', field: 'steps' },
+  /* 20 */ { kind: 'when', file, line: 394, column: 14, text: 'job.task != "notify"', reason: 'its result is not recorded, so another transition would only repeat it' },
+  /* 21 */ { kind: 'if', file, line: 396, column: 12, text: 'mine == {} or failed(job, ending) or isProbe(job) and ending.code != job.expected' },
+  /* 22 */ { kind: 'assign', file, line: 397, column: 11, text: 'stale := true', field: 'stale' },
+  /* 23 */ { kind: 'assign', file, line: 404, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 24 */ { kind: 'when', file, line: 405, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'it has no part in this' },
+  /* 25 */ { kind: 'assign', file, line: 407, column: 5, text: 'replica.cluster.cib.nodes[h] := down(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 26 */ { kind: 'if', file, line: 410, column: 8, text: 'node in members or over == {}' },
+  /* 27 */ { kind: 'assign', file, line: 410, column: 40, text: 'stale := true', field: 'stale' },
+  /* 28 */ { kind: 'assign', file, line: 411, column: 5, text: 'steps := steps - over', field: 'steps' },
+  /* 29 */ { kind: 'if', file, line: 414, column: 8, text: 'node == self' },
+  /* 30 */ { kind: 'when', file, line: 421, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'nobody waits for it' },
+  /* 31 */ { kind: 'assign', file, line: 424, column: 5, text: 'steps := { id: s for id, s in steps where not s.begun or s.deed != Fences(host: h, action: "on") }', field: 'steps' },
+  /* 32 */ { kind: 'if', file, line: 427, column: 8, text: 'node == self' },
+  /* 33 */ { kind: 'assign', file, line: 427, column: 23, text: 'own := unfenced(own)', field: 'own' },
+  /* 34 */ { kind: 'when', file, line: 463, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'it is as it was' },
+  /* 35 */ { kind: 'assign', file, line: 464, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
+  /* 36 */ { kind: 'assign', file, line: 465, column: 5, text: 'stale := true', field: 'stale' },
+  /* 37 */ { kind: 'assign', file, line: 481, column: 5, text: 'own := outdated(own, changed)', field: 'own' },
+  /* 38 */ { kind: 'if', file, line: 490, column: 10, text: 'n in keys(before.hosts)' },
+  /* 39 */ { kind: 'if', file, line: 493, column: 17, text: 'n in keys(reports)' },
+  /* 40 */ { kind: 'assign', file, line: 498, column: 5, text: 'steps := carriedOver(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
+  /* 41 */ { kind: 'assign', file, line: 499, column: 5, text: 'stale := true', field: 'stale' },
+  /* 42 */ { kind: 'assign', file, line: 500, column: 5, text: 'replica.cluster := given with { cib: cib }', field: 'replica' },
+  /* 43 */ { kind: 'if', file, line: 514, column: 18, text: 'node == self' },
+  /* 44 */ { kind: 'assign', file, line: 517, column: 9, text: 'stale := true', field: 'stale' },
+  /* 45 */ { kind: 'when', file, line: 518, column: 14, text: 'node == self', reason: 'another node shuts down' },
+  /* 46 */ { kind: 'assign', file, line: 519, column: 9, text: 'own := marked(own, "shutdown", Some(flag(true)))', field: 'own' },
+  /* 47 */ { kind: 'assign', file, line: 544, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
+  /* 48 */ { kind: 'if', file, line: 547, column: 8, text: 'not underWay() and (partial or steps == {} and exists _, done in vacant: not done)' },
+  /* 49 */ { kind: 'assign', file, line: 548, column: 7, text: 'stale := true', field: 'stale' },
+  /* 50 */ { kind: 'when', file, line: 558, column: 10, text: 'not waits', reason: 'nodes may still come' },
+  /* 51 */ { kind: 'if', file, line: 559, column: 8, text: 'stale and (not underWay() or overdue(replica.cluster.cib))' },
+  /* 52 */ { kind: 'when', file, line: 560, column: 10, text: 'not stale', reason: 'actions are in flight' },
+  /* 53 */ { kind: 'while', file, line: 562, column: 11, text: 'next != []' },
+  /* 54 */ { kind: 'when', file, line: 571, column: 10, text: 'requests != fencing', reason: 'it goes on' },
+  /* 55 */ { kind: 'assign', file, line: 572, column: 5, text: 'fencing := requests', field: 'fencing' },
+  /* 56 */ { kind: 'assign', file, line: 578, column: 5, text: 'partial := underWay()', field: 'partial' },
+  /* 57 */ { kind: 'assign', file, line: 579, column: 5, text: 'stale := false', field: 'stale' },
+  /* 58 */ { kind: 'assign', file, line: 582, column: 5, text: 'steps := if partial then urgentSteps(all, steps, cib) else all', field: 'steps' },
+  /* 59 */ { kind: 'assign', file, line: 583, column: 5, text: 'delays := { a.host ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
+  /* 60 */ { kind: 'assign', file, line: 585, column: 7, text: 'vacant[ticket] := not partial and vacated(transition.work, all, ticket)', field: 'vacant' },
+  /* 61 */ { kind: 'if', file, line: 586, column: 10, text: 'vacant[ticket] and not done' },
+  /* 62 */ { kind: 'assign', file, line: 589, column: 15, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
+  /* 63 */ { kind: 'assign', file, line: 591, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
+  /* 64 */ { kind: 'if', file, line: 611, column: 8, text: 'hostOf(step) == None' },
+  /* 65 */ { kind: 'assign', file, line: 611, column: 31, text: 'steps := steps - { id }', field: 'steps' },
+  /* 66 */ { kind: 'assign', file, line: 611, column: 64, text: 'steps[id].begun := true', field: 'steps' },
+  /* 67 */ { kind: 'when', file, line: 615, column: 14, text: 'Some(h) == place()', reason: 'another node runs it' },
+  /* 68 */ { kind: 'assign', file, line: 616, column: 9, text: 'own := begun(own, job)', field: 'own' },
+  /* 69 */ { kind: 'when', file, line: 621, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
+  /* 70 */ { kind: 'assign', file, line: 622, column: 9, text: 'own := unwatched(own, job)', field: 'own' },
+  /* 71 */ { kind: 'if', file, line: 627, column: 12, text: 'Some(h) == place()' },
+  /* 72 */ { kind: 'assign', file, line: 627, column: 33, text: 'own := forgiven(own, name)', field: 'own' },
+  /* 73 */ { kind: 'if', file, line: 631, column: 12, text: 'Some(h) == place()' },
+  /* 74 */ { kind: 'assign', file, line: 631, column: 33, text: 'own := forgotten(own, name)', field: 'own' },
+  /* 75 */ { kind: 'assign', file, line: 634, column: 9, text: 'replica.cluster.cib.nodes[h] := departed(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 76 */ { kind: 'when', file, line: 635, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 77 */ { kind: 'assign', file, line: 636, column: 9, text: 'released := true', field: 'released' },
+  /* 78 */ { kind: 'assign', file, line: 235, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
+  /* 79 */ { kind: 'assign', file, line: 242, column: 5, text: 'members := {}', field: 'members' },
+  /* 80 */ { kind: 'assign', file, line: 246, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 81 */ { kind: 'assign', file, line: 247, column: 5, text: 'members := all', field: 'members' },
+  /* 82 */ { kind: 'when', file, line: 257, column: 10, text: 'members != {}', reason: 'the ring has ended' },
+  /* 83 */ { kind: 'assign', file, line: 258, column: 5, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
+  /* 84 */ { kind: 'assign', file, line: 260, column: 7, text: 'replica.cluster.cib.nodes[h] := down(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 85 */ { kind: 'assign', file, line: 262, column: 5, text: 'fenced := {}', field: 'fenced' },
+  /* 86 */ { kind: 'when', file, line: 282, column: 10, text: 'now != quorate', reason: 'it is as it was' },
+  /* 87 */ { kind: 'assign', file, line: 283, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 88 */ { kind: 'if', file, line: 284, column: 8, text: 'self in keys(reports)' },
+  /* 89 */ { kind: 'where', file, line: 289, column: 36, text: 'theirs == ring and from in members' },
+  /* 90 */ { kind: 'assign', file, line: 290, column: 9, text: 'reports[from] := report', field: 'reports' },
+  /* 91 */ { kind: 'if', file, line: 291, column: 12, text: 'from == self and report.quorate != quorate' },
+  /* 92 */ { kind: 'if', file, line: 292, column: 12, text: 'members subset keys(reports)' },
+  /* 93 */ { kind: 'where', file, line: 294, column: 28, text: 'from in keys(reports)' },
+  /* 94 */ { kind: 'assign', file, line: 294, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 95 */ { kind: 'where', file, line: 295, column: 30, text: 'from in keys(reports)' },
+  /* 96 */ { kind: 'assign', file, line: 295, column: 55, text: 'reports[from].own := after(reports[from].own, job, ending)', field: 'reports' },
+  /* 97 */ { kind: 'where', file, line: 296, column: 35, text: 'done and from in keys(reports)' },
+  /* 98 */ { kind: 'assign', file, line: 297, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
+  /* 99 */ { kind: 'if', file, line: 298, column: 12, text: 'from == self' },
+  /* 100 */ { kind: 'assign', file, line: 298, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 101 */ { kind: 'where', file, line: 358, column: 35, text: 'done' },
+  /* 102 */ { kind: 'where', file, line: 359, column: 34, text: 'done' },
+  /* 103 */ { kind: 'where', file, line: 361, column: 28, text: 'from in keys(reports)' },
+  /* 104 */ { kind: 'assign', file, line: 362, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 105 */ { kind: 'assign', file, line: 366, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
+  /* 106 */ { kind: 'if', file, line: 367, column: 12, text: 'inFlight(steps) == []' },
+  /* 107 */ { kind: 'assign', file, line: 367, column: 36, text: 'stale := true', field: 'stale' },
+  /* 108 */ { kind: 'assign', file, line: 370, column: 9, text: 'waits := false', field: 'waits' },
+  /* 109 */ { kind: 'assign', file, line: 371, column: 9, text: 'fresh := false', field: 'fresh' },
+  /* 110 */ { kind: 'when', file, line: 431, column: 10, text: 'self == min(members)', reason: 'the first member says it' },
+  /* 111 */ { kind: 'when', file, line: 437, column: 10, text: 'members != {} and self == min(members)', reason: 'the first member says it' },
+  /* 112 */ { kind: 'assign', file, line: 448, column: 9, text: 'own := forgotten(own, resource)', field: 'own' },
+  /* 113 */ { kind: 'assign', file, line: 450, column: 9, text: 'stale := true', field: 'stale' },
+  /* 114 */ { kind: 'where', file, line: 452, column: 33, text: 'node not in members' },
+  /* 115 */ { kind: 'if', file, line: 458, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 116 */ { kind: 'if', file, line: 469, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
+  /* 117 */ { kind: 'assign', file, line: 469, column: 49, text: 'stale := true', field: 'stale' },
+  /* 118 */ { kind: 'assign', file, line: 470, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
+  /* 119 */ { kind: 'if', file, line: 471, column: 8, text: 'phase == Acting' },
+  /* 120 */ { kind: 'if', file, line: 476, column: 8, text: 'phase == Acting' },
+  /* 121 */ { kind: 'when', file, line: 508, column: 10, text: 'order == Retire', reason: 'it is for replication' },
+  /* 122 */ { kind: 'if', file, line: 527, column: 8, text: 'phase == Acting and underWay()' },
+  /* 123 */ { kind: 'when', file, line: 536, column: 10, text: 'id == farewell', reason: 'it is for the host' },
+  /* 124 */ { kind: 'when', file, line: 646, column: 10, text: 'job.interval == 0 or isNews(own, job, ending)', reason: 'a recurring operation finds what it did before' },
+  /* 125 */ { kind: 'assign', file, line: 647, column: 5, text: 'own := after(own, job, ending)', field: 'own' },
+  /* 126 */ { kind: 'if', file, line: 653, column: 8, text: 'done and action != "on"' },
+  /* 127 */ { kind: 'assign', file, line: 653, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {
   state: [
-    { name: 'replica', shape: ReplicaShape, durable: true },
+    { name: 'seen', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } }, durable: true },
+    { name: 'replica', shape: ReplicaShape, durable: false },
+    { name: 'asOf', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } }, durable: false },
     { name: 'ring', shape: RingShape, durable: false },
     { name: 'members', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'quorate', shape: { kind: 'bool' }, durable: false },
     { name: 'fresh', shape: { kind: 'bool' }, durable: false },
     { name: 'own', shape: OwnShape, durable: false },
-    { name: 'running', shape: { kind: 'list', of: JobShape }, durable: false },
-    { name: 'queue', shape: { kind: 'list', of: JobShape }, durable: false },
-    { name: 'recurring', shape: { kind: 'set', of: JobShape }, durable: false },
     { name: 'reports', shape: { kind: 'map', key: { kind: 'node' }, of: ReportShape }, durable: false },
-    { name: 'late', shape: { kind: 'list', of: LateShape }, durable: false },
     { name: 'fenced', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
-    { name: 'notices', shape: { kind: 'map', key: JobShape, of: NoticeShape }, durable: false },
-    { name: 'promised', shape: { kind: 'set', of: JobShape }, durable: false },
     { name: 'released', shape: { kind: 'bool' }, durable: false },
     { name: 'steps', shape: { kind: 'map', key: { kind: 'int' }, of: StepShape }, durable: false, phases: ['Acting'] },
+    { name: 'stale', shape: { kind: 'bool' }, durable: false, phases: ['Acting'] },
+    { name: 'partial', shape: { kind: 'bool' }, durable: false, phases: ['Acting'] },
+    { name: 'waits', shape: { kind: 'bool' }, durable: false, phases: ['Acting'] },
     {
       name: 'delays',
       shape: { kind: 'map', key: { kind: 'int' }, of: { kind: 'int' } },
       durable: false,
       phases: ['Acting'],
     },
-    { name: 'stale', shape: { kind: 'bool' }, durable: false, phases: ['Acting'] },
-    { name: 'waits', shape: { kind: 'bool' }, durable: false, phases: ['Acting'] },
+    { name: 'barred', shape: { kind: 'set', of: { kind: 'text' } }, durable: false, phases: ['Acting'] },
+    {
+      name: 'fencing',
+      shape: { kind: 'map', key: { kind: 'node' }, of: RequestShape },
+      durable: false,
+      phases: ['Acting'],
+    },
+    {
+      name: 'vacant',
+      shape: { kind: 'map', key: { kind: 'text' }, of: { kind: 'bool' } },
+      durable: false,
+      phases: ['Acting'],
+    },
   ],
   fresh,
   react,
   draft: (before, write) => produce<ControllerState, Open<ControllerState>>(before, write),
 }
 
-/** spec/cluster.mu:114 */
+/** spec/cluster.mu:178 */
 export const Controller: Machine<ControllerConfig, ControllerState, {
-  hears: Regular
-    | SyncDone
+  hears: Loaded
+    | Transitional
+    | Regular
+    | Synchronized
     | QuorumChanged
     | Announced
     | Clock
-    | Ask
     | ShareNodelist
-    | Amend
-    | Ended
-    | Settles
+    | Obey
+    | TicketsAre
+    | Reconfigured
+    | Ask
+    | Answer
+    | Finished
     | FencingOver,
-  emits: Released | RosterIs | FencingWanted | Run | Announce | NodelistShared | Answer,
+  emits: Serving
+    | FencedAlive
+    | Drain
+    | RosterIs
+    | FencingNeeded
+    | TicketStopped
+    | Planned
+    | Execute
+    | CancelRecurring
+    | Ask
+    | FirstCib
+    | Announce
+    | NodelistShared
+    | ShutdownEscalated,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster',
-  hash: 'f60fc54f8d0326fccb05d88fcba62f17e96d0c0659b4e905995c475cf16c23da',
-  config: settings.fields,
+  hash: '052fb3256664c2c0293042cc2401c56e3c2373b18340964e5ecfea04559e385f',
+  config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,
   timers: [
-    { kind: 'record', name: 'again', tag: true, fields: [{ name: 'job', shape: JobShape }] },
     { kind: 'record', name: 'enough', tag: true, fields: [] },
+    { kind: 'record', name: 'escalation', tag: true, fields: [] },
   ],
   receives: [],
   hears: [
+    LoadedShape,
+    TransitionalShape,
     RegularShape,
-    SyncDoneShape,
+    SynchronizedShape,
     QuorumChangedShape,
     AnnouncedShape,
     ClockShape,
-    AskShape,
     ShareNodelistShape,
-    AmendShape,
-    EndedShape,
-    SettlesShape,
+    ObeyShape,
+    TicketsAreShape,
+    ReconfiguredShape,
+    AskShape,
+    AnswerShape,
+    FinishedShape,
     FencingOverShape,
   ],
   sends: [],
-  emits: [ReleasedShape, RosterIsShape, FencingWantedShape, RunShape, AnnounceShape, NodelistSharedShape, AnswerShape],
+  emits: [
+    ServingShape,
+    FencedAliveShape,
+    DrainShape,
+    RosterIsShape,
+    FencingNeededShape,
+    TicketStoppedShape,
+    PlannedShape,
+    ExecuteShape,
+    CancelRecurringShape,
+    AskShape,
+    FirstCibShape,
+    AnnounceShape,
+    NodelistSharedShape,
+    ShutdownEscalatedShape,
+  ],
   sites,
-  configure: (self, given) => configure(settings, self, given),
+  configure: (self, given) => configure(settingsOfController, self, given),
   initial: (context, kept) => firstState(rules, context, kept),
   step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
-  quick: quickStep(rules, copy, settleOfController),
+  quick: quickStep(rules, copy, settle),
 }

@@ -10,7 +10,11 @@ use views: Views
 use view-filter: ViewFilter
 use satellite: Parent
 use satellite-nodes: ParentWords
+use cluster/executor: Executor
+use cluster/fence-scheduler: FenceScheduler
 use cluster/fencer: Fencer
+use cluster/leases: Leases
+use cluster/replication: CibStore, Replicator
 use nodelist: Nodelist
 use cluster: Controller, CibWord, Announce, Announced
 
@@ -46,8 +50,13 @@ stack CorosyncController = Evs,
   ViewFilter,
   ControllerWords,
   Nodelist,
+  CibStore,
+  Replicator,
+  Leases,
+  FenceScheduler,
   Fencer,
-  Controller
+  Controller,
+  Executor
 stack CorosyncWhole = Evs,
   Totempg,
   Sync,
@@ -59,5 +68,10 @@ stack CorosyncWhole = Evs,
   Parent,
   ControllerWords,
   Nodelist,
+  CibStore,
+  Replicator,
+  Leases,
+  FenceScheduler,
   Fencer,
-  Controller
+  Controller,
+  Executor

@@ -1,16 +1,15 @@
-/// The controller of resources: a cluster that does what its CIB says.
+/// The controller of resources: a cluster that does what its CIB says. `promises` has what it guarantees.
 ///
-/// The CIB is a replicated state machine over the ring's one order. Nobody is elected: all members have the same CIB at the same
-/// place of the order, compute the same transition graph from it, and each does its own part. The first member fences others; the
-/// next one fences the first.
+/// Nobody is elected. All members have the same configuration and status at the same point of the ring's order, compute the same
+/// transition graph from them, and each does its own part. Status is not stored: on a new ring it is rebuilt from the members' reports.
 ///
-/// On a new ring every member says how far its CIB is and what it knows of itself; the one that is furthest hands its CIB to all.
-/// Only with quorum does a CIB get further, so no partition without it can take anything back. It still does what the CIB says of
-/// a partition without quorum, which usually is to stop everything.
+/// Beside it in a stack are `cluster/replication` for the configuration and requests, `cluster/leases` for tickets,
+/// `cluster/fence-scheduler` and `cluster/fencer`, and `cluster/executor` for this node's operations. Their messages and signals are here.
 
-use types: Ring, SyncDone, Regular
+use types: Ring, Regular, Transitional
 use votequorum: QuorumChanged
 use policy/cib: Cib
+use policy/graph: Transition
 use policy/values: Value, merged, nobody, time, truth
 use cluster/outcomes: Job,
   Ending,
@@ -19,7 +18,6 @@ use cluster/outcomes: Job,
   ownOf,
   isNews,
   isProbe,
-  sameResource,
   marked,
   unfenced,
   failed,
@@ -29,75 +27,132 @@ use cluster/outcomes: Job,
   forgotten,
   unwatched,
   outdated,
-  busy,
-  present,
-  updated,
-  absent,
-  down
-use cluster/fencer: Request, FencingWanted, FencingOver
-use cluster/recovery: Notice, givenUp, noticesOn
-use cluster/roster: Seating, reseated, rosterOf
-use cluster/steps: Step, canonicalSteps, carriedOver, decided
-use nodelist: Snapshot, ShareNodelist, NodelistShared, RosterIs, Amend
+  busy
+use cluster/fence-levels: Call, barredOn
+use cluster/fencer: Request, FencingOver
+use cluster/peers: Absence, absenceOf, accounted, activeIn, departed, down, present, updated
+use cluster/recovery: Notice
+use cluster/revisions: Revision
+use cluster/roster: rosterOf
+use cluster/steps: Step, canonicalSteps, carriedOver, decided, fencingIn, hostOf, inFlight, ready
+use cluster/ticket-loss: assumingActive, overdue, urgentSteps, vacated
+use nodelist: Snapshot, ShareNodelist, NodelistShared, RosterIs
 
-/// How far a CIB is: the last ring on which it changed with quorum, and how many changes there were on it.
+/// A point of the order: a ring, and how many events it has had.
 type Place = { ring: Ring, index: int }
 
-/// A fence device, and the nodes that it can fence; without any: all.
-type Device = { name: text, nodes: set<text>? }
-
-/// What all members agree on. `source` is the CIB as it was written, for whoever runs agents; `hosts` says which node of the ring
-/// is which of the CIB.
-type Cluster = { source: text, cib: Cib, hosts: map<Node, int>, devices: list<Device> }
+/// `source` is the CIB as it was written, for whoever runs agents; `hosts` says which node of the ring is which of the CIB.
+type Cluster = { source: text, cib: Cib, hosts: map<Node, int> }
+/// With its status.
 type Replica = { place: Place, cluster: Cluster }
+/// Without status, as it is stored. `standby` was set by command. `defined`: when the parameters of a resource last changed.
+/// `imported`: the revision that was taken from a release which kept no lineage.
+type Configuration = {
+  cluster: Cluster,
+  lineage: list<Revision>,
+  standby: map<Node, bool>,
+  defined: map<text, Revision>,
+  imported: Revision?
+}
+type Grant = { place: Place, standby: bool, leased: bool }
 
-/// What a member says on a new ring. `fresh`: it has not been in a cluster since it started.
-type Report = { place: Place, quorate: bool, fresh: bool, own: Own }
+/// What a member reports on a new ring. `fresh`: it has not been in a cluster since it started. `departed`: it has shut down but for
+/// its exit. `panics`: its cluster has had quorum.
+type Report = {
+  quorate: bool,
+  fresh: bool,
+  departed: bool,
+  panics: bool,
+  now: int,
+  own: Own,
+  absences: map<Node, Absence>,
+  seen: map<Node, int>
+}
 
-/// What somebody wants of the cluster.
+/// A request to the cluster.
 type Order =
-  // `changed`: resources whose agents are told something else now, so that they start anew
+  // `changed`: resources that have other parameters now, and so restart
   | Configure(cluster: Cluster, changed: set<text>)
-  | SetTicket(ticket: text, granted: bool, standby: bool)
   | SetStandby(node: Node, on: bool)
+  // a revocation, or a grant that lasts while the cluster runs
+  | SetTicket(ticket: text, granted: bool, standby: bool)
+  | LeaseTicket(ticket: text, validFor: duration, standby: bool)
   | CleanUp(resource: text)
-  // this node is about to stop: its resources go elsewhere
+  // the operator has seen that this node is off
+  | ConfirmFenced(node: Node)
+  // this node shuts down: its resources move
   | Retire
+  // nothing; its answer shows that all members have got this far
+  | Barrier
 
-/// What controllers say to each other, in the ring's order.
+/// What members send each other, in the ring's order.
 type CibWord =
+  // replication
+  | Offers(ring: Ring, revision: Revision, served: bool)
+  | Hands(ring: Ring, configuration: Configuration)
+  | KeepsAside(revisions: list<Revision>)
+  | Asked(id: int, order: Order, base: int)
+  | Applied(asker: Node, id: int)
+  | Lists(snapshot: Snapshot)
+  // leases
+  | Holds(ring: Ring, grants: map<text, Grant>, revoked: map<text, Place>)
+  | Expired(ring: Ring, ticket: text, place: Place)
+  // status
   | Brings(ring: Ring, report: Report)
-  | Hands(ring: Ring, replica: Replica)
   | HasQuorum(now: bool)
   | Ran(job: Job, ending: Ending)
-  | Fenced(node: Node, done: bool)
+  | Fenced(node: Node, done: bool, succeeded: set<Call>)
   | Unfenced(node: Node, done: bool)
-  | Lists(snapshot: Snapshot)
-  | Asked(id: int, order: Order)
-  // the time, in seconds; nodes that are not there by now are not waited for
+  // the time, in seconds
   | Ticks(now: int)
+  // the startup timeout: nodes that are not there by now are not waited for
   | Enough
 
 signal Announce(word: CibWord)
 signal Announced(word: CibWord, from: Node)
 
-/// To the executor: run this, and end a recurring operation of the same resource if it is in the way of a stop or a demotion. And
-/// back. The task `settle` is a stop of what is stopped already; no other node hears of it.
+// ---------------------------------------------------------------- to and from the host
+
+/// Run this, and end a recurring operation of the same resource if it is in the way of a stop or a demotion. And back. The task
+/// `settle` is a stop of what is stopped already; no other node hears of it.
 signal Run(job: Job, notice: Notice?)
 signal Ended(job: Job, ending: Ending)
-/// From the executor, before a stop has ended: its agent asks for settling stops.
+/// Before a stop has ended: its agent asks for settling stops.
 signal Settles(job: Job)
-
-/// From whoever operates the cluster, with a number of his; and back, when all members have heard of it. Without quorum it is not
-/// done, since nobody would know of it later.
+/// A request, with a number above 0. It is `done` when all members have applied it, and is repeated on each new ring until it is answered
+/// or withdrawn.
 signal Ask(id: int, order: Order)
 signal Answer(id: int, done: bool)
-/// From the host, now and then: how late it is, in seconds. Failures expire, and dates pass.
+signal Withdraw(id: int)
+/// Now and then: the time in seconds, so that failures expire.
 signal Clock(now: int)
-/// This node has stopped all it had, and may leave.
+/// This node may exit. Unless it has shut down cleanly, one of the next two comes before.
 signal Released
+signal ShutdownEscalated
+signal FencedAlive
+/// After a revocation or standby: nothing in this site is active that needs the ticket.
+signal TicketStopped(ticket: text)
 
-/// Whether one place comes before another.
+// ---------------------------------------------------------------- between the machines of a node
+
+/// With replication. `Synchronized`: all members of a new ring have this configuration. `Serving`: and the same status.
+signal FirstCib(cluster: Cluster)
+signal Loaded(cluster: Cluster)
+signal Synchronized(cluster: Cluster, changed: set<text>)
+signal Serving(quorate: bool)
+signal Reconfigured(cluster: Cluster, changed: set<text>)
+signal Obey(order: Order, from: Node)
+/// From the leases: what is granted; with true, on standby.
+signal TicketsAre(tickets: map<text, bool>)
+/// To the fence scheduler: all fencing that the transition waits for.
+signal FencingNeeded(requests: map<Node, Request>)
+/// With the executor. `host` is this node in the transition, `action` one of its actions.
+signal Planned(transition: Transition, host: int)
+signal Execute(job: Job, action: int)
+signal CancelRecurring(job: Job)
+signal Finished(job: Job, ending: Ending)
+signal Drain
+
 fn earlier(
   one: Place,
   other: Place
@@ -106,10 +161,19 @@ fn earlier(
   else if one.ring.rep != other.ring.rep then one.ring.rep < other.ring.rep
   else one.index < other.index
 
-const yes: Value = Value(text: "true", truth: Some(true), score: None, ms: None, number: None, thousandths: None)
+fn flag(
+  on: bool
+): Value = Value(
+  text: if on then "true" else "false",
+  truth: Some(on),
+  score: None,
+  ms: None,
+  number: None,
+  thousandths: None
+)
 
-/// What became of an operation while a ring was formed. What it means is for the CIB to say that all will have.
-type Late = { from: Node, job: Job, ending: Ending }
+/// The number of the request by which a node makes sure that all know of its clean shutdown.
+const farewell: int = 0
 
 machine Controller {
   config {
@@ -117,65 +181,101 @@ machine Controller {
     initial: Cluster
     /// How long a cluster that starts waits for nodes that nobody has seen yet, before it fences them.
     joining: duration = 20s
-    /// How long a fencing that failed is not tried again.
-    pause: duration = 10s
+    /// How long a node that runs nothing waits for a ring to take its shutdown.
+    parting: duration = 15s
   }
   phases Waiting, Acting
   durable {
-    replica: Replica = Replica(place: Place(ring: Ring(rep: self, seq: 0), index: 0), cluster: config.initial)
+    /// By node, the last ring on which it may have started something.
+    seen: map<Node, int> = {}
   }
   state {
+    replica: Replica = Replica(place: Place(ring: Ring(rep: self, seq: 0), index: 0), cluster: config.initial)
+    /// By node, the ring as of which the replica knows it.
+    asOf: map<Node, int> = {}
     ring: Ring = Ring(rep: self, seq: 0)
     members: set<Node> = {}
     quorate: bool = false
     fresh: bool = true
     own: Own = untouched
-    /// Operations that run here, and those that wait for one of the same resource to end.
-    running: list<Job> = []
-    queue: list<Job> = []
-    /// Recurring operations, between their runs too.
-    recurring: set<Job> = {}
     reports: map<Node, Report> = {}
-    late: list<Late> = []
-    /// Nodes that were fenced while a ring was formed.
+    /// Nodes that this one has fenced, until all members know.
     fenced: set<Node> = {}
-    /// What the stops of this node are told, until they end.
-    notices: map<Job, Notice> = {}
-    /// Stops that announced a start here, to agents that want to hear if it is given up.
-    promised: set<Job> = {}
-    /// It has stopped all it had, and leaves once its agents have ended.
     released: bool = false
   }
   state in Acting {
     steps: map<int, Step> = {}
-    /// How long the fencing of a node waits, in seconds, by its place in the CIB: `priority-fencing-delay`.
-    delays: map<int, int> = {}
-    /// Something happened that the steps do not know of.
+    /// The transition is aborted: something happened that the steps do not know of.
     stale: bool = true
-    /// Nothing new is begun for now.
+    /// The steps are only the urgent ones.
+    partial: bool = false
+    /// The cluster is starting, and waits for its nodes.
     waits: bool = false
+    /// Of the transition: `priority-fencing-delay` in seconds by host, and the devices that this node may not call.
+    delays: map<int, int> = {}
+    barred: set<text> = {}
+    fencing: map<Node, Request> = {}
+    /// Tickets that were revoked or put on standby: whether what needs them has stopped.
+    vacant: map<text, bool> = {}
   }
-  timer again(job: Job) = 10s
   timer enough = config.joining
+  timer escalation = config.parting
 
   fn place(): int? = get(replica.cluster.hosts, self)
   fn quorum(): bool = members subset keys(reports) and forall _, report in reports: report.quorate
+  fn idle(): bool = phase == Acting and not stale and not partial and not waits and steps == {}
+  fn settings(): map<text, Value> = merged(replica.cluster.cib.settings, nobody)
+  fn after(
+    before: Own,
+    job: Job,
+    ending: Ending
+  ): Own = ended(before, job, ending, truth(settings(), "start-failure-is-fatal", true))
+
+  on start { emit FirstCib(cluster: config.initial) }
+  on Loaded(cluster) { replica.cluster := cluster }
 
   // ---------------------------------------------------------------- a new ring
 
+  /// What is delivered from here on may have gaps.
+  on Transitional {
+    suspend()
+    members := {}
+  }
   on Regular(ring: installed, members: all) {
-    become Waiting
+    suspend()
     ring := installed
     members := all
+  }
+  routine suspend() {
+    become Waiting
     reports := {}
-    late := []
-    fenced := {}
     cancel enough
   }
-  /// Behind the synchronisation of services, so that all know of their quorum.
-  on SyncDone(ring: done) {
-    when done == ring else "of an earlier ring"
-    let report = Report(place: replica.place, quorate: quorate, fresh: fresh, own: own)
+
+  on Synchronized(cluster, changed) {
+    configure(cluster, changed)
+    when members != {} else "the ring has ended"
+    seen := seen + { n: ring.seq for n in members }
+    for n, h in cluster.hosts & fenced {
+      replica.cluster.cib.nodes[h] := down(replica.cluster.cib.nodes[h])
+    }
+    fenced := {}
+    let cib = replica.cluster.cib
+    let absences = {
+      n: absenceOf(cib.nodes[h], get(asOf, n) ?? 0)
+      for n, h in cluster.hosts - members
+      where cib.nodes[h].peer != None
+    }
+    let report = Report(
+      quorate: quorate,
+      fresh: fresh,
+      departed: released,
+      panics: cib.panics,
+      now: cib.now,
+      own: own,
+      absences: absences,
+      seen: seen - members
+    )
     emit Announce(word: Brings(ring, report: report))
   }
   on QuorumChanged(quorate: now) {
@@ -186,188 +286,145 @@ machine Controller {
 
   on Announced(word, from) in Waiting {
     match word {
-      Brings(theirs, report) => {
-        when theirs == ring else "of an earlier ring"
+      Brings(theirs, report) where theirs == ring and from in members => {
         reports[from] := report
         if from == self and report.quorate != quorate { emit Announce(word: HasQuorum(quorate)) }
-        when members subset keys(reports) else "not all have said what they bring"
-        if self == furthest() {
-          emit Announce(word: Hands(ring, replica: replica with { cluster: common() }))
-        }
+        if members subset keys(reports) { begin() }
       }
-      Hands(theirs, given) => {
-        when theirs == ring else "of an earlier ring"
-        begin(given)
+      HasQuorum(now) where from in keys(reports) => reports[from].quorate := now
+      Ran(job, ending) where from in keys(reports) => reports[from].own := after(reports[from].own, job, ending)
+      Fenced(node, done, _) where done and from in keys(reports) => {
+        reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])
+        if from == self { fenced := fenced - { node } }
       }
-      HasQuorum(now) => {
-        when from in keys(reports) else "it will say so"
-        reports[from].quorate := now
-      }
-      Ran(job, ending) => {
-        when from in keys(reports) else "it will say so"
-        late := append(late, Late(from: from, job: job, ending: ending))
-      }
-      Fenced(node, done) => {
-        if done { fenced := fenced + { node } }
-      }
-      Unfenced(_, _) => ignore "it is unfenced anew"
       Lists(snapshot) => emit NodelistShared(snapshot, from: from)
-      Asked(_, _) => ignore "whoever asked asks again"
-      Ticks(_) => ignore "another one comes"
-      Enough => ignore "it is counted anew"
+      _ => ignore "it is for another machine, or its sender's report will have it"
     }
   }
 
-  /// Without what members say of themselves: they have just done so.
-  fn common(): Cluster {
-    var cluster = replica.cluster
-    for n, h in cluster.hosts {
-      if n in members { cluster.cib.nodes[h] := present(cluster.cib.nodes[h], untouched) }
-    }
-    return cluster
-  }
-
-  /// Who is furthest; of several the first.
-  fn furthest(): Node {
-    var best = min(members)
-    for n, report in reports {
-      if earlier(reports[best].place, report.place) { best := n }
-    }
-    return best
-  }
-
-  routine begin(given: Replica) {
+  routine begin() {
     become Acting
-    var cluster = given.cluster
-    for l in late {
-      reports[l.from].own := ended(reports[l.from].own, l.job, l.ending, startIsFatal(cluster))
+    var cib = replica.cluster.cib
+    for n, h in replica.cluster.hosts {
+      if n in members {
+        let node = present(cib.nodes[h], reports[n].own)
+        cib.nodes[h] := if reports[n].departed then departed(node) else node
+      } else {
+        seen[n] := max([get(r.seen, n) ?? 0 for _, r in reports])
+        cib.nodes[h] := accounted(
+          cib.nodes[h],
+          [r.absences[n] for _, r in reports where n in keys(r.absences)],
+          seen[n]
+        )
+      }
     }
-    late := []
-    for n, h in cluster.hosts {
-      let known = cluster.cib.nodes[h]
-      cluster.cib.nodes[h] :=
-        if n in members then present(known, reports[n].own) else if n in fenced then down(known) else absent(known)
-    }
-    cluster.cib.quorate := quorum()
-    cluster.cib.coordinator := get(cluster.hosts, min(members))
-    replica := Replica(place: if quorum() then Place(ring: ring, index: 0) else given.place, cluster: cluster)
-    steps := {}
-    stale := true
+    asOf := seen
+    cib.now := max([r.now for _, r in reports])
+    cib.panics := exists _, r in reports: r.panics
+    cib.coordinator := get(replica.cluster.hosts, min(members))
+    replica := Replica(place: Place(ring: ring, index: 0), cluster: replica.cluster with { cib: cib })
     // Nodes of a cluster that starts come one after the other.
-    waits := (forall _, report in reports: report.fresh) and not keys(cluster.hosts) subset members
+    waits := (forall _, r in reports: r.fresh) and not keys(replica.cluster.hosts) subset members
     if waits { arm enough } else { fresh := false }
+    reports := { n: spent(r, n in keys(replica.cluster.hosts)) for n, r in reports }
+    recount()
     go()
   }
 
-  // ---------------------------------------------------------------- what all hear at the same place
+  /// A member that the CIB lacks may be added later, and then its own state is needed.
+  fn spent(
+    report: Report,
+    listed: bool
+  ): Report = report with {
+    fresh: false,
+    panics: false,
+    own: if listed then untouched else report.own,
+    absences: {},
+    seen: {}
+  }
+
+  routine recount() {
+    replica.cluster.cib.quorate := quorum()
+    if quorum() { replica.cluster.cib.panics := true }
+    stale := true
+    emit Serving(quorate: quorum())
+  }
+
+  // ---------------------------------------------------------------- what all members hear at the same point
 
   on Announced(word, from) in Acting {
-    if quorum() { replica.place.index := replica.place.index + 1 }
     match word {
       Ran(job, ending) => ranAt(from, job, ending)
-      Fenced(node, done) => fencedAt(node, done)
-      Unfenced(node, done) => unfencedAt(node, done)
+      Fenced(node, done, _) where done => fencedAt(node)
+      Unfenced(node, done) where done => unfencedAt(node)
       Lists(snapshot) => emit NodelistShared(snapshot, from: from)
-      Asked(id, order) => {
-        let allowed = quorum() or order == Retire or order is CleanUp(_)
-        if allowed {
-          obey(order, from)
-          stale := true
-        }
-        if from == self { emit Answer(id, done: allowed) }
-      }
-      HasQuorum(now) => {
-        when from in keys(reports) else "of an earlier ring"
+      HasQuorum(now) where from in keys(reports) => {
         reports[from].quorate := now
-        replica.cluster.cib.quorate := quorum()
-        stale := true
+        recount()
       }
       Ticks(now) => {
-        replica.cluster.cib.now := max(replica.cluster.cib.now, now)
-        stale := true
+        replica.cluster.cib.now := now
+        if inFlight(steps) == [] { stale := true }
       }
       Enough => {
         waits := false
         fresh := false
-        stale := true
       }
-      Brings(_, _) => ignore "of an earlier ring"
-      Hands(_, _) => ignore "of an earlier ring"
+      _ => return
     }
     go()
   }
 
-  fn startIsFatal(cluster: Cluster): bool = truth(merged(cluster.cib.settings, nobody), "start-failure-is-fatal", true)
-
-  /// What a node says of itself, as all know it.
   fn known(host: int): Own = ownOf(replica.cluster.cib.nodes[host])
   routine learn(
     host: int,
-    own: Own
-  ) { replica.cluster.cib.nodes[host] := updated(replica.cluster.cib.nodes[host], own) }
+    now: Own
+  ) { replica.cluster.cib.nodes[host] := updated(replica.cluster.cib.nodes[host], now) }
 
   routine ranAt(from: Node, job: Job, ending: Ending) {
     match get(replica.cluster.hosts, from) {
-      // It may be added to the CIB later.
       None => if from in keys(reports) {
-        reports[from].own := ended(reports[from].own, job, ending, startIsFatal(replica.cluster))
+        reports[from].own := after(reports[from].own, job, ending)
       }
       Some(h) => {
-        learn(h, ended(known(h), job, ending, startIsFatal(replica.cluster)))
+        learn(h, after(known(h), job, ending))
         replica.cluster.cib.now := max(replica.cluster.cib.now, ending.at)
         let mine = { id for id, s in steps where s.begun and s.deed == Runs(host: h, job: job) }
-        // A probe that finds something, a failure, or what was begun before this ring: the graph did not count on it.
+        steps := steps - mine
+        when job.task != "notify" else "its result is not recorded, so another transition would only repeat it"
+        // A probe that finds something, a failure, or an action of an earlier transition: the graph did not count on it.
         if mine == {} or failed(job, ending) or isProbe(job) and ending.code != job.expected {
           stale := true
         }
-        steps := steps - mine
       }
     }
   }
 
-  routine fencedAt(node: Node, done: bool) {
-    match get(replica.cluster.hosts, node) {
-      None => ignore "it has no part in this"
-      Some(h) => {
-        if done {
-          when node not in members or exists _, s in steps: fences(s, h) else "it has come back since"
-          replica.cluster.cib.nodes[h] := down(replica.cluster.cib.nodes[h])
-          // What it was doing is over.
-          steps := { id: s for id, s in steps where not s.begun or hostOf(s) != Some(h) }
-        } else {
-          steps := { id: s for id, s in steps where not s.begun or not fences(s, h) }
-          pause()
-        }
-      }
-    }
-  }
-
-  routine unfencedAt(node: Node, done: bool) {
+  routine fencedAt(node: Node) {
+    fenced := fenced - { node }
     when node in keys(replica.cluster.hosts) else "it has no part in this"
     let h = replica.cluster.hosts[node]
-    steps := { id: s for id, s in steps where not s.begun or s.deed != Fences(host: h, action: "on") }
-    if done {
-      learn(h, unfenced(known(h)))
-      if node == self { own := unfenced(own) }
-    } else {
-      pause()
+    replica.cluster.cib.nodes[h] := down(replica.cluster.cib.nodes[h])
+    // What it was doing is over, though not done.
+    let over = { id for id, s in steps where s.begun and hostOf(s) == Some(h) }
+    if node in members or over == {} { stale := true }
+    steps := steps - over
+    fence(fencing - { node })
+    // As `fence-reaction=stop`: it is cut off from its storage, or the device has hit something else.
+    if node == self {
+      emit FencedAlive
+      emit Drain
     }
   }
 
-  routine pause() {
-    stale := true
-    waits := true
-    arm enough for config.pause
-  }
-
-  fn hostOf(step: Step): int? = match step.deed {
-    Runs(h, _) => Some(h)
-    Fences(h, _) => Some(h)
-    _ => None
-  }
-  fn fences(step: Step, host: int): bool = match step.deed {
-    Fences(h, action) => h == host and action != "on"
-    _ => false
+  routine unfencedAt(node: Node) {
+    when node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)
+      else "nobody waits for it"
+    let h = replica.cluster.hosts[node]
+    steps := { id: s for id, s in steps where not s.begun or s.deed != Fences(host: h, action: "on") }
+    fence(fencing - { node })
+    learn(h, unfenced(known(h)))
+    if node == self { own := unfenced(own) }
   }
 
   on enough in Acting {
@@ -380,290 +437,219 @@ machine Controller {
     when members != {} and self == min(members) else "the first member says it"
     emit Announce(word: Ticks(now))
   }
+  on ShareNodelist(snapshot) { emit Announce(word: Lists(snapshot)) }
 
-  // ---------------------------------------------------------------- what is wanted of the cluster
+  // ---------------------------------------------------------------- requests
 
-  on Ask(id, order) { emit Announce(word: Asked(id, order: order)) }
-
-  routine obey(order: Order, from: Node) {
+  on Obey(order, from) in Acting {
     match order {
-      Configure(cluster, changed) => configure(cluster, changed)
-      SetTicket(ticket, granted, standby) => {
-        let others = replica.cluster.cib.tickets - { ticket }
-        replica.cluster.cib.tickets := if granted then others + { ticket: standby } else others
-      }
-      SetStandby(node, on) => mark(node, "standby", on)
-      Retire => if from == self and place() == None {
-        emit Released
-      } else {
-        mark(from, "shutdown", true)
-      }
+      Retire => retire(from)
       CleanUp(resource) => {
         own := forgotten(own, resource)
-        for n in members { forget(n, resource) }
+        for _, h in replica.cluster.hosts & members { learn(h, forgotten(known(h), resource)) }
+        stale := true
       }
+      ConfirmFenced(node) where node not in members => fencedAt(node)
+      SetTicket(ticket, granted, standby) => watch(ticket, standby or not granted)
+      LeaseTicket(ticket, _, standby) => watch(ticket, standby)
+      _ => return
     }
+    // Of a ticket the leases have the last word.
+    if not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _)) { go() }
+  }
+  ignore Obey in Waiting because "requests are applied only while the controller serves"
+
+  routine watch(ticket: text, leaving: bool) {
+    when leaving != (ticket in keys(vacant)) else "it is as it was"
+    vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }
+    stale := true
   }
 
-  routine forget(node: Node, resource: text) {
-    match get(replica.cluster.hosts, node) {
-      None => ignore "it has no part in this"
-      Some(h) => learn(h, forgotten(known(h), resource))
-    }
+  on TicketsAre(tickets) {
+    if tickets != replica.cluster.cib.tickets { stale := true }
+    replica.cluster.cib.tickets := tickets
+    if phase == Acting { go() }
   }
 
-  /// Sets an attribute of a node, for as long as it lives.
-  routine mark(node: Node, name: text, on: bool) {
-    match get(replica.cluster.hosts, node) {
-      None => ignore "it has no part in this"
-      Some(h) => {
-        let now = marked(known(h), name, if on then Some(yes) else None)
-        replica.cluster.cib.nodes[h].transient := now.transient
-        if node == self { own := own with { transient: now.transient } }
-      }
-    }
+  on Reconfigured(cluster, changed) {
+    configure(cluster, changed)
+    if phase == Acting { go() }
   }
 
-  /// Another configuration, with what is known of the nodes.
+  /// Another configuration under the present status. It may have other nodes, or have them in other places.
   routine configure(given: Cluster, changed: set<text>) {
     own := outdated(own, changed)
     let before = replica.cluster
-    var cluster = given
+    var cib = given.cib with {
+      now: before.cib.now,
+      quorate: before.cib.quorate,
+      panics: before.cib.panics,
+      tickets: before.cib.tickets
+    }
     for n, h in given.hosts {
-      match get(before.hosts, n) {
-        Some(old) => {
-          let node = before.cib.nodes[old]
-          let known = updated(node, outdated(ownOf(node), changed))
-          cluster.cib.nodes[h] := given.cib.nodes[h] with {
-            transient: known.transient,
-            failures: known.failures,
-            peer: known.peer
-          }
-        }
-        None => ignore "it is new"
+      if n in keys(before.hosts) {
+        let old = before.cib.nodes[before.hosts[n]]
+        cib.nodes[h] := updated(cib.nodes[h] with { peer: old.peer }, outdated(ownOf(old), changed))
+      } else if n in keys(reports) {
+        cib.nodes[h] := present(cib.nodes[h], reports[n].own)
       }
     }
-    cluster.cib.quorate := before.cib.quorate
-    cluster.cib.now := before.cib.now
-    cluster.cib.tickets := before.cib.tickets
-    adopt(cluster)
-  }
-
-  /// A CIB that may have other nodes, or have them in other places.
-  routine adopt(given: Cluster) {
-    let before = replica.cluster.hosts
-    var cluster = given
-    for n, h in given.hosts - keys(before) {
-      if n in members { cluster.cib.nodes[h] := present(cluster.cib.nodes[h], reports[n].own) }
-    }
-    cluster.cib.coordinator := get(cluster.hosts, min(members))
-    steps := carriedOver(steps, { h: given.hosts[n] for n, h in before & keys(given.hosts) })
+    cib.coordinator := get(given.hosts, first(members) ?? self)
+    steps := carriedOver(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })
     stale := true
-    replica.cluster := cluster
+    replica.cluster := given with { cib: cib }
   }
 
-  on ShareNodelist(snapshot) { emit Announce(word: Lists(snapshot)) }
+  // ---------------------------------------------------------------- shutdown
 
-  on Amend(added, removed) in Acting {
-    let before = replica.cluster
-    let now = reseated(Seating(nodes: before.cib.nodes, hosts: before.hosts), added, removed)
-    adopt(before with { hosts: now.hosts, cib: before.cib with { nodes: now.nodes } })
-    go()
+  fn patience(): duration = time(settings(), "shutdown-escalation", 1_200_000) * 1ms
+
+  on Ask(order) {
+    when order == Retire else "it is for replication"
+    arm escalation for if activeIn(own) == [] then config.parting else patience()
   }
-  ignore Amend in Waiting because "it answers a roster, which only a ring with a CIB has"
+
+  routine retire(node: Node) {
+    match get(replica.cluster.hosts, node) {
+      None => if node == self { emit Drain }
+      Some(h) => {
+        learn(h, marked(known(h), "shutdown", Some(flag(true))))
+        stale := true
+        when node == self else "another node shuts down"
+        own := marked(own, "shutdown", Some(flag(true)))
+        arm escalation for patience()
+      }
+    }
+  }
+
+  /// Only a shutdown that is blocked is given up. Actions have their own timeouts.
+  on escalation {
+    if phase == Acting and underWay() {
+      arm escalation
+    } else {
+      emit ShutdownEscalated
+      emit Drain
+    }
+  }
+
+  on Answer(id) {
+    when id == farewell else "it is for the host"
+    cancel escalation
+    emit Drain
+  }
 
   // ---------------------------------------------------------------- the transition
 
   routine go() {
-    proceed()
+    replica.place.index := replica.place.index + 1
+    advance()
+    // Only the scheduler can tell what is left of a partial transition, and whether a ticket is vacant.
+    if not underWay() and (partial or steps == {} and exists _, done in vacant: not done) {
+      stale := true
+      advance()
+    }
     emit RosterIs(roster: rosterOf(replica.cluster.cib, replica.cluster.hosts, members))
   }
 
-  /// A graph that something came in between of is given up; a new one is made when nothing is under way any more.
-  routine proceed() {
+  fn underWay(): bool = inFlight(steps) != [] or exists node in replica.cluster.cib.nodes: busy(node)
+
+  /// An aborted transition is followed by another when its actions have ended. Fencing goes on across transitions.
+  routine advance() {
     when not waits else "nodes may still come"
-    if stale and not underWay() { plan() }
-    when not stale else "something is under way"
-    var ready = readyNow()
-    while ready != [] limit 10_000 {
-      for id in ready { fire(id) }
-      ready := readyNow()
+    if stale and (not underWay() or overdue(replica.cluster.cib)) { plan() }
+    when not stale else "actions are in flight"
+    var next = ready(steps)
+    while next != [] limit 10_000 {
+      for id in next { fire(id) }
+      next := ready(steps)
     }
+    let actions = fencingIn(steps)
+    fence({ n: requestFor(h, actions[h]) for n, h in replica.cluster.hosts where h in keys(actions) })
+  }
+
+  routine fence(requests: map<Node, Request>) {
+    when requests != fencing else "it goes on"
+    fencing := requests
+    emit FencingNeeded(requests)
   }
 
   routine plan() {
-    let transition = decided(replica.cluster.cib)
-    steps := canonicalSteps(transition)
-    delays := { a.host ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }
+    let cib = replica.cluster.cib
+    partial := underWay()
     stale := false
+    let transition = decided(if partial then assumingActive(cib) else cib)
+    let all = canonicalSteps(transition)
+    steps := if partial then urgentSteps(all, steps, cib) else all
+    delays := { a.host ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }
+    for ticket, done in vacant {
+      vacant[ticket] := not partial and vacated(transition.work, all, ticket)
+      if vacant[ticket] and not done { emit TicketStopped(ticket) }
+    }
     match place() {
-      None => ignore "it has no part in this"
+      None => barred := { r.name for r in cib.resources }
       Some(h) => {
-        notices := notices & toSet(running + queue) + noticesOn(transition, h)
-        for job, notice in givenUp(transition, h, promised) { settle(job, notice) }
+        barred := barredOn(transition.work, h)
+        emit Planned(transition, host: h)
       }
     }
   }
 
-  fn underWay(): bool = (exists _, s in steps: s.begun) or exists node in replica.cluster.cib.nodes: busy(node)
-  fn readyNow(): list<int> = [id for id, s in steps where not s.begun and not s.after meets keys(steps)]
+  fn requestFor(
+    host: int,
+    action: text
+  ): Request = Request(
+    name: replica.cluster.cib.nodes[host].name,
+    action: action,
+    timeout: time(settings(), "stonith-timeout", 60_000),
+    delay: if action == "on" then 0 else 1_000 * (get(delays, host) ?? 0),
+    barred: barred,
+    succeeded: {}
+  )
 
   routine fire(id: int) {
-    match steps[id].deed {
-      Passes => steps := steps - { id }
+    let step = steps[id]
+    if hostOf(step) == None { steps := steps - { id } } else { steps[id].begun := true }
+    match step.deed {
       Runs(h, job) => {
-        steps[id].begun := true
         learn(h, begun(known(h), job))
-        if Some(h) == place() { perform(job) }
+        when Some(h) == place() else "another node runs it"
+        own := begun(own, job)
+        emit Execute(job, action: step.action)
       }
       Ends(h, job) => {
-        steps := steps - { id }
         learn(h, unwatched(known(h), job))
-        if Some(h) == place() {
-          own := unwatched(own, job)
-          rest(
-            { j for j in recurring where j.name == job.name and j.number == job.number and j.interval == job.interval }
-          )
-        }
+        when Some(h) == place() else "another node cancels it"
+        own := unwatched(own, job)
+        emit CancelRecurring(job)
       }
       Forgives(h, name) => {
-        steps := steps - { id }
         learn(h, forgiven(known(h), name))
         if Some(h) == place() { own := forgiven(own, name) }
       }
       Forgets(h, name) => {
-        steps := steps - { id }
         learn(h, forgotten(known(h), name))
         if Some(h) == place() { own := forgotten(own, name) }
       }
-      Fences(h, action) => {
-        steps[id].begun := true
-        for n, at in replica.cluster.hosts {
-          if at == h and self == fencerOf(n, action) {
-            emit FencingWanted(node: n, request: requestFor(h, action))
-          }
-        }
-      }
       Releases(h) => {
-        steps := steps - { id }
-        let node = replica.cluster.cib.nodes[h]
-        replica.cluster.cib.nodes[h] := down(node) with { transient: node.transient }
-        if Some(h) == place() {
-          released := true
-          release()
-        }
+        replica.cluster.cib.nodes[h] := departed(replica.cluster.cib.nodes[h])
+        when Some(h) == place() else "another node leaves"
+        released := true
+        emit Ask(id: farewell, order: Barrier)
       }
+      _ => ignore "an event, or fencing"
     }
   }
 
-  // ---------------------------------------------------------------- what is done on this node
+  // ---------------------------------------------------------------- results of this node
 
-  /// A resource is not watched while something is done to it.
-  routine perform(job: Job) {
-    own := begun(own, job)
-    if job.interval > 0 {
-      recurring := recurring + { job }
-    } else {
-      rest({ j for j in recurring where job.task != "notify" and j.name == job.name and j.number == job.number })
-    }
-    run(job)
-  }
-  routine rest(those: set<Job>) {
-    for job in those { cancel again(job) }
-    recurring := recurring - those
-    queue := [j for j in queue where j not in those]
-  }
-
-  /// Never two operations of one resource at once.
-  routine run(job: Job) {
-    if exists j in running: sameResource(j, job) and not gives(j, job) {
-      queue := append(queue, job)
-    } else {
-      running := append(running, job)
-      emit Run(job, notice: get(notices, job))
-    }
-  }
-  /// A monitor that hangs would put off the very stop that it calls for.
-  fn gives(way: Job, next: Job): bool = way.interval > 0 and next.task in { "stop", "demote" }
-
-  on again(job) { run(job) }
-
-  on Ended(job, ending) {
-    when job in toSet(running) else "nobody asked for it"
-    running := [j for j in running where j != job]
-    concluded(job, ending)
-    match first([j for j in queue where sameResource(j, job)]) {
-      Some(next) where no j in running: sameResource(j, job) => {
-        queue := [j for j in queue where j != next]
-        run(next)
-      }
-      _ => ignore "nothing waits for it, or a stop ended it"
-    }
-    release()
-    when job.task != "settle" else "even its failure changes nothing"
-    when job.interval == 0 or job in recurring else "it was cancelled meanwhile"
-    if job.interval > 0 { arm again(job) for job.interval * 1ms }
-    // Only what a recurring operation has to say anew is of interest.
-    when job.interval == 0 or isNews(own, job, ending) else "it is as it was"
-    own := ended(own, job, ending, startIsFatal(replica.cluster))
+  on Finished(job, ending) {
+    when job.interval == 0 or isNews(own, job, ending) else "a recurring operation finds what it did before"
+    own := after(own, job, ending)
     emit Announce(word: Ran(job, ending: ending))
   }
 
-  routine release() {
-    when released and no j in running: j.task == "settle" else "it stays"
-    released := false
-    emit Released
-  }
-
-  // ---------------------------------------------------------------- settling stops
-
-  fn promises(job: Job): bool = job in keys(notices) and notices[job].planned == Local
-
-  on Settles(job) {
-    when promises(job) else "it was promised nothing"
-    promised := { j for j in promised where not sameResource(j, job) } + { job }
-  }
-
-  /// A promise is over when the resource has started, or a stop has taken it back.
-  routine concluded(job: Job, ending: Ending) {
-    if job.task == "start" and not failed(job, ending) or job.task == "stop" and not promises(job) {
-      promised := { j for j in promised where not sameResource(j, job) }
-    }
-    notices := notices - { job }
-  }
-
-  routine settle(stop: Job, notice: Notice) {
-    let job = stop with { task: "settle" }
-    promised := promised - { stop }
-    notices[job] := notice
-    run(job)
-  }
-
-  // ---------------------------------------------------------------- fencing
-
-  /// The first member. Nobody fences himself where another one can: he could not tell of it, and would be fenced again. But a node
-  /// unfences itself, as reservations of disks require.
-  fn fencerOf(node: Node, action: text): Node {
-    let others = members - { node }
-    return if action == "on" and node in members then node else min(if others == {} then members else others)
-  }
-
-  fn requestFor(host: int, action: text): Request {
-    let name = replica.cluster.cib.nodes[host].name
-    return Request(
-      name: name,
-      action: action,
-      timeout: time(merged(replica.cluster.cib.settings, nobody), "stonith-timeout", 60_000),
-      delay: if action == "on" then 0 else 1_000 * (get(delays, host) ?? 0),
-      devices: [d.name for d in replica.cluster.devices where name in d.nodes ?? { name }]
-    )
-  }
-
-  on FencingOver(
-    node,
-    action,
-    done
-  ) {
-    emit Announce(word: if action == "on" then Unfenced(node, done: done) else Fenced(node, done: done))
+  /// To fence a member ends the ring, so the announcement may come too late for it.
+  on FencingOver(node, action, done) {
+    if done and action != "on" { fenced := fenced + { node } }
   }
 }

@@ -1,8 +1,8 @@
 // Written by `npm run gen` from spec/cluster/outcomes.mu. Do not edit.
 
-import { alter, append, concat, first, given, has, keysOf, last, sortBy } from '../../src/core/ops.ts'
+import { alter, among, append, concat, first, given, has, keysOf, last, size, sortBy } from '../../src/core/ops.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
-import { List, type Rec, type SortedSet, maker, mapOf } from '../../src/core/value.ts'
+import { List, type Rec, type SortedSet, maker, mapOf, setOf } from '../../src/core/value.ts'
 import {
   type Failures,
   FailuresShape,
@@ -10,9 +10,9 @@ import {
   HistoryShape,
   type NodeEntry,
   type Outcome,
-  type Peer,
 } from '../policy/cib.ts'
 import { infinity, plus } from '../policy/scores.ts'
+import { type Key, KeyShape } from '../policy/state.ts'
 import { type Block, BlockShape, type Rule, type Value } from '../policy/values.ts'
 
 /**
@@ -20,8 +20,8 @@ import { type Block, BlockShape, type Rule, type Value } from '../policy/values.
  */
 
 /**
- * An operation of a resource on a node. `expected` is the exit code that it is to have.
- * (spec/cluster/outcomes.mu:8)
+ * An operation of a resource on a node. `expected` is the exit code that it is to have. `notifies` tells one notification
+ * from another. (spec/cluster/outcomes.mu:10)
  */
 export type Job = Rec & {
   readonly name: string
@@ -33,15 +33,16 @@ export type Job = Rec & {
   readonly interval: number
   readonly timeout: number
   readonly expected: number
+  readonly notifies: Key | null
 }
 
 /**
  * How it ended: `status` 0 when it ran to its end, else as Pacemaker numbers what went wrong; the exit code; and when,
- * in seconds. (spec/cluster/outcomes.mu:22)
+ * in seconds. (spec/cluster/outcomes.mu:25)
  */
 export type Ending = Rec & { readonly status: number; readonly code: number; readonly at: number }
 
-/** What a node knows of itself, and forgets when it dies. (spec/cluster/outcomes.mu:25) */
+/** What a node knows of itself, and forgets when it dies. (spec/cluster/outcomes.mu:28) */
 export type Own = Rec & {
   readonly transient: List<Block>
   readonly failures: List<Failures>
@@ -62,6 +63,7 @@ export const JobShape: RecordShape = {
     { name: 'interval', shape: { kind: 'int' } },
     { name: 'timeout', shape: { kind: 'int' } },
     { name: 'expected', shape: { kind: 'int' } },
+    { name: 'notifies', shape: { kind: 'option', of: KeyShape } },
   ],
 }
 
@@ -106,7 +108,6 @@ const History$ = maker<History>('name', 'number', 'class', 'provider', 'type', '
 const Failures$ = maker<Failures>('name', 'number', 'count', 'last')
 const Known$ = maker<Rule>('kind', 'holds')
 const Block$ = maker<Block>('rule', 'values')
-const Peer$ = maker<Peer>('member', 'online', 'join', 'expected', 'histories')
 
 export const untouched: Own = Own$({
   transient: List.of<Block>(),
@@ -116,7 +117,7 @@ export const untouched: Own = Own$({
 
 export const raised: Value = Value$({ text: '1', truth: true, score: 1, ms: 1000, number: 1, thousandths: 1000 })
 
-/** spec/cluster/outcomes.mu:28 */
+/** spec/cluster/outcomes.mu:31 */
 export function ownOf(node: NodeEntry): Own {
   return Own$({
     transient: node.transient,
@@ -125,19 +126,19 @@ export function ownOf(node: NodeEntry): Own {
   })
 }
 
-/** spec/cluster/outcomes.mu:37 */
+/** spec/cluster/outcomes.mu:40 */
 export function sameResource(one: Job, other: Job): boolean {
   return one.name === other.name && one.number === other.number
 }
 
-/** spec/cluster/outcomes.mu:39 */
+/** spec/cluster/outcomes.mu:42 */
 export function isProbe(job: Job): boolean {
   return job.task === 'monitor' && job.interval === 0
 }
 
 /**
  * A probe asks what is there, so no clear answer is wrong. Agents may say that a resource works, but not well.
- * (spec/cluster/outcomes.mu:42)
+ * (spec/cluster/outcomes.mu:45)
  */
 export function failed(job: Job, ending: Ending): boolean {
   const code: number = ending.code === 190 ? 0 : ending.code === 191 ? 8 : ending.code
@@ -145,7 +146,7 @@ export function failed(job: Job, ending: Ending): boolean {
   return ending.status !== 0 || code !== job.expected && !answered
 }
 
-/** spec/cluster/outcomes.mu:48 */
+/** spec/cluster/outcomes.mu:51 */
 export function outcome(job: Job, status: number, code: number, at2: number, latest: boolean): Outcome {
   return Outcome$({
     task: job.task,
@@ -164,13 +165,13 @@ export function outcome(job: Job, status: number, code: number, at2: number, lat
 
 /**
  * The latest of what happens once, and of each recurring operation; beside them the latest failure.
- * (spec/cluster/outcomes.mu:69)
+ * (spec/cluster/outcomes.mu:72)
  */
 export function replaces(o: Outcome, job: Job): boolean {
   return !o.latest && o.interval === job.interval && (job.interval === 0 || o.task === job.task)
 }
 
-/** spec/cluster/outcomes.mu:74 */
+/** spec/cluster/outcomes.mu:77 */
 export function withOutcomes(own: Own, job: Job, outcomes: List<Outcome>): Own {
   const others = new List<History>(own.histories.items.filter(h => !(h.name === job.name && h.number === job.number)))
   const mine = History$({
@@ -184,7 +185,7 @@ export function withOutcomes(own: Own, job: Job, outcomes: List<Outcome>): Own {
   return alter(own, { histories: new List<History>(sortBy(append(others, mine).items, h2 => [h2.name])) })
 }
 
-/** spec/cluster/outcomes.mu:87 */
+/** spec/cluster/outcomes.mu:90 */
 export function outcomesOf(own: Own, job: Job): List<Outcome> {
   const outcomes = first(
     new List<List<Outcome>>(
@@ -197,7 +198,7 @@ export function outcomesOf(own: Own, job: Job): List<Outcome> {
 
 /**
  * Of a recurring operation: its first run, and a failure. One that goes on failing until its resource is stopped has failed once.
- * (spec/cluster/outcomes.mu:98)
+ * (spec/cluster/outcomes.mu:101)
  */
 export function isNews(own: Own, job: Job, ending: Ending): boolean {
   const outcomes = outcomesOf(own, job)
@@ -206,7 +207,10 @@ export function isNews(own: Own, job: Job, ending: Ending): boolean {
   return failed(job, ending) && !outcomes.items.some(o2 => o2.latest)
 }
 
-/** Notifications leave nothing behind. (spec/cluster/outcomes.mu:107) */
+/**
+ * Notifications leave nothing behind. A stop or demotion cancels the monitors that have not answered yet.
+ * (spec/cluster/outcomes.mu:110)
+ */
 export function begun(own: Own, job: Job): Own {
   return job.task === 'notify'
     ? own
@@ -214,7 +218,11 @@ export function begun(own: Own, job: Job): Own {
         own,
         job,
         append(
-          new List<Outcome>(outcomesOf(own, job).items.filter(o => !replaces(o, job))),
+          new List<Outcome>(
+            outcomesOf(own, job).items.filter(
+              o => !replaces(o, job) && (!among<string>(job.task, 'stop', 'demote') || o.status !== -1)
+            ),
+          ),
           outcome(job, -1, -1, 0, false),
         ),
       )
@@ -222,22 +230,28 @@ export function begun(own: Own, job: Job): Own {
 
 /**
  * `fatal`: a failed start rules the node out at once, as a failed stop always does.
- * (spec/cluster/outcomes.mu:119)
+ * (spec/cluster/outcomes.mu:129)
  */
 export function ended(own: Own, job: Job, ending: Ending, fatal: boolean): Own {
   if (job.task === 'notify') {
     return own
   }
+  const queued = new List<Outcome>(
+    outcomesOf(own, job).items.filter(o => replaces(o, job) && o.status === -1 && o.task !== job.task),
+  )
+  if (size(queued) !== 0) {
+    return own
+  }
   const now = outcome(job, ending.status, ending.code, ending.at, false)
-  const others = new List<Outcome>(outcomesOf(own, job).items.filter(o => !replaces(o, job)))
+  const others = new List<Outcome>(outcomesOf(own, job).items.filter(o2 => !replaces(o2, job)))
   if (!failed(job, ending)) {
     return withOutcomes(
       own,
       job,
-      append(new List<Outcome>(others.items.filter(o2 => job.task !== 'stop' || o2.interval === 0 || o2.latest)), now),
+      append(new List<Outcome>(others.items.filter(o3 => job.task !== 'stop' || o3.interval === 0 || o3.latest)), now),
     )
   }
-  const past = new List<Outcome>(others.items.filter(o3 => !o3.latest))
+  const past = new List<Outcome>(others.items.filter(o4 => !o4.latest))
   const failure = alter(now, { latest: true })
   const seen = withOutcomes(
     own,
@@ -247,7 +261,7 @@ export function ended(own: Own, job: Job, ending: Ending, fatal: boolean): Own {
   return isProbe(job) ? seen : counted(seen, job, ending.at, job.task === 'stop' || job.task === 'start' && fatal)
 }
 
-/** spec/cluster/outcomes.mu:138 */
+/** spec/cluster/outcomes.mu:151 */
 export function counted(own: Own, job: Job, at2: number, fatal: boolean): Own {
   const mine = first(new List<Failures>(own.failures.items.filter(f => f.name === job.name && f.number === job.number)))
   const before2: number = mine !== null ? mine.count : 0
@@ -258,7 +272,7 @@ export function counted(own: Own, job: Job, at2: number, fatal: boolean): Own {
   return alter(own, { failures: new List<Failures>(sortBy(append(others, now).items, f3 => [f3.name])) })
 }
 
-/** Its failures are forgiven; so is the last one that was kept. (spec/cluster/outcomes.mu:155) */
+/** Its failures are forgiven; so is the last one that was kept. (spec/cluster/outcomes.mu:168) */
 export function forgiven(own: Own, name2: string): Own {
   return alter(own, {
     failures: new List<Failures>(own.failures.items.filter(f => f.name !== name2)),
@@ -272,7 +286,7 @@ export function forgiven(own: Own, name2: string): Own {
 
 /**
  * What was done for these resources was done with other parameters than they have now.
- * (spec/cluster/outcomes.mu:167)
+ * (spec/cluster/outcomes.mu:180)
  */
 export function outdated(own: Own, names: SortedSet<string>): Own {
   return alter(own, {
@@ -286,7 +300,7 @@ export function outdated(own: Own, names: SortedSet<string>): Own {
   })
 }
 
-/** Nothing is known of a resource any more: whoever wants to know has to look. (spec/cluster/outcomes.mu:178) */
+/** Nothing is known of a resource any more: whoever wants to know has to look. (spec/cluster/outcomes.mu:191) */
 export function forgotten(own: Own, name2: string): Own {
   return alter(own, {
     failures: new List<Failures>(own.failures.items.filter(f => f.name !== name2)),
@@ -294,7 +308,7 @@ export function forgotten(own: Own, name2: string): Own {
   })
 }
 
-/** spec/cluster/outcomes.mu:186 */
+/** spec/cluster/outcomes.mu:199 */
 export function unwatched(own: Own, job: Job): Own {
   return withOutcomes(
     own,
@@ -303,7 +317,7 @@ export function unwatched(own: Own, job: Job): Own {
   )
 }
 
-/** With this attribute for as long as the node lives, or without it. (spec/cluster/outcomes.mu:196) */
+/** With this attribute for as long as the node lives, or without it. (spec/cluster/outcomes.mu:209) */
 export function marked(own: Own, name2: string, value: Value | null): Own {
   const others = new List<Block>(own.transient.items.filter(b => !has(keysOf(b.values), name2)))
   return alter(own, {
@@ -316,14 +330,14 @@ export function marked(own: Own, name2: string, value: Value | null): Own {
   })
 }
 
-/** Its devices have let it in, until it is fenced or starts anew. (spec/cluster/outcomes.mu:207) */
+/** Its devices have let it in, until it is fenced or starts anew. (spec/cluster/outcomes.mu:220) */
 export function unfenced(own: Own): Own {
   return marked(own, '#node-unfenced', raised)
 }
 
 /**
  * Whether it runs, by the last thing that was heard of it. A stop that has not ended, or failed, may leave it running.
- * (spec/cluster/outcomes.mu:218)
+ * (spec/cluster/outcomes.mu:231)
  */
 export function runs(outcomes: List<Outcome>): boolean {
   const o = last(new List<Outcome>(outcomes.items.filter(o2 => !o2.latest && o2.interval === 0)))
@@ -333,57 +347,20 @@ export function runs(outcomes: List<Outcome>): boolean {
     : o.task === 'monitor' ? o.code === 0 || o.code === 8 : o.task !== 'stop' || o.code !== 0
 }
 
-/** Whether something is under way. (spec/cluster/outcomes.mu:227) */
+/** Whether something is under way. (spec/cluster/outcomes.mu:240) */
 export function busy(node: NodeEntry): boolean {
   const p = node.peer
   if (p !== null) return p.online > 0 && p.histories.items.some(h => h.outcomes.items.some(o => o.status === -1))
   return false
 }
 
-/** It is a member, and this is what it says of itself. (spec/cluster/outcomes.mu:235) */
-export function present(node: NodeEntry, own: Own): NodeEntry {
-  return alter(node, {
-    transient: own.transient,
-    failures: own.failures,
-    peer: Peer$({ member: 1, online: 1, join: 'member', expected: 'member', histories: own.histories }),
-  })
-}
-
 /**
- * What it says later. Of a node that was fenced meanwhile words may still come: they are of the past.
- * (spec/cluster/outcomes.mu:245)
+ * Whether it runs, or an operation that failed or has not ended may have left it running.
+ * (spec/cluster/outcomes.mu:246)
  */
-export function updated(node: NodeEntry, own: Own): NodeEntry {
-  const p = node.peer
-  if (p !== null) {
-    if (p.online > 0) {
-      return alter(node, {
-        transient: own.transient,
-        failures: own.failures,
-        peer: alter(p, { histories: own.histories }),
-      })
-    }
-  }
-  {
-    return node
-  }
-}
-
-/**
- * Nobody hears it. What it was doing it may still do, unless it had taken its leave.
- * (spec/cluster/outcomes.mu:256)
- */
-export function absent(node: NodeEntry): NodeEntry {
-  return alter(node, {
-    peer: given(node.peer, it => it !== null ? alter(it, { member: 0, online: 0, join: 'down' }) : null),
-  })
-}
-
-/** It does nothing any more: it was fenced, or stopped all it had. (spec/cluster/outcomes.mu:264) */
-export function down(node: NodeEntry): NodeEntry {
-  return alter(node, {
-    transient: List.of<Block>(),
-    failures: List.of<Failures>(),
-    peer: Peer$({ member: 0, online: 0, join: 'down', expected: 'down', histories: List.of<History>() }),
-  })
+export function mayRun(outcomes: List<Outcome>): boolean {
+  const o = last(new List<Outcome>(outcomes.items.filter(o2 => !o2.latest && o2.interval === 0)))
+  if (o === null) return size(outcomes) !== 0
+  return o.status !== 7 &&
+    !(o.status === 0 && (o.task === 'stop' && o.code === 0 || o.task === 'monitor' && among<number>(o.code, 5, 7)))
 }

@@ -57,7 +57,7 @@ export function extended(lineage: List<Revision>, revision: Revision): List<Revi
  * (spec/cluster/revisions.mu:31)
  */
 export function descends(lineage: List<Revision>, ancestor: Revision): boolean {
-  return ancestor.ring.seq === 0 ||
+  return ancestor.epoch === 0 ||
     itemAt(lineage, 0, '36:8').epoch > ancestor.epoch &&
-      (ancestor.epoch === 0 || lineage.items.some(r => same(r.ring, ancestor.ring) && r.epoch >= ancestor.epoch))
+      lineage.items.some(r => same(r.ring, ancestor.ring) && r.epoch >= ancestor.epoch)
 }

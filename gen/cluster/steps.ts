@@ -10,6 +10,7 @@ import {
   has,
   indices,
   keysOf,
+  meets,
   pairs,
   put,
   size,
@@ -51,10 +52,15 @@ export type Deed =
   | Rec & { readonly kind: 'Fences'; readonly host: number; readonly action: string }
   | Rec & { readonly kind: 'Releases'; readonly host: number }
 
-/** spec/cluster/steps.mu:24 */
-export type Step = Rec & { readonly deed: Deed; readonly after: SortedSet<number>; readonly begun: boolean }
+/** `action` is its index in the transition. (spec/cluster/steps.mu:25) */
+export type Step = Rec & {
+  readonly deed: Deed
+  readonly action: number
+  readonly after: SortedSet<number>
+  readonly begun: boolean
+}
 
-/** What an action is, whatever its number. (spec/cluster/steps.mu:55) */
+/** What an action is, whatever its number. (spec/cluster/steps.mu:57) */
 export type Identity = Rec & {
   readonly name: string
   readonly number: number | null
@@ -82,6 +88,7 @@ export const StepShape: RecordShape = {
   tag: false,
   fields: [
     { name: 'deed', shape: DeedShape },
+    { name: 'action', shape: { kind: 'int' } },
     { name: 'after', shape: { kind: 'set', of: { kind: 'int' } } },
     { name: 'begun', shape: { kind: 'bool' } },
   ],
@@ -99,30 +106,41 @@ export const IdentityShape: RecordShape = {
   ],
 }
 
-const Step$ = maker<Step>('deed', 'after', 'begun')
+const Step$ = maker<Step>('deed', 'action', 'after', 'begun')
 const Identity$ = maker<Identity>('name', 'number', 'key', 'host')
 const Runs$ = maker<Deed>('kind', 'host', 'job')
-const Fences$ = maker<Deed>('kind', 'host', 'action')
 const Passes$ = maker<Deed>('kind')
+const Fences$ = maker<Deed>('kind', 'host', 'action')
 const Releases$ = maker<Deed>('kind', 'host')
 const Forgives$ = maker<Deed>('kind', 'host', 'name')
 const Forgets$ = maker<Deed>('kind', 'host', 'name')
 const Ends$ = maker<Deed>('kind', 'host', 'job')
-const Job$ = maker<Job>('name', 'number', 'class', 'provider', 'type', 'task', 'interval', 'timeout', 'expected')
+const Job$ = maker<Job>(
+  'name',
+  'number',
+  'class',
+  'provider',
+  'type',
+  'task',
+  'interval',
+  'timeout',
+  'expected',
+  'notifies',
+)
 
 export const patience: number = 20000
 
-/** spec/cluster/steps.mu:26 */
+/** spec/cluster/steps.mu:27 */
 export function stepsOf(cib: Cib): SortedMap<number, Step> {
   return stepsIn(decided(cib))
 }
 
-/** spec/cluster/steps.mu:28 */
+/** spec/cluster/steps.mu:29 */
 export function decided(cib: Cib): Transition {
   return schedule(withoutMigration(cib))
 }
 
-/** spec/cluster/steps.mu:30 */
+/** spec/cluster/steps.mu:31 */
 export function stepsIn(transition: Transition): SortedMap<number, Step> {
   const never2 = hopeless(transition)
   return mapOf<number, Step>(
@@ -130,7 +148,8 @@ export function stepsIn(transition: Transition): SortedMap<number, Step> {
       s => [
         s.action,
         Step$({
-          deed: deedOf(transition.work, itemAt(transition.work.actions, s.action, '34:37')),
+          deed: deedOf(transition.work, itemAt(transition.work.actions, s.action, '35:37')),
+          action: s.action,
           after: toSet(s.inputs),
           begun: false,
         }),
@@ -141,7 +160,7 @@ export function stepsIn(transition: Transition): SortedMap<number, Step> {
 
 /**
  * Actions that wait for one that is not in the graph, and those that wait for these.
- * (spec/cluster/steps.mu:44)
+ * (spec/cluster/steps.mu:46)
  */
 export function hopeless(transition: Transition): SortedSet<number> {
   let all: SortedSet<number> = emptySet<number>()
@@ -150,7 +169,7 @@ export function hopeless(transition: Transition): SortedSet<number> {
   )
   const limit = size(transition.synapses)
   for (let turn = 0; size(more) !== 0; turn++) {
-    round(turn, limit, '47:3')
+    round(turn, limit, '49:3')
     all = union(all, more)
     more = setOf<number>(
       transition.synapses.items.filter(s2 => !has(all, s2.action) && s2.inputs.items.some(a => has(all, a))).map(
@@ -163,32 +182,32 @@ export function hopeless(transition: Transition): SortedSet<number> {
 
 /**
  * The steps numbered by what they are, so that what nodes do and record does not depend on the order in which actions were made.
- * (spec/cluster/steps.mu:58)
+ * (spec/cluster/steps.mu:60)
  */
 export function canonicalSteps(transition: Transition): SortedMap<number, Step> {
   const steps = stepsIn(transition)
   const order = new List<number>(
-    sortBy(keysOf(steps).items, a => [identityOf(transition.work, itemAt(transition.work.actions, a, '60:70'))]),
+    sortBy(keysOf(steps).items, a => [identityOf(transition.work, itemAt(transition.work.actions, a, '62:70'))]),
   )
-  const numbers = mapOf<number, number>(indices(order).items.map(i => [itemAt(order, i, '61:19'), i] as const))
+  const numbers = mapOf<number, number>(indices(order).items.map(i => [itemAt(order, i, '63:19'), i] as const))
   return mapOf<number, Step>(
     pairs(steps).map(
       ([a2, s]) => [
-        valueAt(numbers, a2, '62:12'),
+        valueAt(numbers, a2, '64:12'),
         alter(s, {
-          after: setOf<number>(s.after.items.filter(b => has(numbers, b)).map(b => valueAt(numbers, b, '62:42'))),
+          after: setOf<number>(s.after.items.filter(b => has(numbers, b)).map(b => valueAt(numbers, b, '64:42'))),
         }),
       ] as const
     ),
   )
 }
 
-/** spec/cluster/steps.mu:65 */
+/** spec/cluster/steps.mu:67 */
 export function identityOf(work: Work_, action: Action): Identity {
   const r = action.resource
   if (r !== null) return Identity$({
-    name: itemAt(work.resources, r, '67:11').name,
-    number: itemAt(work.resources, r, '68:13').number,
+    name: itemAt(work.resources, r, '69:11').name,
+    number: itemAt(work.resources, r, '70:13').number,
     key: action.key,
     host: action.host,
   })
@@ -197,7 +216,7 @@ export function identityOf(work: Work_, action: Action): Identity {
 
 /**
  * The steps that are under way, after their nodes have moved to other places of the CIB.
- * (spec/cluster/steps.mu:76)
+ * (spec/cluster/steps.mu:78)
  */
 export function carriedOver(steps: SortedMap<number, Step>, moves: SortedMap<number, number>): SortedMap<number, Step> {
   let kept: SortedMap<number, Step> = emptyMap<number, Step>()
@@ -207,18 +226,7 @@ export function carriedOver(steps: SortedMap<number, Step>, moves: SortedMap<num
       if (it.kind === 'Runs') {
         const { host: h, job } = it
         if (step.begun && has(keysOf(moves), h)) {
-          kept = put(kept, id, alter(step, { deed: Runs$({ kind: 'Runs', host: valueAt(moves, h, '81:74'), job }) }))
-          break matched
-        }
-      }
-      if (it.kind === 'Fences') {
-        const { host: h2, action } = it
-        if (step.begun && has(keysOf(moves), h2)) {
-          kept = put(
-            kept,
-            id,
-            alter(step, { deed: Fences$({ kind: 'Fences', host: valueAt(moves, h2, '83:76'), action }) }),
-          )
+          kept = put(kept, id, alter(step, { deed: Runs$({ kind: 'Runs', host: valueAt(moves, h, '83:74'), job }) }))
           break matched
         }
       }
@@ -231,9 +239,80 @@ export function carriedOver(steps: SortedMap<number, Step>, moves: SortedMap<num
   return kept
 }
 
+/** spec/cluster/steps.mu:90 */
+export function hostOf(step: Step): number | null {
+  const it = step.deed
+  if (it.kind === 'Runs') {
+    const { host: h } = it
+    return h
+  }
+  if (it.kind === 'Fences') {
+    const { host: h2 } = it
+    return h2
+  }
+  return null
+}
+
+/** spec/cluster/steps.mu:95 */
+export function taskOf(step: Step): string {
+  const it = step.deed
+  if (it.kind === 'Runs') {
+    const { job } = it
+    return job.task
+  }
+  return ''
+}
+
+/** spec/cluster/steps.mu:99 */
+export function inFlight(steps: SortedMap<number, Step>): List<Step> {
+  return new List<Step>(steps.values.filter(s => s.begun && s.deed.kind === 'Runs'))
+}
+
+/** By host, the action of the fencing that has begun. (spec/cluster/steps.mu:102) */
+export function fencingIn(steps: SortedMap<number, Step>): SortedMap<number, string> {
+  let actions: SortedMap<number, string> = emptyMap<number, string>()
+  for (const step of steps.values) {
+    const it = step.deed
+    matched: {
+      if (it.kind === 'Fences') {
+        const { host: h, action } = it
+        if (step.begun) {
+          actions = put(actions, h, action)
+          break matched
+        }
+      }
+      {
+        // it fences nobody yet
+        break matched
+      }
+    }
+  }
+  return actions
+}
+
+/**
+ * A node leaves only when it has done its probes: they may find something to stop.
+ * (spec/cluster/steps.mu:114)
+ */
+export function ready(steps: SortedMap<number, Step>): List<number> {
+  return new List<number>(
+    pairs(steps).filter(
+      ([id, s]) => !s.begun &&
+        !meets(s.after, keysOf(steps)) &&
+        given(
+          s.deed,
+          it =>
+            it.kind === 'Releases'
+              ? !steps.values.some(other => hostOf(other) === it.host && taskOf(other) === 'monitor')
+              : true,
+        )
+    ).map(([id, s]) => id),
+  )
+}
+
 /**
  * Nodes cannot hand each other a resource that runs: it is stopped, and started elsewhere.
- * (spec/cluster/steps.mu:91)
+ * (spec/cluster/steps.mu:126)
  */
 export function withoutMigration(given2: Cib): Cib {
   return alter(given2, {
@@ -244,12 +323,12 @@ export function withoutMigration(given2: Cib): Cib {
   })
 }
 
-/** spec/cluster/steps.mu:97 */
+/** spec/cluster/steps.mu:132 */
 export function stopping(b: Block): Block {
   return alter(b, { values: dropKeys(b.values, setOf<string>(['allow-migrate'])) })
 }
 
-/** spec/cluster/steps.mu:99 */
+/** spec/cluster/steps.mu:134 */
 export function deedOf(work: Work_, action: Action): Deed {
   if (action.pseudo) {
     return Passes$({ kind: 'Passes' })
@@ -264,19 +343,19 @@ export function deedOf(work: Work_, action: Action): Deed {
   if (task === 'ClearFailures') return Forgives$({
     kind: 'Forgives',
     host: h,
-    name: itemAt(work.resources, r, '110:50').name,
+    name: itemAt(work.resources, r, '145:50').name,
   })
-  if (task === 'Delete') return Forgets$({ kind: 'Forgets', host: h, name: itemAt(work.resources, r, '111:42').name })
+  if (task === 'Delete') return Forgets$({ kind: 'Forgets', host: h, name: itemAt(work.resources, r, '146:42').name })
   if (task === 'ClearHistory') return Forgets$({
     kind: 'Forgets',
     host: h,
-    name: itemAt(work.resources, r, '112:48').name,
+    name: itemAt(work.resources, r, '147:48').name,
   })
   if (task === 'Cancel') return Ends$({ kind: 'Ends', host: h, job: jobOf(work, r, 'monitor', action.key) })
   return Runs$({ kind: 'Runs', host: h, job: jobOf(work, r, called(task), action.key) })
 }
 
-/** As agents call it. (spec/cluster/steps.mu:121) */
+/** As agents call it. (spec/cluster/steps.mu:156) */
 export function called(task: Task): string {
   if (task === 'Start') return 'start'
   if (task === 'Stop') return 'stop'
@@ -289,10 +368,10 @@ export function called(task: Task): string {
   return 'monitor'
 }
 
-/** spec/cluster/steps.mu:135 */
+/** spec/cluster/steps.mu:170 */
 export function jobOf(work: Work_, r: number, task: string, key: Key): Job {
-  const resource = itemAt(work.resources, r, '136:18')
-  const entry = itemAt(work.cib.resources, resource.entry, '137:15')
+  const resource = itemAt(work.resources, r, '171:18')
+  const entry = itemAt(work.cib.resources, resource.entry, '172:15')
   const asked = time(valuesOf_(work, r, task, key.interval), 'timeout', patience)
   return Job$({
     name: resource.name,
@@ -304,10 +383,11 @@ export function jobOf(work: Work_, r: number, task: string, key: Key): Job {
     interval: key.interval,
     timeout: asked > 0 ? asked : patience,
     expected: task === 'monitor' ? watched(resource, key.interval) : 0,
+    notifies: task === 'notify' ? key : null,
   })
 }
 
-/** The exit code of a monitor when all is well: of a probe that nothing runs. (spec/cluster/steps.mu:153) */
+/** The exit code of a monitor when all is well: of a probe that nothing runs. (spec/cluster/steps.mu:189) */
 export function watched(resource: Resource, interval: number): number {
   if (interval === 0) {
     return 7

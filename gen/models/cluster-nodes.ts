@@ -13,12 +13,12 @@ import type { Cib } from '../policy/cib.ts'
 const file = 'spec/models/cluster-nodes.mu'
 const { itemAt } = partialOps(file)
 
-/** What runs on a node, by what it knows of itself, and may run only once. (spec/models/cluster-nodes.mu:13) */
+/** What runs on a node, by what it knows of itself, and may run only once. (spec/models/cluster-nodes.mu:15) */
 export function alone(own: Own, cib: Cib): SortedSet<string> {
   return setOf<string>(own.histories.items.filter(h => runs(h.outcomes) && isSingle(h.name, cib)).map(h => h.name))
 }
 
-/** spec/models/cluster-nodes.mu:17 */
+/** spec/models/cluster-nodes.mu:19 */
 export function isSingle(name2: string, cib: Cib): boolean {
   return cib.resources.items.some(
     r => r.name === name2 &&
@@ -27,19 +27,19 @@ export function isSingle(name2: string, cib: Cib): boolean {
         it =>
           it === null
             ? true
-            : itemAt(cib.resources, it, '22:20').sort === 'Group' && itemAt(cib.resources, it, '22:55').parent === null,
+            : itemAt(cib.resources, it, '24:20').sort === 'Group' && itemAt(cib.resources, it, '24:55').parent === null,
       )
   )
 }
 
 /**
  * Whether a member takes this node for gone, with all that ran there: it was fenced, or had stopped everything.
- * (spec/models/cluster-nodes.mu:26)
+ * (spec/models/cluster-nodes.mu:28)
  */
 export function isGone(cluster: Cluster, node: NodeId): boolean {
   const h = get(cluster.hosts, node)
   if (h === null) return false
-  const p = itemAt(cluster.cib.nodes, h, '28:20').peer
+  const p = itemAt(cluster.cib.nodes, h, '30:20').peer
   if (p === null) return false
   return p.online <= 0 && p.expected === 'down'
 }

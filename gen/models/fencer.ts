@@ -3,7 +3,7 @@
 import { produce } from 'immer'
 import { match } from 'ts-pattern'
 import type { Machine, Named, NodeId, Site } from '../../src/core/machine.ts'
-import { emptySet, union, without } from '../../src/core/ops.ts'
+import { alter, emptySet, union, without } from '../../src/core/ops.ts'
 import { quickStep } from '../../src/core/quick.ts'
 import {
   type Reaction,
@@ -17,6 +17,7 @@ import {
 import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedSet, maker, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import type { Call, Device, Level, Topology } from '../cluster/fence-levels.ts'
 import {
   type FencingOver,
   FencingOverShape,
@@ -31,8 +32,8 @@ import {
   SurveyShape,
   type Surveyed,
   SurveyedShape,
-  type Topology,
 } from '../cluster/fencer.ts'
+import { working } from '../models/cluster-world.ts'
 import { type Regular, RegularShape, type Ring } from '../types.ts'
 
 /**
@@ -43,11 +44,11 @@ const file = 'spec/models/fencer.mu'
 
 /**
  * Choices of the world: the node leaves the ring or is back; the call that is under way fails.
- * (spec/models/fencer.mu:7)
+ * (spec/models/fencer.mu:9)
  */
 export type Flap = Rec & { readonly kind: 'Flap' }
 
-/** spec/models/fencer.mu:8 */
+/** spec/models/fencer.mu:10 */
 export type Refuse = Rec & { readonly kind: 'Refuse' }
 
 export const FlapShape: RecordShape = { kind: 'record', name: 'Flap', tag: true, fields: [] }
@@ -56,12 +57,13 @@ export const RefuseShape: RecordShape = { kind: 'record', name: 'Refuse', tag: t
 
 const acts$ = maker<Acts>('kind', 'action')
 const answers$ = maker<Named>('kind')
-const Topology$ = maker<Topology>('levels', 'unfencers')
+const Level$ = maker<Level>('index', 'selector', 'byName', 'devices')
+const Topology$ = maker<Topology>('levels', 'devices')
 const Surveyed$ = maker<Surveyed>('kind', 'node', 'topology')
 const Shot$ = maker<Shot>('kind', 'device', 'node', 'done')
 const Ring$ = maker<Ring>('rep', 'seq')
 const Regular$ = maker<Regular>('kind', 'ring', 'members')
-const Request$ = maker<Request>('name', 'action', 'timeout', 'delay', 'devices')
+const Request$ = maker<Request>('name', 'action', 'timeout', 'delay', 'barred', 'succeeded')
 const FencingWanted$ = maker<FencingWanted>('kind', 'node', 'request')
 
 export interface SwitchesConfig {}
@@ -127,12 +129,12 @@ function reactOfSwitches(name: string): Reaction<SwitchesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/fencer.mu:24 */
+/** spec/models/fencer.mu:26 */
 function onStart(x: SwitchesWork): void {
   install(x)
 }
 
-/** spec/models/fencer.mu:25 */
+/** spec/models/fencer.mu:27 */
 function onFlap(x: SwitchesWork): void {
   const { state } = x
   state.away = x.wrote(1, !state.away)
@@ -142,19 +144,21 @@ function onFlap(x: SwitchesWork): void {
   install(x)
 }
 
-/** spec/models/fencer.mu:41 */
+/** spec/models/fencer.mu:43 */
 function onSurvey(x: SwitchesWork, { node }: Survey): void {
+  const board = Level$({ index: 1, selector: 'b', byName: true, devices: List.of<string>('board') })
+  const levels = List.of<Level>(alter(board, { index: 2, devices: List.of<string>('left', 'right') }), board)
   x.emit(Surveyed$({
     kind: 'Surveyed',
     node,
     topology: Topology$({
-      levels: List.of<List<string>>(List.of<string>('board'), List.of<string>('left', 'right')),
-      unfencers: emptySet<string>(),
+      levels,
+      devices: new List<Device>(List.of<string>('left', 'right', 'board').items.map(d => alter(working, { name: d }))),
     }),
   }))
 }
 
-/** spec/models/fencer.mu:45 */
+/** spec/models/fencer.mu:52 */
 function onShoot(x: SwitchesWork, { device, action }: Shoot): void {
   const { state } = x
   state.called = x.wrote(5, device)
@@ -162,13 +166,13 @@ function onShoot(x: SwitchesWork, { device, action }: Shoot): void {
   x.arm(acts(action), 1000)
 }
 
-/** spec/models/fencer.mu:50 */
+/** spec/models/fencer.mu:57 */
 function onRefuse(x: SwitchesWork): void {
   const { state } = x
   state.worked = x.wrote(7, false)
 }
 
-/** spec/models/fencer.mu:51 */
+/** spec/models/fencer.mu:58 */
 function onActs(x: SwitchesWork, { action }: Acts): void {
   const { state } = x
   if (x.asked(8, state.worked)) {
@@ -186,19 +190,19 @@ function onActs(x: SwitchesWork, { action }: Acts): void {
   x.arm(answers, 1000)
 }
 
-/** spec/models/fencer.mu:58 */
+/** spec/models/fencer.mu:65 */
 function onAnswers(x: SwitchesWork): void {
   const { state } = x
   x.emit(Shot$({ kind: 'Shot', device: state.called, node: 2, done: state.worked }))
 }
 
-/** spec/models/fencer.mu:59 */
+/** spec/models/fencer.mu:66 */
 function onFencingOver(x: SwitchesWork, { done: done2 }: FencingOver): void {
   const { state } = x
   state.believed = x.wrote(11, done2)
 }
 
-/** spec/models/fencer.mu:32 */
+/** spec/models/fencer.mu:34 */
 function install(x: SwitchesWork): void {
   const { self, state } = x
   x.emit(Regular$({
@@ -215,7 +219,8 @@ function install(x: SwitchesWork): void {
         action: 'reboot',
         timeout: 1000,
         delay: 5000,
-        devices: List.of<string>('left', 'right', 'board'),
+        barred: emptySet<string>(),
+        succeeded: emptySet<Call>(),
       }),
     }))
   }
@@ -228,18 +233,18 @@ const settingsOfSwitches: Settings<SwitchesConfig> = {
 }
 
 const sitesOfSwitches: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 34, column: 8, text: 'away' },
-  /* 1 */ { kind: 'assign', file, line: 26, column: 5, text: 'away := not away', field: 'away' },
-  /* 2 */ { kind: 'assign', file, line: 27, column: 5, text: 'dead := false', field: 'dead' },
-  /* 3 */ { kind: 'assign', file, line: 28, column: 5, text: 'believed := false', field: 'believed' },
-  /* 4 */ { kind: 'assign', file, line: 29, column: 5, text: 'off := {}', field: 'off' },
-  /* 5 */ { kind: 'assign', file, line: 46, column: 5, text: 'called := device', field: 'called' },
-  /* 6 */ { kind: 'assign', file, line: 47, column: 5, text: 'worked := true', field: 'worked' },
-  /* 7 */ { kind: 'assign', file, line: 50, column: 15, text: 'worked := false', field: 'worked' },
-  /* 8 */ { kind: 'if', file, line: 52, column: 8, text: 'worked' },
-  /* 9 */ { kind: 'assign', file, line: 53, column: 7, text: 'off := if action == "off" then off + { called } else off - { called }', field: 'off' },
-  /* 10 */ { kind: 'assign', file, line: 54, column: 7, text: 'dead := dead or called == "board" or off == { "left", "right" }', field: 'dead' },
-  /* 11 */ { kind: 'assign', file, line: 59, column: 26, text: 'believed := done', field: 'believed' },
+  /* 0 */ { kind: 'if', file, line: 36, column: 8, text: 'away' },
+  /* 1 */ { kind: 'assign', file, line: 28, column: 5, text: 'away := not away', field: 'away' },
+  /* 2 */ { kind: 'assign', file, line: 29, column: 5, text: 'dead := false', field: 'dead' },
+  /* 3 */ { kind: 'assign', file, line: 30, column: 5, text: 'believed := false', field: 'believed' },
+  /* 4 */ { kind: 'assign', file, line: 31, column: 5, text: 'off := {}', field: 'off' },
+  /* 5 */ { kind: 'assign', file, line: 53, column: 5, text: 'called := device', field: 'called' },
+  /* 6 */ { kind: 'assign', file, line: 54, column: 5, text: 'worked := true', field: 'worked' },
+  /* 7 */ { kind: 'assign', file, line: 57, column: 15, text: 'worked := false', field: 'worked' },
+  /* 8 */ { kind: 'if', file, line: 59, column: 8, text: 'worked' },
+  /* 9 */ { kind: 'assign', file, line: 60, column: 7, text: 'off := if action == "off" then off + { called } else off - { called }', field: 'off' },
+  /* 10 */ { kind: 'assign', file, line: 61, column: 7, text: 'dead := dead or called == "board" or off == { "left", "right" }', field: 'dead' },
+  /* 11 */ { kind: 'assign', file, line: 66, column: 26, text: 'believed := done', field: 'believed' },
 ]
 
 const rulesOfSwitches: Rules<SwitchesConfig, SwitchesState> = {
@@ -256,7 +261,7 @@ const rulesOfSwitches: Rules<SwitchesConfig, SwitchesState> = {
   draft: (before, write) => produce<SwitchesState, Open<SwitchesState>>(before, write),
 }
 
-/** spec/models/fencer.mu:10 */
+/** spec/models/fencer.mu:12 */
 export const Switches: Machine<SwitchesConfig, SwitchesState, {
   hears: Flap | Survey | Shoot | Refuse | FencingOver,
   emits: Regular | FencingWanted | Surveyed | Shot,
@@ -265,7 +270,7 @@ export const Switches: Machine<SwitchesConfig, SwitchesState, {
   kind: 'machine',
   name: 'Switches',
   module: 'models/fencer',
-  hash: '02716b89ee1f66e6a0b484b59880c279b5aae3ca256653102edc410ac27c36dd',
+  hash: 'ba8cd91bb09e6095343c92ad2695fc4227e13ea1f7d3f3989b108a63ade1a083',
   config: settingsOfSwitches.fields,
   phases: [],
   state: rulesOfSwitches.state,
@@ -320,7 +325,7 @@ function reactOfLevels(name: string): Reaction<LevelsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/fencer.mu:68 */
+/** spec/models/fencer.mu:75 */
 function onShot(x: LevelsWork, { device, done: done2 }: Shot, node: NodeId): void {
   const { state } = x
   if (x.asked(0, device === 'board')) {
@@ -328,7 +333,7 @@ function onShot(x: LevelsWork, { device, done: done2 }: Shot, node: NodeId): voi
   }
 }
 
-/** spec/models/fencer.mu:71 */
+/** spec/models/fencer.mu:78 */
 function onShootOfLevels(x: LevelsWork, { device }: Shoot, node: NodeId): void {
   const { state } = x
   x.assert(2, 'lowestFirst', device === 'board' || state.boardFailed)
@@ -341,9 +346,9 @@ const settingsOfLevels: Settings<LevelsConfig> = {
 }
 
 const sitesOfLevels: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 69, column: 8, text: 'device == "board"' },
-  /* 1 */ { kind: 'assign', file, line: 69, column: 28, text: 'boardFailed := not done', field: 'boardFailed' },
-  /* 2 */ { kind: 'assert', file, line: 71, column: 50, text: 'device == "board" or boardFailed' },
+  /* 0 */ { kind: 'if', file, line: 76, column: 8, text: 'device == "board"' },
+  /* 1 */ { kind: 'assign', file, line: 76, column: 28, text: 'boardFailed := not done', field: 'boardFailed' },
+  /* 2 */ { kind: 'assert', file, line: 78, column: 50, text: 'device == "board" or boardFailed' },
 ]
 
 const rulesOfLevels: Rules<LevelsConfig, LevelsState> = {
@@ -355,12 +360,12 @@ const rulesOfLevels: Rules<LevelsConfig, LevelsState> = {
   draft: (before, write) => produce<LevelsState, Open<LevelsState>>(before, write),
 }
 
-/** spec/models/fencer.mu:64 */
+/** spec/models/fencer.mu:71 */
 export const Levels: Machine<LevelsConfig, LevelsState> = {
   kind: 'monitor',
   name: 'Levels',
   module: 'models/fencer',
-  hash: 'b96f042c878f83199c669feba0cc031c1a422e64b49db6ff20cb0e1432ecb036',
+  hash: 'bfb0a8bff26bacf8cfeb0dd9c4d350965d88802fe73fdeecf4ac3cba0a62a3ac',
   config: settingsOfLevels.fields,
   phases: [],
   state: rulesOfLevels.state,

@@ -39,15 +39,15 @@ import {
   type CibWord,
   CibWordShape,
   type Cluster,
-  type Device,
   type Ended,
   EndedShape,
   type Run,
   RunShape,
 } from '../cluster.ts'
+import type { Call } from '../cluster/fence-levels.ts'
 import { type FencingOver, FencingOverShape, type FencingWanted, FencingWantedShape } from '../cluster/fencer.ts'
 import type { Ending } from '../cluster/outcomes.ts'
-import { trial } from '../models/cluster.ts'
+import { trial } from '../models/cluster-cibs.ts'
 import {
   type Amend,
   AmendShape,
@@ -75,28 +75,28 @@ const { int, min, valueAt } = partialOps(file)
 
 /**
  * Views have no numbers, and controllers need those of rings: members agree on one first.
- * (spec/models/nodelist.mu:13)
+ * (spec/models/nodelist.mu:16)
  */
 export type Carried =
   | Rec & { readonly kind: 'Highest'; readonly seq: number }
   | Rec & { readonly kind: 'Word'; readonly word: CibWord }
 
-/** spec/models/nodelist.mu:14 */
+/** spec/models/nodelist.mu:17 */
 export type View = Rec & { readonly kind: 'View'; readonly ring: Ring; readonly members: SortedSet<NodeId> }
 
-/** spec/models/nodelist.mu:15 */
+/** spec/models/nodelist.mu:18 */
 export type Multicast = Rec & { readonly kind: 'Multicast'; readonly payload: Carried }
 
-/** spec/models/nodelist.mu:16 */
+/** spec/models/nodelist.mu:19 */
 export type Deliver = Rec & { readonly kind: 'Deliver'; readonly payload: Carried; readonly from: NodeId }
 
 /**
  * The file of this node is reloaded: with node 3, without it, without it and with a higher version, without any nodelist; or
- * without node 3 and with a mistake. (spec/models/nodelist.mu:20)
+ * without node 3 and with a mistake. (spec/models/nodelist.mu:23)
  */
 export type Edit = 'With' | 'Without' | 'Newer' | 'Blank' | 'Broken'
 
-/** spec/models/nodelist.mu:21 */
+/** spec/models/nodelist.mu:24 */
 export type Edited = Rec & { readonly kind: 'Edited'; readonly edit: Edit }
 
 export const CarriedShape: EnumShape = {
@@ -149,7 +149,7 @@ export const EditedShape: RecordShape = {
 }
 
 const Listing$ = maker<Listing>('dynamic', 'version', 'ids')
-const Cluster$ = maker<Cluster>('source', 'cib', 'hosts', 'devices')
+const Cluster$ = maker<Cluster>('source', 'cib', 'hosts')
 const fences$ = maker<Named>('kind')
 const Highest$ = maker<Carried>('kind', 'seq')
 const Multicast$ = maker<Multicast>('kind', 'payload')
@@ -161,7 +161,7 @@ const QuorumChanged$ = maker<QuorumChanged>('kind', 'quorate', 'members', 'total
 const SyncDone$ = maker<SyncDone>('kind', 'ring')
 const Ending$ = maker<Ending>('status', 'code', 'at')
 const Ended$ = maker<Ended>('kind', 'job', 'ending')
-const FencingOver$ = maker<FencingOver>('kind', 'node', 'action', 'done')
+const FencingOver$ = maker<FencingOver>('kind', 'node', 'action', 'done', 'succeeded')
 const Relisted$ = maker<Relisted>('kind', 'listing', 'succeeded')
 
 export const everybody: SortedSet<NodeId> = setOf<NodeId>([1, 2, 3, 4, 5])
@@ -170,13 +170,12 @@ export const original: Listing = Listing$({ dynamic: true, version: 0, ids: ever
 
 export const static_: Listing = alter(original, { dynamic: false })
 
-/** spec/models/nodelist.mu:145 */
+/** spec/models/nodelist.mu:148 */
 export function founders(): Cluster {
   return Cluster$({
     source: '',
     cib: trial(List.of<string>('a', 'b', 'd'), true, List.of<number>()),
     hosts: mapOf<NodeId, number>([[1, 0], [2, 1], [4, 2]]),
-    devices: List.of<Device>(),
   })
 }
 
@@ -234,7 +233,7 @@ function reactOfSurroundings(name: string): Reaction<SurroundingsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/nodelist.mu:42 */
+/** spec/models/nodelist.mu:45 */
 function onView(x: SurroundingsWork, { members }: View): void {
   const { state } = x
   state.view = x.wrote(0, members)
@@ -244,12 +243,12 @@ function onView(x: SurroundingsWork, { members }: View): void {
   x.emit(Multicast$({ kind: 'Multicast', payload: Highest$({ kind: 'Highest', seq: state.highest }) }))
 }
 
-/** spec/models/nodelist.mu:49 */
+/** spec/models/nodelist.mu:52 */
 function onAnnounce(x: SurroundingsWork, { word }: Announce): void {
   x.emit(Multicast$({ kind: 'Multicast', payload: Word$({ kind: 'Word', word }) }))
 }
 
-/** spec/models/nodelist.mu:50 */
+/** spec/models/nodelist.mu:53 */
 function onDeliver(x: SurroundingsWork, { payload, from: from2 }: Deliver): void {
   const { state } = x
   if (payload.kind === 'Word') {
@@ -257,10 +256,10 @@ function onDeliver(x: SurroundingsWork, { payload, from: from2 }: Deliver): void
     x.emit(Announced$({ kind: 'Announced', word, from: from2 }))
   } else {
     const { seq } = payload
-    state.highest = x.wrote(3, Math.max(state.highest, int(seq + 1, '54:33')))
+    state.highest = x.wrote(3, Math.max(state.highest, int(seq + 1, '57:33')))
     state.silent = x.wrote(4, without(state.silent, setOf<NodeId>([from2])))
     if (!x.asked(5, size(state.silent) === 0)) return x.refuse(5) // not all have said it
-    const ring = Ring$({ rep: min(state.view, '57:30'), seq: state.highest })
+    const ring = Ring$({ rep: min(state.view, '60:30'), seq: state.highest })
     x.emit(Regular$({ kind: 'Regular', ring, members: state.view }))
     x.emit(QuorumChanged$({
       kind: 'QuorumChanged',
@@ -274,28 +273,28 @@ function onDeliver(x: SurroundingsWork, { payload, from: from2 }: Deliver): void
   }
 }
 
-/** spec/models/nodelist.mu:64 */
+/** spec/models/nodelist.mu:67 */
 function onRun(x: SurroundingsWork, { job }: Run): void {
   x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: 0, code: job.expected, at: 0 }) }))
 }
 
-/** spec/models/nodelist.mu:65 */
+/** spec/models/nodelist.mu:68 */
 function onFencingWanted(x: SurroundingsWork, { node }: FencingWanted): void {
   const { state } = x
   state.lost = x.wrote(6, union(state.lost, setOf<NodeId>([node])))
   x.arm(fences, 5000)
 }
 
-/** spec/models/nodelist.mu:69 */
+/** spec/models/nodelist.mu:72 */
 function onFences(x: SurroundingsWork): void {
   const { state } = x
   for (const node of state.lost.items) {
-    x.emit(FencingOver$({ kind: 'FencingOver', node, action: 'reboot', done: true }))
+    x.emit(FencingOver$({ kind: 'FencingOver', node, action: 'reboot', done: true, succeeded: emptySet<Call>() }))
   }
   state.lost = x.wrote(7, emptySet<NodeId>())
 }
 
-/** spec/models/nodelist.mu:73 */
+/** spec/models/nodelist.mu:76 */
 function onEdited(x: SurroundingsWork, { edit }: Edited): void {
   const { config } = x
   const ids = edit === 'With'
@@ -319,14 +318,14 @@ const settingsOfSurroundings: Settings<SurroundingsConfig> = {
 }
 
 const sitesOfSurroundings: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 43, column: 5, text: 'view := members', field: 'view' },
-  /* 1 */ { kind: 'assign', file, line: 44, column: 5, text: 'silent := members', field: 'silent' },
-  /* 2 */ { kind: 'assign', file, line: 45, column: 5, text: 'lost := {}', field: 'lost' },
-  /* 3 */ { kind: 'assign', file, line: 54, column: 9, text: 'highest := max(highest, seq + 1)', field: 'highest' },
-  /* 4 */ { kind: 'assign', file, line: 55, column: 9, text: 'silent := silent - { from }', field: 'silent' },
-  /* 5 */ { kind: 'when', file, line: 56, column: 14, text: 'silent == {}', reason: 'not all have said it' },
-  /* 6 */ { kind: 'assign', file, line: 66, column: 5, text: 'lost := lost + { node }', field: 'lost' },
-  /* 7 */ { kind: 'assign', file, line: 71, column: 5, text: 'lost := {}', field: 'lost' },
+  /* 0 */ { kind: 'assign', file, line: 46, column: 5, text: 'view := members', field: 'view' },
+  /* 1 */ { kind: 'assign', file, line: 47, column: 5, text: 'silent := members', field: 'silent' },
+  /* 2 */ { kind: 'assign', file, line: 48, column: 5, text: 'lost := {}', field: 'lost' },
+  /* 3 */ { kind: 'assign', file, line: 57, column: 9, text: 'highest := max(highest, seq + 1)', field: 'highest' },
+  /* 4 */ { kind: 'assign', file, line: 58, column: 9, text: 'silent := silent - { from }', field: 'silent' },
+  /* 5 */ { kind: 'when', file, line: 59, column: 14, text: 'silent == {}', reason: 'not all have said it' },
+  /* 6 */ { kind: 'assign', file, line: 69, column: 5, text: 'lost := lost + { node }', field: 'lost' },
+  /* 7 */ { kind: 'assign', file, line: 74, column: 5, text: 'lost := {}', field: 'lost' },
 ]
 
 const rulesOfSurroundings: Rules<SurroundingsConfig, SurroundingsState> = {
@@ -343,7 +342,7 @@ const rulesOfSurroundings: Rules<SurroundingsConfig, SurroundingsState> = {
 
 /**
  * All that is around the two machines. Agents are quick, and fencing takes its time.
- * (spec/models/nodelist.mu:28)
+ * (spec/models/nodelist.mu:31)
  */
 export const Surroundings: Machine<SurroundingsConfig, SurroundingsState, {
   hears: View | Announce | Deliver | Run | FencingWanted | Edited,
@@ -353,7 +352,7 @@ export const Surroundings: Machine<SurroundingsConfig, SurroundingsState, {
   kind: 'machine',
   name: 'Surroundings',
   module: 'models/nodelist',
-  hash: 'b016e75d456f40418ef7e115c180ee6c334605fbc88e8fe6a273591445d79017',
+  hash: 'e4c4cfa1f1e5c5321812ee32aeff434347a1b1ba4f8f5441b34a702ed5e09117',
   config: settingsOfSurroundings.fields,
   phases: [],
   state: rulesOfSurroundings.state,
@@ -435,7 +434,7 @@ function reactOfNodelistLaws(name: string): Reaction<NodelistLawsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/nodelist.mu:101 */
+/** spec/models/nodelist.mu:104 */
 function onRegular(x: NodelistLawsWork, { members }: Regular, node: NodeId): void {
   const { state } = x
   state.rings = x.wrote(0, put(state.rings, node, members))
@@ -445,13 +444,13 @@ function onRegular(x: NodelistLawsWork, { members }: Regular, node: NodeId): voi
   }
 }
 
-/** spec/models/nodelist.mu:106 */
+/** spec/models/nodelist.mu:109 */
 function onFencingOver(x: NodelistLawsWork, { node: target }: FencingOver, node: NodeId): void {
   const { state } = x
   state.unfenced = x.wrote(4, without(state.unfenced, setOf<NodeId>([target])))
 }
 
-/** spec/models/nodelist.mu:107 */
+/** spec/models/nodelist.mu:110 */
 function onRelisted(x: NodelistLawsWork, { listing, succeeded }: Relisted, node: NodeId): void {
   const { state } = x
   // nothing has changed
@@ -466,28 +465,28 @@ function onRelisted(x: NodelistLawsWork, { listing, succeeded }: Relisted, node:
   state.prompted = x.wrote(9, union(state.prompted, setOf<NodeId>([node])))
 }
 
-/** spec/models/nodelist.mu:113 */
+/** spec/models/nodelist.mu:116 */
 function onCrash(x: NodelistLawsWork, node: NodeId): void {
   const { state } = x
   state.files = x.wrote(10, dropKeys(state.files, setOf<NodeId>([node])))
   state.edges = x.wrote(11, without(state.edges, setOf<NodeId>([node])))
 }
 
-/** spec/models/nodelist.mu:117 */
+/** spec/models/nodelist.mu:120 */
 function onShareNodelist(x: NodelistLawsWork, node: NodeId): void {
   const { state } = x
   x.assert(12, 'onlyOnChange', has(state.prompted, node))
   state.prompted = x.wrote(13, without(state.prompted, setOf<NodeId>([node])))
 }
 
-/** spec/models/nodelist.mu:122 */
+/** spec/models/nodelist.mu:125 */
 function onAmend(x: NodelistLawsWork, { added, removed }: Amend, node: NodeId): void {
   const { state } = x
   x.assert(
     14,
     'listedAndSeen',
     keysOf(added).items.every(
-      n => has(valueAt(state.rings, node, '125:37'), n) &&
+      n => has(valueAt(state.rings, node, '128:37'), n) &&
         deciding(x, node).items.every(ids => size(ids) === 0 || has(ids, n))
     ),
   )
@@ -496,25 +495,25 @@ function onAmend(x: NodelistLawsWork, { added, removed }: Amend, node: NodeId): 
     'onlyByDelisting',
     size(removed) === 0 ||
       same(removed, setOf<NodeId>([3])) &&
-        meets(state.edges, valueAt(state.rings, node, '128:57')) &&
+        meets(state.edges, valueAt(state.rings, node, '131:57')) &&
         same(deciding(x, node), setOf<SortedSet<NodeId>>([without(everybody, setOf<NodeId>([3]))])),
   )
-  x.assert(16, 'offlineAndClean', !meets(removed, union(valueAt(state.rings, node, '130:47'), state.unfenced)))
-  x.assert(17, 'needsQuorum', size(valueAt(state.rings, node, '132:30')) >= 2)
+  x.assert(16, 'offlineAndClean', !meets(removed, union(valueAt(state.rings, node, '133:47'), state.unfenced)))
+  x.assert(17, 'needsQuorum', size(valueAt(state.rings, node, '135:30')) >= 2)
   state.removals = x.wrote(18, state.removals || size(removed) !== 0)
 }
 
-/** spec/models/nodelist.mu:96 */
+/** spec/models/nodelist.mu:99 */
 function fileOfNodelistLaws({ state }: NodelistLawsReading, node: NodeId): Listing {
   return get(state.files, node) ?? original
 }
 
-/** spec/models/nodelist.mu:97 */
+/** spec/models/nodelist.mu:100 */
 function deciding(x: NodelistLawsReading, node: NodeId): SortedSet<SortedSet<NodeId>> {
   const { state } = x
   return setOf<SortedSet<NodeId>>(
-    valueAt(state.rings, node, '99:46').items.filter(
-      n => !valueAt(state.rings, node, '99:72').items.some(
+    valueAt(state.rings, node, '102:46').items.filter(
+      n => !valueAt(state.rings, node, '102:72').items.some(
         m => fileOfNodelistLaws(x, m).version > fileOfNodelistLaws(x, n).version
       )
     ).map(n => fileOfNodelistLaws(x, n).ids),
@@ -528,25 +527,25 @@ const settingsOfNodelistLaws: Settings<NodelistLawsConfig> = {
 }
 
 const sitesOfNodelistLaws: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 102, column: 5, text: 'rings[node] := members', field: 'rings' },
-  /* 1 */ { kind: 'assign', file, line: 103, column: 5, text: 'prompted := prompted + { node }', field: 'prompted' },
-  /* 2 */ { kind: 'if', file, line: 104, column: 8, text: 'size(members) >= 2' },
-  /* 3 */ { kind: 'assign', file, line: 104, column: 29, text: 'unfenced := unfenced + members', field: 'unfenced' },
-  /* 4 */ { kind: 'assign', file, line: 106, column: 42, text: 'unfenced := unfenced - { target }', field: 'unfenced' },
-  /* 5 */ { kind: 'when', file, line: 108, column: 10, text: 'succeeded and listing != file(node)', reason: 'nothing has changed' },
-  /* 6 */ { kind: 'if', file, line: 109, column: 8, text: '3 in file(node).ids and listing.ids == everybody - { 3 }' },
-  /* 7 */ { kind: 'assign', file, line: 109, column: 67, text: 'edges := edges + { node }', field: 'edges' },
-  /* 8 */ { kind: 'assign', file, line: 110, column: 5, text: 'files[node] := listing', field: 'files' },
-  /* 9 */ { kind: 'assign', file, line: 111, column: 5, text: 'prompted := prompted + { node }', field: 'prompted' },
-  /* 10 */ { kind: 'assign', file, line: 114, column: 5, text: 'files := files - { node }', field: 'files' },
-  /* 11 */ { kind: 'assign', file, line: 115, column: 5, text: 'edges := edges - { node }', field: 'edges' },
-  /* 12 */ { kind: 'assert', file, line: 119, column: 26, text: 'node in prompted' },
-  /* 13 */ { kind: 'assign', file, line: 120, column: 5, text: 'prompted := prompted - { node }', field: 'prompted' },
-  /* 14 */ { kind: 'assert', file, line: 125, column: 7, text: 'forall n in keys(added): n in rings[node] and forall ids in deciding(node): ids == {} or n in ids' },
-  /* 15 */ { kind: 'assert', file, line: 128, column: 7, text: 'removed == {} or removed == { 3 } and edges meets rings[node] and deciding(node) == { everybody - { 3 } }' },
-  /* 16 */ { kind: 'assert', file, line: 130, column: 29, text: 'not removed meets rings[node] + unfenced' },
-  /* 17 */ { kind: 'assert', file, line: 132, column: 25, text: 'size(rings[node]) >= 2' },
-  /* 18 */ { kind: 'assign', file, line: 133, column: 5, text: 'removals := removals or removed != {}', field: 'removals' },
+  /* 0 */ { kind: 'assign', file, line: 105, column: 5, text: 'rings[node] := members', field: 'rings' },
+  /* 1 */ { kind: 'assign', file, line: 106, column: 5, text: 'prompted := prompted + { node }', field: 'prompted' },
+  /* 2 */ { kind: 'if', file, line: 107, column: 8, text: 'size(members) >= 2' },
+  /* 3 */ { kind: 'assign', file, line: 107, column: 29, text: 'unfenced := unfenced + members', field: 'unfenced' },
+  /* 4 */ { kind: 'assign', file, line: 109, column: 42, text: 'unfenced := unfenced - { target }', field: 'unfenced' },
+  /* 5 */ { kind: 'when', file, line: 111, column: 10, text: 'succeeded and listing != file(node)', reason: 'nothing has changed' },
+  /* 6 */ { kind: 'if', file, line: 112, column: 8, text: '3 in file(node).ids and listing.ids == everybody - { 3 }' },
+  /* 7 */ { kind: 'assign', file, line: 112, column: 67, text: 'edges := edges + { node }', field: 'edges' },
+  /* 8 */ { kind: 'assign', file, line: 113, column: 5, text: 'files[node] := listing', field: 'files' },
+  /* 9 */ { kind: 'assign', file, line: 114, column: 5, text: 'prompted := prompted + { node }', field: 'prompted' },
+  /* 10 */ { kind: 'assign', file, line: 117, column: 5, text: 'files := files - { node }', field: 'files' },
+  /* 11 */ { kind: 'assign', file, line: 118, column: 5, text: 'edges := edges - { node }', field: 'edges' },
+  /* 12 */ { kind: 'assert', file, line: 122, column: 26, text: 'node in prompted' },
+  /* 13 */ { kind: 'assign', file, line: 123, column: 5, text: 'prompted := prompted - { node }', field: 'prompted' },
+  /* 14 */ { kind: 'assert', file, line: 128, column: 7, text: 'forall n in keys(added): n in rings[node] and forall ids in deciding(node): ids == {} or n in ids' },
+  /* 15 */ { kind: 'assert', file, line: 131, column: 7, text: 'removed == {} or removed == { 3 } and edges meets rings[node] and deciding(node) == { everybody - { 3 } }' },
+  /* 16 */ { kind: 'assert', file, line: 133, column: 29, text: 'not removed meets rings[node] + unfenced' },
+  /* 17 */ { kind: 'assert', file, line: 135, column: 25, text: 'size(rings[node]) >= 2' },
+  /* 18 */ { kind: 'assign', file, line: 136, column: 5, text: 'removals := removals or removed != {}', field: 'removals' },
 ]
 
 const rulesOfNodelistLaws: Rules<NodelistLawsConfig, NodelistLawsState> = {
@@ -567,12 +566,12 @@ const rulesOfNodelistLaws: Rules<NodelistLawsConfig, NodelistLawsState> = {
   draft: (before, write) => produce<NodelistLawsState, Open<NodelistLawsState>>(before, write),
 }
 
-/** It keeps its own account of files, rings and fencing. (spec/models/nodelist.mu:85) */
+/** It keeps its own account of files, rings and fencing. (spec/models/nodelist.mu:88) */
 export const NodelistLaws: Machine<NodelistLawsConfig, NodelistLawsState> = {
   kind: 'monitor',
   name: 'NodelistLaws',
   module: 'models/nodelist',
-  hash: 'f108b33bb16a7b460e6c2e4b0e77eaa1bc11f634e974c4017980e6498c641a25',
+  hash: '5a6dcee41ee414cdcd57055d8d2b03a4123d288b820993c9db94f594b56821c6',
   config: settingsOfNodelistLaws.fields,
   phases: [],
   state: rulesOfNodelistLaws.state,
@@ -630,22 +629,22 @@ function reactOfSilence(name: string): Reaction<SilenceWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/nodelist.mu:139 */
+/** spec/models/nodelist.mu:142 */
 function onShareNodelistOfSilence(x: SilenceWork, node: NodeId): void {
   x.assert(0, 'sharesNothing', false)
 }
 
-/** spec/models/nodelist.mu:140 */
+/** spec/models/nodelist.mu:143 */
 function onAmendOfSilence(x: SilenceWork, node: NodeId): void {
   x.assert(1, 'amendsNothing', false)
 }
 
-/** spec/models/nodelist.mu:141 */
+/** spec/models/nodelist.mu:144 */
 function onPeersAre(x: SilenceWork, node: NodeId): void {
   x.assert(2, 'keepsPeers', false)
 }
 
-/** spec/models/nodelist.mu:142 */
+/** spec/models/nodelist.mu:145 */
 function onDeferred(x: SilenceWork, node: NodeId): void {
   x.assert(3, 'warnsOfNothing', false)
 }
@@ -657,10 +656,10 @@ const settingsOfSilence: Settings<SilenceConfig> = {
 }
 
 const sitesOfSilence: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 139, column: 52, text: 'false' },
-  /* 1 */ { kind: 'assert', file, line: 140, column: 44, text: 'false' },
-  /* 2 */ { kind: 'assert', file, line: 141, column: 44, text: 'false' },
-  /* 3 */ { kind: 'assert', file, line: 142, column: 48, text: 'false' },
+  /* 0 */ { kind: 'assert', file, line: 142, column: 52, text: 'false' },
+  /* 1 */ { kind: 'assert', file, line: 143, column: 44, text: 'false' },
+  /* 2 */ { kind: 'assert', file, line: 144, column: 44, text: 'false' },
+  /* 3 */ { kind: 'assert', file, line: 145, column: 48, text: 'false' },
 ]
 
 const rulesOfSilence: Rules<SilenceConfig, SilenceState> = {
@@ -670,12 +669,12 @@ const rulesOfSilence: Rules<SilenceConfig, SilenceState> = {
   draft: (before, write) => produce<SilenceState, Open<SilenceState>>(before, write),
 }
 
-/** NL10 (spec/models/nodelist.mu:138) */
+/** NL10 (spec/models/nodelist.mu:141) */
 export const Silence: Machine<SilenceConfig, SilenceState> = {
   kind: 'monitor',
   name: 'Silence',
   module: 'models/nodelist',
-  hash: '20ac72cc75bd06af0a80e3d49f25c7896190df289f4e74960af7c68b81105dde',
+  hash: '410e4d2744b40a67712014fc9f4b178b3ccd3f1a7da3c652d24e3156d91d4c4c',
   config: settingsOfSilence.fields,
   phases: [],
   state: rulesOfSilence.state,

@@ -24,7 +24,6 @@ import {
   type Ask,
   AskShape,
   type Cluster,
-  type Device,
   type Ended,
   EndedShape,
   type Order,
@@ -35,7 +34,7 @@ import {
 } from '../cluster.ts'
 import { type Ending, type Job, JobShape } from '../cluster/outcomes.ts'
 import { type Notice, NoticeShape } from '../cluster/recovery.ts'
-import { set, trial, value } from '../models/cluster.ts'
+import { set, trial, value } from '../models/cluster-cibs.ts'
 import type { Operation, ResourceEntry } from '../policy/cib.ts'
 import type { Value } from '../policy/values.ts'
 
@@ -48,17 +47,17 @@ const { int, itemAt } = partialOps(file)
 
 /**
  * Choices of the world: `base` dies; its next start fails; its failures are cleaned up; this node goes to standby.
- * (spec/models/recovery.mu:11)
+ * (spec/models/recovery.mu:14)
  */
 export type BaseDies = Rec & { readonly kind: 'BaseDies' }
 
-/** spec/models/recovery.mu:12 */
+/** spec/models/recovery.mu:15 */
 export type BaseBreaks = Rec & { readonly kind: 'BaseBreaks' }
 
-/** spec/models/recovery.mu:13 */
+/** spec/models/recovery.mu:16 */
 export type Forgive = Rec & { readonly kind: 'Forgive' }
 
-/** spec/models/recovery.mu:14 */
+/** spec/models/recovery.mu:17 */
 export type StepBack = Rec & { readonly kind: 'StepBack' }
 
 export const BaseDiesShape: RecordShape = { kind: 'record', name: 'BaseDies', tag: true, fields: [] }
@@ -69,7 +68,7 @@ export const ForgiveShape: RecordShape = { kind: 'record', name: 'Forgive', tag:
 
 export const StepBackShape: RecordShape = { kind: 'record', name: 'StepBack', tag: true, fields: [] }
 
-const Cluster$ = maker<Cluster>('source', 'cib', 'hosts', 'devices')
+const Cluster$ = maker<Cluster>('source', 'cib', 'hosts')
 const works$ = maker<Works>('kind', 'job')
 const Settles$ = maker<Settles>('kind', 'job')
 const CleanUp$ = maker<Order>('kind', 'resource')
@@ -80,10 +79,10 @@ const Ended$ = maker<Ended>('kind', 'job', 'ending')
 
 export const threshold: number = 3
 
-/** spec/models/recovery.mu:99 */
+/** spec/models/recovery.mu:102 */
 export function grouped(): Cluster {
   const cib = trial(List.of<string>('a', 'b'), false, List.of<number>(1000))
-  const member = alter(itemAt(cib.resources, 0, '101:31'), { parent: 0 })
+  const member = alter(itemAt(cib.resources, 0, '104:31'), { parent: 0 })
   const tries = alter(value('3', null, null), { score: threshold, number: threshold })
   const resources = List.of<ResourceEntry>(
     alter(member, {
@@ -96,12 +95,7 @@ export function grouped(): Cluster {
     alter(member, { name: 'base', meta: set(mapOf<string, Value>([['migration-threshold', tries]])) }),
     alter(member, { name: 'service', operations: List.of<Operation>() }),
   )
-  return Cluster$({
-    source: '',
-    cib: alter(cib, { resources }),
-    hosts: mapOf<NodeId, number>([[1, 0], [2, 1]]),
-    devices: List.of<Device>(),
-  })
+  return Cluster$({ source: '', cib: alter(cib, { resources }), hosts: mapOf<NodeId, number>([[1, 0], [2, 1]]) })
 }
 
 export interface GroupAgentsConfig {
@@ -162,7 +156,7 @@ function reactOfGroupAgents(name: string): Reaction<GroupAgentsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/recovery.mu:34 */
+/** spec/models/recovery.mu:37 */
 function onRun(x: GroupAgentsWork, { job, notice }: Run): void {
   const { state } = x
   if (x.asked(0, job.task === 'start')) {
@@ -187,7 +181,7 @@ function onRun(x: GroupAgentsWork, { job, notice }: Run): void {
   }
 }
 
-/** spec/models/recovery.mu:49 */
+/** spec/models/recovery.mu:52 */
 function onWorks(x: GroupAgentsWork, { job }: Works): void {
   const { config, state } = x
   const fails = job.task === 'settle' || job.task === 'start' && job.name === 'base' && state.broken
@@ -205,32 +199,32 @@ function onWorks(x: GroupAgentsWork, { job }: Works): void {
   end(x, job, fails ? 1 : 0)
 }
 
-/** spec/models/recovery.mu:60 */
+/** spec/models/recovery.mu:63 */
 function onBaseDies(x: GroupAgentsWork): void {
   const { state } = x
   if (!x.asked(8, has(state.active, 'base'))) return x.refuse(8) // it does not run
   state.active = x.wrote(9, without(state.active, setOf<string>(['base'])))
-  state.deaths = x.wrote(10, int(state.deaths + 1, '63:15'))
+  state.deaths = x.wrote(10, int(state.deaths + 1, '66:15'))
 }
 
-/** spec/models/recovery.mu:65 */
+/** spec/models/recovery.mu:68 */
 function onBaseBreaks(x: GroupAgentsWork): void {
   const { state } = x
   state.broken = x.wrote(11, true)
 }
 
-/** spec/models/recovery.mu:66 */
+/** spec/models/recovery.mu:69 */
 function onForgive(x: GroupAgentsWork): void {
   x.emit(Ask$({ kind: 'Ask', id: 1, order: CleanUp$({ kind: 'CleanUp', resource: 'base' }) }))
 }
 
-/** spec/models/recovery.mu:67 */
+/** spec/models/recovery.mu:70 */
 function onStepBack(x: GroupAgentsWork): void {
   const { self } = x
   x.emit(Ask$({ kind: 'Ask', id: 2, order: SetStandby$({ kind: 'SetStandby', node: self, on: true }) }))
 }
 
-/** spec/models/recovery.mu:58 */
+/** spec/models/recovery.mu:61 */
 function end(x: GroupAgentsWork, job: Job, code: number): void {
   x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: 0, code, at: 0 }) }))
 }
@@ -246,18 +240,18 @@ const settingsOfGroupAgents: Settings<GroupAgentsConfig> = {
 }
 
 const sitesOfGroupAgents: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 35, column: 8, text: 'job.task == "start"' },
-  /* 1 */ { kind: 'assign', file, line: 35, column: 30, text: 'expecting := expecting - { job.name }', field: 'expecting' },
-  /* 2 */ { kind: 'assign', file, line: 39, column: 9, text: 'told[job.name] := n', field: 'told' },
-  /* 3 */ { kind: 'assign', file, line: 40, column: 9, text: 'expecting := if n.planned == Local then expecting + { job.name } else expecting - { job.name }', field: 'expecting' },
-  /* 4 */ { kind: 'if', file, line: 43, column: 8, text: 'job.task == "monitor"' },
-  /* 5 */ { kind: 'if', file, line: 52, column: 8, text: 'not fails' },
-  /* 6 */ { kind: 'assign', file, line: 53, column: 7, text: 'active := if job.task == "start" then active + { job.name } else active - { job.name }', field: 'active' },
-  /* 7 */ { kind: 'if', file, line: 55, column: 8, text: 'job.task == "stop" and job.name in config.settling' },
-  /* 8 */ { kind: 'when', file, line: 61, column: 10, text: '"base" in active', reason: 'it does not run' },
-  /* 9 */ { kind: 'assign', file, line: 62, column: 5, text: 'active := active - { "base" }', field: 'active' },
-  /* 10 */ { kind: 'assign', file, line: 63, column: 5, text: 'deaths := deaths + 1', field: 'deaths' },
-  /* 11 */ { kind: 'assign', file, line: 65, column: 19, text: 'broken := true', field: 'broken' },
+  /* 0 */ { kind: 'if', file, line: 38, column: 8, text: 'job.task == "start"' },
+  /* 1 */ { kind: 'assign', file, line: 38, column: 30, text: 'expecting := expecting - { job.name }', field: 'expecting' },
+  /* 2 */ { kind: 'assign', file, line: 42, column: 9, text: 'told[job.name] := n', field: 'told' },
+  /* 3 */ { kind: 'assign', file, line: 43, column: 9, text: 'expecting := if n.planned == Local then expecting + { job.name } else expecting - { job.name }', field: 'expecting' },
+  /* 4 */ { kind: 'if', file, line: 46, column: 8, text: 'job.task == "monitor"' },
+  /* 5 */ { kind: 'if', file, line: 55, column: 8, text: 'not fails' },
+  /* 6 */ { kind: 'assign', file, line: 56, column: 7, text: 'active := if job.task == "start" then active + { job.name } else active - { job.name }', field: 'active' },
+  /* 7 */ { kind: 'if', file, line: 58, column: 8, text: 'job.task == "stop" and job.name in config.settling' },
+  /* 8 */ { kind: 'when', file, line: 64, column: 10, text: '"base" in active', reason: 'it does not run' },
+  /* 9 */ { kind: 'assign', file, line: 65, column: 5, text: 'active := active - { "base" }', field: 'active' },
+  /* 10 */ { kind: 'assign', file, line: 66, column: 5, text: 'deaths := deaths + 1', field: 'deaths' },
+  /* 11 */ { kind: 'assign', file, line: 68, column: 19, text: 'broken := true', field: 'broken' },
 ]
 
 const rulesOfGroupAgents: Rules<GroupAgentsConfig, GroupAgentsState> = {
@@ -273,7 +267,7 @@ const rulesOfGroupAgents: Rules<GroupAgentsConfig, GroupAgentsState> = {
   draft: (before, write) => produce<GroupAgentsState, Open<GroupAgentsState>>(before, write),
 }
 
-/** Agents that remember what their last stop told them. (spec/models/recovery.mu:19) */
+/** Agents that remember what their last stop told them. (spec/models/recovery.mu:22) */
 export const GroupAgents: Machine<GroupAgentsConfig, GroupAgentsState, {
   hears: Run | BaseDies | BaseBreaks | Forgive | StepBack,
   emits: Ended | Settles | Ask,
@@ -282,7 +276,7 @@ export const GroupAgents: Machine<GroupAgentsConfig, GroupAgentsState, {
   kind: 'machine',
   name: 'GroupAgents',
   module: 'models/recovery',
-  hash: 'c3e587740f5c22185583fdb9321da51c9bc1935291d014917d9584a6e9c8eef7',
+  hash: '956731629a0234b060bb875ab5209172ad6e2597410b973b7b6f0d6f36d7e81e',
   config: settingsOfGroupAgents.fields,
   phases: [],
   state: rulesOfGroupAgents.state,
@@ -336,13 +330,13 @@ function reactOfAnnouncements(name: string): Reaction<AnnouncementsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/recovery.mu:77 */
+/** spec/models/recovery.mu:80 */
 function onSettles(x: AnnouncementsWork, node: NodeId): void {
   const { state } = x
   state.owed = x.wrote(0, union(state.owed, setOf<NodeId>([node])))
 }
 
-/** spec/models/recovery.mu:78 */
+/** spec/models/recovery.mu:81 */
 function onRunOfAnnouncements(x: AnnouncementsWork, { job, notice }: Run, node: NodeId): void {
   const { state } = x
   x.assert(1, 'withinThreshold', notice !== null ? (notice.left ?? 0) >= 0 && (notice.left ?? 0) <= threshold : true)
@@ -353,7 +347,7 @@ function onRunOfAnnouncements(x: AnnouncementsWork, { job, notice }: Run, node: 
   }
 }
 
-/** spec/models/recovery.mu:90 */
+/** spec/models/recovery.mu:93 */
 function onAnnounce(x: AnnouncementsWork, { word }: Announce, node: NodeId): void {
   x.assert(6, 'changesNothing', word.kind === 'Ran' ? word.job.task !== 'settle' : true)
 }
@@ -365,13 +359,13 @@ const settingsOfAnnouncements: Settings<AnnouncementsConfig> = {
 }
 
 const sitesOfAnnouncements: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 77, column: 24, text: 'owed := owed + { node }', field: 'owed' },
-  /* 1 */ { kind: 'assert', file, line: 80, column: 29, text: 'match notice { Some(n) => n.left ?? 0 >= 0 and n.left ?? 0 <= threshold None => true }' },
-  /* 2 */ { kind: 'assert', file, line: 85, column: 25, text: '(notice != None) == (job.task in { "stop", "settle" })' },
-  /* 3 */ { kind: 'assert', file, line: 87, column: 25, text: 'job.task != "settle" or job.name == "service" and node in owed' },
-  /* 4 */ { kind: 'if', file, line: 88, column: 8, text: 'job.name == "service" and job.task in { "settle", "start" }' },
-  /* 5 */ { kind: 'assign', file, line: 88, column: 70, text: 'owed := owed - { node }', field: 'owed' },
-  /* 6 */ { kind: 'assert', file, line: 92, column: 28, text: 'match word { Ran(job, _) => job.task != "settle" _ => true }' },
+  /* 0 */ { kind: 'assign', file, line: 80, column: 24, text: 'owed := owed + { node }', field: 'owed' },
+  /* 1 */ { kind: 'assert', file, line: 83, column: 29, text: 'match notice { Some(n) => n.left ?? 0 >= 0 and n.left ?? 0 <= threshold None => true }' },
+  /* 2 */ { kind: 'assert', file, line: 88, column: 25, text: '(notice != None) == (job.task in { "stop", "settle" })' },
+  /* 3 */ { kind: 'assert', file, line: 90, column: 25, text: 'job.task != "settle" or job.name == "service" and node in owed' },
+  /* 4 */ { kind: 'if', file, line: 91, column: 8, text: 'job.name == "service" and job.task in { "settle", "start" }' },
+  /* 5 */ { kind: 'assign', file, line: 91, column: 70, text: 'owed := owed - { node }', field: 'owed' },
+  /* 6 */ { kind: 'assert', file, line: 95, column: 28, text: 'match word { Ran(job, _) => job.task != "settle" _ => true }' },
 ]
 
 const rulesOfAnnouncements: Rules<AnnouncementsConfig, AnnouncementsState> = {
@@ -383,12 +377,12 @@ const rulesOfAnnouncements: Rules<AnnouncementsConfig, AnnouncementsState> = {
   draft: (before, write) => produce<AnnouncementsState, Open<AnnouncementsState>>(before, write),
 }
 
-/** spec/models/recovery.mu:72 */
+/** spec/models/recovery.mu:75 */
 export const Announcements: Machine<AnnouncementsConfig, AnnouncementsState> = {
   kind: 'monitor',
   name: 'Announcements',
   module: 'models/recovery',
-  hash: 'b058229e58afa80606683e52028db2568d80855bf632f12457f0754259db147b',
+  hash: 'eb554ea9c9b6da6f8fd04565bff20adcf74c2e804b224e59c4753ee321aa210b',
   config: settingsOfAnnouncements.fields,
   phases: [],
   state: rulesOfAnnouncements.state,

@@ -24,18 +24,8 @@ import {
 import { partialOps } from '../../src/core/partial.ts'
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
-import {
-  type Ending,
-  type Job,
-  absent,
-  down,
-  ended,
-  forgiven,
-  ownOf,
-  present,
-  runs,
-  untouched,
-} from '../cluster/outcomes.ts'
+import { type Ending, type Job, ended, forgiven, ownOf, runs, untouched } from '../cluster/outcomes.ts'
+import { absent, down, present } from '../cluster/peers.ts'
 import type { Cib, Failures, History, NodeEntry, Outcome, Promotion } from '../policy/cib.ts'
 import { optionsOf } from '../policy/options.ts'
 import { infinity } from '../policy/scores.ts'
@@ -62,7 +52,7 @@ import type { Service, Survey } from '../survival/survey.ts'
 const file = 'spec/survival/faults.mu'
 const { itemAt, replaceAt } = partialOps(file)
 
-/** spec/survival/faults.mu:13 */
+/** spec/survival/faults.mu:14 */
 export type Event =
   | Rec & { readonly kind: 'NodeLost'; readonly host: number }
   | Rec & { readonly kind: 'Standby'; readonly host: number }
@@ -83,7 +73,7 @@ export type Event =
 
 /**
  * What does not change. `attributes` are the transient ones that agents set on each node once it is up.
- * (spec/survival/faults.mu:34)
+ * (spec/survival/faults.mu:35)
  */
 export type Site_ = Rec & { readonly fencer: Fencer; readonly attributes: List<List<Block>> }
 
@@ -152,10 +142,21 @@ const FailuresExpire$ = maker<Event>('kind')
 const Known$ = maker<Rule>('kind', 'holds')
 const Block$ = maker<Block>('rule', 'values')
 const Defect$ = maker<Defect>('name', 'host', 'task')
-const Job$ = maker<Job>('name', 'number', 'class', 'provider', 'type', 'task', 'interval', 'timeout', 'expected')
+const Job$ = maker<Job>(
+  'name',
+  'number',
+  'class',
+  'provider',
+  'type',
+  'task',
+  'interval',
+  'timeout',
+  'expected',
+  'notifies',
+)
 const Ending$ = maker<Ending>('status', 'code', 'at')
 
-/** Of these nodes, resources and fence devices. (spec/survival/faults.mu:37) */
+/** Of these nodes, resources and fence devices. (spec/survival/faults.mu:38) */
 export function faultsAt(
   at2: Situation,
   survey: Survey,
@@ -200,7 +201,7 @@ export function faultsAt(
   return at2.cib.quorate && size(up) > 1 ? append(all, QuorumLost$({ kind: 'QuorumLost' })) : all
 }
 
-/** Devices, connections and what ends with its container always stop. (spec/survival/faults.mu:54) */
+/** Devices, connections and what ends with its container always stop. (spec/survival/faults.mu:55) */
 export function failuresOf(name2: string, h: number, service: Service): List<Event> {
   const threshold = service.threshold
   let all: List<Event> = List.of<Event>(Fails$({ kind: 'Fails', name: name2, host: h }))
@@ -213,7 +214,7 @@ export function failuresOf(name2: string, h: number, service: Service): List<Eve
     : append(all, CannotStop$({ kind: 'CannotStop', name: name2, host: h }))
 }
 
-/** spec/survival/faults.mu:62 */
+/** spec/survival/faults.mu:63 */
 export function repairsAt(at2: Situation, survey: Survey): List<Event> {
   let all: List<Event> = new List<Event>(at2.away.items.map(h => NodeBack$({ kind: 'NodeBack', host: h })))
   all = concat(
@@ -227,7 +228,7 @@ export function repairsAt(at2: Situation, survey: Survey): List<Event> {
   return size(expiring(at2, survey)) === 0 ? all : append(all, FailuresExpire$({ kind: 'FailuresExpire' }))
 }
 
-/** spec/survival/faults.mu:70 */
+/** spec/survival/faults.mu:71 */
 export function isRepair(event: Event): boolean {
   return event.kind === 'NodeBack' ||
     event.kind === 'StandbyOver' ||
@@ -237,7 +238,7 @@ export function isRepair(event: Event): boolean {
     same(event, FailuresExpire$({ kind: 'FailuresExpire' }))
 }
 
-/** spec/survival/faults.mu:80 */
+/** spec/survival/faults.mu:81 */
 export function befallen(at2: Situation, survey: Survey, site: Site_, event: Event): Situation {
   if (event.kind === 'NodeLost') {
     const { host: h } = event
@@ -302,7 +303,7 @@ export function befallen(at2: Situation, survey: Survey, site: Site_, event: Eve
   return alter(at2, { silent: union(at2.silent, setOf<string>([d])) })
 }
 
-/** The cluster as its CIB records it, once what was under way is over. (spec/survival/faults.mu:102) */
+/** The cluster as its CIB records it, once what was under way is over. (spec/survival/faults.mu:103) */
 export function asRecorded(cib: Cib): Situation {
   return alter(situationOf(alter(cib, { nodes: new List<NodeEntry>(cib.nodes.items.map(n => rested(n))) })), {
     silent: setOf<string>(
@@ -311,17 +312,17 @@ export function asRecorded(cib: Cib): Situation {
   })
 }
 
-/** A device that no node could start will not answer either. (spec/survival/faults.mu:109) */
+/** A device that no node could start will not answer either. (spec/survival/faults.mu:110) */
 export function failedEverywhere(cib: Cib, name2: string): boolean {
   return size(members(cib)) !== 0 &&
     members(cib).items.every(
-      h => itemAt(cib.nodes, h, '114:47').failures.items.some(f => f.name === name2 && f.count >= infinity)
+      h => itemAt(cib.nodes, h, '115:47').failures.items.some(f => f.name === name2 && f.count >= infinity)
     )
 }
 
 /**
  * With all nodes up and all tickets granted. Failures, standby and maintenance stay.
- * (spec/survival/faults.mu:117)
+ * (spec/survival/faults.mu:118)
  */
 export function gathered(given2: Situation, site: Site_): Situation {
   let at2: Situation = given2
@@ -335,15 +336,15 @@ export function gathered(given2: Situation, site: Site_): Situation {
           at2.cib.nodes,
           h2,
           present(
-            itemAt(at2.cib.nodes, h2, '124:7'),
+            itemAt(at2.cib.nodes, h2, '125:7'),
             alter(ownAt(at2, h2), {
               transient: lacking(
-                concat(itemAt(at2.cib.nodes, h2, '128:35').transient, itemAt(site.attributes, h2, '128:63')),
+                concat(itemAt(at2.cib.nodes, h2, '129:35').transient, itemAt(site.attributes, h2, '129:63')),
                 setOf<string>(['shutdown', 'terminate']),
               ),
             }),
           ),
-          '123:5',
+          '124:5',
         ),
       }),
     })
@@ -357,7 +358,7 @@ export function gathered(given2: Situation, site: Site_): Situation {
 
 /**
  * The same state under another configuration, which may have fewer resources. If it has lost its fence devices, the engine is told
- * of a watchdog instead: whether a fencing succeeds is the fencer's to say. (spec/survival/faults.mu:138)
+ * of a watchdog instead: whether a fencing succeeds is the fencer's to say. (spec/survival/faults.mu:139)
  */
 export function confined(at2: Situation, other: Cib): Situation {
   const gone = without(
@@ -380,7 +381,7 @@ export function confined(at2: Situation, other: Cib): Situation {
   })
 }
 
-/** spec/survival/faults.mu:153 */
+/** spec/survival/faults.mu:154 */
 export function unaware(node: NodeEntry, names: SortedSet<string>): NodeEntry {
   return alter(node, {
     failures: new List<Failures>(node.failures.items.filter(f => !has(names, f.name))),
@@ -395,7 +396,7 @@ export function unaware(node: NodeEntry, names: SortedSet<string>): NodeEntry {
   })
 }
 
-/** spec/survival/faults.mu:162 */
+/** spec/survival/faults.mu:163 */
 export function ticketsOf(cib: Cib): SortedSet<string> {
   let all: SortedSet<string> = emptySet<string>()
   for (const c of cib.constraints.items) {
@@ -411,7 +412,7 @@ export function ticketsOf(cib: Cib): SortedSet<string> {
 
 /**
  * The numbers of past calls mean nothing beside what comes now; the order says enough.
- * (spec/survival/faults.mu:174)
+ * (spec/survival/faults.mu:175)
  */
 export function rested(node: NodeEntry): NodeEntry {
   const p = node.peer
@@ -425,18 +426,18 @@ export function rested(node: NodeEntry): NodeEntry {
   return node
 }
 
-/** spec/survival/faults.mu:180 */
+/** spec/survival/faults.mu:181 */
 export function over(o: Outcome): Outcome {
   return o.status === -1 ? alter(o, { status: 0, code: Math.max(o.expected, 0), call: 0 }) : alter(o, { call: 0 })
 }
 
-/** The part of a cluster that has these nodes, once it hears none of the others. (spec/survival/faults.mu:187) */
+/** The part of a cluster that has these nodes, once it hears none of the others. (spec/survival/faults.mu:188) */
 export function parted(given2: Situation, side: SortedSet<number>): Situation {
   const others = without(members(given2.cib), side)
   let at2: Situation = alter(given2, { away: union(given2.away, others) })
   for (const h of others.items) {
     at2 = alter(at2, {
-      cib: alter(at2.cib, { nodes: replaceAt(at2.cib.nodes, h, absent(itemAt(at2.cib.nodes, h, '190:47')), '190:21') }),
+      cib: alter(at2.cib, { nodes: replaceAt(at2.cib.nodes, h, absent(itemAt(at2.cib.nodes, h, '191:47')), '191:21') }),
     })
   }
   return recounted(at2)
@@ -444,18 +445,18 @@ export function parted(given2: Situation, side: SortedSet<number>): Situation {
 
 /**
  * The connection to a node beyond the ring fails. A guest comes back with its container; a remote node stays away.
- * (spec/survival/faults.mu:195)
+ * (spec/survival/faults.mu:196)
  */
 export function disconnected(given2: Situation, survey: Survey, h: number): Situation {
   let at2: Situation = given2
-  const node = itemAt(at2.cib.nodes, h, '197:14')
+  const node = itemAt(at2.cib.nodes, h, '198:14')
   for (const [name2, service] of pairs(keepKeys(survey.services, setOf<string>([node.name])))) {
     for (const n of service.hosts.items) {
       at2 = crashed(at2, name2, n)
     }
   }
   if (!optionsOf(at2.cib).fencing) {
-    at2 = alter(at2, { cib: alter(at2.cib, { nodes: replaceAt(at2.cib.nodes, h, down(node), '201:38') }) })
+    at2 = alter(at2, { cib: alter(at2.cib, { nodes: replaceAt(at2.cib.nodes, h, down(node), '202:38') }) })
   }
   return kindOf(node) === 'remote'
     ? broken(alter(at2, { away: union(at2.away, setOf<number>([h])) }), node.name, onRing(at2.cib), 'start')
@@ -464,10 +465,10 @@ export function disconnected(given2: Situation, survey: Survey, h: number): Situ
 
 /**
  * It remembers nothing. Whoever brings a remote node back cleans up its connection.
- * (spec/survival/faults.mu:208)
+ * (spec/survival/faults.mu:209)
  */
 export function returned(given2: Situation, site: Site_, h: number): Situation {
-  const node = itemAt(given2.cib.nodes, h, '209:14')
+  const node = itemAt(given2.cib.nodes, h, '210:14')
   let at2: Situation = alter(given2, {
     away: without(given2.away, setOf<number>([h])),
     defects: only(given2.defects, d => d.host !== h && d.name !== node.name),
@@ -481,30 +482,30 @@ export function returned(given2: Situation, site: Site_, h: number): Situation {
           alter(node, { promotions: List.of<Promotion>() }),
           alter(untouched, {
             transient: lacking(
-              itemAt(site.attributes, h, '216:41'),
+              itemAt(site.attributes, h, '217:41'),
               setOf<string>(['shutdown', 'terminate', 'standby', '#node-unfenced']),
             ),
           }),
         ),
-        '214:3',
+        '215:3',
       ),
     }),
   })
   return kindOf(node) === 'cluster' ? recounted(at2) : cleaned(at2, setOf<string>([node.name]))
 }
 
-/** spec/survival/faults.mu:221 */
+/** spec/survival/faults.mu:222 */
 export function marked(given2: Situation, h: number, name2: string, raised: boolean): Situation {
   let at2: Situation = given2
   at2 = alter(at2, {
     cib: alter(at2.cib, {
-      nodes: replaceAt(at2.cib.nodes, h, flagged(itemAt(at2.cib.nodes, h, '223:30'), name2, raised), '223:3'),
+      nodes: replaceAt(at2.cib.nodes, h, flagged(itemAt(at2.cib.nodes, h, '224:30'), name2, raised), '224:3'),
     }),
   })
   return at2
 }
 
-/** spec/survival/faults.mu:229 */
+/** spec/survival/faults.mu:230 */
 export function broken(at2: Situation, name2: string, hosts: SortedSet<number>, task: string): Situation {
   return alter(at2, {
     defects: union(at2.defects, setOf<Defect>(hosts.items.map(h => Defect$({ name: name2, host: h, task })))),
@@ -513,7 +514,7 @@ export function broken(at2: Situation, name2: string, hosts: SortedSet<number>, 
 
 /**
  * The monitor that would notice a failure. A connection that breaks is noticed without one.
- * (spec/survival/faults.mu:237)
+ * (spec/survival/faults.mu:238)
  */
 export function monitorOf(at2: Situation, name2: string, h: number): Job | null {
   const history = first(
@@ -529,7 +530,7 @@ export function monitorOf(at2: Situation, name2: string, h: number): Job | null 
   return null
 }
 
-/** spec/survival/faults.mu:249 */
+/** spec/survival/faults.mu:250 */
 export function monitoring(of2: History, interval: number, expected: number): Job {
   return Job$({
     name: of2.name,
@@ -541,10 +542,11 @@ export function monitoring(of2: History, interval: number, expected: number): Jo
     interval,
     timeout: 0,
     expected,
+    notifies: null,
   })
 }
 
-/** With the exit code for a generic error, or for that of a promoted instance. (spec/survival/faults.mu:266) */
+/** With the exit code for a generic error, or for that of a promoted instance. (spec/survival/faults.mu:268) */
 export function crashed(at2: Situation, name2: string, h: number): Situation {
   const job = monitorOf(at2, name2, h)
   if (job !== null) return knowing(
@@ -555,7 +557,7 @@ export function crashed(at2: Situation, name2: string, h: number): Situation {
   return at2
 }
 
-/** A failed stop does not expire. (spec/survival/faults.mu:276) */
+/** A failed stop does not expire. (spec/survival/faults.mu:278) */
 export function expiring(at2: Situation, survey: Survey): SortedSet<string> {
   return setOf<string>(
     pairs(survey.services).filter(
@@ -566,13 +568,13 @@ export function expiring(at2: Situation, survey: Survey): SortedSet<string> {
   )
 }
 
-/** As after `crm_resource --cleanup`. (spec/survival/faults.mu:288) */
+/** As after `crm_resource --cleanup`. (spec/survival/faults.mu:290) */
 export function cleaned(given2: Situation, names: SortedSet<string>): Situation {
   let at2: Situation = given2
   for (const h of indices(at2.cib.nodes).items) {
     for (const name2 of intersect(
       names,
-      setOf<string>(ownOf(itemAt(at2.cib.nodes, h, '292:33')).failures.items.map(f => f.name)),
+      setOf<string>(ownOf(itemAt(at2.cib.nodes, h, '294:33')).failures.items.map(f => f.name)),
     ).items) {
       at2 = knowing(at2, h, forgiven(ownAt(at2, h), name2))
     }

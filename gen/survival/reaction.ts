@@ -26,17 +26,15 @@ import {
   type Ending,
   type Job,
   type Own,
-  down,
   ended,
   forgiven,
   forgotten,
   isProbe,
   ownOf,
-  present,
   runs,
   unwatched,
-  updated,
 } from '../cluster/outcomes.ts'
+import { down, present, updated } from '../cluster/peers.ts'
 import { type Deed, DeedShape, type Step, StepShape, stepsIn } from '../cluster/steps.ts'
 import type { Cib, Failures, History, Promotion } from '../policy/cib.ts'
 import { type Transition, schedule } from '../policy/graph.ts'
@@ -63,19 +61,19 @@ const { itemAt, min, replaceAt, round, valueAt } = partialOps(file)
 
 /**
  * Depends on the CIB alone, so it can be remembered. A cluster at rest has no steps.
- * (spec/survival/reaction.mu:26)
+ * (spec/survival/reaction.mu:15)
  */
 export type Plan = Rec & { readonly steps: SortedMap<number, Step>; readonly survey: Survey }
 
-/** A resource on a node. (spec/survival/reaction.mu:29) */
+/** A resource on a node. (spec/survival/reaction.mu:18) */
 export type Copy = Rec & { readonly name: string; readonly host: number }
 
-/** A fencing of a node; with `on`, an unfencing. (spec/survival/reaction.mu:32) */
+/** A fencing of a node; with `on`, an unfencing. (spec/survival/reaction.mu:21) */
 export type Request = Rec & { readonly host: number; readonly on: boolean }
 
 /**
  * `done`: in its order. `unanswered`: what no device could do. `failed`: the defects that were met.
- * (spec/survival/reaction.mu:35)
+ * (spec/survival/reaction.mu:24)
  */
 export type Round = Rec & {
   readonly at: Situation
@@ -131,7 +129,7 @@ const Promotion$ = maker<Promotion>('name', 'number', 'score')
 
 export const usualWish: number = 5
 
-/** spec/survival/reaction.mu:37 */
+/** spec/survival/reaction.mu:26 */
 export function planOf(cib: Cib): Plan {
   const transition = schedule(cib)
   const steps = mapValues(feasible(transition), (s, id) => withGuests(transition.work, id, s))
@@ -141,7 +139,7 @@ export function planOf(cib: Cib): Plan {
 
 /**
  * In an invalid transition some steps wait for an action that is not in the graph, or for each other. They are never taken.
- * (spec/survival/reaction.mu:45)
+ * (spec/survival/reaction.mu:34)
  */
 export function feasible(transition: Transition): SortedMap<number, Step> {
   const all = stepsIn(transition)
@@ -149,7 +147,7 @@ export function feasible(transition: Transition): SortedMap<number, Step> {
   let left: SortedMap<number, Step> = dropKeys(all, stuck)
   let ready: SortedSet<number> = readyIn(left, stuck)
   for (let turn = 0; size(ready) !== 0; turn++) {
-    round(turn, 100000, '50:3')
+    round(turn, 100000, '39:3')
     left = dropKeys(left, ready)
     ready = readyIn(left, stuck)
   }
@@ -158,16 +156,16 @@ export function feasible(transition: Transition): SortedMap<number, Step> {
 
 /**
  * The fencing of a guest is only an event of the graph, but all that ran there has ended by then.
- * (spec/survival/reaction.mu:58)
+ * (spec/survival/reaction.mu:47)
  */
 export function withGuests(work: Work_, id: number, step: Step): Step {
-  const action = itemAt(work.actions, id, '59:16')
+  const action = itemAt(work.actions, id, '48:16')
   return action.task === 'Fence' && action.pseudo
     ? alter(step, { deed: Releases$({ kind: 'Releases', host: action.host ?? 0 }) })
     : step
 }
 
-/** spec/survival/reaction.mu:63 */
+/** spec/survival/reaction.mu:52 */
 export function changes(deed: Deed): boolean {
   if (deed.kind === 'Passes') return false
   if (deed.kind === 'Runs') {
@@ -179,7 +177,7 @@ export function changes(deed: Deed): boolean {
 
 /**
  * A cluster that still finds something to do after so many transitions is taken never to rest. A start may be tried on each node.
- * (spec/survival/reaction.mu:70)
+ * (spec/survival/reaction.mu:59)
  */
 export function mostRounds(cib: Cib): number {
   return 12 + 2 * size(cib.nodes)
@@ -187,7 +185,7 @@ export function mostRounds(cib: Cib): number {
 
 /**
  * Each step after those that it waits for. A failed operation aborts the transition; a failed fencing holds up what waits for it.
- * (spec/survival/reaction.mu:73)
+ * (spec/survival/reaction.mu:62)
  */
 export function carriedOut(given2: Situation, plan: Plan, fencer: Fencer): Round {
   let round2: Round = Round$({
@@ -200,9 +198,9 @@ export function carriedOut(given2: Situation, plan: Plan, fencer: Fencer): Round
   let stuck: SortedSet<number> = emptySet<number>()
   let ready: SortedSet<number> = readyIn(left, stuck)
   for (let turn = 0; size(ready) !== 0 && size(round2.failed) === 0; turn++) {
-    round(turn, 100000, '78:3')
+    round(turn, 100000, '67:3')
     for (const id of ready.items) {
-      const deed = valueAt(left, id, '80:13').deed
+      const deed = valueAt(left, id, '69:13').deed
       matched: {
         if (deed.kind === 'Fences') {
           const { host: h, action } = deed
@@ -228,13 +226,13 @@ export function carriedOut(given2: Situation, plan: Plan, fencer: Fencer): Round
   return round2
 }
 
-/** spec/survival/reaction.mu:96 */
+/** spec/survival/reaction.mu:85 */
 export function readyIn(left: SortedMap<number, Step>, stuck: SortedSet<number>): SortedSet<number> {
   const open = union(keysOf(left), stuck)
   return setOf<number>(pairs(left).filter(([id, s]) => !s.after.items.some(a => has(open, a))).map(([id, s]) => id))
 }
 
-/** spec/survival/reaction.mu:101 */
+/** spec/survival/reaction.mu:90 */
 export function did(given2: Round, deed: Deed, survey: Survey): Round {
   let round2: Round = alter(given2, { done: append(given2.done, deed) })
   const at2 = given2.at
@@ -269,12 +267,12 @@ export function did(given2: Round, deed: Deed, survey: Survey): Round {
   return round2
 }
 
-/** A live migration and a reload leave behind what a start does. (spec/survival/reaction.mu:126) */
+/** A live migration and a reload leave behind what a start does. (spec/survival/reaction.mu:115) */
 export function taskOf(job: Job): string {
   return job.task === 'migrate_from' || job.task === 'reload-agent' ? 'start' : job.task
 }
 
-/** What was stopped or demoted; a live migration interrupts nothing. (spec/survival/reaction.mu:129) */
+/** What was stopped or demoted; a live migration interrupts nothing. (spec/survival/reaction.mu:118) */
 export function interrupted(done2: List<Deed>): SortedSet<Copy> {
   let ceased: SortedSet<Copy> = emptySet<Copy>()
   let migrated: SortedSet<Copy> = emptySet<Copy>()
@@ -303,18 +301,18 @@ export function interrupted(done2: List<Deed>): SortedSet<Copy> {
   return without(ceased, migrated)
 }
 
-/** spec/survival/reaction.mu:145 */
+/** spec/survival/reaction.mu:134 */
 export function ownAt(at2: Situation, h: number): Own {
-  return ownOf(itemAt(at2.cib.nodes, h, '145:46'))
+  return ownOf(itemAt(at2.cib.nodes, h, '134:46'))
 }
 
-/** spec/survival/reaction.mu:147 */
+/** spec/survival/reaction.mu:136 */
 export function knowing(given2: Situation, h: number, own: Own): Situation {
   let at2: Situation = given2
-  const node = itemAt(at2.cib.nodes, h, '149:14')
+  const node = itemAt(at2.cib.nodes, h, '138:14')
   at2 = alter(at2, {
     cib: alter(at2.cib, {
-      nodes: replaceAt(at2.cib.nodes, h, kindOf(node) === 'cluster' ? updated(node, own) : present(node, own), '150:3'),
+      nodes: replaceAt(at2.cib.nodes, h, kindOf(node) === 'cluster' ? updated(node, own) : present(node, own), '139:3'),
     }),
   })
   return at2
@@ -322,7 +320,7 @@ export function knowing(given2: Situation, h: number, own: Own): Situation {
 
 /**
  * Older clusters recorded the instances of a clone under numbers, though all are alike.
- * (spec/survival/reaction.mu:155)
+ * (spec/survival/reaction.mu:144)
  */
 export function recorded(own: Own, job: Job): Job {
   if (job.number !== null) {
@@ -336,26 +334,26 @@ export function recorded(own: Own, job: Job): Job {
 
 /**
  * A reboot mends what was broken on a node. Only nodes on the ring wait for somebody to bring them back.
- * (spec/survival/reaction.mu:165)
+ * (spec/survival/reaction.mu:154)
  */
 export function gone(given2: Situation, h: number): Situation {
   let at2: Situation = alter(given2, { defects: only(given2.defects, d => d.host !== h) })
-  const node = alter(flagged(down(itemAt(at2.cib.nodes, h, '167:27')), '#node-unfenced', false), {
+  const node = alter(flagged(down(itemAt(at2.cib.nodes, h, '156:27')), '#node-unfenced', false), {
     promotions: List.of<Promotion>(),
   })
   if (kindOf(node) === 'cluster') {
-    at2 = alter(at2, { cib: alter(at2.cib, { nodes: replaceAt(at2.cib.nodes, h, node, '169:5') }) })
+    at2 = alter(at2, { cib: alter(at2.cib, { nodes: replaceAt(at2.cib.nodes, h, node, '158:5') }) })
     return recounted(alter(at2, { away: union(at2.away, setOf<number>([h])) }))
   }
   at2 = alter(at2, {
     cib: alter(at2.cib, {
-      nodes: replaceAt(at2.cib.nodes, h, flagged(node, '#fenced', kindOf(node) === 'remote'), '172:3'),
+      nodes: replaceAt(at2.cib.nodes, h, flagged(node, '#fenced', kindOf(node) === 'remote'), '161:3'),
     }),
   })
   return at2
 }
 
-/** spec/survival/reaction.mu:176 */
+/** spec/survival/reaction.mu:165 */
 export function admitted(given2: Situation, h: number): Situation {
   let at2: Situation = given2
   at2 = alter(at2, {
@@ -363,15 +361,15 @@ export function admitted(given2: Situation, h: number): Situation {
       nodes: replaceAt(
         at2.cib.nodes,
         h,
-        flagged(flagged(itemAt(at2.cib.nodes, h, '178:38'), '#node-unfenced', true), '#device-changed', false),
-        '178:3',
+        flagged(flagged(itemAt(at2.cib.nodes, h, '167:38'), '#node-unfenced', true), '#device-changed', false),
+        '167:3',
       ),
     }),
   })
   return at2
 }
 
-/** spec/survival/reaction.mu:182 */
+/** spec/survival/reaction.mu:171 */
 export function succeeded(given2: Situation, h: number, job: Job, survey: Survey): Situation {
   const own = ownAt(given2, h)
   const found = isProbe(job) &&
@@ -398,15 +396,15 @@ export function succeeded(given2: Situation, h: number, job: Job, survey: Survey
   }
 }
 
-/** spec/survival/reaction.mu:198 */
+/** spec/survival/reaction.mu:187 */
 export function connected(given2: Situation, name2: string): Situation {
   let at2: Situation = given2
   for (const h of indices(at2.cib.nodes).items) {
-    const node = itemAt(at2.cib.nodes, h, '201:16')
+    const node = itemAt(at2.cib.nodes, h, '190:16')
     if (node.name === name2) {
       at2 = alter(at2, {
         cib: alter(at2.cib, {
-          nodes: replaceAt(at2.cib.nodes, h, flagged(present(node, ownOf(node)), '#fenced', false), '203:7'),
+          nodes: replaceAt(at2.cib.nodes, h, flagged(present(node, ownOf(node)), '#fenced', false), '192:7'),
         }),
       })
     }
@@ -414,7 +412,7 @@ export function connected(given2: Situation, name2: string): Situation {
   return at2
 }
 
-/** An instance that stops no longer asks to be promoted. A refusal stays. (spec/survival/reaction.mu:210) */
+/** An instance that stops no longer asks to be promoted. A refusal stays. (spec/survival/reaction.mu:199) */
 export function withdrawn(given2: Situation, h: number, job: Job): Situation {
   let at2: Situation = given2
   at2 = alter(at2, {
@@ -422,14 +420,14 @@ export function withdrawn(given2: Situation, h: number, job: Job): Situation {
       nodes: replaceAt(
         at2.cib.nodes,
         h,
-        alter(itemAt(at2.cib.nodes, h, '212:3'), {
+        alter(itemAt(at2.cib.nodes, h, '201:3'), {
           promotions: new List<Promotion>(
-            itemAt(at2.cib.nodes, h, '214:14').promotions.items.filter(
+            itemAt(at2.cib.nodes, h, '203:14').promotions.items.filter(
               p => p.name !== job.name || p.number !== job.number || p.score < 0
             ),
           ),
         }),
-        '212:3',
+        '201:3',
       ),
     }),
   })
@@ -438,7 +436,7 @@ export function withdrawn(given2: Situation, h: number, job: Job): Situation {
 
 /**
  * An instance that starts asks to be promoted, but no more than any other does. In a container it may do so in its host's name.
- * (spec/survival/reaction.mu:223)
+ * (spec/survival/reaction.mu:212)
  */
 export function wishing(given2: Situation, h: number, job: Job): Situation {
   let at2: Situation = given2
@@ -449,13 +447,13 @@ export function wishing(given2: Situation, h: number, job: Job): Situation {
         List.of<number>(score),
         new List<number>(node.promotions.items.filter(p => p.name === job.name && p.score > 0).map(p => p.score)),
       ),
-      '227:14',
+      '216:14',
     )
   }
-  for (const n of (kindOf(itemAt(at2.cib.nodes, h, '229:22')) === 'container'
+  for (const n of (kindOf(itemAt(at2.cib.nodes, h, '218:22')) === 'container'
     ? indices(at2.cib.nodes)
     : List.of<number>(h)).items) {
-    if (!itemAt(at2.cib.nodes, n, '230:16').promotions.items.some(
+    if (!itemAt(at2.cib.nodes, n, '219:16').promotions.items.some(
       p2 => p2.name === job.name && (job.number === null || p2.number === job.number)
     )) {
       at2 = alter(at2, {
@@ -463,13 +461,13 @@ export function wishing(given2: Situation, h: number, job: Job): Situation {
           nodes: replaceAt(
             at2.cib.nodes,
             n,
-            alter(itemAt(at2.cib.nodes, n, '231:7'), {
+            alter(itemAt(at2.cib.nodes, n, '220:7'), {
               promotions: append(
-                itemAt(at2.cib.nodes, n, '232:9').promotions,
+                itemAt(at2.cib.nodes, n, '221:9').promotions,
                 Promotion$({ name: job.name, number: job.number, score }),
               ),
             }),
-            '231:7',
+            '220:7',
           ),
         }),
       })
@@ -480,7 +478,7 @@ export function wishing(given2: Situation, h: number, job: Job): Situation {
 
 /**
  * A start that is not fatal is tried again until the threshold is reached: these attempts are taken at once. Without a
- * threshold they are not counted, so that the situation repeats. (spec/survival/reaction.mu:242)
+ * threshold they are not counted, so that the situation repeats. (spec/survival/reaction.mu:231)
  */
 export function broke(at2: Situation, h: number, job: Job, survey: Survey): Situation {
   const fatal = job.task === 'stop' || truth(merged(at2.cib.settings, nobody), 'start-failure-is-fatal', true)
@@ -488,11 +486,11 @@ export function broke(at2: Situation, h: number, job: Job, survey: Survey): Situ
   return knowing(
     at2,
     h,
-    fatal ? own : withCount(own, job.name, Math.max(1, valueAt(survey.services, job.name, '245:80').threshold)),
+    fatal ? own : withCount(own, job.name, Math.max(1, valueAt(survey.services, job.name, '234:80').threshold)),
   )
 }
 
-/** spec/survival/reaction.mu:248 */
+/** spec/survival/reaction.mu:237 */
 export function withCount(own: Own, name2: string, count: number): Own {
   return alter(own, {
     failures: new List<Failures>(own.failures.items.map(f => f.name === name2 ? alter(f, { count }) : f)),

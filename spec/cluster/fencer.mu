@@ -1,47 +1,25 @@
-/// The fencer of one node: which devices it calls, in which order, and when their answers mean that a node is fenced.
+/// The fencer of one node: it calls the devices level by level, and decides when their answers mean that a node is fenced.
 
 use types: Regular
+use cluster/fence-levels: Call, Topology, callsOf, levelsOf, queriesOf
 
-/// `action` is reboot, off, or on, which unfences. `devices` are those that can reach the node. Times are milliseconds.
-type Request = { name: text, action: text, timeout: int, delay: int, devices: list<text> }
+/// `action` is reboot, off, or on, which unfences. Times are milliseconds. This node may not call the `barred` devices. Other nodes have
+/// made the `succeeded` calls already: no single node need reach all devices of a level.
+type Request = { name: text, action: text, timeout: int, delay: int, barred: set<text>, succeeded: set<Call> }
 
-/// The levels of `fencing-topology` for one node, the lowest first, and the devices with `provides=unfencing`.
-type Topology = { levels: list<list<text>>, unfencers: set<text> }
-
-/// From the controller; a new ring withdraws it. And back.
+/// From the fence scheduler; a new ring withdraws it, too. And back.
 signal FencingWanted(node: Node, request: Request)
-signal FencingOver(node: Node, action: text, done: bool)
-/// To the host: look up the topology of this node in the CIB's text. And back.
+signal FencingWithdrawn(node: Node)
+signal FencingOver(node: Node, action: text, done: bool, succeeded: set<Call>)
+/// To the host: read what the CIB's text and the agents' metadata say about this target. And back.
 signal Survey(node: Node)
 signal Surveyed(node: Node, topology: Topology)
 /// To the host: call this device. And back.
 signal Shoot(device: text, node: Node, name: text, action: text, timeout: int)
 signal Shot(device: text, node: Node, done: bool)
 
-/// A level fails with the first of its `required` calls that does.
-type Call = { device: text, action: text, required: bool }
-
 /// The first of `calls` is under way. `void`: the node may have run something since this began, so its result proves nothing.
 type Attempt = { request: Request, calls: list<Call>, fallbacks: list<list<Call>>, void: bool }
-
-/// Without a topology each device is a level. A node is unfenced by all devices that provide it.
-fn levelsOf(request: Request, topology: Topology): list<list<Call>> {
-  let unfencers = [d for d in request.devices where d in topology.unfencers]
-  let levels =
-    if request.action == "on" and unfencers != [] then [unfencers]
-    else if topology.levels == [] then [[d] for d in request.devices]
-    else [l for l in topology.levels where l != [] and toSet(l) subset toSet(request.devices)]
-  return [callsOf(l, request.action, topology.unfencers) for l in levels]
-}
-
-/// A node with two power supplies survives if they are rebooted in turn: all go off, then on. It is fenced even if it stays off.
-fn callsOf(level: list<text>, action: text, unfencers: set<text>): list<Call> {
-  if action != "reboot" or size(level) == 1 {
-    return [Call(device: d, action: action, required: true) for d in level]
-  }
-  let off = [Call(device: d, action: "off", required: true) for d in level]
-  return off + [Call(device: d, action: "on", required: false) for d in level where d not in unfencers]
-}
 
 machine Fencer {
   state {
@@ -66,6 +44,10 @@ machine Fencer {
     wanted[node] := request
     begin(node)
   }
+  on FencingWithdrawn(node) {
+    cancel delay(node)
+    wanted := wanted - { node }
+  }
 
   routine begin(node: Node) {
     when node in keys(wanted) else "nobody wants it any more"
@@ -80,31 +62,30 @@ machine Fencer {
 
   on Surveyed(node, topology) {
     when node in keys(wanted) and node not in keys(attempts) else "a new ring came in between"
-    attempts[node] := Attempt(
-      request: wanted[node],
-      calls: [],
-      fallbacks: levelsOf(wanted[node], topology),
-      void: false
-    )
+    let request = wanted[node]
+    let levels = [queriesOf(l) + callsOf(l, request.action) for l in levelsOf(topology, request.action)]
+    attempts[node] := Attempt(request: request, calls: [], fallbacks: levels, void: false)
     nextLevel(node)
   }
 
   routine nextLevel(node: Node) {
     let attempt = attempts[node]
     match first(attempt.fallbacks) {
-      Some(level) where node in keys(wanted) and not attempt.void => {
+      Some(level) where isWanted(node) and not attempt.void => {
         attempts[node].fallbacks := drop(attempt.fallbacks, 1)
-        call(node, level)
+        call(node, [c for c in level where c not in attempt.request.succeeded])
       }
       _ => finish(node, false)
     }
   }
+  fn isWanted(node: Node): bool = node in keys(wanted) and wanted[node].action == attempts[node].request.action
 
   routine call(node: Node, calls: list<Call>) {
     attempts[node].calls := calls
     let request = attempts[node].request
     match first(calls) {
       None => finish(node, true)
+      Some(c) where c.device in request.barred => emit Shot(device: c.device, node: node, done: false)
       Some(c) => emit Shoot(
         device: c.device,
         node: node,
@@ -118,6 +99,7 @@ machine Fencer {
   on Shot(device, node, done) {
     when node in keys(attempts) and attempts[node].calls[0].device == device else "nobody called it"
     let attempt = attempts[node]
+    if done { attempts[node].request.succeeded := attempt.request.succeeded + { attempt.calls[0] } }
     if done or not attempt.calls[0].required {
       // A void attempt only switches on again.
       call(node, [c for c in drop(attempt.calls, 1) where not (attempt.void and c.required)])
@@ -128,14 +110,11 @@ machine Fencer {
 
   routine finish(node: Node, done: bool) {
     let attempt = attempts[node]
-    attempts := attempts - { node }
-    if attempt.void {
-      begin(node)
-    } else {
-      if done or node in keys(wanted) {
-        emit FencingOver(node, action: attempt.request.action, done: done)
-      }
-      wanted := wanted - { node }
+    let answers = isWanted(node) and not attempt.void
+    if answers or done and not attempt.void {
+      emit FencingOver(node, action: attempt.request.action, done: done, succeeded: attempt.request.succeeded)
     }
+    attempts := attempts - { node }
+    if answers { wanted := wanted - { node } } else { begin(node) }
   }
 }

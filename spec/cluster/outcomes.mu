@@ -1,10 +1,12 @@
 /// What a node knows of itself: what became of the operations that ran there, kept as Pacemaker's executor keeps it.
 
-use policy/cib: Failures, History, NodeEntry, Outcome, Peer
+use policy/cib: Failures, History, NodeEntry, Outcome
 use policy/scores: infinity, plus
+use policy/state: Key
 use policy/values: Block, Value
 
-/// An operation of a resource on a node. `expected` is the exit code that it is to have.
+/// An operation of a resource on a node. `expected` is the exit code that it is to have. `notifies` tells one notification
+/// from another.
 type Job = {
   name: text,
   number: int?,
@@ -14,7 +16,8 @@ type Job = {
   task: text,
   interval: int,
   timeout: int,
-  expected: int
+  expected: int,
+  notifies: Key?
 }
 
 /// How it ended: `status` 0 when it ran to its end, else as Pacemaker numbers what went wrong; the exit code; and when,
@@ -103,7 +106,7 @@ fn isNews(own: Own, job: Job, ending: Ending): bool {
   }
 }
 
-/// Notifications leave nothing behind.
+/// Notifications leave nothing behind. A stop or demotion cancels the monitors that have not answered yet.
 fn begun(
   own: Own,
   job: Job
@@ -112,12 +115,22 @@ fn begun(
   else withOutcomes(
     own,
     job,
-    append([o for o in outcomesOf(own, job) where not replaces(o, job)], outcome(job, -1, -1, 0, false))
+    append(
+      [
+        o
+        for o in outcomesOf(own, job)
+        where not replaces(o, job) and (job.task not in { "stop", "demote" } or o.status != -1)
+      ],
+      outcome(job, -1, -1, 0, false)
+    )
   )
 
 /// `fatal`: a failed start rules the node out at once, as a failed stop always does.
 fn ended(own: Own, job: Job, ending: Ending, fatal: bool): Own {
   if job.task == "notify" { return own }
+  // A later action waits behind this one, and may have cancelled it. It stays pending.
+  let queued = [o for o in outcomesOf(own, job) where replaces(o, job) and o.status == -1 and o.task != job.task]
+  if queued != [] { return own }
   let now = outcome(job, ending.status, ending.code, ending.at, false)
   let others = [o for o in outcomesOf(own, job) where not replaces(o, job)]
   if not failed(job, ending) {
@@ -229,42 +242,10 @@ fn busy(node: NodeEntry): bool = match node.peer {
   None => false
 }
 
-// ------------------------------------------------------------------ what the others know of a node
-
-/// It is a member, and this is what it says of itself.
-fn present(
-  node: NodeEntry,
-  own: Own
-): NodeEntry = node with {
-  transient: own.transient,
-  failures: own.failures,
-  peer: Some(Peer(member: 1, online: 1, join: "member", expected: Some("member"), histories: own.histories))
-}
-
-/// What it says later. Of a node that was fenced meanwhile words may still come: they are of the past.
-fn updated(node: NodeEntry, own: Own): NodeEntry = match node.peer {
-  Some(p) where p.online
-    > 0 => node with {
-    transient: own.transient,
-    failures: own.failures,
-    peer: Some(p with { histories: own.histories })
-  }
-  _ => node
-}
-
-/// Nobody hears it. What it was doing it may still do, unless it had taken its leave.
-fn absent(node: NodeEntry): NodeEntry = node with {
-  peer: match node.peer {
-    Some(p) => Some(p with { member: 0, online: 0, join: "down" })
-    None => None
-  }
-}
-
-/// It does nothing any more: it was fenced, or stopped all it had.
-fn down(
-  node: NodeEntry
-): NodeEntry = node with {
-  transient: [],
-  failures: [],
-  peer: Some(Peer(member: 0, online: 0, join: "down", expected: Some("down"), histories: []))
+/// Whether it runs, or an operation that failed or has not ended may have left it running.
+fn mayRun(outcomes: list<Outcome>): bool = match last([o for o in outcomes where not o.latest and o.interval == 0]) {
+  None => outcomes != []
+  Some(o) =>
+    o.status != 7
+      and not (o.status == 0 and (o.task == "stop" and o.code == 0 or o.task == "monitor" and o.code in { 5, 7 }))
 }

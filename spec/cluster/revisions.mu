@@ -32,6 +32,5 @@ fn descends(
   lineage: list<Revision>,
   ancestor: Revision
 ): bool =
-  ancestor.ring.seq == 0
-    or lineage[0].epoch > ancestor.epoch
-      and (ancestor.epoch == 0 or exists r in lineage: r.ring == ancestor.ring and r.epoch >= ancestor.epoch)
+  ancestor.epoch == 0
+    or lineage[0].epoch > ancestor.epoch and exists r in lineage: r.ring == ancestor.ring and r.epoch >= ancestor.epoch

@@ -21,7 +21,8 @@ type Deed =
   // it has stopped all it had, and may leave
   | Releases(host: int)
 
-type Step = { deed: Deed, after: set<int>, begun: bool }
+/// `action` is its index in the transition.
+type Step = { deed: Deed, action: int, after: set<int>, begun: bool }
 
 fn stepsOf(cib: Cib): map<int, Step> = stepsIn(decided(cib))
 
@@ -32,6 +33,7 @@ fn stepsIn(transition: Transition): map<int, Step> {
   return {
     s.action: Step(
       deed: deedOf(transition.work, transition.work.actions[s.action]),
+      action: s.action,
       after: toSet(s.inputs),
       begun: false
     )
@@ -79,13 +81,46 @@ fn carriedOver(steps: map<int, Step>, moves: map<int, int>): map<int, Step> {
     match step.deed {
       Runs(h, job) where step.begun
         and h in keys(moves) => kept[id] := step with { deed: Runs(host: moves[h], job: job) }
-      Fences(h, action) where step.begun
-        and h in keys(moves) => kept[id] := step with { deed: Fences(host: moves[h], action: action) }
       _ => ignore "the next graph decides anew"
     }
   }
   return kept
 }
+
+fn hostOf(step: Step): int? = match step.deed {
+  Runs(h, _) => Some(h)
+  Fences(h, _) => Some(h)
+  _ => None
+}
+fn taskOf(step: Step): text = match step.deed {
+  Runs(_, job) => job.task
+  _ => ""
+}
+fn inFlight(steps: map<int, Step>): list<Step> = [s for _, s in steps where s.begun and s.deed is Runs(_, _)]
+
+/// By host, the action of the fencing that has begun.
+fn fencingIn(steps: map<int, Step>): map<int, text> {
+  var actions: map<int, text> = {}
+  for _, step in steps {
+    match step.deed {
+      Fences(h, action) where step.begun => actions[h] := action
+      _ => ignore "it fences nobody yet"
+    }
+  }
+  return actions
+}
+
+/// A node leaves only when it has done its probes: they may find something to stop.
+fn ready(steps: map<int, Step>): list<int> = [
+  id
+  for id, s in steps
+  where not s.begun
+    and not s.after meets keys(steps)
+    and match s.deed {
+      Releases(h) => no _, other in steps: hostOf(other) == Some(h) and taskOf(other) == "monitor"
+      _ => true
+    }
+]
 
 /// Nodes cannot hand each other a resource that runs: it is stopped, and started elsewhere.
 fn withoutMigration(
@@ -145,7 +180,8 @@ fn jobOf(work: Work, r: int, task: text, key: Key): Job {
     task: task,
     interval: key.interval,
     timeout: if asked > 0 then asked else patience,
-    expected: if task == "monitor" then watched(resource, key.interval) else 0
+    expected: if task == "monitor" then watched(resource, key.interval) else 0,
+    notifies: if task == "notify" then Some(key) else None
   )
 }
 

@@ -5,7 +5,9 @@ use satellite-nodes: CorosyncSatellite
 use cluster: Cluster
 use cluster/outcomes: Own, runs
 use policy/cib: Cib
-use models/cluster: cluster
+use models/cluster-cibs: cluster
+use promises: ChangesKept
+use models/cluster-evidence: RecordedActivity, RecordedFencing
 use models/evs: RingIds
 use models/satellite: Bonds
 
@@ -41,7 +43,7 @@ model Resources3 {
     links datagram
     crashes <= 1
   }
-  monitors RingIds
+  monitors RingIds, RecordedActivity, RecordedFencing, ChangesKept
   /// What may run once runs on one node, and elsewhere only once that one is fenced.
   always runsOnce:
     no a, b in members:
@@ -73,5 +75,5 @@ model ResourcesBeyond of Resources3 {
     Controller { initial: cluster(true, [1_000, 2_000]) }
   }
   nodes satellites: 2 of CorosyncSatellite { Cpg { enabled: true } }
-  monitors RingIds, Bonds
+  monitors RingIds, RecordedActivity, RecordedFencing, ChangesKept, Bonds
 }

@@ -1,7 +1,9 @@
 /// The fencer of node 1, and node 2, which leaves and returns. Level 1 is its management board, level 2 its two power supplies.
 
 use types: Ring, Regular
-use cluster/fencer: Fencer, Request, Topology, FencingWanted, FencingOver, Survey, Surveyed, Shoot, Shot
+use cluster/fence-levels: Level, Topology
+use models/cluster-world: working
+use cluster/fencer: Fencer, Request, FencingWanted, FencingOver, Survey, Surveyed, Shoot, Shot
 
 /// Choices of the world: the node leaves the ring or is back; the call that is under way fails.
 signal Flap
@@ -34,12 +36,17 @@ machine Switches {
     if away {
       emit FencingWanted(
         node: 2,
-        request: Request(name: "b", action: "reboot", timeout: 1_000, delay: 5_000, devices: ["left", "right", "board"])
+        request: Request(name: "b", action: "reboot", timeout: 1_000, delay: 5_000, barred: {}, succeeded: {})
       )
     }
   }
   on Survey(node) {
-    emit Surveyed(node, topology: Topology(levels: [["board"], ["left", "right"]], unfencers: {}))
+    let board = Level(index: 1, selector: "b", byName: true, devices: ["board"])
+    let levels = [board with { index: 2, devices: ["left", "right"] }, board]
+    emit Surveyed(
+      node,
+      topology: Topology(levels: levels, devices: [working with { name: d } for d in ["left", "right", "board"]])
+    )
   }
 
   on Shoot(device, action) {

@@ -7,7 +7,10 @@ use cluster/outcomes: Ending
 use cluster/fencer: FencingWanted, FencingOver
 use cluster: Cluster, Controller, CibWord, Announce, Announced, Run, Ended
 use nodelist: Nodelist, Listing, Relisted, ShareNodelist, Amend, PeersAre, Deferred
-use models/cluster: trial, trialNode
+use cluster/executor: Executor
+use cluster/replication: CibStore, Replicator
+use cluster/fence-scheduler: FenceScheduler
+use models/cluster-cibs: trial, trialNode
 
 /// Views have no numbers, and controllers need those of rings: members agree on one first.
 type Carried = Highest(seq: int) | Word(word: CibWord)
@@ -67,7 +70,7 @@ machine Surroundings {
     arm fences
   }
   on fences {
-    for node in lost { emit FencingOver(node, action: "reboot", done: true) }
+    for node in lost { emit FencingOver(node, action: "reboot", done: true, succeeded: {}) }
     lost := {}
   }
   on Edited(edit) {
@@ -79,7 +82,7 @@ machine Surroundings {
   }
 }
 
-stack ListedNode = Surroundings, Nodelist, Controller
+stack ListedNode = Surroundings, Nodelist, CibStore, Replicator, FenceScheduler, Controller, Executor
 
 /// It keeps its own account of files, rings and fencing.
 monitor NodelistLaws {
@@ -142,12 +145,7 @@ monitor Silence {
   on Deferred at node { assert warnsOfNothing: false }
 }
 
-fn founders(): Cluster = Cluster(
-  source: "",
-  cib: trial(["a", "b", "d"], true, []),
-  hosts: { 1: 0, 2: 1, 4: 2 },
-  devices: []
-)
+fn founders(): Cluster = Cluster(source: "", cib: trial(["a", "b", "d"], true, []), hosts: { 1: 0, 2: 1, 4: 2 })
 
 model NodelistRules {
   nodes old: 2 of ListedNode { Nodelist { listing: original }, Controller { initial: founders() } }

@@ -5,7 +5,10 @@ use policy/values: Value
 use cluster/outcomes: Job, Ending
 use cluster/recovery: Notice
 use cluster: Cluster, Controller, Announce, Run, Ended, Settles, Ask
-use models/cluster: RoomPort, Rooms, Gone, trial, set, value
+use cluster/executor: Executor
+use cluster/replication: CibStore, Replicator
+use models/cluster-cibs: trial, set, value
+use models/cluster-world: RoomPort, Rooms, Gone
 
 /// Choices of the world: `base` dies; its next start fails; its failures are cleaned up; this node goes to standby.
 signal BaseDies
@@ -67,7 +70,7 @@ machine GroupAgents {
   on StepBack { emit Ask(id: 2, order: SetStandby(node: self, on: true)) }
 }
 
-stack GroupNode = RoomPort, Controller, GroupAgents
+stack GroupNode = RoomPort, CibStore, Replicator, Controller, Executor, GroupAgents
 
 monitor Announcements {
   state {
@@ -105,7 +108,7 @@ fn grouped(): Cluster {
     member with { name: "base", meta: set({ "migration-threshold": tries }) },
     member with { name: "service", operations: [] }
   ]
-  return Cluster(source: "", cib: cib with { resources: resources }, hosts: { 1: 0, 2: 1 }, devices: [])
+  return Cluster(source: "", cib: cib with { resources: resources }, hosts: { 1: 0, 2: 1 })
 }
 
 /// `base` dies until its node is ruled out. `service` never fails, and is told the same as `base`.

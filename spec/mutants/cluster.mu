@@ -1,46 +1,141 @@
-/// Faults of the controller.
+/// Faults of the controller and the machines beside it.
 
 use cluster: Controller
+use cluster/executor: Executor
+use cluster/fence-scheduler: FenceScheduler
 use cluster/fencer: Fencer
+use cluster/leases: Leases
+use cluster/replication: Replicator
 use models/fencer: FencerLevels
-use models/cluster: ClusterCatchesUp, ClusterPart, ClusterOrders, ClusterWatched
+use models/cluster: ClusterCatchesUp, ClusterPart, ClusterWatched
+use models/cluster-faults: PairChanges,
+  ClusterTornChange,
+  ClusterLostDisk,
+  PairStandby,
+  ClusterRestartsAll,
+  PairMaintenance,
+  ClusterShutdown,
+  ClusterOneFencer,
+  PairFailingNotify,
+  PairLease,
+  LeaseBesideStuck,
+  GrantAfterReboot
 
-/// A device that could not fence is believed all the same.
-mutant BelievesEveryDevice of Fencer on ClusterPart {
-  change `done or not attempt.calls[0].required` to `true`
-  caught by once
+// ---------------------------------------------------------------- replication
+
+/// The first member's CIB goes on, whichever is newest.
+mutant FirstCibGoesOn of Replicator on PairChanges {
+  change `self == newest()` to `self == min(replicas)`
+  caught by neverReverted
 }
+
+/// Of two halves that were both quorate the higher node id wins, whatever was changed.
+mutant HigherIdWins of Replicator on PairChanges {
+  change `self == newest()` to `self == max(replicas)`
+  caught by neverReverted
+}
+
+/// A quorate ring raises the revision without a change, so a stale node and a blank one outrank the node that has it.
+mutant QuorumRaisesRevision of Replicator on ClusterLostDisk {
+  change `revision: revision(), served: served` to `revision: Revision(ring: if served then synced else revision().ring, epoch: 1 + revision().epoch), served: served`
+  caught by neverReverted
+}
+
+/// A change is acknowledged as soon as the node that took it has it.
+mutant AcknowledgesAlone of Replicator on ClusterTornChange {
+  change `if not allowed { answer(id, false) }` to `answer(id, allowed)`
+  caught by neverMissed
+}
+
+/// The loser of a conflict is overwritten.
+mutant DropsTheLoser of Replicator on PairChanges {
+  change `not descends(given.lineage, revision())` to `false`
+  caught by loserKept
+}
+
+/// Standby is not stored.
+mutant StandbyEndsAtRestart of Replicator on PairStandby {
+  change `loaded := [s.current]` to `loaded := [s.current with { standby: {} }]`
+  caught by staysInStandby
+}
+
+// ---------------------------------------------------------------- status and transitions
 
 /// Whoever is not heard is taken for dead.
 mutant TakesSilenceForDeath of Controller on ClusterPart {
-  change `else absent(known)` to `else down(known)`
+  change `absenceOf(cib.nodes[h],` to `absenceOf(down(cib.nodes[h]),`
   caught by once
 }
 
-/// The first member's CIB goes on, whoever is furthest.
-mutant FirstCibGoesOn of Controller on ClusterOrders {
-  change `earlier(reports[best].place, report.place)` to `false`
-  caught by kept
+/// A cluster that starts takes absent nodes for cleanly shut down.
+mutant TrustsUnseenNodes of Controller on ClusterRestartsAll {
+  change `asOf := seen` to `asOf := seen
+    cib.nodes := [if node.peer == None then down(node) else node for node in cib.nodes]`
+  caught by once
+}
+
+/// A node that shuts down is taken to run nothing, also in maintenance mode.
+mutant ForgetsUnmanaged of Controller on PairMaintenance {
+  change `departed(replica.cluster.cib.nodes[h])` to `down(replica.cluster.cib.nodes[h])`
+  caught by once
+}
+
+/// A shutdown is given up after two minutes, in the middle of a stop.
+mutant ExitsInMidStop of Controller on ClusterShutdown {
+  change `arm escalation for patience()
+      }
+    }
+  }
+  on escalation {
+    if phase == Acting and underWay() {
+      arm escalation` to `arm escalation for 2min } } }
+  on escalation { if phase == Acting and underWay() { emit Released`
+  caught by notFenced
+}
+
+/// A failed notification aborts the transition, and the next one has it again.
+mutant RepeatsFailedNotify of Controller on PairFailingNotify {
+  change `job.task != "notify"` to `true`
+  caught by recovers
 }
 
 /// Two monitors of one resource run at once.
-mutant WatchesTwice of Controller on ClusterWatched {
+mutant WatchesTwice of Executor on ClusterWatched {
   change `exists j in running: sameResource(j, job) and not gives(j, job)` to `false`
   caught by oneAtATime
 }
 
 /// One partition acts as if it had quorum.
 mutant ActsWithoutQuorum of Controller on ClusterPart {
-  change `cluster.cib.quorate := quorum()
-    cluster.cib.coordinator` to `cluster.cib.quorate := true
-    cluster.cib.coordinator`
+  change `replica.cluster.cib.quorate := quorum()` to `replica.cluster.cib.quorate := true`
   caught by withQuorum
 }
 
-/// What a failed start means is judged by the CIB that each member has at that moment.
+/// A member that missed a change goes on with its old CIB.
 mutant JudgesByOldCib of Controller on ClusterCatchesUp {
-  change `l.ending, startIsFatal(cluster)` to `l.ending, startIsFatal(replica.cluster)`
+  change `configure(cluster, changed)
+    when members` to `when members`
   caught by agreed
+}
+
+// ---------------------------------------------------------------- fencing
+
+/// A device that could not fence is believed all the same.
+mutant BelievesEveryDevice of Fencer on ClusterPart {
+  change `done or not attempt.calls[0].required` to `true`
+  caught by reallyOff
+}
+
+/// A device without a host list counts for every node.
+mutant NeverAsksForList of Fencer on ClusterPart {
+  change `queriesOf(l) +` to ``
+  caught by reallyOff
+}
+
+/// Only the first member tries to fence.
+mutant OnlyFirstFences of FenceScheduler on ClusterOneFencer {
+  change `if rest == []` to `if true`
+  caught by recovers
 }
 
 /// A node that was fenced, came back and is lost again is taken for dead, since the device said it late.
@@ -53,4 +148,32 @@ mutant BelievesLateNews of Fencer on FencerLevels {
 mutant StopsAtFirstDevice of Fencer on FencerLevels {
   change `not (attempt.void and c.required)` to `not c.required`
   caught by reallyFenced
+}
+
+// ---------------------------------------------------------------- tickets
+
+/// A grant lasts until the ticket process takes it back.
+mutant GrantNeverExpires of Leases on PairLease {
+  change `grant(ticket, standby, true)` to `grant(ticket, standby, false)`
+  caught by stops
+}
+
+/// Only the node that took the lease times it.
+mutant OneNodeTimesLease of Leases on PairLease {
+  change `grant(ticket, standby, true)` to `grant(ticket, standby, from == self)`
+  caught by stops
+}
+
+/// Grants are restored from disk.
+mutant RestoresGrant of Leases on GrantAfterReboot {
+  change `}
+  state {
+    held: map<text, Grant> = {}` to `held: map<text, Grant> = {} } state {`
+  caught by notRestored
+}
+
+/// The stop for a lost ticket waits for all other actions.
+mutant StopWaitsForOthers of Controller on LeaseBesideStuck {
+  change `or overdue(replica.cluster.cib)` to ``
+  caught by stops
 }

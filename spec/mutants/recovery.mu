@@ -1,6 +1,7 @@
 /// Faults in what agents are told of recoveries.
 
 use cluster: Controller
+use cluster/executor: Executor
 use models/recovery: RecoveryCounts, RecoverySettles
 
 /// A monitor that fails again before the stop uses up another recovery.
@@ -10,19 +11,19 @@ mutant CountsEveryRun of Controller on RecoveryCounts {
 }
 
 /// The stop that announces a start ends the promise.
-mutant DropsThePromise of Controller on RecoverySettles {
+mutant DropsThePromise of Executor on RecoverySettles {
   change `job.task == "stop" and not promises(job)` to `job.task == "stop"`
   caught by notLeftWaiting
 }
 
 /// Every later transition has another settling stop.
-mutant SettlesAgain of Controller on RecoverySettles {
+mutant SettlesAgain of Executor on RecoverySettles {
   change `promised := promised - { stop }` to ``
   caught by onlyIfAsked
 }
 
 /// A settling stop is recorded, and its failure counts.
-mutant RecordsSettling of Controller on RecoverySettles {
+mutant RecordsSettling of Executor on RecoverySettles {
   change `job.task != "settle"` to `true`
   caught by changesNothing
 }

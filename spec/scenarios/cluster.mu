@@ -1,5 +1,6 @@
 /// The main stories of a cluster that runs a resource.
 
+use models/cluster-world: Wish
 use models/cluster: ClusterCrash, ClusterPart, ClusterOrders
 
 scenario "a node dies, and its resource moves" on ClusterCrash {
@@ -24,10 +25,10 @@ scenario "a node that is cut off is fenced before its resource starts elsewhere"
 scenario "a ticket is granted with quorum only, and whoever was cut off hears of it" on ClusterOrders {
   settle for 10s
   run Part(alone: 1) at 4
-  run Grant at 1
+  run Command(wish: Grant) at 1
   settle for 10s
   expect 1.replica.cluster.cib.tickets == {}
-  run Grant at 3
+  run Command(wish: Grant) at 3
   settle for 10s
   expect 2.replica.cluster.cib.tickets == { "shop": false } and 1.replica.cluster.cib.tickets == {}
   run Mend at 4

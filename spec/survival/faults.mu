@@ -1,6 +1,7 @@
 /// What may happen to a cluster at rest, and what that does to it before it reacts.
 
-use cluster/outcomes: Ending, Job, absent, down, ended, forgiven, ownOf, present, runs, untouched
+use cluster/outcomes: Ending, Job, ended, forgiven, ownOf, runs, untouched
+use cluster/peers: absent, down, present
 use policy/cib: Cib, History, NodeEntry, Outcome
 use policy/options: optionsOf
 use policy/scores: infinity
@@ -251,6 +252,7 @@ fn monitoring(
   interval: int,
   expected: int
 ): Job = Job(
+  notifies: None,
   name: of.name,
   number: of.number,
   class: of.class,

@@ -1,7 +1,6 @@
 /// Whether a node can be fenced, by which devices, and who is first when two nodes fence each other.
 
-use policy/state: Work, stopped
-use survival/lacks: lineOf
+use policy/state: Work
 use survival/situation: Situation, members
 
 /// A device as it acts on one node. `hosts` may use it; one that is not `real` reports success and does nothing. It waits for
@@ -11,19 +10,6 @@ type Device = { name: text, hosts: set<int>, real: bool, delay: int, random: boo
 /// For each node its levels, in the order in which they are tried; all devices of a level have to succeed. Without a topology
 /// each device is a level. With `watchdog` a node that nobody hears resets itself; with `priorities` the busier node is spared longer.
 type Fencer = { levels: list<list<list<Device>>>, watchdog: bool, priorities: bool }
-
-/// A device need not be started to be used, but no node uses one that is disabled, or that its locations keep away.
-fn usersOf(work: Work, name: text): set<int> {
-  let r = first([i for i in indices(work.resources) where work.resources[i].name == name]) ?? 0
-  if work.resources[r].target == stopped { return {} }
-  let spots = [l for l in work.locations where l.resource in lineOf(work, r)]
-  return {
-    h
-    for h in indices(work.hosts)
-    where (work.options.symmetric or exists l in spots: l.scores[h] != None)
-      and sum([l.scores[h] ?? 0 for l in spots]) >= 0
-  }
-}
 
 /// The first level that succeeds.
 fn levelFor(fencer: Fencer, at: Situation, target: int): list<Device>? {

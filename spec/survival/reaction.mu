@@ -1,18 +1,7 @@
 /// One transition of a cluster: what the policy engine plans, and what comes of it. All succeeds that is not broken.
 
-use cluster/outcomes: Ending,
-  Job,
-  Own,
-  down,
-  ended,
-  forgiven,
-  forgotten,
-  isProbe,
-  ownOf,
-  present,
-  runs,
-  unwatched,
-  updated
+use cluster/outcomes: Ending, Job, Own, ended, forgiven, forgotten, isProbe, ownOf, runs, unwatched
+use cluster/peers: down, present, updated
 use cluster/steps: Deed, Step, stepsIn
 use policy/cib: Cib, Promotion
 use policy/graph: Transition, schedule

@@ -13,6 +13,7 @@ export interface ResourcesOptions {
   readonly cleanup?: string
   readonly standby?: string
   readonly online?: string
+  readonly confirmFenced?: string
   readonly json?: boolean
 }
 
@@ -22,8 +23,10 @@ const patience = 20_000
 
 /** Prints what runs where (0 with quorum, 2 without), or changes it (0 done, 1 refused); 4 when nobody answers. */
 export async function run(options: ResourcesOptions): Promise<number> {
-  const { replace, cleanup, standby, online, watch } = options
-  if ([replace, cleanup, standby, online, watch || undefined].filter(one => one !== undefined).length > 1)
+  const { replace, cleanup, standby, online, confirmFenced, watch } = options
+  if (
+    [replace, cleanup, standby, online, confirmFenced, watch || undefined].filter(one => one !== undefined).length > 1
+  )
     return fail('one thing at a time', codes.misuse)
   // What is wrong with a CIB is said here, with its place, before anybody is asked.
   const cib = replace === undefined ? undefined : await loadCib(replace, [])
@@ -48,7 +51,8 @@ export async function run(options: ResourcesOptions): Promise<number> {
 
 type Answer = ResourcesStatus | { readonly done: true }
 
-function requestOf({ cleanup, standby, online }: ResourcesOptions): ResourceRequest {
+function requestOf({ cleanup, standby, online, confirmFenced }: ResourcesOptions): ResourceRequest {
+  if (confirmFenced !== undefined) return { do: 'resources-confirm-fenced', node: confirmFenced }
   if (cleanup !== undefined) return { do: 'resources-cleanup', resource: cleanup }
   const node = standby ?? online
   return node === undefined ? { do: 'resources' } : { do: 'resources-standby', node, on: standby !== undefined }

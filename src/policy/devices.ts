@@ -18,15 +18,17 @@ export function isReal({ type }: FenceDevice): boolean {
   return !fakes.has(type)
 }
 
-/** By `pcmk_host_list` or the names in `pcmk_host_map`. */
 export function devicesOf(root: Element, { resources }: PolicyInput): readonly FenceDevice[] {
   const parameters = parametersIn(documentOf(root, 0), resources, mapOf<string, never>([]))
-  return resources.flatMap(({ entry: { name, type, class: kind } }) => {
-    if (kind !== 'stonith') return []
-    const told = parameters(name)?.parameters
-    const listed = told?.get('pcmk_host_list')?.split(/[\s,;]+/) ?? []
-    const mapped = told?.get('pcmk_host_map')?.split(/[\s;]+/) ?? []
-    const fences = [...listed, ...mapped.map(pair => pair.replace(/[:=].*$/, ''))].filter(one => one !== '')
-    return [{ name, type, fences: fences.length === 0 ? undefined : fences }]
-  })
+  return resources.flatMap(({ entry: { name, type, class: kind } }) =>
+    kind === 'stonith' ? [{ name, type, fences: hostListOf(parameters(name)?.parameters ?? new Map()) }] : [],
+  )
+}
+
+/** The names in `pcmk_host_list` and `pcmk_host_map`, if there are any. */
+export function hostListOf(parameters: ReadonlyMap<string, string>): readonly string[] | undefined {
+  const listed = parameters.get('pcmk_host_list')?.split(/[\s,;]+/) ?? []
+  const mapped = parameters.get('pcmk_host_map')?.split(/[\s;]+/) ?? []
+  const names = [...listed, ...mapped.map(pair => pair.replace(/[:=].*$/, ''))].filter(one => one !== '')
+  return names.length === 0 ? undefined : names
 }

@@ -1,31 +1,28 @@
-import type { Topology } from '../../gen/cluster/fencer.ts'
-import type { Cib, NodeEntry } from '../../gen/policy/cib.ts'
+import type { Level } from '../../gen/cluster/fence-levels.ts'
+import type { NodeEntry } from '../../gen/policy/cib.ts'
 import { merged, nobody } from '../../gen/policy/values.ts'
-import { List, rec, setOf } from '../core/value.ts'
+import { List, rec } from '../core/value.ts'
+import { readNumber } from '../formats/cib/readings.ts'
 import { childrenOf, type Element, within } from '../formats/cib/xml.ts'
 import { fitting } from './patterns.ts'
 
-/** What a CIB says about fencing one node. Throws `Intractable`. */
-export function topologyOf(configuration: Element | undefined, cib: Cib, node: NodeEntry | undefined): Topology {
+const selectors = ['target', 'target-pattern', 'target-attribute', 'target-value']
+
+/** The fencing levels whose target matches a node; `spec/cluster/fence-levels.mu` chooses among them. Throws `Intractable`. */
+export function matchingLevels(configuration: Element | undefined, node: NodeEntry): List<Level> {
   const all = childrenOf(within(configuration, 'fencing-topology'), 'fencing-level').map(one => one.attributes)
-  const levels = (node ? levelsFor(all, node) : [])
-    .sort((a, b) => Number(a.index) - Number(b.index))
-    .map(({ devices = '' }) => new List(devices.split(/[\s,]+/).filter(name => name !== '')))
-  const unfencers = cib.resources.items.filter(one => merged(one.meta, nobody).get('provides')?.text === 'unfencing')
-  return rec({ levels: new List(levels), unfencers: setOf(unfencers.map(one => one.name)) }) as Topology
+  return new List(
+    all.flatMap(level => {
+      const byName = level.target?.toLowerCase() === node.name.toLowerCase()
+      if (!byName && !matches(level, node)) return []
+      const selector = byName ? node.name : JSON.stringify(selectors.map(name => level[name]))
+      const devices = new List((level.devices ?? '').split(/[\s,]+/).filter(name => name !== ''))
+      return [rec({ index: readNumber(level.index ?? '') ?? 0, selector, byName, devices })]
+    }),
+  )
 }
 
-type Level = Element['attributes']
-
-/** Levels of different targets do not mix: those with the node's name count, else those of the first target that fits. */
-function levelsFor(levels: readonly Level[], node: NodeEntry): Level[] {
-  const first =
-    levels.find(one => one.target?.toLowerCase() === node.name.toLowerCase()) ?? levels.find(one => fits(one, node))
-  const targets = ['target', 'target-pattern', 'target-attribute', 'target-value']
-  return first ? levels.filter(one => targets.every(name => one[name] === first[name])) : []
-}
-
-function fits(level: Level, { name, permanent }: NodeEntry): boolean {
+function matches(level: Element['attributes'], { name, permanent }: NodeEntry): boolean {
   const { 'target-pattern': pattern, 'target-attribute': attribute, 'target-value': value = '' } = level
   if (pattern !== undefined) return fitting(pattern, [name])[0] === true
   return attribute !== undefined && merged(permanent, nobody).get(attribute)?.text === value.toLowerCase()

@@ -43,10 +43,10 @@ test('it says what is being done, why not more, what failed, and which tickets a
     tickets: { shop: 'granted' },
     notes: ['Why'],
   })
-  expect(text).toMatch(/^Ring 1\.11: partition WITHOUT quorum, at work\n/)
+  expect(text).toMatch(/^Ring 1\.11: partition WITHOUT quorum, transition in progress\n/)
   expect(text).toContain('  * web (ocf:muster:Trial): Started alpha (stop on alpha)\n')
   expect(text).toContain('\n\nWhy\n\n')
-  expect(text).toMatch(/\n\nFailures \(forgiven by --cleanup RESOURCE\):\n {2}\* web: stop failed\n/)
+  expect(text).toMatch(/\n\nFailed Resource Actions \(--cleanup RESOURCE clears them\):\n {2}\* web: stop failed\n/)
   expect(text).toMatch(/\n\nTickets:\n {2}\* shop: granted\n$/)
 })
 

@@ -22,14 +22,14 @@ export function resourcesText(status: ResourcesStatus): string {
   const waits =
     status.waitsFor.length === 0
       ? []
-      : [`Nothing is decided before these nodes speak, which have to run with --cib, too: ${status.waitsFor.join(' ')}`]
+      : [`Waiting for these nodes to join; they must run the same release, with --cib: ${status.waitsFor.join(' ')}`]
   return [
-    `Ring ${status.ring}: ${status.quorate ? 'partition with quorum' : 'partition WITHOUT quorum'}${status.settled ? '' : ', at work'}`,
+    `Ring ${status.ring}: ${status.quorate ? 'partition with quorum' : 'partition WITHOUT quorum'}${status.settled ? '' : ', transition in progress'}`,
     ...waits,
     ...['', 'Node List:', ...listed],
     ...['', 'Full List of Resources:', ...resources.map(one => resourceLine(one, width, nodes))],
     ...(notes.length > 0 ? ['', ...notes] : []),
-    ...(failures.length > 0 ? ['', 'Failures (forgiven by --cleanup RESOURCE):', ...failures] : []),
+    ...(failures.length > 0 ? ['', 'Failed Resource Actions (--cleanup RESOURCE clears them):', ...failures] : []),
     ...(granted.length > 0 ? ['', 'Tickets:', ...granted] : []),
     '',
   ].join('\n')

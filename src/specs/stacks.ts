@@ -10,7 +10,17 @@ export const corosyncMachines = ['Evs', 'Totempg', 'Sync', 'Cpg', 'Votequorum', 
 export const parentMachines = [...corosyncMachines, 'ParentWords', 'Parent']
 export const satelliteMachines = ['Satellite', 'Cpg']
 
-const resourceMachines = ['ControllerWords', 'Nodelist', 'Fencer', 'Controller']
+const resourceMachines = [
+  'ControllerWords',
+  'Nodelist',
+  'CibStore',
+  'Replicator',
+  'Leases',
+  'FenceScheduler',
+  'Fencer',
+  'Controller',
+  'Executor',
+]
 
 /** The stacks of `spec/cluster-nodes.mu`: nodes that run resources, without and with satellites. */
 export const controllerMachines = [...corosyncMachines, ...resourceMachines]

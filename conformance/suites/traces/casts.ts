@@ -53,7 +53,15 @@ export function resources(fencing = true): Cast {
           })
         }
         if (signal.kind === 'Survey') {
-          const topology = rec({ levels: new List([]), unfencers: setOf([]) })
+          const power = rec({
+            name: 'power',
+            check: null,
+            listed: true,
+            actions: null,
+            elsewhere: false,
+            unfences: false,
+          })
+          const topology = rec({ levels: new List([]), devices: List.of(power) })
           sim.clock.at(sim.clock.now(), () =>
             sim.hear(node, rec({ kind: 'Surveyed', node: (signal as Survey).node, topology })),
           )

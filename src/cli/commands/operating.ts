@@ -36,8 +36,9 @@ export const resources: Verb = new Verb(
   .option(...watch)
   .option('--replace <cib>', "replace the cluster's CIB")
   .option('--cleanup <resource>', 'clear its fail count and probe it again')
-  .option('--standby <node>', 'put the node in standby')
+  .option('--standby <node>', 'put the node in standby, also across restarts')
   .option('--online <node>', 'take the node out of standby')
+  .option('--confirm-fenced <node>', 'declare that a lost node is off; if it is not, resources run twice')
   .option(...json)
   .action(async options => leave(withState(options, (await import('../resources.ts')).run)))
 

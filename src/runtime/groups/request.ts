@@ -36,7 +36,15 @@ export type ResourceRequest =
   | { readonly do: 'resources-cleanup'; readonly resource: string }
   /** `node`: its name or its id. */
   | { readonly do: 'resources-standby'; readonly node: string; readonly on: boolean }
-  | { readonly do: 'resources-ticket'; readonly ticket: string; readonly granted: boolean }
+  | { readonly do: 'resources-confirm-fenced'; readonly node: string }
+  /** `until`: the end of the lease, in milliseconds on this machine's monotonic clock. `standby`: stop gracefully. */
+  | {
+      readonly do: 'resources-ticket'
+      readonly ticket: string
+      readonly granted: boolean
+      readonly until?: number
+      readonly standby?: boolean
+    }
 
 /** What a client of a process group asks for, over its own connection. */
 export type GroupRequest =
@@ -131,7 +139,8 @@ const members: Readonly<Record<string, readonly string[]>> = {
   'resources-configure': ['do', 'cib'],
   'resources-cleanup': ['do', 'resource'],
   'resources-standby': ['do', 'node', 'on'],
-  'resources-ticket': ['do', 'ticket', 'granted'],
+  'resources-ticket': ['do', 'ticket', 'granted', 'until', 'standby'],
+  'resources-confirm-fenced': ['do', 'node'],
 }
 
 /** Reads one line; whatever the line is, an answer comes out. */
@@ -171,6 +180,7 @@ export function readRequest(line: string): Request | FramesRequest | BadRequest 
     case 'resources-configure':
     case 'resources-cleanup':
     case 'resources-standby':
+    case 'resources-confirm-fenced':
     case 'resources-ticket':
       return readResources(verb, request, bad)
     case 'set-expected':
@@ -277,7 +287,11 @@ function readViewName({ node }: Record<string, unknown>, bad: Bad): Request | Ba
 
 /** Each has a name or a text, and some say whether. */
 function readResources(verb: string, request: Record<string, unknown>, bad: Bad): Request | BadRequest {
-  for (const name of (members[verb] ?? []).slice(1)) {
+  const { until = 0, standby = false } = request
+  if (typeof until !== 'number' || Math.abs(until) > 2 ** 52)
+    return bad('"until" must be a time in milliseconds', 'until')
+  if (typeof standby !== 'boolean') return bad('"standby" must be true or false', 'standby')
+  for (const name of (members[verb] ?? []).filter(one => !['do', 'until', 'standby'].includes(one))) {
     const yesOrNo = name === 'on' || name === 'granted'
     if (yesOrNo && typeof request[name] !== 'boolean') return bad(`"${name}" is true or false`, name)
     if (!yesOrNo && (typeof request[name] !== 'string' || request[name] === '')) return bad(`"${name}" is a text`, name)

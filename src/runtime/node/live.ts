@@ -19,6 +19,7 @@ import { createViews } from '../groups/views.ts'
 import type { Host } from '../host/host.ts'
 import type { Ports } from '../host/ports.ts'
 import type { Member } from '../resources/cluster.ts'
+import { withCurrentCib } from '../resources/migration.ts'
 import { type ResourceServiceOptions, resourceService } from '../resources/service.ts'
 import { readAuthkeys } from '../ring/authkey.ts'
 import { evsCodec } from '../ring/codec.ts'
@@ -77,7 +78,7 @@ export async function startLive(options: LiveOptions): Promise<Live> {
       daemon.serve([{ status: () => host && { satellites: parentsNow(node, host.state()) }, close: satellites.close }])
     host = daemon.host(node, {
       ...sending(transport, satellites),
-      ...(options.members && { onDamage: text => log('state', text) }),
+      ...(options.members && { adapt: withCurrentCib, onDamage: text => log('state', text) }),
     })
     host.serve(ringServices(options, daemon, host, transport))
     const address = `${options.addresses.get(node.self)}:${options.port}`

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
-import { ended, type Job, present, untouched } from '../../../gen/cluster/outcomes.ts'
+import { ended, type Job, untouched } from '../../../gen/cluster/outcomes.ts'
+import { present } from '../../../gen/cluster/peers.ts'
 import { called, decided, jobOf } from '../../../gen/cluster/steps.ts'
 import type { Cluster } from '../../../gen/cluster.ts'
 import { List, rec } from '../../core/value.ts'

@@ -27,27 +27,6 @@ describe('nodes of the ring', () => {
   })
 })
 
-describe('a fence device fences', () => {
-  const device = (parameters: Readonly<Record<string, string>>) => {
-    const pairs = Object.entries(parameters).map(
-      ([name, value]) => `<nvpair id="${name}" name="${name}" value="${value}"/>`,
-    )
-    const set = `<instance_attributes id="set">${pairs.join('')}</instance_attributes>`
-    const text = cib(`<primitive id="power" class="stonith" type="fence_test">${set}</primitive>${trial('web')}`)
-    return clusterIn(text).devices.items.map(({ name, nodes }) => [name, nodes && [...nodes]])
-  }
-  test('everybody, unless it says whom', () => expect(device({ ip: '127.0.0.1' })).toEqual([['power', null]]))
-  test.each([
-    ['pcmk_host_list', 'beta, alpha', ['alpha', 'beta']],
-    ['pcmk_host_list', ' beta ', ['beta']],
-    ['pcmk_host_map', 'alpha:1;beta:2,3', ['alpha', 'beta']],
-    ['pcmk_host_map', 'beta=plug-2', ['beta']],
-  ])('the nodes of %s "%s"', (name, value, nodes) => expect(device({ [name]: value })).toEqual([['power', nodes]]))
-  test('the nodes of both', () => {
-    expect(device({ pcmk_host_list: 'beta', pcmk_host_map: 'alpha:1' })).toEqual([['power', ['alpha', 'beta']]])
-  })
-})
-
 test('what a file says of the state of a cluster is left out', () => {
   const state = `<status><node_state id="1" uname="alpha" in_ccm="true" crmd="online" join="member" expected="member">
     <transient_attributes id="1"><instance_attributes id="now"><nvpair id="s" name="standby" value="on"/>

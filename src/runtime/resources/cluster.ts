@@ -1,12 +1,11 @@
-import { type Cluster, ClusterShape, type Device } from '../../../gen/cluster.ts'
+import { type Cluster, ClusterShape } from '../../../gen/cluster.ts'
 import type { NodeEntry } from '../../../gen/policy/cib.ts'
 import type { Diagnostic } from '../../core/diagnostic.ts'
 import type { NodeId } from '../../core/machine.ts'
-import { List, mapOf, rec, setOf } from '../../core/value.ts'
+import { mapOf, rec } from '../../core/value.ts'
 import { findingsIn, readCib } from '../../formats/cib/read-cib.ts'
 import { isSecretName, masked } from '../../formats/cib/secrets.ts'
 import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
-import { devicesOf } from '../../policy/devices.ts'
 import { inputOf, type PolicyInput } from '../../policy/input.ts'
 import { Intractable } from '../../policy/intractable.ts'
 import type { ToolsOf } from '../../policy/support/agents.ts'
@@ -76,10 +75,7 @@ export function clusterOf(
     const at = input.nodes.findIndex(node => node.id === String(id) || node.name === name)
     return at < 0 ? [] : [[id, at] as const]
   })
-  const devices = devicesOf(root, input).map(
-    ({ name, fences }) => rec({ name, nodes: fences ? setOf(fences) : null }) as Device,
-  )
-  const cluster = rec({ source: text, cib: input.cib, hosts: mapOf(hosts), devices: new List(devices) }) as Cluster
+  const cluster = rec({ source: text, cib: input.cib, hosts: mapOf(hosts) }) as Cluster
   const size = textOf(ClusterShape, cluster).length
   if (size <= largest) return { cluster, diagnostics }
   const kib = (bytes: number) => `${Math.ceil(bytes / 1024)} KiB`

@@ -2,27 +2,35 @@ import { copyFileSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
+import { Executor } from '../../../gen/cluster/executor.ts'
+import { FenceScheduler } from '../../../gen/cluster/fence-scheduler.ts'
+import { Leases } from '../../../gen/cluster/leases.ts'
 import { untouched } from '../../../gen/cluster/outcomes.ts'
+import { CibStore, Replicator } from '../../../gen/cluster/replication.ts'
 import { type Announce, type Cluster, Controller, type ControllerState, type Run } from '../../../gen/cluster.ts'
 import type { AnyMachine, Named } from '../../core/machine.ts'
-import { initialState, type Node, nodeStep, type Stack } from '../../core/stack.ts'
-import { rec, setOf, type Value } from '../../core/value.ts'
+import { initialState, type Node, type NodeState, nodeStep, type Stack } from '../../core/stack.ts'
+import { mapOf, rec, setOf, type Value } from '../../core/value.ts'
 import { configureNode } from '../control/configure.ts'
 import { openStore } from '../host/store.ts'
 import { clusterOf, type Member } from './cluster.ts'
+import { withCurrentCib } from './migration.ts'
 import { membersFor } from './nodelist.ts'
 import { resourcesStatus } from './status.ts'
 import { cib, clusterIn, members, meta, trial } from './testing/cib.ts'
 
 type Fields = Readonly<Record<string, Value>>
-const stack: Stack = { name: 'Alone', machines: [Controller as unknown as AnyMachine] }
+const stack: Stack = {
+  name: 'Alone',
+  machines: [Controller, CibStore, Replicator, Leases, FenceScheduler, Executor] as unknown as AnyMachine[],
+}
 const nodeWith = (initial: Cluster) => (configureNode(stack, 1, { Controller: { initial } }) as { node: Node }).node
 
 /** The controller of node 1, on a ring with node 2, which the test plays. */
-function stage(initial: Cluster) {
+function stage(initial: Cluster, kept?: NodeState) {
   const node = nodeWith(initial)
   const said: Named[] = []
-  let state = initialState(node)
+  let { state } = nodeStep(node, initialState(node, kept), { kind: 'start' })
   let seq = 0
   const now = () => state[0] as unknown as ControllerState
   function hear(kind: string, fields: Fields): void {
@@ -38,8 +46,10 @@ function stage(initial: Cluster) {
     hear('Regular', { ring, members: setOf(ids) })
     hear('QuorumChanged', { quorate: true })
     hear('SyncDone', { ring })
-    const report = rec({ place: now().replica.place, quorate: true, fresh: true, own: untouched })
-    if (ids.includes(2)) other('Brings', { ring, report })
+    if (!ids.includes(2)) return
+    other('Offers', { ring, revision: rec({ ring: rec({ rep: 2, seq: 0 }), epoch: 0 }), served: false })
+    const blank = { departed: false, panics: false, now: 0, absences: mapOf([]), seen: mapOf([]) }
+    other('Brings', { ring, report: rec({ ...blank, quorate: true, fresh: true, own: untouched }) })
   }
   /** Agents succeed, until none is called any more. */
   function work(): void {
@@ -80,13 +90,12 @@ test('a node unfences itself before it runs anything, once, and stays online', (
   other('Unfenced', { node: 2, done: true })
   work()
   expect(all('Run').filter(one => (one as Run).job.name === 'web')).toEqual([])
-  other('Enough', {})
   hear('FencingOver', { node: 1, action: 'on', done: true })
   work()
   expect(status()).toMatchObject({ settled: true, nodes: [{ is: 'online' }, { is: 'online' }] })
   form(1, 2)
   const unfencing = { node: 1, request: { action: 'on' } }
-  expect(all('FencingWanted')).toMatchObject([unfencing, unfencing])
+  expect(all('FencingWanted')).toMatchObject([unfencing])
 })
 
 test('another CIB brings in a member without fencing it, while actions are under way', () => {
@@ -115,7 +124,7 @@ test('with a dynamic nodelist another CIB keeps a delisted node until it is fenc
   work()
   form(1)
   expect(among(membersFor(listed, now())).hosts.keys).toEqual([1, 2])
-  hear('FencingOver', { node: 2, action: 'reboot', done: true })
+  hear('FencingOver', { node: 2, action: 'reboot', done: true, succeeded: setOf([]) })
   expect(among(membersFor(listed, now())).hosts.keys).toEqual([1])
 })
 
@@ -123,10 +132,10 @@ test('the CIB that an earlier release stored is opened and run', () => {
   const folder = mkdtempSync(path.join(tmpdir(), 'muster-kept-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
   copyFileSync(path.join(import.meta.dirname, '../../../traces/2026-12-23/kept_1'), path.join(folder, 'kept_1'))
-  const [kept] = openStore(folder, stack, 1).kept.state as unknown as [ControllerState]
-  const { other, hear, work, status } = stage(kept.replica.cluster)
+  const { state } = openStore(folder, stack, 1, { adapt: withCurrentCib }).kept
+  const { other, hear, work, status } = stage(among(members), state)
   other('Enough', {})
-  hear('FencingOver', { node: 3, action: 'reboot', done: true })
+  hear('FencingOver', { node: 3, action: 'reboot', done: true, succeeded: setOf([]) })
   work()
   expect(status()?.resources.map(({ name, on }) => `${name} ${on.length}`)).toEqual([
     'power 1',

@@ -1,71 +1,103 @@
+import { levelsOf, type Topology } from '../../../gen/cluster/fence-levels.ts'
+import type { FencingFailed } from '../../../gen/cluster/fence-scheduler.ts'
 import type { FencingOver, FencingWanted, Shoot, Survey } from '../../../gen/cluster/fencer.ts'
-import type { Announced, Cluster } from '../../../gen/cluster.ts'
+import type { Announced, Obey } from '../../../gen/cluster.ts'
 import type { Named, NodeId } from '../../core/machine.ts'
-import { List, rec, setOf } from '../../core/value.ts'
+import { List, rec } from '../../core/value.ts'
 import { Intractable } from '../../policy/intractable.ts'
-import { topologyOf } from '../../policy/topology.ts'
 import type { Listener } from '../groups/listeners.ts'
+import { namesIn } from './agents/fence-traits.ts'
+import { type Fencing, statuses } from './agents/operation.ts'
+import type { Executor } from './agents/run.ts'
 import { entryIn, nameIn } from './cluster.ts'
+import { parametersOf } from './operations.ts'
 import type { Surroundings } from './surroundings.ts'
-import { fencedSince } from './words.ts'
+import { type ActionsOf, topologyOf } from './topology.ts'
+import { fencingCause } from './words.ts'
 
-/** Calls the devices that the machine `Fencer` names, and logs what comes of it. */
-export function fencing({ cluster, here, operations, executor, hear, log }: Surroundings): Listener {
-  function topologyFor(node: NodeId) {
+const noDevices: Topology = rec({ levels: new List([]), devices: new List([]) })
+const actions: readonly Fencing['action'][] = ['off', 'on', 'list', 'status']
+
+/** Calls the devices that the machine `Fencer` names, and logs the results. */
+export function fencing({ cluster, here, executor, hear, log }: Surroundings): Listener {
+  const actionsOf = readingMetadata(executor)
+  const nameOf = (node: NodeId): string => nameIn(cluster(), node)
+
+  async function survey({ node }: Survey): Promise<void> {
+    const target = entryIn(cluster(), node)
+    let topology = noDevices
     try {
-      return topologyOf(operations.documentIn(cluster())?.configuration, cluster().cib, entryIn(cluster(), node))
+      if (target) topology = await topologyOf(cluster(), here(), target, actionsOf)
     } catch (error) {
       if (!(error instanceof Intractable)) throw error
+      // No device is tried: without its level, one of two power supplies would pass for a fencing.
       log('fencing', `fencing-topology: ${error.message.replace('rsc-pattern', 'target-pattern')}`)
-      // A level without devices fails. With no level, one of two power supplies would pass for a fencing.
-      return rec({ levels: new List([new List([])]), unfencers: setOf([]) })
     }
+    if (levelsOf(topology, 'off').size === 0)
+      log('fencing', `no fence device or level is configured for ${nameOf(node)}`)
+    hear(rec({ kind: 'Surveyed', node, topology }))
   }
 
   async function shoot({ device, node: id, name, action, timeout }: Shoot): Promise<void> {
-    const parameters = operations.parametersOf(cluster(), here(), device)
+    const parameters = parametersOf(cluster(), here(), device)
     const type = cluster().cib.resources.items.find(one => one.name === device)?.type ?? ''
+    const query = action === 'list' || action === 'status'
     const target = action === 'on' ? undefined : entryIn(cluster(), id)
-    log('fencing', `${action} of ${name} by ${device}${target ? `, since ${fencedSince(target)}` : ''}`)
+    if (!query) log('fencing', `${action} of ${name} by ${device}${target ? `, since ${fencingCause(target)}` : ''}`)
     const { status, code, reason } = await executor.fence({
       ...{ device: { resource: device, type, parameters }, target: { name, id }, timeout },
-      action: action === 'off' || action === 'on' ? action : 'reboot',
+      action: actions.find(one => one === action) ?? (action === 'poweroff' ? 'off' : 'reboot'),
     })
     const done = status === 0 && code === 0
-    if (!done)
-      log(
-        'fencing',
-        `${device} could not ${action === 'on' ? 'unfence' : 'fence'} ${name}${reason ? `: ${reason}` : ''}`,
-      )
+    const failure = query ? 'is not eligible to fence' : action === 'on' ? 'could not unfence' : 'could not fence'
+    if (!done) log('fencing', `${device} ${failure} ${name}${reason ? `: ${reason}` : ''}`)
     hear(rec({ kind: 'Shot', device, node: id, done }))
   }
 
   const hearers: Readonly<Record<string, (signal: Named) => void>> = {
     FencingWanted: signal => {
-      const { name, delay } = (signal as FencingWanted).request
+      const { name, delay, barred } = (signal as FencingWanted).request
       if (delay > 0) log('fencing', `fencing of ${name} waits ${delay / 1000} s: priority-fencing-delay`)
+      if (barred.size > 0) log('fencing', `fence devices that are disabled or banned here: ${barred.items.join(', ')}`)
     },
-    Survey: signal => {
-      const { node } = signal as Survey
-      hear(rec({ kind: 'Surveyed', node, topology: topologyFor(node) }))
-    },
+    Survey: signal => void survey(signal as Survey),
     Shoot: signal => void shoot(signal as Shoot),
     FencingOver: signal => {
       const { node, action, done } = signal as FencingOver
-      if (done) log('fencing', `${nameIn(cluster(), node)} is ${action === 'on' ? 'unfenced' : 'fenced'}`)
+      if (done) log('fencing', `${nameOf(node)} is ${action === 'on' ? 'unfenced' : 'fenced'}`)
     },
     Announced: signal => {
-      const { word } = signal as Announced
-      if (word.kind === 'Fenced' && !word.done) log('fencing', notFenced(cluster(), word.node))
-      if (word.kind === 'Unfenced' && !word.done)
-        log('fencing', `${nameIn(cluster(), word.node)} is not unfenced; the next try is in 10 s`)
+      const { word, from } = signal as Announced
+      if (word.kind === 'Fenced' && word.done && cluster().hosts.get(from) !== here())
+        log('fencing', `${nameOf(from)} has fenced ${nameOf(word.node)}`)
+    },
+    FencingFailed: signal => {
+      const { node, action, fencers, retry } = signal as FencingFailed
+      const what = `${action === 'on' ? 'Unfencing' : 'Fencing'} of ${nameOf(node)}`
+      log('fencing', `${what} failed on ${fencers.items.map(nameOf).join(', ')}. Next attempt in ${retry / 1000} s`)
+    },
+    Obey: signal => {
+      const { order, from } = signal as Obey
+      if (order.kind === 'ConfirmFenced')
+        log('fencing', `the operator on ${nameOf(from)} confirms that ${nameOf(order.node)} is off`)
     },
   }
   return { hears: kind => hearers[kind] }
 }
 
-/** Of a cluster that waits for this, nobody would know why it does nothing. */
-function notFenced(cluster: Cluster, id: NodeId): string {
-  const devices = cluster.devices.size === 0 ? 'the CIB has no device for it' : 'no device could do it'
-  return `${nameIn(cluster, id)} is not fenced: ${devices}. What ran there starts nowhere else until it is; the next try is in 10 s`
+const metadataTimeout = 10_000
+
+/** Each agent is asked until it has named its actions once. */
+function readingMetadata(executor: Executor): ActionsOf {
+  const known = new Map<string, readonly string[]>()
+  return async type => {
+    if (known.has(type)) return known.get(type)
+    const { status, output = '' } = await executor.run({
+      ...{ resource: `stonith:${type}`, standard: 'stonith', provider: '', type, task: 'meta-data' },
+      ...{ interval: 0, timeout: metadataTimeout, parameters: new Map(), meta: new Map() },
+    })
+    const names = namesIn(output, 'action')
+    if (names.length > 0) known.set(type, names)
+    return status === statuses.done ? names : undefined
+  }
 }

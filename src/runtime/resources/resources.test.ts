@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import type { Cluster } from '../../../gen/cluster.ts'
 import type { Named } from '../../core/machine.ts'
 import type { Node, NodeState } from '../../core/stack.ts'
-import { mapOf, rec, setOf, type Value } from '../../core/value.ts'
+import { List, mapOf, rec, setOf, type Value } from '../../core/value.ts'
 import type { Ended, Fencing, Operation } from './agents/operation.ts'
 import { createResources, type Resources } from './resources.ts'
 import { cib, clusterIn, job, members, trial } from './testing/cib.ts'
@@ -17,10 +17,11 @@ function stage(text = cib(`<primitive id="power" class="stonith" type="fence_tes
   const node = { self: 1, stack: { name: 'S', machines: [{ name: 'Controller' }] } } as unknown as Node
   const controller = {
     ...{ phase: 'Acting', steps: mapOf([]), stale: false, waits: false },
-    ring: rec({ rep: 1, seq: 1 }),
+    ...{ ring: rec({ rep: 1, seq: 1 }), members: setOf([1]), vacant: mapOf([]), quorate: false },
   }
   const resources: Resources = createResources({
     ...{ node, members: () => members, state: () => [{ ...controller, replica: { cluster } }] as unknown as NodeState },
+    ...{ folder: 'unused', stop: () => logged.push('stopped') },
     hear: signal => heard.push(signal),
     executor: {
       run: async operation => {
@@ -40,7 +41,7 @@ function stage(text = cib(`<primitive id="power" class="stonith" type="fence_tes
   const replace = (other: string) => {
     cluster = clusterIn(other)
   }
-  return { resources, heard, logged, asked, answers, replace, says }
+  return { resources, heard, logged, asked, answers, replace, says, controller }
 }
 
 beforeEach(() => void vi.useFakeTimers({ now: 1_000_000 }))
@@ -94,21 +95,15 @@ describe('what the controller wants', () => {
       { kind: 'Shot', node: 2, done: false },
     ])
     expect(logged).toEqual([
-      'reboot of beta by power, since nobody hears it',
-      'reboot of beta by power, since nobody hears it',
+      'reboot of beta by power, since it is unseen (startup fencing)',
+      'reboot of beta by power, since it is unseen (startup fencing)',
       'power could not fence beta: no route',
     ])
   })
   test('but cannot be fenced is told on every node, with what that means', () => {
     const { says, logged } = stage()
-    const fenced = (done: boolean) => says('Announced', { word: rec({ kind: 'Fenced', node: 2, done }), from: 1 })
-    fenced(true)
-    expect(logged).toEqual([])
-    fenced(false)
-    expect(logged[0]).toMatch(/^beta is not fenced: no device could do it\. What ran there starts nowhere else/)
-    const none = stage(cib(trial('web')))
-    none.says('Announced', { word: rec({ kind: 'Fenced', node: 2, done: false }), from: 1 })
-    expect(none.logged[0]).toContain('the CIB has no device for it')
+    says('FencingFailed', { node: 2, action: 'reboot', fencers: List.of(1), retry: 10_000 })
+    expect(logged).toEqual(['Fencing of beta failed on alpha. Next attempt in 10 s'])
   })
 })
 
@@ -128,17 +123,26 @@ describe('an order', () => {
     says('Answer', { id: 1, done: false })
     expect(await answer).toEqual({ error: 'this partition has no quorum' })
   })
-  test('is said again while the ring changes, and given up at last', async () => {
-    const { resources, heard } = stage()
+  test('is withdrawn when no ring confirms it, with an unknown outcome', async () => {
+    const { resources, heard, controller } = stage()
+    controller.quorate = true
     const answer = resources.ask(standby)
-    await vi.advanceTimersByTimeAsync(14_900)
-    expect(heard.length).toBe(5)
-    await vi.advanceTimersByTimeAsync(100)
-    expect(await answer).toEqual({ error: 'the ring does not come to rest: try again' })
-    expect(new Set(heard.map(one => (one as unknown as { id: number }).id))).toEqual(new Set([1]))
+    await vi.advanceTimersByTimeAsync(15_000)
+    expect(await answer).toEqual({ error: expect.stringContaining('may still take effect') })
+    expect(heard.map(one => one.kind)).toEqual(['Ask', 'Withdraw'])
+  })
+  test('for a lease that is over revokes, and is not repeated on the same ring', async () => {
+    const { resources, heard, says } = stage()
+    const request = { do: 'resources-ticket', ticket: 'shop', granted: true, until: -1 } as const
+    const answer = resources.ask(request)
+    says('Answer', { id: 1, done: true })
+    expect(await answer).toEqual({ done: true, stopped: false })
+    await resources.ask(request)
+    expect(heard).toMatchObject([{ order: { kind: 'SetTicket', granted: false } }])
   })
   test.each([
     [{ ...standby, node: 'delta' }, 'there is no node delta'],
+    [{ do: 'resources-confirm-fenced', node: 'alpha' }, 'alpha is a member of the ring, so it is not off'],
     [{ do: 'resources-cleanup', resource: 'wbe' }, 'there is no primitive wbe; there are power, web'],
     [{ do: 'resources-configure', cib: '<cib>\n<configuration>' }, '2:16: unclosed tag: configuration'],
   ] as const)('that makes no sense is not said to anybody: %j', async (request, error) => {
@@ -165,21 +169,20 @@ describe('a node that leaves', () => {
   test('waits until it is released', async () => {
     const { resources, says } = stage()
     let gone = false
-    const retired = resources.retire().then(() => {
+    const retired = resources.shutdown?.(new Promise(() => {}))?.then(() => {
       gone = true
     })
     says('Answer', { id: 1, done: true })
-    await vi.advanceTimersByTimeAsync(60_000)
+    await vi.advanceTimersByTimeAsync(3_600_000)
     expect(gone).toBe(false)
     says('Released', {})
     await retired
   })
-  test('does not wait for ever', async () => {
-    const { resources, says } = stage()
-    const retired = resources.retire()
-    says('Answer', { id: 1, done: true })
-    await vi.advanceTimersByTimeAsync(120_000)
-    await retired
+  test('ends by itself when it is released unasked', async () => {
+    const { says, logged } = stage()
+    says('Released', {})
+    await rest()
+    expect(logged).toEqual(['stopped'])
   })
 })
 

@@ -35,5 +35,5 @@ export function resourceService(
     inFlight: path.join(folder, 'in-flight'),
     log: text => log('agent', text),
   })
-  return createResources({ node, state, hear, executor, members, log, system })
+  return createResources({ node, state, hear, executor, members, log, system, folder, stop: daemon.stop })
 }

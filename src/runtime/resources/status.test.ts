@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Job, Own } from '../../../gen/cluster/outcomes.ts'
-import { absent, begun, down, ended, present, untouched } from '../../../gen/cluster/outcomes.ts'
+import { begun, ended, untouched } from '../../../gen/cluster/outcomes.ts'
+import { absent, down, present } from '../../../gen/cluster/peers.ts'
 import type { ControllerState } from '../../../gen/cluster.ts'
 import type { NodeEntry } from '../../../gen/policy/cib.ts'
 import type { Node, NodeState } from '../../core/stack.ts'
@@ -57,12 +58,12 @@ describe('a resource', () => {
     const failures = (own: Own) => of('web', present(alpha, own), beta)?.failures
     const time = 'at 1970-01-01T00:01:00.000Z'
     expect(failures(ending(untouched, job('web', 'start'), 1, 2))).toEqual([
-      `start timed out on alpha ${time}; not again there`,
+      `start timed out on alpha ${time}; fail count INFINITY`,
     ])
     const watch = job('web', 'monitor', { interval: 1_000 })
     const once = ending(runs, watch, 7)
     expect(failures(once)).toEqual([`monitor found it stopped on alpha ${time}`])
-    expect(failures(ending(once, watch, 7))).toEqual([`monitor found it stopped on alpha ${time}; 2 failures`])
+    expect(failures(ending(once, watch, 7))).toEqual([`monitor found it stopped on alpha ${time}; fail count 2`])
     const probe = job('web', 'monitor', { expected: 7 })
     expect(failures(ending(untouched, probe, 5, 7))).toEqual([`monitor found nothing installed on alpha ${time}`])
   })
@@ -125,8 +126,8 @@ test('whoever wonders why nothing happens is told', () => {
   const young = statusOf([present(alpha, untouched), beta], {}, { waits: true, fresh: true })
   expect(young.notes[0]).toBe('Nothing starts yet: the cluster waits 20 seconds for beta')
   expect(notes(cib(trial('web')))).toEqual([expect.stringMatching(/^Nothing starts: .* no fence device/)])
-  expect(notes(cib(device), lost)).toEqual([expect.stringMatching(/^What may run on alpha starts elsewhere when/)])
-  expect(notes(cib(device), unseen => unseen)).toEqual([expect.stringMatching(/^What may run on alpha starts/)])
+  expect(notes(cib(device), lost)).toEqual([expect.stringMatching(/^Resources are recovered after alpha/)])
+  expect(notes(cib(device), unseen => unseen)).toEqual([expect.stringMatching(/^Resources are recovered after alpha/)])
   expect(notes(cib(device), down)).toEqual([])
   expect(notes(option('stonith-enabled', 'false'), lost)).toEqual([])
   expect(notes(option('maintenance-mode', 'true'))).toEqual([expect.stringContaining('maintenance-mode is on')])

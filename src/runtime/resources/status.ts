@@ -1,15 +1,18 @@
+import type { Request } from '../../../gen/cluster/fencer.ts'
 import { runs } from '../../../gen/cluster/outcomes.ts'
 import type { ControllerState } from '../../../gen/cluster.ts'
-import type { NodelistState } from '../../../gen/nodelist.ts'
 import type { Cib } from '../../../gen/policy/cib.ts'
 import { hostsOf } from '../../../gen/policy/hosts.ts'
 import { optionsOf } from '../../../gen/policy/options.ts'
 import { infinity } from '../../../gen/policy/scores.ts'
 import type { Host } from '../../../gen/policy/state.ts'
+import type { NodeId } from '../../core/machine.ts'
 import type { Node, NodeState } from '../../core/stack.ts'
 import { ringName } from '../ring/ring-name.ts'
 import { nameIn } from './cluster.ts'
+import { machineState } from './machines.ts'
 import { obstacleText } from './nodelist.ts'
+import { conflictText } from './revisions.ts'
 import { unsupportedNotes } from './unsupported.ts'
 import { failureText } from './words.ts'
 
@@ -45,13 +48,14 @@ export interface ResourceStatus {
   readonly failures: readonly string[]
 }
 
-export function resourcesStatus({ stack }: Node, state: NodeState): ResourcesStatus | undefined {
-  const at = stack.machines.findIndex(machine => machine.name === 'Controller')
-  if (at < 0) return undefined
-  const { replica, steps, stale, phase, waits, fresh, ring, members, reports, quorate } = state[
-    at
-  ] as unknown as ControllerState
-  const nodelist = state[stack.machines.findIndex(one => one.name === 'Nodelist')] as NodelistState | undefined
+export function resourcesStatus(node: Node, state: NodeState): ResourcesStatus | undefined {
+  const controller = machineState(node, state, 'Controller')
+  if (!controller) return undefined
+  const { replica, steps, stale, phase, waits, ring, members, reports, quorate } = controller
+  const replicator = machineState(node, state, 'Replicator')
+  const heard = replicator?.offers.size ? replicator.offers : reports
+  const nameOf = (id: NodeId): string => nameIn(replica.cluster, id)
+  const rotations = [...(machineState(node, state, 'FenceScheduler')?.rotations ?? [])]
   const { cib } = replica.cluster
   const nodes = cib.nodes.items
   const hosts = hostsOf(cib, optionsOf(cib)).items
@@ -67,8 +71,7 @@ export function resourcesStatus({ stack }: Node, state: NodeState): ResourcesSta
     quorate: phase === 'Waiting' ? quorate : cib.quorate,
     settled: phase === 'Acting' && !stale && !waits && steps.size === 0,
     ring: ringName(ring),
-    waitsFor:
-      phase === 'Waiting' ? [...members].filter(id => !reports.has(id)).map(id => nameIn(replica.cluster, id)) : [],
+    waitsFor: phase === 'Waiting' ? [...members].filter(id => !heard.has(id)).map(nameOf) : [],
     nodes: hosts.map(host => ({ name: host.name, is: stateOf(host) })),
     resources: all.map(({ name, ...agent }) => {
       const mine = seen.filter(one => one.history.name === name)
@@ -85,28 +88,33 @@ export function resourcesStatus({ stack }: Node, state: NodeState): ResourcesSta
     tickets: Object.fromEntries([...cib.tickets].map(([name, standby]) => [name, standby ? 'standby' : 'granted'])),
     notes: [
       ...unsupportedNotes(replica.cluster),
-      ...notesOn(cib, hosts, waits, waits && fresh),
-      ...[...(nodelist?.obstacles ?? [])].map(([id, why]) => obstacleText(id, why)),
+      ...notesOn(cib, hosts, waits),
+      ...rotations.flatMap(([, { failed, request }]) => (failed ? [fencingFailure(request)] : [])),
+      ...[...(replicator?.conflicts ?? [])].flatMap(([id, lost]) =>
+        lost.items.map(one => conflictText(nameOf(id), one)),
+      ),
+      ...[...(machineState(node, state, 'Nodelist')?.obstacles ?? [])].map(([id, why]) => obstacleText(id, why)),
     ],
   }
 }
 
-/** `young`: the cluster has just started, and waits for all its nodes; else a `pause` comes of a fencing that failed. */
-function notesOn(cib: Cib, hosts: readonly Host[], pause: boolean, young: boolean): string[] {
+function fencingFailure({ name, action }: Request): string {
+  if (action === 'on') return `Unfencing of ${name} failed, and is being retried; its log has the reason`
+  return `Fencing of ${name} failed on every member, and is being retried; their logs have the reason. If you have made sure that it is off: --confirm-fenced ${name}`
+}
+
+/** `young`: the cluster has just started, and waits for all its nodes. */
+function notesOn(cib: Cib, hosts: readonly Host[], young: boolean): string[] {
   const { fencing, devices, maintenance, stopAll } = optionsOf(cib)
-  const unseen = cib.nodes.items.filter(one => one.peer === null).map(one => one.name)
+  const unseen = cib.nodes.items.filter(one => !one.peer?.online).map(one => one.name)
   const lost = hosts.filter(one => one.unclean).map(one => one.name)
-  const tried = pause ? 'Nobody could do that; it is tried again in some seconds, and the logs say why it failed' : ''
   return [
     ...(young ? [`Nothing starts yet: the cluster waits 20 seconds for ${unseen.join(', ')}`] : []),
     ...(fencing && !devices
       ? ['Nothing starts: fencing is enabled, and there is no fence device. Configure one, or stonith-enabled=false']
       : []),
     ...(fencing && devices && lost.length > 0 && !young
-      ? [
-          `What may run on ${lost.join(', ')} starts elsewhere when that is fenced; the logs say what came of it`,
-          ...(tried ? [tried] : []),
-        ]
+      ? [`Resources are recovered after ${lost.join(', ')} has been fenced`]
       : []),
     ...(maintenance ? ['Nothing is started or stopped: maintenance-mode is on'] : []),
     ...(stopAll ? ['Everything is stopped: stop-all-resources is on'] : []),
@@ -124,7 +132,7 @@ function stateOf({ online, unclean, shutdown, standby, maintenance }: Host): Nod
   return standby ? 'standby' : 'online'
 }
 
-/** What failed there last, and what has come of it: `start timed out on beta at …; not again there`. */
+/** What failed there last, and what has come of it: `start timed out on beta at …; fail count INFINITY`. */
 function failuresOf(name: string, { name: node, failures, peer }: Entry): string[] {
   const counted = failures.items.filter(one => one.name === name)
   const last = (peer?.histories.items ?? [])
@@ -134,6 +142,6 @@ function failuresOf(name: string, { name: node, failures, peer }: Entry): string
   const whats = [...new Set(last.map(failureText))].join(', ') || 'failed'
   const time = Math.max(...counted.map(one => one.last ?? 0), ...last.map(one => one.changed ?? 0))
   const count = Math.max(0, ...counted.map(one => one.count))
-  const since = count >= infinity ? '; not again there' : count > 1 ? `; ${count} failures` : ''
+  const since = count >= infinity ? '; fail count INFINITY' : count > 1 ? `; fail count ${count}` : ''
   return [`${whats} on ${node}${time > 0 ? ` at ${new Date(time * 1000).toISOString()}` : ''}${since}`]
 }

@@ -1,16 +1,27 @@
 import { expect, test } from 'vitest'
-import { levelsOf, type Request } from '../../../gen/cluster/fencer.ts'
-import { List, rec } from '../../core/value.ts'
-import { topologyOf } from '../../policy/topology.ts'
+import { barredOn, callsOf, levelsOf, queriesOf } from '../../../gen/cluster/fence-levels.ts'
+import { decided } from '../../../gen/cluster/steps.ts'
+import type { NodeEntry } from '../../../gen/policy/cib.ts'
 import { entryIn } from './cluster.ts'
-import { createOperations } from './operations.ts'
 import { cib, clusterIn, meta } from './testing/cib.ts'
+import { topologyOf } from './topology.ts'
 
+const device = (id: string, inside = '') =>
+  `<primitive id="${id}" class="stonith" type="fence_test">${inside}</primitive>`
 const disk = `<primitive id="disk" class="stonith" type="fence_scsi">${meta({ provides: 'unfencing' })}</primitive>`
 const nodes = `<nodes><node id="2" uname="beta">${meta({ rack: 'A' }, 'instance_attributes')}</node></nodes>`
 const level = (target: string, index: number, devices: string) =>
   `<fencing-level ${target} index="${index}" devices="${devices}"/>`
 const [named, racked] = ['target="beta"', 'target-attribute="rack" target-value="A"']
+
+/** Level by level, the calls for beta. */
+async function callsIn(text: string, action: string, actions: readonly string[] | undefined) {
+  const cluster = clusterIn(text)
+  const topology = await topologyOf(cluster, 0, entryIn(cluster, 2) as NodeEntry, async () => actions)
+  return levelsOf(topology, action).items.map(one =>
+    [...queriesOf(one), ...callsOf(one, action)].map(call => `${call.action} ${call.device}`).join(),
+  )
+}
 
 test.each([
   ['reboot', level('target="alpha"', 1, 'b'), ['reboot a', 'reboot b', 'reboot disk']],
@@ -20,11 +31,29 @@ test.each([
   ['off', level('target-pattern="^b"', 1, 'a') + level(racked, 2, 'b'), ['off a']],
   ['off', level(named, 1, 'a,missing') + level(named, 2, ''), []],
   ['on', level(named, 1, 'a'), ['on disk']],
-])('%s of beta with %s', (action, levels, calls) => {
-  const cluster = clusterIn(cib(disk, `${nodes}<fencing-topology>${levels}</fencing-topology>`))
-  const topology = topologyOf(createOperations().documentIn(cluster)?.configuration, cluster.cib, entryIn(cluster, 2))
-  const request = rec({ name: 'beta', action, timeout: 1, delay: 0, devices: new List(['a', 'b', 'disk']) }) as Request
-  expect(
-    levelsOf(request, topology).items.map(({ items }) => items.map(one => `${one.action} ${one.device}`).join()),
-  ).toEqual(calls)
+])('%s of beta with %s', async (action, levels, calls) => {
+  const text = cib(device('a') + device('b') + disk, `${nodes}<fencing-topology>${levels}</fencing-topology>`)
+  expect(await callsIn(text, action, [])).toEqual(calls)
+})
+
+test.each<[Record<string, string>, string[] | undefined, string[]]>([
+  [{ pcmk_host_list: 'alpha, BETA' }, ['list'], ['off a']],
+  [{ pcmk_host_list: 'alpha' }, ['list'], []],
+  [{ pcmk_host_map: 'alpha:1;beta=2,3' }, ['list'], ['off a']],
+  [{ pcmk_host_list: 'alpha', pcmk_host_check: 'none' }, ['list'], ['off a']],
+  [{ pcmk_host_check: 'static-list' }, [], []],
+  [{ pcmk_host_map: 'beta:2', pcmk_host_check: 'dynamic-list' }, [], ['list a,off a']],
+  [{}, ['list', 'status'], ['list a,off a']],
+  [{}, ['status'], ['status a,off a']],
+  [{}, undefined, ['list a,off a']],
+  [{ port: 'alpha' }, ['list'], []],
+])('a device with %j whose agent has the actions %j', async (parameters, actions, calls) => {
+  expect(await callsIn(cib(device('a', meta(parameters, 'instance_attributes'))), 'off', actions)).toEqual(calls)
+})
+
+test('no node calls a device that is disabled, or banned from it', () => {
+  const resources = `${device('a') + device('off', meta({ 'target-role': 'Stopped' }))}<clone id="c">${device('b')}</clone>`
+  const ban = '<constraints><rsc_location id="l" rsc="c" node="alpha" score="-INFINITY"/></constraints>'
+  const { work } = decided(clusterIn(cib(resources).replace('<constraints/>', ban)).cib)
+  expect([0, 1].map(host => barredOn(work, host).items)).toEqual([['b', 'off'], ['off']])
 })

@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest'
-import { ended, present, untouched } from '../../../gen/cluster/outcomes.ts'
+import { ended, untouched } from '../../../gen/cluster/outcomes.ts'
+import { present } from '../../../gen/cluster/peers.ts'
 import type { NodeEntry } from '../../../gen/policy/cib.ts'
 import { rec } from '../../core/value.ts'
 import { cib, clusterIn, job, trial } from './testing/cib.ts'
-import { endedText, fencedSince } from './words.ts'
+import { endedText, fencingCause } from './words.ts'
 
 const watch = { interval: 1_000 }
 test.each([
@@ -20,9 +21,9 @@ test.each([
   [job('web', 'monitor', watch), { status: 1, code: 1, reason: 'monitor was cancelled' }, undefined],
 ])('%j that ended so (%j) is logged so: %s', (one, how, text) => expect(endedText(one, how)).toBe(text))
 
-test('a node is fenced since nobody hears it, or since something could not be stopped there', () => {
+test('a node is fenced since it is unseen, or since something could not be stopped there', () => {
   const [alpha] = clusterIn(cib(trial('web'))).cib.nodes.items as [NodeEntry]
-  expect(fencedSince(alpha)).toBe('nobody hears it')
+  expect(fencingCause(alpha)).toBe('it is unseen (startup fencing)')
   const failed = ended(untouched, job('web', 'stop'), rec({ status: 0, code: 1, at: 0 }) as never, true)
-  expect(fencedSince(present(alpha, failed))).toBe('web could not be stopped there')
+  expect(fencingCause(present(alpha, failed))).toBe('web could not be stopped there')
 })

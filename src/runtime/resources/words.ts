@@ -44,10 +44,11 @@ export function failureText({ task, status, code }: Pick<Outcome, 'task' | 'stat
 }
 
 /** Why a node is to be fenced, as far as its own entry in the CIB tells. */
-export function fencedSince({ peer }: NodeEntry): string {
-  if (!peer || peer.online <= 0) return 'nobody hears it'
+export function fencingCause({ peer }: NodeEntry): string {
+  if (!peer) return 'it is unseen (startup fencing)'
+  if (peer.online <= 0) return peer.expected === 'down' ? 'it left resources active' : 'it left the cluster uncleanly'
   const failed = peer.histories.items.find(({ outcomes }) =>
     outcomes.items.some(one => one.latest && one.task === 'stop'),
   )
-  return failed ? `${failed.name} could not be stopped there` : 'its resources cannot be trusted'
+  return failed ? `${failed.name} could not be stopped there` : 'on-fail, loss-policy or no-quorum-policy demands it'
 }

@@ -1,8 +1,10 @@
+import { applicable, usersOf } from '../../../../gen/cluster/fence-levels.ts'
+import type { NodeEntry } from '../../../../gen/policy/cib.ts'
 import { schedule } from '../../../../gen/policy/graph.ts'
 
 import { type Block, merged, nobody, type Rule } from '../../../../gen/policy/values.ts'
 import type { Site_ } from '../../../../gen/survival/faults.ts'
-import { type Device, usersOf } from '../../../../gen/survival/fencer.ts'
+import type { Device } from '../../../../gen/survival/fencer.ts'
 import { List, mapOf, rec } from '../../../core/value.ts'
 import { readMs, readNumber } from '../../../formats/cib/readings.ts'
 import { childrenOf, type Element, within } from '../../../formats/cib/xml.ts'
@@ -11,7 +13,7 @@ import type { Document } from '../../../policy/document.ts'
 import type { PolicyInput } from '../../../policy/input.ts'
 import { parametersIn } from '../../../policy/parameters.ts'
 import { make, valuesOf } from '../../../policy/records.ts'
-import { topologyOf } from '../../../policy/topology.ts'
+import { matchingLevels } from '../../../policy/topology.ts'
 
 type Texts = ReadonlyMap<string, string>
 
@@ -60,9 +62,9 @@ function levelsOf(document: Document, input: PolicyInput, parameters: (name: str
           rec({ name: one.name, hosts, real: isReal(one), delay, random: random || one.type === 'fence_unknown' }),
         ]
       })
-      const topology = topologyOf(document.configuration, work.cib, work.cib.nodes.at(host)).levels.items.map(
-        one => one.items,
-      )
+      const topology = applicable(
+        matchingLevels(document.configuration, work.cib.nodes.at(host) as NodeEntry),
+      ).items.map(one => one.items)
       const levels = topology.length > 0 ? topology : able.map(one => [one.name])
       const whole = levels.filter(level => level.every(name => able.some(one => one.name === name)))
       return new List(whole.map(level => new List(able.filter(one => level.includes(one.name)))))

@@ -2,7 +2,7 @@ import { codes, type Ended, statuses } from './operation.ts'
 import type { Outcome } from './program.ts'
 
 /** Actions whose output is what they are for. */
-const telling = ['meta-data', 'validate-all']
+const telling = ['meta-data', 'validate-all', 'list']
 const longestReason = 1_000
 
 export function notInstalled(reason: string): Ended {

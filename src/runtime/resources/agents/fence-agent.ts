@@ -47,14 +47,18 @@ export async function runFenceAgent(agent: FenceAgent, asked: FenceAction, leash
   const began = leash.system.clock.now()
   for (let tried = 1; ; tried++) {
     const outcome = await runProgram({ ...agent, input }, { ...leash, until: began + timeout })
-    const failed = outcome.kind === 'killed' || (outcome.kind === 'exited' && outcome.code !== 0)
+    const failed = outcome.kind === 'killed' || (outcome.kind === 'exited' && !succeeded(action, outcome.code))
     if (!failed || tried >= tries || leash.system.clock.now() - began >= 0.7 * timeout)
       return fenceEnded(outcome, action, timeout)
     await pause(betweenTries, leash)
   }
 }
 
-/** Of a fence agent only one exit code means success. */
+/** `status` exits with 2 for a plug that is off. */
+function succeeded(action: string, code: number): boolean {
+  return code === 0 || (action === 'status' && code === 2)
+}
+
 export function fenceEnded(outcome: Outcome, task: string, timeout: number): Ended {
-  return endedOf(outcome, task, timeout, code => (code === 0 ? codes.ok : codes.generic))
+  return endedOf(outcome, task, timeout, code => (succeeded(task, code) ? codes.ok : codes.generic))
 }

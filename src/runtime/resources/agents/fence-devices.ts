@@ -1,7 +1,7 @@
 import { notInstalled, unimplemented } from './ended.ts'
 import { type FenceAgent, fenceEnded, findFenceAgent, runFenceAgent } from './fence-agent.ts'
 import { delayBefore } from './fence-delay.ts'
-import { fenceInput } from './fence-input.ts'
+import { fenceInput, plugOf } from './fence-input.ts'
 import { type FenceTraits, readFenceTraits } from './fence-traits.ts'
 import { codes, type Ended, type Fencing, type Operation, statuses } from './operation.ts'
 import { pause } from './pause.ts'
@@ -52,8 +52,9 @@ export function fenceDevices(places: Places): FenceDevices {
     const { device, action, target, timeout } = fencing
     const agent = findFenceAgent(device.type, places)
     if ('why' in agent) return notInstalled(agent.why)
+    if (action === 'list') return findInList(agent, fencing, leash)
     const { reboot, argument } = await traitsOf(device.type, agent, leash)
-    await pause(delayBefore(fencing, leash.system.random), leash)
+    if (action !== 'status') await pause(delayBefore(fencing, leash.system.random), leash)
     const possible = action === 'reboot' && !reboot ? 'off' : action
     return runFenceAgent(agent, { action: possible, parameters: device.parameters, timeout, target, argument }, leash)
   }
@@ -65,4 +66,21 @@ export function fenceDevices(places: Places): FenceDevices {
   }
 
   return { run, fence }
+}
+
+/** Agents print a line for each plug: `PLUG`, or `PLUG,ALIAS`, and some its state. */
+async function findInList(
+  agent: FenceAgent,
+  { device: { parameters }, target, timeout }: Fencing,
+  leash: Leash,
+): Promise<Ended> {
+  const { output = '', ...ended } = await runFenceAgent(agent, { action: 'list', parameters, timeout }, leash)
+  const plug = plugOf(target.name, parameters)
+  const listed = output
+    .toLowerCase()
+    .split(/[\s,;]+/)
+    .includes(plug.toLowerCase())
+  return listed || ended.code !== codes.ok
+    ? ended
+    : { ...ended, code: codes.generic, reason: `it does not list ${plug}` }
 }

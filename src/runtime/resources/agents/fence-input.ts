@@ -34,7 +34,7 @@ function isDynamic(value: string): boolean {
 }
 
 /** `pcmk_host_map`: what the device calls a node, as `alpha:1;beta:2,3`. */
-function plugOf(node: string, parameters: ReadonlyMap<string, string>): string {
+export function plugOf(node: string, parameters: ReadonlyMap<string, string>): string {
   return valueFor(node, parameters.get('pcmk_host_map') ?? '') ?? node
 }
 

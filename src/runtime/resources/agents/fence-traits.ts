@@ -16,10 +16,15 @@ export async function readFenceTraits(agent: FenceAgent, leash: Leash): Promise<
   const asked = { ...agent, input: 'action=metadata\n' }
   const said = await runProgram(asked, { ...leash, until: leash.system.clock.now() + longest })
   if (said.kind !== 'exited' || said.code !== 0) return undefined
-  const names = (element: string) =>
-    [...said.output.matchAll(new RegExp(`<${element}\\s[^>]*\\bname=["']([^"']*)`, 'g'))].map(found => found[1])
-  const [actions, parameters] = [names('action'), names('parameter')]
+  const [actions, parameters] = [namesIn(said.output, 'action'), namesIn(said.output, 'parameter')]
   if (actions.length === 0) return undefined
   const argument = parameters.includes('plug') && !parameters.includes('port') ? 'plug' : 'port'
   return { reboot: actions.includes('reboot'), argument }
+}
+
+/** By pattern, since the metadata of many agents is not well-formed. */
+export function namesIn(metadata: string, element: 'action' | 'parameter'): string[] {
+  return [...metadata.matchAll(new RegExp(`<${element}\\s[^<>]*\\bname=["']([^"']*)`, 'g'))].map(
+    found => found[1] ?? '',
+  )
 }

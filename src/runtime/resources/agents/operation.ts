@@ -21,7 +21,8 @@ export interface Operation {
 /** One node to be fenced, or let in again, through one device. */
 export interface Fencing {
   readonly device: Pick<Operation, 'resource' | 'type' | 'parameters'>
-  readonly action: 'reboot' | 'off' | 'on'
+  /** `list` and `status` only ask, and succeed if the device knows the target. */
+  readonly action: 'reboot' | 'off' | 'on' | 'list' | 'status'
   readonly target: { readonly name: string; readonly id: number }
   /** Milliseconds; `pcmk_reboot_timeout` and the like of the device go before it. */
   readonly timeout: number

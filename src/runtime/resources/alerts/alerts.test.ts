@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
-import { absent, type Ending, ended, present, untouched } from '../../../../gen/cluster/outcomes.ts'
+import { type Ending, ended, untouched } from '../../../../gen/cluster/outcomes.ts'
+import { absent, present } from '../../../../gen/cluster/peers.ts'
 import type { Cluster } from '../../../../gen/cluster.ts'
 import type { NodeEntry } from '../../../../gen/policy/cib.ts'
 import { List, rec } from '../../../core/value.ts'

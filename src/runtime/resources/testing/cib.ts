@@ -24,7 +24,17 @@ export function clusterIn(text: string): Cluster {
 
 export function job(name: string, task: string, more: Partial<Job> = {}): Job {
   const agent = { class: 'ocf', provider: 'muster', type: 'Trial' }
-  return rec({ name, number: null, ...agent, task, interval: 0, timeout: 5_000, expected: 0, ...more }) as Job
+  return rec({
+    name,
+    number: null,
+    ...agent,
+    task,
+    interval: 0,
+    timeout: 5_000,
+    expected: 0,
+    notifies: null,
+    ...more,
+  }) as Job
 }
 
 /** A set of these values. */

@@ -1,4 +1,5 @@
-import { down, ended, type Job, type Own, present, untouched } from '../../../../gen/cluster/outcomes.ts'
+import { ended, type Job, type Own, untouched } from '../../../../gen/cluster/outcomes.ts'
+import { down, present } from '../../../../gen/cluster/peers.ts'
 import { decided, stepsIn } from '../../../../gen/cluster/steps.ts'
 import type { Cib, NodeEntry } from '../../../../gen/policy/cib.ts'
 import { List, mapOf, rec } from '../../../core/value.ts'
@@ -53,6 +54,7 @@ function truthOf(machine: Machine, { failures }: NodeEntry, cib: Cib): Own {
     const entry = cib.resources.items.find(one => one.name === name)
     if (!entry) continue
     const job: Job = rec({
+      notifies: null,
       ...{ name, number: number === undefined ? null : Number(number), class: entry.class, provider: entry.provider },
       ...{ type: entry.type, task: promoted ? 'promote' : 'start', interval: 0, timeout: 0, expected: 0 },
     })

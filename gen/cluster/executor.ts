@@ -1,0 +1,353 @@
+// Written by `npm run gen` from spec/cluster/executor.mu. Do not edit.
+
+import { produce } from 'immer'
+import { match } from 'ts-pattern'
+import type { Machine, Named, Site } from '../../src/core/machine.ts'
+import {
+  alter,
+  among,
+  append,
+  concat,
+  dropKeys,
+  emptyMap,
+  emptySet,
+  first,
+  get,
+  has,
+  keepKeys,
+  keysOf,
+  merge,
+  only,
+  pairs,
+  put,
+  toSet,
+  union,
+  without,
+} from '../../src/core/ops.ts'
+import { partialOps } from '../../src/core/partial.ts'
+import { quickStep } from '../../src/core/quick.ts'
+import {
+  type Reaction,
+  type Rules,
+  type Settings,
+  configure,
+  firstState,
+  ignoring,
+  takeStep,
+} from '../../src/core/reduce.ts'
+import { List, type Rec, type SortedMap, type SortedSet, maker, same, setOf } from '../../src/core/value.ts'
+import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import {
+  type CancelRecurring,
+  CancelRecurringShape,
+  type Drain,
+  DrainShape,
+  type Ended,
+  EndedShape,
+  type Execute,
+  ExecuteShape,
+  type Finished,
+  FinishedShape,
+  type Planned,
+  PlannedShape,
+  type Released,
+  ReleasedShape,
+  type Run,
+  RunShape,
+  type Settles,
+  SettlesShape,
+} from '../cluster.ts'
+import { type Ending, type Job, JobShape, failed, sameResource } from '../cluster/outcomes.ts'
+import { type Notice, NoticeShape, givenUp, noticesOn } from '../cluster/recovery.ts'
+
+/**
+ * The operations of one node: never two of one resource at once, recurring ones again and again, and settling stops.
+ */
+
+const file = 'spec/cluster/executor.mu'
+const { delay, int, valueAt } = partialOps(file)
+
+const again$ = maker<Again>('kind', 'job')
+const Run$ = maker<Run>('kind', 'job', 'notice')
+const Finished$ = maker<Finished>('kind', 'job', 'ending')
+const Released$ = maker<Released>('kind')
+
+export interface ExecutorConfig {}
+
+export interface ExecutorState {
+  /** Operations that run, and those that wait for one of the same resource to end. */
+  readonly running: List<Job>
+  readonly queue: List<Job>
+  /** Recurring operations, between their runs too. */
+  readonly recurring: SortedSet<Job>
+  /** What the stops of this node are told, until they end. */
+  readonly notices: SortedMap<Job, Notice>
+  /** Stops that announced a start here, to agents that want to hear if it is given up. */
+  readonly promised: SortedSet<Job>
+  /** The node leaves once its agents have ended. */
+  readonly draining: boolean
+  readonly armed: SortedSet<Named>
+}
+
+type ExecutorGiven = Given<ExecutorConfig>
+type ExecutorReading = Reading<ExecutorConfig, ExecutorState>
+type ExecutorWork = Work<ExecutorConfig, ExecutorState>
+
+type Again = Rec & { readonly kind: 'again'; readonly job: Job }
+const again = (job: Job): Again => again$({ kind: 'again', job })
+
+/** The state before `start`. */
+function fresh(): ExecutorState {
+  return {
+    running: List.of<Job>(),
+    queue: List.of<Job>(),
+    recurring: emptySet<Job>(),
+    notices: emptyMap<Job, Notice>(),
+    promised: emptySet<Job>(),
+    draining: false,
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copy(state: ExecutorState): Open<ExecutorState> {
+  return {
+    running: state.running,
+    queue: state.queue,
+    recurring: state.recurring,
+    notices: state.notices,
+    promised: state.promised,
+    draining: state.draining,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function react(name: string): Reaction<ExecutorWork> {
+  return match<string, Reaction<ExecutorWork>>(name)
+    .with('start', () => () => {})
+    .with('Planned', () => (x, { body }) => onPlanned(x, body as Planned))
+    .with('Execute', () => (x, { body }) => onExecute(x, body as Execute))
+    .with('CancelRecurring', () => (x, { body }) => onCancelRecurring(x, body as CancelRecurring))
+    .with('again', () => (x, { body }) => onAgain(x, body as Again))
+    .with('Ended', () => (x, { body }) => onEnded(x, body as Ended))
+    .with('Drain', () => x => onDrain(x))
+    .with('Settles', () => (x, { body }) => onSettles(x, body as Settles))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/cluster/executor.mu:23 */
+function onPlanned(x: ExecutorWork, { transition, host }: Planned): void {
+  const { state } = x
+  state.notices = x.wrote(
+    15,
+    merge(noticesOn(transition, host), keepKeys(state.notices, toSet(concat(state.running, state.queue)))),
+  )
+  for (const [job, notice] of pairs(givenUp(transition, host, state.promised))) {
+    settle(x, job, notice)
+  }
+}
+
+/** A resource is not monitored while something is done to it. (spec/cluster/executor.mu:29) */
+function onExecute(x: ExecutorWork, { job }: Execute): void {
+  const { state } = x
+  if (x.asked(16, job.interval > 0)) {
+    state.recurring = x.wrote(17, union(state.recurring, setOf<Job>([job])))
+  } else {
+    rest(x, only(state.recurring, j => job.task !== 'notify' && sameResource(j, job)))
+  }
+  run(x, job)
+}
+
+/** spec/cluster/executor.mu:37 */
+function onCancelRecurring(x: ExecutorWork, { job }: CancelRecurring): void {
+  const { state } = x
+  rest(x, only(state.recurring, j => sameResource(j, job) && j.interval === job.interval))
+}
+
+/** spec/cluster/executor.mu:40 */
+function onAgain(x: ExecutorWork, { job }: Again): void {
+  run(x, job)
+}
+
+/** spec/cluster/executor.mu:59 */
+function onEnded(x: ExecutorWork, { job, ending }: Ended): void {
+  const { state } = x
+  if (!x.asked(18, has(toSet(state.running), job))) return x.refuse(18) // nobody asked for it
+  state.running = x.wrote(19, new List<Job>(state.running.items.filter(j => !same(j, job))))
+  concluded(x, job, ending)
+  report(x, job, ending)
+  const next = first(new List<Job>(state.queue.items.filter(j2 => sameResource(j2, job))))
+  matched: {
+    if (next !== null) {
+      if (x.asked(20, !state.running.items.some(j4 => sameResource(j4, job)))) {
+        state.queue = x.wrote(21, new List<Job>(state.queue.items.filter(j3 => !same(j3, next))))
+        run(x, next)
+        break matched
+      }
+    }
+    {
+      x.ignore('nothing waits for it, or a stop ended it')
+      break matched
+    }
+  }
+  release(x)
+}
+
+/** spec/cluster/executor.mu:81 */
+function onDrain(x: ExecutorWork): void {
+  const { state } = x
+  state.draining = x.wrote(22, true)
+  release(x)
+}
+
+/** spec/cluster/executor.mu:95 */
+function onSettles(x: ExecutorWork, { job }: Settles): void {
+  const { state } = x
+  if (!x.asked(23, promises(x, job))) return x.refuse(23) // it was promised nothing
+  state.promised = x.wrote(24, union(only(state.promised, j => !sameResource(j, job)), setOf<Job>([job])))
+}
+
+/** spec/cluster/executor.mu:42 */
+function rest(x: ExecutorWork, those: SortedSet<Job>): void {
+  const { state } = x
+  for (const job of those.items) {
+    x.cancel(again(job))
+  }
+  state.recurring = x.wrote(0, without(state.recurring, those))
+  state.queue = x.wrote(1, new List<Job>(state.queue.items.filter(j => !has(those, j))))
+}
+
+/** spec/cluster/executor.mu:48 */
+function run(x: ExecutorWork, job: Job): void {
+  const { state } = x
+  if (x.asked(2, state.running.items.some(j => sameResource(j, job) && !gives(j, job)))) {
+    state.queue = x.wrote(3, append(state.queue, job))
+  } else {
+    state.running = x.wrote(4, append(state.running, job))
+    x.emit(Run$({ kind: 'Run', job, notice: get(state.notices, job) }))
+  }
+}
+
+/** spec/cluster/executor.mu:74 */
+function report(x: ExecutorWork, job: Job, ending: Ending): void {
+  const { state } = x
+  if (!x.asked(5, job.task !== 'settle')) return // even its failure changes nothing
+  if (!x.asked(6, job.interval === 0 || has(state.recurring, job))) return // it was cancelled meanwhile
+  if (x.asked(7, job.interval > 0)) {
+    x.arm(again(job), delay(int(job.interval * 1, '77:46'), '77:27'))
+  }
+  x.emit(Finished$({ kind: 'Finished', job, ending }))
+}
+
+/** spec/cluster/executor.mu:85 */
+function release(x: ExecutorWork): void {
+  const { state } = x
+  if (!x.asked(8, state.draining && !state.running.items.some(j => j.interval === 0))) return // it stays
+  state.draining = x.wrote(9, false)
+  x.emit(Released$({ kind: 'Released' }))
+}
+
+/**
+ * A promise is over when the resource has started, or a stop has taken it back.
+ * (spec/cluster/executor.mu:101)
+ */
+function concluded(x: ExecutorWork, job: Job, ending: Ending): void {
+  const { state } = x
+  if (x.asked(10, job.task === 'start' && !failed(job, ending) || job.task === 'stop' && !promises(x, job))) {
+    state.promised = x.wrote(11, only(state.promised, j => !sameResource(j, job)))
+  }
+  state.notices = x.wrote(12, dropKeys(state.notices, setOf<Job>([job])))
+}
+
+/** spec/cluster/executor.mu:108 */
+function settle(x: ExecutorWork, stop: Job, notice: Notice): void {
+  const { state } = x
+  const job = alter(stop, { task: 'settle' })
+  state.promised = x.wrote(13, without(state.promised, setOf<Job>([stop])))
+  state.notices = x.wrote(14, put(state.notices, job, notice))
+  run(x, job)
+}
+
+/** A monitor that hangs would put off the very stop that it calls for. (spec/cluster/executor.mu:57) */
+function gives(way: Job, next: Job): boolean {
+  return way.interval > 0 && among<string>(next.task, 'stop', 'demote')
+}
+
+/** spec/cluster/executor.mu:93 */
+function promises({ state }: ExecutorReading, job: Job): boolean {
+  return has(keysOf(state.notices), job) && valueAt(state.notices, job, '93:58').planned === 'Local'
+}
+
+const settings: Settings<ExecutorConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sites: readonly Site[] = [
+  /* 0 */ { kind: 'assign', file, line: 44, column: 5, text: 'recurring := recurring - those', field: 'recurring' },
+  /* 1 */ { kind: 'assign', file, line: 45, column: 5, text: 'queue := [j for j in queue where j not in those]', field: 'queue' },
+  /* 2 */ { kind: 'if', file, line: 49, column: 8, text: 'exists j in running: sameResource(j, job) and not gives(j, job)' },
+  /* 3 */ { kind: 'assign', file, line: 50, column: 7, text: 'queue := append(queue, job)', field: 'queue' },
+  /* 4 */ { kind: 'assign', file, line: 52, column: 7, text: 'running := append(running, job)', field: 'running' },
+  /* 5 */ { kind: 'when', file, line: 75, column: 10, text: 'job.task != "settle"', reason: 'even its failure changes nothing' },
+  /* 6 */ { kind: 'when', file, line: 76, column: 10, text: 'job.interval == 0 or job in recurring', reason: 'it was cancelled meanwhile' },
+  /* 7 */ { kind: 'if', file, line: 77, column: 8, text: 'job.interval > 0' },
+  /* 8 */ { kind: 'when', file, line: 86, column: 10, text: 'draining and no j in running: j.interval == 0', reason: 'it stays' },
+  /* 9 */ { kind: 'assign', file, line: 87, column: 5, text: 'draining := false', field: 'draining' },
+  /* 10 */ { kind: 'if', file, line: 102, column: 8, text: 'job.task == "start" and not failed(job, ending) or job.task == "stop" and not promises(job)' },
+  /* 11 */ { kind: 'assign', file, line: 103, column: 7, text: 'promised := { j for j in promised where not sameResource(j, job) }', field: 'promised' },
+  /* 12 */ { kind: 'assign', file, line: 105, column: 5, text: 'notices := notices - { job }', field: 'notices' },
+  /* 13 */ { kind: 'assign', file, line: 110, column: 5, text: 'promised := promised - { stop }', field: 'promised' },
+  /* 14 */ { kind: 'assign', file, line: 111, column: 5, text: 'notices[job] := notice', field: 'notices' },
+  /* 15 */ { kind: 'assign', file, line: 24, column: 5, text: 'notices := noticesOn(transition, host) + notices & toSet(running + queue)', field: 'notices' },
+  /* 16 */ { kind: 'if', file, line: 30, column: 8, text: 'job.interval > 0' },
+  /* 17 */ { kind: 'assign', file, line: 31, column: 7, text: 'recurring := recurring + { job }', field: 'recurring' },
+  /* 18 */ { kind: 'when', file, line: 60, column: 10, text: 'job in toSet(running)', reason: 'nobody asked for it' },
+  /* 19 */ { kind: 'assign', file, line: 61, column: 5, text: 'running := [j for j in running where j != job]', field: 'running' },
+  /* 20 */ { kind: 'where', file, line: 65, column: 24, text: 'no j in running: sameResource(j, job)' },
+  /* 21 */ { kind: 'assign', file, line: 66, column: 9, text: 'queue := [j for j in queue where j != next]', field: 'queue' },
+  /* 22 */ { kind: 'assign', file, line: 82, column: 5, text: 'draining := true', field: 'draining' },
+  /* 23 */ { kind: 'when', file, line: 96, column: 10, text: 'promises(job)', reason: 'it was promised nothing' },
+  /* 24 */ { kind: 'assign', file, line: 97, column: 5, text: 'promised := { j for j in promised where not sameResource(j, job) } + { job }', field: 'promised' },
+]
+
+const rules: Rules<ExecutorConfig, ExecutorState> = {
+  state: [
+    { name: 'running', shape: { kind: 'list', of: JobShape }, durable: false },
+    { name: 'queue', shape: { kind: 'list', of: JobShape }, durable: false },
+    { name: 'recurring', shape: { kind: 'set', of: JobShape }, durable: false },
+    { name: 'notices', shape: { kind: 'map', key: JobShape, of: NoticeShape }, durable: false },
+    { name: 'promised', shape: { kind: 'set', of: JobShape }, durable: false },
+    { name: 'draining', shape: { kind: 'bool' }, durable: false },
+  ],
+  fresh,
+  react,
+  draft: (before, write) => produce<ExecutorState, Open<ExecutorState>>(before, write),
+}
+
+/** spec/cluster/executor.mu:7 */
+export const Executor: Machine<ExecutorConfig, ExecutorState, {
+  hears: Planned | Execute | CancelRecurring | Ended | Drain | Settles,
+  emits: Run | Finished | Released,
+  messages: never,
+}> = {
+  kind: 'machine',
+  name: 'Executor',
+  module: 'cluster/executor',
+  hash: '4f865bca1ab5b529f38b93f511e2817e2edbc031fd0ccb6b9d0c42a0373163e8',
+  config: settings.fields,
+  phases: [],
+  state: rules.state,
+  timers: [{ kind: 'record', name: 'again', tag: true, fields: [{ name: 'job', shape: JobShape }] }],
+  receives: [],
+  hears: [PlannedShape, ExecuteShape, CancelRecurringShape, EndedShape, DrainShape, SettlesShape],
+  sends: [],
+  emits: [RunShape, FinishedShape, ReleasedShape],
+  sites,
+  configure: (self, given) => configure(settings, self, given),
+  initial: (context, kept) => firstState(rules, context, kept),
+  step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
+  quick: quickStep(rules, copy),
+}

@@ -1,0 +1,382 @@
+// Written by `npm run gen` from spec/cluster/fence-scheduler.mu. Do not edit.
+
+import { produce } from 'immer'
+import { match } from 'ts-pattern'
+import type { Machine, Named, NodeId, Site } from '../../src/core/machine.ts'
+import {
+  alter,
+  concat,
+  drop,
+  dropKeys,
+  emptyMap,
+  emptySet,
+  has,
+  intersect,
+  keysOf,
+  pairs,
+  put,
+  size,
+  subset,
+  toList,
+  union,
+  without,
+} from '../../src/core/ops.ts'
+import { partialOps } from '../../src/core/partial.ts'
+import { quickStep } from '../../src/core/quick.ts'
+import {
+  type Reaction,
+  type Rules,
+  type Settings,
+  configure,
+  firstState,
+  ignoring,
+  onlyFor,
+  takeStep,
+} from '../../src/core/reduce.ts'
+import type { RecordShape } from '../../src/core/shape.ts'
+import { List, type Rec, type SortedMap, type SortedSet, maker, setOf } from '../../src/core/value.ts'
+import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import {
+  type Announce,
+  AnnounceShape,
+  type Announced,
+  AnnouncedShape,
+  type CibWord,
+  type FencingNeeded,
+  FencingNeededShape,
+} from '../cluster.ts'
+import { type Call, CallShape } from '../cluster/fence-levels.ts'
+import {
+  type FencingOver,
+  FencingOverShape,
+  type FencingWanted,
+  FencingWantedShape,
+  type FencingWithdrawn,
+  FencingWithdrawnShape,
+  type Request,
+  RequestShape,
+} from '../cluster/fencer.ts'
+import { type Regular, RegularShape } from '../types.ts'
+
+/**
+ * Which member fences a node. They try in turn, since a device may work from some nodes only, and all start again after a pause. Every
+ * member follows the results in the ring's order, and so knows when its turn has come.
+ */
+
+const file = 'spec/cluster/fence-scheduler.mu'
+const { itemAt, valueAt } = partialOps(file)
+
+/** Every member has tried and failed. (spec/cluster/fence-scheduler.mu:10) */
+export type FencingFailed = Rec & {
+  readonly kind: 'FencingFailed'
+  readonly node: NodeId
+  readonly action: string
+  readonly fencers: List<NodeId>
+  readonly retry: number
+}
+
+/** The first of `fencers` has its turn. `failed`: a whole round has. (spec/cluster/fence-scheduler.mu:13) */
+export type Rotation = Rec & {
+  readonly request: Request
+  readonly fencers: List<NodeId>
+  readonly succeeded: SortedSet<Call>
+  readonly failed: boolean
+}
+
+export const FencingFailedShape: RecordShape = {
+  kind: 'record',
+  name: 'FencingFailed',
+  tag: true,
+  fields: [
+    { name: 'node', shape: { kind: 'node' } },
+    { name: 'action', shape: { kind: 'text' } },
+    { name: 'fencers', shape: { kind: 'list', of: { kind: 'node' } } },
+    { name: 'retry', shape: { kind: 'duration' } },
+  ],
+}
+
+export const RotationShape: RecordShape = {
+  kind: 'record',
+  name: 'Rotation',
+  tag: false,
+  fields: [
+    { name: 'request', shape: RequestShape },
+    { name: 'fencers', shape: { kind: 'list', of: { kind: 'node' } } },
+    { name: 'succeeded', shape: { kind: 'set', of: CallShape } },
+    { name: 'failed', shape: { kind: 'bool' } },
+  ],
+}
+
+const retry$ = maker<Retry>('kind', 'node')
+const FencingWithdrawn$ = maker<FencingWithdrawn>('kind', 'node')
+const Rotation$ = maker<Rotation>('request', 'fencers', 'succeeded', 'failed')
+const Unfenced$ = maker<CibWord>('kind', 'node', 'done')
+const Fenced$ = maker<CibWord>('kind', 'node', 'done', 'succeeded')
+const Announce$ = maker<Announce>('kind', 'word')
+const FencingWanted$ = maker<FencingWanted>('kind', 'node', 'request')
+const FencingFailed$ = maker<FencingFailed>('kind', 'node', 'action', 'fencers', 'retry')
+
+export interface FenceSchedulerConfig {
+  /** Between two rounds. */
+  readonly pause: number
+}
+
+export interface FenceSchedulerState {
+  readonly joined: SortedSet<NodeId>
+  readonly rotations: SortedMap<NodeId, Rotation>
+  readonly armed: SortedSet<Named>
+}
+
+type FenceSchedulerGiven = Given<FenceSchedulerConfig>
+type FenceSchedulerReading = Reading<FenceSchedulerConfig, FenceSchedulerState>
+type FenceSchedulerWork = Work<FenceSchedulerConfig, FenceSchedulerState>
+
+type Retry = Rec & { readonly kind: 'retry'; readonly node: NodeId }
+const retry = (node: NodeId): Retry => retry$({ kind: 'retry', node })
+
+/** The state before `start`. */
+function fresh(): FenceSchedulerState {
+  return {
+    joined: emptySet<NodeId>(),
+    rotations: emptyMap<NodeId, Rotation>(),
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copy(state: FenceSchedulerState): Open<FenceSchedulerState> {
+  return {
+    joined: state.joined,
+    rotations: state.rotations,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function react(name: string): Reaction<FenceSchedulerWork> {
+  return match<string, Reaction<FenceSchedulerWork>>(name)
+    .with('start', () => () => {})
+    .with('Regular', () => (x, { body }) => onRegular(x, body as Regular))
+    .with('FencingNeeded', () => (x, { body }) => onFencingNeeded(x, body as FencingNeeded))
+    .with('retry', () => (x, { body }) => onRetry(x, body as Retry))
+    .with('FencingOver', () => (x, { body }) => onFencingOver(x, body as FencingOver))
+    .with('Announced', () => onlyFor(
+      'word',
+      ['Fenced', 'Unfenced'],
+      'it is for another machine',
+      (x, { body }) => onAnnounced(x, body as Announced),
+    ))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/cluster/fence-scheduler.mu:26 */
+function onRegular(x: FenceSchedulerWork, { members }: Regular): void {
+  const { state } = x
+  for (const node of keysOf(state.rotations).items) {
+    x.cancel(retry(node))
+  }
+  state.rotations = x.wrote(6, emptyMap<NodeId, Rotation>())
+  state.joined = x.wrote(7, members)
+}
+
+/** spec/cluster/fence-scheduler.mu:40 */
+function onFencingNeeded(x: FenceSchedulerWork, { requests }: FencingNeeded): void {
+  const { state } = x
+  for (const [node, rotation] of pairs(state.rotations)) {
+    if (x.asked(
+      8,
+      !has(keysOf(requests), node) || valueAt(requests, node, '42:40').action !== rotation.request.action,
+    )) {
+      state.rotations = x.wrote(9, dropKeys(state.rotations, setOf<NodeId>([node])))
+      x.cancel(retry(node))
+      x.emit(FencingWithdrawn$({ kind: 'FencingWithdrawn', node }))
+    }
+  }
+  for (const [node2, request] of pairs(requests)) {
+    if (x.asked(10, has(keysOf(state.rotations), node2))) {
+      state.rotations = x.wrote(
+        11,
+        put(state.rotations, node2, alter(valueAt(state.rotations, node2, '50:9'), { request })),
+      )
+    } else {
+      state.rotations = x.wrote(
+        12,
+        put(
+          state.rotations,
+          node2,
+          Rotation$({
+            request,
+            fencers: fencersOf(x, node2, request.action),
+            succeeded: emptySet<Call>(),
+            failed: false,
+          }),
+        ),
+      )
+      takeTurn(x, node2, request.delay)
+    }
+  }
+}
+
+/** spec/cluster/fence-scheduler.mu:68 */
+function onRetry(x: FenceSchedulerWork, { node }: Retry): void {
+  takeTurn(x, node, 0)
+}
+
+/** spec/cluster/fence-scheduler.mu:70 */
+function onFencingOver(x: FenceSchedulerWork, { node, action, done: done2, succeeded }: FencingOver): void {
+  x.emit(Announce$({
+    kind: 'Announce',
+    word: action === 'on'
+      ? Unfenced$({ kind: 'Unfenced', node, done: done2 })
+      : Fenced$({ kind: 'Fenced', node, done: done2, succeeded }),
+  }))
+}
+
+/** spec/cluster/fence-scheduler.mu:81 */
+function onAnnounced(x: FenceSchedulerWork, { word, from: from2 }: Announced): void {
+  matched: {
+    if (word.kind === 'Fenced') {
+      const { node, done: done2, succeeded } = word
+      if (x.asked(13, !done2)) {
+        passOn(x, node, from2, succeeded)
+        break matched
+      }
+    }
+    if (word.kind === 'Unfenced') {
+      const { node: node2, done: done3 } = word
+      if (x.asked(14, !done3)) {
+        passOn(x, node2, from2, emptySet<Call>())
+        break matched
+      }
+    }
+    {
+      x.ignore('it is for another machine')
+      break matched
+    }
+  }
+}
+
+/** spec/cluster/fence-scheduler.mu:63 */
+function takeTurn(x: FenceSchedulerWork, node: NodeId, delay2: number): void {
+  const { self, state } = x
+  const rotation = valueAt(state.rotations, node, '64:20')
+  if (!x.asked(0, itemAt(rotation.fencers, 0, '65:10') === self)) return // another member has its turn
+  x.emit(FencingWanted$({
+    kind: 'FencingWanted',
+    node,
+    request: alter(rotation.request, { delay: delay2, succeeded: rotation.succeeded }),
+  }))
+}
+
+/** spec/cluster/fence-scheduler.mu:89 */
+function passOn(x: FenceSchedulerWork, node: NodeId, from2: NodeId, succeeded: SortedSet<Call>): void {
+  const { config, self, state } = x
+  // it was withdrawn
+  if (!x.asked(
+    1,
+    has(keysOf(state.rotations), node) && itemAt(valueAt(state.rotations, node, '90:38').fencers, 0, '90:38') === from2,
+  )) return
+  const rotation = valueAt(state.rotations, node, '91:20')
+  const all = fencersOf(x, node, rotation.request.action)
+  const rest = subset(succeeded, rotation.succeeded)
+    ? drop(rotation.fencers, 1)
+    : new List<NodeId>(all.items.filter(n => n !== from2))
+  if (x.asked(2, size(rest) === 0)) {
+    state.rotations = x.wrote(
+      3,
+      put(state.rotations, node, alter(rotation, { fencers: all, succeeded: emptySet<Call>(), failed: true })),
+    )
+    x.emit(FencingFailed$({
+      kind: 'FencingFailed',
+      node,
+      action: rotation.request.action,
+      fencers: all,
+      retry: config.pause,
+    }))
+    if (x.asked(4, itemAt(all, 0, '99:10') === self)) {
+      x.arm(retry(node), config.pause)
+    }
+  } else {
+    state.rotations = x.wrote(
+      5,
+      put(state.rotations, node, alter(rotation, { fencers: rest, succeeded: union(rotation.succeeded, succeeded) })),
+    )
+    takeTurn(x, node, 0)
+  }
+}
+
+/**
+ * The target comes last: it could not report its success, and would be fenced again. But a node unfences itself, as reservations of
+ * disks require. (spec/cluster/fence-scheduler.mu:34)
+ */
+function fencersOf({ state }: FenceSchedulerReading, node: NodeId, action: string): List<NodeId> {
+  return action === 'on' && has(state.joined, node)
+    ? List.of<NodeId>(node)
+    : concat(
+        toList(without(state.joined, setOf<NodeId>([node]))),
+        toList(intersect(state.joined, setOf<NodeId>([node]))),
+      )
+}
+
+const settings: Settings<FenceSchedulerConfig> = {
+  fields: [
+    { name: 'pause', shape: { kind: 'duration' }, optional: true },
+  ],
+  defaults: {
+    pause: () => 10000,
+  },
+  requires: [],
+}
+
+const sites: readonly Site[] = [
+  /* 0 */ { kind: 'when', file, line: 65, column: 10, text: 'rotation.fencers[0] == self', reason: 'another member has its turn' },
+  /* 1 */ { kind: 'when', file, line: 90, column: 10, text: 'node in keys(rotations) and rotations[node].fencers[0] == from', reason: 'it was withdrawn' },
+  /* 2 */ { kind: 'if', file, line: 96, column: 8, text: 'rest == []' },
+  /* 3 */ { kind: 'assign', file, line: 97, column: 7, text: 'rotations[node] := rotation with { fencers: all, succeeded: {}, failed: true }', field: 'rotations' },
+  /* 4 */ { kind: 'if', file, line: 99, column: 10, text: 'all[0] == self' },
+  /* 5 */ { kind: 'assign', file, line: 101, column: 7, text: 'rotations[node] := rotation with { fencers: rest, succeeded: rotation.succeeded + succeeded }', field: 'rotations' },
+  /* 6 */ { kind: 'assign', file, line: 28, column: 5, text: 'rotations := {}', field: 'rotations' },
+  /* 7 */ { kind: 'assign', file, line: 29, column: 5, text: 'joined := members', field: 'joined' },
+  /* 8 */ { kind: 'if', file, line: 42, column: 10, text: 'node not in keys(requests) or requests[node].action != rotation.request.action' },
+  /* 9 */ { kind: 'assign', file, line: 43, column: 9, text: 'rotations := rotations - { node }', field: 'rotations' },
+  /* 10 */ { kind: 'if', file, line: 49, column: 10, text: 'node in keys(rotations)' },
+  /* 11 */ { kind: 'assign', file, line: 50, column: 9, text: 'rotations[node].request := request', field: 'rotations' },
+  /* 12 */ { kind: 'assign', file, line: 52, column: 9, text: 'rotations[node] := Rotation( request: request, fencers: fencersOf(node, request.action), succeeded: {}, failed: false )', field: 'rotations' },
+  /* 13 */ { kind: 'where', file, line: 83, column: 43, text: 'not done' },
+  /* 14 */ { kind: 'where', file, line: 84, column: 34, text: 'not done' },
+]
+
+const rules: Rules<FenceSchedulerConfig, FenceSchedulerState> = {
+  state: [
+    { name: 'joined', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'rotations', shape: { kind: 'map', key: { kind: 'node' }, of: RotationShape }, durable: false },
+  ],
+  fresh,
+  react,
+  draft: (before, write) => produce<FenceSchedulerState, Open<FenceSchedulerState>>(before, write),
+}
+
+/** spec/cluster/fence-scheduler.mu:15 */
+export const FenceScheduler: Machine<FenceSchedulerConfig, FenceSchedulerState, {
+  hears: Regular | FencingNeeded | FencingOver | Announced,
+  emits: FencingWanted | FencingFailed | FencingWithdrawn | Announce,
+  messages: never,
+}> = {
+  kind: 'machine',
+  name: 'FenceScheduler',
+  module: 'cluster/fence-scheduler',
+  hash: 'a6b657bd7aae5f3443c81d98f82666a221b4efa61502700886ed7eda09fd9a7c',
+  config: settings.fields,
+  phases: [],
+  state: rules.state,
+  timers: [{ kind: 'record', name: 'retry', tag: true, fields: [{ name: 'node', shape: { kind: 'node' } }] }],
+  receives: [],
+  hears: [RegularShape, FencingNeededShape, FencingOverShape, AnnouncedShape],
+  sends: [],
+  emits: [FencingWantedShape, FencingFailedShape, FencingWithdrawnShape, AnnounceShape],
+  sites,
+  configure: (self, given) => configure(settings, self, given),
+  initial: (context, kept) => firstState(rules, context, kept),
+  step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
+  quick: quickStep(rules, copy),
+}

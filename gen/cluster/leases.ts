@@ -1,0 +1,399 @@
+// Written by `npm run gen` from spec/cluster/leases.mu. Do not edit.
+
+import { produce } from 'immer'
+import { match } from 'ts-pattern'
+import type { Machine, Named, Site } from '../../src/core/machine.ts'
+import {
+  alter,
+  dropKeys,
+  emptyMap,
+  emptySet,
+  has,
+  keepKeys,
+  keepPairs,
+  keysOf,
+  mapValues,
+  merge,
+  put,
+  size,
+} from '../../src/core/ops.ts'
+import { partialOps } from '../../src/core/partial.ts'
+import { quickStep } from '../../src/core/quick.ts'
+import {
+  type Reaction,
+  type Rules,
+  type Settings,
+  configure,
+  firstState,
+  ignoring,
+  onlyFor,
+  takeStep,
+} from '../../src/core/reduce.ts'
+import type { RecordShape } from '../../src/core/shape.ts'
+import { type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
+import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import {
+  type Announce,
+  AnnounceShape,
+  type Announced,
+  AnnouncedShape,
+  type Ask,
+  AskShape,
+  type CibWord,
+  type Grant,
+  GrantShape,
+  type Obey,
+  ObeyShape,
+  type Place,
+  PlaceShape,
+  type Synchronized,
+  SynchronizedShape,
+  type TicketsAre,
+  TicketsAreShape,
+  earlier,
+} from '../cluster.ts'
+import { type Regular, RegularShape, type Ring } from '../types.ts'
+
+/**
+ * The tickets of a site. A grant is a lease that every member times for itself, so it ends without the ticket process, and with the
+ * last daemon that heard it: it is never stored. Revocations are, so that a node that missed one cannot bring the grant back.
+ *
+ * The node that is asked counts from then. The others count from delivery, which is in the same ring, and so at most a token timeout later.
+ */
+
+const file = 'spec/cluster/leases.mu'
+const { delay, int, valueAt } = partialOps(file)
+
+/** spec/cluster/leases.mu:9 */
+export type LeaseExpired = Rec & { readonly kind: 'LeaseExpired'; readonly ticket: string }
+
+export const LeaseExpiredShape: RecordShape = {
+  kind: 'record',
+  name: 'LeaseExpired',
+  tag: true,
+  fields: [{ name: 'ticket', shape: { kind: 'text' } }],
+}
+
+const expires$ = maker<Expires>('kind', 'ticket')
+const Ring$ = maker<Ring>('rep', 'seq')
+const Place$ = maker<Place>('ring', 'index')
+const Holds$ = maker<CibWord>('kind', 'ring', 'grants', 'revoked')
+const Announce$ = maker<Announce>('kind', 'word')
+const TicketsAre$ = maker<TicketsAre>('kind', 'tickets')
+const Grant$ = maker<Grant>('place', 'standby', 'leased')
+const LeaseExpired$ = maker<LeaseExpired>('kind', 'ticket')
+const Expired$ = maker<CibWord>('kind', 'ring', 'ticket', 'place')
+
+export interface LeasesConfig {}
+
+export interface LeasesState {
+  readonly revoked: SortedMap<string, Place>
+  /** The grants that this node vouches for on a new ring. */
+  readonly held: SortedMap<string, Grant>
+  /** What the members of this ring agree on. */
+  readonly grants: SortedMap<string, Grant>
+  readonly revocations: SortedMap<string, Place>
+  readonly position: Place
+  readonly armed: SortedSet<Named>
+}
+
+type LeasesGiven = Given<LeasesConfig>
+type LeasesReading = Reading<LeasesConfig, LeasesState>
+type LeasesWork = Work<LeasesConfig, LeasesState>
+
+type Expires = Rec & { readonly kind: 'expires'; readonly ticket: string }
+const expires = (ticket: string): Expires => expires$({ kind: 'expires', ticket })
+
+/** The state before `start`. */
+function fresh({ self }: LeasesGiven): LeasesState {
+  return {
+    revoked: emptyMap<string, Place>(),
+    held: emptyMap<string, Grant>(),
+    grants: emptyMap<string, Grant>(),
+    revocations: emptyMap<string, Place>(),
+    position: Place$({ ring: Ring$({ rep: self, seq: 0 }), index: 0 }),
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copy(state: LeasesState): Open<LeasesState> {
+  return {
+    revoked: state.revoked,
+    held: state.held,
+    grants: state.grants,
+    revocations: state.revocations,
+    position: state.position,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function react(name: string): Reaction<LeasesWork> {
+  return match<string, Reaction<LeasesWork>>(name)
+    .with('start', () => () => {})
+    .with('Regular', () => (x, { body }) => onRegular(x, body as Regular))
+    .with('Synchronized', () => x => onSynchronized(x))
+    .with('Announced', () => onlyFor(
+      'word',
+      ['Holds', 'Expired'],
+      'it is for another machine, or of an earlier ring',
+      (x, { body }) => onAnnounced(x, body as Announced),
+    ))
+    .with('Ask', () => onlyFor('order', ['LeaseTicket'], 'it is no lease', (x, { body }) => onAsk(x, body as Ask)))
+    .with('Obey', () => onlyFor(
+      'order',
+      ['LeaseTicket', 'SetTicket'],
+      'it is about no ticket',
+      (x, { body }) => onObey(x, body as Obey),
+    ))
+    .with('expires', () => (x, { body }) => onExpires(x, body as Expires))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/cluster/leases.mu:25 */
+function onRegular(x: LeasesWork, { ring }: Regular): void {
+  const { state } = x
+  state.position = x.wrote(10, Place$({ ring, index: 0 }))
+}
+
+/**
+ * Ahead of the controller's report, so that the tickets are known before the first transition.
+ * (spec/cluster/leases.mu:28)
+ */
+function onSynchronized(x: LeasesWork): void {
+  const { state } = x
+  state.grants = x.wrote(11, emptyMap<string, Grant>())
+  state.revocations = x.wrote(12, emptyMap<string, Place>())
+  publish(x)
+  if (x.asked(13, size(state.held) !== 0 || size(state.revoked) !== 0)) {
+    x.emit(Announce$({
+      kind: 'Announce',
+      word: Holds$({ kind: 'Holds', ring: state.position.ring, grants: state.held, revoked: state.revoked }),
+    }))
+  }
+}
+
+/** spec/cluster/leases.mu:37 */
+function onAnnounced(x: LeasesWork, { word }: Announced): void {
+  const { state } = x
+  matched: {
+    if (word.kind === 'Holds') {
+      const { ring, grants: theirs, revoked: over } = word
+      if (x.asked(14, same(ring, state.position.ring))) {
+        mergeOfLeases(x, theirs, over)
+        break matched
+      }
+    }
+    if (word.kind === 'Expired') {
+      const { ring: ring2, ticket, place } = word
+      if (x.asked(15, same(ring2, state.position.ring))) {
+        mergeOfLeases(x, emptyMap<string, Grant>(), mapOf<string, Place>([[ticket, place]]))
+        break matched
+      }
+    }
+    {
+      x.ignore('it is for another machine, or of an earlier ring')
+      break matched
+    }
+  }
+}
+
+/** spec/cluster/leases.mu:61 */
+function onAsk(x: LeasesWork, { order }: Ask): void {
+  if (order.kind === 'LeaseTicket') {
+    const { ticket, validFor } = order
+    x.arm(expires(ticket), delay(validFor, '63:43'))
+  } else {
+    x.ignore('it is no lease')
+  }
+}
+
+/** spec/cluster/leases.mu:68 */
+function onObey(x: LeasesWork, { order, from: from2 }: Obey): void {
+  const { self, state } = x
+  if (order.kind === 'LeaseTicket') {
+    const { ticket, validFor, standby } = order
+    grant(x, ticket, standby, true)
+    if (x.asked(16, from2 !== self)) {
+      x.arm(expires(ticket), delay(validFor, '72:27'))
+    }
+    if (x.asked(17, !has(state.armed, expires(ticket)))) {
+      expire(x, ticket)
+    }
+  } else if (order.kind === 'SetTicket') {
+    const { ticket: ticket2, granted, standby: standby2 } = order
+    if (x.asked(18, granted)) {
+      grant(x, ticket2, standby2, false)
+    } else {
+      revoke(x, ticket2)
+    }
+  } else {
+    x.ignore('it is about no ticket')
+  }
+}
+
+/** spec/cluster/leases.mu:98 */
+function onExpires(x: LeasesWork, { ticket }: Expires): void {
+  expire(x, ticket)
+}
+
+/** spec/cluster/leases.mu:45 */
+function mergeOfLeases(x: LeasesWork, theirs: SortedMap<string, Grant>, over: SortedMap<string, Place>): void {
+  const { state } = x
+  state.revocations = x.wrote(
+    0,
+    merge(
+      state.revocations,
+      keepPairs(
+        over,
+        (t, p) => !has(keysOf(state.revocations), t) || earlier(valueAt(state.revocations, t, '47:89'), p),
+      ),
+    ),
+  )
+  state.grants = x.wrote(
+    1,
+    valid(
+      x,
+      merge(
+        state.grants,
+        keepPairs(
+          theirs,
+          (t2, g) => !has(keysOf(state.grants), t2) || earlier(valueAt(state.grants, t2, '49:81').place, g.place),
+        ),
+      ),
+    ),
+  )
+  state.held = x.wrote(
+    2,
+    valid(
+      x,
+      keepPairs(
+        state.held,
+        (t3, g2) => !has(keysOf(state.grants), t3) || !earlier(g2.place, valueAt(state.grants, t3, '52:95').place),
+      ),
+    ),
+  )
+  state.held = x.wrote(3, valid(x, merge(keepPairs(state.grants, (t4, g3) => !g3.leased), state.held)))
+  publish(x)
+}
+
+/** spec/cluster/leases.mu:59 */
+function publish(x: LeasesWork): void {
+  const { state } = x
+  x.emit(TicketsAre$({ kind: 'TicketsAre', tickets: mapValues(state.grants, g => g.standby) }))
+}
+
+/** spec/cluster/leases.mu:84 */
+function grant(x: LeasesWork, ticket: string, standby: boolean, leased: boolean): void {
+  const { state } = x
+  state.position = x.wrote(4, alter(state.position, { index: int(state.position.index + 1, '85:23') }))
+  state.held = x.wrote(5, put(state.held, ticket, Grant$({ place: state.position, standby, leased })))
+  mergeOfLeases(x, keepKeys(state.held, setOf<string>([ticket])), emptyMap<string, Place>())
+}
+
+/** spec/cluster/leases.mu:90 */
+function revoke(x: LeasesWork, ticket: string): void {
+  const { state } = x
+  if (x.asked(
+    6,
+    has(keysOf(state.grants), ticket) ||
+      !has(keysOf(state.revoked), ticket) ||
+      !same(valueAt(state.revoked, ticket, '92:65').ring, state.position.ring),
+  )) {
+    state.revoked = x.wrote(7, put(state.revoked, ticket, state.position))
+  }
+  mergeOfLeases(x, emptyMap<string, Grant>(), mapOf<string, Place>([[ticket, state.position]]))
+}
+
+/** spec/cluster/leases.mu:99 */
+function expire(x: LeasesWork, ticket: string): void {
+  const { state } = x
+  // it was revoked, or granted without an end
+  if (!x.asked(8, has(keysOf(state.held), ticket) && valueAt(state.held, ticket, '100:35').leased)) return
+  x.emit(LeaseExpired$({ kind: 'LeaseExpired', ticket }))
+  x.emit(Announce$({
+    kind: 'Announce',
+    word: Expired$({
+      kind: 'Expired',
+      ring: state.position.ring,
+      ticket,
+      place: valueAt(state.held, ticket, '102:77').place,
+    }),
+  }))
+  state.held = x.wrote(9, dropKeys(state.held, setOf<string>([ticket])))
+}
+
+/** spec/cluster/leases.mu:56 */
+function valid({ state }: LeasesReading, some: SortedMap<string, Grant>): SortedMap<string, Grant> {
+  return keepPairs(
+    some,
+    (t, g) => !has(keysOf(state.revocations), t) || earlier(valueAt(state.revocations, t, '58:93'), g.place),
+  )
+}
+
+const settings: Settings<LeasesConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sites: readonly Site[] = [
+  /* 0 */ { kind: 'assign', file, line: 46, column: 5, text: 'revocations := revocations + { t: p for t, p in over where t not in keys(revocations) or earlier(revocations[t], p) }', field: 'revocations' },
+  /* 1 */ { kind: 'assign', file, line: 48, column: 5, text: 'grants := valid( grants + { t: g for t, g in theirs where t not in keys(grants) or earlier(grants[t].place, g.place) } )', field: 'grants' },
+  /* 2 */ { kind: 'assign', file, line: 52, column: 5, text: 'held := valid({ t: g for t, g in held where t not in keys(grants) or not earlier(g.place, grants[t].place) })', field: 'held' },
+  /* 3 */ { kind: 'assign', file, line: 53, column: 5, text: 'held := valid({ t: g for t, g in grants where not g.leased } + held)', field: 'held' },
+  /* 4 */ { kind: 'assign', file, line: 85, column: 5, text: 'position.index := position.index + 1', field: 'position' },
+  /* 5 */ { kind: 'assign', file, line: 86, column: 5, text: 'held[ticket] := Grant(place: position, standby: standby, leased: leased)', field: 'held' },
+  /* 6 */ { kind: 'if', file, line: 92, column: 8, text: 'ticket in keys(grants) or ticket not in keys(revoked) or revoked[ticket].ring != position.ring' },
+  /* 7 */ { kind: 'assign', file, line: 93, column: 7, text: 'revoked[ticket] := position', field: 'revoked' },
+  /* 8 */ { kind: 'when', file, line: 100, column: 10, text: 'ticket in keys(held) and held[ticket].leased', reason: 'it was revoked, or granted without an end' },
+  /* 9 */ { kind: 'assign', file, line: 103, column: 5, text: 'held := held - { ticket }', field: 'held' },
+  /* 10 */ { kind: 'assign', file, line: 25, column: 22, text: 'position := Place(ring: ring, index: 0)', field: 'position' },
+  /* 11 */ { kind: 'assign', file, line: 29, column: 5, text: 'grants := {}', field: 'grants' },
+  /* 12 */ { kind: 'assign', file, line: 30, column: 5, text: 'revocations := {}', field: 'revocations' },
+  /* 13 */ { kind: 'if', file, line: 32, column: 8, text: 'held != {} or revoked != {}' },
+  /* 14 */ { kind: 'where', file, line: 39, column: 39, text: 'ring == position.ring' },
+  /* 15 */ { kind: 'where', file, line: 40, column: 42, text: 'ring == position.ring' },
+  /* 16 */ { kind: 'if', file, line: 72, column: 12, text: 'from != self' },
+  /* 17 */ { kind: 'if', file, line: 73, column: 12, text: 'not armed(expires(ticket))' },
+  /* 18 */ { kind: 'if', file, line: 75, column: 49, text: 'granted' },
+]
+
+const rules: Rules<LeasesConfig, LeasesState> = {
+  state: [
+    { name: 'revoked', shape: { kind: 'map', key: { kind: 'text' }, of: PlaceShape }, durable: true },
+    { name: 'held', shape: { kind: 'map', key: { kind: 'text' }, of: GrantShape }, durable: false },
+    { name: 'grants', shape: { kind: 'map', key: { kind: 'text' }, of: GrantShape }, durable: false },
+    { name: 'revocations', shape: { kind: 'map', key: { kind: 'text' }, of: PlaceShape }, durable: false },
+    { name: 'position', shape: PlaceShape, durable: false },
+  ],
+  fresh,
+  react,
+  draft: (before, write) => produce<LeasesState, Open<LeasesState>>(before, write),
+}
+
+/** spec/cluster/leases.mu:11 */
+export const Leases: Machine<LeasesConfig, LeasesState, {
+  hears: Regular | Synchronized | Announced | Ask | Obey,
+  emits: TicketsAre | LeaseExpired | Announce,
+  messages: never,
+}> = {
+  kind: 'machine',
+  name: 'Leases',
+  module: 'cluster/leases',
+  hash: '6a4502112d4b4b2fc40d8ee8b76829dfd0ee43e349fdb3f119f64f7bfad4e2af',
+  config: settings.fields,
+  phases: [],
+  state: rules.state,
+  timers: [{ kind: 'record', name: 'expires', tag: true, fields: [{ name: 'ticket', shape: { kind: 'text' } }] }],
+  receives: [],
+  hears: [RegularShape, SynchronizedShape, AnnouncedShape, AskShape, ObeyShape],
+  sends: [],
+  emits: [TicketsAreShape, LeaseExpiredShape, AnnounceShape],
+  sites,
+  configure: (self, given) => configure(settings, self, given),
+  initial: (context, kept) => firstState(rules, context, kept),
+  step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
+  quick: quickStep(rules, copy),
+}

@@ -1,0 +1,1570 @@
+// Written by `npm run gen` from spec/models/cluster-world.mu. Do not edit.
+
+import { produce } from 'immer'
+import { match } from 'ts-pattern'
+import type { Machine, Named, NodeId, Site } from '../../src/core/machine.ts'
+import {
+  alter,
+  append,
+  concat,
+  drop,
+  dropKeys,
+  emptyMap,
+  emptySet,
+  get,
+  has,
+  intersect,
+  keepKeys,
+  keysOf,
+  merge,
+  pairs,
+  put,
+  size,
+  subset,
+  union,
+  without,
+} from '../../src/core/ops.ts'
+import { partialOps } from '../../src/core/partial.ts'
+import { quickStep } from '../../src/core/quick.ts'
+import {
+  type Reaction,
+  type Rules,
+  type Settings,
+  configure,
+  firstState,
+  ignoring,
+  takeStep,
+} from '../../src/core/reduce.ts'
+import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
+import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
+import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import {
+  type Announce,
+  AnnounceShape,
+  type Announced,
+  AnnouncedShape,
+  type Answer,
+  AnswerShape,
+  type Ask,
+  AskShape,
+  type CibWord,
+  CibWordShape,
+  type Cluster,
+  ClusterShape,
+  type Ended,
+  EndedShape,
+  type Order,
+  type Released,
+  ReleasedShape,
+  type Run,
+  RunShape,
+} from '../cluster.ts'
+import type { Device, Level, Topology } from '../cluster/fence-levels.ts'
+import {
+  type Shoot,
+  ShootShape,
+  type Shot,
+  ShotShape,
+  type Survey,
+  SurveyShape,
+  type Surveyed,
+  SurveyedShape,
+} from '../cluster/fencer.ts'
+import { type Ending, type Job, JobShape } from '../cluster/outcomes.ts'
+import {
+  type CibLoaded,
+  CibLoadedShape,
+  type SaveCib,
+  SaveCibShape,
+  type Stored,
+  StoredShape,
+} from '../cluster/replication.ts'
+import { cluster, withOption } from '../models/cluster-cibs.ts'
+import {
+  type Activated,
+  ActivatedShape,
+  type Deactivated,
+  DeactivatedShape,
+  type PoweredOff,
+  PoweredOffShape,
+  type PoweredOn,
+  PoweredOnShape,
+  type QuorumsIntersect,
+  QuorumsIntersectShape,
+  type Role,
+} from '../promises.ts'
+import { type Regular, RegularShape, type Ring, RingShape, type SyncDone, SyncDoneShape } from '../types.ts'
+import { type QuorumChanged, QuorumChangedShape } from '../votequorum.ts'
+
+/**
+ * What surrounds the controller in its models: machines whose resources outlive the daemon, agents, disks, fence devices, an operator,
+ * and the ring. The ring is one more node, which gives what extended virtual synchrony does, and has the power switches.
+ */
+
+const file = 'spec/models/cluster-world.mu'
+const { int, itemAt, min, round, valueAt } = partialOps(file)
+
+/** spec/models/cluster-world.mu:17 */
+export type Said = Rec & { readonly word: CibWord; readonly from: NodeId }
+
+/** spec/models/cluster-world.mu:19 */
+export type Carry = Rec & { readonly kind: 'Carry'; readonly ring: Ring; readonly word: CibWord }
+
+/** spec/models/cluster-world.mu:20 */
+export type Ordered = Rec & { readonly kind: 'Ordered'; readonly words: List<Said> }
+
+/** spec/models/cluster-world.mu:21 */
+export type Formed = Rec & { readonly kind: 'Formed'; readonly ring: Ring; readonly members: SortedSet<NodeId> }
+
+/** spec/models/cluster-world.mu:22 */
+export type Here = Rec & { readonly kind: 'Here' }
+
+/**
+ * `boots` tells a daemon whether its machine was off since the last one ran.
+ * (spec/models/cluster-world.mu:24)
+ */
+export type Welcome = Rec & { readonly kind: 'Welcome'; readonly boots: number }
+
+/** spec/models/cluster-world.mu:25 */
+export type Switch = Rec & { readonly kind: 'Switch'; readonly node: NodeId }
+
+/** spec/models/cluster-world.mu:26 */
+export type Switched = Rec & { readonly kind: 'Switched'; readonly node: NodeId }
+
+/** spec/models/cluster-world.mu:27 */
+export type KillDaemon = Rec & { readonly kind: 'KillDaemon' }
+
+/** spec/models/cluster-world.mu:29 */
+export type Gone = Rec & { readonly kind: 'Gone'; readonly peer: NodeId }
+
+/** spec/models/cluster-world.mu:30 */
+export type Booted = Rec & { readonly kind: 'Booted'; readonly boots: number }
+
+/** The daemon of this node ends. (spec/models/cluster-world.mu:32) */
+export type Dark = Rec & { readonly kind: 'Dark' }
+
+/**
+ * Faults at the ring: a node is cut off; the same while its next message has reached only itself; the network heals; a machine loses
+ * its power; all daemons are killed. (spec/models/cluster-world.mu:36)
+ */
+export type Part = Rec & { readonly kind: 'Part'; readonly alone: NodeId }
+
+/** spec/models/cluster-world.mu:37 */
+export type Tear = Rec & { readonly kind: 'Tear'; readonly alone: NodeId }
+
+/** spec/models/cluster-world.mu:38 */
+export type Mend = Rec & { readonly kind: 'Mend' }
+
+/** spec/models/cluster-world.mu:39 */
+export type Unplug = Rec & { readonly kind: 'Unplug'; readonly node: NodeId }
+
+/** spec/models/cluster-world.mu:40 */
+export type KillAll = Rec & { readonly kind: 'KillAll' }
+
+/**
+ * Faults at a node: the daemon is killed; the same, and its disk is blank or has the last but one configuration; the resource dies;
+ * the next operation fails; those in flight fail now. (spec/models/cluster-world.mu:43)
+ */
+export type Kill = Rec & { readonly kind: 'Kill' }
+
+/** spec/models/cluster-world.mu:44 */
+export type LoseDisk = Rec & { readonly kind: 'LoseDisk'; readonly blank: boolean }
+
+/** spec/models/cluster-world.mu:45 */
+export type Die = Rec & { readonly kind: 'Die' }
+
+/** spec/models/cluster-world.mu:46 */
+export type Fail = Rec & { readonly kind: 'Fail' }
+
+/** spec/models/cluster-world.mu:47 */
+export type Break = Rec & { readonly kind: 'Break' }
+
+/**
+ * What an operator may ask for at a node. `Lenient` turns `start-failure-is-fatal` off.
+ * (spec/models/cluster-world.mu:50)
+ */
+export type Wish =
+  | 'Replace'
+  | 'Lenient'
+  | 'Maintain'
+  | 'Resume'
+  | 'Standby'
+  | 'Shutdown'
+  | 'Cleanup'
+  | 'Grant'
+  | 'Lease'
+  | 'Revoke'
+
+/** spec/models/cluster-world.mu:51 */
+export type Command = Rec & { readonly kind: 'Command'; readonly wish: Wish }
+
+/** Two operations of one resource at once. (spec/models/cluster-world.mu:349) */
+export type Twice = Rec & { readonly kind: 'Twice' }
+
+export const SaidShape: RecordShape = {
+  kind: 'record',
+  name: 'Said',
+  tag: false,
+  fields: [{ name: 'word', shape: CibWordShape }, { name: 'from', shape: { kind: 'node' } }],
+}
+
+export const CarryShape: RecordShape = {
+  kind: 'record',
+  name: 'Carry',
+  tag: true,
+  fields: [{ name: 'ring', shape: RingShape }, { name: 'word', shape: CibWordShape }],
+}
+
+export const OrderedShape: RecordShape = {
+  kind: 'record',
+  name: 'Ordered',
+  tag: true,
+  fields: [{ name: 'words', shape: { kind: 'list', of: SaidShape } }],
+}
+
+export const FormedShape: RecordShape = {
+  kind: 'record',
+  name: 'Formed',
+  tag: true,
+  fields: [{ name: 'ring', shape: RingShape }, { name: 'members', shape: { kind: 'set', of: { kind: 'node' } } }],
+}
+
+export const HereShape: RecordShape = { kind: 'record', name: 'Here', tag: true, fields: [] }
+
+export const WelcomeShape: RecordShape = {
+  kind: 'record',
+  name: 'Welcome',
+  tag: true,
+  fields: [{ name: 'boots', shape: { kind: 'int' } }],
+}
+
+export const SwitchShape: RecordShape = {
+  kind: 'record',
+  name: 'Switch',
+  tag: true,
+  fields: [{ name: 'node', shape: { kind: 'node' } }],
+}
+
+export const SwitchedShape: RecordShape = {
+  kind: 'record',
+  name: 'Switched',
+  tag: true,
+  fields: [{ name: 'node', shape: { kind: 'node' } }],
+}
+
+export const KillDaemonShape: RecordShape = { kind: 'record', name: 'KillDaemon', tag: true, fields: [] }
+
+export const GoneShape: RecordShape = {
+  kind: 'record',
+  name: 'Gone',
+  tag: true,
+  fields: [{ name: 'peer', shape: { kind: 'node' } }],
+}
+
+export const BootedShape: RecordShape = {
+  kind: 'record',
+  name: 'Booted',
+  tag: true,
+  fields: [{ name: 'boots', shape: { kind: 'int' } }],
+}
+
+export const DarkShape: RecordShape = { kind: 'record', name: 'Dark', tag: true, fields: [] }
+
+export const PartShape: RecordShape = {
+  kind: 'record',
+  name: 'Part',
+  tag: true,
+  fields: [{ name: 'alone', shape: { kind: 'node' } }],
+}
+
+export const TearShape: RecordShape = {
+  kind: 'record',
+  name: 'Tear',
+  tag: true,
+  fields: [{ name: 'alone', shape: { kind: 'node' } }],
+}
+
+export const MendShape: RecordShape = { kind: 'record', name: 'Mend', tag: true, fields: [] }
+
+export const UnplugShape: RecordShape = {
+  kind: 'record',
+  name: 'Unplug',
+  tag: true,
+  fields: [{ name: 'node', shape: { kind: 'node' } }],
+}
+
+export const KillAllShape: RecordShape = { kind: 'record', name: 'KillAll', tag: true, fields: [] }
+
+export const KillShape: RecordShape = { kind: 'record', name: 'Kill', tag: true, fields: [] }
+
+export const LoseDiskShape: RecordShape = {
+  kind: 'record',
+  name: 'LoseDisk',
+  tag: true,
+  fields: [{ name: 'blank', shape: { kind: 'bool' } }],
+}
+
+export const DieShape: RecordShape = { kind: 'record', name: 'Die', tag: true, fields: [] }
+
+export const FailShape: RecordShape = { kind: 'record', name: 'Fail', tag: true, fields: [] }
+
+export const BreakShape: RecordShape = { kind: 'record', name: 'Break', tag: true, fields: [] }
+
+export const WishShape: EnumShape = {
+  kind: 'enum',
+  name: 'Wish',
+  cases: [
+    { name: 'Replace', fields: [] },
+    { name: 'Lenient', fields: [] },
+    { name: 'Maintain', fields: [] },
+    { name: 'Resume', fields: [] },
+    { name: 'Standby', fields: [] },
+    { name: 'Shutdown', fields: [] },
+    { name: 'Cleanup', fields: [] },
+    { name: 'Grant', fields: [] },
+    { name: 'Lease', fields: [] },
+    { name: 'Revoke', fields: [] },
+  ],
+}
+
+export const CommandShape: RecordShape = {
+  kind: 'record',
+  name: 'Command',
+  tag: true,
+  fields: [{ name: 'wish', shape: WishShape }],
+}
+
+export const TwiceShape: RecordShape = { kind: 'record', name: 'Twice', tag: true, fields: [] }
+
+const Device$ = maker<Device>('name', 'check', 'listed', 'actions', 'elsewhere', 'unfences')
+const Role$ = maker<Role>('resource', 'promoted')
+const PoweredOn$ = maker<PoweredOn>('kind', 'machine')
+const Welcome$ = maker<Welcome>('kind', 'boots')
+const KillDaemon$ = maker<KillDaemon>('kind')
+const Said$ = maker<Said>('word', 'from')
+const Ordered$ = maker<Ordered>('kind', 'words')
+const PoweredOff$ = maker<PoweredOff>('kind', 'machine')
+const Switched$ = maker<Switched>('kind', 'node')
+const Ring$ = maker<Ring>('rep', 'seq')
+const Formed$ = maker<Formed>('kind', 'ring', 'members')
+const tells$ = maker<Tells>('kind', 'node')
+const Here$ = maker<Here>('kind')
+const Booted$ = maker<Booted>('kind', 'boots')
+const Carry$ = maker<Carry>('kind', 'ring', 'word')
+const Announced$ = maker<Announced>('kind', 'word', 'from')
+const Regular$ = maker<Regular>('kind', 'ring', 'members')
+const QuorumsIntersect$ = maker<QuorumsIntersect>('kind', 'always')
+const QuorumChanged$ = maker<QuorumChanged>('kind', 'quorate', 'members', 'total', 'quorum', 'expected')
+const SyncDone$ = maker<SyncDone>('kind', 'ring')
+const Topology$ = maker<Topology>('levels', 'devices')
+const Surveyed$ = maker<Surveyed>('kind', 'node', 'topology')
+const Switch$ = maker<Switch>('kind', 'node')
+const Shot$ = maker<Shot>('kind', 'device', 'node', 'done')
+const Dark$ = maker<Dark>('kind')
+const CibLoaded$ = maker<CibLoaded>('kind', 'stored')
+const Kill$ = maker<Kill>('kind')
+const takes$ = maker<Named>('kind')
+const Ending$ = maker<Ending>('status', 'code', 'at')
+const Ended$ = maker<Ended>('kind', 'job', 'ending')
+const Twice$ = maker<Twice>('kind')
+const Activated$ = maker<Activated>('kind', 'role', 'most')
+const Deactivated$ = maker<Deactivated>('kind', 'role')
+const SetStandby$ = maker<Order>('kind', 'node', 'on')
+const Ask$ = maker<Ask>('kind', 'id', 'order')
+const Retire$ = maker<Order>('kind')
+const CleanUp$ = maker<Order>('kind', 'resource')
+const SetTicket$ = maker<Order>('kind', 'ticket', 'granted', 'standby')
+const LeaseTicket$ = maker<Order>('kind', 'ticket', 'validFor', 'standby')
+const Configure$ = maker<Order>('kind', 'cluster', 'changed')
+
+/**
+ * `broken` always fails. `foreign` has no host list and is wired to some other machine, which it reboots with success.
+ */
+export const working: Device = Device$({
+  name: 'switch',
+  check: null,
+  listed: true,
+  actions: null,
+  elsewhere: false,
+  unfences: false,
+})
+
+export const devices: List<Device> = List.of<Device>(
+  alter(working, { name: 'broken' }),
+  alter(working, { name: 'foreign', listed: null, actions: setOf<string>(['list']) }),
+  working,
+)
+
+export const web: Role = Role$({ resource: 'web', promoted: false })
+
+export const primary: Role = alter(web, { promoted: true })
+
+/**
+ * Every member sends these once, and their order does not matter: a whole round is one step.
+ * (spec/models/cluster-world.mu:54)
+ */
+export function isRound(word: CibWord): boolean {
+  return word.kind === 'Offers' || word.kind === 'Brings' || word.kind === 'Applied'
+}
+
+export interface RoomConfig {}
+
+export interface RoomState {
+  readonly highest: number
+  readonly rings: SortedMap<NodeId, Ring>
+  /** By sender, messages that wait for the rest of a round, and those behind them. */
+  readonly rounds: SortedMap<NodeId, List<CibWord>>
+  readonly dying: SortedSet<NodeId>
+  readonly torn: SortedSet<NodeId>
+  /** Machines that are losing their power, and the fencers that wait for it. */
+  readonly switched: SortedMap<NodeId, SortedSet<NodeId>>
+  readonly off: SortedSet<NodeId>
+  readonly boots: SortedMap<NodeId, number>
+  readonly armed: SortedSet<Named>
+}
+
+type RoomGiven = Given<RoomConfig>
+type RoomReading = Reading<RoomConfig, RoomState>
+type RoomWork = Work<RoomConfig, RoomState>
+
+/** The state before `start`. */
+function freshOfRoom(): RoomState {
+  return {
+    highest: 0,
+    rings: emptyMap<NodeId, Ring>(),
+    rounds: emptyMap<NodeId, List<CibWord>>(),
+    dying: emptySet<NodeId>(),
+    torn: emptySet<NodeId>(),
+    switched: emptyMap<NodeId, SortedSet<NodeId>>(),
+    off: emptySet<NodeId>(),
+    boots: emptyMap<NodeId, number>(),
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfRoom(state: RoomState): Open<RoomState> {
+  return {
+    highest: state.highest,
+    rings: state.rings,
+    rounds: state.rounds,
+    dying: state.dying,
+    torn: state.torn,
+    switched: state.switched,
+    off: state.off,
+    boots: state.boots,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfRoom(name: string): Reaction<RoomWork> {
+  return match<string, Reaction<RoomWork>>(name)
+    .with('start', () => () => {})
+    .with('Here', () => (x, { from }) => onHere(x, from))
+    .with('Gone', () => (x, { body }) => onGone(x, body as Gone))
+    .with('Part', () => (x, { body }) => onPart(x, body as Part))
+    .with('Tear', () => (x, { body }) => onTear(x, body as Tear))
+    .with('Mend', () => x => onMend(x))
+    .with('KillAll', () => x => onKillAll(x))
+    .with('Switch', () => (x, { body, from }) => onSwitch(x, body as Switch, from))
+    .with('Unplug', () => (x, { body }) => onUnplug(x, body as Unplug))
+    .with('Carry', () => (x, { body, from }) => onCarry(x, body as Carry, from))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/models/cluster-world.mu:73 */
+function onHere(x: RoomWork, peer: NodeId): void {
+  const { state } = x
+  if (x.asked(12, has(state.off, peer))) {
+    state.off = x.wrote(13, without(state.off, setOf<NodeId>([peer])))
+    state.boots = x.wrote(14, put(state.boots, peer, int((get(state.boots, peer) ?? 0) + 1, '76:22')))
+    x.emit(PoweredOn$({ kind: 'PoweredOn', machine: peer }))
+  }
+  x.send(Welcome$({ kind: 'Welcome', boots: get(state.boots, peer) ?? 0 }), peer)
+  form(x, union(keysOf(state.rings), setOf<NodeId>([peer])))
+}
+
+/** spec/models/cluster-world.mu:82 */
+function onGone(x: RoomWork, { peer }: Gone): void {
+  const { state } = x
+  state.dying = x.wrote(15, without(state.dying, setOf<NodeId>([peer])))
+  if (x.asked(16, has(keysOf(state.switched), peer))) {
+    darken(x, peer)
+  }
+  if (x.asked(17, has(keysOf(state.rings), peer))) {
+    withoutOfRoom(x, peer)
+  }
+}
+
+/** spec/models/cluster-world.mu:87 */
+function onPart(x: RoomWork, { alone }: Part): void {
+  part(x, alone)
+}
+
+/** spec/models/cluster-world.mu:88 */
+function onTear(x: RoomWork, { alone }: Tear): void {
+  const { state } = x
+  state.torn = x.wrote(18, setOf<NodeId>([alone]))
+}
+
+/** spec/models/cluster-world.mu:89 */
+function onMend(x: RoomWork): void {
+  const { state } = x
+  // it is whole
+  if (!x.asked(
+    19,
+    keysOf(state.rings).items.some(
+      a => keysOf(state.rings).items.some(
+        b => !same(valueAt(state.rings, a, '90:38'), valueAt(state.rings, b, '90:50'))
+      )
+    ),
+  )) return x.refuse(19)
+  form(x, keysOf(state.rings))
+}
+
+/** spec/models/cluster-world.mu:93 */
+function onKillAll(x: RoomWork): void {
+  const { state } = x
+  // one ring at a time
+  if (!x.asked(
+    20,
+    keysOf(state.rings).items.every(
+      a => keysOf(state.rings).items.every(
+        b => same(valueAt(state.rings, a, '94:38'), valueAt(state.rings, b, '94:50'))
+      )
+    ),
+  )) return x.refuse(20)
+  x.send(KillDaemon$({ kind: 'KillDaemon' }), keysOf(state.rings))
+  state.dying = x.wrote(21, keysOf(state.rings))
+  state.rings = x.wrote(22, emptyMap<NodeId, Ring>())
+  state.rounds = x.wrote(23, emptyMap<NodeId, List<CibWord>>())
+}
+
+/** spec/models/cluster-world.mu:100 */
+function onSwitch(x: RoomWork, { node }: Switch, peer: NodeId): void {
+  switchOfRoom(x, node, setOf<NodeId>([peer]))
+}
+
+/** spec/models/cluster-world.mu:101 */
+function onUnplug(x: RoomWork, { node }: Unplug): void {
+  switchOfRoom(x, node, emptySet<NodeId>())
+}
+
+/** spec/models/cluster-world.mu:139 */
+function onCarry(x: RoomWork, { ring, word }: Carry, peer: NodeId): void {
+  const { state } = x
+  // too late: the next ring synchronises again
+  if (!x.asked(24, same(get(state.rings, peer), ring))) return x.refuse(24)
+  const view = peersOf(x, peer)
+  state.rounds = x.wrote(25, put(state.rounds, peer, append(get(state.rounds, peer) ?? List.of<CibWord>(), word)))
+  let words: List<Said> = List.of<Said>()
+  for (let turn = 0; x.asked(26, size(due(x, view)) !== 0); turn++) {
+    round(turn, 100, '144:5')
+    const senders = due(x, view)
+    words = concat(
+      words,
+      new List<Said>(
+        senders.items.map(n => Said$({ word: itemAt(valueAt(state.rounds, n, '146:36'), 0, '146:36'), from: n })),
+      ),
+    )
+    state.rounds = x.wrote(
+      27,
+      merge(
+        dropKeys(state.rounds, senders),
+        mapOf<NodeId, List<CibWord>>(
+          senders.items.filter(n2 => size(valueAt(state.rounds, n2, '147:88')) > 1).map(
+            n2 => [n2, drop(valueAt(state.rounds, n2, '147:46'), 1)] as const
+          ),
+        ),
+      ),
+    )
+  }
+  if (!x.asked(28, size(words) !== 0)) return x.refuse(28) // the round is not complete
+  if (x.asked(29, has(state.torn, peer))) {
+    state.torn = x.wrote(30, emptySet<NodeId>())
+    x.send(Ordered$({ kind: 'Ordered', words }), peer)
+    part(x, peer)
+  } else {
+    x.send(Ordered$({ kind: 'Ordered', words }), view)
+  }
+}
+
+/** spec/models/cluster-world.mu:103 */
+function switchOfRoom(x: RoomWork, node: NodeId, fencers: SortedSet<NodeId>): void {
+  const { state } = x
+  const pending = has(union(keysOf(state.switched), state.dying), node)
+  state.switched = x.wrote(
+    0,
+    put(state.switched, node, union(get(state.switched, node) ?? emptySet<NodeId>(), fencers)),
+  )
+  if (x.asked(1, has(keysOf(state.rings), node))) {
+    x.send(KillDaemon$({ kind: 'KillDaemon' }), node)
+    withoutOfRoom(x, node)
+  } else if (x.asked(2, !pending)) {
+    darken(x, node)
+  }
+}
+
+/** spec/models/cluster-world.mu:113 */
+function darken(x: RoomWork, node: NodeId): void {
+  const { state } = x
+  state.off = x.wrote(3, union(state.off, setOf<NodeId>([node])))
+  x.emit(PoweredOff$({ kind: 'PoweredOff', machine: node }))
+  x.send(Switched$({ kind: 'Switched', node }), intersect(valueAt(state.switched, node, '116:28'), keysOf(state.rings)))
+  state.switched = x.wrote(4, dropKeys(state.switched, setOf<NodeId>([node])))
+}
+
+/** spec/models/cluster-world.mu:120 */
+function part(x: RoomWork, alone: NodeId): void {
+  const { state } = x
+  if (!x.asked(5, has(keysOf(state.rings), alone) && size(peersOf(x, alone)) > 1)) return // there is nobody else
+  withoutOfRoom(x, alone)
+  form(x, setOf<NodeId>([alone]))
+}
+
+/** spec/models/cluster-world.mu:125 */
+function withoutOfRoom(x: RoomWork, node: NodeId): void {
+  const { state } = x
+  const others = without(peersOf(x, node), setOf<NodeId>([node]))
+  state.rings = x.wrote(6, dropKeys(state.rings, setOf<NodeId>([node])))
+  state.rounds = x.wrote(7, dropKeys(state.rounds, setOf<NodeId>([node])))
+  if (x.asked(8, size(others) !== 0)) {
+    form(x, others)
+  }
+}
+
+/** spec/models/cluster-world.mu:131 */
+function form(x: RoomWork, view: SortedSet<NodeId>): void {
+  const { state } = x
+  state.highest = x.wrote(9, int(state.highest + 1, '132:16'))
+  const ring = Ring$({ rep: min(view, '133:26'), seq: state.highest })
+  x.send(Formed$({ kind: 'Formed', ring, members: view }), view)
+  state.rings = x.wrote(10, merge(state.rings, mapOf<NodeId, Ring>(view.items.map(n => [n, ring] as const))))
+  state.rounds = x.wrote(11, dropKeys(state.rounds, view))
+}
+
+/** spec/models/cluster-world.mu:71 */
+function peersOf({ state }: RoomReading, node: NodeId): SortedSet<NodeId> {
+  return setOf<NodeId>(
+    pairs(state.rings).filter(([n, r]) => same(r, valueAt(state.rings, node, '71:72'))).map(([n, r]) => n),
+  )
+}
+
+/** spec/models/cluster-world.mu:158 */
+function due({ state }: RoomReading, view: SortedSet<NodeId>): SortedSet<NodeId> {
+  const free = setOf<NodeId>(
+    pairs(keepKeys(state.rounds, view)).filter(([n, queue]) => !isRound(itemAt(queue, 0, '159:68'))).map(
+      ([n, queue]) => n
+    ),
+  )
+  return size(free) === 0 && subset(view, keysOf(state.rounds)) ? view : free
+}
+
+const settingsOfRoom: Settings<RoomConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sitesOfRoom: readonly Site[] = [
+  /* 0 */ { kind: 'assign', file, line: 105, column: 5, text: 'switched[node] := (get(switched, node) ?? {}) + fencers', field: 'switched' },
+  /* 1 */ { kind: 'if', file, line: 106, column: 8, text: 'node in keys(rings)' },
+  /* 2 */ { kind: 'if', file, line: 109, column: 15, text: 'not pending' },
+  /* 3 */ { kind: 'assign', file, line: 114, column: 5, text: 'off := off + { node }', field: 'off' },
+  /* 4 */ { kind: 'assign', file, line: 117, column: 5, text: 'switched := switched - { node }', field: 'switched' },
+  /* 5 */ { kind: 'when', file, line: 121, column: 10, text: 'alone in keys(rings) and size(peersOf(alone)) > 1', reason: 'there is nobody else' },
+  /* 6 */ { kind: 'assign', file, line: 127, column: 5, text: 'rings := rings - { node }', field: 'rings' },
+  /* 7 */ { kind: 'assign', file, line: 128, column: 5, text: 'rounds := rounds - { node }', field: 'rounds' },
+  /* 8 */ { kind: 'if', file, line: 129, column: 8, text: 'others != {}' },
+  /* 9 */ { kind: 'assign', file, line: 132, column: 5, text: 'highest := highest + 1', field: 'highest' },
+  /* 10 */ { kind: 'assign', file, line: 135, column: 5, text: 'rings := rings + { n: ring for n in view }', field: 'rings' },
+  /* 11 */ { kind: 'assign', file, line: 136, column: 5, text: 'rounds := rounds - view', field: 'rounds' },
+  /* 12 */ { kind: 'if', file, line: 74, column: 8, text: 'peer in off' },
+  /* 13 */ { kind: 'assign', file, line: 75, column: 7, text: 'off := off - { peer }', field: 'off' },
+  /* 14 */ { kind: 'assign', file, line: 76, column: 7, text: 'boots[peer] := (get(boots, peer) ?? 0) + 1', field: 'boots' },
+  /* 15 */ { kind: 'assign', file, line: 83, column: 5, text: 'dying := dying - { peer }', field: 'dying' },
+  /* 16 */ { kind: 'if', file, line: 84, column: 8, text: 'peer in keys(switched)' },
+  /* 17 */ { kind: 'if', file, line: 85, column: 8, text: 'peer in keys(rings)' },
+  /* 18 */ { kind: 'assign', file, line: 88, column: 20, text: 'torn := { alone }', field: 'torn' },
+  /* 19 */ { kind: 'when', file, line: 90, column: 10, text: 'exists a, b in keys(rings): rings[a] != rings[b]', reason: 'it is whole' },
+  /* 20 */ { kind: 'when', file, line: 94, column: 10, text: 'forall a, b in keys(rings): rings[a] == rings[b]', reason: 'one ring at a time' },
+  /* 21 */ { kind: 'assign', file, line: 96, column: 5, text: 'dying := keys(rings)', field: 'dying' },
+  /* 22 */ { kind: 'assign', file, line: 97, column: 5, text: 'rings := {}', field: 'rings' },
+  /* 23 */ { kind: 'assign', file, line: 98, column: 5, text: 'rounds := {}', field: 'rounds' },
+  /* 24 */ { kind: 'when', file, line: 140, column: 10, text: 'get(rings, peer) == Some(ring)', reason: 'too late: the next ring synchronises again' },
+  /* 25 */ { kind: 'assign', file, line: 142, column: 5, text: 'rounds[peer] := append(get(rounds, peer) ?? [], word)', field: 'rounds' },
+  /* 26 */ { kind: 'while', file, line: 144, column: 11, text: 'due(view) != {}' },
+  /* 27 */ { kind: 'assign', file, line: 147, column: 7, text: 'rounds := rounds - senders + { n: drop(rounds[n], 1) for n in senders where size(rounds[n]) > 1 }', field: 'rounds' },
+  /* 28 */ { kind: 'when', file, line: 149, column: 10, text: 'words != []', reason: 'the round is not complete' },
+  /* 29 */ { kind: 'if', file, line: 150, column: 8, text: 'peer in torn' },
+  /* 30 */ { kind: 'assign', file, line: 151, column: 7, text: 'torn := {}', field: 'torn' },
+]
+
+const rulesOfRoom: Rules<RoomConfig, RoomState> = {
+  state: [
+    { name: 'highest', shape: { kind: 'int' }, durable: true },
+    { name: 'rings', shape: { kind: 'map', key: { kind: 'node' }, of: RingShape }, durable: false },
+    {
+      name: 'rounds',
+      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'list', of: CibWordShape } },
+      durable: false,
+    },
+    { name: 'dying', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'torn', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    {
+      name: 'switched',
+      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'set', of: { kind: 'node' } } },
+      durable: false,
+    },
+    { name: 'off', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'boots', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } }, durable: false },
+  ],
+  fresh: freshOfRoom,
+  react: reactOfRoom,
+  draft: (before, write) => produce<RoomState, Open<RoomState>>(before, write),
+}
+
+/** spec/models/cluster-world.mu:56 */
+export const Room: Machine<RoomConfig, RoomState, {
+  hears: Gone | Part | Tear | Mend | KillAll | Unplug,
+  emits: PoweredOff | PoweredOn,
+  messages: Here | Switch | Carry | KillDaemon | Switched | Formed | Welcome | Ordered,
+}> = {
+  kind: 'machine',
+  name: 'Room',
+  module: 'models/cluster-world',
+  hash: '7281ceeb2172996f733a48431b8d9e68a3609af133946022eb5aece280612236',
+  config: settingsOfRoom.fields,
+  phases: [],
+  state: rulesOfRoom.state,
+  timers: [],
+  receives: [HereShape, SwitchShape, CarryShape],
+  hears: [GoneShape, PartShape, TearShape, MendShape, KillAllShape, UnplugShape],
+  sends: [KillDaemonShape, SwitchedShape, FormedShape, WelcomeShape, OrderedShape],
+  emits: [PoweredOffShape, PoweredOnShape],
+  sites: sitesOfRoom,
+  configure: (self, given) => configure(settingsOfRoom, self, given),
+  initial: (context, kept) => firstState(rulesOfRoom, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfRoom, context, state, input, watch),
+  quick: quickStep(rulesOfRoom, copyOfRoom),
+}
+
+export interface RoomPortConfig {
+  readonly room: NodeId
+  readonly quorum: number
+  /** `wait_for_all`: so many members must have been seen together. */
+  readonly all: number
+  /** A fence device that reports late. */
+  readonly slow: boolean
+  /** Nodes from which no device works. */
+  readonly unwired: SortedSet<NodeId>
+}
+
+export interface RoomPortState {
+  readonly welcomed: boolean
+  readonly complete: boolean
+  readonly current: Ring
+  readonly armed: SortedSet<Named>
+}
+
+type RoomPortGiven = Given<RoomPortConfig>
+type RoomPortReading = Reading<RoomPortConfig, RoomPortState>
+type RoomPortWork = Work<RoomPortConfig, RoomPortState>
+
+type Tells = Rec & { readonly kind: 'tells'; readonly node: NodeId }
+const tells = (node: NodeId): Tells => tells$({ kind: 'tells', node })
+
+/** The state before `start`. */
+function freshOfRoomPort({ self }: RoomPortGiven): RoomPortState {
+  return {
+    welcomed: false,
+    complete: false,
+    current: Ring$({ rep: self, seq: 0 }),
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfRoomPort(state: RoomPortState): Open<RoomPortState> {
+  return {
+    welcomed: state.welcomed,
+    complete: state.complete,
+    current: state.current,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfRoomPort(name: string): Reaction<RoomPortWork> {
+  return match<string, Reaction<RoomPortWork>>(name)
+    .with('start', () => x => onStart(x))
+    .with('Welcome', () => (x, { body }) => onWelcome(x, body as Welcome))
+    .with('Announce', () => (x, { body }) => onAnnounce(x, body as Announce))
+    .with('Ordered', () => (x, { body }) => onOrdered(x, body as Ordered))
+    .with('Formed', () => (x, { body }) => onFormed(x, body as Formed))
+    .with('Survey', () => (x, { body }) => onSurvey(x, body as Survey))
+    .with('Shoot', () => (x, { body }) => onShoot(x, body as Shoot))
+    .with('Switched', () => (x, { body }) => onSwitched(x, body as Switched))
+    .with('tells', () => (x, { body }) => onTells(x, body as Tells))
+    .with('KillDaemon', () => x => onKillDaemon(x))
+    .with('Kill', () => x => onKill(x))
+    .with('Released', () => x => onReleased(x))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/models/cluster-world.mu:183 */
+function onStart(x: RoomPortWork): void {
+  const { config } = x
+  x.send(Here$({ kind: 'Here' }), config.room)
+}
+
+/** spec/models/cluster-world.mu:184 */
+function onWelcome(x: RoomPortWork, { boots }: Welcome): void {
+  const { state } = x
+  state.welcomed = x.wrote(1, true)
+  x.emit(Booted$({ kind: 'Booted', boots }))
+}
+
+/** spec/models/cluster-world.mu:188 */
+function onAnnounce(x: RoomPortWork, { word }: Announce): void {
+  const { config, state } = x
+  x.send(Carry$({ kind: 'Carry', ring: state.current, word }), config.room)
+}
+
+/** spec/models/cluster-world.mu:189 */
+function onOrdered(x: RoomPortWork, { words }: Ordered): void {
+  const { state } = x
+  if (!x.asked(2, state.welcomed)) return x.refuse(2) // for an earlier incarnation
+  for (const said of words.items) {
+    x.emit(Announced$({ kind: 'Announced', word: said.word, from: said.from }))
+  }
+}
+
+/** spec/models/cluster-world.mu:193 */
+function onFormed(x: RoomPortWork, { ring, members }: Formed): void {
+  const { config, state } = x
+  if (!x.asked(3, state.welcomed)) return x.refuse(3) // for an earlier incarnation
+  state.current = x.wrote(4, ring)
+  x.emit(Regular$({ kind: 'Regular', ring, members }))
+  const votes = size(members)
+  state.complete = x.wrote(5, state.complete || votes >= config.all)
+  if (x.asked(6, ring.seq === 1)) {
+    x.emit(QuorumsIntersect$({ kind: 'QuorumsIntersect', always: config.quorum > 1 }))
+  }
+  x.emit(QuorumChanged$({
+    kind: 'QuorumChanged',
+    quorate: state.complete && votes >= config.quorum,
+    members,
+    total: votes,
+    quorum: config.quorum,
+    expected: int(int(2 * config.quorum, '205:17') - 1, '205:17'),
+  }))
+  x.emit(SyncDone$({ kind: 'SyncDone', ring }))
+}
+
+/** spec/models/cluster-world.mu:210 */
+function onSurvey(x: RoomPortWork, { node }: Survey): void {
+  x.emit(Surveyed$({ kind: 'Surveyed', node, topology: Topology$({ levels: List.of<Level>(), devices }) }))
+}
+
+/** spec/models/cluster-world.mu:211 */
+function onShoot(x: RoomPortWork, { device, node, action }: Shoot): void {
+  const { config, self } = x
+  if (x.asked(7, device === 'switch' && !has(config.unwired, self))) {
+    x.send(Switch$({ kind: 'Switch', node }), config.room)
+  } else {
+    x.emit(Shot$({ kind: 'Shot', device, node, done: device === 'foreign' && action !== 'list' }))
+  }
+}
+
+/** spec/models/cluster-world.mu:218 */
+function onSwitched(x: RoomPortWork, { node }: Switched): void {
+  const { config, state } = x
+  if (!x.asked(8, state.welcomed)) return x.refuse(8) // for an earlier incarnation
+  if (x.asked(9, config.slow)) {
+    x.arm(tells(node), 1000)
+  } else {
+    x.emit(Shot$({ kind: 'Shot', device: 'switch', node, done: true }))
+  }
+}
+
+/** spec/models/cluster-world.mu:222 */
+function onTells(x: RoomPortWork, { node }: Tells): void {
+  x.emit(Shot$({ kind: 'Shot', device: 'switch', node, done: true }))
+}
+
+/** spec/models/cluster-world.mu:224 */
+function onKillDaemon(x: RoomPortWork): void {
+  end(x)
+}
+
+/** spec/models/cluster-world.mu:225 */
+function onKill(x: RoomPortWork): void {
+  end(x)
+}
+
+/** spec/models/cluster-world.mu:226 */
+function onReleased(x: RoomPortWork): void {
+  end(x)
+}
+
+/** spec/models/cluster-world.mu:227 */
+function end(x: RoomPortWork): void {
+  const { state } = x
+  if (!x.asked(0, state.welcomed)) return // for an earlier incarnation
+  x.emit(Dark$({ kind: 'Dark' }))
+}
+
+const settingsOfRoomPort: Settings<RoomPortConfig> = {
+  fields: [
+    { name: 'room', shape: { kind: 'node' }, optional: false },
+    { name: 'quorum', shape: { kind: 'int' }, optional: false },
+    { name: 'all', shape: { kind: 'int' }, optional: true },
+    { name: 'slow', shape: { kind: 'bool' }, optional: true },
+    { name: 'unwired', shape: { kind: 'set', of: { kind: 'node' } }, optional: true },
+  ],
+  defaults: {
+    all: () => 0,
+    slow: () => false,
+    unwired: () => emptySet<NodeId>(),
+  },
+  requires: [],
+}
+
+const sitesOfRoomPort: readonly Site[] = [
+  /* 0 */ { kind: 'when', file, line: 228, column: 10, text: 'welcomed', reason: 'for an earlier incarnation' },
+  /* 1 */ { kind: 'assign', file, line: 185, column: 5, text: 'welcomed := true', field: 'welcomed' },
+  /* 2 */ { kind: 'when', file, line: 190, column: 10, text: 'welcomed', reason: 'for an earlier incarnation' },
+  /* 3 */ { kind: 'when', file, line: 194, column: 10, text: 'welcomed', reason: 'for an earlier incarnation' },
+  /* 4 */ { kind: 'assign', file, line: 195, column: 5, text: 'current := ring', field: 'current' },
+  /* 5 */ { kind: 'assign', file, line: 198, column: 5, text: 'complete := complete or votes >= config.all', field: 'complete' },
+  /* 6 */ { kind: 'if', file, line: 199, column: 8, text: 'ring.seq == 1' },
+  /* 7 */ { kind: 'if', file, line: 212, column: 8, text: 'device == "switch" and self not in config.unwired' },
+  /* 8 */ { kind: 'when', file, line: 219, column: 10, text: 'welcomed', reason: 'for an earlier incarnation' },
+  /* 9 */ { kind: 'if', file, line: 220, column: 8, text: 'config.slow' },
+]
+
+const rulesOfRoomPort: Rules<RoomPortConfig, RoomPortState> = {
+  state: [
+    { name: 'welcomed', shape: { kind: 'bool' }, durable: false },
+    { name: 'complete', shape: { kind: 'bool' }, durable: false },
+    { name: 'current', shape: RingShape, durable: false },
+  ],
+  fresh: freshOfRoomPort,
+  react: reactOfRoomPort,
+  draft: (before, write) => produce<RoomPortState, Open<RoomPortState>>(before, write),
+}
+
+/** A node's end of the ring, and its fence devices. (spec/models/cluster-world.mu:165) */
+export const RoomPort: Machine<RoomPortConfig, RoomPortState, {
+  hears: Announce | Survey | Shoot | Kill | Released,
+  emits: Dark | Booted | Announced | Regular | QuorumsIntersect | QuorumChanged | SyncDone | Surveyed | Shot,
+  messages: Welcome | Ordered | Formed | Switched | KillDaemon | Here | Carry | Switch,
+}> = {
+  kind: 'machine',
+  name: 'RoomPort',
+  module: 'models/cluster-world',
+  hash: '447c2830b55b989057cb8e081825b61d3b51cc63bca523a08d2547c03fe46582',
+  config: settingsOfRoomPort.fields,
+  phases: [],
+  state: rulesOfRoomPort.state,
+  timers: [{ kind: 'record', name: 'tells', tag: true, fields: [{ name: 'node', shape: { kind: 'node' } }] }],
+  receives: [WelcomeShape, OrderedShape, FormedShape, SwitchedShape, KillDaemonShape],
+  hears: [AnnounceShape, SurveyShape, ShootShape, KillShape, ReleasedShape],
+  sends: [HereShape, CarryShape, SwitchShape],
+  emits: [
+    DarkShape,
+    BootedShape,
+    AnnouncedShape,
+    RegularShape,
+    QuorumsIntersectShape,
+    QuorumChangedShape,
+    SyncDoneShape,
+    SurveyedShape,
+    ShotShape,
+  ],
+  sites: sitesOfRoomPort,
+  configure: (self, given) => configure(settingsOfRoomPort, self, given),
+  initial: (context, kept) => firstState(rulesOfRoomPort, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfRoomPort, context, state, input, watch),
+  quick: quickStep(rulesOfRoomPort, copyOfRoomPort),
+}
+
+export interface FragileDiskConfig {}
+
+export interface FragileDiskState {
+  readonly latest: Stored | null
+  readonly previous: Stored | null
+  readonly armed: SortedSet<Named>
+}
+
+type FragileDiskGiven = Given<FragileDiskConfig>
+type FragileDiskReading = Reading<FragileDiskConfig, FragileDiskState>
+type FragileDiskWork = Work<FragileDiskConfig, FragileDiskState>
+
+/** The state before `start`. */
+function freshOfFragileDisk(): FragileDiskState {
+  return {
+    latest: null,
+    previous: null,
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfFragileDisk(state: FragileDiskState): Open<FragileDiskState> {
+  return {
+    latest: state.latest,
+    previous: state.previous,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfFragileDisk(name: string): Reaction<FragileDiskWork> {
+  return match<string, Reaction<FragileDiskWork>>(name)
+    .with('start', () => x => onStartOfFragileDisk(x))
+    .with('SaveCib', () => (x, { body }) => onSaveCib(x, body as SaveCib))
+    .with('LoseDisk', () => (x, { body }) => onLoseDisk(x, body as LoseDisk))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/models/cluster-world.mu:254 */
+function onStartOfFragileDisk(x: FragileDiskWork): void {
+  const { state } = x
+  x.emit(CibLoaded$({ kind: 'CibLoaded', stored: state.latest }))
+}
+
+/** spec/models/cluster-world.mu:255 */
+function onSaveCib(x: FragileDiskWork, { stored }: SaveCib): void {
+  const { state } = x
+  state.previous = x.wrote(0, state.latest)
+  state.latest = x.wrote(1, stored)
+}
+
+/** spec/models/cluster-world.mu:259 */
+function onLoseDisk(x: FragileDiskWork, { blank }: LoseDisk): void {
+  const { state } = x
+  state.latest = x.wrote(2, blank ? null : state.previous)
+  x.emit(QuorumsIntersect$({ kind: 'QuorumsIntersect', always: false }))
+  x.emit(Kill$({ kind: 'Kill' }))
+}
+
+const settingsOfFragileDisk: Settings<FragileDiskConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sitesOfFragileDisk: readonly Site[] = [
+  /* 0 */ { kind: 'assign', file, line: 256, column: 5, text: 'previous := latest', field: 'previous' },
+  /* 1 */ { kind: 'assign', file, line: 257, column: 5, text: 'latest := Some(stored)', field: 'latest' },
+  /* 2 */ { kind: 'assign', file, line: 260, column: 5, text: 'latest := if blank then None else previous', field: 'latest' },
+]
+
+const rulesOfFragileDisk: Rules<FragileDiskConfig, FragileDiskState> = {
+  state: [
+    { name: 'latest', shape: { kind: 'option', of: StoredShape }, durable: true },
+    { name: 'previous', shape: { kind: 'option', of: StoredShape }, durable: true },
+  ],
+  fresh: freshOfFragileDisk,
+  react: reactOfFragileDisk,
+  draft: (before, write) => produce<FragileDiskState, Open<FragileDiskState>>(before, write),
+}
+
+/** In place of `CibStore`. (spec/models/cluster-world.mu:249) */
+export const FragileDisk: Machine<FragileDiskConfig, FragileDiskState, {
+  hears: SaveCib | LoseDisk,
+  emits: CibLoaded | QuorumsIntersect | Kill,
+  messages: never,
+}> = {
+  kind: 'machine',
+  name: 'FragileDisk',
+  module: 'models/cluster-world',
+  hash: '1e3a6ce1670a06fcc843d674adade6c0b6e1483f1aa00b8ec94c6568dc476c5d',
+  config: settingsOfFragileDisk.fields,
+  phases: [],
+  state: rulesOfFragileDisk.state,
+  timers: [],
+  receives: [],
+  hears: [SaveCibShape, LoseDiskShape],
+  sends: [],
+  emits: [CibLoadedShape, QuorumsIntersectShape, KillShape],
+  sites: sitesOfFragileDisk,
+  configure: (self, given) => configure(settingsOfFragileDisk, self, given),
+  initial: (context, kept) => firstState(rulesOfFragileDisk, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfFragileDisk, context, state, input, watch),
+  quick: quickStep(rulesOfFragileDisk, copyOfFragileDisk),
+}
+
+export interface TrialsConfig {
+  /** How often `web` may be active. */
+  readonly instances: number
+  /** Operations that always fail. */
+  readonly broken: SortedSet<string>
+}
+
+export interface TrialsState {
+  readonly active: boolean
+  readonly promoted: boolean
+  readonly boot: number
+  readonly doing: Job | null
+  readonly fails: boolean
+  readonly armed: SortedSet<Named>
+}
+
+type TrialsGiven = Given<TrialsConfig>
+type TrialsReading = Reading<TrialsConfig, TrialsState>
+type TrialsWork = Work<TrialsConfig, TrialsState>
+
+const takes: Named = takes$({ kind: 'takes' })
+
+/** The state before `start`. */
+function freshOfTrials(): TrialsState {
+  return {
+    active: false,
+    promoted: false,
+    boot: 0,
+    doing: null,
+    fails: false,
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfTrials(state: TrialsState): Open<TrialsState> {
+  return {
+    active: state.active,
+    promoted: state.promoted,
+    boot: state.boot,
+    doing: state.doing,
+    fails: state.fails,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfTrials(name: string): Reaction<TrialsWork> {
+  return match<string, Reaction<TrialsWork>>(name)
+    .with('start', () => () => {})
+    .with('Booted', () => (x, { body }) => onBooted(x, body as Booted))
+    .with('Run', () => (x, { body }) => onRun(x, body as Run))
+    .with('takes', () => x => onTakes(x))
+    .with('Break', () => x => onBreak(x))
+    .with('Fail', () => x => onFail(x))
+    .with('Die', () => x => onDie(x))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/models/cluster-world.mu:289 */
+function onBooted(x: TrialsWork, { boots }: Booted): void {
+  const { state } = x
+  if (!x.asked(5, boots !== state.boot)) return x.refuse(5) // only the daemon has restarted
+  state.boot = x.wrote(6, boots)
+  state.active = x.wrote(7, false)
+  state.promoted = x.wrote(8, false)
+}
+
+/** spec/models/cluster-world.mu:295 */
+function onRun(x: TrialsWork, { job }: Run): void {
+  const { state } = x
+  if (x.asked(9, job.name === 'stuck' && job.task !== 'start')) {
+    x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: 0, code: job.expected, at: 0 }) }))
+  }
+  if (!x.asked(10, job.name === 'web')) return x.refuse(10) // it is stuck
+  const other = state.doing
+  if (other === null) {
+    x.ignore('it is idle')
+  } else {
+    if (x.asked(11, other.interval > 0 && job.task === 'stop')) {
+      x.emit(Ended$({ kind: 'Ended', job: other, ending: Ending$({ status: 1, code: 1, at: 0 }) }))
+    } else {
+      x.emit(Twice$({ kind: 'Twice' }))
+    }
+  }
+  state.doing = x.wrote(12, job)
+  x.arm(takes, 1000)
+}
+
+/** spec/models/cluster-world.mu:311 */
+function onTakes(x: TrialsWork): void {
+  finish(x)
+}
+
+/** spec/models/cluster-world.mu:312 */
+function onBreak(x: TrialsWork): void {
+  const { state } = x
+  if (!x.asked(13, state.doing !== null)) return x.refuse(13) // it does nothing
+  state.fails = x.wrote(14, true)
+  finish(x)
+}
+
+/** spec/models/cluster-world.mu:341 */
+function onFail(x: TrialsWork): void {
+  const { state } = x
+  state.fails = x.wrote(15, true)
+}
+
+/** spec/models/cluster-world.mu:342 */
+function onDie(x: TrialsWork): void {
+  const { state } = x
+  if (!x.asked(16, state.active)) return x.refuse(16) // it does not run
+  act(x, 'stop')
+}
+
+/** spec/models/cluster-world.mu:317 */
+function finish(x: TrialsWork): void {
+  const { config, state } = x
+  const job = state.doing
+  if (job === null) {
+    // it was stopped
+  } else {
+    state.doing = x.wrote(0, null)
+    const failing = state.fails && job.task !== 'monitor' || has(config.broken, job.task)
+    if (x.asked(1, failing)) {
+      state.fails = x.wrote(2, false)
+    } else {
+      act(x, job.task)
+    }
+    const found: number = state.promoted ? 8 : state.active ? 0 : 7
+    const code: number = failing ? 1 : job.task === 'monitor' ? found : 0
+    x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: 0, code, at: 0 }) }))
+  }
+}
+
+/** spec/models/cluster-world.mu:330 */
+function act(x: TrialsWork, task: string): void {
+  const { config, state } = x
+  if (task === 'start') {
+    x.emit(Activated$({ kind: 'Activated', role: web, most: config.instances }))
+  } else if (task === 'promote') {
+    x.emit(Activated$({ kind: 'Activated', role: primary, most: 1 }))
+  } else if (task === 'demote') {
+    x.emit(Deactivated$({ kind: 'Deactivated', role: primary }))
+  } else if (task === 'stop') {
+    x.emit(Deactivated$({ kind: 'Deactivated', role: web }))
+  } else {
+    return
+  }
+  state.active = x.wrote(3, task !== 'stop')
+  state.promoted = x.wrote(4, task === 'promote')
+}
+
+const settingsOfTrials: Settings<TrialsConfig> = {
+  fields: [
+    { name: 'instances', shape: { kind: 'int' }, optional: true },
+    { name: 'broken', shape: { kind: 'set', of: { kind: 'text' } }, optional: true },
+  ],
+  defaults: {
+    instances: () => 1,
+    broken: () => emptySet<string>(),
+  },
+  requires: [],
+}
+
+const sitesOfTrials: readonly Site[] = [
+  /* 0 */ { kind: 'assign', file, line: 321, column: 9, text: 'doing := None', field: 'doing' },
+  /* 1 */ { kind: 'if', file, line: 323, column: 12, text: 'failing' },
+  /* 2 */ { kind: 'assign', file, line: 323, column: 22, text: 'fails := false', field: 'fails' },
+  /* 3 */ { kind: 'assign', file, line: 338, column: 5, text: 'active := task != "stop"', field: 'active' },
+  /* 4 */ { kind: 'assign', file, line: 339, column: 5, text: 'promoted := task == "promote"', field: 'promoted' },
+  /* 5 */ { kind: 'when', file, line: 290, column: 10, text: 'boots != boot', reason: 'only the daemon has restarted' },
+  /* 6 */ { kind: 'assign', file, line: 291, column: 5, text: 'boot := boots', field: 'boot' },
+  /* 7 */ { kind: 'assign', file, line: 292, column: 5, text: 'active := false', field: 'active' },
+  /* 8 */ { kind: 'assign', file, line: 293, column: 5, text: 'promoted := false', field: 'promoted' },
+  /* 9 */ { kind: 'if', file, line: 296, column: 8, text: 'job.name == "stuck" and job.task != "start"' },
+  /* 10 */ { kind: 'when', file, line: 299, column: 10, text: 'job.name == "web"', reason: 'it is stuck' },
+  /* 11 */ { kind: 'if', file, line: 302, column: 25, text: 'other.interval > 0 and job.task == "stop"' },
+  /* 12 */ { kind: 'assign', file, line: 308, column: 5, text: 'doing := Some(job)', field: 'doing' },
+  /* 13 */ { kind: 'when', file, line: 313, column: 10, text: 'doing is Some(_)', reason: 'it does nothing' },
+  /* 14 */ { kind: 'assign', file, line: 314, column: 5, text: 'fails := true', field: 'fails' },
+  /* 15 */ { kind: 'assign', file, line: 341, column: 13, text: 'fails := true', field: 'fails' },
+  /* 16 */ { kind: 'when', file, line: 343, column: 10, text: 'active', reason: 'it does not run' },
+]
+
+const rulesOfTrials: Rules<TrialsConfig, TrialsState> = {
+  state: [
+    { name: 'active', shape: { kind: 'bool' }, durable: true },
+    { name: 'promoted', shape: { kind: 'bool' }, durable: true },
+    { name: 'boot', shape: { kind: 'int' }, durable: true },
+    { name: 'doing', shape: { kind: 'option', of: JobShape }, durable: false },
+    { name: 'fails', shape: { kind: 'bool' }, durable: false },
+  ],
+  fresh: freshOfTrials,
+  react: reactOfTrials,
+  draft: (before, write) => produce<TrialsState, Open<TrialsState>>(before, write),
+}
+
+/** Agents that take their time. (spec/models/cluster-world.mu:270) */
+export const Trials: Machine<TrialsConfig, TrialsState, {
+  hears: Booted | Run | Break | Fail | Die,
+  emits: Ended | Activated | Deactivated | Twice,
+  messages: never,
+}> = {
+  kind: 'machine',
+  name: 'Trials',
+  module: 'models/cluster-world',
+  hash: '7696278b4a08bd8a7a3dcc97d556ed254252a1bc328d6b7e913459921ddd91c2',
+  config: settingsOfTrials.fields,
+  phases: [],
+  state: rulesOfTrials.state,
+  timers: [{ kind: 'record', name: 'takes', tag: true, fields: [] }],
+  receives: [],
+  hears: [BootedShape, RunShape, BreakShape, FailShape, DieShape],
+  sends: [],
+  emits: [EndedShape, ActivatedShape, DeactivatedShape, TwiceShape],
+  sites: sitesOfTrials,
+  configure: (self, given) => configure(settingsOfTrials, self, given),
+  initial: (context, kept) => firstState(rulesOfTrials, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfTrials, context, state, input, watch),
+  quick: quickStep(rulesOfTrials, copyOfTrials),
+}
+
+export interface ConsoleConfig {
+  readonly base: Cluster
+}
+
+export interface ConsoleState {
+  readonly acknowledged: SortedSet<Wish>
+  readonly wishes: List<Wish>
+  readonly armed: SortedSet<Named>
+}
+
+type ConsoleGiven = Given<ConsoleConfig>
+type ConsoleReading = Reading<ConsoleConfig, ConsoleState>
+type ConsoleWork = Work<ConsoleConfig, ConsoleState>
+
+/** The state before `start`. */
+function freshOfConsole(): ConsoleState {
+  return {
+    acknowledged: emptySet<Wish>(),
+    wishes: List.of<Wish>(),
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfConsole(state: ConsoleState): Open<ConsoleState> {
+  return {
+    acknowledged: state.acknowledged,
+    wishes: state.wishes,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfConsole(name: string): Reaction<ConsoleWork> {
+  return match<string, Reaction<ConsoleWork>>(name)
+    .with('start', () => () => {})
+    .with('Command', () => (x, { body }) => onCommand(x, body as Command))
+    .with('Answer', () => (x, { body }) => onAnswer(x, body as Answer))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/models/cluster-world.mu:362 */
+function onCommand(x: ConsoleWork, { wish }: Command): void {
+  const { config, self, state } = x
+  state.wishes = x.wrote(0, append(state.wishes, wish))
+  const id = size(state.wishes)
+  if (wish === 'Replace') {
+    replace(x, alter(config.base, { source: self === 1 ? 'first' : 'second' }))
+  } else if (wish === 'Lenient') {
+    replace(x, withOption(config.base, 'start-failure-is-fatal', false))
+  } else if (wish === 'Maintain') {
+    replace(x, withOption(config.base, 'maintenance-mode', true))
+  } else if (wish === 'Resume') {
+    replace(x, config.base)
+  } else if (wish === 'Standby') {
+    x.emit(Ask$({ kind: 'Ask', id, order: SetStandby$({ kind: 'SetStandby', node: self, on: true }) }))
+  } else if (wish === 'Shutdown') {
+    x.emit(Ask$({ kind: 'Ask', id, order: Retire$({ kind: 'Retire' }) }))
+  } else if (wish === 'Cleanup') {
+    x.emit(Ask$({ kind: 'Ask', id, order: CleanUp$({ kind: 'CleanUp', resource: 'web' }) }))
+  } else if (wish === 'Grant') {
+    x.emit(Ask$({
+      kind: 'Ask',
+      id,
+      order: SetTicket$({ kind: 'SetTicket', ticket: 'shop', granted: true, standby: false }),
+    }))
+  } else if (wish === 'Lease') {
+    x.emit(Ask$({
+      kind: 'Ask',
+      id,
+      order: LeaseTicket$({ kind: 'LeaseTicket', ticket: 'shop', validFor: 10000, standby: false }),
+    }))
+  } else {
+    x.emit(Ask$({
+      kind: 'Ask',
+      id,
+      order: SetTicket$({ kind: 'SetTicket', ticket: 'shop', granted: false, standby: false }),
+    }))
+  }
+}
+
+/** spec/models/cluster-world.mu:381 */
+function onAnswer(x: ConsoleWork, { id, done: done2 }: Answer): void {
+  const { state } = x
+  if (x.asked(1, done2 && id > 0)) {
+    state.acknowledged = x.wrote(
+      2,
+      union(state.acknowledged, setOf<Wish>([itemAt(state.wishes, int(id - 1, '382:66'), '382:59')])),
+    )
+  }
+}
+
+/** spec/models/cluster-world.mu:378 */
+function replace(x: ConsoleWork, given2: Cluster): void {
+  const { state } = x
+  x.emit(Ask$({
+    kind: 'Ask',
+    id: size(state.wishes),
+    order: Configure$({ kind: 'Configure', cluster: given2, changed: emptySet<string>() }),
+  }))
+}
+
+const settingsOfConsole: Settings<ConsoleConfig> = {
+  fields: [
+    { name: 'base', shape: ClusterShape, optional: true },
+  ],
+  defaults: {
+    base: () => cluster(false, List.of<number>()),
+  },
+  requires: [],
+}
+
+const sitesOfConsole: readonly Site[] = [
+  /* 0 */ { kind: 'assign', file, line: 363, column: 5, text: 'wishes := append(wishes, wish)', field: 'wishes' },
+  /* 1 */ { kind: 'if', file, line: 382, column: 8, text: 'done and id > 0' },
+  /* 2 */ { kind: 'assign', file, line: 382, column: 26, text: 'acknowledged := acknowledged + { wishes[id - 1] }', field: 'acknowledged' },
+]
+
+const rulesOfConsole: Rules<ConsoleConfig, ConsoleState> = {
+  state: [
+    { name: 'acknowledged', shape: { kind: 'set', of: WishShape }, durable: true },
+    { name: 'wishes', shape: { kind: 'list', of: WishShape }, durable: false },
+  ],
+  fresh: freshOfConsole,
+  react: reactOfConsole,
+  draft: (before, write) => produce<ConsoleState, Open<ConsoleState>>(before, write),
+}
+
+/** The operator, who remembers what was acknowledged. (spec/models/cluster-world.mu:352) */
+export const Console: Machine<ConsoleConfig, ConsoleState, { hears: Command | Answer, emits: Ask, messages: never }> = {
+  kind: 'machine',
+  name: 'Console',
+  module: 'models/cluster-world',
+  hash: '6145170e9e959f1997b56613fee05b580d967384b46350962c0ff6f3a82e0674',
+  config: settingsOfConsole.fields,
+  phases: [],
+  state: rulesOfConsole.state,
+  timers: [],
+  receives: [],
+  hears: [CommandShape, AnswerShape],
+  sends: [],
+  emits: [AskShape],
+  sites: sitesOfConsole,
+  configure: (self, given) => configure(settingsOfConsole, self, given),
+  initial: (context, kept) => firstState(rulesOfConsole, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfConsole, context, state, input, watch),
+  quick: quickStep(rulesOfConsole, copyOfConsole),
+}
+
+export interface ExecutorRulesConfig {}
+
+export interface ExecutorRulesState {
+  readonly quorate: SortedSet<NodeId>
+  readonly armed: SortedSet<Named>
+}
+
+type ExecutorRulesGiven = Given<ExecutorRulesConfig>
+type ExecutorRulesReading = Reading<ExecutorRulesConfig, ExecutorRulesState>
+type ExecutorRulesWork = Work<ExecutorRulesConfig, ExecutorRulesState>
+
+/** The state before `start`. */
+function freshOfExecutorRules(): ExecutorRulesState {
+  return {
+    quorate: emptySet<NodeId>(),
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfExecutorRules(state: ExecutorRulesState): Open<ExecutorRulesState> {
+  return {
+    quorate: state.quorate,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfExecutorRules(name: string): Reaction<ExecutorRulesWork> {
+  return match<string, Reaction<ExecutorRulesWork>>(name)
+    .with('start', () => () => {})
+    .with('QuorumChanged', () => (x, { body, at }) => onQuorumChanged(x, body as QuorumChanged, at))
+    .with('Run', () => (x, { body, at }) => onRunOfExecutorRules(x, body as Run, at))
+    .with('Twice', () => (x, { at }) => onTwice(x, at))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/models/cluster-world.mu:402 */
+function onQuorumChanged(x: ExecutorRulesWork, { quorate: now }: QuorumChanged, node: NodeId): void {
+  const { state } = x
+  state.quorate = x.wrote(
+    0,
+    now ? union(state.quorate, setOf<NodeId>([node])) : without(state.quorate, setOf<NodeId>([node])),
+  )
+}
+
+/** spec/models/cluster-world.mu:405 */
+function onRunOfExecutorRules(x: ExecutorRulesWork, { job }: Run, node: NodeId): void {
+  const { state } = x
+  x.assert(1, 'withQuorum', job.task !== 'start' || has(state.quorate, node))
+}
+
+/** spec/models/cluster-world.mu:406 */
+function onTwice(x: ExecutorRulesWork, node: NodeId): void {
+  x.assert(2, 'oneAtATime', false)
+}
+
+const settingsOfExecutorRules: Settings<ExecutorRulesConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sitesOfExecutorRules: readonly Site[] = [
+  /* 0 */ { kind: 'assign', file, line: 403, column: 5, text: 'quorate := if now then quorate + { node } else quorate - { node }', field: 'quorate' },
+  /* 1 */ { kind: 'assert', file, line: 405, column: 44, text: 'job.task != "start" or node in quorate' },
+  /* 2 */ { kind: 'assert', file, line: 406, column: 41, text: 'false' },
+]
+
+const rulesOfExecutorRules: Rules<ExecutorRulesConfig, ExecutorRulesState> = {
+  state: [
+    { name: 'quorate', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+  ],
+  fresh: freshOfExecutorRules,
+  react: reactOfExecutorRules,
+  draft: (before, write) => produce<ExecutorRulesState, Open<ExecutorRulesState>>(before, write),
+}
+
+/** spec/models/cluster-world.mu:398 */
+export const ExecutorRules: Machine<ExecutorRulesConfig, ExecutorRulesState> = {
+  kind: 'monitor',
+  name: 'ExecutorRules',
+  module: 'models/cluster-world',
+  hash: 'f2c1f4b0e31f9268c2fddf19882833ed841ed478af6f27c664a06ed9e3a9ac8d',
+  config: settingsOfExecutorRules.fields,
+  phases: [],
+  state: rulesOfExecutorRules.state,
+  timers: [],
+  receives: [],
+  hears: [QuorumChangedShape, RunShape, TwiceShape],
+  sends: [],
+  emits: [],
+  sites: sitesOfExecutorRules,
+  configure: (self, given) => configure(settingsOfExecutorRules, self, given),
+  initial: (context, kept) => firstState(rulesOfExecutorRules, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfExecutorRules, context, state, input, watch),
+  quick: quickStep(rulesOfExecutorRules, copyOfExecutorRules),
+}

@@ -1,0 +1,23 @@
+import type { FenceSchedulerState } from '../../../gen/cluster/fence-scheduler.ts'
+import type { LeasesState } from '../../../gen/cluster/leases.ts'
+import type { ReplicatorState } from '../../../gen/cluster/replication.ts'
+import type { ControllerState } from '../../../gen/cluster.ts'
+import type { NodelistState } from '../../../gen/nodelist.ts'
+import type { Node, NodeState } from '../../core/stack.ts'
+
+interface States {
+  readonly Controller: ControllerState
+  readonly FenceScheduler: FenceSchedulerState
+  readonly Leases: LeasesState
+  readonly Nodelist: NodelistState
+  readonly Replicator: ReplicatorState
+}
+
+/** The state of one machine of a node that runs resources. */
+export function machineState<M extends keyof States>(
+  { stack }: Node,
+  state: NodeState,
+  name: M,
+): States[M] | undefined {
+  return state[stack.machines.findIndex(one => one.name === name)] as States[M] | undefined
+}

@@ -1,0 +1,48 @@
+import { StoredShape } from '../../../gen/cluster/replication.ts'
+import { type Cluster, type Replica, ReplicaShape } from '../../../gen/cluster.ts'
+import { merged, nobody } from '../../../gen/policy/values.ts'
+import { List, mapOf, rec } from '../../core/value.ts'
+import { decode, encode } from '../../trace/values.ts'
+import type { Stored } from '../host/store.ts'
+import { clusterOf, entryIn, nameIn, withEncryptedSource } from './cluster.ts'
+
+/**
+ * Stored CIB 1 was the controller's replica, status included. Its configuration and standby carry over. Grants of tickets and the
+ * states of other nodes must not, and resources are probed anyway.
+ */
+export function withCurrentCib(stored: Stored): Stored | string {
+  const old = stored.Controller?.replica as { readonly cluster: { readonly devices?: unknown } } | undefined
+  if (!old) return stored
+  const { devices: _, ...withoutDevices } = old.cluster
+  const read = decode(ReplicaShape, { ...old, cluster: withoutDevices })
+  if ('misfit' in read) return `Controller.replica.${read.misfit.path.join('.')}: expected ${read.misfit.expected}`
+  const { place, cluster } = read.value as Replica
+  const onStandby = cluster.hosts.keys.filter(
+    id => merged(entryIn(cluster, id)?.transient ?? new List([]), nobody).get('standby')?.truth,
+  )
+  const imported = rec({ ring: place.ring, epoch: place.ring.seq === 0 ? 0 : place.index + 1 })
+  const current = rec({
+    cluster: withEncryptedSource(withoutStatus(cluster)),
+    lineage: List.of(imported),
+    imported,
+    standby: mapOf(onStandby.map(id => [id, true] as const)),
+    defined: mapOf([]),
+  })
+  return {
+    ...stored,
+    CibStore: { stored: encode(StoredShape, rec({ current, discarded: new List([]) })) },
+    Leases: { revoked: [] },
+    Controller: { seen: [] },
+  }
+}
+
+/** The text is read again, which leaves secrets out of the scheduler's input. The nodes stay: a dynamic nodelist changes them. */
+function withoutStatus(old: Cluster): Cluster {
+  const members = old.hosts.keys.map(id => ({ id, name: nameIn(old, id) }))
+  const { cib } = clusterOf(old.source, 'CIB', members, { stored: true }).cluster ?? old
+  const unknown = { transient: new List([]), failures: new List([]), peer: null }
+  const nodes = old.cib.nodes.items.map(node =>
+    rec({ ...(cib.nodes.items.find(one => one.name === node.name) ?? node), ...unknown }),
+  )
+  return rec({ ...old, cib: rec({ ...cib, nodes: new List(nodes), quorate: false, tickets: mapOf([]) }) }) as Cluster
+}

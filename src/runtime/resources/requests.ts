@@ -1,0 +1,125 @@
+import type { Answer, ControllerState } from '../../../gen/cluster.ts'
+import type { NodeId } from '../../core/machine.ts'
+import type { Node, NodeState } from '../../core/stack.ts'
+import { rec, type Value } from '../../core/value.ts'
+import type { Json } from '../../trace/values.ts'
+import type { Listener } from '../groups/listeners.ts'
+import type { ResourceRequest } from '../groups/request.ts'
+import { atMost } from '../host/clock.ts'
+import type { Member } from './cluster.ts'
+import { machineState } from './machines.ts'
+import { membersFor } from './nodelist.ts'
+import { replacementOf } from './replacement.ts'
+import { resourcesStatus } from './status.ts'
+import type { Surroundings } from './surroundings.ts'
+
+export interface Requests extends Listener {
+  readonly ask: (request: ResourceRequest) => Json | Promise<Json>
+  /** Asks for this node's shutdown, without a time limit. */
+  readonly retire: () => void
+}
+
+export interface RequestsOptions {
+  readonly node: Node
+  readonly state: () => NodeState
+  /** As corosync.conf lists them now. */
+  readonly members: () => readonly Member[]
+}
+
+type Result = { readonly done: true } | { readonly error: string }
+type TicketRequest = Extract<ResourceRequest, { readonly do: 'resources-ticket' }>
+
+const timeoutMs = 15_000
+const unconfirmed = 'the request was not confirmed by all members, and may still take effect: check, and try again'
+
+/** Turns the requests of the control socket into those of `spec/cluster/replication.mu`. */
+export function createRequests(
+  { node, state, members }: RequestsOptions,
+  { cluster, hear, system }: Surroundings,
+): Requests {
+  const waiting = new Map<number, (done: boolean) => void>()
+  /** By ticket, the last request that was done, and on which ring. */
+  const ticketsDone = new Map<string, string>()
+  let count = 0
+  const controller = () => machineState(node, state(), 'Controller') as ControllerState
+  const nodes = () => membersFor(members(), controller())
+
+  async function order(kind: string, fields: Readonly<Record<string, Value>>): Promise<Result> {
+    const id = ++count
+    const wasQuorate = controller().quorate
+    const answer = new Promise<boolean>(resolve => waiting.set(id, resolve))
+    hear(rec({ kind: 'Ask', id, order: rec({ kind, ...fields }) }))
+    const done = await atMost(system.clock, timeoutMs, answer)
+    waiting.delete(id)
+    if (done) return { done }
+    if (done === undefined) hear(rec({ kind: 'Withdraw', id }))
+    if (controller().quorate) return { error: `the membership is changing; ${unconfirmed}` }
+    return { error: `this partition has no quorum${wasQuorate ? `; ${unconfirmed}` : ''}` }
+  }
+
+  function withNode(name: string, then: (id: NodeId) => Result | Promise<Result>): Result | Promise<Result> {
+    const id = nodes().find(one => one.name === name || String(one.id) === name)?.id
+    return id === undefined ? { error: `there is no node ${name}` } : then(id)
+  }
+
+  /** A member repeats its request every second, which is news only on a new ring. */
+  async function setTicket({ ticket, granted: asked, until, standby = false }: TicketRequest): Promise<Json> {
+    const validFor = until === undefined ? undefined : Math.floor(until - system.clock.now())
+    const granted = asked && (validFor === undefined || validFor > 0)
+    const situation = () => {
+      const { ring, phase, quorate } = controller()
+      return JSON.stringify([granted, until, standby, ring.seq, phase, quorate, cluster().cib.tickets.get(ticket)])
+    }
+    if (ticketsDone.get(ticket) !== situation()) {
+      ticketsDone.delete(ticket)
+      const result = await (granted && validFor !== undefined
+        ? order('LeaseTicket', { ticket, validFor, standby })
+        : order('SetTicket', { ticket, granted, standby }))
+      if ('error' in result) return result
+      if (cluster().cib.tickets.has(ticket) === granted) ticketsDone.set(ticket, situation())
+    }
+    return granted && !standby ? { done: true } : { done: true, stopped: controller().vacant.get(ticket) === true }
+  }
+
+  async function replace(cib: string): Promise<Json> {
+    const made = replacementOf(cib, cluster(), nodes(), system.installedTools?.())
+    if ('error' in made) return made
+    const { warnings, ...change } = made
+    return { ...(await order('Configure', change)), ...(warnings.length > 0 && { warnings }) }
+  }
+
+  function cleanUp(resource: string): Result | Promise<Result> {
+    // Also those that were configured once, and may still run.
+    const known = (resourcesStatus(node, state())?.resources ?? []).map(one => one.name)
+    if (known.includes(resource)) return order('CleanUp', { resource })
+    return { error: `there is no primitive ${resource}; there are ${known.join(', ') || 'none'}` }
+  }
+
+  function ask(request: ResourceRequest): Json | Promise<Json> {
+    switch (request.do) {
+      case 'resources':
+        return (resourcesStatus(node, state()) ?? null) as unknown as Json
+      case 'resources-configure':
+        return replace(request.cib)
+      case 'resources-cleanup':
+        return cleanUp(request.resource)
+      case 'resources-standby':
+        return withNode(request.node, id => order('SetStandby', { node: id, on: request.on }))
+      case 'resources-confirm-fenced':
+        return withNode(request.node, id =>
+          controller().members.has(id)
+            ? { error: `${request.node} is a member of the ring, so it is not off` }
+            : order('ConfirmFenced', { node: id }),
+        )
+      case 'resources-ticket':
+        return setTicket(request)
+    }
+  }
+
+  return {
+    ask,
+    retire: () => hear(rec({ kind: 'Ask', id: ++count, order: rec({ kind: 'Retire' }) })),
+    hears: kind =>
+      kind === 'Answer' ? signal => waiting.get((signal as Answer).id)?.((signal as Answer).done) : undefined,
+  }
+}

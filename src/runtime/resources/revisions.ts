@@ -1,0 +1,55 @@
+import path from 'node:path'
+import type { Discarded } from '../../../gen/cluster/replication.ts'
+import type { Revision } from '../../../gen/cluster/revisions.ts'
+import type { Announced } from '../../../gen/cluster.ts'
+import type { Revised, Superseded } from '../../../gen/promises.ts'
+import type { Named } from '../../core/machine.ts'
+import { decrypted } from '../../trace/encrypted.ts'
+import type { Listener } from '../groups/listeners.ts'
+import { replaceFile } from '../host/files.ts'
+import { ringName } from '../ring/ring-name.ts'
+import { nameIn } from './cluster.ts'
+import type { Surroundings } from './surroundings.ts'
+
+const revisionText = ({ epoch, ring }: Revision): string => `epoch ${epoch} (ring ${ringName(ring)})`
+const fileOf = ({ epoch, ring }: Revision): string => `discarded-cib-${ringName(ring)}-${epoch}.xml`
+
+export function conflictText(node: string, revision: Revision): string {
+  return (
+    `CIB conflict: ${node} had changes that the cluster's CIB lacks. Its version is kept as ${fileOf(revision)} in its state ` +
+    'folder. Merge what you need, and apply that with --replace'
+  )
+}
+
+/** Logs each change of the CIB, and writes the loser of a conflict to the state folder. */
+export function revisionLog(folder: string, { cluster, system, log }: Surroundings): Listener {
+  function keep({ configuration: lost }: Discarded): void {
+    const file = path.join(folder, fileOf(lost.lineage.at(0) as Revision))
+    const commands = [...lost.standby].map(
+      ([id, on]) => `<!-- set by command: node ${id} ${on ? 'standby' : 'online'} -->\n`,
+    )
+    try {
+      replaceFile(system.files, file, decrypted(lost.cluster.source) + commands.join(''))
+    } catch (error) {
+      log(
+        'cib',
+        `cannot write ${file}: ${(error as Error).message}. The state file has that CIB; the next ring tries again`,
+      )
+    }
+  }
+
+  const hearers: Readonly<Record<string, (signal: Named) => void>> = {
+    Revised: signal => log('cib', `CIB changed: ${revisionText((signal as Revised).revision)}`),
+    Superseded: signal => {
+      const { old, new: now } = signal as Superseded
+      if (now.ring.seq > 0) log('cib', `CIB synchronised: ${revisionText(now)} replaces ${revisionText(old)}`)
+    },
+    Discarded: signal => keep(signal as Discarded),
+    Announced: signal => {
+      const { word, from } = signal as Announced
+      if (word.kind === 'KeepsAside')
+        for (const one of word.revisions) log('cib', conflictText(nameIn(cluster(), from), one))
+    },
+  }
+  return { hears: kind => hearers[kind] }
+}

@@ -1,0 +1,40 @@
+import type { Device, Topology } from '../../../gen/cluster/fence-levels.ts'
+import type { Cluster } from '../../../gen/cluster.ts'
+import type { NodeEntry, ResourceEntry } from '../../../gen/policy/cib.ts'
+import { merged, nobody } from '../../../gen/policy/values.ts'
+import { List, rec, setOf } from '../../core/value.ts'
+import { hostListOf } from '../../policy/devices.ts'
+import { matchingLevels } from '../../policy/topology.ts'
+import { configurationOf } from './configuration.ts'
+import { parametersOf } from './operations.ts'
+
+/** The actions in the metadata of a fence agent; `undefined` if it gave no answer. */
+export type ActionsOf = (type: string) => Promise<readonly string[] | undefined>
+
+/** What the fencer on host `here` needs to know about one target. Rejects with `Intractable`. */
+export async function topologyOf(
+  cluster: Cluster,
+  here: number,
+  target: NodeEntry,
+  actionsOf: ActionsOf,
+): Promise<Topology> {
+  const wanted = target.name.toLowerCase()
+  const others = cluster.cib.nodes.items.map(one => one.name.toLowerCase()).filter(name => name !== wanted)
+
+  async function deviceOf({ name, type, meta }: ResourceEntry): Promise<Device> {
+    const parameters = parametersOf(cluster, here, name)
+    const check = parameters.get('pcmk_host_check')?.toLowerCase() ?? null
+    const listed = hostListOf(parameters)?.some(one => one.toLowerCase() === wanted) ?? null
+    const actions = check === null && listed === null ? await actionsOf(type) : undefined
+    const plugs = [parameters.get('pcmk_host_argument') ?? 'port', 'plug'].map(one => parameters.get(one) ?? '')
+    return rec({
+      ...{ name, check, listed, actions: actions ? setOf(actions) : null },
+      elsewhere: plugs.some(plug => others.includes(plug.toLowerCase())),
+      unfences: merged(meta, nobody).get('provides')?.text === 'unfencing',
+    })
+  }
+
+  const levels = matchingLevels(configurationOf(cluster)?.document.configuration, target)
+  const devices = await Promise.all(cluster.cib.resources.items.filter(one => one.class === 'stonith').map(deviceOf))
+  return rec({ levels, devices: new List(devices) })
+}
