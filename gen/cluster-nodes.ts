@@ -143,7 +143,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster-nodes',
-  hash: 'cac492a0eea3a59eb1f0b197ac5a1e1945810835765f526fe58384c0afcdb558',
+  hash: 'c8766f3f70d514b2b0c8fcf1173408d1f3b7e1e34f962ae0f4ccb937a8d49e3d',
   config: settings.fields,
   phases: [],
   state: rules.state,

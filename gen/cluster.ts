@@ -288,21 +288,26 @@ export type TicketsAre = Rec & { readonly kind: 'TicketsAre'; readonly tickets: 
 export type FencingNeeded = Rec & { readonly kind: 'FencingNeeded'; readonly requests: SortedMap<NodeId, Request> }
 
 /**
- * With the executor. `host` is this node in the transition, `action` one of its actions.
- * (spec/cluster.mu:150)
+ * With the executor. `host` is this node in the transition, `action` one of its actions. `cluster` is what it was computed
+ * from: another configuration may follow in the same step. (spec/cluster.mu:151)
  */
-export type Planned = Rec & { readonly kind: 'Planned'; readonly transition: Transition; readonly host: number }
-
-/** spec/cluster.mu:151 */
-export type Execute = Rec & { readonly kind: 'Execute'; readonly job: Job; readonly action: number }
+export type Planned = Rec & {
+  readonly kind: 'Planned'
+  readonly transition: Transition
+  readonly host: number
+  readonly cluster: Cluster
+}
 
 /** spec/cluster.mu:152 */
-export type CancelRecurring = Rec & { readonly kind: 'CancelRecurring'; readonly job: Job }
+export type Execute = Rec & { readonly kind: 'Execute'; readonly job: Job; readonly action: number }
 
 /** spec/cluster.mu:153 */
-export type Finished = Rec & { readonly kind: 'Finished'; readonly job: Job; readonly ending: Ending }
+export type CancelRecurring = Rec & { readonly kind: 'CancelRecurring'; readonly job: Job }
 
 /** spec/cluster.mu:154 */
+export type Finished = Rec & { readonly kind: 'Finished'; readonly job: Job; readonly ending: Ending }
+
+/** spec/cluster.mu:155 */
 export type Drain = Rec & { readonly kind: 'Drain' }
 
 export const PlaceShape: RecordShape = {
@@ -607,7 +612,11 @@ export const PlannedShape: RecordShape = {
   kind: 'record',
   name: 'Planned',
   tag: true,
-  fields: [{ name: 'transition', shape: TransitionShape }, { name: 'host', shape: { kind: 'int' } }],
+  fields: [
+    { name: 'transition', shape: TransitionShape },
+    { name: 'host', shape: { kind: 'int' } },
+    { name: 'cluster', shape: ClusterShape },
+  ],
 }
 
 export const ExecuteShape: RecordShape = {
@@ -660,7 +669,7 @@ const Fences$ = maker<Deed>('kind', 'host', 'action')
 const RosterIs$ = maker<RosterIs>('kind', 'roster')
 const FencingNeeded$ = maker<FencingNeeded>('kind', 'requests')
 const TicketStopped$ = maker<TicketStopped>('kind', 'ticket')
-const Planned$ = maker<Planned>('kind', 'transition', 'host')
+const Planned$ = maker<Planned>('kind', 'transition', 'host', 'cluster')
 const Execute$ = maker<Execute>('kind', 'job', 'action')
 const CancelRecurring$ = maker<CancelRecurring>('kind', 'job')
 const Barrier$ = maker<Order>('kind')
@@ -670,14 +679,14 @@ const Request$ = maker<Request>('name', 'action', 'timeout', 'delay', 'barred', 
 /** The number of the request by which a node makes sure that all know of its clean shutdown. */
 export const farewell: number = 0
 
-/** spec/cluster.mu:156 */
+/** spec/cluster.mu:157 */
 export function earlier(one: Place, other: Place): boolean {
   return one.ring.seq !== other.ring.seq
     ? one.ring.seq < other.ring.seq
     : one.ring.rep !== other.ring.rep ? one.ring.rep < other.ring.rep : one.index < other.index
 }
 
-/** spec/cluster.mu:164 */
+/** spec/cluster.mu:165 */
 export function flag(on: boolean): Value {
   return Value$({ text: on ? 'true' : 'false', truth: on, score: null, ms: null, number: null, thousandths: null })
 }
@@ -864,26 +873,26 @@ function react(name: string, phase: ControllerPhase): Reaction<ControllerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster.mu:234 */
+/** spec/cluster.mu:235 */
 function onStart(x: ControllerWork): void {
   const { config } = x
   x.emit(FirstCib$({ kind: 'FirstCib', cluster: config.initial }))
 }
 
-/** spec/cluster.mu:235 */
+/** spec/cluster.mu:236 */
 function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
   const { state } = x
   state.replica = x.wrote(78, alter(state.replica, { cluster }))
 }
 
-/** What is delivered from here on may have gaps. (spec/cluster.mu:240) */
+/** What is delivered from here on may have gaps. (spec/cluster.mu:241) */
 function onTransitional(x: ControllerWork): void {
   const { state } = x
   suspend(x)
   state.members = x.wrote(79, emptySet<NodeId>())
 }
 
-/** spec/cluster.mu:244 */
+/** spec/cluster.mu:245 */
 function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   suspend(x)
@@ -891,7 +900,7 @@ function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular
   state.members = x.wrote(81, all)
 }
 
-/** spec/cluster.mu:255 */
+/** spec/cluster.mu:256 */
 function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): void {
   const { state } = x
   configureOfController(x, cluster, changed)
@@ -909,8 +918,8 @@ function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): 
             nodes: replaceAt(
               state.replica.cluster.cib.nodes,
               h,
-              down(itemAt(state.replica.cluster.cib.nodes, h, '260:44')),
-              '260:7',
+              down(itemAt(state.replica.cluster.cib.nodes, h, '261:44')),
+              '261:7',
             ),
           }),
         }),
@@ -921,8 +930,8 @@ function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): 
   const cib = state.replica.cluster.cib
   const absences = mapOf<NodeId, Absence>(
     pairs(dropKeys(cluster.hosts, state.members)).filter(
-      ([n2, h2]) => itemAt(cib.nodes, h2, '267:13').peer !== null
-    ).map(([n2, h2]) => [n2, absenceOf(itemAt(cib.nodes, h2, '265:20'), get(state.asOf, n2) ?? 0)] as const),
+      ([n2, h2]) => itemAt(cib.nodes, h2, '268:13').peer !== null
+    ).map(([n2, h2]) => [n2, absenceOf(itemAt(cib.nodes, h2, '266:20'), get(state.asOf, n2) ?? 0)] as const),
   )
   const report = Report$({
     quorate: state.quorate,
@@ -937,7 +946,7 @@ function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): 
   x.emit(Announce$({ kind: 'Announce', word: Brings$({ kind: 'Brings', ring: state.ring, report }) }))
 }
 
-/** spec/cluster.mu:281 */
+/** spec/cluster.mu:282 */
 function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): void {
   const { self, state } = x
   if (!x.asked(86, now !== state.quorate)) return x.refuse(86) // it is as it was
@@ -947,7 +956,7 @@ function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): vo
   }
 }
 
-/** spec/cluster.mu:287 */
+/** spec/cluster.mu:288 */
 function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announced): void {
   const { self, state } = x
   matched: {
@@ -969,7 +978,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announce
       if (x.asked(93, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
           94,
-          put(state.reports, from2, alter(valueAt(state.reports, from2, '294:53'), { quorate: now })),
+          put(state.reports, from2, alter(valueAt(state.reports, from2, '295:53'), { quorate: now })),
         )
         break matched
       }
@@ -982,8 +991,8 @@ function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announce
           put(
             state.reports,
             from2,
-            alter(valueAt(state.reports, from2, '295:55'), {
-              own: after(x, valueAt(state.reports, from2, '295:82').own, job, ending),
+            alter(valueAt(state.reports, from2, '296:55'), {
+              own: after(x, valueAt(state.reports, from2, '296:82').own, job, ending),
             }),
           ),
         )
@@ -998,12 +1007,12 @@ function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announce
           put(
             state.reports,
             from2,
-            alter(valueAt(state.reports, from2, '297:9'), {
+            alter(valueAt(state.reports, from2, '298:9'), {
               absences: put(
-                valueAt(state.reports, from2, '297:9').absences,
+                valueAt(state.reports, from2, '298:9').absences,
                 node,
                 Absence$({
-                  seq: get(valueAt(state.reports, from2, '297:58').seen, node) ?? 0,
+                  seq: get(valueAt(state.reports, from2, '298:58').seen, node) ?? 0,
                   clean: true,
                   active: List.of<History>(),
                 }),
@@ -1029,7 +1038,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announce
   }
 }
 
-/** spec/cluster.mu:355 */
+/** spec/cluster.mu:356 */
 function onAnnouncedInActing(x: ControllerWork, { word, from: from2 }: Announced): void {
   const { state } = x
   matched: {
@@ -1062,7 +1071,7 @@ function onAnnouncedInActing(x: ControllerWork, { word, from: from2 }: Announced
       if (x.asked(103, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
           104,
-          put(state.reports, from2, alter(valueAt(state.reports, from2, '362:9'), { quorate: now })),
+          put(state.reports, from2, alter(valueAt(state.reports, from2, '363:9'), { quorate: now })),
         )
         recount(x)
         break matched
@@ -1094,27 +1103,27 @@ function onAnnouncedInActing(x: ControllerWork, { word, from: from2 }: Announced
   go(x)
 }
 
-/** spec/cluster.mu:430 */
+/** spec/cluster.mu:431 */
 function onEnough(x: ControllerWork): void {
   const { self, state } = x
-  if (!x.asked(110, self === min(state.members, '431:18'))) return x.refuse(110) // the first member says it
+  if (!x.asked(110, self === min(state.members, '432:18'))) return x.refuse(110) // the first member says it
   x.emit(Announce$({ kind: 'Announce', word: Enough$({ kind: 'Enough' }) }))
 }
 
-/** spec/cluster.mu:436 */
+/** spec/cluster.mu:437 */
 function onClock(x: ControllerWork, { now }: Clock): void {
   const { self, state } = x
   // the first member says it
-  if (!x.asked(111, size(state.members) !== 0 && self === min(state.members, '437:36'))) return x.refuse(111)
+  if (!x.asked(111, size(state.members) !== 0 && self === min(state.members, '438:36'))) return x.refuse(111)
   x.emit(Announce$({ kind: 'Announce', word: Ticks$({ kind: 'Ticks', now }) }))
 }
 
-/** spec/cluster.mu:440 */
+/** spec/cluster.mu:441 */
 function onShareNodelist(x: ControllerWork, { snapshot }: ShareNodelist): void {
   x.emit(Announce$({ kind: 'Announce', word: Lists$({ kind: 'Lists', snapshot }) }))
 }
 
-/** spec/cluster.mu:444 */
+/** spec/cluster.mu:445 */
 function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
   const { state } = x
   matched: {
@@ -1158,7 +1167,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
   }
 }
 
-/** spec/cluster.mu:468 */
+/** spec/cluster.mu:469 */
 function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
   const { state } = x
   if (x.asked(116, !same(tickets, state.replica.cluster.cib.tickets))) {
@@ -1175,7 +1184,7 @@ function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
   }
 }
 
-/** spec/cluster.mu:474 */
+/** spec/cluster.mu:475 */
 function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): void {
   const { state } = x
   configureOfController(x, cluster, changed)
@@ -1184,14 +1193,14 @@ function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): 
   }
 }
 
-/** spec/cluster.mu:507 */
+/** spec/cluster.mu:508 */
 function onAsk(x: ControllerWork, { order }: Ask): void {
   const { config, state } = x
   if (!x.asked(121, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(121) // it is for replication
-  x.arm(escalation, delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), '509:5'))
+  x.arm(escalation, delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), '510:5'))
 }
 
-/** Only a shutdown that is blocked is given up. Actions have their own timeouts. (spec/cluster.mu:526) */
+/** Only a shutdown that is blocked is given up. Actions have their own timeouts. (spec/cluster.mu:527) */
 function onEscalation(x: ControllerWork): void {
   const { config, state } = x
   if (x.asked(122, state.phase === 'Acting' && underWay(x))) {
@@ -1202,14 +1211,14 @@ function onEscalation(x: ControllerWork): void {
   }
 }
 
-/** spec/cluster.mu:535 */
+/** spec/cluster.mu:536 */
 function onAnswer(x: ControllerWork, { id }: Answer): void {
   if (!x.asked(123, id === farewell)) return x.refuse(123) // it is for the host
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
 }
 
-/** spec/cluster.mu:645 */
+/** spec/cluster.mu:646 */
 function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
   // a recurring operation finds what it did before
@@ -1218,7 +1227,7 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   x.emit(Announce$({ kind: 'Announce', word: Ran$({ kind: 'Ran', job, ending }) }))
 }
 
-/** To fence a member ends the ring, so the announcement may come too late for it. (spec/cluster.mu:652) */
+/** To fence a member ends the ring, so the announcement may come too late for it. (spec/cluster.mu:653) */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
   if (x.asked(126, done2 && action !== 'on')) {
@@ -1226,7 +1235,7 @@ function onFencingOver(x: ControllerWork, { node, action, done: done2 }: Fencing
   }
 }
 
-/** spec/cluster.mu:249 */
+/** spec/cluster.mu:250 */
 function suspend(x: ControllerWork): void {
   const { state } = x
   x.become(0, 'Waiting')
@@ -1234,44 +1243,44 @@ function suspend(x: ControllerWork): void {
   x.cancel(enough)
 }
 
-/** spec/cluster.mu:305 */
+/** spec/cluster.mu:306 */
 function begin(x: ControllerWork): void {
   const { config, state } = x
   x.become(2, 'Acting')
   let cib: Cib = state.replica.cluster.cib
   for (const [n, h] of pairs(state.replica.cluster.hosts)) {
     if (x.asked(3, has(state.members, n))) {
-      const node = present(itemAt(cib.nodes, h, '310:28'), valueAt(state.reports, n, '310:42').own)
+      const node = present(itemAt(cib.nodes, h, '311:28'), valueAt(state.reports, n, '311:42').own)
       cib = alter(cib, {
-        nodes: replaceAt(cib.nodes, h, valueAt(state.reports, n, '311:28').departed ? departed(node) : node, '311:9'),
+        nodes: replaceAt(cib.nodes, h, valueAt(state.reports, n, '312:28').departed ? departed(node) : node, '312:9'),
       })
     } else {
       state.seen = x.wrote(
         4,
-        put(state.seen, n, max(new List<number>(state.reports.values.map(r => get(r.seen, n) ?? 0)), '313:20')),
+        put(state.seen, n, max(new List<number>(state.reports.values.map(r => get(r.seen, n) ?? 0)), '314:20')),
       )
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
           accounted(
-            itemAt(cib.nodes, h, '315:11'),
+            itemAt(cib.nodes, h, '316:11'),
             new List<Absence>(
               state.reports.values.filter(r2 => has(keysOf(r2.absences), n)).map(
-                r2 => valueAt(r2.absences, n, '316:12')
+                r2 => valueAt(r2.absences, n, '317:12')
               ),
             ),
-            valueAt(state.seen, n, '317:11'),
+            valueAt(state.seen, n, '318:11'),
           ),
-          '314:9',
+          '315:9',
         ),
       })
     }
   }
   state.asOf = x.wrote(5, state.seen)
-  cib = alter(cib, { now: maxOf(state.reports.values, r3 => r3.now, [], '322:16') })
+  cib = alter(cib, { now: maxOf(state.reports.values, r3 => r3.now, [], '323:16') })
   cib = alter(cib, { panics: state.reports.values.some(r4 => r4.panics) })
-  cib = alter(cib, { coordinator: get(state.replica.cluster.hosts, min(state.members, '324:51')) })
+  cib = alter(cib, { coordinator: get(state.replica.cluster.hosts, min(state.members, '325:51')) })
   state.replica = x.wrote(
     6,
     Replica$({ place: Place$({ ring: state.ring, index: 0 }), cluster: alter(state.replica.cluster, { cib }) }),
@@ -1293,7 +1302,7 @@ function begin(x: ControllerWork): void {
   go(x)
 }
 
-/** spec/cluster.mu:346 */
+/** spec/cluster.mu:347 */
 function recount(x: ControllerWork): void {
   const { state } = x
   state.replica = x.wrote(
@@ -1314,7 +1323,7 @@ function recount(x: ControllerWork): void {
   x.emit(Serving$({ kind: 'Serving', quorate: quorum(x) }))
 }
 
-/** spec/cluster.mu:379 */
+/** spec/cluster.mu:380 */
 function learn(x: ControllerWork, host: number, now: Own): void {
   const { state } = x
   state.replica = x.wrote(
@@ -1325,8 +1334,8 @@ function learn(x: ControllerWork, host: number, now: Own): void {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             host,
-            updated(itemAt(state.replica.cluster.cib.nodes, host, '382:50'), now),
-            '382:7',
+            updated(itemAt(state.replica.cluster.cib.nodes, host, '383:50'), now),
+            '383:7',
           ),
         }),
       }),
@@ -1334,7 +1343,7 @@ function learn(x: ControllerWork, host: number, now: Own): void {
   )
 }
 
-/** spec/cluster.mu:384 */
+/** spec/cluster.mu:385 */
 function ranAt(x: ControllerWork, from2: NodeId, job: Job, ending: Ending): void {
   const { state } = x
   const h = get(state.replica.cluster.hosts, from2)
@@ -1345,8 +1354,8 @@ function ranAt(x: ControllerWork, from2: NodeId, job: Job, ending: Ending): void
         put(
           state.reports,
           from2,
-          alter(valueAt(state.reports, from2, '387:9'), {
-            own: after(x, valueAt(state.reports, from2, '387:36').own, job, ending),
+          alter(valueAt(state.reports, from2, '388:9'), {
+            own: after(x, valueAt(state.reports, from2, '388:36').own, job, ending),
           }),
         ),
       )
@@ -1375,12 +1384,12 @@ function ranAt(x: ControllerWork, from2: NodeId, job: Job, ending: Ending): void
   }
 }
 
-/** spec/cluster.mu:403 */
+/** spec/cluster.mu:404 */
 function fencedAt(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   state.fenced = x.wrote(23, without(state.fenced, setOf<NodeId>([node])))
   if (!x.asked(24, has(keysOf(state.replica.cluster.hosts), node))) return // it has no part in this
-  const h = valueAt(state.replica.cluster.hosts, node, '406:13')
+  const h = valueAt(state.replica.cluster.hosts, node, '407:13')
   state.replica = x.wrote(
     25,
     alter(state.replica, {
@@ -1389,8 +1398,8 @@ function fencedAt(x: ControllerWork, node: NodeId): void {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             h,
-            down(itemAt(state.replica.cluster.cib.nodes, h, '407:42')),
-            '407:5',
+            down(itemAt(state.replica.cluster.cib.nodes, h, '408:42')),
+            '408:5',
           ),
         }),
       }),
@@ -1408,17 +1417,17 @@ function fencedAt(x: ControllerWork, node: NodeId): void {
   }
 }
 
-/** spec/cluster.mu:420 */
+/** spec/cluster.mu:421 */
 function unfencedAt(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   // nobody waits for it
   if (!x.asked(
     30,
     has(keysOf(state.fencing), node) &&
-      valueAt(state.fencing, node, '421:36').action === 'on' &&
+      valueAt(state.fencing, node, '422:36').action === 'on' &&
       has(keysOf(state.replica.cluster.hosts), node),
   )) return
-  const h = valueAt(state.replica.cluster.hosts, node, '423:13')
+  const h = valueAt(state.replica.cluster.hosts, node, '424:13')
   state.steps = x.wrote(
     31,
     keepPairs(state.steps, (id, s) => !s.begun || !same(s.deed, Fences$({ kind: 'Fences', host: h, action: 'on' }))),
@@ -1430,7 +1439,7 @@ function unfencedAt(x: ControllerWork, node: NodeId): void {
   }
 }
 
-/** spec/cluster.mu:462 */
+/** spec/cluster.mu:463 */
 function watch(x: ControllerWork, ticket: string, leaving: boolean): void {
   const { state } = x
   if (!x.asked(34, leaving !== has(keysOf(state.vacant), ticket))) return // it is as it was
@@ -1445,7 +1454,7 @@ function watch(x: ControllerWork, ticket: string, leaving: boolean): void {
 
 /**
  * Another configuration under the present status. It may have other nodes, or have them in other places.
- * (spec/cluster.mu:480)
+ * (spec/cluster.mu:481)
  */
 function configureOfController(x: ControllerWork, given2: Cluster, changed: SortedSet<string>): void {
   const { self, state } = x
@@ -1459,13 +1468,13 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
   })
   for (const [n, h] of pairs(given2.hosts)) {
     if (x.asked(38, has(keysOf(before2.hosts), n))) {
-      const old = itemAt(before2.cib.nodes, valueAt(before2.hosts, n, '491:36'), '491:19')
+      const old = itemAt(before2.cib.nodes, valueAt(before2.hosts, n, '492:36'), '492:19')
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
-          updated(alter(itemAt(cib.nodes, h, '492:33'), { peer: old.peer }), outdated(ownOf(old), changed)),
-          '492:9',
+          updated(alter(itemAt(cib.nodes, h, '493:33'), { peer: old.peer }), outdated(ownOf(old), changed)),
+          '493:9',
         ),
       })
     } else if (x.asked(39, has(keysOf(state.reports), n))) {
@@ -1473,8 +1482,8 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
         nodes: replaceAt(
           cib.nodes,
           h,
-          present(itemAt(cib.nodes, h, '494:33'), valueAt(state.reports, n, '494:47').own),
-          '494:9',
+          present(itemAt(cib.nodes, h, '495:33'), valueAt(state.reports, n, '495:47').own),
+          '495:9',
         ),
       })
     }
@@ -1486,7 +1495,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
       state.steps,
       mapOf<number, number>(
         pairs(keepKeys(before2.hosts, keysOf(given2.hosts))).map(
-          ([n2, h2]) => [h2, valueAt(given2.hosts, n2, '498:38')] as const
+          ([n2, h2]) => [h2, valueAt(given2.hosts, n2, '499:38')] as const
         ),
       ),
     ),
@@ -1495,7 +1504,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
   state.replica = x.wrote(42, alter(state.replica, { cluster: alter(given2, { cib }) }))
 }
 
-/** spec/cluster.mu:512 */
+/** spec/cluster.mu:513 */
 function retire(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   const h = get(state.replica.cluster.hosts, node)
@@ -1508,17 +1517,17 @@ function retire(x: ControllerWork, node: NodeId): void {
     state.stale = x.wrote(44, true)
     if (!x.asked(45, node === self)) return // another node shuts down
     state.own = x.wrote(46, marked(state.own, 'shutdown', flag(true)))
-    x.arm(escalation, delay(patience(x), '520:9'))
+    x.arm(escalation, delay(patience(x), '521:9'))
   }
 }
 
-/** spec/cluster.mu:543 */
+/** spec/cluster.mu:544 */
 function go(x: ControllerWork): void {
   const { state } = x
   state.replica = x.wrote(
     47,
     alter(state.replica, {
-      place: alter(state.replica.place, { index: int(state.replica.place.index + 1, '544:28') }),
+      place: alter(state.replica.place, { index: int(state.replica.place.index + 1, '545:28') }),
     }),
   )
   advance(x)
@@ -1537,7 +1546,7 @@ function go(x: ControllerWork): void {
 
 /**
  * An aborted transition is followed by another when its actions have ended. Fencing goes on across transitions.
- * (spec/cluster.mu:557)
+ * (spec/cluster.mu:558)
  */
 function advance(x: ControllerWork): void {
   const { state } = x
@@ -1548,7 +1557,7 @@ function advance(x: ControllerWork): void {
   if (!x.asked(52, !state.stale)) return // actions are in flight
   let next: List<number> = ready(state.steps)
   for (let turn = 0; x.asked(53, size(next) !== 0); turn++) {
-    round(turn, 10000, '562:5')
+    round(turn, 10000, '563:5')
     for (const id of next.items) {
       fire(x, id)
     }
@@ -1559,13 +1568,13 @@ function advance(x: ControllerWork): void {
     x,
     mapOf<NodeId, Request>(
       pairs(state.replica.cluster.hosts).filter(([n, h]) => has(keysOf(actions), h)).map(
-        ([n, h]) => [n, requestFor(x, h, valueAt(actions, h, '567:30'))] as const
+        ([n, h]) => [n, requestFor(x, h, valueAt(actions, h, '568:30'))] as const
       ),
     ),
   )
 }
 
-/** spec/cluster.mu:570 */
+/** spec/cluster.mu:571 */
 function fence(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
   const { state } = x
   if (!x.asked(54, !same(requests, state.fencing))) return // it goes on
@@ -1573,7 +1582,7 @@ function fence(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
   x.emit(FencingNeeded$({ kind: 'FencingNeeded', requests }))
 }
 
-/** spec/cluster.mu:576 */
+/** spec/cluster.mu:577 */
 function plan(x: ControllerWork): void {
   const { state } = x
   const cib = state.replica.cluster.cib
@@ -1590,7 +1599,7 @@ function plan(x: ControllerWork): void {
   )
   for (const [ticket, done2] of pairs(state.vacant)) {
     state.vacant = x.wrote(60, put(state.vacant, ticket, !state.partial && vacated(transition.work, all, ticket)))
-    if (x.asked(61, valueAt(state.vacant, ticket, '586:10') && !done2)) {
+    if (x.asked(61, valueAt(state.vacant, ticket, '587:10') && !done2)) {
       x.emit(TicketStopped$({ kind: 'TicketStopped', ticket }))
     }
   }
@@ -1599,18 +1608,18 @@ function plan(x: ControllerWork): void {
     state.barred = x.wrote(62, setOf<string>(cib.resources.items.map(r => r.name)))
   } else {
     state.barred = x.wrote(63, barredOn(transition.work, h))
-    x.emit(Planned$({ kind: 'Planned', transition, host: h }))
+    x.emit(Planned$({ kind: 'Planned', transition, host: h, cluster: state.replica.cluster }))
   }
 }
 
-/** spec/cluster.mu:609 */
+/** spec/cluster.mu:610 */
 function fire(x: ControllerWork, id: number): void {
   const { state } = x
-  const step = valueAt(state.steps, id, '610:16')
+  const step = valueAt(state.steps, id, '611:16')
   if (x.asked(64, hostOf(step) === null)) {
     state.steps = x.wrote(65, dropKeys(state.steps, setOf<number>([id])))
   } else {
-    state.steps = x.wrote(66, put(state.steps, id, alter(valueAt(state.steps, id, '611:64'), { begun: true })))
+    state.steps = x.wrote(66, put(state.steps, id, alter(valueAt(state.steps, id, '612:64'), { begun: true })))
   }
   const it = step.deed
   if (it.kind === 'Runs') {
@@ -1647,8 +1656,8 @@ function fire(x: ControllerWork, id: number): void {
             nodes: replaceAt(
               state.replica.cluster.cib.nodes,
               h5,
-              departed(itemAt(state.replica.cluster.cib.nodes, h5, '634:50')),
-              '634:9',
+              departed(itemAt(state.replica.cluster.cib.nodes, h5, '635:50')),
+              '635:9',
             ),
           }),
         }),
@@ -1662,32 +1671,32 @@ function fire(x: ControllerWork, id: number): void {
   }
 }
 
-/** spec/cluster.mu:224 */
+/** spec/cluster.mu:225 */
 function place({ self, state }: ControllerReading): number | null {
   return get(state.replica.cluster.hosts, self)
 }
 
-/** spec/cluster.mu:225 */
+/** spec/cluster.mu:226 */
 function quorum({ state }: ControllerReading): boolean {
   return subset(state.members, keysOf(state.reports)) && state.reports.values.every(report => report.quorate)
 }
 
-/** spec/cluster.mu:226 */
+/** spec/cluster.mu:227 */
 function idle({ state }: ControllerReading): boolean {
   return state.phase === 'Acting' && !state.stale && !state.partial && !state.waits && size(state.steps) === 0
 }
 
-/** spec/cluster.mu:227 */
+/** spec/cluster.mu:228 */
 function settings({ state }: ControllerReading): SortedMap<string, Value> {
   return merged(state.replica.cluster.cib.settings, nobody)
 }
 
-/** spec/cluster.mu:228 */
+/** spec/cluster.mu:229 */
 function after(x: ControllerReading, before2: Own, job: Job, ending: Ending): Own {
   return ended(before2, job, ending, truth(settings(x), 'start-failure-is-fatal', true))
 }
 
-/** A member that the CIB lacks may be added later, and then its own state is needed. (spec/cluster.mu:335) */
+/** A member that the CIB lacks may be added later, and then its own state is needed. (spec/cluster.mu:336) */
 function spent(report: Report, listed: boolean): Report {
   return alter(report, {
     fresh: false,
@@ -1698,29 +1707,29 @@ function spent(report: Report, listed: boolean): Report {
   })
 }
 
-/** spec/cluster.mu:378 */
+/** spec/cluster.mu:379 */
 function known({ state }: ControllerReading, host: number): Own {
-  return ownOf(itemAt(state.replica.cluster.cib.nodes, host, '378:36'))
+  return ownOf(itemAt(state.replica.cluster.cib.nodes, host, '379:36'))
 }
 
-/** spec/cluster.mu:505 */
+/** spec/cluster.mu:506 */
 function patience(x: ControllerReading): number {
-  return int(time(settings(x), 'shutdown-escalation', 1200000) * 1, '505:29')
+  return int(time(settings(x), 'shutdown-escalation', 1200000) * 1, '506:29')
 }
 
-/** spec/cluster.mu:554 */
+/** spec/cluster.mu:555 */
 function underWay({ state }: ControllerReading): boolean {
   return size(inFlight(state.steps)) !== 0 || state.replica.cluster.cib.nodes.items.some(node => busy(node))
 }
 
-/** spec/cluster.mu:597 */
+/** spec/cluster.mu:598 */
 function requestFor(x: ControllerReading, host: number, action: string): Request {
   const { state } = x
   return Request$({
-    name: itemAt(state.replica.cluster.cib.nodes, host, '601:11').name,
+    name: itemAt(state.replica.cluster.cib.nodes, host, '602:11').name,
     action,
     timeout: time(settings(x), 'stonith-timeout', 60000),
-    delay: action === 'on' ? 0 : int(1000 * (get(state.delays, host) ?? 0), '604:42'),
+    delay: action === 'on' ? 0 : int(1000 * (get(state.delays, host) ?? 0), '605:42'),
     barred: state.barred,
     succeeded: emptySet<Call>(),
   })
@@ -1740,134 +1749,134 @@ const settingsOfController: Settings<ControllerConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 250, column: 5, text: 'become Waiting', field: 'phase' },
-  /* 1 */ { kind: 'assign', file, line: 251, column: 5, text: 'reports := {}', field: 'reports' },
-  /* 2 */ { kind: 'assign', file, line: 306, column: 5, text: 'become Acting', field: 'phase' },
-  /* 3 */ { kind: 'if', file, line: 309, column: 10, text: 'n in members' },
-  /* 4 */ { kind: 'assign', file, line: 313, column: 9, text: 'seen[n] := max([get(r.seen, n) ?? 0 for _, r in reports])', field: 'seen' },
-  /* 5 */ { kind: 'assign', file, line: 321, column: 5, text: 'asOf := seen', field: 'asOf' },
-  /* 6 */ { kind: 'assign', file, line: 325, column: 5, text: 'replica := Replica(place: Place(ring: ring, index: 0), cluster: replica.cluster with { cib: cib })', field: 'replica' },
-  /* 7 */ { kind: 'assign', file, line: 327, column: 5, text: 'waits := (forall _, r in reports: r.fresh) and not keys(replica.cluster.hosts) subset members', field: 'waits' },
-  /* 8 */ { kind: 'if', file, line: 328, column: 8, text: 'waits' },
-  /* 9 */ { kind: 'assign', file, line: 328, column: 36, text: 'fresh := false', field: 'fresh' },
-  /* 10 */ { kind: 'assign', file, line: 329, column: 5, text: 'reports := { n: spent(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
-  /* 11 */ { kind: 'assign', file, line: 347, column: 5, text: 'replica.cluster.cib.quorate := quorum()', field: 'replica' },
-  /* 12 */ { kind: 'if', file, line: 348, column: 8, text: 'quorum()' },
-  /* 13 */ { kind: 'assign', file, line: 348, column: 19, text: 'replica.cluster.cib.panics := true', field: 'replica' },
-  /* 14 */ { kind: 'assign', file, line: 349, column: 5, text: 'stale := true', field: 'stale' },
-  /* 15 */ { kind: 'assign', file, line: 382, column: 7, text: 'replica.cluster.cib.nodes[host] := updated(replica.cluster.cib.nodes[host], now)', field: 'replica' },
-  /* 16 */ { kind: 'if', file, line: 386, column: 18, text: 'from in keys(reports)' },
-  /* 17 */ { kind: 'assign', file, line: 387, column: 9, text: 'reports[from].own := after(reports[from].own, job, ending)', field: 'reports' },
-  /* 18 */ { kind: 'assign', file, line: 391, column: 9, text: 'replica.cluster.cib.now := max(replica.cluster.cib.now, ending.at)', field: 'replica' },
-  /* 19 */ { kind: 'assign', file, line: 393, column: 9, text: 'steps := steps - mine', field: 'steps' },
-  /* 20 */ { kind: 'when', file, line: 394, column: 14, text: 'job.task != "notify"', reason: 'its result is not recorded, so another transition would only repeat it' },
-  /* 21 */ { kind: 'if', file, line: 396, column: 12, text: 'mine == {} or failed(job, ending) or isProbe(job) and ending.code != job.expected' },
-  /* 22 */ { kind: 'assign', file, line: 397, column: 11, text: 'stale := true', field: 'stale' },
-  /* 23 */ { kind: 'assign', file, line: 404, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 24 */ { kind: 'when', file, line: 405, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'it has no part in this' },
-  /* 25 */ { kind: 'assign', file, line: 407, column: 5, text: 'replica.cluster.cib.nodes[h] := down(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 26 */ { kind: 'if', file, line: 410, column: 8, text: 'node in members or over == {}' },
-  /* 27 */ { kind: 'assign', file, line: 410, column: 40, text: 'stale := true', field: 'stale' },
-  /* 28 */ { kind: 'assign', file, line: 411, column: 5, text: 'steps := steps - over', field: 'steps' },
-  /* 29 */ { kind: 'if', file, line: 414, column: 8, text: 'node == self' },
-  /* 30 */ { kind: 'when', file, line: 421, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'nobody waits for it' },
-  /* 31 */ { kind: 'assign', file, line: 424, column: 5, text: 'steps := { id: s for id, s in steps where not s.begun or s.deed != Fences(host: h, action: "on") }', field: 'steps' },
-  /* 32 */ { kind: 'if', file, line: 427, column: 8, text: 'node == self' },
-  /* 33 */ { kind: 'assign', file, line: 427, column: 23, text: 'own := unfenced(own)', field: 'own' },
-  /* 34 */ { kind: 'when', file, line: 463, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'it is as it was' },
-  /* 35 */ { kind: 'assign', file, line: 464, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
-  /* 36 */ { kind: 'assign', file, line: 465, column: 5, text: 'stale := true', field: 'stale' },
-  /* 37 */ { kind: 'assign', file, line: 481, column: 5, text: 'own := outdated(own, changed)', field: 'own' },
-  /* 38 */ { kind: 'if', file, line: 490, column: 10, text: 'n in keys(before.hosts)' },
-  /* 39 */ { kind: 'if', file, line: 493, column: 17, text: 'n in keys(reports)' },
-  /* 40 */ { kind: 'assign', file, line: 498, column: 5, text: 'steps := carriedOver(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
-  /* 41 */ { kind: 'assign', file, line: 499, column: 5, text: 'stale := true', field: 'stale' },
-  /* 42 */ { kind: 'assign', file, line: 500, column: 5, text: 'replica.cluster := given with { cib: cib }', field: 'replica' },
-  /* 43 */ { kind: 'if', file, line: 514, column: 18, text: 'node == self' },
-  /* 44 */ { kind: 'assign', file, line: 517, column: 9, text: 'stale := true', field: 'stale' },
-  /* 45 */ { kind: 'when', file, line: 518, column: 14, text: 'node == self', reason: 'another node shuts down' },
-  /* 46 */ { kind: 'assign', file, line: 519, column: 9, text: 'own := marked(own, "shutdown", Some(flag(true)))', field: 'own' },
-  /* 47 */ { kind: 'assign', file, line: 544, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
-  /* 48 */ { kind: 'if', file, line: 547, column: 8, text: 'not underWay() and (partial or steps == {} and exists _, done in vacant: not done)' },
-  /* 49 */ { kind: 'assign', file, line: 548, column: 7, text: 'stale := true', field: 'stale' },
-  /* 50 */ { kind: 'when', file, line: 558, column: 10, text: 'not waits', reason: 'nodes may still come' },
-  /* 51 */ { kind: 'if', file, line: 559, column: 8, text: 'stale and (not underWay() or overdue(replica.cluster.cib))' },
-  /* 52 */ { kind: 'when', file, line: 560, column: 10, text: 'not stale', reason: 'actions are in flight' },
-  /* 53 */ { kind: 'while', file, line: 562, column: 11, text: 'next != []' },
-  /* 54 */ { kind: 'when', file, line: 571, column: 10, text: 'requests != fencing', reason: 'it goes on' },
-  /* 55 */ { kind: 'assign', file, line: 572, column: 5, text: 'fencing := requests', field: 'fencing' },
-  /* 56 */ { kind: 'assign', file, line: 578, column: 5, text: 'partial := underWay()', field: 'partial' },
-  /* 57 */ { kind: 'assign', file, line: 579, column: 5, text: 'stale := false', field: 'stale' },
-  /* 58 */ { kind: 'assign', file, line: 582, column: 5, text: 'steps := if partial then urgentSteps(all, steps, cib) else all', field: 'steps' },
-  /* 59 */ { kind: 'assign', file, line: 583, column: 5, text: 'delays := { a.host ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
-  /* 60 */ { kind: 'assign', file, line: 585, column: 7, text: 'vacant[ticket] := not partial and vacated(transition.work, all, ticket)', field: 'vacant' },
-  /* 61 */ { kind: 'if', file, line: 586, column: 10, text: 'vacant[ticket] and not done' },
-  /* 62 */ { kind: 'assign', file, line: 589, column: 15, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
-  /* 63 */ { kind: 'assign', file, line: 591, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
-  /* 64 */ { kind: 'if', file, line: 611, column: 8, text: 'hostOf(step) == None' },
-  /* 65 */ { kind: 'assign', file, line: 611, column: 31, text: 'steps := steps - { id }', field: 'steps' },
-  /* 66 */ { kind: 'assign', file, line: 611, column: 64, text: 'steps[id].begun := true', field: 'steps' },
-  /* 67 */ { kind: 'when', file, line: 615, column: 14, text: 'Some(h) == place()', reason: 'another node runs it' },
-  /* 68 */ { kind: 'assign', file, line: 616, column: 9, text: 'own := begun(own, job)', field: 'own' },
-  /* 69 */ { kind: 'when', file, line: 621, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
-  /* 70 */ { kind: 'assign', file, line: 622, column: 9, text: 'own := unwatched(own, job)', field: 'own' },
-  /* 71 */ { kind: 'if', file, line: 627, column: 12, text: 'Some(h) == place()' },
-  /* 72 */ { kind: 'assign', file, line: 627, column: 33, text: 'own := forgiven(own, name)', field: 'own' },
-  /* 73 */ { kind: 'if', file, line: 631, column: 12, text: 'Some(h) == place()' },
-  /* 74 */ { kind: 'assign', file, line: 631, column: 33, text: 'own := forgotten(own, name)', field: 'own' },
-  /* 75 */ { kind: 'assign', file, line: 634, column: 9, text: 'replica.cluster.cib.nodes[h] := departed(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 76 */ { kind: 'when', file, line: 635, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 77 */ { kind: 'assign', file, line: 636, column: 9, text: 'released := true', field: 'released' },
-  /* 78 */ { kind: 'assign', file, line: 235, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
-  /* 79 */ { kind: 'assign', file, line: 242, column: 5, text: 'members := {}', field: 'members' },
-  /* 80 */ { kind: 'assign', file, line: 246, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 81 */ { kind: 'assign', file, line: 247, column: 5, text: 'members := all', field: 'members' },
-  /* 82 */ { kind: 'when', file, line: 257, column: 10, text: 'members != {}', reason: 'the ring has ended' },
-  /* 83 */ { kind: 'assign', file, line: 258, column: 5, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
-  /* 84 */ { kind: 'assign', file, line: 260, column: 7, text: 'replica.cluster.cib.nodes[h] := down(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 85 */ { kind: 'assign', file, line: 262, column: 5, text: 'fenced := {}', field: 'fenced' },
-  /* 86 */ { kind: 'when', file, line: 282, column: 10, text: 'now != quorate', reason: 'it is as it was' },
-  /* 87 */ { kind: 'assign', file, line: 283, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 88 */ { kind: 'if', file, line: 284, column: 8, text: 'self in keys(reports)' },
-  /* 89 */ { kind: 'where', file, line: 289, column: 36, text: 'theirs == ring and from in members' },
-  /* 90 */ { kind: 'assign', file, line: 290, column: 9, text: 'reports[from] := report', field: 'reports' },
-  /* 91 */ { kind: 'if', file, line: 291, column: 12, text: 'from == self and report.quorate != quorate' },
-  /* 92 */ { kind: 'if', file, line: 292, column: 12, text: 'members subset keys(reports)' },
-  /* 93 */ { kind: 'where', file, line: 294, column: 28, text: 'from in keys(reports)' },
-  /* 94 */ { kind: 'assign', file, line: 294, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 95 */ { kind: 'where', file, line: 295, column: 30, text: 'from in keys(reports)' },
-  /* 96 */ { kind: 'assign', file, line: 295, column: 55, text: 'reports[from].own := after(reports[from].own, job, ending)', field: 'reports' },
-  /* 97 */ { kind: 'where', file, line: 296, column: 35, text: 'done and from in keys(reports)' },
-  /* 98 */ { kind: 'assign', file, line: 297, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
-  /* 99 */ { kind: 'if', file, line: 298, column: 12, text: 'from == self' },
-  /* 100 */ { kind: 'assign', file, line: 298, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 101 */ { kind: 'where', file, line: 358, column: 35, text: 'done' },
-  /* 102 */ { kind: 'where', file, line: 359, column: 34, text: 'done' },
-  /* 103 */ { kind: 'where', file, line: 361, column: 28, text: 'from in keys(reports)' },
-  /* 104 */ { kind: 'assign', file, line: 362, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 105 */ { kind: 'assign', file, line: 366, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
-  /* 106 */ { kind: 'if', file, line: 367, column: 12, text: 'inFlight(steps) == []' },
-  /* 107 */ { kind: 'assign', file, line: 367, column: 36, text: 'stale := true', field: 'stale' },
-  /* 108 */ { kind: 'assign', file, line: 370, column: 9, text: 'waits := false', field: 'waits' },
-  /* 109 */ { kind: 'assign', file, line: 371, column: 9, text: 'fresh := false', field: 'fresh' },
-  /* 110 */ { kind: 'when', file, line: 431, column: 10, text: 'self == min(members)', reason: 'the first member says it' },
-  /* 111 */ { kind: 'when', file, line: 437, column: 10, text: 'members != {} and self == min(members)', reason: 'the first member says it' },
-  /* 112 */ { kind: 'assign', file, line: 448, column: 9, text: 'own := forgotten(own, resource)', field: 'own' },
-  /* 113 */ { kind: 'assign', file, line: 450, column: 9, text: 'stale := true', field: 'stale' },
-  /* 114 */ { kind: 'where', file, line: 452, column: 33, text: 'node not in members' },
-  /* 115 */ { kind: 'if', file, line: 458, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 116 */ { kind: 'if', file, line: 469, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
-  /* 117 */ { kind: 'assign', file, line: 469, column: 49, text: 'stale := true', field: 'stale' },
-  /* 118 */ { kind: 'assign', file, line: 470, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
-  /* 119 */ { kind: 'if', file, line: 471, column: 8, text: 'phase == Acting' },
-  /* 120 */ { kind: 'if', file, line: 476, column: 8, text: 'phase == Acting' },
-  /* 121 */ { kind: 'when', file, line: 508, column: 10, text: 'order == Retire', reason: 'it is for replication' },
-  /* 122 */ { kind: 'if', file, line: 527, column: 8, text: 'phase == Acting and underWay()' },
-  /* 123 */ { kind: 'when', file, line: 536, column: 10, text: 'id == farewell', reason: 'it is for the host' },
-  /* 124 */ { kind: 'when', file, line: 646, column: 10, text: 'job.interval == 0 or isNews(own, job, ending)', reason: 'a recurring operation finds what it did before' },
-  /* 125 */ { kind: 'assign', file, line: 647, column: 5, text: 'own := after(own, job, ending)', field: 'own' },
-  /* 126 */ { kind: 'if', file, line: 653, column: 8, text: 'done and action != "on"' },
-  /* 127 */ { kind: 'assign', file, line: 653, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 0 */ { kind: 'assign', file, line: 251, column: 5, text: 'become Waiting', field: 'phase' },
+  /* 1 */ { kind: 'assign', file, line: 252, column: 5, text: 'reports := {}', field: 'reports' },
+  /* 2 */ { kind: 'assign', file, line: 307, column: 5, text: 'become Acting', field: 'phase' },
+  /* 3 */ { kind: 'if', file, line: 310, column: 10, text: 'n in members' },
+  /* 4 */ { kind: 'assign', file, line: 314, column: 9, text: 'seen[n] := max([get(r.seen, n) ?? 0 for _, r in reports])', field: 'seen' },
+  /* 5 */ { kind: 'assign', file, line: 322, column: 5, text: 'asOf := seen', field: 'asOf' },
+  /* 6 */ { kind: 'assign', file, line: 326, column: 5, text: 'replica := Replica(place: Place(ring: ring, index: 0), cluster: replica.cluster with { cib: cib })', field: 'replica' },
+  /* 7 */ { kind: 'assign', file, line: 328, column: 5, text: 'waits := (forall _, r in reports: r.fresh) and not keys(replica.cluster.hosts) subset members', field: 'waits' },
+  /* 8 */ { kind: 'if', file, line: 329, column: 8, text: 'waits' },
+  /* 9 */ { kind: 'assign', file, line: 329, column: 36, text: 'fresh := false', field: 'fresh' },
+  /* 10 */ { kind: 'assign', file, line: 330, column: 5, text: 'reports := { n: spent(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
+  /* 11 */ { kind: 'assign', file, line: 348, column: 5, text: 'replica.cluster.cib.quorate := quorum()', field: 'replica' },
+  /* 12 */ { kind: 'if', file, line: 349, column: 8, text: 'quorum()' },
+  /* 13 */ { kind: 'assign', file, line: 349, column: 19, text: 'replica.cluster.cib.panics := true', field: 'replica' },
+  /* 14 */ { kind: 'assign', file, line: 350, column: 5, text: 'stale := true', field: 'stale' },
+  /* 15 */ { kind: 'assign', file, line: 383, column: 7, text: 'replica.cluster.cib.nodes[host] := updated(replica.cluster.cib.nodes[host], now)', field: 'replica' },
+  /* 16 */ { kind: 'if', file, line: 387, column: 18, text: 'from in keys(reports)' },
+  /* 17 */ { kind: 'assign', file, line: 388, column: 9, text: 'reports[from].own := after(reports[from].own, job, ending)', field: 'reports' },
+  /* 18 */ { kind: 'assign', file, line: 392, column: 9, text: 'replica.cluster.cib.now := max(replica.cluster.cib.now, ending.at)', field: 'replica' },
+  /* 19 */ { kind: 'assign', file, line: 394, column: 9, text: 'steps := steps - mine', field: 'steps' },
+  /* 20 */ { kind: 'when', file, line: 395, column: 14, text: 'job.task != "notify"', reason: 'its result is not recorded, so another transition would only repeat it' },
+  /* 21 */ { kind: 'if', file, line: 397, column: 12, text: 'mine == {} or failed(job, ending) or isProbe(job) and ending.code != job.expected' },
+  /* 22 */ { kind: 'assign', file, line: 398, column: 11, text: 'stale := true', field: 'stale' },
+  /* 23 */ { kind: 'assign', file, line: 405, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 24 */ { kind: 'when', file, line: 406, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'it has no part in this' },
+  /* 25 */ { kind: 'assign', file, line: 408, column: 5, text: 'replica.cluster.cib.nodes[h] := down(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 26 */ { kind: 'if', file, line: 411, column: 8, text: 'node in members or over == {}' },
+  /* 27 */ { kind: 'assign', file, line: 411, column: 40, text: 'stale := true', field: 'stale' },
+  /* 28 */ { kind: 'assign', file, line: 412, column: 5, text: 'steps := steps - over', field: 'steps' },
+  /* 29 */ { kind: 'if', file, line: 415, column: 8, text: 'node == self' },
+  /* 30 */ { kind: 'when', file, line: 422, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'nobody waits for it' },
+  /* 31 */ { kind: 'assign', file, line: 425, column: 5, text: 'steps := { id: s for id, s in steps where not s.begun or s.deed != Fences(host: h, action: "on") }', field: 'steps' },
+  /* 32 */ { kind: 'if', file, line: 428, column: 8, text: 'node == self' },
+  /* 33 */ { kind: 'assign', file, line: 428, column: 23, text: 'own := unfenced(own)', field: 'own' },
+  /* 34 */ { kind: 'when', file, line: 464, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'it is as it was' },
+  /* 35 */ { kind: 'assign', file, line: 465, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
+  /* 36 */ { kind: 'assign', file, line: 466, column: 5, text: 'stale := true', field: 'stale' },
+  /* 37 */ { kind: 'assign', file, line: 482, column: 5, text: 'own := outdated(own, changed)', field: 'own' },
+  /* 38 */ { kind: 'if', file, line: 491, column: 10, text: 'n in keys(before.hosts)' },
+  /* 39 */ { kind: 'if', file, line: 494, column: 17, text: 'n in keys(reports)' },
+  /* 40 */ { kind: 'assign', file, line: 499, column: 5, text: 'steps := carriedOver(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
+  /* 41 */ { kind: 'assign', file, line: 500, column: 5, text: 'stale := true', field: 'stale' },
+  /* 42 */ { kind: 'assign', file, line: 501, column: 5, text: 'replica.cluster := given with { cib: cib }', field: 'replica' },
+  /* 43 */ { kind: 'if', file, line: 515, column: 18, text: 'node == self' },
+  /* 44 */ { kind: 'assign', file, line: 518, column: 9, text: 'stale := true', field: 'stale' },
+  /* 45 */ { kind: 'when', file, line: 519, column: 14, text: 'node == self', reason: 'another node shuts down' },
+  /* 46 */ { kind: 'assign', file, line: 520, column: 9, text: 'own := marked(own, "shutdown", Some(flag(true)))', field: 'own' },
+  /* 47 */ { kind: 'assign', file, line: 545, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
+  /* 48 */ { kind: 'if', file, line: 548, column: 8, text: 'not underWay() and (partial or steps == {} and exists _, done in vacant: not done)' },
+  /* 49 */ { kind: 'assign', file, line: 549, column: 7, text: 'stale := true', field: 'stale' },
+  /* 50 */ { kind: 'when', file, line: 559, column: 10, text: 'not waits', reason: 'nodes may still come' },
+  /* 51 */ { kind: 'if', file, line: 560, column: 8, text: 'stale and (not underWay() or overdue(replica.cluster.cib))' },
+  /* 52 */ { kind: 'when', file, line: 561, column: 10, text: 'not stale', reason: 'actions are in flight' },
+  /* 53 */ { kind: 'while', file, line: 563, column: 11, text: 'next != []' },
+  /* 54 */ { kind: 'when', file, line: 572, column: 10, text: 'requests != fencing', reason: 'it goes on' },
+  /* 55 */ { kind: 'assign', file, line: 573, column: 5, text: 'fencing := requests', field: 'fencing' },
+  /* 56 */ { kind: 'assign', file, line: 579, column: 5, text: 'partial := underWay()', field: 'partial' },
+  /* 57 */ { kind: 'assign', file, line: 580, column: 5, text: 'stale := false', field: 'stale' },
+  /* 58 */ { kind: 'assign', file, line: 583, column: 5, text: 'steps := if partial then urgentSteps(all, steps, cib) else all', field: 'steps' },
+  /* 59 */ { kind: 'assign', file, line: 584, column: 5, text: 'delays := { a.host ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
+  /* 60 */ { kind: 'assign', file, line: 586, column: 7, text: 'vacant[ticket] := not partial and vacated(transition.work, all, ticket)', field: 'vacant' },
+  /* 61 */ { kind: 'if', file, line: 587, column: 10, text: 'vacant[ticket] and not done' },
+  /* 62 */ { kind: 'assign', file, line: 590, column: 15, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
+  /* 63 */ { kind: 'assign', file, line: 592, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
+  /* 64 */ { kind: 'if', file, line: 612, column: 8, text: 'hostOf(step) == None' },
+  /* 65 */ { kind: 'assign', file, line: 612, column: 31, text: 'steps := steps - { id }', field: 'steps' },
+  /* 66 */ { kind: 'assign', file, line: 612, column: 64, text: 'steps[id].begun := true', field: 'steps' },
+  /* 67 */ { kind: 'when', file, line: 616, column: 14, text: 'Some(h) == place()', reason: 'another node runs it' },
+  /* 68 */ { kind: 'assign', file, line: 617, column: 9, text: 'own := begun(own, job)', field: 'own' },
+  /* 69 */ { kind: 'when', file, line: 622, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
+  /* 70 */ { kind: 'assign', file, line: 623, column: 9, text: 'own := unwatched(own, job)', field: 'own' },
+  /* 71 */ { kind: 'if', file, line: 628, column: 12, text: 'Some(h) == place()' },
+  /* 72 */ { kind: 'assign', file, line: 628, column: 33, text: 'own := forgiven(own, name)', field: 'own' },
+  /* 73 */ { kind: 'if', file, line: 632, column: 12, text: 'Some(h) == place()' },
+  /* 74 */ { kind: 'assign', file, line: 632, column: 33, text: 'own := forgotten(own, name)', field: 'own' },
+  /* 75 */ { kind: 'assign', file, line: 635, column: 9, text: 'replica.cluster.cib.nodes[h] := departed(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 76 */ { kind: 'when', file, line: 636, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 77 */ { kind: 'assign', file, line: 637, column: 9, text: 'released := true', field: 'released' },
+  /* 78 */ { kind: 'assign', file, line: 236, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
+  /* 79 */ { kind: 'assign', file, line: 243, column: 5, text: 'members := {}', field: 'members' },
+  /* 80 */ { kind: 'assign', file, line: 247, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 81 */ { kind: 'assign', file, line: 248, column: 5, text: 'members := all', field: 'members' },
+  /* 82 */ { kind: 'when', file, line: 258, column: 10, text: 'members != {}', reason: 'the ring has ended' },
+  /* 83 */ { kind: 'assign', file, line: 259, column: 5, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
+  /* 84 */ { kind: 'assign', file, line: 261, column: 7, text: 'replica.cluster.cib.nodes[h] := down(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 85 */ { kind: 'assign', file, line: 263, column: 5, text: 'fenced := {}', field: 'fenced' },
+  /* 86 */ { kind: 'when', file, line: 283, column: 10, text: 'now != quorate', reason: 'it is as it was' },
+  /* 87 */ { kind: 'assign', file, line: 284, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 88 */ { kind: 'if', file, line: 285, column: 8, text: 'self in keys(reports)' },
+  /* 89 */ { kind: 'where', file, line: 290, column: 36, text: 'theirs == ring and from in members' },
+  /* 90 */ { kind: 'assign', file, line: 291, column: 9, text: 'reports[from] := report', field: 'reports' },
+  /* 91 */ { kind: 'if', file, line: 292, column: 12, text: 'from == self and report.quorate != quorate' },
+  /* 92 */ { kind: 'if', file, line: 293, column: 12, text: 'members subset keys(reports)' },
+  /* 93 */ { kind: 'where', file, line: 295, column: 28, text: 'from in keys(reports)' },
+  /* 94 */ { kind: 'assign', file, line: 295, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 95 */ { kind: 'where', file, line: 296, column: 30, text: 'from in keys(reports)' },
+  /* 96 */ { kind: 'assign', file, line: 296, column: 55, text: 'reports[from].own := after(reports[from].own, job, ending)', field: 'reports' },
+  /* 97 */ { kind: 'where', file, line: 297, column: 35, text: 'done and from in keys(reports)' },
+  /* 98 */ { kind: 'assign', file, line: 298, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
+  /* 99 */ { kind: 'if', file, line: 299, column: 12, text: 'from == self' },
+  /* 100 */ { kind: 'assign', file, line: 299, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 101 */ { kind: 'where', file, line: 359, column: 35, text: 'done' },
+  /* 102 */ { kind: 'where', file, line: 360, column: 34, text: 'done' },
+  /* 103 */ { kind: 'where', file, line: 362, column: 28, text: 'from in keys(reports)' },
+  /* 104 */ { kind: 'assign', file, line: 363, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 105 */ { kind: 'assign', file, line: 367, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
+  /* 106 */ { kind: 'if', file, line: 368, column: 12, text: 'inFlight(steps) == []' },
+  /* 107 */ { kind: 'assign', file, line: 368, column: 36, text: 'stale := true', field: 'stale' },
+  /* 108 */ { kind: 'assign', file, line: 371, column: 9, text: 'waits := false', field: 'waits' },
+  /* 109 */ { kind: 'assign', file, line: 372, column: 9, text: 'fresh := false', field: 'fresh' },
+  /* 110 */ { kind: 'when', file, line: 432, column: 10, text: 'self == min(members)', reason: 'the first member says it' },
+  /* 111 */ { kind: 'when', file, line: 438, column: 10, text: 'members != {} and self == min(members)', reason: 'the first member says it' },
+  /* 112 */ { kind: 'assign', file, line: 449, column: 9, text: 'own := forgotten(own, resource)', field: 'own' },
+  /* 113 */ { kind: 'assign', file, line: 451, column: 9, text: 'stale := true', field: 'stale' },
+  /* 114 */ { kind: 'where', file, line: 453, column: 33, text: 'node not in members' },
+  /* 115 */ { kind: 'if', file, line: 459, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 116 */ { kind: 'if', file, line: 470, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
+  /* 117 */ { kind: 'assign', file, line: 470, column: 49, text: 'stale := true', field: 'stale' },
+  /* 118 */ { kind: 'assign', file, line: 471, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
+  /* 119 */ { kind: 'if', file, line: 472, column: 8, text: 'phase == Acting' },
+  /* 120 */ { kind: 'if', file, line: 477, column: 8, text: 'phase == Acting' },
+  /* 121 */ { kind: 'when', file, line: 509, column: 10, text: 'order == Retire', reason: 'it is for replication' },
+  /* 122 */ { kind: 'if', file, line: 528, column: 8, text: 'phase == Acting and underWay()' },
+  /* 123 */ { kind: 'when', file, line: 537, column: 10, text: 'id == farewell', reason: 'it is for the host' },
+  /* 124 */ { kind: 'when', file, line: 647, column: 10, text: 'job.interval == 0 or isNews(own, job, ending)', reason: 'a recurring operation finds what it did before' },
+  /* 125 */ { kind: 'assign', file, line: 648, column: 5, text: 'own := after(own, job, ending)', field: 'own' },
+  /* 126 */ { kind: 'if', file, line: 654, column: 8, text: 'done and action != "on"' },
+  /* 127 */ { kind: 'assign', file, line: 654, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {
@@ -1912,7 +1921,7 @@ const rules: Rules<ControllerConfig, ControllerState> = {
   draft: (before, write) => produce<ControllerState, Open<ControllerState>>(before, write),
 }
 
-/** spec/cluster.mu:178 */
+/** spec/cluster.mu:179 */
 export const Controller: Machine<ControllerConfig, ControllerState, {
   hears: Loaded
     | Transitional
@@ -1948,7 +1957,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster',
-  hash: '052fb3256664c2c0293042cc2401c56e3c2373b18340964e5ecfea04559e385f',
+  hash: 'b20354e4304acd04a685752c76bad09c23b900077a750be4fc79c2cba33a2fe0',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

@@ -146,8 +146,9 @@ signal Obey(order: Order, from: Node)
 signal TicketsAre(tickets: map<text, bool>)
 /// To the fence scheduler: all fencing that the transition waits for.
 signal FencingNeeded(requests: map<Node, Request>)
-/// With the executor. `host` is this node in the transition, `action` one of its actions.
-signal Planned(transition: Transition, host: int)
+/// With the executor. `host` is this node in the transition, `action` one of its actions. `cluster` is what it was computed
+/// from: another configuration may follow in the same step.
+signal Planned(transition: Transition, host: int, cluster: Cluster)
 signal Execute(job: Job, action: int)
 signal CancelRecurring(job: Job)
 signal Finished(job: Job, ending: Ending)
@@ -589,7 +590,7 @@ machine Controller {
       None => barred := { r.name for r in cib.resources }
       Some(h) => {
         barred := barredOn(transition.work, h)
-        emit Planned(transition, host: h)
+        emit Planned(transition, host: h, cluster: replica.cluster)
       }
     }
   }

@@ -336,7 +336,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: '4f865bca1ab5b529f38b93f511e2817e2edbc031fd0ccb6b9d0c42a0373163e8',
+  hash: '769f614b5e04d39428c1ccfd6d306a070dc865a672ce9ac81635e19db812c464',
   config: settings.fields,
   phases: [],
   state: rules.state,

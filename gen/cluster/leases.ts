@@ -382,7 +382,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: '6a4502112d4b4b2fc40d8ee8b76829dfd0ee43e349fdb3f119f64f7bfad4e2af',
+  hash: '4bd1e5a19dcf86064a31498d209cb07a101f6c9053e5f0bafac95beaa3b0e8dc',
   config: settings.fields,
   phases: [],
   state: rules.state,

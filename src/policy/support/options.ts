@@ -28,7 +28,6 @@ const ignored: readonly Option[] = [
   ['fence-reaction fencing-reaction', value => value === 'panic', 'a node never reboots its machine itself'],
   ['transition-delay', nonzero, 'a transition starts at once'],
   ['dc-deadtime', value => readMs(value) !== 20_000, 'a starting cluster waits 20 s for absent nodes'],
-  ['shutdown-escalation', any, 'a shutdown waits for the stops of the node'],
   ['cluster-recheck-interval', value => (readMs(value) ?? Infinity) < 60_000, 'the cluster rechecks once a minute'],
   ['node-pending-timeout', nonzero, 'a member without a controller is waited for, and not fenced'],
   ['remove-after-stop', value => readTruth(value) === true, 'the history of a stopped resource stays'],

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { ended, type Job, untouched } from '../../../gen/cluster/outcomes.ts'
 import { present } from '../../../gen/cluster/peers.ts'
 import { called, decided, jobOf } from '../../../gen/cluster/steps.ts'
-import type { Cluster } from '../../../gen/cluster.ts'
+import type { Cluster, Planned } from '../../../gen/cluster.ts'
 import { List, rec } from '../../core/value.ts'
 import { actionAt } from '../../policy/lookup.ts'
 import { ocfEnvironment } from './agents/ocf.ts'
@@ -31,7 +31,7 @@ function stage(host = 0) {
   )
   const run = (one: Job) => {
     const { operation, delay } = calls.callOf(one, null)
-    if (one.task === 'start') calls.activeWith(operation)
+    calls.ended(operation, { status: 0, code: one.expected })
     const variables = Object.entries(ocfEnvironment(operation, '', ''))
     const env = Object.fromEntries(
       variables.map(([name, value]) => [name.replace(/^OCF_RESKEY_(CRM_meta_)?/, ''), value]),
@@ -42,8 +42,10 @@ function stage(host = 0) {
   function plan(resources: string, done: readonly Job[] = []) {
     cluster = online(resources, done)
     const transition = decided(cluster.cib)
-    calls.planned(transition)
-    const all = transition.synapses.items.flatMap(({ action: id }) => {
+    calls.planned(rec({ kind: 'Planned', transition, host, cluster }) as Planned)
+    const isStop = (id: number) => Number(actionAt(transition.work, id).task === 'Stop')
+    const stopsFirst = transition.synapses.items.map(one => one.action).sort((a, b) => isStop(b) - isStop(a))
+    const all = stopsFirst.flatMap(id => {
       const action = actionAt(transition.work, id)
       if (action.pseudo || action.host !== host || action.resource === null) return []
       const one = jobOf(transition.work, action.resource, called(action.task), action.key)
@@ -101,7 +103,16 @@ test('a stop has the parameters of its start, and the current ones of its own op
   plan(web('a'))
   const disabled = web('b', '20').replace('<operations>', `${meta({ 'target-role': 'Stopped' })}$&`)
   expect(plan(disabled, running)('stop')?.env).toMatchObject({ ip: 'a', force: '20' })
+  plan(web('a'))
   expect(plan('', running)('stop')?.env).toMatchObject({ ip: 'a', on_node: 'alpha' })
+})
+
+test('after a change of agent the old one stops the resource, and the new one starts it', () => {
+  const { plan } = stage()
+  plan(web('a'))
+  const call = plan(web('b').replace('Trial', 'Other'), running)
+  expect(call('stop')?.env).toMatchObject({ OCF_RESOURCE_TYPE: 'Trial', ip: 'a' })
+  expect(call('start')?.env).toMatchObject({ OCF_RESOURCE_TYPE: 'Other', ip: 'b' })
 })
 
 test('a change restarts a resource if its start would differ on the node where it runs', () => {

@@ -1,7 +1,6 @@
 import type { Job } from '../../../gen/cluster/outcomes.ts'
 import type { Notice } from '../../../gen/cluster/recovery.ts'
-import type { Cluster } from '../../../gen/cluster.ts'
-import type { Transition } from '../../../gen/policy/graph.ts'
+import type { Cluster, Planned } from '../../../gen/cluster.ts'
 import type { Action, Work_ } from '../../../gen/policy/state.ts'
 import { key, rec } from '../../core/value.ts'
 import { type Attributes, attributesIn, featureSet } from '../../policy/graph/attributes.ts'
@@ -9,19 +8,18 @@ import type { Values } from '../../policy/graph/configuration.ts'
 import { actionAt } from '../../policy/lookup.ts'
 import { nodeNames } from '../../policy/nodes.ts'
 import { longestStartDelay } from '../../policy/support/limitations.ts'
-import type { Operation } from './agents/operation.ts'
+import { codes, type Ended, foundActive, type Operation, statuses } from './agents/operation.ts'
 import { configurationOf } from './configuration.ts'
 import { instanceOf, parametersOf } from './operations.ts'
 
 /** Turns the jobs of this node into agent calls, with the attributes that their actions have in the transition graph. */
 export interface Calls {
-  readonly planned: (transition: Transition) => void
+  readonly planned: (planned: Planned) => void
   /** `action` is an index into the actions of the latest transition. */
   readonly initiated: (job: Job, action: number) => void
   /** `delay` is the `start-delay` in milliseconds, which only the first run has. */
   readonly callOf: (job: Job, notice: Notice | null) => { readonly operation: Operation; readonly delay: number }
-  /** The resource is active with the parameters of this call, or may be. */
-  readonly activeWith: (operation: Operation) => void
+  readonly ended: (operation: Operation, result: Ended) => void
 }
 
 type Texts = ReadonlyMap<string, string>
@@ -46,7 +44,8 @@ interface Call {
 export function createCalls(cluster: () => Cluster, here: () => number): Calls {
   let plan: Plan | undefined
   const calls = new Map<string, Call>()
-  const active = new Map<string, Texts>()
+  /** By resource: the call with which it is active, or may be; and its last stop, which a settling stop repeats. */
+  const [active, stopped] = [new Map<string, Operation>(), new Map<string, Operation>()]
 
   /** A job that no transition has asked for gets the parameters of its resource, and the node. */
   function unplanned(job: Job): Call {
@@ -57,27 +56,37 @@ export function createCalls(cluster: () => Cluster, here: () => number): Calls {
   }
 
   return {
-    planned: transition => {
-      plan = planOf(cluster(), here(), transition)
+    planned: planned => {
+      plan = planOf(planned)
     },
     initiated: (job, action) => {
       if (plan) calls.set(key(job), callIn(plan, job, actionAt(plan.work, action)))
     },
-    activeWith: ({ resource, parameters }) => void active.set(resource, parameters),
+    ended: (operation, result) => {
+      const { resource, task, interval } = operation
+      const probe = task === 'monitor' && interval === 0
+      const unclear = result.status !== statuses.notInstalled && result.code !== codes.notRunning
+      if (task === 'start' || (probe && (foundActive(result) || (unclear && !active.has(resource)))))
+        active.set(resource, operation)
+      if (task === 'stop') stopped.set(resource, operation)
+      if (task === 'stop' && result.status === statuses.done && result.code === codes.ok) active.delete(resource)
+    },
     callOf: (given, notice) => {
       const job = given.task === 'settle' ? (rec({ ...given, task: 'stop' }) as Job) : given
       const { task, interval } = job
       const stored = calls.get(key(job)) ?? unplanned(job)
       const call = plan && interval > 0 ? refreshed(stored, job, plan) : stored
       // A settling stop may follow a stop.
-      if (interval > 0 || task === 'stop') calls.set(key(job), { ...call, first: false })
+      if (call.action && (interval > 0 || task === 'stop')) calls.set(key(job), { ...call, first: false })
       else calls.delete(key(job))
       const { meta } = call.attributes
       const resource = instanceOf(job)
+      const started = undoneBy(job, active.get(resource) ?? (task === 'stop' ? stopped.get(resource) : undefined))
+      const { standard, provider, type } = started ?? { ...job, standard: job.class }
       const operation = {
-        ...{ resource, standard: job.class, provider: job.provider, type: job.type, task, interval },
+        ...{ resource, standard, provider, type, task, interval },
         timeout: Number(meta.timeout ?? job.timeout),
-        parameters: parametersFor(call, task === 'stop' ? active.get(resource) : undefined),
+        parameters: parametersFor(call, started?.parameters),
         meta: defined({ ...meta, ...(notice && metaOf(notice)) }),
       }
       return { operation, delay: stored.first ? Math.min(Number(meta['start-delay'] ?? 0), longestStartDelay) : 0 }
@@ -85,7 +94,16 @@ export function createCalls(cluster: () => Cluster, here: () => number): Calls {
   }
 }
 
-function planOf(cluster: Cluster, host: number, { work, synapses }: Transition): Plan | undefined {
+/** A job names the agent that is configured now. If that has changed, only the old one can take down what runs. */
+function undoneBy(
+  { task, class: standard, provider, type }: Job,
+  started: Operation | undefined,
+): Operation | undefined {
+  const sameAgent = started?.standard === standard && started.provider === provider && started.type === type
+  return task === 'stop' || (!sameAgent && (task === 'demote' || task === 'notify')) ? started : undefined
+}
+
+function planOf({ cluster, host, transition: { work, synapses } }: Planned): Plan | undefined {
   const configuration = configurationOf(cluster)
   if (!configuration) return undefined
   const { document, resources } = configuration

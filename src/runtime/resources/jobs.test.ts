@@ -9,7 +9,6 @@ import type { Operation } from './agents/operation.ts'
 import type { Executor } from './agents/run.ts'
 import { realAgents } from './agents/system.ts'
 import { jobs } from './jobs.ts'
-import { createOperations } from './operations.ts'
 import { cib, clusterIn, job, trial } from './testing/cib.ts'
 
 const cluster = clusterIn(cib(trial('web')))
@@ -27,7 +26,6 @@ function stage(output = '') {
     system: { ...realSystem, ...realAgents },
     cluster: () => cluster,
     here: () => 0,
-    operations: createOperations(),
     executor,
     hear: one => heard.push(one),
     log: () => undefined,

@@ -1,17 +1,14 @@
-import type { Job } from '../../../gen/cluster/outcomes.ts'
-import type { Run } from '../../../gen/cluster.ts'
-import type { Transition } from '../../../gen/policy/graph.ts'
+import type { Execute, Planned, Run } from '../../../gen/cluster.ts'
 import type { Named } from '../../core/machine.ts'
 import { rec } from '../../core/value.ts'
 import { childrenOf, readXml, within } from '../../formats/cib/xml.ts'
 import type { Listener } from '../groups/listeners.ts'
-import { codes, type Operation, statuses, undegraded } from './agents/operation.ts'
+import { foundActive, type Operation, undegraded } from './agents/operation.ts'
 import type { Executor } from './agents/run.ts'
-import { endsMonitors } from './agents/turns.ts'
 import { createCalls } from './calls.ts'
 import { instanceOf } from './operations.ts'
 import { type Surroundings, seconds } from './surroundings.ts'
-import { createThrottle } from './throttle.ts'
+import { createThrottle, isUrgent } from './throttle.ts'
 import { degradedText, endedText } from './words.ts'
 
 export interface Jobs extends Listener {
@@ -29,19 +26,17 @@ export function jobs({ cluster, here, executor, hear, log, system }: Surrounding
 
   async function run({ job, notice }: Run): Promise<void> {
     const { operation, delay } = calls.callOf(job, notice)
-    const { resource, task, interval } = operation
-    if (task === 'start') calls.activeWith(operation)
+    const { resource, interval } = operation
     const [ended, settling] = await Promise.all([
       throttle.run(operation, delay),
       notice?.planned === 'Local' && settles(operation),
     ])
     const { status, code } = ended
-    const active = status === statuses.done && (undegraded(code) === codes.ok || undegraded(code) === codes.promoted)
-    if (task === 'monitor' && interval === 0 && active) calls.activeWith(operation)
+    calls.ended(operation, ended)
     const text = endedText(job, ended)
     if (text !== undefined) log('resource', text)
     const monitor = `${resource} ${interval}`
-    if (interval > 0 && active && degraded.has(monitor) !== (undegraded(code) !== code)) {
+    if (interval > 0 && foundActive(ended) && degraded.has(monitor) !== (undegraded(code) !== code)) {
       if (!degraded.delete(monitor)) degraded.add(monitor)
       log('resource', degradedText(job, ended))
     }
@@ -50,11 +45,11 @@ export function jobs({ cluster, here, executor, hear, log, system }: Surrounding
   }
 
   const hearers: Readonly<Record<string, (signal: Named) => void>> = {
-    Planned: signal => calls.planned((signal as Named & { transition: Transition }).transition),
+    Planned: signal => calls.planned(signal as Planned),
     Execute: signal => {
-      const { job, action } = signal as Named & { job: Job; action: number }
+      const { job, action } = signal as Execute
       calls.initiated(job, action)
-      if (endsMonitors(job.task)) throttle.hurry(instanceOf(job))
+      if (isUrgent(job.task)) throttle.hurry(instanceOf(job))
     },
     Run: signal => void run(signal as Run),
   }

@@ -7,16 +7,6 @@ import { type Document, resolvedChildren } from '../../policy/document.ts'
 import { type Parameterized, parametersIn, textsOf } from '../../policy/parameters.ts'
 import { configurationOf } from './configuration.ts'
 
-/** Looks up the configuration outside of a transition, as for fencing and alerts. */
-export interface Operations {
-  readonly documentIn: (cluster: Cluster) => Document | undefined
-  readonly parametersOf: typeof parametersOf
-}
-
-export function createOperations(): Operations {
-  return { parametersOf, documentIn: cluster => configurationOf(cluster)?.document }
-}
-
 /** Of a primitive on a node; none if it is not configured. */
 export function parametersOf(cluster: Cluster, host: number, resource: string): ReadonlyMap<string, string> {
   return find(cluster, host, resource)?.parameters ?? new Map()

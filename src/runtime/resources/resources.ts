@@ -14,15 +14,16 @@ import type { Executor } from './agents/run.ts'
 import { realAgents } from './agents/system.ts'
 import { alerting } from './alerts/alerts.ts'
 import { createAlertSender } from './alerts/sender.ts'
+import { configurationOf } from './configuration.ts'
+import { currentCib } from './current-cib.ts'
 import { fencing } from './fencing.ts'
 import { jobs } from './jobs.ts'
 import { machineState } from './machines.ts'
 import { nodelistNews } from './nodelist.ts'
-import { createOperations } from './operations.ts'
 import { createRequests, type RequestsOptions } from './requests.ts'
 import { revisionLog } from './revisions.ts'
 import { seconds } from './surroundings.ts'
-import { guarded, unsupportedLog } from './unsupported.ts'
+import { guarded } from './unsupported.ts'
 
 /** Runs for the machine `Controller` what it wants to be run on this node, and asks it for what operators want. */
 export interface Resources extends Service {
@@ -55,11 +56,10 @@ const verbs: readonly ResourceRequest['do'][] = [
 export function createResources(options: ResourcesOptions): Resources {
   const { node, state, hear, executor, log, system = { ...realSystem, ...realAgents } } = options
   const { clock } = system
-  const operations = createOperations()
   const alerts = createAlertSender(text => log('alert', text), system.spawn, system)
   const cluster = (): Cluster => (machineState(node, state(), 'Controller') as ControllerState).replica.cluster
   const here = () => cluster().hosts.get(node.self) ?? -1
-  const around = { cluster, here, operations, executor: guarded(executor, cluster), hear, log, system }
+  const around = { cluster, here, executor: guarded(executor, cluster), hear, log, system }
   const running = jobs(around)
   const requests = createRequests(options, around)
   const stopTicking = every(clock, tick, () => hear(rec({ kind: 'Clock', now: seconds(clock) })))
@@ -83,7 +83,7 @@ export function createResources(options: ResourcesOptions): Resources {
       { hears: kind => hearers[kind] },
       requests,
       running,
-      unsupportedLog(cluster, text => log('cib', text)),
+      currentCib(options.folder, around),
       revisionLog(options.folder, around),
       fencing(around),
       nodelistNews(text => log('nodelist', text)),
@@ -91,7 +91,7 @@ export function createResources(options: ResourcesOptions): Resources {
         self: node.self,
         clock,
         cluster,
-        document: () => operations.documentIn(cluster()),
+        document: () => configurationOf(cluster())?.document,
         send: alerts.send,
       }),
     ]),

@@ -4,14 +4,12 @@ import type { System } from '../daemon/system.ts'
 import type { Clock } from '../host/clock.ts'
 import type { AgentSystem } from './agents/program.ts'
 import type { Executor } from './agents/run.ts'
-import type { Operations } from './operations.ts'
 
 /** What the parts that work for the controller of a node have in common. */
 export interface Surroundings {
   readonly cluster: () => Cluster
   /** This node's place in the CIB. */
   readonly here: () => number
-  readonly operations: Operations
   readonly system: System & AgentSystem
   readonly executor: Executor
   readonly hear: (signal: Named) => void

@@ -12,7 +12,7 @@ const lanes = { start: 2_000, probe: 500, stop: 100, monitor: 50 } as const
 export interface Throttle {
   /** `delay` is the operation's `start-delay`, in milliseconds. */
   readonly run: (operation: Operation, delay: number) => Promise<Ended>
-  /** A stop or demotion of this resource is due: nothing that it waits for waits for a slot any longer. */
+  /** An urgent action of this resource is due: nothing that it waits for waits for a slot any longer. */
   readonly hurry: (resource: string) => void
   /** Drops what has not begun. */
   readonly close: () => void
@@ -96,8 +96,12 @@ export function createThrottle(run: Executor['run'], clock: Clock, cores: number
   }
 }
 
-/** Stops and demotions wait for notifications, which therefore share their lane. */
+/** Stops and demotions may have a deadline, and they wait for notifications. */
+export function isUrgent(task: string): boolean {
+  return endsMonitors(task) || task === 'notify'
+}
+
 function laneOf({ task, interval }: Operation): keyof typeof lanes {
   if (task === 'monitor') return interval > 0 ? 'monitor' : 'probe'
-  return endsMonitors(task) || task === 'notify' ? 'stop' : 'start'
+  return isUrgent(task) ? 'stop' : 'start'
 }

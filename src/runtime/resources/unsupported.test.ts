@@ -108,5 +108,5 @@ test('of a stored CIB, what is unsafe can only be monitored and stopped, and the
       ['start', 'promote', 'monitor', 'stop'].map(async task => (await run(operation(task, { resource }))).code),
     )
   expect((await Promise.all(['r', 'after', 'web'].map(codes))).map(String)).toEqual(['6,6,0,0', '6,6,0,0', '0,0,0,0'])
-  expect(unsupportedNotes(cluster).join('\n')).toMatch(/^UNSUPPORTED.* 4:12: b: bundles.*\nUNSUPPORTED.*redis/)
+  expect(unsupportedNotes(cluster).join('\n')).toMatch(/^UNSUPPORTED.*:4:12: b: bundles.*\nUNSUPPORTED.*redis/)
 })

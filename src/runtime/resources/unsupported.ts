@@ -1,6 +1,5 @@
 import type { Cluster } from '../../../gen/cluster.ts'
 import type { Limitation } from '../../policy/support/limitation.ts'
-import type { Listener } from '../groups/listeners.ts'
 import { printable } from './agents/ended.ts'
 import { codes, type Ended, statuses } from './agents/operation.ts'
 import type { Executor } from './agents/run.ts'
@@ -8,7 +7,7 @@ import { configurationOf } from './configuration.ts'
 
 // An earlier release may have stored a CIB that is refused today. A node still has to open it, to stop what runs and take another.
 
-/** For the status and the log. */
+/** For the status. */
 export function unsupportedNotes(cluster: Cluster): readonly string[] {
   return (configurationOf(cluster)?.limitations ?? []).filter(one => one.unsafe).map(noteOf)
 }
@@ -16,20 +15,15 @@ export function unsupportedNotes(cluster: Cluster): readonly string[] {
 function noteOf({ at, message, blocks }: Limitation): string {
   const blocked = blocks.length > 0 ? ` Not started or promoted: ${blocks.join(', ')}.` : ''
   return printable(
-    `UNSUPPORTED in the cluster's CIB at ${at.line}:${at.column}: ${message}.${blocked} Correct it with muster resources --replace`,
+    `UNSUPPORTED in current-cib.xml:${at.line}:${at.column}: ${message}.${blocked} Correct it with muster resources --replace`,
   )
 }
 
-/** Logs once for each CIB. */
-export function unsupportedLog(cluster: () => Cluster, log: (text: string) => void): Listener {
-  let logged: string | undefined
-  const check = (): void => {
-    if (logged === cluster().source) return
-    logged = cluster().source
-    for (const one of configurationOf(cluster())?.limitations ?? [])
-      log(one.unsafe ? noteOf(one) : printable(`warning: CIB at ${one.at.line}:${one.at.column}: ${one.message}`))
-  }
-  return { hears: kind => (kind === 'Regular' || kind === 'Planned' ? check : undefined) }
+/** For the log: harmless differences, too. */
+export function limitationNotes(cluster: Cluster): readonly string[] {
+  return (configurationOf(cluster)?.limitations ?? []).map(one =>
+    one.unsafe ? noteOf(one) : printable(`warning: current-cib.xml:${one.at.line}:${one.at.column}: ${one.message}`),
+  )
 }
 
 /** An affected resource fails to start, to be promoted or to fence, as "not configured". It is still monitored and stopped. */

@@ -70,3 +70,8 @@ export const codes = {
 export function undegraded(code: number): number {
   return code === codes.degraded ? codes.ok : code === codes.degradedPromoted ? codes.promoted : code
 }
+
+/** Of the result of a monitor. */
+export function foundActive({ status, code }: Ended): boolean {
+  return status === statuses.done && (undegraded(code) === codes.ok || undegraded(code) === codes.promoted)
+}

@@ -6,7 +6,7 @@ import type { NodeEntry } from '../../../../gen/policy/cib.ts'
 import { List, rec } from '../../../core/value.ts'
 import type { Document } from '../../../policy/document.ts'
 import type { Program } from '../agents/program.ts'
-import { createOperations } from '../operations.ts'
+import { configurationOf } from '../configuration.ts'
 import { cib, clusterIn, job, meta } from '../testing/cib.ts'
 import { alertsOf } from './configured.ts'
 import { type AlertEvent, changeEvents, fencingEvent, resourceEvents } from './events.ts'
@@ -14,9 +14,8 @@ import { createAlertSender } from './sender.ts'
 
 const read = (inside: string, path = '/agent') =>
   alertsOf(
-    createOperations().documentIn(
-      clusterIn(cib('', `<alerts><alert id="a" path="${path}">${inside}</alert></alerts>`)),
-    ) as Document,
+    configurationOf(clusterIn(cib('', `<alerts><alert id="a" path="${path}">${inside}</alert></alerts>`)))
+      ?.document as Document,
   )
 const stopped = rec({ status: 0, code: 7, at: 0 }) as Ending
 const monitor = job('web', 'monitor', { interval: 1_000 })
