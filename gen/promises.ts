@@ -54,6 +54,7 @@ import { type Ring, RingShape } from './types.ts'
  * involuntarily stops or fences what depends on it within `acquire-after`. That takes managed resources, a running daemon on each of
  * their machines or a quorate partition that can fence them, and time for a membership change. Where a stop can take longer, or
  * fail, only `loss-policy=fence` meets this.
+ * - A ticket process may lose its state folder, but is not given an old copy of it.
  * - An acknowledged change survives while one disk that stored it does.
  */
 
@@ -62,33 +63,33 @@ const { round, valueAt } = partialOps(file)
 
 /**
  * A promoted instance has both roles of its resource. With two sites, resources have one name only if they depend on one ticket.
- * (spec/promises.mu:22)
+ * (spec/promises.mu:23)
  */
 export type Role = Rec & { readonly resource: string; readonly promoted: boolean }
 
-/** At a machine. `most`: 1 for a primitive, else `clone-max` or `promoted-max`. (spec/promises.mu:26) */
+/** At a machine. `most`: 1 for a primitive, else `clone-max` or `promoted-max`. (spec/promises.mu:27) */
 export type Activated = Rec & { readonly kind: 'Activated'; readonly role: Role; readonly most: number }
 
-/** spec/promises.mu:27 */
+/** spec/promises.mu:28 */
 export type Deactivated = Rec & { readonly kind: 'Deactivated'; readonly role: Role }
 
-/** The machine loses its power or is isolated; it boots. A daemon that dies is neither. (spec/promises.mu:29) */
+/** The machine loses its power or is isolated; it boots. A daemon that dies is neither. (spec/promises.mu:30) */
 export type PoweredOff = Rec & { readonly kind: 'PoweredOff'; readonly machine: NodeId }
 
-/** spec/promises.mu:30 */
+/** spec/promises.mu:31 */
 export type PoweredOn = Rec & { readonly kind: 'PoweredOn'; readonly machine: NodeId }
 
 /**
  * From the nodes of one cluster: a change is stored; the operator is told that it is done; a new ring replaces the stored
  * configuration, whose text is `preserved` if it stays on disk and any conflict is reported; a quorate ring acts on a configuration.
- * (spec/promises.mu:65)
+ * (spec/promises.mu:66)
  */
 export type Revised = Rec & { readonly kind: 'Revised'; readonly revision: Revision; readonly parent: Revision }
 
-/** spec/promises.mu:66 */
+/** spec/promises.mu:67 */
 export type Acknowledged = Rec & { readonly kind: 'Acknowledged'; readonly revision: Revision }
 
-/** spec/promises.mu:67 */
+/** spec/promises.mu:68 */
 export type Superseded = Rec & {
   readonly kind: 'Superseded'
   readonly old: Revision
@@ -96,19 +97,19 @@ export type Superseded = Rec & {
   readonly preserved: boolean
 }
 
-/** spec/promises.mu:68 */
+/** spec/promises.mu:69 */
 export type InForce = Rec & { readonly kind: 'InForce'; readonly ring: Ring; readonly revision: Revision }
 
 /**
  * Whether any two quorate partitions share a node with an intact disk: not with `two_node`, nor after a disk is lost or stale.
- * (spec/promises.mu:70)
+ * (spec/promises.mu:71)
  */
 export type QuorumsIntersect = Rec & { readonly kind: 'QuorumsIntersect'; readonly always: boolean }
 
 /**
  * Faults have ended long enough ago, there is quorum, and some member can fence each lost node. `runnable`: how many instances the CIB
  * and the fail counts allow on the nodes that are up. `idle`: no agent runs but recurring monitors, and no transition is open.
- * (spec/promises.mu:144)
+ * (spec/promises.mu:145)
  */
 export type Quiescent = Rec & {
   readonly kind: 'Quiescent'
@@ -200,12 +201,12 @@ export const QuiescentShape: RecordShape = {
   ],
 }
 
-/** spec/promises.mu:32 */
+/** spec/promises.mu:33 */
 export function placesOf(active: SortedMap<Role, SortedSet<NodeId>>, role: Role): SortedSet<NodeId> {
   return get(active, role) ?? emptySet<NodeId>()
 }
 
-/** spec/promises.mu:33 */
+/** spec/promises.mu:34 */
 export function activated(
   active: SortedMap<Role, SortedSet<NodeId>>,
   role: Role,
@@ -217,7 +218,7 @@ export function activated(
   )
 }
 
-/** spec/promises.mu:38 */
+/** spec/promises.mu:39 */
 export function deactivated(
   active: SortedMap<Role, SortedSet<NodeId>>,
   roles: SortedSet<Role>,
@@ -233,12 +234,12 @@ export function deactivated(
   )
 }
 
-/** spec/promises.mu:44 */
+/** spec/promises.mu:45 */
 export function withinLimit(active: SortedMap<Role, SortedSet<NodeId>>, role: Role, most: number): boolean {
   return size(placesOf(active, role)) <= most
 }
 
-/** spec/promises.mu:146 */
+/** spec/promises.mu:147 */
 export function recovered(
   active: SortedMap<Role, SortedSet<NodeId>>,
   runnable: SortedMap<Role, number>,
@@ -285,26 +286,26 @@ function reactOfActiveOnce(name: string): Reaction<ActiveOnceWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/promises.mu:50 */
+/** spec/promises.mu:51 */
 function onActivated(x: ActiveOnceWork, { role, most }: Activated, node: NodeId): void {
   const { state } = x
   state.active = x.wrote(0, activated(state.active, role, node))
   x.assert(1, 'once', withinLimit(state.active, role, most))
 }
 
-/** spec/promises.mu:54 */
+/** spec/promises.mu:55 */
 function onDeactivated(x: ActiveOnceWork, { role }: Deactivated, node: NodeId): void {
   const { state } = x
   state.active = x.wrote(2, deactivated(state.active, setOf<Role>([role, alter(role, { promoted: true })]), node))
 }
 
-/** spec/promises.mu:57 */
+/** spec/promises.mu:58 */
 function onPoweredOff(x: ActiveOnceWork, { machine }: PoweredOff, node: NodeId): void {
   const { state } = x
   state.active = x.wrote(3, deactivated(state.active, keysOf(state.active), machine))
 }
 
-/** spec/promises.mu:58 */
+/** spec/promises.mu:59 */
 function onQuiescent(x: ActiveOnceWork, { runnable, idle }: Quiescent, node: NodeId): void {
   const { state } = x
   x.assert(4, 'recovers', recovered(state.active, runnable, idle))
@@ -317,11 +318,11 @@ const settingsOfActiveOnce: Settings<ActiveOnceConfig> = {
 }
 
 const sitesOfActiveOnce: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 51, column: 5, text: 'active := activated(active, role, node)', field: 'active' },
-  /* 1 */ { kind: 'assert', file, line: 52, column: 18, text: 'withinLimit(active, role, most)' },
-  /* 2 */ { kind: 'assign', file, line: 55, column: 5, text: 'active := deactivated(active, { role, role with { promoted: true } }, node)', field: 'active' },
-  /* 3 */ { kind: 'assign', file, line: 57, column: 36, text: 'active := deactivated(active, keys(active), machine)', field: 'active' },
-  /* 4 */ { kind: 'assert', file, line: 58, column: 59, text: 'recovered(active, runnable, idle)' },
+  /* 0 */ { kind: 'assign', file, line: 52, column: 5, text: 'active := activated(active, role, node)', field: 'active' },
+  /* 1 */ { kind: 'assert', file, line: 53, column: 18, text: 'withinLimit(active, role, most)' },
+  /* 2 */ { kind: 'assign', file, line: 56, column: 5, text: 'active := deactivated(active, { role, role with { promoted: true } }, node)', field: 'active' },
+  /* 3 */ { kind: 'assign', file, line: 58, column: 36, text: 'active := deactivated(active, keys(active), machine)', field: 'active' },
+  /* 4 */ { kind: 'assert', file, line: 59, column: 59, text: 'recovered(active, runnable, idle)' },
 ]
 
 const rulesOfActiveOnce: Rules<ActiveOnceConfig, ActiveOnceState> = {
@@ -337,7 +338,7 @@ const rulesOfActiveOnce: Rules<ActiveOnceConfig, ActiveOnceState> = {
   draft: (before, write) => produce<ActiveOnceState, Open<ActiveOnceState>>(before, write),
 }
 
-/** spec/promises.mu:46 */
+/** spec/promises.mu:47 */
 export const ActiveOnce: Machine<ActiveOnceConfig, ActiveOnceState> = {
   kind: 'monitor',
   name: 'ActiveOnce',
@@ -403,25 +404,25 @@ function reactOfChangesKept(name: string): Reaction<ChangesKeptWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/promises.mu:94 */
+/** spec/promises.mu:95 */
 function onQuorumsIntersect(x: ChangesKeptWork, { always: now }: QuorumsIntersect, node: NodeId): void {
   const { state } = x
   state.intersecting = x.wrote(0, now)
 }
 
-/** spec/promises.mu:95 */
+/** spec/promises.mu:96 */
 function onRevised(x: ChangesKeptWork, { revision, parent }: Revised, node: NodeId): void {
   const { state } = x
   state.parents = x.wrote(1, put(state.parents, revision, parent))
 }
 
-/** spec/promises.mu:96 */
+/** spec/promises.mu:97 */
 function onAcknowledged(x: ChangesKeptWork, { revision }: Acknowledged, node: NodeId): void {
   const { state } = x
   state.acknowledged = x.wrote(2, union(state.acknowledged, setOf<Revision>([revision])))
 }
 
-/** spec/promises.mu:97 */
+/** spec/promises.mu:98 */
 function onSuperseded(x: ChangesKeptWork, { old, new: new2, preserved }: Superseded, node: NodeId): void {
   const { state } = x
   // nothing that was acknowledged is lost
@@ -430,7 +431,7 @@ function onSuperseded(x: ChangesKeptWork, { old, new: new2, preserved }: Superse
   x.assert(5, 'loserKept', preserved)
 }
 
-/** spec/promises.mu:102 */
+/** spec/promises.mu:103 */
 function onInForce(x: ChangesKeptWork, { ring, revision }: InForce, node: NodeId): void {
   const { state } = x
   x.assert(
@@ -440,19 +441,19 @@ function onInForce(x: ChangesKeptWork, { ring, revision }: InForce, node: NodeId
   )
 }
 
-/** spec/promises.mu:79 */
+/** spec/promises.mu:80 */
 function changesIn({ state }: ChangesKeptReading, revision: Revision): SortedSet<Revision> {
   let all: SortedSet<Revision> = setOf<Revision>([revision])
   let at2: Revision = revision
   for (let turn = 0; has(keysOf(state.parents), at2); turn++) {
-    round(turn, 1000000, '82:5')
-    at2 = valueAt(state.parents, at2, '83:13')
+    round(turn, 1000000, '83:5')
+    at2 = valueAt(state.parents, at2, '84:13')
     all = union(all, setOf<Revision>([at2]))
   }
   return only(all, r => r.epoch > 0)
 }
 
-/** Traces may lack the nodes that made a change, and then its ancestors are unknown. (spec/promises.mu:89) */
+/** Traces may lack the nodes that made a change, and then its ancestors are unknown. (spec/promises.mu:90) */
 function lacks(x: ChangesKeptReading, revision: Revision, changes: SortedSet<Revision>): boolean {
   const { state } = x
   const known = changesIn(x, revision)
@@ -468,13 +469,13 @@ const settingsOfChangesKept: Settings<ChangesKeptConfig> = {
 }
 
 const sitesOfChangesKept: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 94, column: 46, text: 'intersecting := now', field: 'intersecting' },
-  /* 1 */ { kind: 'assign', file, line: 95, column: 42, text: 'parents[revision] := parent', field: 'parents' },
-  /* 2 */ { kind: 'assign', file, line: 96, column: 39, text: 'acknowledged := acknowledged + { revision }', field: 'acknowledged' },
-  /* 3 */ { kind: 'when', file, line: 98, column: 10, text: 'lacks(new, acknowledged & changesIn(old))', reason: 'nothing that was acknowledged is lost' },
-  /* 4 */ { kind: 'assert', file, line: 99, column: 27, text: 'not changesIn(new) subset changesIn(old)' },
-  /* 5 */ { kind: 'assert', file, line: 100, column: 23, text: 'preserved' },
-  /* 6 */ { kind: 'assert', file, line: 106, column: 25, text: 'not intersecting or not lacks(revision, { c for c in acknowledged where c.ring.seq < ring.seq })' },
+  /* 0 */ { kind: 'assign', file, line: 95, column: 46, text: 'intersecting := now', field: 'intersecting' },
+  /* 1 */ { kind: 'assign', file, line: 96, column: 42, text: 'parents[revision] := parent', field: 'parents' },
+  /* 2 */ { kind: 'assign', file, line: 97, column: 39, text: 'acknowledged := acknowledged + { revision }', field: 'acknowledged' },
+  /* 3 */ { kind: 'when', file, line: 99, column: 10, text: 'lacks(new, acknowledged & changesIn(old))', reason: 'nothing that was acknowledged is lost' },
+  /* 4 */ { kind: 'assert', file, line: 100, column: 27, text: 'not changesIn(new) subset changesIn(old)' },
+  /* 5 */ { kind: 'assert', file, line: 101, column: 23, text: 'preserved' },
+  /* 6 */ { kind: 'assert', file, line: 107, column: 25, text: 'not intersecting or not lacks(revision, { c for c in acknowledged where c.ring.seq < ring.seq })' },
 ]
 
 const rulesOfChangesKept: Rules<ChangesKeptConfig, ChangesKeptState> = {
@@ -488,7 +489,7 @@ const rulesOfChangesKept: Rules<ChangesKeptConfig, ChangesKeptState> = {
   draft: (before, write) => produce<ChangesKeptState, Open<ChangesKeptState>>(before, write),
 }
 
-/** spec/promises.mu:72 */
+/** spec/promises.mu:73 */
 export const ChangesKept: Machine<ChangesKeptConfig, ChangesKeptState> = {
   kind: 'monitor',
   name: 'ChangesKept',
@@ -555,7 +556,7 @@ function reactOfFencedIsOff(name: string): Reaction<FencedIsOffWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/promises.mu:119 */
+/** spec/promises.mu:120 */
 function onShoot(x: FencedIsOffWork, { node: target }: Shoot, node: NodeId): void {
   const { state } = x
   // a further call of the same fencing
@@ -574,20 +575,20 @@ function onShoot(x: FencedIsOffWork, { node: target }: Shoot, node: NodeId): voi
   )
 }
 
-/** spec/promises.mu:124 */
+/** spec/promises.mu:125 */
 function onPoweredOffOfFencedIsOff(x: FencedIsOffWork, { machine }: PoweredOff, node: NodeId): void {
   const { state } = x
   state.off = x.wrote(3, union(state.off, setOf<NodeId>([machine])))
   state.survivors = x.wrote(4, mapValues(state.survivors, alive => without(alive, setOf<NodeId>([machine]))))
 }
 
-/** spec/promises.mu:128 */
+/** spec/promises.mu:129 */
 function onPoweredOn(x: FencedIsOffWork, { machine }: PoweredOn, node: NodeId): void {
   const { state } = x
   state.off = x.wrote(5, without(state.off, setOf<NodeId>([machine])))
 }
 
-/** spec/promises.mu:129 */
+/** spec/promises.mu:130 */
 function onFencingOver(x: FencedIsOffWork, { node: target, action, done: done2 }: FencingOver, node: NodeId): void {
   const { state } = x
   const hit = without(get(state.targets, node) ?? emptySet<NodeId>(), get(state.survivors, node) ?? emptySet<NodeId>())
@@ -598,7 +599,7 @@ function onFencingOver(x: FencedIsOffWork, { node: target, action, done: done2 }
   )
 }
 
-/** spec/promises.mu:134 */
+/** spec/promises.mu:135 */
 function onCrash(x: FencedIsOffWork, node: NodeId): void {
   const { state } = x
   state.targets = x.wrote(8, dropKeys(state.targets, setOf<NodeId>([node])))
@@ -612,16 +613,16 @@ const settingsOfFencedIsOff: Settings<FencedIsOffConfig> = {
 }
 
 const sitesOfFencedIsOff: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 120, column: 10, text: 'target not in get(targets, node) ?? {}', reason: 'a further call of the same fencing' },
-  /* 1 */ { kind: 'assign', file, line: 121, column: 5, text: 'targets[node] := (get(targets, node) ?? {}) + { target }', field: 'targets' },
-  /* 2 */ { kind: 'assign', file, line: 122, column: 5, text: 'survivors[node] := (get(survivors, node) ?? {}) + { target } - off', field: 'survivors' },
-  /* 3 */ { kind: 'assign', file, line: 125, column: 5, text: 'off := off + { machine }', field: 'off' },
-  /* 4 */ { kind: 'assign', file, line: 126, column: 5, text: 'survivors := { n: alive - { machine } for n, alive in survivors }', field: 'survivors' },
-  /* 5 */ { kind: 'assign', file, line: 128, column: 35, text: 'off := off - { machine }', field: 'off' },
-  /* 6 */ { kind: 'assert', file, line: 131, column: 23, text: 'not done or action == "on" or target in hit + off' },
-  /* 7 */ { kind: 'assign', file, line: 132, column: 5, text: 'targets[node] := (get(targets, node) ?? {}) - { target }', field: 'targets' },
-  /* 8 */ { kind: 'assign', file, line: 135, column: 5, text: 'targets := targets - { node }', field: 'targets' },
-  /* 9 */ { kind: 'assign', file, line: 136, column: 5, text: 'survivors := survivors - { node }', field: 'survivors' },
+  /* 0 */ { kind: 'when', file, line: 121, column: 10, text: 'target not in get(targets, node) ?? {}', reason: 'a further call of the same fencing' },
+  /* 1 */ { kind: 'assign', file, line: 122, column: 5, text: 'targets[node] := (get(targets, node) ?? {}) + { target }', field: 'targets' },
+  /* 2 */ { kind: 'assign', file, line: 123, column: 5, text: 'survivors[node] := (get(survivors, node) ?? {}) + { target } - off', field: 'survivors' },
+  /* 3 */ { kind: 'assign', file, line: 126, column: 5, text: 'off := off + { machine }', field: 'off' },
+  /* 4 */ { kind: 'assign', file, line: 127, column: 5, text: 'survivors := { n: alive - { machine } for n, alive in survivors }', field: 'survivors' },
+  /* 5 */ { kind: 'assign', file, line: 129, column: 35, text: 'off := off - { machine }', field: 'off' },
+  /* 6 */ { kind: 'assert', file, line: 132, column: 23, text: 'not done or action == "on" or target in hit + off' },
+  /* 7 */ { kind: 'assign', file, line: 133, column: 5, text: 'targets[node] := (get(targets, node) ?? {}) - { target }', field: 'targets' },
+  /* 8 */ { kind: 'assign', file, line: 136, column: 5, text: 'targets := targets - { node }', field: 'targets' },
+  /* 9 */ { kind: 'assign', file, line: 137, column: 5, text: 'survivors := survivors - { node }', field: 'survivors' },
 ]
 
 const rulesOfFencedIsOff: Rules<FencedIsOffConfig, FencedIsOffState> = {
@@ -643,7 +644,7 @@ const rulesOfFencedIsOff: Rules<FencedIsOffConfig, FencedIsOffState> = {
   draft: (before, write) => produce<FencedIsOffState, Open<FencedIsOffState>>(before, write),
 }
 
-/** spec/promises.mu:112 */
+/** spec/promises.mu:113 */
 export const FencedIsOff: Machine<FencedIsOffConfig, FencedIsOffState> = {
   kind: 'monitor',
   name: 'FencedIsOff',

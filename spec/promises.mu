@@ -10,6 +10,7 @@
 ///   involuntarily stops or fences what depends on it within `acquire-after`. That takes managed resources, a running daemon on each of
 ///   their machines or a quorate partition that can fence them, and time for a membership change. Where a stop can take longer, or
 ///   fail, only `loss-policy=fence` meets this.
+/// - A ticket process may lose its state folder, but is not given an old copy of it.
 /// - An acknowledged change survives while one disk that stored it does.
 
 use types: Ring

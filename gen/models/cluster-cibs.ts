@@ -186,3 +186,13 @@ export function withStuck(given2: Cluster): Cluster {
     }),
   })
 }
+
+/** spec/models/cluster-cibs.mu:110 */
+export function withDisabled(given2: Cluster, device: string): Cluster {
+  const entry = alter(itemAt(given2.cib.resources, 0, '111:15'), {
+    name: device,
+    class: 'stonith',
+    meta: set(mapOf<string, Value>([['target-role', value('stopped', null, null)]])),
+  })
+  return alter(given2, { cib: alter(given2.cib, { resources: append(given2.cib.resources, entry) }) })
+}

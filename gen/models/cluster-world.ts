@@ -59,7 +59,7 @@ import {
   type Run,
   RunShape,
 } from '../cluster.ts'
-import type { Device, Level, Topology } from '../cluster/fence-levels.ts'
+import { type Device, type Level, type Topology, TopologyShape } from '../cluster/fence-levels.ts'
 import {
   type Shoot,
   ShootShape,
@@ -198,7 +198,7 @@ export type Wish =
 /** spec/models/cluster-world.mu:51 */
 export type Command = Rec & { readonly kind: 'Command'; readonly wish: Wish }
 
-/** Two operations of one resource at once. (spec/models/cluster-world.mu:349) */
+/** Two operations of one resource at once. (spec/models/cluster-world.mu:360) */
 export type Twice = Rec & { readonly kind: 'Twice' }
 
 export const SaidShape: RecordShape = {
@@ -337,6 +337,8 @@ export const CommandShape: RecordShape = {
 export const TwiceShape: RecordShape = { kind: 'record', name: 'Twice', tag: true, fields: [] }
 
 const Device$ = maker<Device>('name', 'check', 'listed', 'actions', 'elsewhere', 'unfences')
+const Level$ = maker<Level>('index', 'selector', 'byName', 'devices')
+const Topology$ = maker<Topology>('levels', 'devices')
 const Role$ = maker<Role>('resource', 'promoted')
 const PoweredOn$ = maker<PoweredOn>('kind', 'machine')
 const Welcome$ = maker<Welcome>('kind', 'boots')
@@ -356,7 +358,6 @@ const Regular$ = maker<Regular>('kind', 'ring', 'members')
 const QuorumsIntersect$ = maker<QuorumsIntersect>('kind', 'always')
 const QuorumChanged$ = maker<QuorumChanged>('kind', 'quorate', 'members', 'total', 'quorum', 'expected')
 const SyncDone$ = maker<SyncDone>('kind', 'ring')
-const Topology$ = maker<Topology>('levels', 'devices')
 const Surveyed$ = maker<Surveyed>('kind', 'node', 'topology')
 const Switch$ = maker<Switch>('kind', 'node')
 const Shot$ = maker<Shot>('kind', 'device', 'node', 'done')
@@ -394,6 +395,16 @@ export const devices: List<Device> = List.of<Device>(
   alter(working, { name: 'foreign', listed: null, actions: setOf<string>(['list']) }),
   working,
 )
+
+export const twoSupplies: Topology = Topology$({
+  levels: List.of<Level>(Level$({ index: 1, selector: '', byName: true, devices: List.of<string>('spare', 'switch') })),
+  devices: List.of<Device>(alter(working, { name: 'spare' }), working),
+})
+
+export const outdatedList: Topology = Topology$({
+  levels: List.of<Level>(),
+  devices: List.of<Device>(alter(working, { name: 'foreign' }), working),
+})
 
 export const web: Role = Role$({ resource: 'web', promoted: false })
 
@@ -734,7 +745,7 @@ export const Room: Machine<RoomConfig, RoomState, {
   kind: 'machine',
   name: 'Room',
   module: 'models/cluster-world',
-  hash: 'a0c9bcfa9365ff74a7bea9957f5bbb7d8e92c938dc4469872f984f970010c1e6',
+  hash: '4255724f8bb03d6ec45fc494be45725d42b5cb4170507a37c8805d49f5809b98',
   config: settingsOfRoom.fields,
   phases: [],
   state: rulesOfRoom.state,
@@ -757,8 +768,9 @@ export interface RoomPortConfig {
   readonly all: number
   /** A fence device that reports late. */
   readonly slow: boolean
-  /** Nodes from which no device works. */
+  /** Nodes from which `spare` works, and `switch` does not. */
   readonly unwired: SortedSet<NodeId>
+  readonly topology: Topology
 }
 
 export interface RoomPortState {
@@ -813,26 +825,26 @@ function reactOfRoomPort(name: string): Reaction<RoomPortWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/cluster-world.mu:183 */
+/** spec/models/cluster-world.mu:184 */
 function onStart(x: RoomPortWork): void {
   const { config } = x
   x.send(Here$({ kind: 'Here' }), config.room)
 }
 
-/** spec/models/cluster-world.mu:184 */
+/** spec/models/cluster-world.mu:185 */
 function onWelcome(x: RoomPortWork, { boots }: Welcome): void {
   const { state } = x
   state.welcomed = x.wrote(1, true)
   x.emit(Booted$({ kind: 'Booted', boots }))
 }
 
-/** spec/models/cluster-world.mu:188 */
+/** spec/models/cluster-world.mu:189 */
 function onAnnounce(x: RoomPortWork, { word }: Announce): void {
   const { config, state } = x
   x.send(Carry$({ kind: 'Carry', ring: state.current, word }), config.room)
 }
 
-/** spec/models/cluster-world.mu:189 */
+/** spec/models/cluster-world.mu:190 */
 function onOrdered(x: RoomPortWork, { words }: Ordered): void {
   const { state } = x
   if (!x.asked(2, state.welcomed)) return x.refuse(2) // for an earlier incarnation
@@ -841,7 +853,7 @@ function onOrdered(x: RoomPortWork, { words }: Ordered): void {
   }
 }
 
-/** spec/models/cluster-world.mu:193 */
+/** spec/models/cluster-world.mu:194 */
 function onFormed(x: RoomPortWork, { ring, members }: Formed): void {
   const { config, state } = x
   if (!x.asked(3, state.welcomed)) return x.refuse(3) // for an earlier incarnation
@@ -858,27 +870,33 @@ function onFormed(x: RoomPortWork, { ring, members }: Formed): void {
     members,
     total: votes,
     quorum: config.quorum,
-    expected: int(int(2 * config.quorum, '205:17') - 1, '205:17'),
+    expected: int(int(2 * config.quorum, '206:17') - 1, '206:17'),
   }))
   x.emit(SyncDone$({ kind: 'SyncDone', ring }))
 }
 
-/** spec/models/cluster-world.mu:210 */
+/** spec/models/cluster-world.mu:211 */
 function onSurvey(x: RoomPortWork, { node }: Survey): void {
-  x.emit(Surveyed$({ kind: 'Surveyed', node, topology: Topology$({ levels: List.of<Level>(), devices }) }))
+  const { config } = x
+  x.emit(Surveyed$({ kind: 'Surveyed', node, topology: config.topology }))
 }
 
-/** spec/models/cluster-world.mu:211 */
+/** spec/models/cluster-world.mu:212 */
 function onShoot(x: RoomPortWork, { device, node, action }: Shoot): void {
   const { config, self } = x
-  if (x.asked(7, device === 'switch' && !has(config.unwired, self))) {
+  if (x.asked(7, device === 'switch' && action !== 'on' && !has(config.unwired, self))) {
     x.send(Switch$({ kind: 'Switch', node }), config.room)
   } else {
-    x.emit(Shot$({ kind: 'Shot', device, node, done: device === 'foreign' && action !== 'list' }))
+    x.emit(Shot$({
+      kind: 'Shot',
+      device,
+      node,
+      done: device === 'foreign' && action !== 'list' || device === 'spare' && has(config.unwired, self),
+    }))
   }
 }
 
-/** spec/models/cluster-world.mu:218 */
+/** spec/models/cluster-world.mu:223 */
 function onSwitched(x: RoomPortWork, { node }: Switched): void {
   const { config, state } = x
   if (!x.asked(8, state.welcomed)) return x.refuse(8) // for an earlier incarnation
@@ -889,27 +907,27 @@ function onSwitched(x: RoomPortWork, { node }: Switched): void {
   }
 }
 
-/** spec/models/cluster-world.mu:222 */
+/** spec/models/cluster-world.mu:227 */
 function onTells(x: RoomPortWork, { node }: Tells): void {
   x.emit(Shot$({ kind: 'Shot', device: 'switch', node, done: true }))
 }
 
-/** spec/models/cluster-world.mu:224 */
+/** spec/models/cluster-world.mu:229 */
 function onKillDaemon(x: RoomPortWork): void {
   end(x)
 }
 
-/** spec/models/cluster-world.mu:225 */
+/** spec/models/cluster-world.mu:230 */
 function onKill(x: RoomPortWork): void {
   end(x)
 }
 
-/** spec/models/cluster-world.mu:226 */
+/** spec/models/cluster-world.mu:231 */
 function onReleased(x: RoomPortWork): void {
   end(x)
 }
 
-/** spec/models/cluster-world.mu:227 */
+/** spec/models/cluster-world.mu:232 */
 function end(x: RoomPortWork): void {
   const { state } = x
   if (!x.asked(0, state.welcomed)) return // for an earlier incarnation
@@ -923,26 +941,28 @@ const settingsOfRoomPort: Settings<RoomPortConfig> = {
     { name: 'all', shape: { kind: 'int' }, optional: true },
     { name: 'slow', shape: { kind: 'bool' }, optional: true },
     { name: 'unwired', shape: { kind: 'set', of: { kind: 'node' } }, optional: true },
+    { name: 'topology', shape: TopologyShape, optional: true },
   ],
   defaults: {
     all: () => 0,
     slow: () => false,
     unwired: () => emptySet<NodeId>(),
+    topology: () => Topology$({ levels: List.of<Level>(), devices }),
   },
   requires: [],
 }
 
 const sitesOfRoomPort: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 228, column: 10, text: 'welcomed', reason: 'for an earlier incarnation' },
-  /* 1 */ { kind: 'assign', file, line: 185, column: 5, text: 'welcomed := true', field: 'welcomed' },
-  /* 2 */ { kind: 'when', file, line: 190, column: 10, text: 'welcomed', reason: 'for an earlier incarnation' },
-  /* 3 */ { kind: 'when', file, line: 194, column: 10, text: 'welcomed', reason: 'for an earlier incarnation' },
-  /* 4 */ { kind: 'assign', file, line: 195, column: 5, text: 'current := ring', field: 'current' },
-  /* 5 */ { kind: 'assign', file, line: 198, column: 5, text: 'complete := complete or votes >= config.all', field: 'complete' },
-  /* 6 */ { kind: 'if', file, line: 199, column: 8, text: 'ring.seq == 1' },
-  /* 7 */ { kind: 'if', file, line: 212, column: 8, text: 'device == "switch" and self not in config.unwired' },
-  /* 8 */ { kind: 'when', file, line: 219, column: 10, text: 'welcomed', reason: 'for an earlier incarnation' },
-  /* 9 */ { kind: 'if', file, line: 220, column: 8, text: 'config.slow' },
+  /* 0 */ { kind: 'when', file, line: 233, column: 10, text: 'welcomed', reason: 'for an earlier incarnation' },
+  /* 1 */ { kind: 'assign', file, line: 186, column: 5, text: 'welcomed := true', field: 'welcomed' },
+  /* 2 */ { kind: 'when', file, line: 191, column: 10, text: 'welcomed', reason: 'for an earlier incarnation' },
+  /* 3 */ { kind: 'when', file, line: 195, column: 10, text: 'welcomed', reason: 'for an earlier incarnation' },
+  /* 4 */ { kind: 'assign', file, line: 196, column: 5, text: 'current := ring', field: 'current' },
+  /* 5 */ { kind: 'assign', file, line: 199, column: 5, text: 'complete := complete or votes >= config.all', field: 'complete' },
+  /* 6 */ { kind: 'if', file, line: 200, column: 8, text: 'ring.seq == 1' },
+  /* 7 */ { kind: 'if', file, line: 213, column: 8, text: 'device == "switch" and action != "on" and self not in config.unwired' },
+  /* 8 */ { kind: 'when', file, line: 224, column: 10, text: 'welcomed', reason: 'for an earlier incarnation' },
+  /* 9 */ { kind: 'if', file, line: 225, column: 8, text: 'config.slow' },
 ]
 
 const rulesOfRoomPort: Rules<RoomPortConfig, RoomPortState> = {
@@ -965,7 +985,7 @@ export const RoomPort: Machine<RoomPortConfig, RoomPortState, {
   kind: 'machine',
   name: 'RoomPort',
   module: 'models/cluster-world',
-  hash: 'e4811c36534495f398167e7073588b2eaaa683f7eb4084fac8e8e5f5574997a5',
+  hash: 'a8fcb9bb1d6353b8c567161ac119788f0ad6911605af0b717054bcc598debe2b',
   config: settingsOfRoomPort.fields,
   phases: [],
   state: rulesOfRoomPort.state,
@@ -1030,20 +1050,20 @@ function reactOfFragileDisk(name: string): Reaction<FragileDiskWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/cluster-world.mu:254 */
+/** spec/models/cluster-world.mu:265 */
 function onStartOfFragileDisk(x: FragileDiskWork): void {
   const { state } = x
   x.emit(CibLoaded$({ kind: 'CibLoaded', stored: state.latest }))
 }
 
-/** spec/models/cluster-world.mu:255 */
+/** spec/models/cluster-world.mu:266 */
 function onSaveCib(x: FragileDiskWork, { stored }: SaveCib): void {
   const { state } = x
   state.previous = x.wrote(0, state.latest)
   state.latest = x.wrote(1, stored)
 }
 
-/** spec/models/cluster-world.mu:259 */
+/** spec/models/cluster-world.mu:270 */
 function onLoseDisk(x: FragileDiskWork, { blank }: LoseDisk): void {
   const { state } = x
   state.latest = x.wrote(2, blank ? null : state.previous)
@@ -1058,9 +1078,9 @@ const settingsOfFragileDisk: Settings<FragileDiskConfig> = {
 }
 
 const sitesOfFragileDisk: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 256, column: 5, text: 'previous := latest', field: 'previous' },
-  /* 1 */ { kind: 'assign', file, line: 257, column: 5, text: 'latest := Some(stored)', field: 'latest' },
-  /* 2 */ { kind: 'assign', file, line: 260, column: 5, text: 'latest := if blank then None else previous', field: 'latest' },
+  /* 0 */ { kind: 'assign', file, line: 267, column: 5, text: 'previous := latest', field: 'previous' },
+  /* 1 */ { kind: 'assign', file, line: 268, column: 5, text: 'latest := Some(stored)', field: 'latest' },
+  /* 2 */ { kind: 'assign', file, line: 271, column: 5, text: 'latest := if blank then None else previous', field: 'latest' },
 ]
 
 const rulesOfFragileDisk: Rules<FragileDiskConfig, FragileDiskState> = {
@@ -1073,7 +1093,7 @@ const rulesOfFragileDisk: Rules<FragileDiskConfig, FragileDiskState> = {
   draft: (before, write) => produce<FragileDiskState, Open<FragileDiskState>>(before, write),
 }
 
-/** In place of `CibStore`. (spec/models/cluster-world.mu:249) */
+/** In place of `CibStore`. (spec/models/cluster-world.mu:260) */
 export const FragileDisk: Machine<FragileDiskConfig, FragileDiskState, {
   hears: SaveCib | LoseDisk,
   emits: CibLoaded | QuorumsIntersect | Kill,
@@ -1082,7 +1102,7 @@ export const FragileDisk: Machine<FragileDiskConfig, FragileDiskState, {
   kind: 'machine',
   name: 'FragileDisk',
   module: 'models/cluster-world',
-  hash: '4dd79802a7fbca2bc4158d890c8ddaeb78c7c47fa910c164f64aa61278389eb1',
+  hash: '0c87e346ef9b14a4f8c624111ed93810baa9b589f3cb7a0866609f3f0135c3e5',
   config: settingsOfFragileDisk.fields,
   phases: [],
   state: rulesOfFragileDisk.state,
@@ -1157,7 +1177,7 @@ function reactOfTrials(name: string): Reaction<TrialsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/cluster-world.mu:289 */
+/** spec/models/cluster-world.mu:300 */
 function onBooted(x: TrialsWork, { boots }: Booted): void {
   const { state } = x
   if (!x.asked(5, boots !== state.boot)) return x.refuse(5) // only the daemon has restarted
@@ -1166,10 +1186,10 @@ function onBooted(x: TrialsWork, { boots }: Booted): void {
   state.promoted = x.wrote(8, false)
 }
 
-/** spec/models/cluster-world.mu:295 */
+/** spec/models/cluster-world.mu:306 */
 function onRun(x: TrialsWork, { job }: Run): void {
   const { state } = x
-  if (x.asked(9, job.name === 'stuck' && job.task !== 'start')) {
+  if (x.asked(9, job.name !== 'web' && job.task !== 'start')) {
     x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: 0, code: job.expected, at: 0 }) }))
   }
   if (!x.asked(10, job.name === 'web')) return x.refuse(10) // it is stuck
@@ -1187,12 +1207,12 @@ function onRun(x: TrialsWork, { job }: Run): void {
   x.arm(takes, 1000)
 }
 
-/** spec/models/cluster-world.mu:311 */
+/** spec/models/cluster-world.mu:322 */
 function onTakes(x: TrialsWork): void {
   finish(x)
 }
 
-/** spec/models/cluster-world.mu:312 */
+/** spec/models/cluster-world.mu:323 */
 function onBreak(x: TrialsWork): void {
   const { state } = x
   if (!x.asked(13, state.doing !== null)) return x.refuse(13) // it does nothing
@@ -1200,20 +1220,20 @@ function onBreak(x: TrialsWork): void {
   finish(x)
 }
 
-/** spec/models/cluster-world.mu:341 */
+/** spec/models/cluster-world.mu:352 */
 function onFail(x: TrialsWork): void {
   const { state } = x
   state.fails = x.wrote(15, true)
 }
 
-/** spec/models/cluster-world.mu:342 */
+/** spec/models/cluster-world.mu:353 */
 function onDie(x: TrialsWork): void {
   const { state } = x
   if (!x.asked(16, state.active)) return x.refuse(16) // it does not run
   act(x, 'stop')
 }
 
-/** spec/models/cluster-world.mu:317 */
+/** spec/models/cluster-world.mu:328 */
 function finish(x: TrialsWork): void {
   const { config, state } = x
   const job = state.doing
@@ -1233,7 +1253,7 @@ function finish(x: TrialsWork): void {
   }
 }
 
-/** spec/models/cluster-world.mu:330 */
+/** spec/models/cluster-world.mu:341 */
 function act(x: TrialsWork, task: string): void {
   const { config, state } = x
   if (task === 'start') {
@@ -1264,23 +1284,23 @@ const settingsOfTrials: Settings<TrialsConfig> = {
 }
 
 const sitesOfTrials: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 321, column: 9, text: 'doing := None', field: 'doing' },
-  /* 1 */ { kind: 'if', file, line: 323, column: 12, text: 'failing' },
-  /* 2 */ { kind: 'assign', file, line: 323, column: 22, text: 'fails := false', field: 'fails' },
-  /* 3 */ { kind: 'assign', file, line: 338, column: 5, text: 'active := task != "stop"', field: 'active' },
-  /* 4 */ { kind: 'assign', file, line: 339, column: 5, text: 'promoted := task == "promote"', field: 'promoted' },
-  /* 5 */ { kind: 'when', file, line: 290, column: 10, text: 'boots != boot', reason: 'only the daemon has restarted' },
-  /* 6 */ { kind: 'assign', file, line: 291, column: 5, text: 'boot := boots', field: 'boot' },
-  /* 7 */ { kind: 'assign', file, line: 292, column: 5, text: 'active := false', field: 'active' },
-  /* 8 */ { kind: 'assign', file, line: 293, column: 5, text: 'promoted := false', field: 'promoted' },
-  /* 9 */ { kind: 'if', file, line: 296, column: 8, text: 'job.name == "stuck" and job.task != "start"' },
-  /* 10 */ { kind: 'when', file, line: 299, column: 10, text: 'job.name == "web"', reason: 'it is stuck' },
-  /* 11 */ { kind: 'if', file, line: 302, column: 25, text: 'other.interval > 0 and job.task == "stop"' },
-  /* 12 */ { kind: 'assign', file, line: 308, column: 5, text: 'doing := Some(job)', field: 'doing' },
-  /* 13 */ { kind: 'when', file, line: 313, column: 10, text: 'doing is Some(_)', reason: 'it does nothing' },
-  /* 14 */ { kind: 'assign', file, line: 314, column: 5, text: 'fails := true', field: 'fails' },
-  /* 15 */ { kind: 'assign', file, line: 341, column: 13, text: 'fails := true', field: 'fails' },
-  /* 16 */ { kind: 'when', file, line: 343, column: 10, text: 'active', reason: 'it does not run' },
+  /* 0 */ { kind: 'assign', file, line: 332, column: 9, text: 'doing := None', field: 'doing' },
+  /* 1 */ { kind: 'if', file, line: 334, column: 12, text: 'failing' },
+  /* 2 */ { kind: 'assign', file, line: 334, column: 22, text: 'fails := false', field: 'fails' },
+  /* 3 */ { kind: 'assign', file, line: 349, column: 5, text: 'active := task != "stop"', field: 'active' },
+  /* 4 */ { kind: 'assign', file, line: 350, column: 5, text: 'promoted := task == "promote"', field: 'promoted' },
+  /* 5 */ { kind: 'when', file, line: 301, column: 10, text: 'boots != boot', reason: 'only the daemon has restarted' },
+  /* 6 */ { kind: 'assign', file, line: 302, column: 5, text: 'boot := boots', field: 'boot' },
+  /* 7 */ { kind: 'assign', file, line: 303, column: 5, text: 'active := false', field: 'active' },
+  /* 8 */ { kind: 'assign', file, line: 304, column: 5, text: 'promoted := false', field: 'promoted' },
+  /* 9 */ { kind: 'if', file, line: 307, column: 8, text: 'job.name != "web" and job.task != "start"' },
+  /* 10 */ { kind: 'when', file, line: 310, column: 10, text: 'job.name == "web"', reason: 'it is stuck' },
+  /* 11 */ { kind: 'if', file, line: 313, column: 25, text: 'other.interval > 0 and job.task == "stop"' },
+  /* 12 */ { kind: 'assign', file, line: 319, column: 5, text: 'doing := Some(job)', field: 'doing' },
+  /* 13 */ { kind: 'when', file, line: 324, column: 10, text: 'doing is Some(_)', reason: 'it does nothing' },
+  /* 14 */ { kind: 'assign', file, line: 325, column: 5, text: 'fails := true', field: 'fails' },
+  /* 15 */ { kind: 'assign', file, line: 352, column: 13, text: 'fails := true', field: 'fails' },
+  /* 16 */ { kind: 'when', file, line: 354, column: 10, text: 'active', reason: 'it does not run' },
 ]
 
 const rulesOfTrials: Rules<TrialsConfig, TrialsState> = {
@@ -1296,7 +1316,7 @@ const rulesOfTrials: Rules<TrialsConfig, TrialsState> = {
   draft: (before, write) => produce<TrialsState, Open<TrialsState>>(before, write),
 }
 
-/** Agents that take their time. (spec/models/cluster-world.mu:270) */
+/** Agents that take their time. (spec/models/cluster-world.mu:281) */
 export const Trials: Machine<TrialsConfig, TrialsState, {
   hears: Booted | Run | Break | Fail | Die,
   emits: Ended | Activated | Deactivated | Twice,
@@ -1305,7 +1325,7 @@ export const Trials: Machine<TrialsConfig, TrialsState, {
   kind: 'machine',
   name: 'Trials',
   module: 'models/cluster-world',
-  hash: '460f0bd0325465c2abd3cb4986a964695a20508f0dbe8831c48b2bec502ddcef',
+  hash: 'dfdbe1df75a438b1e66eb6d68782b3cdac9e110a48486f0e4a7333b3689abaea',
   config: settingsOfTrials.fields,
   phases: [],
   state: rulesOfTrials.state,
@@ -1362,7 +1382,7 @@ function reactOfConsole(name: string): Reaction<ConsoleWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/cluster-world.mu:362 */
+/** spec/models/cluster-world.mu:373 */
 function onCommand(x: ConsoleWork, { wish }: Command): void {
   const { config, self, state } = x
   state.wishes = x.wrote(0, append(state.wishes, wish))
@@ -1402,18 +1422,18 @@ function onCommand(x: ConsoleWork, { wish }: Command): void {
   }
 }
 
-/** spec/models/cluster-world.mu:381 */
+/** spec/models/cluster-world.mu:392 */
 function onAnswer(x: ConsoleWork, { id, done: done2 }: Answer): void {
   const { state } = x
   if (x.asked(1, done2 && id > 0)) {
     state.acknowledged = x.wrote(
       2,
-      union(state.acknowledged, setOf<Wish>([itemAt(state.wishes, int(id - 1, '382:66'), '382:59')])),
+      union(state.acknowledged, setOf<Wish>([itemAt(state.wishes, int(id - 1, '393:66'), '393:59')])),
     )
   }
 }
 
-/** spec/models/cluster-world.mu:378 */
+/** spec/models/cluster-world.mu:389 */
 function replace(x: ConsoleWork, given2: Cluster): void {
   const { state } = x
   x.emit(Ask$({
@@ -1434,9 +1454,9 @@ const settingsOfConsole: Settings<ConsoleConfig> = {
 }
 
 const sitesOfConsole: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 363, column: 5, text: 'wishes := append(wishes, wish)', field: 'wishes' },
-  /* 1 */ { kind: 'if', file, line: 382, column: 8, text: 'done and id > 0' },
-  /* 2 */ { kind: 'assign', file, line: 382, column: 26, text: 'acknowledged := acknowledged + { wishes[id - 1] }', field: 'acknowledged' },
+  /* 0 */ { kind: 'assign', file, line: 374, column: 5, text: 'wishes := append(wishes, wish)', field: 'wishes' },
+  /* 1 */ { kind: 'if', file, line: 393, column: 8, text: 'done and id > 0' },
+  /* 2 */ { kind: 'assign', file, line: 393, column: 26, text: 'acknowledged := acknowledged + { wishes[id - 1] }', field: 'acknowledged' },
 ]
 
 const rulesOfConsole: Rules<ConsoleConfig, ConsoleState> = {
@@ -1449,12 +1469,12 @@ const rulesOfConsole: Rules<ConsoleConfig, ConsoleState> = {
   draft: (before, write) => produce<ConsoleState, Open<ConsoleState>>(before, write),
 }
 
-/** The operator, who remembers what was acknowledged. (spec/models/cluster-world.mu:352) */
+/** The operator, who remembers what was acknowledged. (spec/models/cluster-world.mu:363) */
 export const Console: Machine<ConsoleConfig, ConsoleState, { hears: Command | Answer, emits: Ask, messages: never }> = {
   kind: 'machine',
   name: 'Console',
   module: 'models/cluster-world',
-  hash: '4698fe32a0efabe7a9864c94dc7973d9af3117156aacd0bf283b4929f5bc5d9e',
+  hash: '1ae94fd7548f7656b1eafdac70357555321bf3104b6acae109e76374d65d7236',
   config: settingsOfConsole.fields,
   phases: [],
   state: rulesOfConsole.state,
@@ -1507,7 +1527,7 @@ function reactOfExecutorRules(name: string): Reaction<ExecutorRulesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/cluster-world.mu:402 */
+/** spec/models/cluster-world.mu:413 */
 function onQuorumChanged(x: ExecutorRulesWork, { quorate: now }: QuorumChanged, node: NodeId): void {
   const { state } = x
   state.quorate = x.wrote(
@@ -1516,13 +1536,13 @@ function onQuorumChanged(x: ExecutorRulesWork, { quorate: now }: QuorumChanged, 
   )
 }
 
-/** spec/models/cluster-world.mu:405 */
+/** spec/models/cluster-world.mu:416 */
 function onRunOfExecutorRules(x: ExecutorRulesWork, { job }: Run, node: NodeId): void {
   const { state } = x
   x.assert(1, 'withQuorum', job.task !== 'start' || has(state.quorate, node))
 }
 
-/** spec/models/cluster-world.mu:406 */
+/** spec/models/cluster-world.mu:417 */
 function onTwice(x: ExecutorRulesWork, node: NodeId): void {
   x.assert(2, 'oneAtATime', false)
 }
@@ -1534,9 +1554,9 @@ const settingsOfExecutorRules: Settings<ExecutorRulesConfig> = {
 }
 
 const sitesOfExecutorRules: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 403, column: 5, text: 'quorate := if now then quorate + { node } else quorate - { node }', field: 'quorate' },
-  /* 1 */ { kind: 'assert', file, line: 405, column: 44, text: 'job.task != "start" or node in quorate' },
-  /* 2 */ { kind: 'assert', file, line: 406, column: 41, text: 'false' },
+  /* 0 */ { kind: 'assign', file, line: 414, column: 5, text: 'quorate := if now then quorate + { node } else quorate - { node }', field: 'quorate' },
+  /* 1 */ { kind: 'assert', file, line: 416, column: 44, text: 'job.task != "start" or node in quorate' },
+  /* 2 */ { kind: 'assert', file, line: 417, column: 41, text: 'false' },
 ]
 
 const rulesOfExecutorRules: Rules<ExecutorRulesConfig, ExecutorRulesState> = {
@@ -1548,12 +1568,12 @@ const rulesOfExecutorRules: Rules<ExecutorRulesConfig, ExecutorRulesState> = {
   draft: (before, write) => produce<ExecutorRulesState, Open<ExecutorRulesState>>(before, write),
 }
 
-/** spec/models/cluster-world.mu:398 */
+/** spec/models/cluster-world.mu:409 */
 export const ExecutorRules: Machine<ExecutorRulesConfig, ExecutorRulesState> = {
   kind: 'monitor',
   name: 'ExecutorRules',
   module: 'models/cluster-world',
-  hash: '529e3484c4a748eac3994d0ada693c6de8bc2824c7494c19faace948d6870459',
+  hash: 'ad18a13f0ebc4720181f4a909ba1b5280113e788dabc73f1849b60cb41a64edb',
   config: settingsOfExecutorRules.fields,
   phases: [],
   state: rulesOfExecutorRules.state,

@@ -106,3 +106,12 @@ fn withStuck(
 ): Cluster = given with {
   cib: given.cib with { resources: append(given.cib.resources, given.cib.resources[0] with { name: "stuck" }) }
 }
+
+fn withDisabled(given: Cluster, device: text): Cluster {
+  let entry = given.cib.resources[0] with {
+    name: device,
+    class: "stonith",
+    meta: set({ "target-role": value("stopped", None, None) })
+  }
+  return given with { cib: given.cib with { resources: append(given.cib.resources, entry) } }
+}

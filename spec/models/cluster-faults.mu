@@ -1,7 +1,9 @@
 /// The guarantees of `promises` on one, two (`two_node`) and three nodes, with faults and operator commands combined.
+///
+/// Rings are bounded where nodes restart: one that is always back before the fence device acts is fenced for ever.
 
 use promises: ActiveOnce, ChangesKept, FencedIsOff, placesOf, recovered
-use models/cluster-cibs: sized, bare, promotable, ticketed, withOption, withStuck
+use models/cluster-cibs: sized, bare, promotable, ticketed, withDisabled, withStuck
 use models/cluster-world: Controlled,
   Rooms,
   ExecutorRules,
@@ -18,7 +20,9 @@ use models/cluster-world: Controlled,
   Command,
   Wish,
   web,
-  primary
+  primary,
+  twoSupplies,
+  outdatedList
 
 model ClusterGuarantees {
   nodes members: 3 of Controlled {
@@ -30,7 +34,6 @@ model ClusterGuarantees {
   world {
     links stream, notice Gone
     timers early <= 0
-    gone after Dark
   }
   monitors ActiveOnce, ChangesKept, FencedIsOff, ExecutorRules
   fair weak deliver, restarts
@@ -59,6 +62,7 @@ model PairChanges of ClusterGuarantees {
       Replace in a.acknowledged and b.up and b.idle and a.up and a.idle and a.Controller.ring == b.Controller.ring
         implies b.replica.cluster.source != ""
   sometimes conflict: exists n in members: n.discarded != []
+  within oneRequest: sum([size(n.pending) for n in members where n.up]) <= 1
   expect holds
 }
 
@@ -71,6 +75,7 @@ model PairReturns of ClusterGuarantees {
   }
   nodes room: 1 of Rooms
   world {
+    gone after Dark
     restarts
     operator Part(alone in { 2 }) at room <= 1
     operator Command(wish in { Replace }) at { 1 } <= 1
@@ -103,6 +108,11 @@ model ClusterTornChange of ClusterGuarantees {
       Replace in a.acknowledged and b.up and b.idle and a.up and a.idle and a.Controller.ring == b.Controller.ring
         implies b.replica.cluster.source != ""
 
+  within inTurn:
+    size(1.wishes) <= 1
+      and size(2.wishes) <= 1
+      and (2.pending == {} or 2.Controller.members == { 2, 3 })
+      and (1.pending == {} or 4.torn != {} or 4.highest > 3)
   expect holds
 }
 
@@ -115,8 +125,10 @@ model ClusterLostDisk of ClusterGuarantees {
   }
   nodes room: 1 of Rooms
   world {
+    gone after Dark
     restarts
-    operator Kill at { 1, 3 } <= 2
+    operator Part(alone in { 3 }) at room <= 1
+    operator Kill at { 1 } <= 1
     operator LoseDisk(blank in { true, false }) at { 2 } <= 1
     operator Command(wish in { Replace }) at { 1 } <= 1
   }
@@ -126,6 +138,9 @@ model ClusterLostDisk of ClusterGuarantees {
       Replace in a.acknowledged and b.up and b.idle and a.up and a.idle and a.Controller.ring == b.Controller.ring
         implies b.replica.cluster.source != ""
 
+  within inTurn:
+    if 1.acknowledged == {} then 1.up and 2.up and (1.wishes == [] or 1.idle and 2.idle and 3.idle and 4.highest == 5)
+    else 2.up or not 1.up
   expect holds
 }
 
@@ -138,6 +153,7 @@ model PairStandby of ClusterGuarantees {
   }
   nodes room: 1 of Rooms
   world {
+    gone after Dark
     restarts
     operator KillAll at room <= 1
     operator Command(wish in { Standby }) at { 1 } <= 1
@@ -157,6 +173,7 @@ model SingleNode of ClusterGuarantees {
   }
   nodes room: 1 of Rooms
   world {
+    gone after Dark
     restarts
     operator Kill at members <= 2
     operator Unplug(node in { 1 }) at room <= 1
@@ -176,6 +193,7 @@ model PairFaults of ClusterGuarantees {
   }
   nodes room: 1 of Rooms
   world {
+    gone after Dark
     restarts
     operator Kill at members <= 1
     operator Unplug(node in { 1 }) at room <= 1
@@ -185,16 +203,19 @@ model PairFaults of ClusterGuarantees {
     faults <= 2
   }
   always eventually recovers: recovered(ActiveOnce.active, { web: 1 }, forall n in members: not n.up or n.idle)
+  within rings: forall o in room: o.highest <= 5
   expect holds
 }
 
 /// All daemons are killed while the resource runs on, and return in any order.
 model ClusterRestartsAll of ClusterGuarantees {
   world {
+    gone after Dark
     restarts
     operator KillAll at room <= 1
   }
   always eventually recovers: recovered(ActiveOnce.active, { web: 1 }, forall n in members: not n.up or n.idle)
+  within rings: forall o in room: o.highest <= 6
   expect holds
 }
 
@@ -207,15 +228,19 @@ model PairMaintenance of ClusterGuarantees {
   }
   nodes room: 1 of Rooms
   world {
+    gone after Dark
     operator Command(wish in { Maintain, Resume, Shutdown }) at members <= 3
   }
   sometimes takesOver: 1 in FencedIsOff.off and 2.Trials.active
+  within oneRequest: size(2.pending) <= 1
+  within roles: 1.wishes == take([Shutdown], size(1.wishes)) and Shutdown not in 2.wishes
   expect holds
 }
 
 /// A shutdown waits for a stop, however slow, and nobody is fenced.
 model ClusterShutdown of ClusterGuarantees {
   world {
+    gone after Dark
     operator Command(wish in { Shutdown }) at { 1 } <= 1
   }
   always notFenced: FencedIsOff.off == {}
@@ -233,11 +258,25 @@ model PairRejoins of ClusterGuarantees {
   }
   nodes room: 1 of Rooms
   world {
+    gone after Dark
     restarts
     operator Command(wish in { Shutdown }) at { 1 } <= 1
     operator Tear(alone in { 1, 2 }) at room <= 1
   }
 
+  within rings: forall o in room: o.highest <= 6
+  /// A node that has nothing left to do has fenced any rival.
+  always noRival:
+    no a, b in members:
+      a.idle
+        and a.Controller.members == { a.id }
+        and get(3.rings, a.id) == Some(a.Controller.ring)
+        and a.replica.cluster.cib.quorate
+        and not a.released
+        and b.id != a.id
+        and b.id in keys(3.rings)
+        and b.served
+        and not b.released
   expect holds
 }
 
@@ -252,9 +291,35 @@ model ClusterOneFencer of ClusterGuarantees {
   }
   nodes room: 1 of Rooms
   world {
+    gone after Dark
     operator Unplug(node in { 1 }) at room <= 1
   }
   always eventually recovers: recovered(ActiveOnce.active, { web: 1 }, forall n in members: not n.up or n.idle)
+  expect holds
+}
+
+/// No survivor reaches both devices of the only level.
+model ClusterSplitLevel of ClusterOneFencer {
+  nodes members: 3 of Controlled {
+    RoomPort { room: 4, quorum: 2, unwired: { 3 }, topology: twoSupplies },
+    Controller { initial: sized(3) }
+  }
+  nodes room: 1 of Rooms
+  expect holds
+}
+
+/// A device that is no longer wired to its node has been disabled.
+model ClusterDisabledDevice of ClusterGuarantees {
+  nodes members: 3 of Controlled {
+    RoomPort { room: 4, quorum: 2, topology: outdatedList },
+    Controller { initial: withDisabled(sized(3), "foreign") }
+  }
+  nodes room: 1 of Rooms
+  world {
+    gone after Dark
+    operator Kill at { 1 } <= 1
+  }
+  sometimes moves: 2.Trials.active
   expect holds
 }
 
@@ -268,6 +333,7 @@ model PairPromotes of ClusterGuarantees {
   }
   nodes room: 1 of Rooms
   world {
+    gone after Dark
     restarts
     operator Kill at { 1 } <= 1
     operator Part(alone in { 2 }) at room <= 1
@@ -275,6 +341,7 @@ model PairPromotes of ClusterGuarantees {
     faults <= 2
   }
   sometimes failsOver: placesOf(ActiveOnce.active, primary) == { 2 }
+  within rings: forall o in room: o.highest <= 5
   expect holds
 }
 
@@ -306,6 +373,7 @@ model PairLease of ClusterGuarantees {
   }
   nodes room: 1 of Rooms
   world {
+    gone after Dark
     operator Command(wish in { Lease }) at { 2 } <= 1
     operator Unplug(node in { 2 }) at room <= 1
   }
@@ -340,6 +408,7 @@ model LeaseDeadman of LeaseBesideStuck {
   }
   nodes room: 1 of Rooms
   world {
+    gone after Dark
     operator Command(wish in { Lease, Replace }) at { 1 } <= 2
   }
 
@@ -355,10 +424,32 @@ model GrantAfterReboot of ClusterGuarantees {
   }
   nodes room: 1 of Rooms
   world {
+    gone after Dark
     restarts
     operator Command(wish in { Grant }) at { 1 } <= 1
     operator Unplug(node in { 1 }) at room <= 1
   }
   always notRestored: 1.up and 1.idle and 1.wishes == [] implies ActiveOnce.active == {}
+  expect holds
+}
+
+/// A site reports that a revoked ticket is vacant only when it is, also if a stop fails or a daemon dies.
+model PairRevokes of ClusterGuarantees {
+  nodes members: 2 of Controlled {
+    RoomPort { room: 3, quorum: 1, all: 2 },
+    Controller { initial: ticketed(sized(2), "stop") }
+  }
+  nodes room: 1 of Rooms
+  world {
+    gone after Dark
+    restarts
+    operator Command(wish in { Grant, Revoke }) at { 2 } <= 2
+    operator Kill at { 1 } <= 1
+    operator Fail at { 1 } <= 1
+    faults <= 3
+  }
+  within inTurn: size(2.pending) <= 1 and 2.wishes == take([Grant, Revoke], size(2.wishes)) and 3.highest <= 5
+  always vacantMeansStopped: get(2.vacant, "shop") == Some(true) implies ActiveOnce.active == {}
+  sometimes vacant: get(2.vacant, "shop") == Some(true) and 1 in FencedIsOff.off
   expect holds
 }

@@ -7,7 +7,7 @@ use promises: Role, Activated, Deactivated, PoweredOff, PoweredOn, QuorumsInters
 use cluster/outcomes: Job, Ending, sameResource
 use cluster: Cluster, Controller, CibWord, Announce, Announced, Run, Ended, Ask, Answer, Released
 use cluster/executor: Executor
-use cluster/fence-levels: Device, Topology
+use cluster/fence-levels: Device, Level, Topology
 use cluster/fence-scheduler: FenceScheduler
 use cluster/fencer: Fencer, Survey, Surveyed, Shoot, Shot
 use cluster/leases: Leases
@@ -170,8 +170,9 @@ machine RoomPort {
     all: int = 0
     /// A fence device that reports late.
     slow: bool = false
-    /// Nodes from which no device works.
+    /// Nodes from which `spare` works, and `switch` does not.
     unwired: set<Node> = {}
+    topology: Topology = Topology(levels: [], devices: devices)
   }
   state {
     welcomed: bool = false
@@ -207,12 +208,16 @@ machine RoomPort {
     emit SyncDone(ring)
   }
 
-  on Survey(node) { emit Surveyed(node, topology: Topology(levels: [], devices: devices)) }
+  on Survey(node) { emit Surveyed(node, topology: config.topology) }
   on Shoot(device, node, action) {
-    if device == "switch" and self not in config.unwired {
+    if device == "switch" and action != "on" and self not in config.unwired {
       send Switch(node) to config.room
     } else {
-      emit Shot(device: device, node: node, done: device == "foreign" and action != "list")
+      emit Shot(
+        device: device,
+        node: node,
+        done: device == "foreign" and action != "list" or device == "spare" and self in config.unwired
+      )
     }
   }
   on Switched(node) {
@@ -244,6 +249,12 @@ const devices: list<Device> = [
   working with { name: "foreign", listed: None, actions: Some({ "list" }) },
   working
 ]
+
+const twoSupplies: Topology = Topology(
+  levels: [Level(index: 1, selector: "", byName: true, devices: ["spare", "switch"])],
+  devices: [working with { name: "spare" }, working]
+)
+const outdatedList: Topology = Topology(levels: [], devices: [working with { name: "foreign" }, working])
 
 /// In place of `CibStore`.
 machine FragileDisk {
@@ -293,7 +304,7 @@ machine Trials {
     promoted := false
   }
   on Run(job) {
-    if job.name == "stuck" and job.task != "start" {
+    if job.name != "web" and job.task != "start" {
       emit Ended(job, ending: Ending(status: 0, code: job.expected, at: 0))
     }
     when job.name == "web" else "it is stuck"

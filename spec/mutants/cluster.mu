@@ -9,6 +9,11 @@ use cluster/replication: Replicator
 use models/fencer: FencerLevels
 use models/cluster: ClusterCatchesUp, ClusterPart, ClusterWatched
 use models/cluster-faults: PairChanges,
+  PairFaults,
+  PairRejoins,
+  PairRevokes,
+  ClusterDisabledDevice,
+  ClusterSplitLevel,
   ClusterTornChange,
   ClusterLostDisk,
   PairStandby,
@@ -80,6 +85,18 @@ mutant ForgetsUnmanaged of Controller on PairMaintenance {
   caught by once
 }
 
+/// A node that is lost in the middle of its shutdown is not fenced.
+mutant TrustsHalfShutdown of Controller on PairFaults {
+  change `absenceOf(cib.nodes[h],` to `absenceOf(if cib.nodes[h].transient != [] then down(cib.nodes[h]) else cib.nodes[h],`
+  caught by once
+}
+
+/// A node that once left cleanly stays clean for a member that missed the end of its return.
+mutant TrustsOldShutdown of Controller on PairRejoins {
+  change `seen := seen + { n: ring.seq for n in members }` to ``
+  caught by noRival
+}
+
 /// A shutdown is given up after two minutes, in the middle of a stop.
 mutant ExitsInMidStop of Controller on ClusterShutdown {
   change `arm escalation for patience()
@@ -132,6 +149,18 @@ mutant NeverAsksForList of Fencer on ClusterPart {
   caught by reallyOff
 }
 
+/// Disabled and banned devices are called.
+mutant CallsBarredDevice of Fencer on ClusterDisabledDevice {
+  change `c.device in request.barred` to `false`
+  caught by reallyOff
+}
+
+/// One node has to reach all devices of a level.
+mutant OneFencerPerLevel of Fencer on ClusterSplitLevel {
+  change `c not in attempt.request.succeeded` to `true`
+  caught by recovers
+}
+
 /// Only the first member tries to fence.
 mutant OnlyFirstFences of FenceScheduler on ClusterOneFencer {
   change `if rest == []` to `if true`
@@ -162,6 +191,12 @@ mutant GrantNeverExpires of Leases on PairLease {
 mutant OneNodeTimesLease of Leases on PairLease {
   change `grant(ticket, standby, true)` to `grant(ticket, standby, from == self)`
   caught by stops
+}
+
+/// A revocation counts before the resources have stopped.
+mutant VacantAtOnce of Controller on PairRevokes {
+  change `not partial and vacated(transition.work, all, ticket)` to `true`
+  caught by vacantMeansStopped
 }
 
 /// Grants are restored from disk.
