@@ -143,7 +143,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster-nodes',
-  hash: 'c8766f3f70d514b2b0c8fcf1173408d1f3b7e1e34f962ae0f4ccb937a8d49e3d',
+  hash: '4485f4b3bbde306349cddd4081c507d7a972cbed14e20848133e0823f6ede250',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -147,12 +147,14 @@ export type Grant = Rec & { readonly place: Place; readonly standby: boolean; re
 
 /**
  * What a member reports on a new ring. `fresh`: it has not been in a cluster since it started. `departed`: it has shut down but for
- * its exit. `panics`: its cluster has had quorum. (spec/cluster.mu:61)
+ * its exit. `panics`: its cluster has had quorum. `since`: its first ring with others, which tells its incarnations apart.
+ * (spec/cluster.mu:61)
  */
 export type Report = Rec & {
   readonly quorate: boolean
   readonly fresh: boolean
   readonly departed: boolean
+  readonly since: number
   readonly panics: boolean
   readonly now: number
   readonly own: Own
@@ -160,7 +162,7 @@ export type Report = Rec & {
   readonly seen: SortedMap<NodeId, number>
 }
 
-/** A request to the cluster. (spec/cluster.mu:73) */
+/** A request to the cluster. (spec/cluster.mu:74) */
 export type Order =
   | Rec & { readonly kind: 'Configure'; readonly cluster: Cluster; readonly changed: SortedSet<string> }
   | Rec & { readonly kind: 'SetStandby'; readonly node: NodeId; readonly on: boolean }
@@ -176,7 +178,7 @@ export type Order =
   | Rec & { readonly kind: 'Retire' }
   | Rec & { readonly kind: 'Barrier' }
 
-/** What members send each other, in the ring's order. (spec/cluster.mu:89) */
+/** What members send each other, in the ring's order. (spec/cluster.mu:90) */
 export type CibWord =
   | Rec & { readonly kind: 'Offers'; readonly ring: Ring; readonly revision: Revision; readonly served: boolean }
   | Rec & { readonly kind: 'Hands'; readonly ring: Ring; readonly configuration: Configuration }
@@ -204,92 +206,92 @@ export type CibWord =
   | Rec & { readonly kind: 'Ticks'; readonly now: number }
   | Rec & { readonly kind: 'Enough' }
 
-/** spec/cluster.mu:111 */
+/** spec/cluster.mu:112 */
 export type Announce = Rec & { readonly kind: 'Announce'; readonly word: CibWord }
 
-/** spec/cluster.mu:112 */
+/** spec/cluster.mu:113 */
 export type Announced = Rec & { readonly kind: 'Announced'; readonly word: CibWord; readonly from: NodeId }
 
 /**
  * Run this, and end a recurring operation of the same resource if it is in the way of a stop or a demotion. And back. The task
- * `settle` is a stop of what is stopped already; no other node hears of it. (spec/cluster.mu:118)
+ * `settle` is a stop of what is stopped already; no other node hears of it. (spec/cluster.mu:119)
  */
 export type Run = Rec & { readonly kind: 'Run'; readonly job: Job; readonly notice: Notice | null }
 
-/** spec/cluster.mu:119 */
+/** spec/cluster.mu:120 */
 export type Ended = Rec & { readonly kind: 'Ended'; readonly job: Job; readonly ending: Ending }
 
-/** Before a stop has ended: its agent asks for settling stops. (spec/cluster.mu:121) */
+/** Before a stop has ended: its agent asks for settling stops. (spec/cluster.mu:122) */
 export type Settles = Rec & { readonly kind: 'Settles'; readonly job: Job }
 
 /**
  * A request, with a number above 0. It is `done` when all members have applied it, and is repeated on each new ring until it is answered
- * or withdrawn. (spec/cluster.mu:124)
+ * or withdrawn. (spec/cluster.mu:125)
  */
 export type Ask = Rec & { readonly kind: 'Ask'; readonly id: number; readonly order: Order }
 
-/** spec/cluster.mu:125 */
+/** spec/cluster.mu:126 */
 export type Answer = Rec & { readonly kind: 'Answer'; readonly id: number; readonly done: boolean }
 
-/** spec/cluster.mu:126 */
+/** spec/cluster.mu:127 */
 export type Withdraw = Rec & { readonly kind: 'Withdraw'; readonly id: number }
 
-/** Now and then: the time in seconds, so that failures expire. (spec/cluster.mu:128) */
+/** Now and then: the time in seconds, so that failures expire. (spec/cluster.mu:129) */
 export type Clock = Rec & { readonly kind: 'Clock'; readonly now: number }
 
 /**
  * This node may exit. Unless it has shut down cleanly, one of the next two comes before.
- * (spec/cluster.mu:130)
+ * (spec/cluster.mu:131)
  */
 export type Released = Rec & { readonly kind: 'Released' }
 
-/** spec/cluster.mu:131 */
+/** spec/cluster.mu:132 */
 export type ShutdownEscalated = Rec & { readonly kind: 'ShutdownEscalated' }
 
-/** spec/cluster.mu:132 */
+/** spec/cluster.mu:133 */
 export type FencedAlive = Rec & { readonly kind: 'FencedAlive' }
 
-/** After a revocation or standby: nothing in this site is active that needs the ticket. (spec/cluster.mu:134) */
+/** After a revocation or standby: nothing in this site is active that needs the ticket. (spec/cluster.mu:135) */
 export type TicketStopped = Rec & { readonly kind: 'TicketStopped'; readonly ticket: string }
 
 /**
  * With replication. `Synchronized`: all members of a new ring have this configuration. `Serving`: and the same status.
- * (spec/cluster.mu:139)
+ * (spec/cluster.mu:140)
  */
 export type FirstCib = Rec & { readonly kind: 'FirstCib'; readonly cluster: Cluster }
 
-/** spec/cluster.mu:140 */
+/** spec/cluster.mu:141 */
 export type Loaded = Rec & { readonly kind: 'Loaded'; readonly cluster: Cluster }
 
-/** spec/cluster.mu:141 */
+/** spec/cluster.mu:142 */
 export type Synchronized = Rec & {
   readonly kind: 'Synchronized'
   readonly cluster: Cluster
   readonly changed: SortedSet<string>
 }
 
-/** spec/cluster.mu:142 */
+/** spec/cluster.mu:143 */
 export type Serving = Rec & { readonly kind: 'Serving'; readonly quorate: boolean }
 
-/** spec/cluster.mu:143 */
+/** spec/cluster.mu:144 */
 export type Reconfigured = Rec & {
   readonly kind: 'Reconfigured'
   readonly cluster: Cluster
   readonly changed: SortedSet<string>
 }
 
-/** spec/cluster.mu:144 */
+/** spec/cluster.mu:145 */
 export type Obey = Rec & { readonly kind: 'Obey'; readonly order: Order; readonly from: NodeId }
 
-/** From the leases: what is granted; with true, on standby. (spec/cluster.mu:146) */
+/** From the leases: what is granted; with true, on standby. (spec/cluster.mu:147) */
 export type TicketsAre = Rec & { readonly kind: 'TicketsAre'; readonly tickets: SortedMap<string, boolean> }
 
-/** To the fence scheduler: all fencing that the transition waits for. (spec/cluster.mu:148) */
+/** To the fence scheduler: all fencing that the transition waits for. (spec/cluster.mu:149) */
 export type FencingNeeded = Rec & { readonly kind: 'FencingNeeded'; readonly requests: SortedMap<NodeId, Request> }
 
 /**
  * With the executor. `host` is this node in the transition, `action` one of its actions. `cluster` is what it was computed
- * from: another configuration may follow in the same step. (spec/cluster.mu:151)
+ * from: another configuration may follow in the same step. (spec/cluster.mu:152)
  */
 export type Planned = Rec & {
   readonly kind: 'Planned'
@@ -298,16 +300,16 @@ export type Planned = Rec & {
   readonly cluster: Cluster
 }
 
-/** spec/cluster.mu:152 */
+/** spec/cluster.mu:153 */
 export type Execute = Rec & { readonly kind: 'Execute'; readonly job: Job; readonly action: number }
 
-/** spec/cluster.mu:153 */
+/** spec/cluster.mu:154 */
 export type CancelRecurring = Rec & { readonly kind: 'CancelRecurring'; readonly job: Job }
 
-/** spec/cluster.mu:154 */
+/** spec/cluster.mu:155 */
 export type Finished = Rec & { readonly kind: 'Finished'; readonly job: Job; readonly ending: Ending }
 
-/** spec/cluster.mu:155 */
+/** spec/cluster.mu:156 */
 export type Drain = Rec & { readonly kind: 'Drain' }
 
 export const PlaceShape: RecordShape = {
@@ -367,6 +369,7 @@ export const ReportShape: RecordShape = {
     { name: 'quorate', shape: { kind: 'bool' } },
     { name: 'fresh', shape: { kind: 'bool' } },
     { name: 'departed', shape: { kind: 'bool' } },
+    { name: 'since', shape: { kind: 'int' } },
     { name: 'panics', shape: { kind: 'bool' } },
     { name: 'now', shape: { kind: 'int' } },
     { name: 'own', shape: OwnShape },
@@ -649,7 +652,7 @@ const Ring$ = maker<Ring>('rep', 'seq')
 const Place$ = maker<Place>('ring', 'index')
 const Replica$ = maker<Replica>('place', 'cluster')
 const FirstCib$ = maker<FirstCib>('kind', 'cluster')
-const Report$ = maker<Report>('quorate', 'fresh', 'departed', 'panics', 'now', 'own', 'absences', 'seen')
+const Report$ = maker<Report>('quorate', 'fresh', 'departed', 'since', 'panics', 'now', 'own', 'absences', 'seen')
 const Brings$ = maker<CibWord>('kind', 'ring', 'report')
 const Announce$ = maker<Announce>('kind', 'word')
 const HasQuorum$ = maker<CibWord>('kind', 'now')
@@ -679,14 +682,14 @@ const Request$ = maker<Request>('name', 'action', 'timeout', 'delay', 'barred', 
 /** The number of the request by which a node makes sure that all know of its clean shutdown. */
 export const farewell: number = 0
 
-/** spec/cluster.mu:157 */
+/** spec/cluster.mu:158 */
 export function earlier(one: Place, other: Place): boolean {
   return one.ring.seq !== other.ring.seq
     ? one.ring.seq < other.ring.seq
     : one.ring.rep !== other.ring.rep ? one.ring.rep < other.ring.rep : one.index < other.index
 }
 
-/** spec/cluster.mu:165 */
+/** spec/cluster.mu:166 */
 export function flag(on: boolean): Value {
   return Value$({ text: on ? 'true' : 'false', truth: on, score: null, ms: null, number: null, thousandths: null })
 }
@@ -713,6 +716,7 @@ export interface ControllerState {
   readonly members: SortedSet<NodeId>
   readonly quorate: boolean
   readonly fresh: boolean
+  readonly since: number
   readonly own: Own
   readonly reports: SortedMap<NodeId, Report>
   /** Nodes that this one has fenced, until all members know. */
@@ -753,6 +757,7 @@ function fresh({ config, self }: ControllerGiven): ControllerState {
     members: emptySet<NodeId>(),
     quorate: false,
     fresh: true,
+    since: 0,
     own: untouched,
     reports: emptyMap<NodeId, Report>(),
     fenced: emptySet<NodeId>(),
@@ -780,6 +785,7 @@ function copy(state: ControllerState): Open<ControllerState> {
     members: state.members,
     quorate: state.quorate,
     fresh: state.fresh,
+    since: state.since,
     own: state.own,
     reports: state.reports,
     fenced: state.fenced,
@@ -873,26 +879,26 @@ function react(name: string, phase: ControllerPhase): Reaction<ControllerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster.mu:235 */
+/** spec/cluster.mu:237 */
 function onStart(x: ControllerWork): void {
   const { config } = x
   x.emit(FirstCib$({ kind: 'FirstCib', cluster: config.initial }))
 }
 
-/** spec/cluster.mu:236 */
+/** spec/cluster.mu:238 */
 function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
   const { state } = x
   state.replica = x.wrote(78, alter(state.replica, { cluster }))
 }
 
-/** What is delivered from here on may have gaps. (spec/cluster.mu:241) */
+/** What is delivered from here on may have gaps. (spec/cluster.mu:243) */
 function onTransitional(x: ControllerWork): void {
   const { state } = x
   suspend(x)
   state.members = x.wrote(79, emptySet<NodeId>())
 }
 
-/** spec/cluster.mu:245 */
+/** spec/cluster.mu:247 */
 function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   suspend(x)
@@ -900,43 +906,47 @@ function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular
   state.members = x.wrote(81, all)
 }
 
-/** spec/cluster.mu:256 */
+/** spec/cluster.mu:258 */
 function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): void {
   const { state } = x
   configureOfController(x, cluster, changed)
   if (!x.asked(82, size(state.members) !== 0)) return x.refuse(82) // the ring has ended
+  if (x.asked(83, state.since === 0 && size(state.members) > 1)) {
+    state.since = x.wrote(84, state.ring.seq)
+  }
   state.seen = x.wrote(
-    83,
+    85,
     merge(state.seen, mapOf<NodeId, number>(state.members.items.map(n => [n, state.ring.seq] as const))),
   )
   for (const h of keepKeys(cluster.hosts, state.fenced).values) {
     state.replica = x.wrote(
-      84,
+      86,
       alter(state.replica, {
         cluster: alter(state.replica.cluster, {
           cib: alter(state.replica.cluster.cib, {
             nodes: replaceAt(
               state.replica.cluster.cib.nodes,
               h,
-              down(itemAt(state.replica.cluster.cib.nodes, h, '261:44')),
-              '261:7',
+              down(itemAt(state.replica.cluster.cib.nodes, h, '264:44')),
+              '264:7',
             ),
           }),
         }),
       }),
     )
   }
-  state.fenced = x.wrote(85, emptySet<NodeId>())
+  state.fenced = x.wrote(87, emptySet<NodeId>())
   const cib = state.replica.cluster.cib
   const absences = mapOf<NodeId, Absence>(
     pairs(dropKeys(cluster.hosts, state.members)).filter(
-      ([n2, h2]) => itemAt(cib.nodes, h2, '268:13').peer !== null
-    ).map(([n2, h2]) => [n2, absenceOf(itemAt(cib.nodes, h2, '266:20'), get(state.asOf, n2) ?? 0)] as const),
+      ([n2, h2]) => itemAt(cib.nodes, h2, '271:13').peer !== null
+    ).map(([n2, h2]) => [n2, absenceOf(itemAt(cib.nodes, h2, '269:20'), get(state.asOf, n2) ?? 0)] as const),
   )
   const report = Report$({
     quorate: state.quorate,
     fresh: state.fresh,
     departed: state.released,
+    since: state.since,
     panics: cib.panics,
     now: cib.now,
     own: state.own,
@@ -946,28 +956,28 @@ function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): 
   x.emit(Announce$({ kind: 'Announce', word: Brings$({ kind: 'Brings', ring: state.ring, report }) }))
 }
 
-/** spec/cluster.mu:282 */
+/** spec/cluster.mu:286 */
 function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): void {
   const { self, state } = x
-  if (!x.asked(86, now !== state.quorate)) return x.refuse(86) // it is as it was
-  state.quorate = x.wrote(87, now)
-  if (x.asked(88, has(keysOf(state.reports), self))) {
+  if (!x.asked(88, now !== state.quorate)) return x.refuse(88) // it is as it was
+  state.quorate = x.wrote(89, now)
+  if (x.asked(90, has(keysOf(state.reports), self))) {
     x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now }) }))
   }
 }
 
-/** spec/cluster.mu:288 */
+/** spec/cluster.mu:292 */
 function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announced): void {
   const { self, state } = x
   matched: {
     if (word.kind === 'Brings') {
       const { ring: theirs, report } = word
-      if (x.asked(89, same(theirs, state.ring) && has(state.members, from2))) {
-        state.reports = x.wrote(90, put(state.reports, from2, report))
-        if (x.asked(91, from2 === self && report.quorate !== state.quorate)) {
+      if (x.asked(91, same(theirs, state.ring) && has(state.members, from2))) {
+        state.reports = x.wrote(92, put(state.reports, from2, report))
+        if (x.asked(93, from2 === self && report.quorate !== state.quorate)) {
           x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now: state.quorate }) }))
         }
-        if (x.asked(92, subset(state.members, keysOf(state.reports)))) {
+        if (x.asked(94, subset(state.members, keysOf(state.reports)))) {
           begin(x)
         }
         break matched
@@ -975,24 +985,24 @@ function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announce
     }
     if (word.kind === 'HasQuorum') {
       const { now } = word
-      if (x.asked(93, has(keysOf(state.reports), from2))) {
+      if (x.asked(95, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          94,
-          put(state.reports, from2, alter(valueAt(state.reports, from2, '295:53'), { quorate: now })),
+          96,
+          put(state.reports, from2, alter(valueAt(state.reports, from2, '299:53'), { quorate: now })),
         )
         break matched
       }
     }
     if (word.kind === 'Ran') {
       const { job, ending } = word
-      if (x.asked(95, has(keysOf(state.reports), from2))) {
+      if (x.asked(97, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          96,
+          98,
           put(
             state.reports,
             from2,
-            alter(valueAt(state.reports, from2, '296:55'), {
-              own: after(x, valueAt(state.reports, from2, '296:82').own, job, ending),
+            alter(valueAt(state.reports, from2, '300:55'), {
+              own: after(x, valueAt(state.reports, from2, '300:82').own, job, ending),
             }),
           ),
         )
@@ -1001,18 +1011,18 @@ function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announce
     }
     if (word.kind === 'Fenced') {
       const { node, done: done2 } = word
-      if (x.asked(97, done2 && has(keysOf(state.reports), from2))) {
+      if (x.asked(99, done2 && has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          98,
+          100,
           put(
             state.reports,
             from2,
-            alter(valueAt(state.reports, from2, '298:9'), {
+            alter(valueAt(state.reports, from2, '302:9'), {
               absences: put(
-                valueAt(state.reports, from2, '298:9').absences,
+                valueAt(state.reports, from2, '302:9').absences,
                 node,
                 Absence$({
-                  seq: get(valueAt(state.reports, from2, '298:58').seen, node) ?? 0,
+                  seq: get(valueAt(state.reports, from2, '302:58').seen, node) ?? 0,
                   clean: true,
                   active: List.of<History>(),
                 }),
@@ -1020,8 +1030,8 @@ function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announce
             }),
           ),
         )
-        if (x.asked(99, from2 === self)) {
-          state.fenced = x.wrote(100, without(state.fenced, setOf<NodeId>([node])))
+        if (x.asked(101, from2 === self)) {
+          state.fenced = x.wrote(102, without(state.fenced, setOf<NodeId>([node])))
         }
         break matched
       }
@@ -1038,7 +1048,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announce
   }
 }
 
-/** spec/cluster.mu:356 */
+/** spec/cluster.mu:360 */
 function onAnnouncedInActing(x: ControllerWork, { word, from: from2 }: Announced): void {
   const { state } = x
   matched: {
@@ -1049,14 +1059,14 @@ function onAnnouncedInActing(x: ControllerWork, { word, from: from2 }: Announced
     }
     if (word.kind === 'Fenced') {
       const { node, done: done2 } = word
-      if (x.asked(101, done2)) {
+      if (x.asked(103, done2)) {
         fencedAt(x, node)
         break matched
       }
     }
     if (word.kind === 'Unfenced') {
       const { node: node2, done: done3 } = word
-      if (x.asked(102, done3)) {
+      if (x.asked(104, done3)) {
         unfencedAt(x, node2)
         break matched
       }
@@ -1068,10 +1078,10 @@ function onAnnouncedInActing(x: ControllerWork, { word, from: from2 }: Announced
     }
     if (word.kind === 'HasQuorum') {
       const { now } = word
-      if (x.asked(103, has(keysOf(state.reports), from2))) {
+      if (x.asked(105, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          104,
-          put(state.reports, from2, alter(valueAt(state.reports, from2, '363:9'), { quorate: now })),
+          106,
+          put(state.reports, from2, alter(valueAt(state.reports, from2, '367:9'), { quorate: now })),
         )
         recount(x)
         break matched
@@ -1080,19 +1090,19 @@ function onAnnouncedInActing(x: ControllerWork, { word, from: from2 }: Announced
     if (word.kind === 'Ticks') {
       const { now: now2 } = word
       state.replica = x.wrote(
-        105,
+        107,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { now: now2 }) }),
         }),
       )
-      if (x.asked(106, size(inFlight(state.steps)) === 0)) {
-        state.stale = x.wrote(107, true)
+      if (x.asked(108, size(inFlight(state.steps)) === 0)) {
+        state.stale = x.wrote(109, true)
       }
       break matched
     }
     if (word.kind === 'Enough') {
-      state.waits = x.wrote(108, false)
-      state.fresh = x.wrote(109, false)
+      state.waits = x.wrote(110, false)
+      state.fresh = x.wrote(111, false)
       break matched
     }
     {
@@ -1103,27 +1113,27 @@ function onAnnouncedInActing(x: ControllerWork, { word, from: from2 }: Announced
   go(x)
 }
 
-/** spec/cluster.mu:431 */
+/** spec/cluster.mu:435 */
 function onEnough(x: ControllerWork): void {
   const { self, state } = x
-  if (!x.asked(110, self === min(state.members, '432:18'))) return x.refuse(110) // the first member says it
+  if (!x.asked(112, self === min(state.members, '436:18'))) return x.refuse(112) // the first member says it
   x.emit(Announce$({ kind: 'Announce', word: Enough$({ kind: 'Enough' }) }))
 }
 
-/** spec/cluster.mu:437 */
+/** spec/cluster.mu:441 */
 function onClock(x: ControllerWork, { now }: Clock): void {
   const { self, state } = x
   // the first member says it
-  if (!x.asked(111, size(state.members) !== 0 && self === min(state.members, '438:36'))) return x.refuse(111)
+  if (!x.asked(113, size(state.members) !== 0 && self === min(state.members, '442:36'))) return x.refuse(113)
   x.emit(Announce$({ kind: 'Announce', word: Ticks$({ kind: 'Ticks', now }) }))
 }
 
-/** spec/cluster.mu:441 */
+/** spec/cluster.mu:445 */
 function onShareNodelist(x: ControllerWork, { snapshot }: ShareNodelist): void {
   x.emit(Announce$({ kind: 'Announce', word: Lists$({ kind: 'Lists', snapshot }) }))
 }
 
-/** spec/cluster.mu:445 */
+/** spec/cluster.mu:449 */
 function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
   const { state } = x
   matched: {
@@ -1133,16 +1143,16 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'CleanUp') {
       const { resource } = order
-      state.own = x.wrote(112, forgotten(state.own, resource))
+      state.own = x.wrote(114, forgotten(state.own, resource))
       for (const h of keepKeys(state.replica.cluster.hosts, state.members).values) {
         learn(x, h, forgotten(known(x, h), resource))
       }
-      state.stale = x.wrote(113, true)
+      state.stale = x.wrote(115, true)
       break matched
     }
     if (order.kind === 'ConfirmFenced') {
       const { node } = order
-      if (x.asked(114, !has(state.members, node))) {
+      if (x.asked(116, !has(state.members, node))) {
         fencedAt(x, node)
         break matched
       }
@@ -1162,48 +1172,48 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
       break matched
     }
   }
-  if (x.asked(115, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
+  if (x.asked(117, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
     go(x)
   }
 }
 
-/** spec/cluster.mu:469 */
+/** spec/cluster.mu:473 */
 function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
   const { state } = x
-  if (x.asked(116, !same(tickets, state.replica.cluster.cib.tickets))) {
-    state.stale = x.wrote(117, true)
+  if (x.asked(118, !same(tickets, state.replica.cluster.cib.tickets))) {
+    state.stale = x.wrote(119, true)
   }
   state.replica = x.wrote(
-    118,
+    120,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { tickets }) }),
     }),
   )
-  if (x.asked(119, state.phase === 'Acting')) {
+  if (x.asked(121, state.phase === 'Acting')) {
     go(x)
   }
 }
 
-/** spec/cluster.mu:475 */
+/** spec/cluster.mu:479 */
 function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): void {
   const { state } = x
   configureOfController(x, cluster, changed)
-  if (x.asked(120, state.phase === 'Acting')) {
+  if (x.asked(122, state.phase === 'Acting')) {
     go(x)
   }
 }
 
-/** spec/cluster.mu:508 */
+/** spec/cluster.mu:512 */
 function onAsk(x: ControllerWork, { order }: Ask): void {
   const { config, state } = x
-  if (!x.asked(121, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(121) // it is for replication
-  x.arm(escalation, delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), '510:5'))
+  if (!x.asked(123, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(123) // it is for replication
+  x.arm(escalation, delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), '514:5'))
 }
 
-/** Only a shutdown that is blocked is given up. Actions have their own timeouts. (spec/cluster.mu:527) */
+/** Only a shutdown that is blocked is given up. Actions have their own timeouts. (spec/cluster.mu:531) */
 function onEscalation(x: ControllerWork): void {
   const { config, state } = x
-  if (x.asked(122, state.phase === 'Acting' && underWay(x))) {
+  if (x.asked(124, state.phase === 'Acting' && underWay(x))) {
     x.arm(escalation, config.parting)
   } else {
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
@@ -1211,31 +1221,31 @@ function onEscalation(x: ControllerWork): void {
   }
 }
 
-/** spec/cluster.mu:536 */
+/** spec/cluster.mu:540 */
 function onAnswer(x: ControllerWork, { id }: Answer): void {
-  if (!x.asked(123, id === farewell)) return x.refuse(123) // it is for the host
+  if (!x.asked(125, id === farewell)) return x.refuse(125) // it is for the host
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
 }
 
-/** spec/cluster.mu:646 */
+/** spec/cluster.mu:650 */
 function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
   // a recurring operation finds what it did before
-  if (!x.asked(124, job.interval === 0 || isNews(state.own, job, ending))) return x.refuse(124)
-  state.own = x.wrote(125, after(x, state.own, job, ending))
+  if (!x.asked(126, job.interval === 0 || isNews(state.own, job, ending))) return x.refuse(126)
+  state.own = x.wrote(127, after(x, state.own, job, ending))
   x.emit(Announce$({ kind: 'Announce', word: Ran$({ kind: 'Ran', job, ending }) }))
 }
 
-/** To fence a member ends the ring, so the announcement may come too late for it. (spec/cluster.mu:653) */
+/** To fence a member ends the ring, so the announcement may come too late for it. (spec/cluster.mu:657) */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
-  if (x.asked(126, done2 && action !== 'on')) {
-    state.fenced = x.wrote(127, union(state.fenced, setOf<NodeId>([node])))
+  if (x.asked(128, done2 && action !== 'on')) {
+    state.fenced = x.wrote(129, union(state.fenced, setOf<NodeId>([node])))
   }
 }
 
-/** spec/cluster.mu:250 */
+/** spec/cluster.mu:252 */
 function suspend(x: ControllerWork): void {
   const { state } = x
   x.become(0, 'Waiting')
@@ -1243,44 +1253,44 @@ function suspend(x: ControllerWork): void {
   x.cancel(enough)
 }
 
-/** spec/cluster.mu:306 */
+/** spec/cluster.mu:310 */
 function begin(x: ControllerWork): void {
   const { config, state } = x
   x.become(2, 'Acting')
   let cib: Cib = state.replica.cluster.cib
   for (const [n, h] of pairs(state.replica.cluster.hosts)) {
     if (x.asked(3, has(state.members, n))) {
-      const node = present(itemAt(cib.nodes, h, '311:28'), valueAt(state.reports, n, '311:42').own)
+      const node = present(itemAt(cib.nodes, h, '315:28'), valueAt(state.reports, n, '315:42').own)
       cib = alter(cib, {
-        nodes: replaceAt(cib.nodes, h, valueAt(state.reports, n, '312:28').departed ? departed(node) : node, '312:9'),
+        nodes: replaceAt(cib.nodes, h, valueAt(state.reports, n, '316:28').departed ? departed(node) : node, '316:9'),
       })
     } else {
       state.seen = x.wrote(
         4,
-        put(state.seen, n, max(new List<number>(state.reports.values.map(r => get(r.seen, n) ?? 0)), '314:20')),
+        put(state.seen, n, max(new List<number>(state.reports.values.map(r => get(r.seen, n) ?? 0)), '318:20')),
       )
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
           accounted(
-            itemAt(cib.nodes, h, '316:11'),
+            itemAt(cib.nodes, h, '320:11'),
             new List<Absence>(
               state.reports.values.filter(r2 => has(keysOf(r2.absences), n)).map(
-                r2 => valueAt(r2.absences, n, '317:12')
+                r2 => valueAt(r2.absences, n, '321:12')
               ),
             ),
-            valueAt(state.seen, n, '318:11'),
+            valueAt(state.seen, n, '322:11'),
           ),
-          '315:9',
+          '319:9',
         ),
       })
     }
   }
   state.asOf = x.wrote(5, state.seen)
-  cib = alter(cib, { now: maxOf(state.reports.values, r3 => r3.now, [], '323:16') })
+  cib = alter(cib, { now: maxOf(state.reports.values, r3 => r3.now, [], '327:16') })
   cib = alter(cib, { panics: state.reports.values.some(r4 => r4.panics) })
-  cib = alter(cib, { coordinator: get(state.replica.cluster.hosts, min(state.members, '325:51')) })
+  cib = alter(cib, { coordinator: get(state.replica.cluster.hosts, min(state.members, '329:51')) })
   state.replica = x.wrote(
     6,
     Replica$({ place: Place$({ ring: state.ring, index: 0 }), cluster: alter(state.replica.cluster, { cib }) }),
@@ -1302,7 +1312,7 @@ function begin(x: ControllerWork): void {
   go(x)
 }
 
-/** spec/cluster.mu:347 */
+/** spec/cluster.mu:351 */
 function recount(x: ControllerWork): void {
   const { state } = x
   state.replica = x.wrote(
@@ -1323,7 +1333,7 @@ function recount(x: ControllerWork): void {
   x.emit(Serving$({ kind: 'Serving', quorate: quorum(x) }))
 }
 
-/** spec/cluster.mu:380 */
+/** spec/cluster.mu:384 */
 function learn(x: ControllerWork, host: number, now: Own): void {
   const { state } = x
   state.replica = x.wrote(
@@ -1334,8 +1344,8 @@ function learn(x: ControllerWork, host: number, now: Own): void {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             host,
-            updated(itemAt(state.replica.cluster.cib.nodes, host, '383:50'), now),
-            '383:7',
+            updated(itemAt(state.replica.cluster.cib.nodes, host, '387:50'), now),
+            '387:7',
           ),
         }),
       }),
@@ -1343,7 +1353,7 @@ function learn(x: ControllerWork, host: number, now: Own): void {
   )
 }
 
-/** spec/cluster.mu:385 */
+/** spec/cluster.mu:389 */
 function ranAt(x: ControllerWork, from2: NodeId, job: Job, ending: Ending): void {
   const { state } = x
   const h = get(state.replica.cluster.hosts, from2)
@@ -1354,8 +1364,8 @@ function ranAt(x: ControllerWork, from2: NodeId, job: Job, ending: Ending): void
         put(
           state.reports,
           from2,
-          alter(valueAt(state.reports, from2, '388:9'), {
-            own: after(x, valueAt(state.reports, from2, '388:36').own, job, ending),
+          alter(valueAt(state.reports, from2, '392:9'), {
+            own: after(x, valueAt(state.reports, from2, '392:36').own, job, ending),
           }),
         ),
       )
@@ -1384,12 +1394,12 @@ function ranAt(x: ControllerWork, from2: NodeId, job: Job, ending: Ending): void
   }
 }
 
-/** spec/cluster.mu:404 */
+/** spec/cluster.mu:408 */
 function fencedAt(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   state.fenced = x.wrote(23, without(state.fenced, setOf<NodeId>([node])))
   if (!x.asked(24, has(keysOf(state.replica.cluster.hosts), node))) return // it has no part in this
-  const h = valueAt(state.replica.cluster.hosts, node, '407:13')
+  const h = valueAt(state.replica.cluster.hosts, node, '411:13')
   state.replica = x.wrote(
     25,
     alter(state.replica, {
@@ -1398,8 +1408,8 @@ function fencedAt(x: ControllerWork, node: NodeId): void {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             h,
-            down(itemAt(state.replica.cluster.cib.nodes, h, '408:42')),
-            '408:5',
+            down(itemAt(state.replica.cluster.cib.nodes, h, '412:42')),
+            '412:5',
           ),
         }),
       }),
@@ -1417,17 +1427,17 @@ function fencedAt(x: ControllerWork, node: NodeId): void {
   }
 }
 
-/** spec/cluster.mu:421 */
+/** spec/cluster.mu:425 */
 function unfencedAt(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   // nobody waits for it
   if (!x.asked(
     30,
     has(keysOf(state.fencing), node) &&
-      valueAt(state.fencing, node, '422:36').action === 'on' &&
+      valueAt(state.fencing, node, '426:36').action === 'on' &&
       has(keysOf(state.replica.cluster.hosts), node),
   )) return
-  const h = valueAt(state.replica.cluster.hosts, node, '424:13')
+  const h = valueAt(state.replica.cluster.hosts, node, '428:13')
   state.steps = x.wrote(
     31,
     keepPairs(state.steps, (id, s) => !s.begun || !same(s.deed, Fences$({ kind: 'Fences', host: h, action: 'on' }))),
@@ -1439,7 +1449,7 @@ function unfencedAt(x: ControllerWork, node: NodeId): void {
   }
 }
 
-/** spec/cluster.mu:463 */
+/** spec/cluster.mu:467 */
 function watch(x: ControllerWork, ticket: string, leaving: boolean): void {
   const { state } = x
   if (!x.asked(34, leaving !== has(keysOf(state.vacant), ticket))) return // it is as it was
@@ -1454,7 +1464,7 @@ function watch(x: ControllerWork, ticket: string, leaving: boolean): void {
 
 /**
  * Another configuration under the present status. It may have other nodes, or have them in other places.
- * (spec/cluster.mu:481)
+ * (spec/cluster.mu:485)
  */
 function configureOfController(x: ControllerWork, given2: Cluster, changed: SortedSet<string>): void {
   const { self, state } = x
@@ -1468,13 +1478,13 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
   })
   for (const [n, h] of pairs(given2.hosts)) {
     if (x.asked(38, has(keysOf(before2.hosts), n))) {
-      const old = itemAt(before2.cib.nodes, valueAt(before2.hosts, n, '492:36'), '492:19')
+      const old = itemAt(before2.cib.nodes, valueAt(before2.hosts, n, '496:36'), '496:19')
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
-          updated(alter(itemAt(cib.nodes, h, '493:33'), { peer: old.peer }), outdated(ownOf(old), changed)),
-          '493:9',
+          updated(alter(itemAt(cib.nodes, h, '497:33'), { peer: old.peer }), outdated(ownOf(old), changed)),
+          '497:9',
         ),
       })
     } else if (x.asked(39, has(keysOf(state.reports), n))) {
@@ -1482,8 +1492,8 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
         nodes: replaceAt(
           cib.nodes,
           h,
-          present(itemAt(cib.nodes, h, '495:33'), valueAt(state.reports, n, '495:47').own),
-          '495:9',
+          present(itemAt(cib.nodes, h, '499:33'), valueAt(state.reports, n, '499:47').own),
+          '499:9',
         ),
       })
     }
@@ -1495,7 +1505,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
       state.steps,
       mapOf<number, number>(
         pairs(keepKeys(before2.hosts, keysOf(given2.hosts))).map(
-          ([n2, h2]) => [h2, valueAt(given2.hosts, n2, '499:38')] as const
+          ([n2, h2]) => [h2, valueAt(given2.hosts, n2, '503:38')] as const
         ),
       ),
     ),
@@ -1504,7 +1514,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
   state.replica = x.wrote(42, alter(state.replica, { cluster: alter(given2, { cib }) }))
 }
 
-/** spec/cluster.mu:513 */
+/** spec/cluster.mu:517 */
 function retire(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   const h = get(state.replica.cluster.hosts, node)
@@ -1517,17 +1527,17 @@ function retire(x: ControllerWork, node: NodeId): void {
     state.stale = x.wrote(44, true)
     if (!x.asked(45, node === self)) return // another node shuts down
     state.own = x.wrote(46, marked(state.own, 'shutdown', flag(true)))
-    x.arm(escalation, delay(patience(x), '521:9'))
+    x.arm(escalation, delay(patience(x), '525:9'))
   }
 }
 
-/** spec/cluster.mu:544 */
+/** spec/cluster.mu:548 */
 function go(x: ControllerWork): void {
   const { state } = x
   state.replica = x.wrote(
     47,
     alter(state.replica, {
-      place: alter(state.replica.place, { index: int(state.replica.place.index + 1, '545:28') }),
+      place: alter(state.replica.place, { index: int(state.replica.place.index + 1, '549:28') }),
     }),
   )
   advance(x)
@@ -1546,7 +1556,7 @@ function go(x: ControllerWork): void {
 
 /**
  * An aborted transition is followed by another when its actions have ended. Fencing goes on across transitions.
- * (spec/cluster.mu:558)
+ * (spec/cluster.mu:562)
  */
 function advance(x: ControllerWork): void {
   const { state } = x
@@ -1557,7 +1567,7 @@ function advance(x: ControllerWork): void {
   if (!x.asked(52, !state.stale)) return // actions are in flight
   let next: List<number> = ready(state.steps)
   for (let turn = 0; x.asked(53, size(next) !== 0); turn++) {
-    round(turn, 10000, '563:5')
+    round(turn, 10000, '567:5')
     for (const id of next.items) {
       fire(x, id)
     }
@@ -1568,13 +1578,13 @@ function advance(x: ControllerWork): void {
     x,
     mapOf<NodeId, Request>(
       pairs(state.replica.cluster.hosts).filter(([n, h]) => has(keysOf(actions), h)).map(
-        ([n, h]) => [n, requestFor(x, h, valueAt(actions, h, '568:30'))] as const
+        ([n, h]) => [n, requestFor(x, h, valueAt(actions, h, '572:30'))] as const
       ),
     ),
   )
 }
 
-/** spec/cluster.mu:571 */
+/** spec/cluster.mu:575 */
 function fence(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
   const { state } = x
   if (!x.asked(54, !same(requests, state.fencing))) return // it goes on
@@ -1582,7 +1592,7 @@ function fence(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
   x.emit(FencingNeeded$({ kind: 'FencingNeeded', requests }))
 }
 
-/** spec/cluster.mu:577 */
+/** spec/cluster.mu:581 */
 function plan(x: ControllerWork): void {
   const { state } = x
   const cib = state.replica.cluster.cib
@@ -1599,7 +1609,7 @@ function plan(x: ControllerWork): void {
   )
   for (const [ticket, done2] of pairs(state.vacant)) {
     state.vacant = x.wrote(60, put(state.vacant, ticket, !state.partial && vacated(transition.work, all, ticket)))
-    if (x.asked(61, valueAt(state.vacant, ticket, '587:10') && !done2)) {
+    if (x.asked(61, valueAt(state.vacant, ticket, '591:10') && !done2)) {
       x.emit(TicketStopped$({ kind: 'TicketStopped', ticket }))
     }
   }
@@ -1612,14 +1622,14 @@ function plan(x: ControllerWork): void {
   }
 }
 
-/** spec/cluster.mu:610 */
+/** spec/cluster.mu:614 */
 function fire(x: ControllerWork, id: number): void {
   const { state } = x
-  const step = valueAt(state.steps, id, '611:16')
+  const step = valueAt(state.steps, id, '615:16')
   if (x.asked(64, hostOf(step) === null)) {
     state.steps = x.wrote(65, dropKeys(state.steps, setOf<number>([id])))
   } else {
-    state.steps = x.wrote(66, put(state.steps, id, alter(valueAt(state.steps, id, '612:64'), { begun: true })))
+    state.steps = x.wrote(66, put(state.steps, id, alter(valueAt(state.steps, id, '616:64'), { begun: true })))
   }
   const it = step.deed
   if (it.kind === 'Runs') {
@@ -1656,8 +1666,8 @@ function fire(x: ControllerWork, id: number): void {
             nodes: replaceAt(
               state.replica.cluster.cib.nodes,
               h5,
-              departed(itemAt(state.replica.cluster.cib.nodes, h5, '635:50')),
-              '635:9',
+              departed(itemAt(state.replica.cluster.cib.nodes, h5, '639:50')),
+              '639:9',
             ),
           }),
         }),
@@ -1671,32 +1681,32 @@ function fire(x: ControllerWork, id: number): void {
   }
 }
 
-/** spec/cluster.mu:225 */
+/** spec/cluster.mu:227 */
 function place({ self, state }: ControllerReading): number | null {
   return get(state.replica.cluster.hosts, self)
 }
 
-/** spec/cluster.mu:226 */
+/** spec/cluster.mu:228 */
 function quorum({ state }: ControllerReading): boolean {
   return subset(state.members, keysOf(state.reports)) && state.reports.values.every(report => report.quorate)
 }
 
-/** spec/cluster.mu:227 */
+/** spec/cluster.mu:229 */
 function idle({ state }: ControllerReading): boolean {
   return state.phase === 'Acting' && !state.stale && !state.partial && !state.waits && size(state.steps) === 0
 }
 
-/** spec/cluster.mu:228 */
+/** spec/cluster.mu:230 */
 function settings({ state }: ControllerReading): SortedMap<string, Value> {
   return merged(state.replica.cluster.cib.settings, nobody)
 }
 
-/** spec/cluster.mu:229 */
+/** spec/cluster.mu:231 */
 function after(x: ControllerReading, before2: Own, job: Job, ending: Ending): Own {
   return ended(before2, job, ending, truth(settings(x), 'start-failure-is-fatal', true))
 }
 
-/** A member that the CIB lacks may be added later, and then its own state is needed. (spec/cluster.mu:336) */
+/** A member that the CIB lacks may be added later, and then its own state is needed. (spec/cluster.mu:340) */
 function spent(report: Report, listed: boolean): Report {
   return alter(report, {
     fresh: false,
@@ -1707,29 +1717,29 @@ function spent(report: Report, listed: boolean): Report {
   })
 }
 
-/** spec/cluster.mu:379 */
+/** spec/cluster.mu:383 */
 function known({ state }: ControllerReading, host: number): Own {
-  return ownOf(itemAt(state.replica.cluster.cib.nodes, host, '379:36'))
+  return ownOf(itemAt(state.replica.cluster.cib.nodes, host, '383:36'))
 }
 
-/** spec/cluster.mu:506 */
+/** spec/cluster.mu:510 */
 function patience(x: ControllerReading): number {
-  return int(time(settings(x), 'shutdown-escalation', 1200000) * 1, '506:29')
+  return int(time(settings(x), 'shutdown-escalation', 1200000) * 1, '510:29')
 }
 
-/** spec/cluster.mu:555 */
+/** spec/cluster.mu:559 */
 function underWay({ state }: ControllerReading): boolean {
   return size(inFlight(state.steps)) !== 0 || state.replica.cluster.cib.nodes.items.some(node => busy(node))
 }
 
-/** spec/cluster.mu:598 */
+/** spec/cluster.mu:602 */
 function requestFor(x: ControllerReading, host: number, action: string): Request {
   const { state } = x
   return Request$({
-    name: itemAt(state.replica.cluster.cib.nodes, host, '602:11').name,
+    name: itemAt(state.replica.cluster.cib.nodes, host, '606:11').name,
     action,
-    timeout: time(settings(x), 'stonith-timeout', 60000),
-    delay: action === 'on' ? 0 : int(1000 * (get(state.delays, host) ?? 0), '605:42'),
+    timeout: time(settings(x), 'fencing-timeout', time(settings(x), 'stonith-timeout', 60000)),
+    delay: action === 'on' ? 0 : int(1000 * (get(state.delays, host) ?? 0), '609:42'),
     barred: state.barred,
     succeeded: emptySet<Call>(),
   })
@@ -1749,134 +1759,136 @@ const settingsOfController: Settings<ControllerConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 251, column: 5, text: 'become Waiting', field: 'phase' },
-  /* 1 */ { kind: 'assign', file, line: 252, column: 5, text: 'reports := {}', field: 'reports' },
-  /* 2 */ { kind: 'assign', file, line: 307, column: 5, text: 'become Acting', field: 'phase' },
-  /* 3 */ { kind: 'if', file, line: 310, column: 10, text: 'n in members' },
-  /* 4 */ { kind: 'assign', file, line: 314, column: 9, text: 'seen[n] := max([get(r.seen, n) ?? 0 for _, r in reports])', field: 'seen' },
-  /* 5 */ { kind: 'assign', file, line: 322, column: 5, text: 'asOf := seen', field: 'asOf' },
-  /* 6 */ { kind: 'assign', file, line: 326, column: 5, text: 'replica := Replica(place: Place(ring: ring, index: 0), cluster: replica.cluster with { cib: cib })', field: 'replica' },
-  /* 7 */ { kind: 'assign', file, line: 328, column: 5, text: 'waits := (forall _, r in reports: r.fresh) and not keys(replica.cluster.hosts) subset members', field: 'waits' },
-  /* 8 */ { kind: 'if', file, line: 329, column: 8, text: 'waits' },
-  /* 9 */ { kind: 'assign', file, line: 329, column: 36, text: 'fresh := false', field: 'fresh' },
-  /* 10 */ { kind: 'assign', file, line: 330, column: 5, text: 'reports := { n: spent(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
-  /* 11 */ { kind: 'assign', file, line: 348, column: 5, text: 'replica.cluster.cib.quorate := quorum()', field: 'replica' },
-  /* 12 */ { kind: 'if', file, line: 349, column: 8, text: 'quorum()' },
-  /* 13 */ { kind: 'assign', file, line: 349, column: 19, text: 'replica.cluster.cib.panics := true', field: 'replica' },
-  /* 14 */ { kind: 'assign', file, line: 350, column: 5, text: 'stale := true', field: 'stale' },
-  /* 15 */ { kind: 'assign', file, line: 383, column: 7, text: 'replica.cluster.cib.nodes[host] := updated(replica.cluster.cib.nodes[host], now)', field: 'replica' },
-  /* 16 */ { kind: 'if', file, line: 387, column: 18, text: 'from in keys(reports)' },
-  /* 17 */ { kind: 'assign', file, line: 388, column: 9, text: 'reports[from].own := after(reports[from].own, job, ending)', field: 'reports' },
-  /* 18 */ { kind: 'assign', file, line: 392, column: 9, text: 'replica.cluster.cib.now := max(replica.cluster.cib.now, ending.at)', field: 'replica' },
-  /* 19 */ { kind: 'assign', file, line: 394, column: 9, text: 'steps := steps - mine', field: 'steps' },
-  /* 20 */ { kind: 'when', file, line: 395, column: 14, text: 'job.task != "notify"', reason: 'its result is not recorded, so another transition would only repeat it' },
-  /* 21 */ { kind: 'if', file, line: 397, column: 12, text: 'mine == {} or failed(job, ending) or isProbe(job) and ending.code != job.expected' },
-  /* 22 */ { kind: 'assign', file, line: 398, column: 11, text: 'stale := true', field: 'stale' },
-  /* 23 */ { kind: 'assign', file, line: 405, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 24 */ { kind: 'when', file, line: 406, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'it has no part in this' },
-  /* 25 */ { kind: 'assign', file, line: 408, column: 5, text: 'replica.cluster.cib.nodes[h] := down(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 26 */ { kind: 'if', file, line: 411, column: 8, text: 'node in members or over == {}' },
-  /* 27 */ { kind: 'assign', file, line: 411, column: 40, text: 'stale := true', field: 'stale' },
-  /* 28 */ { kind: 'assign', file, line: 412, column: 5, text: 'steps := steps - over', field: 'steps' },
-  /* 29 */ { kind: 'if', file, line: 415, column: 8, text: 'node == self' },
-  /* 30 */ { kind: 'when', file, line: 422, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'nobody waits for it' },
-  /* 31 */ { kind: 'assign', file, line: 425, column: 5, text: 'steps := { id: s for id, s in steps where not s.begun or s.deed != Fences(host: h, action: "on") }', field: 'steps' },
-  /* 32 */ { kind: 'if', file, line: 428, column: 8, text: 'node == self' },
-  /* 33 */ { kind: 'assign', file, line: 428, column: 23, text: 'own := unfenced(own)', field: 'own' },
-  /* 34 */ { kind: 'when', file, line: 464, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'it is as it was' },
-  /* 35 */ { kind: 'assign', file, line: 465, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
-  /* 36 */ { kind: 'assign', file, line: 466, column: 5, text: 'stale := true', field: 'stale' },
-  /* 37 */ { kind: 'assign', file, line: 482, column: 5, text: 'own := outdated(own, changed)', field: 'own' },
-  /* 38 */ { kind: 'if', file, line: 491, column: 10, text: 'n in keys(before.hosts)' },
-  /* 39 */ { kind: 'if', file, line: 494, column: 17, text: 'n in keys(reports)' },
-  /* 40 */ { kind: 'assign', file, line: 499, column: 5, text: 'steps := carriedOver(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
-  /* 41 */ { kind: 'assign', file, line: 500, column: 5, text: 'stale := true', field: 'stale' },
-  /* 42 */ { kind: 'assign', file, line: 501, column: 5, text: 'replica.cluster := given with { cib: cib }', field: 'replica' },
-  /* 43 */ { kind: 'if', file, line: 515, column: 18, text: 'node == self' },
-  /* 44 */ { kind: 'assign', file, line: 518, column: 9, text: 'stale := true', field: 'stale' },
-  /* 45 */ { kind: 'when', file, line: 519, column: 14, text: 'node == self', reason: 'another node shuts down' },
-  /* 46 */ { kind: 'assign', file, line: 520, column: 9, text: 'own := marked(own, "shutdown", Some(flag(true)))', field: 'own' },
-  /* 47 */ { kind: 'assign', file, line: 545, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
-  /* 48 */ { kind: 'if', file, line: 548, column: 8, text: 'not underWay() and (partial or steps == {} and exists _, done in vacant: not done)' },
-  /* 49 */ { kind: 'assign', file, line: 549, column: 7, text: 'stale := true', field: 'stale' },
-  /* 50 */ { kind: 'when', file, line: 559, column: 10, text: 'not waits', reason: 'nodes may still come' },
-  /* 51 */ { kind: 'if', file, line: 560, column: 8, text: 'stale and (not underWay() or overdue(replica.cluster.cib))' },
-  /* 52 */ { kind: 'when', file, line: 561, column: 10, text: 'not stale', reason: 'actions are in flight' },
-  /* 53 */ { kind: 'while', file, line: 563, column: 11, text: 'next != []' },
-  /* 54 */ { kind: 'when', file, line: 572, column: 10, text: 'requests != fencing', reason: 'it goes on' },
-  /* 55 */ { kind: 'assign', file, line: 573, column: 5, text: 'fencing := requests', field: 'fencing' },
-  /* 56 */ { kind: 'assign', file, line: 579, column: 5, text: 'partial := underWay()', field: 'partial' },
-  /* 57 */ { kind: 'assign', file, line: 580, column: 5, text: 'stale := false', field: 'stale' },
-  /* 58 */ { kind: 'assign', file, line: 583, column: 5, text: 'steps := if partial then urgentSteps(all, steps, cib) else all', field: 'steps' },
-  /* 59 */ { kind: 'assign', file, line: 584, column: 5, text: 'delays := { a.host ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
-  /* 60 */ { kind: 'assign', file, line: 586, column: 7, text: 'vacant[ticket] := not partial and vacated(transition.work, all, ticket)', field: 'vacant' },
-  /* 61 */ { kind: 'if', file, line: 587, column: 10, text: 'vacant[ticket] and not done' },
-  /* 62 */ { kind: 'assign', file, line: 590, column: 15, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
-  /* 63 */ { kind: 'assign', file, line: 592, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
-  /* 64 */ { kind: 'if', file, line: 612, column: 8, text: 'hostOf(step) == None' },
-  /* 65 */ { kind: 'assign', file, line: 612, column: 31, text: 'steps := steps - { id }', field: 'steps' },
-  /* 66 */ { kind: 'assign', file, line: 612, column: 64, text: 'steps[id].begun := true', field: 'steps' },
-  /* 67 */ { kind: 'when', file, line: 616, column: 14, text: 'Some(h) == place()', reason: 'another node runs it' },
-  /* 68 */ { kind: 'assign', file, line: 617, column: 9, text: 'own := begun(own, job)', field: 'own' },
-  /* 69 */ { kind: 'when', file, line: 622, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
-  /* 70 */ { kind: 'assign', file, line: 623, column: 9, text: 'own := unwatched(own, job)', field: 'own' },
-  /* 71 */ { kind: 'if', file, line: 628, column: 12, text: 'Some(h) == place()' },
-  /* 72 */ { kind: 'assign', file, line: 628, column: 33, text: 'own := forgiven(own, name)', field: 'own' },
-  /* 73 */ { kind: 'if', file, line: 632, column: 12, text: 'Some(h) == place()' },
-  /* 74 */ { kind: 'assign', file, line: 632, column: 33, text: 'own := forgotten(own, name)', field: 'own' },
-  /* 75 */ { kind: 'assign', file, line: 635, column: 9, text: 'replica.cluster.cib.nodes[h] := departed(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 76 */ { kind: 'when', file, line: 636, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 77 */ { kind: 'assign', file, line: 637, column: 9, text: 'released := true', field: 'released' },
-  /* 78 */ { kind: 'assign', file, line: 236, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
-  /* 79 */ { kind: 'assign', file, line: 243, column: 5, text: 'members := {}', field: 'members' },
-  /* 80 */ { kind: 'assign', file, line: 247, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 81 */ { kind: 'assign', file, line: 248, column: 5, text: 'members := all', field: 'members' },
-  /* 82 */ { kind: 'when', file, line: 258, column: 10, text: 'members != {}', reason: 'the ring has ended' },
-  /* 83 */ { kind: 'assign', file, line: 259, column: 5, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
-  /* 84 */ { kind: 'assign', file, line: 261, column: 7, text: 'replica.cluster.cib.nodes[h] := down(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 85 */ { kind: 'assign', file, line: 263, column: 5, text: 'fenced := {}', field: 'fenced' },
-  /* 86 */ { kind: 'when', file, line: 283, column: 10, text: 'now != quorate', reason: 'it is as it was' },
-  /* 87 */ { kind: 'assign', file, line: 284, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 88 */ { kind: 'if', file, line: 285, column: 8, text: 'self in keys(reports)' },
-  /* 89 */ { kind: 'where', file, line: 290, column: 36, text: 'theirs == ring and from in members' },
-  /* 90 */ { kind: 'assign', file, line: 291, column: 9, text: 'reports[from] := report', field: 'reports' },
-  /* 91 */ { kind: 'if', file, line: 292, column: 12, text: 'from == self and report.quorate != quorate' },
-  /* 92 */ { kind: 'if', file, line: 293, column: 12, text: 'members subset keys(reports)' },
-  /* 93 */ { kind: 'where', file, line: 295, column: 28, text: 'from in keys(reports)' },
-  /* 94 */ { kind: 'assign', file, line: 295, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 95 */ { kind: 'where', file, line: 296, column: 30, text: 'from in keys(reports)' },
-  /* 96 */ { kind: 'assign', file, line: 296, column: 55, text: 'reports[from].own := after(reports[from].own, job, ending)', field: 'reports' },
-  /* 97 */ { kind: 'where', file, line: 297, column: 35, text: 'done and from in keys(reports)' },
-  /* 98 */ { kind: 'assign', file, line: 298, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
-  /* 99 */ { kind: 'if', file, line: 299, column: 12, text: 'from == self' },
-  /* 100 */ { kind: 'assign', file, line: 299, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 101 */ { kind: 'where', file, line: 359, column: 35, text: 'done' },
-  /* 102 */ { kind: 'where', file, line: 360, column: 34, text: 'done' },
-  /* 103 */ { kind: 'where', file, line: 362, column: 28, text: 'from in keys(reports)' },
-  /* 104 */ { kind: 'assign', file, line: 363, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 105 */ { kind: 'assign', file, line: 367, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
-  /* 106 */ { kind: 'if', file, line: 368, column: 12, text: 'inFlight(steps) == []' },
-  /* 107 */ { kind: 'assign', file, line: 368, column: 36, text: 'stale := true', field: 'stale' },
-  /* 108 */ { kind: 'assign', file, line: 371, column: 9, text: 'waits := false', field: 'waits' },
-  /* 109 */ { kind: 'assign', file, line: 372, column: 9, text: 'fresh := false', field: 'fresh' },
-  /* 110 */ { kind: 'when', file, line: 432, column: 10, text: 'self == min(members)', reason: 'the first member says it' },
-  /* 111 */ { kind: 'when', file, line: 438, column: 10, text: 'members != {} and self == min(members)', reason: 'the first member says it' },
-  /* 112 */ { kind: 'assign', file, line: 449, column: 9, text: 'own := forgotten(own, resource)', field: 'own' },
-  /* 113 */ { kind: 'assign', file, line: 451, column: 9, text: 'stale := true', field: 'stale' },
-  /* 114 */ { kind: 'where', file, line: 453, column: 33, text: 'node not in members' },
-  /* 115 */ { kind: 'if', file, line: 459, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 116 */ { kind: 'if', file, line: 470, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
-  /* 117 */ { kind: 'assign', file, line: 470, column: 49, text: 'stale := true', field: 'stale' },
-  /* 118 */ { kind: 'assign', file, line: 471, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
-  /* 119 */ { kind: 'if', file, line: 472, column: 8, text: 'phase == Acting' },
-  /* 120 */ { kind: 'if', file, line: 477, column: 8, text: 'phase == Acting' },
-  /* 121 */ { kind: 'when', file, line: 509, column: 10, text: 'order == Retire', reason: 'it is for replication' },
-  /* 122 */ { kind: 'if', file, line: 528, column: 8, text: 'phase == Acting and underWay()' },
-  /* 123 */ { kind: 'when', file, line: 537, column: 10, text: 'id == farewell', reason: 'it is for the host' },
-  /* 124 */ { kind: 'when', file, line: 647, column: 10, text: 'job.interval == 0 or isNews(own, job, ending)', reason: 'a recurring operation finds what it did before' },
-  /* 125 */ { kind: 'assign', file, line: 648, column: 5, text: 'own := after(own, job, ending)', field: 'own' },
-  /* 126 */ { kind: 'if', file, line: 654, column: 8, text: 'done and action != "on"' },
-  /* 127 */ { kind: 'assign', file, line: 654, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 0 */ { kind: 'assign', file, line: 253, column: 5, text: 'become Waiting', field: 'phase' },
+  /* 1 */ { kind: 'assign', file, line: 254, column: 5, text: 'reports := {}', field: 'reports' },
+  /* 2 */ { kind: 'assign', file, line: 311, column: 5, text: 'become Acting', field: 'phase' },
+  /* 3 */ { kind: 'if', file, line: 314, column: 10, text: 'n in members' },
+  /* 4 */ { kind: 'assign', file, line: 318, column: 9, text: 'seen[n] := max([get(r.seen, n) ?? 0 for _, r in reports])', field: 'seen' },
+  /* 5 */ { kind: 'assign', file, line: 326, column: 5, text: 'asOf := seen', field: 'asOf' },
+  /* 6 */ { kind: 'assign', file, line: 330, column: 5, text: 'replica := Replica(place: Place(ring: ring, index: 0), cluster: replica.cluster with { cib: cib })', field: 'replica' },
+  /* 7 */ { kind: 'assign', file, line: 332, column: 5, text: 'waits := (forall _, r in reports: r.fresh) and not keys(replica.cluster.hosts) subset members', field: 'waits' },
+  /* 8 */ { kind: 'if', file, line: 333, column: 8, text: 'waits' },
+  /* 9 */ { kind: 'assign', file, line: 333, column: 36, text: 'fresh := false', field: 'fresh' },
+  /* 10 */ { kind: 'assign', file, line: 334, column: 5, text: 'reports := { n: spent(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
+  /* 11 */ { kind: 'assign', file, line: 352, column: 5, text: 'replica.cluster.cib.quorate := quorum()', field: 'replica' },
+  /* 12 */ { kind: 'if', file, line: 353, column: 8, text: 'quorum()' },
+  /* 13 */ { kind: 'assign', file, line: 353, column: 19, text: 'replica.cluster.cib.panics := true', field: 'replica' },
+  /* 14 */ { kind: 'assign', file, line: 354, column: 5, text: 'stale := true', field: 'stale' },
+  /* 15 */ { kind: 'assign', file, line: 387, column: 7, text: 'replica.cluster.cib.nodes[host] := updated(replica.cluster.cib.nodes[host], now)', field: 'replica' },
+  /* 16 */ { kind: 'if', file, line: 391, column: 18, text: 'from in keys(reports)' },
+  /* 17 */ { kind: 'assign', file, line: 392, column: 9, text: 'reports[from].own := after(reports[from].own, job, ending)', field: 'reports' },
+  /* 18 */ { kind: 'assign', file, line: 396, column: 9, text: 'replica.cluster.cib.now := max(replica.cluster.cib.now, ending.at)', field: 'replica' },
+  /* 19 */ { kind: 'assign', file, line: 398, column: 9, text: 'steps := steps - mine', field: 'steps' },
+  /* 20 */ { kind: 'when', file, line: 399, column: 14, text: 'job.task != "notify"', reason: 'its result is not recorded, so another transition would only repeat it' },
+  /* 21 */ { kind: 'if', file, line: 401, column: 12, text: 'mine == {} or failed(job, ending) or isProbe(job) and ending.code != job.expected' },
+  /* 22 */ { kind: 'assign', file, line: 402, column: 11, text: 'stale := true', field: 'stale' },
+  /* 23 */ { kind: 'assign', file, line: 409, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 24 */ { kind: 'when', file, line: 410, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'it has no part in this' },
+  /* 25 */ { kind: 'assign', file, line: 412, column: 5, text: 'replica.cluster.cib.nodes[h] := down(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 26 */ { kind: 'if', file, line: 415, column: 8, text: 'node in members or over == {}' },
+  /* 27 */ { kind: 'assign', file, line: 415, column: 40, text: 'stale := true', field: 'stale' },
+  /* 28 */ { kind: 'assign', file, line: 416, column: 5, text: 'steps := steps - over', field: 'steps' },
+  /* 29 */ { kind: 'if', file, line: 419, column: 8, text: 'node == self' },
+  /* 30 */ { kind: 'when', file, line: 426, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'nobody waits for it' },
+  /* 31 */ { kind: 'assign', file, line: 429, column: 5, text: 'steps := { id: s for id, s in steps where not s.begun or s.deed != Fences(host: h, action: "on") }', field: 'steps' },
+  /* 32 */ { kind: 'if', file, line: 432, column: 8, text: 'node == self' },
+  /* 33 */ { kind: 'assign', file, line: 432, column: 23, text: 'own := unfenced(own)', field: 'own' },
+  /* 34 */ { kind: 'when', file, line: 468, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'it is as it was' },
+  /* 35 */ { kind: 'assign', file, line: 469, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
+  /* 36 */ { kind: 'assign', file, line: 470, column: 5, text: 'stale := true', field: 'stale' },
+  /* 37 */ { kind: 'assign', file, line: 486, column: 5, text: 'own := outdated(own, changed)', field: 'own' },
+  /* 38 */ { kind: 'if', file, line: 495, column: 10, text: 'n in keys(before.hosts)' },
+  /* 39 */ { kind: 'if', file, line: 498, column: 17, text: 'n in keys(reports)' },
+  /* 40 */ { kind: 'assign', file, line: 503, column: 5, text: 'steps := carriedOver(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
+  /* 41 */ { kind: 'assign', file, line: 504, column: 5, text: 'stale := true', field: 'stale' },
+  /* 42 */ { kind: 'assign', file, line: 505, column: 5, text: 'replica.cluster := given with { cib: cib }', field: 'replica' },
+  /* 43 */ { kind: 'if', file, line: 519, column: 18, text: 'node == self' },
+  /* 44 */ { kind: 'assign', file, line: 522, column: 9, text: 'stale := true', field: 'stale' },
+  /* 45 */ { kind: 'when', file, line: 523, column: 14, text: 'node == self', reason: 'another node shuts down' },
+  /* 46 */ { kind: 'assign', file, line: 524, column: 9, text: 'own := marked(own, "shutdown", Some(flag(true)))', field: 'own' },
+  /* 47 */ { kind: 'assign', file, line: 549, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
+  /* 48 */ { kind: 'if', file, line: 552, column: 8, text: 'not underWay() and (partial or steps == {} and exists _, done in vacant: not done)' },
+  /* 49 */ { kind: 'assign', file, line: 553, column: 7, text: 'stale := true', field: 'stale' },
+  /* 50 */ { kind: 'when', file, line: 563, column: 10, text: 'not waits', reason: 'nodes may still come' },
+  /* 51 */ { kind: 'if', file, line: 564, column: 8, text: 'stale and (not underWay() or overdue(replica.cluster.cib))' },
+  /* 52 */ { kind: 'when', file, line: 565, column: 10, text: 'not stale', reason: 'actions are in flight' },
+  /* 53 */ { kind: 'while', file, line: 567, column: 11, text: 'next != []' },
+  /* 54 */ { kind: 'when', file, line: 576, column: 10, text: 'requests != fencing', reason: 'it goes on' },
+  /* 55 */ { kind: 'assign', file, line: 577, column: 5, text: 'fencing := requests', field: 'fencing' },
+  /* 56 */ { kind: 'assign', file, line: 583, column: 5, text: 'partial := underWay()', field: 'partial' },
+  /* 57 */ { kind: 'assign', file, line: 584, column: 5, text: 'stale := false', field: 'stale' },
+  /* 58 */ { kind: 'assign', file, line: 587, column: 5, text: 'steps := if partial then urgentSteps(all, steps, cib) else all', field: 'steps' },
+  /* 59 */ { kind: 'assign', file, line: 588, column: 5, text: 'delays := { a.host ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
+  /* 60 */ { kind: 'assign', file, line: 590, column: 7, text: 'vacant[ticket] := not partial and vacated(transition.work, all, ticket)', field: 'vacant' },
+  /* 61 */ { kind: 'if', file, line: 591, column: 10, text: 'vacant[ticket] and not done' },
+  /* 62 */ { kind: 'assign', file, line: 594, column: 15, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
+  /* 63 */ { kind: 'assign', file, line: 596, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
+  /* 64 */ { kind: 'if', file, line: 616, column: 8, text: 'hostOf(step) == None' },
+  /* 65 */ { kind: 'assign', file, line: 616, column: 31, text: 'steps := steps - { id }', field: 'steps' },
+  /* 66 */ { kind: 'assign', file, line: 616, column: 64, text: 'steps[id].begun := true', field: 'steps' },
+  /* 67 */ { kind: 'when', file, line: 620, column: 14, text: 'Some(h) == place()', reason: 'another node runs it' },
+  /* 68 */ { kind: 'assign', file, line: 621, column: 9, text: 'own := begun(own, job)', field: 'own' },
+  /* 69 */ { kind: 'when', file, line: 626, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
+  /* 70 */ { kind: 'assign', file, line: 627, column: 9, text: 'own := unwatched(own, job)', field: 'own' },
+  /* 71 */ { kind: 'if', file, line: 632, column: 12, text: 'Some(h) == place()' },
+  /* 72 */ { kind: 'assign', file, line: 632, column: 33, text: 'own := forgiven(own, name)', field: 'own' },
+  /* 73 */ { kind: 'if', file, line: 636, column: 12, text: 'Some(h) == place()' },
+  /* 74 */ { kind: 'assign', file, line: 636, column: 33, text: 'own := forgotten(own, name)', field: 'own' },
+  /* 75 */ { kind: 'assign', file, line: 639, column: 9, text: 'replica.cluster.cib.nodes[h] := departed(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 76 */ { kind: 'when', file, line: 640, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 77 */ { kind: 'assign', file, line: 641, column: 9, text: 'released := true', field: 'released' },
+  /* 78 */ { kind: 'assign', file, line: 238, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
+  /* 79 */ { kind: 'assign', file, line: 245, column: 5, text: 'members := {}', field: 'members' },
+  /* 80 */ { kind: 'assign', file, line: 249, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 81 */ { kind: 'assign', file, line: 250, column: 5, text: 'members := all', field: 'members' },
+  /* 82 */ { kind: 'when', file, line: 260, column: 10, text: 'members != {}', reason: 'the ring has ended' },
+  /* 83 */ { kind: 'if', file, line: 261, column: 8, text: 'since == 0 and size(members) > 1' },
+  /* 84 */ { kind: 'assign', file, line: 261, column: 43, text: 'since := ring.seq', field: 'since' },
+  /* 85 */ { kind: 'assign', file, line: 262, column: 5, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
+  /* 86 */ { kind: 'assign', file, line: 264, column: 7, text: 'replica.cluster.cib.nodes[h] := down(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 87 */ { kind: 'assign', file, line: 266, column: 5, text: 'fenced := {}', field: 'fenced' },
+  /* 88 */ { kind: 'when', file, line: 287, column: 10, text: 'now != quorate', reason: 'it is as it was' },
+  /* 89 */ { kind: 'assign', file, line: 288, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 90 */ { kind: 'if', file, line: 289, column: 8, text: 'self in keys(reports)' },
+  /* 91 */ { kind: 'where', file, line: 294, column: 36, text: 'theirs == ring and from in members' },
+  /* 92 */ { kind: 'assign', file, line: 295, column: 9, text: 'reports[from] := report', field: 'reports' },
+  /* 93 */ { kind: 'if', file, line: 296, column: 12, text: 'from == self and report.quorate != quorate' },
+  /* 94 */ { kind: 'if', file, line: 297, column: 12, text: 'members subset keys(reports)' },
+  /* 95 */ { kind: 'where', file, line: 299, column: 28, text: 'from in keys(reports)' },
+  /* 96 */ { kind: 'assign', file, line: 299, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 97 */ { kind: 'where', file, line: 300, column: 30, text: 'from in keys(reports)' },
+  /* 98 */ { kind: 'assign', file, line: 300, column: 55, text: 'reports[from].own := after(reports[from].own, job, ending)', field: 'reports' },
+  /* 99 */ { kind: 'where', file, line: 301, column: 35, text: 'done and from in keys(reports)' },
+  /* 100 */ { kind: 'assign', file, line: 302, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
+  /* 101 */ { kind: 'if', file, line: 303, column: 12, text: 'from == self' },
+  /* 102 */ { kind: 'assign', file, line: 303, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 103 */ { kind: 'where', file, line: 363, column: 35, text: 'done' },
+  /* 104 */ { kind: 'where', file, line: 364, column: 34, text: 'done' },
+  /* 105 */ { kind: 'where', file, line: 366, column: 28, text: 'from in keys(reports)' },
+  /* 106 */ { kind: 'assign', file, line: 367, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 107 */ { kind: 'assign', file, line: 371, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
+  /* 108 */ { kind: 'if', file, line: 372, column: 12, text: 'inFlight(steps) == []' },
+  /* 109 */ { kind: 'assign', file, line: 372, column: 36, text: 'stale := true', field: 'stale' },
+  /* 110 */ { kind: 'assign', file, line: 375, column: 9, text: 'waits := false', field: 'waits' },
+  /* 111 */ { kind: 'assign', file, line: 376, column: 9, text: 'fresh := false', field: 'fresh' },
+  /* 112 */ { kind: 'when', file, line: 436, column: 10, text: 'self == min(members)', reason: 'the first member says it' },
+  /* 113 */ { kind: 'when', file, line: 442, column: 10, text: 'members != {} and self == min(members)', reason: 'the first member says it' },
+  /* 114 */ { kind: 'assign', file, line: 453, column: 9, text: 'own := forgotten(own, resource)', field: 'own' },
+  /* 115 */ { kind: 'assign', file, line: 455, column: 9, text: 'stale := true', field: 'stale' },
+  /* 116 */ { kind: 'where', file, line: 457, column: 33, text: 'node not in members' },
+  /* 117 */ { kind: 'if', file, line: 463, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 118 */ { kind: 'if', file, line: 474, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
+  /* 119 */ { kind: 'assign', file, line: 474, column: 49, text: 'stale := true', field: 'stale' },
+  /* 120 */ { kind: 'assign', file, line: 475, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
+  /* 121 */ { kind: 'if', file, line: 476, column: 8, text: 'phase == Acting' },
+  /* 122 */ { kind: 'if', file, line: 481, column: 8, text: 'phase == Acting' },
+  /* 123 */ { kind: 'when', file, line: 513, column: 10, text: 'order == Retire', reason: 'it is for replication' },
+  /* 124 */ { kind: 'if', file, line: 532, column: 8, text: 'phase == Acting and underWay()' },
+  /* 125 */ { kind: 'when', file, line: 541, column: 10, text: 'id == farewell', reason: 'it is for the host' },
+  /* 126 */ { kind: 'when', file, line: 651, column: 10, text: 'job.interval == 0 or isNews(own, job, ending)', reason: 'a recurring operation finds what it did before' },
+  /* 127 */ { kind: 'assign', file, line: 652, column: 5, text: 'own := after(own, job, ending)', field: 'own' },
+  /* 128 */ { kind: 'if', file, line: 658, column: 8, text: 'done and action != "on"' },
+  /* 129 */ { kind: 'assign', file, line: 658, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {
@@ -1888,6 +1900,7 @@ const rules: Rules<ControllerConfig, ControllerState> = {
     { name: 'members', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'quorate', shape: { kind: 'bool' }, durable: false },
     { name: 'fresh', shape: { kind: 'bool' }, durable: false },
+    { name: 'since', shape: { kind: 'int' }, durable: false },
     { name: 'own', shape: OwnShape, durable: false },
     { name: 'reports', shape: { kind: 'map', key: { kind: 'node' }, of: ReportShape }, durable: false },
     { name: 'fenced', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
@@ -1921,7 +1934,7 @@ const rules: Rules<ControllerConfig, ControllerState> = {
   draft: (before, write) => produce<ControllerState, Open<ControllerState>>(before, write),
 }
 
-/** spec/cluster.mu:179 */
+/** spec/cluster.mu:180 */
 export const Controller: Machine<ControllerConfig, ControllerState, {
   hears: Loaded
     | Transitional
@@ -1957,7 +1970,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster',
-  hash: 'b20354e4304acd04a685752c76bad09c23b900077a750be4fc79c2cba33a2fe0',
+  hash: '0c53619dfc01967b5d8bf4ee195cac9b36be616bf247d05332f77b2fb89caa37',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

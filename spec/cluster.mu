@@ -57,11 +57,12 @@ type Configuration = {
 type Grant = { place: Place, standby: bool, leased: bool }
 
 /// What a member reports on a new ring. `fresh`: it has not been in a cluster since it started. `departed`: it has shut down but for
-/// its exit. `panics`: its cluster has had quorum.
+/// its exit. `panics`: its cluster has had quorum. `since`: its first ring with others, which tells its incarnations apart.
 type Report = {
   quorate: bool,
   fresh: bool,
   departed: bool,
+  since: int,
   panics: bool,
   now: int,
   own: Own,
@@ -198,6 +199,7 @@ machine Controller {
     members: set<Node> = {}
     quorate: bool = false
     fresh: bool = true
+    since: int = 0
     own: Own = untouched
     reports: map<Node, Report> = {}
     /// Nodes that this one has fenced, until all members know.
@@ -256,6 +258,7 @@ machine Controller {
   on Synchronized(cluster, changed) {
     configure(cluster, changed)
     when members != {} else "the ring has ended"
+    if since == 0 and size(members) > 1 { since := ring.seq }
     seen := seen + { n: ring.seq for n in members }
     for n, h in cluster.hosts & fenced {
       replica.cluster.cib.nodes[h] := down(replica.cluster.cib.nodes[h])
@@ -271,6 +274,7 @@ machine Controller {
       quorate: quorate,
       fresh: fresh,
       departed: released,
+      since: since,
       panics: cib.panics,
       now: cib.now,
       own: own,
@@ -601,7 +605,7 @@ machine Controller {
   ): Request = Request(
     name: replica.cluster.cib.nodes[host].name,
     action: action,
-    timeout: time(settings(), "stonith-timeout", 60_000),
+    timeout: time(settings(), "fencing-timeout", time(settings(), "stonith-timeout", 60_000)),
     delay: if action == "on" then 0 else 1_000 * (get(delays, host) ?? 0),
     barred: barred,
     succeeded: {}

@@ -336,7 +336,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: '769f614b5e04d39428c1ccfd6d306a070dc865a672ce9ac81635e19db812c464',
+  hash: '1d992f37a3927cd674a6cb5eedeef46f7ae260a967984e2066ba2f7089d8d17d',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -10,6 +10,7 @@ import {
   dropKeys,
   emptyMap,
   emptySet,
+  get,
   has,
   intersect,
   keysOf,
@@ -34,7 +35,7 @@ import {
   takeStep,
 } from '../../src/core/reduce.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
-import { List, type Rec, type SortedMap, type SortedSet, maker, setOf } from '../../src/core/value.ts'
+import { List, type Rec, type SortedMap, type SortedSet, maker, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
 import {
   type Announce,
@@ -53,10 +54,12 @@ import {
   FencingWantedShape,
   type FencingWithdrawn,
   FencingWithdrawnShape,
+  type Rejoined,
+  RejoinedShape,
   type Request,
   RequestShape,
 } from '../cluster/fencer.ts'
-import { type Regular, RegularShape } from '../types.ts'
+import { type Regular, RegularShape, type Ring, RingShape } from '../types.ts'
 
 /**
  * Which member fences a node. They try in turn, since a device may work from some nodes only, and all start again after a pause. Every
@@ -113,6 +116,7 @@ const Rotation$ = maker<Rotation>('request', 'fencers', 'succeeded', 'failed')
 const Unfenced$ = maker<CibWord>('kind', 'node', 'done')
 const Fenced$ = maker<CibWord>('kind', 'node', 'done', 'succeeded')
 const Announce$ = maker<Announce>('kind', 'word')
+const Rejoined$ = maker<Rejoined>('kind', 'node', 'restarted')
 const FencingWanted$ = maker<FencingWanted>('kind', 'node', 'request')
 const FencingFailed$ = maker<FencingFailed>('kind', 'node', 'action', 'fencers', 'retry')
 
@@ -122,7 +126,9 @@ export interface FenceSchedulerConfig {
 }
 
 export interface FenceSchedulerState {
+  readonly formed: Ring | null
   readonly joined: SortedSet<NodeId>
+  readonly incarnations: SortedMap<NodeId, number>
   readonly rotations: SortedMap<NodeId, Rotation>
   readonly armed: SortedSet<Named>
 }
@@ -137,7 +143,9 @@ const retry = (node: NodeId): Retry => retry$({ kind: 'retry', node })
 /** The state before `start`. */
 function fresh(): FenceSchedulerState {
   return {
+    formed: null,
     joined: emptySet<NodeId>(),
+    incarnations: emptyMap<NodeId, number>(),
     rotations: emptyMap<NodeId, Rotation>(),
     armed: emptySet(),
   }
@@ -146,7 +154,9 @@ function fresh(): FenceSchedulerState {
 /** A state to write to. */
 function copy(state: FenceSchedulerState): Open<FenceSchedulerState> {
   return {
+    formed: state.formed,
     joined: state.joined,
+    incarnations: state.incarnations,
     rotations: state.rotations,
     armed: state.armed,
   }
@@ -162,45 +172,46 @@ function react(name: string): Reaction<FenceSchedulerWork> {
     .with('FencingOver', () => (x, { body }) => onFencingOver(x, body as FencingOver))
     .with('Announced', () => onlyFor(
       'word',
-      ['Fenced', 'Unfenced'],
+      ['Fenced', 'Unfenced', 'Brings'],
       'it is for another machine',
       (x, { body }) => onAnnounced(x, body as Announced),
     ))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/fence-scheduler.mu:26 */
-function onRegular(x: FenceSchedulerWork, { members }: Regular): void {
+/** spec/cluster/fence-scheduler.mu:28 */
+function onRegular(x: FenceSchedulerWork, { ring, members }: Regular): void {
   const { state } = x
+  state.formed = x.wrote(6, ring)
   for (const node of keysOf(state.rotations).items) {
     x.cancel(retry(node))
   }
-  state.rotations = x.wrote(6, emptyMap<NodeId, Rotation>())
-  state.joined = x.wrote(7, members)
+  state.rotations = x.wrote(7, emptyMap<NodeId, Rotation>())
+  state.joined = x.wrote(8, members)
 }
 
-/** spec/cluster/fence-scheduler.mu:40 */
+/** spec/cluster/fence-scheduler.mu:43 */
 function onFencingNeeded(x: FenceSchedulerWork, { requests }: FencingNeeded): void {
   const { state } = x
   for (const [node, rotation] of pairs(state.rotations)) {
     if (x.asked(
-      8,
-      !has(keysOf(requests), node) || valueAt(requests, node, '42:40').action !== rotation.request.action,
+      9,
+      !has(keysOf(requests), node) || valueAt(requests, node, '45:40').action !== rotation.request.action,
     )) {
-      state.rotations = x.wrote(9, dropKeys(state.rotations, setOf<NodeId>([node])))
+      state.rotations = x.wrote(10, dropKeys(state.rotations, setOf<NodeId>([node])))
       x.cancel(retry(node))
       x.emit(FencingWithdrawn$({ kind: 'FencingWithdrawn', node }))
     }
   }
   for (const [node2, request] of pairs(requests)) {
-    if (x.asked(10, has(keysOf(state.rotations), node2))) {
+    if (x.asked(11, has(keysOf(state.rotations), node2))) {
       state.rotations = x.wrote(
-        11,
-        put(state.rotations, node2, alter(valueAt(state.rotations, node2, '50:9'), { request })),
+        12,
+        put(state.rotations, node2, alter(valueAt(state.rotations, node2, '53:9'), { request })),
       )
     } else {
       state.rotations = x.wrote(
-        12,
+        13,
         put(
           state.rotations,
           node2,
@@ -217,12 +228,12 @@ function onFencingNeeded(x: FenceSchedulerWork, { requests }: FencingNeeded): vo
   }
 }
 
-/** spec/cluster/fence-scheduler.mu:68 */
+/** spec/cluster/fence-scheduler.mu:71 */
 function onRetry(x: FenceSchedulerWork, { node }: Retry): void {
   takeTurn(x, node, 0)
 }
 
-/** spec/cluster/fence-scheduler.mu:70 */
+/** spec/cluster/fence-scheduler.mu:73 */
 function onFencingOver(x: FenceSchedulerWork, { node, action, done: done2, succeeded }: FencingOver): void {
   x.emit(Announce$({
     kind: 'Announce',
@@ -232,20 +243,29 @@ function onFencingOver(x: FenceSchedulerWork, { node, action, done: done2, succe
   }))
 }
 
-/** spec/cluster/fence-scheduler.mu:81 */
+/** spec/cluster/fence-scheduler.mu:84 */
 function onAnnounced(x: FenceSchedulerWork, { word, from: from2 }: Announced): void {
+  const { state } = x
   matched: {
     if (word.kind === 'Fenced') {
       const { node, done: done2, succeeded } = word
-      if (x.asked(13, !done2)) {
+      if (x.asked(14, !done2)) {
         passOn(x, node, from2, succeeded)
         break matched
       }
     }
     if (word.kind === 'Unfenced') {
       const { node: node2, done: done3 } = word
-      if (x.asked(14, !done3)) {
+      if (x.asked(15, !done3)) {
         passOn(x, node2, from2, emptySet<Call>())
+        break matched
+      }
+    }
+    if (word.kind === 'Brings') {
+      const { ring, report } = word
+      if (x.asked(16, same(ring, state.formed))) {
+        x.emit(Rejoined$({ kind: 'Rejoined', node: from2, restarted: get(state.incarnations, from2) !== report.since }))
+        state.incarnations = x.wrote(17, put(state.incarnations, from2, report.since))
         break matched
       }
     }
@@ -256,11 +276,11 @@ function onAnnounced(x: FenceSchedulerWork, { word, from: from2 }: Announced): v
   }
 }
 
-/** spec/cluster/fence-scheduler.mu:63 */
+/** spec/cluster/fence-scheduler.mu:66 */
 function takeTurn(x: FenceSchedulerWork, node: NodeId, delay2: number): void {
   const { self, state } = x
-  const rotation = valueAt(state.rotations, node, '64:20')
-  if (!x.asked(0, itemAt(rotation.fencers, 0, '65:10') === self)) return // another member has its turn
+  const rotation = valueAt(state.rotations, node, '67:20')
+  if (!x.asked(0, itemAt(rotation.fencers, 0, '68:10') === self)) return // another member has its turn
   x.emit(FencingWanted$({
     kind: 'FencingWanted',
     node,
@@ -268,15 +288,15 @@ function takeTurn(x: FenceSchedulerWork, node: NodeId, delay2: number): void {
   }))
 }
 
-/** spec/cluster/fence-scheduler.mu:89 */
+/** spec/cluster/fence-scheduler.mu:96 */
 function passOn(x: FenceSchedulerWork, node: NodeId, from2: NodeId, succeeded: SortedSet<Call>): void {
   const { config, self, state } = x
   // it was withdrawn
   if (!x.asked(
     1,
-    has(keysOf(state.rotations), node) && itemAt(valueAt(state.rotations, node, '90:38').fencers, 0, '90:38') === from2,
+    has(keysOf(state.rotations), node) && itemAt(valueAt(state.rotations, node, '97:38').fencers, 0, '97:38') === from2,
   )) return
-  const rotation = valueAt(state.rotations, node, '91:20')
+  const rotation = valueAt(state.rotations, node, '98:20')
   const all = fencersOf(x, node, rotation.request.action)
   const rest = subset(succeeded, rotation.succeeded)
     ? drop(rotation.fencers, 1)
@@ -293,7 +313,7 @@ function passOn(x: FenceSchedulerWork, node: NodeId, from2: NodeId, succeeded: S
       fencers: all,
       retry: config.pause,
     }))
-    if (x.asked(4, itemAt(all, 0, '99:10') === self)) {
+    if (x.asked(4, itemAt(all, 0, '106:10') === self)) {
       x.arm(retry(node), config.pause)
     }
   } else {
@@ -307,7 +327,7 @@ function passOn(x: FenceSchedulerWork, node: NodeId, from2: NodeId, succeeded: S
 
 /**
  * The target comes last: it could not report its success, and would be fenced again. But a node unfences itself, as reservations of
- * disks require. (spec/cluster/fence-scheduler.mu:34)
+ * disks require. (spec/cluster/fence-scheduler.mu:37)
  */
 function fencersOf({ state }: FenceSchedulerReading, node: NodeId, action: string): List<NodeId> {
   return action === 'on' && has(state.joined, node)
@@ -329,26 +349,31 @@ const settings: Settings<FenceSchedulerConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 65, column: 10, text: 'rotation.fencers[0] == self', reason: 'another member has its turn' },
-  /* 1 */ { kind: 'when', file, line: 90, column: 10, text: 'node in keys(rotations) and rotations[node].fencers[0] == from', reason: 'it was withdrawn' },
-  /* 2 */ { kind: 'if', file, line: 96, column: 8, text: 'rest == []' },
-  /* 3 */ { kind: 'assign', file, line: 97, column: 7, text: 'rotations[node] := rotation with { fencers: all, succeeded: {}, failed: true }', field: 'rotations' },
-  /* 4 */ { kind: 'if', file, line: 99, column: 10, text: 'all[0] == self' },
-  /* 5 */ { kind: 'assign', file, line: 101, column: 7, text: 'rotations[node] := rotation with { fencers: rest, succeeded: rotation.succeeded + succeeded }', field: 'rotations' },
-  /* 6 */ { kind: 'assign', file, line: 28, column: 5, text: 'rotations := {}', field: 'rotations' },
-  /* 7 */ { kind: 'assign', file, line: 29, column: 5, text: 'joined := members', field: 'joined' },
-  /* 8 */ { kind: 'if', file, line: 42, column: 10, text: 'node not in keys(requests) or requests[node].action != rotation.request.action' },
-  /* 9 */ { kind: 'assign', file, line: 43, column: 9, text: 'rotations := rotations - { node }', field: 'rotations' },
-  /* 10 */ { kind: 'if', file, line: 49, column: 10, text: 'node in keys(rotations)' },
-  /* 11 */ { kind: 'assign', file, line: 50, column: 9, text: 'rotations[node].request := request', field: 'rotations' },
-  /* 12 */ { kind: 'assign', file, line: 52, column: 9, text: 'rotations[node] := Rotation( request: request, fencers: fencersOf(node, request.action), succeeded: {}, failed: false )', field: 'rotations' },
-  /* 13 */ { kind: 'where', file, line: 83, column: 43, text: 'not done' },
-  /* 14 */ { kind: 'where', file, line: 84, column: 34, text: 'not done' },
+  /* 0 */ { kind: 'when', file, line: 68, column: 10, text: 'rotation.fencers[0] == self', reason: 'another member has its turn' },
+  /* 1 */ { kind: 'when', file, line: 97, column: 10, text: 'node in keys(rotations) and rotations[node].fencers[0] == from', reason: 'it was withdrawn' },
+  /* 2 */ { kind: 'if', file, line: 103, column: 8, text: 'rest == []' },
+  /* 3 */ { kind: 'assign', file, line: 104, column: 7, text: 'rotations[node] := rotation with { fencers: all, succeeded: {}, failed: true }', field: 'rotations' },
+  /* 4 */ { kind: 'if', file, line: 106, column: 10, text: 'all[0] == self' },
+  /* 5 */ { kind: 'assign', file, line: 108, column: 7, text: 'rotations[node] := rotation with { fencers: rest, succeeded: rotation.succeeded + succeeded }', field: 'rotations' },
+  /* 6 */ { kind: 'assign', file, line: 29, column: 5, text: 'formed := Some(ring)', field: 'formed' },
+  /* 7 */ { kind: 'assign', file, line: 31, column: 5, text: 'rotations := {}', field: 'rotations' },
+  /* 8 */ { kind: 'assign', file, line: 32, column: 5, text: 'joined := members', field: 'joined' },
+  /* 9 */ { kind: 'if', file, line: 45, column: 10, text: 'node not in keys(requests) or requests[node].action != rotation.request.action' },
+  /* 10 */ { kind: 'assign', file, line: 46, column: 9, text: 'rotations := rotations - { node }', field: 'rotations' },
+  /* 11 */ { kind: 'if', file, line: 52, column: 10, text: 'node in keys(rotations)' },
+  /* 12 */ { kind: 'assign', file, line: 53, column: 9, text: 'rotations[node].request := request', field: 'rotations' },
+  /* 13 */ { kind: 'assign', file, line: 55, column: 9, text: 'rotations[node] := Rotation( request: request, fencers: fencersOf(node, request.action), succeeded: {}, failed: false )', field: 'rotations' },
+  /* 14 */ { kind: 'where', file, line: 86, column: 43, text: 'not done' },
+  /* 15 */ { kind: 'where', file, line: 87, column: 34, text: 'not done' },
+  /* 16 */ { kind: 'where', file, line: 88, column: 34, text: 'Some(ring) == formed' },
+  /* 17 */ { kind: 'assign', file, line: 90, column: 9, text: 'incarnations[from] := report.since', field: 'incarnations' },
 ]
 
 const rules: Rules<FenceSchedulerConfig, FenceSchedulerState> = {
   state: [
+    { name: 'formed', shape: { kind: 'option', of: RingShape }, durable: false },
     { name: 'joined', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'incarnations', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } }, durable: false },
     { name: 'rotations', shape: { kind: 'map', key: { kind: 'node' }, of: RotationShape }, durable: false },
   ],
   fresh,
@@ -359,13 +384,13 @@ const rules: Rules<FenceSchedulerConfig, FenceSchedulerState> = {
 /** spec/cluster/fence-scheduler.mu:15 */
 export const FenceScheduler: Machine<FenceSchedulerConfig, FenceSchedulerState, {
   hears: Regular | FencingNeeded | FencingOver | Announced,
-  emits: FencingWanted | FencingFailed | FencingWithdrawn | Announce,
+  emits: FencingWanted | FencingFailed | FencingWithdrawn | Announce | Rejoined,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'FenceScheduler',
   module: 'cluster/fence-scheduler',
-  hash: 'eee6c1e30b5d35484188aa9c7d33b0e95fb4c4aa4908e3061097c22aa0a717a2',
+  hash: 'fe04f68b9d156bc6c020d5d006335b13527ccaa56041ff6399048d397363a9d4',
   config: settings.fields,
   phases: [],
   state: rules.state,
@@ -373,7 +398,7 @@ export const FenceScheduler: Machine<FenceSchedulerConfig, FenceSchedulerState, 
   receives: [],
   hears: [RegularShape, FencingNeededShape, FencingOverShape, AnnouncedShape],
   sends: [],
-  emits: [FencingWantedShape, FencingFailedShape, FencingWithdrawnShape, AnnounceShape],
+  emits: [FencingWantedShape, FencingFailedShape, FencingWithdrawnShape, AnnounceShape, RejoinedShape],
   sites,
   configure: (self, given) => configure(settings, self, given),
   initial: (context, kept) => firstState(rules, context, kept),

@@ -79,15 +79,21 @@ export type FencingOver = Rec & {
 }
 
 /**
- * To the host: read what the CIB's text and the agents' metadata say about this target. And back.
+ * A member of a new ring, and whether its daemon is another than when it was last seen.
  * (spec/cluster/fencer.mu:15)
+ */
+export type Rejoined = Rec & { readonly kind: 'Rejoined'; readonly node: NodeId; readonly restarted: boolean }
+
+/**
+ * To the host: read what the CIB's text and the agents' metadata say about this target. And back.
+ * (spec/cluster/fencer.mu:17)
  */
 export type Survey = Rec & { readonly kind: 'Survey'; readonly node: NodeId }
 
-/** spec/cluster/fencer.mu:16 */
+/** spec/cluster/fencer.mu:18 */
 export type Surveyed = Rec & { readonly kind: 'Surveyed'; readonly node: NodeId; readonly topology: Topology }
 
-/** To the host: call this device. And back. (spec/cluster/fencer.mu:18) */
+/** To the host: call this device. And back. (spec/cluster/fencer.mu:20) */
 export type Shoot = Rec & {
   readonly kind: 'Shoot'
   readonly device: string
@@ -97,7 +103,7 @@ export type Shoot = Rec & {
   readonly timeout: number
 }
 
-/** spec/cluster/fencer.mu:19 */
+/** spec/cluster/fencer.mu:21 */
 export type Shot = Rec & {
   readonly kind: 'Shot'
   readonly device: string
@@ -107,13 +113,14 @@ export type Shot = Rec & {
 
 /**
  * The first of `calls` is under way. `void`: the node may have run something since this began, so its result proves nothing.
- * (spec/cluster/fencer.mu:22)
+ * `revivable`: unless it turns out not to have lost its power yet. (spec/cluster/fencer.mu:25)
  */
 export type Attempt = Rec & {
   readonly request: Request
   readonly calls: List<Call>
   readonly fallbacks: List<List<Call>>
   readonly void: boolean
+  readonly revivable: boolean
 }
 
 export const RequestShape: RecordShape = {
@@ -154,6 +161,13 @@ export const FencingOverShape: RecordShape = {
     { name: 'done', shape: { kind: 'bool' } },
     { name: 'succeeded', shape: { kind: 'set', of: CallShape } },
   ],
+}
+
+export const RejoinedShape: RecordShape = {
+  kind: 'record',
+  name: 'Rejoined',
+  tag: true,
+  fields: [{ name: 'node', shape: { kind: 'node' } }, { name: 'restarted', shape: { kind: 'bool' } }],
 }
 
 export const SurveyShape: RecordShape = {
@@ -203,12 +217,13 @@ export const AttemptShape: RecordShape = {
     { name: 'calls', shape: { kind: 'list', of: CallShape } },
     { name: 'fallbacks', shape: { kind: 'list', of: { kind: 'list', of: CallShape } } },
     { name: 'void', shape: { kind: 'bool' } },
+    { name: 'revivable', shape: { kind: 'bool' } },
   ],
 }
 
 const delay$ = maker<Delay>('kind', 'node')
 const Survey$ = maker<Survey>('kind', 'node')
-const Attempt$ = maker<Attempt>('request', 'calls', 'fallbacks', 'void')
+const Attempt$ = maker<Attempt>('request', 'calls', 'fallbacks', 'void', 'revivable')
 const Shot$ = maker<Shot>('kind', 'device', 'node', 'done')
 const Shoot$ = maker<Shoot>('kind', 'device', 'node', 'name', 'action', 'timeout')
 const FencingOver$ = maker<FencingOver>('kind', 'node', 'action', 'done', 'succeeded')
@@ -255,6 +270,7 @@ function react(name: string): Reaction<FencerWork> {
   return match<string, Reaction<FencerWork>>(name)
     .with('start', () => () => {})
     .with('Regular', () => (x, { body }) => onRegular(x, body as Regular))
+    .with('Rejoined', () => (x, { body }) => onRejoined(x, body as Rejoined))
     .with('FencingWanted', () => (x, { body }) => onFencingWanted(x, body as FencingWanted))
     .with('FencingWithdrawn', () => (x, { body }) => onFencingWithdrawn(x, body as FencingWithdrawn))
     .with('delay', () => (x, { body }) => onDelay(x, body as Delay))
@@ -263,7 +279,7 @@ function react(name: string): Reaction<FencerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/fencer.mu:33 */
+/** spec/cluster/fencer.mu:36 */
 function onRegular(x: FencerWork, { members }: Regular): void {
   const { state } = x
   for (const node of keysOf(state.wanted).items) {
@@ -274,95 +290,134 @@ function onRegular(x: FencerWork, { members }: Regular): void {
     if (x.asked(12, has(members, node2) || !subset(members, state.heard))) {
       state.attempts = x.wrote(
         13,
-        put(state.attempts, node2, alter(valueAt(state.attempts, node2, '38:56'), { void: true })),
+        put(state.attempts, node2, alter(valueAt(state.attempts, node2, '41:56'), { void: true })),
       )
     }
   }
   state.heard = x.wrote(14, members)
 }
 
-/** spec/cluster/fencer.mu:43 */
+/**
+ * The daemon that was to be fenced still runs, so a reboot that succeeds comes after all that it has done.
+ * (spec/cluster/fencer.mu:47)
+ */
+function onRejoined(x: FencerWork, { node, restarted }: Rejoined): void {
+  const { state } = x
+  if (!x.asked(15, has(keysOf(state.attempts), node))) return x.refuse(15) // nobody fences it
+  state.attempts = x.wrote(
+    16,
+    put(
+      state.attempts,
+      node,
+      alter(valueAt(state.attempts, node, '49:5'), {
+        revivable: valueAt(state.attempts, node, '49:33').revivable && !restarted,
+      }),
+    ),
+  )
+  if (x.asked(
+    17,
+    valueAt(state.attempts, node, '50:8').revivable &&
+      itemAt(valueAt(state.attempts, node, '50:37').calls, 0, '50:37').action === 'reboot',
+  )) {
+    state.attempts = x.wrote(
+      18,
+      put(state.attempts, node, alter(valueAt(state.attempts, node, '51:7'), { void: false })),
+    )
+  }
+}
+
+/** spec/cluster/fencer.mu:55 */
 function onFencingWanted(x: FencerWork, { node, request }: FencingWanted): void {
   const { state } = x
-  state.wanted = x.wrote(15, put(state.wanted, node, request))
+  state.wanted = x.wrote(19, put(state.wanted, node, request))
   begin(x, node)
 }
 
-/** spec/cluster/fencer.mu:47 */
+/** spec/cluster/fencer.mu:59 */
 function onFencingWithdrawn(x: FencerWork, { node }: FencingWithdrawn): void {
   const { state } = x
   x.cancel(delayTimer(node))
-  state.wanted = x.wrote(16, dropKeys(state.wanted, setOf<NodeId>([node])))
+  state.wanted = x.wrote(20, dropKeys(state.wanted, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/fencer.mu:61 */
+/** spec/cluster/fencer.mu:73 */
 function onDelay(x: FencerWork, { node }: Delay): void {
   x.emit(Survey$({ kind: 'Survey', node }))
 }
 
-/** spec/cluster/fencer.mu:63 */
+/** spec/cluster/fencer.mu:75 */
 function onSurveyed(x: FencerWork, { node, topology }: Surveyed): void {
   const { state } = x
   // a new ring came in between
-  if (!x.asked(17, has(keysOf(state.wanted), node) && !has(keysOf(state.attempts), node))) return x.refuse(17)
-  const request = valueAt(state.wanted, node, '65:19')
+  if (!x.asked(21, has(keysOf(state.wanted), node) && !has(keysOf(state.attempts), node))) return x.refuse(21)
+  const request = valueAt(state.wanted, node, '77:19')
   const levels = new List<List<Call>>(
     levelsOf(topology, request.action).items.map(l => concat(queriesOf(l), callsOf(l, request.action))),
   )
   state.attempts = x.wrote(
-    18,
-    put(state.attempts, node, Attempt$({ request, calls: List.of<Call>(), fallbacks: levels, void: false })),
+    22,
+    put(
+      state.attempts,
+      node,
+      Attempt$({
+        request,
+        calls: List.of<Call>(),
+        fallbacks: levels,
+        void: false,
+        revivable: !topology.devices.items.some(d => d.unfences),
+      }),
+    ),
   )
   nextLevel(x, node)
 }
 
-/** spec/cluster/fencer.mu:99 */
+/** spec/cluster/fencer.mu:117 */
 function onShot(x: FencerWork, { device, node, done: done2 }: Shot): void {
   const { state } = x
   // nobody called it
   if (!x.asked(
-    19,
+    23,
     has(keysOf(state.attempts), node) &&
-      itemAt(valueAt(state.attempts, node, '100:37').calls, 0, '100:37').device === device,
-  )) return x.refuse(19)
-  const attempt = valueAt(state.attempts, node, '101:19')
-  if (x.asked(20, done2)) {
+      itemAt(valueAt(state.attempts, node, '118:37').calls, 0, '118:37').device === device,
+  )) return x.refuse(23)
+  const attempt = valueAt(state.attempts, node, '119:19')
+  if (x.asked(24, done2)) {
     state.attempts = x.wrote(
-      21,
+      25,
       put(
         state.attempts,
         node,
-        alter(valueAt(state.attempts, node, '102:15'), {
-          request: alter(valueAt(state.attempts, node, '102:15').request, {
-            succeeded: union(attempt.request.succeeded, setOf<Call>([itemAt(attempt.calls, 0, '102:81')])),
+        alter(valueAt(state.attempts, node, '120:15'), {
+          request: alter(valueAt(state.attempts, node, '120:15').request, {
+            succeeded: union(attempt.request.succeeded, setOf<Call>([itemAt(attempt.calls, 0, '120:81')])),
           }),
         }),
       ),
     )
   }
-  if (x.asked(22, done2 || !itemAt(attempt.calls, 0, '103:20').required)) {
+  if (x.asked(26, done2 || !itemAt(attempt.calls, 0, '121:20').required)) {
     call(x, node, new List<Call>(drop(attempt.calls, 1).items.filter(c => !(attempt.void && c.required))))
   } else {
     nextLevel(x, node)
   }
 }
 
-/** spec/cluster/fencer.mu:52 */
+/** spec/cluster/fencer.mu:64 */
 function begin(x: FencerWork, node: NodeId): void {
   const { state } = x
   if (!x.asked(0, has(keysOf(state.wanted), node))) return // nobody wants it any more
   if (!x.asked(1, !has(keysOf(state.attempts), node))) return // one attempt at a time
-  if (x.asked(2, valueAt(state.wanted, node, '55:8').delay > 0)) {
-    x.arm(delayTimer(node), delay(int(valueAt(state.wanted, node, '56:27').delay * 1, '56:27'), '56:7'))
+  if (x.asked(2, valueAt(state.wanted, node, '67:8').delay > 0)) {
+    x.arm(delayTimer(node), delay(int(valueAt(state.wanted, node, '68:27').delay * 1, '68:27'), '68:7'))
   } else {
     x.emit(Survey$({ kind: 'Survey', node }))
   }
 }
 
-/** spec/cluster/fencer.mu:71 */
+/** spec/cluster/fencer.mu:89 */
 function nextLevel(x: FencerWork, node: NodeId): void {
   const { state } = x
-  const attempt = valueAt(state.attempts, node, '72:19')
+  const attempt = valueAt(state.attempts, node, '90:19')
   const level = first(attempt.fallbacks)
   matched: {
     if (level !== null) {
@@ -372,7 +427,7 @@ function nextLevel(x: FencerWork, node: NodeId): void {
           put(
             state.attempts,
             node,
-            alter(valueAt(state.attempts, node, '75:9'), { fallbacks: drop(attempt.fallbacks, 1) }),
+            alter(valueAt(state.attempts, node, '93:9'), { fallbacks: drop(attempt.fallbacks, 1) }),
           ),
         )
         call(x, node, new List<Call>(level.items.filter(c => !has(attempt.request.succeeded, c))))
@@ -386,11 +441,11 @@ function nextLevel(x: FencerWork, node: NodeId): void {
   }
 }
 
-/** spec/cluster/fencer.mu:83 */
+/** spec/cluster/fencer.mu:101 */
 function call(x: FencerWork, node: NodeId, calls: List<Call>): void {
   const { state } = x
-  state.attempts = x.wrote(5, put(state.attempts, node, alter(valueAt(state.attempts, node, '84:5'), { calls })))
-  const request = valueAt(state.attempts, node, '85:19').request
+  state.attempts = x.wrote(5, put(state.attempts, node, alter(valueAt(state.attempts, node, '102:5'), { calls })))
+  const request = valueAt(state.attempts, node, '103:19').request
   const c = first(calls)
   matched: {
     if (c === null) {
@@ -414,14 +469,14 @@ function call(x: FencerWork, node: NodeId, calls: List<Call>): void {
       }))
       break matched
     }
-    unmatched('86:5')
+    unmatched('104:5')
   }
 }
 
-/** spec/cluster/fencer.mu:111 */
+/** spec/cluster/fencer.mu:129 */
 function finish(x: FencerWork, node: NodeId, done2: boolean): void {
   const { state } = x
-  const attempt = valueAt(state.attempts, node, '112:19')
+  const attempt = valueAt(state.attempts, node, '130:19')
   const answers = isWanted(x, node) && !attempt.void
   if (x.asked(7, answers || done2 && !attempt.void)) {
     x.emit(FencingOver$({
@@ -440,10 +495,10 @@ function finish(x: FencerWork, node: NodeId, done2: boolean): void {
   }
 }
 
-/** spec/cluster/fencer.mu:81 */
+/** spec/cluster/fencer.mu:99 */
 function isWanted({ state }: FencerReading, node: NodeId): boolean {
   return has(keysOf(state.wanted), node) &&
-    valueAt(state.wanted, node, '81:60').action === valueAt(state.attempts, node, '81:83').request.action
+    valueAt(state.wanted, node, '99:60').action === valueAt(state.attempts, node, '99:83').request.action
 }
 
 const settings: Settings<FencerConfig> = {
@@ -453,29 +508,33 @@ const settings: Settings<FencerConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 53, column: 10, text: 'node in keys(wanted)', reason: 'nobody wants it any more' },
-  /* 1 */ { kind: 'when', file, line: 54, column: 10, text: 'node not in keys(attempts)', reason: 'one attempt at a time' },
-  /* 2 */ { kind: 'if', file, line: 55, column: 8, text: 'wanted[node].delay > 0' },
-  /* 3 */ { kind: 'where', file, line: 74, column: 25, text: 'isWanted(node) and not attempt.void' },
-  /* 4 */ { kind: 'assign', file, line: 75, column: 9, text: 'attempts[node].fallbacks := drop(attempt.fallbacks, 1)', field: 'attempts' },
-  /* 5 */ { kind: 'assign', file, line: 84, column: 5, text: 'attempts[node].calls := calls', field: 'attempts' },
-  /* 6 */ { kind: 'where', file, line: 88, column: 21, text: 'c.device in request.barred' },
-  /* 7 */ { kind: 'if', file, line: 114, column: 8, text: 'answers or done and not attempt.void' },
-  /* 8 */ { kind: 'assign', file, line: 117, column: 5, text: 'attempts := attempts - { node }', field: 'attempts' },
-  /* 9 */ { kind: 'if', file, line: 118, column: 8, text: 'answers' },
-  /* 10 */ { kind: 'assign', file, line: 118, column: 18, text: 'wanted := wanted - { node }', field: 'wanted' },
-  /* 11 */ { kind: 'assign', file, line: 35, column: 5, text: 'wanted := {}', field: 'wanted' },
-  /* 12 */ { kind: 'if', file, line: 38, column: 10, text: 'node in members or not members subset heard' },
-  /* 13 */ { kind: 'assign', file, line: 38, column: 56, text: 'attempts[node].void := true', field: 'attempts' },
-  /* 14 */ { kind: 'assign', file, line: 40, column: 5, text: 'heard := members', field: 'heard' },
-  /* 15 */ { kind: 'assign', file, line: 44, column: 5, text: 'wanted[node] := request', field: 'wanted' },
-  /* 16 */ { kind: 'assign', file, line: 49, column: 5, text: 'wanted := wanted - { node }', field: 'wanted' },
-  /* 17 */ { kind: 'when', file, line: 64, column: 10, text: 'node in keys(wanted) and node not in keys(attempts)', reason: 'a new ring came in between' },
-  /* 18 */ { kind: 'assign', file, line: 67, column: 5, text: 'attempts[node] := Attempt(request: request, calls: [], fallbacks: levels, void: false)', field: 'attempts' },
-  /* 19 */ { kind: 'when', file, line: 100, column: 10, text: 'node in keys(attempts) and attempts[node].calls[0].device == device', reason: 'nobody called it' },
-  /* 20 */ { kind: 'if', file, line: 102, column: 8, text: 'done' },
-  /* 21 */ { kind: 'assign', file, line: 102, column: 15, text: 'attempts[node].request.succeeded := attempt.request.succeeded + { attempt.calls[0] }', field: 'attempts' },
-  /* 22 */ { kind: 'if', file, line: 103, column: 8, text: 'done or not attempt.calls[0].required' },
+  /* 0 */ { kind: 'when', file, line: 65, column: 10, text: 'node in keys(wanted)', reason: 'nobody wants it any more' },
+  /* 1 */ { kind: 'when', file, line: 66, column: 10, text: 'node not in keys(attempts)', reason: 'one attempt at a time' },
+  /* 2 */ { kind: 'if', file, line: 67, column: 8, text: 'wanted[node].delay > 0' },
+  /* 3 */ { kind: 'where', file, line: 92, column: 25, text: 'isWanted(node) and not attempt.void' },
+  /* 4 */ { kind: 'assign', file, line: 93, column: 9, text: 'attempts[node].fallbacks := drop(attempt.fallbacks, 1)', field: 'attempts' },
+  /* 5 */ { kind: 'assign', file, line: 102, column: 5, text: 'attempts[node].calls := calls', field: 'attempts' },
+  /* 6 */ { kind: 'where', file, line: 106, column: 21, text: 'c.device in request.barred' },
+  /* 7 */ { kind: 'if', file, line: 132, column: 8, text: 'answers or done and not attempt.void' },
+  /* 8 */ { kind: 'assign', file, line: 135, column: 5, text: 'attempts := attempts - { node }', field: 'attempts' },
+  /* 9 */ { kind: 'if', file, line: 136, column: 8, text: 'answers' },
+  /* 10 */ { kind: 'assign', file, line: 136, column: 18, text: 'wanted := wanted - { node }', field: 'wanted' },
+  /* 11 */ { kind: 'assign', file, line: 38, column: 5, text: 'wanted := {}', field: 'wanted' },
+  /* 12 */ { kind: 'if', file, line: 41, column: 10, text: 'node in members or not members subset heard' },
+  /* 13 */ { kind: 'assign', file, line: 41, column: 56, text: 'attempts[node].void := true', field: 'attempts' },
+  /* 14 */ { kind: 'assign', file, line: 43, column: 5, text: 'heard := members', field: 'heard' },
+  /* 15 */ { kind: 'when', file, line: 48, column: 10, text: 'node in keys(attempts)', reason: 'nobody fences it' },
+  /* 16 */ { kind: 'assign', file, line: 49, column: 5, text: 'attempts[node].revivable := attempts[node].revivable and not restarted', field: 'attempts' },
+  /* 17 */ { kind: 'if', file, line: 50, column: 8, text: 'attempts[node].revivable and attempts[node].calls[0].action == "reboot"' },
+  /* 18 */ { kind: 'assign', file, line: 51, column: 7, text: 'attempts[node].void := false', field: 'attempts' },
+  /* 19 */ { kind: 'assign', file, line: 56, column: 5, text: 'wanted[node] := request', field: 'wanted' },
+  /* 20 */ { kind: 'assign', file, line: 61, column: 5, text: 'wanted := wanted - { node }', field: 'wanted' },
+  /* 21 */ { kind: 'when', file, line: 76, column: 10, text: 'node in keys(wanted) and node not in keys(attempts)', reason: 'a new ring came in between' },
+  /* 22 */ { kind: 'assign', file, line: 79, column: 5, text: 'attempts[node] := Attempt( request: request, calls: [], fallbacks: levels, void: false, revivable: no d in topology.devices: d.unfences )', field: 'attempts' },
+  /* 23 */ { kind: 'when', file, line: 118, column: 10, text: 'node in keys(attempts) and attempts[node].calls[0].device == device', reason: 'nobody called it' },
+  /* 24 */ { kind: 'if', file, line: 120, column: 8, text: 'done' },
+  /* 25 */ { kind: 'assign', file, line: 120, column: 15, text: 'attempts[node].request.succeeded := attempt.request.succeeded + { attempt.calls[0] }', field: 'attempts' },
+  /* 26 */ { kind: 'if', file, line: 121, column: 8, text: 'done or not attempt.calls[0].required' },
 ]
 
 const rules: Rules<FencerConfig, FencerState> = {
@@ -489,22 +548,22 @@ const rules: Rules<FencerConfig, FencerState> = {
   draft: (before, write) => produce<FencerState, Open<FencerState>>(before, write),
 }
 
-/** spec/cluster/fencer.mu:24 */
+/** spec/cluster/fencer.mu:27 */
 export const Fencer: Machine<FencerConfig, FencerState, {
-  hears: Regular | FencingWanted | FencingWithdrawn | Surveyed | Shot,
+  hears: Regular | Rejoined | FencingWanted | FencingWithdrawn | Surveyed | Shot,
   emits: Survey | Shot | Shoot | FencingOver,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'Fencer',
   module: 'cluster/fencer',
-  hash: 'cb5c34d47fee0d04c9e8d2e699cc24478fb845acb025d87e17e141ff54c109c0',
+  hash: 'ecd3d36ceb7b41ae082c65414b57ed3e88e0360380deefccaebb5f52fc01839f',
   config: settings.fields,
   phases: [],
   state: rules.state,
   timers: [{ kind: 'record', name: 'delay', tag: true, fields: [{ name: 'node', shape: { kind: 'node' } }] }],
   receives: [],
-  hears: [RegularShape, FencingWantedShape, FencingWithdrawnShape, SurveyedShape, ShotShape],
+  hears: [RegularShape, RejoinedShape, FencingWantedShape, FencingWithdrawnShape, SurveyedShape, ShotShape],
   sends: [],
   emits: [SurveyShape, ShotShape, ShootShape, FencingOverShape],
   sites,

@@ -382,7 +382,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: '4bd1e5a19dcf86064a31498d209cb07a101f6c9053e5f0bafac95beaa3b0e8dc',
+  hash: '5d522e373b04c0f1871b675f71c00af983dcf0a4a13b367c69f982a4b57b4a0e',
   config: settings.fields,
   phases: [],
   state: rules.state,

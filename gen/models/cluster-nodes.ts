@@ -22,24 +22,25 @@ export function alone(own: Own, cib: Cib): SortedSet<string> {
 export function isSingle(name2: string, cib: Cib): boolean {
   return cib.resources.items.some(
     r => r.name === name2 &&
+      r.class !== 'stonith' &&
       given(
         r.parent,
         it =>
           it === null
             ? true
-            : itemAt(cib.resources, it, '24:20').sort === 'Group' && itemAt(cib.resources, it, '24:55').parent === null,
+            : itemAt(cib.resources, it, '25:20').sort === 'Group' && itemAt(cib.resources, it, '25:55').parent === null,
       )
   )
 }
 
 /**
  * Whether a member takes this node for gone, with all that ran there: it was fenced, or had stopped everything.
- * (spec/models/cluster-nodes.mu:28)
+ * (spec/models/cluster-nodes.mu:29)
  */
 export function isGone(cluster: Cluster, node: NodeId): boolean {
   const h = get(cluster.hosts, node)
   if (h === null) return false
-  const p = itemAt(cluster.cib.nodes, h, '30:20').peer
+  const p = itemAt(cluster.cib.nodes, h, '31:20').peer
   if (p === null) return false
   return p.online <= 0 && p.expected === 'down'
 }

@@ -23,6 +23,8 @@ import {
   FencingOverShape,
   type FencingWanted,
   FencingWantedShape,
+  type Rejoined,
+  RejoinedShape,
   type Request,
   type Shoot,
   ShootShape,
@@ -57,6 +59,7 @@ export const RefuseShape: RecordShape = { kind: 'record', name: 'Refuse', tag: t
 
 const acts$ = maker<Acts>('kind', 'action')
 const answers$ = maker<Named>('kind')
+const Rejoined$ = maker<Rejoined>('kind', 'node', 'restarted')
 const Level$ = maker<Level>('index', 'selector', 'byName', 'devices')
 const Topology$ = maker<Topology>('levels', 'devices')
 const Surveyed$ = maker<Surveyed>('kind', 'node', 'topology')
@@ -137,14 +140,18 @@ function onStart(x: SwitchesWork): void {
 /** spec/models/fencer.mu:27 */
 function onFlap(x: SwitchesWork): void {
   const { state } = x
+  const restarted = state.dead
   state.away = x.wrote(1, !state.away)
-  state.dead = x.wrote(2, false)
+  state.dead = x.wrote(2, state.dead && state.away)
   state.believed = x.wrote(3, false)
   state.off = x.wrote(4, emptySet<string>())
   install(x)
+  if (x.asked(5, !state.away)) {
+    x.emit(Rejoined$({ kind: 'Rejoined', node: 2, restarted }))
+  }
 }
 
-/** spec/models/fencer.mu:43 */
+/** spec/models/fencer.mu:46 */
 function onSurvey(x: SwitchesWork, { node }: Survey): void {
   const board = Level$({ index: 1, selector: 'b', byName: true, devices: List.of<string>('board') })
   const levels = List.of<Level>(alter(board, { index: 2, devices: List.of<string>('left', 'right') }), board)
@@ -158,51 +165,51 @@ function onSurvey(x: SwitchesWork, { node }: Survey): void {
   }))
 }
 
-/** spec/models/fencer.mu:52 */
+/** spec/models/fencer.mu:55 */
 function onShoot(x: SwitchesWork, { device, action }: Shoot): void {
   const { state } = x
-  state.called = x.wrote(5, device)
-  state.worked = x.wrote(6, true)
+  state.called = x.wrote(6, device)
+  state.worked = x.wrote(7, true)
   x.arm(acts(action), 1000)
 }
 
-/** spec/models/fencer.mu:57 */
+/** spec/models/fencer.mu:60 */
 function onRefuse(x: SwitchesWork): void {
   const { state } = x
-  state.worked = x.wrote(7, false)
+  state.worked = x.wrote(8, false)
 }
 
-/** spec/models/fencer.mu:58 */
+/** spec/models/fencer.mu:61 */
 function onActs(x: SwitchesWork, { action }: Acts): void {
   const { state } = x
-  if (x.asked(8, state.worked)) {
+  if (x.asked(9, state.worked)) {
     state.off = x.wrote(
-      9,
+      10,
       action === 'off'
         ? union(state.off, setOf<string>([state.called]))
         : without(state.off, setOf<string>([state.called])),
     )
     state.dead = x.wrote(
-      10,
+      11,
       state.dead || state.called === 'board' || same(state.off, setOf<string>(['left', 'right'])),
     )
   }
   x.arm(answers, 1000)
 }
 
-/** spec/models/fencer.mu:65 */
+/** spec/models/fencer.mu:68 */
 function onAnswers(x: SwitchesWork): void {
   const { state } = x
   x.emit(Shot$({ kind: 'Shot', device: state.called, node: 2, done: state.worked }))
 }
 
-/** spec/models/fencer.mu:66 */
+/** spec/models/fencer.mu:69 */
 function onFencingOver(x: SwitchesWork, { done: done2 }: FencingOver): void {
   const { state } = x
-  state.believed = x.wrote(11, done2)
+  state.believed = x.wrote(12, done2)
 }
 
-/** spec/models/fencer.mu:34 */
+/** spec/models/fencer.mu:37 */
 function install(x: SwitchesWork): void {
   const { self, state } = x
   x.emit(Regular$({
@@ -233,18 +240,19 @@ const settingsOfSwitches: Settings<SwitchesConfig> = {
 }
 
 const sitesOfSwitches: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 36, column: 8, text: 'away' },
-  /* 1 */ { kind: 'assign', file, line: 28, column: 5, text: 'away := not away', field: 'away' },
-  /* 2 */ { kind: 'assign', file, line: 29, column: 5, text: 'dead := false', field: 'dead' },
-  /* 3 */ { kind: 'assign', file, line: 30, column: 5, text: 'believed := false', field: 'believed' },
-  /* 4 */ { kind: 'assign', file, line: 31, column: 5, text: 'off := {}', field: 'off' },
-  /* 5 */ { kind: 'assign', file, line: 53, column: 5, text: 'called := device', field: 'called' },
-  /* 6 */ { kind: 'assign', file, line: 54, column: 5, text: 'worked := true', field: 'worked' },
-  /* 7 */ { kind: 'assign', file, line: 57, column: 15, text: 'worked := false', field: 'worked' },
-  /* 8 */ { kind: 'if', file, line: 59, column: 8, text: 'worked' },
-  /* 9 */ { kind: 'assign', file, line: 60, column: 7, text: 'off := if action == "off" then off + { called } else off - { called }', field: 'off' },
-  /* 10 */ { kind: 'assign', file, line: 61, column: 7, text: 'dead := dead or called == "board" or off == { "left", "right" }', field: 'dead' },
-  /* 11 */ { kind: 'assign', file, line: 66, column: 26, text: 'believed := done', field: 'believed' },
+  /* 0 */ { kind: 'if', file, line: 39, column: 8, text: 'away' },
+  /* 1 */ { kind: 'assign', file, line: 30, column: 5, text: 'away := not away', field: 'away' },
+  /* 2 */ { kind: 'assign', file, line: 31, column: 5, text: 'dead := dead and away', field: 'dead' },
+  /* 3 */ { kind: 'assign', file, line: 32, column: 5, text: 'believed := false', field: 'believed' },
+  /* 4 */ { kind: 'assign', file, line: 33, column: 5, text: 'off := {}', field: 'off' },
+  /* 5 */ { kind: 'if', file, line: 35, column: 8, text: 'not away' },
+  /* 6 */ { kind: 'assign', file, line: 56, column: 5, text: 'called := device', field: 'called' },
+  /* 7 */ { kind: 'assign', file, line: 57, column: 5, text: 'worked := true', field: 'worked' },
+  /* 8 */ { kind: 'assign', file, line: 60, column: 15, text: 'worked := false', field: 'worked' },
+  /* 9 */ { kind: 'if', file, line: 62, column: 8, text: 'worked' },
+  /* 10 */ { kind: 'assign', file, line: 63, column: 7, text: 'off := if action == "off" then off + { called } else off - { called }', field: 'off' },
+  /* 11 */ { kind: 'assign', file, line: 64, column: 7, text: 'dead := dead or called == "board" or off == { "left", "right" }', field: 'dead' },
+  /* 12 */ { kind: 'assign', file, line: 69, column: 26, text: 'believed := done', field: 'believed' },
 ]
 
 const rulesOfSwitches: Rules<SwitchesConfig, SwitchesState> = {
@@ -264,13 +272,13 @@ const rulesOfSwitches: Rules<SwitchesConfig, SwitchesState> = {
 /** spec/models/fencer.mu:12 */
 export const Switches: Machine<SwitchesConfig, SwitchesState, {
   hears: Flap | Survey | Shoot | Refuse | FencingOver,
-  emits: Regular | FencingWanted | Surveyed | Shot,
+  emits: Regular | FencingWanted | Rejoined | Surveyed | Shot,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'Switches',
   module: 'models/fencer',
-  hash: '33f5e11ee84ea63099105fc527a7880ceeb0bd382f336cbcf858b3966c1a8550',
+  hash: 'fb5711b956993bf38d8922b3c1a0e554e1e7c476c9a09127fe6815c15267fbed',
   config: settingsOfSwitches.fields,
   phases: [],
   state: rulesOfSwitches.state,
@@ -281,7 +289,7 @@ export const Switches: Machine<SwitchesConfig, SwitchesState, {
   receives: [],
   hears: [FlapShape, SurveyShape, ShootShape, RefuseShape, FencingOverShape],
   sends: [],
-  emits: [RegularShape, FencingWantedShape, SurveyedShape, ShotShape],
+  emits: [RegularShape, FencingWantedShape, RejoinedShape, SurveyedShape, ShotShape],
   sites: sitesOfSwitches,
   configure: (self, given) => configure(settingsOfSwitches, self, given),
   initial: (context, kept) => firstState(rulesOfSwitches, context, kept),
@@ -325,7 +333,7 @@ function reactOfLevels(name: string): Reaction<LevelsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/fencer.mu:75 */
+/** spec/models/fencer.mu:78 */
 function onShot(x: LevelsWork, { device, done: done2 }: Shot, node: NodeId): void {
   const { state } = x
   if (x.asked(0, device === 'board')) {
@@ -333,7 +341,7 @@ function onShot(x: LevelsWork, { device, done: done2 }: Shot, node: NodeId): voi
   }
 }
 
-/** spec/models/fencer.mu:78 */
+/** spec/models/fencer.mu:81 */
 function onShootOfLevels(x: LevelsWork, { device }: Shoot, node: NodeId): void {
   const { state } = x
   x.assert(2, 'lowestFirst', device === 'board' || state.boardFailed)
@@ -346,9 +354,9 @@ const settingsOfLevels: Settings<LevelsConfig> = {
 }
 
 const sitesOfLevels: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 76, column: 8, text: 'device == "board"' },
-  /* 1 */ { kind: 'assign', file, line: 76, column: 28, text: 'boardFailed := not done', field: 'boardFailed' },
-  /* 2 */ { kind: 'assert', file, line: 78, column: 50, text: 'device == "board" or boardFailed' },
+  /* 0 */ { kind: 'if', file, line: 79, column: 8, text: 'device == "board"' },
+  /* 1 */ { kind: 'assign', file, line: 79, column: 28, text: 'boardFailed := not done', field: 'boardFailed' },
+  /* 2 */ { kind: 'assert', file, line: 81, column: 50, text: 'device == "board" or boardFailed' },
 ]
 
 const rulesOfLevels: Rules<LevelsConfig, LevelsState> = {
@@ -360,12 +368,12 @@ const rulesOfLevels: Rules<LevelsConfig, LevelsState> = {
   draft: (before, write) => produce<LevelsState, Open<LevelsState>>(before, write),
 }
 
-/** spec/models/fencer.mu:71 */
+/** spec/models/fencer.mu:74 */
 export const Levels: Machine<LevelsConfig, LevelsState> = {
   kind: 'monitor',
   name: 'Levels',
   module: 'models/fencer',
-  hash: '3fb4bc79883e71ed1a0ee744a22494cf0f4461e98815b94384c897c77414d08a',
+  hash: 'e93d5d832ac297a46c129bc891cd0e11ae32cc883be23ece3a9d09d7742a8738',
   config: settingsOfLevels.fields,
   phases: [],
   state: rulesOfLevels.state,

@@ -1,10 +1,10 @@
 /// Which member fences a node. They try in turn, since a device may work from some nodes only, and all start again after a pause. Every
 /// member follows the results in the ring's order, and so knows when its turn has come.
 
-use types: Regular
+use types: Ring, Regular
 use cluster: Announce, Announced, FencingNeeded
 use cluster/fence-levels: Call
-use cluster/fencer: Request, FencingWanted, FencingWithdrawn, FencingOver
+use cluster/fencer: Request, FencingWanted, FencingWithdrawn, FencingOver, Rejoined
 
 /// Every member has tried and failed.
 signal FencingFailed(node: Node, action: text, fencers: list<Node>, retry: duration)
@@ -18,12 +18,15 @@ machine FenceScheduler {
     pause: duration = 10s
   }
   state {
+    formed: Ring? = None
     joined: set<Node> = {}
+    incarnations: map<Node, int> = {}
     rotations: map<Node, Rotation> = {}
   }
   timer retry(node: Node) = config.pause
 
-  on Regular(members) {
+  on Regular(ring, members) {
+    formed := Some(ring)
     for node in keys(rotations) { cancel retry(node) }
     rotations := {}
     joined := members
@@ -82,6 +85,10 @@ machine FenceScheduler {
     match word {
       Fenced(node, done, succeeded) where not done => passOn(node, from, succeeded)
       Unfenced(node, done) where not done => passOn(node, from, {})
+      Brings(ring, report) where Some(ring) == formed => {
+        emit Rejoined(node: from, restarted: get(incarnations, from) != Some(report.since))
+        incarnations[from] := report.since
+      }
       _ => ignore "it is for another machine"
     }
   }

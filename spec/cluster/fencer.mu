@@ -11,6 +11,8 @@ type Request = { name: text, action: text, timeout: int, delay: int, barred: set
 signal FencingWanted(node: Node, request: Request)
 signal FencingWithdrawn(node: Node)
 signal FencingOver(node: Node, action: text, done: bool, succeeded: set<Call>)
+/// A member of a new ring, and whether its daemon is another than when it was last seen.
+signal Rejoined(node: Node, restarted: bool)
 /// To the host: read what the CIB's text and the agents' metadata say about this target. And back.
 signal Survey(node: Node)
 signal Surveyed(node: Node, topology: Topology)
@@ -19,7 +21,8 @@ signal Shoot(device: text, node: Node, name: text, action: text, timeout: int)
 signal Shot(device: text, node: Node, done: bool)
 
 /// The first of `calls` is under way. `void`: the node may have run something since this began, so its result proves nothing.
-type Attempt = { request: Request, calls: list<Call>, fallbacks: list<list<Call>>, void: bool }
+/// `revivable`: unless it turns out not to have lost its power yet.
+type Attempt = { request: Request, calls: list<Call>, fallbacks: list<list<Call>>, void: bool, revivable: bool }
 
 machine Fencer {
   state {
@@ -38,6 +41,15 @@ machine Fencer {
       if node in members or not members subset heard { attempts[node].void := true }
     }
     heard := members
+  }
+
+  /// The daemon that was to be fenced still runs, so a reboot that succeeds comes after all that it has done.
+  on Rejoined(node, restarted) {
+    when node in keys(attempts) else "nobody fences it"
+    attempts[node].revivable := attempts[node].revivable and not restarted
+    if attempts[node].revivable and attempts[node].calls[0].action == "reboot" {
+      attempts[node].void := false
+    }
   }
 
   on FencingWanted(node, request) {
@@ -64,7 +76,13 @@ machine Fencer {
     when node in keys(wanted) and node not in keys(attempts) else "a new ring came in between"
     let request = wanted[node]
     let levels = [queriesOf(l) + callsOf(l, request.action) for l in levelsOf(topology, request.action)]
-    attempts[node] := Attempt(request: request, calls: [], fallbacks: levels, void: false)
+    attempts[node] := Attempt(
+      request: request,
+      calls: [],
+      fallbacks: levels,
+      void: false,
+      revivable: no d in topology.devices: d.unfences
+    )
     nextLevel(node)
   }
 

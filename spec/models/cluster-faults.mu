@@ -265,7 +265,7 @@ model PairRejoins of ClusterGuarantees {
   }
 
   within rings: forall o in room: o.highest <= 6
-  /// A node that has nothing left to do has fenced any rival.
+  /// A node that has nothing left to do has fenced the peer that ran beside it.
   always noRival:
     no a, b in members:
       a.idle
@@ -275,6 +275,7 @@ model PairRejoins of ClusterGuarantees {
         and not a.released
         and b.id != a.id
         and b.id in keys(3.rings)
+        and b.replica.cluster.cib.nodes[b.replica.cluster.hosts[a.id]].peer != None
         and b.served
         and not b.released
   expect holds
@@ -358,6 +359,7 @@ model PairFailingNotify of ClusterGuarantees {
     operator Command(wish in { Standby }) at { 1 } <= 1
   }
   begins settled: forall n in members: n.Controller.members == { 1, 2 }
+  always transitionsEnd: forall n in members: n.replica.place.index <= 40
   always eventually recovers: recovered(ActiveOnce.active, { primary: 1 }, forall n in members: not n.up or n.idle)
   expect holds
 }

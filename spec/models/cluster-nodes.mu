@@ -19,6 +19,7 @@ fn alone(
 fn isSingle(name: text, cib: Cib): bool =
   exists r in cib.resources:
     r.name == name
+      and r.class != "stonith"
       and match r.parent {
         None => true
         Some(p) => cib.resources[p].sort == Group and cib.resources[p].parent == None

@@ -3,7 +3,7 @@
 use types: Ring, Regular
 use cluster/fence-levels: Level, Topology
 use models/cluster-world: working
-use cluster/fencer: Fencer, Request, FencingWanted, FencingOver, Survey, Surveyed, Shoot, Shot
+use cluster/fencer: Fencer, Request, FencingWanted, FencingOver, Rejoined, Survey, Surveyed, Shoot, Shot
 
 /// Choices of the world: the node leaves the ring or is back; the call that is under way fails.
 signal Flap
@@ -25,11 +25,14 @@ machine Switches {
 
   on start { install() }
   on Flap {
+    // A member that loses its power leaves the ring, and is still off.
+    let restarted = dead
     away := not away
-    dead := false
+    dead := dead and away
     believed := false
     off := {}
     install()
+    if not away { emit Rejoined(node: 2, restarted: restarted) }
   }
   routine install() {
     emit Regular(ring: Ring(rep: self, seq: 1), members: if away then { 1 } else { 1, 2 })
@@ -86,6 +89,7 @@ model FencerLevels {
   }
   monitors Levels
   always reallyFenced: 1.believed implies 1.dead
+  sometimes afterRejoining: 1.believed and not 1.away
   sometimes bySupplies: 1.believed and 1.called == "right" and 1.off == {}
   sometimes staysOff: 1.believed and 1.off == { "left", "right" }
   expect holds, distinct 582

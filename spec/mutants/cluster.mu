@@ -113,7 +113,7 @@ mutant ExitsInMidStop of Controller on ClusterShutdown {
 /// A failed notification aborts the transition, and the next one has it again.
 mutant RepeatsFailedNotify of Controller on PairFailingNotify {
   change `job.task != "notify"` to `true`
-  caught by recovers
+  caught by transitionsEnd
 }
 
 /// Two monitors of one resource run at once.
@@ -170,6 +170,12 @@ mutant OnlyFirstFences of FenceScheduler on ClusterOneFencer {
 /// A node that was fenced, came back and is lost again is taken for dead, since the device said it late.
 mutant BelievesLateNews of Fencer on FencerLevels {
   change `attempts[node].void := true` to `attempts[node].void := false`
+  caught by reallyFenced
+}
+
+/// A node that rebooted and rejoined is taken for one that the device has not reached yet.
+mutant MissesTheReboot of Fencer on FencerLevels {
+  change `attempts[node].revivable and not restarted` to `attempts[node].revivable`
   caught by reallyFenced
 }
 
