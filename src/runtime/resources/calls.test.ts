@@ -83,7 +83,7 @@ test('an instance of a promotable clone gets the variables of its clone and of t
 
 test('a probe has the timeout of the monitor, and not its depth', () => {
   const { env } = stage().plan(web('a'))('monitor') ?? {}
-  expect([env?.timeout, env?.op_target_rc, env?.OCF_CHECK_LEVEL]).toEqual(['7000', '7', undefined])
+  expect([env?.timeout, env?.op_target_rc, env?.OCF_CHECK_LEVEL]).toEqual(['7000', undefined, undefined])
 })
 
 test('a monitor is delayed once, follows changes of its operation, and keeps the parameters of what runs', () => {

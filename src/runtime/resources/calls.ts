@@ -87,7 +87,8 @@ export function createCalls(cluster: () => Cluster, here: () => number): Calls {
         ...{ resource, standard, provider, type, task, interval },
         timeout: Number(meta.timeout ?? job.timeout),
         parameters: parametersFor(call, started?.parameters),
-        meta: defined({ ...meta, ...(notice && metaOf(notice)) }),
+        // The expected exit code is for the controller.
+        meta: defined({ ...meta, op_target_rc: undefined, ...(notice && metaOf(notice)) }),
       }
       return { operation, delay: stored.first ? Math.min(Number(meta['start-delay'] ?? 0), longestStartDelay) : 0 }
     },
@@ -143,7 +144,8 @@ function refreshed(call: Call, job: Job, plan: Plan): Call {
   const now = callIn(plan, job, rec({ ...call.action, resource, host }) as Action)
   const textOf = ({ ofResource }: Call) => JSON.stringify([...ofResource].sort())
   if (textOf(now) !== textOf(call)) return call
-  const meta = { ...now.attributes.meta, op_target_rc: call.attributes.meta.op_target_rc }
+  // Each transition may number anonymous instances differently.
+  const meta = { ...now.attributes.meta, clone: call.attributes.meta.clone }
   return { ...now, attributes: { ...now.attributes, meta } }
 }
 
