@@ -77,7 +77,7 @@ import {
  * random delay before a join (`send_join`, 0 by default), and the opposite byte order inside of stored messages. Meant
  * differently: a multicast of the ring that is being formed is dropped in Commit, where corosync would put it among
  * those of the old ring; no sender can have sent it. And, but for `answersStaleJoins`, two joins are not answered that
- * corosync answers, since nodes that answer them may go on for ever (conformance/found.md): one that tells nothing
+ * corosync answers, since answering them may livelock (src/docs/check/findings.md): one that tells nothing
  * new, as its accusations are of another ring, and one that accuses us of what was before our ring.
  */
 

@@ -9,14 +9,14 @@ import { thorough } from '../../src/testing/random.ts'
 /** The pages whose commands are run. What runs for ever, or needs a cluster, stands in blocks of `text` there. */
 const pages = [
   'README.md',
-  'src/cli/checking.md',
-  'src/cli/checking-cib.md',
-  'src/cli/exploring.md',
-  'src/runtime/README.md',
-  'src/runtime/resources/README.md',
-  'src/runtime/tickets/README.md',
-  'src/policy/README.md',
-  'conformance/README.md',
+  'src/docs/check/corosync.md',
+  'src/docs/check/cib.md',
+  'src/docs/write/model-checking.md',
+  'src/docs/run/nodes.md',
+  'src/docs/run/resources.md',
+  'src/docs/run/tickets.md',
+  'src/docs/explain/scheduler.md',
+  'src/docs/explain/conform.md',
 ]
 
 interface Command {

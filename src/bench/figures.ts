@@ -8,7 +8,7 @@ export function median(values: readonly number[]): number {
 
 /** Writes lines into the page of figures, between the marks of a part of the bench. */
 export function writeFigures(part: string, lines: readonly string[]): void {
-  const file = path.join(packageRoot(), 'src', 'explore', 'measured.md')
+  const file = path.join(packageRoot(), 'src/docs/benchmarks.md')
   const marks = new RegExp(`(<!-- bench ${part} -->\\n)[\\s\\S]*?(<!-- end -->)`)
   writeFileSync(file, readFileSync(file, 'utf8').replace(marks, `$1\n${lines.join('\n')}\n\n$2`))
 }

@@ -273,7 +273,7 @@ describe('clients of process groups on three nodes', () => {
 
   test('can be what its page shows', () => {
     const root = path.resolve(import.meta.dirname, '..', '..')
-    const page = readFileSync(path.join(root, 'src', 'client', 'README.md'), 'utf8')
+    const page = readFileSync(path.join(root, 'src/docs/run/applications.md'), 'utf8')
     const example = /```js\n(import \{ connectGroup \}[\s\S]*?)```/.exec(page)?.[1] ?? ''
     const env = { ...process.env, MUSTER_SOCKET: socketOf(2) }
     return new Promise<void>((resolve, reject) => {

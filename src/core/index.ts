@@ -1,4 +1,4 @@
-// `muster-ha/core`. It imports nothing of Node, and README.md beside it names every export.
+// `muster-ha/core`. It imports nothing of Node, and src/docs/reference/core.md names every export.
 
 export { type Codec, jsonCodec } from './codec.ts'
 export { configureNode } from './configure-node.ts'

@@ -76,7 +76,7 @@ export type WorldClause =
       readonly at?: Expr
       readonly most?: number
     })
-  /** `views Regular, Multicast, Deliver`: the world is an abstract membership under the stack (spec/language.md, "Views"). */
+  /** `views Regular, Multicast, Deliver`: the world is an abstract membership under the stack (src/docs/reference/language.md, "Views"). */
   | (TreeNode & {
       readonly kind: 'views'
       readonly installed: Ident

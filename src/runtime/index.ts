@@ -1,4 +1,4 @@
-/** `muster-ha/runtime`: the nodes of a model on real sockets, or in simulated time. See model/README.md. */
+/** `muster-ha/runtime`: the nodes of a model on real sockets, or in simulated time. See src/docs/write/running.md. */
 export type { App, AppNode } from './model/app.ts'
 export { SetupError } from './model/errors.ts'
 export { loadModel, type Model, type ModelOptions } from './model/model.ts'

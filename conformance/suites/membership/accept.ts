@@ -22,7 +22,7 @@ interface Stay {
 
 /**
  * Why the abstract membership of a world of views has no such history; `undefined` when it has. This is the definition
- * in spec/language.md, "Views", said once more without a way to compute it: there is an order of each ring, and each
+ * in src/docs/reference/language.md, "Views", restated declaratively: there is an order of each ring, and each
  * group of members has a part of it from the beginning, and from there what its own members said.
  */
 export function refused(history: History): string | undefined {

@@ -21,8 +21,8 @@ const nightly = !process.env.MUSTER_NIGHTLY && 'only with MUSTER_NIGHTLY'
 
 /** Each goes on in the folder that those before it have made. */
 const scenes: readonly Scene[] = [
-  { name: 'the tutorial', play: reader => reader.follow('src/project/tutorial.md') },
-  { name: 'a leader over the library', play: reader => reader.follow('src/project/README.md') },
+  { name: 'the tutorial', play: reader => reader.follow('src/docs/write/tutorial.md') },
+  { name: 'a leader over the library', play: reader => reader.follow('src/docs/write/projects.md') },
   { name: 'generated code with TypeScript 5 and a bundler', play: bundled },
   {
     name: 'the bundle in a browser',
@@ -59,7 +59,7 @@ export async function project(): Promise<SuiteResult> {
 }
 
 async function bundled(reader: Reader): Promise<void> {
-  await reader.follow('src/core/README.md')
+  await reader.follow('src/docs/reference/core.md')
   reader.write(
     'web.ts',
     `import { configureNode, initialState, mapOf, nodeStep, rec, setOf } from 'muster-ha/core'

@@ -205,7 +205,7 @@ describe('speaking late', () => {
         fc.property(clusters.map(kind), one => play(one, count)),
         { numRuns: runs, seed: 7 },
       )
-      // Of a few it says nothing; src/cli/checking.md says how to count many.
+      // Of a few it says nothing; src/docs/check/corosync.md says how to count many.
       if (rings > 1_000)
         process.stdout.write(`${name}: ${rings} rings, ${others} with other ends, ${disagreeing} that disagree anew\n`)
       expect(rings).toBeGreaterThan(runs)

@@ -26,7 +26,7 @@ export async function runtime(): Promise<SuiteResult> {
 }
 
 function blocks(language: string): string[] {
-  const page = readFileSync(path.join(packageRoot(), 'src/runtime/model/README.md'), 'utf8')
+  const page = readFileSync(path.join(packageRoot(), 'src/docs/write/running.md'), 'utf8')
   return [...page.matchAll(/^```(\w+)\n([\s\S]*?)^```/gm)].flatMap(([, of, text = '']) => (of === language ? text : []))
 }
 

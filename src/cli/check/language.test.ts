@@ -16,8 +16,8 @@ import { unmetOf } from '../../search/explore-models.ts'
 import { linkMachines, modelsOf, packageRoot } from '../../specs/load.ts'
 import { playScenarios } from './play-scenarios.ts'
 
-/** spec/language.md teaches by example; an example that is wrong teaches the wrong thing. */
-const page = readFileSync(path.join(packageRoot(), 'spec', 'language.md'), 'utf8')
+/** src/docs/reference/language.md teaches by example; an example that is wrong teaches the wrong thing. */
+const page = readFileSync(path.join(packageRoot(), 'src/docs/reference/language.md'), 'utf8')
 const examples = [...page.matchAll(/```mu\n([\s\S]*?)```/g)].map((found, i) => ({
   number: i + 1,
   text: found[1] ?? '',
@@ -30,7 +30,7 @@ async function searched(program: TProgram, name: string, wanted: readonly string
   return explore(closed, noLimits, () => {}, wanted, { ...usual, expand: 'reference' })
 }
 
-describe('spec/language.md', () => {
+describe('src/docs/reference/language.md', () => {
   test('is at most 700 lines long and has examples', () => {
     expect(page.split('\n').length).toBeLessThanOrEqual(700)
     expect(examples.length).toBeGreaterThan(5)

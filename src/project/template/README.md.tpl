@@ -15,6 +15,6 @@ clients come to hold it.
 
 Commit `gen/`, `vendor/` and `package-lock.json` with the rest: CI needs them.
 
-The manual is in the package: [tutorial](node_modules/muster-ha/src/project/tutorial.md),
-[projects](node_modules/muster-ha/src/project/README.md), [language](node_modules/muster-ha/spec/language.md),
-[editors](node_modules/muster-ha/src/editor/README.md).
+The manual is in the package: [tutorial](node_modules/muster-ha/src/docs/write/tutorial.md),
+[projects](node_modules/muster-ha/src/docs/write/projects.md), [language](node_modules/muster-ha/src/docs/reference/language.md),
+[editors](node_modules/muster-ha/src/docs/write/editors.md).

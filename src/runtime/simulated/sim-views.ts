@@ -5,7 +5,7 @@ import { rec, setOf } from '../../core/value.ts'
 import { type RoundRules, round, speak } from '../../core/views.ts'
 import { signalOf, signalsLeaving } from '../host/signals.ts'
 
-/** The signals between a stack and the membership under it (spec/language.md, "Views"). */
+/** The signals between a stack and the membership under it (src/docs/reference/language.md, "Views"). */
 export interface ViewSignals {
   readonly installed: RecordShape
   readonly multicast: RecordShape
