@@ -1,3 +1,4 @@
+import { simulation } from './simulation/suite.ts'
 import { existsSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import path from 'node:path'
@@ -70,6 +71,7 @@ export const suites: Readonly<Record<string, (options: SuiteOptions) => Promise<
   incidents,
   policy,
   survival,
+  simulation,
   'policy-random': policyRandom,
   'cib-texts': cibTexts,
   satellites: satellitesLive,

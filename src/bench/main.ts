@@ -1,3 +1,4 @@
+import { benchClusterSimulation } from './cluster-simulation.ts'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { judgeCapture, wireLawsOf } from '../../conformance/checker/captures/judge.ts'
@@ -21,6 +22,7 @@ import { benchSimulation } from './simulation.ts'
 /** Figures in CPU seconds of one run on one machine; only those of one run are to be compared. `npm run bench -- NAME…` */
 const parts: Readonly<Record<string, () => Promise<void>>> = {
   ...{ language, explorer, reducers, codec, captures },
+  'cluster-simulation': () => benchClusterSimulation(line),
   delivery: () => benchDelivery(line),
   mpi: () => benchMpi(text => void process.stdout.write(`${text}\n`)),
   policy: () => benchPolicy(line),

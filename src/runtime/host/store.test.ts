@@ -66,6 +66,13 @@ describe('a damaged file', () => {
     return () => open(folder)
   }
 
+  test('is set aside, with a log line, by a node that can rejoin without it', () => {
+    const logged: string[] = []
+    expect(with_(good.subarray(0, 20))).toThrow(/start this node while the others are running/)
+    expect(openStore(folder, corosync, 1, { onDamage: text => logged.push(text) }).kept).toEqual({ incarnation: 0 })
+    expect(readFileSync(`${file}.damaged`)).toEqual(good.subarray(0, 20))
+    expect(logged).toEqual([expect.stringContaining('kept_1.damaged')])
+  })
   test('is an error wherever it is cut off or changed, and never a first life', () => {
     const damage = fc.record({ at: fc.nat(good.length - 1), to: fc.nat(255), cut: fc.boolean() })
     fc.assert(

@@ -1,0 +1,58 @@
+import { expect, test } from 'vitest'
+import type { Served } from '../control/control.ts'
+import type { Request } from '../groups/request.ts'
+import { startDaemon } from './daemon.ts'
+import type { Service } from './service.ts'
+import { realSystem, type System } from './system.ts'
+
+function stage(services: (events: string[]) => readonly Service[], failure?: Error) {
+  const events: string[] = []
+  let control: Served | undefined
+  const system: System = {
+    ...realSystem,
+    files: { ...realSystem.files, makeFolder: () => undefined },
+    openControl: async (_, served) => {
+      control = served
+      return { tell: () => undefined, deliver: () => undefined, close: async () => void events.push('close control') }
+    },
+  }
+  const started = startDaemon({ folder: 'state', seed: 1, log: () => undefined, system }, request => `no ${request.do}`, async daemon => {
+    daemon.serve(services(events))
+    if (failure) throw failure
+  })
+  return { events, started, ask: async (request: Request) => control?.answer(request, 1) }
+}
+
+function recorded(events: string[], name: string): Service {
+  return { shutdown: () => void events.push(`shut down ${name}`), close: () => events.push(`close ${name}`) }
+}
+
+test('status, metrics and requests are those of its services', async () => {
+  const { started, ask } = stage(() => [
+    { status: () => ({ a: 1 }), metrics: () => 'a 1\n', reload: async () => undefined },
+    { status: () => ({ b: 2 }), metrics: () => 'b 2\n', reload: async () => 'bad file', requests: { heal: () => 'healed' } },
+  ])
+  expect(await ask({ do: 'status' })).toEqual({ error: 'the node is starting' })
+  expect((await started).metrics()).toBe('a 1\nb 2\n')
+  expect(await ask({ do: 'status' })).toEqual({ a: 1, b: 2 })
+  expect(await ask({ do: 'heal' })).toBe('healed')
+  expect(await ask({ do: 'reload' })).toEqual({ error: 'bad file' })
+  expect(await ask({ do: 'quorum' })).toEqual({ error: 'no quorum' })
+})
+
+test('services shut down last first, and a second stop hurries one that waits', async () => {
+  const { started, events } = stage(events => [recorded(events, 'a'), { shutdown: hurried => hurried }, recorded(events, 'b')])
+  const daemon = await started
+  daemon.stop()
+  await new Promise(setImmediate)
+  expect(events).toEqual(['shut down b'])
+  daemon.stop()
+  expect(await daemon.ended).toBe('stopped')
+  expect(events).toEqual(['shut down b', 'shut down a', 'close a', 'close b', 'close control'])
+})
+
+test('a failed start closes what it had opened', async () => {
+  const { started, events } = stage(events => [recorded(events, 'a')], new Error('the port is taken'))
+  await expect(started).rejects.toThrow('the port is taken')
+  expect(events).toEqual(['close a', 'close control'])
+})
