@@ -67,7 +67,7 @@ interface Bench {
   readonly halts: Error[]
 }
 
-function bench(over: Partial<Ports> = {}, kept?: readonly CounterState[]): Bench {
+function bench(over: Partial<Ports> = {}, kept?: readonly CounterState[], machine = counter): Bench {
   const log: string[] = []
   const fire: (() => void)[] = []
   const lines: string[] = []
@@ -89,7 +89,7 @@ function bench(over: Partial<Ports> = {}, kept?: readonly CounterState[]): Bench
     observe: () => void log.push('observe'),
     ...over,
   }
-  const node = { stack: { name: 'One', machines: [counter] }, self: 1, contexts: [{ self: 1, config: {} }] }
+  const node = { stack: { name: 'One', machines: [machine] }, self: 1, contexts: [{ self: 1, config: {} }] }
   const life = { incarnation: 0, changes: true, ...(kept && { kept }), onHalt: (why: Error) => void halts.push(why) }
   return { host: createHost(node, ports, life), log, fire, lines, halts }
 }
@@ -251,4 +251,20 @@ describe('signals within one step', () => {
   }
   test('may be many', () => expect(halted(20_000, 0)).toBeUndefined())
   test('may not answer each other for ever', () => expect(halted(1, 2)).toContain('more than 10000 signals'))
+})
+
+test('a slow disk does not prolong the timers of a step that has read the clock', () => {
+  const reader: AnyMachine = {
+    ...counter,
+    step: (context, state, input, _, left) => {
+      left?.(tick)
+      return counter.step(context, state, input)
+    },
+  }
+  let now = 0
+  let stepTime = 0
+  const { host, log } = bench({ now: () => now, save: () => (now += 4), observe: () => (stepTime = host.stepTime()) }, undefined, reader)
+  host.start()
+  host.deliver(2, up)
+  expect([stepTime, host.stepTime(), log.at(-1)]).toEqual([4, 8, 'after 6'])
 })
