@@ -15,7 +15,11 @@ export async function benchClusterSimulation(line: (what: string, value: string)
   const sites = [{ conf, cib: example('cib/trial.xml'), switches: new Map() }]
   const three: Setup = { sites, summary: 'three-nodes.conf with trial.xml' }
   const spec = await shippedSpec()
-  for (const [setup, seed] of [[three, 1], [three, 1 + runs], [undefined, 1]] as const) {
+  for (const [setup, seed] of [
+    [three, 1],
+    [three, 1 + runs],
+    [undefined, 1],
+  ] as const) {
     const before = process.cpuUsage()
     const { simulated, found } = await simulateClusters({ spec, setup, seed, runs })
     if (found) throw new Error(`seed ${found.seed}: ${found.violation.text}`)

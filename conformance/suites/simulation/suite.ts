@@ -8,8 +8,15 @@ export async function simulation(): Promise<SuiteResult> {
   const runs = 5000
   const seed = 1 + runs * (Number(process.env.MUSTER_SEED ?? 1) - 1)
   const end = performance.now() + (process.env.MUSTER_NIGHTLY ? Number.POSITIVE_INFINITY : 60_000)
-  const { found, ...tally } = await simulateClusters({ spec: await shippedSpec(), seed, runs, enough: () => performance.now() > end })
-  const failures = found ? [{ name: `seed ${found.seed}`, lines: counterexampleLines(found, 'muster cluster --simulate') }] : []
+  const { found, ...tally } = await simulateClusters({
+    spec: await shippedSpec(),
+    seed,
+    runs,
+    enough: () => performance.now() > end,
+  })
+  const failures = found
+    ? [{ name: `seed ${found.seed}`, lines: counterexampleLines(found, 'muster cluster --simulate') }]
+    : []
   return {
     ...{ suite: 'simulation', played: tally.runs, matched: tally.runs - failures.length, looks: tally.faults },
     ...{ failures, leftOut: [], told: [tallyText(seed, tally)] },

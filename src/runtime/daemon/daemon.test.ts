@@ -16,10 +16,14 @@ function stage(services: (events: string[]) => readonly Service[], failure?: Err
       return { tell: () => undefined, deliver: () => undefined, close: async () => void events.push('close control') }
     },
   }
-  const started = startDaemon({ folder: 'state', seed: 1, log: () => undefined, system }, request => `no ${request.do}`, async daemon => {
-    daemon.serve(services(events))
-    if (failure) throw failure
-  })
+  const started = startDaemon(
+    { folder: 'state', seed: 1, log: () => undefined, system },
+    request => `no ${request.do}`,
+    async daemon => {
+      daemon.serve(services(events))
+      if (failure) throw failure
+    },
+  )
   return { events, started, ask: async (request: Request) => control?.answer(request, 1) }
 }
 
@@ -30,7 +34,12 @@ function recorded(events: string[], name: string): Service {
 test('status, metrics and requests are those of its services', async () => {
   const { started, ask } = stage(() => [
     { status: () => ({ a: 1 }), metrics: () => 'a 1\n', reload: async () => undefined },
-    { status: () => ({ b: 2 }), metrics: () => 'b 2\n', reload: async () => 'bad file', requests: { heal: () => 'healed' } },
+    {
+      status: () => ({ b: 2 }),
+      metrics: () => 'b 2\n',
+      reload: async () => 'bad file',
+      requests: { heal: () => 'healed' },
+    },
   ])
   expect(await ask({ do: 'status' })).toEqual({ error: 'the node is starting' })
   expect((await started).metrics()).toBe('a 1\nb 2\n')
@@ -41,7 +50,11 @@ test('status, metrics and requests are those of its services', async () => {
 })
 
 test('services shut down last first, and a second stop hurries one that waits', async () => {
-  const { started, events } = stage(events => [recorded(events, 'a'), { shutdown: hurried => hurried }, recorded(events, 'b')])
+  const { started, events } = stage(events => [
+    recorded(events, 'a'),
+    { shutdown: hurried => hurried },
+    recorded(events, 'b'),
+  ])
   const daemon = await started
   daemon.stop()
   await new Promise(setImmediate)

@@ -263,7 +263,11 @@ test('a slow disk does not prolong the timers of a step that has read the clock'
   }
   let now = 0
   let stepTime = 0
-  const { host, log } = bench({ now: () => now, save: () => (now += 4), observe: () => (stepTime = host.stepTime()) }, undefined, reader)
+  const { host, log } = bench(
+    { now: () => now, save: () => (now += 4), observe: () => (stepTime = host.stepTime()) },
+    undefined,
+    reader,
+  )
   host.start()
   host.deliver(2, up)
   expect([stepTime, host.stepTime(), log.at(-1)]).toEqual([4, 8, 'after 6'])

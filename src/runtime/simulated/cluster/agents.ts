@@ -4,7 +4,7 @@ import type { AgentSystem, Leash, Outcome, Program } from '../../resources/agent
 import { fenceAgent } from './fence-agent.ts'
 import { type Behaviour, resourceAgent } from './resource-agent.ts'
 import { whenRunning } from './system.ts'
-import type { Process, RunningAgent, World } from './world.ts'
+import { type Process, type RunningAgent, violate, type World } from './world.ts'
 
 /** Every agent is installed, and sees only what a real one would: its arguments, environment and input. */
 export function agentsOf(world: World, process: Process, clock: Clock): AgentSystem {
@@ -28,11 +28,20 @@ export function agentsOf(world: World, process: Process, clock: Clock): AgentSys
 }
 
 /** An agent continues while its daemon is stopped or dead; only the daemon enforces the timeout. */
-function run(world: World, process: Process, leash: Leash, { recurring, hinders, steps }: Behaviour): Promise<Outcome> {
+function run(
+  world: World,
+  process: Process,
+  leash: Leash,
+  { recurring, hinders, stops, steps }: Behaviour,
+): Promise<Outcome> {
   const { machine } = process
   const { clock } = leash.system
   return new Promise(resolve => {
-    const cancel = (): void => end({ kind: 'cancelled', stuck: false })
+    const cancel = (): void => {
+      if (stops && process.alive && process.leaving && !process.host?.halted())
+        violate(world, 'cleanShutdown', `${machine.name} exits in the middle of a stop`)
+      end({ kind: 'cancelled', stuck: false })
+    }
     const timeout = leash.until - clock.now()
     const agent: RunningAgent = { recurring, hinders, timeout, kill: () => end({ kind: 'killed', by: 'SIGKILL' }) }
     const cancelTimeout = clock.after(timeout, () => end({ kind: 'timed out', stuck: false }))

@@ -12,6 +12,8 @@ export interface CibFacts {
   /** Without fence devices. */
   readonly primitives: ReadonlyMap<string, Primitive>
   readonly tickets: readonly string[]
+  /** Nodes have to unfence themselves before they start anything. */
+  readonly unfences: boolean
   /** The longest interval of a monitor, in milliseconds. */
   readonly longestInterval: number
 }
@@ -51,10 +53,11 @@ export function factsOf(site: SiteSetup): CibFacts {
   }
   const tickets = new Set(cib.constraints.items.flatMap(one => (one.kind === 'Needs' ? [one._1.ticket] : [])))
   const longestInterval = Math.max(0, ...entries.flatMap(one => one.operations.items.map(op => op.interval)))
-  return { root, primitives, tickets: [...tickets], longestInterval }
+  const unfences = entries.some(one => merged(one.meta, nobody).get('provides')?.text === 'unfencing')
+  return { root, unfences, primitives, tickets: [...tickets], longestInterval }
 }
 
-export const edits = ['disable', 'move', 'reconfigure', 'delete'] as const
+export const edits = ['disable', 'move', 'reconfigure', 'change-agent', 'delete'] as const
 
 /** How an operator's CIB differs from the first one. */
 export interface Version {
@@ -78,7 +81,7 @@ export function editedCib({ root, primitives }: CibFacts, { serial, maintenance,
       return [tag('rsc_location', { id, rsc: top, node: edit.node, score: 'INFINITY' })]
     if (name !== 'primitive' || attributes.id !== edit?.resource) return []
     if (edit?.how === 'disable') return [pairs('meta_attributes', id, { 'target-role': 'Stopped' })]
-    return edit?.how === 'reconfigure' ? [pairs('instance_attributes', id, { serial })] : []
+    return edit?.how === 'reconfigure' ? [pairs('instance_attributes', id, { simulated: id })] : []
   }
   function stays(child: Tag, parent: string): boolean {
     if (parent === 'cluster_property_set') return child.attributes.name !== 'maintenance-mode'
@@ -89,14 +92,24 @@ export function editedCib({ root, primitives }: CibFacts, { serial, maintenance,
     const children = one.children.filter(child => stays(child, one.name))
     if (one.name === 'configuration' && !children.some(child => child.name === 'crm_config'))
       children.push(tag('crm_config'))
-    return tag(one.name, one.attributes, [...added(one), ...children.map(rewritten)])
+    const retyped =
+      edit?.how === 'change-agent' && one.attributes.id === edit.resource && one.attributes.class === 'ocf'
+    return tag(one.name, { ...one.attributes, ...(retyped && { type: id }) }, [
+      ...added(one),
+      ...children.map(rewritten),
+    ])
   }
   return printXml(rewritten(root))
 }
 
-/** Of the version that a text is; 0 for the first CIB. */
+/** Of the version that a CIB, a parameter or an agent's name is from; 0 for the first. */
 export function serialOf(cib: string): number {
   return Number(/simulated-change-(\d+)/.exec(cib)?.[1] ?? 0)
+}
+
+/** Which version gave a resource the agent and parameters that it has in this one. */
+export function definitionOf({ serial, edit }: Version, resource: string): number {
+  return edit?.resource === resource && (edit.how === 'reconfigure' || edit.how === 'change-agent') ? serial : 0
 }
 
 /** A set of name-value pairs. */

@@ -127,6 +127,8 @@ function ringNode(world: World, spec: Spec, machine: Machine): Start {
   const addresses = new Map(conf.nodes.map(one => [one.id, one.address]))
   return process => {
     const options = optionsOf(world, process, new Map(machines.map(one => [one.nodeid, one])))
+    machine.definitions.clear()
+    // A real daemon finds them in its folder `in-flight`.
     for (const orphan of machine.agents) orphan.kill()
     const agents = agentsOf(world, process, options.system.clock)
     return startLive({ ...options, agents, node, addresses, members, port: conf.totem.port, blockUnlisted: true })

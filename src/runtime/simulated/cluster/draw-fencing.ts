@@ -40,6 +40,7 @@ export function drawFencing(r: Random, names: readonly string[]): DrawnFencing {
   r.pick<() => void>([
     () => add('host-list', { pcmk_host_list: names.map(name => r.pick([name, name.toUpperCase()])).join(',') }),
     () => add('list-action', { pcmk_delay_max: r.pick(['0', '2s']) }),
+    () => add('unfencing', listed, {}, [pairs('meta_attributes', 'unfencing', { provides: 'unfencing' })]),
     () => add('status-action', {}, { lists: false }),
     () => add('no-host-check', { pcmk_host_check: 'none', pcmk_host_list: 'other' }),
     () => {
@@ -62,7 +63,8 @@ export function drawFencing(r: Random, names: readonly string[]): DrawnFencing {
   ])()
   const ids = [...switches.keys()]
   const summary = ids.join(', ')
-  if (names.length < 3 || r.chance(0.8)) return { devices, levels, constraints: [], hardware: { switches }, summary }
+  if (names.length < 3 || switches.has('unfencing') || r.chance(0.8))
+    return { devices, levels, constraints: [], hardware: { switches }, summary }
   const banned = r.pick(names)
   const constraints = ids.map(rsc => tag('rsc_location', { id: `${rsc}-ban`, rsc, node: banned, score: '-INFINITY' }))
   return { devices, levels, constraints, hardware: { switches, banned }, summary: `${summary} (not from ${banned})` }

@@ -71,7 +71,7 @@ function drawSite(
   const options = {
     'stonith-action': r.pick(['reboot', 'reboot', 'off']),
     'stonith-timeout': '20s',
-    'no-quorum-policy': ticketing.geo ? 'stop' : r.pick(['stop', 'stop', 'freeze', 'demote']),
+    'no-quorum-policy': ticketing.geo ? 'stop' : r.pick(['stop', 'stop', 'freeze', 'demote', 'suicide']),
     'start-failure-is-fatal': String(r.chance(0.8)),
   }
   const defaults = { 'resource-stickiness': r.pick([0, 100]), 'migration-threshold': r.pick([1, 3, 5]) }
@@ -97,7 +97,10 @@ function drawResources(r: Random, size: number, { geo, dependents }: Ticketing):
   const primitive = (id: string, roles: readonly (string | undefined)[] = [undefined]): Tag => {
     const monitors = roles.map((role, i) => tag('op', { id: `${id}-${i}`, name: 'monitor', interval: 10 + i, role }))
     return tag('primitive', { id, class: 'ocf', provider: 'simulated', type: 'Service' }, [
-      tag('operations', {}, monitors),
+      tag('operations', {}, [
+        ...monitors,
+        tag('op', { id: `${id}-stop`, name: 'stop', interval: 0, timeout: r.pick([10, 20, 60, 200]) }),
+      ]),
     ])
   }
   const clone = (id: string, promotable: boolean): Tag =>

@@ -11,6 +11,9 @@ export interface Operator {
   readonly endMaintenance: (site: Site) => void
   /** Whether a replacement was sent after this version was acknowledged, and was acknowledged too. */
   readonly overwrote: (site: Site, serial: number) => boolean
+  readonly version: (site: Site, serial: number) => Version
+  /** Whether the answers leave no doubt that it is. */
+  readonly inStandby: (machine: Machine) => boolean
   /** Whether a member confirmed a grant, and no revoke has been sent since that grant was. */
   readonly granted: () => boolean
   readonly waiting: () => boolean
@@ -27,6 +30,7 @@ export function createOperator(world: World): Operator {
   const replacements = world.sites.map(
     (site): Replacement => ({ site, serial: 0, maintenance: false, sent: -1, acknowledged: -1 }),
   )
+  const standbys: { readonly machine: Machine; readonly on: boolean; readonly alone: boolean; done: boolean }[] = []
   let [revokedAt, grantedAt, open] = [-1, -1, 0]
 
   async function ask(machine: Machine, unit: Unit, what: string, asked: object): Promise<Json | undefined> {
@@ -65,21 +69,38 @@ export function createOperator(world: World): Operator {
     if (kind === 'grant' && (answer as { result?: string } | undefined)?.result === 'Success') grantedAt = sent
   }
 
+  async function standby(machine: Machine, on: boolean): Promise<void> {
+    const node = machine.name
+    const sent = { machine, on, alone: standbys.every(one => one.machine !== machine || one.done), done: false }
+    standbys.push(sent)
+    sent.done =
+      (await ask(machine, 'node', `standby=${on} of ${node}`, { do: 'resources-standby', node, on })) !== undefined
+  }
+
+  /** Only of a machine that is off, and the operator keeps it so until the answer. */
+  async function confirmFenced(machine: Machine): Promise<void> {
+    if (machine.on) return
+    const held: Fault = { at: clock.now(), kind: 'power-off', on: [machine.name] }
+    world.faults.add(held)
+    await ask(machine, 'node', `confirm-fenced ${machine.name}`, { do: 'resources-confirm-fenced', node: machine.name })
+    world.faults.delete(held)
+  }
+
   function command({ kind, subject = '', action }: Fault, machine: Machine): (() => void) | undefined {
     const node = machine.name
-    const standby = (on: boolean): void =>
-      void ask(machine, 'node', `standby=${on} of ${node}`, { do: 'resources-standby', node, on })
     switch (kind) {
       case 'replace':
         return void replace(machine, { edit: { how: action, resource: subject, node } } as Partial<Version>)
       case 'cleanup':
         return void ask(machine, 'node', kind, { do: 'resources-cleanup', resource: subject })
+      case 'confirm-fenced':
+        return void confirmFenced(machine)
       case 'grant':
       case 'revoke':
         return void setTicket(machine, kind, subject)
       case 'standby':
-        standby(true)
-        return () => standby(false)
+        void standby(machine, true)
+        return () => void standby(machine, false)
       case 'maintenance':
         void replace(machine, { maintenance: true })
         return () => void replace(machine, { maintenance: false })
@@ -95,6 +116,11 @@ export function createOperator(world: World): Operator {
       const done = replacements.filter(one => one.site === site && one.acknowledged !== undefined)
       const since = done.find(one => one.serial === serial)?.acknowledged
       return since !== undefined && done.some(one => one.sent > since)
+    },
+    version: (site, serial) => replacements.find(one => one.site === site && one.serial === serial) as Version,
+    inStandby: machine => {
+      const last = standbys.findLast(one => one.machine === machine)
+      return last?.done === true && last.on && last.alone
     },
     granted: () => grantedAt > revokedAt,
     waiting: () => open > 0,

@@ -3,7 +3,7 @@ import { recovered } from '../../../../gen/promises.ts'
 import { mapOf, rec } from '../../../core/value.ts'
 import { decrypted } from '../../../trace/encrypted.ts'
 import { clusterAt, inMaintenance, isQuorate, isSettled, ownsTicket } from './beliefs.ts'
-import { serialOf } from './cib.ts'
+import { definitionOf, serialOf } from './cib.ts'
 import { keptDown } from './daemons.ts'
 import type { Operator } from './operator.ts'
 import { holdersOf, isShared, type Oracle, roleOf } from './oracle.ts'
@@ -33,17 +33,18 @@ export function hasRecovered(world: World, oracle: Oracle, operator: Operator, o
       ...(idle ? [] : [`not idle: ${busy.map(one => one.name).join(' ') || 'a command has no answer'}`]),
     ].join('; ')
   })
-  for (const site of sites.filter(oracle.quorumsIntersect)) checkVersion(world, operator, site)
+  for (const site of sites)
+    for (const machine of site.machines) checkChanges(world, operator, machine, oracle.quorumsIntersect(site))
   return true
 }
 
 /** There is quorum, and some member can fence each node. */
-function mustRecover(world: World, { machines, banned }: Site): boolean {
+function mustRecover(world: World, { machines, banned, unfences }: Site): boolean {
   const staying = machines.filter(one => !keptDown(world, one, 'node'))
   const fencers = staying.filter(
     one => one.name !== banned && !faultOn(world, one, 'fencing-fails') && !faultOn(world, one, 'fencing-slow'),
   )
-  return staying.some(isQuorate) && fencers.length > 0
+  return staying.some(isQuorate) && fencers.length >= (unfences ? staying.length : 1)
 }
 
 function isIdle(world: World, machine: Machine, checked: boolean): boolean {
@@ -78,16 +79,18 @@ function demands(world: World, sites: readonly Site[], owed: boolean): Compared[
   )
 }
 
-/** `ChangesKept` follows the revisions that nodes report. This compares the text that they run with what the operator was told. */
-function checkVersion(world: World, operator: Operator, site: Site): void {
-  for (const machine of site.machines) {
-    const cluster = clusterAt(machine)
-    const serial = cluster && serialOf(decrypted(cluster.source))
-    if (serial !== undefined && operator.overwrote(site, serial))
-      violate(
-        world,
-        'lostUpdate',
-        `${machine.name} runs change ${serial} of the CIB, although a later one was acknowledged`,
-      )
+/** `ChangesKept` follows the revisions that nodes report. This compares what really runs with what the operator was told. */
+function checkChanges(world: World, operator: Operator, machine: Machine, quorumsIntersect: boolean): void {
+  const { name, site, resources, definitions } = machine
+  const cluster = clusterAt(machine)
+  if (!cluster || !site) return
+  const serial = serialOf(decrypted(cluster.source))
+  if (quorumsIntersect && operator.overwrote(site, serial))
+    violate(world, 'lostUpdate', `${name} runs change ${serial} of the CIB, although a later one was acknowledged`)
+  for (const [resource, definition] of definitions) {
+    if (!resources.has(resource)) continue
+    if (quorumsIntersect && operator.inStandby(machine)) violate(world, 'staysInStandby', `${name} runs ${resource}`)
+    if (definition !== definitionOf(operator.version(site, serial), resource.split(':')[0] as string))
+      violate(world, 'changeApplied', `${resource} on ${name} runs as in change ${definition}, not as in ${serial}`)
   }
 }

@@ -1,8 +1,9 @@
 import path from 'node:path'
 import { codes } from '../../resources/agents/operation.ts'
 import type { Program } from '../../resources/agents/program.ts'
+import { serialOf } from './cib.ts'
 import { isAgentFault, type Kind } from './schedule.ts'
-import { type Instance, type Machine, setInstance, type World } from './world.ts'
+import { type Instance, type Machine, setInstance, violate, type World } from './world.ts'
 
 /** An agent's process: it yields the milliseconds that it works for, and returns how it exits. */
 export type Steps = Generator<number, { readonly code: number; readonly output?: string }>
@@ -10,6 +11,7 @@ export type Steps = Generator<number, { readonly code: number; readonly output?:
 export interface Behaviour {
   readonly recurring: boolean
   readonly hinders?: string | undefined
+  readonly stops?: boolean
   readonly steps: Steps
 }
 
@@ -28,6 +30,7 @@ export function resourceAgent(
   const instance = env.OCF_RESOURCE_INSTANCE
   const resource = instance ?? [...(machine.site?.primitives ?? [])].find(([, one]) => one.agent === unit)?.[0]
   const asksState = action === 'status' || action === 'is-active'
+  const recurring = asksState || Number(env.OCF_RESKEY_CRM_meta_interval) > 0
   const task = asksState ? 'monitor' : action
   const fault = [...world.faults].find(
     one =>
@@ -40,16 +43,33 @@ export function resourceAgent(
   function* steps(): Steps {
     if (resource === undefined) return { code: codes.ok }
     if (action === 'meta-data') return { code: codes.ok, output: '<resource-agent name="simulated"/>' }
+    if (instance !== undefined && !recurring)
+      followDefinition(world, machine, instance, task, serialOf(`${file} ${env.OCF_RESKEY_simulated}`))
     const code = yield* perform(world, machine, resource, task, timeout, fault?.kind)
     if (!asksState || code === codes.ok) return { code, output: 'active' }
     // Neither has a word for "failed, and still active" that would not read as stopped.
     return code === codes.notRunning ? { code: lsbStopped, output: 'inactive' } : { code: codes.noPermission }
   }
   return {
-    recurring: asksState || Number(env.OCF_RESKEY_CRM_meta_interval) > 0,
+    recurring,
+    stops: task === 'stop',
     hinders: fault?.subject,
     steps: steps(),
   }
+}
+
+/** A stop by another agent, or of another address, would leave a real resource running. */
+function followDefinition(world: World, machine: Machine, resource: string, action: string, definition: number): void {
+  const { definitions, resources, name } = machine
+  const started = definitions.get(resource) ?? definition
+  if (action === 'start') definitions.set(resource, definition)
+  if (action === 'monitor') definitions.delete(resource)
+  if (action === 'stop' && resources.has(resource) && started !== definition)
+    violate(
+      world,
+      'stoppedAsStarted',
+      `${resource} on ${name} was started as in change ${started} and is stopped as in ${definition}`,
+    )
 }
 
 /** A resource counts as active from the beginning of its start to the end of a successful stop; so it is with promotion. */

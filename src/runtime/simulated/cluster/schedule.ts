@@ -10,7 +10,7 @@ const ofMachines = ['power-off', 'power-off-in-write', 'disk-full', 'fsync-fails
 const ofNetwork = ['partition', 'one-way-cut', 'packet-loss'] as const
 const ofAgents = ['agent-fails', 'agent-slow', 'agent-hangs'] as const
 const ofFencing = ['fencing-fails', 'fencing-slow'] as const
-const commands = ['replace', 'standby', 'maintenance', 'cleanup', 'grant', 'revoke'] as const
+const commands = ['replace', 'standby', 'maintenance', 'cleanup', 'confirm-fenced', 'grant', 'revoke'] as const
 export const kinds = [
   ...ofDaemons,
   ...ofMachines,
@@ -92,7 +92,8 @@ function drawFault(r: Random, at: number, kind: Kind, setup: Setup, site: number
         ...lasting(),
       }))
     case 'state-stale':
-      return [{ ...one, ...unit, amount: r.between(1, 40) }]
+      // The assumptions allow a booth member to lose its state, but not to get an old one back.
+      return [{ ...inSite, unit: 'node', amount: r.between(1, 40) }]
     case 'clock-step':
       return [{ ...one, amount: r.pick([-1, 1]) * r.pick([2, 30, 3600]) }]
     case 'partition':
@@ -120,7 +121,10 @@ function drawFault(r: Random, at: number, kind: Kind, setup: Setup, site: number
       return withResource({ ...inSite, ms: 0, action: r.pick(edits) })
     case 'cleanup':
       return withResource({ ...inSite, ms: 0 })
+    case 'confirm-fenced':
+      return [{ ...inSite, on: names, ms: 0 }]
     case 'standby':
+      return [r.chance(0.5) ? inSite : { at, kind, on: inSite.on }]
     case 'maintenance':
       return [inSite]
     case 'grant':

@@ -59,7 +59,13 @@ test('a node with a damaged state file rejoins unaided', async () => {
 })
 
 test('a schedule is shrunk to the fault that matters', async () => {
-  const { found } = await simulateClusters({ spec, setup: pair({ fencing: false }), seed: 1, runs: 20, duration: 30_000 })
+  const { found } = await simulateClusters({
+    spec,
+    setup: pair({ fencing: false }),
+    seed: 1,
+    runs: 20,
+    duration: 30_000,
+  })
   expect(found?.drawn).toBeGreaterThan(1)
   expect(found?.faults).toHaveLength(1)
 })

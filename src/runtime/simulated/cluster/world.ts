@@ -50,6 +50,8 @@ export interface Machine {
   readonly processes: Map<Unit, Process>
   /** Resources outlive the daemon, but not the power. */
   readonly resources: Map<string, Instance>
+  /** The definition that an OCF resource was started with, until a probe makes the cluster take it for the current one. */
+  readonly definitions: Map<string, number>
   readonly agents: Set<RunningAgent>
   readonly switchedOff: Set<Supply>
   /** The earliest time for the machine to boot, and for each daemon to start. */
@@ -145,7 +147,13 @@ export function createWorld(
     const machine: Machine = {
       ...{ index, name, site, nodeid, units, r: r.fork(100 + index), rate: 1 + drift * r.between(-1, 1) },
       disk: createDisk(r.fork(1000 + index), clock.now, { full: has('disk-full'), fsyncFails: has('fsync-fails') }),
-      ...{ processes: new Map(), resources: new Map(), agents: new Set(), switchedOff: new Set() },
+      ...{
+        processes: new Map(),
+        resources: new Map(),
+        definitions: new Map(),
+        agents: new Set(),
+        switchedOff: new Set(),
+      },
       ...{
         notBefore: { boot: r.between(0, 1000), node: 0, booth: 0 },
         sockets: new Set(),
