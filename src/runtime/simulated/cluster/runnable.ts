@@ -1,4 +1,4 @@
-import { ended, type Job, type Own, untouched } from '../../../../gen/cluster/outcomes.ts'
+import { ended, type Job, type Own, unfenced, untouched } from '../../../../gen/cluster/outcomes.ts'
 import { down, present } from '../../../../gen/cluster/peers.ts'
 import { decided, stepsIn } from '../../../../gen/cluster/steps.ts'
 import type { Cib, NodeEntry } from '../../../../gen/policy/cib.ts'
@@ -47,16 +47,19 @@ function nameOf({ name, number }: Pick<Job, 'name' | 'number'>): string {
   return number === null ? name : `${name}:${number}`
 }
 
-function truthOf(machine: Machine, { failures }: NodeEntry, cib: Cib): Own {
-  let own: Own = rec({ ...untouched, failures })
-  for (const [instance, { promoted }] of machine.resources) {
+/** The history of a node that knows the state of each resource. Fence devices run where they are believed to: they have no other state. */
+function truthOf(machine: Machine, { failures, peer }: NodeEntry, cib: Cib): Own {
+  const histories = new List((peer?.histories.items ?? []).filter(one => one.class === 'stonith'))
+  let own: Own = unfenced(rec({ ...untouched, failures, histories }))
+  for (const instance of new Set([...(machine.site?.primitives.keys() ?? []), ...machine.resources.keys()])) {
     const [name = '', number] = instance.split(':')
     const entry = cib.resources.items.find(one => one.name === name)
     if (!entry) continue
+    const found = machine.resources.get(instance)
+    const task = found ? (found.promoted ? 'promote' : 'start') : 'stop'
     const job: Job = rec({
-      notifies: null,
       ...{ name, number: number === undefined ? null : Number(number), class: entry.class, provider: entry.provider },
-      ...{ type: entry.type, task: promoted ? 'promote' : 'start', interval: 0, timeout: 0, expected: 0 },
+      ...{ type: entry.type, task, interval: 0, timeout: 0, expected: 0, notifies: null },
     })
     own = ended(own, job, rec({ status: 0, code: 0, at: cib.now }), true)
   }
