@@ -30,6 +30,7 @@ import { resourcesLive } from './resources/suite.ts'
 import { runtime } from './runtime/suite.ts'
 import { satellitesLive } from './satellites/suite.ts'
 import { services } from './services/suite.ts'
+import { simulationMutants } from './simulation/mutants-suite.ts'
 import { simulation } from './simulation/suite.ts'
 import { spin } from './spin/suite.ts'
 import type { SuiteOptions, SuiteResult } from './suite.ts'
@@ -72,6 +73,7 @@ export const suites: Readonly<Record<string, (options: SuiteOptions) => Promise<
   policy,
   survival,
   simulation,
+  'simulation-mutants': simulationMutants,
   'policy-random': policyRandom,
   'cib-texts': cibTexts,
   satellites: satellitesLive,

@@ -1,4 +1,4 @@
-import { inMaintenance, isQuorate } from './beliefs.ts'
+import { inMaintenance, isQuorate, ownsTicket } from './beliefs.ts'
 import { isAgentFault, isFencingFault } from './schedule.ts'
 import { faultOn, type Machine, runs, type Site, type World } from './world.ts'
 
@@ -71,6 +71,7 @@ export function watchAssumptions(world: World): Assumptions {
     },
     excuses: machine => {
       const { troubleAt, activatedAt, hadTimeAt } = recordOf(machine)
+      if (machine.site?.machines.some(one => runs(one, 'booth') && ownsTicket(one))) return false
       return troubleAt > activatedAt - ticket.expire && hadTimeAt - needed < now() - ticket.acquireAfter
     },
   }
@@ -96,6 +97,6 @@ function canBeCleared(world: World, machine: Machine): boolean {
   if (!runs(machine, 'node')) return fenceable
   const stopsInTime =
     !machines.some(one => [...one.agents].some(agent => booth?.dependents.has(agent.hinders ?? ''))) &&
-    !faults.some(one => isAgentFault(one) && booth?.dependents.has(one.subject ?? ''))
+    !faults.some(one => isAgentFault(one) && (one.subject === undefined || booth?.dependents.has(one.subject)))
   return booth?.lossPolicy === 'fence' ? fenceable : stopsInTime
 }

@@ -31,13 +31,14 @@ export function resourceAgent(
   const resource = instance ?? [...(machine.site?.primitives ?? [])].find(([, one]) => one.agent === unit)?.[0]
   const asksState = action === 'status' || action === 'is-active'
   const recurring = asksState || Number(env.OCF_RESKEY_CRM_meta_interval) > 0
+  const primitive = resource?.split(':')[0]
   const task = asksState ? 'monitor' : action
   const fault = [...world.faults].find(
     one =>
       isAgentFault(one) &&
       one.on.includes(machine.name) &&
       one.action === task &&
-      one.subject === resource?.split(':')[0],
+      (one.subject ?? primitive) === primitive,
   )
 
   function* steps(): Steps {
@@ -53,7 +54,7 @@ export function resourceAgent(
   return {
     recurring,
     stops: task === 'stop',
-    hinders: fault?.subject,
+    hinders: fault && primitive,
     steps: steps(),
   }
 }

@@ -31,7 +31,7 @@ export interface Fault {
   /** How long it lasts; a daemon or machine stays down for so long. Absent: until the operator repairs everything. */
   readonly ms?: number
   readonly unit?: Unit
-  /** A resource or a ticket. */
+  /** A resource or a ticket. A fault of agents without one hits all resources. */
   readonly subject?: string
   /** The action of an agent, or the edit of a CIB. */
   readonly action?: string
@@ -43,22 +43,33 @@ const among = (some: readonly Kind[], kind: Kind): boolean => some.includes(kind
 export const isAgentFault = ({ kind }: Fault): boolean => among(ofAgents, kind)
 export const isFencingFault = ({ kind }: Fault): boolean => among(ofFencing, kind)
 
+/** Kinds that matter to each other. A swarm is one of these and a random subset of all. */
+const mixes: readonly (readonly Kind[])[] = [
+  ['replace', 'replace', 'partition', 'power-off'],
+  ['replace', 'standby', 'power-off', 'state-lost', 'state-stale'],
+  ['maintenance', 'standby', 'sigterm', 'kill'],
+  ['sigterm', 'partition', 'kill'],
+  ['fencing-fails', 'fencing-slow', 'partition', 'kill', 'sigstop'],
+  ['agent-fails', 'agent-slow', 'agent-hangs', 'sigterm', 'replace', 'cleanup'],
+]
+const ticketMixes: readonly (readonly Kind[])[] = [
+  ['revoke', 'sigterm', 'agent-slow'],
+  ['revoke', 'kill', 'power-off', 'sigstop'],
+  ['partition', 'one-way-cut', 'state-lost', 'kill', 'grant'],
+  ['partition', 'agent-slow', 'agent-hangs', 'replace', 'resource-dies'],
+]
+
 /** Swarm testing: each seed uses a few kinds often, which reaches states that a mix of all kinds hardly does. */
 export function drawSchedule(r: Random, setup: Setup, facts: readonly CibFacts[], duration: number): Fault[] {
-  const share = r.pick([0.08, 0.15, 0.4])
-  const swarm: Kind[] = [
-    ...kinds.filter(() => r.chance(share)),
-    r.pick(['kill', 'sigterm', 'power-off', 'partition']),
-    r.pick<Kind>(
-      setup.booth ? ['revoke', 'agent-slow', 'partition'] : ['replace', 'replace', 'maintenance', 'standby'],
-    ),
-  ]
+  const share = r.pick([0, 0.05, 0.1, 0.4])
+  const swarm = [...r.pick(setup.booth ? ticketMixes : mixes), ...kinds.filter(() => r.chance(share))]
   const first = namesIn(setup.sites[0] as Setup['sites'][0]).slice(0, 1)
   const faults = (facts[0]?.tickets ?? []).map(
     (subject): Fault => ({ at: 3000, kind: 'grant', on: first, subject, ms: 0 }),
   )
+  const calm = r.pick([12_000, 25_000, 50_000])
   // Bursts hit the recovery from the fault before; long gaps let it complete.
-  const gap = (): number => r.between(0, r.pick([20, 1000, 5000, 12_000, 25_000]))
+  const gap = (): number => r.between(0, r.pick([20, 1000, 5000, calm, calm]))
   for (let at = r.between(0, 15_000); at < duration; at += gap()) {
     const site = r.chance(0.7) ? 0 : setup.sites.length - 1
     faults.push(...drawFault(r, at, r.pick(swarm), setup, site, facts[site] as CibFacts))
@@ -97,7 +108,7 @@ function drawFault(r: Random, at: number, kind: Kind, setup: Setup, site: number
     case 'clock-step':
       return [{ ...one, amount: r.pick([-1, 1]) * r.pick([2, 30, 3600]) }]
     case 'partition':
-      if (ofBooth) return [{ ...one, on: machine === arbitrator ? [machine] : names }]
+      if (ofBooth) return [{ ...one, ms: r.between(5000, 60_000), on: machine === arbitrator ? [machine] : names }]
       return [{ ...one, on: names.filter(name => name === machine || (names.length > 3 && r.chance(0.3))) }]
     case 'one-way-cut': {
       const others = (ofBooth ? members : names).filter(name => name !== machine)
@@ -108,9 +119,21 @@ function drawFault(r: Random, at: number, kind: Kind, setup: Setup, site: number
     case 'agent-fails':
     case 'agent-slow':
     case 'agent-hangs': {
-      const action = r.pick(['start', 'start', 'stop', 'stop', 'stop', 'monitor', 'notify', 'promote', 'demote'])
-      const length = action === 'notify' && kind === 'agent-fails' ? {} : { ms: span() + span() }
-      return withResource({ at, kind, on: r.pick([names, inSite.on]), action, ...length })
+      const action = r.pick([
+        'start',
+        'start',
+        'stop',
+        'stop',
+        'stop',
+        'monitor',
+        'notify',
+        'notify',
+        'promote',
+        'demote',
+      ])
+      const length = action === 'notify' && kind === 'agent-fails' ? {} : { ms: r.pick([span(), 45_000]) }
+      const fault = { at, kind, on: r.pick([names, inSite.on]), action, ...length }
+      return r.chance(0.5) ? [fault] : withResource(fault)
     }
     case 'fencing-fails':
     case 'fencing-slow':

@@ -6,7 +6,7 @@ import { createDisk } from './disk.ts'
 import { type Run, runSchedule } from './run.ts'
 import { type Fault, kinds } from './schedule.ts'
 import type { Setup } from './setup.ts'
-import { drawTrial, simulateClusters } from './simulate.ts'
+import { counterexample, drawTrial } from './simulate.ts'
 import { shippedSpec } from './spec.ts'
 
 const spec = await shippedSpec()
@@ -59,19 +59,14 @@ test('a node with a damaged state file rejoins unaided', async () => {
 })
 
 test('a schedule is shrunk to the fault that matters', async () => {
-  const { found } = await simulateClusters({
-    spec,
-    setup: pair({ fencing: false }),
-    seed: 1,
-    runs: 20,
-    duration: 30_000,
-  })
-  expect(found?.drawn).toBeGreaterThan(1)
-  expect(found?.faults).toHaveLength(1)
+  const harmless: Fault = { at: 5000, kind: 'clock-step', on: ['a1'], amount: 30, ms: 1000 }
+  const trial = { ...drawTrial({ spec, setup: pair({ fencing: false }) }, 1), faults: [harmless, kill] }
+  const found = await counterexample(trial, await runSchedule(trial, trial.faults))
+  expect(found).toMatchObject({ drawn: 2, faults: [{ kind: 'kill' }], violation: { property: 'once' } })
 })
 
 test('seeds draw every size of cluster and every kind of fault', () => {
-  const trials = Array.from({ length: 100 }, (_, seed) => drawTrial({ spec }, seed))
+  const trials = Array.from({ length: 150 }, (_, seed) => drawTrial({ spec }, seed))
   expect(new Set(trials.flatMap(one => one.faults.map(fault => fault.kind)))).toEqual(new Set(kinds))
   expect(new Set(trials.map(one => one.setup.sites[0]?.conf.nodes.length))).toEqual(new Set([1, 2, 3, 4, 5]))
   expect(new Set(trials.map(one => one.setup.sites.length))).toEqual(new Set([1, 2]))

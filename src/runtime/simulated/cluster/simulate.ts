@@ -67,7 +67,7 @@ export async function simulateClusters(campaign: Campaign): Promise<Tally & { re
   return tally
 }
 
-async function counterexample(trial: Trial & Pick<Run, 'faults'>, failed: Run): Promise<Counterexample> {
+export async function counterexample(trial: Trial & Pick<Run, 'faults'>, failed: Run): Promise<Counterexample> {
   // Faults that never began still decide when the recovery does, so the log needs the very schedule that was given.
   const replay = async (given: readonly Fault[]) => ({ ...(await runSchedule(trial, given)), given })
   const { given } = await shrink({ ...failed, given: trial.faults }, replay, run => run.violation?.property)

@@ -1,9 +1,10 @@
+import path from 'node:path'
 import type { AnyMachine } from '../../../core/machine.ts'
-import { libraries, link } from '../../../emit/link.ts'
-import { emitModule } from '../../../emit/module.ts'
+import { type Exports, libraries, link } from '../../../emit/link.ts'
+import { emitModule, generated } from '../../../emit/module.ts'
 import { mutated } from '../../../lang/mutate.ts'
-import type { TMutant } from '../../../lang/typed.ts'
-import { closure, generatedMachines, loadSpecs, shippedFolder } from '../../../specs/load.ts'
+import type { TModule, TMutant } from '../../../lang/typed.ts'
+import { closure, generatedMachines, loadSpecs, readSources, shippedFolder } from '../../../specs/load.ts'
 import { controllerMachines, controllerStack } from '../../../specs/stacks.ts'
 import type { Spec } from './daemons.ts'
 import { monitors } from './oracle.ts'
@@ -22,17 +23,20 @@ export async function simulatedMutants(): Promise<TMutant[]> {
   return all.filter(one => ['Ticket', ...controllerMachines].includes(one.machine.name))
 }
 
-/** The mutated machine is compiled: the scheduler within the controller is too slow in the interpreter. */
+/** The mutated module is compiled and linked with `gen/`: the scheduler within the controller is too slow in the interpreter. */
 export async function mutatedSpec(mutant: TMutant): Promise<Spec> {
-  const { sources } = await loadSpecs(shippedFolder())
+  const sources = readSources(shippedFolder())
   const home = sources.filter(one => one.file === mutant.machine.file)
   const { program, diagnostics } = mutated(closure(sources, home), mutant)
   if (!program) throw new Error(`mutant ${mutant.name}: ${diagnostics[0]?.message}`)
-  const textOf = (name: string): string | undefined => {
-    const module = program.modules.get(name)
-    return module && emitModule(module, program, { types: false })
-  }
-  const changed = link({ textOf, libraries })(home[0]?.module ?? '')[mutant.machine.name] as AnyMachine
+  const module = program.modules.get(home[0]?.module ?? '') as TModule
+  const text = emitModule(module, program, { types: false })
+  const imports: Record<string, Exports> = { ...libraries }
+  for (const { name } of generated(program))
+    imports[`gen/${name}`] = await import(
+      new URL(`../../../../gen/${name}${path.extname(import.meta.url)}`, import.meta.url).href
+    )
+  const changed = link({ textOf: () => text, libraries: imports })(module.name)[mutant.machine.name] as AnyMachine
   const shipped = await shippedSpec()
   return name => (name === changed.name ? changed : shipped(name))
 }
