@@ -11,7 +11,7 @@ const longest = 60_000
  */
 export async function endProcess({ pid, started }: Written): Promise<void> {
   const before = lifeOf(pid)
-  if (before.kind === 'hidden') throw new Error(`process ${pid} cannot be told from others of its number`)
+  if (before.kind === 'hidden') throw new Error(`cannot read the start time of process ${pid} to identify it`)
   if (!isSame(pid, started)) return
   stop(pid)
   // Only a stopped process is certain to keep its number.

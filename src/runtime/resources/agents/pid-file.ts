@@ -14,7 +14,7 @@ const largest = 4096
 /** Names the running process in a file, for `fence_muster`. A reader finds the old file or the new one, never a part. */
 export function writePidFile(file: string): void {
   const life = lifeOf(process.pid)
-  if (life.kind !== 'there') throw new Error(`${file}: this machine does not say when process ${process.pid} began`)
+  if (life.kind !== 'there') throw new Error(`${file}: cannot read the start time of process ${process.pid}`)
   const written: Written = { pid: process.pid, started: life.since, where: whereabouts() }
   const beside = `${file}.${process.pid}`
   const handle = openSync(beside, 'w', 0o644)
