@@ -29,7 +29,8 @@ function lawsIn(text: string) {
   if (!typed) throw new Error('no monitor')
   return lawsOneByOne(interpretMachine(typed, program), program)
 }
-const muster = (law: string, where: string) => `by a fault of Muster the law ${law} breaks off at m.mu:${where}`
+const muster = (law: string, where: string) =>
+  `internal error in Muster: property ${law} has a runtime error at m.mu:${where}`
 
 describe('a law that breaks off rejects no log', () => {
   const laws = lawsIn(`
@@ -59,7 +60,7 @@ monitor LogLaws {
     expect(await judge('QUORUM Members[1]: 1', 'QUORUM Members[3]: 1 2 3')).toMatchObject({
       judgement: 'rejected',
       rejection: { line: 2, law: 'few' },
-      notes: [expect.stringContaining(`what odd says: ${muster('odd', '9:17')}`), expect.anything()],
+      notes: [expect.stringContaining(`property odd: ${muster('odd', '9:17')}`), expect.anything()],
     })
   })
   test('nor does a monitor that breaks off outside its laws', async () => {

@@ -32,12 +32,12 @@ export interface BrokenLaw {
 
 /** In the place of a verdict, when nothing else rejects what was judged. */
 export function sayBroken({ law, why, at }: BrokenLaw): string {
-  return `by a fault of Muster the law ${law} breaks off at ${why}${at === undefined ? '' : `, first for ${at}`}`
+  return `internal error in Muster: property ${law} has a runtime error at ${why}${at === undefined ? '' : `, first for ${at}`}`
 }
 
 /** Beside a verdict. */
 export function noteBroken(one: BrokenLaw): string {
-  return `what ${one.law} says: ${sayBroken(one)}`
+  return `property ${one.law}: ${sayBroken(one)}`
 }
 
 /**

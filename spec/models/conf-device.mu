@@ -115,42 +115,42 @@ model DeviceConf {
     operator LoseArbiter at members <= 1
   }
   monitors Formed
-  /// Two partitions both act. Only fencing stands between them and the data.
+  /// Split brain: two partitions are quorate at once. Only fencing protects the data.
   ///
-  /// Set expected_votes to the votes of all nodes and of the device. With device.votes and without expected_votes corosync
-  /// expects the votes of the nodes alone until all of them have met.
+  /// Set expected_votes to the votes of all nodes and of the device. With device.votes and without expected_votes, corosync
+  /// expects only the votes of the nodes until all of them have joined.
   always oneQuorate: no a, b in members: a.up and b.up and a.quorate and b.quorate and not a.current meets b.current
-  /// Members of one view disagree: one acts, or counts, otherwise than the other, and both or neither have the device's votes.
+  /// Members of one partition disagree on quorum or on the vote count, although both or neither have the device's votes.
   ///
-  /// Set expected_votes to the votes of all nodes and of the device: with device.votes and without expected_votes a node
-  /// expects the device only when it has met all others. wait_for_all, too, remembers what a node saw before.
+  /// Set expected_votes to the votes of all nodes and of the device: with device.votes and without expected_votes, a node expects
+  /// the device only after it has seen all other nodes. wait_for_all also depends on a node's history.
   always agreed:
     forall a, b in members:
       a.up and b.up and a.current == b.current and casts(a) == casts(b)
         implies a.quorate == b.quorate and a.quorum == b.quorum
-  /// Members of one view disagree, since one of them does not reach the quorum device: each counts its votes by its own
-  /// connection.
+  /// Members of one partition disagree on quorum because one of them cannot reach the quorum device: each counts the device's
+  /// votes by its own connection.
   ///
-  /// Give every node two ways to the device, and let fencing, or a resource agent, look after a node that is not quorate.
+  /// Give every node redundant paths to the device, and let fencing or a resource agent handle an inquorate node.
   always warning reachAlike:
     forall a, b in members:
       a.up and b.up and a.current == b.current and casts(a) != casts(b) implies a.quorate == b.quorate
-  /// Everybody is up and sees everybody, the quorum device too, and still nobody may act.
+  /// All nodes and the quorum device are up and connected, but no node is quorate.
   ///
-  /// Take out expected_votes, so that it follows from the nodelist and the device.
+  /// Remove expected_votes, so that it is computed from the nodelist and the device.
   always wholeRecovers:
     (healed and (forall n in members: n.up and n.connected) and forall d in arbiter: d.up)
       implies forall n in members: n.quorate
-  /// All nodes are up and see each other, the quorum device is not there, and nobody may act.
+  /// All nodes are up and connected, but without the quorum device no node is quorate.
   ///
-  /// Without wait_for_all, and with fewer votes of the device than the nodes have, all nodes together need no device:
-  /// wait_for_all waits for the device's votes as well.
+  /// Disable wait_for_all, which also waits for the device's votes, and give the device fewer votes than the nodes have: then the
+  /// full cluster needs no device.
   always warning wholeWithoutDevice:
     (healed and (forall n in members: n.up) and no d in arbiter: d.up) implies forall n in members: n.quorate
-  /// Enough votes are together again, those of the device counted in, and still they may not act.
+  /// A partition has enough votes again, including those of the device, but stays inquorate.
   ///
-  /// wait_for_all waits for every node, and the device, anew whenever quorum was lost; without it a majority goes on at once.
-  /// So does cancel_wait_for_all, by hand.
+  /// wait_for_all waits for every node and the device again after each loss of quorum; without it a majority regains quorum at
+  /// once. cancel_wait_for_all unblocks it manually.
   always warning majorityRecovers:
     Formed.once
       and healed
@@ -162,9 +162,9 @@ model DeviceConf {
         )
         > sum([votesOf(n) for n in members]) + max([n.deviceVotes for n in members])
       implies forall n in members: n.up implies n.quorate
-  /// Nobody is ever quorate.
+  /// No node is ever quorate.
   ///
-  /// Take out expected_votes, so that it follows from the nodelist and the device.
+  /// Remove expected_votes, so that it is computed from the nodelist and the device.
   sometimes acts: exists n in members: n.up and n.quorate
 }
 
@@ -189,11 +189,11 @@ model DeviceWaitingConf of DeviceConf {
   }
   nodes arbiter: 1 of Arbiters
   monitors Formed, Together
-  /// wait_for_all does not wait for all: nodes act before all of them have ever been there together, as the votes of the quorum
-  /// device stand for one that is not there.
+  /// wait_for_all does not wait for all: nodes become quorate before all of them have been members at the same time, because the
+  /// votes of the quorum device replace those of a missing node.
   ///
-  /// Set expected_votes to the votes of all nodes and of the device: with device.votes and without expected_votes corosync
-  /// expects the votes of the nodes alone until all of them have met.
+  /// Set expected_votes to the votes of all nodes and of the device: with device.votes and without expected_votes, corosync
+  /// expects only the votes of the nodes until all of them have joined.
   always warning waited: (Formed.once and exists n in members: n.up and n.waits) implies Together.once
 }
 
@@ -213,13 +213,13 @@ model DeviceOptions {
     crashes <= 2
   }
   monitors Formed
-  /// The quorum can never be reached: every node is there, the quorum device too, and they are too few votes.
+  /// Quorum can never be reached: all nodes and the quorum device together have too few votes.
   ///
-  /// expected_votes is more than what the nodelist and the device have; take it out, so that it follows from there.
+  /// expected_votes exceeds the votes of the nodelist and the device; remove it, so that it is computed from them.
   always inReach: ((forall n in members: n.up) and forall d in arbiter: d.up) implies forall n in members: n.quorate
-  /// One node is enough to lose quorum, although the quorum device is there: its loss stops all the others.
+  /// Single point of failure: the loss of one node makes all others inquorate, even with the quorum device.
   ///
-  /// Give every node as many votes as any other, and take out device.votes, or expected_votes.
+  /// Give all nodes equal votes, and remove device.votes or expected_votes.
   always warning oneLoss:
     (
       Formed.once
@@ -228,10 +228,10 @@ model DeviceOptions {
         and forall d in arbiter: d.up
     )
       implies exists n in members: n.up and n.quorate
-  /// Without the quorum device the loss of one node stops all the others.
+  /// Without the quorum device, the loss of one node makes all others inquorate.
   ///
-  /// It is what a device with many votes costs. With an even number of nodes, four or more, device.votes: 1 (the algorithm
-  /// ffsplit) leaves the loss of one node to the nodes themselves.
+  /// That is the cost of a device with many votes. With an even number of nodes, four or more, device.votes: 1 (the ffsplit
+  /// algorithm) lets the cluster survive the loss of one node without the device.
   always note leansOnDevice:
     (
       Formed.once
@@ -240,14 +240,14 @@ model DeviceOptions {
         and no d in arbiter: d.up
     )
       implies exists n in members: n.up and n.quorate
-  /// auto_tie_breaker is off, without a word: with an odd number of votes it needs wait_for_all.
+  /// auto_tie_breaker is silently disabled: with an odd number of votes it needs wait_for_all.
   ///
-  /// Take it out: the quorum device breaks ties.
+  /// Remove it: the quorum device breaks ties.
   always warning tieBreakerOn: forall n in members: n.tieBreaker is Off implies n.Votequorum.config.tieBreaker is Off
-  /// expected_votes is below the votes of all nodes and of the quorum device: nodes that have not met count as if the others
-  /// did not exist.
+  /// expected_votes is below the votes of all nodes and the quorum device: nodes that have not seen each other compute quorum as
+  /// if the others did not exist.
   ///
-  /// Take it out, so that it follows from the nodelist and the device.
+  /// Remove it, so that it is computed from the nodelist and the device.
   always warning expectedAll:
     forall n in members:
       n.Votequorum.config.expectedVotes ?? listedVotes(n) + n.deviceVotes >= listedVotes(n) + n.deviceVotes

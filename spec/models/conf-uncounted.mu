@@ -22,9 +22,9 @@ model Unprovided {
     partitions <= 1
     restarts
   }
-  /// Every partition acts: without a provider corosync counts no votes, whatever the file says of them.
+  /// Every partition is quorate: without a provider corosync ignores all vote settings.
   ///
-  /// Give provider: corosync_votequorum in a section quorum.
+  /// Set provider: corosync_votequorum in the quorum section.
   always oneQuorate: no a, b in alive: a.quorate and b.quorate and not a.current meets b.current
   expect violated oneQuorate in 3 steps
 }

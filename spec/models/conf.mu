@@ -30,33 +30,33 @@ model Uniqueness {
     restarts
   }
   monitors Formed
-  /// Two partitions both act. Only fencing stands between them and the data.
+  /// Split brain: two partitions are quorate at once. Only fencing protects the data.
   ///
   /// A plain majority prevents it: no two_node, no auto_tie_breaker, no last_man_standing without wait_for_all, and
-  /// expected_votes that are not below the votes of all nodes. A third node, or a quorum device, stands in for them.
+  /// expected_votes not below the votes of all nodes. A third node or a quorum device replaces these options.
   always oneQuorate: no a, b in alive: a.quorate and b.quorate and not a.current meets b.current
-  /// Nobody is ever quorate.
+  /// No node is ever quorate.
   ///
-  /// Take out expected_votes, so that it follows from the nodelist.
+  /// Remove expected_votes, so that it is computed from the nodelist.
   sometimes acts: exists n in alive: n.quorate
 }
 
 /// And one verdict within each view, and a way back.
 model Conf of Uniqueness {
-  /// Members of one view disagree: one acts, or counts, otherwise than the other.
+  /// Members of one partition disagree on quorum or on the vote count.
   ///
-  /// auto_tie_breaker and wait_for_all remember what a node saw before, and with allow_downscale who left is no longer
-  /// expected by those who heard of it; without them all members of a view decide alike, provided that expected_votes is not
-  /// below the votes of all nodes.
+  /// auto_tie_breaker and wait_for_all depend on a node's history, and allow_downscale lowers expected votes only on nodes that
+  /// received the leave message; without them all members agree, provided that expected_votes is not below the votes of all
+  /// nodes.
   always agreed: forall a, b in alive: a.current == b.current implies a.quorate == b.quorate and a.quorum == b.quorum
-  /// Everybody is up and sees everybody, and still nobody may act.
+  /// All nodes are up and connected, but no node is quorate.
   ///
-  /// Take out expected_votes, so that it follows from the nodelist.
+  /// Remove expected_votes, so that it is computed from the nodelist.
   always wholeRecovers: (healed and forall n in nodes: n.up) implies forall n in nodes: n.quorate
-  /// Enough votes are together again, and still they may not act.
+  /// A partition has enough votes again, but stays inquorate.
   ///
-  /// wait_for_all waits for every node anew whenever quorum was lost; without it a majority goes on at once. So does
-  /// cancel_wait_for_all, by hand. auto_tie_breaker and two_node may bring it in.
+  /// wait_for_all waits for every node again after each loss of quorum; without it a majority regains quorum at once.
+  /// cancel_wait_for_all unblocks it manually. auto_tie_breaker and two_node may imply wait_for_all.
   always warning majorityRecovers:
     Formed.once and healed and 2 * sum([votesOf(n) for n in alive]) > sum([votesOf(n) for n in nodes])
       implies forall n in alive: n.quorate
@@ -70,42 +70,43 @@ model Options {
     crashes <= 1
   }
   monitors Formed
-  /// The quorum can never be reached: every node is there, and they are too few votes.
+  /// Quorum can never be reached: all nodes together have too few votes.
   ///
-  /// expected_votes is more than what the nodelist has; take it out, so that it follows from there.
+  /// expected_votes exceeds the votes of the nodelist; remove it, so that it is computed from the nodelist.
   always inReach: size(alive) == size(nodes) implies forall n in nodes: n.quorate
-  /// One node is enough to lose quorum: its loss stops all the others.
+  /// Single point of failure: the loss of one node makes all others inquorate.
   ///
-  /// Give every node as many votes as any other, or add a node; of two nodes two_node lets either go on alone.
+  /// Give all nodes equal votes, or add a node; with two nodes, two_node lets either keep quorum alone.
   always warning oneLoss:
     Formed.once and size(alive) < size(nodes) and size(alive) > 0 implies exists n in alive: n.quorate
-  /// two_node is on with more than two nodes: whenever at most two see each other, one vote is quorum to them.
+  /// two_node is enabled with more than two nodes: in a partition of at most two nodes, one vote is enough for quorum.
   ///
-  /// Take out two_node.
+  /// Remove two_node.
   always twoNodeForTwo: forall n in nodes: n.pair implies size(keys(n.config.votes)) <= 2
-  /// two_node is off, without a word: auto_tie_breaker ends it.
+  /// two_node is silently disabled: auto_tie_breaker overrides it.
   ///
-  /// Take out one of the two.
+  /// Remove one of the two.
   always warning twoNodeOn: forall n in nodes: n.config.twoNode implies n.pair
-  /// auto_tie_breaker is off, without a word: with an odd number of votes it needs wait_for_all.
+  /// auto_tie_breaker is silently disabled: with an odd number of votes it needs wait_for_all.
   ///
-  /// Take it out: an odd number of votes cannot be halved.
+  /// Remove it: an odd number of votes cannot split evenly.
   always warning tieBreakerOn: forall n in nodes: n.tieBreaker is Off implies n.config.tieBreaker is Off
-  /// last_man_standing is off, without a word: it needs one vote of each node.
+  /// last_man_standing is silently disabled: it needs exactly one vote per node.
   ///
-  /// Take it out, or give every node one vote.
+  /// Remove it, or give every node one vote.
   always warning lastManOn: forall n in alive: n.config.lastManStanding implies n.standing
-  /// expected_votes is below the votes of all nodes: nodes that have not met count as if the others did not exist.
+  /// expected_votes is below the votes of all nodes: nodes that have not seen each other compute quorum as if the others did not
+  /// exist.
   ///
-  /// Take it out, so that it follows from the nodelist.
+  /// Remove it, so that it is computed from the nodelist.
   always warning expectedAll: forall n in nodes: n.config.expectedVotes ?? listedVotes(n) >= listedVotes(n)
-  /// auto_tie_breaker or two_node decides where votes do not: it relies on fencing, which this file cannot show.
+  /// auto_tie_breaker or two_node grants quorum without a majority: that relies on fencing, which this file cannot show.
   ///
-  /// Have fencing, and test it; or take both out.
+  /// Configure and test fencing, or remove both options.
   always note fencingNeeded: no n in nodes: n.pair or not n.tieBreaker is Off
-  /// allow_downscale is on, which votequorum(5) calls incomplete and unsupported.
+  /// allow_downscale is enabled, which votequorum(5) calls incomplete and unsupported.
   ///
-  /// Take it out; who is away for long is taken out of the nodelist instead.
+  /// Remove it; instead remove nodes from the nodelist when they are down for long.
   always note supported: no n in nodes: n.config.allowDownscale
 }
 

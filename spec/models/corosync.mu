@@ -17,8 +17,8 @@ model Three of RingRules {
   monitors RingIds, Synchrony, StampOrder, SameVerdict
   within rings: forall n in nodes: n.heardSeq <= 5
   within hops: forall n in nodes: n.myHop <= 20
-  /// Of installed views whose members have heard each other: before that a node may still believe what held in the last, and
-  /// one that starts may have all the votes that it takes before it has any view.
+  /// Applies to installed views whose members have exchanged nodeinfo: before that a node may still have the quorum state of its
+  /// previous view, and a starting node may have enough votes before it has any view.
   always oneQuorate: no a, b in alive: acts(a) and acts(b) and not a.current meets b.current
 }
 
@@ -52,7 +52,7 @@ model Two of Three {
   }
   within rings: forall n in nodes: n.heardSeq <= 9
   within hops: forall n in nodes: n.myHop <= 14
-  /// Members of one installed ring who have heard each other come to one verdict.
+  /// Members of one installed ring that have exchanged nodeinfo agree on quorum.
   always agreed:
     forall a, b in alive:
       a.Evs.ring == b.Evs.ring and not a.syncing and not b.syncing and size(a.current) == 2

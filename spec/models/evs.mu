@@ -30,7 +30,7 @@ model Evs2 of RingRules {
   /// Two installed rings with one id have one membership, at every instant.
   always oneRing:
     no a, b in alive: a.phase == Operational and b.phase == Operational and a.ring == b.ring and a.members != b.members
-  /// Who is installed is in its own ring.
+  /// A node is a member of the ring that it has installed.
   always inIt: forall n in alive: n.phase == Operational implies n.id in n.members
   sometimes together: forall n in nodes: n.phase == Operational and n.members == { 1, 2 }
   expect holds, distinct 75_844

@@ -152,12 +152,12 @@ model RecoverySettles {
   begins runs: "service" in 1.active and forall n in members: n.steps == {}
   fair weak deliver
   fair strong timers
-  /// R1: when all is quiet, it does not wait for a start.
+  /// R1: at quiescence it does not wait for a start.
   always notLeftWaiting:
     forall n in members: n.steps == {} and not n.stale and n.running == [] implies "service" not in n.expecting
-  /// R2: an announced start is tried, or taken back.
+  /// R2: an announced start is attempted or withdrawn.
   leadsTo keptOrTakenBack: "service" in 1.expecting ~> "service" not in 1.expecting
-  /// Once the node is given up for the group, the agent hears of it, unless an operator gives the node another chance.
+  /// Once the group is banned from the node, the agent is notified, unless an operator makes the node eligible again.
   leadsTo hearsOfGivingUp:
     exists f in 1.own.failures: f.count >= threshold
     ~> 1.own.failures == [] or "service" in keys(1.told) and 1.told["service"].planned != Local

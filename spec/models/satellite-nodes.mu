@@ -17,12 +17,12 @@ model Beyond32 {
     crashes <= 1
   }
   monitors RingIds, Bonds
-  /// At one place of the order all parents know the same.
+  /// At the same sequence number all parents have the same state.
   always agreed:
     forall a, b in parents:
       a.Parent.phase == Acting and b.Parent.phase == Acting and a.Parent.ring == b.Parent.ring and a.index == b.index
         implies a.Parent.known == b.Parent.known
-  /// A parent has a satellite by a claim that it has heard itself.
+  /// A parent holds a satellite only by a claim that was delivered to the parent itself.
   always claimed:
     forall p in parents:
       forall s, session in p.sessions:

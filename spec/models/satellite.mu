@@ -192,21 +192,21 @@ model SatelliteRules {
   monitors Bonds, Beyond, Whole
   begins adopted: forall p in parents: forall s in satellites: s.phase == Bound and s.last is Some(_)
   within ring: forall o in order: o.up
-  /// At one place of the order all parents know the same.
+  /// At the same sequence number all parents have the same state.
   always agreed:
     forall a, b in parents:
       a.phase == Acting and b.phase == Acting and a.Parent.ring == b.Parent.ring and a.index == b.index
         implies a.known == b.known
-  /// A parent has a satellite by a claim that it has heard itself.
+  /// A parent holds a satellite only by a claim that was delivered to the parent itself.
   always claimed:
     forall p in parents:
       forall s, session in p.sessions:
         p.phase == Acting
           implies p.known[s].whose
             in { Claimed(parent: p.id, bond: session.bond), Held(parent: p.id, bond: session.bond) }
-  /// Only with quorum is anybody a parent for long.
+  /// Only a quorate node remains a parent.
   always quorate: forall p in parents: p.phase == Acting and p.sessions != {} implies size(p.Parent.members) >= 2
-  /// What a satellite said and has not heard yet it still keeps.
+  /// A satellite retains each message that it sent until it is delivered back.
   always kept: forall s in satellites: size(s.owed) + size(own(s.id, get(Beyond.heard, s.id) ?? [])) >= s.count
   sometimes moved: exists s in satellites: s.parent == Some(3) and s.last is Some(_)
 }
@@ -222,7 +222,7 @@ model SatellitesPart of Satellites32 {
     crashes <= 0
     operator Part(alone in { 1 }) at order <= 1
   }
-  /// Two that take themselves for the parent do not do so by one claim.
+  /// Two nodes that both consider themselves the parent do so by different claims.
   always oneBond:
     forall a, b in parents:
       forall s, mine in a.sessions: a.id != b.id and s in keys(b.sessions) implies b.sessions[s].bond != mine.bond

@@ -172,7 +172,7 @@ model Late2 {
     operator Reset at { 2 } <= 1
   }
   monitors Synchrony, StampOrder, SameVerdict
-  /// VS4: who has state got it in this incarnation.
+  /// VS4: a process with state got it in this incarnation.
   always itself:
     forall n in group:
       n.standing == Active
@@ -203,7 +203,7 @@ model Late2Leaves of Late2 {
     operator LeaveGroup at { 2 } <= 1
     operator Back at { 2 } <= 1
   }
-  /// VS4: whoever was evicted starts anew before it has state again.
+  /// VS4: an evicted process restarts before it has state again.
   always staysOut:
     forall n in group:
       n.standing == Active implies Member(node: n.id, incarnation: n.incarnation) not in keys(Synchrony.evicted)

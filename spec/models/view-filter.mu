@@ -382,7 +382,7 @@ model Views3 {
     restarts
   }
   monitors Synchrony, Lineages, StampOrder, SameVerdict
-  /// Nobody is sent away but by somebody who goes on.
+  /// A process is evicted only by one that continues.
   always someoneStays: Lineages.fruitless == {}
   sometimes evicts: exists n in nodes: n.standing == Evicted
   sometimes whole: forall n in nodes: n.phase == Stable and n.standing == Active and size(n.members) == size(nodes)

@@ -87,7 +87,7 @@ model Viewed2Says of Viewed2 {
   world {
     operator Speak at { 1 } <= 1
   }
-  /// What is not back yet is still kept, or on its way.
+  /// A message that is not yet delivered back is still retained or in flight.
   always owed: forall n in members: size(n.owed) == size(n.pending)
   sometimes hears: exists n in members: size(get(Synchrony.received, n.id) ?? []) == 1
   expect holds, distinct 1_540_070

@@ -21,12 +21,12 @@ model Device4 of DeviceConf {
     crashes <= 0
     operator LoseArbiter at members <= 0
   }
-  /// While no connection is lost, all of a view hear the same.
+  /// While no connection is lost, all members of a view receive the same vote.
   always warning reachAlike:
     forall a, b in members: a.up and b.up and a.current == b.current implies casts(a) == casts(b)
-  /// In one step of the world everybody has heard the arbiter.
+  /// Every node receives the arbiter's decision within one step of the world.
   always settled: forall n in members: n.up implies not n.syncing
-  /// The votes are counted by who was told that it has them.
+  /// The device's votes are counted by the nodes that were granted them.
   always counted: forall n in members: n.up implies n.total == size(n.current) + (if casts(n) then n.deviceVotes else 0)
   sometimes halfActs: exists n in members: n.up and n.quorate and size(n.current) == 2
   expect holds, distinct 2_673
@@ -39,7 +39,7 @@ model DeviceLast3 of DeviceConf {
     crashes <= 1
     operator LoseArbiter at members <= 0
   }
-  /// While no connection is lost, all of a view hear the same.
+  /// While no connection is lost, all members of a view receive the same vote.
   always warning reachAlike:
     forall a, b in members: a.up and b.up and a.current == b.current implies casts(a) == casts(b)
   always settled: forall n in members: n.up implies not n.syncing

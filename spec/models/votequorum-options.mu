@@ -253,7 +253,7 @@ model Evens of Uniqueness {
     forall n in alive:
       n.id == 1 and size(n.settings.votes) == 2 and n.quorum == 2 and n.previous == { 1, 2 } and n.current == { 1 }
         implies n.quorate
-  /// What is not even yet, and nodes that never met, have no tie to break.
+  /// An uneven split, and nodes that never met, have no tie to break.
   always oneQuorate:
     no a, b in alive:
       a.quorate
@@ -298,7 +298,7 @@ model Device2 of Uniqueness {
       "q"
     }, castsVote in { true, false }, ring in { Ring(rep: 1, seq: 0), Ring(rep: 2, seq: 0) }) at any node
   }
-  /// The device votes for one partition at a time; then only one acts.
+  /// The device votes for one partition at a time, so only one is quorate.
   always oneQuorate:
     no a, b in alive:
       a.quorate
@@ -335,7 +335,7 @@ model MasterWins of Device2 {
     operator PollDevice(name in { "q" }, castsVote in { true, false }, ring in { Ring(rep: 1, seq: 0) }) at any node
     operator SetMasterWins(name in { "q" }, allowed in { true }) at any node
   }
-  /// Ten votes are expected: without a master nobody acts.
+  /// Ten votes are expected: without a master no node is quorate.
   always byMaster:
     forall n in alive:
       n.quorate and not n.syncing implies exists m in alive: m.current == n.current and masters(m) and casts(m)

@@ -50,7 +50,7 @@ function compareWithSpin(write: (line: string) => void): string[] {
   const missing = missingForSpin()
   if (missing) write(`without SPIN: ${missing}`)
   const table = [
-    '| model | by | distinct | generated | CPU s | bytes a state | times SPIN |',
+    '| model | by | distinct | generated | CPU s | bytes per state | times SPIN |',
     '|---|---|---|---|---|---|---|',
   ]
   const tell = (line: string) => {
@@ -109,7 +109,7 @@ async function measureProtocols(write: (line: string) => void): Promise<string[]
   const { program } = await loadSpecs()
   const known = program ? modelsOf(program) : new Map()
   const table = [
-    '| model | distinct | CPU s | generated/s | distinct/s | steps remembered | bytes a state |',
+    '| model | distinct | CPU s | generated/s | distinct/s | steps cached | bytes per state |',
     '|---|---|---|---|---|---|---|',
   ]
   for (const name of protocols.filter(one => known.has(one))) {

@@ -112,7 +112,7 @@ async function codec(): Promise<void> {
 async function captures(): Promise<void> {
   const folder = path.join(process.env.MUSTER_CORPUS ?? '', 'corosync', 'captures')
   if (!existsSync(folder))
-    return line('captures', 'left out: MUSTER_CORPUS names no folder with corosync/captures in it')
+    return line('captures', 'skipped: MUSTER_CORPUS names no folder with corosync/captures in it')
   const { program } = await loadSpecs()
   const laws = program && (await wireLawsOf(program))
   if (!laws) throw new Error('the specs have errors')
@@ -127,7 +127,7 @@ async function captures(): Promise<void> {
     for (let i = 0; i < times; i++) judgeCapture(readCapture(largest.bytes), laws)
   })
   line(
-    `${largest.name}, ${datagrams} datagrams, read and judged`,
+    `${largest.name}, ${datagrams} datagrams, read and checked`,
     `${Math.round((datagrams * times) / seconds)} datagrams/s`,
   )
 }

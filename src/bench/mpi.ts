@@ -29,7 +29,7 @@ type Figures = Record<'distinct' | 'wall' | 'cpu' | 'memory' | 'sent', number>
 /** Ranks beside workers and a single process, and what follows for a cluster. Writes the tables into the page of figures. */
 export async function benchMpi(write: (line: string) => void): Promise<void> {
   const missing = missingForMpi()
-  if (missing) return write(`left out: ${missing}`)
+  if (missing) return write(`skipped: ${missing}`)
   const rows = models.flatMap(model => ways.map(way => ({ model, way, runs: [] as Figures[] })))
   const begun = performance.now()
   for (let turn = 1; turn <= most.turns; turn++) {

@@ -21,14 +21,14 @@ export async function benchPolicy(line: (what: string, value: string) => void): 
   const corpus = process.env.MUSTER_CORPUS ?? path.resolve(packageRoot(), '..', 'shared', 'corpus')
   const generator = path.join(corpus, 'pacemaker-scheduler', 'gen-cib.py')
   if (!existsSync(generator))
-    return line('policy', 'left out: MUSTER_CORPUS names no folder with pacemaker-scheduler in it')
+    return line('policy', 'skipped: MUSTER_CORPUS names no folder with pacemaker-scheduler in it')
   if (spawnSync('crm_simulate', ['--version']).status !== 0)
-    return line('policy', 'left out: crm_simulate is not installed')
+    return line('policy', 'skipped: crm_simulate is not installed')
   const folder = mkdtempSync(path.join(tmpdir(), 'muster-bench-'))
   const file = path.join(folder, 'cib.xml')
   const muster = path.join(packageRoot(), 'dist', 'src', 'cli', 'main.js')
   try {
-    line('seconds on the clock (of CPU)', columns('Muster', 'crm_simulate', 'times as fast'))
+    line('wall-clock seconds (CPU)', columns('Muster', 'crm_simulate', 'times as fast'))
     for (const mix of ['mixed', 'plain'])
       for (const [nodes, primitives, state] of sizes) {
         generate(generator, { nodes, primitives, state, mix }, file)
@@ -59,7 +59,7 @@ interface Seconds {
 function timed(...command: readonly string[]): Seconds {
   const script = 'LC_ALL=C TIMEFORMAT="%R %U %S"; time "$@" >/dev/null 2>&1'
   const { status, stderr } = spawnSync('bash', ['-c', script, 'bash', ...command], { encoding: 'utf8' })
-  if (status !== 0) throw new Error(`${command.join(' ')} ended with ${status}`)
+  if (status !== 0) throw new Error(`${command.join(' ')} exited with ${status}`)
   const [clock = 0, user = 0, system = 0] = stderr.split(' ').map(Number)
   return { clock, cpu: user + system }
 }

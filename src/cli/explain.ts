@@ -33,7 +33,7 @@ export async function run(code: string): Promise<number> {
     return 0
   }
   process.stderr.write(
-    `muster: there is no diagnostic ${code}; there are ${[...Object.keys(codes), ...Object.keys(others)].join(' ')}\n`,
+    `muster: unknown diagnostic code ${code}; available: ${[...Object.keys(codes), ...Object.keys(others)].join(' ')}\n`,
   )
   return 4
 }

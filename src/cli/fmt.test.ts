@@ -42,7 +42,7 @@ function file(name: string, text: string): string {
 }
 
 describe('muster fmt', () => {
-  test('writes what is not in the one layout, and nothing else', async () => {
+  test('writes what is not formatted, and nothing else', async () => {
     const messy = file('messy.mu', 'signal   A // why\r\n')
     const tidy = file('tidy.mu', 'signal A\n')
     chmodSync(messy, 0o640)
@@ -59,7 +59,7 @@ describe('muster fmt', () => {
     const messy = file('messy.mu', 'signal   A')
     expect(await fmt([messy], { check: true })).toBe(1)
     expect(readFileSync(messy, 'utf8')).toBe('signal   A')
-    expect(out).toBe(`${messy} is not in the one layout\n`)
+    expect(out).toBe(`${messy} is not formatted\n`)
     expect(await fmt([file('tidy.mu', 'signal A\n')], { check: true })).toBe(0)
   })
 
@@ -87,7 +87,7 @@ describe('muster fmt', () => {
 describe('muster explain', () => {
   test('tells what a diagnostic means, with an example put right', async () => {
     expect(await explain('mu008')).toBe(0)
-    expect(out).toMatch(/^MU008: a word of the language is used as a name\n[\s\S]*by: int[\s\S]*step: int/)
+    expect(out).toMatch(/^MU008: reserved word used as a name\n[\s\S]*by: int[\s\S]*step: int/)
   })
 
   test('exits 4 for a code that does not exist', async () => {

@@ -31,7 +31,7 @@ function formatFile(file: string, options: { readonly check?: boolean }): 'same'
     const formatted = format(tree)
     if (formatted === text) return 'same'
     if (!options.check) replaceFile(file, formatted)
-    process.stdout.write(options.check ? `${file} is not in the one layout\n` : `${file}\n`)
+    process.stdout.write(options.check ? `${file} is not formatted\n` : `${file}\n`)
     return 'differs'
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === undefined) throw error

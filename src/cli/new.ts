@@ -16,11 +16,11 @@ export async function run(folder: string): Promise<number> {
   const taken = [...files.keys(), tarball, 'spec', 'gen', 'traces']
     .map(file => path.join(folder, file))
     .find(existsSync)
-  if (taken !== undefined) return refuse(`${taken} exists already; name a new folder`)
+  if (taken !== undefined) return refuse(`${taken} already exists; choose a new folder`)
   try {
     write(folder, [...files, [tarball, packed()]])
   } catch (error) {
-    return refuse(`cannot make ${folder}: ${(error as Error).message.trim()}`)
+    return refuse(`cannot create ${folder}: ${(error as Error).message.trim()}`)
   }
   const spec = path.join(folder, 'spec')
   write(path.join(folder, 'gen'), generatedFiles((await loadSpecs(spec)).program as TProgram, conventionsOf(folder)))
@@ -31,7 +31,7 @@ export async function run(folder: string): Promise<number> {
     trace: path.join(folder, 'traces', 'lock.jsonl'),
   })
   process.stdout.write(
-    `made ${folder}, with a lock service in spec/lock.mu. Next, in that folder:\n  npm install\n  npm test\n  npm start\n`,
+    `created ${folder}, with a lock service in spec/lock.mu. Next, in that folder:\n  npm install\n  npm test\n  npm start\n`,
   )
   return 0
 }

@@ -200,7 +200,7 @@ describe('metrics', () => {
   test('want an address', async () => {
     expect(await muster('node', '--config', file, '--id', '3', '--metrics', 'here')).toMatchObject({
       status: 4,
-      stderr: expect.stringContaining('--metrics: here'),
+      stderr: expect.stringContaining('--metrics: expected [ADDRESS:]PORT'),
     })
   })
 })

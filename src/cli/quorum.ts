@@ -22,8 +22,9 @@ const codes = { done: 0, refused: 1, inquorate: 2, misuse: 4, nobody: 4 }
 /** Prints how a running node counts votes (0 quorate, 2 not), or changes that (0 done, 1 refused); 4 when nobody answers. */
 export async function run(options: QuorumOptions): Promise<number> {
   const commands = commandsOf(options)
-  if (commands.length > 1 || (commands.length > 0 && options.watch)) return fail('one thing at a time', codes.misuse)
-  if (options.node !== undefined && options.votes === undefined) return fail('--node goes with --votes', codes.misuse)
+  if (commands.length > 1 || (commands.length > 0 && options.watch))
+    return fail('only one action can be requested at a time', codes.misuse)
+  if (options.node !== undefined && options.votes === undefined) return fail('--node requires --votes', codes.misuse)
   const socket = controlPath(options.state)
   const [command] = commands
   try {
@@ -58,7 +59,7 @@ function show(status: QuorumStatus, { json }: QuorumOptions): number {
 /** On a terminal the page is drawn anew at each change; else each change is a line. */
 async function watch(socket: string, { json, state }: QuorumOptions): Promise<number> {
   const page = process.stdout.isTTY === true && !json
-  let why = 'the node hung up'
+  let why = 'the node closed the connection'
   let last = ''
   await follow(socket, { do: 'watch' }, line => {
     const said = line as unknown as QuorumStatus | { readonly error: string } | { readonly event: string }

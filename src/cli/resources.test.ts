@@ -23,7 +23,7 @@ const good = write('good.xml', '<cib><configuration><nodes/><resources/><constra
 const wrong = [
   ['missing', /missing\.xml cannot be read: ENOENT/],
   ['folder', /cannot be read: EISDIR/],
-  ['other', /other\.xml:1:1: error CB004: `crm_mon` is no `cib`/],
+  ['other', /other\.xml:1:1: error CB004: expected `cib`, found `crm_mon`/],
   ['damaged', /damaged\.xml:3:\d+: error CB001: unexpected close tag/],
 ] as const
 const config = 'conformance/examples/three-nodes.conf'

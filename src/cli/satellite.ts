@@ -45,7 +45,7 @@ export async function run(options: SatelliteOptions): Promise<number> {
 function noSuchSatellite({ file, satellites }: SatellitesFile, { id }: SatelliteOptions): string {
   if (id !== undefined) return `${file} has no satellite ${id}`
   const some = [...satellites.keys()].slice(0, 10).join(', ')
-  return `${file}: no satellite, or several, have an address of this machine; say which to be with --id (${some})`
+  return `${file}: the addresses of this host do not identify one satellite; select it with --id (${some})`
 }
 
 function fail(message: string, code: number): number {

@@ -19,12 +19,12 @@ export async function run(files: readonly string[], options: ShowOptions): Promi
   const wanted = options.report.map(wantedReport)
   for (const [i, one] of wanted.entries())
     if (!one || !drawings.some(format => format === one.format && format !== 'itf')) {
-      process.stderr.write(`muster: a recorded run is shown as html, shiviz or mermaid, not as ${options.report[i]}\n`)
+      process.stderr.write(`muster: show supports html, shiviz and mermaid, not ${options.report[i]}\n`)
       return misuse
     }
   const plain = files.find(isPlainTrace)
   if (plain !== undefined) {
-    process.stderr.write(`muster: ${plain} is a plain trace, which is not drawn: muster conform judges it\n`)
+    process.stderr.write(`muster: ${plain} is a plain trace, which cannot be drawn: check it with muster conform\n`)
     return misuse
   }
   if (files.every(file => recordingKind(file) === 'log')) {

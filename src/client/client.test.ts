@@ -198,9 +198,9 @@ describe('clients of process groups on three nodes', () => {
     await until(() => text.split('\n').length === 5)
     const answers = text.split('\n').slice(0, 4)
     expect(answers.map(line => JSON.parse(line))).toEqual([
-      { error: 'a message is bytes in base64, with padding', offset: 23 },
-      { error: '"group" is a name of 1 to 127 bytes', offset: 21 },
-      { error: 'this is no JSON', offset: 0 },
+      { error: 'a message must be base64 with padding', offset: 23 },
+      { error: '"group" must be a name of 1 to 127 bytes', offset: 21 },
+      { error: 'invalid JSON', offset: 0 },
       { result: 'NotExist', taken: 0 },
     ])
     socket.destroy()

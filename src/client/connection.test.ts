@@ -56,7 +56,7 @@ describe('a connection', () => {
     })
     const options = { socket: older, onEvent: () => undefined }
     await expect(connectGroup(options)).rejects.toMatchObject({ name: 'GroupError', refusal: undefined })
-    await expect(connectGroup(options)).rejects.toThrow(/does not speak in frames.*"do" is one of status/)
+    await expect(connectGroup(options)).rejects.toThrow(/does not support the framed protocol.*"do" is one of status/)
     // Not a byte more: it would be read as requests.
     expect(new Set(heard)).toEqual(new Set(['{"do":"frames"}\n']))
     const stranger = await standIn(peer => peer.write('220 mail.example\n'))

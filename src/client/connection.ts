@@ -88,7 +88,7 @@ export function connect(path: string, onEvent: (event: object) => void): Promise
       }
       return true
     }
-    const hungUp = () => reject(new GroupError('the node hung up'))
+    const hungUp = () => reject(new GroupError('the node closed the connection'))
     function greeted(): void {
       const line = inbox.line(longestFrame)
       if (line === undefined) return
@@ -100,7 +100,7 @@ export function connect(path: string, onEvent: (event: object) => void): Promise
         resolve(connection)
       } else {
         socket.on('error', () => undefined).destroy()
-        reject(new GroupError(`the node does not speak in frames, as this client does; it may be older: ${error}`))
+        reject(new GroupError(`the node does not support the framed protocol; it may be an older version: ${error}`))
       }
     }
     socket.on('error', reject).on('close', hungUp)
@@ -112,7 +112,7 @@ function greetingOf(line: string): Answer {
   try {
     return (JSON.parse(line) ?? {}) as Answer
   } catch {
-    return { error: 'it does not answer as a node' }
+    return { error: 'the peer is not a Muster node' }
   }
 }
 
@@ -127,7 +127,7 @@ function connectionOf(socket: Socket, inbox: Inbox, onEvent: (event: object) => 
   socket.on('error', () => socket.destroy())
   const closed = new Promise<void>(resolve => {
     socket.once('close', () => {
-      for (const one of waiting.splice(0)) one.reject(new GroupError('the node hung up'))
+      for (const one of waiting.splice(0)) one.reject(new GroupError('the node closed the connection'))
       resolve()
     })
   })
@@ -214,7 +214,7 @@ function connectionOf(socket: Socket, inbox: Inbox, onEvent: (event: object) => 
     inTurn: request => inTurn({ request }),
     send: (verb, body) =>
       body.byteLength > longestBody
-        ? Promise.reject(new GroupError('the node says TooBig', 'TooBig'))
+        ? Promise.reject(new GroupError('the node returned TooBig', 'TooBig'))
         : inTurn({ verb, copied: copy(body) }),
     atOnce: request =>
       insist(
@@ -231,7 +231,7 @@ function connectionOf(socket: Socket, inbox: Inbox, onEvent: (event: object) => 
 }
 
 function refusal({ result, error }: Answer): GroupError {
-  return new GroupError(error ?? `the node says ${result}`, result === 'Ok' ? undefined : result)
+  return new GroupError(error ?? `the node returned ${result}`, result === 'Ok' ? undefined : result)
 }
 
 /** Events come as they are declared, but for the bytes of those that were text. */

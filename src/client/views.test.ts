@@ -160,7 +160,7 @@ describe('a group with views on three nodes', () => {
       reports: [{ node: 3, standing: 'active', view: together }],
     })
     const shown = await muster('status', '--state', run.home(3))
-    expect(shown.stdout).toMatch(/its state +blocked: no-quorum\nits process here +dirty\n/)
+    expect(shown.stdout).toMatch(/its state +blocked: no-quorum\nlocal process +dirty\n/)
 
     // Together again: its state is not theirs.
     await heal(run)
@@ -290,11 +290,11 @@ describe('a group with views on three nodes', () => {
     await until(() => text.split('\n').length === lines.length + 1)
     const answers = text.trimEnd().split('\n')
     expect(answers.map(line => JSON.parse(line))).toEqual([
-      { error: '"group" is a name of 1 to 114 bytes', offset: 26 },
-      { error: '"generation" is a whole number from 1 to 1099511627776', offset: 75 },
-      { error: '"remembers" is a view: its lineage and its generation', offset: 43 },
-      { error: 'a message is bytes in base64, with padding', offset: 28 },
-      { error: 'a node id is a whole number from 1 to 4294967295', offset: 25 },
+      { error: '"group" must be a name of 1 to 114 bytes', offset: 26 },
+      { error: '"generation" must be an integer from 1 to 1099511627776', offset: 75 },
+      { error: '"remembers" must be a view: its lineage and its generation', offset: 43 },
+      { error: 'a message must be base64 with padding', offset: 28 },
+      { error: 'a node id must be an integer from 1 to 4294967295', offset: 25 },
       { error: 'nothing is blocked here' },
       { result: 'NotExist' },
       { error: '"group" may not begin with muster-views:', offset: 21 },

@@ -47,7 +47,7 @@ describe('the codec of a spec', () => {
   })
 
   test.each([
-    ['Put.level: expected a whole number from 0 to 3, found 4', '{"kind":"Put","level":4,"by":[]}'],
+    ['Put.level: expected an integer from 0 to 3, found 4', '{"kind":"Put","level":4,"by":[]}'],
     ['Put.by.0.1.1: expected items in ascending order', '{"kind":"Put","level":1,"by":[["a",[2,2]]]}'],
     ['no field "__proto__"', '{"kind":"Put","level":1,"by":[],"__proto__":1}'],
     ['found "constructor"', '{"kind":"constructor"}'],

@@ -23,6 +23,6 @@ function providerOf(name: string) {
 /** What an extern function gives for these arguments. */
 export function external<T>(name: string, ...args: readonly unknown[]): T {
   const run = providerOf(name)
-  if (!run) throw new Breach(name, 'nobody provides this function here')
+  if (!run) throw new Breach(name, 'this extern function is not implemented here')
   return run(...(args as never[])) as T
 }

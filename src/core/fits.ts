@@ -31,7 +31,7 @@ export function misfit(shape: Shape, value: unknown): string | undefined {
       return typeof value === 'boolean' ? undefined : 'not true or false'
     case 'text':
     case 'opaque':
-      return typeof value === 'string' ? undefined : 'not a text'
+      return typeof value === 'string' ? undefined : 'not a string'
     case 'duration':
       return Number.isSafeInteger(value) && (value as number) >= 0 ? undefined : 'not a duration in whole milliseconds'
     case 'float32':
@@ -63,7 +63,7 @@ function isNode(value: unknown): boolean {
 }
 
 function misfitInt(shape: { readonly min?: number; readonly max?: number }, value: unknown): string | undefined {
-  if (typeof value !== 'number' || !Number.isSafeInteger(value)) return 'not a whole number'
+  if (typeof value !== 'number' || !Number.isSafeInteger(value)) return 'not an integer'
   const { min = Number.MIN_SAFE_INTEGER, max = Number.MAX_SAFE_INTEGER } = shape
   return value >= min && value <= max ? undefined : `${value} is outside ${min}..${max}`
 }

@@ -95,7 +95,7 @@ function compile(shape: Shape): Coder {
     case 'int': {
       const { min = Number.MIN_SAFE_INTEGER, max = Number.MAX_SAFE_INTEGER } = shape
       const bounded = shape.min !== undefined || shape.max !== undefined
-      return plain(bounded ? `a whole number from ${min} to ${max}` : 'a whole number', whole(min, max), String)
+      return plain(bounded ? `an integer from ${min} to ${max}` : 'an integer', whole(min, max), String)
     }
     case 'duration':
       return plain('whole milliseconds', whole(Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER), String)
@@ -142,7 +142,7 @@ function float(): Coder {
     text: value => (Number.isFinite(value) ? String(value) : `"${value}"`),
     decode: json => {
       if (typeof json === 'string' && special.includes(json)) return Number(json)
-      if (typeof json !== 'number' || Math.fround(json) !== json) throw new Unfit('a number of 32-bit precision', json)
+      if (typeof json !== 'number' || Math.fround(json) !== json) throw new Unfit('a 32-bit float', json)
       return json
     },
   }

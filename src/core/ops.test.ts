@@ -108,7 +108,7 @@ describe('numbers', () => {
         const all = [...some, ...more]
         const items = some.map(n => ({ n }))
         const made = () => maxOf(items, one => one.n, more, '1:1')
-        if (all.length === 0) expect(made).toThrow('the greatest of nothing')
+        if (all.length === 0) expect(made).toThrow('max of an empty collection')
         else expect(made()).toBe(max(List.of(...all), '1:1'))
       }),
     )

@@ -61,6 +61,6 @@ function recordOf(made: Record<string, Value>, fields: readonly Field[], given: 
   for (const { name, shape } of fields)
     made[name] = fromPlain(shape, (given as Record<string, unknown>)[name], `${at}.${name}`)
   const extra = Object.keys(given).find(name => !Object.hasOwn(made, name))
-  if (extra !== undefined) throw new TypeError(`${at}: there is no field ${extra}`)
+  if (extra !== undefined) throw new TypeError(`${at}: unknown field ${extra}`)
   return rec(made)
 }

@@ -67,14 +67,14 @@ export function configure<C>(
 ): { config: C } | { refused: string[] } {
   const { fields, defaults, requires } = settings
   const unknown = Object.keys(given).filter(name => !fields.some(field => field.name === name))
-  const refused = unknown.map(name => `there is no setting ${name}`)
+  const refused = unknown.map(name => `unknown setting ${name}`)
   const config: Fields = {}
   const x: Given<C> = { self, config: config as C }
   try {
     for (const field of fields) {
       const value = Object.hasOwn(given, field.name) ? given[field.name] : undefined
       if (value === undefined && !field.optional) {
-        refused.push(`${field.name} must be given`)
+        refused.push(`${field.name} is required`)
         continue
       }
       // A default may rest on what is missing above: ask for it only while nothing is.
@@ -142,7 +142,7 @@ export function takeStep<C, S extends MachineState>(
 
 /** A timer went off that does not run: nothing happens. */
 export function notRunning<S>(state: S, timer: Named): Step<S> {
-  return { state, effects: [], refused: { reason: `${timer.kind} does not run` } }
+  return { state, effects: [], refused: { reason: `${timer.kind} is not armed` } }
 }
 
 /** Reads the finished state, not the draft: there is seldom anything to do, and a draft is slow to read. */

@@ -129,7 +129,7 @@ export class Work<C, S extends MachineState> implements Reading<C, Open<S>> {
     if (placeOf(this.state.armed, timer) < 0) return 0
     const own = this.effects.findLast(one => one.kind === 'arm' && compare(one.timer, timer) === 0)
     if (own?.kind === 'arm') return own.least
-    if (!this.#left) throw new Breach(where, `nobody says here what is left of ${timer.kind}`)
+    if (!this.#left) throw new Breach(where, `the remaining time of ${timer.kind} is not available here`)
     return this.#left(timer)
   }
 

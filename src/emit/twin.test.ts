@@ -188,7 +188,7 @@ function data(value: unknown, above: readonly unknown[] = []): unknown {
 /** What looks at bytes, which are anything here; whoever ran before in this thread may have provided it. */
 const externs = ['encoded', 'decoded', 'sizeOf', 'cut', 'joined']
 const nobody = (name: string) => () => {
-  throw new Breach(name, 'nobody provides this function here')
+  throw new Breach(name, 'this extern function is not implemented here')
 }
 beforeAll(() => provide(Object.fromEntries(externs.map(name => [`totempg.${name}`, nobody(name)]))))
 afterAll(provideServices)

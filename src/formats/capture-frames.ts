@@ -16,17 +16,17 @@ export function framesOf(bytes: Uint8Array): Iterable<Frame> {
 
 /** `unit`: how many of the stamps' fractions make a microsecond. */
 function* pcapFrames(bytes: Uint8Array, view: DataView, little: boolean, unit: number): Generator<Frame> {
-  if (bytes.byteLength < 24) throw new BadCapture('cut off in the file header', bytes.byteLength)
+  if (bytes.byteLength < 24) throw new BadCapture('truncated in the file header', bytes.byteLength)
   const major = view.getUint16(4, little)
   if (major !== 2) throw new BadCapture(`pcap version ${major}, not 2`, 4)
   const linkType = view.getUint16(little ? 20 : 22, little)
-  if (!readLinkTypes.has(linkType)) throw new BadCapture(`link type ${linkType} is not one that is read`, 20)
+  if (!readLinkTypes.has(linkType)) throw new BadCapture(`unsupported link type ${linkType}`, 20)
   let at = 24
   for (let index = 0; at < bytes.byteLength; index++) {
-    if (at + 16 > bytes.byteLength) throw new BadCapture('cut off in a packet header', at, true)
+    if (at + 16 > bytes.byteLength) throw new BadCapture('truncated in a packet header', at, true)
     const time = view.getUint32(at, little) * 1e6 + Math.floor(view.getUint32(at + 4, little) / unit)
     const size = view.getUint32(at + 8, little)
-    if (size > bytes.byteLength - at - 16) throw new BadCapture('cut off in a packet', at, size <= mostPacket)
+    if (size > bytes.byteLength - at - 16) throw new BadCapture('truncated in a packet', at, size <= mostPacket)
     yield { time, linkType, bytes: bytes.subarray(at + 16, at + 16 + size), index }
     at += 16 + size
   }

@@ -45,7 +45,7 @@ export function parseConf(text: string, report: Report): ConfSection {
   let beyond = 0
   let start = text.startsWith('\ufeff') ? 1 : 0
   if (start === 1) {
-    const message = 'the file begins with a byte order mark, which corosync takes for a part of its first line'
+    const message = 'the file begins with a byte order mark, which corosync reads as part of its first line'
     report.error('CF006', { ...root.nameSpan, end: 1 }, message, 'save it as UTF-8 without a byte order mark')
   }
   for (let line = 1; start <= text.length; line++) {
@@ -104,7 +104,7 @@ function apply(line: Line, open: Open[], report: Report): void {
     }
     case 'close':
       if (open.length > 1) open.pop()
-      else report.error('CF004', line.span, 'there is no section to close here', 'take it out, or open a section above')
+      else report.error('CF004', line.span, 'there is no section to close here', 'remove it, or open a section above')
   }
 }
 
@@ -122,7 +122,7 @@ function readLine(text: string, whole: Span, report: Report): Line {
   const strange = of(content).indexOf('\0')
   if (strange >= 0) {
     const place = content.start + strange
-    report.error('CF006', at(place, place + 1), 'U+0000 does not belong into a configuration')
+    report.error('CF006', at(place, place + 1), 'U+0000 is not allowed in a configuration')
     return nothing
   }
   const brace = of(content).indexOf('{')
@@ -140,7 +140,7 @@ function readLine(text: string, whole: Span, report: Report): Line {
     return { kind: 'key', key: { name: of(name), value: of(value), nameSpan: name, valueSpan: value } }
   }
   if (of(content).includes('}')) {
-    if (of(content) !== '}') report.error('CF002', content, 'nothing may stand beside } on its line', ownLine)
+    if (of(content) !== '}') report.error('CF002', content, '} must be on a line of its own', ownLine)
     return { kind: 'close', span: content }
   }
   const [, key, value] = /^([a-z0-9_]+)[ \t]*[= \t][ \t]*(.+)$/.exec(of(content)) ?? []
@@ -150,7 +150,7 @@ function readLine(text: string, whole: Span, report: Report): Line {
   return nothing
 }
 
-const ownLine = 'braces and comments stand on lines of their own'
+const ownLine = 'braces and comments must be on lines of their own'
 
 function bytesOf(text: string, { start, end }: Span): number {
   return new TextEncoder().encode(text.slice(start, end)).length

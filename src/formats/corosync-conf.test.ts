@@ -243,7 +243,7 @@ describe('the grammar', () => {
     const { conf, diagnostics } = readCorosyncConf(`totem {\nversion: 2\n}\nnodelist {\n${nodes}}\n`, 'c.conf')
     expect(conf).toBeUndefined()
     expect(diagnostics.map(one => one.message)).toEqual([
-      'there are 2000 nodes, and corosync has room for 384 (PROCESSOR_COUNT_MAX)',
+      'there are 2000 nodes, and corosync supports 384 (PROCESSOR_COUNT_MAX)',
     ])
   })
   test('stops at a hundred findings', () => {

@@ -21,15 +21,15 @@ describe('a file is read as corosync reads it', () => {
     [
       'udpu with encryption',
       file('transport: udpu\nsecauth: on'),
-      'CF024: write transport: knet, or take the lines about encryption out',
+      'CF024: write transport: knet, or remove the crypto settings',
     ],
     [
       'two links over udpu',
       file('transport: udpu', links(1) + links(2)),
-      'CF024: write transport: knet, or take the lines ring1_addr out',
+      'CF024: write transport: knet, or remove the ring1_addr lines',
     ],
     ['links that not all nodes have', file('', links(1) + node(2)), 'CF024: add ring1_addr: … to the node'],
-    ['a link without nodes', file('interface {\nlinknumber: 1\nmcastport: 5\n}'), 'CF024: take the section out'],
+    ['a link without nodes', file('interface {\nlinknumber: 1\nmcastport: 5\n}'), 'CF024: remove the section'],
     [
       'a number above 16 bits over knet',
       file('', node(1) + node(2).replace('nodeid: 2', 'nodeid: 70000')),
@@ -38,21 +38,21 @@ describe('a file is read as corosync reads it', () => {
     [
       'both kinds of addresses',
       file('', node(1) + node(2).replace('10.0.0.2', 'fd00::2')),
-      'CF024: all nodes need the same kind of address as ring0_addr',
+      'CF024: all nodes need the same address family in ring0_addr',
     ],
-    ['IPv4 where IPv6 is wanted', file('ip_version: ipv6'), 'CF024: write ip_version: ipv4'],
+    ['IPv4 where IPv6 is expected', file('ip_version: ipv6'), 'CF024: write ip_version: ipv4'],
     ['no version', file('').replace('version: 2', ''), 'CF023: write version: 2'],
     ['a cipher without a hash', file('crypto_cipher: aes256'), 'CF023: write crypto_hash: sha256'],
     [
       'a no-break space before a key',
       file('\u00a0token: 1000'),
-      'CF006: a name has no blanks, also none that only look like blanks',
+      'CF006: a name must not contain whitespace, including no-break spaces',
     ],
     ['a switch in words', file('').replace('provider', 'two_node: yes\nprovider'), 'CF010: write two_node: 1'],
     [
       'a comment behind a number',
       file('token: 1000 # a second'),
-      'CF010: write token: 1000; comments stand on lines of their own',
+      'CF010: write token: 1000; comments must be on lines of their own',
     ],
     ['seconds', file('token: 10s'), 'CF010: write token: 10000'],
     ['an option of logging', logging('debug: yes'), 'CF011: did you mean on?'],
@@ -65,11 +65,11 @@ describe('a file is read as corosync reads it', () => {
     ['on and off in logging', logging('to_stderr: off\nto_logfile: on'), ''],
     ['a section with a colon', file('').replace('quorum {', 'quorum: {'), ''],
     ['quotes', file('').replace('shop', '"shop"'), 'CF025: write cluster_name: shop'],
-    ['an option in the wrong section', file('two_node: 1'), 'CF008: it belongs into quorum'],
+    ['an option in the wrong section', file('two_node: 1'), 'CF008: it belongs in quorum'],
     [
       'ringnumber',
       file('interface {\nringnumber: 1\nmcastport: 5407\n}'),
-      'CF020: take the section out, or write linknumber: 1 where nodes have a ring1_addr',
+      'CF020: remove the section, or write linknumber: 1 where nodes have a ring1_addr',
     ],
     ['a timer that is 0', file('token: 0'), 'CF020: undefined'],
   ])('accepted: %s', (_, text, expected) => expect(said(text)).toBe(`accepted ${expected}`.trim()))

@@ -22,12 +22,12 @@ export function readInterfaces(sections: readonly ConfSection[], context: Contex
     links.set(link, [...(links.get(link) ?? []), section])
     const ring = section.keys.find(({ name }) => name === 'ringnumber')
     if (ring && wholeNumber(ring.value) !== link) {
-      const message = `corosync 3 does not know ringnumber: this section is about link ${link}, and its last port counts there`
+      const message = `corosync 3 ignores ringnumber: this section configures link ${link}, and the last port set for that link applies`
       context.report.warn(
         'CF020',
         ring.valueSpan,
         message,
-        `take the section out, or write linknumber: ${ring.value} where nodes have a ring${ring.value}_addr`,
+        `remove the section, or write linknumber: ${ring.value} where nodes have a ring${ring.value}_addr`,
       )
     }
   }
@@ -35,7 +35,7 @@ export function readInterfaces(sections: readonly ConfSection[], context: Contex
     const members = all.flatMap(one => one.sections.filter(({ name }) => name === 'member'))
     checkOnly('member', members, memberWords, context.report)
     const [first] = members
-    if (first) context.report.warn('CF020', first.nameSpan, 'member does nothing beside a nodelist')
+    if (first) context.report.warn('CF020', first.nameSpan, 'member has no effect with a nodelist')
     return {
       link,
       options: options(`totem.interface.${link}`, all, interfaceWords, context),

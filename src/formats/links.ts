@@ -20,7 +20,7 @@ export function checkLinks(wiring: Wiring, report: Report): void {
   const { interfaces, transport, nodes } = wiring
   const links = [...new Set(nodes.flatMap(node => linksOf(node)))].sort((a, b) => a - b)
   const ninth = nodes.map(({ options }) => options.span(`ring${mostLinks}_addr`)).find(span => span !== undefined)
-  if (ninth) report.error('CF024', ninth, `links have the numbers 0 to ${mostLinks - 1}`, 'take the line out')
+  if (ninth) report.error('CF024', ninth, `links have the numbers 0 to ${mostLinks - 1}`, 'remove the line')
   if (links.length > 1) checkSeveral(wiring, links, report)
   for (const link of links) checkFamilies(nodes, link, report)
   // A nodelist that is missing is said once.
@@ -38,7 +38,7 @@ function checkSeveral({ transport, nodes }: Wiring, links: readonly number[], re
     const [, second] = links
     const place = nodes.map(({ options }) => options.span(`ring${second}_addr`)).find(span => span !== undefined)
     const message = `${transport} has one link; corosync does not start with a ring${second}_addr`
-    const hint = `write transport: knet, or take the lines ring${second}_addr out`
+    const hint = `write transport: knet, or remove the ring${second}_addr lines`
     if (place) report.error('CF024', place, message, hint)
     return
   }
@@ -63,7 +63,7 @@ function checkFamilies(nodes: readonly ListedNode[], link: number, report: Repor
     first ??= { ip: address.ip, family }
     if (family === first.family) continue
     const message = `${address.ip} is IPv${family}, and ${first.ip} on the same link is IPv${first.family}`
-    report.error('CF024', span, message, `all nodes need the same kind of address as ${name}`)
+    report.error('CF024', span, message, `all nodes need the same address family in ${name}`)
     return
   }
 }
@@ -86,16 +86,16 @@ function checkInterface(
       'CF024',
       options.span('linknumber') ?? span,
       `corosync does not start with this: ${message}`,
-      'take the section out',
+      'remove the section',
     )
     return
   }
   const bound = options.span('bindnetaddr')
-  if (bound) report.warn('CF020', bound, 'bindnetaddr does nothing beside a nodelist, whose addresses count')
+  if (bound) report.warn('CF020', bound, 'bindnetaddr has no effect: the addresses in the nodelist take precedence')
   if (ttl && transport !== 'udp' && options.number('ttl') !== 1)
-    report.error('CF024', ttl, `ttl is for multicast, and does not go with ${transport}`, 'take the line out')
+    report.error('CF024', ttl, `ttl is for multicast, and cannot be used with ${transport}`, 'remove the line')
   if (priority && transport !== 'knet' && (options.count('knet_link_priority') ?? 1) !== 1)
-    report.error('CF024', priority, `knet_link_priority does not go with ${transport}`, 'take the line out')
+    report.error('CF024', priority, `knet_link_priority cannot be used with ${transport}`, 'remove the line')
   const place = options.span('mcastaddr')
   if (place && !addressOf(options.text('mcastaddr') ?? ''))
     report.error('CF014', place, 'mcastaddr is neither an IP address nor a host name')
@@ -110,7 +110,7 @@ function checkMulticast({ interfaces, nodes, clusterName }: Wiring, report: Repo
   if (!place || text === undefined) {
     const hint = 'add cluster_name: … to totem'
     if (clusterName === undefined && first)
-      report.error('CF023', first.span, 'udp makes its multicast address of cluster_name, and there is none', hint)
+      report.error('CF023', first.span, 'udp derives its multicast address from cluster_name, which is not set', hint)
     return
   }
   const [address, own] = [addressOf(text), addressOf(first?.options.text('ring0_addr') ?? '')]
@@ -118,7 +118,7 @@ function checkMulticast({ interfaces, nodes, clusterName }: Wiring, report: Repo
   const family = isIP(address.ip)
   const hint = `write mcastaddr: ${family === 4 ? '239.192.0.1' : 'ff15::1'}`
   if (family === 4 && !(Number.parseInt(address.ip, 10) >> 4 === 14))
-    report.error('CF014', place, `${text} is no multicast address; those are from 224.0.0.0 to 239.255.255.255`, hint)
+    report.error('CF014', place, `${text} is not a multicast address (224.0.0.0 to 239.255.255.255)`, hint)
   else if (own && 'ip' in own && isIP(own.ip) !== family)
     report.error('CF024', place, `${text} is IPv${family}, and the addresses of the nodes are not`)
 }

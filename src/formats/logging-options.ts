@@ -38,9 +38,12 @@ function readInner(
       const [value, span] = [o.text(key), o.span(key)]
       const strange = strangeIn(value ?? '')
       if (span && value !== undefined && strange !== undefined)
-        context.report.error('CF006', span, `corosync takes no ${shown(strange)} in a name, as in ${shown(value)}`)
+        context.report.error(
+          'CF006',
+          span,
+          `corosync does not allow ${shown(strange)} in a name, as in ${shown(value)}`,
+        )
     }
-    if (!o.given(wants))
-      context.report.error('CF023', one.nameSpan, `${name} says with ${wants} what it is about`, `add ${wants}: …`)
+    if (!o.given(wants)) context.report.error('CF023', one.nameSpan, `${name} requires ${wants}`, `add ${wants}: …`)
   }
 }

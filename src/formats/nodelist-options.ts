@@ -42,7 +42,7 @@ export function listNodes(sections: readonly ConfSection[], root: Span, context:
   const listed = merged(sections)
   for (const inner of listed.flatMap(({ parts }) => parts.flatMap(part => part.sections)))
     if (inner.name === 'node') {
-      const message = 'the node stands inside another node, and corosync mixes the two up'
+      const message = 'this node section is nested in another, and corosync merges the two'
       report.error('CF007', inner.nameSpan, message, 'close the one before it with }')
     }
   const [, second] = sections
@@ -50,8 +50,8 @@ export function listNodes(sections: readonly ConfSection[], root: Span, context:
     report.warn('CF009', second.nameSpan, 'a second nodelist overwrites the first, from its first node on', 'keep one')
   if (listed.length === 0) {
     const message = sections.length === 0 ? 'there is no nodelist' : 'the nodelist has no nodes'
-    const hint = 'add a section nodelist, and in it a section node with ring0_addr and nodeid for each member'
-    report.error('CF012', sections[0]?.nameSpan ?? root, `${message}, and corosync 3 does not start without`, hint)
+    const hint = 'add a nodelist section that has a node section with ring0_addr and nodeid for each member'
+    report.error('CF012', sections[0]?.nameSpan ?? root, `${message}; corosync 3 does not start`, hint)
   }
   return listed.map(({ span, parts }, i) => ({
     span,
@@ -64,7 +64,7 @@ export function areTooMany(sections: readonly ConfSection[], report: Report): bo
   const listed = merged(sections)
   const extra = listed[mostNodes]
   if (!extra) return false
-  const message = `there are ${listed.length} nodes, and corosync has room for ${mostNodes} (PROCESSOR_COUNT_MAX)`
+  const message = `there are ${listed.length} nodes, and corosync supports ${mostNodes} (PROCESSOR_COUNT_MAX)`
   report.error('CF005', extra.span, message)
   return true
 }
@@ -101,11 +101,11 @@ export function readNodes(listed: readonly ListedNode[], rules: Rules, { report 
     const shortly = name || address || `the node at line ${span.line}`
     const place = o.span('nodeid') ?? o.span('ring0_addr') ?? span
     if (id !== undefined && ids.has(id))
-      report.error('CF015', place, `nodeid ${id} belongs to ${ids.get(id)} already`, `write nodeid: ${free()}`)
+      report.error('CF015', place, `nodeid ${id} is already used by ${ids.get(id)}`, `write nodeid: ${free()}`)
     const canonical = address && canonicalAddress(address)
     if (canonical !== undefined && addresses.has(canonical)) {
-      const message = `${address} belongs to ${addresses.get(canonical)} already; one of the two is never there`
-      report.warn('CF016', o.span('ring0_addr') ?? place, message, 'each node has an address of its own')
+      const message = `${address} is already used by ${addresses.get(canonical)}; one of the two can never join`
+      report.warn('CF016', o.span('ring0_addr') ?? place, message, 'give each node its own address')
     }
     if (id !== undefined) ids.set(id, ids.get(id) ?? shortly)
     if (canonical !== undefined) addresses.set(canonical, addresses.get(canonical) ?? shortly)
@@ -146,10 +146,10 @@ function readAddress({ options: o, span }: ListedNode, { families }: Rules, repo
       report.error(
         'CF024',
         place,
-        `${text} is IPv${family}, and ip_version wants IPv${families[0]}`,
+        `${text} is IPv${family}, and ip_version requires IPv${families[0]}`,
         `write ip_version: ipv${family}`,
       )
-    else if (address !== text) report.warn('CF014', place, `corosync takes ${text} as ${address}`)
+    else if (address !== text) report.warn('CF014', place, `corosync reads ${text} as ${address}`)
     if (name === 'ring0_addr') first = address
   }
   return first
@@ -167,25 +167,30 @@ function readId(
   const id = o.number('nodeid')
   if (given && id !== 0) {
     if (transport !== 'knet' || id === undefined || id < knetIds) return id
-    report.error('CF010', given, `knet takes a nodeid from 1 to ${knetIds - 1}, not ${id}`, `write nodeid: ${free()}`)
+    report.error(
+      'CF010',
+      given,
+      `knet requires a nodeid from 1 to ${knetIds - 1}, not ${id}`,
+      `write nodeid: ${free()}`,
+    )
     return undefined
   }
   if (transport === 'knet') {
-    const message = given ? 'knet takes no nodeid 0' : 'the node has no nodeid; knet does not make one up'
+    const message = given ? 'knet does not accept nodeid 0' : 'the node has no nodeid, which knet requires'
     report.error(given ? 'CF010' : 'CF017', given ?? span, message, `write nodeid: ${free()}`)
     return undefined
   }
-  if (given) report.warn('CF020', given, 'nodeid: 0 is as none: the id is made of the address')
+  if (given) report.warn('CF020', given, 'nodeid: 0 means unset: the id is derived from the address')
   if (address === undefined) return undefined
   const place = o.span('ring0_addr') ?? span
   if (isIP(address) === 0) {
-    const message = `corosync makes the id of the address that ${address} stands for; any other id stands for it here`
-    report.warn('CF017', place, message, 'with a nodeid the file says it itself')
+    const message = `corosync derives the nodeid from the address that ${address} resolves to; this check substitutes another id`
+    report.warn('CF017', place, message, 'set nodeid explicitly')
     return 'stand-in'
   }
   const number = isIPv4(address) ? address.split('.').reduce((sum, byte) => sum * 256 + Number(byte), 0) : 0
   const made = clearNodeHighBit ? number % 0x8000_0000 : number
   if (made > 0) return made
-  report.error('CF017', place, `no nodeid can be made of ${address}; give one`, `write nodeid: ${free()}`)
+  report.error('CF017', place, `cannot derive a nodeid from ${address}; set one`, `write nodeid: ${free()}`)
   return undefined
 }

@@ -38,7 +38,7 @@ export function options(
     const before = keys.get(key.name)
     if (!Object.hasOwn(vocabulary.keys, key.name)) unknownKey(path, key, vocabulary, report)
     else if (before && before.value !== key.value)
-      report.warn('CF009', key.nameSpan, `${path}.${key.name} is given again; the last one counts`)
+      report.warn('CF009', key.nameSpan, `duplicate key ${path}.${key.name}; the last one takes effect`)
     keys.set(key.name, key)
     spans.set(`${path}.${key.name}`, key.valueSpan)
   }

@@ -14,8 +14,8 @@ test('gzip and bzip2 are unpacked, and other bytes stay', () => {
 })
 
 test('what unpacks to too much is refused', () => {
-  expect(() => textOf(bomb)).toThrow('unpack to more than 1048576')
-  expect(() => unpacked(gzipSync(Buffer.alloc(101)), 100)).toThrow('unpack to more than 100')
+  expect(() => textOf(bomb)).toThrow('decompress to more than the limit of 1048576')
+  expect(() => unpacked(gzipSync(Buffer.alloc(101)), 100)).toThrow('decompress to more than the limit of 100')
 })
 
 test('a damaged file gives its text or a message, never another text', () => {

@@ -21,7 +21,7 @@ export function unpacked(bytes: Uint8Array, limit: number): Uint8Array {
     return isGzip(bytes) ? gunzipSync(bytes, { maxOutputLength: most }) : bunzip(bytes, most)
   } catch (error) {
     if (error instanceof RangeError)
-      throw new Error(`its ${bytes.length} bytes unpack to more than ${most}, which no real file does`)
+      throw new Error(`its ${bytes.length} bytes decompress to more than the limit of ${most}`)
     throw new Error(`its ${isGzip(bytes) ? 'gzip' : 'bzip2'} data are damaged: ${(error as Error).message}`)
   }
 }

@@ -199,14 +199,20 @@ describe('a broken file', () => {
     ['nothing', new Uint8Array(), 'too short for a capture', 0, 0],
     ['something else', Uint8Array.from(Buffer.from('GIF89a')), 'neither pcap nor pcapng', 0, 0],
     ['a gzip with a wrong sum', patched(zipped, zipped.length - 8, 1, 2), 'gzip: incorrect data check', 0, 0],
-    ['half a file header', file.slice(0, 20), 'cut off in the file header', 20, 0],
+    ['half a file header', file.slice(0, 20), 'truncated in the file header', 20, 0],
     ['another version', patched(file, 4, 3), 'pcap version 3, not 2', 4, 0],
-    ['another link', patched(file, 20, 105), 'link type 105 is not one that is read', 20, 0],
-    ['a packet of 4 GiB', patched(file, 24 + 8, 255, 255, 255, 255), 'cut off in a packet', 24, 0],
-    ['a block of 4 GiB', patched(ng, 52, 252, 255, 255, 255), 'cut off in a block', 48, 0],
+    ['another link', patched(file, 20, 105), 'unsupported link type 105', 20, 0],
+    ['a packet of 4 GiB', patched(file, 24 + 8, 255, 255, 255, 255), 'truncated in a packet', 24, 0],
+    ['a block of 4 GiB', patched(ng, 52, 252, 255, 255, 255), 'truncated in a block', 48, 0],
     ['a block of no size', patched(ng, 52, 0, 0), 'a block of 0 bytes', 52, 0],
-    ['a block of two sizes', patched(ng, ng.length - 4, 4), 'a block of two sizes', ng.length - 4, 0],
-    ['a packet of no interface', patched(ng, 56, 1), 'a packet of interface 1, which nothing describes', 56, 0],
+    [
+      'a block with inconsistent lengths',
+      patched(ng, ng.length - 4, 4),
+      'a block with inconsistent lengths',
+      ng.length - 4,
+      0,
+    ],
+    ['a packet of no interface', patched(ng, 56, 1), 'a packet of undeclared interface 1', 56, 0],
     ['a packet longer than its block', patched(ng, 68, 255), 'a packet longer than its block', 56, 0],
     ['no byte order', patched(ng, 8, 0), 'no byte order magic', 8, 0],
     ['another pcapng', patched(ng, 12, 2), 'pcapng version 2, not 1', 12, 0],
@@ -215,11 +221,11 @@ describe('a broken file', () => {
     expect([fault, datagrams.length]).toEqual([{ error, offset, cutOff: false }, before])
   })
   test.each([
-    ['half a packet header', file.slice(0, 24 + size + 8), 'cut off in a packet header', 24 + size, 1],
-    ['half a packet', file.slice(0, -1), 'cut off in a packet', 24 + size, 1],
-    ['half a block', ng.slice(0, -1), 'cut off in a block', 48, 0],
-    ['half a gzip', stored.slice(0, -12), 'cut off in a packet', 24 + size, 1],
-    ['a gzip without its end', stored.slice(0, -8), 'cut off in the end of its gzip', file.length, 2],
+    ['half a packet header', file.slice(0, 24 + size + 8), 'truncated in a packet header', 24 + size, 1],
+    ['half a packet', file.slice(0, -1), 'truncated in a packet', 24 + size, 1],
+    ['half a block', ng.slice(0, -1), 'truncated in a block', 48, 0],
+    ['half a gzip', stored.slice(0, -12), 'truncated in a packet', 24 + size, 1],
+    ['a gzip without its end', stored.slice(0, -8), 'truncated at the end of its gzip stream', file.length, 2],
   ])('that ends with %s is cut off, and not damaged', (_, bytes, error, offset, before) => {
     const { datagrams, fault } = read(bytes)
     expect([fault, datagrams.length]).toEqual([{ error, offset, cutOff: true }, before])

@@ -65,7 +65,7 @@ export function* readCapture(file: Uint8Array, tally: CaptureTally = emptyTally(
   try {
     const { bytes, whole } = unpacked(file)
     yield* datagramsOf(bytes, tally)
-    if (!whole) throw new BadCapture('cut off in the end of its gzip', bytes.byteLength, true)
+    if (!whole) throw new BadCapture('truncated at the end of its gzip stream', bytes.byteLength, true)
   } catch (error) {
     if (!(error instanceof BadCapture)) throw error
     yield { error: error.message, offset: error.offset, cutOff: error.cutOff }

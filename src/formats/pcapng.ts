@@ -20,7 +20,7 @@ export function* pcapngFrames(bytes: Uint8Array, view: DataView): Generator<Fram
   let interfaces: Interface[] = []
   let index = 0
   for (let at = 0; at < bytes.byteLength; ) {
-    if (at + 12 > bytes.byteLength) throw new BadCapture('cut off in a block', at, true)
+    if (at + 12 > bytes.byteLength) throw new BadCapture('truncated in a block', at, true)
     const type = view.getUint32(at, little)
     if (type === blocks.section) {
       little = sectionOrder(bytes, view, at)
@@ -28,8 +28,9 @@ export function* pcapngFrames(bytes: Uint8Array, view: DataView): Generator<Fram
     }
     const size = view.getUint32(at + 4, little)
     if (size < 12 || size % 4 !== 0) throw new BadCapture(`a block of ${size} bytes`, at + 4)
-    if (size > bytes.byteLength - at) throw new BadCapture('cut off in a block', at, size <= mostPacket)
-    if (view.getUint32(at + size - 4, little) !== size) throw new BadCapture('a block of two sizes', at + size - 4)
+    if (size > bytes.byteLength - at) throw new BadCapture('truncated in a block', at, size <= mostPacket)
+    if (view.getUint32(at + size - 4, little) !== size)
+      throw new BadCapture('a block with inconsistent lengths', at + size - 4)
     const block: Block = { bytes, view, little, type, body: at + 8, end: at + size - 4 }
     if (type === blocks.interface) {
       if (interfaces.length === mostInterfaces) throw new BadCapture('too many interfaces', at)
@@ -51,7 +52,7 @@ interface Block {
 }
 
 function sectionOrder(bytes: Uint8Array, view: DataView, at: number): boolean {
-  if (at + 28 > bytes.byteLength) throw new BadCapture('cut off in a section header', at)
+  if (at + 28 > bytes.byteLength) throw new BadCapture('truncated in a section header', at)
   const little = view.getUint32(at + 8, true) === 0x1a2b3c4d
   if (!little && view.getUint32(at + 8, false) !== 0x1a2b3c4d) throw new BadCapture('no byte order magic', at + 8)
   const major = view.getUint16(at + 12, little)
@@ -96,7 +97,7 @@ function readFrame(block: Block, interfaces: readonly Interface[]): Omit<Frame, 
   need(block, head)
   const id = type === blocks.simple ? 0 : type === blocks.packet ? view.getUint16(body, little) : u32(0)
   const on = interfaces[id]
-  if (on === undefined) throw new BadCapture(`a packet of interface ${id}, which nothing describes`, body)
+  if (on === undefined) throw new BadCapture(`a packet of undeclared interface ${id}`, body)
   const start = body + head
   const limit = on.snapLength === 0 ? u32(0) : Math.min(u32(0), on.snapLength)
   const size = type === blocks.simple ? limit : u32(12)

@@ -66,11 +66,11 @@ export function readQuorum(sections: readonly ConfSection[], context: Context): 
   }
   const window = o.span('last_man_standing_window')
   if (!lastManStanding && window)
-    report.warn('CF020', window, 'last_man_standing_window does nothing without last_man_standing: 1')
+    report.warn('CF020', window, 'last_man_standing_window has no effect without last_man_standing: 1')
   // What corosync-cmapctl sets while a node runs; of a file it is kept as a text, which nothing reads.
   const cancels = o.span('cancel_wait_for_all')
   if (cancels && o.text('cancel_wait_for_all') !== '0')
-    report.warn('CF020', cancels, 'cancel_wait_for_all does nothing in a file; it is set while nodes run')
+    report.warn('CF020', cancels, 'cancel_wait_for_all has no effect in a file; it is set at runtime')
   return conf
 }
 
@@ -81,10 +81,10 @@ function readProvider(o: Options, report: Report): QuorumConf['provider'] {
   if (span === undefined || text === undefined) return undefined
   if (text === votequorum) return votequorum
   if (text === 'corosync_ykd') {
-    const hint = `with provider: ${votequorum} it can be`
+    const hint = `use provider: ${votequorum}`
     report.error('CF011', span, 'the provider corosync_ykd counts no votes, and cannot be checked here', hint)
   } else {
-    const message = `provider takes ${votequorum}, not ${shown(text)}; corosync stops while it starts`
+    const message = `provider must be ${votequorum}, not ${shown(text)}; corosync exits at startup`
     report.error('CF011', span, message, `write provider: ${votequorum}`)
   }
   return undefined
@@ -94,7 +94,7 @@ function readProvider(o: Options, report: Report): QuorumConf['provider'] {
 function readExpectedVotes(o: Options, report: Report): number | undefined {
   const votes = o.number('expected_votes')
   const span = o.span('expected_votes')
-  if (votes === 0 && span) report.warn('CF020', span, 'expected_votes: 0 is as none: the votes of the nodelist count')
+  if (votes === 0 && span) report.warn('CF020', span, 'expected_votes: 0 means unset: it is computed from the nodelist')
   return votes || undefined
 }
 

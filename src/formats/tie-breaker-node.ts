@@ -16,19 +16,19 @@ export function readTieBreaker(o: Options, report: Report): 'off' | TieBreakerNo
   const span = o.span('auto_tie_breaker_node')
   if (text === undefined || span === undefined) return isOn ? 'lowest' : 'off'
   if (!isOn) {
-    report.warn('CF020', span, 'auto_tie_breaker_node does nothing without auto_tie_breaker: 1')
+    report.warn('CF020', span, 'auto_tie_breaker_node has no effect without auto_tie_breaker: 1')
     return 'off'
   }
   if (text === 'lowest' || text === 'highest') return text
   const { ids, rest } = tieBreakerIds(text)
   if (ids.length === 0) {
-    const message = `auto_tie_breaker_node takes lowest, highest, or node ids, not ${shown(text)}: corosync turns auto_tie_breaker off`
+    const message = `auto_tie_breaker_node must be lowest, highest, or node ids, not ${shown(text)}: corosync turns auto_tie_breaker off`
     report.warn('CF011', span, message)
     return 'off'
   }
   if (rest !== '') {
     const message = `corosync reads auto_tie_breaker_node as ${ids.join(' ')} and stops at ${shown(rest)}`
-    report.warn('CF011', span, message, 'put blanks between ids, and nothing else')
+    report.warn('CF011', span, message, 'separate the ids with spaces only')
   }
   return ids
 }

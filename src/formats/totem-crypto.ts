@@ -30,9 +30,9 @@ export function readCrypto(o: Options, transport: string, reader: Reader, report
     if (transport !== 'knet') {
       const message = `corosync encrypts over knet only, and does not start with this over ${transport}`
       const more = hash === 'none' ? ' and crypto_hash: sha256' : ''
-      report.error('CF024', span, message, `write transport: knet${more}, or take the lines about encryption out`)
+      report.error('CF024', span, message, `write transport: knet${more}, or remove the crypto settings`)
     } else if (hash === 'none') {
-      const message = `crypto_cipher: ${cipher} wants a crypto_hash, too`
+      const message = `crypto_cipher: ${cipher} requires a crypto_hash`
       report.error('CF023', o.span('crypto_hash') ?? span, message, 'write crypto_hash: sha256')
     }
   }

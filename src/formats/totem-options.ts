@@ -53,7 +53,7 @@ export function readTotem(
   const transport = (o.text('transport') ?? 'knet') as Transport
   const crypto = readCrypto(o, transport, reader, report)
   const nodeid = o.span('nodeid')
-  if (nodeid) report.warn('CF020', nodeid, 'nodeid does nothing in totem', 'it belongs into each node of the nodelist')
+  if (nodeid) report.warn('CF020', nodeid, 'nodeid has no effect in totem', 'it belongs in each node of the nodelist')
   const interfaces = readInterfaces(sections, context)
   const conf: TotemConf = {
     clusterName: o.text('cluster_name') ?? '',
@@ -81,9 +81,9 @@ export function readTotem(
 function checkVersion(o: Options, place: Span, { report }: Context): void {
   const span = o.span('version')
   const hint = 'write version: 2'
-  if (!span) report.error('CF023', place, 'totem has no version, and corosync does not start without', hint)
+  if (!span) report.error('CF023', place, 'totem has no version; corosync does not start', hint)
   else if (o.number('version') !== undefined && o.number('version') !== 2)
-    report.error('CF010', span, `version takes 2 alone, not ${o.number('version')}`, hint)
+    report.error('CF010', span, `version must be 2, not ${o.number('version')}`, hint)
 }
 
 function familiesOf(version: string | undefined, transport: Transport): readonly (4 | 6)[] {

@@ -68,14 +68,14 @@ function refuseShort(o: Options, timers: TotemTimers, report: Report): void {
     const place = at([name, ...from])
     if (value >= lowest || !place) continue
     const own = o.given(name)
-    const hint = own ? 'without the line the default counts' : `${name} follows from token: make that longer`
-    report.error(own ? 'CF010' : 'CF018', place, `${name} comes to ${value} ms; ${lowest} ms is the least`, hint)
+    const hint = own ? 'remove the line to use the default' : `${name} is derived from token: increase token`
+    report.error(own ? 'CF010' : 'CF018', place, `${name} is ${value} ms; the minimum is ${lowest} ms`, hint)
     // What is derived from it would be too short for the same reason.
     if (name.startsWith('token')) return
   }
   const warning = o.span('token_warning')
   if (warning && timers.tokenWarning > 100) {
-    const message = `token_warning takes a percentage from 0 (off) to 100, not ${timers.tokenWarning}`
+    const message = `token_warning must be a percentage from 0 (off) to 100, not ${timers.tokenWarning}`
     report.error('CF010', warning, message, 'write token_warning: 75')
   }
 }
@@ -87,7 +87,7 @@ function compare(o: Options, { token, tokenRetransmit, hold, join, consensus }: 
     const message = `consensus (${consensus} ms) is shorter than join (${join} ms)`
     report.error('CF018', short, message, `write consensus: ${Math.max(join, cut(1.2 * token))}`)
   }
-  const never = 'corosync starts, and loses the token again and again'
+  const never = 'corosync starts, and loses the token repeatedly'
   const inside = at('token_retransmit', 'token')
   if (inside && tokenRetransmit >= token)
     report.warn('CF018', inside, `token_retransmit (${tokenRetransmit} ms) is not shorter than token (${token} ms)`)

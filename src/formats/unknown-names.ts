@@ -8,7 +8,7 @@ export function unknownKey(path: string, key: ConfKey, vocabulary: Vocabulary, r
   if (report.full()) return
   const like = nearest(key.name.toLowerCase(), Object.keys(vocabulary.keys))
   const home = homeOf(key.name)
-  const hint = home === undefined ? like && `did you mean ${like}?` : `it belongs into ${home}`
+  const hint = home === undefined ? like && `did you mean ${like}?` : `it belongs in ${home}`
   report.warn('CF008', key.nameSpan, `${path} has no key ${shown(key.name)}; it is ignored`, hint)
 }
 
@@ -25,8 +25,8 @@ export function unknownSection(path: string, section: ConfSection, vocabulary: V
 export function checkRoot(root: ConfSection, report: Report): void {
   for (const { name, nameSpan } of root.keys) {
     const home = homeOf(name)
-    const message = `${name} stands outside every section; it is ignored`
-    report.warn('CF008', nameSpan, message, home && `it belongs into ${home}`)
+    const message = `${name} is outside any section; it is ignored`
+    report.warn('CF008', nameSpan, message, home && `it belongs in ${home}`)
   }
   for (const section of root.sections)
     if (!rootWords.sections.includes(section.name)) unknownSection('', section, rootWords, report)
@@ -41,10 +41,15 @@ function checkNames(section: ConfSection, path: string, report: Report): void {
     const whole = path === '' ? name : `${path}.${name}`
     const strange = strangeIn(whole)
     if (strange !== undefined) {
-      const hint = /\s/u.test(strange) ? 'a name has no blanks, also none that only look like blanks' : undefined
-      report.error('CF006', nameSpan, `corosync takes no ${shown(strange)} in a name, as in ${shown(whole)}`, hint)
+      const hint = /\s/u.test(strange) ? 'a name must not contain whitespace, including no-break spaces' : undefined
+      report.error(
+        'CF006',
+        nameSpan,
+        `corosync does not allow ${shown(strange)} in a name, as in ${shown(whole)}`,
+        hint,
+      )
     } else if (whole.length < shortestPath)
-      report.error('CF001', nameSpan, `${shown(name)} stands outside every section, and is too short for a name there`)
+      report.error('CF001', nameSpan, `${shown(name)} is outside any section, and is too short for a name there`)
     else if (whole.length > longestPath)
       report.error('CF005', nameSpan, `the name is longer than ${longestPath} characters with its sections`)
   }
@@ -66,5 +71,5 @@ export function checkOnly(
   const known = Object.keys(vocabulary.keys)
   for (const { name, nameSpan } of sections.flatMap(section => section.keys))
     if (!known.includes(name))
-      report.error('CF008', nameSpan, `${path} takes ${known.join(' and ')} alone, not ${shown(name)}`)
+      report.error('CF008', nameSpan, `${path} accepts only ${known.join(' and ')}, not ${shown(name)}`)
 }

@@ -48,23 +48,23 @@ export function judged(name: string, kind: Kind, value: string, last: boolean): 
       if (!isWithin(value, 0, 255)) return noNumber(name, value, 'from 0 to 255', flagMeant(name, value))
       const number = wholeNumber(value) ?? 0
       if (!last || number < 2) return undefined
-      return odd(`${name} is a switch; ${number} is taken as 1`, 'write 0 or 1')
+      return odd(`${name} is a boolean; ${number} is treated as 1`, 'write 0 or 1')
     }
     case 'word': {
       if (!last && kind.last) return undefined
       if (kind.of.includes(kind.anyCase ? value.toLowerCase() : value)) return undefined
-      const message = `${name} takes ${kind.of.join(', ')}, not ${shown(value)}`
+      const message = `${name} must be ${kind.of.join(', ')}, not ${shown(value)}`
       return { severity: 'error', code: 'CF011', message, hint: wordMeant(name, value, kind.of) ?? leaveOut }
     }
     case 'loose word': {
       if (!last || kind.of.includes(value)) return undefined
-      const message = `${name} takes ${kind.of.join(' or ')}; corosync counts ${shown(value)} as ${kind.otherwise}`
+      const message = `${name} must be ${kind.of.join(' or ')}; corosync treats ${shown(value)} as ${kind.otherwise}`
       return odd(message, wordMeant(name, value, kind.of))
     }
   }
 }
 
-const leaveOut = 'without the line the default counts'
+const leaveOut = 'remove the line to use the default'
 const longest = 2n ** 64n - 1n
 
 function judgedNumber(
@@ -76,20 +76,20 @@ function judgedNumber(
   if (!isWithin(value, least, most))
     return noNumber(name, value, `from ${least} to ${most}`, numberMeant(name, value, most, unit) ?? hint)
   if (!last || !zeroIsNone || wholeNumber(value) !== 0) return undefined
-  return { severity: 'warning', code: 'CF020', message: `${name}: 0 is as none: the default counts` }
+  return { severity: 'warning', code: 'CF020', message: `${name}: 0 means unset: the default applies` }
 }
 
 /** There are neither quotes nor comments behind a value: both become part of it. */
 function judgedText(name: string, value: string): Remark | undefined {
   const bare = withoutDress(value)
   if (bare === value || bare === '') return undefined
-  const message = `all of ${shown(value)} is the value of ${name}: there are no quotes, and no comments behind a value`
+  const message = `all of ${shown(value)} is the value of ${name}: corosync supports neither quotes nor trailing comments`
   return { severity: 'warning', code: 'CF025', message, hint: `write ${name}: ${bare}` }
 }
 
 function noNumber(name: string, value: string, range: string, meant?: string): Remark {
-  const what = wholeNumber(value) === undefined ? 'a whole number' : 'a number'
-  const message = `${name} takes ${what} ${range}, not ${shown(value)}`
+  const what = wholeNumber(value) === undefined ? 'an integer' : 'a number'
+  const message = `${name} must be ${what} ${range}, not ${shown(value)}`
   return { severity: 'error', code: 'CF010', message, hint: meant ?? leaveOut }
 }
 
@@ -138,7 +138,7 @@ export function withoutDress(value: string): string {
 }
 
 export function aside(value: string): string {
-  return /\s(#|\/\/)/.test(value) ? '; comments stand on lines of their own' : ''
+  return /\s(#|\/\/)/.test(value) ? '; comments must be on lines of their own' : ''
 }
 
 /** As C's strtoll reads it. */

@@ -133,7 +133,7 @@ export const nodeWords: Vocabulary = {
     ring7_addr: own,
     /** One too many: links have the numbers 0 to 7. */
     ring8_addr: own,
-    nodeid: { ...number, hint: 'give each node a number of its own, from 1 on' },
+    nodeid: { ...number, hint: 'give each node a unique number, starting at 1' },
     name: text,
     quorum_votes: number,
   },
@@ -257,8 +257,8 @@ export function homeOf(key: string): string | undefined {
 
 /** Where a section belongs that is in the wrong place. */
 export function homeOfSection(name: string): string | undefined {
-  if (rootWords.sections.includes(name)) return 'it belongs outside every other section: is a } missing above?'
+  if (rootWords.sections.includes(name)) return 'it belongs at the top level: is a } missing above?'
   const all: readonly (readonly [string, Vocabulary])[] = [...homes, ['nodelist', nodelistWords]]
   const home = all.find(([, words]) => words.sections.includes(name))?.[0]
-  return home && `it belongs into ${home}`
+  return home && `it belongs in ${home}`
 }

@@ -117,7 +117,7 @@ export class Alike {
       case 'mapOf':
         // Of two values for one key the last stays.
         if (inOrder(expr.gen.source.type) && !(expr.key.kind === 'local' && expr.gen.slots[0]?.slot === expr.key.slot))
-          this.#tell(expr.span, 'puts nodes in order')
+          this.#tell(expr.span, 'sorts nodes')
         break
       case 'const':
         if (namesNodes(expr.type)) this.#tell(expr.span, 'names nodes')
@@ -130,7 +130,7 @@ export class Alike {
         this.#fn(expr.fn)
         break
       case 'extern':
-        if (expr.args.some(one => namesNodes(one.type))) this.#tell(expr.span, 'asks somebody else')
+        if (expr.args.some(one => namesNodes(one.type))) this.#tell(expr.span, 'calls an extern function')
         break
     }
     for (const part of partsOf(expr)) this.#expr(part)
@@ -141,7 +141,7 @@ export class Alike {
     const [first] = args
     if (['min', 'max', 'least', 'greatest'].includes(op) && namesNodes(expr.type)) this.#tell(span, 'orders nodes')
     // The keys of a map are a set; its values, and the items of a set, are a list in the order of the ids.
-    if (['toList', 'values'].includes(op) && first && inOrder(first.type)) this.#tell(span, 'puts nodes in order')
+    if (['toList', 'values'].includes(op) && first && inOrder(first.type)) this.#tell(span, 'sorts nodes')
     if (['first', 'last'].includes(op) && first && isSet(first.type) && namesNodes(first.type))
       this.#tell(span, 'orders nodes')
     // What does not depend on the order of a list may be asked of one in any order.
@@ -160,7 +160,7 @@ export class Alike {
   }
 
   #order({ source, by }: TGenerator, span: Span): void {
-    if (by.length > 0 || inOrder(source.type)) this.#tell(span, 'puts nodes in order')
+    if (by.length > 0 || inOrder(source.type)) this.#tell(span, 'sorts nodes')
   }
 
   #pattern(pattern: TPattern, type: Type, span: Span): void {
@@ -203,7 +203,7 @@ export class Alike {
       for (const arm of stmt.arms) this.#pattern(arm.pattern, stmt.subject.type, stmt.span)
     }
     if (stmt.kind === 'for' && inOrder(stmt.source.type) && !this.#commutes(stmt)) {
-      this.#tell(stmt.span, 'goes over nodes in the order of their ids, and its rounds may not commute')
+      this.#tell(stmt.span, 'iterates over nodes in the order of their ids, and the iterations may not commute')
     }
     const chosen = this.#machine && this.#idle && chosenBy(this.#machine, stmt)
     const { exprs, blocks } = chosen ? { exprs: [chosen.of], blocks: [] } : partsOfStmt(stmt)

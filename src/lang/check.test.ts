@@ -69,15 +69,15 @@ describe('the checker', () => {
       },
     ])
     expect(diagnostics.flatMap(one => one.hint ?? [])).toEqual([
-      '`use far/a: Seat` brings it in',
-      '`use far/a: Sit` brings it in',
+      '`use far/a: Seat` imports it',
+      '`use far/a: Sit` imports it',
       'did you mean `f`?',
     ])
   })
 
   test('wants an int beside an int', () => {
     const { diagnostics } = check([{ module: 'a', file: 'a.mu', text: 'fn f(n: int): int = n + true\n' }])
-    expect(diagnostics.map(one => `${one.code} ${one.message}`)).toEqual(['MU030 this is bool, but int is wanted'])
+    expect(diagnostics.map(one => `${one.code} ${one.message}`)).toEqual(['MU030 this is bool, but int is expected'])
   })
 
   test('reports the mistakes of several items and files in one pass', () => {

@@ -28,8 +28,8 @@ const names: Readonly<Record<string, string>> = {
     world: 'a clause of the world',
   },
   ...{
-    act: 'an act',
-    fault: 'an act',
+    act: 'an action',
+    fault: 'an action',
     type: 'a type',
     pattern: 'a pattern',
     stmtArm: 'an arm',
@@ -43,7 +43,7 @@ const expressions =
 const expressionRules: ReadonlySet<string> = new Set(expressions)
 
 const kinds: Readonly<Record<string, string>> = {
-  ...{ name: 'a name', Name: 'a name in upper case', number: 'a number', text: 'a text in double quotes' },
+  ...{ name: 'a name', Name: 'a name in upper case', number: 'a number', text: 'a string in double quotes' },
   ...{ code: 'code in backquotes', duration: 'a duration such as 5s', float: 'a number' },
 }
 

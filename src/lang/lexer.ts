@@ -76,7 +76,12 @@ export function lex(text: string, file: string): Lexed {
   if (tokens.length === 0) headDoc = docOfFile(above, undefined)
   const deep = tooDeep(tokens)
   if (deep)
-    report('MU009', deep.span, `more than ${deepestNesting} brackets are open here`, 'give a part a name of its own')
+    report(
+      'MU009',
+      deep.span,
+      `more than ${deepestNesting} brackets are open here`,
+      'extract a part into a `const` or `fn`',
+    )
   return { tokens, remarks, headDoc, docs, diagnostics }
 }
 
@@ -109,7 +114,7 @@ function classify(type: string, text: string, complain: Complain): Pick<Token, '
           /(?<=.)_+([A-Za-z0-9]?)/g,
           (_, next: string) => next.toUpperCase(),
         )
-        complain('MU010', `names have no underscore inside: ${text}`, `write \`${better}\``)
+        complain('MU010', `names must not contain an underscore: ${text}`, `write \`${better}\``)
       }
       return { type: reserved.has(text) ? 'word' : type, text, value: text }
     }
@@ -129,9 +134,9 @@ function classify(type: string, text: string, complain: Complain): Pick<Token, '
 
 /** What people used to other languages write. */
 const habits: Readonly<Record<string, string>> = {
-  ';': 'statements need nothing between them',
+  ';': 'statements need no separator',
   '!': 'write `not`, or `!=`',
-  "'": 'texts stand in double quotes',
+  "'": 'strings use double quotes',
   '%': 'write `mod`',
   '\\': 'there are no anonymous functions; comprehensions and quantifiers take their place',
 }
@@ -141,7 +146,7 @@ function badCharacter(text: string, habit: string | undefined): [string, string?
   const name = `U+${point.toString(16).toUpperCase().padStart(4, '0')}`
   const shown = /[\p{L}\p{N}\p{P}\p{S}]/u.test(text) ? `\`${text}\`` : name
   const hint =
-    habit ?? habits[text] ?? (point > 126 ? 'letters of other scripts may stand in texts and comments' : undefined)
-  const message = `${shown} means nothing in this language`
+    habit ?? habits[text] ?? (point > 126 ? 'non-ASCII letters are allowed only in strings and comments' : undefined)
+  const message = `invalid character ${shown}`
   return hint === undefined ? [message] : [message, hint]
 }

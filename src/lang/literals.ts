@@ -17,7 +17,7 @@ export function readNumber(text: string, complain: Complain): NumberToken {
   if (whole.test(text)) return { type: 'number', value: exact(Number(plain), text, complain) }
   if (fraction.test(text)) {
     if (text.length > 40) {
-      complain('MU007', 'a float32 has no room for so many digits')
+      complain('MU007', 'too many digits for a float32')
       return { type: 'float', value: 0 }
     }
     return { type: 'float', value: Number(plain) }
@@ -27,7 +27,7 @@ export function readNumber(text: string, complain: Complain): NumberToken {
     const ms = Number((parts[1] as string).replaceAll('_', '')) * (msOf[parts[2] as string] as number)
     return { type: 'duration', value: exact(ms, text, complain) }
   }
-  complain('MU006', `${short(text)} is no number`, numberHint(text))
+  complain('MU006', `${short(text)} is not a number`, numberHint(text))
   return { type: /[a-z]/.test(text) ? 'duration' : 'number', value: 0 }
 }
 
@@ -40,8 +40,8 @@ function exact(value: number, text: string, complain: Complain): number {
 
 function numberHint(text: string): string {
   if (/^0[xob]/i.test(text)) return 'numbers are written in decimal'
-  if (/^[0-9_]+\.[0-9]+[a-z]+$/.test(text)) return 'durations are whole: write 1500ms, not 1.5s'
-  if (/^[0-9._]+$/.test(text)) return 'underscores stand between digits: 1_000'
+  if (/^[0-9_]+\.[0-9]+[a-z]+$/.test(text)) return 'durations are integers: write 1500ms, not 1.5s'
+  if (/^[0-9._]+$/.test(text)) return 'underscores are allowed only between digits: 1_000'
   return 'units are ms, s, min and h: 250ms'
 }
 
@@ -54,19 +54,19 @@ const escapes: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', '
 /** What a text in double quotes says. An unknown escape is complained about and left out. */
 export function readText(text: string, complain: Complain): string {
   const closed = /^"(?:\\.|[^"\\])*"$/s.test(text)
-  if (!closed) complain('MU004', 'this text has no closing quote on its line')
+  if (!closed) complain('MU004', 'this string has no closing quote on its line')
   const inside = text.slice(1, closed ? -1 : undefined)
-  if (/\p{Cs}/u.test(inside)) complain('MU005', 'this text has half of a character (a lone surrogate) in it')
+  if (/\p{Cs}/u.test(inside)) complain('MU005', 'this string contains a lone surrogate')
   return inside.replace(/\\(?:u\{([0-9A-Fa-f]{1,6})\}|([\s\S]?))/g, (whole, point: string | undefined, letter = '') => {
     if (point === undefined) {
       const known = escapes[letter]
       if (known === undefined && closed)
-        complain('MU005', `${whole} is no escape`, 'known are \\" \\\\ \\n \\t \\r and \\u{…}')
+        complain('MU005', `${whole} is not a valid escape`, 'valid escapes are \\" \\\\ \\n \\t \\r and \\u{…}')
       return known ?? ''
     }
     const code = Number.parseInt(point, 16)
     if (code <= 0x10ffff && !(code >= 0xd800 && code <= 0xdfff)) return String.fromCodePoint(code)
-    complain('MU005', `${whole} is no character`)
+    complain('MU005', `${whole} is not a valid character`)
     return ''
   })
 }

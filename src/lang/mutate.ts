@@ -17,7 +17,7 @@ export function mutated(
       const message =
         count === 1
           ? `\`${change.from}\` overlaps another change of this mutant`
-          : `\`${change.from}\` occurs ${count} times in machine ${mutant.machine.name}; it has to be once`
+          : `\`${change.from}\` occurs ${count} times in machine ${mutant.machine.name}; it must occur exactly once`
       return { severity: 'error', code: 'MU057', message, file: mutant.file, span: change.span }
     })
     return { program: undefined, diagnostics }

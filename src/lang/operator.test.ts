@@ -35,8 +35,8 @@ const errors = (text: string) =>
     .map(one => one.message)
 
 test('an operator that speaks to nodes that do not listen is refused', () => {
-  expect(errors(model('at any node'))).toEqual(['no machine of stones hears `Press`'])
-  expect(errors(model('at stones'))).toEqual(['no machine of stones hears `Press`'])
+  expect(errors(model('at any node'))).toEqual(['no machine of stones handles `Press`'])
+  expect(errors(model('at stones'))).toEqual(['no machine of stones handles `Press`'])
   expect(errors(model('at lamps'))).toEqual([])
 })
 

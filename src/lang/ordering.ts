@@ -35,7 +35,7 @@ export function goesOn(machine: TMachine, all: readonly Chosen[]): Telling[] {
   const isOne = (expr: TExpr) => expr.kind === 'field' && fields.has(expr.name)
   const found: Telling[] = []
   const tell = ({ span }: { readonly span: Span }) =>
-    found.push({ file: machine.file, span, what: 'hands on a node that was chosen by its id' })
+    found.push({ file: machine.file, span, what: 'passes on a node that was chosen by its id' })
   const look = (exprs: Iterable<TExpr>) => {
     for (const expr of exprs) if (namesNodes(expr.type)) for (const part of partsOf(expr)) if (isOne(part)) tell(part)
   }

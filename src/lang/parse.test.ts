@@ -15,7 +15,7 @@ describe('a syntax error', () => {
     ['const x: int 5', ['1:14 MU001 expected `<`, `?` or `=`, found `5`']],
     [
       'machine M { on S { x = 1 } }',
-      ['1:22 MU001 expected `.`, `[`, `(` or `:=`, found `=` (`:=` writes a variable, `==` compares)'],
+      ['1:22 MU001 expected `.`, `[`, `(` or `:=`, found `=` (`:=` assigns a variable, `==` compares)'],
     ],
     ['machine M { on S { if x = 1 { } } }', ['1:25 MU001 expected an operator or `{`, found `=` (`==` compares)']],
     ['machine M { on S { x := 1 ) } }', ['1:27 MU001 expected an operator, a statement, `return` or `}`, found `)`']],
@@ -28,10 +28,7 @@ describe('a syntax error', () => {
     ['machine M { on S { x := } }', ['1:25 MU001 expected an expression, found `}`']],
     ['machine M { state { } x }', ['1:23 MU001 expected a part of the machine or `}`, found `x`']],
     ['model M { world { crashes <= 1 rain } }', ['1:32 MU001 expected a clause of the world or `}`, found `rain`']],
-    [
-      'fn f(a: int, by: int): int = a',
-      ['1:14 MU008 `by` is a word of the language, so it cannot be a name: expected a name'],
-    ],
+    ['fn f(a: int, by: int): int = a', ['1:14 MU008 `by` is a reserved word, so it cannot be a name: expected a name']],
     [
       'const x: bool = a < b < c',
       [
@@ -40,29 +37,29 @@ describe('a syntax error', () => {
     ],
     [
       'const x: int = 1 + if a then b else c',
-      ['1:20 MU001 expected an expression, found `if` (put brackets around it)'],
+      ['1:20 MU001 expected an expression, found `if` (put parentheses around it)'],
     ],
-    ['signal A\nuse b: C', ['2:1 MU012 `use` stands before all declarations (move it to the head of the file)']],
+    ['signal A\nuse b: C', ['2:1 MU012 `use` must precede all declarations (move it to the top of the file)']],
     [
       'type T = { a: int',
-      ['1:18 MU002 the text ends too early: expected `<`, `?`, `,` or `}` (the `{` of line 1 is not closed)'],
+      ['1:18 MU002 unexpected end of file: expected `<`, `?`, `,` or `}` (the `{` of line 1 is not closed)'],
     ],
-    ['const x: int = 5;', ['1:17 MU003 `;` means nothing in this language (statements need nothing between them)']],
-    ['const x: text = "a\nsignal B', ['1:17 MU004 this text has no closing quote on its line']],
+    ['const x: int = 5;', ['1:17 MU003 invalid character `;` (statements need no separator)']],
+    ['const x: text = "a\nsignal B', ['1:17 MU004 this string has no closing quote on its line']],
     [
       'const x: text = "\\q\\u{d800}"',
       [
-        '1:17 MU005 \\q is no escape (known are \\" \\\\ \\n \\t \\r and \\u{…})',
-        '1:17 MU005 \\u{d800} is no character',
+        '1:17 MU005 \\q is not a valid escape (valid escapes are \\" \\\\ \\n \\t \\r and \\u{…})',
+        '1:17 MU005 \\u{d800} is not a valid character',
       ],
     ],
-    ['const x: duration = 5sec', ['1:21 MU006 5sec is no number (units are ms, s, min and h: 250ms)']],
-    ['const x: duration = 1.5s', ['1:21 MU006 1.5s is no number (durations are whole: write 1500ms, not 1.5s)']],
+    ['const x: duration = 5sec', ['1:21 MU006 5sec is not a number (units are ms, s, min and h: 250ms)']],
+    ['const x: duration = 1.5s', ['1:21 MU006 1.5s is not a number (durations are integers: write 1500ms, not 1.5s)']],
     [
       'const x: int = 9007199254740992',
       ['1:16 MU007 9007199254740992 is too large: numbers and milliseconds stay below 2^53'],
     ],
-    ['const my_x: int = 1', ['1:7 MU010 names have no underscore inside: my_x (write `myX`)']],
+    ['const my_x: int = 1', ['1:7 MU010 names must not contain an underscore: my_x (write `myX`)']],
   ])('in %j is explained', (text, messages) => {
     expect(wrong(text)).toEqual(messages)
   })

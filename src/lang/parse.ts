@@ -113,7 +113,7 @@ const nestedTooDeeply = {
   severity: 'error',
   code: 'MU009',
   message: 'this is nested too deeply',
-  hint: 'give a part a name of its own',
+  hint: 'extract a part into a `const` or `fn`',
 } as const
 
 /** Where the places are whose `///` lines are documentation. */

@@ -19,7 +19,7 @@ export function syntaxError(stuck: Stuck): Diagnostic {
     return {
       severity: 'error',
       code: 'MU002',
-      message: `the text ends too early: ${expected}`,
+      message: `unexpected end of file: ${expected}`,
       file,
       span: endOf(tokens),
       ...unclosed(stuck),
@@ -38,15 +38,15 @@ export function syntaxError(stuck: Stuck): Diagnostic {
     return {
       ...error,
       code: 'MU008',
-      message: `${shown} is a word of the language, so it cannot be a name: ${expected}`,
+      message: `${shown} is a reserved word, so it cannot be a name: ${expected}`,
     }
   }
   return { ...error, code: 'MU001', message: `${expected}, found ${shown}`, ...hintFor(token, stuck) }
 }
 
 export function lateUse(file: string, span: Span): Diagnostic {
-  const message = '`use` stands before all declarations'
-  return { severity: 'error', code: 'MU012', message, file, span, hint: 'move it to the head of the file' }
+  const message = '`use` must precede all declarations'
+  return { severity: 'error', code: 'MU012', message, file, span, hint: 'move it to the top of the file' }
 }
 
 const statementWords: ReadonlySet<string> = new Set(
@@ -57,13 +57,13 @@ const expressionWords: ReadonlySet<string> = new Set(['if', 'forall', 'exists', 
 
 function hintFor(token: Token, stuck: Stuck): { readonly hint?: string } {
   const { column, tokens, at } = stuck
-  if (/^==?$/.test(token.text) && wants(column, ':=')) return { hint: '`:=` writes a variable, `==` compares' }
+  if (/^==?$/.test(token.text) && wants(column, ':=')) return { hint: '`:=` assigns a variable, `==` compares' }
   if (token.text === '=' && wants(column, '==')) return { hint: '`==` compares' }
-  if (token.text === ':=' && wants(column, '=')) return { hint: '`=` gives the first value, `:=` a new one' }
+  if (token.text === ':=' && wants(column, '=')) return { hint: '`=` initialises, `:=` assigns' }
   if (comparisons.has(token.text) && wants(column, 'and'))
     return { hint: 'comparisons do not chain: write `a < b and b < c`' }
   if ((quantifiers.has(token.text) || token.text === 'if') && wants(column, '('))
-    return { hint: 'put brackets around it' }
+    return { hint: 'put parentheses around it' }
   if (isItemStart(tokens, at)) return unclosed(stuck)
   const hint = slipped(stuck) ?? missingComma(stuck)
   if (hint) return { hint }

@@ -17,8 +17,8 @@ describe('a module uses', () => {
   })
 
   test('no name that it has itself, or has from elsewhere', () => {
-    expect(messages('use base: over\nfn over(n: int): bool = n > 1')).toContain('`over` is here already')
-    expect(messages('use base: most, most\nfn twice(): int = 2 * most')).toEqual(['`most` is here already'])
+    expect(messages('use base: over\nfn over(n: int): bool = n > 1')).toContain('`over` is already in scope')
+    expect(messages('use base: most, most\nfn twice(): int = 2 * most')).toEqual(['`most` is already in scope'])
   })
 
   test('nothing that is not there', () => {

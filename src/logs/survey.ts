@@ -124,7 +124,7 @@ export async function* linesIn(log: HostLog): AsyncGenerator<LoggedLine[]> {
   for await (const lines of log.text.lines?.() ?? linesOf(log.text)) {
     for (const line of lines) if (wanted(line)) all.push(line)
     if (all.length > mostTurned)
-      throw new RangeError('it has the newest line first, and is too long to be turned round: leave out -r, or use tac')
+      throw new RangeError('it has the newest line first, and is too long to reverse: omit -r, or use tac')
   }
   yield all.reverse()
 }

@@ -122,7 +122,7 @@ export async function transitionsIn(text: LogText, wanted: ReadonlySet<string>):
         continue
       }
       if (kept > most.lines || hosts.size > most.hosts)
-        throw new Error(`at line ${line.number} it is too long to be judged at once: give fewer inputs`)
+        throw new Error(`at line ${line.number} it is too long to check at once: pass fewer inputs`)
       const of = hosts.get(host) ?? {
         planned: new Map(),
         whole: !summary.test(line.text) && !calculated.test(line.text),

@@ -27,12 +27,9 @@ export function checkChains({ resources, constraints }: Cib, document: Document)
     new Intractable(`line ${document.byId(id)?.line ?? 1}: with ${id}, ${why}`)
   const follow = (at: number, by: string, above: number): void => {
     const depth = above + 3 + (resources.at(at)?.members.size ?? 0)
-    if (depth > most.depth) throw refuse(by, 'too many resources in a row depend on each other')
+    if (depth > most.depth) throw refuse(by, 'the chain of dependent resources is too long')
     if (++chains > most.chains)
-      throw refuse(
-        by,
-        `colocations form more than ${most.chains} chains; utilization keeps many resources apart without any`,
-      )
+      throw refuse(by, `colocations form more than ${most.chains} chains; use utilization to keep many resources apart`)
     onTheWay.add(at)
     for (const { name, resource } of dependents.get(at) ?? [])
       if (!onTheWay.has(resource)) follow(resource, name, depth)

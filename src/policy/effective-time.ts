@@ -6,6 +6,6 @@ import { WrongRequest } from './wrong-request.ts'
 export function dated(root: Element, time: string | undefined): Element {
   if (time === undefined) return root
   const seconds = readInstant(time)
-  if (seconds === undefined) throw new WrongRequest(`${time} is no date and time as ISO 8601 has them`)
+  if (seconds === undefined) throw new WrongRequest(`${time} is not an ISO 8601 date and time`)
   return { ...root, attributes: { ...root.attributes, 'execution-date': String(seconds) } }
 }

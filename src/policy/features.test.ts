@@ -110,7 +110,7 @@ test('a number beyond all measure keeps nothing from moving', () => {
 
 test.each([
   [30, '-10', /line 4: with all, colocations form more than/],
-  [400, '10', /line 4: with all, too many resources in a row/],
+  [400, '10', /line 4: with all, the chain of dependent resources is too long/],
 ])('a set of %i with the score %s is refused instead of being worked on for ever', (length, score, message) => {
   const ids = Array.from({ length }, (_, i) => `r${i}`)
   const set = `<resource_set id="s">${ids.map(id => `<resource_ref id="${id}"/>`).join('')}</resource_set>`

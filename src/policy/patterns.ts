@@ -26,7 +26,9 @@ export function fitting(pattern: string, names: readonly string[]): readonly boo
     return [...(fits as boolean[])].map(one => one !== inverted)
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw error
-    throw new Intractable(`the rsc-pattern ${JSON.stringify(pattern.slice(0, 80))} takes too long on the names here`)
+    throw new Intractable(
+      `the rsc-pattern ${JSON.stringify(pattern.slice(0, 80))} takes too long to match these resource names`,
+    )
   }
 }
 

@@ -98,8 +98,8 @@ function isWarned(property: string, options: readonly string[]): boolean {
 }
 
 const words: Readonly<Record<string, string>> = {
-  oneQuorate: 'two views act',
-  agreed: 'members of one view disagree',
+  oneQuorate: 'split brain',
+  agreed: 'members of one partition disagree',
 }
 
 /** For whoever looks for the fault, or plays it: by cause, the lines, where else, and the steps of a shortest history. */
@@ -107,9 +107,9 @@ export function causesText(rows: readonly Surprises[]): string {
   const causes = causesOf(rows)
   const stopped = rows.filter(one => one.stopped !== undefined)
   const left = stopped.flatMap(({ nodes, options, stopped: why }) =>
-    wrapped(`not all was looked at: ${nodes} nodes with ${listed(options)}: ${why}`, 2),
+    wrapped(`incomplete search: ${nodes} nodes with ${listed(options)}: ${why}`, 2),
   )
-  if (causes.length === 0) return ['No surprising history.', ...left].map(line => `${line}\n`).join('')
+  if (causes.length === 0) return ['No counterexample.', ...left].map(line => `${line}\n`).join('')
   const groups = causes.flatMap((cause, i) => ['', ...told(cause, i + 1)])
   return [...groups.slice(1), ...(left.length > 0 ? ['', ...left] : [])].map(line => `${line}\n`).join('')
 }

@@ -17,10 +17,10 @@ export function checkText(report: Report, cpuSeconds: number, ink: Ink = plain):
   const lines = [`${ink.bold(report.model)}  ${mark}  ${ink.dim(counts)}`]
   if (report.bounded > 0)
     lines.push(
-      ink.dim(`  ${count(report.bounded)} states lie beyond the model's bounds (within …) and were not gone on from`),
+      ink.dim(`  ${count(report.bounded)} states are outside the model's bounds (within …) and were not expanded`),
     )
   for (const finding of report.findings) lines.push(...findingText(finding, ink))
-  for (const one of report.vacuous) lines.push(`  never seen: ${one}`)
+  for (const one of report.vacuous) lines.push(`  never reached: ${one}`)
   if (report.limit !== undefined) {
     lines.push(`  stopped at the limit of ${report.limit}. What grew most:`)
     for (const one of report.growing ?? []) lines.push(`    ${growthText(one)}`)
@@ -28,7 +28,7 @@ export function checkText(report: Report, cpuSeconds: number, ink: Ink = plain):
     if (report.growing?.length)
       lines.push(
         ink.dim(
-          '  If it has no end: bound a variable with `within`, messages with `links soup` or `timers early <= 1`.',
+          '  If the state space is infinite: bound a variable with `within`, messages with `links soup` or `timers early <= 1`.',
         ),
       )
   }
@@ -42,14 +42,14 @@ export function growthText({ what, measure, reached }: Growth): string {
 function whenText({ length, leadIn = [] }: Finding): string {
   const after = `after ${length} step${length === 1 ? '' : 's'}`
   if (length > 0) return after
-  return leadIn.length > 1 ? 'on the way to `begins`' : 'before the first step'
+  return leadIn.length > 1 ? 'before `begins` is reached' : 'before the first step'
 }
 
 /** A counterexample, step by step. */
 export function findingText(finding: Finding, ink: Ink): string[] {
-  const title = `  ${ink.bad(finding.property)} is violated ${whenText(finding)}:`
+  const title = `  ${ink.bad(finding.property)} ${finding.property === 'breach' ? '(a runtime error in the spec) occurs' : 'is violated'} ${whenText(finding)}:`
   const steps = (finding.leadIn ?? finding.steps).flatMap((step, i) => [
-    ...(i === finding.loop ? [ink.bold('      and then for ever:')] : []),
+    ...(i === finding.loop ? [ink.bold('      then this cycle repeats forever:')] : []),
     ...wrapped(`${String(i + 1).padStart(4)}. ${step.text}`, 6),
     ...step.changes.flatMap(change => wrapped(`        ${change}`, 10).map(ink.dim)),
   ])
@@ -57,7 +57,7 @@ export function findingText(finding: Finding, ink: Ink): string[] {
     title,
     ...wrapped(`      ${finding.text}`, 6).map(ink.dim),
     ...steps,
-    ...(finding.length > 0 ? [ink.dim(`      again: --path ${finding.path.join('/')}`)] : []),
+    ...(finding.length > 0 ? [ink.dim(`      replay: --path ${finding.path.join('/')}`)] : []),
   ]
 }
 

@@ -21,7 +21,7 @@ describe('the result of a check', () => {
     expect(text).toContain('nobody is violated after 5 steps:')
     expect(text).toContain('   1. node 1: Go, entering Waiting\n')
     expect(text).toContain('        node 1 heard: + 2\n')
-    expect(text).toContain(`again: --path ${report.findings[0]?.path.join('/')}`)
+    expect(text).toContain(`replay: --path ${report.findings[0]?.path.join('/')}`)
   })
 
   test('says of an incomplete search which limit it met and what grew', () => {

@@ -19,8 +19,8 @@ describe('coverage', () => {
     const both = coverageOf(machines, [explore(quiet), explore(asked)])
     const alone = coverageOf(machines, [explore(quiet)])
     expect(both.flatMap(missing).length).toBeLessThan(alone.flatMap(missing).length)
-    expect(alone.flatMap(missing)).toContain('Peer: never took Go')
-    expect(both.flatMap(missing)).not.toContain('Peer: never took Go')
+    expect(alone.flatMap(missing)).toContain('Peer: never received Go')
+    expect(both.flatMap(missing)).not.toContain('Peer: never received Go')
   })
 
   test('is told within 100 columns, and in the margin of the spec', () => {

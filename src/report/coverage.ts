@@ -36,7 +36,7 @@ function covered(kind: Site['kind'], i: number, { held, failed, made }: SiteCoun
 
 /** A line a machine, then each condition that went one way, each assignment never made, each input never taken. */
 export function coverageText(all: readonly MachineCoverage[]): string {
-  const lines = ['coverage by all steps that were run (each once, whatever the number of states)']
+  const lines = ['coverage of all executed steps (each distinct step counts once)']
   const width = Math.max(8, ...all.map(one => one.machine.name.length)) + 2
   lines.push(`  ${'machine'.padEnd(width)}conditions both ways   assignments   inputs taken`)
   for (const one of all) {
@@ -61,10 +61,11 @@ export function missing({ machine, counts, untaken }: MachineCoverage): string[]
   const sites = machine.sites.flatMap((site, i) => {
     if (covered(site.kind, i, counts)) return []
     const asked = (counts.held[i] ?? 0) + (counts.failed[i] ?? 0) > 0
-    const how = site.kind === 'assign' ? 'never made' : asked ? `always ${(counts.held[i] ?? 0) > 0}` : 'never asked'
+    const how =
+      site.kind === 'assign' ? 'never executed' : asked ? `always ${(counts.held[i] ?? 0) > 0}` : 'never evaluated'
     return [`${site.file}:${site.line}: ${how}: ${site.text}`]
   })
-  return [...sites, ...untaken.map(input => `${machine.name}: never took ${input}`)]
+  return [...sites, ...untaken.map(input => `${machine.name}: never received ${input}`)]
 }
 
 /** The text of a spec with what was gone through in its margin: `!` before a line with something that was not. */
@@ -91,5 +92,5 @@ export function annotated(text: string, file: string, all: readonly MachineCover
       .slice(0, width)
       .padStart(width)} | ${line}`
   })
-  return `${' '.repeat(width - 10)}true/false or made×\n${lines.join('\n')}`
+  return `${' '.repeat(width - 10)}true/false or executed×\n${lines.join('\n')}`
 }

@@ -43,7 +43,7 @@ ${style}</style>
       <svg id="picture" role="presentation"></svg>
     </div>
   </div>
-  <aside id="step" aria-label="the chosen step"></aside>
+  <aside id="step" aria-label="the selected step"></aside>
 </main>
 <p id="said" class="unseen" aria-live="polite"></p>
 <dialog id="keys">

@@ -88,16 +88,18 @@ function propertyCase(checked: Checked, name: string, severity: Severity, findin
 
 /** Of a property that nothing was found of. */
 function whyUndecided({ report, open, exhaustive }: Checked, name: string): string | undefined {
-  if (open) return open.properties.includes(name) ? 'not every history was looked at' : undefined
-  if (report.limit !== undefined) return 'the search did not end'
-  return report.verdict === 'violated' && !exhaustive ? 'the search ended at a violation of another' : undefined
+  if (open) return open.properties.includes(name) ? 'not every history was explored' : undefined
+  if (report.limit !== undefined) return 'the search is incomplete'
+  return report.verdict === 'violated' && !exhaustive
+    ? 'the search stopped at a violation of another property'
+    : undefined
 }
 
 function searchCase(checked: Checked): string {
   const { report, cpuSeconds } = checked
   const head = `    <testcase classname="${xml(report.model)}" name="search" time="${cpuSeconds.toFixed(3)}"`
   const open = whyOpen(checked)
-  const why = open ?? (report.verdict === 'vacuous' ? `never seen: ${report.vacuous.join(', ')}` : undefined)
+  const why = open ?? (report.verdict === 'vacuous' ? `never reached: ${report.vacuous.join(', ')}` : undefined)
   const out = `<system-out>${xml(`${report.distinct} distinct, ${report.generated} generated, depth ${report.depth}`)}</system-out>`
   if (why === undefined) return `${head}>\n      ${out}\n    </testcase>\n`
   const type = open === undefined ? report.verdict : 'incomplete'

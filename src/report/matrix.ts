@@ -85,12 +85,12 @@ export function matrixText(matrix: Matrix): string {
   })
   return [
     ...wrapped(
-      `The fewest faults (partitions, crashes and losses of the quorum device, up to ${matrix.faults}, after boots in any order) that lead to each finding; a dot: none does; a question mark: not all was looked at.`,
+      `The fewest faults (partitions, crashes and losses of the quorum device, up to ${matrix.faults}, with any boot order) that lead to each finding; a dot: none does; a question mark: the search is incomplete.`,
       0,
     ),
-    ...wrapped(`Options: ${letters.join(', ')}. Left out: ${matrix.leftOut.join(', ')}.`, 0),
+    ...wrapped(`Options: ${letters.join(', ')}. Not covered: ${matrix.leftOut.join(', ')}.`, 0),
     ...wrapped(
-      'With a quorum device corosync refuses two_node, last_man_standing, and auto_tie_breaker where it is on: what it refuses has no lines then.',
+      'With a quorum device corosync rejects two_node, last_man_standing, and auto_tie_breaker where it is on: those combinations have no rows.',
       0,
     ),
     '',
@@ -136,17 +136,17 @@ ${style}</style>
 <body>
 <header>
   <h1>What the options of votequorum allow</h1>
-  <p>A number is the fewest faults, partitions, crashes and losses of the quorum device, that lead to a finding, after boots in any order;
-  up to ${matrix.faults} were tried. <b>·</b> none does; <b>?</b> not every history was looked at. Every node has one vote.
-  Choose a number to see the shortest history, with what <code>corosync-quorumtool -s</code> shows on every node.
-  Left out: ${xml(plain(matrix.leftOut.join(', ')))}.</p>
+  <p>A number is the fewest faults, partitions, crashes and losses of the quorum device, that lead to a finding, with any boot order;
+  up to ${matrix.faults} were tried. <b>·</b> none does; <b>?</b> not every history was explored. Every node has one vote.
+  Select a number to see the shortest counterexample, with what <code>corosync-quorumtool -s</code> shows on every node.
+  Not covered: ${xml(plain(matrix.leftOut.join(', ')))}.</p>
   <fieldset id="sizes"><legend>nodes</legend></fieldset>
   <fieldset id="options"><legend>options</legend></fieldset>
   <fieldset id="more"><legend>rows</legend></fieldset>
 </header>
 <main>
   <div id="scroll"><table id="table"></table></div>
-  <aside id="story" aria-live="polite"><p>Nothing is chosen.</p></aside>
+  <aside id="story" aria-live="polite"><p>Nothing is selected.</p></aside>
 </main>
 <script type="application/json" id="matrix">${scriptJson({ ...matrix, columns })}</script>
 <script>

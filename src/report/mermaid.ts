@@ -6,7 +6,7 @@ export function mermaid(story: Story): string {
   const names = story.nodes.map(id => `n${id}`)
   const lines = ['sequenceDiagram', ...story.nodes.map(id => `    participant n${id} as node ${id}`)]
   for (const [i, step] of story.steps.entries()) {
-    if (i === story.loop) lines.push('    loop for ever')
+    if (i === story.loop) lines.push('    loop forever')
     lines.push(`    ${lineOf(step, names)}`)
   }
   if (story.loop !== undefined) lines.push('    end')

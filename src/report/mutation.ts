@@ -29,7 +29,7 @@ export function mutationText(results: readonly Outcome[], named: readonly Named[
       ? ''
       : `, score ${((100 * count('killed')) / decided).toFixed(0)} % without those that look equivalent`
   return `${[
-    `${ink.bold('mutants')}  ${results.length - count('does not check')} that check${score}`,
+    `${ink.bold('mutants')}  ${results.length - count('does not check')} that compile${score}`,
     `  ${'operator'.padEnd(16)}${fates.map(fate => `  ${fate}`).join('')}`,
     ...names.map(name => row(name, name)),
     row('all'),

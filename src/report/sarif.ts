@@ -10,7 +10,7 @@ export function sarif(all: readonly Checked[], version: string, machines: readon
   const rules = new Map<string, object>()
   const results = all.flatMap(one => [
     ...one.report.findings.map(finding => violated(one, finding)),
-    ...one.report.vacuous.map(what => note(one, 'vacuous', 'warning', `never seen: ${what}`)),
+    ...one.report.vacuous.map(what => note(one, 'vacuous', 'warning', `never reached: ${what}`)),
     ...incomplete(one),
     ...guards(one, machines),
     ...(one.diagnostics ?? []).map(diagnostic => diagnosed(one, diagnostic)),
@@ -45,9 +45,9 @@ function incomplete(one: Checked): object[] {
 }
 
 const builtIn: Readonly<Record<string, string>> = {
-  vacuous: 'the search met nothing of what was meant',
-  incomplete: 'the search did not end',
-  guard: 'a condition went one way only',
+  vacuous: 'the result is vacuous: an intended situation was never reached',
+  incomplete: 'the search is incomplete',
+  guard: 'a condition was always true or always false',
 }
 
 function violated(one: Checked, finding: Located): object {

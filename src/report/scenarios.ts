@@ -9,7 +9,7 @@ export function scenariosText(results: readonly ScenarioResult[]): string {
     ...values.map(one => `        ${one.name}: ${one.value}`),
   ])
   const good = results.length - wrong.length
-  return [...told, `${good} of ${results.length} scenarios go as they say`].map(line => `${line}\n`).join('')
+  return [...told, `${good} of ${results.length} scenarios pass`].map(line => `${line}\n`).join('')
 }
 
 /** The same for machines. */

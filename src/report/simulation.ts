@@ -6,7 +6,7 @@ export function simulationText(one: Simulation, cpuSeconds: number, again: strin
   const verdict = one.found
     ? ink.bad('violated')
     : one.limit === undefined
-      ? ink.good('nothing found')
+      ? ink.good('no violation')
       : ink.bad('incomplete')
   const rate = cpuSeconds > 0 ? `, ${count(Math.round((one.steps / cpuSeconds) * 60))} steps/min` : ''
   const counts = `${count(one.runs)} walks, ${count(one.steps)} steps, ${cpuSeconds.toFixed(2)} s CPU${rate}`
@@ -14,12 +14,12 @@ export function simulationText(one: Simulation, cpuSeconds: number, again: strin
   if (one.limit !== undefined) lines.push(`  stopped at the limit of ${one.limit}`)
   if (one.found) {
     const { run, length, finding, shortest } = one.found
-    const how = shortest ? 'none is shorter' : 'no step of it can be left out'
+    const how = shortest ? 'a shortest counterexample' : 'no step can be removed'
     lines.push(ink.dim(`  found by walk ${run} after ${length} steps, shrunk to ${finding.length}: ${how}`))
     lines.push(...findingText(finding, ink))
   }
-  for (const name of one.unseen) lines.push(`  never seen: sometimes ${name}`)
-  lines.push(ink.dim(`  again: ${again}`))
+  for (const name of one.unseen) lines.push(`  never reached: sometimes ${name}`)
+  lines.push(ink.dim(`  reproduce: ${again}`))
   return `${lines.join('\n')}\n`
 }
 

@@ -29,7 +29,7 @@ export function printOwner({ leader, term, releasing }: TicketStatus): string {
 function nodeRows(status: Status): (readonly [string, string | number])[] {
   const yes = (value: boolean | undefined) => (value === undefined ? 'unknown' : value ? 'yes' : 'no')
   return [
-    ['node', `${status.node} (up ${(status.uptime / 1000).toFixed(1)} s, life ${status.incarnation + 1})`],
+    ['node', `${status.node} (up ${(status.uptime / 1000).toFixed(1)} s, process start ${status.incarnation + 1})`],
     ['phase', status.phase ?? 'unknown'],
     ['ring', status.ring ?? 'none'],
     ['members', status.members?.join(' ') ?? 'none'],
@@ -67,10 +67,10 @@ function viewRows(views: ViewStatus): (readonly [string, string])[] {
   const dirty = reports.map(one => `${one.node} ${processIs[one.standing]}${one.view ? `, ${named(one.view)}` : ''}`)
   return [
     ['group with views', group],
-    ['its state', reason === undefined ? phase : `${phase}: ${reason}`],
-    ['its process here', processIs[standing]],
-    ...(view ? [['last view here', `${named(view)}, of ${view.members.join(' ')}`] as const] : []),
-    ...dirty.map(line => ['said by node', line] as const),
+    ['group state', reason === undefined ? phase : `${phase}: ${reason}`],
+    ['local process', processIs[standing]],
+    ...(view ? [['last local view', `${named(view)}, of ${view.members.join(' ')}`] as const] : []),
+    ...dirty.map(line => ['reported by node', line] as const),
     ...(waitsFor.length > 0 ? [['waits for', waitsFor.join(' ')] as const] : []),
   ]
 }

@@ -48,14 +48,14 @@ function kindOf({ input }: Event): string {
 }
 
 function inputText({ input, effects }: Event): string {
-  const out = effects.flatMap(one => (one.kind === 'emit' ? [`, says ${textOf(one.signal)}`] : [])).join('')
+  const out = effects.flatMap(one => (one.kind === 'emit' ? [`, emits ${textOf(one.signal)}`] : [])).join('')
   switch (input.kind) {
     case 'message':
       return `receives ${name(input.message)} from ${input.from}${out}`
     case 'timer':
       return `${name(input.timer)}${out}`
     case 'configure':
-      return `configures ${input.machine} anew${out}`
+      return `reconfigures ${input.machine}${out}`
     case 'signal':
       return `${textOf(input.signal)}${out}`
     default:

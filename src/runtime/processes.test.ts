@@ -207,8 +207,8 @@ describe('the command line', () => {
   test('takes a group with views by its name, and nodes of the file to take part', async () => {
     writeFileSync(at('two.conf'), printCorosyncConf(await confOf(2)))
     const told = (...args: string[]) => refused('node', '--config', at('two.conf'), '--id', '1', ...args)
-    expect(await told('--views', '')).toEqual([4, 'muster node: --views is a name of 1 to 114 bytes\n'])
-    expect(await told('--view-nodes', '1')).toEqual([4, 'muster node: --view-nodes wants --views\n'])
+    expect(await told('--views', '')).toEqual([4, 'muster node: --views must be a name of 1 to 114 bytes\n'])
+    expect(await told('--view-nodes', '1')).toEqual([4, 'muster node: --view-nodes requires --views\n'])
     expect(await told('--views', 'db', '--view-nodes', '1,7')).toEqual([
       4,
       'muster node: --view-nodes: 1,7 is no list of nodes of two.conf, as in 1,2\n',
@@ -222,7 +222,7 @@ describe('the command line', () => {
       writeFileSync(at(name), printCorosyncConf({ ...conf, nodes, totem }))
       return refused('node', '--config', at(name), '--id', '1', '--state', at('away'))
     }
-    expect(await told('away.conf', conf.totem)).toEqual([4, expect.stringContaining('where anybody could forge them')])
+    expect(await told('away.conf', conf.totem)).toEqual([4, expect.stringContaining('could be forged')])
     const plain = await told('plain.conf', { ...conf.totem, plain: true })
     expect(plain).toEqual([1, expect.stringContaining('can forge members, tokens and votes')])
   })
@@ -249,7 +249,7 @@ describe('the command line', () => {
       stdout: expect.stringMatching(/quorate +yes/),
     })
     const second = await refused('node', '--config', config, '--id', '1', '--state', home)
-    expect(second).toEqual([1, expect.stringContaining('a node runs here already')])
+    expect(second).toEqual([1, expect.stringContaining('a node is already running here')])
     expect(await node.stop()).toBe(0)
     expect(readFileSync(trace, 'utf8').trimEnd().split('\n').at(-1)).toContain('"kind":"stop"')
   })

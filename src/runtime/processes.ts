@@ -78,7 +78,7 @@ export function nodeProcess(options: ProcessOptions): NodeProcess {
       made.on('close', (code, signal) => {
         child = undefined
         if (!expected && rebooted && signal === 'SIGKILL') reboot(rebooted)
-        else if (!expected) surprises.push(`node ${id} ended by itself (${signal ?? `exit ${code}`})`)
+        else if (!expected) surprises.push(`node ${id} exited unexpectedly (${signal ?? `exit ${code}`})`)
         resolve(code ?? 1)
       })
     })
@@ -99,7 +99,7 @@ export function nodeProcess(options: ProcessOptions): NodeProcess {
   async function answers(): Promise<void> {
     const until = performance.now() + startLimit
     while (performance.now() < until) {
-      if (!child) throw new Error(surprises.at(-1) ?? `node ${id} ended`)
+      if (!child) throw new Error(surprises.at(-1) ?? `node ${id} exited`)
       try {
         await ask(socket, { do: 'status' }, 1000)
         return

@@ -75,7 +75,7 @@ test('a file that is not as it was written is refused', () => {
       const bad = Buffer.from(good)
       bad[at] = (bad[at] as number) ^ by
       writeFileSync(file, cut ? good.subarray(0, at) : bad)
-      expect(() => readCheckpoint(file)).toThrow(/is no checkpoint|is damaged/)
+      expect(() => readCheckpoint(file)).toThrow(/is not a version 1 checkpoint|is damaged/)
     }),
   )
 })

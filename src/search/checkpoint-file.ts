@@ -32,9 +32,10 @@ export function readCheckpoint(file: string): Resumed {
   const first = all.indexOf(10)
   const line = all.subarray(0, Math.max(0, first)).toString('latin1')
   const kind = Object.values(magic).find(one => line.startsWith(one))
-  if (kind === undefined) throw new Error(`${file} is no checkpoint of version 1`)
+  if (kind === undefined) throw new Error(`${file} is not a version 1 checkpoint`)
   const rest = all.subarray(first + 1)
-  if (digestOf(rest) !== line.slice(kind.length)) throw new Error(`${file} is damaged: it is not as it was written`)
+  if (digestOf(rest) !== line.slice(kind.length))
+    throw new Error(`${file} is damaged: its content changed after it was written`)
   const end = rest.indexOf(10)
   const header: unknown = JSON.parse(rest.subarray(0, end).toString('utf8'))
   if (kind === magic.parted) return { ...(header as PartedCheckpoint), file }
@@ -88,7 +89,7 @@ export function writeSynced(file: string, pieces: Iterable<Uint8Array>): void {
 export function readAt(from: number, bytes: Uint8Array, position: number): number {
   for (let at = 0; at < bytes.length; ) {
     const read = readSync(from, bytes, at, Math.min(mostBytes, bytes.length - at), position + at)
-    if (read === 0) throw new Error('a checkpoint was cut short while it was read')
+    if (read === 0) throw new Error('a checkpoint was truncated while it was read')
     at += read
   }
   return bytes.length

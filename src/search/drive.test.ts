@@ -23,7 +23,7 @@ describe('what ends a search', () => {
     needed = 0.8
     expect(asked()).toBe(false)
     garbage = 0.1
-    expect(asked()).toMatch(/^memory for objects/)
+    expect(asked()).toMatch(/^the JavaScript heap/)
   })
 
   it('is an interrupt, and the time', () => {

@@ -81,7 +81,7 @@ export function enough(interrupt: Interrupt, seconds: number | undefined, object
     if (Date.now() > until) return 'time'
     if (asked++ % 64 === 0 && objects.full() > nearlyFull) {
       objects.collect()
-      if (objects.full() > full) return 'memory for objects (node --max-old-space-size)'
+      if (objects.full() > full) return 'the JavaScript heap (node --max-old-space-size)'
     }
     return false
   }

@@ -106,9 +106,9 @@ export async function exploreModel(
 /** Why a model cannot be explored, or not from this checkpoint. */
 export function refusedBy(model: TModel, closed: ClosedModel, checkpoint: Checkpoint | undefined): string[] {
   const refused = [...closed.refused]
-  if (model.world.running) refused.push('its clocks are running: `muster simulate` plays it')
+  if (model.world.running) refused.push('it has `clocks running`: use `muster simulate`')
   if (checkpoint && checkpoint.hash !== hashOf(closed))
-    refused.push(`the checkpoint is of another model, or of other specs: of ${checkpoint.model}`)
+    refused.push(`the checkpoint belongs to another model or spec version: ${checkpoint.model}`)
   return refused
 }
 
@@ -136,11 +136,11 @@ function reductionOf(
   const notes: string[] = []
   const { classes, telling, idle }: Exchangeable = symmetry ? exchangeable(model, closed) : { classes: [], telling: [] }
   const ids = (one: readonly number[]) => one.map(i => closed.nodes[i]?.self).join(', ')
-  for (const one of classes) notes.push(`symmetry: nodes ${ids(one)} may be exchanged`)
+  for (const one of classes) notes.push(`symmetry: nodes ${ids(one)} are interchangeable`)
   if (symmetry && classes.length === 0)
     notes.push(
       telling.length === 0
-        ? 'symmetry: no two nodes have the same place in this model'
+        ? 'symmetry: no two nodes are interchangeable in this model'
         : `symmetry: none, since ${telling
             .slice(0, 3)
             .map(one => `${one.file}:${one.span.line} ${one.what}`)

@@ -63,7 +63,7 @@ describe.skipIf(availableParallelism() < 2)('jobs side by side', () => {
     process.emit('SIGINT')
     const { status, stdout, stderr } = await ran
     expect(status).toBe(2)
-    expect(stderr).toMatch(/Ctrl-C: only \d rows were begun/)
+    expect(stderr).toMatch(/Ctrl-C: only \d rows were started/)
     expect(stdout).toContain('The fewest faults')
   })
 })

@@ -90,7 +90,7 @@ class Pool<J, R> {
       else resolve({ done: answer.done })
       now = this.#hand(child)
     })
-    const gone = (how: string) => this.#results[now ?? -1]?.reject(new Error(`a process that searched ended: ${how}`))
+    const gone = (how: string) => this.#results[now ?? -1]?.reject(new Error(`a search process exited: ${how}`))
     child.once('error', error => gone(error.message))
     child.once('exit', (code, signal) => gone(signal ?? `exit code ${code}`))
     return child

@@ -41,7 +41,7 @@ export async function earlierSpecs(...asked: Parameters<typeof earlierRelease>):
 /** Keeps the specs of a folder, by default the shipped ones, as those of a release. */
 export async function keepSpecs(name: string, folder?: string): Promise<string> {
   const { program, sources } = await loadSpecs(folder)
-  if (!program) throw new Error('the specs have errors: muster check says which')
+  if (!program) throw new Error('the specs have errors: run muster check for details')
   const release: Release = {
     hashes: Object.fromEntries([...machinesOf(program)].map(([machine, { hash }]) => [machine, hash])),
     sources: sources

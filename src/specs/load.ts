@@ -27,7 +27,7 @@ export interface Specs {
 /** Every `.mu` below a folder, in the order of their paths; files are named `spec/…` whatever the folder is called. */
 export function readSources(folder: string, label = 'spec', prefix = ''): Source[] {
   if (!statSync(folder, { throwIfNoEntry: false })?.isDirectory())
-    throw Object.assign(new Error(`${folder} is no folder of specs`), { code: 'MUSTER_NO_SPECS' })
+    throw Object.assign(new Error(`${folder} is not a folder of specs`), { code: 'MUSTER_NO_SPECS' })
   return readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .filter(isSpecFile)
     .map(name => name.split(path.sep).join('/'))

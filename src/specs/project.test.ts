@@ -38,7 +38,7 @@ describe('a project', () => {
     const linked = (await linkMachines(program))('Votequorum')
     expect(linked.step).toBe((await generatedMachines(['Votequorum'])).get('Votequorum')?.step)
     expect(linked.sites[0]?.file).toBe('muster-ha/spec/votequorum.mu')
-    expect(() => configureNode({ name: 'S', machines: [linked] }, 1)).toThrow('votes must be given')
+    expect(() => configureNode({ name: 'S', machines: [linked] }, 1)).toThrow('votes is required')
   })
 
   test('gets the models that it names, with their bases', async () => {

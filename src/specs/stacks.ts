@@ -71,6 +71,6 @@ async function generated(names: readonly string[]): Promise<((name: string) => A
 
 async function interpreted(): Promise<(name: string) => AnyMachine> {
   const { program } = await loadSpecs(shippedFolder())
-  if (!program) throw new Error('the specs have errors: muster check says which')
+  if (!program) throw new Error('the specs have errors: run muster check for details')
   return linkMachines(program)
 }

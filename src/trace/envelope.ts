@@ -29,7 +29,7 @@ function is(what: string, fits: (json: unknown) => boolean): Check {
 const text = is('a text', json => typeof json === 'string')
 const anything = is('a value', json => json !== undefined)
 const node = is('a node id', json => Number.isInteger(json) && (json as number) >= 1 && (json as number) <= 0xffff_ffff)
-const count = is('a number from 0', json => Number.isSafeInteger(json) && (json as number) >= 0)
+const count = is('a non-negative number', json => Number.isSafeInteger(json) && (json as number) >= 0)
 const time = is('milliseconds', json => typeof json === 'number' && json >= 0 && Number.isFinite(json))
 const ms = is('whole milliseconds', json => Number.isSafeInteger(json))
 const digest = is('16 hexadecimal digits', json => typeof json === 'string' && /^[0-9a-f]{16}$/.test(json))
@@ -58,7 +58,7 @@ function object(members: Readonly<Record<string, Check>>): Check {
       const wrong = check(json[name])
       if (wrong) return within(name, wrong)
     }
-    for (const name in json) if (!names.has(name)) return { path: [name], why: `no member is called ${show(name)}` }
+    for (const name in json) if (!names.has(name)) return { path: [name], why: `unknown member ${show(name)}` }
     return undefined
   }
 }

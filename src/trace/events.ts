@@ -61,7 +61,7 @@ export function decodeInput(stack: Stack, input: TraceInput): OutsideInput | Uns
     }
     case 'signal': {
       const shape = find(stack, machine => machine.hears, kindOf(input.signal))
-      if (!shape) return missing(['input', 'signal', 'kind'], `${stack.name} hears no`, input.signal)
+      if (!shape) return missing(['input', 'signal', 'kind'], `${stack.name} handles no`, input.signal)
       const signal = decode(shape, input.signal)
       if ('misfit' in signal) return misfit(['input', 'signal'], signal.misfit)
       return { input: { kind: 'signal', signal: signal.value as Named, ...decodeLeft(stack, input) } }
@@ -80,7 +80,7 @@ export function decodeInput(stack: Stack, input: TraceInput): OutsideInput | Uns
       return { input: { kind: 'start' } }
     case 'configure':
     case 'stop':
-      throw new TypeError(`a ${input.kind} is no input of a machine`)
+      throw new TypeError(`a ${input.kind} is not an input of a machine`)
   }
 }
 
@@ -145,7 +145,8 @@ export function decodeKept(
     for (const field of machine.state.filter(isDurable)) {
       const given = kept[machine.name]?.[field.name]
       const path = ['input', 'kept', machine.name, field.name]
-      if (given === undefined) return { path: path.slice(0, 2), why: `no ${machine.name}.${field.name} is kept` }
+      if (given === undefined)
+        return { path: path.slice(0, 2), why: `${machine.name}.${field.name} is missing from the stored state` }
       const value = decode(field.shape, given)
       if ('misfit' in value) return misfit(path, value.misfit)
       state[field.name] = value.value

@@ -65,7 +65,7 @@ describe('reading a trace', () => {
       '1:29 TR005 version 1 of the trace format; this Muster reads version 2',
     ],
     ['a wrong member', header().replace('"stack":"S"', '"stack":7'), '1:64 TR003 expected a text, found 7'],
-    ['a member too many', event(0).replace('{"node', '{"x":0,"node'), '1:6 TR003 no member is called "x"'],
+    ['a member too many', event(0).replace('{"node', '{"x":0,"node'), '1:6 TR003 unknown member "x"'],
     ['a missing member', header().replace('"stack":"S",', ''), '1:1 TR003 the member stack is missing'],
     ['a list', '[1]', '1:1 TR003 expected an object, found [1]'],
     ['a null', 'null', '1:1 TR003 expected an object, found null'],
@@ -76,7 +76,7 @@ describe('reading a trace', () => {
   it('refuses a file that is not there, a folder, what is no UTF-8, and a line without end', () => {
     expect([...readTrace(path.join(folder, 'nowhere'))]).toMatchObject([{ diagnostic: { code: 'TR006' } }])
     expect([...readTrace(folder)]).toMatchObject([{ diagnostic: { code: 'TR006' } }])
-    expect(lines(Buffer.from([0x7b, 0xff, 0x7d, 10]))).toEqual(['1:1 TR002 the line is no UTF-8'])
+    expect(lines(Buffer.from([0x7b, 0xff, 0x7d, 10]))).toEqual(['1:1 TR002 the line is not UTF-8'])
     expect(lines(Buffer.alloc(65 * 1024 * 1024, 0x20))).toEqual(['1:1 TR002 the line has more than 67108864 bytes'])
   })
 

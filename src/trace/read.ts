@@ -81,7 +81,7 @@ export function* readTrace(file: string): Generator<Line> {
 
 /** Most lines are events just as the recorder writes them: no more is made of these than somebody asks for. */
 function lineOf(raw: RawLine): Line {
-  if (raw.garbled) return { kind: 'problem', diagnostic: diagnostic(raw, 'TR002', 0, 'the line is no UTF-8') }
+  if (raw.garbled) return { kind: 'problem', diagnostic: diagnostic(raw, 'TR002', 0, 'the line is not UTF-8') }
   const event = WrittenEvent.of(raw.bytes, raw.start, raw.end)
   // Headers stay, and their blocks are not to.
   return event ? { kind: 'event', event, at: raw } : parseLine({ file: raw.file, line: raw.line, text: raw.text })

@@ -24,6 +24,6 @@ test('a line that was torn within a character is torn like any other, and what f
   expect(kinds(header(0), '\n', torn, '\n', header(1), '\n')).toEqual(['header', 'torn', 'header'])
   expect(kinds(header(0), '\n', torn, '\n', `${said}"}},"effects":[],"digest":"0123456789abcdef"}\n`)).toEqual([
     'header',
-    'the line is no UTF-8',
+    'the line is not UTF-8',
   ])
 })

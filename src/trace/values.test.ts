@@ -105,7 +105,7 @@ describe('values in traces', () => {
     )
   })
 
-  it('have the text of what they are encoded as, without it', () => {
+  it('have the recorded version of what they are encoded as, without it', () => {
     fc.assert(
       fc.property(shaped, ({ shape, value }) => {
         expect(textOf(shape, value)).toBe(JSON.stringify(encode(shape, value)))
@@ -135,9 +135,9 @@ describe('values in traces', () => {
   })
 
   it.each<[string, Shape, unknown, string, (string | number)[]]>([
-    ['a number with a fraction', int, 1.5, 'a whole number', []],
-    ['a number beyond 2^53', int, 2 ** 53, 'a whole number', []],
-    ['a number out of its range', { kind: 'int', min: 0, max: 3 }, 4, 'a whole number from 0 to 3', []],
+    ['a number with a fraction', int, 1.5, 'an integer', []],
+    ['a number beyond 2^53', int, 2 ** 53, 'an integer', []],
+    ['a number out of its range', { kind: 'int', min: 0, max: 3 }, 4, 'an integer from 0 to 3', []],
     ['node 0', node, 0, 'a node id from 1 to 4294967295', []],
     ['a set out of order', { kind: 'set', of: node }, [2, 1], 'items in ascending order, each once', [1]],
     ['a set with an item twice', { kind: 'set', of: node }, [2, 2], 'items in ascending order, each once', [1]],
@@ -146,7 +146,7 @@ describe('values in traces', () => {
     ['a field too many', ring, { rep: 1, seq: 2, x: 3 }, 'no field "x" in Ring', ['x']],
     ['a wrong case', tieBreaker, { kind: 'Lowest' }, 'one of Off, Listed', ['kind']],
     ['a case called like a method', tieBreaker, { kind: 'constructor' }, 'one of Off, Listed', ['kind']],
-    ['something wrong deep down', { kind: 'list', of: ring }, [{ rep: 1, seq: 'x' }], 'a whole number', [0, 'seq']],
+    ['something wrong deep down', { kind: 'list', of: ring }, [{ rep: 1, seq: 'x' }], 'an integer', [0, 'seq']],
     ['a pair of three', { kind: 'map', key: node, of: int }, [[1, 2, 3]], 'a pair of key and value', [0]],
   ])('refuse %s and say where', (_, shape, json, expected, path) => {
     const back = decode(shape, json)

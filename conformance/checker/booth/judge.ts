@@ -55,7 +55,7 @@ export function judgeTickets(heard: readonly Heard[], laws: AnyMachine): Capture
     const rejection = {
       ...{ packet: datagram.index, time: datagram.time, after, node: leader, kind: 'Heartbeat acknowledged', led: [] },
       way: `${datagram.from.address} to ${datagram.to.address}`,
-      what: `the ticket ${ticket} has two owners: ${datagram.to.address} owns it now, and the lease of another site goes on`,
+      what: `the ticket ${ticket} has two owners: ${datagram.to.address} owns it now, and the lease of another site is still valid`,
       ...{ law: broken.property, ...(site && { site }) },
     }
     return { judgement: 'rejected', rejection, ...coverage(i) }

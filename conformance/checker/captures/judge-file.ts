@@ -30,22 +30,22 @@ export function readRing(
 
 /** Laws take the order of the file for the order of events: what broke one here may only have come from another clock. */
 function outOfOrder({ datagrams, nodes, laws, notes }: CaptureJudgement): CaptureJudgement {
-  const cause = 'these are captures of several machines in one file, and their order contradicts itself'
-  const reasons = [`${cause}: judge the capture of each machine alone`]
+  const cause = 'this file merges captures of several hosts in an inconsistent order'
+  const reasons = [`${cause}: check each host's capture separately`]
   return { judgement: 'undetermined', merged: true, reasons, datagrams, nodes, laws, notes }
 }
 
 /** Where more was cut off than judged, that the rest breaks no law says little. */
 function caughtInPart(judged: CaptureJudgement, cutOff: number): CaptureJudgement {
-  const cure = 'which "tcpdump -s 0" catches whole'
+  const cure = 'use "tcpdump -s 0" to capture whole packets'
   if (judged.judgement === 'rejected' || (judged.judgement === 'accepted' && cutOff <= judged.datagrams))
-    return { ...judged, notes: [...judged.notes, `packets caught in part only, ${cure}: ${cutOff}`] }
+    return { ...judged, notes: [...judged.notes, `truncated packets (${cure}): ${cutOff}`] }
   const { datagrams, nodes, laws, notes } = judged
   const reasons = [
-    `${cutOff} packets were caught in part only, ${cure}`,
+    `${cutOff} packets are truncated; ${cure}`,
     ...(judged.judgement === 'undetermined'
       ? judged.reasons
-      : [`the ${datagrams} datagrams caught whole break no law`]),
+      : [`the ${datagrams} complete datagrams violate no property`]),
   ]
   return { judgement: 'undetermined', reasons, datagrams, nodes, laws, notes }
 }

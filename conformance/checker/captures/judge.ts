@@ -68,7 +68,7 @@ export async function wireLawsOf(program: TProgram): Promise<WireLaws | undefine
   return { laws: lawsOneByOne(machineOf('WireLaws'), program), evs: machineOf('Evs') }
 }
 
-export const nothingToRead = 'there is nothing of corosync in it that can be read'
+export const nothingToRead = 'it contains no readable corosync traffic'
 
 /** Datagrams kept to tell what led to a rejection, and how many of them are told. */
 const mostKept = 512
@@ -100,9 +100,9 @@ export function judgeCapture(
     notes: [
       ...more,
       ...missing,
-      ...[...tally.unread].map(([reason, count]) => `of corosync, but cannot be read (${reason}): ${count}`),
-      ...(tally.others > 0 ? [`none of corosync, or encrypted: ${tally.others}`] : []),
-      ...(tally.unplaced > 0 ? [`multicasts, as to who sent them: ${tally.unplaced}`] : []),
+      ...[...tally.unread].map(([reason, count]) => `malformed corosync packets (${reason}): ${count}`),
+      ...(tally.others > 0 ? [`encrypted or non-corosync packets: ${tally.others}`] : []),
+      ...(tally.unplaced > 0 ? [`multicasts with an unknown sender: ${tally.unplaced}`] : []),
     ],
   })
 
@@ -145,7 +145,7 @@ interface Broken {
 }
 
 function sayDamage({ error, offset }: CaptureFault, judged: number): string {
-  const before = judged > 0 ? `; before it, ${judged} datagrams break no law` : ''
+  const before = judged > 0 ? `; before it, ${judged} datagrams violate no property` : ''
   return `the file is damaged at offset ${offset}: ${error}${before}`
 }
 

@@ -20,16 +20,16 @@ export function reportCapture(one: CaptureJudgement & { readonly file: string })
       lines.push(
         `${pc.red('rejected')}: ${file}: packet ${packet}, ${stamp(time)}, ${seconds(after)}: ${kind}${from}, ${way}`,
         `  ${what}`,
-        `  law ${law}${site ? ` ${site.file}:${site.line}:${site.column}: ${site.text}` : ''}`,
+        `  property ${law}${site ? ` ${site.file}:${site.line}:${site.column}: ${site.text}` : ''}`,
       )
-      if (led.length > 0) lines.push('  what led there:')
+      if (led.length > 0) lines.push('  preceding events:')
       for (const before of led) lines.push(`    packet ${before.packet}, ${seconds(before.after)}: ${before.what}`)
       lines.push(`  accepted before it: ${extent}`)
     }
   }
   if (one.knet) lines.push(...tellKnet(one.knet).map(line => `  ${line}`))
-  lines.push(`  judged by: ${laws}`)
-  for (const note of notes) lines.push(`  not judged: ${note}`)
+  lines.push(`  checked against: ${laws}`)
+  for (const note of notes) lines.push(`  not checked: ${note}`)
   return `${lines.join('\n')}\n`
 }
 

@@ -34,11 +34,11 @@ export function sayHeard({ signal, at, datagram }: Heard): string {
     case 'TokenSent':
       return `node ${at} sends${dest} ${sayToken(one.token)}`
     case 'TokenArrived':
-      return `node ${at} takes ${sayToken(one.token)}`
+      return `node ${at} receives ${sayToken(one.token)}`
     case 'McastSent':
       return `node ${at} sends to ${datagram.to.address} ${sayMcast(one.of)}`
     case 'McastArrived':
-      return `node ${at} takes ${sayMcast(one.of)}`
+      return `node ${at} receives ${sayMcast(one.of)}`
     case 'JoinSent':
       return `node ${at} sends ${sayJoin(one.join)}`
     case 'CommitTokenSent':
@@ -46,17 +46,17 @@ export function sayHeard({ signal, at, datagram }: Heard): string {
     case 'MergeDetectSent':
       return `node ${at} sends merge detect of ring ${ringName(one.ring)}`
     default:
-      return `node ${at} cancels the hold of ring ${ringName(one.ring)}`
+      return `node ${at} cancels the token hold of ring ${ringName(one.ring)}`
   }
 }
 
 function sayToken({ ring, seq, hop, aru, moreOld }: Any): string {
-  return `the token of ring ${ringName(ring)}, hop ${hop}, seq ${seq}, aru ${aru}${moreOld ? ', more of old rings' : ''}`
+  return `the token of ring ${ringName(ring)}, hop ${hop}, seq ${seq}, aru ${aru}${moreOld ? ', retransmit flag set' : ''}`
 }
 
 function sayMcast({ ring, seq, from, body }: Any): string {
-  const what = body.kind === 'Old' ? `number ${body.of.seq} of ring ${ringName(body.of.ring)} as number` : 'number'
-  return `${what} ${seq} of ring ${ringName(ring)}, made by ${from}`
+  const what = body.kind === 'Old' ? `seq ${body.of.seq} of ring ${ringName(body.of.ring)} as seq` : 'seq'
+  return `${what} ${seq} of ring ${ringName(ring)}, originated by ${from}`
 }
 
 /** What a node was seen to send, or would send, in one line. */
@@ -64,7 +64,7 @@ export function sayMessage(message: Named): string {
   const one = message as Any
   switch (message.kind) {
     case 'Token':
-      return `${sayToken(one)}, backlog ${one.backlog}, fcc ${one.fcc}, ${one.missing.size} asked for`
+      return `${sayToken(one)}, backlog ${one.backlog}, fcc ${one.fcc}, ${one.missing.size} retransmit requests`
     case 'Mcast':
       return sayMcast(one.of)
     case 'Join':
@@ -74,12 +74,12 @@ export function sayMessage(message: Named): string {
     case 'MergeDetect':
       return `merge detect of ring ${ringName(one.ring)}`
     default:
-      return `the cancel of the hold of ring ${ringName(one.ring)}`
+      return `the token hold cancel of ring ${ringName(one.ring)}`
   }
 }
 
 function sayJoin({ leaving, ringSeq, proc, failed }: Any): string {
-  return `${leaving ? 'its leave' : 'a join'}, ring sequence ${ringSeq}, ${sayNodes(proc)} without ${sayNodes(failed)}`
+  return `${leaving ? 'a leave message' : 'a join'}, ring sequence ${ringSeq}, ${sayNodes(proc)} without ${sayNodes(failed)}`
 }
 
 function sayCommit({ ring, hop, index, members }: Any): string {

@@ -132,7 +132,7 @@ function explainAs(
   }
 
   const all = [...nodes.entries()].sort(([a], [b]) => a - b).map(([, one]) => one.end())
-  if (tally.unplaced > 0) notes.push(`multicasts, as to who sent them: ${tally.unplaced}`)
+  if (tally.unplaced > 0) notes.push(`multicasts with an unknown sender: ${tally.unplaced}`)
   return { judgement: judged(all), begin: begin ?? 0, nodes: all, datagrams: tally.read, notes }
 }
 

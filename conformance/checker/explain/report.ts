@@ -12,17 +12,17 @@ import { type Hidden, type HiddenKind, hiddenKinds, type Said } from './shadow.t
 const words: Readonly<Record<HiddenKind, string>> = {
   timer: 'timers that fired',
   queued: 'messages queued',
-  woken: 'calls for a held token',
+  woken: 'token hold cancels',
   synchronised: 'services synchronised',
-  withdrawn: 'waiting messages gone',
-  overtaken: 'taken out of turn',
-  early: 'taken from before the start',
+  withdrawn: 'queued messages dropped',
+  overtaken: 'received out of order',
+  early: 'received from before the start',
   dropped: 'dropped on arrival',
-  unseen: 'sent and not seen',
-  doubled: 'multicasts doubled',
+  unseen: 'sent but not captured',
+  doubled: 'multicasts duplicated',
   leave: 'leaves',
   restart: 'restarts',
-  alone: 'rings of its own while no link was up',
+  alone: 'single-node rings while no link was up',
 }
 
 /** How far a capture is explained, in words and 100 columns. */
@@ -33,7 +33,7 @@ export function reportExplanation({ file, ...one }: CaptureExplanation & { reado
   const lines = [`${verdict}: ${file}: ${explained} of ${packets} packets that ${one.nodes.length} nodes sent`]
   for (const node of one.nodes) lines.push(...sayNode(node))
   for (const node of stopped) for (const stop of node.stops) lines.push(...sayStop(stop, one.begin))
-  lines.push('  explained by: the machine Evs, and the fewest hidden steps that lead to what was seen')
+  lines.push('  explained by: machine Evs, with the fewest hidden steps that produce these packets')
   for (const note of one.notes) lines.push(`  not explained: ${note}`)
   return `${lines.flatMap(line => folded(line)).join('\n')}\n`
 }
@@ -74,7 +74,7 @@ function sayStop({ node, seen, state, instead }: Stop, begin: number): string[] 
   return [
     `  packet ${index}, ${seconds(time - begin)}: not explained, ${sayWay(seen.datagram)}`,
     `    node ${node} sends ${sayMessage(seen.message)}`,
-    `    the machine would ${sayInstead(seen, instead)}`,
+    `    the spec would ${sayInstead(seen, instead)}`,
     `    its state: ${sayState(state)}`,
   ]
 }
@@ -93,7 +93,7 @@ function differing(should: object, did: object): string[] {
     const [left, right] = [a?.[name], b?.[name]]
     if (same(left, right)) return []
     if (name === 'of') return differing(left as object, right as object)
-    return [`${name} ${brief(left)} for ${brief(right)}`]
+    return [`${name} ${brief(left)} instead of ${brief(right)}`]
   })
 }
 

@@ -110,7 +110,7 @@ export async function judgeLogs(all: readonly NodeLogs[], laws: Laws, conf?: Cor
   if (broken().length > 0) return { judgement: 'undetermined', reasons: broken().map(sayBroken), ...coverage([]) }
   if (hidden.length > 0) return { judgement: 'undetermined', reasons: hidden, ...coverage() }
   if (judged > 0) return { judgement: 'accepted', ...coverage() }
-  return { judgement: 'undetermined', reasons: ['nothing in it is of ring formation or quorum'], ...coverage() }
+  return { judgement: 'undetermined', reasons: ['it contains no membership or quorum messages'], ...coverage() }
 
   function hear(signal: Named, at: NodeId, sayAt?: () => string): Broken | undefined {
     const next = step(context, state, { kind: 'signal', signal, at }, sayAt)
@@ -133,7 +133,7 @@ export async function judgeLogs(all: readonly NodeLogs[], laws: Laws, conf?: Cor
     state = before
     if ([started, ...since, item.signal].every(signal => hear(signal, item.node) === undefined)) {
       hidden.push(
-        `${item.file}:${item.line}:${item.column}: only a start that the log does not tell explains this line`,
+        `${item.file}:${item.line}:${item.column}: only a restart that is missing from the log explains this line`,
       )
       keep(item)
       judged++
@@ -173,10 +173,10 @@ function notesOf(tallies: readonly LogTally[], conf: CorosyncConf | undefined): 
   const [open, gaps] = [sum(one => (one.open ? 1 : 0)), sum(one => one.gaps)]
   const others = sum(one => one.lines - one.ofCorosync) - open
   return [
-    ...(others > 0 ? [`lines that are none of corosync's: ${others}`] : []),
-    ...(gaps > 0 ? [`what happened where lines are missing: ${gaps}`] : []),
-    ...(open > 0 ? [`last lines without an end: ${open}`] : []),
-    ...(conf ? [] : ['whether verdicts follow from the votes: give --config']),
+    ...(others > 0 ? [`lines not from corosync: ${others}`] : []),
+    ...(gaps > 0 ? [`gaps in the log: ${gaps}`] : []),
+    ...(open > 0 ? [`unterminated last lines: ${open}`] : []),
+    ...(conf ? [] : ['whether quorum matches the votes: pass --config']),
   ]
 }
 

@@ -75,7 +75,7 @@ export function listener(): {
     if (found.host !== undefined) {
       if (host !== undefined && host !== found.host)
         return {
-          error: `a line of ${found.host} in the log of ${host}: give each its own file`,
+          error: `a line from ${found.host} in the log of ${host}: use one file per host`,
           line: number,
           column: 1,
         }
@@ -100,7 +100,7 @@ export function listener(): {
     if (parts && !ids && nodesOf(parts[3]?.replace(/ \d+$/, ''))) return 'cut off'
     if (!parts || !ids) return 'expected a list as in "Members[2]: 1 3"'
     const [name, total] = [parts[1] as ListName, Number(parts[2])]
-    if (total > mostNodes) return `corosync has no room for more than ${mostNodes} nodes`
+    if (total > mostNodes) return `corosync supports at most ${mostNodes} nodes`
     const before = open && open.name === name && open.total === total ? open.ids : []
     open = undefined
     // Not by what it says that it will be: by what came.

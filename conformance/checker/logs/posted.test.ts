@@ -112,7 +112,7 @@ describe('a log is read as people save and post it', () => {
     expect(await judged('none.log', text([...first, ...rest]))).toContain('rejected')
     for (const mark of ['[...]', '...', '(snip)', '--', '-- Reboot --', 'later, on the same node:'])
       expect(await judged('left-out.log', text([...first, mark, ...rest]))).toMatch(
-        /^accepted.*[\s\S]*lines are missing: 1$/m,
+        /^accepted.*[\s\S]*gaps in the log: 1$/m,
       )
   })
   test('of several hosts in one file', async () => {
@@ -127,7 +127,7 @@ describe('a log is read as people save and post it', () => {
   test('without the lines that would tell a start', async () => {
     const grepped = journal.filter(line => !line.includes('[MAIN'))
     expect(await judged('grepped.log', text(grepped))).toContain(
-      'only a start that the log does not tell explains this line',
+      'only a restart that is missing from the log explains this line',
     )
     // With them there, nothing is left to be guessed.
     const hidden = journal.filter(line => !line.includes('starting up'))

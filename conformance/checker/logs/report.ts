@@ -19,15 +19,15 @@ export function reportLogs(one: LogJudgement): string {
       lines.push(
         `${pc.red('rejected')}: ${sayPlace(one.rejection)}`,
         `  expected: ${expected}`,
-        `  law ${law}${site ? ` ${site.file}:${site.line}:${site.column}: ${site.text}` : ''}`,
+        `  property ${law}${site ? ` ${site.file}:${site.line}:${site.column}: ${site.text}` : ''}`,
       )
-      if (led.length > 0) lines.push('  what led there:')
+      if (led.length > 0) lines.push('  preceding events:')
       for (const before of led) lines.push(`    ${sayPlace(before)}`)
       lines.push(`  accepted before it: ${extent}`)
     }
   }
-  lines.push(`  judged by: ${laws}`)
-  for (const note of notes) lines.push(`  not judged: ${note}`)
+  lines.push(`  checked against: ${laws}`)
+  for (const note of notes) lines.push(`  not checked: ${note}`)
   return `${lines.join('\n')}\n`
 }
 

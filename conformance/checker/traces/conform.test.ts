@@ -105,7 +105,7 @@ describe('judging a recorded run', () => {
     for (const [i, file] of files.entries()) writeFileSync(file, (lives[i] as string[]).join('\n'))
     expect(conform(files, laws)).toMatchObject({ judgement: 'accepted', lives: 4 })
     const twice = conform([...files, files[2] as string], laws)
-    expect(twice).toMatchObject({ judgement: 'undetermined', reasons: ['life 0 of node 2 is there twice'] })
+    expect(twice).toMatchObject({ judgement: 'undetermined', reasons: ['incarnation 0 of node 2 appears twice'] })
   })
 
   it('accepts a life that a crash cut off in the middle of a line', () => {
@@ -133,7 +133,9 @@ describe('judging a recorded run', () => {
     )
     const judgement = judge(lines)
     expect(judgement).toMatchObject({ judgement: 'rejected', rejection: { node: 2, line: at } })
-    expect(judgement.judgement === 'rejected' && judgement.rejection.why).toMatch(/another to\.0|by the spec/)
+    expect(judgement.judgement === 'rejected' && judgement.rejection.why).toMatch(
+      /differs from the spec in to\.0|the spec expects/,
+    )
   })
 
   it('rejects an effect that a guard stops, and names the guard', () => {
@@ -214,21 +216,21 @@ describe('judging a recorded run', () => {
       e => {
         e.index -= 1
       },
-      'event 19 was there before',
+      'event 19 is a duplicate',
     ],
     [
       'a time that falls',
       e => {
         e.time = 0
       },
-      'its time is before that of the event before',
+      'its timestamp precedes that of the previous event',
     ],
     [
       'a second start',
       e => {
         e.input = { kind: 'start' }
       },
-      'the node had started',
+      'the node had already started',
     ],
     [
       'a timer that does not run',

@@ -130,7 +130,7 @@ class Run {
   #take(next: Next): Judgement | BrokenLaw | Stack | undefined {
     switch (next.kind) {
       case 'problem':
-        return this.#undetermined(['a file is no trace, or damaged'], [next.diagnostic])
+        return this.#undetermined(['a file is damaged or not a trace'], [next.diagnostic])
       case 'header':
         return this.#open(next.header, next.at)
       case 'over':
@@ -150,7 +150,7 @@ class Run {
     this.#traced.add(header.node)
     const name = nameOf(header)
     if (this.#headers.has(name)) {
-      const message = `life ${header.incarnation} of node ${header.node} is there twice`
+      const message = `incarnation ${header.incarnation} of node ${header.node} appears twice`
       return this.#undetermined([message], [problemAt(at, 'TR003', ['incarnation'], message)])
     }
     const made = nodeOf(header, this.#laws)
@@ -293,7 +293,7 @@ class Run {
 
 const always = () => true
 
-const noJudge = 'there is no judge'
+const noJudge = 'no property checker is set up'
 
 const nameOf = (life: LifeKey) => `${life.node}.${life.incarnation}`
 
@@ -345,11 +345,11 @@ function sayInput({ input }: Event): string {
     typeof json === 'object' && json !== null && 'kind' in json ? String(json.kind) : show(json)
   switch (input.kind) {
     case 'start':
-      return input.kept ? 'start, with what was kept' : 'start'
+      return input.kept ? 'start, with persistent state' : 'start'
     case 'stop':
       return 'stop'
     case 'configure':
-      return `another configuration of ${input.machine}`
+      return `reconfiguration of ${input.machine}`
     case 'message':
       return `${kind(input.message)} from ${input.from}`
     case 'signal':

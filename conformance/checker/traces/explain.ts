@@ -63,9 +63,9 @@ function differing(
   return {
     why:
       (names.length === 0
-        ? 'by the spec this step changes nothing'
-        : `by the spec this step changes ${names.join(', ')}`) +
-      `; the state after it is another${event.changed ? ', though these fields agree: the state before was not what the trace says' : ''}`,
+        ? 'in the spec this step changes nothing'
+        : `in the spec this step changes ${names.join(', ')}`) +
+      `; the resulting state differs${event.changed ? ', although these fields match: the previous state differs from the trace' : ''}`,
     path: ['digest'],
     ...siteOf(refusal(asked, undefined)),
   }
@@ -86,7 +86,7 @@ function differingEffect(
     const difference = firstDifference(should as unknown as Json, did as unknown as Json)
     const inner = difference?.path ?? []
     return {
-      why: `${say(did)} has another ${inner.join('.') || 'content'} than by the spec`,
+      why: `${say(did)} differs from the spec in ${inner.join('.') || 'content'}`,
       path: [...path, ...inner],
       expected: show(difference?.expected),
       found: show(difference?.found),
@@ -97,7 +97,7 @@ function differingEffect(
   const leftOut = should && (!did || recorded.slice(at).every(one => !equal(one, should)))
   if (leftOut)
     return {
-      why: `by the spec ${say(should)} comes here; the trace has ${did ? say(did) : 'nothing more'}`,
+      why: `the spec expects ${say(should)} here; the trace has ${did ? say(did) : 'nothing more'}`,
       path,
       expected: say(should),
       found: did ? say(did) : 'nothing',
@@ -133,10 +133,10 @@ function differingField(
         one => one.machine === index && one.site.kind === 'assign' && one.site.field === name,
       )
       return {
-        why: `${field} has another value after this step than by the spec`,
+        why: `${field} differs from the spec after this step`,
         path: did === undefined ? ['digest'] : ['changed', field],
         expected: show(should ?? old()),
-        found: did === undefined ? 'as before' : show(did),
+        found: did === undefined ? 'unchanged' : show(did),
         ...siteOf(assigned ?? refusal(asked, index)),
       }
     }
@@ -184,7 +184,7 @@ export function say(effect: TraceEffect): string {
   const name = String(what(effect))
   switch (effect.kind) {
     case 'send':
-      return `${name} sent to ${effect.to.join(', ') || 'nobody'}`
+      return `${name} sent to ${effect.to.join(', ') || 'no node'}`
     case 'emit':
       return `the signal ${name}`
     case 'arm':

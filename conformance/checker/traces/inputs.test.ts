@@ -53,7 +53,7 @@ test('a message that was sent is refused where it is out of its range, or where 
   const { note, see, take } = inputs()
   const wide = message(9)
   note(shape, wide, textOf(shape, wide))
-  const why = { path: ['input', 'message', 'of'], why: 'expected a whole number from 0 to 7, found 9' }
+  const why = { path: ['input', 'message', 'of'], why: 'expected an integer from 0 to 7, found 9' }
   const event = received(textOf(shape, wide))
   expect(see(stack, event)).toEqual(why)
   expect(take(stack, event)).toEqual(why)
@@ -61,5 +61,5 @@ test('a message that was sent is refused where it is out of its range, or where 
   const small = message(6)
   note(shape, small, textOf(shape, small))
   const narrow = take(stackOf(told(5), shape), received(textOf(shape, small)))
-  expect(narrow).toMatchObject({ why: 'expected a whole number from 0 to 5, found 6' })
+  expect(narrow).toMatchObject({ why: 'expected an integer from 0 to 5, found 6' })
 })

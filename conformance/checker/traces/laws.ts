@@ -16,11 +16,11 @@ export async function lawsOf(program: TProgram, model?: string): Promise<Laws> {
   return {
     machineOf: (name, hash) => {
       const machine = known.get(name)
-      if (!machine) return { missing: `there is no machine ${name} in these specs` }
+      if (!machine) return { missing: `these specs have no machine ${name}` }
       if (machine.hash === hash) return machineOf(name)
       const short = (text: string) => text.slice(0, 12)
       return {
-        missing: `it ran another text of ${name} (${short(hash)}, here is ${short(machine.hash)}); --spec FOLDER judges by that text`,
+        missing: `it ran another text of ${name} (hash ${short(hash)}, now ${short(machine.hash)}); pass that version with --spec FOLDER`,
       }
     },
     historyJudgeOf: (stacks, named) => {

@@ -79,12 +79,12 @@ export function beginLife(header: Header, node: Node, disk: readonly Kept[] | un
 
   function outOfOrder(event: Event): Refused | undefined {
     const no = (path: JsonPath, why: string): Refused => ({ ok: false, path, why })
-    if (stopped) return no(['index'], 'the node had stopped')
+    if (stopped) return no(['index'], 'the node had already stopped')
     if (event.index > index) return no(['index'], `event ${index} is missing`)
-    if (event.index < index) return no(['index'], `event ${event.index} was there before`)
-    if (event.time < time) return no(['time'], `its time is before that of the event before, ${time}`)
+    if (event.index < index) return no(['index'], `event ${event.index} is a duplicate`)
+    if (event.time < time) return no(['time'], `its timestamp precedes that of the previous event, ${time}`)
     if ((kindOf(event) === 'start') !== (index === 0))
-      return no(['input'], index === 0 ? 'a life begins with start' : 'the node had started')
+      return no(['input'], index === 0 ? 'an incarnation must begin with start' : 'the node had already started')
     return undefined
   }
 
@@ -96,7 +96,7 @@ export function beginLife(header: Header, node: Node, disk: readonly Kept[] | un
     if (disk?.every(one => firstDifference(one, brought))) {
       const difference = firstDifference(disk[0] as Kept, brought)
       const where = difference?.path.join('.')
-      const why = `${where} came back as ${show(difference?.found)}; what was kept is ${show(difference?.expected)}`
+      const why = `${where} was restored as ${show(difference?.found)}, but stored as ${show(difference?.expected)}`
       return { path: kept ? [...path, ...(difference?.path ?? [])] : ['input'], why }
     }
     if (!kept) return { state: fresh }
@@ -113,7 +113,7 @@ export function beginLife(header: Header, node: Node, disk: readonly Kept[] | un
       made = nodeStep(configured, state, input, machine === undefined ? {} : { machine })
     } catch (error) {
       if (!(error instanceof Breach)) throw error
-      return { ok: false, path: ['input'], why: `the spec breaks off at ${error.message}` }
+      return { ok: false, path: ['input'], why: `runtime error in the spec at ${error.message}` }
     }
     if (event.digest !== digest(made.state) || !agree(event, made)) {
       const explanation = explain(configured, state, outside, event)
@@ -142,7 +142,11 @@ export function beginLife(header: Header, node: Node, disk: readonly Kept[] | un
     const { input } = event
     if (event.effects.length > 0) return { ok: false, path: ['effects'], why: `a ${input.kind} has no effects` }
     if (event.digest !== digest(state))
-      return { ok: false, path: ['digest'], why: `the state at the ${input.kind} is not that after the event before` }
+      return {
+        ok: false,
+        path: ['digest'],
+        why: `the state at the ${input.kind} differs from the state after the previous event`,
+      }
     if (input.kind === 'configure') {
       const made = reconfigured(configured, input)
       if ('why' in made) return { ok: false, ...made }

@@ -42,17 +42,17 @@ export function modelFor(
   const names = [...ran].join(' and ')
   if (wanted !== undefined) {
     const named = models.find(model => model.name === wanted)
-    if (!named) return { none: `there is no model ${wanted}: no property was judged` }
+    if (!named) return { none: `unknown model ${wanted}: no property was checked` }
     const stranger = [...ran].find(one => !about(named).has(one))
     if (stranger === undefined) return named
-    return { none: `the model ${wanted} is not about ${stranger}: no property was judged` }
+    return { none: `model ${wanted} does not include ${stranger}: no property was checked` }
   }
   const isAbout = (model: TModel) => {
     const its = about(model)
     return its.size === ran.size && [...ran].every(one => its.has(one))
   }
   const found = models.find(model => isAbout(model) && model.expect.violated.length === 0)
-  return found ?? { none: `no model is about ${names}${ran.size > 1 ? ' together' : ''}: no property was judged` }
+  return found ?? { none: `no model includes ${names}${ran.size > 1 ? ' together' : ''}: no property was checked` }
 }
 
 interface Watched {
@@ -135,13 +135,13 @@ class Properties {
     this.#leftOut = [
       ...all
         .filter(({ reads }) => reads.network)
-        .map(({ property }) => `${property.name} speaks of the network, which a trace does not know`),
+        .map(({ property }) => `${property.name} refers to the network, which traces do not record`),
       ...all
         .filter(({ reads }) => reads.config)
-        .map(({ property }) => `${property.name} speaks of configurations, which a run's states do not hold`),
+        .map(({ property }) => `${property.name} refers to configurations, which recorded states do not include`),
       ...model.properties
         .filter(one => one.temporal !== 'always')
-        .map(one => `${one.name} (${one.temporal}) says nothing of a single run's prefix`),
+        .map(one => `${one.name} (${one.temporal}) cannot be decided on a finite prefix of one run`),
     ]
   }
 
@@ -155,7 +155,7 @@ class Properties {
       connected: () => false,
       monitorField: (monitor, field) => {
         const found = this.#monitors.find(one => one.machine.name === monitor)
-        if (!found) throw new TypeError(`${monitor} is no monitor of this model`)
+        if (!found) throw new TypeError(`${monitor} is not a monitor of this model`)
         return (found.state as unknown as Record<string, Value>)[field] as Value
       },
     }
@@ -263,7 +263,7 @@ class Properties {
 
   #placesOf(node: NodeId): Places {
     const places = this.#places.get(this.#runs.get(node) ?? '')
-    if (!places) throw new TypeError(`nobody said what node ${node} runs`)
+    if (!places) throw new TypeError(`the stack of node ${node} is unknown`)
     return places
   }
 
@@ -327,7 +327,7 @@ function failedAssertion(
 ): Failed {
   return {
     property,
-    why: `the monitor ${machine.name} refuses ${signal.kind} at node ${at}${site ? ` (${site.text})` : ''}`,
+    why: `the monitor ${machine.name} rejects ${signal.kind} at node ${at}${site ? ` (${site.text})` : ''}`,
     ...(site && { site }),
   }
 }

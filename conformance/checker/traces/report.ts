@@ -6,11 +6,11 @@ export function report(judgement: Judgement): string {
   const { events, nodes, lives, crashes, unverified, properties, notes, outcomes = [] } = judgement
   const lines: string[] = []
   const plural = (n: number, what: string) => `${n} ${what}${n === 1 ? '' : 's'}`
-  const extent = `${plural(events, 'event')} of ${plural(nodes.length, 'node')} in ${plural(lives, lives === 1 ? 'life' : 'live')}, ${plural(crashes, 'crash').replace('crashs', 'crashes')}`
+  const extent = `${plural(events, 'event')} of ${plural(nodes.length, 'node')} with ${plural(lives, 'process start')}, ${plural(crashes, 'crash').replace('crashs', 'crashes')}`
   switch (judgement.judgement) {
     case 'accepted':
       lines.push(
-        `${pc.green('accepted')}: ${extent}${properties.length === 0 && outcomes.every(one => one.outcome === 'not judged') ? ', step by step; no property was judged' : ''}`,
+        `${pc.green('accepted')}: ${extent}${properties.length === 0 && outcomes.every(one => one.outcome === 'not judged') ? ', step by step; no property was checked' : ''}`,
       )
       break
     case 'rejected':
@@ -21,18 +21,19 @@ export function report(judgement: Judgement): string {
       for (const { file, span, code, message } of judgement.diagnostics)
         lines.push(`  ${file}:${span.line}:${span.column}: error ${code}: ${message}`)
   }
-  if (properties.length > 0) lines.push(`  judged by: ${properties.join(', ')}`)
+  if (properties.length > 0) lines.push(`  checked against: ${properties.join(', ')}`)
   lines.push(...ofModel(judgement))
   if (unverified > 0) lines.push(`  ${plural(unverified, 'message')} came from nodes without a trace here`)
-  for (const note of notes) lines.push(`  not judged: ${note}`)
+  for (const note of notes) lines.push(`  not checked: ${note}`)
   return `${lines.join('\n')}\n`.replace(/(?<=\b(?:node|from|to) )\d+\b/g, id => judgement.addresses?.[id] ?? id)
 }
 
 function ofModel({ model, order, outcomes = [] }: Judgement): string[] {
   if (model === undefined) return []
   const each = outcomes.map(({ kind, name, model: its, outcome, detail }) => {
-    const reason = outcome === 'not judged' ? `: ${detail}` : ` ${outcome === 'undetermined' ? '' : detail}`
-    return `    ${kind} ${name}${its === model ? '' : ` (${its})`}: ${outcome}${reason}`.trimEnd()
+    const result =
+      outcome === 'not judged' ? `not checked: ${detail}` : `${outcome} ${outcome === 'undetermined' ? '' : detail}`
+    return `    ${kind} ${name}${its === model ? '' : ` (${its})`}: ${result}`.trimEnd()
   })
   return [`  model ${model}${order ? `, in the order of the ${order}` : ''}`, ...each]
 }
@@ -43,7 +44,7 @@ const shortWay = 8
 function rejected(one: Rejection): string[] {
   const lines = [
     `${pc.red('rejected')} at ${one.file}:${one.line}:${one.column}, event ${one.index} of node ${one.node}` +
-      `${one.incarnation > 0 ? ` (life ${one.incarnation})` : ''}${one.time === 0 ? '' : `, ${one.time} ms`}: ${one.input}`,
+      `${one.incarnation > 0 ? ` (incarnation ${one.incarnation})` : ''}${one.time === 0 ? '' : `, ${one.time} ms`}: ${one.input}`,
     `  ${one.why}`,
   ]
   if (one.expected !== undefined) lines.push(`  expected: ${one.expected}`, `  found:    ${one.found ?? 'nothing'}`)
@@ -56,7 +57,7 @@ function rejected(one: Rejection): string[] {
     lines.push(`  ${guard} ${file}:${line}:${column}: ${text}${reason ? ` — ${reason}` : ''}`)
   }
   const shown = one.way.slice(-shortWay)
-  if (shown.length > 0) lines.push(`  the ${shown.length < one.way.length ? 'last ' : ''}conditions that it asked:`)
+  if (shown.length > 0) lines.push(`  the ${shown.length < one.way.length ? 'last ' : ''}conditions evaluated:`)
   for (const { site, held } of shown)
     lines.push(`    ${site.file}:${site.line} ${held ? 'held  ' : 'failed'} ${site.text}`)
   return lines

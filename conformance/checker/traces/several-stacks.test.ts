@@ -88,7 +88,7 @@ describe('a run of nodes with different stacks', () => {
     expect(await judge(100, 'each', 'Alone')).toMatchObject({
       judgement: 'accepted',
       properties: [],
-      notes: ['the model Alone is not about Servers: no property was judged'],
+      notes: ['model Alone does not include Servers: no property was checked'],
     })
   })
 })

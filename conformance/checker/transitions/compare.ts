@@ -39,7 +39,7 @@ export function differences(logged: LoggedTransition, log: TransitionLog, decisi
     ...tooEarly(initiated, names, decision),
   ]
   if (all.length > 0 || log.plans || initiated.size > 0 || tellsActions) return all
-  return [{ line, text: 'the log tells neither what was planned nor what was done', certain: false }]
+  return [{ line, text: 'the log has neither scheduled nor executed actions', certain: false }]
 }
 
 function stepsIn(decision: Decision): ReadonlySet<string> {
@@ -96,7 +96,7 @@ function tooEarly(
   return begun.reverse().flatMap(({ id, name, line }) => {
     const first = latest.get(id)
     return first && first.line > line
-      ? { line, text: `Pacemaker initiates ${name} before ${first.name}, which it has to wait for`, certain: true }
+      ? { line, text: `Pacemaker initiates ${name} before ${first.name}, which must complete first`, certain: true }
       : []
   })
 }

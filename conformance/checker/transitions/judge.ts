@@ -108,8 +108,8 @@ export function seriesOf(
   const notes = [
     unused.length > 0 && `inputs that the log does not name: ${unused.length}, such as ${unused[0]}`,
     without > 0 && `transitions whose input was not given: ${without}`,
-    judged.length > 0 && !logs.some(log => log.plans) && 'what was planned: the log has no summary of the scheduler',
-    judged.length > 0 && !logs.some(log => log.initiates) && 'what was done: the log has no actions of the controller',
+    judged.length > 0 && !logs.some(log => log.plans) && 'scheduled actions: the log has no scheduler summary',
+    judged.length > 0 && !logs.some(log => log.initiates) && 'executed actions: the log has no controller actions',
   ]
   return {
     judgement: judged.length === 0 ? 'undetermined' : worstOf(judged.map(one => one.judgement)),

@@ -13,9 +13,9 @@ export function reportSeries({ judgement, transitions, notes }: JudgedSeries): s
   const lines = [
     ...transitions.filter(one => !idle.has(one)).flatMap(transitionLines),
     transitions.length === 0
-      ? `${judgement}: no log names one of these inputs: give pacemaker.log, or the journal, of the node that saved them`
-      : `${judgement}: ${accepted.length} of ${transitions.length} transitions are what the policy engine says (actions: ${actions}, transitions without any: ${idle.size})`,
-    ...notes.map(one => `  not judged: ${one}`),
+      ? `${judgement}: no log names one of these inputs: pass pacemaker.log, or the journal, of the node that saved them`
+      : `${judgement}: ${accepted.length} of ${transitions.length} transitions match the policy engine (actions: ${actions}, empty transitions: ${idle.size})`,
+    ...notes.map(one => `  not checked: ${one}`),
     ...(differing
       ? [`  the engine decides as Pacemaker 3 does; for its reasons: muster policy ${differing.input} --why RESOURCE`]
       : []),
@@ -43,7 +43,7 @@ function transitionLines({
       ).map(line => `  ${line}`),
     ]
   return [
-    `${head}: ${first(planned.length > 0 ? planned : initiated, 3).join(', ')}${completed ? '' : '; not seen to its end'}`,
+    `${head}: ${first(planned.length > 0 ? planned : initiated, 3).join(', ')}${completed ? '' : '; its completion is not in the log'}`,
   ]
 }
 

@@ -35,7 +35,7 @@ const swapped = real.replace(/(web|address)_stop_0/g, (_, one) => `${one === 'we
 test.each([
   ['as Pacemaker 2.1.5 wrote it', real, /^accepted: 4 of 4/m],
   ['as the journal has it', real.replace(/\.\d+ (beta \S+?) *(\[\d+\]) \(\w+\)\s+/g, ' $1$2:  '), /^accepted: 4 of 4/m],
-  ['of the scheduler alone', real.replace(/.*controld.*\n/g, ''), /^accepted: 4 of 4.*\n.*what was done/m],
+  ['of the scheduler alone', real.replace(/.*controld.*\n/g, ''), /^accepted: 4 of 4.*\n.*executed actions/m],
   ['with another plan', real.replace('Move   ', 'Migrate'), /plans Migrate address.*^rejected: 3 of 4/ms],
   ['with an action elsewhere', elsewhere, /log:\d+: Pacemaker initiates power_start_0 on beta.*^rejected/ms],
   ['with another order', swapped, /address_stop_0 on beta before web_stop_0.*^rejected/ms],

@@ -71,12 +71,12 @@ describe('muster conform on captures', () => {
       ),
     ).toEqual([true, false, false, false, false])
     const { exit, text } = await conform(put('good.bin', gzipSync(bytes)))
-    expect([exit, text]).toEqual([0, 'accepted: good.bin: 25 datagrams of 3 nodes\n  judged by: WireLaws\n'])
+    expect([exit, text]).toEqual([0, 'accepted: good.bin: 25 datagrams of 3 nodes\n  checked against: WireLaws\n'])
   })
   test('names the packet, the law and what led there', async () => {
     const { exit, text } = await conform(put('fallen.pcap', fileOf(fallen)))
     expect(exit).toBe(1)
-    const law = /law seqNeverFalls spec\/wire-laws\.mu:\d+:\d+: inLine\(w, token\)/
+    const law = /property seqNeverFalls spec\/wire-laws\.mu:\d+:\d+: inLine\(w, token\)/
     expect(text).toMatch(law)
     expect(text.replace(law, 'THE LAW').split('\n')).toEqual([
       'rejected: fallen.pcap: packet 26, 1970-01-01T00:00:01.026500Z, +0.026000 s: '.concat(
@@ -84,14 +84,14 @@ describe('muster conform on captures', () => {
       ),
       '  node 3 sends the token of ring 1.5, hop 14, seq 4, aru 4',
       '  THE LAW',
-      '  what led there:',
+      '  preceding events:',
       ...[8, 9, 10, 11, 12].map((hop, i) => {
         const what = `node ${(hop % 3) + 1} sends the token of ring 1.5, hop ${hop}, seq 0, aru 0`
         return `    packet ${20 + i}, +0.0${20 + i}000 s: ${what}`
       }),
       '    packet 25, +0.025000 s: node 2 sends the token of ring 1.5, hop 13, seq 5, aru 5',
       '  accepted before it: 26 datagrams of 3 nodes',
-      '  judged by: WireLaws',
+      '  checked against: WireLaws',
       '',
     ])
   })
@@ -101,8 +101,8 @@ describe('muster conform on captures', () => {
       0,
       [
         'accepted: cut.pcap: 24 datagrams of 3 nodes',
-        '  judged by: WireLaws',
-        expect.stringMatching(/^ {2}not judged: the rest: the file is cut off in a packet, at offset \d+$/),
+        '  checked against: WireLaws',
+        expect.stringMatching(/^ {2}not checked: the rest: the file is truncated in a packet, at offset \d+$/),
         '',
       ],
     ])
@@ -115,15 +115,15 @@ describe('muster conform on captures', () => {
       0,
       [
         'accepted: few.pcap: 19 datagrams of 3 nodes',
-        '  judged by: WireLaws',
-        '  not judged: packets caught in part only, which "tcpdump -s 0" catches whole: 6',
+        '  checked against: WireLaws',
+        '  not checked: truncated packets (use "tcpdump -s 0" to capture whole packets): 6',
         '',
       ],
     ])
     const most = await conform(put('most.pcap', fileOf(tokensOnly, 96)))
     expect([most.exit, most.text.split('\n')[0]]).toEqual([
       2,
-      'undetermined: most.pcap: 19 packets were caught in part only, which "tcpdump -s 0" catches whole; the 6 datagrams caught whole break no law',
+      'undetermined: most.pcap: 19 packets are truncated; use "tcpdump -s 0" to capture whole packets; the 6 complete datagrams violate no property',
     ])
     const all = await conform(put('all.pcap', fileOf(tokensOnly, 60)))
     expect([all.exit, all.text]).toEqual([2, expect.stringMatching(/: 25 packets .* there is nothing of corosync/)])
@@ -135,15 +135,15 @@ describe('muster conform on captures', () => {
     const damaged = await conform(put('damaged.pcap', bytes.fill(255, 24 + 2 * 103 + 8, 24 + 2 * 103 + 12)))
     expect([damaged.exit, damaged.text.split('\n')[0]]).toEqual([
       2,
-      'undetermined: damaged.pcap: the file is damaged at offset 230: cut off in a packet; before it, 2 datagrams break no law',
+      'undetermined: damaged.pcap: the file is damaged at offset 230: truncated in a packet; before it, 2 datagrams violate no property',
     ])
     const other = pcap(1, [ethernet(ipv4(udp(53, 53, Uint8Array.of(1, 2, 3))))])
     expect(await conform(put('other.pcap', other))).toEqual({
       exit: 2,
       text: [
-        'undetermined: other.pcap: there is nothing of corosync in it that can be read\n',
-        '  judged by: WireLaws\n',
-        '  not judged: none of corosync, or encrypted: 1\n',
+        'undetermined: other.pcap: it contains no readable corosync traffic\n',
+        '  checked against: WireLaws\n',
+        '  not checked: encrypted or non-corosync packets: 1\n',
       ].join(''),
     })
   })
@@ -158,11 +158,11 @@ describe('muster conform on captures', () => {
     const where = 'the key is /etc/corosync/authkey on any node, unless corosync.conf names a keyfile'
     expect(await conform(put('knet.pcap', sent([ping], 7_000)))).toEqual({
       exit: 2,
-      text: expect.stringContaining('knet.pcap: this is knet, but there is no message of a ring in it'),
+      text: expect.stringContaining('knet.pcap: this is knet traffic without Totem messages'),
     })
     expect(await conform(put('sealed.pcap', sent(sealed)))).toEqual({
       exit: 2,
-      text: `undetermined: sealed.pcap: this looks like knet, encrypted: give --authkey FILE; ${where}\n  judged by: WireLaws\n`,
+      text: `undetermined: sealed.pcap: this looks like knet, encrypted: pass --authkey FILE; ${where}\n  checked against: WireLaws\n`,
     })
     const others = [sent(sealed, 7_000), sent([...sealed, Uint8Array.of(1, 2, 3)]), sent([ping.subarray(0, 20)])]
     for (const one of others)
@@ -181,7 +181,7 @@ describe('muster conform on captures', () => {
     expect(await using(key)).toEqual({ exit: 1, text: expect.stringContaining(`packet ${fallen.length - 1},`) })
     expect(await using(Buffer.alloc(128))).toEqual({
       exit: 2,
-      text: expect.stringContaining('not with a key that was given'),
+      text: expect.stringContaining('not with any of the given keys'),
     })
     expect((await using(key.subarray(1))).exit).toBe(4)
   })
@@ -200,9 +200,9 @@ describe('muster conform on captures', () => {
       expect(await merged(late)).toEqual({
         exit: 2,
         text: [
-          'undetermined: merged.pcap: these are captures of several machines in one file, and their order contradicts itself: ',
-          'judge the capture of each machine alone\n',
-          '  judged by: WireLaws\n',
+          'undetermined: merged.pcap: this file merges captures of several hosts in an inconsistent order: ',
+          "check each host's capture separately\n",
+          '  checked against: WireLaws\n',
         ].join(''),
       })
     }
@@ -213,7 +213,7 @@ describe('muster conform on captures', () => {
       return [sll2(ip, 0, by), sll2(ip, 4, to)]
     })
     const { exit, text } = await conform(put('router.pcap', pcap(276, frames)))
-    expect([exit, text]).toEqual([1, expect.stringContaining('law seqNeverFalls')])
+    expect([exit, text]).toEqual([1, expect.stringContaining('property seqNeverFalls')])
   })
   test('judges a ring over IPv6', async () => {
     const file = (all: readonly Sent[]) =>
@@ -255,8 +255,8 @@ describe('muster conform on captures', () => {
   })
   test('a multicast from an address of which nobody has spoken is not held against who sends it', () => {
     const judgement = judgeCapture(captured([plain(2, 1, 1, {}, 3), plain(2, 1, 1)]), laws)
-    expect([judgement.judgement, judgement.notes]).toEqual(['accepted', ['multicasts, as to who sent them: 2']])
-    expect(reportCapture({ ...judgement, file: 'x' })).toContain('not judged: multicasts')
+    expect([judgement.judgement, judgement.notes]).toEqual(['accepted', ['multicasts with an unknown sender: 2']])
+    expect(reportCapture({ ...judgement, file: 'x' })).toContain('not checked: multicasts')
   })
 })
 

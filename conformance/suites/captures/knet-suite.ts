@@ -71,7 +71,7 @@ function messagesOf({ bytes, keys }: Run): Datagram[] {
 function check({ name, bytes, keys, events }: Run, laws: WireLaws) {
   const judged = judgeFile(bytes, laws, keys)
   const { explained, packets } = totals(explainCapture(() => readRing(bytes, keys), laws.evs))
-  const asksForKey = () => reportCapture({ file: name, ...judgeFile(bytes, laws) }).includes('give --authkey')
+  const asksForKey = () => reportCapture({ file: name, ...judgeFile(bytes, laws) }).includes('pass --authkey')
   const lines = [
     ...(judged.judgement === 'accepted' ? judged.notes : reportCapture({ file: name, ...judged }).split('\n')),
     ...(explained === packets ? [] : [`${explained} of ${packets} packets explained`]),

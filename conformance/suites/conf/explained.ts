@@ -47,7 +47,7 @@ export const explained: readonly Explained[] = [
   {
     name: 'a node inside another',
     reason: 'corosync mixes the two up without a word, where a brace is missing in one place and too many in another',
-    Muster: /inside another node/,
+    Muster: /nested in another/,
   },
 ]
 

@@ -58,7 +58,7 @@ async function conform(files: readonly string[], options: ConformOptions = {}) {
 
 const trio = { 1: '1.5', 2: '2.5', 3: '3.5' }
 const wrong = formed(1, { seq: 9, from: trio, before: [1] }).map(said => said.replace('(1.9)', '(2.9)'))
-const note = '  not judged: whether verdicts follow from the votes: give --config\n'
+const note = '  not checked: whether quorum matches the votes: pass --config\n'
 
 describe('muster conform on logs', () => {
   test('judges the logs of a cluster together, gzipped or not, and knows whose they are', async () => {
@@ -68,7 +68,7 @@ describe('muster conform on logs', () => {
     const { exit, text } = await conform([three, packed, one])
     expect([exit, text]).toEqual([
       0,
-      `accepted: ${lines} lines of 3 nodes (1, 2, 3); ${lines} lines read\n  judged by: LogLaws\n${note}`,
+      `accepted: ${lines} lines of 3 nodes (1, 2, 3); ${lines} lines read\n  checked against: LogLaws\n${note}`,
     ])
     const config = put('corosync.conf', conf())
     expect((await conform([one, two, three], { config })).text).not.toContain('not judged')
@@ -78,14 +78,14 @@ describe('muster conform on logs', () => {
     const other = put('other.log', textFor([...alone(2), joins, ...formed(2, { seq: 9, from: trio, before: [2] })]))
     const { exit, text } = await conform([file, other])
     const at = [...alone(1), joins, ...wrong].findIndex(said => said.includes('(2.9)')) + 1
-    const law = /law lowestIsRep spec\/log-laws\.mu:\d+:\d+: ring\.rep == min\(viewOf\(n\)\)/
+    const law = /property lowestIsRep spec\/log-laws\.mu:\d+:\d+: ring\.rep == min\(viewOf\(n\)\)/
     expect(exit).toBe(1)
     expect(text).toMatch(law)
     expect(text.replace(law, 'THE LAW').split('\n')).toEqual([
       `rejected: wrong.log:${at}:56: node 1: A new membership (2.9) was formed. Members joined: 2 3`,
       '  expected: the lowest member as representative in the ring id',
       '  THE LAW',
-      '  what led there:',
+      '  preceding events:',
       `    other.log:${at}:56: node 2: A new membership (1.9) was formed. Members joined: 1 3`,
       `    other.log:${at + 2}:56: node 2: Members[3]: 1 2 3`,
       ...[
@@ -95,7 +95,7 @@ describe('muster conform on logs', () => {
         'entering OPERATIONAL state.',
       ].map((said, i) => `    wrong.log:${at - 4 + i}:56: node 1: ${said}`),
       expect.stringMatching(/^ {2}accepted before it: \d+ lines of 2 nodes$/),
-      '  judged by: LogLaws',
+      '  checked against: LogLaws',
       note.trimEnd(),
       '',
     ])
@@ -124,7 +124,7 @@ describe('muster conform on logs', () => {
     const file = put('some.log', textFor(some))
     expect(await conform([file])).toMatchObject({
       exit: 0,
-      text: expect.stringContaining('what only node 1 could say: host may be 1 or 2'),
+      text: expect.stringContaining('properties that depend on the log being from node 1: host may be 1 or 2'),
     })
     // Two nodes that were always together.
     const twin = put('twin.log', textFor(some, 'twin'))
@@ -136,7 +136,7 @@ describe('muster conform on logs', () => {
     )
     expect(await conform([none])).toEqual({
       exit: 4,
-      text: 'muster: none.log does not tell which node wrote it: say none.log=ID\n',
+      text: 'muster: cannot determine which node wrote none.log: pass none.log=ID\n',
     })
     expect((await conform([`${file}=2`])).exit).toBe(0)
     expect(await conform([`${file}=2`, path.join(folder, 'absent.log=1')])).toEqual({
@@ -155,14 +155,14 @@ describe('muster conform on logs', () => {
       put(`part-${i}.log`, lines.map(line => `${line}\n`).join('')),
     )
     expect((await conform([`${first}=3`, `${second}=3`])).exit).toBe(0)
-    expect((await conform([`${second}=3`, `${first}=3`])).text).toContain('law ringSeqRises')
+    expect((await conform([`${second}=3`, `${first}=3`])).text).toContain('property ringSeqRises')
   })
   test('keeps logs, traces and captures apart, and --config to logs', async () => {
     const [log = ''] = putAll('apart')
     const trace = put('run.jsonl', '{"kind":"header"}\n')
     expect(await conform([log, trace])).toMatchObject({
       exit: 4,
-      text: expect.stringContaining('judge them one by one'),
+      text: expect.stringContaining('check them separately'),
     })
     expect(await conform([trace], { config: 'corosync.conf' })).toMatchObject({ exit: 4 })
     const broken = put('broken.conf', 'totem {\n')
@@ -207,7 +207,7 @@ describe('a log', () => {
     expect((await judge(linesOf(all))).judgement).toBe('accepted')
     const first = /^QUORUM Sync members.*\\$/
     const without = await judge(linesOf(all.filter(said => !first.test(said))))
-    expect([without.judgement, without.notes[0]]).toEqual(['accepted', 'what happened where lines are missing: 1'])
+    expect([without.judgement, without.notes[0]]).toEqual(['accepted', 'gaps in the log: 1'])
   })
   test('whose lines corosync cut off is not held to their lists', async () => {
     const members = Array.from({ length: 90 }, (_, i) => 1_000_000 + i)
@@ -222,13 +222,13 @@ describe('a log', () => {
       .slice(0, 20)
       .concat('Jan 02 03:05:00 host systemd-journald[9]: Suppressed 30 messages from corosync.service')
     const judgement = await judge([...without, ...all.slice(50)])
-    expect([judgement.judgement, judgement.notes[1]]).toEqual(['accepted', 'what happened where lines are missing: 1'])
+    expect([judgement.judgement, judgement.notes[1]]).toEqual(['accepted', 'gaps in the log: 1'])
     expect((await judge([...all.slice(0, 20), `\0\0\0${all[50]}`, ...all.slice(51)])).judgement).toBe('accepted')
     expect((await judge([...all.slice(0, 20), ...all.slice(51)])).judgement).toBe('rejected')
   })
   test('of two machines is taken for neither', async () => {
     const judgement = await judge([lineOf('MAIN x', 0, 'a'), lineOf('MAIN x', 1, 'b')])
-    expect(judgement).toMatchObject({ reasons: ['x/n1:2:1: a line of b in the log of a: give each its own file'] })
+    expect(judgement).toMatchObject({ reasons: ['x/n1:2:1: a line from b in the log of a: use one file per host'] })
   })
   test('that ends within a line is judged up to there', async () => {
     const text: LogText = {
@@ -238,7 +238,7 @@ describe('a log', () => {
       },
     }
     const judgement = await judgeLogs([{ node: 1, texts: [text] }], laws)
-    expect([judgement.judgement, judgement.notes[0]]).toEqual(['accepted', 'last lines without an end: 1'])
+    expect([judgement.judgement, judgement.notes[0]]).toEqual(['accepted', 'unterminated last lines: 1'])
   })
   test('that cannot be unpacked says so', async () => {
     const packed = gzipSync(textFor(wholeRun[1]))

@@ -19,7 +19,7 @@ const scenes: Readonly<Record<string, Scene>> = {
   },
   'liveness and views are left to rank 0': async () => {
     const { stderr } = await same(2, 'check TwoPhaseDecides Majority3')
-    assert.match(stderr, /liveness is not spread[\s\S]*views is not spread/)
+    assert.match(stderr, /liveness is not distributed[\s\S]*views is not distributed/)
   },
   'a checkpoint goes from one process to three ranks, to two, and to one process': async folder => {
     const file = path.join(folder, 'search')

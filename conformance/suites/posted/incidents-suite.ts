@@ -39,16 +39,16 @@ export async function incidents({ corpus }: SuiteOptions): Promise<SuiteResult> 
 
 function compared(said: readonly string[], done: readonly Done[]): string[] {
   // A daemon that refuses its configuration can be killed, and is not there.
-  const refused = new Set(nodesIn(said, /^Corosync ended by itself on node (\d+)/))
+  const refused = new Set(nodesIn(said, /^Corosync exited unexpectedly on node (\d+)/))
   const nodes = (wanted: (one: Done) => boolean) =>
     unique(done.flatMap(one => (one.node !== undefined && wanted(one) && !refused.has(one.node) ? [one.node] : [])))
   const killed = nodes(({ ev, sig }) => ev === 'signal' && sig === 'SIGKILL')
   const asked = nodes(({ ev, sig }) => (ev === 'signal' && sig === 'SIGTERM') || ev === 'cfgtool -H')
   const cut = done.some(({ ev }) => ev.startsWith('cut') || ev.startsWith('link down'))
   const told = {
-    killed: nodesIn(said, /^Node (\d+) (?:died|was lost, and its own log ends)/),
+    killed: nodesIn(said, /^Node (\d+) (?:crashed|was lost, and its own log ends)/),
     stopped: nodesIn(said, /^Node (\d+) was (?:stopped|shut down)/),
-    cut: said.some(text => text.includes('lost each other')),
+    cut: said.some(text => text.includes('were partitioned')),
   }
   return Object.entries({ killed, stopped: asked, cut }).flatMap(([what, was]) => {
     const is = told[what as keyof typeof told]

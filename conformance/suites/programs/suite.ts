@@ -19,7 +19,7 @@ interface Scene {
 const [python, go] = ['python/lock.py', 'go/client.go']
 const accepted = (order: string) =>
   new RegExp(
-    `^accepted: .* 4 lives, 1 crash.*order of the ${order}.*Fencing: held\n.*exclusive: held\n.*served: met`,
+    `^accepted: .* 4 process starts, 1 crash.*order of the ${order}.*Fencing: held\n.*exclusive: held\n.*served: met`,
     's',
   )
 
@@ -30,7 +30,7 @@ const scenes: readonly Scene[] = [
   {
     name: 'the server forgets its state in a crash',
     bug: [python, 'os.path.exists("server.json")', 'False'],
-    says: /^rejected at 1\.jsonl:\d+.*\(life 1\).*expected: .*handler spec\/lock\.mu:\d+/s,
+    says: /^rejected at 1\.jsonl:\d+.*\(incarnation 1\).*expected: .*handler spec\/lock\.mu:\d+/s,
   },
   {
     name: 'the server counts tokens wrongly',

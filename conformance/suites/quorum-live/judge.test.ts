@@ -64,7 +64,7 @@ it('finds a word that its sender cannot have said', () => {
   expect(wrong[0]).toMatch(/node 1 heard .*"WaitingForAll".* of node 1, which by the model said .*"Quorate"/)
 })
 
-it('tells which cells differ, and what led there', () => {
+it('tells which cells differ, and preceding events', () => {
   const judged = judge(played({ ...quorate, quorate: false, flags: '' }, streams(9)), machine)
   expect(judged.first?.rows.map(one => one.fields)).toEqual([['quorate', 'flags'], ['quorate', 'flags'], []])
   const steps = [{ kind: 'start', nodes: [1, 2] }] as const

@@ -95,7 +95,7 @@ async function library(folder: Folder): Promise<void> {
   client.child.kill('SIGINT')
   const numbers = (await client.ends(0)).match(/^\d+$/gm) ?? []
   assert(numbers.length >= 3 && new Set(numbers).size === numbers.length, `got ${numbers}`)
-  assert.match(await folder.muster('conform runs/1.jsonl runs/2.jsonl').ends(0), /4 lives, 3 crashes/)
+  assert.match(await folder.muster('conform runs/1.jsonl runs/2.jsonl').ends(0), /4 process starts, 3 crashes/)
 }
 
 async function finding(folder: Folder): Promise<void> {
@@ -116,7 +116,7 @@ async function silence(folder: Folder): Promise<void> {
   two.child.kill('SIGSTOP')
   await one.says('{"kind":"Broke","peer":2}')
   two.child.kill('SIGCONT')
-  await Promise.all([two.says('{"kind":"Broke","peer":1}'), one.says('connected with node 2')])
+  await Promise.all([two.says('{"kind":"Broke","peer":1}'), one.says('connected to node 2')])
 }
 
 const overQuorum = `use muster/evs: Evs

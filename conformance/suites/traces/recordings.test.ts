@@ -45,7 +45,9 @@ describe('the recordings', () => {
     expect(text).toMatch(/^rejected at .*\.jsonl:\d+:\d+, event \d+ of node \d, \d+ ms: Mcast from \d\n/)
     expect(text).toContain('\n  expected: 2\n  found:    1\n')
     expect(text).toMatch(/\n {2}assignment spec\/votequorum\.mu:\d+:\d+: quorum := kept\(majority\(/)
-    expect(text).toMatch(/\n {2}accepted before it: \d+ events of 3 nodes in 3 lives, 0 crashes\n {2}judged by: /)
+    expect(text).toMatch(
+      /\n {2}accepted before it: \d+ events of 3 nodes with 3 process starts, 0 crashes\n {2}checked against: /,
+    )
   })
 
   it('are the same bytes each time, and the only traces in their folder', () => {

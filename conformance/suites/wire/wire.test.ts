@@ -61,7 +61,7 @@ describe('the wire suite', () => {
       'packet 0 from 10.0.0.1:40000: too short at 4',
       'packet 1 from 10.0.0.1:40000: too short at 1',
     ])
-    expect(checkFile(bytes.slice(0, -1), 'x').leftOut).toContain('cut off in a packet at offset 86')
+    expect(checkFile(bytes.slice(0, -1), 'x').leftOut).toContain('truncated in a packet at offset 86')
   })
   test('says that nothing on the port is in the clear', () => {
     const bytes = capture([Uint8Array.of(1, 2, 3), Uint8Array.of(4, 5, 6)])

@@ -51,7 +51,7 @@ function forLack({ goal, cause }: Lack, already: boolean, subject: Subject): rea
         case 'Colocated':
           return untied(obstacle.constraint, subject)
         case 'Unlisted':
-          return adding(`add a location with score 0 for ${top} on ${node}`, 'rsc_location', {
+          return adding(`add a location constraint with score 0 for ${top} on ${node}`, 'rsc_location', {
             rsc: top,
             node,
             score: '0',

@@ -30,12 +30,16 @@ test('a cluster that survives: where everything goes', async () => {
 })
 
 test.each<[string, Parts, RegExp]>([
-  ['a pair without fencing', unfenced, /^error runsOnce: .*both sides run web: fencing is off. \[a is cut off.*$/],
+  [
+    'a pair without fencing',
+    unfenced,
+    /^error runsOnce: .*both sides run web \(split brain\): fencing is disabled. \[a is partitioned.*$/,
+  ],
   ['three nodes without fencing', { ...unfenced, nodes: three }, /^warning runsOnce: .*may still run web.*$/],
   [
     'a device that only says that it fences',
     { devices: device('power', {}, 'null') },
-    /^error runsOnce: .*power is no real fencing/,
+    /^error runsOnce: .*power is not real fencing/,
   ],
   [
     'a node that no device covers',
@@ -57,11 +61,7 @@ test.each<[string, Parts, RegExp]>([
     { constraints: location('l', 'web', 'a') },
     /^warning survives: web stays stopped. Not on a: l bans it. \[b is lost\] remove l$/,
   ],
-  [
-    'a ticket',
-    { constraints: '<rsc_ticket id="t" rsc="web" ticket="site"/>' },
-    /^note oneSite: .*acquire-after/,
-  ],
+  ['a ticket', { constraints: '<rsc_ticket id="t" rsc="web" ticket="site"/>' }, /^note oneSite: .*acquire-after/],
   ['a ticket that fences', { constraints: '<rsc_ticket id="t" rsc="web" ticket="site" loss-policy="fence"/>' }, /^$/],
   [
     'a remote node',
@@ -79,7 +79,7 @@ test.each<[string, Parts, RegExp]>([
   [
     'too little stickiness',
     { constraints: location('l', 'web', 'a', '50') },
-    /^note staysPut: .*\[a is lost; a is back\] set resource-stickiness=100/,
+    /^note staysPut: .*\[a is lost; a rejoins\] set resource-stickiness=100/,
   ],
   [
     'an order without need',
@@ -89,7 +89,7 @@ test.each<[string, Parts, RegExp]>([
   [
     'a race, and two devices in one level',
     { faults: 2, resources: '', devices: device('p') + device('q'), levels: level(1, 'p,q') },
-    /^warning noFenceRace.*\nnote fencedTwoWays: .*\[p stops answering; a is lost\]$/,
+    /^warning noFenceRace.*\nnote fencedTwoWays: .*\[p stops responding; a is lost\]$/,
   ],
   [
     'a delay, and two levels',
@@ -136,14 +136,14 @@ test.each<[string, Parts, RegExp]>([
   [
     'a role that is never had',
     { resources: two, constraints: '<rsc_colocation id="c" rsc="web" rsc-role="Promoted" with-rsc="disk" score="5"/>' },
-    /effective: c .*role Promoted/,
+    /effective: c .*Promoted role/,
   ],
   ['a node that is none', { constraints: location('l', 'web', 'z') }, /effective: l .*no node z/],
   ['a device that is none', { levels: level(1, 'powr') }, /effective: l1 .*no device powr/],
   [
     'wanted and banned',
     { constraints: location('l', 'web', 'a', '5') + location('m', 'web', 'a') },
-    /consistent: .*the ban wins/,
+    /consistent: .*the ban takes precedence/,
   ],
   [
     'together and apart',
@@ -153,7 +153,7 @@ test.each<[string, Parts, RegExp]>([
   [
     'an order against a group',
     { resources: group, constraints: order('o', 'web', 'disk') },
-    /consistent: .*circle, by o/,
+    /consistent: .*cycle through o/,
   ],
   [
     'a colocation turned round',
@@ -166,7 +166,7 @@ test.each<[string, Parts, RegExp]>([
     /^note effective: o .*group g/,
   ],
   ['a name of nothing', { constraints: order('o', 'wbe', 'web') }, /^error valid: .*o names wbe.*$/],
-  ['one id twice', { constraints: location('web', 'web', 'a') }, /^error valid: .*line 4 has the id web/],
+  ['one id twice', { constraints: location('web', 'web', 'a') }, /^error valid: .*id web is already used on line 4/],
   ['a misspelt option', { defaults: { migration_treshold: '1' } }, /known: .*migration_treshold/],
   ['a misplaced option', { options: { 'resource-stickiness': '1' } }, /known: .*resource-stickiness in the cluster/],
   ['values that are none', { defaults: { 'is-managed': 'flase', priority: 'high' } }, /known: .*"flase".*\n.*"high"/],
@@ -184,7 +184,7 @@ test('what ends early says how far it got', async () => {
 test('accepted findings do not count, and those that are gone are told', async () => {
   const reasons = new Map(['runsOnce', 'cleared'].map((name, i) => [name, { reason: 'a lab', line: i + 1 }]))
   const check = await checked({ ...unfenced, faults: 0, accepted: { file: 'x', reasons } })
-  expect(check).toMatchObject({ verdict: 'holds', outdated: ['x:2: cleared does not occur any more'] })
+  expect(check).toMatchObject({ verdict: 'holds', outdated: ['x:2: cleared no longer occurs'] })
 })
 
 test('reports have each finding of a property, on its own line', async () => {

@@ -82,7 +82,7 @@ export async function checkCib(
     ...(explored.searched < options.faults
       ? [`the search was stopped (${stopped}) at fault ${explored.searched + 1} of ${options.faults}`]
       : []),
-    ...(diagnostics.some(one => one.code === 'CB008') ? ['some lines were not understood'] : []),
+    ...(diagnostics.some(one => one.code === 'CB008') ? ['some lines could not be parsed'] : []),
     ...(subject.input.nodes.length === 0 ? ['there are no nodes'] : []),
   ]
   const counts = findings.some(one => one.severity !== 'note' && one.accepted === undefined)
@@ -145,13 +145,13 @@ function withAccepted(
   const past = [...(accepted?.reasons ?? [])].filter(([name]) => !all.some(one => one.property === name))
   return {
     findings,
-    outdated: past.map(([name, { line }]) => `${accepted?.file}:${line}: ${name} does not occur any more`),
+    outdated: past.map(([name, { line }]) => `${accepted?.file}:${line}: ${name} no longer occurs`),
   }
 }
 
 /** What the reader had to say. A name of nothing is more than a warning here: the cluster would not take the file. */
 function readFinding({ code, message, hint, span }: Diagnostic): CibFinding {
   return code === 'CB005'
-    ? finding('error', 'valid', [span.line], `Pacemaker refuses this CIB: ${message}.`, hint ?? 'remove the constraint')
+    ? finding('error', 'valid', [span.line], `Pacemaker rejects this CIB: ${message}.`, hint ?? 'remove the constraint')
     : finding('note', 'read', [span.line], `${message}.`, hint)
 }

@@ -70,7 +70,7 @@ function shunning(one: Colocation, subject: Subject): CibFinding[] {
 
 function turnedRound(one: Colocation, subject: Subject): CibFinding {
   const [primary, dependent] = subject.ends(one)
-  const meaning = `${one.name} may be turned round: ${dependent} starts before ${primary}, yet follows it, and stops when ${primary} cannot run.`
+  const meaning = `${one.name} may be reversed: ${dependent} starts before ${primary}, yet is placed relative to it, and stops when ${primary} cannot run.`
   const grave = subject.isCloned(dependent) && !subject.isCloned(primary)
   return finding(
     grave ? 'warning' : 'note',
@@ -91,7 +91,7 @@ function withoutOrder(ties: readonly Colocation[], subject: Subject): CibFinding
       'ordered',
       subject.lines(...ties.map(one => one.name)),
       meaning,
-      `if one needs the other, add an order: ${pairs[0]?.join(' then ')}`,
+      `if one needs the other, add an ordering constraint: ${pairs[0]?.join(' then ')}`,
     ),
   ]
 }
@@ -114,8 +114,8 @@ function withoutColocation(subject: Subject, { services }: Survey): CibFinding[]
     const apart =
       here && there && here !== there
         ? `it runs on ${here}, and ${primary} on ${there}`
-        : `it may run on another node than ${primary}`
-    const meaning = `${order.name} says when ${next} starts, not where: ${apart}.`
+        : `it may run on a different node than ${primary}`
+    const meaning = `${order.name} orders the start of ${next}, but does not colocate it: ${apart}.`
     const remedy = `if they belong together, colocate ${next} with ${primary}, score INFINITY`
     return finding(promotes ? 'warning' : 'note', 'together', subject.lines(order.name), meaning, remedy)
   })

@@ -10,7 +10,7 @@ export function contradictionFindings(subject: Subject): readonly CibFinding[] {
 }
 
 function contradiction(subject: Subject, ids: readonly string[], meaning: string): CibFinding {
-  return finding('warning', 'consistent', subject.lines(...ids), meaning, 'remove the one that is not meant')
+  return finding('warning', 'consistent', subject.lines(...ids), meaning, 'remove the unintended constraint')
 }
 
 /** A ban beats every preference, INFINITY included. */
@@ -24,7 +24,7 @@ function overruled(subject: Subject): CibFinding[] {
     return contradiction(
       subject,
       [wish.name, ban.name],
-      `${wish.name} wants ${subject.name(wish.resource)} on ${where}, and ${ban.name} bans it from there: the ban wins.`,
+      `${wish.name} prefers ${subject.name(wish.resource)} on ${where}, and ${ban.name} bans it from there: the ban takes precedence.`,
     )
   })
 }
@@ -46,7 +46,7 @@ function tornApart(subject: Subject): CibFinding[] {
     return contradiction(
       subject,
       [apart.name, ...by],
-      `${apart.name} keeps ${pair}, but by ${some(by)} they have to be together.`,
+      `${apart.name} keeps ${pair}, but they are colocated by ${some(by)}.`,
     )
   })
 }
@@ -68,7 +68,7 @@ function circular(subject: Subject): CibFinding[] {
   const names = cyclic.flatMap(one => [subject.name(one.first), subject.name(one.next)])
   return [
     {
-      ...contradiction(subject, ids, `The starts of ${some(names)} wait for each other in a circle, by ${some(ids)}.`),
+      ...contradiction(subject, ids, `The starts of ${some(names)} form an ordering cycle through ${some(ids)}.`),
       severity: 'error',
     },
   ]

@@ -66,6 +66,6 @@ function scheduleOf({ violation: { kind }, events }: Sighting, subject: Subject)
   const steps = events.map(one => eventText(one, subject))
   const last = events.at(-1)
   if (last?.kind !== 'NodeLost' || !['SplitBrain', 'Overlaps', 'FenceRace'].includes(kind)) return steps
-  const cut = steps.with(-1, `${subject.node(last.host)} is cut off from the others`)
+  const cut = steps.with(-1, `${subject.node(last.host)} is partitioned from the other nodes`)
   return kind === 'FenceRace' ? [...cut, 'both fence actions take effect'] : cut
 }

@@ -57,7 +57,7 @@ function ofResource(one: Written, parameters: Settings): readonly CibFinding[] {
     ...misplaced(
       one.meta,
       name => cloneOptions.has(name) && !isClone(outermost(one)),
-      `${one.id}, which is no clone`,
+      `${one.id}, which is not a clone`,
       'remove it, or clone the resource',
     ),
   ]

@@ -40,10 +40,9 @@ function withoutRole(element: Element, { resources }: Subject): CibFinding[] {
   return asked.flatMap(id => {
     const one = resources.get(id || '')
     if (!one || isPromotable(outermost(one))) return []
-    const plain =
-      element.name === 'rsc_order' ? `name start or stop as the action of ${id}` : `leave out the role of ${id}`
+    const plain = element.name === 'rsc_order' ? `use start or stop as the action of ${id}` : `remove the role of ${id}`
     const remedy = isClone(outermost(one)) ? `set promotable=true for ${outermost(one).id}, or ${plain}` : plain
-    return inVain(element, `it is about ${id} in the role Promoted, which that never has`, remedy)
+    return inVain(element, `it refers to the Promoted role of ${id}, which is not promotable`, remedy)
   })
 }
 
@@ -88,7 +87,7 @@ function repeated({ constraints }: Subject): CibFinding[] {
       .join()
   return [...edgesOf(absolute.map(one => [said(one), one] as const)).values()].flatMap(([first, ...again]) =>
     again.map(one => ({
-      ...inVain(one, `${first?.attributes.id} says the same`, 'remove it'),
+      ...inVain(one, `it duplicates ${first?.attributes.id}`, 'remove it'),
       severity: 'note' as const,
     })),
   )
@@ -108,5 +107,5 @@ function withinGroup(element: Element, subject: Subject): CibFinding[] {
     return []
   const starts = [a['first-action'], a['then-action']].every(one => (one ?? 'start') === 'start')
   if (!starts || a.score?.startsWith('-') || subject.place(first) >= subject.place(next)) return []
-  return [{ ...inVain(element, `the group ${group.id} says the same`, 'remove it'), severity: 'note' }]
+  return [{ ...inVain(element, `group ${group.id} already implies it`, 'remove it'), severity: 'note' }]
 }

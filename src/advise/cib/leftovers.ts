@@ -35,6 +35,6 @@ function expressionsOf({ children }: Element): readonly Element[] {
 function effectOf(element: Element): string {
   const { id = '', node, score = '', role = '' } = element.attributes
   const where = node ?? expressionsOf(element).find(one => one.attributes.value)?.attributes.value ?? 'one node'
-  if (id.startsWith('cli-prefer') && (readScore(score) ?? 0) >= 0) return `goes to ${where} whenever it can (${id})`
+  if (id.startsWith('cli-prefer') && (readScore(score) ?? 0) >= 0) return `prefers ${where} (${id})`
   return `may not ${/^(master|promoted)$/i.test(role) ? 'be promoted' : 'run'} on ${where} (${id})`
 }

@@ -40,7 +40,7 @@ function unforgiven({ name, bars }: Placed, subject: Subject): CibFinding[] {
     const last = subject.input.cib.nodes.at(host)?.failures.items.find(one => one.name === name && one.last)?.last
     const date = new Date(1000 * (last ?? Number.NaN)).toJSON()
     const when = date ? ` at ${date.slice(0, 16).replace('T', ' ')} UTC` : ''
-    const meaning = `${name} may not run on ${subject.node(host)} since it failed there${when}, and no failure-timeout ends that.`
+    const meaning = `${name} is banned from ${subject.node(host)} by its fail count${when}, and no failure-timeout expires it.`
     return finding('warning', 'forgiven', subject.lines(name), meaning, cleaning(name).text)
   })
 }
@@ -48,8 +48,16 @@ function unforgiven({ name, bars }: Placed, subject: Subject): CibFinding[] {
 function unlisted({ service: { cloned, top }, bars }: Placed, subject: Subject): CibFinding[] {
   const missed = bars.filter(one => one.obstacle.kind === 'Unlisted')
   if (!cloned || missed.length === 0 || subject.resources.get(top)?.meta.has('clone-max')) return []
-  const meaning = `${top} does not run everywhere.${barsText(missed, subject)}`
-  return [finding('note', 'everywhere', subject.lines(top), meaning, `add a location with score 0 for ${top} there`)]
+  const meaning = `${top} does not run on all nodes.${barsText(missed, subject)}`
+  return [
+    finding(
+      'note',
+      'everywhere',
+      subject.lines(top),
+      meaning,
+      `add a location constraint with score 0 for ${top} there`,
+    ),
+  ]
 }
 
 /** A node that only votes seldom has the software that a probe needs. */

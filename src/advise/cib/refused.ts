@@ -12,7 +12,7 @@ export function refusedFindings({ configuration }: Document): readonly CibFindin
   const look = ({ name, attributes: { id }, line, children }: Element) => {
     if (id !== undefined && !others.has(name)) {
       const before = seen.get(id)
-      const meaning = `Pacemaker refuses this CIB: line ${before} has the id ${id}, too.`
+      const meaning = `Pacemaker rejects this CIB: id ${id} is already used on line ${before}.`
       if (before === undefined) seen.set(id, line)
       else found.push(finding('error', 'valid', [line, before], meaning, 'rename one of them'))
     }

@@ -55,7 +55,7 @@ function overviewText(overview: Overview): readonly string[] {
     ...(offline.length > 0 ? [`once ${saying(offline, 'is', 'are')} back:`] : []),
     ...placed,
     ...losses.map(loss => `without ${loss.node}: ${lossText(loss, running)}`),
-    ...(fenceRace ? ['in a split: each node fences the other; no delay decides the race'] : []),
+    ...(fenceRace ? ['in a partition: each node fences the other; no delay decides the fence race'] : []),
   ]
 }
 
@@ -65,7 +65,7 @@ function shortened(all: readonly string[]): string {
 
 /** Where everything goes that the lost node ran. */
 function lossText({ fenced, blocked, resources }: Loss, running: readonly (readonly [string, Where])[]): string {
-  if (blocked) return 'all waits for fencing'
+  if (blocked) return 'recovery waits for fencing'
   const moves = edgesOf(running.map(([name, before]) => [changeOf(before, resources[name] as Where), name] as const))
   const all = [...moves].flatMap(([what, names]) => (what === undefined ? [] : `${some(names)} ${what}`))
   return `${fenced.length > 0 ? `${saying(fenced, 'is', 'are')} fenced; ` : ''}${shortened(all) || 'nothing moves'}`

@@ -19,7 +19,7 @@ export function resourceFindings(subject: Subject): readonly CibFinding[] {
 
 function deviceless(subject: Subject): readonly CibFinding[] {
   if (!unarmed(optionsOf(subject.input.cib))) return []
-  const meaning = 'Nothing starts or moves: fencing is on, and there is no fence device.'
+  const meaning = 'Nothing starts or moves: fencing is enabled, and there is no fence device.'
   const remedy = 'configure a fence device and test it; stonith-enabled=false is only for resources that share no data'
   return [finding('error', 'fenced', subject.optionLines('stonith-enabled', 'fencing-enabled'), meaning, remedy)]
 }
@@ -31,9 +31,9 @@ export function unfencedFindings(subject: Subject): readonly CibFinding[] {
   const { fencing } = optionsOf(input.cib)
   if (input.nodes.length < 2 || (fencing && (devices.length === 0 || devices.some(isReal)))) return []
   const fakes = fencing ? devices.map(one => one.name) : []
-  const meaning = `Nothing stops a node that is cut off: ${fencing ? `${saying(fakes, 'is', 'are')} no real fencing` : 'fencing is off'}.`
+  const meaning = `Nothing stops a partitioned node: ${fencing ? `${saying(fakes, 'is', 'are')} not real fencing` : 'fencing is disabled'}.`
   const lines = [...subject.lines(...fakes), ...subject.optionLines('stonith-enabled', 'fencing-enabled')]
-  return [finding('warning', 'runsOnce', lines, meaning, 'configure a fence device that cuts the power or the disks')]
+  return [finding('warning', 'runsOnce', lines, meaning, 'configure a power or storage fence device')]
 }
 
 function unmanaged({ options, defaults }: Subject, all: readonly Written[]): readonly CibFinding[] {
@@ -65,7 +65,7 @@ function plain(one: Written): readonly CibFinding[] {
   const { type = '', class: standard } = one.element.attributes
   const clone = outermost(one)
   if (standard !== 'ocf' || !promoting.has(type) || !isClone(clone) || isPromotable(clone)) return []
-  const meaning = `${clone.id} is a plain clone, so no instance of ${one.id} is ever promoted; ${type} needs one that is.`
+  const meaning = `${clone.id} is not promotable, so no instance of ${one.id} is ever promoted; ${type} needs a promoted instance.`
   return [finding('warning', 'promotable', [clone.element.line], meaning, `set promotable=true for ${clone.id}`)]
 }
 
@@ -80,7 +80,7 @@ function unwatched({ document }: Subject, all: readonly Written[]): readonly Cib
     one => isPromotable(outermost(one)) && outermost(one).element.name !== 'bundle' && monitors(one).length > 0,
   )
   const told = (found: readonly Written[], which: string) => {
-    const meaning = `Nobody notices when ${saying(
+    const meaning = `The cluster does not detect when ${saying(
       found.map(one => one.id),
       'fails',
       'fail',
@@ -104,7 +104,7 @@ function unwatched({ document }: Subject, all: readonly Written[]): readonly Cib
     ),
     ...told(
       leaders.filter(one => !monitors(one).some(each => /^(master|promoted)$/i.test(each.attributes.role ?? ''))),
-      ' for the role Promoted',
+      ' for the Promoted role',
     ),
   ]
 }

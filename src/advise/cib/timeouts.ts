@@ -57,7 +57,7 @@ export function timeoutFindings({ document, resources }: Subject): readonly CibF
       'patient',
       short.map(one => one.line),
       meaning,
-      'raise them: an operation that times out has failed',
+      'increase them: a timeout counts as a failure',
     ),
   ]
 }

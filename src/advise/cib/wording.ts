@@ -34,21 +34,22 @@ export function wordingOf(sighting: Sighting, change: Change | undefined, subjec
       return {
         ...{ ...about, property: 'runsOnce', severity: 'error' },
         sentence: names => `${saying(names, 'is', 'are')} active on several nodes at once.`,
-        advice: 'check the data, and make sure that only the cluster starts it, not the boot of a node',
+        advice: 'check the data, and disable the service at boot so that only the cluster starts it',
       }
     case 'Restless':
       return {
         ...{ ...about, property: 'settles', severity: 'error' },
         sentence: names =>
-          `The cluster never comes to rest: ${saying(names, 'is', 'are')} restarted or moved each time that it decides.`,
-        advice: 'look for an order behind something that cannot start, and for scores that change with each move',
+          `The cluster never reaches a stable state: ${saying(names, 'is', 'are')} restarted or moved in every transition.`,
+        advice:
+          'look for an ordering constraint after a resource that cannot start, and for scores that change with each move',
       }
     case 'Retried':
       return {
         ...{ ...about, property: 'settles', severity: 'warning' },
         lines: [...subject.optionLines('start-failure-is-fatal'), ...about.lines],
         sentence: names =>
-          `A failing operation of ${some(names)} is tried on the same node for ever: no migration-threshold ends it.`,
+          `A failing operation of ${some(names)} is retried on the same node indefinitely: no migration-threshold limits it.`,
       }
     case 'Flaps':
       return {
@@ -62,8 +63,8 @@ export function wordingOf(sighting: Sighting, change: Change | undefined, subjec
 function disturbed({ violation, events }: Sighting, change: Change | undefined): Omit<Wording, 'names' | 'lines'> {
   if (violation.kind === 'Moved') {
     const when = events.slice(-1).some(isRepair)
-      ? 'again when a fault is over: a second interruption'
-      : 'away from a node where nothing is wrong'
+      ? 'again after the fault ends (failback): a second interruption'
+      : 'away from a healthy node'
     return { property: 'staysPut', severity: 'note', sentence: names => `${saying(names, 'moves', 'move')} ${when}.` }
   }
   const restarts = (names: readonly string[]) => `${saying(names, 'restarts', 'restart')} although healthy`
@@ -71,12 +72,13 @@ function disturbed({ violation, events }: Sighting, change: Change | undefined):
     ? {
         property: 'interleaved',
         severity: 'warning',
-        sentence: names => `${restarts(names)}: in an order each instance of a clone depends on those of all nodes.`,
+        sentence: names =>
+          `${restarts(names)}: without interleave, each instance of an ordered clone depends on the instances on all nodes.`,
       }
     : {
         property: 'undisturbed',
         severity: 'note',
-        sentence: names => `${restarts(names)}, only because of the order ${change?.ids[0]}.`,
+        sentence: names => `${restarts(names)}, only because of ordering constraint ${change?.ids[0]}.`,
       }
 }
 
@@ -88,7 +90,7 @@ function stranded({ goal, cause, followers }: Lack, { events, scope }: Sighting,
   }
   const missing = (names: readonly string[]) =>
     goal.leads ? `No instance of ${some(names)} is promoted` : `${saying(names, 'stays', 'stay')} stopped`
-  const behind = followers.size === 0 ? '' : ` That also holds up ${some(followers.items.map(goalText))}.`
+  const behind = followers.size === 0 ? '' : ` That also blocks ${some(followers.items.map(goalText))}.`
   const because = (why: string) => (names: readonly string[]) => `${missing(names)}${why}${behind}`
   switch (cause.kind) {
     case 'Disabled':
@@ -104,7 +106,7 @@ function stranded({ goal, cause, followers }: Lack, { events, scope }: Sighting,
       return {
         ...base,
         sentence: because(
-          `: ${optionsOf(scope.start.cib).maintenance ? 'the cluster is in maintenance' : `${subject.top(goal.name)} is not managed`}.`,
+          `: ${optionsOf(scope.start.cib).maintenance ? 'the cluster is in maintenance mode' : `${subject.top(goal.name)} is unmanaged`}.`,
         ),
       }
     case 'Inquorate':
@@ -127,7 +129,7 @@ function stranded({ goal, cause, followers }: Lack, { events, scope }: Sighting,
               others.map(one => one.name),
               'is',
               'are',
-            )} offline, on standby or in maintenance.`
+            )} offline, in standby or in maintenance.`
       return {
         ...{ ...base, lines: subject.lines(...constraintsIn(bars), goal.name) },
         sentence: because(`.${barsText(bars, subject)}${out}`),
@@ -140,11 +142,12 @@ function stranded({ goal, cause, followers }: Lack, { events, scope }: Sighting,
 function adviceFor({ name }: Goal, bars: readonly Bar[]): string {
   const has = (kind: Bar['obstacle']['kind']) => bars.some(one => one.obstacle.kind === kind)
   if (bars.length === 0) return 'make a node available'
-  if (has('Unwilling')) return "read the agent's log for why it refuses; no location outweighs a score of -INFINITY"
+  if (has('Unwilling'))
+    return "check the agent's log for the cause; no location constraint outweighs a score of -INFINITY"
   if (has('GivenUp')) return `${cleaning(name).text}; with on-fail=restart the cluster recovers by itself`
   return has('Threshold')
     ? `${cleaning(name).text}, or set failure-timeout`
-    : `give ${name}, and all that it needs, another node to run on`
+    : `allow ${name} and its dependencies on another node`
 }
 
 function goalText({ name, leads }: Goal): string {
@@ -153,12 +156,12 @@ function goalText({ name, leads }: Goal): string {
 
 function blocked(already: boolean, subject: Subject): Omit<Wording, 'names' | 'lines'> {
   const { fencing } = optionsOf(subject.input.cib)
-  const why = fencing ? 'on-fail is block' : 'without fencing nothing ends a failed stop'
+  const why = fencing ? 'on-fail is block' : 'a failed stop cannot be recovered without fencing'
   return {
     ...{ property: 'recovers', severity: already ? 'error' : 'note' },
     sentence: names => `${saying(names, 'stays', 'stay')} blocked after a failure: ${why}.`,
     advice: already
-      ? 'stop it by hand, then clean up its failure'
+      ? 'stop it manually, then clean up its failure'
       : fencing
         ? 'remove on-fail=block'
         : 'configure fencing',
@@ -175,9 +178,9 @@ function split(sighting: Sighting, subject: Subject): Omit<Wording, 'names'> {
   const { fencing, policy } = optionsOf(subject.input.cib)
   const fakes = devicesOf(sighting).flatMap(one => (one.real || !fencing ? [] : one.name))
   const cause = !fencing
-    ? 'fencing is off'
+    ? 'fencing is disabled'
     : fakes.length > 0
-      ? `${saying(fakes, 'is', 'are')} no real fencing`
+      ? `${saying(fakes, 'is', 'are')} not real fencing`
       : 'the start does not wait for fencing'
   const ignored = policy === 'Ignore'
   const why = ignored ? `${cause}, and no-quorum-policy is ignore` : cause
@@ -192,9 +195,9 @@ function split(sighting: Sighting, subject: Subject): Omit<Wording, 'names'> {
     ],
     sentence: names =>
       lasting
-        ? `When the nodes lose each other, both sides run ${roles(names)}: ${why}.`
-        : `A node that is cut off may still run ${roles(names)} when the others take over: ${why}.`,
-    advice: `configure a fence device that cuts the power or the disks${ignored ? '; do not ignore quorum (a pair has two_node in corosync.conf)' : ''}`,
+        ? `In a network partition both sides run ${roles(names)} (split brain): ${why}.`
+        : `A partitioned node may still run ${roles(names)} when the others take over: ${why}.`,
+    advice: `configure a power or storage fence device${ignored ? '; do not ignore quorum (for two nodes, set two_node in corosync.conf)' : ''}`,
   }
 }
 
@@ -211,8 +214,8 @@ function unfenceable(
     lines: [...levels.map(one => one.line), ...subject.lines(...(own.length > 0 ? own : scope.devices))],
     sentence: names =>
       on
-        ? `Nothing starts on ${some(names)} before it is unfenced, and that fails: ${why}.`
-        : `${some(names)} cannot be fenced, and all recovery waits for that: ${why}.`,
+        ? `Nothing starts on ${some(names)} before it is unfenced, and unfencing fails: ${why}.`
+        : `${some(names)} cannot be fenced, which blocks all recovery: ${why}.`,
   })
   if (events.some(one => one.kind === 'DeviceSilent'))
     return {
@@ -224,10 +227,10 @@ function unfenceable(
     }
   const dead = own.filter(name => silent.has(name))
   if (dead.length > 0)
-    return worded(`${some(dead)} failed to start on every node`, 'test the device by hand, then clean up its failures')
+    return worded(`${some(dead)} failed to start on every node`, 'test the device manually, then clean up its failures')
   if (own.length > 0)
     return worded(
-      `${saying(own, 'is', 'are')} disabled, or banned from the nodes that are left`,
+      `${saying(own, 'is', 'are')} disabled, or banned from the remaining nodes`,
       'enable the device, and allow it on the other nodes',
     )
   if (levels.length > 0)
@@ -235,14 +238,15 @@ function unfenceable(
       'each fencing level has a device that cannot fence it',
       'correct the levels, or the pcmk_host_list of their devices',
     )
-  return worded('no device covers it', 'add a fence device with the node in its pcmk_host_list or pcmk_host_map')
+  return worded('no fence device targets it', 'add a fence device with the node in its pcmk_host_list or pcmk_host_map')
 }
 
 function race(sighting: Sighting, subject: Subject): Wording {
   const names = devicesOf(sighting).map(one => one.name)
   return {
     ...{ property: 'noFenceRace', severity: 'warning', names, lines: subject.lines(...names) },
-    sentence: () => 'Two nodes that lose each other fence each other after the same delay: both may go down.',
+    sentence: () =>
+      'Fence race: in a partition both nodes fence each other after the same delay, and both may go down.',
     advice: 'set pcmk_delay_base for one of the nodes, or pcmk_delay_max, or priority-fencing-delay',
   }
 }

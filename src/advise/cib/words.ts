@@ -11,9 +11,9 @@ export function eventText(event: Event, subject: Subject): string {
     case 'NodeLost':
       return `${node} is lost`
     case 'NodeBack':
-      return `${node} is back`
+      return `${node} rejoins`
     case 'Standby':
-      return `${node} is put on standby`
+      return `${node} is put in standby`
     case 'StandbyOver':
       return `${node} leaves standby`
     case 'Maintenance':
@@ -29,17 +29,17 @@ export function eventText(event: Event, subject: Subject): string {
     case 'CannotStop':
       return `${event.name} fails on ${node} and cannot be stopped`
     case 'FailuresExpire':
-      return 'the failure-timeout passes'
+      return 'the failure-timeout expires'
     case 'QuorumLost':
       return 'quorum is lost'
     case 'QuorumBack':
-      return 'quorum is back'
+      return 'quorum is regained'
     case 'TicketLost':
       return `the ticket ${event.ticket} is lost`
     case 'TicketBack':
       return `the ticket ${event.ticket} is granted again`
     case 'DeviceSilent':
-      return `${event.device} stops answering`
+      return `${event.device} stops responding`
   }
 }
 
@@ -60,25 +60,25 @@ export function constraintsIn(bars: readonly Bar[]): readonly string[] {
 function obstacleText(obstacle: Obstacle, subject: Subject): string {
   switch (obstacle.kind) {
     case 'Threshold':
-      return 'its failures there have reached the migration-threshold'
+      return 'its fail count there has reached the migration-threshold'
     case 'Banned': {
       const finite = subject.locations.every(one => one.name !== obstacle.constraint || !isBan(one))
       return `${obstacle.constraint} ${finite ? 'makes its score negative, which acts as a ban' : 'bans it'}`
     }
     case 'Unlisted':
-      return 'symmetric-cluster is false, and no location allows it there'
+      return 'symmetric-cluster is false, and no location constraint allows it there'
     case 'Unwilling':
       return 'its agent sets a negative promotion score, or none'
     case 'Colocated':
       return colocationText(obstacle.constraint, subject)
     case 'Behind':
-      return `it waits behind the order ${obstacle.constraint}`
+      return `it is blocked by ordering constraint ${obstacle.constraint}`
     case 'GivenUp':
       return 'an operation with on-fail=stop has failed'
     case 'Scored':
       return obstacle.because
     case 'Unexplained':
-      return 'it waits for an action that cannot be carried out'
+      return 'it waits for an unrunnable action'
   }
 }
 

@@ -22,13 +22,13 @@ test('without a file nothing is accepted', () => {
   expect(readAccepted(path.join(folder, 'other.conf'))).toBeUndefined()
 })
 
-test('what is accepted does not count, and what does not occur any more is told', () => {
+test('what is accepted does not count, and what no longer occurs is told', () => {
   accept('# known\r\noneQuorate: fencing is tested\r\n\r\nagreed: for now\r\n')
   const accepted = readAccepted(conf)
   if (accepted === undefined || typeof accepted === 'string') throw new Error('it is a good file')
   const one = withAccepted(found('oneQuorate'), accepted)
   expect(one).toMatchObject({ verdict: 'holds', findings: [{ accepted: 'fencing is tested' }] })
-  expect(one.outdated).toEqual([`${conf}.accepted:4: agreed does not occur any more`])
+  expect(one.outdated).toEqual([`${conf}.accepted:4: agreed no longer occurs`])
   const two = withAccepted(found('oneQuorate', 'inReach'), accepted)
   expect(two.verdict).toBe('violated')
   expect(two.findings.map(finding => finding.property)).toEqual(['inReach', 'oneQuorate'])
@@ -36,5 +36,5 @@ test('what is accepted does not count, and what does not occur any more is told'
 
 test('a line without a reason is refused at its place', () => {
   accept('oneQuorate: yes\noneQuorate\n')
-  expect(readAccepted(conf)).toMatch(/corosync\.conf\.accepted:2: a line is/)
+  expect(readAccepted(conf)).toMatch(/corosync\.conf\.accepted:2: expected/)
 })

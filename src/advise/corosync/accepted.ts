@@ -19,7 +19,7 @@ export function readAccepted(conf: string): Accepted | undefined | string {
     if (/^\s*(#|$)/.test(text)) continue
     const [, name, reason] = /^\s*([A-Za-z]+)\s*:\s*(\S.*)$/.exec(text) ?? []
     if (name === undefined || reason === undefined)
-      return `${file}:${i + 1}: a line is \`finding: reason\`, as in \`oneQuorate: fencing is tested every month\``
+      return `${file}:${i + 1}: expected \`finding: reason\`, as in \`oneQuorate: fencing is tested every month\``
     reasons.set(name, { reason: reason.trim(), line: i + 1 })
   }
   return { file, reasons }
@@ -38,6 +38,6 @@ export function withAccepted(check: ConfCheck, { file, reasons }: Accepted): Con
       ? 'incomplete'
       : 'holds'
     : check.verdict
-  const outdated = past.map(([name, { line }]) => `${file}:${line}: ${name} does not occur any more`)
+  const outdated = past.map(([name, { line }]) => `${file}:${line}: ${name} no longer occurs`)
   return { ...check, findings, verdict, ...(outdated.length > 0 && { outdated }) }
 }

@@ -71,24 +71,22 @@ describe('the surprising histories of all options', () => {
     expect(Math.max(...text.split('\n').map(line => line.length))).toBeLessThanOrEqual(100)
     expect(text).toContain('the network splits into {1} and {2}')
     expect(text).toContain('votequorum(5) warns of it')
-    expect(causesText([])).toBe('No surprising history.\n')
+    expect(causesText([])).toBe('No counterexample.\n')
   })
 
   it.runIf(thorough)(
-    'are looked for without nodes that say that they leave, where these are too much, which is said',
+    'are looked for without nodes that announce a clean shutdown, where these are too much, which is said',
     async () => {
       const wanted = 'auto_tie_breaker,allow_downscale'
       const [row] = await causesOfJob({ nodes: 4 }, { faults: 1 }, options => options.join() === wanted)
-      expect(row?.stopped).toMatch(/^nodes that say that they leave: [^;]+$/)
+      expect(row?.stopped).toMatch(/^nodes that announce a clean shutdown: [^;]+$/)
       expect(row?.surprises.map(one => one.schedule.length)).toContain(5)
     },
   )
 
-  it('say where not all was looked at', async () => {
+  it('say where incomplete search', async () => {
     const [value] = await causesOfJob({ nodes: 2 }, { faults: 1, maxStates: 3 }, options => options.length === 0)
     expect(value?.stopped).toBe('stopped at 3 states')
-    expect(causesText(value ? [value] : [])).toContain(
-      'not all was looked at: 2 nodes with no option: stopped at 3 states',
-    )
+    expect(causesText(value ? [value] : [])).toContain('incomplete search: 2 nodes with no option: stopped at 3 states')
   })
 })

@@ -98,7 +98,7 @@ async function explored(nodes: number, quorum: QuorumConf, limits: ExploreLimits
   const all = await exploredWith(nodes, quorum, limits)
   if (all?.unlike === undefined || !quorum.allowDownscale) return all
   const less = await exploredWith(nodes, quorum, { ...limits, leaving: false })
-  const why = `nodes that say that they leave: ${all.unlike}`
+  const why = `nodes that announce a clean shutdown: ${all.unlike}`
   return less && { ...less, stopped: less.stopped === undefined ? why : `${why}; ${less.stopped}` }
 }
 
@@ -110,7 +110,7 @@ async function exploredWith(nodes: number, quorum: QuorumConf, limits: ExploreLi
   if (closed.refused.length > 0) return undefined
   const { likeness } = likenessOf(model, closed)
   const made = { program, closed, ids, reports: [] as Report[] }
-  if (!likeness) return unlike(made, 'its nodes are not alike')
+  if (!likeness) return unlike(made, 'its nodes are not symmetric')
   const interrupt = interruptible()
   const within = {
     ...noLimits,

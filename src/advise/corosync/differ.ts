@@ -25,8 +25,8 @@ export function differences(
     const isVersion = name === 'totem.config_version'
     const outcome =
       isVersion && was && is
-        ? 'corosync ends on a node that joins others with a higher version'
-        : 'nodes of one cluster that are configured otherwise decide otherwise'
+        ? 'corosync exits on a node that joins nodes with a higher config_version'
+        : 'nodes with different configurations can reach different decisions'
     const at = is?.at ?? second.spans.get(key) ?? second.spans.get('quorum.provider')
     const finding: ConfFinding = {
       ...{
@@ -36,7 +36,7 @@ export function differences(
         ...(at && { at }),
       },
       severity: name.startsWith('totem.') && !isVersion ? 'warning' : 'error',
-      meaning: `${name} is ${is?.value ?? 'not there'} here and ${was?.value ?? 'not there'} in ${first.file}: ${outcome}.`,
+      meaning: `${name} is ${is?.value ?? 'not set'} here and ${was?.value ?? 'not set'} in ${first.file}: ${outcome}.`,
       remedy: 'Copy one file to every node.',
     }
     return [finding]

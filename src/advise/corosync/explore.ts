@@ -98,7 +98,7 @@ async function exploredInPart(conf: Voters, limits: ExploreLimits): Promise<Resu
   const maxWork = Math.round(mostOfMany / conf.nodes.length)
   const result = joined(options, await searchConf(conf, { ...within, maxWork, late: false, only: 'histories' }))
   if (result.limit === interrupted) return result
-  const why = `of more than ${many} nodes only some histories are searched, and no proof is tried, unless --max-seconds gives the time`
+  const why = `above ${many} nodes the search is partial and no proof is attempted, unless --max-seconds allows more time`
   const reasons = [...new Set(result.explored.reasons.map(one => (one.startsWith(stoppedAt) ? why : one)))]
   return { ...result, explored: { ...result.explored, reasons } }
 }
@@ -209,7 +209,7 @@ async function asMuchAsCanBe(
 function merged(late: Result, early: Result): Result {
   const [all, some] = [late.explored, early.explored]
   const reasons = new Set([
-    ...all.reasons.map(one => (one.startsWith(stoppedAt) ? `${lateOnes} were explored in part: ${one}` : one)),
+    ...all.reasons.map(one => (one.startsWith(stoppedAt) ? `${lateOnes} were partly explored: ${one}` : one)),
     ...some.reasons.filter(one => one !== notLate),
   ])
   const explored = {

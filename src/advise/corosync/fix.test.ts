@@ -46,21 +46,21 @@ async function told(name: string, text: string, faults = 2): Promise<Told> {
 
 describe('the smallest change', () => {
   it.each<[string, string, number, string[]]>([
-    ['wait_for_all', textOf(3, ['wait_for_all: 1']), 2, ['take out wait_for_all']],
-    ['too few votes expected', textOf(4, ['expected_votes: 2']), 1, ['take out expected_votes']],
+    ['wait_for_all', textOf(3, ['wait_for_all: 1']), 2, ['remove wait_for_all']],
+    ['too few votes expected', textOf(4, ['expected_votes: 2']), 1, ['remove expected_votes']],
     [
       'what corosync refuses',
       textOf(3, ['auto_tie_breaker: 1', 'last_man_standing: 1']),
       2,
-      ['take out auto_tie_breaker'],
+      ['remove auto_tie_breaker'],
     ],
-    ['nodes that leave', textOf(4, ['allow_downscale: 1']), 1, ['take out allow_downscale']],
+    ['nodes that leave', textOf(4, ['allow_downscale: 1']), 1, ['remove allow_downscale']],
     ['one heavy node', textOf(3, [], [3, 1, 1]), 1, ['one vote for every node']],
     [
       'two at once',
       textOf(3, ['expected_votes: 2', 'wait_for_all: 1']),
       2,
-      ['take out expected_votes', 'take out wait_for_all'],
+      ['remove expected_votes', 'remove wait_for_all'],
     ],
   ])('removes every finding about %s, and its text holds', async (name, text, faults, changes) => {
     const before = await told('before.conf', text, faults)
@@ -74,7 +74,7 @@ describe('the smallest change', () => {
 
   it('leaves the least where nothing removes all', async () => {
     const fix = await fixOf(await told('pair.conf', textOf(2, ['two_node: 1'])), searching)
-    expect(fix?.changes).toEqual(['take out two_node'])
+    expect(fix?.changes).toEqual(['remove two_node'])
     expect(fix?.left.map(one => [one.property, one.severity])).toEqual([['oneLoss', 'warning']])
   })
 
@@ -176,7 +176,7 @@ describe('a report', () => {
     expect(made).toMatch(/name="fencingNeeded" time="0">\s*<system-out>/)
   })
 
-  it('is written where it is wanted, and others are refused', async () => {
+  it('is written where it is expected, and others are refused', async () => {
     const file = written('wanted.conf', textOf(3, []))
     const report = path.join(folder, 'wanted.json')
     const [out, err] = [vi.spyOn(process.stdout, 'write'), vi.spyOn(process.stderr, 'write')]

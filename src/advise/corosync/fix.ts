@@ -92,7 +92,7 @@ function changesOf({ quorum, nodes, spans }: CorosyncConf): Change[] {
   const given = (...keys: string[]) => keys.flatMap(key => spans.get(`quorum.${key}`)?.line ?? [])
   const changes: Change[] = []
   const takeOut = (key: string, ...more: string[]) =>
-    changes.push({ text: `take out ${key}`, key, without: given(key, ...more) })
+    changes.push({ text: `remove ${key}`, key, without: given(key, ...more) })
   const put = (key: string, value: number) =>
     changes.push({ text: `${key}: ${value}`, key, without: given(key), line: `${key}: ${value}` })
   const { device } = quorum
@@ -109,7 +109,7 @@ function changesOf({ quorum, nodes, spans }: CorosyncConf): Change[] {
   if (quorum.autoTieBreaker) takeOut('auto_tie_breaker', 'auto_tie_breaker_node')
   if (quorum.autoTieBreaker && given('auto_tie_breaker_node').length > 0)
     changes.push({
-      text: 'take out auto_tie_breaker_node',
+      text: 'remove auto_tie_breaker_node',
       key: 'auto_tie_breaker',
       without: given('auto_tie_breaker_node'),
     })

@@ -30,7 +30,7 @@ test('a pair that relies on fencing is told so, and of a quorum device with whic
   const found = await advice(2, ['two_node: 1'])
   expect(found).toMatchObject({ fencing: true, device: { gone: ['oneQuorate'], left: [], nodes: 2 } })
   const text = recommendedText(found)
-  expect(text).toMatch(/fencing\. Pacemaker has to do it/)
+  expect(text).toMatch(/fencing\. Configure it in Pacemaker/)
   expect(text).toMatch(/\n {4}\+ {2}device \{\n/)
   expect(text).toMatch(/\n {4}- {2}two_node: 1\n/)
 })

@@ -57,7 +57,7 @@ async function deviceFor(
   if (!then?.quorum.device || !(await deviceDecides(then, limits))) return undefined
   const some = fewOf(then) ?? then
   const faults = Math.min(check.faults, some.nodes.length > 2 ? 1 : 2)
-  limits.watch?.tell(() => 'looking at the same nodes with a quorum device')
+  limits.watch?.tell(() => 'checking the same nodes with a quorum device')
   const { explored } = await exploreConf(some, { ...limits, faults })
   const [before, left] = [check.findings, explored.findings].map(findings =>
     findings.flatMap(one => (one.severity === 'note' ? [] : [one.property])),

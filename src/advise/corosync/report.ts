@@ -10,7 +10,7 @@ export function confText(check: ConfCheck, ink: Ink = terminal()): string {
   const { file, verdict, distinct, generated, findings, reasons, undecided, proved } = check
   const mark = verdict === 'holds' ? ink.good(verdict) : ink.bad(verdict)
   const counts = `${count(distinct)} distinct, ${count(generated)} generated`
-  const looked = check.stopped ? 'looked at in part' : counts
+  const looked = check.stopped ? 'partly explored' : counts
   const scope = check.whole
     ? `with any number of faults (a search with ${mostOf(check)}: ${looked})`
     : `${scopeOf(check)}; ${looked}`
@@ -49,7 +49,7 @@ function scopeOf(check: ConfCheck): string {
   const all = [
     'any boot order',
     mostOf(check),
-    ...(abandoned > 0 ? [`${abandoned} ring${abandoned === 1 ? '' : 's'} given up`] : []),
+    ...(abandoned > 0 ? [`${abandoned} interrupted membership change${abandoned === 1 ? '' : 's'}`] : []),
   ]
   return `with ${listed(all)}`
 }
@@ -69,7 +69,7 @@ function findingText(finding: ConfFinding, file: string, ink: Ink): string[] {
     ...(schedule.length === 0
       ? []
       : [`    ${schedule.length} step${schedule.length === 1 ? '' : 's'}, ${faultsText(finding)}:`, ...steps]),
-    ...(nodes.length === 0 ? [] : ['      and then corosync-quorumtool -s says']),
+    ...(nodes.length === 0 ? [] : ['      corosync-quorumtool -s then shows']),
     ...nodes.flatMap(node => wrapped(`        on node ${node.id}: ${statusText(node)}`, 10)),
   ]
 }
@@ -81,20 +81,21 @@ export function fixText(
   isCut = false,
   ink: Ink = terminal(),
 ): string {
-  if (!fix && isCut) return '  fix: none was found before the limit of time (--max-seconds)\n'
+  if (!fix && isCut) return '  fix: none found within the time limit (--max-seconds)\n'
   if (!fix)
     return findings.some(one => one.severity !== 'note' && one.accepted === undefined)
-      ? '  fix: no change of options leaves less than this\n'
+      ? '  fix: no change of options leaves fewer findings\n'
       : '  fix: there is nothing to change\n'
   const { changes, diff, left, verdict } = fix
   const now =
     left.length === 0
       ? `then it ${verdict === 'holds' ? ink.good('holds') : `is ${verdict}`}`
-      : `what stays is ${left.map(one => `${one.property} (${one.severity})`).join(', ')}`
+      : `remaining: ${left.map(one => `${one.property} (${one.severity})`).join(', ')}`
   // What a change costs is said, too.
   const before = survival ? survivalText(survival) : []
   const other = fix.survival ? survivalText(fix.survival).filter(line => !before.includes(line)) : []
-  const isLeast = left.length > 0 && isCut ? '; another change may leave less: the limit of time came before' : ''
+  const isLeast =
+    left.length > 0 && isCut ? '; another change may leave fewer findings: the time limit was reached' : ''
   return [
     ...wrapped(`  fix: ${changes.join(', ')}; ${now}${isLeast}`, 4),
     ...other.map(line => `    then: ${line}`),
@@ -113,7 +114,7 @@ export function recommendedText({ fencing, device }: Recommended): string {
   if (fencing)
     lines.push(
       ...wrapped(
-        '  recommended: fencing. Pacemaker has to do it, corosync.conf cannot: a fence device for each node, tested, and ' +
+        '  recommended: fencing. Configure it in Pacemaker, not in corosync.conf: a tested fence device for each node, and ' +
           'stonith-enabled=true',
         4,
       ),
@@ -121,14 +122,14 @@ export function recommendedText({ fencing, device }: Recommended): string {
   if (device) {
     const { nodes, faults, gone, left, diff } = device
     const after = [
-      ...(gone.length > 0 ? [`gone: ${gone.join(', ')}`] : []),
-      left.length > 0 ? `it brings ${left.join(', ')} (warning)` : 'nothing else is found',
+      ...(gone.length > 0 ? [`resolved: ${gone.join(', ')}`] : []),
+      left.length > 0 ? `it introduces ${left.join(', ')} (warning)` : 'no other findings',
     ]
     const looked = `${nodes} nodes, up to ${faults} fault${faults === 1 ? '' : 's'}`
     lines.push(
       ...wrapped(
-        '  recommended: a quorum device on another machine (corosync-qnetd there, corosync-qdevice on each node). Of two ' +
-          `halves the one goes on that it votes for; ${after.join('; ')} (${looked})`,
+        '  recommended: a quorum device on another host (corosync-qnetd there, corosync-qdevice on each node). In an even ' +
+          `split the half that gets its vote keeps quorum; ${after.join('; ')} (${looked})`,
         4,
       ),
       ...diff

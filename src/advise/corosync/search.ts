@@ -48,14 +48,14 @@ export interface Result {
   readonly work: number
 }
 
-export const lateOnes = 'members that speak in a new ring when they have heard others already'
+export const lateOnes = 'members that send their nodeinfo after receiving that of others'
 export const notLate = `${lateOnes} were not explored`
-const notLeaving = 'a node that leaves says nothing first: with this choice of options that was not explored'
+const notLeaving = 'leave announcements on clean shutdown were not explored with these options'
 export const stoppedAt = 'stopped at '
 
 /** Work is how time is counted so that it is the same on any machine. */
 function limitText(limit: string): string {
-  return /^(time|\d+ units of work)$/.test(limit) ? 'the limit of time (--max-seconds)' : limit
+  return /^(time|\d+ units of work)$/.test(limit) ? 'the time limit (--max-seconds)' : limit
 }
 
 /** One search for everything that can be said of a configuration. */
@@ -115,7 +115,7 @@ export async function searchConf(conf: Voters, limits: ConfLimits & Scope): Prom
   return { explored, properties: [...properties.values()], work, ...(limit !== undefined && { limit }) }
 }
 
-const notGivenUp = 'with a quorum device no ring is given up before its members have heard each other'
+const notGivenUp = 'interrupted membership changes are not explored with a quorum device'
 
 interface Search {
   readonly program: TProgram
@@ -144,7 +144,7 @@ async function resultOf(
     const { abandoned } = model.world.faults
     return abandoned === 0 || closed.nodes.length < mostLate || exchangeable(model, closed).classes.length > 0
   }
-  if ((late || nameless) && closed.refused.length === 0 && !manageable()) throw new NotAlike('nodes have names')
+  if ((late || nameless) && closed.refused.length === 0 && !manageable()) throw new NotAlike('nodes are not symmetric')
   try {
     return await exploreModel(heardIn(model, search, limits), program, machineOf, limits, wanted)
   } catch (error) {
@@ -160,7 +160,7 @@ function heardIn(model: TModel, { program, machineOf, ids, reasons }: Search, { 
   if (ids.length <= mostHeard || !views || model.world.faults.abandoned > 0) return model
   const closed = close(model, program, machineOf)
   if (closed.refused.length > 0 || (orbits && likenessOf(model, closed).likeness)) return model
-  reasons.add(`of more than ${mostHeard} nodes, only one order in which they hear each other was explored`)
+  reasons.add(`above ${mostHeard} nodes only one delivery order of nodeinfo messages was explored`)
   return { ...model, world: { ...model.world, views: { ...views, anyOrder: false } } }
 }
 

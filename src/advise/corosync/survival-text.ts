@@ -2,29 +2,29 @@ import type { Survival } from './survival.ts'
 
 /** In the words of somebody who asks what the cluster survives. */
 export function survivalText({ nodes, without, stopsWithout, inTurn, halves, starts, device }: Survival): string[] {
-  if (nodes === 1) return ['one node: it is the cluster, and goes on as long as it runs']
+  if (nodes === 1) return ['single node: quorate as long as it runs']
   const some = (count: number) => `any ${count} of its ${nodes} nodes`
-  const goes = without === 0 ? 'does not always go on without a node' : `goes on without ${some(without)}`
+  const goes = without === 0 ? 'may lose quorum when a node is lost' : `keeps quorum without ${some(without)}`
   const stops =
     stopsWithout === undefined
       ? ''
       : stopsWithout === 1
-        ? 'stops when a node is lost'
-        : `stops when ${stopsWithout} are lost at once`
+        ? 'loses quorum when a node is lost'
+        : `loses quorum when ${stopsWithout} are lost at once`
   const losses = without === 0 && stopsWithout === 1 ? [stops] : [goes, ...(stops === '' ? [] : [stops])]
   const half = nodes / 2
   const parted =
     halves &&
     {
-      neither: 'both stop',
-      both: 'BOTH GO ON, and only fencing keeps them from the same data',
-      one: halves.with === undefined ? 'one goes on' : `the one with node ${halves.with} goes on`,
+      neither: 'both lose quorum',
+      both: 'BOTH KEEP QUORUM (split brain), and only fencing protects the data',
+      one: halves.with === undefined ? 'one side keeps quorum' : `the side with node ${halves.with} keeps quorum`,
     }[halves.going]
   return [
-    `${device ? 'with the votes of the quorum device it ' : ''}${losses.join('; ')}${inTurn === undefined ? '' : `; lost one after the other, ${inTurn} may go`}`,
+    `${device ? 'with the votes of the quorum device it ' : ''}${losses.join('; ')}${inTurn === undefined ? '' : `; it survives the loss of ${inTurn} one at a time`}`,
     ...(parted ? [`split ${half}|${half}: ${parted}`] : []),
     starts === undefined
-      ? 'after an outage it does not start, even with all nodes'
-      : `after an outage it starts with ${starts === nodes ? `all ${nodes} nodes` : starts === 1 ? 'a single node' : `any ${starts} of ${nodes}`}`,
+      ? 'after an outage it does not gain quorum, even with all nodes'
+      : `after an outage it gains quorum with ${starts === nodes ? `all ${nodes} nodes` : starts === 1 ? 'a single node' : `any ${starts} of ${nodes}`}`,
   ]
 }

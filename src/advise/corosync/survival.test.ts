@@ -17,48 +17,52 @@ test.each([
     3,
     '',
     [
-      'goes on without any 1 of its 3 nodes; stops when 2 are lost at once',
-      'after an outage it starts with any 2 of 3',
+      'keeps quorum without any 1 of its 3 nodes; loses quorum when 2 are lost at once',
+      'after an outage it gains quorum with any 2 of 3',
     ],
   ],
   [
     4,
     '',
     [
-      'goes on without any 1 of its 4 nodes; stops when 2 are lost at once',
-      'split 2|2: both stop',
-      'after an outage it starts with any 3 of 4',
+      'keeps quorum without any 1 of its 4 nodes; loses quorum when 2 are lost at once',
+      'split 2|2: both lose quorum',
+      'after an outage it gains quorum with any 3 of 4',
     ],
   ],
   [
     4,
     'auto_tie_breaker: 1',
     [
-      'goes on without any 1 of its 4 nodes; stops when 3 are lost at once',
-      'split 2|2: the one with node 1 goes on',
-      'after an outage it starts with any 3 of 4',
+      'keeps quorum without any 1 of its 4 nodes; loses quorum when 3 are lost at once',
+      'split 2|2: the side with node 1 keeps quorum',
+      'after an outage it gains quorum with any 3 of 4',
     ],
   ],
   [
     2,
     'two_node: 1',
     [
-      'goes on without any 1 of its 2 nodes',
-      'split 1|1: BOTH GO ON, and only fencing keeps them from the same data',
-      'after an outage it starts with all 2 nodes',
+      'keeps quorum without any 1 of its 2 nodes',
+      'split 1|1: BOTH KEEP QUORUM (split brain), and only fencing protects the data',
+      'after an outage it gains quorum with all 2 nodes',
     ],
   ],
   [
     4,
     'last_man_standing: 1\nwait_for_all: 1',
     [
-      'goes on without any 1 of its 4 nodes; stops when 2 are lost at once; lost one after the other, 2 may go',
-      'split 2|2: both stop',
-      'after an outage it starts with all 4 nodes',
+      'keeps quorum without any 1 of its 4 nodes; loses quorum when 2 are lost at once; it survives the loss of 2 one at a time',
+      'split 2|2: both lose quorum',
+      'after an outage it gains quorum with all 4 nodes',
     ],
   ],
-  [3, 'expected_votes: 7', ['stops when a node is lost', 'after an outage it does not start, even with all nodes']],
-  [1, '', ['one node: it is the cluster, and goes on as long as it runs']],
+  [
+    3,
+    'expected_votes: 7',
+    ['loses quorum when a node is lost', 'after an outage it does not gain quorum, even with all nodes'],
+  ],
+  [1, '', ['single node: quorate as long as it runs']],
 ])('%i nodes with "%s"', async (nodes, options, lines) => {
   expect(await told(nodes, options)).toEqual(lines)
 })
@@ -67,8 +71,8 @@ test('a quorum device lets one half go on', async () => {
   expect(
     await told(4, 'device {\n model: net\n votes: 1\n net {\n host: 127.0.0.9\n algorithm: ffsplit\n }\n }'),
   ).toEqual([
-    'with the votes of the quorum device it goes on without any 2 of its 4 nodes; stops when 3 are lost at once',
-    'split 2|2: one goes on',
-    'after an outage it starts with any 2 of 4',
+    'with the votes of the quorum device it keeps quorum without any 2 of its 4 nodes; loses quorum when 3 are lost at once',
+    'split 2|2: one side keeps quorum',
+    'after an outage it gains quorum with any 2 of 4',
   ])
 })

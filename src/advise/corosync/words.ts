@@ -115,27 +115,27 @@ function words(
   switch (actionKinds[kind]) {
     case 'restart':
       if (arbiter) return `the quorum device ${booted.has(node) ? 'is back' : 'comes up'}${rings}`
-      return `${booted.has(node) ? `node ${id} is started again` : `node ${id} boots`}${rings}`
+      return `${booted.has(node) ? `node ${id} restarts` : `node ${id} boots`}${rings}`
     case 'crash':
       return `${arbiter ? 'the quorum device is lost' : `node ${id} crashes`}${rings}`
     case 'split':
       return `${splitWords(parts, before, next, ids)}${rings}`
     case 'heal':
-      return `the network is whole again${rings}`
+      return `the partition heals${rings}`
     case 'complete': {
       const { open } = parts.world.at(before[parts.surroundingsAt] as number)
-      return `${braces((open[arg]?.members ?? []).map(one => ids[one] ?? one + 1))} have heard each other${rings}`
+      return `${braces((open[arg]?.members ?? []).map(one => ids[one] ?? one + 1))} have exchanged nodeinfo${rings}`
     }
     case 'operator': {
       const command = parts.model.operators[arg]?.input.signal
       if (command?.kind === 'LoseArbiter') return `node ${id} no longer reaches the quorum device${rings}`
-      if (command?.kind === 'ShutDown') return `node ${id} says that it leaves${rings}`
+      if (command?.kind === 'ShutDown') return `node ${id} announces its shutdown${rings}`
       return `node ${id}: ${command ? show(command) : '?'}${rings}`
     }
     case 'leave':
       return `node ${id} has left${rings}`
     case 'timer':
-      return `last_man_standing_window is over on node ${id}`
+      return `last_man_standing_window expires on node ${id}`
     default:
       return `node ${id}: ${actionKinds[kind]}`
   }
@@ -178,7 +178,7 @@ function views(parts: Parts, state: Int32Array, ids: readonly NodeId[]): string[
     const { current, quorate, waiting = false, quorum = 0, known: all } = shownBy(locals.node.stack.machines, own)
     const members = braces([...current].map(id => ids[id - 1] ?? id))
     const device = all?.get(locals.node.self)?.flags.has('DeviceCastsVote') ? ' with the device' : ''
-    const what = `${members} ${quorate ? 'quorate' : waiting ? 'waits for all' : 'not quorate'}${device}`
+    const what = `${members} ${quorate ? 'quorate' : waiting ? 'blocked by wait_for_all' : 'not quorate'}${device}`
     const name = `${what} ${quorum}`
     const known = shown.get(name) ?? { what, quorum, nodes: [] }
     known.nodes.push(ids[i] ?? i + 1)

@@ -77,12 +77,12 @@ async function check(targets: readonly string[], options: CheckOptions, leader: 
     targets.filter((_, i) => wanted.some(one => one === kinds[i]))
   const [files, names, confs] = [of('spec'), of('model'), of('cib', 'booth', 'corosync')]
   if (options.matrix || options.nodes !== undefined || options.candidates) {
-    if (!options.matrix || targets.length > 0) return refuse('--matrix stands alone, with --nodes and --candidates')
+    if (!options.matrix || targets.length > 0)
+      return refuse('--matrix takes no targets; --nodes and --candidates require --matrix')
     return (await import('./matrix.ts')).run({ ...options, ...provingBy(options) }, leader)
   }
   if (confs.length > 0) {
-    if (files.length + names.length > 0)
-      return refuse('a corosync.conf is checked on its own, not together with models')
+    if (files.length + names.length > 0) return refuse('configuration files and models must be checked separately')
     leader?.alone('the check of a configuration')
     if (kinds.every(one => one === 'cib')) return (await import('./cib.ts')).run(confs, options)
     for (const file of confs) {
@@ -106,7 +106,7 @@ async function check(targets: readonly string[], options: CheckOptions, leader: 
         : await specsWith(options.spec ?? specFolder(), more)
   printProblems(specs)
   if (!specs.program) return misuse
-  if (options.nightly && targets.length > 0) return refuse('--nightly stands for the models that it names')
+  if (options.nightly && targets.length > 0) return refuse('--nightly takes no targets')
   const selection = chosen(specs, { files, names, nightly: options.nightly === true })
   if (typeof selection === 'string') return refuse(selection)
   const { models } = selection
@@ -115,16 +115,18 @@ async function check(targets: readonly string[], options: CheckOptions, leader: 
   const wanted = (options.report ?? []).map(wantedReport)
   const none = wanted.indexOf(undefined)
   if (none >= 0)
-    return refuse(`there is no report ${options.report?.[none]}; there are ${[...summaries, ...drawings].join(', ')}`)
+    return refuse(
+      `unknown report format ${options.report?.[none]}; available: ${[...summaries, ...drawings].join(', ')}`,
+    )
   // A report on standard output stands there alone.
   const quiet = options.json === true || wanted.some(one => one?.file === undefined)
   if ((options.resume ?? options.checkpoint) !== undefined && models.length !== 1)
-    return refuse('a checkpoint is of one model')
+    return refuse('--checkpoint and --resume require exactly one model')
   if (options.search === 'depth' && (options.resume ?? options.checkpoint) !== undefined)
-    return refuse('a search that goes deep first cannot be put away')
+    return refuse('depth-first search does not support checkpoints')
   if (options.symmetry || options.partialOrder) {
     const other = conflicting(options)
-    if (other !== undefined) return refuse(`a reduced search goes without ${other}`)
+    if (other !== undefined) return refuse(`--symmetry and --partial-order cannot be combined with ${other}`)
   }
   let resume: Resumed | undefined
   try {
@@ -170,9 +172,7 @@ async function check(targets: readonly string[], options: CheckOptions, leader: 
   if (judged) {
     const unmet = results.filter(one => one.result.unmet.length > 0)
     if (!quiet)
-      process.stdout.write(
-        `${results.length - unmet.length} of ${results.length} models do what their \`expect\` says\n`,
-      )
+      process.stdout.write(`${results.length - unmet.length} of ${results.length} models match their \`expect\`\n`)
     return unmet.length > 0 || astray ? 1 : 0
   }
   if (astray) return exitCodes.violated
@@ -183,7 +183,7 @@ async function check(targets: readonly string[], options: CheckOptions, leader: 
 async function asResumed({ checkpoint }: Resumed, today: Explorable): Promise<Explorable> {
   const earlier = await (await import('../../search/earlier-checkpoint.ts')).earlierModel(checkpoint, today)
   if (earlier)
-    process.stderr.write(`muster: an earlier release wrote the checkpoint: going on with ${earlier.models[0]?.file}\n`)
+    process.stderr.write(`muster: an earlier release wrote the checkpoint: resuming with ${earlier.models[0]?.file}\n`)
   return earlier ?? today
 }
 
@@ -243,7 +243,7 @@ function showCoverage(
     }
   const missed = all.reduce((sum, one) => sum + missing(one).length, 0)
   if (strict && missed > 0 && !quiet)
-    process.stdout.write(`vacuous: ${missed} conditions, assignments and inputs that no model went through\n`)
+    process.stdout.write(`vacuous: ${missed} conditions, assignments and inputs are covered by no model\n`)
   return missed
 }
 
@@ -257,7 +257,9 @@ function print(result: ModelResult, expecting: boolean): void {
   process.stdout.write(checkText(result.report, result.cpuSeconds, ink()))
   for (const one of result.notes) process.stdout.write(`  ${one}\n`)
   if (result.report.reduced)
-    process.stdout.write(`  partial order: ${result.report.reduced} states did with some of their actions\n`)
+    process.stdout.write(
+      `  partial order: ${result.report.reduced} states were expanded with a subset of their actions\n`,
+    )
   for (const one of result.unmet) process.stdout.write(`  not as expected: ${one}\n`)
 }
 
@@ -269,7 +271,7 @@ function replayPath(
 ): number {
   const [model, second] = models
   const path = given.split('/').map(Number)
-  if (!model || second) return refuse('--path replays one model')
+  if (!model || second) return refuse('--path requires exactly one model')
   if (path.some(one => !Number.isSafeInteger(one) || one < 0))
     return refuse('--path takes action indices such as 0/3/1')
   const space = new Space(close(model, specs.program as NonNullable<Specs['program']>, machineOf), () => {})

@@ -32,7 +32,9 @@ const patientSeconds = 900
 export async function run(files: readonly string[], options: CheckCibOptions): Promise<number> {
   const none = options.report?.find(text => !summaries.some(one => one === wantedReport(text)?.format))
   if (none !== undefined) {
-    process.stderr.write(`muster: of a CIB there are the reports ${summaries.join(', ')}, not ${none}\n`)
+    process.stderr.write(
+      `muster: report format ${none} is not available for a CIB; available: ${summaries.join(', ')}\n`,
+    )
     return misuse
   }
   const reports = [...(options.json ? ['json'] : []), ...(options.report ?? [])].flatMap(one => wantedReport(one) ?? [])

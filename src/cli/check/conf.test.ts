@@ -190,7 +190,7 @@ describe('checking a configuration', () => {
     const apart = (await check(cluster, 1)).findings.find(one => one.property === 'agreed')
     expect(apart).toMatchObject({ crashes: 0, leaves: 1 })
     const [leave, gone] = apart?.schedule.slice(-3) ?? []
-    const [, id = ''] = leave?.text.match(/^node (\d) says that it leaves$/) ?? []
+    const [, id = ''] = leave?.text.match(/^node (\d) sends a leave message$/) ?? []
     expect(leave?.nodes).toHaveLength(2)
     expect(leave?.nodes.map(one => `${one.id}`)).not.toContain(id)
     expect(gone?.text).toBe(`node ${id} has left`)
@@ -211,11 +211,11 @@ describe('checking a configuration', () => {
     const cluster = { ids: upTo(4), quorum: ['last_man_standing: 1', 'wait_for_all: 1'] }
     const made = await check(cluster, 2, { maxWork: 10_000 })
     expect(histories(made)).toEqual({ agreed: 6, oneQuorate: 8, majorityRecovers: 7 })
-    expect(made.reasons[0]).toMatch(/^members that speak .* were explored in part: stopped at the limit of time/)
+    expect(made.reasons[0]).toMatch(/^members that speak .* were partly explored: stopped at the limit of time/)
     expect(made.undecided).toEqual(['wholeRecovers'])
     // Of two ways as long the plainer one is told.
     const texts = made.findings.flatMap(one => one.schedule.map(({ text }) => text))
-    expect(texts.filter(text => text.includes('speaks after it has heard'))).toEqual([])
+    expect(texts.filter(text => text.includes('sends after receiving from'))).toEqual([])
     const stopped = await check(cluster, 2, { maxWork: 100 })
     expect(stopped).toMatchObject({ verdict: 'incomplete', findings: [], stopped: true })
   })
@@ -228,7 +228,7 @@ describe('checking a configuration', () => {
     expect(ordered('majorityRecovers')).toEqual([])
   })
 
-  it('says when a limit ended the search', async () => {
+  it('orders the start of a limit ended the search', async () => {
     const limited = await check({ ids: upTo(5), quorum: ['wait_for_all: 1'] }, 2, { maxStates: 20 })
     expect(limited).toMatchObject({
       verdict: 'incomplete',
@@ -239,10 +239,10 @@ describe('checking a configuration', () => {
   it('tells what it knows when the time is over, and what it does not', async () => {
     const ran = await muster('check', conf({ ids: upTo(4) }), '--max-seconds', '0', '--fix')
     expect(ran.status).toBe(2)
-    expect(ran.stdout).toContain('goes on without any 1 of its 4 nodes')
-    expect(ran.stdout).toContain('note: stopped at the limit of time (--max-seconds)')
+    expect(ran.stdout).toContain('keeps quorum without any 1 of its 4 nodes')
+    expect(ran.stdout).toContain('note: stopped at the time limit (--max-seconds)')
     expect(ran.stdout).toMatch(/not decided: [^:]*oneQuorate/)
-    expect(ran.stdout).toContain('fix: none was found before the limit of time')
+    expect(ran.stdout).toContain('fix: none found within the time limit')
   })
 
   it('reports the same however long it took', async () => {

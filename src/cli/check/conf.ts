@@ -37,7 +37,9 @@ export async function run(files: readonly string[], options: CheckConfOptions): 
   const wanted = (options.report ?? []).map(text => ({ text, report: wantedReport(text) }))
   const none = wanted.find(({ report }) => !summaries.some(one => one === report?.format))
   if (none) {
-    process.stderr.write(`muster: of a configuration there are the reports ${summaries.join(', ')}, not ${none.text}\n`)
+    process.stderr.write(
+      `muster: report format ${none.text} is not available for a corosync.conf; available: ${summaries.join(', ')}\n`,
+    )
     return misuse
   }
   const watch = watching(options.maxSeconds)

@@ -37,9 +37,9 @@ export async function run(options: CheckMatrixOptions, leader?: Leader): Promise
   const wanted = (options.report ?? []).map(wantedReport)
   if (!sizes) return refuse(`--nodes takes a number or a range such as 2..8, from 1 to ${mostNodes}`)
   if (wanted.some(one => one?.format !== 'html' && one?.format !== 'json'))
-    return refuse('of the table there are the reports json and html')
+    return refuse('--matrix supports only json and html reports')
   const limits = { ...limitsIn(options), faults: options.faults ?? defaultFaults }
-  if (options.candidates && wanted.length > 0) return refuse('candidates are text, or JSON with --json')
+  if (options.candidates && wanted.length > 0) return refuse('--candidates supports only text and --json')
   if (options.candidates) return await candidates(sizes, { maxStates: mostCandidates, ...limits }, options, leader)
   const made = await told(options, leader, doing => matrixRows(sizes, limits, doing))
   const { faults } = limits
@@ -103,7 +103,7 @@ async function told<R>(
   }
   clearProgress()
   interrupt.release()
-  if (interrupt.asked()) process.stderr.write(`muster: Ctrl-C: only ${rows.length} rows were begun\n`)
+  if (interrupt.asked()) process.stderr.write(`muster: Ctrl-C: only ${rows.length} rows were started\n`)
   return { rows, ended: interrupt.asked() }
 }
 

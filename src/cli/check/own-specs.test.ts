@@ -58,13 +58,13 @@ describe('specs of one’s own', () => {
     for (const options of [{}, { expect: true }]) {
       const { code, said } = await check(model('Quiet', quiet), options)
       expect(said).toContain('it has no `expect`, so it should hold; found violated')
-      expect(said).toContain('0 of 1 models do what their `expect` says')
+      expect(said).toContain('0 of 1 models match their `expect`')
       expect(code).toBe(1)
     }
     expect((await check(model('Quiet', quiet), { expect: true }, true)).code).toBe(1)
     expect((await check(model('Quiet', quiet.replace('==', '>=')))).code).toBe(0)
   })
-  it('with one that says so is judged by that', async () => {
+  it('with one that says so is checked against that', async () => {
     expect((await check(model('Quiet', `${quiet} expect violated quiet`))).code).toBe(0)
   })
   it('leave out a beginning that others are made of', async () => {
@@ -88,7 +88,7 @@ describe('scenarios of one’s own specs', () => {
   const wrong = 'scenario "they shout" on Talk { run Count at 1  settle  expect 2.heard == 2 }\n'
   it('are played', async () => {
     const { code, said } = await check(base + right)
-    expect(said).toContain('1 of 1 scenarios go as they say')
+    expect(said).toContain('1 of 1 scenarios pass')
     expect(code).toBe(0)
   })
   it.each([
@@ -99,7 +99,7 @@ describe('scenarios of one’s own specs', () => {
     expect(said).toMatch(
       /scenario "they shout" fails \(.*own\.mu:\d+\): expected 2\.heard == 2\n +2\.Counter\.heard: 1\n/,
     )
-    expect(said).toContain('1 of 2 scenarios go as they say')
+    expect(said).toContain('1 of 2 scenarios pass')
     expect(code).toBe(1)
   })
   it('are in the JSON, by the schema', async () => {

@@ -52,7 +52,9 @@ export function chosen(specs: Specs, { files, names, nightly }: Asked): Selectio
   const played = silent.filter(model => model.world.running)
   const models = [...expecting, ...silent.filter(model => !model.world.running)]
   if (models.length + scenarios.length + played.length === 0) return 'there is no model in these specs'
-  const notes = played.map(({ name }) => `${name} is not explored, since its clocks run: muster simulate ${name}`)
+  const notes = played.map(
+    ({ name }) => `${name} is not explored because it has running clocks: use muster simulate ${name}`,
+  )
   return { models, scenarios, notes }
 }
 

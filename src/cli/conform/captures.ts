@@ -27,7 +27,7 @@ export async function conformCaptures(
   }
   const laws = await wireLawsOf(program)
   if (!laws) {
-    process.stderr.write('muster: these specs have no monitor WireLaws, which captures are judged by\n')
+    process.stderr.write('muster: these specs have no monitor WireLaws, which is needed to check captures\n')
     return 4
   }
   const tickets = machinesOf(program).has('TicketLaws') ? (await linkMachines(program))('TicketLaws') : undefined
@@ -65,5 +65,5 @@ function keyIn(file: string): Uint8Array | string {
     return `${file} cannot be read (${(error as NodeJS.ErrnoException).code})`
   }
   const key = headOf(file, MAX_KEY)
-  return key.length >= MIN_KEY ? key : `${file} has ${key.length} bytes, and a key of corosync has at least ${MIN_KEY}`
+  return key.length >= MIN_KEY ? key : `${file} has ${key.length} bytes; a corosync key needs at least ${MIN_KEY}`
 }

@@ -34,7 +34,7 @@ export async function run(files: readonly string[], options: ConformOptions): Pr
     const other = (['app', 'authkey', 'config', 'explain', 'map', 'model', 'spec'] as const).find(name => options[name])
     if (other === undefined)
       return (await import('./transitions.ts')).conformTransitions(series, options.json === true, nameOf)
-    process.stderr.write(`muster: --${other} is not for inputs of Pacemaker's scheduler\n`)
+    process.stderr.write(`muster: --${other} does not apply to pe-input files\n`)
     return 4
   })
 }
@@ -51,7 +51,7 @@ async function judge(
   const other = kinds.findIndex(one => one !== kind)
   if (other >= 0) {
     process.stderr.write(
-      `muster: ${nameOf(files[0] ?? '')} is a ${kind}, ${nameOf(files[other] ?? '')} a ${kinds[other]}: judge them one by one\n`,
+      `muster: ${nameOf(files[0] ?? '')} is a ${kind}, ${nameOf(files[other] ?? '')} a ${kinds[other]}: check them separately\n`,
     )
     return 4
   }

@@ -26,7 +26,7 @@ export async function conformLogs(
   { json, config, nameOf }: LogOptions,
 ): Promise<number> {
   const laws = await logLawsOf(program)
-  if (!laws) return misuse('these specs have no monitor LogLaws, which logs are judged by')
+  if (!laws) return misuse('these specs have no monitor LogLaws, which is needed to check logs')
   const read = config === undefined ? undefined : await loadCorosyncConf(config)
   if (read && !read.conf) {
     process.stderr.write(sayFindings(read.diagnostics, config ?? '', read.text))
@@ -60,7 +60,7 @@ function withOpenNodes(judgement: LogJudgement, tellers: readonly Teller[]): Log
   const open = tellers.filter(({ known }) => !known)
   const notes = open.map(({ logs, node, maybe }) => {
     const [{ text, host } = { text: { file: '' }, host: undefined }] = logs
-    return `what only node ${node} could say: ${host ?? text.file} may be ${maybe.length === 0 || maybe.length > 6 ? 'another one' : maybe.join(' or ')}`
+    return `properties that depend on the log being from node ${node}: ${host ?? text.file} may be ${maybe.length === 0 || maybe.length > 6 ? 'another one' : maybe.join(' or ')}`
   })
   return { ...judgement, notes: [...judgement.notes, ...notes] }
 }

@@ -57,7 +57,9 @@ export async function judgeTraces(files: readonly string[], options: TraceOption
       conform(files, await lawsOf(spec === undefined ? await recordedBy(files, program) : program, model)),
     )
   const judgement = conformPlain(files, { program, machineOf: await linkMachines(program), mapping, model })
-  const notes = edited.map(name => `the text of ${name} that ran: it has changed, and today's is used`)
+  const notes = edited.map(
+    name => `the recorded version of ${name}: the spec has changed, and the current version is used`,
+  )
   return unlessExtern({ ...judgement, notes: [...judgement.notes, ...notes] })
 }
 
@@ -75,8 +77,8 @@ async function provideFrom(app: string, program: TProgram): Promise<string | und
 function unlessExtern(judgement: Judgement): Judgement {
   if (judgement.judgement !== 'rejected') return judgement
   const { rejection, ...rest } = judgement
-  if (!rejection.why.includes('nobody provides this function')) return judgement
-  const why = `${rejection.file}:${rejection.line}: ${rejection.why}; --app FILE gives extern functions`
+  if (!rejection.why.includes('this extern function is not implemented')) return judgement
+  const why = `${rejection.file}:${rejection.line}: ${rejection.why}; --app FILE provides extern functions`
   return { ...rest, judgement: 'undetermined', reasons: [why], diagnostics: [] }
 }
 

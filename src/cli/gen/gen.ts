@@ -29,9 +29,9 @@ export async function run(options: GenOptions): Promise<number> {
   const out = path.resolve(options.out ?? path.join(root, 'gen'))
   const own = folder !== shippedFolder()
   if (out === path.join(packageRoot(), 'gen')) {
-    if (own) return refuse(`${out} is Muster's own; name another folder with --out`)
+    if (own) return refuse(`${out} belongs to Muster; choose another folder with --out`)
     if (path.basename(path.dirname(root)) === 'node_modules')
-      return refuse('there is no spec/ with a .mu file here or above; `muster new DIR` makes a project')
+      return refuse('there is no spec/ with a .mu file here or above; `muster new DIR` creates a project')
   }
   const specs = await loadSpecs(folder)
   printProblems(specs)
@@ -52,7 +52,7 @@ export function brought(folder: string, files: ReadonlyMap<string, string>, chec
   if (!check) for (const one of drift) write(folder, one, files.get(one.file))
   const shown = path.relative(process.cwd(), folder) || '.'
   for (const one of drift) process.stdout.write(`${shown}/${one.file}: ${check ? one.how : done[one.how]}\n`)
-  if (check && drift.length > 0) process.stdout.write('npm run gen writes what the specs come to\n')
+  if (check && drift.length > 0) process.stdout.write('run npm run gen to update the generated files\n')
   return check && drift.length > 0 ? 1 : 0
 }
 

@@ -24,7 +24,7 @@ export async function run(name: string, folder: string, spec?: string): Promise<
   }
   const made = tlaOf(model, specs.program, await linkMachines(specs.program))
   if ('refused' in made) {
-    for (const why of made.refused) process.stderr.write(`${name}: not in TLA+: ${why}\n`)
+    for (const why of made.refused) process.stderr.write(`${name}: cannot be exported to TLA+: ${why}\n`)
     return 4
   }
   mkdirSync(folder, { recursive: true })
@@ -36,6 +36,6 @@ export async function run(name: string, folder: string, spec?: string): Promise<
     writeFileSync(file, text)
     process.stdout.write(`${path.relative(process.cwd(), file)}: written\n`)
   }
-  for (const one of made.leftOut) process.stdout.write(`left out: ${one}\n`)
+  for (const one of made.leftOut) process.stdout.write(`not exported: ${one}\n`)
   return 0
 }

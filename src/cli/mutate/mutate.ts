@@ -78,10 +78,9 @@ async function mutate(names: readonly string[], options: MutateOptions, leader?:
   if (!program) return misuse
   const machines = machinesOf(program)
   const unknown = [...names].find(name => !machines.has(name))
-  if (unknown !== undefined)
-    return refuse(`there is no machine ${unknown}; there are ${[...machines.keys()].join(', ')}`)
+  if (unknown !== undefined) return refuse(`unknown machine ${unknown}; available: ${[...machines.keys()].join(', ')}`)
   const strange = options.operators?.find(one => !operators.includes(one as (typeof operators)[number]))
-  if (strange !== undefined) return refuse(`there is no operator ${strange}; there are ${operators.join(', ')}`)
+  if (strange !== undefined) return refuse(`unknown mutation operator ${strange}; available: ${operators.join(', ')}`)
   const most = options.maxStates ?? usualStates
   const results: Outcome[] = []
   for (const name of names) {
@@ -89,7 +88,7 @@ async function mutate(names: readonly string[], options: MutateOptions, leader?:
     const text = specs.sources.find(one => one.file === machine?.file)?.text
     const models = modelsFor(program, name, options.model, most)
     if (!machine || text === undefined) continue
-    if (models.length === 0) return refuse(`no model of ${name} has its counts pinned to at most ${most} states`)
+    if (models.length === 0) return refuse(`no model of ${name} has an \`expect\` of at most ${most} states`)
     if (isEnding()) break
     const all = mutantsOf(machine, text).filter(
       one => !options.operators?.length || options.operators.includes(one.operator),
@@ -183,7 +182,7 @@ function killedBy(was: Report, is: Report): string | undefined {
   if (was.verdict === 'violated' && is.verdict !== 'violated' && is.verdict !== 'incomplete')
     return `${[...failed].join(', ')} is no longer violated`
   const unseen = is.vacuous.find(one => !was.vacuous.includes(one))
-  return unseen === undefined ? undefined : `never seen: ${unseen}`
+  return unseen === undefined ? undefined : `never reached: ${unseen}`
 }
 
 /** The mutants of spec/mutants that belong to these machines: each must be caught by the property that it names. */

@@ -42,7 +42,8 @@ export async function run(options: NodeOptions): Promise<number> {
   if ((await import('../../formats/input/detect.ts')).isBooth(options.config))
     return (await import('./booth.ts')).run(options)
   const metrics = options.metrics === undefined ? undefined : readListen(options.metrics)
-  if (metrics === null) return fail(`--metrics: ${options.metrics} is no [ADDRESS:]PORT, as in 127.0.0.1:9664`, misuse)
+  if (metrics === null)
+    return fail(`--metrics: expected [ADDRESS:]PORT such as 127.0.0.1:9664, found ${options.metrics}`, misuse)
   const { conf, diagnostics, text } = await loadCorosyncConf(options.config, 'Muster')
   process.stderr.write(sayFindings([...diagnostics, ...(conf ? leftOut(conf) : [])], options.config, text))
   if (!conf) return misuse
@@ -75,12 +76,15 @@ export async function run(options: NodeOptions): Promise<number> {
   if ('refused' in made) return fail(`${conf.file}: ${made.refused.join('; ')}`, misuse)
   const { encrypted, cipher } = conf.totem
   if (options.authkey && !encrypted)
-    return fail(`${conf.file}: --authkey wants a configuration that encrypts: \`crypto_cipher: aes256\``, misuse)
+    return fail(`${conf.file}: --authkey requires encryption in the configuration: \`crypto_cipher: aes256\``, misuse)
   const open = [...addresses.values()].find(address => !isLoopback(address))
   if (isUndecided(conf) && open !== undefined) return fail(notPlain(conf.file, open), misuse)
   const log = logger(self, `node ${self}`, options.json === true)
   if (!encrypted && open !== undefined)
-    log('plain', `datagrams go plain: whoever reaches ${open} can forge members, tokens and votes of this cluster`)
+    log(
+      'plain',
+      `traffic is not encrypted or authenticated: anyone who can reach ${open} can forge members, tokens and votes`,
+    )
   try {
     const { authkey } = options
     const { knet, keyfiles } = await wireOf(conf, authkey, log)
@@ -142,14 +146,14 @@ function viewGroup(
   { views: group, viewNodes }: NodeOptions,
   conf: CorosyncConf,
 ): ViewGroup | { readonly wrong: string } | undefined {
-  if (group === undefined) return viewNodes === undefined ? undefined : { wrong: '--view-nodes wants --views' }
+  if (group === undefined) return viewNodes === undefined ? undefined : { wrong: '--view-nodes requires --views' }
   const wrong = wrongGroup(group, longestViewGroup)
   if (wrong !== undefined) return { wrong: wrong.replace('"group"', '--views') }
   if (viewNodes === undefined) return { group }
   const participants = viewNodes.split(',').map(Number)
   const stranger = participants.find(id => !conf.nodes.some(node => node.id === id))
   if (stranger === undefined) return { group, participants }
-  return { wrong: `--view-nodes: ${viewNodes} is no list of nodes of ${conf.file}, as in 1,2` }
+  return { wrong: `--view-nodes: expected nodeids from ${conf.file} such as 1,2, found ${viewNodes}` }
 }
 
 /** What is asked of nodes at the start is asked of those that a reload brings, too. */
@@ -179,15 +183,15 @@ function isLoopback(address: string): boolean {
 
 function notPlain(file: string, address: string): string {
   return (
-    `${file}: nothing says whether datagrams to ${address} may go plain, where anybody could forge them; ` +
-    '`crypto_cipher: aes256` in `totem` seals them, `crypto_cipher: none` lets them go as they are'
+    `${file}: crypto_cipher is not set, so traffic to ${address} could be forged; ` +
+    'set `crypto_cipher: aes256` in `totem` to encrypt it, or `crypto_cipher: none` to allow plaintext'
   )
 }
 
 function noSuchNode(conf: CorosyncConf, options: NodeOptions): string {
   const known = conf.nodes.map(node => node.id).join(', ')
   if (options.id !== undefined) return `${conf.file} has no node ${options.id}; it has ${known}`
-  return `this machine has none of the addresses in ${conf.file}; say which node to be with --id (${known})`
+  return `this host has none of the addresses in ${conf.file}; select the node with --id (${known})`
 }
 
 function fail(message: string, code: number): number {

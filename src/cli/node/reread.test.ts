@@ -27,8 +27,8 @@ test('nodes count by their ids, whatever their order', async () => {
 })
 
 test.each([
-  [listing(2, 3), true, /node 1 is this node/],
-  [listing(1, 2).replace('0.0.2', '0.0.9'), true, /:14:13: a node keeps its id and its address/],
+  [listing(2, 3), true, /the local node 1/],
+  [listing(1, 2).replace('0.0.2', '0.0.9'), true, /:14:13: a reload cannot change the nodeid or address/],
   [listing(1, 2).replace('dynamic: 1', ''), true, /cannot change while nodes run/],
   [listing(1, 2), false, /cannot change while nodes run/],
   [listing(), true, /has no nodes/],

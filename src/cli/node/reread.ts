@@ -48,7 +48,7 @@ export function rereading({
     if (refused !== undefined) return { refused }
     const wire = spokenKnet(first) && spokenKnet(conf) && (await wireOf(conf, authkey, log))
     const later = wire ? waitingOverKnet(first, conf) : waiting(first, conf)
-    for (const line of later) log('reload', `${conf.file}: after a restart: ${line}`)
+    for (const line of later) log('reload', `${conf.file}: takes effect after a restart: ${line}`)
     listed = conf.nodes
     const nodes = { listing: listingOf(conf), addresses, members: listedMembers(conf) }
     return { settings: settingsOf(conf), ...(resources && { nodes }), ...(wire && { wire }) }
@@ -62,18 +62,18 @@ export function listedMembers(conf: CorosyncConf): readonly Member[] {
 function changedNode(before: readonly NodeConf[], conf: CorosyncConf): string | undefined {
   const other = conf.nodes.findIndex(({ id, address }) => !before.some(one => one.id === id && one.address === address))
   if (other < 0 && conf.nodes.length === before.length) return undefined
-  const hint = 'nodes with --cib follow a nodelist that says `dynamic: 1`'
+  const hint = 'with --cib, `dynamic: 1` in the nodelist allows it'
   return `${placeOf(conf, Math.max(0, other))}: nodes and addresses cannot change while nodes run; restart them (${hint})`
 }
 
 function movedNode(before: readonly NodeConf[], conf: CorosyncConf, self: NodeId): string | undefined {
   if (!conf.nodes.some(one => one.id === self))
-    return `${conf.file}: node ${self} is this node, and is not listed any more; stop it`
+    return `${conf.file}: the local node ${self} is no longer in the nodelist; stop it`
   const moved = conf.nodes.findIndex(({ id, address }) =>
     before.some(one => (one.id === id) !== (one.address === address)),
   )
   if (moved < 0) return undefined
-  return `${placeOf(conf, moved)}: a node keeps its id and its address; remove it with one reload, and add it with the next`
+  return `${placeOf(conf, moved)}: a reload cannot change the nodeid or address of a node; remove it with one reload, and add it with the next`
 }
 
 function placeOf(conf: CorosyncConf, node: number): string {
@@ -102,7 +102,7 @@ function waitingOverKnet(before: CorosyncConf, now: CorosyncConf): string[] {
     links: knet?.links.map(one => ({ ...one, addresses: one.addresses.filter(stays) })),
   })
   const lines = waiting(before, now).filter(line => !/^(crypto_cipher|crypto_hash|keyfile):/.test(line))
-  return isDeepStrictEqual(links(before), links(now)) ? lines : [...lines, 'the links and options of knet']
+  return isDeepStrictEqual(links(before), links(now)) ? lines : [...lines, 'knet links and options']
 }
 
 function isError({ severity }: Diagnostic): boolean {

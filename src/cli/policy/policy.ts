@@ -72,9 +72,9 @@ async function simulated(name: string, root: Element, now: number, options: Poli
 }
 
 function judged({ outcome }: Simulation): number {
-  for (const spec of outcome?.unmet ?? []) warn(`--op-fail ${spec} had no effect: no such action was carried out`)
+  for (const spec of outcome?.unmet ?? []) warn(`--op-fail ${spec} had no effect: no such action was executed`)
   if (!outcome?.stuck) return codes.done
-  warn(`the transition is invalid: ${outcome.stuck} of its actions would wait for ever`)
+  warn(`the transition is invalid: ${outcome.stuck} of its actions can never run`)
   return codes.invalid
 }
 

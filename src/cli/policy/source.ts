@@ -17,10 +17,10 @@ export async function cibFrom(given: string | undefined, { xmlFile, xmlPipe, liv
   const files = [given, xmlFile, xmlPipe ? '-' : undefined].filter(one => one !== undefined)
   const [file] = files
   // As for crm_simulate, a file wins over --live-check: `-Ls -x FILE` is a common habit.
-  if (files.length > 1) throw new WrongRequest(`give one CIB, not ${files.join(' and ')}`)
+  if (files.length > 1) throw new WrongRequest(`expected one CIB, found ${files.join(' and ')}`)
   if (file !== undefined) return { name: file === '-' ? 'standard input' : file, ...(await openCib(file)) }
   if (liveCheck) return liveCib()
-  throw new WrongRequest('give a CIB: muster policy CIB.xml, --xml-pipe or --live-check')
+  throw new WrongRequest('no CIB given: use muster policy CIB.xml, --xml-pipe or --live-check')
 }
 
 /** Pacemaker's own client knows how to reach its cluster, and honours CIB_file and CIB_shadow. */

@@ -12,8 +12,8 @@ test.each([
   ['Tickets --node 2 --signal Wish', 'expected one of Want, found "Wish"'],
   ['Tickets --node 1 --seed 1', 'cannot be used with'],
   ['Tickets --node 1 --address 1', 'as 2=beta:7400'],
-  ['Tickets --simulate --app absent.js', 'absent.js: there is no such file'],
-  ['Tickets --simulate --runs 0', 'runs: expected a whole number from 1'],
+  ['Tickets --simulate --app absent.js', 'absent.js: no such file'],
+  ['Tickets --simulate --runs 0', 'runs: expected an integer of at least 1'],
 ])('muster run %s is misuse', async (words, why) => {
   const ran = await muster('run', ...words.split(' '), '--spec', spec)
   expect(ran).toMatchObject({ status: 4, stderr: expect.stringContaining(why) })
@@ -41,7 +41,7 @@ test('signals are read line by line, and an endless line is not kept', async () 
   expect(readSignal(heard, short)).toEqual(readSignal(heard, json))
   expect(endless.length).toBeLessThanOrEqual(2 * largestMessage)
   expect(() => readSignal(heard, endless)).toThrow('at most')
-  expect(() => readSignal(heard, 'Put {"body":1}')).toThrow('Put.body: not a text')
+  expect(() => readSignal(heard, 'Put {"body":1}')).toThrow('Put.body: not a string')
 })
 
 test('a signal may be written as in a spec', () => {

@@ -42,7 +42,7 @@ export async function run(name: string, options: Options): Promise<number> {
     if (options.simulate) return await simulated(model, own, options)
     if (options.node !== undefined) return await real(model, options.node, own, options)
     const nodes = model.nodes.map(({ id, group }) => (group === 'nodes' ? id : `${id} (${group})`))
-    throw new SetupError(`say which --node of ${name} to be: ${nodes.join(', ')}; or --simulate them all`)
+    throw new SetupError(`select a node of ${name} with --node (${nodes.join(', ')}), or run all with --simulate`)
   } catch (error) {
     if (!(error instanceof SetupError)) throw error
     process.stderr.write(`muster: ${error.message.trimEnd()}\n`)
@@ -54,7 +54,7 @@ async function simulated(model: Model, own: AppModule, options: Options): Promis
   const { report, ...result } = await simulate(model, { ...options, ...own, app: own.app })
   const { found } = result
   if (options.json) process.stdout.write(`${JSON.stringify({ version: 1, ...result }, null, 2)}\n`)
-  else process.stdout.write(found ? `${report}  again: ${again(model, found.seed, options)}\n` : report)
+  else process.stdout.write(found ? `${report}  reproduce: ${again(model, found.seed, options)}\n` : report)
   if (found) return 1
   return result.flooded > 0 ? 2 : 0
 }

@@ -20,15 +20,17 @@ const exported: Readonly<Record<keyof AppModule, readonly [string, (value: unkno
 }
 
 export async function importApp(file: string): Promise<AppModule> {
-  if (!existsSync(file)) throw new SetupError(`${file}: there is no such file`)
+  if (!existsSync(file)) throw new SetupError(`${file}: no such file`)
   const module: Record<string, unknown> = await import(pathToFileURL(file).href).catch(error => {
     const unknown = error?.code === 'ERR_UNKNOWN_FILE_EXTENSION'
-    const why = unknown ? 'this Node runs only JavaScript: compile it, and name the .js file' : messageOf(error)
+    const why = unknown
+      ? 'this Node.js version runs only JavaScript: compile the module and pass the .js file'
+      : messageOf(error)
     throw new SetupError(`${file}: ${why}`, { cause: error })
   })
   const given = Object.entries(exported).filter(([name]) => module[name] !== undefined)
   if (given.length === 0) throw new SetupError(`${file} exports none of ${Object.keys(exported).join(', ')}`)
   for (const [name, [expected, fits]] of given)
-    if (!fits(module[name])) throw new SetupError(`${file}: its export ${name} has to be ${expected}`)
+    if (!fits(module[name])) throw new SetupError(`${file}: its export ${name} must be ${expected}`)
   return Object.fromEntries(given.map(([name]) => [name, module[name]]))
 }

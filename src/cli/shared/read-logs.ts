@@ -33,9 +33,9 @@ export async function tellersIn(
     const text: LogText = { file: name, pieces: () => piecesOf(file) }
     const logs = await survey(text)
     if (node !== undefined && logs.length > 1)
-      return `${name} has lines of ${logs.map(({ host }) => host ?? 'a nameless host').join(', ')}: leave out =${node}`
+      return `${name} has lines from ${logs.map(({ host }) => host ?? 'an unnamed host').join(', ')}: omit =${node}`
     given.push(...logs.map(log => ({ log, told: node })))
   }
   const { tellers, unknown } = tellersOf(given, namesIn(conf))
-  return unknown ? `${unknown.text.file} does not tell which node wrote it: say ${unknown.text.file}=ID` : tellers
+  return unknown ? `cannot determine which node wrote ${unknown.text.file}: pass ${unknown.text.file}=ID` : tellers
 }

@@ -15,6 +15,6 @@ export function stateFolder(): { readonly state: string } | { readonly wrong: st
     : []
   const [state] = found
   if (state !== undefined && found.length === 1) return { state }
-  const which = found.length === 0 ? `there is no node in ${usual}` : `there are ${found.join(', ')}`
-  return { wrong: `${which}: say which with --state FOLDER` }
+  const which = found.length === 0 ? `there is no node in ${usual}` : `found ${found.join(', ')}`
+  return { wrong: `${which}: select a node with --state FOLDER` }
 }

@@ -46,7 +46,7 @@ async function simulate(names: readonly string[], options: SimulateOptions, lead
   if (!specs.program) return misuse
   const all = modelsOf(specs.program)
   const unknown = names.find(name => !all.has(name))
-  if (names.length === 0) return refuse('which model?')
+  if (names.length === 0) return refuse('no model given')
   if (unknown !== undefined) return refuse(noModel(unknown, all))
   const machineOf = await linkMachines(specs.program)
   const seed = options.seed ?? randomInt(1_000_000)

@@ -40,7 +40,7 @@ export async function* outcomesOf(
   const bases = basesIn(sources)
   for (const model of own.flatMap(one => one.models)) {
     const skipped = (why: string): Outcome => ({ status: 'skipped', title: `model ${model.name}: ${why}` })
-    if (model.expect.verdict === undefined && bases.has(model.name)) yield skipped('a base of others, without `expect`')
+    if (model.expect.verdict === undefined && bases.has(model.name)) yield skipped('a base model without `expect`')
     else if ((model.expect.distinct ?? 0) > largest) yield skipped('large; `muster check --nightly` explores it')
     else yield model.world.running ? drilled(model, program) : explored(model, program)
   }
@@ -78,7 +78,7 @@ async function drilled(model: TModel, program: TProgram): Promise<Outcome> {
   const ok = all.found ? expected.includes(all.found.property) : expected.length === 0
   return outcome(
     ok,
-    `model ${model.name}: ${all.found ? 'violated' : 'nothing found'} in ${all.runs} drills`,
+    `model ${model.name}: ${all.found ? 'violated' : 'no violation'} in ${all.runs} simulation runs`,
     drillsText(all, ink()),
   )
 }

@@ -8,7 +8,7 @@ import { outcomesOf } from './outcomes.ts'
 /** `muster test`: a line for each model, scenario, mutant and recorded run. Exit 0 when all pass, else 1. */
 export async function run(options: TraceOptions): Promise<number> {
   if (options.spec === undefined && projectRoot() === undefined)
-    return refuse('there is no project here: no spec/ with .mu files of your own. `muster new DIR` makes one')
+    return refuse('there is no project here: no spec/ with .mu files of your own. `muster new DIR` creates one')
   const specs = await loadSpecs(options.spec)
   printProblems(specs)
   if (!specs.program) return misuse

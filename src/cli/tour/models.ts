@@ -22,7 +22,7 @@ export async function explored(program: TProgram, say: (line: string) => void): 
     wrong.push(`${model.name}: ${bad}`)
     say(`     BAD ${model.name} ${bad}`)
   }
-  const told = `${models.length} models, ${states.toLocaleString('en-GB')} states: ${models.length - surprises} keep their promises, ${surprises} show a known surprise of a real option by a shortest way`
+  const told = `${models.length} models, ${states.toLocaleString('en-GB')} states: ${models.length - surprises} hold, ${surprises} produce their expected counterexample`
   return { what: 'check', good: wrong.length === 0, told: wrong.length === 0 ? told : wrong.join('\n') }
 }
 

@@ -36,7 +36,7 @@ const boothMembers = ['127.0.0.31', '127.0.0.32', '127.0.0.33']
 export async function setStage(folder: string, rebooted: (id: NodeId) => void): Promise<Stage> {
   const examples = path.join(packageRoot(), 'conformance', 'examples')
   const { conf: example } = await loadCorosyncConf(path.join(examples, 'three-nodes.conf'))
-  if (!example) throw new Error('the example of three nodes is damaged')
+  if (!example) throw new Error('the three-node example is invalid')
   const written = (name: string, text: string) => {
     writeFileSync(path.join(folder, name), text, { mode: 0o600 })
     return path.join(folder, name)

@@ -54,11 +54,11 @@ export async function play(folder: string, fact: (text: string) => void): Promis
     const orphans = satellites.filter(({ id }) => parents[id] === victim.id)
     if (orphans.length > 0) {
       const now = await parentsOf(nodes, satellites.length)
-      fact(orphans.map(({ id }) => `satellite ${id}, which it had, has parent ${name(now[id] as NodeId)}`).join(', '))
+      fact(orphans.map(({ id }) => `its satellite ${id} fails over to parent ${name(now[id] as NodeId)}`).join(', '))
     }
     await victim.start()
-    await until('the node is back', now => all(now, 3) && now.settled)
-    fact(`${first} is started again, and joins`)
+    await until('the node rejoins', now => all(now, 3) && now.settled)
+    fact(`${first} restarts and rejoins`)
 
     const lost = nodes.find(({ id }) => name(id) === second) as NodeProcess
     await split(nodes, lost)
@@ -69,21 +69,21 @@ export async function play(folder: string, fact: (text: string) => void): Promis
       rest,
     )
     fact(
-      `${second} is cut off: alone it has no quorum. The others fence it, and ${taken.took} later web runs on ${placeOf(taken.now, 'web')}`,
+      `${second} is partitioned and loses quorum. The others fence it, and ${taken.took} later web runs on ${placeOf(taken.now, 'web')}`,
     )
     while (!back.has(lost.id)) await sleep(100)
     await Promise.all(nodes.map(node => node.ask({ do: 'heal' })))
-    await until('the network is whole', now => all(now, 3) && now.settled)
-    fact(`the network is whole again, and ${second} joins`)
+    await until('the partition heals', now => all(now, 3) && now.settled)
+    fact(`the partition heals, and ${second} rejoins`)
 
     await grant(booth[0] as NodeProcess)
-    const here = await until('the shop opens', now => placeOf(now, 'shop') !== undefined && now.settled)
+    const here = await until('shop starts', now => placeOf(now, 'shop') !== undefined && now.settled)
     fact(`the ticket is granted to this site: shop runs on ${placeOf(here.now, 'shop')}`)
     await (booth[0] as NodeProcess).ask({ do: 'ticket-revoke', ticket: 'shop' })
-    await until('the shop closes', now => placeOf(now, 'shop') === undefined && now.settled)
+    await until('shop stops', now => placeOf(now, 'shop') === undefined && now.settled)
     await grant(booth[1] as NodeProcess)
-    const there = await until('the shop opens there', now => placeOf(now, 'shop') !== undefined, [other])
-    fact(`the ticket goes to the other site: shop has stopped here, and runs on ${placeOf(there.now, 'shop')}`)
+    const there = await until('shop starts at the other site', now => placeOf(now, 'shop') !== undefined, [other])
+    fact(`the ticket moves to the other site: shop has stopped here, and runs on ${placeOf(there.now, 'shop')}`)
   } catch (error) {
     wrong.push((error as Error).message)
   }

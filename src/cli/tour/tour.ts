@@ -21,10 +21,10 @@ export async function run(options: { readonly json?: boolean }): Promise<number>
   const specs = await loadSpecs(shippedFolder())
   printProblems(specs)
   if (!specs.program) return 4
-  say('1/3  Exploring the shipped models: every order of events within their bounds.')
+  say('1/3  Checking the shipped models: every interleaving within their bounds.')
   const parts = [await explored(specs.program, say)]
   say(`     ${parts[0]?.told}`)
-  say('\n2/3  Running two sites on this machine: three nodes with resources and satellites, and a node alone.')
+  say('\n2/3  Running two sites on this machine: three nodes with resources and satellites, and a single node.')
   const folder = mkdtempSync(path.join(tmpdir(), 'muster-'))
   const began = performance.now()
   let facts = 0
@@ -33,9 +33,9 @@ export async function run(options: { readonly json?: boolean }): Promise<number>
     say(`     ${((performance.now() - began) / 1000).toFixed(0).padStart(2)} s  ${text}`)
   }
   const { stage, wrong } = await play(folder, fact)
-  const ran = `${facts} things happened as they should: nodes died and were cut off, and what they ran moved`
+  const ran = `${facts} checks passed: resources failed over after a node crash and a partition`
   parts.push({ what: 'run', good: wrong.length === 0, told: wrong.length === 0 ? ran : wrong.join('; ') })
-  say('\n3/3  Rechecking every step that was recorded, by the same specs.')
+  say('\n3/3  Checking every recorded step against the same specs.')
   const judged = await rechecked(specs.program, stage, folder)
   parts.push(judged)
   if (judged.good) rmSync(folder, { recursive: true, force: true })
@@ -51,8 +51,8 @@ async function rechecked(program: TProgram, { traces }: Stage, folder: string): 
   const sum = (of: (one: (typeof judgements)[number]) => number) => judgements.reduce((all, one) => all + of(one), 0)
   const properties = new Set(judgements.flatMap(one => one.properties))
   const told = bad
-    ? `the traces in ${folder} are ${bad.judgement}: muster conform says why`
-    : `${sum(one => one.events).toLocaleString('en-GB')} recorded events of ${sum(one => one.lives)} lives replayed: each effect and state is what the spec says, and ${properties.size} properties held`
+    ? `the traces in ${folder} are ${bad.judgement}: run muster conform for details`
+    : `${sum(one => one.events).toLocaleString('en-GB')} recorded events of ${sum(one => one.lives)} process starts replayed: each effect and state matches the spec, and ${properties.size} properties held`
   return { what: 'conform', good: bad === undefined, told }
 }
 
@@ -63,7 +63,7 @@ function summary(parts: readonly Part[]): string {
   )
   const all = parts.every(part => part.good)
   const end = all
-    ? 'One text, three uses: spec/*.mu was explored, run, and held against what was run.\nNext: npx muster check PairFresh, or npx muster check with your corosync.conf or cib.xml'
-    : 'Something is not as it should be; the lines marked ✗ say what.'
+    ? 'One spec, three uses: spec/*.mu was model-checked, run, and used to check the traces.\nNext: npx muster check PairFresh, or npx muster check with your corosync.conf or cib.xml'
+    : 'The tour failed; see the lines marked ✗.'
   return `\n${lines.join('\n')}\n\n${end}\n`
 }

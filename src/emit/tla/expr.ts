@@ -60,7 +60,7 @@ export function expr(of: TExpr, scope: Scope): Code {
     case 'armed':
       return infix(timerCode(of.timer, of.args, scope), '\\in', dot(stateOf(scope), 'armed'), tight.compare)
     case 'left':
-      throw new Unsayable(`what is left of a timer (${of.timer.name})`)
+      throw new Unsayable(`the remaining time of a timer (${of.timer.name})`)
     case 'not':
       return not(sub(of.operand))
     case 'negate':

@@ -20,7 +20,7 @@ function crash(features: Features): Action {
     ? ["up' = [up EXCEPT ![n] = FALSE]", installed(left, '(Alive \\ {n})')]
     : ['Down(n, node[n])']
   return action(
-    'A node stops; nobody receives what is under way to it.',
+    'A node crashes; messages in flight to it are lost.',
     'Crash',
     '\\E n \\in Nodes :',
     ['Up(n)', ...spent.lines, ...stops],
@@ -32,7 +32,7 @@ function crash(features: Features): Action {
 function restart(features: Features): Action {
   const spent = spending('restarts', features)
   return action(
-    'A node starts again with what it had on disk.',
+    'A node restarts with its persistent state.',
     'Restart',
     '\\E n \\in Nodes :',
     [
@@ -47,7 +47,7 @@ function restart(features: Features): Action {
 function reboot(features: Features): Action {
   const spent = spending('reboots', features)
   return action(
-    'A node dies and is back at once; what is under way to it survives.',
+    'A node crashes and restarts at once; messages in flight to it survive.',
     'Reboot',
     '\\E n \\in Nodes :',
     ['Up(n)', ...spent.lines, started('Kept(n, node[n])', 'Alive', crashHeard, features)],
@@ -82,7 +82,7 @@ export function faultHelpers({ model }: Setting, features: Features): string[] {
   if (crashes > 0 && !features.views)
     found.push(
       [
-        '\\* A node stops with this state behind it.',
+        '\\* A node crashes in this state.',
         'Down(n, state) ==',
         "  /\\ up' = [up EXCEPT ![n] = FALSE]",
         "  /\\ node' = [node EXCEPT ![n] = Kept(n, state)]",

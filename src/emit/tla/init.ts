@@ -39,7 +39,7 @@ function begun(setting: Setting, features: Features, module: Module, down: boole
   ].join('\n')
 }
 
-const handedOver = `\\* What is under way when these letters were sent, the first of them first.
+const handedOver = `\\* The messages in flight after sending these, in order.
 RECURSIVE HandedOver(_)
 HandedOver(letters) ==
   IF letters = <<>> THEN [n \\in Nodes |-> NoMail]

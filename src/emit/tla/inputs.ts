@@ -89,7 +89,7 @@ function torn(
     `\\* Where it makes a difference: otherwise it is the same as a crash before the step.
 Torn(n, r) == Kept(n, r.state) # Kept(n, node[n]) /\\ Down(n, r.state)`,
     action(
-      'A node stops in the middle of a step: what it had saved stays, what it was to send is lost.',
+      'A node crashes in the middle of a step: its stored state survives, its unsent messages are lost.',
       'CrashWithin',
       '\\E n \\in Alive :',
       [...spent.lines, ways.join('\n       ')],

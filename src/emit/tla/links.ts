@@ -14,7 +14,7 @@ export function linkOperators(world: TWorld, features: Features): (string | Acti
 }
 
 const boxes = {
-  soup: `\\* A set of messages to each node: equal ones are one.
+  soup: `\\* A set of messages to each node: duplicates collapse.
 NoMail == {}
 Add(box, letter) == box \\cup {letter}
 TakeOut(box, letter) == box \\ {letter}
@@ -35,7 +35,7 @@ Choices(box) ==
   {[from |-> sender, message |-> Head(box[sender])] : sender \\in {s \\in Nodes : box[s] # <<>>}}`,
 } as const
 
-const posting = `\\* What a node sends is under way, unless to where nothing arrives: behind a cut, or to a node that is down.
+const posting = `\\* Sent messages are in flight, unless the receiver is unreachable or down.
 RECURSIVE Posted(_, _, _, _)
 Posted(boxes, isUp, n, sent) ==
   IF sent = <<>> THEN boxes
@@ -48,7 +48,7 @@ Posted(boxes, isUp, n, sent) ==
 Receiving(n, letter) ==
   LET takers == TakesMessage(n, letter.message.kind)
       input == [is |-> "message", body |-> letter.message, from |-> letter.from]
-  IN IF takers = <<>> THEN Assert(FALSE, <<"no machine of the stack takes this", letter>>)
+  IN IF takers = <<>> THEN Assert(FALSE, <<"no machine of the stack handles this input", letter>>)
      ELSE Stepping(n, node[n], Waiting(takers, input))`
 
 const busy = `\\* Something could be delivered right now.
@@ -57,7 +57,7 @@ Busy == \\E n \\in Nodes : \\E letter \\in Choices(inbox[n]) : Reaches(letter.fr
 /** What a step does to the variables that steps may change. */
 function stepped(features: Features): string {
   return [
-    '\\* A node has taken a step; `boxes` is what is under way without what it has taken out.',
+    '\\* A node has taken a step; `boxes` holds the messages in flight, less the one it received.',
     'Stepped(n, r, boxes) ==',
     "  /\\ node' = [node EXCEPT ![n] = r.state]",
     "  /\\ inbox' = Posted(boxes, Alive, n, r.sent)",
@@ -78,7 +78,7 @@ function deliveries(features: Features, endless: boolean): Action[] {
   const rest = endless ? 'inbox' : '[inbox EXCEPT ![n] = TakeOut(@, letter)]'
   return [
     action(
-      endless ? 'A message arrives, and stays under way.' : 'A message arrives.',
+      endless ? 'A message is delivered and stays in flight.' : 'A message arrives.',
       'Deliver',
       bounds,
       [arrives, ...(endless ? ['~r.idle'] : []), `Stepped(n, r, ${rest})`],
@@ -88,7 +88,7 @@ function deliveries(features: Features, endless: boolean): Action[] {
     ...(keep.lines.length > 0
       ? [
           action(
-            'A message arrives, and will once more.',
+            'A message is delivered and duplicated.',
             'DeliverAndKeep',
             bounds,
             [arrives, '~r.idle', ...keep.lines, 'Stepped(n, r, inbox)'],

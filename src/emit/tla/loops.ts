@@ -41,7 +41,7 @@ function whileHolds(stmt: TStmt & { kind: 'while' }, scope: Scope, then: Then, b
     short: true,
   }
   const limit = infix(atom(round), '>=', expr(stmt.limit, scope), tight.compare)
-  const beyond = apply('Assert', atom('FALSE'), atom(`"line ${stmt.span.line}: more rounds than its limit"`))
+  const beyond = apply('Assert', atom('FALSE'), atom(`"line ${stmt.span.line}: loop limit exceeded"`))
   const turn = ifElse(limit, beyond, statements(stmt.body, inner, next, body))
   const whole = ifElse(expr(stmt.condition, inner), turn, then.code(inner))
   return letRecursive(name, [round, ...params], whole, apply(name, atom('0'), ...changes.given(scope)))

@@ -109,9 +109,7 @@ function settle(machine: TMachine, tied: readonly TStateField[], module: Module)
     return [`.state.${field.name}`, ifElse(here, atom('@'), atom(`first.${field.name}`))] as const
   })
   const body = letIn('first', apply(`${machine.name}_First`, atom('w')).doc, except(atom('w'), changes))
-  module.define(`${machine.name}_Settled`, ['w'], body, [
-    'State tied to other phases goes back to what it was at first.',
-  ])
+  module.define(`${machine.name}_Settled`, ['w'], body, ['State tied to other phases is reset to its initial value.'])
 }
 
 /** Defines the handler's operator; its call, in the step `w` with `input`. */

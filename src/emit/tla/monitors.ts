@@ -18,7 +18,7 @@ export function listening({ model, monitors }: Setting, features: Features, modu
             ELSE LET w == ${name}_Step(Work(0, ${config}, ${before}.state.${name}), input)
                  IN [state |-> [${before}.state EXCEPT !.${name} = w.state], failed |-> ${before}.failed \\cup w.failed]`
   })
-  return `\\* What was said, by whom, for the monitors.
+  return `\\* Emitted signals and their nodes, for the monitors.
 ${said}
 
 RECURSIVE Listened(_, _)

@@ -8,10 +8,7 @@ export function reachOperators(features: Features): string {
   const healed = [...(parts ? ['parts = {Nodes}'] : []), ...(cuts ? ['cuts = {}'] : [])]
   return [
     ...(parts
-      ? [
-          '\\* The network in parts that do not reach each other.',
-          'Together(a, b) == \\E p \\in parts : a \\in p /\\ b \\in p',
-        ]
+      ? ['\\* Network partitions.', 'Together(a, b) == \\E p \\in parts : a \\in p /\\ b \\in p']
       : ['Together(a, b) == TRUE']),
     `Reaches(a, b) == ${reaches.join(' /\\ ') || 'TRUE'}`,
     `Healed == ${healed.join(' /\\ ') || 'TRUE'}`,
@@ -30,13 +27,13 @@ export function networkFaults(features: Features): (string | Action)[] {
     const primed = ['parts', ...(features.views ? all : features.monitors ? ['failed'] : [])]
     found.push(splits(features))
     add(
-      'Everybody, or one part, falls in two.',
+      'The network, or one partition, splits in two.',
       'Split',
       '\\E to \\in Splits :',
       [...spent.lines, ...connect('to')],
       [...primed, ...spent.primed],
     )
-    add('The network is whole again; cuts stay.', 'Heal', '', ['parts # {Nodes}', ...connect('{Nodes}')], primed)
+    add('All partitions heal; cut links stay cut.', 'Heal', '', ['parts # {Nodes}', ...connect('{Nodes}')], primed)
   }
   if (features.cuts) {
     const spent = spending('cuts', features)
@@ -51,7 +48,7 @@ export function networkFaults(features: Features): (string | Action)[] {
       ['cuts', ...spent.primed, ...failed],
     )
     add(
-      'A cut link is mended.',
+      'A cut link is restored.',
       'Mend',
       link,
       ['<<a, b>> \\in cuts', "cuts' = cuts \\ {<<a, b>>}", ...quiet],
@@ -68,7 +65,7 @@ function splits(features: Features): string {
     ...(features.views
       ? [
           '',
-          '\\* Every component that is another one now installs its view.',
+          '\\* Every component that has changed installs its view.',
           'Components(of) == {p \\cap Alive : p \\in of} \\ {{}}',
           'Reconnected(to) ==',
           "  /\\ parts' = to",

@@ -97,7 +97,7 @@ function takersOf(nodes: readonly Node[]): string {
   }
   const start = perStack(nodes, node => `<<${node.stack.machines.map(one => quoted(one.name)).join(', ')}>>`)
   return [
-    '\\* Which machines of a node take a message, a signal, or the start: lowest first.',
+    '\\* Which machines of a node handle a message, a signal, or the start: lowest first.',
     table('TakesMessage', one => one.receives),
     '',
     table('TakesSignal', one => one.hears),
@@ -106,8 +106,8 @@ function takersOf(nodes: readonly Node[]): string {
   ].join('\n')
 }
 
-const run = `\\* Runs what waits in a node to the end: each input at all machines that take it, then what they said, one signal after the
-\\* other, with all that comes of it.
+const run = `\\* Runs a node's queue to completion: each input at all machines that handle it, then what they emitted, one signal after the
+\\* other, with its consequences.
 Waiting(machines, input) == <<[machines |-> machines, input |-> input, said |-> <<>>]>>
 Signal(signal) == [is |-> "signal", body |-> signal, from |-> 0]
 
@@ -130,7 +130,7 @@ Run(n, r) ==
                   out |-> r.out \\o SelectSeq(w.said, LAMBDA s : TakesSignal(n, s.kind) = <<>>),
                   quiet |-> r.quiet /\\ w.refused /\\ ~w.acted /\\ w.sent = <<>> /\\ w.said = <<>>])
 
-\\* One step of a node: its new state, what it sends, says, and says to the outside; \`idle\` when nothing happened.
+\\* One step of a node: its new state, what it sends, emits, and emits to the outside; \`idle\` when nothing happened.
 Stepping(n, state, queue) ==
   LET r == Run(n, [state |-> state, queue |-> queue, sent |-> <<>>, said |-> <<>>, out |-> <<>>, quiet |-> TRUE])
   IN [state |-> r.state, sent |-> r.sent, said |-> r.said, out |-> r.out, idle |-> r.quiet /\\ r.state = state]
@@ -149,7 +149,7 @@ function kept(nodes: readonly Node[]): string {
       if (durable.length === 0) return base
       return `[${base} EXCEPT ${durable.map(name => `!.${name} = state.${one.name}.${name}`).join(', ')}]`
     })
-  return `\\* What a crash leaves of a node: what it had on disk.\nKept(n, state) ==\n${perStack(nodes, make)}`
+  return `\\* The persistent state of a node, which survives a crash.\nKept(n, state) ==\n${perStack(nodes, make)}`
 }
 
 /** As one line of text. */

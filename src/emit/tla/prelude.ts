@@ -75,7 +75,7 @@ BeforeFirst(list, item) ==
   },
   // ---------------------------------------------------------------- one machine's step
   Work: {
-    text: `\\* A step under way: what its handler and routines read and write.
+    text: `\\* A step in progress: what its handler and routines read and write.
 Work(self, config, state) ==
   [self |-> self, config |-> config, state |-> state,
    sent |-> <<>>, said |-> <<>>, acted |-> FALSE, refused |-> FALSE, failed |-> {}]`,

@@ -29,7 +29,7 @@ export function properties(
   const leftOut: string[] = []
   for (const one of model.properties) {
     if (one.temporal !== 'always' && one.temporal !== 'sometimes') {
-      leftOut.push(`${one.temporal} ${one.name}: what is promised of runs, and fairness.`)
+      leftOut.push(`${one.temporal} ${one.name}: liveness and fairness.`)
       continue
     }
     const name = names.get(one) as string

@@ -73,7 +73,7 @@ export class Scope {
 
   /** The step under way under this name, and others that stand as they are. */
   step(): Code {
-    if (!this.work) throw new TypeError('no step is under way here')
+    if (!this.work) throw new TypeError('no step is in progress here')
     return this.work
   }
 }

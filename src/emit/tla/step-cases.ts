@@ -41,7 +41,7 @@ export function stepModule(
       module.write(text)
       kept++
     }
-    if (module.asksOutside) return { refused: 'functions that no spec has' }
+    if (module.asksOutside) return { refused: 'extern functions' }
     const head = `---- MODULE ${name} ----\nEXTENDS Integers, Sequences, FiniteSets, TLC`
     return { text: `${head}\n\n${module.text}\n\n====\n`, kept }
   } catch (error) {

@@ -91,10 +91,10 @@ function header(model: TModel, features: Features, leftOut: readonly string[]): 
   const meanings: Record<string, string> = {
     node: 'by id, the states of its machines',
     up: 'whether it runs',
-    inbox: 'by id, what is under way to it',
-    parts: 'the parts of the network',
+    inbox: 'by id, the messages in flight to it',
+    parts: 'the network partitions',
     cuts: 'links that are cut, <<from, to>>',
-    left: 'what the world may still do',
+    left: 'the remaining fault budgets',
     monitor: 'the states of the monitors',
     failed: 'assertions of monitors that failed in the last step',
   }

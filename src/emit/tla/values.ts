@@ -55,7 +55,7 @@ function named(
 export function plain(value: Value): Code {
   if (typeof value === 'boolean') return atom(value ? 'TRUE' : 'FALSE')
   if (typeof value === 'string') return atom(quoted(value))
-  if (typeof value !== 'number' || !Number.isInteger(value)) throw new Unsayable('numbers that are not whole (float32)')
+  if (typeof value !== 'number' || !Number.isInteger(value)) throw new Unsayable('non-integer numbers (float32)')
   if (Math.abs(value) >= 2 ** 31) throw new Unsayable(`${value}: TLC's numbers have 32 bits`)
   return value < 0 ? { doc: `-${-value}`, binds: tight.negate } : atom(String(value))
 }
@@ -73,7 +73,7 @@ export function fits(shape: Shape, value: Code, module: Module, depth = 0): stri
     return some.length > 0 ? some.join(' /\\ ') : undefined
   }
   if (!hasRange(shape)) return undefined
-  if (depth > 12) throw new Unsayable('ranges within a type that contains itself')
+  if (depth > 12) throw new Unsayable('ranges within a recursive type')
   const v = text(value)
   switch (shape.kind) {
     case 'int': {

@@ -21,7 +21,7 @@ export function viewOperators(
     ['from', 'one.from'],
   ])
   return [
-    `\\* A round under way: the nodes' states, payloads that wait, and all that was said.
+    `\\* A round in progress: the nodes' states, queued payloads, and all emitted signals.
 Quiet == [node |-> node, queue |-> <<>>, heard |-> <<>>]
 Payloads(n, signals) ==
   LET own == SelectSeq(signals, LAMBDA s : s.kind = ${quoted(multicast.name)})
@@ -31,11 +31,11 @@ Collected(q, n, r) ==
 Told(q, n, signal) ==
   Collected(q, n, Stepping(n, q.node[n], Waiting(TakesSignal(n, signal.kind), Signal(signal))))
 
-\\* Each of a list of nodes is told this, in turn.
+\\* Each of a list of nodes receives this signal, in turn.
 RECURSIVE ToldAll(_, _, _)
 ToldAll(q, list, signal) == IF list = <<>> THEN q ELSE ToldAll(Told(q, Head(list), signal), Tail(list), signal)
 
-\\* What waits is delivered to all members, and what they say to that, until nothing waits.
+\\* Delivers queued payloads and the replies to all members, until the queue is empty.
 RECURSIVE Drained(_, _)
 Drained(q, members) ==
   IF q.queue = <<>> THEN q
@@ -57,7 +57,7 @@ InstalledAll(q, components) ==
 
 Around(n, isUp) == {m \\in isUp : Together(n, m)}`,
     ['Settled(q) ==', "  /\\ node' = q.node", ...(features.monitors ? ['  /\\ Listen(q.heard)'] : [])].join('\n'),
-    `\\* A node has taken a step; what it says is delivered around it.
+    `\\* A node has taken a step; its multicasts are delivered in its partition.
 Stepped(n, r) == Settled(Drained(Collected(Quiet, n, r), Around(n, Alive)))`,
   ]
 }

@@ -37,9 +37,7 @@ export function worldOperators(setting: Setting, features: Features, module: Mod
   const names = all.flatMap(one => (typeof one === 'string' ? [] : [one.name]))
   const bounds = model.bounds.map((one, i) => {
     const name = module.names.claim(`Within_${one.name || i}`)
-    module.define(name, [], expr(one.condition, Scope.of(module)), [
-      `States outside are not gone on from: ${one.name}.`,
-    ])
+    module.define(name, [], expr(one.condition, Scope.of(module)), [`State constraint: ${one.name}.`])
     return name
   })
   const ways = names.length > 0 ? names.map(name => `     \\/ ${name}`) : ['     \\/ FALSE']

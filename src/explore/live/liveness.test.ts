@@ -20,7 +20,7 @@ describe('what is promised of runs', () => {
     expect(verdict).toBe('violated')
     expect(findings[0]).toMatchObject({ property: 'done' })
     expect(findings[0]?.loop).toBeUndefined()
-    expect(findings[0]?.text).toContain('nothing can happen any more')
+    expect(findings[0]?.text).toContain('deadlock')
   })
 
   test('is broken by a run that goes round for ever, whose path can be replayed', () => {

@@ -48,7 +48,7 @@ function* broken(property: ClosedProperty, graph: Explicit, { parts }: Space): G
     // Without `for` the order stays: models state the lengths that it gives in `expect`.
     const run = violation(graph, promise, instance !== undefined)
     if (!run || (best && best.edges.length <= run.edges.length)) continue
-    const end = run.loop === undefined ? ': nothing can happen any more, and it has not come about' : ''
+    const end = run.loop === undefined ? ': deadlock, no action is enabled and the goal is not reached' : ''
     const text = `${property.text}${instance ? `, with ${instance}` : ''}${end}`
     best = { text, ...run, ...(instance && { instance }) }
   }

@@ -37,7 +37,7 @@ export function close(model: TModel, program: TProgram, machineOf: (name: string
   })
   const value = (expr: TExpr) => evaluate(expr, configuring(program, ids), model.file)
   const delay = delayOf(model.world, expr => value(expr) as number)
-  if (delay && delay.least > delay.most) refused.push('the least delay of a message is more than the most')
+  if (delay && delay.least > delay.most) refused.push('the minimum message delay exceeds the maximum')
   const operators = model.world.operators.flatMap((one, operator) => {
     const lists = one.choices.map(choice => [...(value(choice) as Iterable<Value>)])
     const at = one.at ? [...(value(one.at) as Iterable<number>)].map(id => id - 1) : nodes.map((_, i) => i)
@@ -134,7 +134,7 @@ function idsOf(model: TModel): Map<string, readonly NodeId[]> {
 /** In a configuration groups are sets of ids, and nothing of a state can be asked. */
 function configuring(program: TProgram, ids: ReadonlyMap<string, readonly NodeId[]>): Environment {
   const none = (): never => {
-    throw new Error('a configuration asks about a state')
+    throw new Error('a configuration reads state')
   }
   return {
     program,

@@ -32,7 +32,7 @@ export function difference(before: unknown, after: unknown, name = ''): string[]
     const keys = [...before.keys, ...after.keys.filter(one => !before.has(one))]
     return keys.flatMap(one => {
       const at = `${name}[${show(one)}]`
-      if (!after.has(one)) return [`${at}: gone`]
+      if (!after.has(one)) return [`${at}: removed`]
       if (!before.has(one)) return [`${at}: now ${show(after.get(one))}`]
       return difference(before.get(one), after.get(one), at)
     })

@@ -44,7 +44,7 @@ export function toldApart(model: TModel, closed: ClosedModel, classes: readonly 
       looked.add(name)
       const influence = new Influence(machine, config, come, hear, made, readOf(closed, machine.name), closed.program)
       if (views && influence.asks(views.installed.name, 'ring'))
-        alike.found.push({ ...place, what: `asks for the ring's representative (${machine.name})` })
+        alike.found.push({ ...place, what: `reads the ring's representative (${machine.name})` })
       const before = idle.get(machine.name)
       const none = new Set([...influence.idle].filter(field => before?.has(field) ?? true))
       idle.set(machine.name, none)

@@ -38,7 +38,7 @@ export class Arrangements {
   *seenBy(verdicts: Verdicts, monitors: readonly number[], { nodes }: ClosedModel): Generator<Orbit> {
     const { roles } = this.#templates
     const { reads } = verdicts.property
-    if (reads.links) throw new Unproved('it asks who is connected')
+    if (reads.links) throw new Unproved('it depends on connectivity')
     const inRings = this.#variants(verdicts, this.#ended)
     const down = this.#variants(
       verdicts,
@@ -54,7 +54,7 @@ export class Arrangements {
         ]
         for (const all of picks(groups)) {
           count += monitors.length
-          if (count > mostStates) throw new Unproved('there are too many ways to put nodes together')
+          if (count > mostStates) throw new Unproved('there are too many combinations of node states')
           // Where all who are up are together, it is for those who are down to tell whether the network is whole.
           const isEither = reads.network && blocks.length < 2 && all.some(one => one.block === anywhere)
           for (const monitor of monitors)
@@ -101,7 +101,8 @@ export class Arrangements {
         if (some === 0) continue
         const name = `${who} ${this.#roleOf(buckets, b)}`
         const known = said.get(name)
-        if (known !== undefined && known !== marks[b]) throw new Unproved('a node says different things of others')
+        if (known !== undefined && known !== marks[b])
+          throw new Unproved("a node's state distinguishes between its peers")
         said.set(name, marks[b] as number)
       }
     }

@@ -94,7 +94,7 @@ export class Seats {
     for (const one of reached)
       for (const what of this.#heard) {
         reached.add(monitors.after(one, what))
-        if (monitors.take().length > 0) throw new Unproved('a monitor may find something')
+        if (monitors.take().length > 0) throw new Unproved('a monitor assertion may fail')
         if (reached.size > mostMonitors) throw new Unproved('monitors have too many states')
       }
     return [...reached]
@@ -131,7 +131,7 @@ export class Seats {
     const { role } = this.#templates.at(kind)
     const move = this.#templates.take(kind, this.#parts.start[this.#templates.first(role)] as number)
     this.#checked(move)
-    if (move.said.length > 0) throw new Unproved('a node speaks as it starts')
+    if (move.said.length > 0) throw new Unproved('a node sends a message at startup')
     this.#rests(move.next)
   }
 
@@ -266,7 +266,7 @@ export class Seats {
   }
 
   #checked({ outcome: { breach, unhandled, emitted }, next }: Move): void {
-    if (breach !== undefined || unhandled) throw new Unproved(breach ?? 'something may be unhandled')
+    if (breach !== undefined || unhandled) throw new Unproved(breach ?? 'an input may be unhandled')
     if (emitted.length > 0 && this.#parts.monitors.some)
       this.#heard.add(this.#parts.monitors.heardId(this.#templates.selfOf(next), emitted))
   }

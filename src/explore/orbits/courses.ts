@@ -184,4 +184,4 @@ function ended(course: Course): Way {
   return { parts: groups, of, monitors, order: [...course.order, ...order] }
 }
 
-export const endless = { parts: [], of: [], order: [], breach: 'a ring has more courses than are looked at' }
+export const endless = { parts: [], of: [], order: [], breach: 'a ring has too many interleavings to explore' }

@@ -134,7 +134,7 @@ export class Forgetting {
     this.#tooMuch = false
     this.#isSettling = false
     for (const hole of holes) this.#refuted.add(kindOf(hole))
-    throw new Anew(`of others it matters what they said: ${holes.map(one => one.part.name).join()}`)
+    throw new Anew(`the result depends on past messages of other nodes: ${holes.map(one => one.part.name).join()}`)
   }
 }
 
@@ -240,7 +240,7 @@ function mapOf({ machine, field }: Part, state: readonly MachineState[]): Sorted
 class Looked extends Error {
   readonly guard: Guard
   constructor(guard: Guard) {
-    super(`looks at ${guard.hole.part.name} of ${guard.hole.node}`)
+    super(`reads ${guard.hole.part.name} of ${guard.hole.node}`)
     this.guard = guard
   }
 }

@@ -17,13 +17,13 @@ export function likenessOf(
   const { views } = world
   const place = { file: model.file, span: model.span }
   const because = (what: string) => ({ telling: [{ ...place, what }] })
-  if (!views?.anyOrder) return because('has views, whose members speak in the order of their ids')
+  if (!views?.anyOrder) return because('has views, whose members send in the order of their ids')
   const { pauses, cuts } = world.faults
   if (pauses + cuts > 0 || world.schedule.length > 0 || world.clocks)
-    return because('has a world in which nodes are told apart')
-  if (closed.properties.some(isLive)) return because('promises something of runs')
+    return because('has a world that distinguishes nodes')
+  if (closed.properties.some(isLive)) return because('has a liveness property')
   const classes = classesOf(model, closed)
-  if (classes.length === 0) return because('gives no two nodes the same place')
+  if (classes.length === 0) return because('has no two interchangeable nodes')
 
   const told = toldApart(model, closed, classes)
   const machines = [...new Set(model.groups.flatMap(one => one.stack.machines))]
@@ -50,7 +50,7 @@ function orderingOf(
   const other = others.find(one => one.op !== first.op || one.field !== first.field || one.machine !== first.machine)
   const telling = [
     ...(other ? [{ ...other, what: 'chooses nodes by their ids in more than one way' }] : []),
-    ...((classes[0]?.length ?? 0) < nodes ? [{ ...first, what: 'orders nodes that are not all alike' }] : []),
+    ...((classes[0]?.length ?? 0) < nodes ? [{ ...first, what: 'orders nodes that are not all symmetric' }] : []),
     ...machines.flatMap(one => goesOn(one, chosen)),
   ]
   return telling.length > 0

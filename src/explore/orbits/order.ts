@@ -13,7 +13,7 @@ export interface Ordering {
 /** What is chosen depends on an order of nodes that nobody decided yet. */
 export class Unordered extends NotAlike {
   constructor() {
-    super('a node is chosen by an order that is open')
+    super('a node is chosen by an undetermined order')
   }
 }
 

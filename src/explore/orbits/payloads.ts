@@ -36,7 +36,7 @@ export class Payloads {
     const shape = this.#multicast.fields[0]?.shape
     if (shape)
       named(shape, value, node => {
-        if (node !== self) throw new NotAlike('a payload names another node than its sender')
+        if (node !== self) throw new NotAlike('a payload names a node other than its sender')
       })
     return [this.#all.id(`${role} ${key(value)}`, () => ({ role, value, from: new Map() }))]
   }

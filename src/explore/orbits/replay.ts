@@ -70,7 +70,7 @@ function orderIn({ crowd }: Orbit, names: readonly number[]): number[] {
   const order: number[] = []
   while (order.length < names.length) {
     const next = before.findIndex((all, i) => !order.includes(i) && all.every(one => order.includes(one)))
-    if (next < 0) throw new RangeError('nodes come before each other')
+    if (next < 0) throw new RangeError('the order of nodes is cyclic')
     order.push(next)
   }
   return order

@@ -193,7 +193,7 @@ class OrbitSearch {
     this.generated++
     if (stopped) {
       const property = stopped.unhandled ? 'unhandled' : 'breach'
-      const text = stopped.breach ?? 'no machine of the stack takes this'
+      const text = stopped.breach ?? 'no machine of the stack handles this input'
       this.#note({ property, text, index: parent, action })
       return
     }
@@ -266,7 +266,7 @@ class OrbitSearch {
       const roleFirst = (node: number) => templates.first(templates.roleOf[node] as number)
       const leads = (one: PlayedWay) => this.#leads(property, one)
       const way = this.#find === 'shortest' ? plainest(parts, deeds, roleFirst, leads) : played(parts, deeds, roleFirst)
-      if (!leads(way)) throw new Error(`the way to ${property} does not lead there`)
+      if (!leads(way)) throw new Error(`the counterexample to ${property} does not replay`)
       const steps = way.steps.map((one, i) => {
         const before = way.steps[i - 1]?.next ?? way.first
         const said = `${textOf(parts, before, one)}${one.why === undefined ? '' : ` (${one.why})`}`

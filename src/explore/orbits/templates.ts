@@ -207,7 +207,7 @@ export class Templates {
     // Of nodes that were alike, what is forgotten may have been one thing of one and another of another: no move says that.
     if (this.#isTorn) {
       if (looked.length > 0) this.#forgetting.refute(looked)
-      throw new NotAlike('a step tells nodes apart that it does not mean')
+      throw new NotAlike('a step distinguishes nodes that it does not refer to')
     }
     this.#looked.set(made, looked)
     return made
@@ -259,7 +259,8 @@ export class Templates {
 
   #atRest(id: number): Rested {
     const { role, local, buckets } = this.at(id)
-    if (this.#machines.isOpen(this.first(role), local)) throw new NotAlike('a choice among several nodes stays open')
+    if (this.#machines.isOpen(this.first(role), local))
+      throw new NotAlike('a choice among several nodes is undetermined')
     const { id: next, bucketOf } = this.#normalized(role, this.#forgetful(role, local, false), -1)
     return { next, to: buckets.map(([one]) => bucketOf[one as number] as number) }
   }

@@ -227,6 +227,6 @@ export class Heap {
 /** There is no more memory that a heap could have. */
 export class HeapFull extends Error {
   constructor() {
-    super('the memory of the search is full')
+    super('the search is out of memory')
   }
 }

@@ -24,6 +24,6 @@ export function link({ code, imports: names }: Compiled, backing: Backing | Wasm
 
 function importOf(imports: Imports, name: string): (...args: number[]) => number {
   const found = imports[name]
-  if (!found) throw new Error(`the kernel calls ${name}, which nobody gives`)
+  if (!found) throw new Error(`the kernel calls ${name}, which is not provided`)
   return found
 }

@@ -29,7 +29,7 @@ export function exchangeable(model: TModel, closed: ClosedModel): Exchangeable {
 function inViews(model: TModel, closed: ClosedModel, classes: Exchangeable['classes']): Exchangeable {
   const { views, faults } = model.world
   if (!views?.anyOrder && faults.abandoned === 0) {
-    const what = 'has views, whose members speak in the order of their ids'
+    const what = 'has views, whose members send in the order of their ids'
     return { classes: [], telling: [{ file: model.file, span: model.span, what }] }
   }
   const { found, chosen, idle } = toldApart(model, closed, classes)

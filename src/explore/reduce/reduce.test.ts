@@ -285,12 +285,7 @@ describe('what tells nodes apart', () => {
     ['the least', 'size(heard) * 2 >', 'min(heard) == self and size(heard) * 2 >', 'orders nodes'],
     ['a name', 'asked > round or', 'asked > round or peer == 1 or', 'names a node'],
     ['a list', 'size(heard) * 2 >', 'size([n for n in heard]) * 2 >', undefined],
-    [
-      'an order of a list',
-      'size(heard) * 2 >',
-      '[n for n in heard][0] == self or size(heard) * 2 >',
-      'puts nodes in order',
-    ],
+    ['an order of a list', 'size(heard) * 2 >', '[n for n in heard][0] == self or size(heard) * 2 >', 'sorts nodes'],
     [
       'a loop that sends',
       'send Ask(round) to config.peers - { self }',
@@ -301,7 +296,7 @@ describe('what tells nodes apart', () => {
       'a loop whose rounds do not commute',
       'heard := { self }',
       'for n in config.peers { heard := if size(heard) == 0 then { n } else heard }',
-      'goes over nodes in the order of their ids, and its rounds may not commute',
+      'iterates over nodes in the order of their ids, and the iterations may not commute',
     ],
     [
       'a loop that counts',

@@ -232,7 +232,7 @@ export class Symmetry {
       }
       if (one.input.kind === 'signal' && one.from !== undefined)
         return other.notice(one.input.signal.kind, to(one.from))
-      throw new TypeError(`a ${one.input.kind} is not under way`)
+      throw new TypeError(`a ${one.input.kind} is not in flight`)
     })
   }
 }

@@ -89,7 +89,7 @@ export function restoreParts(space: Space, saved: Saved): void {
   }
   for (const [i, one] of locals.entries()) {
     const known = space.parts.locals[i]
-    if (!known) throw new Error('the checkpoint has other nodes')
+    if (!known) throw new Error('the checkpoint has different nodes')
     for (const [id, input] of one.inputs.entries()) same(known.input(input), id)
     for (const [id, state] of one.states.entries()) same(known.adopt(state), id)
     known.remember(one.taken, one.acted)

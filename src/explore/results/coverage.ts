@@ -91,7 +91,7 @@ const faults: readonly (readonly [Budget, string, ActionKind])[] = [
 /** The act that every schedule got stuck at. */
 function scheduleLeft({ model, world }: Parts): string[] {
   const act = model.schedule[world.furthest]
-  return act ? [`act ${world.furthest + 1} of the schedule, ${actText(model, act)}, never happened`] : []
+  return act ? [`action ${world.furthest + 1} of the schedule, ${actText(model, act)}, never happened`] : []
 }
 
 /** What the model's world allows and never came, and what it carries to nobody: the search proved less than it seems to. */
@@ -110,7 +110,7 @@ export function neverFired({ parts, fired, model }: Space): string[] {
     ...unfired.map(([, name]) => `${name} never happened`),
     ...scheduleLeft(parts),
     ...(world.clocks && fired[kindOf.tick] === 0 ? ['a tick never passed'] : []),
-    ...(world.gone && fired[kindOf.leave] === 0 ? ['nobody ever left'] : []),
+    ...(world.gone && fired[kindOf.leave] === 0 ? ['no node ever left'] : []),
     ...unasked.map(one => `operator ${one.signal.name} never happened`),
     ...[...parts.unheard].map(name => `${name} never arrived: the world has no \`links\``),
   ]

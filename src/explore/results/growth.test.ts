@@ -9,7 +9,7 @@ test.each([
   ['round := round - 1', 'Beacon.round'],
   ['log := append(log, true)', 'Beacon.log'],
   ['seen[self] := (get(seen, self) ?? 0) + 1', 'Beacon.seen'],
-  ['send Beat to self', 'Beat messages under way'],
+  ['send Beat to self', 'Beat messages in flight'],
   ['send Hop(0) to self  cancel beat', 'message Hop.count'],
   ['emit Beaten', 'Tally.beats'],
 ])('an endless search with `%s` names %s', (body, what) => {

@@ -66,7 +66,7 @@ function* ofInbox(inbox: Inboxes, { inputs }: Locals, id: number): Generator<Gro
     const { input } = inputs.at(inbox.input(letter))
     if (input.kind === 'message') counts.set(input.message.kind, (counts.get(input.message.kind) ?? 0) + 1)
   }
-  for (const [kind, reached] of counts) yield { what: `${kind} messages under way`, measure: 'size', reached }
+  for (const [kind, reached] of counts) yield { what: `${kind} messages in flight`, measure: 'size', reached }
 }
 
 function* ofMessage({ inputs, node }: Locals, id: number): Generator<Growth> {

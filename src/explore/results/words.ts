@@ -30,13 +30,13 @@ export function textOf(parts: Parts, before: Int32Array, { kind, node, arg, next
     case 'crash':
       return `node ${id} crashes`
     case 'leave':
-      return `node ${id} goes down, as it said`
+      return `node ${id} shuts down as announced`
     case 'crashWithin':
-      return `node ${id} crashes while it handles ${inputText(input())}: what it had saved stays, what it was to send is lost`
+      return `node ${id} crashes while handling ${inputText(input())}: stored state survives, unsent messages are lost`
     case 'restart':
       return `node ${id} starts${into}`
     case 'reboot':
-      return `node ${id} crashes and starts again${into}`
+      return `node ${id} crashes and restarts${into}`
     case 'split':
       return `the network splits into ${blocksText(nodes, parts.world.at(next[parts.surroundingsAt] as number).blocks)}`
     case 'heal':
@@ -46,16 +46,16 @@ export function textOf(parts: Parts, before: Int32Array, { kind, node, arg, next
     case 'pause':
       return `node ${id} pauses`
     case 'resume':
-      return `node ${id} goes on`
+      return `node ${id} resumes`
     case 'mend':
-      return `${link()} is mended`
+      return `${link()} is restored`
     case 'scheduled': {
       const act = parts.model.schedule[arg]
       return act ? `as scheduled, ${actText(parts.model, act)}${act.kind === 'run' ? into : ''}` : '?'
     }
     case 'complete': {
       const ring = parts.world.at(before[parts.surroundingsAt] as number).open[arg]
-      return `the ring {${ring?.members.map(one => nodes[one]?.self).join(', ')}} hears all`
+      return `the ring {${ring?.members.map(one => nodes[one]?.self).join(', ')}} delivers all messages`
     }
     case 'tick':
       return tickText(parts, before, arg)
@@ -75,7 +75,7 @@ export function actText({ nodes }: ClosedModel, act: ClosedAct): string {
     case 'cut':
       return `link ${id(act.from)} → ${id(act.to)} is cut`
     case 'mend':
-      return `link ${id(act.from)} → ${id(act.to)} is mended`
+      return `link ${id(act.from)} → ${id(act.to)} is restored`
     case 'crash':
       return `node ${id(act.node)} crashes`
     case 'restart':
@@ -83,7 +83,7 @@ export function actText({ nodes }: ClosedModel, act: ClosedAct): string {
     case 'pause':
       return `node ${id(act.node)} is paused`
     case 'resume':
-      return `node ${id(act.node)} goes on`
+      return `node ${id(act.node)} resumes`
     case 'run':
       return `node ${id(act.node)}: ${inputText(act.input)}`
   }

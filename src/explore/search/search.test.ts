@@ -63,7 +63,7 @@ describe('a search', () => {
     )
     const [finding] = explore(closedOf(text)).findings
     expect(finding).toMatchObject({ property: 'breach', length: 1 })
-    expect(finding?.text).toContain('without end')
+    expect(finding?.text).toContain('livelock')
   })
 
   test('tells of a message that nobody on its destination takes', () => {

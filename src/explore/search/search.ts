@@ -192,7 +192,7 @@ export class Search {
     const { resume } = this.#options
     const engine = this.engine as PackedEngine | TupleEngine
     if (resume) {
-      if (!(engine instanceof PackedEngine)) throw new TypeError('a reduced search is not put away')
+      if (!(engine instanceof PackedEngine)) throw new TypeError('a reduced search does not support checkpoints')
       this.restore(resume.checkpoint)
       engine.restore({ ...resume.checkpoint.engine, log: resume.log })
       yield this.progress(this.parent)
@@ -304,7 +304,7 @@ export class Search {
 
   #stopped(index: number, { breach, unhandled }: Outcome): void {
     const property = unhandled ? ('unhandled' as const) : ('breach' as const)
-    const text = breach ?? 'no machine of the stack takes this'
+    const text = breach ?? 'no machine of the stack handles this input'
     this.#note({ property, text, index, last: { stopped: property, text: breach } })
   }
 

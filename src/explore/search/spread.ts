@@ -129,7 +129,7 @@ export class SpreadSearch extends Search {
       }
     } catch (error) {
       // To a single process this is a limit; here the other ranks would wait for ever.
-      if (error instanceof HeapFull) throw new Error(`${error.message}: give --max-memory`)
+      if (error instanceof HeapFull) throw new Error(`${error.message}: pass --max-memory`)
       if (!(error instanceof RankLost)) throw error
       this.lost = true
       for (const [property, { index }] of this.found)

@@ -31,7 +31,7 @@ export function openPart(part: Part): { readonly segments: Segment[]; readonly n
   const chunks = part[Symbol.iterator]()
   const next = () => {
     const { done, value } = chunks.next()
-    if (done) throw new Error('a part of the checkpoint ends too soon')
+    if (done) throw new Error('a part of the checkpoint is truncated')
     return value
   }
   const firsts = new Float64Array(next().slice().buffer)

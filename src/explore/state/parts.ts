@@ -82,8 +82,8 @@ export class Parts {
     const id = (i: number) => this.model.nodes[i]?.self
     return [
       ...this.locals.map((local, i) => ({ what: `states of node ${id(i)}`, size: local.states.size })),
-      ...this.inboxes.map((inbox, i) => ({ what: `sets of messages under way to node ${id(i)}`, size: inbox.size })),
-      { what: 'arrangements of the network and of what faults are left', size: this.world.size },
+      ...this.inboxes.map((inbox, i) => ({ what: `sets of messages in flight to node ${id(i)}`, size: inbox.size })),
+      { what: 'combinations of network state and remaining fault budget', size: this.world.size },
       { what: 'states of the monitors', size: this.monitors.size },
     ].sort((a, b) => b.size - a.size)
   }

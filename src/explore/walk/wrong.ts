@@ -33,7 +33,7 @@ export class Watcher {
 
   /** Of a step, before its successor is looked at. */
   step({ outcome, failed }: Pick<Met, 'outcome' | 'failed'>): Wrong | undefined {
-    if (outcome?.unhandled) return { property: 'unhandled', text: 'no machine of the stack takes this' }
+    if (outcome?.unhandled) return { property: 'unhandled', text: 'no machine of the stack handles this input' }
     if (outcome?.breach !== undefined) return { property: 'breach', text: outcome.breach }
     const [first] = failed
     return first === undefined ? undefined : { property: first, text: `the monitor's assertion ${first}` }

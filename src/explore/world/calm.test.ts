@@ -62,7 +62,7 @@ describe('a model that begins somewhere', () => {
   })
 
   test.each([
-    ['nothing can happen any more', 'begins never: forall n in nodes: n.times > 9'],
+    ['deadlock', 'begins never: forall n in nodes: n.times > 9'],
     ['9 div 0', 'begins odd: forall n in nodes: 9 div n.times > 9'],
   ])('that does not come about says why: %s', (why, clause) => {
     const { verdict, findings } = run(`${rumour} ${clause} }`)

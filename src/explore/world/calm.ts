@@ -32,14 +32,14 @@ export function calmly(space: Space): Int32Array | string {
     if (ruling === true) return state
     if (ruling !== false) return ruling
     const next = successor(space, state, step, since)
-    if (next === undefined) return `${begins.name}: nothing can happen any more, and it has not come about`
+    if (next === undefined) return `${begins.name}: deadlock, no action is enabled and the goal is not reached`
     space.early.push(next)
     if (next.taken?.breach !== undefined) return next.taken.breach
     state = next.next
   }
   // So many steps would tell nobody anything.
   space.early.length = space.early.findIndex(one => one.failed.length > 0) + 1
-  return `${begins.name}: it has not come about in ${longest} steps`
+  return `${begins.name}: not reached within ${longest} steps`
 }
 
 /** `since`: the step in which each message that is under way could first arrive. */

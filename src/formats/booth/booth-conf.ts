@@ -73,11 +73,10 @@ export function readBoothConf(
   }
   const addMember = (role: Member['role'], address: string, at: Span) => {
     const ip = readAddress(address) ?? system.lookup?.(address)
-    if (members.length === mostMembers) refuse(at, `boothd takes ${mostMembers} members, and this is one more`)
+    if (members.length === mostMembers) refuse(at, `boothd supports at most ${mostMembers} members`)
     else if (ip === undefined && (system.lookup || !/^(?=.*[a-z])[\w.-]+$/i.test(address)))
-      refuse(at, `${address} is no address`, /#/.test(address) ? 'a comment has a line of its own' : undefined)
-    else if (ip !== undefined && members.some(one => one.ip === ip))
-      refuse(at, `${address} is a member already: each has an address of its own`)
+      refuse(at, `${address} is not an address`, /#/.test(address) ? 'put the comment on its own line' : undefined)
+    else if (ip !== undefined && members.some(one => one.ip === ip)) refuse(at, `duplicate member address ${address}`)
     members.push({ role, address, ip, id: ip === undefined ? undefined : memberId(ip), port: given.port, at })
   }
   const addTicket = (name: string, at: Span) => {
@@ -88,8 +87,8 @@ export function readBoothConf(
     }
     const other = name.replace(/[^A-Za-z0-9/-]+/g, '-')
     if (other !== name)
-      refuse(at, `the ticket ${name} has a character that boothd refuses`, `letters, digits, - and /: ${other}`)
-    else if (tickets.some(one => one.name === name)) refuse(at, `there is a ticket ${name} already`)
+      refuse(at, `ticket name ${name} contains a character that boothd rejects`, `letters, digits, - and /: ${other}`)
+    else if (tickets.some(one => one.name === name)) refuse(at, `duplicate ticket ${name}`)
     const { expire, timeout, retries, manual } = defaults
     current = Object.assign(fresh(name, at), { expire, timeout, retries, manual })
     tickets.push(current)
@@ -110,10 +109,10 @@ export function readBoothConf(
     else if (key === 'authfile') given.authfile = value
     else if (key === 'maxtimeskew') given.maxtimeskew = readLoosely(value)
     else if (key === 'transport') {
-      if (before) refuse(at, 'boothd takes `transport` once')
+      if (before) refuse(at, 'boothd accepts `transport` only once')
       if (!/^udp$/i.test(value)) refuse(valueAt, `boothd cannot run over ${value}`, 'transport = UDP')
     } else if (!ignored.has(key)) {
-      if (!ticketKeys.has(key)) refuse(at, `boothd knows no ${key}`, known(key))
+      if (!ticketKeys.has(key)) refuse(at, `unknown key ${key}`, known(key))
       else if (!current) refuse(at, `${key} belongs to a ticket, and there is none above it`, 'move it below `ticket`')
       else {
         const wrong = readTicketKey(current, key, value, valueAt)
@@ -125,8 +124,8 @@ export function readBoothConf(
   if (given.authfile !== undefined) {
     const size = system.keySize?.(given.authfile)
     const at = spans.get('authfile') as Span
-    if (size === 'missing') refuse(at, `there is no key ${given.authfile}`, 'booth-keygen makes one')
-    else if (size !== undefined && size < 8) refuse(at, 'a key needs at least 8 bytes', 'booth-keygen makes one')
+    if (size === 'missing') refuse(at, `key file ${given.authfile} does not exist`, 'create it with booth-keygen')
+    else if (size !== undefined && size < 8) refuse(at, 'a key needs at least 8 bytes', 'create it with booth-keygen')
   }
   if (diagnostics.length > 0) return { conf: undefined, diagnostics }
   const fractions = [defaults, ...tickets].some(one => one.fractions)

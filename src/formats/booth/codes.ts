@@ -7,20 +7,20 @@ export const boothCodes: Readonly<Record<string, { readonly title: string; reado
       'follows a quoted value. Names of tickets have letters, digits, - and /.',
   },
   BC002: {
-    title: 'All tries take longer than the time between renewals',
+    title: 'The retries take longer than the renewal interval',
     explanation:
       'timeout * (retries + 1) has to be less than `renewal-freq`, which is half of `expire` unless it is given. With the ' +
-      'defaults of 5 s and 10 retries `expire` has to be more than 110 s. boothd names the last line of the ticket for it.',
+      'defaults of 5 s and 10 retries `expire` has to be more than 110 s. boothd reports this at the last line of the ticket.',
   },
   BC003: {
-    title: 'boothd starts, and does something else than the file says',
+    title: 'boothd starts, but does not behave as the file suggests',
     explanation: 'The message says what boothd does, the hint what to write.',
   },
   BC004: {
-    title: 'A ticket is taken over as soon as it runs out',
+    title: 'A ticket is taken over as soon as it expires',
     explanation:
-      'Without `acquire-after` the next site may start while the last one still stops. Also, an owner whose last update is lost keeps ' +
-      'the ticket for up to `renewal-freq` longer than the others know. A wait makes two owners rare and does not exclude ' +
+      'Without `acquire-after` the next site may start resources while the previous owner is still stopping them. Also, an owner whose last update is lost keeps ' +
+      'the ticket for up to `renewal-freq` longer than the others know. The delay makes two owners rare but does not exclude ' +
       'them: muster check TicketLostUpdate TicketWaits.',
   },
 }

@@ -47,16 +47,19 @@ function readLine(line: string, span: (from: number, until: number) => Span): Bo
   const key = /^[A-Za-z0-9_-]*/.exec(line.slice(from))?.[0] ?? ''
   if (key === '') {
     const marked = line.charCodeAt(from) === 0xfeff
-    const hint = marked ? 'save the file without a byte order mark' : 'a line is `key = value`, or begins with #'
-    return wrong('this is no key', hint, from, from + 1)
+    const hint = marked
+      ? 'save the file without a byte order mark'
+      : 'expected `key = value`, or a comment starting with #'
+    return wrong('expected a key', hint, from, from + 1)
   }
   const equals = from + key.length + (/^\s*/.exec(line.slice(from + key.length))?.[0].length ?? 0)
-  if (line[equals] !== '=') return wrong(`there is no = behind ${key}`, 'a line is `key = value`, or begins with #')
+  if (line[equals] !== '=')
+    return wrong(`expected "=" after "${key}"`, 'expected `key = value`, or a comment starting with #')
   const at = equals + 1 + (/^\s*/.exec(line.slice(equals + 1))?.[0].length ?? 0)
   const read = valueAt(line, at)
   if ('wrong' in read) return wrong(read.wrong, read.hint, at)
   if (Buffer.byteLength(key) > mostBytes || Buffer.byteLength(read.value) > mostBytes)
-    return wrong(`boothd takes no value of more than ${mostBytes} bytes`, 'a short script or path can stand for it', at)
+    return wrong(`boothd accepts values of at most ${mostBytes} bytes`, 'use a shorter path or a wrapper script', at)
   return { key, value: read.value, at: span(from, from + key.length), valueAt: span(at, at + read.length) }
 }
 
@@ -67,11 +70,11 @@ function valueAt(
   const quote = line[at]
   if (quote !== '"' && quote !== "'") {
     const value = line.slice(at).trimEnd()
-    return value === '' ? { wrong: 'there is no value', hint: 'leave the line out' } : { value, length: value.length }
+    return value === '' ? { wrong: 'expected a value', hint: 'remove the line' } : { value, length: value.length }
   }
   const end = line.indexOf(quote, at + 1)
-  if (end < 0) return { wrong: 'the quoted value does not end', hint: `close it with ${quote}` }
+  if (end < 0) return { wrong: 'unterminated quoted value', hint: `close it with ${quote}` }
   if (/^\s*[^\s#]/.test(line.slice(end + 1)))
-    return { wrong: 'something stands behind the quoted value', hint: 'begin a comment with #' }
+    return { wrong: 'unexpected text after the quoted value', hint: 'begin a comment with #' }
   return { value: line.slice(at + 1, end), length: end + 1 - at }
 }

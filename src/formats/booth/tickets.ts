@@ -58,7 +58,7 @@ export function readTicketKey(ticket: TicketConf, key: string, value: string, at
     const time = readTime(value)
     const least = key === 'acquire-after' ? 0 : 1
     if (!time || time.ms < least)
-      return { message: `boothd does not take ${value} for a time`, hint: asTime(value, time?.meant) }
+      return { message: `${value} is not a valid time for boothd`, hint: asTime(value, time?.meant) }
     ticket[times[key as keyof typeof times]] = time.ms
     if (time.meant % 1000 !== 0) ticket.fractions = true
     return undefined
@@ -66,11 +66,11 @@ export function readTicketKey(ticket: TicketConf, key: string, value: string, at
   if (key === 'retries') {
     const count = readCount(value)
     if (count === undefined || count < 3 || count > 100)
-      return { message: '`retries` is a number from 3 to 100', hint: 'retries = 3' }
+      return { message: '`retries` must be a number from 3 to 100', hint: 'retries = 3' }
     ticket.retries = count
   } else if (key === 'mode') ticket.manual = value.toLowerCase() === 'manual'
   else if (key === 'weights' && !areWeights(value))
-    return { message: 'weights are numbers', hint: 'leave the line out: boothd never uses them' }
+    return { message: 'weights must be numbers', hint: 'remove the line: boothd never uses them' }
   else if (key === 'attr-prereq') {
     const wrong = wrongPrerequisite(value)
     if (wrong !== undefined) return { message: wrong, hint: 'as in `auto NAME eq VALUE`' }
@@ -81,10 +81,12 @@ export function readTicketKey(ticket: TicketConf, key: string, value: string, at
 const units: Readonly<Record<string, number>> = { s: 1, sec: 1, m: 60, min: 60, h: 3600, d: 86400 }
 
 function asTime(value: string, meant: number | undefined): string {
-  if (meant !== undefined && meant > 2 ** 31) return 'the longest time is 2147483, some 24 days'
+  if (meant !== undefined && meant > 2 ** 31) return 'the maximum is 2147483 s, about 24 days'
   const [, number, unit = ''] = /^(\d+)\s*([a-z]+)$/i.exec(value) ?? []
   const factor = units[unit.toLowerCase()]
-  return number !== undefined && factor ? `in seconds: ${Number(number) * factor}` : 'whole seconds, or as in 500ms'
+  return number !== undefined && factor
+    ? `in seconds: ${Number(number) * factor}`
+    : 'use whole seconds, or milliseconds such as 500ms'
 }
 
 /**

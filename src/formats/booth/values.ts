@@ -28,7 +28,7 @@ export function areWeights(text: string): boolean {
 export function wrongPrerequisite(text: string): string | undefined {
   const [when, name, operation, value] = text.split(/[ \t]+/).filter(word => word !== '')
   if (when !== 'auto' && when !== 'manual') return `${when ?? 'nothing'} is neither auto nor manual`
-  if (name === undefined) return 'an attribute has to follow'
+  if (name === undefined) return 'expected an attribute'
   if (operation !== 'eq' && operation !== 'ne') return `${operation ?? 'nothing'} is neither eq nor ne`
-  return value === undefined ? 'a value has to follow' : undefined
+  return value === undefined ? 'expected a value' : undefined
 }

@@ -3,23 +3,23 @@ export const cibCodes: Readonly<Record<string, { readonly title: string; readonl
   CB001: {
     title: 'The file is not well-formed XML',
     explanation:
-      'A tag is not closed, a quote is missing, an attribute stands twice, or the like. The place is where the reader ' +
-      'noticed; the cause may be a little before it. Nothing behind it was read.',
+      'A tag is not closed, a quote is missing, an attribute is duplicated, or the like. The position is where the parser ' +
+      'stopped; the cause may be slightly earlier. The rest of the file was not read.',
   },
   CB002: {
     title: 'A document type in a CIB',
-    explanation: 'A CIB has no DOCTYPE. It could define entities that grow without bounds, so it is refused.',
+    explanation: 'A CIB has no DOCTYPE. It could define entities that expand without bound, so it is rejected.',
   },
   CB003: {
-    title: 'The file is larger than any real one',
+    title: 'The file exceeds the size limits',
     explanation:
-      'Read are at most 256 MiB of XML or 4 MiB of other text, 5,000 nodes, 1.5 million elements, nested 64 deep, ' +
+      'The limits are 256 MiB of XML or 4 MiB of other text, 5,000 nodes, 1.5 million elements, nested 64 deep, ' +
       ' 256 attributes of one element, and 1,000 instances of a clone or ' +
-      'bundle; sets, tags and references may stand for a million constraints and two million elements. ' +
-      'What lies beyond is refused before anything is made of it.',
+      'bundle; sets, tags and references may expand to a million constraints and two million elements. ' +
+      'Larger input is rejected before it is processed.',
   },
   CB004: {
-    title: 'The file is no CIB',
+    title: 'The file is not a CIB',
     explanation:
       'A CIB has the root element `cib`, with `configuration` in it. `cibadmin --query` prints the one of a running cluster; ' +
       'Pacemaker keeps its own in /var/lib/pacemaker/cib, and the inputs of past decisions in /var/lib/pacemaker/pengine.',
@@ -27,8 +27,8 @@ export const cibCodes: Readonly<Record<string, { readonly title: string; readonl
   CB005: {
     title: 'A constraint names a resource that is not configured',
     explanation:
-      'Neither a resource, nor a template, nor a tag has this id. Pacemaker refuses the whole file when it is loaded, as ' +
-      '`muster check` says; `muster policy` decides as if the constraint were not there.',
+      'Neither a resource, nor a template, nor a tag has this id. Pacemaker rejects the whole file when it is loaded, as ' +
+      '`muster check` reports; `muster policy` ignores the constraint.',
   },
   CB006: {
     title: 'A feature that Muster nodes cannot run safely',
@@ -44,26 +44,26 @@ export const cibCodes: Readonly<Record<string, { readonly title: string; readonl
       'fit. `muster policy` takes CIBs of any size.',
   },
   CB008: {
-    title: 'A line of a text was not read',
+    title: 'A line could not be parsed',
     explanation:
-      'The file is read as the output or the commands of pcs, crm or crm_mon. This line is none of those, or has a mistake ' +
-      'at the place shown. The answer does not take it into account; of a resource, what stands before the place counts. ' +
+      'The file is read as the output or the commands of pcs, crm or crm_mon. This line is none of those, or has an error ' +
+      'at the position shown. It is ignored; in a resource definition, the part before that position still applies. ' +
       'Put `#` before a line of prose, or give the XML: `pcs cluster cib` or `cibadmin --query` prints it.',
   },
   CB009: {
-    title: 'Something that a text does not tell was assumed',
+    title: 'Missing information was assumed',
     explanation:
       'The text is only a part of a CIB. To replace an assumption, add what is missing to the file: the output of ' +
       '`pcs config` and `pcs status --full`, or of `crm configure show` and `crm_mon -1Afr`.',
   },
   CB010: {
-    title: 'A setting of Pacemaker 1',
+    title: 'A Pacemaker 1 setting',
     explanation:
       'The schema of the CIB is older than pacemaker-3.0. Pacemaker 2 renames, moves or drops this setting before it ' +
       'decides, and so does Muster. `cibadmin --upgrade` writes the change into the CIB.',
   },
   CB011: {
-    title: 'Resources that do not fit in each other',
+    title: 'Invalid nesting of resources',
     explanation:
       'A group has primitives in it, a clone a primitive or a group, and a bundle at most a primitive. The schema of Pacemaker allows nothing else.',
   },

@@ -24,12 +24,13 @@ export function cibFrom({ root, diagnostics }: ReadCib, text: string, file: stri
   if (!root) return { root, diagnostics }
   const at = findingsIn(text, file)
   if (root.name !== 'cib' || !within(root, 'configuration')) {
-    const what = root.name === 'cib' ? 'there is no `configuration` in this `cib`' : `\`${root.name}\` is no \`cib\``
+    const what =
+      root.name === 'cib' ? 'there is no `configuration` in this `cib`' : `expected \`cib\`, found \`${root.name}\``
     return { root: undefined, diagnostics: [at(root, 'error', 'CB004', what)] }
   }
   const many = tooManyInstances(within(root, 'configuration') as Element)
   if (many) {
-    const what = `${many.count} instances of a clone or bundle: no real cluster has so many`
+    const what = `${many.count} instances of a clone or bundle exceed the limit`
     return { root: undefined, diagnostics: [at(many.at, 'error', 'CB003', what)] }
   }
   const unsound = unsoundIn(within(root, 'configuration') as Element)

@@ -10,9 +10,9 @@ const set = `<resource_set>${'<resource_ref id="a"/>'.repeat(1_001)}</resource_s
 test.each([
   ['no resource in it', 'resources', '<clone id="c"/>'],
   ['a group cannot be in a group', 'resources', '<group id="g"><group id="h"><primitive id="a"/></group></group>'],
-  ['in a circle', 'constraints', '<rule id="r"><rule id-ref="r"/></rule>'],
-  ['references stand for more', 'constraints', doubling.join('')],
-  ['sets and tags stand for more', 'constraints', `<rsc_order>${set}${set}</rsc_order>`],
+  ['is circular', 'constraints', '<rule id="r"><rule id-ref="r"/></rule>'],
+  ['references expand to more', 'constraints', doubling.join('')],
+  ['sets and tags expand to more', 'constraints', `<rsc_order>${set}${set}</rsc_order>`],
 ])('refused with its place: %s', (why, section, inner) => {
   expect(readCib(`<cib><configuration><${section}>\n${inner}</${section}></configuration></cib>`, 'x')).toMatchObject({
     root: undefined,

@@ -65,8 +65,8 @@ function endless(configuration: Element): Unsound | undefined {
   const at = references.find(one => !ends(one, 0))
   const what =
     left > 0
-      ? `this id-ref leads in a circle, or more than ${most.depth} elements deep`
-      : `with this one, references stand for more than ${most.referred} elements`
+      ? `this id-ref is circular, or more than ${most.depth} elements deep`
+      : `references expand to more than ${most.referred} elements`
   return at && { at, code: 'CB003', what }
 }
 
@@ -93,7 +93,7 @@ function tooManyPairs(configuration: Element): Unsound | undefined {
       before = size
     }
     if (pairs > most.pairs)
-      return { at, code: 'CB003', what: `with this one, sets and tags stand for more than ${most.pairs} constraints` }
+      return { at, code: 'CB003', what: `sets and tags expand to more than ${most.pairs} constraints` }
   }
   return undefined
 }

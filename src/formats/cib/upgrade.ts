@@ -89,7 +89,7 @@ function withOptions(op: Element, changed: Changed): Element {
     /^(?:name|interval|interval-origin|start-delay|enabled|on-fail|record-pending|role|timeout|requires)$/.test(name)
   const children = op.children.flatMap(set => {
     const options = set.name === 'instance_attributes' ? set.children.filter(isOption) : []
-    for (const one of options) changed(one, `${one.attributes.name} is read as an option, and no parameter`)
+    for (const one of options) changed(one, `${one.attributes.name} is read as an option, not as a parameter`)
     return options.length === 0 ? [set] : [without(set, isOption), ...movedFrom(set, 'options', options)]
   })
   return { ...op, children }
@@ -137,7 +137,7 @@ function withDefaults(configuration: Element, changed: Changed): Element {
     const moved = (pair: Element) => {
       const [where, name = ''] = defaults.get(pair.attributes.name ?? '') ?? []
       if (where !== section) return []
-      changed(pair, `this option ${given.has(name) ? 'gives way to' : 'is read as'} ${name} in ${section}`)
+      changed(pair, `this option ${given.has(name) ? 'is overridden by' : 'is read as'} ${name} in ${section}`)
       return given.has(name) ? [] : [withAttributes(pair, { name })]
     }
     const sets = options.children.flatMap(set => movedFrom(set, section, set.children.flatMap(moved)))

@@ -63,7 +63,7 @@ class Reader {
       throw new Refusal('CB001', error.message.replace(/^\d+:\d+: /, ''))
     })
     this.#parser.on('doctype', () => {
-      throw new Refusal('CB002', 'a CIB has no document type, and no entities of its own')
+      throw new Refusal('CB002', 'a CIB must not have a document type or entity definitions')
     })
     this.#parser.on('opentagstart', ({ name }) => this.#beginTag(name))
     this.#parser.on('attribute', ({ name, value }) => this.#attribute(name, value))
@@ -102,7 +102,7 @@ class Reader {
       if (parsed.stretch > mostParsed.stretch)
         throw new Refusal('CB003', `a tag, comment or text is longer than ${mostParsed.stretch} characters`)
       if (parsed.attributes > mostParsed.attributes || parsed.besideHistories > mostParsed.besideHistories)
-        throw new Refusal('CB003', 'there are more elements and attributes than in any real CIB')
+        throw new Refusal('CB003', 'the file exceeds the limit on elements and attributes')
     }
   }
 

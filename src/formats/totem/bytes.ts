@@ -190,7 +190,7 @@ export class PackedWriter {
     return this
   }
   done(): Uint8Array {
-    if (this.#at !== this.#bytes.byteLength) throw new Error('a message of another length than was reckoned')
+    if (this.#at !== this.#bytes.byteLength) throw new Error('the message length differs from the computed length')
     return plain(this.#bytes)
   }
 }

@@ -44,55 +44,56 @@ const adding = 'world { operator Add at any node <= 2 }'
 /** MU070 and up: what the checker finds in worlds. */
 export const worldCodes: Readonly<Record<string, CodeText>> = {
   MU070: {
-    title: 'a world that cannot be',
+    title: 'conflicting world clauses',
     explanation:
-      'Some clauses exclude each other: delays need timed clocks, a stream breaks instead of losing messages, in timed worlds timers fire when their time has come, members of a view are never paused.',
+      'Some clauses exclude each other: delays need timed clocks, a stream breaks instead of losing messages, in timed worlds timers fire when they expire, members of a view are never paused.',
     wrong: beacon('links stream, lossy <= 1'),
     right: beacon('links stream\n    cuts <= 1'),
   },
   MU071: {
-    title: 'a signal that is no notice',
-    explanation: '`notice A` takes A(peer: Node): a broken connection says to each of its ends who was at the other.',
+    title: 'invalid signal for `notice`',
+    explanation:
+      '`notice A` takes A(peer: Node): when a connection breaks, each end receives it with the id of its peer.',
     wrong: beacon('links stream, notice Odd'),
     right: beacon('links stream, notice Gone'),
   },
   MU072: {
-    title: 'what is left of a timer is not known here',
+    title: 'the remaining time of a timer is not available here',
     explanation:
-      '`left(t)` is asked in handlers and routines, of a timer with one duration, and where time is known: in a running node, and in models with timed clocks.',
+      '`left(t)` is allowed in handlers and routines, for a timer with a fixed duration, and where time is known: in a running node, and in models with timed clocks.',
     wrong: beacon('links datagram', 'if left(beat) > 0s { ignore "early" }'),
     right: beacon('links datagram\n    clocks timed, tick 1s', 'if left(beat) > 0s { ignore "early" }'),
   },
   MU073: {
-    title: 'an act that cannot happen',
+    title: 'impossible scheduled action',
     explanation: 'A split has each node on one side, and a node always reaches itself.',
     wrong: beacon('links datagram\n    schedule { split { 1, 2 }, { 2 } }'),
     right: beacon('links datagram\n    schedule { split { 1 }, { 2 } }'),
   },
   MU074: {
-    title: 'a range that changes',
+    title: 'liveness over a range that changes',
     explanation:
-      '`eventually … for` ranges over what is known before a run. For what comes and goes there is `leadsTo … for`: its goal is due whenever a value is in the range and the condition holds.',
+      '`eventually … for` ranges over a constant set. For a set that changes, use `leadsTo … for`: its goal is due whenever a value is in the range and the condition holds.',
     wrong: counter(`${adding}\n  eventually counts for n in alive: n.count > 0`),
     right: counter(`${adding}\n  leadsTo counts for n in alive: true ~> n.count > 0`),
   },
   MU080: {
     title: 'a world without links',
-    explanation:
-      'Machines send messages, and the world carries none. The search would look at nodes that never hear each other.',
+    explanation: 'Machines send messages, but the world has no links, so no message would ever be delivered.',
     wrong: beacon('crashes <= 1'),
     right: beacon('links soup'),
   },
   MU081: {
-    title: 'something that can never happen',
-    explanation: 'A guard can never hold, or a fault has nothing to act on. What lies behind it is not checked.',
+    title: 'unreachable code or fault',
+    explanation:
+      'A guard can never hold, or a fault has nothing to act on. The behaviour that depends on it is not checked.',
     wrong: beacon('links soup\n    restarts'),
     right: beacon('links soup\n    crashes <= 1\n    restarts'),
   },
   MU082: {
-    title: 'a property that speaks of nothing',
+    title: 'vacuous property',
     explanation:
-      'It reads nothing that changes, ranges over no nodes, compares a value with itself, or stands where no model judges it. Its verdict says nothing about the protocol.',
+      'It reads nothing that changes, ranges over no nodes, compares a value with itself, or is checked by no model. Its verdict says nothing about the protocol.',
     wrong: counter(`${adding}\n  always few: size(nodes) <= 2`),
     right: counter(`${adding}\n  always few: forall n in nodes: n.count <= 2`),
   },
@@ -104,16 +105,16 @@ export const worldCodes: Readonly<Record<string, CodeText>> = {
     right: counter(adding, '\nmodel More of Few {\n  nodes left: 3\n}'),
   },
   MU084: {
-    title: 'one name for two things',
+    title: 'name collision',
     explanation:
-      'A model knows its properties by name, and a stack its messages and signals, whichever module declared them.',
+      'A model identifies its properties by name, and a stack its messages and signals, whichever module declared them.',
     wrong: counter(`${adding}\n  always few: 1.count <= 2\n  always few: 2.count <= 2`),
     right: counter(`${adding}\n  always fewLeft: 1.count <= 2\n  always fewRight: 2.count <= 2`),
   },
   MU085: {
-    title: 'a handler that can never happen',
+    title: 'unreachable handler',
     explanation:
-      'No model or scenario comes to it: nothing sends its message, gives its signal, arms its timer or enters its phase. `operator S <= 0` says that a signal is left out on purpose.',
+      'No model or scenario reaches it: nothing sends its message, emits its signal, arms its timer or enters its phase. `operator S <= 0` declares that a signal is omitted on purpose.',
     wrong: counter('world {}'),
     right: counter(adding),
   },

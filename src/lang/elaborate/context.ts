@@ -198,6 +198,6 @@ export function nameHint(
     one => one !== module && (one.own.has(wanted) || one.fns.get(wanted)?.fn.module === one.name),
   )
   return there && !module.visible.has(wanted)
-    ? `\`use ${there.name}: ${wanted}\` brings it in`
+    ? `\`use ${there.name}: ${wanted}\` imports it`
     : didYouMean(wanted, names)
 }

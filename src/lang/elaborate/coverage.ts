@@ -42,7 +42,7 @@ export function coverage(
   const take = (name: string, of: readonly string[], span: MachinePart['span']): void => {
     for (const phase of of.length > 0 ? of : all) {
       const id = `${name} in ${phase}`
-      if (taken.has(id)) report(scope, 'MU051', span, `\`${name}\` has a handler already${phase ? ` in ${phase}` : ''}`)
+      if (taken.has(id)) report(scope, 'MU051', span, `\`${name}\` already has a handler${phase ? ` in ${phase}` : ''}`)
       taken.set(id, true)
     }
   }
@@ -108,6 +108,6 @@ export function warnUnused(scope: Scope, machine: MachineScope, decl: MachineDec
     if (part.kind === 'phases')
       for (const [i, phase] of part.names.entries())
         if (i > 0 && !machine.written.has(phase.text))
-          warn(scope, 'MU050', phase.span, `nothing becomes \`${phase.text}\``)
+          warn(scope, 'MU050', phase.span, `phase \`${phase.text}\` is never entered`)
   }
 }

@@ -31,7 +31,7 @@ export function exprOf(scope: Scope, expr: Expr, wanted: Type, what = 'this'): T
   const made = infer(scope, expr, wanted)
   if (fits(made.type, wanted)) return made
   const hint = mismatchHint(made.type, wanted)
-  report(scope, 'MU030', expr.span, `${what} is ${show(made.type)}, but ${show(wanted)} is wanted`, hint)
+  report(scope, 'MU030', expr.span, `${what} is ${show(made.type)}, but ${show(wanted)} is expected`, hint)
   return failed(expr.span)
 }
 
@@ -86,7 +86,7 @@ export function infer(scope: Scope, expr: Expr, wanted?: Type): TExpr {
       if (operand.kind === 'literal' && typeof operand.value === 'number')
         return { ...operand, value: -operand.value, span }
       if (!['int', 'float32', 'duration'].includes(operand.type.kind) && !isUnknown(operand.type))
-        report(scope, 'MU031', span, `there is no minus of ${show(operand.type)}`)
+        report(scope, 'MU031', span, `cannot negate ${show(operand.type)}`)
       return { kind: 'negate', operand, type: operand.type.kind === 'int' ? int : operand.type, span }
     }
     case 'binary':
@@ -95,7 +95,7 @@ export function infer(scope: Scope, expr: Expr, wanted?: Type): TExpr {
       const subject = infer(scope, expr.subject)
       const { pattern, scope: inner } = elaboratePattern(scope, expr.pattern, subject.type)
       if (inner.locals.size !== scope.locals.size)
-        report(scope, 'MU038', expr.pattern.span, '`is` only asks; it binds nothing', 'use `_`, or `match`')
+        report(scope, 'MU038', expr.pattern.span, '`is` only tests; it binds nothing', 'use `_`, or `match`')
       return { kind: 'is', subject, pattern, type: bool, span }
     }
     case 'ifx': {
@@ -161,7 +161,7 @@ export function infer(scope: Scope, expr: Expr, wanted?: Type): TExpr {
           scope,
           'MU034',
           span,
-          'cannot tell what this is empty of',
+          'cannot infer the type of this empty collection',
           'give the name a type: `var x: set<Node> = {}`',
         )
       return failed(span)
@@ -175,13 +175,14 @@ export function infer(scope: Scope, expr: Expr, wanted?: Type): TExpr {
           scope,
           'MU034',
           span,
-          'cannot tell what this is empty of',
+          'cannot infer the type of this empty collection',
           'give the name a type: `var x: list<Node> = []`',
         )
         return failed(span)
       }
       for (const item of items)
-        if (!fits(item.type, type)) report(scope, 'MU030', item.span, `this is ${show(item.type)} among ${show(type)}`)
+        if (!fits(item.type, type))
+          report(scope, 'MU030', item.span, `this is ${show(item.type)}, but the others are ${show(type)}`)
       return { kind: expr.kind, items, type: expr.kind === 'set' ? setOf(type) : listOf(type), span }
     }
     case 'map': {
@@ -198,9 +199,19 @@ export function infer(scope: Scope, expr: Expr, wanted?: Type): TExpr {
         )
       for (const pair of pairs) {
         if (!fits(pair.key.type, type.key))
-          report(scope, 'MU030', pair.key.span, `this key is ${show(pair.key.type)} among ${show(type.key)}`)
+          report(
+            scope,
+            'MU030',
+            pair.key.span,
+            `this key is ${show(pair.key.type)}, but the others are ${show(type.key)}`,
+          )
         if (!fits(pair.value.type, type.of))
-          report(scope, 'MU030', pair.value.span, `this is ${show(pair.value.type)} among ${show(type.of)}`)
+          report(
+            scope,
+            'MU030',
+            pair.value.span,
+            `this is ${show(pair.value.type)}, but the others are ${show(type.of)}`,
+          )
       }
       return { kind: 'map', pairs, type, span }
     }
@@ -284,7 +295,7 @@ export function sourceExpr(scope: Scope, source: Source): TExpr {
     }
   const made = infer(scope, source)
   if (!elements(made.type)) {
-    report(scope, 'MU032', source.span, `only sets, lists and maps can be gone through; this is ${show(made.type)}`)
+    report(scope, 'MU032', source.span, `only sets, lists and maps can be iterated; this is ${show(made.type)}`)
     return failed(source.span)
   }
   return made
@@ -298,7 +309,7 @@ export function bindElements(scope: Scope, names: readonly Ident[], type: Type):
       scope,
       'MU036',
       names[parts.length]?.span ?? names[0]?.span ?? { start: 0, end: 0, line: 1, column: 1 },
-      `going through ${show(type)} gives ${parts.length === 1 ? 'one name' : 'a key and a value'}`,
+      `iterating over ${show(type)} binds ${parts.length === 1 ? 'one name' : 'a key and a value'}`,
     )
   let inner = scope
   const slots = names.map((name, i) => {

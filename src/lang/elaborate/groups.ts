@@ -59,7 +59,7 @@ function noGroup({ group, count }: Nodes, groups: readonly Group[]): [message: s
   const fresh = `name their stack: \`nodes ${group ? `${group.text}: ` : ''}${count} of Stack\``
   if (groups.length === 0) return ['these nodes have no stack', fresh]
   if (group) return [`there is no group \`${group.text}\` to change`, didYouMean(group.text, names) ?? fresh]
-  return ['there are several groups', `say which: \`nodes ${names[0] ?? 'name'}: ${count}\``]
+  return ['there are several groups', `name one: \`nodes ${names[0] ?? 'name'}: ${count}\``]
 }
 
 /** Only where the lines look like a change of some groups: who brings new names lays the nodes out anew. */

@@ -4,7 +4,7 @@ import type { TExpr, Type } from '../typed.ts'
 import type { Scope } from './context.ts'
 import { fits } from './types.ts'
 
-const bare = 'a machine names its own fields bare: `count`, `config.peers`; its node is `self`'
+const bare = 'a machine refers to its own fields without a prefix: `count`, `config.peers`; its node is `self`'
 
 /** For a name that exists, but is reached in another way from here. */
 export function placeHint({ hints, machine, model, module, configuring }: Scope, name: string): string | undefined {
@@ -17,7 +17,7 @@ export function placeHint({ hints, machine, model, module, configuring }: Scope,
   const monitor = [...model.monitors.keys()].find(has)
   if (monitor) return `write \`${monitor}.${name}\``
   const [group] = [...model.groups].find(([, machines]) => name === 'phase' || machines.some(has)) ?? []
-  return group && `say of which node: \`forall n in ${group}: n.${name} …\``
+  return group && `quantify over nodes: \`forall n in ${group}: n.${name} …\``
 }
 
 export function monitorHint({ model, module }: Scope, name: string): string | undefined {
@@ -25,11 +25,11 @@ export function monitorHint({ model, module }: Scope, name: string): string | un
   if (!model || meaning?.kind !== 'machine') return undefined
   return meaning.decl.kind === 'monitor'
     ? `the model needs \`monitors ${name}\``
-    : 'a property speaks of nodes: `forall n in nodes: n.…`'
+    : 'a property quantifies over nodes: `forall n in nodes: n.…`'
 }
 
 export function writeHint({ machine, locals }: Scope, name: string): string {
-  if (name === 'config' || machine?.config.has(name)) return 'the configuration does not change'
+  if (name === 'config' || machine?.config.has(name)) return 'the configuration is read-only'
   if (name === 'phase') return 'write `become Phase`'
   if (['self', 'this', 'state'].includes(name)) return bare
   return (
@@ -41,7 +41,7 @@ export function writeHint({ machine, locals }: Scope, name: string): string {
 export function fieldsHint({ model }: Scope, base: TExpr, name: string): string | undefined {
   if (base.kind === 'self') return bare
   if (base.type.kind === 'option') return 'it may be `None`: use `match`, or `?? otherwise`'
-  if (base.type.kind === 'enum') return '`match` takes a case apart'
+  if (base.type.kind === 'enum') return 'use `match` to destructure a case'
   if (base.type.kind !== 'node') return foreignFunction(name)
   return model
     ? `this is an id; its node is found by \`exists n in nodes: n.id == … and n.${name} …\``
@@ -51,8 +51,8 @@ export function fieldsHint({ model }: Scope, base: TExpr, name: string): string 
 export function mismatchHint(found: Type, wanted: Type): string | undefined {
   if (wanted.kind === 'option' && fits(found, wanted.of)) return 'write `Some(…)`'
   if (found.kind === 'option' && fits(found.of, wanted)) return 'it may be `None`: use `match`, or `?? otherwise`'
-  if (wanted.kind === 'set' && fits(found, wanted.of)) return 'a set of one is `{ x }`'
-  if (wanted.kind === 'list' && fits(found, wanted.of)) return 'a list of one is `[x]`'
+  if (wanted.kind === 'set' && fits(found, wanted.of)) return 'a singleton set is `{ x }`'
+  if (wanted.kind === 'list' && fits(found, wanted.of)) return 'a singleton list is `[x]`'
   if (wanted.kind === 'set' && found.kind === 'list') return 'a set is `{ a, b }`, or `toSet(list)`'
   if (wanted.kind === 'duration' && found.kind === 'int') return 'a duration has a unit: `500ms`, `n * 1s`'
   if (wanted.kind === 'enum' && found.kind === 'text') return `cases have no quotes: \`${wanted.cases[0]?.name}\``

@@ -129,7 +129,7 @@ function refuseTwice(scope: Scope, names: readonly { text: string; span: Machine
   for (const name of names) {
     if (seen.has(name.text)) report(scope, 'MU021', name.span, `\`${name.text}\` is declared twice in this machine`)
     if (['self', 'phase', 'config', 'armed', 'left', 'start', 'crash'].includes(name.text))
-      report(scope, 'MU021', name.span, `\`${name.text}\` has a meaning of its own`)
+      report(scope, 'MU021', name.span, `\`${name.text}\` is reserved`)
     seen.add(name.text)
   }
 }
@@ -251,7 +251,7 @@ function handlerOf(scope: Scope, on: OnDecl, phases: readonly string[]): THandle
       'MU049',
       on.input.span,
       machine.monitor && input
-        ? 'a monitor hears signals and `crash`'
+        ? 'a monitor observes signals and `crash`'
         : `there is no message, signal or timer \`${name}\` here`,
       /^(init|boot|restart|recover)$/i.test(name)
         ? '`on start` runs at each start, also after a crash'
@@ -260,9 +260,9 @@ function handlerOf(scope: Scope, on: OnDecl, phases: readonly string[]): THandle
     return []
   }
   const shape = timer?.shape ?? record?.shape
-  if (on.from && input !== 'message') report(scope, 'MU049', on.from.span, 'only messages come `from` somebody')
+  if (on.from && input !== 'message') report(scope, 'MU049', on.from.span, 'only messages have a `from`')
   if (on.at && !machine.monitor) report(scope, 'MU049', on.at.span, '`at` is for monitors')
-  if (!on.at && machine.monitor) report(scope, 'MU049', on.input.span, 'a monitor hears all nodes: say `at node`')
+  if (!on.at && machine.monitor) report(scope, 'MU049', on.input.span, 'a monitor observes all nodes: add `at node`')
   let inner: Scope = { ...fresh(scope), effects: true, sites: true }
   const add = (ident: typeof on.input, type: Type) => {
     const made = bind(inner, ident, type)
@@ -360,6 +360,6 @@ function refuseState(scope: Scope, fields: readonly TField[]): void {
       return Object.entries(part).some(([name, value]) => name !== 'type' && name !== 'shape' && reads(value))
     }
     if (reads(field.initial))
-      report(scope, 'MU048', field.span, `the first value of \`${field.name}\` reads state, and there is none yet`)
+      report(scope, 'MU048', field.span, `the initial value of \`${field.name}\` reads state, and there is none yet`)
   }
 }

@@ -164,8 +164,8 @@ function fairOf(where: { program: Program; module: Module }, part: Part<'fair'>)
         where,
         'MU058',
         word.span,
-        `the world cannot be fair to \`${word.text}\``,
-        didYouMean(word.text, fairKinds) ?? `it can to ${fairKinds.join(', ')}`,
+        `fairness is not defined for \`${word.text}\``,
+        didYouMean(word.text, fairKinds) ?? `it is defined for ${fairKinds.join(', ')}`,
       )
     return what ? [{ strength: part.strength, what }] : []
   })
@@ -181,9 +181,7 @@ function baseChain(program: Program, module: Module, decl: ModelDecl): { decl: M
         { program, module: at.module },
         'MU022',
         at.decl.base.span,
-        symbol?.kind === 'model'
-          ? 'models are derived from each other in a circle'
-          : `there is no model \`${at.decl.base.text}\` here`,
+        symbol?.kind === 'model' ? 'circular derivation of models' : `there is no model \`${at.decl.base.text}\` here`,
         nameHint({ program, module: at.module }, at.decl.base.text, program.models.keys()),
       )
       break
@@ -277,7 +275,7 @@ function configsOf(
       field => !field.initial && !made.get(machine.name)?.some(one => one.name === field.name),
     )
     if (missing.length > 0)
-      report(group, 'MU055', span, `${machine.name} must be given ${missing.map(one => `\`${one.name}\``).join(', ')}`)
+      report(group, 'MU055', span, `${machine.name} requires ${missing.map(one => `\`${one.name}\``).join(', ')}`)
   }
   return made
 }

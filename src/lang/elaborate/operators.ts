@@ -49,7 +49,7 @@ export function binaryExpr(scope: Scope, expr: Binary, wanted?: Type): TExpr {
     case 'meets': {
       const [a, b] = alike(scope, left, right)
       if (a.type.kind !== 'set' && !isUnknown(a.type))
-        report(scope, 'MU031', span, `\`${op}\` is between sets; this is ${show(a.type)}`)
+        report(scope, 'MU031', span, `\`${op}\` takes two sets; this is ${show(a.type)}`)
       return make(op, a, b, bool)
     }
     case '??': {
@@ -80,7 +80,7 @@ function membership(scope: Scope, { left, right, span }: Binary, positive: boole
   const type = b.type
   const of = type.kind === 'set' || type.kind === 'list' ? type.of : type.kind === 'map' ? type.key : unknown
   if (!['set', 'list', 'map'].includes(type.kind) && !isUnknown(type))
-    report(scope, 'MU031', right.span, `\`in\` asks a set, a list or the keys of a map; this is ${show(type)}`)
+    report(scope, 'MU031', right.span, `\`in\` takes a set, a list or the keys of a map; this is ${show(type)}`)
   const a = exprOf(scope, left, of)
   const where = type.kind === 'list' ? 'List' : type.kind === 'map' ? 'Map' : 'Set'
   return { kind: 'binary', op: `${positive ? 'in' : 'notIn'}${where}`, left: a, right: b, type: bool, span }
@@ -101,7 +101,7 @@ function arithmetic(scope: Scope, { left, right, span }: Binary, op: BinaryOp, w
       const b = infer(scope, right, int)
       if (op === '*' && b.type.kind === 'duration') return make('mul', b, duration)
       if (b.type.kind !== 'int' && !isUnknown(b.type))
-        report(scope, 'MU030', right.span, `this is ${show(b.type)}, but int is wanted`)
+        report(scope, 'MU030', right.span, `this is ${show(b.type)}, but int is expected`)
       if (a.kind === 'literal') a = { ...a, type: int }
       return make(of, b, int)
     }
@@ -141,6 +141,6 @@ function arithmetic(scope: Scope, { left, right, span }: Binary, op: BinaryOp, w
       : type.kind === nodeId.kind
         ? 'a node id is a name, not a number'
         : undefined
-  report(scope, 'MU031', span, `there is no \`${op}\` of ${show(type)}`, hint)
+  report(scope, 'MU031', span, `\`${op}\` is not defined for ${show(type)}`, hint)
   return failed(span)
 }

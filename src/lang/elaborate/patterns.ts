@@ -22,7 +22,7 @@ export function elaboratePattern(scope: Scope, pattern: Pattern, type: Type): { 
         boolPattern: ['bool'],
       }[pattern.kind]
       if (!kind.includes(type.kind) && !isUnknown(type))
-        report(scope, 'MU038', pattern.span, `${JSON.stringify(pattern.value)} is never ${show(type)}`)
+        report(scope, 'MU038', pattern.span, `${JSON.stringify(pattern.value)} cannot match ${show(type)}`)
       return { pattern: { kind: 'value', value: pattern.value }, scope }
     }
     case 'casePattern':
@@ -46,7 +46,7 @@ function casePattern(
     return { pattern: { kind: 'any' }, scope }
   }
   if (type.kind !== 'enum') {
-    if (!isUnknown(type)) report(scope, 'MU038', pattern.span, `\`${name}\` is never ${show(type)}`)
+    if (!isUnknown(type)) report(scope, 'MU038', pattern.span, `\`${name}\` cannot match ${show(type)}`)
     return { pattern: { kind: 'any' }, scope }
   }
   const found = type.cases.find(one => one.name === name)

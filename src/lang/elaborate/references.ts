@@ -65,7 +65,7 @@ export function upperExpr(scope: Scope, name: Ident, args: readonly Arg[], span:
       scope,
       wanted ? 'MU030' : 'MU034',
       span,
-      wanted ? `\`None\` is an option, but ${show(wanted)} is wanted` : 'cannot tell what this is the absence of',
+      wanted ? `\`None\` is an option, but ${show(wanted)} is expected` : 'cannot infer the type of this `None`',
       'give the name a type: `var x: Node? = None`',
     )
     return failed(span)
@@ -180,13 +180,14 @@ export function argsInOrder(
 
 /** What is left is given to a step, not to a function; of a timer that fires at any time of a range it is not known. */
 function refuseLeftOf(scope: Scope, timer: TTimer, span: Expr['span']): void {
-  if (!scope.effects) report(scope, 'MU072', span, '`left` is asked in handlers and routines', 'pass it on as a value')
+  if (!scope.effects)
+    report(scope, 'MU072', span, '`left` is allowed only in handlers and routines', 'pass it on as a value')
   if (timer.most !== timer.least)
     report(
       scope,
       'MU072',
       span,
-      `how long \`${timer.shape.name}\` runs is the host's choice: nobody knows what is left`,
+      `the host chooses the duration of \`${timer.shape.name}\`, so its remaining time is unknown`,
     )
 }
 
@@ -220,7 +221,7 @@ export function callExpr(scope: Scope, expr: Extract<Expr, { kind: 'call' }>): T
   }
   if (isBuiltin(name.text)) {
     const values = args.map(arg => {
-      if (arg.kind === 'namedArg') report(scope, 'MU037', arg.span, `\`${name.text}\` takes its arguments by place`)
+      if (arg.kind === 'namedArg') report(scope, 'MU037', arg.span, `\`${name.text}\` takes positional arguments`)
       return arg.value
     })
     return callBuiltin(scope, name, values, span)
@@ -241,7 +242,7 @@ export function callExpr(scope: Scope, expr: Extract<Expr, { kind: 'call' }>): T
       scope,
       'MU039',
       span,
-      `\`${name.text}\` is a routine: it stands alone, or is the whole right side of \`let\`, \`var\`, \`:=\` or \`return\``,
+      `\`${name.text}\` is a routine: call it as a statement, or as the whole right side of \`let\`, \`var\`, \`:=\` or \`return\``,
     )
   else
     report(

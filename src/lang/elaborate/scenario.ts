@@ -56,7 +56,7 @@ export function elaborateScenario(program: Program, module: Module, decl: Scenar
             scope,
             'MU049',
             act.message.span,
-            `nobody sends a message \`${act.message.text}\``,
+            `no machine sends a message \`${act.message.text}\``,
             didYouMean(act.message.text, inputsOf(model, 'message')),
           )
         return found

@@ -37,7 +37,7 @@ function runOf(scope: Scope, act: Extract<Scheduled, { kind: 'run' }>): TSchedul
   }
   const machines = scope.model?.machinesOfNode(act.at)
   if (machines && !machines.some(one => hears(scope, one, act.signal.text)))
-    report(scope, 'MU055', act.signal.span, `no machine of node ${act.at} hears \`${act.signal.text}\``)
+    report(scope, 'MU055', act.signal.span, `no machine of node ${act.at} handles \`${act.signal.text}\``)
   const args = argsInOrder(scope, act.signal, found.shape.fields, act.args, act.span)
   return [{ kind: 'run', signal: found.shape, args, at: act.at, span: act.span }]
 }

@@ -79,7 +79,7 @@ function elaborateStmt(scope: Scope, stmt: Stmt): Made {
     case 'when': {
       if (!scope.effects) report(scope, 'MU042', span, '`when` leaves a handler or a routine; a function has `if`')
       if (scope.effects && scope.result)
-        report(scope, 'MU042', span, 'a routine with a result cannot be left without one', 'use `if … { return … }`')
+        report(scope, 'MU042', span, 'a routine with a result type must return a value', 'use `if … { return … }`')
       const condition = exprOf(scope, stmt.condition, bool, 'the guard')
       const number = site('when', stmt.condition, stmt.reason === undefined ? {} : { reason: stmt.reason })
       return same({
@@ -112,7 +112,7 @@ function elaborateStmt(scope: Scope, stmt: Stmt): Made {
       const call = routineCall(scope, stmt.name, stmt.args, span)
       if (call) return same({ kind: 'routine', call, span })
       const isFn = scope.machine?.fns.has(stmt.name.text) || scope.module.fns.has(stmt.name.text)
-      if (isFn) report(scope, 'MU039', span, `\`${stmt.name.text}\` is a function: what it gives is lost here`)
+      if (isFn) report(scope, 'MU039', span, `\`${stmt.name.text}\` is a function: its result is discarded here`)
       else
         report(
           scope,
@@ -125,8 +125,8 @@ function elaborateStmt(scope: Scope, stmt: Stmt): Made {
     }
     case 'return': {
       const value = stmt.value && rightSide(scope, stmt.value, scope.result)
-      if (scope.result && !value) report(scope, 'MU043', span, `${show(scope.result)} is to be returned`)
-      if (!scope.result && value) report(scope, 'MU043', span, 'nothing is to be returned here')
+      if (scope.result && !value) report(scope, 'MU043', span, `expected a return value of type ${show(scope.result)}`)
+      if (!scope.result && value) report(scope, 'MU043', span, 'unexpected return value')
       return same({ kind: 'return', ...(value && { value }), span })
     }
     default:
@@ -221,9 +221,9 @@ function newSite(scope: Scope, kind: Site['kind'], span: Stmt['span'], more: Par
 function rightSide(scope: Scope, expr: Expr, wanted: Type | undefined): TValue {
   const call = expr.kind === 'call' ? routineCall(scope, expr.name, expr.args, expr.span) : undefined
   if (!call) return wanted ? exprOf(scope, expr, wanted) : infer(scope, expr)
-  if (!call.type) report(scope, 'MU043', expr.span, `\`${call.routine.name}\` gives nothing`)
+  if (!call.type) report(scope, 'MU043', expr.span, `\`${call.routine.name}\` returns no value`)
   else if (wanted && !fits(call.type, wanted))
-    report(scope, 'MU030', expr.span, `this is ${show(call.type)}, but ${show(wanted)} is wanted`)
+    report(scope, 'MU030', expr.span, `this is ${show(call.type)}, but ${show(wanted)} is expected`)
   return call
 }
 
@@ -283,9 +283,9 @@ function assign(scope: Scope, stmt: Extract<Stmt, { kind: 'assign' }>, site: Sit
       scope,
       'MU046',
       place.span,
-      `\`${local.name}\` was bound by \`let\`, or is a parameter: it does not change`,
+      `\`${local.name}\` was bound by \`let\`, or is a parameter: it cannot be assigned`,
       scope.machine?.fields.has(local.name)
-        ? `it hides the field of the same name; in a handler bind it as \`(${local.name}: theirs)\``
+        ? `it shadows the field of the same name; in a handler bind it as \`(${local.name}: theirs)\``
         : 'use `var`',
     )
   if (!local && !field) {

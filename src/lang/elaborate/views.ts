@@ -58,7 +58,7 @@ export function dotOfView(scope: Scope, given: TExpr, name: Ident, span: Expr['s
       'MU025',
       name.span,
       `\`${name.text}\` is a field of ${found.map(one => one.machine).join(' and ')}`,
-      `say which: \`.${first.machine}.${name.text}\``,
+      `qualify it: \`.${first.machine}.${name.text}\``,
     )
   else {
     const [group] = groups.find(([, of]) => of.some(one => partOf(scope, one, base, name.text, span))) ?? []

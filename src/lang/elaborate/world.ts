@@ -133,7 +133,7 @@ function noticeOf(scope: Scope, signal: Ident): RecordShape | undefined {
   }
   const machines = [...(scope.model?.groups.values() ?? [])].flat()
   if (machines.length > 0 && !machines.some(one => hears(scope, one, signal.text)))
-    report(scope, 'MU055', signal.span, `no machine of these nodes hears \`${signal.text}\``)
+    report(scope, 'MU055', signal.span, `no machine of these nodes handles \`${signal.text}\``)
   return record.shape
 }
 
@@ -201,7 +201,13 @@ function operatorOf(scope: Scope, clause: Extract<WorldClause, { kind: 'operator
   const choices = record.shape.fields.map(field => {
     const choice = clause.choices.find(one => one.name.text === field.name)
     if (!choice)
-      report(scope, 'MU055', clause.span, `say which \`${field.name}\` the world may choose`, `\`${field.name} in …\``)
+      report(
+        scope,
+        'MU055',
+        clause.span,
+        `specify the values of \`${field.name}\` that the world may choose`,
+        `\`${field.name} in …\``,
+      )
     const source: TExpr = choice
       ? sourceExpr(scope, choice.source)
       : { kind: 'list', items: [], type: { kind: 'list', of: field.shape }, span: clause.span }
@@ -240,7 +246,7 @@ function refuseUnheard(scope: Scope, clause: Extract<WorldClause, { kind: 'opera
         scope,
         'MU055',
         clause.signal.span,
-        `no machine of ${name === 'nodes' ? 'these nodes' : name} hears \`${clause.signal.text}\``,
+        `no machine of ${name === 'nodes' ? 'these nodes' : name} handles \`${clause.signal.text}\``,
       )
   }
 }
@@ -258,7 +264,7 @@ function goneOf(scope: Scope, signal: Ident): RecordShape | undefined {
 function turnsOf(scope: Scope, signal: Ident): RecordShape | undefined {
   const machines = [...(scope.model?.groups.values() ?? [])].flat()
   if (machines.length > 0 && !machines.some(one => hears(scope, one, signal.text)))
-    report(scope, 'MU055', signal.span, `no machine of these nodes hears \`${signal.text}\``)
+    report(scope, 'MU055', signal.span, `no machine of these nodes handles \`${signal.text}\``)
   return wordlessOf(scope, signal)
 }
 

@@ -52,7 +52,7 @@ const stumbles = {
     count := ok ? 1 : 2                       ⇒ as a value
     count := 1 if ok else 2                   ⇒ as a value
     count := max(1 2)                         ⇒ comma is missing
-    log := [1, 2,]                            ⇒ leave out the comma
+    log := [1, 2,]                            ⇒ remove the comma
     log := [x for x in log if x > 0]          ⇒ where
     log := log[1:]                            ⇒ drop(l, n)
     log := Append(log, 1)                     ⇒ append(xs, x)
@@ -61,8 +61,8 @@ const stumbles = {
     when votes.forall(v => v > self)          ⇒ forall x in xs
     count := log.length                       ⇒ size(xs)
     count := len(log)                         ⇒ size(xs)
-    self.count := 1                           ⇒ bare
-    when this.ok                              ⇒ bare
+    self.count := 1                           ⇒ without a prefix
+    when this.ok                              ⇒ without a prefix
     when boss is not None                     ⇒ != None
     when boss                                 ⇒ != None
     boss := nil                               ⇒ None
@@ -83,12 +83,12 @@ const stumbles = {
     match boss { None => {}, _ => {} }        ⇒ nothing between
     phase := Leader                           ⇒ become
     become Role::Leader                       ⇒ without its type
-    send Vote { term: 1 } to peer             ⇒ round brackets
+    send Vote { term: 1 } to peer             ⇒ go in parentheses
     send Vote(term=1) to peer                 ⇒ colon
     send(peer, Vote(1))                       ⇒ to peer
     send Vote(1)                              ⇒ to peer
     send Vote(1) to peers                     ⇒ config.peers
-    emit Go()                                 ⇒ no brackets
+    emit Go()                                 ⇒ omit the parentheses
     arm retry for 500                         ⇒ unit
     /* later */                               ⇒ //
     sned Vote(1) to peer                      ⇒ send
@@ -115,7 +115,7 @@ const stumbles = {
     enum Role { A, B }                        ⇒ type Role
     type Job struct { id int }                ⇒ type Point
     message Ack(a: int b: int)                ⇒ comma is missing
-    message Ack { a: int }                    ⇒ round brackets
+    message Ack { a: int }                    ⇒ go in parentheses
     message ack                               ⇒ Ack
     const N = 3                               ⇒ const n: int
     def f(x):                                 ⇒ fn name
@@ -126,7 +126,7 @@ const stumbles = {
     scenario "a" on Three { fire rety at 1 }  ⇒ retry`,
   model: String.raw`
     invariant safe: 1.ok                      ⇒ always name
-    always forall n in nodes: n.ok            ⇒ has a name
+    always forall n in nodes: n.ok            ⇒ needs a name
     always Safe: 1.ok                         ⇒ lower case
     always safe: \A n \in nodes: n.ok         ⇒ forall x in xs
     always safe: 1.ok => 2.ok                 ⇒ implies
@@ -141,7 +141,7 @@ const stumbles = {
     expect hold                               ⇒ holds`,
   world: `
     crashes 1                                 ⇒ <= 1
-    crashes <= 1, restarts                    ⇒ no comma
+    crashes <= 1, restarts                    ⇒ remove this comma
     links datagram lossy                      ⇒ comma is missing
     links datagarm                            ⇒ datagram
     partition <= 1                            ⇒ partitions

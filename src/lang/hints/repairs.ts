@@ -44,14 +44,14 @@ export function missingComma(attempt: Attempt): string | undefined {
 export function slipped(attempt: Attempt): string | undefined {
   const { tokens, at } = attempt
   const { text, type } = tokens[at] as Token
-  if (text === ',') return helps(attempt, at, 1, '') ? 'no comma stands here' : undefined
-  if (tokens[at - 1]?.text === ',' && helps(attempt, at - 1, 1, '')) return `leave out the comma before \`${text}\``
+  if (text === ',') return helps(attempt, at, 1, '') ? 'remove this comma' : undefined
+  if (tokens[at - 1]?.text === ',' && helps(attempt, at - 1, 1, '')) return `remove the comma before \`${text}\``
   if (type !== 'name' && type !== 'Name') return undefined
   const [first, rest] = [text.charAt(0), text.slice(1)]
   const other =
     type === 'name' ? first.toUpperCase() + rest : /[a-z]/.test(rest) ? first.toLowerCase() + rest : text.toLowerCase()
   if (!helps(attempt, at, 1, other)) return undefined
-  return `this name begins in ${type === 'name' ? 'upper' : 'lower'} case: \`${other}\``
+  return `this name must begin in ${type === 'name' ? 'upper' : 'lower'} case: \`${other}\``
 }
 
 function helps({ start, tokens, from, at: stuck }: Attempt, at: number, removed: number, text: string): boolean {

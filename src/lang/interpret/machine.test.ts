@@ -105,7 +105,7 @@ describe('a machine run from its tree', () => {
   test('a timer is disarmed before its handler and when it is ignored, and a late one is dropped', () => {
     const m = load(phased)
     const fire: Input = { kind: 'timer', timer: named('t') }
-    expect(m.step(fire)).toEqual({ state: m.state(), effects: [], refused: { reason: 't does not run' } })
+    expect(m.step(fire)).toEqual({ state: m.state(), effects: [], refused: { reason: 't is not armed' } })
     expect(m.step({ kind: 'start' }).effects).toEqual([{ kind: 'arm', timer: named('t'), least: 5000, most: 5000 }])
     expect(m.step(fire).effects).toEqual([{ kind: 'arm', timer: named('t'), least: 2000, most: 2000 }])
     m.step(signal('Go'))
@@ -138,11 +138,11 @@ describe('a machine run from its tree', () => {
     ])
     const machine = interpretMachine(program?.modules.get('x')?.machines[0] as never, program as never)
     expect(machine.configure(1, { a: 2 })).toEqual({ config: { a: 2, b: 2, c: setOf([]) } })
-    expect(machine.configure(1, {})).toEqual({ refused: ['a must be given'] })
+    expect(machine.configure(1, {})).toEqual({ refused: ['a is required'] })
     expect(machine.configure(1, { a: 0 })).toEqual({ refused: ['a must be positive'] })
     expect(machine.configure(1, { a: 7 })).toEqual({ refused: ['b: 7 is outside 0..3'] })
     expect(machine.configure(1, { a: '1', c: [1], d: 1 })).toMatchObject({
-      refused: ['there is no setting d', 'a: not a whole number', 'c: not a set'],
+      refused: ['unknown setting d', 'a: not an integer', 'c: not a set'],
     })
   })
 
@@ -159,12 +159,12 @@ describe('a breach names the place and what failed', () => {
   const cases: [string, string][] = [
     ['let m: map<int, int> = {}  n := m[n]', 'no key 0'],
     ['let l = [1]  n := l[n + 1]', 'no item 1 in a list of 1'],
-    ['let l: list<int> = []  n := min(l)', 'the least of nothing'],
+    ['let l: list<int> = []  n := min(l)', 'min of an empty collection'],
     ['n := 1 div n', '1 div 0'],
     ['n := 1 mod n', '1 mod 0'],
     ['n := 9_007_199_254_740_991 + 1', 'a number beyond ±2^53 is not exact'],
     ['small := n + 4', '4 is outside 0..3'],
-    ['while n == 0 limit 5 { let _u = n }', 'more than 5 rounds'],
+    ['while n == 0 limit 5 { let _u = n }', 'more than 5 iterations'],
     ['n := deep(1_001)', 'calls nested deeper than 1000'],
     ['n := size([1 .. 2_000_000])', '[1 .. 2000000] has more than 1000000 items'],
   ]

@@ -28,13 +28,13 @@ describe('before the search', () => {
     ['links soup', '', 'has no links, so `Ask` can never arrive'],
     ['operator Want at clients', '', '`on Want` can never happen'],
     ['send Ask to config.servers', '', '`on Ask` can never happen'],
-    ['send Ask to config.servers', '', 'nothing that can happen changes `asked`'],
+    ['send Ask to config.servers', '', 'no reachable handler changes `asked`'],
     ['config.tries > 0', 'phase == Waiting', 'this guard never holds'],
     ['links soup', 'links soup restarts', 'no node goes down'],
     ['exists s in servers: s.asked', 'true', 'it reads no state'],
     ['s.asked', 's.asked == s.asked', 'with itself'],
     ['servers: 1', 'servers: 0', '`servers` has no nodes'],
-    ['on Ask', 'always own: asked  on Ask', 'it stands in a machine'],
+    ['on Ask', 'always own: asked  on Ask', 'it is declared in a machine'],
     ['model A', 'mutant X of Server on A { change `true` to `false` caught by serverd } model A', 'mean `served`'],
   ])('`%s` as `%s` is told: %s', (from, to, told) => {
     const found = said(service.replace(from, to)).join('\n')

@@ -66,7 +66,9 @@ export function deadGuards({ handlers, file }: TMachine): Diagnostic[] {
     const known = (i: number) => (leading < 0 || i < leading ? phases : undefined)
     return body
       .filter((stmt, i) => stmt.kind === 'when' && isNever(stmt.condition, known(i)))
-      .map(({ span }) => warning('MU081', { file, span }, 'this guard never holds here: what follows can never happen'))
+      .map(({ span }) =>
+        warning('MU081', { file, span }, 'this guard never holds here: the code after it is unreachable'),
+      )
   })
 }
 
@@ -86,12 +88,12 @@ function dead({ file, kind }: TMachine, { input, shape, phases, span }: THandler
     warning('MU085', { file, span }, `\`on ${name}\` can never happen: ${why}`, hint)
   if (comes)
     return because(input === 'start' ? 'a machine starts in its first phase' : `no model reaches ${quoted(phases)}`)
-  if (input === 'timer') return because('nothing that can happen arms the timer', `\`on start { arm ${name} }\` does`)
-  if (input === 'message') return because('nothing that can happen sends it')
-  if (kind === 'monitor') return because('nothing that can happen emits it')
+  if (input === 'timer') return because('no reachable handler arms the timer', `add \`on start { arm ${name} }\``)
+  if (input === 'message') return because('no reachable handler sends it')
+  if (kind === 'monitor') return because('no reachable handler emits it')
   const choices = shape?.fields.map(field => `${field.name} in …`).join(', ')
   return because(
-    'no machine emits it and no world gives it',
-    `add \`operator ${name}${choices ? `(${choices})` : ''} at any node <= 1\` to a world; \`<= 0\` leaves it out on purpose`,
+    'no machine or world emits it',
+    `add \`operator ${name}${choices ? `(${choices})` : ''} at any node <= 1\` to a world; \`<= 0\` omits it on purpose`,
   )
 }

@@ -18,7 +18,7 @@ export function emptyProperties(
       const place = `${property.file} ${property.span.start}`
       if (found.has(place) && !found.get(place)) continue
       const why = !isSwitchedOff(property, analysed.model, baseOf) && whyEmpty(property, analysed)
-      found.set(place, why ? warning('MU082', property, `\`${property.name}\` speaks of nothing: ${why}`) : undefined)
+      found.set(place, why ? warning('MU082', property, `\`${property.name}\` is vacuous: ${why}`) : undefined)
     }
   return [...found.values()].filter(one => one !== undefined)
 }
@@ -48,7 +48,7 @@ function whyEmpty({ condition, goal }: TProperty, { model, activity }: Analysed)
       if (activity.writes(read.kind === 'viewField' ? read.machine : read.monitor, read.name)) return undefined
       constant.add(read.name)
     }
-  if (constant.size > 0) return `nothing that can happen changes ${quoted(constant)}`
+  if (constant.size > 0) return `no reachable handler changes ${quoted(constant)}`
   // A property may well judge the configuration.
   return configured ? undefined : 'it reads no state'
 }
@@ -72,7 +72,7 @@ export function unjudged({ kind, properties }: TMachine): Diagnostic[] {
     warning(
       'MU082',
       one,
-      `\`${one.name}\` is never judged: it stands in a machine`,
+      `\`${one.name}\` is never checked: it is declared in a machine`,
       'move it to a model, as `forall n in nodes: …`',
     ),
   )

@@ -12,7 +12,7 @@ export function adviceFor(chapters: readonly Chapter[]): Statement[] {
   const stalled = parts.flatMap(part => signs(part, 'stalled')).sort((a, b) => b.what.ms - a.what.ms)[0]
   if (stalled)
     say(
-      `Find out what held the machine (backup, snapshot, migration, memory). Until then a \`token\` of more than ${duration(stalled.what.ms)} would have outlasted it.`,
+      `Find out what stalled the host (backup, snapshot, migration, memory pressure). Until then a \`token\` of more than ${duration(stalled.what.ms)} would have tolerated it.`,
       [stalled.first],
     )
   // A second link would have carried the token, where there is none.
@@ -21,7 +21,7 @@ export function adviceFor(chapters: readonly Chapter[]): Statement[] {
   const [first] = cut
   if (first && links.size === 1)
     say(
-      `Only link ${[...links][0]} is told of. A second one on another network (\`ring1_addr\`) would have kept ${nodes(first.episode.left)}, if only that network failed.`,
+      `Only link ${[...links][0]} appears in the log. A second one on another network (\`ring1_addr\`) would have kept ${nodes(first.episode.left)}, if only that network failed.`,
       [...signs(first, 'unlinked').map(one => one.first)],
     )
   const stuck = parts.flatMap(part => signs(part, 'repeated')).find(one => (one.same?.times ?? 0) > 4)
@@ -29,20 +29,17 @@ export function adviceFor(chapters: readonly Chapter[]): Statement[] {
   const big = parts.flatMap(part => signs(part, 'too big'))[0]
   const size = big ?? deaf ?? stuck
   if (size)
-    say('Try large packets on the way (`ping -M do -s 1472 HOST`), and set `netmtu` to what gets through.', [
-      size.first,
-    ])
+    say('Test the path MTU (`ping -M do -s 1472 HOST`), and set `netmtu` to the size that gets through.', [size.first])
   const lost = parts.flatMap(({ episode }) => episode.left.filter(id => episode.failed?.includes(id)))
   const tellers = new Set(parts.map(({ node }) => node))
   const silent = [...new Set(lost)].filter(id => !tellers.has(id)).sort((a, b) => a - b)
   const when = parts.find(({ episode }) => episode.failed?.some(id => silent.includes(id)))?.episode.ring?.told
   if (silent.length > 0 && when && !stalled)
     say(
-      `Read the log of ${nodes(silent)}${when.time ? ` around ${clockOf(when.time)}` : ''}: whether it went on tells the network from the machine.`,
+      `Read the log of ${nodes(silent)}${when.time ? ` around ${clockOf(when.time)}` : ''}: it shows whether the network or the host failed.`,
       [when],
     )
   const refused = parts.flatMap(part => signs(part, 'stopped')).find(({ what }) => what.why !== undefined)
-  if (refused)
-    say('`muster check corosync.conf` says what corosync does not take, and where it stands.', [refused.first])
+  if (refused) say('`muster check corosync.conf` shows what corosync rejects, and on which line.', [refused.first])
   return advice
 }

@@ -104,7 +104,7 @@ const readings: readonly Reading[] = [
   [
     'VOTEQ',
     /^Waiting for all cluster members/,
-    () => ({ kind: 'waits', what: 'all nodes, before it acts (wait_for_all)' }),
+    () => ({ kind: 'waits', what: 'all nodes before it becomes quorate (wait_for_all)' }),
   ],
   [
     'VOTEQ',
@@ -143,8 +143,8 @@ const others: readonly (readonly [RegExp, (groups: readonly string[]) => Happeni
   [/Peer (\S+) was not terminated/, ([node = '']) => fencing(node, 'failed')],
   [/kernel: .*?(\S+)(?: NIC)?:? Link is [Dd]own/, ([card]) => machine(`its network card ${card} lost its link`)],
   [/kernel: .*Out of memory/, () => machine('it ran out of memory')],
-  [/kernel: .*soft lockup/, () => machine('a processor was stuck (soft lockup)')],
-  [/^-- (?:Reboot|Boot \w+) --/, () => machine('it was booted anew')],
+  [/kernel: .*soft lockup/, () => machine('a CPU was stuck (soft lockup)')],
+  [/^-- (?:Reboot|Boot \w+) --/, () => machine('it rebooted')],
 ]
 function fencing(node: string, stage: 'wanted' | 'begun' | 'done' | 'failed'): Happening {
   return { kind: 'fencing', node: node.replace(/[:,]$/, ''), stage }

@@ -54,20 +54,20 @@ const linkDown = `
 describe('what happened to a cluster', () => {
   test('is told with its cause, what to look at, and the lines that say so', async () => {
     expect(reportIncident(await incident({ alpha: together + linkDown + late + without3 }))).toBe(
-      `What happened, as alpha (node 1) tells it:
-  Jan 02 10:00:00  nodes 2 and 3 joined: nodes 1, 2 and 3 are together; quorum is reached
+      `What happened, according to alpha (node 1):
+  Jan 02 10:00:00  nodes 2 and 3 joined: nodes 1, 2 and 3 are members; quorum is acquired
   Jan 02 10:05:00  link 0 to node 3 goes down
-  Jan 02 10:05:00  no link to node 3 is left
+  Jan 02 10:05:00  no active link to node 3
   Jan 02 10:05:01  no token for 2250 ms
   Jan 02 10:05:02  the token is lost after 3 s
-  Jan 02 10:05:05  node 3 left without a word: nodes 1 and 2 are together; 2 of 3 stay, and quorum is not lost
-What it means:
-  The link to node 3 went down 1 s before the token was missed: the network to it, or the machine, and not load on
-    this node. (lines 7, 9)
-What to look at:
-  Only link 0 is told of. A second one on another network (\`ring1_addr\`) would have kept node 3, if only that network
-    failed. (line 8)
-  Read the log of node 3 around Jan 02 10:05:05: whether it went on tells the network from the machine. (line 13)
+  Jan 02 10:05:05  node 3 left uncleanly: nodes 1 and 2 are members; 2 of 3 remain, and quorum is retained
+Diagnosis:
+  The link to node 3 went down 1 s before the token timeout: the network to it, or the host, not load on this node.
+    (lines 7, 9)
+What to check:
+  Only link 0 appears in the log. A second one on another network (\`ring1_addr\`) would have kept node 3, if only that
+    network failed. (line 8)
+  Read the log of node 3 around Jan 02 10:05:05: it shows whether the network or the host failed. (line 13)
 
 `,
     )
@@ -77,24 +77,24 @@ What to look at:
     [
       'load',
       `${together}\n10:05:01 [MAIN  ] Corosync main process was not scheduled for 4100.5 ms (threshold is 2400.0 ms). Consider token timeout increase.${late}${without3}`,
-      /could not run there for 4101 ms.*not the network/,
+      /was not scheduled there for 4101 ms.*not the network/,
     ],
     [
       'an administrator',
       `${together}\n10:05:01 [CFG   ] Node 3 was shut down by sysadmin${without3.replace(/.*Failed.*\n/, '')}`,
       /^Node 3 was shut down by an administrator/,
     ],
-    ['a stop', together + without3.replace(/.*Failed.*\n/, ''), /^Node 3 said goodbye/],
-    ['nothing that the log has', together + without3, /this log does not tell/],
+    ['a stop', together + without3.replace(/.*Failed.*\n/, ''), /^Node 3 sent a leave message/],
+    ['nothing that the log has', together + without3, /This log does not show/],
     [
       'a daemon that hangs, since links stay up',
       `${together}\n10:01:00 [KNET  ] rx: host: 3 link: 0 is up${late}${without3}`,
-      /rather a machine or a corosync that hung/,
+      /a hung host or corosync/,
     ],
     [
-      'the machine or its network, where there are no lines of links',
+      'the machine or its network, where there are no link messages',
       together + late + without3,
-      /has no lines of links/,
+      /has no link messages/,
     ],
     [
       'a link that the ring was faster to miss',
@@ -109,15 +109,17 @@ What to look at:
     const list = '10:01:00 [TOTEM ] Retransmit List: 6724'
     expect(
       await meaning({ alpha: `${together}\n${`${list}\n`.repeat(3)}10:01:05 [TOTEM ] FAILED TO RECEIVE` }),
-    ).toEqual([expect.stringMatching(/^Packet 6724 never got through to node 1.*MTU/)])
-    expect(await meaning({ alpha: `${together}\n${list}` })).toEqual([expect.stringContaining('harmless by itself')])
+    ).toEqual([expect.stringMatching(/^Packet 6724 never reached node 1.*MTU/)])
+    expect(await meaning({ alpha: `${together}\n${list}` })).toEqual([
+      expect.stringContaining('by itself that is harmless'),
+    ])
   })
 
   test('a daemon that does not start says why', async () => {
     const log = `10:00:00 [MAIN  ] parse error in config: No valid name found for local host
       10:00:00 [MAIN  ] Corosync Cluster Engine exiting with status 8 at main.c:1445.`
     expect(await meaning({ alpha: log })).toEqual([
-      'Corosync ended by itself on alpha: "No valid name found for local host".',
+      'Corosync exited unexpectedly on alpha: "No valid name found for local host".',
     ])
   })
 
@@ -135,7 +137,7 @@ What to look at:
     const again = together.replaceAll('10:00:00', '10:02:00').replace('(1.9)', '(1.1f9)').replace('[MAIN', '[SERV')
     expect(
       await meaning({ alpha: `${together}\n10:01:00 [TOTEM ] A processor failed, forming new configuration.${again}` }),
-    ).toContainEqual(expect.stringContaining('some 124 rings were formed'))
+    ).toContainEqual(expect.stringContaining('about 124 rings were formed'))
   })
 
   describe('with the logs of several nodes', () => {
@@ -149,11 +151,11 @@ What to look at:
       10:05:04 [QUORUM] Members[1]: 3`
     test('a split is told from a machine that died', async () => {
       expect(await meaning({ alpha: together + late + without3, gamma: of3 + late + alone })).toEqual([
-        'Nodes 1 and 2 and node 3 lost each other, and all of them went on: the network between them failed, and no machine.',
+        'Nodes 1 and 2 and node 3 were partitioned and all kept running: the network failed, not a host.',
       ])
       const anew = '\n10:07:00 [MAIN  ] Corosync Cluster Engine 3.1.7 starting up\n10:07:01 [QUORUM] Members[1]: 3'
       expect(await meaning({ alpha: together + late + without3, gamma: of3 + anew })).toEqual([
-        'Node 3 died: its log breaks off, and then corosync starts anew there.',
+        'Node 3 crashed: its log ends abruptly, and then corosync restarts there.',
       ])
       expect(await meaning({ alpha: together + late + without3, gamma: of3 })).toEqual([
         expect.stringContaining('its own log ends there'),
@@ -204,8 +206,8 @@ What to look at:
 
 test.each([
   ['a list of members that is cut off', ['Members[12]: 1 2'], 'nodes 8 and 9 left'],
-  ['one over two lines', ['Members[3]: 1 2', 'Members[3]: 3'], /nodes 1, 2 and 3 are together; .* is not lost$/],
-  ['a minority whose past is not told', ['Members[1]: 1'], /1 of 3 stay, and this log does not tell whether/],
+  ['one over two lines', ['Members[3]: 1 2', 'Members[3]: 3'], /nodes 1, 2 and 3 are members; .* is retained$/],
+  ['a minority whose past is not told', ['Members[1]: 1'], /1 of 3 remain, and this log does not show whether/],
 ])('no more is told than the lines say: %s', async (_, lists, text) => {
   const lines = [
     '[TOTEM ] A new membership (1.d) was formed. Members left: 8 9',

@@ -178,23 +178,23 @@ function sayRing(parts: readonly Part[], members: readonly NodeId[] | undefined)
   const orderly = gone.filter(id => failed && !failed.includes(id))
   const unclear = failed ? [] : gone
   const said = [
-    ...(silent.length > 0 ? [`${nodes(silent)} left without a word`] : []),
-    ...(orderly.length > 0 ? [`${nodes(orderly)} left in order`] : []),
+    ...(silent.length > 0 ? [`${nodes(silent)} left uncleanly`] : []),
+    ...(orderly.length > 0 ? [`${nodes(orderly)} left cleanly`] : []),
     ...(unclear.length > 0 ? [`${nodes(unclear)} left`] : []),
-    ...(back.length > 0 ? [`${nodes(back)} had gone and came back`] : []),
+    ...(back.length > 0 ? [`${nodes(back)} left and rejoined`] : []),
     ...(came.length > 0 ? [`${nodes(came)} joined`] : []),
   ]
-  const here = members && (members.length === 1 ? `node ${members[0]} is alone` : `${nodes(members)} are together`)
+  const here = members && (members.length === 1 ? `node ${members[0]} is alone` : `${nodes(members)} are members`)
   if (said.length === 0) return here ? `a ring forms: ${here}` : 'a ring forms'
   return here ? `${listed(said)}: ${here}` : listed(said)
 }
 
 function sayQuorum({ episode, before, quorate }: Part, members: readonly NodeId[] | undefined, now?: boolean): string {
-  if (now !== undefined) return now ? 'quorum is reached' : 'quorum is lost'
+  if (now !== undefined) return now ? 'quorum is acquired' : 'quorum is lost'
   if (!episode.settled || episode.left.length === 0 || !members) return ''
   if (quorate === false) return 'still without quorum'
   const all = new Set([...before, ...members, ...episode.left])
   // corosync tells only changes of quorum: a minority may have had none before the log begins.
   const unknown = quorate === undefined && 2 * members.length < all.size
-  return `${members.length} of ${all.size} stay, and ${unknown ? 'this log does not tell whether they have quorum' : 'quorum is not lost'}`
+  return `${members.length} of ${all.size} remain, and ${unknown ? 'this log does not show whether they have quorum' : 'quorum is retained'}`
 }

@@ -51,21 +51,21 @@ function ownAccount(parts: readonly Part[], id: NodeId, chapters: readonly Chapt
   // A few signs more, and then nothing.
   if (!after || (!after.episode.ring && !after.next && !started && !ended))
     return {
-      text: `Node ${id} was lost, and its own log ends there: it died, or hung.`,
+      text: `Node ${id} was lost, and its own log ends there: it crashed or hung.`,
       told: [...told, ...(before.episode.end ? [before.episode.end] : [])],
       also: [],
     }
   if (ended) return { text: `Node ${id} was stopped: nothing failed.`, told: toldBy(ended), also: [] }
   if (started)
     return {
-      text: `Node ${id} died: its log breaks off, and then corosync starts anew there.`,
+      text: `Node ${id} crashed: its log ends abruptly, and then corosync restarts there.`,
       told: [...told, ...toldBy(started)],
       also: [],
     }
   const stalled = signs(after, 'stalled')[0]
   if (stalled)
     return {
-      text: `Node ${id} stood still for ${duration(stalled.what.ms)}: load, or a virtual machine that was paused, and not the network.`,
+      text: `Node ${id} was not scheduled for ${duration(stalled.what.ms)}: the cause is load or a paused virtual machine, not the network.`,
       told: toldBy(stalled),
       also: [],
     }
@@ -73,7 +73,7 @@ function ownAccount(parts: readonly Part[], id: NodeId, chapters: readonly Chapt
   if (!after.episode.left.includes(here.node) || !ours || !theirs) return undefined
   const sides = [ours, theirs].sort((a, b) => (a[0] ?? 0) - (b[0] ?? 0)).map(nodes)
   return {
-    text: `${capital(sides.join(' and '))} lost each other, and all of them went on: the network between them failed, and no machine.`,
+    text: `${capital(sides.join(' and '))} were partitioned and all kept running: the network failed, not a host.`,
     told: [...told, ...(after.episode.ring ? [after.episode.ring.told] : [])],
     also: theirs,
   }
@@ -83,37 +83,40 @@ function whyLost(parts: readonly Part[], lost: readonly NodeId[], later: readonl
   const who = capital(nodes(lost))
   const ring = parts.flatMap(({ episode }) => episode.ring?.told ?? [])
   if (parts.some(({ episode }) => episode.failed && !lost.some(id => episode.failed?.includes(id))))
-    return { text: `${who} said goodbye: corosync was stopped there, or the machine went down in order.`, told: ring }
+    return {
+      text: `${who} sent a leave message: corosync was stopped there, or the host shut down cleanly.`,
+      told: ring,
+    }
   const stalled = parts.flatMap(part => signs(part, 'stalled').map(sign => ({ part, sign })))[0]
   if (stalled)
     return {
-      text: `${who} left the ring after ${stalled.part.self} itself had stood still: corosync could not run there for ${duration(stalled.sign.what.ms)}. That is load, or a virtual machine that was paused, and not the network.`,
+      text: `${who} left the ring after ${stalled.part.self} itself stalled: corosync was not scheduled there for ${duration(stalled.sign.what.ms)}. The cause is load or a paused virtual machine, not the network.`,
       told: toldBy(stalled.sign),
     }
   const cut = parts.flatMap(part => cutOff(part, lost))[0]
   if (cut) return cut
   const deaf = parts.flatMap(part => signs(part, 'deaf'))[0]
-  if (deaf) return { text: `${who} left since a packet never got through.`, told: toldBy(deaf) }
+  if (deaf) return { text: `${who} left because a packet was never received.`, told: toldBy(deaf) }
   const late = parts.flatMap(part => [...signs(part, 'late'), ...signs(part, 'lost')])[0]
   const after = downAfter(parts, lost, later)
   const it = lost.length === 1 ? 'it' : 'them'
-  const stopped = late ? `${who} stopped passing on the token` : `${who} left`
+  const stopped = late ? `${who} stopped forwarding the token` : `${who} left`
   if (after.length > 0)
     return {
-      text: `${stopped}, and the links to ${it} went down right after: the network to ${it}, or the machine${lost.length === 1 ? '' : 's'}.`,
+      text: `${stopped}, and the links to ${it} went down right after: the network to ${it} failed, or the host${lost.length === 1 ? '' : 's'}.`,
       told: toldBy(late, ...after),
     }
   if (late && parts.some(({ tellsLinks }) => tellsLinks))
     return {
-      text: `${stopped}, and no link to ${it} is told to have gone down: rather a machine or a corosync that hung than the network.`,
+      text: `${stopped}, and no link to ${it} is logged as down: a hung host or corosync is more likely than a network failure.`,
       told: toldBy(late),
     }
   if (late)
     return {
-      text: `${stopped}. This log does not tell whether the machine or the network failed: it has no lines of links.`,
+      text: `${stopped}. This log does not show whether the host or the network failed: it has no link messages.`,
       told: toldBy(late),
     }
-  return { text: `Why ${nodes(lost)} left, this log does not tell: it has nothing of the time before.`, told: ring }
+  return { text: `This log does not show why ${nodes(lost)} left: it has no earlier lines.`, told: ring }
 }
 
 /** A machine that dies is missed by the ring and by its links, whichever notices first. */
@@ -143,15 +146,13 @@ export function cutOff(part: Part, lost: readonly NodeId[]): Statement[] {
   const ahead =
     late?.first.at !== undefined && first.first.at !== undefined ? late.first.at - first.first.at : undefined
   const when =
-    ahead !== undefined && ahead > 0
-      ? ` ${duration(ahead)} before the token was missed`
-      : ' before the token was missed'
+    ahead !== undefined && ahead > 0 ? ` ${duration(ahead)} before the token timeout` : ' before the token timeout'
   const links = [...new Set(mine.map(({ what }) => what.link))]
   const which = links.length === 1 ? 'The link' : links.length === 2 ? 'Both links' : `All ${links.length} links`
   const alone = part.episode.members?.length === 1 && lost.length > 1
   const where = alone
     ? `most likely the network of ${part.self} itself`
-    : `the network to ${lost.length === 1 ? 'it' : 'them'}, or the machine${lost.length === 1 ? '' : 's'}, and not load on this node`
+    : `the network to ${lost.length === 1 ? 'it' : 'them'}, or the host${lost.length === 1 ? '' : 's'}, not load on this node`
   return [{ text: `${which} to ${nodes(lost)} went down${late ? when : ''}: ${where}.`, told: toldBy(...mine, late) }]
 }
 

@@ -25,9 +25,9 @@ export function reportIncident(
     return host === undefined || hosts.size < tellers.length ? id : `${host} (${id})`
   })
   const lines = [
-    `What happened, as ${listed(who)} ${who.length === 1 ? 'tells' : 'tell'} it:`,
+    `What happened, according to ${listed(who)}:`,
     ...(earlier > 0 || dropped > 0
-      ? [`  … ${earlier} earlier events are left out; --json has ${dropped > 0 ? 'the latest' : 'them'}`]
+      ? [`  … ${earlier} earlier events are omitted; --json has ${dropped > 0 ? 'the latest' : 'them'}`]
       : []),
     ...shown.flatMap(({ time = '', text }) => wrapped(`${clockOf(time).padEnd(long)}  ${text}`, long + 4)),
   ]
@@ -36,9 +36,9 @@ export function reportIncident(
     lines.push(title)
     for (const { text, told } of all) lines.push(...wrapped(`${text} (${places(told, files.size > 1)})`, 4))
   }
-  say('What it means:', causes)
+  say('Diagnosis:', causes)
   if (survives.length > 0) lines.push('With this configuration the cluster', ...survives.map(one => `  ${one}`))
-  say('What to look at:', advice)
+  say('What to check:', advice)
   return `${lines.join('\n')}\n\n`
 }
 

@@ -14,7 +14,7 @@ export function troubles({ parts }: Chapter): Statement[] {
     ...flapping(part),
     ...refused(part),
     ...signs(part, 'strange').map(one => ({
-      text: 'Somebody sends with another key, or is of another cluster on the same port.',
+      text: 'A sender uses a different authkey, or belongs to another cluster on the same port.',
       told: toldBy(one),
     })),
   ])
@@ -34,24 +34,24 @@ function missedToken(part: Part): Statement[] {
         ? []
         : [
             {
-              text: `There was no link to ${nodes(lost)} when the token was missed: the network to it, or the machine.`,
+              text: `There was no link to ${nodes(lost)} at the token timeout: the network to it failed, or the host.`,
               told: toldBy(unlinked, late),
             },
           ],
     )
   if (!episode.ring)
-    return !part.next ? [{ text: 'The log ends before it tells who was lost.', told: toldBy(late) }] : []
+    return !part.next ? [{ text: 'The log ends before it shows which node was lost.', told: toldBy(late) }] : []
   if (episode.joined.length > 0 || !episode.members) return []
   if (episode.ring.name === undefined)
     return [
       {
-        text: `The token was lost, and ${nodes(episode.members)} went on. This version of corosync does not tell who left, or why.`,
+        text: `The token was lost, and ${nodes(episode.members)} continued. This version of corosync does not log which node left, or why.`,
         told: toldBy(late),
       },
     ]
   return [
     {
-      text: 'The token was missed, and yet nobody left: for a moment the network or a machine stood still for longer than the timeout.',
+      text: 'The token timed out, but no node left: the network or a host stalled for longer than the token timeout.',
       told: toldBy(late),
     },
   ]
@@ -63,7 +63,7 @@ function standstill(part: Part): Statement[] {
   if (!stalled || part.episode.left.length > 0) return []
   return [
     {
-      text: `For ${duration(stalled.what.ms)} ${part.self} did not let corosync run: load, or a virtual machine that was paused. Others may have taken it for dead.`,
+      text: `For ${duration(stalled.what.ms)} corosync was not scheduled on ${part.self}: the cause is load or a paused virtual machine. Other nodes may have declared it failed.`,
       told: toldBy(stalled),
     },
   ]
@@ -75,7 +75,7 @@ function refused(part: Part): Statement[] {
       ? []
       : [
           {
-            text: `Corosync ended by itself on ${part.self}: "${one.what.why.replace(/\.$/, '').slice(0, 200)}".`,
+            text: `Corosync exited unexpectedly on ${part.self}: "${one.what.why.replace(/\.$/, '').slice(0, 200)}".`,
             told: toldBy(one),
           },
         ],
@@ -86,7 +86,7 @@ function flapping(part: Part): Statement[] {
   return signs(part, 'link')
     .filter(({ what, count }) => !what.up && count > 1)
     .map(one => ({
-      text: `Link ${one.what.link} to node ${one.what.node} fails and recovers again and again: a cable, a port, or packets that come late.`,
+      text: `Link ${one.what.link} to node ${one.what.node} is flapping: check the cable, the switch port and the latency.`,
       told: [one.first, one.last],
     }))
 }
@@ -97,14 +97,14 @@ function packets(part: Part): Statement[] {
   if (deaf || (again?.same && again.same.times > 4))
     return [
       {
-        text: `${again?.same ? `Packet ${again.same.packet}` : 'A packet'} never got through to ${part.self}, while others did: its size (MTU), or a fault on the way, and not load.`,
+        text: `${again?.same ? `Packet ${again.same.packet}` : 'A packet'} never reached ${part.self}, while others did: the cause is its size (MTU) or a fault on the path, not load.`,
         told: toldBy(again, deaf),
       },
     ]
   if (!again || signs(part, 'lost').length > 0) return []
   return [
     {
-      text: 'Now and then packets were asked for again, and nobody was lost by it: that is harmless by itself.',
+      text: 'Packets were occasionally retransmitted and no node was lost: by itself that is harmless.',
       told: toldBy(again),
     },
   ]
@@ -120,7 +120,7 @@ function unsynchronised({ episode, previous, next }: Part): Statement[] {
     waited > patience
       ? `for ${duration(waited)} "Completed service synchronization" does not follow: services hang`
       : 'the log ends before "Completed service synchronization": if that never comes, services hang'
-  return [{ text: `The ring has formed, but ${how}, and nothing above corosync goes on.`, told: [ring.told] }]
+  return [{ text: `The ring has formed, but ${how}, and everything above corosync is blocked.`, told: [ring.told] }]
 }
 
 /** Each ring has a number, four higher than the last: they tell of rings that the log does not have, too. */
@@ -132,7 +132,7 @@ function restless({ episode, previous }: Part): Statement[] {
   if (rings < 10 || took <= 0 || took / rings > 60_000) return []
   return [
     {
-      text: `Within ${duration(took)} some ${rings} rings were formed, one after the other: nodes find each other and lose each other again.`,
+      text: `Within ${duration(took)} about ${rings} rings were formed in succession: the membership is flapping.`,
       told: [from.told, to.told],
     },
   ]

@@ -37,7 +37,7 @@ export function sayWhat(what: Happening, { count, same }: Pick<Sign, 'count' | '
     case 'started':
       return `corosync ${what.version} starts${times(count)}`.replace('  ', ' ')
     case 'stopped':
-      return `corosync ends${what.status === undefined ? '' : ` with status ${what.status}`}`
+      return `corosync exits${what.status === undefined ? '' : ` with status ${what.status}`}`
     case 'shut down':
       return what.node === undefined
         ? 'corosync is asked to stop'
@@ -45,7 +45,7 @@ export function sayWhat(what: Happening, { count, same }: Pick<Sign, 'count' | '
     case 'link':
       return `link ${what.link} to node ${what.node} ${what.up ? 'comes up' : 'goes down'}${times(count)}`
     case 'unlinked':
-      return `no link to node ${what.node} is left${times(count)}`
+      return `no active link to node ${what.node}${times(count)}`
     case 'interface':
       return `its network interface ${what.up ? 'comes up' : 'goes down'}${times(count)}`
     case 'late':
@@ -53,19 +53,19 @@ export function sayWhat(what: Happening, { count, same }: Pick<Sign, 'count' | '
     case 'lost':
       return `the token is lost${what.timeout === undefined ? '' : ` after ${duration(what.timeout)}`}${times(count)}`
     case 'stalled':
-      return `corosync cannot run for ${duration(what.ms)}${times(count)}: the machine is busy, or stands still`
+      return `corosync is not scheduled for ${duration(what.ms)}${times(count)}: the host is overloaded or paused`
     case 'repeated':
       return same && same.times > 2
-        ? `packet ${same.packet} is asked for again ${same.times} times`
-        : `packets are asked for again${times(count)}`
+        ? `packet ${same.packet} is on the retransmit list ${same.times} times`
+        : `packets are retransmitted${times(count)}`
     case 'deaf':
-      return 'it gives up waiting for a packet'
+      return 'it gives up on a missing packet (FAILED TO RECEIVE)'
     case 'waits':
       return `it waits for ${what.what}`
     case 'strange':
-      return `packets come that are not of this cluster, or have another key${times(count)}`
+      return `packets arrive from another cluster, or with a different authkey${times(count)}`
     case 'too big':
-      return `packets of full size do not get through${times(count)}`
+      return `full-size packets are dropped (MTU)${times(count)}`
     case 'fencing':
       return `${what.node} ${fencing[what.stage]}`
     case 'machine':
@@ -76,7 +76,7 @@ export function sayWhat(what: Happening, { count, same }: Pick<Sign, 'count' | '
 }
 
 const fencing = {
-  wanted: 'is to be fenced',
+  wanted: 'is scheduled for fencing',
   begun: 'is being fenced',
   done: 'is fenced',
   failed: 'could not be fenced',

@@ -28,9 +28,7 @@ export function drawingOf(work: Work_, boxes: readonly Box[]): string {
     [...to.inputs].map(from => `<path class="b${numbers.get(from)} b${at}" d="${curve(frameOf(from), frameOf(to))}"/>`),
   )
   return [
-    count > mostEdges
-      ? `<p>The ${count} lines between the boxes are left out. --save-dotfile writes the whole graph.</p>`
-      : '',
+    count > mostEdges ? `<p>The ${count} ordering edges are omitted. --save-dotfile writes the whole graph.</p>` : '',
     '<div class="graph"><div class="lanes">',
     ...lanes.map(([host], at) => `<div style="height:${heights[at]}px">${escaped(hostAt(work, host).name)}</div>`),
     `</div><svg width="${lefts.at(-1)}" height="${tops.at(-1)}" aria-label="Actions by node, in their order">`,

@@ -33,7 +33,7 @@ export function pageOf(title: string, { decision, modifications, outcome }: Simu
 <input type="search" placeholder="Find a resource" aria-label="Find a resource">
 <div class="cards">${cardsOf(decision).join('\n')}</div>
 <h2 id="actions">Actions</h2>
-<p>${boxes.length === 0 ? 'Nothing is done.' : 'From left to right. Point at an action to see what it waits for and what waits for it. Most lines from probes are left out.'}</p>
+<p>${boxes.length === 0 ? 'No actions.' : 'From left to right. Point at an action to see what it waits for and what waits for it. Most edges from probes are omitted.'}</p>
 ${boxes.length === 0 ? '' : drawingOf(decision.work, boxes)}
 <script>${script}</script></body></html>
 `

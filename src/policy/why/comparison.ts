@@ -39,7 +39,7 @@ export function rejectionsOf(work: Work_, id: number): readonly Rejection[] {
     if (hostAt(work, one.host).reach !== 'Member' && (device || connects !== null))
       return { text: 'it runs on cluster nodes only', rank: ranks.unavailable }
     if (one.score === null)
-      return { text: 'no location allows it there, and symmetric-cluster is false', rank: -infinity - 1 }
+      return { text: 'no location constraint allows it there, and symmetric-cluster is false', rank: -infinity - 1 }
     if (one.score < 0 && siblings.has(one.host)) return { text: 'another instance is there', rank: ranks.taken }
     const winner = standings[place ?? -1]
     return {
@@ -80,7 +80,7 @@ function unrecorded(work: Work_, id: number, score: number): string {
     .items.flatMap(at => work.colocations.at(at) ?? [])
     .filter(one => one.score >= infinity)
   if (musts.length === 0) return 'the rest of its instance has no node'
-  return `it finds no instance to run with by colocation ${listText(musts.map(one => one.name))}`
+  return `colocation ${listText(musts.map(one => one.name))} finds no instance for it to run with`
 }
 
 /** The share that makes most of the difference between two nodes. */

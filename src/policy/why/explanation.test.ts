@@ -30,14 +30,14 @@ test.each<[string, Partial<Parts>, Request]>([
   ['x cannot start on a: it is blocked due to no quorum.', {}, { quorum: 'false' }],
   ['it needs ticket t, which is not granted', { constraints: '<rsc_ticket id="n" rsc="x" ticket="t"/>' }, {}],
   ['x runs nowhere: fencing is enabled and there is no fence device', { options: { 'stonith-enabled': 'true' } }, {}],
-  ['on a and b, no location allows it there', { options: { 'symmetric-cluster': 'false' } }, {}],
+  ['on a and b, no location constraint allows it there', { options: { 'symmetric-cluster': 'false' } }, {}],
   [
     'keeps it with y, which is placed nowhere. y runs nowhere: its target-role is Stopped.',
     { resources: dummy('x') + disabled, constraints: beside },
     {},
   ],
   [
-    'the preferences of y, which is colocated with it, count 7 for b',
+    'the preferences of y, which is colocated with it, contribute 7 for b',
     { resources: `<group id="g">${dummy('x')}${dummy('y')}</group>`, constraints: at('l', 'b', '7', 'y') },
     {},
   ],

@@ -70,13 +70,15 @@ export function explanationText({ explanation, rejected, steps, scores, reasons 
 /** What settles the matter whatever the scores are. */
 function overriding(work: Work_, id: number): Said | undefined {
   const { managed, target, removed, place, bundle, number, active, meta } = resourceAt(work, id)
-  if (!managed) return { text: `${unmanagedWords(work, id)}, so the cluster leaves it as it is` }
+  if (!managed) return { text: `${unmanagedWords(work, id)}, so the cluster leaves it unchanged` }
   if (place === null && target === stopped) return { text: 'its target-role is Stopped' }
   if (place === null && active.size > 1 && meta.get('multiple-active')?.text === 'stop_only')
     return { text: 'it is active on several nodes, and multiple-active is stop_only' }
   if (work.options.stopAll) return { text: 'stop-all-resources is set' }
   if (removed && place === null)
-    return { text: number === null ? 'it is not configured any more' : 'it is an instance too many' }
+    return {
+      text: number === null ? 'it is an orphan (removed from the configuration)' : 'it is a surplus clone instance',
+    }
   const container =
     bundle === null ? undefined : resourceAt(work, bundle).replicas.items.find(one => one.instance === id)?.container
   if (container !== undefined && (launcherOf(work, place) === container || resourceAt(work, container).place === null))
@@ -88,7 +90,7 @@ function unmanagedWords(work: Work_, id: number): string {
   const { blocked, failed, maintenance, active } = resourceAt(work, id)
   if (unarmed(work.options)) return 'fencing is enabled and there is no fence device'
   if (maintenance) return work.options.maintenance ? 'maintenance-mode is set' : 'it or its node is in maintenance'
-  if (!blocked) return 'it is not managed'
+  if (!blocked) return 'it is unmanaged'
   if (active.size > 1) return 'it is blocked, being active on several nodes'
   return failed ? `it is blocked after a failure${failureWords(work, id, active.at(0) ?? 0)}` : 'it is blocked'
 }
@@ -139,7 +141,7 @@ function sentenceOf(decision: Decision, id: number, { text, leader }: Said): Sai
 
 function blockWords(work: Work_): string {
   const unclean = work.hosts.items.filter(one => one.unclean).map(one => one.name)
-  return `by an action that cannot run${unclean.length === 0 ? '' : ` (not fenced yet: ${listText(unclean)})`}`
+  return `by an unrunnable action${unclean.length === 0 ? '' : ` (not fenced yet: ${listText(unclean)})`}`
 }
 
 function promotionWords(work: Work_, id: number): string {

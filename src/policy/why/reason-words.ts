@@ -32,7 +32,7 @@ export function unavailability(host: Host): string | undefined {
   if (host.pending) return 'the node is still joining'
   if (!host.online) return 'the node is offline'
   if (host.shutdown) return 'the node is shutting down'
-  if (host.standby) return `the node is on standby${host.failStandby ? ' after a failure (on-fail=standby)' : ''}`
+  if (host.standby) return `the node is in standby${host.failStandby ? ' after a failure (on-fail=standby)' : ''}`
   return host.maintenance ? 'the node is in maintenance' : undefined
 }
 
@@ -47,7 +47,7 @@ export function shareWords(work: Work_, id: number, share: Share): Said {
   const follower = among(followersOf(work, id).items)
   if (follower)
     return {
-      text: `the preferences of ${resourceAt(work, follower.dependent).name}, which is colocated with it, count ${scoreText(score)} for ${node}`,
+      text: `the preferences of ${resourceAt(work, follower.dependent).name}, which is colocated with it, contribute ${scoreText(score)} for ${node}`,
     }
   if (because === 'shutdown-lock') return { text: 'shutdown-lock holds it for the node that was shut down' }
   // The engine has this name for whatever made Stopped the next role.
@@ -56,11 +56,11 @@ export function shareWords(work: Work_, id: number, share: Share): Said {
       text: `it is kept stopped after a failure${work.hosts.items.map((_, at) => failureWords(work, id, at)).find(Boolean) ?? ''}`,
     }
   if (because === 'stickiness') return { text: `it runs on ${node} already, with a stickiness of ${scoreText(score)}` }
-  if (because === 'node health') return { text: `the health of ${node} counts ${scoreText(score)}` }
+  if (because === 'node health') return { text: `the health of ${node} contributes ${scoreText(score)}` }
   if (work.locations.items.some(one => one.name === because)) return { text: locationWords(share, node) }
   if (work.tickets.items.some(one => one.ticket === because))
     return {
-      text: `it needs ticket ${because}, which is ${work.cib.tickets.has(because) ? 'on standby' : 'not granted'}`,
+      text: `it needs ticket ${because}, which is ${work.cib.tickets.has(because) ? 'in standby' : 'not granted'}`,
     }
   return { text: because + (failurePhrases.test(because) ? failureWords(work, id, host) : '') }
 }

@@ -101,7 +101,7 @@ function choose() {
   const found = row?.findings.find(one => one.property === property)
   const story = document.getElementById('story')
   if (!found) {
-    story.replaceChildren(make('p', {}, 'Nothing is chosen.'))
+    story.replaceChildren(make('p', {}, 'Nothing is selected.'))
     return
   }
   const how = row.options.length > 0 ? row.options.join(', ') : 'no option'
@@ -122,7 +122,7 @@ function choose() {
     make(
       'p',
       {},
-      found.schedule.length > 0 ? `${found.schedule.length} steps, ${found.needs}:` : 'Nothing needs to happen.',
+      found.schedule.length > 0 ? `${found.schedule.length} steps, ${found.needs}:` : 'Violated in the initial state.',
     ),
     make('ol', {}, ...steps),
   )

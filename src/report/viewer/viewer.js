@@ -249,10 +249,10 @@ function panel() {
     )
   if (step?.network) found.push(html('p', `network: ${step.network}`))
   if (step && step.changes.length > 0)
-    found.push(html('h2', 'What changed'), html('ul', undefined, ...step.changes.map(one => html('li', one))))
+    found.push(html('h2', 'State changes'), html('ul', undefined, ...step.changes.map(one => html('li', one))))
   if (step && step.sends.length > 0)
     found.push(
-      html('h2', 'What was sent'),
+      html('h2', 'Messages sent'),
       html('ul', undefined, ...step.sends.map(one => html('li', `to ${story.nodes[one.to]}: ${one.name}`))),
     )
   for (const node of lanes()) found.push(nodePanel(node, step))

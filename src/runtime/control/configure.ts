@@ -148,7 +148,7 @@ export function configureFromConf(
 
 const fileStart: Span = { start: 0, end: 0, line: 1, column: 1 }
 const notCounted =
-  'without provider: corosync_votequorum corosync counts no votes and calls every partition quorate; Muster counts them all the same'
+  'without provider: corosync_votequorum corosync counts no votes and treats every partition as quorate; Muster counts them anyway'
 
 /**
  * The options of a file that nothing here makes use of: warnings where they stand, since they change the outcome. A quorum device is
@@ -165,7 +165,7 @@ export function leftOut(conf: CorosyncConf, use: 'run' | 'explored' = 'run'): Di
     [
       'totem.heartbeat_failures_allowed',
       totem.heartbeatFailuresAllowed > 0,
-      'Muster does not have heartbeat_failures_allowed yet; it decides as if it were off',
+      'Muster does not support heartbeat_failures_allowed; it is ignored',
     ],
   ]
   const warned = (code: string, message: string, span: Span): Diagnostic => ({

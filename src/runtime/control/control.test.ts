@@ -135,7 +135,7 @@ describe('a request', () => {
   })
   test('of sixty thousand brackets gets an answer, and soon', () => {
     const began = performance.now()
-    expect(readRequest('['.repeat(60_000))).toMatchObject({ error: 'this is no JSON' })
+    expect(readRequest('['.repeat(60_000))).toMatchObject({ error: 'invalid JSON' })
     expect(readRequest(`{"do":${'['.repeat(30_000)}${']'.repeat(30_000)}}`)).toHaveProperty('error')
     expect(performance.now() - began).toBeLessThan(1000)
   })
@@ -239,10 +239,10 @@ describe('a control socket', () => {
     expect(await talk(socket, '{"do":"status"}\n{"do":"heal"}\nnonsense\n', 3)).toEqual([
       '{"got":"status"}',
       '{"got":"heal"}',
-      '{"error":"this is no JSON","offset":0}',
+      '{"error":"invalid JSON","offset":0}',
     ])
     expect(await ask(socket, { do: 'status' })).toEqual({ got: 'status' })
-    await expect(ask(socket, { do: 'dance' })).rejects.toThrow(/"do" is one of/)
+    await expect(ask(socket, { do: 'dance' })).rejects.toThrow(/"do" must be one of/)
   })
   test('reads characters that come in pieces, byte by byte', async () => {
     const socket = fresh()
@@ -299,7 +299,7 @@ describe('a control socket', () => {
     const socket = fresh()
     writeFileSync(socket, '')
     open.push(await openControl(socket, served()))
-    await expect(openControl(socket, served())).rejects.toThrow(/a node runs here already/)
+    await expect(openControl(socket, served())).rejects.toThrow(/a node is already running here/)
     expect(await ask(socket, { do: 'status' })).toEqual({})
   })
   test('goes when it is closed, clients that say nothing included', async () => {
@@ -311,7 +311,7 @@ describe('a control socket', () => {
     expect(existsSync(socket)).toBe(false)
   })
   test('has a path that fits, or says that it does not', async () => {
-    await expect(openControl(path.join(folder, 'x'.repeat(120)), served())).rejects.toThrow(/longer than 107 bytes/)
+    await expect(openControl(path.join(folder, 'x'.repeat(120)), served())).rejects.toThrow(/longer than the 107 bytes/)
     await expect(ask(path.join(folder, 'nobody'), { do: 'status' })).rejects.toThrow(/ENOENT/)
   })
 })

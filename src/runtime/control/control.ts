@@ -26,7 +26,7 @@ export interface Control {
  */
 export async function openControl(path: string, served: Served): Promise<Control> {
   checkPath(path)
-  if (await answers(path)) throw new Error(`${path}: a node runs here already`)
+  if (await answers(path)) throw new Error(`${path}: a node is already running here`)
   try {
     unlinkSync(path)
   } catch (error) {
@@ -78,7 +78,7 @@ export function ask(path: string, request: { readonly do: string }, ms = 5000): 
       else resolve(answer)
     })
     socket.on('error', reject)
-    socket.on('close', () => reject(new Error('the node hung up')))
+    socket.on('close', () => reject(new Error('the node closed the connection')))
   })
 }
 
@@ -102,7 +102,7 @@ export function follow(path: string, request: { readonly do: string }, tell: (li
 
 function checkPath(path: string): void {
   if (Buffer.byteLength(path) > longestPath)
-    throw new Error(`${path}: longer than ${longestPath} bytes, which is all that a socket's path may have`)
+    throw new Error(`${path}: longer than the ${longestPath} bytes allowed for a socket path`)
 }
 
 function answers(path: string): Promise<boolean> {

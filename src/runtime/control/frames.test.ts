@@ -218,14 +218,14 @@ describe('a node that is spoken to in frames', () => {
     const odd: readonly [Buffer, Json][] = [
       [u32(0), { error: expect.any(String), offset: 0 }],
       [frame(3), { error: expect.any(String), offset: 0 }],
-      [frame(0), { error: 'this is no JSON', offset: 0 }],
-      [textFrame('{"do":7}'), { error: expect.stringContaining('"do" is one of'), offset: 6 }],
+      [frame(0), { error: 'invalid JSON', offset: 0 }],
+      [textFrame('{"do":7}'), { error: expect.stringContaining('"do" must be one of'), offset: 6 }],
       [frame(1), { error: expect.any(String), offset: 1 }],
       [frame(1, u32(1)), { error: 'a message is longer than its frame', offset: 1 }],
       [frame(1, ...messages('abc'), u32(0xffff_ffff)), { error: 'a message is longer than its frame', offset: 8 }],
       [frame(2, ...messages('a'), Buffer.of(0, 0, 0)), { error: expect.stringContaining('four bytes'), offset: 6 }],
       [many(1000), { taken: 1000 }],
-      [many(1001), { error: 'a frame has 1 to 1000 messages', offset: 4001 }],
+      [many(1001), { error: 'a frame must have 1 to 1000 messages', offset: 4001 }],
     ]
     const one = speak(socket, ...odd.map(([bytes]) => bytes), textFrame('{"do":"status"}'))
     await vi.waitFor(() => expect(one.frames).toHaveLength(odd.length + 1))

@@ -46,7 +46,7 @@ function linkMetrics({ links }: Status): Metric[] {
   const up = links.map(({ node, link, up }): Sample => [{ peer: node, link }, Number(up)])
   const sizes = links.flatMap(({ node, link, mtu }): Sample[] => (mtu ? [[{ peer: node, link }, mtu]] : []))
   return [
-    gauge('muster_link_up', 'Whether a link of knet to a peer is up.', up),
+    gauge('muster_link_up', 'Whether a knet link to a peer is up.', up),
     gauge('muster_link_mtu_bytes', 'The largest IP packet that is sent over a link.', sizes),
   ]
 }
@@ -71,8 +71,8 @@ function corosyncMetrics(measured: Measured): Metric[] {
   )
   return [
     gauge('ha_cluster_corosync_quorate', 'Whether the cluster is quorate.', [[{}, Number(quorum.quorate)]]),
-    gauge('ha_cluster_corosync_quorum_votes', 'Votes of the quorum; one line per type.', votes),
-    gauge('ha_cluster_corosync_member_votes', 'Votes that each member brings.', members),
+    gauge('ha_cluster_corosync_quorum_votes', 'Quorum votes, by type.', votes),
+    gauge('ha_cluster_corosync_member_votes', 'Votes of each member.', members),
     ...rings,
   ]
 }
@@ -81,18 +81,18 @@ function ownMetrics({ status, tally }: Measured): Metric[] {
   const datagrams = Object.entries(status.counters).map(([outcome, count]): Sample => [{ outcome }, count])
   const count = (name: string, help: string, value: number) => counter(`muster_${name}_total`, help, [[{}, value]])
   return [
-    counter('muster_datagrams_total', 'Datagrams by what became of them.', datagrams),
-    count('steps', 'Inputs that the machines took.', tally.steps),
-    count('tokens', 'Tokens taken; one a rotation.', tally.tokens),
-    count('deliveries', "Messages handed to services, in the ring's order.", tally.deliveries),
+    counter('muster_datagrams_total', 'Datagrams, by outcome.', datagrams),
+    count('steps', 'Inputs processed by the state machines.', tally.steps),
+    count('tokens', 'Tokens received; one per rotation.', tally.tokens),
+    count('deliveries', 'Messages delivered to services in agreed order.', tally.deliveries),
     count('rings', 'Rings installed.', tally.rings),
-    count('gathers', 'Times that a new membership was sought.', tally.gathers),
+    count('gathers', 'Times that the GATHER state was entered.', tally.gathers),
     count('quorum_changes', 'Changes from quorate to not quorate, or back.', tally.quorumChanges),
     gauge('muster_members', 'Members of the ring.', [[{}, status.members?.length ?? 0]]),
     ...(status.phase === undefined
       ? []
       : [gauge('muster_phase', 'The phase of the membership protocol.', [[{ phase: status.phase }, 1]])]),
-    gauge('muster_uptime_seconds', 'Seconds since the start of this life.', [[{}, status.uptime / 1000]]),
+    gauge('muster_uptime_seconds', 'Seconds since the process started.', [[{}, status.uptime / 1000]]),
     counter('muster_starts_total', 'Starts with this state folder, this one included.', [[{}, status.incarnation + 1]]),
   ]
 }

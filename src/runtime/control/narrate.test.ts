@@ -52,7 +52,7 @@ test('a status prints in columns, also of a node that knows nothing yet', () => 
   }
   expect(printStatus(known)).toBe(
     [
-      'node                  2 (up 12.3 s, life 2)',
+      'node                  2 (up 12.3 s, process start 2)',
       'phase                 Operational',
       'ring                  1.d',
       'members               1 2',

@@ -92,7 +92,7 @@ export function narrator(node: Node, say: (remark: Remark) => void): Narrator {
     Published: fields => sayViewEvent((fields as { readonly event: ViewEvent }).event),
     Adopted: fields => {
       const { satellite, parent } = fields as { readonly satellite: NodeId; readonly parent: NodeId }
-      return parent === node.self ? `has satellite ${satellite} now` : undefined
+      return parent === node.self ? `adopted satellite ${satellite}` : undefined
     },
     Orphaned: fields => `satellite ${(fields as { readonly satellite: NodeId }).satellite} has lost its parent`,
     GatherEntered: fields => `gathering: ${words((fields as { cause: string }).cause)}`,

@@ -79,7 +79,7 @@ export function reloader<Nodes>(parts: ReloadParts<Nodes>): () => Promise<string
   return async () => {
     const why = take(await read())
     const what = keyfiles ? 'configuration and keys were' : 'the configuration was'
-    log('reload', why === undefined ? `${what} read anew` : `nothing changes: ${why}`)
+    log('reload', why === undefined ? `${what} reloaded` : `reload rejected: ${why}`)
     return why
   }
 }

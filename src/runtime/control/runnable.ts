@@ -30,18 +30,18 @@ function sayUnusedLinks({ knet, spans }: CorosyncConf, say: Say): void {
   for (const [link, path] of new Map([...spans.keys()].map(path => [/ring([1-7])_addr$/.exec(path)?.[1], path]))) {
     const found = knet?.links.find(one => one.link === Number(link))
     if (link === undefined || found?.sctp === false) continue
-    const why = found ? 'Muster has no SCTP' : 'not every node has an address on it'
+    const why = found ? 'Muster does not support SCTP' : 'not every node has an address on it'
     say('warning', 'CF019', `totem.interface.${link}.knet_transport ${path}`, `link ${link} is not used: ${why}`)
   }
 }
 
 function sayUdpu({ totem, knet, nodes, spans }: CorosyncConf, say: Say): void {
   if (totem.transport !== 'udpu') {
-    const message = `${knet ? againstKnet(knet) : 'Muster has no multicast'}: nodes speak udpu, not ${totem.transport}`
+    const message = `${knet ? againstKnet(knet) : 'Muster does not support multicast'}: nodes use udpu, not ${totem.transport}`
     say('warning', 'CF019', 'totem.transport totem.version', message)
   }
   if (totem.encrypted) {
-    const message = 'Muster has an envelope of its own, which nodes of corosync cannot open'
+    const message = 'Muster uses its own encryption here, which corosync nodes cannot decrypt'
     say('warning', 'CF019', 'totem.crypto_cipher totem.crypto_hash totem.secauth', message)
   }
   const further = [...spans.keys()].find(path => /ring[1-7]_addr$/.test(path))
@@ -56,11 +56,11 @@ function checkTimers({ totem, knet, spans }: CorosyncConf, say: Say): void {
     if (value <= longestTimer) continue
     const path = spans.has(`totem.${name}`) ? `totem.${name}` : 'totem.token'
     const hint = `write ${path.slice(6)}: ${path === `totem.${name}` ? longestTimer : 10_000} or less`
-    say('error', 'CF026', path, `a node of Muster takes no ${name} of ${value} ms`, hint)
+    say('error', 'CF026', path, `a Muster node does not accept a ${name} of ${value} ms`, hint)
   }
   const mostPacket = knet ? MAX_MESSAGE : largestUdp
   if (totem.netmtu >= leastPacket && totem.netmtu <= mostPacket) return
-  const message = `a node of Muster takes a netmtu from ${leastPacket} to ${mostPacket}, not ${totem.netmtu}`
+  const message = `a Muster node accepts a netmtu from ${leastPacket} to ${mostPacket}, not ${totem.netmtu}`
   say('error', 'CF026', 'totem.netmtu', message, 'write netmtu: 1500')
 }
 
@@ -69,11 +69,11 @@ function checkNodes({ nodes }: CorosyncConf, say: Say): void {
   for (const [i, { address, standIn }] of nodes.entries()) {
     const path = `nodelist.node.${i}.ring0_addr`
     if (standIn)
-      say('error', 'CF026', path, `a node of Muster needs the nodeid of ${address}`, 'add nodeid: … to the node')
+      say('error', 'CF026', path, `a Muster node needs the nodeid of ${address}`, 'add nodeid: … to the node')
     const canonical = canonicalAddress(address)
     if (known.has(canonical)) {
-      const hint = 'each node has an address of its own'
-      say('error', 'CF026', path, `two nodes of Muster cannot share ${address}`, hint)
+      const hint = 'give each node its own address'
+      say('error', 'CF026', path, `two Muster nodes cannot share ${address}`, hint)
     }
     known.add(canonical)
   }

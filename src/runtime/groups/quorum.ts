@@ -44,7 +44,7 @@ interface Answered {
   readonly answer: string
 }
 
-const noVotequorum = { error: 'this node counts no votes' }
+const noVotequorum = { error: 'this node does not run votequorum' }
 
 export function createQuorum({ node, clock, hear, tell, status }: QuorumPorts): Quorum {
   const { self, stack } = node

@@ -149,14 +149,14 @@ export function readRequest(line: string): Request | FramesRequest | BadRequest 
   try {
     json = JSON.parse(line)
   } catch {
-    return { error: 'this is no JSON', offset: firstError(line) }
+    return { error: 'invalid JSON', offset: firstError(line) }
   }
   const bad: Bad = (error, ...path) => ({ error, offset: placeOf(line, path) })
-  if (typeof json !== 'object' || json === null || Array.isArray(json)) return bad('a request is an object')
+  if (typeof json !== 'object' || json === null || Array.isArray(json)) return bad('a request must be an object')
   const request = json as Record<string, unknown>
   const verb = request.do
   if (typeof verb !== 'string' || !Object.hasOwn(members, verb))
-    return bad(`"do" is one of ${Object.keys(members).join(', ')}`, 'do')
+    return bad(`"do" must be one of ${Object.keys(members).join(', ')}`, 'do')
   const extra = Object.keys(request).find(name => !members[verb]?.includes(name))
   if (extra !== undefined) return bad(`${verb} takes no ${JSON.stringify(extra).slice(0, 40)}`, extra)
   switch (verb) {
@@ -173,9 +173,9 @@ export function readRequest(line: string): Request | FramesRequest | BadRequest 
       return readViewName(request, bad)
     case 'ticket-grant':
     case 'ticket-revoke':
-      if (typeof request.ticket !== 'string') return bad('"ticket" is the name of one', 'ticket')
+      if (typeof request.ticket !== 'string') return bad('"ticket" must be a ticket name', 'ticket')
       if (!['boolean', 'undefined'].includes(typeof request.immediate))
-        return bad('"immediate" is true or false', 'immediate')
+        return bad('"immediate" must be true or false', 'immediate')
       return request as unknown as Request
     case 'resources-configure':
     case 'resources-cleanup':
@@ -208,7 +208,7 @@ export function readFrame(frame: Frame): Request | FramesRequest | BadRequest {
     case frameKind.viewSend:
       return readBodies('view-send', frame)
     default:
-      return { error: 'the kind of a frame is 0, 1 or 2', offset: 0 }
+      return { error: 'the kind of a frame must be 0, 1 or 2', offset: 0 }
   }
 }
 
@@ -216,24 +216,24 @@ function readBodies(verb: 'send' | 'view-send', { bytes, from, to }: Frame): Req
   const bodies: string[] = []
   const bad = (error: string, at: number) => ({ error, offset: 1 + at - from })
   for (let at = from; at < to; ) {
-    if (bodies.length === mostBodies) return bad(`a frame has 1 to ${mostBodies} messages`, at)
-    if (to - at < 4) return bad('the length of a message has four bytes', at)
+    if (bodies.length === mostBodies) return bad(`a frame must have 1 to ${mostBodies} messages`, at)
+    if (to - at < 4) return bad('the length of a message must have four bytes', at)
     const end = at + 4 + bytes.readUInt32LE(at)
     if (end > to) return bad('a message is longer than its frame', at)
     bodies.push(bytes.toString('latin1', at + 4, end))
     at = end
   }
-  return bodies.length > 0 ? { do: verb, bodies } : bad(`a frame has 1 to ${mostBodies} messages`, from)
+  return bodies.length > 0 ? { do: verb, bodies } : bad(`a frame must have 1 to ${mostBodies} messages`, from)
 }
 
 type Bad = (error: string, ...path: JsonPath) => BadRequest
 
 function readCut({ nodes, direction = 'both' }: Record<string, unknown>, bad: Bad): Request | BadRequest {
-  if (!Array.isArray(nodes)) return bad('"nodes" is a list of node ids', 'nodes')
+  if (!Array.isArray(nodes)) return bad('"nodes" must be a list of node ids', 'nodes')
   const odd = nodes.findIndex(node => !isNumber32(node))
-  if (odd >= 0) return bad('a node id is a whole number from 1 to 4294967295', 'nodes', odd)
+  if (odd >= 0) return bad('a node id must be an integer from 1 to 4294967295', 'nodes', odd)
   if (direction !== 'both' && direction !== 'in' && direction !== 'out')
-    return bad('"direction" is both, in or out', 'direction')
+    return bad('"direction" must be both, in or out', 'direction')
   return { do: 'cut', nodes: nodes as NodeId[], direction }
 }
 
@@ -241,23 +241,23 @@ function readJoin({ group, pid }: Record<string, unknown>, bad: Bad): Request | 
   const wrong = wrongGroup(group, longestGroup)
   if (wrong !== undefined) return bad(wrong, 'group')
   if ((group as string).startsWith(viewPrefix)) return bad(`"group" may not begin with ${viewPrefix}`, 'group')
-  if (!isNumber32(pid)) return bad('"pid" is a whole number from 1 to 4294967295', 'pid')
+  if (!isNumber32(pid)) return bad('"pid" must be an integer from 1 to 4294967295', 'pid')
   return { do: 'join', group: group as string, pid }
 }
 
 /** What is wrong with the name of a group, if anything. */
 export function wrongGroup(group: unknown, longest: number): string | undefined {
   if (typeof group !== 'string' || group.length === 0 || Buffer.byteLength(group) > longest)
-    return `"group" is a name of 1 to ${longest} bytes`
+    return `"group" must be a name of 1 to ${longest} bytes`
   // A lone surrogate has no bytes of its own; corosync ends names at a NUL.
-  return /\p{Surrogate}|\0/u.test(group) ? '"group" has a character that no name has' : undefined
+  return /\p{Surrogate}|\0/u.test(group) ? '"group" contains an invalid character' : undefined
 }
 
 function readSend(verb: 'send' | 'view-send', { bodies }: Record<string, unknown>, bad: Bad): Request | BadRequest {
   if (!Array.isArray(bodies) || bodies.length < 1 || bodies.length > mostBodies)
-    return bad(`"bodies" is a list of 1 to ${mostBodies} messages`, 'bodies')
+    return bad(`"bodies" must be a list of 1 to ${mostBodies} messages`, 'bodies')
   const odd = bodies.findIndex(body => typeof body !== 'string' || body.length % 4 !== 0 || !base64.test(body))
-  if (odd >= 0) return bad('a message is bytes in base64, with padding', 'bodies', odd)
+  if (odd >= 0) return bad('a message must be base64 with padding', 'bodies', odd)
   return { do: verb, bodies: bodies.map(body => Buffer.from(body as string, 'base64').toString('latin1')) }
 }
 
@@ -267,21 +267,21 @@ function readViewJoin({ group, remembers }: Record<string, unknown>, bad: Bad): 
   const join = { do: 'view-join', group: group as string } as const
   if (remembers === undefined) return join
   if (typeof remembers !== 'object' || remembers === null || Array.isArray(remembers))
-    return bad('"remembers" is a view: its lineage and its generation', 'remembers')
+    return bad('"remembers" must be a view: its lineage and its generation', 'remembers')
   const extra = Object.keys(remembers).find(name => name !== 'lineage' && name !== 'generation')
   if (extra !== undefined) return bad(`a view has no ${JSON.stringify(extra).slice(0, 40)}`, 'remembers', extra)
   const { lineage, generation } = remembers as Record<string, unknown>
   const [name, round] = typeof lineage === 'string' ? lineage.split('/', 2) : []
   const ring = readRingOfLineage(name ?? '')
   if (!ring || !/^\d{1,9}$/.test(round ?? '') || lineage !== `${name}/${round}` || ring.seq > mostClaimed)
-    return bad('"lineage" is a ring and an exchange in it, as in 1.2c/0', 'remembers', 'lineage')
+    return bad('"lineage" must be a ring and an exchange in it, as in 1.2c/0', 'remembers', 'lineage')
   if (!Number.isInteger(generation) || (generation as number) < 1 || (generation as number) > mostClaimed)
-    return bad(`"generation" is a whole number from 1 to ${mostClaimed}`, 'remembers', 'generation')
+    return bad(`"generation" must be an integer from 1 to ${mostClaimed}`, 'remembers', 'generation')
   return { ...join, remembers: { ring, round: Number(round), generation: generation as number } }
 }
 
 function readViewName({ node }: Record<string, unknown>, bad: Bad): Request | BadRequest {
-  if (!isNumber32(node)) return bad('a node id is a whole number from 1 to 4294967295', 'node')
+  if (!isNumber32(node)) return bad('a node id must be an integer from 1 to 4294967295', 'node')
   return { do: 'view-name', node }
 }
 
@@ -293,21 +293,22 @@ function readResources(verb: string, request: Record<string, unknown>, bad: Bad)
   if (typeof standby !== 'boolean') return bad('"standby" must be true or false', 'standby')
   for (const name of (members[verb] ?? []).filter(one => !['do', 'until', 'standby'].includes(one))) {
     const yesOrNo = name === 'on' || name === 'granted'
-    if (yesOrNo && typeof request[name] !== 'boolean') return bad(`"${name}" is true or false`, name)
-    if (!yesOrNo && (typeof request[name] !== 'string' || request[name] === '')) return bad(`"${name}" is a text`, name)
+    if (yesOrNo && typeof request[name] !== 'boolean') return bad(`"${name}" must be true or false`, name)
+    if (!yesOrNo && (typeof request[name] !== 'string' || request[name] === ''))
+      return bad(`"${name}" must be a string`, name)
   }
   return request as unknown as Request
 }
 
 function readExpected({ votes }: Record<string, unknown>, bad: Bad): Request | BadRequest {
-  if (!isVotes(votes) || votes === 0) return bad(`"votes" is a whole number from 1 to ${mostVotes}`, 'votes')
+  if (!isVotes(votes) || votes === 0) return bad(`"votes" must be an integer from 1 to ${mostVotes}`, 'votes')
   return { do: 'set-expected', votes }
 }
 
 function readVotes({ votes, node }: Record<string, unknown>, bad: Bad): Request | BadRequest {
-  if (!isVotes(votes)) return bad(`"votes" is a whole number from 0 to ${mostVotes}`, 'votes')
+  if (!isVotes(votes)) return bad(`"votes" must be an integer from 0 to ${mostVotes}`, 'votes')
   if (node === undefined) return { do: 'set-votes', votes }
-  if (!isNumber32(node)) return bad('a node id is a whole number from 1 to 4294967295', 'node')
+  if (!isNumber32(node)) return bad('a node id must be an integer from 1 to 4294967295', 'node')
   return { do: 'set-votes', votes, node }
 }
 
@@ -318,14 +319,14 @@ function readDevice(
 ): Request | BadRequest {
   // The array in the message has 255 bytes, the NUL among them.
   if (typeof name !== 'string' || !/^[\x20-\x7e]{1,254}$/.test(name))
-    return bad('"name" is 1 to 254 printable characters of ASCII', 'name')
+    return bad('"name" must be 1 to 254 printable ASCII characters', 'name')
   if (verb === 'device-poll') {
-    if (typeof castsVote !== 'boolean') return bad('"castsVote" is true or false', 'castsVote')
+    if (typeof castsVote !== 'boolean') return bad('"castsVote" must be true or false', 'castsVote')
     const read = typeof ring === 'string' ? readRing(ring) : undefined
-    return read ? { do: verb, name, castsVote, ring: read } : bad('"ring" is a ring as in 1.2c', 'ring')
+    return read ? { do: verb, name, castsVote, ring: read } : bad('"ring" must be a ring id such as 1.2c', 'ring')
   }
   if (verb !== 'device-master-wins') return { do: verb, name }
-  return typeof allowed === 'boolean' ? { do: verb, name, allowed } : bad('"allowed" is true or false', 'allowed')
+  return typeof allowed === 'boolean' ? { do: verb, name, allowed } : bad('"allowed" must be true or false', 'allowed')
 }
 
 function isVotes(value: unknown): value is number {

@@ -54,7 +54,7 @@ export function sayViewEvent(event: ViewEvent): string | undefined {
     case 'Blocks':
       return event.reason === 'Nobody' ? undefined : `no view: ${reasons[event.reason] ?? event.reason}`
     case 'Evicts':
-      return `evicted (${causes[event.cause] ?? event.cause}): ${sayView(event.view.id)} goes on, of ${sayNodes(event.view)}`
+      return `evicted (${causes[event.cause] ?? event.cause}): ${sayView(event.view.id)} continues with ${sayNodes(event.view)}`
     default:
       return undefined
   }

@@ -63,7 +63,7 @@ test('a node tells of its group with views: what is open, what is not and why, a
 
   sim.reach.heal()
   sim.run(6000)
-  expect(lines(3)).toEqual([expect.stringMatching(/^evicted \(behind\): view \d+ of lineage \S+ goes on, of 1 2$/)])
+  expect(lines(3)).toEqual([expect.stringMatching(/^evicted \(behind\): view \d+ of lineage \S+ continues with 1 2$/)])
   expect(views(3)).toMatchObject({ phase: 'stable', standing: 'evicted' })
   sim.hear(3, join)
   sim.run(1000)
@@ -82,11 +82,11 @@ test('a status shows the group, and who has said to have state', () => {
   const shown = printStatus({ node: 1, incarnation: 0, uptime: 0, counters: {}, views })
   expect(shown.split('\n').slice(8, -1)).toEqual([
     'group with views  db',
-    'its state         exchanging',
-    'its process here  dirty',
-    'last view here    view 2 of lineage 1.d/1, of 1 2 3',
-    'said by node      1 dirty, view 2 of lineage 1.d/1',
-    'said by node      2 clean',
+    'group state       exchanging',
+    'local process     dirty',
+    'last local view   view 2 of lineage 1.d/1, of 1 2 3',
+    'reported by node  1 dirty, view 2 of lineage 1.d/1',
+    'reported by node  2 clean',
     'waits for         3',
   ])
 })

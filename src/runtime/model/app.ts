@@ -77,7 +77,7 @@ export function hostApp(model: Model, { self, stack }: Node, ports: AppPorts): A
   }
 
   function after(ms: number, act: () => unknown): () => void {
-    if (!(ms >= 0)) throw new RangeError(`expected milliseconds from 0, found ${ms}`)
+    if (!(ms >= 0)) throw new RangeError(`expected non-negative milliseconds, found ${ms}`)
     if (ended) return () => {}
     const stop = ports.after(ms, () => timers.delete(stop) && call(act))
     timers.add(stop)
@@ -94,7 +94,7 @@ export function hostApp(model: Model, { self, stack }: Node, ports: AppPorts): A
     group: model.nodes[self - 1]?.group ?? '',
     signal: signal => {
       const shape = shapeOf(heard, signal)
-      if (ended) throw new Error(`node ${self} has ended; only \`node.after\` and \`node.sleep\` keep to its time`)
+      if (ended) throw new Error(`node ${self} has stopped; only \`node.after\` and \`node.sleep\` follow its clock`)
       ports.hear(fromPlain(shape, signal, shape.name) as Named)
     },
     on: (kind, listener) => {

@@ -15,7 +15,7 @@ export function openDurable(folder: string, { stack, self }: Node, migrate: Migr
       const lost = Object.entries(kept)
         .flatMap(([machine, fields]) => Object.keys(fields).map(field => `${machine}.${field}`))
         .find(field => !durable.includes(field))
-      return lost === undefined ? kept : `${lost} is kept, and no longer durable`
+      return lost === undefined ? kept : `${lost} is in the stored state, but no longer declared durable`
     },
   })
 }

@@ -83,7 +83,7 @@ export function nodeOf({ name, closed }: Linked, id: NodeId): Node {
 
 async function read(name: string, folder: string | undefined): Promise<{ program: TProgram; model: TModel }> {
   if (folder !== undefined && !statSync(folder, { throwIfNoEntry: false })?.isDirectory())
-    throw new SetupError(`${folder} is no folder of specs`)
+    throw new SetupError(`${folder} is not a folder of specs`)
   const { program, diagnostics, sources } = await loadModels([name], folder)
   if (!program) {
     const errors = diagnostics.filter(one => one.severity === 'error')
@@ -97,7 +97,7 @@ async function read(name: string, folder: string | undefined): Promise<{ program
 async function link(program: TProgram, generated: readonly AnyMachine[]): Promise<(name: string) => AnyMachine> {
   const written = machinesOf(program)
   const stale = generated.find(({ name, hash }) => (written.get(name)?.hash ?? hash) !== hash)
-  if (stale) throw new SetupError(`${stale.name} was generated from another text than its spec has now: run muster gen`)
+  if (stale) throw new SetupError(`${stale.name} was generated from a different version of its spec: run muster gen`)
   const others = await linkMachines(program)
   return name => generated.find(one => one.name === name) ?? others(name)
 }

@@ -49,6 +49,8 @@ function payloadOf(views: ViewSignals, piece: string, from: NodeId): unknown {
   try {
     return (parseNamed(byName([views.multicast]), piece) as Named & { payload: unknown }).payload
   } catch (error) {
-    throw new PortError(`node ${from} multicast what does not fit the spec: ${messageOf(error)}`, { cause: error })
+    throw new PortError(`node ${from} multicast a payload that does not match the spec: ${messageOf(error)}`, {
+      cause: error,
+    })
   }
 }

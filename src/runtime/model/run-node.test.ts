@@ -85,8 +85,8 @@ describe('over TCP', () => {
   const framed = (...texts: string[]) => Buffer.concat(texts.map(text => frame(Buffer.from(text))))
   test.each([
     ['refused 127.0.0.1', Buffer.from('GET / HTTP/1.0\r\n\r\n')],
-    ['greets with "muster/1 Other 2 1"', framed('muster/1 Other 2 1')],
-    ['lost node 2: it sent what is no message', framed('muster/1 Feed 2 1', '[')],
+    ['handshake "muster/1 Other 2 1"', framed('muster/1 Other 2 1')],
+    ['lost node 2: it sent a malformed message', framed('muster/1 Feed 2 1', '[')],
     ['more than 1048576 bytes', Buffer.concat([framed('muster/1 Feed 2 1'), Buffer.from('huge')])],
   ])('a connection is closed: %s', async (why, bytes) => {
     const { start, port, logged } = await cluster('Feed')
@@ -117,9 +117,9 @@ describe('a node does not start', () => {
     ['address for node 9', { addresses: { 9: '127.0.0.1' } }],
     ['and so is node 2', { addresses: { 1: '127.0.0.1:7402' } }],
     ['an address that the others reach', { addresses: { 2: '[::1]:7402' } }],
-    ['there is no port 70000', { addresses: { 2: '127.0.0.1:70000' } }],
+    ['invalid port 70000', { addresses: { 2: '127.0.0.1:70000' } }],
     ['expected host or host:port', { addresses: { 2: 'a:b' } }],
-    ['UDP does not keep', { transport: 'udp' }],
+    ['UDP does not provide', { transport: 'udp' }],
   ])('%s', async (why, options) => {
     await expect((await cluster('Feed')).start(1, options)).rejects.toThrow(why)
   })
@@ -127,7 +127,7 @@ describe('a node does not start', () => {
   test.each(['Feed', 'Tickets'])('twice, in %s', async name => {
     const { start } = await cluster(name)
     await start(1)
-    await expect(start(1)).rejects.toThrow('the port is taken')
+    await expect(start(1)).rejects.toThrow('the port is in use')
   })
 
   test('without its extern functions, or with stale generated code', async () => {
@@ -138,9 +138,9 @@ describe('a node does not start', () => {
   })
 
   test.each([
-    ['Dispenser.last: expected a whole number from 0 to 3', 'last: int', 'last: 0..3', { last: 3 }],
-    ['no Dispenser.more is kept', 'last: int', 'more: int = 0 last: int', { last: 7, more: 1 }],
-    ['Dispenser.last is kept, and no longer durable', 'durable', 'state', {}],
+    ['Dispenser.last: expected an integer from 0 to 3', 'last: int', 'last: 0..3', { last: 3 }],
+    ['Dispenser.more is missing from the stored state', 'last: int', 'more: int = 0 last: int', { last: 7, more: 1 }],
+    ['Dispenser.last is in the stored state, but no longer declared durable', 'durable', 'state', {}],
   ])('until its state is migrated: %s', async (why, before, after, Dispenser) => {
     const { start, edited } = await cluster('Tickets')
     await (await start(1)).stop()

@@ -30,9 +30,11 @@ function readAuthkey(file: string): Authkey {
     const bytes = Buffer.alloc(most + 1)
     const size = readSync(at, bytes, 0, most + 1, 0)
     if ((mode & 0o077) !== 0)
-      throw new Error(`${file}: others than its owner can read or change this key (mode ${(mode & 0o777).toString(8)})`)
+      throw new Error(
+        `${file}: users other than the owner can read or change this key (mode ${(mode & 0o777).toString(8)})`,
+      )
     if (size < fewest) throw new Error(`${file}: ${size} bytes are too few for a key; corosync-keygen writes 256`)
-    if (size > most) throw new Error(`${file}: more than ${most} bytes are no key`)
+    if (size > most) throw new Error(`${file}: a key must not exceed ${most} bytes`)
     return authkey(Uint8Array.from(bytes.subarray(0, size)))
   } finally {
     closeSync(at)

@@ -290,7 +290,7 @@ describe('files of keys', () => {
   })
   test.each([
     ['short', 31, 0o400, 'too few'],
-    ['long', 4097, 0o400, 'more than 4096'],
+    ['long', 4097, 0o400, 'not exceed 4096'],
     ['open', 256, 0o440, 'mode 440'],
   ])('%s is refused by name', (name, size, mode, why) => {
     expect(() => readAuthkeys([file(name, new Uint8Array(size), mode)])).toThrow(new RegExp(`${name}.*${why}`))

@@ -37,7 +37,7 @@ export function createFollower(
       parent = undefined
     },
     Missed: () => {
-      log('missed', 'messages are missing: no parent had them any more')
+      log('missed', 'messages were lost: no parent still had them')
       for (const client of clients) tell(client, '{"event":"missed"}')
     },
     Regular: signal => {

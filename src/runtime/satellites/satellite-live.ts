@@ -23,14 +23,14 @@ export interface SatelliteOptions extends DaemonOptions {
 
 export type SatelliteLive = Daemon
 
-const unanswered = (): string => 'a satellite has process groups, and nothing else: ask a node of the ring'
+const unanswered = (): string => 'a satellite serves only process groups: send this request to a ring node'
 
 /** Rejects, with everything closed again, when the key, the address, the state folder or the control socket is unavailable. */
 export async function startSatellite(options: SatelliteOptions): Promise<SatelliteLive> {
   const { node, conf, log } = options
   const own = node.stack.machines.find(machine => machine.name === 'Satellite')
   const [key] = readAuthkeys([options.key])
-  if (!own || !key) throw new TypeError(`${node.stack.name} is no satellite`)
+  if (!own || !key) throw new TypeError(`${node.stack.name} is not a satellite`)
   return startDaemon(options, unanswered, async daemon => {
     const count = counters()
     let host: ServedHost | undefined
@@ -54,7 +54,7 @@ export async function startSatellite(options: SatelliteOptions): Promise<Satelli
       { ...groups, requests },
       follower,
     ])
-    log('started', `started for the ${incarnation + 1}. time, on ${conf.address}:${conf.port}; waits for a parent`)
+    log('started', `process start ${incarnation + 1} on ${conf.address}:${conf.port}; waiting for a parent`)
   })
 }
 

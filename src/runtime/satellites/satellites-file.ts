@@ -32,8 +32,7 @@ const highestId = 0xffff_ffff
 export function readSatellitesFile(file: string): SatellitesFile | Mistakes {
   let text: string
   try {
-    if (statSync(file).size > largest)
-      return { wrong: [`${file}: more than ${largest} bytes are no list of satellites`] }
+    if (statSync(file).size > largest) return { wrong: [`${file}: a satellites file must not exceed ${largest} bytes`] }
     text = readFileSync(file, 'utf8')
   } catch (error) {
     return { wrong: [`${file}: cannot be read: ${(error as Error).message}`] }
@@ -59,26 +58,27 @@ export function parseSatellites(text: string, file: string): SatellitesFile | Mi
     if (!first) continue
     if (first.text === 'key') {
       const [name, extra] = rest
-      if (!name) refuse(first, 'key wants the file of the key: key /etc/corosync/authkey')
-      else if (extra) refuse(extra, 'the key is one file')
-      else if (key !== undefined) refuse(first, 'the key is there already')
+      if (!name) refuse(first, 'expected a key file, as in: key /etc/corosync/authkey')
+      else if (extra) refuse(extra, 'expected only one key file')
+      else if (key !== undefined) refuse(first, 'duplicate key line')
       else key = path.resolve(path.dirname(file), name.text)
     } else if (first.text === 'satellite') {
       const made = satelliteOf(first, rest, line, refuse)
       if (!made) continue
       const place = `${made.address} ${made.port}`
       const [same, taken] = [satellites.get(made.id), places.get(place)]
-      if (same) refuse(rest[0] as Word, `satellite ${made.id} is there already, in line ${same.line}`)
-      else if (taken !== undefined) refuse(rest[1] as Word, `satellite ${taken} listens there already`)
+      if (same) refuse(rest[0] as Word, `satellite ${made.id} is already defined on line ${same.line}`)
+      else if (taken !== undefined) refuse(rest[1] as Word, `satellite ${taken} already uses this address`)
       else {
         satellites.set(made.id, made)
         places.set(place, made.id)
       }
-    } else refuse(first, `a line begins with key or satellite, not with ${JSON.stringify(first.text.slice(0, 40))}`)
+    } else refuse(first, `expected key or satellite, found ${JSON.stringify(first.text.slice(0, 40))}`)
   }
   if (wrong.length > 0) return { wrong: wrong.slice(0, 20) }
-  if (key === undefined) return { wrong: [`${file}: no line says which key it is: key /etc/corosync/authkey`] }
-  if (satellites.size === 0) return { wrong: [`${file}: there is no satellite: satellite 101 10.0.1.1:5420 1 2`] }
+  if (key === undefined) return { wrong: [`${file}: missing a key line, as in: key /etc/corosync/authkey`] }
+  if (satellites.size === 0)
+    return { wrong: [`${file}: missing a satellite line, as in: satellite 101 10.0.1.1:5420 1 2`] }
   if (satellites.size > mostSatellites) return { wrong: [`${file}: more than ${mostSatellites} satellites`] }
   return { file, key, satellites }
 }
@@ -89,15 +89,15 @@ function satelliteOf(
   line: number,
   refuse: (word: Word, why: string) => void,
 ): SatelliteConf | undefined {
-  if (!id || !at) return void refuse(first, 'satellite wants an id and an address: satellite 101 10.0.1.1:5420 1 2')
+  if (!id || !at) return void refuse(first, 'expected an id and an address, as in: satellite 101 10.0.1.1:5420 1 2')
   const ids = [id, ...parents]
   const bad = ids.find(word => idOf(word) === undefined)
-  if (bad) return void refuse(bad, `an id is a whole number from 1 to ${highestId}, not ${JSON.stringify(bad.text)}`)
+  if (bad) return void refuse(bad, `an id must be an integer from 1 to ${highestId}, not ${JSON.stringify(bad.text)}`)
   const twice = parents.find((word, i) => parents.findIndex(one => idOf(one) === idOf(word)) < i)
-  if (twice) return void refuse(twice, `parent ${twice.text} is there already`)
+  if (twice) return void refuse(twice, `duplicate parent ${twice.text}`)
   const place = placeOf(at.text)
   if (!place)
-    return void refuse(at, `${JSON.stringify(at.text)} is no address and port, as in 10.0.1.1:5420 or [::1]:5420`)
+    return void refuse(at, `${JSON.stringify(at.text)} is not an address and port, as in 10.0.1.1:5420 or [::1]:5420`)
   return { id: Number(id.text), ...place, parents: parents.map(word => Number(word.text)), line }
 }
 
@@ -129,8 +129,10 @@ export function againstRing(
   return [...satellites.values()].flatMap(({ id, parents, line }) => {
     const stranger = parents.find(parent => !ring.has(parent))
     return [
-      ...(ring.has(id) ? [`${file}:${line}: satellite ${id} is a node of ${conf}; ids are of one or the other`] : []),
-      ...(stranger === undefined ? [] : [`${file}:${line}: parent ${stranger} is no node of ${conf}`]),
+      ...(ring.has(id)
+        ? [`${file}:${line}: satellite ${id} is a node of ${conf}; satellites and ring nodes need distinct ids`]
+        : []),
+      ...(stranger === undefined ? [] : [`${file}:${line}: parent ${stranger} is not a node of ${conf}`]),
     ]
   })
 }

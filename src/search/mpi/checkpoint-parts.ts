@@ -30,7 +30,7 @@ export function* writeParts(ranks: Ranks, file: string, { part, ...head }: Head 
   if (failed) throw new Error(failed.failed)
   const parts = all.map(one => one.name)
   const unseen = parts.findIndex(name => !existsSync(path.join(folder, name)))
-  if (unseen >= 0) throw new Error(`rank ${unseen} has another ${folder}: it has to be on a shared file system`)
+  if (unseen >= 0) throw new Error(`rank ${unseen} sees a different ${folder}: it must be on a shared file system`)
   writeHead(file, { ...head, parts })
   for (const name of readdirSync(folder))
     if (partName.test(name) && !parts.includes(name)) rmSync(path.join(folder, name))
@@ -57,7 +57,7 @@ function writePart(folder: string, rank: number, part: Part): string {
 export function readPart(file: string, name: string): Part {
   const digest = partName.exec(name)?.[1]
   const at = path.join(folderOf(file), name)
-  if (digest === undefined || !existsSync(at)) throw new Error(`${file} is not whole: its part ${at} is missing`)
+  if (digest === undefined || !existsSync(at)) throw new Error(`${file} is incomplete: part ${at} is missing`)
   const hash = createHash('sha256')
   for (const chunk of chunksOf(at)) hash.update(Int32Array.of(chunk.length)).update(chunk)
   if (hash.digest('hex') !== digest) throw damaged(at)
@@ -86,5 +86,5 @@ function* chunksOf(file: string): Part {
 }
 
 function damaged(file: string): Error {
-  return new Error(`${file} is damaged: it is not as it was written`)
+  return new Error(`${file} is damaged: its content changed after it was written`)
 }

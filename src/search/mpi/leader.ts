@@ -36,7 +36,7 @@ export class Leader {
 
   /** Says that the other ranks have no part in something. */
   alone(what: string): void {
-    process.stderr.write(`muster: ${what} is not spread over ranks: rank 0 of ${this.size} does it alone\n`)
+    process.stderr.write(`muster: ${what} is not distributed: rank 0 of ${this.size} runs it alone\n`)
   }
 
   dismiss(): Promise<void> {

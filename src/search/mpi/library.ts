@@ -68,7 +68,7 @@ export async function openMpi({ libraries, packages, size }: Launch): Promise<Mp
     const mpi = initialized(library, abiOf(library))
     if (size === undefined || mpi.size === size) return mpi
     mpi.finalize()
-    return `${name} sees ${mpi.size} of ${size} ranks: it is not this launcher's library. Name that in MUSTER_MPI_LIBRARY`
+    return `${name} sees ${mpi.size} of ${size} ranks: it is not this launcher's library. Set MUSTER_MPI_LIBRARY`
   }
   return `cannot load the MPI library ${libraries[0]}: install its package (${packages}), or name the file in MUSTER_MPI_LIBRARY\n  ${errors[0]}`
 }

@@ -7,6 +7,8 @@ export async function onRanks(tasks: () => Promise<readonly AnyTask[]>, verb: Ve
   const launch = launchOf(process.env)
   if (launch) return (await import('./rank.ts')).asRank(launch, await tasks(), verb)
   if (lacksManager(process.env))
-    process.stderr.write('muster: each task works alone; to make them ranks, give srun --mpi=pmix or --mpi=pmi2\n')
+    process.stderr.write(
+      'muster: each task runs independently; to make them ranks, use srun --mpi=pmix or --mpi=pmi2\n',
+    )
   return verb()
 }

@@ -28,7 +28,7 @@ export function spreadExplorer(
     if (refused.length > 0) return refusal(closed, refused)
     const what = notSpread(closed, limits)
     if (what !== undefined) {
-      if (resumed && 'parts' in resumed) return refusal(closed, [`a checkpoint of several ranks goes without ${what}`])
+      if (resumed && 'parts' in resumed) return refusal(closed, [`a multi-rank checkpoint cannot be used with ${what}`])
       leader?.alone(`${model.name}: ${what}`)
       return exploreModel(model, program, machineOf, { ...limits, ...(resumed && { resumed }) })
     }

@@ -29,9 +29,9 @@ export function judgeKnet(
   if (knet.frames === 0) return undetermined({ ...judged, notes: [] }, sayLocked(survey, keys))
   const told = { ...judged, knet, notes: [...judged.notes, ...notesOf(unread)] }
   if (judged.judgement !== 'rejected' && unread.sealed > knet.frames)
-    return undetermined(told, `most of it cannot be opened; ${keyFile}`)
+    return undetermined(told, `most of it cannot be decrypted; ${keyFile}`)
   if (judged.judgement === 'undetermined' && judged.reasons[0] === nothingToRead)
-    return undetermined(told, 'this is knet, but there is no message of a ring in it')
+    return undetermined(told, 'this is knet traffic without Totem messages')
   return told
 }
 
@@ -41,14 +41,14 @@ function undetermined(judged: CaptureJudgement, reason: string): CaptureJudgemen
 
 function sayLocked({ signed }: Survey, keys: readonly Uint8Array[]): string {
   const found = signed ? 'this is knet, signed' : 'this looks like knet, encrypted'
-  return `${found}${keys.length === 0 ? ': give --authkey FILE' : ', but not with a key that was given'}; ${keyFile}`
+  return `${found}${keys.length === 0 ? ': pass --authkey FILE' : ', but not with any of the given keys'}; ${keyFile}`
 }
 
 function notesOf(unread: Readonly<Record<Unread, number>>): string[] {
   const notes = [
-    ['of knet, but damaged or sealed with another key (give --authkey once for each key)', unread.sealed],
-    ['messages of knet that cannot be decompressed', unread.damaged],
-    ["of knet, but not on the ring's channel", unread['other channel']],
+    ['knet packets that are damaged or use another key (pass --authkey once per key)', unread.sealed],
+    ['knet messages that cannot be decompressed', unread.damaged],
+    ['knet packets outside the Totem channel', unread['other channel']],
   ] as const
   return notes.filter(([, count]) => count > 0).map(([what, count]) => `${what}: ${count}`)
 }

@@ -107,7 +107,7 @@ describe('the story', () => {
     expect(during(left, failover)).toEqual([
       '+3.0 s  link 0 goes down: node 1 gets no answer from 2',
       'messages of node 1 move to link 1, the first at +5.0 s',
-      'ring 1.5 goes on: no new membership',
+      'ring 1.5 continues: no membership change',
       '+8.0 s  link 0 is up, after 5.0 s',
     ])
   })
@@ -116,7 +116,7 @@ describe('the story', () => {
     const gathers = (second: number) => (second === 6 ? formed.flatMap((one, i) => carried(one, i, 1, second)) : [])
     expect(during(1, gathers)).toContain('the membership changes meanwhile: ring 1.5')
     expect(during(1, second => (second < 3 ? failover(second) : []))).toContain(
-      'the token of ring 1.5 is last passed on at +2.0 s',
+      'the token of ring 1.5 is last forwarded at +2.0 s',
     )
     expect(during(2, failover)).toEqual([])
   })

@@ -19,7 +19,7 @@ export function tellKnet(story: KnetStory): string[] {
   const events = eventsOf(story).sort((a, b) => a.after - b.after)
   return [
     `knet: ${setup.join(', ')}`,
-    ...(events.length > 0 ? [`what happened, from ${new Date(begin / 1000).toJSON()} on:`] : []),
+    ...(events.length > 0 ? [`timeline from ${new Date(begin / 1000).toJSON()}:`] : []),
     ...events
       .slice(0, mostTold)
       .flatMap(({ after, lines }) => lines.map((line, i) => `${(i === 0 ? at(after) : '').padStart(10)}  ${line}`)),
@@ -34,9 +34,9 @@ function eventsOf(story: KnetStory): Event[] {
   return [
     ...crypto.slice(1).map(({ name, after }) => event(after, `the first packet that is ${name}`)),
     ...rings.flatMap(({ ring, members, from }) =>
-      members ? [event(from, `ring ${ring} is formed of ${named('node', members)}`)] : [],
+      members ? [event(from, `ring ${ring} forms with ${named('node', members)}`)] : [],
     ),
-    ...leaves.map(({ node, after }) => event(after, `node ${node} says that it leaves`)),
+    ...leaves.map(({ node, after }) => event(after, `node ${node} sends a leave message`)),
     ...failures.map(one => event(one.from, sayFailure(one), ...sayMoves(one.outages), ...sayEffect(one, story))),
     ...failures
       .filter(one => one.ended)
@@ -73,10 +73,10 @@ function sayMoves(outages: readonly Outage[]): string[] {
 }
 
 function sayEffect({ kept, formed, from, until }: LinkFailure, { rings }: KnetStory): string[] {
-  if (kept !== undefined) return [`ring ${kept} goes on: no new membership`]
+  if (kept !== undefined) return [`ring ${kept} continues: no membership change`]
   if (formed.length > 0) return [`the membership changes meanwhile: ${named('ring', formed)}`]
   const before = rings.findLast(one => one.from <= from && one.until < until)
-  return before ? [`the token of ring ${before.ring} is last passed on at ${at(before.until)}`] : []
+  return before ? [`the token of ring ${before.ring} is last forwarded at ${at(before.until)}`] : []
 }
 
 const span = (microseconds: number) => `${(microseconds / 1e6).toFixed(1)} s`

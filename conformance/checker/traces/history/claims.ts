@@ -64,7 +64,7 @@ function excuseOf(other: TModel, { model, program, machineOf }: Subject): string
   const configs = (one: TModel) => close(one, program, machineOf).nodes.flatMap(node => node.contexts)
   const [ours, theirs] = [configs(model), configs(other)]
   if (ours.length !== theirs.length || ours.some((one, i) => !same(one, theirs[i])))
-    return `${other.name} has other nodes or configurations than ${model.name}`
+    return `${other.name} differs from ${model.name} in its nodes or configurations`
   const allowed = libertiesOf(other.world)
   const covers = libertiesOf(model.world).every(one => allowed.includes(one))
   return covers ? undefined : `the world of ${other.name} allows less than that of ${model.name}`
@@ -119,7 +119,7 @@ function ofMonitor({ name, handlers }: TMachine, { model, groups, partial, incom
   const timed = tick !== undefined && handlers.some(one => one.shape?.name === tick)
   return {
     ...{ name, model, groups, fields: [], monitors: [name], local: false, excuse: undefined, doubt: incomplete },
-    obstacle: timed ? `it hears ${tick}, which only a simulated world says` : partial,
+    obstacle: timed ? `it handles ${tick}, which only a simulation emits` : partial,
   }
 }
 
@@ -130,7 +130,7 @@ function ofProperty(property: TProperty, { model, groups, partial, incomplete }:
   const over = property.temporal === 'always' && monitors.length === 0 ? universalOver(condition) : undefined
   const empty = over?.find(group => groups.get(group)?.length === 0)
   const network = reads.some(one => one.network)
-    ? 'it speaks of the network or of pauses, which no trace has'
+    ? 'it refers to the network or to pauses, which traces do not record'
     : undefined
   return {
     ...{

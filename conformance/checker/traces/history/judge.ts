@@ -61,9 +61,7 @@ function findingOf(claim: Claim, subject: Subject, order: Order): Finding {
 function notesOn({ model: { name, world } }: Subject, { notes, repeated: [copy] }: Order): string[] {
   const all = [...notes]
   if (copy && world.duplicating === 0)
-    all.push(
-      `the network: the message of ${placeOf(copy)} arrives more often than it is sent, which it never does in ${name}`,
-    )
-  if (world.clocks) all.push('how long timers and messages took')
+    all.push(`the network: the message of ${placeOf(copy)} is duplicated, which ${name} does not allow`)
+  if (world.clocks) all.push('the timing of timers and messages')
   return all
 }

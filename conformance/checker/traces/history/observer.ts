@@ -103,7 +103,7 @@ export class Observer {
         if (refused)
           failed ??= {
             ...{ property: refused.property, site: machine.sites[refused.site] },
-            why: `the monitor ${machine.name} refuses ${show(signal)} at node ${at}`,
+            why: `the monitor ${machine.name} rejects ${show(signal)} at node ${at}`,
             seen: sayMonitor(machine.name, monitors[i] as MachineState),
           }
         monitors[i] = state

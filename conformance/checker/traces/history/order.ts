@@ -27,7 +27,7 @@ export function orderOf(history: History, duplicating: boolean): Order {
     const order = merged(history, by, one => duplicating || (spare.get(one) ?? 0) < 0)
     const [early] = order.stuck
     if (!early) return { ...order, notes }
-    notes.push(`the order of the ${by}: by it the message of ${placeOf(early)} arrives before it is sent`)
+    notes.push(`the order of the ${by}: in that order the message of ${placeOf(early)} arrives before it is sent`)
   }
   const order = merged(history, 'messages', () => true)
   return { ...order, notes: order.stuck.length > 0 ? [] : notes }

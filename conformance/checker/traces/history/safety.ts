@@ -29,7 +29,7 @@ export function judgeSafety(observer: Observer, history: History, order: Order):
     if (unsure && !(certain && mortal)) break
     const other = search(reading)
     if (!other.violation && certain && mortal) return held(other, words)
-    const hint = certain ? `${model.name} has no crashes` : 'a line with "stop" or "crash" would tell'
+    const hint = certain ? `${model.name} has no crashes` : 'a line with "stop" or "crash" would decide it'
     if (!other.violation) unsure ??= `not ${words}; ${hint}`
     else if (mortal) unsure ??= ofOrder(other)
   }
@@ -44,10 +44,10 @@ export function judgeSafety(observer: Observer, history: History, order: Order):
   return { outcome: 'violated', detail: `at ${placeOf(step)}`, rejection }
 }
 
-const remedy = 'write times of one clock, or one file for all nodes'
+const remedy = 'log timestamps from one clock, or use one file for all nodes'
 
 function held({ complete, asked }: Searched, words?: string): Finding {
-  if (!asked) return { outcome: 'not judged', detail: 'the members of the views never all heard the same' }
+  if (!asked) return { outcome: 'not judged', detail: 'the members of the views never all received the same messages' }
   const some = complete ? '' : `in the orders that were tried; the traces allow too many (${remedy})`
   return { outcome: 'held', detail: [words, some].filter(Boolean).join(', ') }
 }

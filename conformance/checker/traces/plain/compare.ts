@@ -53,17 +53,22 @@ export function outputMismatch(
     const meant = missing.filter(one => one.message.kind === extra.message.kind)
     const expected =
       missing.length === 0 && due.length > 0 ? `only ${sayAll(due)}` : sayAll(meant.length > 0 ? meant : missing)
-    return { place: extra.entry, why: 'the program does what the spec does not', expected, found: sayOutput(extra) }
+    return {
+      place: extra.entry,
+      why: 'the program has an effect that the spec does not have',
+      expected,
+      found: sayOutput(extra),
+    }
   }
   if (missing.length > 0 && !last) {
     const found = outputs.length > 0 ? `only ${sayAll(outputs)}` : 'nothing'
-    return { place: entry, why: 'the program leaves out what the spec does', expected: sayAll(missing), found }
+    return { place: entry, why: 'the program omits an effect of the spec', expected: sayAll(missing), found }
   }
   for (const to of new Set(streams ? outputs.flatMap(one => one.to ?? []) : [])) {
     const [should, did] = [due.filter(one => one.to === to), outputs.filter(one => one.to === to)]
     const early = did.find((one, i) => !same(one.message, should[i]?.message))
     if (early)
-      return { place: early.entry, why: 'a connection keeps the order', expected: sayAll(should), found: sayAll(did) }
+      return { place: early.entry, why: 'a connection delivers in order', expected: sayAll(should), found: sayAll(did) }
   }
   return undefined
 }
@@ -74,7 +79,7 @@ export function stateMismatch(told: Turn['state'], state: NodeState): Mismatch |
     const value = (state[one.machine] as unknown as Record<string, unknown>)[name]
     if (same(value, one.value)) continue
     const [expected, found] = [`${name} = ${show(value)}`, `${name} = ${show(one.value)}`]
-    return { place: one.entry, why: `${name} has another value than by the spec`, expected, found, field: one }
+    return { place: one.entry, why: `${name} differs from the spec`, expected, found, field: one }
   }
   return undefined
 }

@@ -74,7 +74,7 @@ describe('a plain trace', () => {
   test.each([
     [line(2, 'signal', 'Wnat'), 'did you mean Want?'],
     [line(2, 'recieve', 'Grant'), 'did you mean receive?'],
-    [line(1, 'receive', 'Request', { from: 2 }), 'Request.attempt: expected a whole number, found nothing'],
+    [line(1, 'receive', 'Request', { from: 2 }), 'Request.attempt: expected an integer, found nothing'],
     [state({ holdr: null }), 'did you mean holder?'],
     [line(0, 'start'), 'expected a node id'],
     [line(4, 'signal', 'Want'), 'node 4 is not running'],

@@ -36,7 +36,7 @@ export function conformPlain(files: readonly string[], options: PlainOptions): J
     const other = others.slice(0, 8).find(one => by(one).outcomes)
     if (!other) return judgement
     const { rejection, ...rest } = judgement
-    const why = `${placeOf(rejection)} is no step of ${model.name}, but all steps fit ${other.name}: say which ran, with --model`
+    const why = `${placeOf(rejection)} is not a step of ${model.name}, but all steps match ${other.name}: select the model with --model`
     return { ...rest, judgement: 'undetermined', reasons: [why], diagnostics: [] }
   } catch (error) {
     if (!(error instanceof Problem)) throw error
@@ -64,7 +64,10 @@ function modelsFor(lines: Lines, options: PlainOptions): [TModel, ...TModel[]] {
     options,
   )
   if (best) return [best, ...others]
-  throw new Problem(first, 'no model knows the names in these lines: --spec gives the specs, --map translates names')
+  throw new Problem(
+    first,
+    'no model has the names in these lines: select specs with --spec, or translate names with --map',
+  )
 }
 
 function judgeBy(model: TModel, lines: Lines, options: PlainOptions, spoken: ReadonlySet<string>): Judgement {
@@ -93,7 +96,7 @@ function judgeBy(model: TModel, lines: Lines, options: PlainOptions, spoken: Rea
 function spread(steps: readonly Step[]): string[] {
   const files = [...new Set(steps.map(step => step.file))]
   return files.length > 1
-    ? [`whether ${files.join(', ')} are of one run, in this order: all have lines of this node`]
+    ? [`whether ${files.join(', ')} belong to one run, in this order: all have lines of this node`]
     : []
 }
 
@@ -117,7 +120,7 @@ function unsent({ stuck }: Order, history: History, { torn }: Lines, coverage: C
 
 function unreadable({ place: { file, line }, code, message }: Problem, coverage: Coverage): Judgement {
   const diagnostics = [{ severity: 'error', code, message, file, span: { start: 0, end: 1, line, column: 1 } } as const]
-  return { judgement: 'undetermined', reasons: ['a trace cannot be understood'], diagnostics, ...coverage }
+  return { judgement: 'undetermined', reasons: ['a trace cannot be parsed'], diagnostics, ...coverage }
 }
 
 function coverageOf(history: History, steps: readonly Step[]): Coverage {
@@ -139,13 +142,13 @@ function notesOn({ torn, skipped, entries }: Lines, replays: readonly Replayed[]
       ? [`${what}: ${all.slice(0, 5).join(', ')}${all.length > 5 ? `, and ${all.length - 5} more` : ''}`]
       : []
   return [
-    ...list('lines that are no events', skipped > 0 ? [skipped] : []),
-    ...list('torn lines', torn.map(placeOf)),
+    ...list('lines that are not events', skipped > 0 ? [skipped] : []),
+    ...list('truncated lines', torn.map(placeOf)),
     ...list(
-      'steps that a crash may have cut short',
+      'steps that a crash may have interrupted',
       replays.flatMap(one => one.unfinished),
     ),
-    ...list('signals that a node never writes', [...new Set(replays.flatMap(one => [...one.unlogged]))]),
+    ...list('signals that a node never logs', [...new Set(replays.flatMap(one => [...one.unlogged]))]),
     ...list(
       'the recorded states of the generated nodes',
       [...entries].flatMap(([node, all]) => (all[0]?.generated ? [node] : [])),

@@ -64,7 +64,7 @@ export function entryOf(json: Members, place: Place, mapping: Mapping, spoken: R
   const name = hasName ? (implied ?? translated(mapping, wordIn(get('name')) ?? '')) : ''
   // A line that names something of the spec is meant for us: to skip it would blame the program for a later one.
   if (name === null || ((!event || get('node') === undefined) && !spoken.has(folded(name)))) return undefined
-  if (!event) throw new Unreadable(`a trace has no event ${show(word)}; ${choices(word, eventKinds)}`)
+  if (!event) throw new Unreadable(`unknown event ${show(word)}; ${choices(word, eventKinds)}`)
   if (hasName && name === '') throw new Unreadable(`"${event}" needs a "${mapping.keys.get('name') ?? 'name'}"`)
   if (!isShallow(json, deepest)) throw new Unreadable(`values are nested more than ${deepest} deep`)
   const [node, time] = [nodeIn(get('node'), mapping, 'node'), timeIn(get('time'))]

@@ -27,7 +27,7 @@ function inputLine(input: TraceInput, { model, stack, config }: Header): Members
     case 'stop':
       return { event: 'stop' }
     case 'configure':
-      throw new Unreadable('a change of configuration can only be judged by the text that recorded it')
+      throw new Unreadable('a reconfiguration can be checked only against the spec version that recorded it')
   }
 }
 

@@ -43,12 +43,12 @@ export function choices(word: string, known: readonly string[]): string {
 }
 
 const sections: Readonly<Record<string, readonly [expected: string, fits: (json: unknown) => boolean]>> = {
-  keys: ['a text such as "msg.type"', json => typeof json === 'string'],
+  keys: ['a string such as "msg.type"', json => typeof json === 'string'],
   events: [
     `null or one of ${eventKinds.join(', ')}`,
     json => json === null || (typeof json === 'string' && eventKinds.some(kind => kind === json.split(' ')[0])),
   ],
-  nodes: ['a node id from 1 on', isNodeId],
+  nodes: ['a node id of at least 1', isNodeId],
   names: ['a name of the spec, or null', json => json === null || typeof json === 'string'],
 }
 
@@ -64,7 +64,7 @@ export function parseMapping(text: string, file: string): Mapping | string {
   } catch {
     return at(firstError(text), 'not JSON')
   }
-  if (!isObject(json)) return at(0, 'a mapping is a JSON object')
+  if (!isObject(json)) return at(0, 'a mapping must be a JSON object')
   const [wrong] = mistakesIn(json)
   if (wrong) return at(placeOf(text, wrong[0]), wrong[1])
   const section = <T>(name: string) => new Map(Object.entries((json[name] ?? {}) as Record<string, T>))

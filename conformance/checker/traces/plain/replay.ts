@@ -93,7 +93,10 @@ class Replay {
     )
     const left = distinct(next.filter(one => !one.rejection))
     if (left.length > mostCandidates)
-      throw new Problem(entry, 'too many crashes leave open what is on disk: write "state" after each start')
+      throw new Problem(
+        entry,
+        'after this many crashes the persistent state is ambiguous: log "state" after each start',
+      )
     this.#candidates = left.length > 0 ? left : next
     return left.length > 0
   }
@@ -123,7 +126,7 @@ class Replay {
     const lost = stateMismatch(told, state)
     if (!lost) return this.#step({ ...from, state }, turn, { ...step, kept })
     const rejection = rejectionAt(step, {
-      why: 'it comes back with what it did not save',
+      why: 'it restarts with state that it did not store',
       expected: lost.expected,
       found: lost.found,
     })
@@ -190,7 +193,7 @@ function stepOf(
     return { made, act: input.kind === 'start' ? act : { ...act, input: { ...input, left } } }
   } catch (error) {
     if (!(error instanceof Breach)) throw error
-    return { why: `the spec breaks off at ${error.message}` }
+    return { why: `runtime error in the spec at ${error.message}` }
   }
 }
 
@@ -202,5 +205,5 @@ function leftIn(entry: Entry, { kind }: Named): number {
   }))
   const ms = named(told, kind)?.ms
   if (Number.isFinite(ms)) return Math.floor(ms as number)
-  throw new Problem(entry, `the spec asks left(${kind}) in this step: write "left": {"${kind}": milliseconds}`)
+  throw new Problem(entry, `the spec reads left(${kind}) in this step: log "left": {"${kind}": milliseconds}`)
 }

@@ -94,7 +94,7 @@ function configured(
       const own = given.filter(one => one.machine === i).map(({ field, value }) => [field.name, value])
       const made = machine.configure(self, Object.fromEntries([...defaults(machine.name), ...own]))
       if ('refused' in made)
-        throw new Unreadable(`${machine.name} refuses its configuration: ${made.refused.join('; ')}`)
+        throw new Unreadable(`${machine.name} rejects its configuration: ${made.refused.join('; ')}`)
       return { self, config: made.config }
     })
     return { stack: words.stack, self, contexts }

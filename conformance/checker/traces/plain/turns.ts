@@ -31,7 +31,7 @@ export function* turnsOf(entries: readonly Entry[], words: Vocabulary, spoken: R
   for (let from = 0, to = 1; from < entries.length; from = to++) {
     const entry = entries[from] as Entry
     if (!running && entry.event !== 'start')
-      throw new Problem(entry, `node ${entry.node} is not running here: each life begins with the event "start"`)
+      throw new Problem(entry, `node ${entry.node} is not running here: each incarnation begins with the event "start"`)
     running = entry.event !== 'stop' && entry.event !== 'crash'
     while (running && follows(entries[to])) to++
     const lines = entries.slice(from, to)
@@ -52,7 +52,7 @@ function actOf(entry: Entry, words: Vocabulary): Step['act'] {
   const { event, name, mapping } = entry
   if (event === 'stop' || event === 'crash') return event
   if (event !== 'receive' && event !== 'signal' && event !== 'timer') return { input: { kind: 'start' } }
-  const all = meanings(words[event], name, `${words.stack.name} takes no ${event === 'receive' ? 'message' : event}`)
+  const all = meanings(words[event], name, `${words.stack.name} handles no ${event === 'receive' ? 'message' : event}`)
   const value = namedIn(all[0].thing, member(entry, 'fields'), mapping)
   if (event === 'signal') return { input: { kind: 'signal', signal: value } }
   if (event === 'timer')

@@ -39,7 +39,7 @@ export function nodeIn(json: unknown, { nodes }: Mapping, path: string): NodeId 
   const word = typeof json === 'string' || typeof json === 'number' ? String(json) : ''
   const id = nodes.get(word) ?? (/^\d+$/.test(word) ? Number(word) : undefined)
   if (isNodeId(id)) return id
-  throw unfit(path, 'a node id from 1 on, or one of the "nodes" of a mapping', json)
+  throw unfit(path, 'a node id of at least 1, or one of the "nodes" of a mapping', json)
 }
 
 function unfit(path: string, expected: string, json: unknown): Unreadable {

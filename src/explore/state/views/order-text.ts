@@ -52,7 +52,7 @@ export function orderText(order: RingOrder, id: (member: number) => number): str
   const inOrder = heard.every((one, i) => i === 0 || one >= (heard[i - 1] as number))
   const late = order.flatMap((one, i) => {
     const before = isTurn(one) ? heardIn(order.slice(0, i)) : []
-    return before.length > 0 ? [`${id(turn(one))} speaks after it has heard ${ids(before)}`] : []
+    return before.length > 0 ? [`${id(turn(one))} sends after receiving from ${ids(before)}`] : []
   })
   const told = [...(inOrder && late.length === 0 ? [] : [`messages in the order ${ids(heard)}`]), ...late]
   return told.length > 0 ? told.join('; ') : undefined
@@ -71,5 +71,5 @@ export function openText(
 /** And of one that is given up. */
 export function brokenText(members: readonly number[], order: RingOrder, id: (member: number) => number): string {
   const heard = heardIn(order).map(id).join(', ')
-  return `the ring {${members.map(id).join(', ')}} breaks ${heard ? `after the messages of ${heard}` : 'before any message'}`
+  return `the ring {${members.map(id).join(', ')}} is interrupted ${heard ? `after the messages of ${heard}` : 'before any message'}`
 }

@@ -112,7 +112,7 @@ export class RingOrders {
     for (let at = 0; at < queue.length; at++) {
       const course = queue[at] as Course
       if (at % 64 === 63) this.#pulse()
-      if (at > mostCourses) return [this.#endOf(ring, course, 'a ring has more courses than are looked at')]
+      if (at > mostCourses) return [this.#endOf(ring, course, 'a ring has too many interleavings to explore')]
       const done = stops
         ? course.modes.every(mode => mode === over)
         : course.queues.every(one => one.length === 0) && !course.mute.includes(true)

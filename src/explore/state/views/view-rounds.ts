@@ -90,7 +90,7 @@ export class ViewRounds {
       },
       left: () => {}, // monitors were told with the rest of the step
     }
-    if (!go(states, rules)) breach ??= 'the members of a view answer each other without end'
+    if (!go(states, rules)) breach ??= 'livelock: the members of a view never stop replying to each other'
     const next = members.map(node => states.get(node) as number)
     return { next, heard, ...(breach !== undefined && { breach }) }
   }

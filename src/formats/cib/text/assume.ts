@@ -79,7 +79,7 @@ function shapeResources(draft: Draft, status: Status): void {
   if (unknown[0])
     draft.assume(
       unknown[0],
-      `the text does not show the configuration of ${some(names)}: assumed are default options, a monitor, and interleaved clones`,
+      `the text does not show the configuration of ${some(names)}: assuming default options, a monitor, and interleaved clones`,
     )
   // Members that are added on the way are visited, too.
   for (const [id, one] of draft.resources) {
@@ -130,7 +130,7 @@ function nodes(draft: Draft, status: Status): void {
       add(one.attributes.attribute === '#uname' ? one.attributes.value : one.attributes.node, one)
     for (const one of draft.resources.values()) for (const name of fencedBy(one)) add(name, one)
     for (let n = 1; draft.nodes.size < 2; n++) add(`node${n}`, top)
-    draft.assume(top, `the text does not list the nodes: assumed are ${some([...draft.nodes.keys()].sort())}`)
+    draft.assume(top, `the text does not list the nodes: assuming ${some([...draft.nodes.keys()].sort())}`)
   }
   const ids = new Set([...draft.nodes.values()].map(one => one.attributes.id))
   let next = 1
@@ -160,10 +160,10 @@ function fencing(draft: Draft, status: Status): void {
     return
   const silent = 'the text shows neither a fence device nor stonith-enabled'
   if (status.active.length === 0 && (status.idle || draft.complete.has('resources'))) {
-    draft.assume(top, `${silent}, and nothing runs: assumed is the default, true`)
+    draft.assume(top, `${silent}, and nothing runs: assuming the default, true`)
   } else if (draft.complete.has('resources')) {
     draft.setProperties(pairsAt(status.at ?? top, { 'stonith-enabled': 'false' }))
-    draft.assume(top, `${silent}, and yet resources run: assumed is stonith-enabled=false`)
+    draft.assume(top, `${silent}, and yet resources run: assuming stonith-enabled=false`)
   } else if (!draft.resources.has(device)) {
     const resource = draft.define('primitive', device, top, { class: 'stonith', type: 'fence_unknown' })
     addMonitors(resource, false)
@@ -210,7 +210,7 @@ function promotion(draft: Draft, status: Status): void {
         })
     draft.assume(
       clone,
-      'the text has no promotion scores: assumed is that any node may be promoted, and that agents prefer one that is',
+      'the text has no promotion scores: assuming that any node may be promoted, and that agents prefer one that already is',
     )
   }
 }

@@ -34,7 +34,7 @@ export function readCommand(given: readonly Word[], at: Place, draft: Draft): st
     words.end()
     return undefined
   }
-  throw new NotUnderstood(at, `"${texts.slice(0, 3).join(' ').slice(0, 60)}" is not among the commands that are read`)
+  throw new NotUnderstood(at, `unsupported command "${texts.slice(0, 3).join(' ').slice(0, 60)}"`)
 }
 
 function withoutFlags(words: readonly Word[]): { rest: Word[]; flags: Map<string, string> } {

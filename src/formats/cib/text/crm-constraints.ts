@@ -92,7 +92,7 @@ function between(name: string, head: Attributes, words: Words, suffix: string, s
 function party(word: string, suffix: string, { start }: Words): readonly [string, string | undefined] {
   const [id = '', qualifier] = word.split(':')
   if (qualifier !== undefined && !(suffix === 'role' ? roles : actions).test(qualifier))
-    throw new NotUnderstood(start, `"${qualifier.slice(0, 60)}" is no ${suffix}`)
+    throw new NotUnderstood(start, `"${qualifier.slice(0, 60)}" is not a valid ${suffix}`)
   return [id, suffix === 'role' ? capitalised(qualifier) : qualifier?.toLowerCase()]
 }
 

@@ -12,7 +12,7 @@ export function readCrm(words: Words, draft: Draft): void {
   const keyword = words.need('a statement of crm configure')
   const constraint = entry(crmConstraints, keyword)?.(words)
   const read = entry(statements, keyword)
-  if (!constraint && !read) throw new NotUnderstood(words.start, `crm configure ${keyword} is not read`)
+  if (!constraint && !read) throw new NotUnderstood(words.start, `crm configure ${keyword} is not supported`)
   read?.(words, draft)
   words.end()
   if (constraint) draft.constrain(constraint)
@@ -191,7 +191,7 @@ export function readCrmXml(xml: string, at: Place, draft: Draft): void {
   else if (one.name === 'node') draft.nodes.set(one.attributes.uname ?? '', one)
   else if (one.name === 'fencing-topology') section(draft.others, one.name).children = one.children
   else if (resources.test(one.name)) defineAll(one, draft)
-  else throw new NotUnderstood(at, `the text does not tell where this ${one.name} belongs`)
+  else throw new NotUnderstood(at, `the text does not show where this ${one.name} belongs`)
 }
 
 function sectionFor(one: Part): string | undefined {

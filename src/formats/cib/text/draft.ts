@@ -31,8 +31,7 @@ export class Draft {
 
   spend(at: Place, elements: number): void {
     this.#work += elements
-    if (this.#work > mostWork)
-      throw new NotUnderstood(at, 'the text has more nodes, resources or changes than any real one')
+    if (this.#work > mostWork) throw new NotUnderstood(at, 'the text exceeds the limit on nodes, resources or changes')
   }
 
   node(uname: string, at: Place): Part {

@@ -55,7 +55,7 @@ export class ListedConstraints {
   }
 
   #whom(at: Statement): Attributes {
-    if (!this.#subject) throw new NotUnderstood(at, 'no line "Resource:" stands before this one')
+    if (!this.#subject) throw new NotUnderstood(at, 'expected a "Resource:" line before this one')
     return this.#subject
   }
 

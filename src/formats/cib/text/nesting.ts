@@ -35,7 +35,7 @@ export class Nesting {
     if (level?.resource.name === 'group' && level.indent === at.indent)
       this.#draft.assume(
         at,
-        'the text has lost its indents: the resources that follow a group are assumed to be its members',
+        'the text has lost its indentation: the resources that follow a group are assumed to be its members',
       )
     this.#open.push({ resource, indent: at.indent })
     return level?.resource

@@ -108,7 +108,7 @@ export const constraintCommands: Readonly<Record<string, (words: Words, draft: D
     draft.constrain(part('rsc_location', words.start, { ...head, ...optionsOf(words) }))
   },
   'rule add': (words, draft) => {
-    const one = draft.constraints.get(words.need('a constraint')) ?? words.fail('a constraint of this text')
+    const one = draft.constraints.get(words.need('a constraint')) ?? words.fail('a constraint defined in this text')
     append(one, rule(words, words.attributes()))
     one.attributes = part(one.name, one, { ...one.attributes, node: undefined, score: undefined }).attributes
   },

@@ -92,7 +92,7 @@ export function marks(values: Readonly<Record<string, string>>): Command {
 /** The constraints that crm_resource leaves behind. */
 function pins(bans: boolean): Command {
   return (words, draft, flags) => {
-    const [rsc, node] = [words.need('a resource'), words.need('a node (the text does not tell where the resource ran)')]
+    const [rsc, node] = [words.need('a resource'), words.need('a node (the text does not show where the resource ran)')]
     words.end()
     const ban = `cli-ban-${rsc}-on-${node}`
     const role = flags.has('master') || flags.has('promoted') ? 'Promoted' : 'Started'

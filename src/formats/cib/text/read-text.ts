@@ -46,7 +46,7 @@ export function readText(
     return refuse(
       'CB003',
       top,
-      `this is no XML, and of other text at most ${most.characters / 2 ** 20} MiB in ${most.lines} lines are read`,
+      `this is not XML, and other text is limited to ${most.characters / 2 ** 20} MiB and ${most.lines} lines`,
     )
   const { draft, status, unread } = readAll(statementsOf(text))
   if (
@@ -57,7 +57,7 @@ export function readText(
     return refuse(
       'CB004',
       cause?.at ?? top,
-      `this is no XML, and has no node, resource or constraint as pcs or crm write them${cause ? `: ${cause.message}` : ''}`,
+      `this is not XML, and has no node, resource or constraint in pcs or crm syntax${cause ? `: ${cause.message}` : ''}`,
     )
   }
   try {
@@ -65,9 +65,9 @@ export function readText(
     const root = cibOf(draft, status)
     const beyond = unread[most.remarks]
     const diagnostics = [
-      ...unread.slice(0, most.remarks).map(({ at, message }) => say('warning', 'CB008', at, `not read: ${message}`)),
+      ...unread.slice(0, most.remarks).map(({ at, message }) => say('warning', 'CB008', at, `not parsed: ${message}`)),
       ...(beyond
-        ? [say('warning', 'CB008', beyond.at, `not read: ${unread.length - most.remarks} more lines from here on`)]
+        ? [say('warning', 'CB008', beyond.at, `not parsed: ${unread.length - most.remarks} more lines from here on`)]
         : []),
       ...[...draft.assumptions].map(([what, at]) => say('warning', 'CB009', at, what)),
     ]
@@ -78,7 +78,7 @@ export function readText(
   }
 }
 
-const foreign = 'this is no line of pcs, crm or crm_mon that Muster knows'
+const foreign = 'not recognised as a line of pcs, crm or crm_mon'
 
 interface Readers {
   readonly draft: Draft

@@ -50,11 +50,11 @@ async function resolve(id: NodeId, text: string, usual: number): Promise<Address
   const address = isIP(text) === 6 ? text : (bracketed ?? bare)
   const port = digits === undefined ? usual : Number(digits)
   if (address === undefined) throw new SetupError(`node ${id}: expected host or host:port, found "${text}"`)
-  if (!Number.isInteger(port) || port < 1 || port > 65_535) throw new SetupError(`node ${id}: there is no port ${port}`)
+  if (!Number.isInteger(port) || port < 1 || port > 65_535) throw new SetupError(`node ${id}: invalid port ${port}`)
   try {
     return { host: (await resolveAddresses([{ id, address }], 4)).get(id) as string, port }
   } catch (error) {
-    throw new SetupError(`node ${id}: ${address} cannot be looked up: ${messageOf(error)}`, { cause: error })
+    throw new SetupError(`node ${id}: ${address} cannot be resolved: ${messageOf(error)}`, { cause: error })
   }
 }
 

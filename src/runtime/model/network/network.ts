@@ -25,7 +25,7 @@ export async function openNetwork(options: NetworkOptions): Promise<Network> {
   const warn = sparing(options.log)
 
   function deliver(from: NodeId, message: Named): void {
-    if (!options.deliver(from, message)) warn('unhandled', `no machine here takes ${message.kind} from node ${from}`)
+    if (!options.deliver(from, message)) warn('unhandled', `no machine here handles ${message.kind} from node ${from}`)
   }
 
   function receive(from: NodeId, bytes: Uint8Array): boolean {
@@ -41,7 +41,7 @@ export async function openNetwork(options: NetworkOptions): Promise<Network> {
   }
 
   const transport = await (protocol === 'udp' ? openUdp : openTcp)({ ...options, receive, warn }).catch(error => {
-    const why = error.code === 'EADDRINUSE' ? 'the port is taken; does this node run already?' : messageOf(error)
+    const why = error.code === 'EADDRINUSE' ? 'the port is in use; is this node already running?' : messageOf(error)
     throw new SetupError(`node ${self} cannot listen on ${addressText(options.listen)}: ${why}`, { cause: error })
   })
   return {

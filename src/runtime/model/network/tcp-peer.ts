@@ -35,14 +35,15 @@ export class Peer {
       this.#waiting.push({ since: performance.now(), frame })
       this.#bytes += frame.length
     }
-    if ((this.socket?.writableLength ?? this.#bytes) > backlog) this.break(`more than ${backlog} bytes wait for it`)
+    if ((this.socket?.writableLength ?? this.#bytes) > backlog)
+      this.break(`more than ${backlog} bytes are queued for it`)
   }
 
   connected(socket: Socket): void {
-    if (this.socket) this.break('it has connected anew')
+    if (this.socket) this.break('it reconnected')
     this.socket = socket
     this.#broken = false
-    this.#options.log(`connected with node ${this.id}`)
+    this.#options.log(`connected to node ${this.id}`)
     for (const { frame } of this.#waiting.splice(0)) socket.write(frame)
     this.#bytes = 0
   }

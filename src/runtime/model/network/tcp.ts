@@ -109,7 +109,7 @@ class Mesh {
     if (!one.peer) this.#greeted(one, bytes === 'too long' ? Buffer.alloc(0) : bytes)
     else if (bytes === 'too long') this.#drop(one, `it sent a message of more than ${largest.tcp} bytes`)
     // To go on behind a gap would break the promise of a stream.
-    else if (!this.#options.receive(one.peer.id, bytes)) this.#drop(one, 'it sent what is no message')
+    else if (!this.#options.receive(one.peer.id, bytes)) this.#drop(one, 'it sent a malformed message')
   }
 
   #greeted(one: Connection, bytes: Buffer): void {
@@ -119,7 +119,10 @@ class Mesh {
     const expected = dialled ? [dialled] : [...this.peers.values()].filter(there)
     const peer = expected.find(({ id }) => bytes.equals(this.#greeting(id, self)))
     if (!peer) {
-      warn('stranger', `refused ${socket.remoteAddress}: no node of ${model} there greets with "${bytes}"`)
+      warn(
+        'stranger',
+        `refused ${socket.remoteAddress}: handshake "${bytes}" matches no node of ${model} at that address`,
+      )
       this.#drop(one, 'a stranger')
       return
     }

@@ -31,8 +31,8 @@ export const largest: Readonly<Record<Protocol, number>> = { udp: 65_507, tcp: l
 
 /** UDP loses messages, so it is only for protocols that were checked with loss. What is late counts as lost. */
 export function protocolOf(world: TWorld, wanted?: Protocol): Protocol {
-  if (wanted !== undefined && !Object.hasOwn(largest, wanted)) throw new SetupError(`there is no transport ${wanted}`)
+  if (wanted !== undefined && !Object.hasOwn(largest, wanted)) throw new SetupError(`unknown transport ${wanted}`)
   if (world.transport !== 'stream') return wanted ?? (world.lossy > 0 || world.delay || world.views ? 'udp' : 'tcp')
-  if (wanted === 'udp') throw new SetupError('`links stream` promises an order that UDP does not keep')
+  if (wanted === 'udp') throw new SetupError('`links stream` requires ordered delivery, which UDP does not provide')
   return 'tcp'
 }

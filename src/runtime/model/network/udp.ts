@@ -21,7 +21,7 @@ export async function openUdp({ addresses, listen, receive, warn }: TransportOpt
   socket.on('message', (bytes, { address, port }) => {
     const source = addressText({ host: address, port })
     const from = owners.get(source)
-    if (from === undefined) warn('stranger', `dropped a datagram from ${source}, which is no node's address`)
+    if (from === undefined) warn('stranger', `dropped a datagram from ${source}, which is not the address of a node`)
     else receive(from, bytes)
   })
   return {

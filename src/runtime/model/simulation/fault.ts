@@ -62,9 +62,9 @@ export function faultText(fault: Fault): string {
       return 'the network heals'
     case 'cut':
     case 'mend':
-      return `the link from ${fault.from} to ${fault.to} is ${fault.kind === 'cut' ? 'cut' : 'mended'}`
+      return `the link from ${fault.from} to ${fault.to} is ${fault.kind === 'cut' ? 'cut' : 'restored'}`
     case 'signal':
-      return `the operator gives node ${fault.node} ${JSON.stringify(fault.signal)}`
+      return `the operator sends ${JSON.stringify(fault.signal)} to node ${fault.node}`
     case 'drift':
       return `the clock of node ${fault.node} runs at ${fault.rate} times the real speed`
     case 'lose':

@@ -94,7 +94,7 @@ export class Referee {
   atRest(): void {
     for (const [one, open] of this.owed)
       for (const { instance } of open.values())
-        this.fail(one.name, `${placed(one)}${instance && `, with ${instance}`}, but all nodes have come to rest`)
+        this.fail(one.name, `${placed(one)}${instance && `, with ${instance}`}, but all nodes are quiescent`)
   }
 
   #ask(one: ClosedProperty): void {

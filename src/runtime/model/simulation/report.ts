@@ -7,7 +7,7 @@ const mostListed = 50
 export function reportOf(all: Totals): string {
   const counts = `${counted(all.runs, 'run')}, ${counted(Math.round(all.simulated / 1000), 'simulated second')}, ${counted(all.steps, 'step')}`
   const lines = all.found ? finding(all.found) : coverage(all)
-  return `${[`${all.model}  ${all.found ? 'violated' : 'nothing found'}  ${counts}`, ...lines].join('\n  ')}\n`
+  return `${[`${all.model}  ${all.found ? 'violated' : 'no violation'}  ${counts}`, ...lines].join('\n  ')}\n`
 }
 
 function finding({
@@ -25,7 +25,7 @@ function finding({
     `${property}: ${why}`,
     repeatable
       ? `seed ${seed}, with ${faults.length} of its ${counted(drawn, 'disturbance')}:`
-      : `seed ${seed} does not repeat: the app has a clock, chance or memory that is not the node's`,
+      : `seed ${seed} is not reproducible: the app uses a clock, randomness or state outside the node`,
     ...(faults.length > mostListed ? ['…'] : []),
     ...faults.slice(-mostListed).map(fault => timed(fault.at, faultText(fault))),
     timed(at, `${property} fails`),
@@ -38,8 +38,10 @@ function coverage({ seed, injected, unseen, pending, flooded }: Totals): string[
   const kinds = Object.entries(injected).map(([kind, count]) => `${kind} ${count.toLocaleString('en-US')}`)
   return [
     `from seed ${seed}: ${kinds.sort().join(', ') || 'no faults'}`,
-    ...unseen.map(name => `never seen: ${name}`),
-    ...Object.entries(pending).map(([name, first]) => `undecided: ${name} still waits at the end of seed ${first}`),
+    ...unseen.map(name => `never reached: ${name}`),
+    ...Object.entries(pending).map(
+      ([name, first]) => `undecided: ${name} is still pending at the end of seed ${first}`,
+    ),
     ...(flooded > 0 ? [`${counted(flooded, 'run')} ended early: messages multiply, or a loop takes no time`] : []),
   ]
 }

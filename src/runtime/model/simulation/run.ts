@@ -270,7 +270,7 @@ export class Run {
   #send(from: NodeId, to: NodeId, message: Named): void {
     const { stack } = this.#setting.model.closed.nodes[to - 1] as Node
     if (takers(stack, { kind: 'message', from, message }).length === 0)
-      this.referee.fail('unhandled', `no machine of node ${to} takes ${message.kind} from node ${from}`)
+      this.referee.fail('unhandled', `no machine of node ${to} handles ${message.kind} from node ${from}`)
     if (from !== to && message !== this.#coded) {
       this.#coded = message
       const why = garbled(this.#setting.model, message)

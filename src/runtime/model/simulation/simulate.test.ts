@@ -93,7 +93,7 @@ describe("the author's code", () => {
   test('is told when it remembers earlier runs', async () => {
     let starts = 0
     const app = () => expect(++starts).not.toBe(30)
-    expect((await simulate(await example('Tickets'), { app, seed })).report).toContain('does not repeat')
+    expect((await simulate(await example('Tickets'), { app, seed })).report).toContain('is not reproducible')
   })
 
   test.runIf(thorough)('is ended when it takes no time', async () => {
@@ -115,6 +115,6 @@ describe("the author's code", () => {
 
   test('includes an extern function of the wrong type', async () => {
     const { found } = await simulate(await example('Feed', { externs: { shout: () => 7 } }), { seed })
-    expect(found?.why).toMatch(/^spec\/feed.mu:\d+:\d+: extern fn shout: its result: not a text/)
+    expect(found?.why).toMatch(/^spec\/feed.mu:\d+:\d+: extern fn shout: its result: not a string/)
   })
 })

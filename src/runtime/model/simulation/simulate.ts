@@ -66,7 +66,7 @@ export async function simulate<Of extends Model>(
 
 function wholeNumber(name: string, value: number, least: number): number {
   if (Number.isSafeInteger(value) && value >= least) return value
-  throw new SetupError(`${name}: expected a whole number from ${least}, found ${value}`)
+  throw new SetupError(`${name}: expected an integer of at least ${least}, found ${value}`)
 }
 
 /** One long timer beside a fast heartbeat must not make each run take minutes. */

@@ -56,7 +56,7 @@ exists, all three fail. A monitor fails only where the resource runs.
 </parameter>
 <parameter name="settling_stop" unique="0">
 <longdesc lang="en">
-Needs no value. By declaring it, this agent asks for one more stop when a planned start is given up.
+Needs no value. By declaring it, this agent asks for one more stop when a planned start is abandoned.
 </longdesc>
 <shortdesc lang="en">Asks for settling stops</shortdesc>
 <content type="boolean"/>

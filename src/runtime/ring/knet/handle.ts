@@ -104,7 +104,7 @@ export class Handle {
       .ask(make<spec.GotUdpu>({ kind: 'GotUdpu', peer }))
       .some(said => said.kind === 'Accepted')
     if (admitted && !known)
-      this.#options.log('udpu', `node ${peer} speaks udpu, and is answered so until it speaks knet`)
+      this.#options.log('udpu', `node ${peer} uses udpu; replying over udpu until it switches to knet`)
     return admitted
   }
 
@@ -120,7 +120,10 @@ export class Handle {
   rekey(secrets: Secrets): void {
     if (!this.#keyring.load(secrets)) return
     const { cipher, hash } = secrets.crypto
-    this.#options.log('KeyLoaded', `new key or cipher (${cipher}/${hash}); the old one counts until all peers use it`)
+    this.#options.log(
+      'KeyLoaded',
+      `new key or cipher (${cipher}/${hash}); the old one is accepted until all peers use it`,
+    )
     this.#tell(rec({ kind: 'KeyLoaded' }))
   }
 
@@ -208,7 +211,7 @@ export class Handle {
         break
       case 'KeysRetired':
         this.#keyring.retire()
-        log(said.kind, 'only the new key and cipher count from now on')
+        log(said.kind, 'only the new key and cipher are accepted from now on')
         break
       case 'LinkUp':
       case 'LinkDown':

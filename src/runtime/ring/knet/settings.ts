@@ -17,8 +17,8 @@ export interface LinkSettings extends Omit<LinkConf, 'addresses'> {
 
 /** Why nodes speak udpu although their file says knet. */
 export function againstKnet({ crypto, links }: KnetConf): string | undefined {
-  if (crypto.cipher !== 'none' && crypto.hash === 'none') return 'knet has no crypto_cipher without a crypto_hash'
-  return links[0]?.sctp ? 'Muster has no SCTP' : undefined
+  if (crypto.cipher !== 'none' && crypto.hash === 'none') return 'knet requires a crypto_hash with a crypto_cipher'
+  return links[0]?.sctp ? 'Muster does not support SCTP' : undefined
 }
 
 /** Nothing, where the nodes of this file speak udpu. */

@@ -35,7 +35,10 @@ export async function openKnet(options: KnetOptions): Promise<Transport> {
   )
   const granted = (ends.get(0) as Endpoint).socket?.getRecvBufferSize() ?? buffers
   if (granted < buffers / 2)
-    log('link', `sockets hold ${granted} bytes, so bursts are lost and sent again: set net.core.rmem_max to ${buffers}`)
+    log(
+      'link',
+      `socket buffers hold only ${granted} bytes, so bursts are lost and retransmitted: set net.core.rmem_max to ${buffers}`,
+    )
   return connect(ends, {
     ...options,
     settings: { ...settings, links: settings.links.filter(one => ends.has(one.link)) },
