@@ -3,7 +3,6 @@ import { once } from 'node:events'
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { text } from 'node:stream/consumers'
-import { packageRoot } from '../../../src/specs/load.ts'
 import { isRunning } from './active.ts'
 import type { Bridge } from './bridge.ts'
 import { command, type Exit } from './command.ts'
@@ -54,7 +53,7 @@ export class Host {
   async boot(): Promise<void> {
     if (this.powered) return
     await this.#exited
-    const init = [path.join(packageRoot(), 'conformance/lab/hosts/init'), this.#lab, this.name]
+    const init = [path.join(this.#lab, 'init'), this.#lab, this.name]
     const child = spawn('ip', ['netns', 'exec', this.#bridge.plug(this.id), 'unshare', '-muipf', ...init], {
       detached: true,
     })

@@ -1,9 +1,10 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import { randomBytes } from 'node:crypto'
-import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs'
+import { appendFileSync, cpSync, mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { createInterface } from 'node:readline'
 import { fileURLToPath } from 'node:url'
+import { packageRoot } from '../../../src/specs/load.ts'
 import { addressOf, Bridge } from './bridge.ts'
 import { Host } from './host.ts'
 import type { Sample } from './observer.ts'
@@ -25,6 +26,9 @@ export class Lab {
   constructor(folder: string, nodes: number) {
     if (made === 0) removeNamespacesAtExit()
     this.folder = folder
+    // Copies, since the lower layer of an overlay must not change while it is mounted.
+    for (const name of ['init', 'sbin', 'ocf'])
+      cpSync(path.join(packageRoot(), 'conformance/lab/hosts', name), path.join(folder, name), { recursive: true })
     this.bridge = new Bridge(`muster-lab-${process.pid}-${made++}`)
     open.add(this.bridge)
     this.hosts = Array.from({ length: nodes }, (_, i) => new Host(i + 1, folder, this.bridge))

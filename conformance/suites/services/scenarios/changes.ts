@@ -12,12 +12,7 @@ export const changes: readonly Scenario[] = [
     async run(c) {
       await c.up()
       await c.replace(web(c.nodes, otherAddress))
-      // Only Muster promises that an acknowledged change is on disk.
-      if (c.stack.kind === 'pacemaker')
-        await c.until(
-          'the change is stored',
-          async () => (await c.first.run('grep', '-qF', otherAddress, c.stack.storedCib(c.first))).ok,
-        )
+      await flushed(c, c.first, otherAddress)
       await c.powerOff(...c.hosts)
       await c.start(...c.hosts)
       await changeKept(c)
@@ -54,7 +49,7 @@ export const changes: readonly Scenario[] = [
       for (const host of c.hosts) {
         await c.until(`${host.name} attempts fencing`, () => c.lab.power.requests.some(one => one.from === host.name))
         await c.replace(withWitness(web(2), added(host), 1), host)
-        await c.until(`${host.name} stores its change`, () => stores(c, host, added(host)))
+        await flushed(c, host, added(host))
       }
       await c.powerOff(...c.hosts)
       c.heal()
@@ -67,9 +62,9 @@ export const changes: readonly Scenario[] = [
       const loser = losers[0] as Host
       for (const host of c.hosts)
         await c.reports(host, 'the winning CIB', ({ resources }) => !resources.includes(added(loser)))
-      c.expect('the losing CIB is kept on disk', await stores(c, loser, added(loser)))
+      c.expect('the losing CIB is kept on disk', await contains(loser, stateFolder(c, loser), added(loser)))
       if (c.stack.kind === 'muster')
-        c.expect('the losing CIB is reported', /conflict|diverge|supersed/i.test(loser.log('muster.log')))
+        c.expect('the losing CIB is reported', loser.log('muster.log').includes('discarded-cib-'))
       return { fenced: [] }
     },
   },
@@ -158,6 +153,12 @@ function stateFolder(c: Cluster, host: Host): string {
   return path.dirname(c.stack.storedCib(host))
 }
 
-async function stores(c: Cluster, host: Host, text: string): Promise<boolean> {
-  return (await host.run('grep', '-rqF', text, stateFolder(c, host))).ok
+/** Pacemaker writes its CIB in the background. Muster gets no such grace: what it acknowledges must be on disk. */
+async function flushed(c: Cluster, host: Host, text: string): Promise<void> {
+  if (c.stack.kind === 'pacemaker')
+    await c.until(`${host.name} stores the change`, () => contains(host, c.stack.storedCib(host), text))
+}
+
+async function contains(host: Host, place: string, text: string): Promise<boolean> {
+  return (await host.run('grep', '-rqF', text, place)).ok
 }
