@@ -28,10 +28,19 @@ export function muster(name: string, checkout: string): Stack {
     conform: async hosts => {
       const traces = hosts.map(host => host.disk('log/trace.jsonl')).filter(file => existsSync(file))
       if (traces.length === 0) return undefined
-      const { ok, code, output } = await command(['nice', ...cli, 'conform', ...traces], 900)
+      const { ok, code, output } = await command([...cli, 'conform', ...traces], 900)
       return { verdict: ok ? 'accepted' : code === 1 ? 'rejected' : 'undetermined', report: output }
     },
   }
+}
+
+/** Whether the change was acknowledged. On a busy machine the command can take longer to start than a token timeout. */
+export function replaceOverSocket(host: Host, cib: string): Promise<boolean> {
+  const request = { do: 'resources-configure', cib }
+  return ask(host.file(`${state}/control`), request, 60_000).then(
+    () => true,
+    () => false,
+  )
 }
 
 /** Over the control socket: to poll with the command would cost more than the cluster does. */

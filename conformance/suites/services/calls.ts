@@ -20,6 +20,7 @@ type Relation = (ours: string | undefined, theirs: string | undefined) => boolea
 const onlyOurs: Relation = (_, theirs) => theirs === undefined
 const onlyTheirs: Relation = ours => ours === undefined
 const bothSet: Relation = (ours, theirs) => ours !== undefined && theirs !== undefined
+const sameWords: Relation = (ours, theirs) => ours?.split(' ').sort().join() === theirs?.split(' ').sort().join()
 
 /** The variables that may differ, and how. */
 const permitted: readonly { readonly name: RegExp; readonly when: Relation }[] = [
@@ -30,6 +31,8 @@ const permitted: readonly { readonly name: RegExp; readonly when: Relation }[] =
   { name: /^PATH$/, when: bothSet },
   // It depends on the installed release of Pacemaker.
   { name: /^OCF_RESKEY_crm_feature_set$/, when: bothSet },
+  // A set, which Pacemaker lists in no defined order.
+  { name: /^OCF_RESKEY_CRM_meta_notify_available_uname$/, when: sameWords },
   // Muster's additions to a stop.
   { name: /^OCF_RESKEY_CRM_meta_(start_planned|recoveries_left)$/, when: onlyOurs },
   // Muster 0.1.0 documents both. The shell library of the agents reads an unset interval as 0.

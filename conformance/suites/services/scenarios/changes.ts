@@ -1,6 +1,7 @@
 import path from 'node:path'
 import type { Host } from '../../../lab/hosts/host.ts'
-import { address, otherAddress, web, withWitness } from '../cib.ts'
+import { replaceOverSocket } from '../../../lab/hosts/muster.ts'
+import { address, cibOf, otherAddress, web, withWitness } from '../cib.ts'
 import type { Cluster } from '../cluster.ts'
 import { placements } from '../history.ts'
 import type { Scenario } from '../scenario.ts'
@@ -73,7 +74,10 @@ export const changes: readonly Scenario[] = [
     async run(c) {
       await c.up({ ...web(c.nodes), prefers: { site: 1 } })
       c.isolate(c.last)
-      const acknowledged = await c.tryReplace(c.last, { ...web(c.nodes, otherAddress), prefers: { site: 1 } })
+      const changed = { ...web(c.nodes, otherAddress), prefers: { site: 1 } }
+      const acknowledged = await (c.stack.kind === 'muster'
+        ? replaceOverSocket(c.last, cibOf(c.nodes, changed))
+        : c.tryReplace(c.last, changed))
       await c.fenced(c.last)
       await c.idle()
       c.heal()
