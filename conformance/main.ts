@@ -3,14 +3,14 @@ import { keepSpecs } from '../src/specs/earlier.ts'
 import { run, suites } from './suites/run.ts'
 
 const command = new Command('conformance')
-  .description(`Plays what others recorded, and what Muster recorded. Suites: ${Object.keys(suites).join(', ')}.`)
-  .argument('[suites...]', 'which; all without any')
+  .description(`Compares Muster with other programs and with recorded runs. Suites: ${Object.keys(suites).join(', ')}.`)
+  .argument('[suites...]', 'suites to run (default: all)')
   .option('--corpus <dir>', 'recorded scenarios (default: MUSTER_CORPUS, or ../shared/corpus)')
   .option('--daemons', 'only suites that run daemons and mostly wait')
   .option('--no-daemons', 'only the others, which compute')
   .option('--json', 'print JSON')
-  .option('--record', 'write the traces in traces/ anew, after a change of the specs')
-  .option('--keep <date>', 'keep the specs as those of a release, so that later ones can judge its traces')
+  .option('--record', 'record the traces in traces/ again, after a change of the specs')
+  .option('--keep <date>', 'archive the specs of a release, so that later releases can check its traces')
   .action(async (names: string[], options) => {
     const write = (text: string) => void process.stdout.write(text)
     if (options.keep) return write(`${await keepSpecs(options.keep)}\n`)

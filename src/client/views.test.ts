@@ -160,7 +160,7 @@ describe('a group with views on three nodes', () => {
       reports: [{ node: 3, standing: 'active', view: together }],
     })
     const shown = await muster('status', '--state', run.home(3))
-    expect(shown.stdout).toMatch(/its state +blocked: no-quorum\nlocal process +dirty\n/)
+    expect(shown.stdout).toMatch(/group state +blocked: no-quorum\nlocal process +dirty\n/)
 
     // Together again: its state is not theirs.
     await heal(run)

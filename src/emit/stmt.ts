@@ -143,11 +143,11 @@ interface Arm {
 function emitMatchStmt(stmt: TStmt & { kind: 'match' }, body: Body, of: BodyOf): Doc[] {
   const arms = stmt.arms.map(arm => ({ ...arm, emit: () => emitBlock(arm.body, body, of) }))
   const leaves = stmt.arms.every(arm => arm.body.at(-1)?.kind === 'return')
-  return emitArms(stmt.subject, arms, place(stmt), body, leaves ? 'leaves' : 'goes on')
+  return emitArms(stmt.subject, arms, place(stmt), body, leaves ? 'leaves' : 'continues')
 }
 
 /** The arms of a match as a chain of `if`, or, when an arm may turn out not to want it, as a block that is left. */
-function emitArms(subject: TExpr, arms: readonly Arm[], at: string, body: Body, after: 'leaves' | 'goes on'): Doc[] {
+function emitArms(subject: TExpr, arms: readonly Arm[], at: string, body: Body, after: 'leaves' | 'continues'): Doc[] {
   const known = simpleSubject(subject, body)
   const way = known ?? subjectName(subject, arms, body)
   const before: Doc[] = known === undefined ? [[`const ${way} = `, emitExpr(subject, body).doc]] : []
@@ -173,7 +173,7 @@ function armDoc(
   open: boolean,
   tests: readonly string[],
   statements: readonly Doc[],
-  after: 'leaves' | 'goes on',
+  after: 'leaves' | 'continues',
   i: number,
 ): Doc {
   if (open && after === 'leaves' && i > 0) return lines(statements)
@@ -206,7 +206,7 @@ function bound(arm: Arm, way: string, body: Body): Doc[] {
   return [...(fields.length > 0 ? [`const { ${fields.join(', ')} } = ${way}`] : []), ...others]
 }
 
-function guarded(arms: readonly Arm[], way: string, at: string, body: Body, after: 'leaves' | 'goes on'): Doc[] {
+function guarded(arms: readonly Arm[], way: string, at: string, body: Body, after: 'leaves' | 'continues'): Doc[] {
   const label = after === 'leaves' ? undefined : body.free('matched')
   const out: Doc[] = []
   let closed = false

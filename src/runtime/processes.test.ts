@@ -211,7 +211,7 @@ describe('the command line', () => {
     expect(await told('--view-nodes', '1')).toEqual([4, 'muster node: --view-nodes requires --views\n'])
     expect(await told('--views', 'db', '--view-nodes', '1,7')).toEqual([
       4,
-      'muster node: --view-nodes: 1,7 is no list of nodes of two.conf, as in 1,2\n',
+      'muster node: --view-nodes: expected nodeids from two.conf such as 1,2, found 1,7\n',
     ])
     expect(await told('--views', 'db', '--view-nodes', '2')).toEqual([4, expect.stringContaining('take part in views')])
   })

@@ -126,7 +126,7 @@ describe('muster conform on captures', () => {
       'undetermined: most.pcap: 19 packets are truncated; use "tcpdump -s 0" to capture whole packets; the 6 complete datagrams violate no property',
     ])
     const all = await conform(put('all.pcap', fileOf(tokensOnly, 60)))
-    expect([all.exit, all.text]).toEqual([2, expect.stringMatching(/: 25 packets .* there is nothing of corosync/)])
+    expect([all.exit, all.text]).toEqual([2, expect.stringMatching(/: 25 packets .* it contains no readable corosync/)])
     const bad = await conform(put('bad.pcap', fileOf(fallen, 150)))
     expect([bad.exit, bad.text.split(':')[0]]).toEqual([1, 'rejected'])
   })
@@ -166,7 +166,7 @@ describe('muster conform on captures', () => {
     })
     const others = [sent(sealed, 7_000), sent([...sealed, Uint8Array.of(1, 2, 3)]), sent([ping.subarray(0, 20)])]
     for (const one of others)
-      expect((await conform(put('none.pcap', one))).text).toContain('there is nothing of corosync')
+      expect((await conform(put('none.pcap', one))).text).toContain('it contains no readable corosync')
   })
   test('judges an encrypted ring with its key, and says what is wrong with another', async () => {
     const key = Buffer.alloc(128, 7)

@@ -144,7 +144,7 @@ describe('muster conform on logs', () => {
       text: 'muster: absent.log cannot be read, or is empty\n',
     })
     // Node 4 is on none of these rings.
-    expect(await conform([`${file}=4`])).toMatchObject({ exit: 1, text: expect.stringContaining('law ofTheRing') })
+    expect(await conform([`${file}=4`])).toMatchObject({ exit: 1, text: expect.stringContaining('property ofTheRing') })
     const config = put('named.conf', conf())
     const named = put('named.log', textFor(some, 'n2'))
     expect((await conform([named], { config })).text).toContain('of 1 node (2)')

@@ -173,7 +173,7 @@ function printResult(result: ClusterResult & { readonly kind: 'ran' }): string {
   const nodes = ran.statuses.map(
     one =>
       `  node ${one.node}: ${one.phase}, ring ${one.ring ?? 'none'} with ${one.members?.join(' ') ?? 'nobody'}, ` +
-      `${one.quorate ? 'quorate' : 'not quorate'}, life ${one.incarnation + 1}\n${one.views ? viewLine(one.views) : ''}`,
+      `${one.quorate ? 'quorate' : 'not quorate'}, process start ${one.incarnation + 1}\n${one.views ? viewLine(one.views) : ''}`,
   )
   const faults = result.faults.length > 0 ? printFaults(result.faults).replace(/^/gm, '  ').trimEnd() : '  none'
   return [

@@ -17,7 +17,7 @@ export interface MembersOptions {
 const patience = 200
 
 /**
- * Each process outlives its node and comes back with the state that it has; evicted, it throws that away and begins anew. In every
+ * Each process outlives its node and comes back with the state that it has; evicted, it throws that away and restarts. In every
  * view the lowest member says something, and what a process has heard in its views is its state.
  */
 export function viewMembers({ group, nodes, say }: MembersOptions): ViewMembers {
@@ -80,7 +80,7 @@ function sayEvent(event: ViewsEvent, heard: number): string | undefined {
     case 'blocked':
       return event.reason === 'nobody' ? undefined : `blocked: ${event.reason}`
     case 'evicted':
-      return `evicted (${event.reason}) by ${sayView(event.by)}; throws away what it heard (${heard}) and begins anew`
+      return `evicted (${event.reason}) by ${sayView(event.by)}; discards the messages it received (${heard}) and restarts`
     case 'unsent':
       return `${event.count} of its messages were not sent`
     default:

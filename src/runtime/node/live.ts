@@ -157,7 +157,7 @@ async function openTransport(
     })
   let transport: Transport | undefined
   const deliver: UdpOptions['deliver'] = (from, message) => {
-    if (host()?.deliver(from, message) === false) transport?.counters.count('nobody takes it')
+    if (host()?.deliver(from, message) === false) transport?.counters.count('no machine handles it')
   }
   const udpu = { self, port, addresses, blockUnlisted, codec: evsCodec(speaker), deliver, ...(keys && { envelope }) }
   if (knet) {

@@ -281,7 +281,7 @@ class Disturbances {
     const up = this.#ids.filter(id => sim.up(id) && !sim.paused(id))
     if (up.length < 2) return undefined
     const node = this.#r.pick(up)
-    this.#undone.push({ what: 'Resumes', said: `node ${node} goes on`, act: () => sim.resume(node) })
+    this.#undone.push({ what: 'Resumes', said: `node ${node} resumes`, act: () => sim.resume(node) })
     return { what: 'Pauses', said: `node ${node} is paused`, act: () => sim.pause(node) }
   }
 

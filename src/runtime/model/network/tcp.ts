@@ -123,7 +123,7 @@ class Mesh {
         'stranger',
         `refused ${socket.remoteAddress}: handshake "${bytes}" matches no node of ${model} at that address`,
       )
-      this.#drop(one, 'a stranger')
+      this.#drop(one, 'an unknown peer')
       return
     }
     if (!dialled) socket.write(frame(this.#greeting(self, peer.id)))
