@@ -60,10 +60,13 @@ export function pacemakerCib(command: string, { name, expiring, clock }: Pacemak
     ...commandCib(command, name),
     repeats: 5_000,
     write: async (ticket, grant) => {
-      const flags = flagsOf(grant, await queryTicket(command, ticket))
+      const before = await queryTicket(command, ticket)
+      const flags = flagsOf(grant, before)
       if (grant.state !== 'revoked' && grant.until <= clock.now()) throw new Error('the lease has expired')
       if (expiring && grant.state !== 'revoked') guard(ticket, grant)
-      await outputOf(command, ['-t', ticket, ...flags, ...attributesOf(grant, name)])
+      // Even a write that changes nothing can abort the transition, so that the DC is never idle.
+      if (flags.length > 0 || before.expires !== String(grant.expires))
+        await outputOf(command, ['-t', ticket, ...flags, ...attributesOf(grant, name)])
       dismiss(ticket, grant)
       if (!grant.awaited || !(await idle())) return 'Active'
       // The scheduler is loaded only by a site that needs it.
@@ -73,7 +76,12 @@ export function pacemakerCib(command: string, { name, expiring, clock }: Pacemak
   }
 }
 
+/** What has to change in a `ticket_state`. */
 function flagsOf({ state }: Grant, before: Readonly<Record<string, string>>): string[] {
   if (state === 'standby') return before.standby === 'true' ? [] : ['--standby', '-S', marker, '-vtrue']
-  return [state === 'granted' ? '-g' : '-r', ...(before[marker] === undefined ? [] : ['--activate', '-D', marker])]
+  const granted = state === 'granted'
+  return [
+    ...(before.granted === String(granted) ? [] : [granted ? '-g' : '-r']),
+    ...(before[marker] === 'true' ? ['--activate', '-S', marker, '-vfalse'] : []),
+  ]
 }
