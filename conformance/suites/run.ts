@@ -32,6 +32,7 @@ import { satellitesLive } from './satellites/suite.ts'
 import { services } from './services/suite.ts'
 import { simulationMutants } from './simulation/mutants-suite.ts'
 import { simulation } from './simulation/suite.ts'
+import { sites } from './sites/suite.ts'
 import { spin } from './spin/suite.ts'
 import type { SuiteOptions, SuiteResult } from './suite.ts'
 import { survival } from './survival/suite.ts'
@@ -52,6 +53,7 @@ export const suites: Readonly<Record<string, (options: SuiteOptions) => Promise<
   'corosync-conf': corosyncConf,
   'booth-conf': boothConf,
   'tickets-live': ticketsLive,
+  sites,
   spin,
   mpi,
   viewer,
@@ -85,6 +87,7 @@ export const suites: Readonly<Record<string, (options: SuiteOptions) => Promise<
 /** These run daemons, wait for them and measure: one at a time. All others compute. */
 const daemons = [
   'tickets-live',
+  'sites',
   'live',
   'knet-live',
   'findings',

@@ -95,7 +95,7 @@ function removeNamespacesAtExit(): void {
   process.once('SIGTERM', () => process.exit(143))
 }
 
-function corosyncConf(hosts: readonly Host[]): string {
+export function corosyncConf(hosts: readonly Host[]): string {
   const section = (name: string, ...lines: readonly string[]): string => `${name} {\n${lines.join('\n')}\n}\n`
   const token = `token: ${process.env.MUSTER_TOKEN ?? 3000}`
   const nodes = hosts.map(({ id, name }) =>

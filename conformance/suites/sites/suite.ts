@@ -1,0 +1,69 @@
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { packageRoot } from '../../../src/specs/load.ts'
+import { missingForNamespaces } from '../../lab/namespaces.ts'
+import { type SuiteResult, skipped } from '../suite.ts'
+import { scenarios } from './scenarios.ts'
+import { Sites } from './sites.ts'
+
+const suite = 'sites'
+/** What runs on every change. */
+const telling = ['shutdown', 'pause', 'reboot', 'node_dies', 'cut_while_busy']
+
+interface Outcome {
+  readonly name: string
+  readonly lines: readonly string[]
+  readonly checks: number
+}
+
+/** A service that depends on a ticket, at two sites under faults, watched by an observer outside both. */
+export async function sites(): Promise<SuiteResult> {
+  const { MUSTER_NIGHTLY, MUSTER_SITES, MUSTER_LABS, MUSTER_KEEP } = process.env
+  const missing = missingForNamespaces('nft', 'corosync', 'pacemakerd', 'crm_ticket')
+  if (missing !== undefined) return skipped(suite, missing)
+  const names = MUSTER_SITES?.split(',') ?? (MUSTER_NIGHTLY ? Object.keys(scenarios) : telling)
+  const folder = mkdtempSync(path.join(tmpdir(), 'muster-sites-'))
+  const outcomes: Outcome[] = []
+  const queue = names.values()
+  await Promise.all(
+    names.slice(0, Number(MUSTER_LABS) || telling.length).map(async (_, i) => {
+      // Booting is what costs.
+      await sleep(i * 3000)
+      for (const name of queue) outcomes.push(await play(name, folder))
+    }),
+  )
+  const failures = outcomes.filter(one => one.lines.length > 0).map(({ name, lines }) => ({ name, lines }))
+  const kept = failures.length > 0 || Boolean(MUSTER_KEEP)
+  if (!kept) rmSync(folder, { recursive: true })
+  return {
+    ...{ suite, matched: names.length - failures.length, played: names.length, failures, leftOut: [] },
+    looks: outcomes.reduce((sum, one) => sum + one.checks, 0),
+    told: kept ? [`journals, logs and traces are in ${folder}`] : [],
+  }
+}
+
+async function play(name: string, folder: string): Promise<Outcome> {
+  const scenario = Object.hasOwn(scenarios, name) ? scenarios[name] : undefined
+  if (!scenario) return { name, lines: [`no such scenario; there are ${Object.keys(scenarios).join(', ')}`], checks: 0 }
+  const both = new Sites(
+    mkdtempSync(path.join(folder, `${name}-`)),
+    process.env.MUSTER_CHECKOUT ?? packageRoot(),
+    scenario,
+  )
+  const lines: string[] = []
+  try {
+    await both.setUp()
+    await scenario.play(both)
+  } catch (error) {
+    lines.push((error as Error).message)
+  } finally {
+    await both.lab.close()
+  }
+  const twice = both.lab.samples.find(({ active }) => (active.shop?.length ?? 0) > 1)
+  if (twice) lines.push(`shop is active on ${twice.active.shop?.join(' and ')}`)
+  const traces = scenario.untraced ? undefined : await both.conform()
+  if (traces?.ok === false) lines.push(traces.output)
+  return { name, lines, checks: both.checks }
+}
