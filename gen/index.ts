@@ -87,6 +87,7 @@ export const machines: Readonly<Record<string, () => Promise<AnyMachine>>> = {
   Bonds: () => import('./models/satellite.ts').then(one => one.Bonds),
   Beyond: () => import('./models/satellite.ts').then(one => one.Beyond),
   Whole: () => import('./models/satellite.ts').then(one => one.Whole),
+  TicketRequests: () => import('./models/sites-controller.ts').then(one => one.TicketRequests),
   CibWriter: () => import('./models/sites.ts').then(one => one.CibWriter),
   SiteCluster: () => import('./models/sites.ts').then(one => one.SiteCluster),
   FirstGrant: () => import('./models/sites.ts').then(one => one.FirstGrant),

@@ -657,7 +657,7 @@ function react(name: string, phase: TicketPhase): Reaction<TicketWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket.mu:167 */
+/** spec/ticket.mu:168 */
 function onStart(x: TicketWork): void {
   const { config, self, state } = x
   if (x.asked(93, config.volatile)) {
@@ -670,13 +670,13 @@ function onStart(x: TicketWork): void {
     state.vacant = x.wrote(97, true)
   }
   if (x.asked(98, isBlank(x))) {
-    x.arm(amnesia, delay(int(config.expire + config.acquireAfter, '157:19'), '171:20'))
+    x.arm(amnesia, delay(int(config.expire + config.acquireAfter, '158:19'), '172:20'))
   }
   if (x.asked(99, state.granted || isBlank(x) && config.reports)) {
     state.active = x.wrote(100, true)
   }
   if (x.asked(101, strict(x) && state.active)) {
-    x.arm(hold, delay(int(config.expire + config.acquireAfter, '153:16'), '173:30'))
+    x.arm(hold, delay(int(config.expire + config.acquireAfter, '154:16'), '174:30'))
   }
   if (x.asked(102, state.granted && !strict(x))) {
     x.arm(inherited, config.expire)
@@ -688,20 +688,20 @@ function onStart(x: TicketWork): void {
   }
   if (x.asked(105, state.leader !== null && state.leader !== self)) {
     x.become(106, 'Follower')
-    x.arm(expires, delay(strict(x) ? int(config.expire + config.acquireAfter, '180:40') : config.expire, '180:7'))
+    x.arm(expires, delay(strict(x) ? int(config.expire + config.acquireAfter, '181:40') : config.expire, '181:7'))
   } else {
     x.arm(again, config.timeout)
   }
   x.send(AskStatus$({ kind: 'AskStatus' }), others(x))
 }
 
-/** spec/ticket.mu:198 */
+/** spec/ticket.mu:199 */
 function onAmnesia(x: TicketWork): void {
   const { state } = x
   state.complete = x.wrote(107, true)
 }
 
-/** spec/ticket.mu:220 */
+/** spec/ticket.mu:221 */
 function onSiteReported(x: TicketWork, { status }: SiteReported): void {
   const { state } = x
   // the ticket is granted again
@@ -716,14 +716,14 @@ function onSiteReported(x: TicketWork, { status }: SiteReported): void {
   handOver(x)
 }
 
-/** spec/ticket.mu:229 */
+/** spec/ticket.mu:230 */
 function onGrace(x: TicketWork): void {
   const { state } = x
   state.active = x.wrote(110, false)
   handOver(x)
 }
 
-/** spec/ticket.mu:233 */
+/** spec/ticket.mu:234 */
 function onHold(x: TicketWork): void {
   const { state } = x
   if (x.asked(111, state.phase !== 'Leader')) {
@@ -731,7 +731,7 @@ function onHold(x: TicketWork): void {
   }
 }
 
-/** spec/ticket.mu:237 */
+/** spec/ticket.mu:238 */
 function onGrantFound(x: TicketWork, { term: theirs, validFor }: GrantFound): void {
   const { config, self, state } = x
   if (x.asked(112, state.phase === 'Init' && state.leader === null && !state.revoked)) {
@@ -746,16 +746,16 @@ function onGrantFound(x: TicketWork, { term: theirs, validFor }: GrantFound): vo
     write(x, false)
   } else {
     state.granted = x.wrote(119, true)
-    x.arm(inherited, delay(Math.min(config.expire, validFor), '250:7'))
+    x.arm(inherited, delay(Math.min(config.expire, validFor), '251:7'))
   }
 }
 
-/** spec/ticket.mu:253 */
+/** spec/ticket.mu:254 */
 function onInherited(x: TicketWork): void {
   write(x, false)
 }
 
-/** spec/ticket.mu:257 */
+/** spec/ticket.mu:258 */
 function onAskStatus(x: TicketWork, peer: NodeId): void {
   const { state } = x
   x.send(
@@ -763,13 +763,13 @@ function onAskStatus(x: TicketWork, peer: NodeId): void {
       kind: 'MyIndex',
       leader: state.leader,
       term: state.term,
-      validFor: x.left('spec/ticket.mu:258:48', expires),
+      validFor: x.left('spec/ticket.mu:259:48', expires),
     }),
     peer,
   )
 }
 
-/** spec/ticket.mu:262 */
+/** spec/ticket.mu:263 */
 function onMyIndex(x: TicketWork, { leader: owner, term: theirs, validFor }: MyIndex, peer: NodeId): void {
   const { config, self, state } = x
   if (!x.asked(120, validFor > 0 && theirs >= state.committed)) return x.refuse(120) // it knows nothing of an owner
@@ -789,11 +789,11 @@ function onMyIndex(x: TicketWork, { leader: owner, term: theirs, validFor }: MyI
       follow(x, owner, theirs, Math.min(config.expire, validFor), peer)
       break matched
     }
-    unmatched('265:5')
+    unmatched('266:5')
   }
 }
 
-/** spec/ticket.mu:310 */
+/** spec/ticket.mu:311 */
 function onExpiresInFollower(x: TicketWork): void {
   const { config } = x
   if (x.asked(123, strict(x) || config.acquireAfter === 0)) {
@@ -803,27 +803,27 @@ function onExpiresInFollower(x: TicketWork): void {
   }
 }
 
-/** spec/ticket.mu:313 */
+/** spec/ticket.mu:314 */
 function onLost(x: TicketWork): void {
   lose(x, 'TicketLost')
 }
 
-/** spec/ticket.mu:314 */
+/** spec/ticket.mu:315 */
 function onExpiresInLeader(x: TicketWork): void {
   const { config, state } = x
   if (x.asked(124, strict(x) && state.active)) {
-    x.arm(hold, delay(Math.max(x.left('spec/ticket.mu:315:47', hold), config.acquireAfter), '315:30'))
+    x.arm(hold, delay(Math.max(x.left('spec/ticket.mu:316:47', hold), config.acquireAfter), '316:30'))
   }
   lose(x, 'Reacquire')
 }
 
-/** spec/ticket.mu:332 */
+/** spec/ticket.mu:333 */
 function onDelay(x: TicketWork): void {
   const { state } = x
   elect(x, state.reason)
 }
 
-/** spec/ticket.mu:350 */
+/** spec/ticket.mu:351 */
 function onRequestVote(x: TicketWork, { term: theirs, reason: why }: RequestVote, peer: NodeId): void {
   const { self, state } = x
   const owned = has(state.armed, expires) && state.leader !== peer
@@ -840,17 +840,17 @@ function onRequestVote(x: TicketWork, { term: theirs, reason: why }: RequestVote
   }
 }
 
-/** spec/ticket.mu:392 */
+/** spec/ticket.mu:393 */
 function onVoteForInCandidate(x: TicketWork, { leader: choice, term: theirs }: VoteFor, peer: NodeId): void {
   const { state } = x
   if (!x.asked(129, choice !== null && theirs === state.term)) return x.refuse(129) // it is not about this election
   state.votes = x.wrote(130, merge(mapOf<NodeId, NodeId>([[peer, choice ?? peer]]), state.votes))
-  if (x.asked(131, same(keysOf(state.votes), members(x)) && int(2 * mine(x), '396:37') > size(members(x)))) {
+  if (x.asked(131, same(keysOf(state.votes), members(x)) && int(2 * mine(x), '397:37') > size(members(x)))) {
     win(x)
   }
 }
 
-/** spec/ticket.mu:398 */
+/** spec/ticket.mu:399 */
 function onVoteForInFollower(x: TicketWork, { leader: choice, term: theirs }: VoteFor, peer: NodeId): void {
   const { state } = x
   // the election is over
@@ -858,22 +858,22 @@ function onVoteForInFollower(x: TicketWork, { leader: choice, term: theirs }: Vo
   lose(x, 'StepDown')
 }
 
-/** spec/ticket.mu:406 */
+/** spec/ticket.mu:407 */
 function onAgainInCandidate(x: TicketWork): void {
   const { config, state } = x
-  if (x.asked(133, int(2 * mine(x), '407:8') > size(members(x)))) {
+  if (x.asked(133, int(2 * mine(x), '408:8') > size(members(x)))) {
     win(x)
   } else {
-    if (x.asked(134, int(2 * mine(x), '411:10') === size(state.votes))) {
+    if (x.asked(134, int(2 * mine(x), '412:10') === size(state.votes))) {
       state.committed = x.wrote(135, state.term)
     }
     x.become(136, 'Follower')
     state.votedFor = x.wrote(137, null)
-    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '414:7', 0))
+    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '415:7', 0))
   }
 }
 
-/** spec/ticket.mu:418 */
+/** spec/ticket.mu:419 */
 function onRejected(x: TicketWork, { result, leader: owner, term: theirs, validFor }: Rejected, peer: NodeId): void {
   const { config, self, state } = x
   if (!x.asked(138, owner !== self)) return x.refuse(138) // it takes us for the owner, and will see
@@ -894,17 +894,17 @@ function onRejected(x: TicketWork, { result, leader: owner, term: theirs, validF
       x.become(145, 'Follower')
       state.votedFor = x.wrote(146, null)
       x.cancel(again)
-      x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '435:9', 0))
+      x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '436:9', 0))
     }
   }
 }
 
-/** spec/ticket.mu:486 */
+/** spec/ticket.mu:487 */
 function onRenew(x: TicketWork): void {
   beat(x)
 }
 
-/** spec/ticket.mu:489 */
+/** spec/ticket.mu:490 */
 function onAck(
   x: TicketWork,
   { request, leader: owner, term: theirs, round: theirRound, blank }: Ack,
@@ -919,7 +919,7 @@ function onAck(
     149,
     request !== 'OfHeartbeat' ||
       !strict(x) ||
-      x.left('spec/ticket.mu:492:52', pledge) > 0 && x.left('spec/ticket.mu:492:74', expires) > 0,
+      x.left('spec/ticket.mu:493:52', pledge) > 0 && x.left('spec/ticket.mu:493:74', expires) > 0,
   )) return x.refuse(149)
   state.acked = x.wrote(150, union(state.acked, setOf<NodeId>([peer])))
   if (x.asked(151, blank && strict(x) && !state.confirmed)) {
@@ -943,17 +943,17 @@ function onAck(
   }
 }
 
-/** spec/ticket.mu:544 */
+/** spec/ticket.mu:545 */
 function onCommit(x: TicketWork): void {
   commitTicket(x)
 }
 
-/** spec/ticket.mu:546 */
+/** spec/ticket.mu:547 */
 function onStopping(x: TicketWork): void {
   commitTicket(x)
 }
 
-/** spec/ticket.mu:552 */
+/** spec/ticket.mu:553 */
 function onHeartbeat(x: TicketWork, { term: theirs, validFor, round: theirRound }: Heartbeat, peer: NodeId): void {
   const { state } = x
   const other = state.leader !== null && state.leader !== peer
@@ -969,7 +969,7 @@ function onHeartbeat(x: TicketWork, { term: theirs, validFor, round: theirRound 
   }
 }
 
-/** spec/ticket.mu:565 */
+/** spec/ticket.mu:566 */
 function onUpdate(x: TicketWork, { term: theirs, validFor }: Update, peer: NodeId): void {
   const { config, state } = x
   // its term is over
@@ -984,7 +984,7 @@ function onUpdate(x: TicketWork, { term: theirs, validFor }: Update, peer: NodeI
   }
 }
 
-/** spec/ticket.mu:582 */
+/** spec/ticket.mu:583 */
 function onRevoke(x: TicketWork, { term: theirs, drained }: Revoke, peer: NodeId): void {
   const { config, state } = x
   if (!x.asked(165, state.revoked || state.leader === peer)) return x.refuse(165) // it is not granted there
@@ -999,7 +999,7 @@ function onRevoke(x: TicketWork, { term: theirs, drained }: Revoke, peer: NodeId
   acknowledge(x, 'OfRevoke', 0, peer)
 }
 
-/** spec/ticket.mu:603 */
+/** spec/ticket.mu:604 */
 function onAgainInInit(x: TicketWork): void {
   const { self, state } = x
   if (x.asked(169, state.leader === self)) {
@@ -1011,18 +1011,18 @@ function onAgainInInit(x: TicketWork): void {
   }
 }
 
-/** spec/ticket.mu:612 */
+/** spec/ticket.mu:613 */
 function onAgainInFollower(x: TicketWork): void {
   const { state } = x
   elect(x, state.reason)
 }
 
-/** spec/ticket.mu:613 */
+/** spec/ticket.mu:614 */
 function onAgainInLeader(x: TicketWork): void {
   repeat(x)
 }
 
-/** spec/ticket.mu:632 */
+/** spec/ticket.mu:633 */
 function onGrantTicket(x: TicketWork, { immediate }: GrantTicket): void {
   const { config, self, state } = x
   if (x.asked(171, !has(config.sites, self))) {
@@ -1036,7 +1036,7 @@ function onGrantTicket(x: TicketWork, { immediate }: GrantTicket): void {
       x.cancel(commit)
       x.cancel(stopping)
     } else {
-      x.arm(commit, delay(int(config.expire + config.acquireAfter, '147:18'), '644:9'))
+      x.arm(commit, delay(int(config.expire + config.acquireAfter, '148:18'), '645:9'))
     }
     if (x.asked(175, state.phase !== 'Candidate')) {
       elect(x, 'Admin')
@@ -1044,7 +1044,7 @@ function onGrantTicket(x: TicketWork, { immediate }: GrantTicket): void {
   }
 }
 
-/** spec/ticket.mu:650 */
+/** spec/ticket.mu:651 */
 function onRevokeTicket(x: TicketWork): void {
   const { self, state } = x
   const owner = state.leader
@@ -1074,7 +1074,7 @@ function onRevokeTicket(x: TicketWork): void {
 
 /**
  * boothd leaves the ticket to its site when it exits. With `Registry` the owner hands it over.
- * (spec/ticket.mu:663)
+ * (spec/ticket.mu:664)
  */
 function onShutDown(x: TicketWork): void {
   const { self, state } = x
@@ -1086,7 +1086,7 @@ function onShutDown(x: TicketWork): void {
   }
 }
 
-/** spec/ticket.mu:187 */
+/** spec/ticket.mu:188 */
 function forget(x: TicketWork): void {
   const { state } = x
   state.leader = x.wrote(0, null)
@@ -1099,7 +1099,7 @@ function forget(x: TicketWork): void {
   state.complete = x.wrote(7, false)
 }
 
-/** spec/ticket.mu:202 */
+/** spec/ticket.mu:203 */
 function write(x: TicketWork, now: boolean): void {
   const { config, self, state } = x
   if (!x.asked(8, has(config.sites, self))) return // an arbitrator has no CIB
@@ -1109,7 +1109,7 @@ function write(x: TicketWork, now: boolean): void {
     granted: now,
     owner: state.leader,
     term: state.term,
-    validFor: x.left('spec/ticket.mu:205:73', expires),
+    validFor: x.left('spec/ticket.mu:206:73', expires),
   }))
   x.cancel(inherited)
   if (x.asked(10, now)) {
@@ -1121,7 +1121,7 @@ function write(x: TicketWork, now: boolean): void {
   }
 }
 
-/** spec/ticket.mu:216 */
+/** spec/ticket.mu:217 */
 function allowForStop(x: TicketWork): void {
   const { config, state } = x
   if (x.asked(13, !strict(x))) {
@@ -1134,19 +1134,19 @@ function allowForStop(x: TicketWork): void {
 /**
  * With `Registry` a promise is never shortened, and lasts until the owner has had time to stop. What another follower reports
  * includes that time: if it were added again, two followers would prolong a dead owner's lease for ever.
- * (spec/ticket.mu:275)
+ * (spec/ticket.mu:276)
  */
 function follow(x: TicketWork, owner: NodeId, theirs: number, validFor: number, source: NodeId): void {
   const { config, state } = x
   const margin: number = source === owner ? config.acquireAfter : 0
   const promised: number = strict(x)
-    ? Math.max(x.left('spec/ticket.mu:277:41', expires), int(validFor + margin, '277:56'))
+    ? Math.max(x.left('spec/ticket.mu:278:41', expires), int(validFor + margin, '278:56'))
     : validFor
   x.become(16, 'Follower')
   settle(x, owner)
   state.revoked = x.wrote(17, false)
   state.term = x.wrote(18, theirs)
-  x.arm(expires, delay(promised, '282:5'))
+  x.arm(expires, delay(promised, '283:5'))
   if (x.asked(19, state.granted)) {
     write(x, false)
   }
@@ -1157,7 +1157,7 @@ function follow(x: TicketWork, owner: NodeId, theirs: number, validFor: number, 
   exit(x)
 }
 
-/** Whatever was under way here is over. (spec/ticket.mu:290) */
+/** Whatever was under way here is over. (spec/ticket.mu:291) */
 function settle(x: TicketWork, owner: NodeId | null): void {
   const { state } = x
   state.leader = x.wrote(22, owner)
@@ -1177,7 +1177,7 @@ function settle(x: TicketWork, owner: NodeId | null): void {
   x.cancel(pledge)
 }
 
-/** spec/ticket.mu:321 */
+/** spec/ticket.mu:322 */
 function lose(x: TicketWork, why: Reason): void {
   const { config, self, state } = x
   state.committed = x.wrote(30, state.term)
@@ -1187,15 +1187,15 @@ function lose(x: TicketWork, why: Reason): void {
   write(x, false)
   state.vacant = x.wrote(33, strict(x))
   state.reason = x.wrote(34, why)
-  x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '329:5', 0))
+  x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '330:5', 0))
 }
 
-/** A term is new when the one before had an owner. (spec/ticket.mu:336) */
+/** A term is new when the one before had an owner. (spec/ticket.mu:337) */
 function elect(x: TicketWork, why: Reason): void {
   const { config, self, state } = x
   if (!x.asked(35, !state.retired)) return // the member is about to exit
   if (x.asked(36, state.committed >= state.term)) {
-    state.term = x.wrote(37, int(state.term + 1, '338:36'))
+    state.term = x.wrote(37, int(state.term + 1, '339:36'))
   }
   x.become(38, 'Candidate')
   state.leader = x.wrote(39, null)
@@ -1208,7 +1208,7 @@ function elect(x: TicketWork, why: Reason): void {
   x.arm(again, config.timeout)
 }
 
-/** spec/ticket.mu:367 */
+/** spec/ticket.mu:368 */
 function reject(x: TicketWork, why: Refusal, peer: NodeId): void {
   const { state } = x
   x.send(
@@ -1217,13 +1217,13 @@ function reject(x: TicketWork, why: Refusal, peer: NodeId): void {
       result: why,
       leader: state.leader,
       term: state.term,
-      validFor: x.left('spec/ticket.mu:370:72', expires),
+      validFor: x.left('spec/ticket.mu:371:72', expires),
     }),
     peer,
   )
 }
 
-/** Once in each term. Who waits for an election of its own lets this one end first. (spec/ticket.mu:373) */
+/** Once in each term. Who waits for an election of its own lets this one end first. (spec/ticket.mu:374) */
 function vote(x: TicketWork, peer: NodeId, theirs: number): void {
   const { config, self, state } = x
   const newer = theirs > state.term
@@ -1247,11 +1247,11 @@ function vote(x: TicketWork, peer: NodeId, theirs: number): void {
   }
 }
 
-/** spec/ticket.mu:443 */
+/** spec/ticket.mu:444 */
 function win(x: TicketWork): void {
   const { config, self, state } = x
   const safe = !has(state.armed, commit) || subset(config.sites, keysOf(state.votes))
-  const waits = x.left('spec/ticket.mu:446:17', commit)
+  const waits = x.left('spec/ticket.mu:447:17', commit)
   const vouched = state.forced
   x.become(53, 'Leader')
   settle(x, self)
@@ -1259,35 +1259,35 @@ function win(x: TicketWork): void {
   state.revoked = x.wrote(55, false)
   state.committed = x.wrote(56, state.term)
   if (x.asked(57, !safe)) {
-    x.arm(commit, delay(waits, '453:19'))
+    x.arm(commit, delay(waits, '454:19'))
   }
   x.arm(
     expires,
     delay(
       strict(x)
-        ? int(config.expire - div(int(2 * config.expire, '454:54'), config.drift, '454:54'), '454:38')
+        ? int(config.expire - div(int(2 * config.expire, '455:54'), config.drift, '455:54'), '455:38')
         : config.expire,
-      '454:5',
+      '455:5',
     ),
   )
   beat(x)
 }
 
-/** spec/ticket.mu:458 */
+/** spec/ticket.mu:459 */
 function beat(x: TicketWork): void {
   const { config, state } = x
   if (x.asked(58, strict(x))) {
-    state.round = x.wrote(59, mod(int(state.round + 1, '460:17'), config.rounds, '460:16'))
+    state.round = x.wrote(59, mod(int(state.round + 1, '461:17'), config.rounds, '461:16'))
     x.arm(
       pledge,
-      delay(int(config.expire - div(int(2 * config.expire, '151:34'), config.drift, '151:34'), '151:18'), '461:7'),
+      delay(int(config.expire - div(int(2 * config.expire, '152:34'), config.drift, '152:34'), '152:18'), '462:7'),
     )
   }
   ask(x, 'OfHeartbeat')
   say(x, 'OfHeartbeat', others(x))
 }
 
-/** spec/ticket.mu:467 */
+/** spec/ticket.mu:468 */
 function ask(x: TicketWork, what: Request): void {
   const { config, self, state } = x
   state.asked = x.wrote(60, what)
@@ -1297,30 +1297,30 @@ function ask(x: TicketWork, what: Request): void {
   x.arm(again, config.timeout)
 }
 
-/** spec/ticket.mu:475 */
+/** spec/ticket.mu:476 */
 function say(x: TicketWork, what: Request, whom: SortedSet<NodeId>): void {
   const { config, state } = x
   if (what === 'OfHeartbeat') {
-    const valid: number = strict(x) ? config.expire : x.left('spec/ticket.mu:478:57', expires)
+    const valid: number = strict(x) ? config.expire : x.left('spec/ticket.mu:479:57', expires)
     x.send(Heartbeat$({ kind: 'Heartbeat', term: state.term, validFor: valid, round: state.round }), whom)
   } else if (what === 'OfUpdate') {
-    x.send(Update$({ kind: 'Update', term: state.term, validFor: x.left('spec/ticket.mu:481:47', expires) }), whom)
+    x.send(Update$({ kind: 'Update', term: state.term, validFor: x.left('spec/ticket.mu:482:47', expires) }), whom)
   } else {
     x.send(Revoke$({ kind: 'Revoke', term: state.term, drained: strict(x) }), whom)
   }
 }
 
-/** With one confirmed owner, no forgotten lease matters. (spec/ticket.mu:512) */
+/** With one confirmed owner, no forgotten lease matters. (spec/ticket.mu:513) */
 function recover(x: TicketWork): void {
   const { state } = x
   state.complete = x.wrote(64, strict(x))
   x.cancel(amnesia)
 }
 
-/** A majority takes this site for the owner, for another lease. (spec/ticket.mu:518) */
+/** A majority takes this site for the owner, for another lease. (spec/ticket.mu:519) */
 function confirm(x: TicketWork): void {
   const { config, state } = x
-  x.arm(expires, delay(strict(x) ? x.left('spec/ticket.mu:519:38', pledge) : config.expire, '519:5'))
+  x.arm(expires, delay(strict(x) ? x.left('spec/ticket.mu:520:38', pledge) : config.expire, '520:5'))
   x.cancel(pledge)
   state.confirmed = x.wrote(65, true)
   state.forced = x.wrote(66, false)
@@ -1337,20 +1337,20 @@ function confirm(x: TicketWork): void {
   }
 }
 
-/** spec/ticket.mu:536 */
+/** spec/ticket.mu:537 */
 function commitTicket(x: TicketWork): void {
   const { state } = x
   // another site may own it, or not have stopped yet
   if (!x.asked(69, state.confirmed && !has(state.armed, commit) && !has(state.armed, stopping))) return
   if (!x.asked(70, !state.revoking && !state.leaving && !state.retired)) return // it is being handed over
-  if (!x.asked(71, !strict(x) || x.left('spec/ticket.mu:539:26', expires) > 0)) return // the lease is over
+  if (!x.asked(71, !strict(x) || x.left('spec/ticket.mu:540:26', expires) > 0)) return // the lease is over
   if (x.asked(72, !state.granted)) {
     x.emit(Answered$({ kind: 'Answered', result: Success$({ kind: 'Success' }) }))
   }
   write(x, true)
 }
 
-/** spec/ticket.mu:577 */
+/** spec/ticket.mu:578 */
 function acknowledge(x: TicketWork, request: Request, number2: number, peer: NodeId): void {
   const { state } = x
   if (!x.asked(73, !has(state.armed, hold))) return // resources may still be active here
@@ -1360,7 +1360,7 @@ function acknowledge(x: TicketWork, request: Request, number2: number, peer: Nod
   )
 }
 
-/** spec/ticket.mu:593 */
+/** spec/ticket.mu:594 */
 function free(x: TicketWork, last2: number): void {
   const { state } = x
   state.committed = x.wrote(74, last2)
@@ -1370,7 +1370,7 @@ function free(x: TicketWork, last2: number): void {
   write(x, false)
 }
 
-/** spec/ticket.mu:615 */
+/** spec/ticket.mu:616 */
 function repeat(x: TicketWork): void {
   const { config, state } = x
   const what = state.asked
@@ -1378,7 +1378,7 @@ function repeat(x: TicketWork): void {
     // everybody has answered
   } else {
     if (x.asked(77, state.retry < config.retries)) {
-      state.retry = x.wrote(78, int(state.retry + 1, '619:18'))
+      state.retry = x.wrote(78, int(state.retry + 1, '620:18'))
       say(x, what, without(members(x), state.acked))
       x.arm(again, config.timeout)
     } else {
@@ -1390,18 +1390,18 @@ function repeat(x: TicketWork): void {
   }
 }
 
-/** spec/ticket.mu:668 */
+/** spec/ticket.mu:669 */
 function drain(x: TicketWork): void {
   const { config, state } = x
   if (x.asked(81, state.granted && config.reports)) {
-    x.emit(DrainTicket$({ kind: 'DrainTicket', term: state.term, validFor: x.left('spec/ticket.mu:670:40', expires) }))
+    x.emit(DrainTicket$({ kind: 'DrainTicket', term: state.term, validFor: x.left('spec/ticket.mu:671:40', expires) }))
   } else if (x.asked(82, state.granted)) {
     write(x, false)
   }
   handOver(x)
 }
 
-/** Completes whatever waited for the resources to stop. (spec/ticket.mu:678) */
+/** Completes whatever waited for the resources to stop. (spec/ticket.mu:679) */
 function handOver(x: TicketWork): void {
   const { self, state } = x
   if (!x.asked(83, !state.active)) return // resources may still be active
@@ -1415,7 +1415,7 @@ function handOver(x: TicketWork): void {
     lose(x, 'StepDown')
     x.cancel(delayTimer)
     x.send(VoteFor$({ kind: 'VoteFor', leader: null, term: state.term }), others(x))
-    state.term = x.wrote(86, int(state.term + 1, '691:15'))
+    state.term = x.wrote(86, int(state.term + 1, '692:15'))
   }
   if (x.asked(87, state.revoked)) {
     endRevoke(x, Success$({ kind: 'Success' }))
@@ -1423,7 +1423,7 @@ function handOver(x: TicketWork): void {
   exit(x)
 }
 
-/** spec/ticket.mu:697 */
+/** spec/ticket.mu:698 */
 function endRevoke(x: TicketWork, result: Result): void {
   const { state } = x
   if (x.asked(88, state.revoking)) {
@@ -1434,7 +1434,7 @@ function endRevoke(x: TicketWork, result: Result): void {
 
 /**
  * The member may still wait for another ticket: it votes meanwhile, but stands in no election.
- * (spec/ticket.mu:703)
+ * (spec/ticket.mu:704)
  */
 function exit(x: TicketWork): void {
   const { state } = x
@@ -1444,40 +1444,40 @@ function exit(x: TicketWork): void {
   x.emit(MayExit$({ kind: 'MayExit' }))
 }
 
-/** spec/ticket.mu:161 */
+/** spec/ticket.mu:162 */
 function members({ config }: TicketGiven): SortedSet<NodeId> {
   return union(config.sites, config.arbitrators)
 }
 
-/** spec/ticket.mu:162 */
+/** spec/ticket.mu:163 */
 function others({ config, self }: TicketGiven): SortedSet<NodeId> {
   return without(union(config.sites, config.arbitrators), setOf<NodeId>([self]))
 }
 
-/** spec/ticket.mu:163 */
+/** spec/ticket.mu:164 */
 function isMajority(x: TicketGiven, some: SortedSet<NodeId>): boolean {
   return 2 * size(some) > size(members(x))
 }
 
-/** spec/ticket.mu:164 */
+/** spec/ticket.mu:165 */
 function strict({ config }: TicketGiven): boolean {
   return config.keeps === 'Registry'
 }
 
-/** spec/ticket.mu:165 */
+/** spec/ticket.mu:166 */
 function isBlank(x: TicketReading): boolean {
   const { state } = x
   return strict(x) && !state.complete
 }
 
-/** spec/ticket.mu:404 */
+/** spec/ticket.mu:405 */
 function mine({ self, state }: TicketReading): number {
   return size(setOf<NodeId>(pairs(state.votes).filter(([n, choice]) => choice === self).map(([n, choice]) => n)))
 }
 
 /**
  * A blank member may have promised a lease to a site that does not answer, so it helps no new owner to a majority.
- * (spec/ticket.mu:509)
+ * (spec/ticket.mu:510)
  */
 function isSoleOwner(x: TicketReading): boolean {
   const { config, state } = x
@@ -1531,192 +1531,196 @@ const settings: Settings<TicketConfig> = {
       holds: ({ config }) => config.drift > 2 && config.rounds > 1,
       reason: 'drift must be above 2, and rounds above 1',
     },
+    {
+      holds: ({ config }) => subset(keysOf(config.addresses), union(config.sites, config.arbitrators)),
+      reason: 'an address belongs to no member',
+    },
   ],
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 188, column: 5, text: 'leader := None', field: 'leader' },
-  /* 1 */ { kind: 'assign', file, line: 189, column: 5, text: 'term := 0', field: 'term' },
-  /* 2 */ { kind: 'assign', file, line: 190, column: 5, text: 'revoked := false', field: 'revoked' },
-  /* 3 */ { kind: 'assign', file, line: 191, column: 5, text: 'granted := false', field: 'granted' },
-  /* 4 */ { kind: 'assign', file, line: 192, column: 5, text: 'active := false', field: 'active' },
-  /* 5 */ { kind: 'assign', file, line: 193, column: 5, text: 'revoking := false', field: 'revoking' },
-  /* 6 */ { kind: 'assign', file, line: 194, column: 5, text: 'vacant := false', field: 'vacant' },
-  /* 7 */ { kind: 'assign', file, line: 195, column: 5, text: 'complete := false', field: 'complete' },
-  /* 8 */ { kind: 'when', file, line: 203, column: 10, text: 'self in config.sites', reason: 'an arbitrator has no CIB' },
-  /* 9 */ { kind: 'assign', file, line: 204, column: 5, text: 'granted := now', field: 'granted' },
-  /* 10 */ { kind: 'if', file, line: 207, column: 8, text: 'now' },
-  /* 11 */ { kind: 'assign', file, line: 208, column: 7, text: 'active := true', field: 'active' },
-  /* 12 */ { kind: 'if', file, line: 211, column: 15, text: 'not config.reports' },
-  /* 13 */ { kind: 'if', file, line: 217, column: 8, text: 'not strict()' },
-  /* 14 */ { kind: 'assign', file, line: 217, column: 23, text: 'active := false', field: 'active' },
-  /* 15 */ { kind: 'if', file, line: 217, column: 49, text: 'active and not armed(grace)' },
-  /* 16 */ { kind: 'assign', file, line: 278, column: 5, text: 'become Follower', field: 'phase' },
-  /* 17 */ { kind: 'assign', file, line: 280, column: 5, text: 'revoked := false', field: 'revoked' },
-  /* 18 */ { kind: 'assign', file, line: 281, column: 5, text: 'term := theirs', field: 'term' },
-  /* 19 */ { kind: 'if', file, line: 283, column: 8, text: 'granted' },
-  /* 20 */ { kind: 'if', file, line: 284, column: 8, text: 'strict()' },
-  /* 21 */ { kind: 'assign', file, line: 284, column: 19, text: 'committed := min(committed, theirs)', field: 'committed' },
-  /* 22 */ { kind: 'assign', file, line: 291, column: 5, text: 'leader := owner', field: 'leader' },
-  /* 23 */ { kind: 'assign', file, line: 292, column: 5, text: 'votedFor := None', field: 'votedFor' },
-  /* 24 */ { kind: 'assign', file, line: 293, column: 5, text: 'asked := None', field: 'asked' },
-  /* 25 */ { kind: 'assign', file, line: 294, column: 5, text: 'acked := {}', field: 'acked' },
-  /* 26 */ { kind: 'assign', file, line: 295, column: 5, text: 'blanks := {}', field: 'blanks' },
-  /* 27 */ { kind: 'assign', file, line: 296, column: 5, text: 'forced := false', field: 'forced' },
-  /* 28 */ { kind: 'assign', file, line: 297, column: 5, text: 'vacant := false', field: 'vacant' },
-  /* 29 */ { kind: 'assign', file, line: 298, column: 5, text: 'retry := 0', field: 'retry' },
-  /* 30 */ { kind: 'assign', file, line: 322, column: 5, text: 'committed := term', field: 'committed' },
-  /* 31 */ { kind: 'assign', file, line: 323, column: 5, text: 'become Follower', field: 'phase' },
-  /* 32 */ { kind: 'when', file, line: 325, column: 10, text: 'self in config.sites', reason: 'an arbitrator only votes' },
-  /* 33 */ { kind: 'assign', file, line: 327, column: 5, text: 'vacant := strict()', field: 'vacant' },
-  /* 34 */ { kind: 'assign', file, line: 328, column: 5, text: 'reason := why', field: 'reason' },
-  /* 35 */ { kind: 'when', file, line: 337, column: 10, text: 'not retired', reason: 'the member is about to exit' },
-  /* 36 */ { kind: 'if', file, line: 338, column: 8, text: 'committed >= term' },
-  /* 37 */ { kind: 'assign', file, line: 338, column: 28, text: 'term := term + 1', field: 'term' },
-  /* 38 */ { kind: 'assign', file, line: 339, column: 5, text: 'become Candidate', field: 'phase' },
-  /* 39 */ { kind: 'assign', file, line: 340, column: 5, text: 'leader := None', field: 'leader' },
-  /* 40 */ { kind: 'assign', file, line: 341, column: 5, text: 'votedFor := Some(self)', field: 'votedFor' },
-  /* 41 */ { kind: 'assign', file, line: 342, column: 5, text: 'votes := { self: self }', field: 'votes' },
-  /* 42 */ { kind: 'assign', file, line: 343, column: 5, text: 'reason := why', field: 'reason' },
-  /* 43 */ { kind: 'if', file, line: 375, column: 8, text: 'newer' },
-  /* 44 */ { kind: 'assign', file, line: 376, column: 7, text: 'term := theirs', field: 'term' },
-  /* 45 */ { kind: 'assign', file, line: 377, column: 7, text: 'votedFor := None', field: 'votedFor' },
-  /* 46 */ { kind: 'assign', file, line: 379, column: 5, text: 'votedFor := Some(votedFor ?? peer)', field: 'votedFor' },
-  /* 47 */ { kind: 'if', file, line: 380, column: 8, text: 'not armed(expires)' },
-  /* 48 */ { kind: 'assign', file, line: 381, column: 7, text: 'leader := None', field: 'leader' },
-  /* 49 */ { kind: 'when', file, line: 385, column: 10, text: 'phase == Follower or phase == Candidate and newer', reason: 'nothing else was under way' },
-  /* 50 */ { kind: 'when', file, line: 386, column: 10, text: 'not armed(expires)', reason: 'its owner asks for it again' },
-  /* 51 */ { kind: 'assign', file, line: 387, column: 5, text: 'become Follower', field: 'phase' },
-  /* 52 */ { kind: 'if', file, line: 389, column: 8, text: 'self in config.sites' },
-  /* 53 */ { kind: 'assign', file, line: 448, column: 5, text: 'become Leader', field: 'phase' },
-  /* 54 */ { kind: 'assign', file, line: 450, column: 5, text: 'forced := vouched', field: 'forced' },
-  /* 55 */ { kind: 'assign', file, line: 451, column: 5, text: 'revoked := false', field: 'revoked' },
-  /* 56 */ { kind: 'assign', file, line: 452, column: 5, text: 'committed := term', field: 'committed' },
-  /* 57 */ { kind: 'if', file, line: 453, column: 8, text: 'not safe' },
-  /* 58 */ { kind: 'if', file, line: 459, column: 8, text: 'strict()' },
-  /* 59 */ { kind: 'assign', file, line: 460, column: 7, text: 'round := (round + 1) mod config.rounds', field: 'round' },
-  /* 60 */ { kind: 'assign', file, line: 468, column: 5, text: 'asked := Some(what)', field: 'asked' },
-  /* 61 */ { kind: 'assign', file, line: 469, column: 5, text: 'acked := { self }', field: 'acked' },
-  /* 62 */ { kind: 'assign', file, line: 470, column: 5, text: 'blanks := if isBlank() then { self } else {}', field: 'blanks' },
-  /* 63 */ { kind: 'assign', file, line: 471, column: 5, text: 'retry := 0', field: 'retry' },
-  /* 64 */ { kind: 'assign', file, line: 513, column: 5, text: 'complete := strict()', field: 'complete' },
-  /* 65 */ { kind: 'assign', file, line: 521, column: 5, text: 'confirmed := true', field: 'confirmed' },
-  /* 66 */ { kind: 'assign', file, line: 522, column: 5, text: 'forced := false', field: 'forced' },
-  /* 67 */ { kind: 'if', file, line: 527, column: 8, text: 'revoking or leaving' },
-  /* 68 */ { kind: 'if', file, line: 529, column: 15, text: 'armed(commit) or armed(stopping)' },
-  /* 69 */ { kind: 'when', file, line: 537, column: 10, text: 'confirmed and not armed(commit) and not armed(stopping)', reason: 'another site may own it, or not have stopped yet' },
-  /* 70 */ { kind: 'when', file, line: 538, column: 10, text: 'not revoking and not leaving and not retired', reason: 'it is being handed over' },
-  /* 71 */ { kind: 'when', file, line: 539, column: 10, text: 'not strict() or left(expires) > 0s', reason: 'the lease is over' },
-  /* 72 */ { kind: 'if', file, line: 540, column: 8, text: 'not granted' },
-  /* 73 */ { kind: 'when', file, line: 578, column: 10, text: 'not armed(hold)', reason: 'resources may still be active here' },
-  /* 74 */ { kind: 'assign', file, line: 594, column: 5, text: 'committed := last', field: 'committed' },
-  /* 75 */ { kind: 'assign', file, line: 595, column: 5, text: 'become Init', field: 'phase' },
-  /* 76 */ { kind: 'assign', file, line: 597, column: 5, text: 'revoked := true', field: 'revoked' },
-  /* 77 */ { kind: 'if', file, line: 618, column: 24, text: 'retry < config.retries' },
-  /* 78 */ { kind: 'assign', file, line: 619, column: 9, text: 'retry := retry + 1', field: 'retry' },
-  /* 79 */ { kind: 'assign', file, line: 623, column: 9, text: 'asked := None', field: 'asked' },
-  /* 80 */ { kind: 'if', file, line: 625, column: 12, text: 'what == OfHeartbeat' },
-  /* 81 */ { kind: 'if', file, line: 669, column: 8, text: 'granted and config.reports' },
-  /* 82 */ { kind: 'if', file, line: 671, column: 15, text: 'granted' },
-  /* 83 */ { kind: 'when', file, line: 679, column: 10, text: 'not active', reason: 'resources may still be active' },
-  /* 84 */ { kind: 'if', file, line: 682, column: 8, text: 'revoking and leader == Some(self)' },
-  /* 85 */ { kind: 'if', file, line: 686, column: 15, text: 'leaving and leader == Some(self)' },
-  /* 86 */ { kind: 'assign', file, line: 691, column: 7, text: 'term := term + 1', field: 'term' },
-  /* 87 */ { kind: 'if', file, line: 693, column: 8, text: 'revoked' },
-  /* 88 */ { kind: 'if', file, line: 698, column: 8, text: 'revoking' },
-  /* 89 */ { kind: 'assign', file, line: 699, column: 5, text: 'revoking := false', field: 'revoking' },
-  /* 90 */ { kind: 'when', file, line: 704, column: 10, text: 'leaving', reason: 'no shutdown waits' },
-  /* 91 */ { kind: 'assign', file, line: 705, column: 5, text: 'leaving := false', field: 'leaving' },
-  /* 92 */ { kind: 'assign', file, line: 706, column: 5, text: 'retired := true', field: 'retired' },
-  /* 93 */ { kind: 'if', file, line: 168, column: 8, text: 'config.volatile' },
-  /* 94 */ { kind: 'if', file, line: 169, column: 8, text: 'leader is Some(_) or revoked' },
-  /* 95 */ { kind: 'assign', file, line: 169, column: 39, text: 'committed := term', field: 'committed' },
-  /* 96 */ { kind: 'if', file, line: 170, column: 8, text: 'strict() and leader == Some(self)' },
-  /* 97 */ { kind: 'assign', file, line: 170, column: 44, text: 'vacant := true', field: 'vacant' },
-  /* 98 */ { kind: 'if', file, line: 171, column: 8, text: 'isBlank()' },
-  /* 99 */ { kind: 'if', file, line: 172, column: 8, text: 'granted or isBlank() and config.reports' },
-  /* 100 */ { kind: 'assign', file, line: 172, column: 50, text: 'active := true', field: 'active' },
-  /* 101 */ { kind: 'if', file, line: 173, column: 8, text: 'strict() and active' },
-  /* 102 */ { kind: 'if', file, line: 174, column: 8, text: 'granted and not strict()' },
-  /* 103 */ { kind: 'if', file, line: 174, column: 59, text: 'active' },
-  /* 104 */ { kind: 'if', file, line: 176, column: 8, text: 'strict() and revoked' },
-  /* 105 */ { kind: 'if', file, line: 177, column: 8, text: 'leader is Some(_) and leader != Some(self)' },
-  /* 106 */ { kind: 'assign', file, line: 179, column: 7, text: 'become Follower', field: 'phase' },
-  /* 107 */ { kind: 'assign', file, line: 198, column: 16, text: 'complete := true', field: 'complete' },
-  /* 108 */ { kind: 'when', file, line: 221, column: 10, text: 'not granted or revoking or leaving', reason: 'the ticket is granted again' },
-  /* 109 */ { kind: 'assign', file, line: 223, column: 21, text: 'active := false', field: 'active' },
-  /* 110 */ { kind: 'assign', file, line: 230, column: 5, text: 'active := false', field: 'active' },
-  /* 111 */ { kind: 'if', file, line: 234, column: 8, text: 'phase != Leader' },
-  /* 112 */ { kind: 'if', file, line: 238, column: 8, text: 'phase == Init and leader == None and not revoked' },
-  /* 113 */ { kind: 'assign', file, line: 239, column: 7, text: 'leader := Some(self)', field: 'leader' },
-  /* 114 */ { kind: 'assign', file, line: 240, column: 7, text: 'term := max(term, theirs)', field: 'term' },
-  /* 115 */ { kind: 'assign', file, line: 241, column: 7, text: 'committed := term', field: 'committed' },
-  /* 116 */ { kind: 'when', file, line: 244, column: 10, text: 'phase != Leader', reason: 'the next renewal replaces it' },
-  /* 117 */ { kind: 'assign', file, line: 245, column: 5, text: 'active := true', field: 'active' },
-  /* 118 */ { kind: 'if', file, line: 246, column: 8, text: 'strict() or leader is Some(_) and leader != Some(self) or revoked' },
-  /* 119 */ { kind: 'assign', file, line: 249, column: 7, text: 'granted := true', field: 'granted' },
-  /* 120 */ { kind: 'when', file, line: 263, column: 10, text: 'validFor > 0s and theirs >= committed', reason: 'it knows nothing of an owner' },
-  /* 121 */ { kind: 'when', file, line: 264, column: 10, text: 'not armed(expires)', reason: 'there is a lease here' },
-  /* 122 */ { kind: 'where', file, line: 267, column: 23, text: 'one == self' },
-  /* 123 */ { kind: 'if', file, line: 311, column: 8, text: 'strict() or config.acquireAfter == 0s' },
-  /* 124 */ { kind: 'if', file, line: 315, column: 8, text: 'strict() and active' },
-  /* 125 */ { kind: 'if', file, line: 356, column: 8, text: 'revoked and outdated' },
-  /* 126 */ { kind: 'if', file, line: 358, column: 15, text: 'owned and not givenAway' },
-  /* 127 */ { kind: 'if', file, line: 360, column: 15, text: 'theirs < term' },
-  /* 128 */ { kind: 'if', file, line: 362, column: 15, text: 'not armed(hold)' },
-  /* 129 */ { kind: 'when', file, line: 393, column: 10, text: 'choice is Some(_) and theirs == term', reason: 'it is not about this election' },
-  /* 130 */ { kind: 'assign', file, line: 394, column: 5, text: 'votes := { peer: choice ?? peer } + votes', field: 'votes' },
-  /* 131 */ { kind: 'if', file, line: 396, column: 8, text: 'keys(votes) == members() and 2 * mine() > size(members())' },
-  /* 132 */ { kind: 'when', file, line: 399, column: 10, text: 'choice == None and leader == Some(peer) and theirs == term', reason: 'the election is over' },
-  /* 133 */ { kind: 'if', file, line: 407, column: 8, text: '2 * mine() > size(members())' },
-  /* 134 */ { kind: 'if', file, line: 411, column: 10, text: '2 * mine() == size(votes)' },
-  /* 135 */ { kind: 'assign', file, line: 411, column: 38, text: 'committed := term', field: 'committed' },
-  /* 136 */ { kind: 'assign', file, line: 412, column: 7, text: 'become Follower', field: 'phase' },
-  /* 137 */ { kind: 'assign', file, line: 413, column: 7, text: 'votedFor := None', field: 'votedFor' },
-  /* 138 */ { kind: 'when', file, line: 419, column: 10, text: 'owner != Some(self)', reason: 'it takes us for the owner, and will see' },
-  /* 139 */ { kind: 'if', file, line: 423, column: 18, text: 'result == YouOutdated' },
-  /* 140 */ { kind: 'assign', file, line: 424, column: 9, text: 'become Init', field: 'phase' },
-  /* 141 */ { kind: 'assign', file, line: 426, column: 9, text: 'revoked := true', field: 'revoked' },
-  /* 142 */ { kind: 'assign', file, line: 427, column: 9, text: 'term := max(term, theirs)', field: 'term' },
-  /* 143 */ { kind: 'if', file, line: 428, column: 12, text: 'granted' },
-  /* 144 */ { kind: 'assign', file, line: 431, column: 9, text: 'term := max(term, theirs)', field: 'term' },
-  /* 145 */ { kind: 'assign', file, line: 432, column: 9, text: 'become Follower', field: 'phase' },
-  /* 146 */ { kind: 'assign', file, line: 433, column: 9, text: 'votedFor := None', field: 'votedFor' },
-  /* 147 */ { kind: 'when', file, line: 490, column: 10, text: 'asked == Some(request) and theirs == term', reason: 'nobody waits for it' },
-  /* 148 */ { kind: 'when', file, line: 491, column: 10, text: 'request != OfHeartbeat or owner == Some(self) and theirRound == round', reason: 'it is for another heartbeat' },
-  /* 149 */ { kind: 'when', file, line: 492, column: 10, text: 'request != OfHeartbeat or not strict() or left(pledge) > 0s and left(expires) > 0s', reason: 'the lease is over' },
-  /* 150 */ { kind: 'assign', file, line: 493, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
-  /* 151 */ { kind: 'if', file, line: 494, column: 8, text: 'blank and strict() and not confirmed' },
-  /* 152 */ { kind: 'assign', file, line: 494, column: 47, text: 'blanks := blanks + { peer }', field: 'blanks' },
-  /* 153 */ { kind: 'if', file, line: 495, column: 8, text: 'config.sites subset acked' },
-  /* 154 */ { kind: 'if', file, line: 496, column: 8, text: 'request == OfHeartbeat and isMajority(acked)' },
-  /* 155 */ { kind: 'if', file, line: 497, column: 10, text: 'isSoleOwner()' },
-  /* 156 */ { kind: 'if', file, line: 497, column: 46, text: 'armed(commit)' },
-  /* 157 */ { kind: 'if', file, line: 498, column: 15, text: 'request == OfUpdate and not granted' },
-  /* 158 */ { kind: 'if', file, line: 501, column: 8, text: 'acked == members()' },
-  /* 159 */ { kind: 'assign', file, line: 502, column: 7, text: 'asked := None', field: 'asked' },
-  /* 160 */ { kind: 'when', file, line: 554, column: 10, text: 'theirs > committed or theirs == committed and not revoked', reason: 'its term is over' },
-  /* 161 */ { kind: 'if', file, line: 555, column: 8, text: 'phase == Leader or strict() and other and armed(expires)' },
-  /* 162 */ { kind: 'if', file, line: 557, column: 15, text: 'other and theirs < term' },
-  /* 163 */ { kind: 'when', file, line: 566, column: 10, text: 'theirs > committed or theirs == committed and not revoked', reason: 'its term is over' },
-  /* 164 */ { kind: 'if', file, line: 567, column: 8, text: 'leader is Some(_) and leader != Some(peer)' },
-  /* 165 */ { kind: 'when', file, line: 583, column: 10, text: 'revoked or leader == Some(peer)', reason: 'it is not granted there' },
-  /* 166 */ { kind: 'when', file, line: 584, column: 10, text: 'revoked or not strict() or theirs >= term', reason: 'it was granted again since' },
-  /* 167 */ { kind: 'if', file, line: 585, column: 8, text: 'not revoked' },
-  /* 168 */ { kind: 'if', file, line: 587, column: 10, text: 'strict() and not drained' },
-  /* 169 */ { kind: 'if', file, line: 604, column: 8, text: 'leader == Some(self)' },
-  /* 170 */ { kind: 'if', file, line: 606, column: 15, text: 'vacant or revoking' },
-  /* 171 */ { kind: 'if', file, line: 633, column: 8, text: 'not self in config.sites' },
-  /* 172 */ { kind: 'if', file, line: 635, column: 15, text: 'leader is Some(_) or revoking' },
-  /* 173 */ { kind: 'assign', file, line: 639, column: 7, text: 'forced := immediate and strict()', field: 'forced' },
-  /* 174 */ { kind: 'if', file, line: 640, column: 10, text: 'immediate' },
-  /* 175 */ { kind: 'if', file, line: 646, column: 10, text: 'phase != Candidate' },
-  /* 176 */ { kind: 'where', file, line: 652, column: 18, text: 'not vacant and not revoking and not granted' },
-  /* 177 */ { kind: 'where', file, line: 653, column: 25, text: 'owner != self' },
-  /* 178 */ { kind: 'assign', file, line: 655, column: 9, text: 'revoking := true', field: 'revoking' },
-  /* 179 */ { kind: 'if', file, line: 657, column: 12, text: 'revoking' },
-  /* 180 */ { kind: 'assign', file, line: 664, column: 5, text: 'leaving := true', field: 'leaving' },
-  /* 181 */ { kind: 'if', file, line: 665, column: 8, text: 'strict() and leader == Some(self)' },
+  /* 0 */ { kind: 'assign', file, line: 189, column: 5, text: 'leader := None', field: 'leader' },
+  /* 1 */ { kind: 'assign', file, line: 190, column: 5, text: 'term := 0', field: 'term' },
+  /* 2 */ { kind: 'assign', file, line: 191, column: 5, text: 'revoked := false', field: 'revoked' },
+  /* 3 */ { kind: 'assign', file, line: 192, column: 5, text: 'granted := false', field: 'granted' },
+  /* 4 */ { kind: 'assign', file, line: 193, column: 5, text: 'active := false', field: 'active' },
+  /* 5 */ { kind: 'assign', file, line: 194, column: 5, text: 'revoking := false', field: 'revoking' },
+  /* 6 */ { kind: 'assign', file, line: 195, column: 5, text: 'vacant := false', field: 'vacant' },
+  /* 7 */ { kind: 'assign', file, line: 196, column: 5, text: 'complete := false', field: 'complete' },
+  /* 8 */ { kind: 'when', file, line: 204, column: 10, text: 'self in config.sites', reason: 'an arbitrator has no CIB' },
+  /* 9 */ { kind: 'assign', file, line: 205, column: 5, text: 'granted := now', field: 'granted' },
+  /* 10 */ { kind: 'if', file, line: 208, column: 8, text: 'now' },
+  /* 11 */ { kind: 'assign', file, line: 209, column: 7, text: 'active := true', field: 'active' },
+  /* 12 */ { kind: 'if', file, line: 212, column: 15, text: 'not config.reports' },
+  /* 13 */ { kind: 'if', file, line: 218, column: 8, text: 'not strict()' },
+  /* 14 */ { kind: 'assign', file, line: 218, column: 23, text: 'active := false', field: 'active' },
+  /* 15 */ { kind: 'if', file, line: 218, column: 49, text: 'active and not armed(grace)' },
+  /* 16 */ { kind: 'assign', file, line: 279, column: 5, text: 'become Follower', field: 'phase' },
+  /* 17 */ { kind: 'assign', file, line: 281, column: 5, text: 'revoked := false', field: 'revoked' },
+  /* 18 */ { kind: 'assign', file, line: 282, column: 5, text: 'term := theirs', field: 'term' },
+  /* 19 */ { kind: 'if', file, line: 284, column: 8, text: 'granted' },
+  /* 20 */ { kind: 'if', file, line: 285, column: 8, text: 'strict()' },
+  /* 21 */ { kind: 'assign', file, line: 285, column: 19, text: 'committed := min(committed, theirs)', field: 'committed' },
+  /* 22 */ { kind: 'assign', file, line: 292, column: 5, text: 'leader := owner', field: 'leader' },
+  /* 23 */ { kind: 'assign', file, line: 293, column: 5, text: 'votedFor := None', field: 'votedFor' },
+  /* 24 */ { kind: 'assign', file, line: 294, column: 5, text: 'asked := None', field: 'asked' },
+  /* 25 */ { kind: 'assign', file, line: 295, column: 5, text: 'acked := {}', field: 'acked' },
+  /* 26 */ { kind: 'assign', file, line: 296, column: 5, text: 'blanks := {}', field: 'blanks' },
+  /* 27 */ { kind: 'assign', file, line: 297, column: 5, text: 'forced := false', field: 'forced' },
+  /* 28 */ { kind: 'assign', file, line: 298, column: 5, text: 'vacant := false', field: 'vacant' },
+  /* 29 */ { kind: 'assign', file, line: 299, column: 5, text: 'retry := 0', field: 'retry' },
+  /* 30 */ { kind: 'assign', file, line: 323, column: 5, text: 'committed := term', field: 'committed' },
+  /* 31 */ { kind: 'assign', file, line: 324, column: 5, text: 'become Follower', field: 'phase' },
+  /* 32 */ { kind: 'when', file, line: 326, column: 10, text: 'self in config.sites', reason: 'an arbitrator only votes' },
+  /* 33 */ { kind: 'assign', file, line: 328, column: 5, text: 'vacant := strict()', field: 'vacant' },
+  /* 34 */ { kind: 'assign', file, line: 329, column: 5, text: 'reason := why', field: 'reason' },
+  /* 35 */ { kind: 'when', file, line: 338, column: 10, text: 'not retired', reason: 'the member is about to exit' },
+  /* 36 */ { kind: 'if', file, line: 339, column: 8, text: 'committed >= term' },
+  /* 37 */ { kind: 'assign', file, line: 339, column: 28, text: 'term := term + 1', field: 'term' },
+  /* 38 */ { kind: 'assign', file, line: 340, column: 5, text: 'become Candidate', field: 'phase' },
+  /* 39 */ { kind: 'assign', file, line: 341, column: 5, text: 'leader := None', field: 'leader' },
+  /* 40 */ { kind: 'assign', file, line: 342, column: 5, text: 'votedFor := Some(self)', field: 'votedFor' },
+  /* 41 */ { kind: 'assign', file, line: 343, column: 5, text: 'votes := { self: self }', field: 'votes' },
+  /* 42 */ { kind: 'assign', file, line: 344, column: 5, text: 'reason := why', field: 'reason' },
+  /* 43 */ { kind: 'if', file, line: 376, column: 8, text: 'newer' },
+  /* 44 */ { kind: 'assign', file, line: 377, column: 7, text: 'term := theirs', field: 'term' },
+  /* 45 */ { kind: 'assign', file, line: 378, column: 7, text: 'votedFor := None', field: 'votedFor' },
+  /* 46 */ { kind: 'assign', file, line: 380, column: 5, text: 'votedFor := Some(votedFor ?? peer)', field: 'votedFor' },
+  /* 47 */ { kind: 'if', file, line: 381, column: 8, text: 'not armed(expires)' },
+  /* 48 */ { kind: 'assign', file, line: 382, column: 7, text: 'leader := None', field: 'leader' },
+  /* 49 */ { kind: 'when', file, line: 386, column: 10, text: 'phase == Follower or phase == Candidate and newer', reason: 'nothing else was under way' },
+  /* 50 */ { kind: 'when', file, line: 387, column: 10, text: 'not armed(expires)', reason: 'its owner asks for it again' },
+  /* 51 */ { kind: 'assign', file, line: 388, column: 5, text: 'become Follower', field: 'phase' },
+  /* 52 */ { kind: 'if', file, line: 390, column: 8, text: 'self in config.sites' },
+  /* 53 */ { kind: 'assign', file, line: 449, column: 5, text: 'become Leader', field: 'phase' },
+  /* 54 */ { kind: 'assign', file, line: 451, column: 5, text: 'forced := vouched', field: 'forced' },
+  /* 55 */ { kind: 'assign', file, line: 452, column: 5, text: 'revoked := false', field: 'revoked' },
+  /* 56 */ { kind: 'assign', file, line: 453, column: 5, text: 'committed := term', field: 'committed' },
+  /* 57 */ { kind: 'if', file, line: 454, column: 8, text: 'not safe' },
+  /* 58 */ { kind: 'if', file, line: 460, column: 8, text: 'strict()' },
+  /* 59 */ { kind: 'assign', file, line: 461, column: 7, text: 'round := (round + 1) mod config.rounds', field: 'round' },
+  /* 60 */ { kind: 'assign', file, line: 469, column: 5, text: 'asked := Some(what)', field: 'asked' },
+  /* 61 */ { kind: 'assign', file, line: 470, column: 5, text: 'acked := { self }', field: 'acked' },
+  /* 62 */ { kind: 'assign', file, line: 471, column: 5, text: 'blanks := if isBlank() then { self } else {}', field: 'blanks' },
+  /* 63 */ { kind: 'assign', file, line: 472, column: 5, text: 'retry := 0', field: 'retry' },
+  /* 64 */ { kind: 'assign', file, line: 514, column: 5, text: 'complete := strict()', field: 'complete' },
+  /* 65 */ { kind: 'assign', file, line: 522, column: 5, text: 'confirmed := true', field: 'confirmed' },
+  /* 66 */ { kind: 'assign', file, line: 523, column: 5, text: 'forced := false', field: 'forced' },
+  /* 67 */ { kind: 'if', file, line: 528, column: 8, text: 'revoking or leaving' },
+  /* 68 */ { kind: 'if', file, line: 530, column: 15, text: 'armed(commit) or armed(stopping)' },
+  /* 69 */ { kind: 'when', file, line: 538, column: 10, text: 'confirmed and not armed(commit) and not armed(stopping)', reason: 'another site may own it, or not have stopped yet' },
+  /* 70 */ { kind: 'when', file, line: 539, column: 10, text: 'not revoking and not leaving and not retired', reason: 'it is being handed over' },
+  /* 71 */ { kind: 'when', file, line: 540, column: 10, text: 'not strict() or left(expires) > 0s', reason: 'the lease is over' },
+  /* 72 */ { kind: 'if', file, line: 541, column: 8, text: 'not granted' },
+  /* 73 */ { kind: 'when', file, line: 579, column: 10, text: 'not armed(hold)', reason: 'resources may still be active here' },
+  /* 74 */ { kind: 'assign', file, line: 595, column: 5, text: 'committed := last', field: 'committed' },
+  /* 75 */ { kind: 'assign', file, line: 596, column: 5, text: 'become Init', field: 'phase' },
+  /* 76 */ { kind: 'assign', file, line: 598, column: 5, text: 'revoked := true', field: 'revoked' },
+  /* 77 */ { kind: 'if', file, line: 619, column: 24, text: 'retry < config.retries' },
+  /* 78 */ { kind: 'assign', file, line: 620, column: 9, text: 'retry := retry + 1', field: 'retry' },
+  /* 79 */ { kind: 'assign', file, line: 624, column: 9, text: 'asked := None', field: 'asked' },
+  /* 80 */ { kind: 'if', file, line: 626, column: 12, text: 'what == OfHeartbeat' },
+  /* 81 */ { kind: 'if', file, line: 670, column: 8, text: 'granted and config.reports' },
+  /* 82 */ { kind: 'if', file, line: 672, column: 15, text: 'granted' },
+  /* 83 */ { kind: 'when', file, line: 680, column: 10, text: 'not active', reason: 'resources may still be active' },
+  /* 84 */ { kind: 'if', file, line: 683, column: 8, text: 'revoking and leader == Some(self)' },
+  /* 85 */ { kind: 'if', file, line: 687, column: 15, text: 'leaving and leader == Some(self)' },
+  /* 86 */ { kind: 'assign', file, line: 692, column: 7, text: 'term := term + 1', field: 'term' },
+  /* 87 */ { kind: 'if', file, line: 694, column: 8, text: 'revoked' },
+  /* 88 */ { kind: 'if', file, line: 699, column: 8, text: 'revoking' },
+  /* 89 */ { kind: 'assign', file, line: 700, column: 5, text: 'revoking := false', field: 'revoking' },
+  /* 90 */ { kind: 'when', file, line: 705, column: 10, text: 'leaving', reason: 'no shutdown waits' },
+  /* 91 */ { kind: 'assign', file, line: 706, column: 5, text: 'leaving := false', field: 'leaving' },
+  /* 92 */ { kind: 'assign', file, line: 707, column: 5, text: 'retired := true', field: 'retired' },
+  /* 93 */ { kind: 'if', file, line: 169, column: 8, text: 'config.volatile' },
+  /* 94 */ { kind: 'if', file, line: 170, column: 8, text: 'leader is Some(_) or revoked' },
+  /* 95 */ { kind: 'assign', file, line: 170, column: 39, text: 'committed := term', field: 'committed' },
+  /* 96 */ { kind: 'if', file, line: 171, column: 8, text: 'strict() and leader == Some(self)' },
+  /* 97 */ { kind: 'assign', file, line: 171, column: 44, text: 'vacant := true', field: 'vacant' },
+  /* 98 */ { kind: 'if', file, line: 172, column: 8, text: 'isBlank()' },
+  /* 99 */ { kind: 'if', file, line: 173, column: 8, text: 'granted or isBlank() and config.reports' },
+  /* 100 */ { kind: 'assign', file, line: 173, column: 50, text: 'active := true', field: 'active' },
+  /* 101 */ { kind: 'if', file, line: 174, column: 8, text: 'strict() and active' },
+  /* 102 */ { kind: 'if', file, line: 175, column: 8, text: 'granted and not strict()' },
+  /* 103 */ { kind: 'if', file, line: 175, column: 59, text: 'active' },
+  /* 104 */ { kind: 'if', file, line: 177, column: 8, text: 'strict() and revoked' },
+  /* 105 */ { kind: 'if', file, line: 178, column: 8, text: 'leader is Some(_) and leader != Some(self)' },
+  /* 106 */ { kind: 'assign', file, line: 180, column: 7, text: 'become Follower', field: 'phase' },
+  /* 107 */ { kind: 'assign', file, line: 199, column: 16, text: 'complete := true', field: 'complete' },
+  /* 108 */ { kind: 'when', file, line: 222, column: 10, text: 'not granted or revoking or leaving', reason: 'the ticket is granted again' },
+  /* 109 */ { kind: 'assign', file, line: 224, column: 21, text: 'active := false', field: 'active' },
+  /* 110 */ { kind: 'assign', file, line: 231, column: 5, text: 'active := false', field: 'active' },
+  /* 111 */ { kind: 'if', file, line: 235, column: 8, text: 'phase != Leader' },
+  /* 112 */ { kind: 'if', file, line: 239, column: 8, text: 'phase == Init and leader == None and not revoked' },
+  /* 113 */ { kind: 'assign', file, line: 240, column: 7, text: 'leader := Some(self)', field: 'leader' },
+  /* 114 */ { kind: 'assign', file, line: 241, column: 7, text: 'term := max(term, theirs)', field: 'term' },
+  /* 115 */ { kind: 'assign', file, line: 242, column: 7, text: 'committed := term', field: 'committed' },
+  /* 116 */ { kind: 'when', file, line: 245, column: 10, text: 'phase != Leader', reason: 'the next renewal replaces it' },
+  /* 117 */ { kind: 'assign', file, line: 246, column: 5, text: 'active := true', field: 'active' },
+  /* 118 */ { kind: 'if', file, line: 247, column: 8, text: 'strict() or leader is Some(_) and leader != Some(self) or revoked' },
+  /* 119 */ { kind: 'assign', file, line: 250, column: 7, text: 'granted := true', field: 'granted' },
+  /* 120 */ { kind: 'when', file, line: 264, column: 10, text: 'validFor > 0s and theirs >= committed', reason: 'it knows nothing of an owner' },
+  /* 121 */ { kind: 'when', file, line: 265, column: 10, text: 'not armed(expires)', reason: 'there is a lease here' },
+  /* 122 */ { kind: 'where', file, line: 268, column: 23, text: 'one == self' },
+  /* 123 */ { kind: 'if', file, line: 312, column: 8, text: 'strict() or config.acquireAfter == 0s' },
+  /* 124 */ { kind: 'if', file, line: 316, column: 8, text: 'strict() and active' },
+  /* 125 */ { kind: 'if', file, line: 357, column: 8, text: 'revoked and outdated' },
+  /* 126 */ { kind: 'if', file, line: 359, column: 15, text: 'owned and not givenAway' },
+  /* 127 */ { kind: 'if', file, line: 361, column: 15, text: 'theirs < term' },
+  /* 128 */ { kind: 'if', file, line: 363, column: 15, text: 'not armed(hold)' },
+  /* 129 */ { kind: 'when', file, line: 394, column: 10, text: 'choice is Some(_) and theirs == term', reason: 'it is not about this election' },
+  /* 130 */ { kind: 'assign', file, line: 395, column: 5, text: 'votes := { peer: choice ?? peer } + votes', field: 'votes' },
+  /* 131 */ { kind: 'if', file, line: 397, column: 8, text: 'keys(votes) == members() and 2 * mine() > size(members())' },
+  /* 132 */ { kind: 'when', file, line: 400, column: 10, text: 'choice == None and leader == Some(peer) and theirs == term', reason: 'the election is over' },
+  /* 133 */ { kind: 'if', file, line: 408, column: 8, text: '2 * mine() > size(members())' },
+  /* 134 */ { kind: 'if', file, line: 412, column: 10, text: '2 * mine() == size(votes)' },
+  /* 135 */ { kind: 'assign', file, line: 412, column: 38, text: 'committed := term', field: 'committed' },
+  /* 136 */ { kind: 'assign', file, line: 413, column: 7, text: 'become Follower', field: 'phase' },
+  /* 137 */ { kind: 'assign', file, line: 414, column: 7, text: 'votedFor := None', field: 'votedFor' },
+  /* 138 */ { kind: 'when', file, line: 420, column: 10, text: 'owner != Some(self)', reason: 'it takes us for the owner, and will see' },
+  /* 139 */ { kind: 'if', file, line: 424, column: 18, text: 'result == YouOutdated' },
+  /* 140 */ { kind: 'assign', file, line: 425, column: 9, text: 'become Init', field: 'phase' },
+  /* 141 */ { kind: 'assign', file, line: 427, column: 9, text: 'revoked := true', field: 'revoked' },
+  /* 142 */ { kind: 'assign', file, line: 428, column: 9, text: 'term := max(term, theirs)', field: 'term' },
+  /* 143 */ { kind: 'if', file, line: 429, column: 12, text: 'granted' },
+  /* 144 */ { kind: 'assign', file, line: 432, column: 9, text: 'term := max(term, theirs)', field: 'term' },
+  /* 145 */ { kind: 'assign', file, line: 433, column: 9, text: 'become Follower', field: 'phase' },
+  /* 146 */ { kind: 'assign', file, line: 434, column: 9, text: 'votedFor := None', field: 'votedFor' },
+  /* 147 */ { kind: 'when', file, line: 491, column: 10, text: 'asked == Some(request) and theirs == term', reason: 'nobody waits for it' },
+  /* 148 */ { kind: 'when', file, line: 492, column: 10, text: 'request != OfHeartbeat or owner == Some(self) and theirRound == round', reason: 'it is for another heartbeat' },
+  /* 149 */ { kind: 'when', file, line: 493, column: 10, text: 'request != OfHeartbeat or not strict() or left(pledge) > 0s and left(expires) > 0s', reason: 'the lease is over' },
+  /* 150 */ { kind: 'assign', file, line: 494, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
+  /* 151 */ { kind: 'if', file, line: 495, column: 8, text: 'blank and strict() and not confirmed' },
+  /* 152 */ { kind: 'assign', file, line: 495, column: 47, text: 'blanks := blanks + { peer }', field: 'blanks' },
+  /* 153 */ { kind: 'if', file, line: 496, column: 8, text: 'config.sites subset acked' },
+  /* 154 */ { kind: 'if', file, line: 497, column: 8, text: 'request == OfHeartbeat and isMajority(acked)' },
+  /* 155 */ { kind: 'if', file, line: 498, column: 10, text: 'isSoleOwner()' },
+  /* 156 */ { kind: 'if', file, line: 498, column: 46, text: 'armed(commit)' },
+  /* 157 */ { kind: 'if', file, line: 499, column: 15, text: 'request == OfUpdate and not granted' },
+  /* 158 */ { kind: 'if', file, line: 502, column: 8, text: 'acked == members()' },
+  /* 159 */ { kind: 'assign', file, line: 503, column: 7, text: 'asked := None', field: 'asked' },
+  /* 160 */ { kind: 'when', file, line: 555, column: 10, text: 'theirs > committed or theirs == committed and not revoked', reason: 'its term is over' },
+  /* 161 */ { kind: 'if', file, line: 556, column: 8, text: 'phase == Leader or strict() and other and armed(expires)' },
+  /* 162 */ { kind: 'if', file, line: 558, column: 15, text: 'other and theirs < term' },
+  /* 163 */ { kind: 'when', file, line: 567, column: 10, text: 'theirs > committed or theirs == committed and not revoked', reason: 'its term is over' },
+  /* 164 */ { kind: 'if', file, line: 568, column: 8, text: 'leader is Some(_) and leader != Some(peer)' },
+  /* 165 */ { kind: 'when', file, line: 584, column: 10, text: 'revoked or leader == Some(peer)', reason: 'it is not granted there' },
+  /* 166 */ { kind: 'when', file, line: 585, column: 10, text: 'revoked or not strict() or theirs >= term', reason: 'it was granted again since' },
+  /* 167 */ { kind: 'if', file, line: 586, column: 8, text: 'not revoked' },
+  /* 168 */ { kind: 'if', file, line: 588, column: 10, text: 'strict() and not drained' },
+  /* 169 */ { kind: 'if', file, line: 605, column: 8, text: 'leader == Some(self)' },
+  /* 170 */ { kind: 'if', file, line: 607, column: 15, text: 'vacant or revoking' },
+  /* 171 */ { kind: 'if', file, line: 634, column: 8, text: 'not self in config.sites' },
+  /* 172 */ { kind: 'if', file, line: 636, column: 15, text: 'leader is Some(_) or revoking' },
+  /* 173 */ { kind: 'assign', file, line: 640, column: 7, text: 'forced := immediate and strict()', field: 'forced' },
+  /* 174 */ { kind: 'if', file, line: 641, column: 10, text: 'immediate' },
+  /* 175 */ { kind: 'if', file, line: 647, column: 10, text: 'phase != Candidate' },
+  /* 176 */ { kind: 'where', file, line: 653, column: 18, text: 'not vacant and not revoking and not granted' },
+  /* 177 */ { kind: 'where', file, line: 654, column: 25, text: 'owner != self' },
+  /* 178 */ { kind: 'assign', file, line: 656, column: 9, text: 'revoking := true', field: 'revoking' },
+  /* 179 */ { kind: 'if', file, line: 658, column: 12, text: 'revoking' },
+  /* 180 */ { kind: 'assign', file, line: 665, column: 5, text: 'leaving := true', field: 'leaving' },
+  /* 181 */ { kind: 'if', file, line: 666, column: 8, text: 'strict() and leader == Some(self)' },
 ]
 
 const rules: Rules<TicketConfig, TicketState> = {
@@ -1762,7 +1766,7 @@ export const Ticket: Machine<TicketConfig, TicketState, {
   kind: 'machine',
   name: 'Ticket',
   module: 'ticket',
-  hash: 'be82657b663eddcc92e37d69aaa8a655122bcd538c978f49f7b7ccab6a0fe23f',
+  hash: '1d47052f9d89313bc142f689236f59b2cccfb5c0f0fe5a59d7c7f27ac6558f5c',
   config: settings.fields,
   phases: ['Init', 'Follower', 'Candidate', 'Leader'],
   state: rules.state,

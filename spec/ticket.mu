@@ -91,6 +91,7 @@ machine Ticket {
   require config.renewalFreq < config.expire else "renewal-freq must be less than expire"
   require config.keeps == Booth or config.acquireAfter > 0s else "--registry needs acquire-after above 0"
   require config.drift > 2 and config.rounds > 1 else "drift must be above 2, and rounds above 1"
+  require keys(config.addresses) subset config.sites + config.arbitrators else "an address belongs to no member"
 
   phases Init, Follower, Candidate, Leader
   durable {

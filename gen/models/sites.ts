@@ -18,6 +18,7 @@ import {
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { type Rec, type SortedSet, maker } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import { web } from '../models/cluster-world.ts'
 import {
   type Activated,
   ActivatedShape,
@@ -25,7 +26,6 @@ import {
   DeactivatedShape,
   type PoweredOff,
   PoweredOffShape,
-  type Role,
 } from '../promises.ts'
 import {
   type DrainTicket,
@@ -48,12 +48,12 @@ import {
 const file = 'spec/models/sites.mu'
 const { delay, int } = partialOps(file)
 
-/** spec/models/sites.mu:7 */
+/** spec/models/sites.mu:8 */
 export type Wish = 'Run' | 'Standby' | 'Stop'
 
 /**
  * `grants` counts the grants that have ended, and so tells the answer to this request from that to an earlier one.
- * (spec/models/sites.mu:9)
+ * (spec/models/sites.mu:10)
  */
 export type CibWrite = Rec & {
   readonly kind: 'CibWrite'
@@ -62,13 +62,13 @@ export type CibWrite = Rec & {
   readonly grants: number
 }
 
-/** spec/models/sites.mu:10 */
+/** spec/models/sites.mu:11 */
 export type CibStopped = Rec & { readonly kind: 'CibStopped'; readonly grants: number }
 
-/** spec/models/sites.mu:11 */
+/** spec/models/sites.mu:12 */
 export type PowerFails = Rec & { readonly kind: 'PowerFails' }
 
-/** spec/models/sites.mu:12 */
+/** spec/models/sites.mu:13 */
 export type ProcessEnds = Rec & { readonly kind: 'ProcessEnds' }
 
 export const WishShape: EnumShape = {
@@ -99,7 +99,6 @@ export const PowerFailsShape: RecordShape = { kind: 'record', name: 'PowerFails'
 
 export const ProcessEndsShape: RecordShape = { kind: 'record', name: 'ProcessEnds', tag: true, fields: [] }
 
-const Role$ = maker<Role>('resource', 'promoted')
 const lease$ = maker<Named>('kind')
 const repeat$ = maker<Named>('kind')
 const SiteReported$ = maker<SiteReported>('kind', 'status')
@@ -112,8 +111,6 @@ const Activated$ = maker<Activated>('kind', 'role', 'most')
 const CibStopped$ = maker<CibStopped>('kind', 'grants')
 const PoweredOff$ = maker<PoweredOff>('kind', 'machine')
 const GrantTicket$ = maker<GrantTicket>('kind', 'immediate')
-
-export const shop: Role = Role$({ resource: 'shop', promoted: false })
 
 export interface CibWriterConfig {
   readonly cluster: NodeId
@@ -167,29 +164,29 @@ function reactOfCibWriter(name: string): Reaction<CibWriterWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/sites.mu:29 */
+/** spec/models/sites.mu:28 */
 function onWriteTicket(x: CibWriterWork, { granted, validFor }: WriteTicket): void {
   const { state } = x
   if (!x.asked(5, granted || !state.stopped)) return x.refuse(5) // the cluster knows
   begin(x, granted ? 'Run' : 'Stop', validFor)
 }
 
-/** spec/models/sites.mu:33 */
+/** spec/models/sites.mu:32 */
 function onDrainTicket(x: CibWriterWork, { validFor }: DrainTicket): void {
   begin(x, 'Standby', validFor)
 }
 
-/** spec/models/sites.mu:45 */
+/** spec/models/sites.mu:44 */
 function onRepeat(x: CibWriterWork): void {
   write(x)
 }
 
-/** spec/models/sites.mu:46 */
+/** spec/models/sites.mu:45 */
 function onLease(x: CibWriterWork): void {
   x.ignore('it only measures the time')
 }
 
-/** spec/models/sites.mu:47 */
+/** spec/models/sites.mu:46 */
 function onCibStopped(x: CibWriterWork, { grants: theirs }: CibStopped, cluster: NodeId): void {
   const { state } = x
   // it answers an earlier request
@@ -200,35 +197,35 @@ function onCibStopped(x: CibWriterWork, { grants: theirs }: CibStopped, cluster:
   x.emit(SiteReported$({ kind: 'SiteReported', status: 'AllStopped' }))
 }
 
-/** spec/models/sites.mu:54 */
+/** spec/models/sites.mu:53 */
 function onMayExit(x: CibWriterWork): void {
   x.emit(ProcessEnds$({ kind: 'ProcessEnds' }))
 }
 
-/** spec/models/sites.mu:34 */
+/** spec/models/sites.mu:33 */
 function begin(x: CibWriterWork, next: Wish, validFor: number): void {
   const { state } = x
   if (x.asked(0, state.wish === 'Run' && next !== 'Run')) {
-    state.grants = x.wrote(1, int(state.grants + 1, '35:48'))
+    state.grants = x.wrote(1, int(state.grants + 1, '34:48'))
   }
   state.wish = x.wrote(2, next)
   state.stopped = x.wrote(3, false)
   if (x.asked(4, next === 'Stop')) {
     x.cancel(lease)
   } else {
-    x.arm(lease, delay(validFor, '38:45'))
+    x.arm(lease, delay(validFor, '37:45'))
   }
   write(x)
 }
 
-/** spec/models/sites.mu:41 */
+/** spec/models/sites.mu:40 */
 function write(x: CibWriterWork): void {
   const { config, state } = x
   x.send(
     CibWrite$({
       kind: 'CibWrite',
       wish: state.wish,
-      validFor: x.left('spec/models/sites.mu:42:35', lease),
+      validFor: x.left('spec/models/sites.mu:41:35', lease),
       grants: state.grants,
     }),
     config.cluster,
@@ -245,14 +242,14 @@ const settingsOfCibWriter: Settings<CibWriterConfig> = {
 }
 
 const sitesOfCibWriter: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 35, column: 8, text: 'wish == Run and next != Run' },
-  /* 1 */ { kind: 'assign', file, line: 35, column: 38, text: 'grants := grants + 1', field: 'grants' },
-  /* 2 */ { kind: 'assign', file, line: 36, column: 5, text: 'wish := next', field: 'wish' },
-  /* 3 */ { kind: 'assign', file, line: 37, column: 5, text: 'stopped := false', field: 'stopped' },
-  /* 4 */ { kind: 'if', file, line: 38, column: 8, text: 'next == Stop' },
-  /* 5 */ { kind: 'when', file, line: 30, column: 10, text: 'granted or not stopped', reason: 'the cluster knows' },
-  /* 6 */ { kind: 'when', file, line: 48, column: 10, text: 'wish != Run and theirs == grants', reason: 'it answers an earlier request' },
-  /* 7 */ { kind: 'assign', file, line: 49, column: 5, text: 'stopped := true', field: 'stopped' },
+  /* 0 */ { kind: 'if', file, line: 34, column: 8, text: 'wish == Run and next != Run' },
+  /* 1 */ { kind: 'assign', file, line: 34, column: 38, text: 'grants := grants + 1', field: 'grants' },
+  /* 2 */ { kind: 'assign', file, line: 35, column: 5, text: 'wish := next', field: 'wish' },
+  /* 3 */ { kind: 'assign', file, line: 36, column: 5, text: 'stopped := false', field: 'stopped' },
+  /* 4 */ { kind: 'if', file, line: 37, column: 8, text: 'next == Stop' },
+  /* 5 */ { kind: 'when', file, line: 29, column: 10, text: 'granted or not stopped', reason: 'the cluster knows' },
+  /* 6 */ { kind: 'when', file, line: 47, column: 10, text: 'wish != Run and theirs == grants', reason: 'it answers an earlier request' },
+  /* 7 */ { kind: 'assign', file, line: 48, column: 5, text: 'stopped := true', field: 'stopped' },
 ]
 
 const rulesOfCibWriter: Rules<CibWriterConfig, CibWriterState> = {
@@ -268,7 +265,7 @@ const rulesOfCibWriter: Rules<CibWriterConfig, CibWriterState> = {
 
 /**
  * What src/runtime/tickets/cib.ts does: it repeats the latest write, a revocation until the resources have stopped.
- * (spec/models/sites.mu:17)
+ * (spec/models/sites.mu:16)
  */
 export const CibWriter: Machine<CibWriterConfig, CibWriterState, {
   hears: WriteTicket | DrainTicket | MayExit,
@@ -278,7 +275,7 @@ export const CibWriter: Machine<CibWriterConfig, CibWriterState, {
   kind: 'machine',
   name: 'CibWriter',
   module: 'models/sites',
-  hash: '6bab99d48efa94f1b149a736015cabf88c50ce3eced8be9d678de285903370c9',
+  hash: '440efe1d249842fcb94d27a289f5ccf56bdbe162b71a813c4f44170c52802858',
   config: settingsOfCibWriter.fields,
   phases: [],
   state: rulesOfCibWriter.state,
@@ -354,12 +351,12 @@ function reactOfSiteCluster(name: string): Reaction<SiteClusterWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/sites.mu:77 */
+/** spec/models/sites.mu:76 */
 function onStart(x: SiteClusterWork): void {
   act(x)
 }
 
-/** spec/models/sites.mu:78 */
+/** spec/models/sites.mu:77 */
 function onCibWrite(x: SiteClusterWork, { wish: next, validFor, grants: theirs }: CibWrite, member: NodeId): void {
   const { state } = x
   state.grants = x.wrote(7, theirs)
@@ -367,43 +364,43 @@ function onCibWrite(x: SiteClusterWork, { wish: next, validFor, grants: theirs }
   if (x.asked(9, state.wish === 'Stop')) {
     x.cancel(leaseTimer)
   } else {
-    x.arm(leaseTimer, delay(validFor, '81:45'))
+    x.arm(leaseTimer, delay(validFor, '80:45'))
   }
   act(x)
 }
 
-/** spec/models/sites.mu:84 */
+/** spec/models/sites.mu:83 */
 function onLeaseOfSiteCluster(x: SiteClusterWork): void {
   const { state } = x
   state.wish = x.wrote(10, 'Stop')
   act(x)
 }
 
-/** spec/models/sites.mu:99 */
+/** spec/models/sites.mu:98 */
 function onStopped(x: SiteClusterWork): void {
   const { state } = x
   state.running = x.wrote(11, false)
   x.cancel(fenced)
-  x.emit(Deactivated$({ kind: 'Deactivated', role: shop }))
+  x.emit(Deactivated$({ kind: 'Deactivated', role: web }))
   act(x)
 }
 
-/** spec/models/sites.mu:105 */
+/** spec/models/sites.mu:104 */
 function onFenced(x: SiteClusterWork): void {
   powerOff(x)
 }
 
-/** spec/models/sites.mu:106 */
+/** spec/models/sites.mu:105 */
 function onPowerFails(x: SiteClusterWork): void {
   powerOff(x)
 }
 
-/** spec/models/sites.mu:88 */
+/** spec/models/sites.mu:87 */
 function act(x: SiteClusterWork): void {
   const { config, state } = x
   if (x.asked(0, state.wish === 'Run')) {
     if (x.asked(1, !state.running)) {
-      x.emit(Activated$({ kind: 'Activated', role: shop, most: 1 }))
+      x.emit(Activated$({ kind: 'Activated', role: web, most: 1 }))
     }
     state.running = x.wrote(2, true)
   } else if (x.asked(3, state.running)) {
@@ -418,7 +415,7 @@ function act(x: SiteClusterWork): void {
   }
 }
 
-/** spec/models/sites.mu:107 */
+/** spec/models/sites.mu:106 */
 function powerOff(x: SiteClusterWork): void {
   const { self, state } = x
   state.running = x.wrote(6, false)
@@ -440,18 +437,18 @@ const settingsOfSiteCluster: Settings<SiteClusterConfig> = {
 }
 
 const sitesOfSiteCluster: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 89, column: 8, text: 'wish == Run' },
-  /* 1 */ { kind: 'if', file, line: 90, column: 10, text: 'not running' },
-  /* 2 */ { kind: 'assign', file, line: 91, column: 7, text: 'running := true', field: 'running' },
-  /* 3 */ { kind: 'if', file, line: 92, column: 15, text: 'running' },
-  /* 4 */ { kind: 'if', file, line: 93, column: 10, text: 'not armed(stopped)' },
-  /* 5 */ { kind: 'if', file, line: 94, column: 10, text: 'wish == Stop and config.fences and not armed(fenced)' },
-  /* 6 */ { kind: 'assign', file, line: 108, column: 5, text: 'running := false', field: 'running' },
-  /* 7 */ { kind: 'assign', file, line: 79, column: 5, text: 'grants := theirs', field: 'grants' },
-  /* 8 */ { kind: 'assign', file, line: 80, column: 5, text: 'wish := if validFor > 0s then next else Stop', field: 'wish' },
-  /* 9 */ { kind: 'if', file, line: 81, column: 8, text: 'wish == Stop' },
-  /* 10 */ { kind: 'assign', file, line: 85, column: 5, text: 'wish := Stop', field: 'wish' },
-  /* 11 */ { kind: 'assign', file, line: 100, column: 5, text: 'running := false', field: 'running' },
+  /* 0 */ { kind: 'if', file, line: 88, column: 8, text: 'wish == Run' },
+  /* 1 */ { kind: 'if', file, line: 89, column: 10, text: 'not running' },
+  /* 2 */ { kind: 'assign', file, line: 90, column: 7, text: 'running := true', field: 'running' },
+  /* 3 */ { kind: 'if', file, line: 91, column: 15, text: 'running' },
+  /* 4 */ { kind: 'if', file, line: 92, column: 10, text: 'not armed(stopped)' },
+  /* 5 */ { kind: 'if', file, line: 93, column: 10, text: 'wish == Stop and config.fences and not armed(fenced)' },
+  /* 6 */ { kind: 'assign', file, line: 107, column: 5, text: 'running := false', field: 'running' },
+  /* 7 */ { kind: 'assign', file, line: 78, column: 5, text: 'grants := theirs', field: 'grants' },
+  /* 8 */ { kind: 'assign', file, line: 79, column: 5, text: 'wish := if validFor > 0s then next else Stop', field: 'wish' },
+  /* 9 */ { kind: 'if', file, line: 80, column: 8, text: 'wish == Stop' },
+  /* 10 */ { kind: 'assign', file, line: 84, column: 5, text: 'wish := Stop', field: 'wish' },
+  /* 11 */ { kind: 'assign', file, line: 99, column: 5, text: 'running := false', field: 'running' },
 ]
 
 const rulesOfSiteCluster: Rules<SiteClusterConfig, SiteClusterState> = {
@@ -467,7 +464,7 @@ const rulesOfSiteCluster: Rules<SiteClusterConfig, SiteClusterState> = {
 
 /**
  * A cluster with one service. A crash is that of its daemon: the service keeps running.
- * (spec/models/sites.mu:58)
+ * (spec/models/sites.mu:57)
  */
 export const SiteCluster: Machine<SiteClusterConfig, SiteClusterState, {
   hears: PowerFails,
@@ -477,7 +474,7 @@ export const SiteCluster: Machine<SiteClusterConfig, SiteClusterState, {
   kind: 'machine',
   name: 'SiteCluster',
   module: 'models/sites',
-  hash: '8968b5e8b390a11a81bd237a1f9827e1f3cdc5ad61aa2096b208c058e196c926',
+  hash: '2b06236d6081ea68cba0ed490fa8d0fe6e50b0362739de0a13f26209dcdbdb2f',
   config: settingsOfSiteCluster.fields,
   phases: [],
   state: rulesOfSiteCluster.state,
@@ -531,7 +528,7 @@ function reactOfFirstGrant(name: string): Reaction<FirstGrantWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/sites.mu:119 */
+/** spec/models/sites.mu:118 */
 function onStartOfFirstGrant(x: FirstGrantWork): void {
   const { state } = x
   if (x.asked(0, !state.done)) {
@@ -547,8 +544,8 @@ const settingsOfFirstGrant: Settings<FirstGrantConfig> = {
 }
 
 const sitesOfFirstGrant: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 120, column: 8, text: 'not done' },
-  /* 1 */ { kind: 'assign', file, line: 121, column: 5, text: 'done := true', field: 'done' },
+  /* 0 */ { kind: 'if', file, line: 119, column: 8, text: 'not done' },
+  /* 1 */ { kind: 'assign', file, line: 120, column: 5, text: 'done := true', field: 'done' },
 ]
 
 const rulesOfFirstGrant: Rules<FirstGrantConfig, FirstGrantState> = {
@@ -560,7 +557,7 @@ const rulesOfFirstGrant: Rules<FirstGrantConfig, FirstGrantState> = {
   draft: (before, write) => produce<FirstGrantState, Open<FirstGrantState>>(before, write),
 }
 
-/** Grants the ticket once, when the sites are first set up. (spec/models/sites.mu:115) */
+/** Grants the ticket once, when the sites are first set up. (spec/models/sites.mu:114) */
 export const FirstGrant: Machine<FirstGrantConfig, FirstGrantState, {
   hears: never,
   emits: GrantTicket,
@@ -569,7 +566,7 @@ export const FirstGrant: Machine<FirstGrantConfig, FirstGrantState, {
   kind: 'machine',
   name: 'FirstGrant',
   module: 'models/sites',
-  hash: '8e129c77c7ad6040c3cd4c8362d9e633e260452a55fec53dcde683c69e541226',
+  hash: 'faa1f9968d3e98f7a4af549b6b768dbf4016c5264f4b0d6c4f4b14968b49d0d1',
   config: settingsOfFirstGrant.fields,
   phases: [],
   state: rulesOfFirstGrant.state,

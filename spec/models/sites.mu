@@ -2,7 +2,8 @@
 /// and 2, and fail separately from them. A search begins with the service running at site 1, and ends when site 2 has started it.
 
 use ticket: Ticket, RevokeTicket, ShutDown, MayExit, WriteTicket, DrainTicket, SiteReported, GrantTicket
-use promises: ActiveOnce, Role, Activated, Deactivated, PoweredOff
+use promises: ActiveOnce, Activated, Deactivated, PoweredOff
+use models/cluster-world: web
 
 type Wish = Run | Standby | Stop
 /// `grants` counts the grants that have ended, and so tells the answer to this request from that to an earlier one.
@@ -10,8 +11,6 @@ message CibWrite(wish: Wish, validFor: duration, grants: int)
 message CibStopped(grants: int)
 signal PowerFails
 signal ProcessEnds
-
-const shop: Role = Role(resource: "shop", promoted: false)
 
 /// What src/runtime/tickets/cib.ts does: it repeats the latest write, a revocation until the resources have stopped.
 machine CibWriter {
@@ -87,7 +86,7 @@ machine SiteCluster {
   }
   routine act() {
     if wish == Run {
-      if not running { emit Activated(role: shop, most: 1) }
+      if not running { emit Activated(role: web, most: 1) }
       running := true
     } else if running {
       if not armed(stopped) { arm stopped }
@@ -99,7 +98,7 @@ machine SiteCluster {
   on stopped {
     running := false
     cancel fenced
-    emit Deactivated(role: shop)
+    emit Deactivated(role: web)
     act()
   }
   on fenced { powerOff() }

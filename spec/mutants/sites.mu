@@ -1,6 +1,8 @@
 /// Faults with which a service runs at two sites, although one member at most owns its ticket at first.
 
 use ticket: Ticket
+use cluster: Controller
+use models/sites-controller: SitesController
 use models/sites: SiteCluster,
   SitesKill,
   SitesShutdown,
@@ -62,5 +64,11 @@ mutant GrantOutlivesMember of SiteCluster on SitesKill {
 /// A cluster that boots has the grant that it stored.
 mutant GrantSurvivesReboot of SiteCluster on SitesReboot {
   change `} state { wish: Wish = Stop` to `wish: Wish = Stop } state {`
+  caught by once
+}
+
+/// The cluster reports the stop when it has scheduled it.
+mutant ReportsStopEarly of Controller on SitesController {
+  change `vacated(transition.work, all, ticket)` to `true`
   caught by once
 }

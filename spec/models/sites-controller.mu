@@ -1,0 +1,62 @@
+/// The two sites of `sites`, with the real controller stack on the one node of site 1. Node 6 is its ring.
+
+use cluster: Controller, Ask, TicketStopped
+use cluster/executor: Executor
+use cluster/fence-scheduler: FenceScheduler
+use cluster/fencer: Fencer
+use cluster/leases: Leases
+use cluster/replication: Replicator
+use ticket: ShutDown
+use models/cluster-cibs: sized, ticketed
+use models/cluster-world: RoomPort, FragileDisk, Trials, Rooms
+use models/sites: SitesKill, CibWrite, CibStopped, ProcessEnds
+
+/// The request `resources-ticket` on a node's control socket.
+machine TicketRequests {
+  state {
+    grants: int = 0
+    requests: int = 0
+  }
+  on CibWrite(wish, validFor, grants: theirs) from member {
+    grants := theirs
+    requests := requests + 1
+    if wish is Stop or validFor == 0s {
+      emit Ask(id: requests, order: SetTicket(ticket: "shop", granted: false, standby: false))
+    } else {
+      emit Ask(id: requests, order: LeaseTicket(ticket: "shop", validFor: validFor, standby: wish is Standby))
+    }
+  }
+  on TicketStopped { send CibStopped(grants) to 1 }
+}
+
+stack ControlledSite = RoomPort,
+  FragileDisk,
+  Replicator,
+  Leases,
+  FenceScheduler,
+  Fencer,
+  Controller,
+  Executor,
+  Trials,
+  TicketRequests
+
+/// The owner's member gets SIGTERM, and may be killed before or during the handover.
+model SitesController of SitesKill {
+  nodes here: 1 of ControlledSite {
+    RoomPort { room: 6, quorum: 1 },
+    Controller { initial: ticketed(sized(1), "stop") with { hosts: { 4: 0 } } }
+  }
+  nodes there: 1
+  nodes room: 1 of Rooms
+  world {
+    operator ShutDown at first <= 1
+    gone after ProcessEnds
+    schedule {
+      crash 1
+    }
+  }
+  begins granted: (forall n in here: n.doing is Some(_)) and forall n in first: n.granted and n.asked == None
+  sometimes runs: exists n in here: n.active
+  within renewals: forall n in here: n.requests <= 7
+  expect holds, distinct 60_954
+}
