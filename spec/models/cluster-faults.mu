@@ -63,7 +63,7 @@ model PairChanges of ClusterGuarantees {
         implies b.replica.cluster.source != ""
   sometimes conflict: exists n in members: n.discarded != []
   within oneRequest: sum([size(n.pending) for n in members where n.up]) <= 1
-  expect holds
+  expect holds, distinct 28_947
 }
 
 /// One node of a pair is fenced, misses a change and returns.
@@ -86,7 +86,7 @@ model PairReturns of ClusterGuarantees {
       Replace in a.acknowledged and b.up and b.idle and a.up and a.idle and a.Controller.ring == b.Controller.ring
         implies b.replica.cluster.source != ""
 
-  expect holds
+  expect holds, distinct 12_730
 }
 
 /// A change reaches only the node that took it, and the majority takes another.
@@ -113,7 +113,7 @@ model ClusterTornChange of ClusterGuarantees {
       and size(2.wishes) <= 1
       and (2.pending == {} or 2.Controller.members == { 2, 3 })
       and (1.pending == {} or 4.torn != {} or 4.highest > 3)
-  expect holds
+  expect holds, distinct 14_987
 }
 
 /// Node 3 misses a change, and node 2 loses its disk or gets a stale one. They may form a quorum before node 1 is back.
@@ -141,7 +141,7 @@ model ClusterLostDisk of ClusterGuarantees {
   within inTurn:
     if 1.acknowledged == {} then 1.up and 2.up and (1.wishes == [] or 1.idle and 2.idle and 3.idle and 4.highest == 5)
     else 2.up or not 1.up
-  expect holds
+  expect holds, distinct 73_381
 }
 
 /// Standby outlasts a restart.
@@ -159,7 +159,7 @@ model PairStandby of ClusterGuarantees {
     operator Command(wish in { Standby }) at { 1 } <= 1
   }
   always staysInStandby: Standby in 1.acknowledged and 1.up and 1.idle implies 1 not in placesOf(ActiveOnce.active, web)
-  expect holds
+  expect holds, distinct 7_028
 }
 
 // ---------------------------------------------------------------- daemons and machines
@@ -181,7 +181,7 @@ model SingleNode of ClusterGuarantees {
     faults <= 3
   }
   always eventually recovers: recovered(ActiveOnce.active, { web: 1 }, forall n in members: not n.up or n.idle)
-  expect holds
+  expect holds, distinct 12_774
 }
 
 /// Any two of: a killed daemon, a power loss, a split, a failing operation, a shutdown.
@@ -204,7 +204,7 @@ model PairFaults of ClusterGuarantees {
   }
   always eventually recovers: recovered(ActiveOnce.active, { web: 1 }, forall n in members: not n.up or n.idle)
   within rings: forall o in room: o.highest <= 5
-  expect holds
+  expect holds, distinct 66_457
 }
 
 /// All daemons are killed while the resource runs on, and return in any order.
@@ -216,7 +216,7 @@ model ClusterRestartsAll of ClusterGuarantees {
   }
   always eventually recovers: recovered(ActiveOnce.active, { web: 1 }, forall n in members: not n.up or n.idle)
   within rings: forall o in room: o.highest <= 6
-  expect holds
+  expect holds, distinct 49_325
 }
 
 /// Node 1 shuts down in maintenance mode, which leaves its resource running; then maintenance ends.
@@ -234,7 +234,7 @@ model PairMaintenance of ClusterGuarantees {
   sometimes takesOver: 1 in FencedIsOff.off and 2.Trials.active
   within oneRequest: size(2.pending) <= 1
   within roles: 1.wishes == take([Shutdown], size(1.wishes)) and Shutdown not in 2.wishes
-  expect holds
+  expect holds, distinct 15_183
 }
 
 /// A shutdown waits for a stop, however slow, and nobody is fenced.
@@ -246,7 +246,7 @@ model ClusterShutdown of ClusterGuarantees {
   always notFenced: FencedIsOff.off == {}
   leadsTo leaves: 1.wishes != [] ~> not 1.up
   always eventually recovers: recovered(ActiveOnce.active, { web: 1 }, forall n in members: not n.up or n.idle)
-  expect holds
+  expect holds, distinct 143
 }
 
 /// A node leaves cleanly, returns, and is cut off before its peer has seen the end of the synchronisation.
@@ -278,7 +278,7 @@ model PairRejoins of ClusterGuarantees {
         and b.replica.cluster.cib.nodes[b.replica.cluster.hosts[a.id]].peer != None
         and b.served
         and not b.released
-  expect holds
+  expect holds, distinct 12_001
 }
 
 // ---------------------------------------------------------------- fencing and agents
@@ -296,7 +296,7 @@ model ClusterOneFencer of ClusterGuarantees {
     operator Unplug(node in { 1 }) at room <= 1
   }
   always eventually recovers: recovered(ActiveOnce.active, { web: 1 }, forall n in members: not n.up or n.idle)
-  expect holds
+  expect holds, distinct 154
 }
 
 /// No survivor reaches both devices of the only level.
@@ -306,7 +306,7 @@ model ClusterSplitLevel of ClusterOneFencer {
     Controller { initial: sized(3) }
   }
   nodes room: 1 of Rooms
-  expect holds
+  expect holds, distinct 178
 }
 
 /// A device that is no longer wired to its node has been disabled.
@@ -321,7 +321,7 @@ model ClusterDisabledDevice of ClusterGuarantees {
     operator Kill at { 1 } <= 1
   }
   sometimes moves: 2.Trials.active
-  expect holds
+  expect holds, distinct 45
 }
 
 /// The promoted instance loses its daemon or its link, and an operation may fail.
@@ -343,7 +343,7 @@ model PairPromotes of ClusterGuarantees {
   }
   sometimes failsOver: placesOf(ActiveOnce.active, primary) == { 2 }
   within rings: forall o in room: o.highest <= 5
-  expect holds
+  expect holds, distinct 8_817
 }
 
 /// Every notification fails.
@@ -361,7 +361,7 @@ model PairFailingNotify of ClusterGuarantees {
   begins settled: forall n in members: n.Controller.members == { 1, 2 }
   always transitionsEnd: forall n in members: n.replica.place.index <= 40
   always eventually recovers: recovered(ActiveOnce.active, { primary: 1 }, forall n in members: not n.up or n.idle)
-  expect holds
+  expect holds, distinct 1_336
 }
 
 // ---------------------------------------------------------------- tickets within a site
@@ -381,7 +381,7 @@ model PairLease of ClusterGuarantees {
   }
   leadsTo stops: ActiveOnce.active != {} ~> ActiveOnce.active == {}
   sometimes runs: ActiveOnce.active != {}
-  expect holds
+  expect holds, distinct 1_567
 }
 
 /// The stop does not wait for an unrelated action.
@@ -397,7 +397,7 @@ model LeaseBesideStuck of ClusterGuarantees {
   }
   leadsTo stops: ActiveOnce.active != {} ~> ActiveOnce.active == {}
   sometimes runs: ActiveOnce.active != {}
-  expect holds
+  expect holds, distinct 311
 }
 
 /// Nor does deadman fencing.
@@ -414,7 +414,7 @@ model LeaseDeadman of LeaseBesideStuck {
     operator Command(wish in { Lease, Replace }) at { 1 } <= 2
   }
 
-  expect holds
+  expect holds, distinct 268
 }
 
 /// A grant does not come back from disk.
@@ -432,7 +432,7 @@ model GrantAfterReboot of ClusterGuarantees {
     operator Unplug(node in { 1 }) at room <= 1
   }
   always notRestored: 1.up and 1.idle and 1.wishes == [] implies ActiveOnce.active == {}
-  expect holds
+  expect holds, distinct 117
 }
 
 /// A site reports that a revoked ticket is vacant only when it is, also if a stop fails or a daemon dies.
@@ -453,5 +453,5 @@ model PairRevokes of ClusterGuarantees {
   within inTurn: size(2.pending) <= 1 and 2.wishes == take([Grant, Revoke], size(2.wishes)) and 3.highest <= 5
   always vacantMeansStopped: get(2.vacant, "shop") == Some(true) implies ActiveOnce.active == {}
   sometimes vacant: get(2.vacant, "shop") == Some(true) and 1 in FencedIsOff.off
-  expect holds
+  expect holds, distinct 40_017
 }

@@ -92,5 +92,5 @@ model FencerLevels {
   sometimes afterRejoining: 1.believed and not 1.away
   sometimes bySupplies: 1.believed and 1.called == "right" and 1.off == {}
   sometimes staysOff: 1.believed and 1.off == { "left", "right" }
-  expect holds, distinct 582
+  expect holds, distinct 868
 }
