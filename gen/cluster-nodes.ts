@@ -143,7 +143,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster-nodes',
-  hash: '4485f4b3bbde306349cddd4081c507d7a972cbed14e20848133e0823f6ede250',
+  hash: 'e1b618fb238fc2fe2764c80052ca8fb33fbff100ee9fbd334bb53db57eb6e314',
   config: settings.fields,
   phases: [],
   state: rules.state,

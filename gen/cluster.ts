@@ -1970,7 +1970,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster',
-  hash: '0c53619dfc01967b5d8bf4ee195cac9b36be616bf247d05332f77b2fb89caa37',
+  hash: 'f8b43c936d31fd191c5aa901ca5779d1a4a60a26c3863cd24563c7321fa473a5',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

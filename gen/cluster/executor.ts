@@ -336,7 +336,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: '1d992f37a3927cd674a6cb5eedeef46f7ae260a967984e2066ba2f7089d8d17d',
+  hash: 'b445fad69490b35a8509269b99178c1c7f611138eed13337f54adb7e6ade4189',
   config: settings.fields,
   phases: [],
   state: rules.state,

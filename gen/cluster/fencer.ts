@@ -557,7 +557,7 @@ export const Fencer: Machine<FencerConfig, FencerState, {
   kind: 'machine',
   name: 'Fencer',
   module: 'cluster/fencer',
-  hash: 'ecd3d36ceb7b41ae082c65414b57ed3e88e0360380deefccaebb5f52fc01839f',
+  hash: '7c5d963adcec053f1e15d9fdb93b32a6a01c17f3b1a5462d5a6935b812c27056',
   config: settings.fields,
   phases: [],
   state: rules.state,

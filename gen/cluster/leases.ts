@@ -382,7 +382,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: '5d522e373b04c0f1871b675f71c00af983dcf0a4a13b367c69f982a4b57b4a0e',
+  hash: 'ae6d645b02577a87b114d37baba65ba4c90d1968b0fa5867395ae4a4f332e7d2',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -208,8 +208,23 @@ export function isNews(own: Own, job: Job, ending: Ending): boolean {
 }
 
 /**
+ * A resource has its old parameters until it is stopped, whatever else is done to it. The scheduler does not compare those of a
+ * demotion, so that is recorded as the start whose role it returns to. (spec/cluster/outcomes.mu:111)
+ */
+export function inheriting(own: Own, job: Job, now: Outcome): Outcome {
+  const before2 = new List<Outcome>(
+    outcomesOf(own, job).items.filter(o => replaces(o, job) && o.parameters === 'Restarting'),
+  )
+  if (job.interval > 0 || job.task === 'stop' || job.task === 'start' && now.status === -1 || !mayRun(before2)) {
+    return now
+  }
+  const demoted = job.task === 'demote' && now.status === 0 && now.code === 0
+  return alter(now, { parameters: 'Restarting', task: demoted ? 'start' : now.task })
+}
+
+/**
  * Notifications leave nothing behind. A stop or demotion cancels the monitors that have not answered yet.
- * (spec/cluster/outcomes.mu:110)
+ * (spec/cluster/outcomes.mu:121)
  */
 export function begun(own: Own, job: Job): Own {
   return job.task === 'notify'
@@ -223,14 +238,14 @@ export function begun(own: Own, job: Job): Own {
               o => !replaces(o, job) && (!among<string>(job.task, 'stop', 'demote') || o.status !== -1)
             ),
           ),
-          outcome(job, -1, -1, 0, false),
+          inheriting(own, job, outcome(job, -1, -1, 0, false)),
         ),
       )
 }
 
 /**
  * `fatal`: a failed start rules the node out at once, as a failed stop always does.
- * (spec/cluster/outcomes.mu:129)
+ * (spec/cluster/outcomes.mu:140)
  */
 export function ended(own: Own, job: Job, ending: Ending, fatal: boolean): Own {
   if (job.task === 'notify') {
@@ -242,7 +257,7 @@ export function ended(own: Own, job: Job, ending: Ending, fatal: boolean): Own {
   if (size(queued) !== 0) {
     return own
   }
-  const now = outcome(job, ending.status, ending.code, ending.at, false)
+  const now = inheriting(own, job, outcome(job, ending.status, ending.code, ending.at, false))
   const others = new List<Outcome>(outcomesOf(own, job).items.filter(o2 => !replaces(o2, job)))
   if (!failed(job, ending)) {
     return withOutcomes(
@@ -261,7 +276,7 @@ export function ended(own: Own, job: Job, ending: Ending, fatal: boolean): Own {
   return isProbe(job) ? seen : counted(seen, job, ending.at, job.task === 'stop' || job.task === 'start' && fatal)
 }
 
-/** spec/cluster/outcomes.mu:151 */
+/** spec/cluster/outcomes.mu:162 */
 export function counted(own: Own, job: Job, at2: number, fatal: boolean): Own {
   const mine = first(new List<Failures>(own.failures.items.filter(f => f.name === job.name && f.number === job.number)))
   const before2: number = mine !== null ? mine.count : 0
@@ -272,7 +287,7 @@ export function counted(own: Own, job: Job, at2: number, fatal: boolean): Own {
   return alter(own, { failures: new List<Failures>(sortBy(append(others, now).items, f3 => [f3.name])) })
 }
 
-/** Its failures are forgiven; so is the last one that was kept. (spec/cluster/outcomes.mu:168) */
+/** Its failures are forgiven; so is the last one that was kept. (spec/cluster/outcomes.mu:179) */
 export function forgiven(own: Own, name2: string): Own {
   return alter(own, {
     failures: new List<Failures>(own.failures.items.filter(f => f.name !== name2)),
@@ -286,7 +301,7 @@ export function forgiven(own: Own, name2: string): Own {
 
 /**
  * What was done for these resources was done with other parameters than they have now.
- * (spec/cluster/outcomes.mu:180)
+ * (spec/cluster/outcomes.mu:191)
  */
 export function outdated(own: Own, names: SortedSet<string>): Own {
   return alter(own, {
@@ -300,7 +315,7 @@ export function outdated(own: Own, names: SortedSet<string>): Own {
   })
 }
 
-/** Nothing is known of a resource any more: whoever wants to know has to look. (spec/cluster/outcomes.mu:191) */
+/** Nothing is known of a resource any more: whoever wants to know has to look. (spec/cluster/outcomes.mu:202) */
 export function forgotten(own: Own, name2: string): Own {
   return alter(own, {
     failures: new List<Failures>(own.failures.items.filter(f => f.name !== name2)),
@@ -308,7 +323,7 @@ export function forgotten(own: Own, name2: string): Own {
   })
 }
 
-/** spec/cluster/outcomes.mu:199 */
+/** spec/cluster/outcomes.mu:210 */
 export function unwatched(own: Own, job: Job): Own {
   return withOutcomes(
     own,
@@ -317,7 +332,7 @@ export function unwatched(own: Own, job: Job): Own {
   )
 }
 
-/** With this attribute for as long as the node lives, or without it. (spec/cluster/outcomes.mu:209) */
+/** With this attribute for as long as the node lives, or without it. (spec/cluster/outcomes.mu:220) */
 export function marked(own: Own, name2: string, value: Value | null): Own {
   const others = new List<Block>(own.transient.items.filter(b => !has(keysOf(b.values), name2)))
   return alter(own, {
@@ -330,14 +345,14 @@ export function marked(own: Own, name2: string, value: Value | null): Own {
   })
 }
 
-/** Its devices have let it in, until it is fenced or starts anew. (spec/cluster/outcomes.mu:220) */
+/** Its devices have let it in, until it is fenced or starts anew. (spec/cluster/outcomes.mu:231) */
 export function unfenced(own: Own): Own {
   return marked(own, '#node-unfenced', raised)
 }
 
 /**
  * Whether it runs, by the last thing that was heard of it. A stop that has not ended, or failed, may leave it running.
- * (spec/cluster/outcomes.mu:231)
+ * (spec/cluster/outcomes.mu:242)
  */
 export function runs(outcomes: List<Outcome>): boolean {
   const o = last(new List<Outcome>(outcomes.items.filter(o2 => !o2.latest && o2.interval === 0)))
@@ -347,7 +362,7 @@ export function runs(outcomes: List<Outcome>): boolean {
     : o.task === 'monitor' ? o.code === 0 || o.code === 8 : o.task !== 'stop' || o.code !== 0
 }
 
-/** Whether something is under way. (spec/cluster/outcomes.mu:240) */
+/** Whether something is under way. (spec/cluster/outcomes.mu:251) */
 export function busy(node: NodeEntry): boolean {
   const p = node.peer
   if (p !== null) return p.online > 0 && p.histories.items.some(h => h.outcomes.items.some(o => o.status === -1))
@@ -356,7 +371,7 @@ export function busy(node: NodeEntry): boolean {
 
 /**
  * Whether it runs, or an operation that failed or has not ended may have left it running.
- * (spec/cluster/outcomes.mu:246)
+ * (spec/cluster/outcomes.mu:257)
  */
 export function mayRun(outcomes: List<Outcome>): boolean {
   const o = last(new List<Outcome>(outcomes.items.filter(o2 => !o2.latest && o2.interval === 0)))

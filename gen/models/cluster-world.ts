@@ -54,6 +54,8 @@ import {
   type Ended,
   EndedShape,
   type Order,
+  type Reconfigured,
+  ReconfiguredShape,
   type Released,
   ReleasedShape,
   type Run,
@@ -180,11 +182,12 @@ export type Fail = Rec & { readonly kind: 'Fail' }
 export type Break = Rec & { readonly kind: 'Break' }
 
 /**
- * What an operator may ask for at a node. `Lenient` turns `start-failure-is-fatal` off.
+ * What an operator may ask for at a node. `Redefine` changes the parameters of `web`, and `Lenient` turns `start-failure-is-fatal` off.
  * (spec/models/cluster-world.mu:50)
  */
 export type Wish =
   | 'Replace'
+  | 'Redefine'
   | 'Lenient'
   | 'Maintain'
   | 'Resume'
@@ -198,7 +201,7 @@ export type Wish =
 /** spec/models/cluster-world.mu:51 */
 export type Command = Rec & { readonly kind: 'Command'; readonly wish: Wish }
 
-/** Two operations of one resource at once. (spec/models/cluster-world.mu:360) */
+/** Two operations of one resource at once. (spec/models/cluster-world.mu:366) */
 export type Twice = Rec & { readonly kind: 'Twice' }
 
 export const SaidShape: RecordShape = {
@@ -315,6 +318,7 @@ export const WishShape: EnumShape = {
   name: 'Wish',
   cases: [
     { name: 'Replace', fields: [] },
+    { name: 'Redefine', fields: [] },
     { name: 'Lenient', fields: [] },
     { name: 'Maintain', fields: [] },
     { name: 'Resume', fields: [] },
@@ -370,13 +374,13 @@ const Ended$ = maker<Ended>('kind', 'job', 'ending')
 const Twice$ = maker<Twice>('kind')
 const Activated$ = maker<Activated>('kind', 'role', 'most')
 const Deactivated$ = maker<Deactivated>('kind', 'role')
-const SetStandby$ = maker<Order>('kind', 'node', 'on')
+const Configure$ = maker<Order>('kind', 'cluster', 'changed')
 const Ask$ = maker<Ask>('kind', 'id', 'order')
+const SetStandby$ = maker<Order>('kind', 'node', 'on')
 const Retire$ = maker<Order>('kind')
 const CleanUp$ = maker<Order>('kind', 'resource')
 const SetTicket$ = maker<Order>('kind', 'ticket', 'granted', 'standby')
 const LeaseTicket$ = maker<Order>('kind', 'ticket', 'validFor', 'standby')
-const Configure$ = maker<Order>('kind', 'cluster', 'changed')
 
 /**
  * `broken` always fails. `foreign` has no host list and is wired to some other machine, which it reboots with success.
@@ -745,7 +749,7 @@ export const Room: Machine<RoomConfig, RoomState, {
   kind: 'machine',
   name: 'Room',
   module: 'models/cluster-world',
-  hash: '00d4b75b780697107b732235913497c01fda0d4fd49db5a55cc0e1938e094558',
+  hash: '38940de5301a5dc1040da11e82d22d82353bce639731b55cf43e0e7da45bbcb7',
   config: settingsOfRoom.fields,
   phases: [],
   state: rulesOfRoom.state,
@@ -985,7 +989,7 @@ export const RoomPort: Machine<RoomPortConfig, RoomPortState, {
   kind: 'machine',
   name: 'RoomPort',
   module: 'models/cluster-world',
-  hash: 'ab00cf49fd6ac896959e111c4a930b608a0134c89bdc0af2a2a93c7e92ac1588',
+  hash: '2da32b8cc9e3e764f132fc7e7e01ee3cdf4407c169a92c833a4b74a137c3fdcb',
   config: settingsOfRoomPort.fields,
   phases: [],
   state: rulesOfRoomPort.state,
@@ -1102,7 +1106,7 @@ export const FragileDisk: Machine<FragileDiskConfig, FragileDiskState, {
   kind: 'machine',
   name: 'FragileDisk',
   module: 'models/cluster-world',
-  hash: '9127ef0cb4550f07844a0405ea11bd54ea9ac15584ae1762d4f541636af96c65',
+  hash: '6bd3f7c3c4da2bae3cdf60d5abe6c4b1834382cb4cef85783ba6a8bf7be2efe4',
   config: settingsOfFragileDisk.fields,
   phases: [],
   state: rulesOfFragileDisk.state,
@@ -1131,6 +1135,8 @@ export interface TrialsState {
   readonly boot: number
   readonly doing: Job | null
   readonly fails: boolean
+  /** The parameters have changed since the last start was called. */
+  readonly redefined: boolean
   readonly armed: SortedSet<Named>
 }
 
@@ -1148,6 +1154,7 @@ function freshOfTrials(): TrialsState {
     boot: 0,
     doing: null,
     fails: false,
+    redefined: false,
     armed: emptySet(),
   }
 }
@@ -1160,6 +1167,7 @@ function copyOfTrials(state: TrialsState): Open<TrialsState> {
     boot: state.boot,
     doing: state.doing,
     fails: state.fails,
+    redefined: state.redefined,
     armed: state.armed,
   }
 }
@@ -1170,6 +1178,7 @@ function reactOfTrials(name: string): Reaction<TrialsWork> {
     .with('start', () => () => {})
     .with('Booted', () => (x, { body }) => onBooted(x, body as Booted))
     .with('Run', () => (x, { body }) => onRun(x, body as Run))
+    .with('Reconfigured', () => (x, { body }) => onReconfigured(x, body as Reconfigured))
     .with('takes', () => x => onTakes(x))
     .with('Break', () => x => onBreak(x))
     .with('Fail', () => x => onFail(x))
@@ -1177,7 +1186,7 @@ function reactOfTrials(name: string): Reaction<TrialsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/cluster-world.mu:300 */
+/** spec/models/cluster-world.mu:302 */
 function onBooted(x: TrialsWork, { boots }: Booted): void {
   const { state } = x
   if (!x.asked(5, boots !== state.boot)) return x.refuse(5) // only the daemon has restarted
@@ -1186,7 +1195,7 @@ function onBooted(x: TrialsWork, { boots }: Booted): void {
   state.promoted = x.wrote(8, false)
 }
 
-/** spec/models/cluster-world.mu:306 */
+/** spec/models/cluster-world.mu:308 */
 function onRun(x: TrialsWork, { job }: Run): void {
   const { state } = x
   if (x.asked(9, job.name !== 'web' && job.task !== 'start')) {
@@ -1204,36 +1213,47 @@ function onRun(x: TrialsWork, { job }: Run): void {
     }
   }
   state.doing = x.wrote(12, job)
+  if (x.asked(13, job.task === 'start')) {
+    state.redefined = x.wrote(14, false)
+  }
   x.arm(takes, 1000)
 }
 
-/** spec/models/cluster-world.mu:322 */
+/** spec/models/cluster-world.mu:325 */
+function onReconfigured(x: TrialsWork, { changed }: Reconfigured): void {
+  const { state } = x
+  if (x.asked(15, has(changed, 'web'))) {
+    state.redefined = x.wrote(16, true)
+  }
+}
+
+/** spec/models/cluster-world.mu:328 */
 function onTakes(x: TrialsWork): void {
   finish(x)
 }
 
-/** spec/models/cluster-world.mu:323 */
+/** spec/models/cluster-world.mu:329 */
 function onBreak(x: TrialsWork): void {
   const { state } = x
-  if (!x.asked(13, state.doing !== null)) return x.refuse(13) // it does nothing
-  state.fails = x.wrote(14, true)
+  if (!x.asked(17, state.doing !== null)) return x.refuse(17) // it does nothing
+  state.fails = x.wrote(18, true)
   finish(x)
 }
 
-/** spec/models/cluster-world.mu:352 */
+/** spec/models/cluster-world.mu:358 */
 function onFail(x: TrialsWork): void {
   const { state } = x
-  state.fails = x.wrote(15, true)
+  state.fails = x.wrote(19, true)
 }
 
-/** spec/models/cluster-world.mu:353 */
+/** spec/models/cluster-world.mu:359 */
 function onDie(x: TrialsWork): void {
   const { state } = x
-  if (!x.asked(16, state.active)) return x.refuse(16) // it does not run
+  if (!x.asked(20, state.active)) return x.refuse(20) // it does not run
   act(x, 'stop')
 }
 
-/** spec/models/cluster-world.mu:328 */
+/** spec/models/cluster-world.mu:334 */
 function finish(x: TrialsWork): void {
   const { config, state } = x
   const job = state.doing
@@ -1253,7 +1273,7 @@ function finish(x: TrialsWork): void {
   }
 }
 
-/** spec/models/cluster-world.mu:341 */
+/** spec/models/cluster-world.mu:347 */
 function act(x: TrialsWork, task: string): void {
   const { config, state } = x
   if (task === 'start') {
@@ -1284,23 +1304,27 @@ const settingsOfTrials: Settings<TrialsConfig> = {
 }
 
 const sitesOfTrials: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 332, column: 9, text: 'doing := None', field: 'doing' },
-  /* 1 */ { kind: 'if', file, line: 334, column: 12, text: 'failing' },
-  /* 2 */ { kind: 'assign', file, line: 334, column: 22, text: 'fails := false', field: 'fails' },
-  /* 3 */ { kind: 'assign', file, line: 349, column: 5, text: 'active := task != "stop"', field: 'active' },
-  /* 4 */ { kind: 'assign', file, line: 350, column: 5, text: 'promoted := task == "promote"', field: 'promoted' },
-  /* 5 */ { kind: 'when', file, line: 301, column: 10, text: 'boots != boot', reason: 'only the daemon has restarted' },
-  /* 6 */ { kind: 'assign', file, line: 302, column: 5, text: 'boot := boots', field: 'boot' },
-  /* 7 */ { kind: 'assign', file, line: 303, column: 5, text: 'active := false', field: 'active' },
-  /* 8 */ { kind: 'assign', file, line: 304, column: 5, text: 'promoted := false', field: 'promoted' },
-  /* 9 */ { kind: 'if', file, line: 307, column: 8, text: 'job.name != "web" and job.task != "start"' },
-  /* 10 */ { kind: 'when', file, line: 310, column: 10, text: 'job.name == "web"', reason: 'it is stuck' },
-  /* 11 */ { kind: 'if', file, line: 313, column: 25, text: 'other.interval > 0 and job.task == "stop"' },
-  /* 12 */ { kind: 'assign', file, line: 319, column: 5, text: 'doing := Some(job)', field: 'doing' },
-  /* 13 */ { kind: 'when', file, line: 324, column: 10, text: 'doing is Some(_)', reason: 'it does nothing' },
-  /* 14 */ { kind: 'assign', file, line: 325, column: 5, text: 'fails := true', field: 'fails' },
-  /* 15 */ { kind: 'assign', file, line: 352, column: 13, text: 'fails := true', field: 'fails' },
-  /* 16 */ { kind: 'when', file, line: 354, column: 10, text: 'active', reason: 'it does not run' },
+  /* 0 */ { kind: 'assign', file, line: 338, column: 9, text: 'doing := None', field: 'doing' },
+  /* 1 */ { kind: 'if', file, line: 340, column: 12, text: 'failing' },
+  /* 2 */ { kind: 'assign', file, line: 340, column: 22, text: 'fails := false', field: 'fails' },
+  /* 3 */ { kind: 'assign', file, line: 355, column: 5, text: 'active := task != "stop"', field: 'active' },
+  /* 4 */ { kind: 'assign', file, line: 356, column: 5, text: 'promoted := task == "promote"', field: 'promoted' },
+  /* 5 */ { kind: 'when', file, line: 303, column: 10, text: 'boots != boot', reason: 'only the daemon has restarted' },
+  /* 6 */ { kind: 'assign', file, line: 304, column: 5, text: 'boot := boots', field: 'boot' },
+  /* 7 */ { kind: 'assign', file, line: 305, column: 5, text: 'active := false', field: 'active' },
+  /* 8 */ { kind: 'assign', file, line: 306, column: 5, text: 'promoted := false', field: 'promoted' },
+  /* 9 */ { kind: 'if', file, line: 309, column: 8, text: 'job.name != "web" and job.task != "start"' },
+  /* 10 */ { kind: 'when', file, line: 312, column: 10, text: 'job.name == "web"', reason: 'it is stuck' },
+  /* 11 */ { kind: 'if', file, line: 315, column: 25, text: 'other.interval > 0 and job.task == "stop"' },
+  /* 12 */ { kind: 'assign', file, line: 321, column: 5, text: 'doing := Some(job)', field: 'doing' },
+  /* 13 */ { kind: 'if', file, line: 322, column: 8, text: 'job.task == "start"' },
+  /* 14 */ { kind: 'assign', file, line: 322, column: 30, text: 'redefined := false', field: 'redefined' },
+  /* 15 */ { kind: 'if', file, line: 326, column: 8, text: '"web" in changed' },
+  /* 16 */ { kind: 'assign', file, line: 326, column: 27, text: 'redefined := true', field: 'redefined' },
+  /* 17 */ { kind: 'when', file, line: 330, column: 10, text: 'doing is Some(_)', reason: 'it does nothing' },
+  /* 18 */ { kind: 'assign', file, line: 331, column: 5, text: 'fails := true', field: 'fails' },
+  /* 19 */ { kind: 'assign', file, line: 358, column: 13, text: 'fails := true', field: 'fails' },
+  /* 20 */ { kind: 'when', file, line: 360, column: 10, text: 'active', reason: 'it does not run' },
 ]
 
 const rulesOfTrials: Rules<TrialsConfig, TrialsState> = {
@@ -1310,6 +1334,7 @@ const rulesOfTrials: Rules<TrialsConfig, TrialsState> = {
     { name: 'boot', shape: { kind: 'int' }, durable: true },
     { name: 'doing', shape: { kind: 'option', of: JobShape }, durable: false },
     { name: 'fails', shape: { kind: 'bool' }, durable: false },
+    { name: 'redefined', shape: { kind: 'bool' }, durable: false },
   ],
   fresh: freshOfTrials,
   react: reactOfTrials,
@@ -1318,20 +1343,20 @@ const rulesOfTrials: Rules<TrialsConfig, TrialsState> = {
 
 /** Agents that take their time. (spec/models/cluster-world.mu:281) */
 export const Trials: Machine<TrialsConfig, TrialsState, {
-  hears: Booted | Run | Break | Fail | Die,
+  hears: Booted | Run | Reconfigured | Break | Fail | Die,
   emits: Ended | Activated | Deactivated | Twice,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'Trials',
   module: 'models/cluster-world',
-  hash: '567a9ae5a8125a641f944799abcb2bfc0ca5a0677b7714c1dd732fe22c70d5f1',
+  hash: '77274c0f27b669174125b7c3dac0a5590fe0d6058bb87d11b8054e159f77c317',
   config: settingsOfTrials.fields,
   phases: [],
   state: rulesOfTrials.state,
   timers: [{ kind: 'record', name: 'takes', tag: true, fields: [] }],
   receives: [],
-  hears: [BootedShape, RunShape, BreakShape, FailShape, DieShape],
+  hears: [BootedShape, RunShape, ReconfiguredShape, BreakShape, FailShape, DieShape],
   sends: [],
   emits: [EndedShape, ActivatedShape, DeactivatedShape, TwiceShape],
   sites: sitesOfTrials,
@@ -1382,13 +1407,19 @@ function reactOfConsole(name: string): Reaction<ConsoleWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/cluster-world.mu:373 */
+/** spec/models/cluster-world.mu:379 */
 function onCommand(x: ConsoleWork, { wish }: Command): void {
   const { config, self, state } = x
   state.wishes = x.wrote(0, append(state.wishes, wish))
   const id = size(state.wishes)
   if (wish === 'Replace') {
     replace(x, alter(config.base, { source: self === 1 ? 'first' : 'second' }))
+  } else if (wish === 'Redefine') {
+    x.emit(Ask$({
+      kind: 'Ask',
+      id,
+      order: Configure$({ kind: 'Configure', cluster: config.base, changed: setOf<string>(['web']) }),
+    }))
   } else if (wish === 'Lenient') {
     replace(x, withOption(config.base, 'start-failure-is-fatal', false))
   } else if (wish === 'Maintain') {
@@ -1422,18 +1453,18 @@ function onCommand(x: ConsoleWork, { wish }: Command): void {
   }
 }
 
-/** spec/models/cluster-world.mu:392 */
+/** spec/models/cluster-world.mu:399 */
 function onAnswer(x: ConsoleWork, { id, done: done2 }: Answer): void {
   const { state } = x
   if (x.asked(1, done2 && id > 0)) {
     state.acknowledged = x.wrote(
       2,
-      union(state.acknowledged, setOf<Wish>([itemAt(state.wishes, int(id - 1, '393:66'), '393:59')])),
+      union(state.acknowledged, setOf<Wish>([itemAt(state.wishes, int(id - 1, '400:66'), '400:59')])),
     )
   }
 }
 
-/** spec/models/cluster-world.mu:389 */
+/** spec/models/cluster-world.mu:396 */
 function replace(x: ConsoleWork, given2: Cluster): void {
   const { state } = x
   x.emit(Ask$({
@@ -1454,9 +1485,9 @@ const settingsOfConsole: Settings<ConsoleConfig> = {
 }
 
 const sitesOfConsole: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 374, column: 5, text: 'wishes := append(wishes, wish)', field: 'wishes' },
-  /* 1 */ { kind: 'if', file, line: 393, column: 8, text: 'done and id > 0' },
-  /* 2 */ { kind: 'assign', file, line: 393, column: 26, text: 'acknowledged := acknowledged + { wishes[id - 1] }', field: 'acknowledged' },
+  /* 0 */ { kind: 'assign', file, line: 380, column: 5, text: 'wishes := append(wishes, wish)', field: 'wishes' },
+  /* 1 */ { kind: 'if', file, line: 400, column: 8, text: 'done and id > 0' },
+  /* 2 */ { kind: 'assign', file, line: 400, column: 26, text: 'acknowledged := acknowledged + { wishes[id - 1] }', field: 'acknowledged' },
 ]
 
 const rulesOfConsole: Rules<ConsoleConfig, ConsoleState> = {
@@ -1469,12 +1500,12 @@ const rulesOfConsole: Rules<ConsoleConfig, ConsoleState> = {
   draft: (before, write) => produce<ConsoleState, Open<ConsoleState>>(before, write),
 }
 
-/** The operator, who remembers what was acknowledged. (spec/models/cluster-world.mu:363) */
+/** The operator, who remembers what was acknowledged. (spec/models/cluster-world.mu:369) */
 export const Console: Machine<ConsoleConfig, ConsoleState, { hears: Command | Answer, emits: Ask, messages: never }> = {
   kind: 'machine',
   name: 'Console',
   module: 'models/cluster-world',
-  hash: '9a5f39518deafc1ec938b9dae7e582a8e1fc856c98b1f1c9234f95472c1b40ce',
+  hash: 'af9eb76e989c3c3f31af38c3081372ec53ff1cd5999611c28d3a9b5017ebe090',
   config: settingsOfConsole.fields,
   phases: [],
   state: rulesOfConsole.state,
@@ -1527,7 +1558,7 @@ function reactOfExecutorRules(name: string): Reaction<ExecutorRulesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/cluster-world.mu:413 */
+/** spec/models/cluster-world.mu:420 */
 function onQuorumChanged(x: ExecutorRulesWork, { quorate: now }: QuorumChanged, node: NodeId): void {
   const { state } = x
   state.quorate = x.wrote(
@@ -1536,13 +1567,13 @@ function onQuorumChanged(x: ExecutorRulesWork, { quorate: now }: QuorumChanged, 
   )
 }
 
-/** spec/models/cluster-world.mu:416 */
+/** spec/models/cluster-world.mu:423 */
 function onRunOfExecutorRules(x: ExecutorRulesWork, { job }: Run, node: NodeId): void {
   const { state } = x
   x.assert(1, 'withQuorum', job.task !== 'start' || has(state.quorate, node))
 }
 
-/** spec/models/cluster-world.mu:417 */
+/** spec/models/cluster-world.mu:424 */
 function onTwice(x: ExecutorRulesWork, node: NodeId): void {
   x.assert(2, 'oneAtATime', false)
 }
@@ -1554,9 +1585,9 @@ const settingsOfExecutorRules: Settings<ExecutorRulesConfig> = {
 }
 
 const sitesOfExecutorRules: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 414, column: 5, text: 'quorate := if now then quorate + { node } else quorate - { node }', field: 'quorate' },
-  /* 1 */ { kind: 'assert', file, line: 416, column: 44, text: 'job.task != "start" or node in quorate' },
-  /* 2 */ { kind: 'assert', file, line: 417, column: 41, text: 'false' },
+  /* 0 */ { kind: 'assign', file, line: 421, column: 5, text: 'quorate := if now then quorate + { node } else quorate - { node }', field: 'quorate' },
+  /* 1 */ { kind: 'assert', file, line: 423, column: 44, text: 'job.task != "start" or node in quorate' },
+  /* 2 */ { kind: 'assert', file, line: 424, column: 41, text: 'false' },
 ]
 
 const rulesOfExecutorRules: Rules<ExecutorRulesConfig, ExecutorRulesState> = {
@@ -1568,12 +1599,12 @@ const rulesOfExecutorRules: Rules<ExecutorRulesConfig, ExecutorRulesState> = {
   draft: (before, write) => produce<ExecutorRulesState, Open<ExecutorRulesState>>(before, write),
 }
 
-/** spec/models/cluster-world.mu:409 */
+/** spec/models/cluster-world.mu:416 */
 export const ExecutorRules: Machine<ExecutorRulesConfig, ExecutorRulesState> = {
   kind: 'monitor',
   name: 'ExecutorRules',
   module: 'models/cluster-world',
-  hash: '1a170aaf78362622e76cde57f1154b4b3b044aab1e63ae61b4762497ccc1361e',
+  hash: '5fff8fc27a0a8e8173c5a6a7c9d5e6c9b8d943804328d798b0dec43b7ea5cde1',
   config: settingsOfExecutorRules.fields,
   phases: [],
   state: rulesOfExecutorRules.state,

@@ -106,6 +106,17 @@ fn isNews(own: Own, job: Job, ending: Ending): bool {
   }
 }
 
+/// A resource has its old parameters until it is stopped, whatever else is done to it. The scheduler does not compare those of a
+/// demotion, so that is recorded as the start whose role it returns to.
+fn inheriting(own: Own, job: Job, now: Outcome): Outcome {
+  let before = [o for o in outcomesOf(own, job) where replaces(o, job) and o.parameters == Restarting]
+  if job.interval > 0 or job.task == "stop" or job.task == "start" and now.status == -1 or not mayRun(before) {
+    return now
+  }
+  let demoted = job.task == "demote" and now.status == 0 and now.code == 0
+  return now with { parameters: Restarting, task: if demoted then "start" else now.task }
+}
+
 /// Notifications leave nothing behind. A stop or demotion cancels the monitors that have not answered yet.
 fn begun(
   own: Own,
@@ -121,7 +132,7 @@ fn begun(
         for o in outcomesOf(own, job)
         where not replaces(o, job) and (job.task not in { "stop", "demote" } or o.status != -1)
       ],
-      outcome(job, -1, -1, 0, false)
+      inheriting(own, job, outcome(job, -1, -1, 0, false))
     )
   )
 
@@ -131,7 +142,7 @@ fn ended(own: Own, job: Job, ending: Ending, fatal: bool): Own {
   // A later action waits behind this one, and may have cancelled it. It stays pending.
   let queued = [o for o in outcomesOf(own, job) where replaces(o, job) and o.status == -1 and o.task != job.task]
   if queued != [] { return own }
-  let now = outcome(job, ending.status, ending.code, ending.at, false)
+  let now = inheriting(own, job, outcome(job, ending.status, ending.code, ending.at, false))
   let others = [o for o in outcomesOf(own, job) where not replaces(o, job)]
   if not failed(job, ending) {
     // What was stopped is not watched any more.

@@ -144,6 +144,21 @@ model ClusterLostDisk of ClusterGuarantees {
   expect holds, distinct 73_381
 }
 
+/// Parameters change while the resource is started, promoted or demoted.
+model ChangeInFlight of ClusterGuarantees {
+  nodes members: 1 of Controlled {
+    RoomPort { room: 2, quorum: 1 },
+    Controller { initial: promotable(sized(1), false) },
+    Console { base: promotable(sized(1), false) }
+  }
+  nodes room: 1 of Rooms
+  world {
+    operator Command(wish in { Redefine }) at members <= 2
+  }
+  always takesEffect: 1.idle implies not 1.redefined
+  expect holds, distinct 115
+}
+
 /// Standby outlasts a restart.
 model PairStandby of ClusterGuarantees {
   nodes members: 2 of Controlled {

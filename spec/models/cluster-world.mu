@@ -5,7 +5,7 @@ use types: Ring, SyncDone, Regular
 use votequorum: QuorumChanged
 use promises: Role, Activated, Deactivated, PoweredOff, PoweredOn, QuorumsIntersect
 use cluster/outcomes: Job, Ending, sameResource
-use cluster: Cluster, Controller, CibWord, Announce, Announced, Run, Ended, Ask, Answer, Released
+use cluster: Cluster, Controller, CibWord, Announce, Announced, Run, Ended, Ask, Answer, Released, Reconfigured
 use cluster/executor: Executor
 use cluster/fence-levels: Device, Level, Topology
 use cluster/fence-scheduler: FenceScheduler
@@ -46,8 +46,8 @@ signal Die
 signal Fail
 signal Break
 
-/// What an operator may ask for at a node. `Lenient` turns `start-failure-is-fatal` off.
-type Wish = Replace | Lenient | Maintain | Resume | Standby | Shutdown | Cleanup | Grant | Lease | Revoke
+/// What an operator may ask for at a node. `Redefine` changes the parameters of `web`, and `Lenient` turns `start-failure-is-fatal` off.
+type Wish = Replace | Redefine | Lenient | Maintain | Resume | Standby | Shutdown | Cleanup | Grant | Lease | Revoke
 signal Command(wish: Wish)
 
 /// Every member sends these once, and their order does not matter: a whole round is one step.
@@ -294,6 +294,8 @@ machine Trials {
   state {
     doing: Job? = None
     fails: bool = false
+    /// The parameters have changed since the last start was called.
+    redefined: bool = false
   }
   timer takes = 1s
 
@@ -317,7 +319,11 @@ machine Trials {
       }
     }
     doing := Some(job)
+    if job.task == "start" { redefined := false }
     arm takes
+  }
+  on Reconfigured(changed) {
+    if "web" in changed { redefined := true }
   }
   on takes { finish() }
   on Break {
@@ -375,6 +381,7 @@ machine Console {
     let id = size(wishes)
     match wish {
       Replace => replace(config.base with { source: if self == 1 then "first" else "second" })
+      Redefine => emit Ask(id, order: Configure(cluster: config.base, changed: { "web" }))
       Lenient => replace(withOption(config.base, "start-failure-is-fatal", false))
       Maintain => replace(withOption(config.base, "maintenance-mode", true))
       Resume => replace(config.base)

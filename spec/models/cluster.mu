@@ -160,7 +160,7 @@ model ClusterCatchesUp {
   /// The CIB changes while they are apart, and nothing matters any more once all have it.
   within apart:
     no n in members:
-      n.replica.place.ring.seq == 6 and n.replica.place.index > 0
+      n.replica.place.ring.seq == 6 and n.replica.place.index > 1
         or n.id == 2
           and n.Controller.ring.seq != 4
           and (n.Controller.ring.seq == 6) == (n.replica.cluster.cib.settings == cluster(false, []).cib.settings)
@@ -171,7 +171,7 @@ model ClusterCatchesUp {
         and a.Controller.ring == b.Controller.ring
         and a.replica.place == b.replica.place
         implies a.replica == b.replica
-  expect holds, distinct 36_149
+  expect holds, distinct 37_242
 }
 
 /// Whatever happened, in the end the resource runs.

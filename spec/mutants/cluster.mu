@@ -9,6 +9,7 @@ use cluster/replication: Replicator
 use models/fencer: FencerLevels
 use models/cluster: ClusterCatchesUp, ClusterPart, ClusterWatched
 use models/cluster-faults: PairChanges,
+  ChangeInFlight,
   PairFaults,
   PairRejoins,
   PairRevokes,
@@ -114,6 +115,12 @@ mutant ExitsInMidStop of Controller on ClusterShutdown {
 mutant RepeatsFailedNotify of Controller on PairFailingNotify {
   change `job.task != "notify"` to `true`
   caught by transitionsEnd
+}
+
+/// The result of an action in flight erases that the parameters have changed.
+mutant ResultErasesChange of Controller on ChangeInFlight {
+  change `after(known(h), job, ending)` to `after(if job.task in { "start", "promote" } then unwatched(known(h), job) else known(h), job, ending)`
+  caught by takesEffect
 }
 
 /// Two monitors of one resource run at once.

@@ -70,6 +70,9 @@ export function narrator(node: Node, say: (remark: Remark) => void): Narrator {
     ...['NodeListChanged', 'Answered', 'Info', 'NoInfo'],
     // What runs is told when it has ended.
     ...['Run', 'Shoot', 'Survey', 'Deferred', 'PeersAre', 'Answer', 'Released'],
+    // The resource service logs these in full, or they are for monitors.
+    ...['Revised', 'Acknowledged', 'Superseded', 'InForce', 'Discarded', 'FencingFailed', 'FencedAlive'],
+    ...['ShutdownEscalated', 'LeaseExpired', 'TicketStopped'],
     // These are for clients of process groups.
     ...['CpgAnswer', 'CpgDeliver', 'CpgConfchg', 'CpgTotemConfchg'],
     // And these for the process of a group with views.
