@@ -89,7 +89,7 @@ function compile(shape: Shape): Coder {
     case 'bool':
       return plain('true or false', json => typeof json === 'boolean', String)
     case 'text':
-      return plain('a text', json => typeof json === 'string', JSON.stringify)
+      return plain('a string', json => typeof json === 'string', JSON.stringify)
     case 'opaque':
       return plain(`a text (${shape.name})`, json => typeof json === 'string', JSON.stringify)
     case 'int': {

@@ -26,7 +26,7 @@ function is(what: string, fits: (json: unknown) => boolean): Check {
   return json => (fits(json) ? undefined : expected(what, json))
 }
 
-const text = is('a text', json => typeof json === 'string')
+const text = is('a string', json => typeof json === 'string')
 const anything = is('a value', json => json !== undefined)
 const node = is('a node id', json => Number.isInteger(json) && (json as number) >= 1 && (json as number) <= 0xffff_ffff)
 const count = is('a non-negative number', json => Number.isSafeInteger(json) && (json as number) >= 0)

@@ -64,7 +64,7 @@ describe('reading a trace', () => {
       header().replace('"version":2', '"version":1'),
       '1:29 TR005 version 1 of the trace format; this Muster reads version 2',
     ],
-    ['a wrong member', header().replace('"stack":"S"', '"stack":7'), '1:64 TR003 expected a text, found 7'],
+    ['a wrong member', header().replace('"stack":"S"', '"stack":7'), '1:64 TR003 expected a string, found 7'],
     ['a member too many', event(0).replace('{"node', '{"x":0,"node'), '1:6 TR003 unknown member "x"'],
     ['a missing member', header().replace('"stack":"S",', ''), '1:1 TR003 the member stack is missing'],
     ['a list', '[1]', '1:1 TR003 expected an object, found [1]'],

@@ -71,7 +71,7 @@ describe('muster conform on logs', () => {
       `accepted: ${lines} lines of 3 nodes (1, 2, 3); ${lines} lines read\n  checked against: LogLaws\n${note}`,
     ])
     const config = put('corosync.conf', conf())
-    expect((await conform([one, two, three], { config })).text).not.toContain('not judged')
+    expect((await conform([one, two, three], { config })).text).not.toContain('not checked')
   })
   test('names file, line and column, the law, what was expected, and what led there', async () => {
     const file = put('wrong.log', textFor([...alone(1), joins, ...wrong]))

@@ -162,7 +162,7 @@ describe('checking a configuration', () => {
   it.runIf(thorough)('does not call a configuration safe of which not every order of words was explored', async () => {
     const quorum = ['auto_tie_breaker: 1']
     const told = await check({ ids: upTo(6), votes: { 1: 2, 2: 2 }, quorum }, 0)
-    const reasons = expect.arrayContaining([expect.stringContaining('only one order')])
+    const reasons = expect.arrayContaining([expect.stringContaining('only one delivery order')])
     expect(told).toMatchObject({ verdict: 'incomplete', reasons })
     expect(await check({ ids: upTo(6), quorum }, 0)).toMatchObject({ verdict: 'holds' })
   })
@@ -203,7 +203,7 @@ describe('checking a configuration', () => {
     async faults => {
       const made = await check({ ids: upTo(6), quorum: ['auto_tie_breaker: 1', 'allow_downscale: 1'] }, faults)
       expect(histories(made)).toEqual({ agreed: 6 })
-      expect(made.reasons).toEqual([expect.stringContaining('a node that leaves says nothing first')])
+      expect(made.reasons).toEqual([expect.stringContaining('leave announcements on clean shutdown')])
     },
   )
 
@@ -211,7 +211,7 @@ describe('checking a configuration', () => {
     const cluster = { ids: upTo(4), quorum: ['last_man_standing: 1', 'wait_for_all: 1'] }
     const made = await check(cluster, 2, { maxWork: 10_000 })
     expect(histories(made)).toEqual({ agreed: 6, oneQuorate: 8, majorityRecovers: 7 })
-    expect(made.reasons[0]).toMatch(/^members that speak .* were partly explored: stopped at the limit of time/)
+    expect(made.reasons[0]).toMatch(/^members that send .* were partly explored: stopped at the time limit/)
     expect(made.undecided).toEqual(['wholeRecovers'])
     // Of two ways as long the plainer one is told.
     const texts = made.findings.flatMap(one => one.schedule.map(({ text }) => text))
