@@ -3,7 +3,7 @@
 import { produce } from 'immer'
 import { match } from 'ts-pattern'
 import type { Machine, Named, NodeId, Site } from '../../src/core/machine.ts'
-import { dropKeys, emptyMap, emptySet, get, put, union } from '../../src/core/ops.ts'
+import { dropKeys, emptyMap, emptySet, get, keepPairs, put, union } from '../../src/core/ops.ts'
 import { quickStep } from '../../src/core/quick.ts'
 import {
   type Reaction,
@@ -14,7 +14,8 @@ import {
   ignoring,
   takeStep,
 } from '../../src/core/reduce.ts'
-import { type SortedMap, type SortedSet, same, setOf } from '../../src/core/value.ts'
+import type { RecordShape } from '../../src/core/shape.ts'
+import { type Rec, type SortedMap, type SortedSet, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
 import { type GatherEntered, GatherEnteredShape } from '../evs.ts'
 import { type Installed, InstalledShape, type Ring, RingShape } from '../types.ts'
@@ -22,6 +23,14 @@ import { type Installed, InstalledShape, type Ring, RingShape } from '../types.t
 /** The membership protocol over a network that loses, delays and cuts. */
 
 const file = 'spec/models/evs.mu'
+
+/**
+ * From `muster conform`: the node starts without its persistent state, or with an older copy of it.
+ * (spec/models/evs.mu:8)
+ */
+export type StateLost = Rec & { readonly kind: 'StateLost' }
+
+export const StateLostShape: RecordShape = { kind: 'record', name: 'StateLost', tag: true, fields: [] }
 
 export interface RingIdsConfig {}
 
@@ -58,16 +67,24 @@ function reactOfRingIds(name: string): Reaction<RingIdsWork> {
   return match<string, Reaction<RingIdsWork>>(name)
     .with('start', () => () => {})
     .with('Installed', () => (x, { body, at }) => onInstalled(x, body as Installed, at))
+    .with('StateLost', () => (x, { at }) => onStateLost(x, at))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/evs.mu:13 */
+/** spec/models/evs.mu:16 */
 function onInstalled(x: RingIdsWork, { ring, members: installed }: Installed, node: NodeId): void {
   const { state } = x
   x.assert(0, 'sameMembers', same(get(state.members, ring) ?? installed, installed))
   x.assert(1, 'rises', (get(state.last, node) ?? 0) < ring.seq)
   state.members = x.wrote(2, put(state.members, ring, installed))
   state.last = x.wrote(3, put(state.last, node, ring.seq))
+}
+
+/** Both rest on the stored ring sequence number. (spec/models/evs.mu:23) */
+function onStateLost(x: RingIdsWork, node: NodeId): void {
+  const { state } = x
+  state.last = x.wrote(4, dropKeys(state.last, setOf<NodeId>([node])))
+  state.members = x.wrote(5, keepPairs(state.members, (ring, nodes) => ring.rep !== node))
 }
 
 const settingsOfRingIds: Settings<RingIdsConfig> = {
@@ -77,10 +94,12 @@ const settingsOfRingIds: Settings<RingIdsConfig> = {
 }
 
 const sitesOfRingIds: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 14, column: 25, text: 'get(members, ring) ?? installed == installed' },
-  /* 1 */ { kind: 'assert', file, line: 15, column: 19, text: 'get(last, node) ?? 0 < ring.seq' },
-  /* 2 */ { kind: 'assign', file, line: 16, column: 5, text: 'members[ring] := installed', field: 'members' },
-  /* 3 */ { kind: 'assign', file, line: 17, column: 5, text: 'last[node] := ring.seq', field: 'last' },
+  /* 0 */ { kind: 'assert', file, line: 17, column: 25, text: 'get(members, ring) ?? installed == installed' },
+  /* 1 */ { kind: 'assert', file, line: 18, column: 19, text: 'get(last, node) ?? 0 < ring.seq' },
+  /* 2 */ { kind: 'assign', file, line: 19, column: 5, text: 'members[ring] := installed', field: 'members' },
+  /* 3 */ { kind: 'assign', file, line: 20, column: 5, text: 'last[node] := ring.seq', field: 'last' },
+  /* 4 */ { kind: 'assign', file, line: 24, column: 5, text: 'last := last - { node }', field: 'last' },
+  /* 5 */ { kind: 'assign', file, line: 25, column: 5, text: 'members := { ring: nodes for ring, nodes in members where ring.rep != node }', field: 'members' },
 ]
 
 const rulesOfRingIds: Rules<RingIdsConfig, RingIdsState> = {
@@ -99,19 +118,19 @@ const rulesOfRingIds: Rules<RingIdsConfig, RingIdsState> = {
 
 /**
  * A ring id is minted once and means one set of members; a node's rings only rise, across crashes too.
- * (spec/models/evs.mu:8)
+ * (spec/models/evs.mu:11)
  */
 export const RingIds: Machine<RingIdsConfig, RingIdsState> = {
   kind: 'monitor',
   name: 'RingIds',
   module: 'models/evs',
-  hash: '5dc23f1fbea7e1895fb7dcdd564c9f80e55b7d6b32a6433d635c64255dbac8f4',
+  hash: 'fab123ecd8c021522415f8603060c09da72f6038ab4583ca7e75072b620208cf',
   config: settingsOfRingIds.fields,
   phases: [],
   state: rulesOfRingIds.state,
   timers: [],
   receives: [],
-  hears: [InstalledShape],
+  hears: [InstalledShape, StateLostShape],
   sends: [],
   emits: [],
   sites: sitesOfRingIds,
@@ -164,14 +183,14 @@ function reactOfKept(name: string): Reaction<KeptWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/evs.mu:85 */
+/** spec/models/evs.mu:93 */
 function onInstalledOfKept(x: KeptWork, { ring, members: installed }: Installed, node: NodeId): void {
   const { state } = x
   state.rings = x.wrote(2, put(state.rings, node, ring))
   state.members = x.wrote(3, put(state.members, node, installed))
 }
 
-/** spec/models/evs.mu:89 */
+/** spec/models/evs.mu:97 */
 function onGatherEntered(x: KeptWork, { cause }: GatherEntered, node: NodeId): void {
   const { state } = x
   state.all = x.wrote(4, union(state.all, setOf<NodeId>([node])))
@@ -187,12 +206,12 @@ function onGatherEntered(x: KeptWork, { cause }: GatherEntered, node: NodeId): v
   forget(x, node)
 }
 
-/** spec/models/evs.mu:95 */
+/** spec/models/evs.mu:103 */
 function onCrash(x: KeptWork, node: NodeId): void {
   forget(x, node)
 }
 
-/** spec/models/evs.mu:96 */
+/** spec/models/evs.mu:104 */
 function forget(x: KeptWork, node: NodeId): void {
   const { state } = x
   state.rings = x.wrote(0, dropKeys(state.rings, setOf<NodeId>([node])))
@@ -206,12 +225,12 @@ const settingsOfKept: Settings<KeptConfig> = {
 }
 
 const sitesOfKept: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 97, column: 5, text: 'rings := rings - { node }', field: 'rings' },
-  /* 1 */ { kind: 'assign', file, line: 98, column: 5, text: 'members := members - { node }', field: 'members' },
-  /* 2 */ { kind: 'assign', file, line: 86, column: 5, text: 'rings[node] := ring', field: 'rings' },
-  /* 3 */ { kind: 'assign', file, line: 87, column: 5, text: 'members[node] := installed', field: 'members' },
-  /* 4 */ { kind: 'assign', file, line: 90, column: 5, text: 'all := all + { node }', field: 'all' },
-  /* 5 */ { kind: 'assert', file, line: 92, column: 18, text: 'not (joined and forall n in all: get(members, n) == Some(all) and get(rings, n) == get(rings, node))' },
+  /* 0 */ { kind: 'assign', file, line: 105, column: 5, text: 'rings := rings - { node }', field: 'rings' },
+  /* 1 */ { kind: 'assign', file, line: 106, column: 5, text: 'members := members - { node }', field: 'members' },
+  /* 2 */ { kind: 'assign', file, line: 94, column: 5, text: 'rings[node] := ring', field: 'rings' },
+  /* 3 */ { kind: 'assign', file, line: 95, column: 5, text: 'members[node] := installed', field: 'members' },
+  /* 4 */ { kind: 'assign', file, line: 98, column: 5, text: 'all := all + { node }', field: 'all' },
+  /* 5 */ { kind: 'assert', file, line: 100, column: 18, text: 'not (joined and forall n in all: get(members, n) == Some(all) and get(rings, n) == get(rings, node))' },
 ]
 
 const rulesOfKept: Rules<KeptConfig, KeptState> = {
@@ -231,13 +250,13 @@ const rulesOfKept: Rules<KeptConfig, KeptState> = {
 
 /**
  * No join makes anybody leave a ring of all nodes that all of them are on: it was said before.
- * (spec/models/evs.mu:79)
+ * (spec/models/evs.mu:87)
  */
 export const Kept: Machine<KeptConfig, KeptState> = {
   kind: 'monitor',
   name: 'Kept',
   module: 'models/evs',
-  hash: 'bd5c7d1fa51880bcea12e9e4df9847c86fcbd53d7cfa9b6e59a9b4de7bd0ff35',
+  hash: '4463667673af47253e9629963f884f0beff127a303c27fbac1aec460d1ed87d4',
   config: settingsOfKept.fields,
   phases: [],
   state: rulesOfKept.state,

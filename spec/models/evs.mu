@@ -4,6 +4,9 @@ use types: Ring, Installed
 use evs: GatherEntered
 use models/ring: Membership, RingRules
 
+/// From `muster conform`: the node starts without its persistent state, or with an older copy of it.
+signal StateLost
+
 /// A ring id is minted once and means one set of members; a node's rings only rise, across crashes too.
 monitor RingIds {
   state {
@@ -15,6 +18,11 @@ monitor RingIds {
     assert rises: get(last, node) ?? 0 < ring.seq
     members[ring] := installed
     last[node] := ring.seq
+  }
+  /// Both rest on the stored ring sequence number.
+  on StateLost at node {
+    last := last - { node }
+    members := { ring: nodes for ring, nodes in members where ring.rep != node }
   }
 }
 

@@ -108,6 +108,22 @@ describe('judging a recorded run', () => {
     expect(twice).toMatchObject({ judgement: 'undetermined', reasons: ['incarnation 0 of node 2 appears twice'] })
   })
 
+  it.each([
+    ['lost', (_: string[]) => 0],
+    ['stale', (own: string[]) => own.findLastIndex(line => line.includes('"muster"'))],
+  ])('accepts a later start with a %s disk and reports it, but not a copy of an incarnation', (_, from) => {
+    const own = run.get(3) as string[]
+    const again = own.slice(from(own))
+    const later = again.map(line => line.replace(/"time":([\d.]+)/, (_, time) => `"time":${Number(time) + 10_000}`))
+    const judgement = judge(new Map([[3, [...own, ...later]]]))
+    expect(judgement.judgement).toBe('accepted')
+    expect(judgement.notes.filter(note => note.startsWith('node 3 restarts with lost or stale'))).toHaveLength(1)
+    expect(judge(new Map([[3, [...own, ...again]]]))).toMatchObject({
+      judgement: 'undetermined',
+      reasons: [expect.stringContaining('appears twice')],
+    })
+  })
+
   it('accepts a life that a crash cut off in the middle of a line', () => {
     const torn = [...(run.get(3) as string[])]
     const second = torn.findLastIndex(line => line.includes('"muster"'))

@@ -45,6 +45,7 @@ export interface RunJudge {
   readonly broken?: () => readonly BrokenLaw[]
   readonly after: (node: NodeId, state: NodeState, signals: readonly Named[], time?: number) => Failed | undefined
   readonly down: (node: NodeId, crashed: boolean) => Failed | undefined
+  readonly stateLost?: (node: NodeId) => Failed | undefined
 }
 
 export interface Failed {
@@ -90,6 +91,7 @@ class Run {
   readonly #lives = new Map<string, Life>()
   /** What the last finished life of each node left. */
   readonly #disks = new Map<NodeId, readonly Kept[]>()
+  readonly #losses = new Map<NodeId, number>()
   readonly #traced = new Set<NodeId>()
   /** Of the latest header of each node: what its messages are decoded by. */
   readonly #nodes = new Map<NodeId, Node>()
@@ -132,7 +134,7 @@ class Run {
       case 'problem':
         return this.#undetermined(['a file is damaged or not a trace'], [next.diagnostic])
       case 'header':
-        return this.#open(next.header, next.at)
+        return this.#open(next)
       case 'over':
         return this.#close(next.life)
       case 'stuck': {
@@ -146,9 +148,9 @@ class Run {
 
   // ---------------------------------------------------------------- lives
 
-  #open(header: Header, at: LinePlace): Judgement | Stack | undefined {
+  #open({ header, life, at }: Extract<Next, { kind: 'header' }>): Judgement | Stack | undefined {
     this.#traced.add(header.node)
-    const name = nameOf(header)
+    const name = nameOf(life)
     if (this.#headers.has(name)) {
       const message = `incarnation ${header.incarnation} of node ${header.node} appears twice`
       return this.#undetermined([message], [problemAt(at, 'TR003', ['incarnation'], message)])
@@ -170,7 +172,18 @@ class Run {
       else this.#judge = judge
     }
     this.#judge?.runs?.(header.node, stack)
-    return undefined
+    return life.losses > (this.#losses.get(life.node) ?? 0) ? this.#stateLost(life, at) : undefined
+  }
+
+  #stateLost({ node, losses }: LifeKey, at: LinePlace): Judgement | undefined {
+    const message = `node ${node} restarts with lost or stale persistent state at ${at.file}:${at.line}`
+    // The world of an author's model has no such fault.
+    if (this.#historyJudge) return this.#undetermined([message], [problemAt(at, 'TR003', ['incarnation'], message)])
+    this.#losses.set(node, losses)
+    this.#disks.delete(node)
+    this.#notes.add(message)
+    const failed = this.#judge?.stateLost?.(node)
+    return failed && this.#undetermined([`${failed.property}: ${failed.why}`], [])
   }
 
   #close(key: LifeKey): Judgement | BrokenLaw | undefined {
@@ -295,7 +308,7 @@ const always = () => true
 
 const noJudge = 'no property checker is set up'
 
-const nameOf = (life: LifeKey) => `${life.node}.${life.incarnation}`
+const nameOf = (life: LifeKey) => `${life.node}.${life.losses}.${life.incarnation}`
 
 /** The stack that a header names, configured as it says. */
 function nodeOf(

@@ -5,7 +5,7 @@ import { type Line, type LinePlace, readTrace } from '../../../src/trace/read.ts
 
 /** What comes next in the one order of all nodes. */
 export type Next =
-  | { readonly kind: 'header'; readonly header: Header; readonly at: LinePlace }
+  | { readonly kind: 'header'; readonly header: Header; readonly life: LifeKey; readonly at: LinePlace }
   | { readonly kind: 'event'; readonly event: Event; readonly life: LifeKey; readonly at: LinePlace }
   /** No more events of this life will come. */
   | { readonly kind: 'over'; readonly life: LifeKey }
@@ -16,6 +16,8 @@ export type Next =
 export interface LifeKey {
   readonly node: NodeId
   readonly incarnation: number
+  /** How often this file has shown the node to lose its persistent state, and with it the count of its incarnations. */
+  readonly losses: number
 }
 
 interface Head {
@@ -31,6 +33,10 @@ interface Source {
   readonly lines: Iterator<Line>
   /** The life that each node of this file is in. */
   readonly lives: Map<NodeId, LifeKey>
+  /** Of the last event of each node. */
+  readonly times: Map<NodeId, number>
+  /** The line that was read ahead, if any. */
+  readonly ahead: Line[]
   head?: Head
 }
 
@@ -41,7 +47,12 @@ interface Source {
  * time in several files are held back until the earlier one is over.
  */
 export function* merge(files: readonly string[], asksFor: (event: Event) => () => boolean): Generator<Next> {
-  const sources: Source[] = files.map(file => ({ lines: readTrace(file), lives: new Map() }))
+  const sources: Source[] = files.map(file => ({
+    lines: readTrace(file),
+    lives: new Map(),
+    times: new Map(),
+    ahead: [],
+  }))
   for (const source of sources) {
     yield* advance(source, asksFor)
   }
@@ -63,27 +74,41 @@ export function* merge(files: readonly string[], asksFor: (event: Event) => () =
 function* advance(source: Source, asksFor: (event: Event) => () => boolean): Generator<Next> {
   delete source.head
   for (;;) {
-    const next = source.lines.next()
-    if (next.done) {
+    const line = source.ahead.pop() ?? read(source)
+    if (!line) {
       for (const life of source.lives.values()) yield { kind: 'over', life }
       source.lives.clear()
       return
     }
-    const line = next.value
     if (line.kind === 'problem') yield { kind: 'problem', diagnostic: line.diagnostic }
     if (line.kind === 'header') {
       const { node, incarnation } = line.header
       const last = source.lives.get(node)
       if (last) yield { kind: 'over', life: last }
-      source.lives.set(node, { node, incarnation })
-      yield { kind: 'header', header: line.header, at: line.at }
+      const lost = last !== undefined && incarnation <= last.incarnation && startsLater(source, node)
+      const life = { node, incarnation, losses: (last?.losses ?? 0) + Number(lost) }
+      source.lives.set(node, life)
+      yield { kind: 'header', header: line.header, life, at: line.at }
     }
     if (line.kind === 'event') {
       const life = source.lives.get(line.event.node) as LifeKey
+      source.times.set(life.node, line.event.time)
       source.head = { event: line.event, life, at: line.at, asks: asksFor(line.event), sent: false }
       return
     }
   }
+}
+
+function read({ lines }: Source): Line | undefined {
+  const next = lines.next()
+  return next.done ? undefined : next.value
+}
+
+/** Whether the header just read begins a later run of the node, and not a copy of an earlier one. */
+function startsLater(source: Source, node: NodeId): boolean {
+  const line = read(source)
+  if (line) source.ahead.push(line)
+  return line?.kind === 'event' && line.event.node === node && line.event.time > (source.times.get(node) ?? 0)
 }
 
 /** An earlier life of the same node is still open in another file. */

@@ -173,6 +173,7 @@ class Properties {
       after: (node, state, signals, time = 0) =>
         this.#after(node, state, timed ? [rec({ kind: 'RecordedAt', time: Math.floor(time) }), ...signals] : signals),
       down: (node, crashed) => this.#down(node, crashed),
+      stateLost: node => this.#tell(rec({ kind: 'StateLost' }), node),
     }
   }
 
