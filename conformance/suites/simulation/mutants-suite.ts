@@ -5,7 +5,7 @@ import { mutatedSpec, shippedSpec, simulatedMutants } from '../../../src/runtime
 import { type SuiteResult, skipped } from '../suite.ts'
 
 const suite = 'simulation-mutants'
-const files = ['spec/mutants/cluster.mu', 'spec/mutants/ticket.mu']
+const files = ['spec/mutants/cluster.mu', 'spec/mutants/ticket.mu', 'spec/mutants/sites.mu']
 /** So many are found at least. */
 const pinned = 0
 
@@ -34,7 +34,7 @@ export async function simulationMutants(): Promise<SuiteResult> {
 
 async function hunt(mutant: TMutant, runs: number): Promise<{ readonly tried: number; readonly found?: string }> {
   const [spec, shipped] = [await mutatedSpec(mutant), await shippedSpec()]
-  const twoSites = mutant.models.some(({ name }) => /Ticket|Sites|Lease|Grant/.test(name))
+  const twoSites = mutant.models.some(({ name }) => /Ticket|Sites|Lease|Grant|Revoke/.test(name))
   let tried = 0
   for (let seed = 1; tried < runs; seed++) {
     const trial = drawTrial({ spec }, seed)

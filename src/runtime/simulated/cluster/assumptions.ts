@@ -1,5 +1,7 @@
-import { inMaintenance, isQuorate, ownsTicket } from './beliefs.ts'
+import type { WriteTicket } from '../../../../gen/ticket.ts'
+import { inMaintenance, isQuorate } from './beliefs.ts'
 import { isAgentFault, isFencingFault } from './schedule.ts'
+import { reachDevices } from './setup.ts'
 import { faultOn, type Machine, runs, type Site, type World } from './world.ts'
 
 /**
@@ -30,6 +32,7 @@ export function watchAssumptions(world: World): Assumptions {
     links: '',
   }))
   const recordOf = (machine: Machine) => records[machine.index] as (typeof records)[0]
+  const leaseEnds = new Map<Site | undefined, number>()
   const handedOver = new Set<Machine>()
   const disturb = ({ site }: Machine): void => {
     for (const one of site?.machines ?? []) recordOf(one).hinderedAt = now()
@@ -47,6 +50,14 @@ export function watchAssumptions(world: World): Assumptions {
   world.observers.push({
     role: (machine, resource, _, active) => {
       if (active && booth.dependents.has(resource)) recordOf(machine).activatedAt = now()
+    },
+    hears: ({ machine }, kind) => {
+      if (kind !== 'WriteTicket' && kind !== 'DrainTicket') return undefined
+      return signal => {
+        const { granted = true, validFor } = signal as WriteTicket
+        const end = now() + validFor / machine.rate
+        leaseEnds.set(machine.site, granted ? end : Math.min(now(), leaseEnds.get(machine.site) ?? 0))
+      }
     },
     started: ({ machine, unit }) => (unit === 'node' ? disturb(machine) : handedOver.delete(machine)),
     exited: ({ machine, unit, exit }) => {
@@ -71,7 +82,8 @@ export function watchAssumptions(world: World): Assumptions {
     },
     excuses: machine => {
       const { troubleAt, activatedAt, hadTimeAt } = recordOf(machine)
-      if (machine.site?.machines.some(one => runs(one, 'booth') && ownsTicket(one))) return false
+      // The site has to get its time, as the fastest clock counts it.
+      if (now() < (leaseEnds.get(machine.site) ?? 0) + 0.98 * ticket.acquireAfter) return false
       return troubleAt > activatedAt - ticket.expire && hadTimeAt - needed < now() - ticket.acquireAfter
     },
   }
@@ -85,7 +97,8 @@ function connected(world: World, a: Machine, b: Machine): boolean {
 }
 
 function canBeCleared(world: World, machine: Machine): boolean {
-  const { machines, banned } = machine.site as Site
+  const site = machine.site as Site
+  const { machines } = site
   const { booth } = world.setup
   const inSite = (name: string): boolean => machines.some(one => one.name === name)
   const faults = [...world.faults].filter(one => one.on.every(inSite))
@@ -93,7 +106,11 @@ function canBeCleared(world: World, machine: Machine): boolean {
   const unsettled = machines.length > 1 && faults.some(one => one.kind === 'one-way-cut' || one.kind === 'packet-loss')
   if (unsettled || machines.some(inMaintenance)) return false
   const fenceable =
-    !faults.some(isFencingFault) && machines.some(one => one.name !== banned && runs(one, 'node') && isQuorate(one))
+    !faults.some(isFencingFault) &&
+    reachDevices(
+      site,
+      machines.filter(one => runs(one, 'node') && isQuorate(one)),
+    )
   if (!runs(machine, 'node')) return fenceable
   const stopsInTime =
     !machines.some(one => [...one.agents].some(agent => booth?.dependents.has(agent.hinders ?? ''))) &&

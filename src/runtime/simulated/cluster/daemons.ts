@@ -105,9 +105,7 @@ function optionsOf(
     log: (_, text) => process.alive && world.log(unit === 'node' ? machine.name : `${machine.name} booth`, text),
     observer: host => {
       process.host = host
-      return unit === 'node'
-        ? together(world.observers.map(one => ({ hears: kind => one.hears?.(machine, kind) })))
-        : {}
+      return together(world.observers.map(one => ({ hears: kind => one.hears?.(process, kind) })))
     },
   }
 }

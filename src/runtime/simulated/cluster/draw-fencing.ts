@@ -7,7 +7,7 @@ export interface DrawnFencing {
   readonly devices: readonly Tag[]
   readonly levels: readonly Tag[]
   readonly constraints: readonly Tag[]
-  readonly hardware: Pick<SiteSetup, 'switches' | 'banned'>
+  readonly switches: SiteSetup['switches']
   readonly summary: string
 }
 
@@ -61,11 +61,13 @@ export function drawFencing(r: Random, names: readonly string[]): DrawnFencing {
       level(1, 'pdu-left,pdu-right')
     },
   ])()
-  const ids = [...switches.keys()]
-  const summary = ids.join(', ')
-  if (names.length < 3 || switches.has('unfencing') || r.chance(0.8))
-    return { devices, levels, constraints: [], hardware: { switches }, summary }
-  const banned = r.pick(names)
-  const constraints = ids.map(rsc => tag('rsc_location', { id: `${rsc}-ban`, rsc, node: banned, score: '-INFINITY' }))
-  return { devices, levels, constraints, hardware: { switches, banned }, summary: `${summary} (not from ${banned})` }
+  const constraints: Tag[] = []
+  if (names.length > 2 && !switches.has('unfencing') && r.chance(levels.length > 0 ? 0.7 : 0.3))
+    for (const [rsc, wired] of switches) {
+      const node = r.pick(names)
+      switches.set(rsc, { ...wired, notFrom: node })
+      if (r.chance(0.5)) constraints.push(tag('rsc_location', { id: `${rsc}-ban`, rsc, node, score: '-INFINITY' }))
+    }
+  const summary = [...switches].map(([id, { notFrom }]) => (notFrom ? `${id} (not from ${notFrom})` : id)).join(', ')
+  return { devices, levels, constraints, switches, summary }
 }

@@ -90,7 +90,12 @@ function drawSite(
   ]
   const cib = printXml(tag('cib', { 'validate-with': 'pacemaker-3.7' }, [tag('configuration', {}, configuration)]))
   const nodes = `${names.join(' ')}${conf.quorum.twoNode ? ' (two_node)' : ''}`
-  return { ...fencing.hardware, conf, cib, summary: `${nodes} with ${ids.join(', ')}, fenced by ${fencing.summary}` }
+  return {
+    switches: fencing.switches,
+    conf,
+    cib,
+    summary: `${nodes} with ${ids.join(', ')}, fenced by ${fencing.summary}`,
+  }
 }
 
 function drawResources(r: Random, size: number, { geo, dependents }: Ticketing): Tag[] {

@@ -20,7 +20,7 @@ export function fenceAgent(world: World, machine: Machine, { file, input = '' }:
   function* steps(): Steps {
     if (action === 'metadata') return { ...ok, output: metadata(!file.endsWith('_status')) }
     yield r.between(10, 100)
-    if (site.banned === machine.name || faultOn(world, machine, 'fencing-fails')) return failed
+    if (wired?.notFrom === machine.name || faultOn(world, machine, 'fencing-fails')) return failed
     if (action === 'monitor' || action === 'validate-all') return ok
     if (action === 'list') {
       const plugs = wired ? [...wired.plugs.keys()] : site.machines.map(one => one.name)

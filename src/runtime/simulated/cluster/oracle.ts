@@ -1,4 +1,5 @@
 import type { ActiveOnceState, Role } from '../../../../gen/promises.ts'
+import type { WriteTicket } from '../../../../gen/ticket.ts'
 import type { Named } from '../../../core/machine.ts'
 import { rec } from '../../../core/value.ts'
 import { type Watching, watchers } from '../sim-monitors.ts'
@@ -8,7 +9,7 @@ import { type Machine, type Site, violate, type World } from './world.ts'
 
 type Activity = ActiveOnceState['active']
 
-export const monitors = ['ActiveOnce', 'ChangesKept', 'FencedIsOff']
+export const monitors = ['ActiveOnce', 'GrantsApart', 'ChangesKept', 'FencedIsOff']
 
 /** Feeds the monitors of `spec/promises.mu` with what happens on the machines. */
 export interface Oracle {
@@ -24,8 +25,8 @@ export interface Oracle {
 
 /** `excuses`: whether the assumptions no longer require this machine to have stopped what depends on the ticket. */
 export function createOracle(world: World, spec: Spec, excuses: (machine: Machine) => boolean): Oracle {
-  const [once, ...ofSite] = monitors.map(name => ({ name }))
-  const everywhere = watchers([once as { name: string }], spec)
+  const named = monitors.map(name => ({ name }))
+  const [everywhere, ofSite] = [watchers(named.slice(0, 2), spec), named.slice(2)]
   const local = new Map(world.sites.map(site => [site, watchers(ofSite, spec)]))
   const heard = new Set(ofSite.flatMap(({ name }) => spec(name).hears.map(one => one.name)))
   const intersecting = new Set(world.sites.filter(hasMajorityQuorum))
@@ -39,6 +40,12 @@ export function createOracle(world: World, spec: Spec, excuses: (machine: Machin
   }
   function tellSite({ site, nodeid, name }: Machine, signal: object): void {
     tell(site && local.get(site), signal, nodeid, () => `${name} reports ${JSON.stringify(signal)}`)
+  }
+  /** In true time, whatever the member's clock says. */
+  function lease({ index, name, rate }: Machine, signal: WriteTicket): void {
+    tell(everywhere, { kind: 'RecordedAt', time: Math.floor(world.clock.now()) }, index)
+    const text = (): string => `${name} grants the ticket during the lease of another site`
+    tell(everywhere, { ...signal, validFor: Math.floor(signal.validFor / rate) }, index, text)
   }
   function power(machine: Machine): void {
     const kind = machine.on ? 'PoweredOn' : 'PoweredOff'
@@ -71,7 +78,10 @@ export function createOracle(world: World, spec: Spec, excuses: (machine: Machin
     power,
     role: changeRole,
     exited: ({ machine, unit }) => unit === 'node' && tellSite(machine, { kind: 'crash' }),
-    hears: (machine, kind) => (heard.has(kind) ? signal => tellSite(machine, signal) : undefined),
+    hears: ({ machine }, kind) => {
+      if (kind === 'WriteTicket' || kind === 'DrainTicket') return signal => lease(machine, signal as WriteTicket)
+      return heard.has(kind) ? signal => tellSite(machine, signal) : undefined
+    },
     forgot: (machine, unit) => {
       forgetful.add(unit)
       if (unit === 'node' && intersecting.delete(machine.site as Site))

@@ -8,6 +8,7 @@ import { keptDown } from './daemons.ts'
 import type { Operator } from './operator.ts'
 import { holdersOf, isShared, type Oracle, roleOf } from './oracle.ts'
 import { type Demand, runnableIn } from './runnable.ts'
+import { reachDevices } from './setup.ts'
 import { faultOn, type Machine, runs, type Site, violate, type World } from './world.ts'
 
 /** No agent has run for so long in an idle cluster. */
@@ -39,12 +40,10 @@ export function hasRecovered(world: World, oracle: Oracle, operator: Operator, o
 }
 
 /** There is quorum, and some member can fence each node. */
-function mustRecover(world: World, { machines, banned, unfences }: Site): boolean {
-  const staying = machines.filter(one => !keptDown(world, one, 'node'))
-  const fencers = staying.filter(
-    one => one.name !== banned && !faultOn(world, one, 'fencing-fails') && !faultOn(world, one, 'fencing-slow'),
-  )
-  return staying.some(isQuorate) && fencers.length >= (unfences ? staying.length : 1)
+function mustRecover(world: World, site: Site): boolean {
+  const staying = site.machines.filter(one => !keptDown(world, one, 'node'))
+  const fencers = staying.filter(one => !faultOn(world, one, 'fencing-fails') && !faultOn(world, one, 'fencing-slow'))
+  return staying.some(isQuorate) && reachDevices(site, fencers) && (!site.unfences || fencers.length === staying.length)
 }
 
 function isIdle(world: World, machine: Machine, checked: boolean): boolean {

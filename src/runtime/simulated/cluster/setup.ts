@@ -20,8 +20,6 @@ export interface SiteSetup {
   readonly cib: string
   /** By the `ip` parameter of a fence device. Any other device switches the node that it is asked for. */
   readonly switches: ReadonlyMap<string, PowerSwitch>
-  /** A node that the CIB bans from using the fence devices, and that cannot reach them. */
-  readonly banned?: string
 }
 
 export interface PowerSwitch {
@@ -29,6 +27,8 @@ export interface PowerSwitch {
   readonly plugs: ReadonlyMap<string, string>
   /** Which power supplies of a machine it switches. With none it reports success and does nothing. */
   readonly supplies: readonly Supply[]
+  /** A node that cannot reach it. */
+  readonly notFrom?: string
   /** Whether its agent has the action `list`. */
   readonly lists: boolean
 }
@@ -39,4 +39,9 @@ export const arbitrator = 'arbitrator'
 
 export function namesIn({ conf }: SiteSetup): string[] {
   return conf.nodes.map(one => one.name ?? one.address)
+}
+
+/** Whether these nodes together reach all fence devices. */
+export function reachDevices({ switches }: SiteSetup, nodes: readonly { readonly name: string }[]): boolean {
+  return nodes.length > 0 && [...switches.values()].every(({ notFrom }) => nodes.some(one => one.name !== notFrom))
 }

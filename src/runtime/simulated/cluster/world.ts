@@ -108,8 +108,8 @@ export interface Observer {
   readonly role?: (machine: Machine, resource: string, promoted: boolean, active: boolean) => void
   readonly started?: (process: Process) => void
   readonly exited?: (process: Process) => void
-  /** What takes this kind of signal from the machines of a ring node. */
-  readonly hears?: (machine: Machine, kind: string) => ((signal: Named) => void) | undefined
+  /** What takes this kind of signal from a daemon. */
+  readonly hears?: (process: Process, kind: string) => ((signal: Named) => void) | undefined
   /** A state folder was lost, damaged or replaced by an older one. */
   readonly forgot?: (machine: Machine, unit: Unit) => void
 }
