@@ -1,40 +1,42 @@
 import { spawnSync } from 'node:child_process'
-import { readFileSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
-import { describe, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { packageRoot } from '../../src/specs/load.ts'
 import { muster } from '../../src/testing/muster.ts'
 import { thorough } from '../../src/testing/random.ts'
 
-/** The pages whose commands are run. What runs for ever, or needs a cluster, stands in blocks of `text` there. */
+/** The suite `project` follows these, in a project of its own. */
+const followed = /write.(tutorial|projects)\.md$/
+
+/** Commands that run until stopped, or need a cluster, are in `text` blocks and are not run. */
 const pages = [
   'README.md',
-  'src/docs/check/corosync.md',
-  'src/docs/check/cib.md',
-  'src/docs/write/model-checking.md',
-  'src/docs/run/nodes.md',
-  'src/docs/run/resources.md',
-  'src/docs/run/tickets.md',
-  'src/docs/explain/scheduler.md',
-  'src/docs/explain/conform.md',
+  ...readdirSync(path.join(packageRoot(), 'src/docs'), { recursive: true, encoding: 'utf8' })
+    .filter(name => name.endsWith('.md') && !followed.test(name))
+    .map(name => `src/docs/${name}`),
 ]
 
-interface Command {
-  readonly command: string
-  readonly exit: number
+interface Example {
+  readonly page: string
+  /** Each must exit with the code in its comment `# exit N`, or with 0. */
+  readonly commands: readonly { readonly command: string; readonly exit: number }[]
+  /** The `text` block right after the commands: lines of their output, where `…` stands for anything. */
+  readonly quoted: string
 }
 
-/**
- * Every `npx muster …` in a shell block, in order, each command once: it has to end with the exit code that its comment
- * `# exit N` names, 0 without one.
- */
-function commandsOf(page: string, seen: Set<string>): Command[] {
+function examplesOf(page: string): Example[] {
   const text = readFileSync(path.join(packageRoot(), page), 'utf8')
-  const blocks = [...text.matchAll(/^```sh\n([\s\S]*?)^```/gm)].map(found => found[1] ?? '')
-  return blocks
-    .flatMap(block => [...block.matchAll(/^npx muster (.*?)(?:\s*# exit (\d+))?$/gm)])
-    .map(found => ({ command: found[1] ?? '', exit: Number(found[2] ?? 0) }))
-    .filter(({ command }) => !seen.has(command) && seen.add(command))
+  return [...text.matchAll(/^```sh\n([\s\S]*?)^```(?:\n\n```text\n([\s\S]*?)^```)?/gm)].map(
+    ([, block = '', quoted = '']) => ({
+      page,
+      quoted,
+      commands: [...block.matchAll(/^npx muster (.*?)(?:\s*# exit (\d+))?$/gm)].map(([, command = '', exit = 0]) => ({
+        command,
+        exit: Number(exit),
+      })),
+    }),
+  )
 }
 
 /** What takes more than some seconds. `.ci/run` sees to it. */
@@ -46,17 +48,30 @@ function wordsOf(command: string): string[] {
   return stdout.split('\0').slice(0, -1)
 }
 
-const seen = new Set<string>()
+/** Pages wrap long lines differently from the terminal. */
+function unwrapped(text: string): string {
+  return text.replace(/\s+/g, ' ').trim()
+}
 
-describe.each(pages.map(page => [page, commandsOf(page, seen)] as const))('%s', (_, all) => {
-  const commands = all.filter(({ command }) => thorough || !dear.test(command))
-  test('has commands', () => expect(commands.length).toBeGreaterThan(0))
+const examples = pages.flatMap(examplesOf).filter(({ commands }) => commands.length > 0)
 
-  test.each(commands)('muster $command', async ({ command, exit }) => {
-    const ran = await muster(...wordsOf(command))
-    expect(`${ran.status}${ran.status === exit ? '' : `\n${ran.stdout}${ran.stderr}`}`).toBe(String(exit))
+test('the pages have examples', () => expect(examples.length).toBeGreaterThan(20))
+
+for (const { page, commands, quoted } of examples) {
+  const chosen = commands.filter(({ command }) => thorough || !dear.test(command))
+  if (chosen.length === 0) continue
+  test(`${page}: muster ${chosen[0]?.command}`, async () => {
+    let output = ''
+    for (const { command, exit } of chosen) {
+      const { status, stdout, stderr } = await muster(...wordsOf(command))
+      expect(status, `${command}\n${stdout}${stderr}`).toBe(exit)
+      output += stdout + stderr
+    }
+    if (chosen.length < commands.length) return
+    const missing = quoted.split(/\n|…/).filter(part => !unwrapped(output).includes(unwrapped(part)))
+    expect(missing, output).toEqual([])
   })
-})
+}
 
 test('the first screen shows what the commands print', async () => {
   const page = readFileSync(path.join(packageRoot(), 'README.md'), 'utf8')

@@ -23,7 +23,7 @@ const machine = { ranks: 8, memory: 64e9, network: 10e9 / 8, message: 10e-6 } as
 /** Three gatherings of numbers, and three exchanges that each begin with one of their sizes. */
 const collectives = 9
 
-/** `memory` and `sent` are bytes a state. */
+/** `memory` and `sent` are bytes per state. */
 type Figures = Record<'distinct' | 'wall' | 'cpu' | 'memory' | 'sent', number>
 
 /** Ranks beside workers and a single process, and what follows for a cluster. Writes the tables into the page of figures. */
@@ -39,7 +39,7 @@ export async function benchMpi(write: (line: string) => void): Promise<void> {
   const of = (model: string, by: Way['by']) =>
     middle(rows.find(one => one.model === model && one.way.by === by)?.runs ?? [])
   const lines = [
-    '| model | by | wall s | times one process | CPU s | times one process | memory, bytes a state | sent, bytes a state |',
+    '| model | by | wall s | times one process | CPU s | times one process | memory, bytes per state | sent, bytes per state |',
     '|---|---|---|---|---|---|---|---|',
     ...rows.map(({ model, way }) => row(model, way, of(model, way.by), of(model, 'one process'))),
     '',
@@ -94,7 +94,7 @@ function stepsFor(machines: number, two: Figures, four: Figures): (readonly [str
   return [
     ['ranks', `${machine.ranks} on each machine, assumed`, `${ranks}`],
     ['CPU for a state', 'CPU of 2 ranks ÷ states', `${(cpu * 1e6).toFixed(2)} µs`],
-    ['bytes a state that leave a machine', 'sent by 4 ranks ÷ ¾ × (1 − 1 ÷ machines)', leaving.toFixed(0)],
+    ['bytes per state that leave a machine', 'sent by 4 ranks ÷ ¾ × (1 − 1 ÷ machines)', leaving.toFixed(0)],
     ['a batch: computing', `${each} states a rank × b`, ms(computing)],
     ['a batch: network', `${machine.ranks} × ${each} × c ÷ ${(machine.network * 8) / 1e9} Gbit/s`, ms(sending)],
     [

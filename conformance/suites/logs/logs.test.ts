@@ -105,8 +105,8 @@ describe('muster conform on logs', () => {
       rejection: { file: 'wrong.log', line: at, column: 56, node: 1, law: 'lowestIsRep' },
     })
   })
-  test('says of the example what README.md shows', async () => {
-    const page = readFileSync(path.join(packageRoot(), 'README.md'), 'utf8')
+  test('prints for the example what the manual shows', async () => {
+    const page = readFileSync(path.join(packageRoot(), 'src/docs/explain/conform.md'), 'utf8')
     const shown = /```text\n(rejected: conformance\/examples\/logs[^`]*)```/.exec(page)?.[1] ?? ''
     const files = ['alpha', 'beta.rejected', 'gamma'].map(name => `conformance/examples/logs/${name}.log`)
     const { text } = await conform(files.map(file => path.join(packageRoot(), file)))
