@@ -55,3 +55,15 @@ test('messages use the terms of the manuals', () => {
   expect(messages.length).toBeGreaterThan(1000)
   expect(wrong).toEqual([])
 })
+
+test('so does the prose of the pages', () => {
+  const pages = readdirSync(path.join(root, 'src/docs'), { recursive: true, encoding: 'utf8' })
+    .filter(name => name.endsWith('.md'))
+    .map(name => `src/docs/${name}`)
+  const codeOrPath = /```[\s\S]*?```|`[^`]*`|[\w-]+\.(mu|ts)\b/g
+  const wrong = ['README.md', ...pages].flatMap(page => {
+    const prose = readFileSync(path.join(root, page), 'utf8').replace(codeOrPath, '')
+    return replacements.filter(([word]) => word.test(prose)).map(([word, term]) => `${page}: ${word}: write ${term}`)
+  })
+  expect(wrong).toEqual([])
+})
