@@ -17,6 +17,6 @@ export function counterexampleLines(
     `cluster: ${cluster}`,
     `schedule, shrunk from ${drawn} to ${faults.length}:`,
     ...faults.map(fault => `  ${fault.at / 1000}s ${faultText(fault)}`),
-    `to repeat it, with the logs: ${command} --seed ${seed} --runs 1 --logs`,
+    `reproduce: ${command} --seed ${seed} --runs 1 --logs`,
   ]
 }

@@ -84,11 +84,11 @@ export async function runCluster(options: ClusterOptions, progress: (line: strin
   if (cib && !cib.cluster) return { kind: 'refused', diagnostics: cib.diagnostics, why: cib.findings }
   const directory = emptyFolder(options.directory)
   if (directory === undefined) {
-    const why = `muster cluster: ${options.directory} holds other things than an earlier run\n`
+    const why = `muster cluster: ${options.directory} is neither empty nor from an earlier run\n`
     return { kind: 'refused', diagnostics: [], why }
   }
   const repeat = repeatCommand(options, seed)
-  progress(`to do this again: ${repeat}`)
+  progress(`reproduce: ${repeat}`)
   const cli = path.join(packageRoot(), 'dist', 'src', 'cli', 'main.js')
   const ran = await runProcesses({
     ...{ conf, acts: planned.acts, seed, folder: directory, cli, progress },
@@ -172,7 +172,7 @@ function printResult(result: ClusterResult & { readonly kind: 'ran' }): string {
   const { run: ran, judgement } = result
   const nodes = ran.statuses.map(
     one =>
-      `  node ${one.node}: ${one.phase}, ring ${one.ring ?? 'none'} with ${one.members?.join(' ') ?? 'nobody'}, ` +
+      `  node ${one.node}: ${one.phase}, ring ${one.ring ?? 'none'} with ${one.members?.join(' ') ?? 'no members'}, ` +
       `${one.quorate ? 'quorate' : 'not quorate'}, process start ${one.incarnation + 1}\n${one.views ? viewLine(one.views) : ''}`,
   )
   const faults = result.faults.length > 0 ? printFaults(result.faults).replace(/^/gm, '  ').trimEnd() : '  none'
@@ -183,7 +183,7 @@ function printResult(result: ClusterResult & { readonly kind: 'ran' }): string {
       one => `  ${one.name} ${one.on.length === 0 ? 'is stopped' : `runs on ${one.on.join(' ')}`}\n`,
     ),
     ...ran.surprises.map(one => `${one}\n`),
-    `recorded in ${result.directory}; to do this again: ${result.repeat}\n`,
+    `recorded in ${result.directory}; reproduce: ${result.repeat}\n`,
     report(judgement),
   ].join('')
 }

@@ -47,7 +47,7 @@ async function simulate(options: SimulateOptions): Promise<number> {
     : [
         ...(options.logs ? await logsOf(campaign, seed + result.runs - 1, found?.log) : []),
         tallyText(seed, result),
-        ...(found ? counterexampleLines(found, command) : ['no property is violated']),
+        ...(found ? counterexampleLines(found, command) : ['no violation']),
       ]
   process.stdout.write(`${lines.join('\n')}\n`)
   return found ? 1 : 0

@@ -37,7 +37,7 @@ export class StoreError extends Error {
 /** The file is whole, but its state is not of the types that the spec has now. */
 export class MisfitError extends StoreError {
   constructor(file: string, why: string) {
-    super(file, `was kept by another spec: ${why}`)
+    super(file, `was stored by another spec: ${why}`)
   }
 }
 

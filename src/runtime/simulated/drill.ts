@@ -290,7 +290,7 @@ class Disturbances {
     const from = this.#r.pick(this.#ids)
     const to = this.#r.pick(this.#ids.filter(id => id !== from))
     this.#undone.push({ what: 'Heals', said: `${to} hears ${from} again`, act: () => reach.mend(from, to) })
-    return { what: 'Cuts', said: `${to} no longer hears ${from}`, act: () => reach.cut(from, to) }
+    return { what: 'Cuts', said: `one-way cut from ${from} to ${to}`, act: () => reach.cut(from, to) }
   }
 
   #split(): Happening {

@@ -53,7 +53,7 @@ function readAct(content: string, nodes: readonly NodeId[]): Read {
   const words = [...content.matchAll(/\S+/g)].map(found => ({ text: found[0], offset: found.index }))
   const [time, verb, ...rest] = words
   const at = time && milliseconds(time.text)
-  if (at === undefined) return { why: 'an act begins with its time, such as 2s or 500ms', offset: 0 }
+  if (at === undefined) return { why: 'a line begins with its time, such as 2s or 500ms', offset: 0 }
   const wrong = (why: string, word: { readonly offset: number } | undefined): Read => ({
     why,
     offset: word?.offset ?? content.length,
@@ -80,14 +80,14 @@ function readAct(content: string, nodes: readonly NodeId[]): Read {
     case 'oneway': {
       const [from, to] = ids
       if (from === undefined || to === undefined || ids.length > 2 || bar)
-        return wrong('oneway takes two nodes: the second does not hear the first', rest[2])
+        return wrong('oneway takes two nodes: packets from the first to the second are dropped', rest[2])
       return { act: { at, kind: 'oneway', from, to } }
     }
     case 'heal':
     case 'stop':
       return rest[0] ? wrong(`${verb.text} takes nothing`, rest[0]) : { act: { at, kind: verb.text } }
     default:
-      return wrong('an act is kill, start, pause, resume, cut, oneway, heal or stop', verb)
+      return wrong('expected kill, start, pause, resume, cut, oneway, heal or stop', verb)
   }
 }
 

@@ -84,7 +84,7 @@ function disaster(sim: Sim, watching: Watching): Wrong | undefined {
   const halted = sim.halted()
   if (halted) return { why: `node ${halted.node} halted: ${halted.why.message}` }
   const broken = watching.broken()
-  return broken && { why: `${broken.monitor} saw ${broken.property} broken at node ${broken.node}` }
+  return broken && { why: `${broken.property} of ${broken.monitor} is violated at node ${broken.node}` }
 }
 
 function play(act: TAct, player: Player): Wrong | undefined {
@@ -117,7 +117,7 @@ function play(act: TAct, player: Player): Wrong | undefined {
     }
     case 'run': {
       const signal = named(act.signal.name, act.signal.fields, act.args, player)
-      return sim.hear(act.at, signal) ? undefined : { why: `node ${act.at} does not hear ${act.signal.name}` }
+      return sim.hear(act.at, signal) ? undefined : { why: `node ${act.at} has no handler for ${act.signal.name}` }
     }
     case 'expectThat':
       return expectation(act.condition, act.text, player)

@@ -64,7 +64,7 @@ export function membership(options: MembershipOptions): Membership {
     left: () => undefined,
   }
   const settled = (done: true | undefined) => {
-    if (!done) throw new Error('the members answer each other without end')
+    if (!done) throw new Error('livelock: the members keep answering each other')
   }
 
   return {

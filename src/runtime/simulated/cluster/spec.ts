@@ -1,4 +1,7 @@
 import path from 'node:path'
+import * as immer from 'immer'
+import * as patterns from 'ts-pattern'
+import * as external from '../../../core/external.ts'
 import type { AnyMachine } from '../../../core/machine.ts'
 import { type Exports, libraries, link } from '../../../emit/link.ts'
 import { emitModule, generated } from '../../../emit/module.ts'
@@ -31,12 +34,19 @@ export async function mutatedSpec(mutant: TMutant): Promise<Spec> {
   if (!program) throw new Error(`mutant ${mutant.name}: ${diagnostics[0]?.message}`)
   const module = program.modules.get(home[0]?.module ?? '') as TModule
   const text = emitModule(module, program, { types: false })
-  const imports: Record<string, Exports> = { ...libraries }
+  const imports: Record<string, Exports> = {
+    ...libraries,
+    immer,
+    'ts-pattern': patterns,
+    'src/core/external': external,
+  }
   for (const { name } of generated(program))
     imports[`gen/${name}`] = await import(
       new URL(`../../../../gen/${name}${path.extname(import.meta.url)}`, import.meta.url).href
     )
-  const changed = link({ textOf: () => text, libraries: imports })(module.name)[mutant.machine.name] as AnyMachine
+  const changed = link({ textOf: name => (name === module.name ? text : undefined), libraries: imports })(module.name)[
+    mutant.machine.name
+  ] as AnyMachine
   const shipped = await shippedSpec()
   return name => (name === changed.name ? changed : shipped(name))
 }
