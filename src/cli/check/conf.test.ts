@@ -190,7 +190,7 @@ describe('checking a configuration', () => {
     const apart = (await check(cluster, 1)).findings.find(one => one.property === 'agreed')
     expect(apart).toMatchObject({ crashes: 0, leaves: 1 })
     const [leave, gone] = apart?.schedule.slice(-3) ?? []
-    const [, id = ''] = leave?.text.match(/^node (\d) sends a leave message$/) ?? []
+    const [, id = ''] = leave?.text.match(/^node (\d) announces its shutdown$/) ?? []
     expect(leave?.nodes).toHaveLength(2)
     expect(leave?.nodes.map(one => `${one.id}`)).not.toContain(id)
     expect(gone?.text).toBe(`node ${id} has left`)
