@@ -1,9 +1,10 @@
-import { type ChildProcess, execFileSync, spawn, spawnSync } from 'node:child_process'
+import { type ChildProcess, execFileSync, spawn } from 'node:child_process'
 import { chmodSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { packageRoot } from '../../../src/specs/load.ts'
+import { addNamespace, missingForNamespaces, removeNamespace, runIn } from '../../lab/namespaces.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
 
 const suite = 'tickets-live'
@@ -30,13 +31,11 @@ ticket = "shop"
 
 /** A site of Muster beside a site and an arbitrator of boothd, on a loopback of their own: grant, isolate the owner, heal. */
 export async function ticketsLive(): Promise<SuiteResult> {
-  const missing = ['boothd', 'ip', 'iptables', 'setpriv'].filter(one => spawnSync('which', [one]).status !== 0)
-  if (process.getuid?.() !== 0 || missing.length > 0)
-    return skipped(suite, `needs root${missing.length > 0 ? ` and ${missing.join(', ')}` : ''}`)
+  const missing = missingForNamespaces('boothd', 'setpriv')
+  if (missing !== undefined) return skipped(suite, missing)
   const folder = mkdtempSync(path.join(tmpdir(), 'tickets-'))
   const children: ChildProcess[] = []
-  const inside = (...command: string[]) =>
-    execFileSync('ip', ['netns', 'exec', space, ...command], { encoding: 'utf8' })
+  const inside = (...command: string[]) => runIn(space, ...command)
   const failures: { name: string; lines: string[] }[] = []
   let looks = 0
   const state = (member: string) => path.join(folder, member, 'ticket')
@@ -60,8 +59,7 @@ export async function ticketsLive(): Promise<SuiteResult> {
   }
 
   try {
-    execFileSync('ip', ['netns', 'add', space])
-    inside('ip', 'link', 'set', 'lo', 'up')
+    addNamespace(space)
     const [file, key] = [path.join(folder, 'booth.conf'), path.join(folder, 'key')]
     writeFileSync(file, conf(key))
     // boothd reads 64 bytes, and does not trim a binary key.
@@ -104,7 +102,7 @@ export async function ticketsLive(): Promise<SuiteResult> {
     for (const child of children) child.kill()
     await sleep(500)
     for (const child of children) child.kill('SIGKILL')
-    spawnSync('ip', ['netns', 'del', space])
+    removeNamespace(space)
     rmSync(folder, { recursive: true, force: true })
   }
   return { suite, matched: failures.length === 0 ? 1 : 0, played: 1, looks, failures, leftOut: [] }

@@ -5,8 +5,6 @@ import { type Layout, memberState, type Sites, takeover } from './sites.ts'
 /** Begins with `shop` at the first site. In every scenario the observer must never see it on two hosts. */
 export interface Scenario extends Layout {
   readonly play: (sites: Sites) => Promise<void>
-  /** A member loses its state folder, so its incarnations are not numbered in order. */
-  readonly untraced?: boolean
 }
 
 const slow = `sleep ${takeover}`
@@ -145,8 +143,8 @@ export const scenarios: Readonly<Record<string, Scenario>> = {
   stop_fails: { play: stopFails },
   cut_while_busy: { play: cutWhileBusy },
   cut_and_fenced: { play: cutAndFenced, ...fenced },
-  owner_wiped: { play: ownerWiped, untraced: true },
-  others_wiped: { play: othersWiped, untraced: true },
+  owner_wiped: { play: ownerWiped },
+  others_wiped: { play: othersWiped },
   pacemaker_shutdown: { play: shutdown, stack: 'pacemaker' },
   pacemaker_revoke_unfenced: { play: revoke, stack: 'pacemaker', ...fenced },
   pacemaker_kill: { play: kill, stack: 'pacemaker' },
@@ -154,5 +152,5 @@ export const scenarios: Readonly<Record<string, Scenario>> = {
   pacemaker_reboot: { play: reboot, stack: 'pacemaker' },
   pacemaker_stop_fails: { play: stopFails, stack: 'pacemaker' },
   pacemaker_cut_and_fenced: { play: cutAndFenced, stack: 'pacemaker', ...fenced },
-  pacemaker_owner_wiped: { play: ownerWiped, stack: 'pacemaker', untraced: true },
+  pacemaker_owner_wiped: { play: ownerWiped, stack: 'pacemaker' },
 }

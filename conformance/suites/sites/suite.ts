@@ -63,7 +63,7 @@ async function play(name: string, folder: string): Promise<Outcome> {
   }
   const twice = both.lab.samples.find(({ active }) => (active.shop?.length ?? 0) > 1)
   if (twice) lines.push(`shop is active on ${twice.active.shop?.join(' and ')}`)
-  const traces = scenario.untraced ? undefined : await both.conform()
-  if (traces?.ok === false) lines.push(traces.output)
+  const traces = await both.conform()
+  if (!traces.ok) lines.push(traces.output)
   return { name, lines, checks: both.checks }
 }
