@@ -117,7 +117,7 @@ npx muster check ${examples}/two-nodes.conf --faults 1 # exit 1
 npx muster check ${examples}/cib/endless.xml # exit 1
 npx muster conform ${examples}/logs/lost-link.log
 npx muster conform node_modules/muster-ha/traces/split-and-heal.accepted.jsonl`)
-  reader.sees('spec/votequorum.mu\nBOTH GO ON\nendless.xml\nleft without a word\naccepted')
+  reader.sees('spec/votequorum.mu\nBOTH KEEP QUORUM\nendless.xml\nleft uncleanly\naccepted')
 }
 
 async function extension(reader: Reader): Promise<void> {
