@@ -143,7 +143,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster-nodes',
-  hash: 'e1b618fb238fc2fe2764c80052ca8fb33fbff100ee9fbd334bb53db57eb6e314',
+  hash: 'a983cf4a22ed41823236fcaab25a1eb83f7028baaddd2abd6a8fd9809049c8e0',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -16,6 +16,7 @@ import {
   keysOf,
   mapValues,
   merge,
+  only,
   pairs,
   put,
   size,
@@ -53,11 +54,13 @@ import {
   failed,
   forgiven,
   forgotten,
+  isConfigured,
   isNews,
   isProbe,
   marked,
   outdated,
   ownOf,
+  sameResource,
   unfenced,
   untouched,
   unwatched,
@@ -86,6 +89,7 @@ import {
   fencingIn,
   hostOf,
   inFlight,
+  promotingAfterProbes,
   ready,
 } from './cluster/steps.ts'
 import { assumingActive, overdue, urgentSteps, vacated } from './cluster/ticket-loss.ts'
@@ -118,21 +122,21 @@ import { type QuorumChanged, QuorumChangedShape } from './votequorum.ts'
 const file = 'spec/cluster.mu'
 const { delay, int, itemAt, max, maxOf, min, replaceAt, round, valueAt } = partialOps(file)
 
-/** A point of the order: a ring, and how many events it has had. (spec/cluster.mu:42) */
+/** A point of the order: a ring, and how many events it has had. (spec/cluster.mu:44) */
 export type Place = Rec & { readonly ring: Ring; readonly index: number }
 
 /**
  * `source` is the CIB as it was written, for whoever runs agents; `hosts` says which node of the ring is which of the CIB.
- * (spec/cluster.mu:45)
+ * (spec/cluster.mu:47)
  */
 export type Cluster = Rec & { readonly source: string; readonly cib: Cib; readonly hosts: SortedMap<NodeId, number> }
 
-/** With its status. (spec/cluster.mu:47) */
+/** With its status. (spec/cluster.mu:49) */
 export type Replica = Rec & { readonly place: Place; readonly cluster: Cluster }
 
 /**
  * Without status, as it is stored. `standby` was set by command. `defined`: when the parameters of a resource last changed.
- * `imported`: the revision that was taken from a release which kept no lineage. (spec/cluster.mu:50)
+ * `imported`: the revision that was taken from a release which kept no lineage. (spec/cluster.mu:52)
  */
 export type Configuration = Rec & {
   readonly cluster: Cluster
@@ -142,13 +146,13 @@ export type Configuration = Rec & {
   readonly imported: Revision | null
 }
 
-/** spec/cluster.mu:57 */
+/** spec/cluster.mu:59 */
 export type Grant = Rec & { readonly place: Place; readonly standby: boolean; readonly leased: boolean }
 
 /**
  * What a member reports on a new ring. `fresh`: it has not been in a cluster since it started. `departed`: it has shut down but for
  * its exit. `panics`: its cluster has had quorum. `since`: its first ring with others, which tells its incarnations apart.
- * (spec/cluster.mu:61)
+ * (spec/cluster.mu:63)
  */
 export type Report = Rec & {
   readonly quorate: boolean
@@ -162,7 +166,7 @@ export type Report = Rec & {
   readonly seen: SortedMap<NodeId, number>
 }
 
-/** A request to the cluster. (spec/cluster.mu:74) */
+/** A request to the cluster. (spec/cluster.mu:76) */
 export type Order =
   | Rec & { readonly kind: 'Configure'; readonly cluster: Cluster; readonly changed: SortedSet<string> }
   | Rec & { readonly kind: 'SetStandby'; readonly node: NodeId; readonly on: boolean }
@@ -178,7 +182,7 @@ export type Order =
   | Rec & { readonly kind: 'Retire' }
   | Rec & { readonly kind: 'Barrier' }
 
-/** What members send each other, in the ring's order. (spec/cluster.mu:90) */
+/** What members send each other, in the ring's order. (spec/cluster.mu:92) */
 export type CibWord =
   | Rec & { readonly kind: 'Offers'; readonly ring: Ring; readonly revision: Revision; readonly served: boolean }
   | Rec & { readonly kind: 'Hands'; readonly ring: Ring; readonly configuration: Configuration }
@@ -206,92 +210,98 @@ export type CibWord =
   | Rec & { readonly kind: 'Ticks'; readonly now: number }
   | Rec & { readonly kind: 'Enough' }
 
-/** spec/cluster.mu:112 */
+/** spec/cluster.mu:114 */
 export type Announce = Rec & { readonly kind: 'Announce'; readonly word: CibWord }
 
-/** spec/cluster.mu:113 */
+/** spec/cluster.mu:115 */
 export type Announced = Rec & { readonly kind: 'Announced'; readonly word: CibWord; readonly from: NodeId }
 
 /**
  * Run this, and end a recurring operation of the same resource if it is in the way of a stop or a demotion. And back. The task
- * `settle` is a stop of what is stopped already; no other node hears of it. (spec/cluster.mu:119)
+ * `settle` is a stop of what is stopped already; no other node hears of it. (spec/cluster.mu:121)
  */
 export type Run = Rec & { readonly kind: 'Run'; readonly job: Job; readonly notice: Notice | null }
 
-/** spec/cluster.mu:120 */
+/** spec/cluster.mu:122 */
 export type Ended = Rec & { readonly kind: 'Ended'; readonly job: Job; readonly ending: Ending }
 
-/** Before a stop has ended: its agent asks for settling stops. (spec/cluster.mu:122) */
+/** Before a stop has ended: its agent asks for settling stops. (spec/cluster.mu:124) */
 export type Settles = Rec & { readonly kind: 'Settles'; readonly job: Job }
 
 /**
+ * At the start: probes for what the last daemon may have left active; with true, under other parameters than the stored CIB has.
+ * (spec/cluster.mu:126)
+ */
+export type Inherited = Rec & { readonly kind: 'Inherited'; readonly probes: SortedMap<Job, boolean> }
+
+/**
  * A request, with a number above 0. It is `done` when all members have applied it, and is repeated on each new ring until it is answered
- * or withdrawn. (spec/cluster.mu:125)
+ * or withdrawn. (spec/cluster.mu:129)
  */
 export type Ask = Rec & { readonly kind: 'Ask'; readonly id: number; readonly order: Order }
 
-/** spec/cluster.mu:126 */
+/** spec/cluster.mu:130 */
 export type Answer = Rec & { readonly kind: 'Answer'; readonly id: number; readonly done: boolean }
 
-/** spec/cluster.mu:127 */
+/** spec/cluster.mu:131 */
 export type Withdraw = Rec & { readonly kind: 'Withdraw'; readonly id: number }
 
-/** Now and then: the time in seconds, so that failures expire. (spec/cluster.mu:129) */
+/** Now and then: the time in seconds, so that failures expire. (spec/cluster.mu:133) */
 export type Clock = Rec & { readonly kind: 'Clock'; readonly now: number }
 
 /**
  * This node may exit. Unless it has shut down cleanly, one of the next two comes before.
- * (spec/cluster.mu:131)
+ * (spec/cluster.mu:135)
  */
 export type Released = Rec & { readonly kind: 'Released' }
 
-/** spec/cluster.mu:132 */
+/** spec/cluster.mu:136 */
 export type ShutdownEscalated = Rec & { readonly kind: 'ShutdownEscalated' }
 
-/** spec/cluster.mu:133 */
+/** spec/cluster.mu:137 */
 export type FencedAlive = Rec & { readonly kind: 'FencedAlive' }
 
-/** After a revocation or standby: nothing in this site is active that needs the ticket. (spec/cluster.mu:135) */
+/** After a revocation or standby: nothing in this site is active that needs the ticket. (spec/cluster.mu:139) */
 export type TicketStopped = Rec & { readonly kind: 'TicketStopped'; readonly ticket: string }
 
 /**
  * With replication. `Synchronized`: all members of a new ring have this configuration. `Serving`: and the same status.
- * (spec/cluster.mu:140)
+ * (spec/cluster.mu:144)
  */
 export type FirstCib = Rec & { readonly kind: 'FirstCib'; readonly cluster: Cluster }
 
-/** spec/cluster.mu:141 */
+/** spec/cluster.mu:145 */
 export type Loaded = Rec & { readonly kind: 'Loaded'; readonly cluster: Cluster }
 
-/** spec/cluster.mu:142 */
+/** spec/cluster.mu:146 */
 export type Synchronized = Rec & {
   readonly kind: 'Synchronized'
   readonly cluster: Cluster
   readonly changed: SortedSet<string>
 }
 
-/** spec/cluster.mu:143 */
+/** spec/cluster.mu:147 */
 export type Serving = Rec & { readonly kind: 'Serving'; readonly quorate: boolean }
 
-/** spec/cluster.mu:144 */
+/** spec/cluster.mu:148 */
 export type Reconfigured = Rec & {
   readonly kind: 'Reconfigured'
   readonly cluster: Cluster
   readonly changed: SortedSet<string>
 }
 
-/** spec/cluster.mu:145 */
+/** spec/cluster.mu:149 */
 export type Obey = Rec & { readonly kind: 'Obey'; readonly order: Order; readonly from: NodeId }
 
-/** From the leases: what is granted; with true, on standby. (spec/cluster.mu:147) */
+/** From the leases: what is granted; with true, on standby. (spec/cluster.mu:151) */
 export type TicketsAre = Rec & { readonly kind: 'TicketsAre'; readonly tickets: SortedMap<string, boolean> }
 
-/** To the fence scheduler: all fencing that the transition waits for. (spec/cluster.mu:149) */
+/** To the fence scheduler: all fencing that the transition waits for. (spec/cluster.mu:153) */
 export type FencingNeeded = Rec & { readonly kind: 'FencingNeeded'; readonly requests: SortedMap<NodeId, Request> }
 
 /**
- * With the executor. `host` is this node in the transition, `action` one of its actions. `cluster` is what it was computed
- * from: another configuration may follow in the same step. (spec/cluster.mu:152)
+ * With the executor. `host` is this node in the transition, `action` one of its actions, or -1 for an inherited probe. `cluster` is what it was computed
+ * from: another configuration may follow in the same step. (spec/cluster.mu:156)
  */
 export type Planned = Rec & {
   readonly kind: 'Planned'
@@ -300,16 +310,16 @@ export type Planned = Rec & {
   readonly cluster: Cluster
 }
 
-/** spec/cluster.mu:153 */
+/** spec/cluster.mu:157 */
 export type Execute = Rec & { readonly kind: 'Execute'; readonly job: Job; readonly action: number }
 
-/** spec/cluster.mu:154 */
+/** spec/cluster.mu:158 */
 export type CancelRecurring = Rec & { readonly kind: 'CancelRecurring'; readonly job: Job }
 
-/** spec/cluster.mu:155 */
+/** spec/cluster.mu:159 */
 export type Finished = Rec & { readonly kind: 'Finished'; readonly job: Job; readonly ending: Ending }
 
-/** spec/cluster.mu:156 */
+/** spec/cluster.mu:160 */
 export type Drain = Rec & { readonly kind: 'Drain' }
 
 export const PlaceShape: RecordShape = {
@@ -514,6 +524,13 @@ export const SettlesShape: RecordShape = {
   fields: [{ name: 'job', shape: JobShape }],
 }
 
+export const InheritedShape: RecordShape = {
+  kind: 'record',
+  name: 'Inherited',
+  tag: true,
+  fields: [{ name: 'probes', shape: { kind: 'map', key: JobShape, of: { kind: 'bool' } } }],
+}
+
 export const AskShape: RecordShape = {
   kind: 'record',
   name: 'Ask',
@@ -665,6 +682,7 @@ const Retire$ = maker<Order>('kind')
 const ShutdownEscalated$ = maker<ShutdownEscalated>('kind')
 const Drain$ = maker<Drain>('kind')
 const Ran$ = maker<CibWord>('kind', 'job', 'ending')
+const Execute$ = maker<Execute>('kind', 'job', 'action')
 const Serving$ = maker<Serving>('kind', 'quorate')
 const Runs$ = maker<Deed>('kind', 'host', 'job')
 const FencedAlive$ = maker<FencedAlive>('kind')
@@ -673,7 +691,6 @@ const RosterIs$ = maker<RosterIs>('kind', 'roster')
 const FencingNeeded$ = maker<FencingNeeded>('kind', 'requests')
 const TicketStopped$ = maker<TicketStopped>('kind', 'ticket')
 const Planned$ = maker<Planned>('kind', 'transition', 'host', 'cluster')
-const Execute$ = maker<Execute>('kind', 'job', 'action')
 const CancelRecurring$ = maker<CancelRecurring>('kind', 'job')
 const Barrier$ = maker<Order>('kind')
 const Ask$ = maker<Ask>('kind', 'id', 'order')
@@ -682,14 +699,14 @@ const Request$ = maker<Request>('name', 'action', 'timeout', 'delay', 'barred', 
 /** The number of the request by which a node makes sure that all know of its clean shutdown. */
 export const farewell: number = 0
 
-/** spec/cluster.mu:158 */
+/** spec/cluster.mu:162 */
 export function earlier(one: Place, other: Place): boolean {
   return one.ring.seq !== other.ring.seq
     ? one.ring.seq < other.ring.seq
     : one.ring.rep !== other.ring.rep ? one.ring.rep < other.ring.rep : one.index < other.index
 }
 
-/** spec/cluster.mu:166 */
+/** spec/cluster.mu:170 */
 export function flag(on: boolean): Value {
   return Value$({ text: on ? 'true' : 'false', truth: on, score: null, ms: null, number: null, thousandths: null })
 }
@@ -718,6 +735,7 @@ export interface ControllerState {
   readonly fresh: boolean
   readonly since: number
   readonly own: Own
+  readonly inherited: SortedMap<Job, boolean>
   readonly reports: SortedMap<NodeId, Report>
   /** Nodes that this one has fenced, until all members know. */
   readonly fenced: SortedSet<NodeId>
@@ -759,6 +777,7 @@ function fresh({ config, self }: ControllerGiven): ControllerState {
     fresh: true,
     since: 0,
     own: untouched,
+    inherited: emptyMap<Job, boolean>(),
     reports: emptyMap<NodeId, Report>(),
     fenced: emptySet<NodeId>(),
     released: false,
@@ -787,6 +806,7 @@ function copy(state: ControllerState): Open<ControllerState> {
     fresh: state.fresh,
     since: state.since,
     own: state.own,
+    inherited: state.inherited,
     reports: state.reports,
     fenced: state.fenced,
     released: state.released,
@@ -845,6 +865,7 @@ function settle(state: Open<ControllerState>, first: ControllerState): boolean {
 function react(name: string, phase: ControllerPhase): Reaction<ControllerWork> {
   return match<string, Reaction<ControllerWork>>(name)
     .with('start', () => x => onStart(x))
+    .with('Inherited', () => (x, { body }) => onInherited(x, body as Inherited))
     .with('Loaded', () => (x, { body }) => onLoaded(x, body as Loaded))
     .with('Transitional', () => x => onTransitional(x))
     .with('Regular', () => (x, { body }) => onRegular(x, body as Regular))
@@ -879,68 +900,75 @@ function react(name: string, phase: ControllerPhase): Reaction<ControllerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster.mu:237 */
+/** spec/cluster.mu:242 */
 function onStart(x: ControllerWork): void {
   const { config } = x
   x.emit(FirstCib$({ kind: 'FirstCib', cluster: config.initial }))
 }
 
-/** spec/cluster.mu:238 */
-function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
+/** spec/cluster.mu:243 */
+function onInherited(x: ControllerWork, { probes }: Inherited): void {
   const { state } = x
-  state.replica = x.wrote(78, alter(state.replica, { cluster }))
+  state.inherited = x.wrote(83, probes)
 }
 
-/** What is delivered from here on may have gaps. (spec/cluster.mu:243) */
+/** spec/cluster.mu:244 */
+function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
+  const { state } = x
+  state.replica = x.wrote(84, alter(state.replica, { cluster }))
+}
+
+/** What is delivered from here on may have gaps. (spec/cluster.mu:249) */
 function onTransitional(x: ControllerWork): void {
   const { state } = x
   suspend(x)
-  state.members = x.wrote(79, emptySet<NodeId>())
+  state.members = x.wrote(85, emptySet<NodeId>())
 }
 
-/** spec/cluster.mu:247 */
+/** spec/cluster.mu:253 */
 function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   suspend(x)
-  state.ring = x.wrote(80, installed)
-  state.members = x.wrote(81, all)
+  state.ring = x.wrote(86, installed)
+  state.members = x.wrote(87, all)
 }
 
-/** spec/cluster.mu:258 */
+/** spec/cluster.mu:264 */
 function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): void {
   const { state } = x
   configureOfController(x, cluster, changed)
-  if (!x.asked(82, size(state.members) !== 0)) return x.refuse(82) // the ring has ended
-  if (x.asked(83, state.since === 0 && size(state.members) > 1)) {
-    state.since = x.wrote(84, state.ring.seq)
+  if (!x.asked(88, size(state.members) !== 0)) return x.refuse(88) // the ring has ended
+  probeInherited(x)
+  if (x.asked(89, state.since === 0 && size(state.members) > 1)) {
+    state.since = x.wrote(90, state.ring.seq)
   }
   state.seen = x.wrote(
-    85,
+    91,
     merge(state.seen, mapOf<NodeId, number>(state.members.items.map(n => [n, state.ring.seq] as const))),
   )
   for (const h of keepKeys(cluster.hosts, state.fenced).values) {
     state.replica = x.wrote(
-      86,
+      92,
       alter(state.replica, {
         cluster: alter(state.replica.cluster, {
           cib: alter(state.replica.cluster.cib, {
             nodes: replaceAt(
               state.replica.cluster.cib.nodes,
               h,
-              down(itemAt(state.replica.cluster.cib.nodes, h, '264:44')),
-              '264:7',
+              down(itemAt(state.replica.cluster.cib.nodes, h, '271:44')),
+              '271:7',
             ),
           }),
         }),
       }),
     )
   }
-  state.fenced = x.wrote(87, emptySet<NodeId>())
+  state.fenced = x.wrote(93, emptySet<NodeId>())
   const cib = state.replica.cluster.cib
   const absences = mapOf<NodeId, Absence>(
     pairs(dropKeys(cluster.hosts, state.members)).filter(
-      ([n2, h2]) => itemAt(cib.nodes, h2, '271:13').peer !== null
-    ).map(([n2, h2]) => [n2, absenceOf(itemAt(cib.nodes, h2, '269:20'), get(state.asOf, n2) ?? 0)] as const),
+      ([n2, h2]) => itemAt(cib.nodes, h2, '278:13').peer !== null
+    ).map(([n2, h2]) => [n2, absenceOf(itemAt(cib.nodes, h2, '276:20'), get(state.asOf, n2) ?? 0)] as const),
   )
   const report = Report$({
     quorate: state.quorate,
@@ -956,28 +984,28 @@ function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): 
   x.emit(Announce$({ kind: 'Announce', word: Brings$({ kind: 'Brings', ring: state.ring, report }) }))
 }
 
-/** spec/cluster.mu:286 */
+/** spec/cluster.mu:305 */
 function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): void {
   const { self, state } = x
-  if (!x.asked(88, now !== state.quorate)) return x.refuse(88) // it is as it was
-  state.quorate = x.wrote(89, now)
-  if (x.asked(90, has(keysOf(state.reports), self))) {
+  if (!x.asked(94, now !== state.quorate)) return x.refuse(94) // it is as it was
+  state.quorate = x.wrote(95, now)
+  if (x.asked(96, has(keysOf(state.reports), self))) {
     x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now }) }))
   }
 }
 
-/** spec/cluster.mu:292 */
+/** spec/cluster.mu:311 */
 function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announced): void {
   const { self, state } = x
   matched: {
     if (word.kind === 'Brings') {
       const { ring: theirs, report } = word
-      if (x.asked(91, same(theirs, state.ring) && has(state.members, from2))) {
-        state.reports = x.wrote(92, put(state.reports, from2, report))
-        if (x.asked(93, from2 === self && report.quorate !== state.quorate)) {
+      if (x.asked(97, same(theirs, state.ring) && has(state.members, from2))) {
+        state.reports = x.wrote(98, put(state.reports, from2, report))
+        if (x.asked(99, from2 === self && report.quorate !== state.quorate)) {
           x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now: state.quorate }) }))
         }
-        if (x.asked(94, subset(state.members, keysOf(state.reports)))) {
+        if (x.asked(100, subset(state.members, keysOf(state.reports)))) {
           begin(x)
         }
         break matched
@@ -985,24 +1013,24 @@ function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announce
     }
     if (word.kind === 'HasQuorum') {
       const { now } = word
-      if (x.asked(95, has(keysOf(state.reports), from2))) {
+      if (x.asked(101, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          96,
-          put(state.reports, from2, alter(valueAt(state.reports, from2, '299:53'), { quorate: now })),
+          102,
+          put(state.reports, from2, alter(valueAt(state.reports, from2, '318:53'), { quorate: now })),
         )
         break matched
       }
     }
     if (word.kind === 'Ran') {
       const { job, ending } = word
-      if (x.asked(97, has(keysOf(state.reports), from2))) {
+      if (x.asked(103, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          98,
+          104,
           put(
             state.reports,
             from2,
-            alter(valueAt(state.reports, from2, '300:55'), {
-              own: after(x, valueAt(state.reports, from2, '300:82').own, job, ending),
+            alter(valueAt(state.reports, from2, '319:55'), {
+              own: after(x, valueAt(state.reports, from2, '319:82').own, job, ending),
             }),
           ),
         )
@@ -1011,18 +1039,18 @@ function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announce
     }
     if (word.kind === 'Fenced') {
       const { node, done: done2 } = word
-      if (x.asked(99, done2 && has(keysOf(state.reports), from2))) {
+      if (x.asked(105, done2 && has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          100,
+          106,
           put(
             state.reports,
             from2,
-            alter(valueAt(state.reports, from2, '302:9'), {
+            alter(valueAt(state.reports, from2, '321:9'), {
               absences: put(
-                valueAt(state.reports, from2, '302:9').absences,
+                valueAt(state.reports, from2, '321:9').absences,
                 node,
                 Absence$({
-                  seq: get(valueAt(state.reports, from2, '302:58').seen, node) ?? 0,
+                  seq: get(valueAt(state.reports, from2, '321:58').seen, node) ?? 0,
                   clean: true,
                   active: List.of<History>(),
                 }),
@@ -1030,8 +1058,8 @@ function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announce
             }),
           ),
         )
-        if (x.asked(101, from2 === self)) {
-          state.fenced = x.wrote(102, without(state.fenced, setOf<NodeId>([node])))
+        if (x.asked(107, from2 === self)) {
+          state.fenced = x.wrote(108, without(state.fenced, setOf<NodeId>([node])))
         }
         break matched
       }
@@ -1048,7 +1076,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announce
   }
 }
 
-/** spec/cluster.mu:360 */
+/** spec/cluster.mu:379 */
 function onAnnouncedInActing(x: ControllerWork, { word, from: from2 }: Announced): void {
   const { state } = x
   matched: {
@@ -1059,14 +1087,14 @@ function onAnnouncedInActing(x: ControllerWork, { word, from: from2 }: Announced
     }
     if (word.kind === 'Fenced') {
       const { node, done: done2 } = word
-      if (x.asked(103, done2)) {
+      if (x.asked(109, done2)) {
         fencedAt(x, node)
         break matched
       }
     }
     if (word.kind === 'Unfenced') {
       const { node: node2, done: done3 } = word
-      if (x.asked(104, done3)) {
+      if (x.asked(110, done3)) {
         unfencedAt(x, node2)
         break matched
       }
@@ -1078,10 +1106,10 @@ function onAnnouncedInActing(x: ControllerWork, { word, from: from2 }: Announced
     }
     if (word.kind === 'HasQuorum') {
       const { now } = word
-      if (x.asked(105, has(keysOf(state.reports), from2))) {
+      if (x.asked(111, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          106,
-          put(state.reports, from2, alter(valueAt(state.reports, from2, '367:9'), { quorate: now })),
+          112,
+          put(state.reports, from2, alter(valueAt(state.reports, from2, '386:9'), { quorate: now })),
         )
         recount(x)
         break matched
@@ -1090,19 +1118,19 @@ function onAnnouncedInActing(x: ControllerWork, { word, from: from2 }: Announced
     if (word.kind === 'Ticks') {
       const { now: now2 } = word
       state.replica = x.wrote(
-        107,
+        113,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { now: now2 }) }),
         }),
       )
-      if (x.asked(108, size(inFlight(state.steps)) === 0)) {
-        state.stale = x.wrote(109, true)
+      if (x.asked(114, size(inFlight(state.steps)) === 0)) {
+        state.stale = x.wrote(115, true)
       }
       break matched
     }
     if (word.kind === 'Enough') {
-      state.waits = x.wrote(110, false)
-      state.fresh = x.wrote(111, false)
+      state.waits = x.wrote(116, false)
+      state.fresh = x.wrote(117, false)
       break matched
     }
     {
@@ -1113,27 +1141,27 @@ function onAnnouncedInActing(x: ControllerWork, { word, from: from2 }: Announced
   go(x)
 }
 
-/** spec/cluster.mu:435 */
+/** spec/cluster.mu:454 */
 function onEnough(x: ControllerWork): void {
   const { self, state } = x
-  if (!x.asked(112, self === min(state.members, '436:18'))) return x.refuse(112) // the first member says it
+  if (!x.asked(118, self === min(state.members, '455:18'))) return x.refuse(118) // the first member says it
   x.emit(Announce$({ kind: 'Announce', word: Enough$({ kind: 'Enough' }) }))
 }
 
-/** spec/cluster.mu:441 */
+/** spec/cluster.mu:460 */
 function onClock(x: ControllerWork, { now }: Clock): void {
   const { self, state } = x
   // the first member says it
-  if (!x.asked(113, size(state.members) !== 0 && self === min(state.members, '442:36'))) return x.refuse(113)
+  if (!x.asked(119, size(state.members) !== 0 && self === min(state.members, '461:36'))) return x.refuse(119)
   x.emit(Announce$({ kind: 'Announce', word: Ticks$({ kind: 'Ticks', now }) }))
 }
 
-/** spec/cluster.mu:445 */
+/** spec/cluster.mu:464 */
 function onShareNodelist(x: ControllerWork, { snapshot }: ShareNodelist): void {
   x.emit(Announce$({ kind: 'Announce', word: Lists$({ kind: 'Lists', snapshot }) }))
 }
 
-/** spec/cluster.mu:449 */
+/** spec/cluster.mu:468 */
 function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
   const { state } = x
   matched: {
@@ -1143,16 +1171,16 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'CleanUp') {
       const { resource } = order
-      state.own = x.wrote(114, forgotten(state.own, resource))
+      state.own = x.wrote(120, forgotten(state.own, resource))
       for (const h of keepKeys(state.replica.cluster.hosts, state.members).values) {
         learn(x, h, forgotten(known(x, h), resource))
       }
-      state.stale = x.wrote(115, true)
+      state.stale = x.wrote(121, true)
       break matched
     }
     if (order.kind === 'ConfirmFenced') {
       const { node } = order
-      if (x.asked(116, !has(state.members, node))) {
+      if (x.asked(122, !has(state.members, node))) {
         fencedAt(x, node)
         break matched
       }
@@ -1172,48 +1200,48 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
       break matched
     }
   }
-  if (x.asked(117, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
+  if (x.asked(123, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
     go(x)
   }
 }
 
-/** spec/cluster.mu:473 */
+/** spec/cluster.mu:492 */
 function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
   const { state } = x
-  if (x.asked(118, !same(tickets, state.replica.cluster.cib.tickets))) {
-    state.stale = x.wrote(119, true)
+  if (x.asked(124, !same(tickets, state.replica.cluster.cib.tickets))) {
+    state.stale = x.wrote(125, true)
   }
   state.replica = x.wrote(
-    120,
+    126,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { tickets }) }),
     }),
   )
-  if (x.asked(121, state.phase === 'Acting')) {
+  if (x.asked(127, state.phase === 'Acting')) {
     go(x)
   }
 }
 
-/** spec/cluster.mu:479 */
+/** spec/cluster.mu:498 */
 function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): void {
   const { state } = x
   configureOfController(x, cluster, changed)
-  if (x.asked(122, state.phase === 'Acting')) {
+  if (x.asked(128, state.phase === 'Acting')) {
     go(x)
   }
 }
 
-/** spec/cluster.mu:512 */
+/** spec/cluster.mu:532 */
 function onAsk(x: ControllerWork, { order }: Ask): void {
   const { config, state } = x
-  if (!x.asked(123, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(123) // it is for replication
-  x.arm(escalation, delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), '514:5'))
+  if (!x.asked(129, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(129) // it is for replication
+  x.arm(escalation, delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), '534:5'))
 }
 
-/** Only a shutdown that is blocked is given up. Actions have their own timeouts. (spec/cluster.mu:531) */
+/** Only a shutdown that is blocked is given up. Actions have their own timeouts. (spec/cluster.mu:551) */
 function onEscalation(x: ControllerWork): void {
   const { config, state } = x
-  if (x.asked(124, state.phase === 'Acting' && underWay(x))) {
+  if (x.asked(130, state.phase === 'Acting' && underWay(x))) {
     x.arm(escalation, config.parting)
   } else {
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
@@ -1221,31 +1249,31 @@ function onEscalation(x: ControllerWork): void {
   }
 }
 
-/** spec/cluster.mu:540 */
+/** spec/cluster.mu:560 */
 function onAnswer(x: ControllerWork, { id }: Answer): void {
-  if (!x.asked(125, id === farewell)) return x.refuse(125) // it is for the host
+  if (!x.asked(131, id === farewell)) return x.refuse(131) // it is for the host
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
 }
 
-/** spec/cluster.mu:650 */
+/** spec/cluster.mu:671 */
 function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
   // a recurring operation finds what it did before
-  if (!x.asked(126, job.interval === 0 || isNews(state.own, job, ending))) return x.refuse(126)
-  state.own = x.wrote(127, after(x, state.own, job, ending))
+  if (!x.asked(132, job.interval === 0 || isNews(state.own, job, ending))) return x.refuse(132)
+  state.own = x.wrote(133, after(x, state.own, job, ending))
   x.emit(Announce$({ kind: 'Announce', word: Ran$({ kind: 'Ran', job, ending }) }))
 }
 
-/** To fence a member ends the ring, so the announcement may come too late for it. (spec/cluster.mu:657) */
+/** To fence a member ends the ring, so the announcement may come too late for it. (spec/cluster.mu:678) */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
-  if (x.asked(128, done2 && action !== 'on')) {
-    state.fenced = x.wrote(129, union(state.fenced, setOf<NodeId>([node])))
+  if (x.asked(134, done2 && action !== 'on')) {
+    state.fenced = x.wrote(135, union(state.fenced, setOf<NodeId>([node])))
   }
 }
 
-/** spec/cluster.mu:252 */
+/** spec/cluster.mu:258 */
 function suspend(x: ControllerWork): void {
   const { state } = x
   x.become(0, 'Waiting')
@@ -1253,99 +1281,114 @@ function suspend(x: ControllerWork): void {
   x.cancel(enough)
 }
 
-/** spec/cluster.mu:310 */
+/**
+ * The scheduler probes what is configured, as it is configured now. It would miss what was removed or changed while no daemon ran.
+ * (spec/cluster.mu:295)
+ */
+function probeInherited(x: ControllerWork): void {
+  const { state } = x
+  for (const [job, changed] of pairs(state.inherited)) {
+    if (x.asked(2, changed || !isConfigured(job, state.replica.cluster.cib))) {
+      state.inherited = x.wrote(3, dropKeys(state.inherited, setOf<Job>([job])))
+      state.own = x.wrote(4, outdated(begun(state.own, job), setOf<string>([job.name])))
+      x.emit(Execute$({ kind: 'Execute', job, action: -1 }))
+    }
+  }
+}
+
+/** spec/cluster.mu:329 */
 function begin(x: ControllerWork): void {
   const { config, state } = x
-  x.become(2, 'Acting')
+  x.become(5, 'Acting')
   let cib: Cib = state.replica.cluster.cib
   for (const [n, h] of pairs(state.replica.cluster.hosts)) {
-    if (x.asked(3, has(state.members, n))) {
-      const node = present(itemAt(cib.nodes, h, '315:28'), valueAt(state.reports, n, '315:42').own)
+    if (x.asked(6, has(state.members, n))) {
+      const node = present(itemAt(cib.nodes, h, '334:28'), valueAt(state.reports, n, '334:42').own)
       cib = alter(cib, {
-        nodes: replaceAt(cib.nodes, h, valueAt(state.reports, n, '316:28').departed ? departed(node) : node, '316:9'),
+        nodes: replaceAt(cib.nodes, h, valueAt(state.reports, n, '335:28').departed ? departed(node) : node, '335:9'),
       })
     } else {
       state.seen = x.wrote(
-        4,
-        put(state.seen, n, max(new List<number>(state.reports.values.map(r => get(r.seen, n) ?? 0)), '318:20')),
+        7,
+        put(state.seen, n, max(new List<number>(state.reports.values.map(r => get(r.seen, n) ?? 0)), '337:20')),
       )
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
           accounted(
-            itemAt(cib.nodes, h, '320:11'),
+            itemAt(cib.nodes, h, '339:11'),
             new List<Absence>(
               state.reports.values.filter(r2 => has(keysOf(r2.absences), n)).map(
-                r2 => valueAt(r2.absences, n, '321:12')
+                r2 => valueAt(r2.absences, n, '340:12')
               ),
             ),
-            valueAt(state.seen, n, '322:11'),
+            valueAt(state.seen, n, '341:11'),
           ),
-          '319:9',
+          '338:9',
         ),
       })
     }
   }
-  state.asOf = x.wrote(5, state.seen)
-  cib = alter(cib, { now: maxOf(state.reports.values, r3 => r3.now, [], '327:16') })
+  state.asOf = x.wrote(8, state.seen)
+  cib = alter(cib, { now: maxOf(state.reports.values, r3 => r3.now, [], '346:16') })
   cib = alter(cib, { panics: state.reports.values.some(r4 => r4.panics) })
-  cib = alter(cib, { coordinator: get(state.replica.cluster.hosts, min(state.members, '329:51')) })
+  cib = alter(cib, { coordinator: get(state.replica.cluster.hosts, min(state.members, '348:51')) })
   state.replica = x.wrote(
-    6,
+    9,
     Replica$({ place: Place$({ ring: state.ring, index: 0 }), cluster: alter(state.replica.cluster, { cib }) }),
   )
   state.waits = x.wrote(
-    7,
+    10,
     state.reports.values.every(r5 => r5.fresh) && !subset(keysOf(state.replica.cluster.hosts), state.members),
   )
-  if (x.asked(8, state.waits)) {
+  if (x.asked(11, state.waits)) {
     x.arm(enough, config.joining)
   } else {
-    state.fresh = x.wrote(9, false)
+    state.fresh = x.wrote(12, false)
   }
   state.reports = x.wrote(
-    10,
+    13,
     mapValues(state.reports, (r6, n2) => spent(r6, has(keysOf(state.replica.cluster.hosts), n2))),
   )
   recount(x)
   go(x)
 }
 
-/** spec/cluster.mu:351 */
+/** spec/cluster.mu:370 */
 function recount(x: ControllerWork): void {
   const { state } = x
   state.replica = x.wrote(
-    11,
+    14,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { quorate: quorum(x) }) }),
     }),
   )
-  if (x.asked(12, quorum(x))) {
+  if (x.asked(15, quorum(x))) {
     state.replica = x.wrote(
-      13,
+      16,
       alter(state.replica, {
         cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { panics: true }) }),
       }),
     )
   }
-  state.stale = x.wrote(14, true)
+  state.stale = x.wrote(17, true)
   x.emit(Serving$({ kind: 'Serving', quorate: quorum(x) }))
 }
 
-/** spec/cluster.mu:384 */
+/** spec/cluster.mu:403 */
 function learn(x: ControllerWork, host: number, now: Own): void {
   const { state } = x
   state.replica = x.wrote(
-    15,
+    18,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             host,
-            updated(itemAt(state.replica.cluster.cib.nodes, host, '387:50'), now),
-            '387:7',
+            updated(itemAt(state.replica.cluster.cib.nodes, host, '406:50'), now),
+            '406:7',
           ),
         }),
       }),
@@ -1353,19 +1396,19 @@ function learn(x: ControllerWork, host: number, now: Own): void {
   )
 }
 
-/** spec/cluster.mu:389 */
+/** spec/cluster.mu:408 */
 function ranAt(x: ControllerWork, from2: NodeId, job: Job, ending: Ending): void {
   const { state } = x
   const h = get(state.replica.cluster.hosts, from2)
   if (h === null) {
-    if (x.asked(16, has(keysOf(state.reports), from2))) {
+    if (x.asked(19, has(keysOf(state.reports), from2))) {
       state.reports = x.wrote(
-        17,
+        20,
         put(
           state.reports,
           from2,
-          alter(valueAt(state.reports, from2, '392:9'), {
-            own: after(x, valueAt(state.reports, from2, '392:36').own, job, ending),
+          alter(valueAt(state.reports, from2, '411:9'), {
+            own: after(x, valueAt(state.reports, from2, '411:36').own, job, ending),
           }),
         ),
       )
@@ -1373,7 +1416,7 @@ function ranAt(x: ControllerWork, from2: NodeId, job: Job, ending: Ending): void
   } else {
     learn(x, h, after(x, known(x, h), job, ending))
     state.replica = x.wrote(
-      18,
+      21,
       alter(state.replica, {
         cluster: alter(state.replica.cluster, {
           cib: alter(state.replica.cluster.cib, { now: Math.max(state.replica.cluster.cib.now, ending.at) }),
@@ -1385,90 +1428,91 @@ function ranAt(x: ControllerWork, from2: NodeId, job: Job, ending: Ending): void
         ([id, s]) => id
       ),
     )
-    state.steps = x.wrote(19, dropKeys(state.steps, mine))
+    state.steps = x.wrote(22, dropKeys(state.steps, mine))
     // its result is not recorded, so another transition would only repeat it
-    if (!x.asked(20, job.task !== 'notify')) return
-    if (x.asked(21, size(mine) === 0 || failed(job, ending) || isProbe(job) && ending.code !== job.expected)) {
-      state.stale = x.wrote(22, true)
+    if (!x.asked(23, job.task !== 'notify')) return
+    if (x.asked(24, size(mine) === 0 || failed(job, ending) || isProbe(job) && ending.code !== job.expected)) {
+      state.stale = x.wrote(25, true)
     }
   }
 }
 
-/** spec/cluster.mu:408 */
+/** spec/cluster.mu:427 */
 function fencedAt(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
-  state.fenced = x.wrote(23, without(state.fenced, setOf<NodeId>([node])))
-  if (!x.asked(24, has(keysOf(state.replica.cluster.hosts), node))) return // it has no part in this
-  const h = valueAt(state.replica.cluster.hosts, node, '411:13')
+  state.fenced = x.wrote(26, without(state.fenced, setOf<NodeId>([node])))
+  if (!x.asked(27, has(keysOf(state.replica.cluster.hosts), node))) return // it has no part in this
+  const h = valueAt(state.replica.cluster.hosts, node, '430:13')
   state.replica = x.wrote(
-    25,
+    28,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             h,
-            down(itemAt(state.replica.cluster.cib.nodes, h, '412:42')),
-            '412:5',
+            down(itemAt(state.replica.cluster.cib.nodes, h, '431:42')),
+            '431:5',
           ),
         }),
       }),
     }),
   )
   const over = setOf<number>(pairs(state.steps).filter(([id, s]) => s.begun && hostOf(s) === h).map(([id, s]) => id))
-  if (x.asked(26, has(state.members, node) || size(over) === 0)) {
-    state.stale = x.wrote(27, true)
+  if (x.asked(29, has(state.members, node) || size(over) === 0)) {
+    state.stale = x.wrote(30, true)
   }
-  state.steps = x.wrote(28, dropKeys(state.steps, over))
+  state.steps = x.wrote(31, dropKeys(state.steps, over))
   fence(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  if (x.asked(29, node === self)) {
+  if (x.asked(32, node === self)) {
     x.emit(FencedAlive$({ kind: 'FencedAlive' }))
     x.emit(Drain$({ kind: 'Drain' }))
   }
 }
 
-/** spec/cluster.mu:425 */
+/** spec/cluster.mu:444 */
 function unfencedAt(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   // nobody waits for it
   if (!x.asked(
-    30,
+    33,
     has(keysOf(state.fencing), node) &&
-      valueAt(state.fencing, node, '426:36').action === 'on' &&
+      valueAt(state.fencing, node, '445:36').action === 'on' &&
       has(keysOf(state.replica.cluster.hosts), node),
   )) return
-  const h = valueAt(state.replica.cluster.hosts, node, '428:13')
+  const h = valueAt(state.replica.cluster.hosts, node, '447:13')
   state.steps = x.wrote(
-    31,
+    34,
     keepPairs(state.steps, (id, s) => !s.begun || !same(s.deed, Fences$({ kind: 'Fences', host: h, action: 'on' }))),
   )
   fence(x, dropKeys(state.fencing, setOf<NodeId>([node])))
   learn(x, h, unfenced(known(x, h)))
-  if (x.asked(32, node === self)) {
-    state.own = x.wrote(33, unfenced(state.own))
+  if (x.asked(35, node === self)) {
+    state.own = x.wrote(36, unfenced(state.own))
   }
 }
 
-/** spec/cluster.mu:467 */
+/** spec/cluster.mu:486 */
 function watch(x: ControllerWork, ticket: string, leaving: boolean): void {
   const { state } = x
-  if (!x.asked(34, leaving !== has(keysOf(state.vacant), ticket))) return // it is as it was
+  if (!x.asked(37, leaving !== has(keysOf(state.vacant), ticket))) return // it is as it was
   state.vacant = x.wrote(
-    35,
+    38,
     leaving
       ? merge(state.vacant, mapOf<string, boolean>([[ticket, false]]))
       : dropKeys(state.vacant, setOf<string>([ticket])),
   )
-  state.stale = x.wrote(36, true)
+  state.stale = x.wrote(39, true)
 }
 
 /**
  * Another configuration under the present status. It may have other nodes, or have them in other places.
- * (spec/cluster.mu:485)
+ * (spec/cluster.mu:504)
  */
 function configureOfController(x: ControllerWork, given2: Cluster, changed: SortedSet<string>): void {
   const { self, state } = x
-  state.own = x.wrote(37, outdated(state.own, changed))
+  state.own = x.wrote(40, outdated(state.own, changed))
+  state.inherited = x.wrote(41, mapValues(state.inherited, (was, job) => was || has(changed, job.name)))
   const before2 = state.replica.cluster
   let cib: Cib = alter(given2.cib, {
     now: before2.cib.now,
@@ -1477,75 +1521,75 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
     tickets: before2.cib.tickets,
   })
   for (const [n, h] of pairs(given2.hosts)) {
-    if (x.asked(38, has(keysOf(before2.hosts), n))) {
-      const old = itemAt(before2.cib.nodes, valueAt(before2.hosts, n, '496:36'), '496:19')
+    if (x.asked(42, has(keysOf(before2.hosts), n))) {
+      const old = itemAt(before2.cib.nodes, valueAt(before2.hosts, n, '516:36'), '516:19')
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
-          updated(alter(itemAt(cib.nodes, h, '497:33'), { peer: old.peer }), outdated(ownOf(old), changed)),
-          '497:9',
+          updated(alter(itemAt(cib.nodes, h, '517:33'), { peer: old.peer }), outdated(ownOf(old), changed)),
+          '517:9',
         ),
       })
-    } else if (x.asked(39, has(keysOf(state.reports), n))) {
+    } else if (x.asked(43, has(keysOf(state.reports), n))) {
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
-          present(itemAt(cib.nodes, h, '499:33'), valueAt(state.reports, n, '499:47').own),
-          '499:9',
+          present(itemAt(cib.nodes, h, '519:33'), valueAt(state.reports, n, '519:47').own),
+          '519:9',
         ),
       })
     }
   }
   cib = alter(cib, { coordinator: get(given2.hosts, first(state.members) ?? self) })
   state.steps = x.wrote(
-    40,
+    44,
     carriedOver(
       state.steps,
       mapOf<number, number>(
         pairs(keepKeys(before2.hosts, keysOf(given2.hosts))).map(
-          ([n2, h2]) => [h2, valueAt(given2.hosts, n2, '503:38')] as const
+          ([n2, h2]) => [h2, valueAt(given2.hosts, n2, '523:38')] as const
         ),
       ),
     ),
   )
-  state.stale = x.wrote(41, true)
-  state.replica = x.wrote(42, alter(state.replica, { cluster: alter(given2, { cib }) }))
+  state.stale = x.wrote(45, true)
+  state.replica = x.wrote(46, alter(state.replica, { cluster: alter(given2, { cib }) }))
 }
 
-/** spec/cluster.mu:517 */
+/** spec/cluster.mu:537 */
 function retire(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   const h = get(state.replica.cluster.hosts, node)
   if (h === null) {
-    if (x.asked(43, node === self)) {
+    if (x.asked(47, node === self)) {
       x.emit(Drain$({ kind: 'Drain' }))
     }
   } else {
     learn(x, h, marked(known(x, h), 'shutdown', flag(true)))
-    state.stale = x.wrote(44, true)
-    if (!x.asked(45, node === self)) return // another node shuts down
-    state.own = x.wrote(46, marked(state.own, 'shutdown', flag(true)))
-    x.arm(escalation, delay(patience(x), '525:9'))
+    state.stale = x.wrote(48, true)
+    if (!x.asked(49, node === self)) return // another node shuts down
+    state.own = x.wrote(50, marked(state.own, 'shutdown', flag(true)))
+    x.arm(escalation, delay(patience(x), '545:9'))
   }
 }
 
-/** spec/cluster.mu:548 */
+/** spec/cluster.mu:568 */
 function go(x: ControllerWork): void {
   const { state } = x
   state.replica = x.wrote(
-    47,
+    51,
     alter(state.replica, {
-      place: alter(state.replica.place, { index: int(state.replica.place.index + 1, '549:28') }),
+      place: alter(state.replica.place, { index: int(state.replica.place.index + 1, '569:28') }),
     }),
   )
   advance(x)
   if (x.asked(
-    48,
+    52,
     !underWay(x) && (state.partial || size(state.steps) === 0 && state.vacant.values.some(done2 => !done2)),
   )) {
-    state.stale = x.wrote(49, true)
+    state.stale = x.wrote(53, true)
     advance(x)
   }
   x.emit(RosterIs$({
@@ -1556,18 +1600,18 @@ function go(x: ControllerWork): void {
 
 /**
  * An aborted transition is followed by another when its actions have ended. Fencing goes on across transitions.
- * (spec/cluster.mu:562)
+ * (spec/cluster.mu:582)
  */
 function advance(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(50, !state.waits)) return // nodes may still come
-  if (x.asked(51, state.stale && (!underWay(x) || overdue(state.replica.cluster.cib)))) {
+  if (!x.asked(54, !state.waits)) return // nodes may still come
+  if (x.asked(55, state.stale && (!underWay(x) || overdue(state.replica.cluster.cib)))) {
     plan(x)
   }
-  if (!x.asked(52, !state.stale)) return // actions are in flight
+  if (!x.asked(56, !state.stale)) return // actions are in flight
   let next: List<number> = ready(state.steps)
-  for (let turn = 0; x.asked(53, size(next) !== 0); turn++) {
-    round(turn, 10000, '567:5')
+  for (let turn = 0; x.asked(57, size(next) !== 0); turn++) {
+    round(turn, 10000, '587:5')
     for (const id of next.items) {
       fire(x, id)
     }
@@ -1578,135 +1622,136 @@ function advance(x: ControllerWork): void {
     x,
     mapOf<NodeId, Request>(
       pairs(state.replica.cluster.hosts).filter(([n, h]) => has(keysOf(actions), h)).map(
-        ([n, h]) => [n, requestFor(x, h, valueAt(actions, h, '572:30'))] as const
+        ([n, h]) => [n, requestFor(x, h, valueAt(actions, h, '592:30'))] as const
       ),
     ),
   )
 }
 
-/** spec/cluster.mu:575 */
+/** spec/cluster.mu:595 */
 function fence(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
   const { state } = x
-  if (!x.asked(54, !same(requests, state.fencing))) return // it goes on
-  state.fencing = x.wrote(55, requests)
+  if (!x.asked(58, !same(requests, state.fencing))) return // it goes on
+  state.fencing = x.wrote(59, requests)
   x.emit(FencingNeeded$({ kind: 'FencingNeeded', requests }))
 }
 
-/** spec/cluster.mu:581 */
+/** spec/cluster.mu:601 */
 function plan(x: ControllerWork): void {
   const { state } = x
   const cib = state.replica.cluster.cib
-  state.partial = x.wrote(56, underWay(x))
-  state.stale = x.wrote(57, false)
+  state.partial = x.wrote(60, underWay(x))
+  state.stale = x.wrote(61, false)
   const transition = decided(state.partial ? assumingActive(cib) : cib)
-  const all = canonicalSteps(transition)
-  state.steps = x.wrote(58, state.partial ? urgentSteps(all, state.steps, cib) : all)
+  const all = promotingAfterProbes(canonicalSteps(transition))
+  state.steps = x.wrote(62, state.partial ? urgentSteps(all, state.steps, cib) : all)
   state.delays = x.wrote(
-    59,
+    63,
     mapOf<number, number>(
       transition.work.actions.items.filter(a => a.delay > 0).map(a => [a.host ?? 0, a.delay] as const),
     ),
   )
   for (const [ticket, done2] of pairs(state.vacant)) {
-    state.vacant = x.wrote(60, put(state.vacant, ticket, !state.partial && vacated(transition.work, all, ticket)))
-    if (x.asked(61, valueAt(state.vacant, ticket, '591:10') && !done2)) {
+    state.vacant = x.wrote(64, put(state.vacant, ticket, !state.partial && vacated(transition.work, all, ticket)))
+    if (x.asked(65, valueAt(state.vacant, ticket, '611:10') && !done2)) {
       x.emit(TicketStopped$({ kind: 'TicketStopped', ticket }))
     }
   }
   const h = place(x)
   if (h === null) {
-    state.barred = x.wrote(62, setOf<string>(cib.resources.items.map(r => r.name)))
+    state.barred = x.wrote(66, setOf<string>(cib.resources.items.map(r => r.name)))
   } else {
-    state.barred = x.wrote(63, barredOn(transition.work, h))
+    state.barred = x.wrote(67, barredOn(transition.work, h))
     x.emit(Planned$({ kind: 'Planned', transition, host: h, cluster: state.replica.cluster }))
   }
 }
 
-/** spec/cluster.mu:614 */
+/** spec/cluster.mu:634 */
 function fire(x: ControllerWork, id: number): void {
   const { state } = x
-  const step = valueAt(state.steps, id, '615:16')
-  if (x.asked(64, hostOf(step) === null)) {
-    state.steps = x.wrote(65, dropKeys(state.steps, setOf<number>([id])))
+  const step = valueAt(state.steps, id, '635:16')
+  if (x.asked(68, hostOf(step) === null)) {
+    state.steps = x.wrote(69, dropKeys(state.steps, setOf<number>([id])))
   } else {
-    state.steps = x.wrote(66, put(state.steps, id, alter(valueAt(state.steps, id, '616:64'), { begun: true })))
+    state.steps = x.wrote(70, put(state.steps, id, alter(valueAt(state.steps, id, '636:64'), { begun: true })))
   }
   const it = step.deed
   if (it.kind === 'Runs') {
     const { host: h, job } = it
     learn(x, h, begun(known(x, h), job))
-    if (!x.asked(67, h === place(x))) return // another node runs it
-    state.own = x.wrote(68, begun(state.own, job))
+    if (!x.asked(71, h === place(x))) return // another node runs it
+    state.own = x.wrote(72, begun(state.own, job))
+    state.inherited = x.wrote(73, dropKeys(state.inherited, only(keysOf(state.inherited), j => sameResource(j, job))))
     x.emit(Execute$({ kind: 'Execute', job, action: step.action }))
   } else if (it.kind === 'Ends') {
     const { host: h2, job: job2 } = it
     learn(x, h2, unwatched(known(x, h2), job2))
-    if (!x.asked(69, h2 === place(x))) return // another node cancels it
-    state.own = x.wrote(70, unwatched(state.own, job2))
+    if (!x.asked(74, h2 === place(x))) return // another node cancels it
+    state.own = x.wrote(75, unwatched(state.own, job2))
     x.emit(CancelRecurring$({ kind: 'CancelRecurring', job: job2 }))
   } else if (it.kind === 'Forgives') {
     const { host: h3, name: name2 } = it
     learn(x, h3, forgiven(known(x, h3), name2))
-    if (x.asked(71, h3 === place(x))) {
-      state.own = x.wrote(72, forgiven(state.own, name2))
+    if (x.asked(76, h3 === place(x))) {
+      state.own = x.wrote(77, forgiven(state.own, name2))
     }
   } else if (it.kind === 'Forgets') {
     const { host: h4, name: name3 } = it
     learn(x, h4, forgotten(known(x, h4), name3))
-    if (x.asked(73, h4 === place(x))) {
-      state.own = x.wrote(74, forgotten(state.own, name3))
+    if (x.asked(78, h4 === place(x))) {
+      state.own = x.wrote(79, forgotten(state.own, name3))
     }
   } else if (it.kind === 'Releases') {
     const { host: h5 } = it
     state.replica = x.wrote(
-      75,
+      80,
       alter(state.replica, {
         cluster: alter(state.replica.cluster, {
           cib: alter(state.replica.cluster.cib, {
             nodes: replaceAt(
               state.replica.cluster.cib.nodes,
               h5,
-              departed(itemAt(state.replica.cluster.cib.nodes, h5, '639:50')),
-              '639:9',
+              departed(itemAt(state.replica.cluster.cib.nodes, h5, '660:50')),
+              '660:9',
             ),
           }),
         }),
       }),
     )
-    if (!x.asked(76, h5 === place(x))) return // another node leaves
-    state.released = x.wrote(77, true)
+    if (!x.asked(81, h5 === place(x))) return // another node leaves
+    state.released = x.wrote(82, true)
     x.emit(Ask$({ kind: 'Ask', id: farewell, order: Barrier$({ kind: 'Barrier' }) }))
   } else {
     // an event, or fencing
   }
 }
 
-/** spec/cluster.mu:227 */
+/** spec/cluster.mu:232 */
 function place({ self, state }: ControllerReading): number | null {
   return get(state.replica.cluster.hosts, self)
 }
 
-/** spec/cluster.mu:228 */
+/** spec/cluster.mu:233 */
 function quorum({ state }: ControllerReading): boolean {
   return subset(state.members, keysOf(state.reports)) && state.reports.values.every(report => report.quorate)
 }
 
-/** spec/cluster.mu:229 */
+/** spec/cluster.mu:234 */
 function idle({ state }: ControllerReading): boolean {
   return state.phase === 'Acting' && !state.stale && !state.partial && !state.waits && size(state.steps) === 0
 }
 
-/** spec/cluster.mu:230 */
+/** spec/cluster.mu:235 */
 function settings({ state }: ControllerReading): SortedMap<string, Value> {
   return merged(state.replica.cluster.cib.settings, nobody)
 }
 
-/** spec/cluster.mu:231 */
+/** spec/cluster.mu:236 */
 function after(x: ControllerReading, before2: Own, job: Job, ending: Ending): Own {
   return ended(before2, job, ending, truth(settings(x), 'start-failure-is-fatal', true))
 }
 
-/** A member that the CIB lacks may be added later, and then its own state is needed. (spec/cluster.mu:340) */
+/** A member that the CIB lacks may be added later, and then its own state is needed. (spec/cluster.mu:359) */
 function spent(report: Report, listed: boolean): Report {
   return alter(report, {
     fresh: false,
@@ -1717,29 +1762,29 @@ function spent(report: Report, listed: boolean): Report {
   })
 }
 
-/** spec/cluster.mu:383 */
+/** spec/cluster.mu:402 */
 function known({ state }: ControllerReading, host: number): Own {
-  return ownOf(itemAt(state.replica.cluster.cib.nodes, host, '383:36'))
+  return ownOf(itemAt(state.replica.cluster.cib.nodes, host, '402:36'))
 }
 
-/** spec/cluster.mu:510 */
+/** spec/cluster.mu:530 */
 function patience(x: ControllerReading): number {
-  return int(time(settings(x), 'shutdown-escalation', 1200000) * 1, '510:29')
+  return int(time(settings(x), 'shutdown-escalation', 1200000) * 1, '530:29')
 }
 
-/** spec/cluster.mu:559 */
+/** spec/cluster.mu:579 */
 function underWay({ state }: ControllerReading): boolean {
   return size(inFlight(state.steps)) !== 0 || state.replica.cluster.cib.nodes.items.some(node => busy(node))
 }
 
-/** spec/cluster.mu:602 */
+/** spec/cluster.mu:622 */
 function requestFor(x: ControllerReading, host: number, action: string): Request {
   const { state } = x
   return Request$({
-    name: itemAt(state.replica.cluster.cib.nodes, host, '606:11').name,
+    name: itemAt(state.replica.cluster.cib.nodes, host, '626:11').name,
     action,
     timeout: time(settings(x), 'fencing-timeout', time(settings(x), 'stonith-timeout', 60000)),
-    delay: action === 'on' ? 0 : int(1000 * (get(state.delays, host) ?? 0), '609:42'),
+    delay: action === 'on' ? 0 : int(1000 * (get(state.delays, host) ?? 0), '629:42'),
     barred: state.barred,
     succeeded: emptySet<Call>(),
   })
@@ -1759,136 +1804,142 @@ const settingsOfController: Settings<ControllerConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 253, column: 5, text: 'become Waiting', field: 'phase' },
-  /* 1 */ { kind: 'assign', file, line: 254, column: 5, text: 'reports := {}', field: 'reports' },
-  /* 2 */ { kind: 'assign', file, line: 311, column: 5, text: 'become Acting', field: 'phase' },
-  /* 3 */ { kind: 'if', file, line: 314, column: 10, text: 'n in members' },
-  /* 4 */ { kind: 'assign', file, line: 318, column: 9, text: 'seen[n] := max([get(r.seen, n) ?? 0 for _, r in reports])', field: 'seen' },
-  /* 5 */ { kind: 'assign', file, line: 326, column: 5, text: 'asOf := seen', field: 'asOf' },
-  /* 6 */ { kind: 'assign', file, line: 330, column: 5, text: 'replica := Replica(place: Place(ring: ring, index: 0), cluster: replica.cluster with { cib: cib })', field: 'replica' },
-  /* 7 */ { kind: 'assign', file, line: 332, column: 5, text: 'waits := (forall _, r in reports: r.fresh) and not keys(replica.cluster.hosts) subset members', field: 'waits' },
-  /* 8 */ { kind: 'if', file, line: 333, column: 8, text: 'waits' },
-  /* 9 */ { kind: 'assign', file, line: 333, column: 36, text: 'fresh := false', field: 'fresh' },
-  /* 10 */ { kind: 'assign', file, line: 334, column: 5, text: 'reports := { n: spent(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
-  /* 11 */ { kind: 'assign', file, line: 352, column: 5, text: 'replica.cluster.cib.quorate := quorum()', field: 'replica' },
-  /* 12 */ { kind: 'if', file, line: 353, column: 8, text: 'quorum()' },
-  /* 13 */ { kind: 'assign', file, line: 353, column: 19, text: 'replica.cluster.cib.panics := true', field: 'replica' },
-  /* 14 */ { kind: 'assign', file, line: 354, column: 5, text: 'stale := true', field: 'stale' },
-  /* 15 */ { kind: 'assign', file, line: 387, column: 7, text: 'replica.cluster.cib.nodes[host] := updated(replica.cluster.cib.nodes[host], now)', field: 'replica' },
-  /* 16 */ { kind: 'if', file, line: 391, column: 18, text: 'from in keys(reports)' },
-  /* 17 */ { kind: 'assign', file, line: 392, column: 9, text: 'reports[from].own := after(reports[from].own, job, ending)', field: 'reports' },
-  /* 18 */ { kind: 'assign', file, line: 396, column: 9, text: 'replica.cluster.cib.now := max(replica.cluster.cib.now, ending.at)', field: 'replica' },
-  /* 19 */ { kind: 'assign', file, line: 398, column: 9, text: 'steps := steps - mine', field: 'steps' },
-  /* 20 */ { kind: 'when', file, line: 399, column: 14, text: 'job.task != "notify"', reason: 'its result is not recorded, so another transition would only repeat it' },
-  /* 21 */ { kind: 'if', file, line: 401, column: 12, text: 'mine == {} or failed(job, ending) or isProbe(job) and ending.code != job.expected' },
-  /* 22 */ { kind: 'assign', file, line: 402, column: 11, text: 'stale := true', field: 'stale' },
-  /* 23 */ { kind: 'assign', file, line: 409, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 24 */ { kind: 'when', file, line: 410, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'it has no part in this' },
-  /* 25 */ { kind: 'assign', file, line: 412, column: 5, text: 'replica.cluster.cib.nodes[h] := down(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 26 */ { kind: 'if', file, line: 415, column: 8, text: 'node in members or over == {}' },
-  /* 27 */ { kind: 'assign', file, line: 415, column: 40, text: 'stale := true', field: 'stale' },
-  /* 28 */ { kind: 'assign', file, line: 416, column: 5, text: 'steps := steps - over', field: 'steps' },
-  /* 29 */ { kind: 'if', file, line: 419, column: 8, text: 'node == self' },
-  /* 30 */ { kind: 'when', file, line: 426, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'nobody waits for it' },
-  /* 31 */ { kind: 'assign', file, line: 429, column: 5, text: 'steps := { id: s for id, s in steps where not s.begun or s.deed != Fences(host: h, action: "on") }', field: 'steps' },
-  /* 32 */ { kind: 'if', file, line: 432, column: 8, text: 'node == self' },
-  /* 33 */ { kind: 'assign', file, line: 432, column: 23, text: 'own := unfenced(own)', field: 'own' },
-  /* 34 */ { kind: 'when', file, line: 468, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'it is as it was' },
-  /* 35 */ { kind: 'assign', file, line: 469, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
-  /* 36 */ { kind: 'assign', file, line: 470, column: 5, text: 'stale := true', field: 'stale' },
-  /* 37 */ { kind: 'assign', file, line: 486, column: 5, text: 'own := outdated(own, changed)', field: 'own' },
-  /* 38 */ { kind: 'if', file, line: 495, column: 10, text: 'n in keys(before.hosts)' },
-  /* 39 */ { kind: 'if', file, line: 498, column: 17, text: 'n in keys(reports)' },
-  /* 40 */ { kind: 'assign', file, line: 503, column: 5, text: 'steps := carriedOver(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
-  /* 41 */ { kind: 'assign', file, line: 504, column: 5, text: 'stale := true', field: 'stale' },
-  /* 42 */ { kind: 'assign', file, line: 505, column: 5, text: 'replica.cluster := given with { cib: cib }', field: 'replica' },
-  /* 43 */ { kind: 'if', file, line: 519, column: 18, text: 'node == self' },
-  /* 44 */ { kind: 'assign', file, line: 522, column: 9, text: 'stale := true', field: 'stale' },
-  /* 45 */ { kind: 'when', file, line: 523, column: 14, text: 'node == self', reason: 'another node shuts down' },
-  /* 46 */ { kind: 'assign', file, line: 524, column: 9, text: 'own := marked(own, "shutdown", Some(flag(true)))', field: 'own' },
-  /* 47 */ { kind: 'assign', file, line: 549, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
-  /* 48 */ { kind: 'if', file, line: 552, column: 8, text: 'not underWay() and (partial or steps == {} and exists _, done in vacant: not done)' },
-  /* 49 */ { kind: 'assign', file, line: 553, column: 7, text: 'stale := true', field: 'stale' },
-  /* 50 */ { kind: 'when', file, line: 563, column: 10, text: 'not waits', reason: 'nodes may still come' },
-  /* 51 */ { kind: 'if', file, line: 564, column: 8, text: 'stale and (not underWay() or overdue(replica.cluster.cib))' },
-  /* 52 */ { kind: 'when', file, line: 565, column: 10, text: 'not stale', reason: 'actions are in flight' },
-  /* 53 */ { kind: 'while', file, line: 567, column: 11, text: 'next != []' },
-  /* 54 */ { kind: 'when', file, line: 576, column: 10, text: 'requests != fencing', reason: 'it goes on' },
-  /* 55 */ { kind: 'assign', file, line: 577, column: 5, text: 'fencing := requests', field: 'fencing' },
-  /* 56 */ { kind: 'assign', file, line: 583, column: 5, text: 'partial := underWay()', field: 'partial' },
-  /* 57 */ { kind: 'assign', file, line: 584, column: 5, text: 'stale := false', field: 'stale' },
-  /* 58 */ { kind: 'assign', file, line: 587, column: 5, text: 'steps := if partial then urgentSteps(all, steps, cib) else all', field: 'steps' },
-  /* 59 */ { kind: 'assign', file, line: 588, column: 5, text: 'delays := { a.host ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
-  /* 60 */ { kind: 'assign', file, line: 590, column: 7, text: 'vacant[ticket] := not partial and vacated(transition.work, all, ticket)', field: 'vacant' },
-  /* 61 */ { kind: 'if', file, line: 591, column: 10, text: 'vacant[ticket] and not done' },
-  /* 62 */ { kind: 'assign', file, line: 594, column: 15, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
-  /* 63 */ { kind: 'assign', file, line: 596, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
-  /* 64 */ { kind: 'if', file, line: 616, column: 8, text: 'hostOf(step) == None' },
-  /* 65 */ { kind: 'assign', file, line: 616, column: 31, text: 'steps := steps - { id }', field: 'steps' },
-  /* 66 */ { kind: 'assign', file, line: 616, column: 64, text: 'steps[id].begun := true', field: 'steps' },
-  /* 67 */ { kind: 'when', file, line: 620, column: 14, text: 'Some(h) == place()', reason: 'another node runs it' },
-  /* 68 */ { kind: 'assign', file, line: 621, column: 9, text: 'own := begun(own, job)', field: 'own' },
-  /* 69 */ { kind: 'when', file, line: 626, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
-  /* 70 */ { kind: 'assign', file, line: 627, column: 9, text: 'own := unwatched(own, job)', field: 'own' },
-  /* 71 */ { kind: 'if', file, line: 632, column: 12, text: 'Some(h) == place()' },
-  /* 72 */ { kind: 'assign', file, line: 632, column: 33, text: 'own := forgiven(own, name)', field: 'own' },
-  /* 73 */ { kind: 'if', file, line: 636, column: 12, text: 'Some(h) == place()' },
-  /* 74 */ { kind: 'assign', file, line: 636, column: 33, text: 'own := forgotten(own, name)', field: 'own' },
-  /* 75 */ { kind: 'assign', file, line: 639, column: 9, text: 'replica.cluster.cib.nodes[h] := departed(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 76 */ { kind: 'when', file, line: 640, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 77 */ { kind: 'assign', file, line: 641, column: 9, text: 'released := true', field: 'released' },
-  /* 78 */ { kind: 'assign', file, line: 238, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
-  /* 79 */ { kind: 'assign', file, line: 245, column: 5, text: 'members := {}', field: 'members' },
-  /* 80 */ { kind: 'assign', file, line: 249, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 81 */ { kind: 'assign', file, line: 250, column: 5, text: 'members := all', field: 'members' },
-  /* 82 */ { kind: 'when', file, line: 260, column: 10, text: 'members != {}', reason: 'the ring has ended' },
-  /* 83 */ { kind: 'if', file, line: 261, column: 8, text: 'since == 0 and size(members) > 1' },
-  /* 84 */ { kind: 'assign', file, line: 261, column: 43, text: 'since := ring.seq', field: 'since' },
-  /* 85 */ { kind: 'assign', file, line: 262, column: 5, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
-  /* 86 */ { kind: 'assign', file, line: 264, column: 7, text: 'replica.cluster.cib.nodes[h] := down(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 87 */ { kind: 'assign', file, line: 266, column: 5, text: 'fenced := {}', field: 'fenced' },
-  /* 88 */ { kind: 'when', file, line: 287, column: 10, text: 'now != quorate', reason: 'it is as it was' },
-  /* 89 */ { kind: 'assign', file, line: 288, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 90 */ { kind: 'if', file, line: 289, column: 8, text: 'self in keys(reports)' },
-  /* 91 */ { kind: 'where', file, line: 294, column: 36, text: 'theirs == ring and from in members' },
-  /* 92 */ { kind: 'assign', file, line: 295, column: 9, text: 'reports[from] := report', field: 'reports' },
-  /* 93 */ { kind: 'if', file, line: 296, column: 12, text: 'from == self and report.quorate != quorate' },
-  /* 94 */ { kind: 'if', file, line: 297, column: 12, text: 'members subset keys(reports)' },
-  /* 95 */ { kind: 'where', file, line: 299, column: 28, text: 'from in keys(reports)' },
-  /* 96 */ { kind: 'assign', file, line: 299, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 97 */ { kind: 'where', file, line: 300, column: 30, text: 'from in keys(reports)' },
-  /* 98 */ { kind: 'assign', file, line: 300, column: 55, text: 'reports[from].own := after(reports[from].own, job, ending)', field: 'reports' },
-  /* 99 */ { kind: 'where', file, line: 301, column: 35, text: 'done and from in keys(reports)' },
-  /* 100 */ { kind: 'assign', file, line: 302, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
-  /* 101 */ { kind: 'if', file, line: 303, column: 12, text: 'from == self' },
-  /* 102 */ { kind: 'assign', file, line: 303, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 103 */ { kind: 'where', file, line: 363, column: 35, text: 'done' },
-  /* 104 */ { kind: 'where', file, line: 364, column: 34, text: 'done' },
-  /* 105 */ { kind: 'where', file, line: 366, column: 28, text: 'from in keys(reports)' },
-  /* 106 */ { kind: 'assign', file, line: 367, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 107 */ { kind: 'assign', file, line: 371, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
-  /* 108 */ { kind: 'if', file, line: 372, column: 12, text: 'inFlight(steps) == []' },
-  /* 109 */ { kind: 'assign', file, line: 372, column: 36, text: 'stale := true', field: 'stale' },
-  /* 110 */ { kind: 'assign', file, line: 375, column: 9, text: 'waits := false', field: 'waits' },
-  /* 111 */ { kind: 'assign', file, line: 376, column: 9, text: 'fresh := false', field: 'fresh' },
-  /* 112 */ { kind: 'when', file, line: 436, column: 10, text: 'self == min(members)', reason: 'the first member says it' },
-  /* 113 */ { kind: 'when', file, line: 442, column: 10, text: 'members != {} and self == min(members)', reason: 'the first member says it' },
-  /* 114 */ { kind: 'assign', file, line: 453, column: 9, text: 'own := forgotten(own, resource)', field: 'own' },
-  /* 115 */ { kind: 'assign', file, line: 455, column: 9, text: 'stale := true', field: 'stale' },
-  /* 116 */ { kind: 'where', file, line: 457, column: 33, text: 'node not in members' },
-  /* 117 */ { kind: 'if', file, line: 463, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 118 */ { kind: 'if', file, line: 474, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
-  /* 119 */ { kind: 'assign', file, line: 474, column: 49, text: 'stale := true', field: 'stale' },
-  /* 120 */ { kind: 'assign', file, line: 475, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
-  /* 121 */ { kind: 'if', file, line: 476, column: 8, text: 'phase == Acting' },
-  /* 122 */ { kind: 'if', file, line: 481, column: 8, text: 'phase == Acting' },
-  /* 123 */ { kind: 'when', file, line: 513, column: 10, text: 'order == Retire', reason: 'it is for replication' },
-  /* 124 */ { kind: 'if', file, line: 532, column: 8, text: 'phase == Acting and underWay()' },
-  /* 125 */ { kind: 'when', file, line: 541, column: 10, text: 'id == farewell', reason: 'it is for the host' },
-  /* 126 */ { kind: 'when', file, line: 651, column: 10, text: 'job.interval == 0 or isNews(own, job, ending)', reason: 'a recurring operation finds what it did before' },
-  /* 127 */ { kind: 'assign', file, line: 652, column: 5, text: 'own := after(own, job, ending)', field: 'own' },
-  /* 128 */ { kind: 'if', file, line: 658, column: 8, text: 'done and action != "on"' },
-  /* 129 */ { kind: 'assign', file, line: 658, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 0 */ { kind: 'assign', file, line: 259, column: 5, text: 'become Waiting', field: 'phase' },
+  /* 1 */ { kind: 'assign', file, line: 260, column: 5, text: 'reports := {}', field: 'reports' },
+  /* 2 */ { kind: 'if', file, line: 297, column: 10, text: 'changed or not isConfigured(job, replica.cluster.cib)' },
+  /* 3 */ { kind: 'assign', file, line: 298, column: 9, text: 'inherited := inherited - { job }', field: 'inherited' },
+  /* 4 */ { kind: 'assign', file, line: 299, column: 9, text: 'own := outdated(begun(own, job), { job.name })', field: 'own' },
+  /* 5 */ { kind: 'assign', file, line: 330, column: 5, text: 'become Acting', field: 'phase' },
+  /* 6 */ { kind: 'if', file, line: 333, column: 10, text: 'n in members' },
+  /* 7 */ { kind: 'assign', file, line: 337, column: 9, text: 'seen[n] := max([get(r.seen, n) ?? 0 for _, r in reports])', field: 'seen' },
+  /* 8 */ { kind: 'assign', file, line: 345, column: 5, text: 'asOf := seen', field: 'asOf' },
+  /* 9 */ { kind: 'assign', file, line: 349, column: 5, text: 'replica := Replica(place: Place(ring: ring, index: 0), cluster: replica.cluster with { cib: cib })', field: 'replica' },
+  /* 10 */ { kind: 'assign', file, line: 351, column: 5, text: 'waits := (forall _, r in reports: r.fresh) and not keys(replica.cluster.hosts) subset members', field: 'waits' },
+  /* 11 */ { kind: 'if', file, line: 352, column: 8, text: 'waits' },
+  /* 12 */ { kind: 'assign', file, line: 352, column: 36, text: 'fresh := false', field: 'fresh' },
+  /* 13 */ { kind: 'assign', file, line: 353, column: 5, text: 'reports := { n: spent(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
+  /* 14 */ { kind: 'assign', file, line: 371, column: 5, text: 'replica.cluster.cib.quorate := quorum()', field: 'replica' },
+  /* 15 */ { kind: 'if', file, line: 372, column: 8, text: 'quorum()' },
+  /* 16 */ { kind: 'assign', file, line: 372, column: 19, text: 'replica.cluster.cib.panics := true', field: 'replica' },
+  /* 17 */ { kind: 'assign', file, line: 373, column: 5, text: 'stale := true', field: 'stale' },
+  /* 18 */ { kind: 'assign', file, line: 406, column: 7, text: 'replica.cluster.cib.nodes[host] := updated(replica.cluster.cib.nodes[host], now)', field: 'replica' },
+  /* 19 */ { kind: 'if', file, line: 410, column: 18, text: 'from in keys(reports)' },
+  /* 20 */ { kind: 'assign', file, line: 411, column: 9, text: 'reports[from].own := after(reports[from].own, job, ending)', field: 'reports' },
+  /* 21 */ { kind: 'assign', file, line: 415, column: 9, text: 'replica.cluster.cib.now := max(replica.cluster.cib.now, ending.at)', field: 'replica' },
+  /* 22 */ { kind: 'assign', file, line: 417, column: 9, text: 'steps := steps - mine', field: 'steps' },
+  /* 23 */ { kind: 'when', file, line: 418, column: 14, text: 'job.task != "notify"', reason: 'its result is not recorded, so another transition would only repeat it' },
+  /* 24 */ { kind: 'if', file, line: 420, column: 12, text: 'mine == {} or failed(job, ending) or isProbe(job) and ending.code != job.expected' },
+  /* 25 */ { kind: 'assign', file, line: 421, column: 11, text: 'stale := true', field: 'stale' },
+  /* 26 */ { kind: 'assign', file, line: 428, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 27 */ { kind: 'when', file, line: 429, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'it has no part in this' },
+  /* 28 */ { kind: 'assign', file, line: 431, column: 5, text: 'replica.cluster.cib.nodes[h] := down(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 29 */ { kind: 'if', file, line: 434, column: 8, text: 'node in members or over == {}' },
+  /* 30 */ { kind: 'assign', file, line: 434, column: 40, text: 'stale := true', field: 'stale' },
+  /* 31 */ { kind: 'assign', file, line: 435, column: 5, text: 'steps := steps - over', field: 'steps' },
+  /* 32 */ { kind: 'if', file, line: 438, column: 8, text: 'node == self' },
+  /* 33 */ { kind: 'when', file, line: 445, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'nobody waits for it' },
+  /* 34 */ { kind: 'assign', file, line: 448, column: 5, text: 'steps := { id: s for id, s in steps where not s.begun or s.deed != Fences(host: h, action: "on") }', field: 'steps' },
+  /* 35 */ { kind: 'if', file, line: 451, column: 8, text: 'node == self' },
+  /* 36 */ { kind: 'assign', file, line: 451, column: 23, text: 'own := unfenced(own)', field: 'own' },
+  /* 37 */ { kind: 'when', file, line: 487, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'it is as it was' },
+  /* 38 */ { kind: 'assign', file, line: 488, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
+  /* 39 */ { kind: 'assign', file, line: 489, column: 5, text: 'stale := true', field: 'stale' },
+  /* 40 */ { kind: 'assign', file, line: 505, column: 5, text: 'own := outdated(own, changed)', field: 'own' },
+  /* 41 */ { kind: 'assign', file, line: 506, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
+  /* 42 */ { kind: 'if', file, line: 515, column: 10, text: 'n in keys(before.hosts)' },
+  /* 43 */ { kind: 'if', file, line: 518, column: 17, text: 'n in keys(reports)' },
+  /* 44 */ { kind: 'assign', file, line: 523, column: 5, text: 'steps := carriedOver(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
+  /* 45 */ { kind: 'assign', file, line: 524, column: 5, text: 'stale := true', field: 'stale' },
+  /* 46 */ { kind: 'assign', file, line: 525, column: 5, text: 'replica.cluster := given with { cib: cib }', field: 'replica' },
+  /* 47 */ { kind: 'if', file, line: 539, column: 18, text: 'node == self' },
+  /* 48 */ { kind: 'assign', file, line: 542, column: 9, text: 'stale := true', field: 'stale' },
+  /* 49 */ { kind: 'when', file, line: 543, column: 14, text: 'node == self', reason: 'another node shuts down' },
+  /* 50 */ { kind: 'assign', file, line: 544, column: 9, text: 'own := marked(own, "shutdown", Some(flag(true)))', field: 'own' },
+  /* 51 */ { kind: 'assign', file, line: 569, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
+  /* 52 */ { kind: 'if', file, line: 572, column: 8, text: 'not underWay() and (partial or steps == {} and exists _, done in vacant: not done)' },
+  /* 53 */ { kind: 'assign', file, line: 573, column: 7, text: 'stale := true', field: 'stale' },
+  /* 54 */ { kind: 'when', file, line: 583, column: 10, text: 'not waits', reason: 'nodes may still come' },
+  /* 55 */ { kind: 'if', file, line: 584, column: 8, text: 'stale and (not underWay() or overdue(replica.cluster.cib))' },
+  /* 56 */ { kind: 'when', file, line: 585, column: 10, text: 'not stale', reason: 'actions are in flight' },
+  /* 57 */ { kind: 'while', file, line: 587, column: 11, text: 'next != []' },
+  /* 58 */ { kind: 'when', file, line: 596, column: 10, text: 'requests != fencing', reason: 'it goes on' },
+  /* 59 */ { kind: 'assign', file, line: 597, column: 5, text: 'fencing := requests', field: 'fencing' },
+  /* 60 */ { kind: 'assign', file, line: 603, column: 5, text: 'partial := underWay()', field: 'partial' },
+  /* 61 */ { kind: 'assign', file, line: 604, column: 5, text: 'stale := false', field: 'stale' },
+  /* 62 */ { kind: 'assign', file, line: 607, column: 5, text: 'steps := if partial then urgentSteps(all, steps, cib) else all', field: 'steps' },
+  /* 63 */ { kind: 'assign', file, line: 608, column: 5, text: 'delays := { a.host ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
+  /* 64 */ { kind: 'assign', file, line: 610, column: 7, text: 'vacant[ticket] := not partial and vacated(transition.work, all, ticket)', field: 'vacant' },
+  /* 65 */ { kind: 'if', file, line: 611, column: 10, text: 'vacant[ticket] and not done' },
+  /* 66 */ { kind: 'assign', file, line: 614, column: 15, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
+  /* 67 */ { kind: 'assign', file, line: 616, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
+  /* 68 */ { kind: 'if', file, line: 636, column: 8, text: 'hostOf(step) == None' },
+  /* 69 */ { kind: 'assign', file, line: 636, column: 31, text: 'steps := steps - { id }', field: 'steps' },
+  /* 70 */ { kind: 'assign', file, line: 636, column: 64, text: 'steps[id].begun := true', field: 'steps' },
+  /* 71 */ { kind: 'when', file, line: 640, column: 14, text: 'Some(h) == place()', reason: 'another node runs it' },
+  /* 72 */ { kind: 'assign', file, line: 641, column: 9, text: 'own := begun(own, job)', field: 'own' },
+  /* 73 */ { kind: 'assign', file, line: 642, column: 9, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
+  /* 74 */ { kind: 'when', file, line: 647, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
+  /* 75 */ { kind: 'assign', file, line: 648, column: 9, text: 'own := unwatched(own, job)', field: 'own' },
+  /* 76 */ { kind: 'if', file, line: 653, column: 12, text: 'Some(h) == place()' },
+  /* 77 */ { kind: 'assign', file, line: 653, column: 33, text: 'own := forgiven(own, name)', field: 'own' },
+  /* 78 */ { kind: 'if', file, line: 657, column: 12, text: 'Some(h) == place()' },
+  /* 79 */ { kind: 'assign', file, line: 657, column: 33, text: 'own := forgotten(own, name)', field: 'own' },
+  /* 80 */ { kind: 'assign', file, line: 660, column: 9, text: 'replica.cluster.cib.nodes[h] := departed(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 81 */ { kind: 'when', file, line: 661, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 82 */ { kind: 'assign', file, line: 662, column: 9, text: 'released := true', field: 'released' },
+  /* 83 */ { kind: 'assign', file, line: 243, column: 26, text: 'inherited := probes', field: 'inherited' },
+  /* 84 */ { kind: 'assign', file, line: 244, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
+  /* 85 */ { kind: 'assign', file, line: 251, column: 5, text: 'members := {}', field: 'members' },
+  /* 86 */ { kind: 'assign', file, line: 255, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 87 */ { kind: 'assign', file, line: 256, column: 5, text: 'members := all', field: 'members' },
+  /* 88 */ { kind: 'when', file, line: 266, column: 10, text: 'members != {}', reason: 'the ring has ended' },
+  /* 89 */ { kind: 'if', file, line: 268, column: 8, text: 'since == 0 and size(members) > 1' },
+  /* 90 */ { kind: 'assign', file, line: 268, column: 43, text: 'since := ring.seq', field: 'since' },
+  /* 91 */ { kind: 'assign', file, line: 269, column: 5, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
+  /* 92 */ { kind: 'assign', file, line: 271, column: 7, text: 'replica.cluster.cib.nodes[h] := down(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 93 */ { kind: 'assign', file, line: 273, column: 5, text: 'fenced := {}', field: 'fenced' },
+  /* 94 */ { kind: 'when', file, line: 306, column: 10, text: 'now != quorate', reason: 'it is as it was' },
+  /* 95 */ { kind: 'assign', file, line: 307, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 96 */ { kind: 'if', file, line: 308, column: 8, text: 'self in keys(reports)' },
+  /* 97 */ { kind: 'where', file, line: 313, column: 36, text: 'theirs == ring and from in members' },
+  /* 98 */ { kind: 'assign', file, line: 314, column: 9, text: 'reports[from] := report', field: 'reports' },
+  /* 99 */ { kind: 'if', file, line: 315, column: 12, text: 'from == self and report.quorate != quorate' },
+  /* 100 */ { kind: 'if', file, line: 316, column: 12, text: 'members subset keys(reports)' },
+  /* 101 */ { kind: 'where', file, line: 318, column: 28, text: 'from in keys(reports)' },
+  /* 102 */ { kind: 'assign', file, line: 318, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 103 */ { kind: 'where', file, line: 319, column: 30, text: 'from in keys(reports)' },
+  /* 104 */ { kind: 'assign', file, line: 319, column: 55, text: 'reports[from].own := after(reports[from].own, job, ending)', field: 'reports' },
+  /* 105 */ { kind: 'where', file, line: 320, column: 35, text: 'done and from in keys(reports)' },
+  /* 106 */ { kind: 'assign', file, line: 321, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
+  /* 107 */ { kind: 'if', file, line: 322, column: 12, text: 'from == self' },
+  /* 108 */ { kind: 'assign', file, line: 322, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 109 */ { kind: 'where', file, line: 382, column: 35, text: 'done' },
+  /* 110 */ { kind: 'where', file, line: 383, column: 34, text: 'done' },
+  /* 111 */ { kind: 'where', file, line: 385, column: 28, text: 'from in keys(reports)' },
+  /* 112 */ { kind: 'assign', file, line: 386, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 113 */ { kind: 'assign', file, line: 390, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
+  /* 114 */ { kind: 'if', file, line: 391, column: 12, text: 'inFlight(steps) == []' },
+  /* 115 */ { kind: 'assign', file, line: 391, column: 36, text: 'stale := true', field: 'stale' },
+  /* 116 */ { kind: 'assign', file, line: 394, column: 9, text: 'waits := false', field: 'waits' },
+  /* 117 */ { kind: 'assign', file, line: 395, column: 9, text: 'fresh := false', field: 'fresh' },
+  /* 118 */ { kind: 'when', file, line: 455, column: 10, text: 'self == min(members)', reason: 'the first member says it' },
+  /* 119 */ { kind: 'when', file, line: 461, column: 10, text: 'members != {} and self == min(members)', reason: 'the first member says it' },
+  /* 120 */ { kind: 'assign', file, line: 472, column: 9, text: 'own := forgotten(own, resource)', field: 'own' },
+  /* 121 */ { kind: 'assign', file, line: 474, column: 9, text: 'stale := true', field: 'stale' },
+  /* 122 */ { kind: 'where', file, line: 476, column: 33, text: 'node not in members' },
+  /* 123 */ { kind: 'if', file, line: 482, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 124 */ { kind: 'if', file, line: 493, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
+  /* 125 */ { kind: 'assign', file, line: 493, column: 49, text: 'stale := true', field: 'stale' },
+  /* 126 */ { kind: 'assign', file, line: 494, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
+  /* 127 */ { kind: 'if', file, line: 495, column: 8, text: 'phase == Acting' },
+  /* 128 */ { kind: 'if', file, line: 500, column: 8, text: 'phase == Acting' },
+  /* 129 */ { kind: 'when', file, line: 533, column: 10, text: 'order == Retire', reason: 'it is for replication' },
+  /* 130 */ { kind: 'if', file, line: 552, column: 8, text: 'phase == Acting and underWay()' },
+  /* 131 */ { kind: 'when', file, line: 561, column: 10, text: 'id == farewell', reason: 'it is for the host' },
+  /* 132 */ { kind: 'when', file, line: 672, column: 10, text: 'job.interval == 0 or isNews(own, job, ending)', reason: 'a recurring operation finds what it did before' },
+  /* 133 */ { kind: 'assign', file, line: 673, column: 5, text: 'own := after(own, job, ending)', field: 'own' },
+  /* 134 */ { kind: 'if', file, line: 679, column: 8, text: 'done and action != "on"' },
+  /* 135 */ { kind: 'assign', file, line: 679, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {
@@ -1902,6 +1953,7 @@ const rules: Rules<ControllerConfig, ControllerState> = {
     { name: 'fresh', shape: { kind: 'bool' }, durable: false },
     { name: 'since', shape: { kind: 'int' }, durable: false },
     { name: 'own', shape: OwnShape, durable: false },
+    { name: 'inherited', shape: { kind: 'map', key: JobShape, of: { kind: 'bool' } }, durable: false },
     { name: 'reports', shape: { kind: 'map', key: { kind: 'node' }, of: ReportShape }, durable: false },
     { name: 'fenced', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'released', shape: { kind: 'bool' }, durable: false },
@@ -1934,9 +1986,10 @@ const rules: Rules<ControllerConfig, ControllerState> = {
   draft: (before, write) => produce<ControllerState, Open<ControllerState>>(before, write),
 }
 
-/** spec/cluster.mu:180 */
+/** spec/cluster.mu:184 */
 export const Controller: Machine<ControllerConfig, ControllerState, {
-  hears: Loaded
+  hears: Inherited
+    | Loaded
     | Transitional
     | Regular
     | Synchronized
@@ -1951,14 +2004,14 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     | Answer
     | Finished
     | FencingOver,
-  emits: Serving
+  emits: Execute
+    | Serving
     | FencedAlive
     | Drain
     | RosterIs
     | FencingNeeded
     | TicketStopped
     | Planned
-    | Execute
     | CancelRecurring
     | Ask
     | FirstCib
@@ -1970,7 +2023,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster',
-  hash: 'f8b43c936d31fd191c5aa901ca5779d1a4a60a26c3863cd24563c7321fa473a5',
+  hash: '0013ec754a229bcc5b22f52466f4aa862c73f80874f600eb54389e69d21b9f0c',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,
@@ -1980,6 +2033,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   ],
   receives: [],
   hears: [
+    InheritedShape,
     LoadedShape,
     TransitionalShape,
     RegularShape,
@@ -1998,6 +2052,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   ],
   sends: [],
   emits: [
+    ExecuteShape,
     ServingShape,
     FencedAliveShape,
     DrainShape,
@@ -2005,7 +2060,6 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     FencingNeededShape,
     TicketStoppedShape,
     PlannedShape,
-    ExecuteShape,
     CancelRecurringShape,
     AskShape,
     FirstCibShape,

@@ -18,6 +18,8 @@ use cluster/outcomes: Job,
   ownOf,
   isNews,
   isProbe,
+  isConfigured,
+  sameResource,
   marked,
   unfenced,
   failed,
@@ -34,7 +36,7 @@ use cluster/peers: Absence, absenceOf, accounted, activeIn, departed, down, pres
 use cluster/recovery: Notice
 use cluster/revisions: Revision
 use cluster/roster: rosterOf
-use cluster/steps: Step, canonicalSteps, carriedOver, decided, fencingIn, hostOf, inFlight, ready
+use cluster/steps: Step, canonicalSteps, carriedOver, decided, fencingIn, hostOf, inFlight, promotingAfterProbes, ready
 use cluster/ticket-loss: assumingActive, overdue, urgentSteps, vacated
 use nodelist: Snapshot, ShareNodelist, NodelistShared, RosterIs
 
@@ -120,6 +122,8 @@ signal Run(job: Job, notice: Notice?)
 signal Ended(job: Job, ending: Ending)
 /// Before a stop has ended: its agent asks for settling stops.
 signal Settles(job: Job)
+/// At the start: probes for what the last daemon may have left active; with true, under other parameters than the stored CIB has.
+signal Inherited(probes: map<Job, bool>)
 /// A request, with a number above 0. It is `done` when all members have applied it, and is repeated on each new ring until it is answered
 /// or withdrawn.
 signal Ask(id: int, order: Order)
@@ -147,7 +151,7 @@ signal Obey(order: Order, from: Node)
 signal TicketsAre(tickets: map<text, bool>)
 /// To the fence scheduler: all fencing that the transition waits for.
 signal FencingNeeded(requests: map<Node, Request>)
-/// With the executor. `host` is this node in the transition, `action` one of its actions. `cluster` is what it was computed
+/// With the executor. `host` is this node in the transition, `action` one of its actions, or -1 for an inherited probe. `cluster` is what it was computed
 /// from: another configuration may follow in the same step.
 signal Planned(transition: Transition, host: int, cluster: Cluster)
 signal Execute(job: Job, action: int)
@@ -201,6 +205,7 @@ machine Controller {
     fresh: bool = true
     since: int = 0
     own: Own = untouched
+    inherited: map<Job, bool> = {}
     reports: map<Node, Report> = {}
     /// Nodes that this one has fenced, until all members know.
     fenced: set<Node> = {}
@@ -235,6 +240,7 @@ machine Controller {
   ): Own = ended(before, job, ending, truth(settings(), "start-failure-is-fatal", true))
 
   on start { emit FirstCib(cluster: config.initial) }
+  on Inherited(probes) { inherited := probes }
   on Loaded(cluster) { replica.cluster := cluster }
 
   // ---------------------------------------------------------------- a new ring
@@ -258,6 +264,7 @@ machine Controller {
   on Synchronized(cluster, changed) {
     configure(cluster, changed)
     when members != {} else "the ring has ended"
+    probeInherited()
     if since == 0 and size(members) > 1 { since := ring.seq }
     seen := seen + { n: ring.seq for n in members }
     for n, h in cluster.hosts & fenced {
@@ -283,6 +290,18 @@ machine Controller {
     )
     emit Announce(word: Brings(ring, report: report))
   }
+
+  /// The scheduler probes what is configured, as it is configured now. It would miss what was removed or changed while no daemon ran.
+  routine probeInherited() {
+    for job, changed in inherited {
+      if changed or not isConfigured(job, replica.cluster.cib) {
+        inherited := inherited - { job }
+        own := outdated(begun(own, job), { job.name })
+        emit Execute(job, action: -1)
+      }
+    }
+  }
+
   on QuorumChanged(quorate: now) {
     when now != quorate else "it is as it was"
     quorate := now
@@ -484,6 +503,7 @@ machine Controller {
   /// Another configuration under the present status. It may have other nodes, or have them in other places.
   routine configure(given: Cluster, changed: set<text>) {
     own := outdated(own, changed)
+    inherited := { job: was or job.name in changed for job, was in inherited }
     let before = replica.cluster
     var cib = given.cib with {
       now: before.cib.now,
@@ -583,7 +603,7 @@ machine Controller {
     partial := underWay()
     stale := false
     let transition = decided(if partial then assumingActive(cib) else cib)
-    let all = canonicalSteps(transition)
+    let all = promotingAfterProbes(canonicalSteps(transition))
     steps := if partial then urgentSteps(all, steps, cib) else all
     delays := { a.host ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }
     for ticket, done in vacant {
@@ -619,6 +639,7 @@ machine Controller {
         learn(h, begun(known(h), job))
         when Some(h) == place() else "another node runs it"
         own := begun(own, job)
+        inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }
         emit Execute(job, action: step.action)
       }
       Ends(h, job) => {

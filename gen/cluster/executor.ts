@@ -336,7 +336,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: 'b445fad69490b35a8509269b99178c1c7f611138eed13337f54adb7e6ade4189',
+  hash: '19bb5115077d5b25307ea80cbd0c55975ad12cd5aae4e8fd4e23adda4992fb21',
   config: settings.fields,
   phases: [],
   state: rules.state,

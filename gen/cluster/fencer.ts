@@ -557,7 +557,7 @@ export const Fencer: Machine<FencerConfig, FencerState, {
   kind: 'machine',
   name: 'Fencer',
   module: 'cluster/fencer',
-  hash: '7c5d963adcec053f1e15d9fdb93b32a6a01c17f3b1a5462d5a6935b812c27056',
+  hash: 'f9f21e04eec7def5d023e6a4877325d8de5b605f8c3a12394fb7609a3ba00e0a',
   config: settings.fields,
   phases: [],
   state: rules.state,

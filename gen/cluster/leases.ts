@@ -382,7 +382,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: 'ae6d645b02577a87b114d37baba65ba4c90d1968b0fa5867395ae4a4f332e7d2',
+  hash: '5c3ad5bae6d9dc219dd4fbe671ea73d0f0f98926796d58ff5a1d5a128880739a',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -4,6 +4,7 @@ import { alter, among, append, concat, first, given, has, keysOf, last, size, so
 import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedSet, maker, mapOf, setOf } from '../../src/core/value.ts'
 import {
+  type Cib,
   type Failures,
   FailuresShape,
   type History,
@@ -136,9 +137,16 @@ export function isProbe(job: Job): boolean {
   return job.task === 'monitor' && job.interval === 0
 }
 
+/** spec/cluster/outcomes.mu:44 */
+export function isConfigured(job: Job, cib: Cib): boolean {
+  return cib.resources.items.some(
+    r => r.name === job.name && r.class === job.class && r.provider === job.provider && r.type === job.type
+  )
+}
+
 /**
  * A probe asks what is there, so no clear answer is wrong. Agents may say that a resource works, but not well.
- * (spec/cluster/outcomes.mu:45)
+ * (spec/cluster/outcomes.mu:52)
  */
 export function failed(job: Job, ending: Ending): boolean {
   const code: number = ending.code === 190 ? 0 : ending.code === 191 ? 8 : ending.code
@@ -146,7 +154,7 @@ export function failed(job: Job, ending: Ending): boolean {
   return ending.status !== 0 || code !== job.expected && !answered
 }
 
-/** spec/cluster/outcomes.mu:51 */
+/** spec/cluster/outcomes.mu:58 */
 export function outcome(job: Job, status: number, code: number, at2: number, latest: boolean): Outcome {
   return Outcome$({
     task: job.task,
@@ -165,13 +173,13 @@ export function outcome(job: Job, status: number, code: number, at2: number, lat
 
 /**
  * The latest of what happens once, and of each recurring operation; beside them the latest failure.
- * (spec/cluster/outcomes.mu:72)
+ * (spec/cluster/outcomes.mu:79)
  */
 export function replaces(o: Outcome, job: Job): boolean {
   return !o.latest && o.interval === job.interval && (job.interval === 0 || o.task === job.task)
 }
 
-/** spec/cluster/outcomes.mu:77 */
+/** spec/cluster/outcomes.mu:84 */
 export function withOutcomes(own: Own, job: Job, outcomes: List<Outcome>): Own {
   const others = new List<History>(own.histories.items.filter(h => !(h.name === job.name && h.number === job.number)))
   const mine = History$({
@@ -185,7 +193,7 @@ export function withOutcomes(own: Own, job: Job, outcomes: List<Outcome>): Own {
   return alter(own, { histories: new List<History>(sortBy(append(others, mine).items, h2 => [h2.name])) })
 }
 
-/** spec/cluster/outcomes.mu:90 */
+/** spec/cluster/outcomes.mu:97 */
 export function outcomesOf(own: Own, job: Job): List<Outcome> {
   const outcomes = first(
     new List<List<Outcome>>(
@@ -198,7 +206,7 @@ export function outcomesOf(own: Own, job: Job): List<Outcome> {
 
 /**
  * Of a recurring operation: its first run, and a failure. One that goes on failing until its resource is stopped has failed once.
- * (spec/cluster/outcomes.mu:101)
+ * (spec/cluster/outcomes.mu:108)
  */
 export function isNews(own: Own, job: Job, ending: Ending): boolean {
   const outcomes = outcomesOf(own, job)
@@ -209,7 +217,7 @@ export function isNews(own: Own, job: Job, ending: Ending): boolean {
 
 /**
  * A resource has its old parameters until it is stopped, whatever else is done to it. The scheduler does not compare those of a
- * demotion, so that is recorded as the start whose role it returns to. (spec/cluster/outcomes.mu:111)
+ * demotion, so that is recorded as the start whose role it returns to. (spec/cluster/outcomes.mu:118)
  */
 export function inheriting(own: Own, job: Job, now: Outcome): Outcome {
   const before2 = new List<Outcome>(
@@ -224,7 +232,7 @@ export function inheriting(own: Own, job: Job, now: Outcome): Outcome {
 
 /**
  * Notifications leave nothing behind. A stop or demotion cancels the monitors that have not answered yet.
- * (spec/cluster/outcomes.mu:121)
+ * (spec/cluster/outcomes.mu:128)
  */
 export function begun(own: Own, job: Job): Own {
   return job.task === 'notify'
@@ -245,7 +253,7 @@ export function begun(own: Own, job: Job): Own {
 
 /**
  * `fatal`: a failed start rules the node out at once, as a failed stop always does.
- * (spec/cluster/outcomes.mu:140)
+ * (spec/cluster/outcomes.mu:147)
  */
 export function ended(own: Own, job: Job, ending: Ending, fatal: boolean): Own {
   if (job.task === 'notify') {
@@ -258,6 +266,11 @@ export function ended(own: Own, job: Job, ending: Ending, fatal: boolean): Own {
     return own
   }
   const now = inheriting(own, job, outcome(job, ending.status, ending.code, ending.at, false))
+  if (isProbe(job) && now.parameters === 'Restarting' && !mayRun(List.of<Outcome>(now))) {
+    return alter(own, {
+      histories: new List<History>(own.histories.items.filter(h => h.name !== job.name || h.number !== job.number)),
+    })
+  }
   const others = new List<Outcome>(outcomesOf(own, job).items.filter(o2 => !replaces(o2, job)))
   if (!failed(job, ending)) {
     return withOutcomes(
@@ -276,7 +289,7 @@ export function ended(own: Own, job: Job, ending: Ending, fatal: boolean): Own {
   return isProbe(job) ? seen : counted(seen, job, ending.at, job.task === 'stop' || job.task === 'start' && fatal)
 }
 
-/** spec/cluster/outcomes.mu:162 */
+/** spec/cluster/outcomes.mu:173 */
 export function counted(own: Own, job: Job, at2: number, fatal: boolean): Own {
   const mine = first(new List<Failures>(own.failures.items.filter(f => f.name === job.name && f.number === job.number)))
   const before2: number = mine !== null ? mine.count : 0
@@ -287,7 +300,7 @@ export function counted(own: Own, job: Job, at2: number, fatal: boolean): Own {
   return alter(own, { failures: new List<Failures>(sortBy(append(others, now).items, f3 => [f3.name])) })
 }
 
-/** Its failures are forgiven; so is the last one that was kept. (spec/cluster/outcomes.mu:179) */
+/** Its failures are forgiven; so is the last one that was kept. (spec/cluster/outcomes.mu:190) */
 export function forgiven(own: Own, name2: string): Own {
   return alter(own, {
     failures: new List<Failures>(own.failures.items.filter(f => f.name !== name2)),
@@ -301,7 +314,7 @@ export function forgiven(own: Own, name2: string): Own {
 
 /**
  * What was done for these resources was done with other parameters than they have now.
- * (spec/cluster/outcomes.mu:191)
+ * (spec/cluster/outcomes.mu:202)
  */
 export function outdated(own: Own, names: SortedSet<string>): Own {
   return alter(own, {
@@ -315,7 +328,7 @@ export function outdated(own: Own, names: SortedSet<string>): Own {
   })
 }
 
-/** Nothing is known of a resource any more: whoever wants to know has to look. (spec/cluster/outcomes.mu:202) */
+/** Nothing is known of a resource any more: whoever wants to know has to look. (spec/cluster/outcomes.mu:213) */
 export function forgotten(own: Own, name2: string): Own {
   return alter(own, {
     failures: new List<Failures>(own.failures.items.filter(f => f.name !== name2)),
@@ -323,7 +336,7 @@ export function forgotten(own: Own, name2: string): Own {
   })
 }
 
-/** spec/cluster/outcomes.mu:210 */
+/** spec/cluster/outcomes.mu:221 */
 export function unwatched(own: Own, job: Job): Own {
   return withOutcomes(
     own,
@@ -332,7 +345,7 @@ export function unwatched(own: Own, job: Job): Own {
   )
 }
 
-/** With this attribute for as long as the node lives, or without it. (spec/cluster/outcomes.mu:220) */
+/** With this attribute for as long as the node lives, or without it. (spec/cluster/outcomes.mu:231) */
 export function marked(own: Own, name2: string, value: Value | null): Own {
   const others = new List<Block>(own.transient.items.filter(b => !has(keysOf(b.values), name2)))
   return alter(own, {
@@ -345,14 +358,14 @@ export function marked(own: Own, name2: string, value: Value | null): Own {
   })
 }
 
-/** Its devices have let it in, until it is fenced or starts anew. (spec/cluster/outcomes.mu:231) */
+/** Its devices have let it in, until it is fenced or starts anew. (spec/cluster/outcomes.mu:242) */
 export function unfenced(own: Own): Own {
   return marked(own, '#node-unfenced', raised)
 }
 
 /**
  * Whether it runs, by the last thing that was heard of it. A stop that has not ended, or failed, may leave it running.
- * (spec/cluster/outcomes.mu:242)
+ * (spec/cluster/outcomes.mu:253)
  */
 export function runs(outcomes: List<Outcome>): boolean {
   const o = last(new List<Outcome>(outcomes.items.filter(o2 => !o2.latest && o2.interval === 0)))
@@ -362,7 +375,7 @@ export function runs(outcomes: List<Outcome>): boolean {
     : o.task === 'monitor' ? o.code === 0 || o.code === 8 : o.task !== 'stop' || o.code !== 0
 }
 
-/** Whether something is under way. (spec/cluster/outcomes.mu:251) */
+/** Whether something is under way. (spec/cluster/outcomes.mu:262) */
 export function busy(node: NodeEntry): boolean {
   const p = node.peer
   if (p !== null) return p.online > 0 && p.histories.items.some(h => h.outcomes.items.some(o => o.status === -1))
@@ -371,7 +384,7 @@ export function busy(node: NodeEntry): boolean {
 
 /**
  * Whether it runs, or an operation that failed or has not ended may have left it running.
- * (spec/cluster/outcomes.mu:257)
+ * (spec/cluster/outcomes.mu:268)
  */
 export function mayRun(outcomes: List<Outcome>): boolean {
   const o = last(new List<Outcome>(outcomes.items.filter(o2 => !o2.latest && o2.interval === 0)))

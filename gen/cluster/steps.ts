@@ -10,6 +10,7 @@ import {
   has,
   indices,
   keysOf,
+  mapValues,
   meets,
   pairs,
   put,
@@ -21,7 +22,7 @@ import {
 import { partialOps } from '../../src/core/partial.ts'
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, setOf } from '../../src/core/value.ts'
-import { type Job, JobShape } from '../cluster/outcomes.ts'
+import { type Job, JobShape, isProbe } from '../cluster/outcomes.ts'
 import type { Cib, ResourceEntry } from '../policy/cib.ts'
 import { valuesOf_ } from '../policy/failures.ts'
 import { type Transition, schedule } from '../policy/graph.ts'
@@ -268,7 +269,33 @@ export function inFlight(steps: SortedMap<number, Step>): List<Step> {
   return new List<Step>(steps.values.filter(s => s.begun && s.deed.kind === 'Runs'))
 }
 
-/** By host, the action of the fencing that has begun. (spec/cluster/steps.mu:102) */
+/**
+ * The scheduler orders starts behind probes, but not the promotion of an instance that runs already. A probe may find another one
+ * promoted, on a node whose daemon has restarted. (spec/cluster/steps.mu:103)
+ */
+export function promotingAfterProbes(steps: SortedMap<number, Step>): SortedMap<number, Step> {
+  return mapValues(
+    steps,
+    s => given(
+      s.deed,
+      it =>
+        it.kind === 'Runs' && it.job.task === 'promote'
+          ? alter(s, { after: union(s.after, probesOf(steps, it.job.name)) })
+          : s,
+    ),
+  )
+}
+
+/** spec/cluster/steps.mu:110 */
+export function probesOf(steps: SortedMap<number, Step>, name2: string): SortedSet<number> {
+  return setOf<number>(
+    pairs(steps).filter(
+      ([id, s]) => given(s.deed, it => it.kind === 'Runs' ? it.job.name === name2 && isProbe(it.job) : false)
+    ).map(([id, s]) => id),
+  )
+}
+
+/** By host, the action of the fencing that has begun. (spec/cluster/steps.mu:120) */
 export function fencingIn(steps: SortedMap<number, Step>): SortedMap<number, string> {
   let actions: SortedMap<number, string> = emptyMap<number, string>()
   for (const step of steps.values) {
@@ -292,7 +319,7 @@ export function fencingIn(steps: SortedMap<number, Step>): SortedMap<number, str
 
 /**
  * A node leaves only when it has done its probes: they may find something to stop.
- * (spec/cluster/steps.mu:114)
+ * (spec/cluster/steps.mu:132)
  */
 export function ready(steps: SortedMap<number, Step>): List<number> {
   return new List<number>(
@@ -312,7 +339,7 @@ export function ready(steps: SortedMap<number, Step>): List<number> {
 
 /**
  * Nodes cannot hand each other a resource that runs: it is stopped, and started elsewhere.
- * (spec/cluster/steps.mu:126)
+ * (spec/cluster/steps.mu:144)
  */
 export function withoutMigration(given2: Cib): Cib {
   return alter(given2, {
@@ -323,12 +350,12 @@ export function withoutMigration(given2: Cib): Cib {
   })
 }
 
-/** spec/cluster/steps.mu:132 */
+/** spec/cluster/steps.mu:150 */
 export function stopping(b: Block): Block {
   return alter(b, { values: dropKeys(b.values, setOf<string>(['allow-migrate'])) })
 }
 
-/** spec/cluster/steps.mu:134 */
+/** spec/cluster/steps.mu:152 */
 export function deedOf(work: Work_, action: Action): Deed {
   if (action.pseudo) {
     return Passes$({ kind: 'Passes' })
@@ -343,19 +370,19 @@ export function deedOf(work: Work_, action: Action): Deed {
   if (task === 'ClearFailures') return Forgives$({
     kind: 'Forgives',
     host: h,
-    name: itemAt(work.resources, r, '145:50').name,
+    name: itemAt(work.resources, r, '163:50').name,
   })
-  if (task === 'Delete') return Forgets$({ kind: 'Forgets', host: h, name: itemAt(work.resources, r, '146:42').name })
+  if (task === 'Delete') return Forgets$({ kind: 'Forgets', host: h, name: itemAt(work.resources, r, '164:42').name })
   if (task === 'ClearHistory') return Forgets$({
     kind: 'Forgets',
     host: h,
-    name: itemAt(work.resources, r, '147:48').name,
+    name: itemAt(work.resources, r, '165:48').name,
   })
   if (task === 'Cancel') return Ends$({ kind: 'Ends', host: h, job: jobOf(work, r, 'monitor', action.key) })
   return Runs$({ kind: 'Runs', host: h, job: jobOf(work, r, called(task), action.key) })
 }
 
-/** As agents call it. (spec/cluster/steps.mu:156) */
+/** As agents call it. (spec/cluster/steps.mu:174) */
 export function called(task: Task): string {
   if (task === 'Start') return 'start'
   if (task === 'Stop') return 'stop'
@@ -368,10 +395,10 @@ export function called(task: Task): string {
   return 'monitor'
 }
 
-/** spec/cluster/steps.mu:170 */
+/** spec/cluster/steps.mu:188 */
 export function jobOf(work: Work_, r: number, task: string, key: Key): Job {
-  const resource = itemAt(work.resources, r, '171:18')
-  const entry = itemAt(work.cib.resources, resource.entry, '172:15')
+  const resource = itemAt(work.resources, r, '189:18')
+  const entry = itemAt(work.cib.resources, resource.entry, '190:15')
   const asked = time(valuesOf_(work, r, task, key.interval), 'timeout', patience)
   return Job$({
     name: resource.name,
@@ -387,7 +414,7 @@ export function jobOf(work: Work_, r: number, task: string, key: Key): Job {
   })
 }
 
-/** The exit code of a monitor when all is well: of a probe that nothing runs. (spec/cluster/steps.mu:189) */
+/** The exit code of a monitor when all is well: of a probe that nothing runs. (spec/cluster/steps.mu:207) */
 export function watched(resource: Resource, interval: number): number {
   if (interval === 0) {
     return 7

@@ -11,7 +11,7 @@ import type { Block, Rule, Value } from '../policy/values.ts'
 /** Small CIBs for the controller's models. */
 
 const file = 'spec/models/cluster-cibs.mu'
-const { itemAt } = partialOps(file)
+const { itemAt, replaceAt } = partialOps(file)
 
 const Known$ = maker<Rule>('kind', 'holds')
 const Value$ = maker<Value>('text', 'truth', 'score', 'ms', 'number', 'thousandths')
@@ -195,4 +195,25 @@ export function withDisabled(given2: Cluster, device: string): Cluster {
     meta: set(mapOf<string, Value>([['target-role', value('stopped', null, null)]])),
   })
   return alter(given2, { cib: alter(given2.cib, { resources: append(given2.cib.resources, entry) }) })
+}
+
+/** spec/models/cluster-cibs.mu:119 */
+export function inMaintenance(given2: Cluster, host: number): Cluster {
+  let changed: Cluster = given2
+  changed = alter(changed, {
+    cib: alter(changed.cib, {
+      nodes: replaceAt(
+        changed.cib.nodes,
+        host,
+        alter(itemAt(changed.cib.nodes, host, '121:3'), {
+          permanent: concat(
+            set(mapOf<string, Value>([['maintenance', value('true', true, null)]])),
+            itemAt(given2.cib.nodes, host, '122:63').permanent,
+          ),
+        }),
+        '121:3',
+      ),
+    }),
+  })
+  return changed
 }

@@ -53,6 +53,8 @@ import {
   ClusterShape,
   type Ended,
   EndedShape,
+  type Inherited,
+  InheritedShape,
   type Order,
   type Reconfigured,
   ReconfiguredShape,
@@ -106,84 +108,84 @@ import { type QuorumChanged, QuorumChangedShape } from '../votequorum.ts'
 const file = 'spec/models/cluster-world.mu'
 const { int, itemAt, min, round, valueAt } = partialOps(file)
 
-/** spec/models/cluster-world.mu:17 */
+/** spec/models/cluster-world.mu:28 */
 export type Said = Rec & { readonly word: CibWord; readonly from: NodeId }
 
-/** spec/models/cluster-world.mu:19 */
+/** spec/models/cluster-world.mu:30 */
 export type Carry = Rec & { readonly kind: 'Carry'; readonly ring: Ring; readonly word: CibWord }
 
-/** spec/models/cluster-world.mu:20 */
+/** spec/models/cluster-world.mu:31 */
 export type Ordered = Rec & { readonly kind: 'Ordered'; readonly words: List<Said> }
 
-/** spec/models/cluster-world.mu:21 */
+/** spec/models/cluster-world.mu:32 */
 export type Formed = Rec & { readonly kind: 'Formed'; readonly ring: Ring; readonly members: SortedSet<NodeId> }
 
-/** spec/models/cluster-world.mu:22 */
+/** spec/models/cluster-world.mu:33 */
 export type Here = Rec & { readonly kind: 'Here' }
 
 /**
  * `boots` tells a daemon whether its machine was off since the last one ran.
- * (spec/models/cluster-world.mu:24)
+ * (spec/models/cluster-world.mu:35)
  */
 export type Welcome = Rec & { readonly kind: 'Welcome'; readonly boots: number }
 
-/** spec/models/cluster-world.mu:25 */
+/** spec/models/cluster-world.mu:36 */
 export type Switch = Rec & { readonly kind: 'Switch'; readonly node: NodeId }
 
-/** spec/models/cluster-world.mu:26 */
+/** spec/models/cluster-world.mu:37 */
 export type Switched = Rec & { readonly kind: 'Switched'; readonly node: NodeId }
 
-/** spec/models/cluster-world.mu:27 */
+/** spec/models/cluster-world.mu:38 */
 export type KillDaemon = Rec & { readonly kind: 'KillDaemon' }
 
-/** spec/models/cluster-world.mu:29 */
+/** spec/models/cluster-world.mu:40 */
 export type Gone = Rec & { readonly kind: 'Gone'; readonly peer: NodeId }
 
-/** spec/models/cluster-world.mu:30 */
+/** spec/models/cluster-world.mu:41 */
 export type Booted = Rec & { readonly kind: 'Booted'; readonly boots: number }
 
-/** The daemon of this node ends. (spec/models/cluster-world.mu:32) */
+/** The daemon of this node ends. (spec/models/cluster-world.mu:43) */
 export type Dark = Rec & { readonly kind: 'Dark' }
 
 /**
  * Faults at the ring: a node is cut off; the same while its next message has reached only itself; the network heals; a machine loses
- * its power; all daemons are killed. (spec/models/cluster-world.mu:36)
+ * its power; all daemons are killed. (spec/models/cluster-world.mu:47)
  */
 export type Part = Rec & { readonly kind: 'Part'; readonly alone: NodeId }
 
-/** spec/models/cluster-world.mu:37 */
+/** spec/models/cluster-world.mu:48 */
 export type Tear = Rec & { readonly kind: 'Tear'; readonly alone: NodeId }
 
-/** spec/models/cluster-world.mu:38 */
+/** spec/models/cluster-world.mu:49 */
 export type Mend = Rec & { readonly kind: 'Mend' }
 
-/** spec/models/cluster-world.mu:39 */
+/** spec/models/cluster-world.mu:50 */
 export type Unplug = Rec & { readonly kind: 'Unplug'; readonly node: NodeId }
 
-/** spec/models/cluster-world.mu:40 */
+/** spec/models/cluster-world.mu:51 */
 export type KillAll = Rec & { readonly kind: 'KillAll' }
 
 /**
  * Faults at a node: the daemon is killed; the same, and its disk is blank or has the last but one configuration; the resource dies;
- * the next operation fails; those in flight fail now. (spec/models/cluster-world.mu:43)
+ * the next operation fails; those in flight fail now. (spec/models/cluster-world.mu:54)
  */
 export type Kill = Rec & { readonly kind: 'Kill' }
 
-/** spec/models/cluster-world.mu:44 */
+/** spec/models/cluster-world.mu:55 */
 export type LoseDisk = Rec & { readonly kind: 'LoseDisk'; readonly blank: boolean }
 
-/** spec/models/cluster-world.mu:45 */
+/** spec/models/cluster-world.mu:56 */
 export type Die = Rec & { readonly kind: 'Die' }
 
-/** spec/models/cluster-world.mu:46 */
+/** spec/models/cluster-world.mu:57 */
 export type Fail = Rec & { readonly kind: 'Fail' }
 
-/** spec/models/cluster-world.mu:47 */
+/** spec/models/cluster-world.mu:58 */
 export type Break = Rec & { readonly kind: 'Break' }
 
 /**
  * What an operator may ask for at a node. `Redefine` changes the parameters of `web`, and `Lenient` turns `start-failure-is-fatal` off.
- * (spec/models/cluster-world.mu:50)
+ * (spec/models/cluster-world.mu:61)
  */
 export type Wish =
   | 'Replace'
@@ -198,10 +200,10 @@ export type Wish =
   | 'Lease'
   | 'Revoke'
 
-/** spec/models/cluster-world.mu:51 */
+/** spec/models/cluster-world.mu:62 */
 export type Command = Rec & { readonly kind: 'Command'; readonly wish: Wish }
 
-/** Two operations of one resource at once. (spec/models/cluster-world.mu:366) */
+/** Two operations of one resource at once. (spec/models/cluster-world.mu:398) */
 export type Twice = Rec & { readonly kind: 'Twice' }
 
 export const SaidShape: RecordShape = {
@@ -344,6 +346,18 @@ const Device$ = maker<Device>('name', 'check', 'listed', 'actions', 'elsewhere',
 const Level$ = maker<Level>('index', 'selector', 'byName', 'devices')
 const Topology$ = maker<Topology>('levels', 'devices')
 const Role$ = maker<Role>('resource', 'promoted')
+const Job$ = maker<Job>(
+  'name',
+  'number',
+  'class',
+  'provider',
+  'type',
+  'task',
+  'interval',
+  'timeout',
+  'expected',
+  'notifies',
+)
 const PoweredOn$ = maker<PoweredOn>('kind', 'machine')
 const Welcome$ = maker<Welcome>('kind', 'boots')
 const KillDaemon$ = maker<KillDaemon>('kind')
@@ -369,6 +383,7 @@ const Dark$ = maker<Dark>('kind')
 const CibLoaded$ = maker<CibLoaded>('kind', 'stored')
 const Kill$ = maker<Kill>('kind')
 const takes$ = maker<Named>('kind')
+const Inherited$ = maker<Inherited>('kind', 'probes')
 const Ending$ = maker<Ending>('status', 'code', 'at')
 const Ended$ = maker<Ended>('kind', 'job', 'ending')
 const Twice$ = maker<Twice>('kind')
@@ -414,9 +429,22 @@ export const web: Role = Role$({ resource: 'web', promoted: false })
 
 export const primary: Role = alter(web, { promoted: true })
 
+export const probe: Job = Job$({
+  name: 'web',
+  number: null,
+  class: 'ocf',
+  provider: 'muster',
+  type: 'Trial',
+  task: 'monitor',
+  interval: 0,
+  timeout: 20000,
+  expected: 7,
+  notifies: null,
+})
+
 /**
  * Every member sends these once, and their order does not matter: a whole round is one step.
- * (spec/models/cluster-world.mu:54)
+ * (spec/models/cluster-world.mu:65)
  */
 export function isRound(word: CibWord): boolean {
   return word.kind === 'Offers' || word.kind === 'Brings' || word.kind === 'Applied'
@@ -488,19 +516,19 @@ function reactOfRoom(name: string): Reaction<RoomWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/cluster-world.mu:73 */
+/** spec/models/cluster-world.mu:84 */
 function onHere(x: RoomWork, peer: NodeId): void {
   const { state } = x
   if (x.asked(12, has(state.off, peer))) {
     state.off = x.wrote(13, without(state.off, setOf<NodeId>([peer])))
-    state.boots = x.wrote(14, put(state.boots, peer, int((get(state.boots, peer) ?? 0) + 1, '76:22')))
+    state.boots = x.wrote(14, put(state.boots, peer, int((get(state.boots, peer) ?? 0) + 1, '87:22')))
     x.emit(PoweredOn$({ kind: 'PoweredOn', machine: peer }))
   }
   x.send(Welcome$({ kind: 'Welcome', boots: get(state.boots, peer) ?? 0 }), peer)
   form(x, union(keysOf(state.rings), setOf<NodeId>([peer])))
 }
 
-/** spec/models/cluster-world.mu:82 */
+/** spec/models/cluster-world.mu:93 */
 function onGone(x: RoomWork, { peer }: Gone): void {
   const { state } = x
   state.dying = x.wrote(15, without(state.dying, setOf<NodeId>([peer])))
@@ -512,18 +540,18 @@ function onGone(x: RoomWork, { peer }: Gone): void {
   }
 }
 
-/** spec/models/cluster-world.mu:87 */
+/** spec/models/cluster-world.mu:98 */
 function onPart(x: RoomWork, { alone }: Part): void {
   part(x, alone)
 }
 
-/** spec/models/cluster-world.mu:88 */
+/** spec/models/cluster-world.mu:99 */
 function onTear(x: RoomWork, { alone }: Tear): void {
   const { state } = x
   state.torn = x.wrote(18, setOf<NodeId>([alone]))
 }
 
-/** spec/models/cluster-world.mu:89 */
+/** spec/models/cluster-world.mu:100 */
 function onMend(x: RoomWork): void {
   const { state } = x
   // it is whole
@@ -531,14 +559,14 @@ function onMend(x: RoomWork): void {
     19,
     keysOf(state.rings).items.some(
       a => keysOf(state.rings).items.some(
-        b => !same(valueAt(state.rings, a, '90:38'), valueAt(state.rings, b, '90:50'))
+        b => !same(valueAt(state.rings, a, '101:38'), valueAt(state.rings, b, '101:50'))
       )
     ),
   )) return x.refuse(19)
   form(x, keysOf(state.rings))
 }
 
-/** spec/models/cluster-world.mu:93 */
+/** spec/models/cluster-world.mu:104 */
 function onKillAll(x: RoomWork): void {
   const { state } = x
   // one ring at a time
@@ -546,7 +574,7 @@ function onKillAll(x: RoomWork): void {
     20,
     keysOf(state.rings).items.every(
       a => keysOf(state.rings).items.every(
-        b => same(valueAt(state.rings, a, '94:38'), valueAt(state.rings, b, '94:50'))
+        b => same(valueAt(state.rings, a, '105:38'), valueAt(state.rings, b, '105:50'))
       )
     ),
   )) return x.refuse(20)
@@ -556,17 +584,17 @@ function onKillAll(x: RoomWork): void {
   state.rounds = x.wrote(23, emptyMap<NodeId, List<CibWord>>())
 }
 
-/** spec/models/cluster-world.mu:100 */
+/** spec/models/cluster-world.mu:111 */
 function onSwitch(x: RoomWork, { node }: Switch, peer: NodeId): void {
   switchOfRoom(x, node, setOf<NodeId>([peer]))
 }
 
-/** spec/models/cluster-world.mu:101 */
+/** spec/models/cluster-world.mu:112 */
 function onUnplug(x: RoomWork, { node }: Unplug): void {
   switchOfRoom(x, node, emptySet<NodeId>())
 }
 
-/** spec/models/cluster-world.mu:139 */
+/** spec/models/cluster-world.mu:150 */
 function onCarry(x: RoomWork, { ring, word }: Carry, peer: NodeId): void {
   const { state } = x
   // too late: the next ring synchronises again
@@ -575,12 +603,12 @@ function onCarry(x: RoomWork, { ring, word }: Carry, peer: NodeId): void {
   state.rounds = x.wrote(25, put(state.rounds, peer, append(get(state.rounds, peer) ?? List.of<CibWord>(), word)))
   let words: List<Said> = List.of<Said>()
   for (let turn = 0; x.asked(26, size(due(x, view)) !== 0); turn++) {
-    round(turn, 100, '144:5')
+    round(turn, 100, '155:5')
     const senders = due(x, view)
     words = concat(
       words,
       new List<Said>(
-        senders.items.map(n => Said$({ word: itemAt(valueAt(state.rounds, n, '146:36'), 0, '146:36'), from: n })),
+        senders.items.map(n => Said$({ word: itemAt(valueAt(state.rounds, n, '157:36'), 0, '157:36'), from: n })),
       ),
     )
     state.rounds = x.wrote(
@@ -588,8 +616,8 @@ function onCarry(x: RoomWork, { ring, word }: Carry, peer: NodeId): void {
       merge(
         dropKeys(state.rounds, senders),
         mapOf<NodeId, List<CibWord>>(
-          senders.items.filter(n2 => size(valueAt(state.rounds, n2, '147:88')) > 1).map(
-            n2 => [n2, drop(valueAt(state.rounds, n2, '147:46'), 1)] as const
+          senders.items.filter(n2 => size(valueAt(state.rounds, n2, '158:88')) > 1).map(
+            n2 => [n2, drop(valueAt(state.rounds, n2, '158:46'), 1)] as const
           ),
         ),
       ),
@@ -605,7 +633,7 @@ function onCarry(x: RoomWork, { ring, word }: Carry, peer: NodeId): void {
   }
 }
 
-/** spec/models/cluster-world.mu:103 */
+/** spec/models/cluster-world.mu:114 */
 function switchOfRoom(x: RoomWork, node: NodeId, fencers: SortedSet<NodeId>): void {
   const { state } = x
   const pending = has(union(keysOf(state.switched), state.dying), node)
@@ -621,16 +649,16 @@ function switchOfRoom(x: RoomWork, node: NodeId, fencers: SortedSet<NodeId>): vo
   }
 }
 
-/** spec/models/cluster-world.mu:113 */
+/** spec/models/cluster-world.mu:124 */
 function darken(x: RoomWork, node: NodeId): void {
   const { state } = x
   state.off = x.wrote(3, union(state.off, setOf<NodeId>([node])))
   x.emit(PoweredOff$({ kind: 'PoweredOff', machine: node }))
-  x.send(Switched$({ kind: 'Switched', node }), intersect(valueAt(state.switched, node, '116:28'), keysOf(state.rings)))
+  x.send(Switched$({ kind: 'Switched', node }), intersect(valueAt(state.switched, node, '127:28'), keysOf(state.rings)))
   state.switched = x.wrote(4, dropKeys(state.switched, setOf<NodeId>([node])))
 }
 
-/** spec/models/cluster-world.mu:120 */
+/** spec/models/cluster-world.mu:131 */
 function part(x: RoomWork, alone: NodeId): void {
   const { state } = x
   if (!x.asked(5, has(keysOf(state.rings), alone) && size(peersOf(x, alone)) > 1)) return // there is nobody else
@@ -638,7 +666,7 @@ function part(x: RoomWork, alone: NodeId): void {
   form(x, setOf<NodeId>([alone]))
 }
 
-/** spec/models/cluster-world.mu:125 */
+/** spec/models/cluster-world.mu:136 */
 function withoutOfRoom(x: RoomWork, node: NodeId): void {
   const { state } = x
   const others = without(peersOf(x, node), setOf<NodeId>([node]))
@@ -649,27 +677,27 @@ function withoutOfRoom(x: RoomWork, node: NodeId): void {
   }
 }
 
-/** spec/models/cluster-world.mu:131 */
+/** spec/models/cluster-world.mu:142 */
 function form(x: RoomWork, view: SortedSet<NodeId>): void {
   const { state } = x
-  state.highest = x.wrote(9, int(state.highest + 1, '132:16'))
-  const ring = Ring$({ rep: min(view, '133:26'), seq: state.highest })
+  state.highest = x.wrote(9, int(state.highest + 1, '143:16'))
+  const ring = Ring$({ rep: min(view, '144:26'), seq: state.highest })
   x.send(Formed$({ kind: 'Formed', ring, members: view }), view)
   state.rings = x.wrote(10, merge(state.rings, mapOf<NodeId, Ring>(view.items.map(n => [n, ring] as const))))
   state.rounds = x.wrote(11, dropKeys(state.rounds, view))
 }
 
-/** spec/models/cluster-world.mu:71 */
+/** spec/models/cluster-world.mu:82 */
 function peersOf({ state }: RoomReading, node: NodeId): SortedSet<NodeId> {
   return setOf<NodeId>(
-    pairs(state.rings).filter(([n, r]) => same(r, valueAt(state.rings, node, '71:72'))).map(([n, r]) => n),
+    pairs(state.rings).filter(([n, r]) => same(r, valueAt(state.rings, node, '82:72'))).map(([n, r]) => n),
   )
 }
 
-/** spec/models/cluster-world.mu:158 */
+/** spec/models/cluster-world.mu:169 */
 function due({ state }: RoomReading, view: SortedSet<NodeId>): SortedSet<NodeId> {
   const free = setOf<NodeId>(
-    pairs(keepKeys(state.rounds, view)).filter(([n, queue]) => !isRound(itemAt(queue, 0, '159:68'))).map(
+    pairs(keepKeys(state.rounds, view)).filter(([n, queue]) => !isRound(itemAt(queue, 0, '170:68'))).map(
       ([n, queue]) => n
     ),
   )
@@ -683,37 +711,37 @@ const settingsOfRoom: Settings<RoomConfig> = {
 }
 
 const sitesOfRoom: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 105, column: 5, text: 'switched[node] := (get(switched, node) ?? {}) + fencers', field: 'switched' },
-  /* 1 */ { kind: 'if', file, line: 106, column: 8, text: 'node in keys(rings)' },
-  /* 2 */ { kind: 'if', file, line: 109, column: 15, text: 'not pending' },
-  /* 3 */ { kind: 'assign', file, line: 114, column: 5, text: 'off := off + { node }', field: 'off' },
-  /* 4 */ { kind: 'assign', file, line: 117, column: 5, text: 'switched := switched - { node }', field: 'switched' },
-  /* 5 */ { kind: 'when', file, line: 121, column: 10, text: 'alone in keys(rings) and size(peersOf(alone)) > 1', reason: 'there is nobody else' },
-  /* 6 */ { kind: 'assign', file, line: 127, column: 5, text: 'rings := rings - { node }', field: 'rings' },
-  /* 7 */ { kind: 'assign', file, line: 128, column: 5, text: 'rounds := rounds - { node }', field: 'rounds' },
-  /* 8 */ { kind: 'if', file, line: 129, column: 8, text: 'others != {}' },
-  /* 9 */ { kind: 'assign', file, line: 132, column: 5, text: 'highest := highest + 1', field: 'highest' },
-  /* 10 */ { kind: 'assign', file, line: 135, column: 5, text: 'rings := rings + { n: ring for n in view }', field: 'rings' },
-  /* 11 */ { kind: 'assign', file, line: 136, column: 5, text: 'rounds := rounds - view', field: 'rounds' },
-  /* 12 */ { kind: 'if', file, line: 74, column: 8, text: 'peer in off' },
-  /* 13 */ { kind: 'assign', file, line: 75, column: 7, text: 'off := off - { peer }', field: 'off' },
-  /* 14 */ { kind: 'assign', file, line: 76, column: 7, text: 'boots[peer] := (get(boots, peer) ?? 0) + 1', field: 'boots' },
-  /* 15 */ { kind: 'assign', file, line: 83, column: 5, text: 'dying := dying - { peer }', field: 'dying' },
-  /* 16 */ { kind: 'if', file, line: 84, column: 8, text: 'peer in keys(switched)' },
-  /* 17 */ { kind: 'if', file, line: 85, column: 8, text: 'peer in keys(rings)' },
-  /* 18 */ { kind: 'assign', file, line: 88, column: 20, text: 'torn := { alone }', field: 'torn' },
-  /* 19 */ { kind: 'when', file, line: 90, column: 10, text: 'exists a, b in keys(rings): rings[a] != rings[b]', reason: 'it is whole' },
-  /* 20 */ { kind: 'when', file, line: 94, column: 10, text: 'forall a, b in keys(rings): rings[a] == rings[b]', reason: 'one ring at a time' },
-  /* 21 */ { kind: 'assign', file, line: 96, column: 5, text: 'dying := keys(rings)', field: 'dying' },
-  /* 22 */ { kind: 'assign', file, line: 97, column: 5, text: 'rings := {}', field: 'rings' },
-  /* 23 */ { kind: 'assign', file, line: 98, column: 5, text: 'rounds := {}', field: 'rounds' },
-  /* 24 */ { kind: 'when', file, line: 140, column: 10, text: 'get(rings, peer) == Some(ring)', reason: 'too late: the next ring synchronises again' },
-  /* 25 */ { kind: 'assign', file, line: 142, column: 5, text: 'rounds[peer] := append(get(rounds, peer) ?? [], word)', field: 'rounds' },
-  /* 26 */ { kind: 'while', file, line: 144, column: 11, text: 'due(view) != {}' },
-  /* 27 */ { kind: 'assign', file, line: 147, column: 7, text: 'rounds := rounds - senders + { n: drop(rounds[n], 1) for n in senders where size(rounds[n]) > 1 }', field: 'rounds' },
-  /* 28 */ { kind: 'when', file, line: 149, column: 10, text: 'words != []', reason: 'the round is not complete' },
-  /* 29 */ { kind: 'if', file, line: 150, column: 8, text: 'peer in torn' },
-  /* 30 */ { kind: 'assign', file, line: 151, column: 7, text: 'torn := {}', field: 'torn' },
+  /* 0 */ { kind: 'assign', file, line: 116, column: 5, text: 'switched[node] := (get(switched, node) ?? {}) + fencers', field: 'switched' },
+  /* 1 */ { kind: 'if', file, line: 117, column: 8, text: 'node in keys(rings)' },
+  /* 2 */ { kind: 'if', file, line: 120, column: 15, text: 'not pending' },
+  /* 3 */ { kind: 'assign', file, line: 125, column: 5, text: 'off := off + { node }', field: 'off' },
+  /* 4 */ { kind: 'assign', file, line: 128, column: 5, text: 'switched := switched - { node }', field: 'switched' },
+  /* 5 */ { kind: 'when', file, line: 132, column: 10, text: 'alone in keys(rings) and size(peersOf(alone)) > 1', reason: 'there is nobody else' },
+  /* 6 */ { kind: 'assign', file, line: 138, column: 5, text: 'rings := rings - { node }', field: 'rings' },
+  /* 7 */ { kind: 'assign', file, line: 139, column: 5, text: 'rounds := rounds - { node }', field: 'rounds' },
+  /* 8 */ { kind: 'if', file, line: 140, column: 8, text: 'others != {}' },
+  /* 9 */ { kind: 'assign', file, line: 143, column: 5, text: 'highest := highest + 1', field: 'highest' },
+  /* 10 */ { kind: 'assign', file, line: 146, column: 5, text: 'rings := rings + { n: ring for n in view }', field: 'rings' },
+  /* 11 */ { kind: 'assign', file, line: 147, column: 5, text: 'rounds := rounds - view', field: 'rounds' },
+  /* 12 */ { kind: 'if', file, line: 85, column: 8, text: 'peer in off' },
+  /* 13 */ { kind: 'assign', file, line: 86, column: 7, text: 'off := off - { peer }', field: 'off' },
+  /* 14 */ { kind: 'assign', file, line: 87, column: 7, text: 'boots[peer] := (get(boots, peer) ?? 0) + 1', field: 'boots' },
+  /* 15 */ { kind: 'assign', file, line: 94, column: 5, text: 'dying := dying - { peer }', field: 'dying' },
+  /* 16 */ { kind: 'if', file, line: 95, column: 8, text: 'peer in keys(switched)' },
+  /* 17 */ { kind: 'if', file, line: 96, column: 8, text: 'peer in keys(rings)' },
+  /* 18 */ { kind: 'assign', file, line: 99, column: 20, text: 'torn := { alone }', field: 'torn' },
+  /* 19 */ { kind: 'when', file, line: 101, column: 10, text: 'exists a, b in keys(rings): rings[a] != rings[b]', reason: 'it is whole' },
+  /* 20 */ { kind: 'when', file, line: 105, column: 10, text: 'forall a, b in keys(rings): rings[a] == rings[b]', reason: 'one ring at a time' },
+  /* 21 */ { kind: 'assign', file, line: 107, column: 5, text: 'dying := keys(rings)', field: 'dying' },
+  /* 22 */ { kind: 'assign', file, line: 108, column: 5, text: 'rings := {}', field: 'rings' },
+  /* 23 */ { kind: 'assign', file, line: 109, column: 5, text: 'rounds := {}', field: 'rounds' },
+  /* 24 */ { kind: 'when', file, line: 151, column: 10, text: 'get(rings, peer) == Some(ring)', reason: 'too late: the next ring synchronises again' },
+  /* 25 */ { kind: 'assign', file, line: 153, column: 5, text: 'rounds[peer] := append(get(rounds, peer) ?? [], word)', field: 'rounds' },
+  /* 26 */ { kind: 'while', file, line: 155, column: 11, text: 'due(view) != {}' },
+  /* 27 */ { kind: 'assign', file, line: 158, column: 7, text: 'rounds := rounds - senders + { n: drop(rounds[n], 1) for n in senders where size(rounds[n]) > 1 }', field: 'rounds' },
+  /* 28 */ { kind: 'when', file, line: 160, column: 10, text: 'words != []', reason: 'the round is not complete' },
+  /* 29 */ { kind: 'if', file, line: 161, column: 8, text: 'peer in torn' },
+  /* 30 */ { kind: 'assign', file, line: 162, column: 7, text: 'torn := {}', field: 'torn' },
 ]
 
 const rulesOfRoom: Rules<RoomConfig, RoomState> = {
@@ -740,7 +768,7 @@ const rulesOfRoom: Rules<RoomConfig, RoomState> = {
   draft: (before, write) => produce<RoomState, Open<RoomState>>(before, write),
 }
 
-/** spec/models/cluster-world.mu:56 */
+/** spec/models/cluster-world.mu:67 */
 export const Room: Machine<RoomConfig, RoomState, {
   hears: Gone | Part | Tear | Mend | KillAll | Unplug,
   emits: PoweredOff | PoweredOn,
@@ -749,7 +777,7 @@ export const Room: Machine<RoomConfig, RoomState, {
   kind: 'machine',
   name: 'Room',
   module: 'models/cluster-world',
-  hash: '38940de5301a5dc1040da11e82d22d82353bce639731b55cf43e0e7da45bbcb7',
+  hash: 'd57b2d60e15ba412db63bd8061d1dafe71cd7ef88e4020fc1bdd1fc023c95c99',
   config: settingsOfRoom.fields,
   phases: [],
   state: rulesOfRoom.state,
@@ -829,26 +857,26 @@ function reactOfRoomPort(name: string): Reaction<RoomPortWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/cluster-world.mu:184 */
+/** spec/models/cluster-world.mu:195 */
 function onStart(x: RoomPortWork): void {
   const { config } = x
   x.send(Here$({ kind: 'Here' }), config.room)
 }
 
-/** spec/models/cluster-world.mu:185 */
+/** spec/models/cluster-world.mu:196 */
 function onWelcome(x: RoomPortWork, { boots }: Welcome): void {
   const { state } = x
   state.welcomed = x.wrote(1, true)
   x.emit(Booted$({ kind: 'Booted', boots }))
 }
 
-/** spec/models/cluster-world.mu:189 */
+/** spec/models/cluster-world.mu:200 */
 function onAnnounce(x: RoomPortWork, { word }: Announce): void {
   const { config, state } = x
   x.send(Carry$({ kind: 'Carry', ring: state.current, word }), config.room)
 }
 
-/** spec/models/cluster-world.mu:190 */
+/** spec/models/cluster-world.mu:201 */
 function onOrdered(x: RoomPortWork, { words }: Ordered): void {
   const { state } = x
   if (!x.asked(2, state.welcomed)) return x.refuse(2) // for an earlier incarnation
@@ -857,7 +885,7 @@ function onOrdered(x: RoomPortWork, { words }: Ordered): void {
   }
 }
 
-/** spec/models/cluster-world.mu:194 */
+/** spec/models/cluster-world.mu:205 */
 function onFormed(x: RoomPortWork, { ring, members }: Formed): void {
   const { config, state } = x
   if (!x.asked(3, state.welcomed)) return x.refuse(3) // for an earlier incarnation
@@ -874,18 +902,18 @@ function onFormed(x: RoomPortWork, { ring, members }: Formed): void {
     members,
     total: votes,
     quorum: config.quorum,
-    expected: int(int(2 * config.quorum, '206:17') - 1, '206:17'),
+    expected: int(int(2 * config.quorum, '217:17') - 1, '217:17'),
   }))
   x.emit(SyncDone$({ kind: 'SyncDone', ring }))
 }
 
-/** spec/models/cluster-world.mu:211 */
+/** spec/models/cluster-world.mu:222 */
 function onSurvey(x: RoomPortWork, { node }: Survey): void {
   const { config } = x
   x.emit(Surveyed$({ kind: 'Surveyed', node, topology: config.topology }))
 }
 
-/** spec/models/cluster-world.mu:212 */
+/** spec/models/cluster-world.mu:223 */
 function onShoot(x: RoomPortWork, { device, node, action }: Shoot): void {
   const { config, self } = x
   if (x.asked(7, device === 'switch' && action !== 'on' && !has(config.unwired, self))) {
@@ -900,7 +928,7 @@ function onShoot(x: RoomPortWork, { device, node, action }: Shoot): void {
   }
 }
 
-/** spec/models/cluster-world.mu:223 */
+/** spec/models/cluster-world.mu:234 */
 function onSwitched(x: RoomPortWork, { node }: Switched): void {
   const { config, state } = x
   if (!x.asked(8, state.welcomed)) return x.refuse(8) // for an earlier incarnation
@@ -911,27 +939,27 @@ function onSwitched(x: RoomPortWork, { node }: Switched): void {
   }
 }
 
-/** spec/models/cluster-world.mu:227 */
+/** spec/models/cluster-world.mu:238 */
 function onTells(x: RoomPortWork, { node }: Tells): void {
   x.emit(Shot$({ kind: 'Shot', device: 'switch', node, done: true }))
 }
 
-/** spec/models/cluster-world.mu:229 */
+/** spec/models/cluster-world.mu:240 */
 function onKillDaemon(x: RoomPortWork): void {
   end(x)
 }
 
-/** spec/models/cluster-world.mu:230 */
+/** spec/models/cluster-world.mu:241 */
 function onKill(x: RoomPortWork): void {
   end(x)
 }
 
-/** spec/models/cluster-world.mu:231 */
+/** spec/models/cluster-world.mu:242 */
 function onReleased(x: RoomPortWork): void {
   end(x)
 }
 
-/** spec/models/cluster-world.mu:232 */
+/** spec/models/cluster-world.mu:243 */
 function end(x: RoomPortWork): void {
   const { state } = x
   if (!x.asked(0, state.welcomed)) return // for an earlier incarnation
@@ -957,16 +985,16 @@ const settingsOfRoomPort: Settings<RoomPortConfig> = {
 }
 
 const sitesOfRoomPort: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 233, column: 10, text: 'welcomed', reason: 'for an earlier incarnation' },
-  /* 1 */ { kind: 'assign', file, line: 186, column: 5, text: 'welcomed := true', field: 'welcomed' },
-  /* 2 */ { kind: 'when', file, line: 191, column: 10, text: 'welcomed', reason: 'for an earlier incarnation' },
-  /* 3 */ { kind: 'when', file, line: 195, column: 10, text: 'welcomed', reason: 'for an earlier incarnation' },
-  /* 4 */ { kind: 'assign', file, line: 196, column: 5, text: 'current := ring', field: 'current' },
-  /* 5 */ { kind: 'assign', file, line: 199, column: 5, text: 'complete := complete or votes >= config.all', field: 'complete' },
-  /* 6 */ { kind: 'if', file, line: 200, column: 8, text: 'ring.seq == 1' },
-  /* 7 */ { kind: 'if', file, line: 213, column: 8, text: 'device == "switch" and action != "on" and self not in config.unwired' },
-  /* 8 */ { kind: 'when', file, line: 224, column: 10, text: 'welcomed', reason: 'for an earlier incarnation' },
-  /* 9 */ { kind: 'if', file, line: 225, column: 8, text: 'config.slow' },
+  /* 0 */ { kind: 'when', file, line: 244, column: 10, text: 'welcomed', reason: 'for an earlier incarnation' },
+  /* 1 */ { kind: 'assign', file, line: 197, column: 5, text: 'welcomed := true', field: 'welcomed' },
+  /* 2 */ { kind: 'when', file, line: 202, column: 10, text: 'welcomed', reason: 'for an earlier incarnation' },
+  /* 3 */ { kind: 'when', file, line: 206, column: 10, text: 'welcomed', reason: 'for an earlier incarnation' },
+  /* 4 */ { kind: 'assign', file, line: 207, column: 5, text: 'current := ring', field: 'current' },
+  /* 5 */ { kind: 'assign', file, line: 210, column: 5, text: 'complete := complete or votes >= config.all', field: 'complete' },
+  /* 6 */ { kind: 'if', file, line: 211, column: 8, text: 'ring.seq == 1' },
+  /* 7 */ { kind: 'if', file, line: 224, column: 8, text: 'device == "switch" and action != "on" and self not in config.unwired' },
+  /* 8 */ { kind: 'when', file, line: 235, column: 10, text: 'welcomed', reason: 'for an earlier incarnation' },
+  /* 9 */ { kind: 'if', file, line: 236, column: 8, text: 'config.slow' },
 ]
 
 const rulesOfRoomPort: Rules<RoomPortConfig, RoomPortState> = {
@@ -980,7 +1008,7 @@ const rulesOfRoomPort: Rules<RoomPortConfig, RoomPortState> = {
   draft: (before, write) => produce<RoomPortState, Open<RoomPortState>>(before, write),
 }
 
-/** A node's end of the ring, and its fence devices. (spec/models/cluster-world.mu:165) */
+/** A node's end of the ring, and its fence devices. (spec/models/cluster-world.mu:176) */
 export const RoomPort: Machine<RoomPortConfig, RoomPortState, {
   hears: Announce | Survey | Shoot | Kill | Released,
   emits: Dark | Booted | Announced | Regular | QuorumsIntersect | QuorumChanged | SyncDone | Surveyed | Shot,
@@ -989,7 +1017,7 @@ export const RoomPort: Machine<RoomPortConfig, RoomPortState, {
   kind: 'machine',
   name: 'RoomPort',
   module: 'models/cluster-world',
-  hash: '2da32b8cc9e3e764f132fc7e7e01ee3cdf4407c169a92c833a4b74a137c3fdcb',
+  hash: '3aff2b7229dc547b3c5179208b6a1d38afd143de46a26516ecfc24487c563aa4',
   config: settingsOfRoomPort.fields,
   phases: [],
   state: rulesOfRoomPort.state,
@@ -1054,20 +1082,20 @@ function reactOfFragileDisk(name: string): Reaction<FragileDiskWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/cluster-world.mu:265 */
+/** spec/models/cluster-world.mu:276 */
 function onStartOfFragileDisk(x: FragileDiskWork): void {
   const { state } = x
   x.emit(CibLoaded$({ kind: 'CibLoaded', stored: state.latest }))
 }
 
-/** spec/models/cluster-world.mu:266 */
+/** spec/models/cluster-world.mu:277 */
 function onSaveCib(x: FragileDiskWork, { stored }: SaveCib): void {
   const { state } = x
   state.previous = x.wrote(0, state.latest)
   state.latest = x.wrote(1, stored)
 }
 
-/** spec/models/cluster-world.mu:270 */
+/** spec/models/cluster-world.mu:281 */
 function onLoseDisk(x: FragileDiskWork, { blank }: LoseDisk): void {
   const { state } = x
   state.latest = x.wrote(2, blank ? null : state.previous)
@@ -1082,9 +1110,9 @@ const settingsOfFragileDisk: Settings<FragileDiskConfig> = {
 }
 
 const sitesOfFragileDisk: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 267, column: 5, text: 'previous := latest', field: 'previous' },
-  /* 1 */ { kind: 'assign', file, line: 268, column: 5, text: 'latest := Some(stored)', field: 'latest' },
-  /* 2 */ { kind: 'assign', file, line: 271, column: 5, text: 'latest := if blank then None else previous', field: 'latest' },
+  /* 0 */ { kind: 'assign', file, line: 278, column: 5, text: 'previous := latest', field: 'previous' },
+  /* 1 */ { kind: 'assign', file, line: 279, column: 5, text: 'latest := Some(stored)', field: 'latest' },
+  /* 2 */ { kind: 'assign', file, line: 282, column: 5, text: 'latest := if blank then None else previous', field: 'latest' },
 ]
 
 const rulesOfFragileDisk: Rules<FragileDiskConfig, FragileDiskState> = {
@@ -1097,7 +1125,7 @@ const rulesOfFragileDisk: Rules<FragileDiskConfig, FragileDiskState> = {
   draft: (before, write) => produce<FragileDiskState, Open<FragileDiskState>>(before, write),
 }
 
-/** In place of `CibStore`. (spec/models/cluster-world.mu:260) */
+/** In place of `CibStore`. (spec/models/cluster-world.mu:271) */
 export const FragileDisk: Machine<FragileDiskConfig, FragileDiskState, {
   hears: SaveCib | LoseDisk,
   emits: CibLoaded | QuorumsIntersect | Kill,
@@ -1106,7 +1134,7 @@ export const FragileDisk: Machine<FragileDiskConfig, FragileDiskState, {
   kind: 'machine',
   name: 'FragileDisk',
   module: 'models/cluster-world',
-  hash: '6bd3f7c3c4da2bae3cdf60d5abe6c4b1834382cb4cef85783ba6a8bf7be2efe4',
+  hash: 'de6586ad4fc29f9d78fc34714659d941ad75268e86f7434e5d5f5da1e6aef056',
   config: settingsOfFragileDisk.fields,
   phases: [],
   state: rulesOfFragileDisk.state,
@@ -1127,6 +1155,8 @@ export interface TrialsConfig {
   readonly instances: number
   /** Operations that always fail. */
   readonly broken: SortedSet<string>
+  /** Where it is promoted before the cluster starts. */
+  readonly primaries: SortedSet<NodeId>
 }
 
 export interface TrialsState {
@@ -1151,7 +1181,7 @@ function freshOfTrials(): TrialsState {
   return {
     active: false,
     promoted: false,
-    boot: 0,
+    boot: -1,
     doing: null,
     fails: false,
     redefined: false,
@@ -1175,8 +1205,8 @@ function copyOfTrials(state: TrialsState): Open<TrialsState> {
 /** Which handler takes an input of this name, or why none does. */
 function reactOfTrials(name: string): Reaction<TrialsWork> {
   return match<string, Reaction<TrialsWork>>(name)
-    .with('start', () => () => {})
     .with('Booted', () => (x, { body }) => onBooted(x, body as Booted))
+    .with('start', () => x => onStartOfTrials(x))
     .with('Run', () => (x, { body }) => onRun(x, body as Run))
     .with('Reconfigured', () => (x, { body }) => onReconfigured(x, body as Reconfigured))
     .with('takes', () => x => onTakes(x))
@@ -1186,74 +1216,85 @@ function reactOfTrials(name: string): Reaction<TrialsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/cluster-world.mu:302 */
+/** spec/models/cluster-world.mu:328 */
 function onBooted(x: TrialsWork, { boots }: Booted): void {
-  const { state } = x
+  const { config, self, state } = x
   if (!x.asked(5, boots !== state.boot)) return x.refuse(5) // only the daemon has restarted
   state.boot = x.wrote(6, boots)
   state.active = x.wrote(7, false)
   state.promoted = x.wrote(8, false)
+  if (!x.asked(9, boots === 0 && has(config.primaries, self))) return x.refuse(9) // nothing runs after a boot
+  act(x, 'start')
+  act(x, 'promote')
 }
 
-/** spec/models/cluster-world.mu:308 */
+/** spec/models/cluster-world.mu:337 */
+function onStartOfTrials(x: TrialsWork): void {
+  const { state } = x
+  if (x.asked(10, state.active)) {
+    x.emit(Inherited$({ kind: 'Inherited', probes: mapOf<Job, boolean>([[probe, false]]) }))
+  }
+}
+
+/** spec/models/cluster-world.mu:340 */
 function onRun(x: TrialsWork, { job }: Run): void {
   const { state } = x
-  if (x.asked(9, job.name !== 'web' && job.task !== 'start')) {
+  if (x.asked(11, job.name !== 'web' && job.task !== 'start')) {
     x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: 0, code: job.expected, at: 0 }) }))
   }
-  if (!x.asked(10, job.name === 'web')) return x.refuse(10) // it is stuck
+  if (!x.asked(12, job.name === 'web')) return x.refuse(12) // it is stuck
   const other = state.doing
   if (other === null) {
     x.ignore('it is idle')
   } else {
-    if (x.asked(11, other.interval > 0 && job.task === 'stop')) {
+    if (x.asked(13, other.interval > 0 && job.task === 'stop')) {
       x.emit(Ended$({ kind: 'Ended', job: other, ending: Ending$({ status: 1, code: 1, at: 0 }) }))
     } else {
       x.emit(Twice$({ kind: 'Twice' }))
     }
   }
-  state.doing = x.wrote(12, job)
-  if (x.asked(13, job.task === 'start')) {
-    state.redefined = x.wrote(14, false)
+  state.doing = x.wrote(14, job)
+  if (x.asked(15, job.task === 'start')) {
+    state.redefined = x.wrote(16, false)
   }
   x.arm(takes, 1000)
 }
 
-/** spec/models/cluster-world.mu:325 */
+/** spec/models/cluster-world.mu:357 */
 function onReconfigured(x: TrialsWork, { changed }: Reconfigured): void {
   const { state } = x
-  if (x.asked(15, has(changed, 'web'))) {
-    state.redefined = x.wrote(16, true)
+  if (x.asked(17, has(changed, 'web'))) {
+    state.redefined = x.wrote(18, true)
   }
 }
 
-/** spec/models/cluster-world.mu:328 */
+/** spec/models/cluster-world.mu:360 */
 function onTakes(x: TrialsWork): void {
   finish(x)
 }
 
-/** spec/models/cluster-world.mu:329 */
+/** spec/models/cluster-world.mu:361 */
 function onBreak(x: TrialsWork): void {
   const { state } = x
-  if (!x.asked(17, state.doing !== null)) return x.refuse(17) // it does nothing
-  state.fails = x.wrote(18, true)
+  if (!x.asked(19, state.doing !== null)) return x.refuse(19) // it does nothing
+  state.fails = x.wrote(20, true)
   finish(x)
 }
 
-/** spec/models/cluster-world.mu:358 */
+/** spec/models/cluster-world.mu:390 */
 function onFail(x: TrialsWork): void {
   const { state } = x
-  state.fails = x.wrote(19, true)
+  state.fails = x.wrote(21, true)
 }
 
-/** spec/models/cluster-world.mu:359 */
+/** spec/models/cluster-world.mu:391 */
 function onDie(x: TrialsWork): void {
   const { state } = x
-  if (!x.asked(20, state.active)) return x.refuse(20) // it does not run
+  if (!x.asked(22, state.active)) return x.refuse(22) // it does not run
   act(x, 'stop')
 }
 
-/** spec/models/cluster-world.mu:334 */
+/** spec/models/cluster-world.mu:366 */
 function finish(x: TrialsWork): void {
   const { config, state } = x
   const job = state.doing
@@ -1273,7 +1314,7 @@ function finish(x: TrialsWork): void {
   }
 }
 
-/** spec/models/cluster-world.mu:347 */
+/** spec/models/cluster-world.mu:379 */
 function act(x: TrialsWork, task: string): void {
   const { config, state } = x
   if (task === 'start') {
@@ -1295,36 +1336,40 @@ const settingsOfTrials: Settings<TrialsConfig> = {
   fields: [
     { name: 'instances', shape: { kind: 'int' }, optional: true },
     { name: 'broken', shape: { kind: 'set', of: { kind: 'text' } }, optional: true },
+    { name: 'primaries', shape: { kind: 'set', of: { kind: 'node' } }, optional: true },
   ],
   defaults: {
     instances: () => 1,
     broken: () => emptySet<string>(),
+    primaries: () => emptySet<NodeId>(),
   },
   requires: [],
 }
 
 const sitesOfTrials: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 338, column: 9, text: 'doing := None', field: 'doing' },
-  /* 1 */ { kind: 'if', file, line: 340, column: 12, text: 'failing' },
-  /* 2 */ { kind: 'assign', file, line: 340, column: 22, text: 'fails := false', field: 'fails' },
-  /* 3 */ { kind: 'assign', file, line: 355, column: 5, text: 'active := task != "stop"', field: 'active' },
-  /* 4 */ { kind: 'assign', file, line: 356, column: 5, text: 'promoted := task == "promote"', field: 'promoted' },
-  /* 5 */ { kind: 'when', file, line: 303, column: 10, text: 'boots != boot', reason: 'only the daemon has restarted' },
-  /* 6 */ { kind: 'assign', file, line: 304, column: 5, text: 'boot := boots', field: 'boot' },
-  /* 7 */ { kind: 'assign', file, line: 305, column: 5, text: 'active := false', field: 'active' },
-  /* 8 */ { kind: 'assign', file, line: 306, column: 5, text: 'promoted := false', field: 'promoted' },
-  /* 9 */ { kind: 'if', file, line: 309, column: 8, text: 'job.name != "web" and job.task != "start"' },
-  /* 10 */ { kind: 'when', file, line: 312, column: 10, text: 'job.name == "web"', reason: 'it is stuck' },
-  /* 11 */ { kind: 'if', file, line: 315, column: 25, text: 'other.interval > 0 and job.task == "stop"' },
-  /* 12 */ { kind: 'assign', file, line: 321, column: 5, text: 'doing := Some(job)', field: 'doing' },
-  /* 13 */ { kind: 'if', file, line: 322, column: 8, text: 'job.task == "start"' },
-  /* 14 */ { kind: 'assign', file, line: 322, column: 30, text: 'redefined := false', field: 'redefined' },
-  /* 15 */ { kind: 'if', file, line: 326, column: 8, text: '"web" in changed' },
-  /* 16 */ { kind: 'assign', file, line: 326, column: 27, text: 'redefined := true', field: 'redefined' },
-  /* 17 */ { kind: 'when', file, line: 330, column: 10, text: 'doing is Some(_)', reason: 'it does nothing' },
-  /* 18 */ { kind: 'assign', file, line: 331, column: 5, text: 'fails := true', field: 'fails' },
-  /* 19 */ { kind: 'assign', file, line: 358, column: 13, text: 'fails := true', field: 'fails' },
-  /* 20 */ { kind: 'when', file, line: 360, column: 10, text: 'active', reason: 'it does not run' },
+  /* 0 */ { kind: 'assign', file, line: 370, column: 9, text: 'doing := None', field: 'doing' },
+  /* 1 */ { kind: 'if', file, line: 372, column: 12, text: 'failing' },
+  /* 2 */ { kind: 'assign', file, line: 372, column: 22, text: 'fails := false', field: 'fails' },
+  /* 3 */ { kind: 'assign', file, line: 387, column: 5, text: 'active := task != "stop"', field: 'active' },
+  /* 4 */ { kind: 'assign', file, line: 388, column: 5, text: 'promoted := task == "promote"', field: 'promoted' },
+  /* 5 */ { kind: 'when', file, line: 329, column: 10, text: 'boots != boot', reason: 'only the daemon has restarted' },
+  /* 6 */ { kind: 'assign', file, line: 330, column: 5, text: 'boot := boots', field: 'boot' },
+  /* 7 */ { kind: 'assign', file, line: 331, column: 5, text: 'active := false', field: 'active' },
+  /* 8 */ { kind: 'assign', file, line: 332, column: 5, text: 'promoted := false', field: 'promoted' },
+  /* 9 */ { kind: 'when', file, line: 333, column: 10, text: 'boots == 0 and self in config.primaries', reason: 'nothing runs after a boot' },
+  /* 10 */ { kind: 'if', file, line: 338, column: 8, text: 'active' },
+  /* 11 */ { kind: 'if', file, line: 341, column: 8, text: 'job.name != "web" and job.task != "start"' },
+  /* 12 */ { kind: 'when', file, line: 344, column: 10, text: 'job.name == "web"', reason: 'it is stuck' },
+  /* 13 */ { kind: 'if', file, line: 347, column: 25, text: 'other.interval > 0 and job.task == "stop"' },
+  /* 14 */ { kind: 'assign', file, line: 353, column: 5, text: 'doing := Some(job)', field: 'doing' },
+  /* 15 */ { kind: 'if', file, line: 354, column: 8, text: 'job.task == "start"' },
+  /* 16 */ { kind: 'assign', file, line: 354, column: 30, text: 'redefined := false', field: 'redefined' },
+  /* 17 */ { kind: 'if', file, line: 358, column: 8, text: '"web" in changed' },
+  /* 18 */ { kind: 'assign', file, line: 358, column: 27, text: 'redefined := true', field: 'redefined' },
+  /* 19 */ { kind: 'when', file, line: 362, column: 10, text: 'doing is Some(_)', reason: 'it does nothing' },
+  /* 20 */ { kind: 'assign', file, line: 363, column: 5, text: 'fails := true', field: 'fails' },
+  /* 21 */ { kind: 'assign', file, line: 390, column: 13, text: 'fails := true', field: 'fails' },
+  /* 22 */ { kind: 'when', file, line: 392, column: 10, text: 'active', reason: 'it does not run' },
 ]
 
 const rulesOfTrials: Rules<TrialsConfig, TrialsState> = {
@@ -1341,16 +1386,16 @@ const rulesOfTrials: Rules<TrialsConfig, TrialsState> = {
   draft: (before, write) => produce<TrialsState, Open<TrialsState>>(before, write),
 }
 
-/** Agents that take their time. (spec/models/cluster-world.mu:281) */
+/** Agents that take their time. (spec/models/cluster-world.mu:305) */
 export const Trials: Machine<TrialsConfig, TrialsState, {
   hears: Booted | Run | Reconfigured | Break | Fail | Die,
-  emits: Ended | Activated | Deactivated | Twice,
+  emits: Ended | Activated | Deactivated | Inherited | Twice,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'Trials',
   module: 'models/cluster-world',
-  hash: '77274c0f27b669174125b7c3dac0a5590fe0d6058bb87d11b8054e159f77c317',
+  hash: 'dc6644c78dc3ae45328a75f099dee920ea7e59ad83ae826bf2327ec81aa32e5a',
   config: settingsOfTrials.fields,
   phases: [],
   state: rulesOfTrials.state,
@@ -1358,7 +1403,7 @@ export const Trials: Machine<TrialsConfig, TrialsState, {
   receives: [],
   hears: [BootedShape, RunShape, ReconfiguredShape, BreakShape, FailShape, DieShape],
   sends: [],
-  emits: [EndedShape, ActivatedShape, DeactivatedShape, TwiceShape],
+  emits: [EndedShape, ActivatedShape, DeactivatedShape, InheritedShape, TwiceShape],
   sites: sitesOfTrials,
   configure: (self, given) => configure(settingsOfTrials, self, given),
   initial: (context, kept) => firstState(rulesOfTrials, context, kept),
@@ -1407,7 +1452,7 @@ function reactOfConsole(name: string): Reaction<ConsoleWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/cluster-world.mu:379 */
+/** spec/models/cluster-world.mu:411 */
 function onCommand(x: ConsoleWork, { wish }: Command): void {
   const { config, self, state } = x
   state.wishes = x.wrote(0, append(state.wishes, wish))
@@ -1453,18 +1498,18 @@ function onCommand(x: ConsoleWork, { wish }: Command): void {
   }
 }
 
-/** spec/models/cluster-world.mu:399 */
+/** spec/models/cluster-world.mu:431 */
 function onAnswer(x: ConsoleWork, { id, done: done2 }: Answer): void {
   const { state } = x
   if (x.asked(1, done2 && id > 0)) {
     state.acknowledged = x.wrote(
       2,
-      union(state.acknowledged, setOf<Wish>([itemAt(state.wishes, int(id - 1, '400:66'), '400:59')])),
+      union(state.acknowledged, setOf<Wish>([itemAt(state.wishes, int(id - 1, '432:66'), '432:59')])),
     )
   }
 }
 
-/** spec/models/cluster-world.mu:396 */
+/** spec/models/cluster-world.mu:428 */
 function replace(x: ConsoleWork, given2: Cluster): void {
   const { state } = x
   x.emit(Ask$({
@@ -1485,9 +1530,9 @@ const settingsOfConsole: Settings<ConsoleConfig> = {
 }
 
 const sitesOfConsole: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 380, column: 5, text: 'wishes := append(wishes, wish)', field: 'wishes' },
-  /* 1 */ { kind: 'if', file, line: 400, column: 8, text: 'done and id > 0' },
-  /* 2 */ { kind: 'assign', file, line: 400, column: 26, text: 'acknowledged := acknowledged + { wishes[id - 1] }', field: 'acknowledged' },
+  /* 0 */ { kind: 'assign', file, line: 412, column: 5, text: 'wishes := append(wishes, wish)', field: 'wishes' },
+  /* 1 */ { kind: 'if', file, line: 432, column: 8, text: 'done and id > 0' },
+  /* 2 */ { kind: 'assign', file, line: 432, column: 26, text: 'acknowledged := acknowledged + { wishes[id - 1] }', field: 'acknowledged' },
 ]
 
 const rulesOfConsole: Rules<ConsoleConfig, ConsoleState> = {
@@ -1500,12 +1545,12 @@ const rulesOfConsole: Rules<ConsoleConfig, ConsoleState> = {
   draft: (before, write) => produce<ConsoleState, Open<ConsoleState>>(before, write),
 }
 
-/** The operator, who remembers what was acknowledged. (spec/models/cluster-world.mu:369) */
+/** The operator, who remembers what was acknowledged. (spec/models/cluster-world.mu:401) */
 export const Console: Machine<ConsoleConfig, ConsoleState, { hears: Command | Answer, emits: Ask, messages: never }> = {
   kind: 'machine',
   name: 'Console',
   module: 'models/cluster-world',
-  hash: 'af9eb76e989c3c3f31af38c3081372ec53ff1cd5999611c28d3a9b5017ebe090',
+  hash: '7638cb0aa565a6a2326c315bd4c167f1ced4168c0561fc6b029007f21a7340ea',
   config: settingsOfConsole.fields,
   phases: [],
   state: rulesOfConsole.state,
@@ -1558,7 +1603,7 @@ function reactOfExecutorRules(name: string): Reaction<ExecutorRulesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/cluster-world.mu:420 */
+/** spec/models/cluster-world.mu:452 */
 function onQuorumChanged(x: ExecutorRulesWork, { quorate: now }: QuorumChanged, node: NodeId): void {
   const { state } = x
   state.quorate = x.wrote(
@@ -1567,13 +1612,13 @@ function onQuorumChanged(x: ExecutorRulesWork, { quorate: now }: QuorumChanged, 
   )
 }
 
-/** spec/models/cluster-world.mu:423 */
+/** spec/models/cluster-world.mu:455 */
 function onRunOfExecutorRules(x: ExecutorRulesWork, { job }: Run, node: NodeId): void {
   const { state } = x
   x.assert(1, 'withQuorum', job.task !== 'start' || has(state.quorate, node))
 }
 
-/** spec/models/cluster-world.mu:424 */
+/** spec/models/cluster-world.mu:456 */
 function onTwice(x: ExecutorRulesWork, node: NodeId): void {
   x.assert(2, 'oneAtATime', false)
 }
@@ -1585,9 +1630,9 @@ const settingsOfExecutorRules: Settings<ExecutorRulesConfig> = {
 }
 
 const sitesOfExecutorRules: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 421, column: 5, text: 'quorate := if now then quorate + { node } else quorate - { node }', field: 'quorate' },
-  /* 1 */ { kind: 'assert', file, line: 423, column: 44, text: 'job.task != "start" or node in quorate' },
-  /* 2 */ { kind: 'assert', file, line: 424, column: 41, text: 'false' },
+  /* 0 */ { kind: 'assign', file, line: 453, column: 5, text: 'quorate := if now then quorate + { node } else quorate - { node }', field: 'quorate' },
+  /* 1 */ { kind: 'assert', file, line: 455, column: 44, text: 'job.task != "start" or node in quorate' },
+  /* 2 */ { kind: 'assert', file, line: 456, column: 41, text: 'false' },
 ]
 
 const rulesOfExecutorRules: Rules<ExecutorRulesConfig, ExecutorRulesState> = {
@@ -1599,12 +1644,12 @@ const rulesOfExecutorRules: Rules<ExecutorRulesConfig, ExecutorRulesState> = {
   draft: (before, write) => produce<ExecutorRulesState, Open<ExecutorRulesState>>(before, write),
 }
 
-/** spec/models/cluster-world.mu:416 */
+/** spec/models/cluster-world.mu:448 */
 export const ExecutorRules: Machine<ExecutorRulesConfig, ExecutorRulesState> = {
   kind: 'monitor',
   name: 'ExecutorRules',
   module: 'models/cluster-world',
-  hash: '5fff8fc27a0a8e8173c5a6a7c9d5e6c9b8d943804328d798b0dec43b7ea5cde1',
+  hash: 'd794eb8c0b30511886ccb58c32622a966e9737e7f60fb1802b3810a0c7adae99',
   config: settingsOfExecutorRules.fields,
   phases: [],
   state: rulesOfExecutorRules.state,

@@ -1,6 +1,6 @@
 /// What a node knows of itself: what became of the operations that ran there, kept as Pacemaker's executor keeps it.
 
-use policy/cib: Failures, History, NodeEntry, Outcome
+use policy/cib: Cib, Failures, History, NodeEntry, Outcome
 use policy/scores: infinity, plus
 use policy/state: Key
 use policy/values: Block, Value
@@ -40,6 +40,13 @@ fn ownOf(node: NodeEntry): Own = Own(
 fn sameResource(one: Job, other: Job): bool = one.name == other.name and one.number == other.number
 
 fn isProbe(job: Job): bool = job.task == "monitor" and job.interval == 0
+
+fn isConfigured(
+  job: Job,
+  cib: Cib
+): bool =
+  exists r in cib.resources:
+    r.name == job.name and r.class == job.class and r.provider == job.provider and r.type == job.type
 
 /// A probe asks what is there, so no clear answer is wrong. Agents may say that a resource works, but not well.
 fn failed(job: Job, ending: Ending): bool {
@@ -143,6 +150,10 @@ fn ended(own: Own, job: Job, ending: Ending, fatal: bool): Own {
   let queued = [o for o in outcomesOf(own, job) where replaces(o, job) and o.status == -1 and o.task != job.task]
   if queued != [] { return own }
   let now = inheriting(own, job, outcome(job, ending.status, ending.code, ending.at, false))
+  // That nothing runs under the old parameters says nothing of the new ones: it is probed again.
+  if isProbe(job) and now.parameters == Restarting and not mayRun([now]) {
+    return own with { histories: [h for h in own.histories where h.name != job.name or h.number != job.number] }
+  }
   let others = [o for o in outcomesOf(own, job) where not replaces(o, job)]
   if not failed(job, ending) {
     // What was stopped is not watched any more.

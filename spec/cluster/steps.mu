@@ -1,6 +1,6 @@
 /// A transition graph as things to do, each with those that have to be over before it.
 
-use cluster/outcomes: Job
+use cluster/outcomes: Job, isProbe
 use policy/cib: Cib
 use policy/failures: valuesOf
 use policy/graph: Transition, schedule
@@ -97,6 +97,24 @@ fn taskOf(step: Step): text = match step.deed {
   _ => ""
 }
 fn inFlight(steps: map<int, Step>): list<Step> = [s for _, s in steps where s.begun and s.deed is Runs(_, _)]
+
+/// The scheduler orders starts behind probes, but not the promotion of an instance that runs already. A probe may find another one
+/// promoted, on a node whose daemon has restarted.
+fn promotingAfterProbes(steps: map<int, Step>): map<int, Step> = {
+  id: match s.deed {
+    Runs(_, job) where job.task == "promote" => s with { after: s.after + probesOf(steps, job.name) }
+    _ => s
+  }
+  for id, s in steps
+}
+fn probesOf(steps: map<int, Step>, name: text): set<int> = {
+  id
+  for id, s in steps
+  where match s.deed {
+    Runs(_, job) => job.name == name and isProbe(job)
+    _ => false
+  }
+}
 
 /// By host, the action of the fencing that has begun.
 fn fencingIn(steps: map<int, Step>): map<int, text> {

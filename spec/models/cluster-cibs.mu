@@ -115,3 +115,10 @@ fn withDisabled(given: Cluster, device: text): Cluster {
   }
   return given with { cib: given.cib with { resources: append(given.cib.resources, entry) } }
 }
+
+fn inMaintenance(given: Cluster, host: int): Cluster {
+  var changed = given
+  changed.cib.nodes[host].permanent :=
+    set({ "maintenance": value("true", Some(true), None) }) + given.cib.nodes[host].permanent
+  return changed
+}

@@ -3,7 +3,7 @@
 /// Rings are bounded where nodes restart: one that is always back before the fence device acts is fenced for ever.
 
 use promises: ActiveOnce, ChangesKept, FencedIsOff, placesOf, recovered
-use models/cluster-cibs: sized, bare, promotable, ticketed, withDisabled, withStuck
+use models/cluster-cibs: sized, bare, promotable, ticketed, inMaintenance, withDisabled, withStuck
 use models/cluster-world: Controlled,
   Rooms,
   ExecutorRules,
@@ -359,6 +359,40 @@ model PairPromotes of ClusterGuarantees {
   sometimes failsOver: placesOf(ActiveOnce.active, primary) == { 2 }
   within rings: forall o in room: o.highest <= 5
   expect holds, distinct 8_817
+}
+
+/// The daemon of the promoted instance restarts while its node is in maintenance.
+model PairPrimaryRestarts of ClusterGuarantees {
+  nodes members: 2 of Controlled {
+    RoomPort { room: 3, quorum: 1, all: 2, unwired: { 1, 2 } },
+    Controller { initial: inMaintenance(promotable(sized(2), false), 1) },
+    Trials { instances: 2, primaries: { 2 } }
+  }
+  nodes room: 1 of Rooms
+  world {
+    gone after Dark
+    restarts
+    operator Kill at { 2 } <= 1
+  }
+  expect holds
+}
+
+/// The resource is removed from the CIB while its daemon is down.
+model PairOrphan of ClusterGuarantees {
+  nodes members: 2 of Controlled {
+    RoomPort { room: 3, quorum: 1, all: 2, unwired: { 1, 2 } },
+    Controller { initial: sized(2) },
+    Console { base: bare(2) }
+  }
+  nodes room: 1 of Rooms
+  world {
+    gone after Dark
+    restarts
+    operator Kill at { 1 } <= 1
+    operator Command(wish in { Replace }) at { 2 } <= 1
+  }
+  always noOrphan: 1.up and 1.idle and 1.replica.cluster.cib.resources == [] implies ActiveOnce.active == {}
+  expect holds
 }
 
 /// Every notification fails.

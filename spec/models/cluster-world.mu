@@ -5,7 +5,18 @@ use types: Ring, SyncDone, Regular
 use votequorum: QuorumChanged
 use promises: Role, Activated, Deactivated, PoweredOff, PoweredOn, QuorumsIntersect
 use cluster/outcomes: Job, Ending, sameResource
-use cluster: Cluster, Controller, CibWord, Announce, Announced, Run, Ended, Ask, Answer, Released, Reconfigured
+use cluster: Cluster,
+  Controller,
+  CibWord,
+  Announce,
+  Announced,
+  Run,
+  Ended,
+  Ask,
+  Answer,
+  Released,
+  Reconfigured,
+  Inherited
 use cluster/executor: Executor
 use cluster/fence-levels: Device, Level, Topology
 use cluster/fence-scheduler: FenceScheduler
@@ -277,6 +288,19 @@ machine FragileDisk {
 const web: Role = Role(resource: "web", promoted: false)
 const primary: Role = web with { promoted: true }
 
+const probe: Job = Job(
+  name: "web",
+  number: None,
+  class: "ocf",
+  provider: "muster",
+  type: "Trial",
+  task: "monitor",
+  interval: 0,
+  timeout: 20_000,
+  expected: 7,
+  notifies: None
+)
+
 /// Agents that take their time.
 machine Trials {
   config {
@@ -284,12 +308,14 @@ machine Trials {
     instances: int = 1
     /// Operations that always fail.
     broken: set<text> = {}
+    /// Where it is promoted before the cluster starts.
+    primaries: set<Node> = {}
   }
   /// Not a disk: this is the machine, which a killed daemon leaves as it is.
   durable {
     active: bool = false
     promoted: bool = false
-    boot: int = 0
+    boot: int = -1
   }
   state {
     doing: Job? = None
@@ -304,6 +330,12 @@ machine Trials {
     boot := boots
     active := false
     promoted := false
+    when boots == 0 and self in config.primaries else "nothing runs after a boot"
+    act("start")
+    act("promote")
+  }
+  on start {
+    if active { emit Inherited(probes: { probe: false }) }
   }
   on Run(job) {
     if job.name != "web" and job.task != "start" {

@@ -9,6 +9,8 @@ use cluster/replication: Replicator
 use models/fencer: FencerLevels
 use models/cluster: ClusterCatchesUp, ClusterPart, ClusterWatched
 use models/cluster-faults: PairChanges,
+  PairPrimaryRestarts,
+  PairOrphan,
   ChangeInFlight,
   PairFaults,
   PairRejoins,
@@ -121,6 +123,18 @@ mutant RepeatsFailedNotify of Controller on PairFailingNotify {
 mutant ResultErasesChange of Controller on ChangeInFlight {
   change `after(known(h), job, ending)` to `after(if job.task in { "start", "promote" } then unwatched(known(h), job) else known(h), job, ending)`
   caught by takesEffect
+}
+
+/// A promotion does not wait for the probes on other nodes.
+mutant PromotesBeforeProbes of Controller on PairPrimaryRestarts {
+  change `promotingAfterProbes(canonicalSteps(transition))` to `canonicalSteps(transition)`
+  caught by once
+}
+
+/// A daemon knows nothing of what the last one left active.
+mutant ForgetsOrphans of Controller on PairOrphan {
+  change `inherited := probes` to `inherited := {}`
+  caught by noOrphan
 }
 
 /// Two monitors of one resource run at once.

@@ -41,8 +41,9 @@ function resourceLine(one: ResourceStatus, width: number, nodes: readonly NodeSt
   const unclean = (node: string) => nodes.some(({ name, is }) => name === node && is === 'unclean')
   const on = one.on.map(node => (unclean(node) ? `${node} (UNCLEAN)` : node))
   const where = on.length === 0 ? 'Stopped' : `Started ${on.length === 1 ? on[0] : `[ ${on.join(' ')} ]`}`
+  const role = one.promoted ? `, Promoted ${one.promoted.join(' ')}` : ''
   const now = doing.length === 0 ? '' : ` (${doing.join(', ')})`
-  return `  * ${name} (${agent}):${' '.repeat(width - name.length - agent.length)} ${where}${now}`
+  return `  * ${name} (${agent}):${' '.repeat(width - name.length - agent.length)} ${where}${role}${now}`
 }
 
 /** One line that says where everything is: for whoever logs it. */

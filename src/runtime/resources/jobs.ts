@@ -1,11 +1,12 @@
 import type { Execute, Planned, Run } from '../../../gen/cluster.ts'
 import type { Named } from '../../core/machine.ts'
-import { rec } from '../../core/value.ts'
+import { key, rec } from '../../core/value.ts'
 import { childrenOf, readXml, within } from '../../formats/cib/xml.ts'
 import type { Listener } from '../groups/listeners.ts'
 import { foundActive, type Operation, undegraded } from './agents/operation.ts'
 import type { Executor } from './agents/run.ts'
 import { createCalls } from './calls.ts'
+import type { Inheritance } from './inherited.ts'
 import { instanceOf } from './operations.ts'
 import { type Surroundings, seconds } from './surroundings.ts'
 import { createThrottle, isUrgent } from './throttle.ts'
@@ -17,15 +18,19 @@ export interface Jobs extends Listener {
 }
 
 /** Runs the jobs of this node, and reports their results to the controller. */
-export function jobs({ cluster, here, executor, hear, log, system }: Surroundings): Jobs {
+export function jobs({ cluster, here, executor, hear, log, system }: Surroundings, inherited?: Inheritance): Jobs {
   const calls = createCalls(cluster, here)
   const throttle = createThrottle(executor.run, system.clock, system.cores)
   const settles = askingAgents(executor)
   /** Recurring monitors whose last result was degraded: that is logged when it changes. */
   const degraded = new Set<string>()
+  /** Probes for what the last daemon left active. */
+  const unplanned = new Set<string>()
 
   async function run({ job, notice }: Run): Promise<void> {
-    const { operation, delay } = calls.callOf(job, notice)
+    const old = unplanned.delete(key(job)) ? inherited?.probeOf(job) : undefined
+    const { operation, delay } = old ? { operation: old, delay: 0 } : calls.callOf(job, notice)
+    inherited?.note(job, operation)
     const { resource, interval } = operation
     const [ended, settling] = await Promise.all([
       throttle.run(operation, delay),
@@ -33,6 +38,7 @@ export function jobs({ cluster, here, executor, hear, log, system }: Surrounding
     ])
     const { status, code } = ended
     calls.ended(operation, ended)
+    inherited?.note(job, operation, ended)
     const text = endedText(job, ended)
     if (text !== undefined) log('resource', text)
     const monitor = `${resource} ${interval}`
@@ -45,10 +51,12 @@ export function jobs({ cluster, here, executor, hear, log, system }: Surrounding
   }
 
   const hearers: Readonly<Record<string, (signal: Named) => void>> = {
+    FirstCib: () => inherited?.announce(),
     Planned: signal => calls.planned(signal as Planned),
     Execute: signal => {
       const { job, action } = signal as Execute
-      calls.initiated(job, action)
+      if (action < 0) unplanned.add(key(job))
+      else calls.initiated(job, action)
       if (isUrgent(job.task)) throttle.hurry(instanceOf(job))
     },
     Run: signal => void run(signal as Run),

@@ -17,6 +17,7 @@ import { createAlertSender } from './alerts/sender.ts'
 import { configurationOf } from './configuration.ts'
 import { currentCib } from './current-cib.ts'
 import { fencing } from './fencing.ts'
+import { inheritance } from './inherited.ts'
 import { jobs } from './jobs.ts'
 import { machineState } from './machines.ts'
 import { nodelistNews } from './nodelist.ts'
@@ -60,7 +61,8 @@ export function createResources(options: ResourcesOptions): Resources {
   const cluster = (): Cluster => (machineState(node, state(), 'Controller') as ControllerState).replica.cluster
   const here = () => cluster().hosts.get(node.self) ?? -1
   const around = { cluster, here, executor: guarded(executor, cluster), hear, log, system }
-  const running = jobs(around)
+  const inherited = inheritance(options.folder, around)
+  const running = jobs(around, inherited)
   const requests = createRequests(options, around)
   const stopTicking = every(clock, tick, () => hear(rec({ kind: 'Clock', now: seconds(clock) })))
   let released = false
@@ -108,6 +110,7 @@ export function createResources(options: ResourcesOptions): Resources {
       stopTicking()
       running.close()
       await Promise.all([executor.close(), alerts.close()])
+      inherited.close()
     },
   }
 }

@@ -1,7 +1,7 @@
 import type { Request } from '../../../gen/cluster/fencer.ts'
 import { runs } from '../../../gen/cluster/outcomes.ts'
 import type { ControllerState } from '../../../gen/cluster.ts'
-import type { Cib } from '../../../gen/policy/cib.ts'
+import type { Cib, History } from '../../../gen/policy/cib.ts'
 import { hostsOf } from '../../../gen/policy/hosts.ts'
 import { optionsOf } from '../../../gen/policy/options.ts'
 import { infinity } from '../../../gen/policy/scores.ts'
@@ -43,6 +43,8 @@ export interface ResourceStatus {
   readonly agent: string
   /** Nodes on which it runs, or may still run. */
   readonly on: readonly string[]
+  /** Those of them on which it is promoted, if there are any. */
+  readonly promoted?: readonly string[]
   /** What is being done to it, as `start on alpha`. */
   readonly doing: readonly string[]
   readonly failures: readonly string[]
@@ -75,10 +77,12 @@ export function resourcesStatus(node: Node, state: NodeState): ResourcesStatus |
     nodes: hosts.map(host => ({ name: host.name, is: stateOf(host) })),
     resources: all.map(({ name, ...agent }) => {
       const mine = seen.filter(one => one.history.name === name)
+      const promoted = mine.filter(one => isPromoted(one.history)).map(one => one.node)
       return {
         name,
         agent: [agent.class, agent.provider, agent.type].filter(part => part !== '').join(':'),
         on: mine.filter(one => runs(one.history.outcomes)).map(one => one.node),
+        ...(promoted.length > 0 && { promoted }),
         doing: mine.flatMap(({ node, history }) =>
           history.outcomes.items.filter(one => one.status === -1).map(({ task }) => `${task} on ${node}`),
         ),
@@ -88,7 +92,9 @@ export function resourcesStatus(node: Node, state: NodeState): ResourcesStatus |
     tickets: Object.fromEntries([...cib.tickets].map(([name, standby]) => [name, standby ? 'standby' : 'granted'])),
     notes: [
       ...unsupportedNotes(replica.cluster),
-      ...notesOn(cib, hosts, waits),
+      ...(phase === 'Waiting' && nodes.every(one => one.peer === null)
+        ? ['This node has not joined the cluster yet: it knows nothing of nodes or resources, and fences nobody']
+        : notesOn(cib, hosts, waits)),
       ...rotations.flatMap(([, { failed, request }]) => (failed ? [fencingFailure(request)] : [])),
       ...[...(replicator?.conflicts ?? [])].flatMap(([id, lost]) =>
         lost.items.map(one => conflictText(nameOf(id), one)),
@@ -96,6 +102,13 @@ export function resourcesStatus(node: Node, state: NodeState): ResourcesStatus |
       ...[...(machineState(node, state, 'Nodelist')?.obstacles ?? [])].map(([id, why]) => obstacleText(id, why)),
     ],
   }
+}
+
+/** Until a demotion has succeeded. */
+function isPromoted({ outcomes }: History): boolean {
+  const last = outcomes.items.findLast(one => !one.latest && one.interval === 0)
+  if (last?.task === 'demote') return last.code !== 0
+  return last?.task === 'promote' ? last.code === 0 : last?.code === 8
 }
 
 function fencingFailure({ name, action }: Request): string {

@@ -1,0 +1,119 @@
+import path from 'node:path'
+import { type Job, JobShape } from '../../../gen/cluster/outcomes.ts'
+import { mapOf, rec } from '../../core/value.ts'
+import { decode, encode, type Json } from '../../trace/values.ts'
+import { replaceFile } from '../host/files.ts'
+import { codes, type Ended, foundActive, type Operation, statuses } from './agents/operation.ts'
+import { instanceOf, parametersOf } from './operations.ts'
+import type { Surroundings } from './surroundings.ts'
+
+/**
+ * Resources outlive a daemon that is killed, or stopped in maintenance mode. If the CIB drops or changes one meanwhile, only the
+ * parameters of its start can find it again, so they are kept in the state folder.
+ */
+export interface Inheritance {
+  /** Tells the controller what the last daemon had active. */
+  readonly announce: () => void
+  readonly probeOf: (job: Job) => Operation | undefined
+  /** Before a call, and again with its result. */
+  readonly note: (job: Job, operation: Operation, result?: Ended) => void
+  readonly close: () => void
+}
+
+type Pairs = readonly (readonly [string, string])[]
+
+interface Entry {
+  readonly probe: Job
+  /** The resource's own parameters, for comparison. */
+  readonly configured: string
+  readonly parameters: Pairs
+  readonly meta: Pairs
+}
+
+/** A burst of starts costs few writes. */
+const coalescingMs = 200
+const largest = 16 * 1024 * 1024
+
+export function inheritance(folder: string, { cluster, here, hear, log, system }: Surroundings): Inheritance {
+  const file = path.join(folder, 'active-resources.json')
+  const entries = new Map(load().map(one => [instanceOf(one.probe), one]))
+  const configuredNow = ({ name }: Job): string => JSON.stringify([...parametersOf(cluster(), here(), name)].sort())
+  let cancel: (() => void) | undefined
+
+  function load(): readonly Entry[] {
+    try {
+      const size = system.files.size(file)
+      if (size === undefined) return []
+      if (size > largest) throw new RangeError('too large')
+      return (JSON.parse(system.files.read(file)) as Record<string, Json>[]).map(entryOf)
+    } catch {
+      // Without the cause, which would quote parameters.
+      log(
+        'resource',
+        `${file} is unreadable: resources that were removed or changed since the last run are not looked for`,
+      )
+      return []
+    }
+  }
+
+  function save(): void {
+    if (!cancel) return
+    cancel()
+    cancel = undefined
+    const all = [...entries.values()].map(one => ({ ...one, probe: encode(JobShape, one.probe) }))
+    try {
+      replaceFile(system.files, file, JSON.stringify(all))
+    } catch (error) {
+      log('resource', `cannot update ${file}: ${(error as Error).message}`)
+    }
+  }
+
+  function note(job: Job, { resource, parameters, meta }: Operation, result?: Ended): void {
+    if (job.class === 'stonith' || job.interval > 0) return
+    const probed = job.task === 'monitor'
+    const inactive =
+      result?.status === statuses.done &&
+      (probed ? result.code === codes.notRunning : job.task === 'stop' && result.code === codes.ok)
+    if (result ? probed && foundActive(result) && !entries.has(resource) : job.task === 'start') {
+      const probe = rec({ ...job, task: 'monitor', expected: codes.notRunning })
+      const kept = [...meta].filter(([name]) => name !== 'name' && !name.startsWith('notify_'))
+      entries.set(resource, { probe, configured: configuredNow(job), parameters: [...parameters], meta: kept })
+    } else if (!inactive || !entries.delete(resource)) return
+    cancel ??= system.clock.after(coalescingMs, save)
+  }
+
+  return {
+    note,
+    close: save,
+    announce: () => {
+      const probes = [...entries.values()].map(one => [one.probe, one.configured !== configuredNow(one.probe)] as const)
+      if (probes.length > 0) hear(rec({ kind: 'Inherited', probes: mapOf(probes) }))
+    },
+    probeOf: job => {
+      const { class: standard, provider, type, task, interval, timeout } = job
+      const resource = instanceOf(job)
+      const entry = entries.get(resource)
+      return (
+        entry && {
+          ...{ resource, standard, provider, type, task, interval, timeout },
+          parameters: new Map(entry.parameters),
+          meta: new Map(entry.meta),
+        }
+      )
+    },
+  }
+}
+
+function entryOf({ probe, configured, parameters, meta }: Record<string, Json>): Entry {
+  const job = decode(JobShape, probe)
+  if ('misfit' in job || typeof configured !== 'string' || !isPairs(parameters) || !isPairs(meta))
+    throw new TypeError('malformed')
+  return { probe: job.value as Job, configured, parameters, meta }
+}
+
+function isPairs(json: unknown): json is Pairs {
+  return (
+    Array.isArray(json) &&
+    json.every(one => Array.isArray(one) && one.length === 2 && one.every(text => typeof text === 'string'))
+  )
+}
