@@ -196,7 +196,7 @@ model SingleNode of ClusterGuarantees {
     faults <= 3
   }
   always eventually recovers: recovered(ActiveOnce.active, { web: 1 }, forall n in members: not n.up or n.idle)
-  expect holds, distinct 12_774
+  expect holds, distinct 13_103
 }
 
 /// Any two of: a killed daemon, a power loss, a split, a failing operation, a shutdown.
@@ -219,7 +219,7 @@ model PairFaults of ClusterGuarantees {
   }
   always eventually recovers: recovered(ActiveOnce.active, { web: 1 }, forall n in members: not n.up or n.idle)
   within rings: forall o in room: o.highest <= 5
-  expect holds, distinct 66_457
+  expect holds, distinct 67_072
 }
 
 /// All daemons are killed while the resource runs on, and return in any order.
@@ -293,7 +293,7 @@ model PairRejoins of ClusterGuarantees {
         and b.replica.cluster.cib.nodes[b.replica.cluster.hosts[a.id]].peer != None
         and b.served
         and not b.released
-  expect holds, distinct 12_001
+  expect holds, distinct 12_219
 }
 
 // ---------------------------------------------------------------- fencing and agents
@@ -374,7 +374,7 @@ model PairPrimaryRestarts of ClusterGuarantees {
     restarts
     operator Kill at { 2 } <= 1
   }
-  expect holds
+  expect holds, distinct 185
 }
 
 /// The resource is removed from the CIB while its daemon is down.
@@ -392,7 +392,7 @@ model PairOrphan of ClusterGuarantees {
     operator Command(wish in { Replace }) at { 2 } <= 1
   }
   always noOrphan: 1.up and 1.idle and 1.replica.cluster.cib.resources == [] implies ActiveOnce.active == {}
-  expect holds
+  expect holds, distinct 2_028
 }
 
 /// Every notification fails.
@@ -481,7 +481,7 @@ model GrantAfterReboot of ClusterGuarantees {
     operator Unplug(node in { 1 }) at room <= 1
   }
   always notRestored: 1.up and 1.idle and 1.wishes == [] implies ActiveOnce.active == {}
-  expect holds, distinct 117
+  expect holds, distinct 124
 }
 
 /// A site reports that a revoked ticket is vacant only when it is, also if a stop fails or a daemon dies.
@@ -502,5 +502,5 @@ model PairRevokes of ClusterGuarantees {
   within inTurn: size(2.pending) <= 1 and 2.wishes == take([Grant, Revoke], size(2.wishes)) and 3.highest <= 5
   always vacantMeansStopped: get(2.vacant, "shop") == Some(true) implies ActiveOnce.active == {}
   sometimes vacant: get(2.vacant, "shop") == Some(true) and 1 in FencedIsOff.off
-  expect holds, distinct 40_017
+  expect holds, distinct 42_259
 }
