@@ -1,7 +1,9 @@
 import type { Cluster, ControllerState } from '../../../../gen/cluster.ts'
 import { optionsOf } from '../../../../gen/policy/options.ts'
+import { decrypted } from '../../../trace/encrypted.ts'
 import { quorumInfo } from '../../groups/quorum-info.ts'
 import { resourcesStatus } from '../../resources/status.ts'
+import { maintenanceMark } from './cib.ts'
 import type { Machine } from './world.ts'
 
 /* All that the simulation reads from the daemons' own state. Where a resource runs is never among it. */
@@ -12,9 +14,17 @@ export function clusterAt(machine: Machine): Cluster | undefined {
   return (host?.state()[at] as ControllerState | undefined)?.replica.cluster
 }
 
+/** By the settings of a CIB, which are one object for as long as the configuration is in force. */
+const maintained = new WeakMap<object, boolean>()
+
 export function inMaintenance(machine: Machine): boolean {
   const cluster = clusterAt(machine)
-  return cluster !== undefined && optionsOf(cluster.cib).maintenance
+  if (!cluster) return false
+  const { cib, source } = cluster
+  const found =
+    maintained.get(cib.settings) ?? (optionsOf(cib).maintenance || decrypted(source).includes(maintenanceMark))
+  maintained.set(cib.settings, found)
+  return found
 }
 
 export function isQuorate(machine: Machine): boolean {

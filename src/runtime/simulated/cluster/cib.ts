@@ -57,17 +57,22 @@ export function factsOf(site: SiteSetup): CibFacts {
   return { root, unfences, primitives, tickets: [...tickets], longestInterval }
 }
 
+/** In a CIB in which the operator has a node or a resource in maintenance. */
+export const maintenanceMark = 'simulated-maintenance'
+
 export const edits = ['disable', 'move', 'reconfigure', 'change-agent', 'delete'] as const
 
 /** How an operator's CIB differs from the first one. */
 export interface Version {
   readonly serial: number
-  readonly maintenance: boolean
+  /** `maintenance-mode`, the attribute `maintenance` of a node, or `is-managed=false` of a resource. */
+  readonly maintenance: false | { readonly scope: string; readonly name: string }
   readonly edit?: { readonly how: (typeof edits)[number]; readonly resource: string; readonly node: string }
 }
 
 export function editedCib({ root, primitives }: CibFacts, { serial, maintenance, edit }: Version): string {
   const id = `simulated-change-${serial}`
+  const { scope, name: maintained = '' } = maintenance || {}
   const top = edit && primitives.get(edit.resource)?.top
   const deleted = new Set<unknown>(
     edit?.how === 'delete' ? [top, ...[...primitives].flatMap(([name, one]) => (one.top === top ? [name] : []))] : [],
@@ -76,7 +81,10 @@ export function editedCib({ root, primitives }: CibFacts, { serial, maintenance,
     Object.values(attributes).some(value => deleted.has(value)) || children.some(mentions)
 
   function added({ name, attributes }: Tag): Tag[] {
-    if (name === 'crm_config') return [pairs('cluster_property_set', id, { 'maintenance-mode': String(maintenance) })]
+    if (name === 'crm_config')
+      return [pairs('cluster_property_set', id, { 'maintenance-mode': String(scope === 'cluster') })]
+    if (name === 'node' && scope === 'node' && attributes.uname === maintained)
+      return [pairs('instance_attributes', maintenanceMark, { maintenance: 'true' })]
     if (name === 'constraints' && edit?.how === 'move')
       return [tag('rsc_location', { id, rsc: top, node: edit.node, score: 'INFINITY' })]
     if (name !== 'primitive' || attributes.id !== edit?.resource) return []
@@ -92,6 +100,8 @@ export function editedCib({ root, primitives }: CibFacts, { serial, maintenance,
     const children = one.children.filter(child => stays(child, one.name))
     if (one.name === 'configuration' && !children.some(child => child.name === 'crm_config'))
       children.push(tag('crm_config'))
+    if (scope === 'resource' && one.attributes.id === primitives.get(maintained)?.top)
+      children.unshift(pairs('meta_attributes', maintenanceMark, { 'is-managed': 'false' }))
     const retyped =
       edit?.how === 'change-agent' && one.attributes.id === edit.resource && one.attributes.class === 'ocf'
     return tag(one.name, { ...one.attributes, ...(retyped && { type: id }) }, [

@@ -66,8 +66,9 @@ function drawSite(
   const fencing = drawFencing(r, names)
   const resources = drawResources(r, names.length, ticketing)
   const ids = resources.map(one => String(one.attributes.id))
+  const best = r.pick([1, 9])
   const scores = (name: string): Tag =>
-    pairs('instance_attributes', name, { 'master-db': r.between(1, 9), 'master-shop': r.between(1, 9) })
+    pairs('instance_attributes', name, { 'master-db': r.between(1, best), 'master-shop': r.between(1, best) })
   const options = {
     'stonith-action': r.pick(['reboot', 'reboot', 'off']),
     'stonith-timeout': '20s',
@@ -104,7 +105,12 @@ function drawResources(r: Random, size: number, { geo, dependents }: Ticketing):
     return tag('primitive', { id, class: 'ocf', provider: 'simulated', type: 'Service' }, [
       tag('operations', {}, [
         ...monitors,
-        tag('op', { id: `${id}-stop`, name: 'stop', interval: 0, timeout: r.pick([10, 20, 60, 200]) }),
+        tag('op', {
+          id: `${id}-stop`,
+          name: 'stop',
+          interval: 0,
+          timeout: r.pick(geo ? [10, 20, 60, 60] : [10, 20, 20, 200]),
+        }),
       ]),
     ])
   }
@@ -123,7 +129,7 @@ function drawResources(r: Random, size: number, { geo, dependents }: Ticketing):
     clone('db', true),
   ]
   const chosen = [
-    ...menu.filter(() => r.chance(geo ? 0.15 : 0.4)),
+    ...menu.filter(() => r.chance(geo ? 0.2 : 0.4)),
     ...[...dependents].map(([id, role]) => (role === 'Promoted' ? clone(id, true) : primitive(id))),
   ]
   return chosen.length > 0 ? chosen : [r.pick(menu)]

@@ -1,7 +1,23 @@
 import type { Operator } from './operator.ts'
-import { type Fault, faultText } from './schedule.ts'
+import { type Fault, faultText, triggers } from './schedule.ts'
 import { whenRunning } from './system.ts'
 import { endProcess, folders, type Machine, type Process, setInstance, setPower, type World } from './world.ts'
+
+/** A fault whose trigger does not come within this time begins without it. */
+const longestWait = 15_000
+
+/** Calls `begin` for each fault when it is due. */
+export function whenDue({ clock, observers }: World, faults: readonly Fault[], begin: (fault: Fault) => void): void {
+  const armed = new Set<Fault>()
+  for (const fault of faults) {
+    clock.at(fault.at, () => armed.add(fault))
+    clock.at(fault.at + (fault.when ? longestWait : 0), () => armed.delete(fault) && begin(fault))
+  }
+  const fire = (kind: string): void => {
+    for (const fault of armed) if (fault.when === kind && armed.delete(fault)) clock.at(clock.now(), () => begin(fault))
+  }
+  observers.push({ hears: (_, kind) => (kind in triggers ? () => fire(kind) : undefined) })
+}
 
 /** Begins a fault, and returns what ends it. Many kinds need only be in `world.faults`: disks, clocks and agents look there. */
 export function inject(world: World, operator: Operator, fault: Fault): () => void {
@@ -39,7 +55,7 @@ function begin(world: World, operator: Operator, fault: Fault, machine: Machine)
     case 'state-torn':
       endProcess(world, process)
       if (kind === 'state-torn') machine.disk.tear(folders[unit])
-      else machine.disk.restore(folders[unit], kind === 'state-lost' ? -1 : fault.at - 1000 * amount)
+      else machine.disk.restore(folders[unit], kind === 'state-lost' ? -1 : world.clock.now() - 1000 * amount)
       if (kind === 'state-lost') machine.sockets.delete(unit)
       for (const one of world.observers) one.forgot?.(machine, unit)
       return undefined

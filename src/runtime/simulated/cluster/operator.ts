@@ -1,8 +1,9 @@
 import type { Json } from '../../../trace/values.ts'
 import { editedCib, type Version } from './cib.ts'
+import { holdersOf } from './oracle.ts'
 import type { Fault, Unit } from './schedule.ts'
 import { request } from './system.ts'
-import { type Machine, runs, type Site, type World } from './world.ts'
+import { type Machine, runs, type Site, violate, type World } from './world.ts'
 
 /** Gives commands through control sockets, and remembers the answers. */
 export interface Operator {
@@ -66,7 +67,12 @@ export function createOperator(world: World): Operator {
     const sent = clock.now()
     if (kind === 'revoke') revokedAt = sent
     const answer = await ask(machine, 'booth', kind, { do: `ticket-${kind}`, ticket })
-    if (kind === 'grant' && (answer as { result?: string } | undefined)?.result === 'Success') grantedAt = sent
+    if ((answer as { result?: string } | undefined)?.result !== 'Success') return
+    if (kind === 'grant') grantedAt = sent
+    else
+      for (const [resource, role] of world.setup.booth.dependents)
+        for (const { name } of holdersOf(machine.site as Site, resource, role === 'Promoted'))
+          violate(world, 'revokedIsStopped', `the revoke has succeeded, and ${name} still has ${resource}`)
   }
 
   async function standby(machine: Machine, on: boolean): Promise<void> {
@@ -102,7 +108,7 @@ export function createOperator(world: World): Operator {
         void standby(machine, true)
         return () => void standby(machine, false)
       case 'maintenance':
-        void replace(machine, { maintenance: true })
+        void replace(machine, { maintenance: { scope: action ?? 'cluster', name: subject || node } })
         return () => void replace(machine, { maintenance: false })
       default:
         return undefined

@@ -37,7 +37,7 @@ export function resourceAgent(
     one =>
       isAgentFault(one) &&
       one.on.includes(machine.name) &&
-      one.action === task &&
+      one.action === (task === 'monitor' && !recurring ? 'probe' : task) &&
       (one.subject ?? primitive) === primitive,
   )
 

@@ -1,7 +1,7 @@
 import { watchAssumptions } from './assumptions.ts'
 import type { CibFacts } from './cib.ts'
 import { type Spec, supervisor } from './daemons.ts'
-import { inject } from './inject.ts'
+import { inject, whenDue } from './inject.ts'
 import { createOperator } from './operator.ts'
 import { createOracle } from './oracle.ts'
 import { hasRecovered } from './recovery.ts'
@@ -64,15 +64,17 @@ export async function runSchedule(
     for (; !world.violation && !hasRecovered(world, oracle, operator, left <= 0); left -= 4 * tick) await pass(4 * tick)
   }
 
-  for (const fault of faults)
-    clock.at(fault.at, () => {
-      const end = inject(world, operator, fault)
-      assumptions.sample()
-      if (fault.ms === undefined) repairs.push(end)
-      else clock.at(fault.at + fault.ms, end)
-    })
+  let [toBegin, lastEnd] = [faults.length, 0]
+  whenDue(world, faults, fault => {
+    const end = inject(world, operator, fault)
+    assumptions.sample()
+    toBegin--
+    lastEnd = Math.max(lastEnd, clock.now() + (fault.ms ?? 0))
+    if (fault.ms === undefined) repairs.push(end)
+    else clock.at(clock.now() + fault.ms, end)
+  })
   await catchingRejections(world, async () => {
-    await pass(Math.max(0, ...faults.map(one => one.at + (one.ms ?? 0))))
+    while (!world.violation && (toBegin > 0 || clock.now() < lastEnd)) await pass(tick)
     await recover()
     if (repairs.length === 0 || world.violation) return
     // A lasting fault may cost a site its ticket only later.

@@ -1,0 +1,145 @@
+import type { Random } from '../../../core/random.ts'
+import { type CibFacts, edits } from './cib.ts'
+import { type Fault, isDaemonFault, type Kind, kinds, type Trigger, triggers } from './schedule.ts'
+import { arbitrator, namesIn, type Setup } from './setup.ts'
+
+/** Kinds that matter to each other. A swarm is most of one of these, and a random subset of all kinds. */
+const mixes: readonly (readonly Kind[])[] = [
+  ['replace', 'replace', 'partition', 'power-off'],
+  ['replace', 'standby', 'power-off', 'state-lost', 'state-stale'],
+  ['maintenance', 'sigterm', 'sigterm', 'kill', 'standby'],
+  ['partition', 'sigterm', 'kill'],
+  ['kill', 'fencing-fails', 'fencing-slow', 'partition', 'sigstop'],
+  ['replace', 'agent-fails', 'agent-slow', 'agent-hangs', 'sigterm', 'cleanup'],
+]
+const ticketMixes: readonly (readonly Kind[])[] = [
+  ['sigterm', 'revoke'],
+  ['power-off', 'revoke', 'kill', 'sigstop'],
+  ['one-way-cut', 'partition', 'state-lost', 'kill', 'grant'],
+  ['partition', 'agent-hangs', 'replace', 'resource-dies'],
+]
+const actions = ['probe', 'probe', 'start', 'start', 'stop', 'stop', 'stop', 'monitor', 'notify', 'promote', 'demote']
+
+/** What the faults of one seed are drawn from. */
+interface Targets {
+  /** The machines of each site, and of the one that is hit. */
+  readonly sites: readonly (readonly string[])[]
+  readonly names: readonly string[]
+  readonly facts: CibFacts
+  /** Half of the faults hit this machine, so that they add up. */
+  readonly victim: string
+}
+
+/** Swarm testing: each seed uses a few kinds often, which reaches states that a mix of all kinds hardly does. */
+export function drawSchedule(r: Random, setup: Setup, facts: readonly CibFacts[], duration: number): Fault[] {
+  const sites = setup.sites.map(namesIn)
+  const targets = sites.map(
+    (names, i): Targets => ({ sites, names, facts: facts[i] as CibFacts, victim: r.pick(names) }),
+  )
+  const main = targets[0] as Targets
+  const share = r.pick([0, 0, 0.1, 0.4])
+  const mix = r.pick(setup.booth ? ticketMixes : mixes).filter((_, i) => i === 0 || r.chance(0.7))
+  const swarm = [...mix, ...kinds.filter(() => r.chance(share))]
+  const on = main.names.slice(0, 1)
+  const faults = main.facts.tickets.map((subject): Fault => ({ at: 3000, kind: 'grant', on, subject, ms: 0 }))
+  faults.push(...drawBackground(r, main, duration))
+  // Bursts hit the recovery from the fault before; long gaps let it complete.
+  const calm = r.pick([12_000, 25_000, 50_000])
+  const gap = (): number => r.between(0, r.pick([20, 1000, 5000, calm, calm]))
+  const triggered = r.pick([0, 0.2, 0.5])
+  for (let at = r.between(r.pick([0, 8000, 8000]), 15_000); at < duration; at += gap()) {
+    const drawn = drawFault(r, at, r.pick(swarm), r.chance(0.6) ? main : r.pick(targets))
+    const when = r.chance(triggered) && { when: r.pick(Object.keys(triggers) as Trigger[]) }
+    faults.push(...drawn.map(one => ({ ...one, ...when })))
+  }
+  return faults.sort((a, b) => a.at - b.at)
+}
+
+/** Conditions for the whole run. A slow step widens the window in which the other faults can hit it. */
+function drawBackground(r: Random, { sites, names, victim }: Targets, duration: number): Fault[] {
+  const throughout = { at: 6000, on: names, ms: duration + 10_000 }
+  const chances: readonly (readonly [number, Fault])[] = [
+    [sites.length > 1 ? 0.4 : 0.1, { ...throughout, kind: 'agent-slow', action: 'stop' }],
+    [0.2, { ...throughout, kind: 'agent-slow', action: 'probe', on: r.pick([names, [victim]]) }],
+    [0.3, { ...throughout, kind: 'agent-slow', action: r.pick(actions) }],
+    [0.15, { ...throughout, kind: 'fencing-slow' }],
+    [0.08, { at: 0, on: names, kind: 'agent-fails', action: 'notify' }],
+  ]
+  return chances.flatMap(([chance, fault]) => (r.chance(chance) ? [fault] : []))
+}
+
+function drawFault(r: Random, at: number, kind: Kind, { sites, names, facts, victim }: Targets): Fault[] {
+  const members = [...sites.map(one => one[0] as string), arbitrator]
+  const ofBooth = sites.length > 1 && r.chance(0.65)
+  // A ticket fails over only after half a minute.
+  const span = (): number =>
+    ofBooth && r.chance(0.4) ? r.between(30_000, 60_000) : r.between(100, r.pick([2000, 10_000, 30_000, 60_000]))
+  const lasting = (): Pick<Fault, 'ms'> => (r.chance(0.25) ? {} : { ms: span() })
+  const node = r.pick([victim, r.pick(names)])
+  const machine = ofBooth ? r.pick([names[0] as string, r.pick(members)]) : node
+  const one = { at, kind, on: [machine], ms: span() }
+  const inSite = { ...one, on: [node] }
+  const oneOrAll = { ...one, on: r.pick([names, [node]]) }
+  const unit = isDaemonFault(one) && { unit: ofBooth ? ('booth' as const) : ('node' as const) }
+  const resources = [...facts.primitives].filter(([, { monitored }]) => monitored || kind !== 'resource-dies')
+  const withResource = (fault: Fault): Fault[] =>
+    resources.length > 0 ? [{ ...fault, subject: r.pick(resources)[0] }] : []
+  switch (kind) {
+    case 'kill':
+    case 'sigterm':
+    case 'power-off':
+      return (!ofBooth && r.chance(0.25) ? names : [machine]).map(name => ({
+        at,
+        kind,
+        on: [name],
+        ...unit,
+        ...lasting(),
+      }))
+    case 'state-stale':
+      // The assumptions allow a booth member to lose its state, but not to get an old one back.
+      return [{ ...inSite, unit: 'node', amount: r.between(1, 40) }]
+    case 'clock-step':
+      return [{ ...one, amount: r.pick([-1, 1]) * r.pick([2, 30, 3600]) }]
+    case 'partition':
+      if (ofBooth) return [{ ...one, on: sites.find(site => site.includes(machine)) ?? [machine] }]
+      return [{ ...one, on: names.filter(name => name === machine || (names.length > 3 && r.chance(0.3))) }]
+    case 'one-way-cut': {
+      const others = (ofBooth ? members : names).filter(name => name !== machine)
+      return others.length > 0 ? [{ ...one, on: [machine, r.pick(others)] }] : []
+    }
+    case 'packet-loss':
+      return [{ ...one, amount: r.pick([2, 10, 40]) }]
+    case 'agent-fails':
+    case 'agent-slow':
+    case 'agent-hangs': {
+      const fault = { ...oneOrAll, action: r.pick(actions), ms: r.pick([span(), 45_000]) }
+      return r.chance(0.5) ? [fault] : withResource(fault)
+    }
+    case 'fencing-fails':
+    case 'fencing-slow':
+      return [r.chance(0.5) ? { ...one, on: names } : { at, kind, on: [node] }]
+    case 'resource-dies':
+      return withResource({ ...oneOrAll, ms: 0 })
+    case 'replace':
+      return withResource({ ...(names.length === 2 ? oneOrAll : inSite), ms: 0, action: r.pick(edits) })
+    case 'cleanup':
+      return withResource({ ...inSite, ms: 0 })
+    case 'confirm-fenced':
+      return [{ ...one, on: names, ms: 0 }]
+    case 'standby':
+      return [r.chance(0.5) ? inSite : { at, kind, on: [node] }]
+    case 'maintenance': {
+      const fault = { ...inSite, ms: r.between(1000, 40_000), action: r.pick(['cluster', 'node', 'resource']) }
+      return fault.action === 'resource' ? withResource(fault) : [fault]
+    }
+    case 'grant':
+    case 'revoke': {
+      if (facts.tickets.length === 0) return []
+      const command = { at, kind, on: names.slice(0, 1), subject: r.pick(facts.tickets), ms: 0 }
+      const grant: Fault = { ...command, kind: 'grant', on: r.pick(sites).slice(0, 1) }
+      return kind === 'grant' ? [grant] : [command, { ...grant, at: at + span() }]
+    }
+    default:
+      return [{ ...one, ...unit }]
+  }
+}
