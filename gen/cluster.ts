@@ -1175,12 +1175,13 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
       for (const h of keepKeys(state.replica.cluster.hosts, state.members).values) {
         learn(x, h, forgotten(known(x, h), resource))
       }
-      state.stale = x.wrote(121, true)
+      state.steps = x.wrote(121, keepPairs(state.steps, (id, s) => !monitors(s, resource)))
+      state.stale = x.wrote(122, true)
       break matched
     }
     if (order.kind === 'ConfirmFenced') {
       const { node } = order
-      if (x.asked(122, !has(state.members, node))) {
+      if (x.asked(123, !has(state.members, node))) {
         fencedAt(x, node)
         break matched
       }
@@ -1200,48 +1201,48 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
       break matched
     }
   }
-  if (x.asked(123, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
+  if (x.asked(124, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
     go(x)
   }
 }
 
-/** spec/cluster.mu:492 */
+/** spec/cluster.mu:499 */
 function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
   const { state } = x
-  if (x.asked(124, !same(tickets, state.replica.cluster.cib.tickets))) {
-    state.stale = x.wrote(125, true)
+  if (x.asked(125, !same(tickets, state.replica.cluster.cib.tickets))) {
+    state.stale = x.wrote(126, true)
   }
   state.replica = x.wrote(
-    126,
+    127,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { tickets }) }),
     }),
   )
-  if (x.asked(127, state.phase === 'Acting')) {
-    go(x)
-  }
-}
-
-/** spec/cluster.mu:498 */
-function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): void {
-  const { state } = x
-  configureOfController(x, cluster, changed)
   if (x.asked(128, state.phase === 'Acting')) {
     go(x)
   }
 }
 
-/** spec/cluster.mu:532 */
-function onAsk(x: ControllerWork, { order }: Ask): void {
-  const { config, state } = x
-  if (!x.asked(129, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(129) // it is for replication
-  x.arm(escalation, delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), '534:5'))
+/** spec/cluster.mu:505 */
+function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): void {
+  const { state } = x
+  configureOfController(x, cluster, changed)
+  if (x.asked(129, state.phase === 'Acting')) {
+    go(x)
+  }
 }
 
-/** Only a shutdown that is blocked is given up. Actions have their own timeouts. (spec/cluster.mu:551) */
+/** spec/cluster.mu:539 */
+function onAsk(x: ControllerWork, { order }: Ask): void {
+  const { config, state } = x
+  if (!x.asked(130, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(130) // it is for replication
+  x.arm(escalation, delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), '541:5'))
+}
+
+/** Only a shutdown that is blocked is given up. Actions have their own timeouts. (spec/cluster.mu:558) */
 function onEscalation(x: ControllerWork): void {
   const { config, state } = x
-  if (x.asked(130, state.phase === 'Acting' && underWay(x))) {
+  if (x.asked(131, state.phase === 'Acting' && underWay(x))) {
     x.arm(escalation, config.parting)
   } else {
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
@@ -1249,27 +1250,27 @@ function onEscalation(x: ControllerWork): void {
   }
 }
 
-/** spec/cluster.mu:560 */
+/** spec/cluster.mu:567 */
 function onAnswer(x: ControllerWork, { id }: Answer): void {
-  if (!x.asked(131, id === farewell)) return x.refuse(131) // it is for the host
+  if (!x.asked(132, id === farewell)) return x.refuse(132) // it is for the host
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
 }
 
-/** spec/cluster.mu:671 */
+/** spec/cluster.mu:678 */
 function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
   // a recurring operation finds what it did before
-  if (!x.asked(132, job.interval === 0 || isNews(state.own, job, ending))) return x.refuse(132)
-  state.own = x.wrote(133, after(x, state.own, job, ending))
+  if (!x.asked(133, job.interval === 0 || isNews(state.own, job, ending))) return x.refuse(133)
+  state.own = x.wrote(134, after(x, state.own, job, ending))
   x.emit(Announce$({ kind: 'Announce', word: Ran$({ kind: 'Ran', job, ending }) }))
 }
 
-/** To fence a member ends the ring, so the announcement may come too late for it. (spec/cluster.mu:678) */
+/** To fence a member ends the ring, so the announcement may come too late for it. (spec/cluster.mu:685) */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
-  if (x.asked(134, done2 && action !== 'on')) {
-    state.fenced = x.wrote(135, union(state.fenced, setOf<NodeId>([node])))
+  if (x.asked(135, done2 && action !== 'on')) {
+    state.fenced = x.wrote(136, union(state.fenced, setOf<NodeId>([node])))
   }
 }
 
@@ -1492,7 +1493,7 @@ function unfencedAt(x: ControllerWork, node: NodeId): void {
   }
 }
 
-/** spec/cluster.mu:486 */
+/** spec/cluster.mu:493 */
 function watch(x: ControllerWork, ticket: string, leaving: boolean): void {
   const { state } = x
   if (!x.asked(37, leaving !== has(keysOf(state.vacant), ticket))) return // it is as it was
@@ -1507,7 +1508,7 @@ function watch(x: ControllerWork, ticket: string, leaving: boolean): void {
 
 /**
  * Another configuration under the present status. It may have other nodes, or have them in other places.
- * (spec/cluster.mu:504)
+ * (spec/cluster.mu:511)
  */
 function configureOfController(x: ControllerWork, given2: Cluster, changed: SortedSet<string>): void {
   const { self, state } = x
@@ -1522,13 +1523,13 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
   })
   for (const [n, h] of pairs(given2.hosts)) {
     if (x.asked(42, has(keysOf(before2.hosts), n))) {
-      const old = itemAt(before2.cib.nodes, valueAt(before2.hosts, n, '516:36'), '516:19')
+      const old = itemAt(before2.cib.nodes, valueAt(before2.hosts, n, '523:36'), '523:19')
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
-          updated(alter(itemAt(cib.nodes, h, '517:33'), { peer: old.peer }), outdated(ownOf(old), changed)),
-          '517:9',
+          updated(alter(itemAt(cib.nodes, h, '524:33'), { peer: old.peer }), outdated(ownOf(old), changed)),
+          '524:9',
         ),
       })
     } else if (x.asked(43, has(keysOf(state.reports), n))) {
@@ -1536,8 +1537,8 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
         nodes: replaceAt(
           cib.nodes,
           h,
-          present(itemAt(cib.nodes, h, '519:33'), valueAt(state.reports, n, '519:47').own),
-          '519:9',
+          present(itemAt(cib.nodes, h, '526:33'), valueAt(state.reports, n, '526:47').own),
+          '526:9',
         ),
       })
     }
@@ -1549,7 +1550,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
       state.steps,
       mapOf<number, number>(
         pairs(keepKeys(before2.hosts, keysOf(given2.hosts))).map(
-          ([n2, h2]) => [h2, valueAt(given2.hosts, n2, '523:38')] as const
+          ([n2, h2]) => [h2, valueAt(given2.hosts, n2, '530:38')] as const
         ),
       ),
     ),
@@ -1558,7 +1559,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
   state.replica = x.wrote(46, alter(state.replica, { cluster: alter(given2, { cib }) }))
 }
 
-/** spec/cluster.mu:537 */
+/** spec/cluster.mu:544 */
 function retire(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   const h = get(state.replica.cluster.hosts, node)
@@ -1571,17 +1572,17 @@ function retire(x: ControllerWork, node: NodeId): void {
     state.stale = x.wrote(48, true)
     if (!x.asked(49, node === self)) return // another node shuts down
     state.own = x.wrote(50, marked(state.own, 'shutdown', flag(true)))
-    x.arm(escalation, delay(patience(x), '545:9'))
+    x.arm(escalation, delay(patience(x), '552:9'))
   }
 }
 
-/** spec/cluster.mu:568 */
+/** spec/cluster.mu:575 */
 function go(x: ControllerWork): void {
   const { state } = x
   state.replica = x.wrote(
     51,
     alter(state.replica, {
-      place: alter(state.replica.place, { index: int(state.replica.place.index + 1, '569:28') }),
+      place: alter(state.replica.place, { index: int(state.replica.place.index + 1, '576:28') }),
     }),
   )
   advance(x)
@@ -1600,7 +1601,7 @@ function go(x: ControllerWork): void {
 
 /**
  * An aborted transition is followed by another when its actions have ended. Fencing goes on across transitions.
- * (spec/cluster.mu:582)
+ * (spec/cluster.mu:589)
  */
 function advance(x: ControllerWork): void {
   const { state } = x
@@ -1611,7 +1612,7 @@ function advance(x: ControllerWork): void {
   if (!x.asked(56, !state.stale)) return // actions are in flight
   let next: List<number> = ready(state.steps)
   for (let turn = 0; x.asked(57, size(next) !== 0); turn++) {
-    round(turn, 10000, '587:5')
+    round(turn, 10000, '594:5')
     for (const id of next.items) {
       fire(x, id)
     }
@@ -1622,13 +1623,13 @@ function advance(x: ControllerWork): void {
     x,
     mapOf<NodeId, Request>(
       pairs(state.replica.cluster.hosts).filter(([n, h]) => has(keysOf(actions), h)).map(
-        ([n, h]) => [n, requestFor(x, h, valueAt(actions, h, '592:30'))] as const
+        ([n, h]) => [n, requestFor(x, h, valueAt(actions, h, '599:30'))] as const
       ),
     ),
   )
 }
 
-/** spec/cluster.mu:595 */
+/** spec/cluster.mu:602 */
 function fence(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
   const { state } = x
   if (!x.asked(58, !same(requests, state.fencing))) return // it goes on
@@ -1636,7 +1637,7 @@ function fence(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
   x.emit(FencingNeeded$({ kind: 'FencingNeeded', requests }))
 }
 
-/** spec/cluster.mu:601 */
+/** spec/cluster.mu:608 */
 function plan(x: ControllerWork): void {
   const { state } = x
   const cib = state.replica.cluster.cib
@@ -1653,7 +1654,7 @@ function plan(x: ControllerWork): void {
   )
   for (const [ticket, done2] of pairs(state.vacant)) {
     state.vacant = x.wrote(64, put(state.vacant, ticket, !state.partial && vacated(transition.work, all, ticket)))
-    if (x.asked(65, valueAt(state.vacant, ticket, '611:10') && !done2)) {
+    if (x.asked(65, valueAt(state.vacant, ticket, '618:10') && !done2)) {
       x.emit(TicketStopped$({ kind: 'TicketStopped', ticket }))
     }
   }
@@ -1666,14 +1667,14 @@ function plan(x: ControllerWork): void {
   }
 }
 
-/** spec/cluster.mu:634 */
+/** spec/cluster.mu:641 */
 function fire(x: ControllerWork, id: number): void {
   const { state } = x
-  const step = valueAt(state.steps, id, '635:16')
+  const step = valueAt(state.steps, id, '642:16')
   if (x.asked(68, hostOf(step) === null)) {
     state.steps = x.wrote(69, dropKeys(state.steps, setOf<number>([id])))
   } else {
-    state.steps = x.wrote(70, put(state.steps, id, alter(valueAt(state.steps, id, '636:64'), { begun: true })))
+    state.steps = x.wrote(70, put(state.steps, id, alter(valueAt(state.steps, id, '643:64'), { begun: true })))
   }
   const it = step.deed
   if (it.kind === 'Runs') {
@@ -1711,8 +1712,8 @@ function fire(x: ControllerWork, id: number): void {
             nodes: replaceAt(
               state.replica.cluster.cib.nodes,
               h5,
-              departed(itemAt(state.replica.cluster.cib.nodes, h5, '660:50')),
-              '660:9',
+              departed(itemAt(state.replica.cluster.cib.nodes, h5, '667:50')),
+              '667:9',
             ),
           }),
         }),
@@ -1767,24 +1768,34 @@ function known({ state }: ControllerReading, host: number): Own {
   return ownOf(itemAt(state.replica.cluster.cib.nodes, host, '402:36'))
 }
 
-/** spec/cluster.mu:530 */
-function patience(x: ControllerReading): number {
-  return int(time(settings(x), 'shutdown-escalation', 1200000) * 1, '530:29')
+/** spec/cluster.mu:488 */
+function monitors(step: Step, resource: string): boolean {
+  const it = step.deed
+  if (it.kind === 'Runs') {
+    const { job } = it
+    return job.name === resource && job.interval > 0
+  }
+  return false
 }
 
-/** spec/cluster.mu:579 */
+/** spec/cluster.mu:537 */
+function patience(x: ControllerReading): number {
+  return int(time(settings(x), 'shutdown-escalation', 1200000) * 1, '537:29')
+}
+
+/** spec/cluster.mu:586 */
 function underWay({ state }: ControllerReading): boolean {
   return size(inFlight(state.steps)) !== 0 || state.replica.cluster.cib.nodes.items.some(node => busy(node))
 }
 
-/** spec/cluster.mu:622 */
+/** spec/cluster.mu:629 */
 function requestFor(x: ControllerReading, host: number, action: string): Request {
   const { state } = x
   return Request$({
-    name: itemAt(state.replica.cluster.cib.nodes, host, '626:11').name,
+    name: itemAt(state.replica.cluster.cib.nodes, host, '633:11').name,
     action,
     timeout: time(settings(x), 'fencing-timeout', time(settings(x), 'stonith-timeout', 60000)),
-    delay: action === 'on' ? 0 : int(1000 * (get(state.delays, host) ?? 0), '629:42'),
+    delay: action === 'on' ? 0 : int(1000 * (get(state.delays, host) ?? 0), '636:42'),
     barred: state.barred,
     succeeded: emptySet<Call>(),
   })
@@ -1841,52 +1852,52 @@ const sites: readonly Site[] = [
   /* 34 */ { kind: 'assign', file, line: 448, column: 5, text: 'steps := { id: s for id, s in steps where not s.begun or s.deed != Fences(host: h, action: "on") }', field: 'steps' },
   /* 35 */ { kind: 'if', file, line: 451, column: 8, text: 'node == self' },
   /* 36 */ { kind: 'assign', file, line: 451, column: 23, text: 'own := unfenced(own)', field: 'own' },
-  /* 37 */ { kind: 'when', file, line: 487, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'it is as it was' },
-  /* 38 */ { kind: 'assign', file, line: 488, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
-  /* 39 */ { kind: 'assign', file, line: 489, column: 5, text: 'stale := true', field: 'stale' },
-  /* 40 */ { kind: 'assign', file, line: 505, column: 5, text: 'own := outdated(own, changed)', field: 'own' },
-  /* 41 */ { kind: 'assign', file, line: 506, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
-  /* 42 */ { kind: 'if', file, line: 515, column: 10, text: 'n in keys(before.hosts)' },
-  /* 43 */ { kind: 'if', file, line: 518, column: 17, text: 'n in keys(reports)' },
-  /* 44 */ { kind: 'assign', file, line: 523, column: 5, text: 'steps := carriedOver(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
-  /* 45 */ { kind: 'assign', file, line: 524, column: 5, text: 'stale := true', field: 'stale' },
-  /* 46 */ { kind: 'assign', file, line: 525, column: 5, text: 'replica.cluster := given with { cib: cib }', field: 'replica' },
-  /* 47 */ { kind: 'if', file, line: 539, column: 18, text: 'node == self' },
-  /* 48 */ { kind: 'assign', file, line: 542, column: 9, text: 'stale := true', field: 'stale' },
-  /* 49 */ { kind: 'when', file, line: 543, column: 14, text: 'node == self', reason: 'another node shuts down' },
-  /* 50 */ { kind: 'assign', file, line: 544, column: 9, text: 'own := marked(own, "shutdown", Some(flag(true)))', field: 'own' },
-  /* 51 */ { kind: 'assign', file, line: 569, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
-  /* 52 */ { kind: 'if', file, line: 572, column: 8, text: 'not underWay() and (partial or steps == {} and exists _, done in vacant: not done)' },
-  /* 53 */ { kind: 'assign', file, line: 573, column: 7, text: 'stale := true', field: 'stale' },
-  /* 54 */ { kind: 'when', file, line: 583, column: 10, text: 'not waits', reason: 'nodes may still come' },
-  /* 55 */ { kind: 'if', file, line: 584, column: 8, text: 'stale and (not underWay() or overdue(replica.cluster.cib))' },
-  /* 56 */ { kind: 'when', file, line: 585, column: 10, text: 'not stale', reason: 'actions are in flight' },
-  /* 57 */ { kind: 'while', file, line: 587, column: 11, text: 'next != []' },
-  /* 58 */ { kind: 'when', file, line: 596, column: 10, text: 'requests != fencing', reason: 'it goes on' },
-  /* 59 */ { kind: 'assign', file, line: 597, column: 5, text: 'fencing := requests', field: 'fencing' },
-  /* 60 */ { kind: 'assign', file, line: 603, column: 5, text: 'partial := underWay()', field: 'partial' },
-  /* 61 */ { kind: 'assign', file, line: 604, column: 5, text: 'stale := false', field: 'stale' },
-  /* 62 */ { kind: 'assign', file, line: 607, column: 5, text: 'steps := if partial then urgentSteps(all, steps, cib) else all', field: 'steps' },
-  /* 63 */ { kind: 'assign', file, line: 608, column: 5, text: 'delays := { a.host ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
-  /* 64 */ { kind: 'assign', file, line: 610, column: 7, text: 'vacant[ticket] := not partial and vacated(transition.work, all, ticket)', field: 'vacant' },
-  /* 65 */ { kind: 'if', file, line: 611, column: 10, text: 'vacant[ticket] and not done' },
-  /* 66 */ { kind: 'assign', file, line: 614, column: 15, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
-  /* 67 */ { kind: 'assign', file, line: 616, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
-  /* 68 */ { kind: 'if', file, line: 636, column: 8, text: 'hostOf(step) == None' },
-  /* 69 */ { kind: 'assign', file, line: 636, column: 31, text: 'steps := steps - { id }', field: 'steps' },
-  /* 70 */ { kind: 'assign', file, line: 636, column: 64, text: 'steps[id].begun := true', field: 'steps' },
-  /* 71 */ { kind: 'when', file, line: 640, column: 14, text: 'Some(h) == place()', reason: 'another node runs it' },
-  /* 72 */ { kind: 'assign', file, line: 641, column: 9, text: 'own := begun(own, job)', field: 'own' },
-  /* 73 */ { kind: 'assign', file, line: 642, column: 9, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
-  /* 74 */ { kind: 'when', file, line: 647, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
-  /* 75 */ { kind: 'assign', file, line: 648, column: 9, text: 'own := unwatched(own, job)', field: 'own' },
-  /* 76 */ { kind: 'if', file, line: 653, column: 12, text: 'Some(h) == place()' },
-  /* 77 */ { kind: 'assign', file, line: 653, column: 33, text: 'own := forgiven(own, name)', field: 'own' },
-  /* 78 */ { kind: 'if', file, line: 657, column: 12, text: 'Some(h) == place()' },
-  /* 79 */ { kind: 'assign', file, line: 657, column: 33, text: 'own := forgotten(own, name)', field: 'own' },
-  /* 80 */ { kind: 'assign', file, line: 660, column: 9, text: 'replica.cluster.cib.nodes[h] := departed(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 81 */ { kind: 'when', file, line: 661, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 82 */ { kind: 'assign', file, line: 662, column: 9, text: 'released := true', field: 'released' },
+  /* 37 */ { kind: 'when', file, line: 494, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'it is as it was' },
+  /* 38 */ { kind: 'assign', file, line: 495, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
+  /* 39 */ { kind: 'assign', file, line: 496, column: 5, text: 'stale := true', field: 'stale' },
+  /* 40 */ { kind: 'assign', file, line: 512, column: 5, text: 'own := outdated(own, changed)', field: 'own' },
+  /* 41 */ { kind: 'assign', file, line: 513, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
+  /* 42 */ { kind: 'if', file, line: 522, column: 10, text: 'n in keys(before.hosts)' },
+  /* 43 */ { kind: 'if', file, line: 525, column: 17, text: 'n in keys(reports)' },
+  /* 44 */ { kind: 'assign', file, line: 530, column: 5, text: 'steps := carriedOver(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
+  /* 45 */ { kind: 'assign', file, line: 531, column: 5, text: 'stale := true', field: 'stale' },
+  /* 46 */ { kind: 'assign', file, line: 532, column: 5, text: 'replica.cluster := given with { cib: cib }', field: 'replica' },
+  /* 47 */ { kind: 'if', file, line: 546, column: 18, text: 'node == self' },
+  /* 48 */ { kind: 'assign', file, line: 549, column: 9, text: 'stale := true', field: 'stale' },
+  /* 49 */ { kind: 'when', file, line: 550, column: 14, text: 'node == self', reason: 'another node shuts down' },
+  /* 50 */ { kind: 'assign', file, line: 551, column: 9, text: 'own := marked(own, "shutdown", Some(flag(true)))', field: 'own' },
+  /* 51 */ { kind: 'assign', file, line: 576, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
+  /* 52 */ { kind: 'if', file, line: 579, column: 8, text: 'not underWay() and (partial or steps == {} and exists _, done in vacant: not done)' },
+  /* 53 */ { kind: 'assign', file, line: 580, column: 7, text: 'stale := true', field: 'stale' },
+  /* 54 */ { kind: 'when', file, line: 590, column: 10, text: 'not waits', reason: 'nodes may still come' },
+  /* 55 */ { kind: 'if', file, line: 591, column: 8, text: 'stale and (not underWay() or overdue(replica.cluster.cib))' },
+  /* 56 */ { kind: 'when', file, line: 592, column: 10, text: 'not stale', reason: 'actions are in flight' },
+  /* 57 */ { kind: 'while', file, line: 594, column: 11, text: 'next != []' },
+  /* 58 */ { kind: 'when', file, line: 603, column: 10, text: 'requests != fencing', reason: 'it goes on' },
+  /* 59 */ { kind: 'assign', file, line: 604, column: 5, text: 'fencing := requests', field: 'fencing' },
+  /* 60 */ { kind: 'assign', file, line: 610, column: 5, text: 'partial := underWay()', field: 'partial' },
+  /* 61 */ { kind: 'assign', file, line: 611, column: 5, text: 'stale := false', field: 'stale' },
+  /* 62 */ { kind: 'assign', file, line: 614, column: 5, text: 'steps := if partial then urgentSteps(all, steps, cib) else all', field: 'steps' },
+  /* 63 */ { kind: 'assign', file, line: 615, column: 5, text: 'delays := { a.host ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
+  /* 64 */ { kind: 'assign', file, line: 617, column: 7, text: 'vacant[ticket] := not partial and vacated(transition.work, all, ticket)', field: 'vacant' },
+  /* 65 */ { kind: 'if', file, line: 618, column: 10, text: 'vacant[ticket] and not done' },
+  /* 66 */ { kind: 'assign', file, line: 621, column: 15, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
+  /* 67 */ { kind: 'assign', file, line: 623, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
+  /* 68 */ { kind: 'if', file, line: 643, column: 8, text: 'hostOf(step) == None' },
+  /* 69 */ { kind: 'assign', file, line: 643, column: 31, text: 'steps := steps - { id }', field: 'steps' },
+  /* 70 */ { kind: 'assign', file, line: 643, column: 64, text: 'steps[id].begun := true', field: 'steps' },
+  /* 71 */ { kind: 'when', file, line: 647, column: 14, text: 'Some(h) == place()', reason: 'another node runs it' },
+  /* 72 */ { kind: 'assign', file, line: 648, column: 9, text: 'own := begun(own, job)', field: 'own' },
+  /* 73 */ { kind: 'assign', file, line: 649, column: 9, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
+  /* 74 */ { kind: 'when', file, line: 654, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
+  /* 75 */ { kind: 'assign', file, line: 655, column: 9, text: 'own := unwatched(own, job)', field: 'own' },
+  /* 76 */ { kind: 'if', file, line: 660, column: 12, text: 'Some(h) == place()' },
+  /* 77 */ { kind: 'assign', file, line: 660, column: 33, text: 'own := forgiven(own, name)', field: 'own' },
+  /* 78 */ { kind: 'if', file, line: 664, column: 12, text: 'Some(h) == place()' },
+  /* 79 */ { kind: 'assign', file, line: 664, column: 33, text: 'own := forgotten(own, name)', field: 'own' },
+  /* 80 */ { kind: 'assign', file, line: 667, column: 9, text: 'replica.cluster.cib.nodes[h] := departed(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 81 */ { kind: 'when', file, line: 668, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 82 */ { kind: 'assign', file, line: 669, column: 9, text: 'released := true', field: 'released' },
   /* 83 */ { kind: 'assign', file, line: 243, column: 26, text: 'inherited := probes', field: 'inherited' },
   /* 84 */ { kind: 'assign', file, line: 244, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
   /* 85 */ { kind: 'assign', file, line: 251, column: 5, text: 'members := {}', field: 'members' },
@@ -1925,21 +1936,22 @@ const sites: readonly Site[] = [
   /* 118 */ { kind: 'when', file, line: 455, column: 10, text: 'self == min(members)', reason: 'the first member says it' },
   /* 119 */ { kind: 'when', file, line: 461, column: 10, text: 'members != {} and self == min(members)', reason: 'the first member says it' },
   /* 120 */ { kind: 'assign', file, line: 472, column: 9, text: 'own := forgotten(own, resource)', field: 'own' },
-  /* 121 */ { kind: 'assign', file, line: 474, column: 9, text: 'stale := true', field: 'stale' },
-  /* 122 */ { kind: 'where', file, line: 476, column: 33, text: 'node not in members' },
-  /* 123 */ { kind: 'if', file, line: 482, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 124 */ { kind: 'if', file, line: 493, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
-  /* 125 */ { kind: 'assign', file, line: 493, column: 49, text: 'stale := true', field: 'stale' },
-  /* 126 */ { kind: 'assign', file, line: 494, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
-  /* 127 */ { kind: 'if', file, line: 495, column: 8, text: 'phase == Acting' },
-  /* 128 */ { kind: 'if', file, line: 500, column: 8, text: 'phase == Acting' },
-  /* 129 */ { kind: 'when', file, line: 533, column: 10, text: 'order == Retire', reason: 'it is for replication' },
-  /* 130 */ { kind: 'if', file, line: 552, column: 8, text: 'phase == Acting and underWay()' },
-  /* 131 */ { kind: 'when', file, line: 561, column: 10, text: 'id == farewell', reason: 'it is for the host' },
-  /* 132 */ { kind: 'when', file, line: 672, column: 10, text: 'job.interval == 0 or isNews(own, job, ending)', reason: 'a recurring operation finds what it did before' },
-  /* 133 */ { kind: 'assign', file, line: 673, column: 5, text: 'own := after(own, job, ending)', field: 'own' },
-  /* 134 */ { kind: 'if', file, line: 679, column: 8, text: 'done and action != "on"' },
-  /* 135 */ { kind: 'assign', file, line: 679, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 121 */ { kind: 'assign', file, line: 475, column: 9, text: 'steps := { id: s for id, s in steps where not monitors(s, resource) }', field: 'steps' },
+  /* 122 */ { kind: 'assign', file, line: 476, column: 9, text: 'stale := true', field: 'stale' },
+  /* 123 */ { kind: 'where', file, line: 478, column: 33, text: 'node not in members' },
+  /* 124 */ { kind: 'if', file, line: 484, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 125 */ { kind: 'if', file, line: 500, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
+  /* 126 */ { kind: 'assign', file, line: 500, column: 49, text: 'stale := true', field: 'stale' },
+  /* 127 */ { kind: 'assign', file, line: 501, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
+  /* 128 */ { kind: 'if', file, line: 502, column: 8, text: 'phase == Acting' },
+  /* 129 */ { kind: 'if', file, line: 507, column: 8, text: 'phase == Acting' },
+  /* 130 */ { kind: 'when', file, line: 540, column: 10, text: 'order == Retire', reason: 'it is for replication' },
+  /* 131 */ { kind: 'if', file, line: 559, column: 8, text: 'phase == Acting and underWay()' },
+  /* 132 */ { kind: 'when', file, line: 568, column: 10, text: 'id == farewell', reason: 'it is for the host' },
+  /* 133 */ { kind: 'when', file, line: 679, column: 10, text: 'job.interval == 0 or isNews(own, job, ending)', reason: 'a recurring operation finds what it did before' },
+  /* 134 */ { kind: 'assign', file, line: 680, column: 5, text: 'own := after(own, job, ending)', field: 'own' },
+  /* 135 */ { kind: 'if', file, line: 686, column: 8, text: 'done and action != "on"' },
+  /* 136 */ { kind: 'assign', file, line: 686, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {
@@ -2023,7 +2035,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster',
-  hash: '0013ec754a229bcc5b22f52466f4aa862c73f80874f600eb54389e69d21b9f0c',
+  hash: '38f9980a9a6c79932231b5c74d73b6824ccdced5b1bf2d849dd850f99145ec61',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

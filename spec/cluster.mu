@@ -471,6 +471,8 @@ machine Controller {
       CleanUp(resource) => {
         own := forgotten(own, resource)
         for _, h in replica.cluster.hosts & members { learn(h, forgotten(known(h), resource)) }
+        // Without its pending record, the first result of a monitor is never reported.
+        steps := { id: s for id, s in steps where not monitors(s, resource) }
         stale := true
       }
       ConfirmFenced(node) where node not in members => fencedAt(node)
@@ -482,6 +484,11 @@ machine Controller {
     if not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _)) { go() }
   }
   ignore Obey in Waiting because "requests are applied only while the controller serves"
+
+  fn monitors(step: Step, resource: text): bool = match step.deed {
+    Runs(_, job) => job.name == resource and job.interval > 0
+    _ => false
+  }
 
   routine watch(ticket: text, leaving: bool) {
     when leaving != (ticket in keys(vacant)) else "it is as it was"

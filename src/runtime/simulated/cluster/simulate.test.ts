@@ -22,6 +22,7 @@ function pair({ fencing = true, hosts = 'a1 a2', wired = true } = {}): Setup {
         <nvpair id="h" name="pcmk_host_list" value="${hosts}"/><nvpair id="i" name="ip" value="pdu"/>
       </instance_attributes></primitive>
       <primitive id="web" class="systemd" type="nginx"/>
+      <primitive id="address" class="ocf" provider="test" type="Address"><operations><op id="m" name="monitor" interval="10"/></operations></primitive>
     </resources>
     <constraints><rsc_location id="l" rsc="web" node="a2" score="10"/></constraints>
   </configuration></cib>`
@@ -29,9 +30,9 @@ function pair({ fencing = true, hosts = 'a1 a2', wired = true } = {}): Setup {
   return { sites: [{ conf, cib, switches: new Map(wired ? [] : [['pdu', useless]]) }], summary: 'a pair' }
 }
 
-async function play(setup: Setup, fault: Fault): Promise<Run & { readonly log: string }> {
+async function play(setup: Setup, ...faults: Fault[]): Promise<Run & { readonly log: string }> {
   const lines: string[] = []
-  const run = await runSchedule(drawTrial({ spec, setup }, 1), [fault], line => lines.push(line))
+  const run = await runSchedule(drawTrial({ spec, setup }, 1), faults, line => lines.push(line))
   return { ...run, log: lines.join('\n') }
 }
 
@@ -56,6 +57,12 @@ test('a node with a damaged state file rejoins unaided', async () => {
   const { violation, log } = await play(pair(), { ...kill, kind: 'state-torn', ms: 100 })
   expect(violation).toBeUndefined()
   expect(log).toMatch(/kept_2\.damaged.*a2: formed ring \S+ with 1 2/s)
+})
+
+test('a cleanup during the first run of a monitor does not block the transition', async () => {
+  const slow: Fault = { at: 0, kind: 'agent-slow', action: 'monitor', subject: 'address', on: ['a1', 'a2'], ms: 6000 }
+  const cleanup: Fault = { at: 6000, kind: 'cleanup', subject: 'address', on: ['a1'], ms: 0 }
+  expect((await play(pair(), slow, cleanup)).violation).toBeUndefined()
 })
 
 test('a schedule is shrunk to the fault that matters', async () => {
