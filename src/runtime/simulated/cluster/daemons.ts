@@ -125,12 +125,24 @@ function ringNode(world: World, spec: Spec, machine: Machine): Start {
   const addresses = new Map(conf.nodes.map(one => [one.id, one.address]))
   return process => {
     const options = optionsOf(world, process, new Map(machines.map(one => [one.nodeid, one])))
-    machine.definitions.clear()
+    forgetUnrecorded(machine)
     // A real daemon finds them in its folder `in-flight`.
     for (const orphan of machine.agents) orphan.kill()
     const agents = agentsOf(world, process, options.system.clock)
     return startLive({ ...options, agents, node, addresses, members, port: conf.totem.port, blockUnlisted: true })
   }
+}
+
+/** A daemon answers only for those resources of the last one whose record has reached the disk. */
+function forgetUnrecorded({ disk, definitions }: Machine): void {
+  const file = `${folders.node}/active-resources.json`
+  let names: unknown[] = []
+  try {
+    names = (JSON.parse(disk.read(file)) as { probe: { name: string } }[]).map(one => one.probe.name)
+  } catch {
+    // Lost or torn.
+  }
+  for (const resource of definitions.keys()) if (!names.includes(resource)) definitions.delete(resource)
 }
 
 function boothMember(world: World, spec: Spec, machine: Machine): Start {

@@ -89,7 +89,10 @@ function checkChanges(world: World, operator: Operator, machine: Machine, quorum
   for (const [resource, definition] of definitions) {
     if (!resources.has(resource)) continue
     if (quorumsIntersect && operator.inStandby(machine)) violate(world, 'staysInStandby', `${name} runs ${resource}`)
-    if (definition !== definitionOf(operator.version(site, serial), resource.split(':')[0] as string))
+    const primitive = resource.split(':')[0] as string
+    if (!cluster.cib.resources.items.some(one => one.name === primitive))
+      violate(world, 'noOrphan', `${name} runs ${resource}, which the CIB no longer has`)
+    if (definition !== definitionOf(operator.version(site, serial), primitive))
       violate(world, 'changeApplied', `${resource} on ${name} runs as in change ${definition}, not as in ${serial}`)
   }
 }

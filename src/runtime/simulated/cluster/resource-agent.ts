@@ -64,7 +64,7 @@ function followDefinition(world: World, machine: Machine, resource: string, acti
   const { definitions, resources, name } = machine
   const started = definitions.get(resource) ?? definition
   if (action === 'start') definitions.set(resource, definition)
-  if (action === 'monitor') definitions.delete(resource)
+  if (action === 'monitor' && started !== definition) definitions.delete(resource)
   if (action === 'stop' && resources.has(resource) && started !== definition)
     violate(
       world,
