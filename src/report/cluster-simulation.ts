@@ -4,7 +4,7 @@ import type { Counterexample, Tally } from '../runtime/simulated/cluster/simulat
 export function tallyText(seed: number, { runs, faults, simulated, excused }: Tally): string {
   const seeds = runs === 1 ? `seed ${seed}` : `seeds ${seed} to ${seed + runs - 1}`
   const beyond = excused > 0 ? `; in ${excused} of them, sites overlapped under faults beyond the assumptions` : ''
-  return `${seeds}: ${faults} faults and commands in ${Math.round(simulated / 60_000)} simulated minutes${beyond}`
+  return `${seeds}: ${faults} faults and commands in ${Math.round(simulated / 1000)} simulated seconds${beyond}`
 }
 
 /** `command`: what runs the same simulation, without a seed. */
