@@ -27,3 +27,17 @@ test('a recurring monitor counts again after a start, or with another environmen
   const kept = withoutRepeats(calls(monitor, 'notify', monitor, 'start', monitor, monitor, `${monitor} a=1`))
   expect(kept).toEqual(calls(monitor, 'notify', 'start', monitor, `${monitor} a=1`))
 })
+
+test('clone instances may be numbered differently, but must stand for the same nodes', () => {
+  const promote = (nodes: string, clone: number): Map<string, Call[]> => {
+    const meta = [
+      `clone=${clone}`,
+      'notify_active_resource=db:0 db:1',
+      `notify_active_uname=${nodes}`,
+      `notify_promote_resource=db:${clone}`,
+    ]
+    return new Map([['op1', callsIn(`db\tpromote${meta.map(one => `\tOCF_RESKEY_CRM_meta_${one}`).join('')}\n`)]])
+  }
+  expect(compareCalls(promote('op1 op2', 0), promote('op2 op1', 1)).differences).toEqual([])
+  expect(compareCalls(promote('op1 op2', 0), promote('op2 op1', 0)).differences).toHaveLength(2)
+})

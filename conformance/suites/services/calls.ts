@@ -20,7 +20,6 @@ type Relation = (ours: string | undefined, theirs: string | undefined) => boolea
 const onlyOurs: Relation = (_, theirs) => theirs === undefined
 const onlyTheirs: Relation = ours => ours === undefined
 const bothSet: Relation = (ours, theirs) => ours !== undefined && theirs !== undefined
-const sameWords: Relation = (ours, theirs) => ours?.split(' ').sort().join() === theirs?.split(' ').sort().join()
 
 /** The variables that may differ, and how. */
 const permitted: readonly { readonly name: RegExp; readonly when: Relation }[] = [
@@ -31,11 +30,9 @@ const permitted: readonly { readonly name: RegExp; readonly when: Relation }[] =
   { name: /^PATH$/, when: bothSet },
   // It depends on the installed release of Pacemaker.
   { name: /^OCF_RESKEY_crm_feature_set$/, when: bothSet },
-  // A set, which Pacemaker lists in no defined order.
-  { name: /^OCF_RESKEY_CRM_meta_notify_available_uname$/, when: sameWords },
   // Muster's additions to a stop.
   { name: /^OCF_RESKEY_CRM_meta_(start_planned|recoveries_left)$/, when: onlyOurs },
-  // Muster 0.1.0 documents both. The shell library of the agents reads an unset interval as 0.
+  // Earlier releases document both. The shell library of the agents reads an unset interval as 0.
   { name: /^OCF_RESKEY_CRM_meta_interval$/, when: (ours, theirs) => ours === '0' && theirs === undefined },
   { name: /^nodeid$/, when: onlyOurs },
 ]
@@ -79,16 +76,35 @@ export function compareCalls(muster: Calls, pacemaker: Calls): Comparison {
     }
     for (const [i, call] of ours.entries()) {
       calls++
-      const reference = (theirs[i] as Call).variables
-      for (const name of Object.keys({ ...call.variables, ...reference })) {
+      const [own, reference] = [byNode(call), byNode(theirs[i] as Call)]
+      for (const name of Object.keys({ ...own, ...reference })) {
         variables++
-        const [a, b] = [call.variables[name], reference[name]]
+        const [a, b] = [own[name], reference[name]]
         if (a === b || differences.has(name) || permitted.some(one => one.name.test(name) && one.when(a, b))) continue
         differences.set(name, `${where}, ${titleOf(call)}: ${name} is ${quoted(a)}; Pacemaker: ${quoted(b)}`)
       }
     }
   }
   return { calls, variables, differences: [...differences.values()] }
+}
+
+/**
+ * Pacemaker numbers the instances of an anonymous clone differently from run to run, and orders its notify lists by those
+ * numbers. So each instance is named after the node that the call's own lists give it, and the lists are sorted.
+ */
+function byNode({ resource, variables }: Call): Call['variables'] {
+  const list = (name: string): string[] => variables[`${meta}notify_${name}`]?.split(' ') ?? []
+  const nodes = new Map(
+    ['start', 'active'].flatMap(kind =>
+      list(`${kind}_resource`).map((instance, i) => [instance, list(`${kind}_uname`)[i]] as const),
+    ),
+  )
+  const renamed = (word: string): string => word.replace(/:\d+$/, `@${nodes.get(word) ?? 'any'}`)
+  const canonical = (name: string, value: string): string => {
+    if (name === `${meta}clone`) return renamed(`${resource}:${value}`)
+    return /_notify_\w+_(resource|uname)$/.test(name) ? value.split(' ').map(renamed).sort().join(' ') : value
+  }
+  return Object.fromEntries(Object.entries(variables).map(([name, value]) => [name, canonical(name, value)]))
 }
 
 function titleOf(call: Call): string {

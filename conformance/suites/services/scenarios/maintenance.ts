@@ -1,4 +1,4 @@
-import { address, type Configuration, monitor, web, withWitness } from '../cib.ts'
+import { address, type Configuration, clone, monitor, roleMonitors, web, withWitness, witness } from '../cib.ts'
 import { placements } from '../history.ts'
 import type { Scenario } from '../scenario.ts'
 
@@ -66,6 +66,27 @@ export const maintenance: readonly Scenario[] = [
       await c.served(c.last)
       for (const name of [address, 'nginx'])
         c.expect(`${name} never stops`, placements(c.lab.samples, name).length === 1)
+      return { fenced: [] }
+    },
+  },
+  {
+    name: 'promoted_restart',
+    service: 'db.promoted',
+    clones: ['db'],
+    async run(c) {
+      const resources = [clone('db-clone', witness('db', roleMonitors), { promotable: true })]
+      const score = { 'master-db': 10 }
+      await c.up({ resources, attributes: { [c.nodes]: score } })
+      await c.active('db.promoted', c.last)
+      await c.replace({ resources, attributes: { 1: { 'master-db': 5 }, [c.nodes]: { ...score, maintenance: true } } })
+      await c.idle()
+      await c.stop(c.last)
+      await c.idle(c.others)
+      // Until this probe ends, nothing in the node's history says that it is promoted.
+      c.inject(`db-monitor-${c.last.name}`, 'sleep 6')
+      await c.start(c.last)
+      await c.idle()
+      await c.active('db.promoted')
       return { fenced: [] }
     },
   },
