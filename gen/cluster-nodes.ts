@@ -143,7 +143,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster-nodes',
-  hash: 'a983cf4a22ed41823236fcaab25a1eb83f7028baaddd2abd6a8fd9809049c8e0',
+  hash: '4faf78c7791ed6e2e76274ccf98fac27cde881232c245cdf19955cc73ef03c9c',
   config: settings.fields,
   phases: [],
   state: rules.state,

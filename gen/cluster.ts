@@ -50,6 +50,7 @@ import {
   OwnShape,
   begun,
   busy,
+  cleaned,
   ended,
   failed,
   forgiven,
@@ -122,21 +123,21 @@ import { type QuorumChanged, QuorumChangedShape } from './votequorum.ts'
 const file = 'spec/cluster.mu'
 const { delay, int, itemAt, max, maxOf, min, replaceAt, round, valueAt } = partialOps(file)
 
-/** A point of the order: a ring, and how many events it has had. (spec/cluster.mu:44) */
+/** A point of the order: a ring, and how many events it has had. (spec/cluster.mu:45) */
 export type Place = Rec & { readonly ring: Ring; readonly index: number }
 
 /**
  * `source` is the CIB as it was written, for whoever runs agents; `hosts` says which node of the ring is which of the CIB.
- * (spec/cluster.mu:47)
+ * (spec/cluster.mu:48)
  */
 export type Cluster = Rec & { readonly source: string; readonly cib: Cib; readonly hosts: SortedMap<NodeId, number> }
 
-/** With its status. (spec/cluster.mu:49) */
+/** With its status. (spec/cluster.mu:50) */
 export type Replica = Rec & { readonly place: Place; readonly cluster: Cluster }
 
 /**
  * Without status, as it is stored. `standby` was set by command. `defined`: when the parameters of a resource last changed.
- * `imported`: the revision that was taken from a release which kept no lineage. (spec/cluster.mu:52)
+ * `imported`: the revision that was taken from a release which kept no lineage. (spec/cluster.mu:53)
  */
 export type Configuration = Rec & {
   readonly cluster: Cluster
@@ -146,13 +147,13 @@ export type Configuration = Rec & {
   readonly imported: Revision | null
 }
 
-/** spec/cluster.mu:59 */
+/** spec/cluster.mu:60 */
 export type Grant = Rec & { readonly place: Place; readonly standby: boolean; readonly leased: boolean }
 
 /**
  * What a member reports on a new ring. `fresh`: it has not been in a cluster since it started. `departed`: it has shut down but for
  * its exit. `panics`: its cluster has had quorum. `since`: its first ring with others, which tells its incarnations apart.
- * (spec/cluster.mu:63)
+ * (spec/cluster.mu:64)
  */
 export type Report = Rec & {
   readonly quorate: boolean
@@ -162,11 +163,12 @@ export type Report = Rec & {
   readonly panics: boolean
   readonly now: number
   readonly own: Own
+  readonly cleanups: SortedSet<string>
   readonly absences: SortedMap<NodeId, Absence>
   readonly seen: SortedMap<NodeId, number>
 }
 
-/** A request to the cluster. (spec/cluster.mu:76) */
+/** A request to the cluster. (spec/cluster.mu:78) */
 export type Order =
   | Rec & { readonly kind: 'Configure'; readonly cluster: Cluster; readonly changed: SortedSet<string> }
   | Rec & { readonly kind: 'SetStandby'; readonly node: NodeId; readonly on: boolean }
@@ -182,7 +184,7 @@ export type Order =
   | Rec & { readonly kind: 'Retire' }
   | Rec & { readonly kind: 'Barrier' }
 
-/** What members send each other, in the ring's order. (spec/cluster.mu:92) */
+/** What members send each other, in the ring's order. (spec/cluster.mu:94) */
 export type CibWord =
   | Rec & { readonly kind: 'Offers'; readonly ring: Ring; readonly revision: Revision; readonly served: boolean }
   | Rec & { readonly kind: 'Hands'; readonly ring: Ring; readonly configuration: Configuration }
@@ -210,98 +212,98 @@ export type CibWord =
   | Rec & { readonly kind: 'Ticks'; readonly now: number }
   | Rec & { readonly kind: 'Enough' }
 
-/** spec/cluster.mu:114 */
+/** spec/cluster.mu:116 */
 export type Announce = Rec & { readonly kind: 'Announce'; readonly word: CibWord }
 
-/** spec/cluster.mu:115 */
+/** spec/cluster.mu:117 */
 export type Announced = Rec & { readonly kind: 'Announced'; readonly word: CibWord; readonly from: NodeId }
 
 /**
  * Run this, and end a recurring operation of the same resource if it is in the way of a stop or a demotion. And back. The task
- * `settle` is a stop of what is stopped already; no other node hears of it. (spec/cluster.mu:121)
+ * `settle` is a stop of what is stopped already; no other node hears of it. (spec/cluster.mu:123)
  */
 export type Run = Rec & { readonly kind: 'Run'; readonly job: Job; readonly notice: Notice | null }
 
-/** spec/cluster.mu:122 */
+/** spec/cluster.mu:124 */
 export type Ended = Rec & { readonly kind: 'Ended'; readonly job: Job; readonly ending: Ending }
 
-/** Before a stop has ended: its agent asks for settling stops. (spec/cluster.mu:124) */
+/** Before a stop has ended: its agent asks for settling stops. (spec/cluster.mu:126) */
 export type Settles = Rec & { readonly kind: 'Settles'; readonly job: Job }
 
 /**
  * At the start: probes for what the last daemon may have left active; with true, under other parameters than the stored CIB has.
- * (spec/cluster.mu:126)
+ * (spec/cluster.mu:128)
  */
 export type Inherited = Rec & { readonly kind: 'Inherited'; readonly probes: SortedMap<Job, boolean> }
 
 /**
  * A request, with a number above 0. It is `done` when all members have applied it, and is repeated on each new ring until it is answered
- * or withdrawn. (spec/cluster.mu:129)
+ * or withdrawn. (spec/cluster.mu:131)
  */
 export type Ask = Rec & { readonly kind: 'Ask'; readonly id: number; readonly order: Order }
 
-/** spec/cluster.mu:130 */
+/** spec/cluster.mu:132 */
 export type Answer = Rec & { readonly kind: 'Answer'; readonly id: number; readonly done: boolean }
 
-/** spec/cluster.mu:131 */
+/** spec/cluster.mu:133 */
 export type Withdraw = Rec & { readonly kind: 'Withdraw'; readonly id: number }
 
-/** Now and then: the time in seconds, so that failures expire. (spec/cluster.mu:133) */
+/** Now and then: the time in seconds, so that failures expire. (spec/cluster.mu:135) */
 export type Clock = Rec & { readonly kind: 'Clock'; readonly now: number }
 
 /**
  * This node may exit. Unless it has shut down cleanly, one of the next two comes before.
- * (spec/cluster.mu:135)
+ * (spec/cluster.mu:137)
  */
 export type Released = Rec & { readonly kind: 'Released' }
 
-/** spec/cluster.mu:136 */
+/** spec/cluster.mu:138 */
 export type ShutdownEscalated = Rec & { readonly kind: 'ShutdownEscalated' }
 
-/** spec/cluster.mu:137 */
+/** spec/cluster.mu:139 */
 export type FencedAlive = Rec & { readonly kind: 'FencedAlive' }
 
-/** After a revocation or standby: nothing in this site is active that needs the ticket. (spec/cluster.mu:139) */
+/** After a revocation or standby: nothing in this site is active that needs the ticket. (spec/cluster.mu:141) */
 export type TicketStopped = Rec & { readonly kind: 'TicketStopped'; readonly ticket: string }
 
 /**
  * With replication. `Synchronized`: all members of a new ring have this configuration. `Serving`: and the same status.
- * (spec/cluster.mu:144)
+ * (spec/cluster.mu:146)
  */
 export type FirstCib = Rec & { readonly kind: 'FirstCib'; readonly cluster: Cluster }
 
-/** spec/cluster.mu:145 */
+/** spec/cluster.mu:147 */
 export type Loaded = Rec & { readonly kind: 'Loaded'; readonly cluster: Cluster }
 
-/** spec/cluster.mu:146 */
+/** spec/cluster.mu:148 */
 export type Synchronized = Rec & {
   readonly kind: 'Synchronized'
   readonly cluster: Cluster
   readonly changed: SortedSet<string>
 }
 
-/** spec/cluster.mu:147 */
+/** spec/cluster.mu:149 */
 export type Serving = Rec & { readonly kind: 'Serving'; readonly quorate: boolean }
 
-/** spec/cluster.mu:148 */
+/** spec/cluster.mu:150 */
 export type Reconfigured = Rec & {
   readonly kind: 'Reconfigured'
   readonly cluster: Cluster
   readonly changed: SortedSet<string>
 }
 
-/** spec/cluster.mu:149 */
+/** spec/cluster.mu:151 */
 export type Obey = Rec & { readonly kind: 'Obey'; readonly order: Order; readonly from: NodeId }
 
-/** From the leases: what is granted; with true, on standby. (spec/cluster.mu:151) */
+/** From the leases: what is granted; with true, on standby. (spec/cluster.mu:153) */
 export type TicketsAre = Rec & { readonly kind: 'TicketsAre'; readonly tickets: SortedMap<string, boolean> }
 
-/** To the fence scheduler: all fencing that the transition waits for. (spec/cluster.mu:153) */
+/** To the fence scheduler: all fencing that the transition waits for. (spec/cluster.mu:155) */
 export type FencingNeeded = Rec & { readonly kind: 'FencingNeeded'; readonly requests: SortedMap<NodeId, Request> }
 
 /**
  * With the executor. `host` is this node in the transition, `action` one of its actions, or -1 for an inherited probe. `cluster` is what it was computed
- * from: another configuration may follow in the same step. (spec/cluster.mu:156)
+ * from: another configuration may follow in the same step. (spec/cluster.mu:158)
  */
 export type Planned = Rec & {
   readonly kind: 'Planned'
@@ -310,16 +312,16 @@ export type Planned = Rec & {
   readonly cluster: Cluster
 }
 
-/** spec/cluster.mu:157 */
+/** spec/cluster.mu:159 */
 export type Execute = Rec & { readonly kind: 'Execute'; readonly job: Job; readonly action: number }
 
-/** spec/cluster.mu:158 */
+/** spec/cluster.mu:160 */
 export type CancelRecurring = Rec & { readonly kind: 'CancelRecurring'; readonly job: Job }
 
-/** spec/cluster.mu:159 */
+/** spec/cluster.mu:161 */
 export type Finished = Rec & { readonly kind: 'Finished'; readonly job: Job; readonly ending: Ending }
 
-/** spec/cluster.mu:160 */
+/** spec/cluster.mu:162 */
 export type Drain = Rec & { readonly kind: 'Drain' }
 
 export const PlaceShape: RecordShape = {
@@ -383,6 +385,7 @@ export const ReportShape: RecordShape = {
     { name: 'panics', shape: { kind: 'bool' } },
     { name: 'now', shape: { kind: 'int' } },
     { name: 'own', shape: OwnShape },
+    { name: 'cleanups', shape: { kind: 'set', of: { kind: 'text' } } },
     { name: 'absences', shape: { kind: 'map', key: { kind: 'node' }, of: AbsenceShape } },
     { name: 'seen', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } } },
   ],
@@ -669,7 +672,18 @@ const Ring$ = maker<Ring>('rep', 'seq')
 const Place$ = maker<Place>('ring', 'index')
 const Replica$ = maker<Replica>('place', 'cluster')
 const FirstCib$ = maker<FirstCib>('kind', 'cluster')
-const Report$ = maker<Report>('quorate', 'fresh', 'departed', 'since', 'panics', 'now', 'own', 'absences', 'seen')
+const Report$ = maker<Report>(
+  'quorate',
+  'fresh',
+  'departed',
+  'since',
+  'panics',
+  'now',
+  'own',
+  'cleanups',
+  'absences',
+  'seen',
+)
 const Brings$ = maker<CibWord>('kind', 'ring', 'report')
 const Announce$ = maker<Announce>('kind', 'word')
 const HasQuorum$ = maker<CibWord>('kind', 'now')
@@ -699,14 +713,14 @@ const Request$ = maker<Request>('name', 'action', 'timeout', 'delay', 'barred', 
 /** The number of the request by which a node makes sure that all know of its clean shutdown. */
 export const farewell: number = 0
 
-/** spec/cluster.mu:162 */
+/** spec/cluster.mu:164 */
 export function earlier(one: Place, other: Place): boolean {
   return one.ring.seq !== other.ring.seq
     ? one.ring.seq < other.ring.seq
     : one.ring.rep !== other.ring.rep ? one.ring.rep < other.ring.rep : one.index < other.index
 }
 
-/** spec/cluster.mu:170 */
+/** spec/cluster.mu:172 */
 export function flag(on: boolean): Value {
   return Value$({ text: on ? 'true' : 'false', truth: on, score: null, ms: null, number: null, thousandths: null })
 }
@@ -740,6 +754,8 @@ export interface ControllerState {
   /** Nodes that this one has fenced, until all members know. */
   readonly fenced: SortedSet<NodeId>
   readonly released: boolean
+  /** Resources to be probed again by the next transition. */
+  readonly cleanups: SortedSet<string>
   readonly steps: SortedMap<number, Step>
   /** The transition is aborted: something happened that the steps do not know of. */
   readonly stale: boolean
@@ -781,6 +797,7 @@ function fresh({ config, self }: ControllerGiven): ControllerState {
     reports: emptyMap<NodeId, Report>(),
     fenced: emptySet<NodeId>(),
     released: false,
+    cleanups: emptySet<string>(),
     steps: emptyMap<number, Step>(),
     stale: true,
     partial: false,
@@ -810,6 +827,7 @@ function copy(state: ControllerState): Open<ControllerState> {
     reports: state.reports,
     fenced: state.fenced,
     released: state.released,
+    cleanups: state.cleanups,
     steps: state.steps,
     stale: state.stale,
     partial: state.partial,
@@ -900,75 +918,75 @@ function react(name: string, phase: ControllerPhase): Reaction<ControllerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster.mu:242 */
+/** spec/cluster.mu:246 */
 function onStart(x: ControllerWork): void {
   const { config } = x
   x.emit(FirstCib$({ kind: 'FirstCib', cluster: config.initial }))
 }
 
-/** spec/cluster.mu:243 */
+/** spec/cluster.mu:247 */
 function onInherited(x: ControllerWork, { probes }: Inherited): void {
   const { state } = x
-  state.inherited = x.wrote(83, probes)
+  state.inherited = x.wrote(87, probes)
 }
 
-/** spec/cluster.mu:244 */
+/** spec/cluster.mu:248 */
 function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
   const { state } = x
-  state.replica = x.wrote(84, alter(state.replica, { cluster }))
+  state.replica = x.wrote(88, alter(state.replica, { cluster }))
 }
 
-/** What is delivered from here on may have gaps. (spec/cluster.mu:249) */
+/** What is delivered from here on may have gaps. (spec/cluster.mu:253) */
 function onTransitional(x: ControllerWork): void {
   const { state } = x
   suspend(x)
-  state.members = x.wrote(85, emptySet<NodeId>())
+  state.members = x.wrote(89, emptySet<NodeId>())
 }
 
-/** spec/cluster.mu:253 */
+/** spec/cluster.mu:257 */
 function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   suspend(x)
-  state.ring = x.wrote(86, installed)
-  state.members = x.wrote(87, all)
+  state.ring = x.wrote(90, installed)
+  state.members = x.wrote(91, all)
 }
 
-/** spec/cluster.mu:264 */
+/** spec/cluster.mu:268 */
 function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): void {
   const { state } = x
   configureOfController(x, cluster, changed)
-  if (!x.asked(88, size(state.members) !== 0)) return x.refuse(88) // the ring has ended
+  if (!x.asked(92, size(state.members) !== 0)) return x.refuse(92) // the ring has ended
   probeInherited(x)
-  if (x.asked(89, state.since === 0 && size(state.members) > 1)) {
-    state.since = x.wrote(90, state.ring.seq)
+  if (x.asked(93, state.since === 0 && size(state.members) > 1)) {
+    state.since = x.wrote(94, state.ring.seq)
   }
   state.seen = x.wrote(
-    91,
+    95,
     merge(state.seen, mapOf<NodeId, number>(state.members.items.map(n => [n, state.ring.seq] as const))),
   )
   for (const h of keepKeys(cluster.hosts, state.fenced).values) {
     state.replica = x.wrote(
-      92,
+      96,
       alter(state.replica, {
         cluster: alter(state.replica.cluster, {
           cib: alter(state.replica.cluster.cib, {
             nodes: replaceAt(
               state.replica.cluster.cib.nodes,
               h,
-              down(itemAt(state.replica.cluster.cib.nodes, h, '271:44')),
-              '271:7',
+              down(itemAt(state.replica.cluster.cib.nodes, h, '275:44')),
+              '275:7',
             ),
           }),
         }),
       }),
     )
   }
-  state.fenced = x.wrote(93, emptySet<NodeId>())
+  state.fenced = x.wrote(97, emptySet<NodeId>())
   const cib = state.replica.cluster.cib
   const absences = mapOf<NodeId, Absence>(
     pairs(dropKeys(cluster.hosts, state.members)).filter(
-      ([n2, h2]) => itemAt(cib.nodes, h2, '278:13').peer !== null
-    ).map(([n2, h2]) => [n2, absenceOf(itemAt(cib.nodes, h2, '276:20'), get(state.asOf, n2) ?? 0)] as const),
+      ([n2, h2]) => itemAt(cib.nodes, h2, '282:13').peer !== null
+    ).map(([n2, h2]) => [n2, absenceOf(itemAt(cib.nodes, h2, '280:20'), get(state.asOf, n2) ?? 0)] as const),
   )
   const report = Report$({
     quorate: state.quorate,
@@ -978,34 +996,35 @@ function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): 
     panics: cib.panics,
     now: cib.now,
     own: state.own,
+    cleanups: state.cleanups,
     absences,
     seen: dropKeys(state.seen, state.members),
   })
   x.emit(Announce$({ kind: 'Announce', word: Brings$({ kind: 'Brings', ring: state.ring, report }) }))
 }
 
-/** spec/cluster.mu:305 */
+/** spec/cluster.mu:310 */
 function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): void {
   const { self, state } = x
-  if (!x.asked(94, now !== state.quorate)) return x.refuse(94) // it is as it was
-  state.quorate = x.wrote(95, now)
-  if (x.asked(96, has(keysOf(state.reports), self))) {
+  if (!x.asked(98, now !== state.quorate)) return x.refuse(98) // it is as it was
+  state.quorate = x.wrote(99, now)
+  if (x.asked(100, has(keysOf(state.reports), self))) {
     x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now }) }))
   }
 }
 
-/** spec/cluster.mu:311 */
+/** spec/cluster.mu:316 */
 function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announced): void {
   const { self, state } = x
   matched: {
     if (word.kind === 'Brings') {
       const { ring: theirs, report } = word
-      if (x.asked(97, same(theirs, state.ring) && has(state.members, from2))) {
-        state.reports = x.wrote(98, put(state.reports, from2, report))
-        if (x.asked(99, from2 === self && report.quorate !== state.quorate)) {
+      if (x.asked(101, same(theirs, state.ring) && has(state.members, from2))) {
+        state.reports = x.wrote(102, put(state.reports, from2, report))
+        if (x.asked(103, from2 === self && report.quorate !== state.quorate)) {
           x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now: state.quorate }) }))
         }
-        if (x.asked(100, subset(state.members, keysOf(state.reports)))) {
+        if (x.asked(104, subset(state.members, keysOf(state.reports)))) {
           begin(x)
         }
         break matched
@@ -1013,24 +1032,24 @@ function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announce
     }
     if (word.kind === 'HasQuorum') {
       const { now } = word
-      if (x.asked(101, has(keysOf(state.reports), from2))) {
+      if (x.asked(105, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          102,
-          put(state.reports, from2, alter(valueAt(state.reports, from2, '318:53'), { quorate: now })),
+          106,
+          put(state.reports, from2, alter(valueAt(state.reports, from2, '323:53'), { quorate: now })),
         )
         break matched
       }
     }
     if (word.kind === 'Ran') {
       const { job, ending } = word
-      if (x.asked(103, has(keysOf(state.reports), from2))) {
+      if (x.asked(107, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          104,
+          108,
           put(
             state.reports,
             from2,
-            alter(valueAt(state.reports, from2, '319:55'), {
-              own: after(x, valueAt(state.reports, from2, '319:82').own, job, ending),
+            alter(valueAt(state.reports, from2, '324:55'), {
+              own: after(x, valueAt(state.reports, from2, '324:82').own, job, ending),
             }),
           ),
         )
@@ -1039,18 +1058,18 @@ function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announce
     }
     if (word.kind === 'Fenced') {
       const { node, done: done2 } = word
-      if (x.asked(105, done2 && has(keysOf(state.reports), from2))) {
+      if (x.asked(109, done2 && has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          106,
+          110,
           put(
             state.reports,
             from2,
-            alter(valueAt(state.reports, from2, '321:9'), {
+            alter(valueAt(state.reports, from2, '326:9'), {
               absences: put(
-                valueAt(state.reports, from2, '321:9').absences,
+                valueAt(state.reports, from2, '326:9').absences,
                 node,
                 Absence$({
-                  seq: get(valueAt(state.reports, from2, '321:58').seen, node) ?? 0,
+                  seq: get(valueAt(state.reports, from2, '326:58').seen, node) ?? 0,
                   clean: true,
                   active: List.of<History>(),
                 }),
@@ -1058,8 +1077,8 @@ function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announce
             }),
           ),
         )
-        if (x.asked(107, from2 === self)) {
-          state.fenced = x.wrote(108, without(state.fenced, setOf<NodeId>([node])))
+        if (x.asked(111, from2 === self)) {
+          state.fenced = x.wrote(112, without(state.fenced, setOf<NodeId>([node])))
         }
         break matched
       }
@@ -1076,7 +1095,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announce
   }
 }
 
-/** spec/cluster.mu:379 */
+/** spec/cluster.mu:386 */
 function onAnnouncedInActing(x: ControllerWork, { word, from: from2 }: Announced): void {
   const { state } = x
   matched: {
@@ -1087,14 +1106,14 @@ function onAnnouncedInActing(x: ControllerWork, { word, from: from2 }: Announced
     }
     if (word.kind === 'Fenced') {
       const { node, done: done2 } = word
-      if (x.asked(109, done2)) {
+      if (x.asked(113, done2)) {
         fencedAt(x, node)
         break matched
       }
     }
     if (word.kind === 'Unfenced') {
       const { node: node2, done: done3 } = word
-      if (x.asked(110, done3)) {
+      if (x.asked(114, done3)) {
         unfencedAt(x, node2)
         break matched
       }
@@ -1106,10 +1125,10 @@ function onAnnouncedInActing(x: ControllerWork, { word, from: from2 }: Announced
     }
     if (word.kind === 'HasQuorum') {
       const { now } = word
-      if (x.asked(111, has(keysOf(state.reports), from2))) {
+      if (x.asked(115, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          112,
-          put(state.reports, from2, alter(valueAt(state.reports, from2, '386:9'), { quorate: now })),
+          116,
+          put(state.reports, from2, alter(valueAt(state.reports, from2, '393:9'), { quorate: now })),
         )
         recount(x)
         break matched
@@ -1118,19 +1137,19 @@ function onAnnouncedInActing(x: ControllerWork, { word, from: from2 }: Announced
     if (word.kind === 'Ticks') {
       const { now: now2 } = word
       state.replica = x.wrote(
-        113,
+        117,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { now: now2 }) }),
         }),
       )
-      if (x.asked(114, size(inFlight(state.steps)) === 0)) {
-        state.stale = x.wrote(115, true)
+      if (x.asked(118, size(inFlight(state.steps)) === 0)) {
+        state.stale = x.wrote(119, true)
       }
       break matched
     }
     if (word.kind === 'Enough') {
-      state.waits = x.wrote(116, false)
-      state.fresh = x.wrote(117, false)
+      state.waits = x.wrote(120, false)
+      state.fresh = x.wrote(121, false)
       break matched
     }
     {
@@ -1141,27 +1160,27 @@ function onAnnouncedInActing(x: ControllerWork, { word, from: from2 }: Announced
   go(x)
 }
 
-/** spec/cluster.mu:454 */
+/** spec/cluster.mu:461 */
 function onEnough(x: ControllerWork): void {
   const { self, state } = x
-  if (!x.asked(118, self === min(state.members, '455:18'))) return x.refuse(118) // the first member says it
+  if (!x.asked(122, self === min(state.members, '462:18'))) return x.refuse(122) // the first member says it
   x.emit(Announce$({ kind: 'Announce', word: Enough$({ kind: 'Enough' }) }))
 }
 
-/** spec/cluster.mu:460 */
+/** spec/cluster.mu:467 */
 function onClock(x: ControllerWork, { now }: Clock): void {
   const { self, state } = x
   // the first member says it
-  if (!x.asked(119, size(state.members) !== 0 && self === min(state.members, '461:36'))) return x.refuse(119)
+  if (!x.asked(123, size(state.members) !== 0 && self === min(state.members, '468:36'))) return x.refuse(123)
   x.emit(Announce$({ kind: 'Announce', word: Ticks$({ kind: 'Ticks', now }) }))
 }
 
-/** spec/cluster.mu:464 */
+/** spec/cluster.mu:471 */
 function onShareNodelist(x: ControllerWork, { snapshot }: ShareNodelist): void {
   x.emit(Announce$({ kind: 'Announce', word: Lists$({ kind: 'Lists', snapshot }) }))
 }
 
-/** spec/cluster.mu:468 */
+/** spec/cluster.mu:475 */
 function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
   const { state } = x
   matched: {
@@ -1171,17 +1190,17 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'CleanUp') {
       const { resource } = order
-      state.own = x.wrote(120, forgotten(state.own, resource))
+      state.own = x.wrote(124, forgiven(state.own, resource))
       for (const h of keepKeys(state.replica.cluster.hosts, state.members).values) {
-        learn(x, h, forgotten(known(x, h), resource))
+        learn(x, h, forgiven(known(x, h), resource))
       }
-      state.steps = x.wrote(121, keepPairs(state.steps, (id, s) => !monitors(s, resource)))
-      state.stale = x.wrote(122, true)
+      state.cleanups = x.wrote(125, union(state.cleanups, setOf<string>([resource])))
+      state.stale = x.wrote(126, true)
       break matched
     }
     if (order.kind === 'ConfirmFenced') {
       const { node } = order
-      if (x.asked(123, !has(state.members, node))) {
+      if (x.asked(127, !has(state.members, node))) {
         fencedAt(x, node)
         break matched
       }
@@ -1201,48 +1220,48 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
       break matched
     }
   }
-  if (x.asked(124, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
+  if (x.asked(128, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
     go(x)
   }
 }
 
-/** spec/cluster.mu:499 */
+/** spec/cluster.mu:508 */
 function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
   const { state } = x
-  if (x.asked(125, !same(tickets, state.replica.cluster.cib.tickets))) {
-    state.stale = x.wrote(126, true)
+  if (x.asked(129, !same(tickets, state.replica.cluster.cib.tickets))) {
+    state.stale = x.wrote(130, true)
   }
   state.replica = x.wrote(
-    127,
+    131,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { tickets }) }),
     }),
   )
-  if (x.asked(128, state.phase === 'Acting')) {
+  if (x.asked(132, state.phase === 'Acting')) {
     go(x)
   }
 }
 
-/** spec/cluster.mu:505 */
+/** spec/cluster.mu:514 */
 function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): void {
   const { state } = x
   configureOfController(x, cluster, changed)
-  if (x.asked(129, state.phase === 'Acting')) {
+  if (x.asked(133, state.phase === 'Acting')) {
     go(x)
   }
 }
 
-/** spec/cluster.mu:539 */
+/** spec/cluster.mu:548 */
 function onAsk(x: ControllerWork, { order }: Ask): void {
   const { config, state } = x
-  if (!x.asked(130, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(130) // it is for replication
-  x.arm(escalation, delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), '541:5'))
+  if (!x.asked(134, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(134) // it is for replication
+  x.arm(escalation, delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), '550:5'))
 }
 
-/** Only a shutdown that is blocked is given up. Actions have their own timeouts. (spec/cluster.mu:558) */
+/** Only a shutdown that is blocked is given up. Actions have their own timeouts. (spec/cluster.mu:567) */
 function onEscalation(x: ControllerWork): void {
   const { config, state } = x
-  if (x.asked(131, state.phase === 'Acting' && underWay(x))) {
+  if (x.asked(135, state.phase === 'Acting' && underWay(x))) {
     x.arm(escalation, config.parting)
   } else {
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
@@ -1250,31 +1269,31 @@ function onEscalation(x: ControllerWork): void {
   }
 }
 
-/** spec/cluster.mu:567 */
+/** spec/cluster.mu:576 */
 function onAnswer(x: ControllerWork, { id }: Answer): void {
-  if (!x.asked(132, id === farewell)) return x.refuse(132) // it is for the host
+  if (!x.asked(136, id === farewell)) return x.refuse(136) // it is for the host
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
 }
 
-/** spec/cluster.mu:678 */
+/** spec/cluster.mu:688 */
 function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
   // a recurring operation finds what it did before
-  if (!x.asked(133, job.interval === 0 || isNews(state.own, job, ending))) return x.refuse(133)
-  state.own = x.wrote(134, after(x, state.own, job, ending))
+  if (!x.asked(137, job.interval === 0 || isNews(state.own, job, ending))) return x.refuse(137)
+  state.own = x.wrote(138, after(x, state.own, job, ending))
   x.emit(Announce$({ kind: 'Announce', word: Ran$({ kind: 'Ran', job, ending }) }))
 }
 
-/** To fence a member ends the ring, so the announcement may come too late for it. (spec/cluster.mu:685) */
+/** To fence a member ends the ring, so the announcement may come too late for it. (spec/cluster.mu:695) */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
-  if (x.asked(135, done2 && action !== 'on')) {
-    state.fenced = x.wrote(136, union(state.fenced, setOf<NodeId>([node])))
+  if (x.asked(139, done2 && action !== 'on')) {
+    state.fenced = x.wrote(140, union(state.fenced, setOf<NodeId>([node])))
   }
 }
 
-/** spec/cluster.mu:258 */
+/** spec/cluster.mu:262 */
 function suspend(x: ControllerWork): void {
   const { state } = x
   x.become(0, 'Waiting')
@@ -1284,7 +1303,7 @@ function suspend(x: ControllerWork): void {
 
 /**
  * The scheduler probes what is configured, as it is configured now. It would miss what was removed or changed while no daemon ran.
- * (spec/cluster.mu:295)
+ * (spec/cluster.mu:300)
  */
 function probeInherited(x: ControllerWork): void {
   const { state } = x
@@ -1297,99 +1316,102 @@ function probeInherited(x: ControllerWork): void {
   }
 }
 
-/** spec/cluster.mu:329 */
+/** spec/cluster.mu:334 */
 function begin(x: ControllerWork): void {
   const { config, state } = x
   x.become(5, 'Acting')
   let cib: Cib = state.replica.cluster.cib
   for (const [n, h] of pairs(state.replica.cluster.hosts)) {
     if (x.asked(6, has(state.members, n))) {
-      const node = present(itemAt(cib.nodes, h, '334:28'), valueAt(state.reports, n, '334:42').own)
+      const node = present(itemAt(cib.nodes, h, '339:28'), valueAt(state.reports, n, '339:42').own)
       cib = alter(cib, {
-        nodes: replaceAt(cib.nodes, h, valueAt(state.reports, n, '335:28').departed ? departed(node) : node, '335:9'),
+        nodes: replaceAt(cib.nodes, h, valueAt(state.reports, n, '340:28').departed ? departed(node) : node, '340:9'),
       })
     } else {
       state.seen = x.wrote(
         7,
-        put(state.seen, n, max(new List<number>(state.reports.values.map(r => get(r.seen, n) ?? 0)), '337:20')),
+        put(state.seen, n, max(new List<number>(state.reports.values.map(r => get(r.seen, n) ?? 0)), '342:20')),
       )
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
           accounted(
-            itemAt(cib.nodes, h, '339:11'),
+            itemAt(cib.nodes, h, '344:11'),
             new List<Absence>(
               state.reports.values.filter(r2 => has(keysOf(r2.absences), n)).map(
-                r2 => valueAt(r2.absences, n, '340:12')
+                r2 => valueAt(r2.absences, n, '345:12')
               ),
             ),
-            valueAt(state.seen, n, '341:11'),
+            valueAt(state.seen, n, '346:11'),
           ),
-          '338:9',
+          '343:9',
         ),
       })
     }
   }
   state.asOf = x.wrote(8, state.seen)
-  cib = alter(cib, { now: maxOf(state.reports.values, r3 => r3.now, [], '346:16') })
-  cib = alter(cib, { panics: state.reports.values.some(r4 => r4.panics) })
-  cib = alter(cib, { coordinator: get(state.replica.cluster.hosts, min(state.members, '348:51')) })
+  for (const r3 of state.reports.values) {
+    state.cleanups = x.wrote(9, union(state.cleanups, r3.cleanups))
+  }
+  cib = alter(cib, { now: maxOf(state.reports.values, r4 => r4.now, [], '352:16') })
+  cib = alter(cib, { panics: state.reports.values.some(r5 => r5.panics) })
+  cib = alter(cib, { coordinator: get(state.replica.cluster.hosts, min(state.members, '354:51')) })
   state.replica = x.wrote(
-    9,
+    10,
     Replica$({ place: Place$({ ring: state.ring, index: 0 }), cluster: alter(state.replica.cluster, { cib }) }),
   )
   state.waits = x.wrote(
-    10,
-    state.reports.values.every(r5 => r5.fresh) && !subset(keysOf(state.replica.cluster.hosts), state.members),
+    11,
+    state.reports.values.every(r6 => r6.fresh) && !subset(keysOf(state.replica.cluster.hosts), state.members),
   )
-  if (x.asked(11, state.waits)) {
+  if (x.asked(12, state.waits)) {
     x.arm(enough, config.joining)
   } else {
-    state.fresh = x.wrote(12, false)
+    state.fresh = x.wrote(13, false)
   }
   state.reports = x.wrote(
-    13,
-    mapValues(state.reports, (r6, n2) => spent(r6, has(keysOf(state.replica.cluster.hosts), n2))),
+    14,
+    mapValues(state.reports, (r7, n2) => spent(r7, has(keysOf(state.replica.cluster.hosts), n2))),
   )
   recount(x)
   go(x)
 }
 
-/** spec/cluster.mu:370 */
+/** spec/cluster.mu:377 */
 function recount(x: ControllerWork): void {
   const { state } = x
   state.replica = x.wrote(
-    14,
+    15,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { quorate: quorum(x) }) }),
     }),
   )
-  if (x.asked(15, quorum(x))) {
+  if (x.asked(16, quorum(x))) {
     state.replica = x.wrote(
-      16,
+      17,
       alter(state.replica, {
         cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { panics: true }) }),
       }),
     )
   }
-  state.stale = x.wrote(17, true)
+  state.stale = x.wrote(18, true)
   x.emit(Serving$({ kind: 'Serving', quorate: quorum(x) }))
 }
 
-/** spec/cluster.mu:403 */
+/** spec/cluster.mu:410 */
 function learn(x: ControllerWork, host: number, now: Own): void {
   const { state } = x
   state.replica = x.wrote(
-    18,
+    19,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             host,
-            updated(itemAt(state.replica.cluster.cib.nodes, host, '406:50'), now),
-            '406:7',
+            updated(itemAt(state.replica.cluster.cib.nodes, host, '413:50'), now),
+            '413:7',
           ),
         }),
       }),
@@ -1397,19 +1419,19 @@ function learn(x: ControllerWork, host: number, now: Own): void {
   )
 }
 
-/** spec/cluster.mu:408 */
+/** spec/cluster.mu:415 */
 function ranAt(x: ControllerWork, from2: NodeId, job: Job, ending: Ending): void {
   const { state } = x
   const h = get(state.replica.cluster.hosts, from2)
   if (h === null) {
-    if (x.asked(19, has(keysOf(state.reports), from2))) {
+    if (x.asked(20, has(keysOf(state.reports), from2))) {
       state.reports = x.wrote(
-        20,
+        21,
         put(
           state.reports,
           from2,
-          alter(valueAt(state.reports, from2, '411:9'), {
-            own: after(x, valueAt(state.reports, from2, '411:36').own, job, ending),
+          alter(valueAt(state.reports, from2, '418:9'), {
+            own: after(x, valueAt(state.reports, from2, '418:36').own, job, ending),
           }),
         ),
       )
@@ -1417,7 +1439,7 @@ function ranAt(x: ControllerWork, from2: NodeId, job: Job, ending: Ending): void
   } else {
     learn(x, h, after(x, known(x, h), job, ending))
     state.replica = x.wrote(
-      21,
+      22,
       alter(state.replica, {
         cluster: alter(state.replica.cluster, {
           cib: alter(state.replica.cluster.cib, { now: Math.max(state.replica.cluster.cib.now, ending.at) }),
@@ -1429,91 +1451,105 @@ function ranAt(x: ControllerWork, from2: NodeId, job: Job, ending: Ending): void
         ([id, s]) => id
       ),
     )
-    state.steps = x.wrote(22, dropKeys(state.steps, mine))
+    state.steps = x.wrote(23, dropKeys(state.steps, mine))
     // its result is not recorded, so another transition would only repeat it
-    if (!x.asked(23, job.task !== 'notify')) return
-    if (x.asked(24, size(mine) === 0 || failed(job, ending) || isProbe(job) && ending.code !== job.expected)) {
-      state.stale = x.wrote(25, true)
+    if (!x.asked(24, job.task !== 'notify')) return
+    if (x.asked(25, size(mine) === 0 || failed(job, ending) || isProbe(job) && ending.code !== job.expected)) {
+      state.stale = x.wrote(26, true)
     }
   }
 }
 
-/** spec/cluster.mu:427 */
+/** spec/cluster.mu:434 */
 function fencedAt(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
-  state.fenced = x.wrote(26, without(state.fenced, setOf<NodeId>([node])))
-  if (!x.asked(27, has(keysOf(state.replica.cluster.hosts), node))) return // it has no part in this
-  const h = valueAt(state.replica.cluster.hosts, node, '430:13')
+  state.fenced = x.wrote(27, without(state.fenced, setOf<NodeId>([node])))
+  if (!x.asked(28, has(keysOf(state.replica.cluster.hosts), node))) return // it has no part in this
+  const h = valueAt(state.replica.cluster.hosts, node, '437:13')
   state.replica = x.wrote(
-    28,
+    29,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             h,
-            down(itemAt(state.replica.cluster.cib.nodes, h, '431:42')),
-            '431:5',
+            down(itemAt(state.replica.cluster.cib.nodes, h, '438:42')),
+            '438:5',
           ),
         }),
       }),
     }),
   )
   const over = setOf<number>(pairs(state.steps).filter(([id, s]) => s.begun && hostOf(s) === h).map(([id, s]) => id))
-  if (x.asked(29, has(state.members, node) || size(over) === 0)) {
-    state.stale = x.wrote(30, true)
+  if (x.asked(30, has(state.members, node) || size(over) === 0)) {
+    state.stale = x.wrote(31, true)
   }
-  state.steps = x.wrote(31, dropKeys(state.steps, over))
+  state.steps = x.wrote(32, dropKeys(state.steps, over))
   fence(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  if (x.asked(32, node === self)) {
+  if (x.asked(33, node === self)) {
     x.emit(FencedAlive$({ kind: 'FencedAlive' }))
     x.emit(Drain$({ kind: 'Drain' }))
   }
 }
 
-/** spec/cluster.mu:444 */
+/** spec/cluster.mu:451 */
 function unfencedAt(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   // nobody waits for it
   if (!x.asked(
-    33,
+    34,
     has(keysOf(state.fencing), node) &&
-      valueAt(state.fencing, node, '445:36').action === 'on' &&
+      valueAt(state.fencing, node, '452:36').action === 'on' &&
       has(keysOf(state.replica.cluster.hosts), node),
   )) return
-  const h = valueAt(state.replica.cluster.hosts, node, '447:13')
+  const h = valueAt(state.replica.cluster.hosts, node, '454:13')
   state.steps = x.wrote(
-    34,
+    35,
     keepPairs(state.steps, (id, s) => !s.begun || !same(s.deed, Fences$({ kind: 'Fences', host: h, action: 'on' }))),
   )
   fence(x, dropKeys(state.fencing, setOf<NodeId>([node])))
   learn(x, h, unfenced(known(x, h)))
-  if (x.asked(35, node === self)) {
-    state.own = x.wrote(36, unfenced(state.own))
+  if (x.asked(36, node === self)) {
+    state.own = x.wrote(37, unfenced(state.own))
   }
 }
 
-/** spec/cluster.mu:493 */
+/**
+ * History is erased only when the probes can follow at once. Meanwhile a resource could be removed or changed, and never be found.
+ * (spec/cluster.mu:495)
+ */
+function eraseHistories(x: ControllerWork): void {
+  const { state } = x
+  const cib = state.replica.cluster.cib
+  state.own = x.wrote(38, cleaned(state.own, state.cleanups, cib))
+  for (const h of keepKeys(state.replica.cluster.hosts, state.members).values) {
+    learn(x, h, cleaned(known(x, h), state.cleanups, cib))
+  }
+  state.cleanups = x.wrote(39, emptySet<string>())
+}
+
+/** spec/cluster.mu:502 */
 function watch(x: ControllerWork, ticket: string, leaving: boolean): void {
   const { state } = x
-  if (!x.asked(37, leaving !== has(keysOf(state.vacant), ticket))) return // it is as it was
+  if (!x.asked(40, leaving !== has(keysOf(state.vacant), ticket))) return // it is as it was
   state.vacant = x.wrote(
-    38,
+    41,
     leaving
       ? merge(state.vacant, mapOf<string, boolean>([[ticket, false]]))
       : dropKeys(state.vacant, setOf<string>([ticket])),
   )
-  state.stale = x.wrote(39, true)
+  state.stale = x.wrote(42, true)
 }
 
 /**
  * Another configuration under the present status. It may have other nodes, or have them in other places.
- * (spec/cluster.mu:511)
+ * (spec/cluster.mu:520)
  */
 function configureOfController(x: ControllerWork, given2: Cluster, changed: SortedSet<string>): void {
   const { self, state } = x
-  state.own = x.wrote(40, outdated(state.own, changed))
-  state.inherited = x.wrote(41, mapValues(state.inherited, (was, job) => was || has(changed, job.name)))
+  state.own = x.wrote(43, outdated(state.own, changed))
+  state.inherited = x.wrote(44, mapValues(state.inherited, (was, job) => was || has(changed, job.name)))
   const before2 = state.replica.cluster
   let cib: Cib = alter(given2.cib, {
     now: before2.cib.now,
@@ -1522,75 +1558,75 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
     tickets: before2.cib.tickets,
   })
   for (const [n, h] of pairs(given2.hosts)) {
-    if (x.asked(42, has(keysOf(before2.hosts), n))) {
-      const old = itemAt(before2.cib.nodes, valueAt(before2.hosts, n, '523:36'), '523:19')
+    if (x.asked(45, has(keysOf(before2.hosts), n))) {
+      const old = itemAt(before2.cib.nodes, valueAt(before2.hosts, n, '532:36'), '532:19')
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
-          updated(alter(itemAt(cib.nodes, h, '524:33'), { peer: old.peer }), outdated(ownOf(old), changed)),
-          '524:9',
+          updated(alter(itemAt(cib.nodes, h, '533:33'), { peer: old.peer }), outdated(ownOf(old), changed)),
+          '533:9',
         ),
       })
-    } else if (x.asked(43, has(keysOf(state.reports), n))) {
+    } else if (x.asked(46, has(keysOf(state.reports), n))) {
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
-          present(itemAt(cib.nodes, h, '526:33'), valueAt(state.reports, n, '526:47').own),
-          '526:9',
+          present(itemAt(cib.nodes, h, '535:33'), valueAt(state.reports, n, '535:47').own),
+          '535:9',
         ),
       })
     }
   }
   cib = alter(cib, { coordinator: get(given2.hosts, first(state.members) ?? self) })
   state.steps = x.wrote(
-    44,
+    47,
     carriedOver(
       state.steps,
       mapOf<number, number>(
         pairs(keepKeys(before2.hosts, keysOf(given2.hosts))).map(
-          ([n2, h2]) => [h2, valueAt(given2.hosts, n2, '530:38')] as const
+          ([n2, h2]) => [h2, valueAt(given2.hosts, n2, '539:38')] as const
         ),
       ),
     ),
   )
-  state.stale = x.wrote(45, true)
-  state.replica = x.wrote(46, alter(state.replica, { cluster: alter(given2, { cib }) }))
+  state.stale = x.wrote(48, true)
+  state.replica = x.wrote(49, alter(state.replica, { cluster: alter(given2, { cib }) }))
 }
 
-/** spec/cluster.mu:544 */
+/** spec/cluster.mu:553 */
 function retire(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   const h = get(state.replica.cluster.hosts, node)
   if (h === null) {
-    if (x.asked(47, node === self)) {
+    if (x.asked(50, node === self)) {
       x.emit(Drain$({ kind: 'Drain' }))
     }
   } else {
     learn(x, h, marked(known(x, h), 'shutdown', flag(true)))
-    state.stale = x.wrote(48, true)
-    if (!x.asked(49, node === self)) return // another node shuts down
-    state.own = x.wrote(50, marked(state.own, 'shutdown', flag(true)))
-    x.arm(escalation, delay(patience(x), '552:9'))
+    state.stale = x.wrote(51, true)
+    if (!x.asked(52, node === self)) return // another node shuts down
+    state.own = x.wrote(53, marked(state.own, 'shutdown', flag(true)))
+    x.arm(escalation, delay(patience(x), '561:9'))
   }
 }
 
-/** spec/cluster.mu:575 */
+/** spec/cluster.mu:584 */
 function go(x: ControllerWork): void {
   const { state } = x
   state.replica = x.wrote(
-    51,
+    54,
     alter(state.replica, {
-      place: alter(state.replica.place, { index: int(state.replica.place.index + 1, '576:28') }),
+      place: alter(state.replica.place, { index: int(state.replica.place.index + 1, '585:28') }),
     }),
   )
   advance(x)
   if (x.asked(
-    52,
+    55,
     !underWay(x) && (state.partial || size(state.steps) === 0 && state.vacant.values.some(done2 => !done2)),
   )) {
-    state.stale = x.wrote(53, true)
+    state.stale = x.wrote(56, true)
     advance(x)
   }
   x.emit(RosterIs$({
@@ -1601,18 +1637,18 @@ function go(x: ControllerWork): void {
 
 /**
  * An aborted transition is followed by another when its actions have ended. Fencing goes on across transitions.
- * (spec/cluster.mu:589)
+ * (spec/cluster.mu:598)
  */
 function advance(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(54, !state.waits)) return // nodes may still come
-  if (x.asked(55, state.stale && (!underWay(x) || overdue(state.replica.cluster.cib)))) {
+  if (!x.asked(57, !state.waits)) return // nodes may still come
+  if (x.asked(58, state.stale && (!underWay(x) || overdue(state.replica.cluster.cib)))) {
     plan(x)
   }
-  if (!x.asked(56, !state.stale)) return // actions are in flight
+  if (!x.asked(59, !state.stale)) return // actions are in flight
   let next: List<number> = ready(state.steps)
-  for (let turn = 0; x.asked(57, size(next) !== 0); turn++) {
-    round(turn, 10000, '594:5')
+  for (let turn = 0; x.asked(60, size(next) !== 0); turn++) {
+    round(turn, 10000, '603:5')
     for (const id of next.items) {
       fire(x, id)
     }
@@ -1623,179 +1659,173 @@ function advance(x: ControllerWork): void {
     x,
     mapOf<NodeId, Request>(
       pairs(state.replica.cluster.hosts).filter(([n, h]) => has(keysOf(actions), h)).map(
-        ([n, h]) => [n, requestFor(x, h, valueAt(actions, h, '599:30'))] as const
+        ([n, h]) => [n, requestFor(x, h, valueAt(actions, h, '608:30'))] as const
       ),
     ),
   )
 }
 
-/** spec/cluster.mu:602 */
+/** spec/cluster.mu:611 */
 function fence(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
   const { state } = x
-  if (!x.asked(58, !same(requests, state.fencing))) return // it goes on
-  state.fencing = x.wrote(59, requests)
+  if (!x.asked(61, !same(requests, state.fencing))) return // it goes on
+  state.fencing = x.wrote(62, requests)
   x.emit(FencingNeeded$({ kind: 'FencingNeeded', requests }))
 }
 
-/** spec/cluster.mu:608 */
+/** spec/cluster.mu:617 */
 function plan(x: ControllerWork): void {
   const { state } = x
+  state.partial = x.wrote(63, underWay(x))
+  if (x.asked(64, size(state.cleanups) !== 0 && !state.partial)) {
+    eraseHistories(x)
+  }
   const cib = state.replica.cluster.cib
-  state.partial = x.wrote(60, underWay(x))
-  state.stale = x.wrote(61, false)
+  state.stale = x.wrote(65, false)
   const transition = decided(state.partial ? assumingActive(cib) : cib)
   const all = promotingAfterProbes(canonicalSteps(transition))
-  state.steps = x.wrote(62, state.partial ? urgentSteps(all, state.steps, cib) : all)
+  state.steps = x.wrote(66, state.partial ? urgentSteps(all, state.steps, cib) : all)
   state.delays = x.wrote(
-    63,
+    67,
     mapOf<number, number>(
       transition.work.actions.items.filter(a => a.delay > 0).map(a => [a.host ?? 0, a.delay] as const),
     ),
   )
   for (const [ticket, done2] of pairs(state.vacant)) {
-    state.vacant = x.wrote(64, put(state.vacant, ticket, !state.partial && vacated(transition.work, all, ticket)))
-    if (x.asked(65, valueAt(state.vacant, ticket, '618:10') && !done2)) {
+    state.vacant = x.wrote(68, put(state.vacant, ticket, !state.partial && vacated(transition.work, all, ticket)))
+    if (x.asked(69, valueAt(state.vacant, ticket, '628:10') && !done2)) {
       x.emit(TicketStopped$({ kind: 'TicketStopped', ticket }))
     }
   }
   const h = place(x)
   if (h === null) {
-    state.barred = x.wrote(66, setOf<string>(cib.resources.items.map(r => r.name)))
+    state.barred = x.wrote(70, setOf<string>(cib.resources.items.map(r => r.name)))
   } else {
-    state.barred = x.wrote(67, barredOn(transition.work, h))
+    state.barred = x.wrote(71, barredOn(transition.work, h))
     x.emit(Planned$({ kind: 'Planned', transition, host: h, cluster: state.replica.cluster }))
   }
 }
 
-/** spec/cluster.mu:641 */
+/** spec/cluster.mu:651 */
 function fire(x: ControllerWork, id: number): void {
   const { state } = x
-  const step = valueAt(state.steps, id, '642:16')
-  if (x.asked(68, hostOf(step) === null)) {
-    state.steps = x.wrote(69, dropKeys(state.steps, setOf<number>([id])))
+  const step = valueAt(state.steps, id, '652:16')
+  if (x.asked(72, hostOf(step) === null)) {
+    state.steps = x.wrote(73, dropKeys(state.steps, setOf<number>([id])))
   } else {
-    state.steps = x.wrote(70, put(state.steps, id, alter(valueAt(state.steps, id, '643:64'), { begun: true })))
+    state.steps = x.wrote(74, put(state.steps, id, alter(valueAt(state.steps, id, '653:64'), { begun: true })))
   }
   const it = step.deed
   if (it.kind === 'Runs') {
     const { host: h, job } = it
     learn(x, h, begun(known(x, h), job))
-    if (!x.asked(71, h === place(x))) return // another node runs it
-    state.own = x.wrote(72, begun(state.own, job))
-    state.inherited = x.wrote(73, dropKeys(state.inherited, only(keysOf(state.inherited), j => sameResource(j, job))))
+    if (!x.asked(75, h === place(x))) return // another node runs it
+    state.own = x.wrote(76, begun(state.own, job))
+    state.inherited = x.wrote(77, dropKeys(state.inherited, only(keysOf(state.inherited), j => sameResource(j, job))))
     x.emit(Execute$({ kind: 'Execute', job, action: step.action }))
   } else if (it.kind === 'Ends') {
     const { host: h2, job: job2 } = it
     learn(x, h2, unwatched(known(x, h2), job2))
-    if (!x.asked(74, h2 === place(x))) return // another node cancels it
-    state.own = x.wrote(75, unwatched(state.own, job2))
+    if (!x.asked(78, h2 === place(x))) return // another node cancels it
+    state.own = x.wrote(79, unwatched(state.own, job2))
     x.emit(CancelRecurring$({ kind: 'CancelRecurring', job: job2 }))
   } else if (it.kind === 'Forgives') {
     const { host: h3, name: name2 } = it
     learn(x, h3, forgiven(known(x, h3), name2))
-    if (x.asked(76, h3 === place(x))) {
-      state.own = x.wrote(77, forgiven(state.own, name2))
+    if (x.asked(80, h3 === place(x))) {
+      state.own = x.wrote(81, forgiven(state.own, name2))
     }
   } else if (it.kind === 'Forgets') {
     const { host: h4, name: name3 } = it
     learn(x, h4, forgotten(known(x, h4), name3))
-    if (x.asked(78, h4 === place(x))) {
-      state.own = x.wrote(79, forgotten(state.own, name3))
+    if (x.asked(82, h4 === place(x))) {
+      state.own = x.wrote(83, forgotten(state.own, name3))
     }
   } else if (it.kind === 'Releases') {
     const { host: h5 } = it
     state.replica = x.wrote(
-      80,
+      84,
       alter(state.replica, {
         cluster: alter(state.replica.cluster, {
           cib: alter(state.replica.cluster.cib, {
             nodes: replaceAt(
               state.replica.cluster.cib.nodes,
               h5,
-              departed(itemAt(state.replica.cluster.cib.nodes, h5, '667:50')),
-              '667:9',
+              departed(itemAt(state.replica.cluster.cib.nodes, h5, '677:50')),
+              '677:9',
             ),
           }),
         }),
       }),
     )
-    if (!x.asked(81, h5 === place(x))) return // another node leaves
-    state.released = x.wrote(82, true)
+    if (!x.asked(85, h5 === place(x))) return // another node leaves
+    state.released = x.wrote(86, true)
     x.emit(Ask$({ kind: 'Ask', id: farewell, order: Barrier$({ kind: 'Barrier' }) }))
   } else {
     // an event, or fencing
   }
 }
 
-/** spec/cluster.mu:232 */
+/** spec/cluster.mu:236 */
 function place({ self, state }: ControllerReading): number | null {
   return get(state.replica.cluster.hosts, self)
 }
 
-/** spec/cluster.mu:233 */
+/** spec/cluster.mu:237 */
 function quorum({ state }: ControllerReading): boolean {
   return subset(state.members, keysOf(state.reports)) && state.reports.values.every(report => report.quorate)
 }
 
-/** spec/cluster.mu:234 */
+/** spec/cluster.mu:238 */
 function idle({ state }: ControllerReading): boolean {
   return state.phase === 'Acting' && !state.stale && !state.partial && !state.waits && size(state.steps) === 0
 }
 
-/** spec/cluster.mu:235 */
+/** spec/cluster.mu:239 */
 function settings({ state }: ControllerReading): SortedMap<string, Value> {
   return merged(state.replica.cluster.cib.settings, nobody)
 }
 
-/** spec/cluster.mu:236 */
+/** spec/cluster.mu:240 */
 function after(x: ControllerReading, before2: Own, job: Job, ending: Ending): Own {
   return ended(before2, job, ending, truth(settings(x), 'start-failure-is-fatal', true))
 }
 
-/** A member that the CIB lacks may be added later, and then its own state is needed. (spec/cluster.mu:359) */
+/** A member that the CIB lacks may be added later, and then its own state is needed. (spec/cluster.mu:365) */
 function spent(report: Report, listed: boolean): Report {
   return alter(report, {
     fresh: false,
     panics: false,
     own: listed ? untouched : report.own,
+    cleanups: emptySet<string>(),
     absences: emptyMap<NodeId, Absence>(),
     seen: emptyMap<NodeId, number>(),
   })
 }
 
-/** spec/cluster.mu:402 */
+/** spec/cluster.mu:409 */
 function known({ state }: ControllerReading, host: number): Own {
-  return ownOf(itemAt(state.replica.cluster.cib.nodes, host, '402:36'))
+  return ownOf(itemAt(state.replica.cluster.cib.nodes, host, '409:36'))
 }
 
-/** spec/cluster.mu:488 */
-function monitors(step: Step, resource: string): boolean {
-  const it = step.deed
-  if (it.kind === 'Runs') {
-    const { job } = it
-    return job.name === resource && job.interval > 0
-  }
-  return false
-}
-
-/** spec/cluster.mu:537 */
+/** spec/cluster.mu:546 */
 function patience(x: ControllerReading): number {
-  return int(time(settings(x), 'shutdown-escalation', 1200000) * 1, '537:29')
+  return int(time(settings(x), 'shutdown-escalation', 1200000) * 1, '546:29')
 }
 
-/** spec/cluster.mu:586 */
+/** spec/cluster.mu:595 */
 function underWay({ state }: ControllerReading): boolean {
   return size(inFlight(state.steps)) !== 0 || state.replica.cluster.cib.nodes.items.some(node => busy(node))
 }
 
-/** spec/cluster.mu:629 */
+/** spec/cluster.mu:639 */
 function requestFor(x: ControllerReading, host: number, action: string): Request {
   const { state } = x
   return Request$({
-    name: itemAt(state.replica.cluster.cib.nodes, host, '633:11').name,
+    name: itemAt(state.replica.cluster.cib.nodes, host, '643:11').name,
     action,
     timeout: time(settings(x), 'fencing-timeout', time(settings(x), 'stonith-timeout', 60000)),
-    delay: action === 'on' ? 0 : int(1000 * (get(state.delays, host) ?? 0), '636:42'),
+    delay: action === 'on' ? 0 : int(1000 * (get(state.delays, host) ?? 0), '646:42'),
     barred: state.barred,
     succeeded: emptySet<Call>(),
   })
@@ -1815,143 +1845,147 @@ const settingsOfController: Settings<ControllerConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 259, column: 5, text: 'become Waiting', field: 'phase' },
-  /* 1 */ { kind: 'assign', file, line: 260, column: 5, text: 'reports := {}', field: 'reports' },
-  /* 2 */ { kind: 'if', file, line: 297, column: 10, text: 'changed or not isConfigured(job, replica.cluster.cib)' },
-  /* 3 */ { kind: 'assign', file, line: 298, column: 9, text: 'inherited := inherited - { job }', field: 'inherited' },
-  /* 4 */ { kind: 'assign', file, line: 299, column: 9, text: 'own := outdated(begun(own, job), { job.name })', field: 'own' },
-  /* 5 */ { kind: 'assign', file, line: 330, column: 5, text: 'become Acting', field: 'phase' },
-  /* 6 */ { kind: 'if', file, line: 333, column: 10, text: 'n in members' },
-  /* 7 */ { kind: 'assign', file, line: 337, column: 9, text: 'seen[n] := max([get(r.seen, n) ?? 0 for _, r in reports])', field: 'seen' },
-  /* 8 */ { kind: 'assign', file, line: 345, column: 5, text: 'asOf := seen', field: 'asOf' },
-  /* 9 */ { kind: 'assign', file, line: 349, column: 5, text: 'replica := Replica(place: Place(ring: ring, index: 0), cluster: replica.cluster with { cib: cib })', field: 'replica' },
-  /* 10 */ { kind: 'assign', file, line: 351, column: 5, text: 'waits := (forall _, r in reports: r.fresh) and not keys(replica.cluster.hosts) subset members', field: 'waits' },
-  /* 11 */ { kind: 'if', file, line: 352, column: 8, text: 'waits' },
-  /* 12 */ { kind: 'assign', file, line: 352, column: 36, text: 'fresh := false', field: 'fresh' },
-  /* 13 */ { kind: 'assign', file, line: 353, column: 5, text: 'reports := { n: spent(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
-  /* 14 */ { kind: 'assign', file, line: 371, column: 5, text: 'replica.cluster.cib.quorate := quorum()', field: 'replica' },
-  /* 15 */ { kind: 'if', file, line: 372, column: 8, text: 'quorum()' },
-  /* 16 */ { kind: 'assign', file, line: 372, column: 19, text: 'replica.cluster.cib.panics := true', field: 'replica' },
-  /* 17 */ { kind: 'assign', file, line: 373, column: 5, text: 'stale := true', field: 'stale' },
-  /* 18 */ { kind: 'assign', file, line: 406, column: 7, text: 'replica.cluster.cib.nodes[host] := updated(replica.cluster.cib.nodes[host], now)', field: 'replica' },
-  /* 19 */ { kind: 'if', file, line: 410, column: 18, text: 'from in keys(reports)' },
-  /* 20 */ { kind: 'assign', file, line: 411, column: 9, text: 'reports[from].own := after(reports[from].own, job, ending)', field: 'reports' },
-  /* 21 */ { kind: 'assign', file, line: 415, column: 9, text: 'replica.cluster.cib.now := max(replica.cluster.cib.now, ending.at)', field: 'replica' },
-  /* 22 */ { kind: 'assign', file, line: 417, column: 9, text: 'steps := steps - mine', field: 'steps' },
-  /* 23 */ { kind: 'when', file, line: 418, column: 14, text: 'job.task != "notify"', reason: 'its result is not recorded, so another transition would only repeat it' },
-  /* 24 */ { kind: 'if', file, line: 420, column: 12, text: 'mine == {} or failed(job, ending) or isProbe(job) and ending.code != job.expected' },
-  /* 25 */ { kind: 'assign', file, line: 421, column: 11, text: 'stale := true', field: 'stale' },
-  /* 26 */ { kind: 'assign', file, line: 428, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 27 */ { kind: 'when', file, line: 429, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'it has no part in this' },
-  /* 28 */ { kind: 'assign', file, line: 431, column: 5, text: 'replica.cluster.cib.nodes[h] := down(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 29 */ { kind: 'if', file, line: 434, column: 8, text: 'node in members or over == {}' },
-  /* 30 */ { kind: 'assign', file, line: 434, column: 40, text: 'stale := true', field: 'stale' },
-  /* 31 */ { kind: 'assign', file, line: 435, column: 5, text: 'steps := steps - over', field: 'steps' },
-  /* 32 */ { kind: 'if', file, line: 438, column: 8, text: 'node == self' },
-  /* 33 */ { kind: 'when', file, line: 445, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'nobody waits for it' },
-  /* 34 */ { kind: 'assign', file, line: 448, column: 5, text: 'steps := { id: s for id, s in steps where not s.begun or s.deed != Fences(host: h, action: "on") }', field: 'steps' },
-  /* 35 */ { kind: 'if', file, line: 451, column: 8, text: 'node == self' },
-  /* 36 */ { kind: 'assign', file, line: 451, column: 23, text: 'own := unfenced(own)', field: 'own' },
-  /* 37 */ { kind: 'when', file, line: 494, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'it is as it was' },
-  /* 38 */ { kind: 'assign', file, line: 495, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
-  /* 39 */ { kind: 'assign', file, line: 496, column: 5, text: 'stale := true', field: 'stale' },
-  /* 40 */ { kind: 'assign', file, line: 512, column: 5, text: 'own := outdated(own, changed)', field: 'own' },
-  /* 41 */ { kind: 'assign', file, line: 513, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
-  /* 42 */ { kind: 'if', file, line: 522, column: 10, text: 'n in keys(before.hosts)' },
-  /* 43 */ { kind: 'if', file, line: 525, column: 17, text: 'n in keys(reports)' },
-  /* 44 */ { kind: 'assign', file, line: 530, column: 5, text: 'steps := carriedOver(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
-  /* 45 */ { kind: 'assign', file, line: 531, column: 5, text: 'stale := true', field: 'stale' },
-  /* 46 */ { kind: 'assign', file, line: 532, column: 5, text: 'replica.cluster := given with { cib: cib }', field: 'replica' },
-  /* 47 */ { kind: 'if', file, line: 546, column: 18, text: 'node == self' },
-  /* 48 */ { kind: 'assign', file, line: 549, column: 9, text: 'stale := true', field: 'stale' },
-  /* 49 */ { kind: 'when', file, line: 550, column: 14, text: 'node == self', reason: 'another node shuts down' },
-  /* 50 */ { kind: 'assign', file, line: 551, column: 9, text: 'own := marked(own, "shutdown", Some(flag(true)))', field: 'own' },
-  /* 51 */ { kind: 'assign', file, line: 576, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
-  /* 52 */ { kind: 'if', file, line: 579, column: 8, text: 'not underWay() and (partial or steps == {} and exists _, done in vacant: not done)' },
-  /* 53 */ { kind: 'assign', file, line: 580, column: 7, text: 'stale := true', field: 'stale' },
-  /* 54 */ { kind: 'when', file, line: 590, column: 10, text: 'not waits', reason: 'nodes may still come' },
-  /* 55 */ { kind: 'if', file, line: 591, column: 8, text: 'stale and (not underWay() or overdue(replica.cluster.cib))' },
-  /* 56 */ { kind: 'when', file, line: 592, column: 10, text: 'not stale', reason: 'actions are in flight' },
-  /* 57 */ { kind: 'while', file, line: 594, column: 11, text: 'next != []' },
-  /* 58 */ { kind: 'when', file, line: 603, column: 10, text: 'requests != fencing', reason: 'it goes on' },
-  /* 59 */ { kind: 'assign', file, line: 604, column: 5, text: 'fencing := requests', field: 'fencing' },
-  /* 60 */ { kind: 'assign', file, line: 610, column: 5, text: 'partial := underWay()', field: 'partial' },
-  /* 61 */ { kind: 'assign', file, line: 611, column: 5, text: 'stale := false', field: 'stale' },
-  /* 62 */ { kind: 'assign', file, line: 614, column: 5, text: 'steps := if partial then urgentSteps(all, steps, cib) else all', field: 'steps' },
-  /* 63 */ { kind: 'assign', file, line: 615, column: 5, text: 'delays := { a.host ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
-  /* 64 */ { kind: 'assign', file, line: 617, column: 7, text: 'vacant[ticket] := not partial and vacated(transition.work, all, ticket)', field: 'vacant' },
-  /* 65 */ { kind: 'if', file, line: 618, column: 10, text: 'vacant[ticket] and not done' },
-  /* 66 */ { kind: 'assign', file, line: 621, column: 15, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
-  /* 67 */ { kind: 'assign', file, line: 623, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
-  /* 68 */ { kind: 'if', file, line: 643, column: 8, text: 'hostOf(step) == None' },
-  /* 69 */ { kind: 'assign', file, line: 643, column: 31, text: 'steps := steps - { id }', field: 'steps' },
-  /* 70 */ { kind: 'assign', file, line: 643, column: 64, text: 'steps[id].begun := true', field: 'steps' },
-  /* 71 */ { kind: 'when', file, line: 647, column: 14, text: 'Some(h) == place()', reason: 'another node runs it' },
-  /* 72 */ { kind: 'assign', file, line: 648, column: 9, text: 'own := begun(own, job)', field: 'own' },
-  /* 73 */ { kind: 'assign', file, line: 649, column: 9, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
-  /* 74 */ { kind: 'when', file, line: 654, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
-  /* 75 */ { kind: 'assign', file, line: 655, column: 9, text: 'own := unwatched(own, job)', field: 'own' },
-  /* 76 */ { kind: 'if', file, line: 660, column: 12, text: 'Some(h) == place()' },
-  /* 77 */ { kind: 'assign', file, line: 660, column: 33, text: 'own := forgiven(own, name)', field: 'own' },
-  /* 78 */ { kind: 'if', file, line: 664, column: 12, text: 'Some(h) == place()' },
-  /* 79 */ { kind: 'assign', file, line: 664, column: 33, text: 'own := forgotten(own, name)', field: 'own' },
-  /* 80 */ { kind: 'assign', file, line: 667, column: 9, text: 'replica.cluster.cib.nodes[h] := departed(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 81 */ { kind: 'when', file, line: 668, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 82 */ { kind: 'assign', file, line: 669, column: 9, text: 'released := true', field: 'released' },
-  /* 83 */ { kind: 'assign', file, line: 243, column: 26, text: 'inherited := probes', field: 'inherited' },
-  /* 84 */ { kind: 'assign', file, line: 244, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
-  /* 85 */ { kind: 'assign', file, line: 251, column: 5, text: 'members := {}', field: 'members' },
-  /* 86 */ { kind: 'assign', file, line: 255, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 87 */ { kind: 'assign', file, line: 256, column: 5, text: 'members := all', field: 'members' },
-  /* 88 */ { kind: 'when', file, line: 266, column: 10, text: 'members != {}', reason: 'the ring has ended' },
-  /* 89 */ { kind: 'if', file, line: 268, column: 8, text: 'since == 0 and size(members) > 1' },
-  /* 90 */ { kind: 'assign', file, line: 268, column: 43, text: 'since := ring.seq', field: 'since' },
-  /* 91 */ { kind: 'assign', file, line: 269, column: 5, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
-  /* 92 */ { kind: 'assign', file, line: 271, column: 7, text: 'replica.cluster.cib.nodes[h] := down(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 93 */ { kind: 'assign', file, line: 273, column: 5, text: 'fenced := {}', field: 'fenced' },
-  /* 94 */ { kind: 'when', file, line: 306, column: 10, text: 'now != quorate', reason: 'it is as it was' },
-  /* 95 */ { kind: 'assign', file, line: 307, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 96 */ { kind: 'if', file, line: 308, column: 8, text: 'self in keys(reports)' },
-  /* 97 */ { kind: 'where', file, line: 313, column: 36, text: 'theirs == ring and from in members' },
-  /* 98 */ { kind: 'assign', file, line: 314, column: 9, text: 'reports[from] := report', field: 'reports' },
-  /* 99 */ { kind: 'if', file, line: 315, column: 12, text: 'from == self and report.quorate != quorate' },
-  /* 100 */ { kind: 'if', file, line: 316, column: 12, text: 'members subset keys(reports)' },
-  /* 101 */ { kind: 'where', file, line: 318, column: 28, text: 'from in keys(reports)' },
-  /* 102 */ { kind: 'assign', file, line: 318, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 103 */ { kind: 'where', file, line: 319, column: 30, text: 'from in keys(reports)' },
-  /* 104 */ { kind: 'assign', file, line: 319, column: 55, text: 'reports[from].own := after(reports[from].own, job, ending)', field: 'reports' },
-  /* 105 */ { kind: 'where', file, line: 320, column: 35, text: 'done and from in keys(reports)' },
-  /* 106 */ { kind: 'assign', file, line: 321, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
-  /* 107 */ { kind: 'if', file, line: 322, column: 12, text: 'from == self' },
-  /* 108 */ { kind: 'assign', file, line: 322, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 109 */ { kind: 'where', file, line: 382, column: 35, text: 'done' },
-  /* 110 */ { kind: 'where', file, line: 383, column: 34, text: 'done' },
-  /* 111 */ { kind: 'where', file, line: 385, column: 28, text: 'from in keys(reports)' },
-  /* 112 */ { kind: 'assign', file, line: 386, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 113 */ { kind: 'assign', file, line: 390, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
-  /* 114 */ { kind: 'if', file, line: 391, column: 12, text: 'inFlight(steps) == []' },
-  /* 115 */ { kind: 'assign', file, line: 391, column: 36, text: 'stale := true', field: 'stale' },
-  /* 116 */ { kind: 'assign', file, line: 394, column: 9, text: 'waits := false', field: 'waits' },
-  /* 117 */ { kind: 'assign', file, line: 395, column: 9, text: 'fresh := false', field: 'fresh' },
-  /* 118 */ { kind: 'when', file, line: 455, column: 10, text: 'self == min(members)', reason: 'the first member says it' },
-  /* 119 */ { kind: 'when', file, line: 461, column: 10, text: 'members != {} and self == min(members)', reason: 'the first member says it' },
-  /* 120 */ { kind: 'assign', file, line: 472, column: 9, text: 'own := forgotten(own, resource)', field: 'own' },
-  /* 121 */ { kind: 'assign', file, line: 475, column: 9, text: 'steps := { id: s for id, s in steps where not monitors(s, resource) }', field: 'steps' },
-  /* 122 */ { kind: 'assign', file, line: 476, column: 9, text: 'stale := true', field: 'stale' },
-  /* 123 */ { kind: 'where', file, line: 478, column: 33, text: 'node not in members' },
-  /* 124 */ { kind: 'if', file, line: 484, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 125 */ { kind: 'if', file, line: 500, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
-  /* 126 */ { kind: 'assign', file, line: 500, column: 49, text: 'stale := true', field: 'stale' },
-  /* 127 */ { kind: 'assign', file, line: 501, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
-  /* 128 */ { kind: 'if', file, line: 502, column: 8, text: 'phase == Acting' },
-  /* 129 */ { kind: 'if', file, line: 507, column: 8, text: 'phase == Acting' },
-  /* 130 */ { kind: 'when', file, line: 540, column: 10, text: 'order == Retire', reason: 'it is for replication' },
-  /* 131 */ { kind: 'if', file, line: 559, column: 8, text: 'phase == Acting and underWay()' },
-  /* 132 */ { kind: 'when', file, line: 568, column: 10, text: 'id == farewell', reason: 'it is for the host' },
-  /* 133 */ { kind: 'when', file, line: 679, column: 10, text: 'job.interval == 0 or isNews(own, job, ending)', reason: 'a recurring operation finds what it did before' },
-  /* 134 */ { kind: 'assign', file, line: 680, column: 5, text: 'own := after(own, job, ending)', field: 'own' },
-  /* 135 */ { kind: 'if', file, line: 686, column: 8, text: 'done and action != "on"' },
-  /* 136 */ { kind: 'assign', file, line: 686, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 0 */ { kind: 'assign', file, line: 263, column: 5, text: 'become Waiting', field: 'phase' },
+  /* 1 */ { kind: 'assign', file, line: 264, column: 5, text: 'reports := {}', field: 'reports' },
+  /* 2 */ { kind: 'if', file, line: 302, column: 10, text: 'changed or not isConfigured(job, replica.cluster.cib)' },
+  /* 3 */ { kind: 'assign', file, line: 303, column: 9, text: 'inherited := inherited - { job }', field: 'inherited' },
+  /* 4 */ { kind: 'assign', file, line: 304, column: 9, text: 'own := outdated(begun(own, job), { job.name })', field: 'own' },
+  /* 5 */ { kind: 'assign', file, line: 335, column: 5, text: 'become Acting', field: 'phase' },
+  /* 6 */ { kind: 'if', file, line: 338, column: 10, text: 'n in members' },
+  /* 7 */ { kind: 'assign', file, line: 342, column: 9, text: 'seen[n] := max([get(r.seen, n) ?? 0 for _, r in reports])', field: 'seen' },
+  /* 8 */ { kind: 'assign', file, line: 350, column: 5, text: 'asOf := seen', field: 'asOf' },
+  /* 9 */ { kind: 'assign', file, line: 351, column: 27, text: 'cleanups := cleanups + r.cleanups', field: 'cleanups' },
+  /* 10 */ { kind: 'assign', file, line: 355, column: 5, text: 'replica := Replica(place: Place(ring: ring, index: 0), cluster: replica.cluster with { cib: cib })', field: 'replica' },
+  /* 11 */ { kind: 'assign', file, line: 357, column: 5, text: 'waits := (forall _, r in reports: r.fresh) and not keys(replica.cluster.hosts) subset members', field: 'waits' },
+  /* 12 */ { kind: 'if', file, line: 358, column: 8, text: 'waits' },
+  /* 13 */ { kind: 'assign', file, line: 358, column: 36, text: 'fresh := false', field: 'fresh' },
+  /* 14 */ { kind: 'assign', file, line: 359, column: 5, text: 'reports := { n: spent(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
+  /* 15 */ { kind: 'assign', file, line: 378, column: 5, text: 'replica.cluster.cib.quorate := quorum()', field: 'replica' },
+  /* 16 */ { kind: 'if', file, line: 379, column: 8, text: 'quorum()' },
+  /* 17 */ { kind: 'assign', file, line: 379, column: 19, text: 'replica.cluster.cib.panics := true', field: 'replica' },
+  /* 18 */ { kind: 'assign', file, line: 380, column: 5, text: 'stale := true', field: 'stale' },
+  /* 19 */ { kind: 'assign', file, line: 413, column: 7, text: 'replica.cluster.cib.nodes[host] := updated(replica.cluster.cib.nodes[host], now)', field: 'replica' },
+  /* 20 */ { kind: 'if', file, line: 417, column: 18, text: 'from in keys(reports)' },
+  /* 21 */ { kind: 'assign', file, line: 418, column: 9, text: 'reports[from].own := after(reports[from].own, job, ending)', field: 'reports' },
+  /* 22 */ { kind: 'assign', file, line: 422, column: 9, text: 'replica.cluster.cib.now := max(replica.cluster.cib.now, ending.at)', field: 'replica' },
+  /* 23 */ { kind: 'assign', file, line: 424, column: 9, text: 'steps := steps - mine', field: 'steps' },
+  /* 24 */ { kind: 'when', file, line: 425, column: 14, text: 'job.task != "notify"', reason: 'its result is not recorded, so another transition would only repeat it' },
+  /* 25 */ { kind: 'if', file, line: 427, column: 12, text: 'mine == {} or failed(job, ending) or isProbe(job) and ending.code != job.expected' },
+  /* 26 */ { kind: 'assign', file, line: 428, column: 11, text: 'stale := true', field: 'stale' },
+  /* 27 */ { kind: 'assign', file, line: 435, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 28 */ { kind: 'when', file, line: 436, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'it has no part in this' },
+  /* 29 */ { kind: 'assign', file, line: 438, column: 5, text: 'replica.cluster.cib.nodes[h] := down(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 30 */ { kind: 'if', file, line: 441, column: 8, text: 'node in members or over == {}' },
+  /* 31 */ { kind: 'assign', file, line: 441, column: 40, text: 'stale := true', field: 'stale' },
+  /* 32 */ { kind: 'assign', file, line: 442, column: 5, text: 'steps := steps - over', field: 'steps' },
+  /* 33 */ { kind: 'if', file, line: 445, column: 8, text: 'node == self' },
+  /* 34 */ { kind: 'when', file, line: 452, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'nobody waits for it' },
+  /* 35 */ { kind: 'assign', file, line: 455, column: 5, text: 'steps := { id: s for id, s in steps where not s.begun or s.deed != Fences(host: h, action: "on") }', field: 'steps' },
+  /* 36 */ { kind: 'if', file, line: 458, column: 8, text: 'node == self' },
+  /* 37 */ { kind: 'assign', file, line: 458, column: 23, text: 'own := unfenced(own)', field: 'own' },
+  /* 38 */ { kind: 'assign', file, line: 497, column: 5, text: 'own := cleaned(own, cleanups, cib)', field: 'own' },
+  /* 39 */ { kind: 'assign', file, line: 499, column: 5, text: 'cleanups := {}', field: 'cleanups' },
+  /* 40 */ { kind: 'when', file, line: 503, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'it is as it was' },
+  /* 41 */ { kind: 'assign', file, line: 504, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
+  /* 42 */ { kind: 'assign', file, line: 505, column: 5, text: 'stale := true', field: 'stale' },
+  /* 43 */ { kind: 'assign', file, line: 521, column: 5, text: 'own := outdated(own, changed)', field: 'own' },
+  /* 44 */ { kind: 'assign', file, line: 522, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
+  /* 45 */ { kind: 'if', file, line: 531, column: 10, text: 'n in keys(before.hosts)' },
+  /* 46 */ { kind: 'if', file, line: 534, column: 17, text: 'n in keys(reports)' },
+  /* 47 */ { kind: 'assign', file, line: 539, column: 5, text: 'steps := carriedOver(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
+  /* 48 */ { kind: 'assign', file, line: 540, column: 5, text: 'stale := true', field: 'stale' },
+  /* 49 */ { kind: 'assign', file, line: 541, column: 5, text: 'replica.cluster := given with { cib: cib }', field: 'replica' },
+  /* 50 */ { kind: 'if', file, line: 555, column: 18, text: 'node == self' },
+  /* 51 */ { kind: 'assign', file, line: 558, column: 9, text: 'stale := true', field: 'stale' },
+  /* 52 */ { kind: 'when', file, line: 559, column: 14, text: 'node == self', reason: 'another node shuts down' },
+  /* 53 */ { kind: 'assign', file, line: 560, column: 9, text: 'own := marked(own, "shutdown", Some(flag(true)))', field: 'own' },
+  /* 54 */ { kind: 'assign', file, line: 585, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
+  /* 55 */ { kind: 'if', file, line: 588, column: 8, text: 'not underWay() and (partial or steps == {} and exists _, done in vacant: not done)' },
+  /* 56 */ { kind: 'assign', file, line: 589, column: 7, text: 'stale := true', field: 'stale' },
+  /* 57 */ { kind: 'when', file, line: 599, column: 10, text: 'not waits', reason: 'nodes may still come' },
+  /* 58 */ { kind: 'if', file, line: 600, column: 8, text: 'stale and (not underWay() or overdue(replica.cluster.cib))' },
+  /* 59 */ { kind: 'when', file, line: 601, column: 10, text: 'not stale', reason: 'actions are in flight' },
+  /* 60 */ { kind: 'while', file, line: 603, column: 11, text: 'next != []' },
+  /* 61 */ { kind: 'when', file, line: 612, column: 10, text: 'requests != fencing', reason: 'it goes on' },
+  /* 62 */ { kind: 'assign', file, line: 613, column: 5, text: 'fencing := requests', field: 'fencing' },
+  /* 63 */ { kind: 'assign', file, line: 618, column: 5, text: 'partial := underWay()', field: 'partial' },
+  /* 64 */ { kind: 'if', file, line: 619, column: 8, text: 'cleanups != {} and not partial' },
+  /* 65 */ { kind: 'assign', file, line: 621, column: 5, text: 'stale := false', field: 'stale' },
+  /* 66 */ { kind: 'assign', file, line: 624, column: 5, text: 'steps := if partial then urgentSteps(all, steps, cib) else all', field: 'steps' },
+  /* 67 */ { kind: 'assign', file, line: 625, column: 5, text: 'delays := { a.host ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
+  /* 68 */ { kind: 'assign', file, line: 627, column: 7, text: 'vacant[ticket] := not partial and vacated(transition.work, all, ticket)', field: 'vacant' },
+  /* 69 */ { kind: 'if', file, line: 628, column: 10, text: 'vacant[ticket] and not done' },
+  /* 70 */ { kind: 'assign', file, line: 631, column: 15, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
+  /* 71 */ { kind: 'assign', file, line: 633, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
+  /* 72 */ { kind: 'if', file, line: 653, column: 8, text: 'hostOf(step) == None' },
+  /* 73 */ { kind: 'assign', file, line: 653, column: 31, text: 'steps := steps - { id }', field: 'steps' },
+  /* 74 */ { kind: 'assign', file, line: 653, column: 64, text: 'steps[id].begun := true', field: 'steps' },
+  /* 75 */ { kind: 'when', file, line: 657, column: 14, text: 'Some(h) == place()', reason: 'another node runs it' },
+  /* 76 */ { kind: 'assign', file, line: 658, column: 9, text: 'own := begun(own, job)', field: 'own' },
+  /* 77 */ { kind: 'assign', file, line: 659, column: 9, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
+  /* 78 */ { kind: 'when', file, line: 664, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
+  /* 79 */ { kind: 'assign', file, line: 665, column: 9, text: 'own := unwatched(own, job)', field: 'own' },
+  /* 80 */ { kind: 'if', file, line: 670, column: 12, text: 'Some(h) == place()' },
+  /* 81 */ { kind: 'assign', file, line: 670, column: 33, text: 'own := forgiven(own, name)', field: 'own' },
+  /* 82 */ { kind: 'if', file, line: 674, column: 12, text: 'Some(h) == place()' },
+  /* 83 */ { kind: 'assign', file, line: 674, column: 33, text: 'own := forgotten(own, name)', field: 'own' },
+  /* 84 */ { kind: 'assign', file, line: 677, column: 9, text: 'replica.cluster.cib.nodes[h] := departed(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 85 */ { kind: 'when', file, line: 678, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 86 */ { kind: 'assign', file, line: 679, column: 9, text: 'released := true', field: 'released' },
+  /* 87 */ { kind: 'assign', file, line: 247, column: 26, text: 'inherited := probes', field: 'inherited' },
+  /* 88 */ { kind: 'assign', file, line: 248, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
+  /* 89 */ { kind: 'assign', file, line: 255, column: 5, text: 'members := {}', field: 'members' },
+  /* 90 */ { kind: 'assign', file, line: 259, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 91 */ { kind: 'assign', file, line: 260, column: 5, text: 'members := all', field: 'members' },
+  /* 92 */ { kind: 'when', file, line: 270, column: 10, text: 'members != {}', reason: 'the ring has ended' },
+  /* 93 */ { kind: 'if', file, line: 272, column: 8, text: 'since == 0 and size(members) > 1' },
+  /* 94 */ { kind: 'assign', file, line: 272, column: 43, text: 'since := ring.seq', field: 'since' },
+  /* 95 */ { kind: 'assign', file, line: 273, column: 5, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
+  /* 96 */ { kind: 'assign', file, line: 275, column: 7, text: 'replica.cluster.cib.nodes[h] := down(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 97 */ { kind: 'assign', file, line: 277, column: 5, text: 'fenced := {}', field: 'fenced' },
+  /* 98 */ { kind: 'when', file, line: 311, column: 10, text: 'now != quorate', reason: 'it is as it was' },
+  /* 99 */ { kind: 'assign', file, line: 312, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 100 */ { kind: 'if', file, line: 313, column: 8, text: 'self in keys(reports)' },
+  /* 101 */ { kind: 'where', file, line: 318, column: 36, text: 'theirs == ring and from in members' },
+  /* 102 */ { kind: 'assign', file, line: 319, column: 9, text: 'reports[from] := report', field: 'reports' },
+  /* 103 */ { kind: 'if', file, line: 320, column: 12, text: 'from == self and report.quorate != quorate' },
+  /* 104 */ { kind: 'if', file, line: 321, column: 12, text: 'members subset keys(reports)' },
+  /* 105 */ { kind: 'where', file, line: 323, column: 28, text: 'from in keys(reports)' },
+  /* 106 */ { kind: 'assign', file, line: 323, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 107 */ { kind: 'where', file, line: 324, column: 30, text: 'from in keys(reports)' },
+  /* 108 */ { kind: 'assign', file, line: 324, column: 55, text: 'reports[from].own := after(reports[from].own, job, ending)', field: 'reports' },
+  /* 109 */ { kind: 'where', file, line: 325, column: 35, text: 'done and from in keys(reports)' },
+  /* 110 */ { kind: 'assign', file, line: 326, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
+  /* 111 */ { kind: 'if', file, line: 327, column: 12, text: 'from == self' },
+  /* 112 */ { kind: 'assign', file, line: 327, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 113 */ { kind: 'where', file, line: 389, column: 35, text: 'done' },
+  /* 114 */ { kind: 'where', file, line: 390, column: 34, text: 'done' },
+  /* 115 */ { kind: 'where', file, line: 392, column: 28, text: 'from in keys(reports)' },
+  /* 116 */ { kind: 'assign', file, line: 393, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 117 */ { kind: 'assign', file, line: 397, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
+  /* 118 */ { kind: 'if', file, line: 398, column: 12, text: 'inFlight(steps) == []' },
+  /* 119 */ { kind: 'assign', file, line: 398, column: 36, text: 'stale := true', field: 'stale' },
+  /* 120 */ { kind: 'assign', file, line: 401, column: 9, text: 'waits := false', field: 'waits' },
+  /* 121 */ { kind: 'assign', file, line: 402, column: 9, text: 'fresh := false', field: 'fresh' },
+  /* 122 */ { kind: 'when', file, line: 462, column: 10, text: 'self == min(members)', reason: 'the first member says it' },
+  /* 123 */ { kind: 'when', file, line: 468, column: 10, text: 'members != {} and self == min(members)', reason: 'the first member says it' },
+  /* 124 */ { kind: 'assign', file, line: 479, column: 9, text: 'own := forgiven(own, resource)', field: 'own' },
+  /* 125 */ { kind: 'assign', file, line: 481, column: 9, text: 'cleanups := cleanups + { resource }', field: 'cleanups' },
+  /* 126 */ { kind: 'assign', file, line: 482, column: 9, text: 'stale := true', field: 'stale' },
+  /* 127 */ { kind: 'where', file, line: 484, column: 33, text: 'node not in members' },
+  /* 128 */ { kind: 'if', file, line: 490, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 129 */ { kind: 'if', file, line: 509, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
+  /* 130 */ { kind: 'assign', file, line: 509, column: 49, text: 'stale := true', field: 'stale' },
+  /* 131 */ { kind: 'assign', file, line: 510, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
+  /* 132 */ { kind: 'if', file, line: 511, column: 8, text: 'phase == Acting' },
+  /* 133 */ { kind: 'if', file, line: 516, column: 8, text: 'phase == Acting' },
+  /* 134 */ { kind: 'when', file, line: 549, column: 10, text: 'order == Retire', reason: 'it is for replication' },
+  /* 135 */ { kind: 'if', file, line: 568, column: 8, text: 'phase == Acting and underWay()' },
+  /* 136 */ { kind: 'when', file, line: 577, column: 10, text: 'id == farewell', reason: 'it is for the host' },
+  /* 137 */ { kind: 'when', file, line: 689, column: 10, text: 'job.interval == 0 or isNews(own, job, ending)', reason: 'a recurring operation finds what it did before' },
+  /* 138 */ { kind: 'assign', file, line: 690, column: 5, text: 'own := after(own, job, ending)', field: 'own' },
+  /* 139 */ { kind: 'if', file, line: 696, column: 8, text: 'done and action != "on"' },
+  /* 140 */ { kind: 'assign', file, line: 696, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {
@@ -1969,6 +2003,7 @@ const rules: Rules<ControllerConfig, ControllerState> = {
     { name: 'reports', shape: { kind: 'map', key: { kind: 'node' }, of: ReportShape }, durable: false },
     { name: 'fenced', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'released', shape: { kind: 'bool' }, durable: false },
+    { name: 'cleanups', shape: { kind: 'set', of: { kind: 'text' } }, durable: false },
     { name: 'steps', shape: { kind: 'map', key: { kind: 'int' }, of: StepShape }, durable: false, phases: ['Acting'] },
     { name: 'stale', shape: { kind: 'bool' }, durable: false, phases: ['Acting'] },
     { name: 'partial', shape: { kind: 'bool' }, durable: false, phases: ['Acting'] },
@@ -1998,7 +2033,7 @@ const rules: Rules<ControllerConfig, ControllerState> = {
   draft: (before, write) => produce<ControllerState, Open<ControllerState>>(before, write),
 }
 
-/** spec/cluster.mu:184 */
+/** spec/cluster.mu:186 */
 export const Controller: Machine<ControllerConfig, ControllerState, {
   hears: Inherited
     | Loaded
@@ -2035,7 +2070,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster',
-  hash: '38f9980a9a6c79932231b5c74d73b6824ccdced5b1bf2d849dd850f99145ec61',
+  hash: '453ae2e094beb7be51254f0a0f73fa8729a80a2ff02385b18900df8b2a2807eb',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

@@ -27,6 +27,7 @@ use cluster/outcomes: Job,
   ended,
   forgiven,
   forgotten,
+  cleaned,
   unwatched,
   outdated,
   busy
@@ -68,6 +69,7 @@ type Report = {
   panics: bool,
   now: int,
   own: Own,
+  cleanups: set<text>,
   absences: map<Node, Absence>,
   seen: map<Node, int>
 }
@@ -210,6 +212,8 @@ machine Controller {
     /// Nodes that this one has fenced, until all members know.
     fenced: set<Node> = {}
     released: bool = false
+    /// Resources to be probed again by the next transition.
+    cleanups: set<text> = {}
   }
   state in Acting {
     steps: map<int, Step> = {}
@@ -285,6 +289,7 @@ machine Controller {
       panics: cib.panics,
       now: cib.now,
       own: own,
+      cleanups: cleanups,
       absences: absences,
       seen: seen - members
     )
@@ -343,6 +348,7 @@ machine Controller {
       }
     }
     asOf := seen
+    for _, r in reports { cleanups := cleanups + r.cleanups }
     cib.now := max([r.now for _, r in reports])
     cib.panics := exists _, r in reports: r.panics
     cib.coordinator := get(replica.cluster.hosts, min(members))
@@ -363,6 +369,7 @@ machine Controller {
     fresh: false,
     panics: false,
     own: if listed then untouched else report.own,
+    cleanups: {},
     absences: {},
     seen: {}
   }
@@ -469,10 +476,9 @@ machine Controller {
     match order {
       Retire => retire(from)
       CleanUp(resource) => {
-        own := forgotten(own, resource)
-        for _, h in replica.cluster.hosts & members { learn(h, forgotten(known(h), resource)) }
-        // Without its pending record, the first result of a monitor is never reported.
-        steps := { id: s for id, s in steps where not monitors(s, resource) }
+        own := forgiven(own, resource)
+        for _, h in replica.cluster.hosts & members { learn(h, forgiven(known(h), resource)) }
+        cleanups := cleanups + { resource }
         stale := true
       }
       ConfirmFenced(node) where node not in members => fencedAt(node)
@@ -485,9 +491,12 @@ machine Controller {
   }
   ignore Obey in Waiting because "requests are applied only while the controller serves"
 
-  fn monitors(step: Step, resource: text): bool = match step.deed {
-    Runs(_, job) => job.name == resource and job.interval > 0
-    _ => false
+  /// History is erased only when the probes can follow at once. Meanwhile a resource could be removed or changed, and never be found.
+  routine eraseHistories() {
+    let cib = replica.cluster.cib
+    own := cleaned(own, cleanups, cib)
+    for _, h in replica.cluster.hosts & members { learn(h, cleaned(known(h), cleanups, cib)) }
+    cleanups := {}
   }
 
   routine watch(ticket: text, leaving: bool) {
@@ -606,8 +615,9 @@ machine Controller {
   }
 
   routine plan() {
-    let cib = replica.cluster.cib
     partial := underWay()
+    if cleanups != {} and not partial { eraseHistories() }
+    let cib = replica.cluster.cib
     stale := false
     let transition = decided(if partial then assumingActive(cib) else cib)
     let all = promotingAfterProbes(canonicalSteps(transition))

@@ -336,7 +336,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: '19bb5115077d5b25307ea80cbd0c55975ad12cd5aae4e8fd4e23adda4992fb21',
+  hash: 'f6be2e517bc5e16c18dbda22814152e6bed141f52e5a7aa390ae32db98042d4f',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -557,7 +557,7 @@ export const Fencer: Machine<FencerConfig, FencerState, {
   kind: 'machine',
   name: 'Fencer',
   module: 'cluster/fencer',
-  hash: 'f9f21e04eec7def5d023e6a4877325d8de5b605f8c3a12394fb7609a3ba00e0a',
+  hash: 'e5b4621fc805727761fd9e3a758ba5669a0c9353ed8bbfb442e0a0a073f9d45b',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -382,7 +382,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: '5c3ad5bae6d9dc219dd4fbe671ea73d0f0f98926796d58ff5a1d5a128880739a',
+  hash: '446f7aeff5f8d3510f90bb5dac9add4246e576900b6f86ef5510f6861be03bf1',
   config: settings.fields,
   phases: [],
   state: rules.state,

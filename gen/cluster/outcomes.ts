@@ -223,7 +223,10 @@ export function inheriting(own: Own, job: Job, now: Outcome): Outcome {
   const before2 = new List<Outcome>(
     outcomesOf(own, job).items.filter(o => replaces(o, job) && o.parameters === 'Restarting'),
   )
-  if (job.interval > 0 || job.task === 'stop' || job.task === 'start' && now.status === -1 || !mayRun(before2)) {
+  if (job.interval > 0 ||
+    job.task === 'stop' && now.code === 0 ||
+    job.task === 'start' && now.status === -1 ||
+    !mayRun(before2)) {
     return now
   }
   const demoted = job.task === 'demote' && now.status === 0 && now.code === 0
@@ -232,7 +235,7 @@ export function inheriting(own: Own, job: Job, now: Outcome): Outcome {
 
 /**
  * Notifications leave nothing behind. A stop or demotion cancels the monitors that have not answered yet.
- * (spec/cluster/outcomes.mu:128)
+ * (spec/cluster/outcomes.mu:131)
  */
 export function begun(own: Own, job: Job): Own {
   return job.task === 'notify'
@@ -253,7 +256,7 @@ export function begun(own: Own, job: Job): Own {
 
 /**
  * `fatal`: a failed start rules the node out at once, as a failed stop always does.
- * (spec/cluster/outcomes.mu:147)
+ * (spec/cluster/outcomes.mu:150)
  */
 export function ended(own: Own, job: Job, ending: Ending, fatal: boolean): Own {
   if (job.task === 'notify') {
@@ -289,7 +292,7 @@ export function ended(own: Own, job: Job, ending: Ending, fatal: boolean): Own {
   return isProbe(job) ? seen : counted(seen, job, ending.at, job.task === 'stop' || job.task === 'start' && fatal)
 }
 
-/** spec/cluster/outcomes.mu:173 */
+/** spec/cluster/outcomes.mu:176 */
 export function counted(own: Own, job: Job, at2: number, fatal: boolean): Own {
   const mine = first(new List<Failures>(own.failures.items.filter(f => f.name === job.name && f.number === job.number)))
   const before2: number = mine !== null ? mine.count : 0
@@ -300,7 +303,7 @@ export function counted(own: Own, job: Job, at2: number, fatal: boolean): Own {
   return alter(own, { failures: new List<Failures>(sortBy(append(others, now).items, f3 => [f3.name])) })
 }
 
-/** Its failures are forgiven; so is the last one that was kept. (spec/cluster/outcomes.mu:190) */
+/** Its failures are forgiven; so is the last one that was kept. (spec/cluster/outcomes.mu:193) */
 export function forgiven(own: Own, name2: string): Own {
   return alter(own, {
     failures: new List<Failures>(own.failures.items.filter(f => f.name !== name2)),
@@ -314,7 +317,7 @@ export function forgiven(own: Own, name2: string): Own {
 
 /**
  * What was done for these resources was done with other parameters than they have now.
- * (spec/cluster/outcomes.mu:202)
+ * (spec/cluster/outcomes.mu:205)
  */
 export function outdated(own: Own, names: SortedSet<string>): Own {
   return alter(own, {
@@ -328,7 +331,7 @@ export function outdated(own: Own, names: SortedSet<string>): Own {
   })
 }
 
-/** Nothing is known of a resource any more: whoever wants to know has to look. (spec/cluster/outcomes.mu:213) */
+/** Nothing is known of a resource any more: whoever wants to know has to look. (spec/cluster/outcomes.mu:216) */
 export function forgotten(own: Own, name2: string): Own {
   return alter(own, {
     failures: new List<Failures>(own.failures.items.filter(f => f.name !== name2)),
@@ -336,7 +339,42 @@ export function forgotten(own: Own, name2: string): Own {
   })
 }
 
-/** spec/cluster/outcomes.mu:221 */
+/**
+ * A cleanup keeps the history of what runs in a form that the CIB no longer has: no probe would find it.
+ * (spec/cluster/outcomes.mu:225)
+ */
+export function cleaned(own: Own, names: SortedSet<string>, cib: Cib): Own {
+  return alter(own, {
+    failures: new List<Failures>(own.failures.items.filter(f => !has(names, f.name))),
+    histories: new List<History>(
+      own.histories.items.filter(h => !has(names, h.name) || isObsolete(h, cib)).map(
+        h => has(names, h.name) ? stopAgain(h) : h
+      ),
+    ),
+  })
+}
+
+/** A stop that failed is recorded as the start before it. (spec/cluster/outcomes.mu:238) */
+export function stopAgain(h: History): History {
+  return alter(h, {
+    outcomes: new List<Outcome>(
+      h.outcomes.items.filter(o => !o.latest).map(
+        o => o.task === 'stop' ? alter(o, { task: 'start', status: 0, code: 0 }) : o
+      ),
+    ),
+  })
+}
+
+/** spec/cluster/outcomes.mu:247 */
+export function isObsolete(h: History, cib: Cib): boolean {
+  const configured = cib.resources.items.some(
+    r => r.name === h.name && r.class === h.class && r.provider === h.provider && r.type === h.type
+  )
+  return mayRun(h.outcomes) &&
+    h.outcomes.items.some(o => o.interval === 0 && !o.latest && (!configured || o.parameters === 'Restarting'))
+}
+
+/** spec/cluster/outcomes.mu:255 */
 export function unwatched(own: Own, job: Job): Own {
   return withOutcomes(
     own,
@@ -345,7 +383,7 @@ export function unwatched(own: Own, job: Job): Own {
   )
 }
 
-/** With this attribute for as long as the node lives, or without it. (spec/cluster/outcomes.mu:231) */
+/** With this attribute for as long as the node lives, or without it. (spec/cluster/outcomes.mu:265) */
 export function marked(own: Own, name2: string, value: Value | null): Own {
   const others = new List<Block>(own.transient.items.filter(b => !has(keysOf(b.values), name2)))
   return alter(own, {
@@ -358,14 +396,14 @@ export function marked(own: Own, name2: string, value: Value | null): Own {
   })
 }
 
-/** Its devices have let it in, until it is fenced or starts anew. (spec/cluster/outcomes.mu:242) */
+/** Its devices have let it in, until it is fenced or starts anew. (spec/cluster/outcomes.mu:276) */
 export function unfenced(own: Own): Own {
   return marked(own, '#node-unfenced', raised)
 }
 
 /**
  * Whether it runs, by the last thing that was heard of it. A stop that has not ended, or failed, may leave it running.
- * (spec/cluster/outcomes.mu:253)
+ * (spec/cluster/outcomes.mu:287)
  */
 export function runs(outcomes: List<Outcome>): boolean {
   const o = last(new List<Outcome>(outcomes.items.filter(o2 => !o2.latest && o2.interval === 0)))
@@ -375,7 +413,7 @@ export function runs(outcomes: List<Outcome>): boolean {
     : o.task === 'monitor' ? o.code === 0 || o.code === 8 : o.task !== 'stop' || o.code !== 0
 }
 
-/** Whether something is under way. (spec/cluster/outcomes.mu:262) */
+/** Whether something is under way. (spec/cluster/outcomes.mu:296) */
 export function busy(node: NodeEntry): boolean {
   const p = node.peer
   if (p !== null) return p.online > 0 && p.histories.items.some(h => h.outcomes.items.some(o => o.status === -1))
@@ -384,7 +422,7 @@ export function busy(node: NodeEntry): boolean {
 
 /**
  * Whether it runs, or an operation that failed or has not ended may have left it running.
- * (spec/cluster/outcomes.mu:268)
+ * (spec/cluster/outcomes.mu:302)
  */
 export function mayRun(outcomes: List<Outcome>): boolean {
   const o = last(new List<Outcome>(outcomes.items.filter(o2 => !o2.latest && o2.interval === 0)))

@@ -117,7 +117,10 @@ fn isNews(own: Own, job: Job, ending: Ending): bool {
 /// demotion, so that is recorded as the start whose role it returns to.
 fn inheriting(own: Own, job: Job, now: Outcome): Outcome {
   let before = [o for o in outcomesOf(own, job) where replaces(o, job) and o.parameters == Restarting]
-  if job.interval > 0 or job.task == "stop" or job.task == "start" and now.status == -1 or not mayRun(before) {
+  if job.interval > 0
+    or job.task == "stop" and now.code == 0
+    or job.task == "start" and now.status == -1
+    or not mayRun(before) {
     return now
   }
   let demoted = job.task == "demote" and now.status == 0 and now.code == 0
@@ -216,6 +219,37 @@ fn forgotten(
 ): Own = own with {
   failures: [f for f in own.failures where f.name != name],
   histories: [h for h in own.histories where h.name != name]
+}
+
+/// A cleanup keeps the history of what runs in a form that the CIB no longer has: no probe would find it.
+fn cleaned(
+  own: Own,
+  names: set<text>,
+  cib: Cib
+): Own = own with {
+  failures: [f for f in own.failures where f.name not in names],
+  histories: [
+    if h.name in names then stopAgain(h) else h
+    for h in own.histories
+    where h.name not in names or isObsolete(h, cib)
+  ]
+}
+/// A stop that failed is recorded as the start before it.
+fn stopAgain(
+  h: History
+): History = h with {
+  outcomes: [
+    if o.task == "stop" then o with { task: "start", status: 0, code: 0 } else o
+    for o in h.outcomes
+    where not o.latest
+  ]
+}
+fn isObsolete(h: History, cib: Cib): bool {
+  let configured =
+    exists r in cib.resources: r.name == h.name and r.class == h.class and r.provider == h.provider and r.type == h.type
+  return
+    mayRun(h.outcomes)
+      and exists o in h.outcomes: o.interval == 0 and not o.latest and (not configured or o.parameters == Restarting)
 }
 
 fn unwatched(

@@ -159,6 +159,15 @@ model ChangeInFlight of ClusterGuarantees {
   expect holds, distinct 115
 }
 
+/// A cleanup and a change of parameters, in any order, while actions are in flight.
+model CleanupInFlight of ChangeInFlight {
+  world {
+    operator Command(wish in { Redefine, Cleanup }) at members <= 3
+  }
+  always eventually idles: 1.idle
+  expect holds, distinct 2_271
+}
+
 /// Standby outlasts a restart.
 model PairStandby of ClusterGuarantees {
   nodes members: 2 of Controlled {
@@ -196,7 +205,7 @@ model SingleNode of ClusterGuarantees {
     faults <= 3
   }
   always eventually recovers: recovered(ActiveOnce.active, { web: 1 }, forall n in members: not n.up or n.idle)
-  expect holds, distinct 13_103
+  expect holds, distinct 13_207
 }
 
 /// Any two of: a killed daemon, a power loss, a split, a failing operation, a shutdown.

@@ -9,6 +9,7 @@ use cluster/replication: Replicator
 use models/fencer: FencerLevels
 use models/cluster: ClusterCatchesUp, ClusterPart, ClusterWatched
 use models/cluster-faults: PairChanges,
+  CleanupInFlight,
   PairPrimaryRestarts,
   PairOrphan,
   ChangeInFlight,
@@ -135,6 +136,12 @@ mutant PromotesBeforeProbes of Controller on PairPrimaryRestarts {
 mutant ForgetsOrphans of Controller on PairOrphan {
   change `inherited := probes` to `inherited := {}`
   caught by noOrphan
+}
+
+/// A cleanup erases the history at once, and with it that the resource has yet to be restarted or stopped.
+mutant CleanupErasesChange of Controller on CleanupInFlight {
+  change `forgiven(known(h), resource)` to `forgotten(known(h), resource)`
+  caught by takesEffect
 }
 
 /// Two monitors of one resource run at once.

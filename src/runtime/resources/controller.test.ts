@@ -48,7 +48,15 @@ function stage(initial: Cluster, kept?: NodeState) {
     hear('SyncDone', { ring })
     if (!ids.includes(2)) return
     other('Offers', { ring, revision: rec({ ring: rec({ rep: 2, seq: 0 }), epoch: 0 }), served: false })
-    const blank = { departed: false, since: 1, panics: false, now: 0, absences: mapOf([]), seen: mapOf([]) }
+    const blank = {
+      departed: false,
+      since: 1,
+      cleanups: setOf([]),
+      panics: false,
+      now: 0,
+      absences: mapOf([]),
+      seen: mapOf([]),
+    }
     other('Brings', { ring, report: rec({ ...blank, quorate: true, fresh: true, own: untouched }) })
   }
   /** Agents succeed, until none is called any more. */
