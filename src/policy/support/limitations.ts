@@ -7,6 +7,7 @@ import { remembered } from '../lookup.ts'
 import { type Configured, resourcesOf } from '../resources.ts'
 import { agentLimitations, type ToolsOf } from './agents.ts'
 import { descendants, differs, type Limitation, pairsOf, unsafe } from './limitation.ts'
+import { mistakesIn } from './mistakes.ts'
 import { onRing } from './on-ring.ts'
 import { optionLimitations } from './options.ts'
 
@@ -19,6 +20,7 @@ export function limitationsOf(given: Element, toolsOf: ToolsOf = () => []): read
   const document = documentOf(root, 0)
   return [
     ...limitations,
+    ...mistakesIn(document),
     ...optionLimitations(document),
     ...resourceLimitations(document, toolsOf),
     ...descendants(document.configuration).flatMap(elementLimitations),

@@ -108,7 +108,7 @@ export function createRequests(
       case 'resources-confirm-fenced':
         return withNode(request.node, id =>
           controller().members.has(id)
-            ? { error: `${request.node} is a member of the ring, so it is not off` }
+            ? { error: `${request.node} is still a member of the ring: try again when it has left` }
             : order('ConfirmFenced', { node: id }),
         )
       case 'resources-ticket':

@@ -142,7 +142,10 @@ describe('an order', () => {
   })
   test.each([
     [{ ...standby, node: 'delta' }, 'there is no node delta'],
-    [{ do: 'resources-confirm-fenced', node: 'alpha' }, 'alpha is a member of the ring, so it is not off'],
+    [
+      { do: 'resources-confirm-fenced', node: 'alpha' },
+      'alpha is still a member of the ring: try again when it has left',
+    ],
     [{ do: 'resources-cleanup', resource: 'wbe' }, 'there is no primitive wbe; there are power, web'],
     [{ do: 'resources-configure', cib: '<cib>\n<configuration>' }, '2:16: unclosed tag: configuration'],
   ] as const)('that makes no sense is not said to anybody: %j', async (request, error) => {

@@ -26,6 +26,7 @@ function verdict(text: string, admission: Admission = {}): string {
 
 test.each(
   Object.entries({
+    'one id for two resources': cib(trial('r') + trial('r')),
     'a bundle': cib('<bundle id="b"/>'),
     'a remote node': cib(agent('ocf:pacemaker:remote')),
     'a guest node': cib(trial('vm', meta({ 'remote-node': 'guest' }))),
@@ -110,3 +111,10 @@ test('of a stored CIB, what is unsafe can only be monitored and stopped, and the
   expect((await Promise.all(['r', 'after', 'web'].map(codes))).map(String)).toEqual(['6,6,0,0', '6,6,0,0', '0,0,0,0'])
   expect(unsupportedNotes(cluster).join('\n')).toMatch(/^UNSUPPORTED.*:4:12: b: bundles.*\nUNSUPPORTED.*redis/)
 })
+
+test.each([
+  option('stonith-enabled', 'flase'),
+  option('no-quorum-policy', 'bogus'),
+  cib(trial('r', meta({ 'target-role': 'Stoped' }))),
+  cib('', '<nodes/><fencing-topology><fencing-level target="alpha" index="1" devices="none"/></fencing-topology>'),
+])('a slip is warned of: %#', text => expect(verdict(text)).toBe('accepted CB012'))

@@ -1,0 +1,47 @@
+import { readRole, readTruth } from '../../formats/cib/readings.ts'
+import { within } from '../../formats/cib/xml.ts'
+import type { Document } from '../document.ts'
+import { descendants, differs, type Limitation, unsafe } from './limitation.ts'
+
+const resourceElements = ['primitive', 'group', 'clone', 'master']
+const switches = [
+  'stonith-enabled',
+  'fencing-enabled',
+  'startup-fencing',
+  'maintenance-mode',
+  'is-managed',
+  'maintenance',
+  'promotable',
+]
+const quorumPolicies = ['stop', 'freeze', 'ignore', 'demote', 'suicide', 'fence']
+
+/** Slips by which a cluster would silently do something else than was meant. `muster check` finds many more. */
+export function mistakesIn({ configuration }: Document): readonly Limitation[] {
+  const ids = new Set<string>()
+  const found: Limitation[] = []
+  for (const at of descendants(within(configuration, 'resources'))) {
+    const { id = '' } = at.attributes
+    if (!resourceElements.includes(at.name)) continue
+    if (ids.has(id)) found.push(unsafe(at, `the resource id ${id} is used twice`, id))
+    ids.add(id)
+  }
+  for (const at of descendants(configuration)) {
+    if (at.name === 'fencing-level')
+      for (const device of at.attributes.devices?.match(/[^\s,]+/g) ?? [])
+        if (!ids.has(device)) found.push(differs(at, `this fencing level always fails: there is no device ${device}`))
+    if (at.name !== 'meta_attributes' && at.name !== 'cluster_property_set') continue
+    for (const pair of at.children) {
+      const { name = '', value = '' } = pair.attributes
+      if (!isValid(name, value.toLowerCase()))
+        found.push(differs(pair, `${name} has an invalid value: its default applies`))
+    }
+  }
+  return found
+}
+
+function isValid(name: string, value: string): boolean {
+  if (['', 'default', '#default'].includes(value)) return true
+  if (name === 'target-role') return Boolean(readRole(value))
+  if (name === 'no-quorum-policy') return quorumPolicies.includes(value)
+  return !switches.includes(name) || typeof readTruth(value) === 'boolean'
+}
