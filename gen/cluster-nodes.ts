@@ -143,7 +143,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster-nodes',
-  hash: '4faf78c7791ed6e2e76274ccf98fac27cde881232c245cdf19955cc73ef03c9c',
+  hash: 'e396600ce7f202a1a23e5a1ca577b25b064ae01a1b4f99963397f5cbd9633192',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -153,7 +153,7 @@ export type Grant = Rec & { readonly place: Place; readonly standby: boolean; re
 /**
  * What a member reports on a new ring. `fresh`: it has not been in a cluster since it started. `departed`: it has shut down but for
  * its exit. `panics`: its cluster has had quorum. `since`: its first ring with others, which tells its incarnations apart.
- * (spec/cluster.mu:64)
+ * `unprobed`: what it has inherited, until that is probed. (spec/cluster.mu:65)
  */
 export type Report = Rec & {
   readonly quorate: boolean
@@ -164,11 +164,12 @@ export type Report = Rec & {
   readonly now: number
   readonly own: Own
   readonly cleanups: SortedSet<string>
+  readonly unprobed: SortedSet<Job>
   readonly absences: SortedMap<NodeId, Absence>
   readonly seen: SortedMap<NodeId, number>
 }
 
-/** A request to the cluster. (spec/cluster.mu:78) */
+/** A request to the cluster. (spec/cluster.mu:80) */
 export type Order =
   | Rec & { readonly kind: 'Configure'; readonly cluster: Cluster; readonly changed: SortedSet<string> }
   | Rec & { readonly kind: 'SetStandby'; readonly node: NodeId; readonly on: boolean }
@@ -184,7 +185,7 @@ export type Order =
   | Rec & { readonly kind: 'Retire' }
   | Rec & { readonly kind: 'Barrier' }
 
-/** What members send each other, in the ring's order. (spec/cluster.mu:94) */
+/** What members send each other, in the ring's order. (spec/cluster.mu:96) */
 export type CibWord =
   | Rec & { readonly kind: 'Offers'; readonly ring: Ring; readonly revision: Revision; readonly served: boolean }
   | Rec & { readonly kind: 'Hands'; readonly ring: Ring; readonly configuration: Configuration }
@@ -212,98 +213,98 @@ export type CibWord =
   | Rec & { readonly kind: 'Ticks'; readonly now: number }
   | Rec & { readonly kind: 'Enough' }
 
-/** spec/cluster.mu:116 */
+/** spec/cluster.mu:118 */
 export type Announce = Rec & { readonly kind: 'Announce'; readonly word: CibWord }
 
-/** spec/cluster.mu:117 */
+/** spec/cluster.mu:119 */
 export type Announced = Rec & { readonly kind: 'Announced'; readonly word: CibWord; readonly from: NodeId }
 
 /**
  * Run this, and end a recurring operation of the same resource if it is in the way of a stop or a demotion. And back. The task
- * `settle` is a stop of what is stopped already; no other node hears of it. (spec/cluster.mu:123)
+ * `settle` is a stop of what is stopped already; no other node hears of it. (spec/cluster.mu:125)
  */
 export type Run = Rec & { readonly kind: 'Run'; readonly job: Job; readonly notice: Notice | null }
 
-/** spec/cluster.mu:124 */
+/** spec/cluster.mu:126 */
 export type Ended = Rec & { readonly kind: 'Ended'; readonly job: Job; readonly ending: Ending }
 
-/** Before a stop has ended: its agent asks for settling stops. (spec/cluster.mu:126) */
+/** Before a stop has ended: its agent asks for settling stops. (spec/cluster.mu:128) */
 export type Settles = Rec & { readonly kind: 'Settles'; readonly job: Job }
 
 /**
  * At the start: probes for what the last daemon may have left active; with true, under other parameters than the stored CIB has.
- * (spec/cluster.mu:128)
+ * (spec/cluster.mu:130)
  */
 export type Inherited = Rec & { readonly kind: 'Inherited'; readonly probes: SortedMap<Job, boolean> }
 
 /**
  * A request, with a number above 0. It is `done` when all members have applied it, and is repeated on each new ring until it is answered
- * or withdrawn. (spec/cluster.mu:131)
+ * or withdrawn. (spec/cluster.mu:133)
  */
 export type Ask = Rec & { readonly kind: 'Ask'; readonly id: number; readonly order: Order }
 
-/** spec/cluster.mu:132 */
+/** spec/cluster.mu:134 */
 export type Answer = Rec & { readonly kind: 'Answer'; readonly id: number; readonly done: boolean }
 
-/** spec/cluster.mu:133 */
+/** spec/cluster.mu:135 */
 export type Withdraw = Rec & { readonly kind: 'Withdraw'; readonly id: number }
 
-/** Now and then: the time in seconds, so that failures expire. (spec/cluster.mu:135) */
+/** Now and then: the time in seconds, so that failures expire. (spec/cluster.mu:137) */
 export type Clock = Rec & { readonly kind: 'Clock'; readonly now: number }
 
 /**
  * This node may exit. Unless it has shut down cleanly, one of the next two comes before.
- * (spec/cluster.mu:137)
+ * (spec/cluster.mu:139)
  */
 export type Released = Rec & { readonly kind: 'Released' }
 
-/** spec/cluster.mu:138 */
+/** spec/cluster.mu:140 */
 export type ShutdownEscalated = Rec & { readonly kind: 'ShutdownEscalated' }
 
-/** spec/cluster.mu:139 */
+/** spec/cluster.mu:141 */
 export type FencedAlive = Rec & { readonly kind: 'FencedAlive' }
 
-/** After a revocation or standby: nothing in this site is active that needs the ticket. (spec/cluster.mu:141) */
+/** After a revocation or standby: nothing in this site is active that needs the ticket. (spec/cluster.mu:143) */
 export type TicketStopped = Rec & { readonly kind: 'TicketStopped'; readonly ticket: string }
 
 /**
  * With replication. `Synchronized`: all members of a new ring have this configuration. `Serving`: and the same status.
- * (spec/cluster.mu:146)
+ * (spec/cluster.mu:148)
  */
 export type FirstCib = Rec & { readonly kind: 'FirstCib'; readonly cluster: Cluster }
 
-/** spec/cluster.mu:147 */
+/** spec/cluster.mu:149 */
 export type Loaded = Rec & { readonly kind: 'Loaded'; readonly cluster: Cluster }
 
-/** spec/cluster.mu:148 */
+/** spec/cluster.mu:150 */
 export type Synchronized = Rec & {
   readonly kind: 'Synchronized'
   readonly cluster: Cluster
   readonly changed: SortedSet<string>
 }
 
-/** spec/cluster.mu:149 */
+/** spec/cluster.mu:151 */
 export type Serving = Rec & { readonly kind: 'Serving'; readonly quorate: boolean }
 
-/** spec/cluster.mu:150 */
+/** spec/cluster.mu:152 */
 export type Reconfigured = Rec & {
   readonly kind: 'Reconfigured'
   readonly cluster: Cluster
   readonly changed: SortedSet<string>
 }
 
-/** spec/cluster.mu:151 */
+/** spec/cluster.mu:153 */
 export type Obey = Rec & { readonly kind: 'Obey'; readonly order: Order; readonly from: NodeId }
 
-/** From the leases: what is granted; with true, on standby. (spec/cluster.mu:153) */
+/** From the leases: what is granted; with true, on standby. (spec/cluster.mu:155) */
 export type TicketsAre = Rec & { readonly kind: 'TicketsAre'; readonly tickets: SortedMap<string, boolean> }
 
-/** To the fence scheduler: all fencing that the transition waits for. (spec/cluster.mu:155) */
+/** To the fence scheduler: all fencing that the transition waits for. (spec/cluster.mu:157) */
 export type FencingNeeded = Rec & { readonly kind: 'FencingNeeded'; readonly requests: SortedMap<NodeId, Request> }
 
 /**
  * With the executor. `host` is this node in the transition, `action` one of its actions, or -1 for an inherited probe. `cluster` is what it was computed
- * from: another configuration may follow in the same step. (spec/cluster.mu:158)
+ * from: another configuration may follow in the same step. (spec/cluster.mu:160)
  */
 export type Planned = Rec & {
   readonly kind: 'Planned'
@@ -312,16 +313,16 @@ export type Planned = Rec & {
   readonly cluster: Cluster
 }
 
-/** spec/cluster.mu:159 */
+/** spec/cluster.mu:161 */
 export type Execute = Rec & { readonly kind: 'Execute'; readonly job: Job; readonly action: number }
 
-/** spec/cluster.mu:160 */
+/** spec/cluster.mu:162 */
 export type CancelRecurring = Rec & { readonly kind: 'CancelRecurring'; readonly job: Job }
 
-/** spec/cluster.mu:161 */
+/** spec/cluster.mu:163 */
 export type Finished = Rec & { readonly kind: 'Finished'; readonly job: Job; readonly ending: Ending }
 
-/** spec/cluster.mu:162 */
+/** spec/cluster.mu:164 */
 export type Drain = Rec & { readonly kind: 'Drain' }
 
 export const PlaceShape: RecordShape = {
@@ -386,6 +387,7 @@ export const ReportShape: RecordShape = {
     { name: 'now', shape: { kind: 'int' } },
     { name: 'own', shape: OwnShape },
     { name: 'cleanups', shape: { kind: 'set', of: { kind: 'text' } } },
+    { name: 'unprobed', shape: { kind: 'set', of: JobShape } },
     { name: 'absences', shape: { kind: 'map', key: { kind: 'node' }, of: AbsenceShape } },
     { name: 'seen', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } } },
   ],
@@ -681,6 +683,7 @@ const Report$ = maker<Report>(
   'now',
   'own',
   'cleanups',
+  'unprobed',
   'absences',
   'seen',
 )
@@ -713,14 +716,14 @@ const Request$ = maker<Request>('name', 'action', 'timeout', 'delay', 'barred', 
 /** The number of the request by which a node makes sure that all know of its clean shutdown. */
 export const farewell: number = 0
 
-/** spec/cluster.mu:164 */
+/** spec/cluster.mu:166 */
 export function earlier(one: Place, other: Place): boolean {
   return one.ring.seq !== other.ring.seq
     ? one.ring.seq < other.ring.seq
     : one.ring.rep !== other.ring.rep ? one.ring.rep < other.ring.rep : one.index < other.index
 }
 
-/** spec/cluster.mu:172 */
+/** spec/cluster.mu:174 */
 export function flag(on: boolean): Value {
   return Value$({ text: on ? 'true' : 'false', truth: on, score: null, ms: null, number: null, thousandths: null })
 }
@@ -918,75 +921,75 @@ function react(name: string, phase: ControllerPhase): Reaction<ControllerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster.mu:246 */
+/** spec/cluster.mu:248 */
 function onStart(x: ControllerWork): void {
   const { config } = x
   x.emit(FirstCib$({ kind: 'FirstCib', cluster: config.initial }))
 }
 
-/** spec/cluster.mu:247 */
+/** spec/cluster.mu:249 */
 function onInherited(x: ControllerWork, { probes }: Inherited): void {
   const { state } = x
-  state.inherited = x.wrote(87, probes)
+  state.inherited = x.wrote(89, probes)
 }
 
-/** spec/cluster.mu:248 */
+/** spec/cluster.mu:250 */
 function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
   const { state } = x
-  state.replica = x.wrote(88, alter(state.replica, { cluster }))
+  state.replica = x.wrote(90, alter(state.replica, { cluster }))
 }
 
-/** What is delivered from here on may have gaps. (spec/cluster.mu:253) */
+/** What is delivered from here on may have gaps. (spec/cluster.mu:255) */
 function onTransitional(x: ControllerWork): void {
   const { state } = x
   suspend(x)
-  state.members = x.wrote(89, emptySet<NodeId>())
+  state.members = x.wrote(91, emptySet<NodeId>())
 }
 
-/** spec/cluster.mu:257 */
+/** spec/cluster.mu:259 */
 function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   suspend(x)
-  state.ring = x.wrote(90, installed)
-  state.members = x.wrote(91, all)
+  state.ring = x.wrote(92, installed)
+  state.members = x.wrote(93, all)
 }
 
-/** spec/cluster.mu:268 */
+/** spec/cluster.mu:270 */
 function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): void {
   const { state } = x
   configureOfController(x, cluster, changed)
-  if (!x.asked(92, size(state.members) !== 0)) return x.refuse(92) // the ring has ended
+  if (!x.asked(94, size(state.members) !== 0)) return x.refuse(94) // the ring has ended
   probeInherited(x)
-  if (x.asked(93, state.since === 0 && size(state.members) > 1)) {
-    state.since = x.wrote(94, state.ring.seq)
+  if (x.asked(95, state.since === 0 && size(state.members) > 1)) {
+    state.since = x.wrote(96, state.ring.seq)
   }
   state.seen = x.wrote(
-    95,
+    97,
     merge(state.seen, mapOf<NodeId, number>(state.members.items.map(n => [n, state.ring.seq] as const))),
   )
   for (const h of keepKeys(cluster.hosts, state.fenced).values) {
     state.replica = x.wrote(
-      96,
+      98,
       alter(state.replica, {
         cluster: alter(state.replica.cluster, {
           cib: alter(state.replica.cluster.cib, {
             nodes: replaceAt(
               state.replica.cluster.cib.nodes,
               h,
-              down(itemAt(state.replica.cluster.cib.nodes, h, '275:44')),
-              '275:7',
+              down(itemAt(state.replica.cluster.cib.nodes, h, '277:44')),
+              '277:7',
             ),
           }),
         }),
       }),
     )
   }
-  state.fenced = x.wrote(97, emptySet<NodeId>())
+  state.fenced = x.wrote(99, emptySet<NodeId>())
   const cib = state.replica.cluster.cib
   const absences = mapOf<NodeId, Absence>(
     pairs(dropKeys(cluster.hosts, state.members)).filter(
-      ([n2, h2]) => itemAt(cib.nodes, h2, '282:13').peer !== null
-    ).map(([n2, h2]) => [n2, absenceOf(itemAt(cib.nodes, h2, '280:20'), get(state.asOf, n2) ?? 0)] as const),
+      ([n2, h2]) => itemAt(cib.nodes, h2, '284:13').peer !== null
+    ).map(([n2, h2]) => [n2, absenceOf(itemAt(cib.nodes, h2, '282:20'), get(state.asOf, n2) ?? 0)] as const),
   )
   const report = Report$({
     quorate: state.quorate,
@@ -997,34 +1000,35 @@ function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): 
     now: cib.now,
     own: state.own,
     cleanups: state.cleanups,
+    unprobed: keysOf(state.inherited),
     absences,
     seen: dropKeys(state.seen, state.members),
   })
   x.emit(Announce$({ kind: 'Announce', word: Brings$({ kind: 'Brings', ring: state.ring, report }) }))
 }
 
-/** spec/cluster.mu:310 */
+/** spec/cluster.mu:313 */
 function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): void {
   const { self, state } = x
-  if (!x.asked(98, now !== state.quorate)) return x.refuse(98) // it is as it was
-  state.quorate = x.wrote(99, now)
-  if (x.asked(100, has(keysOf(state.reports), self))) {
+  if (!x.asked(100, now !== state.quorate)) return x.refuse(100) // it is as it was
+  state.quorate = x.wrote(101, now)
+  if (x.asked(102, has(keysOf(state.reports), self))) {
     x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now }) }))
   }
 }
 
-/** spec/cluster.mu:316 */
+/** spec/cluster.mu:319 */
 function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announced): void {
   const { self, state } = x
   matched: {
     if (word.kind === 'Brings') {
       const { ring: theirs, report } = word
-      if (x.asked(101, same(theirs, state.ring) && has(state.members, from2))) {
-        state.reports = x.wrote(102, put(state.reports, from2, report))
-        if (x.asked(103, from2 === self && report.quorate !== state.quorate)) {
+      if (x.asked(103, same(theirs, state.ring) && has(state.members, from2))) {
+        state.reports = x.wrote(104, put(state.reports, from2, report))
+        if (x.asked(105, from2 === self && report.quorate !== state.quorate)) {
           x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now: state.quorate }) }))
         }
-        if (x.asked(104, subset(state.members, keysOf(state.reports)))) {
+        if (x.asked(106, subset(state.members, keysOf(state.reports)))) {
           begin(x)
         }
         break matched
@@ -1032,24 +1036,24 @@ function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announce
     }
     if (word.kind === 'HasQuorum') {
       const { now } = word
-      if (x.asked(105, has(keysOf(state.reports), from2))) {
+      if (x.asked(107, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          106,
-          put(state.reports, from2, alter(valueAt(state.reports, from2, '323:53'), { quorate: now })),
+          108,
+          put(state.reports, from2, alter(valueAt(state.reports, from2, '326:53'), { quorate: now })),
         )
         break matched
       }
     }
     if (word.kind === 'Ran') {
       const { job, ending } = word
-      if (x.asked(107, has(keysOf(state.reports), from2))) {
+      if (x.asked(109, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          108,
+          110,
           put(
             state.reports,
             from2,
-            alter(valueAt(state.reports, from2, '324:55'), {
-              own: after(x, valueAt(state.reports, from2, '324:82').own, job, ending),
+            alter(valueAt(state.reports, from2, '327:55'), {
+              own: after(x, valueAt(state.reports, from2, '327:82').own, job, ending),
             }),
           ),
         )
@@ -1058,18 +1062,18 @@ function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announce
     }
     if (word.kind === 'Fenced') {
       const { node, done: done2 } = word
-      if (x.asked(109, done2 && has(keysOf(state.reports), from2))) {
+      if (x.asked(111, done2 && has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          110,
+          112,
           put(
             state.reports,
             from2,
-            alter(valueAt(state.reports, from2, '326:9'), {
+            alter(valueAt(state.reports, from2, '329:9'), {
               absences: put(
-                valueAt(state.reports, from2, '326:9').absences,
+                valueAt(state.reports, from2, '329:9').absences,
                 node,
                 Absence$({
-                  seq: get(valueAt(state.reports, from2, '326:58').seen, node) ?? 0,
+                  seq: get(valueAt(state.reports, from2, '329:58').seen, node) ?? 0,
                   clean: true,
                   active: List.of<History>(),
                 }),
@@ -1077,8 +1081,8 @@ function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announce
             }),
           ),
         )
-        if (x.asked(111, from2 === self)) {
-          state.fenced = x.wrote(112, without(state.fenced, setOf<NodeId>([node])))
+        if (x.asked(113, from2 === self)) {
+          state.fenced = x.wrote(114, without(state.fenced, setOf<NodeId>([node])))
         }
         break matched
       }
@@ -1095,7 +1099,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announce
   }
 }
 
-/** spec/cluster.mu:386 */
+/** spec/cluster.mu:389 */
 function onAnnouncedInActing(x: ControllerWork, { word, from: from2 }: Announced): void {
   const { state } = x
   matched: {
@@ -1106,14 +1110,14 @@ function onAnnouncedInActing(x: ControllerWork, { word, from: from2 }: Announced
     }
     if (word.kind === 'Fenced') {
       const { node, done: done2 } = word
-      if (x.asked(113, done2)) {
+      if (x.asked(115, done2)) {
         fencedAt(x, node)
         break matched
       }
     }
     if (word.kind === 'Unfenced') {
       const { node: node2, done: done3 } = word
-      if (x.asked(114, done3)) {
+      if (x.asked(116, done3)) {
         unfencedAt(x, node2)
         break matched
       }
@@ -1125,10 +1129,10 @@ function onAnnouncedInActing(x: ControllerWork, { word, from: from2 }: Announced
     }
     if (word.kind === 'HasQuorum') {
       const { now } = word
-      if (x.asked(115, has(keysOf(state.reports), from2))) {
+      if (x.asked(117, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          116,
-          put(state.reports, from2, alter(valueAt(state.reports, from2, '393:9'), { quorate: now })),
+          118,
+          put(state.reports, from2, alter(valueAt(state.reports, from2, '396:9'), { quorate: now })),
         )
         recount(x)
         break matched
@@ -1137,19 +1141,19 @@ function onAnnouncedInActing(x: ControllerWork, { word, from: from2 }: Announced
     if (word.kind === 'Ticks') {
       const { now: now2 } = word
       state.replica = x.wrote(
-        117,
+        119,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { now: now2 }) }),
         }),
       )
-      if (x.asked(118, size(inFlight(state.steps)) === 0)) {
-        state.stale = x.wrote(119, true)
+      if (x.asked(120, size(inFlight(state.steps)) === 0)) {
+        state.stale = x.wrote(121, true)
       }
       break matched
     }
     if (word.kind === 'Enough') {
-      state.waits = x.wrote(120, false)
-      state.fresh = x.wrote(121, false)
+      state.waits = x.wrote(122, false)
+      state.fresh = x.wrote(123, false)
       break matched
     }
     {
@@ -1160,27 +1164,27 @@ function onAnnouncedInActing(x: ControllerWork, { word, from: from2 }: Announced
   go(x)
 }
 
-/** spec/cluster.mu:461 */
+/** spec/cluster.mu:464 */
 function onEnough(x: ControllerWork): void {
   const { self, state } = x
-  if (!x.asked(122, self === min(state.members, '462:18'))) return x.refuse(122) // the first member says it
+  if (!x.asked(124, self === min(state.members, '465:18'))) return x.refuse(124) // the first member says it
   x.emit(Announce$({ kind: 'Announce', word: Enough$({ kind: 'Enough' }) }))
 }
 
-/** spec/cluster.mu:467 */
+/** spec/cluster.mu:470 */
 function onClock(x: ControllerWork, { now }: Clock): void {
   const { self, state } = x
   // the first member says it
-  if (!x.asked(123, size(state.members) !== 0 && self === min(state.members, '468:36'))) return x.refuse(123)
+  if (!x.asked(125, size(state.members) !== 0 && self === min(state.members, '471:36'))) return x.refuse(125)
   x.emit(Announce$({ kind: 'Announce', word: Ticks$({ kind: 'Ticks', now }) }))
 }
 
-/** spec/cluster.mu:471 */
+/** spec/cluster.mu:474 */
 function onShareNodelist(x: ControllerWork, { snapshot }: ShareNodelist): void {
   x.emit(Announce$({ kind: 'Announce', word: Lists$({ kind: 'Lists', snapshot }) }))
 }
 
-/** spec/cluster.mu:475 */
+/** spec/cluster.mu:478 */
 function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
   const { state } = x
   matched: {
@@ -1190,17 +1194,17 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'CleanUp') {
       const { resource } = order
-      state.own = x.wrote(124, forgiven(state.own, resource))
+      state.own = x.wrote(126, forgiven(state.own, resource))
       for (const h of keepKeys(state.replica.cluster.hosts, state.members).values) {
         learn(x, h, forgiven(known(x, h), resource))
       }
-      state.cleanups = x.wrote(125, union(state.cleanups, setOf<string>([resource])))
-      state.stale = x.wrote(126, true)
+      state.cleanups = x.wrote(127, union(state.cleanups, setOf<string>([resource])))
+      state.stale = x.wrote(128, true)
       break matched
     }
     if (order.kind === 'ConfirmFenced') {
       const { node } = order
-      if (x.asked(127, !has(state.members, node))) {
+      if (x.asked(129, !has(state.members, node))) {
         fencedAt(x, node)
         break matched
       }
@@ -1220,48 +1224,66 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
       break matched
     }
   }
-  if (x.asked(128, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
+  if (x.asked(130, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
     go(x)
   }
 }
 
-/** spec/cluster.mu:508 */
+/** spec/cluster.mu:511 */
 function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
   const { state } = x
-  if (x.asked(129, !same(tickets, state.replica.cluster.cib.tickets))) {
-    state.stale = x.wrote(130, true)
+  if (x.asked(131, !same(tickets, state.replica.cluster.cib.tickets))) {
+    state.stale = x.wrote(132, true)
   }
   state.replica = x.wrote(
-    131,
+    133,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { tickets }) }),
     }),
   )
-  if (x.asked(132, state.phase === 'Acting')) {
+  if (x.asked(134, state.phase === 'Acting')) {
     go(x)
   }
 }
 
-/** spec/cluster.mu:514 */
+/** spec/cluster.mu:517 */
 function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): void {
   const { state } = x
   configureOfController(x, cluster, changed)
-  if (x.asked(133, state.phase === 'Acting')) {
-    go(x)
+  if (!x.asked(135, state.phase === 'Acting')) return x.refuse(135) // only a ring that serves changes it
+  for (const [n, h] of pairs(keepKeys(cluster.hosts, keysOf(state.reports)))) {
+    for (const job of only(
+      valueAt(state.reports, n, '522:31').unprobed,
+      j => has(changed, j.name) || !isConfigured(j, cluster.cib),
+    ).items) {
+      state.reports = x.wrote(
+        136,
+        put(
+          state.reports,
+          n,
+          alter(valueAt(state.reports, n, '523:9'), {
+            unprobed: without(valueAt(state.reports, n, '523:32').unprobed, setOf<Job>([job])),
+          }),
+        ),
+      )
+      learn(x, h, outdated(begun(known(x, h), job), setOf<string>([job.name])))
+    }
   }
+  probeInherited(x)
+  go(x)
 }
 
-/** spec/cluster.mu:548 */
+/** spec/cluster.mu:560 */
 function onAsk(x: ControllerWork, { order }: Ask): void {
   const { config, state } = x
-  if (!x.asked(134, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(134) // it is for replication
-  x.arm(escalation, delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), '550:5'))
+  if (!x.asked(137, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(137) // it is for replication
+  x.arm(escalation, delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), '562:5'))
 }
 
-/** Only a shutdown that is blocked is given up. Actions have their own timeouts. (spec/cluster.mu:567) */
+/** Only a shutdown that is blocked is given up. Actions have their own timeouts. (spec/cluster.mu:579) */
 function onEscalation(x: ControllerWork): void {
   const { config, state } = x
-  if (x.asked(135, state.phase === 'Acting' && underWay(x))) {
+  if (x.asked(138, state.phase === 'Acting' && underWay(x))) {
     x.arm(escalation, config.parting)
   } else {
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
@@ -1269,31 +1291,31 @@ function onEscalation(x: ControllerWork): void {
   }
 }
 
-/** spec/cluster.mu:576 */
+/** spec/cluster.mu:588 */
 function onAnswer(x: ControllerWork, { id }: Answer): void {
-  if (!x.asked(136, id === farewell)) return x.refuse(136) // it is for the host
+  if (!x.asked(139, id === farewell)) return x.refuse(139) // it is for the host
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
 }
 
-/** spec/cluster.mu:688 */
+/** spec/cluster.mu:705 */
 function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
   // a recurring operation finds what it did before
-  if (!x.asked(137, job.interval === 0 || isNews(state.own, job, ending))) return x.refuse(137)
-  state.own = x.wrote(138, after(x, state.own, job, ending))
+  if (!x.asked(140, job.interval === 0 || isNews(state.own, job, ending))) return x.refuse(140)
+  state.own = x.wrote(141, after(x, state.own, job, ending))
   x.emit(Announce$({ kind: 'Announce', word: Ran$({ kind: 'Ran', job, ending }) }))
 }
 
-/** To fence a member ends the ring, so the announcement may come too late for it. (spec/cluster.mu:695) */
+/** To fence a member ends the ring, so the announcement may come too late for it. (spec/cluster.mu:712) */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
-  if (x.asked(139, done2 && action !== 'on')) {
-    state.fenced = x.wrote(140, union(state.fenced, setOf<NodeId>([node])))
+  if (x.asked(142, done2 && action !== 'on')) {
+    state.fenced = x.wrote(143, union(state.fenced, setOf<NodeId>([node])))
   }
 }
 
-/** spec/cluster.mu:262 */
+/** spec/cluster.mu:264 */
 function suspend(x: ControllerWork): void {
   const { state } = x
   x.become(0, 'Waiting')
@@ -1303,7 +1325,7 @@ function suspend(x: ControllerWork): void {
 
 /**
  * The scheduler probes what is configured, as it is configured now. It would miss what was removed or changed while no daemon ran.
- * (spec/cluster.mu:300)
+ * (spec/cluster.mu:303)
  */
 function probeInherited(x: ControllerWork): void {
   const { state } = x
@@ -1316,36 +1338,36 @@ function probeInherited(x: ControllerWork): void {
   }
 }
 
-/** spec/cluster.mu:334 */
+/** spec/cluster.mu:337 */
 function begin(x: ControllerWork): void {
   const { config, state } = x
   x.become(5, 'Acting')
   let cib: Cib = state.replica.cluster.cib
   for (const [n, h] of pairs(state.replica.cluster.hosts)) {
     if (x.asked(6, has(state.members, n))) {
-      const node = present(itemAt(cib.nodes, h, '339:28'), valueAt(state.reports, n, '339:42').own)
+      const node = present(itemAt(cib.nodes, h, '342:28'), valueAt(state.reports, n, '342:42').own)
       cib = alter(cib, {
-        nodes: replaceAt(cib.nodes, h, valueAt(state.reports, n, '340:28').departed ? departed(node) : node, '340:9'),
+        nodes: replaceAt(cib.nodes, h, valueAt(state.reports, n, '343:28').departed ? departed(node) : node, '343:9'),
       })
     } else {
       state.seen = x.wrote(
         7,
-        put(state.seen, n, max(new List<number>(state.reports.values.map(r => get(r.seen, n) ?? 0)), '342:20')),
+        put(state.seen, n, max(new List<number>(state.reports.values.map(r => get(r.seen, n) ?? 0)), '345:20')),
       )
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
           accounted(
-            itemAt(cib.nodes, h, '344:11'),
+            itemAt(cib.nodes, h, '347:11'),
             new List<Absence>(
               state.reports.values.filter(r2 => has(keysOf(r2.absences), n)).map(
-                r2 => valueAt(r2.absences, n, '345:12')
+                r2 => valueAt(r2.absences, n, '348:12')
               ),
             ),
-            valueAt(state.seen, n, '346:11'),
+            valueAt(state.seen, n, '349:11'),
           ),
-          '343:9',
+          '346:9',
         ),
       })
     }
@@ -1354,9 +1376,9 @@ function begin(x: ControllerWork): void {
   for (const r3 of state.reports.values) {
     state.cleanups = x.wrote(9, union(state.cleanups, r3.cleanups))
   }
-  cib = alter(cib, { now: maxOf(state.reports.values, r4 => r4.now, [], '352:16') })
+  cib = alter(cib, { now: maxOf(state.reports.values, r4 => r4.now, [], '355:16') })
   cib = alter(cib, { panics: state.reports.values.some(r5 => r5.panics) })
-  cib = alter(cib, { coordinator: get(state.replica.cluster.hosts, min(state.members, '354:51')) })
+  cib = alter(cib, { coordinator: get(state.replica.cluster.hosts, min(state.members, '357:51')) })
   state.replica = x.wrote(
     10,
     Replica$({ place: Place$({ ring: state.ring, index: 0 }), cluster: alter(state.replica.cluster, { cib }) }),
@@ -1378,7 +1400,7 @@ function begin(x: ControllerWork): void {
   go(x)
 }
 
-/** spec/cluster.mu:377 */
+/** spec/cluster.mu:380 */
 function recount(x: ControllerWork): void {
   const { state } = x
   state.replica = x.wrote(
@@ -1399,7 +1421,7 @@ function recount(x: ControllerWork): void {
   x.emit(Serving$({ kind: 'Serving', quorate: quorum(x) }))
 }
 
-/** spec/cluster.mu:410 */
+/** spec/cluster.mu:413 */
 function learn(x: ControllerWork, host: number, now: Own): void {
   const { state } = x
   state.replica = x.wrote(
@@ -1410,8 +1432,8 @@ function learn(x: ControllerWork, host: number, now: Own): void {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             host,
-            updated(itemAt(state.replica.cluster.cib.nodes, host, '413:50'), now),
-            '413:7',
+            updated(itemAt(state.replica.cluster.cib.nodes, host, '416:50'), now),
+            '416:7',
           ),
         }),
       }),
@@ -1419,7 +1441,7 @@ function learn(x: ControllerWork, host: number, now: Own): void {
   )
 }
 
-/** spec/cluster.mu:415 */
+/** spec/cluster.mu:418 */
 function ranAt(x: ControllerWork, from2: NodeId, job: Job, ending: Ending): void {
   const { state } = x
   const h = get(state.replica.cluster.hosts, from2)
@@ -1430,8 +1452,8 @@ function ranAt(x: ControllerWork, from2: NodeId, job: Job, ending: Ending): void
         put(
           state.reports,
           from2,
-          alter(valueAt(state.reports, from2, '418:9'), {
-            own: after(x, valueAt(state.reports, from2, '418:36').own, job, ending),
+          alter(valueAt(state.reports, from2, '421:9'), {
+            own: after(x, valueAt(state.reports, from2, '421:36').own, job, ending),
           }),
         ),
       )
@@ -1460,12 +1482,12 @@ function ranAt(x: ControllerWork, from2: NodeId, job: Job, ending: Ending): void
   }
 }
 
-/** spec/cluster.mu:434 */
+/** spec/cluster.mu:437 */
 function fencedAt(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   state.fenced = x.wrote(27, without(state.fenced, setOf<NodeId>([node])))
   if (!x.asked(28, has(keysOf(state.replica.cluster.hosts), node))) return // it has no part in this
-  const h = valueAt(state.replica.cluster.hosts, node, '437:13')
+  const h = valueAt(state.replica.cluster.hosts, node, '440:13')
   state.replica = x.wrote(
     29,
     alter(state.replica, {
@@ -1474,8 +1496,8 @@ function fencedAt(x: ControllerWork, node: NodeId): void {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             h,
-            down(itemAt(state.replica.cluster.cib.nodes, h, '438:42')),
-            '438:5',
+            down(itemAt(state.replica.cluster.cib.nodes, h, '441:42')),
+            '441:5',
           ),
         }),
       }),
@@ -1493,17 +1515,17 @@ function fencedAt(x: ControllerWork, node: NodeId): void {
   }
 }
 
-/** spec/cluster.mu:451 */
+/** spec/cluster.mu:454 */
 function unfencedAt(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   // nobody waits for it
   if (!x.asked(
     34,
     has(keysOf(state.fencing), node) &&
-      valueAt(state.fencing, node, '452:36').action === 'on' &&
+      valueAt(state.fencing, node, '455:36').action === 'on' &&
       has(keysOf(state.replica.cluster.hosts), node),
   )) return
-  const h = valueAt(state.replica.cluster.hosts, node, '454:13')
+  const h = valueAt(state.replica.cluster.hosts, node, '457:13')
   state.steps = x.wrote(
     35,
     keepPairs(state.steps, (id, s) => !s.begun || !same(s.deed, Fences$({ kind: 'Fences', host: h, action: 'on' }))),
@@ -1517,7 +1539,7 @@ function unfencedAt(x: ControllerWork, node: NodeId): void {
 
 /**
  * History is erased only when the probes can follow at once. Meanwhile a resource could be removed or changed, and never be found.
- * (spec/cluster.mu:495)
+ * (spec/cluster.mu:498)
  */
 function eraseHistories(x: ControllerWork): void {
   const { state } = x
@@ -1529,7 +1551,7 @@ function eraseHistories(x: ControllerWork): void {
   state.cleanups = x.wrote(39, emptySet<string>())
 }
 
-/** spec/cluster.mu:502 */
+/** spec/cluster.mu:505 */
 function watch(x: ControllerWork, ticket: string, leaving: boolean): void {
   const { state } = x
   if (!x.asked(40, leaving !== has(keysOf(state.vacant), ticket))) return // it is as it was
@@ -1544,7 +1566,7 @@ function watch(x: ControllerWork, ticket: string, leaving: boolean): void {
 
 /**
  * Another configuration under the present status. It may have other nodes, or have them in other places.
- * (spec/cluster.mu:520)
+ * (spec/cluster.mu:532)
  */
 function configureOfController(x: ControllerWork, given2: Cluster, changed: SortedSet<string>): void {
   const { self, state } = x
@@ -1559,13 +1581,13 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
   })
   for (const [n, h] of pairs(given2.hosts)) {
     if (x.asked(45, has(keysOf(before2.hosts), n))) {
-      const old = itemAt(before2.cib.nodes, valueAt(before2.hosts, n, '532:36'), '532:19')
+      const old = itemAt(before2.cib.nodes, valueAt(before2.hosts, n, '544:36'), '544:19')
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
-          updated(alter(itemAt(cib.nodes, h, '533:33'), { peer: old.peer }), outdated(ownOf(old), changed)),
-          '533:9',
+          updated(alter(itemAt(cib.nodes, h, '545:33'), { peer: old.peer }), outdated(ownOf(old), changed)),
+          '545:9',
         ),
       })
     } else if (x.asked(46, has(keysOf(state.reports), n))) {
@@ -1573,8 +1595,8 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
         nodes: replaceAt(
           cib.nodes,
           h,
-          present(itemAt(cib.nodes, h, '535:33'), valueAt(state.reports, n, '535:47').own),
-          '535:9',
+          present(itemAt(cib.nodes, h, '547:33'), valueAt(state.reports, n, '547:47').own),
+          '547:9',
         ),
       })
     }
@@ -1586,7 +1608,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
       state.steps,
       mapOf<number, number>(
         pairs(keepKeys(before2.hosts, keysOf(given2.hosts))).map(
-          ([n2, h2]) => [h2, valueAt(given2.hosts, n2, '539:38')] as const
+          ([n2, h2]) => [h2, valueAt(given2.hosts, n2, '551:38')] as const
         ),
       ),
     ),
@@ -1595,7 +1617,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
   state.replica = x.wrote(49, alter(state.replica, { cluster: alter(given2, { cib }) }))
 }
 
-/** spec/cluster.mu:553 */
+/** spec/cluster.mu:565 */
 function retire(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   const h = get(state.replica.cluster.hosts, node)
@@ -1608,17 +1630,17 @@ function retire(x: ControllerWork, node: NodeId): void {
     state.stale = x.wrote(51, true)
     if (!x.asked(52, node === self)) return // another node shuts down
     state.own = x.wrote(53, marked(state.own, 'shutdown', flag(true)))
-    x.arm(escalation, delay(patience(x), '561:9'))
+    x.arm(escalation, delay(patience(x), '573:9'))
   }
 }
 
-/** spec/cluster.mu:584 */
+/** spec/cluster.mu:596 */
 function go(x: ControllerWork): void {
   const { state } = x
   state.replica = x.wrote(
     54,
     alter(state.replica, {
-      place: alter(state.replica.place, { index: int(state.replica.place.index + 1, '585:28') }),
+      place: alter(state.replica.place, { index: int(state.replica.place.index + 1, '597:28') }),
     }),
   )
   advance(x)
@@ -1637,7 +1659,7 @@ function go(x: ControllerWork): void {
 
 /**
  * An aborted transition is followed by another when its actions have ended. Fencing goes on across transitions.
- * (spec/cluster.mu:598)
+ * (spec/cluster.mu:610)
  */
 function advance(x: ControllerWork): void {
   const { state } = x
@@ -1648,7 +1670,7 @@ function advance(x: ControllerWork): void {
   if (!x.asked(59, !state.stale)) return // actions are in flight
   let next: List<number> = ready(state.steps)
   for (let turn = 0; x.asked(60, size(next) !== 0); turn++) {
-    round(turn, 10000, '603:5')
+    round(turn, 10000, '615:5')
     for (const id of next.items) {
       fire(x, id)
     }
@@ -1659,13 +1681,13 @@ function advance(x: ControllerWork): void {
     x,
     mapOf<NodeId, Request>(
       pairs(state.replica.cluster.hosts).filter(([n, h]) => has(keysOf(actions), h)).map(
-        ([n, h]) => [n, requestFor(x, h, valueAt(actions, h, '608:30'))] as const
+        ([n, h]) => [n, requestFor(x, h, valueAt(actions, h, '620:30'))] as const
       ),
     ),
   )
 }
 
-/** spec/cluster.mu:611 */
+/** spec/cluster.mu:623 */
 function fence(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
   const { state } = x
   if (!x.asked(61, !same(requests, state.fencing))) return // it goes on
@@ -1673,7 +1695,7 @@ function fence(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
   x.emit(FencingNeeded$({ kind: 'FencingNeeded', requests }))
 }
 
-/** spec/cluster.mu:617 */
+/** spec/cluster.mu:629 */
 function plan(x: ControllerWork): void {
   const { state } = x
   state.partial = x.wrote(63, underWay(x))
@@ -1693,7 +1715,7 @@ function plan(x: ControllerWork): void {
   )
   for (const [ticket, done2] of pairs(state.vacant)) {
     state.vacant = x.wrote(68, put(state.vacant, ticket, !state.partial && vacated(transition.work, all, ticket)))
-    if (x.asked(69, valueAt(state.vacant, ticket, '628:10') && !done2)) {
+    if (x.asked(69, valueAt(state.vacant, ticket, '640:10') && !done2)) {
       x.emit(TicketStopped$({ kind: 'TicketStopped', ticket }))
     }
   }
@@ -1706,92 +1728,104 @@ function plan(x: ControllerWork): void {
   }
 }
 
-/** spec/cluster.mu:651 */
+/** spec/cluster.mu:663 */
 function fire(x: ControllerWork, id: number): void {
   const { state } = x
-  const step = valueAt(state.steps, id, '652:16')
+  const step = valueAt(state.steps, id, '664:16')
   if (x.asked(72, hostOf(step) === null)) {
     state.steps = x.wrote(73, dropKeys(state.steps, setOf<number>([id])))
   } else {
-    state.steps = x.wrote(74, put(state.steps, id, alter(valueAt(state.steps, id, '653:64'), { begun: true })))
+    state.steps = x.wrote(74, put(state.steps, id, alter(valueAt(state.steps, id, '665:64'), { begun: true })))
   }
   const it = step.deed
   if (it.kind === 'Runs') {
     const { host: h, job } = it
     learn(x, h, begun(known(x, h), job))
-    if (!x.asked(75, h === place(x))) return // another node runs it
-    state.own = x.wrote(76, begun(state.own, job))
-    state.inherited = x.wrote(77, dropKeys(state.inherited, only(keysOf(state.inherited), j => sameResource(j, job))))
+    for (const [n, report] of pairs(state.reports)) {
+      if (x.asked(75, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
+        state.reports = x.wrote(
+          76,
+          put(
+            state.reports,
+            n,
+            alter(valueAt(state.reports, n, '671:13'), { unprobed: only(report.unprobed, j => !sameResource(j, job)) }),
+          ),
+        )
+      }
+    }
+    if (!x.asked(77, h === place(x))) return // another node runs it
+    state.own = x.wrote(78, begun(state.own, job))
+    state.inherited = x.wrote(79, dropKeys(state.inherited, only(keysOf(state.inherited), j2 => sameResource(j2, job))))
     x.emit(Execute$({ kind: 'Execute', job, action: step.action }))
   } else if (it.kind === 'Ends') {
     const { host: h2, job: job2 } = it
     learn(x, h2, unwatched(known(x, h2), job2))
-    if (!x.asked(78, h2 === place(x))) return // another node cancels it
-    state.own = x.wrote(79, unwatched(state.own, job2))
+    if (!x.asked(80, h2 === place(x))) return // another node cancels it
+    state.own = x.wrote(81, unwatched(state.own, job2))
     x.emit(CancelRecurring$({ kind: 'CancelRecurring', job: job2 }))
   } else if (it.kind === 'Forgives') {
     const { host: h3, name: name2 } = it
     learn(x, h3, forgiven(known(x, h3), name2))
-    if (x.asked(80, h3 === place(x))) {
-      state.own = x.wrote(81, forgiven(state.own, name2))
+    if (x.asked(82, h3 === place(x))) {
+      state.own = x.wrote(83, forgiven(state.own, name2))
     }
   } else if (it.kind === 'Forgets') {
     const { host: h4, name: name3 } = it
     learn(x, h4, forgotten(known(x, h4), name3))
-    if (x.asked(82, h4 === place(x))) {
-      state.own = x.wrote(83, forgotten(state.own, name3))
+    if (x.asked(84, h4 === place(x))) {
+      state.own = x.wrote(85, forgotten(state.own, name3))
     }
   } else if (it.kind === 'Releases') {
     const { host: h5 } = it
     state.replica = x.wrote(
-      84,
+      86,
       alter(state.replica, {
         cluster: alter(state.replica.cluster, {
           cib: alter(state.replica.cluster.cib, {
             nodes: replaceAt(
               state.replica.cluster.cib.nodes,
               h5,
-              departed(itemAt(state.replica.cluster.cib.nodes, h5, '677:50')),
-              '677:9',
+              departed(itemAt(state.replica.cluster.cib.nodes, h5, '694:50')),
+              '694:9',
             ),
           }),
         }),
       }),
     )
-    if (!x.asked(85, h5 === place(x))) return // another node leaves
-    state.released = x.wrote(86, true)
+    if (!x.asked(87, h5 === place(x))) return // another node leaves
+    state.released = x.wrote(88, true)
     x.emit(Ask$({ kind: 'Ask', id: farewell, order: Barrier$({ kind: 'Barrier' }) }))
   } else {
     // an event, or fencing
   }
 }
 
-/** spec/cluster.mu:236 */
+/** spec/cluster.mu:238 */
 function place({ self, state }: ControllerReading): number | null {
   return get(state.replica.cluster.hosts, self)
 }
 
-/** spec/cluster.mu:237 */
+/** spec/cluster.mu:239 */
 function quorum({ state }: ControllerReading): boolean {
   return subset(state.members, keysOf(state.reports)) && state.reports.values.every(report => report.quorate)
 }
 
-/** spec/cluster.mu:238 */
+/** spec/cluster.mu:240 */
 function idle({ state }: ControllerReading): boolean {
   return state.phase === 'Acting' && !state.stale && !state.partial && !state.waits && size(state.steps) === 0
 }
 
-/** spec/cluster.mu:239 */
+/** spec/cluster.mu:241 */
 function settings({ state }: ControllerReading): SortedMap<string, Value> {
   return merged(state.replica.cluster.cib.settings, nobody)
 }
 
-/** spec/cluster.mu:240 */
+/** spec/cluster.mu:242 */
 function after(x: ControllerReading, before2: Own, job: Job, ending: Ending): Own {
   return ended(before2, job, ending, truth(settings(x), 'start-failure-is-fatal', true))
 }
 
-/** A member that the CIB lacks may be added later, and then its own state is needed. (spec/cluster.mu:365) */
+/** A member that the CIB lacks may be added later, and then its own state is needed. (spec/cluster.mu:368) */
 function spent(report: Report, listed: boolean): Report {
   return alter(report, {
     fresh: false,
@@ -1803,29 +1837,29 @@ function spent(report: Report, listed: boolean): Report {
   })
 }
 
-/** spec/cluster.mu:409 */
+/** spec/cluster.mu:412 */
 function known({ state }: ControllerReading, host: number): Own {
-  return ownOf(itemAt(state.replica.cluster.cib.nodes, host, '409:36'))
+  return ownOf(itemAt(state.replica.cluster.cib.nodes, host, '412:36'))
 }
 
-/** spec/cluster.mu:546 */
+/** spec/cluster.mu:558 */
 function patience(x: ControllerReading): number {
-  return int(time(settings(x), 'shutdown-escalation', 1200000) * 1, '546:29')
+  return int(time(settings(x), 'shutdown-escalation', 1200000) * 1, '558:29')
 }
 
-/** spec/cluster.mu:595 */
+/** spec/cluster.mu:607 */
 function underWay({ state }: ControllerReading): boolean {
   return size(inFlight(state.steps)) !== 0 || state.replica.cluster.cib.nodes.items.some(node => busy(node))
 }
 
-/** spec/cluster.mu:639 */
+/** spec/cluster.mu:651 */
 function requestFor(x: ControllerReading, host: number, action: string): Request {
   const { state } = x
   return Request$({
-    name: itemAt(state.replica.cluster.cib.nodes, host, '643:11').name,
+    name: itemAt(state.replica.cluster.cib.nodes, host, '655:11').name,
     action,
     timeout: time(settings(x), 'fencing-timeout', time(settings(x), 'stonith-timeout', 60000)),
-    delay: action === 'on' ? 0 : int(1000 * (get(state.delays, host) ?? 0), '646:42'),
+    delay: action === 'on' ? 0 : int(1000 * (get(state.delays, host) ?? 0), '658:42'),
     barred: state.barred,
     succeeded: emptySet<Call>(),
   })
@@ -1845,147 +1879,150 @@ const settingsOfController: Settings<ControllerConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 263, column: 5, text: 'become Waiting', field: 'phase' },
-  /* 1 */ { kind: 'assign', file, line: 264, column: 5, text: 'reports := {}', field: 'reports' },
-  /* 2 */ { kind: 'if', file, line: 302, column: 10, text: 'changed or not isConfigured(job, replica.cluster.cib)' },
-  /* 3 */ { kind: 'assign', file, line: 303, column: 9, text: 'inherited := inherited - { job }', field: 'inherited' },
-  /* 4 */ { kind: 'assign', file, line: 304, column: 9, text: 'own := outdated(begun(own, job), { job.name })', field: 'own' },
-  /* 5 */ { kind: 'assign', file, line: 335, column: 5, text: 'become Acting', field: 'phase' },
-  /* 6 */ { kind: 'if', file, line: 338, column: 10, text: 'n in members' },
-  /* 7 */ { kind: 'assign', file, line: 342, column: 9, text: 'seen[n] := max([get(r.seen, n) ?? 0 for _, r in reports])', field: 'seen' },
-  /* 8 */ { kind: 'assign', file, line: 350, column: 5, text: 'asOf := seen', field: 'asOf' },
-  /* 9 */ { kind: 'assign', file, line: 351, column: 27, text: 'cleanups := cleanups + r.cleanups', field: 'cleanups' },
-  /* 10 */ { kind: 'assign', file, line: 355, column: 5, text: 'replica := Replica(place: Place(ring: ring, index: 0), cluster: replica.cluster with { cib: cib })', field: 'replica' },
-  /* 11 */ { kind: 'assign', file, line: 357, column: 5, text: 'waits := (forall _, r in reports: r.fresh) and not keys(replica.cluster.hosts) subset members', field: 'waits' },
-  /* 12 */ { kind: 'if', file, line: 358, column: 8, text: 'waits' },
-  /* 13 */ { kind: 'assign', file, line: 358, column: 36, text: 'fresh := false', field: 'fresh' },
-  /* 14 */ { kind: 'assign', file, line: 359, column: 5, text: 'reports := { n: spent(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
-  /* 15 */ { kind: 'assign', file, line: 378, column: 5, text: 'replica.cluster.cib.quorate := quorum()', field: 'replica' },
-  /* 16 */ { kind: 'if', file, line: 379, column: 8, text: 'quorum()' },
-  /* 17 */ { kind: 'assign', file, line: 379, column: 19, text: 'replica.cluster.cib.panics := true', field: 'replica' },
-  /* 18 */ { kind: 'assign', file, line: 380, column: 5, text: 'stale := true', field: 'stale' },
-  /* 19 */ { kind: 'assign', file, line: 413, column: 7, text: 'replica.cluster.cib.nodes[host] := updated(replica.cluster.cib.nodes[host], now)', field: 'replica' },
-  /* 20 */ { kind: 'if', file, line: 417, column: 18, text: 'from in keys(reports)' },
-  /* 21 */ { kind: 'assign', file, line: 418, column: 9, text: 'reports[from].own := after(reports[from].own, job, ending)', field: 'reports' },
-  /* 22 */ { kind: 'assign', file, line: 422, column: 9, text: 'replica.cluster.cib.now := max(replica.cluster.cib.now, ending.at)', field: 'replica' },
-  /* 23 */ { kind: 'assign', file, line: 424, column: 9, text: 'steps := steps - mine', field: 'steps' },
-  /* 24 */ { kind: 'when', file, line: 425, column: 14, text: 'job.task != "notify"', reason: 'its result is not recorded, so another transition would only repeat it' },
-  /* 25 */ { kind: 'if', file, line: 427, column: 12, text: 'mine == {} or failed(job, ending) or isProbe(job) and ending.code != job.expected' },
-  /* 26 */ { kind: 'assign', file, line: 428, column: 11, text: 'stale := true', field: 'stale' },
-  /* 27 */ { kind: 'assign', file, line: 435, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 28 */ { kind: 'when', file, line: 436, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'it has no part in this' },
-  /* 29 */ { kind: 'assign', file, line: 438, column: 5, text: 'replica.cluster.cib.nodes[h] := down(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 30 */ { kind: 'if', file, line: 441, column: 8, text: 'node in members or over == {}' },
-  /* 31 */ { kind: 'assign', file, line: 441, column: 40, text: 'stale := true', field: 'stale' },
-  /* 32 */ { kind: 'assign', file, line: 442, column: 5, text: 'steps := steps - over', field: 'steps' },
-  /* 33 */ { kind: 'if', file, line: 445, column: 8, text: 'node == self' },
-  /* 34 */ { kind: 'when', file, line: 452, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'nobody waits for it' },
-  /* 35 */ { kind: 'assign', file, line: 455, column: 5, text: 'steps := { id: s for id, s in steps where not s.begun or s.deed != Fences(host: h, action: "on") }', field: 'steps' },
-  /* 36 */ { kind: 'if', file, line: 458, column: 8, text: 'node == self' },
-  /* 37 */ { kind: 'assign', file, line: 458, column: 23, text: 'own := unfenced(own)', field: 'own' },
-  /* 38 */ { kind: 'assign', file, line: 497, column: 5, text: 'own := cleaned(own, cleanups, cib)', field: 'own' },
-  /* 39 */ { kind: 'assign', file, line: 499, column: 5, text: 'cleanups := {}', field: 'cleanups' },
-  /* 40 */ { kind: 'when', file, line: 503, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'it is as it was' },
-  /* 41 */ { kind: 'assign', file, line: 504, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
-  /* 42 */ { kind: 'assign', file, line: 505, column: 5, text: 'stale := true', field: 'stale' },
-  /* 43 */ { kind: 'assign', file, line: 521, column: 5, text: 'own := outdated(own, changed)', field: 'own' },
-  /* 44 */ { kind: 'assign', file, line: 522, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
-  /* 45 */ { kind: 'if', file, line: 531, column: 10, text: 'n in keys(before.hosts)' },
-  /* 46 */ { kind: 'if', file, line: 534, column: 17, text: 'n in keys(reports)' },
-  /* 47 */ { kind: 'assign', file, line: 539, column: 5, text: 'steps := carriedOver(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
-  /* 48 */ { kind: 'assign', file, line: 540, column: 5, text: 'stale := true', field: 'stale' },
-  /* 49 */ { kind: 'assign', file, line: 541, column: 5, text: 'replica.cluster := given with { cib: cib }', field: 'replica' },
-  /* 50 */ { kind: 'if', file, line: 555, column: 18, text: 'node == self' },
-  /* 51 */ { kind: 'assign', file, line: 558, column: 9, text: 'stale := true', field: 'stale' },
-  /* 52 */ { kind: 'when', file, line: 559, column: 14, text: 'node == self', reason: 'another node shuts down' },
-  /* 53 */ { kind: 'assign', file, line: 560, column: 9, text: 'own := marked(own, "shutdown", Some(flag(true)))', field: 'own' },
-  /* 54 */ { kind: 'assign', file, line: 585, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
-  /* 55 */ { kind: 'if', file, line: 588, column: 8, text: 'not underWay() and (partial or steps == {} and exists _, done in vacant: not done)' },
-  /* 56 */ { kind: 'assign', file, line: 589, column: 7, text: 'stale := true', field: 'stale' },
-  /* 57 */ { kind: 'when', file, line: 599, column: 10, text: 'not waits', reason: 'nodes may still come' },
-  /* 58 */ { kind: 'if', file, line: 600, column: 8, text: 'stale and (not underWay() or overdue(replica.cluster.cib))' },
-  /* 59 */ { kind: 'when', file, line: 601, column: 10, text: 'not stale', reason: 'actions are in flight' },
-  /* 60 */ { kind: 'while', file, line: 603, column: 11, text: 'next != []' },
-  /* 61 */ { kind: 'when', file, line: 612, column: 10, text: 'requests != fencing', reason: 'it goes on' },
-  /* 62 */ { kind: 'assign', file, line: 613, column: 5, text: 'fencing := requests', field: 'fencing' },
-  /* 63 */ { kind: 'assign', file, line: 618, column: 5, text: 'partial := underWay()', field: 'partial' },
-  /* 64 */ { kind: 'if', file, line: 619, column: 8, text: 'cleanups != {} and not partial' },
-  /* 65 */ { kind: 'assign', file, line: 621, column: 5, text: 'stale := false', field: 'stale' },
-  /* 66 */ { kind: 'assign', file, line: 624, column: 5, text: 'steps := if partial then urgentSteps(all, steps, cib) else all', field: 'steps' },
-  /* 67 */ { kind: 'assign', file, line: 625, column: 5, text: 'delays := { a.host ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
-  /* 68 */ { kind: 'assign', file, line: 627, column: 7, text: 'vacant[ticket] := not partial and vacated(transition.work, all, ticket)', field: 'vacant' },
-  /* 69 */ { kind: 'if', file, line: 628, column: 10, text: 'vacant[ticket] and not done' },
-  /* 70 */ { kind: 'assign', file, line: 631, column: 15, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
-  /* 71 */ { kind: 'assign', file, line: 633, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
-  /* 72 */ { kind: 'if', file, line: 653, column: 8, text: 'hostOf(step) == None' },
-  /* 73 */ { kind: 'assign', file, line: 653, column: 31, text: 'steps := steps - { id }', field: 'steps' },
-  /* 74 */ { kind: 'assign', file, line: 653, column: 64, text: 'steps[id].begun := true', field: 'steps' },
-  /* 75 */ { kind: 'when', file, line: 657, column: 14, text: 'Some(h) == place()', reason: 'another node runs it' },
-  /* 76 */ { kind: 'assign', file, line: 658, column: 9, text: 'own := begun(own, job)', field: 'own' },
-  /* 77 */ { kind: 'assign', file, line: 659, column: 9, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
-  /* 78 */ { kind: 'when', file, line: 664, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
-  /* 79 */ { kind: 'assign', file, line: 665, column: 9, text: 'own := unwatched(own, job)', field: 'own' },
-  /* 80 */ { kind: 'if', file, line: 670, column: 12, text: 'Some(h) == place()' },
-  /* 81 */ { kind: 'assign', file, line: 670, column: 33, text: 'own := forgiven(own, name)', field: 'own' },
-  /* 82 */ { kind: 'if', file, line: 674, column: 12, text: 'Some(h) == place()' },
-  /* 83 */ { kind: 'assign', file, line: 674, column: 33, text: 'own := forgotten(own, name)', field: 'own' },
-  /* 84 */ { kind: 'assign', file, line: 677, column: 9, text: 'replica.cluster.cib.nodes[h] := departed(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 85 */ { kind: 'when', file, line: 678, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 86 */ { kind: 'assign', file, line: 679, column: 9, text: 'released := true', field: 'released' },
-  /* 87 */ { kind: 'assign', file, line: 247, column: 26, text: 'inherited := probes', field: 'inherited' },
-  /* 88 */ { kind: 'assign', file, line: 248, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
-  /* 89 */ { kind: 'assign', file, line: 255, column: 5, text: 'members := {}', field: 'members' },
-  /* 90 */ { kind: 'assign', file, line: 259, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 91 */ { kind: 'assign', file, line: 260, column: 5, text: 'members := all', field: 'members' },
-  /* 92 */ { kind: 'when', file, line: 270, column: 10, text: 'members != {}', reason: 'the ring has ended' },
-  /* 93 */ { kind: 'if', file, line: 272, column: 8, text: 'since == 0 and size(members) > 1' },
-  /* 94 */ { kind: 'assign', file, line: 272, column: 43, text: 'since := ring.seq', field: 'since' },
-  /* 95 */ { kind: 'assign', file, line: 273, column: 5, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
-  /* 96 */ { kind: 'assign', file, line: 275, column: 7, text: 'replica.cluster.cib.nodes[h] := down(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 97 */ { kind: 'assign', file, line: 277, column: 5, text: 'fenced := {}', field: 'fenced' },
-  /* 98 */ { kind: 'when', file, line: 311, column: 10, text: 'now != quorate', reason: 'it is as it was' },
-  /* 99 */ { kind: 'assign', file, line: 312, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 100 */ { kind: 'if', file, line: 313, column: 8, text: 'self in keys(reports)' },
-  /* 101 */ { kind: 'where', file, line: 318, column: 36, text: 'theirs == ring and from in members' },
-  /* 102 */ { kind: 'assign', file, line: 319, column: 9, text: 'reports[from] := report', field: 'reports' },
-  /* 103 */ { kind: 'if', file, line: 320, column: 12, text: 'from == self and report.quorate != quorate' },
-  /* 104 */ { kind: 'if', file, line: 321, column: 12, text: 'members subset keys(reports)' },
-  /* 105 */ { kind: 'where', file, line: 323, column: 28, text: 'from in keys(reports)' },
-  /* 106 */ { kind: 'assign', file, line: 323, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 107 */ { kind: 'where', file, line: 324, column: 30, text: 'from in keys(reports)' },
-  /* 108 */ { kind: 'assign', file, line: 324, column: 55, text: 'reports[from].own := after(reports[from].own, job, ending)', field: 'reports' },
-  /* 109 */ { kind: 'where', file, line: 325, column: 35, text: 'done and from in keys(reports)' },
-  /* 110 */ { kind: 'assign', file, line: 326, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
-  /* 111 */ { kind: 'if', file, line: 327, column: 12, text: 'from == self' },
-  /* 112 */ { kind: 'assign', file, line: 327, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 113 */ { kind: 'where', file, line: 389, column: 35, text: 'done' },
-  /* 114 */ { kind: 'where', file, line: 390, column: 34, text: 'done' },
-  /* 115 */ { kind: 'where', file, line: 392, column: 28, text: 'from in keys(reports)' },
-  /* 116 */ { kind: 'assign', file, line: 393, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 117 */ { kind: 'assign', file, line: 397, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
-  /* 118 */ { kind: 'if', file, line: 398, column: 12, text: 'inFlight(steps) == []' },
-  /* 119 */ { kind: 'assign', file, line: 398, column: 36, text: 'stale := true', field: 'stale' },
-  /* 120 */ { kind: 'assign', file, line: 401, column: 9, text: 'waits := false', field: 'waits' },
-  /* 121 */ { kind: 'assign', file, line: 402, column: 9, text: 'fresh := false', field: 'fresh' },
-  /* 122 */ { kind: 'when', file, line: 462, column: 10, text: 'self == min(members)', reason: 'the first member says it' },
-  /* 123 */ { kind: 'when', file, line: 468, column: 10, text: 'members != {} and self == min(members)', reason: 'the first member says it' },
-  /* 124 */ { kind: 'assign', file, line: 479, column: 9, text: 'own := forgiven(own, resource)', field: 'own' },
-  /* 125 */ { kind: 'assign', file, line: 481, column: 9, text: 'cleanups := cleanups + { resource }', field: 'cleanups' },
-  /* 126 */ { kind: 'assign', file, line: 482, column: 9, text: 'stale := true', field: 'stale' },
-  /* 127 */ { kind: 'where', file, line: 484, column: 33, text: 'node not in members' },
-  /* 128 */ { kind: 'if', file, line: 490, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 129 */ { kind: 'if', file, line: 509, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
-  /* 130 */ { kind: 'assign', file, line: 509, column: 49, text: 'stale := true', field: 'stale' },
-  /* 131 */ { kind: 'assign', file, line: 510, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
-  /* 132 */ { kind: 'if', file, line: 511, column: 8, text: 'phase == Acting' },
-  /* 133 */ { kind: 'if', file, line: 516, column: 8, text: 'phase == Acting' },
-  /* 134 */ { kind: 'when', file, line: 549, column: 10, text: 'order == Retire', reason: 'it is for replication' },
-  /* 135 */ { kind: 'if', file, line: 568, column: 8, text: 'phase == Acting and underWay()' },
-  /* 136 */ { kind: 'when', file, line: 577, column: 10, text: 'id == farewell', reason: 'it is for the host' },
-  /* 137 */ { kind: 'when', file, line: 689, column: 10, text: 'job.interval == 0 or isNews(own, job, ending)', reason: 'a recurring operation finds what it did before' },
-  /* 138 */ { kind: 'assign', file, line: 690, column: 5, text: 'own := after(own, job, ending)', field: 'own' },
-  /* 139 */ { kind: 'if', file, line: 696, column: 8, text: 'done and action != "on"' },
-  /* 140 */ { kind: 'assign', file, line: 696, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 0 */ { kind: 'assign', file, line: 265, column: 5, text: 'become Waiting', field: 'phase' },
+  /* 1 */ { kind: 'assign', file, line: 266, column: 5, text: 'reports := {}', field: 'reports' },
+  /* 2 */ { kind: 'if', file, line: 305, column: 10, text: 'changed or not isConfigured(job, replica.cluster.cib)' },
+  /* 3 */ { kind: 'assign', file, line: 306, column: 9, text: 'inherited := inherited - { job }', field: 'inherited' },
+  /* 4 */ { kind: 'assign', file, line: 307, column: 9, text: 'own := outdated(begun(own, job), { job.name })', field: 'own' },
+  /* 5 */ { kind: 'assign', file, line: 338, column: 5, text: 'become Acting', field: 'phase' },
+  /* 6 */ { kind: 'if', file, line: 341, column: 10, text: 'n in members' },
+  /* 7 */ { kind: 'assign', file, line: 345, column: 9, text: 'seen[n] := max([get(r.seen, n) ?? 0 for _, r in reports])', field: 'seen' },
+  /* 8 */ { kind: 'assign', file, line: 353, column: 5, text: 'asOf := seen', field: 'asOf' },
+  /* 9 */ { kind: 'assign', file, line: 354, column: 27, text: 'cleanups := cleanups + r.cleanups', field: 'cleanups' },
+  /* 10 */ { kind: 'assign', file, line: 358, column: 5, text: 'replica := Replica(place: Place(ring: ring, index: 0), cluster: replica.cluster with { cib: cib })', field: 'replica' },
+  /* 11 */ { kind: 'assign', file, line: 360, column: 5, text: 'waits := (forall _, r in reports: r.fresh) and not keys(replica.cluster.hosts) subset members', field: 'waits' },
+  /* 12 */ { kind: 'if', file, line: 361, column: 8, text: 'waits' },
+  /* 13 */ { kind: 'assign', file, line: 361, column: 36, text: 'fresh := false', field: 'fresh' },
+  /* 14 */ { kind: 'assign', file, line: 362, column: 5, text: 'reports := { n: spent(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
+  /* 15 */ { kind: 'assign', file, line: 381, column: 5, text: 'replica.cluster.cib.quorate := quorum()', field: 'replica' },
+  /* 16 */ { kind: 'if', file, line: 382, column: 8, text: 'quorum()' },
+  /* 17 */ { kind: 'assign', file, line: 382, column: 19, text: 'replica.cluster.cib.panics := true', field: 'replica' },
+  /* 18 */ { kind: 'assign', file, line: 383, column: 5, text: 'stale := true', field: 'stale' },
+  /* 19 */ { kind: 'assign', file, line: 416, column: 7, text: 'replica.cluster.cib.nodes[host] := updated(replica.cluster.cib.nodes[host], now)', field: 'replica' },
+  /* 20 */ { kind: 'if', file, line: 420, column: 18, text: 'from in keys(reports)' },
+  /* 21 */ { kind: 'assign', file, line: 421, column: 9, text: 'reports[from].own := after(reports[from].own, job, ending)', field: 'reports' },
+  /* 22 */ { kind: 'assign', file, line: 425, column: 9, text: 'replica.cluster.cib.now := max(replica.cluster.cib.now, ending.at)', field: 'replica' },
+  /* 23 */ { kind: 'assign', file, line: 427, column: 9, text: 'steps := steps - mine', field: 'steps' },
+  /* 24 */ { kind: 'when', file, line: 428, column: 14, text: 'job.task != "notify"', reason: 'its result is not recorded, so another transition would only repeat it' },
+  /* 25 */ { kind: 'if', file, line: 430, column: 12, text: 'mine == {} or failed(job, ending) or isProbe(job) and ending.code != job.expected' },
+  /* 26 */ { kind: 'assign', file, line: 431, column: 11, text: 'stale := true', field: 'stale' },
+  /* 27 */ { kind: 'assign', file, line: 438, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 28 */ { kind: 'when', file, line: 439, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'it has no part in this' },
+  /* 29 */ { kind: 'assign', file, line: 441, column: 5, text: 'replica.cluster.cib.nodes[h] := down(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 30 */ { kind: 'if', file, line: 444, column: 8, text: 'node in members or over == {}' },
+  /* 31 */ { kind: 'assign', file, line: 444, column: 40, text: 'stale := true', field: 'stale' },
+  /* 32 */ { kind: 'assign', file, line: 445, column: 5, text: 'steps := steps - over', field: 'steps' },
+  /* 33 */ { kind: 'if', file, line: 448, column: 8, text: 'node == self' },
+  /* 34 */ { kind: 'when', file, line: 455, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'nobody waits for it' },
+  /* 35 */ { kind: 'assign', file, line: 458, column: 5, text: 'steps := { id: s for id, s in steps where not s.begun or s.deed != Fences(host: h, action: "on") }', field: 'steps' },
+  /* 36 */ { kind: 'if', file, line: 461, column: 8, text: 'node == self' },
+  /* 37 */ { kind: 'assign', file, line: 461, column: 23, text: 'own := unfenced(own)', field: 'own' },
+  /* 38 */ { kind: 'assign', file, line: 500, column: 5, text: 'own := cleaned(own, cleanups, cib)', field: 'own' },
+  /* 39 */ { kind: 'assign', file, line: 502, column: 5, text: 'cleanups := {}', field: 'cleanups' },
+  /* 40 */ { kind: 'when', file, line: 506, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'it is as it was' },
+  /* 41 */ { kind: 'assign', file, line: 507, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
+  /* 42 */ { kind: 'assign', file, line: 508, column: 5, text: 'stale := true', field: 'stale' },
+  /* 43 */ { kind: 'assign', file, line: 533, column: 5, text: 'own := outdated(own, changed)', field: 'own' },
+  /* 44 */ { kind: 'assign', file, line: 534, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
+  /* 45 */ { kind: 'if', file, line: 543, column: 10, text: 'n in keys(before.hosts)' },
+  /* 46 */ { kind: 'if', file, line: 546, column: 17, text: 'n in keys(reports)' },
+  /* 47 */ { kind: 'assign', file, line: 551, column: 5, text: 'steps := carriedOver(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
+  /* 48 */ { kind: 'assign', file, line: 552, column: 5, text: 'stale := true', field: 'stale' },
+  /* 49 */ { kind: 'assign', file, line: 553, column: 5, text: 'replica.cluster := given with { cib: cib }', field: 'replica' },
+  /* 50 */ { kind: 'if', file, line: 567, column: 18, text: 'node == self' },
+  /* 51 */ { kind: 'assign', file, line: 570, column: 9, text: 'stale := true', field: 'stale' },
+  /* 52 */ { kind: 'when', file, line: 571, column: 14, text: 'node == self', reason: 'another node shuts down' },
+  /* 53 */ { kind: 'assign', file, line: 572, column: 9, text: 'own := marked(own, "shutdown", Some(flag(true)))', field: 'own' },
+  /* 54 */ { kind: 'assign', file, line: 597, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
+  /* 55 */ { kind: 'if', file, line: 600, column: 8, text: 'not underWay() and (partial or steps == {} and exists _, done in vacant: not done)' },
+  /* 56 */ { kind: 'assign', file, line: 601, column: 7, text: 'stale := true', field: 'stale' },
+  /* 57 */ { kind: 'when', file, line: 611, column: 10, text: 'not waits', reason: 'nodes may still come' },
+  /* 58 */ { kind: 'if', file, line: 612, column: 8, text: 'stale and (not underWay() or overdue(replica.cluster.cib))' },
+  /* 59 */ { kind: 'when', file, line: 613, column: 10, text: 'not stale', reason: 'actions are in flight' },
+  /* 60 */ { kind: 'while', file, line: 615, column: 11, text: 'next != []' },
+  /* 61 */ { kind: 'when', file, line: 624, column: 10, text: 'requests != fencing', reason: 'it goes on' },
+  /* 62 */ { kind: 'assign', file, line: 625, column: 5, text: 'fencing := requests', field: 'fencing' },
+  /* 63 */ { kind: 'assign', file, line: 630, column: 5, text: 'partial := underWay()', field: 'partial' },
+  /* 64 */ { kind: 'if', file, line: 631, column: 8, text: 'cleanups != {} and not partial' },
+  /* 65 */ { kind: 'assign', file, line: 633, column: 5, text: 'stale := false', field: 'stale' },
+  /* 66 */ { kind: 'assign', file, line: 636, column: 5, text: 'steps := if partial then urgentSteps(all, steps, cib) else all', field: 'steps' },
+  /* 67 */ { kind: 'assign', file, line: 637, column: 5, text: 'delays := { a.host ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
+  /* 68 */ { kind: 'assign', file, line: 639, column: 7, text: 'vacant[ticket] := not partial and vacated(transition.work, all, ticket)', field: 'vacant' },
+  /* 69 */ { kind: 'if', file, line: 640, column: 10, text: 'vacant[ticket] and not done' },
+  /* 70 */ { kind: 'assign', file, line: 643, column: 15, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
+  /* 71 */ { kind: 'assign', file, line: 645, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
+  /* 72 */ { kind: 'if', file, line: 665, column: 8, text: 'hostOf(step) == None' },
+  /* 73 */ { kind: 'assign', file, line: 665, column: 31, text: 'steps := steps - { id }', field: 'steps' },
+  /* 74 */ { kind: 'assign', file, line: 665, column: 64, text: 'steps[id].begun := true', field: 'steps' },
+  /* 75 */ { kind: 'if', file, line: 670, column: 14, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
+  /* 76 */ { kind: 'assign', file, line: 671, column: 13, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
+  /* 77 */ { kind: 'when', file, line: 674, column: 14, text: 'Some(h) == place()', reason: 'another node runs it' },
+  /* 78 */ { kind: 'assign', file, line: 675, column: 9, text: 'own := begun(own, job)', field: 'own' },
+  /* 79 */ { kind: 'assign', file, line: 676, column: 9, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
+  /* 80 */ { kind: 'when', file, line: 681, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
+  /* 81 */ { kind: 'assign', file, line: 682, column: 9, text: 'own := unwatched(own, job)', field: 'own' },
+  /* 82 */ { kind: 'if', file, line: 687, column: 12, text: 'Some(h) == place()' },
+  /* 83 */ { kind: 'assign', file, line: 687, column: 33, text: 'own := forgiven(own, name)', field: 'own' },
+  /* 84 */ { kind: 'if', file, line: 691, column: 12, text: 'Some(h) == place()' },
+  /* 85 */ { kind: 'assign', file, line: 691, column: 33, text: 'own := forgotten(own, name)', field: 'own' },
+  /* 86 */ { kind: 'assign', file, line: 694, column: 9, text: 'replica.cluster.cib.nodes[h] := departed(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 87 */ { kind: 'when', file, line: 695, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 88 */ { kind: 'assign', file, line: 696, column: 9, text: 'released := true', field: 'released' },
+  /* 89 */ { kind: 'assign', file, line: 249, column: 26, text: 'inherited := probes', field: 'inherited' },
+  /* 90 */ { kind: 'assign', file, line: 250, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
+  /* 91 */ { kind: 'assign', file, line: 257, column: 5, text: 'members := {}', field: 'members' },
+  /* 92 */ { kind: 'assign', file, line: 261, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 93 */ { kind: 'assign', file, line: 262, column: 5, text: 'members := all', field: 'members' },
+  /* 94 */ { kind: 'when', file, line: 272, column: 10, text: 'members != {}', reason: 'the ring has ended' },
+  /* 95 */ { kind: 'if', file, line: 274, column: 8, text: 'since == 0 and size(members) > 1' },
+  /* 96 */ { kind: 'assign', file, line: 274, column: 43, text: 'since := ring.seq', field: 'since' },
+  /* 97 */ { kind: 'assign', file, line: 275, column: 5, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
+  /* 98 */ { kind: 'assign', file, line: 277, column: 7, text: 'replica.cluster.cib.nodes[h] := down(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 99 */ { kind: 'assign', file, line: 279, column: 5, text: 'fenced := {}', field: 'fenced' },
+  /* 100 */ { kind: 'when', file, line: 314, column: 10, text: 'now != quorate', reason: 'it is as it was' },
+  /* 101 */ { kind: 'assign', file, line: 315, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 102 */ { kind: 'if', file, line: 316, column: 8, text: 'self in keys(reports)' },
+  /* 103 */ { kind: 'where', file, line: 321, column: 36, text: 'theirs == ring and from in members' },
+  /* 104 */ { kind: 'assign', file, line: 322, column: 9, text: 'reports[from] := report', field: 'reports' },
+  /* 105 */ { kind: 'if', file, line: 323, column: 12, text: 'from == self and report.quorate != quorate' },
+  /* 106 */ { kind: 'if', file, line: 324, column: 12, text: 'members subset keys(reports)' },
+  /* 107 */ { kind: 'where', file, line: 326, column: 28, text: 'from in keys(reports)' },
+  /* 108 */ { kind: 'assign', file, line: 326, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 109 */ { kind: 'where', file, line: 327, column: 30, text: 'from in keys(reports)' },
+  /* 110 */ { kind: 'assign', file, line: 327, column: 55, text: 'reports[from].own := after(reports[from].own, job, ending)', field: 'reports' },
+  /* 111 */ { kind: 'where', file, line: 328, column: 35, text: 'done and from in keys(reports)' },
+  /* 112 */ { kind: 'assign', file, line: 329, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
+  /* 113 */ { kind: 'if', file, line: 330, column: 12, text: 'from == self' },
+  /* 114 */ { kind: 'assign', file, line: 330, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 115 */ { kind: 'where', file, line: 392, column: 35, text: 'done' },
+  /* 116 */ { kind: 'where', file, line: 393, column: 34, text: 'done' },
+  /* 117 */ { kind: 'where', file, line: 395, column: 28, text: 'from in keys(reports)' },
+  /* 118 */ { kind: 'assign', file, line: 396, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 119 */ { kind: 'assign', file, line: 400, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
+  /* 120 */ { kind: 'if', file, line: 401, column: 12, text: 'inFlight(steps) == []' },
+  /* 121 */ { kind: 'assign', file, line: 401, column: 36, text: 'stale := true', field: 'stale' },
+  /* 122 */ { kind: 'assign', file, line: 404, column: 9, text: 'waits := false', field: 'waits' },
+  /* 123 */ { kind: 'assign', file, line: 405, column: 9, text: 'fresh := false', field: 'fresh' },
+  /* 124 */ { kind: 'when', file, line: 465, column: 10, text: 'self == min(members)', reason: 'the first member says it' },
+  /* 125 */ { kind: 'when', file, line: 471, column: 10, text: 'members != {} and self == min(members)', reason: 'the first member says it' },
+  /* 126 */ { kind: 'assign', file, line: 482, column: 9, text: 'own := forgiven(own, resource)', field: 'own' },
+  /* 127 */ { kind: 'assign', file, line: 484, column: 9, text: 'cleanups := cleanups + { resource }', field: 'cleanups' },
+  /* 128 */ { kind: 'assign', file, line: 485, column: 9, text: 'stale := true', field: 'stale' },
+  /* 129 */ { kind: 'where', file, line: 487, column: 33, text: 'node not in members' },
+  /* 130 */ { kind: 'if', file, line: 493, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 131 */ { kind: 'if', file, line: 512, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
+  /* 132 */ { kind: 'assign', file, line: 512, column: 49, text: 'stale := true', field: 'stale' },
+  /* 133 */ { kind: 'assign', file, line: 513, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
+  /* 134 */ { kind: 'if', file, line: 514, column: 8, text: 'phase == Acting' },
+  /* 135 */ { kind: 'when', file, line: 519, column: 10, text: 'phase == Acting', reason: 'only a ring that serves changes it' },
+  /* 136 */ { kind: 'assign', file, line: 523, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
+  /* 137 */ { kind: 'when', file, line: 561, column: 10, text: 'order == Retire', reason: 'it is for replication' },
+  /* 138 */ { kind: 'if', file, line: 580, column: 8, text: 'phase == Acting and underWay()' },
+  /* 139 */ { kind: 'when', file, line: 589, column: 10, text: 'id == farewell', reason: 'it is for the host' },
+  /* 140 */ { kind: 'when', file, line: 706, column: 10, text: 'job.interval == 0 or isNews(own, job, ending)', reason: 'a recurring operation finds what it did before' },
+  /* 141 */ { kind: 'assign', file, line: 707, column: 5, text: 'own := after(own, job, ending)', field: 'own' },
+  /* 142 */ { kind: 'if', file, line: 713, column: 8, text: 'done and action != "on"' },
+  /* 143 */ { kind: 'assign', file, line: 713, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {
@@ -2033,7 +2070,7 @@ const rules: Rules<ControllerConfig, ControllerState> = {
   draft: (before, write) => produce<ControllerState, Open<ControllerState>>(before, write),
 }
 
-/** spec/cluster.mu:186 */
+/** spec/cluster.mu:188 */
 export const Controller: Machine<ControllerConfig, ControllerState, {
   hears: Inherited
     | Loaded
@@ -2070,7 +2107,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster',
-  hash: '453ae2e094beb7be51254f0a0f73fa8729a80a2ff02385b18900df8b2a2807eb',
+  hash: '330f31877254cbf16b99939949870beb18d823fda0408350b8aef04a6349e533',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

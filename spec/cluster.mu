@@ -61,6 +61,7 @@ type Grant = { place: Place, standby: bool, leased: bool }
 
 /// What a member reports on a new ring. `fresh`: it has not been in a cluster since it started. `departed`: it has shut down but for
 /// its exit. `panics`: its cluster has had quorum. `since`: its first ring with others, which tells its incarnations apart.
+/// `unprobed`: what it has inherited, until that is probed.
 type Report = {
   quorate: bool,
   fresh: bool,
@@ -70,6 +71,7 @@ type Report = {
   now: int,
   own: Own,
   cleanups: set<text>,
+  unprobed: set<Job>,
   absences: map<Node, Absence>,
   seen: map<Node, int>
 }
@@ -290,6 +292,7 @@ machine Controller {
       now: cib.now,
       own: own,
       cleanups: cleanups,
+      unprobed: keys(inherited),
       absences: absences,
       seen: seen - members
     )
@@ -513,7 +516,16 @@ machine Controller {
 
   on Reconfigured(cluster, changed) {
     configure(cluster, changed)
-    if phase == Acting { go() }
+    when phase == Acting else "only a ring that serves changes it"
+    // The probes that each member starts now.
+    for n, h in cluster.hosts & keys(reports) {
+      for job in { j for j in reports[n].unprobed where j.name in changed or not isConfigured(j, cluster.cib) } {
+        reports[n].unprobed := reports[n].unprobed - { job }
+        learn(h, outdated(begun(known(h), job), { job.name }))
+      }
+    }
+    probeInherited()
+    go()
   }
 
   /// Another configuration under the present status. It may have other nodes, or have them in other places.
@@ -654,6 +666,11 @@ machine Controller {
     match step.deed {
       Runs(h, job) => {
         learn(h, begun(known(h), job))
+        for n, report in reports {
+          if report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h) {
+            reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }
+          }
+        }
         when Some(h) == place() else "another node runs it"
         own := begun(own, job)
         inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }

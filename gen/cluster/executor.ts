@@ -336,7 +336,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: 'f6be2e517bc5e16c18dbda22814152e6bed141f52e5a7aa390ae32db98042d4f',
+  hash: 'fa5f44ac2cf8749afb0e3feab3053f7d3511bcf6ad7e8e976829f5b19e15fac4',
   config: settings.fields,
   phases: [],
   state: rules.state,

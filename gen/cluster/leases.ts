@@ -382,7 +382,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: '446f7aeff5f8d3510f90bb5dac9add4246e576900b6f86ef5510f6861be03bf1',
+  hash: 'ac959d0dcfa1e665e29b3b29c74dec0f4f714858fc19f3bbf6fcfe8e557fa59b',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -5,7 +5,16 @@ import { alter, append, concat, emptyMap, keepPairs, take } from '../../src/core
 import { partialOps } from '../../src/core/partial.ts'
 import { List, type SortedMap, maker, mapOf } from '../../src/core/value.ts'
 import type { Cluster } from '../cluster.ts'
-import type { Cib, Constraint, Failures, NodeEntry, Operation, Promotion, ResourceEntry, Ticket } from '../policy/cib.ts'
+import type {
+  Cib,
+  Constraint,
+  Failures,
+  NodeEntry,
+  Operation,
+  Promotion,
+  ResourceEntry,
+  Ticket,
+} from '../policy/cib.ts'
 import type { Block, Rule, Value } from '../policy/values.ts'
 
 /** Small CIBs for the controller's models. */

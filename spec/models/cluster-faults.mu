@@ -3,7 +3,7 @@
 /// Rings are bounded where nodes restart: one that is always back before the fence device acts is fenced for ever.
 
 use promises: ActiveOnce, ChangesKept, FencedIsOff, placesOf, recovered
-use models/cluster-cibs: sized, bare, promotable, ticketed, inMaintenance, withDisabled, withStuck
+use models/cluster-cibs: sized, bare, promotable, ticketed, inMaintenance, withDisabled, withOption, withStuck
 use models/cluster-world: Controlled,
   Rooms,
   ExecutorRules,
@@ -402,6 +402,20 @@ model PairOrphan of ClusterGuarantees {
   }
   always noOrphan: 1.up and 1.idle and 1.replica.cluster.cib.resources == [] implies ActiveOnce.active == {}
   expect holds, distinct 2_028
+}
+
+/// The same while a restarted daemon waits for its peer, before it has probed anything.
+model StartupOrphan of PairOrphan {
+  nodes members: 1 of Controlled {
+    RoomPort { room: 2, quorum: 1 },
+    Controller { initial: withOption(sized(2), "stonith-enabled", false) },
+    Console { base: bare(2) }
+  }
+  nodes room: 1 of Rooms
+  world {
+    operator Command(wish in { Replace }) at { 1 } <= 1
+  }
+  expect holds
 }
 
 /// Every notification fails.

@@ -9,6 +9,7 @@ use cluster/replication: Replicator
 use models/fencer: FencerLevels
 use models/cluster: ClusterCatchesUp, ClusterPart, ClusterWatched
 use models/cluster-faults: PairChanges,
+  StartupOrphan,
   CleanupInFlight,
   PairPrimaryRestarts,
   PairOrphan,
@@ -46,7 +47,8 @@ mutant HigherIdWins of Replicator on PairChanges {
 
 /// A quorate ring raises the revision without a change, so a stale node and a blank one outrank the node that has it.
 mutant QuorumRaisesRevision of Replicator on ClusterLostDisk {
-  change `revision: revision(), served: served` to `revision: Revision(ring: if served then synced else revision().ring, epoch: 1 + revision().epoch), served: served`
+  change `revision: revision(), served: served` to `revision: Revision(
+    ring: if served then synced else revision().ring, epoch: 1 + revision().epoch), served: served`
   caught by neverReverted
 }
 
@@ -91,7 +93,8 @@ mutant ForgetsUnmanaged of Controller on PairMaintenance {
 
 /// A node that is lost in the middle of its shutdown is not fenced.
 mutant TrustsHalfShutdown of Controller on PairFaults {
-  change `absenceOf(cib.nodes[h],` to `absenceOf(if cib.nodes[h].transient != [] then down(cib.nodes[h]) else cib.nodes[h],`
+  change `absenceOf(cib.nodes[h],` to `absenceOf(
+    if cib.nodes[h].transient != [] then down(cib.nodes[h]) else cib.nodes[h],`
   caught by once
 }
 
@@ -122,7 +125,8 @@ mutant RepeatsFailedNotify of Controller on PairFailingNotify {
 
 /// The result of an action in flight erases that the parameters have changed.
 mutant ResultErasesChange of Controller on ChangeInFlight {
-  change `after(known(h), job, ending)` to `after(if job.task in { "start", "promote" } then unwatched(known(h), job) else known(h), job, ending)`
+  change `after(known(h), job, ending)` to `after(
+    if job.task in { "start", "promote" } then unwatched(known(h), job) else known(h), job, ending)`
   caught by takesEffect
 }
 
@@ -142,6 +146,13 @@ mutant ForgetsOrphans of Controller on PairOrphan {
 mutant CleanupErasesChange of Controller on CleanupInFlight {
   change `forgiven(known(h), resource)` to `forgotten(known(h), resource)`
   caught by takesEffect
+}
+
+/// Only a new ring looks for what was removed before its probe.
+mutant ForgetsStartupOrphans of Controller on StartupOrphan {
+  change `unprobed: keys(inherited), absences: absences, seen: seen - members)` to `unprobed: {},
+    absences: absences, seen: seen - members) inherited := {}`
+  caught by noOrphan
 }
 
 /// Two monitors of one resource run at once.

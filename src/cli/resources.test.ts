@@ -93,7 +93,7 @@ describe('muster resources', () => {
   })
   test('does one thing at a time', async () => {
     const both = await asking(status, '--standby', 'beta', '--online', 'alpha')
-    expect(both).toMatchObject({ status: 4, asked: [], stderr: 'muster resources: one thing at a time\n' })
+    expect(both).toMatchObject({ status: 4, asked: [], stderr: 'muster resources: give only one action\n' })
     expect(await asking(status, '--watch', '--cleanup', 'web')).toMatchObject({ status: 4, asked: [] })
   })
 })

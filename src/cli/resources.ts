@@ -27,7 +27,7 @@ export async function run(options: ResourcesOptions): Promise<number> {
   if (
     [replace, cleanup, standby, online, confirmFenced, watch || undefined].filter(one => one !== undefined).length > 1
   )
-    return fail('one thing at a time', codes.misuse)
+    return fail('give only one action', codes.misuse)
   // What is wrong with a CIB is said here, with its place, before anybody is asked.
   const cib = replace === undefined ? undefined : await loadCib(replace, [])
   if (cib) process.stderr.write(cib.findings)

@@ -205,16 +205,16 @@ export class File {
     return all.sort(order).map(path => {
       const values = [...(this.#values.get(path) ?? [])]
       const types = this.context.types ? [...(this.#types.get(path) ?? [])].filter(name => !values.includes(name)) : []
-      if (values.length === 0) return `import type { ${types.sort().join(', ')} } from '${path}'`
       const named = [...values, ...types].sort(byName).map(name => (values.includes(name) ? name : `type ${name}`))
-      return wrap(`import { ${named.join(', ')} } from '${path}'`, named, path)
+      return values.length === 0 ? importing('import type', types.sort(), path) : importing('import', named, path)
     })
   }
 }
 
-function wrap(text: string, names: readonly string[], path: string): Doc {
+function importing(keyword: string, names: readonly string[], path: string): Doc {
+  const text = `${keyword} { ${names.join(', ')} } from '${path}'`
   if (text.length <= 120) return text
-  return `import {\n${names.map(name => `  ${name},\n`).join('')}} from '${path}'`
+  return `${keyword} {\n${names.map(name => `  ${name},\n`).join('')}} from '${path}'`
 }
 
 /** Libraries first, then files, each by name. */

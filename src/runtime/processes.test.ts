@@ -233,7 +233,7 @@ describe('the command line', () => {
     const faulty = await refused('cluster', '--config', at('two.conf'), '--faults', at('faults.txt'))
     expect(faulty).toEqual([4, expect.stringContaining('faults.txt:1:9: error CF030')])
     const full = await refused('cluster', '--config', at('two.conf'), '--directory', folder)
-    expect(full).toEqual([4, expect.stringContaining('holds other things')])
+    expect(full).toEqual([4, expect.stringContaining('is neither empty nor')])
   })
   test('refuses to run one node twice, and answers status and leaves on SIGTERM', async () => {
     const conf = await confOf(1)

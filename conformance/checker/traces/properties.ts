@@ -9,6 +9,7 @@ import {
 } from '../../../src/core/machine.ts'
 import type { NodeState, Stack } from '../../../src/core/stack.ts'
 import { rec, same, type Value } from '../../../src/core/value.ts'
+import { show } from '../../../src/explore/model/difference.ts'
 import { crash } from '../../../src/lang/interpret/machine.ts'
 import type { TModel, TProgram, TProperty } from '../../../src/lang/typed.ts'
 import { compileConditions, type Run } from './conditions.ts'
@@ -235,7 +236,7 @@ class Properties {
         monitor.state = step.state
         for (const effect of step.effects)
           if (effect.kind === 'failed')
-            return failedAssertion(machine, effect.property, machine.sites[effect.site], signal, at)
+            return failedAssertion(machine, effect.property, machine.sites[effect.site], signal, at, step.state)
       } catch (error) {
         if (!(error instanceof Breach)) throw error
         return { property: machine.name, why: error.message, broken: true }
@@ -325,10 +326,15 @@ function failedAssertion(
   site: Site | undefined,
   signal: Named,
   at: NodeId,
+  state: MachineState,
 ): Failed {
+  // The first field that the assertion names is what it is about.
+  const field = site?.text.match(/\w+/g)?.find(word => machine.state.some(one => one.name === word))
+  const value =
+    field === undefined ? '' : `, with ${field} = ${show((state as unknown as Fields)[field]).slice(0, 600)}`
   return {
     property,
-    why: `the monitor ${machine.name} rejects ${signal.kind} at node ${at}${site ? ` (${site.text})` : ''}`,
+    why: `the monitor ${machine.name} rejects ${signal.kind} at node ${at}${site ? ` (${site.text})` : ''}${value}`,
     ...(site && { site }),
   }
 }

@@ -64,7 +64,11 @@ describe('a model as a TLA+ module', () => {
   const shipped = programOf(...readSpecs())
 
   test('these are not said, and no others', () => {
-    const refused = modelsIn(shipped).filter(one => !said(one, shipped))
+    const all = modelsIn(shipped).filter(one => !said(one, shipped))
+    // All of these run the scheduler.
+    const ofFaults = shipped.modules.get('models/cluster-faults')?.models ?? []
+    const refused = all.filter(one => !ofFaults.includes(one))
+    expect(all.length - refused.length).toBe(ofFaults.length)
     expect(refused.map(one => one.name).sort()).toEqual([
       ...[
         'Asks',

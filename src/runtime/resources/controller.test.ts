@@ -51,6 +51,7 @@ function stage(initial: Cluster, kept?: NodeState) {
     const blank = {
       departed: false,
       since: 1,
+      unprobed: setOf([]),
       cleanups: setOf([]),
       panics: false,
       now: 0,

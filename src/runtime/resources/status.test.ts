@@ -65,7 +65,7 @@ describe('a resource', () => {
     expect(failures(once)).toEqual([`monitor found it stopped on alpha ${time}`])
     expect(failures(ending(once, watch, 7))).toEqual([`monitor found it stopped on alpha ${time}; fail count 2`])
     const probe = job('web', 'monitor', { expected: 7 })
-    expect(failures(ending(untouched, probe, 5, 7))).toEqual([`monitor found nothing installed on alpha ${time}`])
+    expect(failures(ending(untouched, probe, 5, 7))).toEqual([`monitor failed with 5 (not installed) on alpha ${time}`])
   })
 })
 

@@ -58,6 +58,7 @@ export function resourcesStatus(node: Node, state: NodeState): ResourcesStatus |
   const heard = replicator?.offers.size ? replicator.offers : reports
   const nameOf = (id: NodeId): string => nameIn(replica.cluster, id)
   const rotations = [...(machineState(node, state, 'FenceScheduler')?.rotations ?? [])]
+  const targets = rotations.flatMap(([, { request }]) => (request.action === 'on' ? [] : [request.name]))
   const { cib } = replica.cluster
   const nodes = cib.nodes.items
   const hosts = hostsOf(cib, optionsOf(cib)).items
@@ -74,7 +75,7 @@ export function resourcesStatus(node: Node, state: NodeState): ResourcesStatus |
     settled: phase === 'Acting' && !stale && !waits && steps.size === 0,
     ring: ringName(ring),
     waitsFor: phase === 'Waiting' ? [...members].filter(id => !heard.has(id)).map(nameOf) : [],
-    nodes: hosts.map(host => ({ name: host.name, is: stateOf(host) })),
+    nodes: hosts.map(host => ({ name: host.name, is: targets.includes(host.name) ? 'unclean' : stateOf(host) })),
     resources: all.map(({ name, ...agent }) => {
       const mine = seen.filter(one => one.history.name === name)
       const promoted = mine.filter(one => isPromoted(one.history)).map(one => one.node)
@@ -93,7 +94,7 @@ export function resourcesStatus(node: Node, state: NodeState): ResourcesStatus |
     notes: [
       ...unsupportedNotes(replica.cluster),
       ...(phase === 'Waiting' && nodes.every(one => one.peer === null)
-        ? ['This node has not joined the cluster yet: it knows nothing of nodes or resources, and fences nobody']
+        ? ['This node has not joined the cluster yet: the states above are unknown, and it does no fencing']
         : notesOn(cib, hosts, waits)),
       ...rotations.flatMap(([, { failed, request }]) => (failed ? [fencingFailure(request)] : [])),
       ...[...(replicator?.conflicts ?? [])].flatMap(([id, lost]) =>

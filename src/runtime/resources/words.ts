@@ -39,7 +39,7 @@ export function degradedText({ name }: Job, { code, reason }: Ended): string {
 /** `start timed out`, `monitor found it stopped`. */
 export function failureText({ task, status, code }: Pick<Outcome, 'task' | 'status' | 'code'>): string {
   if (status === statuses.timedOut) return `${task} timed out`
-  if (code === 5) return `${task} found nothing installed`
+  if (code === 5) return `${task} failed with 5 (not installed)`
   return task === 'monitor' && code === 7 ? 'monitor found it stopped' : `${task} failed with ${code}`
 }
 
