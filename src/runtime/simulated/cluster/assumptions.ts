@@ -1,6 +1,6 @@
 import type { WriteTicket } from '../../../../gen/ticket.ts'
 import { inMaintenance, isQuorate } from './beliefs.ts'
-import { isAgentFault, isFencingFault } from './schedule.ts'
+import { isFencingFault } from './schedule.ts'
 import { reachDevices } from './setup.ts'
 import { faultOn, type Machine, runs, type Site, type World } from './world.ts'
 
@@ -73,7 +73,7 @@ export function watchAssumptions(world: World): Assumptions {
           .join()
         for (const machine of site.machines) {
           const record = recordOf(machine)
-          if (!canRenew(site)) record.troubleAt = now()
+          if (leaseEnds.get(site) && !canRenew(site)) record.troubleAt = now()
           if (links !== record.links || !canBeCleared(world, machine)) record.hinderedAt = now()
           if (now() - record.hinderedAt >= needed) record.hadTimeAt = now()
           record.links = links
@@ -114,6 +114,6 @@ function canBeCleared(world: World, machine: Machine): boolean {
   if (!runs(machine, 'node')) return fenceable
   const stopsInTime =
     !machines.some(one => [...one.agents].some(agent => booth?.dependents.has(agent.hinders ?? ''))) &&
-    !faults.some(one => isAgentFault(one) && (one.subject === undefined || booth?.dependents.has(one.subject)))
+    !faults.some(one => one.kind === 'agent-fails' && (one.subject === undefined || booth?.dependents.has(one.subject)))
   return booth?.lossPolicy === 'fence' ? fenceable : stopsInTime
 }

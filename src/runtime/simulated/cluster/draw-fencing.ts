@@ -33,9 +33,9 @@ export function drawFencing(r: Random, names: readonly string[]): DrawnFencing {
   if (r.chance(0.15))
     add('disabled', listed, { supplies: [] }, [pairs('meta_attributes', 'disabled', { 'target-role': 'Stopped' })])
   if (r.chance(0.2)) {
-    // It has no host list, and switches this node whichever it is asked for.
+    // It has no host list, and switches this node whichever it is asked for. Its parameters or only `list` reveal that.
     const port = r.pick(names)
-    add('fixed-port', { port }, { plugs: plugged([port]) })
+    add('fixed-port', port === names[0] ? { port } : {}, { plugs: plugged([port]) })
   }
   r.pick<() => void>([
     () => add('host-list', { pcmk_host_list: names.map(name => r.pick([name, name.toUpperCase()])).join(',') }),

@@ -14,7 +14,8 @@ export function fenceAgent(world: World, machine: Machine, { file, input = '' }:
   const told = new Map([...input.matchAll(/^(.*?)=(.*)$/gm)].map(([, name, value]) => [name, value]))
   const action = told.get('action') ?? ''
   const wired = site.switches.get(told.get('ip') ?? '')
-  const name = wired ? wired.plugs.get(told.get('port') ?? '') : told.get('nodename')
+  const [plug = ''] = wired?.plugs.size === 1 ? wired.plugs.keys() : [told.get('port')]
+  const name = wired ? wired.plugs.get(plug) : told.get('nodename')
   const target = site.machines.find(one => one.name === name)
 
   function* steps(): Steps {
