@@ -52,7 +52,24 @@ export function drawSchedule(r: Random, setup: Setup, facts: readonly CibFacts[]
     const when = r.chance(triggered) && { when: r.pick(Object.keys(triggers) as Trigger[]) }
     faults.push(...drawn.map(one => ({ ...one, ...when })))
   }
+  for (const fault of [...faults])
+    faults.push(...drawCompanions(r, fault, targets.find(one => one.names.includes(fault.on[0] ?? '')) ?? main))
   return faults.sort((a, b) => a.at - b.at)
+}
+
+/** What tends to come along: maintenance is for restarting a daemon, a change gets corrected, and a site is cut off while it is busy. */
+function drawCompanions(r: Random, fault: Fault, { sites, names, facts }: Targets): Fault[] {
+  const { at, kind, on, ms = 0 } = fault
+  if (facts.primitives.size === 0 || r.chance(0.5)) return []
+  const subject = r.pick([...facts.primitives.keys()])
+  const change: Fault = { at, kind: 'replace', on: names.slice(0, 1), subject, action: 'reconfigure', ms: 0 }
+  if (kind === 'maintenance') {
+    const restart: Fault = { at: at + 500, kind: 'sigterm', unit: 'node', on, ms: r.between(500, ms) }
+    return r.chance(0.5) ? [restart] : [restart, { ...change, at: at + 1000, action: r.pick(edits) }]
+  }
+  if (kind === 'replace' && r.chance(0.4)) return [{ ...change, at: at + r.between(0, 1000) }]
+  if (kind === 'partition' && sites.length > 1) return [{ ...change, at: at + r.between(0, 5000) }]
+  return []
 }
 
 /** Conditions for the whole run. A slow step widens the window in which the other faults can hit it. */
