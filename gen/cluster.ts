@@ -1644,10 +1644,7 @@ function go(x: ControllerWork): void {
     }),
   )
   advance(x)
-  if (x.asked(
-    55,
-    !underWay(x) && (state.partial || size(state.steps) === 0 && state.vacant.values.some(done2 => !done2)),
-  )) {
+  if (x.asked(55, !underWay(x) && (state.partial || idle(x) && state.vacant.values.some(done2 => !done2)))) {
     state.stale = x.wrote(56, true)
     advance(x)
   }
@@ -1934,7 +1931,7 @@ const sites: readonly Site[] = [
   /* 52 */ { kind: 'when', file, line: 571, column: 14, text: 'node == self', reason: 'another node shuts down' },
   /* 53 */ { kind: 'assign', file, line: 572, column: 9, text: 'own := marked(own, "shutdown", Some(flag(true)))', field: 'own' },
   /* 54 */ { kind: 'assign', file, line: 597, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
-  /* 55 */ { kind: 'if', file, line: 600, column: 8, text: 'not underWay() and (partial or steps == {} and exists _, done in vacant: not done)' },
+  /* 55 */ { kind: 'if', file, line: 600, column: 8, text: 'not underWay() and (partial or idle() and exists _, done in vacant: not done)' },
   /* 56 */ { kind: 'assign', file, line: 601, column: 7, text: 'stale := true', field: 'stale' },
   /* 57 */ { kind: 'when', file, line: 611, column: 10, text: 'not waits', reason: 'nodes may still come' },
   /* 58 */ { kind: 'if', file, line: 612, column: 8, text: 'stale and (not underWay() or overdue(replica.cluster.cib))' },
@@ -2107,7 +2104,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster',
-  hash: '330f31877254cbf16b99939949870beb18d823fda0408350b8aef04a6349e533',
+  hash: '38c7b853a0fa68800ef1da22ec399f92812617c78bfda3df724376eade1b2f8c',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

@@ -597,7 +597,7 @@ machine Controller {
     replica.place.index := replica.place.index + 1
     advance()
     // Only the scheduler can tell what is left of a partial transition, and whether a ticket is vacant.
-    if not underWay() and (partial or steps == {} and exists _, done in vacant: not done) {
+    if not underWay() and (partial or idle() and exists _, done in vacant: not done) {
       stale := true
       advance()
     }

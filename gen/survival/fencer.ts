@@ -13,7 +13,7 @@ const { itemAt, min, sum } = partialOps(file)
 
 /**
  * A device as it acts on one node. `hosts` may use it; one that is not `real` reports success and does nothing. It waits for
- * `delay` ms, and with `random` for some time more. (spec/survival/fencer.mu:8)
+ * `delay` ms, and with `random` for some time more. (spec/survival/fencer.mu:7)
  */
 export type Device = Rec & {
   readonly name: string
@@ -26,7 +26,7 @@ export type Device = Rec & {
 /**
  * For each node its levels, in the order in which they are tried; all devices of a level have to succeed. Without a topology
  * each device is a level. With `watchdog` a node that nobody hears resets itself; with `priorities` the busier node is spared longer.
- * (spec/survival/fencer.mu:12)
+ * (spec/survival/fencer.mu:11)
  */
 export type Fencer = Rec & {
   readonly levels: List<List<List<Device>>>
@@ -58,24 +58,24 @@ export const FencerShape: RecordShape = {
   ],
 }
 
-/** The first level that succeeds. (spec/survival/fencer.mu:15) */
+/** The first level that succeeds. (spec/survival/fencer.mu:14) */
 export function levelFor(fencer: Fencer, at2: Situation, target: number): List<Device> | null {
   const up = members(at2.cib)
   return first(
     new List<List<Device>>(
-      itemAt(fencer.levels, target, '18:25').items.filter(
+      itemAt(fencer.levels, target, '17:25').items.filter(
         level => level.items.every(d => !has(at2.silent, d.name) && meets(d.hosts, up))
       ),
     ),
   )
 }
 
-/** Whether the cluster is told that the node was fenced. (spec/survival/fencer.mu:23) */
+/** Whether the cluster is told that the node was fenced. (spec/survival/fencer.mu:22) */
 export function confirms(fencer: Fencer, at2: Situation, target: number): boolean {
   return fencer.watchdog || levelFor(fencer, at2, target) !== null
 }
 
-/** Whether that is true. (spec/survival/fencer.mu:26) */
+/** Whether that is true. (spec/survival/fencer.mu:25) */
 export function kills(fencer: Fencer, at2: Situation, target: number): boolean {
   const level = levelFor(fencer, at2, target)
   if (level !== null) return level.items.some(d => d.real)
@@ -84,16 +84,16 @@ export function kills(fencer: Fencer, at2: Situation, target: number): boolean {
 
 /**
  * Whether two nodes that fence each other, each in its own situation, may both succeed.
- * (spec/survival/fencer.mu:32)
+ * (spec/survival/fencer.mu:31)
  */
 export function races(fencer: Fencer, one: Situation, other: Situation): boolean {
   if (size(members(one.cib)) !== 1 || size(members(other.cib)) !== 1 || fencer.priorities) {
     return false
   }
-  const there = levelFor(fencer, one, min(members(other.cib), '36:37')) ?? List.of<Device>()
-  const back = levelFor(fencer, other, min(members(one.cib), '37:38')) ?? List.of<Device>()
+  const there = levelFor(fencer, one, min(members(other.cib), '35:37')) ?? List.of<Device>()
+  const back = levelFor(fencer, other, min(members(one.cib), '36:38')) ?? List.of<Device>()
   return there.items.some(d => d.real) &&
     back.items.some(d2 => d2.real) &&
     !concat(there, back).items.some(d3 => d3.random) &&
-    sum(there.items.map(d4 => d4.delay), '42:11') === sum(back.items.map(d5 => d5.delay), '42:44')
+    sum(there.items.map(d4 => d4.delay), '41:11') === sum(back.items.map(d5 => d5.delay), '41:44')
 }

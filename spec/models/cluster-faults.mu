@@ -205,7 +205,7 @@ model SingleNode of ClusterGuarantees {
     faults <= 3
   }
   always eventually recovers: recovered(ActiveOnce.active, { web: 1 }, forall n in members: not n.up or n.idle)
-  expect holds, distinct 13_207
+  expect holds, distinct 13_222
 }
 
 /// Any two of: a killed daemon, a power loss, a split, a failing operation, a shutdown.
@@ -228,7 +228,7 @@ model PairFaults of ClusterGuarantees {
   }
   always eventually recovers: recovered(ActiveOnce.active, { web: 1 }, forall n in members: not n.up or n.idle)
   within rings: forall o in room: o.highest <= 5
-  expect holds, distinct 67_072
+  expect holds, distinct 67_081
 }
 
 /// All daemons are killed while the resource runs on, and return in any order.
@@ -302,7 +302,7 @@ model PairRejoins of ClusterGuarantees {
         and b.replica.cluster.cib.nodes[b.replica.cluster.hosts[a.id]].peer != None
         and b.served
         and not b.released
-  expect holds, distinct 12_219
+  expect holds, distinct 12_223
 }
 
 // ---------------------------------------------------------------- fencing and agents
@@ -415,7 +415,7 @@ model StartupOrphan of PairOrphan {
   world {
     operator Command(wish in { Replace }) at { 1 } <= 1
   }
-  expect holds
+  expect holds, distinct 244
 }
 
 /// Every notification fails.
@@ -525,5 +525,5 @@ model PairRevokes of ClusterGuarantees {
   within inTurn: size(2.pending) <= 1 and 2.wishes == take([Grant, Revoke], size(2.wishes)) and 3.highest <= 5
   always vacantMeansStopped: get(2.vacant, "shop") == Some(true) implies ActiveOnce.active == {}
   sometimes vacant: get(2.vacant, "shop") == Some(true) and 1 in FencedIsOff.off
-  expect holds, distinct 42_259
+  expect holds, distinct 42_338
 }

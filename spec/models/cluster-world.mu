@@ -4,7 +4,7 @@
 use types: Ring, SyncDone, Regular
 use votequorum: QuorumChanged
 use promises: Role, Activated, Deactivated, PoweredOff, PoweredOn, QuorumsIntersect
-use cluster/outcomes: Job, Ending, sameResource
+use cluster/outcomes: Job, Ending
 use cluster: Cluster,
   Controller,
   CibWord,

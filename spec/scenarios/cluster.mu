@@ -1,6 +1,5 @@
 /// The main stories of a cluster that runs a resource.
 
-use models/cluster-world: Wish
 use models/cluster: ClusterCrash, ClusterPart, ClusterOrders
 
 scenario "a node dies, and its resource moves" on ClusterCrash {

@@ -1,6 +1,5 @@
 /// Whether a node can be fenced, by which devices, and who is first when two nodes fence each other.
 
-use policy/state: Work
 use survival/situation: Situation, members
 
 /// A device as it acts on one node. `hosts` may use it; one that is not `real` reports success and does nothing. It waits for

@@ -14,6 +14,7 @@ export default function build(): void {
   if (!mapped && newest('src', 'gen', 'conformance', 'spec', 'package-lock.json', 'tsconfig.json') < builtAt()) return
   run('node_modules/.bin/nearleyc', 'src/lang/grammar.ne', '-o', 'src/lang/grammar.gen.ts')
   run('node_modules/.bin/tsc', '-p', 'tsconfig.json', '--noCheck', ...(mapped ? ['--inlineSourceMap'] : []))
+  run(process.execPath, 'dist/src/testing/prune-dist.js')
   run(process.execPath, 'dist/src/specs/keep-trees.js')
 }
 

@@ -27,6 +27,9 @@ export function ofWorld({ model, activity }: Analysed): Diagnostic[] {
   return found
 }
 
+/** Signals that monitors get from `muster conform` alone. */
+const fromTraces = ['RecordedAt', 'StateLost']
+
 /** Handlers that no model and no scenario comes to. One model may well leave a part of a machine alone. */
 export function deadHandlers(all: readonly Analysed[]): Diagnostic[] {
   const uses = all.flatMap(one => machinesIn(one.model).map(machine => ({ ...one, machine })))
@@ -36,6 +39,7 @@ export function deadHandlers(all: readonly Analysed[]): Diagnostic[] {
     const live = machine.handlers.filter(handler => own.some(one => one.activity.handlers.has(handler)))
     const beside = own.some(one => one.model.module === machine.module)
     return machine.handlers
+      .filter(handler => machine.kind !== 'monitor' || !fromTraces.includes(handler.shape?.name ?? ''))
       .filter(handler => !live.includes(handler) && (beside || isMissed(machine, handler, live)))
       .map(handler =>
         dead(
@@ -48,11 +52,11 @@ export function deadHandlers(all: readonly Analysed[]): Diagnostic[] {
 }
 
 /**
- * A machine whose models lie elsewhere may take signals that only its host gives. Such a handler is missed if it alone
+ * A machine or monitor whose models lie elsewhere may take signals that only its host gives. Such a handler is missed if it alone
  * sends some message or enters some phase.
  */
-function isMissed({ kind, name }: TMachine, { input, body }: THandler, live: readonly THandler[]): boolean {
-  if (kind === 'monitor' || input !== 'signal' || live.length === 0) return true
+function isMissed({ name }: TMachine, { input, body }: THandler, live: readonly THandler[]): boolean {
+  if (input !== 'signal' || live.length === 0) return true
   return [...factsOf(name, body)].some(
     fact => /^(message|phase) /.test(fact) && !live.some(one => factsOf(name, one.body).has(fact)),
   )
