@@ -143,7 +143,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster-nodes',
-  hash: 'e396600ce7f202a1a23e5a1ca577b25b064ae01a1b4f99963397f5cbd9633192',
+  hash: '446cb9c06b0c7011fb05fb2a681ea510099c904949a11cab2835aaab79bdff21',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -2104,7 +2104,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster',
-  hash: '38c7b853a0fa68800ef1da22ec399f92812617c78bfda3df724376eade1b2f8c',
+  hash: 'f4bbdfbc2bb6b940908e3f1e1fe65fa71a1ba3976c8ae432bda3400e8d311ba1',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

@@ -336,7 +336,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: 'fa5f44ac2cf8749afb0e3feab3053f7d3511bcf6ad7e8e976829f5b19e15fac4',
+  hash: '3333ffff7407bf04ff655ae72146a98c75d40e5b42a3ab796d077c08eff133f0',
   config: settings.fields,
   phases: [],
   state: rules.state,

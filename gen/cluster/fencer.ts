@@ -557,7 +557,7 @@ export const Fencer: Machine<FencerConfig, FencerState, {
   kind: 'machine',
   name: 'Fencer',
   module: 'cluster/fencer',
-  hash: 'e5b4621fc805727761fd9e3a758ba5669a0c9353ed8bbfb442e0a0a073f9d45b',
+  hash: '960c876fba09598a6d18d20d6cd7024bd9cb9b5b8dbc4430c84b4cc41ca69097',
   config: settings.fields,
   phases: [],
   state: rules.state,

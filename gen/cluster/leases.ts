@@ -382,7 +382,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: 'ac959d0dcfa1e665e29b3b29c74dec0f4f714858fc19f3bbf6fcfe8e557fa59b',
+  hash: '251636f6f53bce0fc8702075063817656cc80f5ec02e02ecd945c0b591a753a3',
   config: settings.fields,
   phases: [],
   state: rules.state,

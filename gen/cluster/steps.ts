@@ -9,6 +9,7 @@ import {
   given,
   has,
   indices,
+  keepKeys,
   keysOf,
   mapValues,
   meets,
@@ -280,22 +281,34 @@ export function promotingAfterProbes(steps: SortedMap<number, Step>): SortedMap<
       s.deed,
       it =>
         it.kind === 'Runs' && it.job.task === 'promote'
-          ? alter(s, { after: union(s.after, probesOf(steps, it.job.name)) })
+          ? alter(s, {
+              after: union(
+                s.after,
+                setOf<number>(
+                  pairs(steps).filter(([p, other]) => probed(other) === it.job.name).map(([p, other]) => p),
+                ),
+              ),
+            })
           : s,
     ),
   )
 }
 
-/** spec/cluster/steps.mu:110 */
-export function probesOf(steps: SortedMap<number, Step>, name2: string): SortedSet<number> {
-  return setOf<number>(
-    pairs(steps).filter(
-      ([id, s]) => given(s.deed, it => it.kind === 'Runs' ? it.job.name === name2 && isProbe(it.job) : false)
-    ).map(([id, s]) => id),
-  )
+/** spec/cluster/steps.mu:111 */
+export function probed(step: Step): string | null {
+  const it = step.deed
+  if (it.kind === 'Runs') {
+    const { job } = it
+    if (isProbe(job)) {
+      return job.name
+    }
+  }
+  {
+    return null
+  }
 }
 
-/** By host, the action of the fencing that has begun. (spec/cluster/steps.mu:120) */
+/** By host, the action of the fencing that has begun. (spec/cluster/steps.mu:117) */
 export function fencingIn(steps: SortedMap<number, Step>): SortedMap<number, string> {
   let actions: SortedMap<number, string> = emptyMap<number, string>()
   for (const step of steps.values) {
@@ -318,10 +331,32 @@ export function fencingIn(steps: SortedMap<number, Step>): SortedMap<number, str
 }
 
 /**
- * A node leaves only when it has done its probes: they may find something to stop.
- * (spec/cluster/steps.mu:132)
+ * A graph can have a cycle: a node is unfenced after a stop, which waits for a probe, which waits for the unfencing. If nothing else
+ * can happen, unfencing goes first, or else the probes. Neither activates anything.
+ * (spec/cluster/steps.mu:130)
  */
 export function ready(steps: SortedMap<number, Step>): List<number> {
+  const next = unblocked(steps)
+  if (size(next) !== 0 || steps.values.some(s => s.begun)) {
+    return next
+  }
+  const unfencing = new List<number>(
+    pairs(steps).filter(
+      ([id, s2]) => given(s2.deed, it => it.kind === 'Fences' && it.action === 'on') &&
+        !keepKeys(steps, s2.after).values.some(other => other.deed.kind === 'Fences')
+    ).map(([id, s2]) => id),
+  )
+  if (size(unfencing) !== 0) {
+    return unfencing
+  }
+  return new List<number>(pairs(steps).filter(([id2, s3]) => probed(s3) !== null).map(([id2, s3]) => id2))
+}
+
+/**
+ * A node leaves only when it has done its probes: they may find something to stop.
+ * (spec/cluster/steps.mu:143)
+ */
+export function unblocked(steps: SortedMap<number, Step>): List<number> {
   return new List<number>(
     pairs(steps).filter(
       ([id, s]) => !s.begun &&
@@ -339,7 +374,7 @@ export function ready(steps: SortedMap<number, Step>): List<number> {
 
 /**
  * Nodes cannot hand each other a resource that runs: it is stopped, and started elsewhere.
- * (spec/cluster/steps.mu:144)
+ * (spec/cluster/steps.mu:155)
  */
 export function withoutMigration(given2: Cib): Cib {
   return alter(given2, {
@@ -350,12 +385,12 @@ export function withoutMigration(given2: Cib): Cib {
   })
 }
 
-/** spec/cluster/steps.mu:150 */
+/** spec/cluster/steps.mu:161 */
 export function stopping(b: Block): Block {
   return alter(b, { values: dropKeys(b.values, setOf<string>(['allow-migrate'])) })
 }
 
-/** spec/cluster/steps.mu:152 */
+/** spec/cluster/steps.mu:163 */
 export function deedOf(work: Work_, action: Action): Deed {
   if (action.pseudo) {
     return Passes$({ kind: 'Passes' })
@@ -370,19 +405,19 @@ export function deedOf(work: Work_, action: Action): Deed {
   if (task === 'ClearFailures') return Forgives$({
     kind: 'Forgives',
     host: h,
-    name: itemAt(work.resources, r, '163:50').name,
+    name: itemAt(work.resources, r, '174:50').name,
   })
-  if (task === 'Delete') return Forgets$({ kind: 'Forgets', host: h, name: itemAt(work.resources, r, '164:42').name })
+  if (task === 'Delete') return Forgets$({ kind: 'Forgets', host: h, name: itemAt(work.resources, r, '175:42').name })
   if (task === 'ClearHistory') return Forgets$({
     kind: 'Forgets',
     host: h,
-    name: itemAt(work.resources, r, '165:48').name,
+    name: itemAt(work.resources, r, '176:48').name,
   })
   if (task === 'Cancel') return Ends$({ kind: 'Ends', host: h, job: jobOf(work, r, 'monitor', action.key) })
   return Runs$({ kind: 'Runs', host: h, job: jobOf(work, r, called(task), action.key) })
 }
 
-/** As agents call it. (spec/cluster/steps.mu:174) */
+/** As agents call it. (spec/cluster/steps.mu:185) */
 export function called(task: Task): string {
   if (task === 'Start') return 'start'
   if (task === 'Stop') return 'stop'
@@ -395,10 +430,10 @@ export function called(task: Task): string {
   return 'monitor'
 }
 
-/** spec/cluster/steps.mu:188 */
+/** spec/cluster/steps.mu:199 */
 export function jobOf(work: Work_, r: number, task: string, key: Key): Job {
-  const resource = itemAt(work.resources, r, '189:18')
-  const entry = itemAt(work.cib.resources, resource.entry, '190:15')
+  const resource = itemAt(work.resources, r, '200:18')
+  const entry = itemAt(work.cib.resources, resource.entry, '201:15')
   const asked = time(valuesOf_(work, r, task, key.interval), 'timeout', patience)
   return Job$({
     name: resource.name,
@@ -414,7 +449,7 @@ export function jobOf(work: Work_, r: number, task: string, key: Key): Job {
   })
 }
 
-/** The exit code of a monitor when all is well: of a probe that nothing runs. (spec/cluster/steps.mu:207) */
+/** The exit code of a monitor when all is well: of a probe that nothing runs. (spec/cluster/steps.mu:218) */
 export function watched(resource: Resource, interval: number): number {
   if (interval === 0) {
     return 7

@@ -102,18 +102,15 @@ fn inFlight(steps: map<int, Step>): list<Step> = [s for _, s in steps where s.be
 /// promoted, on a node whose daemon has restarted.
 fn promotingAfterProbes(steps: map<int, Step>): map<int, Step> = {
   id: match s.deed {
-    Runs(_, job) where job.task == "promote" => s with { after: s.after + probesOf(steps, job.name) }
+    Runs(_, job) where job.task
+      == "promote" => s with { after: s.after + { p for p, other in steps where probed(other) == Some(job.name) } }
     _ => s
   }
   for id, s in steps
 }
-fn probesOf(steps: map<int, Step>, name: text): set<int> = {
-  id
-  for id, s in steps
-  where match s.deed {
-    Runs(_, job) => job.name == name and isProbe(job)
-    _ => false
-  }
+fn probed(step: Step): text? = match step.deed {
+  Runs(_, job) where isProbe(job) => Some(job.name)
+  _ => None
 }
 
 /// By host, the action of the fencing that has begun.
@@ -128,8 +125,22 @@ fn fencingIn(steps: map<int, Step>): map<int, text> {
   return actions
 }
 
+/// A graph can have a cycle: a node is unfenced after a stop, which waits for a probe, which waits for the unfencing. If nothing else
+/// can happen, unfencing goes first, or else the probes. Neither activates anything.
+fn ready(steps: map<int, Step>): list<int> {
+  let next = unblocked(steps)
+  if next != [] or exists _, s in steps: s.begun { return next }
+  let unfencing = [
+    id
+    for id, s in steps
+    where s.deed is Fences(_, "on") and no _, other in steps & s.after: other.deed is Fences(_, _)
+  ]
+  if unfencing != [] { return unfencing }
+  return [id for id, s in steps where probed(s) != None]
+}
+
 /// A node leaves only when it has done its probes: they may find something to stop.
-fn ready(steps: map<int, Step>): list<int> = [
+fn unblocked(steps: map<int, Step>): list<int> = [
   id
   for id, s in steps
   where not s.begun

@@ -9,7 +9,7 @@ if (!program) throw new Error('the specs have errors: muster check says which')
 const machineOf = await linkMachines(program)
 
 /** Enough to see that models are judged by what they say. `.ci/run` judges all of them: `muster check --expect`. */
-const largest = 500
+const largest = 200
 const models = [...modelsOf(program).values()].filter(
   ({ expect, world }) =>
     expect.verdict !== undefined && (expect.distinct ?? largest + 1) <= largest && world.faults.abandoned === 0,

@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest'
-import { stepsOf } from '../../../gen/cluster/steps.ts'
+import { ready, type Step, stepsOf } from '../../../gen/cluster/steps.ts'
+import { mapOf, rec, setOf } from '../../core/value.ts'
 import { decided, dummy, runs } from '../../policy/testing/small-cib.ts'
+import { job } from './testing/cib.ts'
 
 test('what may migrate live is stopped and started elsewhere: nodes cannot hand it to each other', () => {
   const { input } = decided({
@@ -14,4 +16,20 @@ test('what may migrate live is stopped and started elsewhere: nodes cannot hand 
   const tasks = [...stepsOf(input.cib)].flatMap(([, { deed }]) => (deed.kind === 'Runs' ? [deed.job.task] : []))
   expect(tasks.filter(task => task !== 'monitor')).toEqual(expect.arrayContaining(['stop', 'start']))
   expect(tasks).not.toContain('migrate_to')
+})
+
+test('a cycle of unfencing, stop and probe begins with the unfencing', () => {
+  const deeds = [
+    { kind: 'Runs', job: job('web', 'stop') },
+    { kind: 'Runs', job: job('address', 'monitor') },
+    { kind: 'Fences', action: 'on' },
+  ]
+  const steps = deeds.map(
+    (deed, id) =>
+      [
+        id,
+        rec({ deed: rec({ ...deed, host: 0 }), action: id, after: setOf([(id + 1) % 3]), begun: false }) as Step,
+      ] as const,
+  )
+  expect(ready(mapOf(steps)).items).toEqual([2])
 })
