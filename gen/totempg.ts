@@ -274,12 +274,12 @@ function onDelivered(x: TotempgWork, { of: of2 }: Delivered): void {
   }
 }
 
-/** spec/totempg.mu:147 */
+/** spec/totempg.mu:148 */
 function onMoved(x: TotempgWork, { ring, members }: Moved): void {
   x.emit(Transitional$({ kind: 'Transitional', ring, members }))
 }
 
-/** Behind the last message of the old ring. (spec/totempg.mu:149) */
+/** Behind the last message of the old ring. (spec/totempg.mu:150) */
 function onInstalled(x: TotempgWork, { ring: installed, members }: Installed): void {
   const { state } = x
   state.last = x.wrote(14, null)
@@ -289,7 +289,7 @@ function onInstalled(x: TotempgWork, { ring: installed, members }: Installed): v
   x.emit(Regular$({ kind: 'Regular', ring: installed, members }))
 }
 
-/** spec/totempg.mu:156 */
+/** spec/totempg.mu:157 */
 function onSyncDone(x: TotempgWork): void {
   const { state } = x
   state.synchronising = x.wrote(18, false)
@@ -362,7 +362,7 @@ function sendBytes(x: TotempgWork, message: Bytes): void {
 function assemble(x: TotempgWork, peer: NodeId, pieces: List<Bytes>, goesOn: number, continues: number): void {
   const { state } = x
   const known = get(state.synchronising ? state.openThen : state.open, peer)
-  const before2 = known ?? begun(0, false)
+  const before2 = continues === 0 ? begun(0, false) : known ?? begun(0, false)
   let after: Assembly = before2
   if (x.asked(5, before2.skipping)) {
     after = begun(0, goesOn > 1)
@@ -372,15 +372,15 @@ function assemble(x: TotempgWork, peer: NodeId, pieces: List<Bytes>, goesOn: num
     const whole = goesOn === 0 ? pieces : take(pieces, size(pieces) - 1)
     for (const i of indices(whole).items) {
       const message: Bytes = i === 0
-        ? joined(append(before2.parts, itemAt(whole, 0, '136:66')))
-        : itemAt(whole, i, '136:82')
+        ? joined(append(before2.parts, itemAt(whole, 0, '137:66')))
+        : itemAt(whole, i, '137:82')
       for (const payload of decoded(message).items) {
         x.emit(Deliver$({ kind: 'Deliver', payload, from: peer }))
       }
     }
     const rest = goesOn === 0 ? List.of<Bytes>() : drop(pieces, size(pieces) - 1)
     const held = size(whole) === 0 ? before2 : begun(0, false)
-    const bytes = int(held.bytes + sum(rest.items.map(one => sizeOf(one)), '141:32'), '141:19')
+    const bytes = int(held.bytes + sum(rest.items.map(one => sizeOf(one)), '142:32'), '142:19')
     after = bytes > largest
       ? begun(0, true)
       : Assembly$({ parts: concat(held.parts, rest), bytes, next: goesOn, skipping: false })
@@ -410,21 +410,21 @@ const sites: readonly Site[] = [
   /* 2 */ { kind: 'while', file, line: 91, column: 15, text: 'at + most < size' },
   /* 3 */ { kind: 'assign', file, line: 92, column: 11, text: 'fragment := if fragment == 255 then 1 else fragment + 1', field: 'fragment' },
   /* 4 */ { kind: 'assign', file, line: 99, column: 9, text: 'last := Some(end)', field: 'last' },
-  /* 5 */ { kind: 'if', file, line: 129, column: 8, text: 'before.skipping' },
-  /* 6 */ { kind: 'if', file, line: 131, column: 15, text: 'continues != before.next' },
-  /* 7 */ { kind: 'if', file, line: 144, column: 8, text: 'synchronising' },
-  /* 8 */ { kind: 'assign', file, line: 144, column: 24, text: 'openThen[peer] := after', field: 'openThen' },
-  /* 9 */ { kind: 'assign', file, line: 144, column: 57, text: 'open[peer] := after', field: 'open' },
+  /* 5 */ { kind: 'if', file, line: 130, column: 8, text: 'before.skipping' },
+  /* 6 */ { kind: 'if', file, line: 132, column: 15, text: 'continues != before.next' },
+  /* 7 */ { kind: 'if', file, line: 145, column: 8, text: 'synchronising' },
+  /* 8 */ { kind: 'assign', file, line: 145, column: 24, text: 'openThen[peer] := after', field: 'openThen' },
+  /* 9 */ { kind: 'assign', file, line: 145, column: 57, text: 'open[peer] := after', field: 'open' },
   /* 10 */ { kind: 'if', file, line: 71, column: 8, text: 'config.wire' },
   /* 11 */ { kind: 'when', file, line: 106, column: 10, text: 'config.wire', reason: 'nothing is packed' },
   /* 12 */ { kind: 'where', file, line: 108, column: 24, text: 'of.body == body(open)' },
   /* 13 */ { kind: 'assign', file, line: 108, column: 49, text: 'last := None', field: 'last' },
-  /* 14 */ { kind: 'assign', file, line: 150, column: 5, text: 'last := None', field: 'last' },
-  /* 15 */ { kind: 'assign', file, line: 151, column: 5, text: 'synchronising := true', field: 'synchronising' },
-  /* 16 */ { kind: 'assign', file, line: 152, column: 5, text: 'open := open & members', field: 'open' },
-  /* 17 */ { kind: 'assign', file, line: 153, column: 5, text: 'openThen := {}', field: 'openThen' },
-  /* 18 */ { kind: 'assign', file, line: 157, column: 5, text: 'synchronising := false', field: 'synchronising' },
-  /* 19 */ { kind: 'assign', file, line: 158, column: 5, text: 'last := None', field: 'last' },
+  /* 14 */ { kind: 'assign', file, line: 151, column: 5, text: 'last := None', field: 'last' },
+  /* 15 */ { kind: 'assign', file, line: 152, column: 5, text: 'synchronising := true', field: 'synchronising' },
+  /* 16 */ { kind: 'assign', file, line: 153, column: 5, text: 'open := open & members', field: 'open' },
+  /* 17 */ { kind: 'assign', file, line: 154, column: 5, text: 'openThen := {}', field: 'openThen' },
+  /* 18 */ { kind: 'assign', file, line: 158, column: 5, text: 'synchronising := false', field: 'synchronising' },
+  /* 19 */ { kind: 'assign', file, line: 159, column: 5, text: 'last := None', field: 'last' },
 ]
 
 const rules: Rules<TotempgConfig, TotempgState> = {
@@ -449,7 +449,7 @@ export const Totempg: Machine<TotempgConfig, TotempgState, {
   kind: 'machine',
   name: 'Totempg',
   module: 'totempg',
-  hash: '7d4ad3b3e746c7f87a78add2d2a994dcb719a41918001af272e1a58ac8d07a7f',
+  hash: '04fd57bfbaa191ef8355f4548ec9438ea17d4d0d4b5bb3c01b9396df53676d45',
   config: settings.fields,
   phases: [],
   state: rules.state,

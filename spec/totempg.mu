@@ -124,7 +124,8 @@ machine Totempg {
   /// all that comes with it, up to the end of the packet in which no message goes on.
   routine assemble(peer: Node, pieces: list<Bytes>, goesOn: int, continues: int) {
     let known = get(if synchronising then openThen else open, peer)
-    let before = known ?? begun(0, false)
+    // A sender that restarted in the middle of a message may be a member of both rings, and never sends the rest.
+    let before = if continues == 0 then begun(0, false) else known ?? begun(0, false)
     var after = before
     if before.skipping {
       after := begun(0, goesOn > 1)

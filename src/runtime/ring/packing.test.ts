@@ -113,6 +113,15 @@ describe('packing', () => {
       { numRuns: 150 },
     )
   })
+  test('a sender that restarts in the middle of a message loses none of its new ones', () => {
+    const hear = totempg(2, 1500)
+    const heard = [3_000, 10].flatMap(size => {
+      hear(rec({ kind: 'Installed', ring, members: setOf([1, 2]) }))
+      hear(rec({ kind: 'SyncDone' }))
+      return hear(rec({ kind: 'Delivered', of: said(packets([[size, 0]], 1500)[0] as Any) }))
+    })
+    expect(heard.map(signal => signal.payload as Rec)).toEqual([mcast(0, 10)])
+  })
   test('a message whose beginning is missing is thrown away, and nothing after it', () => {
     const made = packets(
       [
