@@ -6,18 +6,20 @@ import { simulateClusters } from '../runtime/simulated/cluster/simulate.ts'
 import { shippedSpec } from '../runtime/simulated/cluster/spec.ts'
 import { packageRoot } from '../specs/load.ts'
 
-const runs = 100
+const runs = 40
 
 /** Simulated seconds of whole clusters in one CPU second, with faults; the first seeds pay for the JIT compiler. */
 export async function benchClusterSimulation(line: (what: string, value: string) => void): Promise<void> {
   const example = (file: string): string => readFileSync(path.join(packageRoot(), 'conformance/examples', file), 'utf8')
-  const conf = readCorosyncConf(example('three-nodes.conf'), 'three-nodes.conf', 'Muster').conf as CorosyncConf
+  const text = example('three-nodes.conf').replace(/^ *token.*\n/gm, '')
+  const conf = readCorosyncConf(text, 'three-nodes.conf', 'Muster').conf as CorosyncConf
   const sites = [{ conf, cib: example('cib/trial.xml'), switches: new Map() }]
-  const three: Setup = { sites, summary: 'three-nodes.conf with trial.xml' }
+  const three: Setup = { sites, summary: 'three nodes with default timeouts' }
   const spec = await shippedSpec()
   for (const [setup, seed] of [
     [three, 1],
     [three, 1 + runs],
+    [three, 1 + 2 * runs],
     [undefined, 1],
   ] as const) {
     const before = process.cpuUsage()
