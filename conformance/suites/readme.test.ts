@@ -1,6 +1,7 @@
 import { spawnSync } from 'node:child_process'
 import { readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
+import { stripVTControlCharacters } from 'node:util'
 import { expect, test } from 'vitest'
 import { packageRoot } from '../../src/specs/load.ts'
 import { muster } from '../../src/testing/muster.ts'
@@ -50,7 +51,7 @@ function wordsOf(command: string): string[] {
 
 /** Pages wrap long lines differently from the terminal. */
 function unwrapped(text: string): string {
-  return text.replace(/\s+/g, ' ').trim()
+  return stripVTControlCharacters(text).replace(/\s+/g, ' ').trim()
 }
 
 const examples = pages.flatMap(examplesOf).filter(({ commands }) => commands.length > 0)
