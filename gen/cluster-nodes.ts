@@ -143,7 +143,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster-nodes',
-  hash: '446cb9c06b0c7011fb05fb2a681ea510099c904949a11cab2835aaab79bdff21',
+  hash: '3b6fda2a328ae1f8323bc90d1f35d721fa77d5bf0f84250aeb28483620e57a90',
   config: settings.fields,
   phases: [],
   state: rules.state,

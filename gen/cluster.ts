@@ -2104,7 +2104,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster',
-  hash: 'f4bbdfbc2bb6b940908e3f1e1fe65fa71a1ba3976c8ae432bda3400e8d311ba1',
+  hash: '0396a6830034b3266be0638455ca2f712d1d800f3b416c0c06c859c5835284f8',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

@@ -336,7 +336,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: '3333ffff7407bf04ff655ae72146a98c75d40e5b42a3ab796d077c08eff133f0',
+  hash: '9de3c855064a298f6cef243036981ffa09340518e24ca1832914a4e2e9d05838',
   config: settings.fields,
   phases: [],
   state: rules.state,

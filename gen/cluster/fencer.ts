@@ -557,7 +557,7 @@ export const Fencer: Machine<FencerConfig, FencerState, {
   kind: 'machine',
   name: 'Fencer',
   module: 'cluster/fencer',
-  hash: '960c876fba09598a6d18d20d6cd7024bd9cb9b5b8dbc4430c84b4cc41ca69097',
+  hash: '8c8b14e7a7328a5af8b2b75269ac4798d149750aa903149146f86439a435fae7',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -382,7 +382,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: '251636f6f53bce0fc8702075063817656cc80f5ec02e02ecd945c0b591a753a3',
+  hash: 'c6dd8a4f77ceffe911e06c190a63a32579620a3f3f6ddc812328ba1fd84fd6b8',
   config: settings.fields,
   phases: [],
   state: rules.state,

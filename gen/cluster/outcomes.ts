@@ -216,8 +216,8 @@ export function isNews(own: Own, job: Job, ending: Ending): boolean {
 }
 
 /**
- * A resource has its old parameters until it is stopped, whatever else is done to it. The scheduler does not compare those of a
- * demotion, so that is recorded as the start whose role it returns to. (spec/cluster/outcomes.mu:118)
+ * A resource has its old parameters until it is stopped, whatever else is done to it.
+ * (spec/cluster/outcomes.mu:117)
  */
 export function inheriting(own: Own, job: Job, now: Outcome): Outcome {
   const before2 = new List<Outcome>(
@@ -229,13 +229,23 @@ export function inheriting(own: Own, job: Job, now: Outcome): Outcome {
     !mayRun(before2)) {
     return now
   }
-  const demoted = job.task === 'demote' && now.status === 0 && now.code === 0
-  return alter(now, { parameters: 'Restarting', task: demoted ? 'start' : now.task })
+  return restarting(now)
+}
+
+/**
+ * The scheduler does not compare the parameters of a demotion, so that is recorded as the start whose role it returns to.
+ * (spec/cluster/outcomes.mu:129)
+ */
+export function restarting(o: Outcome): Outcome {
+  return alter(o, {
+    parameters: 'Restarting',
+    task: o.task === 'demote' && o.status === 0 && o.code === 0 ? 'start' : o.task,
+  })
 }
 
 /**
  * Notifications leave nothing behind. A stop or demotion cancels the monitors that have not answered yet.
- * (spec/cluster/outcomes.mu:131)
+ * (spec/cluster/outcomes.mu:137)
  */
 export function begun(own: Own, job: Job): Own {
   return job.task === 'notify'
@@ -256,7 +266,7 @@ export function begun(own: Own, job: Job): Own {
 
 /**
  * `fatal`: a failed start rules the node out at once, as a failed stop always does.
- * (spec/cluster/outcomes.mu:150)
+ * (spec/cluster/outcomes.mu:156)
  */
 export function ended(own: Own, job: Job, ending: Ending, fatal: boolean): Own {
   if (job.task === 'notify') {
@@ -292,7 +302,7 @@ export function ended(own: Own, job: Job, ending: Ending, fatal: boolean): Own {
   return isProbe(job) ? seen : counted(seen, job, ending.at, job.task === 'stop' || job.task === 'start' && fatal)
 }
 
-/** spec/cluster/outcomes.mu:176 */
+/** spec/cluster/outcomes.mu:182 */
 export function counted(own: Own, job: Job, at2: number, fatal: boolean): Own {
   const mine = first(new List<Failures>(own.failures.items.filter(f => f.name === job.name && f.number === job.number)))
   const before2: number = mine !== null ? mine.count : 0
@@ -303,7 +313,7 @@ export function counted(own: Own, job: Job, at2: number, fatal: boolean): Own {
   return alter(own, { failures: new List<Failures>(sortBy(append(others, now).items, f3 => [f3.name])) })
 }
 
-/** Its failures are forgiven; so is the last one that was kept. (spec/cluster/outcomes.mu:193) */
+/** Its failures are forgiven; so is the last one that was kept. (spec/cluster/outcomes.mu:199) */
 export function forgiven(own: Own, name2: string): Own {
   return alter(own, {
     failures: new List<Failures>(own.failures.items.filter(f => f.name !== name2)),
@@ -317,21 +327,21 @@ export function forgiven(own: Own, name2: string): Own {
 
 /**
  * What was done for these resources was done with other parameters than they have now.
- * (spec/cluster/outcomes.mu:205)
+ * (spec/cluster/outcomes.mu:211)
  */
 export function outdated(own: Own, names: SortedSet<string>): Own {
   return alter(own, {
     histories: new List<History>(
       own.histories.items.map(
         h => has(names, h.name)
-          ? alter(h, { outcomes: new List<Outcome>(h.outcomes.items.map(o => alter(o, { parameters: 'Restarting' }))) })
+          ? alter(h, { outcomes: new List<Outcome>(h.outcomes.items.map(o => restarting(o))) })
           : h
       ),
     ),
   })
 }
 
-/** Nothing is known of a resource any more: whoever wants to know has to look. (spec/cluster/outcomes.mu:216) */
+/** Nothing is known of a resource any more: whoever wants to know has to look. (spec/cluster/outcomes.mu:222) */
 export function forgotten(own: Own, name2: string): Own {
   return alter(own, {
     failures: new List<Failures>(own.failures.items.filter(f => f.name !== name2)),
@@ -341,7 +351,7 @@ export function forgotten(own: Own, name2: string): Own {
 
 /**
  * A cleanup keeps the history of what runs in a form that the CIB no longer has: no probe would find it.
- * (spec/cluster/outcomes.mu:225)
+ * (spec/cluster/outcomes.mu:231)
  */
 export function cleaned(own: Own, names: SortedSet<string>, cib: Cib): Own {
   return alter(own, {
@@ -354,7 +364,7 @@ export function cleaned(own: Own, names: SortedSet<string>, cib: Cib): Own {
   })
 }
 
-/** A stop that failed is recorded as the start before it. (spec/cluster/outcomes.mu:238) */
+/** A stop that failed is recorded as the start before it. (spec/cluster/outcomes.mu:244) */
 export function stopAgain(h: History): History {
   return alter(h, {
     outcomes: new List<Outcome>(
@@ -365,7 +375,7 @@ export function stopAgain(h: History): History {
   })
 }
 
-/** spec/cluster/outcomes.mu:247 */
+/** spec/cluster/outcomes.mu:253 */
 export function isObsolete(h: History, cib: Cib): boolean {
   const configured = cib.resources.items.some(
     r => r.name === h.name && r.class === h.class && r.provider === h.provider && r.type === h.type
@@ -374,7 +384,7 @@ export function isObsolete(h: History, cib: Cib): boolean {
     h.outcomes.items.some(o => o.interval === 0 && !o.latest && (!configured || o.parameters === 'Restarting'))
 }
 
-/** spec/cluster/outcomes.mu:255 */
+/** spec/cluster/outcomes.mu:261 */
 export function unwatched(own: Own, job: Job): Own {
   return withOutcomes(
     own,
@@ -383,7 +393,7 @@ export function unwatched(own: Own, job: Job): Own {
   )
 }
 
-/** With this attribute for as long as the node lives, or without it. (spec/cluster/outcomes.mu:265) */
+/** With this attribute for as long as the node lives, or without it. (spec/cluster/outcomes.mu:271) */
 export function marked(own: Own, name2: string, value: Value | null): Own {
   const others = new List<Block>(own.transient.items.filter(b => !has(keysOf(b.values), name2)))
   return alter(own, {
@@ -396,14 +406,14 @@ export function marked(own: Own, name2: string, value: Value | null): Own {
   })
 }
 
-/** Its devices have let it in, until it is fenced or starts anew. (spec/cluster/outcomes.mu:276) */
+/** Its devices have let it in, until it is fenced or starts anew. (spec/cluster/outcomes.mu:282) */
 export function unfenced(own: Own): Own {
   return marked(own, '#node-unfenced', raised)
 }
 
 /**
  * Whether it runs, by the last thing that was heard of it. A stop that has not ended, or failed, may leave it running.
- * (spec/cluster/outcomes.mu:287)
+ * (spec/cluster/outcomes.mu:293)
  */
 export function runs(outcomes: List<Outcome>): boolean {
   const o = last(new List<Outcome>(outcomes.items.filter(o2 => !o2.latest && o2.interval === 0)))
@@ -413,7 +423,7 @@ export function runs(outcomes: List<Outcome>): boolean {
     : o.task === 'monitor' ? o.code === 0 || o.code === 8 : o.task !== 'stop' || o.code !== 0
 }
 
-/** Whether something is under way. (spec/cluster/outcomes.mu:296) */
+/** Whether something is under way. (spec/cluster/outcomes.mu:302) */
 export function busy(node: NodeEntry): boolean {
   const p = node.peer
   if (p !== null) return p.online > 0 && p.histories.items.some(h => h.outcomes.items.some(o => o.status === -1))
@@ -422,7 +432,7 @@ export function busy(node: NodeEntry): boolean {
 
 /**
  * Whether it runs, or an operation that failed or has not ended may have left it running.
- * (spec/cluster/outcomes.mu:302)
+ * (spec/cluster/outcomes.mu:308)
  */
 export function mayRun(outcomes: List<Outcome>): boolean {
   const o = last(new List<Outcome>(outcomes.items.filter(o2 => !o2.latest && o2.interval === 0)))

@@ -113,8 +113,7 @@ fn isNews(own: Own, job: Job, ending: Ending): bool {
   }
 }
 
-/// A resource has its old parameters until it is stopped, whatever else is done to it. The scheduler does not compare those of a
-/// demotion, so that is recorded as the start whose role it returns to.
+/// A resource has its old parameters until it is stopped, whatever else is done to it.
 fn inheriting(own: Own, job: Job, now: Outcome): Outcome {
   let before = [o for o in outcomesOf(own, job) where replaces(o, job) and o.parameters == Restarting]
   if job.interval > 0
@@ -123,8 +122,15 @@ fn inheriting(own: Own, job: Job, now: Outcome): Outcome {
     or not mayRun(before) {
     return now
   }
-  let demoted = job.task == "demote" and now.status == 0 and now.code == 0
-  return now with { parameters: Restarting, task: if demoted then "start" else now.task }
+  return restarting(now)
+}
+
+/// The scheduler does not compare the parameters of a demotion, so that is recorded as the start whose role it returns to.
+fn restarting(
+  o: Outcome
+): Outcome = o with {
+  parameters: Restarting,
+  task: if o.task == "demote" and o.status == 0 and o.code == 0 then "start" else o.task
 }
 
 /// Notifications leave nothing behind. A stop or demotion cancels the monitors that have not answered yet.
@@ -207,7 +213,7 @@ fn outdated(
   names: set<text>
 ): Own = own with {
   histories: [
-    if h.name in names then h with { outcomes: [o with { parameters: Restarting } for o in h.outcomes] } else h
+    if h.name in names then h with { outcomes: [restarting(o) for o in h.outcomes] } else h
     for h in own.histories
   ]
 }

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { ended, outdated, untouched } from '../../../gen/cluster/outcomes.ts'
 import { ready, type Step, stepsOf } from '../../../gen/cluster/steps.ts'
 import { mapOf, rec, setOf } from '../../core/value.ts'
 import { decided, dummy, runs } from '../../policy/testing/small-cib.ts'
@@ -32,4 +33,11 @@ test('a cycle of unfencing, stop and probe begins with the unfencing', () => {
       ] as const,
   )
   expect(ready(mapOf(steps)).items).toEqual([2])
+})
+
+test('a change after a demotion marks an action whose parameters the scheduler compares', () => {
+  const demoted = ended(untouched, job('db', 'demote'), rec({ status: 0, code: 0, at: 0 }), true)
+  expect(outdated(demoted, setOf(['db'])).histories.at(0)?.outcomes.items).toMatchObject([
+    { task: 'start', parameters: 'Restarting' },
+  ])
 })
