@@ -143,7 +143,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster-nodes',
-  hash: '3b6fda2a328ae1f8323bc90d1f35d721fa77d5bf0f84250aeb28483620e57a90',
+  hash: 'a8067ab6983172ff47ddffa2295a4dc30a01b2381ea86815d6298564f866f007',
   config: settings.fields,
   phases: [],
   state: rules.state,

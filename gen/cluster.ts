@@ -93,7 +93,7 @@ import {
   promotingAfterProbes,
   ready,
 } from './cluster/steps.ts'
-import { assumingActive, overdue, urgentSteps, vacated } from './cluster/ticket-loss.ts'
+import { assumingActive, overdue, underDeadman, urgentSteps, vacated } from './cluster/ticket-loss.ts'
 import {
   type NodelistShared,
   NodelistSharedShape,
@@ -1229,7 +1229,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
   }
 }
 
-/** spec/cluster.mu:511 */
+/** spec/cluster.mu:513 */
 function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
   const { state } = x
   if (x.asked(131, !same(tickets, state.replica.cluster.cib.tickets))) {
@@ -1246,14 +1246,14 @@ function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
   }
 }
 
-/** spec/cluster.mu:517 */
+/** spec/cluster.mu:519 */
 function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): void {
   const { state } = x
   configureOfController(x, cluster, changed)
   if (!x.asked(135, state.phase === 'Acting')) return x.refuse(135) // only a ring that serves changes it
   for (const [n, h] of pairs(keepKeys(cluster.hosts, keysOf(state.reports)))) {
     for (const job of only(
-      valueAt(state.reports, n, '522:31').unprobed,
+      valueAt(state.reports, n, '524:31').unprobed,
       j => has(changed, j.name) || !isConfigured(j, cluster.cib),
     ).items) {
       state.reports = x.wrote(
@@ -1261,8 +1261,8 @@ function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): 
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, '523:9'), {
-            unprobed: without(valueAt(state.reports, n, '523:32').unprobed, setOf<Job>([job])),
+          alter(valueAt(state.reports, n, '525:9'), {
+            unprobed: without(valueAt(state.reports, n, '525:32').unprobed, setOf<Job>([job])),
           }),
         ),
       )
@@ -1273,14 +1273,14 @@ function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): 
   go(x)
 }
 
-/** spec/cluster.mu:560 */
+/** spec/cluster.mu:562 */
 function onAsk(x: ControllerWork, { order }: Ask): void {
   const { config, state } = x
   if (!x.asked(137, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(137) // it is for replication
-  x.arm(escalation, delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), '562:5'))
+  x.arm(escalation, delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), '564:5'))
 }
 
-/** Only a shutdown that is blocked is given up. Actions have their own timeouts. (spec/cluster.mu:579) */
+/** Only a shutdown that is blocked is given up. Actions have their own timeouts. (spec/cluster.mu:581) */
 function onEscalation(x: ControllerWork): void {
   const { config, state } = x
   if (x.asked(138, state.phase === 'Acting' && underWay(x))) {
@@ -1291,14 +1291,14 @@ function onEscalation(x: ControllerWork): void {
   }
 }
 
-/** spec/cluster.mu:588 */
+/** spec/cluster.mu:590 */
 function onAnswer(x: ControllerWork, { id }: Answer): void {
   if (!x.asked(139, id === farewell)) return x.refuse(139) // it is for the host
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
 }
 
-/** spec/cluster.mu:705 */
+/** spec/cluster.mu:707 */
 function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
   // a recurring operation finds what it did before
@@ -1307,7 +1307,7 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   x.emit(Announce$({ kind: 'Announce', word: Ran$({ kind: 'Ran', job, ending }) }))
 }
 
-/** To fence a member ends the ring, so the announcement may come too late for it. (spec/cluster.mu:712) */
+/** To fence a member ends the ring, so the announcement may come too late for it. (spec/cluster.mu:714) */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
   if (x.asked(142, done2 && action !== 'on')) {
@@ -1544,14 +1544,14 @@ function unfencedAt(x: ControllerWork, node: NodeId): void {
 function eraseHistories(x: ControllerWork): void {
   const { state } = x
   const cib = state.replica.cluster.cib
-  state.own = x.wrote(38, cleaned(state.own, state.cleanups, cib))
+  state.own = x.wrote(38, cleaned(state.own, state.cleanups, underDeadman(cib), cib))
   for (const h of keepKeys(state.replica.cluster.hosts, state.members).values) {
-    learn(x, h, cleaned(known(x, h), state.cleanups, cib))
+    learn(x, h, cleaned(known(x, h), state.cleanups, underDeadman(cib), cib))
   }
   state.cleanups = x.wrote(39, emptySet<string>())
 }
 
-/** spec/cluster.mu:505 */
+/** spec/cluster.mu:507 */
 function watch(x: ControllerWork, ticket: string, leaving: boolean): void {
   const { state } = x
   if (!x.asked(40, leaving !== has(keysOf(state.vacant), ticket))) return // it is as it was
@@ -1566,7 +1566,7 @@ function watch(x: ControllerWork, ticket: string, leaving: boolean): void {
 
 /**
  * Another configuration under the present status. It may have other nodes, or have them in other places.
- * (spec/cluster.mu:532)
+ * (spec/cluster.mu:534)
  */
 function configureOfController(x: ControllerWork, given2: Cluster, changed: SortedSet<string>): void {
   const { self, state } = x
@@ -1581,13 +1581,13 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
   })
   for (const [n, h] of pairs(given2.hosts)) {
     if (x.asked(45, has(keysOf(before2.hosts), n))) {
-      const old = itemAt(before2.cib.nodes, valueAt(before2.hosts, n, '544:36'), '544:19')
+      const old = itemAt(before2.cib.nodes, valueAt(before2.hosts, n, '546:36'), '546:19')
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
-          updated(alter(itemAt(cib.nodes, h, '545:33'), { peer: old.peer }), outdated(ownOf(old), changed)),
-          '545:9',
+          updated(alter(itemAt(cib.nodes, h, '547:33'), { peer: old.peer }), outdated(ownOf(old), changed)),
+          '547:9',
         ),
       })
     } else if (x.asked(46, has(keysOf(state.reports), n))) {
@@ -1595,8 +1595,8 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
         nodes: replaceAt(
           cib.nodes,
           h,
-          present(itemAt(cib.nodes, h, '547:33'), valueAt(state.reports, n, '547:47').own),
-          '547:9',
+          present(itemAt(cib.nodes, h, '549:33'), valueAt(state.reports, n, '549:47').own),
+          '549:9',
         ),
       })
     }
@@ -1608,7 +1608,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
       state.steps,
       mapOf<number, number>(
         pairs(keepKeys(before2.hosts, keysOf(given2.hosts))).map(
-          ([n2, h2]) => [h2, valueAt(given2.hosts, n2, '551:38')] as const
+          ([n2, h2]) => [h2, valueAt(given2.hosts, n2, '553:38')] as const
         ),
       ),
     ),
@@ -1617,7 +1617,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
   state.replica = x.wrote(49, alter(state.replica, { cluster: alter(given2, { cib }) }))
 }
 
-/** spec/cluster.mu:565 */
+/** spec/cluster.mu:567 */
 function retire(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   const h = get(state.replica.cluster.hosts, node)
@@ -1630,17 +1630,17 @@ function retire(x: ControllerWork, node: NodeId): void {
     state.stale = x.wrote(51, true)
     if (!x.asked(52, node === self)) return // another node shuts down
     state.own = x.wrote(53, marked(state.own, 'shutdown', flag(true)))
-    x.arm(escalation, delay(patience(x), '573:9'))
+    x.arm(escalation, delay(patience(x), '575:9'))
   }
 }
 
-/** spec/cluster.mu:596 */
+/** spec/cluster.mu:598 */
 function go(x: ControllerWork): void {
   const { state } = x
   state.replica = x.wrote(
     54,
     alter(state.replica, {
-      place: alter(state.replica.place, { index: int(state.replica.place.index + 1, '597:28') }),
+      place: alter(state.replica.place, { index: int(state.replica.place.index + 1, '599:28') }),
     }),
   )
   advance(x)
@@ -1656,7 +1656,7 @@ function go(x: ControllerWork): void {
 
 /**
  * An aborted transition is followed by another when its actions have ended. Fencing goes on across transitions.
- * (spec/cluster.mu:610)
+ * (spec/cluster.mu:612)
  */
 function advance(x: ControllerWork): void {
   const { state } = x
@@ -1667,7 +1667,7 @@ function advance(x: ControllerWork): void {
   if (!x.asked(59, !state.stale)) return // actions are in flight
   let next: List<number> = ready(state.steps)
   for (let turn = 0; x.asked(60, size(next) !== 0); turn++) {
-    round(turn, 10000, '615:5')
+    round(turn, 10000, '617:5')
     for (const id of next.items) {
       fire(x, id)
     }
@@ -1678,13 +1678,13 @@ function advance(x: ControllerWork): void {
     x,
     mapOf<NodeId, Request>(
       pairs(state.replica.cluster.hosts).filter(([n, h]) => has(keysOf(actions), h)).map(
-        ([n, h]) => [n, requestFor(x, h, valueAt(actions, h, '620:30'))] as const
+        ([n, h]) => [n, requestFor(x, h, valueAt(actions, h, '622:30'))] as const
       ),
     ),
   )
 }
 
-/** spec/cluster.mu:623 */
+/** spec/cluster.mu:625 */
 function fence(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
   const { state } = x
   if (!x.asked(61, !same(requests, state.fencing))) return // it goes on
@@ -1692,7 +1692,7 @@ function fence(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
   x.emit(FencingNeeded$({ kind: 'FencingNeeded', requests }))
 }
 
-/** spec/cluster.mu:629 */
+/** spec/cluster.mu:631 */
 function plan(x: ControllerWork): void {
   const { state } = x
   state.partial = x.wrote(63, underWay(x))
@@ -1712,7 +1712,7 @@ function plan(x: ControllerWork): void {
   )
   for (const [ticket, done2] of pairs(state.vacant)) {
     state.vacant = x.wrote(68, put(state.vacant, ticket, !state.partial && vacated(transition.work, all, ticket)))
-    if (x.asked(69, valueAt(state.vacant, ticket, '640:10') && !done2)) {
+    if (x.asked(69, valueAt(state.vacant, ticket, '642:10') && !done2)) {
       x.emit(TicketStopped$({ kind: 'TicketStopped', ticket }))
     }
   }
@@ -1725,14 +1725,14 @@ function plan(x: ControllerWork): void {
   }
 }
 
-/** spec/cluster.mu:663 */
+/** spec/cluster.mu:665 */
 function fire(x: ControllerWork, id: number): void {
   const { state } = x
-  const step = valueAt(state.steps, id, '664:16')
+  const step = valueAt(state.steps, id, '666:16')
   if (x.asked(72, hostOf(step) === null)) {
     state.steps = x.wrote(73, dropKeys(state.steps, setOf<number>([id])))
   } else {
-    state.steps = x.wrote(74, put(state.steps, id, alter(valueAt(state.steps, id, '665:64'), { begun: true })))
+    state.steps = x.wrote(74, put(state.steps, id, alter(valueAt(state.steps, id, '667:64'), { begun: true })))
   }
   const it = step.deed
   if (it.kind === 'Runs') {
@@ -1745,7 +1745,7 @@ function fire(x: ControllerWork, id: number): void {
           put(
             state.reports,
             n,
-            alter(valueAt(state.reports, n, '671:13'), { unprobed: only(report.unprobed, j => !sameResource(j, job)) }),
+            alter(valueAt(state.reports, n, '673:13'), { unprobed: only(report.unprobed, j => !sameResource(j, job)) }),
           ),
         )
       }
@@ -1782,8 +1782,8 @@ function fire(x: ControllerWork, id: number): void {
             nodes: replaceAt(
               state.replica.cluster.cib.nodes,
               h5,
-              departed(itemAt(state.replica.cluster.cib.nodes, h5, '694:50')),
-              '694:9',
+              departed(itemAt(state.replica.cluster.cib.nodes, h5, '696:50')),
+              '696:9',
             ),
           }),
         }),
@@ -1839,24 +1839,24 @@ function known({ state }: ControllerReading, host: number): Own {
   return ownOf(itemAt(state.replica.cluster.cib.nodes, host, '412:36'))
 }
 
-/** spec/cluster.mu:558 */
+/** spec/cluster.mu:560 */
 function patience(x: ControllerReading): number {
-  return int(time(settings(x), 'shutdown-escalation', 1200000) * 1, '558:29')
+  return int(time(settings(x), 'shutdown-escalation', 1200000) * 1, '560:29')
 }
 
-/** spec/cluster.mu:607 */
+/** spec/cluster.mu:609 */
 function underWay({ state }: ControllerReading): boolean {
   return size(inFlight(state.steps)) !== 0 || state.replica.cluster.cib.nodes.items.some(node => busy(node))
 }
 
-/** spec/cluster.mu:651 */
+/** spec/cluster.mu:653 */
 function requestFor(x: ControllerReading, host: number, action: string): Request {
   const { state } = x
   return Request$({
-    name: itemAt(state.replica.cluster.cib.nodes, host, '655:11').name,
+    name: itemAt(state.replica.cluster.cib.nodes, host, '657:11').name,
     action,
     timeout: time(settings(x), 'fencing-timeout', time(settings(x), 'stonith-timeout', 60000)),
-    delay: action === 'on' ? 0 : int(1000 * (get(state.delays, host) ?? 0), '658:42'),
+    delay: action === 'on' ? 0 : int(1000 * (get(state.delays, host) ?? 0), '660:42'),
     barred: state.barred,
     succeeded: emptySet<Call>(),
   })
@@ -1914,57 +1914,57 @@ const sites: readonly Site[] = [
   /* 35 */ { kind: 'assign', file, line: 458, column: 5, text: 'steps := { id: s for id, s in steps where not s.begun or s.deed != Fences(host: h, action: "on") }', field: 'steps' },
   /* 36 */ { kind: 'if', file, line: 461, column: 8, text: 'node == self' },
   /* 37 */ { kind: 'assign', file, line: 461, column: 23, text: 'own := unfenced(own)', field: 'own' },
-  /* 38 */ { kind: 'assign', file, line: 500, column: 5, text: 'own := cleaned(own, cleanups, cib)', field: 'own' },
-  /* 39 */ { kind: 'assign', file, line: 502, column: 5, text: 'cleanups := {}', field: 'cleanups' },
-  /* 40 */ { kind: 'when', file, line: 506, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'it is as it was' },
-  /* 41 */ { kind: 'assign', file, line: 507, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
-  /* 42 */ { kind: 'assign', file, line: 508, column: 5, text: 'stale := true', field: 'stale' },
-  /* 43 */ { kind: 'assign', file, line: 533, column: 5, text: 'own := outdated(own, changed)', field: 'own' },
-  /* 44 */ { kind: 'assign', file, line: 534, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
-  /* 45 */ { kind: 'if', file, line: 543, column: 10, text: 'n in keys(before.hosts)' },
-  /* 46 */ { kind: 'if', file, line: 546, column: 17, text: 'n in keys(reports)' },
-  /* 47 */ { kind: 'assign', file, line: 551, column: 5, text: 'steps := carriedOver(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
-  /* 48 */ { kind: 'assign', file, line: 552, column: 5, text: 'stale := true', field: 'stale' },
-  /* 49 */ { kind: 'assign', file, line: 553, column: 5, text: 'replica.cluster := given with { cib: cib }', field: 'replica' },
-  /* 50 */ { kind: 'if', file, line: 567, column: 18, text: 'node == self' },
-  /* 51 */ { kind: 'assign', file, line: 570, column: 9, text: 'stale := true', field: 'stale' },
-  /* 52 */ { kind: 'when', file, line: 571, column: 14, text: 'node == self', reason: 'another node shuts down' },
-  /* 53 */ { kind: 'assign', file, line: 572, column: 9, text: 'own := marked(own, "shutdown", Some(flag(true)))', field: 'own' },
-  /* 54 */ { kind: 'assign', file, line: 597, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
-  /* 55 */ { kind: 'if', file, line: 600, column: 8, text: 'not underWay() and (partial or idle() and exists _, done in vacant: not done)' },
-  /* 56 */ { kind: 'assign', file, line: 601, column: 7, text: 'stale := true', field: 'stale' },
-  /* 57 */ { kind: 'when', file, line: 611, column: 10, text: 'not waits', reason: 'nodes may still come' },
-  /* 58 */ { kind: 'if', file, line: 612, column: 8, text: 'stale and (not underWay() or overdue(replica.cluster.cib))' },
-  /* 59 */ { kind: 'when', file, line: 613, column: 10, text: 'not stale', reason: 'actions are in flight' },
-  /* 60 */ { kind: 'while', file, line: 615, column: 11, text: 'next != []' },
-  /* 61 */ { kind: 'when', file, line: 624, column: 10, text: 'requests != fencing', reason: 'it goes on' },
-  /* 62 */ { kind: 'assign', file, line: 625, column: 5, text: 'fencing := requests', field: 'fencing' },
-  /* 63 */ { kind: 'assign', file, line: 630, column: 5, text: 'partial := underWay()', field: 'partial' },
-  /* 64 */ { kind: 'if', file, line: 631, column: 8, text: 'cleanups != {} and not partial' },
-  /* 65 */ { kind: 'assign', file, line: 633, column: 5, text: 'stale := false', field: 'stale' },
-  /* 66 */ { kind: 'assign', file, line: 636, column: 5, text: 'steps := if partial then urgentSteps(all, steps, cib) else all', field: 'steps' },
-  /* 67 */ { kind: 'assign', file, line: 637, column: 5, text: 'delays := { a.host ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
-  /* 68 */ { kind: 'assign', file, line: 639, column: 7, text: 'vacant[ticket] := not partial and vacated(transition.work, all, ticket)', field: 'vacant' },
-  /* 69 */ { kind: 'if', file, line: 640, column: 10, text: 'vacant[ticket] and not done' },
-  /* 70 */ { kind: 'assign', file, line: 643, column: 15, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
-  /* 71 */ { kind: 'assign', file, line: 645, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
-  /* 72 */ { kind: 'if', file, line: 665, column: 8, text: 'hostOf(step) == None' },
-  /* 73 */ { kind: 'assign', file, line: 665, column: 31, text: 'steps := steps - { id }', field: 'steps' },
-  /* 74 */ { kind: 'assign', file, line: 665, column: 64, text: 'steps[id].begun := true', field: 'steps' },
-  /* 75 */ { kind: 'if', file, line: 670, column: 14, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
-  /* 76 */ { kind: 'assign', file, line: 671, column: 13, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
-  /* 77 */ { kind: 'when', file, line: 674, column: 14, text: 'Some(h) == place()', reason: 'another node runs it' },
-  /* 78 */ { kind: 'assign', file, line: 675, column: 9, text: 'own := begun(own, job)', field: 'own' },
-  /* 79 */ { kind: 'assign', file, line: 676, column: 9, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
-  /* 80 */ { kind: 'when', file, line: 681, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
-  /* 81 */ { kind: 'assign', file, line: 682, column: 9, text: 'own := unwatched(own, job)', field: 'own' },
-  /* 82 */ { kind: 'if', file, line: 687, column: 12, text: 'Some(h) == place()' },
-  /* 83 */ { kind: 'assign', file, line: 687, column: 33, text: 'own := forgiven(own, name)', field: 'own' },
-  /* 84 */ { kind: 'if', file, line: 691, column: 12, text: 'Some(h) == place()' },
-  /* 85 */ { kind: 'assign', file, line: 691, column: 33, text: 'own := forgotten(own, name)', field: 'own' },
-  /* 86 */ { kind: 'assign', file, line: 694, column: 9, text: 'replica.cluster.cib.nodes[h] := departed(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 87 */ { kind: 'when', file, line: 695, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 88 */ { kind: 'assign', file, line: 696, column: 9, text: 'released := true', field: 'released' },
+  /* 38 */ { kind: 'assign', file, line: 500, column: 5, text: 'own := cleaned(own, cleanups, underDeadman(cib), cib)', field: 'own' },
+  /* 39 */ { kind: 'assign', file, line: 504, column: 5, text: 'cleanups := {}', field: 'cleanups' },
+  /* 40 */ { kind: 'when', file, line: 508, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'it is as it was' },
+  /* 41 */ { kind: 'assign', file, line: 509, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
+  /* 42 */ { kind: 'assign', file, line: 510, column: 5, text: 'stale := true', field: 'stale' },
+  /* 43 */ { kind: 'assign', file, line: 535, column: 5, text: 'own := outdated(own, changed)', field: 'own' },
+  /* 44 */ { kind: 'assign', file, line: 536, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
+  /* 45 */ { kind: 'if', file, line: 545, column: 10, text: 'n in keys(before.hosts)' },
+  /* 46 */ { kind: 'if', file, line: 548, column: 17, text: 'n in keys(reports)' },
+  /* 47 */ { kind: 'assign', file, line: 553, column: 5, text: 'steps := carriedOver(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
+  /* 48 */ { kind: 'assign', file, line: 554, column: 5, text: 'stale := true', field: 'stale' },
+  /* 49 */ { kind: 'assign', file, line: 555, column: 5, text: 'replica.cluster := given with { cib: cib }', field: 'replica' },
+  /* 50 */ { kind: 'if', file, line: 569, column: 18, text: 'node == self' },
+  /* 51 */ { kind: 'assign', file, line: 572, column: 9, text: 'stale := true', field: 'stale' },
+  /* 52 */ { kind: 'when', file, line: 573, column: 14, text: 'node == self', reason: 'another node shuts down' },
+  /* 53 */ { kind: 'assign', file, line: 574, column: 9, text: 'own := marked(own, "shutdown", Some(flag(true)))', field: 'own' },
+  /* 54 */ { kind: 'assign', file, line: 599, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
+  /* 55 */ { kind: 'if', file, line: 602, column: 8, text: 'not underWay() and (partial or idle() and exists _, done in vacant: not done)' },
+  /* 56 */ { kind: 'assign', file, line: 603, column: 7, text: 'stale := true', field: 'stale' },
+  /* 57 */ { kind: 'when', file, line: 613, column: 10, text: 'not waits', reason: 'nodes may still come' },
+  /* 58 */ { kind: 'if', file, line: 614, column: 8, text: 'stale and (not underWay() or overdue(replica.cluster.cib))' },
+  /* 59 */ { kind: 'when', file, line: 615, column: 10, text: 'not stale', reason: 'actions are in flight' },
+  /* 60 */ { kind: 'while', file, line: 617, column: 11, text: 'next != []' },
+  /* 61 */ { kind: 'when', file, line: 626, column: 10, text: 'requests != fencing', reason: 'it goes on' },
+  /* 62 */ { kind: 'assign', file, line: 627, column: 5, text: 'fencing := requests', field: 'fencing' },
+  /* 63 */ { kind: 'assign', file, line: 632, column: 5, text: 'partial := underWay()', field: 'partial' },
+  /* 64 */ { kind: 'if', file, line: 633, column: 8, text: 'cleanups != {} and not partial' },
+  /* 65 */ { kind: 'assign', file, line: 635, column: 5, text: 'stale := false', field: 'stale' },
+  /* 66 */ { kind: 'assign', file, line: 638, column: 5, text: 'steps := if partial then urgentSteps(all, steps, cib) else all', field: 'steps' },
+  /* 67 */ { kind: 'assign', file, line: 639, column: 5, text: 'delays := { a.host ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
+  /* 68 */ { kind: 'assign', file, line: 641, column: 7, text: 'vacant[ticket] := not partial and vacated(transition.work, all, ticket)', field: 'vacant' },
+  /* 69 */ { kind: 'if', file, line: 642, column: 10, text: 'vacant[ticket] and not done' },
+  /* 70 */ { kind: 'assign', file, line: 645, column: 15, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
+  /* 71 */ { kind: 'assign', file, line: 647, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
+  /* 72 */ { kind: 'if', file, line: 667, column: 8, text: 'hostOf(step) == None' },
+  /* 73 */ { kind: 'assign', file, line: 667, column: 31, text: 'steps := steps - { id }', field: 'steps' },
+  /* 74 */ { kind: 'assign', file, line: 667, column: 64, text: 'steps[id].begun := true', field: 'steps' },
+  /* 75 */ { kind: 'if', file, line: 672, column: 14, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
+  /* 76 */ { kind: 'assign', file, line: 673, column: 13, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
+  /* 77 */ { kind: 'when', file, line: 676, column: 14, text: 'Some(h) == place()', reason: 'another node runs it' },
+  /* 78 */ { kind: 'assign', file, line: 677, column: 9, text: 'own := begun(own, job)', field: 'own' },
+  /* 79 */ { kind: 'assign', file, line: 678, column: 9, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
+  /* 80 */ { kind: 'when', file, line: 683, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
+  /* 81 */ { kind: 'assign', file, line: 684, column: 9, text: 'own := unwatched(own, job)', field: 'own' },
+  /* 82 */ { kind: 'if', file, line: 689, column: 12, text: 'Some(h) == place()' },
+  /* 83 */ { kind: 'assign', file, line: 689, column: 33, text: 'own := forgiven(own, name)', field: 'own' },
+  /* 84 */ { kind: 'if', file, line: 693, column: 12, text: 'Some(h) == place()' },
+  /* 85 */ { kind: 'assign', file, line: 693, column: 33, text: 'own := forgotten(own, name)', field: 'own' },
+  /* 86 */ { kind: 'assign', file, line: 696, column: 9, text: 'replica.cluster.cib.nodes[h] := departed(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 87 */ { kind: 'when', file, line: 697, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 88 */ { kind: 'assign', file, line: 698, column: 9, text: 'released := true', field: 'released' },
   /* 89 */ { kind: 'assign', file, line: 249, column: 26, text: 'inherited := probes', field: 'inherited' },
   /* 90 */ { kind: 'assign', file, line: 250, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
   /* 91 */ { kind: 'assign', file, line: 257, column: 5, text: 'members := {}', field: 'members' },
@@ -2007,19 +2007,19 @@ const sites: readonly Site[] = [
   /* 128 */ { kind: 'assign', file, line: 485, column: 9, text: 'stale := true', field: 'stale' },
   /* 129 */ { kind: 'where', file, line: 487, column: 33, text: 'node not in members' },
   /* 130 */ { kind: 'if', file, line: 493, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 131 */ { kind: 'if', file, line: 512, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
-  /* 132 */ { kind: 'assign', file, line: 512, column: 49, text: 'stale := true', field: 'stale' },
-  /* 133 */ { kind: 'assign', file, line: 513, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
-  /* 134 */ { kind: 'if', file, line: 514, column: 8, text: 'phase == Acting' },
-  /* 135 */ { kind: 'when', file, line: 519, column: 10, text: 'phase == Acting', reason: 'only a ring that serves changes it' },
-  /* 136 */ { kind: 'assign', file, line: 523, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
-  /* 137 */ { kind: 'when', file, line: 561, column: 10, text: 'order == Retire', reason: 'it is for replication' },
-  /* 138 */ { kind: 'if', file, line: 580, column: 8, text: 'phase == Acting and underWay()' },
-  /* 139 */ { kind: 'when', file, line: 589, column: 10, text: 'id == farewell', reason: 'it is for the host' },
-  /* 140 */ { kind: 'when', file, line: 706, column: 10, text: 'job.interval == 0 or isNews(own, job, ending)', reason: 'a recurring operation finds what it did before' },
-  /* 141 */ { kind: 'assign', file, line: 707, column: 5, text: 'own := after(own, job, ending)', field: 'own' },
-  /* 142 */ { kind: 'if', file, line: 713, column: 8, text: 'done and action != "on"' },
-  /* 143 */ { kind: 'assign', file, line: 713, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 131 */ { kind: 'if', file, line: 514, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
+  /* 132 */ { kind: 'assign', file, line: 514, column: 49, text: 'stale := true', field: 'stale' },
+  /* 133 */ { kind: 'assign', file, line: 515, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
+  /* 134 */ { kind: 'if', file, line: 516, column: 8, text: 'phase == Acting' },
+  /* 135 */ { kind: 'when', file, line: 521, column: 10, text: 'phase == Acting', reason: 'only a ring that serves changes it' },
+  /* 136 */ { kind: 'assign', file, line: 525, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
+  /* 137 */ { kind: 'when', file, line: 563, column: 10, text: 'order == Retire', reason: 'it is for replication' },
+  /* 138 */ { kind: 'if', file, line: 582, column: 8, text: 'phase == Acting and underWay()' },
+  /* 139 */ { kind: 'when', file, line: 591, column: 10, text: 'id == farewell', reason: 'it is for the host' },
+  /* 140 */ { kind: 'when', file, line: 708, column: 10, text: 'job.interval == 0 or isNews(own, job, ending)', reason: 'a recurring operation finds what it did before' },
+  /* 141 */ { kind: 'assign', file, line: 709, column: 5, text: 'own := after(own, job, ending)', field: 'own' },
+  /* 142 */ { kind: 'if', file, line: 715, column: 8, text: 'done and action != "on"' },
+  /* 143 */ { kind: 'assign', file, line: 715, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {
@@ -2104,7 +2104,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster',
-  hash: '0396a6830034b3266be0638455ca2f712d1d800f3b416c0c06c859c5835284f8',
+  hash: 'ee67f7d20db6c5c0b56a5ed706fa071b0668180eebc490297b837d539b3e834c',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

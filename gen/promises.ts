@@ -52,8 +52,8 @@ import { type Ring, RingShape } from './types.ts'
  * operator confirms the fencing of a node only if it is off.
  * - Across sites: members run with `--registry`, and clocks drift by at most one part in a hundred. A site that loses a ticket
  * involuntarily stops or fences what depends on it within `acquire-after`. That takes managed resources, a running daemon on each of
- * their machines or a quorate partition that can fence them, and time for a membership change. Where a stop can take longer, or
- * fail, only `loss-policy=fence` meets this.
+ * their machines or a quorate partition that can fence them, and time for a membership change and for the probes of a restarted
+ * daemon. Where a stop can take longer, or fail, only `loss-policy=fence` meets this.
  * - A ticket process may lose its state folder, but is not given an old copy of it.
  * - An acknowledged change survives while one disk that stored it does.
  */
@@ -343,7 +343,7 @@ export const ActiveOnce: Machine<ActiveOnceConfig, ActiveOnceState> = {
   kind: 'monitor',
   name: 'ActiveOnce',
   module: 'promises',
-  hash: '43de31951d88e744eafbc70f14a2e134b50ef8b18040092b96ff989edaf71b23',
+  hash: '6028dcb1f3017523c12b3774b0c622611f1510d7e0c5c8510468ee8494ac0eab',
   config: settingsOfActiveOnce.fields,
   phases: [],
   state: rulesOfActiveOnce.state,
@@ -494,7 +494,7 @@ export const ChangesKept: Machine<ChangesKeptConfig, ChangesKeptState> = {
   kind: 'monitor',
   name: 'ChangesKept',
   module: 'promises',
-  hash: 'ffdf876f66c545aaf0ceee502e7f43b4ea3cd3d4bcd191435ca1edcc1e7c2a54',
+  hash: 'c4dcf2a14b2ca3e51be78946dc47b6da632a9b1488244a995c17e6ad16db7539',
   config: settingsOfChangesKept.fields,
   phases: [],
   state: rulesOfChangesKept.state,
@@ -649,7 +649,7 @@ export const FencedIsOff: Machine<FencedIsOffConfig, FencedIsOffState> = {
   kind: 'monitor',
   name: 'FencedIsOff',
   module: 'promises',
-  hash: '7b6154b5cc87eb77534930c62ea2aeeb5604db8652803db9d4900a800f31bc22',
+  hash: 'adacde03d6e198f24588ad58f6ac2c6800c52cb7e89571382283216a99344219',
   config: settingsOfFencedIsOff.fields,
   phases: [],
   state: rulesOfFencedIsOff.state,

@@ -38,7 +38,7 @@ use cluster/recovery: Notice
 use cluster/revisions: Revision
 use cluster/roster: rosterOf
 use cluster/steps: Step, canonicalSteps, carriedOver, decided, fencingIn, hostOf, inFlight, promotingAfterProbes, ready
-use cluster/ticket-loss: assumingActive, overdue, urgentSteps, vacated
+use cluster/ticket-loss: assumingActive, overdue, underDeadman, urgentSteps, vacated
 use nodelist: Snapshot, ShareNodelist, NodelistShared, RosterIs
 
 /// A point of the order: a ring, and how many events it has had.
@@ -497,8 +497,10 @@ machine Controller {
   /// History is erased only when the probes can follow at once. Meanwhile a resource could be removed or changed, and never be found.
   routine eraseHistories() {
     let cib = replica.cluster.cib
-    own := cleaned(own, cleanups, cib)
-    for _, h in replica.cluster.hosts & members { learn(h, cleaned(known(h), cleanups, cib)) }
+    own := cleaned(own, cleanups, underDeadman(cib), cib)
+    for _, h in replica.cluster.hosts & members {
+      learn(h, cleaned(known(h), cleanups, underDeadman(cib), cib))
+    }
     cleanups := {}
   }
 

@@ -336,7 +336,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: '9de3c855064a298f6cef243036981ffa09340518e24ca1832914a4e2e9d05838',
+  hash: 'e1db929b9e5fee6c5ccc6ab4e30e082721bce906f9632ac51b506a5a0efc6413',
   config: settings.fields,
   phases: [],
   state: rules.state,

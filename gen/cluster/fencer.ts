@@ -557,7 +557,7 @@ export const Fencer: Machine<FencerConfig, FencerState, {
   kind: 'machine',
   name: 'Fencer',
   module: 'cluster/fencer',
-  hash: '8c8b14e7a7328a5af8b2b75269ac4798d149750aa903149146f86439a435fae7',
+  hash: 'f580615315379b1a27c3c3154ff69b07dcb400ba2513501dcb750df311b4221a',
   config: settings.fields,
   phases: [],
   state: rules.state,

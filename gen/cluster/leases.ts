@@ -382,7 +382,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: 'c6dd8a4f77ceffe911e06c190a63a32579620a3f3f6ddc812328ba1fd84fd6b8',
+  hash: '0478a593d0f36abface161784767a772bc18d39d6260bf76d002ab6c818acf8f',
   config: settings.fields,
   phases: [],
   state: rules.state,

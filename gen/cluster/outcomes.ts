@@ -350,21 +350,21 @@ export function forgotten(own: Own, name2: string): Own {
 }
 
 /**
- * A cleanup keeps the history of what runs in a form that the CIB no longer has: no probe would find it.
- * (spec/cluster/outcomes.mu:231)
+ * A cleanup keeps the history of what runs in a form that the CIB no longer has: no probe would find it. Likewise of what is
+ * `pinned` and runs. (spec/cluster/outcomes.mu:232)
  */
-export function cleaned(own: Own, names: SortedSet<string>, cib: Cib): Own {
+export function cleaned(own: Own, names: SortedSet<string>, pinned: SortedSet<string>, cib: Cib): Own {
   return alter(own, {
     failures: new List<Failures>(own.failures.items.filter(f => !has(names, f.name))),
     histories: new List<History>(
-      own.histories.items.filter(h => !has(names, h.name) || isObsolete(h, cib)).map(
-        h => has(names, h.name) ? stopAgain(h) : h
-      ),
+      own.histories.items.filter(
+        h => !has(names, h.name) || isObsolete(h, cib) || has(pinned, h.name) && runs(h.outcomes)
+      ).map(h => has(names, h.name) ? stopAgain(h) : h),
     ),
   })
 }
 
-/** A stop that failed is recorded as the start before it. (spec/cluster/outcomes.mu:244) */
+/** A stop that failed is recorded as the start before it. (spec/cluster/outcomes.mu:246) */
 export function stopAgain(h: History): History {
   return alter(h, {
     outcomes: new List<Outcome>(
@@ -375,7 +375,7 @@ export function stopAgain(h: History): History {
   })
 }
 
-/** spec/cluster/outcomes.mu:253 */
+/** spec/cluster/outcomes.mu:255 */
 export function isObsolete(h: History, cib: Cib): boolean {
   const configured = cib.resources.items.some(
     r => r.name === h.name && r.class === h.class && r.provider === h.provider && r.type === h.type
@@ -384,7 +384,7 @@ export function isObsolete(h: History, cib: Cib): boolean {
     h.outcomes.items.some(o => o.interval === 0 && !o.latest && (!configured || o.parameters === 'Restarting'))
 }
 
-/** spec/cluster/outcomes.mu:261 */
+/** spec/cluster/outcomes.mu:263 */
 export function unwatched(own: Own, job: Job): Own {
   return withOutcomes(
     own,
@@ -393,7 +393,7 @@ export function unwatched(own: Own, job: Job): Own {
   )
 }
 
-/** With this attribute for as long as the node lives, or without it. (spec/cluster/outcomes.mu:271) */
+/** With this attribute for as long as the node lives, or without it. (spec/cluster/outcomes.mu:273) */
 export function marked(own: Own, name2: string, value: Value | null): Own {
   const others = new List<Block>(own.transient.items.filter(b => !has(keysOf(b.values), name2)))
   return alter(own, {
@@ -406,14 +406,14 @@ export function marked(own: Own, name2: string, value: Value | null): Own {
   })
 }
 
-/** Its devices have let it in, until it is fenced or starts anew. (spec/cluster/outcomes.mu:282) */
+/** Its devices have let it in, until it is fenced or starts anew. (spec/cluster/outcomes.mu:284) */
 export function unfenced(own: Own): Own {
   return marked(own, '#node-unfenced', raised)
 }
 
 /**
  * Whether it runs, by the last thing that was heard of it. A stop that has not ended, or failed, may leave it running.
- * (spec/cluster/outcomes.mu:293)
+ * (spec/cluster/outcomes.mu:295)
  */
 export function runs(outcomes: List<Outcome>): boolean {
   const o = last(new List<Outcome>(outcomes.items.filter(o2 => !o2.latest && o2.interval === 0)))
@@ -423,7 +423,7 @@ export function runs(outcomes: List<Outcome>): boolean {
     : o.task === 'monitor' ? o.code === 0 || o.code === 8 : o.task !== 'stop' || o.code !== 0
 }
 
-/** Whether something is under way. (spec/cluster/outcomes.mu:302) */
+/** Whether something is under way. (spec/cluster/outcomes.mu:304) */
 export function busy(node: NodeEntry): boolean {
   const p = node.peer
   if (p !== null) return p.online > 0 && p.histories.items.some(h => h.outcomes.items.some(o => o.status === -1))
@@ -432,7 +432,7 @@ export function busy(node: NodeEntry): boolean {
 
 /**
  * Whether it runs, or an operation that failed or has not ended may have left it running.
- * (spec/cluster/outcomes.mu:308)
+ * (spec/cluster/outcomes.mu:310)
  */
 export function mayRun(outcomes: List<Outcome>): boolean {
   const o = last(new List<Outcome>(outcomes.items.filter(o2 => !o2.latest && o2.interval === 0)))

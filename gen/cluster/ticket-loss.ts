@@ -22,10 +22,11 @@ import {
 import { partialOps } from '../../src/core/partial.ts'
 import { List, type SortedMap, type SortedSet, mapOf, setOf } from '../../src/core/value.ts'
 import { mayRun, ownOf } from '../cluster/outcomes.ts'
-import { updated } from '../cluster/peers.ts'
+import { isClean, updated } from '../cluster/peers.ts'
 import { lineage } from '../cluster/recovery.ts'
-import { type Step, inFlight, taskOf } from '../cluster/steps.ts'
+import { type Step, inFlight, probed, taskOf } from '../cluster/steps.ts'
 import type { Cib, History, NodeEntry, Outcome, Ticket } from '../policy/cib.ts'
+import { optionsOf } from '../policy/options.ts'
 import { type Work_, promoted, started } from '../policy/state.ts'
 
 /**
@@ -36,7 +37,7 @@ import { type Work_, promoted, started } from '../policy/state.ts'
 const file = 'spec/cluster/ticket-loss.mu'
 const { int, itemAt, round, valueAt } = partialOps(file)
 
-/** spec/cluster/ticket-loss.mu:11 */
+/** spec/cluster/ticket-loss.mu:12 */
 export function dependencies(cib: Cib): List<Ticket> {
   let all: List<Ticket> = List.of<Ticket>()
   for (const constraint of cib.constraints.items) {
@@ -50,32 +51,68 @@ export function dependencies(cib: Cib): List<Ticket> {
   return all
 }
 
-/** spec/cluster/ticket-loss.mu:22 */
+/** spec/cluster/ticket-loss.mu:23 */
 export function dependents(cib: Cib, t: Ticket): SortedSet<string> {
   return setOf<string>(
-    indices(cib.resources).items.filter(e => has(lineage(cib, e), t.resource)).map(
-      e => itemAt(cib.resources, e, '25:18').name
-    ),
+    indices(cib.resources).items.filter(
+      e => itemAt(cib.resources, e, '29:9').sort === 'Primitive' && has(lineage(cib, e), t.resource)
+    ).map(e => itemAt(cib.resources, e, '27:3').name),
   )
 }
 
-/** Whether a resource may be active whose ticket is not granted. (spec/cluster/ticket-loss.mu:28) */
-export function overdue(cib: Cib): boolean {
+/** spec/cluster/ticket-loss.mu:32 */
+export function dependentsOfAll(cib: Cib, tickets: List<Ticket>): SortedSet<string> {
   let names: SortedSet<string> = emptySet<string>()
-  for (const t of dependencies(cib).items) {
-    if (!has(keysOf(cib.tickets), t.ticket)) {
-      names = union(names, dependents(cib, t))
-    }
+  for (const t of tickets.items) {
+    names = union(names, dependents(cib, t))
   }
-  return size(names) !== 0 &&
-    cib.nodes.items.some(
-      node => ownOf(node).histories.items.some(h => has(names, h.name) && mayRun(atWorst(h.outcomes)))
-    )
+  return names
+}
+
+/** spec/cluster/ticket-loss.mu:37 */
+export function withoutTicket(cib: Cib): SortedSet<string> {
+  return dependentsOfAll(
+    cib,
+    new List<Ticket>(dependencies(cib).items.filter(t => !has(keysOf(cib.tickets), t.ticket))),
+  )
+}
+
+/**
+ * Resources whose nodes are fenced at once when a ticket is lost. That cannot wait for a probe, so a cleanup keeps where they run.
+ * (spec/cluster/ticket-loss.mu:42)
+ */
+export function underDeadman(cib: Cib): SortedSet<string> {
+  return dependentsOfAll(
+    cib,
+    new List<Ticket>(dependencies(cib).items.filter(t => t.loss === 'fence' && !optionsOf(cib).maintenance)),
+  )
+}
+
+/** Whether a resource may be active whose ticket is not granted. (spec/cluster/ticket-loss.mu:50) */
+export function overdue(cib: Cib): boolean {
+  const names = withoutTicket(cib)
+  return size(names) !== 0 && cib.nodes.items.some(node => mayHave(node, names))
+}
+
+/**
+ * A node that is lost may run anything, and a member whatever it has not been asked about.
+ * (spec/cluster/ticket-loss.mu:56)
+ */
+export function mayHave(node: NodeEntry, names: SortedSet<string>): boolean {
+  const histories = new List<History>(ownOf(node).histories.items.filter(h => has(names, h.name)))
+  const unknown2: boolean = given(
+    node.peer,
+    it =>
+      it !== null && it.online > 0
+        ? names.items.some(name2 => !histories.items.some(h2 => h2.name === name2))
+        : !isClean(node),
+  )
+  return unknown2 || histories.items.some(h3 => mayRun(atWorst(h3.outcomes)))
 }
 
 /**
  * Each pending action counts as leaving its resource in the higher of its two roles, so that the graph orders stops behind it.
- * (spec/cluster/ticket-loss.mu:39)
+ * (spec/cluster/ticket-loss.mu:66)
  */
 export function assumingActive(cib: Cib): Cib {
   return alter(cib, {
@@ -94,7 +131,7 @@ export function assumingActive(cib: Cib): Cib {
   })
 }
 
-/** spec/cluster/ticket-loss.mu:48 */
+/** spec/cluster/ticket-loss.mu:75 */
 export function atWorst(outcomes: List<Outcome>): List<Outcome> {
   return new List<Outcome>(
     outcomes.items.filter(o => o.status !== -1 || o.task !== 'monitor').map(
@@ -106,20 +143,23 @@ export function atWorst(outcomes: List<Outcome>): List<Outcome> {
 }
 
 /**
- * Of a graph, the stops, demotions and fencings that need not wait for the actions in flight, with what precedes them. Notifications
+ * Of a graph, the stops, demotions, fencings and probes that need not wait for the actions in flight, with what precedes them. Notifications
  * of the `earlier` graph stay, under negative numbers: no history shows that they are in flight.
- * (spec/cluster/ticket-loss.mu:59)
+ * (spec/cluster/ticket-loss.mu:86)
  */
 export function urgentSteps(
   steps: SortedMap<number, Step>,
   earlier: SortedMap<number, Step>,
   cib: Cib,
 ): SortedMap<number, Step> {
-  let held: SortedSet<number> = setOf<number>(pairs(steps).filter(([id, s]) => mustWait(s, cib)).map(([id, s]) => id))
+  const names = withoutTicket(cib)
+  let held: SortedSet<number> = setOf<number>(
+    pairs(steps).filter(([id, s]) => mustWait(s, cib, names)).map(([id, s]) => id),
+  )
   let more: SortedSet<number> = held
   const limit = size(steps)
   for (let turn = 0; size(more) !== 0; turn++) {
-    round(turn, limit, '62:3')
+    round(turn, limit, '90:3')
     more = setOf<number>(
       pairs(dropKeys(steps, held)).filter(([id2, s2]) => meets(s2.after, more)).map(([id2, s2]) => id2),
     )
@@ -128,40 +168,53 @@ export function urgentSteps(
   let wanted: SortedSet<number> = emptySet<number>()
   more = setOf<number>(
     pairs(dropKeys(steps, held)).filter(
-      ([id3, s3]) => s3.deed.kind === 'Fences' || among<string>(taskOf(s3), 'stop', 'demote')
+      ([id3, s3]) => s3.deed.kind === 'Fences' || among<string>(taskOf(s3), 'stop', 'demote', 'monitor')
     ).map(([id3, s3]) => id3),
   )
   const limit2 = size(steps)
   for (let turn2 = 0; size(more) !== 0; turn2++) {
-    round(turn2, limit2, '68:3')
+    round(turn2, limit2, '96:3')
     wanted = union(wanted, more)
-    more = only(without(keysOf(steps), wanted), id4 => more.items.some(m => has(valueAt(steps, m, '70:79').after, id4)))
+    more = only(without(keysOf(steps), wanted), id4 => more.items.some(m => has(valueAt(steps, m, '98:79').after, id4)))
   }
   const flying = new List<Step>(inFlight(earlier).items.filter(s4 => taskOf(s4) === 'notify'))
   return merge(
     keepKeys(steps, wanted),
-    mapOf<number, Step>(indices(flying).items.map(i => [int(-1 - i, '73:29'), itemAt(flying, i, '73:37')] as const)),
+    mapOf<number, Step>(indices(flying).items.map(i => [int(-1 - i, '101:29'), itemAt(flying, i, '101:37')] as const)),
   )
 }
 
-/** spec/cluster/ticket-loss.mu:76 */
-export function mustWait(step: Step, cib: Cib): boolean {
+/** spec/cluster/ticket-loss.mu:104 */
+export function mustWait(step: Step, cib: Cib, names: SortedSet<string>): boolean {
   const it = step.deed
   if (it.kind === 'Runs') {
     const { host, job } = it
-    return !among<string>(job.task, 'stop', 'demote', 'notify') ||
-      ownOf(itemAt(cib.nodes, host, '79:28')).histories.items.some(
-        h => h.name === job.name &&
-          h.outcomes.items.some(o => o.status === -1 && among<string>(o.task, 'stop', 'demote'))
+    if (probed(step) !== null) {
+      return !has(names, job.name) ||
+        ownOf(itemAt(cib.nodes, host, '107:48')).histories.items.some(
+          h => h.name === job.name && h.number === job.number
+        )
+    }
+  }
+  if (it.kind === 'Runs') {
+    const { host: host2, job: job2 } = it
+    return !among<string>(job2.task, 'stop', 'demote', 'notify') ||
+      ownOf(itemAt(cib.nodes, host2, '110:28')).histories.items.some(
+        h2 => h2.name === job2.name &&
+          h2.outcomes.items.some(o => o.status === -1 && among<string>(o.task, 'stop', 'demote'))
       )
   }
-  if (it.kind === 'Releases') return true
-  return false
+  if (it.kind === 'Releases') {
+    return true
+  }
+  {
+    return false
+  }
 }
 
 /**
  * Whether another site may take over: nothing that needs the ticket is active, unprobed or on a node that is not yet fenced, and
- * what stops along with it has stopped. (spec/cluster/ticket-loss.mu:87)
+ * what stops along with it has stopped. (spec/cluster/ticket-loss.mu:118)
  */
 export function vacated(work: Work_, steps: SortedMap<number, Step>, ticket: string): boolean {
   return work.cib.quorate &&
@@ -170,7 +223,7 @@ export function vacated(work: Work_, steps: SortedMap<number, Step>, ticket: str
     dependencies(work.cib).items.every(t => t.ticket !== ticket || isIdle(work, steps, t))
 }
 
-/** spec/cluster/ticket-loss.mu:97 */
+/** spec/cluster/ticket-loss.mu:128 */
 export function isIdle(work: Work_, steps: SortedMap<number, Step>, t: Ticket): boolean {
   const names = dependents(work.cib, t)
   const least2: number = t.role === promoted ? promoted : started

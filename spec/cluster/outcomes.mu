@@ -227,17 +227,19 @@ fn forgotten(
   histories: [h for h in own.histories where h.name != name]
 }
 
-/// A cleanup keeps the history of what runs in a form that the CIB no longer has: no probe would find it.
+/// A cleanup keeps the history of what runs in a form that the CIB no longer has: no probe would find it. Likewise of what is
+/// `pinned` and runs.
 fn cleaned(
   own: Own,
   names: set<text>,
+  pinned: set<text>,
   cib: Cib
 ): Own = own with {
   failures: [f for f in own.failures where f.name not in names],
   histories: [
     if h.name in names then stopAgain(h) else h
     for h in own.histories
-    where h.name not in names or isObsolete(h, cib)
+    where h.name not in names or isObsolete(h, cib) or h.name in pinned and runs(h.outcomes)
   ]
 }
 /// A stop that failed is recorded as the start before it.

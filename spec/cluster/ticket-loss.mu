@@ -2,10 +2,11 @@
 /// the stops and fencing that a lost ticket calls for wait only for actions of the resources concerned.
 
 use cluster/outcomes: mayRun, ownOf
-use cluster/peers: updated
+use cluster/peers: isClean, updated
 use cluster/recovery: lineage
-use cluster/steps: Step, inFlight, taskOf
-use policy/cib: Cib, Outcome, Ticket
+use cluster/steps: Step, inFlight, probed, taskOf
+use policy/cib: Cib, NodeEntry, Outcome, Ticket
+use policy/options: optionsOf
 use policy/state: Work, promoted, started
 
 fn dependencies(cib: Cib): list<Ticket> {
@@ -22,17 +23,43 @@ fn dependencies(cib: Cib): list<Ticket> {
 fn dependents(
   cib: Cib,
   t: Ticket
-): set<text> = { cib.resources[e].name for e in indices(cib.resources) where t.resource in lineage(cib, e) }
+): set<text> = {
+  cib.resources[e].name
+  for e in indices(cib.resources)
+  where cib.resources[e].sort == Primitive and t.resource in lineage(cib, e)
+}
+
+fn dependentsOfAll(cib: Cib, tickets: list<Ticket>): set<text> {
+  var names: set<text> = {}
+  for t in tickets { names := names + dependents(cib, t) }
+  return names
+}
+fn withoutTicket(
+  cib: Cib
+): set<text> = dependentsOfAll(cib, [t for t in dependencies(cib) where t.ticket not in keys(cib.tickets)])
+
+/// Resources whose nodes are fenced at once when a ticket is lost. That cannot wait for a probe, so a cleanup keeps where they run.
+fn underDeadman(
+  cib: Cib
+): set<text> = dependentsOfAll(
+  cib,
+  [t for t in dependencies(cib) where t.loss == "fence" and not optionsOf(cib).maintenance]
+)
 
 /// Whether a resource may be active whose ticket is not granted.
 fn overdue(cib: Cib): bool {
-  var names: set<text> = {}
-  for t in dependencies(cib) {
-    if t.ticket not in keys(cib.tickets) { names := names + dependents(cib, t) }
+  let names = withoutTicket(cib)
+  return names != {} and exists node in cib.nodes: mayHave(node, names)
+}
+
+/// A node that is lost may run anything, and a member whatever it has not been asked about.
+fn mayHave(node: NodeEntry, names: set<text>): bool {
+  let histories = [h for h in ownOf(node).histories where h.name in names]
+  let unknown = match node.peer {
+    Some(p) where p.online > 0 => exists name in names: no h in histories: h.name == name
+    _ => not isClean(node)
   }
-  return
-    names != {}
-      and exists node in cib.nodes: exists h in ownOf(node).histories: h.name in names and mayRun(atWorst(h.outcomes))
+  return unknown or exists h in histories: mayRun(atWorst(h.outcomes))
 }
 
 /// Each pending action counts as leaving its resource in the higher of its two roles, so that the graph orders stops behind it.
@@ -54,17 +81,18 @@ fn atWorst(
   where o.status != -1 or o.task != "monitor"
 ]
 
-/// Of a graph, the stops, demotions and fencings that need not wait for the actions in flight, with what precedes them. Notifications
+/// Of a graph, the stops, demotions, fencings and probes that need not wait for the actions in flight, with what precedes them. Notifications
 /// of the `earlier` graph stay, under negative numbers: no history shows that they are in flight.
 fn urgentSteps(steps: map<int, Step>, earlier: map<int, Step>, cib: Cib): map<int, Step> {
-  var held = { id for id, s in steps where mustWait(s, cib) }
+  let names = withoutTicket(cib)
+  var held = { id for id, s in steps where mustWait(s, cib, names) }
   var more = held
   while more != {} limit size(steps) {
     more := { id for id, s in steps - held where s.after meets more }
     held := held + more
   }
   var wanted: set<int> = {}
-  more := { id for id, s in steps - held where s.deed is Fences(_, _) or taskOf(s) in { "stop", "demote" } }
+  more := { id for id, s in steps - held where s.deed is Fences(_, _) or taskOf(s) in { "stop", "demote", "monitor" } }
   while more != {} limit size(steps) {
     wanted := wanted + more
     more := { id for id in keys(steps) - wanted where exists m in more: id in steps[m].after }
@@ -73,7 +101,10 @@ fn urgentSteps(steps: map<int, Step>, earlier: map<int, Step>, cib: Cib): map<in
   return steps & wanted + { -1 - i: flying[i] for i in indices(flying) }
 }
 
-fn mustWait(step: Step, cib: Cib): bool = match step.deed {
+fn mustWait(step: Step, cib: Cib, names: set<text>): bool = match step.deed {
+  Runs(host, job) where probed(step)
+    != None =>
+    job.name not in names or exists h in ownOf(cib.nodes[host]).histories: h.name == job.name and h.number == job.number
   Runs(host, job) =>
     job.task not in { "stop", "demote", "notify" }
       or exists h in ownOf(cib.nodes[host]).histories:

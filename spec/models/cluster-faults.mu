@@ -489,6 +489,25 @@ model LeaseDeadman of LeaseBesideStuck {
   expect holds, distinct 268
 }
 
+/// Nor does the probe of a daemon that has restarted and knows nothing of its resource.
+model LeaseUnprobed of LeaseBesideStuck {
+  nodes members: 2 of Controlled {
+    RoomPort { room: 3, quorum: 1, all: 2, unwired: { 1, 2 } },
+    Controller { initial: ticketed(sized(2), "stop") },
+    Console { base: withStuck(ticketed(sized(2), "stop")) }
+  }
+  nodes room: 1 of Rooms
+  world {
+    gone after Dark
+    restarts
+    operator Command(wish in { Lease, Replace }) at { 2 } <= 2
+    operator Kill at { 1 } <= 1
+  }
+  within inTurn:
+    size(2.pending) <= 1 and 2.wishes == take([Lease, Replace], size(2.wishes)) and (1.up or Replace in 2.acknowledged)
+  expect holds, distinct 11_667
+}
+
 /// A grant does not come back from disk.
 model GrantAfterReboot of ClusterGuarantees {
   nodes members: 1 of Controlled {
@@ -525,5 +544,5 @@ model PairRevokes of ClusterGuarantees {
   within inTurn: size(2.pending) <= 1 and 2.wishes == take([Grant, Revoke], size(2.wishes)) and 3.highest <= 5
   always vacantMeansStopped: get(2.vacant, "shop") == Some(true) implies ActiveOnce.active == {}
   sometimes vacant: get(2.vacant, "shop") == Some(true) and 1 in FencedIsOff.off
-  expect holds, distinct 42_338
+  expect holds, distinct 42_366
 }

@@ -9,6 +9,7 @@ use cluster/replication: Replicator
 use models/fencer: FencerLevels
 use models/cluster: ClusterCatchesUp, ClusterPart, ClusterWatched
 use models/cluster-faults: PairChanges,
+  LeaseUnprobed,
   StartupOrphan,
   CleanupInFlight,
   PairPrimaryRestarts,
@@ -255,5 +256,12 @@ mutant RestoresGrant of Leases on GrantAfterReboot {
 /// The stop for a lost ticket waits for all other actions.
 mutant StopWaitsForOthers of Controller on LeaseBesideStuck {
   change `or overdue(replica.cluster.cib)` to ``
+  caught by stops
+}
+
+/// Only what is known to be active makes a lost ticket urgent.
+mutant UnknownMeansStopped of Controller on LeaseUnprobed {
+  change `overdue(replica.cluster.cib)` to `overdue(replica.cluster.cib with {
+    nodes: [n for n in replica.cluster.cib.nodes where ownOf(n).histories != []] })`
   caught by stops
 }
