@@ -143,7 +143,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster-nodes',
-  hash: 'a8067ab6983172ff47ddffa2295a4dc30a01b2381ea86815d6298564f866f007',
+  hash: '226f7bae4d4027fade06e140e4f652fe21ff35bcfbcb2fee79a01fba82aa83c6',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -2104,7 +2104,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster',
-  hash: 'ee67f7d20db6c5c0b56a5ed706fa071b0668180eebc490297b837d539b3e834c',
+  hash: '246ce82939e841e983172b4ab89c3a13d77b46385e093ef89503aa2326b12c14',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

@@ -336,7 +336,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: 'e1db929b9e5fee6c5ccc6ab4e30e082721bce906f9632ac51b506a5a0efc6413',
+  hash: '439e27240377d7a9d2808a3ac508017d20235488296639e4a3c6aa3c1841118e',
   config: settings.fields,
   phases: [],
   state: rules.state,

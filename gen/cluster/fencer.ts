@@ -557,7 +557,7 @@ export const Fencer: Machine<FencerConfig, FencerState, {
   kind: 'machine',
   name: 'Fencer',
   module: 'cluster/fencer',
-  hash: 'f580615315379b1a27c3c3154ff69b07dcb400ba2513501dcb750df311b4221a',
+  hash: '0d12104f694c38572761e9981b439f21d93ff01881fef7d74419548210d8b383',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -382,7 +382,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: '0478a593d0f36abface161784767a772bc18d39d6260bf76d002ab6c818acf8f',
+  hash: '08409c0e849d7b4efac0bcf593d5411e77c996754d4ce99aec972b3c7f14d00e',
   config: settings.fields,
   phases: [],
   state: rules.state,

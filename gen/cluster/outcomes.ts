@@ -190,10 +190,20 @@ export function withOutcomes(own: Own, job: Job, outcomes: List<Outcome>): Own {
     type: job.type,
     outcomes,
   })
-  return alter(own, { histories: new List<History>(sortBy(append(others, mine).items, h2 => [h2.name])) })
+  const running = new List<History>(
+    own.histories.items.filter(
+      h2 => h2.name === job.name &&
+        h2.number === job.number &&
+        job.task !== 'start' &&
+        mayRun(outcomes) &&
+        mayRun(h2.outcomes)
+    ),
+  )
+  const now = alter(first(running) ?? mine, { outcomes })
+  return alter(own, { histories: new List<History>(sortBy(append(others, now).items, h3 => [h3.name])) })
 }
 
-/** spec/cluster/outcomes.mu:97 */
+/** spec/cluster/outcomes.mu:108 */
 export function outcomesOf(own: Own, job: Job): List<Outcome> {
   const outcomes = first(
     new List<List<Outcome>>(
@@ -206,7 +216,7 @@ export function outcomesOf(own: Own, job: Job): List<Outcome> {
 
 /**
  * Of a recurring operation: its first run, and a failure. One that goes on failing until its resource is stopped has failed once.
- * (spec/cluster/outcomes.mu:108)
+ * (spec/cluster/outcomes.mu:119)
  */
 export function isNews(own: Own, job: Job, ending: Ending): boolean {
   const outcomes = outcomesOf(own, job)
@@ -217,7 +227,7 @@ export function isNews(own: Own, job: Job, ending: Ending): boolean {
 
 /**
  * A resource has its old parameters until it is stopped, whatever else is done to it.
- * (spec/cluster/outcomes.mu:117)
+ * (spec/cluster/outcomes.mu:128)
  */
 export function inheriting(own: Own, job: Job, now: Outcome): Outcome {
   const before2 = new List<Outcome>(
@@ -234,7 +244,7 @@ export function inheriting(own: Own, job: Job, now: Outcome): Outcome {
 
 /**
  * The scheduler does not compare the parameters of a demotion, so that is recorded as the start whose role it returns to.
- * (spec/cluster/outcomes.mu:129)
+ * (spec/cluster/outcomes.mu:140)
  */
 export function restarting(o: Outcome): Outcome {
   return alter(o, {
@@ -245,7 +255,7 @@ export function restarting(o: Outcome): Outcome {
 
 /**
  * Notifications leave nothing behind. A stop or demotion cancels the monitors that have not answered yet.
- * (spec/cluster/outcomes.mu:137)
+ * (spec/cluster/outcomes.mu:148)
  */
 export function begun(own: Own, job: Job): Own {
   return job.task === 'notify'
@@ -266,7 +276,7 @@ export function begun(own: Own, job: Job): Own {
 
 /**
  * `fatal`: a failed start rules the node out at once, as a failed stop always does.
- * (spec/cluster/outcomes.mu:156)
+ * (spec/cluster/outcomes.mu:167)
  */
 export function ended(own: Own, job: Job, ending: Ending, fatal: boolean): Own {
   if (job.task === 'notify') {
@@ -302,7 +312,7 @@ export function ended(own: Own, job: Job, ending: Ending, fatal: boolean): Own {
   return isProbe(job) ? seen : counted(seen, job, ending.at, job.task === 'stop' || job.task === 'start' && fatal)
 }
 
-/** spec/cluster/outcomes.mu:182 */
+/** spec/cluster/outcomes.mu:193 */
 export function counted(own: Own, job: Job, at2: number, fatal: boolean): Own {
   const mine = first(new List<Failures>(own.failures.items.filter(f => f.name === job.name && f.number === job.number)))
   const before2: number = mine !== null ? mine.count : 0
@@ -313,7 +323,7 @@ export function counted(own: Own, job: Job, at2: number, fatal: boolean): Own {
   return alter(own, { failures: new List<Failures>(sortBy(append(others, now).items, f3 => [f3.name])) })
 }
 
-/** Its failures are forgiven; so is the last one that was kept. (spec/cluster/outcomes.mu:199) */
+/** Its failures are forgiven; so is the last one that was kept. (spec/cluster/outcomes.mu:210) */
 export function forgiven(own: Own, name2: string): Own {
   return alter(own, {
     failures: new List<Failures>(own.failures.items.filter(f => f.name !== name2)),
@@ -327,7 +337,7 @@ export function forgiven(own: Own, name2: string): Own {
 
 /**
  * What was done for these resources was done with other parameters than they have now.
- * (spec/cluster/outcomes.mu:211)
+ * (spec/cluster/outcomes.mu:222)
  */
 export function outdated(own: Own, names: SortedSet<string>): Own {
   return alter(own, {
@@ -341,7 +351,7 @@ export function outdated(own: Own, names: SortedSet<string>): Own {
   })
 }
 
-/** Nothing is known of a resource any more: whoever wants to know has to look. (spec/cluster/outcomes.mu:222) */
+/** Nothing is known of a resource any more: whoever wants to know has to look. (spec/cluster/outcomes.mu:233) */
 export function forgotten(own: Own, name2: string): Own {
   return alter(own, {
     failures: new List<Failures>(own.failures.items.filter(f => f.name !== name2)),
@@ -351,7 +361,7 @@ export function forgotten(own: Own, name2: string): Own {
 
 /**
  * A cleanup keeps the history of what runs in a form that the CIB no longer has: no probe would find it. Likewise of what is
- * `pinned` and runs. (spec/cluster/outcomes.mu:232)
+ * `pinned` and runs. (spec/cluster/outcomes.mu:243)
  */
 export function cleaned(own: Own, names: SortedSet<string>, pinned: SortedSet<string>, cib: Cib): Own {
   return alter(own, {
@@ -364,7 +374,7 @@ export function cleaned(own: Own, names: SortedSet<string>, pinned: SortedSet<st
   })
 }
 
-/** A stop that failed is recorded as the start before it. (spec/cluster/outcomes.mu:246) */
+/** A stop that failed is recorded as the start before it. (spec/cluster/outcomes.mu:257) */
 export function stopAgain(h: History): History {
   return alter(h, {
     outcomes: new List<Outcome>(
@@ -375,7 +385,7 @@ export function stopAgain(h: History): History {
   })
 }
 
-/** spec/cluster/outcomes.mu:255 */
+/** spec/cluster/outcomes.mu:266 */
 export function isObsolete(h: History, cib: Cib): boolean {
   const configured = cib.resources.items.some(
     r => r.name === h.name && r.class === h.class && r.provider === h.provider && r.type === h.type
@@ -384,7 +394,7 @@ export function isObsolete(h: History, cib: Cib): boolean {
     h.outcomes.items.some(o => o.interval === 0 && !o.latest && (!configured || o.parameters === 'Restarting'))
 }
 
-/** spec/cluster/outcomes.mu:263 */
+/** spec/cluster/outcomes.mu:274 */
 export function unwatched(own: Own, job: Job): Own {
   return withOutcomes(
     own,
@@ -393,7 +403,7 @@ export function unwatched(own: Own, job: Job): Own {
   )
 }
 
-/** With this attribute for as long as the node lives, or without it. (spec/cluster/outcomes.mu:273) */
+/** With this attribute for as long as the node lives, or without it. (spec/cluster/outcomes.mu:284) */
 export function marked(own: Own, name2: string, value: Value | null): Own {
   const others = new List<Block>(own.transient.items.filter(b => !has(keysOf(b.values), name2)))
   return alter(own, {
@@ -406,14 +416,14 @@ export function marked(own: Own, name2: string, value: Value | null): Own {
   })
 }
 
-/** Its devices have let it in, until it is fenced or starts anew. (spec/cluster/outcomes.mu:284) */
+/** Its devices have let it in, until it is fenced or starts anew. (spec/cluster/outcomes.mu:295) */
 export function unfenced(own: Own): Own {
   return marked(own, '#node-unfenced', raised)
 }
 
 /**
  * Whether it runs, by the last thing that was heard of it. A stop that has not ended, or failed, may leave it running.
- * (spec/cluster/outcomes.mu:295)
+ * (spec/cluster/outcomes.mu:306)
  */
 export function runs(outcomes: List<Outcome>): boolean {
   const o = last(new List<Outcome>(outcomes.items.filter(o2 => !o2.latest && o2.interval === 0)))
@@ -423,7 +433,7 @@ export function runs(outcomes: List<Outcome>): boolean {
     : o.task === 'monitor' ? o.code === 0 || o.code === 8 : o.task !== 'stop' || o.code !== 0
 }
 
-/** Whether something is under way. (spec/cluster/outcomes.mu:304) */
+/** Whether something is under way. (spec/cluster/outcomes.mu:315) */
 export function busy(node: NodeEntry): boolean {
   const p = node.peer
   if (p !== null) return p.online > 0 && p.histories.items.some(h => h.outcomes.items.some(o => o.status === -1))
@@ -432,7 +442,7 @@ export function busy(node: NodeEntry): boolean {
 
 /**
  * Whether it runs, or an operation that failed or has not ended may have left it running.
- * (spec/cluster/outcomes.mu:310)
+ * (spec/cluster/outcomes.mu:321)
  */
 export function mayRun(outcomes: List<Outcome>): boolean {
   const o = last(new List<Outcome>(outcomes.items.filter(o2 => !o2.latest && o2.interval === 0)))

@@ -91,7 +91,18 @@ fn withOutcomes(own: Own, job: Job, outcomes: list<Outcome>): Own {
     type: job.type,
     outcomes: outcomes
   )
-  return own with { histories: [h for h in append(others, mine) by h.name] }
+  // A job names the agent that is configured now. What runs has the old one until it is stopped.
+  let running = [
+    h
+    for h in own.histories
+    where h.name == job.name
+      and h.number == job.number
+      and job.task != "start"
+      and mayRun(outcomes)
+      and mayRun(h.outcomes)
+  ]
+  let now = (first(running) ?? mine) with { outcomes: outcomes }
+  return own with { histories: [h for h in append(others, now) by h.name] }
 }
 
 fn outcomesOf(

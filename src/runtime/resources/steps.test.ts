@@ -41,3 +41,9 @@ test('a change after a demotion marks an action whose parameters the scheduler c
     { task: 'start', parameters: 'Restarting' },
   ])
 })
+
+test('a demotion after a change of agent leaves the old agent in the history', () => {
+  const ok = rec({ status: 0, code: 0, at: 0 })
+  const promoted = ended(untouched, job('db', 'promote'), ok, true)
+  expect(ended(promoted, job('db', 'demote', { type: 'Other' }), ok, true).histories.at(0)?.type).toBe('Trial')
+})
