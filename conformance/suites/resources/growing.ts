@@ -69,7 +69,7 @@ function cibIn(file: (name: string) => string): string {
   <resources>
     ${primitive({ id: 'power', agent })}
     ${primitive({ id: 'disk', agent, meta: { provides: 'unfencing' } })}
-    ${primitive({ id: 'board', agent, parameters: { pidfile: file('missing'), pcmk_reboot_retries: '1' } })}
+    ${primitive({ id: 'board', agent, parameters: { pidfile: file('missing'), pcmk_host_check: 'none', pcmk_reboot_retries: '1' } })}
     <group id="shop">${base}${primitive({ id: 'front', ...trial, parameters: { state, stops: file('stops') } })}</group>
     ${primitive({ id: 'roamer', ...trial })}
   </resources>

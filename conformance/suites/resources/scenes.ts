@@ -112,6 +112,8 @@ export function scenesOf(folder: string): readonly Scene[] {
         await expect('the log says that it failed', () => nodes.said(/stop of stubborn failed/))
         await expect('and that the node is fenced', () => nodes.said(new RegExp(`${node} is fenced`)))
         rmSync(refusal(folder))
+        await expect('it is back, still in standby', seen => seen.settled && seen.is(node) === 'standby')
+        await nodes.ask({ do: 'resources-standby', node, on: false })
         await expect('it runs again', seen => seen.is(node) === 'online' && whereIs(seen, 'stubborn') !== undefined)
       },
     },

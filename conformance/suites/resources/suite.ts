@@ -70,7 +70,7 @@ export async function resourcesLive(): Promise<SuiteResult> {
   judge('with fencing', fenced, fenced.judgement === 'accepted')
   judge('with a dynamic nodelist', grown, grown.judgement === 'accepted')
   // A judge that sees nothing here would prove nothing above.
-  const seen = without.judgement === 'rejected' && without.rejection.why.includes('runsOnce')
+  const seen = without.judgement === 'rejected' && without.rejection.why.startsWith('once does not hold')
   judge('without fencing', without, seen)
   if (failures.length === 0) rmSync(folder, { recursive: true })
   else told.push(`traces and logs are in ${folder}`)
