@@ -143,7 +143,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster-nodes',
-  hash: '226f7bae4d4027fade06e140e4f652fe21ff35bcfbcb2fee79a01fba82aa83c6',
+  hash: '5c4a940a6f440b2807e43c612f1836ff925d3ab00471db1a8857ae563e25cd3a',
   config: settings.fields,
   phases: [],
   state: rules.state,

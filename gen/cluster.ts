@@ -92,6 +92,7 @@ import {
   inFlight,
   promotingAfterProbes,
   ready,
+  withoutDoubtfulStarts,
 } from './cluster/steps.ts'
 import { assumingActive, overdue, underDeadman, urgentSteps, vacated } from './cluster/ticket-loss.ts'
 import {
@@ -123,21 +124,21 @@ import { type QuorumChanged, QuorumChangedShape } from './votequorum.ts'
 const file = 'spec/cluster.mu'
 const { delay, int, itemAt, max, maxOf, min, replaceAt, round, valueAt } = partialOps(file)
 
-/** A point of the order: a ring, and how many events it has had. (spec/cluster.mu:45) */
+/** A point of the order: a ring, and how many events it has had. (spec/cluster.mu:54) */
 export type Place = Rec & { readonly ring: Ring; readonly index: number }
 
 /**
  * `source` is the CIB as it was written, for whoever runs agents; `hosts` says which node of the ring is which of the CIB.
- * (spec/cluster.mu:48)
+ * (spec/cluster.mu:57)
  */
 export type Cluster = Rec & { readonly source: string; readonly cib: Cib; readonly hosts: SortedMap<NodeId, number> }
 
-/** With its status. (spec/cluster.mu:50) */
+/** With its status. (spec/cluster.mu:59) */
 export type Replica = Rec & { readonly place: Place; readonly cluster: Cluster }
 
 /**
  * Without status, as it is stored. `standby` was set by command. `defined`: when the parameters of a resource last changed.
- * `imported`: the revision that was taken from a release which kept no lineage. (spec/cluster.mu:53)
+ * `imported`: the revision that was taken from a release which kept no lineage. (spec/cluster.mu:62)
  */
 export type Configuration = Rec & {
   readonly cluster: Cluster
@@ -147,13 +148,13 @@ export type Configuration = Rec & {
   readonly imported: Revision | null
 }
 
-/** spec/cluster.mu:60 */
+/** spec/cluster.mu:69 */
 export type Grant = Rec & { readonly place: Place; readonly standby: boolean; readonly leased: boolean }
 
 /**
  * What a member reports on a new ring. `fresh`: it has not been in a cluster since it started. `departed`: it has shut down but for
  * its exit. `panics`: its cluster has had quorum. `since`: its first ring with others, which tells its incarnations apart.
- * `unprobed`: what it has inherited, until that is probed. (spec/cluster.mu:65)
+ * `unprobed`: what it has inherited, until that is probed. (spec/cluster.mu:74)
  */
 export type Report = Rec & {
   readonly quorate: boolean
@@ -169,7 +170,7 @@ export type Report = Rec & {
   readonly seen: SortedMap<NodeId, number>
 }
 
-/** A request to the cluster. (spec/cluster.mu:80) */
+/** A request to the cluster. (spec/cluster.mu:89) */
 export type Order =
   | Rec & { readonly kind: 'Configure'; readonly cluster: Cluster; readonly changed: SortedSet<string> }
   | Rec & { readonly kind: 'SetStandby'; readonly node: NodeId; readonly on: boolean }
@@ -185,7 +186,7 @@ export type Order =
   | Rec & { readonly kind: 'Retire' }
   | Rec & { readonly kind: 'Barrier' }
 
-/** What members send each other, in the ring's order. (spec/cluster.mu:96) */
+/** What members send each other, in the ring's order. (spec/cluster.mu:105) */
 export type CibWord =
   | Rec & { readonly kind: 'Offers'; readonly ring: Ring; readonly revision: Revision; readonly served: boolean }
   | Rec & { readonly kind: 'Hands'; readonly ring: Ring; readonly configuration: Configuration }
@@ -213,98 +214,98 @@ export type CibWord =
   | Rec & { readonly kind: 'Ticks'; readonly now: number }
   | Rec & { readonly kind: 'Enough' }
 
-/** spec/cluster.mu:118 */
+/** spec/cluster.mu:127 */
 export type Announce = Rec & { readonly kind: 'Announce'; readonly word: CibWord }
 
-/** spec/cluster.mu:119 */
+/** spec/cluster.mu:128 */
 export type Announced = Rec & { readonly kind: 'Announced'; readonly word: CibWord; readonly from: NodeId }
 
 /**
  * Run this, and end a recurring operation of the same resource if it is in the way of a stop or a demotion. And back. The task
- * `settle` is a stop of what is stopped already; no other node hears of it. (spec/cluster.mu:125)
+ * `settle` is a stop of what is stopped already; no other node hears of it. (spec/cluster.mu:134)
  */
 export type Run = Rec & { readonly kind: 'Run'; readonly job: Job; readonly notice: Notice | null }
 
-/** spec/cluster.mu:126 */
+/** spec/cluster.mu:135 */
 export type Ended = Rec & { readonly kind: 'Ended'; readonly job: Job; readonly ending: Ending }
 
-/** Before a stop has ended: its agent asks for settling stops. (spec/cluster.mu:128) */
+/** Before a stop has ended: its agent asks for settling stops. (spec/cluster.mu:137) */
 export type Settles = Rec & { readonly kind: 'Settles'; readonly job: Job }
 
 /**
  * At the start: probes for what the last daemon may have left active; with true, under other parameters than the stored CIB has.
- * (spec/cluster.mu:130)
+ * (spec/cluster.mu:139)
  */
 export type Inherited = Rec & { readonly kind: 'Inherited'; readonly probes: SortedMap<Job, boolean> }
 
 /**
  * A request, with a number above 0. It is `done` when all members have applied it, and is repeated on each new ring until it is answered
- * or withdrawn. (spec/cluster.mu:133)
+ * or withdrawn. (spec/cluster.mu:142)
  */
 export type Ask = Rec & { readonly kind: 'Ask'; readonly id: number; readonly order: Order }
 
-/** spec/cluster.mu:134 */
+/** spec/cluster.mu:143 */
 export type Answer = Rec & { readonly kind: 'Answer'; readonly id: number; readonly done: boolean }
 
-/** spec/cluster.mu:135 */
+/** spec/cluster.mu:144 */
 export type Withdraw = Rec & { readonly kind: 'Withdraw'; readonly id: number }
 
-/** Now and then: the time in seconds, so that failures expire. (spec/cluster.mu:137) */
+/** Now and then: the time in seconds, so that failures expire. (spec/cluster.mu:146) */
 export type Clock = Rec & { readonly kind: 'Clock'; readonly now: number }
 
 /**
  * This node may exit. Unless it has shut down cleanly, one of the next two comes before.
- * (spec/cluster.mu:139)
+ * (spec/cluster.mu:148)
  */
 export type Released = Rec & { readonly kind: 'Released' }
 
-/** spec/cluster.mu:140 */
+/** spec/cluster.mu:149 */
 export type ShutdownEscalated = Rec & { readonly kind: 'ShutdownEscalated' }
 
-/** spec/cluster.mu:141 */
+/** spec/cluster.mu:150 */
 export type FencedAlive = Rec & { readonly kind: 'FencedAlive' }
 
-/** After a revocation or standby: nothing in this site is active that needs the ticket. (spec/cluster.mu:143) */
+/** After a revocation or standby: nothing in this site is active that needs the ticket. (spec/cluster.mu:152) */
 export type TicketStopped = Rec & { readonly kind: 'TicketStopped'; readonly ticket: string }
 
 /**
  * With replication. `Synchronized`: all members of a new ring have this configuration. `Serving`: and the same status.
- * (spec/cluster.mu:148)
+ * (spec/cluster.mu:157)
  */
 export type FirstCib = Rec & { readonly kind: 'FirstCib'; readonly cluster: Cluster }
 
-/** spec/cluster.mu:149 */
+/** spec/cluster.mu:158 */
 export type Loaded = Rec & { readonly kind: 'Loaded'; readonly cluster: Cluster }
 
-/** spec/cluster.mu:150 */
+/** spec/cluster.mu:159 */
 export type Synchronized = Rec & {
   readonly kind: 'Synchronized'
   readonly cluster: Cluster
   readonly changed: SortedSet<string>
 }
 
-/** spec/cluster.mu:151 */
+/** spec/cluster.mu:160 */
 export type Serving = Rec & { readonly kind: 'Serving'; readonly quorate: boolean }
 
-/** spec/cluster.mu:152 */
+/** spec/cluster.mu:161 */
 export type Reconfigured = Rec & {
   readonly kind: 'Reconfigured'
   readonly cluster: Cluster
   readonly changed: SortedSet<string>
 }
 
-/** spec/cluster.mu:153 */
+/** spec/cluster.mu:162 */
 export type Obey = Rec & { readonly kind: 'Obey'; readonly order: Order; readonly from: NodeId }
 
-/** From the leases: what is granted; with true, on standby. (spec/cluster.mu:155) */
+/** From the leases: what is granted; with true, on standby. (spec/cluster.mu:164) */
 export type TicketsAre = Rec & { readonly kind: 'TicketsAre'; readonly tickets: SortedMap<string, boolean> }
 
-/** To the fence scheduler: all fencing that the transition waits for. (spec/cluster.mu:157) */
+/** To the fence scheduler: all fencing that the transition waits for. (spec/cluster.mu:166) */
 export type FencingNeeded = Rec & { readonly kind: 'FencingNeeded'; readonly requests: SortedMap<NodeId, Request> }
 
 /**
  * With the executor. `host` is this node in the transition, `action` one of its actions, or -1 for an inherited probe. `cluster` is what it was computed
- * from: another configuration may follow in the same step. (spec/cluster.mu:160)
+ * from: another configuration may follow in the same step. (spec/cluster.mu:169)
  */
 export type Planned = Rec & {
   readonly kind: 'Planned'
@@ -313,16 +314,16 @@ export type Planned = Rec & {
   readonly cluster: Cluster
 }
 
-/** spec/cluster.mu:161 */
+/** spec/cluster.mu:170 */
 export type Execute = Rec & { readonly kind: 'Execute'; readonly job: Job; readonly action: number }
 
-/** spec/cluster.mu:162 */
+/** spec/cluster.mu:171 */
 export type CancelRecurring = Rec & { readonly kind: 'CancelRecurring'; readonly job: Job }
 
-/** spec/cluster.mu:163 */
+/** spec/cluster.mu:172 */
 export type Finished = Rec & { readonly kind: 'Finished'; readonly job: Job; readonly ending: Ending }
 
-/** spec/cluster.mu:164 */
+/** spec/cluster.mu:173 */
 export type Drain = Rec & { readonly kind: 'Drain' }
 
 export const PlaceShape: RecordShape = {
@@ -716,14 +717,14 @@ const Request$ = maker<Request>('name', 'action', 'timeout', 'delay', 'barred', 
 /** The number of the request by which a node makes sure that all know of its clean shutdown. */
 export const farewell: number = 0
 
-/** spec/cluster.mu:166 */
+/** spec/cluster.mu:175 */
 export function earlier(one: Place, other: Place): boolean {
   return one.ring.seq !== other.ring.seq
     ? one.ring.seq < other.ring.seq
     : one.ring.rep !== other.ring.rep ? one.ring.rep < other.ring.rep : one.index < other.index
 }
 
-/** spec/cluster.mu:174 */
+/** spec/cluster.mu:183 */
 export function flag(on: boolean): Value {
   return Value$({ text: on ? 'true' : 'false', truth: on, score: null, ms: null, number: null, thousandths: null })
 }
@@ -921,32 +922,32 @@ function react(name: string, phase: ControllerPhase): Reaction<ControllerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster.mu:248 */
+/** spec/cluster.mu:257 */
 function onStart(x: ControllerWork): void {
   const { config } = x
   x.emit(FirstCib$({ kind: 'FirstCib', cluster: config.initial }))
 }
 
-/** spec/cluster.mu:249 */
+/** spec/cluster.mu:258 */
 function onInherited(x: ControllerWork, { probes }: Inherited): void {
   const { state } = x
   state.inherited = x.wrote(89, probes)
 }
 
-/** spec/cluster.mu:250 */
+/** spec/cluster.mu:259 */
 function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
   const { state } = x
   state.replica = x.wrote(90, alter(state.replica, { cluster }))
 }
 
-/** What is delivered from here on may have gaps. (spec/cluster.mu:255) */
+/** What is delivered from here on may have gaps. (spec/cluster.mu:264) */
 function onTransitional(x: ControllerWork): void {
   const { state } = x
   suspend(x)
   state.members = x.wrote(91, emptySet<NodeId>())
 }
 
-/** spec/cluster.mu:259 */
+/** spec/cluster.mu:268 */
 function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   suspend(x)
@@ -954,7 +955,7 @@ function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular
   state.members = x.wrote(93, all)
 }
 
-/** spec/cluster.mu:270 */
+/** spec/cluster.mu:279 */
 function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): void {
   const { state } = x
   configureOfController(x, cluster, changed)
@@ -976,8 +977,8 @@ function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): 
             nodes: replaceAt(
               state.replica.cluster.cib.nodes,
               h,
-              down(itemAt(state.replica.cluster.cib.nodes, h, '277:44')),
-              '277:7',
+              down(itemAt(state.replica.cluster.cib.nodes, h, '286:44')),
+              '286:7',
             ),
           }),
         }),
@@ -988,8 +989,8 @@ function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): 
   const cib = state.replica.cluster.cib
   const absences = mapOf<NodeId, Absence>(
     pairs(dropKeys(cluster.hosts, state.members)).filter(
-      ([n2, h2]) => itemAt(cib.nodes, h2, '284:13').peer !== null
-    ).map(([n2, h2]) => [n2, absenceOf(itemAt(cib.nodes, h2, '282:20'), get(state.asOf, n2) ?? 0)] as const),
+      ([n2, h2]) => itemAt(cib.nodes, h2, '293:13').peer !== null
+    ).map(([n2, h2]) => [n2, absenceOf(itemAt(cib.nodes, h2, '291:20'), get(state.asOf, n2) ?? 0)] as const),
   )
   const report = Report$({
     quorate: state.quorate,
@@ -1007,7 +1008,7 @@ function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): 
   x.emit(Announce$({ kind: 'Announce', word: Brings$({ kind: 'Brings', ring: state.ring, report }) }))
 }
 
-/** spec/cluster.mu:313 */
+/** spec/cluster.mu:322 */
 function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): void {
   const { self, state } = x
   if (!x.asked(100, now !== state.quorate)) return x.refuse(100) // it is as it was
@@ -1017,7 +1018,7 @@ function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): vo
   }
 }
 
-/** spec/cluster.mu:319 */
+/** spec/cluster.mu:328 */
 function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announced): void {
   const { self, state } = x
   matched: {
@@ -1039,7 +1040,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announce
       if (x.asked(107, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
           108,
-          put(state.reports, from2, alter(valueAt(state.reports, from2, '326:53'), { quorate: now })),
+          put(state.reports, from2, alter(valueAt(state.reports, from2, '335:53'), { quorate: now })),
         )
         break matched
       }
@@ -1052,8 +1053,8 @@ function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announce
           put(
             state.reports,
             from2,
-            alter(valueAt(state.reports, from2, '327:55'), {
-              own: after(x, valueAt(state.reports, from2, '327:82').own, job, ending),
+            alter(valueAt(state.reports, from2, '336:55'), {
+              own: after(x, valueAt(state.reports, from2, '336:82').own, job, ending),
             }),
           ),
         )
@@ -1068,12 +1069,12 @@ function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announce
           put(
             state.reports,
             from2,
-            alter(valueAt(state.reports, from2, '329:9'), {
+            alter(valueAt(state.reports, from2, '338:9'), {
               absences: put(
-                valueAt(state.reports, from2, '329:9').absences,
+                valueAt(state.reports, from2, '338:9').absences,
                 node,
                 Absence$({
-                  seq: get(valueAt(state.reports, from2, '329:58').seen, node) ?? 0,
+                  seq: get(valueAt(state.reports, from2, '338:58').seen, node) ?? 0,
                   clean: true,
                   active: List.of<History>(),
                 }),
@@ -1099,7 +1100,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announce
   }
 }
 
-/** spec/cluster.mu:389 */
+/** spec/cluster.mu:398 */
 function onAnnouncedInActing(x: ControllerWork, { word, from: from2 }: Announced): void {
   const { state } = x
   matched: {
@@ -1132,7 +1133,7 @@ function onAnnouncedInActing(x: ControllerWork, { word, from: from2 }: Announced
       if (x.asked(117, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
           118,
-          put(state.reports, from2, alter(valueAt(state.reports, from2, '396:9'), { quorate: now })),
+          put(state.reports, from2, alter(valueAt(state.reports, from2, '405:9'), { quorate: now })),
         )
         recount(x)
         break matched
@@ -1164,27 +1165,27 @@ function onAnnouncedInActing(x: ControllerWork, { word, from: from2 }: Announced
   go(x)
 }
 
-/** spec/cluster.mu:464 */
+/** spec/cluster.mu:473 */
 function onEnough(x: ControllerWork): void {
   const { self, state } = x
-  if (!x.asked(124, self === min(state.members, '465:18'))) return x.refuse(124) // the first member says it
+  if (!x.asked(124, self === min(state.members, '474:18'))) return x.refuse(124) // the first member says it
   x.emit(Announce$({ kind: 'Announce', word: Enough$({ kind: 'Enough' }) }))
 }
 
-/** spec/cluster.mu:470 */
+/** spec/cluster.mu:479 */
 function onClock(x: ControllerWork, { now }: Clock): void {
   const { self, state } = x
   // the first member says it
-  if (!x.asked(125, size(state.members) !== 0 && self === min(state.members, '471:36'))) return x.refuse(125)
+  if (!x.asked(125, size(state.members) !== 0 && self === min(state.members, '480:36'))) return x.refuse(125)
   x.emit(Announce$({ kind: 'Announce', word: Ticks$({ kind: 'Ticks', now }) }))
 }
 
-/** spec/cluster.mu:474 */
+/** spec/cluster.mu:483 */
 function onShareNodelist(x: ControllerWork, { snapshot }: ShareNodelist): void {
   x.emit(Announce$({ kind: 'Announce', word: Lists$({ kind: 'Lists', snapshot }) }))
 }
 
-/** spec/cluster.mu:478 */
+/** spec/cluster.mu:487 */
 function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
   const { state } = x
   matched: {
@@ -1229,7 +1230,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
   }
 }
 
-/** spec/cluster.mu:513 */
+/** spec/cluster.mu:522 */
 function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
   const { state } = x
   if (x.asked(131, !same(tickets, state.replica.cluster.cib.tickets))) {
@@ -1246,14 +1247,14 @@ function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
   }
 }
 
-/** spec/cluster.mu:519 */
+/** spec/cluster.mu:528 */
 function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): void {
   const { state } = x
   configureOfController(x, cluster, changed)
   if (!x.asked(135, state.phase === 'Acting')) return x.refuse(135) // only a ring that serves changes it
   for (const [n, h] of pairs(keepKeys(cluster.hosts, keysOf(state.reports)))) {
     for (const job of only(
-      valueAt(state.reports, n, '524:31').unprobed,
+      valueAt(state.reports, n, '533:31').unprobed,
       j => has(changed, j.name) || !isConfigured(j, cluster.cib),
     ).items) {
       state.reports = x.wrote(
@@ -1261,8 +1262,8 @@ function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): 
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, '525:9'), {
-            unprobed: without(valueAt(state.reports, n, '525:32').unprobed, setOf<Job>([job])),
+          alter(valueAt(state.reports, n, '534:9'), {
+            unprobed: without(valueAt(state.reports, n, '534:32').unprobed, setOf<Job>([job])),
           }),
         ),
       )
@@ -1273,14 +1274,14 @@ function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): 
   go(x)
 }
 
-/** spec/cluster.mu:562 */
+/** spec/cluster.mu:571 */
 function onAsk(x: ControllerWork, { order }: Ask): void {
   const { config, state } = x
   if (!x.asked(137, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(137) // it is for replication
-  x.arm(escalation, delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), '564:5'))
+  x.arm(escalation, delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), '573:5'))
 }
 
-/** Only a shutdown that is blocked is given up. Actions have their own timeouts. (spec/cluster.mu:581) */
+/** Only a shutdown that is blocked is given up. Actions have their own timeouts. (spec/cluster.mu:590) */
 function onEscalation(x: ControllerWork): void {
   const { config, state } = x
   if (x.asked(138, state.phase === 'Acting' && underWay(x))) {
@@ -1291,14 +1292,14 @@ function onEscalation(x: ControllerWork): void {
   }
 }
 
-/** spec/cluster.mu:590 */
+/** spec/cluster.mu:599 */
 function onAnswer(x: ControllerWork, { id }: Answer): void {
   if (!x.asked(139, id === farewell)) return x.refuse(139) // it is for the host
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
 }
 
-/** spec/cluster.mu:707 */
+/** spec/cluster.mu:716 */
 function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
   // a recurring operation finds what it did before
@@ -1307,7 +1308,7 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   x.emit(Announce$({ kind: 'Announce', word: Ran$({ kind: 'Ran', job, ending }) }))
 }
 
-/** To fence a member ends the ring, so the announcement may come too late for it. (spec/cluster.mu:714) */
+/** To fence a member ends the ring, so the announcement may come too late for it. (spec/cluster.mu:723) */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
   if (x.asked(142, done2 && action !== 'on')) {
@@ -1315,7 +1316,7 @@ function onFencingOver(x: ControllerWork, { node, action, done: done2 }: Fencing
   }
 }
 
-/** spec/cluster.mu:264 */
+/** spec/cluster.mu:273 */
 function suspend(x: ControllerWork): void {
   const { state } = x
   x.become(0, 'Waiting')
@@ -1325,7 +1326,7 @@ function suspend(x: ControllerWork): void {
 
 /**
  * The scheduler probes what is configured, as it is configured now. It would miss what was removed or changed while no daemon ran.
- * (spec/cluster.mu:303)
+ * (spec/cluster.mu:312)
  */
 function probeInherited(x: ControllerWork): void {
   const { state } = x
@@ -1338,36 +1339,36 @@ function probeInherited(x: ControllerWork): void {
   }
 }
 
-/** spec/cluster.mu:337 */
+/** spec/cluster.mu:346 */
 function begin(x: ControllerWork): void {
   const { config, state } = x
   x.become(5, 'Acting')
   let cib: Cib = state.replica.cluster.cib
   for (const [n, h] of pairs(state.replica.cluster.hosts)) {
     if (x.asked(6, has(state.members, n))) {
-      const node = present(itemAt(cib.nodes, h, '342:28'), valueAt(state.reports, n, '342:42').own)
+      const node = present(itemAt(cib.nodes, h, '351:28'), valueAt(state.reports, n, '351:42').own)
       cib = alter(cib, {
-        nodes: replaceAt(cib.nodes, h, valueAt(state.reports, n, '343:28').departed ? departed(node) : node, '343:9'),
+        nodes: replaceAt(cib.nodes, h, valueAt(state.reports, n, '352:28').departed ? departed(node) : node, '352:9'),
       })
     } else {
       state.seen = x.wrote(
         7,
-        put(state.seen, n, max(new List<number>(state.reports.values.map(r => get(r.seen, n) ?? 0)), '345:20')),
+        put(state.seen, n, max(new List<number>(state.reports.values.map(r => get(r.seen, n) ?? 0)), '354:20')),
       )
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
           accounted(
-            itemAt(cib.nodes, h, '347:11'),
+            itemAt(cib.nodes, h, '356:11'),
             new List<Absence>(
               state.reports.values.filter(r2 => has(keysOf(r2.absences), n)).map(
-                r2 => valueAt(r2.absences, n, '348:12')
+                r2 => valueAt(r2.absences, n, '357:12')
               ),
             ),
-            valueAt(state.seen, n, '349:11'),
+            valueAt(state.seen, n, '358:11'),
           ),
-          '346:9',
+          '355:9',
         ),
       })
     }
@@ -1376,9 +1377,9 @@ function begin(x: ControllerWork): void {
   for (const r3 of state.reports.values) {
     state.cleanups = x.wrote(9, union(state.cleanups, r3.cleanups))
   }
-  cib = alter(cib, { now: maxOf(state.reports.values, r4 => r4.now, [], '355:16') })
+  cib = alter(cib, { now: maxOf(state.reports.values, r4 => r4.now, [], '364:16') })
   cib = alter(cib, { panics: state.reports.values.some(r5 => r5.panics) })
-  cib = alter(cib, { coordinator: get(state.replica.cluster.hosts, min(state.members, '357:51')) })
+  cib = alter(cib, { coordinator: get(state.replica.cluster.hosts, min(state.members, '366:51')) })
   state.replica = x.wrote(
     10,
     Replica$({ place: Place$({ ring: state.ring, index: 0 }), cluster: alter(state.replica.cluster, { cib }) }),
@@ -1400,7 +1401,7 @@ function begin(x: ControllerWork): void {
   go(x)
 }
 
-/** spec/cluster.mu:380 */
+/** spec/cluster.mu:389 */
 function recount(x: ControllerWork): void {
   const { state } = x
   state.replica = x.wrote(
@@ -1421,7 +1422,7 @@ function recount(x: ControllerWork): void {
   x.emit(Serving$({ kind: 'Serving', quorate: quorum(x) }))
 }
 
-/** spec/cluster.mu:413 */
+/** spec/cluster.mu:422 */
 function learn(x: ControllerWork, host: number, now: Own): void {
   const { state } = x
   state.replica = x.wrote(
@@ -1432,8 +1433,8 @@ function learn(x: ControllerWork, host: number, now: Own): void {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             host,
-            updated(itemAt(state.replica.cluster.cib.nodes, host, '416:50'), now),
-            '416:7',
+            updated(itemAt(state.replica.cluster.cib.nodes, host, '425:50'), now),
+            '425:7',
           ),
         }),
       }),
@@ -1441,7 +1442,7 @@ function learn(x: ControllerWork, host: number, now: Own): void {
   )
 }
 
-/** spec/cluster.mu:418 */
+/** spec/cluster.mu:427 */
 function ranAt(x: ControllerWork, from2: NodeId, job: Job, ending: Ending): void {
   const { state } = x
   const h = get(state.replica.cluster.hosts, from2)
@@ -1452,8 +1453,8 @@ function ranAt(x: ControllerWork, from2: NodeId, job: Job, ending: Ending): void
         put(
           state.reports,
           from2,
-          alter(valueAt(state.reports, from2, '421:9'), {
-            own: after(x, valueAt(state.reports, from2, '421:36').own, job, ending),
+          alter(valueAt(state.reports, from2, '430:9'), {
+            own: after(x, valueAt(state.reports, from2, '430:36').own, job, ending),
           }),
         ),
       )
@@ -1482,12 +1483,12 @@ function ranAt(x: ControllerWork, from2: NodeId, job: Job, ending: Ending): void
   }
 }
 
-/** spec/cluster.mu:437 */
+/** spec/cluster.mu:446 */
 function fencedAt(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   state.fenced = x.wrote(27, without(state.fenced, setOf<NodeId>([node])))
   if (!x.asked(28, has(keysOf(state.replica.cluster.hosts), node))) return // it has no part in this
-  const h = valueAt(state.replica.cluster.hosts, node, '440:13')
+  const h = valueAt(state.replica.cluster.hosts, node, '449:13')
   state.replica = x.wrote(
     29,
     alter(state.replica, {
@@ -1496,8 +1497,8 @@ function fencedAt(x: ControllerWork, node: NodeId): void {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             h,
-            down(itemAt(state.replica.cluster.cib.nodes, h, '441:42')),
-            '441:5',
+            down(itemAt(state.replica.cluster.cib.nodes, h, '450:42')),
+            '450:5',
           ),
         }),
       }),
@@ -1515,17 +1516,17 @@ function fencedAt(x: ControllerWork, node: NodeId): void {
   }
 }
 
-/** spec/cluster.mu:454 */
+/** spec/cluster.mu:463 */
 function unfencedAt(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   // nobody waits for it
   if (!x.asked(
     34,
     has(keysOf(state.fencing), node) &&
-      valueAt(state.fencing, node, '455:36').action === 'on' &&
+      valueAt(state.fencing, node, '464:36').action === 'on' &&
       has(keysOf(state.replica.cluster.hosts), node),
   )) return
-  const h = valueAt(state.replica.cluster.hosts, node, '457:13')
+  const h = valueAt(state.replica.cluster.hosts, node, '466:13')
   state.steps = x.wrote(
     35,
     keepPairs(state.steps, (id, s) => !s.begun || !same(s.deed, Fences$({ kind: 'Fences', host: h, action: 'on' }))),
@@ -1539,7 +1540,7 @@ function unfencedAt(x: ControllerWork, node: NodeId): void {
 
 /**
  * History is erased only when the probes can follow at once. Meanwhile a resource could be removed or changed, and never be found.
- * (spec/cluster.mu:498)
+ * (spec/cluster.mu:507)
  */
 function eraseHistories(x: ControllerWork): void {
   const { state } = x
@@ -1551,7 +1552,7 @@ function eraseHistories(x: ControllerWork): void {
   state.cleanups = x.wrote(39, emptySet<string>())
 }
 
-/** spec/cluster.mu:507 */
+/** spec/cluster.mu:516 */
 function watch(x: ControllerWork, ticket: string, leaving: boolean): void {
   const { state } = x
   if (!x.asked(40, leaving !== has(keysOf(state.vacant), ticket))) return // it is as it was
@@ -1566,7 +1567,7 @@ function watch(x: ControllerWork, ticket: string, leaving: boolean): void {
 
 /**
  * Another configuration under the present status. It may have other nodes, or have them in other places.
- * (spec/cluster.mu:534)
+ * (spec/cluster.mu:543)
  */
 function configureOfController(x: ControllerWork, given2: Cluster, changed: SortedSet<string>): void {
   const { self, state } = x
@@ -1581,13 +1582,13 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
   })
   for (const [n, h] of pairs(given2.hosts)) {
     if (x.asked(45, has(keysOf(before2.hosts), n))) {
-      const old = itemAt(before2.cib.nodes, valueAt(before2.hosts, n, '546:36'), '546:19')
+      const old = itemAt(before2.cib.nodes, valueAt(before2.hosts, n, '555:36'), '555:19')
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
-          updated(alter(itemAt(cib.nodes, h, '547:33'), { peer: old.peer }), outdated(ownOf(old), changed)),
-          '547:9',
+          updated(alter(itemAt(cib.nodes, h, '556:33'), { peer: old.peer }), outdated(ownOf(old), changed)),
+          '556:9',
         ),
       })
     } else if (x.asked(46, has(keysOf(state.reports), n))) {
@@ -1595,8 +1596,8 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
         nodes: replaceAt(
           cib.nodes,
           h,
-          present(itemAt(cib.nodes, h, '549:33'), valueAt(state.reports, n, '549:47').own),
-          '549:9',
+          present(itemAt(cib.nodes, h, '558:33'), valueAt(state.reports, n, '558:47').own),
+          '558:9',
         ),
       })
     }
@@ -1608,7 +1609,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
       state.steps,
       mapOf<number, number>(
         pairs(keepKeys(before2.hosts, keysOf(given2.hosts))).map(
-          ([n2, h2]) => [h2, valueAt(given2.hosts, n2, '553:38')] as const
+          ([n2, h2]) => [h2, valueAt(given2.hosts, n2, '562:38')] as const
         ),
       ),
     ),
@@ -1617,7 +1618,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
   state.replica = x.wrote(49, alter(state.replica, { cluster: alter(given2, { cib }) }))
 }
 
-/** spec/cluster.mu:567 */
+/** spec/cluster.mu:576 */
 function retire(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   const h = get(state.replica.cluster.hosts, node)
@@ -1630,17 +1631,17 @@ function retire(x: ControllerWork, node: NodeId): void {
     state.stale = x.wrote(51, true)
     if (!x.asked(52, node === self)) return // another node shuts down
     state.own = x.wrote(53, marked(state.own, 'shutdown', flag(true)))
-    x.arm(escalation, delay(patience(x), '575:9'))
+    x.arm(escalation, delay(patience(x), '584:9'))
   }
 }
 
-/** spec/cluster.mu:598 */
+/** spec/cluster.mu:607 */
 function go(x: ControllerWork): void {
   const { state } = x
   state.replica = x.wrote(
     54,
     alter(state.replica, {
-      place: alter(state.replica.place, { index: int(state.replica.place.index + 1, '599:28') }),
+      place: alter(state.replica.place, { index: int(state.replica.place.index + 1, '608:28') }),
     }),
   )
   advance(x)
@@ -1656,7 +1657,7 @@ function go(x: ControllerWork): void {
 
 /**
  * An aborted transition is followed by another when its actions have ended. Fencing goes on across transitions.
- * (spec/cluster.mu:612)
+ * (spec/cluster.mu:621)
  */
 function advance(x: ControllerWork): void {
   const { state } = x
@@ -1667,7 +1668,7 @@ function advance(x: ControllerWork): void {
   if (!x.asked(59, !state.stale)) return // actions are in flight
   let next: List<number> = ready(state.steps)
   for (let turn = 0; x.asked(60, size(next) !== 0); turn++) {
-    round(turn, 10000, '617:5')
+    round(turn, 10000, '626:5')
     for (const id of next.items) {
       fire(x, id)
     }
@@ -1678,13 +1679,13 @@ function advance(x: ControllerWork): void {
     x,
     mapOf<NodeId, Request>(
       pairs(state.replica.cluster.hosts).filter(([n, h]) => has(keysOf(actions), h)).map(
-        ([n, h]) => [n, requestFor(x, h, valueAt(actions, h, '622:30'))] as const
+        ([n, h]) => [n, requestFor(x, h, valueAt(actions, h, '631:30'))] as const
       ),
     ),
   )
 }
 
-/** spec/cluster.mu:625 */
+/** spec/cluster.mu:634 */
 function fence(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
   const { state } = x
   if (!x.asked(61, !same(requests, state.fencing))) return // it goes on
@@ -1692,7 +1693,7 @@ function fence(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
   x.emit(FencingNeeded$({ kind: 'FencingNeeded', requests }))
 }
 
-/** spec/cluster.mu:631 */
+/** spec/cluster.mu:640 */
 function plan(x: ControllerWork): void {
   const { state } = x
   state.partial = x.wrote(63, underWay(x))
@@ -1703,7 +1704,10 @@ function plan(x: ControllerWork): void {
   state.stale = x.wrote(65, false)
   const transition = decided(state.partial ? assumingActive(cib) : cib)
   const all = promotingAfterProbes(canonicalSteps(transition))
-  state.steps = x.wrote(66, state.partial ? urgentSteps(all, state.steps, cib) : all)
+  state.steps = x.wrote(
+    66,
+    state.partial ? urgentSteps(all, state.steps, cib) : withoutDoubtfulStarts(all, transition.work),
+  )
   state.delays = x.wrote(
     67,
     mapOf<number, number>(
@@ -1712,7 +1716,7 @@ function plan(x: ControllerWork): void {
   )
   for (const [ticket, done2] of pairs(state.vacant)) {
     state.vacant = x.wrote(68, put(state.vacant, ticket, !state.partial && vacated(transition.work, all, ticket)))
-    if (x.asked(69, valueAt(state.vacant, ticket, '642:10') && !done2)) {
+    if (x.asked(69, valueAt(state.vacant, ticket, '651:10') && !done2)) {
       x.emit(TicketStopped$({ kind: 'TicketStopped', ticket }))
     }
   }
@@ -1725,14 +1729,14 @@ function plan(x: ControllerWork): void {
   }
 }
 
-/** spec/cluster.mu:665 */
+/** spec/cluster.mu:674 */
 function fire(x: ControllerWork, id: number): void {
   const { state } = x
-  const step = valueAt(state.steps, id, '666:16')
+  const step = valueAt(state.steps, id, '675:16')
   if (x.asked(72, hostOf(step) === null)) {
     state.steps = x.wrote(73, dropKeys(state.steps, setOf<number>([id])))
   } else {
-    state.steps = x.wrote(74, put(state.steps, id, alter(valueAt(state.steps, id, '667:64'), { begun: true })))
+    state.steps = x.wrote(74, put(state.steps, id, alter(valueAt(state.steps, id, '676:64'), { begun: true })))
   }
   const it = step.deed
   if (it.kind === 'Runs') {
@@ -1745,7 +1749,7 @@ function fire(x: ControllerWork, id: number): void {
           put(
             state.reports,
             n,
-            alter(valueAt(state.reports, n, '673:13'), { unprobed: only(report.unprobed, j => !sameResource(j, job)) }),
+            alter(valueAt(state.reports, n, '682:13'), { unprobed: only(report.unprobed, j => !sameResource(j, job)) }),
           ),
         )
       }
@@ -1782,8 +1786,8 @@ function fire(x: ControllerWork, id: number): void {
             nodes: replaceAt(
               state.replica.cluster.cib.nodes,
               h5,
-              departed(itemAt(state.replica.cluster.cib.nodes, h5, '696:50')),
-              '696:9',
+              departed(itemAt(state.replica.cluster.cib.nodes, h5, '705:50')),
+              '705:9',
             ),
           }),
         }),
@@ -1797,32 +1801,32 @@ function fire(x: ControllerWork, id: number): void {
   }
 }
 
-/** spec/cluster.mu:238 */
+/** spec/cluster.mu:247 */
 function place({ self, state }: ControllerReading): number | null {
   return get(state.replica.cluster.hosts, self)
 }
 
-/** spec/cluster.mu:239 */
+/** spec/cluster.mu:248 */
 function quorum({ state }: ControllerReading): boolean {
   return subset(state.members, keysOf(state.reports)) && state.reports.values.every(report => report.quorate)
 }
 
-/** spec/cluster.mu:240 */
+/** spec/cluster.mu:249 */
 function idle({ state }: ControllerReading): boolean {
   return state.phase === 'Acting' && !state.stale && !state.partial && !state.waits && size(state.steps) === 0
 }
 
-/** spec/cluster.mu:241 */
+/** spec/cluster.mu:250 */
 function settings({ state }: ControllerReading): SortedMap<string, Value> {
   return merged(state.replica.cluster.cib.settings, nobody)
 }
 
-/** spec/cluster.mu:242 */
+/** spec/cluster.mu:251 */
 function after(x: ControllerReading, before2: Own, job: Job, ending: Ending): Own {
   return ended(before2, job, ending, truth(settings(x), 'start-failure-is-fatal', true))
 }
 
-/** A member that the CIB lacks may be added later, and then its own state is needed. (spec/cluster.mu:368) */
+/** A member that the CIB lacks may be added later, and then its own state is needed. (spec/cluster.mu:377) */
 function spent(report: Report, listed: boolean): Report {
   return alter(report, {
     fresh: false,
@@ -1834,29 +1838,29 @@ function spent(report: Report, listed: boolean): Report {
   })
 }
 
-/** spec/cluster.mu:412 */
+/** spec/cluster.mu:421 */
 function known({ state }: ControllerReading, host: number): Own {
-  return ownOf(itemAt(state.replica.cluster.cib.nodes, host, '412:36'))
+  return ownOf(itemAt(state.replica.cluster.cib.nodes, host, '421:36'))
 }
 
-/** spec/cluster.mu:560 */
+/** spec/cluster.mu:569 */
 function patience(x: ControllerReading): number {
-  return int(time(settings(x), 'shutdown-escalation', 1200000) * 1, '560:29')
+  return int(time(settings(x), 'shutdown-escalation', 1200000) * 1, '569:29')
 }
 
-/** spec/cluster.mu:609 */
+/** spec/cluster.mu:618 */
 function underWay({ state }: ControllerReading): boolean {
   return size(inFlight(state.steps)) !== 0 || state.replica.cluster.cib.nodes.items.some(node => busy(node))
 }
 
-/** spec/cluster.mu:653 */
+/** spec/cluster.mu:662 */
 function requestFor(x: ControllerReading, host: number, action: string): Request {
   const { state } = x
   return Request$({
-    name: itemAt(state.replica.cluster.cib.nodes, host, '657:11').name,
+    name: itemAt(state.replica.cluster.cib.nodes, host, '666:11').name,
     action,
     timeout: time(settings(x), 'fencing-timeout', time(settings(x), 'stonith-timeout', 60000)),
-    delay: action === 'on' ? 0 : int(1000 * (get(state.delays, host) ?? 0), '660:42'),
+    delay: action === 'on' ? 0 : int(1000 * (get(state.delays, host) ?? 0), '669:42'),
     barred: state.barred,
     succeeded: emptySet<Call>(),
   })
@@ -1876,150 +1880,150 @@ const settingsOfController: Settings<ControllerConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 265, column: 5, text: 'become Waiting', field: 'phase' },
-  /* 1 */ { kind: 'assign', file, line: 266, column: 5, text: 'reports := {}', field: 'reports' },
-  /* 2 */ { kind: 'if', file, line: 305, column: 10, text: 'changed or not isConfigured(job, replica.cluster.cib)' },
-  /* 3 */ { kind: 'assign', file, line: 306, column: 9, text: 'inherited := inherited - { job }', field: 'inherited' },
-  /* 4 */ { kind: 'assign', file, line: 307, column: 9, text: 'own := outdated(begun(own, job), { job.name })', field: 'own' },
-  /* 5 */ { kind: 'assign', file, line: 338, column: 5, text: 'become Acting', field: 'phase' },
-  /* 6 */ { kind: 'if', file, line: 341, column: 10, text: 'n in members' },
-  /* 7 */ { kind: 'assign', file, line: 345, column: 9, text: 'seen[n] := max([get(r.seen, n) ?? 0 for _, r in reports])', field: 'seen' },
-  /* 8 */ { kind: 'assign', file, line: 353, column: 5, text: 'asOf := seen', field: 'asOf' },
-  /* 9 */ { kind: 'assign', file, line: 354, column: 27, text: 'cleanups := cleanups + r.cleanups', field: 'cleanups' },
-  /* 10 */ { kind: 'assign', file, line: 358, column: 5, text: 'replica := Replica(place: Place(ring: ring, index: 0), cluster: replica.cluster with { cib: cib })', field: 'replica' },
-  /* 11 */ { kind: 'assign', file, line: 360, column: 5, text: 'waits := (forall _, r in reports: r.fresh) and not keys(replica.cluster.hosts) subset members', field: 'waits' },
-  /* 12 */ { kind: 'if', file, line: 361, column: 8, text: 'waits' },
-  /* 13 */ { kind: 'assign', file, line: 361, column: 36, text: 'fresh := false', field: 'fresh' },
-  /* 14 */ { kind: 'assign', file, line: 362, column: 5, text: 'reports := { n: spent(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
-  /* 15 */ { kind: 'assign', file, line: 381, column: 5, text: 'replica.cluster.cib.quorate := quorum()', field: 'replica' },
-  /* 16 */ { kind: 'if', file, line: 382, column: 8, text: 'quorum()' },
-  /* 17 */ { kind: 'assign', file, line: 382, column: 19, text: 'replica.cluster.cib.panics := true', field: 'replica' },
-  /* 18 */ { kind: 'assign', file, line: 383, column: 5, text: 'stale := true', field: 'stale' },
-  /* 19 */ { kind: 'assign', file, line: 416, column: 7, text: 'replica.cluster.cib.nodes[host] := updated(replica.cluster.cib.nodes[host], now)', field: 'replica' },
-  /* 20 */ { kind: 'if', file, line: 420, column: 18, text: 'from in keys(reports)' },
-  /* 21 */ { kind: 'assign', file, line: 421, column: 9, text: 'reports[from].own := after(reports[from].own, job, ending)', field: 'reports' },
-  /* 22 */ { kind: 'assign', file, line: 425, column: 9, text: 'replica.cluster.cib.now := max(replica.cluster.cib.now, ending.at)', field: 'replica' },
-  /* 23 */ { kind: 'assign', file, line: 427, column: 9, text: 'steps := steps - mine', field: 'steps' },
-  /* 24 */ { kind: 'when', file, line: 428, column: 14, text: 'job.task != "notify"', reason: 'its result is not recorded, so another transition would only repeat it' },
-  /* 25 */ { kind: 'if', file, line: 430, column: 12, text: 'mine == {} or failed(job, ending) or isProbe(job) and ending.code != job.expected' },
-  /* 26 */ { kind: 'assign', file, line: 431, column: 11, text: 'stale := true', field: 'stale' },
-  /* 27 */ { kind: 'assign', file, line: 438, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 28 */ { kind: 'when', file, line: 439, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'it has no part in this' },
-  /* 29 */ { kind: 'assign', file, line: 441, column: 5, text: 'replica.cluster.cib.nodes[h] := down(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 30 */ { kind: 'if', file, line: 444, column: 8, text: 'node in members or over == {}' },
-  /* 31 */ { kind: 'assign', file, line: 444, column: 40, text: 'stale := true', field: 'stale' },
-  /* 32 */ { kind: 'assign', file, line: 445, column: 5, text: 'steps := steps - over', field: 'steps' },
-  /* 33 */ { kind: 'if', file, line: 448, column: 8, text: 'node == self' },
-  /* 34 */ { kind: 'when', file, line: 455, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'nobody waits for it' },
-  /* 35 */ { kind: 'assign', file, line: 458, column: 5, text: 'steps := { id: s for id, s in steps where not s.begun or s.deed != Fences(host: h, action: "on") }', field: 'steps' },
-  /* 36 */ { kind: 'if', file, line: 461, column: 8, text: 'node == self' },
-  /* 37 */ { kind: 'assign', file, line: 461, column: 23, text: 'own := unfenced(own)', field: 'own' },
-  /* 38 */ { kind: 'assign', file, line: 500, column: 5, text: 'own := cleaned(own, cleanups, underDeadman(cib), cib)', field: 'own' },
-  /* 39 */ { kind: 'assign', file, line: 504, column: 5, text: 'cleanups := {}', field: 'cleanups' },
-  /* 40 */ { kind: 'when', file, line: 508, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'it is as it was' },
-  /* 41 */ { kind: 'assign', file, line: 509, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
-  /* 42 */ { kind: 'assign', file, line: 510, column: 5, text: 'stale := true', field: 'stale' },
-  /* 43 */ { kind: 'assign', file, line: 535, column: 5, text: 'own := outdated(own, changed)', field: 'own' },
-  /* 44 */ { kind: 'assign', file, line: 536, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
-  /* 45 */ { kind: 'if', file, line: 545, column: 10, text: 'n in keys(before.hosts)' },
-  /* 46 */ { kind: 'if', file, line: 548, column: 17, text: 'n in keys(reports)' },
-  /* 47 */ { kind: 'assign', file, line: 553, column: 5, text: 'steps := carriedOver(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
-  /* 48 */ { kind: 'assign', file, line: 554, column: 5, text: 'stale := true', field: 'stale' },
-  /* 49 */ { kind: 'assign', file, line: 555, column: 5, text: 'replica.cluster := given with { cib: cib }', field: 'replica' },
-  /* 50 */ { kind: 'if', file, line: 569, column: 18, text: 'node == self' },
-  /* 51 */ { kind: 'assign', file, line: 572, column: 9, text: 'stale := true', field: 'stale' },
-  /* 52 */ { kind: 'when', file, line: 573, column: 14, text: 'node == self', reason: 'another node shuts down' },
-  /* 53 */ { kind: 'assign', file, line: 574, column: 9, text: 'own := marked(own, "shutdown", Some(flag(true)))', field: 'own' },
-  /* 54 */ { kind: 'assign', file, line: 599, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
-  /* 55 */ { kind: 'if', file, line: 602, column: 8, text: 'not underWay() and (partial or idle() and exists _, done in vacant: not done)' },
-  /* 56 */ { kind: 'assign', file, line: 603, column: 7, text: 'stale := true', field: 'stale' },
-  /* 57 */ { kind: 'when', file, line: 613, column: 10, text: 'not waits', reason: 'nodes may still come' },
-  /* 58 */ { kind: 'if', file, line: 614, column: 8, text: 'stale and (not underWay() or overdue(replica.cluster.cib))' },
-  /* 59 */ { kind: 'when', file, line: 615, column: 10, text: 'not stale', reason: 'actions are in flight' },
-  /* 60 */ { kind: 'while', file, line: 617, column: 11, text: 'next != []' },
-  /* 61 */ { kind: 'when', file, line: 626, column: 10, text: 'requests != fencing', reason: 'it goes on' },
-  /* 62 */ { kind: 'assign', file, line: 627, column: 5, text: 'fencing := requests', field: 'fencing' },
-  /* 63 */ { kind: 'assign', file, line: 632, column: 5, text: 'partial := underWay()', field: 'partial' },
-  /* 64 */ { kind: 'if', file, line: 633, column: 8, text: 'cleanups != {} and not partial' },
-  /* 65 */ { kind: 'assign', file, line: 635, column: 5, text: 'stale := false', field: 'stale' },
-  /* 66 */ { kind: 'assign', file, line: 638, column: 5, text: 'steps := if partial then urgentSteps(all, steps, cib) else all', field: 'steps' },
-  /* 67 */ { kind: 'assign', file, line: 639, column: 5, text: 'delays := { a.host ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
-  /* 68 */ { kind: 'assign', file, line: 641, column: 7, text: 'vacant[ticket] := not partial and vacated(transition.work, all, ticket)', field: 'vacant' },
-  /* 69 */ { kind: 'if', file, line: 642, column: 10, text: 'vacant[ticket] and not done' },
-  /* 70 */ { kind: 'assign', file, line: 645, column: 15, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
-  /* 71 */ { kind: 'assign', file, line: 647, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
-  /* 72 */ { kind: 'if', file, line: 667, column: 8, text: 'hostOf(step) == None' },
-  /* 73 */ { kind: 'assign', file, line: 667, column: 31, text: 'steps := steps - { id }', field: 'steps' },
-  /* 74 */ { kind: 'assign', file, line: 667, column: 64, text: 'steps[id].begun := true', field: 'steps' },
-  /* 75 */ { kind: 'if', file, line: 672, column: 14, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
-  /* 76 */ { kind: 'assign', file, line: 673, column: 13, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
-  /* 77 */ { kind: 'when', file, line: 676, column: 14, text: 'Some(h) == place()', reason: 'another node runs it' },
-  /* 78 */ { kind: 'assign', file, line: 677, column: 9, text: 'own := begun(own, job)', field: 'own' },
-  /* 79 */ { kind: 'assign', file, line: 678, column: 9, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
-  /* 80 */ { kind: 'when', file, line: 683, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
-  /* 81 */ { kind: 'assign', file, line: 684, column: 9, text: 'own := unwatched(own, job)', field: 'own' },
-  /* 82 */ { kind: 'if', file, line: 689, column: 12, text: 'Some(h) == place()' },
-  /* 83 */ { kind: 'assign', file, line: 689, column: 33, text: 'own := forgiven(own, name)', field: 'own' },
-  /* 84 */ { kind: 'if', file, line: 693, column: 12, text: 'Some(h) == place()' },
-  /* 85 */ { kind: 'assign', file, line: 693, column: 33, text: 'own := forgotten(own, name)', field: 'own' },
-  /* 86 */ { kind: 'assign', file, line: 696, column: 9, text: 'replica.cluster.cib.nodes[h] := departed(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 87 */ { kind: 'when', file, line: 697, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 88 */ { kind: 'assign', file, line: 698, column: 9, text: 'released := true', field: 'released' },
-  /* 89 */ { kind: 'assign', file, line: 249, column: 26, text: 'inherited := probes', field: 'inherited' },
-  /* 90 */ { kind: 'assign', file, line: 250, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
-  /* 91 */ { kind: 'assign', file, line: 257, column: 5, text: 'members := {}', field: 'members' },
-  /* 92 */ { kind: 'assign', file, line: 261, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 93 */ { kind: 'assign', file, line: 262, column: 5, text: 'members := all', field: 'members' },
-  /* 94 */ { kind: 'when', file, line: 272, column: 10, text: 'members != {}', reason: 'the ring has ended' },
-  /* 95 */ { kind: 'if', file, line: 274, column: 8, text: 'since == 0 and size(members) > 1' },
-  /* 96 */ { kind: 'assign', file, line: 274, column: 43, text: 'since := ring.seq', field: 'since' },
-  /* 97 */ { kind: 'assign', file, line: 275, column: 5, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
-  /* 98 */ { kind: 'assign', file, line: 277, column: 7, text: 'replica.cluster.cib.nodes[h] := down(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 99 */ { kind: 'assign', file, line: 279, column: 5, text: 'fenced := {}', field: 'fenced' },
-  /* 100 */ { kind: 'when', file, line: 314, column: 10, text: 'now != quorate', reason: 'it is as it was' },
-  /* 101 */ { kind: 'assign', file, line: 315, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 102 */ { kind: 'if', file, line: 316, column: 8, text: 'self in keys(reports)' },
-  /* 103 */ { kind: 'where', file, line: 321, column: 36, text: 'theirs == ring and from in members' },
-  /* 104 */ { kind: 'assign', file, line: 322, column: 9, text: 'reports[from] := report', field: 'reports' },
-  /* 105 */ { kind: 'if', file, line: 323, column: 12, text: 'from == self and report.quorate != quorate' },
-  /* 106 */ { kind: 'if', file, line: 324, column: 12, text: 'members subset keys(reports)' },
-  /* 107 */ { kind: 'where', file, line: 326, column: 28, text: 'from in keys(reports)' },
-  /* 108 */ { kind: 'assign', file, line: 326, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 109 */ { kind: 'where', file, line: 327, column: 30, text: 'from in keys(reports)' },
-  /* 110 */ { kind: 'assign', file, line: 327, column: 55, text: 'reports[from].own := after(reports[from].own, job, ending)', field: 'reports' },
-  /* 111 */ { kind: 'where', file, line: 328, column: 35, text: 'done and from in keys(reports)' },
-  /* 112 */ { kind: 'assign', file, line: 329, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
-  /* 113 */ { kind: 'if', file, line: 330, column: 12, text: 'from == self' },
-  /* 114 */ { kind: 'assign', file, line: 330, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 115 */ { kind: 'where', file, line: 392, column: 35, text: 'done' },
-  /* 116 */ { kind: 'where', file, line: 393, column: 34, text: 'done' },
-  /* 117 */ { kind: 'where', file, line: 395, column: 28, text: 'from in keys(reports)' },
-  /* 118 */ { kind: 'assign', file, line: 396, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 119 */ { kind: 'assign', file, line: 400, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
-  /* 120 */ { kind: 'if', file, line: 401, column: 12, text: 'inFlight(steps) == []' },
-  /* 121 */ { kind: 'assign', file, line: 401, column: 36, text: 'stale := true', field: 'stale' },
-  /* 122 */ { kind: 'assign', file, line: 404, column: 9, text: 'waits := false', field: 'waits' },
-  /* 123 */ { kind: 'assign', file, line: 405, column: 9, text: 'fresh := false', field: 'fresh' },
-  /* 124 */ { kind: 'when', file, line: 465, column: 10, text: 'self == min(members)', reason: 'the first member says it' },
-  /* 125 */ { kind: 'when', file, line: 471, column: 10, text: 'members != {} and self == min(members)', reason: 'the first member says it' },
-  /* 126 */ { kind: 'assign', file, line: 482, column: 9, text: 'own := forgiven(own, resource)', field: 'own' },
-  /* 127 */ { kind: 'assign', file, line: 484, column: 9, text: 'cleanups := cleanups + { resource }', field: 'cleanups' },
-  /* 128 */ { kind: 'assign', file, line: 485, column: 9, text: 'stale := true', field: 'stale' },
-  /* 129 */ { kind: 'where', file, line: 487, column: 33, text: 'node not in members' },
-  /* 130 */ { kind: 'if', file, line: 493, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 131 */ { kind: 'if', file, line: 514, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
-  /* 132 */ { kind: 'assign', file, line: 514, column: 49, text: 'stale := true', field: 'stale' },
-  /* 133 */ { kind: 'assign', file, line: 515, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
-  /* 134 */ { kind: 'if', file, line: 516, column: 8, text: 'phase == Acting' },
-  /* 135 */ { kind: 'when', file, line: 521, column: 10, text: 'phase == Acting', reason: 'only a ring that serves changes it' },
-  /* 136 */ { kind: 'assign', file, line: 525, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
-  /* 137 */ { kind: 'when', file, line: 563, column: 10, text: 'order == Retire', reason: 'it is for replication' },
-  /* 138 */ { kind: 'if', file, line: 582, column: 8, text: 'phase == Acting and underWay()' },
-  /* 139 */ { kind: 'when', file, line: 591, column: 10, text: 'id == farewell', reason: 'it is for the host' },
-  /* 140 */ { kind: 'when', file, line: 708, column: 10, text: 'job.interval == 0 or isNews(own, job, ending)', reason: 'a recurring operation finds what it did before' },
-  /* 141 */ { kind: 'assign', file, line: 709, column: 5, text: 'own := after(own, job, ending)', field: 'own' },
-  /* 142 */ { kind: 'if', file, line: 715, column: 8, text: 'done and action != "on"' },
-  /* 143 */ { kind: 'assign', file, line: 715, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 0 */ { kind: 'assign', file, line: 274, column: 5, text: 'become Waiting', field: 'phase' },
+  /* 1 */ { kind: 'assign', file, line: 275, column: 5, text: 'reports := {}', field: 'reports' },
+  /* 2 */ { kind: 'if', file, line: 314, column: 10, text: 'changed or not isConfigured(job, replica.cluster.cib)' },
+  /* 3 */ { kind: 'assign', file, line: 315, column: 9, text: 'inherited := inherited - { job }', field: 'inherited' },
+  /* 4 */ { kind: 'assign', file, line: 316, column: 9, text: 'own := outdated(begun(own, job), { job.name })', field: 'own' },
+  /* 5 */ { kind: 'assign', file, line: 347, column: 5, text: 'become Acting', field: 'phase' },
+  /* 6 */ { kind: 'if', file, line: 350, column: 10, text: 'n in members' },
+  /* 7 */ { kind: 'assign', file, line: 354, column: 9, text: 'seen[n] := max([get(r.seen, n) ?? 0 for _, r in reports])', field: 'seen' },
+  /* 8 */ { kind: 'assign', file, line: 362, column: 5, text: 'asOf := seen', field: 'asOf' },
+  /* 9 */ { kind: 'assign', file, line: 363, column: 27, text: 'cleanups := cleanups + r.cleanups', field: 'cleanups' },
+  /* 10 */ { kind: 'assign', file, line: 367, column: 5, text: 'replica := Replica(place: Place(ring: ring, index: 0), cluster: replica.cluster with { cib: cib })', field: 'replica' },
+  /* 11 */ { kind: 'assign', file, line: 369, column: 5, text: 'waits := (forall _, r in reports: r.fresh) and not keys(replica.cluster.hosts) subset members', field: 'waits' },
+  /* 12 */ { kind: 'if', file, line: 370, column: 8, text: 'waits' },
+  /* 13 */ { kind: 'assign', file, line: 370, column: 36, text: 'fresh := false', field: 'fresh' },
+  /* 14 */ { kind: 'assign', file, line: 371, column: 5, text: 'reports := { n: spent(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
+  /* 15 */ { kind: 'assign', file, line: 390, column: 5, text: 'replica.cluster.cib.quorate := quorum()', field: 'replica' },
+  /* 16 */ { kind: 'if', file, line: 391, column: 8, text: 'quorum()' },
+  /* 17 */ { kind: 'assign', file, line: 391, column: 19, text: 'replica.cluster.cib.panics := true', field: 'replica' },
+  /* 18 */ { kind: 'assign', file, line: 392, column: 5, text: 'stale := true', field: 'stale' },
+  /* 19 */ { kind: 'assign', file, line: 425, column: 7, text: 'replica.cluster.cib.nodes[host] := updated(replica.cluster.cib.nodes[host], now)', field: 'replica' },
+  /* 20 */ { kind: 'if', file, line: 429, column: 18, text: 'from in keys(reports)' },
+  /* 21 */ { kind: 'assign', file, line: 430, column: 9, text: 'reports[from].own := after(reports[from].own, job, ending)', field: 'reports' },
+  /* 22 */ { kind: 'assign', file, line: 434, column: 9, text: 'replica.cluster.cib.now := max(replica.cluster.cib.now, ending.at)', field: 'replica' },
+  /* 23 */ { kind: 'assign', file, line: 436, column: 9, text: 'steps := steps - mine', field: 'steps' },
+  /* 24 */ { kind: 'when', file, line: 437, column: 14, text: 'job.task != "notify"', reason: 'its result is not recorded, so another transition would only repeat it' },
+  /* 25 */ { kind: 'if', file, line: 439, column: 12, text: 'mine == {} or failed(job, ending) or isProbe(job) and ending.code != job.expected' },
+  /* 26 */ { kind: 'assign', file, line: 440, column: 11, text: 'stale := true', field: 'stale' },
+  /* 27 */ { kind: 'assign', file, line: 447, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 28 */ { kind: 'when', file, line: 448, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'it has no part in this' },
+  /* 29 */ { kind: 'assign', file, line: 450, column: 5, text: 'replica.cluster.cib.nodes[h] := down(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 30 */ { kind: 'if', file, line: 453, column: 8, text: 'node in members or over == {}' },
+  /* 31 */ { kind: 'assign', file, line: 453, column: 40, text: 'stale := true', field: 'stale' },
+  /* 32 */ { kind: 'assign', file, line: 454, column: 5, text: 'steps := steps - over', field: 'steps' },
+  /* 33 */ { kind: 'if', file, line: 457, column: 8, text: 'node == self' },
+  /* 34 */ { kind: 'when', file, line: 464, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'nobody waits for it' },
+  /* 35 */ { kind: 'assign', file, line: 467, column: 5, text: 'steps := { id: s for id, s in steps where not s.begun or s.deed != Fences(host: h, action: "on") }', field: 'steps' },
+  /* 36 */ { kind: 'if', file, line: 470, column: 8, text: 'node == self' },
+  /* 37 */ { kind: 'assign', file, line: 470, column: 23, text: 'own := unfenced(own)', field: 'own' },
+  /* 38 */ { kind: 'assign', file, line: 509, column: 5, text: 'own := cleaned(own, cleanups, underDeadman(cib), cib)', field: 'own' },
+  /* 39 */ { kind: 'assign', file, line: 513, column: 5, text: 'cleanups := {}', field: 'cleanups' },
+  /* 40 */ { kind: 'when', file, line: 517, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'it is as it was' },
+  /* 41 */ { kind: 'assign', file, line: 518, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
+  /* 42 */ { kind: 'assign', file, line: 519, column: 5, text: 'stale := true', field: 'stale' },
+  /* 43 */ { kind: 'assign', file, line: 544, column: 5, text: 'own := outdated(own, changed)', field: 'own' },
+  /* 44 */ { kind: 'assign', file, line: 545, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
+  /* 45 */ { kind: 'if', file, line: 554, column: 10, text: 'n in keys(before.hosts)' },
+  /* 46 */ { kind: 'if', file, line: 557, column: 17, text: 'n in keys(reports)' },
+  /* 47 */ { kind: 'assign', file, line: 562, column: 5, text: 'steps := carriedOver(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
+  /* 48 */ { kind: 'assign', file, line: 563, column: 5, text: 'stale := true', field: 'stale' },
+  /* 49 */ { kind: 'assign', file, line: 564, column: 5, text: 'replica.cluster := given with { cib: cib }', field: 'replica' },
+  /* 50 */ { kind: 'if', file, line: 578, column: 18, text: 'node == self' },
+  /* 51 */ { kind: 'assign', file, line: 581, column: 9, text: 'stale := true', field: 'stale' },
+  /* 52 */ { kind: 'when', file, line: 582, column: 14, text: 'node == self', reason: 'another node shuts down' },
+  /* 53 */ { kind: 'assign', file, line: 583, column: 9, text: 'own := marked(own, "shutdown", Some(flag(true)))', field: 'own' },
+  /* 54 */ { kind: 'assign', file, line: 608, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
+  /* 55 */ { kind: 'if', file, line: 611, column: 8, text: 'not underWay() and (partial or idle() and exists _, done in vacant: not done)' },
+  /* 56 */ { kind: 'assign', file, line: 612, column: 7, text: 'stale := true', field: 'stale' },
+  /* 57 */ { kind: 'when', file, line: 622, column: 10, text: 'not waits', reason: 'nodes may still come' },
+  /* 58 */ { kind: 'if', file, line: 623, column: 8, text: 'stale and (not underWay() or overdue(replica.cluster.cib))' },
+  /* 59 */ { kind: 'when', file, line: 624, column: 10, text: 'not stale', reason: 'actions are in flight' },
+  /* 60 */ { kind: 'while', file, line: 626, column: 11, text: 'next != []' },
+  /* 61 */ { kind: 'when', file, line: 635, column: 10, text: 'requests != fencing', reason: 'it goes on' },
+  /* 62 */ { kind: 'assign', file, line: 636, column: 5, text: 'fencing := requests', field: 'fencing' },
+  /* 63 */ { kind: 'assign', file, line: 641, column: 5, text: 'partial := underWay()', field: 'partial' },
+  /* 64 */ { kind: 'if', file, line: 642, column: 8, text: 'cleanups != {} and not partial' },
+  /* 65 */ { kind: 'assign', file, line: 644, column: 5, text: 'stale := false', field: 'stale' },
+  /* 66 */ { kind: 'assign', file, line: 647, column: 5, text: 'steps := if partial then urgentSteps(all, steps, cib) else withoutDoubtfulStarts(all, transition.work)', field: 'steps' },
+  /* 67 */ { kind: 'assign', file, line: 648, column: 5, text: 'delays := { a.host ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
+  /* 68 */ { kind: 'assign', file, line: 650, column: 7, text: 'vacant[ticket] := not partial and vacated(transition.work, all, ticket)', field: 'vacant' },
+  /* 69 */ { kind: 'if', file, line: 651, column: 10, text: 'vacant[ticket] and not done' },
+  /* 70 */ { kind: 'assign', file, line: 654, column: 15, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
+  /* 71 */ { kind: 'assign', file, line: 656, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
+  /* 72 */ { kind: 'if', file, line: 676, column: 8, text: 'hostOf(step) == None' },
+  /* 73 */ { kind: 'assign', file, line: 676, column: 31, text: 'steps := steps - { id }', field: 'steps' },
+  /* 74 */ { kind: 'assign', file, line: 676, column: 64, text: 'steps[id].begun := true', field: 'steps' },
+  /* 75 */ { kind: 'if', file, line: 681, column: 14, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
+  /* 76 */ { kind: 'assign', file, line: 682, column: 13, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
+  /* 77 */ { kind: 'when', file, line: 685, column: 14, text: 'Some(h) == place()', reason: 'another node runs it' },
+  /* 78 */ { kind: 'assign', file, line: 686, column: 9, text: 'own := begun(own, job)', field: 'own' },
+  /* 79 */ { kind: 'assign', file, line: 687, column: 9, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
+  /* 80 */ { kind: 'when', file, line: 692, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
+  /* 81 */ { kind: 'assign', file, line: 693, column: 9, text: 'own := unwatched(own, job)', field: 'own' },
+  /* 82 */ { kind: 'if', file, line: 698, column: 12, text: 'Some(h) == place()' },
+  /* 83 */ { kind: 'assign', file, line: 698, column: 33, text: 'own := forgiven(own, name)', field: 'own' },
+  /* 84 */ { kind: 'if', file, line: 702, column: 12, text: 'Some(h) == place()' },
+  /* 85 */ { kind: 'assign', file, line: 702, column: 33, text: 'own := forgotten(own, name)', field: 'own' },
+  /* 86 */ { kind: 'assign', file, line: 705, column: 9, text: 'replica.cluster.cib.nodes[h] := departed(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 87 */ { kind: 'when', file, line: 706, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 88 */ { kind: 'assign', file, line: 707, column: 9, text: 'released := true', field: 'released' },
+  /* 89 */ { kind: 'assign', file, line: 258, column: 26, text: 'inherited := probes', field: 'inherited' },
+  /* 90 */ { kind: 'assign', file, line: 259, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
+  /* 91 */ { kind: 'assign', file, line: 266, column: 5, text: 'members := {}', field: 'members' },
+  /* 92 */ { kind: 'assign', file, line: 270, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 93 */ { kind: 'assign', file, line: 271, column: 5, text: 'members := all', field: 'members' },
+  /* 94 */ { kind: 'when', file, line: 281, column: 10, text: 'members != {}', reason: 'the ring has ended' },
+  /* 95 */ { kind: 'if', file, line: 283, column: 8, text: 'since == 0 and size(members) > 1' },
+  /* 96 */ { kind: 'assign', file, line: 283, column: 43, text: 'since := ring.seq', field: 'since' },
+  /* 97 */ { kind: 'assign', file, line: 284, column: 5, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
+  /* 98 */ { kind: 'assign', file, line: 286, column: 7, text: 'replica.cluster.cib.nodes[h] := down(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 99 */ { kind: 'assign', file, line: 288, column: 5, text: 'fenced := {}', field: 'fenced' },
+  /* 100 */ { kind: 'when', file, line: 323, column: 10, text: 'now != quorate', reason: 'it is as it was' },
+  /* 101 */ { kind: 'assign', file, line: 324, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 102 */ { kind: 'if', file, line: 325, column: 8, text: 'self in keys(reports)' },
+  /* 103 */ { kind: 'where', file, line: 330, column: 36, text: 'theirs == ring and from in members' },
+  /* 104 */ { kind: 'assign', file, line: 331, column: 9, text: 'reports[from] := report', field: 'reports' },
+  /* 105 */ { kind: 'if', file, line: 332, column: 12, text: 'from == self and report.quorate != quorate' },
+  /* 106 */ { kind: 'if', file, line: 333, column: 12, text: 'members subset keys(reports)' },
+  /* 107 */ { kind: 'where', file, line: 335, column: 28, text: 'from in keys(reports)' },
+  /* 108 */ { kind: 'assign', file, line: 335, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 109 */ { kind: 'where', file, line: 336, column: 30, text: 'from in keys(reports)' },
+  /* 110 */ { kind: 'assign', file, line: 336, column: 55, text: 'reports[from].own := after(reports[from].own, job, ending)', field: 'reports' },
+  /* 111 */ { kind: 'where', file, line: 337, column: 35, text: 'done and from in keys(reports)' },
+  /* 112 */ { kind: 'assign', file, line: 338, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
+  /* 113 */ { kind: 'if', file, line: 339, column: 12, text: 'from == self' },
+  /* 114 */ { kind: 'assign', file, line: 339, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 115 */ { kind: 'where', file, line: 401, column: 35, text: 'done' },
+  /* 116 */ { kind: 'where', file, line: 402, column: 34, text: 'done' },
+  /* 117 */ { kind: 'where', file, line: 404, column: 28, text: 'from in keys(reports)' },
+  /* 118 */ { kind: 'assign', file, line: 405, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 119 */ { kind: 'assign', file, line: 409, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
+  /* 120 */ { kind: 'if', file, line: 410, column: 12, text: 'inFlight(steps) == []' },
+  /* 121 */ { kind: 'assign', file, line: 410, column: 36, text: 'stale := true', field: 'stale' },
+  /* 122 */ { kind: 'assign', file, line: 413, column: 9, text: 'waits := false', field: 'waits' },
+  /* 123 */ { kind: 'assign', file, line: 414, column: 9, text: 'fresh := false', field: 'fresh' },
+  /* 124 */ { kind: 'when', file, line: 474, column: 10, text: 'self == min(members)', reason: 'the first member says it' },
+  /* 125 */ { kind: 'when', file, line: 480, column: 10, text: 'members != {} and self == min(members)', reason: 'the first member says it' },
+  /* 126 */ { kind: 'assign', file, line: 491, column: 9, text: 'own := forgiven(own, resource)', field: 'own' },
+  /* 127 */ { kind: 'assign', file, line: 493, column: 9, text: 'cleanups := cleanups + { resource }', field: 'cleanups' },
+  /* 128 */ { kind: 'assign', file, line: 494, column: 9, text: 'stale := true', field: 'stale' },
+  /* 129 */ { kind: 'where', file, line: 496, column: 33, text: 'node not in members' },
+  /* 130 */ { kind: 'if', file, line: 502, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 131 */ { kind: 'if', file, line: 523, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
+  /* 132 */ { kind: 'assign', file, line: 523, column: 49, text: 'stale := true', field: 'stale' },
+  /* 133 */ { kind: 'assign', file, line: 524, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
+  /* 134 */ { kind: 'if', file, line: 525, column: 8, text: 'phase == Acting' },
+  /* 135 */ { kind: 'when', file, line: 530, column: 10, text: 'phase == Acting', reason: 'only a ring that serves changes it' },
+  /* 136 */ { kind: 'assign', file, line: 534, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
+  /* 137 */ { kind: 'when', file, line: 572, column: 10, text: 'order == Retire', reason: 'it is for replication' },
+  /* 138 */ { kind: 'if', file, line: 591, column: 8, text: 'phase == Acting and underWay()' },
+  /* 139 */ { kind: 'when', file, line: 600, column: 10, text: 'id == farewell', reason: 'it is for the host' },
+  /* 140 */ { kind: 'when', file, line: 717, column: 10, text: 'job.interval == 0 or isNews(own, job, ending)', reason: 'a recurring operation finds what it did before' },
+  /* 141 */ { kind: 'assign', file, line: 718, column: 5, text: 'own := after(own, job, ending)', field: 'own' },
+  /* 142 */ { kind: 'if', file, line: 724, column: 8, text: 'done and action != "on"' },
+  /* 143 */ { kind: 'assign', file, line: 724, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {
@@ -2067,7 +2071,7 @@ const rules: Rules<ControllerConfig, ControllerState> = {
   draft: (before, write) => produce<ControllerState, Open<ControllerState>>(before, write),
 }
 
-/** spec/cluster.mu:188 */
+/** spec/cluster.mu:197 */
 export const Controller: Machine<ControllerConfig, ControllerState, {
   hears: Inherited
     | Loaded
@@ -2104,7 +2108,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster',
-  hash: '246ce82939e841e983172b4ab89c3a13d77b46385e093ef89503aa2326b12c14',
+  hash: '8052ef2c3dd47eb0a30e96d6db85b25ceb7aa6af2b9b6e8f75be87c6cf1d370d',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

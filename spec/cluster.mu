@@ -37,7 +37,16 @@ use cluster/peers: Absence, absenceOf, accounted, activeIn, departed, down, pres
 use cluster/recovery: Notice
 use cluster/revisions: Revision
 use cluster/roster: rosterOf
-use cluster/steps: Step, canonicalSteps, carriedOver, decided, fencingIn, hostOf, inFlight, promotingAfterProbes, ready
+use cluster/steps: Step,
+  canonicalSteps,
+  carriedOver,
+  decided,
+  fencingIn,
+  hostOf,
+  inFlight,
+  promotingAfterProbes,
+  ready,
+  withoutDoubtfulStarts
 use cluster/ticket-loss: assumingActive, overdue, underDeadman, urgentSteps, vacated
 use nodelist: Snapshot, ShareNodelist, NodelistShared, RosterIs
 
@@ -635,7 +644,7 @@ machine Controller {
     stale := false
     let transition = decided(if partial then assumingActive(cib) else cib)
     let all = promotingAfterProbes(canonicalSteps(transition))
-    steps := if partial then urgentSteps(all, steps, cib) else all
+    steps := if partial then urgentSteps(all, steps, cib) else withoutDoubtfulStarts(all, transition.work)
     delays := { a.host ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }
     for ticket, done in vacant {
       vacant[ticket] := not partial and vacated(transition.work, all, ticket)

@@ -336,7 +336,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: '439e27240377d7a9d2808a3ac508017d20235488296639e4a3c6aa3c1841118e',
+  hash: 'b9c24349711085f560a7fa2fe57b134cb2b78a82ed08282897aa42d7db695977',
   config: settings.fields,
   phases: [],
   state: rules.state,

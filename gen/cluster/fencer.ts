@@ -557,7 +557,7 @@ export const Fencer: Machine<FencerConfig, FencerState, {
   kind: 'machine',
   name: 'Fencer',
   module: 'cluster/fencer',
-  hash: '0d12104f694c38572761e9981b439f21d93ff01881fef7d74419548210d8b383',
+  hash: 'e75492fd8bf2a19c8cc2a136c1576ffcc1ff2675b8bab70113f4f13cf9620f7c',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -382,7 +382,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: '08409c0e849d7b4efac0bcf593d5411e77c996754d4ce99aec972b3c7f14d00e',
+  hash: '5d49658492e69b2322729fc43ba8c4a7defdfc73b44972e4f0d861d7b6cef49b',
   config: settings.fields,
   phases: [],
   state: rules.state,

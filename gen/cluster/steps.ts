@@ -23,8 +23,8 @@ import {
 import { partialOps } from '../../src/core/partial.ts'
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, setOf } from '../../src/core/value.ts'
-import { type Job, JobShape, isProbe } from '../cluster/outcomes.ts'
-import type { Cib, ResourceEntry } from '../policy/cib.ts'
+import { type Job, JobShape, isProbe, mayRun, ownOf, runs } from '../cluster/outcomes.ts'
+import type { Cib, Outcome, ResourceEntry } from '../policy/cib.ts'
 import { valuesOf_ } from '../policy/failures.ts'
 import { type Transition, schedule } from '../policy/graph.ts'
 import {
@@ -308,7 +308,55 @@ export function probed(step: Step): string | null {
   }
 }
 
-/** By host, the action of the fencing that has begun. (spec/cluster/steps.mu:117) */
+/** These steps, and all that wait for them. (spec/cluster/steps.mu:117) */
+export function withSuccessors(steps: SortedMap<number, Step>, some: SortedSet<number>): SortedSet<number> {
+  let all: SortedSet<number> = some
+  let more: SortedSet<number> = some
+  const limit = size(steps)
+  for (let turn = 0; size(more) !== 0; turn++) {
+    round(turn, limit, '120:3')
+    more = setOf<number>(pairs(dropKeys(steps, all)).filter(([id, s]) => meets(s.after, more)).map(([id, s]) => id))
+    all = union(all, more)
+  }
+  return all
+}
+
+/**
+ * With `no-quorum-policy=freeze` the scheduler recovers what is active in the partition, and takes a failed probe for that. But the
+ * resource may run on a node that nobody has fenced: it is only stopped. (spec/cluster/steps.mu:129)
+ */
+export function withoutDoubtfulStarts(steps: SortedMap<number, Step>, work: Work_): SortedMap<number, Step> {
+  if (work.options.quorate || work.options.policy !== 'Freeze') {
+    return steps
+  }
+  return dropKeys(
+    steps,
+    withSuccessors(
+      steps,
+      setOf<number>(
+        pairs(steps).filter(
+          ([id, s]) => given(
+            s.deed,
+            it =>
+              it.kind === 'Runs'
+                ? it.job.task === 'start' &&
+                    work.cib.nodes.items.some(
+                      n => ownOf(n).histories.items.some(h => h.name === it.job.name && isDoubtful(h.outcomes))
+                    )
+                : false,
+          )
+        ).map(([id, s]) => id),
+      ),
+    ),
+  )
+}
+
+/** spec/cluster/steps.mu:148 */
+export function isDoubtful(outcomes: List<Outcome>): boolean {
+  return mayRun(outcomes) && !runs(outcomes)
+}
+
+/** By host, the action of the fencing that has begun. (spec/cluster/steps.mu:151) */
 export function fencingIn(steps: SortedMap<number, Step>): SortedMap<number, string> {
   let actions: SortedMap<number, string> = emptyMap<number, string>()
   for (const step of steps.values) {
@@ -333,7 +381,7 @@ export function fencingIn(steps: SortedMap<number, Step>): SortedMap<number, str
 /**
  * A graph can have a cycle: a node is unfenced after a stop, which waits for a probe, which waits for the unfencing. If nothing else
  * can happen, unfencing goes first, or else the probes. Neither activates anything.
- * (spec/cluster/steps.mu:130)
+ * (spec/cluster/steps.mu:164)
  */
 export function ready(steps: SortedMap<number, Step>): List<number> {
   const next = unblocked(steps)
@@ -354,7 +402,7 @@ export function ready(steps: SortedMap<number, Step>): List<number> {
 
 /**
  * A node leaves only when it has done its probes: they may find something to stop.
- * (spec/cluster/steps.mu:143)
+ * (spec/cluster/steps.mu:177)
  */
 export function unblocked(steps: SortedMap<number, Step>): List<number> {
   return new List<number>(
@@ -374,7 +422,7 @@ export function unblocked(steps: SortedMap<number, Step>): List<number> {
 
 /**
  * Nodes cannot hand each other a resource that runs: it is stopped, and started elsewhere.
- * (spec/cluster/steps.mu:155)
+ * (spec/cluster/steps.mu:189)
  */
 export function withoutMigration(given2: Cib): Cib {
   return alter(given2, {
@@ -385,12 +433,12 @@ export function withoutMigration(given2: Cib): Cib {
   })
 }
 
-/** spec/cluster/steps.mu:161 */
+/** spec/cluster/steps.mu:195 */
 export function stopping(b: Block): Block {
   return alter(b, { values: dropKeys(b.values, setOf<string>(['allow-migrate'])) })
 }
 
-/** spec/cluster/steps.mu:163 */
+/** spec/cluster/steps.mu:197 */
 export function deedOf(work: Work_, action: Action): Deed {
   if (action.pseudo) {
     return Passes$({ kind: 'Passes' })
@@ -405,19 +453,19 @@ export function deedOf(work: Work_, action: Action): Deed {
   if (task === 'ClearFailures') return Forgives$({
     kind: 'Forgives',
     host: h,
-    name: itemAt(work.resources, r, '174:50').name,
+    name: itemAt(work.resources, r, '208:50').name,
   })
-  if (task === 'Delete') return Forgets$({ kind: 'Forgets', host: h, name: itemAt(work.resources, r, '175:42').name })
+  if (task === 'Delete') return Forgets$({ kind: 'Forgets', host: h, name: itemAt(work.resources, r, '209:42').name })
   if (task === 'ClearHistory') return Forgets$({
     kind: 'Forgets',
     host: h,
-    name: itemAt(work.resources, r, '176:48').name,
+    name: itemAt(work.resources, r, '210:48').name,
   })
   if (task === 'Cancel') return Ends$({ kind: 'Ends', host: h, job: jobOf(work, r, 'monitor', action.key) })
   return Runs$({ kind: 'Runs', host: h, job: jobOf(work, r, called(task), action.key) })
 }
 
-/** As agents call it. (spec/cluster/steps.mu:185) */
+/** As agents call it. (spec/cluster/steps.mu:219) */
 export function called(task: Task): string {
   if (task === 'Start') return 'start'
   if (task === 'Stop') return 'stop'
@@ -430,10 +478,10 @@ export function called(task: Task): string {
   return 'monitor'
 }
 
-/** spec/cluster/steps.mu:199 */
+/** spec/cluster/steps.mu:233 */
 export function jobOf(work: Work_, r: number, task: string, key: Key): Job {
-  const resource = itemAt(work.resources, r, '200:18')
-  const entry = itemAt(work.cib.resources, resource.entry, '201:15')
+  const resource = itemAt(work.resources, r, '234:18')
+  const entry = itemAt(work.cib.resources, resource.entry, '235:15')
   const asked = time(valuesOf_(work, r, task, key.interval), 'timeout', patience)
   return Job$({
     name: resource.name,
@@ -449,7 +497,7 @@ export function jobOf(work: Work_, r: number, task: string, key: Key): Job {
   })
 }
 
-/** The exit code of a monitor when all is well: of a probe that nothing runs. (spec/cluster/steps.mu:218) */
+/** The exit code of a monitor when all is well: of a probe that nothing runs. (spec/cluster/steps.mu:252) */
 export function watched(resource: Resource, interval: number): number {
   if (interval === 0) {
     return 7

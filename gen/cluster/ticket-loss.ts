@@ -11,7 +11,6 @@ import {
   indices,
   keepKeys,
   keysOf,
-  meets,
   merge,
   only,
   pairs,
@@ -24,7 +23,7 @@ import { List, type SortedMap, type SortedSet, mapOf, setOf } from '../../src/co
 import { mayRun, ownOf } from '../cluster/outcomes.ts'
 import { isClean, updated } from '../cluster/peers.ts'
 import { lineage } from '../cluster/recovery.ts'
-import { type Step, inFlight, probed, taskOf } from '../cluster/steps.ts'
+import { type Step, inFlight, probed, taskOf, withSuccessors } from '../cluster/steps.ts'
 import type { Cib, History, NodeEntry, Outcome, Ticket } from '../policy/cib.ts'
 import { optionsOf } from '../policy/options.ts'
 import { type Work_, promoted, started } from '../policy/state.ts'
@@ -153,45 +152,37 @@ export function urgentSteps(
   cib: Cib,
 ): SortedMap<number, Step> {
   const names = withoutTicket(cib)
-  let held: SortedSet<number> = setOf<number>(
-    pairs(steps).filter(([id, s]) => mustWait(s, cib, names)).map(([id, s]) => id),
+  const held = withSuccessors(
+    steps,
+    setOf<number>(pairs(steps).filter(([id, s]) => mustWait(s, cib, names)).map(([id, s]) => id)),
   )
-  let more: SortedSet<number> = held
+  let wanted: SortedSet<number> = emptySet<number>()
+  let more: SortedSet<number> = setOf<number>(
+    pairs(dropKeys(steps, held)).filter(
+      ([id2, s2]) => s2.deed.kind === 'Fences' || among<string>(taskOf(s2), 'stop', 'demote', 'monitor')
+    ).map(([id2, s2]) => id2),
+  )
   const limit = size(steps)
   for (let turn = 0; size(more) !== 0; turn++) {
-    round(turn, limit, '90:3')
-    more = setOf<number>(
-      pairs(dropKeys(steps, held)).filter(([id2, s2]) => meets(s2.after, more)).map(([id2, s2]) => id2),
-    )
-    held = union(held, more)
-  }
-  let wanted: SortedSet<number> = emptySet<number>()
-  more = setOf<number>(
-    pairs(dropKeys(steps, held)).filter(
-      ([id3, s3]) => s3.deed.kind === 'Fences' || among<string>(taskOf(s3), 'stop', 'demote', 'monitor')
-    ).map(([id3, s3]) => id3),
-  )
-  const limit2 = size(steps)
-  for (let turn2 = 0; size(more) !== 0; turn2++) {
-    round(turn2, limit2, '96:3')
+    round(turn, limit, '95:3')
     wanted = union(wanted, more)
-    more = only(without(keysOf(steps), wanted), id4 => more.items.some(m => has(valueAt(steps, m, '98:79').after, id4)))
+    more = only(without(keysOf(steps), wanted), id3 => more.items.some(m => has(valueAt(steps, m, '97:79').after, id3)))
   }
-  const flying = new List<Step>(inFlight(earlier).items.filter(s4 => taskOf(s4) === 'notify'))
+  const flying = new List<Step>(inFlight(earlier).items.filter(s3 => taskOf(s3) === 'notify'))
   return merge(
     keepKeys(steps, wanted),
-    mapOf<number, Step>(indices(flying).items.map(i => [int(-1 - i, '101:29'), itemAt(flying, i, '101:37')] as const)),
+    mapOf<number, Step>(indices(flying).items.map(i => [int(-1 - i, '100:29'), itemAt(flying, i, '100:37')] as const)),
   )
 }
 
-/** spec/cluster/ticket-loss.mu:104 */
+/** spec/cluster/ticket-loss.mu:103 */
 export function mustWait(step: Step, cib: Cib, names: SortedSet<string>): boolean {
   const it = step.deed
   if (it.kind === 'Runs') {
     const { host, job } = it
     if (probed(step) !== null) {
       return !has(names, job.name) ||
-        ownOf(itemAt(cib.nodes, host, '107:48')).histories.items.some(
+        ownOf(itemAt(cib.nodes, host, '106:48')).histories.items.some(
           h => h.name === job.name && h.number === job.number
         )
     }
@@ -199,7 +190,7 @@ export function mustWait(step: Step, cib: Cib, names: SortedSet<string>): boolea
   if (it.kind === 'Runs') {
     const { host: host2, job: job2 } = it
     return !among<string>(job2.task, 'stop', 'demote', 'notify') ||
-      ownOf(itemAt(cib.nodes, host2, '110:28')).histories.items.some(
+      ownOf(itemAt(cib.nodes, host2, '109:28')).histories.items.some(
         h2 => h2.name === job2.name &&
           h2.outcomes.items.some(o => o.status === -1 && among<string>(o.task, 'stop', 'demote'))
       )
@@ -214,7 +205,7 @@ export function mustWait(step: Step, cib: Cib, names: SortedSet<string>): boolea
 
 /**
  * Whether another site may take over: nothing that needs the ticket is active, unprobed or on a node that is not yet fenced, and
- * what stops along with it has stopped. (spec/cluster/ticket-loss.mu:118)
+ * what stops along with it has stopped. (spec/cluster/ticket-loss.mu:117)
  */
 export function vacated(work: Work_, steps: SortedMap<number, Step>, ticket: string): boolean {
   return work.cib.quorate &&
@@ -223,7 +214,7 @@ export function vacated(work: Work_, steps: SortedMap<number, Step>, ticket: str
     dependencies(work.cib).items.every(t => t.ticket !== ticket || isIdle(work, steps, t))
 }
 
-/** spec/cluster/ticket-loss.mu:128 */
+/** spec/cluster/ticket-loss.mu:127 */
 export function isIdle(work: Work_, steps: SortedMap<number, Step>, t: Ticket): boolean {
   const names = dependents(work.cib, t)
   const least2: number = t.role === promoted ? promoted : started

@@ -226,3 +226,15 @@ export function inMaintenance(given2: Cluster, host: number): Cluster {
   })
   return changed
 }
+
+/** spec/models/cluster-cibs.mu:126 */
+export function frozen(given2: Cluster): Cluster {
+  return alter(given2, {
+    cib: alter(given2.cib, {
+      settings: concat(
+        set(mapOf<string, Value>([['no-quorum-policy', value('freeze', null, null)]])),
+        given2.cib.settings,
+      ),
+    }),
+  })
+}

@@ -1,7 +1,7 @@
 /// A transition graph as things to do, each with those that have to be over before it.
 
-use cluster/outcomes: Job, isProbe
-use policy/cib: Cib
+use cluster/outcomes: Job, isProbe, mayRun, ownOf, runs
+use policy/cib: Cib, Outcome
 use policy/failures: valuesOf
 use policy/graph: Transition, schedule
 use policy/state: Action, Key, Resource, Task, Work, promoted, stopped
@@ -112,6 +112,40 @@ fn probed(step: Step): text? = match step.deed {
   Runs(_, job) where isProbe(job) => Some(job.name)
   _ => None
 }
+
+/// These steps, and all that wait for them.
+fn withSuccessors(steps: map<int, Step>, some: set<int>): set<int> {
+  var all = some
+  var more = some
+  while more != {} limit size(steps) {
+    more := { id for id, s in steps - all where s.after meets more }
+    all := all + more
+  }
+  return all
+}
+
+/// With `no-quorum-policy=freeze` the scheduler recovers what is active in the partition, and takes a failed probe for that. But the
+/// resource may run on a node that nobody has fenced: it is only stopped.
+fn withoutDoubtfulStarts(steps: map<int, Step>, work: Work): map<int, Step> {
+  if work.options.quorate or work.options.policy != Freeze { return steps }
+  return
+    steps
+      - withSuccessors(
+        steps,
+        {
+          id
+          for id, s in steps
+          where match s.deed {
+            Runs(_, job) =>
+              job.task == "start"
+                and exists n in work.cib.nodes:
+                  exists h in ownOf(n).histories: h.name == job.name and isDoubtful(h.outcomes)
+            _ => false
+          }
+        }
+      )
+}
+fn isDoubtful(outcomes: list<Outcome>): bool = mayRun(outcomes) and not runs(outcomes)
 
 /// By host, the action of the fencing that has begun.
 fn fencingIn(steps: map<int, Step>): map<int, text> {

@@ -4,7 +4,7 @@
 use cluster/outcomes: mayRun, ownOf
 use cluster/peers: isClean, updated
 use cluster/recovery: lineage
-use cluster/steps: Step, inFlight, probed, taskOf
+use cluster/steps: Step, inFlight, probed, taskOf, withSuccessors
 use policy/cib: Cib, NodeEntry, Outcome, Ticket
 use policy/options: optionsOf
 use policy/state: Work, promoted, started
@@ -85,14 +85,13 @@ fn atWorst(
 /// of the `earlier` graph stay, under negative numbers: no history shows that they are in flight.
 fn urgentSteps(steps: map<int, Step>, earlier: map<int, Step>, cib: Cib): map<int, Step> {
   let names = withoutTicket(cib)
-  var held = { id for id, s in steps where mustWait(s, cib, names) }
-  var more = held
-  while more != {} limit size(steps) {
-    more := { id for id, s in steps - held where s.after meets more }
-    held := held + more
-  }
+  let held = withSuccessors(steps, { id for id, s in steps where mustWait(s, cib, names) })
   var wanted: set<int> = {}
-  more := { id for id, s in steps - held where s.deed is Fences(_, _) or taskOf(s) in { "stop", "demote", "monitor" } }
+  var more = {
+    id
+    for id, s in steps - held
+    where s.deed is Fences(_, _) or taskOf(s) in { "stop", "demote", "monitor" }
+  }
   while more != {} limit size(steps) {
     wanted := wanted + more
     more := { id for id in keys(steps) - wanted where exists m in more: id in steps[m].after }

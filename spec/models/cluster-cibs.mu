@@ -122,3 +122,9 @@ fn inMaintenance(given: Cluster, host: int): Cluster {
     set({ "maintenance": value("true", Some(true), None) }) + given.cib.nodes[host].permanent
   return changed
 }
+
+fn frozen(
+  given: Cluster
+): Cluster = given with {
+  cib: given.cib with { settings: set({ "no-quorum-policy": value("freeze", None, None) }) + given.cib.settings }
+}

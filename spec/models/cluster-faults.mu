@@ -3,7 +3,7 @@
 /// Rings are bounded where nodes restart: one that is always back before the fence device acts is fenced for ever.
 
 use promises: ActiveOnce, ChangesKept, FencedIsOff, placesOf, recovered
-use models/cluster-cibs: sized, bare, promotable, ticketed, inMaintenance, withDisabled, withOption, withStuck
+use models/cluster-cibs: sized, bare, promotable, ticketed, frozen, inMaintenance, withDisabled, withOption, withStuck
 use models/cluster-world: Controlled,
   Rooms,
   ExecutorRules,
@@ -416,6 +416,19 @@ model StartupOrphan of PairOrphan {
     operator Command(wish in { Replace }) at { 1 } <= 1
   }
   expect holds, distinct 244
+}
+
+/// A probe fails on a node without quorum, under `no-quorum-policy=freeze`.
+model FrozenProbe of ClusterGuarantees {
+  nodes members: 1 of Controlled {
+    RoomPort { room: 2, quorum: 2 },
+    Controller { initial: frozen(sized(3)) },
+    Trials { broken: { "monitor" } }
+  }
+  nodes room: 1 of Rooms
+  begins settled: 1.waits
+  always eventually idles: 1.idle
+  expect holds, distinct 10
 }
 
 /// Every notification fails.

@@ -9,6 +9,7 @@ use cluster/replication: Replicator
 use models/fencer: FencerLevels
 use models/cluster: ClusterCatchesUp, ClusterPart, ClusterWatched
 use models/cluster-faults: PairChanges,
+  FrozenProbe,
   LeaseUnprobed,
   StartupOrphan,
   CleanupInFlight,
@@ -154,6 +155,12 @@ mutant ForgetsStartupOrphans of Controller on StartupOrphan {
   change `unprobed: keys(inherited), absences: absences, seen: seen - members)` to `unprobed: {},
     absences: absences, seen: seen - members) inherited := {}`
   caught by noOrphan
+}
+
+/// A frozen partition recovers a resource whose probe has failed.
+mutant RecoversFailedProbe of Controller on FrozenProbe {
+  change `withoutDoubtfulStarts(all, transition.work)` to `all`
+  caught by withQuorum
 }
 
 /// Two monitors of one resource run at once.
