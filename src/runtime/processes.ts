@@ -47,7 +47,7 @@ const usualStopLimit = 5_000
 const bootTime = 1_000
 
 export function nodeProcess(options: ProcessOptions): NodeProcess {
-  const { id, cli, config, folder, trace, seed, more = [], startLimit = 10_000 } = options
+  const { id, cli, config, folder, trace, seed, more = [], startLimit = 30_000 } = options
   const { stopLimit = usualStopLimit, rebooted } = options
   const socket = controlPath(folder)
   const surprises: string[] = []
