@@ -23,7 +23,8 @@ function stage(output = '') {
     },
   } as Executor
   const { hears } = jobs({
-    system: { ...realSystem, ...realAgents },
+    // No time passes, or slow monitors would give up their slots.
+    system: { ...realSystem, ...realAgents, clock: { ...realSystem.clock, after: () => () => undefined } },
     cluster: () => cluster,
     here: () => 0,
     executor,
