@@ -1,5 +1,6 @@
 import type { Diagnostic, Span } from '../../core/diagnostic.ts'
 import { memberId, readAddress } from './address.ts'
+import { type Extension, extensions } from './extensions.ts'
 import { boothLines } from './lines.ts'
 import { fresh, readTicketKey, type TicketConf, ticketKeys, timing } from './tickets.ts'
 import { readLoosely } from './values.ts'
@@ -29,6 +30,8 @@ export interface BoothConf {
   readonly fractions: boolean
   /** Where each global key was last given. */
   readonly spans: ReadonlyMap<string, Span>
+  /** The extensions that apply to the whole file. */
+  readonly written: TicketConf['written']
   /** What `__defaults__` says. */
   readonly defaults: TicketConf
 }
@@ -59,6 +62,7 @@ export function readBoothConf(
   const members: Member[] = []
   const tickets: TicketConf[] = []
   const spans = new Map<string, Span>()
+  const written: TicketConf['written'] = new Map()
   const defaults = fresh('__defaults__', { start: 0, end: 0, line: 1, column: 1 })
   const given: { port: number; name?: string; authfile?: string; maxtimeskew: number } = {
     port: 9929,
@@ -91,7 +95,14 @@ export function readBoothConf(
     else if (tickets.some(one => one.name === name)) refuse(at, `duplicate ticket ${name}`)
     const { expire, timeout, retries, manual } = defaults
     current = Object.assign(fresh(name, at), { expire, timeout, retries, manual })
+    for (const [key, value] of defaults.written) if (extensions.has(key)) current.written.set(key, value)
     tickets.push(current)
+  }
+  const extend = ({ scope, accepts, expected }: Extension, key: string, value: string, at: Span): void => {
+    const target = scope === 'file' ? written : current?.written
+    if (!target) refuse(at, `${key} belongs to a ticket, and there is none above it`, 'move it below `ticket`')
+    else if (!accepts.test(value)) refuse(at, `\`${key}\` must be ${expected}`)
+    else target.set(key, { at, value })
   }
 
   for (const line of boothLines(text)) {
@@ -102,7 +113,9 @@ export function readBoothConf(
     const { key, value, at, valueAt } = line
     const before = spans.get(key)
     if (!ticketKeys.has(key)) spans.set(key, valueAt)
-    if (key === 'site' || key === 'arbitrator') addMember(key, value, valueAt)
+    const extension = extensions.get(key)
+    if (extension) extend(extension, key, value, valueAt)
+    else if (key === 'site' || key === 'arbitrator') addMember(key, value, valueAt)
     else if (key === 'ticket') addTicket(value, valueAt)
     else if (key === 'port') given.port = readLoosely(value)
     else if (key === 'name') given.name = value
@@ -129,7 +142,7 @@ export function readBoothConf(
   }
   if (diagnostics.length > 0) return { conf: undefined, diagnostics }
   const fractions = [defaults, ...tickets].some(one => one.fractions)
-  return { conf: { file, members, tickets, ...given, fractions, spans, defaults }, diagnostics }
+  return { conf: { file, members, tickets, ...given, fractions, spans, written, defaults }, diagnostics }
 }
 
 function known(key: string): string | undefined {

@@ -1,0 +1,25 @@
+import type { Json } from '../../trace/values.ts'
+
+export interface TicketOptions {
+  readonly state: string
+  readonly json?: boolean
+}
+
+/** One action of `muster ticket`. `Options` are its own flags. */
+export interface Action<Options = object> {
+  /** As in a usage line: `TICKET NAME [VALUE]`. */
+  readonly operands: string
+  /** An error that it throws is printed, with exit code 4. */
+  readonly run: (operands: readonly string[], options: Options & TicketOptions, ask: Ask) => Promise<Outcome>
+}
+
+/** A request to the member. Rejects if it does not answer, or answers with an error. */
+export type Ask = <Answer extends Json>(request: Json) => Promise<Answer>
+
+export interface Outcome {
+  /** What `--json` prints in place of `lines`. */
+  readonly answer: Json
+  readonly lines: readonly string[]
+  /** False if the request was refused or is still pending. */
+  readonly done: boolean
+}

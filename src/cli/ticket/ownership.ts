@@ -1,0 +1,40 @@
+import { printOwner } from '../../report/status-text.ts'
+import type { Answer, TicketStatus } from '../../runtime/tickets/ticket.ts'
+import type { Action, Outcome } from './action.ts'
+
+export const list: Action = {
+  operands: '',
+  run: async (_operands, _options, ask) => {
+    const answer = await ask<TicketStatus[]>({ do: 'ticket-list' })
+    return { answer, lines: answer.map(one => `${one.ticket}: ${printOwner(one)}`), done: true }
+  },
+}
+
+export const grant: Action<{ readonly immediate?: boolean }> = {
+  operands: 'TICKET',
+  run: async ([ticket = ''], { immediate }, ask) =>
+    outcomeOf(ticket, await ask({ do: 'ticket-grant', ticket, ...(immediate && { immediate }) })),
+}
+
+export const revoke: Action = {
+  operands: 'TICKET',
+  run: async ([ticket = ''], _options, ask) => outcomeOf(ticket, await ask({ do: 'ticket-revoke', ticket })),
+}
+
+const words: Readonly<Record<string, string>> = {
+  Success: 'done',
+  More: 'requested; the election has no result yet',
+  Pending: 'pending: it is granted once no other site can own it (--immediate does not wait)',
+  Revoking: 'not revoked yet: the revoke completes when the cluster confirms that its resources have stopped',
+  Overgrant: 'refused: it is already granted',
+  Idle: 'not granted to any site',
+  NoSite: 'refused: an arbitrator cannot own a ticket',
+  Redirect: 'refused: revoke it at the owner',
+}
+
+/** A `Result` of the spec, in words. */
+export function outcomeOf(ticket: string, answer: Answer): Outcome {
+  const { result, owner } = answer
+  const line = `${ticket}: ${words[result] ?? result}${owner ? `, ${owner}` : ''}`
+  return { answer, lines: [line], done: result === 'Success' || result === 'Idle' }
+}

@@ -1,0 +1,37 @@
+import { ask, controlPath } from '../../runtime/control/control.ts'
+import type { Action, Ask, TicketOptions } from './action.ts'
+import { grant, list, revoke } from './ownership.ts'
+
+const actions: Readonly<Record<string, Action>> = {
+  list,
+  grant,
+  revoke,
+}
+
+/** Longer than a member waits for an election or a revoke. */
+const patience = 65_000
+
+/** 0 done, 1 refused or not yet, 4 misuse or nobody answers. */
+export async function run(name: string, operands: readonly string[], options: TicketOptions): Promise<number> {
+  const action = Object.hasOwn(actions, name) ? actions[name] : undefined
+  if (!action) return fail(`unknown action ${name}; expected one of ${Object.keys(actions).join(', ')}`)
+  const expected = action.operands.match(/\S+/g) ?? []
+  if (operands.length > expected.length || operands.length < expected.filter(one => !one.startsWith('[')).length)
+    return fail(`${name} takes ${action.operands || 'no ticket'}`)
+  const member = (request =>
+    ask(controlPath(options.state), request, patience).catch((error: Error) => {
+      throw new Error(`${options.state}: ${error.message}`)
+    })) as Ask
+  try {
+    const { answer, lines, done } = await action.run(operands, options, member)
+    for (const line of options.json ? [JSON.stringify(answer)] : lines) process.stdout.write(`${line}\n`)
+    return done ? 0 : 1
+  } catch (error) {
+    return fail((error as Error).message)
+  }
+}
+
+function fail(message: string): number {
+  process.stderr.write(`muster ticket: ${message}\n`)
+  return 4
+}
