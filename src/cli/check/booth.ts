@@ -10,7 +10,14 @@ import { refuse } from '../shared/refuse.ts'
 
 /** Exit codes: 0 boothd starts with all of them, 1 it does not, 4 not all are files of booth. */
 export function run(files: readonly string[], { json }: { readonly json?: boolean }): number {
-  const told: { file: string; text: string; starts: boolean; own: string[]; findings: readonly Diagnostic[]; notes: string[] }[] = []
+  const told: {
+    file: string
+    text: string
+    starts: boolean
+    own: string[]
+    findings: readonly Diagnostic[]
+    notes: string[]
+  }[] = []
   for (const file of files) {
     if (!isBooth(file)) return refuse(`${file} is not a booth.conf, but other files are: check them separately`)
     const text = readFileSync(file, 'utf8')
@@ -29,7 +36,8 @@ export function run(files: readonly string[], { json }: { readonly json?: boolea
     process.stdout.write(`${JSON.stringify({ version: 1, booth: all }, null, 2)}\n`)
   } else
     for (const { file, text, starts, own, findings, notes } of told) {
- const accepted = own.length > 0 ? `Muster starts with it; boothd does not know ${own.join(', ')}` : 'boothd starts with it'
+      const accepted =
+        own.length > 0 ? `Muster starts with it; boothd does not know ${own.join(', ')}` : 'boothd starts with it'
       const colour = pc.isColorSupported && process.stdout.isTTY === true
       process.stdout.write(`${file}  ${starts ? accepted : 'boothd does not start with it'}\n`)
       process.stdout.write(printDiagnostics(findings, new Map([[file, text]]), { colour }))

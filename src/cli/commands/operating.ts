@@ -1,7 +1,10 @@
 import { refuse } from '../shared/refuse.ts'
 import { json, leave, Verb, wholeNumber } from './verb.ts'
 
-const state = ['--state <folder>', 'state folder of the running node (default: the only one in .muster)'] as const
+export const state = [
+  '--state <folder>',
+  'state folder of the running node (default: the only one in .muster)',
+] as const
 const watch = ['--watch', 'keep running and print every change'] as const
 
 export const status: Verb = new Verb(
@@ -42,18 +45,6 @@ export const resources: Verb = new Verb(
   .option(...json)
   .action(async options => leave(withState(options, (await import('../resources.ts')).run)))
 
-export const ticket: Verb = new Verb(
-  'ticket <action> [ticket]',
-  'list, grant or revoke booth tickets',
-  'muster ticket grant shop --state .muster/a',
-)
-  .option(...state)
-  .option('--immediate', 'grant even though an unreachable site may own the ticket')
-  .option(...json)
-  .action(async (action, name, options) =>
-    leave(withState(options, async all => (await import('../ticket.ts')).run(action, name, all))),
-  )
-
 export const reload: Verb = new Verb(
   'reload',
   'reload the corosync.conf and keys of a running node',
@@ -63,7 +54,7 @@ export const reload: Verb = new Verb(
   .action(async options => leave(withState(options, (await import('../reload.ts')).run)))
 
 /** Fills in the default of `--state`. */
-async function withState<T extends { readonly state: string }>(
+export async function withState<T extends { readonly state: string }>(
   options: T & { readonly state?: string },
   run: (options: T) => Promise<number>,
 ): Promise<number> {

@@ -3,10 +3,11 @@ import { check } from './check.ts'
 import { cluster, node, satellite } from './daemons.ts'
 import { conform, show } from './incidents.ts'
 import { explain, tour } from './learning.ts'
-import { quorum, reload, resources, status, ticket } from './operating.ts'
+import { quorum, reload, resources, status } from './operating.ts'
 import { policy } from './policy.ts'
 import { fmt, gen, lsp, mutate, newProject, simulate, test } from './protocols.ts'
 import { run } from './run.ts'
+import { ticket } from './ticket.ts'
 import type { Verb } from './verb.ts'
 
 /** All verbs by use, in the order of `muster --help` and of the command reference. */

@@ -14,7 +14,10 @@ export interface Action<Options = object> {
 }
 
 /** A request to the member. Rejects if it does not answer, or answers with an error. */
-export type Ask = <Answer extends Json>(request: Json) => Promise<Answer>
+export type Ask = <Answer extends Json>(request: {
+  readonly do: string
+  readonly [field: string]: Json
+}) => Promise<Answer>
 
 export interface Outcome {
   /** What `--json` prints in place of `lines`. */

@@ -6,6 +6,8 @@ import { firstError, placeOf } from '../../trace/json-place.ts'
 import type { JsonPath } from '../../trace/values.ts'
 import { readRing, readRingOfLineage } from '../ring/ring-name.ts'
 import type { CutDirection } from '../ring/sockets.ts'
+import { ticketVerbs } from '../tickets/verbs.ts'
+import type { RequestOf, Verbs } from './fields.ts'
 
 /** What may be asked of a running node: one JSON object a line, or one frame, and one comes back. */
 export type Request =
@@ -17,15 +19,14 @@ export type Request =
   | { readonly do: 'stop' }
   | GroupRequest
   | ViewRequest
-  | TicketRequest
+  | RequestOf<typeof declared>
   | ResourceRequest
   | QuorumRequest
 
-/** What an operator asks of a member of booth. */
-export type TicketRequest =
-  | { readonly do: 'ticket-list' }
-  | { readonly do: 'ticket-grant'; readonly ticket: string; readonly immediate?: boolean }
-  | { readonly do: 'ticket-revoke'; readonly ticket: string }
+/** The verbs that services declare in tables of their own. */
+const declared = {
+  ...ticketVerbs,
+}
 
 /** What an operator asks of a cluster that runs resources. */
 export type ResourceRequest =
@@ -132,9 +133,7 @@ const members: Readonly<Record<string, readonly string[]>> = {
   'device-unregister': ['do', 'name'],
   'device-poll': ['do', 'name', 'castsVote', 'ring'],
   'device-master-wins': ['do', 'name', 'allowed'],
-  'ticket-list': ['do'],
-  'ticket-grant': ['do', 'ticket', 'immediate'],
-  'ticket-revoke': ['do', 'ticket'],
+  ...Object.fromEntries(Object.entries(declared).map(([verb, fields]) => [verb, ['do', ...Object.keys(fields)]])),
   resources: ['do'],
   'resources-configure': ['do', 'cib'],
   'resources-cleanup': ['do', 'resource'],
@@ -171,12 +170,6 @@ export function readRequest(line: string): Request | FramesRequest | BadRequest 
       return readViewJoin(request, bad)
     case 'view-name':
       return readViewName(request, bad)
-    case 'ticket-grant':
-    case 'ticket-revoke':
-      if (typeof request.ticket !== 'string') return bad('"ticket" must be a ticket name', 'ticket')
-      if (!['boolean', 'undefined'].includes(typeof request.immediate))
-        return bad('"immediate" must be true or false', 'immediate')
-      return request as unknown as Request
     case 'resources-configure':
     case 'resources-cleanup':
     case 'resources-standby':
@@ -193,7 +186,9 @@ export function readRequest(line: string): Request | FramesRequest | BadRequest 
     case 'device-master-wins':
       return readDevice(verb, request, bad)
     default:
-      return { do: verb } as Request
+      for (const [name, field] of Object.entries((declared as Verbs)[verb] ?? {}))
+        if (!field.accepts(request[name])) return bad(`"${name}" must be ${field.expected}`, name)
+      return request as Request
   }
 }
 
