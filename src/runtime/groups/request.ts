@@ -6,8 +6,8 @@ import { firstError, placeOf } from '../../trace/json-place.ts'
 import type { JsonPath } from '../../trace/values.ts'
 import { readRing, readRingOfLineage } from '../ring/ring-name.ts'
 import type { CutDirection } from '../ring/sockets.ts'
-import { ticketVerbs } from '../tickets/verbs.ts'
 import type { RequestOf, Verbs } from './fields.ts'
+import { ticketVerbs } from './ticket-verbs.ts'
 
 /** What may be asked of a running node: one JSON object a line, or one frame, and one comes back. */
 export type Request =

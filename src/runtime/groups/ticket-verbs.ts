@@ -1,4 +1,4 @@
-import { flag, optional, text, type Verbs } from '../groups/fields.ts'
+import { flag, optional, text, type Verbs } from './fields.ts'
 
 const ticket = text('a ticket name')
 
