@@ -23,7 +23,7 @@ export function comparing(
   const find = parametersIn(document, resources, attributes)
   return (name, operation) => {
     const found = find(name)
-    return found ? compare(document, found.configured, found.parameters, operation, attributes) : 'Same'
+    return found ? compare(document, found, operation, attributes) : 'Same'
   }
 }
 
@@ -81,15 +81,13 @@ function add(to: Map<string, string>, texts: Texts): void {
   for (const [name, text] of texts) if (!to.has(name)) to.set(name, text)
 }
 
-function compare(
+/** `all`: the parameters that the digest of an action covers. `more`: those of its operation. */
+export function digestedParameters(
   document: Document,
-  { element, entry }: Configured,
-  own: Texts,
-  { attributes: recorded }: Element,
+  { configured: { element, entry }, parameters: own }: Parameterized,
+  { task, interval }: { readonly task: string; readonly interval: number },
   attributes: SortedMap<string, Value>,
-): Change {
-  const interval = readNumber(recorded.interval ?? '') ?? 0
-  const task = recorded.operation ?? ''
+): { readonly all: Texts; readonly more: Texts } {
   const about = { ...nobody, class: entry.class, provider: entry.provider, type: entry.type, operation: task, interval }
   const [holder] = childrenOf(element, 'operations')
   const op = childrenOf(holder && resolved(document, holder), 'op').find(
@@ -102,6 +100,18 @@ function compare(
     all.delete(name)
   for (const name of all.keys()) if (name.startsWith('CRM_meta_')) all.delete(name)
   if (interval > 0) all.set('CRM_meta_timeout', String(timeoutOf(document, op, about as About)))
+  return { all, more }
+}
+
+function compare(
+  document: Document,
+  found: Parameterized,
+  { attributes: recorded }: Element,
+  attributes: SortedMap<string, Value>,
+): Change {
+  const interval = readNumber(recorded.interval ?? '') ?? 0
+  const { all, more } = digestedParameters(document, found, { task: recorded.operation ?? '', interval }, attributes)
+  const [own, { entry }] = [found.parameters, found.configured]
   const judged = (texts: Texts, of: Texts) => judge(texts, recorded, interval === 0 && more.size > 0, of, entry.class)
   if (all.get('addr') !== '#uname') return judged(all, own)
   // The container was reached at the node that it ran on.

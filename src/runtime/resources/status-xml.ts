@@ -1,0 +1,137 @@
+import type { Cluster, ControllerState } from '../../../gen/cluster.ts'
+import type { History, NodeEntry, Outcome } from '../../../gen/policy/cib.ts'
+import { pending } from '../../../gen/policy/outcomes.ts'
+import { merged, nobody } from '../../../gen/policy/values.ts'
+import type { Node, NodeState } from '../../core/stack.ts'
+import { mapOf } from '../../core/value.ts'
+import { digestOf } from '../../formats/cib/digest.ts'
+import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
+import { featureSet } from '../../policy/graph/attributes.ts'
+import { digestedParameters, parametersIn } from '../../policy/parameters.ts'
+import { scoreText } from '../../policy/scores.ts'
+import { configurationOf } from './configuration.ts'
+import { machineState } from './machines.ts'
+import { instanceOf } from './operations.ts'
+
+type Values = Readonly<Record<string, string | number | boolean | null | undefined>>
+type Digests = (resource: string, outcome: Outcome) => Values
+
+/**
+ * A CIB with this node's view of the cluster as its status section, in the form that Pacemaker's controller writes. The first
+ * member of the ring stands for the DC. Call ids only give the order within one resource, and durations are not recorded.
+ */
+export function withStatus(root: Element, node: Node, state: NodeState): Element {
+  const { replica, phase, quorate } = machineState(node, state, 'Controller') as ControllerState
+  const { cib, hosts } = replica.cluster
+  const listed = childrenOf(within(root, 'configuration', 'nodes'), 'node').map(one => one.attributes)
+  const ids = cib.nodes.items.map(
+    ({ name }, at) =>
+      listed.find(one => one.uname === name)?.id ?? String(hosts.keys[hosts.values.indexOf(at)] ?? name),
+  )
+  const states = cib.nodes.items.flatMap((entry, at) =>
+    nodeState(entry, ids[at] ?? '', transientOf(entry), digestsOn(replica.cluster, entry)),
+  )
+  const tickets = [...cib.tickets].map(([id, standby]) =>
+    element('ticket_state', { id, granted: true, standby: standby || undefined }),
+  )
+  const status = element('status', {}, [...states, ...(tickets.length > 0 ? [element('tickets', {}, tickets)] : [])])
+  const attributes = {
+    ...root.attributes,
+    'have-quorum': Number(phase === 'Waiting' ? quorate : cib.quorate),
+    'dc-uuid': ids[cib.coordinator ?? -1],
+    'execution-date': undefined,
+  }
+  return element('cib', attributes, [...root.children.filter(one => one.name !== 'status'), status])
+}
+
+function transientOf({ transient, failures }: NodeEntry): Values {
+  return Object.fromEntries([
+    ...[...merged(transient, nobody)].map(([name, { text }]) => [name, text]),
+    ...failures.items.flatMap(one => [
+      [`fail-count-${instanceOf(one)}#monitor_0`, scoreText(one.count)],
+      [`last-failure-${instanceOf(one)}#monitor_0`, one.last ?? 0],
+    ]),
+  ])
+}
+
+/** None for a node that nobody has seen. */
+function nodeState({ name: uname, peer }: NodeEntry, id: string, transient: Values, digests: Digests): Element[] {
+  if (!peer) return []
+  const { member, online, join, expected, histories } = peer
+  const pairs = Object.entries(transient).map(([name, value]) =>
+    element('nvpair', { id: `status-${id}-${name.replace(/[#:]/g, '.')}`, name, value }),
+  )
+  const resources = histories.items.filter(one => one.outcomes.size > 0).map(one => historyOf(one, uname, digests))
+  return [
+    element('node_state', { id, uname, in_ccm: member > 0, crmd: online > 0 ? 'online' : 'offline', join, expected }, [
+      element('transient_attributes', { id }, [element('instance_attributes', { id: `status-${id}` }, pairs)]),
+      element('lrm', { id }, [element('lrm_resources', {}, resources)]),
+    ]),
+  ]
+}
+
+/** Stands where the id of the DC's controller would. */
+const controller = '00000000-0000-0000-0000-000000000000'
+/** The exit code that is recorded for a pending action. */
+const unknown = 193
+
+function historyOf(history: History, node: string, digests: Digests): Element {
+  const id = instanceOf(history)
+  const operations = history.outcomes.items.map((outcome, at) => {
+    const { task, interval, status, expected, latest } = outcome
+    const code = status === pending ? unknown : outcome.code
+    const before = history.outcomes.items[at - 1]
+    // A failed action has two entries, by which Pacemaker knows them as one.
+    const call = before?.latest && before.task === task && before.code === code ? at : at + 1
+    const key = `${call}:0:${expected}:${controller}`
+    const slot = latest
+      ? 'last_failure_0'
+      : interval > 0 || task.startsWith('migrate_')
+        ? `${task}_${interval}`
+        : 'last_0'
+    return element('lrm_rsc_op', {
+      id: `${id}_${slot}`,
+      operation_key: `${id}_${task}_${interval}`,
+      operation: task,
+      crm_feature_set: featureSet,
+      'transition-key': key,
+      'transition-magic': `${status}:${code};${key}`,
+      on_node: node,
+      'call-id': status === pending ? -1 : call,
+      'rc-code': code,
+      'op-status': status,
+      interval,
+      'last-rc-change': outcome.changed || undefined,
+      'exec-time': 0,
+      'queue-time': 0,
+      migrate_source: outcome.source,
+      migrate_target: outcome.target,
+      ...digests(history.name, outcome),
+    })
+  })
+  const { class: standard, provider, type } = history
+  return element('lrm_resource', { id, class: standard, provider: provider || undefined, type }, operations)
+}
+
+/** The controller records whether parameters have changed, not what they were. No parameters have this digest. */
+const outdated = '0'.repeat(32)
+
+function digestsOn(cluster: Cluster, { permanent, transient }: NodeEntry): Digests {
+  const known = configurationOf(cluster)
+  const attributes = mapOf([...new Map([...merged(permanent, nobody), ...merged(transient, nobody)])])
+  const find = known && parametersIn(known.document, known.resources, attributes)
+  return (resource, outcome) => {
+    const found = find?.(resource)
+    if (!known || !found || outcome.parameters === 'Restarting') return { 'op-digest': outdated }
+    if (outcome.parameters === 'Reloadable')
+      return { 'op-digest': outdated, 'op-force-restart': ' ', 'op-restart-digest': digestOf(new Map()) }
+    return { 'op-digest': digestOf(digestedParameters(known.document, found, outcome, attributes).all) }
+  }
+}
+
+function element(name: string, values: Values, children: Element[] = []): Element {
+  const attributes: Record<string, string> = {}
+  for (const [key, value] of Object.entries(values))
+    if (value !== undefined && value !== null) attributes[key] = String(value)
+  return { name, attributes, children, line: 1, column: 1 }
+}

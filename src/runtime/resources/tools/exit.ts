@@ -1,0 +1,33 @@
+/** The exit codes of Pacemaker's tools, as `crm_error --exit --list` has them. */
+export const exit = {
+  ok: 0,
+  error: 1,
+  invalidParameter: 2,
+  unimplemented: 3,
+  noPermission: 4,
+  usage: 64,
+  badData: 65,
+  noInput: 66,
+  noHost: 68,
+  unavailable: 69,
+  badConfiguration: 78,
+  notConnected: 102,
+  old: 103,
+  noSuchObject: 105,
+  noQuorum: 106,
+  exists: 108,
+  multiple: 109,
+  timeout: 124,
+} as const
+
+/** Ends a tool. The message goes to its standard error, after its name. */
+export class ToolError extends Error {
+  readonly code: number
+  readonly stdout: string
+
+  constructor(code: number, message: string, stdout = '') {
+    super(message)
+    this.code = code
+    this.stdout = stdout
+  }
+}
