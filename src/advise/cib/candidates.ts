@@ -1,9 +1,10 @@
 import type { Order } from '../../../gen/policy/cib.ts'
 import { infinity } from '../../../gen/policy/scores.ts'
 import type { Bar, Lack } from '../../../gen/survival/lacks.ts'
+import { isManual } from '../../policy/edits/placement.ts'
 import { adding, amending, type Change, cleaning, removing, settingDefault, settingMeta } from './changes.ts'
 import { isTrue } from './configured.ts'
-import { clearing, isLeftover } from './leftovers.ts'
+import { clearing } from './leftovers.ts'
 import { edgesOf, reached } from './linked.ts'
 import type { Sighting } from './search/sightings.ts'
 import { isBan, isMandatory, type Subject } from './subject.ts'
@@ -66,9 +67,9 @@ function lifted(id: string, { document, constraints }: Subject): Change | [] {
   const element = document.byId(id)
   // The engine makes locations of its own, for the health of nodes.
   if (!element) return []
-  if (!isLeftover(element)) return removing([id])
+  if (!isManual(element)) return removing([id])
   const { rsc = '' } = element.attributes
-  const all = constraints.filter(one => isLeftover(one) && one.attributes.rsc === rsc)
+  const all = constraints.filter(one => isManual(one) && one.attributes.rsc === rsc)
   return removing(
     all.map(one => one.attributes.id ?? ''),
     clearing(rsc),

@@ -1,8 +1,9 @@
 import { cleaned } from '../../../gen/survival/faults.ts'
 import { setOf } from '../../core/value.ts'
 import type { Element } from '../../formats/cib/xml.ts'
+import { withSection } from '../../policy/edits/tree.ts'
 import { elementsAt } from '../../policy/elements.ts'
-import { reconfigured, type Scope, withSection } from './search/scope.ts'
+import { reconfigured, type Scope } from './search/scope.ts'
 
 /** A small change of a CIB: in words, and as it is tried. */
 export interface Change {

@@ -2,8 +2,9 @@ import type { Cib, Constraint, ResourceEntry } from '../../../../gen/policy/cib.
 import { optionsOf } from '../../../../gen/policy/options.ts'
 import { merged, nobody, room } from '../../../../gen/policy/values.ts'
 import { setOf } from '../../../core/value.ts'
+import { withSection } from '../../../policy/edits/tree.ts'
 import { bothWays, reached } from '../linked.ts'
-import { reconfigured, type Scope, withSection } from './scope.ts'
+import { reconfigured, type Scope } from './scope.ts'
 
 /**
  * Divides a cluster into parts that no constraint, container or utilization connects. What makes nodes or unfences them is in

@@ -21,13 +21,3 @@ export function reconfigured(scope: Scope, root: Element): Scope {
   const bare = { ...root, children: root.children.filter(one => one.name !== 'status') }
   return { ...scope, root: bare, start: confined(scope.start, inputOf(bare, scope.start.cib.now).cib) }
 }
-
-/** With other children in a section of the configuration; a section that is missing is made. */
-export function withSection(root: Element, name: string, change: (children: Element[]) => Element[]): Element {
-  const inside = (configuration: Element): Element => {
-    const old = configuration.children.find(one => one.name === name)
-    const section = { ...(old ?? { ...configuration, name }), children: change(old?.children ?? []) }
-    return { ...configuration, children: [...configuration.children.filter(one => one !== old), section] }
-  }
-  return { ...root, children: root.children.map(one => (one.name === 'configuration' ? inside(one) : one)) }
-}

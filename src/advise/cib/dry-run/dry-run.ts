@@ -1,0 +1,160 @@
+import { down } from '../../../../gen/cluster/peers.ts'
+import type { Deed } from '../../../../gen/cluster/steps.ts'
+import { optionsOf, unarmed } from '../../../../gen/policy/options.ts'
+import { befallen, cleaned } from '../../../../gen/survival/faults.ts'
+import { type Scene, violationsIn } from '../../../../gen/survival/promises.ts'
+import { planOf } from '../../../../gen/survival/reaction.ts'
+import { members, type Situation } from '../../../../gen/survival/situation.ts'
+import { List, rec, setOf } from '../../../core/value.ts'
+import { childrenOf, type Element, within } from '../../../formats/cib/xml.ts'
+import { documentOf } from '../../../policy/document.ts'
+import { idOf, unameOf, withSection } from '../../../policy/edits/tree.ts'
+import { grouped } from '../../../policy/lookup.ts'
+import { type PlacementChange, placementChanges } from '../../../report/placement-changes.ts'
+import { type Places, placesOf } from '../overview.ts'
+import { scopeOf } from '../search/prospect.ts'
+import { newTally, Reactor } from '../search/reactor.ts'
+import { reconfigured, type Scope } from '../search/scope.ts'
+import { sightingOf } from '../search/sightings.ts'
+import { Subject } from '../subject.ts'
+import { wordingOf } from '../wording.ts'
+import { type Exposure, exposureOf, type Settled } from './exposure.ts'
+
+/** What an operator is about to do. */
+export interface Proposal {
+  /** The new CIB; its status is ignored. */
+  readonly cib?: Element
+  /** A CIB that applies only until the cluster is idle, as during a restart. */
+  readonly interim?: Element
+  readonly fence?: string
+  readonly confirmFenced?: string
+  /** Primitives whose failures are cleared, on one node or on all. */
+  readonly cleanup?: { readonly resources: readonly string[]; readonly node?: string | undefined }
+}
+
+export interface DryRun extends Exposure {
+  readonly fenced: readonly string[]
+  readonly changes: readonly PlacementChange[]
+  /** Why resources that are enabled would not run, and what else the operator hardly intends. */
+  readonly warnings: readonly string[]
+  /** Where everything would be. */
+  readonly resources: Places
+}
+
+/**
+ * Predicts a change from the live CIB with its status, assuming that every action succeeds. Unlike `checkCib` it does not bring
+ * offline nodes back first: the question is what this cluster survives now. `over` ends the search for faults.
+ */
+export function dryRun(live: Element, proposal: Proposal, now: number, over: () => boolean): DryRun {
+  const before = settled(live, {}, now)
+  const after = settled(proposal.cib ? underStatus(proposal.cib, live) : live, proposal, now)
+  const { scene, subject } = after
+  const deeds = scene.done.items
+  const present = placesOf(planOf(before.subject.input.cib).survey, before.subject)
+  const resources = placesOf(scene.survey, subject)
+  const known = warningsOf(before)
+  const kept = abandoned(present, after)
+  return {
+    fenced: [
+      ...new Set(deeds.flatMap(one => (one.kind === 'Fences' && one.action !== 'on' ? subject.node(one.host) : []))),
+    ],
+    changes: changesOf(present, resources, deeds, subject).filter(one => !kept.includes(one.resource)),
+    warnings: [
+      ...warningsOf(after).filter(one => !known.includes(one) || scene.finish.kind !== 'Rests'),
+      ...kept.map(name => `${name} stays active, although it is no longer configured.`),
+    ],
+    resources,
+    ...exposureOf(before, after, over),
+  }
+}
+
+/** Nodes that the new CIB omits are added, as the cluster adds them. */
+function underStatus(cib: Element, live: Element): Element {
+  const complete = withSection(cib, 'nodes', listed => [
+    ...listed,
+    ...childrenOf(within(live, 'configuration', 'nodes'), 'node')
+      .filter(node => !listed.some(one => idOf(one) === idOf(node) || unameOf(one) === unameOf(node)))
+      .map(node => ({ ...node, children: [] })),
+  ])
+  return { ...live, children: [...childrenOf(complete, 'configuration'), ...childrenOf(live, 'status')] }
+}
+
+function settled(root: Element, proposal: Proposal, now: number): Settled {
+  const subject = new Subject(documentOf(root, now))
+  const scope = scopeOf(subject.document, subject.input)
+  const reactor = new Reactor(scope.site, newTally())
+  // A reactor remembers plans by status alone, so each configuration needs its own.
+  const interim =
+    proposal.interim && new Reactor(scope.site, newTally()).settle(reconfigured(scope, proposal.interim).start)
+  const last = reactor.settle(
+    interim ? reconfigured({ ...scope, start: interim.at }, root).start : startOf(scope, proposal),
+  )
+  const scene: Scene = rec({ ...last, done: new List([...(interim?.done ?? []), ...last.done]) })
+  return { subject, reactor, scene, scope: { ...scope, start: scene.at } }
+}
+
+function startOf({ start, site }: Scope, { fence, confirmFenced, cleanup }: Proposal): Situation {
+  const { cib } = start
+  const host = cib.nodes.items.findIndex(one => one.name === fence)
+  if (members(cib).has(host)) return befallen(start, planOf(cib).survey, site, rec({ kind: 'NodeLost' as const, host }))
+  const clean = cleaned(start, setOf(cleanup?.resources ?? [])).cib.nodes
+  const nodes = cib.nodes.items.map((one, at) => {
+    if (one.name === confirmFenced) return down(one)
+    return one.name === (cleanup?.node ?? one.name) ? (clean.at(at) ?? one) : one
+  })
+  return rec({ ...start, cib: rec({ ...cib, nodes: new List(nodes) }) })
+}
+
+function changesOf(
+  before: Places,
+  after: Places,
+  deeds: readonly Deed[],
+  subject: Subject,
+): readonly PlacementChange[] {
+  const ran = grouped(
+    deeds.flatMap(one =>
+      one.kind === 'Runs'
+        ? [[`${one.job.task.replace('-agent', '')} ${one.job.name}`, subject.node(one.host)] as const]
+        : [],
+    ),
+  )
+  const inPlace = (what: PlacementChange['what'], task: string): PlacementChange[] =>
+    Object.entries(after).flatMap(([resource, { on }]) => {
+      const nodes = on.filter(
+        node => before[resource]?.on?.includes(node) && ran.get(`${task} ${resource}`)?.includes(node),
+      )
+      return nodes.length === 0 ? [] : { what, resource, nodes }
+    })
+  return [
+    ...placementChanges(before, after).map(
+      (one): PlacementChange =>
+        one.from && ran.has(`migrate_from ${one.resource}`) ? { ...one, what: 'Migrate' } : one,
+    ),
+    ...inPlace('Restart', 'stop'),
+    ...inPlace('Reload', 'reload'),
+  ]
+}
+
+/** Removed resources are not stopped in maintenance mode, or with `stop-orphan-resources=false`. */
+function abandoned(present: Places, { scene }: Settled): readonly string[] {
+  const stopped = new Set(
+    scene.done.items.flatMap(one => (one.kind === 'Runs' && one.job.task === 'stop' ? one.job.name : [])),
+  )
+  return Object.entries(present).flatMap(([name, { on }]) =>
+    on.length > 0 && !scene.survey.services.has(name) && !stopped.has(name) ? name : [],
+  )
+}
+
+function warningsOf({ scene, scope, subject }: Settled): readonly string[] {
+  const sentences = violationsIn(scene, null).items.map(one => {
+    const { sentence, names } = wordingOf(sightingOf(one, [], scope), undefined, subject)
+    return sentence(names)
+  })
+  return [
+    ...(scene.at.cib.quorate ? [] : ['The cluster has no quorum.']),
+    ...(unarmed(optionsOf(scene.at.cib))
+      ? ['Nothing can start: fencing is enabled, and there is no fence device.']
+      : []),
+    ...sentences,
+  ]
+}

@@ -1,0 +1,26 @@
+import { found } from '../../../gen/policy/graph.ts'
+import { withHistory } from '../../../gen/policy/history.ts'
+import type { Resource, Work_ } from '../../../gen/policy/state.ts'
+import type { Element } from '../../formats/cib/xml.ts'
+import { inputOf } from '../input.ts'
+import { hostAt } from '../lookup.ts'
+import { idOf, lineageOf, membersOf } from './tree.ts'
+
+export interface Instance {
+  readonly instance: Resource
+  /** Where it is active. */
+  readonly nodes: readonly string[]
+}
+
+const unpacked = new WeakMap<Element, Work_>()
+
+/** The primitive instances of a resource as the scheduler reads them: with inherited meta-attributes, and their status. */
+export function instancesOf(root: Element, id: string): readonly Instance[] {
+  const [resource] = lineageOf(root, id)
+  const names = new Set([resource, ...membersOf(resource)].map(idOf))
+  const work = unpacked.get(root) ?? withHistory(found(inputOf(root, 0).cib))
+  unpacked.set(root, work)
+  return work.resources.items
+    .filter(one => one.sort === 'Primitive' && names.has(one.name))
+    .map(instance => ({ instance, nodes: instance.active.items.map(host => hostAt(work, host).name) }))
+}

@@ -1,0 +1,122 @@
+import { promoted as promotedRole, type Resource } from '../../../gen/policy/state.ts'
+import { readRole } from '../../formats/cib/readings.ts'
+import { type Element, within } from '../../formats/cib/xml.ts'
+import { elementsAt } from '../elements.ts'
+import { descendants } from '../support/limitation.ts'
+import { WrongRequest } from '../wrong-request.ts'
+import { instancesOf } from './instances.ts'
+import { freshId, idOf, isClone, lineageOf, membersOf, nodeIn, unameOf, withSection } from './tree.ts'
+
+export interface Placement {
+  readonly resource: string
+  readonly node?: string | undefined
+  /** Only the promoted role is meant. */
+  readonly promoted?: boolean | undefined
+}
+
+/** As `crm_resource --move`: prefers the node, or without one bans the resource from where it is. */
+export function moved(root: Element, placement: Placement): Element {
+  const resource = constrained(root, placement)
+  if (!placement.promoted && isClone(lineageOf(root, resource)[0]) && activeNodes(root, placement).length > 1)
+    throw new WrongRequest(`${resource} is active on several nodes: move its promoted role (--promoted), or use --ban`)
+  if (placement.node === undefined) return banned(root, placement)
+  const node = unameOf(nodeIn(root, placement.node))
+  // The preference from an earlier move of the group, or of another member, would tie with this one.
+  const family = familyOf(root, resource)
+  const free = withoutConstraints(
+    root,
+    one =>
+      isManual(one) &&
+      family.includes(one.attributes.rsc ?? '') &&
+      (idOf(one).startsWith('cli-prefer-') || (one.attributes.rsc === resource && nodeOf(one) === node)),
+  )
+  return withLocation(free, `cli-prefer-${resource}`, { ...placement, resource, node }, 'INFINITY')
+}
+
+/** As `crm_resource --ban`. Without a node, the CIB needs its status. */
+export function banned(root: Element, placement: Placement): Element {
+  const resource = constrained(root, placement)
+  const node = placement.node === undefined ? currentNode(root, placement) : unameOf(nodeIn(root, placement.node))
+  const id = `cli-ban-${resource}-on-${node}`
+  const old = manualConstraints(root).find(one => idOf(one) === id)
+  // Narrowing a ban to the promoted role would start the resource there.
+  if (old && placement.promoted && readRole(old.attributes.role) !== promotedRole) return root
+  const free = withoutConstraints(root, one => one === old)
+  return withLocation(free, id, { ...placement, resource, node }, '-INFINITY')
+}
+
+/** As `crm_resource --clear`, but also for the members of a group. */
+export function cleared(root: Element, placement: Placement): Element {
+  const [resource] = lineageOf(root, constrained(root, placement))
+  const ids = [resource, ...membersOf(resource)].map(idOf)
+  const node = placement.node === undefined ? undefined : unameOf(nodeIn(root, placement.node))
+  return withoutConstraints(
+    root,
+    one => isManual(one) && ids.includes(one.attributes.rsc ?? '') && (node === undefined || nodeOf(one) === node),
+  )
+}
+
+/** The constraints that moves and bans have left. */
+export function manualConstraints(root: Element): readonly Element[] {
+  return within(root, 'configuration', 'constraints')?.children.filter(isManual) ?? []
+}
+
+export function isManual(constraint: Element): boolean {
+  return constraint.name === 'rsc_location' && /^cli-(ban|prefer|standby)-/.test(idOf(constraint))
+}
+
+/** What such a constraint does: `may not run on alpha (cli-ban-web-on-alpha)`. */
+export function manualEffect(constraint: Element): string {
+  const { id = '', score = '', role } = constraint.attributes
+  const where = nodeOf(constraint) ?? 'one node'
+  if (id.startsWith('cli-prefer') && !score.startsWith('-')) return `prefers ${where} (${id})`
+  return `may not ${readRole(role) === promotedRole ? 'be promoted' : 'run'} on ${where} (${id})`
+}
+
+/** The one node on which the resource is active, or promoted. */
+export function currentNode(root: Element, placement: Placement): string {
+  const [node, ...more] = activeNodes(root, placement)
+  if (node !== undefined && more.length === 0) return node
+  const role = placement.promoted ? 'promoted' : 'active'
+  const is = node === undefined ? `not ${role}` : `${role} on several nodes`
+  throw new WrongRequest(`${placement.resource} is ${is}: name a node with --node`)
+}
+
+export function activeNodes(root: Element, { resource, promoted }: Placement): readonly string[] {
+  const counts = (one: Resource): boolean => !promoted || one.role === promotedRole
+  return [...new Set(instancesOf(root, resource).flatMap(one => (counts(one.instance) ? one.nodes : [])))]
+}
+
+/** The ids of a resource's outermost parent, and of all resources in it. */
+export function familyOf(root: Element, resource: string): readonly string[] {
+  const top = lineageOf(root, resource).at(-1) as Element
+  return [top, ...membersOf(top)].map(idOf)
+}
+
+export function withoutConstraints(root: Element, unwanted: (constraint: Element) => boolean): Element {
+  return withSection(root, 'constraints', all => all.filter(one => !unwanted(one)))
+}
+
+export function withLocation(root: Element, id: string, at: Placement & { node: string }, score: string): Element {
+  const role = at.promoted ? promotedName(root) : 'Started'
+  const attributes = { id: freshId(root, id), rsc: at.resource, role, node: at.node, score }
+  return withSection(root, 'constraints', all => [...all, elementsAt(root).element('rsc_location', attributes)])
+}
+
+/** Schemas before 3.7 know only the old name, and Pacemaker's tools validate what they read. */
+function promotedName({ attributes }: Element): string {
+  return /^pacemaker-([0-2]\.\d+|3\.[0-6])$/.test(attributes['validate-with'] ?? '') ? 'Master' : 'Promoted'
+}
+
+/** Instances are placed by constraints on their clone. */
+function constrained(root: Element, { resource, promoted }: Placement): string {
+  const clone = lineageOf(root, resource).find(isClone)
+  if (promoted && !instancesOf(root, resource).some(one => one.instance.promotable))
+    throw new WrongRequest(`${resource} is not promotable`)
+  return clone ? idOf(clone) : resource
+}
+
+/** With a lifetime, the node is named in a rule. */
+function nodeOf(constraint: Element): string | undefined {
+  return constraint.attributes.node ?? descendants(constraint).find(one => one.attributes.value)?.attributes.value
+}

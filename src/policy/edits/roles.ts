@@ -1,0 +1,87 @@
+import { stopped } from '../../../gen/policy/state.ts'
+import { readRole } from '../../formats/cib/readings.ts'
+import type { Element } from '../../formats/cib/xml.ts'
+import { elementsAt } from '../elements.ts'
+import { WrongRequest } from '../wrong-request.ts'
+import { instancesOf } from './instances.ts'
+import { type Placement, withLocation, withoutConstraints } from './placement.ts'
+import { idOf, isClone, lineageOf, membersOf, validId, withResources } from './tree.ts'
+import { ownValue, withValue } from './values.ts'
+
+/** Members that were disabled by themselves stay so when their group is enabled again. */
+export function disabled(given: Element, id: string): Element {
+  const root = afterRestart(given, { resource: id })
+  const overriding = membersOf(lineageOf(root, id)[0]).filter(one => !isDisabled(one))
+  return withMeta(withoutMeta(root, overriding, 'target-role'), id, 'target-role', 'Stopped')
+}
+
+/** Removes `target-role`, as pcs does. A clone and the resource in it count as one. */
+export function enabled(given: Element, id: string): Element {
+  const root = afterRestart(given, { resource: id })
+  const [resource, ...parents] = lineageOf(root, id)
+  const partners = isClone(resource) ? membersOf(resource).slice(0, 1) : parents.slice(0, 1).filter(isClone)
+  const holder = parents.find(one => !partners.includes(one) && isDisabled(one))
+  if (holder && !isDisabled(resource))
+    throw new WrongRequest(`${id} is part of ${idOf(holder)}, which is disabled: enable that`)
+  const plain = withoutMeta(root, [resource, ...partners], 'target-role')
+  const staysStopped = (cib: Element): boolean => instancesOf(cib, id).every(one => one.instance.target === stopped)
+  if (holder || !staysStopped(plain)) return plain
+  // The resource defaults or a template may disable it.
+  const explicit = withMeta(plain, id, 'target-role', 'Started')
+  return staysStopped(explicit) ? withoutMeta(plain, membersOf(resource), 'target-role') : explicit
+}
+
+/** For a resource and all in it, whatever its members say. */
+export function inMaintenance(root: Element, id: string, on: boolean): Element {
+  const members = membersOf(lineageOf(root, id)[0])
+  return withMeta(withoutMeta(root, members, 'maintenance'), id, 'maintenance', on ? 'true' : null)
+}
+
+/**
+ * The first half of a restart. It adds elements of its own and changes none, so `afterRestart` restores exactly what was
+ * configured. Of a clone, `node` selects one instance.
+ */
+export function stoppedForRestart(given: Element, { resource: id, node }: Placement): Element {
+  const root = afterRestart(given, { resource: id, node })
+  const lineage = lineageOf(root, id)
+  const instances = instancesOf(root, id).filter(({ nodes }) => nodes.some(one => one === (node ?? one)))
+  if (instances.length === 0) throw new WrongRequest(`${id} is not active${node === undefined ? '' : ` on ${node}`}`)
+  if (instances.some(one => !one.instance.managed)) throw new WrongRequest(`${id} is unmanaged or in maintenance`)
+  const clone = lineage.find(isClone)
+  if (clone && node !== undefined)
+    return withLocation(root, restartBan(id, node), { resource: idOf(clone), node }, '-INFINITY')
+  const { element } = elementsAt(root)
+  return withResources(root, [id, ...membersOf(lineage[0]).map(idOf)], one => {
+    const pair = element('nvpair', { id: `${restartSet(one)}-target-role`, name: 'target-role', value: 'Stopped' })
+    const set = element('meta_attributes', { id: restartSet(one), score: 'INFINITY' }, [pair])
+    return { ...one, children: [...one.children, set] }
+  })
+}
+
+export function afterRestart(root: Element, { resource: id, node }: Placement): Element {
+  const free = node === undefined ? root : withoutConstraints(root, one => idOf(one) === restartBan(id, node))
+  return withResources(free, [id, ...membersOf(lineageOf(root, id)[0]).map(idOf)], one => ({
+    ...one,
+    children: one.children.filter(set => idOf(set) !== restartSet(one)),
+  }))
+}
+
+function restartSet(resource: Element): string {
+  return `cli-restart-${idOf(resource)}`
+}
+
+function restartBan(resource: string, node: string): string {
+  return validId(`cli-ban-${resource}-on-${node}-restart`)
+}
+
+function isDisabled(resource: Element): boolean {
+  return readRole(ownValue(resource, 'meta_attributes', 'target-role')) === stopped
+}
+
+function withMeta(root: Element, id: string, name: string, value: string | null): Element {
+  return withValue(root, id, 'meta_attributes', { name, value })
+}
+
+function withoutMeta(root: Element, resources: readonly Element[], name: string): Element {
+  return resources.reduce((cib, one) => withMeta(cib, idOf(one), name, null), root)
+}

@@ -1,0 +1,77 @@
+import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
+import { elementsAt } from '../elements.ts'
+import { descendants } from '../support/limitation.ts'
+import { unknownName } from '../wrong-request.ts'
+
+/** A pure change of a CIB. Throws `WrongRequest` if it does not apply. */
+export type Edit = (root: Element) => Element
+
+const kinds: readonly string[] = ['primitive', 'group', 'clone', 'master']
+
+export function idOf({ attributes }: Element): string {
+  return attributes.id ?? ''
+}
+
+export function isClone({ name }: Element): boolean {
+  return name === 'clone' || name === 'master'
+}
+
+/** The resources within an element, at any depth, parents first. */
+export function membersOf(element: Element | undefined): Element[] {
+  return (element?.children ?? []).flatMap(one => (kinds.includes(one.name) ? [one, ...membersOf(one)] : []))
+}
+
+/** A resource and its parents, from the inside out. */
+export function lineageOf(root: Element, id: string): readonly [Element, ...Element[]] {
+  const all = membersOf(within(root, 'configuration', 'resources'))
+  const resource = all.find(one => idOf(one) === id) ?? unknownName('resource', id, all.map(idOf))
+  return [resource, ...all.filter(one => membersOf(one).includes(resource)).reverse()]
+}
+
+/** By name, or else by node id. */
+export function nodeIn(root: Element, name: string): Element {
+  const all = childrenOf(within(root, 'configuration', 'nodes'), 'node')
+  return (
+    all.find(one => unameOf(one) === name) ??
+    all.find(one => idOf(one) === name) ??
+    unknownName('node', name, all.map(unameOf))
+  )
+}
+
+export function unameOf(node: Element): string {
+  return node.attributes.uname ?? idOf(node)
+}
+
+/** With other children in a section of the configuration; a missing section is appended. */
+export function withSection(root: Element, name: string, change: (children: Element[]) => Element[]): Element {
+  const inside = (configuration: Element): Element => {
+    const old = within(configuration, name)
+    const section = { ...(old ?? elementsAt(configuration).element(name, {})), children: change(old?.children ?? []) }
+    const { children } = configuration
+    return { ...configuration, children: old ? children.with(children.indexOf(old), section) : [...children, section] }
+  }
+  return { ...root, children: root.children.map(one => (one.name === 'configuration' ? inside(one) : one)) }
+}
+
+/** Changes the resources with these ids, members before their parents. */
+export function withResources(root: Element, ids: readonly string[], change: (resource: Element) => Element): Element {
+  const visit = (element: Element): Element => {
+    if (!kinds.includes(element.name)) return element
+    const inner = element.name === 'primitive' ? element : { ...element, children: element.children.map(visit) }
+    return ids.includes(idOf(element)) ? change(inner) : inner
+  }
+  return withSection(root, 'resources', all => all.map(visit))
+}
+
+/** A valid XML id like `wanted` that the configuration does not use yet. */
+export function freshId(root: Element, wanted: string): string {
+  const used = new Set(descendants(within(root, 'configuration')).map(idOf))
+  const base = validId(wanted)
+  let id = base
+  for (let i = 1; used.has(id); i++) id = `${base}-${i}`
+  return id
+}
+
+export function validId(text: string): string {
+  return text.replace(/[^\p{L}\w.-]/gu, '.')
+}
