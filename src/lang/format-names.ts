@@ -51,7 +51,7 @@ export function typeDoc(ink: Ink, type: TypeExpr): Doc {
 
 export function paramDoc(ink: Ink, param: Param): Doc {
   const name = identDoc(ink, param.name)
-  return [name, ': ', typeDoc(ink, param.type)]
+  return [name, ': ', typeDoc(ink, param.type), param.fallback ? [' = ', patternDoc(ink, param.fallback)] : '']
 }
 export function paramsDoc(ink: Ink, params: readonly Param[]): Doc {
   return brackets(

@@ -39,7 +39,8 @@ type -> type "?" {% d => node(d, { kind: 'optional', of: d[0] }) %} | typeAtom {
 typeAtom -> any {% d => node(d, { kind: 'named', name: d[0] }) %}
       | word "<" type ("," type):* ">" {% d => node(d, { kind: 'applied', name: d[0], args: list(d[2], d[3]) }) %}
       | rangeEnd ".." rangeEnd {% d => node(d, { kind: 'range', min: d[0].value, max: d[2].value }) %}
-      | "{" param ("," param):* "}" {% d => node(d, { kind: 'fields', fields: list(d[1], d[2]) }) %}
+      | "{" rfield ("," rfield):* "}" {% d => node(d, { kind: 'fields', fields: list(d[1], d[2]) }) %}
+rfield -> param {% id %} | word ":" type "=" pattern {% d => node(d, { name: d[0], type: d[2], fallback: d[4] }) %}
 rangeEnd -> "-":? %number {% d => ({ value: signed(d[0], d[1]), span: spanOf(d) }) %}
 
 simpleDecl -> "epoch" Word ("per" Word):? {% d => documented(d, { kind: 'epoch', name: d[1], per: maybe(d[2], 1) }) %}

@@ -42,7 +42,7 @@ describe('a syntax error', () => {
     ['signal A\nuse b: C', ['2:1 MU012 `use` must precede all declarations (move it to the top of the file)']],
     [
       'type T = { a: int',
-      ['1:18 MU002 unexpected end of file: expected `<`, `?`, `,` or `}` (the `{` of line 1 is not closed)'],
+      ['1:18 MU002 unexpected end of file: expected `<`, `?`, `=`, `,` or `}` (the `{` of line 1 is not closed)'],
     ],
     ['const x: int = 5;', ['1:17 MU003 invalid character `;` (statements need no separator)']],
     ['const x: text = "a\nsignal B', ['1:17 MU004 this string has no closing quote on its line']],

@@ -88,6 +88,8 @@ export interface ConstDecl extends Documented {
 export interface Param extends TreeNode {
   readonly name: Ident
   readonly type: TypeExpr
+  /** The default of a record's field. */
+  readonly fallback?: Pattern
 }
 
 export type TypeExpr =

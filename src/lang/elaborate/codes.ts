@@ -93,7 +93,7 @@ export const meaningCodes: Readonly<Record<string, CodeText>> = {
   },
   MU037: {
     title: 'wrong arguments',
-    explanation: 'Every field is given once, by position or by name.',
+    explanation: 'Every field is given once, by position or by name, unless its record gives it a literal as default.',
     wrong: 'type P = { x: int, y: int }\nfn f(n: int): P = P(x: n)',
     right: 'type P = { x: int, y: int }\nfn f(n: int): P = P(x: n, y: n)',
   },

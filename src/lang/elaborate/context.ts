@@ -55,6 +55,8 @@ export interface Module {
 
 /** Everything that was checked so far; machines, stacks and models are made on demand, each once. */
 export interface Program {
+  /** By the field of a record. */
+  readonly defaults: Map<object, TExpr>
   readonly modules: Map<string, Module>
   readonly diagnostics: Diagnostic[]
   readonly machines: Map<string, TMachine>

@@ -172,10 +172,11 @@ export function argsInOrder(
     } else if (given.has(field.name)) report(scope, 'MU037', arg.span, `\`${field.name}\` is given twice`)
     else given.set(field.name, exprOf(scope, arg.value, field.shape, `\`${field.name}\``))
   }
-  const missing = fields.filter(field => !given.has(field.name))
+  const { defaults } = scope.program
+  const missing = fields.filter(field => !given.has(field.name) && !defaults.has(field))
   if (missing.length > 0 && args.length === given.size)
     report(scope, 'MU037', span, `\`${name.text}\` lacks ${missing.map(one => `\`${one.name}\``).join(', ')}`)
-  return fields.map(field => given.get(field.name) ?? failed(span))
+  return fields.map(field => given.get(field.name) ?? { ...(defaults.get(field) ?? failed(span)), span })
 }
 
 /** What is left is given to a step, not to a function; of a timer that fires at any time of a range it is not known. */

@@ -1,0 +1,23 @@
+import { expect, test } from 'vitest'
+import { check } from './check.ts'
+
+const checked = (type: string, made: string) =>
+  check([
+    { module: 'a', file: 'a.mu', text: `type P = { x: int, ${type} }` },
+    { module: 'b', file: 'b.mu', text: `use a: P\nconst p: P = ${made}` },
+  ])
+const errors = (type: string, made: string) =>
+  checked(type, made).diagnostics.flatMap(one => (one.severity === 'error' ? `${one.file} ${one.message}` : []))
+
+test.each(['y: int = -1', 'y: text = ""', 'y: bool = true', 'y: Node? = None'])(
+  'a record can gain the field `%s` without breaking its users',
+  field => expect(errors(field, 'P(x: 1)')).toEqual([]),
+)
+
+test('the other fields are still required', () => {
+  expect(errors('y: int = 0', 'P(y: 1)')).toEqual(['b.mu `P` lacks `x`'])
+})
+
+test.each(['y: int = "one"', 'y: int = x', 'y: int? = Some(1)'])('`%s` is refused where it is declared', field => {
+  expect(errors(field, 'P(x: 1, y: 2)')[0]).toMatch(/^a\.mu /)
+})
