@@ -30,6 +30,9 @@ export const node: Verb = daemon(
     "run the resources of this CIB; for a booth.conf: the command, or a node's state folder, that receives ticket changes",
   )
   .option('--registry', 'for a booth.conf: never two owners of a ticket, if all members use this option')
+  .option('--tls <folder>', 'with --registry: use mutual TLS, with ca.pem, cert.pem and key.pem from this folder')
+  .option('--tls-nodes <addresses>', 'further nodes that run the member of a site, such as 192.0.2.2,192.0.2.3')
+  .option('--tls-port <port>', "TCP port for --tls on all members (default: the booth.conf's port + 1)", wholeNumber)
   .action(async options => leave((await import('../node/node.ts')).run(options)))
 
 export const satellite: Verb = daemon(

@@ -7,6 +7,7 @@ import { quorum, reload, resources, status } from './operating.ts'
 import { policy } from './policy.ts'
 import { fmt, gen, lsp, mutate, newProject, simulate, test } from './protocols.ts'
 import { run } from './run.ts'
+import { certificates } from './sites.ts'
 import { ticket } from './ticket.ts'
 import type { Verb } from './verb.ts'
 
@@ -14,7 +15,7 @@ import type { Verb } from './verb.ts'
 export const verbs: Readonly<Record<string, readonly Verb[]>> = {
   'Check a cluster or a model': [check, policy],
   'Explain an incident': [conform, show],
-  'Run a cluster': [node, satellite, cluster, status, quorum, resources, ticket, reload],
+  'Run a cluster': [node, satellite, cluster, status, quorum, resources, ticket, certificates, reload],
   'Write a protocol': [newProject, test, simulate, mutate, run, gen, fmt, lsp],
   'Get help': [tour, explain],
 }

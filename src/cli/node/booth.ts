@@ -14,6 +14,7 @@ import { startMember } from '../../runtime/tickets/member.ts'
 import { generatedMachines } from '../../specs/load.ts'
 import { logger, ownOf, untilEnded } from '../shared/daemon.ts'
 import type { NodeOptions } from './options.ts'
+import { tlsOf } from './tls.ts'
 
 const misuse = 4
 
@@ -26,6 +27,8 @@ export async function run(options: NodeOptions): Promise<number> {
   const own = ownMember(conf, options.id)
   if (typeof own === 'string') return fail(own)
   const { id: self, role, port } = own
+  const tls = tlsOf(conf, options)
+  if (typeof tls === 'string') return fail(tls)
   const machine = (await generatedMachines(['Ticket'])).get('Ticket')
   if (!machine) return fail('there is no machine for tickets: npm run gen')
   const command = role === 'site' ? (options.cib ?? findCommand('crm_ticket')) : undefined
@@ -50,11 +53,13 @@ export async function run(options: NodeOptions): Promise<number> {
       seed: options.seed ?? Date.now() % 2 ** 32,
       patience: Math.min(60_000, Math.max(...tickets.map(one => one.timeout)) * 2 + 1000),
       ...(key && { key }),
+      ...(tls && { tls }),
       ...(command !== undefined && {
         cib: findCib(command, { name, expiring: options.registry === true, clock: realClock }),
       }),
       ...(options.trace !== undefined && { trace: options.trace }),
     })
+    if (tls) process.on('SIGHUP', () => void member.reload())
     return await untilEnded(member, log)
   } catch (error) {
     fail((error as Error).message)

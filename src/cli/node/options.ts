@@ -22,6 +22,11 @@ export interface NodeOptions {
   readonly cib?: string
   /** Of a booth.conf: whether never to have two owners. */
   readonly registry?: boolean
+  /** Of a booth.conf: the folder of its certificates. */
+  readonly tls?: string
+  readonly tlsPort?: number
+  /** IP addresses, separated by commas. */
+  readonly tlsNodes?: string
   /** The file that says which satellites there are. */
   readonly satellites?: string
   readonly json?: boolean

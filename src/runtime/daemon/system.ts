@@ -1,6 +1,7 @@
 import { ask, openControl } from '../control/control.ts'
 import { type Clock, realClock } from '../host/clock.ts'
 import { type Files, realFiles } from '../host/files.ts'
+import type { OpenLinks } from '../ring/tls/links.ts'
 import { openUdp } from '../ring/udp.ts'
 
 /** What a daemon asks of its operating system. The simulation has another, and changes nothing else. */
@@ -8,9 +9,13 @@ export interface System {
   readonly clock: Clock
   readonly files: Files
   readonly openUdp: typeof openUdp
+  readonly openLinks: OpenLinks
   readonly openControl: typeof openControl
   /** A request to the control socket of another daemon on this machine. */
   readonly ask: typeof ask
 }
 
-export const realSystem: System = { clock: realClock, files: realFiles, openUdp, openControl, ask }
+/** Most daemons never load TLS. */
+const openLinks: OpenLinks = async options => (await import('../ring/tls/mesh.ts')).openMesh(options, realClock)
+
+export const realSystem: System = { clock: realClock, files: realFiles, openUdp, openLinks, openControl, ask }

@@ -7,7 +7,7 @@ import path from 'node:path'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import type { AnyMachine } from '../../core/machine.ts'
 import { loadModel, type Model, type RunOptions, runNode } from '../index.ts'
-import { frame } from './network/frames.ts'
+import { frame } from '../ring/frames.ts'
 import { example, spec } from './testing/examples.ts'
 import { freeAddresses } from './testing/ports.ts'
 

@@ -2,11 +2,12 @@ import path from 'node:path'
 import type { NodeId } from '../../core/machine.ts'
 import type { Node } from '../../core/stack.ts'
 import type { Json } from '../../trace/values.ts'
-import { type Assembly, type Daemon, type DaemonOptions, startDaemon } from '../daemon/daemon.ts'
-import { transportService } from '../daemon/ring-services.ts'
-import type { Host } from '../host/host.ts'
+import { type Assembly, type Daemon, type DaemonOptions, type ServedHost, startDaemon } from '../daemon/daemon.ts'
+import type { Service } from '../daemon/service.ts'
 import type { Stored } from '../host/store.ts'
+import type { TlsSettings } from '../ring/tls/links.ts'
 import { type OfTicket, ofTicket, type TicketCodecOptions, ticketCodec } from './codec.ts'
+import { type Network, openNetwork } from './network.ts'
 import { serveTicket, type Ticket, type TicketOptions, type TicketStatus } from './ticket.ts'
 
 export interface MemberOptions extends DaemonOptions, TicketOptions, Omit<TicketCodecOptions, 'now' | 'tickets'> {
@@ -14,6 +15,15 @@ export interface MemberOptions extends DaemonOptions, TicketOptions, Omit<Ticket
   readonly port: number
   /** By ticket, its machine as a node of its own. */
   readonly nodes: ReadonlyMap<string, Node>
+  readonly tls?: TlsSettings
+  /** Further services, made before the hosts start. */
+  readonly services?: readonly ((member: Member) => readonly Service[] | Promise<readonly Service[]>)[]
+}
+
+export interface Member extends Network {
+  readonly daemon: Assembly
+  readonly hosts: ReadonlyMap<string, ServedHost>
+  readonly tickets: ReadonlyMap<string, Ticket>
 }
 
 export interface MemberStatus {
@@ -32,14 +42,16 @@ export function startMember(options: MemberOptions): Promise<Daemon> {
 }
 
 async function assemble(options: MemberOptions, daemon: Assembly): Promise<void> {
-  const { self, nodes, addresses, port, log } = options
+  const { self, nodes, addresses, port, tls, log } = options
   const { clock } = daemon.system
   const started = clock.now()
-  const hosts = new Map<string, Host>()
+  const hosts = new Map<string, ServedHost>()
   const tickets = new Map<string, Ticket>()
-  const codec = ticketCodec({ ...options, tickets: new Set(nodes.keys()), now: clock.wall })
-  const transport = await daemon.system.openUdp({
-    ...{ self, port, addresses, blockUnlisted: true, codec },
+  // TLS needs neither booth's MAC nor its timestamps, which depend on the system clock.
+  const { key: _, ...keyless } = options
+  const codec = ticketCodec({ ...(tls ? keyless : options), tickets: new Set(nodes.keys()), now: clock.wall })
+  const network = await openNetwork(daemon, {
+    ...{ self, port, addresses, codec, ...(tls && { tls }) },
     deliver: (from, message) => void hosts.get((message as OfTicket).ticket)?.deliver(from, (message as OfTicket).of),
   })
   const list = (): TicketStatus[] => [...tickets.values()].map(one => one.status())
@@ -47,7 +59,6 @@ async function assemble(options: MemberOptions, daemon: Assembly): Promise<void>
     error: `there is no ticket ${name}; there are ${[...tickets.keys()].join(', ')}`,
   })
   daemon.serve([
-    transportService(transport, log),
     {
       requests: {
         'ticket-list': list,
@@ -70,12 +81,13 @@ async function assemble(options: MemberOptions, daemon: Assembly): Promise<void>
       folder: path.join(options.folder, file),
       adapt: upgraded,
       ...(options.trace && nodes.size > 1 && { trace: `${options.trace}.${file}` }),
-      send: (to, message) => transport.send(to, ofTicket(ticket, message)),
+      send: (to, message) => network.transport.send(to, ofTicket(ticket, message)),
     })
     hosts.set(ticket, host)
     tickets.set(ticket, serveTicket(ticket, host, daemon, options))
   }
-  log('started', `${nodes.size} ticket${nodes.size === 1 ? '' : 's'}, on ${addresses.get(self)}:${port}`)
+  for (const more of options.services ?? []) daemon.serve(await more({ ...network, daemon, hosts, tickets }))
+  log('started', `${nodes.size} ticket${nodes.size === 1 ? '' : 's'}, on ${addresses.get(self)}:${tls?.port ?? port}`)
 }
 
 /** Earlier releases stored none of these fields. */

@@ -1,5 +1,7 @@
 import type { Named, NodeId } from '../../../core/machine.ts'
+import { realClock } from '../../host/clock.ts'
 import { PortError } from '../../host/host.ts'
+import { sparing } from '../../host/sparing.ts'
 import { messageOf, SetupError } from '../errors.ts'
 import type { CheckedCodec } from '../model.ts'
 import { addressText } from './addresses.ts'
@@ -22,7 +24,7 @@ export interface NetworkOptions extends Omit<TransportOptions, 'receive' | 'warn
 
 export async function openNetwork(options: NetworkOptions): Promise<Network> {
   const { self, protocol, codec, addresses } = options
-  const warn = sparing(options.log)
+  const warn = sparing(options.log, realClock)
 
   function deliver(from: NodeId, message: Named): void {
     if (!options.deliver(from, message)) warn('unhandled', `no machine here handles ${message.kind} from node ${from}`)
@@ -62,16 +64,5 @@ export function encoded(codec: CheckedCodec, message: Named, most: number): Uint
     return bytes
   } catch (error) {
     throw new PortError(`${message.kind} cannot be sent: ${messageOf(error)}`, { cause: error })
-  }
-}
-
-/** Logs the first, second, fourth, eighth … warning of a topic. They quote strangers, so each is one short line. */
-function sparing(log: (text: string) => void): TransportOptions['warn'] {
-  const counts = new Map<string, number>()
-  return (topic, text) => {
-    const count = (counts.get(topic) ?? 0) + 1
-    counts.set(topic, count)
-    if (Number.isInteger(Math.log2(count)))
-      log(text.slice(0, 300).replace(/\p{Cc}/gu, '?') + (count > 1 ? ` (${count} such so far)` : ''))
   }
 }

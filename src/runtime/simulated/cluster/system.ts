@@ -9,6 +9,7 @@ import type { Datagrams } from '../../ring/datagrams.ts'
 import { createOutlet, endpoint } from '../../ring/sockets.ts'
 import { type Transport, type UdpOptions, udpuOver } from '../../ring/udp.ts'
 import { failure } from './disk.ts'
+import { linksOver } from './links.ts'
 import type { Unit } from './schedule.ts'
 import { type Datagram, faultOn, type Machine, type Process, setPower, type World } from './world.ts'
 
@@ -19,10 +20,12 @@ const socketBuffer = 200
 /** The operating system as one simulated process sees it. `peers`: the machine of each node that it sends to. */
 export function systemOf(world: World, process: Process, peers: ReadonlyMap<NodeId, Machine>): System {
   const clock = clockOf(world, process)
+  const openUdp: System['openUdp'] = async options => udpOf(world, process, peers, { ...options, soon: clock.soon })
   return {
     clock,
     files: filesOf(world, process),
-    openUdp: async options => udpOf(world, process, peers, { ...options, soon: clock.soon }),
+    openUdp,
+    openLinks: linksOver(openUdp),
     openControl: async (_, served) => {
       process.control = served
       process.machine.sockets.add(process.unit)

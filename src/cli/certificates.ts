@@ -1,0 +1,28 @@
+import { readFileSync } from 'node:fs'
+import path from 'node:path'
+import { sayFindings } from '../advise/corosync/file.ts'
+import { readBoothConf } from '../formats/booth/booth-conf.ts'
+import { makeTrialCertificates } from '../runtime/ring/tls/trial-certificates.ts'
+import { refuse } from './shared/refuse.ts'
+
+const day = 86_400_000
+
+/** A folder for `--tls` for each member of a booth.conf. */
+export async function run(file: string, folder: string): Promise<number> {
+  try {
+    const text = readFileSync(file, 'utf8')
+    const { conf, diagnostics } = readBoothConf(text, file)
+    if (!conf) process.stderr.write(sayFindings(diagnostics, file, text))
+    if (!conf?.members.length) return refuse(`${file} is not a valid booth.conf`)
+    // Backdated, for members whose clocks are behind.
+    const valid = { from: Date.now() - day, until: Date.now() + 365 * day }
+    const subjects = conf.members.map(({ address, ip }) => ({ name: address, addresses: [ip ?? address], ...valid }))
+    makeTrialCertificates(folder, subjects)
+    for (const { role, address } of conf.members)
+      process.stdout.write(`${role} ${address}: --tls ${path.join(folder, address)}\n`)
+    return 0
+  } catch (error) {
+    const { code, message } = error as NodeJS.ErrnoException
+    return refuse(code === 'EEXIST' ? `${folder} exists; name a new folder` : message)
+  }
+}

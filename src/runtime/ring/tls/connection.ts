@@ -1,0 +1,70 @@
+import type { TLSSocket } from 'node:tls'
+import type { NodeId } from '../../../core/machine.ts'
+import { frame, frameReader, heartbeat } from '../frames.ts'
+import { type Channel, channels, largestMessage } from './links.ts'
+
+/** A connection breaks after so many of our heartbeats without a byte from the other end. */
+export const mostSilent = 5
+/** Unsent bytes beyond which messages are dropped. */
+const backlog = largestMessage
+const protocol = 'muster-sites/1 '
+const longestGreeting = 64
+
+export interface ConnectionEvents {
+  readonly greeted: () => void
+  readonly receive: (channel: Channel, bytes: Uint8Array) => void
+}
+
+/** Frames to and from an authenticated member. The first names the protocol and the process; the others begin with a channel. */
+export class Connection {
+  readonly socket: TLSSocket
+  readonly member: NodeId
+  readonly outgoing: boolean
+  /** Which process of that member, once it has greeted. */
+  process: string | undefined
+  silent = 0
+
+  constructor(socket: TLSSocket, member: NodeId, outgoing: boolean) {
+    this.socket = socket
+    this.member = member
+    this.outgoing = outgoing
+  }
+
+  start(ownProcess: string, events: ConnectionEvents): void {
+    const read = frameReader(() => (this.process === undefined ? longestGreeting : largestMessage + 1))
+    this.socket.setNoDelay()
+    this.socket.write(frame(Buffer.from(protocol + ownProcess)))
+    this.socket.on('data', (chunk: Buffer) => {
+      if (this.process !== undefined) this.silent = 0
+      for (const bytes of read(chunk)) if (this.socket.writable) this.#take(bytes, events)
+    })
+  }
+
+  /** `false` if the queue is full. */
+  send(channel: Channel, bytes: Uint8Array): boolean {
+    if (this.socket.writableLength > backlog) return false
+    this.socket.write(frame(Buffer.concat([Buffer.of(channels.indexOf(channel)), bytes])))
+    return true
+  }
+
+  beat(): void {
+    if (++this.silent > mostSilent) this.drop(`it missed ${mostSilent} heartbeats`)
+    else if (this.socket.writableLength === 0) this.socket.write(heartbeat)
+  }
+
+  drop(why: string): void {
+    this.socket.destroy(new Error(why))
+  }
+
+  #take(bytes: Buffer | 'too long', { greeted, receive }: ConnectionEvents): void {
+    if (bytes === 'too long') this.drop('it sent a frame that is too long')
+    else if (this.process !== undefined) {
+      // A later release may have more channels.
+      const channel = channels[bytes[0] ?? -1]
+      if (channel) receive(channel, bytes.subarray(1))
+    } else if (bytes.toString().startsWith(protocol)) {
+      this.process = bytes.toString().slice(protocol.length)
+      greeted()
+    } else this.drop(`it does not speak ${protocol.trim()}`)
+  }
+}

@@ -1,0 +1,41 @@
+import type { NodeId } from '../../../core/machine.ts'
+
+/** On the wire a channel is its index. */
+export const channels = ['ticket', 'configuration'] as const
+export type Channel = (typeof channels)[number]
+
+/** Bytes of one message. */
+export const largestMessage: number = 4 * 2 ** 20
+
+export interface TlsSettings {
+  /** Holds `ca.pem`, `cert.pem` and `key.pem`. */
+  readonly folder: string
+  readonly port: number
+  /** Milliseconds between heartbeats, from which the other timeouts follow. */
+  readonly beat: number
+  /** Further IP addresses at which members listen: a site may run its member on every node. */
+  readonly nodes?: readonly string[]
+  /** Host names that a certificate may have in place of a member's address. */
+  readonly names?: ReadonlyMap<NodeId, string>
+}
+
+export interface LinkOptions extends TlsSettings {
+  readonly self: NodeId
+  /** IP addresses by member, this one included. */
+  readonly addresses: ReadonlyMap<NodeId, string>
+  /** `from` is authenticated. */
+  readonly receive: (from: NodeId, channel: Channel, bytes: Uint8Array) => void
+  readonly log: (text: string) => void
+}
+
+/** Messages between members. They may be lost, delayed or reordered, but not read, forged or replayed by others. */
+export interface Links {
+  /** To every connected process of that member. Never waits, and never calls back before it returns. */
+  readonly send: (to: NodeId, channel: Channel, bytes: Uint8Array) => void
+  readonly connected: (member: NodeId) => boolean
+  /** Reads the certificates again, for new connections. Returns the reason if it keeps the old ones. */
+  readonly reload: () => string | undefined
+  readonly close: () => Promise<void>
+}
+
+export type OpenLinks = (options: LinkOptions) => Promise<Links>

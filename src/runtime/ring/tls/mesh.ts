@@ -1,0 +1,230 @@
+import { randomUUID } from 'node:crypto'
+import { once } from 'node:events'
+import type { Socket } from 'node:net'
+import { connect, createServer, type Server, type TLSSocket } from 'node:tls'
+import type { NodeId } from '../../../core/machine.ts'
+import { atMost, type Clock, every } from '../../host/clock.ts'
+import { sparing, type Warn } from '../../host/sparing.ts'
+import { Connection, mostSilent } from './connection.ts'
+import { authenticate, type Credentials, outOfDate, readCredentials } from './credentials.ts'
+import type { Channel, LinkOptions, Links } from './links.ts'
+
+const mostSockets = 512
+const mostPerMember = 96
+/** Messages that wait for a connection with one member, for one heartbeat at most. */
+const mostWaiting = 256
+const [hour, month] = [3_600_000, 30 * 86_400_000]
+
+/**
+ * Mutual TLS 1.3. Every member connects to every other, and either connection of a pair carries both directions: so a
+ * member that has moved to another host is reached at once, and one whose port is flooded still reaches the others.
+ */
+export async function openMesh(options: LinkOptions, clock: Clock): Promise<Links> {
+  const mesh = new Mesh(options, clock)
+  await mesh.start()
+  return mesh
+}
+
+class Mesh implements Links {
+  readonly #options: LinkOptions
+  readonly #clock: Clock
+  readonly #warn: Warn
+  readonly #server: Server
+  readonly #process = randomUUID()
+  /** Also those that are still in the handshake. */
+  readonly #sockets = new Set<Socket>()
+  readonly #connections = new Set<Connection>()
+  readonly #waiting = new Map<NodeId, { readonly since: number; readonly bytes: Uint8Array }[]>()
+  readonly #timers = new Map<string, () => void>()
+  #credentials: Credentials
+  #reminded: { readonly text: string; readonly at: number } | undefined
+  #closed = false
+
+  constructor(options: LinkOptions, clock: Clock) {
+    this.#options = options
+    this.#clock = clock
+    this.#warn = sparing(options.log, clock)
+    this.#credentials = readCredentials(options)
+    // `#admit` refuses in Node's place, which would not say why.
+    const checks = { requestCert: true, rejectUnauthorized: false, handshakeTimeout: mostSilent * options.beat }
+    this.#server = createServer({ ...this.#credentials.context, ...checks }, socket => this.#admit(socket))
+  }
+
+  async start(): Promise<void> {
+    const { self, addresses, nodes = [], beat } = this.#options
+    const server = this.#server
+    server.maxConnections = mostSockets
+    server.on('connection', socket => this.#track(socket as Socket))
+    server.on('drop', () => this.#warn('full', `refused a connection: ${mostSockets} are open`))
+    server.on('tlsClientError', (error, socket) => {
+      if (!this.#closed)
+        this.#warn('handshake', `TLS handshake with ${socket.remoteAddress ?? 'a client'} failed: ${causeOf(error)}`)
+      socket.destroy()
+    })
+    const own = await this.#listen([this.#name(self), ...nodes])
+    server.on('error', error => this.#warn('socket', error.message))
+    this.#timers.set(
+      'beat',
+      every(this.#clock, beat, () => this.#beat()),
+    )
+    this.#remind()
+    for (const member of addresses.keys()) if (member !== self) this.#dial(this.#name(member), member, 0)
+    for (const host of new Set(nodes)) if (![own, ...addresses.values()].includes(host)) this.#dial(host, undefined, 0)
+  }
+
+  send(to: NodeId, channel: Channel, bytes: Uint8Array): void {
+    // Where there is a choice, a renewal avoids a connection that has gone quiet, and does not queue behind a configuration.
+    const rank = (one: Connection): number => (one.silent > 2 ? 0 : one.outgoing === (channel === 'ticket') ? 2 : 1)
+    const ranked = this.#with(to).sort((a, b) => rank(a) - rank(b))
+    for (const one of new Map(ranked.map(one => [one.process, one])).values())
+      if (!one.send(channel, bytes))
+        this.#warn(`queue ${to}`, `dropped a message to ${this.#name(to)}: its queue is full`)
+    if (ranked.length === 0 && channel === 'ticket')
+      this.#waiting.set(to, [...(this.#waiting.get(to) ?? []), { since: this.#clock.now(), bytes }].slice(-mostWaiting))
+  }
+
+  connected(member: NodeId): boolean {
+    return this.#with(member).length > 0
+  }
+
+  reload(): string | undefined {
+    try {
+      const read = readCredentials(this.#options)
+      const stale = outOfDate(read.certificate, this.#clock.wall())
+      if (stale) throw new Error(`${read.file} ${stale}`)
+      this.#server.setSecureContext(read.context)
+      this.#credentials = read
+      this.#options.log(`reloaded ${read.file}, valid until ${read.certificate.validTo}`)
+      return undefined
+    } catch (error) {
+      this.#options.log(`keeping the old certificates: ${(error as Error).message}`)
+      return (error as Error).message
+    }
+  }
+
+  async close(): Promise<void> {
+    this.#closed = true
+    for (const cancel of this.#timers.values()) cancel()
+    const unbound = new Promise(resolve => this.#server.close(resolve))
+    const sent = [...this.#connections].map(({ socket }) => new Promise(resolve => socket.end().once('close', resolve)))
+    await atMost(this.#clock, 1000, Promise.all(sent))
+    for (const socket of this.#sockets) socket.destroy()
+    await unbound
+  }
+
+  async #listen(hosts: readonly string[]): Promise<string> {
+    const { port } = this.#options
+    let why = "not an address of this host; list a site's other nodes with --tls-nodes"
+    for (const host of hosts) {
+      try {
+        await once(this.#server.listen({ host, port, exclusive: true }), 'listening')
+        return host
+      } catch (error) {
+        if ((error as NodeJS.ErrnoException).code !== 'EADDRNOTAVAIL') why = (error as Error).message
+      }
+    }
+    throw new Error(`cannot listen on ${hosts.join(' or ')} port ${port}: ${why}`)
+  }
+
+  /** Without `member`, the certificate tells whose node that is. */
+  #dial(host: string, member: NodeId | undefined, failures: number): void {
+    const { port, beat } = this.#options
+    const checks = { rejectUnauthorized: false, checkServerIdentity: (): undefined => undefined }
+    const socket = connect({ host, port, ...this.#credentials.context, ...checks })
+    const cancel = this.#clock.after(mostSilent * beat, () => socket.destroy(new Error('timed out')))
+    const failed = (error: Error): void =>
+      this.#warn(`dial ${host}`, `cannot connect to ${host} port ${port}: ${causeOf(error)}`)
+    let connection: Connection | undefined
+    this.#track(socket)
+    socket.on('error', failed)
+    socket.once('secureConnect', () => {
+      cancel()
+      connection = this.#admit(socket.off('error', failed), { member })
+    })
+    socket.once('close', () => {
+      cancel()
+      if (this.#closed) return
+      const count = connection?.process === undefined ? failures + 1 : 0
+      const delay = beat * Math.min(2, 2 ** count / 16) * (1 - Math.random() / 4)
+      this.#timers.set(
+        host,
+        this.#clock.after(delay, () => this.#dial(host, member, count)),
+      )
+    })
+  }
+
+  /** Nothing is read from a socket, or written to it, before this has checked its certificate. */
+  #admit(socket: TLSSocket, dialled?: { readonly member: NodeId | undefined }): Connection | undefined {
+    let cause = 'it closed the connection'
+    socket.on('error', error => (cause = causeOf(error)))
+    const refuse = (code: string, why: string): undefined => {
+      this.#warn(`${code} ${dialled?.member}`, `refused ${socket.remoteAddress ?? 'a client'}: ${why}`)
+      socket.destroy()
+    }
+    const member = authenticate(socket, this.#options, this.#clock.wall())
+    if (typeof member === 'object') return refuse(member.code, member.why)
+    // The nodes of one site connect too, but send only heartbeats.
+    if ((member === this.#options.self && !this.#options.nodes) || member !== (dialled?.member ?? member))
+      return refuse('other', `its certificate is that of ${this.#name(member)}`)
+    if (dialled === undefined && [...this.#connections].filter(one => one.member === member).length >= mostPerMember)
+      return refuse('many', `${this.#name(member)} has ${mostPerMember} connections already`)
+    const connection = new Connection(socket, member, dialled !== undefined)
+    this.#connections.add(connection)
+    socket.once('close', () => this.#lost(connection, cause))
+    connection.start(this.#process, {
+      greeted: () => this.#greeted(member),
+      receive: (channel, bytes) => member === this.#options.self || this.#options.receive(member, channel, bytes),
+    })
+    return connection
+  }
+
+  #greeted(member: NodeId): void {
+    if (this.#with(member).length === 1) this.#options.log(`connected to ${this.#name(member)}`)
+    for (const { since, bytes } of this.#waiting.get(member)?.splice(0) ?? [])
+      if (this.#clock.now() - since < this.#options.beat) this.send(member, 'ticket', bytes)
+  }
+
+  #lost(connection: Connection, cause: string): void {
+    const { member, process } = connection
+    this.#connections.delete(connection)
+    if (this.#closed) return
+    if (process === undefined)
+      this.#warn(`greeting ${member}`, `${this.#name(member)} did not accept this member, see its log: ${cause}`)
+    else if (!this.connected(member)) this.#options.log(`disconnected from ${this.#name(member)}: ${cause}`)
+  }
+
+  #beat(): void {
+    for (const one of this.#connections) one.beat()
+    this.#remind()
+  }
+
+  /** Open connections outlast a certificate, so without this its expiry would first show at the next network fault. */
+  #remind(): void {
+    const { certificate, file } = this.#credentials
+    const [wall, at] = [this.#clock.wall(), this.#clock.now()]
+    const stale = outOfDate(certificate, wall)
+    if (!stale && !outOfDate(certificate, wall + month)) return
+    const text = stale ? `${stale}: other members refuse new connections` : `expires on ${certificate.validTo}`
+    if (this.#reminded?.text === text && at - this.#reminded.at < hour) return
+    this.#reminded = { text, at }
+    this.#options.log(`${file} ${text}; replace it and run muster reload`)
+  }
+
+  #track(socket: Socket): void {
+    this.#sockets.add(socket)
+    socket.once('close', () => this.#sockets.delete(socket))
+  }
+
+  #with(member: NodeId): Connection[] {
+    return [...this.#connections].filter(one => one.member === member && one.process !== undefined)
+  }
+
+  #name(member: NodeId): string {
+    return this.#options.addresses.get(member) as string
+  }
+}
+
+/** OpenSSL's messages have its source positions, too. */
+function causeOf(error: Error & { readonly reason?: string }): string {
+  return error.reason ?? error.message
+}

@@ -1,0 +1,108 @@
+import type { NodeId } from '../../core/machine.ts'
+import type { Assembly } from '../daemon/daemon.ts'
+import { transportService } from '../daemon/ring-services.ts'
+import type { Service } from '../daemon/service.ts'
+import { every } from '../host/clock.ts'
+import { sparing } from '../host/sparing.ts'
+import type { Codec } from '../ring/codec.ts'
+import type { Datagrams } from '../ring/datagrams.ts'
+import { createOutlet, endpoint } from '../ring/sockets.ts'
+import type { TlsSettings } from '../ring/tls/links.ts'
+import { type Transport, type UdpOptions, udpuOver } from '../ring/udp.ts'
+
+export interface NetworkOptions extends Pick<UdpOptions, 'self' | 'port' | 'addresses' | 'codec' | 'deliver'> {
+  /** Without it, booth's UDP. */
+  readonly tls?: TlsSettings
+}
+
+type Receive = (from: NodeId, bytes: Uint8Array) => void
+
+/** Carries configuration between sites. */
+export interface ConfigurationChannel {
+  readonly send: (to: NodeId, bytes: Uint8Array) => void
+  readonly listen: (receive: Receive) => void
+}
+
+export interface Network {
+  readonly transport: Transport
+  /** Only over TLS, since a CIB has passwords. */
+  readonly configuration?: ConfigurationChannel
+}
+
+/** Connects a member to the others, and logs why it drops what it drops. */
+export async function openNetwork(daemon: Assembly, options: NetworkOptions): Promise<Network> {
+  const udp: UdpOptions = { ...options, blockUnlisted: true, codec: logging(options.codec, daemon) }
+  const network = options.tls
+    ? await overTls(udp, options.tls, daemon)
+    : { transport: await daemon.system.openUdp(udp) }
+  daemon.serve([transportService(network.transport, daemon.log), clockSteps(daemon)])
+  return network
+}
+
+async function overTls(options: UdpOptions, tls: TlsSettings, daemon: Assembly): Promise<Network> {
+  const { self, addresses } = options
+  const outlet = createOutlet()
+  const receivers: { ticket?: Receive; configuration?: Receive } = {}
+  const links = await daemon.system.openLinks({
+    ...{ ...tls, self, addresses },
+    receive: (from, channel, bytes) => receivers[channel]?.(from, bytes),
+    log: text => daemon.log('tls', text),
+  })
+  const datagrams: Datagrams = {
+    send: (bytes, address, left) => {
+      links.send(end.owners.get(address) as NodeId, 'ticket', bytes)
+      left(null)
+    },
+    listen: hear => {
+      receivers.ticket = (from, bytes) => hear(bytes, addresses.get(from) as string)
+    },
+    close: () => links.close(),
+  }
+  const end = endpoint({ datagrams }, addresses)
+  // This drops a message whose sender is not the member of the certificate.
+  const transport = udpuOver(end, outlet, { ...options, soon: daemon.system.clock.soon })
+  datagrams.listen((bytes, source) => transport.arrive(transport.accept(bytes, source)))
+  const others = [...addresses].filter(([id]) => id !== self)
+  daemon.serve([
+    {
+      reload: async () => links.reload(),
+      status: () => ({ tls: others.map(([id, address]) => ({ address, connected: links.connected(id) })) }),
+    },
+  ])
+  return {
+    transport,
+    configuration: {
+      send: (to, bytes) => links.send(to, 'configuration', bytes),
+      listen: receive => {
+        receivers.configuration = (from, bytes) => outlet.isCut(from) || receive(from, bytes)
+      },
+    },
+  }
+}
+
+function logging(codec: Codec, { log, system }: Assembly): Codec {
+  const warn = sparing(text => log('dropped', text), system.clock)
+  return {
+    ...codec,
+    decode: bytes => {
+      const decoded = codec.decode(bytes)
+      if ('refused' in decoded) warn(decoded.refused, `dropped a message: ${decoded.refused}`)
+      return decoded
+    },
+  }
+}
+
+const stepMs = 5000
+
+/** A step explains refused certificates and timestamps, and odd expiry times in listings. */
+function clockSteps({ log, system: { clock } }: Assembly): Service {
+  let offset = clock.wall() - clock.now()
+  return {
+    close: every(clock, stepMs, () => {
+      const step = clock.wall() - clock.now() - offset
+      offset += step
+      if (Math.abs(step) > stepMs)
+        log('clock', `the system clock stepped by ${Math.round(step / 1000)} s; leases use the monotonic clock`)
+    }),
+  }
+}
