@@ -31,19 +31,19 @@ const Announced$ = maker<Announced>('kind', 'word', 'from')
 /**
  * Nobody is in this group: corosync carries what is said to it in the ring's order, and hands it to none of its clients.
  */
-export const controllers: string = 'muster-resources'
+export const controllers: string = 'muster-resources-3'
 
-/** A word as the body of a message, and back; nothing, where the bytes are none. (spec/cluster-nodes.mu:22) */
+/** A word as the body of a message, and back; nothing, where the bytes are none. (spec/cluster-nodes.mu:25) */
 export function written(word: CibWord): string {
   return external('cluster-nodes.written', word)
 }
 
-/** spec/cluster-nodes.mu:23 */
+/** spec/cluster-nodes.mu:26 */
 export function read(body2: string): List<CibWord> {
   return external('cluster-nodes.read', body2)
 }
 
-/** spec/cluster-nodes.mu:24 */
+/** spec/cluster-nodes.mu:27 */
 export function sizeOf(body2: string): number {
   return external('cluster-nodes.sizeOf', body2)
 }
@@ -86,7 +86,7 @@ function react(name: string): Reaction<ControllerWordsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster-nodes.mu:31 */
+/** spec/cluster-nodes.mu:34 */
 function onAnnounce(x: ControllerWordsWork, { word }: Announce): void {
   const body2 = written(word)
   x.emit(Multicast$({
@@ -95,7 +95,7 @@ function onAnnounce(x: ControllerWordsWork, { word }: Announce): void {
   }))
 }
 
-/** spec/cluster-nodes.mu:35 */
+/** spec/cluster-nodes.mu:38 */
 function onDeliver(x: ControllerWordsWork, { payload, from: peer }: Deliver): void {
   matched: {
     if (payload.kind === 'GroupMcast') {
@@ -121,7 +121,7 @@ const settings: Settings<ControllerWordsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'where', file, line: 37, column: 43, text: 'group == controllers' },
+  /* 0 */ { kind: 'where', file, line: 40, column: 43, text: 'group == controllers' },
 ]
 
 const rules: Rules<ControllerWordsConfig, ControllerWordsState> = {
@@ -133,7 +133,7 @@ const rules: Rules<ControllerWordsConfig, ControllerWordsState> = {
 
 /**
  * What controllers say to each other rides on the ring as what process groups say does.
- * (spec/cluster-nodes.mu:30)
+ * (spec/cluster-nodes.mu:33)
  */
 export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsState, {
   hears: Announce | Deliver,
@@ -143,7 +143,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster-nodes',
-  hash: '5c4a940a6f440b2807e43c612f1836ff925d3ab00471db1a8857ae563e25cd3a',
+  hash: 'e8539f6753156c7df9dc35384efd7ee0c7a7be7aa543d1e212d9cbf90d96d8be',
   config: settings.fields,
   phases: [],
   state: rules.state,

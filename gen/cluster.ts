@@ -10,6 +10,7 @@ import {
   emptySet,
   first,
   get,
+  given,
   has,
   keepKeys,
   keepPairs,
@@ -39,6 +40,7 @@ import {
 import type { EnumShape, RecordShape } from '../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../src/core/work.ts'
+import { type FenceEvent, FenceEventShape } from './cluster/fence-events.ts'
 import { type Call, CallShape, barredOn } from './cluster/fence-levels.ts'
 import { type FencingOver, FencingOverShape, type Request, RequestShape } from './cluster/fencer.ts'
 import {
@@ -124,21 +126,21 @@ import { type QuorumChanged, QuorumChangedShape } from './votequorum.ts'
 const file = 'spec/cluster.mu'
 const { delay, int, itemAt, max, maxOf, min, replaceAt, round, valueAt } = partialOps(file)
 
-/** A point of the order: a ring, and how many events it has had. (spec/cluster.mu:54) */
+/** A point of the order: a ring, and how many events it has had. (spec/cluster.mu:55) */
 export type Place = Rec & { readonly ring: Ring; readonly index: number }
 
 /**
  * `source` is the CIB as it was written, for whoever runs agents; `hosts` says which node of the ring is which of the CIB.
- * (spec/cluster.mu:57)
+ * (spec/cluster.mu:58)
  */
 export type Cluster = Rec & { readonly source: string; readonly cib: Cib; readonly hosts: SortedMap<NodeId, number> }
 
-/** With its status. (spec/cluster.mu:59) */
+/** With its status. (spec/cluster.mu:60) */
 export type Replica = Rec & { readonly place: Place; readonly cluster: Cluster }
 
 /**
  * Without status, as it is stored. `standby` was set by command. `defined`: when the parameters of a resource last changed.
- * `imported`: the revision that was taken from a release which kept no lineage. (spec/cluster.mu:62)
+ * `imported`: the revision that was taken from a release which kept no lineage. (spec/cluster.mu:63)
  */
 export type Configuration = Rec & {
   readonly cluster: Cluster
@@ -148,13 +150,13 @@ export type Configuration = Rec & {
   readonly imported: Revision | null
 }
 
-/** spec/cluster.mu:69 */
+/** spec/cluster.mu:70 */
 export type Grant = Rec & { readonly place: Place; readonly standby: boolean; readonly leased: boolean }
 
 /**
  * What a member reports on a new ring. `fresh`: it has not been in a cluster since it started. `departed`: it has shut down but for
  * its exit. `panics`: its cluster has had quorum. `since`: its first ring with others, which tells its incarnations apart.
- * `unprobed`: what it has inherited, until that is probed. (spec/cluster.mu:74)
+ * `unprobed`: what it has inherited, until that is probed. (spec/cluster.mu:75)
  */
 export type Report = Rec & {
   readonly quorate: boolean
@@ -170,7 +172,7 @@ export type Report = Rec & {
   readonly seen: SortedMap<NodeId, number>
 }
 
-/** A request to the cluster. (spec/cluster.mu:89) */
+/** A request to the cluster. (spec/cluster.mu:90) */
 export type Order =
   | Rec & { readonly kind: 'Configure'; readonly cluster: Cluster; readonly changed: SortedSet<string> }
   | Rec & { readonly kind: 'SetStandby'; readonly node: NodeId; readonly on: boolean }
@@ -183,10 +185,11 @@ export type Order =
   }
   | Rec & { readonly kind: 'CleanUp'; readonly resource: string }
   | Rec & { readonly kind: 'ConfirmFenced'; readonly node: NodeId }
+  | Rec & { readonly kind: 'Fence'; readonly node: NodeId; readonly action: string }
   | Rec & { readonly kind: 'Retire' }
   | Rec & { readonly kind: 'Barrier' }
 
-/** What members send each other, in the ring's order. (spec/cluster.mu:105) */
+/** What members send each other, in the ring's order. (spec/cluster.mu:108) */
 export type CibWord =
   | Rec & { readonly kind: 'Offers'; readonly ring: Ring; readonly revision: Revision; readonly served: boolean }
   | Rec & { readonly kind: 'Hands'; readonly ring: Ring; readonly configuration: Configuration }
@@ -201,6 +204,12 @@ export type CibWord =
     readonly revoked: SortedMap<string, Place>
   }
   | Rec & { readonly kind: 'Expired'; readonly ring: Ring; readonly ticket: string; readonly place: Place }
+  | Rec & { readonly kind: 'FencingEnded'; readonly event: FenceEvent }
+  | Rec & { readonly kind: 'KnowsFencings'; readonly events: SortedSet<FenceEvent> }
+  | Rec & { readonly kind: 'Heartbeat'; readonly ring: Ring; readonly deadline: number | null }
+  | Rec & { readonly kind: 'HeartbeatAck'; readonly ring: Ring; readonly node: NodeId }
+  | Rec & { readonly kind: 'AwaitsReset'; readonly ring: Ring; readonly node: NodeId; readonly time: number }
+  | Rec & { readonly kind: 'Waited'; readonly ring: Ring; readonly node: NodeId }
   | Rec & { readonly kind: 'Brings'; readonly ring: Ring; readonly report: Report }
   | Rec & { readonly kind: 'HasQuorum'; readonly now: boolean }
   | Rec & { readonly kind: 'Ran'; readonly job: Job; readonly ending: Ending }
@@ -214,98 +223,112 @@ export type CibWord =
   | Rec & { readonly kind: 'Ticks'; readonly now: number }
   | Rec & { readonly kind: 'Enough' }
 
-/** spec/cluster.mu:127 */
+/** spec/cluster.mu:138 */
 export type Announce = Rec & { readonly kind: 'Announce'; readonly word: CibWord }
 
-/** spec/cluster.mu:128 */
+/** spec/cluster.mu:139 */
 export type Announced = Rec & { readonly kind: 'Announced'; readonly word: CibWord; readonly from: NodeId }
 
 /**
  * Run this, and end a recurring operation of the same resource if it is in the way of a stop or a demotion. And back. The task
- * `settle` is a stop of what is stopped already; no other node hears of it. (spec/cluster.mu:134)
+ * `settle` is a stop of what is stopped already; no other node hears of it. (spec/cluster.mu:145)
  */
 export type Run = Rec & { readonly kind: 'Run'; readonly job: Job; readonly notice: Notice | null }
 
-/** spec/cluster.mu:135 */
+/** spec/cluster.mu:146 */
 export type Ended = Rec & { readonly kind: 'Ended'; readonly job: Job; readonly ending: Ending }
 
-/** Before a stop has ended: its agent asks for settling stops. (spec/cluster.mu:137) */
+/** Before a stop has ended: its agent asks for settling stops. (spec/cluster.mu:148) */
 export type Settles = Rec & { readonly kind: 'Settles'; readonly job: Job }
 
 /**
  * At the start: probes for what the last daemon may have left active; with true, under other parameters than the stored CIB has.
- * (spec/cluster.mu:139)
+ * (spec/cluster.mu:150)
  */
 export type Inherited = Rec & { readonly kind: 'Inherited'; readonly probes: SortedMap<Job, boolean> }
 
 /**
  * A request, with a number above 0. It is `done` when all members have applied it, and is repeated on each new ring until it is answered
- * or withdrawn. (spec/cluster.mu:142)
+ * or withdrawn. (spec/cluster.mu:153)
  */
 export type Ask = Rec & { readonly kind: 'Ask'; readonly id: number; readonly order: Order }
 
-/** spec/cluster.mu:143 */
+/** spec/cluster.mu:154 */
 export type Answer = Rec & { readonly kind: 'Answer'; readonly id: number; readonly done: boolean }
 
-/** spec/cluster.mu:144 */
+/** spec/cluster.mu:155 */
 export type Withdraw = Rec & { readonly kind: 'Withdraw'; readonly id: number }
 
-/** Now and then: the time in seconds, so that failures expire. (spec/cluster.mu:146) */
+/** Now and then: the time in seconds, so that failures expire. (spec/cluster.mu:157) */
 export type Clock = Rec & { readonly kind: 'Clock'; readonly now: number }
 
 /**
  * This node may exit. Unless it has shut down cleanly, one of the next two comes before.
- * (spec/cluster.mu:148)
+ * (spec/cluster.mu:159)
  */
 export type Released = Rec & { readonly kind: 'Released' }
 
-/** spec/cluster.mu:149 */
+/** spec/cluster.mu:160 */
 export type ShutdownEscalated = Rec & { readonly kind: 'ShutdownEscalated' }
 
-/** spec/cluster.mu:150 */
+/** spec/cluster.mu:161 */
 export type FencedAlive = Rec & { readonly kind: 'FencedAlive' }
 
-/** After a revocation or standby: nothing in this site is active that needs the ticket. (spec/cluster.mu:152) */
+/** After a revocation or standby: nothing in this site is active that needs the ticket. (spec/cluster.mu:163) */
 export type TicketStopped = Rec & { readonly kind: 'TicketStopped'; readonly ticket: string }
 
 /**
  * With replication. `Synchronized`: all members of a new ring have this configuration. `Serving`: and the same status.
- * (spec/cluster.mu:157)
+ * (spec/cluster.mu:168)
  */
 export type FirstCib = Rec & { readonly kind: 'FirstCib'; readonly cluster: Cluster }
 
-/** spec/cluster.mu:158 */
+/** spec/cluster.mu:169 */
 export type Loaded = Rec & { readonly kind: 'Loaded'; readonly cluster: Cluster }
 
-/** spec/cluster.mu:159 */
+/** spec/cluster.mu:170 */
 export type Synchronized = Rec & {
   readonly kind: 'Synchronized'
   readonly cluster: Cluster
   readonly changed: SortedSet<string>
 }
 
-/** spec/cluster.mu:160 */
+/** spec/cluster.mu:171 */
 export type Serving = Rec & { readonly kind: 'Serving'; readonly quorate: boolean }
 
-/** spec/cluster.mu:161 */
+/** spec/cluster.mu:172 */
 export type Reconfigured = Rec & {
   readonly kind: 'Reconfigured'
   readonly cluster: Cluster
   readonly changed: SortedSet<string>
 }
 
-/** spec/cluster.mu:162 */
+/** spec/cluster.mu:173 */
 export type Obey = Rec & { readonly kind: 'Obey'; readonly order: Order; readonly from: NodeId }
 
-/** From the leases: what is granted; with true, on standby. (spec/cluster.mu:164) */
+/** From the leases: what is granted; with true, on standby. (spec/cluster.mu:175) */
 export type TicketsAre = Rec & { readonly kind: 'TicketsAre'; readonly tickets: SortedMap<string, boolean> }
 
-/** To the fence scheduler: all fencing that the transition waits for. (spec/cluster.mu:166) */
+/** To the fence scheduler: all fencing that the transition waits for. (spec/cluster.mu:177) */
 export type FencingNeeded = Rec & { readonly kind: 'FencingNeeded'; readonly requests: SortedMap<NodeId, Request> }
+
+/** spec/cluster.mu:178 */
+export type FencingOrdered = Rec & {
+  readonly kind: 'FencingOrdered'
+  readonly node: NodeId
+  readonly request: Request
+  readonly origin: NodeId
+}
+
+/**
+ * To the watchdog: this node has shut down but for its exit. `vacant`: it leaves nothing running.
+ * (spec/cluster.mu:180)
+ */
+export type Departing = Rec & { readonly kind: 'Departing'; readonly vacant: boolean }
 
 /**
  * With the executor. `host` is this node in the transition, `action` one of its actions, or -1 for an inherited probe. `cluster` is what it was computed
- * from: another configuration may follow in the same step. (spec/cluster.mu:169)
+ * from: another configuration may follow in the same step. (spec/cluster.mu:183)
  */
 export type Planned = Rec & {
   readonly kind: 'Planned'
@@ -314,16 +337,16 @@ export type Planned = Rec & {
   readonly cluster: Cluster
 }
 
-/** spec/cluster.mu:170 */
+/** spec/cluster.mu:184 */
 export type Execute = Rec & { readonly kind: 'Execute'; readonly job: Job; readonly action: number }
 
-/** spec/cluster.mu:171 */
+/** spec/cluster.mu:185 */
 export type CancelRecurring = Rec & { readonly kind: 'CancelRecurring'; readonly job: Job }
 
-/** spec/cluster.mu:172 */
+/** spec/cluster.mu:186 */
 export type Finished = Rec & { readonly kind: 'Finished'; readonly job: Job; readonly ending: Ending }
 
-/** spec/cluster.mu:173 */
+/** spec/cluster.mu:187 */
 export type Drain = Rec & { readonly kind: 'Drain' }
 
 export const PlaceShape: RecordShape = {
@@ -427,6 +450,7 @@ export const OrderShape: EnumShape = {
     },
     { name: 'CleanUp', fields: [{ name: 'resource', shape: { kind: 'text' } }] },
     { name: 'ConfirmFenced', fields: [{ name: 'node', shape: { kind: 'node' } }] },
+    { name: 'Fence', fields: [{ name: 'node', shape: { kind: 'node' } }, { name: 'action', shape: { kind: 'text' } }] },
     { name: 'Retire', fields: [] },
     { name: 'Barrier', fields: [] },
   ],
@@ -475,6 +499,25 @@ export const CibWordShape: EnumShape = {
         { name: 'place', shape: PlaceShape },
       ],
     },
+    { name: 'FencingEnded', fields: [{ name: 'event', shape: FenceEventShape }] },
+    { name: 'KnowsFencings', fields: [{ name: 'events', shape: { kind: 'set', of: FenceEventShape } }] },
+    {
+      name: 'Heartbeat',
+      fields: [
+        { name: 'ring', shape: RingShape },
+        { name: 'deadline', shape: { kind: 'option', of: { kind: 'duration' } } },
+      ],
+    },
+    { name: 'HeartbeatAck', fields: [{ name: 'ring', shape: RingShape }, { name: 'node', shape: { kind: 'node' } }] },
+    {
+      name: 'AwaitsReset',
+      fields: [
+        { name: 'ring', shape: RingShape },
+        { name: 'node', shape: { kind: 'node' } },
+        { name: 'time', shape: { kind: 'duration' } },
+      ],
+    },
+    { name: 'Waited', fields: [{ name: 'ring', shape: RingShape }, { name: 'node', shape: { kind: 'node' } }] },
     { name: 'Brings', fields: [{ name: 'ring', shape: RingShape }, { name: 'report', shape: ReportShape }] },
     { name: 'HasQuorum', fields: [{ name: 'now', shape: { kind: 'bool' } }] },
     { name: 'Ran', fields: [{ name: 'job', shape: JobShape }, { name: 'ending', shape: EndingShape }] },
@@ -634,6 +677,24 @@ export const FencingNeededShape: RecordShape = {
   fields: [{ name: 'requests', shape: { kind: 'map', key: { kind: 'node' }, of: RequestShape } }],
 }
 
+export const FencingOrderedShape: RecordShape = {
+  kind: 'record',
+  name: 'FencingOrdered',
+  tag: true,
+  fields: [
+    { name: 'node', shape: { kind: 'node' } },
+    { name: 'request', shape: RequestShape },
+    { name: 'origin', shape: { kind: 'node' } },
+  ],
+}
+
+export const DepartingShape: RecordShape = {
+  kind: 'record',
+  name: 'Departing',
+  tag: true,
+  fields: [{ name: 'vacant', shape: { kind: 'bool' } }],
+}
+
 export const PlannedShape: RecordShape = {
   kind: 'record',
   name: 'Planned',
@@ -705,11 +766,13 @@ const Serving$ = maker<Serving>('kind', 'quorate')
 const Runs$ = maker<Deed>('kind', 'host', 'job')
 const FencedAlive$ = maker<FencedAlive>('kind')
 const Fences$ = maker<Deed>('kind', 'host', 'action')
+const FencingOrdered$ = maker<FencingOrdered>('kind', 'node', 'request', 'origin')
 const RosterIs$ = maker<RosterIs>('kind', 'roster')
 const FencingNeeded$ = maker<FencingNeeded>('kind', 'requests')
 const TicketStopped$ = maker<TicketStopped>('kind', 'ticket')
 const Planned$ = maker<Planned>('kind', 'transition', 'host', 'cluster')
 const CancelRecurring$ = maker<CancelRecurring>('kind', 'job')
+const Departing$ = maker<Departing>('kind', 'vacant')
 const Barrier$ = maker<Order>('kind')
 const Ask$ = maker<Ask>('kind', 'id', 'order')
 const Request$ = maker<Request>('name', 'action', 'timeout', 'delay', 'barred', 'succeeded')
@@ -717,14 +780,14 @@ const Request$ = maker<Request>('name', 'action', 'timeout', 'delay', 'barred', 
 /** The number of the request by which a node makes sure that all know of its clean shutdown. */
 export const farewell: number = 0
 
-/** spec/cluster.mu:175 */
+/** spec/cluster.mu:189 */
 export function earlier(one: Place, other: Place): boolean {
   return one.ring.seq !== other.ring.seq
     ? one.ring.seq < other.ring.seq
     : one.ring.rep !== other.ring.rep ? one.ring.rep < other.ring.rep : one.index < other.index
 }
 
-/** spec/cluster.mu:183 */
+/** spec/cluster.mu:197 */
 export function flag(on: boolean): Value {
   return Value$({ text: on ? 'true' : 'false', truth: on, score: null, ms: null, number: null, thousandths: null })
 }
@@ -922,32 +985,32 @@ function react(name: string, phase: ControllerPhase): Reaction<ControllerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster.mu:257 */
+/** spec/cluster.mu:271 */
 function onStart(x: ControllerWork): void {
   const { config } = x
   x.emit(FirstCib$({ kind: 'FirstCib', cluster: config.initial }))
 }
 
-/** spec/cluster.mu:258 */
+/** spec/cluster.mu:272 */
 function onInherited(x: ControllerWork, { probes }: Inherited): void {
   const { state } = x
   state.inherited = x.wrote(89, probes)
 }
 
-/** spec/cluster.mu:259 */
+/** spec/cluster.mu:273 */
 function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
   const { state } = x
   state.replica = x.wrote(90, alter(state.replica, { cluster }))
 }
 
-/** What is delivered from here on may have gaps. (spec/cluster.mu:264) */
+/** What is delivered from here on may have gaps. (spec/cluster.mu:278) */
 function onTransitional(x: ControllerWork): void {
   const { state } = x
   suspend(x)
   state.members = x.wrote(91, emptySet<NodeId>())
 }
 
-/** spec/cluster.mu:268 */
+/** spec/cluster.mu:282 */
 function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   suspend(x)
@@ -955,7 +1018,7 @@ function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular
   state.members = x.wrote(93, all)
 }
 
-/** spec/cluster.mu:279 */
+/** spec/cluster.mu:293 */
 function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): void {
   const { state } = x
   configureOfController(x, cluster, changed)
@@ -977,8 +1040,8 @@ function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): 
             nodes: replaceAt(
               state.replica.cluster.cib.nodes,
               h,
-              down(itemAt(state.replica.cluster.cib.nodes, h, '286:44')),
-              '286:7',
+              down(itemAt(state.replica.cluster.cib.nodes, h, '300:44')),
+              '300:7',
             ),
           }),
         }),
@@ -989,8 +1052,8 @@ function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): 
   const cib = state.replica.cluster.cib
   const absences = mapOf<NodeId, Absence>(
     pairs(dropKeys(cluster.hosts, state.members)).filter(
-      ([n2, h2]) => itemAt(cib.nodes, h2, '293:13').peer !== null
-    ).map(([n2, h2]) => [n2, absenceOf(itemAt(cib.nodes, h2, '291:20'), get(state.asOf, n2) ?? 0)] as const),
+      ([n2, h2]) => itemAt(cib.nodes, h2, '307:13').peer !== null
+    ).map(([n2, h2]) => [n2, absenceOf(itemAt(cib.nodes, h2, '305:20'), get(state.asOf, n2) ?? 0)] as const),
   )
   const report = Report$({
     quorate: state.quorate,
@@ -1008,7 +1071,7 @@ function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): 
   x.emit(Announce$({ kind: 'Announce', word: Brings$({ kind: 'Brings', ring: state.ring, report }) }))
 }
 
-/** spec/cluster.mu:322 */
+/** spec/cluster.mu:336 */
 function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): void {
   const { self, state } = x
   if (!x.asked(100, now !== state.quorate)) return x.refuse(100) // it is as it was
@@ -1018,7 +1081,7 @@ function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): vo
   }
 }
 
-/** spec/cluster.mu:328 */
+/** spec/cluster.mu:342 */
 function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announced): void {
   const { self, state } = x
   matched: {
@@ -1040,7 +1103,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announce
       if (x.asked(107, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
           108,
-          put(state.reports, from2, alter(valueAt(state.reports, from2, '335:53'), { quorate: now })),
+          put(state.reports, from2, alter(valueAt(state.reports, from2, '349:53'), { quorate: now })),
         )
         break matched
       }
@@ -1053,8 +1116,8 @@ function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announce
           put(
             state.reports,
             from2,
-            alter(valueAt(state.reports, from2, '336:55'), {
-              own: after(x, valueAt(state.reports, from2, '336:82').own, job, ending),
+            alter(valueAt(state.reports, from2, '350:55'), {
+              own: after(x, valueAt(state.reports, from2, '350:82').own, job, ending),
             }),
           ),
         )
@@ -1069,12 +1132,12 @@ function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announce
           put(
             state.reports,
             from2,
-            alter(valueAt(state.reports, from2, '338:9'), {
+            alter(valueAt(state.reports, from2, '352:9'), {
               absences: put(
-                valueAt(state.reports, from2, '338:9').absences,
+                valueAt(state.reports, from2, '352:9').absences,
                 node,
                 Absence$({
-                  seq: get(valueAt(state.reports, from2, '338:58').seen, node) ?? 0,
+                  seq: get(valueAt(state.reports, from2, '352:58').seen, node) ?? 0,
                   clean: true,
                   active: List.of<History>(),
                 }),
@@ -1100,7 +1163,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announce
   }
 }
 
-/** spec/cluster.mu:398 */
+/** spec/cluster.mu:412 */
 function onAnnouncedInActing(x: ControllerWork, { word, from: from2 }: Announced): void {
   const { state } = x
   matched: {
@@ -1133,7 +1196,7 @@ function onAnnouncedInActing(x: ControllerWork, { word, from: from2 }: Announced
       if (x.asked(117, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
           118,
-          put(state.reports, from2, alter(valueAt(state.reports, from2, '405:9'), { quorate: now })),
+          put(state.reports, from2, alter(valueAt(state.reports, from2, '419:9'), { quorate: now })),
         )
         recount(x)
         break matched
@@ -1165,27 +1228,27 @@ function onAnnouncedInActing(x: ControllerWork, { word, from: from2 }: Announced
   go(x)
 }
 
-/** spec/cluster.mu:473 */
+/** spec/cluster.mu:487 */
 function onEnough(x: ControllerWork): void {
   const { self, state } = x
-  if (!x.asked(124, self === min(state.members, '474:18'))) return x.refuse(124) // the first member says it
+  if (!x.asked(124, self === min(state.members, '488:18'))) return x.refuse(124) // the first member says it
   x.emit(Announce$({ kind: 'Announce', word: Enough$({ kind: 'Enough' }) }))
 }
 
-/** spec/cluster.mu:479 */
+/** spec/cluster.mu:493 */
 function onClock(x: ControllerWork, { now }: Clock): void {
   const { self, state } = x
   // the first member says it
-  if (!x.asked(125, size(state.members) !== 0 && self === min(state.members, '480:36'))) return x.refuse(125)
+  if (!x.asked(125, size(state.members) !== 0 && self === min(state.members, '494:36'))) return x.refuse(125)
   x.emit(Announce$({ kind: 'Announce', word: Ticks$({ kind: 'Ticks', now }) }))
 }
 
-/** spec/cluster.mu:483 */
+/** spec/cluster.mu:497 */
 function onShareNodelist(x: ControllerWork, { snapshot }: ShareNodelist): void {
   x.emit(Announce$({ kind: 'Announce', word: Lists$({ kind: 'Lists', snapshot }) }))
 }
 
-/** spec/cluster.mu:487 */
+/** spec/cluster.mu:501 */
 function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
   const { state } = x
   matched: {
@@ -1210,6 +1273,13 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
         break matched
       }
     }
+    if (order.kind === 'Fence') {
+      const { node: node2, action } = order
+      if (x.asked(130, has(keysOf(state.replica.cluster.hosts), node2))) {
+        orderFencing(x, node2, action, from2)
+        break matched
+      }
+    }
     if (order.kind === 'SetTicket') {
       const { ticket, granted, standby } = order
       watch(x, ticket, standby || !granted)
@@ -1225,45 +1295,45 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
       break matched
     }
   }
-  if (x.asked(130, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
+  if (x.asked(131, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
     go(x)
   }
 }
 
-/** spec/cluster.mu:522 */
+/** spec/cluster.mu:547 */
 function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
   const { state } = x
-  if (x.asked(131, !same(tickets, state.replica.cluster.cib.tickets))) {
-    state.stale = x.wrote(132, true)
+  if (x.asked(132, !same(tickets, state.replica.cluster.cib.tickets))) {
+    state.stale = x.wrote(133, true)
   }
   state.replica = x.wrote(
-    133,
+    134,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { tickets }) }),
     }),
   )
-  if (x.asked(134, state.phase === 'Acting')) {
+  if (x.asked(135, state.phase === 'Acting')) {
     go(x)
   }
 }
 
-/** spec/cluster.mu:528 */
+/** spec/cluster.mu:553 */
 function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): void {
   const { state } = x
   configureOfController(x, cluster, changed)
-  if (!x.asked(135, state.phase === 'Acting')) return x.refuse(135) // only a ring that serves changes it
+  if (!x.asked(136, state.phase === 'Acting')) return x.refuse(136) // only a ring that serves changes it
   for (const [n, h] of pairs(keepKeys(cluster.hosts, keysOf(state.reports)))) {
     for (const job of only(
-      valueAt(state.reports, n, '533:31').unprobed,
+      valueAt(state.reports, n, '558:31').unprobed,
       j => has(changed, j.name) || !isConfigured(j, cluster.cib),
     ).items) {
       state.reports = x.wrote(
-        136,
+        137,
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, '534:9'), {
-            unprobed: without(valueAt(state.reports, n, '534:32').unprobed, setOf<Job>([job])),
+          alter(valueAt(state.reports, n, '559:9'), {
+            unprobed: without(valueAt(state.reports, n, '559:32').unprobed, setOf<Job>([job])),
           }),
         ),
       )
@@ -1274,17 +1344,17 @@ function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): 
   go(x)
 }
 
-/** spec/cluster.mu:571 */
+/** spec/cluster.mu:596 */
 function onAsk(x: ControllerWork, { order }: Ask): void {
   const { config, state } = x
-  if (!x.asked(137, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(137) // it is for replication
-  x.arm(escalation, delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), '573:5'))
+  if (!x.asked(138, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(138) // it is for replication
+  x.arm(escalation, delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), '598:5'))
 }
 
-/** Only a shutdown that is blocked is given up. Actions have their own timeouts. (spec/cluster.mu:590) */
+/** Only a shutdown that is blocked is given up. Actions have their own timeouts. (spec/cluster.mu:615) */
 function onEscalation(x: ControllerWork): void {
   const { config, state } = x
-  if (x.asked(138, state.phase === 'Acting' && underWay(x))) {
+  if (x.asked(139, state.phase === 'Acting' && underWay(x))) {
     x.arm(escalation, config.parting)
   } else {
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
@@ -1292,31 +1362,31 @@ function onEscalation(x: ControllerWork): void {
   }
 }
 
-/** spec/cluster.mu:599 */
+/** spec/cluster.mu:624 */
 function onAnswer(x: ControllerWork, { id }: Answer): void {
-  if (!x.asked(139, id === farewell)) return x.refuse(139) // it is for the host
+  if (!x.asked(140, id === farewell)) return x.refuse(140) // it is for the host
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
 }
 
-/** spec/cluster.mu:716 */
+/** spec/cluster.mu:742 */
 function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
   // a recurring operation finds what it did before
-  if (!x.asked(140, job.interval === 0 || isNews(state.own, job, ending))) return x.refuse(140)
-  state.own = x.wrote(141, after(x, state.own, job, ending))
+  if (!x.asked(141, job.interval === 0 || isNews(state.own, job, ending))) return x.refuse(141)
+  state.own = x.wrote(142, after(x, state.own, job, ending))
   x.emit(Announce$({ kind: 'Announce', word: Ran$({ kind: 'Ran', job, ending }) }))
 }
 
-/** To fence a member ends the ring, so the announcement may come too late for it. (spec/cluster.mu:723) */
+/** To fence a member ends the ring, so the announcement may come too late for it. (spec/cluster.mu:749) */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
-  if (x.asked(142, done2 && action !== 'on')) {
-    state.fenced = x.wrote(143, union(state.fenced, setOf<NodeId>([node])))
+  if (x.asked(143, done2 && action !== 'on')) {
+    state.fenced = x.wrote(144, union(state.fenced, setOf<NodeId>([node])))
   }
 }
 
-/** spec/cluster.mu:273 */
+/** spec/cluster.mu:287 */
 function suspend(x: ControllerWork): void {
   const { state } = x
   x.become(0, 'Waiting')
@@ -1326,7 +1396,7 @@ function suspend(x: ControllerWork): void {
 
 /**
  * The scheduler probes what is configured, as it is configured now. It would miss what was removed or changed while no daemon ran.
- * (spec/cluster.mu:312)
+ * (spec/cluster.mu:326)
  */
 function probeInherited(x: ControllerWork): void {
   const { state } = x
@@ -1339,36 +1409,36 @@ function probeInherited(x: ControllerWork): void {
   }
 }
 
-/** spec/cluster.mu:346 */
+/** spec/cluster.mu:360 */
 function begin(x: ControllerWork): void {
   const { config, state } = x
   x.become(5, 'Acting')
   let cib: Cib = state.replica.cluster.cib
   for (const [n, h] of pairs(state.replica.cluster.hosts)) {
     if (x.asked(6, has(state.members, n))) {
-      const node = present(itemAt(cib.nodes, h, '351:28'), valueAt(state.reports, n, '351:42').own)
+      const node = present(itemAt(cib.nodes, h, '365:28'), valueAt(state.reports, n, '365:42').own)
       cib = alter(cib, {
-        nodes: replaceAt(cib.nodes, h, valueAt(state.reports, n, '352:28').departed ? departed(node) : node, '352:9'),
+        nodes: replaceAt(cib.nodes, h, valueAt(state.reports, n, '366:28').departed ? departed(node) : node, '366:9'),
       })
     } else {
       state.seen = x.wrote(
         7,
-        put(state.seen, n, max(new List<number>(state.reports.values.map(r => get(r.seen, n) ?? 0)), '354:20')),
+        put(state.seen, n, max(new List<number>(state.reports.values.map(r => get(r.seen, n) ?? 0)), '368:20')),
       )
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
           accounted(
-            itemAt(cib.nodes, h, '356:11'),
+            itemAt(cib.nodes, h, '370:11'),
             new List<Absence>(
               state.reports.values.filter(r2 => has(keysOf(r2.absences), n)).map(
-                r2 => valueAt(r2.absences, n, '357:12')
+                r2 => valueAt(r2.absences, n, '371:12')
               ),
             ),
-            valueAt(state.seen, n, '358:11'),
+            valueAt(state.seen, n, '372:11'),
           ),
-          '355:9',
+          '369:9',
         ),
       })
     }
@@ -1377,9 +1447,9 @@ function begin(x: ControllerWork): void {
   for (const r3 of state.reports.values) {
     state.cleanups = x.wrote(9, union(state.cleanups, r3.cleanups))
   }
-  cib = alter(cib, { now: maxOf(state.reports.values, r4 => r4.now, [], '364:16') })
+  cib = alter(cib, { now: maxOf(state.reports.values, r4 => r4.now, [], '378:16') })
   cib = alter(cib, { panics: state.reports.values.some(r5 => r5.panics) })
-  cib = alter(cib, { coordinator: get(state.replica.cluster.hosts, min(state.members, '366:51')) })
+  cib = alter(cib, { coordinator: get(state.replica.cluster.hosts, min(state.members, '380:51')) })
   state.replica = x.wrote(
     10,
     Replica$({ place: Place$({ ring: state.ring, index: 0 }), cluster: alter(state.replica.cluster, { cib }) }),
@@ -1401,7 +1471,7 @@ function begin(x: ControllerWork): void {
   go(x)
 }
 
-/** spec/cluster.mu:389 */
+/** spec/cluster.mu:403 */
 function recount(x: ControllerWork): void {
   const { state } = x
   state.replica = x.wrote(
@@ -1422,7 +1492,7 @@ function recount(x: ControllerWork): void {
   x.emit(Serving$({ kind: 'Serving', quorate: quorum(x) }))
 }
 
-/** spec/cluster.mu:422 */
+/** spec/cluster.mu:436 */
 function learn(x: ControllerWork, host: number, now: Own): void {
   const { state } = x
   state.replica = x.wrote(
@@ -1433,8 +1503,8 @@ function learn(x: ControllerWork, host: number, now: Own): void {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             host,
-            updated(itemAt(state.replica.cluster.cib.nodes, host, '425:50'), now),
-            '425:7',
+            updated(itemAt(state.replica.cluster.cib.nodes, host, '439:50'), now),
+            '439:7',
           ),
         }),
       }),
@@ -1442,7 +1512,7 @@ function learn(x: ControllerWork, host: number, now: Own): void {
   )
 }
 
-/** spec/cluster.mu:427 */
+/** spec/cluster.mu:441 */
 function ranAt(x: ControllerWork, from2: NodeId, job: Job, ending: Ending): void {
   const { state } = x
   const h = get(state.replica.cluster.hosts, from2)
@@ -1453,8 +1523,8 @@ function ranAt(x: ControllerWork, from2: NodeId, job: Job, ending: Ending): void
         put(
           state.reports,
           from2,
-          alter(valueAt(state.reports, from2, '430:9'), {
-            own: after(x, valueAt(state.reports, from2, '430:36').own, job, ending),
+          alter(valueAt(state.reports, from2, '444:9'), {
+            own: after(x, valueAt(state.reports, from2, '444:36').own, job, ending),
           }),
         ),
       )
@@ -1483,12 +1553,12 @@ function ranAt(x: ControllerWork, from2: NodeId, job: Job, ending: Ending): void
   }
 }
 
-/** spec/cluster.mu:446 */
+/** spec/cluster.mu:460 */
 function fencedAt(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   state.fenced = x.wrote(27, without(state.fenced, setOf<NodeId>([node])))
   if (!x.asked(28, has(keysOf(state.replica.cluster.hosts), node))) return // it has no part in this
-  const h = valueAt(state.replica.cluster.hosts, node, '449:13')
+  const h = valueAt(state.replica.cluster.hosts, node, '463:13')
   state.replica = x.wrote(
     29,
     alter(state.replica, {
@@ -1497,8 +1567,8 @@ function fencedAt(x: ControllerWork, node: NodeId): void {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             h,
-            down(itemAt(state.replica.cluster.cib.nodes, h, '450:42')),
-            '450:5',
+            down(itemAt(state.replica.cluster.cib.nodes, h, '464:42')),
+            '464:5',
           ),
         }),
       }),
@@ -1516,17 +1586,17 @@ function fencedAt(x: ControllerWork, node: NodeId): void {
   }
 }
 
-/** spec/cluster.mu:463 */
+/** spec/cluster.mu:477 */
 function unfencedAt(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   // nobody waits for it
   if (!x.asked(
     34,
     has(keysOf(state.fencing), node) &&
-      valueAt(state.fencing, node, '464:36').action === 'on' &&
+      valueAt(state.fencing, node, '478:36').action === 'on' &&
       has(keysOf(state.replica.cluster.hosts), node),
   )) return
-  const h = valueAt(state.replica.cluster.hosts, node, '466:13')
+  const h = valueAt(state.replica.cluster.hosts, node, '480:13')
   state.steps = x.wrote(
     35,
     keepPairs(state.steps, (id, s) => !s.begun || !same(s.deed, Fences$({ kind: 'Fences', host: h, action: 'on' }))),
@@ -1538,9 +1608,26 @@ function unfencedAt(x: ControllerWork, node: NodeId): void {
   }
 }
 
+/** There may be no transition yet, or a stale one, to say which devices are barred. (spec/cluster.mu:522) */
+function orderFencing(x: ControllerWork, node: NodeId, action: string, origin: NodeId): void {
+  const { state } = x
+  const unusable = given(
+    place(x),
+    it =>
+      it !== null
+        ? barredOn(decided(state.replica.cluster.cib).work, it)
+        : setOf<string>(state.replica.cluster.cib.resources.items.map(r => r.name)),
+  )
+  const request = alter(requestFor(x, valueAt(state.replica.cluster.hosts, node, '527:30'), action), {
+    delay: 0,
+    barred: unusable,
+  })
+  x.emit(FencingOrdered$({ kind: 'FencingOrdered', node, request, origin }))
+}
+
 /**
  * History is erased only when the probes can follow at once. Meanwhile a resource could be removed or changed, and never be found.
- * (spec/cluster.mu:507)
+ * (spec/cluster.mu:532)
  */
 function eraseHistories(x: ControllerWork): void {
   const { state } = x
@@ -1552,7 +1639,7 @@ function eraseHistories(x: ControllerWork): void {
   state.cleanups = x.wrote(39, emptySet<string>())
 }
 
-/** spec/cluster.mu:516 */
+/** spec/cluster.mu:541 */
 function watch(x: ControllerWork, ticket: string, leaving: boolean): void {
   const { state } = x
   if (!x.asked(40, leaving !== has(keysOf(state.vacant), ticket))) return // it is as it was
@@ -1567,7 +1654,7 @@ function watch(x: ControllerWork, ticket: string, leaving: boolean): void {
 
 /**
  * Another configuration under the present status. It may have other nodes, or have them in other places.
- * (spec/cluster.mu:543)
+ * (spec/cluster.mu:568)
  */
 function configureOfController(x: ControllerWork, given2: Cluster, changed: SortedSet<string>): void {
   const { self, state } = x
@@ -1582,13 +1669,13 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
   })
   for (const [n, h] of pairs(given2.hosts)) {
     if (x.asked(45, has(keysOf(before2.hosts), n))) {
-      const old = itemAt(before2.cib.nodes, valueAt(before2.hosts, n, '555:36'), '555:19')
+      const old = itemAt(before2.cib.nodes, valueAt(before2.hosts, n, '580:36'), '580:19')
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
-          updated(alter(itemAt(cib.nodes, h, '556:33'), { peer: old.peer }), outdated(ownOf(old), changed)),
-          '556:9',
+          updated(alter(itemAt(cib.nodes, h, '581:33'), { peer: old.peer }), outdated(ownOf(old), changed)),
+          '581:9',
         ),
       })
     } else if (x.asked(46, has(keysOf(state.reports), n))) {
@@ -1596,8 +1683,8 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
         nodes: replaceAt(
           cib.nodes,
           h,
-          present(itemAt(cib.nodes, h, '558:33'), valueAt(state.reports, n, '558:47').own),
-          '558:9',
+          present(itemAt(cib.nodes, h, '583:33'), valueAt(state.reports, n, '583:47').own),
+          '583:9',
         ),
       })
     }
@@ -1609,7 +1696,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
       state.steps,
       mapOf<number, number>(
         pairs(keepKeys(before2.hosts, keysOf(given2.hosts))).map(
-          ([n2, h2]) => [h2, valueAt(given2.hosts, n2, '562:38')] as const
+          ([n2, h2]) => [h2, valueAt(given2.hosts, n2, '587:38')] as const
         ),
       ),
     ),
@@ -1618,7 +1705,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
   state.replica = x.wrote(49, alter(state.replica, { cluster: alter(given2, { cib }) }))
 }
 
-/** spec/cluster.mu:576 */
+/** spec/cluster.mu:601 */
 function retire(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   const h = get(state.replica.cluster.hosts, node)
@@ -1631,17 +1718,17 @@ function retire(x: ControllerWork, node: NodeId): void {
     state.stale = x.wrote(51, true)
     if (!x.asked(52, node === self)) return // another node shuts down
     state.own = x.wrote(53, marked(state.own, 'shutdown', flag(true)))
-    x.arm(escalation, delay(patience(x), '584:9'))
+    x.arm(escalation, delay(patience(x), '609:9'))
   }
 }
 
-/** spec/cluster.mu:607 */
+/** spec/cluster.mu:632 */
 function go(x: ControllerWork): void {
   const { state } = x
   state.replica = x.wrote(
     54,
     alter(state.replica, {
-      place: alter(state.replica.place, { index: int(state.replica.place.index + 1, '608:28') }),
+      place: alter(state.replica.place, { index: int(state.replica.place.index + 1, '633:28') }),
     }),
   )
   advance(x)
@@ -1657,7 +1744,7 @@ function go(x: ControllerWork): void {
 
 /**
  * An aborted transition is followed by another when its actions have ended. Fencing goes on across transitions.
- * (spec/cluster.mu:621)
+ * (spec/cluster.mu:646)
  */
 function advance(x: ControllerWork): void {
   const { state } = x
@@ -1668,7 +1755,7 @@ function advance(x: ControllerWork): void {
   if (!x.asked(59, !state.stale)) return // actions are in flight
   let next: List<number> = ready(state.steps)
   for (let turn = 0; x.asked(60, size(next) !== 0); turn++) {
-    round(turn, 10000, '626:5')
+    round(turn, 10000, '651:5')
     for (const id of next.items) {
       fire(x, id)
     }
@@ -1679,13 +1766,13 @@ function advance(x: ControllerWork): void {
     x,
     mapOf<NodeId, Request>(
       pairs(state.replica.cluster.hosts).filter(([n, h]) => has(keysOf(actions), h)).map(
-        ([n, h]) => [n, requestFor(x, h, valueAt(actions, h, '631:30'))] as const
+        ([n, h]) => [n, requestFor(x, h, valueAt(actions, h, '656:30'))] as const
       ),
     ),
   )
 }
 
-/** spec/cluster.mu:634 */
+/** spec/cluster.mu:659 */
 function fence(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
   const { state } = x
   if (!x.asked(61, !same(requests, state.fencing))) return // it goes on
@@ -1693,7 +1780,7 @@ function fence(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
   x.emit(FencingNeeded$({ kind: 'FencingNeeded', requests }))
 }
 
-/** spec/cluster.mu:640 */
+/** spec/cluster.mu:665 */
 function plan(x: ControllerWork): void {
   const { state } = x
   state.partial = x.wrote(63, underWay(x))
@@ -1716,7 +1803,7 @@ function plan(x: ControllerWork): void {
   )
   for (const [ticket, done2] of pairs(state.vacant)) {
     state.vacant = x.wrote(68, put(state.vacant, ticket, !state.partial && vacated(transition.work, all, ticket)))
-    if (x.asked(69, valueAt(state.vacant, ticket, '651:10') && !done2)) {
+    if (x.asked(69, valueAt(state.vacant, ticket, '676:10') && !done2)) {
       x.emit(TicketStopped$({ kind: 'TicketStopped', ticket }))
     }
   }
@@ -1729,14 +1816,14 @@ function plan(x: ControllerWork): void {
   }
 }
 
-/** spec/cluster.mu:674 */
+/** spec/cluster.mu:699 */
 function fire(x: ControllerWork, id: number): void {
   const { state } = x
-  const step = valueAt(state.steps, id, '675:16')
+  const step = valueAt(state.steps, id, '700:16')
   if (x.asked(72, hostOf(step) === null)) {
     state.steps = x.wrote(73, dropKeys(state.steps, setOf<number>([id])))
   } else {
-    state.steps = x.wrote(74, put(state.steps, id, alter(valueAt(state.steps, id, '676:64'), { begun: true })))
+    state.steps = x.wrote(74, put(state.steps, id, alter(valueAt(state.steps, id, '701:64'), { begun: true })))
   }
   const it = step.deed
   if (it.kind === 'Runs') {
@@ -1749,7 +1836,7 @@ function fire(x: ControllerWork, id: number): void {
           put(
             state.reports,
             n,
-            alter(valueAt(state.reports, n, '682:13'), { unprobed: only(report.unprobed, j => !sameResource(j, job)) }),
+            alter(valueAt(state.reports, n, '707:13'), { unprobed: only(report.unprobed, j => !sameResource(j, job)) }),
           ),
         )
       }
@@ -1786,8 +1873,8 @@ function fire(x: ControllerWork, id: number): void {
             nodes: replaceAt(
               state.replica.cluster.cib.nodes,
               h5,
-              departed(itemAt(state.replica.cluster.cib.nodes, h5, '705:50')),
-              '705:9',
+              departed(itemAt(state.replica.cluster.cib.nodes, h5, '730:50')),
+              '730:9',
             ),
           }),
         }),
@@ -1795,38 +1882,39 @@ function fire(x: ControllerWork, id: number): void {
     )
     if (!x.asked(87, h5 === place(x))) return // another node leaves
     state.released = x.wrote(88, true)
+    x.emit(Departing$({ kind: 'Departing', vacant: size(activeIn(state.own)) === 0 && size(state.inherited) === 0 }))
     x.emit(Ask$({ kind: 'Ask', id: farewell, order: Barrier$({ kind: 'Barrier' }) }))
   } else {
     // an event, or fencing
   }
 }
 
-/** spec/cluster.mu:247 */
+/** spec/cluster.mu:261 */
 function place({ self, state }: ControllerReading): number | null {
   return get(state.replica.cluster.hosts, self)
 }
 
-/** spec/cluster.mu:248 */
+/** spec/cluster.mu:262 */
 function quorum({ state }: ControllerReading): boolean {
   return subset(state.members, keysOf(state.reports)) && state.reports.values.every(report => report.quorate)
 }
 
-/** spec/cluster.mu:249 */
+/** spec/cluster.mu:263 */
 function idle({ state }: ControllerReading): boolean {
   return state.phase === 'Acting' && !state.stale && !state.partial && !state.waits && size(state.steps) === 0
 }
 
-/** spec/cluster.mu:250 */
+/** spec/cluster.mu:264 */
 function settings({ state }: ControllerReading): SortedMap<string, Value> {
   return merged(state.replica.cluster.cib.settings, nobody)
 }
 
-/** spec/cluster.mu:251 */
+/** spec/cluster.mu:265 */
 function after(x: ControllerReading, before2: Own, job: Job, ending: Ending): Own {
   return ended(before2, job, ending, truth(settings(x), 'start-failure-is-fatal', true))
 }
 
-/** A member that the CIB lacks may be added later, and then its own state is needed. (spec/cluster.mu:377) */
+/** A member that the CIB lacks may be added later, and then its own state is needed. (spec/cluster.mu:391) */
 function spent(report: Report, listed: boolean): Report {
   return alter(report, {
     fresh: false,
@@ -1838,29 +1926,29 @@ function spent(report: Report, listed: boolean): Report {
   })
 }
 
-/** spec/cluster.mu:421 */
+/** spec/cluster.mu:435 */
 function known({ state }: ControllerReading, host: number): Own {
-  return ownOf(itemAt(state.replica.cluster.cib.nodes, host, '421:36'))
+  return ownOf(itemAt(state.replica.cluster.cib.nodes, host, '435:36'))
 }
 
-/** spec/cluster.mu:569 */
+/** spec/cluster.mu:594 */
 function patience(x: ControllerReading): number {
-  return int(time(settings(x), 'shutdown-escalation', 1200000) * 1, '569:29')
+  return int(time(settings(x), 'shutdown-escalation', 1200000) * 1, '594:29')
 }
 
-/** spec/cluster.mu:618 */
+/** spec/cluster.mu:643 */
 function underWay({ state }: ControllerReading): boolean {
   return size(inFlight(state.steps)) !== 0 || state.replica.cluster.cib.nodes.items.some(node => busy(node))
 }
 
-/** spec/cluster.mu:662 */
+/** spec/cluster.mu:687 */
 function requestFor(x: ControllerReading, host: number, action: string): Request {
   const { state } = x
   return Request$({
-    name: itemAt(state.replica.cluster.cib.nodes, host, '666:11').name,
+    name: itemAt(state.replica.cluster.cib.nodes, host, '691:11').name,
     action,
     timeout: time(settings(x), 'fencing-timeout', time(settings(x), 'stonith-timeout', 60000)),
-    delay: action === 'on' ? 0 : int(1000 * (get(state.delays, host) ?? 0), '669:42'),
+    delay: action === 'on' ? 0 : int(1000 * (get(state.delays, host) ?? 0), '694:42'),
     barred: state.barred,
     succeeded: emptySet<Call>(),
   })
@@ -1880,150 +1968,151 @@ const settingsOfController: Settings<ControllerConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 274, column: 5, text: 'become Waiting', field: 'phase' },
-  /* 1 */ { kind: 'assign', file, line: 275, column: 5, text: 'reports := {}', field: 'reports' },
-  /* 2 */ { kind: 'if', file, line: 314, column: 10, text: 'changed or not isConfigured(job, replica.cluster.cib)' },
-  /* 3 */ { kind: 'assign', file, line: 315, column: 9, text: 'inherited := inherited - { job }', field: 'inherited' },
-  /* 4 */ { kind: 'assign', file, line: 316, column: 9, text: 'own := outdated(begun(own, job), { job.name })', field: 'own' },
-  /* 5 */ { kind: 'assign', file, line: 347, column: 5, text: 'become Acting', field: 'phase' },
-  /* 6 */ { kind: 'if', file, line: 350, column: 10, text: 'n in members' },
-  /* 7 */ { kind: 'assign', file, line: 354, column: 9, text: 'seen[n] := max([get(r.seen, n) ?? 0 for _, r in reports])', field: 'seen' },
-  /* 8 */ { kind: 'assign', file, line: 362, column: 5, text: 'asOf := seen', field: 'asOf' },
-  /* 9 */ { kind: 'assign', file, line: 363, column: 27, text: 'cleanups := cleanups + r.cleanups', field: 'cleanups' },
-  /* 10 */ { kind: 'assign', file, line: 367, column: 5, text: 'replica := Replica(place: Place(ring: ring, index: 0), cluster: replica.cluster with { cib: cib })', field: 'replica' },
-  /* 11 */ { kind: 'assign', file, line: 369, column: 5, text: 'waits := (forall _, r in reports: r.fresh) and not keys(replica.cluster.hosts) subset members', field: 'waits' },
-  /* 12 */ { kind: 'if', file, line: 370, column: 8, text: 'waits' },
-  /* 13 */ { kind: 'assign', file, line: 370, column: 36, text: 'fresh := false', field: 'fresh' },
-  /* 14 */ { kind: 'assign', file, line: 371, column: 5, text: 'reports := { n: spent(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
-  /* 15 */ { kind: 'assign', file, line: 390, column: 5, text: 'replica.cluster.cib.quorate := quorum()', field: 'replica' },
-  /* 16 */ { kind: 'if', file, line: 391, column: 8, text: 'quorum()' },
-  /* 17 */ { kind: 'assign', file, line: 391, column: 19, text: 'replica.cluster.cib.panics := true', field: 'replica' },
-  /* 18 */ { kind: 'assign', file, line: 392, column: 5, text: 'stale := true', field: 'stale' },
-  /* 19 */ { kind: 'assign', file, line: 425, column: 7, text: 'replica.cluster.cib.nodes[host] := updated(replica.cluster.cib.nodes[host], now)', field: 'replica' },
-  /* 20 */ { kind: 'if', file, line: 429, column: 18, text: 'from in keys(reports)' },
-  /* 21 */ { kind: 'assign', file, line: 430, column: 9, text: 'reports[from].own := after(reports[from].own, job, ending)', field: 'reports' },
-  /* 22 */ { kind: 'assign', file, line: 434, column: 9, text: 'replica.cluster.cib.now := max(replica.cluster.cib.now, ending.at)', field: 'replica' },
-  /* 23 */ { kind: 'assign', file, line: 436, column: 9, text: 'steps := steps - mine', field: 'steps' },
-  /* 24 */ { kind: 'when', file, line: 437, column: 14, text: 'job.task != "notify"', reason: 'its result is not recorded, so another transition would only repeat it' },
-  /* 25 */ { kind: 'if', file, line: 439, column: 12, text: 'mine == {} or failed(job, ending) or isProbe(job) and ending.code != job.expected' },
-  /* 26 */ { kind: 'assign', file, line: 440, column: 11, text: 'stale := true', field: 'stale' },
-  /* 27 */ { kind: 'assign', file, line: 447, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 28 */ { kind: 'when', file, line: 448, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'it has no part in this' },
-  /* 29 */ { kind: 'assign', file, line: 450, column: 5, text: 'replica.cluster.cib.nodes[h] := down(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 30 */ { kind: 'if', file, line: 453, column: 8, text: 'node in members or over == {}' },
-  /* 31 */ { kind: 'assign', file, line: 453, column: 40, text: 'stale := true', field: 'stale' },
-  /* 32 */ { kind: 'assign', file, line: 454, column: 5, text: 'steps := steps - over', field: 'steps' },
-  /* 33 */ { kind: 'if', file, line: 457, column: 8, text: 'node == self' },
-  /* 34 */ { kind: 'when', file, line: 464, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'nobody waits for it' },
-  /* 35 */ { kind: 'assign', file, line: 467, column: 5, text: 'steps := { id: s for id, s in steps where not s.begun or s.deed != Fences(host: h, action: "on") }', field: 'steps' },
-  /* 36 */ { kind: 'if', file, line: 470, column: 8, text: 'node == self' },
-  /* 37 */ { kind: 'assign', file, line: 470, column: 23, text: 'own := unfenced(own)', field: 'own' },
-  /* 38 */ { kind: 'assign', file, line: 509, column: 5, text: 'own := cleaned(own, cleanups, underDeadman(cib), cib)', field: 'own' },
-  /* 39 */ { kind: 'assign', file, line: 513, column: 5, text: 'cleanups := {}', field: 'cleanups' },
-  /* 40 */ { kind: 'when', file, line: 517, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'it is as it was' },
-  /* 41 */ { kind: 'assign', file, line: 518, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
-  /* 42 */ { kind: 'assign', file, line: 519, column: 5, text: 'stale := true', field: 'stale' },
-  /* 43 */ { kind: 'assign', file, line: 544, column: 5, text: 'own := outdated(own, changed)', field: 'own' },
-  /* 44 */ { kind: 'assign', file, line: 545, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
-  /* 45 */ { kind: 'if', file, line: 554, column: 10, text: 'n in keys(before.hosts)' },
-  /* 46 */ { kind: 'if', file, line: 557, column: 17, text: 'n in keys(reports)' },
-  /* 47 */ { kind: 'assign', file, line: 562, column: 5, text: 'steps := carriedOver(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
-  /* 48 */ { kind: 'assign', file, line: 563, column: 5, text: 'stale := true', field: 'stale' },
-  /* 49 */ { kind: 'assign', file, line: 564, column: 5, text: 'replica.cluster := given with { cib: cib }', field: 'replica' },
-  /* 50 */ { kind: 'if', file, line: 578, column: 18, text: 'node == self' },
-  /* 51 */ { kind: 'assign', file, line: 581, column: 9, text: 'stale := true', field: 'stale' },
-  /* 52 */ { kind: 'when', file, line: 582, column: 14, text: 'node == self', reason: 'another node shuts down' },
-  /* 53 */ { kind: 'assign', file, line: 583, column: 9, text: 'own := marked(own, "shutdown", Some(flag(true)))', field: 'own' },
-  /* 54 */ { kind: 'assign', file, line: 608, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
-  /* 55 */ { kind: 'if', file, line: 611, column: 8, text: 'not underWay() and (partial or idle() and exists _, done in vacant: not done)' },
-  /* 56 */ { kind: 'assign', file, line: 612, column: 7, text: 'stale := true', field: 'stale' },
-  /* 57 */ { kind: 'when', file, line: 622, column: 10, text: 'not waits', reason: 'nodes may still come' },
-  /* 58 */ { kind: 'if', file, line: 623, column: 8, text: 'stale and (not underWay() or overdue(replica.cluster.cib))' },
-  /* 59 */ { kind: 'when', file, line: 624, column: 10, text: 'not stale', reason: 'actions are in flight' },
-  /* 60 */ { kind: 'while', file, line: 626, column: 11, text: 'next != []' },
-  /* 61 */ { kind: 'when', file, line: 635, column: 10, text: 'requests != fencing', reason: 'it goes on' },
-  /* 62 */ { kind: 'assign', file, line: 636, column: 5, text: 'fencing := requests', field: 'fencing' },
-  /* 63 */ { kind: 'assign', file, line: 641, column: 5, text: 'partial := underWay()', field: 'partial' },
-  /* 64 */ { kind: 'if', file, line: 642, column: 8, text: 'cleanups != {} and not partial' },
-  /* 65 */ { kind: 'assign', file, line: 644, column: 5, text: 'stale := false', field: 'stale' },
-  /* 66 */ { kind: 'assign', file, line: 647, column: 5, text: 'steps := if partial then urgentSteps(all, steps, cib) else withoutDoubtfulStarts(all, transition.work)', field: 'steps' },
-  /* 67 */ { kind: 'assign', file, line: 648, column: 5, text: 'delays := { a.host ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
-  /* 68 */ { kind: 'assign', file, line: 650, column: 7, text: 'vacant[ticket] := not partial and vacated(transition.work, all, ticket)', field: 'vacant' },
-  /* 69 */ { kind: 'if', file, line: 651, column: 10, text: 'vacant[ticket] and not done' },
-  /* 70 */ { kind: 'assign', file, line: 654, column: 15, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
-  /* 71 */ { kind: 'assign', file, line: 656, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
-  /* 72 */ { kind: 'if', file, line: 676, column: 8, text: 'hostOf(step) == None' },
-  /* 73 */ { kind: 'assign', file, line: 676, column: 31, text: 'steps := steps - { id }', field: 'steps' },
-  /* 74 */ { kind: 'assign', file, line: 676, column: 64, text: 'steps[id].begun := true', field: 'steps' },
-  /* 75 */ { kind: 'if', file, line: 681, column: 14, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
-  /* 76 */ { kind: 'assign', file, line: 682, column: 13, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
-  /* 77 */ { kind: 'when', file, line: 685, column: 14, text: 'Some(h) == place()', reason: 'another node runs it' },
-  /* 78 */ { kind: 'assign', file, line: 686, column: 9, text: 'own := begun(own, job)', field: 'own' },
-  /* 79 */ { kind: 'assign', file, line: 687, column: 9, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
-  /* 80 */ { kind: 'when', file, line: 692, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
-  /* 81 */ { kind: 'assign', file, line: 693, column: 9, text: 'own := unwatched(own, job)', field: 'own' },
-  /* 82 */ { kind: 'if', file, line: 698, column: 12, text: 'Some(h) == place()' },
-  /* 83 */ { kind: 'assign', file, line: 698, column: 33, text: 'own := forgiven(own, name)', field: 'own' },
-  /* 84 */ { kind: 'if', file, line: 702, column: 12, text: 'Some(h) == place()' },
-  /* 85 */ { kind: 'assign', file, line: 702, column: 33, text: 'own := forgotten(own, name)', field: 'own' },
-  /* 86 */ { kind: 'assign', file, line: 705, column: 9, text: 'replica.cluster.cib.nodes[h] := departed(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 87 */ { kind: 'when', file, line: 706, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 88 */ { kind: 'assign', file, line: 707, column: 9, text: 'released := true', field: 'released' },
-  /* 89 */ { kind: 'assign', file, line: 258, column: 26, text: 'inherited := probes', field: 'inherited' },
-  /* 90 */ { kind: 'assign', file, line: 259, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
-  /* 91 */ { kind: 'assign', file, line: 266, column: 5, text: 'members := {}', field: 'members' },
-  /* 92 */ { kind: 'assign', file, line: 270, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 93 */ { kind: 'assign', file, line: 271, column: 5, text: 'members := all', field: 'members' },
-  /* 94 */ { kind: 'when', file, line: 281, column: 10, text: 'members != {}', reason: 'the ring has ended' },
-  /* 95 */ { kind: 'if', file, line: 283, column: 8, text: 'since == 0 and size(members) > 1' },
-  /* 96 */ { kind: 'assign', file, line: 283, column: 43, text: 'since := ring.seq', field: 'since' },
-  /* 97 */ { kind: 'assign', file, line: 284, column: 5, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
-  /* 98 */ { kind: 'assign', file, line: 286, column: 7, text: 'replica.cluster.cib.nodes[h] := down(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 99 */ { kind: 'assign', file, line: 288, column: 5, text: 'fenced := {}', field: 'fenced' },
-  /* 100 */ { kind: 'when', file, line: 323, column: 10, text: 'now != quorate', reason: 'it is as it was' },
-  /* 101 */ { kind: 'assign', file, line: 324, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 102 */ { kind: 'if', file, line: 325, column: 8, text: 'self in keys(reports)' },
-  /* 103 */ { kind: 'where', file, line: 330, column: 36, text: 'theirs == ring and from in members' },
-  /* 104 */ { kind: 'assign', file, line: 331, column: 9, text: 'reports[from] := report', field: 'reports' },
-  /* 105 */ { kind: 'if', file, line: 332, column: 12, text: 'from == self and report.quorate != quorate' },
-  /* 106 */ { kind: 'if', file, line: 333, column: 12, text: 'members subset keys(reports)' },
-  /* 107 */ { kind: 'where', file, line: 335, column: 28, text: 'from in keys(reports)' },
-  /* 108 */ { kind: 'assign', file, line: 335, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 109 */ { kind: 'where', file, line: 336, column: 30, text: 'from in keys(reports)' },
-  /* 110 */ { kind: 'assign', file, line: 336, column: 55, text: 'reports[from].own := after(reports[from].own, job, ending)', field: 'reports' },
-  /* 111 */ { kind: 'where', file, line: 337, column: 35, text: 'done and from in keys(reports)' },
-  /* 112 */ { kind: 'assign', file, line: 338, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
-  /* 113 */ { kind: 'if', file, line: 339, column: 12, text: 'from == self' },
-  /* 114 */ { kind: 'assign', file, line: 339, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 115 */ { kind: 'where', file, line: 401, column: 35, text: 'done' },
-  /* 116 */ { kind: 'where', file, line: 402, column: 34, text: 'done' },
-  /* 117 */ { kind: 'where', file, line: 404, column: 28, text: 'from in keys(reports)' },
-  /* 118 */ { kind: 'assign', file, line: 405, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 119 */ { kind: 'assign', file, line: 409, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
-  /* 120 */ { kind: 'if', file, line: 410, column: 12, text: 'inFlight(steps) == []' },
-  /* 121 */ { kind: 'assign', file, line: 410, column: 36, text: 'stale := true', field: 'stale' },
-  /* 122 */ { kind: 'assign', file, line: 413, column: 9, text: 'waits := false', field: 'waits' },
-  /* 123 */ { kind: 'assign', file, line: 414, column: 9, text: 'fresh := false', field: 'fresh' },
-  /* 124 */ { kind: 'when', file, line: 474, column: 10, text: 'self == min(members)', reason: 'the first member says it' },
-  /* 125 */ { kind: 'when', file, line: 480, column: 10, text: 'members != {} and self == min(members)', reason: 'the first member says it' },
-  /* 126 */ { kind: 'assign', file, line: 491, column: 9, text: 'own := forgiven(own, resource)', field: 'own' },
-  /* 127 */ { kind: 'assign', file, line: 493, column: 9, text: 'cleanups := cleanups + { resource }', field: 'cleanups' },
-  /* 128 */ { kind: 'assign', file, line: 494, column: 9, text: 'stale := true', field: 'stale' },
-  /* 129 */ { kind: 'where', file, line: 496, column: 33, text: 'node not in members' },
-  /* 130 */ { kind: 'if', file, line: 502, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 131 */ { kind: 'if', file, line: 523, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
-  /* 132 */ { kind: 'assign', file, line: 523, column: 49, text: 'stale := true', field: 'stale' },
-  /* 133 */ { kind: 'assign', file, line: 524, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
-  /* 134 */ { kind: 'if', file, line: 525, column: 8, text: 'phase == Acting' },
-  /* 135 */ { kind: 'when', file, line: 530, column: 10, text: 'phase == Acting', reason: 'only a ring that serves changes it' },
-  /* 136 */ { kind: 'assign', file, line: 534, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
-  /* 137 */ { kind: 'when', file, line: 572, column: 10, text: 'order == Retire', reason: 'it is for replication' },
-  /* 138 */ { kind: 'if', file, line: 591, column: 8, text: 'phase == Acting and underWay()' },
-  /* 139 */ { kind: 'when', file, line: 600, column: 10, text: 'id == farewell', reason: 'it is for the host' },
-  /* 140 */ { kind: 'when', file, line: 717, column: 10, text: 'job.interval == 0 or isNews(own, job, ending)', reason: 'a recurring operation finds what it did before' },
-  /* 141 */ { kind: 'assign', file, line: 718, column: 5, text: 'own := after(own, job, ending)', field: 'own' },
-  /* 142 */ { kind: 'if', file, line: 724, column: 8, text: 'done and action != "on"' },
-  /* 143 */ { kind: 'assign', file, line: 724, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 0 */ { kind: 'assign', file, line: 288, column: 5, text: 'become Waiting', field: 'phase' },
+  /* 1 */ { kind: 'assign', file, line: 289, column: 5, text: 'reports := {}', field: 'reports' },
+  /* 2 */ { kind: 'if', file, line: 328, column: 10, text: 'changed or not isConfigured(job, replica.cluster.cib)' },
+  /* 3 */ { kind: 'assign', file, line: 329, column: 9, text: 'inherited := inherited - { job }', field: 'inherited' },
+  /* 4 */ { kind: 'assign', file, line: 330, column: 9, text: 'own := outdated(begun(own, job), { job.name })', field: 'own' },
+  /* 5 */ { kind: 'assign', file, line: 361, column: 5, text: 'become Acting', field: 'phase' },
+  /* 6 */ { kind: 'if', file, line: 364, column: 10, text: 'n in members' },
+  /* 7 */ { kind: 'assign', file, line: 368, column: 9, text: 'seen[n] := max([get(r.seen, n) ?? 0 for _, r in reports])', field: 'seen' },
+  /* 8 */ { kind: 'assign', file, line: 376, column: 5, text: 'asOf := seen', field: 'asOf' },
+  /* 9 */ { kind: 'assign', file, line: 377, column: 27, text: 'cleanups := cleanups + r.cleanups', field: 'cleanups' },
+  /* 10 */ { kind: 'assign', file, line: 381, column: 5, text: 'replica := Replica(place: Place(ring: ring, index: 0), cluster: replica.cluster with { cib: cib })', field: 'replica' },
+  /* 11 */ { kind: 'assign', file, line: 383, column: 5, text: 'waits := (forall _, r in reports: r.fresh) and not keys(replica.cluster.hosts) subset members', field: 'waits' },
+  /* 12 */ { kind: 'if', file, line: 384, column: 8, text: 'waits' },
+  /* 13 */ { kind: 'assign', file, line: 384, column: 36, text: 'fresh := false', field: 'fresh' },
+  /* 14 */ { kind: 'assign', file, line: 385, column: 5, text: 'reports := { n: spent(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
+  /* 15 */ { kind: 'assign', file, line: 404, column: 5, text: 'replica.cluster.cib.quorate := quorum()', field: 'replica' },
+  /* 16 */ { kind: 'if', file, line: 405, column: 8, text: 'quorum()' },
+  /* 17 */ { kind: 'assign', file, line: 405, column: 19, text: 'replica.cluster.cib.panics := true', field: 'replica' },
+  /* 18 */ { kind: 'assign', file, line: 406, column: 5, text: 'stale := true', field: 'stale' },
+  /* 19 */ { kind: 'assign', file, line: 439, column: 7, text: 'replica.cluster.cib.nodes[host] := updated(replica.cluster.cib.nodes[host], now)', field: 'replica' },
+  /* 20 */ { kind: 'if', file, line: 443, column: 18, text: 'from in keys(reports)' },
+  /* 21 */ { kind: 'assign', file, line: 444, column: 9, text: 'reports[from].own := after(reports[from].own, job, ending)', field: 'reports' },
+  /* 22 */ { kind: 'assign', file, line: 448, column: 9, text: 'replica.cluster.cib.now := max(replica.cluster.cib.now, ending.at)', field: 'replica' },
+  /* 23 */ { kind: 'assign', file, line: 450, column: 9, text: 'steps := steps - mine', field: 'steps' },
+  /* 24 */ { kind: 'when', file, line: 451, column: 14, text: 'job.task != "notify"', reason: 'its result is not recorded, so another transition would only repeat it' },
+  /* 25 */ { kind: 'if', file, line: 453, column: 12, text: 'mine == {} or failed(job, ending) or isProbe(job) and ending.code != job.expected' },
+  /* 26 */ { kind: 'assign', file, line: 454, column: 11, text: 'stale := true', field: 'stale' },
+  /* 27 */ { kind: 'assign', file, line: 461, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 28 */ { kind: 'when', file, line: 462, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'it has no part in this' },
+  /* 29 */ { kind: 'assign', file, line: 464, column: 5, text: 'replica.cluster.cib.nodes[h] := down(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 30 */ { kind: 'if', file, line: 467, column: 8, text: 'node in members or over == {}' },
+  /* 31 */ { kind: 'assign', file, line: 467, column: 40, text: 'stale := true', field: 'stale' },
+  /* 32 */ { kind: 'assign', file, line: 468, column: 5, text: 'steps := steps - over', field: 'steps' },
+  /* 33 */ { kind: 'if', file, line: 471, column: 8, text: 'node == self' },
+  /* 34 */ { kind: 'when', file, line: 478, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'nobody waits for it' },
+  /* 35 */ { kind: 'assign', file, line: 481, column: 5, text: 'steps := { id: s for id, s in steps where not s.begun or s.deed != Fences(host: h, action: "on") }', field: 'steps' },
+  /* 36 */ { kind: 'if', file, line: 484, column: 8, text: 'node == self' },
+  /* 37 */ { kind: 'assign', file, line: 484, column: 23, text: 'own := unfenced(own)', field: 'own' },
+  /* 38 */ { kind: 'assign', file, line: 534, column: 5, text: 'own := cleaned(own, cleanups, underDeadman(cib), cib)', field: 'own' },
+  /* 39 */ { kind: 'assign', file, line: 538, column: 5, text: 'cleanups := {}', field: 'cleanups' },
+  /* 40 */ { kind: 'when', file, line: 542, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'it is as it was' },
+  /* 41 */ { kind: 'assign', file, line: 543, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
+  /* 42 */ { kind: 'assign', file, line: 544, column: 5, text: 'stale := true', field: 'stale' },
+  /* 43 */ { kind: 'assign', file, line: 569, column: 5, text: 'own := outdated(own, changed)', field: 'own' },
+  /* 44 */ { kind: 'assign', file, line: 570, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
+  /* 45 */ { kind: 'if', file, line: 579, column: 10, text: 'n in keys(before.hosts)' },
+  /* 46 */ { kind: 'if', file, line: 582, column: 17, text: 'n in keys(reports)' },
+  /* 47 */ { kind: 'assign', file, line: 587, column: 5, text: 'steps := carriedOver(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
+  /* 48 */ { kind: 'assign', file, line: 588, column: 5, text: 'stale := true', field: 'stale' },
+  /* 49 */ { kind: 'assign', file, line: 589, column: 5, text: 'replica.cluster := given with { cib: cib }', field: 'replica' },
+  /* 50 */ { kind: 'if', file, line: 603, column: 18, text: 'node == self' },
+  /* 51 */ { kind: 'assign', file, line: 606, column: 9, text: 'stale := true', field: 'stale' },
+  /* 52 */ { kind: 'when', file, line: 607, column: 14, text: 'node == self', reason: 'another node shuts down' },
+  /* 53 */ { kind: 'assign', file, line: 608, column: 9, text: 'own := marked(own, "shutdown", Some(flag(true)))', field: 'own' },
+  /* 54 */ { kind: 'assign', file, line: 633, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
+  /* 55 */ { kind: 'if', file, line: 636, column: 8, text: 'not underWay() and (partial or idle() and exists _, done in vacant: not done)' },
+  /* 56 */ { kind: 'assign', file, line: 637, column: 7, text: 'stale := true', field: 'stale' },
+  /* 57 */ { kind: 'when', file, line: 647, column: 10, text: 'not waits', reason: 'nodes may still come' },
+  /* 58 */ { kind: 'if', file, line: 648, column: 8, text: 'stale and (not underWay() or overdue(replica.cluster.cib))' },
+  /* 59 */ { kind: 'when', file, line: 649, column: 10, text: 'not stale', reason: 'actions are in flight' },
+  /* 60 */ { kind: 'while', file, line: 651, column: 11, text: 'next != []' },
+  /* 61 */ { kind: 'when', file, line: 660, column: 10, text: 'requests != fencing', reason: 'it goes on' },
+  /* 62 */ { kind: 'assign', file, line: 661, column: 5, text: 'fencing := requests', field: 'fencing' },
+  /* 63 */ { kind: 'assign', file, line: 666, column: 5, text: 'partial := underWay()', field: 'partial' },
+  /* 64 */ { kind: 'if', file, line: 667, column: 8, text: 'cleanups != {} and not partial' },
+  /* 65 */ { kind: 'assign', file, line: 669, column: 5, text: 'stale := false', field: 'stale' },
+  /* 66 */ { kind: 'assign', file, line: 672, column: 5, text: 'steps := if partial then urgentSteps(all, steps, cib) else withoutDoubtfulStarts(all, transition.work)', field: 'steps' },
+  /* 67 */ { kind: 'assign', file, line: 673, column: 5, text: 'delays := { a.host ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
+  /* 68 */ { kind: 'assign', file, line: 675, column: 7, text: 'vacant[ticket] := not partial and vacated(transition.work, all, ticket)', field: 'vacant' },
+  /* 69 */ { kind: 'if', file, line: 676, column: 10, text: 'vacant[ticket] and not done' },
+  /* 70 */ { kind: 'assign', file, line: 679, column: 15, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
+  /* 71 */ { kind: 'assign', file, line: 681, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
+  /* 72 */ { kind: 'if', file, line: 701, column: 8, text: 'hostOf(step) == None' },
+  /* 73 */ { kind: 'assign', file, line: 701, column: 31, text: 'steps := steps - { id }', field: 'steps' },
+  /* 74 */ { kind: 'assign', file, line: 701, column: 64, text: 'steps[id].begun := true', field: 'steps' },
+  /* 75 */ { kind: 'if', file, line: 706, column: 14, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
+  /* 76 */ { kind: 'assign', file, line: 707, column: 13, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
+  /* 77 */ { kind: 'when', file, line: 710, column: 14, text: 'Some(h) == place()', reason: 'another node runs it' },
+  /* 78 */ { kind: 'assign', file, line: 711, column: 9, text: 'own := begun(own, job)', field: 'own' },
+  /* 79 */ { kind: 'assign', file, line: 712, column: 9, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
+  /* 80 */ { kind: 'when', file, line: 717, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
+  /* 81 */ { kind: 'assign', file, line: 718, column: 9, text: 'own := unwatched(own, job)', field: 'own' },
+  /* 82 */ { kind: 'if', file, line: 723, column: 12, text: 'Some(h) == place()' },
+  /* 83 */ { kind: 'assign', file, line: 723, column: 33, text: 'own := forgiven(own, name)', field: 'own' },
+  /* 84 */ { kind: 'if', file, line: 727, column: 12, text: 'Some(h) == place()' },
+  /* 85 */ { kind: 'assign', file, line: 727, column: 33, text: 'own := forgotten(own, name)', field: 'own' },
+  /* 86 */ { kind: 'assign', file, line: 730, column: 9, text: 'replica.cluster.cib.nodes[h] := departed(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 87 */ { kind: 'when', file, line: 731, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 88 */ { kind: 'assign', file, line: 732, column: 9, text: 'released := true', field: 'released' },
+  /* 89 */ { kind: 'assign', file, line: 272, column: 26, text: 'inherited := probes', field: 'inherited' },
+  /* 90 */ { kind: 'assign', file, line: 273, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
+  /* 91 */ { kind: 'assign', file, line: 280, column: 5, text: 'members := {}', field: 'members' },
+  /* 92 */ { kind: 'assign', file, line: 284, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 93 */ { kind: 'assign', file, line: 285, column: 5, text: 'members := all', field: 'members' },
+  /* 94 */ { kind: 'when', file, line: 295, column: 10, text: 'members != {}', reason: 'the ring has ended' },
+  /* 95 */ { kind: 'if', file, line: 297, column: 8, text: 'since == 0 and size(members) > 1' },
+  /* 96 */ { kind: 'assign', file, line: 297, column: 43, text: 'since := ring.seq', field: 'since' },
+  /* 97 */ { kind: 'assign', file, line: 298, column: 5, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
+  /* 98 */ { kind: 'assign', file, line: 300, column: 7, text: 'replica.cluster.cib.nodes[h] := down(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 99 */ { kind: 'assign', file, line: 302, column: 5, text: 'fenced := {}', field: 'fenced' },
+  /* 100 */ { kind: 'when', file, line: 337, column: 10, text: 'now != quorate', reason: 'it is as it was' },
+  /* 101 */ { kind: 'assign', file, line: 338, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 102 */ { kind: 'if', file, line: 339, column: 8, text: 'self in keys(reports)' },
+  /* 103 */ { kind: 'where', file, line: 344, column: 36, text: 'theirs == ring and from in members' },
+  /* 104 */ { kind: 'assign', file, line: 345, column: 9, text: 'reports[from] := report', field: 'reports' },
+  /* 105 */ { kind: 'if', file, line: 346, column: 12, text: 'from == self and report.quorate != quorate' },
+  /* 106 */ { kind: 'if', file, line: 347, column: 12, text: 'members subset keys(reports)' },
+  /* 107 */ { kind: 'where', file, line: 349, column: 28, text: 'from in keys(reports)' },
+  /* 108 */ { kind: 'assign', file, line: 349, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 109 */ { kind: 'where', file, line: 350, column: 30, text: 'from in keys(reports)' },
+  /* 110 */ { kind: 'assign', file, line: 350, column: 55, text: 'reports[from].own := after(reports[from].own, job, ending)', field: 'reports' },
+  /* 111 */ { kind: 'where', file, line: 351, column: 35, text: 'done and from in keys(reports)' },
+  /* 112 */ { kind: 'assign', file, line: 352, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
+  /* 113 */ { kind: 'if', file, line: 353, column: 12, text: 'from == self' },
+  /* 114 */ { kind: 'assign', file, line: 353, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 115 */ { kind: 'where', file, line: 415, column: 35, text: 'done' },
+  /* 116 */ { kind: 'where', file, line: 416, column: 34, text: 'done' },
+  /* 117 */ { kind: 'where', file, line: 418, column: 28, text: 'from in keys(reports)' },
+  /* 118 */ { kind: 'assign', file, line: 419, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 119 */ { kind: 'assign', file, line: 423, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
+  /* 120 */ { kind: 'if', file, line: 424, column: 12, text: 'inFlight(steps) == []' },
+  /* 121 */ { kind: 'assign', file, line: 424, column: 36, text: 'stale := true', field: 'stale' },
+  /* 122 */ { kind: 'assign', file, line: 427, column: 9, text: 'waits := false', field: 'waits' },
+  /* 123 */ { kind: 'assign', file, line: 428, column: 9, text: 'fresh := false', field: 'fresh' },
+  /* 124 */ { kind: 'when', file, line: 488, column: 10, text: 'self == min(members)', reason: 'the first member says it' },
+  /* 125 */ { kind: 'when', file, line: 494, column: 10, text: 'members != {} and self == min(members)', reason: 'the first member says it' },
+  /* 126 */ { kind: 'assign', file, line: 505, column: 9, text: 'own := forgiven(own, resource)', field: 'own' },
+  /* 127 */ { kind: 'assign', file, line: 507, column: 9, text: 'cleanups := cleanups + { resource }', field: 'cleanups' },
+  /* 128 */ { kind: 'assign', file, line: 508, column: 9, text: 'stale := true', field: 'stale' },
+  /* 129 */ { kind: 'where', file, line: 510, column: 33, text: 'node not in members' },
+  /* 130 */ { kind: 'where', file, line: 511, column: 33, text: 'node in keys(replica.cluster.hosts)' },
+  /* 131 */ { kind: 'if', file, line: 517, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 132 */ { kind: 'if', file, line: 548, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
+  /* 133 */ { kind: 'assign', file, line: 548, column: 49, text: 'stale := true', field: 'stale' },
+  /* 134 */ { kind: 'assign', file, line: 549, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
+  /* 135 */ { kind: 'if', file, line: 550, column: 8, text: 'phase == Acting' },
+  /* 136 */ { kind: 'when', file, line: 555, column: 10, text: 'phase == Acting', reason: 'only a ring that serves changes it' },
+  /* 137 */ { kind: 'assign', file, line: 559, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
+  /* 138 */ { kind: 'when', file, line: 597, column: 10, text: 'order == Retire', reason: 'it is for replication' },
+  /* 139 */ { kind: 'if', file, line: 616, column: 8, text: 'phase == Acting and underWay()' },
+  /* 140 */ { kind: 'when', file, line: 625, column: 10, text: 'id == farewell', reason: 'it is for the host' },
+  /* 141 */ { kind: 'when', file, line: 743, column: 10, text: 'job.interval == 0 or isNews(own, job, ending)', reason: 'a recurring operation finds what it did before' },
+  /* 142 */ { kind: 'assign', file, line: 744, column: 5, text: 'own := after(own, job, ending)', field: 'own' },
+  /* 143 */ { kind: 'if', file, line: 750, column: 8, text: 'done and action != "on"' },
+  /* 144 */ { kind: 'assign', file, line: 750, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {
@@ -2071,7 +2160,7 @@ const rules: Rules<ControllerConfig, ControllerState> = {
   draft: (before, write) => produce<ControllerState, Open<ControllerState>>(before, write),
 }
 
-/** spec/cluster.mu:197 */
+/** spec/cluster.mu:211 */
 export const Controller: Machine<ControllerConfig, ControllerState, {
   hears: Inherited
     | Loaded
@@ -2093,11 +2182,13 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     | Serving
     | FencedAlive
     | Drain
+    | FencingOrdered
     | RosterIs
     | FencingNeeded
     | TicketStopped
     | Planned
     | CancelRecurring
+    | Departing
     | Ask
     | FirstCib
     | Announce
@@ -2108,7 +2199,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster',
-  hash: '8052ef2c3dd47eb0a30e96d6db85b25ceb7aa6af2b9b6e8f75be87c6cf1d370d',
+  hash: '42861d2ed281d8fbf76142f66059e9bd19f5e241461efb03cb7973919ab09149',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,
@@ -2141,11 +2232,13 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     ServingShape,
     FencedAliveShape,
     DrainShape,
+    FencingOrderedShape,
     RosterIsShape,
     FencingNeededShape,
     TicketStoppedShape,
     PlannedShape,
     CancelRecurringShape,
+    DepartingShape,
     AskShape,
     FirstCibShape,
     AnnounceShape,

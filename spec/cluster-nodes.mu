@@ -11,10 +11,13 @@ use view-filter: ViewFilter
 use satellite: Parent
 use satellite-nodes: ParentWords
 use cluster/executor: Executor
+use cluster/fence-history: FenceHistory
 use cluster/fence-scheduler: FenceScheduler
 use cluster/fencer: Fencer
 use cluster/leases: Leases
 use cluster/replication: CibStore, Replicator
+use cluster/versions: Versions
+use cluster/watchdog: WatchdogWitness
 use nodelist: Nodelist
 use cluster: Controller, CibWord, Announce, Announced
 
@@ -24,7 +27,7 @@ extern fn read(body: text): list<CibWord>
 extern fn sizeOf(body: text): int
 
 /// Nobody is in this group: corosync carries what is said to it in the ring's order, and hands it to none of its clients.
-const controllers: text = "muster-resources"
+const controllers: text = "muster-resources-3"
 
 /// What controllers say to each other rides on the ring as what process groups say does.
 machine ControllerWords {
@@ -41,6 +44,7 @@ machine ControllerWords {
   }
 }
 
+/// A node with a watchdog device also has `Watchdog`, below `WatchdogWitness`. It reads its timers, so only timed models can have it.
 stack CorosyncController = Evs,
   Totempg,
   Sync,
@@ -49,12 +53,15 @@ stack CorosyncController = Evs,
   Views,
   ViewFilter,
   ControllerWords,
+  Versions,
+  WatchdogWitness,
   Nodelist,
   CibStore,
   Replicator,
   Leases,
   FenceScheduler,
   Fencer,
+  FenceHistory,
   Controller,
   Executor
 stack CorosyncWhole = Evs,
@@ -67,11 +74,14 @@ stack CorosyncWhole = Evs,
   ParentWords,
   Parent,
   ControllerWords,
+  Versions,
+  WatchdogWitness,
   Nodelist,
   CibStore,
   Replicator,
   Leases,
   FenceScheduler,
   Fencer,
+  FenceHistory,
   Controller,
   Executor

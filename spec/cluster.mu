@@ -31,6 +31,7 @@ use cluster/outcomes: Job,
   unwatched,
   outdated,
   busy
+use cluster/fence-events: FenceEvent
 use cluster/fence-levels: Call, barredOn
 use cluster/fencer: Request, FencingOver
 use cluster/peers: Absence, absenceOf, accounted, activeIn, departed, down, present, updated
@@ -96,6 +97,8 @@ type Order =
   | CleanUp(resource: text)
   // the operator has seen that this node is off
   | ConfirmFenced(node: Node)
+  // `action` is reboot or off
+  | Fence(node: Node, action: text)
   // this node shuts down: its resources move
   | Retire
   // nothing; its answer shows that all members have got this far
@@ -113,6 +116,14 @@ type CibWord =
   // leases
   | Holds(ring: Ring, grants: map<text, Grant>, revoked: map<text, Place>)
   | Expired(ring: Ring, ticket: text, place: Place)
+  // fencing history
+  | FencingEnded(event: FenceEvent)
+  | KnowsFencings(events: set<FenceEvent>)
+  // watchdogs
+  | Heartbeat(ring: Ring, deadline: duration?)
+  | HeartbeatAck(ring: Ring, node: Node)
+  | AwaitsReset(ring: Ring, node: Node, time: duration)
+  | Waited(ring: Ring, node: Node)
   // status
   | Brings(ring: Ring, report: Report)
   | HasQuorum(now: bool)
@@ -164,6 +175,9 @@ signal Obey(order: Order, from: Node)
 signal TicketsAre(tickets: map<text, bool>)
 /// To the fence scheduler: all fencing that the transition waits for.
 signal FencingNeeded(requests: map<Node, Request>)
+signal FencingOrdered(node: Node, request: Request, origin: Node)
+/// To the watchdog: this node has shut down but for its exit. `vacant`: it leaves nothing running.
+signal Departing(vacant: bool)
 /// With the executor. `host` is this node in the transition, `action` one of its actions, or -1 for an inherited probe. `cluster` is what it was computed
 /// from: another configuration may follow in the same step.
 signal Planned(transition: Transition, host: int, cluster: Cluster)
@@ -494,6 +508,7 @@ machine Controller {
         stale := true
       }
       ConfirmFenced(node) where node not in members => fencedAt(node)
+      Fence(node, action) where node in keys(replica.cluster.hosts) => orderFencing(node, action, from)
       SetTicket(ticket, granted, standby) => watch(ticket, standby or not granted)
       LeaseTicket(ticket, _, standby) => watch(ticket, standby)
       _ => return
@@ -502,6 +517,16 @@ machine Controller {
     if not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _)) { go() }
   }
   ignore Obey in Waiting because "requests are applied only while the controller serves"
+
+  /// There may be no transition yet, or a stale one, to say which devices are barred.
+  routine orderFencing(node: Node, action: text, origin: Node) {
+    let unusable = match place() {
+      Some(h) => barredOn(decided(replica.cluster.cib).work, h)
+      None => { r.name for r in replica.cluster.cib.resources }
+    }
+    let request = requestFor(replica.cluster.hosts[node], action) with { delay: 0, barred: unusable }
+    emit FencingOrdered(node, request: request, origin: origin)
+  }
 
   /// History is erased only when the probes can follow at once. Meanwhile a resource could be removed or changed, and never be found.
   routine eraseHistories() {
@@ -705,6 +730,7 @@ machine Controller {
         replica.cluster.cib.nodes[h] := departed(replica.cluster.cib.nodes[h])
         when Some(h) == place() else "another node leaves"
         released := true
+        emit Departing(vacant: activeIn(own) == [] and inherited == {})
         emit Ask(id: farewell, order: Barrier)
       }
       _ => ignore "an event, or fencing"

@@ -336,7 +336,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: 'b9c24349711085f560a7fa2fe57b134cb2b78a82ed08282897aa42d7db695977',
+  hash: '561205320110126de5b2bccf660ee54b28fc7e542d6e0a4030b5ca4692012120',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -14,6 +14,7 @@ import {
   has,
   intersect,
   keysOf,
+  merge,
   pairs,
   put,
   size,
@@ -45,6 +46,8 @@ import {
   type CibWord,
   type FencingNeeded,
   FencingNeededShape,
+  type FencingOrdered,
+  FencingOrderedShape,
 } from '../cluster.ts'
 import { type Call, CallShape } from '../cluster/fence-levels.ts'
 import {
@@ -69,7 +72,10 @@ import { type Regular, RegularShape, type Ring, RingShape } from '../types.ts'
 const file = 'spec/cluster/fence-scheduler.mu'
 const { itemAt, valueAt } = partialOps(file)
 
-/** Every member has tried and failed. (spec/cluster/fence-scheduler.mu:10) */
+/**
+ * Every member has tried and failed. `retry` is 0 if only an operator wanted it.
+ * (spec/cluster/fence-scheduler.mu:10)
+ */
 export type FencingFailed = Rec & {
   readonly kind: 'FencingFailed'
   readonly node: NodeId
@@ -111,12 +117,12 @@ export const RotationShape: RecordShape = {
 }
 
 const retry$ = maker<Retry>('kind', 'node')
-const FencingWithdrawn$ = maker<FencingWithdrawn>('kind', 'node')
-const Rotation$ = maker<Rotation>('request', 'fencers', 'succeeded', 'failed')
 const Unfenced$ = maker<CibWord>('kind', 'node', 'done')
 const Fenced$ = maker<CibWord>('kind', 'node', 'done', 'succeeded')
 const Announce$ = maker<Announce>('kind', 'word')
 const Rejoined$ = maker<Rejoined>('kind', 'node', 'restarted')
+const FencingWithdrawn$ = maker<FencingWithdrawn>('kind', 'node')
+const Rotation$ = maker<Rotation>('request', 'fencers', 'succeeded', 'failed')
 const FencingWanted$ = maker<FencingWanted>('kind', 'node', 'request')
 const FencingFailed$ = maker<FencingFailed>('kind', 'node', 'action', 'fencers', 'retry')
 
@@ -129,6 +135,9 @@ export interface FenceSchedulerState {
   readonly formed: Ring | null
   readonly joined: SortedSet<NodeId>
   readonly incarnations: SortedMap<NodeId, number>
+  /** What the transition waits for, and what operators have ordered. An order comes first, and gets one round. */
+  readonly needed: SortedMap<NodeId, Request>
+  readonly ordered: SortedMap<NodeId, Request>
   readonly rotations: SortedMap<NodeId, Rotation>
   readonly armed: SortedSet<Named>
 }
@@ -146,6 +155,8 @@ function fresh(): FenceSchedulerState {
     formed: null,
     joined: emptySet<NodeId>(),
     incarnations: emptyMap<NodeId, number>(),
+    needed: emptyMap<NodeId, Request>(),
+    ordered: emptyMap<NodeId, Request>(),
     rotations: emptyMap<NodeId, Rotation>(),
     armed: emptySet(),
   }
@@ -157,6 +168,8 @@ function copy(state: FenceSchedulerState): Open<FenceSchedulerState> {
     formed: state.formed,
     joined: state.joined,
     incarnations: state.incarnations,
+    needed: state.needed,
+    ordered: state.ordered,
     rotations: state.rotations,
     armed: state.armed,
   }
@@ -168,6 +181,7 @@ function react(name: string): Reaction<FenceSchedulerWork> {
     .with('start', () => () => {})
     .with('Regular', () => (x, { body }) => onRegular(x, body as Regular))
     .with('FencingNeeded', () => (x, { body }) => onFencingNeeded(x, body as FencingNeeded))
+    .with('FencingOrdered', () => (x, { body }) => onFencingOrdered(x, body as FencingOrdered))
     .with('retry', () => (x, { body }) => onRetry(x, body as Retry))
     .with('FencingOver', () => (x, { body }) => onFencingOver(x, body as FencingOver))
     .with('Announced', () => onlyFor(
@@ -179,39 +193,119 @@ function react(name: string): Reaction<FenceSchedulerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/fence-scheduler.mu:28 */
+/** spec/cluster/fence-scheduler.mu:31 */
 function onRegular(x: FenceSchedulerWork, { ring, members }: Regular): void {
   const { state } = x
-  state.formed = x.wrote(6, ring)
+  state.formed = x.wrote(13, ring)
   for (const node of keysOf(state.rotations).items) {
     x.cancel(retry(node))
   }
-  state.rotations = x.wrote(7, emptyMap<NodeId, Rotation>())
-  state.joined = x.wrote(8, members)
+  state.needed = x.wrote(14, emptyMap<NodeId, Request>())
+  state.ordered = x.wrote(15, emptyMap<NodeId, Request>())
+  state.rotations = x.wrote(16, emptyMap<NodeId, Rotation>())
+  state.joined = x.wrote(17, members)
 }
 
-/** spec/cluster/fence-scheduler.mu:43 */
+/** spec/cluster/fence-scheduler.mu:48 */
 function onFencingNeeded(x: FenceSchedulerWork, { requests }: FencingNeeded): void {
   const { state } = x
+  state.needed = x.wrote(18, requests)
+  reconcile(x)
+}
+
+/** spec/cluster/fence-scheduler.mu:52 */
+function onFencingOrdered(x: FenceSchedulerWork, { node, request }: FencingOrdered): void {
+  const { state } = x
+  state.ordered = x.wrote(19, put(state.ordered, node, request))
+  reconcile(x)
+}
+
+/** spec/cluster/fence-scheduler.mu:90 */
+function onRetry(x: FenceSchedulerWork, { node }: Retry): void {
+  takeTurn(x, node, 0)
+}
+
+/** spec/cluster/fence-scheduler.mu:92 */
+function onFencingOver(x: FenceSchedulerWork, { node, action, done: done2, succeeded }: FencingOver): void {
+  x.emit(Announce$({
+    kind: 'Announce',
+    word: action === 'on'
+      ? Unfenced$({ kind: 'Unfenced', node, done: done2 })
+      : Fenced$({ kind: 'Fenced', node, done: done2, succeeded }),
+  }))
+}
+
+/** spec/cluster/fence-scheduler.mu:103 */
+function onAnnounced(x: FenceSchedulerWork, { word, from: from2 }: Announced): void {
+  const { state } = x
+  matched: {
+    if (word.kind === 'Fenced') {
+      const { node, done: done2, succeeded } = word
+      if (x.asked(20, !done2)) {
+        passOn(x, node, from2, succeeded)
+        break matched
+      }
+    }
+    if (word.kind === 'Fenced') {
+      const { node: node2 } = word
+      if (x.asked(21, has(keysOf(state.ordered), node2))) {
+        state.needed = x.wrote(22, dropKeys(state.needed, setOf<NodeId>([node2])))
+        endOrder(x, node2)
+        break matched
+      }
+    }
+    if (word.kind === 'Unfenced') {
+      const { node: node3, done: done3 } = word
+      if (x.asked(23, !done3)) {
+        passOn(x, node3, from2, emptySet<Call>())
+        break matched
+      }
+    }
+    if (word.kind === 'Brings') {
+      const { ring, report } = word
+      if (x.asked(24, same(ring, state.formed))) {
+        x.emit(Rejoined$({ kind: 'Rejoined', node: from2, restarted: get(state.incarnations, from2) !== report.since }))
+        state.incarnations = x.wrote(25, put(state.incarnations, from2, report.since))
+        break matched
+      }
+    }
+    {
+      x.ignore('it is for another machine')
+      break matched
+    }
+  }
+}
+
+/** spec/cluster/fence-scheduler.mu:56 */
+function endOrder(x: FenceSchedulerWork, node: NodeId): void {
+  const { state } = x
+  state.ordered = x.wrote(0, dropKeys(state.ordered, setOf<NodeId>([node])))
+  reconcile(x)
+}
+
+/** spec/cluster/fence-scheduler.mu:61 */
+function reconcile(x: FenceSchedulerWork): void {
+  const { state } = x
+  const requests = merge(state.needed, state.ordered)
   for (const [node, rotation] of pairs(state.rotations)) {
     if (x.asked(
-      9,
-      !has(keysOf(requests), node) || valueAt(requests, node, '45:40').action !== rotation.request.action,
+      1,
+      !has(keysOf(requests), node) || valueAt(requests, node, '64:40').action !== rotation.request.action,
     )) {
-      state.rotations = x.wrote(10, dropKeys(state.rotations, setOf<NodeId>([node])))
+      state.rotations = x.wrote(2, dropKeys(state.rotations, setOf<NodeId>([node])))
       x.cancel(retry(node))
       x.emit(FencingWithdrawn$({ kind: 'FencingWithdrawn', node }))
     }
   }
   for (const [node2, request] of pairs(requests)) {
-    if (x.asked(11, has(keysOf(state.rotations), node2))) {
+    if (x.asked(3, has(keysOf(state.rotations), node2))) {
       state.rotations = x.wrote(
-        12,
-        put(state.rotations, node2, alter(valueAt(state.rotations, node2, '53:9'), { request })),
+        4,
+        put(state.rotations, node2, alter(valueAt(state.rotations, node2, '72:9'), { request })),
       )
     } else {
       state.rotations = x.wrote(
-        13,
+        5,
         put(
           state.rotations,
           node2,
@@ -228,59 +322,11 @@ function onFencingNeeded(x: FenceSchedulerWork, { requests }: FencingNeeded): vo
   }
 }
 
-/** spec/cluster/fence-scheduler.mu:71 */
-function onRetry(x: FenceSchedulerWork, { node }: Retry): void {
-  takeTurn(x, node, 0)
-}
-
-/** spec/cluster/fence-scheduler.mu:73 */
-function onFencingOver(x: FenceSchedulerWork, { node, action, done: done2, succeeded }: FencingOver): void {
-  x.emit(Announce$({
-    kind: 'Announce',
-    word: action === 'on'
-      ? Unfenced$({ kind: 'Unfenced', node, done: done2 })
-      : Fenced$({ kind: 'Fenced', node, done: done2, succeeded }),
-  }))
-}
-
-/** spec/cluster/fence-scheduler.mu:84 */
-function onAnnounced(x: FenceSchedulerWork, { word, from: from2 }: Announced): void {
-  const { state } = x
-  matched: {
-    if (word.kind === 'Fenced') {
-      const { node, done: done2, succeeded } = word
-      if (x.asked(14, !done2)) {
-        passOn(x, node, from2, succeeded)
-        break matched
-      }
-    }
-    if (word.kind === 'Unfenced') {
-      const { node: node2, done: done3 } = word
-      if (x.asked(15, !done3)) {
-        passOn(x, node2, from2, emptySet<Call>())
-        break matched
-      }
-    }
-    if (word.kind === 'Brings') {
-      const { ring, report } = word
-      if (x.asked(16, same(ring, state.formed))) {
-        x.emit(Rejoined$({ kind: 'Rejoined', node: from2, restarted: get(state.incarnations, from2) !== report.since }))
-        state.incarnations = x.wrote(17, put(state.incarnations, from2, report.since))
-        break matched
-      }
-    }
-    {
-      x.ignore('it is for another machine')
-      break matched
-    }
-  }
-}
-
-/** spec/cluster/fence-scheduler.mu:66 */
+/** spec/cluster/fence-scheduler.mu:85 */
 function takeTurn(x: FenceSchedulerWork, node: NodeId, delay2: number): void {
   const { self, state } = x
-  const rotation = valueAt(state.rotations, node, '67:20')
-  if (!x.asked(0, itemAt(rotation.fencers, 0, '68:10') === self)) return // another member has its turn
+  const rotation = valueAt(state.rotations, node, '86:20')
+  if (!x.asked(6, itemAt(rotation.fencers, 0, '87:10') === self)) return // another member has its turn
   x.emit(FencingWanted$({
     kind: 'FencingWanted',
     node,
@@ -288,37 +334,36 @@ function takeTurn(x: FenceSchedulerWork, node: NodeId, delay2: number): void {
   }))
 }
 
-/** spec/cluster/fence-scheduler.mu:96 */
+/** spec/cluster/fence-scheduler.mu:119 */
 function passOn(x: FenceSchedulerWork, node: NodeId, from2: NodeId, succeeded: SortedSet<Call>): void {
   const { config, self, state } = x
   // it was withdrawn
   if (!x.asked(
-    1,
-    has(keysOf(state.rotations), node) && itemAt(valueAt(state.rotations, node, '97:38').fencers, 0, '97:38') === from2,
+    7,
+    has(keysOf(state.rotations), node) &&
+      itemAt(valueAt(state.rotations, node, '120:38').fencers, 0, '120:38') === from2,
   )) return
-  const rotation = valueAt(state.rotations, node, '98:20')
+  const rotation = valueAt(state.rotations, node, '121:20')
   const all = fencersOf(x, node, rotation.request.action)
   const rest = subset(succeeded, rotation.succeeded)
     ? drop(rotation.fencers, 1)
     : new List<NodeId>(all.items.filter(n => n !== from2))
-  if (x.asked(2, size(rest) === 0)) {
+  if (x.asked(8, size(rest) === 0)) {
     state.rotations = x.wrote(
-      3,
+      9,
       put(state.rotations, node, alter(rotation, { fencers: all, succeeded: emptySet<Call>(), failed: true })),
     )
-    x.emit(FencingFailed$({
-      kind: 'FencingFailed',
-      node,
-      action: rotation.request.action,
-      fencers: all,
-      retry: config.pause,
-    }))
-    if (x.asked(4, itemAt(all, 0, '106:10') === self)) {
+    const pause: number = has(keysOf(state.needed), node) ? config.pause : 0
+    x.emit(FencingFailed$({ kind: 'FencingFailed', node, action: rotation.request.action, fencers: all, retry: pause }))
+    if (x.asked(10, itemAt(all, 0, '130:10') === self)) {
       x.arm(retry(node), config.pause)
+    }
+    if (x.asked(11, has(keysOf(state.ordered), node))) {
+      endOrder(x, node)
     }
   } else {
     state.rotations = x.wrote(
-      5,
+      12,
       put(state.rotations, node, alter(rotation, { fencers: rest, succeeded: union(rotation.succeeded, succeeded) })),
     )
     takeTurn(x, node, 0)
@@ -327,7 +372,7 @@ function passOn(x: FenceSchedulerWork, node: NodeId, from2: NodeId, succeeded: S
 
 /**
  * The target comes last: it could not report its success, and would be fenced again. But a node unfences itself, as reservations of
- * disks require. (spec/cluster/fence-scheduler.mu:37)
+ * disks require. (spec/cluster/fence-scheduler.mu:42)
  */
 function fencersOf({ state }: FenceSchedulerReading, node: NodeId, action: string): List<NodeId> {
   return action === 'on' && has(state.joined, node)
@@ -349,24 +394,32 @@ const settings: Settings<FenceSchedulerConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 68, column: 10, text: 'rotation.fencers[0] == self', reason: 'another member has its turn' },
-  /* 1 */ { kind: 'when', file, line: 97, column: 10, text: 'node in keys(rotations) and rotations[node].fencers[0] == from', reason: 'it was withdrawn' },
-  /* 2 */ { kind: 'if', file, line: 103, column: 8, text: 'rest == []' },
-  /* 3 */ { kind: 'assign', file, line: 104, column: 7, text: 'rotations[node] := rotation with { fencers: all, succeeded: {}, failed: true }', field: 'rotations' },
-  /* 4 */ { kind: 'if', file, line: 106, column: 10, text: 'all[0] == self' },
-  /* 5 */ { kind: 'assign', file, line: 108, column: 7, text: 'rotations[node] := rotation with { fencers: rest, succeeded: rotation.succeeded + succeeded }', field: 'rotations' },
-  /* 6 */ { kind: 'assign', file, line: 29, column: 5, text: 'formed := Some(ring)', field: 'formed' },
-  /* 7 */ { kind: 'assign', file, line: 31, column: 5, text: 'rotations := {}', field: 'rotations' },
-  /* 8 */ { kind: 'assign', file, line: 32, column: 5, text: 'joined := members', field: 'joined' },
-  /* 9 */ { kind: 'if', file, line: 45, column: 10, text: 'node not in keys(requests) or requests[node].action != rotation.request.action' },
-  /* 10 */ { kind: 'assign', file, line: 46, column: 9, text: 'rotations := rotations - { node }', field: 'rotations' },
-  /* 11 */ { kind: 'if', file, line: 52, column: 10, text: 'node in keys(rotations)' },
-  /* 12 */ { kind: 'assign', file, line: 53, column: 9, text: 'rotations[node].request := request', field: 'rotations' },
-  /* 13 */ { kind: 'assign', file, line: 55, column: 9, text: 'rotations[node] := Rotation( request: request, fencers: fencersOf(node, request.action), succeeded: {}, failed: false )', field: 'rotations' },
-  /* 14 */ { kind: 'where', file, line: 86, column: 43, text: 'not done' },
-  /* 15 */ { kind: 'where', file, line: 87, column: 34, text: 'not done' },
-  /* 16 */ { kind: 'where', file, line: 88, column: 34, text: 'Some(ring) == formed' },
-  /* 17 */ { kind: 'assign', file, line: 90, column: 9, text: 'incarnations[from] := report.since', field: 'incarnations' },
+  /* 0 */ { kind: 'assign', file, line: 57, column: 5, text: 'ordered := ordered - { node }', field: 'ordered' },
+  /* 1 */ { kind: 'if', file, line: 64, column: 10, text: 'node not in keys(requests) or requests[node].action != rotation.request.action' },
+  /* 2 */ { kind: 'assign', file, line: 65, column: 9, text: 'rotations := rotations - { node }', field: 'rotations' },
+  /* 3 */ { kind: 'if', file, line: 71, column: 10, text: 'node in keys(rotations)' },
+  /* 4 */ { kind: 'assign', file, line: 72, column: 9, text: 'rotations[node].request := request', field: 'rotations' },
+  /* 5 */ { kind: 'assign', file, line: 74, column: 9, text: 'rotations[node] := Rotation( request: request, fencers: fencersOf(node, request.action), succeeded: {}, failed: false )', field: 'rotations' },
+  /* 6 */ { kind: 'when', file, line: 87, column: 10, text: 'rotation.fencers[0] == self', reason: 'another member has its turn' },
+  /* 7 */ { kind: 'when', file, line: 120, column: 10, text: 'node in keys(rotations) and rotations[node].fencers[0] == from', reason: 'it was withdrawn' },
+  /* 8 */ { kind: 'if', file, line: 126, column: 8, text: 'rest == []' },
+  /* 9 */ { kind: 'assign', file, line: 127, column: 7, text: 'rotations[node] := rotation with { fencers: all, succeeded: {}, failed: true }', field: 'rotations' },
+  /* 10 */ { kind: 'if', file, line: 130, column: 10, text: 'all[0] == self' },
+  /* 11 */ { kind: 'if', file, line: 131, column: 10, text: 'node in keys(ordered)' },
+  /* 12 */ { kind: 'assign', file, line: 133, column: 7, text: 'rotations[node] := rotation with { fencers: rest, succeeded: rotation.succeeded + succeeded }', field: 'rotations' },
+  /* 13 */ { kind: 'assign', file, line: 32, column: 5, text: 'formed := Some(ring)', field: 'formed' },
+  /* 14 */ { kind: 'assign', file, line: 34, column: 5, text: 'needed := {}', field: 'needed' },
+  /* 15 */ { kind: 'assign', file, line: 35, column: 5, text: 'ordered := {}', field: 'ordered' },
+  /* 16 */ { kind: 'assign', file, line: 36, column: 5, text: 'rotations := {}', field: 'rotations' },
+  /* 17 */ { kind: 'assign', file, line: 37, column: 5, text: 'joined := members', field: 'joined' },
+  /* 18 */ { kind: 'assign', file, line: 49, column: 5, text: 'needed := requests', field: 'needed' },
+  /* 19 */ { kind: 'assign', file, line: 53, column: 5, text: 'ordered[node] := request', field: 'ordered' },
+  /* 20 */ { kind: 'where', file, line: 105, column: 43, text: 'not done' },
+  /* 21 */ { kind: 'where', file, line: 106, column: 32, text: 'node in keys(ordered)' },
+  /* 22 */ { kind: 'assign', file, line: 107, column: 9, text: 'needed := needed - { node }', field: 'needed' },
+  /* 23 */ { kind: 'where', file, line: 110, column: 34, text: 'not done' },
+  /* 24 */ { kind: 'where', file, line: 111, column: 34, text: 'Some(ring) == formed' },
+  /* 25 */ { kind: 'assign', file, line: 113, column: 9, text: 'incarnations[from] := report.since', field: 'incarnations' },
 ]
 
 const rules: Rules<FenceSchedulerConfig, FenceSchedulerState> = {
@@ -374,6 +427,8 @@ const rules: Rules<FenceSchedulerConfig, FenceSchedulerState> = {
     { name: 'formed', shape: { kind: 'option', of: RingShape }, durable: false },
     { name: 'joined', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'incarnations', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } }, durable: false },
+    { name: 'needed', shape: { kind: 'map', key: { kind: 'node' }, of: RequestShape }, durable: false },
+    { name: 'ordered', shape: { kind: 'map', key: { kind: 'node' }, of: RequestShape }, durable: false },
     { name: 'rotations', shape: { kind: 'map', key: { kind: 'node' }, of: RotationShape }, durable: false },
   ],
   fresh,
@@ -383,22 +438,22 @@ const rules: Rules<FenceSchedulerConfig, FenceSchedulerState> = {
 
 /** spec/cluster/fence-scheduler.mu:15 */
 export const FenceScheduler: Machine<FenceSchedulerConfig, FenceSchedulerState, {
-  hears: Regular | FencingNeeded | FencingOver | Announced,
-  emits: FencingWanted | FencingFailed | FencingWithdrawn | Announce | Rejoined,
+  hears: Regular | FencingNeeded | FencingOrdered | FencingOver | Announced,
+  emits: FencingWithdrawn | FencingWanted | FencingFailed | Announce | Rejoined,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'FenceScheduler',
   module: 'cluster/fence-scheduler',
-  hash: '4319c784aae340ed2c83b2e1f1d99645b9ade88d0b14e14abc817e5f4f24a3da',
+  hash: 'b3a67998da66481179d4948e5948f4d45b312ddbaa823a8230a632cea0f7a777',
   config: settings.fields,
   phases: [],
   state: rules.state,
   timers: [{ kind: 'record', name: 'retry', tag: true, fields: [{ name: 'node', shape: { kind: 'node' } }] }],
   receives: [],
-  hears: [RegularShape, FencingNeededShape, FencingOverShape, AnnouncedShape],
+  hears: [RegularShape, FencingNeededShape, FencingOrderedShape, FencingOverShape, AnnouncedShape],
   sends: [],
-  emits: [FencingWantedShape, FencingFailedShape, FencingWithdrawnShape, AnnounceShape, RejoinedShape],
+  emits: [FencingWithdrawnShape, FencingWantedShape, FencingFailedShape, AnnounceShape, RejoinedShape],
   sites,
   configure: (self, given) => configure(settings, self, given),
   initial: (context, kept) => firstState(rules, context, kept),

@@ -112,8 +112,20 @@ export type Shot = Rec & {
 }
 
 /**
+ * From the watchdogs: nodes that reset themselves, which is the last level. Wait for that, on this ring. And back.
+ * (spec/cluster/fencer.mu:23)
+ */
+export type SelfFencing = Rec & { readonly kind: 'SelfFencing'; readonly nodes: SortedSet<NodeId> }
+
+/** spec/cluster/fencer.mu:24 */
+export type AwaitReset = Rec & { readonly kind: 'AwaitReset'; readonly node: NodeId }
+
+/** spec/cluster/fencer.mu:25 */
+export type ResetOver = Rec & { readonly kind: 'ResetOver'; readonly node: NodeId; readonly done: boolean }
+
+/**
  * The first of `calls` is under way. `void`: the node may have run something since this began, so its result proves nothing.
- * `revivable`: unless it turns out not to have lost its power yet. (spec/cluster/fencer.mu:25)
+ * `revivable`: unless it turns out not to have lost its power yet. (spec/cluster/fencer.mu:32)
  */
 export type Attempt = Rec & {
   readonly request: Request
@@ -208,6 +220,27 @@ export const ShotShape: RecordShape = {
   ],
 }
 
+export const SelfFencingShape: RecordShape = {
+  kind: 'record',
+  name: 'SelfFencing',
+  tag: true,
+  fields: [{ name: 'nodes', shape: { kind: 'set', of: { kind: 'node' } } }],
+}
+
+export const AwaitResetShape: RecordShape = {
+  kind: 'record',
+  name: 'AwaitReset',
+  tag: true,
+  fields: [{ name: 'node', shape: { kind: 'node' } }],
+}
+
+export const ResetOverShape: RecordShape = {
+  kind: 'record',
+  name: 'ResetOver',
+  tag: true,
+  fields: [{ name: 'node', shape: { kind: 'node' } }, { name: 'done', shape: { kind: 'bool' } }],
+}
+
 export const AttemptShape: RecordShape = {
   kind: 'record',
   name: 'Attempt',
@@ -221,12 +254,17 @@ export const AttemptShape: RecordShape = {
   ],
 }
 
+const Call$ = maker<Call>('device', 'action', 'required')
 const delay$ = maker<Delay>('kind', 'node')
 const Survey$ = maker<Survey>('kind', 'node')
 const Attempt$ = maker<Attempt>('request', 'calls', 'fallbacks', 'void', 'revivable')
+const FencingOver$ = maker<FencingOver>('kind', 'node', 'action', 'done', 'succeeded')
+const AwaitReset$ = maker<AwaitReset>('kind', 'node')
 const Shot$ = maker<Shot>('kind', 'device', 'node', 'done')
 const Shoot$ = maker<Shoot>('kind', 'device', 'node', 'name', 'action', 'timeout')
-const FencingOver$ = maker<FencingOver>('kind', 'node', 'action', 'done', 'succeeded')
+
+/** No resource can have this name. */
+export const selfReset: Call = Call$({ device: '#watchdog', action: 'reboot', required: true })
 
 export interface FencerConfig {}
 
@@ -235,6 +273,7 @@ export interface FencerState {
   readonly wanted: SortedMap<NodeId, Request>
   /** They outlast rings, since fencing a member makes a new one. */
   readonly attempts: SortedMap<NodeId, Attempt>
+  readonly selfFencing: SortedSet<NodeId>
   readonly armed: SortedSet<Named>
 }
 
@@ -251,6 +290,7 @@ function fresh(): FencerState {
     heard: emptySet<NodeId>(),
     wanted: emptyMap<NodeId, Request>(),
     attempts: emptyMap<NodeId, Attempt>(),
+    selfFencing: emptySet<NodeId>(),
     armed: emptySet(),
   }
 }
@@ -261,6 +301,7 @@ function copy(state: FencerState): Open<FencerState> {
     heard: state.heard,
     wanted: state.wanted,
     attempts: state.attempts,
+    selfFencing: state.selfFencing,
     armed: state.armed,
   }
 }
@@ -275,87 +316,89 @@ function react(name: string): Reaction<FencerWork> {
     .with('FencingWithdrawn', () => (x, { body }) => onFencingWithdrawn(x, body as FencingWithdrawn))
     .with('delay', () => (x, { body }) => onDelay(x, body as Delay))
     .with('Surveyed', () => (x, { body }) => onSurveyed(x, body as Surveyed))
+    .with('SelfFencing', () => (x, { body }) => onSelfFencing(x, body as SelfFencing))
+    .with('ResetOver', () => (x, { body }) => onResetOver(x, body as ResetOver))
     .with('Shot', () => (x, { body }) => onShot(x, body as Shot))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/fencer.mu:36 */
+/** spec/cluster/fencer.mu:44 */
 function onRegular(x: FencerWork, { members }: Regular): void {
   const { state } = x
   for (const node of keysOf(state.wanted).items) {
     x.cancel(delayTimer(node))
   }
-  state.wanted = x.wrote(11, emptyMap<NodeId, Request>())
+  state.wanted = x.wrote(13, emptyMap<NodeId, Request>())
   for (const node2 of keysOf(state.attempts).items) {
-    if (x.asked(12, has(members, node2) || !subset(members, state.heard))) {
+    if (x.asked(14, has(members, node2) || !subset(members, state.heard))) {
       state.attempts = x.wrote(
-        13,
-        put(state.attempts, node2, alter(valueAt(state.attempts, node2, '41:56'), { void: true })),
+        15,
+        put(state.attempts, node2, alter(valueAt(state.attempts, node2, '49:56'), { void: true })),
       )
     }
   }
-  state.heard = x.wrote(14, members)
+  state.heard = x.wrote(16, members)
 }
 
 /**
  * The daemon that was to be fenced still runs, so a reboot that succeeds comes after all that it has done.
- * (spec/cluster/fencer.mu:47)
+ * (spec/cluster/fencer.mu:55)
  */
 function onRejoined(x: FencerWork, { node, restarted }: Rejoined): void {
   const { state } = x
-  if (!x.asked(15, has(keysOf(state.attempts), node))) return x.refuse(15) // nobody fences it
+  if (!x.asked(17, has(keysOf(state.attempts), node))) return x.refuse(17) // nobody fences it
   state.attempts = x.wrote(
-    16,
+    18,
     put(
       state.attempts,
       node,
-      alter(valueAt(state.attempts, node, '49:5'), {
-        revivable: valueAt(state.attempts, node, '49:33').revivable && !restarted,
+      alter(valueAt(state.attempts, node, '57:5'), {
+        revivable: valueAt(state.attempts, node, '57:33').revivable && !restarted,
       }),
     ),
   )
   if (x.asked(
-    17,
-    valueAt(state.attempts, node, '50:8').revivable &&
-      itemAt(valueAt(state.attempts, node, '50:37').calls, 0, '50:37').action === 'reboot',
+    19,
+    valueAt(state.attempts, node, '58:8').revivable &&
+      itemAt(valueAt(state.attempts, node, '58:37').calls, 0, '58:37').action === 'reboot',
   )) {
     state.attempts = x.wrote(
-      18,
-      put(state.attempts, node, alter(valueAt(state.attempts, node, '51:7'), { void: false })),
+      20,
+      put(state.attempts, node, alter(valueAt(state.attempts, node, '59:7'), { void: false })),
     )
   }
 }
 
-/** spec/cluster/fencer.mu:55 */
+/** spec/cluster/fencer.mu:63 */
 function onFencingWanted(x: FencerWork, { node, request }: FencingWanted): void {
   const { state } = x
-  state.wanted = x.wrote(19, put(state.wanted, node, request))
+  state.wanted = x.wrote(21, put(state.wanted, node, request))
   begin(x, node)
 }
 
-/** spec/cluster/fencer.mu:59 */
+/** spec/cluster/fencer.mu:67 */
 function onFencingWithdrawn(x: FencerWork, { node }: FencingWithdrawn): void {
   const { state } = x
   x.cancel(delayTimer(node))
-  state.wanted = x.wrote(20, dropKeys(state.wanted, setOf<NodeId>([node])))
+  state.wanted = x.wrote(22, dropKeys(state.wanted, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/fencer.mu:73 */
+/** spec/cluster/fencer.mu:81 */
 function onDelay(x: FencerWork, { node }: Delay): void {
   x.emit(Survey$({ kind: 'Survey', node }))
 }
 
-/** spec/cluster/fencer.mu:75 */
+/** spec/cluster/fencer.mu:83 */
 function onSurveyed(x: FencerWork, { node, topology }: Surveyed): void {
   const { state } = x
   // a new ring came in between
-  if (!x.asked(21, has(keysOf(state.wanted), node) && !has(keysOf(state.attempts), node))) return x.refuse(21)
-  const request = valueAt(state.wanted, node, '77:19')
+  if (!x.asked(23, has(keysOf(state.wanted), node) && !has(keysOf(state.attempts), node))) return x.refuse(23)
+  const request = valueAt(state.wanted, node, '85:19')
   const levels = new List<List<Call>>(
     levelsOf(topology, request.action).items.map(l => concat(queriesOf(l), callsOf(l, request.action))),
   )
   state.attempts = x.wrote(
-    22,
+    24,
     put(
       state.attempts,
       node,
@@ -371,53 +414,77 @@ function onSurveyed(x: FencerWork, { node, topology }: Surveyed): void {
   nextLevel(x, node)
 }
 
-/** spec/cluster/fencer.mu:117 */
+/** spec/cluster/fencer.mu:118 */
+function onSelfFencing(x: FencerWork, { nodes }: SelfFencing): void {
+  const { state } = x
+  state.selfFencing = x.wrote(25, nodes)
+}
+
+/** spec/cluster/fencer.mu:119 */
+function onResetOver(x: FencerWork, { node, done: done2 }: ResetOver): void {
+  const { state } = x
+  // it was withdrawn
+  if (!x.asked(
+    26,
+    has(keysOf(state.wanted), node) && valueAt(state.wanted, node, '120:35').action !== 'on',
+  )) return x.refuse(26)
+  x.emit(FencingOver$({
+    kind: 'FencingOver',
+    node,
+    action: valueAt(state.wanted, node, '121:36').action,
+    done: done2,
+    succeeded: done2 ? setOf<Call>([selfReset]) : emptySet<Call>(),
+  }))
+  state.wanted = x.wrote(27, dropKeys(state.wanted, setOf<NodeId>([node])))
+}
+
+/** spec/cluster/fencer.mu:141 */
 function onShot(x: FencerWork, { device, node, done: done2 }: Shot): void {
   const { state } = x
   // nobody called it
   if (!x.asked(
-    23,
+    28,
     has(keysOf(state.attempts), node) &&
-      itemAt(valueAt(state.attempts, node, '118:37').calls, 0, '118:37').device === device,
-  )) return x.refuse(23)
-  const attempt = valueAt(state.attempts, node, '119:19')
-  if (x.asked(24, done2)) {
+      itemAt(valueAt(state.attempts, node, '142:37').calls, 0, '142:37').device === device,
+  )) return x.refuse(28)
+  const attempt = valueAt(state.attempts, node, '143:19')
+  if (x.asked(29, done2)) {
     state.attempts = x.wrote(
-      25,
+      30,
       put(
         state.attempts,
         node,
-        alter(valueAt(state.attempts, node, '120:15'), {
-          request: alter(valueAt(state.attempts, node, '120:15').request, {
-            succeeded: union(attempt.request.succeeded, setOf<Call>([itemAt(attempt.calls, 0, '120:81')])),
+        alter(valueAt(state.attempts, node, '144:15'), {
+          request: alter(valueAt(state.attempts, node, '144:15').request, {
+            succeeded: union(attempt.request.succeeded, setOf<Call>([itemAt(attempt.calls, 0, '144:81')])),
           }),
         }),
       ),
     )
   }
-  if (x.asked(26, done2 || !itemAt(attempt.calls, 0, '121:20').required)) {
+  if (x.asked(31, done2 || !itemAt(attempt.calls, 0, '145:20').required)) {
     call(x, node, new List<Call>(drop(attempt.calls, 1).items.filter(c => !(attempt.void && c.required))))
   } else {
     nextLevel(x, node)
   }
 }
 
-/** spec/cluster/fencer.mu:64 */
+/** spec/cluster/fencer.mu:72 */
 function begin(x: FencerWork, node: NodeId): void {
   const { state } = x
   if (!x.asked(0, has(keysOf(state.wanted), node))) return // nobody wants it any more
   if (!x.asked(1, !has(keysOf(state.attempts), node))) return // one attempt at a time
-  if (x.asked(2, valueAt(state.wanted, node, '67:8').delay > 0)) {
-    x.arm(delayTimer(node), delay(int(valueAt(state.wanted, node, '68:27').delay * 1, '68:27'), '68:7'))
+  if (x.asked(2, valueAt(state.wanted, node, '75:8').delay > 0)) {
+    x.arm(delayTimer(node), delay(int(valueAt(state.wanted, node, '76:27').delay * 1, '76:27'), '76:7'))
   } else {
     x.emit(Survey$({ kind: 'Survey', node }))
   }
 }
 
-/** spec/cluster/fencer.mu:89 */
+/** spec/cluster/fencer.mu:97 */
 function nextLevel(x: FencerWork, node: NodeId): void {
   const { state } = x
-  const attempt = valueAt(state.attempts, node, '90:19')
+  const attempt = valueAt(state.attempts, node, '98:19')
   const level = first(attempt.fallbacks)
   matched: {
     if (level !== null) {
@@ -427,10 +494,20 @@ function nextLevel(x: FencerWork, node: NodeId): void {
           put(
             state.attempts,
             node,
-            alter(valueAt(state.attempts, node, '93:9'), { fallbacks: drop(attempt.fallbacks, 1) }),
+            alter(valueAt(state.attempts, node, '101:9'), { fallbacks: drop(attempt.fallbacks, 1) }),
           ),
         )
         call(x, node, new List<Call>(level.items.filter(c => !has(attempt.request.succeeded, c))))
+        break matched
+      }
+    }
+    if (level === null) {
+      if (x.asked(
+        5,
+        isWanted(x, node) && !attempt.void && attempt.request.action !== 'on' && has(state.selfFencing, node),
+      )) {
+        state.attempts = x.wrote(6, dropKeys(state.attempts, setOf<NodeId>([node])))
+        x.emit(AwaitReset$({ kind: 'AwaitReset', node }))
         break matched
       }
     }
@@ -441,11 +518,11 @@ function nextLevel(x: FencerWork, node: NodeId): void {
   }
 }
 
-/** spec/cluster/fencer.mu:101 */
+/** spec/cluster/fencer.mu:125 */
 function call(x: FencerWork, node: NodeId, calls: List<Call>): void {
   const { state } = x
-  state.attempts = x.wrote(5, put(state.attempts, node, alter(valueAt(state.attempts, node, '102:5'), { calls })))
-  const request = valueAt(state.attempts, node, '103:19').request
+  state.attempts = x.wrote(7, put(state.attempts, node, alter(valueAt(state.attempts, node, '126:5'), { calls })))
+  const request = valueAt(state.attempts, node, '127:19').request
   const c = first(calls)
   matched: {
     if (c === null) {
@@ -453,7 +530,7 @@ function call(x: FencerWork, node: NodeId, calls: List<Call>): void {
       break matched
     }
     if (c !== null) {
-      if (x.asked(6, has(request.barred, c.device))) {
+      if (x.asked(8, has(request.barred, c.device))) {
         x.emit(Shot$({ kind: 'Shot', device: c.device, node, done: false }))
         break matched
       }
@@ -469,16 +546,16 @@ function call(x: FencerWork, node: NodeId, calls: List<Call>): void {
       }))
       break matched
     }
-    unmatched('104:5')
+    unmatched('128:5')
   }
 }
 
-/** spec/cluster/fencer.mu:129 */
+/** spec/cluster/fencer.mu:153 */
 function finish(x: FencerWork, node: NodeId, done2: boolean): void {
   const { state } = x
-  const attempt = valueAt(state.attempts, node, '130:19')
+  const attempt = valueAt(state.attempts, node, '154:19')
   const answers = isWanted(x, node) && !attempt.void
-  if (x.asked(7, answers || done2 && !attempt.void)) {
+  if (x.asked(9, answers || done2 && !attempt.void)) {
     x.emit(FencingOver$({
       kind: 'FencingOver',
       node,
@@ -487,18 +564,23 @@ function finish(x: FencerWork, node: NodeId, done2: boolean): void {
       succeeded: attempt.request.succeeded,
     }))
   }
-  state.attempts = x.wrote(8, dropKeys(state.attempts, setOf<NodeId>([node])))
-  if (x.asked(9, answers)) {
-    state.wanted = x.wrote(10, dropKeys(state.wanted, setOf<NodeId>([node])))
+  state.attempts = x.wrote(10, dropKeys(state.attempts, setOf<NodeId>([node])))
+  if (x.asked(11, answers)) {
+    state.wanted = x.wrote(12, dropKeys(state.wanted, setOf<NodeId>([node])))
   } else {
     begin(x, node)
   }
 }
 
-/** spec/cluster/fencer.mu:99 */
+/**
+ * A node that the operator switches off is lost before the device answers. It must not be rebooted for that.
+ * (spec/cluster/fencer.mu:112)
+ */
 function isWanted({ state }: FencerReading, node: NodeId): boolean {
+  const action = valueAt(state.attempts, node, '113:18').request.action
   return has(keysOf(state.wanted), node) &&
-    valueAt(state.wanted, node, '99:60').action === valueAt(state.attempts, node, '99:83').request.action
+    (valueAt(state.wanted, node, '115:33').action === action ||
+      action === 'off' && valueAt(state.wanted, node, '115:86').action === 'reboot')
 }
 
 const settings: Settings<FencerConfig> = {
@@ -508,33 +590,38 @@ const settings: Settings<FencerConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 65, column: 10, text: 'node in keys(wanted)', reason: 'nobody wants it any more' },
-  /* 1 */ { kind: 'when', file, line: 66, column: 10, text: 'node not in keys(attempts)', reason: 'one attempt at a time' },
-  /* 2 */ { kind: 'if', file, line: 67, column: 8, text: 'wanted[node].delay > 0' },
-  /* 3 */ { kind: 'where', file, line: 92, column: 25, text: 'isWanted(node) and not attempt.void' },
-  /* 4 */ { kind: 'assign', file, line: 93, column: 9, text: 'attempts[node].fallbacks := drop(attempt.fallbacks, 1)', field: 'attempts' },
-  /* 5 */ { kind: 'assign', file, line: 102, column: 5, text: 'attempts[node].calls := calls', field: 'attempts' },
-  /* 6 */ { kind: 'where', file, line: 106, column: 21, text: 'c.device in request.barred' },
-  /* 7 */ { kind: 'if', file, line: 132, column: 8, text: 'answers or done and not attempt.void' },
-  /* 8 */ { kind: 'assign', file, line: 135, column: 5, text: 'attempts := attempts - { node }', field: 'attempts' },
-  /* 9 */ { kind: 'if', file, line: 136, column: 8, text: 'answers' },
-  /* 10 */ { kind: 'assign', file, line: 136, column: 18, text: 'wanted := wanted - { node }', field: 'wanted' },
-  /* 11 */ { kind: 'assign', file, line: 38, column: 5, text: 'wanted := {}', field: 'wanted' },
-  /* 12 */ { kind: 'if', file, line: 41, column: 10, text: 'node in members or not members subset heard' },
-  /* 13 */ { kind: 'assign', file, line: 41, column: 56, text: 'attempts[node].void := true', field: 'attempts' },
-  /* 14 */ { kind: 'assign', file, line: 43, column: 5, text: 'heard := members', field: 'heard' },
-  /* 15 */ { kind: 'when', file, line: 48, column: 10, text: 'node in keys(attempts)', reason: 'nobody fences it' },
-  /* 16 */ { kind: 'assign', file, line: 49, column: 5, text: 'attempts[node].revivable := attempts[node].revivable and not restarted', field: 'attempts' },
-  /* 17 */ { kind: 'if', file, line: 50, column: 8, text: 'attempts[node].revivable and attempts[node].calls[0].action == "reboot"' },
-  /* 18 */ { kind: 'assign', file, line: 51, column: 7, text: 'attempts[node].void := false', field: 'attempts' },
-  /* 19 */ { kind: 'assign', file, line: 56, column: 5, text: 'wanted[node] := request', field: 'wanted' },
-  /* 20 */ { kind: 'assign', file, line: 61, column: 5, text: 'wanted := wanted - { node }', field: 'wanted' },
-  /* 21 */ { kind: 'when', file, line: 76, column: 10, text: 'node in keys(wanted) and node not in keys(attempts)', reason: 'a new ring came in between' },
-  /* 22 */ { kind: 'assign', file, line: 79, column: 5, text: 'attempts[node] := Attempt( request: request, calls: [], fallbacks: levels, void: false, revivable: no d in topology.devices: d.unfences )', field: 'attempts' },
-  /* 23 */ { kind: 'when', file, line: 118, column: 10, text: 'node in keys(attempts) and attempts[node].calls[0].device == device', reason: 'nobody called it' },
-  /* 24 */ { kind: 'if', file, line: 120, column: 8, text: 'done' },
-  /* 25 */ { kind: 'assign', file, line: 120, column: 15, text: 'attempts[node].request.succeeded := attempt.request.succeeded + { attempt.calls[0] }', field: 'attempts' },
-  /* 26 */ { kind: 'if', file, line: 121, column: 8, text: 'done or not attempt.calls[0].required' },
+  /* 0 */ { kind: 'when', file, line: 73, column: 10, text: 'node in keys(wanted)', reason: 'nobody wants it any more' },
+  /* 1 */ { kind: 'when', file, line: 74, column: 10, text: 'node not in keys(attempts)', reason: 'one attempt at a time' },
+  /* 2 */ { kind: 'if', file, line: 75, column: 8, text: 'wanted[node].delay > 0' },
+  /* 3 */ { kind: 'where', file, line: 100, column: 25, text: 'isWanted(node) and not attempt.void' },
+  /* 4 */ { kind: 'assign', file, line: 101, column: 9, text: 'attempts[node].fallbacks := drop(attempt.fallbacks, 1)', field: 'attempts' },
+  /* 5 */ { kind: 'where', file, line: 104, column: 18, text: 'isWanted(node) and not attempt.void and attempt.request.action != "on" and node in selfFencing' },
+  /* 6 */ { kind: 'assign', file, line: 105, column: 9, text: 'attempts := attempts - { node }', field: 'attempts' },
+  /* 7 */ { kind: 'assign', file, line: 126, column: 5, text: 'attempts[node].calls := calls', field: 'attempts' },
+  /* 8 */ { kind: 'where', file, line: 130, column: 21, text: 'c.device in request.barred' },
+  /* 9 */ { kind: 'if', file, line: 156, column: 8, text: 'answers or done and not attempt.void' },
+  /* 10 */ { kind: 'assign', file, line: 159, column: 5, text: 'attempts := attempts - { node }', field: 'attempts' },
+  /* 11 */ { kind: 'if', file, line: 160, column: 8, text: 'answers' },
+  /* 12 */ { kind: 'assign', file, line: 160, column: 18, text: 'wanted := wanted - { node }', field: 'wanted' },
+  /* 13 */ { kind: 'assign', file, line: 46, column: 5, text: 'wanted := {}', field: 'wanted' },
+  /* 14 */ { kind: 'if', file, line: 49, column: 10, text: 'node in members or not members subset heard' },
+  /* 15 */ { kind: 'assign', file, line: 49, column: 56, text: 'attempts[node].void := true', field: 'attempts' },
+  /* 16 */ { kind: 'assign', file, line: 51, column: 5, text: 'heard := members', field: 'heard' },
+  /* 17 */ { kind: 'when', file, line: 56, column: 10, text: 'node in keys(attempts)', reason: 'nobody fences it' },
+  /* 18 */ { kind: 'assign', file, line: 57, column: 5, text: 'attempts[node].revivable := attempts[node].revivable and not restarted', field: 'attempts' },
+  /* 19 */ { kind: 'if', file, line: 58, column: 8, text: 'attempts[node].revivable and attempts[node].calls[0].action == "reboot"' },
+  /* 20 */ { kind: 'assign', file, line: 59, column: 7, text: 'attempts[node].void := false', field: 'attempts' },
+  /* 21 */ { kind: 'assign', file, line: 64, column: 5, text: 'wanted[node] := request', field: 'wanted' },
+  /* 22 */ { kind: 'assign', file, line: 69, column: 5, text: 'wanted := wanted - { node }', field: 'wanted' },
+  /* 23 */ { kind: 'when', file, line: 84, column: 10, text: 'node in keys(wanted) and node not in keys(attempts)', reason: 'a new ring came in between' },
+  /* 24 */ { kind: 'assign', file, line: 87, column: 5, text: 'attempts[node] := Attempt( request: request, calls: [], fallbacks: levels, void: false, revivable: no d in topology.devices: d.unfences )', field: 'attempts' },
+  /* 25 */ { kind: 'assign', file, line: 118, column: 27, text: 'selfFencing := nodes', field: 'selfFencing' },
+  /* 26 */ { kind: 'when', file, line: 120, column: 10, text: 'node in keys(wanted) and wanted[node].action != "on"', reason: 'it was withdrawn' },
+  /* 27 */ { kind: 'assign', file, line: 122, column: 5, text: 'wanted := wanted - { node }', field: 'wanted' },
+  /* 28 */ { kind: 'when', file, line: 142, column: 10, text: 'node in keys(attempts) and attempts[node].calls[0].device == device', reason: 'nobody called it' },
+  /* 29 */ { kind: 'if', file, line: 144, column: 8, text: 'done' },
+  /* 30 */ { kind: 'assign', file, line: 144, column: 15, text: 'attempts[node].request.succeeded := attempt.request.succeeded + { attempt.calls[0] }', field: 'attempts' },
+  /* 31 */ { kind: 'if', file, line: 145, column: 8, text: 'done or not attempt.calls[0].required' },
 ]
 
 const rules: Rules<FencerConfig, FencerState> = {
@@ -542,30 +629,40 @@ const rules: Rules<FencerConfig, FencerState> = {
     { name: 'heard', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'wanted', shape: { kind: 'map', key: { kind: 'node' }, of: RequestShape }, durable: false },
     { name: 'attempts', shape: { kind: 'map', key: { kind: 'node' }, of: AttemptShape }, durable: false },
+    { name: 'selfFencing', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
   ],
   fresh,
   react,
   draft: (before, write) => produce<FencerState, Open<FencerState>>(before, write),
 }
 
-/** spec/cluster/fencer.mu:27 */
+/** spec/cluster/fencer.mu:34 */
 export const Fencer: Machine<FencerConfig, FencerState, {
-  hears: Regular | Rejoined | FencingWanted | FencingWithdrawn | Surveyed | Shot,
-  emits: Survey | Shot | Shoot | FencingOver,
+  hears: Regular | Rejoined | FencingWanted | FencingWithdrawn | Surveyed | SelfFencing | ResetOver | Shot,
+  emits: Survey | AwaitReset | Shot | Shoot | FencingOver,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'Fencer',
   module: 'cluster/fencer',
-  hash: 'e75492fd8bf2a19c8cc2a136c1576ffcc1ff2675b8bab70113f4f13cf9620f7c',
+  hash: '847734dc910b9eedf1b98e3000a0e1a7474cca9d8ed7f7738959789f754f5a81',
   config: settings.fields,
   phases: [],
   state: rules.state,
   timers: [{ kind: 'record', name: 'delay', tag: true, fields: [{ name: 'node', shape: { kind: 'node' } }] }],
   receives: [],
-  hears: [RegularShape, RejoinedShape, FencingWantedShape, FencingWithdrawnShape, SurveyedShape, ShotShape],
+  hears: [
+    RegularShape,
+    RejoinedShape,
+    FencingWantedShape,
+    FencingWithdrawnShape,
+    SurveyedShape,
+    SelfFencingShape,
+    ResetOverShape,
+    ShotShape,
+  ],
   sends: [],
-  emits: [SurveyShape, ShotShape, ShootShape, FencingOverShape],
+  emits: [SurveyShape, AwaitResetShape, ShotShape, ShootShape, FencingOverShape],
   sites,
   configure: (self, given) => configure(settings, self, given),
   initial: (context, kept) => firstState(rules, context, kept),

@@ -382,7 +382,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: '5d49658492e69b2322729fc43ba8c4a7defdfc73b44972e4f0d861d7b6cef49b',
+  hash: 'f95ff294f80e78e3e036000dde403b2492a60f0f21ab97123fb2173eb9aa281a',
   config: settings.fields,
   phases: [],
   state: rules.state,

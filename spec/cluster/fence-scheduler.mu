@@ -2,11 +2,11 @@
 /// member follows the results in the ring's order, and so knows when its turn has come.
 
 use types: Ring, Regular
-use cluster: Announce, Announced, FencingNeeded
+use cluster: Announce, Announced, FencingNeeded, FencingOrdered
 use cluster/fence-levels: Call
 use cluster/fencer: Request, FencingWanted, FencingWithdrawn, FencingOver, Rejoined
 
-/// Every member has tried and failed.
+/// Every member has tried and failed. `retry` is 0 if only an operator wanted it.
 signal FencingFailed(node: Node, action: text, fencers: list<Node>, retry: duration)
 
 /// The first of `fencers` has its turn. `failed`: a whole round has.
@@ -21,6 +21,9 @@ machine FenceScheduler {
     formed: Ring? = None
     joined: set<Node> = {}
     incarnations: map<Node, int> = {}
+    /// What the transition waits for, and what operators have ordered. An order comes first, and gets one round.
+    needed: map<Node, Request> = {}
+    ordered: map<Node, Request> = {}
     rotations: map<Node, Rotation> = {}
   }
   timer retry(node: Node) = config.pause
@@ -28,6 +31,8 @@ machine FenceScheduler {
   on Regular(ring, members) {
     formed := Some(ring)
     for node in keys(rotations) { cancel retry(node) }
+    needed := {}
+    ordered := {}
     rotations := {}
     joined := members
   }
@@ -41,6 +46,20 @@ machine FenceScheduler {
     if action == "on" and node in joined then [node] else toList(joined - { node }) + toList(joined & { node })
 
   on FencingNeeded(requests) {
+    needed := requests
+    reconcile()
+  }
+  on FencingOrdered(node, request) {
+    ordered[node] := request
+    reconcile()
+  }
+  routine endOrder(node: Node) {
+    ordered := ordered - { node }
+    reconcile()
+  }
+
+  routine reconcile() {
+    let requests = needed + ordered
     for node, rotation in rotations {
       if node not in keys(requests) or requests[node].action != rotation.request.action {
         rotations := rotations - { node }
@@ -84,6 +103,10 @@ machine FenceScheduler {
   on Announced(word, from) {
     match word {
       Fenced(node, done, succeeded) where not done => passOn(node, from, succeeded)
+      Fenced(node, _, _) where node in keys(ordered) => {
+        needed := needed - { node }
+        endOrder(node)
+      }
       Unfenced(node, done) where not done => passOn(node, from, {})
       Brings(ring, report) where Some(ring) == formed => {
         emit Rejoined(node: from, restarted: get(incarnations, from) != Some(report.since))
@@ -102,8 +125,10 @@ machine FenceScheduler {
       if succeeded subset rotation.succeeded then drop(rotation.fencers, 1) else [n for n in all where n != from]
     if rest == [] {
       rotations[node] := rotation with { fencers: all, succeeded: {}, failed: true }
-      emit FencingFailed(node, action: rotation.request.action, fencers: all, retry: config.pause)
+      let pause = if node in keys(needed) then config.pause else 0s
+      emit FencingFailed(node, action: rotation.request.action, fencers: all, retry: pause)
       if all[0] == self { arm retry(node) }
+      if node in keys(ordered) { endOrder(node) }
     } else {
       rotations[node] := rotation with { fencers: rest, succeeded: rotation.succeeded + succeeded }
       takeTurn(node, 0)

@@ -19,6 +19,13 @@ signal Surveyed(node: Node, topology: Topology)
 /// To the host: call this device. And back.
 signal Shoot(device: text, node: Node, name: text, action: text, timeout: int)
 signal Shot(device: text, node: Node, done: bool)
+/// From the watchdogs: nodes that reset themselves, which is the last level. Wait for that, on this ring. And back.
+signal SelfFencing(nodes: set<Node>)
+signal AwaitReset(node: Node)
+signal ResetOver(node: Node, done: bool)
+
+/// No resource can have this name.
+const selfReset: Call = Call(device: "#watchdog", action: "reboot", required: true)
 
 /// The first of `calls` is under way. `void`: the node may have run something since this began, so its result proves nothing.
 /// `revivable`: unless it turns out not to have lost its power yet.
@@ -30,6 +37,7 @@ machine Fencer {
     wanted: map<Node, Request> = {}
     /// They outlast rings, since fencing a member makes a new one.
     attempts: map<Node, Attempt> = {}
+    selfFencing: set<Node> = {}
   }
   timer delay(node: Node) = 0s
 
@@ -93,10 +101,26 @@ machine Fencer {
         attempts[node].fallbacks := drop(attempt.fallbacks, 1)
         call(node, [c for c in level where c not in attempt.request.succeeded])
       }
+      None where isWanted(node) and not attempt.void and attempt.request.action != "on" and node in selfFencing => {
+        attempts := attempts - { node }
+        emit AwaitReset(node)
+      }
       _ => finish(node, false)
     }
   }
-  fn isWanted(node: Node): bool = node in keys(wanted) and wanted[node].action == attempts[node].request.action
+  /// A node that the operator switches off is lost before the device answers. It must not be rebooted for that.
+  fn isWanted(node: Node): bool {
+    let action = attempts[node].request.action
+    return
+      node in keys(wanted) and (wanted[node].action == action or action == "off" and wanted[node].action == "reboot")
+  }
+
+  on SelfFencing(nodes) { selfFencing := nodes }
+  on ResetOver(node, done) {
+    when node in keys(wanted) and wanted[node].action != "on" else "it was withdrawn"
+    emit FencingOver(node, action: wanted[node].action, done: done, succeeded: if done then { selfReset } else {})
+    wanted := wanted - { node }
+  }
 
   routine call(node: Node, calls: list<Call>) {
     attempts[node].calls := calls

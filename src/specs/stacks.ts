@@ -12,12 +12,15 @@ export const satelliteMachines = ['Satellite', 'Cpg']
 
 const resourceMachines = [
   'ControllerWords',
+  'Versions',
+  'WatchdogWitness',
   'Nodelist',
   'CibStore',
   'Replicator',
   'Leases',
   'FenceScheduler',
   'Fencer',
+  'FenceHistory',
   'Controller',
   'Executor',
 ]
@@ -40,8 +43,14 @@ export async function parentStack(): Promise<Stack> {
 }
 
 /** What a node runs that has resources, and perhaps satellites. */
-export async function controllerStack(satellites: boolean): Promise<Stack> {
-  return satellites ? stackOf('CorosyncWhole', wholeMachines) : stackOf('CorosyncController', controllerMachines)
+export async function controllerStack(satellites: boolean, watchdog = false): Promise<Stack> {
+  const names = satellites ? wholeMachines : controllerMachines
+  return stackOf(satellites ? 'CorosyncWhole' : 'CorosyncController', watchdog ? withWatchdog(names) : names)
+}
+
+/** The machines of a node that has a watchdog device. */
+export function withWatchdog(names: readonly string[]): string[] {
+  return names.toSpliced(names.indexOf('WatchdogWitness'), 0, 'Watchdog')
 }
 
 /** What a satellite runs. */

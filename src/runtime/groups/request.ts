@@ -6,6 +6,7 @@ import { firstError, placeOf } from '../../trace/json-place.ts'
 import type { JsonPath } from '../../trace/values.ts'
 import { readRing, readRingOfLineage } from '../ring/ring-name.ts'
 import type { CutDirection } from '../ring/sockets.ts'
+import { fenceVerbs } from './fence-verbs.ts'
 import type { RequestOf, Verbs } from './fields.ts'
 import { ticketVerbs } from './ticket-verbs.ts'
 
@@ -26,6 +27,7 @@ export type Request =
 /** The verbs that services declare in tables of their own. */
 const declared = {
   ...ticketVerbs,
+  ...fenceVerbs,
 }
 
 /** What an operator asks of a cluster that runs resources. */

@@ -22,6 +22,7 @@ const actions: readonly Fencing['action'][] = ['off', 'on', 'list', 'status']
 export function fencing({ cluster, here, executor, hear, log }: Surroundings): Listener {
   const actionsOf = readingMetadata(executor)
   const nameOf = (node: NodeId): string => nameIn(cluster(), node)
+  const ordered = new Set<NodeId>()
 
   async function survey({ node }: Survey): Promise<void> {
     const target = entryIn(cluster(), node)
@@ -42,7 +43,7 @@ export function fencing({ cluster, here, executor, hear, log }: Surroundings): L
     const parameters = parametersOf(cluster(), here(), device)
     const type = cluster().cib.resources.items.find(one => one.name === device)?.type ?? ''
     const query = action === 'list' || action === 'status'
-    const target = action === 'on' ? undefined : entryIn(cluster(), id)
+    const target = action === 'on' || ordered.has(id) ? undefined : entryIn(cluster(), id)
     if (!query) log('fencing', `${action} of ${name} by ${device}${target ? `, since ${fencingCause(target)}` : ''}`)
     const { status, code, reason } = await executor.fence({
       ...{ device: { resource: device, type, parameters }, target: { name, id }, timeout },
@@ -60,6 +61,7 @@ export function fencing({ cluster, here, executor, hear, log }: Surroundings): L
       if (delay > 0) log('fencing', `fencing of ${name} waits ${delay / 1000} s: priority-fencing-delay`)
       if (barred.size > 0) log('fencing', `fence devices that are disabled or banned here: ${barred.items.join(', ')}`)
     },
+    Regular: () => ordered.clear(),
     Survey: signal => void survey(signal as Survey),
     Shoot: signal => void shoot(signal as Shoot),
     FencingOver: signal => {
@@ -74,12 +76,17 @@ export function fencing({ cluster, here, executor, hear, log }: Surroundings): L
     FencingFailed: signal => {
       const { node, action, fencers, retry } = signal as FencingFailed
       const what = `${action === 'on' ? 'Unfencing' : 'Fencing'} of ${nameOf(node)}`
-      log('fencing', `${what} failed on ${fencers.items.map(nameOf).join(', ')}. Next attempt in ${retry / 1000} s`)
+      const next = retry > 0 ? `. Next attempt in ${retry / 1000} s` : ''
+      ordered.delete(node)
+      log('fencing', `${what} failed on ${fencers.items.map(nameOf).join(', ')}${next}`)
     },
     Obey: signal => {
       const { order, from } = signal as Obey
       if (order.kind === 'ConfirmFenced')
         log('fencing', `the operator on ${nameOf(from)} confirms that ${nameOf(order.node)} is off`)
+      if (order.kind !== 'Fence') return
+      ordered.add(order.node)
+      log('fencing', `the operator on ${nameOf(from)} requests fencing (${order.action}) of ${nameOf(order.node)}`)
     },
   }
   return { hears: kind => hearers[kind] }

@@ -1,16 +1,23 @@
+import type { FenceHistoryState } from '../../../gen/cluster/fence-history.ts'
 import type { FenceSchedulerState } from '../../../gen/cluster/fence-scheduler.ts'
 import type { LeasesState } from '../../../gen/cluster/leases.ts'
 import type { ReplicatorState } from '../../../gen/cluster/replication.ts'
+import type { VersionsState } from '../../../gen/cluster/versions.ts'
+import type { WatchdogState, WatchdogWitnessState } from '../../../gen/cluster/watchdog.ts'
 import type { ControllerState } from '../../../gen/cluster.ts'
 import type { NodelistState } from '../../../gen/nodelist.ts'
 import type { Node, NodeState } from '../../core/stack.ts'
 
 interface States {
   readonly Controller: ControllerState
+  readonly FenceHistory: FenceHistoryState
   readonly FenceScheduler: FenceSchedulerState
   readonly Leases: LeasesState
   readonly Nodelist: NodelistState
   readonly Replicator: ReplicatorState
+  readonly Versions: VersionsState
+  readonly Watchdog: WatchdogState
+  readonly WatchdogWitness: WatchdogWitnessState
 }
 
 /** The state of one machine of a node that runs resources. */

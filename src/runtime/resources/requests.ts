@@ -12,9 +12,12 @@ import { membersFor } from './nodelist.ts'
 import { replacementOf } from './replacement.ts'
 import { resourcesStatus } from './status.ts'
 import type { Surroundings } from './surroundings.ts'
+import { versionNotes } from './versions.ts'
 
 export interface Requests extends Listener {
   readonly ask: (request: ResourceRequest) => Json | Promise<Json>
+  /** Resolves when all members have applied this `Order`, or with the reason why not. */
+  readonly order: (kind: string, fields: Readonly<Record<string, Value>>) => Promise<Result>
   /** Asks for this node's shutdown, without a time limit. */
   readonly retire: () => void
 }
@@ -45,6 +48,8 @@ export function createRequests(
   const nodes = () => membersFor(members(), controller())
 
   async function order(kind: string, fields: Readonly<Record<string, Value>>): Promise<Result> {
+    const [mixed] = versionNotes(node, state())
+    if (mixed !== undefined) return { error: mixed }
     const id = ++count
     const wasQuorate = controller().quorate
     const answer = new Promise<boolean>(resolve => waiting.set(id, resolve))
@@ -118,6 +123,7 @@ export function createRequests(
 
   return {
     ask,
+    order,
     retire: () => hear(rec({ kind: 'Ask', id: ++count, order: rec({ kind: 'Retire' }) })),
     hears: kind =>
       kind === 'Answer' ? signal => waiting.get((signal as Answer).id)?.((signal as Answer).done) : undefined,

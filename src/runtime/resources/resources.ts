@@ -16,6 +16,7 @@ import { alerting } from './alerts/alerts.ts'
 import { createAlertSender } from './alerts/sender.ts'
 import { configurationOf } from './configuration.ts'
 import { currentCib } from './current-cib.ts'
+import { fenceRequests } from './fence-requests.ts'
 import { fencing } from './fencing.ts'
 import { inheritance } from './inherited.ts'
 import { jobs } from './jobs.ts'
@@ -25,6 +26,7 @@ import { createRequests, type RequestsOptions } from './requests.ts'
 import { revisionLog } from './revisions.ts'
 import { seconds } from './surroundings.ts'
 import { guarded } from './unsupported.ts'
+import { versionLog } from './versions.ts'
 
 /** Runs for the machine `Controller` what it wants to be run on this node, and asks it for what operators want. */
 export interface Resources extends Service {
@@ -64,6 +66,7 @@ export function createResources(options: ResourcesOptions): Resources {
   const inherited = inheritance(options.folder, around)
   const running = jobs(around, inherited)
   const requests = createRequests(options, around)
+  const manual = fenceRequests(options, around, requests.order)
   const stopTicking = every(clock, tick, () => hear(rec({ kind: 'Clock', now: seconds(clock) })))
   let released = false
   // Unless it is shutting down already, a node is released because it was fenced.
@@ -88,6 +91,8 @@ export function createResources(options: ResourcesOptions): Resources {
       currentCib(options.folder, around),
       revisionLog(options.folder, around),
       fencing(around),
+      manual,
+      versionLog(around),
       nodelistNews(text => log('nodelist', text)),
       alerting({
         self: node.self,
@@ -97,7 +102,7 @@ export function createResources(options: ResourcesOptions): Resources {
         send: alerts.send,
       }),
     ]),
-    requests: answering(verbs, requests.ask),
+    requests: { ...answering(verbs, requests.ask), ...manual.requests },
     ask: requests.ask,
     shutdown: hurried => {
       if (released) return undefined

@@ -1,0 +1,68 @@
+// Written by `npm run gen` from spec/cluster/fence-events.mu. Do not edit.
+
+import type { NodeId } from '../../src/core/machine.ts'
+import { append, concat, reverse, sortBy, take, toSet } from '../../src/core/ops.ts'
+import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
+import { List, type Rec, type SortedSet } from '../../src/core/value.ts'
+
+/** The entries of the fencing history, and which of them are kept. */
+
+/** spec/cluster/fence-events.mu:3 */
+export type Means = 'ByDevice' | 'ByWatchdog' | 'ByOperator'
+
+/**
+ * `number` is above that of every event that the executor knew, so a wrong clock cannot reorder the history. `origin`: where an operator
+ * asked for it. `at`: the executor's time, in milliseconds since 1970. (spec/cluster/fence-events.mu:7)
+ */
+export type FenceEvent = Rec & {
+  readonly number: number
+  readonly target: NodeId
+  readonly action: string
+  readonly executor: NodeId
+  readonly origin: NodeId | null
+  readonly means: Means
+  readonly done: boolean
+  readonly at: number
+}
+
+export const MeansShape: EnumShape = {
+  kind: 'enum',
+  name: 'Means',
+  cases: [{ name: 'ByDevice', fields: [] }, { name: 'ByWatchdog', fields: [] }, { name: 'ByOperator', fields: [] }],
+}
+
+export const FenceEventShape: RecordShape = {
+  kind: 'record',
+  name: 'FenceEvent',
+  tag: false,
+  fields: [
+    { name: 'number', shape: { kind: 'int' } },
+    { name: 'target', shape: { kind: 'node' } },
+    { name: 'action', shape: { kind: 'text' } },
+    { name: 'executor', shape: { kind: 'node' } },
+    { name: 'origin', shape: { kind: 'option', of: { kind: 'node' } } },
+    { name: 'means', shape: MeansShape },
+    { name: 'done', shape: { kind: 'bool' } },
+    { name: 'at', shape: { kind: 'int' } },
+  ],
+}
+
+/** spec/cluster/fence-events.mu:18 */
+export function inOrder(events: SortedSet<FenceEvent>): List<FenceEvent> {
+  return new List<FenceEvent>(sortBy(events.items, e => [e.number, e.at]))
+}
+
+/**
+ * The latest successes and failures, `most` of each. A fencing that keeps failing takes one entry. Merges in any order give the same.
+ * (spec/cluster/fence-events.mu:21)
+ */
+export function retained(events: SortedSet<FenceEvent>, most: number): SortedSet<FenceEvent> {
+  const latest = reverse(inOrder(events))
+  let failures: List<FenceEvent> = List.of<FenceEvent>()
+  for (const e of latest.items) {
+    if (!e.done && !failures.items.some(f => f.target === e.target && f.action === e.action)) {
+      failures = append(failures, e)
+    }
+  }
+  return toSet(concat(take(new List<FenceEvent>(latest.items.filter(e2 => e2.done)), most), take(failures, most)))
+}

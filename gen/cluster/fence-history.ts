@@ -1,0 +1,393 @@
+// Written by `npm run gen` from spec/cluster/fence-history.mu. Do not edit.
+
+import { produce } from 'immer'
+import { match } from 'ts-pattern'
+import type { Machine, Named, NodeId, Site } from '../../src/core/machine.ts'
+import {
+  concat,
+  dropKeys,
+  emptyMap,
+  emptySet,
+  get,
+  has,
+  intersect,
+  keepKeys,
+  keysOf,
+  merge,
+  put,
+  size,
+  subset,
+  union,
+} from '../../src/core/ops.ts'
+import { partialOps } from '../../src/core/partial.ts'
+import { quickStep } from '../../src/core/quick.ts'
+import {
+  type Reaction,
+  type Rules,
+  type Settings,
+  configure,
+  firstState,
+  ignoring,
+  onlyFor,
+  takeStep,
+} from '../../src/core/reduce.ts'
+import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
+import { List, type Rec, type SortedMap, type SortedSet, maker, setOf } from '../../src/core/value.ts'
+import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import {
+  type Announce,
+  AnnounceShape,
+  type Announced,
+  AnnouncedShape,
+  type CibWord,
+  type FencingOrdered,
+  FencingOrderedShape,
+  type Obey,
+  ObeyShape,
+} from '../cluster.ts'
+import { type FenceEvent, FenceEventShape, type Means, retained } from '../cluster/fence-events.ts'
+import { type FencingFailed, FencingFailedShape } from '../cluster/fence-scheduler.ts'
+import { type FencingOver, FencingOverShape, type Survey, SurveyShape, selfReset } from '../cluster/fencer.ts'
+import { type Regular, RegularShape, type SyncDone, SyncDoneShape } from '../types.ts'
+
+/**
+ * The fencing history, and the answer to an operator who fences a node. Executors announce their results, and on each new ring the members
+ * merge what they know. As in Pacemaker it is not stored: it lasts while any node runs.
+ */
+
+const file = 'spec/cluster/fence-history.mu'
+const { int, itemAt, max } = partialOps(file)
+
+/** To the host: what time is it? And back. (spec/cluster/fence-history.mu:11) */
+export type DateEvent = Rec & { readonly kind: 'DateEvent'; readonly event: FenceEvent }
+
+/** spec/cluster/fence-history.mu:12 */
+export type EventDated = Rec & { readonly kind: 'EventDated'; readonly event: FenceEvent }
+
+/**
+ * `Rebooted`: though it was to stay off. `Interrupted`: by a new ring, on which the order is not repeated, lest it fence twice.
+ * (spec/cluster/fence-history.mu:15)
+ */
+export type FenceOutcome = 'AsOrdered' | 'Rebooted' | 'AllFailed' | 'Interrupted'
+
+/** spec/cluster/fence-history.mu:16 */
+export type FenceAnswer = Rec & { readonly kind: 'FenceAnswer'; readonly node: NodeId; readonly outcome: FenceOutcome }
+
+export const DateEventShape: RecordShape = {
+  kind: 'record',
+  name: 'DateEvent',
+  tag: true,
+  fields: [{ name: 'event', shape: FenceEventShape }],
+}
+
+export const EventDatedShape: RecordShape = {
+  kind: 'record',
+  name: 'EventDated',
+  tag: true,
+  fields: [{ name: 'event', shape: FenceEventShape }],
+}
+
+export const FenceOutcomeShape: EnumShape = {
+  kind: 'enum',
+  name: 'FenceOutcome',
+  cases: [
+    { name: 'AsOrdered', fields: [] },
+    { name: 'Rebooted', fields: [] },
+    { name: 'AllFailed', fields: [] },
+    { name: 'Interrupted', fields: [] },
+  ],
+}
+
+export const FenceAnswerShape: RecordShape = {
+  kind: 'record',
+  name: 'FenceAnswer',
+  tag: true,
+  fields: [{ name: 'node', shape: { kind: 'node' } }, { name: 'outcome', shape: FenceOutcomeShape }],
+}
+
+const KnowsFencings$ = maker<CibWord>('kind', 'events')
+const Announce$ = maker<Announce>('kind', 'word')
+const FencingEnded$ = maker<CibWord>('kind', 'event')
+const FenceEvent$ = maker<FenceEvent>('number', 'target', 'action', 'executor', 'origin', 'means', 'done', 'at')
+const DateEvent$ = maker<DateEvent>('kind', 'event')
+const FenceAnswer$ = maker<FenceAnswer>('kind', 'node', 'outcome')
+
+export interface FenceHistoryConfig {
+  readonly most: number
+}
+
+export interface FenceHistoryState {
+  readonly events: SortedSet<FenceEvent>
+  /**
+   * By target: where its fencing was ordered on this ring; the same for this node's attempt, which outlasts rings.
+   */
+  readonly origins: SortedMap<NodeId, NodeId>
+  readonly attempted: SortedMap<NodeId, NodeId>
+  /** By target, the action that an operator on this node waits for. */
+  readonly awaited: SortedMap<NodeId, string>
+  readonly armed: SortedSet<Named>
+}
+
+type FenceHistoryGiven = Given<FenceHistoryConfig>
+type FenceHistoryReading = Reading<FenceHistoryConfig, FenceHistoryState>
+type FenceHistoryWork = Work<FenceHistoryConfig, FenceHistoryState>
+
+/** The state before `start`. */
+function fresh(): FenceHistoryState {
+  return {
+    events: emptySet<FenceEvent>(),
+    origins: emptyMap<NodeId, NodeId>(),
+    attempted: emptyMap<NodeId, NodeId>(),
+    awaited: emptyMap<NodeId, string>(),
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copy(state: FenceHistoryState): Open<FenceHistoryState> {
+  return {
+    events: state.events,
+    origins: state.origins,
+    attempted: state.attempted,
+    awaited: state.awaited,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function react(name: string): Reaction<FenceHistoryWork> {
+  return match<string, Reaction<FenceHistoryWork>>(name)
+    .with('start', () => () => {})
+    .with('Regular', () => (x, { body }) => onRegular(x, body as Regular))
+    .with('SyncDone', () => x => onSyncDone(x))
+    .with('FencingOrdered', () => (x, { body }) => onFencingOrdered(x, body as FencingOrdered))
+    .with('Survey', () => (x, { body }) => onSurvey(x, body as Survey))
+    .with('FencingOver', () => (x, { body }) => onFencingOver(x, body as FencingOver))
+    .with('FencingFailed', () => (x, { body }) => onFencingFailed(x, body as FencingFailed))
+    .with('Obey', () => onlyFor(
+      'order',
+      ['ConfirmFenced'],
+      'it is no result of this node',
+      (x, { body }) => onObey(x, body as Obey),
+    ))
+    .with('EventDated', () => (x, { body }) => onEventDated(x, body as EventDated))
+    .with('Announced', () => onlyFor(
+      'word',
+      ['KnowsFencings', 'FencingEnded'],
+      'it is for another machine',
+      (x, { body }) => onAnnounced(x, body as Announced),
+    ))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/cluster/fence-history.mu:31 */
+function onRegular(x: FenceHistoryWork, { members }: Regular): void {
+  const { state } = x
+  state.origins = x.wrote(4, dropKeys(state.origins, members))
+  for (const node of intersect(keysOf(state.awaited), members).items) {
+    conclude(x, node, 'Interrupted')
+  }
+}
+
+/** spec/cluster/fence-history.mu:35 */
+function onSyncDone(x: FenceHistoryWork): void {
+  const { state } = x
+  if (x.asked(5, size(state.events) !== 0)) {
+    x.emit(Announce$({ kind: 'Announce', word: KnowsFencings$({ kind: 'KnowsFencings', events: state.events }) }))
+  }
+}
+
+/** spec/cluster/fence-history.mu:39 */
+function onFencingOrdered(x: FenceHistoryWork, { node, request, origin }: FencingOrdered): void {
+  const { self, state } = x
+  state.origins = x.wrote(6, put(state.origins, node, origin))
+  if (x.asked(7, origin === self)) {
+    state.awaited = x.wrote(8, put(state.awaited, node, request.action))
+  }
+}
+
+/** spec/cluster/fence-history.mu:43 */
+function onSurvey(x: FenceHistoryWork, { node }: Survey): void {
+  const { state } = x
+  state.attempted = x.wrote(
+    9,
+    merge(dropKeys(state.attempted, setOf<NodeId>([node])), keepKeys(state.origins, setOf<NodeId>([node]))),
+  )
+}
+
+/** spec/cluster/fence-history.mu:45 */
+function onFencingOver(x: FenceHistoryWork, { node, action, done: done2, succeeded }: FencingOver): void {
+  const { state } = x
+  if (!x.asked(10, done2)) return x.refuse(10) // the next member tries
+  if (x.asked(11, has(succeeded, selfReset))) {
+    record(x, node, 'reboot', get(state.attempted, node), 'ByWatchdog', true)
+  } else {
+    record(x, node, action, get(state.attempted, node), 'ByDevice', true)
+  }
+}
+
+/** spec/cluster/fence-history.mu:53 */
+function onFencingFailed(x: FenceHistoryWork, { node, action, fencers }: FencingFailed): void {
+  const { self, state } = x
+  if (x.asked(12, itemAt(fencers, 0, '54:8') === self)) {
+    record(x, node, action, get(state.origins, node), 'ByDevice', false)
+  }
+  state.origins = x.wrote(13, dropKeys(state.origins, setOf<NodeId>([node])))
+}
+
+/** spec/cluster/fence-history.mu:57 */
+function onObey(x: FenceHistoryWork, { order, from: from2 }: Obey): void {
+  const { self } = x
+  matched: {
+    if (order.kind === 'ConfirmFenced') {
+      const { node } = order
+      if (x.asked(14, from2 === self)) {
+        record(x, node, 'off', self, 'ByOperator', true)
+        break matched
+      }
+    }
+    {
+      x.ignore('it is no result of this node')
+      break matched
+    }
+  }
+}
+
+/** It is kept at once, since the announcement may be lost with the ring. (spec/cluster/fence-history.mu:80) */
+function onEventDated(x: FenceHistoryWork, { event }: EventDated): void {
+  mergeOfFenceHistory(x, setOf<FenceEvent>([event]))
+  x.emit(Announce$({ kind: 'Announce', word: FencingEnded$({ kind: 'FencingEnded', event }) }))
+}
+
+/** spec/cluster/fence-history.mu:85 */
+function onAnnounced(x: FenceHistoryWork, { word }: Announced): void {
+  const { state } = x
+  if (word.kind === 'KnowsFencings') {
+    const { events: theirs } = word
+    mergeOfFenceHistory(x, theirs)
+  } else if (word.kind === 'FencingEnded') {
+    const { event } = word
+    mergeOfFenceHistory(x, setOf<FenceEvent>([event]))
+    if (!x.asked(15, event.action !== 'on')) return x.refuse(15) // nobody orders unfencing
+    if (x.asked(16, event.done)) {
+      state.origins = x.wrote(17, dropKeys(state.origins, setOf<NodeId>([event.target])))
+    }
+    const undone = event.action === 'reboot' && get(state.awaited, event.target) === 'off'
+    conclude(x, event.target, !event.done ? 'AllFailed' : undone ? 'Rebooted' : 'AsOrdered')
+  } else {
+    x.ignore('it is for another machine')
+  }
+}
+
+/** spec/cluster/fence-history.mu:64 */
+function record(
+  x: FenceHistoryWork,
+  target: NodeId,
+  action: string,
+  origin: NodeId | null,
+  means: Means,
+  done2: boolean,
+): void {
+  const { self, state } = x
+  const number2 = int(
+    max(concat(List.of<number>(0), new List<number>(state.events.items.map(e => e.number))), '65:18') + 1,
+    '65:18',
+  )
+  x.emit(DateEvent$({
+    kind: 'DateEvent',
+    event: FenceEvent$({ number: number2, target, action, executor: self, origin, means, done: done2, at: 0 }),
+  }))
+}
+
+/** spec/cluster/fence-history.mu:99 */
+function mergeOfFenceHistory(x: FenceHistoryWork, more: SortedSet<FenceEvent>): void {
+  const { config, state } = x
+  if (!x.asked(0, !subset(more, state.events))) return // nothing is new
+  state.events = x.wrote(1, retained(union(state.events, more), config.most))
+}
+
+/** spec/cluster/fence-history.mu:103 */
+function conclude(x: FenceHistoryWork, node: NodeId, outcome: FenceOutcome): void {
+  const { state } = x
+  if (!x.asked(2, has(keysOf(state.awaited), node))) return // nobody waits here
+  state.awaited = x.wrote(3, dropKeys(state.awaited, setOf<NodeId>([node])))
+  x.emit(FenceAnswer$({ kind: 'FenceAnswer', node, outcome }))
+}
+
+const settings: Settings<FenceHistoryConfig> = {
+  fields: [
+    { name: 'most', shape: { kind: 'int' }, optional: true },
+  ],
+  defaults: {
+    most: () => 100,
+  },
+  requires: [],
+}
+
+const sites: readonly Site[] = [
+  /* 0 */ { kind: 'when', file, line: 100, column: 10, text: 'not more subset events', reason: 'nothing is new' },
+  /* 1 */ { kind: 'assign', file, line: 101, column: 5, text: 'events := retained(events + more, config.most)', field: 'events' },
+  /* 2 */ { kind: 'when', file, line: 104, column: 10, text: 'node in keys(awaited)', reason: 'nobody waits here' },
+  /* 3 */ { kind: 'assign', file, line: 105, column: 5, text: 'awaited := awaited - { node }', field: 'awaited' },
+  /* 4 */ { kind: 'assign', file, line: 32, column: 5, text: 'origins := origins - members', field: 'origins' },
+  /* 5 */ { kind: 'if', file, line: 36, column: 8, text: 'events != {}' },
+  /* 6 */ { kind: 'assign', file, line: 40, column: 5, text: 'origins[node] := origin', field: 'origins' },
+  /* 7 */ { kind: 'if', file, line: 41, column: 8, text: 'origin == self' },
+  /* 8 */ { kind: 'assign', file, line: 41, column: 25, text: 'awaited[node] := request.action', field: 'awaited' },
+  /* 9 */ { kind: 'assign', file, line: 43, column: 21, text: 'attempted := attempted - { node } + origins & { node }', field: 'attempted' },
+  /* 10 */ { kind: 'when', file, line: 46, column: 10, text: 'done', reason: 'the next member tries' },
+  /* 11 */ { kind: 'if', file, line: 47, column: 8, text: 'selfReset in succeeded' },
+  /* 12 */ { kind: 'if', file, line: 54, column: 8, text: 'fencers[0] == self' },
+  /* 13 */ { kind: 'assign', file, line: 55, column: 5, text: 'origins := origins - { node }', field: 'origins' },
+  /* 14 */ { kind: 'where', file, line: 59, column: 33, text: 'from == self' },
+  /* 15 */ { kind: 'when', file, line: 90, column: 14, text: 'event.action != "on"', reason: 'nobody orders unfencing' },
+  /* 16 */ { kind: 'if', file, line: 91, column: 12, text: 'event.done' },
+  /* 17 */ { kind: 'assign', file, line: 91, column: 25, text: 'origins := origins - { event.target }', field: 'origins' },
+]
+
+const rules: Rules<FenceHistoryConfig, FenceHistoryState> = {
+  state: [
+    { name: 'events', shape: { kind: 'set', of: FenceEventShape }, durable: false },
+    { name: 'origins', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'node' } }, durable: false },
+    { name: 'attempted', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'node' } }, durable: false },
+    { name: 'awaited', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'text' } }, durable: false },
+  ],
+  fresh,
+  react,
+  draft: (before, write) => produce<FenceHistoryState, Open<FenceHistoryState>>(before, write),
+}
+
+/** spec/cluster/fence-history.mu:18 */
+export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
+  hears: Regular | SyncDone | FencingOrdered | Survey | FencingOver | FencingFailed | Obey | EventDated | Announced,
+  emits: DateEvent | FenceAnswer | Announce,
+  messages: never,
+}> = {
+  kind: 'machine',
+  name: 'FenceHistory',
+  module: 'cluster/fence-history',
+  hash: '680eb8b8872125604ad0f048e036bae38eced48e270fea21468958baa3b31c04',
+  config: settings.fields,
+  phases: [],
+  state: rules.state,
+  timers: [],
+  receives: [],
+  hears: [
+    RegularShape,
+    SyncDoneShape,
+    FencingOrderedShape,
+    SurveyShape,
+    FencingOverShape,
+    FencingFailedShape,
+    ObeyShape,
+    EventDatedShape,
+    AnnouncedShape,
+  ],
+  sends: [],
+  emits: [DateEventShape, FenceAnswerShape, AnnounceShape],
+  sites,
+  configure: (self, given) => configure(settings, self, given),
+  initial: (context, kept) => firstState(rules, context, kept),
+  step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
+  quick: quickStep(rules, copy),
+}

@@ -1,0 +1,218 @@
+// Written by `npm run gen` from spec/cluster/versions.mu. Do not edit.
+
+import { produce } from 'immer'
+import { match } from 'ts-pattern'
+import type { Machine, Named, NodeId, Site } from '../../src/core/machine.ts'
+import { emptyMap, emptySet, has, keysOf, put } from '../../src/core/ops.ts'
+import { quickStep } from '../../src/core/quick.ts'
+import {
+  type Reaction,
+  type Rules,
+  type Settings,
+  configure,
+  firstState,
+  ignoring,
+  onlyFor,
+  takeStep,
+} from '../../src/core/reduce.ts'
+import type { RecordShape } from '../../src/core/shape.ts'
+import { type Rec, type SortedMap, type SortedSet, maker } from '../../src/core/value.ts'
+import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import {
+  type Deliver,
+  DeliverShape,
+  type Multicast,
+  MulticastShape,
+  type Payload,
+  type Regular,
+  RegularShape,
+  type SyncDone,
+  SyncDoneShape,
+} from '../types.ts'
+
+/**
+ * Controllers of different versions must not act on each other's messages. Each version has a group of its own, and a controller does
+ * nothing until it has heard from every member of its ring. So a mixed ring stands still on both sides; this machine finds out why.
+ */
+
+const file = 'spec/cluster/versions.mu'
+
+/** spec/cluster/versions.mu:13 */
+export type Incompatible = Rec & {
+  readonly kind: 'Incompatible'
+  readonly node: NodeId
+  readonly version: number | null
+}
+
+/** spec/cluster/versions.mu:15 */
+export type Foreign = Rec & { readonly version: number | null }
+
+export const IncompatibleShape: RecordShape = {
+  kind: 'record',
+  name: 'Incompatible',
+  tag: true,
+  fields: [
+    { name: 'node', shape: { kind: 'node' } },
+    { name: 'version', shape: { kind: 'option', of: { kind: 'int' } } },
+  ],
+}
+
+export const ForeignShape: RecordShape = {
+  kind: 'record',
+  name: 'Foreign',
+  tag: false,
+  fields: [{ name: 'version', shape: { kind: 'option', of: { kind: 'int' } } }],
+}
+
+const GroupMcast$ = maker<Payload>('kind', 'group', 'pid', 'body', 'size')
+const Multicast$ = maker<Multicast>('kind', 'payload')
+const Foreign$ = maker<Foreign>('version')
+const Incompatible$ = maker<Incompatible>('kind', 'node', 'version')
+
+/**
+ * Raise it, here and in the name of the group in `cluster-nodes`, when the messages change, or what members compute from them.
+ */
+export const protocolVersion: number = 3
+
+/**
+ * These never change. The sender's version stands in place of its process id. Versions 1 and 2 announce none, and share a group.
+ */
+export const versionGroup: string = 'muster-version'
+
+export const unversionedGroup: string = 'muster-resources'
+
+export interface VersionsConfig {}
+
+export interface VersionsState {
+  readonly foreign: SortedMap<NodeId, Foreign>
+  readonly armed: SortedSet<Named>
+}
+
+type VersionsGiven = Given<VersionsConfig>
+type VersionsReading = Reading<VersionsConfig, VersionsState>
+type VersionsWork = Work<VersionsConfig, VersionsState>
+
+/** The state before `start`. */
+function fresh(): VersionsState {
+  return {
+    foreign: emptyMap<NodeId, Foreign>(),
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copy(state: VersionsState): Open<VersionsState> {
+  return {
+    foreign: state.foreign,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function react(name: string): Reaction<VersionsWork> {
+  return match<string, Reaction<VersionsWork>>(name)
+    .with('start', () => () => {})
+    .with('Regular', () => x => onRegular(x))
+    .with('SyncDone', () => x => onSyncDone(x))
+    .with('Deliver', () => onlyFor(
+      'payload',
+      ['GroupMcast'],
+      'it shows no other version',
+      (x, { body }) => onDeliver(x, body as Deliver),
+    ))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/cluster/versions.mu:21 */
+function onRegular(x: VersionsWork): void {
+  const { state } = x
+  state.foreign = x.wrote(2, emptyMap<NodeId, Foreign>())
+}
+
+/** spec/cluster/versions.mu:22 */
+function onSyncDone(x: VersionsWork): void {
+  x.emit(Multicast$({
+    kind: 'Multicast',
+    payload: GroupMcast$({ kind: 'GroupMcast', group: versionGroup, pid: protocolVersion, body: '', size: 0 }),
+  }))
+}
+
+/** spec/cluster/versions.mu:26 */
+function onDeliver(x: VersionsWork, { payload, from: peer }: Deliver): void {
+  matched: {
+    if (payload.kind === 'GroupMcast') {
+      const { group, pid: version } = payload
+      if (x.asked(3, group === versionGroup && version !== protocolVersion)) {
+        note(x, peer, version)
+        break matched
+      }
+    }
+    if (payload.kind === 'GroupMcast') {
+      const { group: group2 } = payload
+      if (x.asked(4, group2 === unversionedGroup)) {
+        note(x, peer, null)
+        break matched
+      }
+    }
+    {
+      x.ignore('it shows no other version')
+      break matched
+    }
+  }
+}
+
+/** spec/cluster/versions.mu:34 */
+function note(x: VersionsWork, node: NodeId, version: number | null): void {
+  const { state } = x
+  if (!x.asked(0, !has(keysOf(state.foreign), node))) return // once on each ring
+  state.foreign = x.wrote(1, put(state.foreign, node, Foreign$({ version })))
+  x.emit(Incompatible$({ kind: 'Incompatible', node, version }))
+}
+
+const settings: Settings<VersionsConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sites: readonly Site[] = [
+  /* 0 */ { kind: 'when', file, line: 35, column: 10, text: 'node not in keys(foreign)', reason: 'once on each ring' },
+  /* 1 */ { kind: 'assign', file, line: 36, column: 5, text: 'foreign[node] := Foreign(version: version)', field: 'foreign' },
+  /* 2 */ { kind: 'assign', file, line: 21, column: 16, text: 'foreign := {}', field: 'foreign' },
+  /* 3 */ { kind: 'where', file, line: 28, column: 46, text: 'group == versionGroup and version != protocolVersion' },
+  /* 4 */ { kind: 'where', file, line: 30, column: 40, text: 'group == unversionedGroup' },
+]
+
+const rules: Rules<VersionsConfig, VersionsState> = {
+  state: [
+    { name: 'foreign', shape: { kind: 'map', key: { kind: 'node' }, of: ForeignShape }, durable: false },
+  ],
+  fresh,
+  react,
+  draft: (before, write) => produce<VersionsState, Open<VersionsState>>(before, write),
+}
+
+/** spec/cluster/versions.mu:17 */
+export const Versions: Machine<VersionsConfig, VersionsState, {
+  hears: Regular | SyncDone | Deliver,
+  emits: Incompatible | Multicast,
+  messages: never,
+}> = {
+  kind: 'machine',
+  name: 'Versions',
+  module: 'cluster/versions',
+  hash: 'e1ef6933f8dc0034909dbe3327a06580be9f359d828a57ef829b0e24429b3eac',
+  config: settings.fields,
+  phases: [],
+  state: rules.state,
+  timers: [],
+  receives: [],
+  hears: [RegularShape, SyncDoneShape, DeliverShape],
+  sends: [],
+  emits: [IncompatibleShape, MulticastShape],
+  sites,
+  configure: (self, given) => configure(settings, self, given),
+  initial: (context, kept) => firstState(rules, context, kept),
+  step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
+  quick: quickStep(rules, copy),
+}

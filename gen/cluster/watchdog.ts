@@ -1,0 +1,842 @@
+// Written by `npm run gen` from spec/cluster/watchdog.mu. Do not edit.
+
+import { produce } from 'immer'
+import { match } from 'ts-pattern'
+import type { Machine, Named, NodeId, Site } from '../../src/core/machine.ts'
+import {
+  alter,
+  dropKeys,
+  emptyMap,
+  emptySet,
+  get,
+  has,
+  intersect,
+  keepPairs,
+  keysOf,
+  mapValues,
+  pairs,
+  put,
+  size,
+  without,
+} from '../../src/core/ops.ts'
+import { partialOps } from '../../src/core/partial.ts'
+import { quickStep } from '../../src/core/quick.ts'
+import {
+  type Reaction,
+  type Rules,
+  type Settings,
+  configure,
+  firstState,
+  ignoring,
+  onlyFor,
+  takeStep,
+} from '../../src/core/reduce.ts'
+import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
+import { type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
+import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import {
+  type Announce,
+  AnnounceShape,
+  type Announced,
+  AnnouncedShape,
+  type CibWord,
+  type Cluster,
+  type Departing,
+  DepartingShape,
+  type Reconfigured,
+  ReconfiguredShape,
+  type Serving,
+  ServingShape,
+  type Synchronized,
+  SynchronizedShape,
+} from '../cluster.ts'
+import {
+  type AwaitReset,
+  AwaitResetShape,
+  type ResetOver,
+  ResetOverShape,
+  type SelfFencing,
+  SelfFencingShape,
+} from '../cluster/fencer.ts'
+import { optionsOf } from '../policy/options.ts'
+import { merged, nobody, time } from '../policy/values.ts'
+import { type Regular, RegularShape, type Ring, RingShape, type SyncDone, SyncDoneShape } from '../types.ts'
+
+/**
+ * Self-fencing by a watchdog device (`stonith-watchdog-timeout`).
+ *
+ * A node feeds its watchdog only while it holds a lease, which a majority of the nodes renews by answering its heartbeats. The heartbeats
+ * announce its deadline: how soon after the last answer it is reset. A lost node counts as fenced when every member of a quorate majority
+ * has waited that long on one ring without it. Majorities intersect, so its lease was not renewed meanwhile. Nothing depends on when, or
+ * whether, the lost node notices its loss.
+ *
+ * Assumed: the device resets the machine within its timeout, also after the daemon has died; nothing else feeds it; clocks and devices
+ * drift by at most 4 %. `models/watchdog` has a counterexample for each.
+ */
+
+const file = 'spec/cluster/watchdog.mu'
+const { delay, div, int, valueAt } = partialOps(file)
+
+/** To the host: open the device, which starts it. And back, if that worked. (spec/cluster/watchdog.mu:18) */
+export type ArmWatchdog = Rec & { readonly kind: 'ArmWatchdog' }
+
+/** spec/cluster/watchdog.mu:19 */
+export type WatchdogArmed = Rec & { readonly kind: 'WatchdogArmed' }
+
+/** spec/cluster/watchdog.mu:20 */
+export type FeedWatchdog = Rec & { readonly kind: 'FeedWatchdog' }
+
+/** spec/cluster/watchdog.mu:21 */
+export type DisarmWatchdog = Rec & { readonly kind: 'DisarmWatchdog' }
+
+/**
+ * This node no longer feeds its watchdog: it is to be fenced, or else its lease has expired.
+ * (spec/cluster/watchdog.mu:23)
+ */
+export type WatchdogStarved = Rec & { readonly kind: 'WatchdogStarved'; readonly fenced: boolean }
+
+/**
+ * Why a cluster does not use watchdogs. Of two nodes neither has a majority alone, so the loss of one would reset the other.
+ * (spec/cluster/watchdog.mu:26)
+ */
+export type Hindrance = 'NoTimeout' | 'NoFencing' | 'QuorumIgnored' | 'Maintenance' | 'TwoNodes'
+
+/** With a negative `timeout`, each node's own deadline counts. (spec/cluster/watchdog.mu:28) */
+export type Terms = Rec & {
+  readonly timeout: number
+  readonly hosts: SortedSet<NodeId>
+  readonly hindrance: Hindrance | null
+}
+
+/** `seq`: the last ring on which it was announced. (spec/cluster/watchdog.mu:168) */
+export type Deadline = Rec & { readonly seq: number; readonly after: number }
+
+export const ArmWatchdogShape: RecordShape = { kind: 'record', name: 'ArmWatchdog', tag: true, fields: [] }
+
+export const WatchdogArmedShape: RecordShape = { kind: 'record', name: 'WatchdogArmed', tag: true, fields: [] }
+
+export const FeedWatchdogShape: RecordShape = { kind: 'record', name: 'FeedWatchdog', tag: true, fields: [] }
+
+export const DisarmWatchdogShape: RecordShape = { kind: 'record', name: 'DisarmWatchdog', tag: true, fields: [] }
+
+export const WatchdogStarvedShape: RecordShape = {
+  kind: 'record',
+  name: 'WatchdogStarved',
+  tag: true,
+  fields: [{ name: 'fenced', shape: { kind: 'bool' } }],
+}
+
+export const HindranceShape: EnumShape = {
+  kind: 'enum',
+  name: 'Hindrance',
+  cases: [
+    { name: 'NoTimeout', fields: [] },
+    { name: 'NoFencing', fields: [] },
+    { name: 'QuorumIgnored', fields: [] },
+    { name: 'Maintenance', fields: [] },
+    { name: 'TwoNodes', fields: [] },
+  ],
+}
+
+export const TermsShape: RecordShape = {
+  kind: 'record',
+  name: 'Terms',
+  tag: false,
+  fields: [
+    { name: 'timeout', shape: { kind: 'duration' } },
+    { name: 'hosts', shape: { kind: 'set', of: { kind: 'node' } } },
+    { name: 'hindrance', shape: { kind: 'option', of: HindranceShape } },
+  ],
+}
+
+export const DeadlineShape: RecordShape = {
+  kind: 'record',
+  name: 'Deadline',
+  tag: false,
+  fields: [{ name: 'seq', shape: { kind: 'int' } }, { name: 'after', shape: { kind: 'duration' } }],
+}
+
+const Terms$ = maker<Terms>('timeout', 'hosts', 'hindrance')
+const beat$ = maker<Named>('kind')
+const held$ = maker<Named>('kind')
+const asked$ = maker<Named>('kind')
+const Ring$ = maker<Ring>('rep', 'seq')
+const FeedWatchdog$ = maker<FeedWatchdog>('kind')
+const WatchdogStarved$ = maker<WatchdogStarved>('kind', 'fenced')
+const ArmWatchdog$ = maker<ArmWatchdog>('kind')
+const ResetOver$ = maker<ResetOver>('kind', 'node', 'done')
+const Heartbeat$ = maker<CibWord>('kind', 'ring', 'deadline')
+const Announce$ = maker<Announce>('kind', 'word')
+const DisarmWatchdog$ = maker<DisarmWatchdog>('kind')
+const wait$ = maker<Wait>('kind', 'node')
+const AwaitsReset$ = maker<CibWord>('kind', 'ring', 'node', 'time')
+const Waited$ = maker<CibWord>('kind', 'ring', 'node')
+const Deadline$ = maker<Deadline>('seq', 'after')
+const HeartbeatAck$ = maker<CibWord>('kind', 'ring', 'node')
+const SelfFencing$ = maker<SelfFencing>('kind', 'nodes')
+
+export const noTerms: Terms = Terms$({ timeout: 0, hosts: emptySet<NodeId>(), hindrance: 'NoTimeout' })
+
+/** spec/cluster/watchdog.mu:31 */
+export function termsOf(cluster: Cluster): Terms {
+  const given2 = merged(cluster.cib.settings, nobody)
+  const timeout = time(given2, 'fencing-watchdog-timeout', time(given2, 'stonith-watchdog-timeout', 0))
+  if (timeout === 0) {
+    return alter(noTerms, { hosts: keysOf(cluster.hosts) })
+  }
+  const options = optionsOf(cluster.cib)
+  const hindrance: Hindrance | null = (!options.fencing
+    ? 'NoFencing'
+    : options.policy === 'Ignore'
+        ? 'QuorumIgnored'
+        : size(cluster.hosts) === 2 ? 'TwoNodes' : options.maintenance ? 'Maintenance' : null) as Hindrance | null
+  return Terms$({ timeout: int(timeout * 1, '42:25'), hosts: keysOf(cluster.hosts), hindrance })
+}
+
+/** spec/cluster/watchdog.mu:45 */
+export function fits(terms: Terms, deadline2: number): boolean {
+  return terms.hindrance === null && (terms.timeout < 0 || deadline2 <= terms.timeout)
+}
+
+/** spec/cluster/watchdog.mu:49 */
+export function isMajority(some: SortedSet<NodeId>, terms: Terms): boolean {
+  return 2 * size(intersect(some, terms.hosts)) > size(terms.hosts)
+}
+
+export type WatchdogPhase = 'Disarmed' | 'Armed' | 'Doomed'
+
+export interface WatchdogConfig {
+  /** The timeout of the device, if there is one. */
+  readonly device: number | null
+  /** It has to outlast a membership change. */
+  readonly lease: number
+  readonly period: number
+}
+
+export interface WatchdogState {
+  readonly phase: WatchdogPhase
+  readonly terms: Terms
+  readonly current: Ring
+  /** By member, the heartbeats that it has not answered. */
+  readonly owed: SortedMap<NodeId, number>
+  readonly serving: boolean
+  readonly leaving: boolean
+  /** The last heartbeat had no deadline, on a quorate ring. */
+  readonly retracting: boolean
+  readonly armed: SortedSet<Named>
+}
+
+type WatchdogGiven = Given<WatchdogConfig>
+type WatchdogReading = Reading<WatchdogConfig, WatchdogState>
+type WatchdogWork = Work<WatchdogConfig, WatchdogState>
+
+const beat: Named = beat$({ kind: 'beat' })
+
+/** The lease, and the one that the last heartbeat asks for. */
+const held: Named = held$({ kind: 'held' })
+
+const asked: Named = asked$({ kind: 'asked' })
+
+/** The state before `start`. */
+function freshOfWatchdog({ self }: WatchdogGiven): WatchdogState {
+  return {
+    phase: 'Disarmed',
+    terms: noTerms,
+    current: Ring$({ rep: self, seq: 0 }),
+    owed: emptyMap<NodeId, number>(),
+    serving: false,
+    leaving: false,
+    retracting: false,
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfWatchdog(state: WatchdogState): Open<WatchdogState> {
+  return {
+    phase: state.phase,
+    terms: state.terms,
+    current: state.current,
+    owed: state.owed,
+    serving: state.serving,
+    leaving: state.leaving,
+    retracting: state.retracting,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfWatchdog(name: string, phase: WatchdogPhase): Reaction<WatchdogWork> {
+  return match<string, Reaction<WatchdogWork>>(name)
+    .with('start', () => () => {})
+    .with('Synchronized', () => (x, { body }) => onSynchronized(x, body as Synchronized))
+    .with('Reconfigured', () => (x, { body }) => onReconfigured(x, body as Reconfigured))
+    .with('Regular', () => (x, { body }) => onRegular(x, body as Regular))
+    .with('SyncDone', () => x => onSyncDone(x))
+    .with('Serving', () => (x, { body }) => onServing(x, body as Serving))
+    .with('beat', () => x => onBeat(x))
+    .with('held', () => x => onHeld(x))
+    .with('asked', () => ignoring('only its remaining time is of use'))
+    .with('Announced', () => onlyFor(
+      'word',
+      ['HeartbeatAck'],
+      'it is for another machine or node, or of an earlier ring',
+      (x, { body }) => onAnnounced(x, body as Announced),
+    ))
+    .with('WatchdogArmed', () => x => onWatchdogArmed(x))
+    .with('Departing', () => (x, { body }) => onDeparting(x, body as Departing))
+    .with('AwaitReset', () => (x, { body }) => onAwaitReset(x, body as AwaitReset))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/cluster/watchdog.mu:82 */
+function onSynchronized(x: WatchdogWork, { cluster }: Synchronized): void {
+  const { state } = x
+  state.terms = x.wrote(6, termsOf(cluster))
+}
+
+/** spec/cluster/watchdog.mu:83 */
+function onReconfigured(x: WatchdogWork, { cluster }: Reconfigured): void {
+  const { state } = x
+  if (!x.asked(7, !same(termsOf(cluster), state.terms))) return x.refuse(7) // it does not concern watchdogs
+  state.terms = x.wrote(8, termsOf(cluster))
+  heartbeat(x)
+}
+
+/** spec/cluster/watchdog.mu:88 */
+function onRegular(x: WatchdogWork, { ring, members }: Regular): void {
+  const { state } = x
+  state.current = x.wrote(9, ring)
+  state.owed = x.wrote(10, mapOf<NodeId, number>(members.items.map(n => [n, 0] as const)))
+  state.serving = x.wrote(11, false)
+  state.retracting = x.wrote(12, false)
+}
+
+/** Ahead of the controllers' reports, which void the deadlines of earlier rings. (spec/cluster/watchdog.mu:95) */
+function onSyncDone(x: WatchdogWork): void {
+  heartbeat(x)
+}
+
+/** spec/cluster/watchdog.mu:96 */
+function onServing(x: WatchdogWork, { quorate }: Serving): void {
+  const { state } = x
+  state.serving = x.wrote(13, quorate)
+  heartbeat(x)
+}
+
+/** spec/cluster/watchdog.mu:111 */
+function onBeat(x: WatchdogWork): void {
+  const { config, state } = x
+  if (x.asked(14, state.phase === 'Armed')) {
+    if (x.asked(15, x.left('spec/cluster/watchdog.mu:113:10', held) > 0)) {
+      x.emit(FeedWatchdog$({ kind: 'FeedWatchdog' }))
+    }
+    x.arm(beat, config.period)
+  }
+  if (x.asked(16, isMajority(answered(x), state.terms))) {
+    heartbeat(x)
+  }
+}
+
+/** spec/cluster/watchdog.mu:118 */
+function onHeld(x: WatchdogWork): void {
+  const { state } = x
+  if (x.asked(17, state.phase === 'Armed')) {
+    x.emit(WatchdogStarved$({ kind: 'WatchdogStarved', fenced: false }))
+  }
+}
+
+/** spec/cluster/watchdog.mu:123 */
+function onAnnounced(x: WatchdogWork, { word, from: from2 }: Announced): void {
+  const { self, state } = x
+  matched: {
+    if (word.kind === 'HeartbeatAck') {
+      const { ring, node } = word
+      if (x.asked(18, same(ring, state.current) && node === self && has(keysOf(state.owed), from2))) {
+        state.owed = x.wrote(19, put(state.owed, from2, int(valueAt(state.owed, from2, '126:23') - 1, '126:23')))
+        // no majority has answered the last heartbeat
+        if (!x.asked(20, isMajority(answered(x), state.terms))) return x.refuse(20)
+        if (x.asked(21, x.left('spec/cluster/watchdog.mu:128:12', asked) > 0)) {
+          x.arm(held, delay(x.left('spec/cluster/watchdog.mu:128:44', asked), '128:31'))
+        }
+        x.cancel(asked)
+        // some member may still count on the deadline
+        if (!x.asked(22, same(answered(x), keysOf(state.owed)))) return x.refuse(22)
+        if (x.asked(23, state.phase === 'Disarmed' && useful(x) && state.serving)) {
+          x.emit(ArmWatchdog$({ kind: 'ArmWatchdog' }))
+        }
+        if (x.asked(24, state.retracting && !useful(x))) {
+          disarm(x)
+        }
+        break matched
+      }
+    }
+    {
+      x.ignore('it is for another machine or node, or of an earlier ring')
+      break matched
+    }
+  }
+}
+
+/** spec/cluster/watchdog.mu:138 */
+function onWatchdogArmed(x: WatchdogWork): void {
+  x.become(25, 'Armed')
+  heartbeat(x)
+}
+
+/**
+ * A node that leaves resources running must first retract its deadline. Without quorum it cannot, and is reset.
+ * (spec/cluster/watchdog.mu:149)
+ */
+function onDeparting(x: WatchdogWork, { vacant }: Departing): void {
+  const { state } = x
+  state.leaving = x.wrote(26, true)
+  heartbeat(x)
+  if (x.asked(27, vacant)) {
+    disarm(x)
+  }
+}
+
+/** The others then lose this node, and wait as for any. (spec/cluster/watchdog.mu:156) */
+function onAwaitReset(x: WatchdogWork, { node }: AwaitReset): void {
+  const { self, state } = x
+  if (!x.asked(28, node === self)) return x.refuse(28) // it is for the witness
+  if (x.asked(29, state.phase === 'Disarmed')) {
+    x.emit(ResetOver$({ kind: 'ResetOver', node, done: false }))
+  } else {
+    x.become(30, 'Doomed')
+    x.emit(WatchdogStarved$({ kind: 'WatchdogStarved', fenced: true }))
+  }
+}
+
+/** spec/cluster/watchdog.mu:101 */
+function heartbeat(x: WatchdogWork): void {
+  const { config, state } = x
+  if (!x.asked(0, state.phase !== 'Disarmed' || useful(x) && state.serving)) return // there is nothing to renew
+  const offered = state.phase === 'Doomed' || state.phase === 'Armed' && useful(x)
+  state.retracting = x.wrote(1, !offered && state.serving)
+  state.owed = x.wrote(2, mapValues(state.owed, count => int(count + 1, '105:18')))
+  x.arm(asked, config.lease)
+  if (x.asked(3, !has(state.armed, beat))) {
+    x.arm(beat, config.period)
+  }
+  x.emit(Announce$({
+    kind: 'Announce',
+    word: Heartbeat$({ kind: 'Heartbeat', ring: state.current, deadline: offered ? deadline(x) : null }),
+  }))
+}
+
+/** spec/cluster/watchdog.mu:142 */
+function disarm(x: WatchdogWork): void {
+  const { state } = x
+  if (!x.asked(4, state.phase === 'Armed')) return // it is off, or has to reset this node
+  x.become(5, 'Disarmed')
+  x.emit(DisarmWatchdog$({ kind: 'DisarmWatchdog' }))
+}
+
+/**
+ * The timeout counts three times: the daemon may stall between its decision and the write, and Linux feeds the device once more when
+ * the daemon dies. A tenth is added for drift. (spec/cluster/watchdog.mu:78)
+ */
+function deadline({ config }: WatchdogGiven): number {
+  return div(int(int(config.lease + int((config.device ?? 0) * 3, '78:45'), '78:30') * 11, '78:29'), 10, '78:29')
+}
+
+/** spec/cluster/watchdog.mu:79 */
+function useful(x: WatchdogReading): boolean {
+  const { config, self, state } = x
+  return config.device !== null && fits(state.terms, deadline(x)) && has(state.terms.hosts, self) && !state.leaving
+}
+
+/** spec/cluster/watchdog.mu:80 */
+function answered({ state }: WatchdogReading): SortedSet<NodeId> {
+  return setOf<NodeId>(pairs(state.owed).filter(([n, count]) => count === 0).map(([n, count]) => n))
+}
+
+const settingsOfWatchdog: Settings<WatchdogConfig> = {
+  fields: [
+    { name: 'device', shape: { kind: 'option', of: { kind: 'duration' } }, optional: true },
+    { name: 'lease', shape: { kind: 'duration' }, optional: true },
+    { name: 'period', shape: { kind: 'duration' }, optional: true },
+  ],
+  defaults: {
+    device: () => null,
+    lease: () => 10000,
+    period: () => 1000,
+  },
+  requires: [],
+}
+
+const sitesOfWatchdog: readonly Site[] = [
+  /* 0 */ { kind: 'when', file, line: 102, column: 10, text: 'phase != Disarmed or useful() and serving', reason: 'there is nothing to renew' },
+  /* 1 */ { kind: 'assign', file, line: 104, column: 5, text: 'retracting := not offered and serving', field: 'retracting' },
+  /* 2 */ { kind: 'assign', file, line: 105, column: 5, text: 'owed := { n: count + 1 for n, count in owed }', field: 'owed' },
+  /* 3 */ { kind: 'if', file, line: 107, column: 8, text: 'not armed(beat)' },
+  /* 4 */ { kind: 'when', file, line: 143, column: 10, text: 'phase == Armed', reason: 'it is off, or has to reset this node' },
+  /* 5 */ { kind: 'assign', file, line: 144, column: 5, text: 'become Disarmed', field: 'phase' },
+  /* 6 */ { kind: 'assign', file, line: 82, column: 30, text: 'terms := termsOf(cluster)', field: 'terms' },
+  /* 7 */ { kind: 'when', file, line: 84, column: 10, text: 'termsOf(cluster) != terms', reason: 'it does not concern watchdogs' },
+  /* 8 */ { kind: 'assign', file, line: 85, column: 5, text: 'terms := termsOf(cluster)', field: 'terms' },
+  /* 9 */ { kind: 'assign', file, line: 89, column: 5, text: 'current := ring', field: 'current' },
+  /* 10 */ { kind: 'assign', file, line: 90, column: 5, text: 'owed := { n: 0 for n in members }', field: 'owed' },
+  /* 11 */ { kind: 'assign', file, line: 91, column: 5, text: 'serving := false', field: 'serving' },
+  /* 12 */ { kind: 'assign', file, line: 92, column: 5, text: 'retracting := false', field: 'retracting' },
+  /* 13 */ { kind: 'assign', file, line: 97, column: 5, text: 'serving := quorate', field: 'serving' },
+  /* 14 */ { kind: 'if', file, line: 112, column: 8, text: 'phase == Armed' },
+  /* 15 */ { kind: 'if', file, line: 113, column: 10, text: 'left(held) > 0s' },
+  /* 16 */ { kind: 'if', file, line: 116, column: 8, text: 'isMajority(answered(), terms)' },
+  /* 17 */ { kind: 'if', file, line: 119, column: 8, text: 'phase == Armed' },
+  /* 18 */ { kind: 'where', file, line: 125, column: 38, text: 'ring == current and node == self and from in keys(owed)' },
+  /* 19 */ { kind: 'assign', file, line: 126, column: 9, text: 'owed[from] := owed[from] - 1', field: 'owed' },
+  /* 20 */ { kind: 'when', file, line: 127, column: 14, text: 'isMajority(answered(), terms)', reason: 'no majority has answered the last heartbeat' },
+  /* 21 */ { kind: 'if', file, line: 128, column: 12, text: 'left(asked) > 0s' },
+  /* 22 */ { kind: 'when', file, line: 130, column: 14, text: 'answered() == keys(owed)', reason: 'some member may still count on the deadline' },
+  /* 23 */ { kind: 'if', file, line: 131, column: 12, text: 'phase == Disarmed and useful() and serving' },
+  /* 24 */ { kind: 'if', file, line: 132, column: 12, text: 'retracting and not useful()' },
+  /* 25 */ { kind: 'assign', file, line: 139, column: 5, text: 'become Armed', field: 'phase' },
+  /* 26 */ { kind: 'assign', file, line: 150, column: 5, text: 'leaving := true', field: 'leaving' },
+  /* 27 */ { kind: 'if', file, line: 152, column: 8, text: 'vacant' },
+  /* 28 */ { kind: 'when', file, line: 157, column: 10, text: 'node == self', reason: 'it is for the witness' },
+  /* 29 */ { kind: 'if', file, line: 158, column: 8, text: 'phase == Disarmed' },
+  /* 30 */ { kind: 'assign', file, line: 161, column: 7, text: 'become Doomed', field: 'phase' },
+]
+
+const rulesOfWatchdog: Rules<WatchdogConfig, WatchdogState> = {
+  state: [
+    { name: 'terms', shape: TermsShape, durable: false },
+    { name: 'current', shape: RingShape, durable: false },
+    { name: 'owed', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } }, durable: false },
+    { name: 'serving', shape: { kind: 'bool' }, durable: false },
+    { name: 'leaving', shape: { kind: 'bool' }, durable: false },
+    { name: 'retracting', shape: { kind: 'bool' }, durable: false },
+  ],
+  fresh: freshOfWatchdog,
+  react: reactOfWatchdog,
+  draft: (before, write) => produce<WatchdogState, Open<WatchdogState>>(before, write),
+}
+
+/** The node's own side. (spec/cluster/watchdog.mu:52) */
+export const Watchdog: Machine<WatchdogConfig, WatchdogState, {
+  hears: Synchronized
+    | Reconfigured
+    | Regular
+    | SyncDone
+    | Serving
+    | Announced
+    | WatchdogArmed
+    | Departing
+    | AwaitReset,
+  emits: Announce | DisarmWatchdog | FeedWatchdog | WatchdogStarved | ArmWatchdog | ResetOver,
+  messages: never,
+}> = {
+  kind: 'machine',
+  name: 'Watchdog',
+  module: 'cluster/watchdog',
+  hash: '4b360da605222c10019fbc29433666e1f72008d0ae92650aca77fbbd875bf6ed',
+  config: settingsOfWatchdog.fields,
+  phases: ['Disarmed', 'Armed', 'Doomed'],
+  state: rulesOfWatchdog.state,
+  timers: [
+    { kind: 'record', name: 'beat', tag: true, fields: [] },
+    { kind: 'record', name: 'held', tag: true, fields: [] },
+    { kind: 'record', name: 'asked', tag: true, fields: [] },
+  ],
+  receives: [],
+  hears: [
+    SynchronizedShape,
+    ReconfiguredShape,
+    RegularShape,
+    SyncDoneShape,
+    ServingShape,
+    AnnouncedShape,
+    WatchdogArmedShape,
+    DepartingShape,
+    AwaitResetShape,
+  ],
+  sends: [],
+  emits: [
+    AnnounceShape,
+    DisarmWatchdogShape,
+    FeedWatchdogShape,
+    WatchdogStarvedShape,
+    ArmWatchdogShape,
+    ResetOverShape,
+  ],
+  sites: sitesOfWatchdog,
+  configure: (self, given) => configure(settingsOfWatchdog, self, given),
+  initial: (context, kept) => firstState(rulesOfWatchdog, context, kept),
+  step: (context, state, input, watch, left) => takeStep(rulesOfWatchdog, context, state, input, watch, left),
+  quick: quickStep(rulesOfWatchdog, copyOfWatchdog),
+}
+
+export interface WatchdogWitnessConfig {}
+
+export interface WatchdogWitnessState {
+  readonly rules: Terms
+  readonly installed: Ring
+  readonly witnesses: SortedSet<NodeId>
+  readonly decisive: boolean
+  readonly deadlines: SortedMap<NodeId, Deadline>
+  /** By node whose reset this one awaits, the members that are still waiting. */
+  readonly waiting: SortedMap<NodeId, SortedSet<NodeId>>
+  readonly covered: SortedSet<NodeId>
+  readonly armed: SortedSet<Named>
+}
+
+type WatchdogWitnessGiven = Given<WatchdogWitnessConfig>
+type WatchdogWitnessReading = Reading<WatchdogWitnessConfig, WatchdogWitnessState>
+type WatchdogWitnessWork = Work<WatchdogWitnessConfig, WatchdogWitnessState>
+
+type Wait = Rec & { readonly kind: 'wait'; readonly node: NodeId }
+const wait = (node: NodeId): Wait => wait$({ kind: 'wait', node })
+
+/** The state before `start`. */
+function freshOfWatchdogWitness({ self }: WatchdogWitnessGiven): WatchdogWitnessState {
+  return {
+    rules: noTerms,
+    installed: Ring$({ rep: self, seq: 0 }),
+    witnesses: emptySet<NodeId>(),
+    decisive: false,
+    deadlines: emptyMap<NodeId, Deadline>(),
+    waiting: emptyMap<NodeId, SortedSet<NodeId>>(),
+    covered: emptySet<NodeId>(),
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfWatchdogWitness(state: WatchdogWitnessState): Open<WatchdogWitnessState> {
+  return {
+    rules: state.rules,
+    installed: state.installed,
+    witnesses: state.witnesses,
+    decisive: state.decisive,
+    deadlines: state.deadlines,
+    waiting: state.waiting,
+    covered: state.covered,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfWatchdogWitness(name: string): Reaction<WatchdogWitnessWork> {
+  return match<string, Reaction<WatchdogWitnessWork>>(name)
+    .with('start', () => () => {})
+    .with('Synchronized', () => (x, { body }) => onSynchronizedOfWatchdogWitness(x, body as Synchronized))
+    .with('Reconfigured', () => (x, { body }) => onReconfiguredOfWatchdogWitness(x, body as Reconfigured))
+    .with('Regular', () => (x, { body }) => onRegularOfWatchdogWitness(x, body as Regular))
+    .with('Serving', () => (x, { body }) => onServingOfWatchdogWitness(x, body as Serving))
+    .with('AwaitReset', () => (x, { body }) => onAwaitResetOfWatchdogWitness(x, body as AwaitReset))
+    .with('wait', () => (x, { body }) => onWait(x, body as Wait))
+    .with('Announced', () => (x, { body }) => onAnnouncedOfWatchdogWitness(x, body as Announced))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/cluster/watchdog.mu:184 */
+function onSynchronizedOfWatchdogWitness(x: WatchdogWitnessWork, { cluster }: Synchronized): void {
+  const { state } = x
+  state.rules = x.wrote(2, termsOf(cluster))
+}
+
+/** spec/cluster/watchdog.mu:185 */
+function onReconfiguredOfWatchdogWitness(x: WatchdogWitnessWork, { cluster }: Reconfigured): void {
+  const { state } = x
+  state.rules = x.wrote(3, termsOf(cluster))
+  recount(x)
+}
+
+/** spec/cluster/watchdog.mu:189 */
+function onRegularOfWatchdogWitness(x: WatchdogWitnessWork, { ring, members }: Regular): void {
+  const { state } = x
+  for (const node of state.rules.hosts.items) {
+    x.cancel(wait(node))
+  }
+  state.installed = x.wrote(4, ring)
+  state.witnesses = x.wrote(5, members)
+  state.decisive = x.wrote(6, false)
+  state.waiting = x.wrote(7, emptyMap<NodeId, SortedSet<NodeId>>())
+  recount(x)
+}
+
+/** spec/cluster/watchdog.mu:197 */
+function onServingOfWatchdogWitness(x: WatchdogWitnessWork, { quorate }: Serving): void {
+  const { state } = x
+  state.decisive = x.wrote(8, quorate)
+  state.deadlines = x.wrote(
+    9,
+    keepPairs(state.deadlines, (n, d) => !has(state.witnesses, n) || d.seq === state.installed.seq),
+  )
+  recount(x)
+}
+
+/** spec/cluster/watchdog.mu:213 */
+function onAwaitResetOfWatchdogWitness(x: WatchdogWitnessWork, { node }: AwaitReset): void {
+  const { self, state } = x
+  if (!x.asked(10, node !== self)) return x.refuse(10) // it is for the watchdog
+  state.waiting = x.wrote(11, put(state.waiting, node, state.witnesses))
+  x.emit(Announce$({
+    kind: 'Announce',
+    word: AwaitsReset$({
+      kind: 'AwaitsReset',
+      ring: state.installed,
+      node,
+      time: Math.max(state.rules.timeout, valueAt(state.deadlines, node, '216:91').after),
+    }),
+  }))
+}
+
+/** spec/cluster/watchdog.mu:218 */
+function onWait(x: WatchdogWitnessWork, { node }: Wait): void {
+  const { state } = x
+  x.emit(Announce$({ kind: 'Announce', word: Waited$({ kind: 'Waited', ring: state.installed, node }) }))
+}
+
+/** spec/cluster/watchdog.mu:220 */
+function onAnnouncedOfWatchdogWitness(x: WatchdogWitnessWork, { word, from: from2 }: Announced): void {
+  const { state } = x
+  matched: {
+    if (word.kind === 'Heartbeat') {
+      const { ring, deadline: deadline2 } = word
+      if (x.asked(12, same(ring, state.installed))) {
+        if (deadline2 !== null) {
+          state.deadlines = x.wrote(13, put(state.deadlines, from2, Deadline$({ seq: ring.seq, after: deadline2 })))
+        } else {
+          state.deadlines = x.wrote(14, dropKeys(state.deadlines, setOf<NodeId>([from2])))
+        }
+        x.emit(Announce$({ kind: 'Announce', word: HeartbeatAck$({ kind: 'HeartbeatAck', ring, node: from2 }) }))
+        break matched
+      }
+    }
+    if (word.kind === 'Brings') {
+      const { report } = word
+      state.deadlines = x.wrote(15, keepPairs(state.deadlines, (n, d) => d.seq >= (get(report.seen, n) ?? 0)))
+      break matched
+    }
+    if (word.kind === 'Fenced') {
+      const { node, done: done2 } = word
+      if (x.asked(16, done2)) {
+        state.deadlines = x.wrote(17, dropKeys(state.deadlines, setOf<NodeId>([node])))
+        break matched
+      }
+    }
+    if (word.kind === 'AwaitsReset') {
+      const { ring: ring2, node: node2, time } = word
+      if (x.asked(18, same(ring2, state.installed))) {
+        x.arm(wait(node2), delay(time, '232:64'))
+        break matched
+      }
+    }
+    if (word.kind === 'Waited') {
+      const { ring: ring3, node: node3 } = word
+      if (x.asked(19, same(ring3, state.installed) && has(keysOf(state.waiting), node3))) {
+        state.waiting = x.wrote(
+          20,
+          put(state.waiting, node3, without(valueAt(state.waiting, node3, '234:26'), setOf<NodeId>([from2]))),
+        )
+        // another member may have left this ring, and renewed the lease
+        if (!x.asked(21, size(valueAt(state.waiting, node3, '235:14')) === 0)) return x.refuse(21)
+        state.waiting = x.wrote(22, dropKeys(state.waiting, setOf<NodeId>([node3])))
+        x.emit(ResetOver$({ kind: 'ResetOver', node: node3, done: true }))
+        break matched
+      }
+    }
+    {
+      return
+      break matched
+    }
+  }
+  recount(x)
+}
+
+/**
+ * Another member goes on renewing its lease: it resets itself when its own turn to fence comes.
+ * (spec/cluster/watchdog.mu:205)
+ */
+function recount(x: WatchdogWitnessWork): void {
+  const { self, state } = x
+  const able = state.decisive && isMajority(state.witnesses, state.rules)
+  const now = setOf<NodeId>(
+    pairs(state.deadlines).filter(
+      ([n, d]) => fits(state.rules, d.after) && (n === self || able && !has(state.witnesses, n))
+    ).map(([n, d]) => n),
+  )
+  if (!x.asked(0, !same(now, state.covered))) return // it is as it was
+  state.covered = x.wrote(1, now)
+  x.emit(SelfFencing$({ kind: 'SelfFencing', nodes: now }))
+}
+
+const settingsOfWatchdogWitness: Settings<WatchdogWitnessConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sitesOfWatchdogWitness: readonly Site[] = [
+  /* 0 */ { kind: 'when', file, line: 208, column: 10, text: 'now != covered', reason: 'it is as it was' },
+  /* 1 */ { kind: 'assign', file, line: 209, column: 5, text: 'covered := now', field: 'covered' },
+  /* 2 */ { kind: 'assign', file, line: 184, column: 30, text: 'rules := termsOf(cluster)', field: 'rules' },
+  /* 3 */ { kind: 'assign', file, line: 186, column: 5, text: 'rules := termsOf(cluster)', field: 'rules' },
+  /* 4 */ { kind: 'assign', file, line: 191, column: 5, text: 'installed := ring', field: 'installed' },
+  /* 5 */ { kind: 'assign', file, line: 192, column: 5, text: 'witnesses := members', field: 'witnesses' },
+  /* 6 */ { kind: 'assign', file, line: 193, column: 5, text: 'decisive := false', field: 'decisive' },
+  /* 7 */ { kind: 'assign', file, line: 194, column: 5, text: 'waiting := {}', field: 'waiting' },
+  /* 8 */ { kind: 'assign', file, line: 198, column: 5, text: 'decisive := quorate', field: 'decisive' },
+  /* 9 */ { kind: 'assign', file, line: 200, column: 5, text: 'deadlines := { n: d for n, d in deadlines where n not in witnesses or d.seq == installed.seq }', field: 'deadlines' },
+  /* 10 */ { kind: 'when', file, line: 214, column: 10, text: 'node != self', reason: 'it is for the watchdog' },
+  /* 11 */ { kind: 'assign', file, line: 215, column: 5, text: 'waiting[node] := witnesses', field: 'waiting' },
+  /* 12 */ { kind: 'where', file, line: 222, column: 39, text: 'ring == installed' },
+  /* 13 */ { kind: 'assign', file, line: 224, column: 26, text: 'deadlines[from] := Deadline(seq: ring.seq, after: after)', field: 'deadlines' },
+  /* 14 */ { kind: 'assign', file, line: 225, column: 19, text: 'deadlines := deadlines - { from }', field: 'deadlines' },
+  /* 15 */ { kind: 'assign', file, line: 230, column: 28, text: 'deadlines := { n: d for n, d in deadlines where d.seq >= get(report.seen, n) ?? 0 }', field: 'deadlines' },
+  /* 16 */ { kind: 'where', file, line: 231, column: 35, text: 'done' },
+  /* 17 */ { kind: 'assign', file, line: 231, column: 43, text: 'deadlines := deadlines - { node }', field: 'deadlines' },
+  /* 18 */ { kind: 'where', file, line: 232, column: 43, text: 'ring == installed' },
+  /* 19 */ { kind: 'where', file, line: 233, column: 32, text: 'ring == installed and node in keys(waiting)' },
+  /* 20 */ { kind: 'assign', file, line: 234, column: 9, text: 'waiting[node] := waiting[node] - { from }', field: 'waiting' },
+  /* 21 */ { kind: 'when', file, line: 235, column: 14, text: 'waiting[node] == {}', reason: 'another member may have left this ring, and renewed the lease' },
+  /* 22 */ { kind: 'assign', file, line: 236, column: 9, text: 'waiting := waiting - { node }', field: 'waiting' },
+]
+
+const rulesOfWatchdogWitness: Rules<WatchdogWitnessConfig, WatchdogWitnessState> = {
+  state: [
+    { name: 'rules', shape: TermsShape, durable: false },
+    { name: 'installed', shape: RingShape, durable: false },
+    { name: 'witnesses', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'decisive', shape: { kind: 'bool' }, durable: false },
+    { name: 'deadlines', shape: { kind: 'map', key: { kind: 'node' }, of: DeadlineShape }, durable: false },
+    {
+      name: 'waiting',
+      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'set', of: { kind: 'node' } } },
+      durable: false,
+    },
+    { name: 'covered', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+  ],
+  fresh: freshOfWatchdogWitness,
+  react: reactOfWatchdogWitness,
+  draft: (before, write) => produce<WatchdogWitnessState, Open<WatchdogWitnessState>>(before, write),
+}
+
+/** The side of the other nodes, which need no device for it. (spec/cluster/watchdog.mu:171) */
+export const WatchdogWitness: Machine<WatchdogWitnessConfig, WatchdogWitnessState, {
+  hears: Synchronized | Reconfigured | Regular | Serving | AwaitReset | Announced,
+  emits: SelfFencing | Announce | ResetOver,
+  messages: never,
+}> = {
+  kind: 'machine',
+  name: 'WatchdogWitness',
+  module: 'cluster/watchdog',
+  hash: '6140ff3ab43d57c32ddc6058db31a86f44821f6a962cefa53cad4a4358d1cd39',
+  config: settingsOfWatchdogWitness.fields,
+  phases: [],
+  state: rulesOfWatchdogWitness.state,
+  timers: [{ kind: 'record', name: 'wait', tag: true, fields: [{ name: 'node', shape: { kind: 'node' } }] }],
+  receives: [],
+  hears: [SynchronizedShape, ReconfiguredShape, RegularShape, ServingShape, AwaitResetShape, AnnouncedShape],
+  sends: [],
+  emits: [SelfFencingShape, AnnounceShape, ResetOverShape],
+  sites: sitesOfWatchdogWitness,
+  configure: (self, given) => configure(settingsOfWatchdogWitness, self, given),
+  initial: (context, kept) => firstState(rulesOfWatchdogWitness, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfWatchdogWitness, context, state, input, watch),
+  quick: quickStep(rulesOfWatchdogWitness, copyOfWatchdogWitness),
+}

@@ -1,0 +1,69 @@
+import type { DateEvent, FenceAnswer, FenceOutcome } from '../../../gen/cluster/fence-history.ts'
+import type { Named, NodeId } from '../../core/machine.ts'
+import { rec } from '../../core/value.ts'
+import type { Json } from '../../trace/values.ts'
+import type { Service } from '../daemon/service.ts'
+import { atMost } from '../host/clock.ts'
+import { printable } from './agents/ended.ts'
+import { nameIn } from './cluster.ts'
+import { fenceHistoryOf } from './fence-history.ts'
+import { machineState } from './machines.ts'
+import type { Requests, RequestsOptions } from './requests.ts'
+import type { Surroundings } from './surroundings.ts'
+
+const timeoutMs = 300_000
+const uncertain = 'it may still take effect: see the fencing history'
+
+function answerTo(name: string, outcome: FenceOutcome | undefined): Json {
+  switch (outcome) {
+    case 'AsOrdered':
+      return { done: true }
+    case 'Rebooted':
+      return { error: `${name} is fenced, but by a reboot: it does not stay off` }
+    case 'AllFailed':
+      return { error: `fencing of ${name} failed on every member; their logs have the reason` }
+    case 'Interrupted':
+      return { error: `the membership changed during the fencing of ${name}; ${uncertain}` }
+    case undefined:
+      return { error: `fencing of ${name} has not ended after ${timeoutMs / 1000} s; ${uncertain}` }
+  }
+}
+
+/** Fencing by hand and the history, for `spec/cluster/fence-history.mu`. */
+export function fenceRequests(
+  { node, state }: RequestsOptions,
+  { cluster, hear, system: { clock } }: Surroundings,
+  order: Requests['order'],
+): Required<Pick<Service, 'hears' | 'requests'>> {
+  const waiting = new Map<NodeId, (outcome: FenceOutcome) => void>()
+
+  async function fence(name: string, action: string): Promise<Json> {
+    const ids = cluster().hosts.keys
+    const target = ids.find(id => nameIn(cluster(), id) === name) ?? ids.find(id => String(id) === name)
+    if (target === undefined) return { error: `there is no node ${printable(name)}` }
+    if (waiting.has(target)) return { error: `an earlier request to fence ${name} has not ended` }
+    const outcome = new Promise<FenceOutcome>(resolve => waiting.set(target, resolve))
+    try {
+      const ordered = await Promise.race([outcome, order('Fence', { node: target, action })])
+      // The target may be off before it has acknowledged the order.
+      const begun = machineState(node, state(), 'FenceHistory')?.awaited.has(target)
+      if (typeof ordered === 'object' && 'error' in ordered && !begun) return ordered
+      return answerTo(name, await atMost(clock, timeoutMs, outcome))
+    } finally {
+      waiting.delete(target)
+    }
+  }
+
+  const hearers: Readonly<Record<string, (signal: Named) => void>> = {
+    DateEvent: signal =>
+      hear(rec({ kind: 'EventDated', event: rec({ ...(signal as DateEvent).event, at: clock.wall() }) })),
+    FenceAnswer: signal => waiting.get((signal as FenceAnswer).node)?.((signal as FenceAnswer).outcome),
+  }
+  return {
+    hears: kind => hearers[kind],
+    requests: {
+      fence: ({ node, action = 'reboot' }) => fence(node, action),
+      'fence-history': () => ({ events: fenceHistoryOf(node, state()) }),
+    },
+  }
+}

@@ -1,0 +1,28 @@
+import { type Incompatible, protocolVersion } from '../../../gen/cluster/versions.ts'
+import type { Node, NodeState } from '../../core/stack.ts'
+import type { Listener } from '../groups/listeners.ts'
+import { nameIn } from './cluster.ts'
+import { machineState } from './machines.ts'
+import type { Surroundings } from './surroundings.ts'
+
+/** One sentence for each member whose controller cannot work with this one. */
+export function versionNotes(node: Node, state: NodeState): string[] {
+  const cluster = machineState(node, state, 'Controller')?.replica.cluster
+  const foreign = machineState(node, state, 'Versions')?.foreign
+  return cluster && foreign
+    ? [...foreign].map(([id, { version }]) => incompatibility(nameIn(cluster, id), version))
+    : []
+}
+
+export function versionLog({ cluster, log }: Surroundings): Listener {
+  const report = ({ node, version }: Incompatible): void =>
+    log('version', incompatibility(nameIn(cluster(), node), version))
+  return { hears: kind => (kind === 'Incompatible' ? signal => report(signal as Incompatible) : undefined) }
+}
+
+function incompatibility(name: string, version: number | null): string {
+  return (
+    `${name} runs an incompatible release (controller protocol ${version ?? '1 or 2'}; this node has ${protocolVersion}). ` +
+    'Nothing is started, stopped or fenced while both are members'
+  )
+}
