@@ -1,5 +1,5 @@
 import type { Diagnostic, Span } from '../../core/diagnostic.ts'
-import type { BoothConf } from '../../formats/booth/booth-conf.ts'
+import { type BoothConf, longestName } from '../../formats/booth/booth-conf.ts'
 import { renewalOf, sayTime, type TicketConf } from '../../formats/booth/tickets.ts'
 
 /** Keys that `__defaults__` does not hand on. */
@@ -28,7 +28,8 @@ export function assumptionsOf({ tickets }: BoothConf): string[] {
     .map(
       ({ name, acquireAfter }) =>
         `a site that loses ticket ${name} involuntarily has ${acquireAfter / 1000} s (acquire-after) to stop its resources. ` +
-        'If a stop can fail or take longer, only loss-policy=fence, with fencing within that time, keeps them from running at two sites',
+        'If a stop can fail or take longer, only loss-policy=fence, with fencing within that time, keeps them from running at two sites. ' +
+        'Name a CIB as well to compute the time',
     )
 }
 
@@ -63,6 +64,8 @@ function adviseTicket(ticket: TicketConf, warn: Warn): void {
   const [mode, weights, renewal, lease] = [key('mode'), key('weights'), key('renewal-freq'), key('expire')]
   if (mode && !/^(manual|auto|automatic)$/i.test(mode.value))
     warn(mode.at, `${mode.value} is read as automatic`, 'mode = manual, or leave it out')
+  if (name.length > longestName)
+    warn(at, `booth and geostore accept ticket names of at most ${longestName} bytes`, 'use a shorter name')
   if (weights) warn(weights.at, 'boothd reads weights and never uses them', 'leave them out')
   if (lease && Number.parseInt(lease.value, 10) * (lease.value.endsWith('ms') ? 1 : 1000) !== expire)
     warn(

@@ -1,49 +1,75 @@
 import { readFileSync, statSync } from 'node:fs'
 import pc from 'picocolors'
+import { checkMargins, type Margin, marginAssumptions, marginText } from '../../advise/booth/acquire-after.ts'
 import { advise, assumptionsOf } from '../../advise/booth/advise.ts'
 import type { Diagnostic } from '../../core/diagnostic.ts'
 import { readBoothConf } from '../../formats/booth/booth-conf.ts'
 import { extensions } from '../../formats/booth/extensions.ts'
-import { isBooth } from '../../formats/input/detect.ts'
+import type { Element } from '../../formats/cib/xml.ts'
+import { targetKind } from '../../formats/input/detect.ts'
 import { printDiagnostics } from '../../lang/print-diagnostic.ts'
+import { inputOf } from '../../policy/input.ts'
+import { Intractable } from '../../policy/intractable.ts'
+import { openCib } from '../shared/load-cib.ts'
 import { refuse } from '../shared/refuse.ts'
+import { misuse } from '../shared/verdict-code.ts'
 
-/** Exit codes: 0 boothd starts with all of them, 1 it does not, 4 not all are files of booth. */
-export function run(files: readonly string[], { json }: { readonly json?: boolean }): number {
-  const told: {
-    file: string
-    text: string
-    starts: boolean
-    own: string[]
-    findings: readonly Diagnostic[]
-    notes: string[]
-  }[] = []
-  for (const file of files) {
-    if (!isBooth(file)) return refuse(`${file} is not a booth.conf, but other files are: check them separately`)
-    const text = readFileSync(file, 'utf8')
-    const { conf, diagnostics } = readBoothConf(text, file, { keySize })
-    told.push({
-      file,
-      text,
-      starts: conf !== undefined,
-      own: [...extensions.keys()].filter(key => conf?.spans.has(key)),
-      findings: conf ? advise(conf) : diagnostics,
-      notes: conf ? assumptionsOf(conf) : [],
-    })
+interface Checked {
+  readonly file: string
+  readonly text: string
+  readonly starts: boolean
+  /** The keys in it that only Muster knows. */
+  readonly extensions: readonly string[]
+  readonly findings: readonly Diagnostic[]
+  readonly margins: readonly Margin[]
+  readonly notes: readonly string[]
+}
+
+/** Checks each booth.conf, against each CIB among the files. Exit codes: 0 no error, 1 an error, 4 misuse. */
+export async function run(files: readonly string[], { json }: { readonly json?: boolean }): Promise<number> {
+  const cibs = new Map<string, Element>()
+  for (const file of files.filter(one => targetKind(one) !== 'booth')) {
+    if (targetKind(file) !== 'cib') return refuse(`${file} is not a booth.conf or a CIB: check it separately`)
+    const { root, findings } = await openCib(file)
+    process.stderr.write(findings)
+    if (!root) return misuse
+    cibs.set(file, root)
   }
-  if (json) {
-    const all = told.map(({ file, starts, findings, notes }) => ({ file, starts, findings, notes }))
-    process.stdout.write(`${JSON.stringify({ version: 1, booth: all }, null, 2)}\n`)
-  } else
-    for (const { file, text, starts, own, findings, notes } of told) {
-      const accepted =
-        own.length > 0 ? `Muster starts with it; boothd does not know ${own.join(', ')}` : 'boothd starts with it'
-      const colour = pc.isColorSupported && process.stdout.isTTY === true
-      process.stdout.write(`${file}  ${starts ? accepted : 'boothd does not start with it'}\n`)
-      process.stdout.write(printDiagnostics(findings, new Map([[file, text]]), { colour }))
-      for (const note of notes) process.stdout.write(`note: ${note}\n`)
-    }
-  return told.every(one => one.starts) ? 0 : 1
+  try {
+    const all = files.filter(file => !cibs.has(file)).map(file => check(file, cibs))
+    const booth = all.map(({ text: _, ...fields }) => fields)
+    process.stdout.write(json ? `${JSON.stringify({ version: 1, booth }, null, 2)}\n` : all.map(report).join(''))
+    return all.some(one => one.findings.some(({ severity }) => severity === 'error')) ? 1 : 0
+  } catch (error) {
+    if (error instanceof Intractable) return refuse(`${[...cibs.keys()].join(' or ')}: ${error.message}`)
+    throw error
+  }
+}
+
+function check(file: string, cibs: ReadonlyMap<string, Element>): Checked {
+  const text = readFileSync(file, 'utf8')
+  const { conf, diagnostics } = readBoothConf(text, file, { keySize })
+  if (!conf) return { file, text, starts: false, extensions: [], findings: diagnostics, margins: [], notes: [] }
+  const sites = [...cibs].map(([name, root]) => checkMargins(conf, name, inputOf(root, Math.floor(Date.now() / 1000))))
+  const margins = sites.flatMap(one => one.margins)
+  return {
+    ...{ file, text, starts: true, margins },
+    extensions: [...extensions.keys()].filter(key => conf.spans.has(key)),
+    findings: [...advise(conf), ...sites.flatMap(one => one.findings)],
+    notes: margins.length > 0 ? [marginAssumptions] : assumptionsOf(conf),
+  }
+}
+
+function report({ file, text, starts, extensions: own, findings, margins, notes }: Checked): string {
+  const accepted =
+    own.length > 0 ? `Muster starts with it; boothd does not know ${own.join(', ')}` : 'boothd starts with it'
+  const colour = pc.isColorSupported && process.stdout.isTTY === true
+  return [
+    `${file}  ${starts ? accepted : 'boothd does not start with it'}\n`,
+    printDiagnostics(findings, new Map([[file, text]]), { colour }),
+    ...margins.map(marginText),
+    ...notes.map(note => `note: ${note}\n`),
+  ].join('')
 }
 
 /** The file may be meant for another machine: a key that is not here says nothing. */

@@ -85,7 +85,7 @@ async function check(targets: readonly string[], options: CheckOptions, leader: 
     if (files.length + names.length > 0) return refuse('configuration files and models must be checked separately')
     leader?.alone('the check of a configuration')
     if (kinds.every(one => one === 'cib')) return (await import('./cib.ts')).run(confs, options)
-    for (const file of confs) {
+    for (const file of kinds.includes('booth') ? of('booth', 'corosync') : confs) {
       const kind = notConfiguration(file)
       if (kind !== undefined) return refuse(`${file} is ${kind}`)
     }

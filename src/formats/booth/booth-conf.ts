@@ -44,6 +44,9 @@ export interface BoothSystem {
 }
 
 export const largestFile = 1024 * 1024
+const longestTicket = 63
+/** Of a configuration, and of a ticket on the command line of `booth`. */
+export const longestName = 62
 const mostMembers = 16
 const mostFindings = 100
 const ignored = new Set(['name', 'debug', 'site-user', 'site-group', 'arbitrator-user', 'arbitrator-group'])
@@ -92,6 +95,7 @@ export function readBoothConf(
     const other = name.replace(/[^A-Za-z0-9/-]+/g, '-')
     if (other !== name)
       refuse(at, `ticket name ${name} contains a character that boothd rejects`, `letters, digits, - and /: ${other}`)
+    else if (name.length > longestTicket) refuse(at, `boothd accepts ticket names of at most ${longestTicket} bytes`)
     else if (tickets.some(one => one.name === name)) refuse(at, `duplicate ticket ${name}`)
     const { expire, timeout, retries, manual } = defaults
     current = Object.assign(fresh(name, at), { expire, timeout, retries, manual })
@@ -118,6 +122,8 @@ export function readBoothConf(
     else if (key === 'site' || key === 'arbitrator') addMember(key, value, valueAt)
     else if (key === 'ticket') addTicket(value, valueAt)
     else if (key === 'port') given.port = readLoosely(value)
+    else if (key === 'name' && Buffer.byteLength(value) > longestName)
+      refuse(valueAt, `boothd accepts a \`name\` of at most ${longestName} bytes`)
     else if (key === 'name') given.name = value
     else if (key === 'authfile') given.authfile = value
     else if (key === 'maxtimeskew') given.maxtimeskew = readLoosely(value)

@@ -23,4 +23,10 @@ export const boothCodes: Readonly<Record<string, { readonly title: string; reado
       'the ticket for up to `renewal-freq` longer than the others know. The delay makes two owners rare but does not exclude ' +
       'them: muster check TicketLostUpdate TicketWaits.',
   },
+  BC005: {
+    title: '`acquire-after` does not cover what a site needs to stop',
+    explanation:
+      'The scheduler computes the transition that follows the loss of the ticket. The sum is its longest path with every action ' +
+      'at its timeout, an action that was already in progress, fencing after a failed stop, and clock drift.',
+  },
 }

@@ -1,6 +1,6 @@
 import { renewalOf as renewal, triesFit } from '../../../gen/ticket.ts'
 import type { Span } from '../../core/diagnostic.ts'
-import { areWeights, readCount, readTime, wrongPrerequisite } from './values.ts'
+import { areWeights, readCount, readTime, wordsOf, wrongPrerequisite } from './values.ts'
 
 /** Times are milliseconds. */
 export interface TicketConf {
@@ -14,6 +14,9 @@ export interface TicketConf {
   acquireAfter: number
   manual: boolean
   fractions: boolean
+  /** The program or folder of `before-acquire-handler`, and its arguments; empty without one. */
+  handler: readonly string[]
+  readonly prerequisites: { automatic: boolean; name: string; equal: boolean; value: string }[]
   /** Where each key was given here, with what was written. */
   readonly written: Map<string, { readonly at: Span; readonly value: string }>
 }
@@ -26,7 +29,7 @@ export const ticketKeys: ReadonlySet<string> = new Set([
 export function fresh(name: string, at: Span): TicketConf {
   return {
     ...{ name, at, expire: 600_000, timeout: 5_000, retries: 10, renewalFreq: 0, acquireAfter: 0 },
-    ...{ manual: false, fractions: false, written: new Map() },
+    ...{ manual: false, fractions: false, handler: [], prerequisites: [], written: new Map() },
   }
 }
 
@@ -44,6 +47,8 @@ interface Wrong {
   readonly message: string
   readonly hint?: string
 }
+
+const mostArguments = 14
 
 const times = {
   expire: 'expire',
@@ -74,6 +79,13 @@ export function readTicketKey(ticket: TicketConf, key: string, value: string, at
   else if (key === 'attr-prereq') {
     const wrong = wrongPrerequisite(value)
     if (wrong !== undefined) return { message: wrong, hint: 'as in `auto NAME eq VALUE`' }
+    const [when, name = '', operation, wanted = ''] = wordsOf(value)
+    ticket.prerequisites.push({ automatic: when === 'auto', name, equal: operation === 'eq', value: wanted })
+  } else if (key === 'before-acquire-handler') {
+    ticket.handler = wordsOf(value)
+    if (ticket.handler.length === 0) return { message: 'expected a program or a folder', hint: 'remove the line' }
+    if (ticket.handler.length > 1 + mostArguments)
+      return { message: `boothd passes at most ${mostArguments} arguments to a handler`, hint: 'use a wrapper script' }
   }
   return undefined
 }

@@ -24,9 +24,14 @@ export function areWeights(text: string): boolean {
   return /^\s*[-+]?\w*\d\w*([\s,;:+-]+\d+)*[\s,;:+-]*$/.test(text) && /^\s*[-+]?\d/.test(text)
 }
 
+/** boothd knows no quoting within a value. */
+export function wordsOf(text: string): string[] {
+  return text.match(/[^ \t]+/g) ?? []
+}
+
 /** `auto|manual NAME eq|ne VALUE`: the word that is wrong, if one is. */
 export function wrongPrerequisite(text: string): string | undefined {
-  const [when, name, operation, value] = text.split(/[ \t]+/).filter(word => word !== '')
+  const [when, name, operation, value] = wordsOf(text)
   if (when !== 'auto' && when !== 'manual') return `${when ?? 'nothing'} is neither auto nor manual`
   if (name === undefined) return 'expected an attribute'
   if (operation !== 'eq' && operation !== 'ne') return `${operation ?? 'nothing'} is neither eq nor ne`

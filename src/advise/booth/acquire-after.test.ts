@@ -1,0 +1,52 @@
+import { expect, test } from 'vitest'
+import { type BoothConf, readBoothConf } from '../../formats/booth/booth-conf.ts'
+import { readPosted } from '../../formats/cib/read-posted.ts'
+import type { Element } from '../../formats/cib/xml.ts'
+import { inputOf } from '../../policy/input.ts'
+import { checkMargins } from './acquire-after.ts'
+
+const cluster = `node 1: n1
+node 2: n2
+primitive ipmi stonith:fence_ipmilan params pcmk_host_list="n1 n2"
+primitive fs ocf:heartbeat:Dummy op stop timeout=30s
+primitive db ocf:pacemaker:Stateful op stop timeout=40s op demote timeout=15s op start timeout=50s
+`
+
+function check(more: string, acquireAfter = 1000): ReturnType<typeof checkMargins> {
+  const { conf } = readBoothConf(`ticket = t\nacquire-after = ${acquireAfter}\n`, 'booth.conf')
+  return checkMargins(conf as BoothConf, 'cib', inputOf(readPosted(`${cluster}${more}\n`, 'cib').root as Element, 0))
+}
+
+test.each([
+  ['a group stops in turn', 'group g fs db\nrsc_ticket k t: g', [40, 30, 60]],
+  ['an order adds a resource without the ticket', 'order o Mandatory: fs db\nrsc_ticket k t: fs', [40, 30, 60]],
+  ['independent resources stop together', 'rsc_ticket k t: fs\nrsc_ticket l t: db', [40, 60]],
+  ['unless they are throttled', 'rsc_ticket k t: fs\nrsc_ticket l t: db\nproperty batch-limit=1', [40, 30, 60]],
+  ['a failed demote is followed by a stop', 'ms m db\nrsc_ticket k t: m:Master loss-policy=demote', [15, 40, 60]],
+  ['fencing replaces the stop', 'rsc_ticket k t: db loss-policy=fence\nproperty stonith-timeout=25s', [25]],
+  [
+    'levels and delays add up',
+    `primitive pdu stonith:fence_apc params pcmk_host_list="n1 n2" pcmk_delay_max=7s pcmk_reboot_timeout=11s
+fencing_topology n1: ipmi n2: ipmi pdu\nrsc_ticket k t: db loss-policy=fence\nproperty priority-fencing-delay=3s`,
+    [3, 60, 7, 11],
+  ],
+])('%s', (_, more, seconds) => {
+  const { margins, findings } = check(more)
+  expect(margins[0]?.terms.slice(0, -1).map(one => one.ms / 1000)).toEqual([50, ...seconds])
+  expect(findings).toEqual([])
+})
+
+test('the smallest value passes, and a second less does not', () => {
+  expect(check('rsc_ticket k t: fs', 143).findings).toEqual([])
+  expect(check('rsc_ticket k t: fs', 142).findings[0]?.hint).toContain('acquire-after = 143')
+})
+
+test.each([
+  ['rsc_ticket k t: fs loss-policy=freeze', 'does not stop fs'],
+  ['rsc_ticket k t: fs\nproperty maintenance-mode=true', 'does not stop fs'],
+  ['rsc_ticket k t: fs loss-policy=fence\nproperty stonith-enabled=false', 'a failed stop of fs'],
+  ['group g fs meta target-role=Stopped\nrsc_ticket k t: g', 'omits fs'],
+  ['rsc_ticket k other: fs', 'nothing depends on ticket t'],
+])('%s is reported', (more, message) => {
+  expect(check(more).findings[0]?.message).toContain(message)
+})

@@ -1,0 +1,38 @@
+import { merged, nobody } from '../../../gen/policy/values.ts'
+import type { Site_ } from '../../../gen/survival/faults.ts'
+import { mapOf } from '../../core/value.ts'
+import { readMs } from '../../formats/cib/readings.ts'
+import type { Decision } from '../../policy/decide.ts'
+import { parametersIn } from '../../policy/parameters.ts'
+import type { Term } from './terms.ts'
+
+/** For each node, the longest fencing that succeeds: every level runs to its timeouts. Empty if nothing fences the node. */
+export function fenceTimes({ input, work }: Decision, { fencer }: Site_): readonly (readonly Term[])[] {
+  const settings = merged(input.cib.settings, nobody)
+  const option = (name: string): string =>
+    (settings.get(`fencing-${name}`) ?? settings.get(`stonith-${name}`))?.text ?? ''
+  const [timeout, watchdog] = [readMs(option('timeout')) ?? 60_000, readMs(option('watchdog-timeout')) ?? 0]
+  const find = parametersIn(input.document, input.resources, mapOf<string, never>([]))
+  const { fencing, fenceAction, priorityDelay } = work.options
+
+  return input.nodes.map(({ name: node }, host) => {
+    const terms = (fencer.levels.at(host)?.items ?? []).flatMap(level =>
+      level.items.flatMap(({ name, delay }) => {
+        const ms = (parameter: string): number | null => readMs(find(name)?.parameters.get(parameter) ?? '')
+        const actions = fenceAction === 'reboot' && level.size > 1 ? ['off', 'on'] : [fenceAction]
+        // The agent's own `delay` runs within its timeout.
+        const waits = Math.max(delay - (ms('delay') ?? 0), ms('pcmk_delay_max') ?? 0)
+        return [
+          { what: `fence ${node}: delay of ${name}`, ms: waits },
+          ...actions.map(one => ({
+            what: `fence ${node}: ${one} by ${name}`,
+            ms: ms(`pcmk_${one}_timeout`) ?? timeout,
+          })),
+        ]
+      }),
+    )
+    if (watchdog > 0) terms.push({ what: `fence ${node}: stonith-watchdog-timeout`, ms: watchdog })
+    if (!fencing || terms.length === 0) return []
+    return [{ what: `fence ${node}: priority-fencing-delay`, ms: priorityDelay * 1000 }, ...terms]
+  })
+}

@@ -1,0 +1,161 @@
+import { type Action, promoted, topOf, type Work_ } from '../../../gen/policy/state.ts'
+import { merged, nobody } from '../../../gen/policy/values.ts'
+import { asRecorded, befallen, gathered } from '../../../gen/survival/faults.ts'
+import { rec } from '../../core/value.ts'
+import { readMs } from '../../formats/cib/readings.ts'
+import { type Decision, decideOn } from '../../policy/decide.ts'
+import { settingsOf, type Values } from '../../policy/graph/configuration.ts'
+import type { PolicyInput } from '../../policy/input.ts'
+import { hostAt, resourceAt } from '../../policy/lookup.ts'
+import { nameAction } from '../../policy/names.ts'
+import { newTally, Reactor } from '../cib/search/reactor.ts'
+import { siteOf } from '../cib/search/site.ts'
+import { fenceTimes } from './fence-time.ts'
+import { longest, type Term, total } from './terms.ts'
+
+/** How long the resources of a ticket can stay active after a site has lost it. */
+export interface StopTime {
+  readonly terms: readonly Term[]
+  /** Resources that the cluster leaves running. */
+  readonly unstopped: readonly string[]
+  /** Resources that stay active if their stop fails. */
+  readonly unfenced: readonly string[]
+  /** Resources that do not run even with the ticket, and so are missing from the sum. */
+  readonly inactive: readonly string[]
+}
+
+/** By ticket, from the transition that follows its loss, with all nodes up. Undefined if nothing depends on it. */
+export function stopTimes(input: PolicyInput): (ticket: string) => StopTime | undefined {
+  const site = siteOf(input.document, input)
+  const { at, survey } = new Reactor(site, newTally()).settle(gathered(asRecorded(input.cib), site))
+  return ticket => {
+    const { cib } = befallen(at, survey, site, rec({ kind: 'TicketLost' as const, ticket }))
+    const decision = decideOn({ ...input, cib })
+    const dependents = dependentsOf(decision.work, ticket)
+    return dependents.length === 0 ? undefined : stopTime(decision, dependents, fenceTimes(decision, site))
+  }
+}
+
+/** A primitive, and the action after which it no longer needs the ticket. */
+interface Dependent {
+  readonly resource: number
+  readonly task: 'Stop' | 'Demote'
+  readonly active: boolean
+}
+
+function dependentsOf(work: Work_, ticket: string): Dependent[] {
+  const leaves = (resource: number, task: Dependent['task']): Dependent[] => {
+    const { members, active, role } = resourceAt(work, resource)
+    if (members.size > 0) return members.items.flatMap(one => leaves(one, task))
+    return [{ resource, task, active: active.size > 0 && (task === 'Stop' || role === promoted) }]
+  }
+  return work.tickets.items
+    .filter(one => one.ticket === ticket)
+    .flatMap(one => leaves(one.resource, one.role === promoted ? 'Demote' : 'Stop'))
+}
+
+function stopTime(decision: Decision, all: readonly Dependent[], fences: readonly (readonly Term[])[]): StopTime {
+  const { work, synapses } = decision
+  const actionAt = (id: number): Action => work.actions.at(id) as Action
+  const idsOf = (task: string, resource: number): number[] =>
+    synapses.items.map(one => one.action).filter(id => actionAt(id).task === task && actionAt(id).resource === resource)
+  const active = all.filter(one => one.active)
+  // Resources move, so any node may be the one to fence.
+  const fence = longest(fences)
+
+  function cost(id: number): readonly Term[] {
+    const { task, pseudo, resource, key } = actionAt(id)
+    if (task === 'Fence' && !pseudo) return fence
+    if (pseudo || resource === null || task === 'Cancel') return []
+    const own = operation(decision, resource, nameAction(id, work, decision.input).operation, key.interval)
+    if (task !== 'Demote' || stopped.has(resource)) return [own]
+    const stop = operation(decision, resource, 'stop')
+    return [own, { ...stop, what: `${stop.what}, if the demote fails` }]
+  }
+
+  const inputs = new Map(synapses.items.map(one => [one.action, one.inputs.items]))
+  const ends = active.flatMap(one => idsOf(one.task, one.resource))
+  const awaited = inOrder(ends, inputs)
+  const real = awaited.map(actionAt).filter(one => !one.pseudo && (one.task === 'Stop' || one.task === 'Demote'))
+  const stopped = new Set(real.filter(one => one.task === 'Stop').map(one => one.resource))
+  const paths = new Map<number, readonly Term[]>()
+  const longestOf = (ids: readonly number[]): readonly Term[] => longest(ids.map(id => paths.get(id) ?? []))
+  for (const id of awaited) paths.set(id, [...longestOf(inputs.get(id) ?? []), ...cost(id)])
+  const path = longestOf(ends)
+  const fenceable = fences.every((one, host) => one.length > 0 || hostAt(work, host).reach === 'Guest')
+  const escalates = (resource: number): boolean =>
+    fenceable && (settings(decision, resource, 'stop')['on-fail'] ?? 'fence') === 'fence'
+  const fenced = awaited.some(id => actionAt(id).task === 'Fence')
+  const beside = total(synapses.items.flatMap(one => cost(one.action))) - total(path)
+  const terms = [
+    ...beforeTransition(decision),
+    ...path,
+    ...throttled(work, beside),
+    ...(real.length > 0 ? fence.map(one => ({ ...one, what: `${one.what}, if a stop fails` })) : []),
+  ]
+  const names = (some: readonly { readonly resource: number | null }[]): string[] => [
+    ...new Set(some.map(one => resourceAt(work, one.resource as number).name)),
+  ]
+  const running = new Set(names(active))
+  return {
+    terms: terms.filter(one => one.ms > 0),
+    unstopped: names([
+      ...all.filter(one => !resourceAt(work, one.resource).managed),
+      ...active.filter(one => idsOf(one.task, one.resource).length === 0 || (fenced && !fenceable)),
+    ]),
+    unfenced: names(real.filter(one => !escalates(one.resource as number))),
+    inactive: names(all).filter(name => !running.has(name)),
+  }
+}
+
+/** These actions and all that they wait for, each after its inputs. */
+function inOrder(ends: readonly number[], inputs: ReadonlyMap<number, readonly number[]>): number[] {
+  const [entered, done, stack] = [new Set<number>(), new Set<number>(), [...ends]]
+  for (let id = stack.pop(); id !== undefined; id = stack.pop()) {
+    if (entered.has(id)) done.add(id)
+    else stack.push(id, ...(inputs.get(id) ?? []).filter(one => !entered.has(one)))
+    entered.add(id)
+  }
+  return [...done]
+}
+
+/** A new transition waits for the actions of the one that it aborts, whichever resource they belong to. */
+function beforeTransition(decision: Decision): Term[] {
+  const { work } = decision
+  const possible = work.resources.items.flatMap(({ sort, entry }, id) => {
+    if (sort !== 'Primitive') return []
+    const ops = decision.input.resources[entry]?.element.children.find(one => one.name === 'operations')?.children ?? []
+    const usual = ['start', 'stop', ...(resourceAt(work, topOf(work, id)).promotable ? ['promote', 'demote'] : [])]
+    return [
+      ...usual.map(name => operation(decision, id, name)),
+      ...ops.map(({ attributes: { name = '', interval = '' } }) =>
+        operation(decision, id, name, readMs(interval) ?? 0),
+      ),
+    ]
+  })
+  return [
+    ...longest(possible.map(one => [{ ...one, what: `${one.what}, if it is in progress` }])),
+    { what: 'transition-delay', ms: merged(work.cib.settings, nobody).get('transition-delay')?.ms ?? 0 },
+  ]
+}
+
+/** Graham's bound for list scheduling: the longest path, plus the other work divided by the number of slots. */
+function throttled(work: Work_, otherMs: number): readonly Term[] {
+  const options = merged(work.cib.settings, nobody)
+  return longest(
+    ['batch-limit', 'node-action-limit'].map(name => {
+      const limit = options.get(name)?.number ?? 0
+      return limit > 0 ? [{ what: `other actions, with ${name}=${limit}`, ms: Math.ceil(otherMs / limit) }] : []
+    }),
+  )
+}
+
+function operation(decision: Decision, resource: number, name: string, interval = 0): Term {
+  const { timeout, 'start-delay': delay = 0 } = settings(decision, resource, name, interval)
+  const ms = Number(timeout) + (interval === 0 ? Number(delay) : 0)
+  return { what: `${name} ${resourceAt(decision.work, resource).name}`, ms }
+}
+
+function settings(decision: Decision, resource: number, name: string, interval = 0): Values {
+  return settingsOf(decision, { resource, host: null, key: { interval } }, name, {})
+}
