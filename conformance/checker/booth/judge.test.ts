@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest'
+import { type BoothConf, readBoothConf } from '../../../src/formats/booth/booth-conf.ts'
 import { encodeDatagram } from '../../../src/runtime/tickets/wire.ts'
 import { generatedMachines } from '../../../src/specs/load.ts'
+import { reportCapture } from '../captures/report.ts'
 import { boothIn, judgeTickets } from './judge.ts'
 
 const laws = (await generatedMachines(['TicketLaws'])).get('TicketLaws')
@@ -20,4 +22,14 @@ test('a second owner is named while the lease of the first goes on, and not afte
   const judged = (seconds: number) => judgeTickets(boothIn([...renewal(1, 0), ...renewal(2, seconds)]), laws)
   expect(judged(5)).toMatchObject({ judgement: 'rejected', rejection: { law: 'oneOwner', node: 2 } })
   expect(judged(7)).toMatchObject({ judgement: 'accepted' })
+})
+
+test('a booth.conf gives the lease and the names, and one of other members decides nothing', () => {
+  if (!laws) throw new Error('gen/ is empty')
+  const conf = readBoothConf('site = east\nsite = west\narbitrator = far\nticket = shop\n', 'booth.conf')
+    .conf as BoothConf
+  const heard = boothIn([...renewal(1, 0), ...renewal(2, 7)])
+  const members = conf.members.map((one, i) => ({ ...one, id: i + 1 }))
+  expect(reportCapture({ file: 'f', ...judgeTickets(heard, laws, { ...conf, members }) })).toContain('west owns it now')
+  expect(judgeTickets(heard, laws, conf).judgement).toBe('undetermined')
 })

@@ -1,5 +1,6 @@
 import type { AnyMachine, NodeId } from '../../../src/core/machine.ts'
 import { rec } from '../../../src/core/value.ts'
+import type { BoothConf } from '../../../src/formats/booth/booth-conf.ts'
 import type { CaptureFault, Datagram } from '../../../src/formats/pcap.ts'
 import { decodeDatagram, type Datagram as Message } from '../../../src/runtime/tickets/wire.ts'
 import type { CaptureJudgement } from '../captures/judge.ts'
@@ -20,20 +21,26 @@ export function boothIn(datagrams: Iterable<Datagram | CaptureFault>): readonly 
   return heard
 }
 
-/** Up to the first datagram with which a ticket has a second owner. */
-export function judgeTickets(heard: readonly Heard[], laws: AnyMachine): CaptureJudgement {
+/** Up to the first datagram with which a ticket has a second owner. Without `conf`, the members and leases are inferred. */
+export function judgeTickets(all: readonly Heard[], laws: AnyMachine, conf?: BoothConf): CaptureJudgement {
   const made = laws.configure(0, {})
   if ('refused' in made) throw new TypeError(`the monitor ${laws.name} has a configuration`)
   const context = { self: 0, config: made.config }
+  const heard = all.filter(({ message }) => !conf || isConfigured(message, conf))
   const members = new Set<NodeId>(heard.map(one => one.message.from))
+  const addresses: Record<NodeId, string> = Object.fromEntries(
+    conf?.members.map(one => [one.id, one.address]) ?? heard.map(one => [one.message.from, one.datagram.from.address]),
+  )
+  const leases = conf ? new Map(conf.tickets.map(one => [one.name, one.manual ? 0 : one.expire])) : leasesIn(heard)
+  const foreign = all.length - heard.length
+  const notes = foreign > 0 ? [`${foreign} datagrams whose sender or ticket is not in ${conf?.file}`] : []
   const begin = heard[0]?.datagram.time ?? 0
-  // Whole seconds are small numbers. A lease of more than 16 minutes is taken for a shorter one, and nobody is accused for it.
-  const longest = Math.max(...heard.map(one => one.message.validFor))
-  const unit = longest < 1000 ? 1000 : 1
   const states = new Map<string, ReturnType<AnyMachine['initial']>>()
   const coverage = (datagrams: number) => ({
-    ...{ datagrams, nodes: [...members].sort((a, b) => a - b), laws: laws.name, notes: [] },
+    ...{ datagrams, nodes: [...members].sort((a, b) => a - b), laws: laws.name, notes, addresses },
   })
+  if (heard.length === 0)
+    return { judgement: 'undetermined', reasons: ['it contains no traffic of these booth members'], ...coverage(0) }
 
   for (const [i, { datagram, message }] of heard.entries()) {
     const { ticket, from, leader } = message
@@ -44,10 +51,8 @@ export function judgeTickets(heard: readonly Heard[], laws: AnyMachine): Capture
       states.set(ticket, next.state)
       return next.effects.find(effect => effect.kind === 'failed')
     }
-    if (!states.has(ticket)) {
-      const valid = Math.max(...heard.filter(one => one.message.ticket === ticket).map(one => one.message.validFor))
-      step({ kind: 'TicketWatched', members: members.size, lease: valid > 0 ? valid * unit : null })
-    }
+    if (!states.has(ticket))
+      step({ kind: 'TicketWatched', members: conf?.members.length ?? members.size, lease: leases.get(ticket) || null })
     const signal = signalOf(message, Math.floor(after / 1000))
     const broken = signal && step(signal)
     if (!broken) continue
@@ -55,12 +60,25 @@ export function judgeTickets(heard: readonly Heard[], laws: AnyMachine): Capture
     const rejection = {
       ...{ packet: datagram.index, time: datagram.time, after, node: leader, kind: 'Heartbeat acknowledged', led: [] },
       way: `${datagram.from.address} to ${datagram.to.address}`,
-      what: `the ticket ${ticket} has two owners: ${datagram.to.address} owns it now, and the lease of another site is still valid`,
+      what: `the ticket ${ticket} has two owners: ${addresses[leader] ?? datagram.to.address} owns it now, and the lease of another site is still valid`,
       ...{ law: broken.property, ...(site && { site }) },
     }
     return { judgement: 'rejected', rejection, ...coverage(i) }
   }
   return { judgement: 'accepted', ...coverage(heard.length) }
+}
+
+function isConfigured({ from, ticket }: Message, { members, tickets }: BoothConf): boolean {
+  return members.some(one => one.id === from) && tickets.some(one => one.name === ticket)
+}
+
+/** Whole seconds are small numbers. A lease of more than 16 minutes is taken for a shorter one, which rejects nothing wrongly. */
+function leasesIn(heard: readonly Heard[]): ReadonlyMap<string, number> {
+  const unit = heard.every(one => one.message.validFor < 1000) ? 1000 : 1
+  const leases = new Map<string, number>()
+  for (const { message } of heard)
+    leases.set(message.ticket, Math.max(leases.get(message.ticket) ?? 0, message.validFor * unit))
+  return leases
 }
 
 function signalOf({ cmd, request, leader }: Message, time: number): object | undefined {

@@ -35,6 +35,8 @@ export interface CaptureCoverage {
   /** What was not judged, and why. */
   readonly notes: readonly string[]
   readonly knet?: KnetStory
+  /** Of booth members, by id. */
+  readonly addresses?: Readonly<Record<NodeId, string>>
 }
 
 /** One datagram that no run of the protocol has after those before it. */

@@ -4,7 +4,7 @@ import { tellKnet } from './knet/tell.ts'
 
 /** A judgement of one capture in words, as the command prints it. */
 export function reportCapture(one: CaptureJudgement & { readonly file: string }): string {
-  const { file, datagrams, nodes, laws, notes } = one
+  const { file, datagrams, nodes, laws, notes, addresses } = one
   const extent = `${datagrams} datagrams of ${nodes.length} node${nodes.length === 1 ? '' : 's'}`
   const lines: string[] = []
   switch (one.judgement) {
@@ -16,7 +16,7 @@ export function reportCapture(one: CaptureJudgement & { readonly file: string })
       break
     case 'rejected': {
       const { packet, time, after, node, way, kind, what, law, site, led } = one.rejection
-      const from = node === undefined ? '' : ` from node ${node}`
+      const from = node === undefined ? '' : ` from ${addresses?.[node] ?? `node ${node}`}`
       lines.push(
         `${pc.red('rejected')}: ${file}: packet ${packet}, ${stamp(time)}, ${seconds(after)}: ${kind}${from}, ${way}`,
         `  ${what}`,
@@ -27,6 +27,13 @@ export function reportCapture(one: CaptureJudgement & { readonly file: string })
       lines.push(`  accepted before it: ${extent}`)
     }
   }
+  if (addresses && nodes.length > 0)
+    lines.push(
+      `  members: ${nodes
+        .map(id => addresses[id])
+        .sort()
+        .join(', ')}`,
+    )
   if (one.knet) lines.push(...tellKnet(one.knet).map(line => `  ${line}`))
   lines.push(`  checked against: ${laws}`)
   for (const note of notes) lines.push(`  not checked: ${note}`)

@@ -9,7 +9,7 @@ export const conform: Verb = new Verb(
   .option(...json)
   .option(...spec)
   .optionsGroup('For logs:')
-  .option('--config <file>', "the cluster's corosync.conf")
+  .option('--config <file>', 'the corosync.conf of logs, or the booth.conf of captures')
   .optionsGroup('For packet captures:')
   .option('--authkey <file>', 'key that decrypts knet traffic; may be repeated', repeated)
   .option('--explain', 'reproduce the packets step by step with the Totem spec')

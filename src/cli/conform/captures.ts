@@ -6,19 +6,26 @@ import { reportCapture } from '../../../conformance/checker/captures/report.ts'
 import { explainCapture } from '../../../conformance/checker/explain/explain.ts'
 import { explanationJson, reportExplanation } from '../../../conformance/checker/explain/report.ts'
 import { exitCodes } from '../../../conformance/checker/traces/judgement.ts'
+import { isBooth } from '../../formats/input/detect.ts'
 import { headOf } from '../../formats/input/files.ts'
 import { MAX_KEY, MIN_KEY } from '../../formats/knet/crypto.ts'
 import { readCapture } from '../../formats/pcap.ts'
 import type { TProgram } from '../../lang/typed.ts'
 import { linkMachines, machinesOf } from '../../specs/load.ts'
+import { loadBooth } from '../shared/load-booth.ts'
+import { refuse } from '../shared/refuse.ts'
 import type { ConformOptions } from './options.ts'
 
 /** Judges each capture for itself, and gives the exit code. */
 export async function conformCaptures(
   files: readonly string[],
   program: TProgram,
-  { json, explain, authkey = [] }: ConformOptions,
+  { json, explain, config, authkey = [] }: ConformOptions,
 ): Promise<number> {
+  if (config !== undefined && !isBooth(config))
+    return refuse(`--config is for logs and captures of booth, and ${config} is not a readable booth.conf`)
+  const conf = config === undefined ? undefined : await loadBooth(config)
+  if (config !== undefined && !conf) return 4
   const read = authkey.map(keyIn)
   const keys = read.filter(one => typeof one !== 'string')
   if (keys.length < read.length) {
@@ -34,7 +41,7 @@ export async function conformCaptures(
   const all = files.map(file => {
     const bytes = readFileSync(file)
     const booth = tickets && boothIn(readCapture(bytes))
-    if (booth && booth.length > 0) return { file, ...judgeTickets(booth, tickets) }
+    if (booth && (booth.length > 0 || conf)) return { file, ...judgeTickets(booth, tickets, conf) }
     const judged = judgeFile(bytes, laws, keys)
     const explains = explain && !('merged' in judged)
     const explanation = explains

@@ -55,8 +55,8 @@ async function judge(
     )
     return 4
   }
-  if (options.config !== undefined && kind !== 'log') {
-    process.stderr.write(`muster: --config is for logs, and ${files[0]} is a ${kind}\n`)
+  if (options.config !== undefined && kind !== 'log' && kind !== 'capture') {
+    process.stderr.write(`muster: --config is for logs and captures of booth, and ${files[0]} is a ${kind}\n`)
     return 4
   }
   const forCaptures = (['explain', 'authkey'] as const).find(name => options[name])

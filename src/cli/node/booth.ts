@@ -1,9 +1,7 @@
-import { lookup } from 'node:dns/promises'
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
-import { sayFindings } from '../../advise/corosync/file.ts'
 import type { NodeId } from '../../core/machine.ts'
-import { type BoothConf, readBoothConf } from '../../formats/booth/booth-conf.ts'
+import type { BoothConf } from '../../formats/booth/booth-conf.ts'
 import { readBoothKey } from '../../formats/booth/key.ts'
 import type { TicketConf } from '../../formats/booth/tickets.ts'
 import { controlPath } from '../../runtime/control/control.ts'
@@ -13,6 +11,7 @@ import { findCib, findCommand } from '../../runtime/tickets/find-cib.ts'
 import { startMember } from '../../runtime/tickets/member.ts'
 import { generatedMachines } from '../../specs/load.ts'
 import { logger, ownOf, untilEnded } from '../shared/daemon.ts'
+import { loadBooth } from '../shared/load-booth.ts'
 import type { NodeOptions } from './options.ts'
 import { tlsOf } from './tls.ts'
 
@@ -20,7 +19,7 @@ const misuse = 4
 
 /** One member of a booth.conf, until it is stopped (0) or halts (1). */
 export async function run(options: NodeOptions): Promise<number> {
-  const conf = await load(options.config)
+  const conf = await loadBooth(options.config)
   if (!conf) return misuse
   const lacking = notYet(conf)
   if (lacking !== undefined) return fail(`${conf.file}: ${lacking}`)
@@ -65,21 +64,6 @@ export async function run(options: NodeOptions): Promise<number> {
     fail((error as Error).message)
     return 1
   }
-}
-
-/** Host names are looked up once, before the file is read. */
-async function load(file: string): Promise<BoothConf | undefined> {
-  const text = readFileSync(file, 'utf8')
-  const { conf: first } = readBoothConf(text, file)
-  const hosts = new Map<string, string>()
-  for (const { address, ip } of first?.members ?? [])
-    if (ip === undefined) {
-      const found = await lookup(address).catch(() => undefined)
-      if (found) hosts.set(address, found.address)
-    }
-  const { conf, diagnostics } = readBoothConf(text, file, { lookup: host => hosts.get(host) })
-  process.stderr.write(sayFindings(diagnostics, file, text))
-  return conf
 }
 
 type Own = { readonly id: NodeId; readonly ip: string; readonly role: 'site' | 'arbitrator'; readonly port: number }

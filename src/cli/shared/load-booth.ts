@@ -1,0 +1,19 @@
+import { lookup } from 'node:dns/promises'
+import { readFileSync } from 'node:fs'
+import { sayFindings } from '../../advise/corosync/file.ts'
+import { type BoothConf, readBoothConf } from '../../formats/booth/booth-conf.ts'
+
+/** Host names are looked up once, before the file is read. Its errors go to stderr. */
+export async function loadBooth(file: string): Promise<BoothConf | undefined> {
+  const text = readFileSync(file, 'utf8')
+  const { conf: first } = readBoothConf(text, file)
+  const hosts = new Map<string, string>()
+  for (const { address, ip } of first?.members ?? [])
+    if (ip === undefined) {
+      const found = await lookup(address).catch(() => undefined)
+      if (found) hosts.set(address, found.address)
+    }
+  const { conf, diagnostics } = readBoothConf(text, file, { lookup: host => hosts.get(host) })
+  process.stderr.write(sayFindings(diagnostics, file, text))
+  return conf
+}
