@@ -143,7 +143,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster-nodes',
-  hash: 'e8539f6753156c7df9dc35384efd7ee0c7a7be7aa543d1e212d9cbf90d96d8be',
+  hash: '71ad4e3e400867082e84fcb0cc747e7f0c81940b3780a80fc9a1cd4f750565d3',
   config: settings.fields,
   phases: [],
   state: rules.state,

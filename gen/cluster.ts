@@ -96,7 +96,15 @@ import {
   ready,
   withoutDoubtfulStarts,
 } from './cluster/steps.ts'
-import { assumingActive, overdue, underDeadman, urgentSteps, vacated } from './cluster/ticket-loss.ts'
+import {
+  afterOpposites,
+  assumingActive,
+  handsOver,
+  overdue,
+  underDeadman,
+  urgentSteps,
+  vacated,
+} from './cluster/ticket-loss.ts'
 import {
   type NodelistShared,
   NodelistSharedShape,
@@ -994,46 +1002,46 @@ function onStart(x: ControllerWork): void {
 /** spec/cluster.mu:272 */
 function onInherited(x: ControllerWork, { probes }: Inherited): void {
   const { state } = x
-  state.inherited = x.wrote(89, probes)
+  state.inherited = x.wrote(91, probes)
 }
 
 /** spec/cluster.mu:273 */
 function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
   const { state } = x
-  state.replica = x.wrote(90, alter(state.replica, { cluster }))
+  state.replica = x.wrote(92, alter(state.replica, { cluster }))
 }
 
 /** What is delivered from here on may have gaps. (spec/cluster.mu:278) */
 function onTransitional(x: ControllerWork): void {
   const { state } = x
   suspend(x)
-  state.members = x.wrote(91, emptySet<NodeId>())
+  state.members = x.wrote(93, emptySet<NodeId>())
 }
 
 /** spec/cluster.mu:282 */
 function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   suspend(x)
-  state.ring = x.wrote(92, installed)
-  state.members = x.wrote(93, all)
+  state.ring = x.wrote(94, installed)
+  state.members = x.wrote(95, all)
 }
 
 /** spec/cluster.mu:293 */
 function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): void {
   const { state } = x
   configureOfController(x, cluster, changed)
-  if (!x.asked(94, size(state.members) !== 0)) return x.refuse(94) // the ring has ended
+  if (!x.asked(96, size(state.members) !== 0)) return x.refuse(96) // the ring has ended
   probeInherited(x)
-  if (x.asked(95, state.since === 0 && size(state.members) > 1)) {
-    state.since = x.wrote(96, state.ring.seq)
+  if (x.asked(97, state.since === 0 && size(state.members) > 1)) {
+    state.since = x.wrote(98, state.ring.seq)
   }
   state.seen = x.wrote(
-    97,
+    99,
     merge(state.seen, mapOf<NodeId, number>(state.members.items.map(n => [n, state.ring.seq] as const))),
   )
   for (const h of keepKeys(cluster.hosts, state.fenced).values) {
     state.replica = x.wrote(
-      98,
+      100,
       alter(state.replica, {
         cluster: alter(state.replica.cluster, {
           cib: alter(state.replica.cluster.cib, {
@@ -1048,7 +1056,7 @@ function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): 
       }),
     )
   }
-  state.fenced = x.wrote(99, emptySet<NodeId>())
+  state.fenced = x.wrote(101, emptySet<NodeId>())
   const cib = state.replica.cluster.cib
   const absences = mapOf<NodeId, Absence>(
     pairs(dropKeys(cluster.hosts, state.members)).filter(
@@ -1074,9 +1082,9 @@ function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): 
 /** spec/cluster.mu:336 */
 function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): void {
   const { self, state } = x
-  if (!x.asked(100, now !== state.quorate)) return x.refuse(100) // it is as it was
-  state.quorate = x.wrote(101, now)
-  if (x.asked(102, has(keysOf(state.reports), self))) {
+  if (!x.asked(102, now !== state.quorate)) return x.refuse(102) // it is as it was
+  state.quorate = x.wrote(103, now)
+  if (x.asked(104, has(keysOf(state.reports), self))) {
     x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now }) }))
   }
 }
@@ -1087,12 +1095,12 @@ function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announce
   matched: {
     if (word.kind === 'Brings') {
       const { ring: theirs, report } = word
-      if (x.asked(103, same(theirs, state.ring) && has(state.members, from2))) {
-        state.reports = x.wrote(104, put(state.reports, from2, report))
-        if (x.asked(105, from2 === self && report.quorate !== state.quorate)) {
+      if (x.asked(105, same(theirs, state.ring) && has(state.members, from2))) {
+        state.reports = x.wrote(106, put(state.reports, from2, report))
+        if (x.asked(107, from2 === self && report.quorate !== state.quorate)) {
           x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now: state.quorate }) }))
         }
-        if (x.asked(106, subset(state.members, keysOf(state.reports)))) {
+        if (x.asked(108, subset(state.members, keysOf(state.reports)))) {
           begin(x)
         }
         break matched
@@ -1100,9 +1108,9 @@ function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announce
     }
     if (word.kind === 'HasQuorum') {
       const { now } = word
-      if (x.asked(107, has(keysOf(state.reports), from2))) {
+      if (x.asked(109, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          108,
+          110,
           put(state.reports, from2, alter(valueAt(state.reports, from2, '349:53'), { quorate: now })),
         )
         break matched
@@ -1110,9 +1118,9 @@ function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announce
     }
     if (word.kind === 'Ran') {
       const { job, ending } = word
-      if (x.asked(109, has(keysOf(state.reports), from2))) {
+      if (x.asked(111, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          110,
+          112,
           put(
             state.reports,
             from2,
@@ -1126,9 +1134,9 @@ function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announce
     }
     if (word.kind === 'Fenced') {
       const { node, done: done2 } = word
-      if (x.asked(111, done2 && has(keysOf(state.reports), from2))) {
+      if (x.asked(113, done2 && has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          112,
+          114,
           put(
             state.reports,
             from2,
@@ -1145,8 +1153,8 @@ function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announce
             }),
           ),
         )
-        if (x.asked(113, from2 === self)) {
-          state.fenced = x.wrote(114, without(state.fenced, setOf<NodeId>([node])))
+        if (x.asked(115, from2 === self)) {
+          state.fenced = x.wrote(116, without(state.fenced, setOf<NodeId>([node])))
         }
         break matched
       }
@@ -1174,14 +1182,14 @@ function onAnnouncedInActing(x: ControllerWork, { word, from: from2 }: Announced
     }
     if (word.kind === 'Fenced') {
       const { node, done: done2 } = word
-      if (x.asked(115, done2)) {
+      if (x.asked(117, done2)) {
         fencedAt(x, node)
         break matched
       }
     }
     if (word.kind === 'Unfenced') {
       const { node: node2, done: done3 } = word
-      if (x.asked(116, done3)) {
+      if (x.asked(118, done3)) {
         unfencedAt(x, node2)
         break matched
       }
@@ -1193,9 +1201,9 @@ function onAnnouncedInActing(x: ControllerWork, { word, from: from2 }: Announced
     }
     if (word.kind === 'HasQuorum') {
       const { now } = word
-      if (x.asked(117, has(keysOf(state.reports), from2))) {
+      if (x.asked(119, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          118,
+          120,
           put(state.reports, from2, alter(valueAt(state.reports, from2, '419:9'), { quorate: now })),
         )
         recount(x)
@@ -1205,19 +1213,19 @@ function onAnnouncedInActing(x: ControllerWork, { word, from: from2 }: Announced
     if (word.kind === 'Ticks') {
       const { now: now2 } = word
       state.replica = x.wrote(
-        119,
+        121,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { now: now2 }) }),
         }),
       )
-      if (x.asked(120, size(inFlight(state.steps)) === 0)) {
-        state.stale = x.wrote(121, true)
+      if (x.asked(122, size(inFlight(state.steps)) === 0)) {
+        state.stale = x.wrote(123, true)
       }
       break matched
     }
     if (word.kind === 'Enough') {
-      state.waits = x.wrote(122, false)
-      state.fresh = x.wrote(123, false)
+      state.waits = x.wrote(124, false)
+      state.fresh = x.wrote(125, false)
       break matched
     }
     {
@@ -1231,7 +1239,7 @@ function onAnnouncedInActing(x: ControllerWork, { word, from: from2 }: Announced
 /** spec/cluster.mu:487 */
 function onEnough(x: ControllerWork): void {
   const { self, state } = x
-  if (!x.asked(124, self === min(state.members, '488:18'))) return x.refuse(124) // the first member says it
+  if (!x.asked(126, self === min(state.members, '488:18'))) return x.refuse(126) // the first member says it
   x.emit(Announce$({ kind: 'Announce', word: Enough$({ kind: 'Enough' }) }))
 }
 
@@ -1239,7 +1247,7 @@ function onEnough(x: ControllerWork): void {
 function onClock(x: ControllerWork, { now }: Clock): void {
   const { self, state } = x
   // the first member says it
-  if (!x.asked(125, size(state.members) !== 0 && self === min(state.members, '494:36'))) return x.refuse(125)
+  if (!x.asked(127, size(state.members) !== 0 && self === min(state.members, '494:36'))) return x.refuse(127)
   x.emit(Announce$({ kind: 'Announce', word: Ticks$({ kind: 'Ticks', now }) }))
 }
 
@@ -1258,24 +1266,24 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'CleanUp') {
       const { resource } = order
-      state.own = x.wrote(126, forgiven(state.own, resource))
+      state.own = x.wrote(128, forgiven(state.own, resource))
       for (const h of keepKeys(state.replica.cluster.hosts, state.members).values) {
         learn(x, h, forgiven(known(x, h), resource))
       }
-      state.cleanups = x.wrote(127, union(state.cleanups, setOf<string>([resource])))
-      state.stale = x.wrote(128, true)
+      state.cleanups = x.wrote(129, union(state.cleanups, setOf<string>([resource])))
+      state.stale = x.wrote(130, true)
       break matched
     }
     if (order.kind === 'ConfirmFenced') {
       const { node } = order
-      if (x.asked(129, !has(state.members, node))) {
+      if (x.asked(131, !has(state.members, node))) {
         fencedAt(x, node)
         break matched
       }
     }
     if (order.kind === 'Fence') {
       const { node: node2, action } = order
-      if (x.asked(130, has(keysOf(state.replica.cluster.hosts), node2))) {
+      if (x.asked(132, has(keysOf(state.replica.cluster.hosts), node2))) {
         orderFencing(x, node2, action, from2)
         break matched
       }
@@ -1295,7 +1303,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
       break matched
     }
   }
-  if (x.asked(131, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
+  if (x.asked(133, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
     go(x)
   }
 }
@@ -1303,16 +1311,16 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
 /** spec/cluster.mu:547 */
 function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
   const { state } = x
-  if (x.asked(132, !same(tickets, state.replica.cluster.cib.tickets))) {
-    state.stale = x.wrote(133, true)
+  if (x.asked(134, !same(tickets, state.replica.cluster.cib.tickets))) {
+    state.stale = x.wrote(135, true)
   }
   state.replica = x.wrote(
-    134,
+    136,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { tickets }) }),
     }),
   )
-  if (x.asked(135, state.phase === 'Acting')) {
+  if (x.asked(137, state.phase === 'Acting')) {
     go(x)
   }
 }
@@ -1321,14 +1329,14 @@ function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
 function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): void {
   const { state } = x
   configureOfController(x, cluster, changed)
-  if (!x.asked(136, state.phase === 'Acting')) return x.refuse(136) // only a ring that serves changes it
+  if (!x.asked(138, state.phase === 'Acting')) return x.refuse(138) // only a ring that serves changes it
   for (const [n, h] of pairs(keepKeys(cluster.hosts, keysOf(state.reports)))) {
     for (const job of only(
       valueAt(state.reports, n, '558:31').unprobed,
       j => has(changed, j.name) || !isConfigured(j, cluster.cib),
     ).items) {
       state.reports = x.wrote(
-        137,
+        139,
         put(
           state.reports,
           n,
@@ -1347,14 +1355,14 @@ function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): 
 /** spec/cluster.mu:596 */
 function onAsk(x: ControllerWork, { order }: Ask): void {
   const { config, state } = x
-  if (!x.asked(138, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(138) // it is for replication
+  if (!x.asked(140, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(140) // it is for replication
   x.arm(escalation, delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), '598:5'))
 }
 
 /** Only a shutdown that is blocked is given up. Actions have their own timeouts. (spec/cluster.mu:615) */
 function onEscalation(x: ControllerWork): void {
   const { config, state } = x
-  if (x.asked(139, state.phase === 'Acting' && underWay(x))) {
+  if (x.asked(141, state.phase === 'Acting' && underWay(x))) {
     x.arm(escalation, config.parting)
   } else {
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
@@ -1364,25 +1372,25 @@ function onEscalation(x: ControllerWork): void {
 
 /** spec/cluster.mu:624 */
 function onAnswer(x: ControllerWork, { id }: Answer): void {
-  if (!x.asked(140, id === farewell)) return x.refuse(140) // it is for the host
+  if (!x.asked(142, id === farewell)) return x.refuse(142) // it is for the host
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
 }
 
-/** spec/cluster.mu:742 */
+/** spec/cluster.mu:744 */
 function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
   // a recurring operation finds what it did before
-  if (!x.asked(141, job.interval === 0 || isNews(state.own, job, ending))) return x.refuse(141)
-  state.own = x.wrote(142, after(x, state.own, job, ending))
+  if (!x.asked(143, job.interval === 0 || isNews(state.own, job, ending))) return x.refuse(143)
+  state.own = x.wrote(144, after(x, state.own, job, ending))
   x.emit(Announce$({ kind: 'Announce', word: Ran$({ kind: 'Ran', job, ending }) }))
 }
 
-/** To fence a member ends the ring, so the announcement may come too late for it. (spec/cluster.mu:749) */
+/** To fence a member ends the ring, so the announcement may come too late for it. (spec/cluster.mu:751) */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
-  if (x.asked(143, done2 && action !== 'on')) {
-    state.fenced = x.wrote(144, union(state.fenced, setOf<NodeId>([node])))
+  if (x.asked(145, done2 && action !== 'on')) {
+    state.fenced = x.wrote(146, union(state.fenced, setOf<NodeId>([node])))
   }
 }
 
@@ -1790,7 +1798,8 @@ function plan(x: ControllerWork): void {
   const cib = state.replica.cluster.cib
   state.stale = x.wrote(65, false)
   const transition = decided(state.partial ? assumingActive(cib) : cib)
-  const all = promotingAfterProbes(canonicalSteps(transition))
+  const probing = promotingAfterProbes(canonicalSteps(transition))
+  const all = afterOpposites(probing, cib)
   state.steps = x.wrote(
     66,
     state.partial ? urgentSteps(all, state.steps, cib) : withoutDoubtfulStarts(all, transition.work),
@@ -1803,85 +1812,88 @@ function plan(x: ControllerWork): void {
   )
   for (const [ticket, done2] of pairs(state.vacant)) {
     state.vacant = x.wrote(68, put(state.vacant, ticket, !state.partial && vacated(transition.work, all, ticket)))
-    if (x.asked(69, valueAt(state.vacant, ticket, '676:10') && !done2)) {
+    if (x.asked(69, valueAt(state.vacant, ticket, '677:10') && !done2)) {
       x.emit(TicketStopped$({ kind: 'TicketStopped', ticket }))
     }
   }
+  if (x.asked(70, handsOver(transition.work, state.steps))) {
+    state.partial = x.wrote(71, true)
+  }
   const h = place(x)
   if (h === null) {
-    state.barred = x.wrote(70, setOf<string>(cib.resources.items.map(r => r.name)))
+    state.barred = x.wrote(72, setOf<string>(cib.resources.items.map(r => r.name)))
   } else {
-    state.barred = x.wrote(71, barredOn(transition.work, h))
+    state.barred = x.wrote(73, barredOn(transition.work, h))
     x.emit(Planned$({ kind: 'Planned', transition, host: h, cluster: state.replica.cluster }))
   }
 }
 
-/** spec/cluster.mu:699 */
+/** spec/cluster.mu:701 */
 function fire(x: ControllerWork, id: number): void {
   const { state } = x
-  const step = valueAt(state.steps, id, '700:16')
-  if (x.asked(72, hostOf(step) === null)) {
-    state.steps = x.wrote(73, dropKeys(state.steps, setOf<number>([id])))
+  const step = valueAt(state.steps, id, '702:16')
+  if (x.asked(74, hostOf(step) === null)) {
+    state.steps = x.wrote(75, dropKeys(state.steps, setOf<number>([id])))
   } else {
-    state.steps = x.wrote(74, put(state.steps, id, alter(valueAt(state.steps, id, '701:64'), { begun: true })))
+    state.steps = x.wrote(76, put(state.steps, id, alter(valueAt(state.steps, id, '703:64'), { begun: true })))
   }
   const it = step.deed
   if (it.kind === 'Runs') {
     const { host: h, job } = it
     learn(x, h, begun(known(x, h), job))
     for (const [n, report] of pairs(state.reports)) {
-      if (x.asked(75, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
+      if (x.asked(77, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
         state.reports = x.wrote(
-          76,
+          78,
           put(
             state.reports,
             n,
-            alter(valueAt(state.reports, n, '707:13'), { unprobed: only(report.unprobed, j => !sameResource(j, job)) }),
+            alter(valueAt(state.reports, n, '709:13'), { unprobed: only(report.unprobed, j => !sameResource(j, job)) }),
           ),
         )
       }
     }
-    if (!x.asked(77, h === place(x))) return // another node runs it
-    state.own = x.wrote(78, begun(state.own, job))
-    state.inherited = x.wrote(79, dropKeys(state.inherited, only(keysOf(state.inherited), j2 => sameResource(j2, job))))
+    if (!x.asked(79, h === place(x))) return // another node runs it
+    state.own = x.wrote(80, begun(state.own, job))
+    state.inherited = x.wrote(81, dropKeys(state.inherited, only(keysOf(state.inherited), j2 => sameResource(j2, job))))
     x.emit(Execute$({ kind: 'Execute', job, action: step.action }))
   } else if (it.kind === 'Ends') {
     const { host: h2, job: job2 } = it
     learn(x, h2, unwatched(known(x, h2), job2))
-    if (!x.asked(80, h2 === place(x))) return // another node cancels it
-    state.own = x.wrote(81, unwatched(state.own, job2))
+    if (!x.asked(82, h2 === place(x))) return // another node cancels it
+    state.own = x.wrote(83, unwatched(state.own, job2))
     x.emit(CancelRecurring$({ kind: 'CancelRecurring', job: job2 }))
   } else if (it.kind === 'Forgives') {
     const { host: h3, name: name2 } = it
     learn(x, h3, forgiven(known(x, h3), name2))
-    if (x.asked(82, h3 === place(x))) {
-      state.own = x.wrote(83, forgiven(state.own, name2))
+    if (x.asked(84, h3 === place(x))) {
+      state.own = x.wrote(85, forgiven(state.own, name2))
     }
   } else if (it.kind === 'Forgets') {
     const { host: h4, name: name3 } = it
     learn(x, h4, forgotten(known(x, h4), name3))
-    if (x.asked(84, h4 === place(x))) {
-      state.own = x.wrote(85, forgotten(state.own, name3))
+    if (x.asked(86, h4 === place(x))) {
+      state.own = x.wrote(87, forgotten(state.own, name3))
     }
   } else if (it.kind === 'Releases') {
     const { host: h5 } = it
     state.replica = x.wrote(
-      86,
+      88,
       alter(state.replica, {
         cluster: alter(state.replica.cluster, {
           cib: alter(state.replica.cluster.cib, {
             nodes: replaceAt(
               state.replica.cluster.cib.nodes,
               h5,
-              departed(itemAt(state.replica.cluster.cib.nodes, h5, '730:50')),
-              '730:9',
+              departed(itemAt(state.replica.cluster.cib.nodes, h5, '732:50')),
+              '732:9',
             ),
           }),
         }),
       }),
     )
-    if (!x.asked(87, h5 === place(x))) return // another node leaves
-    state.released = x.wrote(88, true)
+    if (!x.asked(89, h5 === place(x))) return // another node leaves
+    state.released = x.wrote(90, true)
     x.emit(Departing$({ kind: 'Departing', vacant: size(activeIn(state.own)) === 0 && size(state.inherited) === 0 }))
     x.emit(Ask$({ kind: 'Ask', id: farewell, order: Barrier$({ kind: 'Barrier' }) }))
   } else {
@@ -1941,14 +1953,14 @@ function underWay({ state }: ControllerReading): boolean {
   return size(inFlight(state.steps)) !== 0 || state.replica.cluster.cib.nodes.items.some(node => busy(node))
 }
 
-/** spec/cluster.mu:687 */
+/** spec/cluster.mu:689 */
 function requestFor(x: ControllerReading, host: number, action: string): Request {
   const { state } = x
   return Request$({
-    name: itemAt(state.replica.cluster.cib.nodes, host, '691:11').name,
+    name: itemAt(state.replica.cluster.cib.nodes, host, '693:11').name,
     action,
     timeout: time(settings(x), 'fencing-timeout', time(settings(x), 'stonith-timeout', 60000)),
-    delay: action === 'on' ? 0 : int(1000 * (get(state.delays, host) ?? 0), '694:42'),
+    delay: action === 'on' ? 0 : int(1000 * (get(state.delays, host) ?? 0), '696:42'),
     barred: state.barred,
     succeeded: emptySet<Call>(),
   })
@@ -2034,85 +2046,87 @@ const sites: readonly Site[] = [
   /* 63 */ { kind: 'assign', file, line: 666, column: 5, text: 'partial := underWay()', field: 'partial' },
   /* 64 */ { kind: 'if', file, line: 667, column: 8, text: 'cleanups != {} and not partial' },
   /* 65 */ { kind: 'assign', file, line: 669, column: 5, text: 'stale := false', field: 'stale' },
-  /* 66 */ { kind: 'assign', file, line: 672, column: 5, text: 'steps := if partial then urgentSteps(all, steps, cib) else withoutDoubtfulStarts(all, transition.work)', field: 'steps' },
-  /* 67 */ { kind: 'assign', file, line: 673, column: 5, text: 'delays := { a.host ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
-  /* 68 */ { kind: 'assign', file, line: 675, column: 7, text: 'vacant[ticket] := not partial and vacated(transition.work, all, ticket)', field: 'vacant' },
-  /* 69 */ { kind: 'if', file, line: 676, column: 10, text: 'vacant[ticket] and not done' },
-  /* 70 */ { kind: 'assign', file, line: 679, column: 15, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
-  /* 71 */ { kind: 'assign', file, line: 681, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
-  /* 72 */ { kind: 'if', file, line: 701, column: 8, text: 'hostOf(step) == None' },
-  /* 73 */ { kind: 'assign', file, line: 701, column: 31, text: 'steps := steps - { id }', field: 'steps' },
-  /* 74 */ { kind: 'assign', file, line: 701, column: 64, text: 'steps[id].begun := true', field: 'steps' },
-  /* 75 */ { kind: 'if', file, line: 706, column: 14, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
-  /* 76 */ { kind: 'assign', file, line: 707, column: 13, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
-  /* 77 */ { kind: 'when', file, line: 710, column: 14, text: 'Some(h) == place()', reason: 'another node runs it' },
-  /* 78 */ { kind: 'assign', file, line: 711, column: 9, text: 'own := begun(own, job)', field: 'own' },
-  /* 79 */ { kind: 'assign', file, line: 712, column: 9, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
-  /* 80 */ { kind: 'when', file, line: 717, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
-  /* 81 */ { kind: 'assign', file, line: 718, column: 9, text: 'own := unwatched(own, job)', field: 'own' },
-  /* 82 */ { kind: 'if', file, line: 723, column: 12, text: 'Some(h) == place()' },
-  /* 83 */ { kind: 'assign', file, line: 723, column: 33, text: 'own := forgiven(own, name)', field: 'own' },
-  /* 84 */ { kind: 'if', file, line: 727, column: 12, text: 'Some(h) == place()' },
-  /* 85 */ { kind: 'assign', file, line: 727, column: 33, text: 'own := forgotten(own, name)', field: 'own' },
-  /* 86 */ { kind: 'assign', file, line: 730, column: 9, text: 'replica.cluster.cib.nodes[h] := departed(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 87 */ { kind: 'when', file, line: 731, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 88 */ { kind: 'assign', file, line: 732, column: 9, text: 'released := true', field: 'released' },
-  /* 89 */ { kind: 'assign', file, line: 272, column: 26, text: 'inherited := probes', field: 'inherited' },
-  /* 90 */ { kind: 'assign', file, line: 273, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
-  /* 91 */ { kind: 'assign', file, line: 280, column: 5, text: 'members := {}', field: 'members' },
-  /* 92 */ { kind: 'assign', file, line: 284, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 93 */ { kind: 'assign', file, line: 285, column: 5, text: 'members := all', field: 'members' },
-  /* 94 */ { kind: 'when', file, line: 295, column: 10, text: 'members != {}', reason: 'the ring has ended' },
-  /* 95 */ { kind: 'if', file, line: 297, column: 8, text: 'since == 0 and size(members) > 1' },
-  /* 96 */ { kind: 'assign', file, line: 297, column: 43, text: 'since := ring.seq', field: 'since' },
-  /* 97 */ { kind: 'assign', file, line: 298, column: 5, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
-  /* 98 */ { kind: 'assign', file, line: 300, column: 7, text: 'replica.cluster.cib.nodes[h] := down(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 99 */ { kind: 'assign', file, line: 302, column: 5, text: 'fenced := {}', field: 'fenced' },
-  /* 100 */ { kind: 'when', file, line: 337, column: 10, text: 'now != quorate', reason: 'it is as it was' },
-  /* 101 */ { kind: 'assign', file, line: 338, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 102 */ { kind: 'if', file, line: 339, column: 8, text: 'self in keys(reports)' },
-  /* 103 */ { kind: 'where', file, line: 344, column: 36, text: 'theirs == ring and from in members' },
-  /* 104 */ { kind: 'assign', file, line: 345, column: 9, text: 'reports[from] := report', field: 'reports' },
-  /* 105 */ { kind: 'if', file, line: 346, column: 12, text: 'from == self and report.quorate != quorate' },
-  /* 106 */ { kind: 'if', file, line: 347, column: 12, text: 'members subset keys(reports)' },
-  /* 107 */ { kind: 'where', file, line: 349, column: 28, text: 'from in keys(reports)' },
-  /* 108 */ { kind: 'assign', file, line: 349, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 109 */ { kind: 'where', file, line: 350, column: 30, text: 'from in keys(reports)' },
-  /* 110 */ { kind: 'assign', file, line: 350, column: 55, text: 'reports[from].own := after(reports[from].own, job, ending)', field: 'reports' },
-  /* 111 */ { kind: 'where', file, line: 351, column: 35, text: 'done and from in keys(reports)' },
-  /* 112 */ { kind: 'assign', file, line: 352, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
-  /* 113 */ { kind: 'if', file, line: 353, column: 12, text: 'from == self' },
-  /* 114 */ { kind: 'assign', file, line: 353, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 115 */ { kind: 'where', file, line: 415, column: 35, text: 'done' },
-  /* 116 */ { kind: 'where', file, line: 416, column: 34, text: 'done' },
-  /* 117 */ { kind: 'where', file, line: 418, column: 28, text: 'from in keys(reports)' },
-  /* 118 */ { kind: 'assign', file, line: 419, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 119 */ { kind: 'assign', file, line: 423, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
-  /* 120 */ { kind: 'if', file, line: 424, column: 12, text: 'inFlight(steps) == []' },
-  /* 121 */ { kind: 'assign', file, line: 424, column: 36, text: 'stale := true', field: 'stale' },
-  /* 122 */ { kind: 'assign', file, line: 427, column: 9, text: 'waits := false', field: 'waits' },
-  /* 123 */ { kind: 'assign', file, line: 428, column: 9, text: 'fresh := false', field: 'fresh' },
-  /* 124 */ { kind: 'when', file, line: 488, column: 10, text: 'self == min(members)', reason: 'the first member says it' },
-  /* 125 */ { kind: 'when', file, line: 494, column: 10, text: 'members != {} and self == min(members)', reason: 'the first member says it' },
-  /* 126 */ { kind: 'assign', file, line: 505, column: 9, text: 'own := forgiven(own, resource)', field: 'own' },
-  /* 127 */ { kind: 'assign', file, line: 507, column: 9, text: 'cleanups := cleanups + { resource }', field: 'cleanups' },
-  /* 128 */ { kind: 'assign', file, line: 508, column: 9, text: 'stale := true', field: 'stale' },
-  /* 129 */ { kind: 'where', file, line: 510, column: 33, text: 'node not in members' },
-  /* 130 */ { kind: 'where', file, line: 511, column: 33, text: 'node in keys(replica.cluster.hosts)' },
-  /* 131 */ { kind: 'if', file, line: 517, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 132 */ { kind: 'if', file, line: 548, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
-  /* 133 */ { kind: 'assign', file, line: 548, column: 49, text: 'stale := true', field: 'stale' },
-  /* 134 */ { kind: 'assign', file, line: 549, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
-  /* 135 */ { kind: 'if', file, line: 550, column: 8, text: 'phase == Acting' },
-  /* 136 */ { kind: 'when', file, line: 555, column: 10, text: 'phase == Acting', reason: 'only a ring that serves changes it' },
-  /* 137 */ { kind: 'assign', file, line: 559, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
-  /* 138 */ { kind: 'when', file, line: 597, column: 10, text: 'order == Retire', reason: 'it is for replication' },
-  /* 139 */ { kind: 'if', file, line: 616, column: 8, text: 'phase == Acting and underWay()' },
-  /* 140 */ { kind: 'when', file, line: 625, column: 10, text: 'id == farewell', reason: 'it is for the host' },
-  /* 141 */ { kind: 'when', file, line: 743, column: 10, text: 'job.interval == 0 or isNews(own, job, ending)', reason: 'a recurring operation finds what it did before' },
-  /* 142 */ { kind: 'assign', file, line: 744, column: 5, text: 'own := after(own, job, ending)', field: 'own' },
-  /* 143 */ { kind: 'if', file, line: 750, column: 8, text: 'done and action != "on"' },
-  /* 144 */ { kind: 'assign', file, line: 750, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 66 */ { kind: 'assign', file, line: 673, column: 5, text: 'steps := if partial then urgentSteps(all, steps, cib) else withoutDoubtfulStarts(all, transition.work)', field: 'steps' },
+  /* 67 */ { kind: 'assign', file, line: 674, column: 5, text: 'delays := { a.host ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
+  /* 68 */ { kind: 'assign', file, line: 676, column: 7, text: 'vacant[ticket] := not partial and vacated(transition.work, all, ticket)', field: 'vacant' },
+  /* 69 */ { kind: 'if', file, line: 677, column: 10, text: 'vacant[ticket] and not done' },
+  /* 70 */ { kind: 'if', file, line: 679, column: 8, text: 'handsOver(transition.work, steps)' },
+  /* 71 */ { kind: 'assign', file, line: 679, column: 44, text: 'partial := true', field: 'partial' },
+  /* 72 */ { kind: 'assign', file, line: 681, column: 15, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
+  /* 73 */ { kind: 'assign', file, line: 683, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
+  /* 74 */ { kind: 'if', file, line: 703, column: 8, text: 'hostOf(step) == None' },
+  /* 75 */ { kind: 'assign', file, line: 703, column: 31, text: 'steps := steps - { id }', field: 'steps' },
+  /* 76 */ { kind: 'assign', file, line: 703, column: 64, text: 'steps[id].begun := true', field: 'steps' },
+  /* 77 */ { kind: 'if', file, line: 708, column: 14, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
+  /* 78 */ { kind: 'assign', file, line: 709, column: 13, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
+  /* 79 */ { kind: 'when', file, line: 712, column: 14, text: 'Some(h) == place()', reason: 'another node runs it' },
+  /* 80 */ { kind: 'assign', file, line: 713, column: 9, text: 'own := begun(own, job)', field: 'own' },
+  /* 81 */ { kind: 'assign', file, line: 714, column: 9, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
+  /* 82 */ { kind: 'when', file, line: 719, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
+  /* 83 */ { kind: 'assign', file, line: 720, column: 9, text: 'own := unwatched(own, job)', field: 'own' },
+  /* 84 */ { kind: 'if', file, line: 725, column: 12, text: 'Some(h) == place()' },
+  /* 85 */ { kind: 'assign', file, line: 725, column: 33, text: 'own := forgiven(own, name)', field: 'own' },
+  /* 86 */ { kind: 'if', file, line: 729, column: 12, text: 'Some(h) == place()' },
+  /* 87 */ { kind: 'assign', file, line: 729, column: 33, text: 'own := forgotten(own, name)', field: 'own' },
+  /* 88 */ { kind: 'assign', file, line: 732, column: 9, text: 'replica.cluster.cib.nodes[h] := departed(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 89 */ { kind: 'when', file, line: 733, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 90 */ { kind: 'assign', file, line: 734, column: 9, text: 'released := true', field: 'released' },
+  /* 91 */ { kind: 'assign', file, line: 272, column: 26, text: 'inherited := probes', field: 'inherited' },
+  /* 92 */ { kind: 'assign', file, line: 273, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
+  /* 93 */ { kind: 'assign', file, line: 280, column: 5, text: 'members := {}', field: 'members' },
+  /* 94 */ { kind: 'assign', file, line: 284, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 95 */ { kind: 'assign', file, line: 285, column: 5, text: 'members := all', field: 'members' },
+  /* 96 */ { kind: 'when', file, line: 295, column: 10, text: 'members != {}', reason: 'the ring has ended' },
+  /* 97 */ { kind: 'if', file, line: 297, column: 8, text: 'since == 0 and size(members) > 1' },
+  /* 98 */ { kind: 'assign', file, line: 297, column: 43, text: 'since := ring.seq', field: 'since' },
+  /* 99 */ { kind: 'assign', file, line: 298, column: 5, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
+  /* 100 */ { kind: 'assign', file, line: 300, column: 7, text: 'replica.cluster.cib.nodes[h] := down(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 101 */ { kind: 'assign', file, line: 302, column: 5, text: 'fenced := {}', field: 'fenced' },
+  /* 102 */ { kind: 'when', file, line: 337, column: 10, text: 'now != quorate', reason: 'it is as it was' },
+  /* 103 */ { kind: 'assign', file, line: 338, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 104 */ { kind: 'if', file, line: 339, column: 8, text: 'self in keys(reports)' },
+  /* 105 */ { kind: 'where', file, line: 344, column: 36, text: 'theirs == ring and from in members' },
+  /* 106 */ { kind: 'assign', file, line: 345, column: 9, text: 'reports[from] := report', field: 'reports' },
+  /* 107 */ { kind: 'if', file, line: 346, column: 12, text: 'from == self and report.quorate != quorate' },
+  /* 108 */ { kind: 'if', file, line: 347, column: 12, text: 'members subset keys(reports)' },
+  /* 109 */ { kind: 'where', file, line: 349, column: 28, text: 'from in keys(reports)' },
+  /* 110 */ { kind: 'assign', file, line: 349, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 111 */ { kind: 'where', file, line: 350, column: 30, text: 'from in keys(reports)' },
+  /* 112 */ { kind: 'assign', file, line: 350, column: 55, text: 'reports[from].own := after(reports[from].own, job, ending)', field: 'reports' },
+  /* 113 */ { kind: 'where', file, line: 351, column: 35, text: 'done and from in keys(reports)' },
+  /* 114 */ { kind: 'assign', file, line: 352, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
+  /* 115 */ { kind: 'if', file, line: 353, column: 12, text: 'from == self' },
+  /* 116 */ { kind: 'assign', file, line: 353, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 117 */ { kind: 'where', file, line: 415, column: 35, text: 'done' },
+  /* 118 */ { kind: 'where', file, line: 416, column: 34, text: 'done' },
+  /* 119 */ { kind: 'where', file, line: 418, column: 28, text: 'from in keys(reports)' },
+  /* 120 */ { kind: 'assign', file, line: 419, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 121 */ { kind: 'assign', file, line: 423, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
+  /* 122 */ { kind: 'if', file, line: 424, column: 12, text: 'inFlight(steps) == []' },
+  /* 123 */ { kind: 'assign', file, line: 424, column: 36, text: 'stale := true', field: 'stale' },
+  /* 124 */ { kind: 'assign', file, line: 427, column: 9, text: 'waits := false', field: 'waits' },
+  /* 125 */ { kind: 'assign', file, line: 428, column: 9, text: 'fresh := false', field: 'fresh' },
+  /* 126 */ { kind: 'when', file, line: 488, column: 10, text: 'self == min(members)', reason: 'the first member says it' },
+  /* 127 */ { kind: 'when', file, line: 494, column: 10, text: 'members != {} and self == min(members)', reason: 'the first member says it' },
+  /* 128 */ { kind: 'assign', file, line: 505, column: 9, text: 'own := forgiven(own, resource)', field: 'own' },
+  /* 129 */ { kind: 'assign', file, line: 507, column: 9, text: 'cleanups := cleanups + { resource }', field: 'cleanups' },
+  /* 130 */ { kind: 'assign', file, line: 508, column: 9, text: 'stale := true', field: 'stale' },
+  /* 131 */ { kind: 'where', file, line: 510, column: 33, text: 'node not in members' },
+  /* 132 */ { kind: 'where', file, line: 511, column: 33, text: 'node in keys(replica.cluster.hosts)' },
+  /* 133 */ { kind: 'if', file, line: 517, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 134 */ { kind: 'if', file, line: 548, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
+  /* 135 */ { kind: 'assign', file, line: 548, column: 49, text: 'stale := true', field: 'stale' },
+  /* 136 */ { kind: 'assign', file, line: 549, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
+  /* 137 */ { kind: 'if', file, line: 550, column: 8, text: 'phase == Acting' },
+  /* 138 */ { kind: 'when', file, line: 555, column: 10, text: 'phase == Acting', reason: 'only a ring that serves changes it' },
+  /* 139 */ { kind: 'assign', file, line: 559, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
+  /* 140 */ { kind: 'when', file, line: 597, column: 10, text: 'order == Retire', reason: 'it is for replication' },
+  /* 141 */ { kind: 'if', file, line: 616, column: 8, text: 'phase == Acting and underWay()' },
+  /* 142 */ { kind: 'when', file, line: 625, column: 10, text: 'id == farewell', reason: 'it is for the host' },
+  /* 143 */ { kind: 'when', file, line: 745, column: 10, text: 'job.interval == 0 or isNews(own, job, ending)', reason: 'a recurring operation finds what it did before' },
+  /* 144 */ { kind: 'assign', file, line: 746, column: 5, text: 'own := after(own, job, ending)', field: 'own' },
+  /* 145 */ { kind: 'if', file, line: 752, column: 8, text: 'done and action != "on"' },
+  /* 146 */ { kind: 'assign', file, line: 752, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {
@@ -2199,7 +2213,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster',
-  hash: '42861d2ed281d8fbf76142f66059e9bd19f5e241461efb03cb7973919ab09149',
+  hash: 'f5bbeb5f9e51c52c322923a315c207cd41f24235546704d4a409a5637995991b',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

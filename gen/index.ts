@@ -96,6 +96,7 @@ export const machines: Readonly<Record<string, () => Promise<AnyMachine>>> = {
   SiteCluster: () => import('./models/sites.ts').then(one => one.SiteCluster),
   FirstGrant: () => import('./models/sites.ts').then(one => one.FirstGrant),
   Operator: () => import('./models/ticket.ts').then(one => one.Operator),
+  TwoAgents: () => import('./models/unowned.ts').then(one => one.TwoAgents),
   Sequencer: () => import('./models/view-filter-apart.ts').then(one => one.Sequencer),
   Teller: () => import('./models/view-filter-apart.ts').then(one => one.Teller),
   Port: () => import('./models/view-filter-apart.ts').then(one => one.Port),

@@ -541,7 +541,7 @@ export const Nodelist: Machine<NodelistConfig, NodelistState, {
   kind: 'machine',
   name: 'Nodelist',
   module: 'nodelist',
-  hash: 'f898bfd0a4f42697624a803e68aac18e4bffbc331f336ded136b76bd4c4f15a7',
+  hash: '8bdec60506e37e10457fcab899dd2141f9c691e8c847f08430d4e8438de5d88d',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -48,7 +48,7 @@ use cluster/steps: Step,
   promotingAfterProbes,
   ready,
   withoutDoubtfulStarts
-use cluster/ticket-loss: assumingActive, overdue, underDeadman, urgentSteps, vacated
+use cluster/ticket-loss: afterOpposites, assumingActive, handsOver, overdue, underDeadman, urgentSteps, vacated
 use nodelist: Snapshot, ShareNodelist, NodelistShared, RosterIs
 
 /// A point of the order: a ring, and how many events it has had.
@@ -668,13 +668,15 @@ machine Controller {
     let cib = replica.cluster.cib
     stale := false
     let transition = decided(if partial then assumingActive(cib) else cib)
-    let all = promotingAfterProbes(canonicalSteps(transition))
+    let probing = promotingAfterProbes(canonicalSteps(transition))
+    let all = afterOpposites(probing, cib)
     steps := if partial then urgentSteps(all, steps, cib) else withoutDoubtfulStarts(all, transition.work)
     delays := { a.host ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }
     for ticket, done in vacant {
       vacant[ticket] := not partial and vacated(transition.work, all, ticket)
       if vacant[ticket] and not done { emit TicketStopped(ticket) }
     }
+    if handsOver(transition.work, steps) { partial := true }
     match place() {
       None => barred := { r.name for r in cib.resources }
       Some(h) => {

@@ -336,7 +336,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: '561205320110126de5b2bccf660ee54b28fc7e542d6e0a4030b5ca4692012120',
+  hash: 'fe18ff65d0e2375fe1b11dde6454e33f1158c6195ff70eb0fe76570c6c1387b9',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -366,7 +366,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: '680eb8b8872125604ad0f048e036bae38eced48e270fea21468958baa3b31c04',
+  hash: '70bae035e42a0474a5542e0c8e56c361fff638400a7b783f08e1d578b2a6bb69',
   config: settings.fields,
   phases: [],
   state: rules.state,

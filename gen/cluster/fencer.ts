@@ -645,7 +645,7 @@ export const Fencer: Machine<FencerConfig, FencerState, {
   kind: 'machine',
   name: 'Fencer',
   module: 'cluster/fencer',
-  hash: '847734dc910b9eedf1b98e3000a0e1a7474cca9d8ed7f7738959789f754f5a81',
+  hash: 'd193b1d377a6caace736b0dfe24e7d510df6cba58bbcf9d7510b272ac660b8f1',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -382,7 +382,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: 'f95ff294f80e78e3e036000dde403b2492a60f0f21ab97123fb2173eb9aa281a',
+  hash: '6a147fb709fd820db0a19b02ea93860253be902e46c3a231ccaf9fa3dc65e99e',
   config: settings.fields,
   phases: [],
   state: rules.state,

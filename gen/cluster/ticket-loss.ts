@@ -14,6 +14,7 @@ import {
   merge,
   only,
   pairs,
+  put,
   size,
   union,
   without,
@@ -27,6 +28,7 @@ import { type Step, inFlight, probed, taskOf, withSuccessors } from '../cluster/
 import type { Cib, History, NodeEntry, Outcome, Ticket } from '../policy/cib.ts'
 import { optionsOf } from '../policy/options.ts'
 import { type Work_, promoted, started } from '../policy/state.ts'
+import { oppositesIn, waitingIn } from '../policy/unowned.ts'
 
 /**
  * The loss of a ticket has a deadline, since another site takes over. A transition normally waits for all actions of the last one;
@@ -36,7 +38,7 @@ import { type Work_, promoted, started } from '../policy/state.ts'
 const file = 'spec/cluster/ticket-loss.mu'
 const { int, itemAt, round, valueAt } = partialOps(file)
 
-/** spec/cluster/ticket-loss.mu:12 */
+/** spec/cluster/ticket-loss.mu:13 */
 export function dependencies(cib: Cib): List<Ticket> {
   let all: List<Ticket> = List.of<Ticket>()
   for (const constraint of cib.constraints.items) {
@@ -50,16 +52,16 @@ export function dependencies(cib: Cib): List<Ticket> {
   return all
 }
 
-/** spec/cluster/ticket-loss.mu:23 */
+/** spec/cluster/ticket-loss.mu:24 */
 export function dependents(cib: Cib, t: Ticket): SortedSet<string> {
   return setOf<string>(
     indices(cib.resources).items.filter(
-      e => itemAt(cib.resources, e, '29:9').sort === 'Primitive' && has(lineage(cib, e), t.resource)
-    ).map(e => itemAt(cib.resources, e, '27:3').name),
+      e => itemAt(cib.resources, e, '30:9').sort === 'Primitive' && has(lineage(cib, e), t.resource)
+    ).map(e => itemAt(cib.resources, e, '28:3').name),
   )
 }
 
-/** spec/cluster/ticket-loss.mu:32 */
+/** spec/cluster/ticket-loss.mu:33 */
 export function dependentsOfAll(cib: Cib, tickets: List<Ticket>): SortedSet<string> {
   let names: SortedSet<string> = emptySet<string>()
   for (const t of tickets.items) {
@@ -68,7 +70,7 @@ export function dependentsOfAll(cib: Cib, tickets: List<Ticket>): SortedSet<stri
   return names
 }
 
-/** spec/cluster/ticket-loss.mu:37 */
+/** spec/cluster/ticket-loss.mu:38 */
 export function withoutTicket(cib: Cib): SortedSet<string> {
   return dependentsOfAll(
     cib,
@@ -78,7 +80,7 @@ export function withoutTicket(cib: Cib): SortedSet<string> {
 
 /**
  * Resources whose nodes are fenced at once when a ticket is lost. That cannot wait for a probe, so a cleanup keeps where they run.
- * (spec/cluster/ticket-loss.mu:42)
+ * (spec/cluster/ticket-loss.mu:43)
  */
 export function underDeadman(cib: Cib): SortedSet<string> {
   return dependentsOfAll(
@@ -87,7 +89,7 @@ export function underDeadman(cib: Cib): SortedSet<string> {
   )
 }
 
-/** Whether a resource may be active whose ticket is not granted. (spec/cluster/ticket-loss.mu:50) */
+/** Whether a resource may be active whose ticket is not granted. (spec/cluster/ticket-loss.mu:51) */
 export function overdue(cib: Cib): boolean {
   const names = withoutTicket(cib)
   return size(names) !== 0 && cib.nodes.items.some(node => mayHave(node, names))
@@ -95,7 +97,7 @@ export function overdue(cib: Cib): boolean {
 
 /**
  * A node that is lost may run anything, and a member whatever it has not been asked about.
- * (spec/cluster/ticket-loss.mu:56)
+ * (spec/cluster/ticket-loss.mu:57)
  */
 export function mayHave(node: NodeEntry, names: SortedSet<string>): boolean {
   const histories = new List<History>(ownOf(node).histories.items.filter(h => has(names, h.name)))
@@ -111,7 +113,7 @@ export function mayHave(node: NodeEntry, names: SortedSet<string>): boolean {
 
 /**
  * Each pending action counts as leaving its resource in the higher of its two roles, so that the graph orders stops behind it.
- * (spec/cluster/ticket-loss.mu:66)
+ * (spec/cluster/ticket-loss.mu:67)
  */
 export function assumingActive(cib: Cib): Cib {
   return alter(cib, {
@@ -130,7 +132,7 @@ export function assumingActive(cib: Cib): Cib {
   })
 }
 
-/** spec/cluster/ticket-loss.mu:75 */
+/** spec/cluster/ticket-loss.mu:76 */
 export function atWorst(outcomes: List<Outcome>): List<Outcome> {
   return new List<Outcome>(
     outcomes.items.filter(o => o.status !== -1 || o.task !== 'monitor').map(
@@ -144,7 +146,7 @@ export function atWorst(outcomes: List<Outcome>): List<Outcome> {
 /**
  * Of a graph, the stops, demotions, fencings and probes that need not wait for the actions in flight, with what precedes them. Notifications
  * of the `earlier` graph stay, under negative numbers: no history shows that they are in flight.
- * (spec/cluster/ticket-loss.mu:86)
+ * (spec/cluster/ticket-loss.mu:87)
  */
 export function urgentSteps(
   steps: SortedMap<number, Step>,
@@ -164,25 +166,25 @@ export function urgentSteps(
   )
   const limit = size(steps)
   for (let turn = 0; size(more) !== 0; turn++) {
-    round(turn, limit, '95:3')
+    round(turn, limit, '96:3')
     wanted = union(wanted, more)
-    more = only(without(keysOf(steps), wanted), id3 => more.items.some(m => has(valueAt(steps, m, '97:79').after, id3)))
+    more = only(without(keysOf(steps), wanted), id3 => more.items.some(m => has(valueAt(steps, m, '98:79').after, id3)))
   }
   const flying = new List<Step>(inFlight(earlier).items.filter(s3 => taskOf(s3) === 'notify'))
   return merge(
     keepKeys(steps, wanted),
-    mapOf<number, Step>(indices(flying).items.map(i => [int(-1 - i, '100:29'), itemAt(flying, i, '100:37')] as const)),
+    mapOf<number, Step>(indices(flying).items.map(i => [int(-1 - i, '101:29'), itemAt(flying, i, '101:37')] as const)),
   )
 }
 
-/** spec/cluster/ticket-loss.mu:103 */
+/** spec/cluster/ticket-loss.mu:104 */
 export function mustWait(step: Step, cib: Cib, names: SortedSet<string>): boolean {
   const it = step.deed
   if (it.kind === 'Runs') {
     const { host, job } = it
     if (probed(step) !== null) {
       return !has(names, job.name) ||
-        ownOf(itemAt(cib.nodes, host, '106:48')).histories.items.some(
+        ownOf(itemAt(cib.nodes, host, '107:48')).histories.items.some(
           h => h.name === job.name && h.number === job.number
         )
     }
@@ -190,7 +192,7 @@ export function mustWait(step: Step, cib: Cib, names: SortedSet<string>): boolea
   if (it.kind === 'Runs') {
     const { host: host2, job: job2 } = it
     return !among<string>(job2.task, 'stop', 'demote', 'notify') ||
-      ownOf(itemAt(cib.nodes, host2, '109:28')).histories.items.some(
+      ownOf(itemAt(cib.nodes, host2, '110:28')).histories.items.some(
         h2 => h2.name === job2.name &&
           h2.outcomes.items.some(o => o.status === -1 && among<string>(o.task, 'stop', 'demote'))
       )
@@ -205,7 +207,7 @@ export function mustWait(step: Step, cib: Cib, names: SortedSet<string>): boolea
 
 /**
  * Whether another site may take over: nothing that needs the ticket is active, unprobed or on a node that is not yet fenced, and
- * what stops along with it has stopped. (spec/cluster/ticket-loss.mu:117)
+ * what stops along with it has stopped. (spec/cluster/ticket-loss.mu:118)
  */
 export function vacated(work: Work_, steps: SortedMap<number, Step>, ticket: string): boolean {
   return work.cib.quorate &&
@@ -214,7 +216,7 @@ export function vacated(work: Work_, steps: SortedMap<number, Step>, ticket: str
     dependencies(work.cib).items.every(t => t.ticket !== ticket || isIdle(work, steps, t))
 }
 
-/** spec/cluster/ticket-loss.mu:127 */
+/** spec/cluster/ticket-loss.mu:128 */
 export function isIdle(work: Work_, steps: SortedMap<number, Step>, t: Ticket): boolean {
   const names = dependents(work.cib, t)
   const least2: number = t.role === promoted ? promoted : started
@@ -228,4 +230,51 @@ export function isIdle(work: Work_, steps: SortedMap<number, Step>, t: Ticket): 
           it.kind === 'Runs' ? has(names, it.job.name) && it.job.task === 'monitor' && it.job.interval === 0 : false,
       )
     )
+}
+
+/**
+ * A probe may find a resource with the opposite ticket constraint active, on a node whose daemon has restarted.
+ * (spec/cluster/ticket-loss.mu:141)
+ */
+export function afterOpposites(given2: SortedMap<number, Step>, cib: Cib): SortedMap<number, Step> {
+  let steps: SortedMap<number, Step> = given2
+  for (const o of oppositesIn(cib).items) {
+    const others = dependents(cib, o.other)
+    const probes = setOf<number>(pairs(given2).filter(([id, s]) => has(others, probed(s) ?? '')).map(([id, s]) => id))
+    const waiters = dependents(cib, o.waiter)
+    for (const [id2, s2] of pairs(given2)) {
+      const it = s2.deed
+      matched: {
+        if (it.kind === 'Runs') {
+          const { job } = it
+          if (has(waiters, job.name) && among<string>(job.task, 'start', 'promote')) {
+            steps = put(
+              steps,
+              id2,
+              alter(valueAt(steps, id2, '154:20'), {
+                after: union(
+                  valueAt(steps, id2, '154:39').after,
+                  without(probes, withSuccessors(steps, setOf<number>([id2]))),
+                ),
+              }),
+            )
+            break matched
+          }
+        }
+        {
+          // it activates no opposite
+          break matched
+        }
+      }
+    }
+  }
+  return steps
+}
+
+/**
+ * Whether these steps may stop what an opposite waits for, which only a further transition can start.
+ * (spec/cluster/ticket-loss.mu:163)
+ */
+export function handsOver(work: Work_, steps: SortedMap<number, Step>): boolean {
+  return size(waitingIn(work)) !== 0 && steps.values.some(s => among<string>(taskOf(s), 'stop', 'demote'))
 }

@@ -177,8 +177,9 @@ export type Constraint =
   | Rec & { readonly kind: 'Ordered'; readonly _1: Order }
   | Rec & { readonly kind: 'OrderedAmong'; readonly _1: Among }
   | Rec & { readonly kind: 'Needs'; readonly _1: Ticket }
+  | Rec & { readonly kind: 'Unowned'; readonly _1: Ticket }
 
-/** spec/policy/cib.mu:90 */
+/** spec/policy/cib.mu:96 */
 export type Cib = Rec & {
   readonly now: number
   readonly quorate: boolean
@@ -421,6 +422,7 @@ export const ConstraintShape: EnumShape = {
     { name: 'Ordered', fields: [{ name: '_1', shape: OrderShape }] },
     { name: 'OrderedAmong', fields: [{ name: '_1', shape: AmongShape }] },
     { name: 'Needs', fields: [{ name: '_1', shape: TicketShape }] },
+    { name: 'Unowned', fields: [{ name: '_1', shape: TicketShape }] },
   ],
 }
 

@@ -47,6 +47,7 @@ import {
 import { graphOrder, kept, tiesBefore, waits, withoutDeadlocks } from '../policy/synapses.ts'
 import { withTicket } from '../policy/tickets.ts'
 import { tied } from '../policy/ties.ts'
+import { withUnowned } from '../policy/unowned.ts'
 
 /** The whole way from a CIB to the transition graph. */
 
@@ -55,11 +56,11 @@ const { itemAt } = partialOps(file)
 
 /**
  * An action, and those that have to be over before it. It would wait in vain for the `missing` ones, which are not in the graph.
- * (spec/policy/graph.mu:33)
+ * (spec/policy/graph.mu:34)
  */
 export type Synapse = Rec & { readonly action: number; readonly inputs: List<number>; readonly missing: List<number> }
 
-/** spec/policy/graph.mu:34 */
+/** spec/policy/graph.mu:35 */
 export type Transition = Rec & { readonly work: Work_; readonly synapses: List<Synapse> }
 
 export const SynapseShape: RecordShape = {
@@ -110,7 +111,7 @@ const Work$ = maker<Work_>(
   'shifts',
 )
 
-/** spec/policy/graph.mu:36 */
+/** spec/policy/graph.mu:37 */
 export function schedule(cib: Cib): Transition {
   const placed = assigned(withChanges(withInner(withLimits(withConstraints(withHistory(found(cib)))))))
   const drafted = withoutBlindStarts(tied(withFencing(withContact(planned(withoutOldFailures(withProbes(placed)))))))
@@ -119,9 +120,9 @@ export function schedule(cib: Cib): Transition {
   return Transition$({ work, synapses: new List<Synapse>(graphOrder(work).items.map(a => synapse(work, a))) })
 }
 
-/** spec/policy/graph.mu:44 */
+/** spec/policy/graph.mu:45 */
 export function synapse(work: Work_, a: number): Synapse {
-  const all = size(itemAt(work.before, a, '45:16')) === 0
+  const all = size(itemAt(work.before, a, '46:16')) === 0
     ? nothing
     : new List<number>(tiesBefore(work, a).items.filter(t => waits(work, t)).map(t => t.first))
   if (all.items.every(b => kept(work, b))) {
@@ -134,7 +135,7 @@ export function synapse(work: Work_, a: number): Synapse {
   })
 }
 
-/** The cluster as configured, before anything is known of its state. (spec/policy/graph.mu:55) */
+/** The cluster as configured, before anything is known of its state. (spec/policy/graph.mu:56) */
 export function found(cib: Cib): Work_ {
   const options = optionsOf(cib)
   let work: Work_ = Work$({
@@ -143,7 +144,7 @@ export function found(cib: Cib): Work_ {
     hosts: hostsOf(cib, options),
     resources: List.of<Resource>(),
     entries: mapOf<string, number>(
-      indices(cib.resources).items.map(e => [itemAt(cib.resources, e, '81:16').name, e] as const),
+      indices(cib.resources).items.map(e => [itemAt(cib.resources, e, '82:16').name, e] as const),
     ),
     namesakes: new List<List<number>>(cib.resources.items.map(() => nothing)),
     top: List.of<number>(),
@@ -167,17 +168,17 @@ export function found(cib: Cib): Work_ {
     shifts: List.of<Shift>(),
   })
   for (const e2 of indices(cib.resources).items) {
-    if (itemAt(cib.resources, e2, '85:8').parent === null) {
+    if (itemAt(cib.resources, e2, '86:8').parent === null) {
       work = withResource(work, e2, null, null, false)
     }
   }
   work = alter(work, {
-    top: new List<number>(sortBy(work.top.items, r => [negate(itemAt(work.resources, r, '87:40').priority)])),
+    top: new List<number>(sortBy(work.top.items, r => [negate(itemAt(work.resources, r, '88:40').priority)])),
   })
   return withContainers(work)
 }
 
-/** spec/policy/graph.mu:91 */
+/** spec/policy/graph.mu:92 */
 export function withConstraints(given2: Work_): Work_ {
   let work: Work_ = withHealth(given2)
   for (const c of work.cib.constraints.items) {
@@ -234,28 +235,30 @@ export function withConstraints(given2: Work_): Work_ {
                             )
                           : work,
                     )
-                  : given(
-                      named(work, c._1.resource),
-                      it => it !== null ? withTicket(work, alter(c._1, { resource: it })) : work,
-                    )
+                  : c.kind === 'Unowned'
+                      ? work
+                      : given(
+                          named(work, c._1.resource),
+                          it => it !== null ? withTicket(work, alter(c._1, { resource: it })) : work,
+                        )
   }
-  return withStickiness(withLocations(withLocks(work)))
+  return withStickiness(withLocations(withLocks(withUnowned(work))))
 }
 
 /**
  * Whom a constraint means by a resource as configured. An instance of a clone stands for the clone, once it is known by name.
- * (spec/policy/graph.mu:133)
+ * (spec/policy/graph.mu:135)
  */
 export function named(work: Work_, e: number): number | null {
   const all = new List<number>(
-    itemAt(work.namesakes, e, '134:25').items.filter(r => itemAt(work.resources, r, '134:49').entry === e),
+    itemAt(work.namesakes, e, '136:25').items.filter(r => itemAt(work.resources, r, '136:49').entry === e),
   )
-  const r2 = first(new List<number>(all.items.filter(r3 => itemAt(work.resources, r3, '135:44').number === null)))
+  const r2 = first(new List<number>(all.items.filter(r3 => itemAt(work.resources, r3, '137:44').number === null)))
   if (r2 !== null) return r2
   const r4 = first(
     new List<number>(
       all.items.filter(
-        r5 => itemAt(work.resources, r5, '137:47').renamed && itemAt(work.resources, r5, '137:77').alias === null
+        r5 => itemAt(work.resources, r5, '139:47').renamed && itemAt(work.resources, r5, '139:77').alias === null
       ),
     ),
   )
@@ -265,29 +268,29 @@ export function named(work: Work_, e: number): number | null {
 
 /**
  * Who failed too often somewhere may not run there, and who is not looked for somewhere, neither.
- * (spec/policy/graph.mu:145)
+ * (spec/policy/graph.mu:147)
  */
 export function withLimits(given2: Work_): Work_ {
   let work: Work_ = given2
   const troubled = new List<number>(
-    indices(work.hosts).items.filter(h => size(itemAt(work.cib.nodes, h, '147:56').failures) !== 0),
+    indices(work.hosts).items.filter(h => size(itemAt(work.cib.nodes, h, '149:56').failures) !== 0),
   )
   for (const r of indices(work.resources).items) {
-    const resource = itemAt(work.resources, r, '149:20')
+    const resource = itemAt(work.resources, r, '151:20')
     for (const h2 of troubled.items) {
       if (size(resource.members) === 0 && isTired(work, r, h2) && latest(work, r, 'ClearFailures', h2) === null) {
         const whole: number = resource.unique ? r : topOf(work, r)
         work = prefer(work, whole, h2, negate(infinity), 'it failed there too often')
       }
     }
-    if (resource.exclusive || itemAt(work.resources, topOf(work, r), '156:30').exclusive) {
+    if (resource.exclusive || itemAt(work.resources, topOf(work, r), '158:30').exclusive) {
       const asked = setOf<number | null>(
         pairs(resource.discovery).filter(([h3, discovery]) => discovery === 'Exclusive').map(([h3, discovery]) => h3),
       )
       work = replaced(
         work,
         r,
-        onlyOn(itemAt(work.resources, r, '158:40').scores, asked),
+        onlyOn(itemAt(work.resources, r, '160:40').scores, asked),
         'resource-discovery is exclusive',
       )
     }

@@ -9,6 +9,7 @@ import { prefer } from '../policy/preferences.ts'
 import { lost } from '../policy/remotes.ts'
 import { infinity } from '../policy/scores.ts'
 import { type Work_, promoted, unknown_ } from '../policy/state.ts'
+import { promotionHeld } from '../policy/unowned.ts'
 
 /** Tickets: what may run only where a site has been granted something. */
 
@@ -19,7 +20,7 @@ const TicketLost$ = maker<Cause>('kind')
 
 /**
  * What is to be done when a ticket is lost; usually a promoted instance is demoted, and anything else stopped.
- * (spec/policy/tickets.mu:10)
+ * (spec/policy/tickets.mu:11)
  */
 export function lossOf(work: Work_, t: Ticket): string {
   if (t.loss === 'fence') {
@@ -31,28 +32,28 @@ export function lossOf(work: Work_, t: Ticket): string {
   return t.role === promoted ? 'demote' : 'stop'
 }
 
-/** spec/policy/tickets.mu:16 */
+/** spec/policy/tickets.mu:17 */
 export function granted(work: Work_, t: Ticket): boolean {
   return get(work.cib.tickets, t.ticket) !== null
 }
 
-/** spec/policy/tickets.mu:17 */
+/** spec/policy/tickets.mu:18 */
 export function usable(work: Work_, t: Ticket): boolean {
   return get(work.cib.tickets, t.ticket) === false
 }
 
-/** spec/policy/tickets.mu:19 */
+/** spec/policy/tickets.mu:20 */
 export function withTicket(given2: Work_, t: Ticket): Work_ {
   const work = alter(given2, { tickets: append(given2.tickets, t) })
   return usable(work, t) ? work : without_(work, t.resource, t)
 }
 
-/** spec/policy/tickets.mu:24 */
+/** spec/policy/tickets.mu:25 */
 export function without_(given2: Work_, r: number, t: Ticket): Work_ {
   return nested(
     () => {
       let work: Work_ = given2
-      const resource = itemAt(work.resources, r, '26:18')
+      const resource = itemAt(work.resources, r, '27:18')
       if (size(resource.members) !== 0) {
         for (const m of resource.members.items) {
           work = without_(work, m, t)
@@ -83,27 +84,28 @@ export function without_(given2: Work_, r: number, t: Ticket): Work_ {
             resources: replaceAt(
               work.resources,
               r,
-              alter(itemAt(work.resources, r, '49:9'), { managed: false }),
-              '49:9',
+              alter(itemAt(work.resources, r, '50:9'), { managed: false }),
+              '50:9',
             ),
           })
           work = alter(work, {
             resources: replaceAt(
               work.resources,
               r,
-              alter(itemAt(work.resources, r, '50:9'), { blocked: true }),
-              '50:9',
+              alter(itemAt(work.resources, r, '51:9'), { blocked: true }),
+              '51:9',
             ),
           })
         }
       }
       return work
     },
-    '24:1',
+    '25:1',
   )
 }
 
-/** Whether a clone may promote nobody. (spec/policy/tickets.mu:58) */
+/** Whether a clone may promote nobody. (spec/policy/tickets.mu:59) */
 export function withoutPromotion(work: Work_, clone: number): boolean {
-  return work.tickets.items.some(t => t.resource === clone && t.role === promoted && !usable(work, t))
+  return promotionHeld(work, clone) ||
+    work.tickets.items.some(t => t.resource === clone && t.role === promoted && !usable(work, t))
 }

@@ -400,9 +400,12 @@ export function unaware(node: NodeEntry, names: SortedSet<string>): NodeEntry {
 export function ticketsOf(cib: Cib): SortedSet<string> {
   let all: SortedSet<string> = emptySet<string>()
   for (const c of cib.constraints.items) {
-    if (c.kind === 'Needs') {
+    if (c.kind === 'Unowned') {
       const { _1: t } = c
       all = union(all, setOf<string>([t.ticket]))
+    } else if (c.kind === 'Needs') {
+      const { _1: t2 } = c
+      all = union(all, setOf<string>([t2.ticket]))
     } else {
       // it names none
     }
@@ -412,7 +415,7 @@ export function ticketsOf(cib: Cib): SortedSet<string> {
 
 /**
  * The numbers of past calls mean nothing beside what comes now; the order says enough.
- * (spec/survival/faults.mu:175)
+ * (spec/survival/faults.mu:176)
  */
 export function rested(node: NodeEntry): NodeEntry {
   const p = node.peer
@@ -426,18 +429,18 @@ export function rested(node: NodeEntry): NodeEntry {
   return node
 }
 
-/** spec/survival/faults.mu:181 */
+/** spec/survival/faults.mu:182 */
 export function over(o: Outcome): Outcome {
   return o.status === -1 ? alter(o, { status: 0, code: Math.max(o.expected, 0), call: 0 }) : alter(o, { call: 0 })
 }
 
-/** The part of a cluster that has these nodes, once it hears none of the others. (spec/survival/faults.mu:188) */
+/** The part of a cluster that has these nodes, once it hears none of the others. (spec/survival/faults.mu:189) */
 export function parted(given2: Situation, side: SortedSet<number>): Situation {
   const others = without(members(given2.cib), side)
   let at2: Situation = alter(given2, { away: union(given2.away, others) })
   for (const h of others.items) {
     at2 = alter(at2, {
-      cib: alter(at2.cib, { nodes: replaceAt(at2.cib.nodes, h, absent(itemAt(at2.cib.nodes, h, '191:47')), '191:21') }),
+      cib: alter(at2.cib, { nodes: replaceAt(at2.cib.nodes, h, absent(itemAt(at2.cib.nodes, h, '192:47')), '192:21') }),
     })
   }
   return recounted(at2)
@@ -445,18 +448,18 @@ export function parted(given2: Situation, side: SortedSet<number>): Situation {
 
 /**
  * The connection to a node beyond the ring fails. A guest comes back with its container; a remote node stays away.
- * (spec/survival/faults.mu:196)
+ * (spec/survival/faults.mu:197)
  */
 export function disconnected(given2: Situation, survey: Survey, h: number): Situation {
   let at2: Situation = given2
-  const node = itemAt(at2.cib.nodes, h, '198:14')
+  const node = itemAt(at2.cib.nodes, h, '199:14')
   for (const [name2, service] of pairs(keepKeys(survey.services, setOf<string>([node.name])))) {
     for (const n of service.hosts.items) {
       at2 = crashed(at2, name2, n)
     }
   }
   if (!optionsOf(at2.cib).fencing) {
-    at2 = alter(at2, { cib: alter(at2.cib, { nodes: replaceAt(at2.cib.nodes, h, down(node), '202:38') }) })
+    at2 = alter(at2, { cib: alter(at2.cib, { nodes: replaceAt(at2.cib.nodes, h, down(node), '203:38') }) })
   }
   return kindOf(node) === 'remote'
     ? broken(alter(at2, { away: union(at2.away, setOf<number>([h])) }), node.name, onRing(at2.cib), 'start')
@@ -465,10 +468,10 @@ export function disconnected(given2: Situation, survey: Survey, h: number): Situ
 
 /**
  * It remembers nothing. Whoever brings a remote node back cleans up its connection.
- * (spec/survival/faults.mu:209)
+ * (spec/survival/faults.mu:210)
  */
 export function returned(given2: Situation, site: Site_, h: number): Situation {
-  const node = itemAt(given2.cib.nodes, h, '210:14')
+  const node = itemAt(given2.cib.nodes, h, '211:14')
   let at2: Situation = alter(given2, {
     away: without(given2.away, setOf<number>([h])),
     defects: only(given2.defects, d => d.host !== h && d.name !== node.name),
@@ -482,30 +485,30 @@ export function returned(given2: Situation, site: Site_, h: number): Situation {
           alter(node, { promotions: List.of<Promotion>() }),
           alter(untouched, {
             transient: lacking(
-              itemAt(site.attributes, h, '217:41'),
+              itemAt(site.attributes, h, '218:41'),
               setOf<string>(['shutdown', 'terminate', 'standby', '#node-unfenced']),
             ),
           }),
         ),
-        '215:3',
+        '216:3',
       ),
     }),
   })
   return kindOf(node) === 'cluster' ? recounted(at2) : cleaned(at2, setOf<string>([node.name]))
 }
 
-/** spec/survival/faults.mu:222 */
+/** spec/survival/faults.mu:223 */
 export function marked(given2: Situation, h: number, name2: string, raised: boolean): Situation {
   let at2: Situation = given2
   at2 = alter(at2, {
     cib: alter(at2.cib, {
-      nodes: replaceAt(at2.cib.nodes, h, flagged(itemAt(at2.cib.nodes, h, '224:30'), name2, raised), '224:3'),
+      nodes: replaceAt(at2.cib.nodes, h, flagged(itemAt(at2.cib.nodes, h, '225:30'), name2, raised), '225:3'),
     }),
   })
   return at2
 }
 
-/** spec/survival/faults.mu:230 */
+/** spec/survival/faults.mu:231 */
 export function broken(at2: Situation, name2: string, hosts: SortedSet<number>, task: string): Situation {
   return alter(at2, {
     defects: union(at2.defects, setOf<Defect>(hosts.items.map(h => Defect$({ name: name2, host: h, task })))),
@@ -514,7 +517,7 @@ export function broken(at2: Situation, name2: string, hosts: SortedSet<number>, 
 
 /**
  * The monitor that would notice a failure. A connection that breaks is noticed without one.
- * (spec/survival/faults.mu:238)
+ * (spec/survival/faults.mu:239)
  */
 export function monitorOf(at2: Situation, name2: string, h: number): Job | null {
   const history = first(
@@ -530,7 +533,7 @@ export function monitorOf(at2: Situation, name2: string, h: number): Job | null 
   return null
 }
 
-/** spec/survival/faults.mu:250 */
+/** spec/survival/faults.mu:251 */
 export function monitoring(of2: History, interval: number, expected: number): Job {
   return Job$({
     name: of2.name,
@@ -546,7 +549,7 @@ export function monitoring(of2: History, interval: number, expected: number): Jo
   })
 }
 
-/** With the exit code for a generic error, or for that of a promoted instance. (spec/survival/faults.mu:268) */
+/** With the exit code for a generic error, or for that of a promoted instance. (spec/survival/faults.mu:269) */
 export function crashed(at2: Situation, name2: string, h: number): Situation {
   const job = monitorOf(at2, name2, h)
   if (job !== null) return knowing(
@@ -557,7 +560,7 @@ export function crashed(at2: Situation, name2: string, h: number): Situation {
   return at2
 }
 
-/** A failed stop does not expire. (spec/survival/faults.mu:278) */
+/** A failed stop does not expire. (spec/survival/faults.mu:279) */
 export function expiring(at2: Situation, survey: Survey): SortedSet<string> {
   return setOf<string>(
     pairs(survey.services).filter(
@@ -568,13 +571,13 @@ export function expiring(at2: Situation, survey: Survey): SortedSet<string> {
   )
 }
 
-/** As after `crm_resource --cleanup`. (spec/survival/faults.mu:290) */
+/** As after `crm_resource --cleanup`. (spec/survival/faults.mu:291) */
 export function cleaned(given2: Situation, names: SortedSet<string>): Situation {
   let at2: Situation = given2
   for (const h of indices(at2.cib.nodes).items) {
     for (const name2 of intersect(
       names,
-      setOf<string>(ownOf(itemAt(at2.cib.nodes, h, '294:33')).failures.items.map(f => f.name)),
+      setOf<string>(ownOf(itemAt(at2.cib.nodes, h, '295:33')).failures.items.map(f => f.name)),
     ).items) {
       at2 = knowing(at2, h, forgiven(ownAt(at2, h), name2))
     }

@@ -39,16 +39,17 @@ import {
   topOf,
   unpromoted,
 } from '../policy/state.ts'
+import { excludedIn, subjectsOf } from '../policy/unowned.ts'
 
 /** What does not run, or is not promoted, in a cluster that has come to rest, and why. */
 
 const file = 'spec/survival/lacks.mu'
 const { itemAt, nested, round, sum, valueAt } = partialOps(file)
 
-/** That a primitive runs somewhere; with `leads`, in the role Promoted. (spec/survival/lacks.mu:11) */
+/** That a primitive runs somewhere; with `leads`, in the role Promoted. (spec/survival/lacks.mu:12) */
 export type Goal = Rec & { readonly name: string; readonly leads: boolean }
 
-/** spec/survival/lacks.mu:13 */
+/** spec/survival/lacks.mu:14 */
 export type Obstacle =
   | Rec & { readonly kind: 'Threshold'; readonly name: string }
   | Rec & { readonly kind: 'Banned'; readonly constraint: string }
@@ -60,19 +61,20 @@ export type Obstacle =
   | Rec & { readonly kind: 'Scored'; readonly because: string }
   | Rec & { readonly kind: 'Unexplained' }
 
-/** spec/survival/lacks.mu:30 */
+/** spec/survival/lacks.mu:31 */
 export type Bar = Rec & { readonly host: number; readonly obstacle: Obstacle }
 
-/** spec/survival/lacks.mu:32 */
+/** spec/survival/lacks.mu:33 */
 export type Cause =
   | Rec & { readonly kind: 'Disabled' }
   | Rec & { readonly kind: 'Unmanaged' }
   | Rec & { readonly kind: 'Blocked' }
   | Rec & { readonly kind: 'Inquorate' }
   | Rec & { readonly kind: 'Ticketless'; readonly ticket: string }
+  | Rec & { readonly kind: 'TicketOwned'; readonly ticket: string }
   | Rec & { readonly kind: 'Barred'; readonly bars: List<Bar> }
 
-/** `followers` are missing only because `goal` is. (spec/survival/lacks.mu:35) */
+/** `followers` are missing only because `goal` is. (spec/survival/lacks.mu:43) */
 export type Lack = Rec & { readonly goal: Goal; readonly cause: Cause; readonly followers: List<Goal> }
 
 export const GoalShape: RecordShape = {
@@ -114,6 +116,7 @@ export const CauseShape: EnumShape = {
     { name: 'Blocked', fields: [] },
     { name: 'Inquorate', fields: [] },
     { name: 'Ticketless', fields: [{ name: 'ticket', shape: { kind: 'text' } }] },
+    { name: 'TicketOwned', fields: [{ name: 'ticket', shape: { kind: 'text' } }] },
     { name: 'Barred', fields: [{ name: 'bars', shape: { kind: 'list', of: BarShape } }] },
   ],
 }
@@ -136,6 +139,7 @@ const Unwilling$ = maker<Obstacle>('kind')
 const Blocked$ = maker<Cause>('kind')
 const Inquorate$ = maker<Cause>('kind')
 const Ticketless$ = maker<Cause>('kind', 'ticket')
+const TicketOwned$ = maker<Cause>('kind', 'ticket')
 const Unmanaged$ = maker<Cause>('kind')
 const Barred$ = maker<Cause>('kind', 'bars')
 const Bar$ = maker<Bar>('host', 'obstacle')
@@ -148,7 +152,7 @@ const Scored$ = maker<Obstacle>('kind', 'because')
 const Unexplained$ = maker<Obstacle>('kind')
 const Goal$ = maker<Goal>('name', 'leads')
 
-/** `missing` has an instance for each goal that is not met. (spec/survival/lacks.mu:38) */
+/** `missing` has an instance for each goal that is not met. (spec/survival/lacks.mu:46) */
 export function lacksOf(work: Work_, missing: SortedMap<Goal, number>): List<Lack> {
   const causes = mapValues(missing, (r, g) => causeOf(work, g, r))
   const awaited = mapValues(
@@ -156,21 +160,21 @@ export function lacksOf(work: Work_, missing: SortedMap<Goal, number>): List<Lac
     (r2, g2) => new List<Goal>(
       needs(work, g2, r2).items.filter(
         n => has(keysOf(missing), n) &&
-          (!suffices(valueAt(causes, g2, '44:50')) ||
-            same(valueAt(causes, n, '44:64'), valueAt(causes, g2, '44:77')) &&
-              !same(valueAt(causes, g2, '44:91'), Disabled$({ kind: 'Disabled' })))
+          (!suffices(valueAt(causes, g2, '52:50')) ||
+            same(valueAt(causes, n, '52:64'), valueAt(causes, g2, '52:77')) &&
+              !same(valueAt(causes, g2, '52:91'), Disabled$({ kind: 'Disabled' })))
       ),
     ),
   )
   const roots = mapValues(missing, (_, g3) => rootOf(awaited, g3))
   return new List<Lack>(
-    sortBy(pairs(missing).filter(([g4, r3]) => same(valueAt(roots, g4, '52:11'), g4)), ([g4, r3]) => [r3]).map(
+    sortBy(pairs(missing).filter(([g4, r3]) => same(valueAt(roots, g4, '60:11'), g4)), ([g4, r3]) => [r3]).map(
       ([g4, r3]) => Lack$({
         goal: g4,
-        cause: valueAt(causes, g4, '50:26'),
+        cause: valueAt(causes, g4, '58:26'),
         followers: new List<Goal>(
           sortBy(
-            pairs(missing).filter(([f, i]) => !same(f, g4) && same(valueAt(roots, f, '50:88'), g4)),
+            pairs(missing).filter(([f, i]) => !same(f, g4) && same(valueAt(roots, f, '58:88'), g4)),
             ([f, i]) => [i],
           ).map(([f, i]) => f),
         ),
@@ -179,7 +183,7 @@ export function lacksOf(work: Work_, missing: SortedMap<Goal, number>): List<Lac
   )
 }
 
-/** Whether it would be missing even if all that it needs were there. (spec/survival/lacks.mu:58) */
+/** Whether it would be missing even if all that it needs were there. (spec/survival/lacks.mu:66) */
 export function suffices(cause: Cause): boolean {
   if (cause.kind === 'Barred') {
     const { bars } = cause
@@ -195,22 +199,22 @@ export function suffices(cause: Cause): boolean {
 
 /**
  * The end of a chain of goals that wait for each other; of a cycle its least member.
- * (spec/survival/lacks.mu:66)
+ * (spec/survival/lacks.mu:74)
  */
 export function rootOf(awaited: SortedMap<Goal, List<Goal>>, goal: Goal): Goal {
   let path: List<Goal> = List.of<Goal>()
   let at2: Goal = goal
-  for (let turn = 0; size(valueAt(awaited, at2, '69:9')) !== 0 && !has(toSet(path), at2); turn++) {
-    round(turn, 100000, '69:3')
+  for (let turn = 0; size(valueAt(awaited, at2, '77:9')) !== 0 && !has(toSet(path), at2); turn++) {
+    round(turn, 100000, '77:3')
     path = append(path, at2)
-    at2 = itemAt(valueAt(awaited, at2, '71:11'), 0, '71:11')
+    at2 = itemAt(valueAt(awaited, at2, '79:11'), 0, '79:11')
   }
-  return size(valueAt(awaited, at2, '73:13')) === 0 ? at2 : first(without(toSet(path), toSet(before(path, at2)))) ?? at2
+  return size(valueAt(awaited, at2, '81:13')) === 0 ? at2 : first(without(toSet(path), toSet(before(path, at2)))) ?? at2
 }
 
-/** spec/survival/lacks.mu:76 */
+/** spec/survival/lacks.mu:84 */
 export function causeOf(work: Work_, goal: Goal, r: number): Cause {
-  const resource = itemAt(work.resources, r, '77:18')
+  const resource = itemAt(work.resources, r, '85:18')
   if (isDisabled(work, goal, r)) {
     return Disabled$({ kind: 'Disabled' })
   }
@@ -227,82 +231,88 @@ export function causeOf(work: Work_, goal: Goal, r: number): Cause {
     ),
   )
   if (size(tickets) !== 0) {
-    return Ticketless$({ kind: 'Ticketless', ticket: itemAt(tickets, 0, '88:48') })
+    return Ticketless$({ kind: 'Ticketless', ticket: itemAt(tickets, 0, '96:48') })
   }
-  if (line.items.some(i => !itemAt(work.resources, i, '89:28').managed)) {
+  const owned = new List<string>(
+    excludedIn(work.cib).items.filter(t2 => subjectsOf(work, t2).items.some(s => has(line, s))).map(t2 => t2.ticket),
+  )
+  if (size(owned) !== 0) {
+    return TicketOwned$({ kind: 'TicketOwned', ticket: itemAt(owned, 0, '98:47') })
+  }
+  if (line.items.some(i => !itemAt(work.resources, i, '99:28').managed)) {
     return Unmanaged$({ kind: 'Unmanaged' })
   }
   return Barred$({ kind: 'Barred', bars: goal.leads ? barsToPromotion(work, r) : barsTo(work, r) })
 }
 
-/** spec/survival/lacks.mu:93 */
+/** spec/survival/lacks.mu:103 */
 export function isDisabled(work: Work_, goal: Goal, r: number): boolean {
   const top = topOf(work, r)
   if (goal.leads) {
-    return itemAt(work.resources, r, '95:26').target === unpromoted || promotions(work, top) === 0
+    return itemAt(work.resources, r, '105:26').target === unpromoted || promotions(work, top) === 0
   }
   return work.options.stopAll ||
-    itemAt(work.resources, r, '98:10').target === stopped ||
-    itemAt(work.resources, top, '99:10').sort === 'Clone' && instances(work, top) === 0
+    itemAt(work.resources, r, '108:10').target === stopped ||
+    itemAt(work.resources, top, '109:10').sort === 'Clone' && instances(work, top) === 0
 }
 
-/** A resource and its parents. (spec/survival/lacks.mu:103) */
+/** A resource and its parents. (spec/survival/lacks.mu:113) */
 export function lineOf(work: Work_, r: number): SortedSet<number> {
   return nested(
     () => {
-      const p = itemAt(work.resources, r, '103:49').parent
+      const p = itemAt(work.resources, r, '113:49').parent
       if (p !== null) return union(setOf<number>([r]), lineOf(work, p))
       return setOf<number>([r])
     },
-    '103:1',
+    '113:1',
   )
 }
 
-/** What keeps it from each node that is up and of the right kind. (spec/survival/lacks.mu:111) */
+/** What keeps it from each node that is up and of the right kind. (spec/survival/lacks.mu:121) */
 export function barsTo(work: Work_, r: number): List<Bar> {
-  const resource = itemAt(work.resources, r, '112:18')
+  const resource = itemAt(work.resources, r, '122:18')
   const inside = resource.bundle !== null && topOf(work, r) !== r
   const said = concat(reasonsOf(work, r), reasonsOf(work, topOf(work, r)))
   const ringOnly = resource.device || resource.connects !== null
   return new List<Bar>(
     indices(work.hosts).items.filter(
-      h => available(itemAt(work.hosts, h, '119:21')) &&
-        (!ringOnly || itemAt(work.hosts, h, '120:28').reach === 'Member') &&
-        (inside ? bundleOf(work, h) === resource.bundle : !itemAt(work.hosts, h, '121:72').closed)
+      h => available(itemAt(work.hosts, h, '129:21')) &&
+        (!ringOnly || itemAt(work.hosts, h, '130:28').reach === 'Member') &&
+        (inside ? bundleOf(work, h) === resource.bundle : !itemAt(work.hosts, h, '131:72').closed)
     ).map(h => Bar$({ host: h, obstacle: obstacleOn(work, r, h, said) })),
   )
 }
 
-/** spec/survival/lacks.mu:125 */
+/** spec/survival/lacks.mu:135 */
 export function bundleOf(work: Work_, h: number): number | null {
-  const c = itemAt(work.hosts, h, '125:47').connection
-  if (c !== null) return itemAt(work.resources, c, '126:14').bundle
+  const c = itemAt(work.hosts, h, '135:47').connection
+  if (c !== null) return itemAt(work.resources, c, '136:14').bundle
   return null
 }
 
-/** spec/survival/lacks.mu:130 */
+/** spec/survival/lacks.mu:140 */
 export function obstacleOn(work: Work_, r: number, h: number, said: List<Reason>): Obstacle {
   const line = lineOf(work, r)
   const spots = new List<Spot>(
     sortBy(
       work.locations.items.filter(
-        l => has(line, l.resource) && l.role !== promoted && itemAt(l.scores, h, '135:57') !== null
+        l => has(line, l.resource) && l.role !== promoted && itemAt(l.scores, h, '145:57') !== null
       ),
-      l => [itemAt(l.scores, h, '136:8') ?? 0],
+      l => [itemAt(l.scores, h, '146:8') ?? 0],
     ),
   )
   if (size(spots) !== 0 &&
-    (itemAt(itemAt(spots, 0, '138:23').scores, h, '138:23') === negate(infinity) ||
-      sum(spots.items.map(l2 => itemAt(l2.scores, h, '138:69') ?? 0), '138:64') < 0)) {
-    return Banned$({ kind: 'Banned', constraint: itemAt(spots, 0, '139:31').name })
+    (itemAt(itemAt(spots, 0, '148:23').scores, h, '148:23') === negate(infinity) ||
+      sum(spots.items.map(l2 => itemAt(l2.scores, h, '148:69') ?? 0), '148:64') < 0)) {
+    return Banned$({ kind: 'Banned', constraint: itemAt(spots, 0, '149:31').name })
   }
   if (isTired(work, r, h)) {
-    return Threshold$({ kind: 'Threshold', name: itemAt(work.resources, r, '141:51').name })
+    return Threshold$({ kind: 'Threshold', name: itemAt(work.resources, r, '151:51').name })
   }
   if (size(spots) === 0 &&
     !work.options.symmetric &&
-    !itemAt(work.hosts, h, '142:57').closed &&
-    itemAt(work.resources, r, '142:82').container === null) {
+    !itemAt(work.hosts, h, '152:57').closed &&
+    itemAt(work.resources, r, '152:82').container === null) {
     return Unlisted$({ kind: 'Unlisted' })
   }
   const against = new List<string>(
@@ -311,8 +321,8 @@ export function obstacleOn(work: Work_, r: number, h: number, said: List<Reason>
     ),
   )
   const orders = ordersBefore(work, r)
-  if (size(against) === 0 && size(orders) !== 0 && itemAt(work.resources, r, '147:41').place !== null) {
-    return Behind$({ kind: 'Behind', constraint: itemAt(orders, 0, '148:31').name })
+  if (size(against) === 0 && size(orders) !== 0 && itemAt(work.resources, r, '157:41').place !== null) {
+    return Behind$({ kind: 'Behind', constraint: itemAt(orders, 0, '158:31').name })
   }
   if (size(against) === 0 && isGivenUp(work, r)) {
     return GivenUp$({ kind: 'GivenUp' })
@@ -329,40 +339,40 @@ export function obstacleOn(work: Work_, r: number, h: number, said: List<Reason>
   return Unexplained$({ kind: 'Unexplained' })
 }
 
-/** spec/survival/lacks.mu:160 */
+/** spec/survival/lacks.mu:170 */
 export function isGivenUp(work: Work_, r: number): boolean {
   return indices(work.hosts).items.some(
     h => recorded(work, r, h).items.some(o => o.latest && remedyOf(work, r, o.task, o.interval) === 'stop')
   )
 }
 
-/** spec/survival/lacks.mu:167 */
+/** spec/survival/lacks.mu:177 */
 export function barsToPromotion(work: Work_, r: number): List<Bar> {
   const all = new List<Resource>(
-    work.resources.items.filter(i => i.entry === itemAt(work.resources, r, '168:57').entry && size(i.active) !== 0),
+    work.resources.items.filter(i => i.entry === itemAt(work.resources, r, '178:57').entry && size(i.active) !== 0),
   )
   return new List<Bar>(
-    setOf<number>(all.items.map(i2 => itemAt(i2.active, 0, '171:16'))).items.filter(
-      h => available(itemAt(work.hosts, h, '172:21'))
+    setOf<number>(all.items.map(i2 => itemAt(i2.active, 0, '181:16'))).items.filter(
+      h => available(itemAt(work.hosts, h, '182:21'))
     ).map(h => Bar$({ host: h, obstacle: unpromotedOn(work, r, h) })),
   )
 }
 
-/** spec/survival/lacks.mu:176 */
+/** spec/survival/lacks.mu:186 */
 export function unpromotedOn(work: Work_, r: number, h: number): Obstacle {
   const line = lineOf(work, r)
-  if (!itemAt(work.cib.nodes, h, '178:14').promotions.items.some(
-    p => p.name === itemAt(work.resources, r, '178:54').name && p.score >= 0
+  if (!itemAt(work.cib.nodes, h, '188:14').promotions.items.some(
+    p => p.name === itemAt(work.resources, r, '188:54').name && p.score >= 0
   )) {
     return Unwilling$({ kind: 'Unwilling' })
   }
   const bans = new List<string>(
     work.locations.items.filter(
-      l => has(line, l.resource) && l.role === promoted && (itemAt(l.scores, h, '181:98') ?? 0) < 0
+      l => has(line, l.resource) && l.role === promoted && (itemAt(l.scores, h, '191:98') ?? 0) < 0
     ).map(l => l.name),
   )
   if (size(bans) !== 0) {
-    return Banned$({ kind: 'Banned', constraint: itemAt(bans, 0, '182:45') })
+    return Banned$({ kind: 'Banned', constraint: itemAt(bans, 0, '192:45') })
   }
   const pulls = new List<string>(
     sortBy(
@@ -375,14 +385,14 @@ export function unpromotedOn(work: Work_, r: number, h: number): Obstacle {
   )
   return size(pulls) === 0
     ? Unexplained$({ kind: 'Unexplained' })
-    : Colocated$({ kind: 'Colocated', constraint: itemAt(pulls, 0, '190:69') })
+    : Colocated$({ kind: 'Colocated', constraint: itemAt(pulls, 0, '200:69') })
 }
 
-/** spec/survival/lacks.mu:195 */
+/** spec/survival/lacks.mu:205 */
 export function needs(work: Work_, goal: Goal, r: number): List<Goal> {
-  const line = setOf<number>(lineOf(work, r).items.map(i => itemAt(work.resources, i, '196:16').entry))
+  const line = setOf<number>(lineOf(work, r).items.map(i => itemAt(work.resources, i, '206:16').entry))
   let all: List<Goal> = new List<Goal>(
-    beneath(work, r).items.map(i2 => Goal$({ name: itemAt(work.resources, i2, '197:25').name, leads: false })),
+    beneath(work, r).items.map(i2 => Goal$({ name: itemAt(work.resources, i2, '207:25').name, leads: false })),
   )
   for (const c of work.cib.constraints.items) {
     matched: {
@@ -407,9 +417,9 @@ export function needs(work: Work_, goal: Goal, r: number): List<Goal> {
   return new List<Goal>(all.items.filter(g => !same(g, goal)))
 }
 
-/** The mandatory orders that its start or promotion waits for. (spec/survival/lacks.mu:217) */
+/** The mandatory orders that its start or promotion waits for. (spec/survival/lacks.mu:227) */
 export function ordersBefore(work: Work_, r: number): List<Order> {
-  const line = setOf<number>(lineOf(work, r).items.map(i => itemAt(work.resources, i, '218:16').entry))
+  const line = setOf<number>(lineOf(work, r).items.map(i => itemAt(work.resources, i, '228:16').entry))
   let all: List<Order> = List.of<Order>()
   for (const c of work.cib.constraints.items) {
     matched: {
@@ -441,24 +451,24 @@ export function ordersBefore(work: Work_, r: number): List<Order> {
   )
 }
 
-/** The members before it in its group, and what it runs inside of. (spec/survival/lacks.mu:231) */
+/** The members before it in its group, and what it runs inside of. (spec/survival/lacks.mu:241) */
 export function beneath(work: Work_, r: number): List<number> {
-  const resource = itemAt(work.resources, r, '232:18')
-  const parent = itemAt(work.resources, resource.parent ?? r, '233:16')
+  const resource = itemAt(work.resources, r, '242:18')
+  const parent = itemAt(work.resources, resource.parent ?? r, '243:16')
   return concat(
     concat(
       parent.sort === 'Group' ? before(parent.members, r) : List.of<number>(),
-      new List<number>(itemAt(work.resources, resource.bundle ?? r, '236:31').replicas.items.map(p => p.container)),
+      new List<number>(itemAt(work.resources, resource.bundle ?? r, '246:31').replicas.items.map(p => p.container)),
     ),
     List.of<number>(resource.container ?? r),
   )
 }
 
-/** spec/survival/lacks.mu:240 */
+/** spec/survival/lacks.mu:250 */
 export function goalsOf(cib: Cib, e: number, leads: boolean): List<Goal> {
   return nested(
     () => {
-      const entry = itemAt(cib.resources, e, '241:15')
+      const entry = itemAt(cib.resources, e, '251:15')
       let all: List<Goal> = new List<Goal>(
         setOf<boolean>([false, leads]).items.map(role => Goal$({ name: entry.name, leads: role })),
       )
@@ -467,6 +477,6 @@ export function goalsOf(cib: Cib, e: number, leads: boolean): List<Goal> {
       }
       return all
     },
-    '240:1',
+    '250:1',
   )
 }

@@ -8,6 +8,7 @@ use cluster/steps: Step, inFlight, probed, taskOf, withSuccessors
 use policy/cib: Cib, NodeEntry, Outcome, Ticket
 use policy/options: optionsOf
 use policy/state: Work, promoted, started
+use policy/unowned: oppositesIn, waitingIn
 
 fn dependencies(cib: Cib): list<Ticket> {
   var all: list<Ticket> = []
@@ -135,3 +136,31 @@ fn isIdle(work: Work, steps: map<int, Step>, t: Ticket): bool {
           _ => false
         }
 }
+
+/// A probe may find a resource with the opposite ticket constraint active, on a node whose daemon has restarted.
+fn afterOpposites(given: map<int, Step>, cib: Cib): map<int, Step> {
+  var steps = given
+  for o in oppositesIn(cib) {
+    let others = dependents(cib, o.other)
+    let probes = { id for id, s in given where probed(s) ?? "" in others }
+    let waiters = dependents(cib, o.waiter)
+    for id, s in given {
+      match s.deed {
+        Runs(_, job) where job.name in waiters
+          and job.task
+            in {
+              "start",
+              "promote"
+            } => { steps[id].after := steps[id].after + (probes - withSuccessors(steps, { id })) }
+        _ => ignore "it activates no opposite"
+      }
+    }
+  }
+  return steps
+}
+
+/// Whether these steps may stop what an opposite waits for, which only a further transition can start.
+fn handsOver(
+  work: Work,
+  steps: map<int, Step>
+): bool = waitingIn(work) != [] and exists _, s in steps: taskOf(s) in { "stop", "demote" }

@@ -85,7 +85,13 @@ type Order = {
 /// `nextSet` on the way down. Otherwise it counts only for `neighbours`, the members at which the sets meet.
 type Among = { order: Order, firstSet: text?, nextSet: text?, neighbours: bool }
 type Ticket = { ticket: text, resource: int, role: int, loss: text }
-type Constraint = Places(Location) | Together(Colocation) | Ordered(Order) | OrderedAmong(Among) | Needs(Ticket)
+type Constraint =
+  | Places(Location)
+  | Together(Colocation)
+  | Ordered(Order)
+  | OrderedAmong(Among)
+  | Needs(Ticket)
+  | Unowned(Ticket)
 
 type Cib = {
   now: int,

@@ -28,6 +28,7 @@ use policy/state: Work, nothing, topOf
 use policy/synapses: graphOrder, kept, tiesBefore, waits, withoutDeadlocks
 use policy/tickets: withTicket
 use policy/ties: tied
+use policy/unowned: withUnowned
 
 /// An action, and those that have to be over before it. It would wait in vain for the `missing` ones, which are not in the graph.
 type Synapse = { action: int, inputs: list<int>, missing: list<int> }
@@ -120,13 +121,14 @@ fn withConstraints(given: Work): Work {
         }
         None => work
       }
+      Unowned(_) => work
       Needs(t) => match named(work, t.resource) {
         Some(r) => withTicket(work, t with { resource: r })
         None => work
       }
     }
   }
-  return withStickiness(withLocations(withLocks(work)))
+  return withStickiness(withLocations(withLocks(withUnowned(work))))
 }
 
 /// Whom a constraint means by a resource as configured. An instance of a clone stands for the clone, once it is known by name.

@@ -5,6 +5,7 @@ use policy/preferences: prefer
 use policy/remotes: lost
 use policy/scores: infinity
 use policy/state: Work, promoted, unknown
+use policy/unowned: promotionHeld
 
 /// What is to be done when a ticket is lost; usually a promoted instance is demoted, and anything else stopped.
 fn lossOf(work: Work, t: Ticket): text {
@@ -58,4 +59,6 @@ fn without(given: Work, r: int, t: Ticket): Work {
 fn withoutPromotion(
   work: Work,
   clone: int
-): bool = exists t in work.tickets: t.resource == clone and t.role == promoted and not usable(work, t)
+): bool =
+  promotionHeld(work, clone)
+    or exists t in work.tickets: t.resource == clone and t.role == promoted and not usable(work, t)

@@ -164,6 +164,7 @@ fn ticketsOf(cib: Cib): set<text> {
   var all: set<text> = {}
   for c in cib.constraints {
     match c {
+      Unowned(t) => all := all + { t.ticket }
       Needs(t) => all := all + { t.ticket }
       _ => ignore "it names none"
     }

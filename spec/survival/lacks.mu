@@ -6,6 +6,7 @@ use policy/preferences: reasonsOf
 use policy/resources: instances, promotions
 use policy/scores: infinity
 use policy/state: Reason, Work, available, promoted, stopped, topOf, unpromoted
+use policy/unowned: excludedIn, subjectsOf
 
 /// That a primitive runs somewhere; with `leads`, in the role Promoted.
 type Goal = { name: text, leads: bool }
@@ -29,7 +30,14 @@ type Obstacle =
 
 type Bar = { host: int, obstacle: Obstacle }
 
-type Cause = Disabled | Unmanaged | Blocked | Inquorate | Ticketless(ticket: text) | Barred(bars: list<Bar>)
+type Cause =
+  | Disabled
+  | Unmanaged
+  | Blocked
+  | Inquorate
+  | Ticketless(ticket: text)
+  | TicketOwned(ticket: text)
+  | Barred(bars: list<Bar>)
 
 /// `followers` are missing only because `goal` is.
 type Lack = { goal: Goal, cause: Cause, followers: list<Goal> }
@@ -86,6 +94,8 @@ fn causeOf(work: Work, goal: Goal, r: int): Cause {
     where t.resource in line and get(work.cib.tickets, t.ticket) != Some(false)
   ]
   if tickets != [] { return Ticketless(ticket: tickets[0]) }
+  let owned = [t.ticket for t in excludedIn(work.cib) where exists s in subjectsOf(work, t): s in line]
+  if owned != [] { return TicketOwned(ticket: owned[0]) }
   if exists i in line: not work.resources[i].managed { return Unmanaged }
   return Barred(bars: if goal.leads then barsToPromotion(work, r) else barsTo(work, r))
 }

@@ -1,6 +1,7 @@
 import type { Constraint } from '../../gen/policy/cib.ts'
 import { rec } from '../core/value.ts'
 import { readRole, readScore, readTruth } from '../formats/cib/readings.ts'
+import { readTicketName } from '../formats/cib/ticket-name.ts'
 import { childrenOf, type Element, within } from '../formats/cib/xml.ts'
 import { type RuleSubject, ruleOf } from './blocks.ts'
 import { colocationSets, orderSets, type SpeltOrder } from './constraint-sets.ts'
@@ -41,7 +42,7 @@ export function constraintsOf(document: Document, named: Named): readonly Constr
           ),
         )
       case 'rsc_ticket':
-        return tickets(element, sets, named).map(one => rec({ kind: 'Needs', _1: one }) as Constraint)
+        return tickets(element, sets, named)
       default:
         return []
     }
@@ -135,7 +136,8 @@ function orders(a: Attributes, named: Named) {
   )
 }
 
-function tickets({ attributes: a }: Element, sets: readonly Element[], named: Named) {
+function tickets({ attributes: a }: Element, sets: readonly Element[], named: Named): Constraint[] {
+  const { ticket, owned } = readTicketName(a.ticket ?? '')
   const whom =
     sets.length === 0
       ? (a.rsc === undefined ? [] : named.of(a.rsc)).map(resource => ({ resource, role: a['rsc-role'] }))
@@ -144,10 +146,8 @@ function tickets({ attributes: a }: Element, sets: readonly Element[], named: Na
             named.of(id).map(resource => ({ resource, role: set.attributes.role })),
           ),
         )
-  return whom.map(({ resource, role }) =>
-    make.ticket({
-      ...{ ticket: a.ticket ?? '', resource, role: readRole(role) },
-      loss: a['loss-policy']?.toLowerCase() ?? '',
-    }),
-  )
+  return whom.map(({ resource, role }) => {
+    const one = make.ticket({ ticket, resource, role: readRole(role), loss: a['loss-policy']?.toLowerCase() ?? '' })
+    return rec({ kind: owned ? 'Needs' : 'Unowned', _1: one }) as Constraint
+  })
 }

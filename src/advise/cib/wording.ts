@@ -115,6 +115,8 @@ function stranded({ goal, cause, followers }: Lack, { events, scope }: Sighting,
         sentence: names => `${saying(names, 'does', 'do')} not start: the cluster has no quorum.`,
         advice: 'bring the other nodes back',
       }
+    case 'TicketOwned':
+      return { ...base, severity: 'note', sentence: because(`: it depends on not owning the ticket ${cause.ticket}.`) }
     case 'Ticketless':
       return { ...base, severity: 'note', sentence: because(`: the ticket ${cause.ticket} is not granted here.`) }
     case 'Barred': {

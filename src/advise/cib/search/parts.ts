@@ -1,5 +1,6 @@
 import type { Cib, Constraint, ResourceEntry } from '../../../../gen/policy/cib.ts'
 import { optionsOf } from '../../../../gen/policy/options.ts'
+import { oppositesIn } from '../../../../gen/policy/unowned.ts'
 import { merged, nobody, room } from '../../../../gen/policy/values.ts'
 import { setOf } from '../../../core/value.ts'
 import { withSection } from '../../../policy/edits/tree.ts'
@@ -53,6 +54,7 @@ function linksIn(cib: Cib): readonly Link[] {
     ...entries.map(({ meta }, at): Link => [at, merged(meta, nobody).get('#container')?.number ?? at]),
     ...rivals.map((at): Link => [first, at]),
     ...cib.constraints.items.flatMap(endsOf),
+    ...oppositesIn(cib).items.map(({ waiter, other }): Link => [waiter.resource, other.resource]),
   ]
 }
 

@@ -1,0 +1,144 @@
+// Written by `npm run gen` from spec/policy/unowned.mu. Do not edit.
+
+import { append, concat, has, includes, keysOf, negate, size } from '../../src/core/ops.ts'
+import { partialOps } from '../../src/core/partial.ts'
+import type { RecordShape } from '../../src/core/shape.ts'
+import { List, type Rec, maker } from '../../src/core/value.ts'
+import { type Cib, type Ticket, TicketShape } from '../policy/cib.ts'
+import { prefer } from '../policy/preferences.ts'
+import { infinity } from '../policy/scores.ts'
+import { type Resource, type Work_, promoted, topOf } from '../policy/state.ts'
+
+/**
+ * Dependence on not owning a ticket, written `ticket="not.NAME"`. What needs a ticket and what needs its absence are
+ * opposites: neither starts until the other has stopped. So a site counts as not owning only after the confirmed stop.
+ */
+
+const file = 'spec/policy/unowned.mu'
+const { itemAt, nested } = partialOps(file)
+
+/** `waiter` may become active only while `other` is not. (spec/policy/unowned.mu:10) */
+export type Opposites = Rec & { readonly waiter: Ticket; readonly other: Ticket }
+
+export const OppositesShape: RecordShape = {
+  kind: 'record',
+  name: 'Opposites',
+  tag: false,
+  fields: [{ name: 'waiter', shape: TicketShape }, { name: 'other', shape: TicketShape }],
+}
+
+const Opposites$ = maker<Opposites>('waiter', 'other')
+
+/** spec/policy/unowned.mu:12 */
+export function unownedIn(cib: Cib): List<Ticket> {
+  let all: List<Ticket> = List.of<Ticket>()
+  for (const constraint of cib.constraints.items) {
+    if (constraint.kind === 'Unowned') {
+      const { _1: t } = constraint
+      all = append(all, t)
+    } else {
+      // it is another constraint
+    }
+  }
+  return all
+}
+
+/** spec/policy/unowned.mu:23 */
+export function oppositesIn(cib: Cib): List<Opposites> {
+  let all: List<Opposites> = List.of<Opposites>()
+  for (const u of unownedIn(cib).items) {
+    for (const constraint of cib.constraints.items) {
+      matched: {
+        if (constraint.kind === 'Needs') {
+          const { _1: t } = constraint
+          if (t.ticket === u.ticket) {
+            all = concat(
+              all,
+              List.of<Opposites>(Opposites$({ waiter: t, other: u }), Opposites$({ waiter: u, other: t })),
+            )
+            break matched
+          }
+        }
+        {
+          // it does not need that ticket
+          break matched
+        }
+      }
+    }
+  }
+  return all
+}
+
+/** spec/policy/unowned.mu:39 */
+export function subjectsOf(work: Work_, t: Ticket): List<number> {
+  return new List<number>(
+    itemAt(work.namesakes, t.resource, '42:28').items.filter(
+      r => itemAt(work.resources, r, '42:61').entry === t.resource
+    ),
+  )
+}
+
+/** spec/policy/unowned.mu:44 */
+export function leavesOf(work: Work_, resources: List<number>): List<number> {
+  return nested(
+    () => {
+      let all: List<number> = List.of<number>()
+      for (const r of resources.items) {
+        all = concat(
+          all,
+          size(itemAt(work.resources, r, '47:22').members) === 0
+            ? List.of<number>(r)
+            : leavesOf(work, itemAt(work.resources, r, '47:83').members),
+        )
+      }
+      return all
+    },
+    '44:1',
+  )
+}
+
+/** After a failure the role is unknown. (spec/policy/unowned.mu:53) */
+export function mayBeActive(work: Work_, t: Ticket): boolean {
+  return leavesOf(work, subjectsOf(work, t)).items.map(i => itemAt(work.resources, i, '57:16')).some(
+    r => size(r.active) !== 0 && (t.role !== promoted || r.role === promoted || r.failed)
+  )
+}
+
+/** A ticket in standby is still owned. (spec/policy/unowned.mu:61) */
+export function excludedIn(cib: Cib): List<Ticket> {
+  return new List<Ticket>(unownedIn(cib).items.filter(t => has(keysOf(cib.tickets), t.ticket)))
+}
+
+/** spec/policy/unowned.mu:63 */
+export function waitingIn(work: Work_): List<Ticket> {
+  return new List<Ticket>(oppositesIn(work.cib).items.filter(o => mayBeActive(work, o.other)).map(o => o.waiter))
+}
+
+/** A grant has no deadline, so it never fences or freezes. (spec/policy/unowned.mu:66) */
+export function withUnowned(given2: Work_): Work_ {
+  let work: Work_ = given2
+  for (const t of excludedIn(given2.cib).items.filter(u => u.role !== promoted || u.loss === 'stop')) {
+    for (const r of leavesOf(given2, subjectsOf(given2, t)).items) {
+      work = prefer(work, r, null, negate(infinity), 'it depends on not owning a ticket that is granted')
+    }
+  }
+  for (const t2 of waitingIn(given2).items.filter(w => w.role !== promoted)) {
+    for (const r2 of leavesOf(given2, subjectsOf(given2, t2)).items.filter(
+      i => size(itemAt(given2.resources, i, '80:13').active) === 0
+    )) {
+      work = prefer(work, r2, null, negate(infinity), 'a resource with the opposite ticket constraint is active')
+    }
+  }
+  return work
+}
+
+/** Whether a clone may promote no instance. Waiting demotes none. (spec/policy/unowned.mu:89) */
+export function promotionHeld(work: Work_, clone: number): boolean {
+  const leads = leavesOf(work, List.of<number>(clone)).items.some(
+    r => itemAt(work.resources, r, '90:52').role === promoted
+  )
+  return concat(excludedIn(work.cib), leads ? List.of<Ticket>() : waitingIn(work)).items.some(
+    t => t.role === promoted &&
+      includes(new List<number>(subjectsOf(work, t).items.map(r2 => topOf(work, r2))), topOf(work, clone))
+  )
+}

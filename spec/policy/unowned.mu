@@ -1,0 +1,94 @@
+/// Dependence on not owning a ticket, written `ticket="not.NAME"`. What needs a ticket and what needs its absence are
+/// opposites: neither starts until the other has stopped. So a site counts as not owning only after the confirmed stop.
+
+use policy/cib: Cib, Ticket
+use policy/preferences: prefer
+use policy/scores: infinity
+use policy/state: Work, promoted, topOf
+
+/// `waiter` may become active only while `other` is not.
+type Opposites = { waiter: Ticket, other: Ticket }
+
+fn unownedIn(cib: Cib): list<Ticket> {
+  var all: list<Ticket> = []
+  for constraint in cib.constraints {
+    match constraint {
+      Unowned(t) => all := append(all, t)
+      _ => ignore "it is another constraint"
+    }
+  }
+  return all
+}
+
+fn oppositesIn(cib: Cib): list<Opposites> {
+  var all: list<Opposites> = []
+  for u in unownedIn(cib) {
+    for constraint in cib.constraints {
+      match constraint {
+        Needs(t) where t.ticket
+          == u.ticket => {
+          all := all + [Opposites(waiter: t, other: u), Opposites(waiter: u, other: t)]
+        }
+        _ => ignore "it does not need that ticket"
+      }
+    }
+  }
+  return all
+}
+
+fn subjectsOf(
+  work: Work,
+  t: Ticket
+): list<int> = [r for r in work.namesakes[t.resource] where work.resources[r].entry == t.resource]
+
+fn leavesOf(work: Work, resources: list<int>): list<int> {
+  var all: list<int> = []
+  for r in resources {
+    all := all + (if work.resources[r].members == [] then [r] else leavesOf(work, work.resources[r].members))
+  }
+  return all
+}
+
+/// After a failure the role is unknown.
+fn mayBeActive(
+  work: Work,
+  t: Ticket
+): bool =
+  exists r in [work.resources[i] for i in leavesOf(work, subjectsOf(work, t))]:
+    r.active != [] and (t.role != promoted or r.role == promoted or r.failed)
+
+/// A ticket in standby is still owned.
+fn excludedIn(cib: Cib): list<Ticket> = [t for t in unownedIn(cib) where t.ticket in keys(cib.tickets)]
+
+fn waitingIn(work: Work): list<Ticket> = [o.waiter for o in oppositesIn(work.cib) where mayBeActive(work, o.other)]
+
+/// A grant has no deadline, so it never fences or freezes.
+fn withUnowned(given: Work): Work {
+  var work = given
+  for t in [u for u in excludedIn(given.cib) where u.role != promoted or u.loss == "stop"] {
+    for r in leavesOf(
+      given,
+      subjectsOf(given, t)
+    ) {
+      work := prefer(work, r, None, -infinity, "it depends on not owning a ticket that is granted")
+    }
+  }
+  for t in [w for w in waitingIn(given) where w.role != promoted] {
+    for r in [
+      i
+      for i in leavesOf(given, subjectsOf(given, t))
+      where given.resources[i].active == []
+    ] {
+      work := prefer(work, r, None, -infinity, "a resource with the opposite ticket constraint is active")
+    }
+  }
+  return work
+}
+
+/// Whether a clone may promote no instance. Waiting demotes none.
+fn promotionHeld(work: Work, clone: int): bool {
+  let leads = exists r in leavesOf(work, [clone]): work.resources[r].role == promoted
+  return
+    exists t in excludedIn(work.cib) + (if leads then [] else waitingIn(work)):
+      t.role == promoted and topOf(work, clone) in [topOf(work, r) for r in subjectsOf(work, t)]
+}
