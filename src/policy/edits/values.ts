@@ -24,9 +24,15 @@ export function withValue(root: Element, resource: string, kind: ValueSet, pair:
 }
 
 /** Sets a permanent node attribute. */
-export function withNodeAttribute(root: Element, name: string, pair: Pair): Element {
+export function withNodeAttribute(
+  root: Element,
+  name: string,
+  pair: Pair,
+  kind: ValueSet = 'instance_attributes',
+): Element {
   const node = nodeIn(root, name)
-  const children = withPair(root, node.children, { kind: 'instance_attributes', id: `nodes-${idOf(node)}` }, pair)
+  const id = `nodes-${idOf(node)}${kind === 'instance_attributes' ? '' : `-${kind}`}`
+  const children = withPair(root, node.children, { kind, id }, pair)
   return withSection(root, 'nodes', all => all.with(all.indexOf(node), { ...node, children }))
 }
 
