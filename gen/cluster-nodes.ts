@@ -33,17 +33,17 @@ const Announced$ = maker<Announced>('kind', 'word', 'from')
  */
 export const controllers: string = 'muster-resources-3'
 
-/** A word as the body of a message, and back; nothing, where the bytes are none. (spec/cluster-nodes.mu:25) */
+/** A word as the body of a message, and back; nothing, where the bytes are none. (spec/cluster-nodes.mu:26) */
 export function written(word: CibWord): string {
   return external('cluster-nodes.written', word)
 }
 
-/** spec/cluster-nodes.mu:26 */
+/** spec/cluster-nodes.mu:27 */
 export function read(body2: string): List<CibWord> {
   return external('cluster-nodes.read', body2)
 }
 
-/** spec/cluster-nodes.mu:27 */
+/** spec/cluster-nodes.mu:28 */
 export function sizeOf(body2: string): number {
   return external('cluster-nodes.sizeOf', body2)
 }
@@ -86,7 +86,7 @@ function react(name: string): Reaction<ControllerWordsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster-nodes.mu:34 */
+/** spec/cluster-nodes.mu:35 */
 function onAnnounce(x: ControllerWordsWork, { word }: Announce): void {
   const body2 = written(word)
   x.emit(Multicast$({
@@ -95,7 +95,7 @@ function onAnnounce(x: ControllerWordsWork, { word }: Announce): void {
   }))
 }
 
-/** spec/cluster-nodes.mu:38 */
+/** spec/cluster-nodes.mu:39 */
 function onDeliver(x: ControllerWordsWork, { payload, from: peer }: Deliver): void {
   matched: {
     if (payload.kind === 'GroupMcast') {
@@ -121,7 +121,7 @@ const settings: Settings<ControllerWordsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'where', file, line: 40, column: 43, text: 'group == controllers' },
+  /* 0 */ { kind: 'where', file, line: 41, column: 43, text: 'group == controllers' },
 ]
 
 const rules: Rules<ControllerWordsConfig, ControllerWordsState> = {
@@ -133,7 +133,7 @@ const rules: Rules<ControllerWordsConfig, ControllerWordsState> = {
 
 /**
  * What controllers say to each other rides on the ring as what process groups say does.
- * (spec/cluster-nodes.mu:33)
+ * (spec/cluster-nodes.mu:34)
  */
 export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsState, {
   hears: Announce | Deliver,
@@ -143,7 +143,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster-nodes',
-  hash: '71ad4e3e400867082e84fcb0cc747e7f0c81940b3780a80fc9a1cd4f750565d3',
+  hash: 'd9e08886879fb371424c90fe8f5ab702e0388146a6b88f8f2fc3579d0edd5cbe',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -12,6 +12,8 @@ import {
   get,
   given,
   has,
+  indices,
+  intersect,
   keepKeys,
   keepPairs,
   keysOf,
@@ -40,9 +42,31 @@ import {
 import type { EnumShape, RecordShape } from '../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../src/core/work.ts'
+import {
+  type AttributeSnapshot,
+  AttributeSnapshotShape,
+  type AttributeUpdate,
+  AttributeUpdateShape,
+  type AttributeValue,
+  AttributeValueShape,
+  withAttributes,
+} from './cluster/attribute-values.ts'
 import { type FenceEvent, FenceEventShape } from './cluster/fence-events.ts'
 import { type Call, CallShape, barredOn } from './cluster/fence-levels.ts'
 import { type FencingOver, FencingOverShape, type Request, RequestShape } from './cluster/fencer.ts'
+import {
+  type Route,
+  RouteShape,
+  arrivals,
+  concerns,
+  hasUnfenced,
+  isReprobe,
+  migratable,
+  routed,
+  routesOf,
+  withReprobes,
+  withSafeMigrations,
+} from './cluster/migration.ts'
 import {
   type Ending,
   EndingShape,
@@ -79,7 +103,8 @@ import {
   present,
   updated,
 } from './cluster/peers.ts'
-import { type Notice, NoticeShape } from './cluster/recovery.ts'
+import { type Notice, NoticeShape, lineage } from './cluster/recovery.ts'
+import { type Instance, InstanceShape, outdatedOn, withReloads } from './cluster/reload.ts'
 import { type Revision, RevisionShape } from './cluster/revisions.ts'
 import { rosterOf } from './cluster/roster.ts'
 import {
@@ -94,6 +119,7 @@ import {
   inFlight,
   promotingAfterProbes,
   ready,
+  unabortable,
   withoutDoubtfulStarts,
 } from './cluster/steps.ts'
 import {
@@ -134,21 +160,21 @@ import { type QuorumChanged, QuorumChangedShape } from './votequorum.ts'
 const file = 'spec/cluster.mu'
 const { delay, int, itemAt, max, maxOf, min, replaceAt, round, valueAt } = partialOps(file)
 
-/** A point of the order: a ring, and how many events it has had. (spec/cluster.mu:55) */
+/** A point of the order: a ring, and how many events it has had. (spec/cluster.mu:68) */
 export type Place = Rec & { readonly ring: Ring; readonly index: number }
 
 /**
  * `source` is the CIB as it was written, for whoever runs agents; `hosts` says which node of the ring is which of the CIB.
- * (spec/cluster.mu:58)
+ * (spec/cluster.mu:71)
  */
 export type Cluster = Rec & { readonly source: string; readonly cib: Cib; readonly hosts: SortedMap<NodeId, number> }
 
-/** With its status. (spec/cluster.mu:60) */
+/** With its status. (spec/cluster.mu:73) */
 export type Replica = Rec & { readonly place: Place; readonly cluster: Cluster }
 
 /**
  * Without status, as it is stored. `standby` was set by command. `defined`: when the parameters of a resource last changed.
- * `imported`: the revision that was taken from a release which kept no lineage. (spec/cluster.mu:63)
+ * `imported`: the revision that was taken from a release which kept no lineage. (spec/cluster.mu:76)
  */
 export type Configuration = Rec & {
   readonly cluster: Cluster
@@ -158,13 +184,13 @@ export type Configuration = Rec & {
   readonly imported: Revision | null
 }
 
-/** spec/cluster.mu:70 */
+/** spec/cluster.mu:83 */
 export type Grant = Rec & { readonly place: Place; readonly standby: boolean; readonly leased: boolean }
 
 /**
  * What a member reports on a new ring. `fresh`: it has not been in a cluster since it started. `departed`: it has shut down but for
  * its exit. `panics`: its cluster has had quorum. `since`: its first ring with others, which tells its incarnations apart.
- * `unprobed`: what it has inherited, until that is probed. (spec/cluster.mu:75)
+ * `unprobed`: what it has inherited, until that is probed. (spec/cluster.mu:88)
  */
 export type Report = Rec & {
   readonly quorate: boolean
@@ -180,7 +206,7 @@ export type Report = Rec & {
   readonly seen: SortedMap<NodeId, number>
 }
 
-/** A request to the cluster. (spec/cluster.mu:90) */
+/** A request to the cluster. (spec/cluster.mu:103) */
 export type Order =
   | Rec & { readonly kind: 'Configure'; readonly cluster: Cluster; readonly changed: SortedSet<string> }
   | Rec & { readonly kind: 'SetStandby'; readonly node: NodeId; readonly on: boolean }
@@ -192,12 +218,13 @@ export type Order =
     readonly standby: boolean
   }
   | Rec & { readonly kind: 'CleanUp'; readonly resource: string }
+  | Rec & { readonly kind: 'CleanUpOn'; readonly resource: string; readonly node: NodeId }
   | Rec & { readonly kind: 'ConfirmFenced'; readonly node: NodeId }
   | Rec & { readonly kind: 'Fence'; readonly node: NodeId; readonly action: string }
   | Rec & { readonly kind: 'Retire' }
   | Rec & { readonly kind: 'Barrier' }
 
-/** What members send each other, in the ring's order. (spec/cluster.mu:108) */
+/** What members send each other, in the ring's order. (spec/cluster.mu:122) */
 export type CibWord =
   | Rec & { readonly kind: 'Offers'; readonly ring: Ring; readonly revision: Revision; readonly served: boolean }
   | Rec & { readonly kind: 'Hands'; readonly ring: Ring; readonly configuration: Configuration }
@@ -218,7 +245,18 @@ export type CibWord =
   | Rec & { readonly kind: 'HeartbeatAck'; readonly ring: Ring; readonly node: NodeId }
   | Rec & { readonly kind: 'AwaitsReset'; readonly ring: Ring; readonly node: NodeId; readonly time: number }
   | Rec & { readonly kind: 'Waited'; readonly ring: Ring; readonly node: NodeId }
+  | Rec & { readonly kind: 'AttributesOf'; readonly ring: Ring; readonly snapshot: AttributeSnapshot }
+  | Rec & {
+    readonly kind: 'AttributeSet'
+    readonly ring: Ring
+    readonly id: number
+    readonly update: AttributeUpdate
+    readonly since: number
+  }
+  | Rec & { readonly kind: 'AttributeFlush'; readonly ring: Ring; readonly name: string }
   | Rec & { readonly kind: 'Brings'; readonly ring: Ring; readonly report: Report }
+  | Rec & { readonly kind: 'InDoubt'; readonly ring: Ring; readonly resources: SortedSet<string> }
+  | Rec & { readonly kind: 'CanReload'; readonly place: Place; readonly instances: SortedSet<Instance> }
   | Rec & { readonly kind: 'HasQuorum'; readonly now: boolean }
   | Rec & { readonly kind: 'Ran'; readonly job: Job; readonly ending: Ending }
   | Rec & {
@@ -231,96 +269,119 @@ export type CibWord =
   | Rec & { readonly kind: 'Ticks'; readonly now: number }
   | Rec & { readonly kind: 'Enough' }
 
-/** spec/cluster.mu:138 */
+/** spec/cluster.mu:158 */
 export type Announce = Rec & { readonly kind: 'Announce'; readonly word: CibWord }
 
-/** spec/cluster.mu:139 */
+/** spec/cluster.mu:159 */
 export type Announced = Rec & { readonly kind: 'Announced'; readonly word: CibWord; readonly from: NodeId }
 
 /**
  * Run this, and end a recurring operation of the same resource if it is in the way of a stop or a demotion. And back. The task
- * `settle` is a stop of what is stopped already; no other node hears of it. (spec/cluster.mu:145)
+ * `settle` is a stop of what is stopped already; no other node hears of it. (spec/cluster.mu:165)
  */
 export type Run = Rec & { readonly kind: 'Run'; readonly job: Job; readonly notice: Notice | null }
 
-/** spec/cluster.mu:146 */
+/** spec/cluster.mu:166 */
 export type Ended = Rec & { readonly kind: 'Ended'; readonly job: Job; readonly ending: Ending }
 
-/** Before a stop has ended: its agent asks for settling stops. (spec/cluster.mu:148) */
+/** Before a stop has ended: its agent asks for settling stops. (spec/cluster.mu:168) */
 export type Settles = Rec & { readonly kind: 'Settles'; readonly job: Job }
 
 /**
  * At the start: probes for what the last daemon may have left active; with true, under other parameters than the stored CIB has.
- * (spec/cluster.mu:150)
+ * (spec/cluster.mu:170)
  */
 export type Inherited = Rec & { readonly kind: 'Inherited'; readonly probes: SortedMap<Job, boolean> }
 
 /**
+ * Which of these differ from the CIB only in parameters that their agents can reload? And the answer.
+ * (spec/cluster.mu:172)
+ */
+export type CompareParameters = Rec & {
+  readonly kind: 'CompareParameters'
+  readonly place: Place
+  readonly instances: SortedSet<Instance>
+}
+
+/** spec/cluster.mu:173 */
+export type ParametersCompared = Rec & {
+  readonly kind: 'ParametersCompared'
+  readonly place: Place
+  readonly reloadable: SortedSet<Instance>
+}
+
+/**
  * A request, with a number above 0. It is `done` when all members have applied it, and is repeated on each new ring until it is answered
- * or withdrawn. (spec/cluster.mu:153)
+ * or withdrawn. (spec/cluster.mu:176)
  */
 export type Ask = Rec & { readonly kind: 'Ask'; readonly id: number; readonly order: Order }
 
-/** spec/cluster.mu:154 */
+/** spec/cluster.mu:177 */
 export type Answer = Rec & { readonly kind: 'Answer'; readonly id: number; readonly done: boolean }
 
-/** spec/cluster.mu:155 */
+/** spec/cluster.mu:178 */
 export type Withdraw = Rec & { readonly kind: 'Withdraw'; readonly id: number }
 
-/** Now and then: the time in seconds, so that failures expire. (spec/cluster.mu:157) */
+/** Now and then: the time in seconds, so that failures expire. (spec/cluster.mu:180) */
 export type Clock = Rec & { readonly kind: 'Clock'; readonly now: number }
 
 /**
  * This node may exit. Unless it has shut down cleanly, one of the next two comes before.
- * (spec/cluster.mu:159)
+ * (spec/cluster.mu:182)
  */
 export type Released = Rec & { readonly kind: 'Released' }
 
-/** spec/cluster.mu:160 */
+/** spec/cluster.mu:183 */
 export type ShutdownEscalated = Rec & { readonly kind: 'ShutdownEscalated' }
 
-/** spec/cluster.mu:161 */
+/** spec/cluster.mu:184 */
 export type FencedAlive = Rec & { readonly kind: 'FencedAlive' }
 
-/** After a revocation or standby: nothing in this site is active that needs the ticket. (spec/cluster.mu:163) */
+/** After a revocation or standby: nothing in this site is active that needs the ticket. (spec/cluster.mu:186) */
 export type TicketStopped = Rec & { readonly kind: 'TicketStopped'; readonly ticket: string }
 
 /**
  * With replication. `Synchronized`: all members of a new ring have this configuration. `Serving`: and the same status.
- * (spec/cluster.mu:168)
+ * (spec/cluster.mu:191)
  */
 export type FirstCib = Rec & { readonly kind: 'FirstCib'; readonly cluster: Cluster }
 
-/** spec/cluster.mu:169 */
+/** spec/cluster.mu:192 */
 export type Loaded = Rec & { readonly kind: 'Loaded'; readonly cluster: Cluster }
 
-/** spec/cluster.mu:170 */
+/** spec/cluster.mu:193 */
 export type Synchronized = Rec & {
   readonly kind: 'Synchronized'
   readonly cluster: Cluster
   readonly changed: SortedSet<string>
 }
 
-/** spec/cluster.mu:171 */
+/** spec/cluster.mu:194 */
 export type Serving = Rec & { readonly kind: 'Serving'; readonly quorate: boolean }
 
-/** spec/cluster.mu:172 */
+/** spec/cluster.mu:195 */
 export type Reconfigured = Rec & {
   readonly kind: 'Reconfigured'
   readonly cluster: Cluster
   readonly changed: SortedSet<string>
 }
 
-/** spec/cluster.mu:173 */
+/** spec/cluster.mu:196 */
 export type Obey = Rec & { readonly kind: 'Obey'; readonly order: Order; readonly from: NodeId }
 
-/** From the leases: what is granted; with true, on standby. (spec/cluster.mu:175) */
+/** From the leases: what is granted; with true, on standby. (spec/cluster.mu:198) */
 export type TicketsAre = Rec & { readonly kind: 'TicketsAre'; readonly tickets: SortedMap<string, boolean> }
 
-/** To the fence scheduler: all fencing that the transition waits for. (spec/cluster.mu:177) */
+/** From the attributes: what the scheduler is to see, by node and name. (spec/cluster.mu:200) */
+export type AttributesAre = Rec & {
+  readonly kind: 'AttributesAre'
+  readonly written: SortedMap<NodeId, SortedMap<string, AttributeValue>>
+}
+
+/** To the fence scheduler: all fencing that the transition waits for. (spec/cluster.mu:202) */
 export type FencingNeeded = Rec & { readonly kind: 'FencingNeeded'; readonly requests: SortedMap<NodeId, Request> }
 
-/** spec/cluster.mu:178 */
+/** spec/cluster.mu:203 */
 export type FencingOrdered = Rec & {
   readonly kind: 'FencingOrdered'
   readonly node: NodeId
@@ -330,13 +391,13 @@ export type FencingOrdered = Rec & {
 
 /**
  * To the watchdog: this node has shut down but for its exit. `vacant`: it leaves nothing running.
- * (spec/cluster.mu:180)
+ * (spec/cluster.mu:205)
  */
 export type Departing = Rec & { readonly kind: 'Departing'; readonly vacant: boolean }
 
 /**
- * With the executor. `host` is this node in the transition, `action` one of its actions, or -1 for an inherited probe. `cluster` is what it was computed
- * from: another configuration may follow in the same step. (spec/cluster.mu:183)
+ * With the executor. `host` is this node in the transition, `action` one of its actions, or -1 for a probe of the controller's own. `cluster` is what it was computed
+ * from: another configuration may follow in the same step. (spec/cluster.mu:208)
  */
 export type Planned = Rec & {
   readonly kind: 'Planned'
@@ -345,16 +406,16 @@ export type Planned = Rec & {
   readonly cluster: Cluster
 }
 
-/** spec/cluster.mu:184 */
+/** spec/cluster.mu:209 */
 export type Execute = Rec & { readonly kind: 'Execute'; readonly job: Job; readonly action: number }
 
-/** spec/cluster.mu:185 */
+/** spec/cluster.mu:210 */
 export type CancelRecurring = Rec & { readonly kind: 'CancelRecurring'; readonly job: Job }
 
-/** spec/cluster.mu:186 */
+/** spec/cluster.mu:211 */
 export type Finished = Rec & { readonly kind: 'Finished'; readonly job: Job; readonly ending: Ending }
 
-/** spec/cluster.mu:187 */
+/** spec/cluster.mu:212 */
 export type Drain = Rec & { readonly kind: 'Drain' }
 
 export const PlaceShape: RecordShape = {
@@ -457,6 +518,10 @@ export const OrderShape: EnumShape = {
       ],
     },
     { name: 'CleanUp', fields: [{ name: 'resource', shape: { kind: 'text' } }] },
+    {
+      name: 'CleanUpOn',
+      fields: [{ name: 'resource', shape: { kind: 'text' } }, { name: 'node', shape: { kind: 'node' } }],
+    },
     { name: 'ConfirmFenced', fields: [{ name: 'node', shape: { kind: 'node' } }] },
     { name: 'Fence', fields: [{ name: 'node', shape: { kind: 'node' } }, { name: 'action', shape: { kind: 'text' } }] },
     { name: 'Retire', fields: [] },
@@ -526,7 +591,29 @@ export const CibWordShape: EnumShape = {
       ],
     },
     { name: 'Waited', fields: [{ name: 'ring', shape: RingShape }, { name: 'node', shape: { kind: 'node' } }] },
+    {
+      name: 'AttributesOf',
+      fields: [{ name: 'ring', shape: RingShape }, { name: 'snapshot', shape: AttributeSnapshotShape }],
+    },
+    {
+      name: 'AttributeSet',
+      fields: [
+        { name: 'ring', shape: RingShape },
+        { name: 'id', shape: { kind: 'int' } },
+        { name: 'update', shape: AttributeUpdateShape },
+        { name: 'since', shape: { kind: 'int' } },
+      ],
+    },
+    { name: 'AttributeFlush', fields: [{ name: 'ring', shape: RingShape }, { name: 'name', shape: { kind: 'text' } }] },
     { name: 'Brings', fields: [{ name: 'ring', shape: RingShape }, { name: 'report', shape: ReportShape }] },
+    {
+      name: 'InDoubt',
+      fields: [{ name: 'ring', shape: RingShape }, { name: 'resources', shape: { kind: 'set', of: { kind: 'text' } } }],
+    },
+    {
+      name: 'CanReload',
+      fields: [{ name: 'place', shape: PlaceShape }, { name: 'instances', shape: { kind: 'set', of: InstanceShape } }],
+    },
     { name: 'HasQuorum', fields: [{ name: 'now', shape: { kind: 'bool' } }] },
     { name: 'Ran', fields: [{ name: 'job', shape: JobShape }, { name: 'ending', shape: EndingShape }] },
     {
@@ -586,6 +673,20 @@ export const InheritedShape: RecordShape = {
   name: 'Inherited',
   tag: true,
   fields: [{ name: 'probes', shape: { kind: 'map', key: JobShape, of: { kind: 'bool' } } }],
+}
+
+export const CompareParametersShape: RecordShape = {
+  kind: 'record',
+  name: 'CompareParameters',
+  tag: true,
+  fields: [{ name: 'place', shape: PlaceShape }, { name: 'instances', shape: { kind: 'set', of: InstanceShape } }],
+}
+
+export const ParametersComparedShape: RecordShape = {
+  kind: 'record',
+  name: 'ParametersCompared',
+  tag: true,
+  fields: [{ name: 'place', shape: PlaceShape }, { name: 'reloadable', shape: { kind: 'set', of: InstanceShape } }],
 }
 
 export const AskShape: RecordShape = {
@@ -678,6 +779,22 @@ export const TicketsAreShape: RecordShape = {
   fields: [{ name: 'tickets', shape: { kind: 'map', key: { kind: 'text' }, of: { kind: 'bool' } } }],
 }
 
+export const AttributesAreShape: RecordShape = {
+  kind: 'record',
+  name: 'AttributesAre',
+  tag: true,
+  fields: [
+    {
+      name: 'written',
+      shape: {
+        kind: 'map',
+        key: { kind: 'node' },
+        of: { kind: 'map', key: { kind: 'text' }, of: AttributeValueShape },
+      },
+    },
+  ],
+}
+
 export const FencingNeededShape: RecordShape = {
   kind: 'record',
   name: 'FencingNeeded',
@@ -757,14 +874,16 @@ const Report$ = maker<Report>(
   'absences',
   'seen',
 )
-const Brings$ = maker<CibWord>('kind', 'ring', 'report')
+const InDoubt$ = maker<CibWord>('kind', 'ring', 'resources')
 const Announce$ = maker<Announce>('kind', 'word')
+const Brings$ = maker<CibWord>('kind', 'ring', 'report')
 const HasQuorum$ = maker<CibWord>('kind', 'now')
 const Absence$ = maker<Absence>('seq', 'clean', 'active')
 const NodelistShared$ = maker<NodelistShared>('kind', 'snapshot', 'from')
 const Enough$ = maker<CibWord>('kind')
 const Ticks$ = maker<CibWord>('kind', 'now')
 const Lists$ = maker<CibWord>('kind', 'snapshot')
+const CanReload$ = maker<CibWord>('kind', 'place', 'instances')
 const Retire$ = maker<Order>('kind')
 const ShutdownEscalated$ = maker<ShutdownEscalated>('kind')
 const Drain$ = maker<Drain>('kind')
@@ -772,10 +891,12 @@ const Ran$ = maker<CibWord>('kind', 'job', 'ending')
 const Execute$ = maker<Execute>('kind', 'job', 'action')
 const Serving$ = maker<Serving>('kind', 'quorate')
 const Runs$ = maker<Deed>('kind', 'host', 'job')
+const Instance$ = maker<Instance>('name', 'number')
 const FencedAlive$ = maker<FencedAlive>('kind')
 const Fences$ = maker<Deed>('kind', 'host', 'action')
 const FencingOrdered$ = maker<FencingOrdered>('kind', 'node', 'request', 'origin')
 const RosterIs$ = maker<RosterIs>('kind', 'roster')
+const CompareParameters$ = maker<CompareParameters>('kind', 'place', 'instances')
 const FencingNeeded$ = maker<FencingNeeded>('kind', 'requests')
 const TicketStopped$ = maker<TicketStopped>('kind', 'ticket')
 const Planned$ = maker<Planned>('kind', 'transition', 'host', 'cluster')
@@ -788,16 +909,34 @@ const Request$ = maker<Request>('name', 'action', 'timeout', 'delay', 'barred', 
 /** The number of the request by which a node makes sure that all know of its clean shutdown. */
 export const farewell: number = 0
 
-/** spec/cluster.mu:189 */
+/** spec/cluster.mu:214 */
 export function earlier(one: Place, other: Place): boolean {
   return one.ring.seq !== other.ring.seq
     ? one.ring.seq < other.ring.seq
     : one.ring.rep !== other.ring.rep ? one.ring.rep < other.ring.rep : one.index < other.index
 }
 
-/** spec/cluster.mu:197 */
+/** spec/cluster.mu:222 */
 export function flag(on: boolean): Value {
   return Value$({ text: on ? 'true' : 'false', truth: on, score: null, ms: null, number: null, thousandths: null })
+}
+
+/** With the transient attributes of its nodes. (spec/cluster.mu:234) */
+export function attributed(given2: Cluster, written: SortedMap<NodeId, SortedMap<string, AttributeValue>>): Cluster {
+  let cluster: Cluster = given2
+  for (const [n, h] of pairs(keepKeys(given2.hosts, keysOf(written)))) {
+    cluster = alter(cluster, {
+      cib: alter(cluster.cib, {
+        nodes: replaceAt(
+          cluster.cib.nodes,
+          h,
+          withAttributes(itemAt(given2.cib.nodes, h, '237:44'), valueAt(written, n, '237:64')),
+          '237:5',
+        ),
+      }),
+    })
+  }
+  return cluster
 }
 
 export type ControllerPhase = 'Waiting' | 'Acting'
@@ -809,6 +948,8 @@ export interface ControllerConfig {
   readonly joining: number
   /** How long a node that runs nothing waits for a ring to take its shutdown. */
   readonly parting: number
+  /** The host answers `CompareParameters`. Otherwise every change of parameters is a restart. */
+  readonly reloads: boolean
 }
 
 export interface ControllerState {
@@ -829,11 +970,23 @@ export interface ControllerState {
   /** Nodes that this one has fenced, until all members know. */
   readonly fenced: SortedSet<NodeId>
   readonly released: boolean
-  /** Resources to be probed again by the next transition. */
-  readonly cleanups: SortedSet<string>
+  /** By node, resources to be probed again by the next transition. */
+  readonly cleanups: SortedMap<NodeId, SortedSet<string>>
+  readonly attributes: SortedMap<NodeId, SortedMap<string, AttributeValue>>
+  /** See `cluster/migration`; and what the members bring of it to a new ring. */
+  readonly doubted: SortedSet<string>
+  readonly doubts: SortedSet<string>
   readonly steps: SortedMap<number, Step>
   /** The transition is aborted: something happened that the steps do not know of. */
   readonly stale: boolean
+  /** Steps that are taken even then. */
+  readonly lasting: SortedSet<number>
+  readonly routes: SortedMap<number, Route>
+  /** A migration may yet arrive from a node that this partition cannot fence. */
+  readonly exposed: boolean
+  /** When members were asked to compare parameters, and their answers. */
+  readonly comparing: SortedMap<NodeId, Place>
+  readonly reloadable: SortedMap<NodeId, SortedSet<Instance>>
   /** The steps are only the urgent ones. */
   readonly partial: boolean
   /** The cluster is starting, and waits for its nodes. */
@@ -872,9 +1025,17 @@ function fresh({ config, self }: ControllerGiven): ControllerState {
     reports: emptyMap<NodeId, Report>(),
     fenced: emptySet<NodeId>(),
     released: false,
-    cleanups: emptySet<string>(),
+    cleanups: emptyMap<NodeId, SortedSet<string>>(),
+    attributes: emptyMap<NodeId, SortedMap<string, AttributeValue>>(),
+    doubted: emptySet<string>(),
+    doubts: emptySet<string>(),
     steps: emptyMap<number, Step>(),
     stale: true,
+    lasting: emptySet<number>(),
+    routes: emptyMap<number, Route>(),
+    exposed: false,
+    comparing: emptyMap<NodeId, Place>(),
+    reloadable: emptyMap<NodeId, SortedSet<Instance>>(),
     partial: false,
     waits: false,
     delays: emptyMap<number, number>(),
@@ -903,8 +1064,16 @@ function copy(state: ControllerState): Open<ControllerState> {
     fenced: state.fenced,
     released: state.released,
     cleanups: state.cleanups,
+    attributes: state.attributes,
+    doubted: state.doubted,
+    doubts: state.doubts,
     steps: state.steps,
     stale: state.stale,
+    lasting: state.lasting,
+    routes: state.routes,
+    exposed: state.exposed,
+    comparing: state.comparing,
+    reloadable: state.reloadable,
     partial: state.partial,
     waits: state.waits,
     delays: state.delays,
@@ -925,6 +1094,26 @@ function settle(state: Open<ControllerState>, first: ControllerState): boolean {
   }
   if (phase !== 'Acting' && !same(state.stale, first.stale)) {
     state.stale = first.stale
+    settled = true
+  }
+  if (phase !== 'Acting' && !same(state.lasting, first.lasting)) {
+    state.lasting = first.lasting
+    settled = true
+  }
+  if (phase !== 'Acting' && !same(state.routes, first.routes)) {
+    state.routes = first.routes
+    settled = true
+  }
+  if (phase !== 'Acting' && !same(state.exposed, first.exposed)) {
+    state.exposed = first.exposed
+    settled = true
+  }
+  if (phase !== 'Acting' && !same(state.comparing, first.comparing)) {
+    state.comparing = first.comparing
+    settled = true
+  }
+  if (phase !== 'Acting' && !same(state.reloadable, first.reloadable)) {
+    state.reloadable = first.reloadable
     settled = true
   }
   if (phase !== 'Acting' && !same(state.partial, first.partial)) {
@@ -967,7 +1156,7 @@ function react(name: string, phase: ControllerPhase): Reaction<ControllerWork> {
     .with('Announced', () => match<ControllerPhase, Reaction<ControllerWork>>(phase)
       .with('Waiting', () => onlyFor(
         'word',
-        ['Brings', 'HasQuorum', 'Ran', 'Fenced', 'Lists'],
+        ['Brings', 'InDoubt', 'HasQuorum', 'Ran', 'Fenced', 'Lists'],
         'it is for another machine, or its sender\'s report will have it',
         (x, { body }) => onAnnouncedInWaiting(x, body as Announced),
       ))
@@ -984,6 +1173,8 @@ function react(name: string, phase: ControllerPhase): Reaction<ControllerWork> {
       .with('Waiting', () => ignoring('requests are applied only while the controller serves'))
       .exhaustive())
     .with('TicketsAre', () => (x, { body }) => onTicketsAre(x, body as TicketsAre))
+    .with('AttributesAre', () => (x, { body }) => onAttributesAre(x, body as AttributesAre))
+    .with('ParametersCompared', () => (x, { body }) => onParametersCompared(x, body as ParametersCompared))
     .with('Reconfigured', () => (x, { body }) => onReconfigured(x, body as Reconfigured))
     .with('Ask', () => (x, { body }) => onAsk(x, body as Ask))
     .with('escalation', () => x => onEscalation(x))
@@ -993,75 +1184,79 @@ function react(name: string, phase: ControllerPhase): Reaction<ControllerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster.mu:271 */
+/** spec/cluster.mu:319 */
 function onStart(x: ControllerWork): void {
   const { config } = x
   x.emit(FirstCib$({ kind: 'FirstCib', cluster: config.initial }))
 }
 
-/** spec/cluster.mu:272 */
+/** spec/cluster.mu:320 */
 function onInherited(x: ControllerWork, { probes }: Inherited): void {
   const { state } = x
-  state.inherited = x.wrote(91, probes)
+  state.inherited = x.wrote(128, probes)
 }
 
-/** spec/cluster.mu:273 */
+/** spec/cluster.mu:321 */
 function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
   const { state } = x
-  state.replica = x.wrote(92, alter(state.replica, { cluster }))
+  state.replica = x.wrote(129, alter(state.replica, { cluster }))
 }
 
-/** What is delivered from here on may have gaps. (spec/cluster.mu:278) */
+/** What is delivered from here on may have gaps. (spec/cluster.mu:326) */
 function onTransitional(x: ControllerWork): void {
   const { state } = x
   suspend(x)
-  state.members = x.wrote(93, emptySet<NodeId>())
+  state.members = x.wrote(130, emptySet<NodeId>())
 }
 
-/** spec/cluster.mu:282 */
+/** spec/cluster.mu:330 */
 function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   suspend(x)
-  state.ring = x.wrote(94, installed)
-  state.members = x.wrote(95, all)
+  state.ring = x.wrote(131, installed)
+  state.members = x.wrote(132, all)
 }
 
-/** spec/cluster.mu:293 */
+/** spec/cluster.mu:342 */
 function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): void {
-  const { state } = x
+  const { self, state } = x
+  state.doubted = x.wrote(
+    133,
+    union(union(state.doubted, migratable(state.replica.cluster.cib)), migratable(cluster.cib)),
+  )
   configureOfController(x, cluster, changed)
-  if (!x.asked(96, size(state.members) !== 0)) return x.refuse(96) // the ring has ended
+  if (!x.asked(134, size(state.members) !== 0)) return x.refuse(134) // the ring has ended
   probeInherited(x)
-  if (x.asked(97, state.since === 0 && size(state.members) > 1)) {
-    state.since = x.wrote(98, state.ring.seq)
+  if (x.asked(135, state.since === 0 && size(state.members) > 1)) {
+    state.since = x.wrote(136, state.ring.seq)
   }
   state.seen = x.wrote(
-    99,
+    137,
     merge(state.seen, mapOf<NodeId, number>(state.members.items.map(n => [n, state.ring.seq] as const))),
   )
   for (const h of keepKeys(cluster.hosts, state.fenced).values) {
     state.replica = x.wrote(
-      100,
+      138,
       alter(state.replica, {
         cluster: alter(state.replica.cluster, {
           cib: alter(state.replica.cluster.cib, {
             nodes: replaceAt(
               state.replica.cluster.cib.nodes,
               h,
-              down(itemAt(state.replica.cluster.cib.nodes, h, '300:44')),
-              '300:7',
+              down(itemAt(state.replica.cluster.cib.nodes, h, '350:44')),
+              '350:7',
             ),
           }),
         }),
       }),
     )
   }
-  state.fenced = x.wrote(101, emptySet<NodeId>())
+  state.fenced = x.wrote(139, emptySet<NodeId>())
   const cib = state.replica.cluster.cib
   const absences = mapOf<NodeId, Absence>(
     pairs(dropKeys(cluster.hosts, state.members)).filter(
-      ([n2, h2]) => itemAt(cib.nodes, h2, '307:13').peer !== null
-    ).map(([n2, h2]) => [n2, absenceOf(itemAt(cib.nodes, h2, '305:20'), get(state.asOf, n2) ?? 0)] as const),
+      ([n2, h2]) => itemAt(cib.nodes, h2, '357:13').peer !== null
+    ).map(([n2, h2]) => [n2, absenceOf(itemAt(cib.nodes, h2, '355:20'), get(state.asOf, n2) ?? 0)] as const),
   )
   const report = Report$({
     quorate: state.quorate,
@@ -1071,61 +1266,74 @@ function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): 
     panics: cib.panics,
     now: cib.now,
     own: state.own,
-    cleanups: state.cleanups,
+    cleanups: get(state.cleanups, self) ?? emptySet<string>(),
     unprobed: keysOf(state.inherited),
     absences,
     seen: dropKeys(state.seen, state.members),
   })
+  if (x.asked(140, size(state.doubted) !== 0)) {
+    x.emit(Announce$({
+      kind: 'Announce',
+      word: InDoubt$({ kind: 'InDoubt', ring: state.ring, resources: state.doubted }),
+    }))
+  }
   x.emit(Announce$({ kind: 'Announce', word: Brings$({ kind: 'Brings', ring: state.ring, report }) }))
 }
 
-/** spec/cluster.mu:336 */
+/** spec/cluster.mu:387 */
 function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): void {
   const { self, state } = x
-  if (!x.asked(102, now !== state.quorate)) return x.refuse(102) // it is as it was
-  state.quorate = x.wrote(103, now)
-  if (x.asked(104, has(keysOf(state.reports), self))) {
+  if (!x.asked(141, now !== state.quorate)) return x.refuse(141) // it is as it was
+  state.quorate = x.wrote(142, now)
+  if (x.asked(143, has(keysOf(state.reports), self))) {
     x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now }) }))
   }
 }
 
-/** spec/cluster.mu:342 */
+/** spec/cluster.mu:393 */
 function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announced): void {
   const { self, state } = x
   matched: {
     if (word.kind === 'Brings') {
       const { ring: theirs, report } = word
-      if (x.asked(105, same(theirs, state.ring) && has(state.members, from2))) {
-        state.reports = x.wrote(106, put(state.reports, from2, report))
-        if (x.asked(107, from2 === self && report.quorate !== state.quorate)) {
+      if (x.asked(144, same(theirs, state.ring) && has(state.members, from2))) {
+        state.reports = x.wrote(145, put(state.reports, from2, report))
+        if (x.asked(146, from2 === self && report.quorate !== state.quorate)) {
           x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now: state.quorate }) }))
         }
-        if (x.asked(108, subset(state.members, keysOf(state.reports)))) {
+        if (x.asked(147, subset(state.members, keysOf(state.reports)))) {
           begin(x)
         }
         break matched
       }
     }
+    if (word.kind === 'InDoubt') {
+      const { ring: theirs2, resources } = word
+      if (x.asked(148, same(theirs2, state.ring))) {
+        state.doubts = x.wrote(149, union(state.doubts, resources))
+        break matched
+      }
+    }
     if (word.kind === 'HasQuorum') {
       const { now } = word
-      if (x.asked(109, has(keysOf(state.reports), from2))) {
+      if (x.asked(150, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          110,
-          put(state.reports, from2, alter(valueAt(state.reports, from2, '349:53'), { quorate: now })),
+          151,
+          put(state.reports, from2, alter(valueAt(state.reports, from2, '401:53'), { quorate: now })),
         )
         break matched
       }
     }
     if (word.kind === 'Ran') {
       const { job, ending } = word
-      if (x.asked(111, has(keysOf(state.reports), from2))) {
+      if (x.asked(152, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          112,
+          153,
           put(
             state.reports,
             from2,
-            alter(valueAt(state.reports, from2, '350:55'), {
-              own: after(x, valueAt(state.reports, from2, '350:82').own, job, ending),
+            alter(valueAt(state.reports, from2, '402:55'), {
+              own: after(x, valueAt(state.reports, from2, '402:82').own, job, ending),
             }),
           ),
         )
@@ -1134,18 +1342,18 @@ function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announce
     }
     if (word.kind === 'Fenced') {
       const { node, done: done2 } = word
-      if (x.asked(113, done2 && has(keysOf(state.reports), from2))) {
+      if (x.asked(154, done2 && has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          114,
+          155,
           put(
             state.reports,
             from2,
-            alter(valueAt(state.reports, from2, '352:9'), {
+            alter(valueAt(state.reports, from2, '404:9'), {
               absences: put(
-                valueAt(state.reports, from2, '352:9').absences,
+                valueAt(state.reports, from2, '404:9').absences,
                 node,
                 Absence$({
-                  seq: get(valueAt(state.reports, from2, '352:58').seen, node) ?? 0,
+                  seq: get(valueAt(state.reports, from2, '404:58').seen, node) ?? 0,
                   clean: true,
                   active: List.of<History>(),
                 }),
@@ -1153,8 +1361,8 @@ function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announce
             }),
           ),
         )
-        if (x.asked(115, from2 === self)) {
-          state.fenced = x.wrote(116, without(state.fenced, setOf<NodeId>([node])))
+        if (x.asked(156, from2 === self)) {
+          state.fenced = x.wrote(157, without(state.fenced, setOf<NodeId>([node])))
         }
         break matched
       }
@@ -1171,7 +1379,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announce
   }
 }
 
-/** spec/cluster.mu:412 */
+/** spec/cluster.mu:466 */
 function onAnnouncedInActing(x: ControllerWork, { word, from: from2 }: Announced): void {
   const { state } = x
   matched: {
@@ -1182,14 +1390,14 @@ function onAnnouncedInActing(x: ControllerWork, { word, from: from2 }: Announced
     }
     if (word.kind === 'Fenced') {
       const { node, done: done2 } = word
-      if (x.asked(117, done2)) {
+      if (x.asked(158, done2)) {
         fencedAt(x, node)
         break matched
       }
     }
     if (word.kind === 'Unfenced') {
       const { node: node2, done: done3 } = word
-      if (x.asked(118, done3)) {
+      if (x.asked(159, done3)) {
         unfencedAt(x, node2)
         break matched
       }
@@ -1201,31 +1409,39 @@ function onAnnouncedInActing(x: ControllerWork, { word, from: from2 }: Announced
     }
     if (word.kind === 'HasQuorum') {
       const { now } = word
-      if (x.asked(119, has(keysOf(state.reports), from2))) {
+      if (x.asked(160, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          120,
-          put(state.reports, from2, alter(valueAt(state.reports, from2, '419:9'), { quorate: now })),
+          161,
+          put(state.reports, from2, alter(valueAt(state.reports, from2, '473:9'), { quorate: now })),
         )
         recount(x)
+        break matched
+      }
+    }
+    if (word.kind === 'CanReload') {
+      const { place: asked, instances } = word
+      if (x.asked(162, same(get(state.comparing, from2), asked))) {
+        state.comparing = x.wrote(163, dropKeys(state.comparing, setOf<NodeId>([from2])))
+        state.reloadable = x.wrote(164, put(state.reloadable, from2, instances))
         break matched
       }
     }
     if (word.kind === 'Ticks') {
       const { now: now2 } = word
       state.replica = x.wrote(
-        121,
+        165,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { now: now2 }) }),
         }),
       )
-      if (x.asked(122, size(inFlight(state.steps)) === 0)) {
-        state.stale = x.wrote(123, true)
+      if (x.asked(166, size(inFlight(state.steps)) === 0)) {
+        state.stale = x.wrote(167, true)
       }
       break matched
     }
     if (word.kind === 'Enough') {
-      state.waits = x.wrote(124, false)
-      state.fresh = x.wrote(125, false)
+      state.waits = x.wrote(168, false)
+      state.fresh = x.wrote(169, false)
       break matched
     }
     {
@@ -1236,27 +1452,27 @@ function onAnnouncedInActing(x: ControllerWork, { word, from: from2 }: Announced
   go(x)
 }
 
-/** spec/cluster.mu:487 */
+/** spec/cluster.mu:558 */
 function onEnough(x: ControllerWork): void {
   const { self, state } = x
-  if (!x.asked(126, self === min(state.members, '488:18'))) return x.refuse(126) // the first member says it
+  if (!x.asked(170, self === min(state.members, '559:18'))) return x.refuse(170) // the first member says it
   x.emit(Announce$({ kind: 'Announce', word: Enough$({ kind: 'Enough' }) }))
 }
 
-/** spec/cluster.mu:493 */
+/** spec/cluster.mu:564 */
 function onClock(x: ControllerWork, { now }: Clock): void {
   const { self, state } = x
   // the first member says it
-  if (!x.asked(127, size(state.members) !== 0 && self === min(state.members, '494:36'))) return x.refuse(127)
+  if (!x.asked(171, size(state.members) !== 0 && self === min(state.members, '565:36'))) return x.refuse(171)
   x.emit(Announce$({ kind: 'Announce', word: Ticks$({ kind: 'Ticks', now }) }))
 }
 
-/** spec/cluster.mu:497 */
+/** spec/cluster.mu:568 */
 function onShareNodelist(x: ControllerWork, { snapshot }: ShareNodelist): void {
   x.emit(Announce$({ kind: 'Announce', word: Lists$({ kind: 'Lists', snapshot }) }))
 }
 
-/** spec/cluster.mu:501 */
+/** spec/cluster.mu:572 */
 function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
   const { state } = x
   matched: {
@@ -1266,25 +1482,25 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'CleanUp') {
       const { resource } = order
-      state.own = x.wrote(128, forgiven(state.own, resource))
-      for (const h of keepKeys(state.replica.cluster.hosts, state.members).values) {
-        learn(x, h, forgiven(known(x, h), resource))
-      }
-      state.cleanups = x.wrote(129, union(state.cleanups, setOf<string>([resource])))
-      state.stale = x.wrote(130, true)
+      cleanUp(x, resource, state.members)
+      break matched
+    }
+    if (order.kind === 'CleanUpOn') {
+      const { resource: resource2, node } = order
+      cleanUp(x, resource2, intersect(state.members, setOf<NodeId>([node])))
       break matched
     }
     if (order.kind === 'ConfirmFenced') {
-      const { node } = order
-      if (x.asked(131, !has(state.members, node))) {
-        fencedAt(x, node)
+      const { node: node2 } = order
+      if (x.asked(172, !has(state.members, node2))) {
+        fencedAt(x, node2)
         break matched
       }
     }
     if (order.kind === 'Fence') {
-      const { node: node2, action } = order
-      if (x.asked(132, has(keysOf(state.replica.cluster.hosts), node2))) {
-        orderFencing(x, node2, action, from2)
+      const { node: node3, action } = order
+      if (x.asked(173, has(keysOf(state.replica.cluster.hosts), node3))) {
+        orderFencing(x, node3, action, from2)
         break matched
       }
     }
@@ -1303,45 +1519,61 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
       break matched
     }
   }
-  if (x.asked(133, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
+  if (x.asked(174, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
     go(x)
   }
 }
 
-/** spec/cluster.mu:547 */
+/** spec/cluster.mu:631 */
 function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
   const { state } = x
-  if (x.asked(134, !same(tickets, state.replica.cluster.cib.tickets))) {
-    state.stale = x.wrote(135, true)
+  if (x.asked(175, !same(tickets, state.replica.cluster.cib.tickets))) {
+    state.stale = x.wrote(176, true)
   }
   state.replica = x.wrote(
-    136,
+    177,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { tickets }) }),
     }),
   )
-  if (x.asked(137, state.phase === 'Acting')) {
+  if (x.asked(178, state.phase === 'Acting')) {
     go(x)
   }
 }
 
-/** spec/cluster.mu:553 */
+/** spec/cluster.mu:637 */
+function onAttributesAre(x: ControllerWork, { written }: AttributesAre): void {
+  const { state } = x
+  if (!x.asked(179, !same(written, state.attributes))) return x.refuse(179) // nothing has changed
+  state.attributes = x.wrote(180, written)
+  state.stale = x.wrote(181, true)
+  if (x.asked(182, state.phase === 'Acting')) {
+    go(x)
+  }
+}
+
+/** spec/cluster.mu:644 */
+function onParametersCompared(x: ControllerWork, { place: asked, reloadable: instances }: ParametersCompared): void {
+  x.emit(Announce$({ kind: 'Announce', word: CanReload$({ kind: 'CanReload', place: asked, instances }) }))
+}
+
+/** spec/cluster.mu:649 */
 function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): void {
   const { state } = x
   configureOfController(x, cluster, changed)
-  if (!x.asked(138, state.phase === 'Acting')) return x.refuse(138) // only a ring that serves changes it
+  if (!x.asked(183, state.phase === 'Acting')) return x.refuse(183) // only a ring that serves changes it
   for (const [n, h] of pairs(keepKeys(cluster.hosts, keysOf(state.reports)))) {
     for (const job of only(
-      valueAt(state.reports, n, '558:31').unprobed,
+      valueAt(state.reports, n, '654:31').unprobed,
       j => has(changed, j.name) || !isConfigured(j, cluster.cib),
     ).items) {
       state.reports = x.wrote(
-        139,
+        184,
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, '559:9'), {
-            unprobed: without(valueAt(state.reports, n, '559:32').unprobed, setOf<Job>([job])),
+          alter(valueAt(state.reports, n, '655:9'), {
+            unprobed: without(valueAt(state.reports, n, '655:32').unprobed, setOf<Job>([job])),
           }),
         ),
       )
@@ -1352,17 +1584,17 @@ function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): 
   go(x)
 }
 
-/** spec/cluster.mu:596 */
+/** spec/cluster.mu:698 */
 function onAsk(x: ControllerWork, { order }: Ask): void {
   const { config, state } = x
-  if (!x.asked(140, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(140) // it is for replication
-  x.arm(escalation, delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), '598:5'))
+  if (!x.asked(185, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(185) // it is for replication
+  x.arm(escalation, delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), '700:5'))
 }
 
-/** Only a shutdown that is blocked is given up. Actions have their own timeouts. (spec/cluster.mu:615) */
+/** Only a shutdown that is blocked is given up. Actions have their own timeouts. (spec/cluster.mu:717) */
 function onEscalation(x: ControllerWork): void {
   const { config, state } = x
-  if (x.asked(141, state.phase === 'Acting' && underWay(x))) {
+  if (x.asked(186, state.phase === 'Acting' && underWay(x))) {
     x.arm(escalation, config.parting)
   } else {
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
@@ -1370,149 +1602,155 @@ function onEscalation(x: ControllerWork): void {
   }
 }
 
-/** spec/cluster.mu:624 */
+/** spec/cluster.mu:726 */
 function onAnswer(x: ControllerWork, { id }: Answer): void {
-  if (!x.asked(142, id === farewell)) return x.refuse(142) // it is for the host
+  if (!x.asked(187, id === farewell)) return x.refuse(187) // it is for the host
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
 }
 
-/** spec/cluster.mu:744 */
+/** spec/cluster.mu:890 */
 function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
   // a recurring operation finds what it did before
-  if (!x.asked(143, job.interval === 0 || isNews(state.own, job, ending))) return x.refuse(143)
-  state.own = x.wrote(144, after(x, state.own, job, ending))
+  if (!x.asked(188, job.interval === 0 || isNews(state.own, job, ending))) return x.refuse(188)
+  state.own = x.wrote(189, after(x, state.own, job, ending))
   x.emit(Announce$({ kind: 'Announce', word: Ran$({ kind: 'Ran', job, ending }) }))
 }
 
-/** To fence a member ends the ring, so the announcement may come too late for it. (spec/cluster.mu:751) */
+/** To fence a member ends the ring, so the announcement may come too late for it. (spec/cluster.mu:897) */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
-  if (x.asked(145, done2 && action !== 'on')) {
-    state.fenced = x.wrote(146, union(state.fenced, setOf<NodeId>([node])))
+  if (x.asked(190, done2 && action !== 'on')) {
+    state.fenced = x.wrote(191, union(state.fenced, setOf<NodeId>([node])))
   }
 }
 
-/** spec/cluster.mu:287 */
+/** spec/cluster.mu:335 */
 function suspend(x: ControllerWork): void {
   const { state } = x
   x.become(0, 'Waiting')
   state.reports = x.wrote(1, emptyMap<NodeId, Report>())
+  state.doubts = x.wrote(2, emptySet<string>())
   x.cancel(enough)
 }
 
 /**
  * The scheduler probes what is configured, as it is configured now. It would miss what was removed or changed while no daemon ran.
- * (spec/cluster.mu:326)
+ * (spec/cluster.mu:377)
  */
 function probeInherited(x: ControllerWork): void {
   const { state } = x
   for (const [job, changed] of pairs(state.inherited)) {
-    if (x.asked(2, changed || !isConfigured(job, state.replica.cluster.cib))) {
-      state.inherited = x.wrote(3, dropKeys(state.inherited, setOf<Job>([job])))
-      state.own = x.wrote(4, outdated(begun(state.own, job), setOf<string>([job.name])))
+    if (x.asked(3, changed || !isConfigured(job, state.replica.cluster.cib))) {
+      state.inherited = x.wrote(4, dropKeys(state.inherited, setOf<Job>([job])))
+      state.own = x.wrote(5, outdated(begun(state.own, job), setOf<string>([job.name])))
       x.emit(Execute$({ kind: 'Execute', job, action: -1 }))
     }
   }
 }
 
-/** spec/cluster.mu:360 */
+/** spec/cluster.mu:412 */
 function begin(x: ControllerWork): void {
   const { config, state } = x
-  x.become(5, 'Acting')
+  x.become(6, 'Acting')
   let cib: Cib = state.replica.cluster.cib
   for (const [n, h] of pairs(state.replica.cluster.hosts)) {
-    if (x.asked(6, has(state.members, n))) {
-      const node = present(itemAt(cib.nodes, h, '365:28'), valueAt(state.reports, n, '365:42').own)
+    if (x.asked(7, has(state.members, n))) {
+      const node = present(itemAt(cib.nodes, h, '417:28'), valueAt(state.reports, n, '417:42').own)
       cib = alter(cib, {
-        nodes: replaceAt(cib.nodes, h, valueAt(state.reports, n, '366:28').departed ? departed(node) : node, '366:9'),
+        nodes: replaceAt(cib.nodes, h, valueAt(state.reports, n, '418:28').departed ? departed(node) : node, '418:9'),
       })
     } else {
       state.seen = x.wrote(
-        7,
-        put(state.seen, n, max(new List<number>(state.reports.values.map(r => get(r.seen, n) ?? 0)), '368:20')),
+        8,
+        put(state.seen, n, max(new List<number>(state.reports.values.map(r => get(r.seen, n) ?? 0)), '420:20')),
       )
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
           accounted(
-            itemAt(cib.nodes, h, '370:11'),
+            itemAt(cib.nodes, h, '422:11'),
             new List<Absence>(
               state.reports.values.filter(r2 => has(keysOf(r2.absences), n)).map(
-                r2 => valueAt(r2.absences, n, '371:12')
+                r2 => valueAt(r2.absences, n, '423:12')
               ),
             ),
-            valueAt(state.seen, n, '372:11'),
+            valueAt(state.seen, n, '424:11'),
           ),
-          '369:9',
+          '421:9',
         ),
       })
     }
   }
-  state.asOf = x.wrote(8, state.seen)
-  for (const r3 of state.reports.values) {
-    state.cleanups = x.wrote(9, union(state.cleanups, r3.cleanups))
-  }
-  cib = alter(cib, { now: maxOf(state.reports.values, r4 => r4.now, [], '378:16') })
-  cib = alter(cib, { panics: state.reports.values.some(r5 => r5.panics) })
-  cib = alter(cib, { coordinator: get(state.replica.cluster.hosts, min(state.members, '380:51')) })
-  state.replica = x.wrote(
+  state.asOf = x.wrote(9, state.seen)
+  state.cleanups = x.wrote(
     10,
+    mapOf<NodeId, SortedSet<string>>(
+      pairs(state.reports).filter(([n2, r3]) => size(r3.cleanups) !== 0).map(([n2, r3]) => [n2, r3.cleanups] as const),
+    ),
+  )
+  state.doubted = x.wrote(11, state.doubts)
+  state.doubts = x.wrote(12, emptySet<string>())
+  cib = alter(cib, { now: maxOf(state.reports.values, r4 => r4.now, [], '432:16') })
+  cib = alter(cib, { panics: state.reports.values.some(r5 => r5.panics) })
+  cib = alter(cib, { coordinator: get(state.replica.cluster.hosts, min(state.members, '434:51')) })
+  state.replica = x.wrote(
+    13,
     Replica$({ place: Place$({ ring: state.ring, index: 0 }), cluster: alter(state.replica.cluster, { cib }) }),
   )
   state.waits = x.wrote(
-    11,
+    14,
     state.reports.values.every(r6 => r6.fresh) && !subset(keysOf(state.replica.cluster.hosts), state.members),
   )
-  if (x.asked(12, state.waits)) {
+  if (x.asked(15, state.waits)) {
     x.arm(enough, config.joining)
   } else {
-    state.fresh = x.wrote(13, false)
+    state.fresh = x.wrote(16, false)
   }
   state.reports = x.wrote(
-    14,
-    mapValues(state.reports, (r7, n2) => spent(r7, has(keysOf(state.replica.cluster.hosts), n2))),
+    17,
+    mapValues(state.reports, (r7, n3) => spent(r7, has(keysOf(state.replica.cluster.hosts), n3))),
   )
   recount(x)
   go(x)
 }
 
-/** spec/cluster.mu:403 */
+/** spec/cluster.mu:457 */
 function recount(x: ControllerWork): void {
   const { state } = x
   state.replica = x.wrote(
-    15,
+    18,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { quorate: quorum(x) }) }),
     }),
   )
-  if (x.asked(16, quorum(x))) {
+  if (x.asked(19, quorum(x))) {
     state.replica = x.wrote(
-      17,
+      20,
       alter(state.replica, {
         cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { panics: true }) }),
       }),
     )
   }
-  state.stale = x.wrote(18, true)
+  state.stale = x.wrote(21, true)
   x.emit(Serving$({ kind: 'Serving', quorate: quorum(x) }))
 }
 
-/** spec/cluster.mu:436 */
+/** spec/cluster.mu:494 */
 function learn(x: ControllerWork, host: number, now: Own): void {
   const { state } = x
   state.replica = x.wrote(
-    19,
+    22,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             host,
-            updated(itemAt(state.replica.cluster.cib.nodes, host, '439:50'), now),
-            '439:7',
+            updated(itemAt(state.replica.cluster.cib.nodes, host, '497:50'), now),
+            '497:7',
           ),
         }),
       }),
@@ -1520,19 +1758,19 @@ function learn(x: ControllerWork, host: number, now: Own): void {
   )
 }
 
-/** spec/cluster.mu:441 */
+/** spec/cluster.mu:499 */
 function ranAt(x: ControllerWork, from2: NodeId, job: Job, ending: Ending): void {
   const { state } = x
   const h = get(state.replica.cluster.hosts, from2)
   if (h === null) {
-    if (x.asked(20, has(keysOf(state.reports), from2))) {
+    if (x.asked(23, has(keysOf(state.reports), from2))) {
       state.reports = x.wrote(
-        21,
+        24,
         put(
           state.reports,
           from2,
-          alter(valueAt(state.reports, from2, '444:9'), {
-            own: after(x, valueAt(state.reports, from2, '444:36').own, job, ending),
+          alter(valueAt(state.reports, from2, '502:9'), {
+            own: after(x, valueAt(state.reports, from2, '502:36').own, job, ending),
           }),
         ),
       )
@@ -1540,7 +1778,7 @@ function ranAt(x: ControllerWork, from2: NodeId, job: Job, ending: Ending): void
   } else {
     learn(x, h, after(x, known(x, h), job, ending))
     state.replica = x.wrote(
-      22,
+      25,
       alter(state.replica, {
         cluster: alter(state.replica.cluster, {
           cib: alter(state.replica.cluster.cib, { now: Math.max(state.replica.cluster.cib.now, ending.at) }),
@@ -1552,71 +1790,107 @@ function ranAt(x: ControllerWork, from2: NodeId, job: Job, ending: Ending): void
         ([id, s]) => id
       ),
     )
-    state.steps = x.wrote(23, dropKeys(state.steps, mine))
+    const reprobe = mine.items.some(id2 => isReprobe(valueAt(state.steps, id2, '508:52')))
+    state.steps = x.wrote(26, dropKeys(state.steps, mine))
+    if (x.asked(27, size(mine) !== 0 && !failed(job, ending))) {
+      followMigration(x, job, reprobe)
+    }
+    if (x.asked(28, job.task === 'reload-agent' && has(keysOf(state.reloadable), from2))) {
+      state.reloadable = x.wrote(
+        29,
+        put(
+          state.reloadable,
+          from2,
+          without(
+            valueAt(state.reloadable, from2, '512:31'),
+            setOf<Instance>([Instance$({ name: job.name, number: job.number })]),
+          ),
+        ),
+      )
+    }
     // its result is not recorded, so another transition would only repeat it
-    if (!x.asked(24, job.task !== 'notify')) return
-    if (x.asked(25, size(mine) === 0 || failed(job, ending) || isProbe(job) && ending.code !== job.expected)) {
-      state.stale = x.wrote(26, true)
+    if (!x.asked(30, job.task !== 'notify')) return
+    if (x.asked(31, size(mine) === 0 || failed(job, ending) || isProbe(job) && ending.code !== job.expected)) {
+      state.stale = x.wrote(32, true)
     }
   }
 }
 
-/** spec/cluster.mu:460 */
+/** spec/cluster.mu:523 */
+function followMigration(x: ControllerWork, job: Job, reprobe: boolean): void {
+  const { state } = x
+  if (x.asked(33, job.task === 'migrate_to')) {
+    state.lasting = x.wrote(34, union(state.lasting, arrivals(state.steps, job)))
+  }
+  if (!x.asked(35, reprobe || job.task === 'migrate_from')) return // it says nothing of other nodes
+  // another node or instance is still in doubt
+  if (!x.asked(
+    36,
+    !pairs(state.steps).some(
+      ([id, s]) => concerns(s, setOf<string>([job.name])) && (isReprobe(s) || !reprobe && has(keysOf(state.routes), id))
+    ),
+  )) return
+  if (x.asked(37, !state.stale)) {
+    state.doubted = x.wrote(38, without(state.doubted, setOf<string>([job.name])))
+  }
+}
+
+/** spec/cluster.mu:531 */
 function fencedAt(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
-  state.fenced = x.wrote(27, without(state.fenced, setOf<NodeId>([node])))
-  if (!x.asked(28, has(keysOf(state.replica.cluster.hosts), node))) return // it has no part in this
-  const h = valueAt(state.replica.cluster.hosts, node, '463:13')
+  state.fenced = x.wrote(39, without(state.fenced, setOf<NodeId>([node])))
+  if (!x.asked(40, has(keysOf(state.replica.cluster.hosts), node))) return // it has no part in this
+  const h = valueAt(state.replica.cluster.hosts, node, '534:13')
   state.replica = x.wrote(
-    29,
+    41,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             h,
-            down(itemAt(state.replica.cluster.cib.nodes, h, '464:42')),
-            '464:5',
+            down(itemAt(state.replica.cluster.cib.nodes, h, '535:42')),
+            '535:5',
           ),
         }),
       }),
     }),
   )
   const over = setOf<number>(pairs(state.steps).filter(([id, s]) => s.begun && hostOf(s) === h).map(([id, s]) => id))
-  if (x.asked(30, has(state.members, node) || size(over) === 0)) {
-    state.stale = x.wrote(31, true)
+  if (x.asked(42, has(state.members, node) || size(over) === 0)) {
+    state.stale = x.wrote(43, true)
   }
-  state.steps = x.wrote(32, dropKeys(state.steps, over))
+  state.steps = x.wrote(44, dropKeys(state.steps, over))
   fence(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  if (x.asked(33, node === self)) {
+  if (x.asked(45, node === self)) {
     x.emit(FencedAlive$({ kind: 'FencedAlive' }))
     x.emit(Drain$({ kind: 'Drain' }))
   }
 }
 
-/** spec/cluster.mu:477 */
+/** spec/cluster.mu:548 */
 function unfencedAt(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   // nobody waits for it
   if (!x.asked(
-    34,
+    46,
     has(keysOf(state.fencing), node) &&
-      valueAt(state.fencing, node, '478:36').action === 'on' &&
+      valueAt(state.fencing, node, '549:36').action === 'on' &&
       has(keysOf(state.replica.cluster.hosts), node),
   )) return
-  const h = valueAt(state.replica.cluster.hosts, node, '480:13')
+  const h = valueAt(state.replica.cluster.hosts, node, '551:13')
   state.steps = x.wrote(
-    35,
+    47,
     keepPairs(state.steps, (id, s) => !s.begun || !same(s.deed, Fences$({ kind: 'Fences', host: h, action: 'on' }))),
   )
   fence(x, dropKeys(state.fencing, setOf<NodeId>([node])))
   learn(x, h, unfenced(known(x, h)))
-  if (x.asked(36, node === self)) {
-    state.own = x.wrote(37, unfenced(state.own))
+  if (x.asked(48, node === self)) {
+    state.own = x.wrote(49, unfenced(state.own))
   }
 }
 
-/** There may be no transition yet, or a stale one, to say which devices are barred. (spec/cluster.mu:522) */
+/** There may be no transition yet, or a stale one, to say which devices are barred. (spec/cluster.mu:589) */
 function orderFencing(x: ControllerWork, node: NodeId, action: string, origin: NodeId): void {
   const { state } = x
   const unusable = given(
@@ -1626,7 +1900,7 @@ function orderFencing(x: ControllerWork, node: NodeId, action: string, origin: N
         ? barredOn(decided(state.replica.cluster.cib).work, it)
         : setOf<string>(state.replica.cluster.cib.resources.items.map(r => r.name)),
   )
-  const request = alter(requestFor(x, valueAt(state.replica.cluster.hosts, node, '527:30'), action), {
+  const request = alter(requestFor(x, valueAt(state.replica.cluster.hosts, node, '594:30'), action), {
     delay: 0,
     barred: unusable,
   })
@@ -1634,40 +1908,75 @@ function orderFencing(x: ControllerWork, node: NodeId, action: string, origin: N
 }
 
 /**
- * History is erased only when the probes can follow at once. Meanwhile a resource could be removed or changed, and never be found.
- * (spec/cluster.mu:532)
+ * Of a group or clone, all its primitives. The name may also be one that is no longer configured.
+ * (spec/cluster.mu:599)
  */
-function eraseHistories(x: ControllerWork): void {
-  const { state } = x
+function cleanUp(x: ControllerWork, resource: string, nodes: SortedSet<NodeId>): void {
+  const { self, state } = x
   const cib = state.replica.cluster.cib
-  state.own = x.wrote(38, cleaned(state.own, state.cleanups, underDeadman(cib), cib))
-  for (const h of keepKeys(state.replica.cluster.hosts, state.members).values) {
-    learn(x, h, cleaned(known(x, h), state.cleanups, underDeadman(cib), cib))
+  const names = union(
+    setOf<string>([resource]),
+    setOf<string>(
+      indices(cib.resources).items.filter(
+        e => lineage(cib, e).items.some(p => itemAt(cib.resources, p, '606:46').name === resource)
+      ).map(e => itemAt(cib.resources, e, '604:11').name),
+    ),
+  )
+  for (const name2 of names.items) {
+    if (x.asked(50, has(nodes, self))) {
+      state.own = x.wrote(51, forgiven(state.own, name2))
+    }
+    for (const h of keepKeys(state.replica.cluster.hosts, nodes).values) {
+      learn(x, h, forgiven(known(x, h), name2))
+    }
   }
-  state.cleanups = x.wrote(39, emptySet<string>())
+  state.cleanups = x.wrote(
+    52,
+    merge(
+      state.cleanups,
+      mapOf<NodeId, SortedSet<string>>(
+        nodes.items.map(n => [n, union(get(state.cleanups, n) ?? emptySet<string>(), names)] as const),
+      ),
+    ),
+  )
+  state.stale = x.wrote(53, true)
 }
 
-/** spec/cluster.mu:541 */
+/**
+ * History is erased only when the probes can follow at once. Meanwhile a resource could be removed or changed, and never be found.
+ * (spec/cluster.mu:617)
+ */
+function eraseHistories(x: ControllerWork): void {
+  const { self, state } = x
+  const cib = state.replica.cluster.cib
+  state.own = x.wrote(54, cleaned(state.own, get(state.cleanups, self) ?? emptySet<string>(), underDeadman(cib), cib))
+  for (const [n, h] of pairs(keepKeys(state.replica.cluster.hosts, keysOf(state.cleanups)))) {
+    learn(x, h, cleaned(known(x, h), valueAt(state.cleanups, n, '621:53'), underDeadman(cib), cib))
+  }
+  state.cleanups = x.wrote(55, emptyMap<NodeId, SortedSet<string>>())
+}
+
+/** spec/cluster.mu:625 */
 function watch(x: ControllerWork, ticket: string, leaving: boolean): void {
   const { state } = x
-  if (!x.asked(40, leaving !== has(keysOf(state.vacant), ticket))) return // it is as it was
+  if (!x.asked(56, leaving !== has(keysOf(state.vacant), ticket))) return // it is as it was
   state.vacant = x.wrote(
-    41,
+    57,
     leaving
       ? merge(state.vacant, mapOf<string, boolean>([[ticket, false]]))
       : dropKeys(state.vacant, setOf<string>([ticket])),
   )
-  state.stale = x.wrote(42, true)
+  state.stale = x.wrote(58, true)
 }
 
 /**
  * Another configuration under the present status. It may have other nodes, or have them in other places.
- * (spec/cluster.mu:568)
+ * (spec/cluster.mu:664)
  */
 function configureOfController(x: ControllerWork, given2: Cluster, changed: SortedSet<string>): void {
   const { self, state } = x
-  state.own = x.wrote(43, outdated(state.own, changed))
-  state.inherited = x.wrote(44, mapValues(state.inherited, (was, job) => was || has(changed, job.name)))
+  state.own = x.wrote(59, outdated(state.own, changed))
+  state.inherited = x.wrote(60, mapValues(state.inherited, (was, job) => was || has(changed, job.name)))
   const before2 = state.replica.cluster
   let cib: Cib = alter(given2.cib, {
     now: before2.cib.now,
@@ -1676,72 +1985,78 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
     tickets: before2.cib.tickets,
   })
   for (const [n, h] of pairs(given2.hosts)) {
-    if (x.asked(45, has(keysOf(before2.hosts), n))) {
-      const old = itemAt(before2.cib.nodes, valueAt(before2.hosts, n, '580:36'), '580:19')
+    if (x.asked(61, has(keysOf(before2.hosts), n))) {
+      const old = itemAt(before2.cib.nodes, valueAt(before2.hosts, n, '676:36'), '676:19')
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
-          updated(alter(itemAt(cib.nodes, h, '581:33'), { peer: old.peer }), outdated(ownOf(old), changed)),
-          '581:9',
+          updated(alter(itemAt(cib.nodes, h, '677:33'), { peer: old.peer }), outdated(ownOf(old), changed)),
+          '677:9',
         ),
       })
-    } else if (x.asked(46, has(keysOf(state.reports), n))) {
+    } else if (x.asked(62, has(keysOf(state.reports), n))) {
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
-          present(itemAt(cib.nodes, h, '583:33'), valueAt(state.reports, n, '583:47').own),
-          '583:9',
+          present(itemAt(cib.nodes, h, '679:33'), valueAt(state.reports, n, '679:47').own),
+          '679:9',
         ),
       })
     }
   }
   cib = alter(cib, { coordinator: get(given2.hosts, first(state.members) ?? self) })
-  state.steps = x.wrote(
-    47,
-    carriedOver(
-      state.steps,
-      mapOf<number, number>(
-        pairs(keepKeys(before2.hosts, keysOf(given2.hosts))).map(
-          ([n2, h2]) => [h2, valueAt(given2.hosts, n2, '587:38')] as const
+  if (x.asked(63, !same(given2.hosts, before2.hosts))) {
+    state.steps = x.wrote(
+      64,
+      carriedOver(
+        state.steps,
+        mapOf<number, number>(
+          pairs(keepKeys(before2.hosts, keysOf(given2.hosts))).map(
+            ([n2, h2]) => [h2, valueAt(given2.hosts, n2, '684:40')] as const
+          ),
         ),
       ),
-    ),
-  )
-  state.stale = x.wrote(48, true)
-  state.replica = x.wrote(49, alter(state.replica, { cluster: alter(given2, { cib }) }))
+    )
+  }
+  if (x.asked(65, size(changed) !== 0)) {
+    state.comparing = x.wrote(66, emptyMap<NodeId, Place>())
+    state.reloadable = x.wrote(67, emptyMap<NodeId, SortedSet<Instance>>())
+  }
+  state.stale = x.wrote(68, true)
+  state.replica = x.wrote(69, alter(state.replica, { cluster: alter(given2, { cib }) }))
 }
 
-/** spec/cluster.mu:601 */
+/** spec/cluster.mu:703 */
 function retire(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   const h = get(state.replica.cluster.hosts, node)
   if (h === null) {
-    if (x.asked(50, node === self)) {
+    if (x.asked(70, node === self)) {
       x.emit(Drain$({ kind: 'Drain' }))
     }
   } else {
     learn(x, h, marked(known(x, h), 'shutdown', flag(true)))
-    state.stale = x.wrote(51, true)
-    if (!x.asked(52, node === self)) return // another node shuts down
-    state.own = x.wrote(53, marked(state.own, 'shutdown', flag(true)))
-    x.arm(escalation, delay(patience(x), '609:9'))
+    state.stale = x.wrote(71, true)
+    if (!x.asked(72, node === self)) return // another node shuts down
+    state.own = x.wrote(73, marked(state.own, 'shutdown', flag(true)))
+    x.arm(escalation, delay(patience(x), '711:9'))
   }
 }
 
-/** spec/cluster.mu:632 */
+/** spec/cluster.mu:734 */
 function go(x: ControllerWork): void {
   const { state } = x
   state.replica = x.wrote(
-    54,
+    74,
     alter(state.replica, {
-      place: alter(state.replica.place, { index: int(state.replica.place.index + 1, '633:28') }),
+      place: alter(state.replica.place, { index: int(state.replica.place.index + 1, '735:28') }),
     }),
   )
   advance(x)
-  if (x.asked(55, !underWay(x) && (state.partial || idle(x) && state.vacant.values.some(done2 => !done2)))) {
-    state.stale = x.wrote(56, true)
+  if (x.asked(75, !underWay(x) && (state.partial || idle(x) && state.vacant.values.some(done2 => !done2)))) {
+    state.stale = x.wrote(76, true)
     advance(x)
   }
   x.emit(RosterIs$({
@@ -1752,18 +2067,24 @@ function go(x: ControllerWork): void {
 
 /**
  * An aborted transition is followed by another when its actions have ended. Fencing goes on across transitions.
- * (spec/cluster.mu:646)
+ * (spec/cluster.mu:748)
  */
 function advance(x: ControllerWork): void {
-  const { state } = x
-  if (!x.asked(57, !state.waits)) return // nodes may still come
-  if (x.asked(58, state.stale && (!underWay(x) || overdue(state.replica.cluster.cib)))) {
+  const { config, state } = x
+  if (!x.asked(77, !state.waits)) return // nodes may still come
+  if (x.asked(78, state.stale)) {
+    windDown(x)
+  }
+  if (x.asked(79, state.stale && config.reloads && !underWay(x))) {
+    compareParameters(x)
+  }
+  if (x.asked(80, state.stale && (!underWay(x) && size(state.comparing) === 0 || overdue(state.replica.cluster.cib)))) {
     plan(x)
   }
-  if (!x.asked(59, !state.stale)) return // actions are in flight
+  if (!x.asked(81, !state.stale)) return // actions are in flight
   let next: List<number> = ready(state.steps)
-  for (let turn = 0; x.asked(60, size(next) !== 0); turn++) {
-    round(turn, 10000, '651:5')
+  for (let turn = 0; x.asked(82, size(next) !== 0); turn++) {
+    round(turn, 10000, '755:5')
     for (const id of next.items) {
       fire(x, id)
     }
@@ -1774,159 +2095,239 @@ function advance(x: ControllerWork): void {
     x,
     mapOf<NodeId, Request>(
       pairs(state.replica.cluster.hosts).filter(([n, h]) => has(keysOf(actions), h)).map(
-        ([n, h]) => [n, requestFor(x, h, valueAt(actions, h, '656:30'))] as const
+        ([n, h]) => [n, requestFor(x, h, valueAt(actions, h, '760:30'))] as const
       ),
     ),
   )
 }
 
-/** spec/cluster.mu:659 */
+/** spec/cluster.mu:768 */
+function windDown(x: ControllerWork): void {
+  for (let turn = 0; x.asked(83, size(unblockedLasting(x)) !== 0); turn++) {
+    round(turn, 10000, '769:5')
+    for (const id of unblockedLasting(x).items) {
+      fire(x, id)
+    }
+  }
+}
+
+/** spec/cluster.mu:774 */
+function compareParameters(x: ControllerWork): void {
+  const { self, state } = x
+  for (const [n, h] of pairs(
+    dropKeys(
+      dropKeys(keepKeys(state.replica.cluster.hosts, state.members), keysOf(state.reloadable)),
+      keysOf(state.comparing),
+    ),
+  )) {
+    const instances = outdatedOn(itemAt(state.replica.cluster.cib.nodes, h, '776:34'))
+    if (x.asked(84, size(instances) !== 0)) {
+      state.comparing = x.wrote(85, put(state.comparing, n, state.replica.place))
+      if (x.asked(86, n === self)) {
+        x.emit(CompareParameters$({ kind: 'CompareParameters', place: state.replica.place, instances }))
+      }
+    }
+  }
+}
+
+/** spec/cluster.mu:784 */
 function fence(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
   const { state } = x
-  if (!x.asked(61, !same(requests, state.fencing))) return // it goes on
-  state.fencing = x.wrote(62, requests)
+  if (!x.asked(87, !same(requests, state.fencing))) return // it goes on
+  state.fencing = x.wrote(88, requests)
   x.emit(FencingNeeded$({ kind: 'FencingNeeded', requests }))
 }
 
-/** spec/cluster.mu:665 */
+/** spec/cluster.mu:790 */
 function plan(x: ControllerWork): void {
   const { state } = x
-  state.partial = x.wrote(63, underWay(x))
-  if (x.asked(64, size(state.cleanups) !== 0 && !state.partial)) {
+  state.partial = x.wrote(89, underWay(x))
+  if (x.asked(90, size(state.cleanups) !== 0 && !state.partial)) {
     eraseHistories(x)
   }
-  const cib = state.replica.cluster.cib
-  state.stale = x.wrote(65, false)
+  const cluster = attributed(state.replica.cluster, state.attributes)
+  let cib: Cib = withSafeMigrations(cluster.cib)
+  for (const [n, h] of pairs(keepKeys(cluster.hosts, keysOf(state.reloadable)))) {
+    cib = alter(cib, {
+      nodes: replaceAt(
+        cib.nodes,
+        h,
+        withReloads(itemAt(cib.nodes, h, '796:35'), valueAt(state.reloadable, n, '796:49')),
+        '796:7',
+      ),
+    })
+  }
+  state.stale = x.wrote(91, false)
   const transition = decided(state.partial ? assumingActive(cib) : cib)
   const probing = promotingAfterProbes(canonicalSteps(transition))
   const all = afterOpposites(probing, cib)
   state.steps = x.wrote(
-    66,
+    92,
     state.partial ? urgentSteps(all, state.steps, cib) : withoutDoubtfulStarts(all, transition.work),
   )
+  if (x.asked(93, size(state.doubted) !== 0)) {
+    state.doubted = x.wrote(94, intersect(state.doubted, setOf<string>(cib.resources.items.map(r => r.name))))
+  }
+  if (x.asked(95, !state.partial)) {
+    state.steps = x.wrote(96, withReprobes(state.steps, transition.work, state.doubted))
+  }
+  state.exposed = x.wrote(97, size(state.doubted) !== 0 && hasUnfenced(all, transition.work))
+  state.routes = x.wrote(98, routesOf(state.steps, transition.work))
+  state.lasting = x.wrote(99, unabortable(state.steps, transition.work))
   state.delays = x.wrote(
-    67,
+    100,
     mapOf<number, number>(
       transition.work.actions.items.filter(a => a.delay > 0).map(a => [a.host ?? 0, a.delay] as const),
     ),
   )
   for (const [ticket, done2] of pairs(state.vacant)) {
-    state.vacant = x.wrote(68, put(state.vacant, ticket, !state.partial && vacated(transition.work, all, ticket)))
-    if (x.asked(69, valueAt(state.vacant, ticket, '677:10') && !done2)) {
+    state.vacant = x.wrote(101, put(state.vacant, ticket, !state.partial && vacated(transition.work, all, ticket)))
+    if (x.asked(102, valueAt(state.vacant, ticket, '811:10') && !done2)) {
       x.emit(TicketStopped$({ kind: 'TicketStopped', ticket }))
     }
   }
-  if (x.asked(70, handsOver(transition.work, state.steps))) {
-    state.partial = x.wrote(71, true)
+  if (x.asked(103, handsOver(transition.work, state.steps))) {
+    state.partial = x.wrote(104, true)
   }
-  const h = place(x)
-  if (h === null) {
-    state.barred = x.wrote(72, setOf<string>(cib.resources.items.map(r => r.name)))
+  const h2 = place(x)
+  if (h2 === null) {
+    state.barred = x.wrote(105, setOf<string>(cib.resources.items.map(r2 => r2.name)))
   } else {
-    state.barred = x.wrote(73, barredOn(transition.work, h))
-    x.emit(Planned$({ kind: 'Planned', transition, host: h, cluster: state.replica.cluster }))
+    state.barred = x.wrote(106, barredOn(transition.work, h2))
+    x.emit(Planned$({ kind: 'Planned', transition, host: h2, cluster }))
   }
 }
 
-/** spec/cluster.mu:701 */
+/** spec/cluster.mu:841 */
 function fire(x: ControllerWork, id: number): void {
   const { state } = x
-  const step = valueAt(state.steps, id, '702:16')
-  if (x.asked(74, hostOf(step) === null)) {
-    state.steps = x.wrote(75, dropKeys(state.steps, setOf<number>([id])))
+  const step = valueAt(state.steps, id, '842:16')
+  if (x.asked(107, hostOf(step) === null)) {
+    state.steps = x.wrote(108, dropKeys(state.steps, setOf<number>([id])))
   } else {
-    state.steps = x.wrote(76, put(state.steps, id, alter(valueAt(state.steps, id, '703:64'), { begun: true })))
+    state.steps = x.wrote(109, put(state.steps, id, alter(valueAt(state.steps, id, '843:64'), { begun: true })))
   }
   const it = step.deed
-  if (it.kind === 'Runs') {
-    const { host: h, job } = it
-    learn(x, h, begun(known(x, h), job))
-    for (const [n, report] of pairs(state.reports)) {
-      if (x.asked(77, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
-        state.reports = x.wrote(
-          78,
-          put(
-            state.reports,
-            n,
-            alter(valueAt(state.reports, n, '709:13'), { unprobed: only(report.unprobed, j => !sameResource(j, job)) }),
-          ),
-        )
+  matched: {
+    if (it.kind === 'Runs') {
+      const { host: h, job } = it
+      learn(x, h, initiated(x, known(x, h), id, job))
+      if (x.asked(110, has(state.routes, id))) {
+        state.doubted = x.wrote(111, union(state.doubted, setOf<string>([job.name])))
+      }
+      for (const [n, report] of pairs(state.reports)) {
+        if (x.asked(112, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
+          state.reports = x.wrote(
+            113,
+            put(
+              state.reports,
+              n,
+              alter(valueAt(state.reports, n, '850:13'), {
+                unprobed: only(report.unprobed, j => !sameResource(j, job)),
+              }),
+            ),
+          )
+        }
+      }
+      if (!x.asked(114, h === place(x))) return // another node runs it
+      state.own = x.wrote(115, initiated(x, state.own, id, job))
+      state.inherited = x.wrote(
+        116,
+        dropKeys(state.inherited, only(keysOf(state.inherited), j2 => sameResource(j2, job))),
+      )
+      x.emit(Execute$({ kind: 'Execute', job, action: step.action }))
+      break matched
+    }
+    if (it.kind === 'Ends') {
+      const { host: h2, job: job2 } = it
+      learn(x, h2, unwatched(known(x, h2), job2))
+      if (!x.asked(117, h2 === place(x))) return // another node cancels it
+      state.own = x.wrote(118, unwatched(state.own, job2))
+      x.emit(CancelRecurring$({ kind: 'CancelRecurring', job: job2 }))
+      break matched
+    }
+    if (it.kind === 'Forgives') {
+      const { host: h3, name: name2 } = it
+      learn(x, h3, forgiven(known(x, h3), name2))
+      if (x.asked(119, h3 === place(x))) {
+        state.own = x.wrote(120, forgiven(state.own, name2))
+      }
+      break matched
+    }
+    if (it.kind === 'Forgets') {
+      const { host: h4, name: name3 } = it
+      learn(x, h4, forgotten(known(x, h4), name3))
+      if (x.asked(121, h4 === place(x))) {
+        state.own = x.wrote(122, forgotten(state.own, name3))
+      }
+      break matched
+    }
+    if (it.kind === 'Releases') {
+      const { host: h5 } = it
+      if (x.asked(123, state.exposed)) {
+        if (x.asked(124, h5 === place(x))) {
+          x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
+          x.emit(Drain$({ kind: 'Drain' }))
+        }
+        break matched
       }
     }
-    if (!x.asked(79, h === place(x))) return // another node runs it
-    state.own = x.wrote(80, begun(state.own, job))
-    state.inherited = x.wrote(81, dropKeys(state.inherited, only(keysOf(state.inherited), j2 => sameResource(j2, job))))
-    x.emit(Execute$({ kind: 'Execute', job, action: step.action }))
-  } else if (it.kind === 'Ends') {
-    const { host: h2, job: job2 } = it
-    learn(x, h2, unwatched(known(x, h2), job2))
-    if (!x.asked(82, h2 === place(x))) return // another node cancels it
-    state.own = x.wrote(83, unwatched(state.own, job2))
-    x.emit(CancelRecurring$({ kind: 'CancelRecurring', job: job2 }))
-  } else if (it.kind === 'Forgives') {
-    const { host: h3, name: name2 } = it
-    learn(x, h3, forgiven(known(x, h3), name2))
-    if (x.asked(84, h3 === place(x))) {
-      state.own = x.wrote(85, forgiven(state.own, name2))
-    }
-  } else if (it.kind === 'Forgets') {
-    const { host: h4, name: name3 } = it
-    learn(x, h4, forgotten(known(x, h4), name3))
-    if (x.asked(86, h4 === place(x))) {
-      state.own = x.wrote(87, forgotten(state.own, name3))
-    }
-  } else if (it.kind === 'Releases') {
-    const { host: h5 } = it
-    state.replica = x.wrote(
-      88,
-      alter(state.replica, {
-        cluster: alter(state.replica.cluster, {
-          cib: alter(state.replica.cluster.cib, {
-            nodes: replaceAt(
-              state.replica.cluster.cib.nodes,
-              h5,
-              departed(itemAt(state.replica.cluster.cib.nodes, h5, '732:50')),
-              '732:9',
-            ),
+    if (it.kind === 'Releases') {
+      const { host: h6 } = it
+      state.replica = x.wrote(
+        125,
+        alter(state.replica, {
+          cluster: alter(state.replica.cluster, {
+            cib: alter(state.replica.cluster.cib, {
+              nodes: replaceAt(
+                state.replica.cluster.cib.nodes,
+                h6,
+                departed(itemAt(state.replica.cluster.cib.nodes, h6, '878:50')),
+                '878:9',
+              ),
+            }),
           }),
         }),
-      }),
-    )
-    if (!x.asked(89, h5 === place(x))) return // another node leaves
-    state.released = x.wrote(90, true)
-    x.emit(Departing$({ kind: 'Departing', vacant: size(activeIn(state.own)) === 0 && size(state.inherited) === 0 }))
-    x.emit(Ask$({ kind: 'Ask', id: farewell, order: Barrier$({ kind: 'Barrier' }) }))
-  } else {
-    // an event, or fencing
+      )
+      if (!x.asked(126, h6 === place(x))) return // another node leaves
+      state.released = x.wrote(127, true)
+      x.emit(Departing$({ kind: 'Departing', vacant: size(activeIn(state.own)) === 0 && size(state.inherited) === 0 }))
+      x.emit(Ask$({ kind: 'Ask', id: farewell, order: Barrier$({ kind: 'Barrier' }) }))
+      break matched
+    }
+    {
+      // an event, or fencing
+      break matched
+    }
   }
 }
 
-/** spec/cluster.mu:261 */
+/** spec/cluster.mu:309 */
 function place({ self, state }: ControllerReading): number | null {
   return get(state.replica.cluster.hosts, self)
 }
 
-/** spec/cluster.mu:262 */
+/** spec/cluster.mu:310 */
 function quorum({ state }: ControllerReading): boolean {
   return subset(state.members, keysOf(state.reports)) && state.reports.values.every(report => report.quorate)
 }
 
-/** spec/cluster.mu:263 */
+/** spec/cluster.mu:311 */
 function idle({ state }: ControllerReading): boolean {
   return state.phase === 'Acting' && !state.stale && !state.partial && !state.waits && size(state.steps) === 0
 }
 
-/** spec/cluster.mu:264 */
+/** spec/cluster.mu:312 */
 function settings({ state }: ControllerReading): SortedMap<string, Value> {
   return merged(state.replica.cluster.cib.settings, nobody)
 }
 
-/** spec/cluster.mu:265 */
+/** spec/cluster.mu:313 */
 function after(x: ControllerReading, before2: Own, job: Job, ending: Ending): Own {
   return ended(before2, job, ending, truth(settings(x), 'start-failure-is-fatal', true))
 }
 
-/** A member that the CIB lacks may be added later, and then its own state is needed. (spec/cluster.mu:391) */
+/** A member that the CIB lacks may be added later, and then its own state is needed. (spec/cluster.mu:445) */
 function spent(report: Report, listed: boolean): Report {
   return alter(report, {
     fresh: false,
@@ -1938,32 +2339,49 @@ function spent(report: Report, listed: boolean): Report {
   })
 }
 
-/** spec/cluster.mu:435 */
+/** spec/cluster.mu:493 */
 function known({ state }: ControllerReading, host: number): Own {
-  return ownOf(itemAt(state.replica.cluster.cib.nodes, host, '435:36'))
+  return ownOf(itemAt(state.replica.cluster.cib.nodes, host, '493:36'))
 }
 
-/** spec/cluster.mu:594 */
+/** spec/cluster.mu:696 */
 function patience(x: ControllerReading): number {
-  return int(time(settings(x), 'shutdown-escalation', 1200000) * 1, '594:29')
+  return int(time(settings(x), 'shutdown-escalation', 1200000) * 1, '696:29')
 }
 
-/** spec/cluster.mu:643 */
+/** spec/cluster.mu:745 */
 function underWay({ state }: ControllerReading): boolean {
   return size(inFlight(state.steps)) !== 0 || state.replica.cluster.cib.nodes.items.some(node => busy(node))
 }
 
-/** spec/cluster.mu:689 */
+/** spec/cluster.mu:763 */
+function unblockedLasting({ state }: ControllerReading): SortedSet<number> {
+  return only(
+    state.lasting,
+    id => has(state.steps, id) &&
+      !valueAt(state.steps, id, '766:31').begun &&
+      !valueAt(state.steps, id, '766:63').after.items.some(other => has(state.steps, other)),
+  )
+}
+
+/** spec/cluster.mu:823 */
 function requestFor(x: ControllerReading, host: number, action: string): Request {
   const { state } = x
   return Request$({
-    name: itemAt(state.replica.cluster.cib.nodes, host, '693:11').name,
+    name: itemAt(state.replica.cluster.cib.nodes, host, '827:11').name,
     action,
     timeout: time(settings(x), 'fencing-timeout', time(settings(x), 'stonith-timeout', 60000)),
-    delay: action === 'on' ? 0 : int(1000 * (get(state.delays, host) ?? 0), '696:42'),
+    delay: action === 'on' ? 0 : int(1000 * (get(state.delays, host) ?? 0), '830:42'),
     barred: state.barred,
     succeeded: emptySet<Call>(),
   })
+}
+
+/** spec/cluster.mu:835 */
+function initiated({ state }: ControllerReading, before2: Own, id: number, job: Job): Own {
+  return has(state.routes, id)
+    ? routed(begun(before2, job), job, valueAt(state.routes, id, '839:65'), state.replica.cluster.cib)
+    : begun(before2, job)
 }
 
 const settingsOfController: Settings<ControllerConfig> = {
@@ -1971,162 +2389,209 @@ const settingsOfController: Settings<ControllerConfig> = {
     { name: 'initial', shape: ClusterShape, optional: false },
     { name: 'joining', shape: { kind: 'duration' }, optional: true },
     { name: 'parting', shape: { kind: 'duration' }, optional: true },
+    { name: 'reloads', shape: { kind: 'bool' }, optional: true },
   ],
   defaults: {
     joining: () => 20000,
     parting: () => 15000,
+    reloads: () => false,
   },
   requires: [],
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 288, column: 5, text: 'become Waiting', field: 'phase' },
-  /* 1 */ { kind: 'assign', file, line: 289, column: 5, text: 'reports := {}', field: 'reports' },
-  /* 2 */ { kind: 'if', file, line: 328, column: 10, text: 'changed or not isConfigured(job, replica.cluster.cib)' },
-  /* 3 */ { kind: 'assign', file, line: 329, column: 9, text: 'inherited := inherited - { job }', field: 'inherited' },
-  /* 4 */ { kind: 'assign', file, line: 330, column: 9, text: 'own := outdated(begun(own, job), { job.name })', field: 'own' },
-  /* 5 */ { kind: 'assign', file, line: 361, column: 5, text: 'become Acting', field: 'phase' },
-  /* 6 */ { kind: 'if', file, line: 364, column: 10, text: 'n in members' },
-  /* 7 */ { kind: 'assign', file, line: 368, column: 9, text: 'seen[n] := max([get(r.seen, n) ?? 0 for _, r in reports])', field: 'seen' },
-  /* 8 */ { kind: 'assign', file, line: 376, column: 5, text: 'asOf := seen', field: 'asOf' },
-  /* 9 */ { kind: 'assign', file, line: 377, column: 27, text: 'cleanups := cleanups + r.cleanups', field: 'cleanups' },
-  /* 10 */ { kind: 'assign', file, line: 381, column: 5, text: 'replica := Replica(place: Place(ring: ring, index: 0), cluster: replica.cluster with { cib: cib })', field: 'replica' },
-  /* 11 */ { kind: 'assign', file, line: 383, column: 5, text: 'waits := (forall _, r in reports: r.fresh) and not keys(replica.cluster.hosts) subset members', field: 'waits' },
-  /* 12 */ { kind: 'if', file, line: 384, column: 8, text: 'waits' },
-  /* 13 */ { kind: 'assign', file, line: 384, column: 36, text: 'fresh := false', field: 'fresh' },
-  /* 14 */ { kind: 'assign', file, line: 385, column: 5, text: 'reports := { n: spent(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
-  /* 15 */ { kind: 'assign', file, line: 404, column: 5, text: 'replica.cluster.cib.quorate := quorum()', field: 'replica' },
-  /* 16 */ { kind: 'if', file, line: 405, column: 8, text: 'quorum()' },
-  /* 17 */ { kind: 'assign', file, line: 405, column: 19, text: 'replica.cluster.cib.panics := true', field: 'replica' },
-  /* 18 */ { kind: 'assign', file, line: 406, column: 5, text: 'stale := true', field: 'stale' },
-  /* 19 */ { kind: 'assign', file, line: 439, column: 7, text: 'replica.cluster.cib.nodes[host] := updated(replica.cluster.cib.nodes[host], now)', field: 'replica' },
-  /* 20 */ { kind: 'if', file, line: 443, column: 18, text: 'from in keys(reports)' },
-  /* 21 */ { kind: 'assign', file, line: 444, column: 9, text: 'reports[from].own := after(reports[from].own, job, ending)', field: 'reports' },
-  /* 22 */ { kind: 'assign', file, line: 448, column: 9, text: 'replica.cluster.cib.now := max(replica.cluster.cib.now, ending.at)', field: 'replica' },
-  /* 23 */ { kind: 'assign', file, line: 450, column: 9, text: 'steps := steps - mine', field: 'steps' },
-  /* 24 */ { kind: 'when', file, line: 451, column: 14, text: 'job.task != "notify"', reason: 'its result is not recorded, so another transition would only repeat it' },
-  /* 25 */ { kind: 'if', file, line: 453, column: 12, text: 'mine == {} or failed(job, ending) or isProbe(job) and ending.code != job.expected' },
-  /* 26 */ { kind: 'assign', file, line: 454, column: 11, text: 'stale := true', field: 'stale' },
-  /* 27 */ { kind: 'assign', file, line: 461, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 28 */ { kind: 'when', file, line: 462, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'it has no part in this' },
-  /* 29 */ { kind: 'assign', file, line: 464, column: 5, text: 'replica.cluster.cib.nodes[h] := down(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 30 */ { kind: 'if', file, line: 467, column: 8, text: 'node in members or over == {}' },
-  /* 31 */ { kind: 'assign', file, line: 467, column: 40, text: 'stale := true', field: 'stale' },
-  /* 32 */ { kind: 'assign', file, line: 468, column: 5, text: 'steps := steps - over', field: 'steps' },
-  /* 33 */ { kind: 'if', file, line: 471, column: 8, text: 'node == self' },
-  /* 34 */ { kind: 'when', file, line: 478, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'nobody waits for it' },
-  /* 35 */ { kind: 'assign', file, line: 481, column: 5, text: 'steps := { id: s for id, s in steps where not s.begun or s.deed != Fences(host: h, action: "on") }', field: 'steps' },
-  /* 36 */ { kind: 'if', file, line: 484, column: 8, text: 'node == self' },
-  /* 37 */ { kind: 'assign', file, line: 484, column: 23, text: 'own := unfenced(own)', field: 'own' },
-  /* 38 */ { kind: 'assign', file, line: 534, column: 5, text: 'own := cleaned(own, cleanups, underDeadman(cib), cib)', field: 'own' },
-  /* 39 */ { kind: 'assign', file, line: 538, column: 5, text: 'cleanups := {}', field: 'cleanups' },
-  /* 40 */ { kind: 'when', file, line: 542, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'it is as it was' },
-  /* 41 */ { kind: 'assign', file, line: 543, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
-  /* 42 */ { kind: 'assign', file, line: 544, column: 5, text: 'stale := true', field: 'stale' },
-  /* 43 */ { kind: 'assign', file, line: 569, column: 5, text: 'own := outdated(own, changed)', field: 'own' },
-  /* 44 */ { kind: 'assign', file, line: 570, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
-  /* 45 */ { kind: 'if', file, line: 579, column: 10, text: 'n in keys(before.hosts)' },
-  /* 46 */ { kind: 'if', file, line: 582, column: 17, text: 'n in keys(reports)' },
-  /* 47 */ { kind: 'assign', file, line: 587, column: 5, text: 'steps := carriedOver(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
-  /* 48 */ { kind: 'assign', file, line: 588, column: 5, text: 'stale := true', field: 'stale' },
-  /* 49 */ { kind: 'assign', file, line: 589, column: 5, text: 'replica.cluster := given with { cib: cib }', field: 'replica' },
-  /* 50 */ { kind: 'if', file, line: 603, column: 18, text: 'node == self' },
-  /* 51 */ { kind: 'assign', file, line: 606, column: 9, text: 'stale := true', field: 'stale' },
-  /* 52 */ { kind: 'when', file, line: 607, column: 14, text: 'node == self', reason: 'another node shuts down' },
-  /* 53 */ { kind: 'assign', file, line: 608, column: 9, text: 'own := marked(own, "shutdown", Some(flag(true)))', field: 'own' },
-  /* 54 */ { kind: 'assign', file, line: 633, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
-  /* 55 */ { kind: 'if', file, line: 636, column: 8, text: 'not underWay() and (partial or idle() and exists _, done in vacant: not done)' },
-  /* 56 */ { kind: 'assign', file, line: 637, column: 7, text: 'stale := true', field: 'stale' },
-  /* 57 */ { kind: 'when', file, line: 647, column: 10, text: 'not waits', reason: 'nodes may still come' },
-  /* 58 */ { kind: 'if', file, line: 648, column: 8, text: 'stale and (not underWay() or overdue(replica.cluster.cib))' },
-  /* 59 */ { kind: 'when', file, line: 649, column: 10, text: 'not stale', reason: 'actions are in flight' },
-  /* 60 */ { kind: 'while', file, line: 651, column: 11, text: 'next != []' },
-  /* 61 */ { kind: 'when', file, line: 660, column: 10, text: 'requests != fencing', reason: 'it goes on' },
-  /* 62 */ { kind: 'assign', file, line: 661, column: 5, text: 'fencing := requests', field: 'fencing' },
-  /* 63 */ { kind: 'assign', file, line: 666, column: 5, text: 'partial := underWay()', field: 'partial' },
-  /* 64 */ { kind: 'if', file, line: 667, column: 8, text: 'cleanups != {} and not partial' },
-  /* 65 */ { kind: 'assign', file, line: 669, column: 5, text: 'stale := false', field: 'stale' },
-  /* 66 */ { kind: 'assign', file, line: 673, column: 5, text: 'steps := if partial then urgentSteps(all, steps, cib) else withoutDoubtfulStarts(all, transition.work)', field: 'steps' },
-  /* 67 */ { kind: 'assign', file, line: 674, column: 5, text: 'delays := { a.host ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
-  /* 68 */ { kind: 'assign', file, line: 676, column: 7, text: 'vacant[ticket] := not partial and vacated(transition.work, all, ticket)', field: 'vacant' },
-  /* 69 */ { kind: 'if', file, line: 677, column: 10, text: 'vacant[ticket] and not done' },
-  /* 70 */ { kind: 'if', file, line: 679, column: 8, text: 'handsOver(transition.work, steps)' },
-  /* 71 */ { kind: 'assign', file, line: 679, column: 44, text: 'partial := true', field: 'partial' },
-  /* 72 */ { kind: 'assign', file, line: 681, column: 15, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
-  /* 73 */ { kind: 'assign', file, line: 683, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
-  /* 74 */ { kind: 'if', file, line: 703, column: 8, text: 'hostOf(step) == None' },
-  /* 75 */ { kind: 'assign', file, line: 703, column: 31, text: 'steps := steps - { id }', field: 'steps' },
-  /* 76 */ { kind: 'assign', file, line: 703, column: 64, text: 'steps[id].begun := true', field: 'steps' },
-  /* 77 */ { kind: 'if', file, line: 708, column: 14, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
-  /* 78 */ { kind: 'assign', file, line: 709, column: 13, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
-  /* 79 */ { kind: 'when', file, line: 712, column: 14, text: 'Some(h) == place()', reason: 'another node runs it' },
-  /* 80 */ { kind: 'assign', file, line: 713, column: 9, text: 'own := begun(own, job)', field: 'own' },
-  /* 81 */ { kind: 'assign', file, line: 714, column: 9, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
-  /* 82 */ { kind: 'when', file, line: 719, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
-  /* 83 */ { kind: 'assign', file, line: 720, column: 9, text: 'own := unwatched(own, job)', field: 'own' },
-  /* 84 */ { kind: 'if', file, line: 725, column: 12, text: 'Some(h) == place()' },
-  /* 85 */ { kind: 'assign', file, line: 725, column: 33, text: 'own := forgiven(own, name)', field: 'own' },
-  /* 86 */ { kind: 'if', file, line: 729, column: 12, text: 'Some(h) == place()' },
-  /* 87 */ { kind: 'assign', file, line: 729, column: 33, text: 'own := forgotten(own, name)', field: 'own' },
-  /* 88 */ { kind: 'assign', file, line: 732, column: 9, text: 'replica.cluster.cib.nodes[h] := departed(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 89 */ { kind: 'when', file, line: 733, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 90 */ { kind: 'assign', file, line: 734, column: 9, text: 'released := true', field: 'released' },
-  /* 91 */ { kind: 'assign', file, line: 272, column: 26, text: 'inherited := probes', field: 'inherited' },
-  /* 92 */ { kind: 'assign', file, line: 273, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
-  /* 93 */ { kind: 'assign', file, line: 280, column: 5, text: 'members := {}', field: 'members' },
-  /* 94 */ { kind: 'assign', file, line: 284, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 95 */ { kind: 'assign', file, line: 285, column: 5, text: 'members := all', field: 'members' },
-  /* 96 */ { kind: 'when', file, line: 295, column: 10, text: 'members != {}', reason: 'the ring has ended' },
-  /* 97 */ { kind: 'if', file, line: 297, column: 8, text: 'since == 0 and size(members) > 1' },
-  /* 98 */ { kind: 'assign', file, line: 297, column: 43, text: 'since := ring.seq', field: 'since' },
-  /* 99 */ { kind: 'assign', file, line: 298, column: 5, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
-  /* 100 */ { kind: 'assign', file, line: 300, column: 7, text: 'replica.cluster.cib.nodes[h] := down(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 101 */ { kind: 'assign', file, line: 302, column: 5, text: 'fenced := {}', field: 'fenced' },
-  /* 102 */ { kind: 'when', file, line: 337, column: 10, text: 'now != quorate', reason: 'it is as it was' },
-  /* 103 */ { kind: 'assign', file, line: 338, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 104 */ { kind: 'if', file, line: 339, column: 8, text: 'self in keys(reports)' },
-  /* 105 */ { kind: 'where', file, line: 344, column: 36, text: 'theirs == ring and from in members' },
-  /* 106 */ { kind: 'assign', file, line: 345, column: 9, text: 'reports[from] := report', field: 'reports' },
-  /* 107 */ { kind: 'if', file, line: 346, column: 12, text: 'from == self and report.quorate != quorate' },
-  /* 108 */ { kind: 'if', file, line: 347, column: 12, text: 'members subset keys(reports)' },
-  /* 109 */ { kind: 'where', file, line: 349, column: 28, text: 'from in keys(reports)' },
-  /* 110 */ { kind: 'assign', file, line: 349, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 111 */ { kind: 'where', file, line: 350, column: 30, text: 'from in keys(reports)' },
-  /* 112 */ { kind: 'assign', file, line: 350, column: 55, text: 'reports[from].own := after(reports[from].own, job, ending)', field: 'reports' },
-  /* 113 */ { kind: 'where', file, line: 351, column: 35, text: 'done and from in keys(reports)' },
-  /* 114 */ { kind: 'assign', file, line: 352, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
-  /* 115 */ { kind: 'if', file, line: 353, column: 12, text: 'from == self' },
-  /* 116 */ { kind: 'assign', file, line: 353, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 117 */ { kind: 'where', file, line: 415, column: 35, text: 'done' },
-  /* 118 */ { kind: 'where', file, line: 416, column: 34, text: 'done' },
-  /* 119 */ { kind: 'where', file, line: 418, column: 28, text: 'from in keys(reports)' },
-  /* 120 */ { kind: 'assign', file, line: 419, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 121 */ { kind: 'assign', file, line: 423, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
-  /* 122 */ { kind: 'if', file, line: 424, column: 12, text: 'inFlight(steps) == []' },
-  /* 123 */ { kind: 'assign', file, line: 424, column: 36, text: 'stale := true', field: 'stale' },
-  /* 124 */ { kind: 'assign', file, line: 427, column: 9, text: 'waits := false', field: 'waits' },
-  /* 125 */ { kind: 'assign', file, line: 428, column: 9, text: 'fresh := false', field: 'fresh' },
-  /* 126 */ { kind: 'when', file, line: 488, column: 10, text: 'self == min(members)', reason: 'the first member says it' },
-  /* 127 */ { kind: 'when', file, line: 494, column: 10, text: 'members != {} and self == min(members)', reason: 'the first member says it' },
-  /* 128 */ { kind: 'assign', file, line: 505, column: 9, text: 'own := forgiven(own, resource)', field: 'own' },
-  /* 129 */ { kind: 'assign', file, line: 507, column: 9, text: 'cleanups := cleanups + { resource }', field: 'cleanups' },
-  /* 130 */ { kind: 'assign', file, line: 508, column: 9, text: 'stale := true', field: 'stale' },
-  /* 131 */ { kind: 'where', file, line: 510, column: 33, text: 'node not in members' },
-  /* 132 */ { kind: 'where', file, line: 511, column: 33, text: 'node in keys(replica.cluster.hosts)' },
-  /* 133 */ { kind: 'if', file, line: 517, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 134 */ { kind: 'if', file, line: 548, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
-  /* 135 */ { kind: 'assign', file, line: 548, column: 49, text: 'stale := true', field: 'stale' },
-  /* 136 */ { kind: 'assign', file, line: 549, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
-  /* 137 */ { kind: 'if', file, line: 550, column: 8, text: 'phase == Acting' },
-  /* 138 */ { kind: 'when', file, line: 555, column: 10, text: 'phase == Acting', reason: 'only a ring that serves changes it' },
-  /* 139 */ { kind: 'assign', file, line: 559, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
-  /* 140 */ { kind: 'when', file, line: 597, column: 10, text: 'order == Retire', reason: 'it is for replication' },
-  /* 141 */ { kind: 'if', file, line: 616, column: 8, text: 'phase == Acting and underWay()' },
-  /* 142 */ { kind: 'when', file, line: 625, column: 10, text: 'id == farewell', reason: 'it is for the host' },
-  /* 143 */ { kind: 'when', file, line: 745, column: 10, text: 'job.interval == 0 or isNews(own, job, ending)', reason: 'a recurring operation finds what it did before' },
-  /* 144 */ { kind: 'assign', file, line: 746, column: 5, text: 'own := after(own, job, ending)', field: 'own' },
-  /* 145 */ { kind: 'if', file, line: 752, column: 8, text: 'done and action != "on"' },
-  /* 146 */ { kind: 'assign', file, line: 752, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 0 */ { kind: 'assign', file, line: 336, column: 5, text: 'become Waiting', field: 'phase' },
+  /* 1 */ { kind: 'assign', file, line: 337, column: 5, text: 'reports := {}', field: 'reports' },
+  /* 2 */ { kind: 'assign', file, line: 338, column: 5, text: 'doubts := {}', field: 'doubts' },
+  /* 3 */ { kind: 'if', file, line: 379, column: 10, text: 'changed or not isConfigured(job, replica.cluster.cib)' },
+  /* 4 */ { kind: 'assign', file, line: 380, column: 9, text: 'inherited := inherited - { job }', field: 'inherited' },
+  /* 5 */ { kind: 'assign', file, line: 381, column: 9, text: 'own := outdated(begun(own, job), { job.name })', field: 'own' },
+  /* 6 */ { kind: 'assign', file, line: 413, column: 5, text: 'become Acting', field: 'phase' },
+  /* 7 */ { kind: 'if', file, line: 416, column: 10, text: 'n in members' },
+  /* 8 */ { kind: 'assign', file, line: 420, column: 9, text: 'seen[n] := max([get(r.seen, n) ?? 0 for _, r in reports])', field: 'seen' },
+  /* 9 */ { kind: 'assign', file, line: 428, column: 5, text: 'asOf := seen', field: 'asOf' },
+  /* 10 */ { kind: 'assign', file, line: 429, column: 5, text: 'cleanups := { n: r.cleanups for n, r in reports where r.cleanups != {} }', field: 'cleanups' },
+  /* 11 */ { kind: 'assign', file, line: 430, column: 5, text: 'doubted := doubts', field: 'doubted' },
+  /* 12 */ { kind: 'assign', file, line: 431, column: 5, text: 'doubts := {}', field: 'doubts' },
+  /* 13 */ { kind: 'assign', file, line: 435, column: 5, text: 'replica := Replica(place: Place(ring: ring, index: 0), cluster: replica.cluster with { cib: cib })', field: 'replica' },
+  /* 14 */ { kind: 'assign', file, line: 437, column: 5, text: 'waits := (forall _, r in reports: r.fresh) and not keys(replica.cluster.hosts) subset members', field: 'waits' },
+  /* 15 */ { kind: 'if', file, line: 438, column: 8, text: 'waits' },
+  /* 16 */ { kind: 'assign', file, line: 438, column: 36, text: 'fresh := false', field: 'fresh' },
+  /* 17 */ { kind: 'assign', file, line: 439, column: 5, text: 'reports := { n: spent(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
+  /* 18 */ { kind: 'assign', file, line: 458, column: 5, text: 'replica.cluster.cib.quorate := quorum()', field: 'replica' },
+  /* 19 */ { kind: 'if', file, line: 459, column: 8, text: 'quorum()' },
+  /* 20 */ { kind: 'assign', file, line: 459, column: 19, text: 'replica.cluster.cib.panics := true', field: 'replica' },
+  /* 21 */ { kind: 'assign', file, line: 460, column: 5, text: 'stale := true', field: 'stale' },
+  /* 22 */ { kind: 'assign', file, line: 497, column: 7, text: 'replica.cluster.cib.nodes[host] := updated(replica.cluster.cib.nodes[host], now)', field: 'replica' },
+  /* 23 */ { kind: 'if', file, line: 501, column: 18, text: 'from in keys(reports)' },
+  /* 24 */ { kind: 'assign', file, line: 502, column: 9, text: 'reports[from].own := after(reports[from].own, job, ending)', field: 'reports' },
+  /* 25 */ { kind: 'assign', file, line: 506, column: 9, text: 'replica.cluster.cib.now := max(replica.cluster.cib.now, ending.at)', field: 'replica' },
+  /* 26 */ { kind: 'assign', file, line: 509, column: 9, text: 'steps := steps - mine', field: 'steps' },
+  /* 27 */ { kind: 'if', file, line: 510, column: 12, text: 'mine != {} and not failed(job, ending)' },
+  /* 28 */ { kind: 'if', file, line: 511, column: 12, text: 'job.task == "reload-agent" and from in keys(reloadable)' },
+  /* 29 */ { kind: 'assign', file, line: 512, column: 11, text: 'reloadable[from] := reloadable[from] - { Instance(name: job.name, number: job.number) }', field: 'reloadable' },
+  /* 30 */ { kind: 'when', file, line: 514, column: 14, text: 'job.task != "notify"', reason: 'its result is not recorded, so another transition would only repeat it' },
+  /* 31 */ { kind: 'if', file, line: 516, column: 12, text: 'mine == {} or failed(job, ending) or isProbe(job) and ending.code != job.expected' },
+  /* 32 */ { kind: 'assign', file, line: 517, column: 11, text: 'stale := true', field: 'stale' },
+  /* 33 */ { kind: 'if', file, line: 524, column: 8, text: 'job.task == "migrate_to"' },
+  /* 34 */ { kind: 'assign', file, line: 524, column: 35, text: 'lasting := lasting + arrivals(steps, job)', field: 'lasting' },
+  /* 35 */ { kind: 'when', file, line: 525, column: 10, text: 'reprobe or job.task == "migrate_from"', reason: 'it says nothing of other nodes' },
+  /* 36 */ { kind: 'when', file, line: 526, column: 10, text: 'no id, s in steps: concerns(s, { job.name }) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
+  /* 37 */ { kind: 'if', file, line: 528, column: 8, text: 'not stale' },
+  /* 38 */ { kind: 'assign', file, line: 528, column: 20, text: 'doubted := doubted - { job.name }', field: 'doubted' },
+  /* 39 */ { kind: 'assign', file, line: 532, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 40 */ { kind: 'when', file, line: 533, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'it has no part in this' },
+  /* 41 */ { kind: 'assign', file, line: 535, column: 5, text: 'replica.cluster.cib.nodes[h] := down(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 42 */ { kind: 'if', file, line: 538, column: 8, text: 'node in members or over == {}' },
+  /* 43 */ { kind: 'assign', file, line: 538, column: 40, text: 'stale := true', field: 'stale' },
+  /* 44 */ { kind: 'assign', file, line: 539, column: 5, text: 'steps := steps - over', field: 'steps' },
+  /* 45 */ { kind: 'if', file, line: 542, column: 8, text: 'node == self' },
+  /* 46 */ { kind: 'when', file, line: 549, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'nobody waits for it' },
+  /* 47 */ { kind: 'assign', file, line: 552, column: 5, text: 'steps := { id: s for id, s in steps where not s.begun or s.deed != Fences(host: h, action: "on") }', field: 'steps' },
+  /* 48 */ { kind: 'if', file, line: 555, column: 8, text: 'node == self' },
+  /* 49 */ { kind: 'assign', file, line: 555, column: 23, text: 'own := unfenced(own)', field: 'own' },
+  /* 50 */ { kind: 'if', file, line: 609, column: 10, text: 'self in nodes' },
+  /* 51 */ { kind: 'assign', file, line: 609, column: 26, text: 'own := forgiven(own, name)', field: 'own' },
+  /* 52 */ { kind: 'assign', file, line: 612, column: 5, text: 'cleanups := cleanups + { n: (get(cleanups, n) ?? {}) + names for n in nodes }', field: 'cleanups' },
+  /* 53 */ { kind: 'assign', file, line: 613, column: 5, text: 'stale := true', field: 'stale' },
+  /* 54 */ { kind: 'assign', file, line: 619, column: 5, text: 'own := cleaned(own, get(cleanups, self) ?? {}, underDeadman(cib), cib)', field: 'own' },
+  /* 55 */ { kind: 'assign', file, line: 622, column: 5, text: 'cleanups := {}', field: 'cleanups' },
+  /* 56 */ { kind: 'when', file, line: 626, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'it is as it was' },
+  /* 57 */ { kind: 'assign', file, line: 627, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
+  /* 58 */ { kind: 'assign', file, line: 628, column: 5, text: 'stale := true', field: 'stale' },
+  /* 59 */ { kind: 'assign', file, line: 665, column: 5, text: 'own := outdated(own, changed)', field: 'own' },
+  /* 60 */ { kind: 'assign', file, line: 666, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
+  /* 61 */ { kind: 'if', file, line: 675, column: 10, text: 'n in keys(before.hosts)' },
+  /* 62 */ { kind: 'if', file, line: 678, column: 17, text: 'n in keys(reports)' },
+  /* 63 */ { kind: 'if', file, line: 683, column: 8, text: 'given.hosts != before.hosts' },
+  /* 64 */ { kind: 'assign', file, line: 684, column: 7, text: 'steps := carriedOver(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
+  /* 65 */ { kind: 'if', file, line: 686, column: 8, text: 'changed != {}' },
+  /* 66 */ { kind: 'assign', file, line: 687, column: 7, text: 'comparing := {}', field: 'comparing' },
+  /* 67 */ { kind: 'assign', file, line: 688, column: 7, text: 'reloadable := {}', field: 'reloadable' },
+  /* 68 */ { kind: 'assign', file, line: 690, column: 5, text: 'stale := true', field: 'stale' },
+  /* 69 */ { kind: 'assign', file, line: 691, column: 5, text: 'replica.cluster := given with { cib: cib }', field: 'replica' },
+  /* 70 */ { kind: 'if', file, line: 705, column: 18, text: 'node == self' },
+  /* 71 */ { kind: 'assign', file, line: 708, column: 9, text: 'stale := true', field: 'stale' },
+  /* 72 */ { kind: 'when', file, line: 709, column: 14, text: 'node == self', reason: 'another node shuts down' },
+  /* 73 */ { kind: 'assign', file, line: 710, column: 9, text: 'own := marked(own, "shutdown", Some(flag(true)))', field: 'own' },
+  /* 74 */ { kind: 'assign', file, line: 735, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
+  /* 75 */ { kind: 'if', file, line: 738, column: 8, text: 'not underWay() and (partial or idle() and exists _, done in vacant: not done)' },
+  /* 76 */ { kind: 'assign', file, line: 739, column: 7, text: 'stale := true', field: 'stale' },
+  /* 77 */ { kind: 'when', file, line: 749, column: 10, text: 'not waits', reason: 'nodes may still come' },
+  /* 78 */ { kind: 'if', file, line: 750, column: 8, text: 'stale' },
+  /* 79 */ { kind: 'if', file, line: 751, column: 8, text: 'stale and config.reloads and not underWay()' },
+  /* 80 */ { kind: 'if', file, line: 752, column: 8, text: 'stale and (not underWay() and comparing == {} or overdue(replica.cluster.cib))' },
+  /* 81 */ { kind: 'when', file, line: 753, column: 10, text: 'not stale', reason: 'actions are in flight' },
+  /* 82 */ { kind: 'while', file, line: 755, column: 11, text: 'next != []' },
+  /* 83 */ { kind: 'while', file, line: 769, column: 11, text: 'unblockedLasting() != {}' },
+  /* 84 */ { kind: 'if', file, line: 777, column: 10, text: 'instances != {}' },
+  /* 85 */ { kind: 'assign', file, line: 778, column: 9, text: 'comparing[n] := replica.place', field: 'comparing' },
+  /* 86 */ { kind: 'if', file, line: 779, column: 12, text: 'n == self' },
+  /* 87 */ { kind: 'when', file, line: 785, column: 10, text: 'requests != fencing', reason: 'it goes on' },
+  /* 88 */ { kind: 'assign', file, line: 786, column: 5, text: 'fencing := requests', field: 'fencing' },
+  /* 89 */ { kind: 'assign', file, line: 791, column: 5, text: 'partial := underWay()', field: 'partial' },
+  /* 90 */ { kind: 'if', file, line: 792, column: 8, text: 'cleanups != {} and not partial' },
+  /* 91 */ { kind: 'assign', file, line: 798, column: 5, text: 'stale := false', field: 'stale' },
+  /* 92 */ { kind: 'assign', file, line: 802, column: 5, text: 'steps := if partial then urgentSteps(all, steps, cib) else withoutDoubtfulStarts(all, transition.work)', field: 'steps' },
+  /* 93 */ { kind: 'if', file, line: 803, column: 8, text: 'doubted != {}' },
+  /* 94 */ { kind: 'assign', file, line: 803, column: 24, text: 'doubted := doubted & { r.name for r in cib.resources }', field: 'doubted' },
+  /* 95 */ { kind: 'if', file, line: 804, column: 8, text: 'not partial' },
+  /* 96 */ { kind: 'assign', file, line: 804, column: 22, text: 'steps := withReprobes(steps, transition.work, doubted)', field: 'steps' },
+  /* 97 */ { kind: 'assign', file, line: 805, column: 5, text: 'exposed := doubted != {} and hasUnfenced(all, transition.work)', field: 'exposed' },
+  /* 98 */ { kind: 'assign', file, line: 806, column: 5, text: 'routes := routesOf(steps, transition.work)', field: 'routes' },
+  /* 99 */ { kind: 'assign', file, line: 807, column: 5, text: 'lasting := unabortable(steps, transition.work)', field: 'lasting' },
+  /* 100 */ { kind: 'assign', file, line: 808, column: 5, text: 'delays := { a.host ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
+  /* 101 */ { kind: 'assign', file, line: 810, column: 7, text: 'vacant[ticket] := not partial and vacated(transition.work, all, ticket)', field: 'vacant' },
+  /* 102 */ { kind: 'if', file, line: 811, column: 10, text: 'vacant[ticket] and not done' },
+  /* 103 */ { kind: 'if', file, line: 813, column: 8, text: 'handsOver(transition.work, steps)' },
+  /* 104 */ { kind: 'assign', file, line: 813, column: 44, text: 'partial := true', field: 'partial' },
+  /* 105 */ { kind: 'assign', file, line: 815, column: 15, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
+  /* 106 */ { kind: 'assign', file, line: 817, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
+  /* 107 */ { kind: 'if', file, line: 843, column: 8, text: 'hostOf(step) == None' },
+  /* 108 */ { kind: 'assign', file, line: 843, column: 31, text: 'steps := steps - { id }', field: 'steps' },
+  /* 109 */ { kind: 'assign', file, line: 843, column: 64, text: 'steps[id].begun := true', field: 'steps' },
+  /* 110 */ { kind: 'if', file, line: 847, column: 12, text: 'id in routes' },
+  /* 111 */ { kind: 'assign', file, line: 847, column: 27, text: 'doubted := doubted + { job.name }', field: 'doubted' },
+  /* 112 */ { kind: 'if', file, line: 849, column: 14, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
+  /* 113 */ { kind: 'assign', file, line: 850, column: 13, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
+  /* 114 */ { kind: 'when', file, line: 853, column: 14, text: 'Some(h) == place()', reason: 'another node runs it' },
+  /* 115 */ { kind: 'assign', file, line: 854, column: 9, text: 'own := initiated(own, id, job)', field: 'own' },
+  /* 116 */ { kind: 'assign', file, line: 855, column: 9, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
+  /* 117 */ { kind: 'when', file, line: 860, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
+  /* 118 */ { kind: 'assign', file, line: 861, column: 9, text: 'own := unwatched(own, job)', field: 'own' },
+  /* 119 */ { kind: 'if', file, line: 866, column: 12, text: 'Some(h) == place()' },
+  /* 120 */ { kind: 'assign', file, line: 866, column: 33, text: 'own := forgiven(own, name)', field: 'own' },
+  /* 121 */ { kind: 'if', file, line: 870, column: 12, text: 'Some(h) == place()' },
+  /* 122 */ { kind: 'assign', file, line: 870, column: 33, text: 'own := forgotten(own, name)', field: 'own' },
+  /* 123 */ { kind: 'where', file, line: 873, column: 25, text: 'exposed' },
+  /* 124 */ { kind: 'if', file, line: 873, column: 39, text: 'Some(h) == place()' },
+  /* 125 */ { kind: 'assign', file, line: 878, column: 9, text: 'replica.cluster.cib.nodes[h] := departed(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 126 */ { kind: 'when', file, line: 879, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 127 */ { kind: 'assign', file, line: 880, column: 9, text: 'released := true', field: 'released' },
+  /* 128 */ { kind: 'assign', file, line: 320, column: 26, text: 'inherited := probes', field: 'inherited' },
+  /* 129 */ { kind: 'assign', file, line: 321, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
+  /* 130 */ { kind: 'assign', file, line: 328, column: 5, text: 'members := {}', field: 'members' },
+  /* 131 */ { kind: 'assign', file, line: 332, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 132 */ { kind: 'assign', file, line: 333, column: 5, text: 'members := all', field: 'members' },
+  /* 133 */ { kind: 'assign', file, line: 343, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
+  /* 134 */ { kind: 'when', file, line: 345, column: 10, text: 'members != {}', reason: 'the ring has ended' },
+  /* 135 */ { kind: 'if', file, line: 347, column: 8, text: 'since == 0 and size(members) > 1' },
+  /* 136 */ { kind: 'assign', file, line: 347, column: 43, text: 'since := ring.seq', field: 'since' },
+  /* 137 */ { kind: 'assign', file, line: 348, column: 5, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
+  /* 138 */ { kind: 'assign', file, line: 350, column: 7, text: 'replica.cluster.cib.nodes[h] := down(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 139 */ { kind: 'assign', file, line: 352, column: 5, text: 'fenced := {}', field: 'fenced' },
+  /* 140 */ { kind: 'if', file, line: 372, column: 8, text: 'doubted != {}' },
+  /* 141 */ { kind: 'when', file, line: 388, column: 10, text: 'now != quorate', reason: 'it is as it was' },
+  /* 142 */ { kind: 'assign', file, line: 389, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 143 */ { kind: 'if', file, line: 390, column: 8, text: 'self in keys(reports)' },
+  /* 144 */ { kind: 'where', file, line: 395, column: 36, text: 'theirs == ring and from in members' },
+  /* 145 */ { kind: 'assign', file, line: 396, column: 9, text: 'reports[from] := report', field: 'reports' },
+  /* 146 */ { kind: 'if', file, line: 397, column: 12, text: 'from == self and report.quorate != quorate' },
+  /* 147 */ { kind: 'if', file, line: 398, column: 12, text: 'members subset keys(reports)' },
+  /* 148 */ { kind: 'where', file, line: 400, column: 40, text: 'theirs == ring' },
+  /* 149 */ { kind: 'assign', file, line: 400, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
+  /* 150 */ { kind: 'where', file, line: 401, column: 28, text: 'from in keys(reports)' },
+  /* 151 */ { kind: 'assign', file, line: 401, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 152 */ { kind: 'where', file, line: 402, column: 30, text: 'from in keys(reports)' },
+  /* 153 */ { kind: 'assign', file, line: 402, column: 55, text: 'reports[from].own := after(reports[from].own, job, ending)', field: 'reports' },
+  /* 154 */ { kind: 'where', file, line: 403, column: 35, text: 'done and from in keys(reports)' },
+  /* 155 */ { kind: 'assign', file, line: 404, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
+  /* 156 */ { kind: 'if', file, line: 405, column: 12, text: 'from == self' },
+  /* 157 */ { kind: 'assign', file, line: 405, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 158 */ { kind: 'where', file, line: 469, column: 35, text: 'done' },
+  /* 159 */ { kind: 'where', file, line: 470, column: 34, text: 'done' },
+  /* 160 */ { kind: 'where', file, line: 472, column: 28, text: 'from in keys(reports)' },
+  /* 161 */ { kind: 'assign', file, line: 473, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 162 */ { kind: 'where', file, line: 476, column: 41, text: 'get(comparing, from) == Some(asked)' },
+  /* 163 */ { kind: 'assign', file, line: 477, column: 9, text: 'comparing := comparing - { from }', field: 'comparing' },
+  /* 164 */ { kind: 'assign', file, line: 478, column: 9, text: 'reloadable[from] := instances', field: 'reloadable' },
+  /* 165 */ { kind: 'assign', file, line: 481, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
+  /* 166 */ { kind: 'if', file, line: 482, column: 12, text: 'inFlight(steps) == []' },
+  /* 167 */ { kind: 'assign', file, line: 482, column: 36, text: 'stale := true', field: 'stale' },
+  /* 168 */ { kind: 'assign', file, line: 485, column: 9, text: 'waits := false', field: 'waits' },
+  /* 169 */ { kind: 'assign', file, line: 486, column: 9, text: 'fresh := false', field: 'fresh' },
+  /* 170 */ { kind: 'when', file, line: 559, column: 10, text: 'self == min(members)', reason: 'the first member says it' },
+  /* 171 */ { kind: 'when', file, line: 565, column: 10, text: 'members != {} and self == min(members)', reason: 'the first member says it' },
+  /* 172 */ { kind: 'where', file, line: 577, column: 33, text: 'node not in members' },
+  /* 173 */ { kind: 'where', file, line: 578, column: 33, text: 'node in keys(replica.cluster.hosts)' },
+  /* 174 */ { kind: 'if', file, line: 584, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 175 */ { kind: 'if', file, line: 632, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
+  /* 176 */ { kind: 'assign', file, line: 632, column: 49, text: 'stale := true', field: 'stale' },
+  /* 177 */ { kind: 'assign', file, line: 633, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
+  /* 178 */ { kind: 'if', file, line: 634, column: 8, text: 'phase == Acting' },
+  /* 179 */ { kind: 'when', file, line: 638, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
+  /* 180 */ { kind: 'assign', file, line: 639, column: 5, text: 'attributes := written', field: 'attributes' },
+  /* 181 */ { kind: 'assign', file, line: 640, column: 5, text: 'stale := true', field: 'stale' },
+  /* 182 */ { kind: 'if', file, line: 641, column: 8, text: 'phase == Acting' },
+  /* 183 */ { kind: 'when', file, line: 651, column: 10, text: 'phase == Acting', reason: 'only a ring that serves changes it' },
+  /* 184 */ { kind: 'assign', file, line: 655, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
+  /* 185 */ { kind: 'when', file, line: 699, column: 10, text: 'order == Retire', reason: 'it is for replication' },
+  /* 186 */ { kind: 'if', file, line: 718, column: 8, text: 'phase == Acting and underWay()' },
+  /* 187 */ { kind: 'when', file, line: 727, column: 10, text: 'id == farewell', reason: 'it is for the host' },
+  /* 188 */ { kind: 'when', file, line: 891, column: 10, text: 'job.interval == 0 or isNews(own, job, ending)', reason: 'a recurring operation finds what it did before' },
+  /* 189 */ { kind: 'assign', file, line: 892, column: 5, text: 'own := after(own, job, ending)', field: 'own' },
+  /* 190 */ { kind: 'if', file, line: 898, column: 8, text: 'done and action != "on"' },
+  /* 191 */ { kind: 'assign', file, line: 898, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {
@@ -2144,9 +2609,44 @@ const rules: Rules<ControllerConfig, ControllerState> = {
     { name: 'reports', shape: { kind: 'map', key: { kind: 'node' }, of: ReportShape }, durable: false },
     { name: 'fenced', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'released', shape: { kind: 'bool' }, durable: false },
-    { name: 'cleanups', shape: { kind: 'set', of: { kind: 'text' } }, durable: false },
+    {
+      name: 'cleanups',
+      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'set', of: { kind: 'text' } } },
+      durable: false,
+    },
+    {
+      name: 'attributes',
+      shape: {
+        kind: 'map',
+        key: { kind: 'node' },
+        of: { kind: 'map', key: { kind: 'text' }, of: AttributeValueShape },
+      },
+      durable: false,
+    },
+    { name: 'doubted', shape: { kind: 'set', of: { kind: 'text' } }, durable: false },
+    { name: 'doubts', shape: { kind: 'set', of: { kind: 'text' } }, durable: false },
     { name: 'steps', shape: { kind: 'map', key: { kind: 'int' }, of: StepShape }, durable: false, phases: ['Acting'] },
     { name: 'stale', shape: { kind: 'bool' }, durable: false, phases: ['Acting'] },
+    { name: 'lasting', shape: { kind: 'set', of: { kind: 'int' } }, durable: false, phases: ['Acting'] },
+    {
+      name: 'routes',
+      shape: { kind: 'map', key: { kind: 'int' }, of: RouteShape },
+      durable: false,
+      phases: ['Acting'],
+    },
+    { name: 'exposed', shape: { kind: 'bool' }, durable: false, phases: ['Acting'] },
+    {
+      name: 'comparing',
+      shape: { kind: 'map', key: { kind: 'node' }, of: PlaceShape },
+      durable: false,
+      phases: ['Acting'],
+    },
+    {
+      name: 'reloadable',
+      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'set', of: InstanceShape } },
+      durable: false,
+      phases: ['Acting'],
+    },
     { name: 'partial', shape: { kind: 'bool' }, durable: false, phases: ['Acting'] },
     { name: 'waits', shape: { kind: 'bool' }, durable: false, phases: ['Acting'] },
     {
@@ -2174,7 +2674,7 @@ const rules: Rules<ControllerConfig, ControllerState> = {
   draft: (before, write) => produce<ControllerState, Open<ControllerState>>(before, write),
 }
 
-/** spec/cluster.mu:211 */
+/** spec/cluster.mu:245 */
 export const Controller: Machine<ControllerConfig, ControllerState, {
   hears: Inherited
     | Loaded
@@ -2187,6 +2687,8 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     | ShareNodelist
     | Obey
     | TicketsAre
+    | AttributesAre
+    | ParametersCompared
     | Reconfigured
     | Ask
     | Answer
@@ -2198,22 +2700,23 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     | Drain
     | FencingOrdered
     | RosterIs
+    | CompareParameters
     | FencingNeeded
     | TicketStopped
     | Planned
     | CancelRecurring
+    | ShutdownEscalated
     | Departing
     | Ask
     | FirstCib
     | Announce
-    | NodelistShared
-    | ShutdownEscalated,
+    | NodelistShared,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster',
-  hash: 'f5bbeb5f9e51c52c322923a315c207cd41f24235546704d4a409a5637995991b',
+  hash: 'f950200e9ca4a920df9b24ba3ce4ac7849595d67ebe26c5628e6e0773907b59b',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,
@@ -2234,6 +2737,8 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     ShareNodelistShape,
     ObeyShape,
     TicketsAreShape,
+    AttributesAreShape,
+    ParametersComparedShape,
     ReconfiguredShape,
     AskShape,
     AnswerShape,
@@ -2248,16 +2753,17 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     DrainShape,
     FencingOrderedShape,
     RosterIsShape,
+    CompareParametersShape,
     FencingNeededShape,
     TicketStoppedShape,
     PlannedShape,
     CancelRecurringShape,
+    ShutdownEscalatedShape,
     DepartingShape,
     AskShape,
     FirstCibShape,
     AnnounceShape,
     NodelistSharedShape,
-    ShutdownEscalatedShape,
   ],
   sites,
   configure: (self, given) => configure(settingsOfController, self, given),

@@ -6,6 +6,7 @@ import type { AnyMachine } from '../src/core/machine.ts'
 export const machines: Readonly<Record<string, () => Promise<AnyMachine>>> = {
   ControllerWords: () => import('./cluster-nodes.ts').then(one => one.ControllerWords),
   Controller: () => import('./cluster.ts').then(one => one.Controller),
+  Attributes: () => import('./cluster/attributes.ts').then(one => one.Attributes),
   Executor: () => import('./cluster/executor.ts').then(one => one.Executor),
   FenceHistory: () => import('./cluster/fence-history.ts').then(one => one.FenceHistory),
   FenceScheduler: () => import('./cluster/fence-scheduler.ts').then(one => one.FenceScheduler),

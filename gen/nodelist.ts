@@ -541,7 +541,7 @@ export const Nodelist: Machine<NodelistConfig, NodelistState, {
   kind: 'machine',
   name: 'Nodelist',
   module: 'nodelist',
-  hash: '8bdec60506e37e10457fcab899dd2141f9c691e8c847f08430d4e8438de5d88d',
+  hash: '8446f45545d2d95a909c66f3c6e9f13fcaeaf255e6963ab3faa1933d1abb219c',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -10,6 +10,7 @@ use views: Views
 use view-filter: ViewFilter
 use satellite: Parent
 use satellite-nodes: ParentWords
+use cluster/attributes: Attributes
 use cluster/executor: Executor
 use cluster/fence-history: FenceHistory
 use cluster/fence-scheduler: FenceScheduler
@@ -59,6 +60,7 @@ stack CorosyncController = Evs,
   CibStore,
   Replicator,
   Leases,
+  Attributes,
   FenceScheduler,
   Fencer,
   FenceHistory,
@@ -80,6 +82,7 @@ stack CorosyncWhole = Evs,
   CibStore,
   Replicator,
   Leases,
+  Attributes,
   FenceScheduler,
   Fencer,
   FenceHistory,

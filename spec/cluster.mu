@@ -32,10 +32,22 @@ use cluster/outcomes: Job,
   outdated,
   busy
 use cluster/fence-events: FenceEvent
+use cluster/attribute-values: AttributeSnapshot, AttributeUpdate, AttributeValue, withAttributes
 use cluster/fence-levels: Call, barredOn
 use cluster/fencer: Request, FencingOver
+use cluster/migration: Route,
+  arrivals,
+  concerns,
+  hasUnfenced,
+  isReprobe,
+  migratable,
+  routed,
+  routesOf,
+  withReprobes,
+  withSafeMigrations
 use cluster/peers: Absence, absenceOf, accounted, activeIn, departed, down, present, updated
-use cluster/recovery: Notice
+use cluster/recovery: Notice, lineage
+use cluster/reload: Instance, outdatedOn, withReloads
 use cluster/revisions: Revision
 use cluster/roster: rosterOf
 use cluster/steps: Step,
@@ -47,6 +59,7 @@ use cluster/steps: Step,
   inFlight,
   promotingAfterProbes,
   ready,
+  unabortable,
   withoutDoubtfulStarts
 use cluster/ticket-loss: afterOpposites, assumingActive, handsOver, overdue, underDeadman, urgentSteps, vacated
 use nodelist: Snapshot, ShareNodelist, NodelistShared, RosterIs
@@ -95,6 +108,7 @@ type Order =
   | SetTicket(ticket: text, granted: bool, standby: bool)
   | LeaseTicket(ticket: text, validFor: duration, standby: bool)
   | CleanUp(resource: text)
+  | CleanUpOn(resource: text, node: Node)
   // the operator has seen that this node is off
   | ConfirmFenced(node: Node)
   // `action` is reboot or off
@@ -124,8 +138,14 @@ type CibWord =
   | HeartbeatAck(ring: Ring, node: Node)
   | AwaitsReset(ring: Ring, node: Node, time: duration)
   | Waited(ring: Ring, node: Node)
+  // transient node attributes
+  | AttributesOf(ring: Ring, snapshot: AttributeSnapshot)
+  | AttributeSet(ring: Ring, id: int, update: AttributeUpdate, since: int)
+  | AttributeFlush(ring: Ring, name: text)
   // status
   | Brings(ring: Ring, report: Report)
+  | InDoubt(ring: Ring, resources: set<text>)
+  | CanReload(place: Place, instances: set<Instance>)
   | HasQuorum(now: bool)
   | Ran(job: Job, ending: Ending)
   | Fenced(node: Node, done: bool, succeeded: set<Call>)
@@ -148,6 +168,9 @@ signal Ended(job: Job, ending: Ending)
 signal Settles(job: Job)
 /// At the start: probes for what the last daemon may have left active; with true, under other parameters than the stored CIB has.
 signal Inherited(probes: map<Job, bool>)
+/// Which of these differ from the CIB only in parameters that their agents can reload? And the answer.
+signal CompareParameters(place: Place, instances: set<Instance>)
+signal ParametersCompared(place: Place, reloadable: set<Instance>)
 /// A request, with a number above 0. It is `done` when all members have applied it, and is repeated on each new ring until it is answered
 /// or withdrawn.
 signal Ask(id: int, order: Order)
@@ -173,12 +196,14 @@ signal Reconfigured(cluster: Cluster, changed: set<text>)
 signal Obey(order: Order, from: Node)
 /// From the leases: what is granted; with true, on standby.
 signal TicketsAre(tickets: map<text, bool>)
+/// From the attributes: what the scheduler is to see, by node and name.
+signal AttributesAre(written: map<Node, map<text, AttributeValue>>)
 /// To the fence scheduler: all fencing that the transition waits for.
 signal FencingNeeded(requests: map<Node, Request>)
 signal FencingOrdered(node: Node, request: Request, origin: Node)
 /// To the watchdog: this node has shut down but for its exit. `vacant`: it leaves nothing running.
 signal Departing(vacant: bool)
-/// With the executor. `host` is this node in the transition, `action` one of its actions, or -1 for an inherited probe. `cluster` is what it was computed
+/// With the executor. `host` is this node in the transition, `action` one of its actions, or -1 for a probe of the controller's own. `cluster` is what it was computed
 /// from: another configuration may follow in the same step.
 signal Planned(transition: Transition, host: int, cluster: Cluster)
 signal Execute(job: Job, action: int)
@@ -205,6 +230,15 @@ fn flag(
   thousandths: None
 )
 
+/// With the transient attributes of its nodes.
+fn attributed(given: Cluster, written: map<Node, map<text, AttributeValue>>): Cluster {
+  var cluster = given
+  for n, h in given.hosts & keys(written) {
+    cluster.cib.nodes[h] := withAttributes(given.cib.nodes[h], written[n])
+  }
+  return cluster
+}
+
 /// The number of the request by which a node makes sure that all know of its clean shutdown.
 const farewell: int = 0
 
@@ -216,6 +250,8 @@ machine Controller {
     joining: duration = 20s
     /// How long a node that runs nothing waits for a ring to take its shutdown.
     parting: duration = 15s
+    /// The host answers `CompareParameters`. Otherwise every change of parameters is a restart.
+    reloads: bool = false
   }
   phases Waiting, Acting
   durable {
@@ -237,13 +273,25 @@ machine Controller {
     /// Nodes that this one has fenced, until all members know.
     fenced: set<Node> = {}
     released: bool = false
-    /// Resources to be probed again by the next transition.
-    cleanups: set<text> = {}
+    /// By node, resources to be probed again by the next transition.
+    cleanups: map<Node, set<text>> = {}
+    attributes: map<Node, map<text, AttributeValue>> = {}
+    /// See `cluster/migration`; and what the members bring of it to a new ring.
+    doubted: set<text> = {}
+    doubts: set<text> = {}
   }
   state in Acting {
     steps: map<int, Step> = {}
     /// The transition is aborted: something happened that the steps do not know of.
     stale: bool = true
+    /// Steps that are taken even then.
+    lasting: set<int> = {}
+    routes: map<int, Route> = {}
+    /// A migration may yet arrive from a node that this partition cannot fence.
+    exposed: bool = false
+    /// When members were asked to compare parameters, and their answers.
+    comparing: map<Node, Place> = {}
+    reloadable: map<Node, set<Instance>> = {}
     /// The steps are only the urgent ones.
     partial: bool = false
     /// The cluster is starting, and waits for its nodes.
@@ -287,10 +335,12 @@ machine Controller {
   routine suspend() {
     become Waiting
     reports := {}
+    doubts := {}
     cancel enough
   }
 
   on Synchronized(cluster, changed) {
+    doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)
     configure(cluster, changed)
     when members != {} else "the ring has ended"
     probeInherited()
@@ -314,11 +364,12 @@ machine Controller {
       panics: cib.panics,
       now: cib.now,
       own: own,
-      cleanups: cleanups,
+      cleanups: get(cleanups, self) ?? {},
       unprobed: keys(inherited),
       absences: absences,
       seen: seen - members
     )
+    if doubted != {} { emit Announce(word: InDoubt(ring, resources: doubted)) }
     emit Announce(word: Brings(ring, report: report))
   }
 
@@ -346,6 +397,7 @@ machine Controller {
         if from == self and report.quorate != quorate { emit Announce(word: HasQuorum(quorate)) }
         if members subset keys(reports) { begin() }
       }
+      InDoubt(theirs, resources) where theirs == ring => doubts := doubts + resources
       HasQuorum(now) where from in keys(reports) => reports[from].quorate := now
       Ran(job, ending) where from in keys(reports) => reports[from].own := after(reports[from].own, job, ending)
       Fenced(node, done, _) where done and from in keys(reports) => {
@@ -374,7 +426,9 @@ machine Controller {
       }
     }
     asOf := seen
-    for _, r in reports { cleanups := cleanups + r.cleanups }
+    cleanups := { n: r.cleanups for n, r in reports where r.cleanups != {} }
+    doubted := doubts
+    doubts := {}
     cib.now := max([r.now for _, r in reports])
     cib.panics := exists _, r in reports: r.panics
     cib.coordinator := get(replica.cluster.hosts, min(members))
@@ -419,6 +473,10 @@ machine Controller {
         reports[from].quorate := now
         recount()
       }
+      CanReload(asked, instances) where get(comparing, from) == Some(asked) => {
+        comparing := comparing - { from }
+        reloadable[from] := instances
+      }
       Ticks(now) => {
         replica.cluster.cib.now := now
         if inFlight(steps) == [] { stale := true }
@@ -447,7 +505,12 @@ machine Controller {
         learn(h, after(known(h), job, ending))
         replica.cluster.cib.now := max(replica.cluster.cib.now, ending.at)
         let mine = { id for id, s in steps where s.begun and s.deed == Runs(host: h, job: job) }
+        let reprobe = exists id in mine: isReprobe(steps[id])
         steps := steps - mine
+        if mine != {} and not failed(job, ending) { followMigration(job, reprobe) }
+        if job.task == "reload-agent" and from in keys(reloadable) {
+          reloadable[from] := reloadable[from] - { Instance(name: job.name, number: job.number) }
+        }
         when job.task != "notify" else "its result is not recorded, so another transition would only repeat it"
         // A probe that finds something, a failure, or an action of an earlier transition: the graph did not count on it.
         if mine == {} or failed(job, ending) or isProbe(job) and ending.code != job.expected {
@@ -455,6 +518,14 @@ machine Controller {
         }
       }
     }
+  }
+
+  routine followMigration(job: Job, reprobe: bool) {
+    if job.task == "migrate_to" { lasting := lasting + arrivals(steps, job) }
+    when reprobe or job.task == "migrate_from" else "it says nothing of other nodes"
+    when no id, s in steps: concerns(s, { job.name }) and (isReprobe(s) or not reprobe and id in keys(routes))
+      else "another node or instance is still in doubt"
+    if not stale { doubted := doubted - { job.name } }
   }
 
   routine fencedAt(node: Node) {
@@ -501,12 +572,8 @@ machine Controller {
   on Obey(order, from) in Acting {
     match order {
       Retire => retire(from)
-      CleanUp(resource) => {
-        own := forgiven(own, resource)
-        for _, h in replica.cluster.hosts & members { learn(h, forgiven(known(h), resource)) }
-        cleanups := cleanups + { resource }
-        stale := true
-      }
+      CleanUp(resource) => cleanUp(resource, members)
+      CleanUpOn(resource, node) => cleanUp(resource, members & { node })
       ConfirmFenced(node) where node not in members => fencedAt(node)
       Fence(node, action) where node in keys(replica.cluster.hosts) => orderFencing(node, action, from)
       SetTicket(ticket, granted, standby) => watch(ticket, standby or not granted)
@@ -528,13 +595,30 @@ machine Controller {
     emit FencingOrdered(node, request: request, origin: origin)
   }
 
+  /// Of a group or clone, all its primitives. The name may also be one that is no longer configured.
+  routine cleanUp(resource: text, nodes: set<Node>) {
+    let cib = replica.cluster.cib
+    let names =
+      { resource }
+        + {
+          cib.resources[e].name
+          for e in indices(cib.resources)
+          where exists p in lineage(cib, e): cib.resources[p].name == resource
+        }
+    for name in names {
+      if self in nodes { own := forgiven(own, name) }
+      for _, h in replica.cluster.hosts & nodes { learn(h, forgiven(known(h), name)) }
+    }
+    cleanups := cleanups + { n: (get(cleanups, n) ?? {}) + names for n in nodes }
+    stale := true
+  }
+
   /// History is erased only when the probes can follow at once. Meanwhile a resource could be removed or changed, and never be found.
   routine eraseHistories() {
     let cib = replica.cluster.cib
-    own := cleaned(own, cleanups, underDeadman(cib), cib)
-    for _, h in replica.cluster.hosts & members {
-      learn(h, cleaned(known(h), cleanups, underDeadman(cib), cib))
-    }
+    own := cleaned(own, get(cleanups, self) ?? {}, underDeadman(cib), cib)
+    for n, h in replica.cluster.hosts
+      & keys(cleanups) { learn(h, cleaned(known(h), cleanups[n], underDeadman(cib), cib)) }
     cleanups := {}
   }
 
@@ -549,6 +633,18 @@ machine Controller {
     replica.cluster.cib.tickets := tickets
     if phase == Acting { go() }
   }
+
+  on AttributesAre(written) {
+    when written != attributes else "nothing has changed"
+    attributes := written
+    stale := true
+    if phase == Acting { go() }
+  }
+
+  on ParametersCompared(
+    place: asked,
+    reloadable: instances
+  ) { emit Announce(word: CanReload(asked, instances: instances)) }
 
   on Reconfigured(cluster, changed) {
     configure(cluster, changed)
@@ -584,7 +680,13 @@ machine Controller {
       }
     }
     cib.coordinator := get(given.hosts, first(members) ?? self)
-    steps := carriedOver(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })
+    if given.hosts != before.hosts {
+      steps := carriedOver(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })
+    }
+    if changed != {} {
+      comparing := {}
+      reloadable := {}
+    }
     stale := true
     replica.cluster := given with { cib: cib }
   }
@@ -645,7 +747,9 @@ machine Controller {
   /// An aborted transition is followed by another when its actions have ended. Fencing goes on across transitions.
   routine advance() {
     when not waits else "nodes may still come"
-    if stale and (not underWay() or overdue(replica.cluster.cib)) { plan() }
+    if stale { windDown() }
+    if stale and config.reloads and not underWay() { compareParameters() }
+    if stale and (not underWay() and comparing == {} or overdue(replica.cluster.cib)) { plan() }
     when not stale else "actions are in flight"
     var next = ready(steps)
     while next != [] limit 10_000 {
@@ -654,6 +758,27 @@ machine Controller {
     }
     let actions = fencingIn(steps)
     fence({ n: requestFor(h, actions[h]) for n, h in replica.cluster.hosts where h in keys(actions) })
+  }
+
+  fn unblockedLasting(): set<int> = {
+    id
+    for id in lasting
+    where id in steps and not steps[id].begun and no other in steps[id].after: other in steps
+  }
+  routine windDown() {
+    while unblockedLasting() != {} limit 10_000 {
+      for id in unblockedLasting() { fire(id) }
+    }
+  }
+
+  routine compareParameters() {
+    for n, h in replica.cluster.hosts & members - keys(reloadable) - keys(comparing) {
+      let instances = outdatedOn(replica.cluster.cib.nodes[h])
+      if instances != {} {
+        comparing[n] := replica.place
+        if n == self { emit CompareParameters(place: replica.place, instances: instances) }
+      }
+    }
   }
 
   routine fence(requests: map<Node, Request>) {
@@ -665,12 +790,21 @@ machine Controller {
   routine plan() {
     partial := underWay()
     if cleanups != {} and not partial { eraseHistories() }
-    let cib = replica.cluster.cib
+    let cluster = attributed(replica.cluster, attributes)
+    var cib = withSafeMigrations(cluster.cib)
+    for n, h in cluster.hosts & keys(reloadable) {
+      cib.nodes[h] := withReloads(cib.nodes[h], reloadable[n])
+    }
     stale := false
     let transition = decided(if partial then assumingActive(cib) else cib)
     let probing = promotingAfterProbes(canonicalSteps(transition))
     let all = afterOpposites(probing, cib)
     steps := if partial then urgentSteps(all, steps, cib) else withoutDoubtfulStarts(all, transition.work)
+    if doubted != {} { doubted := doubted & { r.name for r in cib.resources } }
+    if not partial { steps := withReprobes(steps, transition.work, doubted) }
+    exposed := doubted != {} and hasUnfenced(all, transition.work)
+    routes := routesOf(steps, transition.work)
+    lasting := unabortable(steps, transition.work)
     delays := { a.host ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }
     for ticket, done in vacant {
       vacant[ticket] := not partial and vacated(transition.work, all, ticket)
@@ -681,7 +815,7 @@ machine Controller {
       None => barred := { r.name for r in cib.resources }
       Some(h) => {
         barred := barredOn(transition.work, h)
-        emit Planned(transition, host: h, cluster: replica.cluster)
+        emit Planned(transition, host: h, cluster: cluster)
       }
     }
   }
@@ -698,19 +832,26 @@ machine Controller {
     succeeded: {}
   )
 
+  fn initiated(
+    before: Own,
+    id: int,
+    job: Job
+  ): Own = if id in routes then routed(begun(before, job), job, routes[id], replica.cluster.cib) else begun(before, job)
+
   routine fire(id: int) {
     let step = steps[id]
     if hostOf(step) == None { steps := steps - { id } } else { steps[id].begun := true }
     match step.deed {
       Runs(h, job) => {
-        learn(h, begun(known(h), job))
+        learn(h, initiated(known(h), id, job))
+        if id in routes { doubted := doubted + { job.name } }
         for n, report in reports {
           if report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h) {
             reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }
           }
         }
         when Some(h) == place() else "another node runs it"
-        own := begun(own, job)
+        own := initiated(own, id, job)
         inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }
         emit Execute(job, action: step.action)
       }
@@ -727,6 +868,11 @@ machine Controller {
       Forgets(h, name) => {
         learn(h, forgotten(known(h), name))
         if Some(h) == place() { own := forgotten(own, name) }
+      }
+      // It cannot vouch for running nothing, so it leaves as a node to be fenced.
+      Releases(h) where exposed => if Some(h) == place() {
+        emit ShutdownEscalated
+        emit Drain
       }
       Releases(h) => {
         replica.cluster.cib.nodes[h] := departed(replica.cluster.cib.nodes[h])

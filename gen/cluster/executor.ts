@@ -149,12 +149,12 @@ function onPlanned(x: ExecutorWork, { transition, host }: Planned): void {
 }
 
 /** A resource is not monitored while something is done to it. (spec/cluster/executor.mu:29) */
-function onExecute(x: ExecutorWork, { job }: Execute): void {
+function onExecute(x: ExecutorWork, { job, action }: Execute): void {
   const { state } = x
   if (x.asked(16, job.interval > 0)) {
     state.recurring = x.wrote(17, union(state.recurring, setOf<Job>([job])))
-  } else {
-    rest(x, only(state.recurring, j => job.task !== 'notify' && sameResource(j, job)))
+  } else if (x.asked(18, action >= 0 && !among<string>(job.task, 'notify', 'reload-agent'))) {
+    rest(x, only(state.recurring, j => sameResource(j, job)))
   }
   run(x, job)
 }
@@ -173,15 +173,15 @@ function onAgain(x: ExecutorWork, { job }: Again): void {
 /** spec/cluster/executor.mu:59 */
 function onEnded(x: ExecutorWork, { job, ending }: Ended): void {
   const { state } = x
-  if (!x.asked(18, has(toSet(state.running), job))) return x.refuse(18) // nobody asked for it
-  state.running = x.wrote(19, new List<Job>(state.running.items.filter(j => !same(j, job))))
+  if (!x.asked(19, has(toSet(state.running), job))) return x.refuse(19) // nobody asked for it
+  state.running = x.wrote(20, new List<Job>(state.running.items.filter(j => !same(j, job))))
   concluded(x, job, ending)
   report(x, job, ending)
   const next = first(new List<Job>(state.queue.items.filter(j2 => sameResource(j2, job))))
   matched: {
     if (next !== null) {
-      if (x.asked(20, !state.running.items.some(j4 => sameResource(j4, job)))) {
-        state.queue = x.wrote(21, new List<Job>(state.queue.items.filter(j3 => !same(j3, next))))
+      if (x.asked(21, !state.running.items.some(j4 => sameResource(j4, job)))) {
+        state.queue = x.wrote(22, new List<Job>(state.queue.items.filter(j3 => !same(j3, next))))
         run(x, next)
         break matched
       }
@@ -197,15 +197,15 @@ function onEnded(x: ExecutorWork, { job, ending }: Ended): void {
 /** spec/cluster/executor.mu:81 */
 function onDrain(x: ExecutorWork): void {
   const { state } = x
-  state.draining = x.wrote(22, true)
+  state.draining = x.wrote(23, true)
   release(x)
 }
 
 /** spec/cluster/executor.mu:95 */
 function onSettles(x: ExecutorWork, { job }: Settles): void {
   const { state } = x
-  if (!x.asked(23, promises(x, job))) return x.refuse(23) // it was promised nothing
-  state.promised = x.wrote(24, union(only(state.promised, j => !sameResource(j, job)), setOf<Job>([job])))
+  if (!x.asked(24, promises(x, job))) return x.refuse(24) // it was promised nothing
+  state.promised = x.wrote(25, union(only(state.promised, j => !sameResource(j, job)), setOf<Job>([job])))
 }
 
 /** spec/cluster/executor.mu:42 */
@@ -304,13 +304,14 @@ const sites: readonly Site[] = [
   /* 15 */ { kind: 'assign', file, line: 24, column: 5, text: 'notices := noticesOn(transition, host) + notices & toSet(running + queue)', field: 'notices' },
   /* 16 */ { kind: 'if', file, line: 30, column: 8, text: 'job.interval > 0' },
   /* 17 */ { kind: 'assign', file, line: 31, column: 7, text: 'recurring := recurring + { job }', field: 'recurring' },
-  /* 18 */ { kind: 'when', file, line: 60, column: 10, text: 'job in toSet(running)', reason: 'nobody asked for it' },
-  /* 19 */ { kind: 'assign', file, line: 61, column: 5, text: 'running := [j for j in running where j != job]', field: 'running' },
-  /* 20 */ { kind: 'where', file, line: 65, column: 24, text: 'no j in running: sameResource(j, job)' },
-  /* 21 */ { kind: 'assign', file, line: 66, column: 9, text: 'queue := [j for j in queue where j != next]', field: 'queue' },
-  /* 22 */ { kind: 'assign', file, line: 82, column: 5, text: 'draining := true', field: 'draining' },
-  /* 23 */ { kind: 'when', file, line: 96, column: 10, text: 'promises(job)', reason: 'it was promised nothing' },
-  /* 24 */ { kind: 'assign', file, line: 97, column: 5, text: 'promised := { j for j in promised where not sameResource(j, job) } + { job }', field: 'promised' },
+  /* 18 */ { kind: 'if', file, line: 32, column: 15, text: 'action >= 0 and job.task not in { "notify", "reload-agent" }' },
+  /* 19 */ { kind: 'when', file, line: 60, column: 10, text: 'job in toSet(running)', reason: 'nobody asked for it' },
+  /* 20 */ { kind: 'assign', file, line: 61, column: 5, text: 'running := [j for j in running where j != job]', field: 'running' },
+  /* 21 */ { kind: 'where', file, line: 65, column: 24, text: 'no j in running: sameResource(j, job)' },
+  /* 22 */ { kind: 'assign', file, line: 66, column: 9, text: 'queue := [j for j in queue where j != next]', field: 'queue' },
+  /* 23 */ { kind: 'assign', file, line: 82, column: 5, text: 'draining := true', field: 'draining' },
+  /* 24 */ { kind: 'when', file, line: 96, column: 10, text: 'promises(job)', reason: 'it was promised nothing' },
+  /* 25 */ { kind: 'assign', file, line: 97, column: 5, text: 'promised := { j for j in promised where not sameResource(j, job) } + { job }', field: 'promised' },
 ]
 
 const rules: Rules<ExecutorConfig, ExecutorState> = {
@@ -336,7 +337,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: 'fe18ff65d0e2375fe1b11dde6454e33f1158c6195ff70eb0fe76570c6c1387b9',
+  hash: '6187754f086196aad85b60cb3873f7374832552a94a37c2722f610f59821e668',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -366,7 +366,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: '70bae035e42a0474a5542e0c8e56c361fff638400a7b783f08e1d578b2a6bb69',
+  hash: 'a42f91991e9f1de939d3b50e113237b2a10ae260f1aa072e27baf995f4e4a22c',
   config: settings.fields,
   phases: [],
   state: rules.state,

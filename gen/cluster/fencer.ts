@@ -645,7 +645,7 @@ export const Fencer: Machine<FencerConfig, FencerState, {
   kind: 'machine',
   name: 'Fencer',
   module: 'cluster/fencer',
-  hash: 'd193b1d377a6caace736b0dfe24e7d510df6cba58bbcf9d7510b272ac660b8f1',
+  hash: 'ca3e2b3caff977898d1cd35cfdee27c81566dae49db3e2e3b8372d01726befcc',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -382,7 +382,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: '6a147fb709fd820db0a19b02ea93860253be902e46c3a231ccaf9fa3dc65e99e',
+  hash: '88194111e61a783e5276025467faf2ab8fc1572a4beadec6a45b0ffb4594a3fc',
   config: settings.fields,
   phases: [],
   state: rules.state,

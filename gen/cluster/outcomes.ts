@@ -1,6 +1,7 @@
 // Written by `npm run gen` from spec/cluster/outcomes.mu. Do not edit.
 
 import { alter, among, append, concat, first, given, has, keysOf, last, size, sortBy } from '../../src/core/ops.ts'
+import { partialOps } from '../../src/core/partial.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedSet, maker, mapOf, setOf } from '../../src/core/value.ts'
 import {
@@ -19,6 +20,9 @@ import { type Block, BlockShape, type Rule, type Value } from '../policy/values.
 /**
  * What a node knows of itself: what became of the operations that ran there, kept as Pacemaker's executor keeps it.
  */
+
+const file = 'spec/cluster/outcomes.mu'
+const { sum } = partialOps(file)
 
 /**
  * An operation of a resource on a node. `expected` is the exit code that it is to have. `notifies` tells one notification
@@ -39,9 +43,14 @@ export type Job = Rec & {
 
 /**
  * How it ended: `status` 0 when it ran to its end, else as Pacemaker numbers what went wrong; the exit code; and when,
- * in seconds. (spec/cluster/outcomes.mu:25)
+ * in seconds. `reason` is the agent's exit reason, after a failure. (spec/cluster/outcomes.mu:25)
  */
-export type Ending = Rec & { readonly status: number; readonly code: number; readonly at: number }
+export type Ending = Rec & {
+  readonly status: number
+  readonly code: number
+  readonly at: number
+  readonly reason: string
+}
 
 /** What a node knows of itself, and forgets when it dies. (spec/cluster/outcomes.mu:28) */
 export type Own = Rec & {
@@ -76,6 +85,7 @@ export const EndingShape: RecordShape = {
     { name: 'status', shape: { kind: 'int' } },
     { name: 'code', shape: { kind: 'int' } },
     { name: 'at', shape: { kind: 'int' } },
+    { name: 'reason', shape: { kind: 'text' } },
   ],
 }
 
@@ -106,7 +116,7 @@ const Outcome$ = maker<Outcome>(
   'parameters',
 )
 const History$ = maker<History>('name', 'number', 'class', 'provider', 'type', 'outcomes')
-const Failures$ = maker<Failures>('name', 'number', 'count', 'last')
+const Failures$ = maker<Failures>('name', 'number', 'count', 'last', 'task', 'interval', 'reason')
 const Known$ = maker<Rule>('kind', 'holds')
 const Block$ = maker<Block>('rule', 'values')
 
@@ -260,27 +270,33 @@ export function restarting(o: Outcome): Outcome {
 export function begun(own: Own, job: Job): Own {
   return job.task === 'notify'
     ? own
-    : withOutcomes(
-        own,
-        job,
-        append(
-          new List<Outcome>(
-            outcomesOf(own, job).items.filter(
-              o => !replaces(o, job) && (!among<string>(job.task, 'stop', 'demote') || o.status !== -1)
+    : job.task === 'reload-agent'
+        ? withOutcomes(own, job, append(outcomesOf(own, job), outcome(job, -1, -1, 0, false)))
+        : withOutcomes(
+            own,
+            job,
+            append(
+              new List<Outcome>(
+                outcomesOf(own, job).items.filter(
+                  o => !replaces(o, job) &&
+                    (!among<string>(job.task, 'stop', 'demote', 'migrate_to') || o.status !== -1)
+                ),
+              ),
+              inheriting(own, job, outcome(job, -1, -1, 0, false)),
             ),
-          ),
-          inheriting(own, job, outcome(job, -1, -1, 0, false)),
-        ),
-      )
+          )
 }
 
 /**
  * `fatal`: a failed start rules the node out at once, as a failed stop always does.
- * (spec/cluster/outcomes.mu:167)
+ * (spec/cluster/outcomes.mu:169)
  */
 export function ended(own: Own, job: Job, ending: Ending, fatal: boolean): Own {
   if (job.task === 'notify') {
     return own
+  }
+  if (job.task === 'reload-agent') {
+    return reloaded(own, job, ending)
   }
   const queued = new List<Outcome>(
     outcomesOf(own, job).items.filter(o => replaces(o, job) && o.status === -1 && o.task !== job.task),
@@ -288,7 +304,8 @@ export function ended(own: Own, job: Job, ending: Ending, fatal: boolean): Own {
   if (size(queued) !== 0) {
     return own
   }
-  const now = inheriting(own, job, outcome(job, ending.status, ending.code, ending.at, false))
+  const result = inheriting(own, job, outcome(job, ending.status, ending.code, ending.at, false))
+  const now = withRoute(result, outcomesOf(own, job))
   if (isProbe(job) && now.parameters === 'Restarting' && !mayRun(List.of<Outcome>(now))) {
     return alter(own, {
       histories: new List<History>(own.histories.items.filter(h => h.name !== job.name || h.number !== job.number)),
@@ -303,27 +320,73 @@ export function ended(own: Own, job: Job, ending: Ending, fatal: boolean): Own {
     )
   }
   const past = new List<Outcome>(others.items.filter(o4 => !o4.latest))
-  const failure = alter(now, { latest: true })
+  const failure = alter(result, { latest: true })
   const seen = withOutcomes(
     own,
     job,
     job.interval === 0 ? concat(past, List.of<Outcome>(failure, now)) : append(past, failure),
   )
-  return isProbe(job) ? seen : counted(seen, job, ending.at, job.task === 'stop' || job.task === 'start' && fatal)
+  return counted(seen, job, ending, job.task === 'stop' || job.task === 'start' && fatal)
 }
 
-/** spec/cluster/outcomes.mu:193 */
-export function counted(own: Own, job: Job, at2: number, fatal: boolean): Own {
-  const mine = first(new List<Failures>(own.failures.items.filter(f => f.name === job.name && f.number === job.number)))
-  const before2: number = mine !== null ? mine.count : 0
-  const now = Failures$({ name: job.name, number: job.number, count: fatal ? infinity : plus(before2, 1), last: at2 })
-  const others = new List<Failures>(
-    own.failures.items.filter(f2 => !(f2.name === job.name && f2.number === job.number)),
-  )
+/**
+ * Each operation has its own count. A failed probe adds nothing, but leaves its reason.
+ * (spec/cluster/outcomes.mu:197)
+ */
+export function counted(own: Own, job: Job, ending: Ending, fatal: boolean): Own {
+  const before2 = sum(own.failures.items.filter(f => isOf(f, job)).map(f => f.count), '198:16')
+  const now = Failures$({
+    name: job.name,
+    number: job.number,
+    count: isProbe(job) ? 0 : fatal ? infinity : plus(before2, 1),
+    last: isProbe(job) ? null : ending.at,
+    task: job.task,
+    interval: job.interval,
+    reason: ending.reason,
+  })
+  if (now.count === 0 && now.reason === '') {
+    return own
+  }
+  const others = new List<Failures>(own.failures.items.filter(f2 => !isOf(f2, job)))
   return alter(own, { failures: new List<Failures>(sortBy(append(others, now).items, f3 => [f3.name])) })
 }
 
-/** Its failures are forgiven; so is the last one that was kept. (spec/cluster/outcomes.mu:210) */
+/** spec/cluster/outcomes.mu:212 */
+export function isOf(f: Failures, job: Job): boolean {
+  return f.name === job.name && f.number === job.number && f.task === job.task && f.interval === job.interval
+}
+
+/**
+ * A reload leaves the role as it is, and with it the last action. That now has the parameters with which the reload began.
+ * (spec/cluster/outcomes.mu:218)
+ */
+export function reloaded(own: Own, job: Job, ending: Ending): Own {
+  const all = outcomesOf(own, job)
+  const current = !failed(job, ending) && all.items.some(o => o.task === job.task && o.parameters === 'Same')
+  return withOutcomes(
+    own,
+    job,
+    new List<Outcome>(
+      all.items.filter(o2 => o2.task !== job.task).map(
+        o2 => current && o2.interval === 0 && !o2.latest ? alter(o2, { parameters: 'Same' }) : o2
+      ),
+    ),
+  )
+}
+
+/**
+ * The scheduler would order the halves of a migration by the clocks of two nodes. Without times, it counts on the resource being
+ * at both ends until the source has stopped it. (spec/cluster/outcomes.mu:234)
+ */
+export function withRoute(now: Outcome, outcomes: List<Outcome>): Outcome {
+  const pending = first(
+    new List<Outcome>(outcomes.items.filter(o => o.status === -1 && o.task === now.task && o.target !== null)),
+  )
+  if (pending !== null) return alter(now, { source: pending.source, target: pending.target, changed: null })
+  return now
+}
+
+/** Its failures are forgiven; so is the last one that was kept. (spec/cluster/outcomes.mu:243) */
 export function forgiven(own: Own, name2: string): Own {
   return alter(own, {
     failures: new List<Failures>(own.failures.items.filter(f => f.name !== name2)),
@@ -337,7 +400,7 @@ export function forgiven(own: Own, name2: string): Own {
 
 /**
  * What was done for these resources was done with other parameters than they have now.
- * (spec/cluster/outcomes.mu:222)
+ * (spec/cluster/outcomes.mu:255)
  */
 export function outdated(own: Own, names: SortedSet<string>): Own {
   return alter(own, {
@@ -351,7 +414,7 @@ export function outdated(own: Own, names: SortedSet<string>): Own {
   })
 }
 
-/** Nothing is known of a resource any more: whoever wants to know has to look. (spec/cluster/outcomes.mu:233) */
+/** Nothing is known of a resource any more: whoever wants to know has to look. (spec/cluster/outcomes.mu:266) */
 export function forgotten(own: Own, name2: string): Own {
   return alter(own, {
     failures: new List<Failures>(own.failures.items.filter(f => f.name !== name2)),
@@ -361,7 +424,7 @@ export function forgotten(own: Own, name2: string): Own {
 
 /**
  * A cleanup keeps the history of what runs in a form that the CIB no longer has: no probe would find it. Likewise of what is
- * `pinned` and runs. (spec/cluster/outcomes.mu:243)
+ * `pinned` and runs. (spec/cluster/outcomes.mu:276)
  */
 export function cleaned(own: Own, names: SortedSet<string>, pinned: SortedSet<string>, cib: Cib): Own {
   return alter(own, {
@@ -374,7 +437,7 @@ export function cleaned(own: Own, names: SortedSet<string>, pinned: SortedSet<st
   })
 }
 
-/** A stop that failed is recorded as the start before it. (spec/cluster/outcomes.mu:257) */
+/** A stop that failed is recorded as the start before it. (spec/cluster/outcomes.mu:290) */
 export function stopAgain(h: History): History {
   return alter(h, {
     outcomes: new List<Outcome>(
@@ -385,7 +448,7 @@ export function stopAgain(h: History): History {
   })
 }
 
-/** spec/cluster/outcomes.mu:266 */
+/** spec/cluster/outcomes.mu:299 */
 export function isObsolete(h: History, cib: Cib): boolean {
   const configured = cib.resources.items.some(
     r => r.name === h.name && r.class === h.class && r.provider === h.provider && r.type === h.type
@@ -394,7 +457,7 @@ export function isObsolete(h: History, cib: Cib): boolean {
     h.outcomes.items.some(o => o.interval === 0 && !o.latest && (!configured || o.parameters === 'Restarting'))
 }
 
-/** spec/cluster/outcomes.mu:274 */
+/** spec/cluster/outcomes.mu:307 */
 export function unwatched(own: Own, job: Job): Own {
   return withOutcomes(
     own,
@@ -403,7 +466,7 @@ export function unwatched(own: Own, job: Job): Own {
   )
 }
 
-/** With this attribute for as long as the node lives, or without it. (spec/cluster/outcomes.mu:284) */
+/** With this attribute for as long as the node lives, or without it. (spec/cluster/outcomes.mu:317) */
 export function marked(own: Own, name2: string, value: Value | null): Own {
   const others = new List<Block>(own.transient.items.filter(b => !has(keysOf(b.values), name2)))
   return alter(own, {
@@ -416,14 +479,14 @@ export function marked(own: Own, name2: string, value: Value | null): Own {
   })
 }
 
-/** Its devices have let it in, until it is fenced or starts anew. (spec/cluster/outcomes.mu:295) */
+/** Its devices have let it in, until it is fenced or starts anew. (spec/cluster/outcomes.mu:328) */
 export function unfenced(own: Own): Own {
   return marked(own, '#node-unfenced', raised)
 }
 
 /**
  * Whether it runs, by the last thing that was heard of it. A stop that has not ended, or failed, may leave it running.
- * (spec/cluster/outcomes.mu:306)
+ * (spec/cluster/outcomes.mu:339)
  */
 export function runs(outcomes: List<Outcome>): boolean {
   const o = last(new List<Outcome>(outcomes.items.filter(o2 => !o2.latest && o2.interval === 0)))
@@ -433,7 +496,7 @@ export function runs(outcomes: List<Outcome>): boolean {
     : o.task === 'monitor' ? o.code === 0 || o.code === 8 : o.task !== 'stop' || o.code !== 0
 }
 
-/** Whether something is under way. (spec/cluster/outcomes.mu:315) */
+/** Whether something is under way. (spec/cluster/outcomes.mu:348) */
 export function busy(node: NodeEntry): boolean {
   const p = node.peer
   if (p !== null) return p.online > 0 && p.histories.items.some(h => h.outcomes.items.some(o => o.status === -1))
@@ -442,7 +505,7 @@ export function busy(node: NodeEntry): boolean {
 
 /**
  * Whether it runs, or an operation that failed or has not ended may have left it running.
- * (spec/cluster/outcomes.mu:321)
+ * (spec/cluster/outcomes.mu:354)
  */
 export function mayRun(outcomes: List<Outcome>): boolean {
   const o = last(new List<Outcome>(outcomes.items.filter(o2 => !o2.latest && o2.interval === 0)))

@@ -22,11 +22,12 @@ import {
 } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
-import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, setOf } from '../../src/core/value.ts'
+import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
 import { type Job, JobShape, isProbe, mayRun, ownOf, runs } from '../cluster/outcomes.ts'
-import type { Cib, Outcome, ResourceEntry } from '../policy/cib.ts'
+import type { Cib, Outcome } from '../policy/cib.ts'
 import { valuesOf_ } from '../policy/failures.ts'
 import { type Transition, schedule } from '../policy/graph.ts'
+import { infinity } from '../policy/scores.ts'
 import {
   type Action,
   type Key,
@@ -37,14 +38,14 @@ import {
   promoted,
   stopped,
 } from '../policy/state.ts'
-import { type Block, time } from '../policy/values.ts'
+import { time } from '../policy/values.ts'
 
 /** A transition graph as things to do, each with those that have to be over before it. */
 
 const file = 'spec/cluster/steps.mu'
 const { itemAt, round, valueAt } = partialOps(file)
 
-/** Nodes by their place in the CIB. (spec/cluster/steps.mu:11) */
+/** Nodes by their place in the CIB. (spec/cluster/steps.mu:12) */
 export type Deed =
   | Rec & { readonly kind: 'Passes' }
   | Rec & { readonly kind: 'Runs'; readonly host: number; readonly job: Job }
@@ -54,7 +55,7 @@ export type Deed =
   | Rec & { readonly kind: 'Fences'; readonly host: number; readonly action: string }
   | Rec & { readonly kind: 'Releases'; readonly host: number }
 
-/** `action` is its index in the transition. (spec/cluster/steps.mu:25) */
+/** `action` is its index in the transition. (spec/cluster/steps.mu:26) */
 export type Step = Rec & {
   readonly deed: Deed
   readonly action: number
@@ -62,7 +63,7 @@ export type Step = Rec & {
   readonly begun: boolean
 }
 
-/** What an action is, whatever its number. (spec/cluster/steps.mu:57) */
+/** What an action is, whatever its number. (spec/cluster/steps.mu:58) */
 export type Identity = Rec & {
   readonly name: string
   readonly number: number | null
@@ -110,8 +111,8 @@ export const IdentityShape: RecordShape = {
 
 const Step$ = maker<Step>('deed', 'action', 'after', 'begun')
 const Identity$ = maker<Identity>('name', 'number', 'key', 'host')
-const Runs$ = maker<Deed>('kind', 'host', 'job')
 const Passes$ = maker<Deed>('kind')
+const Runs$ = maker<Deed>('kind', 'host', 'job')
 const Fences$ = maker<Deed>('kind', 'host', 'action')
 const Releases$ = maker<Deed>('kind', 'host')
 const Forgives$ = maker<Deed>('kind', 'host', 'name')
@@ -132,17 +133,17 @@ const Job$ = maker<Job>(
 
 export const patience: number = 20000
 
-/** spec/cluster/steps.mu:27 */
+/** spec/cluster/steps.mu:28 */
 export function stepsOf(cib: Cib): SortedMap<number, Step> {
   return stepsIn(decided(cib))
 }
 
-/** spec/cluster/steps.mu:29 */
+/** spec/cluster/steps.mu:30 */
 export function decided(cib: Cib): Transition {
-  return schedule(withoutMigration(cib))
+  return schedule(cib)
 }
 
-/** spec/cluster/steps.mu:31 */
+/** spec/cluster/steps.mu:32 */
 export function stepsIn(transition: Transition): SortedMap<number, Step> {
   const never2 = hopeless(transition)
   return mapOf<number, Step>(
@@ -150,7 +151,7 @@ export function stepsIn(transition: Transition): SortedMap<number, Step> {
       s => [
         s.action,
         Step$({
-          deed: deedOf(transition.work, itemAt(transition.work.actions, s.action, '35:37')),
+          deed: deedOf(transition.work, itemAt(transition.work.actions, s.action, '36:37')),
           action: s.action,
           after: toSet(s.inputs),
           begun: false,
@@ -162,7 +163,7 @@ export function stepsIn(transition: Transition): SortedMap<number, Step> {
 
 /**
  * Actions that wait for one that is not in the graph, and those that wait for these.
- * (spec/cluster/steps.mu:46)
+ * (spec/cluster/steps.mu:47)
  */
 export function hopeless(transition: Transition): SortedSet<number> {
   let all: SortedSet<number> = emptySet<number>()
@@ -171,7 +172,7 @@ export function hopeless(transition: Transition): SortedSet<number> {
   )
   const limit = size(transition.synapses)
   for (let turn = 0; size(more) !== 0; turn++) {
-    round(turn, limit, '49:3')
+    round(turn, limit, '50:3')
     all = union(all, more)
     more = setOf<number>(
       transition.synapses.items.filter(s2 => !has(all, s2.action) && s2.inputs.items.some(a => has(all, a))).map(
@@ -184,32 +185,32 @@ export function hopeless(transition: Transition): SortedSet<number> {
 
 /**
  * The steps numbered by what they are, so that what nodes do and record does not depend on the order in which actions were made.
- * (spec/cluster/steps.mu:60)
+ * (spec/cluster/steps.mu:61)
  */
 export function canonicalSteps(transition: Transition): SortedMap<number, Step> {
   const steps = stepsIn(transition)
   const order = new List<number>(
-    sortBy(keysOf(steps).items, a => [identityOf(transition.work, itemAt(transition.work.actions, a, '62:70'))]),
+    sortBy(keysOf(steps).items, a => [identityOf(transition.work, itemAt(transition.work.actions, a, '63:70'))]),
   )
-  const numbers = mapOf<number, number>(indices(order).items.map(i => [itemAt(order, i, '63:19'), i] as const))
+  const numbers = mapOf<number, number>(indices(order).items.map(i => [itemAt(order, i, '64:19'), i] as const))
   return mapOf<number, Step>(
     pairs(steps).map(
       ([a2, s]) => [
-        valueAt(numbers, a2, '64:12'),
+        valueAt(numbers, a2, '65:12'),
         alter(s, {
-          after: setOf<number>(s.after.items.filter(b => has(numbers, b)).map(b => valueAt(numbers, b, '64:42'))),
+          after: setOf<number>(s.after.items.filter(b => has(numbers, b)).map(b => valueAt(numbers, b, '65:42'))),
         }),
       ] as const
     ),
   )
 }
 
-/** spec/cluster/steps.mu:67 */
+/** spec/cluster/steps.mu:68 */
 export function identityOf(work: Work_, action: Action): Identity {
   const r = action.resource
   if (r !== null) return Identity$({
-    name: itemAt(work.resources, r, '69:11').name,
-    number: itemAt(work.resources, r, '70:13').number,
+    name: itemAt(work.resources, r, '70:11').name,
+    number: itemAt(work.resources, r, '71:13').number,
     key: action.key,
     host: action.host,
   })
@@ -217,8 +218,22 @@ export function identityOf(work: Work_, action: Action): Identity {
 }
 
 /**
+ * As in Pacemaker, an aborted transition still tells a clone's instances what has happened to it. Agents abort transitions all the
+ * time, by setting their promotion scores. (spec/cluster/steps.mu:80)
+ */
+export function unabortable(steps: SortedMap<number, Step>, work: Work_): SortedSet<number> {
+  return setOf<number>(
+    pairs(steps).filter(
+      ([id, s]) => id >= 0 &&
+        (same(s.deed, Passes$({ kind: 'Passes' })) || taskOf(s) === 'notify') &&
+        itemAt(work.actions, s.action, '86:69').priority === infinity
+    ).map(([id, s]) => id),
+  )
+}
+
+/**
  * The steps that are under way, after their nodes have moved to other places of the CIB.
- * (spec/cluster/steps.mu:78)
+ * (spec/cluster/steps.mu:90)
  */
 export function carriedOver(steps: SortedMap<number, Step>, moves: SortedMap<number, number>): SortedMap<number, Step> {
   let kept: SortedMap<number, Step> = emptyMap<number, Step>()
@@ -228,7 +243,7 @@ export function carriedOver(steps: SortedMap<number, Step>, moves: SortedMap<num
       if (it.kind === 'Runs') {
         const { host: h, job } = it
         if (step.begun && has(keysOf(moves), h)) {
-          kept = put(kept, id, alter(step, { deed: Runs$({ kind: 'Runs', host: valueAt(moves, h, '83:74'), job }) }))
+          kept = put(kept, id, alter(step, { deed: Runs$({ kind: 'Runs', host: valueAt(moves, h, '95:74'), job }) }))
           break matched
         }
       }
@@ -241,7 +256,7 @@ export function carriedOver(steps: SortedMap<number, Step>, moves: SortedMap<num
   return kept
 }
 
-/** spec/cluster/steps.mu:90 */
+/** spec/cluster/steps.mu:102 */
 export function hostOf(step: Step): number | null {
   const it = step.deed
   if (it.kind === 'Runs') {
@@ -255,7 +270,7 @@ export function hostOf(step: Step): number | null {
   return null
 }
 
-/** spec/cluster/steps.mu:95 */
+/** spec/cluster/steps.mu:107 */
 export function taskOf(step: Step): string {
   const it = step.deed
   if (it.kind === 'Runs') {
@@ -265,14 +280,14 @@ export function taskOf(step: Step): string {
   return ''
 }
 
-/** spec/cluster/steps.mu:99 */
+/** spec/cluster/steps.mu:111 */
 export function inFlight(steps: SortedMap<number, Step>): List<Step> {
   return new List<Step>(steps.values.filter(s => s.begun && s.deed.kind === 'Runs'))
 }
 
 /**
  * The scheduler orders starts behind probes, but not the promotion of an instance that runs already. A probe may find another one
- * promoted, on a node whose daemon has restarted. (spec/cluster/steps.mu:103)
+ * promoted, on a node whose daemon has restarted. (spec/cluster/steps.mu:115)
  */
 export function promotingAfterProbes(steps: SortedMap<number, Step>): SortedMap<number, Step> {
   return mapValues(
@@ -294,7 +309,7 @@ export function promotingAfterProbes(steps: SortedMap<number, Step>): SortedMap<
   )
 }
 
-/** spec/cluster/steps.mu:111 */
+/** spec/cluster/steps.mu:123 */
 export function probed(step: Step): string | null {
   const it = step.deed
   if (it.kind === 'Runs') {
@@ -308,13 +323,13 @@ export function probed(step: Step): string | null {
   }
 }
 
-/** These steps, and all that wait for them. (spec/cluster/steps.mu:117) */
+/** These steps, and all that wait for them. (spec/cluster/steps.mu:129) */
 export function withSuccessors(steps: SortedMap<number, Step>, some: SortedSet<number>): SortedSet<number> {
   let all: SortedSet<number> = some
   let more: SortedSet<number> = some
   const limit = size(steps)
   for (let turn = 0; size(more) !== 0; turn++) {
-    round(turn, limit, '120:3')
+    round(turn, limit, '132:3')
     more = setOf<number>(pairs(dropKeys(steps, all)).filter(([id, s]) => meets(s.after, more)).map(([id, s]) => id))
     all = union(all, more)
   }
@@ -323,7 +338,7 @@ export function withSuccessors(steps: SortedMap<number, Step>, some: SortedSet<n
 
 /**
  * With `no-quorum-policy=freeze` the scheduler recovers what is active in the partition, and takes a failed probe for that. But the
- * resource may run on a node that nobody has fenced: it is only stopped. (spec/cluster/steps.mu:129)
+ * resource may run on a node that nobody has fenced: it is only stopped. (spec/cluster/steps.mu:141)
  */
 export function withoutDoubtfulStarts(steps: SortedMap<number, Step>, work: Work_): SortedMap<number, Step> {
   if (work.options.quorate || work.options.policy !== 'Freeze') {
@@ -351,12 +366,12 @@ export function withoutDoubtfulStarts(steps: SortedMap<number, Step>, work: Work
   )
 }
 
-/** spec/cluster/steps.mu:148 */
+/** spec/cluster/steps.mu:160 */
 export function isDoubtful(outcomes: List<Outcome>): boolean {
   return mayRun(outcomes) && !runs(outcomes)
 }
 
-/** By host, the action of the fencing that has begun. (spec/cluster/steps.mu:151) */
+/** By host, the action of the fencing that has begun. (spec/cluster/steps.mu:163) */
 export function fencingIn(steps: SortedMap<number, Step>): SortedMap<number, string> {
   let actions: SortedMap<number, string> = emptyMap<number, string>()
   for (const step of steps.values) {
@@ -381,7 +396,7 @@ export function fencingIn(steps: SortedMap<number, Step>): SortedMap<number, str
 /**
  * A graph can have a cycle: a node is unfenced after a stop, which waits for a probe, which waits for the unfencing. If nothing else
  * can happen, unfencing goes first, or else the probes. Neither activates anything.
- * (spec/cluster/steps.mu:164)
+ * (spec/cluster/steps.mu:176)
  */
 export function ready(steps: SortedMap<number, Step>): List<number> {
   const next = unblocked(steps)
@@ -402,7 +417,7 @@ export function ready(steps: SortedMap<number, Step>): List<number> {
 
 /**
  * A node leaves only when it has done its probes: they may find something to stop.
- * (spec/cluster/steps.mu:177)
+ * (spec/cluster/steps.mu:189)
  */
 export function unblocked(steps: SortedMap<number, Step>): List<number> {
   return new List<number>(
@@ -420,25 +435,7 @@ export function unblocked(steps: SortedMap<number, Step>): List<number> {
   )
 }
 
-/**
- * Nodes cannot hand each other a resource that runs: it is stopped, and started elsewhere.
- * (spec/cluster/steps.mu:189)
- */
-export function withoutMigration(given2: Cib): Cib {
-  return alter(given2, {
-    resourceDefaults: new List<Block>(given2.resourceDefaults.items.map(b => stopping(b))),
-    resources: new List<ResourceEntry>(
-      given2.resources.items.map(r => alter(r, { meta: new List<Block>(r.meta.items.map(b2 => stopping(b2))) })),
-    ),
-  })
-}
-
-/** spec/cluster/steps.mu:195 */
-export function stopping(b: Block): Block {
-  return alter(b, { values: dropKeys(b.values, setOf<string>(['allow-migrate'])) })
-}
-
-/** spec/cluster/steps.mu:197 */
+/** spec/cluster/steps.mu:200 */
 export function deedOf(work: Work_, action: Action): Deed {
   if (action.pseudo) {
     return Passes$({ kind: 'Passes' })
@@ -453,19 +450,19 @@ export function deedOf(work: Work_, action: Action): Deed {
   if (task === 'ClearFailures') return Forgives$({
     kind: 'Forgives',
     host: h,
-    name: itemAt(work.resources, r, '208:50').name,
+    name: itemAt(work.resources, r, '211:50').name,
   })
-  if (task === 'Delete') return Forgets$({ kind: 'Forgets', host: h, name: itemAt(work.resources, r, '209:42').name })
+  if (task === 'Delete') return Forgets$({ kind: 'Forgets', host: h, name: itemAt(work.resources, r, '212:42').name })
   if (task === 'ClearHistory') return Forgets$({
     kind: 'Forgets',
     host: h,
-    name: itemAt(work.resources, r, '210:48').name,
+    name: itemAt(work.resources, r, '213:48').name,
   })
   if (task === 'Cancel') return Ends$({ kind: 'Ends', host: h, job: jobOf(work, r, 'monitor', action.key) })
   return Runs$({ kind: 'Runs', host: h, job: jobOf(work, r, called(task), action.key) })
 }
 
-/** As agents call it. (spec/cluster/steps.mu:219) */
+/** As agents call it. (spec/cluster/steps.mu:222) */
 export function called(task: Task): string {
   if (task === 'Start') return 'start'
   if (task === 'Stop') return 'stop'
@@ -478,10 +475,10 @@ export function called(task: Task): string {
   return 'monitor'
 }
 
-/** spec/cluster/steps.mu:233 */
+/** spec/cluster/steps.mu:236 */
 export function jobOf(work: Work_, r: number, task: string, key: Key): Job {
-  const resource = itemAt(work.resources, r, '234:18')
-  const entry = itemAt(work.cib.resources, resource.entry, '235:15')
+  const resource = itemAt(work.resources, r, '237:18')
+  const entry = itemAt(work.cib.resources, resource.entry, '238:15')
   const asked = time(valuesOf_(work, r, task, key.interval), 'timeout', patience)
   return Job$({
     name: resource.name,
@@ -497,7 +494,7 @@ export function jobOf(work: Work_, r: number, task: string, key: Key): Job {
   })
 }
 
-/** The exit code of a monitor when all is well: of a probe that nothing runs. (spec/cluster/steps.mu:252) */
+/** The exit code of a monitor when all is well: of a probe that nothing runs. (spec/cluster/steps.mu:255) */
 export function watched(resource: Resource, interval: number): number {
   if (interval === 0) {
     return 7

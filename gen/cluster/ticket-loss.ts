@@ -135,7 +135,7 @@ export function assumingActive(cib: Cib): Cib {
 /** spec/cluster/ticket-loss.mu:76 */
 export function atWorst(outcomes: List<Outcome>): List<Outcome> {
   return new List<Outcome>(
-    outcomes.items.filter(o => o.status !== -1 || o.task !== 'monitor').map(
+    outcomes.items.filter(o => o.status !== -1 || !among<string>(o.task, 'monitor', 'reload-agent')).map(
       o => o.status !== -1
         ? o
         : alter(o, { task: among<string>(o.task, 'promote', 'demote') ? 'promote' : 'start', status: 0, code: 0 })

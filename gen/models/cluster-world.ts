@@ -384,7 +384,7 @@ const CibLoaded$ = maker<CibLoaded>('kind', 'stored')
 const Kill$ = maker<Kill>('kind')
 const takes$ = maker<Named>('kind')
 const Inherited$ = maker<Inherited>('kind', 'probes')
-const Ending$ = maker<Ending>('status', 'code', 'at')
+const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
 const Ended$ = maker<Ended>('kind', 'job', 'ending')
 const Twice$ = maker<Twice>('kind')
 const Activated$ = maker<Activated>('kind', 'role', 'most')
@@ -777,7 +777,7 @@ export const Room: Machine<RoomConfig, RoomState, {
   kind: 'machine',
   name: 'Room',
   module: 'models/cluster-world',
-  hash: 'fed35523734abe3cd42771588c9539d020d336defcb5f73b68d0bb45b73088a2',
+  hash: '6003116b5952f0ece572d4b180840a241cccdf114b7c2f2fe721f2785c9d055e',
   config: settingsOfRoom.fields,
   phases: [],
   state: rulesOfRoom.state,
@@ -1017,7 +1017,7 @@ export const RoomPort: Machine<RoomPortConfig, RoomPortState, {
   kind: 'machine',
   name: 'RoomPort',
   module: 'models/cluster-world',
-  hash: 'e649026fb8f31b9eddc2a27268a6ac36151661734be84e6a503b6cc48e02ae94',
+  hash: '882cb53c6c482b54721fff8bc687b9418420e8907b77212888e147a4b4caec49',
   config: settingsOfRoomPort.fields,
   phases: [],
   state: rulesOfRoomPort.state,
@@ -1134,7 +1134,7 @@ export const FragileDisk: Machine<FragileDiskConfig, FragileDiskState, {
   kind: 'machine',
   name: 'FragileDisk',
   module: 'models/cluster-world',
-  hash: '429be9750699735e7550e4580fdacd5eff7375db63ae5cd75df88c4c50c53338',
+  hash: 'e931e423839b4786e593743ee4d9d11da6318c9a662450bf422e57d9401378bd',
   config: settingsOfFragileDisk.fields,
   phases: [],
   state: rulesOfFragileDisk.state,
@@ -1240,7 +1240,7 @@ function onStartOfTrials(x: TrialsWork): void {
 function onRun(x: TrialsWork, { job }: Run): void {
   const { state } = x
   if (x.asked(11, job.name !== 'web' && job.task !== 'start')) {
-    x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: 0, code: job.expected, at: 0 }) }))
+    x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: 0, code: job.expected, at: 0, reason: '' }) }))
   }
   if (!x.asked(12, job.name === 'web')) return x.refuse(12) // it is stuck
   const other = state.doing
@@ -1248,7 +1248,7 @@ function onRun(x: TrialsWork, { job }: Run): void {
     x.ignore('it is idle')
   } else {
     if (x.asked(13, other.interval > 0 && job.task === 'stop')) {
-      x.emit(Ended$({ kind: 'Ended', job: other, ending: Ending$({ status: 1, code: 1, at: 0 }) }))
+      x.emit(Ended$({ kind: 'Ended', job: other, ending: Ending$({ status: 1, code: 1, at: 0, reason: '' }) }))
     } else {
       x.emit(Twice$({ kind: 'Twice' }))
     }
@@ -1310,7 +1310,7 @@ function finish(x: TrialsWork): void {
     }
     const found: number = state.promoted ? 8 : state.active ? 0 : 7
     const code: number = failing ? 1 : job.task === 'monitor' ? found : 0
-    x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: 0, code, at: 0 }) }))
+    x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: 0, code, at: 0, reason: '' }) }))
   }
 }
 
@@ -1395,7 +1395,7 @@ export const Trials: Machine<TrialsConfig, TrialsState, {
   kind: 'machine',
   name: 'Trials',
   module: 'models/cluster-world',
-  hash: '69bd9f591f7d91c05006c1ffd53b1c2268ed8edfaee0af71bdf96a843ba901f4',
+  hash: '1c99631eca0ca71dc61a0913be4055abb19beeb62fef6d2d05ddd7b49bed1393',
   config: settingsOfTrials.fields,
   phases: [],
   state: rulesOfTrials.state,
@@ -1550,7 +1550,7 @@ export const Console: Machine<ConsoleConfig, ConsoleState, { hears: Command | An
   kind: 'machine',
   name: 'Console',
   module: 'models/cluster-world',
-  hash: 'e62272d8d6a00937d2210918e586497e9e6c27e7c7c9390e6ae0db463fa63548',
+  hash: 'c70e4d223cfc3d9d6d5c04ed257445035c43faa729a34fb9dca83f30cdde5482',
   config: settingsOfConsole.fields,
   phases: [],
   state: rulesOfConsole.state,
@@ -1649,7 +1649,7 @@ export const ExecutorRules: Machine<ExecutorRulesConfig, ExecutorRulesState> = {
   kind: 'monitor',
   name: 'ExecutorRules',
   module: 'models/cluster-world',
-  hash: 'fccfe9f49e76a4c2aca3cc8237478da1739daab07cb571eef75d5a7825e4bc1d',
+  hash: 'cd423e42ebe5a60171fd987303a004e9be86295a62d6463383975c5621a214ed',
   config: settingsOfExecutorRules.fields,
   phases: [],
   state: rulesOfExecutorRules.state,

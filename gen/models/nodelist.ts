@@ -159,7 +159,7 @@ const Ring$ = maker<Ring>('rep', 'seq')
 const Regular$ = maker<Regular>('kind', 'ring', 'members')
 const QuorumChanged$ = maker<QuorumChanged>('kind', 'quorate', 'members', 'total', 'quorum', 'expected')
 const SyncDone$ = maker<SyncDone>('kind', 'ring')
-const Ending$ = maker<Ending>('status', 'code', 'at')
+const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
 const Ended$ = maker<Ended>('kind', 'job', 'ending')
 const FencingOver$ = maker<FencingOver>('kind', 'node', 'action', 'done', 'succeeded')
 const Relisted$ = maker<Relisted>('kind', 'listing', 'succeeded')
@@ -275,7 +275,7 @@ function onDeliver(x: SurroundingsWork, { payload, from: from2 }: Deliver): void
 
 /** spec/models/nodelist.mu:67 */
 function onRun(x: SurroundingsWork, { job }: Run): void {
-  x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: 0, code: job.expected, at: 0 }) }))
+  x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: 0, code: job.expected, at: 0, reason: '' }) }))
 }
 
 /** spec/models/nodelist.mu:68 */
@@ -352,7 +352,7 @@ export const Surroundings: Machine<SurroundingsConfig, SurroundingsState, {
   kind: 'machine',
   name: 'Surroundings',
   module: 'models/nodelist',
-  hash: '11866f7bb9c1f6c55bf712df6be994b2f26c3e160c5bcc5d2d8b73b84e21c1a5',
+  hash: 'de0ce2a943754e2facf9530e74bdffd8b8a438f18534ad15413044be1aa80a43',
   config: settingsOfSurroundings.fields,
   phases: [],
   state: rulesOfSurroundings.state,
@@ -571,7 +571,7 @@ export const NodelistLaws: Machine<NodelistLawsConfig, NodelistLawsState> = {
   kind: 'monitor',
   name: 'NodelistLaws',
   module: 'models/nodelist',
-  hash: '2be86521fc659867430c6bc32463827f9f2ee815862a6312ee34fd8c46b00536',
+  hash: '1bda8eb028021359ce43055709bd3be39f9c63553d4cbd6b4b9b1b413ff9a477',
   config: settingsOfNodelistLaws.fields,
   phases: [],
   state: rulesOfNodelistLaws.state,
@@ -674,7 +674,7 @@ export const Silence: Machine<SilenceConfig, SilenceState> = {
   kind: 'monitor',
   name: 'Silence',
   module: 'models/nodelist',
-  hash: '98920838d39c6a37ba12b46fe91f7330ae592f4e222144f12fa7bc7064f3ff9e',
+  hash: 'c540939f5c0a646e872ee9f196bc7f043d90460b613ab4be115c1bb3cc994758',
   config: settingsOfSilence.fields,
   phases: [],
   state: rulesOfSilence.state,

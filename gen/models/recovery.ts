@@ -74,7 +74,7 @@ const Settles$ = maker<Settles>('kind', 'job')
 const CleanUp$ = maker<Order>('kind', 'resource')
 const Ask$ = maker<Ask>('kind', 'id', 'order')
 const SetStandby$ = maker<Order>('kind', 'node', 'on')
-const Ending$ = maker<Ending>('status', 'code', 'at')
+const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
 const Ended$ = maker<Ended>('kind', 'job', 'ending')
 
 export const threshold: number = 3
@@ -226,7 +226,7 @@ function onStepBack(x: GroupAgentsWork): void {
 
 /** spec/models/recovery.mu:61 */
 function end(x: GroupAgentsWork, job: Job, code: number): void {
-  x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: 0, code, at: 0 }) }))
+  x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: 0, code, at: 0, reason: '' }) }))
 }
 
 const settingsOfGroupAgents: Settings<GroupAgentsConfig> = {
@@ -276,7 +276,7 @@ export const GroupAgents: Machine<GroupAgentsConfig, GroupAgentsState, {
   kind: 'machine',
   name: 'GroupAgents',
   module: 'models/recovery',
-  hash: '0522572a650c45601689214e7dbb373e936150e712bae0a4576984ba0156914a',
+  hash: '6f93c72e603f83dfd495791ab6b69c8a19450455078491545b7b0a70b11fafa5',
   config: settingsOfGroupAgents.fields,
   phases: [],
   state: rulesOfGroupAgents.state,
@@ -382,7 +382,7 @@ export const Announcements: Machine<AnnouncementsConfig, AnnouncementsState> = {
   kind: 'monitor',
   name: 'Announcements',
   module: 'models/recovery',
-  hash: '5d882dedd1fb683010323f8d38ba8f89cba1e7353aec81c6bbf2e7618472d4b6',
+  hash: 'b14d27ac8e7fc0cc96a51d42e32cb11158f59b5d3731633af45aa82b1f760cc4',
   config: settingsOfAnnouncements.fields,
   phases: [],
   state: rulesOfAnnouncements.state,

@@ -30,7 +30,7 @@ const { itemAt } = partialOps(file)
 const Ticket$ = maker<Ticket>('ticket', 'resource', 'role', 'loss')
 const Unowned$ = maker<Constraint>('kind', '_1')
 const takes$ = maker<Takes>('kind', 'job')
-const Ending$ = maker<Ending>('status', 'code', 'at')
+const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
 const Ended$ = maker<Ended>('kind', 'job', 'ending')
 
 /** spec/models/unowned.mu:14 */
@@ -106,7 +106,7 @@ function finish(x: TwoAgentsWork, job: Job): void {
     state.services = x.wrote(1, without(state.services, setOf<string>([job.name])))
   }
   const code: number = job.task === 'monitor' && !has(state.services, job.name) ? 7 : 0
-  x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: 0, code, at: 0 }) }))
+  x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: 0, code, at: 0, reason: '' }) }))
 }
 
 const settings: Settings<TwoAgentsConfig> = {
@@ -140,7 +140,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'models/unowned',
-  hash: 'd2d9c98a8f2ab41271b5bc78a64657a99fbbbe63e8a26f103ac17b5cad511f90',
+  hash: '7b8263e8ce84aa95fcfb3747daf75550ae5582344833ccb21eccc9e7e819c8e1',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -74,20 +74,26 @@ export type History = Rec & {
   readonly outcomes: List<Outcome>
 }
 
-/** How often an operation of a resource failed on a node, and when it last did. (spec/policy/cib.mu:47) */
+/**
+ * How often an operation of a resource failed on a node, and when it last did. The operation and the agent's `reason` are for
+ * operators: the scheduler adds the counts up. (spec/policy/cib.mu:48)
+ */
 export type Failures = Rec & {
   readonly name: string
   readonly number: number | null
   readonly count: number
   readonly last: number | null
+  readonly task: string
+  readonly interval: number
+  readonly reason: string
 }
 
-/** How much an agent would like to be promoted on a node. (spec/policy/cib.mu:50) */
+/** How much an agent would like to be promoted on a node. (spec/policy/cib.mu:59) */
 export type Promotion = Rec & { readonly name: string; readonly number: number | null; readonly score: number }
 
 /**
  * What the membership knows of a node. `member` and `online` are when it began (0: it is not; -1: it never was).
- * (spec/policy/cib.mu:53)
+ * (spec/policy/cib.mu:62)
  */
 export type Peer = Rec & {
   readonly member: number
@@ -97,7 +103,7 @@ export type Peer = Rec & {
   readonly histories: List<History>
 }
 
-/** spec/policy/cib.mu:55 */
+/** spec/policy/cib.mu:64 */
 export type NodeEntry = Rec & {
   readonly name: string
   readonly permanent: List<Block>
@@ -108,12 +114,12 @@ export type NodeEntry = Rec & {
   readonly peer: Peer | null
 }
 
-/** One end of a constraint; a role's number, 0 without one. (spec/policy/cib.mu:67) */
+/** One end of a constraint; a role's number, 0 without one. (spec/policy/cib.mu:76) */
 export type Party = Rec & { readonly resource: number; readonly role: number }
 
 /**
  * `node` and `score`, or a rule with its score, which may be the value of an attribute.
- * (spec/policy/cib.mu:70)
+ * (spec/policy/cib.mu:79)
  */
 export type Location = Rec & {
   readonly name: string
@@ -125,7 +131,7 @@ export type Location = Rec & {
   readonly discovery: string
 }
 
-/** spec/policy/cib.mu:71 */
+/** spec/policy/cib.mu:80 */
 export type Colocation = Rec & {
   readonly name: string
   readonly dependent: Party
@@ -135,10 +141,10 @@ export type Colocation = Rec & {
   readonly influence: boolean | null
 }
 
-/** spec/policy/cib.mu:72 */
+/** spec/policy/cib.mu:81 */
 export type Strength = 'Mandatory' | 'Optional' | 'Serialize'
 
-/** Of `least` instances of a clone that comes first; 0: of all. (spec/policy/cib.mu:74) */
+/** Of `least` instances of a clone that comes first; 0: of all. (spec/policy/cib.mu:83) */
 export type Order = Rec & {
   readonly name: string
   readonly first: number
@@ -153,7 +159,7 @@ export type Order = Rec & {
 /**
  * An order between members of two sets, where one member is enough of the set that is named: of `firstSet` on the way up, of
  * `nextSet` on the way down. Otherwise it counts only for `neighbours`, the members at which the sets meet.
- * (spec/policy/cib.mu:86)
+ * (spec/policy/cib.mu:95)
  */
 export type Among = Rec & {
   readonly order: Order
@@ -162,7 +168,7 @@ export type Among = Rec & {
   readonly neighbours: boolean
 }
 
-/** spec/policy/cib.mu:87 */
+/** spec/policy/cib.mu:96 */
 export type Ticket = Rec & {
   readonly ticket: string
   readonly resource: number
@@ -170,7 +176,7 @@ export type Ticket = Rec & {
   readonly loss: string
 }
 
-/** spec/policy/cib.mu:88 */
+/** spec/policy/cib.mu:97 */
 export type Constraint =
   | Rec & { readonly kind: 'Places'; readonly _1: Location }
   | Rec & { readonly kind: 'Together'; readonly _1: Colocation }
@@ -179,7 +185,7 @@ export type Constraint =
   | Rec & { readonly kind: 'Needs'; readonly _1: Ticket }
   | Rec & { readonly kind: 'Unowned'; readonly _1: Ticket }
 
-/** spec/policy/cib.mu:96 */
+/** spec/policy/cib.mu:105 */
 export type Cib = Rec & {
   readonly now: number
   readonly quorate: boolean
@@ -289,6 +295,9 @@ export const FailuresShape: RecordShape = {
     { name: 'number', shape: { kind: 'option', of: { kind: 'int' } } },
     { name: 'count', shape: { kind: 'int' } },
     { name: 'last', shape: { kind: 'option', of: { kind: 'int' } } },
+    { name: 'task', shape: { kind: 'text' } },
+    { name: 'interval', shape: { kind: 'int' } },
+    { name: 'reason', shape: { kind: 'text' } },
   ],
 }
 

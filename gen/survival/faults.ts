@@ -154,7 +154,7 @@ const Job$ = maker<Job>(
   'expected',
   'notifies',
 )
-const Ending$ = maker<Ending>('status', 'code', 'at')
+const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
 
 /** Of these nodes, resources and fence devices. (spec/survival/faults.mu:38) */
 export function faultsAt(
@@ -555,7 +555,12 @@ export function crashed(at2: Situation, name2: string, h: number): Situation {
   if (job !== null) return knowing(
     at2,
     h,
-    ended(ownAt(at2, h), job, Ending$({ status: 0, code: job.expected === 8 ? 9 : 1, at: at2.cib.now }), false),
+    ended(
+      ownAt(at2, h),
+      job,
+      Ending$({ status: 0, code: job.expected === 8 ? 9 : 1, at: at2.cib.now, reason: '' }),
+      false,
+    ),
   )
   return at2
 }

@@ -124,7 +124,7 @@ const Round$ = maker<Round>('at', 'done', 'unanswered', 'failed')
 const Request$ = maker<Request>('host', 'on')
 const Defect$ = maker<Defect>('name', 'host', 'task')
 const Copy$ = maker<Copy>('name', 'host')
-const Ending$ = maker<Ending>('status', 'code', 'at')
+const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
 const Promotion$ = maker<Promotion>('name', 'number', 'score')
 
 export const usualWish: number = 5
@@ -374,7 +374,7 @@ export function succeeded(given2: Situation, h: number, job: Job, survey: Survey
   const own = ownAt(given2, h)
   const found = isProbe(job) &&
     own.histories.items.some(one => one.name === job.name && one.number === job.number && runs(one.outcomes))
-  const ending = Ending$({ status: 0, code: found ? 0 : job.expected, at: given2.cib.now })
+  const ending = Ending$({ status: 0, code: found ? 0 : job.expected, at: given2.cib.now, reason: '' })
   const at2 = knowing(given2, h, ended(own, job, ending, true))
   if (job.task === 'stop') {
     return withdrawn(at2, h, job)
@@ -482,7 +482,7 @@ export function wishing(given2: Situation, h: number, job: Job): Situation {
  */
 export function broke(at2: Situation, h: number, job: Job, survey: Survey): Situation {
   const fatal = job.task === 'stop' || truth(merged(at2.cib.settings, nobody), 'start-failure-is-fatal', true)
-  const own = ended(ownAt(at2, h), job, Ending$({ status: 0, code: 1, at: at2.cib.now }), fatal)
+  const own = ended(ownAt(at2, h), job, Ending$({ status: 0, code: 1, at: at2.cib.now, reason: '' }), fatal)
   return knowing(
     at2,
     h,

@@ -26,11 +26,11 @@ machine Executor {
   }
 
   /// A resource is not monitored while something is done to it.
-  on Execute(job) {
+  on Execute(job, action) {
     if job.interval > 0 {
       recurring := recurring + { job }
-    } else {
-      rest({ j for j in recurring where job.task != "notify" and sameResource(j, job) })
+    } else if action >= 0 and job.task not in { "notify", "reload-agent" } {
+      rest({ j for j in recurring where sameResource(j, job) })
     }
     run(job)
   }

@@ -21,8 +21,8 @@ type Job = {
 }
 
 /// How it ended: `status` 0 when it ran to its end, else as Pacemaker numbers what went wrong; the exit code; and when,
-/// in seconds.
-type Ending = { status: int, code: int, at: int }
+/// in seconds. `reason` is the agent's exit reason, after a failure.
+type Ending = { status: int, code: int, at: int, reason: text = "" }
 
 /// What a node knows of itself, and forgets when it dies.
 type Own = { transient: list<Block>, failures: list<Failures>, histories: list<History> }
@@ -150,6 +150,8 @@ fn begun(
   job: Job
 ): Own =
   if job.task == "notify" then own
+  else if job.task == "reload-agent"
+    then withOutcomes(own, job, append(outcomesOf(own, job), outcome(job, -1, -1, 0, false)))
   else withOutcomes(
     own,
     job,
@@ -157,7 +159,7 @@ fn begun(
       [
         o
         for o in outcomesOf(own, job)
-        where not replaces(o, job) and (job.task not in { "stop", "demote" } or o.status != -1)
+        where not replaces(o, job) and (job.task not in { "stop", "demote", "migrate_to" } or o.status != -1)
       ],
       inheriting(own, job, outcome(job, -1, -1, 0, false))
     )
@@ -166,10 +168,12 @@ fn begun(
 /// `fatal`: a failed start rules the node out at once, as a failed stop always does.
 fn ended(own: Own, job: Job, ending: Ending, fatal: bool): Own {
   if job.task == "notify" { return own }
+  if job.task == "reload-agent" { return reloaded(own, job, ending) }
   // A later action waits behind this one, and may have cancelled it. It stays pending.
   let queued = [o for o in outcomesOf(own, job) where replaces(o, job) and o.status == -1 and o.task != job.task]
   if queued != [] { return own }
-  let now = inheriting(own, job, outcome(job, ending.status, ending.code, ending.at, false))
+  let result = inheriting(own, job, outcome(job, ending.status, ending.code, ending.at, false))
+  let now = withRoute(result, outcomesOf(own, job))
   // That nothing runs under the old parameters says nothing of the new ones: it is probed again.
   if isProbe(job) and now.parameters == Restarting and not mayRun([now]) {
     return own with { histories: [h for h in own.histories where h.name != job.name or h.number != job.number] }
@@ -184,26 +188,55 @@ fn ended(own: Own, job: Job, ending: Ending, fatal: bool): Own {
     )
   }
   let past = [o for o in others where not o.latest]
-  let failure = now with { latest: true }
+  let failure = result with { latest: true }
   let seen = withOutcomes(own, job, if job.interval == 0 then past + [failure, now] else append(past, failure))
-  return
-    if isProbe(job) then seen else counted(seen, job, ending.at, job.task == "stop" or job.task == "start" and fatal)
+  return counted(seen, job, ending, job.task == "stop" or job.task == "start" and fatal)
 }
 
-fn counted(own: Own, job: Job, at: int, fatal: bool): Own {
-  let mine = first([f for f in own.failures where f.name == job.name and f.number == job.number])
-  let before = match mine {
-    Some(f) => f.count
-    None => 0
-  }
+/// Each operation has its own count. A failed probe adds nothing, but leaves its reason.
+fn counted(own: Own, job: Job, ending: Ending, fatal: bool): Own {
+  let before = sum([f.count for f in own.failures where isOf(f, job)])
   let now = Failures(
     name: job.name,
     number: job.number,
-    count: if fatal then infinity else plus(before, 1),
-    last: Some(at)
+    count: if isProbe(job) then 0 else if fatal then infinity else plus(before, 1),
+    last: if isProbe(job) then None else Some(ending.at),
+    task: job.task,
+    interval: job.interval,
+    reason: ending.reason
   )
-  let others = [f for f in own.failures where not (f.name == job.name and f.number == job.number)]
+  if now.count == 0 and now.reason == "" { return own }
+  let others = [f for f in own.failures where not isOf(f, job)]
   return own with { failures: [f for f in append(others, now) by f.name] }
+}
+fn isOf(
+  f: Failures,
+  job: Job
+): bool = f.name == job.name and f.number == job.number and f.task == job.task and f.interval == job.interval
+
+/// A reload leaves the role as it is, and with it the last action. That now has the parameters with which the reload began.
+fn reloaded(own: Own, job: Job, ending: Ending): Own {
+  let all = outcomesOf(own, job)
+  let current = not failed(job, ending) and exists o in all: o.task == job.task and o.parameters == Same
+  return withOutcomes(
+    own,
+    job,
+    [
+      if current and o.interval == 0 and not o.latest then o with { parameters: Same } else o
+      for o in all
+      where o.task != job.task
+    ]
+  )
+}
+
+/// The scheduler would order the halves of a migration by the clocks of two nodes. Without times, it counts on the resource being
+/// at both ends until the source has stopped it.
+fn withRoute(
+  now: Outcome,
+  outcomes: list<Outcome>
+): Outcome = match first([o for o in outcomes where o.status == -1 and o.task == now.task and o.target != None]) {
+  Some(pending) => now with { source: pending.source, target: pending.target, changed: None }
+  None => now
 }
 
 /// Its failures are forgiven; so is the last one that was kept.

@@ -4,8 +4,9 @@ use cluster/outcomes: Job, isProbe, mayRun, ownOf, runs
 use policy/cib: Cib, Outcome
 use policy/failures: valuesOf
 use policy/graph: Transition, schedule
+use policy/scores: infinity
 use policy/state: Action, Key, Resource, Task, Work, promoted, stopped
-use policy/values: Block, time
+use policy/values: time
 
 /// Nodes by their place in the CIB.
 type Deed =
@@ -26,7 +27,7 @@ type Step = { deed: Deed, action: int, after: set<int>, begun: bool }
 
 fn stepsOf(cib: Cib): map<int, Step> = stepsIn(decided(cib))
 
-fn decided(cib: Cib): Transition = schedule(withoutMigration(cib))
+fn decided(cib: Cib): Transition = schedule(cib)
 
 fn stepsIn(transition: Transition): map<int, Step> {
   let never = hopeless(transition)
@@ -72,6 +73,17 @@ fn identityOf(work: Work, action: Action): Identity = match action.resource {
     host: action.host
   )
   None => Identity(name: "", number: None, key: action.key, host: action.host)
+}
+
+/// As in Pacemaker, an aborted transition still tells a clone's instances what has happened to it. Agents abort transitions all the
+/// time, by setting their promotion scores.
+fn unabortable(
+  steps: map<int, Step>,
+  work: Work
+): set<int> = {
+  id
+  for id, s in steps
+  where id >= 0 and (s.deed == Passes or taskOf(s) == "notify") and work.actions[s.action].priority == infinity
 }
 
 /// The steps that are under way, after their nodes have moved to other places of the CIB.
@@ -184,15 +196,6 @@ fn unblocked(steps: map<int, Step>): list<int> = [
       _ => true
     }
 ]
-
-/// Nodes cannot hand each other a resource that runs: it is stopped, and started elsewhere.
-fn withoutMigration(
-  given: Cib
-): Cib = given with {
-  resourceDefaults: [stopping(b) for b in given.resourceDefaults],
-  resources: [r with { meta: [stopping(b) for b in r.meta] } for r in given.resources]
-}
-fn stopping(b: Block): Block = b with { values: b.values - { "allow-migrate" } }
 
 fn deedOf(work: Work, action: Action): Deed {
   if action.pseudo { return Passes }

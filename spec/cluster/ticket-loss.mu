@@ -79,7 +79,7 @@ fn atWorst(
   if o.status != -1 then o
   else o with { task: if o.task in { "promote", "demote" } then "promote" else "start", status: 0, code: 0 }
   for o in outcomes
-  where o.status != -1 or o.task != "monitor"
+  where o.status != -1 or o.task not in { "monitor", "reload-agent" }
 ]
 
 /// Of a graph, the stops, demotions, fencings and probes that need not wait for the actions in flight, with what precedes them. Notifications

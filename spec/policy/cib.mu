@@ -43,8 +43,17 @@ type Change = Same | Secret | Unrecorded | Reloadable | Restarting
 /// The history of a resource on a node, oldest first. Instances of a clone have a number.
 type History = { name: text, number: int?, class: text, provider: text, type: text, outcomes: list<Outcome> }
 
-/// How often an operation of a resource failed on a node, and when it last did.
-type Failures = { name: text, number: int?, count: int, last: int? }
+/// How often an operation of a resource failed on a node, and when it last did. The operation and the agent's `reason` are for
+/// operators: the scheduler adds the counts up.
+type Failures = {
+  name: text,
+  number: int?,
+  count: int,
+  last: int?,
+  task: text = "",
+  interval: int = 0,
+  reason: text = ""
+}
 
 /// How much an agent would like to be promoted on a node.
 type Promotion = { name: text, number: int?, score: int }

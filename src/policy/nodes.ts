@@ -147,19 +147,26 @@ function attributesOf(...holders: readonly (Element | undefined)[]): ReadonlyMap
 /** `fail-count-NAME#OPERATION_INTERVAL` and `last-failure-…`; instances have `NAME:NUMBER`. */
 function failuresOf(attributes: ReadonlyMap<string, string>): List<Failures> {
   const found = [...attributes].flatMap(([name, value]) => {
-    const parts = /^(fail-count|last-failure)-(.+?)(?::(\d+))?#.+_\d+$/.exec(name)
+    const parts = /^(fail-count|last-failure)-(.+?)(?::(\d+))?#(.+)_(\d+)$/.exec(name)
     if (!parts) return []
     const counts = parts[1] === 'fail-count'
     const whose = { name: parts[2] as string, number: parts[3] === undefined ? null : Number(parts[3]) }
     return [
-      make.failures({ ...whose, count: counts ? (readScore(value) ?? 0) : 0, last: counts ? null : readNumber(value) }),
+      make.failures({
+        ...whose,
+        task: parts[4] as string,
+        interval: Number(parts[5]),
+        reason: '',
+        count: counts ? (readScore(value) ?? 0) : 0,
+        last: counts ? null : readNumber(value),
+      }),
     ]
   })
   return new List(found)
 }
 
 /** `master-NAME`, which agents set for themselves. */
-function promotionsOf(attributes: ReadonlyMap<string, string>): List<Promotion> {
+export function promotionsOf(attributes: ReadonlyMap<string, string>): List<Promotion> {
   const found = [...attributes].flatMap(([name, value]) => {
     const parts = /^master-(.+?)(?::(\d+))?$/.exec(name)
     const number = parts?.[2]

@@ -18,6 +18,7 @@ const resourceMachines = [
   'CibStore',
   'Replicator',
   'Leases',
+  'Attributes',
   'FenceScheduler',
   'Fencer',
   'FenceHistory',

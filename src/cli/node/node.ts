@@ -68,7 +68,7 @@ export async function run(options: NodeOptions): Promise<number> {
           ...machineConfigs(conf, 'Synchronised', promisesOf(options), views),
           ...(beyond && { Parent: parentConfig(beyond) }),
           ...(cluster && {
-            Controller: { initial: cluster },
+            Controller: { initial: cluster, reloads: true },
             Nodelist: nodelistConfig(conf, members.find(one => one.id === self) as Member),
           }),
         })

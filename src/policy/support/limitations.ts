@@ -91,8 +91,6 @@ function elementLimitations(element: Element): readonly Limitation[] {
 }
 
 function ofSetting(at: Element, name: string, value: string): readonly Limitation[] {
-  if (name === 'allow-migrate' && isTrue(value))
-    return [differs(at, 'allow-migrate is ignored: a resource moves by stop and start')]
   if (name === 'interval-origin')
     return [differs(at, 'interval-origin is ignored: intervals count from the start of the resource')]
   if (name === 'start-delay' && (readMs(value) ?? 0) > longestStartDelay)

@@ -6,6 +6,7 @@ import { firstError, placeOf } from '../../trace/json-place.ts'
 import type { JsonPath } from '../../trace/values.ts'
 import { readRing, readRingOfLineage } from '../ring/ring-name.ts'
 import type { CutDirection } from '../ring/sockets.ts'
+import { attributeVerbs } from './attribute-verbs.ts'
 import { fenceVerbs } from './fence-verbs.ts'
 import type { RequestOf, Verbs } from './fields.ts'
 import { ticketVerbs } from './ticket-verbs.ts'
@@ -26,6 +27,7 @@ export type Request =
 
 /** The verbs that services declare in tables of their own. */
 const declared = {
+  ...attributeVerbs,
   ...ticketVerbs,
   ...fenceVerbs,
 }
@@ -36,7 +38,7 @@ export type ResourceRequest =
   /** `cib`: the text of one, which takes the place of the cluster's. */
   | { readonly do: 'resources-configure'; readonly cib: string }
   /** Its failures are forgiven, and it is looked for anew. */
-  | { readonly do: 'resources-cleanup'; readonly resource: string }
+  | { readonly do: 'resources-cleanup'; readonly resource: string; readonly node?: string }
   /** `node`: its name or its id. */
   | { readonly do: 'resources-standby'; readonly node: string; readonly on: boolean }
   | { readonly do: 'resources-confirm-fenced'; readonly node: string }
@@ -138,7 +140,7 @@ const members: Readonly<Record<string, readonly string[]>> = {
   ...Object.fromEntries(Object.entries(declared).map(([verb, fields]) => [verb, ['do', ...Object.keys(fields)]])),
   resources: ['do'],
   'resources-configure': ['do', 'cib'],
-  'resources-cleanup': ['do', 'resource'],
+  'resources-cleanup': ['do', 'resource', 'node'],
   'resources-standby': ['do', 'node', 'on'],
   'resources-ticket': ['do', 'ticket', 'granted', 'until', 'standby'],
   'resources-confirm-fenced': ['do', 'node'],
@@ -289,6 +291,7 @@ function readResources(verb: string, request: Record<string, unknown>, bad: Bad)
     return bad('"until" must be a time in milliseconds', 'until')
   if (typeof standby !== 'boolean') return bad('"standby" must be true or false', 'standby')
   for (const name of (members[verb] ?? []).filter(one => !['do', 'until', 'standby'].includes(one))) {
+    if (verb === 'resources-cleanup' && name === 'node' && request.node === undefined) continue
     const yesOrNo = name === 'on' || name === 'granted'
     if (yesOrNo && typeof request[name] !== 'boolean') return bad(`"${name}" must be true or false`, name)
     if (!yesOrNo && (typeof request[name] !== 'string' || request[name] === ''))

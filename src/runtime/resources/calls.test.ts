@@ -18,7 +18,10 @@ const scored = `<nodes><node id="1" uname="alpha">${parameters({ 'master-web': '
 /** With both nodes online, after these jobs have succeeded on alpha. */
 function online(resources: string, done: readonly Job[]): Cluster {
   const cluster = withEncryptedSource(clusterIn(cib(resources, scored).replace('<crm_config/>', unfenced)))
-  const own = done.reduce((all, one) => ended(all, one, rec({ status: 0, code: 0, at: 0 }), true), untouched)
+  const own = done.reduce(
+    (all, one) => ended(all, one, rec({ status: 0, code: 0, at: 0, reason: '' }), true),
+    untouched,
+  )
   const nodes = new List(cluster.cib.nodes.items.map((node, at) => present(node, at === 0 ? own : untouched)))
   return rec({ ...cluster, cib: rec({ ...cluster.cib, quorate: true, nodes }) }) as Cluster
 }

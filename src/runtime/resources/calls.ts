@@ -1,5 +1,6 @@
 import type { Job } from '../../../gen/cluster/outcomes.ts'
 import type { Notice } from '../../../gen/cluster/recovery.ts'
+import type { Instance } from '../../../gen/cluster/reload.ts'
 import type { Cluster, Planned } from '../../../gen/cluster.ts'
 import type { Action, Work_ } from '../../../gen/policy/state.ts'
 import { key, rec } from '../../core/value.ts'
@@ -10,7 +11,7 @@ import { nodeNames } from '../../policy/nodes.ts'
 import { longestStartDelay } from '../../policy/support/limitations.ts'
 import { codes, type Ended, foundActive, type Operation, statuses } from './agents/operation.ts'
 import { configurationOf } from './configuration.ts'
-import { instanceOf, parametersOf } from './operations.ts'
+import { instanceOf, parametersOf, startParametersOf } from './operations.ts'
 
 /** Turns the jobs of this node into agent calls, with the attributes that their actions have in the transition graph. */
 export interface Calls {
@@ -20,6 +21,10 @@ export interface Calls {
   /** `delay` is the `start-delay` in milliseconds, which only the first run has. */
   readonly callOf: (job: Job, notice: Notice | null) => { readonly operation: Operation; readonly delay: number }
   readonly ended: (operation: Operation, result: Ended) => void
+  /** Parameters of an active resource that the CIB has changed. Nothing if none has, or the start operation's own are among them. */
+  readonly driftOf: (
+    instance: Instance,
+  ) => { readonly running: Operation; readonly names: readonly string[] } | undefined
 }
 
 type Texts = ReadonlyMap<string, string>
@@ -66,10 +71,21 @@ export function createCalls(cluster: () => Cluster, here: () => number): Calls {
       const { resource, task, interval } = operation
       const probe = task === 'monitor' && interval === 0
       const unclear = result.status !== statuses.notInstalled && result.code !== codes.notRunning
-      if (task === 'start' || (probe && (foundActive(result) || (unclear && !active.has(resource)))))
+      if (setsParameters(task, result) || (probe && (foundActive(result) || (unclear && !active.has(resource)))))
         active.set(resource, operation)
       if (task === 'stop') stopped.set(resource, operation)
       if (task === 'stop' && result.status === statuses.done && result.code === codes.ok) active.delete(resource)
+    },
+    driftOf: instance => {
+      const running = active.get(instanceOf(instance))
+      if (!running) return undefined
+      const wanted = startParametersOf(cluster(), here(), instance.name)
+      const names = [...new Set([...wanted.keys(), ...running.parameters.keys()])].filter(
+        name => name !== 'crm_feature_set' && wanted.get(name) !== running.parameters.get(name),
+      )
+      const ofResource = parametersOf(cluster(), here(), instance.name)
+      const plain = names.length > 0 && names.every(name => ofResource.get(name) === wanted.get(name))
+      return plain ? { running, names } : undefined
     },
     callOf: (given, notice) => {
       const job = given.task === 'settle' ? (rec({ ...given, task: 'stop' }) as Job) : given
@@ -93,6 +109,12 @@ export function createCalls(cluster: () => Cluster, here: () => number): Calls {
       return { operation, delay: stored.first ? Math.min(Number(meta['start-delay'] ?? 0), longestStartDelay) : 0 }
     },
   }
+}
+
+/** Whether the resource has the parameters of this call afterwards. Even a start that failed may have left something. */
+export function setsParameters(task: string, result?: Ended): boolean {
+  if (task === 'reload-agent') return result?.status === statuses.done && result.code === codes.ok
+  return task === 'start' || task === 'migrate_from'
 }
 
 /** A job names the agent that is configured now. If that has changed, only the old one can take down what runs. */

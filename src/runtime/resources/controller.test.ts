@@ -64,7 +64,7 @@ function stage(initial: Cluster, kept?: NodeState) {
   function work(): void {
     const deed = now().steps.values.find(one => one.begun && one.deed.kind === 'Runs')?.deed
     if (deed?.kind !== 'Runs') return
-    const result = { job: deed.job, ending: rec({ status: 0, code: deed.job.expected, at: 0 }) }
+    const result = { job: deed.job, ending: rec({ status: 0, code: deed.job.expected, at: 0, reason: '' }) }
     if (deed.host === now().replica.cluster.hosts.get(1)) hear('Ended', result)
     else other('Ran', result)
     work()

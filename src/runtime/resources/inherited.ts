@@ -4,6 +4,7 @@ import { mapOf, rec } from '../../core/value.ts'
 import { decode, encode, type Json } from '../../trace/values.ts'
 import { replaceFile } from '../host/files.ts'
 import { codes, type Ended, foundActive, type Operation, statuses } from './agents/operation.ts'
+import { setsParameters } from './calls.ts'
 import { instanceOf, parametersOf } from './operations.ts'
 import type { Surroundings } from './surroundings.ts'
 
@@ -38,6 +39,7 @@ export function inheritance(folder: string, { cluster, here, hear, log, system }
   const file = path.join(folder, 'active-resources.json')
   const entries = new Map(load().map(one => [instanceOf(one.probe), one]))
   const configuredNow = ({ name }: Job): string => JSON.stringify([...parametersOf(cluster(), here(), name)].sort())
+  const reloading = new Map<string, string>()
   let cancel: (() => void) | undefined
 
   function load(): readonly Entry[] {
@@ -74,10 +76,20 @@ export function inheritance(folder: string, { cluster, here, hear, log, system }
     const inactive =
       result?.status === statuses.done &&
       (probed ? result.code === codes.notRunning : job.task === 'stop' && result.code === codes.ok)
-    if (result ? probed && foundActive(result) && !entries.has(resource) : job.task === 'start') {
+    const found = probed && result && foundActive(result) && !entries.has(resource)
+    // The CIB may change while an agent runs.
+    if (!result && job.task === 'reload-agent') reloading.set(resource, configuredNow(job))
+    const configured = result && job.task === 'reload-agent' ? reloading.get(resource) : undefined
+    if (configured !== undefined) reloading.delete(resource)
+    if (found || ((!result || configured !== undefined) && setsParameters(job.task, result))) {
       const probe = rec({ ...job, task: 'monitor', expected: codes.notRunning })
       const kept = [...meta].filter(([name]) => name !== 'name' && !name.startsWith('notify_'))
-      entries.set(resource, { probe, configured: configuredNow(job), parameters: [...parameters], meta: kept })
+      entries.set(resource, {
+        probe,
+        configured: configured ?? configuredNow(job),
+        parameters: [...parameters],
+        meta: kept,
+      })
     } else if (!inactive || !entries.delete(resource)) return
     cancel ??= system.clock.after(coalescingMs, save)
   }

@@ -1,12 +1,13 @@
-import type { Execute, Planned, Run } from '../../../gen/cluster.ts'
+import { failed } from '../../../gen/cluster/outcomes.ts'
+import type { Instance } from '../../../gen/cluster/reload.ts'
+import type { CompareParameters, Execute, Planned, Run } from '../../../gen/cluster.ts'
 import type { Named } from '../../core/machine.ts'
-import { key, rec } from '../../core/value.ts'
-import { childrenOf, readXml, within } from '../../formats/cib/xml.ts'
+import { key, rec, setOf } from '../../core/value.ts'
 import type { Listener } from '../groups/listeners.ts'
-import { foundActive, type Operation, undegraded } from './agents/operation.ts'
-import type { Executor } from './agents/run.ts'
+import { foundActive, undegraded } from './agents/operation.ts'
 import { createCalls } from './calls.ts'
 import type { Inheritance } from './inherited.ts'
+import { agentMetadata } from './metadata.ts'
 import { instanceOf } from './operations.ts'
 import { type Surroundings, seconds } from './surroundings.ts'
 import { createThrottle, isUrgent } from './throttle.ts'
@@ -17,14 +18,17 @@ export interface Jobs extends Listener {
   readonly close: () => void
 }
 
+/** Every member stores it. The log has all of it. */
+const longestReason = 256
+
 /** Runs the jobs of this node, and reports their results to the controller. */
 export function jobs({ cluster, here, executor, hear, log, system }: Surroundings, inherited?: Inheritance): Jobs {
   const calls = createCalls(cluster, here)
   const throttle = createThrottle(executor.run, system.clock, system.cores)
-  const settles = askingAgents(executor)
+  const metadataOf = agentMetadata(executor)
   /** Recurring monitors whose last result was degraded: that is logged when it changes. */
   const degraded = new Set<string>()
-  /** Probes for what the last daemon left active. */
+  /** Probes that are no actions of a transition: for what the last daemon left active, or a migration. */
   const unplanned = new Set<string>()
 
   async function run({ job, notice }: Run): Promise<void> {
@@ -34,7 +38,7 @@ export function jobs({ cluster, here, executor, hear, log, system }: Surrounding
     const { resource, interval } = operation
     const [ended, settling] = await Promise.all([
       throttle.run(operation, delay),
-      notice?.planned === 'Local' && settles(operation),
+      notice?.planned === 'Local' && metadataOf(operation).then(one => one.settles),
     ])
     const { status, code } = ended
     calls.ended(operation, ended)
@@ -47,7 +51,21 @@ export function jobs({ cluster, here, executor, hear, log, system }: Surrounding
       log('resource', degradedText(job, ended))
     }
     if (settling) hear(rec({ kind: 'Settles', job }))
-    hear(rec({ kind: 'Ended', job, ending: rec({ status, code, at: seconds(system.clock) }) }))
+    const ending = rec({ status, code, at: seconds(system.clock), reason: '' })
+    const reason = failed(job, ending) ? (ended.reason ?? '').slice(0, longestReason) : ''
+    hear(rec({ kind: 'Ended', job, ending: rec({ ...ending, reason }) }))
+  }
+
+  async function canReload(instance: Instance): Promise<boolean> {
+    const drift = calls.driftOf(instance)
+    if (!drift) return false
+    const { reloadable } = await metadataOf(drift.running)
+    return drift.names.every(name => reloadable.has(name))
+  }
+
+  async function compare({ place, instances }: CompareParameters): Promise<void> {
+    const answers = await Promise.all([...instances].map(canReload))
+    hear(rec({ kind: 'ParametersCompared', place, reloadable: setOf([...instances].filter((_, i) => answers[i])) }))
   }
 
   const hearers: Readonly<Record<string, (signal: Named) => void>> = {
@@ -59,31 +77,8 @@ export function jobs({ cluster, here, executor, hear, log, system }: Surrounding
       else calls.initiated(job, action)
       if (isUrgent(job.task)) throttle.hurry(instanceOf(job))
     },
+    CompareParameters: signal => void compare(signal as CompareParameters),
     Run: signal => void run(signal as Run),
   }
   return { hears: kind => hearers[kind], close: throttle.close }
-}
-
-const metadataTimeout = 5_000
-
-/** Whether an agent's metadata declares the parameter `settling_stop`. Each agent is asked until it has answered once. */
-function askingAgents(executor: Executor): (operation: Operation) => Promise<boolean> {
-  const answers = new Map<string, Promise<boolean>>()
-
-  async function ask(operation: Operation, agent: string): Promise<boolean> {
-    const asked = { resource: agent, task: 'meta-data', timeout: metadataTimeout, meta: new Map() }
-    const { status, output = '' } = await executor.run({ ...operation, ...asked })
-    if (status !== 0) answers.delete(agent)
-    // From the root element on: agents name a document type, which the reader refuses.
-    const { root } = readXml(output.slice(Math.max(0, output.indexOf('<resource-agent'))), agent)
-    return childrenOf(within(root, 'parameters'), 'parameter').some(one => one.attributes.name === 'settling_stop')
-  }
-
-  return async operation => {
-    if (operation.standard !== 'ocf') return false
-    const agent = `ocf:${operation.provider}:${operation.type}`
-    const answer = answers.get(agent) ?? ask(operation, agent)
-    answers.set(agent, answer)
-    return answer
-  }
 }

@@ -1,3 +1,4 @@
+import type { AttributesState } from '../../../gen/cluster/attributes.ts'
 import type { FenceHistoryState } from '../../../gen/cluster/fence-history.ts'
 import type { FenceSchedulerState } from '../../../gen/cluster/fence-scheduler.ts'
 import type { LeasesState } from '../../../gen/cluster/leases.ts'
@@ -9,6 +10,7 @@ import type { NodelistState } from '../../../gen/nodelist.ts'
 import type { Node, NodeState } from '../../core/stack.ts'
 
 interface States {
+  readonly Attributes: AttributesState
   readonly Controller: ControllerState
   readonly FenceHistory: FenceHistoryState
   readonly FenceScheduler: FenceSchedulerState

@@ -2,7 +2,7 @@ import { StoredShape } from '../../../gen/cluster/replication.ts'
 import { type Cluster, type Replica, ReplicaShape } from '../../../gen/cluster.ts'
 import { merged, nobody } from '../../../gen/policy/values.ts'
 import { List, mapOf, rec } from '../../core/value.ts'
-import { decode, encode } from '../../trace/values.ts'
+import { decode, encode, type Json } from '../../trace/values.ts'
 import type { Stored } from '../host/store.ts'
 import { clusterOf, entryIn, nameIn, withEncryptedSource } from './cluster.ts'
 
@@ -14,7 +14,7 @@ export function withCurrentCib(stored: Stored): Stored | string {
   const old = stored.Controller?.replica as { readonly cluster: { readonly devices?: unknown } } | undefined
   if (!old) return stored
   const { devices: _, ...withoutDevices } = old.cluster
-  const read = decode(ReplicaShape, { ...old, cluster: withoutDevices })
+  const read = decode(ReplicaShape, { ...old, cluster: withoutFailCounts(withoutDevices) })
   if ('misfit' in read) return `Controller.replica.${read.misfit.path.join('.')}: expected ${read.misfit.expected}`
   const { place, cluster } = read.value as Replica
   const onStandby = cluster.hosts.keys.filter(
@@ -34,6 +34,13 @@ export function withCurrentCib(stored: Stored): Stored | string {
     Leases: { revoked: [] },
     Controller: { seen: [] },
   }
+}
+
+/** They had fewer fields, and do not carry over. */
+function withoutFailCounts(cluster: object): Json {
+  return JSON.parse(JSON.stringify(cluster), (name, value) =>
+    name === 'failures' && Array.isArray(value) ? [] : value,
+  )
 }
 
 /** The text is read again, which leaves secrets out of the scheduler's input. The nodes stay: a dynamic nodelist changes them. */

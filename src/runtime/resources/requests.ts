@@ -93,11 +93,13 @@ export function createRequests(
     return { ...(await order('Configure', change)), ...(warnings.length > 0 && { warnings }) }
   }
 
-  function cleanUp(resource: string): Result | Promise<Result> {
+  function cleanUp(resource: string, on: string | undefined): Result | Promise<Result> {
     // Also those that were configured once, and may still run.
     const known = (resourcesStatus(node, state())?.resources ?? []).map(one => one.name)
-    if (known.includes(resource)) return order('CleanUp', { resource })
-    return { error: `there is no primitive ${resource}; there are ${known.join(', ') || 'none'}` }
+    if (!known.includes(resource) && !cluster().cib.resources.items.some(one => one.name === resource))
+      return { error: `there is no resource ${resource}; there are ${known.slice(0, 20).join(', ') || 'none'}` }
+    if (on === undefined) return order('CleanUp', { resource })
+    return withNode(on, id => order('CleanUpOn', { resource, node: id }))
   }
 
   function ask(request: ResourceRequest): Json | Promise<Json> {
@@ -107,7 +109,7 @@ export function createRequests(
       case 'resources-configure':
         return replace(request.cib)
       case 'resources-cleanup':
-        return cleanUp(request.resource)
+        return cleanUp(request.resource, request.node)
       case 'resources-standby':
         return withNode(request.node, id => order('SetStandby', { node: id, on: request.on }))
       case 'resources-confirm-fenced':

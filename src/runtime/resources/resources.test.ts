@@ -55,7 +55,9 @@ describe('what the controller wants', () => {
     says('Run', { job: start, notice: null })
     await rest()
     expect(asked).toMatchObject([{ resource: 'web', task: 'start', timeout: 5_000 }])
-    expect(heard).toEqual([rec({ kind: 'Ended', job: start, ending: rec({ status: 0, code: 0, at: 1_000 }) })])
+    expect(heard).toEqual([
+      rec({ kind: 'Ended', job: start, ending: rec({ status: 0, code: 0, at: 1_000, reason: '' }) }),
+    ])
     expect(logged).toEqual(['start of web done'])
   })
   test('is stopped as it was started, whatever the CIB says by now', async () => {
@@ -146,7 +148,7 @@ describe('an order', () => {
       { do: 'resources-confirm-fenced', node: 'alpha' },
       'alpha is still a member of the ring: try again when it has left',
     ],
-    [{ do: 'resources-cleanup', resource: 'wbe' }, 'there is no primitive wbe; there are power, web'],
+    [{ do: 'resources-cleanup', resource: 'wbe' }, 'there is no resource wbe; there are power, web'],
     [{ do: 'resources-configure', cib: '<cib>\n<configuration>' }, '2:16: unclosed tag: configuration'],
   ] as const)('that makes no sense is not said to anybody: %j', async (request, error) => {
     const { resources, heard } = stage()

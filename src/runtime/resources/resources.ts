@@ -14,6 +14,7 @@ import type { Executor } from './agents/run.ts'
 import { realAgents } from './agents/system.ts'
 import { alerting } from './alerts/alerts.ts'
 import { createAlertSender } from './alerts/sender.ts'
+import { attributeRequests } from './attributes.ts'
 import { configurationOf } from './configuration.ts'
 import { currentCib } from './current-cib.ts'
 import { fenceRequests } from './fence-requests.ts'
@@ -67,6 +68,7 @@ export function createResources(options: ResourcesOptions): Resources {
   const running = jobs(around, inherited)
   const requests = createRequests(options, around)
   const manual = fenceRequests(options, around, requests.order)
+  const attributes = attributeRequests(options, around)
   const stopTicking = every(clock, tick, () => hear(rec({ kind: 'Clock', now: seconds(clock) })))
   let released = false
   // Unless it is shutting down already, a node is released because it was fenced.
@@ -87,6 +89,7 @@ export function createResources(options: ResourcesOptions): Resources {
     ...together([
       { hears: kind => hearers[kind] },
       requests,
+      attributes,
       running,
       currentCib(options.folder, around),
       revisionLog(options.folder, around),
@@ -102,7 +105,7 @@ export function createResources(options: ResourcesOptions): Resources {
         send: alerts.send,
       }),
     ]),
-    requests: { ...answering(verbs, requests.ask), ...manual.requests },
+    requests: { ...answering(verbs, requests.ask), ...attributes.requests, ...manual.requests },
     ask: requests.ask,
     shutdown: hurried => {
       if (released) return undefined

@@ -5,7 +5,7 @@ import { mapOf, rec, setOf } from '../../core/value.ts'
 import { decided, dummy, runs } from '../../policy/testing/small-cib.ts'
 import { job } from './testing/cib.ts'
 
-test('what may migrate live is stopped and started elsewhere: nodes cannot hand it to each other', () => {
+test('what may migrate live is not started again', () => {
   const { input } = decided({
     resources: dummy(
       'machine',
@@ -15,8 +15,10 @@ test('what may migrate live is stopped and started elsewhere: nodes cannot hand 
     nodes: { a: '<instance_attributes id="i"><nvpair id="i-s" name="standby" value="true"/></instance_attributes>' },
   })
   const tasks = [...stepsOf(input.cib)].flatMap(([, { deed }]) => (deed.kind === 'Runs' ? [deed.job.task] : []))
-  expect(tasks.filter(task => task !== 'monitor')).toEqual(expect.arrayContaining(['stop', 'start']))
-  expect(tasks).not.toContain('migrate_to')
+  expect(tasks.filter(task => task !== 'monitor')).toEqual(
+    expect.arrayContaining(['migrate_to', 'migrate_from', 'stop']),
+  )
+  expect(tasks).not.toContain('start')
 })
 
 test('a cycle of unfencing, stop and probe begins with the unfencing', () => {
@@ -36,14 +38,14 @@ test('a cycle of unfencing, stop and probe begins with the unfencing', () => {
 })
 
 test('a change after a demotion marks an action whose parameters the scheduler compares', () => {
-  const demoted = ended(untouched, job('db', 'demote'), rec({ status: 0, code: 0, at: 0 }), true)
+  const demoted = ended(untouched, job('db', 'demote'), rec({ status: 0, code: 0, at: 0, reason: '' }), true)
   expect(outdated(demoted, setOf(['db'])).histories.at(0)?.outcomes.items).toMatchObject([
     { task: 'start', parameters: 'Restarting' },
   ])
 })
 
 test('a demotion after a change of agent leaves the old agent in the history', () => {
-  const ok = rec({ status: 0, code: 0, at: 0 })
+  const ok = rec({ status: 0, code: 0, at: 0, reason: '' })
   const promoted = ended(untouched, job('db', 'promote'), ok, true)
   expect(ended(promoted, job('db', 'demote', { type: 'Other' }), ok, true).histories.at(0)?.type).toBe('Trial')
 })

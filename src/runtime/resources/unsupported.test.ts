@@ -57,7 +57,6 @@ test.each(
 
 test.each(
   Object.entries({
-    'allow-migrate': cib(trial('r', meta({ 'allow-migrate': 'true' }))),
     'enable-acl': option('enable-acl', 'true'),
     'batch-limit': option('batch-limit', '30'),
     'interval-origin': op('name="monitor" interval-origin="02:00"'),

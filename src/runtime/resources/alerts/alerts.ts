@@ -1,5 +1,5 @@
 import type { Job } from '../../../../gen/cluster/outcomes.ts'
-import type { Announce, Announced, Cluster, Run } from '../../../../gen/cluster.ts'
+import type { Announce, Announced, AttributesAre, Cluster, Run } from '../../../../gen/cluster.ts'
 import { optionsOf } from '../../../../gen/policy/options.ts'
 import type { Named, NodeId } from '../../../core/machine.ts'
 import type { Document } from '../../../policy/document.ts'
@@ -8,7 +8,7 @@ import type { Clock } from '../../host/clock.ts'
 import { nameIn } from '../cluster.ts'
 import { instanceOf } from '../operations.ts'
 import { type Alert, alertsOf } from './configured.ts'
-import { type AlertEvent, changeEvents, fencingEvent, resourceEvents } from './events.ts'
+import { type AlertEvent, changeEvents, fencingEvent, type Observed, resourceEvents } from './events.ts'
 import type { AlertSender } from './sender.ts'
 
 export interface AlertsOptions {
@@ -24,7 +24,8 @@ export function alerting({ self, clock, cluster, document, send }: AlertsOptions
   const began = new Map<string, number>()
   const keyOf = (job: Job) => `${instanceOf(job)} ${job.task} ${job.interval}`
   let read: { readonly document: Document | undefined; readonly alerts: readonly Alert[] } | undefined
-  let seen: Cluster | undefined
+  let seen: Observed | undefined
+  let written: Observed['written']
 
   function raise(events: () => readonly AlertEvent[]): void {
     const now = document()
@@ -47,9 +48,13 @@ export function alerting({ self, clock, cluster, document, send }: AlertsOptions
       // A delisted node leaves the CIB in the very step that tells of its fencing.
       raise(() => [fencingEvent(nameIn(seen ?? cluster(), word.node), nameIn(cluster(), from), action, word.done)])
     },
+    AttributesAre: signal => {
+      written = (signal as AttributesAre).written
+    },
     RosterIs: () => {
-      raise(() => changeEvents(seen, cluster()))
-      seen = cluster()
+      const now = { ...cluster(), written }
+      raise(() => changeEvents(seen, now))
+      seen = now
     },
   }
   return { hears: kind => hearers[kind] }

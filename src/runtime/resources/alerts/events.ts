@@ -1,8 +1,10 @@
+import type { AttributeValue } from '../../../../gen/cluster/attribute-values.ts'
 import { type Ending, isProbe, type Job } from '../../../../gen/cluster/outcomes.ts'
-import type { Cluster } from '../../../../gen/cluster.ts'
+import type { AttributesAre, Cluster } from '../../../../gen/cluster.ts'
 import type { NodeEntry } from '../../../../gen/policy/cib.ts'
 import { infinity } from '../../../../gen/policy/scores.ts'
 import { merged, nobody } from '../../../../gen/policy/values.ts'
+import { decrypted } from '../../../trace/encrypted.ts'
 import { statuses } from '../agents/operation.ts'
 import { instanceOf } from '../operations.ts'
 
@@ -50,14 +52,17 @@ export function fencingEvent(node: string, by: string, action: string, done: boo
   return { kind: 'fencing', node, task: 'st_notify_fence', rc: done ? 0 : 1, desc }
 }
 
+export type Observed = Cluster & { readonly written?: AttributesAre['written'] | undefined }
+
 /** Nodes that have joined or are lost, and their attributes that have changed, between two states of the CIB. */
-export function changeEvents(before: Cluster | undefined, after: Cluster): AlertEvent[] {
+export function changeEvents(before: Observed | undefined, after: Observed): AlertEvent[] {
   return [...after.hosts].flatMap(([nodeid, host]) => {
     const now = after.cib.nodes.items[host] as NodeEntry
     const old = before?.cib.nodes.items[before.hosts.get(nodeid) ?? -1]
-    if (old === now) return []
+    const [wasSet, isSet] = [before?.written?.get(nodeid), after.written?.get(nodeid)]
+    if (old === now && wasSet === isSet) return []
     const about = { node: now.name, nodeid }
-    const [had, has] = [attributesOf(old), attributesOf(now)]
+    const [had, has] = [attributesOf(old, wasSet), attributesOf(now, isSet)]
     const changed = [...new Set([...had.keys(), ...has.keys()])].filter(name => had.get(name) !== has.get(name))
     const membership = isMember(old) === isMember(now) ? [] : [isMember(now) ? 'member' : 'lost']
     return [
@@ -78,15 +83,15 @@ function isMember(node: NodeEntry | undefined): boolean {
   return (node?.peer?.member ?? 0) > 0
 }
 
-/** Failures are counted for each resource; the count is named after the operation that failed last. */
-function attributesOf(node: NodeEntry | undefined): ReadonlyMap<string, string> {
+function attributesOf(
+  node: NodeEntry | undefined,
+  written: Iterable<readonly [string, AttributeValue]> = [],
+): ReadonlyMap<string, string> {
   if (!node) return new Map()
   const all = new Map([...merged(node.transient, nobody)].map(([name, { text }]) => [name, text]))
-  for (const failures of node.failures) {
-    const history = node.peer?.histories.items.find(one => instanceOf(one) === instanceOf(failures))
-    const last = history?.outcomes.items.find(one => one.latest)
-    const name = `fail-count-${instanceOf(failures)}${last ? `#${last.task}_${last.interval}` : ''}`
-    all.set(name, failures.count >= infinity ? 'INFINITY' : String(failures.count))
-  }
+  for (const [name, { exact }] of written) all.set(name, decrypted(exact))
+  for (const { task, interval, count, ...instance } of node.failures)
+    if (count > 0)
+      all.set(`fail-count-${instanceOf(instance)}#${task}_${interval}`, count >= infinity ? 'INFINITY' : String(count))
   return all
 }

@@ -118,7 +118,7 @@ function ringNode(world: World, spec: Spec, machine: Machine): Start {
   const node = accepted(
     configureNode({ name: 'CorosyncController', machines: controllerMachines.map(spec) }, machine.nodeid, {
       ...machineConfigs(conf),
-      Controller: { initial: cluster },
+      Controller: { initial: cluster, reloads: true },
       Nodelist: nodelistConfig(conf, { id: machine.nodeid, name: machine.name }),
     }),
   )

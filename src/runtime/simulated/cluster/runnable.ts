@@ -61,7 +61,7 @@ function truthOf(machine: Machine, { failures, peer }: NodeEntry, cib: Cib): Own
       ...{ name, number: number === undefined ? null : Number(number), class: entry.class, provider: entry.provider },
       ...{ type: entry.type, task, interval: 0, timeout: 0, expected: 0, notifies: null },
     })
-    own = ended(own, job, rec({ status: 0, code: 0, at: cib.now }), true)
+    own = ended(own, job, rec({ status: 0, code: 0, at: cib.now, reason: '' }), true)
   }
   return own
 }

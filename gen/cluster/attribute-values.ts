@@ -1,0 +1,166 @@
+// Written by `npm run gen` from spec/cluster/attribute-values.mu. Do not edit.
+
+import type { NodeId } from '../../src/core/machine.ts'
+import { alter, append, concat, emptyMap, first, get, indices, mapValues, pairs, put } from '../../src/core/ops.ts'
+import { partialOps } from '../../src/core/partial.ts'
+import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
+import { List, type Rec, type SortedMap, maker, same } from '../../src/core/value.ts'
+import { type NodeEntry, type Promotion, PromotionShape } from '../policy/cib.ts'
+import { type Block, type Rule, type Value, ValueShape, merged, nobody } from '../policy/values.ts'
+
+/** Transient node attributes, and what the scheduler sees of them. */
+
+const file = 'spec/cluster/attribute-values.mu'
+const { itemAt } = partialOps(file)
+
+/**
+ * `exact` is the text that was set. Specs do not parse texts, so the host adds what the name says: `master-…` is a `promotion`
+ * score, and `#health…` counts for the node's `health`. (spec/cluster/attribute-values.mu:8)
+ */
+export type AttributeValue = Rec & {
+  readonly exact: string
+  readonly parsed: Value
+  readonly promotion: Promotion | null
+  readonly health: boolean
+}
+
+/**
+ * Queries get the `current` value. The scheduler gets the `written` one, which follows after `dampen`, and never if it is `private`.
+ * (spec/cluster/attribute-values.mu:11)
+ */
+export type NodeAttribute = Rec & {
+  readonly current: AttributeValue | null
+  readonly written: AttributeValue | null
+  readonly private: boolean
+  readonly dampen: number
+}
+
+/** spec/cluster/attribute-values.mu:13 */
+export type Assignment =
+  | Rec & { readonly kind: 'Assign'; readonly value: AttributeValue }
+  | Rec & { readonly kind: 'Unset' }
+  | Rec & { readonly kind: 'KeepValue' }
+
+/** Without `dampen` the attribute keeps its own. (spec/cluster/attribute-values.mu:15) */
+export type AttributeUpdate = Rec & {
+  readonly node: NodeId
+  readonly name: string
+  readonly assignment: Assignment
+  readonly private: boolean
+  readonly dampen: number | null
+}
+
+/**
+ * What a member brings to a ring. `since`: the ring on which these attributes began, which tells the node's incarnations apart.
+ * `fenced`: by node, the last ring that it was on before it was fenced. (spec/cluster/attribute-values.mu:25)
+ */
+export type AttributeSnapshot = Rec & {
+  readonly since: number
+  readonly attributes: SortedMap<string, NodeAttribute>
+  readonly fenced: SortedMap<NodeId, number>
+}
+
+export const AttributeValueShape: RecordShape = {
+  kind: 'record',
+  name: 'AttributeValue',
+  tag: false,
+  fields: [
+    { name: 'exact', shape: { kind: 'text' } },
+    { name: 'parsed', shape: ValueShape },
+    { name: 'promotion', shape: { kind: 'option', of: PromotionShape } },
+    { name: 'health', shape: { kind: 'bool' } },
+  ],
+}
+
+export const NodeAttributeShape: RecordShape = {
+  kind: 'record',
+  name: 'NodeAttribute',
+  tag: false,
+  fields: [
+    { name: 'current', shape: { kind: 'option', of: AttributeValueShape } },
+    { name: 'written', shape: { kind: 'option', of: AttributeValueShape } },
+    { name: 'private', shape: { kind: 'bool' } },
+    { name: 'dampen', shape: { kind: 'duration' } },
+  ],
+}
+
+export const AssignmentShape: EnumShape = {
+  kind: 'enum',
+  name: 'Assignment',
+  cases: [
+    { name: 'Assign', fields: [{ name: 'value', shape: AttributeValueShape }] },
+    { name: 'Unset', fields: [] },
+    { name: 'KeepValue', fields: [] },
+  ],
+}
+
+export const AttributeUpdateShape: RecordShape = {
+  kind: 'record',
+  name: 'AttributeUpdate',
+  tag: false,
+  fields: [
+    { name: 'node', shape: { kind: 'node' } },
+    { name: 'name', shape: { kind: 'text' } },
+    { name: 'assignment', shape: AssignmentShape },
+    { name: 'private', shape: { kind: 'bool' } },
+    { name: 'dampen', shape: { kind: 'option', of: { kind: 'duration' } } },
+  ],
+}
+
+export const AttributeSnapshotShape: RecordShape = {
+  kind: 'record',
+  name: 'AttributeSnapshot',
+  tag: false,
+  fields: [
+    { name: 'since', shape: { kind: 'int' } },
+    { name: 'attributes', shape: { kind: 'map', key: { kind: 'text' }, of: NodeAttributeShape } },
+    { name: 'fenced', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } } },
+  ],
+}
+
+const Known$ = maker<Rule>('kind', 'holds')
+const Block$ = maker<Block>('rule', 'values')
+
+/** spec/cluster/attribute-values.mu:27 */
+export function writtenOf(attributes: SortedMap<string, NodeAttribute>): SortedMap<string, AttributeValue> {
+  let all: SortedMap<string, AttributeValue> = emptyMap<string, AttributeValue>()
+  for (const [name2, attribute] of pairs(attributes)) {
+    const value = attribute.written
+    if (value !== null) {
+      all = put(all, name2, value)
+    } else {
+      // it is private, or not written yet
+    }
+  }
+  return all
+}
+
+/** Transient attributes override permanent ones of the same name. (spec/cluster/attribute-values.mu:39) */
+export function withAttributes(given2: NodeEntry, values: SortedMap<string, AttributeValue>): NodeEntry {
+  let node: NodeEntry = given2
+  const block = Block$({ rule: Known$({ kind: 'Known', holds: true }), values: mapValues(values, v => v.parsed) })
+  node = alter(node, { transient: append(node.transient, block) })
+  for (const [name2, value] of pairs(values)) {
+    const score = value.promotion
+    if (score !== null) {
+      node = alter(node, { promotions: concat(List.of<Promotion>(score), node.promotions) })
+    } else {
+      // it is no promotion score
+    }
+    if (value.health) {
+      const old = get(merged(node.permanent, nobody), name2)
+      const at2 = first(
+        new List<number>(indices(node.health).items.filter(i => same(itemAt(node.health, i, '50:66'), old))),
+      )
+      node = alter(node, {
+        health: append(
+          new List<Value>(
+            indices(node.health).items.filter(i2 => i2 !== at2).map(i2 => itemAt(node.health, i2, '51:30')),
+          ),
+          value.parsed,
+        ),
+      })
+    }
+  }
+  return node
+}

@@ -1,0 +1,633 @@
+// Written by `npm run gen` from spec/cluster/attributes.mu. Do not edit.
+
+import { produce } from 'immer'
+import { match } from 'ts-pattern'
+import type { Machine, Named, NodeId, Site } from '../../src/core/machine.ts'
+import {
+  alter,
+  dropKeys,
+  emptyMap,
+  emptySet,
+  first,
+  get,
+  given,
+  has,
+  keepPairs,
+  keysOf,
+  mapValues,
+  merge,
+  pairs,
+  put,
+  size,
+  subset,
+  without,
+} from '../../src/core/ops.ts'
+import { partialOps } from '../../src/core/partial.ts'
+import { quickStep } from '../../src/core/quick.ts'
+import {
+  type Reaction,
+  type Rules,
+  type Settings,
+  configure,
+  firstState,
+  ignoring,
+  onlyFor,
+  takeStep,
+} from '../../src/core/reduce.ts'
+import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
+import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
+import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import {
+  type Announce,
+  AnnounceShape,
+  type Announced,
+  AnnouncedShape,
+  type AttributesAre,
+  AttributesAreShape,
+  type CibWord,
+  type Obey,
+  ObeyShape,
+  type Synchronized,
+  SynchronizedShape,
+} from '../cluster.ts'
+import {
+  type AttributeSnapshot,
+  AttributeSnapshotShape,
+  type AttributeUpdate,
+  AttributeUpdateShape,
+  type AttributeValue,
+  type NodeAttribute,
+  NodeAttributeShape,
+  writtenOf,
+} from '../cluster/attribute-values.ts'
+import { type Regular, RegularShape, type Ring, RingShape, type Transitional, TransitionalShape } from '../types.ts'
+
+/**
+ * Transient node attributes, in the place of pacemaker-attrd. Permanent ones and cluster properties are part of the configuration.
+ *
+ * Any member may set those of any other, without quorum. But only a node itself carries its attributes to the next ring, and only in
+ * memory: no peer can bring back a promotion score from before a restart. A node that returns from fabric fencing drops its own.
+ */
+
+const file = 'spec/cluster/attributes.mu'
+const { delay, min, valueAt } = partialOps(file)
+
+/** `NotMember`: the node is offline, or has restarted since the request. (spec/cluster/attributes.mu:11) */
+export type UpdateResult = 'Updated' | 'NotMember' | 'TooMany'
+
+/**
+ * The answer comes when the update has its place in the ring's order, and so ahead of the result of the agent that asked for it.
+ * (spec/cluster/attributes.mu:14)
+ */
+export type UpdateAttribute = Rec & {
+  readonly kind: 'UpdateAttribute'
+  readonly id: number
+  readonly update: AttributeUpdate
+}
+
+/** spec/cluster/attributes.mu:15 */
+export type AttributeUpdated = Rec & {
+  readonly kind: 'AttributeUpdated'
+  readonly id: number
+  readonly result: UpdateResult
+}
+
+/** spec/cluster/attributes.mu:16 */
+export type WithdrawUpdate = Rec & { readonly kind: 'WithdrawUpdate'; readonly id: number }
+
+/** `since`: the incarnation of the node that it is meant for. (spec/cluster/attributes.mu:22) */
+export type PendingUpdate = Rec & { readonly update: AttributeUpdate; readonly since: number }
+
+export const UpdateResultShape: EnumShape = {
+  kind: 'enum',
+  name: 'UpdateResult',
+  cases: [{ name: 'Updated', fields: [] }, { name: 'NotMember', fields: [] }, { name: 'TooMany', fields: [] }],
+}
+
+export const UpdateAttributeShape: RecordShape = {
+  kind: 'record',
+  name: 'UpdateAttribute',
+  tag: true,
+  fields: [{ name: 'id', shape: { kind: 'int' } }, { name: 'update', shape: AttributeUpdateShape }],
+}
+
+export const AttributeUpdatedShape: RecordShape = {
+  kind: 'record',
+  name: 'AttributeUpdated',
+  tag: true,
+  fields: [{ name: 'id', shape: { kind: 'int' } }, { name: 'result', shape: UpdateResultShape }],
+}
+
+export const WithdrawUpdateShape: RecordShape = {
+  kind: 'record',
+  name: 'WithdrawUpdate',
+  tag: true,
+  fields: [{ name: 'id', shape: { kind: 'int' } }],
+}
+
+export const PendingUpdateShape: RecordShape = {
+  kind: 'record',
+  name: 'PendingUpdate',
+  tag: false,
+  fields: [{ name: 'update', shape: AttributeUpdateShape }, { name: 'since', shape: { kind: 'int' } }],
+}
+
+const dampening$ = maker<Dampening>('kind', 'name')
+const Ring$ = maker<Ring>('rep', 'seq')
+const AttributeSnapshot$ = maker<AttributeSnapshot>('since', 'attributes', 'fenced')
+const AttributesOf$ = maker<CibWord>('kind', 'ring', 'snapshot')
+const Announce$ = maker<Announce>('kind', 'word')
+const PendingUpdate$ = maker<PendingUpdate>('update', 'since')
+const AttributeFlush$ = maker<CibWord>('kind', 'ring', 'name')
+const AttributeSet$ = maker<CibWord>('kind', 'ring', 'id', 'update', 'since')
+const AttributeUpdated$ = maker<AttributeUpdated>('kind', 'id', 'result')
+const NodeAttribute$ = maker<NodeAttribute>('current', 'written', 'private', 'dampen')
+const AttributesAre$ = maker<AttributesAre>('kind', 'written')
+
+/** For each node. */
+export const mostAttributes: number = 1000
+
+export type AttributesPhase = 'Collecting' | 'Sharing'
+
+export interface AttributesConfig {}
+
+export interface AttributesState {
+  readonly phase: AttributesPhase
+  readonly attributeRing: Ring
+  readonly holders: SortedSet<NodeId>
+  readonly table: SortedMap<NodeId, SortedMap<string, NodeAttribute>>
+  readonly incarnations: SortedMap<NodeId, number>
+  /** By node, the last ring shared with it; and the same as of its last fencing. */
+  readonly lastShared: SortedMap<NodeId, number>
+  readonly lastFenced: SortedMap<NodeId, number>
+  readonly updates: SortedMap<number, PendingUpdate>
+  readonly snapshots: SortedMap<NodeId, AttributeSnapshot>
+  readonly armed: SortedSet<Named>
+}
+
+type AttributesGiven = Given<AttributesConfig>
+type AttributesReading = Reading<AttributesConfig, AttributesState>
+type AttributesWork = Work<AttributesConfig, AttributesState>
+
+type Dampening = Rec & { readonly kind: 'dampening'; readonly name: string }
+const dampening = (name2: string): Dampening => dampening$({ kind: 'dampening', name: name2 })
+
+/** The state before `start`. */
+function fresh({ self }: AttributesGiven): AttributesState {
+  return {
+    phase: 'Collecting',
+    attributeRing: Ring$({ rep: self, seq: 0 }),
+    holders: emptySet<NodeId>(),
+    table: mapOf<NodeId, SortedMap<string, NodeAttribute>>([[self, emptyMap<string, NodeAttribute>()]]),
+    incarnations: mapOf<NodeId, number>([[self, 0]]),
+    lastShared: emptyMap<NodeId, number>(),
+    lastFenced: emptyMap<NodeId, number>(),
+    updates: emptyMap<number, PendingUpdate>(),
+    snapshots: emptyMap<NodeId, AttributeSnapshot>(),
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copy(state: AttributesState): Open<AttributesState> {
+  return {
+    phase: state.phase,
+    attributeRing: state.attributeRing,
+    holders: state.holders,
+    table: state.table,
+    incarnations: state.incarnations,
+    lastShared: state.lastShared,
+    lastFenced: state.lastFenced,
+    updates: state.updates,
+    snapshots: state.snapshots,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function react(name: string, phase: AttributesPhase): Reaction<AttributesWork> {
+  return match<string, Reaction<AttributesWork>>(name)
+    .with('start', () => () => {})
+    .with('Transitional', () => x => onTransitional(x))
+    .with('Regular', () => (x, { body }) => onRegular(x, body as Regular))
+    .with('Synchronized', () => x => onSynchronized(x))
+    .with('Announced', () => onlyFor(
+      'word',
+      ['AttributesOf', 'AttributeSet', 'AttributeFlush', 'Fenced'],
+      'it is for another machine, or of an earlier ring',
+      (x, { body }) => onAnnounced(x, body as Announced),
+    ))
+    .with('Obey', () => onlyFor(
+      'order',
+      ['ConfirmFenced'],
+      'it is no fencing',
+      (x, { body }) => onObey(x, body as Obey),
+    ))
+    .with('UpdateAttribute', () => (x, { body }) => onUpdateAttribute(x, body as UpdateAttribute))
+    .with('WithdrawUpdate', () => (x, { body }) => onWithdrawUpdate(x, body as WithdrawUpdate))
+    .with('dampening', () => (x, { body }) => onDampening(x, body as Dampening))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/cluster/attributes.mu:41 */
+function onTransitional(x: AttributesWork): void {
+  x.become(22, 'Collecting')
+}
+
+/** spec/cluster/attributes.mu:42 */
+function onRegular(x: AttributesWork, { ring, members }: Regular): void {
+  const { self, state } = x
+  x.become(23, 'Collecting')
+  state.attributeRing = x.wrote(24, ring)
+  state.holders = x.wrote(25, members)
+  state.snapshots = x.wrote(26, emptyMap<NodeId, AttributeSnapshot>())
+  state.lastShared = x.wrote(
+    27,
+    merge(state.lastShared, mapOf<NodeId, number>(members.items.map(n => [n, ring.seq] as const))),
+  )
+  if (x.asked(28, valueAt(state.incarnations, self, '49:8') === 0 && size(members) > 1)) {
+    state.incarnations = x.wrote(29, put(state.incarnations, self, ring.seq))
+  }
+}
+
+/**
+ * This machine is below the controller, so all snapshots are delivered before the last status report.
+ * (spec/cluster/attributes.mu:53)
+ */
+function onSynchronized(x: AttributesWork): void {
+  const { self, state } = x
+  const snapshot = AttributeSnapshot$({
+    since: valueAt(state.incarnations, self, '54:45'),
+    attributes: valueAt(state.table, self, '54:77'),
+    fenced: state.lastFenced,
+  })
+  x.emit(Announce$({
+    kind: 'Announce',
+    word: AttributesOf$({ kind: 'AttributesOf', ring: state.attributeRing, snapshot }),
+  }))
+}
+
+/** spec/cluster/attributes.mu:77 */
+function onAnnounced(x: AttributesWork, { word, from: from2 }: Announced): void {
+  const { self, state } = x
+  matched: {
+    if (word.kind === 'AttributesOf') {
+      const { ring, snapshot } = word
+      if (x.asked(30, same(ring, state.attributeRing))) {
+        state.snapshots = x.wrote(31, put(state.snapshots, from2, snapshot))
+        if (x.asked(32, subset(state.holders, keysOf(state.snapshots)))) {
+          mergeOfAttributes(x)
+        }
+        break matched
+      }
+    }
+    if (word.kind === 'AttributeSet') {
+      const { ring: ring2, id, update, since } = word
+      if (x.asked(33, same(ring2, state.attributeRing))) {
+        const result = apply(x, update, update.node === from2 || get(state.incarnations, update.node) === since)
+        if (x.asked(34, from2 === self && has(keysOf(state.updates), id))) {
+          conclude(x, id, result)
+        }
+        break matched
+      }
+    }
+    if (word.kind === 'AttributeFlush') {
+      const { ring: ring3, name: name2 } = word
+      if (x.asked(35, same(ring3, state.attributeRing))) {
+        flush(x, name2)
+        break matched
+      }
+    }
+    if (word.kind === 'Fenced') {
+      const { node, done: done2 } = word
+      if (x.asked(36, done2)) {
+        noteFenced(x, node)
+        break matched
+      }
+    }
+    {
+      x.ignore('it is for another machine, or of an earlier ring')
+      break matched
+    }
+  }
+}
+
+/** spec/cluster/attributes.mu:93 */
+function onObey(x: AttributesWork, { order }: Obey): void {
+  if (order.kind === 'ConfirmFenced') {
+    const { node } = order
+    noteFenced(x, node)
+  } else {
+    x.ignore('it is no fencing')
+  }
+}
+
+/** spec/cluster/attributes.mu:106 */
+function onUpdateAttribute(x: AttributesWork, { id, update }: UpdateAttribute): void {
+  const { state } = x
+  state.updates = x.wrote(
+    37,
+    put(state.updates, id, PendingUpdate$({ update, since: get(state.incarnations, update.node) ?? -1 })),
+  )
+  if (x.asked(38, state.phase === 'Sharing')) {
+    submit(x, id, valueAt(state.updates, id, '108:38'))
+  }
+}
+
+/** spec/cluster/attributes.mu:110 */
+function onWithdrawUpdate(x: AttributesWork, { id }: WithdrawUpdate): void {
+  const { state } = x
+  state.updates = x.wrote(39, dropKeys(state.updates, setOf<number>([id])))
+}
+
+/** spec/cluster/attributes.mu:155 */
+function onDampening(x: AttributesWork, { name: name2 }: Dampening): void {
+  const { self, state } = x
+  // the first member says it, if need be on the next ring
+  if (!x.asked(40, state.phase === 'Sharing' && self === min(state.holders, '156:39'))) return x.refuse(40)
+  x.emit(Announce$({
+    kind: 'Announce',
+    word: AttributeFlush$({ kind: 'AttributeFlush', ring: state.attributeRing, name: name2 }),
+  }))
+}
+
+/** spec/cluster/attributes.mu:58 */
+function mergeOfAttributes(x: AttributesWork): void {
+  const { self, state } = x
+  x.become(0, 'Sharing')
+  for (const s of state.snapshots.values) {
+    for (const [n, seq] of pairs(s.fenced)) {
+      state.lastFenced = x.wrote(1, put(state.lastFenced, n, Math.max(seq, get(state.lastFenced, n) ?? 0)))
+    }
+  }
+  const void2 = setOf<NodeId>(
+    pairs(state.snapshots).filter(([n2, s2]) => (get(state.lastFenced, n2) ?? -1) >= s2.since).map(([n2, s2]) => n2),
+  )
+  state.table = x.wrote(
+    2,
+    mapValues(state.snapshots, (s3, n3) => has(void2, n3) ? emptyMap<string, NodeAttribute>() : s3.attributes),
+  )
+  state.incarnations = x.wrote(
+    3,
+    mapValues(state.snapshots, (s4, n4) => has(void2, n4) ? state.attributeRing.seq : s4.since),
+  )
+  state.lastFenced = x.wrote(4, dropKeys(state.lastFenced, state.holders))
+  state.snapshots = x.wrote(5, emptyMap<NodeId, AttributeSnapshot>())
+  for (const attributes of state.table.values) {
+    for (const [name2, attribute] of pairs(attributes)) {
+      dampen(x, name2, attribute)
+    }
+  }
+  publish(x)
+  for (const [id, p] of pairs(state.updates)) {
+    if (x.asked(6, has(void2, self))) {
+      conclude(x, id, 'NotMember')
+    } else {
+      submit(x, id, p)
+    }
+  }
+}
+
+/** spec/cluster/attributes.mu:99 */
+function noteFenced(x: AttributesWork, node: NodeId): void {
+  const { state } = x
+  // it is unseen, or a member, which leaves by itself
+  if (!x.asked(7, has(without(keysOf(state.lastShared), state.holders), node))) return
+  state.lastFenced = x.wrote(8, put(state.lastFenced, node, valueAt(state.lastShared, node, '101:25')))
+}
+
+/** spec/cluster/attributes.mu:112 */
+function submit(x: AttributesWork, id: number, p: PendingUpdate): void {
+  const { state } = x
+  x.emit(Announce$({
+    kind: 'Announce',
+    word: AttributeSet$({ kind: 'AttributeSet', ring: state.attributeRing, id, update: p.update, since: p.since }),
+  }))
+}
+
+/** spec/cluster/attributes.mu:116 */
+function conclude(x: AttributesWork, id: number, result: UpdateResult): void {
+  const { state } = x
+  state.updates = x.wrote(9, dropKeys(state.updates, setOf<number>([id])))
+  x.emit(AttributeUpdated$({ kind: 'AttributeUpdated', id, result }))
+}
+
+/**
+ * As in Pacemaker, the first update of a name makes it private or not, and all nodes share its dampening.
+ * (spec/cluster/attributes.mu:122)
+ */
+function apply(x: AttributesWork, update: AttributeUpdate, intended: boolean): UpdateResult {
+  const { state } = x
+  if (x.asked(10, !intended || !has(keysOf(state.table), update.node))) {
+    return 'NotMember'
+  }
+  const name2 = update.name
+  const present = get(valueAt(state.table, update.node, '125:23'), name2)
+  if (x.asked(11, present === null && size(valueAt(state.table, update.node, '126:33')) >= mostAttributes)) {
+    return 'TooMany'
+  }
+  const blank = NodeAttribute$({ current: null, written: null, private: update.private, dampen: 0 })
+  const like = first(
+    new List<NodeAttribute>(
+      state.table.values.filter(a => has(keysOf(a), name2)).map(a => valueAt(a, name2, '128:23')),
+    ),
+  ) ??
+    blank
+  let attribute: NodeAttribute = present ?? alter(like, { current: null, written: null })
+  attribute = alter(attribute, {
+    current: given(
+      update.assignment,
+      it => it.kind === 'Assign' ? it.value : it.kind === 'Unset' ? null : attribute.current,
+    ),
+  })
+  const delay2 = update.dampen ?? like.dampen
+  const key = update.node
+  state.table = x.wrote(12, put(state.table, key, put(valueAt(state.table, key, '136:5'), name2, attribute)))
+  for (const [n, attributes] of pairs(state.table)) {
+    if (x.asked(13, has(keysOf(attributes), name2))) {
+      state.table = x.wrote(
+        14,
+        put(
+          state.table,
+          n,
+          put(
+            valueAt(state.table, n, '138:37'),
+            name2,
+            alter(valueAt(valueAt(state.table, n, '138:37'), name2, '138:37'), { dampen: delay2 }),
+          ),
+        ),
+      )
+    }
+  }
+  if (x.asked(15, delay2 === 0 || attribute.private)) {
+    flush(x, name2)
+  } else {
+    dampen(x, name2, valueAt(valueAt(state.table, update.node, '143:20'), name2, '143:20'))
+  }
+  return 'Updated'
+}
+
+/**
+ * Further changes do not prolong the wait, or a flapping value would never be written.
+ * (spec/cluster/attributes.mu:151)
+ */
+function dampen(x: AttributesWork, name2: string, attribute: NodeAttribute): void {
+  const { state } = x
+  // nothing is to be written
+  if (!x.asked(16, !attribute.private && !same(attribute.current, attribute.written))) return
+  if (x.asked(17, !has(state.armed, dampening(name2)))) {
+    x.arm(dampening(name2), delay(attribute.dampen, '153:37'))
+  }
+}
+
+/**
+ * The values of all nodes are written together: a gateway that all of them lose moves nothing.
+ * (spec/cluster/attributes.mu:161)
+ */
+function flush(x: AttributesWork, name2: string): void {
+  const { state } = x
+  x.cancel(dampening(name2))
+  for (const [n, attributes] of pairs(state.table)) {
+    const a = get(attributes, name2)
+    matched: {
+      if (a !== null) {
+        if (x.asked(18, a.current === null)) {
+          state.table = x.wrote(19, put(state.table, n, dropKeys(attributes, setOf<string>([name2]))))
+          break matched
+        }
+      }
+      if (a !== null) {
+        if (x.asked(20, !a.private)) {
+          state.table = x.wrote(
+            21,
+            put(
+              state.table,
+              n,
+              put(
+                valueAt(state.table, n, '166:40'),
+                name2,
+                alter(valueAt(valueAt(state.table, n, '166:40'), name2, '166:40'), { written: a.current }),
+              ),
+            ),
+          )
+          break matched
+        }
+      }
+      {
+        // it has nothing for the scheduler
+        break matched
+      }
+    }
+  }
+  publish(x)
+}
+
+/** spec/cluster/attributes.mu:173 */
+function publish(x: AttributesWork): void {
+  const { state } = x
+  const all = mapValues(state.table, attributes => writtenOf(attributes))
+  x.emit(AttributesAre$({ kind: 'AttributesAre', written: keepPairs(all, (n, values) => size(values) !== 0) }))
+}
+
+const settings: Settings<AttributesConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sites: readonly Site[] = [
+  /* 0 */ { kind: 'assign', file, line: 59, column: 5, text: 'become Sharing', field: 'phase' },
+  /* 1 */ { kind: 'assign', file, line: 61, column: 32, text: 'lastFenced[n] := max(seq, get(lastFenced, n) ?? 0)', field: 'lastFenced' },
+  /* 2 */ { kind: 'assign', file, line: 64, column: 5, text: 'table := { n: if n in void then {} else s.attributes for n, s in snapshots }', field: 'table' },
+  /* 3 */ { kind: 'assign', file, line: 65, column: 5, text: 'incarnations := { n: if n in void then attributeRing.seq else s.since for n, s in snapshots }', field: 'incarnations' },
+  /* 4 */ { kind: 'assign', file, line: 66, column: 5, text: 'lastFenced := lastFenced - holders', field: 'lastFenced' },
+  /* 5 */ { kind: 'assign', file, line: 67, column: 5, text: 'snapshots := {}', field: 'snapshots' },
+  /* 6 */ { kind: 'if', file, line: 73, column: 10, text: 'self in void' },
+  /* 7 */ { kind: 'when', file, line: 100, column: 10, text: 'node in keys(lastShared) - holders', reason: 'it is unseen, or a member, which leaves by itself' },
+  /* 8 */ { kind: 'assign', file, line: 101, column: 5, text: 'lastFenced[node] := lastShared[node]', field: 'lastFenced' },
+  /* 9 */ { kind: 'assign', file, line: 117, column: 5, text: 'updates := updates - { id }', field: 'updates' },
+  /* 10 */ { kind: 'if', file, line: 123, column: 8, text: 'not intended or update.node not in keys(table)' },
+  /* 11 */ { kind: 'if', file, line: 126, column: 8, text: 'present == None and size(table[update.node]) >= mostAttributes' },
+  /* 12 */ { kind: 'assign', file, line: 136, column: 5, text: 'table[update.node][name] := attribute', field: 'table' },
+  /* 13 */ { kind: 'if', file, line: 138, column: 10, text: 'name in keys(attributes)' },
+  /* 14 */ { kind: 'assign', file, line: 138, column: 37, text: 'table[n][name].dampen := delay', field: 'table' },
+  /* 15 */ { kind: 'if', file, line: 140, column: 8, text: 'delay == 0s or attribute.private' },
+  /* 16 */ { kind: 'when', file, line: 152, column: 10, text: 'not attribute.private and attribute.current != attribute.written', reason: 'nothing is to be written' },
+  /* 17 */ { kind: 'if', file, line: 153, column: 8, text: 'not armed(dampening(name))' },
+  /* 18 */ { kind: 'where', file, line: 165, column: 23, text: 'a.current == None' },
+  /* 19 */ { kind: 'assign', file, line: 165, column: 44, text: 'table[n] := attributes - { name }', field: 'table' },
+  /* 20 */ { kind: 'where', file, line: 166, column: 23, text: 'not a.private' },
+  /* 21 */ { kind: 'assign', file, line: 166, column: 40, text: 'table[n][name].written := a.current', field: 'table' },
+  /* 22 */ { kind: 'assign', file, line: 41, column: 21, text: 'become Collecting', field: 'phase' },
+  /* 23 */ { kind: 'assign', file, line: 43, column: 5, text: 'become Collecting', field: 'phase' },
+  /* 24 */ { kind: 'assign', file, line: 44, column: 5, text: 'attributeRing := ring', field: 'attributeRing' },
+  /* 25 */ { kind: 'assign', file, line: 45, column: 5, text: 'holders := members', field: 'holders' },
+  /* 26 */ { kind: 'assign', file, line: 46, column: 5, text: 'snapshots := {}', field: 'snapshots' },
+  /* 27 */ { kind: 'assign', file, line: 47, column: 5, text: 'lastShared := lastShared + { n: ring.seq for n in members }', field: 'lastShared' },
+  /* 28 */ { kind: 'if', file, line: 49, column: 8, text: 'incarnations[self] == 0 and size(members) > 1' },
+  /* 29 */ { kind: 'assign', file, line: 49, column: 56, text: 'incarnations[self] := ring.seq', field: 'incarnations' },
+  /* 30 */ { kind: 'where', file, line: 79, column: 42, text: 'ring == attributeRing' },
+  /* 31 */ { kind: 'assign', file, line: 80, column: 9, text: 'snapshots[from] := snapshot', field: 'snapshots' },
+  /* 32 */ { kind: 'if', file, line: 81, column: 12, text: 'holders subset keys(snapshots)' },
+  /* 33 */ { kind: 'where', file, line: 83, column: 51, text: 'ring == attributeRing' },
+  /* 34 */ { kind: 'if', file, line: 85, column: 12, text: 'from == self and id in keys(updates)' },
+  /* 35 */ { kind: 'where', file, line: 87, column: 40, text: 'ring == attributeRing' },
+  /* 36 */ { kind: 'where', file, line: 88, column: 35, text: 'done' },
+  /* 37 */ { kind: 'assign', file, line: 107, column: 5, text: 'updates[id] := PendingUpdate(update: update, since: get(incarnations, update.node) ?? -1)', field: 'updates' },
+  /* 38 */ { kind: 'if', file, line: 108, column: 8, text: 'phase == Sharing' },
+  /* 39 */ { kind: 'assign', file, line: 110, column: 27, text: 'updates := updates - { id }', field: 'updates' },
+  /* 40 */ { kind: 'when', file, line: 156, column: 10, text: 'phase == Sharing and self == min(holders)', reason: 'the first member says it, if need be on the next ring' },
+]
+
+const rules: Rules<AttributesConfig, AttributesState> = {
+  state: [
+    { name: 'attributeRing', shape: RingShape, durable: false },
+    { name: 'holders', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    {
+      name: 'table',
+      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'map', key: { kind: 'text' }, of: NodeAttributeShape } },
+      durable: false,
+    },
+    { name: 'incarnations', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } }, durable: false },
+    { name: 'lastShared', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } }, durable: false },
+    { name: 'lastFenced', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } }, durable: false },
+    { name: 'updates', shape: { kind: 'map', key: { kind: 'int' }, of: PendingUpdateShape }, durable: false },
+    { name: 'snapshots', shape: { kind: 'map', key: { kind: 'node' }, of: AttributeSnapshotShape }, durable: false },
+  ],
+  fresh,
+  react,
+  draft: (before, write) => produce<AttributesState, Open<AttributesState>>(before, write),
+}
+
+/** spec/cluster/attributes.mu:24 */
+export const Attributes: Machine<AttributesConfig, AttributesState, {
+  hears: Transitional | Regular | Synchronized | Announced | Obey | UpdateAttribute | WithdrawUpdate,
+  emits: Announce | AttributeUpdated | AttributesAre,
+  messages: never,
+}> = {
+  kind: 'machine',
+  name: 'Attributes',
+  module: 'cluster/attributes',
+  hash: 'f339f7ef5a79aca598a2253d163f7c4bd010badf2f1c5b347558cdc0fb5caf5f',
+  config: settings.fields,
+  phases: ['Collecting', 'Sharing'],
+  state: rules.state,
+  timers: [{ kind: 'record', name: 'dampening', tag: true, fields: [{ name: 'name', shape: { kind: 'text' } }] }],
+  receives: [],
+  hears: [
+    TransitionalShape,
+    RegularShape,
+    SynchronizedShape,
+    AnnouncedShape,
+    ObeyShape,
+    UpdateAttributeShape,
+    WithdrawUpdateShape,
+  ],
+  sends: [],
+  emits: [AnnounceShape, AttributeUpdatedShape, AttributesAreShape],
+  sites,
+  configure: (self, given) => configure(settings, self, given),
+  initial: (context, kept) => firstState(rules, context, kept),
+  step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
+  quick: quickStep(rules, copy),
+}

@@ -1,0 +1,248 @@
+// Written by `npm run gen` from spec/cluster/migration.mu. Do not edit.
+
+import {
+  alter,
+  among,
+  concat,
+  dropKeys,
+  emptySet,
+  given,
+  has,
+  indices,
+  keepPairs,
+  keysOf,
+  last,
+  pairs,
+  put,
+  size,
+  union,
+} from '../../src/core/ops.ts'
+import { partialOps } from '../../src/core/partial.ts'
+import type { RecordShape } from '../../src/core/shape.ts'
+import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
+import { type Job, type Own, mayRun, outcomesOf, outdated, ownOf, raised, withOutcomes } from '../cluster/outcomes.ts'
+import { lineage } from '../cluster/recovery.ts'
+import { outdatedOn } from '../cluster/reload.ts'
+import { type Deed, type Step, hostOf, jobOf, probed, taskOf, withSuccessors } from '../cluster/steps.ts'
+import { dependencies, dependentsOfAll } from '../cluster/ticket-loss.ts'
+import { recurring } from '../policy/actions.ts'
+import type { Cib, Outcome, ResourceEntry } from '../policy/cib.ts'
+import { type Work_, current } from '../policy/state.ts'
+import { type Block, type Rule, type Value, truth } from '../policy/values.ts'
+
+/**
+ * Live migration. `migrate_to` is the one action that activates a resource on another node than its own, so after an interruption the
+ * target's history may say "stopped" of something that runs. Nor need any member know of it: only the source may have got that far.
+ *
+ * So on each new ring, and while a migration is incomplete, a migratable resource is *in doubt*. Before it is activated anywhere,
+ * it is probed again, once every possible source is idle or fenced.
+ */
+
+const file = 'spec/cluster/migration.mu'
+const { int, itemAt, valueAt } = partialOps(file)
+
+/** By name, as histories have them. (spec/cluster/migration.mu:110) */
+export type Route = Rec & { readonly source: string; readonly target: string }
+
+export const RouteShape: RecordShape = {
+  kind: 'record',
+  name: 'Route',
+  tag: false,
+  fields: [{ name: 'source', shape: { kind: 'text' } }, { name: 'target', shape: { kind: 'text' } }],
+}
+
+const Fences$ = maker<Deed>('kind', 'host', 'action')
+const Runs$ = maker<Deed>('kind', 'host', 'job')
+const Step$ = maker<Step>('deed', 'action', 'after', 'begun')
+const Known$ = maker<Rule>('kind', 'holds')
+const Block$ = maker<Block>('rule', 'values')
+const Route$ = maker<Route>('source', 'target')
+
+/** spec/cluster/migration.mu:17 */
+export function allows(blocks: List<Block>): boolean {
+  return blocks.items.some(b => truth(b.values, 'allow-migrate', false))
+}
+
+/** spec/cluster/migration.mu:19 */
+export function migratable(cib: Cib): SortedSet<string> {
+  const all = allows(cib.resourceDefaults)
+  if (!all && !cib.resources.items.some(r => allows(r.meta))) {
+    return emptySet<string>()
+  }
+  return setOf<string>(
+    indices(cib.resources).items.filter(
+      e => itemAt(cib.resources, e, '25:11').sort === 'Primitive' &&
+        (all || lineage(cib, e).items.some(p => allows(itemAt(cib.resources, p, '25:94').meta)))
+    ).map(e => itemAt(cib.resources, e, '23:5').name),
+  )
+}
+
+/** spec/cluster/migration.mu:29 */
+export function concerns(step: Step, names: SortedSet<string>): boolean {
+  const it = step.deed
+  if (it.kind === 'Runs') {
+    const { job } = it
+    return has(names, job.name)
+  }
+  return false
+}
+
+/** It is no action of the scheduler's graph. (spec/cluster/migration.mu:35) */
+export function isReprobe(step: Step): boolean {
+  return step.action < 0
+}
+
+/**
+ * Whether an unclean node may still be migrating something, and this transition does not fence it.
+ * (spec/cluster/migration.mu:38)
+ */
+export function hasUnfenced(steps: SortedMap<number, Step>, work: Work_): boolean {
+  return work.options.fencing &&
+    indices(work.hosts).items.some(
+      h => itemAt(work.hosts, h, '44:7').unclean &&
+        !steps.values.some(s => same(s.deed, Fences$({ kind: 'Fences', host: h, action: work.options.fenceAction })))
+    )
+}
+
+/** With probes ahead of each activation of a resource that is in doubt. (spec/cluster/migration.mu:47) */
+export function withReprobes(
+  given2: SortedMap<number, Step>,
+  work: Work_,
+  doubted: SortedSet<string>,
+): SortedMap<number, Step> {
+  if (size(doubted) === 0) {
+    return given2
+  }
+  const activations = setOf<number>(
+    pairs(given2).filter(
+      ([id, s]) => concerns(s, doubted) && among<string>(taskOf(s), 'start', 'migrate_to', 'migrate_from')
+    ).map(([id, s]) => id),
+  )
+  const early = dropKeys(given2, withSuccessors(given2, activations))
+  if (hasUnfenced(given2, work)) {
+    return early
+  }
+  const fencing = setOf<number>(
+    pairs(early).filter(
+      ([id2, s2]) => s2.deed.kind === 'Fences' && !given(s2.deed, it => it.kind === 'Fences' && it.action === 'on')
+    ).map(([id2, s2]) => id2),
+  )
+  const probes = setOf<Job>(
+    indices(work.resources).items.filter(
+      r => has(doubted, itemAt(work.resources, r, '60:11').name) && !itemAt(work.resources, r, '60:53').removed
+    ).map(r => jobOf(work, r, 'monitor', recurring(0))),
+  )
+  let steps: SortedMap<number, Step> = given2
+  let id3: number = int((last(keysOf(given2)) ?? 0) + 1, '63:12')
+  for (const probe of probes.items) {
+    const ahead = keepPairs(
+      early,
+      (i, s3) => concerns(s3, setOf<string>([probe.name])) && (probed(s3) !== null || taskOf(s3) === 'stop'),
+    )
+    for (const h of indices(work.hosts).items) {
+      if (seemsInactive(work, h, probe, ahead)) {
+        steps = put(
+          steps,
+          id3,
+          Step$({
+            deed: Runs$({ kind: 'Runs', host: h, job: probe }),
+            action: -1,
+            after: union(fencing, keysOf(ahead)),
+            begun: false,
+          }),
+        )
+        for (const a of activations.items) {
+          if (concerns(valueAt(given2, a, '75:23'), setOf<string>([probe.name]))) {
+            steps = put(
+              steps,
+              a,
+              alter(valueAt(steps, a, '75:51'), {
+                after: union(valueAt(steps, a, '75:69').after, setOf<number>([id3])),
+              }),
+            )
+          }
+        }
+        id3 = int(id3 + 1, '77:15')
+      }
+    }
+  }
+  return steps
+}
+
+/**
+ * After the steps `ahead`. A node that neither has a history nor gets a probe is excluded from discovery.
+ * (spec/cluster/migration.mu:85)
+ */
+export function seemsInactive(work: Work_, host: number, probe: Job, ahead: SortedMap<number, Step>): boolean {
+  if (!itemAt(work.hosts, host, '86:10').online || itemAt(work.hosts, host, '86:37').unclean) {
+    return false
+  }
+  const outcomes = outcomesOf(ownOf(itemAt(work.cib.nodes, host, '87:35')), probe)
+  return size(outcomes) !== 0 && !mayRun(outcomes) || ahead.values.some(s => hostOf(s) === host)
+}
+
+/**
+ * The steps that complete a migration whose `migrate_to` has just succeeded: an abort must not leave the resource paused.
+ * (spec/cluster/migration.mu:92)
+ */
+export function arrivals(steps: SortedMap<number, Step>, job: Job): SortedSet<number> {
+  return setOf<number>(
+    pairs(steps).filter(([id, s]) => concerns(s, setOf<string>([job.name])) && taskOf(s) === 'migrate_from').map(
+      ([id, s]) => id
+    ),
+  )
+}
+
+/**
+ * Some resources move by stop and start in any case. One that depends on a ticket could arrive unnoticed in a partition that has
+ * just lost it. One whose parameters have changed has to restart anyway. (spec/cluster/migration.mu:99)
+ */
+export function withSafeMigrations(cib: Cib): Cib {
+  if (size(migratable(cib)) === 0) {
+    return cib
+  }
+  let barred: SortedSet<string> = dependentsOfAll(cib, dependencies(cib))
+  for (const node of cib.nodes.items) {
+    barred = union(barred, setOf<string>(outdatedOn(node).items.map(i => i.name)))
+  }
+  const never2 = Block$({
+    rule: Known$({ kind: 'Known', holds: true }),
+    values: mapOf<string, Value>([['allow-migrate', alter(raised, { text: 'false', truth: false })]]),
+  })
+  return alter(cib, {
+    resources: new List<ResourceEntry>(
+      cib.resources.items.map(
+        r => has(barred, r.name) ? alter(r, { meta: concat(List.of<Block>(never2), r.meta) }) : r
+      ),
+    ),
+  })
+}
+
+/** By step, for both halves of each migration. (spec/cluster/migration.mu:113) */
+export function routesOf(steps: SortedMap<number, Step>, work: Work_): SortedMap<number, Route> {
+  return mapOf<number, Route>(
+    pairs(steps).filter(([id, s]) => among<string>(taskOf(s), 'migrate_to', 'migrate_from')).map(
+      ([id, s]) => [id, routeOf(work, itemAt(work.actions, s.action, '117:21').resource ?? 0)] as const
+    ),
+  )
+}
+
+/** spec/cluster/migration.mu:121 */
+export function routeOf(work: Work_, r: number): Route {
+  return Route$({
+    source: itemAt(work.hosts, current(work, r) ?? 0, '124:26').name,
+    target: itemAt(work.hosts, itemAt(work.resources, r, '124:85').place ?? 0, '124:74').name,
+  })
+}
+
+/**
+ * Adds the route to a job that has begun. If the parameters have changed on the way, the resource arrives with the old ones.
+ * (spec/cluster/migration.mu:127)
+ */
+export function routed(own: Own, job: Job, route: Route, cib: Cib): Own {
+  const old = cib.nodes.items.some(n => n.name === route.source && outdatedOn(n).items.some(i => i.name === job.name))
+  const outcomes = new List<Outcome>(
+    outcomesOf(own, job).items.map(o => o.status === -1 ? alter(o, { source: route.source, target: route.target }) : o),
+  )
+  return outdated(withOutcomes(own, job, outcomes), old ? setOf<string>([job.name]) : emptySet<string>())
+}

@@ -1,0 +1,67 @@
+// Written by `npm run gen` from spec/cluster/reload.mu. Do not edit.
+
+import { alter, emptySet, has, size } from '../../src/core/ops.ts'
+import type { RecordShape } from '../../src/core/shape.ts'
+import { List, type Rec, type SortedSet, maker, setOf } from '../../src/core/value.ts'
+import { ownOf, runs } from '../cluster/outcomes.ts'
+import { updated } from '../cluster/peers.ts'
+import type { History, NodeEntry, Outcome } from '../policy/cib.ts'
+
+/**
+ * A change of parameters restarts a resource, unless its agent can reload all that changed. Only the node that runs it knows the
+ * agent and the old parameters, so the scheduler waits for that node's comparison.
+ */
+
+/** spec/cluster/reload.mu:8 */
+export type Instance = Rec & { readonly name: string; readonly number: number | null }
+
+export const InstanceShape: RecordShape = {
+  kind: 'record',
+  name: 'Instance',
+  tag: false,
+  fields: [
+    { name: 'name', shape: { kind: 'text' } },
+    { name: 'number', shape: { kind: 'option', of: { kind: 'int' } } },
+  ],
+}
+
+const Instance$ = maker<Instance>('name', 'number')
+
+/** spec/cluster/reload.mu:10 */
+export function instanceOf(h: History): Instance {
+  return Instance$({ name: h.name, number: h.number })
+}
+
+/** What runs there with other parameters than the CIB has. (spec/cluster/reload.mu:13) */
+export function outdatedOn(node: NodeEntry): SortedSet<Instance> {
+  return setOf<Instance>(
+    ownOf(node).histories.items.filter(
+      h => h.class === 'ocf' &&
+        h.outcomes.items.some(o => o.parameters === 'Restarting' && o.interval === 0 && !o.latest) &&
+        runs(h.outcomes)
+    ).map(h => instanceOf(h)),
+  )
+}
+
+/** spec/cluster/reload.mu:23 */
+export function withReloads(node: NodeEntry, reloadable: SortedSet<Instance>): NodeEntry {
+  if (size(reloadable) === 0) {
+    return node
+  }
+  const own = ownOf(node)
+  return updated(
+    node,
+    alter(own, {
+      histories: new List<History>(own.histories.items.map(h => has(reloadable, instanceOf(h)) ? reloading(h) : h)),
+    }),
+  )
+}
+
+/** spec/cluster/reload.mu:32 */
+export function reloading(h: History): History {
+  return alter(h, {
+    outcomes: new List<Outcome>(
+      h.outcomes.items.map(o => o.parameters === 'Restarting' ? alter(o, { parameters: 'Reloadable' }) : o),
+    ),
+  })
+}

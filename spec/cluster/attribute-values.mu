@@ -1,0 +1,55 @@
+/// Transient node attributes, and what the scheduler sees of them.
+
+use policy/cib: NodeEntry, Promotion
+use policy/values: Block, Value, merged, nobody
+
+/// `exact` is the text that was set. Specs do not parse texts, so the host adds what the name says: `master-…` is a `promotion`
+/// score, and `#health…` counts for the node's `health`.
+type AttributeValue = { exact: text, parsed: Value, promotion: Promotion? = None, health: bool = false }
+
+/// Queries get the `current` value. The scheduler gets the `written` one, which follows after `dampen`, and never if it is `private`.
+type NodeAttribute = { current: AttributeValue?, written: AttributeValue?, private: bool, dampen: duration }
+
+type Assignment = Assign(value: AttributeValue) | Unset | KeepValue
+/// Without `dampen` the attribute keeps its own.
+type AttributeUpdate = {
+  node: Node,
+  name: text,
+  assignment: Assignment,
+  private: bool = false,
+  dampen: duration? = None
+}
+
+/// What a member brings to a ring. `since`: the ring on which these attributes began, which tells the node's incarnations apart.
+/// `fenced`: by node, the last ring that it was on before it was fenced.
+type AttributeSnapshot = { since: int, attributes: map<text, NodeAttribute>, fenced: map<Node, int> }
+
+fn writtenOf(attributes: map<text, NodeAttribute>): map<text, AttributeValue> {
+  var all: map<text, AttributeValue> = {}
+  for name, attribute in attributes {
+    match attribute.written {
+      Some(value) => all[name] := value
+      None => ignore "it is private, or not written yet"
+    }
+  }
+  return all
+}
+
+/// Transient attributes override permanent ones of the same name.
+fn withAttributes(given: NodeEntry, values: map<text, AttributeValue>): NodeEntry {
+  var node = given
+  let block = Block(rule: Known(true), values: { name: v.parsed for name, v in values })
+  node.transient := append(node.transient, block)
+  for name, value in values {
+    match value.promotion {
+      Some(score) => node.promotions := [score] + node.promotions
+      None => ignore "it is no promotion score"
+    }
+    if value.health {
+      let old = get(merged(node.permanent, nobody), name)
+      let at = first([i for i in indices(node.health) where Some(node.health[i]) == old])
+      node.health := append([node.health[i] for i in indices(node.health) where Some(i) != at], value.parsed)
+    }
+  }
+  return node
+}

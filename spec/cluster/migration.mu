@@ -1,0 +1,134 @@
+/// Live migration. `migrate_to` is the one action that activates a resource on another node than its own, so after an interruption the
+/// target's history may say "stopped" of something that runs. Nor need any member know of it: only the source may have got that far.
+///
+/// So on each new ring, and while a migration is incomplete, a migratable resource is *in doubt*. Before it is activated anywhere,
+/// it is probed again, once every possible source is idle or fenced.
+
+use cluster/outcomes: Job, Own, mayRun, outcomesOf, outdated, ownOf, raised, withOutcomes
+use cluster/recovery: lineage
+use cluster/reload: outdatedOn
+use cluster/steps: Step, hostOf, jobOf, probed, taskOf, withSuccessors
+use cluster/ticket-loss: dependencies, dependentsOfAll
+use policy/actions: recurring
+use policy/cib: Cib
+use policy/state: Work, current
+use policy/values: Block, truth
+
+fn allows(blocks: list<Block>): bool = exists b in blocks: truth(b.values, "allow-migrate", false)
+
+fn migratable(cib: Cib): set<text> {
+  let all = allows(cib.resourceDefaults)
+  if not all and no r in cib.resources: allows(r.meta) { return {} }
+  return {
+    cib.resources[e].name
+    for e in indices(cib.resources)
+    where cib.resources[e].sort == Primitive and (all or exists p in lineage(cib, e): allows(cib.resources[p].meta))
+  }
+}
+
+fn concerns(step: Step, names: set<text>): bool = match step.deed {
+  Runs(_, job) => job.name in names
+  _ => false
+}
+
+/// It is no action of the scheduler's graph.
+fn isReprobe(step: Step): bool = step.action < 0
+
+/// Whether an unclean node may still be migrating something, and this transition does not fence it.
+fn hasUnfenced(
+  steps: map<int, Step>,
+  work: Work
+): bool =
+  work.options.fencing
+    and exists h in indices(work.hosts):
+      work.hosts[h].unclean and no _, s in steps: s.deed == Fences(host: h, action: work.options.fenceAction)
+
+/// With probes ahead of each activation of a resource that is in doubt.
+fn withReprobes(given: map<int, Step>, work: Work, doubted: set<text>): map<int, Step> {
+  if doubted == {} { return given }
+  let activations = {
+    id
+    for id, s in given
+    where concerns(s, doubted) and taskOf(s) in { "start", "migrate_to", "migrate_from" }
+  }
+  let early = given - withSuccessors(given, activations)
+  if hasUnfenced(given, work) { return early }
+  let fencing = { id for id, s in early where s.deed is Fences(_, _) and not s.deed is Fences(_, "on") }
+  let probes = {
+    jobOf(work, r, "monitor", recurring(0))
+    for r in indices(work.resources)
+    where work.resources[r].name in doubted and not work.resources[r].removed
+  }
+  var steps = given
+  var id = (last(keys(given)) ?? 0) + 1
+  for probe in probes {
+    // A first probe ends only after an agent that the last daemon left behind.
+    let ahead = {
+      i: s
+      for i, s in early
+      where concerns(s, { probe.name }) and (probed(s) != None or taskOf(s) == "stop")
+    }
+    for h in indices(work.hosts) {
+      if seemsInactive(work, h, probe, ahead) {
+        steps[id] := Step(deed: Runs(host: h, job: probe), action: -1, after: fencing + keys(ahead), begun: false)
+        for a in activations {
+          if concerns(given[a], { probe.name }) { steps[a].after := steps[a].after + { id } }
+        }
+        id := id + 1
+      }
+    }
+  }
+  return steps
+}
+
+/// After the steps `ahead`. A node that neither has a history nor gets a probe is excluded from discovery.
+fn seemsInactive(work: Work, host: int, probe: Job, ahead: map<int, Step>): bool {
+  if not work.hosts[host].online or work.hosts[host].unclean { return false }
+  let outcomes = outcomesOf(ownOf(work.cib.nodes[host]), probe)
+  return outcomes != [] and not mayRun(outcomes) or exists _, s in ahead: hostOf(s) == Some(host)
+}
+
+/// The steps that complete a migration whose `migrate_to` has just succeeded: an abort must not leave the resource paused.
+fn arrivals(
+  steps: map<int, Step>,
+  job: Job
+): set<int> = { id for id, s in steps where concerns(s, { job.name }) and taskOf(s) == "migrate_from" }
+
+/// Some resources move by stop and start in any case. One that depends on a ticket could arrive unnoticed in a partition that has
+/// just lost it. One whose parameters have changed has to restart anyway.
+fn withSafeMigrations(cib: Cib): Cib {
+  if migratable(cib) == {} { return cib }
+  var barred = dependentsOfAll(cib, dependencies(cib))
+  for node in cib.nodes { barred := barred + { i.name for i in outdatedOn(node) } }
+  let never = Block(rule: Known(true), values: { "allow-migrate": raised with { text: "false", truth: Some(false) } })
+  return cib with {
+    resources: [if r.name in barred then r with { meta: [never] + r.meta } else r for r in cib.resources]
+  }
+}
+
+/// By name, as histories have them.
+type Route = { source: text, target: text }
+
+/// By step, for both halves of each migration.
+fn routesOf(
+  steps: map<int, Step>,
+  work: Work
+): map<int, Route> = {
+  id: routeOf(work, work.actions[s.action].resource ?? 0)
+  for id, s in steps
+  where taskOf(s) in { "migrate_to", "migrate_from" }
+}
+fn routeOf(
+  work: Work,
+  r: int
+): Route = Route(source: work.hosts[current(work, r) ?? 0].name, target: work.hosts[work.resources[r].place ?? 0].name)
+
+/// Adds the route to a job that has begun. If the parameters have changed on the way, the resource arrives with the old ones.
+fn routed(own: Own, job: Job, route: Route, cib: Cib): Own {
+  let old = exists n in cib.nodes: n.name == route.source and exists i in outdatedOn(n): i.name == job.name
+  let outcomes = [
+    if o.status == -1 then o with { source: Some(route.source), target: Some(route.target) } else o
+    for o in outcomesOf(own, job)
+  ]
+  return outdated(withOutcomes(own, job, outcomes), if old then { job.name } else {})
+}

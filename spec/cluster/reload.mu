@@ -1,0 +1,36 @@
+/// A change of parameters restarts a resource, unless its agent can reload all that changed. Only the node that runs it knows the
+/// agent and the old parameters, so the scheduler waits for that node's comparison.
+
+use cluster/outcomes: ownOf, runs
+use cluster/peers: updated
+use policy/cib: History, NodeEntry
+
+type Instance = { name: text, number: int? }
+
+fn instanceOf(h: History): Instance = Instance(name: h.name, number: h.number)
+
+/// What runs there with other parameters than the CIB has.
+fn outdatedOn(
+  node: NodeEntry
+): set<Instance> = {
+  instanceOf(h)
+  for h in ownOf(node).histories
+  where h.class == "ocf"
+    and (exists o in h.outcomes: o.parameters == Restarting and o.interval == 0 and not o.latest)
+    and runs(h.outcomes)
+}
+
+fn withReloads(node: NodeEntry, reloadable: set<Instance>): NodeEntry {
+  if reloadable == {} { return node }
+  let own = ownOf(node)
+  return updated(
+    node,
+    own with { histories: [if instanceOf(h) in reloadable then reloading(h) else h for h in own.histories] }
+  )
+}
+
+fn reloading(
+  h: History
+): History = h with {
+  outcomes: [if o.parameters == Restarting then o with { parameters: Reloadable } else o for o in h.outcomes]
+}

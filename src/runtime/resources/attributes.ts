@@ -1,0 +1,108 @@
+import type { AttributeValue } from '../../../gen/cluster/attribute-values.ts'
+import { type AttributeUpdated, mostAttributes, type UpdateResult } from '../../../gen/cluster/attributes.ts'
+import type { NodeId } from '../../core/machine.ts'
+import type { Node, NodeState } from '../../core/stack.ts'
+import { rec, type Value } from '../../core/value.ts'
+import { isSecretName, masked } from '../../formats/cib/secrets.ts'
+import { promotionsOf } from '../../policy/nodes.ts'
+import { readingOf } from '../../policy/records.ts'
+import { decrypted, encrypted } from '../../trace/encrypted.ts'
+import type { Json } from '../../trace/values.ts'
+import type { Handlers } from '../daemon/service.ts'
+import type { Listener } from '../groups/listeners.ts'
+import type { Request } from '../groups/request.ts'
+import { atMost } from '../host/clock.ts'
+import { nameIn } from './cluster.ts'
+import { machineState } from './machines.ts'
+import type { Surroundings } from './surroundings.ts'
+
+/** `value` is the latest. `written` is what the scheduler sees: it lags by `dampen` milliseconds, and a private one has none. */
+export type TransientAttribute = {
+  readonly node: string
+  readonly name: string
+  readonly value: string | null
+  readonly written: string | null
+  readonly private: boolean
+  readonly dampen: number
+}
+
+export function attributesOf(node: Node, state: NodeState): TransientAttribute[] {
+  const cluster = machineState(node, state, 'Controller')?.replica.cluster
+  const table = machineState(node, state, 'Attributes')?.table
+  if (!cluster || !table) return []
+  const textOf = (value: AttributeValue | null): string | null => value && decrypted(value.exact)
+  return [...table].flatMap(([id, attributes]) =>
+    [...attributes].map(([name, one]) => ({
+      ...{ node: nameIn(cluster, id), name, value: textOf(one.current), written: textOf(one.written) },
+      ...{ private: one.private, dampen: one.dampen },
+    })),
+  )
+}
+
+type Update = Extract<Request, { readonly do: 'attribute-set' }>
+
+/** Long enough for a membership change, which an agent should not notice. */
+const timeoutMs = 60_000
+const reserved = /^(?:#(?!health)|shutdown$|fail-count-|last-failure-)/
+
+/** Turns requests of the control socket into those of `spec/cluster/attributes.mu`. */
+export function attributeRequests(
+  { node, state }: { readonly node: Node; readonly state: () => NodeState },
+  { cluster, hear, system }: Surroundings,
+): Listener & { readonly requests: Handlers } {
+  const waiting = new Map<number, (result: UpdateResult) => void>()
+  let count = 0
+  const idOf = (name: string): NodeId | undefined =>
+    cluster().hosts.keys.find(id => nameIn(cluster(), id) === name || String(id) === name)
+
+  function assignmentOf(target: NodeId, { name, value }: Update): Value {
+    if (value === null) return rec({ kind: 'Unset' })
+    if (value === undefined) return rec({ kind: 'KeepValue' })
+    // Encrypted anew, the same secret would count as a change.
+    const held = machineState(node, state(), 'Attributes')?.table.get(target)?.get(name)?.current
+    return rec({ kind: 'Assign', value: held && decrypted(held.exact) === value ? held : attributeValue(name, value) })
+  }
+
+  async function set(request: Update): Promise<Json> {
+    const { name, dampen = null } = request
+    const target = request.node === undefined ? node.self : idOf(request.node)
+    if (target === undefined) return { error: `there is no node ${request.node}` }
+    if (reserved.test(name)) return { error: `the attribute ${name} is managed by the cluster` }
+    const id = ++count
+    const answer = new Promise<UpdateResult>(resolve => waiting.set(id, resolve))
+    const assignment = assignmentOf(target, request)
+    const update = rec({ node: target, name, assignment, private: request.private === true, dampen })
+    hear(rec({ kind: 'UpdateAttribute', id, update }))
+    const result = await atMost(system.clock, timeoutMs, answer)
+    waiting.delete(id)
+    if (result === 'TooMany') return { error: `a node can have at most ${mostAttributes} transient attributes` }
+    // Pacemaker accepts those of an offline node too, and erases them when it joins.
+    if (result) return { done: true, ...(result === 'NotMember' && { dropped: true }) }
+    hear(rec({ kind: 'WithdrawUpdate', id }))
+    return { error: 'the membership is changing; the attribute may not have been set' }
+  }
+
+  return {
+    hears: kind =>
+      kind === 'AttributeUpdated'
+        ? signal => waiting.get((signal as AttributeUpdated).id)?.((signal as AttributeUpdated).result)
+        : undefined,
+    requests: {
+      'attribute-set': set,
+      attributes: ({ node: asked, name }) => {
+        const id = asked === undefined ? undefined : idOf(asked)
+        const wanted = id === undefined ? asked : nameIn(cluster(), id)
+        const all = attributesOf(node, state())
+        return { attributes: all.filter(one => (wanted ?? one.node) === one.node && (name ?? one.name) === one.name) }
+      },
+    },
+  }
+}
+
+/** Traces record it, so a secret is encrypted, and hidden from rules. */
+function attributeValue(name: string, text: string): AttributeValue {
+  const promotion = promotionsOf(new Map([[name, text]])).at(0) ?? null
+  const health = name.startsWith('#health')
+  const shown = promotion || health ? text : isSecretName(name) ? '***' : masked(text)
+  return rec({ exact: shown === text ? text : encrypted(text), parsed: readingOf(shown), promotion, health })
+}

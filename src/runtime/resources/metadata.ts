@@ -1,0 +1,42 @@
+import { childrenOf, readXml, within } from '../../formats/cib/xml.ts'
+import { isTrue } from '../../policy/blocks.ts'
+import type { Operation } from './agents/operation.ts'
+import type { Executor } from './agents/run.ts'
+
+/** What the resource manager needs of an agent's metadata. */
+export interface Metadata {
+  /** It declares the parameter `settling_stop`. */
+  readonly settles: boolean
+  /** Parameters that its action `reload-agent` applies. */
+  readonly reloadable: ReadonlySet<string>
+}
+
+const timeout = 5_000
+const none: Metadata = { settles: false, reloadable: new Set() }
+
+/** Each agent is asked until it has answered once. */
+export function agentMetadata(executor: Executor): (operation: Operation) => Promise<Metadata> {
+  const answers = new Map<string, Promise<Metadata>>()
+
+  async function ask(operation: Operation, agent: string): Promise<Metadata> {
+    const asked = { resource: agent, task: 'meta-data', timeout, meta: new Map() }
+    const { status, output = '' } = await executor.run({ ...operation, ...asked })
+    if (status !== 0) answers.delete(agent)
+    // From the root element on: agents name a document type, which the reader refuses.
+    const { root } = readXml(output.slice(Math.max(0, output.indexOf('<resource-agent'))), agent)
+    const parameters = childrenOf(within(root, 'parameters'), 'parameter').map(one => one.attributes)
+    const reloads = childrenOf(within(root, 'actions'), 'action').some(one => one.attributes.name === 'reload-agent')
+    return {
+      settles: parameters.some(one => one.name === 'settling_stop'),
+      reloadable: new Set(parameters.flatMap(one => (reloads && isTrue(one.reloadable) ? (one.name ?? []) : []))),
+    }
+  }
+
+  return async operation => {
+    if (operation.standard !== 'ocf') return none
+    const agent = `ocf:${operation.provider}:${operation.type}`
+    const answer = answers.get(agent) ?? ask(operation, agent)
+    answers.set(agent, answer)
+    return answer
+  }
+}
