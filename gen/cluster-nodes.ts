@@ -143,7 +143,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster-nodes',
-  hash: 'd9e08886879fb371424c90fe8f5ab702e0388146a6b88f8f2fc3579d0edd5cbe',
+  hash: '98b60833f551b977778471856ee34349b741d0f038dfb64df26e50203c6356f1',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -108,7 +108,7 @@ export type Terms = Rec & {
   readonly hindrance: Hindrance | null
 }
 
-/** `seq`: the last ring on which it was announced. (spec/cluster/watchdog.mu:168) */
+/** `seq`: the last ring on which it was announced. (spec/cluster/watchdog.mu:171) */
 export type Deadline = Rec & { readonly seq: number; readonly after: number }
 
 export const ArmWatchdogShape: RecordShape = { kind: 'record', name: 'ArmWatchdog', tag: true, fields: [] }
@@ -193,12 +193,20 @@ export function termsOf(cluster: Cluster): Terms {
   return Terms$({ timeout: int(timeout * 1, '42:25'), hosts: keysOf(cluster.hosts), hindrance })
 }
 
-/** spec/cluster/watchdog.mu:45 */
+/**
+ * The device's timeout counts three times: the daemon may stall between its decision and the write, and Linux feeds the device once more
+ * when the daemon dies. A tenth is added for drift. (spec/cluster/watchdog.mu:47)
+ */
+export function deadlineOf(lease: number, device: number): number {
+  return div(int(int(lease + int(device * 3, '47:71'), '47:63') * 11, '47:62'), 10, '47:62')
+}
+
+/** spec/cluster/watchdog.mu:49 */
 export function fits(terms: Terms, deadline2: number): boolean {
   return terms.hindrance === null && (terms.timeout < 0 || deadline2 <= terms.timeout)
 }
 
-/** spec/cluster/watchdog.mu:49 */
+/** spec/cluster/watchdog.mu:53 */
 export function isMajority(some: SortedSet<NodeId>, terms: Terms): boolean {
   return 2 * size(intersect(some, terms.hosts)) > size(terms.hosts)
 }
@@ -206,8 +214,8 @@ export function isMajority(some: SortedSet<NodeId>, terms: Terms): boolean {
 export type WatchdogPhase = 'Disarmed' | 'Armed' | 'Doomed'
 
 export interface WatchdogConfig {
-  /** The timeout of the device, if there is one. */
-  readonly device: number | null
+  /** The timeout of the device. */
+  readonly device: number
   /** It has to outlast a membership change. */
   readonly lease: number
   readonly period: number
@@ -289,13 +297,13 @@ function reactOfWatchdog(name: string, phase: WatchdogPhase): Reaction<WatchdogW
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/watchdog.mu:82 */
+/** spec/cluster/watchdog.mu:84 */
 function onSynchronized(x: WatchdogWork, { cluster }: Synchronized): void {
   const { state } = x
   state.terms = x.wrote(6, termsOf(cluster))
 }
 
-/** spec/cluster/watchdog.mu:83 */
+/** spec/cluster/watchdog.mu:85 */
 function onReconfigured(x: WatchdogWork, { cluster }: Reconfigured): void {
   const { state } = x
   if (!x.asked(7, !same(termsOf(cluster), state.terms))) return x.refuse(7) // it does not concern watchdogs
@@ -303,7 +311,7 @@ function onReconfigured(x: WatchdogWork, { cluster }: Reconfigured): void {
   heartbeat(x)
 }
 
-/** spec/cluster/watchdog.mu:88 */
+/** spec/cluster/watchdog.mu:90 */
 function onRegular(x: WatchdogWork, { ring, members }: Regular): void {
   const { state } = x
   state.current = x.wrote(9, ring)
@@ -312,23 +320,23 @@ function onRegular(x: WatchdogWork, { ring, members }: Regular): void {
   state.retracting = x.wrote(12, false)
 }
 
-/** Ahead of the controllers' reports, which void the deadlines of earlier rings. (spec/cluster/watchdog.mu:95) */
+/** Ahead of the controllers' reports, which void the deadlines of earlier rings. (spec/cluster/watchdog.mu:97) */
 function onSyncDone(x: WatchdogWork): void {
   heartbeat(x)
 }
 
-/** spec/cluster/watchdog.mu:96 */
+/** spec/cluster/watchdog.mu:98 */
 function onServing(x: WatchdogWork, { quorate }: Serving): void {
   const { state } = x
   state.serving = x.wrote(13, quorate)
   heartbeat(x)
 }
 
-/** spec/cluster/watchdog.mu:111 */
+/** spec/cluster/watchdog.mu:113 */
 function onBeat(x: WatchdogWork): void {
   const { config, state } = x
   if (x.asked(14, state.phase === 'Armed')) {
-    if (x.asked(15, x.left('spec/cluster/watchdog.mu:113:10', held) > 0)) {
+    if (x.asked(15, x.left('spec/cluster/watchdog.mu:115:10', held) > 0)) {
       x.emit(FeedWatchdog$({ kind: 'FeedWatchdog' }))
     }
     x.arm(beat, config.period)
@@ -338,7 +346,7 @@ function onBeat(x: WatchdogWork): void {
   }
 }
 
-/** spec/cluster/watchdog.mu:118 */
+/** spec/cluster/watchdog.mu:120 */
 function onHeld(x: WatchdogWork): void {
   const { state } = x
   if (x.asked(17, state.phase === 'Armed')) {
@@ -346,18 +354,18 @@ function onHeld(x: WatchdogWork): void {
   }
 }
 
-/** spec/cluster/watchdog.mu:123 */
+/** spec/cluster/watchdog.mu:125 */
 function onAnnounced(x: WatchdogWork, { word, from: from2 }: Announced): void {
   const { self, state } = x
   matched: {
     if (word.kind === 'HeartbeatAck') {
       const { ring, node } = word
       if (x.asked(18, same(ring, state.current) && node === self && has(keysOf(state.owed), from2))) {
-        state.owed = x.wrote(19, put(state.owed, from2, int(valueAt(state.owed, from2, '126:23') - 1, '126:23')))
+        state.owed = x.wrote(19, put(state.owed, from2, int(valueAt(state.owed, from2, '128:23') - 1, '128:23')))
         // no majority has answered the last heartbeat
         if (!x.asked(20, isMajority(answered(x), state.terms))) return x.refuse(20)
-        if (x.asked(21, x.left('spec/cluster/watchdog.mu:128:12', asked) > 0)) {
-          x.arm(held, delay(x.left('spec/cluster/watchdog.mu:128:44', asked), '128:31'))
+        if (x.asked(21, x.left('spec/cluster/watchdog.mu:130:12', asked) > 0)) {
+          x.arm(held, delay(x.left('spec/cluster/watchdog.mu:130:44', asked), '130:31'))
         }
         x.cancel(asked)
         // some member may still count on the deadline
@@ -378,44 +386,50 @@ function onAnnounced(x: WatchdogWork, { word, from: from2 }: Announced): void {
   }
 }
 
-/** spec/cluster/watchdog.mu:138 */
+/** spec/cluster/watchdog.mu:140 */
 function onWatchdogArmed(x: WatchdogWork): void {
-  x.become(25, 'Armed')
-  heartbeat(x)
-}
-
-/**
- * A node that leaves resources running must first retract its deadline. Without quorum it cannot, and is reset.
- * (spec/cluster/watchdog.mu:149)
- */
-function onDeparting(x: WatchdogWork, { vacant }: Departing): void {
   const { state } = x
-  state.leaving = x.wrote(26, true)
-  heartbeat(x)
-  if (x.asked(27, vacant)) {
+  if (!x.asked(25, state.phase === 'Disarmed')) return x.refuse(25) // it was asked for twice
+  x.become(26, 'Armed')
+  if (x.asked(27, useful(x))) {
+    heartbeat(x)
+  } else {
     disarm(x)
   }
 }
 
-/** The others then lose this node, and wait as for any. (spec/cluster/watchdog.mu:156) */
+/**
+ * A node that leaves resources running must first retract its deadline. Without quorum it cannot, and is reset.
+ * (spec/cluster/watchdog.mu:152)
+ */
+function onDeparting(x: WatchdogWork, { vacant }: Departing): void {
+  const { state } = x
+  state.leaving = x.wrote(28, true)
+  heartbeat(x)
+  if (x.asked(29, vacant)) {
+    disarm(x)
+  }
+}
+
+/** The others then lose this node, and wait as for any. (spec/cluster/watchdog.mu:159) */
 function onAwaitReset(x: WatchdogWork, { node }: AwaitReset): void {
   const { self, state } = x
-  if (!x.asked(28, node === self)) return x.refuse(28) // it is for the witness
-  if (x.asked(29, state.phase === 'Disarmed')) {
+  if (!x.asked(30, node === self)) return x.refuse(30) // it is for the witness
+  if (x.asked(31, state.phase === 'Disarmed')) {
     x.emit(ResetOver$({ kind: 'ResetOver', node, done: false }))
   } else {
-    x.become(30, 'Doomed')
+    x.become(32, 'Doomed')
     x.emit(WatchdogStarved$({ kind: 'WatchdogStarved', fenced: true }))
   }
 }
 
-/** spec/cluster/watchdog.mu:101 */
+/** spec/cluster/watchdog.mu:103 */
 function heartbeat(x: WatchdogWork): void {
   const { config, state } = x
   if (!x.asked(0, state.phase !== 'Disarmed' || useful(x) && state.serving)) return // there is nothing to renew
   const offered = state.phase === 'Doomed' || state.phase === 'Armed' && useful(x)
   state.retracting = x.wrote(1, !offered && state.serving)
-  state.owed = x.wrote(2, mapValues(state.owed, count => int(count + 1, '105:18')))
+  state.owed = x.wrote(2, mapValues(state.owed, count => int(count + 1, '107:18')))
   x.arm(asked, config.lease)
   if (x.asked(3, !has(state.armed, beat))) {
     x.arm(beat, config.period)
@@ -426,7 +440,7 @@ function heartbeat(x: WatchdogWork): void {
   }))
 }
 
-/** spec/cluster/watchdog.mu:142 */
+/** spec/cluster/watchdog.mu:145 */
 function disarm(x: WatchdogWork): void {
   const { state } = x
   if (!x.asked(4, state.phase === 'Armed')) return // it is off, or has to reset this node
@@ -434,33 +448,29 @@ function disarm(x: WatchdogWork): void {
   x.emit(DisarmWatchdog$({ kind: 'DisarmWatchdog' }))
 }
 
-/**
- * The timeout counts three times: the daemon may stall between its decision and the write, and Linux feeds the device once more when
- * the daemon dies. A tenth is added for drift. (spec/cluster/watchdog.mu:78)
- */
-function deadline({ config }: WatchdogGiven): number {
-  return div(int(int(config.lease + int((config.device ?? 0) * 3, '78:45'), '78:30') * 11, '78:29'), 10, '78:29')
-}
-
-/** spec/cluster/watchdog.mu:79 */
-function useful(x: WatchdogReading): boolean {
-  const { config, self, state } = x
-  return config.device !== null && fits(state.terms, deadline(x)) && has(state.terms.hosts, self) && !state.leaving
-}
-
 /** spec/cluster/watchdog.mu:80 */
+function deadline({ config }: WatchdogGiven): number {
+  return deadlineOf(config.lease, config.device)
+}
+
+/** spec/cluster/watchdog.mu:81 */
+function useful(x: WatchdogReading): boolean {
+  const { self, state } = x
+  return fits(state.terms, deadline(x)) && has(state.terms.hosts, self) && !state.leaving
+}
+
+/** spec/cluster/watchdog.mu:82 */
 function answered({ state }: WatchdogReading): SortedSet<NodeId> {
   return setOf<NodeId>(pairs(state.owed).filter(([n, count]) => count === 0).map(([n, count]) => n))
 }
 
 const settingsOfWatchdog: Settings<WatchdogConfig> = {
   fields: [
-    { name: 'device', shape: { kind: 'option', of: { kind: 'duration' } }, optional: true },
+    { name: 'device', shape: { kind: 'duration' }, optional: false },
     { name: 'lease', shape: { kind: 'duration' }, optional: true },
     { name: 'period', shape: { kind: 'duration' }, optional: true },
   ],
   defaults: {
-    device: () => null,
     lease: () => 10000,
     period: () => 1000,
   },
@@ -468,37 +478,39 @@ const settingsOfWatchdog: Settings<WatchdogConfig> = {
 }
 
 const sitesOfWatchdog: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 102, column: 10, text: 'phase != Disarmed or useful() and serving', reason: 'there is nothing to renew' },
-  /* 1 */ { kind: 'assign', file, line: 104, column: 5, text: 'retracting := not offered and serving', field: 'retracting' },
-  /* 2 */ { kind: 'assign', file, line: 105, column: 5, text: 'owed := { n: count + 1 for n, count in owed }', field: 'owed' },
-  /* 3 */ { kind: 'if', file, line: 107, column: 8, text: 'not armed(beat)' },
-  /* 4 */ { kind: 'when', file, line: 143, column: 10, text: 'phase == Armed', reason: 'it is off, or has to reset this node' },
-  /* 5 */ { kind: 'assign', file, line: 144, column: 5, text: 'become Disarmed', field: 'phase' },
-  /* 6 */ { kind: 'assign', file, line: 82, column: 30, text: 'terms := termsOf(cluster)', field: 'terms' },
-  /* 7 */ { kind: 'when', file, line: 84, column: 10, text: 'termsOf(cluster) != terms', reason: 'it does not concern watchdogs' },
-  /* 8 */ { kind: 'assign', file, line: 85, column: 5, text: 'terms := termsOf(cluster)', field: 'terms' },
-  /* 9 */ { kind: 'assign', file, line: 89, column: 5, text: 'current := ring', field: 'current' },
-  /* 10 */ { kind: 'assign', file, line: 90, column: 5, text: 'owed := { n: 0 for n in members }', field: 'owed' },
-  /* 11 */ { kind: 'assign', file, line: 91, column: 5, text: 'serving := false', field: 'serving' },
-  /* 12 */ { kind: 'assign', file, line: 92, column: 5, text: 'retracting := false', field: 'retracting' },
-  /* 13 */ { kind: 'assign', file, line: 97, column: 5, text: 'serving := quorate', field: 'serving' },
-  /* 14 */ { kind: 'if', file, line: 112, column: 8, text: 'phase == Armed' },
-  /* 15 */ { kind: 'if', file, line: 113, column: 10, text: 'left(held) > 0s' },
-  /* 16 */ { kind: 'if', file, line: 116, column: 8, text: 'isMajority(answered(), terms)' },
-  /* 17 */ { kind: 'if', file, line: 119, column: 8, text: 'phase == Armed' },
-  /* 18 */ { kind: 'where', file, line: 125, column: 38, text: 'ring == current and node == self and from in keys(owed)' },
-  /* 19 */ { kind: 'assign', file, line: 126, column: 9, text: 'owed[from] := owed[from] - 1', field: 'owed' },
-  /* 20 */ { kind: 'when', file, line: 127, column: 14, text: 'isMajority(answered(), terms)', reason: 'no majority has answered the last heartbeat' },
-  /* 21 */ { kind: 'if', file, line: 128, column: 12, text: 'left(asked) > 0s' },
-  /* 22 */ { kind: 'when', file, line: 130, column: 14, text: 'answered() == keys(owed)', reason: 'some member may still count on the deadline' },
-  /* 23 */ { kind: 'if', file, line: 131, column: 12, text: 'phase == Disarmed and useful() and serving' },
-  /* 24 */ { kind: 'if', file, line: 132, column: 12, text: 'retracting and not useful()' },
-  /* 25 */ { kind: 'assign', file, line: 139, column: 5, text: 'become Armed', field: 'phase' },
-  /* 26 */ { kind: 'assign', file, line: 150, column: 5, text: 'leaving := true', field: 'leaving' },
-  /* 27 */ { kind: 'if', file, line: 152, column: 8, text: 'vacant' },
-  /* 28 */ { kind: 'when', file, line: 157, column: 10, text: 'node == self', reason: 'it is for the witness' },
-  /* 29 */ { kind: 'if', file, line: 158, column: 8, text: 'phase == Disarmed' },
-  /* 30 */ { kind: 'assign', file, line: 161, column: 7, text: 'become Doomed', field: 'phase' },
+  /* 0 */ { kind: 'when', file, line: 104, column: 10, text: 'phase != Disarmed or useful() and serving', reason: 'there is nothing to renew' },
+  /* 1 */ { kind: 'assign', file, line: 106, column: 5, text: 'retracting := not offered and serving', field: 'retracting' },
+  /* 2 */ { kind: 'assign', file, line: 107, column: 5, text: 'owed := { n: count + 1 for n, count in owed }', field: 'owed' },
+  /* 3 */ { kind: 'if', file, line: 109, column: 8, text: 'not armed(beat)' },
+  /* 4 */ { kind: 'when', file, line: 146, column: 10, text: 'phase == Armed', reason: 'it is off, or has to reset this node' },
+  /* 5 */ { kind: 'assign', file, line: 147, column: 5, text: 'become Disarmed', field: 'phase' },
+  /* 6 */ { kind: 'assign', file, line: 84, column: 30, text: 'terms := termsOf(cluster)', field: 'terms' },
+  /* 7 */ { kind: 'when', file, line: 86, column: 10, text: 'termsOf(cluster) != terms', reason: 'it does not concern watchdogs' },
+  /* 8 */ { kind: 'assign', file, line: 87, column: 5, text: 'terms := termsOf(cluster)', field: 'terms' },
+  /* 9 */ { kind: 'assign', file, line: 91, column: 5, text: 'current := ring', field: 'current' },
+  /* 10 */ { kind: 'assign', file, line: 92, column: 5, text: 'owed := { n: 0 for n in members }', field: 'owed' },
+  /* 11 */ { kind: 'assign', file, line: 93, column: 5, text: 'serving := false', field: 'serving' },
+  /* 12 */ { kind: 'assign', file, line: 94, column: 5, text: 'retracting := false', field: 'retracting' },
+  /* 13 */ { kind: 'assign', file, line: 99, column: 5, text: 'serving := quorate', field: 'serving' },
+  /* 14 */ { kind: 'if', file, line: 114, column: 8, text: 'phase == Armed' },
+  /* 15 */ { kind: 'if', file, line: 115, column: 10, text: 'left(held) > 0s' },
+  /* 16 */ { kind: 'if', file, line: 118, column: 8, text: 'isMajority(answered(), terms)' },
+  /* 17 */ { kind: 'if', file, line: 121, column: 8, text: 'phase == Armed' },
+  /* 18 */ { kind: 'where', file, line: 127, column: 38, text: 'ring == current and node == self and from in keys(owed)' },
+  /* 19 */ { kind: 'assign', file, line: 128, column: 9, text: 'owed[from] := owed[from] - 1', field: 'owed' },
+  /* 20 */ { kind: 'when', file, line: 129, column: 14, text: 'isMajority(answered(), terms)', reason: 'no majority has answered the last heartbeat' },
+  /* 21 */ { kind: 'if', file, line: 130, column: 12, text: 'left(asked) > 0s' },
+  /* 22 */ { kind: 'when', file, line: 132, column: 14, text: 'answered() == keys(owed)', reason: 'some member may still count on the deadline' },
+  /* 23 */ { kind: 'if', file, line: 133, column: 12, text: 'phase == Disarmed and useful() and serving' },
+  /* 24 */ { kind: 'if', file, line: 134, column: 12, text: 'retracting and not useful()' },
+  /* 25 */ { kind: 'when', file, line: 141, column: 10, text: 'phase == Disarmed', reason: 'it was asked for twice' },
+  /* 26 */ { kind: 'assign', file, line: 142, column: 5, text: 'become Armed', field: 'phase' },
+  /* 27 */ { kind: 'if', file, line: 143, column: 8, text: 'useful()' },
+  /* 28 */ { kind: 'assign', file, line: 153, column: 5, text: 'leaving := true', field: 'leaving' },
+  /* 29 */ { kind: 'if', file, line: 155, column: 8, text: 'vacant' },
+  /* 30 */ { kind: 'when', file, line: 160, column: 10, text: 'node == self', reason: 'it is for the witness' },
+  /* 31 */ { kind: 'if', file, line: 161, column: 8, text: 'phase == Disarmed' },
+  /* 32 */ { kind: 'assign', file, line: 164, column: 7, text: 'become Doomed', field: 'phase' },
 ]
 
 const rulesOfWatchdog: Rules<WatchdogConfig, WatchdogState> = {
@@ -515,7 +527,7 @@ const rulesOfWatchdog: Rules<WatchdogConfig, WatchdogState> = {
   draft: (before, write) => produce<WatchdogState, Open<WatchdogState>>(before, write),
 }
 
-/** The node's own side. (spec/cluster/watchdog.mu:52) */
+/** The node's own side. (spec/cluster/watchdog.mu:56) */
 export const Watchdog: Machine<WatchdogConfig, WatchdogState, {
   hears: Synchronized
     | Reconfigured
@@ -532,7 +544,7 @@ export const Watchdog: Machine<WatchdogConfig, WatchdogState, {
   kind: 'machine',
   name: 'Watchdog',
   module: 'cluster/watchdog',
-  hash: '7620351a738b762b9a216d53647ebab7517927910760f2ec722ec5952a984a5e',
+  hash: '9ca59f2f9ab08a1537ca76b3d47732a5d25ed770110f965c8d54d76668f86b2b',
   config: settingsOfWatchdog.fields,
   phases: ['Disarmed', 'Armed', 'Doomed'],
   state: rulesOfWatchdog.state,
@@ -632,20 +644,20 @@ function reactOfWatchdogWitness(name: string): Reaction<WatchdogWitnessWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/watchdog.mu:184 */
+/** spec/cluster/watchdog.mu:187 */
 function onSynchronizedOfWatchdogWitness(x: WatchdogWitnessWork, { cluster }: Synchronized): void {
   const { state } = x
   state.rules = x.wrote(2, termsOf(cluster))
 }
 
-/** spec/cluster/watchdog.mu:185 */
+/** spec/cluster/watchdog.mu:188 */
 function onReconfiguredOfWatchdogWitness(x: WatchdogWitnessWork, { cluster }: Reconfigured): void {
   const { state } = x
   state.rules = x.wrote(3, termsOf(cluster))
   recount(x)
 }
 
-/** spec/cluster/watchdog.mu:189 */
+/** spec/cluster/watchdog.mu:192 */
 function onRegularOfWatchdogWitness(x: WatchdogWitnessWork, { ring, members }: Regular): void {
   const { state } = x
   for (const node of state.rules.hosts.items) {
@@ -658,7 +670,7 @@ function onRegularOfWatchdogWitness(x: WatchdogWitnessWork, { ring, members }: R
   recount(x)
 }
 
-/** spec/cluster/watchdog.mu:197 */
+/** spec/cluster/watchdog.mu:200 */
 function onServingOfWatchdogWitness(x: WatchdogWitnessWork, { quorate }: Serving): void {
   const { state } = x
   state.decisive = x.wrote(8, quorate)
@@ -669,7 +681,7 @@ function onServingOfWatchdogWitness(x: WatchdogWitnessWork, { quorate }: Serving
   recount(x)
 }
 
-/** spec/cluster/watchdog.mu:213 */
+/** spec/cluster/watchdog.mu:216 */
 function onAwaitResetOfWatchdogWitness(x: WatchdogWitnessWork, { node }: AwaitReset): void {
   const { self, state } = x
   if (!x.asked(10, node !== self)) return x.refuse(10) // it is for the watchdog
@@ -680,18 +692,18 @@ function onAwaitResetOfWatchdogWitness(x: WatchdogWitnessWork, { node }: AwaitRe
       kind: 'AwaitsReset',
       ring: state.installed,
       node,
-      time: Math.max(state.rules.timeout, valueAt(state.deadlines, node, '216:91').after),
+      time: Math.max(state.rules.timeout, valueAt(state.deadlines, node, '219:91').after),
     }),
   }))
 }
 
-/** spec/cluster/watchdog.mu:218 */
+/** spec/cluster/watchdog.mu:221 */
 function onWait(x: WatchdogWitnessWork, { node }: Wait): void {
   const { state } = x
   x.emit(Announce$({ kind: 'Announce', word: Waited$({ kind: 'Waited', ring: state.installed, node }) }))
 }
 
-/** spec/cluster/watchdog.mu:220 */
+/** spec/cluster/watchdog.mu:223 */
 function onAnnouncedOfWatchdogWitness(x: WatchdogWitnessWork, { word, from: from2 }: Announced): void {
   const { state } = x
   matched: {
@@ -722,7 +734,7 @@ function onAnnouncedOfWatchdogWitness(x: WatchdogWitnessWork, { word, from: from
     if (word.kind === 'AwaitsReset') {
       const { ring: ring2, node: node2, time } = word
       if (x.asked(18, same(ring2, state.installed))) {
-        x.arm(wait(node2), delay(time, '232:64'))
+        x.arm(wait(node2), delay(time, '235:64'))
         break matched
       }
     }
@@ -731,10 +743,10 @@ function onAnnouncedOfWatchdogWitness(x: WatchdogWitnessWork, { word, from: from
       if (x.asked(19, same(ring3, state.installed) && has(keysOf(state.waiting), node3))) {
         state.waiting = x.wrote(
           20,
-          put(state.waiting, node3, without(valueAt(state.waiting, node3, '234:26'), setOf<NodeId>([from2]))),
+          put(state.waiting, node3, without(valueAt(state.waiting, node3, '237:26'), setOf<NodeId>([from2]))),
         )
         // another member may have left this ring, and renewed the lease
-        if (!x.asked(21, size(valueAt(state.waiting, node3, '235:14')) === 0)) return x.refuse(21)
+        if (!x.asked(21, size(valueAt(state.waiting, node3, '238:14')) === 0)) return x.refuse(21)
         state.waiting = x.wrote(22, dropKeys(state.waiting, setOf<NodeId>([node3])))
         x.emit(ResetOver$({ kind: 'ResetOver', node: node3, done: true }))
         break matched
@@ -750,7 +762,7 @@ function onAnnouncedOfWatchdogWitness(x: WatchdogWitnessWork, { word, from: from
 
 /**
  * Another member goes on renewing its lease: it resets itself when its own turn to fence comes.
- * (spec/cluster/watchdog.mu:205)
+ * (spec/cluster/watchdog.mu:208)
  */
 function recount(x: WatchdogWitnessWork): void {
   const { self, state } = x
@@ -772,29 +784,29 @@ const settingsOfWatchdogWitness: Settings<WatchdogWitnessConfig> = {
 }
 
 const sitesOfWatchdogWitness: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 208, column: 10, text: 'now != covered', reason: 'it is as it was' },
-  /* 1 */ { kind: 'assign', file, line: 209, column: 5, text: 'covered := now', field: 'covered' },
-  /* 2 */ { kind: 'assign', file, line: 184, column: 30, text: 'rules := termsOf(cluster)', field: 'rules' },
-  /* 3 */ { kind: 'assign', file, line: 186, column: 5, text: 'rules := termsOf(cluster)', field: 'rules' },
-  /* 4 */ { kind: 'assign', file, line: 191, column: 5, text: 'installed := ring', field: 'installed' },
-  /* 5 */ { kind: 'assign', file, line: 192, column: 5, text: 'witnesses := members', field: 'witnesses' },
-  /* 6 */ { kind: 'assign', file, line: 193, column: 5, text: 'decisive := false', field: 'decisive' },
-  /* 7 */ { kind: 'assign', file, line: 194, column: 5, text: 'waiting := {}', field: 'waiting' },
-  /* 8 */ { kind: 'assign', file, line: 198, column: 5, text: 'decisive := quorate', field: 'decisive' },
-  /* 9 */ { kind: 'assign', file, line: 200, column: 5, text: 'deadlines := { n: d for n, d in deadlines where n not in witnesses or d.seq == installed.seq }', field: 'deadlines' },
-  /* 10 */ { kind: 'when', file, line: 214, column: 10, text: 'node != self', reason: 'it is for the watchdog' },
-  /* 11 */ { kind: 'assign', file, line: 215, column: 5, text: 'waiting[node] := witnesses', field: 'waiting' },
-  /* 12 */ { kind: 'where', file, line: 222, column: 39, text: 'ring == installed' },
-  /* 13 */ { kind: 'assign', file, line: 224, column: 26, text: 'deadlines[from] := Deadline(seq: ring.seq, after: after)', field: 'deadlines' },
-  /* 14 */ { kind: 'assign', file, line: 225, column: 19, text: 'deadlines := deadlines - { from }', field: 'deadlines' },
-  /* 15 */ { kind: 'assign', file, line: 230, column: 28, text: 'deadlines := { n: d for n, d in deadlines where d.seq >= get(report.seen, n) ?? 0 }', field: 'deadlines' },
-  /* 16 */ { kind: 'where', file, line: 231, column: 35, text: 'done' },
-  /* 17 */ { kind: 'assign', file, line: 231, column: 43, text: 'deadlines := deadlines - { node }', field: 'deadlines' },
-  /* 18 */ { kind: 'where', file, line: 232, column: 43, text: 'ring == installed' },
-  /* 19 */ { kind: 'where', file, line: 233, column: 32, text: 'ring == installed and node in keys(waiting)' },
-  /* 20 */ { kind: 'assign', file, line: 234, column: 9, text: 'waiting[node] := waiting[node] - { from }', field: 'waiting' },
-  /* 21 */ { kind: 'when', file, line: 235, column: 14, text: 'waiting[node] == {}', reason: 'another member may have left this ring, and renewed the lease' },
-  /* 22 */ { kind: 'assign', file, line: 236, column: 9, text: 'waiting := waiting - { node }', field: 'waiting' },
+  /* 0 */ { kind: 'when', file, line: 211, column: 10, text: 'now != covered', reason: 'it is as it was' },
+  /* 1 */ { kind: 'assign', file, line: 212, column: 5, text: 'covered := now', field: 'covered' },
+  /* 2 */ { kind: 'assign', file, line: 187, column: 30, text: 'rules := termsOf(cluster)', field: 'rules' },
+  /* 3 */ { kind: 'assign', file, line: 189, column: 5, text: 'rules := termsOf(cluster)', field: 'rules' },
+  /* 4 */ { kind: 'assign', file, line: 194, column: 5, text: 'installed := ring', field: 'installed' },
+  /* 5 */ { kind: 'assign', file, line: 195, column: 5, text: 'witnesses := members', field: 'witnesses' },
+  /* 6 */ { kind: 'assign', file, line: 196, column: 5, text: 'decisive := false', field: 'decisive' },
+  /* 7 */ { kind: 'assign', file, line: 197, column: 5, text: 'waiting := {}', field: 'waiting' },
+  /* 8 */ { kind: 'assign', file, line: 201, column: 5, text: 'decisive := quorate', field: 'decisive' },
+  /* 9 */ { kind: 'assign', file, line: 203, column: 5, text: 'deadlines := { n: d for n, d in deadlines where n not in witnesses or d.seq == installed.seq }', field: 'deadlines' },
+  /* 10 */ { kind: 'when', file, line: 217, column: 10, text: 'node != self', reason: 'it is for the watchdog' },
+  /* 11 */ { kind: 'assign', file, line: 218, column: 5, text: 'waiting[node] := witnesses', field: 'waiting' },
+  /* 12 */ { kind: 'where', file, line: 225, column: 39, text: 'ring == installed' },
+  /* 13 */ { kind: 'assign', file, line: 227, column: 26, text: 'deadlines[from] := Deadline(seq: ring.seq, after: after)', field: 'deadlines' },
+  /* 14 */ { kind: 'assign', file, line: 228, column: 19, text: 'deadlines := deadlines - { from }', field: 'deadlines' },
+  /* 15 */ { kind: 'assign', file, line: 233, column: 28, text: 'deadlines := { n: d for n, d in deadlines where d.seq >= get(report.seen, n) ?? 0 }', field: 'deadlines' },
+  /* 16 */ { kind: 'where', file, line: 234, column: 35, text: 'done' },
+  /* 17 */ { kind: 'assign', file, line: 234, column: 43, text: 'deadlines := deadlines - { node }', field: 'deadlines' },
+  /* 18 */ { kind: 'where', file, line: 235, column: 43, text: 'ring == installed' },
+  /* 19 */ { kind: 'where', file, line: 236, column: 32, text: 'ring == installed and node in keys(waiting)' },
+  /* 20 */ { kind: 'assign', file, line: 237, column: 9, text: 'waiting[node] := waiting[node] - { from }', field: 'waiting' },
+  /* 21 */ { kind: 'when', file, line: 238, column: 14, text: 'waiting[node] == {}', reason: 'another member may have left this ring, and renewed the lease' },
+  /* 22 */ { kind: 'assign', file, line: 239, column: 9, text: 'waiting := waiting - { node }', field: 'waiting' },
 ]
 
 const rulesOfWatchdogWitness: Rules<WatchdogWitnessConfig, WatchdogWitnessState> = {
@@ -816,7 +828,7 @@ const rulesOfWatchdogWitness: Rules<WatchdogWitnessConfig, WatchdogWitnessState>
   draft: (before, write) => produce<WatchdogWitnessState, Open<WatchdogWitnessState>>(before, write),
 }
 
-/** The side of the other nodes, which need no device for it. (spec/cluster/watchdog.mu:171) */
+/** The side of the other nodes, which need no device for it. (spec/cluster/watchdog.mu:174) */
 export const WatchdogWitness: Machine<WatchdogWitnessConfig, WatchdogWitnessState, {
   hears: Synchronized | Reconfigured | Regular | Serving | AwaitReset | Announced,
   emits: SelfFencing | Announce | ResetOver,
@@ -825,7 +837,7 @@ export const WatchdogWitness: Machine<WatchdogWitnessConfig, WatchdogWitnessStat
   kind: 'machine',
   name: 'WatchdogWitness',
   module: 'cluster/watchdog',
-  hash: '00d87094bede3d71a212f1276336c4fd4d5d49795501ca16abff5b3a03e34012',
+  hash: '6e37da5c0e274aafbd56bf6837528113658ef839b17fa249178fcb2452d53f15',
   config: settingsOfWatchdogWitness.fields,
   phases: [],
   state: rulesOfWatchdogWitness.state,

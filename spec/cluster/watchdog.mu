@@ -42,6 +42,10 @@ fn termsOf(cluster: Cluster): Terms {
   return Terms(timeout: timeout * 1ms, hosts: keys(cluster.hosts), hindrance: hindrance)
 }
 
+/// The device's timeout counts three times: the daemon may stall between its decision and the write, and Linux feeds the device once more
+/// when the daemon dies. A tenth is added for drift.
+fn deadlineOf(lease: duration, device: duration): duration = (lease + device * 3) * 11 div 10
+
 fn fits(
   terms: Terms,
   deadline: duration
@@ -51,8 +55,8 @@ fn isMajority(some: set<Node>, terms: Terms): bool = 2 * size(some & terms.hosts
 /// The node's own side.
 machine Watchdog {
   config {
-    /// The timeout of the device, if there is one.
-    device: duration? = None
+    /// The timeout of the device.
+    device: duration
     /// It has to outlast a membership change.
     lease: duration = 10s
     period: duration = 1s
@@ -73,10 +77,8 @@ machine Watchdog {
   timer held = config.lease
   timer asked = config.lease
 
-  /// The timeout counts three times: the daemon may stall between its decision and the write, and Linux feeds the device once more when
-  /// the daemon dies. A tenth is added for drift.
-  fn deadline(): duration = (config.lease + (config.device ?? 0s) * 3) * 11 div 10
-  fn useful(): bool = config.device != None and fits(terms, deadline()) and self in terms.hosts and not leaving
+  fn deadline(): duration = deadlineOf(config.lease, config.device)
+  fn useful(): bool = fits(terms, deadline()) and self in terms.hosts and not leaving
   fn answered(): set<Node> = { n for n, count in owed where count == 0 }
 
   on Synchronized(cluster) { terms := termsOf(cluster) }
@@ -136,8 +138,9 @@ machine Watchdog {
   }
 
   on WatchdogArmed {
+    when phase == Disarmed else "it was asked for twice"
     become Armed
-    heartbeat()
+    if useful() { heartbeat() } else { disarm() }
   }
   routine disarm() {
     when phase == Armed else "it is off, or has to reset this node"

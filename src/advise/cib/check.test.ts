@@ -51,11 +51,7 @@ test.each<[string, Parts, RegExp]>([
     { constraints: location('l', 'power', 'a') },
     /^error fenced: b cannot be fenced.*banned/,
   ],
-  [
-    'a watchdog',
-    { devices: '', options: { 'have-watchdog': 'true', 'stonith-watchdog-timeout': '10' } },
-    /^note supported: Muster nodes would refuse this CIB: stonith-watchdog-timeout .*$/,
-  ],
+  ['a watchdog', { devices: '', options: { 'have-watchdog': 'true', 'stonith-watchdog-timeout': '10' } }, /^$/],
   [
     'a ban',
     { constraints: location('l', 'web', 'a') },

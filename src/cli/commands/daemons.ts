@@ -15,11 +15,15 @@ export const node: Verb = daemon(
     'run one node of a corosync.conf, or one member of a booth.conf',
     'muster node --config corosync.conf --id 1',
   )
-    .requiredOption('--config <file>', 'the corosync.conf or booth.conf')
-    .option('--id <nodeid>', 'nodeid of this node', wholeNumber),
+    .option(
+      '--config <file>',
+      'the corosync.conf or booth.conf (default: /etc/corosync/corosync.conf, with state in /var/lib/muster)',
+    )
+    .option('--id <nodeid>', 'nodeid of this node (default: by its address, else by its host name)', wholeNumber),
 )
   .option('--authkey <files...>', 'key files; the first is used for sending (default: `keyfile`, if crypto is enabled)')
   .option('--metrics <[address:]port>', 'serve Prometheus metrics at /metrics (default address: loopback)')
+  .option('--watchdog <device>', 'let this device reset the machine, for stonith-watchdog-timeout')
   .option('--views <group>', 'join this group with views (virtual synchrony)')
   .option('--view-nodes <ids>', 'nodes of that group, such as 1,2 (default: all)')
   .option('--satellites <file>', 'the satellites file, identical on every ring node')

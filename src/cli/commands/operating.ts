@@ -1,9 +1,10 @@
+import type { DaemonKind } from '../../runtime/control/state-folder.ts'
 import { refuse } from '../shared/refuse.ts'
 import { json, leave, Verb, wholeNumber } from './verb.ts'
 
 export const state = [
   '--state <folder>',
-  'state folder of the running node (default: the only one in .muster)',
+  'state folder of the running node (default: the only one in .muster, else the installed one)',
 ] as const
 const watch = ['--watch', 'keep running and print every change'] as const
 
@@ -57,8 +58,9 @@ export const reload: Verb = new Verb(
 export async function withState<T extends { readonly state: string }>(
   options: T & { readonly state?: string },
   run: (options: T) => Promise<number>,
+  kinds: readonly DaemonKind[] = ['node', 'ticket'],
 ): Promise<number> {
   if (options.state !== undefined) return run(options)
-  const found = (await import('../shared/state-folder.ts')).stateFolder()
+  const found = (await import('../../runtime/control/state-folder.ts')).stateFolder(kinds)
   return 'state' in found ? run({ ...options, ...found }) : refuse(found.wrong)
 }

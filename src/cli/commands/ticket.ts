@@ -10,5 +10,7 @@ export const ticket: Verb = new Verb(
   .option('--immediate', 'grant even though an unreachable site may own the ticket')
   .option(...json)
   .action(async (action, operands, options) =>
-    leave(withState(options, async all => (await import('../ticket/ticket.ts')).run(action, operands, all))),
+    leave(
+      withState(options, async all => (await import('../ticket/ticket.ts')).run(action, operands, all), ['ticket']),
+    ),
   )

@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs'
 import { isIPv4 } from 'node:net'
+import { hostname } from 'node:os'
 import path from 'node:path'
 import { loadCorosyncConf, sayFindings } from '../../advise/corosync/file.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
@@ -18,6 +19,7 @@ import { wrongGroup } from '../../runtime/groups/request.ts'
 import { startLive } from '../../runtime/node/live.ts'
 import { type Member, withEncryptedSource } from '../../runtime/resources/cluster.ts'
 import { nodelistConfig } from '../../runtime/resources/nodelist.ts'
+import { watchdogConfig } from '../../runtime/resources/watchdog/service.ts'
 import { spokenKnet } from '../../runtime/ring/knet/settings.ts'
 import { resolveAddresses } from '../../runtime/ring/resolve.ts'
 import { parentConfig } from '../../runtime/satellites/parenthood.ts'
@@ -31,16 +33,21 @@ import { longestViewGroup } from '../../specs/externs/view-messages.ts'
 import { controllerStack, corosyncStack, parentStack, satelliteMachine } from '../../specs/stacks.ts'
 import { logger, ownOf, untilEnded } from '../shared/daemon.ts'
 import { loadCib } from '../shared/load-cib.ts'
+import { withDefaults } from './installed.ts'
 import type { NodeOptions } from './options.ts'
 import { listedMembers, type Running, rereading } from './reread.ts'
+import { watchdogOf } from './watchdog.ts'
 import { wireOf } from './wire.ts'
 
 const misuse = 4
 
 /** Runs one node until SIGTERM, SIGINT, `stop` over the control socket (0), or until it halts (1). */
-export async function run(options: NodeOptions): Promise<number> {
+export async function run(given: Partial<NodeOptions>): Promise<number> {
+  const options = withDefaults(given)
   if ((await import('../../formats/input/detect.ts')).isBooth(options.config))
-    return (await import('./booth.ts')).run(options)
+    return options.watchdog === undefined
+      ? (await import('./booth.ts')).run(options)
+      : fail('--watchdog requires a corosync.conf', misuse)
   const metrics = options.metrics === undefined ? undefined : readListen(options.metrics)
   if (metrics === null)
     return fail(`--metrics: expected [ADDRESS:]PORT such as 127.0.0.1:9664, found ${options.metrics}`, misuse)
@@ -48,12 +55,14 @@ export async function run(options: NodeOptions): Promise<number> {
   process.stderr.write(sayFindings([...diagnostics, ...(conf ? leftOut(conf) : [])], options.config, text))
   if (!conf) return misuse
   const addresses = await resolveAddresses(conf.nodes, spokenKnet(conf)?.family)
-  const self = options.id ?? ownOf(addresses)
+  const self = options.id ?? ownOf(addresses) ?? namedAsHost(conf)
   if (self === undefined || !addresses.has(self)) return fail(noSuchNode(conf, options), misuse)
   const views = viewGroup(options, conf)
   if (views && 'wrong' in views) return fail(views.wrong, misuse)
   const beyond = options.satellites === undefined ? undefined : satellitesOf(options.satellites, conf)
   if (beyond && 'wrong' in beyond) return fail(beyond.wrong.join('\nmuster node: '), misuse)
+  const watchdog = watchdogOf(options, conf)
+  if (watchdog && 'wrong' in watchdog) return fail(watchdog.wrong, misuse)
   const members = listedMembers(conf)
   const folder = options.state ?? path.join('.muster', `node-${self}`)
   // A node that has run before continues with its stored CIB, whatever the file asks for.
@@ -62,11 +71,13 @@ export async function run(options: NodeOptions): Promise<number> {
   if (cib) process.stderr.write(cib.findings)
   const cluster = cib?.cluster && withEncryptedSource(cib.cluster)
   if (cib && !cluster) return misuse
+  const stack = () => (cluster ? controllerStack(beyond !== undefined, watchdog !== undefined) : parentStack())
   const made =
     beyond || cluster
-      ? configureNode(await (cluster ? controllerStack(beyond !== undefined) : parentStack()), self, {
+      ? configureNode(await stack(), self, {
           ...machineConfigs(conf, 'Synchronised', promisesOf(options), views),
           ...(beyond && { Parent: parentConfig(beyond) }),
+          ...(watchdog && { Watchdog: watchdogConfig(conf, watchdog.timeout) }),
           ...(cluster && {
             Controller: { initial: cluster, reloads: true },
             Nodelist: nodelistConfig(conf, members.find(one => one.id === self) as Member),
@@ -108,6 +119,7 @@ export async function run(options: NodeOptions): Promise<number> {
           log,
         }),
       },
+      ...(watchdog && { watchdog }),
       ...(metrics && { metrics }),
       ...(cluster && { members }),
       ...(beyond && { parenthood: { file: beyond, satellite: await satelliteMachine() } }),
@@ -128,6 +140,13 @@ export async function run(options: NodeOptions): Promise<number> {
   } catch (error) {
     return fail((error as Error).message, 1)
   }
+}
+
+/** An interface without carrier shows no address, and a node may boot with its cable out. */
+function namedAsHost({ nodes }: CorosyncConf): number | undefined {
+  const short = (name = '') => name.toLowerCase().split('.')[0]
+  const named = nodes.filter(node => short(node.name) === short(hostname()))
+  return named.length === 1 ? named[0]?.id : undefined
 }
 
 function promisesOf({ promises }: NodeOptions): Promises {

@@ -14,6 +14,7 @@ export interface NodeOptions {
   readonly promises?: 'manual' | 'corosync31'
   /** `[ADDRESS:]PORT` */
   readonly metrics?: string
+  readonly watchdog?: string
   /** The group with views that the node takes part in. */
   readonly views?: string
   /** Node ids, separated by commas: who takes part in it, when not all nodes do. */

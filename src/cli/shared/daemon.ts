@@ -1,6 +1,7 @@
 import { networkInterfaces } from 'node:os'
 import type { NodeId } from '../../core/machine.ts'
 import { canonicalAddress } from '../../formats/addresses.ts'
+import { notifyReady } from './notify.ts'
 
 /** What runs until it is stopped, or halts. */
 export interface Daemon {
@@ -23,6 +24,7 @@ export function logger(self: NodeId, name: string, json: boolean): Log {
 export async function untilEnded({ stop, ended }: Daemon, log: Log): Promise<number> {
   process.on('SIGTERM', stop)
   process.on('SIGINT', stop)
+  notifyReady(text => log('systemd', text))
   const how = await ended
   process.off('SIGTERM', stop)
   process.off('SIGINT', stop)

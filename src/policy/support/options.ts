@@ -11,21 +11,19 @@ const any = (): boolean => true
 const nonzero = (value: string): boolean => (readNumber(value) ?? 0) !== 0
 
 const refused: readonly Option[] = [
-  [
-    'stonith-watchdog-timeout fencing-watchdog-timeout',
-    nonzero,
-    'no watchdog resets a lost node, so it never counts as fenced. Use a fence device',
-  ],
   ['shutdown-lock', isTrue, 'the resources of a node that shuts down start elsewhere'],
 ]
 
 /** Options of the scheduler are absent, since nodes run it; so are those for elections and files that Muster does not have. */
 const ignored: readonly Option[] = [
-  ['have-watchdog', isTrue, 'only fence devices fence'],
   ['enable-acl', isTrue, 'the user of the node and root have full access, and all others none'],
   ['batch-limit node-action-limit load-threshold', nonzero, 'a node throttles actions by its number of cores'],
   ['stonith-max-attempts fencing-max-attempts', any, 'fencing is retried until it succeeds'],
-  ['fence-reaction fencing-reaction', value => value === 'panic', 'a node never reboots its machine itself'],
+  [
+    'fence-reaction fencing-reaction',
+    value => value === 'panic',
+    'a node exits, and only an armed watchdog reboots its machine',
+  ],
   ['transition-delay', nonzero, 'a transition starts at once'],
   ['dc-deadtime', value => readMs(value) !== 20_000, 'a starting cluster waits 20 s for absent nodes'],
   ['cluster-recheck-interval', value => (readMs(value) ?? Infinity) < 60_000, 'the cluster rechecks once a minute'],
@@ -35,7 +33,10 @@ const ignored: readonly Option[] = [
 
 export function optionLimitations(document: Document): readonly Limitation[] {
   const pairs = pairsOf(document, within(document.configuration, 'crm_config'), 'cluster_property_set')
+  const selfFencing = pairs.some(({ name, value }) => name.endsWith('-watchdog-timeout') && nonzero(value))
   return pairs.flatMap(({ at, name, value }) => {
+    if (name === 'have-watchdog' && isTrue(value) && !selfFencing)
+      return [differs(at, 'have-watchdog fences no node without stonith-watchdog-timeout')]
     const among = (options: readonly Option[]) =>
       options.filter(([names, matters]) => names.split(' ').includes(name) && matters(value))
     return [

@@ -77,7 +77,7 @@ export function ask(path: string, request: { readonly do: string }, ms = 5000): 
       if (typeof answer === 'object' && answer !== null && 'error' in answer) reject(new Refusal(String(answer.error)))
       else resolve(answer)
     })
-    socket.on('error', reject)
+    socket.on('error', error => reject(explained(error)))
     socket.on('close', () => reject(new Error('the node closed the connection')))
   })
 }
@@ -95,9 +95,20 @@ export function follow(path: string, request: { readonly do: string }, tell: (li
       rest = lines.pop() ?? ''
       for (const line of lines) tell(JSON.parse(line) as Json)
     })
-    socket.on('error', reject)
+    socket.on('error', error => reject(explained(error)))
     socket.on('close', () => resolve())
   })
+}
+
+const causes: Readonly<Record<string, string>> = {
+  EACCES: 'permission denied: only root and the user of the node may use its control socket',
+  ENOENT: 'no node is running there',
+  ECONNREFUSED: 'the node has died',
+}
+
+function explained(error: NodeJS.ErrnoException): Error {
+  const cause = causes[error.code ?? '']
+  return cause === undefined ? error : Object.assign(error, { message: `${error.message}: ${cause}` })
 }
 
 function checkPath(path: string): void {

@@ -21,6 +21,8 @@ import type { Ports } from '../host/ports.ts'
 import type { Member } from '../resources/cluster.ts'
 import { withCurrentCib } from '../resources/migration.ts'
 import { type ResourceServiceOptions, resourceService } from '../resources/service.ts'
+import type { WatchdogDevice } from '../resources/watchdog/device.ts'
+import { watchdogService } from '../resources/watchdog/service.ts'
 import { readAuthkeys } from '../ring/authkey.ts'
 import { evsCodec } from '../ring/codec.ts'
 import { createEnvelope, type EnvelopeOptions } from '../ring/envelope.ts'
@@ -47,6 +49,8 @@ export interface LiveOptions extends DaemonOptions, ResourceServiceOptions {
   readonly configuration?: Configuration<Nodes>
   /** Where to answer scrapers of metrics. */
   readonly metrics?: Listen
+  /** For a stack with the machine `Watchdog`. */
+  readonly watchdog?: WatchdogDevice
   /** For a node with satellites. */
   readonly parenthood?: Parenthood
   /** For a node that runs resources: all nodes of the ring, by the names that a CIB has for them. */
@@ -110,6 +114,7 @@ function ringServices(options: LiveOptions, daemon: Assembly, host: ServedHost, 
     { status: () => ({ node: node.self, incarnation, uptime: Math.round(clock.now() - began) }) },
     { reload: reloader({ configuration, keyfiles, transport, command: quorum.command, relist: peers.relist, log }) },
     ...(transport.knet ? [followReloads(daemon.reload, transport.knet.activateKey, log)] : []),
+    ...(options.watchdog ? [watchdogService(options.watchdog, host, log)] : []),
     leaveService(host, clock),
     groupService(createGroups({ hear, tell, deliver })),
     viewService(createViews({ node, hear, tell })),

@@ -1,6 +1,6 @@
 import { levelsOf, type Topology } from '../../../gen/cluster/fence-levels.ts'
 import type { FencingFailed } from '../../../gen/cluster/fence-scheduler.ts'
-import type { FencingOver, FencingWanted, Shoot, Survey } from '../../../gen/cluster/fencer.ts'
+import type { FencingOver, FencingWanted, SelfFencing, Shoot, Survey } from '../../../gen/cluster/fencer.ts'
 import type { Announced, Obey } from '../../../gen/cluster.ts'
 import type { Named, NodeId } from '../../core/machine.ts'
 import { List, rec } from '../../core/value.ts'
@@ -22,6 +22,7 @@ const actions: readonly Fencing['action'][] = ['off', 'on', 'list', 'status']
 export function fencing({ cluster, here, executor, hear, log }: Surroundings): Listener {
   const actionsOf = readingMetadata(executor)
   const nameOf = (node: NodeId): string => nameIn(cluster(), node)
+  let selfFencing: SelfFencing['nodes'] | undefined
   const ordered = new Set<NodeId>()
 
   async function survey({ node }: Survey): Promise<void> {
@@ -34,7 +35,7 @@ export function fencing({ cluster, here, executor, hear, log }: Surroundings): L
       // No device is tried: without its level, one of two power supplies would pass for a fencing.
       log('fencing', `fencing-topology: ${error.message.replace('rsc-pattern', 'target-pattern')}`)
     }
-    if (levelsOf(topology, 'off').size === 0)
+    if (levelsOf(topology, 'off').size === 0 && !selfFencing?.has(node))
       log('fencing', `no fence device or level is configured for ${nameOf(node)}`)
     hear(rec({ kind: 'Surveyed', node, topology }))
   }
@@ -61,6 +62,9 @@ export function fencing({ cluster, here, executor, hear, log }: Surroundings): L
       if (delay > 0) log('fencing', `fencing of ${name} waits ${delay / 1000} s: priority-fencing-delay`)
       if (barred.size > 0) log('fencing', `fence devices that are disabled or banned here: ${barred.items.join(', ')}`)
     },
+    SelfFencing: signal => {
+      selfFencing = (signal as SelfFencing).nodes
+    },
     Regular: () => ordered.clear(),
     Survey: signal => void survey(signal as Survey),
     Shoot: signal => void shoot(signal as Shoot),
@@ -70,6 +74,8 @@ export function fencing({ cluster, here, executor, hear, log }: Surroundings): L
     },
     Announced: signal => {
       const { word, from } = signal as Announced
+      if (word.kind === 'AwaitsReset')
+        log('fencing', `waiting ${word.time / 1000} s for the watchdog of ${nameOf(word.node)} to reset it`)
       if (word.kind === 'Fenced' && word.done && cluster().hosts.get(from) !== here())
         log('fencing', `${nameOf(from)} has fenced ${nameOf(word.node)}`)
     },

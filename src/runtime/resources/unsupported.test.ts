@@ -30,8 +30,6 @@ test.each(
     'a bundle': cib('<bundle id="b"/>'),
     'a remote node': cib(agent('ocf:pacemaker:remote')),
     'a guest node': cib(trial('vm', meta({ 'remote-node': 'guest' }))),
-    'a watchdog timeout': option('stonith-watchdog-timeout', '10s'),
-    'a watchdog timeout from sbd': option('fencing-watchdog-timeout', '-1'),
     'shutdown-lock': option('shutdown-lock', 'true'),
     sbd: cib(agent('stonith::fence_sbd')),
     'a Linux-HA plugin': cib(agent('stonith::external/ssh')),
@@ -70,6 +68,8 @@ test.each(
 test.each(
   Object.entries({
     'a single redis': cib(agent('ocf:heartbeat:redis')),
+    'a watchdog timeout': option('stonith-watchdog-timeout', '10s'),
+    'a watchdog timeout from sbd': option('fencing-watchdog-timeout', '-1'),
     'a watchdog that is off': option('stonith-watchdog-timeout', '0'),
     'a short start-delay': op('name="monitor" start-delay="10s"'),
     'a promotable clone with scores': cib(promotable(trial('r')), scored),

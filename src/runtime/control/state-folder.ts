@@ -1,0 +1,28 @@
+import { existsSync, readdirSync } from 'node:fs'
+import path from 'node:path'
+import { controlPath } from './control.ts'
+
+/** The state folders of installed daemons, as in their systemd units. */
+export const systemFolders = { node: '/var/lib/muster', ticket: '/var/lib/muster-ticket' } as const
+export type DaemonKind = keyof typeof systemFolders
+
+/** Where a daemon with `--config` and without `--state` keeps its state. */
+const local = '.muster'
+
+/**
+ * The state folder that is meant without `--state`, or what to say: that of the one daemon below `.muster`, else that of the first
+ * installed daemon of these kinds.
+ */
+export function stateFolder(kinds: readonly DaemonKind[]): { readonly state: string } | { readonly wrong: string } {
+  const found = (existsSync(local) ? readdirSync(local) : [])
+    .map(name => path.join(local, name))
+    .filter(folder => existsSync(controlPath(folder)))
+    .sort()
+  const installed = kinds.map(kind => systemFolders[kind])
+  // By the folder: a user who may not look into it is to hear just that.
+  const state = found[0] ?? installed.find(folder => existsSync(folder))
+  if (state !== undefined && found.length <= 1) return { state }
+  const which =
+    found.length > 1 ? `found ${found.join(', ')}` : `there is no node in ${[local, ...installed].join(' or ')}`
+  return { wrong: `${which}: select a node with --state FOLDER` }
+}

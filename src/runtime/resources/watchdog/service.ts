@@ -1,0 +1,64 @@
+import type { WatchdogStarved } from '../../../../gen/cluster/watchdog.ts'
+import type { Named } from '../../../core/machine.ts'
+import { rec } from '../../../core/value.ts'
+import type { CorosyncConf } from '../../../formats/corosync-conf.ts'
+import type { MachineConfig } from '../../control/configure.ts'
+import type { Log } from '../../daemon/daemon.ts'
+import type { Service } from '../../daemon/service.ts'
+import type { Host } from '../../host/host.ts'
+import type { WatchdogDevice } from './device.ts'
+
+/** The lease covers the loss of a node, with two seconds for the heartbeats before and after. */
+export function watchdogConfig({ totem }: CorosyncConf, timeout: number): MachineConfig {
+  return { device: timeout, lease: totem.token + totem.consensus + 2000 }
+}
+
+/** An option that gives quorum to half of the nodes or fewer, whom their watchdogs would then reset. */
+export function minorityOption({ quorum, nodes }: CorosyncConf): string | undefined {
+  return Object.entries({
+    two_node: quorum.twoNode,
+    auto_tie_breaker: quorum.autoTieBreaker,
+    last_man_standing: quorum.lastManStanding,
+    allow_downscale: quorum.allowDownscale,
+    'a quorum device': quorum.device !== undefined,
+    'unequal quorum_votes': new Set(nodes.map(one => one.votes)).size > 1,
+  }).find(([, on]) => on)?.[0]
+}
+
+/** Does to the device what the machine `Watchdog` says. It has no `close`: any other end of the daemon leaves the device running. */
+export function watchdogService(device: WatchdogDevice, { hear }: Pick<Host, 'hear'>, log: Log): Service {
+  let last = ''
+  function say(text: string): void {
+    if (text !== last) log('watchdog', `watchdog ${device.path} ${text}`)
+    last = text
+  }
+  const trying = (what: string, act: () => void) => (): void => {
+    try {
+      act()
+    } catch (error) {
+      say(`cannot be ${what}: ${(error as Error).message}`)
+    }
+  }
+  const timeout = `${device.timeout / 1000} s`
+  const armed = `is armed, with a timeout of ${timeout}`
+  const hearers: Readonly<Record<string, (signal: Named) => void>> = {
+    ArmWatchdog: trying('armed', () => {
+      device.arm()
+      say(armed)
+      hear(rec({ kind: 'WatchdogArmed' }))
+    }),
+    FeedWatchdog: trying('fed', () => {
+      device.feed()
+      if (last !== armed) say('is fed again')
+    }),
+    DisarmWatchdog: trying('disarmed', () => {
+      device.disarm()
+      say('is disarmed')
+    }),
+    WatchdogStarved: signal => {
+      const why = (signal as WatchdogStarved).fenced ? 'this node is to be fenced' : 'no majority of the nodes answers'
+      say(`resets this machine within ${timeout}: ${why}`)
+    },
+  }
+  return { hears: kind => hearers[kind] }
+}
