@@ -143,7 +143,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster-nodes',
-  hash: '98b60833f551b977778471856ee34349b741d0f038dfb64df26e50203c6356f1',
+  hash: '9b64f7a7eaa0953863c62937aee12ba82bbd3714dfe72ceb24c9547bfd723b04',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -117,6 +117,19 @@ export type Quiescent = Rec & {
   readonly idle: boolean
 }
 
+/**
+ * An agent asks for a transient promotion score for `machine`. The cluster promotes a resource that has no permanent score.
+ * (spec/promises.mu:156)
+ */
+export type ScoreRequested = Rec & {
+  readonly kind: 'ScoreRequested'
+  readonly resource: string
+  readonly machine: NodeId
+}
+
+/** spec/promises.mu:157 */
+export type PromotedByScore = Rec & { readonly kind: 'PromotedByScore'; readonly resource: string }
+
 export const RoleShape: RecordShape = {
   kind: 'record',
   name: 'Role',
@@ -199,6 +212,20 @@ export const QuiescentShape: RecordShape = {
     { name: 'runnable', shape: { kind: 'map', key: RoleShape, of: { kind: 'int' } } },
     { name: 'idle', shape: { kind: 'bool' } },
   ],
+}
+
+export const ScoreRequestedShape: RecordShape = {
+  kind: 'record',
+  name: 'ScoreRequested',
+  tag: true,
+  fields: [{ name: 'resource', shape: { kind: 'text' } }, { name: 'machine', shape: { kind: 'node' } }],
+}
+
+export const PromotedByScoreShape: RecordShape = {
+  kind: 'record',
+  name: 'PromotedByScore',
+  tag: true,
+  fields: [{ name: 'resource', shape: { kind: 'text' } }],
 }
 
 /** spec/promises.mu:33 */
@@ -343,7 +370,7 @@ export const ActiveOnce: Machine<ActiveOnceConfig, ActiveOnceState> = {
   kind: 'monitor',
   name: 'ActiveOnce',
   module: 'promises',
-  hash: 'de4c6660495ff5301925dc6a66231a81cbe7c89a614f4e8aa9dd07508ceb6f04',
+  hash: '296829a6c06a630bd61276adfe5e95882917a83f4b89c5f16563075e5c620c24',
   config: settingsOfActiveOnce.fields,
   phases: [],
   state: rulesOfActiveOnce.state,
@@ -494,7 +521,7 @@ export const ChangesKept: Machine<ChangesKeptConfig, ChangesKeptState> = {
   kind: 'monitor',
   name: 'ChangesKept',
   module: 'promises',
-  hash: 'c1503078eff5f94b708e6e306f81834621168c1b0401c67cdbeb0fc407f46ece',
+  hash: '1203da310981ee7c9f0ccae464aee4f7519c01a2ce10724f2dad715e2b1267fa',
   config: settingsOfChangesKept.fields,
   phases: [],
   state: rulesOfChangesKept.state,
@@ -649,7 +676,7 @@ export const FencedIsOff: Machine<FencedIsOffConfig, FencedIsOffState> = {
   kind: 'monitor',
   name: 'FencedIsOff',
   module: 'promises',
-  hash: 'e5f789d530e9ca23e7a387861ef70821174c64fec7365d9a5852b4dd11e3de2c',
+  hash: '888b158051ce34c6829c71253d5d6788f0868ea4445779bdae5672514e320994',
   config: settingsOfFencedIsOff.fields,
   phases: [],
   state: rulesOfFencedIsOff.state,
@@ -669,4 +696,108 @@ export const FencedIsOff: Machine<FencedIsOffConfig, FencedIsOffState> = {
   initial: (context, kept) => firstState(rulesOfFencedIsOff, context, kept),
   step: (context, state, input, watch) => takeStep(rulesOfFencedIsOff, context, state, input, watch),
   quick: quickStep(rulesOfFencedIsOff, copyOfFencedIsOff),
+}
+
+export interface FreshScoresConfig {}
+
+export interface FreshScoresState {
+  readonly scored: SortedMap<NodeId, SortedSet<string>>
+  readonly armed: SortedSet<Named>
+}
+
+type FreshScoresGiven = Given<FreshScoresConfig>
+type FreshScoresReading = Reading<FreshScoresConfig, FreshScoresState>
+type FreshScoresWork = Work<FreshScoresConfig, FreshScoresState>
+
+/** The state before `start`. */
+function freshOfFreshScores(): FreshScoresState {
+  return {
+    scored: emptyMap<NodeId, SortedSet<string>>(),
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfFreshScores(state: FreshScoresState): Open<FreshScoresState> {
+  return {
+    scored: state.scored,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfFreshScores(name: string): Reaction<FreshScoresWork> {
+  return match<string, Reaction<FreshScoresWork>>(name)
+    .with('start', () => () => {})
+    .with('ScoreRequested', () => (x, { body, at }) => onScoreRequested(x, body as ScoreRequested, at))
+    .with('crash', () => (x, { at }) => onCrashOfFreshScores(x, at))
+    .with('PromotedByScore', () => (x, { body, at }) => onPromotedByScore(x, body as PromotedByScore, at))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/promises.mu:163 */
+function onScoreRequested(x: FreshScoresWork, { resource, machine }: ScoreRequested, node: NodeId): void {
+  const { state } = x
+  state.scored = x.wrote(
+    0,
+    put(state.scored, machine, union(get(state.scored, machine) ?? emptySet<string>(), setOf<string>([resource]))),
+  )
+}
+
+/** spec/promises.mu:166 */
+function onCrashOfFreshScores(x: FreshScoresWork, node: NodeId): void {
+  const { state } = x
+  state.scored = x.wrote(1, dropKeys(state.scored, setOf<NodeId>([node])))
+}
+
+/** spec/promises.mu:167 */
+function onPromotedByScore(x: FreshScoresWork, { resource }: PromotedByScore, node: NodeId): void {
+  const { state } = x
+  x.assert(2, 'freshScore', has(get(state.scored, node) ?? emptySet<string>(), resource))
+}
+
+const settingsOfFreshScores: Settings<FreshScoresConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sitesOfFreshScores: readonly Site[] = [
+  /* 0 */ { kind: 'assign', file, line: 164, column: 5, text: 'scored[machine] := (get(scored, machine) ?? {}) + { resource }', field: 'scored' },
+  /* 1 */ { kind: 'assign', file, line: 166, column: 22, text: 'scored := scored - { node }', field: 'scored' },
+  /* 2 */ { kind: 'assert', file, line: 167, column: 61, text: 'resource in get(scored, node) ?? {}' },
+]
+
+const rulesOfFreshScores: Rules<FreshScoresConfig, FreshScoresState> = {
+  state: [
+    {
+      name: 'scored',
+      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'set', of: { kind: 'text' } } },
+      durable: false,
+    },
+  ],
+  fresh: freshOfFreshScores,
+  react: reactOfFreshScores,
+  draft: (before, write) => produce<FreshScoresState, Open<FreshScoresState>>(before, write),
+}
+
+/** spec/promises.mu:159 */
+export const FreshScores: Machine<FreshScoresConfig, FreshScoresState> = {
+  kind: 'monitor',
+  name: 'FreshScores',
+  module: 'promises',
+  hash: '6a04e70b5c3f00f451cf0b5b5fa6e6cc87eb841cd6b002c04b99c465ea2a9da5',
+  config: settingsOfFreshScores.fields,
+  phases: [],
+  state: rulesOfFreshScores.state,
+  timers: [],
+  receives: [],
+  hears: [ScoreRequestedShape, PromotedByScoreShape, { kind: 'record', name: 'crash', tag: true, fields: [] }],
+  sends: [],
+  emits: [],
+  sites: sitesOfFreshScores,
+  configure: (self, given) => configure(settingsOfFreshScores, self, given),
+  initial: (context, kept) => firstState(rulesOfFreshScores, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfFreshScores, context, state, input, watch),
+  quick: quickStep(rulesOfFreshScores, copyOfFreshScores),
 }

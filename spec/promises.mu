@@ -149,3 +149,20 @@ fn recovered(
   runnable: map<Role, int>,
   idle: bool
 ): bool = idle and forall role, count in runnable: size(placesOf(active, role)) == count
+
+// ---------------------------------------------------------------- 5. No promotion on an outdated score
+
+/// An agent asks for a transient promotion score for `machine`. The cluster promotes a resource that has no permanent score.
+signal ScoreRequested(resource: text, machine: Node)
+signal PromotedByScore(resource: text)
+
+monitor FreshScores {
+  state {
+    scored: map<Node, set<text>> = {}
+  }
+  on ScoreRequested(resource, machine) at node {
+    scored[machine] := (get(scored, machine) ?? {}) + { resource }
+  }
+  on crash at node { scored := scored - { node } }
+  on PromotedByScore(resource) at node { assert freshScore: resource in get(scored, node) ?? {} }
+}

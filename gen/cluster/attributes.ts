@@ -20,7 +20,6 @@ import {
   put,
   size,
   subset,
-  without,
 } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import { quickStep } from '../../src/core/quick.ts'
@@ -231,22 +230,22 @@ function react(name: string, phase: AttributesPhase): Reaction<AttributesWork> {
 
 /** spec/cluster/attributes.mu:41 */
 function onTransitional(x: AttributesWork): void {
-  x.become(22, 'Collecting')
+  x.become(24, 'Collecting')
 }
 
 /** spec/cluster/attributes.mu:42 */
 function onRegular(x: AttributesWork, { ring, members }: Regular): void {
   const { self, state } = x
-  x.become(23, 'Collecting')
-  state.attributeRing = x.wrote(24, ring)
-  state.holders = x.wrote(25, members)
-  state.snapshots = x.wrote(26, emptyMap<NodeId, AttributeSnapshot>())
+  x.become(25, 'Collecting')
+  state.attributeRing = x.wrote(26, ring)
+  state.holders = x.wrote(27, members)
+  state.snapshots = x.wrote(28, emptyMap<NodeId, AttributeSnapshot>())
   state.lastShared = x.wrote(
-    27,
+    29,
     merge(state.lastShared, mapOf<NodeId, number>(members.items.map(n => [n, ring.seq] as const))),
   )
-  if (x.asked(28, valueAt(state.incarnations, self, '49:8') === 0 && size(members) > 1)) {
-    state.incarnations = x.wrote(29, put(state.incarnations, self, ring.seq))
+  if (x.asked(30, valueAt(state.incarnations, self, '49:8') === 0 && size(members) > 1)) {
+    state.incarnations = x.wrote(31, put(state.incarnations, self, ring.seq))
   }
 }
 
@@ -273,9 +272,9 @@ function onAnnounced(x: AttributesWork, { word, from: from2 }: Announced): void 
   matched: {
     if (word.kind === 'AttributesOf') {
       const { ring, snapshot } = word
-      if (x.asked(30, same(ring, state.attributeRing))) {
-        state.snapshots = x.wrote(31, put(state.snapshots, from2, snapshot))
-        if (x.asked(32, subset(state.holders, keysOf(state.snapshots)))) {
+      if (x.asked(32, same(ring, state.attributeRing))) {
+        state.snapshots = x.wrote(33, put(state.snapshots, from2, snapshot))
+        if (x.asked(34, subset(state.holders, keysOf(state.snapshots)))) {
           mergeOfAttributes(x)
         }
         break matched
@@ -283,9 +282,9 @@ function onAnnounced(x: AttributesWork, { word, from: from2 }: Announced): void 
     }
     if (word.kind === 'AttributeSet') {
       const { ring: ring2, id, update, since } = word
-      if (x.asked(33, same(ring2, state.attributeRing))) {
+      if (x.asked(35, same(ring2, state.attributeRing))) {
         const result = apply(x, update, update.node === from2 || get(state.incarnations, update.node) === since)
-        if (x.asked(34, from2 === self && has(keysOf(state.updates), id))) {
+        if (x.asked(36, from2 === self && has(keysOf(state.updates), id))) {
           conclude(x, id, result)
         }
         break matched
@@ -293,14 +292,14 @@ function onAnnounced(x: AttributesWork, { word, from: from2 }: Announced): void 
     }
     if (word.kind === 'AttributeFlush') {
       const { ring: ring3, name: name2 } = word
-      if (x.asked(35, same(ring3, state.attributeRing))) {
+      if (x.asked(37, same(ring3, state.attributeRing))) {
         flush(x, name2)
         break matched
       }
     }
     if (word.kind === 'Fenced') {
       const { node, done: done2 } = word
-      if (x.asked(36, done2)) {
+      if (x.asked(38, done2)) {
         noteFenced(x, node)
         break matched
       }
@@ -314,37 +313,45 @@ function onAnnounced(x: AttributesWork, { word, from: from2 }: Announced): void 
 
 /** spec/cluster/attributes.mu:93 */
 function onObey(x: AttributesWork, { order }: Obey): void {
-  if (order.kind === 'ConfirmFenced') {
-    const { node } = order
-    noteFenced(x, node)
-  } else {
-    x.ignore('it is no fencing')
-  }
-}
-
-/** spec/cluster/attributes.mu:106 */
-function onUpdateAttribute(x: AttributesWork, { id, update }: UpdateAttribute): void {
   const { state } = x
-  state.updates = x.wrote(
-    37,
-    put(state.updates, id, PendingUpdate$({ update, since: get(state.incarnations, update.node) ?? -1 })),
-  )
-  if (x.asked(38, state.phase === 'Sharing')) {
-    submit(x, id, valueAt(state.updates, id, '108:38'))
+  matched: {
+    if (order.kind === 'ConfirmFenced') {
+      const { node } = order
+      if (x.asked(39, !has(state.holders, node))) {
+        noteFenced(x, node)
+        break matched
+      }
+    }
+    {
+      x.ignore('it is no fencing')
+      break matched
+    }
   }
 }
 
 /** spec/cluster/attributes.mu:110 */
-function onWithdrawUpdate(x: AttributesWork, { id }: WithdrawUpdate): void {
+function onUpdateAttribute(x: AttributesWork, { id, update }: UpdateAttribute): void {
   const { state } = x
-  state.updates = x.wrote(39, dropKeys(state.updates, setOf<number>([id])))
+  state.updates = x.wrote(
+    40,
+    put(state.updates, id, PendingUpdate$({ update, since: get(state.incarnations, update.node) ?? -1 })),
+  )
+  if (x.asked(41, state.phase === 'Sharing')) {
+    submit(x, id, valueAt(state.updates, id, '112:38'))
+  }
 }
 
-/** spec/cluster/attributes.mu:155 */
+/** spec/cluster/attributes.mu:114 */
+function onWithdrawUpdate(x: AttributesWork, { id }: WithdrawUpdate): void {
+  const { state } = x
+  state.updates = x.wrote(42, dropKeys(state.updates, setOf<number>([id])))
+}
+
+/** spec/cluster/attributes.mu:159 */
 function onDampening(x: AttributesWork, { name: name2 }: Dampening): void {
   const { self, state } = x
   // the first member says it, if need be on the next ring
-  if (!x.asked(40, state.phase === 'Sharing' && self === min(state.holders, '156:39'))) return x.refuse(40)
+  if (!x.asked(43, state.phase === 'Sharing' && self === min(state.holders, '160:39'))) return x.refuse(43)
   x.emit(Announce$({
     kind: 'Announce',
     word: AttributeFlush$({ kind: 'AttributeFlush', ring: state.attributeRing, name: name2 }),
@@ -391,12 +398,15 @@ function mergeOfAttributes(x: AttributesWork): void {
 /** spec/cluster/attributes.mu:99 */
 function noteFenced(x: AttributesWork, node: NodeId): void {
   const { state } = x
-  // it is unseen, or a member, which leaves by itself
-  if (!x.asked(7, has(without(keysOf(state.lastShared), state.holders), node))) return
-  state.lastFenced = x.wrote(8, put(state.lastFenced, node, valueAt(state.lastShared, node, '101:25')))
+  if (x.asked(7, has(state.holders, node) && state.phase === 'Sharing')) {
+    state.table = x.wrote(8, put(state.table, node, emptyMap<string, NodeAttribute>()))
+    publish(x)
+  } else if (x.asked(9, has(keysOf(state.lastShared), node))) {
+    state.lastFenced = x.wrote(10, put(state.lastFenced, node, valueAt(state.lastShared, node, '104:27')))
+  }
 }
 
-/** spec/cluster/attributes.mu:112 */
+/** spec/cluster/attributes.mu:116 */
 function submit(x: AttributesWork, id: number, p: PendingUpdate): void {
   const { state } = x
   x.emit(Announce$({
@@ -405,31 +415,31 @@ function submit(x: AttributesWork, id: number, p: PendingUpdate): void {
   }))
 }
 
-/** spec/cluster/attributes.mu:116 */
+/** spec/cluster/attributes.mu:120 */
 function conclude(x: AttributesWork, id: number, result: UpdateResult): void {
   const { state } = x
-  state.updates = x.wrote(9, dropKeys(state.updates, setOf<number>([id])))
+  state.updates = x.wrote(11, dropKeys(state.updates, setOf<number>([id])))
   x.emit(AttributeUpdated$({ kind: 'AttributeUpdated', id, result }))
 }
 
 /**
  * As in Pacemaker, the first update of a name makes it private or not, and all nodes share its dampening.
- * (spec/cluster/attributes.mu:122)
+ * (spec/cluster/attributes.mu:126)
  */
 function apply(x: AttributesWork, update: AttributeUpdate, intended: boolean): UpdateResult {
   const { state } = x
-  if (x.asked(10, !intended || !has(keysOf(state.table), update.node))) {
+  if (x.asked(12, !intended || !has(keysOf(state.table), update.node))) {
     return 'NotMember'
   }
   const name2 = update.name
-  const present = get(valueAt(state.table, update.node, '125:23'), name2)
-  if (x.asked(11, present === null && size(valueAt(state.table, update.node, '126:33')) >= mostAttributes)) {
+  const present = get(valueAt(state.table, update.node, '129:23'), name2)
+  if (x.asked(13, present === null && size(valueAt(state.table, update.node, '130:33')) >= mostAttributes)) {
     return 'TooMany'
   }
   const blank = NodeAttribute$({ current: null, written: null, private: update.private, dampen: 0 })
   const like = first(
     new List<NodeAttribute>(
-      state.table.values.filter(a => has(keysOf(a), name2)).map(a => valueAt(a, name2, '128:23')),
+      state.table.values.filter(a => has(keysOf(a), name2)).map(a => valueAt(a, name2, '132:23')),
     ),
   ) ??
     blank
@@ -442,47 +452,47 @@ function apply(x: AttributesWork, update: AttributeUpdate, intended: boolean): U
   })
   const delay2 = update.dampen ?? like.dampen
   const key = update.node
-  state.table = x.wrote(12, put(state.table, key, put(valueAt(state.table, key, '136:5'), name2, attribute)))
+  state.table = x.wrote(14, put(state.table, key, put(valueAt(state.table, key, '140:5'), name2, attribute)))
   for (const [n, attributes] of pairs(state.table)) {
-    if (x.asked(13, has(keysOf(attributes), name2))) {
+    if (x.asked(15, has(keysOf(attributes), name2))) {
       state.table = x.wrote(
-        14,
+        16,
         put(
           state.table,
           n,
           put(
-            valueAt(state.table, n, '138:37'),
+            valueAt(state.table, n, '142:37'),
             name2,
-            alter(valueAt(valueAt(state.table, n, '138:37'), name2, '138:37'), { dampen: delay2 }),
+            alter(valueAt(valueAt(state.table, n, '142:37'), name2, '142:37'), { dampen: delay2 }),
           ),
         ),
       )
     }
   }
-  if (x.asked(15, delay2 === 0 || attribute.private)) {
+  if (x.asked(17, delay2 === 0 || attribute.private)) {
     flush(x, name2)
   } else {
-    dampen(x, name2, valueAt(valueAt(state.table, update.node, '143:20'), name2, '143:20'))
+    dampen(x, name2, valueAt(valueAt(state.table, update.node, '147:20'), name2, '147:20'))
   }
   return 'Updated'
 }
 
 /**
  * Further changes do not prolong the wait, or a flapping value would never be written.
- * (spec/cluster/attributes.mu:151)
+ * (spec/cluster/attributes.mu:155)
  */
 function dampen(x: AttributesWork, name2: string, attribute: NodeAttribute): void {
   const { state } = x
   // nothing is to be written
-  if (!x.asked(16, !attribute.private && !same(attribute.current, attribute.written))) return
-  if (x.asked(17, !has(state.armed, dampening(name2)))) {
-    x.arm(dampening(name2), delay(attribute.dampen, '153:37'))
+  if (!x.asked(18, !attribute.private && !same(attribute.current, attribute.written))) return
+  if (x.asked(19, !has(state.armed, dampening(name2)))) {
+    x.arm(dampening(name2), delay(attribute.dampen, '157:37'))
   }
 }
 
 /**
  * The values of all nodes are written together: a gateway that all of them lose moves nothing.
- * (spec/cluster/attributes.mu:161)
+ * (spec/cluster/attributes.mu:165)
  */
 function flush(x: AttributesWork, name2: string): void {
   const { state } = x
@@ -491,22 +501,22 @@ function flush(x: AttributesWork, name2: string): void {
     const a = get(attributes, name2)
     matched: {
       if (a !== null) {
-        if (x.asked(18, a.current === null)) {
-          state.table = x.wrote(19, put(state.table, n, dropKeys(attributes, setOf<string>([name2]))))
+        if (x.asked(20, a.current === null)) {
+          state.table = x.wrote(21, put(state.table, n, dropKeys(attributes, setOf<string>([name2]))))
           break matched
         }
       }
       if (a !== null) {
-        if (x.asked(20, !a.private)) {
+        if (x.asked(22, !a.private)) {
           state.table = x.wrote(
-            21,
+            23,
             put(
               state.table,
               n,
               put(
-                valueAt(state.table, n, '166:40'),
+                valueAt(state.table, n, '170:40'),
                 name2,
-                alter(valueAt(valueAt(state.table, n, '166:40'), name2, '166:40'), { written: a.current }),
+                alter(valueAt(valueAt(state.table, n, '170:40'), name2, '170:40'), { written: a.current }),
               ),
             ),
           )
@@ -522,7 +532,7 @@ function flush(x: AttributesWork, name2: string): void {
   publish(x)
 }
 
-/** spec/cluster/attributes.mu:173 */
+/** spec/cluster/attributes.mu:177 */
 function publish(x: AttributesWork): void {
   const { state } = x
   const all = mapValues(state.table, attributes => writtenOf(attributes))
@@ -543,40 +553,43 @@ const sites: readonly Site[] = [
   /* 4 */ { kind: 'assign', file, line: 66, column: 5, text: 'lastFenced := lastFenced - holders', field: 'lastFenced' },
   /* 5 */ { kind: 'assign', file, line: 67, column: 5, text: 'snapshots := {}', field: 'snapshots' },
   /* 6 */ { kind: 'if', file, line: 73, column: 10, text: 'self in void' },
-  /* 7 */ { kind: 'when', file, line: 100, column: 10, text: 'node in keys(lastShared) - holders', reason: 'it is unseen, or a member, which leaves by itself' },
-  /* 8 */ { kind: 'assign', file, line: 101, column: 5, text: 'lastFenced[node] := lastShared[node]', field: 'lastFenced' },
-  /* 9 */ { kind: 'assign', file, line: 117, column: 5, text: 'updates := updates - { id }', field: 'updates' },
-  /* 10 */ { kind: 'if', file, line: 123, column: 8, text: 'not intended or update.node not in keys(table)' },
-  /* 11 */ { kind: 'if', file, line: 126, column: 8, text: 'present == None and size(table[update.node]) >= mostAttributes' },
-  /* 12 */ { kind: 'assign', file, line: 136, column: 5, text: 'table[update.node][name] := attribute', field: 'table' },
-  /* 13 */ { kind: 'if', file, line: 138, column: 10, text: 'name in keys(attributes)' },
-  /* 14 */ { kind: 'assign', file, line: 138, column: 37, text: 'table[n][name].dampen := delay', field: 'table' },
-  /* 15 */ { kind: 'if', file, line: 140, column: 8, text: 'delay == 0s or attribute.private' },
-  /* 16 */ { kind: 'when', file, line: 152, column: 10, text: 'not attribute.private and attribute.current != attribute.written', reason: 'nothing is to be written' },
-  /* 17 */ { kind: 'if', file, line: 153, column: 8, text: 'not armed(dampening(name))' },
-  /* 18 */ { kind: 'where', file, line: 165, column: 23, text: 'a.current == None' },
-  /* 19 */ { kind: 'assign', file, line: 165, column: 44, text: 'table[n] := attributes - { name }', field: 'table' },
-  /* 20 */ { kind: 'where', file, line: 166, column: 23, text: 'not a.private' },
-  /* 21 */ { kind: 'assign', file, line: 166, column: 40, text: 'table[n][name].written := a.current', field: 'table' },
-  /* 22 */ { kind: 'assign', file, line: 41, column: 21, text: 'become Collecting', field: 'phase' },
-  /* 23 */ { kind: 'assign', file, line: 43, column: 5, text: 'become Collecting', field: 'phase' },
-  /* 24 */ { kind: 'assign', file, line: 44, column: 5, text: 'attributeRing := ring', field: 'attributeRing' },
-  /* 25 */ { kind: 'assign', file, line: 45, column: 5, text: 'holders := members', field: 'holders' },
-  /* 26 */ { kind: 'assign', file, line: 46, column: 5, text: 'snapshots := {}', field: 'snapshots' },
-  /* 27 */ { kind: 'assign', file, line: 47, column: 5, text: 'lastShared := lastShared + { n: ring.seq for n in members }', field: 'lastShared' },
-  /* 28 */ { kind: 'if', file, line: 49, column: 8, text: 'incarnations[self] == 0 and size(members) > 1' },
-  /* 29 */ { kind: 'assign', file, line: 49, column: 56, text: 'incarnations[self] := ring.seq', field: 'incarnations' },
-  /* 30 */ { kind: 'where', file, line: 79, column: 42, text: 'ring == attributeRing' },
-  /* 31 */ { kind: 'assign', file, line: 80, column: 9, text: 'snapshots[from] := snapshot', field: 'snapshots' },
-  /* 32 */ { kind: 'if', file, line: 81, column: 12, text: 'holders subset keys(snapshots)' },
-  /* 33 */ { kind: 'where', file, line: 83, column: 51, text: 'ring == attributeRing' },
-  /* 34 */ { kind: 'if', file, line: 85, column: 12, text: 'from == self and id in keys(updates)' },
-  /* 35 */ { kind: 'where', file, line: 87, column: 40, text: 'ring == attributeRing' },
-  /* 36 */ { kind: 'where', file, line: 88, column: 35, text: 'done' },
-  /* 37 */ { kind: 'assign', file, line: 107, column: 5, text: 'updates[id] := PendingUpdate(update: update, since: get(incarnations, update.node) ?? -1)', field: 'updates' },
-  /* 38 */ { kind: 'if', file, line: 108, column: 8, text: 'phase == Sharing' },
-  /* 39 */ { kind: 'assign', file, line: 110, column: 27, text: 'updates := updates - { id }', field: 'updates' },
-  /* 40 */ { kind: 'when', file, line: 156, column: 10, text: 'phase == Sharing and self == min(holders)', reason: 'the first member says it, if need be on the next ring' },
+  /* 7 */ { kind: 'if', file, line: 100, column: 8, text: 'node in holders and phase == Sharing' },
+  /* 8 */ { kind: 'assign', file, line: 101, column: 7, text: 'table[node] := {}', field: 'table' },
+  /* 9 */ { kind: 'if', file, line: 103, column: 15, text: 'node in keys(lastShared)' },
+  /* 10 */ { kind: 'assign', file, line: 104, column: 7, text: 'lastFenced[node] := lastShared[node]', field: 'lastFenced' },
+  /* 11 */ { kind: 'assign', file, line: 121, column: 5, text: 'updates := updates - { id }', field: 'updates' },
+  /* 12 */ { kind: 'if', file, line: 127, column: 8, text: 'not intended or update.node not in keys(table)' },
+  /* 13 */ { kind: 'if', file, line: 130, column: 8, text: 'present == None and size(table[update.node]) >= mostAttributes' },
+  /* 14 */ { kind: 'assign', file, line: 140, column: 5, text: 'table[update.node][name] := attribute', field: 'table' },
+  /* 15 */ { kind: 'if', file, line: 142, column: 10, text: 'name in keys(attributes)' },
+  /* 16 */ { kind: 'assign', file, line: 142, column: 37, text: 'table[n][name].dampen := delay', field: 'table' },
+  /* 17 */ { kind: 'if', file, line: 144, column: 8, text: 'delay == 0s or attribute.private' },
+  /* 18 */ { kind: 'when', file, line: 156, column: 10, text: 'not attribute.private and attribute.current != attribute.written', reason: 'nothing is to be written' },
+  /* 19 */ { kind: 'if', file, line: 157, column: 8, text: 'not armed(dampening(name))' },
+  /* 20 */ { kind: 'where', file, line: 169, column: 23, text: 'a.current == None' },
+  /* 21 */ { kind: 'assign', file, line: 169, column: 44, text: 'table[n] := attributes - { name }', field: 'table' },
+  /* 22 */ { kind: 'where', file, line: 170, column: 23, text: 'not a.private' },
+  /* 23 */ { kind: 'assign', file, line: 170, column: 40, text: 'table[n][name].written := a.current', field: 'table' },
+  /* 24 */ { kind: 'assign', file, line: 41, column: 21, text: 'become Collecting', field: 'phase' },
+  /* 25 */ { kind: 'assign', file, line: 43, column: 5, text: 'become Collecting', field: 'phase' },
+  /* 26 */ { kind: 'assign', file, line: 44, column: 5, text: 'attributeRing := ring', field: 'attributeRing' },
+  /* 27 */ { kind: 'assign', file, line: 45, column: 5, text: 'holders := members', field: 'holders' },
+  /* 28 */ { kind: 'assign', file, line: 46, column: 5, text: 'snapshots := {}', field: 'snapshots' },
+  /* 29 */ { kind: 'assign', file, line: 47, column: 5, text: 'lastShared := lastShared + { n: ring.seq for n in members }', field: 'lastShared' },
+  /* 30 */ { kind: 'if', file, line: 49, column: 8, text: 'incarnations[self] == 0 and size(members) > 1' },
+  /* 31 */ { kind: 'assign', file, line: 49, column: 56, text: 'incarnations[self] := ring.seq', field: 'incarnations' },
+  /* 32 */ { kind: 'where', file, line: 79, column: 42, text: 'ring == attributeRing' },
+  /* 33 */ { kind: 'assign', file, line: 80, column: 9, text: 'snapshots[from] := snapshot', field: 'snapshots' },
+  /* 34 */ { kind: 'if', file, line: 81, column: 12, text: 'holders subset keys(snapshots)' },
+  /* 35 */ { kind: 'where', file, line: 83, column: 51, text: 'ring == attributeRing' },
+  /* 36 */ { kind: 'if', file, line: 85, column: 12, text: 'from == self and id in keys(updates)' },
+  /* 37 */ { kind: 'where', file, line: 87, column: 40, text: 'ring == attributeRing' },
+  /* 38 */ { kind: 'where', file, line: 88, column: 35, text: 'done' },
+  /* 39 */ { kind: 'where', file, line: 95, column: 33, text: 'node not in holders' },
+  /* 40 */ { kind: 'assign', file, line: 111, column: 5, text: 'updates[id] := PendingUpdate(update: update, since: get(incarnations, update.node) ?? -1)', field: 'updates' },
+  /* 41 */ { kind: 'if', file, line: 112, column: 8, text: 'phase == Sharing' },
+  /* 42 */ { kind: 'assign', file, line: 114, column: 27, text: 'updates := updates - { id }', field: 'updates' },
+  /* 43 */ { kind: 'when', file, line: 160, column: 10, text: 'phase == Sharing and self == min(holders)', reason: 'the first member says it, if need be on the next ring' },
 ]
 
 const rules: Rules<AttributesConfig, AttributesState> = {
@@ -608,7 +621,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: 'f339f7ef5a79aca598a2253d163f7c4bd010badf2f1c5b347558cdc0fb5caf5f',
+  hash: '7957ff599ef0eabc1d8d49a08335863c29146dd337839584585959eb8739b0ef',
   config: settings.fields,
   phases: ['Collecting', 'Sharing'],
   state: rules.state,

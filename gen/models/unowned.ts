@@ -140,7 +140,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'models/unowned',
-  hash: '7b8263e8ce84aa95fcfb3747daf75550ae5582344833ccb21eccc9e7e819c8e1',
+  hash: 'bde3f661168b1c169eb996131c929c80952b6e985a84fb19fc0946e5f6784bd1',
   config: settings.fields,
   phases: [],
   state: rules.state,

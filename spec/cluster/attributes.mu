@@ -92,13 +92,17 @@ machine Attributes {
 
   on Obey(order) {
     match order {
-      ConfirmFenced(node) => noteFenced(node)
+      ConfirmFenced(node) where node not in holders => noteFenced(node)
       _ => ignore "it is no fencing"
     }
   }
   routine noteFenced(node: Node) {
-    when node in keys(lastShared) - holders else "it is unseen, or a member, which leaves by itself"
-    lastFenced[node] := lastShared[node]
+    if node in holders and phase == Sharing {
+      table[node] := {}
+      publish()
+    } else if node in keys(lastShared) {
+      lastFenced[node] := lastShared[node]
+    }
   }
 
   // ---------------------------------------------------------------- updates

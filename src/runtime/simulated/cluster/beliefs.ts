@@ -1,4 +1,4 @@
-import type { Cluster, ControllerState } from '../../../../gen/cluster.ts'
+import { attributed, type Cluster, type ControllerState } from '../../../../gen/cluster.ts'
 import { optionsOf } from '../../../../gen/policy/options.ts'
 import { decrypted } from '../../../trace/encrypted.ts'
 import { quorumInfo } from '../../groups/quorum-info.ts'
@@ -11,7 +11,8 @@ import type { Machine } from './world.ts'
 export function clusterAt(machine: Machine): Cluster | undefined {
   const host = machine.processes.get('node')?.host
   const at = host?.node.stack.machines.findIndex(one => one.name === 'Controller') ?? -1
-  return (host?.state()[at] as ControllerState | undefined)?.replica.cluster
+  const controller = host?.state()[at] as ControllerState | undefined
+  return controller && attributed(controller.replica.cluster, controller.attributes)
 }
 
 /** By the settings of a CIB, which are one object for as long as the configuration is in force. */

@@ -64,11 +64,12 @@ function drawSite(
   ticketing: Ticketing,
 ): SiteSetup & { readonly summary: string } {
   const fencing = drawFencing(r, names)
-  const resources = drawResources(r, names.length, ticketing)
+  const transientScores = r.chance(0.6)
+  const resources = drawResources(r, names.length, ticketing, transientScores)
   const ids = resources.map(one => String(one.attributes.id))
   const best = r.pick([1, 9])
   const scores = (name: string): Tag =>
-    pairs('instance_attributes', name, { 'master-db': r.between(1, best), 'master-shop': r.between(1, best) })
+    pairs('instance_attributes', name, { ...(!transientScores && { 'master-db': r.between(1, best) }), 'master-shop': r.between(1, best) })
   const options = {
     'stonith-action': r.pick(['reboot', 'reboot', 'off']),
     'stonith-timeout': '20s',
@@ -99,10 +100,12 @@ function drawSite(
   }
 }
 
-function drawResources(r: Random, size: number, { geo, dependents }: Ticketing): Tag[] {
+function drawResources(r: Random, size: number, { geo, dependents }: Ticketing, transientScores: boolean): Tag[] {
   const primitive = (id: string, roles: readonly (string | undefined)[] = [undefined]): Tag => {
     const monitors = roles.map((role, i) => tag('op', { id: `${id}-${i}`, name: 'monitor', interval: 10 + i, role }))
-    return tag('primitive', { id, class: 'ocf', provider: 'simulated', type: 'Service' }, [
+    return tag('primitive', { id, class: 'ocf', provider: 'simulated', type: r.pick(['Service', 'Reloading']) }, [
+      ...(id === 'db' && transientScores ? [pairs('instance_attributes', id, { sets_score: 'true' })] : []),
+      ...(roles.length === 1 && r.chance(0.4) ? [pairs('meta_attributes', `${id}-live`, { 'allow-migrate': 'true' })] : []),
       tag('operations', {}, [
         ...monitors,
         tag('op', {

@@ -9,7 +9,7 @@ import { type Machine, type Site, violate, type World } from './world.ts'
 
 type Activity = ActiveOnceState['active']
 
-export const monitors = ['ActiveOnce', 'GrantsApart', 'ChangesKept', 'FencedIsOff']
+export const monitors = ['ActiveOnce', 'GrantsApart', 'ChangesKept', 'FencedIsOff', 'FreshScores']
 
 /** Feeds the monitors of `spec/promises.mu` with what happens on the machines. */
 export interface Oracle {
@@ -77,6 +77,7 @@ export function createOracle(world: World, spec: Spec, excuses: (machine: Machin
   world.observers.push({
     power,
     role: changeRole,
+    agent: tellSite,
     exited: ({ machine, unit }) => unit === 'node' && tellSite(machine, { kind: 'crash' }),
     hears: ({ machine }, kind) => {
       if (kind === 'WriteTicket' || kind === 'DrainTicket') return signal => lease(machine, signal as WriteTicket)

@@ -3,6 +3,7 @@ import { codes } from '../../resources/agents/operation.ts'
 import type { Program } from '../../resources/agents/program.ts'
 import { serialOf } from './cib.ts'
 import { isAgentFault, type Kind } from './schedule.ts'
+import { request } from './system.ts'
 import { type Instance, type Machine, setInstance, violate, type World } from './world.ts'
 
 /** An agent's process: it yields the milliseconds that it works for, and returns how it exits. */
@@ -18,6 +19,8 @@ export interface Behaviour {
 const runningPromoted = 8
 const failedPromoted = 9
 const lsbStopped = 3
+/** These suffer the faults of the actions that they stand in for. */
+const faultsOf: Readonly<Record<string, string>> = { migrate_to: 'stop', migrate_from: 'start', 'reload-agent': 'start' }
 
 /** An OCF agent, an init script or systemctl. Any other program, such as an alert agent, just succeeds. */
 export function resourceAgent(
@@ -37,16 +40,23 @@ export function resourceAgent(
     one =>
       isAgentFault(one) &&
       one.on.includes(machine.name) &&
-      one.action === (task === 'monitor' && !recurring ? 'probe' : task) &&
+      one.action === (task === 'monitor' && !recurring ? 'probe' : (faultsOf[task] ?? task)) &&
       (one.subject ?? primitive) === primitive,
   )
 
   function* steps(): Steps {
     if (resource === undefined) return { code: codes.ok }
-    if (action === 'meta-data') return { code: codes.ok, output: '<resource-agent name="simulated"/>' }
+    if (action === 'meta-data') return { code: codes.ok, output: metadataOf(path.basename(file)) }
+    const began = world.clock.now()
+    const definition = serialOf(`${file} ${env.OCF_RESKEY_simulated}`)
     if (instance !== undefined && !recurring)
-      followDefinition(world, machine, instance, task, serialOf(`${file} ${env.OCF_RESKEY_simulated}`))
+      followDefinition(world, machine, instance, task, definition)
+    if (env.OCF_RESKEY_sets_score && task === 'promote') report(world, machine, { kind: 'PromotedByScore', resource })
     const code = yield* perform(world, machine, resource, task, timeout, fault?.kind)
+    if (task === 'migrate_to' && !migrate(world, machine, resource, { to: env.OCF_RESKEY_CRM_meta_migrate_target, began, code }))
+      return { code: codes.generic }
+    if (task === 'reload-agent' && code === codes.ok) machine.definitions.set(resource, definition)
+    if (env.OCF_RESKEY_sets_score && task !== 'notify') yield* setScore(world, machine, resource)
     if (!asksState || code === codes.ok) return { code, output: 'active' }
     // Neither has a word for "failed, and still active" that would not read as stopped.
     return code === codes.notRunning ? { code: lsbStopped, output: 'inactive' } : { code: codes.noPermission }
@@ -57,6 +67,43 @@ export function resourceAgent(
     hinders: fault && primitive,
     steps: steps(),
   }
+}
+
+function metadataOf(agent: string): string {
+  const parameters = '<parameters><parameter name="simulated" reloadable="1"/></parameters>'
+  const actions = agent === 'Reloading' ? '<actions><action name="reload-agent"/></actions>' : ''
+  return `<resource-agent name="simulated">${parameters}${actions}</resource-agent>`
+}
+
+function report(world: World, machine: Machine, signal: object): void {
+  for (const one of world.observers) one.agent?.(machine, signal)
+}
+
+/** As `crm_master` does, it waits for the daemon, though not for long. */
+function* setScore(world: World, machine: Machine, resource: string): Generator<number, void> {
+  const instance = machine.resources.get(resource)
+  const value = instance ? String(instance.promoted ? 10 : 5) : null
+  if (value) report(world, machine, { kind: 'ScoreRequested', resource, machine: machine.nodeid })
+  let waiting = true
+  request(world, machine, 'node', { do: 'attribute-set', name: `master-${resource}`, value })
+    .catch(() => undefined)
+    .then(() => (waiting = false))
+  for (let tries = 0; waiting && tries < 10; tries++) yield 50
+}
+
+/** The resource travels whatever the state of the ring, and sometimes although the agent reports a failure. */
+function migrate(world: World, source: Machine, resource: string, { to, began, code }: { readonly to: string | undefined; readonly began: number; readonly code: number }): boolean {
+  const target = source.site?.machines.find(one => one.name === to)
+  const instance = source.resources.get(resource)
+  // A reboot of the target breaks the connection.
+  const connected = target?.on && target.bootedAt <= began
+  if (!instance || !connected || (code !== codes.ok && source.r.chance(0.5))) return false
+  const definition = source.definitions.get(resource)
+  if (definition === undefined) target.definitions.delete(resource)
+  else target.definitions.set(resource, definition)
+  setInstance(world, source, resource, undefined)
+  setInstance(world, target, resource, instance)
+  return true
 }
 
 /** A stop by another agent, or of another address, would leave a real resource running. */
@@ -107,6 +154,8 @@ function* perform(
       if (!now) return codes.notRunning
       set({ promoted: now.promoted && action !== 'demote', failed: false })
       return codes.ok
+    case 'migrate_from':
+      return now ? codes.ok : codes.notRunning
     default:
       return codes.ok
   }

@@ -106,6 +106,8 @@ export interface Datagram extends Named {
 export interface Observer {
   readonly power?: (machine: Machine) => void
   readonly role?: (machine: Machine, resource: string, promoted: boolean, active: boolean) => void
+  /** What an agent does, as a signal of `spec/promises.mu`. */
+  readonly agent?: (machine: Machine, signal: object) => void
   readonly started?: (process: Process) => void
   readonly exited?: (process: Process) => void
   /** What takes this kind of signal from a daemon. */

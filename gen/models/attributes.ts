@@ -1,0 +1,269 @@
+// Written by `npm run gen` from spec/models/attributes.mu. Do not edit.
+
+import { produce } from 'immer'
+import { match } from 'ts-pattern'
+import type { Machine, Named, NodeId, Site } from '../../src/core/machine.ts'
+import { alter, emptySet, union } from '../../src/core/ops.ts'
+import { partialOps } from '../../src/core/partial.ts'
+import { quickStep } from '../../src/core/quick.ts'
+import {
+  type Reaction,
+  type Rules,
+  type Settings,
+  configure,
+  firstState,
+  ignoring,
+  onlyFor,
+  takeStep,
+} from '../../src/core/reduce.ts'
+import type { RecordShape } from '../../src/core/shape.ts'
+import { List, type Rec, type SortedSet, maker, setOf } from '../../src/core/value.ts'
+import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import { type Announced, AnnouncedShape, type Cluster, type Run, RunShape } from '../cluster.ts'
+import type { Assignment, AttributeUpdate, AttributeValue } from '../cluster/attribute-values.ts'
+import { type UpdateAttribute, UpdateAttributeShape } from '../cluster/attributes.ts'
+import { raised } from '../cluster/outcomes.ts'
+import type { NodeEntry, Promotion } from '../policy/cib.ts'
+import { type PromotedByScore, PromotedByScoreShape, type ScoreRequested, ScoreRequestedShape } from '../promises.ts'
+
+/**
+ * Transient node attributes under the controller: promotion scores across restarts and fencing, dampening, and notifications.
+ */
+
+const file = 'spec/models/attributes.mu'
+const { int } = partialOps(file)
+
+/** spec/models/attributes.mu:17 */
+export type SetScore = Rec & { readonly kind: 'SetScore'; readonly node: NodeId }
+
+/** spec/models/attributes.mu:18 */
+export type SetPing = Rec & { readonly kind: 'SetPing'; readonly private: boolean }
+
+export const SetScoreShape: RecordShape = {
+  kind: 'record',
+  name: 'SetScore',
+  tag: true,
+  fields: [{ name: 'node', shape: { kind: 'node' } }],
+}
+
+export const SetPingShape: RecordShape = {
+  kind: 'record',
+  name: 'SetPing',
+  tag: true,
+  fields: [{ name: 'private', shape: { kind: 'bool' } }],
+}
+
+const AttributeValue$ = maker<AttributeValue>('exact', 'parsed', 'promotion', 'health')
+const Assign$ = maker<Assignment>('kind', 'value')
+const AttributeUpdate$ = maker<AttributeUpdate>('node', 'name', 'assignment', 'private', 'dampen')
+const PromotedByScore$ = maker<PromotedByScore>('kind', 'resource')
+const UpdateAttribute$ = maker<UpdateAttribute>('kind', 'id', 'update')
+const ScoreRequested$ = maker<ScoreRequested>('kind', 'resource', 'machine')
+const Promotion$ = maker<Promotion>('name', 'number', 'score')
+
+/** spec/models/attributes.mu:20 */
+export function unscored(given2: Cluster): Cluster {
+  return alter(given2, {
+    cib: alter(given2.cib, {
+      nodes: new List<NodeEntry>(given2.cib.nodes.items.map(n => alter(n, { promotions: List.of<Promotion>() }))),
+    }),
+  })
+}
+
+/** spec/models/attributes.mu:24 */
+export function one(): AttributeValue {
+  return AttributeValue$({ exact: '1', parsed: raised, promotion: null, health: false })
+}
+
+export interface AttributeCallsConfig {
+  /** The agent sets its score while it starts. */
+  readonly atStart: boolean
+}
+
+export interface AttributeCallsState {
+  readonly calls: number
+  readonly fencedOnce: SortedSet<NodeId>
+  readonly notified: boolean
+  readonly armed: SortedSet<Named>
+}
+
+type AttributeCallsGiven = Given<AttributeCallsConfig>
+type AttributeCallsReading = Reading<AttributeCallsConfig, AttributeCallsState>
+type AttributeCallsWork = Work<AttributeCallsConfig, AttributeCallsState>
+
+/** The state before `start`. */
+function fresh(): AttributeCallsState {
+  return {
+    calls: 0,
+    fencedOnce: emptySet<NodeId>(),
+    notified: false,
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copy(state: AttributeCallsState): Open<AttributeCallsState> {
+  return {
+    calls: state.calls,
+    fencedOnce: state.fencedOnce,
+    notified: state.notified,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function react(name: string): Reaction<AttributeCallsWork> {
+  return match<string, Reaction<AttributeCallsWork>>(name)
+    .with('start', () => () => {})
+    .with('SetScore', () => (x, { body }) => onSetScore(x, body as SetScore))
+    .with('SetPing', () => (x, { body }) => onSetPing(x, body as SetPing))
+    .with('Run', () => (x, { body }) => onRun(x, body as Run))
+    .with('Announced', () => onlyFor(
+      'word',
+      ['Fenced'],
+      'it is no fencing',
+      (x, { body }) => onAnnounced(x, body as Announced),
+    ))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/models/attributes.mu:46 */
+function onSetScore(x: AttributeCallsWork, { node }: SetScore): void {
+  score(x, node)
+}
+
+/** spec/models/attributes.mu:47 */
+function onSetPing(x: AttributeCallsWork, { private: private2 }: SetPing): void {
+  const { self } = x
+  update(
+    x,
+    AttributeUpdate$({
+      node: self,
+      name: 'pingd',
+      assignment: Assign$({ kind: 'Assign', value: one() }),
+      private: private2,
+      dampen: 5000,
+    }),
+  )
+}
+
+/** spec/models/attributes.mu:52 */
+function onRun(x: AttributeCallsWork, { job }: Run): void {
+  const { config, self, state } = x
+  if (x.asked(1, job.task === 'promote')) {
+    x.emit(PromotedByScore$({ kind: 'PromotedByScore', resource: job.name }))
+  }
+  if (x.asked(2, job.task === 'start' && config.atStart)) {
+    score(x, self)
+  }
+  const key = job.notifies
+  matched: {
+    if (key !== null) {
+      if (x.asked(3, key.moment === 'post')) {
+        state.notified = x.wrote(4, true)
+        break matched
+      }
+    }
+    {
+      x.ignore('it is no post-notification')
+      break matched
+    }
+  }
+}
+
+/** spec/models/attributes.mu:60 */
+function onAnnounced(x: AttributeCallsWork, { word }: Announced): void {
+  const { state } = x
+  matched: {
+    if (word.kind === 'Fenced') {
+      const { node, done: done2 } = word
+      if (x.asked(5, done2)) {
+        state.fencedOnce = x.wrote(6, union(state.fencedOnce, setOf<NodeId>([node])))
+        break matched
+      }
+    }
+    {
+      x.ignore('it is no fencing')
+      break matched
+    }
+  }
+}
+
+/** spec/models/attributes.mu:37 */
+function update(x: AttributeCallsWork, given2: AttributeUpdate): void {
+  const { state } = x
+  state.calls = x.wrote(0, int(state.calls + 1, '38:14'))
+  x.emit(UpdateAttribute$({ kind: 'UpdateAttribute', id: state.calls, update: given2 }))
+}
+
+/** spec/models/attributes.mu:41 */
+function score(x: AttributeCallsWork, node: NodeId): void {
+  x.emit(ScoreRequested$({ kind: 'ScoreRequested', resource: 'web', machine: node }))
+  const value = alter(one(), { promotion: Promotion$({ name: 'web', number: null, score: 1 }) })
+  update(
+    x,
+    AttributeUpdate$({
+      node,
+      name: 'master-web',
+      assignment: Assign$({ kind: 'Assign', value }),
+      private: false,
+      dampen: null,
+    }),
+  )
+}
+
+const settings: Settings<AttributeCallsConfig> = {
+  fields: [
+    { name: 'atStart', shape: { kind: 'bool' }, optional: true },
+  ],
+  defaults: {
+    atStart: () => false,
+  },
+  requires: [],
+}
+
+const sites: readonly Site[] = [
+  /* 0 */ { kind: 'assign', file, line: 38, column: 5, text: 'calls := calls + 1', field: 'calls' },
+  /* 1 */ { kind: 'if', file, line: 53, column: 8, text: 'job.task == "promote"' },
+  /* 2 */ { kind: 'if', file, line: 54, column: 8, text: 'job.task == "start" and config.atStart' },
+  /* 3 */ { kind: 'where', file, line: 56, column: 23, text: 'key.moment == "post"' },
+  /* 4 */ { kind: 'assign', file, line: 56, column: 47, text: 'notified := true', field: 'notified' },
+  /* 5 */ { kind: 'where', file, line: 62, column: 35, text: 'done' },
+  /* 6 */ { kind: 'assign', file, line: 62, column: 43, text: 'fencedOnce := fencedOnce + { node }', field: 'fencedOnce' },
+]
+
+const rules: Rules<AttributeCallsConfig, AttributeCallsState> = {
+  state: [
+    { name: 'calls', shape: { kind: 'int' }, durable: false },
+    { name: 'fencedOnce', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'notified', shape: { kind: 'bool' }, durable: false },
+  ],
+  fresh,
+  react,
+  draft: (before, write) => produce<AttributeCallsState, Open<AttributeCallsState>>(before, write),
+}
+
+/** What agents do with `crm_master` and `attrd_updater`. (spec/models/attributes.mu:27) */
+export const AttributeCalls: Machine<AttributeCallsConfig, AttributeCallsState, {
+  hears: SetScore | SetPing | Run | Announced,
+  emits: UpdateAttribute | ScoreRequested | PromotedByScore,
+  messages: never,
+}> = {
+  kind: 'machine',
+  name: 'AttributeCalls',
+  module: 'models/attributes',
+  hash: '70e8b9f6d4de83b839a408e16afaf447ae7ba16dc5a05cb8d96f91a4c5feaea0',
+  config: settings.fields,
+  phases: [],
+  state: rules.state,
+  timers: [],
+  receives: [],
+  hears: [SetScoreShape, SetPingShape, RunShape, AnnouncedShape],
+  sends: [],
+  emits: [UpdateAttributeShape, ScoreRequestedShape, PromotedByScoreShape],
+  sites,
+  configure: (self, given) => configure(settings, self, given),
+  initial: (context, kept) => firstState(rules, context, kept),
+  step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
+  quick: quickStep(rules, copy),
+}

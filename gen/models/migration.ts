@@ -1,0 +1,348 @@
+// Written by `npm run gen` from spec/models/migration.mu. Do not edit.
+
+import { produce } from 'immer'
+import { match } from 'ts-pattern'
+import type { Machine, Named, NodeId, Site } from '../../src/core/machine.ts'
+import { alter, among, emptySet, first, has, pairs, size, union, without } from '../../src/core/ops.ts'
+import { partialOps } from '../../src/core/partial.ts'
+import { quickStep } from '../../src/core/quick.ts'
+import {
+  type Reaction,
+  type Rules,
+  type Settings,
+  configure,
+  firstState,
+  ignoring,
+  takeStep,
+} from '../../src/core/reduce.ts'
+import type { RecordShape } from '../../src/core/shape.ts'
+import { List, type Rec, type SortedSet, maker, mapOf, setOf } from '../../src/core/value.ts'
+import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import { type Cluster, type Ended, EndedShape, type Planned, PlannedShape, type Run, RunShape } from '../cluster.ts'
+import { type Ending, type Job, JobShape } from '../cluster/outcomes.ts'
+import { set, value } from '../models/cluster-cibs.ts'
+import { type Fail, FailShape } from '../models/cluster-world.ts'
+import type { Value } from '../policy/values.ts'
+import { type PoweredOff, PoweredOffShape } from '../promises.ts'
+
+/**
+ * Live migration under faults. The guest travels over a network of its own, which works while the ring is partitioned.
+ */
+
+const file = 'spec/models/migration.mu'
+const { int, itemAt } = partialOps(file)
+
+/** spec/models/migration.mu:13 */
+export type GuestCall = Rec & { readonly kind: 'GuestCall'; readonly job: Job; readonly target: NodeId }
+
+/** spec/models/migration.mu:14 */
+export type GuestResult = Rec & { readonly kind: 'GuestResult'; readonly job: Job; readonly code: number }
+
+export const GuestCallShape: RecordShape = {
+  kind: 'record',
+  name: 'GuestCall',
+  tag: true,
+  fields: [{ name: 'job', shape: JobShape }, { name: 'target', shape: { kind: 'node' } }],
+}
+
+export const GuestResultShape: RecordShape = {
+  kind: 'record',
+  name: 'GuestResult',
+  tag: true,
+  fields: [{ name: 'job', shape: JobShape }, { name: 'code', shape: { kind: 'int' } }],
+}
+
+const GuestResult$ = maker<GuestResult>('kind', 'job', 'code')
+const copies$ = maker<Copies>('kind', 'job')
+const GuestCall$ = maker<GuestCall>('kind', 'job', 'target')
+const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
+const Ended$ = maker<Ended>('kind', 'job', 'ending')
+
+/** spec/models/migration.mu:16 */
+export function migrating(given2: Cluster): Cluster {
+  return alter(given2, {
+    cib: alter(given2.cib, {
+      resourceDefaults: set(mapOf<string, Value>([['allow-migrate', value('true', true, null)]])),
+    }),
+  })
+}
+
+export interface HypervisorsConfig {}
+
+export interface HypervisorsState {
+  readonly guests: SortedSet<NodeId>
+  readonly unpowered: SortedSet<NodeId>
+  readonly starts: number
+  /** A start found the guest running, which the cluster did not know. */
+  readonly overlooked: boolean
+  readonly failing: boolean
+  readonly armed: SortedSet<Named>
+}
+
+type HypervisorsGiven = Given<HypervisorsConfig>
+type HypervisorsReading = Reading<HypervisorsConfig, HypervisorsState>
+type HypervisorsWork = Work<HypervisorsConfig, HypervisorsState>
+
+/** The state before `start`. */
+function freshOfHypervisors(): HypervisorsState {
+  return {
+    guests: emptySet<NodeId>(),
+    unpowered: emptySet<NodeId>(),
+    starts: 0,
+    overlooked: false,
+    failing: false,
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfHypervisors(state: HypervisorsState): Open<HypervisorsState> {
+  return {
+    guests: state.guests,
+    unpowered: state.unpowered,
+    starts: state.starts,
+    overlooked: state.overlooked,
+    failing: state.failing,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfHypervisors(name: string): Reaction<HypervisorsWork> {
+  return match<string, Reaction<HypervisorsWork>>(name)
+    .with('start', () => () => {})
+    .with('Fail', () => x => onFail(x))
+    .with('PoweredOff', () => (x, { body }) => onPoweredOff(x, body as PoweredOff))
+    .with('GuestCall', () => (x, { body, from }) => onGuestCall(x, body as GuestCall, from))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/models/migration.mu:32 */
+function onFail(x: HypervisorsWork): void {
+  const { state } = x
+  state.failing = x.wrote(0, true)
+}
+
+/** spec/models/migration.mu:33 */
+function onPoweredOff(x: HypervisorsWork, { machine }: PoweredOff): void {
+  const { state } = x
+  state.guests = x.wrote(1, without(state.guests, setOf<NodeId>([machine])))
+  state.unpowered = x.wrote(2, union(state.unpowered, setOf<NodeId>([machine])))
+}
+
+/** spec/models/migration.mu:37 */
+function onGuestCall(x: HypervisorsWork, { job, target }: GuestCall, peer: NodeId): void {
+  const { state } = x
+  if (!x.asked(3, !has(state.unpowered, peer))) return x.refuse(3) // it has no power
+  let code: number = 0
+  const it = job.task
+  if (it === 'start') {
+    state.overlooked = x.wrote(4, size(state.guests) !== 0)
+    state.guests = x.wrote(5, union(state.guests, setOf<NodeId>([peer])))
+    state.starts = x.wrote(6, int(state.starts + 1, '44:19'))
+  } else if (it === 'stop') {
+    state.guests = x.wrote(7, without(state.guests, setOf<NodeId>([peer])))
+  } else if (it === 'migrate_to') {
+    if (x.asked(8, has(state.guests, peer) && !has(state.unpowered, target))) {
+      state.guests = x.wrote(9, union(without(state.guests, setOf<NodeId>([peer])), setOf<NodeId>([target])))
+    } else {
+      code = 1
+    }
+  } else {
+    code = has(state.guests, peer) ? 0 : 7
+  }
+  if (x.asked(10, state.failing && among<string>(job.task, 'migrate_to', 'migrate_from'))) {
+    state.failing = x.wrote(11, false)
+    code = 1
+  }
+  x.send(GuestResult$({ kind: 'GuestResult', job, code }), peer)
+}
+
+const settingsOfHypervisors: Settings<HypervisorsConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sitesOfHypervisors: readonly Site[] = [
+  /* 0 */ { kind: 'assign', file, line: 32, column: 13, text: 'failing := true', field: 'failing' },
+  /* 1 */ { kind: 'assign', file, line: 34, column: 5, text: 'guests := guests - { machine }', field: 'guests' },
+  /* 2 */ { kind: 'assign', file, line: 35, column: 5, text: 'unpowered := unpowered + { machine }', field: 'unpowered' },
+  /* 3 */ { kind: 'when', file, line: 38, column: 10, text: 'peer not in unpowered', reason: 'it has no power' },
+  /* 4 */ { kind: 'assign', file, line: 42, column: 9, text: 'overlooked := guests != {}', field: 'overlooked' },
+  /* 5 */ { kind: 'assign', file, line: 43, column: 9, text: 'guests := guests + { peer }', field: 'guests' },
+  /* 6 */ { kind: 'assign', file, line: 44, column: 9, text: 'starts := starts + 1', field: 'starts' },
+  /* 7 */ { kind: 'assign', file, line: 46, column: 17, text: 'guests := guests - { peer }', field: 'guests' },
+  /* 8 */ { kind: 'if', file, line: 47, column: 26, text: 'peer in guests and target not in unpowered' },
+  /* 9 */ { kind: 'assign', file, line: 48, column: 9, text: 'guests := guests - { peer } + { target }', field: 'guests' },
+  /* 10 */ { kind: 'if', file, line: 54, column: 8, text: 'failing and job.task in { "migrate_to", "migrate_from" }' },
+  /* 11 */ { kind: 'assign', file, line: 55, column: 7, text: 'failing := false', field: 'failing' },
+]
+
+const rulesOfHypervisors: Rules<HypervisorsConfig, HypervisorsState> = {
+  state: [
+    { name: 'guests', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'unpowered', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'starts', shape: { kind: 'int' }, durable: false },
+    { name: 'overlooked', shape: { kind: 'bool' }, durable: false },
+    { name: 'failing', shape: { kind: 'bool' }, durable: false },
+  ],
+  fresh: freshOfHypervisors,
+  react: reactOfHypervisors,
+  draft: (before, write) => produce<HypervisorsState, Open<HypervisorsState>>(before, write),
+}
+
+/**
+ * Where the guest really runs. After `Fail`, a half of a migration does its work and reports a failure.
+ * (spec/models/migration.mu:23)
+ */
+export const Hypervisors: Machine<HypervisorsConfig, HypervisorsState, {
+  hears: Fail | PoweredOff,
+  emits: never,
+  messages: GuestCall | GuestResult,
+}> = {
+  kind: 'machine',
+  name: 'Hypervisors',
+  module: 'models/migration',
+  hash: '87cd2d5ce981ce80b5afd76a5729fe5b628996162c9a7159093734f64910c1a4',
+  config: settingsOfHypervisors.fields,
+  phases: [],
+  state: rulesOfHypervisors.state,
+  timers: [],
+  receives: [GuestCallShape],
+  hears: [FailShape, PoweredOffShape],
+  sends: [GuestResultShape],
+  emits: [],
+  sites: sitesOfHypervisors,
+  configure: (self, given) => configure(settingsOfHypervisors, self, given),
+  initial: (context, kept) => firstState(rulesOfHypervisors, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfHypervisors, context, state, input, watch),
+  quick: quickStep(rulesOfHypervisors, copyOfHypervisors),
+}
+
+export interface GuestAgentConfig {
+  readonly room: NodeId
+}
+
+export interface GuestAgentState {
+  readonly target: NodeId
+  readonly armed: SortedSet<Named>
+}
+
+type GuestAgentGiven = Given<GuestAgentConfig>
+type GuestAgentReading = Reading<GuestAgentConfig, GuestAgentState>
+type GuestAgentWork = Work<GuestAgentConfig, GuestAgentState>
+
+type Copies = Rec & { readonly kind: 'copies'; readonly job: Job }
+const copies = (job: Job): Copies => copies$({ kind: 'copies', job })
+
+/** The state before `start`. */
+function freshOfGuestAgent({ self }: GuestAgentGiven): GuestAgentState {
+  return {
+    target: self,
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfGuestAgent(state: GuestAgentState): Open<GuestAgentState> {
+  return {
+    target: state.target,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfGuestAgent(name: string): Reaction<GuestAgentWork> {
+  return match<string, Reaction<GuestAgentWork>>(name)
+    .with('start', () => () => {})
+    .with('Planned', () => (x, { body }) => onPlanned(x, body as Planned))
+    .with('Run', () => (x, { body }) => onRun(x, body as Run))
+    .with('copies', () => (x, { body }) => onCopies(x, body as Copies))
+    .with('GuestResult', () => (x, { body }) => onGuestResult(x, body as GuestResult))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/models/migration.mu:71 */
+function onPlanned(x: GuestAgentWork, { transition, cluster }: Planned): void {
+  const { self, state } = x
+  state.target = x.wrote(
+    0,
+    first(
+      new List<NodeId>(
+        pairs(cluster.hosts).filter(([n, h]) => h === itemAt(transition.work.resources, 0, '75:67').place).map(
+          ([n, h]) => n
+        ),
+      ),
+    ) ??
+      self,
+  )
+}
+
+/** spec/models/migration.mu:77 */
+function onRun(x: GuestAgentWork, { job }: Run): void {
+  const { config, self } = x
+  if (x.asked(1, job.task === 'migrate_to')) {
+    x.arm(copies(job), 1000)
+  } else {
+    x.send(GuestCall$({ kind: 'GuestCall', job, target: self }), config.room)
+  }
+}
+
+/** spec/models/migration.mu:84 */
+function onCopies(x: GuestAgentWork, { job }: Copies): void {
+  const { config, state } = x
+  x.send(GuestCall$({ kind: 'GuestCall', job, target: state.target }), config.room)
+}
+
+/** spec/models/migration.mu:85 */
+function onGuestResult(x: GuestAgentWork, { job, code }: GuestResult): void {
+  x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: 0, code, at: 0, reason: '' }) }))
+}
+
+const settingsOfGuestAgent: Settings<GuestAgentConfig> = {
+  fields: [
+    { name: 'room', shape: { kind: 'node' }, optional: false },
+  ],
+  defaults: {},
+  requires: [],
+}
+
+const sitesOfGuestAgent: readonly Site[] = [
+  /* 0 */ { kind: 'assign', file, line: 75, column: 5, text: 'target := first([n for n, h in cluster.hosts where Some(h) == transition.work.resources[0].place]) ?? self', field: 'target' },
+  /* 1 */ { kind: 'if', file, line: 78, column: 8, text: 'job.task == "migrate_to"' },
+]
+
+const rulesOfGuestAgent: Rules<GuestAgentConfig, GuestAgentState> = {
+  state: [
+    { name: 'target', shape: { kind: 'node' }, durable: false },
+  ],
+  fresh: freshOfGuestAgent,
+  react: reactOfGuestAgent,
+  draft: (before, write) => produce<GuestAgentState, Open<GuestAgentState>>(before, write),
+}
+
+/** spec/models/migration.mu:62 */
+export const GuestAgent: Machine<GuestAgentConfig, GuestAgentState, {
+  hears: Planned | Run,
+  emits: Ended,
+  messages: GuestResult | GuestCall,
+}> = {
+  kind: 'machine',
+  name: 'GuestAgent',
+  module: 'models/migration',
+  hash: '4a2736994ee4bcdb711333c72c4b94fcca14b237c9016bb5279048aa26147ec4',
+  config: settingsOfGuestAgent.fields,
+  phases: [],
+  state: rulesOfGuestAgent.state,
+  timers: [{ kind: 'record', name: 'copies', tag: true, fields: [{ name: 'job', shape: JobShape }] }],
+  receives: [GuestResultShape],
+  hears: [PlannedShape, RunShape],
+  sends: [GuestCallShape],
+  emits: [EndedShape],
+  sites: sitesOfGuestAgent,
+  configure: (self, given) => configure(settingsOfGuestAgent, self, given),
+  initial: (context, kept) => firstState(rulesOfGuestAgent, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfGuestAgent, context, state, input, watch),
+  quick: quickStep(rulesOfGuestAgent, copyOfGuestAgent),
+}

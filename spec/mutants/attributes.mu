@@ -1,0 +1,45 @@
+/// Faults in the handling of transient node attributes, and of live migration.
+
+use cluster: Controller
+use cluster/attributes: Attributes
+use models/attributes: AttributeDampened, ScoreFenced, ScoreNotified, ScoreRestart
+use models/migration: MigrationSourceLost, MigrationUnseen
+
+/// A peer's request is repeated on the next ring, and reaches the next incarnation.
+mutant ScoreForAnyIncarnation of Attributes on ScoreRestart {
+  change `update.node == from or get(incarnations, update.node) == Some(since)` to `true`
+  caught by freshScore
+}
+
+mutant ScoreOutlivesFencing of Attributes on ScoreFenced {
+  change `if n in void then {} else s.attributes` to `s.attributes`
+  caught by voided
+}
+
+/// The timer fired during a membership change.
+mutant DampeningNotResumed of Attributes on AttributeDampened {
+  change `for name, attribute in attributes { dampen(name, attribute) }` to ``
+  caught by written
+}
+
+mutant PrivateIsWritten of Attributes on AttributeDampened {
+  change `Some(a) where not a.private` to `Some(a)`
+  caught by private
+}
+
+mutant AbortDropsNotifications of Controller on ScoreNotified {
+  change `if stale { windDown() }` to ``
+  caught by toldOfStart
+}
+
+/// The guest has arrived on a node whose history says that it is stopped.
+mutant MigrationTargetTrusted of Controller on MigrationSourceLost {
+  change `doubted := doubts` to `doubted := {}`
+  caught by once
+}
+
+/// Only the source had begun the migration when the ring broke.
+mutant OnlyKnownMigrationsDoubted of Controller on MigrationUnseen {
+  change `doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)` to ``
+  caught by once
+}
