@@ -31,7 +31,7 @@ export function unusualOutcomes({ cib }: Work_): Display['unusual'] {
   )
 }
 
-const underWay: Readonly<Record<string, string>> = {
+export const underWay: Readonly<Record<string, string>> = {
   ...{ start: 'Starting', stop: 'Stopping', promote: 'Promoting', demote: 'Demoting' },
   ...{ migrate_to: 'Migrating', migrate_from: 'Migrating' },
 }

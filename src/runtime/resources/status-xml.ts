@@ -1,4 +1,4 @@
-import type { Cluster, ControllerState } from '../../../gen/cluster.ts'
+import { attributed, type Cluster, type ControllerState } from '../../../gen/cluster.ts'
 import type { History, NodeEntry, Outcome } from '../../../gen/policy/cib.ts'
 import { pending } from '../../../gen/policy/outcomes.ts'
 import { merged, nobody } from '../../../gen/policy/values.ts'
@@ -9,6 +9,7 @@ import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
 import { featureSet } from '../../policy/graph/attributes.ts'
 import { digestedParameters, parametersIn } from '../../policy/parameters.ts'
 import { scoreText } from '../../policy/scores.ts'
+import { attributesOf, type TransientAttribute } from './attributes.ts'
 import { configurationOf } from './configuration.ts'
 import { machineState } from './machines.ts'
 import { instanceOf } from './operations.ts'
@@ -21,15 +22,22 @@ type Digests = (resource: string, outcome: Outcome) => Values
  * member of the ring stands for the DC. Call ids only give the order within one resource, and durations are not recorded.
  */
 export function withStatus(root: Element, node: Node, state: NodeState): Element {
-  const { replica, phase, quorate } = machineState(node, state, 'Controller') as ControllerState
+  const { replica, phase, quorate, attributes: written } = machineState(node, state, 'Controller') as ControllerState
   const { cib, hosts } = replica.cluster
   const listed = childrenOf(within(root, 'configuration', 'nodes'), 'node').map(one => one.attributes)
   const ids = cib.nodes.items.map(
     ({ name }, at) =>
       listed.find(one => one.uname === name)?.id ?? String(hosts.keys[hosts.values.indexOf(at)] ?? name),
   )
+  const scheduled = attributed(replica.cluster, written).cib.nodes.items
+  const transient = attributesOf(node, state)
   const states = cib.nodes.items.flatMap((entry, at) =>
-    nodeState(entry, ids[at] ?? '', transientOf(entry), digestsOn(replica.cluster, entry)),
+    nodeState(
+      entry,
+      ids[at] ?? '',
+      transientOf(entry, transient, cib.now),
+      digestsOn(replica.cluster, scheduled[at] ?? entry),
+    ),
   )
   const tickets = [...cib.tickets].map(([id, standby]) =>
     element('ticket_state', { id, granted: true, standby: standby || undefined }),
@@ -44,24 +52,32 @@ export function withStatus(root: Element, node: Node, state: NodeState): Element
   return element('cib', attributes, [...root.children.filter(one => one.name !== 'status'), status])
 }
 
-function transientOf({ transient, failures }: NodeEntry): Values {
+function transientOf(entry: NodeEntry, all: readonly TransientAttribute[], now: number): Values {
   return Object.fromEntries([
-    ...[...merged(transient, nobody)].map(([name, { text }]) => [name, text]),
-    ...failures.items.flatMap(one => [
-      [`fail-count-${instanceOf(one)}#monitor_0`, scoreText(one.count)],
-      [`last-failure-${instanceOf(one)}#monitor_0`, one.last ?? 0],
-    ]),
+    // Pacemaker has the time of the request there.
+    ...[...merged(entry.transient, nobody)].map(([name, { text }]) => [name, name === 'shutdown' ? now || 1 : text]),
+    ...all.filter(one => one.node === entry.name && one.written !== null).map(one => [one.name, one.written]),
+    ...entry.failures.items
+      .filter(one => one.count > 0)
+      .flatMap(one => {
+        const operation = `${instanceOf(one)}#${one.task}_${one.interval}`
+        return [
+          [`fail-count-${operation}`, scoreText(one.count)],
+          [`last-failure-${operation}`, one.last ?? 0],
+        ]
+      }),
   ])
 }
 
 /** None for a node that nobody has seen. */
-function nodeState({ name: uname, peer }: NodeEntry, id: string, transient: Values, digests: Digests): Element[] {
+function nodeState(entry: NodeEntry, id: string, transient: Values, digests: Digests): Element[] {
+  const { name: uname, peer } = entry
   if (!peer) return []
   const { member, online, join, expected, histories } = peer
   const pairs = Object.entries(transient).map(([name, value]) =>
     element('nvpair', { id: `status-${id}-${name.replace(/[#:]/g, '.')}`, name, value }),
   )
-  const resources = histories.items.filter(one => one.outcomes.size > 0).map(one => historyOf(one, uname, digests))
+  const resources = histories.items.filter(one => one.outcomes.size > 0).map(one => historyOf(one, entry, digests))
   return [
     element('node_state', { id, uname, in_ccm: member > 0, crmd: online > 0 ? 'online' : 'offline', join, expected }, [
       element('transient_attributes', { id }, [element('instance_attributes', { id: `status-${id}` }, pairs)]),
@@ -75,7 +91,7 @@ const controller = '00000000-0000-0000-0000-000000000000'
 /** The exit code that is recorded for a pending action. */
 const unknown = 193
 
-function historyOf(history: History, node: string, digests: Digests): Element {
+function historyOf(history: History, { name: node, failures }: NodeEntry, digests: Digests): Element {
   const id = instanceOf(history)
   const operations = history.outcomes.items.map((outcome, at) => {
     const { task, interval, status, expected, latest } = outcome
@@ -96,6 +112,9 @@ function historyOf(history: History, node: string, digests: Digests): Element {
       crm_feature_set: featureSet,
       'transition-key': key,
       'transition-magic': `${status}:${code};${key}`,
+      'exit-reason': latest
+        ? failures.items.find(one => instanceOf(one) === id && one.task === task && one.interval === interval)?.reason
+        : undefined,
       on_node: node,
       'call-id': status === pending ? -1 : call,
       'rc-code': code,
