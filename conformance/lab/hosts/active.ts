@@ -2,16 +2,18 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 
 /**
  * What is active on the host with this first process, according to the kernel: floating addresses, `nginx`, `ext4` for a
- * mount on /run/data, and each Witness as `NAME` and `NAME.promoted`.
+ * mount on /run/data, `stateful.promoted`, and each Witness as `NAME` and `NAME.promoted`.
  */
 export function activeOn(pidFile: string): readonly string[] {
   try {
     const proc = `/proc/${Number(readFileSync(pidFile, 'utf8'))}`
     const mounted = existsSync(`${proc}/root/run/data/lost+found`)
+    const stateful = `${proc}/root/run/stateful`
     return [
       ...new Set(readFileSync(`${proc}/net/fib_trie`, 'utf8').match(/10\.77\.0\.1\d\d/g)),
       ...(isRunning(`${proc}/root`, 'nginx') ? ['nginx'] : []),
       ...(mounted ? ['ext4'] : []),
+      ...(existsSync(stateful) && readFileSync(stateful, 'utf8').startsWith('Promoted') ? ['stateful.promoted'] : []),
       ...readdirSync(`${proc}/root/run/witness`),
     ]
   } catch (error) {

@@ -42,6 +42,10 @@ export class Bridge {
   isolate(id: number): void {
     this.#nft(...['iifname', 'oifname'].map(side => `add rule bridge lab cuts ${side} p${id} drop`))
   }
+  /** Drops what matches this nftables expression on its way from other hosts to this one. */
+  dropTo(id: number, match: string): void {
+    this.#nft(`add rule bridge lab cuts oifname p${id} ${match} drop`)
+  }
   heal(): void {
     this.#nft('flush chain bridge lab cuts')
   }

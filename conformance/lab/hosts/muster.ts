@@ -25,11 +25,25 @@ export function muster(name: string, checkout: string): Stack {
     status: host => statusOf(host).catch(() => undefined),
     replace: (host, cib) => host.run(...resources, '--replace', cib),
     standby: (host, node, on) => host.run(...resources, on ? '--standby' : '--online', node),
+    promote: (host, clone, node) => host.run(...resources, '--move', clone, '--promoted', '--node', node),
+    tools: `${state}/tools`,
     conform: async hosts => {
       const traces = hosts.map(host => host.disk('log/trace.jsonl')).filter(file => existsSync(file))
       if (traces.length === 0) return undefined
       const { ok, code, output } = await command([...cli, 'conform', ...traces], 900)
       return { verdict: ok ? 'accepted' : code === 1 ? 'rejected' : 'undetermined', report: output }
+    },
+  }
+}
+
+/** The same stack on hosts where none of Pacemaker's and corosync's programs can be run. */
+export function withoutPacemaker(stack: Stack): Stack {
+  const programs = 'crm* cib* attrd_updater stonith_admin pacemaker* corosync*'
+  return {
+    ...stack,
+    start: async host => {
+      await host.shell(`cd /usr/sbin; for file in ${programs}; do [ ! -f $file ] || mount --bind /dev/null $file; done`)
+      await stack.start(host)
     },
   }
 }

@@ -26,6 +26,8 @@ export const pacemaker: Stack = {
   status: statusOf,
   replace: (host, cib) =>
     host.run('sh', '-c', `CIB_file=${cib} cibadmin -Q -o configuration | cibadmin -R -o configuration -p`),
+  promote: (host, clone, node) => host.run('crm_resource', '--move', '--promoted', '-r', clone, '-N', node),
+  tools: '/usr/sbin',
   standby: (host, node, on) => host.run('crm_attribute', '-N', node, '-n', 'standby', '-v', on ? 'on' : 'off'),
 }
 

@@ -16,6 +16,10 @@ export interface Stack {
   readonly status: (host: Host) => Promise<Status | undefined>
   readonly replace: (host: Host, cib: string) => Promise<Exit>
   readonly standby: (host: Host, node: string, on: boolean) => Promise<Exit>
+  /** Moves the promoted role of a clone to a node. */
+  readonly promote: (host: Host, clone: string, node: string) => Promise<Exit>
+  /** The folder with crm_attribute and the like. */
+  readonly tools: string
   /** Checks the traces of a finished run, if the stack records any. */
   readonly conform?: (hosts: readonly Host[]) => Promise<Conformance | undefined>
 }

@@ -28,6 +28,8 @@ const permitted: readonly { readonly name: RegExp; readonly when: Relation }[] =
   // Pacemaker passes on the environment in which it was started; Muster's is fixed.
   { name: /^(HOME|PWD)$/, when: onlyTheirs },
   { name: /^PATH$/, when: bothSet },
+  // Where Muster's tools are. Agents default to /usr/sbin.
+  { name: /^HA_SBIN_DIR$/, when: onlyOurs },
   // It depends on the installed release of Pacemaker.
   { name: /^OCF_RESKEY_crm_feature_set$/, when: bothSet },
   // Muster's additions to a stop.

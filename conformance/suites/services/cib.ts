@@ -2,11 +2,12 @@ import { addressOf } from '../../lab/hosts/bridge.ts'
 
 type Pairs = Readonly<Record<string, string | number | boolean>>
 
-/** What varies between the CIBs of the scenarios. Resources are XML. */
+/** What varies between the CIBs of the scenarios. Resources and constraints are XML. */
 export interface Configuration {
   readonly resources: readonly string[]
   /** The id of the node that each resource prefers. */
   readonly prefers?: Readonly<Record<string, number>>
+  readonly constraints?: readonly string[]
   readonly options?: Pairs
   /** By node id. */
   readonly attributes?: Readonly<Record<number, Pairs>>
@@ -30,7 +31,7 @@ export function cibOf(nodes: number, configuration: Configuration): string {
     element('crm_config', {}, properties),
     element('nodes', {}, ...entries),
     element('resources', {}, ...devices, ...resources),
-    element('constraints', {}, ...locations),
+    element('constraints', {}, ...locations, ...(configuration.constraints ?? [])),
     element('rsc_defaults', {}, pairs('meta_attributes', 'defaults', { 'resource-stickiness': 100 })),
   ]
   const version = { admin_epoch: 0, epoch: 1, num_updates: 0, 'validate-with': 'pacemaker-3.7' }

@@ -1,4 +1,6 @@
+import { remembered } from '../../../src/policy/lookup.ts'
 import type { Host } from '../../lab/hosts/host.ts'
+import type { Stack } from '../../lab/hosts/stack.ts'
 import type { Cluster } from './cluster.ts'
 
 export interface Scenario {
@@ -21,4 +23,28 @@ export interface Ending {
   readonly fenced: readonly Host[]
   /** Which outcome it was, where several are right. */
   readonly remark?: string
+}
+
+/** A scenario that always runs on Pacemaker too, and keeps a record for each stack. */
+export interface Compared {
+  readonly on: (stack: Stack) => Scenario
+  readonly compare: (ours: Stack, theirs: Stack) => Differences
+}
+
+export interface Differences {
+  readonly differences: readonly string[]
+  readonly looks: number
+  /** What was compared. */
+  readonly told: string
+}
+
+export function compared<T>(
+  scenarioOf: (record: Map<string, T>) => Scenario,
+  compare: (ours: ReadonlyMap<string, T>, theirs: ReadonlyMap<string, T>) => Differences,
+): Compared {
+  const recordOf = remembered((_: Stack) => new Map<string, T>())
+  return {
+    on: remembered((stack: Stack) => scenarioOf(recordOf(stack))),
+    compare: (ours, theirs) => compare(recordOf(ours), recordOf(theirs)),
+  }
 }

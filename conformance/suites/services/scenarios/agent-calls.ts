@@ -1,6 +1,7 @@
-import { type Call, callsIn, withoutRepeats } from '../calls.ts'
+import { type Call, callsIn, compareCalls, withoutRepeats } from '../calls.ts'
 import { type Configuration, clone, group, monitor, power, primitive, roleMonitors, witness } from '../cib.ts'
-import type { Scenario } from '../scenario.ts'
+import type { Cluster } from '../cluster.ts'
+import { type Compared, compared, type Scenario } from '../scenario.ts'
 
 /** Takes each kind of resource through its life, and records the agent calls by step, host and resource. */
 export function agentCalls(record: Map<string, Call[]>): Scenario {
@@ -9,20 +10,7 @@ export function agentCalls(record: Map<string, Call[]>): Scenario {
     nodes: [3],
     clones: ['copy', 'db'],
     async run(c) {
-      const read = new Map<string, number>()
-      async function step(name: string): Promise<void> {
-        await c.idle()
-        for (const host of c.hosts) {
-          const calls = withoutRepeats(callsIn(host.log('agent-calls')))
-          for (const call of calls.slice(read.get(host.name))) {
-            // Any node may be the one that fences.
-            const key = `${name}: ${call.resource}${call.action === 'reboot' ? '' : ` on ${host.name}`}`
-            record.set(key, [...(record.get(key) ?? []), call])
-          }
-          read.set(host.name, calls.length)
-        }
-      }
-
+      const step = stepRecorder(c, record)
       // The resources are added to a complete cluster, so that the order in which nodes join does not matter.
       await c.up({ ...configuration(1, 'old'), resources: [], prefers: { power: 1 } })
       await step('boot')
@@ -44,6 +32,30 @@ export function agentCalls(record: Map<string, Call[]>): Scenario {
       return { fenced: [c.last] }
     },
   }
+}
+
+/** Each step waits until the cluster is idle, and records the calls since the step before. */
+export function stepRecorder(c: Cluster, record: Map<string, Call[]>): (name: string) => Promise<void> {
+  const read = new Map<string, number>()
+  return async name => {
+    await c.idle()
+    for (const host of c.hosts) {
+      const calls = withoutRepeats(callsIn(host.log('agent-calls')))
+      for (const call of calls.slice(read.get(host.name))) {
+        // Any node may be the one that fences.
+        const key = `${name}: ${call.resource}${call.action === 'reboot' ? '' : ` on ${host.name}`}`
+        record.set(key, [...(record.get(key) ?? []), call])
+      }
+      read.set(host.name, calls.length)
+    }
+  }
+}
+
+export function comparedCalls(scenarioOf: typeof agentCalls): Compared {
+  return compared(scenarioOf, (ours, theirs) => {
+    const { calls, variables, differences } = compareCalls(ours, theirs)
+    return { differences, looks: variables, told: `${calls} agent calls with ${variables} variables` }
+  })
 }
 
 function configuration(promoted: number, label: string): Configuration {

@@ -1,0 +1,135 @@
+import { existsSync, mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { packageRoot } from '../../../src/specs/load.ts'
+import { muster, withoutPacemaker } from '../../lab/hosts/muster.ts'
+import { pacemaker } from '../../lab/hosts/pacemaker.ts'
+import type { Stack } from '../../lab/hosts/stack.ts'
+import { missingForNamespaces } from '../../lab/namespaces.ts'
+import { type SuiteResult, skipped } from '../suite.ts'
+import { type Outcome, play, type Run } from './play.ts'
+import type { Compared, Scenario } from './scenario.ts'
+import { cellsOf, tableOf } from './table.ts'
+
+export interface LabSuite {
+  readonly suite: string
+  readonly scenarios: readonly Scenario[]
+  readonly compared: readonly Compared[]
+  /** What runs on every change. */
+  readonly telling: string
+  readonly nightlyStacks: string
+  /** How many run at once. */
+  readonly labs: number
+  /** From the hosts that run Muster. */
+  readonly hidesPacemaker?: true
+  readonly packages?: typeof packages
+}
+
+/** A file of each Debian package that these suites need. */
+const packages: Readonly<Record<string, string>> = {
+  nftables: '/usr/sbin/nft',
+  kmod: '/sbin/modprobe',
+  psmisc: '/usr/bin/pstree',
+  e2fsprogs: '/sbin/mkfs.ext4',
+  corosync: '/usr/sbin/corosync',
+  pacemaker: '/usr/sbin/pacemakerd',
+  'pacemaker-cli-utils': '/usr/sbin/crm_mon',
+  'resource-agents': '/usr/lib/ocf/resource.d/heartbeat/IPaddr2',
+  'nginx-light': '/usr/sbin/nginx',
+  'redis-server': '/usr/bin/redis-server',
+}
+
+/** Runs the scenarios that the environment selects, each in a lab of its own. */
+export async function labSuite(given: LabSuite): Promise<SuiteResult> {
+  const { suite, telling, nightlyStacks } = given
+  const { CI, MUSTER_NIGHTLY, MUSTER_STACKS, MUSTER_SCENARIOS, MUSTER_KEEP } = process.env
+  const missing = Object.entries({ ...packages, ...given.packages }).flatMap(([name, file]) =>
+    existsSync(file) ? [] : [name],
+  )
+  const obstacle =
+    missing.length > 0 ? `not installed: ${missing.join(', ')}` : missingForNamespaces('unshare', 'nsenter', 'setpriv')
+  if (obstacle !== undefined) return (CI ? cannotRun : skipped)(suite, obstacle)
+
+  let runs: readonly Run[]
+  try {
+    const stacks = (MUSTER_STACKS ?? (MUSTER_NIGHTLY ? nightlyStacks : 'muster'))
+      .split(',')
+      .map(name => stackOf(name, given))
+    runs = planOf(given, stacks, (MUSTER_SCENARIOS ?? (MUSTER_NIGHTLY ? 'all' : telling)).split(','))
+  } catch (error) {
+    return cannotRun(suite, (error as Error).message)
+  }
+  const folder = mkdtempSync(path.join(tmpdir(), `muster-${suite}-`))
+  const outcomes = await playAll(runs, folder, given.labs)
+  const told = tableOf(outcomes)
+  const results = outcomes.map(one => ({ name: titleOf(one), lines: one.failures, looks: one.checks }))
+  for (const { scenario, stack } of runs.filter(run => run.stack !== pacemaker)) {
+    const comparison = given.compared.find(one => one.on(stack) === scenario)?.compare(stack, pacemaker)
+    if (!comparison) continue
+    const { differences: lines, looks } = comparison
+    results.push({ name: `${scenario.name} of ${stack.name} beside Pacemaker's`, lines, looks })
+    told.push(`${stack.name}: ${comparison.told} compared with Pacemaker's`)
+  }
+  const failures = results.filter(one => one.lines.length > 0).map(({ name, lines }) => ({ name, lines }))
+  if (failures.length === 0 && !MUSTER_KEEP) rmSync(folder, { recursive: true })
+  else told.push(`journals, logs and traces are in ${folder}`)
+  const looks = results.reduce((sum, one) => sum + one.looks, 0)
+  return {
+    suite,
+    matched: results.length - failures.length,
+    played: results.length,
+    looks,
+    failures,
+    leftOut: [],
+    told,
+  }
+}
+
+function planOf({ scenarios, compared }: LabSuite, stacks: readonly Stack[], names: readonly string[]): readonly Run[] {
+  const all: Run[] = [
+    ...compared.flatMap(one =>
+      [...new Set([...stacks, pacemaker])].map(stack => ({ scenario: one.on(stack), nodes: 3, stack })),
+    ),
+    ...scenarios.flatMap(scenario =>
+      (scenario.nodes ?? [3, 2]).flatMap(nodes => stacks.map(stack => ({ scenario, nodes, stack }))),
+    ),
+  ]
+  const selects = (name: string, { scenario, nodes }: Run): boolean =>
+    ['all', scenario.name, `${scenario.name}/${nodes}`].includes(name)
+  const unknown = names.find(name => !all.some(run => selects(name, run)))
+  if (unknown !== undefined)
+    throw new Error(`no scenario ${unknown}; there are ${[...new Set(all.map(run => run.scenario.name))].join(', ')}`)
+  return all.filter(run => names.some(name => selects(name, run)))
+}
+
+function stackOf(name: string, { hidesPacemaker }: LabSuite): Stack {
+  if (name === 'pacemaker') return pacemaker
+  const stack = muster(name, name === 'muster' ? packageRoot() : name)
+  return hidesPacemaker ? withoutPacemaker(stack) : stack
+}
+
+/** Labs mostly wait, so several run at once. Booting is what costs, so they start apart. */
+async function playAll(runs: readonly Run[], folder: string, atOnce: number): Promise<Outcome[]> {
+  const outcomes: Outcome[] = []
+  const queue = runs.entries()
+  async function worker(_: unknown, place: number): Promise<void> {
+    await sleep(place * 4000)
+    for (const [i, run] of queue) {
+      const outcome = await play(run, path.join(folder, titleOf(run).replace(/\W+/g, '-')))
+      outcomes[i] = outcome
+      if (process.env.MUSTER_VERBOSE) console.error([titleOf(run), ...cellsOf(outcome), ...outcome.failures].join('  '))
+    }
+  }
+  const labs = Math.max(1, Number(process.env.MUSTER_LABS) || atOnce)
+  await Promise.all(runs.slice(0, labs).map(worker))
+  return outcomes
+}
+
+function titleOf({ scenario, nodes, stack }: Run): string {
+  return `${scenario.name}/${nodes} on ${stack.name}`
+}
+
+function cannotRun(suite: string, reason: string): SuiteResult {
+  return { suite, matched: 0, played: 1, looks: 0, failures: [{ name: 'cannot run', lines: [reason] }], leftOut: [] }
+}
