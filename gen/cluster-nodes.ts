@@ -143,7 +143,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster-nodes',
-  hash: '9b64f7a7eaa0953863c62937aee12ba82bbd3714dfe72ceb24c9547bfd723b04',
+  hash: '36a699ef13c16f8a39890ffdd8b4825b6ee91a7735bfe95b950129ab5ceabf72',
   config: settings.fields,
   phases: [],
   state: rules.state,

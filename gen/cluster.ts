@@ -51,6 +51,7 @@ import {
   AttributeValueShape,
   withAttributes,
 } from './cluster/attribute-values.ts'
+import { type Edit, type EditLog, EditLogShape, EditShape } from './cluster/edits.ts'
 import { type FenceEvent, FenceEventShape } from './cluster/fence-events.ts'
 import { type Call, CallShape, barredOn } from './cluster/fence-levels.ts'
 import { type FencingOver, FencingOverShape, type Request, RequestShape } from './cluster/fencer.ts'
@@ -160,21 +161,21 @@ import { type QuorumChanged, QuorumChangedShape } from './votequorum.ts'
 const file = 'spec/cluster.mu'
 const { delay, int, itemAt, max, maxOf, min, replaceAt, round, valueAt } = partialOps(file)
 
-/** A point of the order: a ring, and how many events it has had. (spec/cluster.mu:68) */
+/** A point of the order: a ring, and how many events it has had. (spec/cluster.mu:69) */
 export type Place = Rec & { readonly ring: Ring; readonly index: number }
 
 /**
  * `source` is the CIB as it was written, for whoever runs agents; `hosts` says which node of the ring is which of the CIB.
- * (spec/cluster.mu:71)
+ * (spec/cluster.mu:72)
  */
 export type Cluster = Rec & { readonly source: string; readonly cib: Cib; readonly hosts: SortedMap<NodeId, number> }
 
-/** With its status. (spec/cluster.mu:73) */
+/** With its status. (spec/cluster.mu:74) */
 export type Replica = Rec & { readonly place: Place; readonly cluster: Cluster }
 
 /**
  * Without status, as it is stored. `standby` was set by command. `defined`: when the parameters of a resource last changed.
- * `imported`: the revision that was taken from a release which kept no lineage. (spec/cluster.mu:76)
+ * `imported`: the revision that was taken from a release which kept no lineage. (spec/cluster.mu:77)
  */
 export type Configuration = Rec & {
   readonly cluster: Cluster
@@ -182,15 +183,16 @@ export type Configuration = Rec & {
   readonly standby: SortedMap<NodeId, boolean>
   readonly defined: SortedMap<string, Revision>
   readonly imported: Revision | null
+  readonly edits: EditLog
 }
 
-/** spec/cluster.mu:83 */
+/** spec/cluster.mu:85 */
 export type Grant = Rec & { readonly place: Place; readonly standby: boolean; readonly leased: boolean }
 
 /**
  * What a member reports on a new ring. `fresh`: it has not been in a cluster since it started. `departed`: it has shut down but for
  * its exit. `panics`: its cluster has had quorum. `since`: its first ring with others, which tells its incarnations apart.
- * `unprobed`: what it has inherited, until that is probed. (spec/cluster.mu:88)
+ * `unprobed`: what it has inherited, until that is probed. (spec/cluster.mu:90)
  */
 export type Report = Rec & {
   readonly quorate: boolean
@@ -206,10 +208,11 @@ export type Report = Rec & {
   readonly seen: SortedMap<NodeId, number>
 }
 
-/** A request to the cluster. (spec/cluster.mu:103) */
+/** A request to the cluster. (spec/cluster.mu:105) */
 export type Order =
   | Rec & { readonly kind: 'Configure'; readonly cluster: Cluster; readonly changed: SortedSet<string> }
   | Rec & { readonly kind: 'SetStandby'; readonly node: NodeId; readonly on: boolean }
+  | Rec & { readonly kind: 'Revise'; readonly edit: Edit }
   | Rec & { readonly kind: 'SetTicket'; readonly ticket: string; readonly granted: boolean; readonly standby: boolean }
   | Rec & {
     readonly kind: 'LeaseTicket'
@@ -224,8 +227,9 @@ export type Order =
   | Rec & { readonly kind: 'Retire' }
   | Rec & { readonly kind: 'Barrier' }
 
-/** What members send each other, in the ring's order. (spec/cluster.mu:122) */
+/** What members send each other, in the ring's order. (spec/cluster.mu:126) */
 export type CibWord =
+  | Rec & { readonly kind: 'HasDigest'; readonly ring: Ring; readonly digest: string }
   | Rec & { readonly kind: 'Offers'; readonly ring: Ring; readonly revision: Revision; readonly served: boolean }
   | Rec & { readonly kind: 'Hands'; readonly ring: Ring; readonly configuration: Configuration }
   | Rec & { readonly kind: 'KeepsAside'; readonly revisions: List<Revision> }
@@ -269,33 +273,33 @@ export type CibWord =
   | Rec & { readonly kind: 'Ticks'; readonly now: number }
   | Rec & { readonly kind: 'Enough' }
 
-/** spec/cluster.mu:158 */
+/** spec/cluster.mu:163 */
 export type Announce = Rec & { readonly kind: 'Announce'; readonly word: CibWord }
 
-/** spec/cluster.mu:159 */
+/** spec/cluster.mu:164 */
 export type Announced = Rec & { readonly kind: 'Announced'; readonly word: CibWord; readonly from: NodeId }
 
 /**
  * Run this, and end a recurring operation of the same resource if it is in the way of a stop or a demotion. And back. The task
- * `settle` is a stop of what is stopped already; no other node hears of it. (spec/cluster.mu:165)
+ * `settle` is a stop of what is stopped already; no other node hears of it. (spec/cluster.mu:170)
  */
 export type Run = Rec & { readonly kind: 'Run'; readonly job: Job; readonly notice: Notice | null }
 
-/** spec/cluster.mu:166 */
+/** spec/cluster.mu:171 */
 export type Ended = Rec & { readonly kind: 'Ended'; readonly job: Job; readonly ending: Ending }
 
-/** Before a stop has ended: its agent asks for settling stops. (spec/cluster.mu:168) */
+/** Before a stop has ended: its agent asks for settling stops. (spec/cluster.mu:173) */
 export type Settles = Rec & { readonly kind: 'Settles'; readonly job: Job }
 
 /**
  * At the start: probes for what the last daemon may have left active; with true, under other parameters than the stored CIB has.
- * (spec/cluster.mu:170)
+ * (spec/cluster.mu:175)
  */
 export type Inherited = Rec & { readonly kind: 'Inherited'; readonly probes: SortedMap<Job, boolean> }
 
 /**
  * Which of these differ from the CIB only in parameters that their agents can reload? And the answer.
- * (spec/cluster.mu:172)
+ * (spec/cluster.mu:177)
  */
 export type CompareParameters = Rec & {
   readonly kind: 'CompareParameters'
@@ -303,7 +307,7 @@ export type CompareParameters = Rec & {
   readonly instances: SortedSet<Instance>
 }
 
-/** spec/cluster.mu:173 */
+/** spec/cluster.mu:178 */
 export type ParametersCompared = Rec & {
   readonly kind: 'ParametersCompared'
   readonly place: Place
@@ -312,76 +316,76 @@ export type ParametersCompared = Rec & {
 
 /**
  * A request, with a number above 0. It is `done` when all members have applied it, and is repeated on each new ring until it is answered
- * or withdrawn. (spec/cluster.mu:176)
+ * or withdrawn. (spec/cluster.mu:181)
  */
 export type Ask = Rec & { readonly kind: 'Ask'; readonly id: number; readonly order: Order }
 
-/** spec/cluster.mu:177 */
+/** spec/cluster.mu:182 */
 export type Answer = Rec & { readonly kind: 'Answer'; readonly id: number; readonly done: boolean }
 
-/** spec/cluster.mu:178 */
+/** spec/cluster.mu:183 */
 export type Withdraw = Rec & { readonly kind: 'Withdraw'; readonly id: number }
 
-/** Now and then: the time in seconds, so that failures expire. (spec/cluster.mu:180) */
+/** Now and then: the time in seconds, so that failures expire. (spec/cluster.mu:185) */
 export type Clock = Rec & { readonly kind: 'Clock'; readonly now: number }
 
 /**
  * This node may exit. Unless it has shut down cleanly, one of the next two comes before.
- * (spec/cluster.mu:182)
+ * (spec/cluster.mu:187)
  */
 export type Released = Rec & { readonly kind: 'Released' }
 
-/** spec/cluster.mu:183 */
+/** spec/cluster.mu:188 */
 export type ShutdownEscalated = Rec & { readonly kind: 'ShutdownEscalated' }
 
-/** spec/cluster.mu:184 */
+/** spec/cluster.mu:189 */
 export type FencedAlive = Rec & { readonly kind: 'FencedAlive' }
 
-/** After a revocation or standby: nothing in this site is active that needs the ticket. (spec/cluster.mu:186) */
+/** After a revocation or standby: nothing in this site is active that needs the ticket. (spec/cluster.mu:191) */
 export type TicketStopped = Rec & { readonly kind: 'TicketStopped'; readonly ticket: string }
 
 /**
  * With replication. `Synchronized`: all members of a new ring have this configuration. `Serving`: and the same status.
- * (spec/cluster.mu:191)
+ * (spec/cluster.mu:196)
  */
 export type FirstCib = Rec & { readonly kind: 'FirstCib'; readonly cluster: Cluster }
 
-/** spec/cluster.mu:192 */
+/** spec/cluster.mu:197 */
 export type Loaded = Rec & { readonly kind: 'Loaded'; readonly cluster: Cluster }
 
-/** spec/cluster.mu:193 */
+/** spec/cluster.mu:198 */
 export type Synchronized = Rec & {
   readonly kind: 'Synchronized'
   readonly cluster: Cluster
   readonly changed: SortedSet<string>
 }
 
-/** spec/cluster.mu:194 */
+/** spec/cluster.mu:199 */
 export type Serving = Rec & { readonly kind: 'Serving'; readonly quorate: boolean }
 
-/** spec/cluster.mu:195 */
+/** spec/cluster.mu:200 */
 export type Reconfigured = Rec & {
   readonly kind: 'Reconfigured'
   readonly cluster: Cluster
   readonly changed: SortedSet<string>
 }
 
-/** spec/cluster.mu:196 */
+/** spec/cluster.mu:201 */
 export type Obey = Rec & { readonly kind: 'Obey'; readonly order: Order; readonly from: NodeId }
 
-/** From the leases: what is granted; with true, on standby. (spec/cluster.mu:198) */
+/** From the leases: what is granted; with true, on standby. (spec/cluster.mu:203) */
 export type TicketsAre = Rec & { readonly kind: 'TicketsAre'; readonly tickets: SortedMap<string, boolean> }
 
-/** From the attributes: what the scheduler is to see, by node and name. (spec/cluster.mu:200) */
+/** From the attributes: what the scheduler is to see, by node and name. (spec/cluster.mu:205) */
 export type AttributesAre = Rec & {
   readonly kind: 'AttributesAre'
   readonly written: SortedMap<NodeId, SortedMap<string, AttributeValue>>
 }
 
-/** To the fence scheduler: all fencing that the transition waits for. (spec/cluster.mu:202) */
+/** To the fence scheduler: all fencing that the transition waits for. (spec/cluster.mu:207) */
 export type FencingNeeded = Rec & { readonly kind: 'FencingNeeded'; readonly requests: SortedMap<NodeId, Request> }
 
-/** spec/cluster.mu:203 */
+/** spec/cluster.mu:208 */
 export type FencingOrdered = Rec & {
   readonly kind: 'FencingOrdered'
   readonly node: NodeId
@@ -391,13 +395,13 @@ export type FencingOrdered = Rec & {
 
 /**
  * To the watchdog: this node has shut down but for its exit. `vacant`: it leaves nothing running.
- * (spec/cluster.mu:205)
+ * (spec/cluster.mu:210)
  */
 export type Departing = Rec & { readonly kind: 'Departing'; readonly vacant: boolean }
 
 /**
  * With the executor. `host` is this node in the transition, `action` one of its actions, or -1 for a probe of the controller's own. `cluster` is what it was computed
- * from: another configuration may follow in the same step. (spec/cluster.mu:208)
+ * from: another configuration may follow in the same step. (spec/cluster.mu:213)
  */
 export type Planned = Rec & {
   readonly kind: 'Planned'
@@ -406,16 +410,16 @@ export type Planned = Rec & {
   readonly cluster: Cluster
 }
 
-/** spec/cluster.mu:209 */
+/** spec/cluster.mu:214 */
 export type Execute = Rec & { readonly kind: 'Execute'; readonly job: Job; readonly action: number }
 
-/** spec/cluster.mu:210 */
+/** spec/cluster.mu:215 */
 export type CancelRecurring = Rec & { readonly kind: 'CancelRecurring'; readonly job: Job }
 
-/** spec/cluster.mu:211 */
+/** spec/cluster.mu:216 */
 export type Finished = Rec & { readonly kind: 'Finished'; readonly job: Job; readonly ending: Ending }
 
-/** spec/cluster.mu:212 */
+/** spec/cluster.mu:217 */
 export type Drain = Rec & { readonly kind: 'Drain' }
 
 export const PlaceShape: RecordShape = {
@@ -453,6 +457,7 @@ export const ConfigurationShape: RecordShape = {
     { name: 'standby', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'bool' } } },
     { name: 'defined', shape: { kind: 'map', key: { kind: 'text' }, of: RevisionShape } },
     { name: 'imported', shape: { kind: 'option', of: RevisionShape } },
+    { name: 'edits', shape: EditLogShape },
   ],
 }
 
@@ -501,6 +506,7 @@ export const OrderShape: EnumShape = {
       name: 'SetStandby',
       fields: [{ name: 'node', shape: { kind: 'node' } }, { name: 'on', shape: { kind: 'bool' } }],
     },
+    { name: 'Revise', fields: [{ name: 'edit', shape: EditShape }] },
     {
       name: 'SetTicket',
       fields: [
@@ -533,6 +539,7 @@ export const CibWordShape: EnumShape = {
   kind: 'enum',
   name: 'CibWord',
   cases: [
+    { name: 'HasDigest', fields: [{ name: 'ring', shape: RingShape }, { name: 'digest', shape: { kind: 'text' } }] },
     {
       name: 'Offers',
       fields: [
@@ -909,19 +916,19 @@ const Request$ = maker<Request>('name', 'action', 'timeout', 'delay', 'barred', 
 /** The number of the request by which a node makes sure that all know of its clean shutdown. */
 export const farewell: number = 0
 
-/** spec/cluster.mu:214 */
+/** spec/cluster.mu:219 */
 export function earlier(one: Place, other: Place): boolean {
   return one.ring.seq !== other.ring.seq
     ? one.ring.seq < other.ring.seq
     : one.ring.rep !== other.ring.rep ? one.ring.rep < other.ring.rep : one.index < other.index
 }
 
-/** spec/cluster.mu:222 */
+/** spec/cluster.mu:227 */
 export function flag(on: boolean): Value {
   return Value$({ text: on ? 'true' : 'false', truth: on, score: null, ms: null, number: null, thousandths: null })
 }
 
-/** With the transient attributes of its nodes. (spec/cluster.mu:234) */
+/** With the transient attributes of its nodes. (spec/cluster.mu:239) */
 export function attributed(given2: Cluster, written: SortedMap<NodeId, SortedMap<string, AttributeValue>>): Cluster {
   let cluster: Cluster = given2
   for (const [n, h] of pairs(keepKeys(given2.hosts, keysOf(written)))) {
@@ -930,8 +937,8 @@ export function attributed(given2: Cluster, written: SortedMap<NodeId, SortedMap
         nodes: replaceAt(
           cluster.cib.nodes,
           h,
-          withAttributes(itemAt(given2.cib.nodes, h, '237:44'), valueAt(written, n, '237:64')),
-          '237:5',
+          withAttributes(itemAt(given2.cib.nodes, h, '242:44'), valueAt(written, n, '242:64')),
+          '242:5',
         ),
       }),
     })
@@ -1184,32 +1191,32 @@ function react(name: string, phase: ControllerPhase): Reaction<ControllerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster.mu:319 */
+/** spec/cluster.mu:324 */
 function onStart(x: ControllerWork): void {
   const { config } = x
   x.emit(FirstCib$({ kind: 'FirstCib', cluster: config.initial }))
 }
 
-/** spec/cluster.mu:320 */
+/** spec/cluster.mu:325 */
 function onInherited(x: ControllerWork, { probes }: Inherited): void {
   const { state } = x
   state.inherited = x.wrote(128, probes)
 }
 
-/** spec/cluster.mu:321 */
+/** spec/cluster.mu:326 */
 function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
   const { state } = x
   state.replica = x.wrote(129, alter(state.replica, { cluster }))
 }
 
-/** What is delivered from here on may have gaps. (spec/cluster.mu:326) */
+/** What is delivered from here on may have gaps. (spec/cluster.mu:331) */
 function onTransitional(x: ControllerWork): void {
   const { state } = x
   suspend(x)
   state.members = x.wrote(130, emptySet<NodeId>())
 }
 
-/** spec/cluster.mu:330 */
+/** spec/cluster.mu:335 */
 function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   suspend(x)
@@ -1217,7 +1224,7 @@ function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular
   state.members = x.wrote(132, all)
 }
 
-/** spec/cluster.mu:342 */
+/** spec/cluster.mu:347 */
 function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): void {
   const { self, state } = x
   state.doubted = x.wrote(
@@ -1243,8 +1250,8 @@ function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): 
             nodes: replaceAt(
               state.replica.cluster.cib.nodes,
               h,
-              down(itemAt(state.replica.cluster.cib.nodes, h, '350:44')),
-              '350:7',
+              down(itemAt(state.replica.cluster.cib.nodes, h, '355:44')),
+              '355:7',
             ),
           }),
         }),
@@ -1255,8 +1262,8 @@ function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): 
   const cib = state.replica.cluster.cib
   const absences = mapOf<NodeId, Absence>(
     pairs(dropKeys(cluster.hosts, state.members)).filter(
-      ([n2, h2]) => itemAt(cib.nodes, h2, '357:13').peer !== null
-    ).map(([n2, h2]) => [n2, absenceOf(itemAt(cib.nodes, h2, '355:20'), get(state.asOf, n2) ?? 0)] as const),
+      ([n2, h2]) => itemAt(cib.nodes, h2, '362:13').peer !== null
+    ).map(([n2, h2]) => [n2, absenceOf(itemAt(cib.nodes, h2, '360:20'), get(state.asOf, n2) ?? 0)] as const),
   )
   const report = Report$({
     quorate: state.quorate,
@@ -1280,7 +1287,7 @@ function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): 
   x.emit(Announce$({ kind: 'Announce', word: Brings$({ kind: 'Brings', ring: state.ring, report }) }))
 }
 
-/** spec/cluster.mu:387 */
+/** spec/cluster.mu:392 */
 function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): void {
   const { self, state } = x
   if (!x.asked(141, now !== state.quorate)) return x.refuse(141) // it is as it was
@@ -1290,7 +1297,7 @@ function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): vo
   }
 }
 
-/** spec/cluster.mu:393 */
+/** spec/cluster.mu:398 */
 function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announced): void {
   const { self, state } = x
   matched: {
@@ -1319,7 +1326,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announce
       if (x.asked(150, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
           151,
-          put(state.reports, from2, alter(valueAt(state.reports, from2, '401:53'), { quorate: now })),
+          put(state.reports, from2, alter(valueAt(state.reports, from2, '406:53'), { quorate: now })),
         )
         break matched
       }
@@ -1332,8 +1339,8 @@ function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announce
           put(
             state.reports,
             from2,
-            alter(valueAt(state.reports, from2, '402:55'), {
-              own: after(x, valueAt(state.reports, from2, '402:82').own, job, ending),
+            alter(valueAt(state.reports, from2, '407:55'), {
+              own: after(x, valueAt(state.reports, from2, '407:82').own, job, ending),
             }),
           ),
         )
@@ -1348,12 +1355,12 @@ function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announce
           put(
             state.reports,
             from2,
-            alter(valueAt(state.reports, from2, '404:9'), {
+            alter(valueAt(state.reports, from2, '409:9'), {
               absences: put(
-                valueAt(state.reports, from2, '404:9').absences,
+                valueAt(state.reports, from2, '409:9').absences,
                 node,
                 Absence$({
-                  seq: get(valueAt(state.reports, from2, '404:58').seen, node) ?? 0,
+                  seq: get(valueAt(state.reports, from2, '409:58').seen, node) ?? 0,
                   clean: true,
                   active: List.of<History>(),
                 }),
@@ -1379,7 +1386,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announce
   }
 }
 
-/** spec/cluster.mu:466 */
+/** spec/cluster.mu:471 */
 function onAnnouncedInActing(x: ControllerWork, { word, from: from2 }: Announced): void {
   const { state } = x
   matched: {
@@ -1412,7 +1419,7 @@ function onAnnouncedInActing(x: ControllerWork, { word, from: from2 }: Announced
       if (x.asked(160, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
           161,
-          put(state.reports, from2, alter(valueAt(state.reports, from2, '473:9'), { quorate: now })),
+          put(state.reports, from2, alter(valueAt(state.reports, from2, '478:9'), { quorate: now })),
         )
         recount(x)
         break matched
@@ -1452,27 +1459,27 @@ function onAnnouncedInActing(x: ControllerWork, { word, from: from2 }: Announced
   go(x)
 }
 
-/** spec/cluster.mu:558 */
+/** spec/cluster.mu:563 */
 function onEnough(x: ControllerWork): void {
   const { self, state } = x
-  if (!x.asked(170, self === min(state.members, '559:18'))) return x.refuse(170) // the first member says it
+  if (!x.asked(170, self === min(state.members, '564:18'))) return x.refuse(170) // the first member says it
   x.emit(Announce$({ kind: 'Announce', word: Enough$({ kind: 'Enough' }) }))
 }
 
-/** spec/cluster.mu:564 */
+/** spec/cluster.mu:569 */
 function onClock(x: ControllerWork, { now }: Clock): void {
   const { self, state } = x
   // the first member says it
-  if (!x.asked(171, size(state.members) !== 0 && self === min(state.members, '565:36'))) return x.refuse(171)
+  if (!x.asked(171, size(state.members) !== 0 && self === min(state.members, '570:36'))) return x.refuse(171)
   x.emit(Announce$({ kind: 'Announce', word: Ticks$({ kind: 'Ticks', now }) }))
 }
 
-/** spec/cluster.mu:568 */
+/** spec/cluster.mu:573 */
 function onShareNodelist(x: ControllerWork, { snapshot }: ShareNodelist): void {
   x.emit(Announce$({ kind: 'Announce', word: Lists$({ kind: 'Lists', snapshot }) }))
 }
 
-/** spec/cluster.mu:572 */
+/** spec/cluster.mu:577 */
 function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
   const { state } = x
   matched: {
@@ -1524,7 +1531,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
   }
 }
 
-/** spec/cluster.mu:631 */
+/** spec/cluster.mu:636 */
 function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
   const { state } = x
   if (x.asked(175, !same(tickets, state.replica.cluster.cib.tickets))) {
@@ -1541,7 +1548,7 @@ function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
   }
 }
 
-/** spec/cluster.mu:637 */
+/** spec/cluster.mu:642 */
 function onAttributesAre(x: ControllerWork, { written }: AttributesAre): void {
   const { state } = x
   if (!x.asked(179, !same(written, state.attributes))) return x.refuse(179) // nothing has changed
@@ -1552,19 +1559,19 @@ function onAttributesAre(x: ControllerWork, { written }: AttributesAre): void {
   }
 }
 
-/** spec/cluster.mu:644 */
+/** spec/cluster.mu:649 */
 function onParametersCompared(x: ControllerWork, { place: asked, reloadable: instances }: ParametersCompared): void {
   x.emit(Announce$({ kind: 'Announce', word: CanReload$({ kind: 'CanReload', place: asked, instances }) }))
 }
 
-/** spec/cluster.mu:649 */
+/** spec/cluster.mu:654 */
 function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): void {
   const { state } = x
   configureOfController(x, cluster, changed)
   if (!x.asked(183, state.phase === 'Acting')) return x.refuse(183) // only a ring that serves changes it
   for (const [n, h] of pairs(keepKeys(cluster.hosts, keysOf(state.reports)))) {
     for (const job of only(
-      valueAt(state.reports, n, '654:31').unprobed,
+      valueAt(state.reports, n, '659:31').unprobed,
       j => has(changed, j.name) || !isConfigured(j, cluster.cib),
     ).items) {
       state.reports = x.wrote(
@@ -1572,8 +1579,8 @@ function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): 
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, '655:9'), {
-            unprobed: without(valueAt(state.reports, n, '655:32').unprobed, setOf<Job>([job])),
+          alter(valueAt(state.reports, n, '660:9'), {
+            unprobed: without(valueAt(state.reports, n, '660:32').unprobed, setOf<Job>([job])),
           }),
         ),
       )
@@ -1584,14 +1591,14 @@ function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): 
   go(x)
 }
 
-/** spec/cluster.mu:698 */
+/** spec/cluster.mu:703 */
 function onAsk(x: ControllerWork, { order }: Ask): void {
   const { config, state } = x
   if (!x.asked(185, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(185) // it is for replication
-  x.arm(escalation, delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), '700:5'))
+  x.arm(escalation, delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), '705:5'))
 }
 
-/** Only a shutdown that is blocked is given up. Actions have their own timeouts. (spec/cluster.mu:717) */
+/** Only a shutdown that is blocked is given up. Actions have their own timeouts. (spec/cluster.mu:722) */
 function onEscalation(x: ControllerWork): void {
   const { config, state } = x
   if (x.asked(186, state.phase === 'Acting' && underWay(x))) {
@@ -1602,14 +1609,14 @@ function onEscalation(x: ControllerWork): void {
   }
 }
 
-/** spec/cluster.mu:726 */
+/** spec/cluster.mu:731 */
 function onAnswer(x: ControllerWork, { id }: Answer): void {
   if (!x.asked(187, id === farewell)) return x.refuse(187) // it is for the host
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
 }
 
-/** spec/cluster.mu:890 */
+/** spec/cluster.mu:895 */
 function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
   // a recurring operation finds what it did before
@@ -1618,7 +1625,7 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   x.emit(Announce$({ kind: 'Announce', word: Ran$({ kind: 'Ran', job, ending }) }))
 }
 
-/** To fence a member ends the ring, so the announcement may come too late for it. (spec/cluster.mu:897) */
+/** To fence a member ends the ring, so the announcement may come too late for it. (spec/cluster.mu:902) */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
   if (x.asked(190, done2 && action !== 'on')) {
@@ -1626,7 +1633,7 @@ function onFencingOver(x: ControllerWork, { node, action, done: done2 }: Fencing
   }
 }
 
-/** spec/cluster.mu:335 */
+/** spec/cluster.mu:340 */
 function suspend(x: ControllerWork): void {
   const { state } = x
   x.become(0, 'Waiting')
@@ -1637,7 +1644,7 @@ function suspend(x: ControllerWork): void {
 
 /**
  * The scheduler probes what is configured, as it is configured now. It would miss what was removed or changed while no daemon ran.
- * (spec/cluster.mu:377)
+ * (spec/cluster.mu:382)
  */
 function probeInherited(x: ControllerWork): void {
   const { state } = x
@@ -1650,36 +1657,36 @@ function probeInherited(x: ControllerWork): void {
   }
 }
 
-/** spec/cluster.mu:412 */
+/** spec/cluster.mu:417 */
 function begin(x: ControllerWork): void {
   const { config, state } = x
   x.become(6, 'Acting')
   let cib: Cib = state.replica.cluster.cib
   for (const [n, h] of pairs(state.replica.cluster.hosts)) {
     if (x.asked(7, has(state.members, n))) {
-      const node = present(itemAt(cib.nodes, h, '417:28'), valueAt(state.reports, n, '417:42').own)
+      const node = present(itemAt(cib.nodes, h, '422:28'), valueAt(state.reports, n, '422:42').own)
       cib = alter(cib, {
-        nodes: replaceAt(cib.nodes, h, valueAt(state.reports, n, '418:28').departed ? departed(node) : node, '418:9'),
+        nodes: replaceAt(cib.nodes, h, valueAt(state.reports, n, '423:28').departed ? departed(node) : node, '423:9'),
       })
     } else {
       state.seen = x.wrote(
         8,
-        put(state.seen, n, max(new List<number>(state.reports.values.map(r => get(r.seen, n) ?? 0)), '420:20')),
+        put(state.seen, n, max(new List<number>(state.reports.values.map(r => get(r.seen, n) ?? 0)), '425:20')),
       )
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
           accounted(
-            itemAt(cib.nodes, h, '422:11'),
+            itemAt(cib.nodes, h, '427:11'),
             new List<Absence>(
               state.reports.values.filter(r2 => has(keysOf(r2.absences), n)).map(
-                r2 => valueAt(r2.absences, n, '423:12')
+                r2 => valueAt(r2.absences, n, '428:12')
               ),
             ),
-            valueAt(state.seen, n, '424:11'),
+            valueAt(state.seen, n, '429:11'),
           ),
-          '421:9',
+          '426:9',
         ),
       })
     }
@@ -1693,9 +1700,9 @@ function begin(x: ControllerWork): void {
   )
   state.doubted = x.wrote(11, state.doubts)
   state.doubts = x.wrote(12, emptySet<string>())
-  cib = alter(cib, { now: maxOf(state.reports.values, r4 => r4.now, [], '432:16') })
+  cib = alter(cib, { now: maxOf(state.reports.values, r4 => r4.now, [], '437:16') })
   cib = alter(cib, { panics: state.reports.values.some(r5 => r5.panics) })
-  cib = alter(cib, { coordinator: get(state.replica.cluster.hosts, min(state.members, '434:51')) })
+  cib = alter(cib, { coordinator: get(state.replica.cluster.hosts, min(state.members, '439:51')) })
   state.replica = x.wrote(
     13,
     Replica$({ place: Place$({ ring: state.ring, index: 0 }), cluster: alter(state.replica.cluster, { cib }) }),
@@ -1717,7 +1724,7 @@ function begin(x: ControllerWork): void {
   go(x)
 }
 
-/** spec/cluster.mu:457 */
+/** spec/cluster.mu:462 */
 function recount(x: ControllerWork): void {
   const { state } = x
   state.replica = x.wrote(
@@ -1738,7 +1745,7 @@ function recount(x: ControllerWork): void {
   x.emit(Serving$({ kind: 'Serving', quorate: quorum(x) }))
 }
 
-/** spec/cluster.mu:494 */
+/** spec/cluster.mu:499 */
 function learn(x: ControllerWork, host: number, now: Own): void {
   const { state } = x
   state.replica = x.wrote(
@@ -1749,8 +1756,8 @@ function learn(x: ControllerWork, host: number, now: Own): void {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             host,
-            updated(itemAt(state.replica.cluster.cib.nodes, host, '497:50'), now),
-            '497:7',
+            updated(itemAt(state.replica.cluster.cib.nodes, host, '502:50'), now),
+            '502:7',
           ),
         }),
       }),
@@ -1758,7 +1765,7 @@ function learn(x: ControllerWork, host: number, now: Own): void {
   )
 }
 
-/** spec/cluster.mu:499 */
+/** spec/cluster.mu:504 */
 function ranAt(x: ControllerWork, from2: NodeId, job: Job, ending: Ending): void {
   const { state } = x
   const h = get(state.replica.cluster.hosts, from2)
@@ -1769,8 +1776,8 @@ function ranAt(x: ControllerWork, from2: NodeId, job: Job, ending: Ending): void
         put(
           state.reports,
           from2,
-          alter(valueAt(state.reports, from2, '502:9'), {
-            own: after(x, valueAt(state.reports, from2, '502:36').own, job, ending),
+          alter(valueAt(state.reports, from2, '507:9'), {
+            own: after(x, valueAt(state.reports, from2, '507:36').own, job, ending),
           }),
         ),
       )
@@ -1790,7 +1797,7 @@ function ranAt(x: ControllerWork, from2: NodeId, job: Job, ending: Ending): void
         ([id, s]) => id
       ),
     )
-    const reprobe = mine.items.some(id2 => isReprobe(valueAt(state.steps, id2, '508:52')))
+    const reprobe = mine.items.some(id2 => isReprobe(valueAt(state.steps, id2, '513:52')))
     state.steps = x.wrote(26, dropKeys(state.steps, mine))
     if (x.asked(27, size(mine) !== 0 && !failed(job, ending))) {
       followMigration(x, job, reprobe)
@@ -1802,7 +1809,7 @@ function ranAt(x: ControllerWork, from2: NodeId, job: Job, ending: Ending): void
           state.reloadable,
           from2,
           without(
-            valueAt(state.reloadable, from2, '512:31'),
+            valueAt(state.reloadable, from2, '517:31'),
             setOf<Instance>([Instance$({ name: job.name, number: job.number })]),
           ),
         ),
@@ -1816,7 +1823,7 @@ function ranAt(x: ControllerWork, from2: NodeId, job: Job, ending: Ending): void
   }
 }
 
-/** spec/cluster.mu:523 */
+/** spec/cluster.mu:528 */
 function followMigration(x: ControllerWork, job: Job, reprobe: boolean): void {
   const { state } = x
   if (x.asked(33, job.task === 'migrate_to')) {
@@ -1835,12 +1842,12 @@ function followMigration(x: ControllerWork, job: Job, reprobe: boolean): void {
   }
 }
 
-/** spec/cluster.mu:531 */
+/** spec/cluster.mu:536 */
 function fencedAt(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   state.fenced = x.wrote(39, without(state.fenced, setOf<NodeId>([node])))
   if (!x.asked(40, has(keysOf(state.replica.cluster.hosts), node))) return // it has no part in this
-  const h = valueAt(state.replica.cluster.hosts, node, '534:13')
+  const h = valueAt(state.replica.cluster.hosts, node, '539:13')
   state.replica = x.wrote(
     41,
     alter(state.replica, {
@@ -1849,8 +1856,8 @@ function fencedAt(x: ControllerWork, node: NodeId): void {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             h,
-            down(itemAt(state.replica.cluster.cib.nodes, h, '535:42')),
-            '535:5',
+            down(itemAt(state.replica.cluster.cib.nodes, h, '540:42')),
+            '540:5',
           ),
         }),
       }),
@@ -1868,17 +1875,17 @@ function fencedAt(x: ControllerWork, node: NodeId): void {
   }
 }
 
-/** spec/cluster.mu:548 */
+/** spec/cluster.mu:553 */
 function unfencedAt(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   // nobody waits for it
   if (!x.asked(
     46,
     has(keysOf(state.fencing), node) &&
-      valueAt(state.fencing, node, '549:36').action === 'on' &&
+      valueAt(state.fencing, node, '554:36').action === 'on' &&
       has(keysOf(state.replica.cluster.hosts), node),
   )) return
-  const h = valueAt(state.replica.cluster.hosts, node, '551:13')
+  const h = valueAt(state.replica.cluster.hosts, node, '556:13')
   state.steps = x.wrote(
     47,
     keepPairs(state.steps, (id, s) => !s.begun || !same(s.deed, Fences$({ kind: 'Fences', host: h, action: 'on' }))),
@@ -1890,7 +1897,7 @@ function unfencedAt(x: ControllerWork, node: NodeId): void {
   }
 }
 
-/** There may be no transition yet, or a stale one, to say which devices are barred. (spec/cluster.mu:589) */
+/** There may be no transition yet, or a stale one, to say which devices are barred. (spec/cluster.mu:594) */
 function orderFencing(x: ControllerWork, node: NodeId, action: string, origin: NodeId): void {
   const { state } = x
   const unusable = given(
@@ -1900,7 +1907,7 @@ function orderFencing(x: ControllerWork, node: NodeId, action: string, origin: N
         ? barredOn(decided(state.replica.cluster.cib).work, it)
         : setOf<string>(state.replica.cluster.cib.resources.items.map(r => r.name)),
   )
-  const request = alter(requestFor(x, valueAt(state.replica.cluster.hosts, node, '594:30'), action), {
+  const request = alter(requestFor(x, valueAt(state.replica.cluster.hosts, node, '599:30'), action), {
     delay: 0,
     barred: unusable,
   })
@@ -1909,7 +1916,7 @@ function orderFencing(x: ControllerWork, node: NodeId, action: string, origin: N
 
 /**
  * Of a group or clone, all its primitives. The name may also be one that is no longer configured.
- * (spec/cluster.mu:599)
+ * (spec/cluster.mu:604)
  */
 function cleanUp(x: ControllerWork, resource: string, nodes: SortedSet<NodeId>): void {
   const { self, state } = x
@@ -1918,8 +1925,8 @@ function cleanUp(x: ControllerWork, resource: string, nodes: SortedSet<NodeId>):
     setOf<string>([resource]),
     setOf<string>(
       indices(cib.resources).items.filter(
-        e => lineage(cib, e).items.some(p => itemAt(cib.resources, p, '606:46').name === resource)
-      ).map(e => itemAt(cib.resources, e, '604:11').name),
+        e => lineage(cib, e).items.some(p => itemAt(cib.resources, p, '611:46').name === resource)
+      ).map(e => itemAt(cib.resources, e, '609:11').name),
     ),
   )
   for (const name2 of names.items) {
@@ -1944,19 +1951,19 @@ function cleanUp(x: ControllerWork, resource: string, nodes: SortedSet<NodeId>):
 
 /**
  * History is erased only when the probes can follow at once. Meanwhile a resource could be removed or changed, and never be found.
- * (spec/cluster.mu:617)
+ * (spec/cluster.mu:622)
  */
 function eraseHistories(x: ControllerWork): void {
   const { self, state } = x
   const cib = state.replica.cluster.cib
   state.own = x.wrote(54, cleaned(state.own, get(state.cleanups, self) ?? emptySet<string>(), underDeadman(cib), cib))
   for (const [n, h] of pairs(keepKeys(state.replica.cluster.hosts, keysOf(state.cleanups)))) {
-    learn(x, h, cleaned(known(x, h), valueAt(state.cleanups, n, '621:53'), underDeadman(cib), cib))
+    learn(x, h, cleaned(known(x, h), valueAt(state.cleanups, n, '626:53'), underDeadman(cib), cib))
   }
   state.cleanups = x.wrote(55, emptyMap<NodeId, SortedSet<string>>())
 }
 
-/** spec/cluster.mu:625 */
+/** spec/cluster.mu:630 */
 function watch(x: ControllerWork, ticket: string, leaving: boolean): void {
   const { state } = x
   if (!x.asked(56, leaving !== has(keysOf(state.vacant), ticket))) return // it is as it was
@@ -1971,7 +1978,7 @@ function watch(x: ControllerWork, ticket: string, leaving: boolean): void {
 
 /**
  * Another configuration under the present status. It may have other nodes, or have them in other places.
- * (spec/cluster.mu:664)
+ * (spec/cluster.mu:669)
  */
 function configureOfController(x: ControllerWork, given2: Cluster, changed: SortedSet<string>): void {
   const { self, state } = x
@@ -1986,13 +1993,13 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
   })
   for (const [n, h] of pairs(given2.hosts)) {
     if (x.asked(61, has(keysOf(before2.hosts), n))) {
-      const old = itemAt(before2.cib.nodes, valueAt(before2.hosts, n, '676:36'), '676:19')
+      const old = itemAt(before2.cib.nodes, valueAt(before2.hosts, n, '681:36'), '681:19')
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
-          updated(alter(itemAt(cib.nodes, h, '677:33'), { peer: old.peer }), outdated(ownOf(old), changed)),
-          '677:9',
+          updated(alter(itemAt(cib.nodes, h, '682:33'), { peer: old.peer }), outdated(ownOf(old), changed)),
+          '682:9',
         ),
       })
     } else if (x.asked(62, has(keysOf(state.reports), n))) {
@@ -2000,8 +2007,8 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
         nodes: replaceAt(
           cib.nodes,
           h,
-          present(itemAt(cib.nodes, h, '679:33'), valueAt(state.reports, n, '679:47').own),
-          '679:9',
+          present(itemAt(cib.nodes, h, '684:33'), valueAt(state.reports, n, '684:47').own),
+          '684:9',
         ),
       })
     }
@@ -2014,7 +2021,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
         state.steps,
         mapOf<number, number>(
           pairs(keepKeys(before2.hosts, keysOf(given2.hosts))).map(
-            ([n2, h2]) => [h2, valueAt(given2.hosts, n2, '684:40')] as const
+            ([n2, h2]) => [h2, valueAt(given2.hosts, n2, '689:40')] as const
           ),
         ),
       ),
@@ -2028,7 +2035,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
   state.replica = x.wrote(69, alter(state.replica, { cluster: alter(given2, { cib }) }))
 }
 
-/** spec/cluster.mu:703 */
+/** spec/cluster.mu:708 */
 function retire(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   const h = get(state.replica.cluster.hosts, node)
@@ -2041,17 +2048,17 @@ function retire(x: ControllerWork, node: NodeId): void {
     state.stale = x.wrote(71, true)
     if (!x.asked(72, node === self)) return // another node shuts down
     state.own = x.wrote(73, marked(state.own, 'shutdown', flag(true)))
-    x.arm(escalation, delay(patience(x), '711:9'))
+    x.arm(escalation, delay(patience(x), '716:9'))
   }
 }
 
-/** spec/cluster.mu:734 */
+/** spec/cluster.mu:739 */
 function go(x: ControllerWork): void {
   const { state } = x
   state.replica = x.wrote(
     74,
     alter(state.replica, {
-      place: alter(state.replica.place, { index: int(state.replica.place.index + 1, '735:28') }),
+      place: alter(state.replica.place, { index: int(state.replica.place.index + 1, '740:28') }),
     }),
   )
   advance(x)
@@ -2067,7 +2074,7 @@ function go(x: ControllerWork): void {
 
 /**
  * An aborted transition is followed by another when its actions have ended. Fencing goes on across transitions.
- * (spec/cluster.mu:748)
+ * (spec/cluster.mu:753)
  */
 function advance(x: ControllerWork): void {
   const { config, state } = x
@@ -2084,7 +2091,7 @@ function advance(x: ControllerWork): void {
   if (!x.asked(81, !state.stale)) return // actions are in flight
   let next: List<number> = ready(state.steps)
   for (let turn = 0; x.asked(82, size(next) !== 0); turn++) {
-    round(turn, 10000, '755:5')
+    round(turn, 10000, '760:5')
     for (const id of next.items) {
       fire(x, id)
     }
@@ -2095,23 +2102,23 @@ function advance(x: ControllerWork): void {
     x,
     mapOf<NodeId, Request>(
       pairs(state.replica.cluster.hosts).filter(([n, h]) => has(keysOf(actions), h)).map(
-        ([n, h]) => [n, requestFor(x, h, valueAt(actions, h, '760:30'))] as const
+        ([n, h]) => [n, requestFor(x, h, valueAt(actions, h, '765:30'))] as const
       ),
     ),
   )
 }
 
-/** spec/cluster.mu:768 */
+/** spec/cluster.mu:773 */
 function windDown(x: ControllerWork): void {
   for (let turn = 0; x.asked(83, size(unblockedLasting(x)) !== 0); turn++) {
-    round(turn, 10000, '769:5')
+    round(turn, 10000, '774:5')
     for (const id of unblockedLasting(x).items) {
       fire(x, id)
     }
   }
 }
 
-/** spec/cluster.mu:774 */
+/** spec/cluster.mu:779 */
 function compareParameters(x: ControllerWork): void {
   const { self, state } = x
   for (const [n, h] of pairs(
@@ -2120,7 +2127,7 @@ function compareParameters(x: ControllerWork): void {
       keysOf(state.comparing),
     ),
   )) {
-    const instances = outdatedOn(itemAt(state.replica.cluster.cib.nodes, h, '776:34'))
+    const instances = outdatedOn(itemAt(state.replica.cluster.cib.nodes, h, '781:34'))
     if (x.asked(84, size(instances) !== 0)) {
       state.comparing = x.wrote(85, put(state.comparing, n, state.replica.place))
       if (x.asked(86, n === self)) {
@@ -2130,7 +2137,7 @@ function compareParameters(x: ControllerWork): void {
   }
 }
 
-/** spec/cluster.mu:784 */
+/** spec/cluster.mu:789 */
 function fence(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
   const { state } = x
   if (!x.asked(87, !same(requests, state.fencing))) return // it goes on
@@ -2138,7 +2145,7 @@ function fence(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
   x.emit(FencingNeeded$({ kind: 'FencingNeeded', requests }))
 }
 
-/** spec/cluster.mu:790 */
+/** spec/cluster.mu:795 */
 function plan(x: ControllerWork): void {
   const { state } = x
   state.partial = x.wrote(89, underWay(x))
@@ -2152,8 +2159,8 @@ function plan(x: ControllerWork): void {
       nodes: replaceAt(
         cib.nodes,
         h,
-        withReloads(itemAt(cib.nodes, h, '796:35'), valueAt(state.reloadable, n, '796:49')),
-        '796:7',
+        withReloads(itemAt(cib.nodes, h, '801:35'), valueAt(state.reloadable, n, '801:49')),
+        '801:7',
       ),
     })
   }
@@ -2182,7 +2189,7 @@ function plan(x: ControllerWork): void {
   )
   for (const [ticket, done2] of pairs(state.vacant)) {
     state.vacant = x.wrote(101, put(state.vacant, ticket, !state.partial && vacated(transition.work, all, ticket)))
-    if (x.asked(102, valueAt(state.vacant, ticket, '811:10') && !done2)) {
+    if (x.asked(102, valueAt(state.vacant, ticket, '816:10') && !done2)) {
       x.emit(TicketStopped$({ kind: 'TicketStopped', ticket }))
     }
   }
@@ -2198,14 +2205,14 @@ function plan(x: ControllerWork): void {
   }
 }
 
-/** spec/cluster.mu:841 */
+/** spec/cluster.mu:846 */
 function fire(x: ControllerWork, id: number): void {
   const { state } = x
-  const step = valueAt(state.steps, id, '842:16')
+  const step = valueAt(state.steps, id, '847:16')
   if (x.asked(107, hostOf(step) === null)) {
     state.steps = x.wrote(108, dropKeys(state.steps, setOf<number>([id])))
   } else {
-    state.steps = x.wrote(109, put(state.steps, id, alter(valueAt(state.steps, id, '843:64'), { begun: true })))
+    state.steps = x.wrote(109, put(state.steps, id, alter(valueAt(state.steps, id, '848:64'), { begun: true })))
   }
   const it = step.deed
   matched: {
@@ -2222,7 +2229,7 @@ function fire(x: ControllerWork, id: number): void {
             put(
               state.reports,
               n,
-              alter(valueAt(state.reports, n, '850:13'), {
+              alter(valueAt(state.reports, n, '855:13'), {
                 unprobed: only(report.unprobed, j => !sameResource(j, job)),
               }),
             ),
@@ -2282,8 +2289,8 @@ function fire(x: ControllerWork, id: number): void {
               nodes: replaceAt(
                 state.replica.cluster.cib.nodes,
                 h6,
-                departed(itemAt(state.replica.cluster.cib.nodes, h6, '878:50')),
-                '878:9',
+                departed(itemAt(state.replica.cluster.cib.nodes, h6, '883:50')),
+                '883:9',
               ),
             }),
           }),
@@ -2302,32 +2309,32 @@ function fire(x: ControllerWork, id: number): void {
   }
 }
 
-/** spec/cluster.mu:309 */
+/** spec/cluster.mu:314 */
 function place({ self, state }: ControllerReading): number | null {
   return get(state.replica.cluster.hosts, self)
 }
 
-/** spec/cluster.mu:310 */
+/** spec/cluster.mu:315 */
 function quorum({ state }: ControllerReading): boolean {
   return subset(state.members, keysOf(state.reports)) && state.reports.values.every(report => report.quorate)
 }
 
-/** spec/cluster.mu:311 */
+/** spec/cluster.mu:316 */
 function idle({ state }: ControllerReading): boolean {
   return state.phase === 'Acting' && !state.stale && !state.partial && !state.waits && size(state.steps) === 0
 }
 
-/** spec/cluster.mu:312 */
+/** spec/cluster.mu:317 */
 function settings({ state }: ControllerReading): SortedMap<string, Value> {
   return merged(state.replica.cluster.cib.settings, nobody)
 }
 
-/** spec/cluster.mu:313 */
+/** spec/cluster.mu:318 */
 function after(x: ControllerReading, before2: Own, job: Job, ending: Ending): Own {
   return ended(before2, job, ending, truth(settings(x), 'start-failure-is-fatal', true))
 }
 
-/** A member that the CIB lacks may be added later, and then its own state is needed. (spec/cluster.mu:445) */
+/** A member that the CIB lacks may be added later, and then its own state is needed. (spec/cluster.mu:450) */
 function spent(report: Report, listed: boolean): Report {
   return alter(report, {
     fresh: false,
@@ -2339,48 +2346,48 @@ function spent(report: Report, listed: boolean): Report {
   })
 }
 
-/** spec/cluster.mu:493 */
+/** spec/cluster.mu:498 */
 function known({ state }: ControllerReading, host: number): Own {
-  return ownOf(itemAt(state.replica.cluster.cib.nodes, host, '493:36'))
+  return ownOf(itemAt(state.replica.cluster.cib.nodes, host, '498:36'))
 }
 
-/** spec/cluster.mu:696 */
+/** spec/cluster.mu:701 */
 function patience(x: ControllerReading): number {
-  return int(time(settings(x), 'shutdown-escalation', 1200000) * 1, '696:29')
+  return int(time(settings(x), 'shutdown-escalation', 1200000) * 1, '701:29')
 }
 
-/** spec/cluster.mu:745 */
+/** spec/cluster.mu:750 */
 function underWay({ state }: ControllerReading): boolean {
   return size(inFlight(state.steps)) !== 0 || state.replica.cluster.cib.nodes.items.some(node => busy(node))
 }
 
-/** spec/cluster.mu:763 */
+/** spec/cluster.mu:768 */
 function unblockedLasting({ state }: ControllerReading): SortedSet<number> {
   return only(
     state.lasting,
     id => has(state.steps, id) &&
-      !valueAt(state.steps, id, '766:31').begun &&
-      !valueAt(state.steps, id, '766:63').after.items.some(other => has(state.steps, other)),
+      !valueAt(state.steps, id, '771:31').begun &&
+      !valueAt(state.steps, id, '771:63').after.items.some(other => has(state.steps, other)),
   )
 }
 
-/** spec/cluster.mu:823 */
+/** spec/cluster.mu:828 */
 function requestFor(x: ControllerReading, host: number, action: string): Request {
   const { state } = x
   return Request$({
-    name: itemAt(state.replica.cluster.cib.nodes, host, '827:11').name,
+    name: itemAt(state.replica.cluster.cib.nodes, host, '832:11').name,
     action,
     timeout: time(settings(x), 'fencing-timeout', time(settings(x), 'stonith-timeout', 60000)),
-    delay: action === 'on' ? 0 : int(1000 * (get(state.delays, host) ?? 0), '830:42'),
+    delay: action === 'on' ? 0 : int(1000 * (get(state.delays, host) ?? 0), '835:42'),
     barred: state.barred,
     succeeded: emptySet<Call>(),
   })
 }
 
-/** spec/cluster.mu:835 */
+/** spec/cluster.mu:840 */
 function initiated({ state }: ControllerReading, before2: Own, id: number, job: Job): Own {
   return has(state.routes, id)
-    ? routed(begun(before2, job), job, valueAt(state.routes, id, '839:65'), state.replica.cluster.cib)
+    ? routed(begun(before2, job), job, valueAt(state.routes, id, '844:65'), state.replica.cluster.cib)
     : begun(before2, job)
 }
 
@@ -2400,198 +2407,198 @@ const settingsOfController: Settings<ControllerConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 336, column: 5, text: 'become Waiting', field: 'phase' },
-  /* 1 */ { kind: 'assign', file, line: 337, column: 5, text: 'reports := {}', field: 'reports' },
-  /* 2 */ { kind: 'assign', file, line: 338, column: 5, text: 'doubts := {}', field: 'doubts' },
-  /* 3 */ { kind: 'if', file, line: 379, column: 10, text: 'changed or not isConfigured(job, replica.cluster.cib)' },
-  /* 4 */ { kind: 'assign', file, line: 380, column: 9, text: 'inherited := inherited - { job }', field: 'inherited' },
-  /* 5 */ { kind: 'assign', file, line: 381, column: 9, text: 'own := outdated(begun(own, job), { job.name })', field: 'own' },
-  /* 6 */ { kind: 'assign', file, line: 413, column: 5, text: 'become Acting', field: 'phase' },
-  /* 7 */ { kind: 'if', file, line: 416, column: 10, text: 'n in members' },
-  /* 8 */ { kind: 'assign', file, line: 420, column: 9, text: 'seen[n] := max([get(r.seen, n) ?? 0 for _, r in reports])', field: 'seen' },
-  /* 9 */ { kind: 'assign', file, line: 428, column: 5, text: 'asOf := seen', field: 'asOf' },
-  /* 10 */ { kind: 'assign', file, line: 429, column: 5, text: 'cleanups := { n: r.cleanups for n, r in reports where r.cleanups != {} }', field: 'cleanups' },
-  /* 11 */ { kind: 'assign', file, line: 430, column: 5, text: 'doubted := doubts', field: 'doubted' },
-  /* 12 */ { kind: 'assign', file, line: 431, column: 5, text: 'doubts := {}', field: 'doubts' },
-  /* 13 */ { kind: 'assign', file, line: 435, column: 5, text: 'replica := Replica(place: Place(ring: ring, index: 0), cluster: replica.cluster with { cib: cib })', field: 'replica' },
-  /* 14 */ { kind: 'assign', file, line: 437, column: 5, text: 'waits := (forall _, r in reports: r.fresh) and not keys(replica.cluster.hosts) subset members', field: 'waits' },
-  /* 15 */ { kind: 'if', file, line: 438, column: 8, text: 'waits' },
-  /* 16 */ { kind: 'assign', file, line: 438, column: 36, text: 'fresh := false', field: 'fresh' },
-  /* 17 */ { kind: 'assign', file, line: 439, column: 5, text: 'reports := { n: spent(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
-  /* 18 */ { kind: 'assign', file, line: 458, column: 5, text: 'replica.cluster.cib.quorate := quorum()', field: 'replica' },
-  /* 19 */ { kind: 'if', file, line: 459, column: 8, text: 'quorum()' },
-  /* 20 */ { kind: 'assign', file, line: 459, column: 19, text: 'replica.cluster.cib.panics := true', field: 'replica' },
-  /* 21 */ { kind: 'assign', file, line: 460, column: 5, text: 'stale := true', field: 'stale' },
-  /* 22 */ { kind: 'assign', file, line: 497, column: 7, text: 'replica.cluster.cib.nodes[host] := updated(replica.cluster.cib.nodes[host], now)', field: 'replica' },
-  /* 23 */ { kind: 'if', file, line: 501, column: 18, text: 'from in keys(reports)' },
-  /* 24 */ { kind: 'assign', file, line: 502, column: 9, text: 'reports[from].own := after(reports[from].own, job, ending)', field: 'reports' },
-  /* 25 */ { kind: 'assign', file, line: 506, column: 9, text: 'replica.cluster.cib.now := max(replica.cluster.cib.now, ending.at)', field: 'replica' },
-  /* 26 */ { kind: 'assign', file, line: 509, column: 9, text: 'steps := steps - mine', field: 'steps' },
-  /* 27 */ { kind: 'if', file, line: 510, column: 12, text: 'mine != {} and not failed(job, ending)' },
-  /* 28 */ { kind: 'if', file, line: 511, column: 12, text: 'job.task == "reload-agent" and from in keys(reloadable)' },
-  /* 29 */ { kind: 'assign', file, line: 512, column: 11, text: 'reloadable[from] := reloadable[from] - { Instance(name: job.name, number: job.number) }', field: 'reloadable' },
-  /* 30 */ { kind: 'when', file, line: 514, column: 14, text: 'job.task != "notify"', reason: 'its result is not recorded, so another transition would only repeat it' },
-  /* 31 */ { kind: 'if', file, line: 516, column: 12, text: 'mine == {} or failed(job, ending) or isProbe(job) and ending.code != job.expected' },
-  /* 32 */ { kind: 'assign', file, line: 517, column: 11, text: 'stale := true', field: 'stale' },
-  /* 33 */ { kind: 'if', file, line: 524, column: 8, text: 'job.task == "migrate_to"' },
-  /* 34 */ { kind: 'assign', file, line: 524, column: 35, text: 'lasting := lasting + arrivals(steps, job)', field: 'lasting' },
-  /* 35 */ { kind: 'when', file, line: 525, column: 10, text: 'reprobe or job.task == "migrate_from"', reason: 'it says nothing of other nodes' },
-  /* 36 */ { kind: 'when', file, line: 526, column: 10, text: 'no id, s in steps: concerns(s, { job.name }) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
-  /* 37 */ { kind: 'if', file, line: 528, column: 8, text: 'not stale' },
-  /* 38 */ { kind: 'assign', file, line: 528, column: 20, text: 'doubted := doubted - { job.name }', field: 'doubted' },
-  /* 39 */ { kind: 'assign', file, line: 532, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 40 */ { kind: 'when', file, line: 533, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'it has no part in this' },
-  /* 41 */ { kind: 'assign', file, line: 535, column: 5, text: 'replica.cluster.cib.nodes[h] := down(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 42 */ { kind: 'if', file, line: 538, column: 8, text: 'node in members or over == {}' },
-  /* 43 */ { kind: 'assign', file, line: 538, column: 40, text: 'stale := true', field: 'stale' },
-  /* 44 */ { kind: 'assign', file, line: 539, column: 5, text: 'steps := steps - over', field: 'steps' },
-  /* 45 */ { kind: 'if', file, line: 542, column: 8, text: 'node == self' },
-  /* 46 */ { kind: 'when', file, line: 549, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'nobody waits for it' },
-  /* 47 */ { kind: 'assign', file, line: 552, column: 5, text: 'steps := { id: s for id, s in steps where not s.begun or s.deed != Fences(host: h, action: "on") }', field: 'steps' },
-  /* 48 */ { kind: 'if', file, line: 555, column: 8, text: 'node == self' },
-  /* 49 */ { kind: 'assign', file, line: 555, column: 23, text: 'own := unfenced(own)', field: 'own' },
-  /* 50 */ { kind: 'if', file, line: 609, column: 10, text: 'self in nodes' },
-  /* 51 */ { kind: 'assign', file, line: 609, column: 26, text: 'own := forgiven(own, name)', field: 'own' },
-  /* 52 */ { kind: 'assign', file, line: 612, column: 5, text: 'cleanups := cleanups + { n: (get(cleanups, n) ?? {}) + names for n in nodes }', field: 'cleanups' },
-  /* 53 */ { kind: 'assign', file, line: 613, column: 5, text: 'stale := true', field: 'stale' },
-  /* 54 */ { kind: 'assign', file, line: 619, column: 5, text: 'own := cleaned(own, get(cleanups, self) ?? {}, underDeadman(cib), cib)', field: 'own' },
-  /* 55 */ { kind: 'assign', file, line: 622, column: 5, text: 'cleanups := {}', field: 'cleanups' },
-  /* 56 */ { kind: 'when', file, line: 626, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'it is as it was' },
-  /* 57 */ { kind: 'assign', file, line: 627, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
-  /* 58 */ { kind: 'assign', file, line: 628, column: 5, text: 'stale := true', field: 'stale' },
-  /* 59 */ { kind: 'assign', file, line: 665, column: 5, text: 'own := outdated(own, changed)', field: 'own' },
-  /* 60 */ { kind: 'assign', file, line: 666, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
-  /* 61 */ { kind: 'if', file, line: 675, column: 10, text: 'n in keys(before.hosts)' },
-  /* 62 */ { kind: 'if', file, line: 678, column: 17, text: 'n in keys(reports)' },
-  /* 63 */ { kind: 'if', file, line: 683, column: 8, text: 'given.hosts != before.hosts' },
-  /* 64 */ { kind: 'assign', file, line: 684, column: 7, text: 'steps := carriedOver(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
-  /* 65 */ { kind: 'if', file, line: 686, column: 8, text: 'changed != {}' },
-  /* 66 */ { kind: 'assign', file, line: 687, column: 7, text: 'comparing := {}', field: 'comparing' },
-  /* 67 */ { kind: 'assign', file, line: 688, column: 7, text: 'reloadable := {}', field: 'reloadable' },
-  /* 68 */ { kind: 'assign', file, line: 690, column: 5, text: 'stale := true', field: 'stale' },
-  /* 69 */ { kind: 'assign', file, line: 691, column: 5, text: 'replica.cluster := given with { cib: cib }', field: 'replica' },
-  /* 70 */ { kind: 'if', file, line: 705, column: 18, text: 'node == self' },
-  /* 71 */ { kind: 'assign', file, line: 708, column: 9, text: 'stale := true', field: 'stale' },
-  /* 72 */ { kind: 'when', file, line: 709, column: 14, text: 'node == self', reason: 'another node shuts down' },
-  /* 73 */ { kind: 'assign', file, line: 710, column: 9, text: 'own := marked(own, "shutdown", Some(flag(true)))', field: 'own' },
-  /* 74 */ { kind: 'assign', file, line: 735, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
-  /* 75 */ { kind: 'if', file, line: 738, column: 8, text: 'not underWay() and (partial or idle() and exists _, done in vacant: not done)' },
-  /* 76 */ { kind: 'assign', file, line: 739, column: 7, text: 'stale := true', field: 'stale' },
-  /* 77 */ { kind: 'when', file, line: 749, column: 10, text: 'not waits', reason: 'nodes may still come' },
-  /* 78 */ { kind: 'if', file, line: 750, column: 8, text: 'stale' },
-  /* 79 */ { kind: 'if', file, line: 751, column: 8, text: 'stale and config.reloads and not underWay()' },
-  /* 80 */ { kind: 'if', file, line: 752, column: 8, text: 'stale and (not underWay() and comparing == {} or overdue(replica.cluster.cib))' },
-  /* 81 */ { kind: 'when', file, line: 753, column: 10, text: 'not stale', reason: 'actions are in flight' },
-  /* 82 */ { kind: 'while', file, line: 755, column: 11, text: 'next != []' },
-  /* 83 */ { kind: 'while', file, line: 769, column: 11, text: 'unblockedLasting() != {}' },
-  /* 84 */ { kind: 'if', file, line: 777, column: 10, text: 'instances != {}' },
-  /* 85 */ { kind: 'assign', file, line: 778, column: 9, text: 'comparing[n] := replica.place', field: 'comparing' },
-  /* 86 */ { kind: 'if', file, line: 779, column: 12, text: 'n == self' },
-  /* 87 */ { kind: 'when', file, line: 785, column: 10, text: 'requests != fencing', reason: 'it goes on' },
-  /* 88 */ { kind: 'assign', file, line: 786, column: 5, text: 'fencing := requests', field: 'fencing' },
-  /* 89 */ { kind: 'assign', file, line: 791, column: 5, text: 'partial := underWay()', field: 'partial' },
-  /* 90 */ { kind: 'if', file, line: 792, column: 8, text: 'cleanups != {} and not partial' },
-  /* 91 */ { kind: 'assign', file, line: 798, column: 5, text: 'stale := false', field: 'stale' },
-  /* 92 */ { kind: 'assign', file, line: 802, column: 5, text: 'steps := if partial then urgentSteps(all, steps, cib) else withoutDoubtfulStarts(all, transition.work)', field: 'steps' },
-  /* 93 */ { kind: 'if', file, line: 803, column: 8, text: 'doubted != {}' },
-  /* 94 */ { kind: 'assign', file, line: 803, column: 24, text: 'doubted := doubted & { r.name for r in cib.resources }', field: 'doubted' },
-  /* 95 */ { kind: 'if', file, line: 804, column: 8, text: 'not partial' },
-  /* 96 */ { kind: 'assign', file, line: 804, column: 22, text: 'steps := withReprobes(steps, transition.work, doubted)', field: 'steps' },
-  /* 97 */ { kind: 'assign', file, line: 805, column: 5, text: 'exposed := doubted != {} and hasUnfenced(all, transition.work)', field: 'exposed' },
-  /* 98 */ { kind: 'assign', file, line: 806, column: 5, text: 'routes := routesOf(steps, transition.work)', field: 'routes' },
-  /* 99 */ { kind: 'assign', file, line: 807, column: 5, text: 'lasting := unabortable(steps, transition.work)', field: 'lasting' },
-  /* 100 */ { kind: 'assign', file, line: 808, column: 5, text: 'delays := { a.host ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
-  /* 101 */ { kind: 'assign', file, line: 810, column: 7, text: 'vacant[ticket] := not partial and vacated(transition.work, all, ticket)', field: 'vacant' },
-  /* 102 */ { kind: 'if', file, line: 811, column: 10, text: 'vacant[ticket] and not done' },
-  /* 103 */ { kind: 'if', file, line: 813, column: 8, text: 'handsOver(transition.work, steps)' },
-  /* 104 */ { kind: 'assign', file, line: 813, column: 44, text: 'partial := true', field: 'partial' },
-  /* 105 */ { kind: 'assign', file, line: 815, column: 15, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
-  /* 106 */ { kind: 'assign', file, line: 817, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
-  /* 107 */ { kind: 'if', file, line: 843, column: 8, text: 'hostOf(step) == None' },
-  /* 108 */ { kind: 'assign', file, line: 843, column: 31, text: 'steps := steps - { id }', field: 'steps' },
-  /* 109 */ { kind: 'assign', file, line: 843, column: 64, text: 'steps[id].begun := true', field: 'steps' },
-  /* 110 */ { kind: 'if', file, line: 847, column: 12, text: 'id in routes' },
-  /* 111 */ { kind: 'assign', file, line: 847, column: 27, text: 'doubted := doubted + { job.name }', field: 'doubted' },
-  /* 112 */ { kind: 'if', file, line: 849, column: 14, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
-  /* 113 */ { kind: 'assign', file, line: 850, column: 13, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
-  /* 114 */ { kind: 'when', file, line: 853, column: 14, text: 'Some(h) == place()', reason: 'another node runs it' },
-  /* 115 */ { kind: 'assign', file, line: 854, column: 9, text: 'own := initiated(own, id, job)', field: 'own' },
-  /* 116 */ { kind: 'assign', file, line: 855, column: 9, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
-  /* 117 */ { kind: 'when', file, line: 860, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
-  /* 118 */ { kind: 'assign', file, line: 861, column: 9, text: 'own := unwatched(own, job)', field: 'own' },
-  /* 119 */ { kind: 'if', file, line: 866, column: 12, text: 'Some(h) == place()' },
-  /* 120 */ { kind: 'assign', file, line: 866, column: 33, text: 'own := forgiven(own, name)', field: 'own' },
-  /* 121 */ { kind: 'if', file, line: 870, column: 12, text: 'Some(h) == place()' },
-  /* 122 */ { kind: 'assign', file, line: 870, column: 33, text: 'own := forgotten(own, name)', field: 'own' },
-  /* 123 */ { kind: 'where', file, line: 873, column: 25, text: 'exposed' },
-  /* 124 */ { kind: 'if', file, line: 873, column: 39, text: 'Some(h) == place()' },
-  /* 125 */ { kind: 'assign', file, line: 878, column: 9, text: 'replica.cluster.cib.nodes[h] := departed(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 126 */ { kind: 'when', file, line: 879, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 127 */ { kind: 'assign', file, line: 880, column: 9, text: 'released := true', field: 'released' },
-  /* 128 */ { kind: 'assign', file, line: 320, column: 26, text: 'inherited := probes', field: 'inherited' },
-  /* 129 */ { kind: 'assign', file, line: 321, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
-  /* 130 */ { kind: 'assign', file, line: 328, column: 5, text: 'members := {}', field: 'members' },
-  /* 131 */ { kind: 'assign', file, line: 332, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 132 */ { kind: 'assign', file, line: 333, column: 5, text: 'members := all', field: 'members' },
-  /* 133 */ { kind: 'assign', file, line: 343, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
-  /* 134 */ { kind: 'when', file, line: 345, column: 10, text: 'members != {}', reason: 'the ring has ended' },
-  /* 135 */ { kind: 'if', file, line: 347, column: 8, text: 'since == 0 and size(members) > 1' },
-  /* 136 */ { kind: 'assign', file, line: 347, column: 43, text: 'since := ring.seq', field: 'since' },
-  /* 137 */ { kind: 'assign', file, line: 348, column: 5, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
-  /* 138 */ { kind: 'assign', file, line: 350, column: 7, text: 'replica.cluster.cib.nodes[h] := down(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 139 */ { kind: 'assign', file, line: 352, column: 5, text: 'fenced := {}', field: 'fenced' },
-  /* 140 */ { kind: 'if', file, line: 372, column: 8, text: 'doubted != {}' },
-  /* 141 */ { kind: 'when', file, line: 388, column: 10, text: 'now != quorate', reason: 'it is as it was' },
-  /* 142 */ { kind: 'assign', file, line: 389, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 143 */ { kind: 'if', file, line: 390, column: 8, text: 'self in keys(reports)' },
-  /* 144 */ { kind: 'where', file, line: 395, column: 36, text: 'theirs == ring and from in members' },
-  /* 145 */ { kind: 'assign', file, line: 396, column: 9, text: 'reports[from] := report', field: 'reports' },
-  /* 146 */ { kind: 'if', file, line: 397, column: 12, text: 'from == self and report.quorate != quorate' },
-  /* 147 */ { kind: 'if', file, line: 398, column: 12, text: 'members subset keys(reports)' },
-  /* 148 */ { kind: 'where', file, line: 400, column: 40, text: 'theirs == ring' },
-  /* 149 */ { kind: 'assign', file, line: 400, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
-  /* 150 */ { kind: 'where', file, line: 401, column: 28, text: 'from in keys(reports)' },
-  /* 151 */ { kind: 'assign', file, line: 401, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 152 */ { kind: 'where', file, line: 402, column: 30, text: 'from in keys(reports)' },
-  /* 153 */ { kind: 'assign', file, line: 402, column: 55, text: 'reports[from].own := after(reports[from].own, job, ending)', field: 'reports' },
-  /* 154 */ { kind: 'where', file, line: 403, column: 35, text: 'done and from in keys(reports)' },
-  /* 155 */ { kind: 'assign', file, line: 404, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
-  /* 156 */ { kind: 'if', file, line: 405, column: 12, text: 'from == self' },
-  /* 157 */ { kind: 'assign', file, line: 405, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 158 */ { kind: 'where', file, line: 469, column: 35, text: 'done' },
-  /* 159 */ { kind: 'where', file, line: 470, column: 34, text: 'done' },
-  /* 160 */ { kind: 'where', file, line: 472, column: 28, text: 'from in keys(reports)' },
-  /* 161 */ { kind: 'assign', file, line: 473, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 162 */ { kind: 'where', file, line: 476, column: 41, text: 'get(comparing, from) == Some(asked)' },
-  /* 163 */ { kind: 'assign', file, line: 477, column: 9, text: 'comparing := comparing - { from }', field: 'comparing' },
-  /* 164 */ { kind: 'assign', file, line: 478, column: 9, text: 'reloadable[from] := instances', field: 'reloadable' },
-  /* 165 */ { kind: 'assign', file, line: 481, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
-  /* 166 */ { kind: 'if', file, line: 482, column: 12, text: 'inFlight(steps) == []' },
-  /* 167 */ { kind: 'assign', file, line: 482, column: 36, text: 'stale := true', field: 'stale' },
-  /* 168 */ { kind: 'assign', file, line: 485, column: 9, text: 'waits := false', field: 'waits' },
-  /* 169 */ { kind: 'assign', file, line: 486, column: 9, text: 'fresh := false', field: 'fresh' },
-  /* 170 */ { kind: 'when', file, line: 559, column: 10, text: 'self == min(members)', reason: 'the first member says it' },
-  /* 171 */ { kind: 'when', file, line: 565, column: 10, text: 'members != {} and self == min(members)', reason: 'the first member says it' },
-  /* 172 */ { kind: 'where', file, line: 577, column: 33, text: 'node not in members' },
-  /* 173 */ { kind: 'where', file, line: 578, column: 33, text: 'node in keys(replica.cluster.hosts)' },
-  /* 174 */ { kind: 'if', file, line: 584, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 175 */ { kind: 'if', file, line: 632, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
-  /* 176 */ { kind: 'assign', file, line: 632, column: 49, text: 'stale := true', field: 'stale' },
-  /* 177 */ { kind: 'assign', file, line: 633, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
-  /* 178 */ { kind: 'if', file, line: 634, column: 8, text: 'phase == Acting' },
-  /* 179 */ { kind: 'when', file, line: 638, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
-  /* 180 */ { kind: 'assign', file, line: 639, column: 5, text: 'attributes := written', field: 'attributes' },
-  /* 181 */ { kind: 'assign', file, line: 640, column: 5, text: 'stale := true', field: 'stale' },
-  /* 182 */ { kind: 'if', file, line: 641, column: 8, text: 'phase == Acting' },
-  /* 183 */ { kind: 'when', file, line: 651, column: 10, text: 'phase == Acting', reason: 'only a ring that serves changes it' },
-  /* 184 */ { kind: 'assign', file, line: 655, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
-  /* 185 */ { kind: 'when', file, line: 699, column: 10, text: 'order == Retire', reason: 'it is for replication' },
-  /* 186 */ { kind: 'if', file, line: 718, column: 8, text: 'phase == Acting and underWay()' },
-  /* 187 */ { kind: 'when', file, line: 727, column: 10, text: 'id == farewell', reason: 'it is for the host' },
-  /* 188 */ { kind: 'when', file, line: 891, column: 10, text: 'job.interval == 0 or isNews(own, job, ending)', reason: 'a recurring operation finds what it did before' },
-  /* 189 */ { kind: 'assign', file, line: 892, column: 5, text: 'own := after(own, job, ending)', field: 'own' },
-  /* 190 */ { kind: 'if', file, line: 898, column: 8, text: 'done and action != "on"' },
-  /* 191 */ { kind: 'assign', file, line: 898, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 0 */ { kind: 'assign', file, line: 341, column: 5, text: 'become Waiting', field: 'phase' },
+  /* 1 */ { kind: 'assign', file, line: 342, column: 5, text: 'reports := {}', field: 'reports' },
+  /* 2 */ { kind: 'assign', file, line: 343, column: 5, text: 'doubts := {}', field: 'doubts' },
+  /* 3 */ { kind: 'if', file, line: 384, column: 10, text: 'changed or not isConfigured(job, replica.cluster.cib)' },
+  /* 4 */ { kind: 'assign', file, line: 385, column: 9, text: 'inherited := inherited - { job }', field: 'inherited' },
+  /* 5 */ { kind: 'assign', file, line: 386, column: 9, text: 'own := outdated(begun(own, job), { job.name })', field: 'own' },
+  /* 6 */ { kind: 'assign', file, line: 418, column: 5, text: 'become Acting', field: 'phase' },
+  /* 7 */ { kind: 'if', file, line: 421, column: 10, text: 'n in members' },
+  /* 8 */ { kind: 'assign', file, line: 425, column: 9, text: 'seen[n] := max([get(r.seen, n) ?? 0 for _, r in reports])', field: 'seen' },
+  /* 9 */ { kind: 'assign', file, line: 433, column: 5, text: 'asOf := seen', field: 'asOf' },
+  /* 10 */ { kind: 'assign', file, line: 434, column: 5, text: 'cleanups := { n: r.cleanups for n, r in reports where r.cleanups != {} }', field: 'cleanups' },
+  /* 11 */ { kind: 'assign', file, line: 435, column: 5, text: 'doubted := doubts', field: 'doubted' },
+  /* 12 */ { kind: 'assign', file, line: 436, column: 5, text: 'doubts := {}', field: 'doubts' },
+  /* 13 */ { kind: 'assign', file, line: 440, column: 5, text: 'replica := Replica(place: Place(ring: ring, index: 0), cluster: replica.cluster with { cib: cib })', field: 'replica' },
+  /* 14 */ { kind: 'assign', file, line: 442, column: 5, text: 'waits := (forall _, r in reports: r.fresh) and not keys(replica.cluster.hosts) subset members', field: 'waits' },
+  /* 15 */ { kind: 'if', file, line: 443, column: 8, text: 'waits' },
+  /* 16 */ { kind: 'assign', file, line: 443, column: 36, text: 'fresh := false', field: 'fresh' },
+  /* 17 */ { kind: 'assign', file, line: 444, column: 5, text: 'reports := { n: spent(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
+  /* 18 */ { kind: 'assign', file, line: 463, column: 5, text: 'replica.cluster.cib.quorate := quorum()', field: 'replica' },
+  /* 19 */ { kind: 'if', file, line: 464, column: 8, text: 'quorum()' },
+  /* 20 */ { kind: 'assign', file, line: 464, column: 19, text: 'replica.cluster.cib.panics := true', field: 'replica' },
+  /* 21 */ { kind: 'assign', file, line: 465, column: 5, text: 'stale := true', field: 'stale' },
+  /* 22 */ { kind: 'assign', file, line: 502, column: 7, text: 'replica.cluster.cib.nodes[host] := updated(replica.cluster.cib.nodes[host], now)', field: 'replica' },
+  /* 23 */ { kind: 'if', file, line: 506, column: 18, text: 'from in keys(reports)' },
+  /* 24 */ { kind: 'assign', file, line: 507, column: 9, text: 'reports[from].own := after(reports[from].own, job, ending)', field: 'reports' },
+  /* 25 */ { kind: 'assign', file, line: 511, column: 9, text: 'replica.cluster.cib.now := max(replica.cluster.cib.now, ending.at)', field: 'replica' },
+  /* 26 */ { kind: 'assign', file, line: 514, column: 9, text: 'steps := steps - mine', field: 'steps' },
+  /* 27 */ { kind: 'if', file, line: 515, column: 12, text: 'mine != {} and not failed(job, ending)' },
+  /* 28 */ { kind: 'if', file, line: 516, column: 12, text: 'job.task == "reload-agent" and from in keys(reloadable)' },
+  /* 29 */ { kind: 'assign', file, line: 517, column: 11, text: 'reloadable[from] := reloadable[from] - { Instance(name: job.name, number: job.number) }', field: 'reloadable' },
+  /* 30 */ { kind: 'when', file, line: 519, column: 14, text: 'job.task != "notify"', reason: 'its result is not recorded, so another transition would only repeat it' },
+  /* 31 */ { kind: 'if', file, line: 521, column: 12, text: 'mine == {} or failed(job, ending) or isProbe(job) and ending.code != job.expected' },
+  /* 32 */ { kind: 'assign', file, line: 522, column: 11, text: 'stale := true', field: 'stale' },
+  /* 33 */ { kind: 'if', file, line: 529, column: 8, text: 'job.task == "migrate_to"' },
+  /* 34 */ { kind: 'assign', file, line: 529, column: 35, text: 'lasting := lasting + arrivals(steps, job)', field: 'lasting' },
+  /* 35 */ { kind: 'when', file, line: 530, column: 10, text: 'reprobe or job.task == "migrate_from"', reason: 'it says nothing of other nodes' },
+  /* 36 */ { kind: 'when', file, line: 531, column: 10, text: 'no id, s in steps: concerns(s, { job.name }) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
+  /* 37 */ { kind: 'if', file, line: 533, column: 8, text: 'not stale' },
+  /* 38 */ { kind: 'assign', file, line: 533, column: 20, text: 'doubted := doubted - { job.name }', field: 'doubted' },
+  /* 39 */ { kind: 'assign', file, line: 537, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 40 */ { kind: 'when', file, line: 538, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'it has no part in this' },
+  /* 41 */ { kind: 'assign', file, line: 540, column: 5, text: 'replica.cluster.cib.nodes[h] := down(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 42 */ { kind: 'if', file, line: 543, column: 8, text: 'node in members or over == {}' },
+  /* 43 */ { kind: 'assign', file, line: 543, column: 40, text: 'stale := true', field: 'stale' },
+  /* 44 */ { kind: 'assign', file, line: 544, column: 5, text: 'steps := steps - over', field: 'steps' },
+  /* 45 */ { kind: 'if', file, line: 547, column: 8, text: 'node == self' },
+  /* 46 */ { kind: 'when', file, line: 554, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'nobody waits for it' },
+  /* 47 */ { kind: 'assign', file, line: 557, column: 5, text: 'steps := { id: s for id, s in steps where not s.begun or s.deed != Fences(host: h, action: "on") }', field: 'steps' },
+  /* 48 */ { kind: 'if', file, line: 560, column: 8, text: 'node == self' },
+  /* 49 */ { kind: 'assign', file, line: 560, column: 23, text: 'own := unfenced(own)', field: 'own' },
+  /* 50 */ { kind: 'if', file, line: 614, column: 10, text: 'self in nodes' },
+  /* 51 */ { kind: 'assign', file, line: 614, column: 26, text: 'own := forgiven(own, name)', field: 'own' },
+  /* 52 */ { kind: 'assign', file, line: 617, column: 5, text: 'cleanups := cleanups + { n: (get(cleanups, n) ?? {}) + names for n in nodes }', field: 'cleanups' },
+  /* 53 */ { kind: 'assign', file, line: 618, column: 5, text: 'stale := true', field: 'stale' },
+  /* 54 */ { kind: 'assign', file, line: 624, column: 5, text: 'own := cleaned(own, get(cleanups, self) ?? {}, underDeadman(cib), cib)', field: 'own' },
+  /* 55 */ { kind: 'assign', file, line: 627, column: 5, text: 'cleanups := {}', field: 'cleanups' },
+  /* 56 */ { kind: 'when', file, line: 631, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'it is as it was' },
+  /* 57 */ { kind: 'assign', file, line: 632, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
+  /* 58 */ { kind: 'assign', file, line: 633, column: 5, text: 'stale := true', field: 'stale' },
+  /* 59 */ { kind: 'assign', file, line: 670, column: 5, text: 'own := outdated(own, changed)', field: 'own' },
+  /* 60 */ { kind: 'assign', file, line: 671, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
+  /* 61 */ { kind: 'if', file, line: 680, column: 10, text: 'n in keys(before.hosts)' },
+  /* 62 */ { kind: 'if', file, line: 683, column: 17, text: 'n in keys(reports)' },
+  /* 63 */ { kind: 'if', file, line: 688, column: 8, text: 'given.hosts != before.hosts' },
+  /* 64 */ { kind: 'assign', file, line: 689, column: 7, text: 'steps := carriedOver(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
+  /* 65 */ { kind: 'if', file, line: 691, column: 8, text: 'changed != {}' },
+  /* 66 */ { kind: 'assign', file, line: 692, column: 7, text: 'comparing := {}', field: 'comparing' },
+  /* 67 */ { kind: 'assign', file, line: 693, column: 7, text: 'reloadable := {}', field: 'reloadable' },
+  /* 68 */ { kind: 'assign', file, line: 695, column: 5, text: 'stale := true', field: 'stale' },
+  /* 69 */ { kind: 'assign', file, line: 696, column: 5, text: 'replica.cluster := given with { cib: cib }', field: 'replica' },
+  /* 70 */ { kind: 'if', file, line: 710, column: 18, text: 'node == self' },
+  /* 71 */ { kind: 'assign', file, line: 713, column: 9, text: 'stale := true', field: 'stale' },
+  /* 72 */ { kind: 'when', file, line: 714, column: 14, text: 'node == self', reason: 'another node shuts down' },
+  /* 73 */ { kind: 'assign', file, line: 715, column: 9, text: 'own := marked(own, "shutdown", Some(flag(true)))', field: 'own' },
+  /* 74 */ { kind: 'assign', file, line: 740, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
+  /* 75 */ { kind: 'if', file, line: 743, column: 8, text: 'not underWay() and (partial or idle() and exists _, done in vacant: not done)' },
+  /* 76 */ { kind: 'assign', file, line: 744, column: 7, text: 'stale := true', field: 'stale' },
+  /* 77 */ { kind: 'when', file, line: 754, column: 10, text: 'not waits', reason: 'nodes may still come' },
+  /* 78 */ { kind: 'if', file, line: 755, column: 8, text: 'stale' },
+  /* 79 */ { kind: 'if', file, line: 756, column: 8, text: 'stale and config.reloads and not underWay()' },
+  /* 80 */ { kind: 'if', file, line: 757, column: 8, text: 'stale and (not underWay() and comparing == {} or overdue(replica.cluster.cib))' },
+  /* 81 */ { kind: 'when', file, line: 758, column: 10, text: 'not stale', reason: 'actions are in flight' },
+  /* 82 */ { kind: 'while', file, line: 760, column: 11, text: 'next != []' },
+  /* 83 */ { kind: 'while', file, line: 774, column: 11, text: 'unblockedLasting() != {}' },
+  /* 84 */ { kind: 'if', file, line: 782, column: 10, text: 'instances != {}' },
+  /* 85 */ { kind: 'assign', file, line: 783, column: 9, text: 'comparing[n] := replica.place', field: 'comparing' },
+  /* 86 */ { kind: 'if', file, line: 784, column: 12, text: 'n == self' },
+  /* 87 */ { kind: 'when', file, line: 790, column: 10, text: 'requests != fencing', reason: 'it goes on' },
+  /* 88 */ { kind: 'assign', file, line: 791, column: 5, text: 'fencing := requests', field: 'fencing' },
+  /* 89 */ { kind: 'assign', file, line: 796, column: 5, text: 'partial := underWay()', field: 'partial' },
+  /* 90 */ { kind: 'if', file, line: 797, column: 8, text: 'cleanups != {} and not partial' },
+  /* 91 */ { kind: 'assign', file, line: 803, column: 5, text: 'stale := false', field: 'stale' },
+  /* 92 */ { kind: 'assign', file, line: 807, column: 5, text: 'steps := if partial then urgentSteps(all, steps, cib) else withoutDoubtfulStarts(all, transition.work)', field: 'steps' },
+  /* 93 */ { kind: 'if', file, line: 808, column: 8, text: 'doubted != {}' },
+  /* 94 */ { kind: 'assign', file, line: 808, column: 24, text: 'doubted := doubted & { r.name for r in cib.resources }', field: 'doubted' },
+  /* 95 */ { kind: 'if', file, line: 809, column: 8, text: 'not partial' },
+  /* 96 */ { kind: 'assign', file, line: 809, column: 22, text: 'steps := withReprobes(steps, transition.work, doubted)', field: 'steps' },
+  /* 97 */ { kind: 'assign', file, line: 810, column: 5, text: 'exposed := doubted != {} and hasUnfenced(all, transition.work)', field: 'exposed' },
+  /* 98 */ { kind: 'assign', file, line: 811, column: 5, text: 'routes := routesOf(steps, transition.work)', field: 'routes' },
+  /* 99 */ { kind: 'assign', file, line: 812, column: 5, text: 'lasting := unabortable(steps, transition.work)', field: 'lasting' },
+  /* 100 */ { kind: 'assign', file, line: 813, column: 5, text: 'delays := { a.host ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
+  /* 101 */ { kind: 'assign', file, line: 815, column: 7, text: 'vacant[ticket] := not partial and vacated(transition.work, all, ticket)', field: 'vacant' },
+  /* 102 */ { kind: 'if', file, line: 816, column: 10, text: 'vacant[ticket] and not done' },
+  /* 103 */ { kind: 'if', file, line: 818, column: 8, text: 'handsOver(transition.work, steps)' },
+  /* 104 */ { kind: 'assign', file, line: 818, column: 44, text: 'partial := true', field: 'partial' },
+  /* 105 */ { kind: 'assign', file, line: 820, column: 15, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
+  /* 106 */ { kind: 'assign', file, line: 822, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
+  /* 107 */ { kind: 'if', file, line: 848, column: 8, text: 'hostOf(step) == None' },
+  /* 108 */ { kind: 'assign', file, line: 848, column: 31, text: 'steps := steps - { id }', field: 'steps' },
+  /* 109 */ { kind: 'assign', file, line: 848, column: 64, text: 'steps[id].begun := true', field: 'steps' },
+  /* 110 */ { kind: 'if', file, line: 852, column: 12, text: 'id in routes' },
+  /* 111 */ { kind: 'assign', file, line: 852, column: 27, text: 'doubted := doubted + { job.name }', field: 'doubted' },
+  /* 112 */ { kind: 'if', file, line: 854, column: 14, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
+  /* 113 */ { kind: 'assign', file, line: 855, column: 13, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
+  /* 114 */ { kind: 'when', file, line: 858, column: 14, text: 'Some(h) == place()', reason: 'another node runs it' },
+  /* 115 */ { kind: 'assign', file, line: 859, column: 9, text: 'own := initiated(own, id, job)', field: 'own' },
+  /* 116 */ { kind: 'assign', file, line: 860, column: 9, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
+  /* 117 */ { kind: 'when', file, line: 865, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
+  /* 118 */ { kind: 'assign', file, line: 866, column: 9, text: 'own := unwatched(own, job)', field: 'own' },
+  /* 119 */ { kind: 'if', file, line: 871, column: 12, text: 'Some(h) == place()' },
+  /* 120 */ { kind: 'assign', file, line: 871, column: 33, text: 'own := forgiven(own, name)', field: 'own' },
+  /* 121 */ { kind: 'if', file, line: 875, column: 12, text: 'Some(h) == place()' },
+  /* 122 */ { kind: 'assign', file, line: 875, column: 33, text: 'own := forgotten(own, name)', field: 'own' },
+  /* 123 */ { kind: 'where', file, line: 878, column: 25, text: 'exposed' },
+  /* 124 */ { kind: 'if', file, line: 878, column: 39, text: 'Some(h) == place()' },
+  /* 125 */ { kind: 'assign', file, line: 883, column: 9, text: 'replica.cluster.cib.nodes[h] := departed(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 126 */ { kind: 'when', file, line: 884, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 127 */ { kind: 'assign', file, line: 885, column: 9, text: 'released := true', field: 'released' },
+  /* 128 */ { kind: 'assign', file, line: 325, column: 26, text: 'inherited := probes', field: 'inherited' },
+  /* 129 */ { kind: 'assign', file, line: 326, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
+  /* 130 */ { kind: 'assign', file, line: 333, column: 5, text: 'members := {}', field: 'members' },
+  /* 131 */ { kind: 'assign', file, line: 337, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 132 */ { kind: 'assign', file, line: 338, column: 5, text: 'members := all', field: 'members' },
+  /* 133 */ { kind: 'assign', file, line: 348, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
+  /* 134 */ { kind: 'when', file, line: 350, column: 10, text: 'members != {}', reason: 'the ring has ended' },
+  /* 135 */ { kind: 'if', file, line: 352, column: 8, text: 'since == 0 and size(members) > 1' },
+  /* 136 */ { kind: 'assign', file, line: 352, column: 43, text: 'since := ring.seq', field: 'since' },
+  /* 137 */ { kind: 'assign', file, line: 353, column: 5, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
+  /* 138 */ { kind: 'assign', file, line: 355, column: 7, text: 'replica.cluster.cib.nodes[h] := down(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 139 */ { kind: 'assign', file, line: 357, column: 5, text: 'fenced := {}', field: 'fenced' },
+  /* 140 */ { kind: 'if', file, line: 377, column: 8, text: 'doubted != {}' },
+  /* 141 */ { kind: 'when', file, line: 393, column: 10, text: 'now != quorate', reason: 'it is as it was' },
+  /* 142 */ { kind: 'assign', file, line: 394, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 143 */ { kind: 'if', file, line: 395, column: 8, text: 'self in keys(reports)' },
+  /* 144 */ { kind: 'where', file, line: 400, column: 36, text: 'theirs == ring and from in members' },
+  /* 145 */ { kind: 'assign', file, line: 401, column: 9, text: 'reports[from] := report', field: 'reports' },
+  /* 146 */ { kind: 'if', file, line: 402, column: 12, text: 'from == self and report.quorate != quorate' },
+  /* 147 */ { kind: 'if', file, line: 403, column: 12, text: 'members subset keys(reports)' },
+  /* 148 */ { kind: 'where', file, line: 405, column: 40, text: 'theirs == ring' },
+  /* 149 */ { kind: 'assign', file, line: 405, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
+  /* 150 */ { kind: 'where', file, line: 406, column: 28, text: 'from in keys(reports)' },
+  /* 151 */ { kind: 'assign', file, line: 406, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 152 */ { kind: 'where', file, line: 407, column: 30, text: 'from in keys(reports)' },
+  /* 153 */ { kind: 'assign', file, line: 407, column: 55, text: 'reports[from].own := after(reports[from].own, job, ending)', field: 'reports' },
+  /* 154 */ { kind: 'where', file, line: 408, column: 35, text: 'done and from in keys(reports)' },
+  /* 155 */ { kind: 'assign', file, line: 409, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
+  /* 156 */ { kind: 'if', file, line: 410, column: 12, text: 'from == self' },
+  /* 157 */ { kind: 'assign', file, line: 410, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 158 */ { kind: 'where', file, line: 474, column: 35, text: 'done' },
+  /* 159 */ { kind: 'where', file, line: 475, column: 34, text: 'done' },
+  /* 160 */ { kind: 'where', file, line: 477, column: 28, text: 'from in keys(reports)' },
+  /* 161 */ { kind: 'assign', file, line: 478, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 162 */ { kind: 'where', file, line: 481, column: 41, text: 'get(comparing, from) == Some(asked)' },
+  /* 163 */ { kind: 'assign', file, line: 482, column: 9, text: 'comparing := comparing - { from }', field: 'comparing' },
+  /* 164 */ { kind: 'assign', file, line: 483, column: 9, text: 'reloadable[from] := instances', field: 'reloadable' },
+  /* 165 */ { kind: 'assign', file, line: 486, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
+  /* 166 */ { kind: 'if', file, line: 487, column: 12, text: 'inFlight(steps) == []' },
+  /* 167 */ { kind: 'assign', file, line: 487, column: 36, text: 'stale := true', field: 'stale' },
+  /* 168 */ { kind: 'assign', file, line: 490, column: 9, text: 'waits := false', field: 'waits' },
+  /* 169 */ { kind: 'assign', file, line: 491, column: 9, text: 'fresh := false', field: 'fresh' },
+  /* 170 */ { kind: 'when', file, line: 564, column: 10, text: 'self == min(members)', reason: 'the first member says it' },
+  /* 171 */ { kind: 'when', file, line: 570, column: 10, text: 'members != {} and self == min(members)', reason: 'the first member says it' },
+  /* 172 */ { kind: 'where', file, line: 582, column: 33, text: 'node not in members' },
+  /* 173 */ { kind: 'where', file, line: 583, column: 33, text: 'node in keys(replica.cluster.hosts)' },
+  /* 174 */ { kind: 'if', file, line: 589, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 175 */ { kind: 'if', file, line: 637, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
+  /* 176 */ { kind: 'assign', file, line: 637, column: 49, text: 'stale := true', field: 'stale' },
+  /* 177 */ { kind: 'assign', file, line: 638, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
+  /* 178 */ { kind: 'if', file, line: 639, column: 8, text: 'phase == Acting' },
+  /* 179 */ { kind: 'when', file, line: 643, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
+  /* 180 */ { kind: 'assign', file, line: 644, column: 5, text: 'attributes := written', field: 'attributes' },
+  /* 181 */ { kind: 'assign', file, line: 645, column: 5, text: 'stale := true', field: 'stale' },
+  /* 182 */ { kind: 'if', file, line: 646, column: 8, text: 'phase == Acting' },
+  /* 183 */ { kind: 'when', file, line: 656, column: 10, text: 'phase == Acting', reason: 'only a ring that serves changes it' },
+  /* 184 */ { kind: 'assign', file, line: 660, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
+  /* 185 */ { kind: 'when', file, line: 704, column: 10, text: 'order == Retire', reason: 'it is for replication' },
+  /* 186 */ { kind: 'if', file, line: 723, column: 8, text: 'phase == Acting and underWay()' },
+  /* 187 */ { kind: 'when', file, line: 732, column: 10, text: 'id == farewell', reason: 'it is for the host' },
+  /* 188 */ { kind: 'when', file, line: 896, column: 10, text: 'job.interval == 0 or isNews(own, job, ending)', reason: 'a recurring operation finds what it did before' },
+  /* 189 */ { kind: 'assign', file, line: 897, column: 5, text: 'own := after(own, job, ending)', field: 'own' },
+  /* 190 */ { kind: 'if', file, line: 903, column: 8, text: 'done and action != "on"' },
+  /* 191 */ { kind: 'assign', file, line: 903, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {
@@ -2674,7 +2681,7 @@ const rules: Rules<ControllerConfig, ControllerState> = {
   draft: (before, write) => produce<ControllerState, Open<ControllerState>>(before, write),
 }
 
-/** spec/cluster.mu:245 */
+/** spec/cluster.mu:250 */
 export const Controller: Machine<ControllerConfig, ControllerState, {
   hears: Inherited
     | Loaded
@@ -2716,7 +2723,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster',
-  hash: 'f950200e9ca4a920df9b24ba3ce4ac7849595d67ebe26c5628e6e0773907b59b',
+  hash: '7b005c668737a9dfa8a73587f60d8f12097e00e5e03923e2bbe471d9b0cb2ade',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

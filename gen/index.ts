@@ -25,6 +25,7 @@ export const machines: Readonly<Record<string, () => Promise<AnyMachine>>> = {
   Rekeying: () => import('./knet.ts').then(one => one.Rekeying),
   LogLaws: () => import('./log-laws.ts').then(one => one.LogLaws),
   AttributeCalls: () => import('./models/attributes.ts').then(one => one.AttributeCalls),
+  Writer: () => import('./models/cluster-edits.ts').then(one => one.Writer),
   RecordedActivity: () => import('./models/cluster-evidence.ts').then(one => one.RecordedActivity),
   RecordedFencing: () => import('./models/cluster-evidence.ts').then(one => one.RecordedFencing),
   Room: () => import('./models/cluster-world.ts').then(one => one.Room),

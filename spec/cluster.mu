@@ -31,6 +31,7 @@ use cluster/outcomes: Job,
   unwatched,
   outdated,
   busy
+use cluster/edits: Edit, EditLog
 use cluster/fence-events: FenceEvent
 use cluster/attribute-values: AttributeSnapshot, AttributeUpdate, AttributeValue, withAttributes
 use cluster/fence-levels: Call, barredOn
@@ -78,7 +79,8 @@ type Configuration = {
   lineage: list<Revision>,
   standby: map<Node, bool>,
   defined: map<text, Revision>,
-  imported: Revision?
+  imported: Revision?,
+  edits: EditLog
 }
 type Grant = { place: Place, standby: bool, leased: bool }
 
@@ -104,6 +106,8 @@ type Order =
   // `changed`: resources that have other parameters now, and so restart
   | Configure(cluster: Cluster, changed: set<text>)
   | SetStandby(node: Node, on: bool)
+  // as those two, but only from the revision that it names; what daemons send
+  | Revise(edit: Edit)
   // a revocation, or a grant that lasts while the cluster runs
   | SetTicket(ticket: text, granted: bool, standby: bool)
   | LeaseTicket(ticket: text, validFor: duration, standby: bool)
@@ -121,6 +125,7 @@ type Order =
 /// What members send each other, in the ring's order.
 type CibWord =
   // replication
+  | HasDigest(ring: Ring, digest: text)
   | Offers(ring: Ring, revision: Revision, served: bool)
   | Hands(ring: Ring, configuration: Configuration)
   | KeepsAside(revisions: list<Revision>)

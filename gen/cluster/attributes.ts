@@ -621,7 +621,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: '7957ff599ef0eabc1d8d49a08335863c29146dd337839584585959eb8739b0ef',
+  hash: 'ba884e035177cb6d9383daeed2252407ee1785b005d1169b349dd9c7f5d41173',
   config: settings.fields,
   phases: ['Collecting', 'Sharing'],
   state: rules.state,

@@ -337,7 +337,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: '6187754f086196aad85b60cb3873f7374832552a94a37c2722f610f59821e668',
+  hash: '15b7c97542c6857f4ced353dfc617924d96d1948b95c290ced203ac85421fa7b',
   config: settings.fields,
   phases: [],
   state: rules.state,

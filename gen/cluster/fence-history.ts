@@ -366,7 +366,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: 'a42f91991e9f1de939d3b50e113237b2a10ae260f1aa072e27baf995f4e4a22c',
+  hash: 'cdc80700e3a7ee956c53e791669c3f8805b77dedc66805c37e83eb9d0b0f567a',
   config: settings.fields,
   phases: [],
   state: rules.state,

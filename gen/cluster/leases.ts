@@ -382,7 +382,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: '88194111e61a783e5276025467faf2ab8fc1572a4beadec6a45b0ffb4594a3fc',
+  hash: 'ff54b7de3aac8e7b2454e3f19ff1cd4964a13fca1625607fa83885a597f2f0c1',
   config: settings.fields,
   phases: [],
   state: rules.state,

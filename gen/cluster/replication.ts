@@ -9,6 +9,7 @@ import {
   dropKeys,
   emptyMap,
   emptySet,
+  external,
   get,
   has,
   includes,
@@ -70,6 +71,7 @@ import {
   WithdrawShape,
   flag,
 } from '../cluster.ts'
+import { type Content, type Edit, type HistoryEntry, logged, noEdits, tookEffect } from '../cluster/edits.ts'
 import { type Revision, RevisionShape, descends, extended, older } from '../cluster/revisions.ts'
 import { type Seating, reseated } from '../cluster/roster.ts'
 import { type Amend, AmendShape } from '../nodelist.ts'
@@ -98,41 +100,50 @@ import {
 /**
  * Replication of the configuration, and the operator's requests.
  *
- * On a new ring each member offers its revision, and the one with the newest sends its configuration to all. Requests are applied in
- * the ring's order, and acknowledged when every member of a quorate ring has applied and stored them: that a node delivers its own
+ * On a new ring each member offers its revision, and the one with the newest sends its configuration, unless all have it.
+ * Requests are applied in the ring's order, and acknowledged when every member of a quorate ring has applied and stored them: that a node delivers its own
  * message does not show that any other has. A node whose configuration is no ancestor of the newest keeps it aside, and reports that.
  */
 
 const file = 'spec/cluster/replication.mu'
 const { int, itemAt, min, replaceAt, valueAt } = partialOps(file)
 
-/** `discarded`: the losers of conflicts, until the operator replaces the CIB. (spec/cluster/replication.mu:30) */
+/** `discarded`: the losers of conflicts, until the operator replaces the CIB. (spec/cluster/replication.mu:31) */
 export type Stored = Rec & { readonly current: Configuration; readonly discarded: List<Configuration> }
 
-/** spec/cluster/replication.mu:33 */
+/** spec/cluster/replication.mu:34 */
 export type CibLoaded = Rec & { readonly kind: 'CibLoaded'; readonly stored: Stored | null }
 
-/** spec/cluster/replication.mu:34 */
+/** spec/cluster/replication.mu:35 */
 export type SaveCib = Rec & { readonly kind: 'SaveCib'; readonly stored: Stored }
 
 /**
  * To the host, on each ring: make this configuration available to the operator.
- * (spec/cluster/replication.mu:36)
+ * (spec/cluster/replication.mu:37)
  */
 export type Discarded = Rec & { readonly kind: 'Discarded'; readonly configuration: Configuration }
 
 /**
+ * Before the answer to an edit: it was made from another revision than the cluster's, and will never take effect.
+ * (spec/cluster/replication.mu:40)
+ */
+export type Stale = Rec & { readonly kind: 'Stale'; readonly id: number }
+
+/**
  * A request of this node. `base`: the epoch that it was made for. `waiting`: members that have not applied it, once this one has.
- * (spec/cluster/replication.mu:48)
+ * Of an edit: `repeated`, it was sent on an earlier ring; `refused`, its base is stale.
+ * (spec/cluster/replication.mu:57)
  */
 export type Pending = Rec & {
   readonly order: Order
   readonly base: number
   readonly waiting: SortedSet<NodeId> | null
   readonly revision: Revision | null
+  readonly repeated: boolean
+  readonly refused: boolean
 }
 
-/** spec/cluster/replication.mu:49 */
+/** spec/cluster/replication.mu:65 */
 export type Offer = Rec & { readonly revision: Revision; readonly served: boolean }
 
 export const StoredShape: RecordShape = {
@@ -166,6 +177,13 @@ export const DiscardedShape: RecordShape = {
   fields: [{ name: 'configuration', shape: ConfigurationShape }],
 }
 
+export const StaleShape: RecordShape = {
+  kind: 'record',
+  name: 'Stale',
+  tag: true,
+  fields: [{ name: 'id', shape: { kind: 'int' } }],
+}
+
 export const PendingShape: RecordShape = {
   kind: 'record',
   name: 'Pending',
@@ -175,6 +193,8 @@ export const PendingShape: RecordShape = {
     { name: 'base', shape: { kind: 'int' } },
     { name: 'waiting', shape: { kind: 'option', of: { kind: 'set', of: { kind: 'node' } } } },
     { name: 'revision', shape: { kind: 'option', of: RevisionShape } },
+    { name: 'repeated', shape: { kind: 'bool' } },
+    { name: 'refused', shape: { kind: 'bool' } },
   ],
 }
 
@@ -193,14 +213,16 @@ const CibLoaded$ = maker<CibLoaded>('kind', 'stored')
 const Ring$ = maker<Ring>('rep', 'seq')
 const Loaded$ = maker<Loaded>('kind', 'cluster')
 const Revision$ = maker<Revision>('ring', 'epoch')
-const Configuration$ = maker<Configuration>('cluster', 'lineage', 'standby', 'defined', 'imported')
-const Offers$ = maker<CibWord>('kind', 'ring', 'revision', 'served')
+const Configuration$ = maker<Configuration>('cluster', 'lineage', 'standby', 'defined', 'imported', 'edits')
+const HasDigest$ = maker<CibWord>('kind', 'ring', 'digest')
 const Announce$ = maker<Announce>('kind', 'word')
+const Offers$ = maker<CibWord>('kind', 'ring', 'revision', 'served')
 const Offer$ = maker<Offer>('revision', 'served')
 const Hands$ = maker<CibWord>('kind', 'ring', 'configuration')
 const Asked$ = maker<CibWord>('kind', 'id', 'order', 'base')
 const InForce$ = maker<InForce>('kind', 'ring', 'revision')
-const Pending$ = maker<Pending>('order', 'base', 'waiting', 'revision')
+const Answer$ = maker<Answer>('kind', 'id', 'done')
+const Pending$ = maker<Pending>('order', 'base', 'waiting', 'revision', 'repeated', 'refused')
 const Seating$ = maker<Seating>('nodes', 'hosts')
 const Stored$ = maker<Stored>('current', 'discarded')
 const SaveCib$ = maker<SaveCib>('kind', 'stored')
@@ -210,24 +232,35 @@ const KeepsAside$ = maker<CibWord>('kind', 'revisions')
 const Synchronized$ = maker<Synchronized>('kind', 'cluster', 'changed')
 const Obey$ = maker<Obey>('kind', 'order', 'from')
 const Applied$ = maker<CibWord>('kind', 'asker', 'id')
-const Acknowledged$ = maker<Acknowledged>('kind', 'revision')
-const Answer$ = maker<Answer>('kind', 'id', 'done')
+const Unchanged$ = maker<Content>('kind')
 const Revised$ = maker<Revised>('kind', 'revision', 'parent')
+const Stale$ = maker<Stale>('kind', 'id')
+const Acknowledged$ = maker<Acknowledged>('kind', 'revision')
 const Reconfigured$ = maker<Reconfigured>('kind', 'cluster', 'changed')
 
 export const mostDiscarded: number = 8
 
-/** With the standby that was set by command. (spec/cluster/replication.mu:52) */
+/** The result of a `Delta`; nothing if that was made from another cluster. (spec/cluster/replication.mu:43) */
+export function patched(cluster: Cluster, source: string, compiled: string): List<Cluster> {
+  return external('cluster/replication.patched', cluster, source, compiled)
+}
+
+/** spec/cluster/replication.mu:44 */
+export function digestOf(source: string): string {
+  return external('cluster/replication.digestOf', source)
+}
+
+/** With the standby that was set by command. (spec/cluster/replication.mu:68) */
 export function effective(configuration2: Configuration): Cluster {
   let cluster: Cluster = configuration2.cluster
   for (const [n, on] of pairs(keepKeys(configuration2.standby, keysOf(cluster.hosts)))) {
-    const h = valueAt(cluster.hosts, n, '55:13')
+    const h = valueAt(cluster.hosts, n, '71:13')
     cluster = alter(cluster, {
       cib: alter(cluster.cib, {
         nodes: replaceAt(
           cluster.cib.nodes,
           h,
-          alter(itemAt(cluster.cib.nodes, h, '56:5'), {
+          alter(itemAt(cluster.cib.nodes, h, '72:5'), {
             permanent: concat(
               List.of<Block>(
                 Block$({
@@ -235,10 +268,10 @@ export function effective(configuration2: Configuration): Cluster {
                   values: mapOf<string, Value>([['standby', flag(on)]]),
                 }),
               ),
-              itemAt(cluster.cib.nodes, h, '57:69').permanent,
+              itemAt(cluster.cib.nodes, h, '73:69').permanent,
             ),
           }),
-          '56:5',
+          '72:5',
         ),
       }),
     })
@@ -246,16 +279,16 @@ export function effective(configuration2: Configuration): Cluster {
   return cluster
 }
 
-/** spec/cluster/replication.mu:62 */
+/** spec/cluster/replication.mu:78 */
 export function standbyIn(cluster: Cluster): SortedSet<NodeId> {
   return setOf<NodeId>(
     pairs(cluster.hosts).filter(
-      ([n, h]) => truth(merged(itemAt(cluster.cib.nodes, h, '67:22').permanent, nobody), 'standby', false)
+      ([n, h]) => truth(merged(itemAt(cluster.cib.nodes, h, '83:22').permanent, nobody), 'standby', false)
     ).map(([n, h]) => n),
   )
 }
 
-/** Resources whose parameters differ between the two. (spec/cluster/replication.mu:71) */
+/** Resources whose parameters differ between the two. (spec/cluster/replication.mu:87) */
 export function redefined(before2: Configuration, after: Configuration): SortedSet<string> {
   return only(
     union(keysOf(before2.defined), keysOf(after.defined)),
@@ -263,12 +296,24 @@ export function redefined(before2: Configuration, after: Configuration): SortedS
   )
 }
 
-/** What was true when it was asked need not be on another ring. (spec/cluster/replication.mu:81) */
-export function isPerishable(order: Order): boolean {
-  return order.kind === 'LeaseTicket' || order.kind === 'ConfirmFenced'
+/** spec/cluster/replication.mu:96 */
+export function edited(cluster: Cluster, edit: Edit): List<Cluster> {
+  const it = edit.content
+  if (it.kind === 'Unchanged') return List.of<Cluster>(cluster)
+  if (it.kind === 'Rewritten') {
+    const { source } = it
+    return List.of<Cluster>(alter(cluster, { source }))
+  }
+  const { source: source2, compiled } = it
+  return patched(cluster, source2, compiled)
 }
 
-/** spec/cluster/replication.mu:83 */
+/** What was true when it was asked need not be on another ring. (spec/cluster/replication.mu:103) */
+export function isPerishable(order: Order): boolean {
+  return order.kind === 'LeaseTicket' || order.kind === 'ConfirmFenced' || order.kind === 'Fence'
+}
+
+/** spec/cluster/replication.mu:105 */
 export function needsQuorum(order: Order): boolean {
   return !(same(order, Retire$({ kind: 'Retire' })) ||
     same(order, Barrier$({ kind: 'Barrier' })) ||
@@ -310,13 +355,13 @@ function reactOfCibStore(name: string): Reaction<CibStoreWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/replication.mu:43 */
+/** spec/cluster/replication.mu:51 */
 function onStart(x: CibStoreWork): void {
   const { state } = x
   x.emit(CibLoaded$({ kind: 'CibLoaded', stored: state.stored }))
 }
 
-/** spec/cluster/replication.mu:44 */
+/** spec/cluster/replication.mu:52 */
 function onSaveCib(x: CibStoreWork, { stored: now }: SaveCib): void {
   const { state } = x
   state.stored = x.wrote(0, now)
@@ -329,7 +374,7 @@ const settingsOfCibStore: Settings<CibStoreConfig> = {
 }
 
 const sitesOfCibStore: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 44, column: 29, text: 'stored := Some(now)', field: 'stored' },
+  /* 0 */ { kind: 'assign', file, line: 52, column: 29, text: 'stored := Some(now)', field: 'stored' },
 ]
 
 const rulesOfCibStore: Rules<CibStoreConfig, CibStoreState> = {
@@ -343,13 +388,13 @@ const rulesOfCibStore: Rules<CibStoreConfig, CibStoreState> = {
 
 /**
  * The disk. It is a machine of its own so that models can put one in its place that fails.
- * (spec/cluster/replication.mu:39)
+ * (spec/cluster/replication.mu:47)
  */
 export const CibStore: Machine<CibStoreConfig, CibStoreState, { hears: SaveCib, emits: CibLoaded, messages: never }> = {
   kind: 'machine',
   name: 'CibStore',
   module: 'cluster/replication',
-  hash: '748b05329a0b7f7bcf278b3cffa7b4c6889445a402fec835de558644d0064fad',
+  hash: '2dd81449cd52a7e4464ae682bc0e5961f69adc9a12ccedc5f70ad2d0ef11f4f9',
   config: settingsOfCibStore.fields,
   phases: [],
   state: rulesOfCibStore.state,
@@ -367,7 +412,12 @@ export const CibStore: Machine<CibStoreConfig, CibStoreState, { hears: SaveCib, 
 
 export type ReplicatorPhase = 'Syncing' | 'Accepting'
 
-export interface ReplicatorConfig {}
+export interface ReplicatorConfig {
+  /**
+   * Members compare digests as well as revisions. Real nodes need that: after disks were lost, ring ids may recur.
+   */
+  readonly comparesDigests: boolean
+}
 
 export interface ReplicatorState {
   readonly phase: ReplicatorPhase
@@ -377,6 +427,7 @@ export interface ReplicatorState {
   readonly synced: Ring
   readonly replicas: SortedSet<NodeId>
   readonly offers: SortedMap<NodeId, Offer>
+  readonly digests: SortedMap<NodeId, string>
   /** It has been in a quorate ring since it started. */
   readonly served: boolean
   readonly pending: SortedMap<number, Pending>
@@ -399,6 +450,7 @@ function freshOfReplicator({ self }: ReplicatorGiven): ReplicatorState {
     synced: Ring$({ rep: self, seq: 0 }),
     replicas: emptySet<NodeId>(),
     offers: emptyMap<NodeId, Offer>(),
+    digests: emptyMap<NodeId, string>(),
     served: false,
     pending: emptyMap<number, Pending>(),
     conflicts: emptyMap<NodeId, List<Revision>>(),
@@ -416,6 +468,7 @@ function copyOfReplicator(state: ReplicatorState): Open<ReplicatorState> {
     synced: state.synced,
     replicas: state.replicas,
     offers: state.offers,
+    digests: state.digests,
     served: state.served,
     pending: state.pending,
     conflicts: state.conflicts,
@@ -446,7 +499,7 @@ function reactOfReplicator(name: string, phase: ReplicatorPhase): Reaction<Repli
     .with('SyncDone', () => (x, { body }) => onSyncDone(x, body as SyncDone))
     .with('Announced', () => onlyFor(
       'word',
-      ['Offers', 'Hands', 'KeepsAside', 'Asked', 'Applied'],
+      ['HasDigest', 'Offers', 'Hands', 'KeepsAside', 'Asked', 'Applied'],
       'it is for another machine, or of an earlier ring',
       (x, { body }) => onAnnounced(x, body as Announced),
     ))
@@ -457,24 +510,24 @@ function reactOfReplicator(name: string, phase: ReplicatorPhase): Reaction<Repli
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/replication.mu:107 */
+/** spec/cluster/replication.mu:134 */
 function onCibLoaded(x: ReplicatorWork, { stored }: CibLoaded): void {
   const { state } = x
   if (stored === null) {
     x.ignore('the CIB of the command line counts')
   } else {
-    state.loaded = x.wrote(22, List.of<Configuration>(stored.current))
-    state.discarded = x.wrote(23, stored.discarded)
+    state.loaded = x.wrote(34, List.of<Configuration>(stored.current))
+    state.discarded = x.wrote(35, stored.discarded)
     x.emit(Loaded$({ kind: 'Loaded', cluster: effective(stored.current) }))
   }
 }
 
-/** spec/cluster/replication.mu:117 */
+/** spec/cluster/replication.mu:144 */
 function onFirstCib(x: ReplicatorWork, { cluster }: FirstCib): void {
   const { state } = x
-  if (!x.asked(24, size(state.loaded) === 0)) return x.refuse(24) // the cluster has its own
+  if (!x.asked(36, size(state.loaded) === 0)) return x.refuse(36) // the cluster has its own
   state.loaded = x.wrote(
-    25,
+    37,
     List.of<Configuration>(
       Configuration$({
         cluster,
@@ -482,88 +535,105 @@ function onFirstCib(x: ReplicatorWork, { cluster }: FirstCib): void {
         standby: emptyMap<NodeId, boolean>(),
         defined: emptyMap<string, Revision>(),
         imported: null,
+        edits: noEdits,
       }),
     ),
   )
 }
 
-/** spec/cluster/replication.mu:137 */
+/** spec/cluster/replication.mu:165 */
 function onTransitional(x: ReplicatorWork): void {
-  x.become(26, 'Syncing')
+  x.become(38, 'Syncing')
 }
 
-/** spec/cluster/replication.mu:138 */
+/** spec/cluster/replication.mu:166 */
 function onRegular(x: ReplicatorWork, { ring, members }: Regular): void {
   const { state } = x
-  x.become(27, 'Syncing')
-  state.synced = x.wrote(28, ring)
-  state.replicas = x.wrote(29, members)
-  state.offers = x.wrote(30, emptyMap<NodeId, Offer>())
-  state.conflicts = x.wrote(31, emptyMap<NodeId, List<Revision>>())
+  x.become(39, 'Syncing')
+  state.synced = x.wrote(40, ring)
+  state.replicas = x.wrote(41, members)
+  state.offers = x.wrote(42, emptyMap<NodeId, Offer>())
+  state.digests = x.wrote(43, emptyMap<NodeId, string>())
+  state.conflicts = x.wrote(44, emptyMap<NodeId, List<Revision>>())
   for (const [id, p] of pairs(state.pending)) {
-    if (x.asked(32, isPerishable(p.order))) {
+    if (x.asked(45, isPerishable(p.order))) {
       answer(x, id, false)
     } else {
       state.pending = x.wrote(
-        33,
-        put(state.pending, id, alter(valueAt(state.pending, id, '145:61'), { waiting: null })),
+        46,
+        put(state.pending, id, alter(p, { waiting: null, repeated: p.order.kind === 'Revise' })),
       )
     }
   }
 }
 
-/** spec/cluster/replication.mu:148 */
+/** spec/cluster/replication.mu:181 */
 function onSyncDone(x: ReplicatorWork, { ring }: SyncDone): void {
-  const { state } = x
-  if (!x.asked(34, same(ring, state.synced))) return x.refuse(34) // of an earlier ring
+  const { config, state } = x
+  if (!x.asked(47, same(ring, state.synced))) return x.refuse(47) // of an earlier ring
+  if (x.asked(48, config.comparesDigests)) {
+    x.emit(Announce$({
+      kind: 'Announce',
+      word: HasDigest$({ kind: 'HasDigest', ring, digest: digestOf(configuration(x).cluster.source) }),
+    }))
+  }
   x.emit(Announce$({
     kind: 'Announce',
     word: Offers$({ kind: 'Offers', ring, revision: revision(x), served: state.served }),
   }))
 }
 
-/** spec/cluster/replication.mu:153 */
+/** spec/cluster/replication.mu:189 */
 function onAnnounced(x: ReplicatorWork, { word, from: from2 }: Announced): void {
   const { self, state } = x
   matched: {
+    if (word.kind === 'HasDigest') {
+      const { ring, digest } = word
+      if (x.asked(49, same(ring, state.synced))) {
+        state.digests = x.wrote(50, put(state.digests, from2, digest))
+        break matched
+      }
+    }
     if (word.kind === 'Offers') {
-      const { ring, revision: theirs, served: running } = word
-      if (x.asked(35, same(ring, state.synced))) {
-        state.offers = x.wrote(36, put(state.offers, from2, Offer$({ revision: theirs, served: running })))
+      const { ring: ring2, revision: theirs, served: running } = word
+      if (x.asked(51, same(ring2, state.synced))) {
+        state.offers = x.wrote(52, put(state.offers, from2, Offer$({ revision: theirs, served: running })))
         // not all have made their offer
-        if (!x.asked(37, subset(state.replicas, keysOf(state.offers)))) return x.refuse(37)
-        if (x.asked(38, self === newest(x))) {
+        if (!x.asked(53, subset(state.replicas, keysOf(state.offers)))) return x.refuse(53)
+        if (x.asked(54, allHaveIt(x))) {
+          adopt(x, configuration(x))
+        } else if (x.asked(55, self === newest(x))) {
           x.emit(Announce$({
             kind: 'Announce',
-            word: Hands$({ kind: 'Hands', ring, configuration: configuration(x) }),
+            word: Hands$({ kind: 'Hands', ring: ring2, configuration: configuration(x) }),
           }))
         }
-        state.offers = x.wrote(39, emptyMap<NodeId, Offer>())
+        state.offers = x.wrote(56, emptyMap<NodeId, Offer>())
         break matched
       }
     }
     if (word.kind === 'Hands') {
-      const { ring: ring2, configuration: given2 } = word
-      if (x.asked(40, same(ring2, state.synced))) {
+      const { ring: ring3, configuration: given2 } = word
+      if (x.asked(57, same(ring3, state.synced))) {
         adopt(x, given2)
         break matched
       }
     }
     if (word.kind === 'KeepsAside') {
       const { revisions } = word
-      state.conflicts = x.wrote(41, put(state.conflicts, from2, revisions))
+      state.conflicts = x.wrote(58, put(state.conflicts, from2, revisions))
       break matched
     }
     if (word.kind === 'Asked') {
       const { id, order, base } = word
-      if (x.asked(42, state.phase === 'Accepting')) {
+      if (x.asked(59, state.phase === 'Accepting')) {
         apply(x, id, order, base, from2)
         break matched
       }
     }
     if (word.kind === 'Applied') {
       const { asker, id: id2 } = word
-      if (x.asked(43, asker === self && has(keysOf(state.pending), id2))) {
+      if (x.asked(60, asker === self && has(keysOf(state.pending), id2))) {
         confirm(x, id2, from2)
         break matched
       }
@@ -575,46 +645,54 @@ function onAnnounced(x: ReplicatorWork, { word, from: from2 }: Announced): void 
   }
 }
 
-/** spec/cluster/replication.mu:198 */
+/** spec/cluster/replication.mu:242 */
 function onServing(x: ReplicatorWork, { quorate }: Serving): void {
   const { state } = x
-  if (x.asked(44, state.phase === 'Syncing')) {
+  if (x.asked(61, state.phase === 'Syncing')) {
     for (const [id, p] of pairs(state.pending)) {
       x.emit(Announce$({ kind: 'Announce', word: Asked$({ kind: 'Asked', id, order: p.order, base: p.base }) }))
     }
   }
-  x.become(45, 'Accepting')
-  state.writable = x.wrote(46, quorate)
-  if (!x.asked(47, quorate)) return x.refuse(47) // nothing changes without quorum
-  state.served = x.wrote(48, true)
-  if (x.asked(49, revision(x).ring.seq === 0)) {
+  x.become(62, 'Accepting')
+  state.writable = x.wrote(63, quorate)
+  if (!x.asked(64, quorate)) return x.refuse(64) // nothing changes without quorum
+  state.served = x.wrote(65, true)
+  if (x.asked(66, revision(x).ring.seq === 0)) {
     store(x, alter(configuration(x), { lineage: List.of<Revision>(Revision$({ ring: state.synced, epoch: 0 })) }))
   }
   x.emit(InForce$({ kind: 'InForce', ring: state.synced, revision: revision(x) }))
 }
 
-/** spec/cluster/replication.mu:215 */
+/** spec/cluster/replication.mu:259 */
 function onAsk(x: ReplicatorWork, { id, order }: Ask): void {
   const { state } = x
-  if (!x.asked(50, !has(keysOf(state.pending), id))) return x.refuse(50) // it is on its way
+  if (!x.asked(67, !has(keysOf(state.pending), id))) return x.refuse(67) // it is on its way
+  if (x.asked(68, order.kind === 'Revise' && state.pending.values.some(p => p.order.kind === 'Revise'))) {
+    x.emit(Answer$({ kind: 'Answer', id, done: false }))
+    return
+  }
   state.pending = x.wrote(
-    51,
-    put(state.pending, id, Pending$({ order, base: revision(x).epoch, waiting: null, revision: null })),
+    69,
+    put(
+      state.pending,
+      id,
+      Pending$({ order, base: revision(x).epoch, waiting: null, revision: null, repeated: false, refused: false }),
+    ),
   )
-  if (x.asked(52, state.phase === 'Accepting')) {
+  if (x.asked(70, state.phase === 'Accepting')) {
     x.emit(Announce$({ kind: 'Announce', word: Asked$({ kind: 'Asked', id, order, base: revision(x).epoch }) }))
-  } else if (x.asked(53, isPerishable(order))) {
+  } else if (x.asked(71, isPerishable(order))) {
     answer(x, id, false)
   }
 }
 
-/** spec/cluster/replication.mu:224 */
+/** spec/cluster/replication.mu:273 */
 function onWithdraw(x: ReplicatorWork, { id }: Withdraw): void {
   const { state } = x
-  state.pending = x.wrote(54, dropKeys(state.pending, setOf<number>([id])))
+  state.pending = x.wrote(72, dropKeys(state.pending, setOf<number>([id])))
 }
 
-/** spec/cluster/replication.mu:280 */
+/** spec/cluster/replication.mu:389 */
 function onAmend(x: ReplicatorWork, { added, removed }: Amend): void {
   const before2 = configuration(x)
   const now = reseated(Seating$({ nodes: before2.cluster.cib.nodes, hosts: before2.cluster.hosts }), added, removed)
@@ -622,14 +700,14 @@ function onAmend(x: ReplicatorWork, { added, removed }: Amend): void {
   revise(x, alter(before2, { cluster, standby: dropKeys(before2.standby, removed) }))
 }
 
-/** spec/cluster/replication.mu:130 */
+/** spec/cluster/replication.mu:158 */
 function store(x: ReplicatorWork, now: Configuration): void {
   const { state } = x
   state.loaded = x.wrote(0, List.of<Configuration>(now))
   x.emit(SaveCib$({ kind: 'SaveCib', stored: Stored$({ current: now, discarded: state.discarded }) }))
 }
 
-/** spec/cluster/replication.mu:182 */
+/** spec/cluster/replication.mu:226 */
 function adopt(x: ReplicatorWork, given2: Configuration): void {
   const { state } = x
   const before2 = configuration(x)
@@ -642,7 +720,7 @@ function adopt(x: ReplicatorWork, given2: Configuration): void {
     x.emit(Superseded$({
       kind: 'Superseded',
       old: revision(x),
-      new: itemAt(given2.lineage, 0, '188:45'),
+      new: itemAt(given2.lineage, 0, '232:45'),
       preserved: includes(state.discarded, before2),
     }))
     store(x, given2)
@@ -655,29 +733,37 @@ function adopt(x: ReplicatorWork, given2: Configuration): void {
       kind: 'Announce',
       word: KeepsAside$({
         kind: 'KeepsAside',
-        revisions: new List<Revision>(state.discarded.items.map(d => itemAt(d.lineage, 0, '193:50'))),
+        revisions: new List<Revision>(state.discarded.items.map(d => itemAt(d.lineage, 0, '237:50'))),
       }),
     }))
   }
   x.emit(Synchronized$({ kind: 'Synchronized', cluster: effective(given2), changed: redefined(before2, given2) }))
 }
 
-/** spec/cluster/replication.mu:226 */
+/** spec/cluster/replication.mu:275 */
 function apply(x: ReplicatorWork, id: number, order: Order, base: number, from2: NodeId): void {
   const { self, state } = x
   const allowed = state.writable || !needsQuorum(order)
   const before2 = revision(x)
+  let accepted: boolean = true as boolean
   matched: {
+    if (order.kind === 'Revise') {
+      const { edit } = order
+      if (x.asked(5, allowed)) {
+        accepted = applyEdit(x, edit, from2)
+        break matched
+      }
+    }
     if (order.kind === 'Configure') {
       const { cluster, changed } = order
-      if (x.asked(5, allowed)) {
+      if (x.asked(6, allowed)) {
         replace(x, cluster, changed, base)
         break matched
       }
     }
     if (order.kind === 'SetStandby') {
       const { node, on } = order
-      if (x.asked(6, allowed)) {
+      if (x.asked(7, allowed)) {
         revise(
           x,
           alter(configuration(x), { standby: merge(configuration(x).standby, mapOf<NodeId, boolean>([[node, on]])) }),
@@ -687,55 +773,119 @@ function apply(x: ReplicatorWork, id: number, order: Order, base: number, from2:
     }
     if (order.kind === 'SetTicket') {
       const { granted } = order
-      if (x.asked(7, !granted)) {
+      if (x.asked(8, !granted)) {
         x.emit(Obey$({ kind: 'Obey', order, from: from2 }))
         break matched
       }
     }
     {
-      if (x.asked(8, allowed)) {
+      if (x.asked(9, allowed)) {
         x.emit(Obey$({ kind: 'Obey', order, from: from2 }))
       }
       break matched
     }
   }
-  if (x.asked(9, allowed)) {
+  if (x.asked(10, allowed)) {
     x.emit(Announce$({ kind: 'Announce', word: Applied$({ kind: 'Applied', asker: from2, id }) }))
   }
-  if (!x.asked(10, from2 === self && has(keysOf(state.pending), id))) return // it is not ours, or was withdrawn
+  if (!x.asked(11, from2 === self && has(keysOf(state.pending), id))) return // it is not ours, or was withdrawn
   state.pending = x.wrote(
-    11,
-    put(state.pending, id, alter(valueAt(state.pending, id, '240:5'), { waiting: state.replicas })),
+    12,
+    put(state.pending, id, alter(valueAt(state.pending, id, '291:5'), { waiting: state.replicas })),
   )
-  if (x.asked(12, !same(revision(x), before2))) {
+  if (x.asked(13, !same(revision(x), before2))) {
     state.pending = x.wrote(
-      13,
-      put(state.pending, id, alter(valueAt(state.pending, id, '241:31'), { revision: revision(x) })),
+      14,
+      put(state.pending, id, alter(valueAt(state.pending, id, '292:31'), { revision: revision(x) })),
     )
   }
-  if (x.asked(14, !allowed)) {
+  if (x.asked(15, order.kind === 'Revise')) {
+    state.pending = x.wrote(
+      16,
+      put(state.pending, id, alter(valueAt(state.pending, id, '293:29'), { revision: revision(x) })),
+    )
+  }
+  state.pending = x.wrote(
+    17,
+    put(state.pending, id, alter(valueAt(state.pending, id, '294:5'), { refused: !accepted })),
+  )
+  if (x.asked(18, !accepted && !valueAt(state.pending, id, '296:29').repeated)) {
+    answer(x, id, true)
+    return
+  }
+  if (x.asked(19, !allowed)) {
     answer(x, id, false)
   }
 }
 
-/** spec/cluster/replication.mu:245 */
+/** Whether the configuration has the edit afterwards. (spec/cluster/replication.mu:304) */
+function applyEdit(x: ReplicatorWork, edit: Edit, origin: NodeId): boolean {
+  const { state } = x
+  const before2 = configuration(x)
+  if (x.asked(20, tookEffect(before2.edits, origin, edit))) {
+    confirmEpoch(x)
+    return true
+  }
+  const results = isCurrent(x, edit.base) ? edited(before2.cluster, edit) : List.of<Cluster>()
+  if (x.asked(21, size(results) === 0)) {
+    confirmEpoch(x)
+    return false
+  }
+  if (x.asked(22, same(edit.content, Unchanged$({ kind: 'Unchanged' })))) {
+    if (x.asked(23, 2 * size(state.replicas) > size(before2.cluster.hosts))) {
+      confirmEpoch(x)
+    }
+    return true
+  }
+  if (x.asked(24, edit.resolves)) {
+    forgetConflicts(x)
+  }
+  revise(
+    x,
+    alter(redefining(x, itemAt(results, 0, '322:18'), edit.changed), {
+      standby: emptyMap<NodeId, boolean>(),
+      edits: logged(before2.edits, origin, edit, next(x).epoch),
+    }),
+  )
+  return true
+}
+
+/**
+ * An answer may rest only on a revision of this ring, as a commit in Raft does on an entry of the current term. One of an earlier
+ * ring could still lose against a change that a ring in between has left on a single node.
+ * (spec/cluster/replication.mu:331)
+ */
+function confirmEpoch(x: ReplicatorWork): void {
+  const { state } = x
+  // it is of this ring, or the first CIB
+  if (!x.asked(25, !same(revision(x).ring, state.synced) && revision(x).epoch > 0)) return
+  const confirmed = alter(revision(x), { ring: state.synced })
+  x.emit(Revised$({ kind: 'Revised', revision: confirmed, parent: revision(x) }))
+  store(x, alter(configuration(x), { lineage: extended(configuration(x).lineage, confirmed) }))
+}
+
+/** spec/cluster/replication.mu:338 */
 function confirm(x: ReplicatorWork, id: number, member: NodeId): void {
   const { state } = x
-  if (!x.asked(15, valueAt(state.pending, id, '246:10').waiting !== null)) return // of an earlier ring
-  const waiting = without(valueAt(state.pending, id, '247:20').waiting ?? emptySet<NodeId>(), setOf<NodeId>([member]))
-  state.pending = x.wrote(16, put(state.pending, id, alter(valueAt(state.pending, id, '248:5'), { waiting })))
-  if (x.asked(17, size(waiting) === 0)) {
+  if (!x.asked(26, valueAt(state.pending, id, '339:10').waiting !== null)) return // of an earlier ring
+  const waiting = without(valueAt(state.pending, id, '340:20').waiting ?? emptySet<NodeId>(), setOf<NodeId>([member]))
+  state.pending = x.wrote(27, put(state.pending, id, alter(valueAt(state.pending, id, '341:5'), { waiting })))
+  if (x.asked(28, size(waiting) === 0)) {
     answer(x, id, true)
   }
 }
 
-/** spec/cluster/replication.mu:252 */
-function answer(x: ReplicatorWork, id: number, done2: boolean): void {
+/** spec/cluster/replication.mu:345 */
+function answer(x: ReplicatorWork, id: number, decided: boolean): void {
   const { state } = x
-  const made = valueAt(state.pending, id, '253:11').revision
+  const done2 = decided && !valueAt(state.pending, id, '346:32').refused
+  if (x.asked(29, decided && !done2)) {
+    x.emit(Stale$({ kind: 'Stale', id }))
+  }
+  const made = valueAt(state.pending, id, '348:11').revision
   matched: {
     if (made !== null) {
-      if (x.asked(18, done2)) {
+      if (x.asked(30, done2 && made.epoch > 0)) {
         x.emit(Acknowledged$({ kind: 'Acknowledged', revision: made }))
         break matched
       }
@@ -745,41 +895,41 @@ function answer(x: ReplicatorWork, id: number, done2: boolean): void {
       break matched
     }
   }
-  state.pending = x.wrote(19, dropKeys(state.pending, setOf<number>([id])))
+  state.pending = x.wrote(31, dropKeys(state.pending, setOf<number>([id])))
   x.emit(Answer$({ kind: 'Answer', id, done: done2 }))
 }
 
 /**
  * `changed` was found against the epoch `base`, so what other requests have changed since may differ, too. Standby that was set by
- * command stays, unless the CIB sets or ends it. (spec/cluster/replication.mu:265)
+ * command stays, unless the CIB sets or ends it. (spec/cluster/replication.mu:360)
  */
 function replace(x: ReplicatorWork, cluster: Cluster, changed: SortedSet<string>, base: number): void {
-  const { state } = x
   const before2 = configuration(x)
-  const names = setOf<string>(cluster.cib.resources.items.map(r => r.name))
   const touched = union(
     changed,
     setOf<string>(pairs(before2.defined).filter(([name2, at2]) => at2.epoch > base).map(([name2, at2]) => name2)),
   )
-  state.discarded = x.wrote(20, List.of<Configuration>())
-  state.conflicts = x.wrote(21, emptyMap<NodeId, List<Revision>>())
+  forgetConflicts(x)
   revise(
     x,
-    alter(before2, {
-      cluster,
+    alter(redefining(x, cluster, touched), {
       standby: dropKeys(
         dropKeys(keepKeys(before2.standby, keysOf(cluster.hosts)), standbyIn(before2.cluster)),
         standbyIn(cluster),
       ),
-      defined: keepKeys(
-        merge(before2.defined, mapOf<string, Revision>(touched.items.map(name3 => [name3, next(x)] as const))),
-        names,
-      ),
+      edits: alter(before2.edits, { history: List.of<HistoryEntry>() }),
     }),
   )
 }
 
-/** spec/cluster/replication.mu:287 */
+/** spec/cluster/replication.mu:384 */
+function forgetConflicts(x: ReplicatorWork): void {
+  const { state } = x
+  state.discarded = x.wrote(32, List.of<Configuration>())
+  state.conflicts = x.wrote(33, emptyMap<NodeId, List<Revision>>())
+}
+
+/** spec/cluster/replication.mu:396 */
 function revise(x: ReplicatorWork, now: Configuration): void {
   const changed = redefined(configuration(x), now)
   x.emit(Revised$({ kind: 'Revised', revision: next(x), parent: revision(x) }))
@@ -787,21 +937,29 @@ function revise(x: ReplicatorWork, now: Configuration): void {
   x.emit(Reconfigured$({ kind: 'Reconfigured', cluster: effective(now), changed }))
 }
 
-/** spec/cluster/replication.mu:104 */
+/** spec/cluster/replication.mu:131 */
 function configuration({ state }: ReplicatorReading): Configuration {
-  return itemAt(state.loaded, 0, '104:39')
+  return itemAt(state.loaded, 0, '131:39')
 }
 
-/** spec/cluster/replication.mu:105 */
+/** spec/cluster/replication.mu:132 */
 function revision({ state }: ReplicatorReading): Revision {
-  return itemAt(itemAt(state.loaded, 0, '105:29').lineage, 0, '105:29')
+  return itemAt(itemAt(state.loaded, 0, '132:29').lineage, 0, '132:29')
 }
 
-/** Of two halves that got equally far, the one that was not fenced. (spec/cluster/replication.mu:170) */
+/** spec/cluster/replication.mu:210 */
+function allHaveIt({ self, state }: ReplicatorReading): boolean {
+  return pairs(state.offers).every(
+    ([n, offer]) => same(offer.revision, valueAt(state.offers, self, '211:50').revision) &&
+      get(state.digests, n) === get(state.digests, self)
+  )
+}
+
+/** Of two halves that got equally far, the one that was not fenced. (spec/cluster/replication.mu:214) */
 function newest({ state }: ReplicatorReading): NodeId {
-  let best: NodeId = min(state.replicas, '171:16')
+  let best: NodeId = min(state.replicas, '215:16')
   for (const [n, offer] of pairs(state.offers)) {
-    const other = valueAt(state.offers, best, '173:19')
+    const other = valueAt(state.offers, best, '217:19')
     if (older(other.revision, offer.revision) ||
       !older(offer.revision, other.revision) && offer.served && !other.served) {
       best = n
@@ -810,74 +968,112 @@ function newest({ state }: ReplicatorReading): NodeId {
   return best
 }
 
-/** spec/cluster/replication.mu:261 */
+/** spec/cluster/replication.mu:327 */
+function isCurrent(x: ReplicatorReading, base: Revision): boolean {
+  return base.epoch === revision(x).epoch && includes(configuration(x).lineage, base)
+}
+
+/** spec/cluster/replication.mu:356 */
 function next(x: ReplicatorReading): Revision {
   const { state } = x
-  return Revision$({ ring: state.synced, epoch: int(revision(x).epoch + 1, '261:55') })
+  return Revision$({ ring: state.synced, epoch: int(revision(x).epoch + 1, '356:55') })
+}
+
+/** spec/cluster/replication.mu:375 */
+function redefining(x: ReplicatorReading, cluster: Cluster, changed: SortedSet<string>): Configuration {
+  return alter(configuration(x), {
+    cluster,
+    defined: keepKeys(
+      merge(configuration(x).defined, mapOf<string, Revision>(changed.items.map(name2 => [name2, next(x)] as const))),
+      setOf<string>(cluster.cib.resources.items.map(r => r.name)),
+    ),
+  })
 }
 
 const settingsOfReplicator: Settings<ReplicatorConfig> = {
-  fields: [],
-  defaults: {},
+  fields: [
+    { name: 'comparesDigests', shape: { kind: 'bool' }, optional: true },
+  ],
+  defaults: {
+    comparesDigests: () => false,
+  },
   requires: [],
 }
 
 const sitesOfReplicator: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 131, column: 5, text: 'loaded := [now]', field: 'loaded' },
-  /* 1 */ { kind: 'if', file, line: 184, column: 8, text: 'given != before' },
-  /* 2 */ { kind: 'if', file, line: 187, column: 10, text: 'conflict' },
-  /* 3 */ { kind: 'assign', file, line: 187, column: 21, text: 'discarded := take([before] + discarded, mostDiscarded)', field: 'discarded' },
-  /* 4 */ { kind: 'if', file, line: 192, column: 8, text: 'discarded != []' },
-  /* 5 */ { kind: 'where', file, line: 230, column: 41, text: 'allowed' },
-  /* 6 */ { kind: 'where', file, line: 231, column: 34, text: 'allowed' },
-  /* 7 */ { kind: 'where', file, line: 235, column: 38, text: 'not granted' },
-  /* 8 */ { kind: 'if', file, line: 236, column: 15, text: 'allowed' },
-  /* 9 */ { kind: 'if', file, line: 238, column: 8, text: 'allowed' },
-  /* 10 */ { kind: 'when', file, line: 239, column: 10, text: 'from == self and id in keys(pending)', reason: 'it is not ours, or was withdrawn' },
-  /* 11 */ { kind: 'assign', file, line: 240, column: 5, text: 'pending[id].waiting := Some(replicas)', field: 'pending' },
-  /* 12 */ { kind: 'if', file, line: 241, column: 8, text: 'revision() != before' },
-  /* 13 */ { kind: 'assign', file, line: 241, column: 31, text: 'pending[id].revision := Some(revision())', field: 'pending' },
-  /* 14 */ { kind: 'if', file, line: 242, column: 8, text: 'not allowed' },
-  /* 15 */ { kind: 'when', file, line: 246, column: 10, text: 'pending[id].waiting != None', reason: 'of an earlier ring' },
-  /* 16 */ { kind: 'assign', file, line: 248, column: 5, text: 'pending[id].waiting := Some(waiting)', field: 'pending' },
-  /* 17 */ { kind: 'if', file, line: 249, column: 8, text: 'waiting == {}' },
-  /* 18 */ { kind: 'where', file, line: 254, column: 24, text: 'done' },
-  /* 19 */ { kind: 'assign', file, line: 257, column: 5, text: 'pending := pending - { id }', field: 'pending' },
-  /* 20 */ { kind: 'assign', file, line: 269, column: 5, text: 'discarded := []', field: 'discarded' },
-  /* 21 */ { kind: 'assign', file, line: 270, column: 5, text: 'conflicts := {}', field: 'conflicts' },
-  /* 22 */ { kind: 'assign', file, line: 111, column: 9, text: 'loaded := [s.current]', field: 'loaded' },
-  /* 23 */ { kind: 'assign', file, line: 112, column: 9, text: 'discarded := s.discarded', field: 'discarded' },
-  /* 24 */ { kind: 'when', file, line: 118, column: 10, text: 'loaded == []', reason: 'the cluster has its own' },
-  /* 25 */ { kind: 'assign', file, line: 119, column: 5, text: 'loaded := [ Configuration( cluster: cluster, lineage: [Revision(ring: synced, epoch: 0)], standby: {}, defined: {}, imported: None ) ]', field: 'loaded' },
-  /* 26 */ { kind: 'assign', file, line: 137, column: 21, text: 'become Syncing', field: 'phase' },
-  /* 27 */ { kind: 'assign', file, line: 139, column: 5, text: 'become Syncing', field: 'phase' },
-  /* 28 */ { kind: 'assign', file, line: 140, column: 5, text: 'synced := ring', field: 'synced' },
-  /* 29 */ { kind: 'assign', file, line: 141, column: 5, text: 'replicas := members', field: 'replicas' },
-  /* 30 */ { kind: 'assign', file, line: 142, column: 5, text: 'offers := {}', field: 'offers' },
-  /* 31 */ { kind: 'assign', file, line: 143, column: 5, text: 'conflicts := {}', field: 'conflicts' },
-  /* 32 */ { kind: 'if', file, line: 145, column: 10, text: 'isPerishable(p.order)' },
-  /* 33 */ { kind: 'assign', file, line: 145, column: 61, text: 'pending[id].waiting := None', field: 'pending' },
-  /* 34 */ { kind: 'when', file, line: 149, column: 10, text: 'ring == synced', reason: 'of an earlier ring' },
-  /* 35 */ { kind: 'where', file, line: 155, column: 43, text: 'ring == synced' },
-  /* 36 */ { kind: 'assign', file, line: 156, column: 9, text: 'offers[from] := Offer(revision: theirs, served: running)', field: 'offers' },
-  /* 37 */ { kind: 'when', file, line: 157, column: 14, text: 'replicas subset keys(offers)', reason: 'not all have made their offer' },
-  /* 38 */ { kind: 'if', file, line: 158, column: 12, text: 'self == newest()' },
-  /* 39 */ { kind: 'assign', file, line: 159, column: 9, text: 'offers := {}', field: 'offers' },
-  /* 40 */ { kind: 'where', file, line: 161, column: 32, text: 'ring == synced' },
-  /* 41 */ { kind: 'assign', file, line: 162, column: 32, text: 'conflicts[from] := revisions', field: 'conflicts' },
-  /* 42 */ { kind: 'where', file, line: 163, column: 36, text: 'phase == Accepting' },
-  /* 43 */ { kind: 'where', file, line: 164, column: 32, text: 'asker == self and id in keys(pending)' },
-  /* 44 */ { kind: 'if', file, line: 199, column: 8, text: 'phase == Syncing' },
-  /* 45 */ { kind: 'assign', file, line: 202, column: 5, text: 'become Accepting', field: 'phase' },
-  /* 46 */ { kind: 'assign', file, line: 203, column: 5, text: 'writable := quorate', field: 'writable' },
-  /* 47 */ { kind: 'when', file, line: 204, column: 10, text: 'quorate', reason: 'nothing changes without quorum' },
-  /* 48 */ { kind: 'assign', file, line: 205, column: 5, text: 'served := true', field: 'served' },
-  /* 49 */ { kind: 'if', file, line: 207, column: 8, text: 'revision().ring.seq == 0' },
-  /* 50 */ { kind: 'when', file, line: 216, column: 10, text: 'id not in keys(pending)', reason: 'it is on its way' },
-  /* 51 */ { kind: 'assign', file, line: 217, column: 5, text: 'pending[id] := Pending(order: order, base: revision().epoch, waiting: None, revision: None)', field: 'pending' },
-  /* 52 */ { kind: 'if', file, line: 218, column: 8, text: 'phase == Accepting' },
-  /* 53 */ { kind: 'if', file, line: 220, column: 15, text: 'isPerishable(order)' },
-  /* 54 */ { kind: 'assign', file, line: 224, column: 21, text: 'pending := pending - { id }', field: 'pending' },
+  /* 0 */ { kind: 'assign', file, line: 159, column: 5, text: 'loaded := [now]', field: 'loaded' },
+  /* 1 */ { kind: 'if', file, line: 228, column: 8, text: 'given != before' },
+  /* 2 */ { kind: 'if', file, line: 231, column: 10, text: 'conflict' },
+  /* 3 */ { kind: 'assign', file, line: 231, column: 21, text: 'discarded := take([before] + discarded, mostDiscarded)', field: 'discarded' },
+  /* 4 */ { kind: 'if', file, line: 236, column: 8, text: 'discarded != []' },
+  /* 5 */ { kind: 'where', file, line: 280, column: 26, text: 'allowed' },
+  /* 6 */ { kind: 'where', file, line: 281, column: 41, text: 'allowed' },
+  /* 7 */ { kind: 'where', file, line: 282, column: 34, text: 'allowed' },
+  /* 8 */ { kind: 'where', file, line: 286, column: 38, text: 'not granted' },
+  /* 9 */ { kind: 'if', file, line: 287, column: 15, text: 'allowed' },
+  /* 10 */ { kind: 'if', file, line: 289, column: 8, text: 'allowed' },
+  /* 11 */ { kind: 'when', file, line: 290, column: 10, text: 'from == self and id in keys(pending)', reason: 'it is not ours, or was withdrawn' },
+  /* 12 */ { kind: 'assign', file, line: 291, column: 5, text: 'pending[id].waiting := Some(replicas)', field: 'pending' },
+  /* 13 */ { kind: 'if', file, line: 292, column: 8, text: 'revision() != before' },
+  /* 14 */ { kind: 'assign', file, line: 292, column: 31, text: 'pending[id].revision := Some(revision())', field: 'pending' },
+  /* 15 */ { kind: 'if', file, line: 293, column: 8, text: 'order is Revise(_)' },
+  /* 16 */ { kind: 'assign', file, line: 293, column: 29, text: 'pending[id].revision := Some(revision())', field: 'pending' },
+  /* 17 */ { kind: 'assign', file, line: 294, column: 5, text: 'pending[id].refused := not accepted', field: 'pending' },
+  /* 18 */ { kind: 'if', file, line: 296, column: 8, text: 'not accepted and not pending[id].repeated' },
+  /* 19 */ { kind: 'if', file, line: 300, column: 8, text: 'not allowed' },
+  /* 20 */ { kind: 'if', file, line: 306, column: 8, text: 'tookEffect(before.edits, origin, edit)' },
+  /* 21 */ { kind: 'if', file, line: 311, column: 8, text: 'results == []' },
+  /* 22 */ { kind: 'if', file, line: 315, column: 8, text: 'edit.content == Unchanged' },
+  /* 23 */ { kind: 'if', file, line: 317, column: 10, text: '2 * size(replicas) > size(before.cluster.hosts)' },
+  /* 24 */ { kind: 'if', file, line: 320, column: 8, text: 'edit.resolves' },
+  /* 25 */ { kind: 'when', file, line: 332, column: 10, text: 'revision().ring != synced and revision().epoch > 0', reason: 'it is of this ring, or the first CIB' },
+  /* 26 */ { kind: 'when', file, line: 339, column: 10, text: 'pending[id].waiting != None', reason: 'of an earlier ring' },
+  /* 27 */ { kind: 'assign', file, line: 341, column: 5, text: 'pending[id].waiting := Some(waiting)', field: 'pending' },
+  /* 28 */ { kind: 'if', file, line: 342, column: 8, text: 'waiting == {}' },
+  /* 29 */ { kind: 'if', file, line: 347, column: 8, text: 'decided and not done' },
+  /* 30 */ { kind: 'where', file, line: 349, column: 24, text: 'done and made.epoch > 0' },
+  /* 31 */ { kind: 'assign', file, line: 352, column: 5, text: 'pending := pending - { id }', field: 'pending' },
+  /* 32 */ { kind: 'assign', file, line: 385, column: 5, text: 'discarded := []', field: 'discarded' },
+  /* 33 */ { kind: 'assign', file, line: 386, column: 5, text: 'conflicts := {}', field: 'conflicts' },
+  /* 34 */ { kind: 'assign', file, line: 138, column: 9, text: 'loaded := [s.current]', field: 'loaded' },
+  /* 35 */ { kind: 'assign', file, line: 139, column: 9, text: 'discarded := s.discarded', field: 'discarded' },
+  /* 36 */ { kind: 'when', file, line: 145, column: 10, text: 'loaded == []', reason: 'the cluster has its own' },
+  /* 37 */ { kind: 'assign', file, line: 146, column: 5, text: 'loaded := [ Configuration( cluster: cluster, lineage: [Revision(ring: synced, epoch: 0)], standby: {}, defined: {}, imported: None, edits: noEdits ) ]', field: 'loaded' },
+  /* 38 */ { kind: 'assign', file, line: 165, column: 21, text: 'become Syncing', field: 'phase' },
+  /* 39 */ { kind: 'assign', file, line: 167, column: 5, text: 'become Syncing', field: 'phase' },
+  /* 40 */ { kind: 'assign', file, line: 168, column: 5, text: 'synced := ring', field: 'synced' },
+  /* 41 */ { kind: 'assign', file, line: 169, column: 5, text: 'replicas := members', field: 'replicas' },
+  /* 42 */ { kind: 'assign', file, line: 170, column: 5, text: 'offers := {}', field: 'offers' },
+  /* 43 */ { kind: 'assign', file, line: 171, column: 5, text: 'digests := {}', field: 'digests' },
+  /* 44 */ { kind: 'assign', file, line: 172, column: 5, text: 'conflicts := {}', field: 'conflicts' },
+  /* 45 */ { kind: 'if', file, line: 174, column: 10, text: 'isPerishable(p.order)' },
+  /* 46 */ { kind: 'assign', file, line: 177, column: 9, text: 'pending[id] := p with { waiting: None, repeated: p.order is Revise(_) }', field: 'pending' },
+  /* 47 */ { kind: 'when', file, line: 182, column: 10, text: 'ring == synced', reason: 'of an earlier ring' },
+  /* 48 */ { kind: 'if', file, line: 183, column: 8, text: 'config.comparesDigests' },
+  /* 49 */ { kind: 'where', file, line: 191, column: 37, text: 'ring == synced' },
+  /* 50 */ { kind: 'assign', file, line: 191, column: 55, text: 'digests[from] := digest', field: 'digests' },
+  /* 51 */ { kind: 'where', file, line: 192, column: 43, text: 'ring == synced' },
+  /* 52 */ { kind: 'assign', file, line: 193, column: 9, text: 'offers[from] := Offer(revision: theirs, served: running)', field: 'offers' },
+  /* 53 */ { kind: 'when', file, line: 194, column: 14, text: 'replicas subset keys(offers)', reason: 'not all have made their offer' },
+  /* 54 */ { kind: 'if', file, line: 195, column: 12, text: 'allHaveIt()' },
+  /* 55 */ { kind: 'if', file, line: 197, column: 19, text: 'self == newest()' },
+  /* 56 */ { kind: 'assign', file, line: 200, column: 9, text: 'offers := {}', field: 'offers' },
+  /* 57 */ { kind: 'where', file, line: 202, column: 32, text: 'ring == synced' },
+  /* 58 */ { kind: 'assign', file, line: 203, column: 32, text: 'conflicts[from] := revisions', field: 'conflicts' },
+  /* 59 */ { kind: 'where', file, line: 204, column: 36, text: 'phase == Accepting' },
+  /* 60 */ { kind: 'where', file, line: 205, column: 32, text: 'asker == self and id in keys(pending)' },
+  /* 61 */ { kind: 'if', file, line: 243, column: 8, text: 'phase == Syncing' },
+  /* 62 */ { kind: 'assign', file, line: 246, column: 5, text: 'become Accepting', field: 'phase' },
+  /* 63 */ { kind: 'assign', file, line: 247, column: 5, text: 'writable := quorate', field: 'writable' },
+  /* 64 */ { kind: 'when', file, line: 248, column: 10, text: 'quorate', reason: 'nothing changes without quorum' },
+  /* 65 */ { kind: 'assign', file, line: 249, column: 5, text: 'served := true', field: 'served' },
+  /* 66 */ { kind: 'if', file, line: 251, column: 8, text: 'revision().ring.seq == 0' },
+  /* 67 */ { kind: 'when', file, line: 260, column: 10, text: 'id not in keys(pending)', reason: 'it is on its way' },
+  /* 68 */ { kind: 'if', file, line: 261, column: 8, text: 'order is Revise(_) and exists _, p in pending: p.order is Revise(_)' },
+  /* 69 */ { kind: 'assign', file, line: 266, column: 5, text: 'pending[id] := Pending(order: order, base: revision().epoch, waiting: None, revision: None)', field: 'pending' },
+  /* 70 */ { kind: 'if', file, line: 267, column: 8, text: 'phase == Accepting' },
+  /* 71 */ { kind: 'if', file, line: 269, column: 15, text: 'isPerishable(order)' },
+  /* 72 */ { kind: 'assign', file, line: 273, column: 21, text: 'pending := pending - { id }', field: 'pending' },
 ]
 
 const rulesOfReplicator: Rules<ReplicatorConfig, ReplicatorState> = {
@@ -887,6 +1083,7 @@ const rulesOfReplicator: Rules<ReplicatorConfig, ReplicatorState> = {
     { name: 'synced', shape: RingShape, durable: false },
     { name: 'replicas', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'offers', shape: { kind: 'map', key: { kind: 'node' }, of: OfferShape }, durable: false },
+    { name: 'digests', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'text' } }, durable: false },
     { name: 'served', shape: { kind: 'bool' }, durable: false },
     { name: 'pending', shape: { kind: 'map', key: { kind: 'int' }, of: PendingShape }, durable: false },
     {
@@ -901,7 +1098,7 @@ const rulesOfReplicator: Rules<ReplicatorConfig, ReplicatorState> = {
   draft: (before, write) => produce<ReplicatorState, Open<ReplicatorState>>(before, write),
 }
 
-/** spec/cluster/replication.mu:85 */
+/** spec/cluster/replication.mu:107 */
 export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
   hears: CibLoaded | FirstCib | Transitional | Regular | SyncDone | Announced | Serving | Ask | Withdraw | Amend,
   emits: SaveCib
@@ -910,9 +1107,10 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
     | Announce
     | Synchronized
     | Obey
+    | Revised
+    | Stale
     | Acknowledged
     | Answer
-    | Revised
     | Reconfigured
     | Loaded
     | InForce,
@@ -921,7 +1119,7 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
   kind: 'machine',
   name: 'Replicator',
   module: 'cluster/replication',
-  hash: '6c5a795dfe43ca1ae9220cf5fb6a4905bbc1b0f9c4e7ddea1bbe3e24fc9839b6',
+  hash: '57ced46690d5b38d8b8ea9677fd0d1030463215fbfcbbc91f87ff737ec24323b',
   config: settingsOfReplicator.fields,
   phases: ['Syncing', 'Accepting'],
   state: rulesOfReplicator.state,
@@ -947,9 +1145,10 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
     AnnounceShape,
     SynchronizedShape,
     ObeyShape,
+    RevisedShape,
+    StaleShape,
     AcknowledgedShape,
     AnswerShape,
-    RevisedShape,
     ReconfiguredShape,
     LoadedShape,
     InForceShape,

@@ -15,7 +15,8 @@ const { itemAt } = partialOps(file)
 
 /**
  * `epoch` counts the changes since the first CIB, and `ring` is the one that ordered the last of them. The first CIB has epoch 0,
- * and the first quorate ring that ran it; ring 0 until then. (spec/cluster/revisions.mu:7)
+ * and the first quorate ring that ran it; ring 0 until then. A later ring may confirm an epoch, and then counts as its ring.
+ * (spec/cluster/revisions.mu:7)
  */
 export type Revision = Rec & { readonly ring: Ring; readonly epoch: number }
 
@@ -58,6 +59,6 @@ export function extended(lineage: List<Revision>, revision: Revision): List<Revi
  */
 export function descends(lineage: List<Revision>, ancestor: Revision): boolean {
   return ancestor.epoch === 0 ||
-    itemAt(lineage, 0, '36:8').epoch > ancestor.epoch &&
+    !same(itemAt(lineage, 0, '36:8'), ancestor) &&
       lineage.items.some(r => same(r.ring, ancestor.ring) && r.epoch >= ancestor.epoch)
 }

@@ -140,7 +140,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'models/unowned',
-  hash: 'bde3f661168b1c169eb996131c929c80952b6e985a84fb19fc0946e5f6784bd1',
+  hash: '61eb3e07ea9df8b76b069013f7b141a115cd7d913940e3bd2bc4cb01c75a974c',
   config: settings.fields,
   phases: [],
   state: rules.state,

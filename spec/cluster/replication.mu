@@ -1,7 +1,7 @@
 /// Replication of the configuration, and the operator's requests.
 ///
-/// On a new ring each member offers its revision, and the one with the newest sends its configuration to all. Requests are applied in
-/// the ring's order, and acknowledged when every member of a quorate ring has applied and stored them: that a node delivers its own
+/// On a new ring each member offers its revision, and the one with the newest sends its configuration, unless all have it.
+/// Requests are applied in the ring's order, and acknowledged when every member of a quorate ring has applied and stored them: that a node delivers its own
 /// message does not show that any other has. A node whose configuration is no ancestor of the newest keeps it aside, and reports that.
 
 use types: Ring, Regular, SyncDone, Transitional
@@ -23,6 +23,7 @@ use cluster: Cluster,
   Serving,
   Obey,
   flag
+use cluster/edits: Edit, logged, noEdits, tookEffect
 use cluster/revisions: Revision, descends, extended, older
 use cluster/roster: Seating, reseated
 
@@ -35,6 +36,13 @@ signal SaveCib(stored: Stored)
 /// To the host, on each ring: make this configuration available to the operator.
 signal Discarded(configuration: Configuration)
 
+/// Before the answer to an edit: it was made from another revision than the cluster's, and will never take effect.
+signal Stale(id: int)
+
+/// The result of a `Delta`; nothing if that was made from another cluster.
+extern fn patched(cluster: Cluster, source: text, compiled: text): list<Cluster>
+extern fn digestOf(source: text): text
+
 /// The disk. It is a machine of its own so that models can put one in its place that fails.
 machine CibStore {
   durable {
@@ -45,7 +53,15 @@ machine CibStore {
 }
 
 /// A request of this node. `base`: the epoch that it was made for. `waiting`: members that have not applied it, once this one has.
-type Pending = { order: Order, base: int, waiting: set<Node>?, revision: Revision? }
+/// Of an edit: `repeated`, it was sent on an earlier ring; `refused`, its base is stale.
+type Pending = {
+  order: Order,
+  base: int,
+  waiting: set<Node>?,
+  revision: Revision?,
+  repeated: bool = false,
+  refused: bool = false
+}
 type Offer = { revision: Revision, served: bool }
 
 /// With the standby that was set by command.
@@ -77,12 +93,22 @@ fn redefined(
   where get(before.defined, name) != get(after.defined, name)
 }
 
+fn edited(cluster: Cluster, edit: Edit): list<Cluster> = match edit.content {
+  Unchanged => [cluster]
+  Rewritten(source) => [cluster with { source: source }]
+  Delta(source, compiled) => patched(cluster, source, compiled)
+}
+
 /// What was true when it was asked need not be on another ring.
-fn isPerishable(order: Order): bool = order is LeaseTicket(_, _, _) or order is ConfirmFenced(_)
+fn isPerishable(order: Order): bool = order is LeaseTicket(_, _, _) or order is ConfirmFenced(_) or order is Fence(_, _)
 
 fn needsQuorum(order: Order): bool = not (order == Retire or order == Barrier or order is CleanUp(_))
 
 machine Replicator {
+  config {
+    /// Members compare digests as well as revisions. Real nodes need that: after disks were lost, ring ids may recur.
+    comparesDigests: bool = false
+  }
   phases Syncing, Accepting
   state {
     /// The configuration; none only within the first step.
@@ -91,6 +117,7 @@ machine Replicator {
     synced: Ring = Ring(rep: self, seq: 0)
     replicas: set<Node> = {}
     offers: map<Node, Offer> = {}
+    digests: map<Node, text> = {}
     /// It has been in a quorate ring since it started.
     served: bool = false
     pending: map<int, Pending> = {}
@@ -122,7 +149,8 @@ machine Replicator {
         lineage: [Revision(ring: synced, epoch: 0)],
         standby: {},
         defined: {},
-        imported: None
+        imported: None,
+        edits: noEdits
       )
     ]
   }
@@ -140,22 +168,35 @@ machine Replicator {
     synced := ring
     replicas := members
     offers := {}
+    digests := {}
     conflicts := {}
     for id, p in pending {
-      if isPerishable(p.order) { answer(id, false) } else { pending[id].waiting := None }
+      if isPerishable(p.order) {
+        answer(id, false)
+      } else {
+        pending[id] := p with { waiting: None, repeated: p.order is Revise(_) }
+      }
     }
   }
   on SyncDone(ring) {
     when ring == synced else "of an earlier ring"
+    if config.comparesDigests {
+      emit Announce(word: HasDigest(ring, digest: digestOf(configuration().cluster.source)))
+    }
     emit Announce(word: Offers(ring, revision: revision(), served: served))
   }
 
   on Announced(word, from) {
     match word {
+      HasDigest(ring, digest) where ring == synced => digests[from] := digest
       Offers(ring, theirs, running) where ring == synced => {
         offers[from] := Offer(revision: theirs, served: running)
         when replicas subset keys(offers) else "not all have made their offer"
-        if self == newest() { emit Announce(word: Hands(ring, configuration: configuration())) }
+        if allHaveIt() {
+          adopt(configuration())
+        } else if self == newest() {
+          emit Announce(word: Hands(ring, configuration: configuration()))
+        }
         offers := {}
       }
       Hands(ring, given) where ring == synced => adopt(given)
@@ -165,6 +206,9 @@ machine Replicator {
       _ => ignore "it is for another machine, or of an earlier ring"
     }
   }
+
+  fn allHaveIt(): bool =
+    forall n, offer in offers: offer.revision == offers[self].revision and get(digests, n) == get(digests, self)
 
   /// Of two halves that got equally far, the one that was not fenced.
   fn newest(): Node {
@@ -214,6 +258,11 @@ machine Replicator {
 
   on Ask(id, order) {
     when id not in keys(pending) else "it is on its way"
+    if order is Revise(_) and exists _, p in pending: p.order is Revise(_) {
+      // A node has one receipt, so it makes one edit at a time.
+      emit Answer(id, done: false)
+      return
+    }
     pending[id] := Pending(order: order, base: revision().epoch, waiting: None, revision: None)
     if phase == Accepting {
       emit Announce(word: Asked(id, order: order, base: revision().epoch))
@@ -226,7 +275,9 @@ machine Replicator {
   routine apply(id: int, order: Order, base: int, from: Node) {
     let allowed = writable or not needsQuorum(order)
     let before = revision()
+    var accepted = true
     match order {
+      Revise(edit) where allowed => accepted := applyEdit(edit, from)
       Configure(cluster, changed) where allowed => replace(cluster, changed, base)
       SetStandby(node, on) where allowed => revise(
         configuration() with { standby: configuration().standby + { node: on } }
@@ -239,7 +290,49 @@ machine Replicator {
     when from == self and id in keys(pending) else "it is not ours, or was withdrawn"
     pending[id].waiting := Some(replicas)
     if revision() != before { pending[id].revision := Some(revision()) }
+    if order is Revise(_) { pending[id].revision := Some(revision()) }
+    pending[id].refused := not accepted
+    // An earlier copy may have reached a node that is absent now. That loses only against what all members have stored.
+    if not accepted and not pending[id].repeated {
+      answer(id, true)
+      return
+    }
     if not allowed { answer(id, false) }
+  }
+
+  /// Whether the configuration has the edit afterwards.
+  routine applyEdit(edit: Edit, origin: Node): bool {
+    let before = configuration()
+    if tookEffect(before.edits, origin, edit) {
+      confirmEpoch()
+      return true
+    }
+    let results = if isCurrent(edit.base) then edited(before.cluster, edit) else []
+    if results == [] {
+      confirmEpoch()
+      return false
+    }
+    if edit.content == Unchanged {
+      // One half of a pair must not outrank the other by changing nothing.
+      if 2 * size(replicas) > size(before.cluster.hosts) { confirmEpoch() }
+      return true
+    }
+    if edit.resolves { forgetConflicts() }
+    revise(
+      redefining(results[0], edit.changed) with { standby: {}, edits: logged(before.edits, origin, edit, next().epoch) }
+    )
+    return true
+  }
+
+  fn isCurrent(base: Revision): bool = base.epoch == revision().epoch and base in configuration().lineage
+
+  /// An answer may rest only on a revision of this ring, as a commit in Raft does on an entry of the current term. One of an earlier
+  /// ring could still lose against a change that a ring in between has left on a single node.
+  routine confirmEpoch() {
+    when revision().ring != synced and revision().epoch > 0 else "it is of this ring, or the first CIB"
+    let confirmed = revision() with { ring: synced }
+    emit Revised(revision: confirmed, parent: revision())
+    store(configuration() with { lineage: extended(configuration().lineage, confirmed) })
   }
 
   routine confirm(id: int, member: Node) {
@@ -249,9 +342,11 @@ machine Replicator {
     if waiting == {} { answer(id, true) }
   }
 
-  routine answer(id: int, done: bool) {
+  routine answer(id: int, decided: bool) {
+    let done = decided and not pending[id].refused
+    if decided and not done { emit Stale(id) }
     match pending[id].revision {
-      Some(made) where done => emit Acknowledged(revision: made)
+      Some(made) where done and made.epoch > 0 => emit Acknowledged(revision: made)
       _ => ignore "it acknowledges no change"
     }
     pending := pending - { id }
@@ -264,17 +359,31 @@ machine Replicator {
   /// command stays, unless the CIB sets or ends it.
   routine replace(cluster: Cluster, changed: set<text>, base: int) {
     let before = configuration()
-    let names = { r.name for r in cluster.cib.resources }
     let touched = changed + { name for name, at in before.defined where at.epoch > base }
-    discarded := []
-    conflicts := {}
+    forgetConflicts()
     revise(
-      before with {
-        cluster: cluster,
+      redefining(
+        cluster,
+        touched
+      ) with {
         standby: before.standby & keys(cluster.hosts) - standbyIn(before.cluster) - standbyIn(cluster),
-        defined: (before.defined + { name: next() for name in touched }) & names
+        edits: before.edits with { history: [] }
       }
     )
+  }
+
+  fn redefining(
+    cluster: Cluster,
+    changed: set<text>
+  ): Configuration = configuration() with {
+    cluster: cluster,
+    defined: (configuration().defined + { name: next() for name in changed })
+      & { r.name for r in cluster.cib.resources }
+  }
+
+  routine forgetConflicts() {
+    discarded := []
+    conflicts := {}
   }
 
   on Amend(added, removed) {

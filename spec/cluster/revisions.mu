@@ -3,7 +3,7 @@
 use types: Ring
 
 /// `epoch` counts the changes since the first CIB, and `ring` is the one that ordered the last of them. The first CIB has epoch 0,
-/// and the first quorate ring that ran it; ring 0 until then.
+/// and the first quorate ring that ran it; ring 0 until then. A later ring may confirm an epoch, and then counts as its ring.
 type Revision = { ring: Ring, epoch: int }
 
 /// The ring counts before the epoch, as the term does in Raft: changes that were cut short by a partition, however many, lose against
@@ -33,4 +33,4 @@ fn descends(
   ancestor: Revision
 ): bool =
   ancestor.epoch == 0
-    or lineage[0].epoch > ancestor.epoch and exists r in lineage: r.ring == ancestor.ring and r.epoch >= ancestor.epoch
+    or lineage[0] != ancestor and exists r in lineage: r.ring == ancestor.ring and r.epoch >= ancestor.epoch

@@ -1,59 +1,110 @@
-import { createCipheriv, createDecipheriv, randomBytes } from 'node:crypto'
+import { createCipheriv, createDecipheriv, createHmac, randomBytes } from 'node:crypto'
 import { deflateRawSync, inflateRawSync } from 'node:zlib'
 import { keyPrefix, keySize } from './keys.ts'
 
 /*
  * Text that machines carry without reading it, and that a trace must not reveal: the XML of a CIB.
  *
- *     muster-encrypted:CIPHERTEXT:muster-key:KEY
+ *     muster-encrypted:CHUNK.CHUNK.:muster-key:KEY
  *
  * Masking the text itself would not do: Totempg cuts it into fragments, which a replay has to reproduce byte for byte. So it
  * travels with a key of its own, and traces blank the key (`keys.ts`). This protects traces only. Peers and the state file have
  * the key. It comes last, so that blanking changes neither equality nor order of two texts.
+ *
+ * A chunk is some lines: nonce, ciphertext and tag. Its bounds and its nonce depend on its content alone, so a small change of the
+ * text is a small change of the ciphertext. Earlier releases wrote one ciphertext, without nonce or full stop.
  */
 const prefix = 'muster-encrypted:'
-const form = `${prefix}([\\w-]+):${keyPrefix}([\\w-]{22})`
-const whole = new RegExp(`^${form}$`)
-const anywhere = new RegExp(form, 'g')
-/** Each key encrypts one text. */
-const nonce = Buffer.alloc(12)
+const whole = new RegExp(`^${prefix}([\\w.-]+):${keyPrefix}([\\w-]{22})$`)
+/** In characters of base64. */
+const nonceLength = 16
 const authTagLength = 16
-const maxOutputLength = 4 * 1024 * 1024
+const idsPerChunk = 32
+
+/** In bytes. */
+export const longestText: number = 16 * 1024 * 1024
 
 /** A text that is encrypted already stays as it is. */
 export function encrypted(text: string, random: (size: number) => Uint8Array = randomBytes): string {
-  if (text.startsWith(prefix)) return text
-  const key = Buffer.from(random(keySize))
-  const cipher = createCipheriv('aes-128-gcm', key, nonce)
-  const bytes = Buffer.concat([cipher.update(deflateRawSync(text)), cipher.final(), cipher.getAuthTag()])
-  return `${prefix}${bytes.toString('base64url')}:${keyPrefix}${key.toString('base64url')}`
+  return text.startsWith(prefix) ? text : encryptedWith(Buffer.from(random(keySize)), text, [])
+}
+
+/** The next version of a text: under the same key, with the chunks that have not changed. Plain if `before` is. */
+export function encryptedLike(before: string, text: string): string {
+  const [, body, key] = whole.exec(before) ?? []
+  return body && key ? encryptedWith(Buffer.from(key, 'base64url'), text, chunksIn(body)) : text
 }
 
 /** Plain text stays as it is. Empty if the text is damaged, or comes from a trace and has no key. */
 export function decrypted(text: string): string {
   if (!text.startsWith(prefix)) return text
-  const [, ciphertext = '', key = ''] = whole.exec(text) ?? []
-  const bytes = Buffer.from(ciphertext, 'base64url')
-  try {
-    const cipher = createDecipheriv('aes-128-gcm', Buffer.from(key, 'base64url'), nonce, { authTagLength })
-    cipher.setAuthTag(bytes.subarray(-authTagLength))
-    const packed = Buffer.concat([cipher.update(bytes.subarray(0, -authTagLength)), cipher.final()])
-    return inflateRawSync(packed, { maxOutputLength }).toString()
-  } catch {
-    return ''
+  const [, body = '', key = ''] = whole.exec(text) ?? []
+  return opened(key, body.endsWith('.') ? chunksIn(body) : ['A'.repeat(nonceLength) + body])
+}
+
+/** For `--trace-secrets`: adds the member `clear` to each line that is the first to hold an encrypted text, or a change of one. */
+export function revealing(): (line: string) => string {
+  const keys = new Set<string>()
+  const seen = new Set<string>()
+  return line => {
+    if (!line.includes('"source":"')) return line
+    for (const [, key = ''] of line.matchAll(new RegExp(`${keyPrefix}([\\w-]{22})`, 'g'))) keys.add(key)
+    const clear: string[] = []
+    for (const [run, before] of line.matchAll(/(?<=(muster-encrypted:)|\\")[\w.-]{40,}/g)) {
+      const chunks = before && !run.includes('.') ? ['A'.repeat(nonceLength) + run] : chunksIn(run)
+      const unseen = chunks.filter(one => !seen.has(one.slice(-nonceLength)))
+      const plain = [...keys].map(key => opened(key, unseen)).join('')
+      if (plain === '') continue
+      clear.push(plain)
+      for (const one of unseen) seen.add(one.slice(-nonceLength))
+    }
+    return clear.length === 0 ? line : `${line.slice(0, -1)},"clear":${JSON.stringify(clear)}}`
   }
 }
 
-/** For `--trace-secrets`: adds the member `clear` to each line that is the first to hold an encrypted text. */
-export function revealing(): (line: string) => string {
-  const seen = new Set<string>()
-  return line => {
-    const clear: string[] = []
-    for (const [text, , key = ''] of line.matchAll(anywhere)) {
-      const plain = seen.has(key) ? '' : decrypted(text)
-      if (plain !== '') clear.push(plain)
-      seen.add(key)
-    }
-    return clear.length === 0 ? line : `${line.slice(0, -1)},"clear":${JSON.stringify(clear)}}`
+const chunksIn = (body: string): string[] => body.split('.').slice(0, -1)
+
+function encryptedWith(key: Buffer, text: string, known: readonly string[]): string {
+  const byNonce = new Map(known.map(one => [one.slice(0, nonceLength), one]))
+  const chunks = [...piecesOf(text)].map(piece => {
+    const nonce = createHmac('sha256', key).update(piece).digest('base64url').slice(0, nonceLength)
+    const found = byNonce.get(nonce)
+    if (found) return found
+    const cipher = createCipheriv('aes-128-gcm', key, Buffer.from(nonce, 'base64url'))
+    const bytes = Buffer.concat([cipher.update(deflateRawSync(piece)), cipher.final(), cipher.getAuthTag()])
+    return nonce + bytes.toString('base64url')
+  })
+  return `${prefix}${chunks.join('.')}.:${keyPrefix}${key.toString('base64url')}`
+}
+
+/** Cuts behind the lines of some ids. Values have no part in that, since the sizes of chunks are visible. */
+function* piecesOf(text: string): Iterable<string> {
+  let start = 0
+  for (const { 0: rest, 1: id = '', index } of text.matchAll(/ id="([^"\n]*)[^\n]*\n?/g)) {
+    let hash = 0
+    for (let i = 0; i < id.length; i++) hash = Math.imul(hash ^ id.charCodeAt(i), 0x9e3779b1)
+    if ((hash >>> 16) % idsPerChunk !== 1 || index - start < 200) continue
+    yield text.slice(start, index + rest.length)
+    start = index + rest.length
+  }
+  yield text.slice(start)
+}
+
+function opened(key: string, chunks: readonly string[]): string {
+  let maxOutputLength = longestText + 1
+  try {
+    const pieces = chunks.map(chunk => {
+      const bytes = Buffer.from(chunk.slice(nonceLength), 'base64url')
+      const nonce = Buffer.from(chunk.slice(0, nonceLength), 'base64url')
+      const cipher = createDecipheriv('aes-128-gcm', Buffer.from(key, 'base64url'), nonce, { authTagLength })
+      cipher.setAuthTag(bytes.subarray(-authTagLength))
+      const packed = Buffer.concat([cipher.update(bytes.subarray(0, -authTagLength)), cipher.final()])
+      const piece = inflateRawSync(packed, { maxOutputLength, chunkSize: 4000 })
+      maxOutputLength -= piece.length
+      return piece.toString()
+    })
+    return pieces.join('')
+  } catch {
+    return ''
   }
 }

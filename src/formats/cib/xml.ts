@@ -29,12 +29,21 @@ class Refusal extends Error {
 }
 
 /** Reads well-formed XML without a document type. Never throws; `root` is absent when there is an error. */
-export function readXml(
-  text: string,
-  file: string,
-  skim = text.length >= worthSkimming,
-): { readonly root: Element | undefined; readonly diagnostics: readonly Diagnostic[] } {
-  const reader = new Reader(text)
+export function readXml(text: string, file: string, skim = text.length >= worthSkimming): ReadXml {
+  return readWith(new Reader(text), file, skim)
+}
+
+/** The same with comments and text (`verbatim.ts`). Comments around the root are moved into it. */
+export function readVerbatim(text: string, file: string): ReadXml {
+  return readWith(new Reader(text, true), file, text.length >= worthSkimming)
+}
+
+interface ReadXml {
+  readonly root: Element | undefined
+  readonly diagnostics: readonly Diagnostic[]
+}
+
+function readWith(reader: Reader, file: string, skim: boolean): ReadXml {
   try {
     return { root: reader.read(skim), diagnostics: [] }
   } catch (error) {
@@ -50,13 +59,14 @@ class Reader {
   readonly #parser = new SaxesParser({ position: true, xmlns: false })
   readonly #histories: PlainHistories
   readonly #top: Element[] = []
+  readonly #prolog: Element[] = []
   readonly #open: Element[] = []
   readonly #parsed = { stretch: 0, elements: 0, attributes: 0, ofThisTag: 0, besideHistories: 0 }
   /** How far the text is read, and how much of that the parser has not seen. */
   #at = 0
   #skimmed = 0
 
-  constructor(text: string) {
+  constructor(text: string, verbatim = false) {
     this.#text = text
     this.#histories = new PlainHistories(text)
     this.#parser.on('error', error => {
@@ -69,6 +79,18 @@ class Reader {
     this.#parser.on('attribute', ({ name, value }) => this.#attribute(name, value))
     this.#parser.on('opentag', ({ name, attributes }) => this.#endTag(name, attributes))
     this.#parser.on('closetag', () => void this.#open.pop())
+    if (!verbatim) return
+    this.#parser.on('comment', found => this.#keep('#comment', found))
+    for (const event of ['text', 'cdata'] as const)
+      this.#parser.on(event, found => /\S/.test(found) && this.#keep('#text', found))
+  }
+
+  #keep(name: string, text: string): void {
+    this.#parsed.elements++
+    this.#checkCount()
+    const { line, column } = this.#parser
+    const parent = this.#open.at(-1) ?? this.#top[0]
+    ;(parent?.children ?? this.#prolog).push({ name, attributes: { text }, children: [], line, column })
   }
 
   get span(): Diagnostic['span'] {
@@ -124,7 +146,8 @@ class Reader {
     this.#checkCount()
     if (this.#open.length >= limits.depth) throw new Refusal('CB003', `elements are nested deeper than ${limits.depth}`)
     const column = Math.max(1, this.#parser.column - name.length - 1)
-    const element: Element = { name, attributes: {}, children: [], line: this.#parser.line, column }
+    const children = this.#open.length === 0 ? this.#prolog : []
+    const element: Element = { name, attributes: {}, children, line: this.#parser.line, column }
     ;(this.#open.at(-1)?.children ?? this.#top).push(element)
     this.#open.push(element)
   }

@@ -34,7 +34,9 @@ export function machineConfigs(
   speaking: Speaking = 'Synchronised',
   promises: Promises = 'Manual',
   views?: ViewGroup,
-): Readonly<Record<'Evs' | 'Totempg' | 'Sync' | 'Cpg' | 'Votequorum' | 'Views' | 'ViewFilter', MachineConfig>> {
+): Readonly<
+  Record<'Evs' | 'Totempg' | 'Replicator' | 'Sync' | 'Cpg' | 'Votequorum' | 'Views' | 'ViewFilter', MachineConfig>
+> {
   const { totem, quorum, nodes } = conf
   const participants = views?.participants ? setOf(views.participants) : null
   return {
@@ -57,6 +59,7 @@ export function machineConfigs(
       answersStaleJoins: false,
     },
     Totempg: { wire: true, netmtu: packetSizes(conf)[spokenKnet(conf) ? 'knet' : 'udpu'] },
+    Replicator: { comparesDigests: true },
     Sync: { services: setOf([2, 5]) },
     // Four times the largest message, as corosync queues (MESSAGE_QUEUE_MAX).
     Cpg: { enabled: true, underWay: 4 * 2 ** 20 },

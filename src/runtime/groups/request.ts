@@ -7,6 +7,7 @@ import type { JsonPath } from '../../trace/values.ts'
 import { readRing, readRingOfLineage } from '../ring/ring-name.ts'
 import type { CutDirection } from '../ring/sockets.ts'
 import { attributeVerbs } from './attribute-verbs.ts'
+import { cibVerbs } from './cib-verbs.ts'
 import { fenceVerbs } from './fence-verbs.ts'
 import type { RequestOf, Verbs } from './fields.ts'
 import { ticketVerbs } from './ticket-verbs.ts'
@@ -28,6 +29,7 @@ export type Request =
 /** The verbs that services declare in tables of their own. */
 const declared = {
   ...attributeVerbs,
+  ...cibVerbs,
   ...ticketVerbs,
   ...fenceVerbs,
 }

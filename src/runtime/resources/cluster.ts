@@ -3,8 +3,9 @@ import type { NodeEntry } from '../../../gen/policy/cib.ts'
 import type { Diagnostic } from '../../core/diagnostic.ts'
 import type { NodeId } from '../../core/machine.ts'
 import { mapOf, rec } from '../../core/value.ts'
-import { findingsIn, readCib } from '../../formats/cib/read-cib.ts'
+import { cibFrom, findingsIn, readCib } from '../../formats/cib/read-cib.ts'
 import { isSecretName, masked } from '../../formats/cib/secrets.ts'
+import { bare } from '../../formats/cib/verbatim.ts'
 import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
 import { inputOf, type PolicyInput } from '../../policy/input.ts'
 import { Intractable } from '../../policy/intractable.ts'
@@ -35,6 +36,10 @@ export interface Admission {
   readonly toolsOf?: ToolsOf | undefined
   /** The cluster may run this CIB already, so unsafe features are only warned of. `unsupported.ts` contains them. */
   readonly stored?: boolean
+  /** Messages of limitations that the cluster's CIB has already: they do not stand in the way of another change. */
+  readonly known?: ReadonlySet<string>
+  /** The tree that the text was printed from, with the lines and columns that its author knows. */
+  readonly tree?: Element | undefined
 }
 
 /** Whatever a live node hands to its machines ends up in traces. */
@@ -52,7 +57,10 @@ export function clusterOf(
   members: readonly Member[],
   admission: Admission = {},
 ): { readonly cluster: Cluster | undefined; readonly diagnostics: readonly Diagnostic[] } {
-  const { root: given, diagnostics: found } = readCib(text, file)
+  const { tree } = admission
+  const { root: given, diagnostics: found } = tree
+    ? cibFrom({ root: bare(tree), diagnostics: [] }, text, file)
+    : readCib(text, file)
   if (!given) return { cluster: undefined, diagnostics: found }
   const diagnostics = [...found, ...unsupportedIn(given, findingsIn(text, file), admission)]
   if (diagnostics.some(one => one.severity === 'error')) return { cluster: undefined, diagnostics }
@@ -89,8 +97,12 @@ const largest = 400 * 1024
 /** Of each severity. */
 const mostFindings = 100
 
-function unsupportedIn(root: Element, at: ReturnType<typeof findingsIn>, { toolsOf, stored }: Admission): Diagnostic[] {
-  const all = limitationsOf(root, toolsOf)
+function unsupportedIn(
+  root: Element,
+  at: ReturnType<typeof findingsIn>,
+  { toolsOf, stored, known }: Admission,
+): Diagnostic[] {
+  const all = limitationsOf(root, toolsOf).filter(one => !known?.has(one.message))
   return [true, false].flatMap(unsafe =>
     all
       .filter(one => one.unsafe === unsafe)

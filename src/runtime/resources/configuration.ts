@@ -1,5 +1,7 @@
 import type { Cluster } from '../../../gen/cluster.ts'
-import { readCib } from '../../formats/cib/read-cib.ts'
+import { cibFrom } from '../../formats/cib/read-cib.ts'
+import { bare, readVerbatim } from '../../formats/cib/verbatim.ts'
+import type { Element } from '../../formats/cib/xml.ts'
 import { type Document, documentOf } from '../../policy/document.ts'
 import { type Configured, resourcesOf } from '../../policy/resources.ts'
 import type { Limitation } from '../../policy/support/limitation.ts'
@@ -9,6 +11,8 @@ import { decrypted } from '../../trace/encrypted.ts'
 
 /** The XML of a running cluster, which has what the controller does not need: parameters, alerts, line numbers. */
 export interface Configuration {
+  /** As it was written, with comments. */
+  readonly tree: Element
   readonly document: Document
   /** In the order of `cib.resources`. */
   readonly resources: readonly Configured[]
@@ -27,9 +31,13 @@ export function configurationOf({ source }: Pick<Cluster, 'source'>): Configurat
   return found
 }
 
+export const treeOf = (source: string): Element | undefined => configurationOf({ source })?.tree
+
 function read(source: string): Configuration | undefined {
-  const { root } = readCib(decrypted(source), 'CIB')
-  if (!root) return undefined
+  const text = decrypted(source)
+  const { root: tree } = readVerbatim(text, 'CIB')
+  const { root } = cibFrom({ root: tree && bare(tree), diagnostics: [] }, text, 'CIB')
+  if (!tree || !root) return undefined
   const document = documentOf(onRing(root).root, 0)
-  return { document, resources: resourcesOf(document), limitations: limitationsOf(root) }
+  return { tree, document, resources: resourcesOf(document), limitations: limitationsOf(root) }
 }

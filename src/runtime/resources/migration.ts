@@ -1,3 +1,4 @@
+import { EditLogShape, noEdits } from '../../../gen/cluster/edits.ts'
 import { StoredShape } from '../../../gen/cluster/replication.ts'
 import { type Cluster, type Replica, ReplicaShape } from '../../../gen/cluster.ts'
 import { merged, nobody } from '../../../gen/policy/values.ts'
@@ -12,7 +13,7 @@ import { clusterOf, entryIn, nameIn, withEncryptedSource } from './cluster.ts'
  */
 export function withCurrentCib(stored: Stored): Stored | string {
   const old = stored.Controller?.replica as { readonly cluster: { readonly devices?: unknown } } | undefined
-  if (!old) return stored
+  if (!old) return withEditLog(stored)
   const { devices: _, ...withoutDevices } = old.cluster
   const read = decode(ReplicaShape, { ...old, cluster: withoutFailCounts(withoutDevices) })
   if ('misfit' in read) return `Controller.replica.${read.misfit.path.join('.')}: expected ${read.misfit.expected}`
@@ -25,6 +26,7 @@ export function withCurrentCib(stored: Stored): Stored | string {
     cluster: withEncryptedSource(withoutStatus(cluster)),
     lineage: List.of(imported),
     imported,
+    edits: noEdits,
     standby: mapOf(onStandby.map(id => [id, true] as const)),
     defined: mapOf([]),
   })
@@ -41,6 +43,20 @@ function withoutFailCounts(cluster: object): Json {
   return JSON.parse(JSON.stringify(cluster), (name, value) =>
     name === 'failures' && Array.isArray(value) ? [] : value,
   )
+}
+
+/** Stored CIB 2 had no history. */
+function withEditLog(stored: Stored): Stored {
+  const old = stored.CibStore?.stored as
+    | { readonly current: object; readonly discarded: readonly object[] }
+    | null
+    | undefined
+  if (!old) return stored
+  const completed = (configuration: object) => ({ edits: encode(EditLogShape, noEdits), ...configuration })
+  return {
+    ...stored,
+    CibStore: { stored: { current: completed(old.current), discarded: old.discarded.map(completed) } },
+  }
 }
 
 /** The text is read again, which leaves secrets out of the scheduler's input. The nodes stay: a dynamic nodelist changes them. */

@@ -1,9 +1,14 @@
 import { runs } from '../../../gen/cluster/outcomes.ts'
 import type { Cluster } from '../../../gen/cluster.ts'
 import type { Diagnostic } from '../../core/diagnostic.ts'
-import { type SortedSet, setOf } from '../../core/value.ts'
+import { List, rec, type SortedSet, setOf } from '../../core/value.ts'
+import { bare } from '../../formats/cib/verbatim.ts'
+import type { Element } from '../../formats/cib/xml.ts'
 import type { ToolsOf } from '../../policy/support/agents.ts'
-import { clusterOf, entryIn, type Member, withEncryptedSource } from './cluster.ts'
+import { limitationsOf } from '../../policy/support/limitations.ts'
+import { encryptedLike } from '../../trace/encrypted.ts'
+import { clusterOf, entryIn, type Member } from './cluster.ts'
+import { configurationOf } from './configuration.ts'
 import { startParametersOf } from './operations.ts'
 
 export interface Replacement {
@@ -14,21 +19,38 @@ export interface Replacement {
   readonly warnings: readonly string[]
 }
 
-/** What `--replace` makes of a text, or every reason to refuse it, one a line. */
+/** What a text makes of the cluster, or every reason to refuse it, one a line. `lenient`: only new limitations count. */
 export function replacementOf(
   text: string,
   current: Cluster,
   members: readonly Member[],
   toolsOf?: ToolsOf,
+  { tree, lenient }: { readonly tree?: Element; readonly lenient?: boolean } = {},
 ): Replacement | { readonly error: string } {
-  const { cluster: plain, diagnostics } = clusterOf(text, 'CIB', members, { toolsOf })
+  const before = lenient ? configurationOf(current) : undefined
+  const known = new Set(
+    before &&
+      limitationsOf(bare(before.tree), toolsOf)
+        .concat(before.limitations)
+        .map(one => one.message),
+  )
+  const { cluster: plain, diagnostics } = clusterOf(text, 'CIB', members, { toolsOf, tree, known })
   const lines = (severity: Diagnostic['severity']) =>
     diagnostics
       .filter(one => one.severity === severity)
       .map(({ span, message }) => `${span.line}:${span.column}: ${message}`)
   if (!plain) return { error: lines('error').join('\n') || 'this is not a CIB' }
-  const cluster = withEncryptedSource(plain)
-  return { cluster, changed: changedIn(current, cluster), warnings: lines('warning') }
+  const cluster = rec({ ...plain, source: encryptedLike(current.source, text) }) as Cluster
+  if (!configurationOf(cluster)) return { error: 'the result exceeds the limits on the depth and size of elements' }
+  return { cluster, changed: changedIn(current, withTransient(cluster, current)), warnings: lines('warning') }
+}
+
+/** Rules may depend on transient attributes, which a change of the configuration leaves as they are. */
+function withTransient(cluster: Cluster, current: Cluster): Cluster {
+  const nodes = cluster.cib.nodes.items.map(node =>
+    rec({ ...node, transient: (current.cib.nodes.items.find(one => one.name === node.name) ?? node).transient }),
+  )
+  return rec({ ...cluster, cib: rec({ ...cluster.cib, nodes: new List(nodes) }) }) as Cluster
 }
 
 /** Rules make parameters depend on the node, so they are compared where the resource is active, or else on all nodes. */

@@ -1,3 +1,4 @@
+import type { Stale } from '../../../gen/cluster/replication.ts'
 import type { Answer, ControllerState } from '../../../gen/cluster.ts'
 import type { NodeId } from '../../core/machine.ts'
 import type { Node, NodeState } from '../../core/stack.ts'
@@ -6,10 +7,12 @@ import type { Json } from '../../trace/values.ts'
 import type { Listener } from '../groups/listeners.ts'
 import type { ResourceRequest } from '../groups/request.ts'
 import { atMost } from '../host/clock.ts'
-import type { Member } from './cluster.ts'
+import { parsed } from './cib/changes.ts'
+import { createEditor, type Editor, type EditRequest, type Refused } from './cib/editor.ts'
+import { keepingStandby, nodeIn, withStandby } from './cib/pairs.ts'
+import { type Member, nameIn } from './cluster.ts'
 import { machineState } from './machines.ts'
 import { membersFor } from './nodelist.ts'
-import { replacementOf } from './replacement.ts'
 import { resourcesStatus } from './status.ts'
 import type { Surroundings } from './surroundings.ts'
 import { versionNotes } from './versions.ts'
@@ -18,6 +21,7 @@ export interface Requests extends Listener {
   readonly ask: (request: ResourceRequest) => Json | Promise<Json>
   /** Resolves when all members have applied this `Order`, or with the reason why not. */
   readonly order: (kind: string, fields: Readonly<Record<string, Value>>) => Promise<Result>
+  readonly editor: Editor
   /** Asks for this node's shutdown, without a time limit. */
   readonly retire: () => void
 }
@@ -29,33 +33,33 @@ export interface RequestsOptions {
   readonly members: () => readonly Member[]
 }
 
-type Result = { readonly done: true } | { readonly error: string }
+type Result = { readonly done: true } | Refused
 type TicketRequest = Extract<ResourceRequest, { readonly do: 'resources-ticket' }>
 
 const timeoutMs = 15_000
 const unconfirmed = 'the request was not confirmed by all members, and may still take effect: check, and try again'
 
 /** Turns the requests of the control socket into those of `spec/cluster/replication.mu`. */
-export function createRequests(
-  { node, state, members }: RequestsOptions,
-  { cluster, hear, system }: Surroundings,
-): Requests {
-  const waiting = new Map<number, (done: boolean) => void>()
+export function createRequests({ node, state, members }: RequestsOptions, around: Surroundings): Requests {
+  const { cluster, hear, system } = around
+  const waiting = new Map<number, (done: boolean | 'stale') => void>()
   /** By ticket, the last request that was done, and on which ring. */
   const ticketsDone = new Map<string, string>()
   let count = 0
   const controller = () => machineState(node, state(), 'Controller') as ControllerState
   const nodes = () => membersFor(members(), controller())
+  const editor = createEditor({ node, state, members: nodes, revise: edit => order('Revise', { edit }) }, around)
 
   async function order(kind: string, fields: Readonly<Record<string, Value>>): Promise<Result> {
     const [mixed] = versionNotes(node, state())
     if (mixed !== undefined) return { error: mixed }
     const id = ++count
     const wasQuorate = controller().quorate
-    const answer = new Promise<boolean>(resolve => waiting.set(id, resolve))
+    const answer = new Promise<boolean | 'stale'>(resolve => waiting.set(id, resolve))
     hear(rec({ kind: 'Ask', id, order: rec({ kind, ...fields }) }))
     const done = await atMost(system.clock, timeoutMs, answer)
     waiting.delete(id)
+    if (done === 'stale') return { error: 'the CIB has changed meanwhile', stale: true }
     if (done) return { done }
     if (done === undefined) hear(rec({ kind: 'Withdraw', id }))
     if (controller().quorate) return { error: `the membership is changing; ${unconfirmed}` }
@@ -86,11 +90,24 @@ export function createRequests(
     return granted && !standby ? { done: true } : { done: true, stopped: controller().vacant.get(ticket) === true }
   }
 
-  async function replace(cib: string): Promise<Json> {
-    const made = replacementOf(cib, cluster(), nodes(), system.installedTools?.())
-    if ('error' in made) return made
-    const { warnings, ...change } = made
-    return { ...(await order('Configure', change)), ...(warnings.length > 0 && { warnings }) }
+  /** These verbs answer without the epoch. */
+  async function edit(request: EditRequest): Promise<Result> {
+    const result = await editor.edit(request)
+    return 'error' in result ? result : { done: true, ...(result.warnings && { warnings: result.warnings }) }
+  }
+
+  function replace(cib: string): Result | Promise<Result> {
+    const given = parsed(cib)
+    return 'error' in given
+      ? given
+      : edit({ summary: 'replace', whole: true, change: root => keepingStandby(root, given) })
+  }
+
+  function setStandby(name: string, on: boolean): Promise<Result> {
+    return edit({
+      summary: `${on ? 'standby' : 'online'} ${name}`,
+      change: root => (nodeIn(root, name) ? withStandby(root, name, on) : { error: `${name} is not in the CIB` }),
+    })
   }
 
   function cleanUp(resource: string, on: string | undefined): Result | Promise<Result> {
@@ -111,7 +128,7 @@ export function createRequests(
       case 'resources-cleanup':
         return cleanUp(request.resource, request.node)
       case 'resources-standby':
-        return withNode(request.node, id => order('SetStandby', { node: id, on: request.on }))
+        return withNode(request.node, id => setStandby(nameIn(cluster(), id), request.on))
       case 'resources-confirm-fenced':
         return withNode(request.node, id =>
           controller().members.has(id)
@@ -126,8 +143,11 @@ export function createRequests(
   return {
     ask,
     order,
+    editor,
     retire: () => hear(rec({ kind: 'Ask', id: ++count, order: rec({ kind: 'Retire' }) })),
-    hears: kind =>
-      kind === 'Answer' ? signal => waiting.get((signal as Answer).id)?.((signal as Answer).done) : undefined,
+    hears: kind => {
+      if (kind === 'Stale') return signal => waiting.get((signal as Stale).id)?.('stale')
+      return kind === 'Answer' ? signal => waiting.get((signal as Answer).id)?.((signal as Answer).done) : undefined
+    },
   }
 }

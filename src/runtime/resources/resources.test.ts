@@ -110,11 +110,11 @@ describe('what the controller wants', () => {
 })
 
 describe('an order', () => {
-  const standby = { do: 'resources-standby', node: 'beta', on: true } as const
+  const confirm = { do: 'resources-confirm-fenced', node: 'beta' } as const
   test('is done when the ring has heard it', async () => {
     const { resources, heard, says } = stage()
-    const answer = resources.ask(standby)
-    expect(heard).toEqual([rec({ kind: 'Ask', id: 1, order: rec({ kind: 'SetStandby', node: 2, on: true }) })])
+    const answer = resources.ask(confirm)
+    expect(heard).toEqual([rec({ kind: 'Ask', id: 1, order: rec({ kind: 'ConfirmFenced', node: 2 }) })])
     says('Answer', { id: 7, done: false })
     says('Answer', { id: 1, done: true })
     expect(await answer).toEqual({ done: true })
@@ -128,7 +128,7 @@ describe('an order', () => {
   test('is withdrawn when no ring confirms it, with an unknown outcome', async () => {
     const { resources, heard, controller } = stage()
     controller.quorate = true
-    const answer = resources.ask(standby)
+    const answer = resources.ask(confirm)
     await vi.advanceTimersByTimeAsync(15_000)
     expect(await answer).toEqual({ error: expect.stringContaining('may still take effect') })
     expect(heard.map(one => one.kind)).toEqual(['Ask', 'Withdraw'])
@@ -143,7 +143,7 @@ describe('an order', () => {
     expect(heard).toMatchObject([{ order: { kind: 'SetTicket', granted: false } }])
   })
   test.each([
-    [{ ...standby, node: 'delta' }, 'there is no node delta'],
+    [{ ...confirm, node: 'delta' }, 'there is no node delta'],
     [
       { do: 'resources-confirm-fenced', node: 'alpha' },
       'alpha is still a member of the ring: try again when it has left',
@@ -154,19 +154,6 @@ describe('an order', () => {
     const { resources, heard } = stage()
     expect(await resources.ask(request)).toEqual({ error })
     expect(heard).toEqual([])
-  })
-  test('of another CIB names resources with other parameters', async () => {
-    const { resources, heard } = stage()
-    const slower = '<instance_attributes id="a"><nvpair id="d" name="delay" value="1s"/></instance_attributes>'
-    void resources.ask({ do: 'resources-configure', cib: cib(trial('web', slower)) })
-    expect(heard).toMatchObject([{ order: { changed: setOf(['web']) } }])
-  })
-  test('of another CIB brings all of it', async () => {
-    const { resources, heard } = stage()
-    void resources.ask({ do: 'resources-configure', cib: cib(trial('other')) })
-    expect(heard).toMatchObject([
-      { kind: 'Ask', order: { kind: 'Configure', cluster: { cib: clusterIn(cib(trial('other'))).cib } } },
-    ])
   })
 })
 

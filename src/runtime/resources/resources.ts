@@ -15,6 +15,7 @@ import { realAgents } from './agents/system.ts'
 import { alerting } from './alerts/alerts.ts'
 import { createAlertSender } from './alerts/sender.ts'
 import { attributeRequests } from './attributes.ts'
+import { cibHandlers } from './cib/handlers.ts'
 import { configurationOf } from './configuration.ts'
 import { currentCib } from './current-cib.ts'
 import { fenceRequests } from './fence-requests.ts'
@@ -105,7 +106,12 @@ export function createResources(options: ResourcesOptions): Resources {
         send: alerts.send,
       }),
     ]),
-    requests: { ...answering(verbs, requests.ask), ...attributes.requests, ...manual.requests },
+    requests: {
+      ...answering(verbs, requests.ask),
+      ...cibHandlers(requests.editor, options),
+      ...attributes.requests,
+      ...manual.requests,
+    },
     ask: requests.ask,
     shutdown: hurried => {
       if (released) return undefined

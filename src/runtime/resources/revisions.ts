@@ -39,7 +39,10 @@ export function revisionLog(folder: string, { cluster, system, log }: Surroundin
   }
 
   const hearers: Readonly<Record<string, (signal: Named) => void>> = {
-    Revised: signal => log('cib', `CIB changed: ${revisionText((signal as Revised).revision)}`),
+    Revised: signal => {
+      const { revision, parent } = signal as Revised
+      if (revision.epoch > parent.epoch) log('cib', `CIB changed: ${revisionText(revision)}`)
+    },
     Superseded: signal => {
       const { old, new: now } = signal as Superseded
       if (now.ring.seq > 0) log('cib', `CIB synchronised: ${revisionText(now)} replaces ${revisionText(old)}`)

@@ -3,6 +3,7 @@ import type { AnyMachine } from '../../core/machine.ts'
 import type { Shape } from '../../core/shape.ts'
 import { List, type Value } from '../../core/value.ts'
 import { keysFirst, keysInPlace } from '../../trace/keys.ts'
+import { provideCibDeltas } from './cib-delta.ts'
 import { packedText, unpackText } from './packed.ts'
 
 /** Machines whose words ride on the ring as messages of a process group: the module of each, and the signal with its words. */
@@ -13,6 +14,8 @@ const carriers: Readonly<Record<string, readonly [module: string, signal: string
 
 /** Gives them what they ask of bytes (`extern` in their modules). Other machines ask for nothing. */
 export function provideWords({ name, hears }: Pick<AnyMachine, 'name' | 'hears'>): void {
+  const cluster = hears.find(one => one.name === 'FirstCib')?.fields[0]?.shape
+  if (name === 'Replicator' && cluster) provideCibDeltas(cluster)
   const [module, signal] = carriers[name] ?? []
   const word: Shape | undefined = hears.find(one => one.name === signal)?.fields[0]?.shape
   if (!word) return

@@ -1,0 +1,157 @@
+// Written by `npm run gen` from spec/cluster/edits.mu. Do not edit.
+
+import type { NodeId } from '../../src/core/machine.ts'
+import { append, emptyMap, get, merge, take } from '../../src/core/ops.ts'
+import { partialOps } from '../../src/core/partial.ts'
+import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
+import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf } from '../../src/core/value.ts'
+import { type Revision, RevisionShape } from '../cluster/revisions.ts'
+
+/**
+ * Changes of the configuration that count only for the revision that they were made from, and what a cluster remembers of them.
+ */
+
+const file = 'spec/cluster/edits.mu'
+const { int } = partialOps(file)
+
+/** spec/cluster/edits.mu:5 */
+export type Content =
+  | Rec & { readonly kind: 'Unchanged' }
+  | Rec & { readonly kind: 'Rewritten'; readonly source: string }
+  | Rec & { readonly kind: 'Delta'; readonly source: string; readonly compiled: string }
+
+/**
+ * For the history. `at` is in seconds. `undo` leads back to the XML before, and `bytes` is its size.
+ * (spec/cluster/edits.mu:14)
+ */
+export type Remark = Rec & {
+  readonly at: number
+  readonly summary: string
+  readonly undo: string
+  readonly bytes: number
+}
+
+/**
+ * `token` tells the requests of a node apart, across its restarts. `changed`: resources that get other parameters. `resolves`: the
+ * operator has dealt with the conflicts. The XML has every node's standby. (spec/cluster/edits.mu:18)
+ */
+export type Edit = Rec & {
+  readonly token: string
+  readonly base: Revision
+  readonly content: Content
+  readonly changed: SortedSet<string>
+  readonly resolves: boolean
+  readonly remark: Remark
+}
+
+/** spec/cluster/edits.mu:20 */
+export type Receipt = Rec & { readonly token: string; readonly epoch: number }
+
+/** spec/cluster/edits.mu:21 */
+export type HistoryEntry = Rec & { readonly epoch: number; readonly origin: NodeId; readonly remark: Remark }
+
+/**
+ * `receipts`: each node's last edit. It is replicated with the configuration, so it has an edit exactly if the configuration does.
+ * `history`: the newest first. (spec/cluster/edits.mu:25)
+ */
+export type EditLog = Rec & { readonly receipts: SortedMap<NodeId, Receipt>; readonly history: List<HistoryEntry> }
+
+export const ContentShape: EnumShape = {
+  kind: 'enum',
+  name: 'Content',
+  cases: [
+    { name: 'Unchanged', fields: [] },
+    { name: 'Rewritten', fields: [{ name: 'source', shape: { kind: 'text' } }] },
+    {
+      name: 'Delta',
+      fields: [{ name: 'source', shape: { kind: 'text' } }, { name: 'compiled', shape: { kind: 'text' } }],
+    },
+  ],
+}
+
+export const RemarkShape: RecordShape = {
+  kind: 'record',
+  name: 'Remark',
+  tag: false,
+  fields: [
+    { name: 'at', shape: { kind: 'int' } },
+    { name: 'summary', shape: { kind: 'text' } },
+    { name: 'undo', shape: { kind: 'text' } },
+    { name: 'bytes', shape: { kind: 'int' } },
+  ],
+}
+
+export const EditShape: RecordShape = {
+  kind: 'record',
+  name: 'Edit',
+  tag: false,
+  fields: [
+    { name: 'token', shape: { kind: 'text' } },
+    { name: 'base', shape: RevisionShape },
+    { name: 'content', shape: ContentShape },
+    { name: 'changed', shape: { kind: 'set', of: { kind: 'text' } } },
+    { name: 'resolves', shape: { kind: 'bool' } },
+    { name: 'remark', shape: RemarkShape },
+  ],
+}
+
+export const ReceiptShape: RecordShape = {
+  kind: 'record',
+  name: 'Receipt',
+  tag: false,
+  fields: [{ name: 'token', shape: { kind: 'text' } }, { name: 'epoch', shape: { kind: 'int' } }],
+}
+
+export const HistoryEntryShape: RecordShape = {
+  kind: 'record',
+  name: 'HistoryEntry',
+  tag: false,
+  fields: [
+    { name: 'epoch', shape: { kind: 'int' } },
+    { name: 'origin', shape: { kind: 'node' } },
+    { name: 'remark', shape: RemarkShape },
+  ],
+}
+
+export const EditLogShape: RecordShape = {
+  kind: 'record',
+  name: 'EditLog',
+  tag: false,
+  fields: [
+    { name: 'receipts', shape: { kind: 'map', key: { kind: 'node' }, of: ReceiptShape } },
+    { name: 'history', shape: { kind: 'list', of: HistoryEntryShape } },
+  ],
+}
+
+const EditLog$ = maker<EditLog>('receipts', 'history')
+const HistoryEntry$ = maker<HistoryEntry>('epoch', 'origin', 'remark')
+const Receipt$ = maker<Receipt>('token', 'epoch')
+
+export const noEdits: EditLog = EditLog$({ receipts: emptyMap<NodeId, Receipt>(), history: List.of<HistoryEntry>() })
+
+export const longestHistory: number = 100
+
+export const mostHistoryBytes: number = 1000000
+
+/** spec/cluster/edits.mu:31 */
+export function tookEffect(log: EditLog, origin: NodeId, edit: Edit): boolean {
+  const receipt = get(log.receipts, origin)
+  if (receipt !== null) return receipt.token === edit.token
+  return false
+}
+
+/** The last edit can be undone, however large it is. (spec/cluster/edits.mu:37) */
+export function logged(log: EditLog, origin: NodeId, edit: Edit, epoch: number): EditLog {
+  let history: List<HistoryEntry> = List.of<HistoryEntry>(HistoryEntry$({ epoch, origin, remark: edit.remark }))
+  let bytes: number = 0
+  for (const entry of take(log.history, int(longestHistory - 1, '40:34')).items) {
+    bytes = int(bytes + entry.remark.bytes, '41:14')
+    if (bytes <= mostHistoryBytes) {
+      history = append(history, entry)
+    }
+  }
+  return EditLog$({
+    receipts: merge(log.receipts, mapOf<NodeId, Receipt>([[origin, Receipt$({ token: edit.token, epoch })]])),
+    history,
+  })
+}

@@ -1,0 +1,223 @@
+import { decode, encode, type Json } from './json.ts'
+import { type Field, isPlain, type Shape } from './shape.ts'
+import { key, List, mapOf, rec, type SortedMap, same, type Value } from './value.ts'
+
+/*
+ * The difference between two values of one shape, as JSON:
+ *
+ *     any value    {"=": value}
+ *     int          what is added, so that indices which shift together have equal deltas
+ *     record       {field: delta, …}
+ *     text         [[start, length] | "new text", …]
+ *     list, map    [[skip, count] | [skip, 1, delta] | {"=": item}, …]; `skip` counts from the end of the run before
+ */
+
+type Fields = Readonly<Record<string, Value>>
+type Pairs = SortedMap<Value, Value>
+
+/** Parts that the two share are not looked into. */
+export function deltaOf(shape: Shape, before: Value, after: Value): Json {
+  if (before !== null && after !== null) {
+    if (shape.kind === 'option') return deltaOf(shape.of, before, after)
+    if (shape.kind === 'text' && (after as string).length > 64) return textDelta(before as string, after as string)
+    if (shape.kind === 'int' && Math.abs(Number(after) - Number(before)) < 2 ** 31)
+      return Number(after) - Number(before)
+    if (shape.kind === 'list' || shape.kind === 'map')
+      return listDelta(itemShape(shape), itemsOf(before), itemsOf(after))
+    const [old, now] = [before, after] as unknown as [Fields, Fields]
+    const fields = fieldsOf(shape, old)
+    if (fields && fields === fieldsOf(shape, now)) {
+      const delta: Record<string, Json> = {}
+      for (const { name, shape: inner } of fields)
+        if (!same(old[name], now[name])) delta[name] = deltaOf(inner, old[name] as Value, now[name] as Value)
+      return delta
+    }
+  }
+  return { '=': encode(shape, after) }
+}
+
+/** `undefined` if this is no delta of that value. The result shares with `before` what has not changed. */
+export function withDelta(shape: Shape, before: Value, delta: unknown): Value | undefined {
+  try {
+    return applied(shape, before, delta)
+  } catch (error) {
+    if (error instanceof Misfit) return undefined
+    throw error
+  }
+}
+
+/** The same for the JSON of a value, so that a release with other shapes can still read it. Throws if the delta does not fit. */
+export function jsonWithDelta(before: Json, delta: unknown): Json {
+  if (typeof delta === 'number') return Number(before) + delta
+  expect(typeof delta === 'object' && delta !== null)
+  if ('=' in delta) return asPair(delta['='] as Json)
+  if (typeof before === 'string') return appliedToText(before, delta)
+  if (Array.isArray(delta)) return appliedToItems<Json>(before as readonly Json[], delta, jsonWithDelta)
+  const made = { ...(before as Record<string, Json>) }
+  for (const [name, inner] of Object.entries(delta)) made[name] = jsonWithDelta(made[name] as Json, inner)
+  return asPair(made)
+}
+
+const asPair = (json: Json): Json =>
+  typeof json === 'object' && json !== null && 0 in json ? Object.values(json) : json
+
+/** Compares by pieces that end with a line or a full stop. What both texts end with is never quoted. */
+export function textDelta(before: string, after: string): Json {
+  const shorter = Math.min(before.length, after.length)
+  let [head, tail] = [0, 0]
+  while (tail < shorter && before.charCodeAt(before.length - 1 - tail) === after.charCodeAt(after.length - 1 - tail))
+    tail++
+  while (head < shorter - tail && before.charCodeAt(head) === after.charCodeAt(head)) head++
+  while (head > 0 && !'.\n'.includes(before.charAt(head - 1))) head--
+  const piecesOf = (text: string) => text.slice(head, text.length - tail).matchAll(/[^.\n]*[.\n]|[^.\n]+/g)
+  const places = new Map([...piecesOf(before)].map(({ 0: piece, index }) => [piece, head + index]))
+  const runs: (string | [number, number])[] = [[0, head]]
+  for (const { 0: piece } of piecesOf(after)) {
+    const [at, last] = [places.get(piece), runs.at(-1)]
+    // Each place is copied once, which bounds what a delta can make.
+    places.delete(piece)
+    if (Array.isArray(last) && last[0] + last[1] === at) last[1] += piece.length
+    else runs.push(at === undefined ? piece : [at, piece.length])
+  }
+  return [...runs, [before.length - tail, tail]]
+}
+
+function listDelta(shape: Shape, before: readonly Value[], after: readonly Value[]): Json {
+  const runs: Json[] = []
+  const used = new Uint8Array(before.length)
+  let places: ReadonlyMap<string, number> | undefined
+  let run: [number, number] | undefined
+  let next = 0
+  function placeOf(item: Value): number | undefined {
+    const expected = before[next]
+    if (expected === item || (expected !== undefined && identityOf(expected) === identityOf(item))) return next
+    places ??= new Map(before.map((one, at) => [identityOf(one), at] as const).reverse())
+    return places.get(identityOf(item))
+  }
+  for (const item of after) {
+    const at = placeOf(item)
+    if (at === undefined || used[at]) {
+      runs.push({ '=': encode(shape, item) })
+      continue
+    }
+    if (!same(before[at], item)) runs.push([at - next, 1, deltaOf(shape, before[at] as Value, item)])
+    else if (run && run === runs.at(-1) && at === next) run[1]++
+    else {
+      run = [at - next, 1]
+      runs.push(run)
+    }
+    used[at] = 1
+    next = at + 1
+  }
+  return runs
+}
+
+/** A guess at what an item is a version of: its first field, such as a name. A wrong guess only makes the delta larger. */
+function identityOf(value: Value): string {
+  if (typeof value !== 'object' || value === null) return key(value)
+  if (!(Symbol.iterator in value))
+    for (const name in value) if (name !== 'kind') return identityOf((value as unknown as Fields)[name] as Value)
+  return ''
+}
+
+function fieldsOf(shape: Shape, value: Fields): readonly Field[] | undefined {
+  if (shape.kind === 'record') return shape.fields
+  return shape.kind === 'enum' && !isPlain(shape) ? shape.cases.find(one => one.name === value.kind)?.fields : undefined
+}
+
+const pairShapes = new WeakMap<Shape, Shape>()
+
+/** A map is compared as the list of its pairs. */
+function itemShape(shape: Extract<Shape, { readonly of: Shape }>): Shape {
+  if (shape.kind !== 'map') return shape.of
+  const fields = [
+    { name: '0', shape: shape.key },
+    { name: '1', shape: shape.of },
+  ]
+  if (!pairShapes.has(shape)) pairShapes.set(shape, { kind: 'record', name: 'pair', tag: false, fields })
+  return pairShapes.get(shape) as Shape
+}
+
+function itemsOf(value: Value): readonly Value[] {
+  return value instanceof List ? value.items : [...(value as Pairs)].map(([k, v]) => rec({ 0: k, 1: v }))
+}
+
+class Misfit extends Error {}
+
+function expect(condition: unknown): asserts condition {
+  if (!condition) throw new Misfit()
+}
+
+function decoded(shape: Shape, json: unknown): Value {
+  const read = decode(shape, json)
+  expect('value' in read)
+  return read.value
+}
+
+function applied(shape: Shape, before: Value, delta: unknown): Value {
+  if (typeof delta === 'object' && delta !== null && '=' in delta) return decoded(shape, delta['='])
+  expect(before !== null)
+  switch (shape.kind) {
+    case 'option':
+      return applied(shape.of, before, delta)
+    case 'int':
+      expect(typeof delta === 'number')
+      return decoded(shape, Number(before) + delta)
+    case 'text':
+      return appliedToText(before as string, delta)
+    case 'list':
+      return new List(appliedToItems(itemsOf(before), delta, (item, inner) => applied(shape.of, item, inner)))
+    case 'map': {
+      const pairs = appliedToItems(itemsOf(before), delta, (item, inner) => applied(itemShape(shape), item, inner))
+      return mapOf(pairs.map(pair => Object.values(pair as object) as [Value, Value]))
+    }
+    default: {
+      const made = { ...(before as unknown as Fields) }
+      const fields = fieldsOf(shape, made)
+      expect(fields && typeof delta === 'object' && delta !== null)
+      for (const [name, inner] of Object.entries(delta)) {
+        const field = fields.find(one => one.name === name)
+        expect(field)
+        made[name] = applied(field.shape, made[name] as Value, inner)
+      }
+      return rec(made)
+    }
+  }
+}
+
+/** Checks ranges of something so long. Together they are no longer than it is. */
+function ranges(length: number): (start: number, count: number) => void {
+  let left = length
+  return (start, count) => {
+    expect(Number.isInteger(start) && Number.isInteger(count) && start >= 0 && count >= 0)
+    left -= count
+    expect(start + count <= length && left >= 0)
+  }
+}
+
+function appliedToText(before: string, delta: unknown): string {
+  expect(Array.isArray(delta))
+  const check = ranges(before.length)
+  const pieces = delta.map((run: unknown) => {
+    if (typeof run === 'string') return run
+    expect(Array.isArray(run))
+    check(run[0], run[1])
+    return before.slice(run[0], run[0] + run[1])
+  })
+  return pieces.join('')
+}
+
+function appliedToItems<T>(before: readonly T[], delta: unknown, apply: (item: T | null, delta: unknown) => T): T[] {
+  expect(Array.isArray(delta))
+  const check = ranges(before.length)
+  let next = 0
+  return delta.flatMap((run: unknown) => {
+    if (!Array.isArray(run)) return [apply(null, run)]
+    const [skip, count, inner] = run
+    expect(typeof skip === 'number' && (inner === undefined || count === 1))
+    const start = next + skip
+    check(start, count)
+    next = start + count
+    return inner === undefined ? before.slice(start, next) : [apply(before[start] as T, inner)]
+  })
+}

@@ -1,0 +1,48 @@
+import { escapeAttribute } from './escape.ts'
+import type { Element } from './xml.ts'
+
+// Trees that are written back. Comments and text are children named `#comment` and `#text`, with the attribute `text`.
+
+export { readVerbatim } from './xml.ts'
+
+export const isElement = ({ name }: Element): boolean => !name.startsWith('#')
+
+export function element(name: string, attributes: Element['attributes'] = {}, children: Element[] = []): Element {
+  return { name, attributes, children, line: 1, column: 1 }
+}
+
+/** Without comments and text, as all other readers of a CIB expect it. */
+export function bare(root: Element): Element {
+  if (root.children.length === 0) return root
+  const children = root.children.filter(isElement).map(bare)
+  return root.children.every((one, at) => one === children[at]) ? root : { ...root, children }
+}
+
+/** One element a line, indented as Pacemaker does it. An element with text stays on its line. */
+export function printVerbatim(root: Element): string {
+  const parts: string[] = []
+  function print({ name, attributes, children }: Element, indent: string, end: string): void {
+    if (name === '#text') return void parts.push(escapeAttribute(attributes.text ?? '').replaceAll('&#x0A;', '\n'))
+    if (name === '#comment') return void parts.push(`${indent}<!--${attributes.text}-->${end}`)
+    let open = `${indent}<${name}`
+    for (const key in attributes) open += ` ${key}="${escapeAttribute(attributes[key] as string)}"`
+    if (children.length === 0) return void parts.push(`${open}/>${end}`)
+    const between = children.some(one => one.name === '#text') ? '' : end
+    parts.push(`${open}>${between}`)
+    for (const child of children) print(child, between && `${indent}  `, between)
+    parts.push(`${between && indent}</${name}>${end}`)
+  }
+  print(root, '', '\n')
+  return parts.join('')
+}
+
+/** With the first child of this name changed, and so on downwards. What is missing on the way is added. */
+export function updating(root: Element, names: readonly string[], change: (found: Element) => Element): Element {
+  const [name, ...rest] = names
+  if (name === undefined) return change(root)
+  const at = root.children.findIndex(one => one.name === name)
+  const before = root.children[at] ?? element(name)
+  const after = updating(before, rest, change)
+  if (after === before) return root
+  return { ...root, children: at < 0 ? [...root.children, after] : root.children.with(at, after) }
+}

@@ -1,0 +1,27 @@
+import { flag, integer, nullable, optional, text, type Verbs } from './fields.ts'
+
+const epoch = integer(0, 2 ** 40)
+/** `epoch`: the change is made only if the CIB still has it. `summary` goes into the history, the log and traces. */
+const change = { epoch: optional(epoch), summary: optional(text()), dryRun: optional(flag) }
+const word = text('a name of up to 255 printable characters', /^[^\p{C}]{1,255}$/u)
+const value = text(
+  'a text that XML can hold, up to 65,536 characters',
+  /^(?:[\t\n\r]|[^\p{Cc}\p{Cs}\ufffe\uffff]){0,65536}$/u,
+)
+
+/** Reading and changing the configuration of a cluster. */
+export const cibVerbs = {
+  /** With `epoch`, a version from the history. */
+  cib: { status: optional(flag), epoch: optional(epoch) },
+  'cib-replace': { cib: text('the text of a CIB'), ...change },
+  'cib-patch': { patch: text('the text of a patchset'), ...change },
+  'cib-attribute': {
+    section: text('nodes, crm_config, rsc_defaults or op_defaults', /^(?:nodes|crm_config|(?:rsc|op)_defaults)$/),
+    node: optional(text('a node name or id')),
+    set: optional(word),
+    name: word,
+    value: nullable(value),
+  },
+  'cib-history': {},
+  'cib-rollback': { to: epoch, ...change },
+} satisfies Verbs

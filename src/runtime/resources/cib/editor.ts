@@ -1,0 +1,138 @@
+import { ClusterShape, type Configuration } from '../../../../gen/cluster.ts'
+import { type Rec, rec, setOf } from '../../../core/value.ts'
+import { printVerbatim } from '../../../formats/cib/verbatim.ts'
+import type { Element } from '../../../formats/cib/xml.ts'
+import { clusterDelta, sourceDelta } from '../../../specs/externs/cib-delta.ts'
+import { printable } from '../agents/ended.ts'
+import { type Member, nameIn } from '../cluster.ts'
+import { machineState } from '../machines.ts'
+import { replacementOf } from '../replacement.ts'
+import type { RequestsOptions } from '../requests.ts'
+import { type Surroundings, seconds } from '../surroundings.ts'
+import { epochOf, exported, storable } from './export.ts'
+
+export type Refused = { readonly error: string; readonly stale?: true }
+export type EditResult =
+  | { readonly done: true; readonly epoch: number; readonly warnings?: readonly string[] }
+  | Refused
+
+export type Preview = { readonly xml: string; readonly epoch: number; readonly warnings: readonly string[] }
+
+export interface EditRequest {
+  /** For the history and the log, so without values that may be secret. */
+  readonly summary: string
+  /** The change is refused as stale unless the CIB has this epoch. */
+  readonly epoch?: number | undefined
+  /** Gets the exported CIB, and is called again if another writer came first. To return its argument makes no revision. */
+  readonly change: (root: Element) => Element | Refused
+  /** The operator replaces the whole CIB: that resolves conflicts, and unsupported features are refused even if they were there. */
+  readonly whole?: boolean
+}
+
+/** Changes the cluster's CIB by compare-and-swap. `spec/cluster/replication.mu` decides whether a swap succeeds. */
+export interface Editor {
+  readonly configuration: () => Configuration
+  readonly current: () => Element
+  /** Checks a change as `edit` would on this node, and returns its result without making it. */
+  readonly preview: (request: EditRequest) => Preview | Refused
+  readonly edit: (request: EditRequest) => Promise<EditResult>
+}
+
+export interface EditorOptions extends Pick<RequestsOptions, 'node' | 'state'> {
+  /** The nodes for a new CIB. */
+  readonly members: () => readonly Member[]
+  readonly revise: (edit: Rec) => Promise<{ readonly done: true } | Refused>
+}
+
+/** No attempt begins later than this after the request. */
+const patienceMs = 15_000
+const longestSummary = 200
+
+export function createEditor(
+  { node, state, members, revise }: EditorOptions,
+  { cluster, system }: Surroundings,
+): Editor {
+  const { clock } = system
+  const configuration = () => machineState(node, state(), 'Replicator')?.loaded.at(0) as Configuration
+  let queue: Promise<unknown> = Promise.resolve()
+  let count = 0
+
+  function propose(before: Configuration, { change, whole = false }: EditRequest) {
+    const root = exported(before)
+    const result = change(root)
+    if ('error' in result) return result
+    if (result === root) return { ...unchanged, result }
+    const hosts = before.cluster.hosts.keys.map(id => ({ id, name: nameIn(before.cluster, id) }))
+    const others = members()
+      .filter(({ id }) => !before.cluster.hosts.has(id))
+      .map(one => ({ ...one, unseen: true as const }))
+    const tree = storable(result)
+    const made = replacementOf(
+      printVerbatim(tree),
+      cluster(),
+      whole ? members() : [...hosts, ...others],
+      system.installedTools?.(),
+      { tree, lenient: !whole },
+    )
+    if ('error' in made) return made
+    const content = rec({ kind: 'Delta', ...clusterDelta(ClusterShape, before.cluster, made.cluster) })
+    return { ...made, result, content, undo: sourceDelta(made.cluster.source, before.cluster.source) }
+  }
+
+  /** Nothing if another writer came first. */
+  async function attempt(request: EditRequest): Promise<EditResult | undefined> {
+    const before = configuration()
+    const epoch = epochOf(before)
+    // This node may be the one that is behind, so the ring is asked all the same.
+    const outdated = (request.epoch ?? epoch) !== epoch
+    const proposal = outdated ? unchanged : propose(before, request)
+    if ('error' in proposal) return proposal
+    const { content, changed, undo, warnings } = proposal
+    const summary = printable(request.summary).slice(0, longestSummary)
+    const remark = rec({ at: seconds(clock), summary, undo, bytes: undo.length })
+    // The epoch tells it from any receipt of an earlier process, whatever the clock does.
+    const token = `${epoch}-${Math.floor(clock.wall())}-${++count}`
+    const base = before.lineage.at(0)
+    const result = await revise(rec({ token, base, content, changed, resolves: request.whole ?? false, remark }))
+    if ('error' in result) return result.stale ? undefined : result
+    if (outdated) return stale(request, epoch)
+    return {
+      done: true,
+      epoch: content === unchanged.content ? epoch : epoch + 1,
+      ...(warnings.length > 0 && { warnings }),
+    }
+  }
+
+  async function persist(request: EditRequest, deadline: number): Promise<EditResult> {
+    while (clock.now() < deadline) {
+      const result = await attempt(request)
+      if (result) return result
+    }
+    return { error: `other changes of the CIB came first for ${patienceMs / 1000} s: this one was not made` }
+  }
+
+  return {
+    configuration,
+    current: () => exported(configuration()),
+    preview: request => {
+      const epoch = epochOf(configuration())
+      const made = (request.epoch ?? epoch) === epoch ? propose(configuration(), request) : stale(request, epoch)
+      return 'error' in made ? made : { xml: printVerbatim(made.result), epoch, warnings: made.warnings }
+    },
+    edit: request => {
+      const deadline = clock.now() + patienceMs
+      const result = queue.then(() => persist(request, deadline))
+      queue = result.catch(() => undefined)
+      return result
+    },
+  }
+}
+
+function stale(request: EditRequest, epoch: number): Refused {
+  return {
+    error: `stale version: the change is for epoch ${request.epoch}, and the CIB has epoch ${epoch}`,
+    stale: true,
+  }
+}
+
+const unchanged = { content: rec({ kind: 'Unchanged' }), changed: setOf<string>([]), undo: '', warnings: [] }

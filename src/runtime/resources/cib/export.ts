@@ -1,0 +1,74 @@
+import type { Cluster, Configuration } from '../../../../gen/cluster.ts'
+import { element, updating } from '../../../formats/cib/verbatim.ts'
+import { type Element, within } from '../../../formats/cib/xml.ts'
+import { featureSet } from '../../../policy/graph/attributes.ts'
+import { patchedSource } from '../../../specs/externs/cib-delta.ts'
+import { nameIn } from '../cluster.ts'
+import { treeOf } from '../configuration.ts'
+import { withStandby } from './pairs.ts'
+
+/** Attributes of the root that describe one moment of a cluster. */
+const momentary: ReadonlySet<string> = new Set([
+  ...['epoch', 'num_updates', 'have-quorum', 'dc-uuid', 'execution-date', 'no-quorum-panic'],
+  ...['cib-last-written', 'update-origin', 'update-client', 'update-user'],
+])
+const sections = ['crm_config', 'nodes', 'resources', 'constraints']
+
+export const epochOf = ({ lineage }: Configuration): number => lineage.at(0)?.epoch ?? 0
+
+/** The CIB as operators and tools see it: with comments, its version, every node and an empty status. */
+export function exported(configuration: Configuration): Element {
+  const { cluster, standby } = configuration
+  let root = completed(cluster, epochOf(configuration))
+  // Earlier releases kept it beside the XML.
+  for (const [id, on] of standby) root = withStandby(root, nameIn(cluster, id), on)
+  return root
+}
+
+/** An earlier version, as far as the history reaches. */
+export function exportedAt(configuration: Configuration, epoch: number): Element | { readonly error: string } {
+  const { cluster, edits } = configuration
+  const [oldest, newest] = [oldestEpoch(configuration), epochOf(configuration)]
+  if (epoch === newest) return exported(configuration)
+  if (epoch < oldest || epoch > newest)
+    return { error: `there is no epoch ${epoch}: the history has ${oldest} to ${newest}` }
+  let source: string | undefined = cluster.source
+  for (const entry of edits.history) if (entry.epoch > epoch) source &&= patchedSource(source, entry.remark.undo)
+  if (!source || !treeOf(source)) return { error: `the history of epoch ${epoch} is damaged` }
+  return completed({ ...cluster, source }, epoch)
+}
+
+export function oldestEpoch(configuration: Configuration): number {
+  const last = configuration.edits.history.items.at(-1)
+  return last ? last.epoch - 1 : epochOf(configuration)
+}
+
+/** What is stored of a CIB: neither status nor version. */
+export function storable(root: Element): Element {
+  const attributes = Object.fromEntries(Object.entries(root.attributes).filter(([name]) => !momentary.has(name)))
+  return { ...root, attributes, children: root.children.filter(one => one.name !== 'status') }
+}
+
+function completed(cluster: Cluster, epoch: number): Element {
+  const stored = storable(treeOf(cluster.source) ?? element('cib'))
+  const whole = updating(stored, ['configuration'], found => ({
+    ...found,
+    children: [...found.children, ...sections.filter(name => !within(found, name)).map(name => element(name))],
+  }))
+  const root = updating(whole, ['configuration', 'nodes'], nodes => withHosts(nodes, cluster))
+  const defaults = { crm_feature_set: featureSet, 'validate-with': 'pacemaker-3.9', admin_epoch: '0' }
+  const attributes = { ...defaults, ...root.attributes, epoch: String(epoch), num_updates: '0' }
+  return { ...root, attributes, children: [...root.children, element('status')] }
+}
+
+/** corosync.conf adds nodes that the XML lacks, and a dynamic nodelist removes some that it has. */
+function withHosts(nodes: Element, cluster: Cluster): Element {
+  const names = new Set(cluster.cib.nodes.items.map(one => one.name))
+  const nameOf = ({ attributes }: Element) => attributes.uname ?? attributes.id ?? ''
+  const isMember = ({ name, attributes }: Element) => name === 'node' && (attributes.type ?? 'member') === 'member'
+  const kept = nodes.children.filter(one => !isMember(one) || names.has(nameOf(one)))
+  const added = cluster.hosts.keys
+    .filter(id => !kept.some(one => nameOf(one) === nameIn(cluster, id)))
+    .map(id => element('node', { id: String(id), uname: nameIn(cluster, id) }))
+  return { ...nodes, children: [...kept, ...added] }
+}

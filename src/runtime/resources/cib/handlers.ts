@@ -1,0 +1,78 @@
+import { diffOf } from '../../../formats/cib/patchset.ts'
+import { printVerbatim } from '../../../formats/cib/verbatim.ts'
+import type { Handlers } from '../../daemon/service.ts'
+import { nameIn } from '../cluster.ts'
+import type { RequestsOptions } from '../requests.ts'
+import { withStatus } from '../status-xml.ts'
+import { epochOfPatch, parsed, patched, patchSummary, rolledBack } from './changes.ts'
+import type { Editor, EditRequest, EditResult } from './editor.ts'
+import { epochOf, exportedAt, oldestEpoch } from './export.ts'
+import { nodeIn, type Pair, withPair } from './pairs.ts'
+
+/** The answer to `cib-history`, the newest change first. `oldest` is the earliest epoch that can be restored; `at` is in seconds. */
+export type CibHistory = {
+  readonly epoch: number
+  readonly oldest: number
+  readonly changes: readonly {
+    readonly epoch: number
+    readonly at: number
+    readonly node: string
+    readonly summary: string
+  }[]
+}
+
+/** Answers the verbs of `groups/cib-verbs.ts`. */
+export function cibHandlers(editor: Editor, { node, state }: Pick<RequestsOptions, 'node' | 'state'>): Handlers {
+  const { configuration } = editor
+  const submit = (dryRun: boolean | undefined, request: EditRequest) =>
+    dryRun ? editor.preview(request) : editor.edit(request)
+  return {
+    cib: ({ status, epoch = epochOf(configuration()) }) => {
+      if (status && epoch !== epochOf(configuration())) return { error: 'the history has no status' }
+      const root = exportedAt(configuration(), epoch)
+      return 'error' in root ? root : { xml: printVerbatim(status ? withStatus(root, node, state()) : root), epoch }
+    },
+    'cib-replace': ({ cib, epoch, dryRun, summary = 'replace' }) => {
+      const root = parsed(cib)
+      return 'error' in root ? root : submit(dryRun, { summary, epoch, whole: true, change: () => root })
+    },
+    'cib-patch': ({ patch: text, epoch: given, dryRun, summary }) => {
+      const patch = parsed(text)
+      if ('error' in patch) return patch
+      const epoch = given ?? epochOfPatch(patch)
+      if (typeof epoch === 'object') return epoch
+      return submit(dryRun, { summary: summary ?? patchSummary(patch), epoch, change: root => patched(root, patch) })
+    },
+    'cib-attribute': pair =>
+      setPair(editor, { ...pair, node: pair.node ?? nameIn(configuration().cluster, node.self) }),
+    'cib-history': () => historyOf(editor),
+    'cib-rollback': async ({ to, epoch, dryRun, summary = `rollback to epoch ${to}` }) => {
+      const old = exportedAt(configuration(), to)
+      if ('error' in old) return old
+      const result = await submit(dryRun, { summary, epoch, change: root => rolledBack(root, old) })
+      if ('error' in result || diffOf(old, rolledBack(editor.current(), old)).children.length === 0) return result
+      const warning = "node attributes (standby too) and agents' replication properties are not rolled back"
+      return { ...result, warnings: [...(result.warnings ?? []), warning] }
+    },
+  }
+}
+
+function setPair({ edit }: Editor, pair: Pair): Promise<EditResult> {
+  const { section, node, name, value } = pair
+  return edit({
+    summary: `${value === null ? 'delete' : 'set'} ${name} ${section === 'nodes' ? `of node ${node}` : `in ${section}`}`,
+    change: root =>
+      section === 'nodes' && !nodeIn(root, node) ? { error: `there is no node ${node}` } : withPair(root, pair),
+  })
+}
+
+function historyOf(editor: Editor): CibHistory {
+  const now = editor.configuration()
+  const changes = now.edits.history.items.map(({ epoch, origin, remark: { at, summary } }) => ({
+    epoch,
+    at,
+    node: nameIn(now.cluster, origin),
+    summary,
+  }))
+  return { epoch: epochOf(now), oldest: oldestEpoch(now), changes }
+}

@@ -1,0 +1,76 @@
+import { createHash } from 'node:crypto'
+import { deflateRawSync, inflateRawSync } from 'node:zlib'
+import { deltaOf, textDelta, withDelta } from '../../core/delta.ts'
+import { provide } from '../../core/external.ts'
+import type { Shape } from '../../core/shape.ts'
+import { List, type Rec, rec } from '../../core/value.ts'
+import { withoutKeys } from '../../trace/keys.ts'
+
+/** A `Cluster`, of whichever release of the spec. */
+type Sourced = Rec & { readonly source: string }
+
+/** The fields of `Delta` in `spec/cluster/edits.mu`. */
+export interface ClusterDelta {
+  readonly source: string
+  readonly compiled: string
+}
+
+const maxOutputLength = 64 * 1024 * 1024
+
+/** The extern functions of `spec/cluster/replication.mu`. They never compress: zlib's output may differ where a trace is replayed. */
+export function provideCibDeltas(shape: Shape): void {
+  provide({
+    'cluster/replication.digestOf': digestOf,
+    'cluster/replication.patched': (cluster: Sourced, source: string, compiled: string) => {
+      const made = patchedCluster(shape, cluster, { source, compiled })
+      return new List(made ? [made] : [])
+    },
+  })
+}
+
+export function clusterDelta(shape: Shape, before: Sourced, after: Sourced): ClusterDelta {
+  const delta = deltaOf(shape, before, rec({ ...after, source: before.source }))
+  return {
+    source: sourceDelta(before.source, after.source),
+    compiled: digestOf(before.source) + deflateRawSync(JSON.stringify(delta)).toString('base64'),
+  }
+}
+
+/** `undefined` if the delta is damaged, or of another CIB. */
+export function patchedCluster(shape: Shape, before: Sourced, delta: ClusterDelta): Rec | undefined {
+  const digest = digestOf(before.source)
+  if (!delta.compiled.startsWith(digest)) return undefined
+  const packed = Buffer.from(delta.compiled.slice(digest.length), 'base64')
+  const compiled = withDelta(
+    shape,
+    before,
+    parsed(() => inflateRawSync(packed, { maxOutputLength }).toString()),
+  )
+  const source = patchedSource(before.source, delta.source)
+  return compiled && source !== undefined ? rec({ ...(compiled as Rec), source }) : undefined
+}
+
+export function sourceDelta(before: string, after: string): string {
+  return JSON.stringify(textDelta(before, after))
+}
+
+export function patchedSource(before: string, delta: string): string | undefined {
+  return withDelta(
+    { kind: 'text' },
+    before,
+    parsed(() => delta),
+  ) as string | undefined
+}
+
+/** Without the key, which a replay lacks. */
+function digestOf(source: string): string {
+  return createHash('sha256').update(withoutKeys(source)).digest('base64url').slice(0, 22)
+}
+
+function parsed(text: () => string): unknown {
+  try {
+    return JSON.parse(text())
+  } catch {
+    return undefined
+  }
+}
