@@ -12,6 +12,8 @@ export interface SatelliteOptions {
   readonly state?: string
   readonly control?: string
   readonly trace?: string
+  /** Bytes. */
+  readonly traceLimit?: number
   readonly seed?: number
   readonly json?: boolean
 }
@@ -34,7 +36,7 @@ export async function run(options: SatelliteOptions): Promise<number> {
       folder: options.state ?? path.join('.muster', `satellite-${conf.id}`),
       seed: options.seed ?? Date.now() % 2 ** 32,
       ...(options.control !== undefined && { control: options.control }),
-      ...(options.trace !== undefined && { trace: options.trace }),
+      ...(options.trace !== undefined && { trace: options.trace, traceLimit: options.traceLimit }),
     })
     return await untilEnded(live, log)
   } catch (error) {

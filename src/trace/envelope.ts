@@ -106,6 +106,7 @@ const header = object({
   machines: listOf(object({ name: text, module: text, hash: text })),
   config: fields,
   'model?': text,
+  'resumes?': object({ index: count, state: fields }),
   'clear?': listOf(text),
 })
 

@@ -33,6 +33,14 @@ export interface Header {
   readonly config: { readonly [machine: string]: { readonly [field: string]: Json } }
   /** The model whose properties the run should be judged by, when the run knows one. */
   readonly model?: string
+  /** Of a file that a rotation began in the middle of a life. */
+  readonly resumes?: Resumption
+}
+
+/** The index of the next event, and by machine the whole state before it. */
+export interface Resumption {
+  readonly index: number
+  readonly state: { readonly [machine: string]: { readonly [field: string]: Json } }
 }
 
 /** One outside input of a node and what came of it. */

@@ -43,7 +43,11 @@ describe('a machine that asks what is left of a timer', () => {
     expect(lines.at(-1)).toContain('"left":[{"machine":"Ticket","timer":{"kind":"expires"},"ms":3500}]')
     const [header, ...events] = lines.map(line => JSON.parse(line))
     const read = (stack: Stack, event: Event) => decodeInput(stack, event.input)
-    const life = beginLife(header as Header, node, undefined, { note: () => undefined, see: read, take: read })
+    const life = beginLife({ header: header as Header, node }, undefined, {
+      note: () => undefined,
+      see: read,
+      take: read,
+    })
     for (const event of events as Event[]) expect(life.replay(event)).toMatchObject({ ok: true })
   })
 })

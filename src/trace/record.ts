@@ -3,7 +3,8 @@ import type { Configure } from './configure.ts'
 import { digester } from './digest.ts'
 import { effectsText } from './effects.ts'
 import { changedFields, encodeConfig, encodeInput, encodeKept, type OutsideInput } from './events.ts'
-import { formatVersion, type Header, type TraceInput } from './format.ts'
+import { formatVersion, type Header, type Resumption, type TraceInput } from './format.ts'
+import { encodeSnapshot } from './snapshot.ts'
 
 /** Where a life of a node begins, and how much to write down. */
 export interface RecordOptions {
@@ -17,6 +18,8 @@ export interface RecordOptions {
 /** One life of a node on paper. Each call makes one line, without its newline; the caller writes them in order. */
 export interface Recorder {
   readonly header: () => string
+  /** The header of a file that continues from here, for the node as it is configured now. */
+  readonly resumption: (configured: Node) => string
   /** The first event: the step of `start` from `initialState(node, kept)`. */
   readonly start: (time: number, step: NodeStep, kept?: NodeState) => string
   readonly step: (time: number, input: OutsideInput, step: NodeStep) => string
@@ -48,6 +51,7 @@ export function recorder(node: Node, before: NodeState, options: RecordOptions):
 
   return {
     header: () => headerLine(node, options),
+    resumption: configured => headerLine(configured, options, { index, state: encodeSnapshot(node.stack, state) }),
     start: (time, step, kept) =>
       line(time, { kind: 'start', ...(kept && { kept: encodeKept(node.stack, kept) }) }, step),
     step: (time, input, step) => line(time, encodeInput(node.stack, input), step),
@@ -56,7 +60,7 @@ export function recorder(node: Node, before: NodeState, options: RecordOptions):
   }
 }
 
-function headerLine(node: Node, options: RecordOptions): string {
+function headerLine(node: Node, options: RecordOptions, resumes?: Resumption): string {
   const header: Header = {
     muster: 'trace',
     version: formatVersion,
@@ -66,6 +70,7 @@ function headerLine(node: Node, options: RecordOptions): string {
     machines: node.stack.machines.map(({ name, module, hash }) => ({ name, module, hash })),
     config: encodeConfig(node),
     ...(options.model !== undefined && { model: options.model }),
+    ...(resumes && { resumes }),
   }
   return JSON.stringify(header)
 }

@@ -3,6 +3,7 @@ import { type AnyMachine, Breach, type Context, type Named, type NodeId } from '
 import type { Node, NodeState, Stack } from '../../../src/core/stack.ts'
 import type { Event, Header } from '../../../src/trace/format.ts'
 import { type LinePlace, problemAt } from '../../../src/trace/read.ts'
+import { decodeSnapshot } from '../../../src/trace/snapshot.ts'
 import { decode, type Json, show } from '../../../src/trace/values.ts'
 import { kindOf, senderOf } from '../../../src/trace/written.ts'
 import { addressesOf, inWholeSeconds } from '../booth/traces.ts'
@@ -11,7 +12,7 @@ import { type History, mostSteps, type Step, signalsOf } from './history/history
 import { record } from './history/recorded.ts'
 import { inputs } from './inputs.ts'
 import type { Coverage, Judgement, Rejection } from './judgement.ts'
-import { beginLife, type Kept, type Life, type Refused } from './life.ts'
+import { beginLife, type Kept, type Life, type Opened, type Refused } from './life.ts'
 import { type LifeKey, merge, type Next } from './merge.ts'
 import { type Sends, sends } from './sends.ts'
 
@@ -87,12 +88,14 @@ class Run {
   readonly #stacks: readonly Stack[]
   readonly #sends: Sends = sends()
   readonly #inputs = inputs()
-  readonly #headers = new Map<string, { header: Header; node: Node; at: LinePlace }>()
+  readonly #headers = new Map<string, Opened>()
   readonly #lives = new Map<string, Life>()
   /** What the last finished life of each node left. */
   readonly #disks = new Map<NodeId, readonly Kept[]>()
   readonly #losses = new Map<NodeId, number>()
   readonly #traced = new Set<NodeId>()
+  /** Nodes whose trace has lost its beginning by rotation. */
+  readonly #truncated = new Set<NodeId>()
   /** Of the latest header of each node: what its messages are decoded by. */
   readonly #nodes = new Map<NodeId, Node>()
   #judge: RunJudge | undefined
@@ -161,11 +164,12 @@ class Run {
         made.reasons.map(reason => `node ${header.node}: ${reason}`),
         made.path ? [problemAt(at, 'TR003', made.path, made.reasons.join('; '))] : [],
       )
-    this.#headers.set(name, { header, node: made.node, at })
+    this.#headers.set(name, { header, ...made })
     this.#nodes.set(header.node, made.node)
     const { stack } = made.node
     if (!this.#stacks.some(one => one.name === stack.name)) return stack
-    if (this.#headers.size === 1) this.#historyJudge = this.#laws.historyJudgeOf?.(this.#stacks, header.model)
+    if (header.resumes) this.#truncate(header.node)
+    else if (this.#headers.size === 1) this.#historyJudge = this.#laws.historyJudgeOf?.(this.#stacks, header.model)
     if (!this.#historyJudge && !this.#judge && !this.#notes.has(noJudge)) {
       const judge = this.#laws.judgeOf(this.#stacks, header.model, new Set(this.#broken.map(one => one.law)))
       if ('none' in judge) this.#notes.add(noJudge).add(judge.none)
@@ -173,6 +177,15 @@ class Run {
     }
     this.#judge?.runs?.(header.node, stack)
     return life.losses > (this.#losses.get(life.node) ?? 0) ? this.#stateLost(life, at) : undefined
+  }
+
+  /** Monitors need the whole history, and any message may have been sent in what is gone. */
+  #truncate(node: NodeId): void {
+    this.#truncated.add(node)
+    this.#judge = this.#historyJudge = undefined
+    this.#notes
+      .add(noJudge)
+      .add(`properties, and the origin of messages from node ${node}: its trace begins at a rotation`)
   }
 
   #stateLost({ node, losses }: LifeKey, at: LinePlace): Judgement | undefined {
@@ -201,8 +214,7 @@ class Run {
     const name = nameOf(next.life)
     const known = this.#lives.get(name)
     if (known) return known
-    const { header, node } = this.#headers.get(name) as { header: Header; node: Node }
-    const life = beginLife(header, node, this.#disks.get(header.node), this.#inputs)
+    const life = beginLife(this.#headers.get(name) as Opened, this.#disks.get(next.life.node), this.#inputs)
     this.#lives.set(name, life)
     return life
   }
@@ -246,7 +258,7 @@ class Run {
     const from = senderOf(event)
     let sent: (() => boolean) | undefined
     return () => {
-      if (!this.#traced.has(from)) return true
+      if (!this.#traced.has(from) || this.#truncated.has(from)) return true
       sent ??= this.#sending(event, from)
       return sent()
     }
@@ -314,7 +326,7 @@ const nameOf = (life: LifeKey) => `${life.node}.${life.losses}.${life.incarnatio
 function nodeOf(
   header: Header,
   laws: Laws,
-): { readonly node: Node } | { readonly reasons: readonly string[]; readonly path?: readonly (string | number)[] } {
+): Omit<Opened, 'header'> | { readonly reasons: readonly string[]; readonly path?: readonly (string | number)[] } {
   const machines: AnyMachine[] = []
   for (const { name, hash } of header.machines) {
     const machine = laws.machineOf(name, hash)
@@ -350,7 +362,9 @@ function nodeOf(
     }
   }
   const node: Node = { stack: { name: header.stack, machines }, self: header.node, contexts }
-  return { node }
+  if (!header.resumes) return { node }
+  const snapshot = decodeSnapshot(node.stack, header.resumes.state)
+  return 'why' in snapshot ? { path: snapshot.path, reasons: [snapshot.why] } : { node, snapshot }
 }
 
 function sayInput({ input }: Event): string {

@@ -49,13 +49,24 @@ export interface Refused {
 
 type Start = Extract<TraceInput, { kind: 'start' }>
 
+/** A header, and what it says. `snapshot`: the state from which it resumes. */
+export interface Opened {
+  readonly header: Header
+  readonly node: Node
+  readonly snapshot?: NodeState
+}
+
 /** `disk` is what the life before may have left; absent when there was none in the trace. What it sends is noted among the inputs. */
-export function beginLife(header: Header, node: Node, disk: readonly Kept[] | undefined, { note, take }: Inputs): Life {
+export function beginLife(
+  { header, node, snapshot }: Opened,
+  disk: readonly Kept[] | undefined,
+  { note, take }: Inputs,
+): Life {
   const digest = digester()
-  let state: NodeState = initialState(node)
+  let state: NodeState = snapshot ?? initialState(node)
   let before: NodeState = state
   let configured = node
-  let index = 0
+  let index = header.resumes?.index ?? 0
   let time = 0
   let stopped = false
 

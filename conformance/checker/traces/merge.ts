@@ -1,7 +1,8 @@
 import type { Diagnostic } from '../../../src/core/diagnostic.ts'
 import type { NodeId } from '../../../src/core/machine.ts'
 import type { Event, Header } from '../../../src/trace/format.ts'
-import { type Line, type LinePlace, readTrace } from '../../../src/trace/read.ts'
+import type { Line, LinePlace } from '../../../src/trace/read.ts'
+import { joinSegments } from './segments.ts'
 
 /** What comes next in the one order of all nodes. */
 export type Next =
@@ -47,8 +48,8 @@ interface Source {
  * time in several files are held back until the earlier one is over.
  */
 export function* merge(files: readonly string[], asksFor: (event: Event) => () => boolean): Generator<Next> {
-  const sources: Source[] = files.map(file => ({
-    lines: readTrace(file),
+  const sources: Source[] = joinSegments(files).map(lines => ({
+    lines,
     lives: new Map(),
     times: new Map(),
     ahead: [],

@@ -75,7 +75,7 @@ export function streamOfTrace(file: string, stack: Stack, confAt: (time: number)
     }
     if (line.kind !== 'event' || !header) continue
     const { event } = line
-    life ??= beginLife(header, nodeOf(confAt(event.time), stack, event.node), disk, taken)
+    life ??= beginLife({ header, node: nodeOf(confAt(event.time), stack, event.node) }, disk, taken)
     const made = life.replay(event)
     if (!made.ok) throw new Error(`${file}: event ${event.index} of node ${event.node} is rejected: ${made.why}`)
     for (const part of made.step?.parts ?? []) {

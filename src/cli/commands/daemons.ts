@@ -1,3 +1,4 @@
+import { InvalidArgumentError } from 'commander'
 import { json, leave, promises, Verb, wholeNumber } from './verb.ts'
 
 function daemon(verb: Verb): Verb {
@@ -5,8 +6,19 @@ function daemon(verb: Verb): Verb {
     .option('--state <folder>', 'folder for persistent state and the control socket')
     .option('--control <path>', 'path of the control socket (default: in the state folder)')
     .option('--trace <file>', 'record a trace')
+    .option('--trace-limit <size>', 'keep about this much of the trace, such as 200M, in FILE and FILE.1', size)
     .option('--seed <n>', 'seed for randomised timeouts', wholeNumber)
     .option('--json', 'log JSON lines')
+    .hook('preAction', () => {
+      const { trace, traceLimit } = verb.opts()
+      if (traceLimit !== undefined && trace === undefined) verb.error('error: --trace-limit requires --trace')
+    })
+}
+
+function size(text: string): number {
+  const [, digits, unit = ''] = /^([1-9]\d{0,5})([MG])$/.exec(text) ?? []
+  if (digits === undefined) throw new InvalidArgumentError('Expected a size such as 200M or 2G.')
+  return Number(digits) * 2 ** (unit === 'G' ? 30 : 20)
 }
 
 export const node: Verb = daemon(

@@ -56,7 +56,7 @@ export async function run(options: NodeOptions): Promise<number> {
       ...(command !== undefined && {
         cib: findCib(command, { name, expiring: options.registry === true, clock: realClock }),
       }),
-      ...(options.trace !== undefined && { trace: options.trace }),
+      ...(options.trace !== undefined && { trace: options.trace, traceLimit: options.traceLimit }),
     })
     if (tls) process.on('SIGHUP', () => void member.reload())
     return await untilEnded(member, log)

@@ -126,7 +126,11 @@ export async function run(given: Partial<NodeOptions>): Promise<number> {
       ...(keyfiles && { sealed: { cipher, keyfiles } }),
       ...(knet && { knet: { settings: knet, packets: packetSizes(conf) } }),
       ...(options.control !== undefined && { control: options.control }),
-      ...(options.trace !== undefined && { trace: options.trace, traceSecrets: options.traceSecrets === true }),
+      ...(options.trace !== undefined && {
+        trace: options.trace,
+        traceLimit: options.traceLimit,
+        traceSecrets: options.traceSecrets === true,
+      }),
     })
     const reload = () => void live.reload()
     process.on('SIGHUP', reload)

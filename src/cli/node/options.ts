@@ -4,6 +4,8 @@ export interface NodeOptions {
   readonly id?: number
   readonly state?: string
   readonly trace?: string
+  /** Bytes. */
+  readonly traceLimit?: number
   readonly traceSecrets?: boolean
   /** Files of keys, the first to seal with; without it that of the configuration, if that encrypts. */
   readonly authkey?: readonly string[]

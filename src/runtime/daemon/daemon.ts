@@ -7,7 +7,7 @@ import type { Request } from '../groups/request.ts'
 import { createHost, type Host } from '../host/host.ts'
 import type { Ports } from '../host/ports.ts'
 import { openStore, type StoreOptions } from '../host/store.ts'
-import { openTrace } from '../host/trace-file.ts'
+import { openRotating } from '../host/trace-rotation.ts'
 import type { Handlers, Service } from './service.ts'
 import { realSystem, type System } from './system.ts'
 
@@ -22,6 +22,8 @@ export interface DaemonOptions {
   readonly trace?: string
   /** The trace has each CIB in clear, too. */
   readonly traceSecrets?: boolean
+  /** In bytes, of the trace and its rotated file together. */
+  readonly traceLimit?: number | undefined
   /** For the ranged timers. */
   readonly seed: number
   readonly log: Log
@@ -168,12 +170,15 @@ function openHost(
   const { send, multicast } = options
   const { clock, files } = options.system
   const trace =
-    options.trace === undefined ? undefined : openTrace(options.trace, options.traceSecrets ? 'clear' : 'hidden')
+    options.trace === undefined
+      ? undefined
+      : openRotating(options.trace, options.traceSecrets ? 'clear' : 'hidden', options.traceLimit)
   if (trace) serve([{ close: trace.close }])
   const { kept, save } = openStore(options.folder, node.stack, node.self, { ...options, files })
   const observers: ((step: NodeStep) => void)[] = []
   const ports: Ports = {
     ...{ now: clock.now, after: clock.after, send, ...(multicast && { multicast }), save, record: trace?.record },
+    rotate: trace?.rotate,
     traceTime: () => performance.timeOrigin + performance.now(),
     choose: random(options.seed).between,
     observe: step => {

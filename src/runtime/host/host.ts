@@ -108,6 +108,7 @@ export function createHost(node: Node, ports: Ports, life: Life): Host {
 
   function write(trace: Recorder, outside: OutsideInput, made: NodeStep): void {
     const now = traceTime()
+    if (outside.input.kind !== 'start') ports.rotate?.(() => trace.resumption(configured))
     record?.(outside.input.kind === 'start' ? trace.start(now, made, life.kept) : trace.step(now, outside, made))
   }
 

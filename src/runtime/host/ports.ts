@@ -22,6 +22,8 @@ export interface Ports {
   readonly save: (kept: NodeState) => void
   /** One line of the trace, without its newline; absent when there is none, and then none is made. */
   readonly record: ((line: string) => void) | undefined
+  /** Between two lines: if the trace is full, begins another file with this header. */
+  readonly rotate?: ((header: () => string) => void) | undefined
   /** What a step did, once it is saved and before its effects leave: for logs and status. */
   readonly observe: (step: NodeStep) => void
 }
