@@ -226,6 +226,7 @@ describe('tidy', () => {
         'conformance/lab/hosts/observer.ts',
         'src/editor/build-vsix.ts',
         'src/runtime/resources/agents/trial.ts',
+        'src/runtime/resources/tools/client.ts',
         'src/runtime/resources/agents/fence-muster.ts',
       ],
       ...['src/client/index.ts', 'conformance/main.ts', 'conformance/suites/live/bench-ring.ts'],

@@ -18,6 +18,7 @@ import { benchMpi } from './mpi.ts'
 import { benchPolicy } from './policy.ts'
 import { benchReplay } from './replay.ts'
 import { benchSimulation } from './simulation.ts'
+import { benchTools } from './tools.ts'
 
 /** Figures in CPU seconds of one run on one machine; only those of one run are to be compared. `npm run bench -- NAME…` */
 const parts: Readonly<Record<string, () => Promise<void>>> = {
@@ -28,6 +29,7 @@ const parts: Readonly<Record<string, () => Promise<void>>> = {
   policy: () => benchPolicy(line),
   replay: () => benchReplay(line),
   simulation: () => benchSimulation(line),
+  tools: () => benchTools(line),
 }
 
 function cpu(work: () => void): number {

@@ -10,7 +10,7 @@ export interface Primitive {
   readonly scored: boolean
 }
 
-/** The tools of Pacemaker that an installed OCF agent calls. */
+/** The tools of Pacemaker that an installed OCF agent calls, and that would not reach Muster. */
 export type ToolsOf = (provider: string, type: string) => readonly string[]
 
 const named = (all: string): ReadonlySet<string> => new Set(all.split(/\s+/))
@@ -18,20 +18,16 @@ const classes = named('ocf systemd lsb service stonith')
 /** Providers whose agents are known by name. */
 const providers = named('heartbeat pacemaker linbit suse rabbitmq')
 
-/** Their purpose is to read or write the CIB or node attributes, or they keep their state there. */
-const needTools = named(`ping pingd ethmonitor ovsmonitor ifspeed attribute SysInfo HealthCPU HealthIOWait HealthSMART
-  storage-mon NodeUtilization ClusterMon lxd-info machine-info openstack-info openstack-cinder-volume openstack-floating-ip
-  openstack-virtual-ip azure-events azure-events-az rabbitmq-cluster rabbitmq-server-ha galera pgsqlms sg_persist
-  mpathpersist SAPHana SAPHanaController SAPHanaTopology booth-site`)
-/** Only the agent knows which replica has the data, so a fixed promotion score does not do. */
-const replicate = named('redis pgsql mysql mariadb db2 SAPInstance drbd')
-/** They need the tools for their promotion score alone. */
-const score = named('Stateful conntrackd')
-/** They use corosync's libraries, which cannot connect to a node. */
-const needCorosync = named('controld o2cb clvm')
-const setUtilization = named('VirtualDomain Xen')
-
-const absent = "Pacemaker's tools (crm_attribute, attrd_updater and others), which do not work with Muster"
+/** Agents that need more than the tools which Muster gives them. */
+const unserved: readonly (readonly [agents: ReadonlySet<string>, why: string])[] = [
+  [named('controld o2cb clvm'), 'needs the corosync daemon'],
+  [named('pingd'), 'needs the pingd daemon: use ocf:pacemaker:ping'],
+  [named('ClusterMon'), 'needs crm_mon as a daemon, which Muster does not provide'],
+  [named('azure-events azure-events-az'), 'needs crm_simulate, which Muster does not provide'],
+  [named('booth-site'), 'needs crm_ticket, which Muster does not provide'],
+  [named('storage-mon rabbitmq-server-ha'), "looks for Pacemaker's tools in /usr/sbin, and would not find Muster's"],
+  [named('SAPHana SAPHanaController SAPHanaTopology'), "has database hooks that would not find Muster's tools"],
+]
 
 export function agentLimitations(primitive: Primitive, toolsOf: ToolsOf): readonly Limitation[] {
   const { element } = primitive
@@ -45,24 +41,20 @@ export function agentLimitations(primitive: Primitive, toolsOf: ToolsOf): readon
   return primitive.promotable ? [unsafe(element, `${id}: a ${standard} resource cannot be promoted`, id)] : []
 }
 
-function ofOcf({ element, parameters, promotable, scored }: Primitive, toolsOf: ToolsOf): readonly Limitation[] {
+function ofOcf({ element, promotable, scored }: Primitive, toolsOf: ToolsOf): readonly Limitation[] {
   const { id = '', provider = '', type = '' } = element.attributes
   const agent = `${id}: ocf:${provider}:${type}`
   const known = providers.has(provider) ? type : ''
-  const streams = parameters.some(({ name, value }) => name === 'rep_mode' && /^a?sync$/.test(value))
-  if (needCorosync.has(known)) return [unsafe(element, `${agent} needs the corosync daemon`, id)]
-  if (needTools.has(known)) return [unsafe(element, `${agent} needs ${absent}`, id)]
-  if (replicate.has(known))
-    return promotable || streams ? [unsafe(element, `${agent} manages replication through ${absent}`, id)] : []
-  if (setUtilization.has(known))
-    return [differs(element, `${agent} cannot update its utilization: that needs ${absent}`)]
-  const tools = score.has(known) ? ['crm_attribute'] : toolsOf(provider, type)
-  const calls = `${agent} calls ${tools.join(', ')}, and Pacemaker's tools do not work with Muster`
-  if (!promotable || scored) return tools.length > 0 ? [differs(element, calls)] : []
-  const remedy = `set the node attribute master-${id}`
-  return tools.length > 0
-    ? [unsafe(element, `${calls}: no instance is promoted unless you ${remedy}`)]
-    : [differs(element, `${id} has no promotion score, and agents cannot set one: ${remedy}`)]
+  const why = unserved.find(([agents]) => agents.has(known))?.[1]
+  if (why !== undefined) return [unsafe(element, `${agent} ${why}`, id)]
+  if (known === 'drbd' && promotable)
+    return [unsafe(element, `${agent} has a fence-peer handler that would not find Muster's tools`, id)]
+  const tools = toolsOf(provider, type)
+  if (tools.length === 0) return []
+  const neverPromoted = promotable && !scored && tools.some(tool => /crm_(master|attribute)$/.test(tool))
+  return [
+    (neverPromoted ? unsafe : differs)(element, `${agent} calls ${tools.join(', ')}, which Muster does not provide`),
+  ]
 }
 
 function ofDevice({ element, parameters }: Primitive): readonly Limitation[] {

@@ -11,6 +11,7 @@ import { cibVerbs } from './cib-verbs.ts'
 import { fenceVerbs } from './fence-verbs.ts'
 import type { RequestOf, Verbs } from './fields.ts'
 import { ticketVerbs } from './ticket-verbs.ts'
+import { toolVerbs } from './tool-verbs.ts'
 
 /** What may be asked of a running node: one JSON object a line, or one frame, and one comes back. */
 export type Request =
@@ -32,6 +33,7 @@ const declared = {
   ...cibVerbs,
   ...ticketVerbs,
   ...fenceVerbs,
+  ...toolVerbs,
 }
 
 /** What an operator asks of a cluster that runs resources. */

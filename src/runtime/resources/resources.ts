@@ -27,6 +27,7 @@ import { nodelistNews } from './nodelist.ts'
 import { createRequests, type RequestsOptions } from './requests.ts'
 import { revisionLog } from './revisions.ts'
 import { seconds } from './surroundings.ts'
+import { withTools } from './tools/service.ts'
 import { guarded } from './unsupported.ts'
 import { versionLog } from './versions.ts'
 
@@ -86,6 +87,13 @@ export function createResources(options: ResourcesOptions): Resources {
       log('ticket', `the lease of ticket ${printable((signal as LeaseExpired).ticket)} has expired`),
   }
 
+  const handlers = {
+    ...answering(verbs, requests.ask),
+    ...cibHandlers(requests.editor, options),
+    ...attributes.requests,
+    ...manual.requests,
+  }
+
   return {
     ...together([
       { hears: kind => hearers[kind] },
@@ -106,12 +114,7 @@ export function createResources(options: ResourcesOptions): Resources {
         send: alerts.send,
       }),
     ]),
-    requests: {
-      ...answering(verbs, requests.ask),
-      ...cibHandlers(requests.editor, options),
-      ...attributes.requests,
-      ...manual.requests,
-    },
+    requests: withTools(handlers, requests.editor, options, around),
     ask: requests.ask,
     shutdown: hurried => {
       if (released) return undefined

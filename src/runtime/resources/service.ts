@@ -1,4 +1,5 @@
 import path from 'node:path'
+import { controlPath } from '../control/control.ts'
 import type { Assembly } from '../daemon/daemon.ts'
 import type { Service } from '../daemon/service.ts'
 import type { Host } from '../host/host.ts'
@@ -10,6 +11,8 @@ import { createResources } from './resources.ts'
 
 export interface ResourceServiceOptions {
   readonly folder: string
+  /** The control socket, if it is not in `folder`. */
+  readonly control?: string
   /** Without it, agents are processes of this machine. */
   readonly agents?: AgentSystem
 }
@@ -18,7 +21,7 @@ export interface ResourceServiceOptions {
 export function resourceService(
   daemon: Assembly,
   { node, state, hear }: Host,
-  { folder, agents = realAgents }: ResourceServiceOptions,
+  { folder, control = controlPath(folder), agents = realAgents }: ResourceServiceOptions,
   members: () => readonly Member[],
 ): Service {
   const { log } = daemon
@@ -28,10 +31,17 @@ export function resourceService(
   } catch (error) {
     log('agent', `fence_muster cannot fence this node: ${(error as Error).message}`)
   }
+  const tools = path.resolve(folder, 'tools')
+  try {
+    system.writeTools?.(tools, path.resolve(control))
+  } catch (error) {
+    log('agent', `agents cannot run crm_attribute and the other tools: ${(error as Error).message}`)
+  }
   const nodes = path.dirname(path.resolve(folder))
   const executor = createExecutor({
     system,
     nodes,
+    tools,
     inFlight: path.join(folder, 'in-flight'),
     log: text => log('agent', text),
   })

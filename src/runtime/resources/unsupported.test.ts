@@ -34,13 +34,11 @@ test.each(
     sbd: cib(agent('stonith::fence_sbd')),
     'a Linux-HA plugin': cib(agent('stonith::external/ssh')),
     nagios: cib(agent('nagios::check_tcp')),
-    ping: cib(agent('ocf:pacemaker:ping')),
-    'ping by a template': cib(
-      `${agent('ocf:pacemaker:ping').replaceAll('primitive', 'template')}<primitive id="p" template="r"/>`,
+    'an agent with a fixed path to a tool': cib(agent('ocf:heartbeat:storage-mon')),
+    'ClusterMon by a template': cib(
+      `${agent('ocf:pacemaker:ClusterMon').replaceAll('primitive', 'template')}<primitive id="p" template="r"/>`,
     ),
-    'promotable redis, even with scores': cib(promotable(agent('ocf:heartbeat:redis')), scored),
-    'streaming pgsql': cib(agent('ocf:heartbeat:pgsql', parameters({ rep_mode: 'sync' }))),
-    'Stateful without scores': cib(promotable(agent('ocf:pacemaker:Stateful'))),
+    'promotable drbd, even with scores': cib(promotable(agent('ocf:linbit:drbd')), scored),
     cibsecret: cib(trial('r', parameters({ passwd: 'lrm://' }))),
     'a date': cib(
       trial(
@@ -60,14 +58,13 @@ test.each(
     'interval-origin': op('name="monitor" interval-origin="02:00"'),
     'a long start-delay': op('name="monitor" start-delay="1h"'),
     'a recurring backup': op('name="backup"'),
-    'Stateful with scores': cib(promotable(agent('ocf:pacemaker:Stateful')), scored),
-    'a clone that nothing promotes': cib(promotable(trial('r'))),
   }),
 )('%s gets a warning', (_, text) => expect(verdict(text)).toBe('accepted CB012'))
 
 test.each(
   Object.entries({
-    'a single redis': cib(agent('ocf:heartbeat:redis')),
+    ping: cib(agent('ocf:pacemaker:ping')),
+    'promotable redis': cib(promotable(agent('ocf:heartbeat:redis'))),
     'a watchdog timeout': option('stonith-watchdog-timeout', '10s'),
     'a watchdog timeout from sbd': option('fencing-watchdog-timeout', '-1'),
     'a watchdog that is off': option('stonith-watchdog-timeout', '0'),
@@ -78,8 +75,8 @@ test.each(
 
 test('an agent that is not known by name goes by the tools in its code', () => {
   const { folder, script } = bench()
-  script('resource.d/own/Scoring', 'crm_master -v 5')
-  script('resource.d/own/Plain', '# no crm_master here')
+  script('resource.d/own/Scoring', '/usr/sbin/crm_master -v 5')
+  script('resource.d/own/Plain', '# no crm_ticket here\ncrm_master -v 5')
   const texts = [promotable(agent('ocf:own:Scoring')), agent('ocf:own:Scoring'), agent('ocf:own:Plain')]
   const verdicts = texts.map(one => verdict(cib(one), { toolsOf: installedTools(folder) }))
   expect(verdicts).toEqual(['refused CB006', 'accepted CB012', 'accepted'])
@@ -96,7 +93,7 @@ test('a replacement names every feature with its line and column', () => {
 })
 
 test('of a stored CIB, what is unsafe can only be monitored and stopped, and the rest runs', async () => {
-  const resources = `<bundle id="b"/>${promotable(agent('ocf:heartbeat:redis'))}<group id="g">${trial('after')}</group>${trial('web')}`
+  const resources = `<bundle id="b"/>${promotable(agent('ocf:linbit:drbd'))}<group id="g">${trial('after')}</group>${trial('web')}`
   const text = cib(resources).replace(
     '<constraints/>',
     '<constraints><rsc_order id="o" first="b" then="g"/></constraints>',
@@ -108,7 +105,7 @@ test('of a stored CIB, what is unsafe can only be monitored and stopped, and the
       ['start', 'promote', 'monitor', 'stop'].map(async task => (await run(operation(task, { resource }))).code),
     )
   expect((await Promise.all(['r', 'after', 'web'].map(codes))).map(String)).toEqual(['6,6,0,0', '6,6,0,0', '0,0,0,0'])
-  expect(unsupportedNotes(cluster).join('\n')).toMatch(/^UNSUPPORTED.*:4:12: b: bundles.*\nUNSUPPORTED.*redis/)
+  expect(unsupportedNotes(cluster).join('\n')).toMatch(/^UNSUPPORTED.*:4:12: b: bundles.*\nUNSUPPORTED.*drbd/)
 })
 
 test.each([

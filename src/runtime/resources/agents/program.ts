@@ -30,6 +30,7 @@ export interface AgentSystem {
   /** This and the following are absent in a simulation, which must not touch the real machine. */
   readonly openInFlight?: (folder: string, log: (text: string) => void) => InFlight
   readonly installedTools?: () => ToolsOf
+  readonly writeTools?: (folder: string, socket: string) => void
   /** Where systemd reads overrides of units that last until the next boot. */
   readonly unitFolder?: string
 }

@@ -22,6 +22,8 @@ export interface ExecutorOptions {
   readonly nodes?: string
   /** A folder that records the running actions, for the next incarnation of the node. */
   readonly inFlight?: string
+  /** The folder with Pacemaker's tools for OCF agents. */
+  readonly tools?: string | undefined
   /** PATH of everything that is run. */
   readonly path?: string
   /** What agents say beside how they ended. */
@@ -48,6 +50,7 @@ export function createExecutor(options: ExecutorOptions): Executor {
     fenceFolders: options.fenceFolders ?? ['/usr/sbin'],
     initFolder: options.initFolder ?? '/etc/init.d',
     path: options.path ?? systemPath,
+    tools: options.tools,
     ...(options.nodes !== undefined && { nodes: options.nodes }),
   }
   const turns = takeTurns(system)

@@ -4,6 +4,7 @@ import { openInFlight } from './in-flight.ts'
 import { writePidFile } from './pid-file.ts'
 import { findIn } from './places.ts'
 import { type AgentSystem, spawnProgram } from './program.ts'
+import { writeTools } from './tool-folder.ts'
 import { installedTools } from './tools.ts'
 
 /** Agents as processes of this machine. */
@@ -16,5 +17,6 @@ export const realAgents: AgentSystem = {
   spawn: spawnProgram,
   openInFlight,
   installedTools,
+  writeTools,
   unitFolder: '/run/systemd/system',
 }

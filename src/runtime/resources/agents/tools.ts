@@ -4,7 +4,9 @@ import { remembered } from '../../../policy/lookup.ts'
 import type { ToolsOf } from '../../../policy/support/agents.ts'
 import { findIn } from './places.ts'
 
-const tools = /\b(?:crm_(?:master|attribute|resource|node|mon|ticket)|attrd_updater|cibadmin|ocf_promotion_score)\b/g
+/** Those that Muster lacks, and any that is called by the path which Pacemaker installs it under. */
+const tools =
+  /\b(?:crm_(?:ticket|simulate|failcount|standby|shadow)|crmadmin|stonith_admin)\b|\/usr\/sbin\/(?:crm_\w+|attrd_updater|cibadmin)\b/g
 const largest = 1024 * 1024
 
 /** Searches the text of installed agents, without running them. Calls in the libraries of an agent are not found. */

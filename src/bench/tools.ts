@@ -1,0 +1,74 @@
+import { execFileSync, spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { cibOf, primitive } from '../../conformance/suites/services/cib.ts'
+import { ask, controlPath } from '../runtime/control/control.ts'
+import { packageRoot } from '../specs/load.ts'
+import { median } from './figures.ts'
+
+const conf = `totem {\nversion: 2\ntransport: udpu\n}\nquorum {\nprovider: corosync_votequorum\n}
+nodelist {\nnode {\nname: op1\nnodeid: 1\nring0_addr: 127.77.0.1\n}\n}\n`
+
+/** `N` is another number in each round, so that each update changes something. */
+const calls = [
+  'crm_node -n',
+  'attrd_updater -n a -U N',
+  'crm_attribute -l reboot -n a -G',
+  'crm_master -r r0 -l forever -v N',
+  'crm_resource -r r0 --meta -g resource-stickiness',
+  'cibadmin -Q',
+  'crm_mon --output-as=xml',
+]
+const rounds = 21
+
+/** The wall time of each tool on a live node, beside that of Node with an empty script. */
+export async function benchTools(line: (what: string, value: string) => void): Promise<void> {
+  const folder = mkdtempSync(path.join(tmpdir(), 'muster-tools-'))
+  const count = Number(process.env.MUSTER_RESOURCES ?? 50)
+  const resources = Array.from({ length: count }, (_, i) => primitive(`r${i}`, 'ocf:absent:Agent', { i }))
+  const files = {
+    conf,
+    cib: cibOf(1, { resources, devices: [], options: { 'stonith-enabled': false } }),
+    'empty.js': '',
+  }
+  for (const [name, text] of Object.entries(files)) writeFileSync(path.join(folder, name), text)
+  const main = path.join(packageRoot(), 'dist/src/cli/main.js')
+  const args = [main, 'node', '--config', 'conf', '--id', '1', '--cib', 'cib', '--state', folder]
+  const node = spawn(process.execPath, args, { cwd: folder, stdio: 'ignore' })
+  const exited = once(node, 'exit')
+  try {
+    while (!(await isSettled(folder))) {
+      if (node.exitCode !== null) throw new Error(`the node has exited with ${node.exitCode}`)
+      await sleep(500)
+    }
+    for (const call of calls) {
+      const times = Array.from({ length: rounds }, (_, round) => {
+        const [tool = '', ...rest] = call.replace(/N$/, String(round)).split(' ')
+        return { bare: timed(process.execPath, [`${folder}/empty.js`]), own: timed(`${folder}/tools/${tool}`, rest) }
+      })
+      const [bare, own] = [median(times.map(one => one.bare)), median(times.map(one => one.own))]
+      line(call, `${own.toFixed(0)} ms, ${(own / bare).toFixed(2)} times a bare start`)
+    }
+  } finally {
+    node.kill('SIGKILL')
+    await exited
+    rmSync(folder, { recursive: true })
+  }
+}
+
+function isSettled(folder: string): Promise<boolean> {
+  return ask(controlPath(folder), { do: 'resources' }).then(
+    status => (status as { readonly settled: boolean }).settled,
+    () => false,
+  )
+}
+
+/** Without this shell's environment, as for an agent: NODE_EXTRA_CA_CERTS alone can double a bare start. */
+function timed(program: string, args: readonly string[]): number {
+  const began = performance.now()
+  execFileSync(program, args, { env: {}, maxBuffer: 1 << 28 })
+  return performance.now() - began
+}

@@ -1,0 +1,29 @@
+import { accessSync, constants, mkdirSync, renameSync, writeFileSync } from 'node:fs'
+import path from 'node:path'
+import { toolNames, versionText } from '../../groups/tool-verbs.ts'
+
+/** Writes a script for each of Pacemaker's tools, which asks the node at `socket`. Throws if agents could not run them. */
+export function writeTools(folder: string, socket: string): void {
+  const client = path.join(import.meta.dirname, '../tools', `client${path.extname(import.meta.filename)}`)
+  const command = [process.execPath, client, socket].map(quoted).join(' ')
+  mkdirSync(folder, { recursive: true, mode: 0o700 })
+  for (const name of toolNames) writeScript(path.join(folder, name), `exec ${command} ${name} "$@"`)
+  // Without a version of pacemakerd, ocf_local_nodename takes the host name for the node name.
+  writeScript(
+    path.join(folder, 'pacemakerd'),
+    `case "$*" in '-$' | --version) echo ${quoted(versionText)} ;; *) echo 'pacemakerd: only --version is supported' >&2; exit 64 ;; esac`,
+  )
+  if (/[\s:'"$`\\;&|<>()*?]/.test(folder)) throw new Error(`${folder} has characters that agents do not quote`)
+}
+
+/** By a rename, since an agent from before a restart may be running the old one. */
+function writeScript(file: string, code: string): void {
+  writeFileSync(`${file}.new`, `#!/bin/sh\n${code}\n`, { mode: 0o700 })
+  renameSync(`${file}.new`, file)
+  // Fails on a file system that is mounted with noexec.
+  accessSync(file, constants.X_OK)
+}
+
+function quoted(word: string): string {
+  return `'${word.replaceAll("'", "'\\''")}'`
+}
