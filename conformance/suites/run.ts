@@ -3,6 +3,7 @@ import { availableParallelism } from 'node:os'
 import path from 'node:path'
 import pc from 'picocolors'
 import { packageRoot } from '../../src/specs/load.ts'
+import { agents } from './agents/suite.ts'
 import { apart } from './apart.ts'
 import { boothConf } from './booth/conf-suite.ts'
 import { ticketsLive } from './booth/live-suite.ts'
@@ -81,6 +82,7 @@ export const suites: Readonly<Record<string, (options: SuiteOptions) => Promise<
   satellites: satellitesLive,
   resources: resourcesLive,
   services,
+  agents,
   runtime,
 }
 
@@ -96,6 +98,7 @@ const daemons = [
   'satellites',
   'resources',
   'services',
+  'agents',
 ]
 
 export interface Options {

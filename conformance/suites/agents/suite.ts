@@ -1,0 +1,28 @@
+import { labSuite } from '../services/lab-suite.ts'
+import { comparedCalls } from '../services/scenarios/agent-calls.ts'
+import type { SuiteResult } from '../suite.ts'
+import { ping, stateful } from './attributes.ts'
+import { failover } from './failover.ts'
+import { notifications } from './notifications.ts'
+import { paf, pgsql } from './postgresql.ts'
+import { redis } from './redis.ts'
+import { tools } from './tools.ts'
+
+/** Debian's agents that call Pacemaker's tools, on hosts where only Muster's can be found. */
+export function agents(): Promise<SuiteResult> {
+  return labSuite({
+    suite: 'agents',
+    scenarios: [...[paf, pgsql, redis].map(failover), ping, stateful],
+    compared: [tools(), comparedCalls(notifications)],
+    telling: 'tool_calls,paf',
+    nightlyStacks: 'muster',
+    labs: 3,
+    hidesPacemaker: true,
+    packages: {
+      'postgresql-15': '/usr/lib/postgresql/15/bin/postgres',
+      'resource-agents-paf': '/usr/lib/ocf/resource.d/heartbeat/pgsqlms',
+      'iputils-ping': '/bin/ping',
+      'libxml2-utils': '/usr/bin/xmllint',
+    },
+  })
+}

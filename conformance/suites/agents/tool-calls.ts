@@ -1,0 +1,128 @@
+/**
+ * Shell commands that run in this order on op1, under either stack. The cluster is that of `tools.ts`: op2 is in standby, and
+ * op3 is fenced. `sleep` gives Pacemaker's attribute manager the time to write.
+ */
+export const toolCalls: readonly string[] = `
+crm_node -n
+crm_node --cluster-id
+crm_node -q
+crm_node -p
+crm_node -l -p
+crm_node --list
+crm_node -N 2
+crm_node -N 9
+crm_node --bogus
+attrd_updater -n a -Q
+attrd_updater -n a -U 'Two Words'
+attrd_updater --name a --query
+attrd_updater -n a -Q -N op2
+attrd_updater -n a -v -5 -N op2 -S status -q
+env -u OCF_RESKEY_CRM_meta_on_node attrd_updater -n a -QA | sort
+attrd_updater -n a -Q -N nowhere
+attrd_updater -n a
+attrd_updater -n a -D
+attrd_updater -n a -Q
+attrd_updater -n never -D
+attrd_updater --private --lifetime reboot --name hidden --update 0/5A
+attrd_updater --private --lifetime reboot --name hidden --query --node op1
+attrd_updater -n slow -B 1 -d 600s; sleep 1
+attrd_updater -n slow -v 2 -d 600s
+attrd_updater -n slow -Q
+sleep 1; crm_attribute -l reboot -n slow
+attrd_updater -n slow -Y -d 0
+sleep 1; crm_attribute -l reboot -n slow
+crm_attribute -l reboot -n hidden
+attrd_updater -n '#health-cpu' -U green
+attrd_updater -Q >/dev/null
+attrd_updater -n
+attrd_updater -n a --bogus
+crm_attribute -l reboot -n t -G
+crm_attribute -l reboot -n t -G -q
+crm_attribute -l reboot -n t -G -d fallback
+crm_attribute -l reboot -n t --quiet --default=fallback
+crm_attribute -l reboot -n t -v 'HS:sync <&>'; sleep 1
+crm_attribute -l reboot -n t
+crm_attribute -t status -N op1 -n t -Gq
+crm_attribute -l forever -n t
+crm_attribute --lifetime=reboot --name=t --node=op2 --update=-INFINITY; sleep 1
+crm_attribute -l reboot -N OP2 -n t -G
+crm_attribute -l reboot -n t -D; sleep 1
+crm_attribute -l reboot -n t -G
+crm_attribute -l reboot -n t -D
+crm_attribute -l reboot -N op3 -n t -D
+crm_attribute -l reboot -N op3 -n t -G
+crm_attribute -l reboot -N nowhere -n t -v 1
+crm_attribute -N nowhere -n t -G
+crm_attribute -l forever -n p -v 'STREAMING|SYNC'
+crm_attribute -N op1 -n p
+crm_attribute --type nodes --node op1 -n p -G -q
+crm_attribute -l reboot -l forever -n p
+crm_attribute -N op3 -n p -v DISCONNECT
+crm_attribute -N op3 -G
+cibadmin -Q --xpath "//nodes/node[@uname='op3']"
+crm_attribute -N op3 -n p -D
+crm_attribute -N op3 -n p -D
+crm_attribute -N op1 -n p -D -q
+crm_attribute -N op2 -n standby
+crm_attribute --quiet -t nodes --node op1 -z -n cpu
+crm_attribute -t nodes --node op1 -z -n cpu -v 4
+crm_attribute -t nodes --node op1 -z -n cpu
+crm_attribute -N op1 -n cpu
+crm_attribute -N op1 -z -n cpu -D
+crm_attribute -n stonith-enabled
+crm_attribute --type=crm_config --name=no-quorum-policy --query
+crm_attribute --type crm_config --name r_REPL_INFO -s redis_replication -v op1 -q
+crm_attribute --type crm_config --name r_REPL_INFO -s redis_replication --query -q
+crm_attribute --name r_REPL_INFO -s other
+crm_attribute --name r_REPL_INFO -v op2
+cibadmin -Q --xpath "//cluster_property_set[@id='redis_replication']"
+crm_attribute --name r_REPL_INFO -D
+crm_attribute -t rsc_defaults -n resource-stickiness
+crm_attribute -t op_defaults -n colour -v blue
+crm_attribute -t op_defaults -n colour
+crm_attribute --promotion=state -G
+OCF_RESOURCE_INSTANCE=x crm_attribute --promotion -v 7; sleep 1
+OCF_RESOURCE_INSTANCE=x crm_master -l reboot -G
+OCF_RESOURCE_INSTANCE=x crm_master -Q -l reboot -D
+OCF_RESOURCE_INSTANCE=x crm_master --lifetime forever --node op2 --quiet --update -1000
+crm_master -r x --quiet --get-value --node op2
+crm_master -r x --quiet --get-value
+crm_master -r x -N op2 -D
+crm_master -G >/dev/null
+crm_master -r x --bogus >/dev/null
+crm_attribute --promotion -G
+crm_attribute -n t --bogus
+crm_resource --resource state --meta --get-parameter notify
+crm_resource --resource state:0 --meta --get-parameter notify
+crm_resource -r state-clone -m -g promotable
+crm_resource -r single --meta -g resource-stickiness
+crm_resource -r single -g label
+crm_resource -r single -g absent
+crm_resource -r absent -g label
+crm_resource -g label
+crm_resource -Q -r single -z -g cpu
+crm_resource -r single -z -p cpu -v 2
+crm_resource -Q -r single -z -g cpu
+crm_resource --resource=single --utilization --delete-parameter=cpu
+crm_resource --resource=single --utilization --delete-parameter=cpu
+crm_resource -B -r single -N op2 -Q
+cibadmin -Q --xpath "//rsc_location[@node='op2']"
+crm_resource -B -r state -N nowhere -Q
+crm_resource --bogus
+cibadmin -Q -o rsc_defaults
+cibadmin --query --local --scope alerts
+cibadmin -Q --xpath "//node_state[@crmd='online']//nvpair[@name='master-state']"
+cibadmin -Q --xpath "//group/primitive"
+cibadmin -Q --xpath "//node_state//nvpair[@name='absent']"
+cibadmin --bogus >/dev/null
+crm_mon --bogus
+`
+  .trim()
+  .split('\n')
+
+/** Their output is XML that has times and versions in it. */
+export const statusCalls: readonly string[] = [
+  'crm_mon -1 --output-as=xml',
+  'crm_mon -r --as-xml',
+  'OCF_ROOT=/usr/lib/ocf; . $OCF_ROOT/lib/heartbeat/ocf-shellfuncs; crm_mon_no_validation -1X',
+]

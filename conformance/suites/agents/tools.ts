@@ -1,0 +1,99 @@
+import path from 'node:path'
+import { printXml } from '../../../src/formats/cib/print-xml.ts'
+import { type Element, readXml } from '../../../src/formats/cib/xml.ts'
+import { command } from '../../lab/hosts/command.ts'
+import { type Configuration, clone, group, monitor, primitive, roleMonitors, witness } from '../services/cib.ts'
+import type { Cluster } from '../services/cluster.ts'
+import { type Compared, compared, type Scenario } from '../services/scenario.ts'
+import { withTools } from './replicated.ts'
+import { statusCalls, toolCalls } from './tool-calls.ts'
+
+const configuration: Configuration = {
+  resources: [
+    primitive('single', 'ocf:lab:Witness', { label: 'Old' }, [{ ...monitor, depth: 10 }]),
+    group('both', witness('lower'), primitive('upper', 'ocf:lab:Witness', {}, [], { 'target-role': 'Stopped' })),
+    clone('state-clone', primitive('state', 'ocf:pacemaker:Stateful', {}, roleMonitors), {
+      promotable: true,
+      notify: true,
+    }),
+  ],
+  options: { 'dc-deadtime': '5s' },
+  attributes: { 2: { standby: 'on' }, 3: { standby: 'on' } },
+}
+
+/** The same calls on both stacks must give the same standard output and exit code. Error messages differ in their words. */
+export function tools(): Compared {
+  return compared<string>(scenarioOf, (ours, theirs) => ({
+    looks: theirs.size,
+    told: `${theirs.size} tool calls`,
+    differences: [...theirs].flatMap(([call, expected]) =>
+      ours.get(call) === expected ? [] : [`${call}: ${difference(ours.get(call) ?? '', expected)}`],
+    ),
+  }))
+}
+
+function scenarioOf(record: Map<string, string>): Scenario {
+  return {
+    name: 'tool_calls',
+    nodes: [3],
+    async run(c) {
+      await c.up(configuration)
+      await c.first.shell('rm /run/witness/single')
+      await c.powerOff(c.last)
+      await c.fenced(c.last)
+      await c.reports(c.first, 'the failure', ({ failed }) => failed.includes('single'))
+      await c.idle()
+      // As in an agent. Without it, `attrd_updater -Q` of Pacemaker 2.1.5 lists all nodes, against its manual.
+      const environment = 'export OCF_RESKEY_CRM_meta_on_node=op1'
+      for (const [at, call] of toolCalls.entries()) {
+        const script = `${environment}; { ${call}; } 2>/run/errors; echo "exit $?"; [ ! -s /run/errors ] || echo message`
+        record.set(`${at + 1}. ${call}`, await withTools(c, c.first, script))
+      }
+      await c.idle()
+      for (const call of statusCalls) record.set(call, comparable(await withTools(c, c.first, call)))
+      if (c.stack.kind === 'muster') await readByPacemaker(c)
+      return { fenced: [c.last] }
+    },
+  }
+}
+
+/** Pacemaker's own schema and tools, outside the hosts, check the XML of Muster. */
+async function readByPacemaker(c: Cluster): Promise<void> {
+  const status = await withTools(
+    c,
+    c.first,
+    'cd /run/lab; cibadmin -Q >live.xml; crm_mon --output-as=xml | tee mon.xml',
+  )
+  const [cib, mon] = [path.join(c.lab.folder, 'live.xml'), path.join(c.lab.folder, 'mon.xml')]
+  const valid = await command(['xmllint', '--noout', '--relaxng', '/usr/share/pacemaker/api/api-result.rng', mon])
+  c.expect(`the XML of crm_mon is valid: ${valid.output}`, valid.ok)
+  const { output } = await command(['env', `CIB_file=${cib}`, 'crm_mon', '--output-as=xml'])
+  const [ours, theirs] = [comparable(status), comparable(output)]
+  c.expect(`Pacemaker reads the status section as Muster does: ${difference(ours, theirs)}`, ours === theirs)
+  c.expect('Pacemaker finds the failure', /fail-count="1".*<failure op_key="single_monitor_5000"/s.test(output))
+  const plan = await command(['crm_simulate', '--run', '--xml-file', cib, '--quiet', '--save-graph', '/dev/stdout'])
+  c.expect(`Pacemaker has nothing left to do: ${plan.output}`, /<transition_graph[^>]*\/>/.test(plan.output))
+}
+
+/** Optional parts of the schema that Muster leaves out, and what depends on the election of a DC. */
+const ignored: ReadonlySet<string> = new Set([
+  ...['pacemakerd', 'last_update', 'last_change', 'node_history', 'failures', 'fence_history', 'bans'],
+  ...['health', 'feature_set', 'current_dc', 'is_dc'],
+])
+
+function comparable(xml: string): string {
+  const reduced = (element: Element): Element => ({
+    ...element,
+    attributes: Object.fromEntries(Object.entries(element.attributes).filter(([name]) => !ignored.has(name))),
+    children: element.children.filter(one => !ignored.has(one.name)).map(reduced),
+  })
+  const { root } = readXml(xml, 'crm_mon')
+  if (!root) throw new Error(`expected XML from crm_mon: ${xml.slice(0, 300)}`)
+  return printXml(reduced(root))
+}
+
+function difference(ours: string, theirs: string): string {
+  const [left, right] = [`${ours}\n`.split('\n'), `${theirs}\n`.split('\n')]
+  const at = left.findIndex((line, i) => line !== right[i])
+  return `${JSON.stringify(left[at])}; Pacemaker: ${JSON.stringify(right[at])}`
+}
