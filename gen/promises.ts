@@ -37,7 +37,18 @@ import {
 import type { RecordShape } from '../src/core/shape.ts'
 import { type Rec, type SortedMap, type SortedSet, mapOf, same, setOf } from '../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../src/core/work.ts'
-import { type FencingOver, FencingOverShape, type Shoot, ShootShape } from './cluster/fencer.ts'
+import { type Departing, DepartingShape, type Serving, ServingShape } from './cluster.ts'
+import {
+  type AwaitReset,
+  AwaitResetShape,
+  type FencingOver,
+  FencingOverShape,
+  type ResetOver,
+  ResetOverShape,
+  type Shoot,
+  ShootShape,
+  selfReset,
+} from './cluster/fencer.ts'
 import { type Revision, RevisionShape } from './cluster/revisions.ts'
 import { type Ring, RingShape } from './types.ts'
 
@@ -50,6 +61,7 @@ import { type Ring, RingShape } from './types.ts'
  * - Fencing and `startup-fencing` are on, resources require fencing and are probed, and only the cluster starts them.
  * - Agents tell the truth. A fence device that succeeds has acted on the node that its host list, `list` or `status` accepted. An
  * operator confirms the fencing of a node only if it is off.
+ * - Watchdogs work as `cluster/watchdog` assumes.
  * - Across sites: members run with `--registry`, and clocks drift by at most one part in a hundred. A site that loses a ticket
  * involuntarily stops or fences what depends on it within `acquire-after`. That takes managed resources, a running daemon on each of
  * their machines or a quorate partition that can fence them, and time for a membership change and for the probes of a restarted
@@ -63,33 +75,33 @@ const { round, valueAt } = partialOps(file)
 
 /**
  * A promoted instance has both roles of its resource. With two sites, resources have one name only if they depend on one ticket.
- * (spec/promises.mu:23)
+ * (spec/promises.mu:25)
  */
 export type Role = Rec & { readonly resource: string; readonly promoted: boolean }
 
-/** At a machine. `most`: 1 for a primitive, else `clone-max` or `promoted-max`. (spec/promises.mu:27) */
+/** At a machine. `most`: 1 for a primitive, else `clone-max` or `promoted-max`. (spec/promises.mu:29) */
 export type Activated = Rec & { readonly kind: 'Activated'; readonly role: Role; readonly most: number }
 
-/** spec/promises.mu:28 */
+/** spec/promises.mu:30 */
 export type Deactivated = Rec & { readonly kind: 'Deactivated'; readonly role: Role }
 
-/** The machine loses its power or is isolated; it boots. A daemon that dies is neither. (spec/promises.mu:30) */
+/** The machine loses its power or is isolated; it boots. A daemon that dies is neither. (spec/promises.mu:32) */
 export type PoweredOff = Rec & { readonly kind: 'PoweredOff'; readonly machine: NodeId }
 
-/** spec/promises.mu:31 */
+/** spec/promises.mu:33 */
 export type PoweredOn = Rec & { readonly kind: 'PoweredOn'; readonly machine: NodeId }
 
 /**
  * From the nodes of one cluster: a change is stored; the operator is told that it is done; a new ring replaces the stored
  * configuration, whose text is `preserved` if it stays on disk and any conflict is reported; a quorate ring acts on a configuration.
- * (spec/promises.mu:66)
+ * (spec/promises.mu:68)
  */
 export type Revised = Rec & { readonly kind: 'Revised'; readonly revision: Revision; readonly parent: Revision }
 
-/** spec/promises.mu:67 */
+/** spec/promises.mu:69 */
 export type Acknowledged = Rec & { readonly kind: 'Acknowledged'; readonly revision: Revision }
 
-/** spec/promises.mu:68 */
+/** spec/promises.mu:70 */
 export type Superseded = Rec & {
   readonly kind: 'Superseded'
   readonly old: Revision
@@ -97,19 +109,19 @@ export type Superseded = Rec & {
   readonly preserved: boolean
 }
 
-/** spec/promises.mu:69 */
+/** spec/promises.mu:71 */
 export type InForce = Rec & { readonly kind: 'InForce'; readonly ring: Ring; readonly revision: Revision }
 
 /**
  * Whether any two quorate partitions share a node with an intact disk: not with `two_node`, nor after a disk is lost or stale.
- * (spec/promises.mu:71)
+ * (spec/promises.mu:73)
  */
 export type QuorumsIntersect = Rec & { readonly kind: 'QuorumsIntersect'; readonly always: boolean }
 
 /**
  * Faults have ended long enough ago, there is quorum, and some member can fence each lost node. `runnable`: how many instances the CIB
  * and the fail counts allow on the nodes that are up. `idle`: no agent runs but recurring monitors, and no transition is open.
- * (spec/promises.mu:145)
+ * (spec/promises.mu:178)
  */
 export type Quiescent = Rec & {
   readonly kind: 'Quiescent'
@@ -119,7 +131,7 @@ export type Quiescent = Rec & {
 
 /**
  * An agent asks for a transient promotion score for `machine`. The cluster promotes a resource that has no permanent score.
- * (spec/promises.mu:156)
+ * (spec/promises.mu:189)
  */
 export type ScoreRequested = Rec & {
   readonly kind: 'ScoreRequested'
@@ -127,7 +139,7 @@ export type ScoreRequested = Rec & {
   readonly machine: NodeId
 }
 
-/** spec/promises.mu:157 */
+/** spec/promises.mu:190 */
 export type PromotedByScore = Rec & { readonly kind: 'PromotedByScore'; readonly resource: string }
 
 export const RoleShape: RecordShape = {
@@ -228,12 +240,12 @@ export const PromotedByScoreShape: RecordShape = {
   fields: [{ name: 'resource', shape: { kind: 'text' } }],
 }
 
-/** spec/promises.mu:33 */
+/** spec/promises.mu:35 */
 export function placesOf(active: SortedMap<Role, SortedSet<NodeId>>, role: Role): SortedSet<NodeId> {
   return get(active, role) ?? emptySet<NodeId>()
 }
 
-/** spec/promises.mu:34 */
+/** spec/promises.mu:36 */
 export function activated(
   active: SortedMap<Role, SortedSet<NodeId>>,
   role: Role,
@@ -245,7 +257,7 @@ export function activated(
   )
 }
 
-/** spec/promises.mu:39 */
+/** spec/promises.mu:41 */
 export function deactivated(
   active: SortedMap<Role, SortedSet<NodeId>>,
   roles: SortedSet<Role>,
@@ -261,12 +273,12 @@ export function deactivated(
   )
 }
 
-/** spec/promises.mu:45 */
+/** spec/promises.mu:47 */
 export function withinLimit(active: SortedMap<Role, SortedSet<NodeId>>, role: Role, most: number): boolean {
   return size(placesOf(active, role)) <= most
 }
 
-/** spec/promises.mu:147 */
+/** spec/promises.mu:180 */
 export function recovered(
   active: SortedMap<Role, SortedSet<NodeId>>,
   runnable: SortedMap<Role, number>,
@@ -313,26 +325,26 @@ function reactOfActiveOnce(name: string): Reaction<ActiveOnceWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/promises.mu:51 */
+/** spec/promises.mu:53 */
 function onActivated(x: ActiveOnceWork, { role, most }: Activated, node: NodeId): void {
   const { state } = x
   state.active = x.wrote(0, activated(state.active, role, node))
   x.assert(1, 'once', withinLimit(state.active, role, most))
 }
 
-/** spec/promises.mu:55 */
+/** spec/promises.mu:57 */
 function onDeactivated(x: ActiveOnceWork, { role }: Deactivated, node: NodeId): void {
   const { state } = x
   state.active = x.wrote(2, deactivated(state.active, setOf<Role>([role, alter(role, { promoted: true })]), node))
 }
 
-/** spec/promises.mu:58 */
+/** spec/promises.mu:60 */
 function onPoweredOff(x: ActiveOnceWork, { machine }: PoweredOff, node: NodeId): void {
   const { state } = x
   state.active = x.wrote(3, deactivated(state.active, keysOf(state.active), machine))
 }
 
-/** spec/promises.mu:59 */
+/** spec/promises.mu:61 */
 function onQuiescent(x: ActiveOnceWork, { runnable, idle }: Quiescent, node: NodeId): void {
   const { state } = x
   x.assert(4, 'recovers', recovered(state.active, runnable, idle))
@@ -345,11 +357,11 @@ const settingsOfActiveOnce: Settings<ActiveOnceConfig> = {
 }
 
 const sitesOfActiveOnce: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 52, column: 5, text: 'active := activated(active, role, node)', field: 'active' },
-  /* 1 */ { kind: 'assert', file, line: 53, column: 18, text: 'withinLimit(active, role, most)' },
-  /* 2 */ { kind: 'assign', file, line: 56, column: 5, text: 'active := deactivated(active, { role, role with { promoted: true } }, node)', field: 'active' },
-  /* 3 */ { kind: 'assign', file, line: 58, column: 36, text: 'active := deactivated(active, keys(active), machine)', field: 'active' },
-  /* 4 */ { kind: 'assert', file, line: 59, column: 59, text: 'recovered(active, runnable, idle)' },
+  /* 0 */ { kind: 'assign', file, line: 54, column: 5, text: 'active := activated(active, role, node)', field: 'active' },
+  /* 1 */ { kind: 'assert', file, line: 55, column: 18, text: 'withinLimit(active, role, most)' },
+  /* 2 */ { kind: 'assign', file, line: 58, column: 5, text: 'active := deactivated(active, { role, role with { promoted: true } }, node)', field: 'active' },
+  /* 3 */ { kind: 'assign', file, line: 60, column: 36, text: 'active := deactivated(active, keys(active), machine)', field: 'active' },
+  /* 4 */ { kind: 'assert', file, line: 61, column: 59, text: 'recovered(active, runnable, idle)' },
 ]
 
 const rulesOfActiveOnce: Rules<ActiveOnceConfig, ActiveOnceState> = {
@@ -365,12 +377,12 @@ const rulesOfActiveOnce: Rules<ActiveOnceConfig, ActiveOnceState> = {
   draft: (before, write) => produce<ActiveOnceState, Open<ActiveOnceState>>(before, write),
 }
 
-/** spec/promises.mu:47 */
+/** spec/promises.mu:49 */
 export const ActiveOnce: Machine<ActiveOnceConfig, ActiveOnceState> = {
   kind: 'monitor',
   name: 'ActiveOnce',
   module: 'promises',
-  hash: 'edb1051f9e6fe66d2778b95fa55d59f0ae478b94d33bea39e783074f5492b20b',
+  hash: '99b73386bc9bfdb7e0dc1931d174cbc942f35f6677b12bd48f68087122f48b82',
   config: settingsOfActiveOnce.fields,
   phases: [],
   state: rulesOfActiveOnce.state,
@@ -431,25 +443,25 @@ function reactOfChangesKept(name: string): Reaction<ChangesKeptWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/promises.mu:95 */
+/** spec/promises.mu:97 */
 function onQuorumsIntersect(x: ChangesKeptWork, { always: now }: QuorumsIntersect, node: NodeId): void {
   const { state } = x
   state.intersecting = x.wrote(0, now)
 }
 
-/** spec/promises.mu:96 */
+/** spec/promises.mu:98 */
 function onRevised(x: ChangesKeptWork, { revision, parent }: Revised, node: NodeId): void {
   const { state } = x
   state.parents = x.wrote(1, put(state.parents, revision, parent))
 }
 
-/** spec/promises.mu:97 */
+/** spec/promises.mu:99 */
 function onAcknowledged(x: ChangesKeptWork, { revision }: Acknowledged, node: NodeId): void {
   const { state } = x
   state.acknowledged = x.wrote(2, union(state.acknowledged, setOf<Revision>([revision])))
 }
 
-/** spec/promises.mu:98 */
+/** spec/promises.mu:100 */
 function onSuperseded(x: ChangesKeptWork, { old, new: new2, preserved }: Superseded, node: NodeId): void {
   const { state } = x
   // nothing that was acknowledged is lost
@@ -458,7 +470,7 @@ function onSuperseded(x: ChangesKeptWork, { old, new: new2, preserved }: Superse
   x.assert(5, 'loserKept', preserved)
 }
 
-/** spec/promises.mu:103 */
+/** spec/promises.mu:105 */
 function onInForce(x: ChangesKeptWork, { ring, revision }: InForce, node: NodeId): void {
   const { state } = x
   x.assert(
@@ -468,19 +480,19 @@ function onInForce(x: ChangesKeptWork, { ring, revision }: InForce, node: NodeId
   )
 }
 
-/** spec/promises.mu:80 */
+/** spec/promises.mu:82 */
 function changesIn({ state }: ChangesKeptReading, revision: Revision): SortedSet<Revision> {
   let all: SortedSet<Revision> = setOf<Revision>([revision])
   let at2: Revision = revision
   for (let turn = 0; has(keysOf(state.parents), at2); turn++) {
-    round(turn, 1000000, '83:5')
-    at2 = valueAt(state.parents, at2, '84:13')
+    round(turn, 1000000, '85:5')
+    at2 = valueAt(state.parents, at2, '86:13')
     all = union(all, setOf<Revision>([at2]))
   }
   return only(all, r => r.epoch > 0)
 }
 
-/** Traces may lack the nodes that made a change, and then its ancestors are unknown. (spec/promises.mu:90) */
+/** Traces may lack the nodes that made a change, and then its ancestors are unknown. (spec/promises.mu:92) */
 function lacks(x: ChangesKeptReading, revision: Revision, changes: SortedSet<Revision>): boolean {
   const { state } = x
   const known = changesIn(x, revision)
@@ -496,13 +508,13 @@ const settingsOfChangesKept: Settings<ChangesKeptConfig> = {
 }
 
 const sitesOfChangesKept: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 95, column: 46, text: 'intersecting := now', field: 'intersecting' },
-  /* 1 */ { kind: 'assign', file, line: 96, column: 42, text: 'parents[revision] := parent', field: 'parents' },
-  /* 2 */ { kind: 'assign', file, line: 97, column: 39, text: 'acknowledged := acknowledged + { revision }', field: 'acknowledged' },
-  /* 3 */ { kind: 'when', file, line: 99, column: 10, text: 'lacks(new, acknowledged & changesIn(old))', reason: 'nothing that was acknowledged is lost' },
-  /* 4 */ { kind: 'assert', file, line: 100, column: 27, text: 'not changesIn(new) subset changesIn(old)' },
-  /* 5 */ { kind: 'assert', file, line: 101, column: 23, text: 'preserved' },
-  /* 6 */ { kind: 'assert', file, line: 107, column: 25, text: 'not intersecting or not lacks(revision, { c for c in acknowledged where c.ring.seq < ring.seq })' },
+  /* 0 */ { kind: 'assign', file, line: 97, column: 46, text: 'intersecting := now', field: 'intersecting' },
+  /* 1 */ { kind: 'assign', file, line: 98, column: 42, text: 'parents[revision] := parent', field: 'parents' },
+  /* 2 */ { kind: 'assign', file, line: 99, column: 39, text: 'acknowledged := acknowledged + { revision }', field: 'acknowledged' },
+  /* 3 */ { kind: 'when', file, line: 101, column: 10, text: 'lacks(new, acknowledged & changesIn(old))', reason: 'nothing that was acknowledged is lost' },
+  /* 4 */ { kind: 'assert', file, line: 102, column: 27, text: 'not changesIn(new) subset changesIn(old)' },
+  /* 5 */ { kind: 'assert', file, line: 103, column: 23, text: 'preserved' },
+  /* 6 */ { kind: 'assert', file, line: 109, column: 25, text: 'not intersecting or not lacks(revision, { c for c in acknowledged where c.ring.seq < ring.seq })' },
 ]
 
 const rulesOfChangesKept: Rules<ChangesKeptConfig, ChangesKeptState> = {
@@ -516,12 +528,12 @@ const rulesOfChangesKept: Rules<ChangesKeptConfig, ChangesKeptState> = {
   draft: (before, write) => produce<ChangesKeptState, Open<ChangesKeptState>>(before, write),
 }
 
-/** spec/promises.mu:73 */
+/** spec/promises.mu:75 */
 export const ChangesKept: Machine<ChangesKeptConfig, ChangesKeptState> = {
   kind: 'monitor',
   name: 'ChangesKept',
   module: 'promises',
-  hash: 'd6ddc67df17013463dae4dc4e780a9834a9bc3c9bbdda4c49ed532eeb60a2baa',
+  hash: '086bbb6bbfd42941ab6f59dc5d31d889345362fc3e9642eed879dfc66fb79b13',
   config: settingsOfChangesKept.fields,
   phases: [],
   state: rulesOfChangesKept.state,
@@ -583,7 +595,7 @@ function reactOfFencedIsOff(name: string): Reaction<FencedIsOffWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/promises.mu:120 */
+/** spec/promises.mu:122 */
 function onShoot(x: FencedIsOffWork, { node: target }: Shoot, node: NodeId): void {
   const { state } = x
   // a further call of the same fencing
@@ -602,31 +614,35 @@ function onShoot(x: FencedIsOffWork, { node: target }: Shoot, node: NodeId): voi
   )
 }
 
-/** spec/promises.mu:125 */
+/** spec/promises.mu:127 */
 function onPoweredOffOfFencedIsOff(x: FencedIsOffWork, { machine }: PoweredOff, node: NodeId): void {
   const { state } = x
   state.off = x.wrote(3, union(state.off, setOf<NodeId>([machine])))
   state.survivors = x.wrote(4, mapValues(state.survivors, alive => without(alive, setOf<NodeId>([machine]))))
 }
 
-/** spec/promises.mu:129 */
+/** spec/promises.mu:131 */
 function onPoweredOn(x: FencedIsOffWork, { machine }: PoweredOn, node: NodeId): void {
   const { state } = x
   state.off = x.wrote(5, without(state.off, setOf<NodeId>([machine])))
 }
 
-/** spec/promises.mu:130 */
-function onFencingOver(x: FencedIsOffWork, { node: target, action, done: done2 }: FencingOver, node: NodeId): void {
+/** spec/promises.mu:132 */
+function onFencingOver(
+  x: FencedIsOffWork,
+  { node: target, action, done: done2, succeeded }: FencingOver,
+  node: NodeId,
+): void {
   const { state } = x
   const hit = without(get(state.targets, node) ?? emptySet<NodeId>(), get(state.survivors, node) ?? emptySet<NodeId>())
-  x.assert(6, 'reallyOff', !done2 || action === 'on' || has(union(hit, state.off), target))
+  x.assert(6, 'reallyOff', !done2 || action === 'on' || has(union(hit, state.off), target) || has(succeeded, selfReset))
   state.targets = x.wrote(
     7,
     put(state.targets, node, without(get(state.targets, node) ?? emptySet<NodeId>(), setOf<NodeId>([target]))),
   )
 }
 
-/** spec/promises.mu:135 */
+/** spec/promises.mu:137 */
 function onCrash(x: FencedIsOffWork, node: NodeId): void {
   const { state } = x
   state.targets = x.wrote(8, dropKeys(state.targets, setOf<NodeId>([node])))
@@ -640,16 +656,16 @@ const settingsOfFencedIsOff: Settings<FencedIsOffConfig> = {
 }
 
 const sitesOfFencedIsOff: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 121, column: 10, text: 'target not in get(targets, node) ?? {}', reason: 'a further call of the same fencing' },
-  /* 1 */ { kind: 'assign', file, line: 122, column: 5, text: 'targets[node] := (get(targets, node) ?? {}) + { target }', field: 'targets' },
-  /* 2 */ { kind: 'assign', file, line: 123, column: 5, text: 'survivors[node] := (get(survivors, node) ?? {}) + { target } - off', field: 'survivors' },
-  /* 3 */ { kind: 'assign', file, line: 126, column: 5, text: 'off := off + { machine }', field: 'off' },
-  /* 4 */ { kind: 'assign', file, line: 127, column: 5, text: 'survivors := { n: alive - { machine } for n, alive in survivors }', field: 'survivors' },
-  /* 5 */ { kind: 'assign', file, line: 129, column: 35, text: 'off := off - { machine }', field: 'off' },
-  /* 6 */ { kind: 'assert', file, line: 132, column: 23, text: 'not done or action == "on" or target in hit + off' },
-  /* 7 */ { kind: 'assign', file, line: 133, column: 5, text: 'targets[node] := (get(targets, node) ?? {}) - { target }', field: 'targets' },
-  /* 8 */ { kind: 'assign', file, line: 136, column: 5, text: 'targets := targets - { node }', field: 'targets' },
-  /* 9 */ { kind: 'assign', file, line: 137, column: 5, text: 'survivors := survivors - { node }', field: 'survivors' },
+  /* 0 */ { kind: 'when', file, line: 123, column: 10, text: 'target not in get(targets, node) ?? {}', reason: 'a further call of the same fencing' },
+  /* 1 */ { kind: 'assign', file, line: 124, column: 5, text: 'targets[node] := (get(targets, node) ?? {}) + { target }', field: 'targets' },
+  /* 2 */ { kind: 'assign', file, line: 125, column: 5, text: 'survivors[node] := (get(survivors, node) ?? {}) + { target } - off', field: 'survivors' },
+  /* 3 */ { kind: 'assign', file, line: 128, column: 5, text: 'off := off + { machine }', field: 'off' },
+  /* 4 */ { kind: 'assign', file, line: 129, column: 5, text: 'survivors := { n: alive - { machine } for n, alive in survivors }', field: 'survivors' },
+  /* 5 */ { kind: 'assign', file, line: 131, column: 35, text: 'off := off - { machine }', field: 'off' },
+  /* 6 */ { kind: 'assert', file, line: 134, column: 23, text: 'not done or action == "on" or target in hit + off or selfReset in succeeded' },
+  /* 7 */ { kind: 'assign', file, line: 135, column: 5, text: 'targets[node] := (get(targets, node) ?? {}) - { target }', field: 'targets' },
+  /* 8 */ { kind: 'assign', file, line: 138, column: 5, text: 'targets := targets - { node }', field: 'targets' },
+  /* 9 */ { kind: 'assign', file, line: 139, column: 5, text: 'survivors := survivors - { node }', field: 'survivors' },
 ]
 
 const rulesOfFencedIsOff: Rules<FencedIsOffConfig, FencedIsOffState> = {
@@ -671,12 +687,12 @@ const rulesOfFencedIsOff: Rules<FencedIsOffConfig, FencedIsOffState> = {
   draft: (before, write) => produce<FencedIsOffState, Open<FencedIsOffState>>(before, write),
 }
 
-/** spec/promises.mu:113 */
+/** spec/promises.mu:115 */
 export const FencedIsOff: Machine<FencedIsOffConfig, FencedIsOffState> = {
   kind: 'monitor',
   name: 'FencedIsOff',
   module: 'promises',
-  hash: 'bc4f16c0bbb231909719ca88c594c898d755c5b6b1c60c701590674ce6f38e8d',
+  hash: '724eb52d8e62a9295df0401269cca6755ad17fb059501a5c5c0f5b70f71d5f20',
   config: settingsOfFencedIsOff.fields,
   phases: [],
   state: rulesOfFencedIsOff.state,
@@ -696,6 +712,171 @@ export const FencedIsOff: Machine<FencedIsOffConfig, FencedIsOffState> = {
   initial: (context, kept) => firstState(rulesOfFencedIsOff, context, kept),
   step: (context, state, input, watch) => takeStep(rulesOfFencedIsOff, context, state, input, watch),
   quick: quickStep(rulesOfFencedIsOff, copyOfFencedIsOff),
+}
+
+export interface ResetInTimeConfig {}
+
+export interface ResetInTimeState {
+  /** Machines that may run something. */
+  readonly served: SortedSet<NodeId>
+  /** By fencer, those of them that it waits for, and that have not been off since. */
+  readonly unreset: SortedMap<NodeId, SortedSet<NodeId>>
+  readonly departed: SortedSet<NodeId>
+  readonly armed: SortedSet<Named>
+}
+
+type ResetInTimeGiven = Given<ResetInTimeConfig>
+type ResetInTimeReading = Reading<ResetInTimeConfig, ResetInTimeState>
+type ResetInTimeWork = Work<ResetInTimeConfig, ResetInTimeState>
+
+/** The state before `start`. */
+function freshOfResetInTime(): ResetInTimeState {
+  return {
+    served: emptySet<NodeId>(),
+    unreset: emptyMap<NodeId, SortedSet<NodeId>>(),
+    departed: emptySet<NodeId>(),
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfResetInTime(state: ResetInTimeState): Open<ResetInTimeState> {
+  return {
+    served: state.served,
+    unreset: state.unreset,
+    departed: state.departed,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfResetInTime(name: string): Reaction<ResetInTimeWork> {
+  return match<string, Reaction<ResetInTimeWork>>(name)
+    .with('start', () => () => {})
+    .with('Serving', () => (x, { body, at }) => onServing(x, body as Serving, at))
+    .with('PoweredOff', () => (x, { body, at }) => onPoweredOffOfResetInTime(x, body as PoweredOff, at))
+    .with('Departing', () => (x, { body, at }) => onDeparting(x, body as Departing, at))
+    .with('crash', () => (x, { at }) => onCrashOfResetInTime(x, at))
+    .with('AwaitReset', () => (x, { body, at }) => onAwaitReset(x, body as AwaitReset, at))
+    .with('ResetOver', () => (x, { body, at }) => onResetOver(x, body as ResetOver, at))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/promises.mu:152 */
+function onServing(x: ResetInTimeWork, { quorate }: Serving, node: NodeId): void {
+  const { state } = x
+  if (x.asked(2, quorate && !has(state.departed, node))) {
+    state.served = x.wrote(3, union(state.served, setOf<NodeId>([node])))
+  }
+}
+
+/** spec/promises.mu:155 */
+function onPoweredOffOfResetInTime(x: ResetInTimeWork, { machine }: PoweredOff, node: NodeId): void {
+  clear(x, machine)
+}
+
+/** spec/promises.mu:156 */
+function onDeparting(x: ResetInTimeWork, { vacant }: Departing, node: NodeId): void {
+  const { state } = x
+  if (!x.asked(4, vacant)) return x.refuse(4) // it leaves something running
+  state.departed = x.wrote(5, union(state.departed, setOf<NodeId>([node])))
+  clear(x, node)
+}
+
+/** spec/promises.mu:161 */
+function onCrashOfResetInTime(x: ResetInTimeWork, node: NodeId): void {
+  const { state } = x
+  state.departed = x.wrote(6, without(state.departed, setOf<NodeId>([node])))
+}
+
+/** spec/promises.mu:166 */
+function onAwaitReset(x: ResetInTimeWork, { node: target }: AwaitReset, node: NodeId): void {
+  const { state } = x
+  state.unreset = x.wrote(
+    7,
+    put(
+      state.unreset,
+      node,
+      union(get(state.unreset, node) ?? emptySet<NodeId>(), intersect(state.served, setOf<NodeId>([target]))),
+    ),
+  )
+}
+
+/** spec/promises.mu:169 */
+function onResetOver(x: ResetInTimeWork, { node: target, done: done2 }: ResetOver, node: NodeId): void {
+  const { state } = x
+  x.assert(8, 'wasReset', !done2 || !has(valueAt(state.unreset, node, '170:48'), target))
+}
+
+/** spec/promises.mu:162 */
+function clear(x: ResetInTimeWork, machine: NodeId): void {
+  const { state } = x
+  state.served = x.wrote(0, without(state.served, setOf<NodeId>([machine])))
+  state.unreset = x.wrote(1, mapValues(state.unreset, all => without(all, setOf<NodeId>([machine]))))
+}
+
+const settingsOfResetInTime: Settings<ResetInTimeConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sitesOfResetInTime: readonly Site[] = [
+  /* 0 */ { kind: 'assign', file, line: 163, column: 5, text: 'served := served - { machine }', field: 'served' },
+  /* 1 */ { kind: 'assign', file, line: 164, column: 5, text: 'unreset := { n: all - { machine } for n, all in unreset }', field: 'unreset' },
+  /* 2 */ { kind: 'if', file, line: 153, column: 8, text: 'quorate and node not in departed' },
+  /* 3 */ { kind: 'assign', file, line: 153, column: 43, text: 'served := served + { node }', field: 'served' },
+  /* 4 */ { kind: 'when', file, line: 157, column: 10, text: 'vacant', reason: 'it leaves something running' },
+  /* 5 */ { kind: 'assign', file, line: 158, column: 5, text: 'departed := departed + { node }', field: 'departed' },
+  /* 6 */ { kind: 'assign', file, line: 161, column: 22, text: 'departed := departed - { node }', field: 'departed' },
+  /* 7 */ { kind: 'assign', file, line: 167, column: 5, text: 'unreset[node] := (get(unreset, node) ?? {}) + served & { target }', field: 'unreset' },
+  /* 8 */ { kind: 'assert', file, line: 170, column: 22, text: 'not done or target not in unreset[node]' },
+]
+
+const rulesOfResetInTime: Rules<ResetInTimeConfig, ResetInTimeState> = {
+  state: [
+    { name: 'served', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    {
+      name: 'unreset',
+      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'set', of: { kind: 'node' } } },
+      durable: false,
+    },
+    { name: 'departed', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+  ],
+  fresh: freshOfResetInTime,
+  react: reactOfResetInTime,
+  draft: (before, write) => produce<ResetInTimeState, Open<ResetInTimeState>>(before, write),
+}
+
+/**
+ * A watchdog may act before anyone waits for it, and a node that has shut down with nothing running needs no reset.
+ * (spec/promises.mu:144)
+ */
+export const ResetInTime: Machine<ResetInTimeConfig, ResetInTimeState> = {
+  kind: 'monitor',
+  name: 'ResetInTime',
+  module: 'promises',
+  hash: '00418471b8e03c8a4d7760ba1643547b6fb646634e2f0dafe893bd1d853aec24',
+  config: settingsOfResetInTime.fields,
+  phases: [],
+  state: rulesOfResetInTime.state,
+  timers: [],
+  receives: [],
+  hears: [
+    ServingShape,
+    PoweredOffShape,
+    DepartingShape,
+    AwaitResetShape,
+    ResetOverShape,
+    { kind: 'record', name: 'crash', tag: true, fields: [] },
+  ],
+  sends: [],
+  emits: [],
+  sites: sitesOfResetInTime,
+  configure: (self, given) => configure(settingsOfResetInTime, self, given),
+  initial: (context, kept) => firstState(rulesOfResetInTime, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfResetInTime, context, state, input, watch),
+  quick: quickStep(rulesOfResetInTime, copyOfResetInTime),
 }
 
 export interface FreshScoresConfig {}
@@ -735,7 +916,7 @@ function reactOfFreshScores(name: string): Reaction<FreshScoresWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/promises.mu:163 */
+/** spec/promises.mu:196 */
 function onScoreRequested(x: FreshScoresWork, { resource, machine }: ScoreRequested, node: NodeId): void {
   const { state } = x
   state.scored = x.wrote(
@@ -744,13 +925,13 @@ function onScoreRequested(x: FreshScoresWork, { resource, machine }: ScoreReques
   )
 }
 
-/** spec/promises.mu:166 */
+/** spec/promises.mu:199 */
 function onCrashOfFreshScores(x: FreshScoresWork, node: NodeId): void {
   const { state } = x
   state.scored = x.wrote(1, dropKeys(state.scored, setOf<NodeId>([node])))
 }
 
-/** spec/promises.mu:167 */
+/** spec/promises.mu:200 */
 function onPromotedByScore(x: FreshScoresWork, { resource }: PromotedByScore, node: NodeId): void {
   const { state } = x
   x.assert(2, 'freshScore', has(get(state.scored, node) ?? emptySet<string>(), resource))
@@ -763,9 +944,9 @@ const settingsOfFreshScores: Settings<FreshScoresConfig> = {
 }
 
 const sitesOfFreshScores: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 164, column: 5, text: 'scored[machine] := (get(scored, machine) ?? {}) + { resource }', field: 'scored' },
-  /* 1 */ { kind: 'assign', file, line: 166, column: 22, text: 'scored := scored - { node }', field: 'scored' },
-  /* 2 */ { kind: 'assert', file, line: 167, column: 61, text: 'resource in get(scored, node) ?? {}' },
+  /* 0 */ { kind: 'assign', file, line: 197, column: 5, text: 'scored[machine] := (get(scored, machine) ?? {}) + { resource }', field: 'scored' },
+  /* 1 */ { kind: 'assign', file, line: 199, column: 22, text: 'scored := scored - { node }', field: 'scored' },
+  /* 2 */ { kind: 'assert', file, line: 200, column: 61, text: 'resource in get(scored, node) ?? {}' },
 ]
 
 const rulesOfFreshScores: Rules<FreshScoresConfig, FreshScoresState> = {
@@ -781,12 +962,12 @@ const rulesOfFreshScores: Rules<FreshScoresConfig, FreshScoresState> = {
   draft: (before, write) => produce<FreshScoresState, Open<FreshScoresState>>(before, write),
 }
 
-/** spec/promises.mu:159 */
+/** spec/promises.mu:192 */
 export const FreshScores: Machine<FreshScoresConfig, FreshScoresState> = {
   kind: 'monitor',
   name: 'FreshScores',
   module: 'promises',
-  hash: '1590eeb15043c1321553004d3e104b151b2e02aebfa7187c782f7714d420bb43',
+  hash: 'a2c5f9cc55a9e3dcfde7d7d83c4ed8a14c5d21c24a9b78bb6e709d27edc30e46',
   config: settingsOfFreshScores.fields,
   phases: [],
   state: rulesOfFreshScores.state,

@@ -6,6 +6,7 @@
 /// - Fencing and `startup-fencing` are on, resources require fencing and are probed, and only the cluster starts them.
 /// - Agents tell the truth. A fence device that succeeds has acted on the node that its host list, `list` or `status` accepted. An
 ///   operator confirms the fencing of a node only if it is off.
+/// - Watchdogs work as `cluster/watchdog` assumes.
 /// - Across sites: members run with `--registry`, and clocks drift by at most one part in a hundred. A site that loses a ticket
 ///   involuntarily stops or fences what depends on it within `acquire-after`. That takes managed resources, a running daemon on each of
 ///   their machines or a quorate partition that can fence them, and time for a membership change and for the probes of a restarted
@@ -15,7 +16,8 @@
 
 use types: Ring
 use cluster/revisions: Revision
-use cluster/fencer: Shoot, FencingOver
+use cluster/fencer: Shoot, FencingOver, AwaitReset, ResetOver, selfReset
+use cluster: Departing, Serving
 
 // ---------------------------------------------------------------- 1. Active and promoted no more often than configured
 
@@ -127,14 +129,45 @@ monitor FencedIsOff {
     survivors := { n: alive - { machine } for n, alive in survivors }
   }
   on PoweredOn(machine) at node { off := off - { machine } }
-  on FencingOver(node: target, action, done) at node {
+  on FencingOver(node: target, action, done, succeeded) at node {
     let hit = (get(targets, node) ?? {}) - (get(survivors, node) ?? {})
-    assert reallyOff: not done or action == "on" or target in hit + off
+    assert reallyOff: not done or action == "on" or target in hit + off or selfReset in succeeded
     targets[node] := (get(targets, node) ?? {}) - { target }
   }
   on crash at node {
     targets := targets - { node }
     survivors := survivors - { node }
+  }
+}
+
+/// A watchdog may act before anyone waits for it, and a node that has shut down with nothing running needs no reset.
+monitor ResetInTime {
+  state {
+    /// Machines that may run something.
+    served: set<Node> = {}
+    /// By fencer, those of them that it waits for, and that have not been off since.
+    unreset: map<Node, set<Node>> = {}
+    departed: set<Node> = {}
+  }
+  on Serving(quorate) at node {
+    if quorate and node not in departed { served := served + { node } }
+  }
+  on PoweredOff(machine) at node { clear(machine) }
+  on Departing(vacant) at node {
+    when vacant else "it leaves something running"
+    departed := departed + { node }
+    clear(node)
+  }
+  on crash at node { departed := departed - { node } }
+  routine clear(machine: Node) {
+    served := served - { machine }
+    unreset := { n: all - { machine } for n, all in unreset }
+  }
+  on AwaitReset(node: target) at node {
+    unreset[node] := (get(unreset, node) ?? {}) + served & { target }
+  }
+  on ResetOver(node: target, done) at node {
+    assert wasReset: not done or target not in unreset[node]
   }
 }
 
