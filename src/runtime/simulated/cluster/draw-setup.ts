@@ -69,7 +69,10 @@ function drawSite(
   const ids = resources.map(one => String(one.attributes.id))
   const best = r.pick([1, 9])
   const scores = (name: string): Tag =>
-    pairs('instance_attributes', name, { ...(!transientScores && { 'master-db': r.between(1, best) }), 'master-shop': r.between(1, best) })
+    pairs('instance_attributes', name, {
+      ...(!transientScores && { 'master-db': r.between(1, best) }),
+      'master-shop': r.between(1, best),
+    })
   const options = {
     'stonith-action': r.pick(['reboot', 'reboot', 'off']),
     'stonith-timeout': '20s',
@@ -105,7 +108,9 @@ function drawResources(r: Random, size: number, { geo, dependents }: Ticketing, 
     const monitors = roles.map((role, i) => tag('op', { id: `${id}-${i}`, name: 'monitor', interval: 10 + i, role }))
     return tag('primitive', { id, class: 'ocf', provider: 'simulated', type: r.pick(['Service', 'Reloading']) }, [
       ...(id === 'db' && transientScores ? [pairs('instance_attributes', id, { sets_score: 'true' })] : []),
-      ...(roles.length === 1 && r.chance(0.4) ? [pairs('meta_attributes', `${id}-live`, { 'allow-migrate': 'true' })] : []),
+      ...(roles.length === 1 && r.chance(0.4)
+        ? [pairs('meta_attributes', `${id}-live`, { 'allow-migrate': 'true' })]
+        : []),
       tag('operations', {}, [
         ...monitors,
         tag('op', {

@@ -20,7 +20,11 @@ const runningPromoted = 8
 const failedPromoted = 9
 const lsbStopped = 3
 /** These suffer the faults of the actions that they stand in for. */
-const faultsOf: Readonly<Record<string, string>> = { migrate_to: 'stop', migrate_from: 'start', 'reload-agent': 'start' }
+const faultsOf: Readonly<Record<string, string>> = {
+  migrate_to: 'stop',
+  migrate_from: 'start',
+  'reload-agent': 'start',
+}
 
 /** An OCF agent, an init script or systemctl. Any other program, such as an alert agent, just succeeds. */
 export function resourceAgent(
@@ -49,11 +53,13 @@ export function resourceAgent(
     if (action === 'meta-data') return { code: codes.ok, output: metadataOf(path.basename(file)) }
     const began = world.clock.now()
     const definition = serialOf(`${file} ${env.OCF_RESKEY_simulated}`)
-    if (instance !== undefined && !recurring)
-      followDefinition(world, machine, instance, task, definition)
+    if (instance !== undefined && !recurring) followDefinition(world, machine, instance, task, definition)
     if (env.OCF_RESKEY_sets_score && task === 'promote') report(world, machine, { kind: 'PromotedByScore', resource })
     const code = yield* perform(world, machine, resource, task, timeout, fault?.kind)
-    if (task === 'migrate_to' && !migrate(world, machine, resource, { to: env.OCF_RESKEY_CRM_meta_migrate_target, began, code }))
+    if (
+      task === 'migrate_to' &&
+      !migrate(world, machine, resource, { to: env.OCF_RESKEY_CRM_meta_migrate_target, began, code })
+    )
       return { code: codes.generic }
     if (task === 'reload-agent' && code === codes.ok) machine.definitions.set(resource, definition)
     if (env.OCF_RESKEY_sets_score && task !== 'notify') yield* setScore(world, machine, resource)
@@ -92,7 +98,12 @@ function* setScore(world: World, machine: Machine, resource: string): Generator<
 }
 
 /** The resource travels whatever the state of the ring, and sometimes although the agent reports a failure. */
-function migrate(world: World, source: Machine, resource: string, { to, began, code }: { readonly to: string | undefined; readonly began: number; readonly code: number }): boolean {
+function migrate(
+  world: World,
+  source: Machine,
+  resource: string,
+  { to, began, code }: { readonly to: string | undefined; readonly began: number; readonly code: number },
+): boolean {
   const target = source.site?.machines.find(one => one.name === to)
   const instance = source.resources.get(resource)
   // A reboot of the target breaks the connection.
