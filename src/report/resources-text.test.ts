@@ -5,10 +5,11 @@ import { resourcesLine, resourcesText } from './resources-text.ts'
 const trial = { agent: 'ocf:muster:Trial', on: [], doing: [], failures: [] }
 const status: ResourcesStatus = {
   ...{ quorate: true, settled: true, ring: '1.11', tickets: {}, notes: [], waitsFor: [] },
+  ...{ epoch: 3, maintenance: false, fencing: true },
   nodes: [
-    { name: 'alpha', is: 'online' },
-    { name: 'beta', is: 'unclean' },
-    { name: 'gamma', is: 'online' },
+    { name: 'alpha', is: 'online', attributes: {} },
+    { name: 'beta', is: 'unclean', attributes: {} },
+    { name: 'gamma', is: 'online', attributes: {} },
   ],
   resources: [
     { ...trial, name: 'power', agent: 'stonith:fence_muster', on: ['alpha'] },

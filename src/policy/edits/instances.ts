@@ -1,6 +1,7 @@
 import { found } from '../../../gen/policy/graph.ts'
 import { withHistory } from '../../../gen/policy/history.ts'
 import type { Resource, Work_ } from '../../../gen/policy/state.ts'
+import { bare } from '../../formats/cib/verbatim.ts'
 import type { Element } from '../../formats/cib/xml.ts'
 import { inputOf } from '../input.ts'
 import { hostAt } from '../lookup.ts'
@@ -18,7 +19,7 @@ const unpacked = new WeakMap<Element, Work_>()
 export function instancesOf(root: Element, id: string): readonly Instance[] {
   const [resource] = lineageOf(root, id)
   const names = new Set([resource, ...membersOf(resource)].map(idOf))
-  const work = unpacked.get(root) ?? withHistory(found(inputOf(root, 0).cib))
+  const work = unpacked.get(root) ?? withHistory(found(inputOf(bare(root), 0).cib))
   unpacked.set(root, work)
   return work.resources.items
     .filter(one => one.sort === 'Primitive' && names.has(one.name))

@@ -1,11 +1,11 @@
 import { stopped } from '../../../gen/policy/state.ts'
 import { readRole } from '../../formats/cib/readings.ts'
-import type { Element } from '../../formats/cib/xml.ts'
+import { type Element, within } from '../../formats/cib/xml.ts'
 import { elementsAt } from '../elements.ts'
 import { WrongRequest } from '../wrong-request.ts'
 import { instancesOf } from './instances.ts'
-import { type Placement, withLocation, withoutConstraints } from './placement.ts'
-import { idOf, isClone, lineageOf, membersOf, validId, withResources } from './tree.ts'
+import { manualConstraints, type Placement, withLocation, withoutConstraints } from './placement.ts'
+import { idOf, isClone, lineageOf, membersOf, withResources } from './tree.ts'
 import { ownValue, withValue } from './values.ts'
 
 /** Members that were disabled by themselves stay so when their group is enabled again. */
@@ -49,29 +49,49 @@ export function stoppedForRestart(given: Element, { resource: id, node }: Placem
   if (instances.some(one => !one.instance.managed)) throw new WrongRequest(`${id} is unmanaged or in maintenance`)
   const clone = lineage.find(isClone)
   if (clone && node !== undefined)
-    return withLocation(root, restartBan(id, node), { resource: idOf(clone), node }, '-INFINITY')
+    return withLocation(root, `cli-ban-for-restart-${id}-on-${node}`, { resource: idOf(clone), node }, '-INFINITY')
   const { element } = elementsAt(root)
   return withResources(root, [id, ...membersOf(lineage[0]).map(idOf)], one => {
-    const pair = element('nvpair', { id: `${restartSet(one)}-target-role`, name: 'target-role', value: 'Stopped' })
-    const set = element('meta_attributes', { id: restartSet(one), score: 'INFINITY' }, [pair])
+    const name = `cli-restart-${idOf(one)}`
+    const pair = element('nvpair', { id: `${name}-target-role`, name: 'target-role', value: 'Stopped' })
+    const set = element('meta_attributes', { id: name, score: 'INFINITY' }, [pair])
     return { ...one, children: [...one.children, set] }
   })
 }
 
+/** Without `node`, it also ends the restarts of single instances. */
 export function afterRestart(root: Element, { resource: id, node }: Placement): Element {
-  const free = node === undefined ? root : withoutConstraints(root, one => idOf(one) === restartBan(id, node))
-  return withResources(free, [id, ...membersOf(lineageOf(root, id)[0]).map(idOf)], one => ({
-    ...one,
-    children: one.children.filter(set => idOf(set) !== restartSet(one)),
-  }))
+  const [resource, ...parents] = lineageOf(root, id)
+  const ids = [resource, ...membersOf(resource)].map(idOf)
+  const clones = [resource, ...parents].filter(isClone).map(idOf)
+  const free = withoutConstraints(
+    root,
+    one =>
+      isRestartBan(one) &&
+      clones.includes(one.attributes.rsc ?? '') &&
+      one.attributes.node === (node ?? one.attributes.node),
+  )
+  return withResources(free, ids, one => ({ ...one, children: one.children.filter(set => !isRestartSet(set)) }))
 }
 
-function restartSet(resource: Element): string {
-  return `cli-restart-${idOf(resource)}`
+/** The outermost resources that are between the two halves of a restart. */
+export function heldByRestart(root: Element): readonly string[] {
+  const held = (parent: Element | undefined): string[] =>
+    (parent?.children ?? []).flatMap(one =>
+      one.children.some(isRestartSet) ? [idOf(one)] : one.name === 'primitive' ? [] : held(one),
+    )
+  const bans = manualConstraints(root).filter(isRestartBan)
+  return [
+    ...new Set([...held(within(root, 'configuration', 'resources')), ...bans.map(one => one.attributes.rsc ?? '')]),
+  ]
 }
 
-function restartBan(resource: string, node: string): string {
-  return validId(`cli-ban-${resource}-on-${node}-restart`)
+function isRestartSet(set: Element): boolean {
+  return set.name === 'meta_attributes' && idOf(set).startsWith('cli-restart-')
+}
+
+function isRestartBan(constraint: Element): boolean {
+  return idOf(constraint).startsWith('cli-ban-for-restart-')
 }
 
 function isDisabled(resource: Element): boolean {

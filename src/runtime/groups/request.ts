@@ -10,6 +10,7 @@ import { attributeVerbs } from './attribute-verbs.ts'
 import { cibVerbs } from './cib-verbs.ts'
 import { fenceVerbs } from './fence-verbs.ts'
 import type { RequestOf, Verbs } from './fields.ts'
+import { operatorVerbs } from './operator-verbs.ts'
 import { ticketVerbs } from './ticket-verbs.ts'
 import { toolVerbs } from './tool-verbs.ts'
 
@@ -33,6 +34,7 @@ const declared = {
   ...cibVerbs,
   ...ticketVerbs,
   ...fenceVerbs,
+  ...operatorVerbs,
   ...toolVerbs,
 }
 
@@ -41,8 +43,8 @@ export type ResourceRequest =
   | { readonly do: 'resources' }
   /** `cib`: the text of one, which takes the place of the cluster's. */
   | { readonly do: 'resources-configure'; readonly cib: string }
-  /** Its failures are forgiven, and it is looked for anew. */
-  | { readonly do: 'resources-cleanup'; readonly resource: string; readonly node?: string }
+  /** Clears its fail counts and probes it again. Without `resource`: all that have failed. */
+  | { readonly do: 'resources-cleanup'; readonly resource?: string; readonly node?: string }
   /** `node`: its name or its id. */
   | { readonly do: 'resources-standby'; readonly node: string; readonly on: boolean }
   | { readonly do: 'resources-confirm-fenced'; readonly node: string }
@@ -295,7 +297,7 @@ function readResources(verb: string, request: Record<string, unknown>, bad: Bad)
     return bad('"until" must be a time in milliseconds', 'until')
   if (typeof standby !== 'boolean') return bad('"standby" must be true or false', 'standby')
   for (const name of (members[verb] ?? []).filter(one => !['do', 'until', 'standby'].includes(one))) {
-    if (verb === 'resources-cleanup' && name === 'node' && request.node === undefined) continue
+    if (verb === 'resources-cleanup' && request[name] === undefined) continue
     const yesOrNo = name === 'on' || name === 'granted'
     if (yesOrNo && typeof request[name] !== 'boolean') return bad(`"${name}" must be true or false`, name)
     if (!yesOrNo && (typeof request[name] !== 'string' || request[name] === ''))

@@ -13,7 +13,7 @@ import { keepingStandby, nodeIn, withStandby } from './cib/pairs.ts'
 import { type Member, nameIn } from './cluster.ts'
 import { machineState } from './machines.ts'
 import { membersFor } from './nodelist.ts'
-import { resourcesStatus } from './status.ts'
+import { type ResourceStatus, resourcesStatus } from './status.ts'
 import type { Surroundings } from './surroundings.ts'
 import { versionNotes } from './versions.ts'
 
@@ -33,7 +33,7 @@ export interface RequestsOptions {
   readonly members: () => readonly Member[]
 }
 
-type Result = { readonly done: true } | Refused
+export type Result = { readonly done: true } | Refused
 type TicketRequest = Extract<ResourceRequest, { readonly do: 'resources-ticket' }>
 
 const timeoutMs = 15_000
@@ -110,13 +110,21 @@ export function createRequests({ node, state, members }: RequestsOptions, around
     })
   }
 
-  function cleanUp(resource: string, on: string | undefined): Result | Promise<Result> {
+  async function cleanUp(resource: string | undefined, on: string | undefined): Promise<Result> {
     // Also those that were configured once, and may still run.
-    const known = (resourcesStatus(node, state())?.resources ?? []).map(one => one.name)
-    if (!known.includes(resource) && !cluster().cib.resources.items.some(one => one.name === resource))
+    const all = resourcesStatus(node, state())?.resources ?? []
+    const known = all.map(one => one.name)
+    const isKnown = (name: string) =>
+      known.includes(name) || cluster().cib.resources.items.some(one => one.name === name)
+    if (resource !== undefined && !isKnown(resource))
       return { error: `there is no resource ${resource}; there are ${known.slice(0, 20).join(', ') || 'none'}` }
-    if (on === undefined) return order('CleanUp', { resource })
-    return withNode(on, id => order('CleanUpOn', { resource, node: id }))
+    const names = resource === undefined ? failedOn(all, undefined) : [resource]
+    if (on === undefined) return each(names, name => order('CleanUp', { resource: name }))
+    return withNode(on, id =>
+      each(resource === undefined ? failedOn(all, nameIn(cluster(), id)) : names, name =>
+        order('CleanUpOn', { resource: name, node: id }),
+      ),
+    )
   }
 
   function ask(request: ResourceRequest): Json | Promise<Json> {
@@ -150,4 +158,13 @@ export function createRequests({ node, state, members }: RequestsOptions, around
       return kind === 'Answer' ? signal => waiting.get((signal as Answer).id)?.((signal as Answer).done) : undefined
     },
   }
+}
+
+/** The resources that have failed on a node, or on any. */
+export function failedOn(resources: readonly ResourceStatus[], node: string | undefined): readonly string[] {
+  return resources.flatMap(one => (one.failedOperations?.some(at => at.node === (node ?? at.node)) ? one.name : []))
+}
+
+async function each(names: readonly string[], order: (name: string) => Promise<Result>): Promise<Result> {
+  return (await Promise.all(names.map(order))).find(one => 'error' in one) ?? { done: true }
 }

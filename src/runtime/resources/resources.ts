@@ -24,6 +24,7 @@ import { inheritance } from './inherited.ts'
 import { jobs } from './jobs.ts'
 import { machineState } from './machines.ts'
 import { nodelistNews } from './nodelist.ts'
+import { operatorRequests } from './operator/service.ts'
 import { createRequests, type RequestsOptions } from './requests.ts'
 import { revisionLog } from './revisions.ts'
 import { seconds } from './surroundings.ts'
@@ -70,6 +71,7 @@ export function createResources(options: ResourcesOptions): Resources {
   const running = jobs(around, inherited)
   const requests = createRequests(options, around)
   const manual = fenceRequests(options, around, requests.order)
+  const operator = operatorRequests(options, around, requests)
   const attributes = attributeRequests(options, around)
   const stopTicking = every(clock, tick, () => hear(rec({ kind: 'Clock', now: seconds(clock) })))
   let released = false
@@ -92,6 +94,7 @@ export function createResources(options: ResourcesOptions): Resources {
     ...cibHandlers(requests.editor, options),
     ...attributes.requests,
     ...manual.requests,
+    ...operator.requests,
   }
 
   return {
@@ -120,11 +123,12 @@ export function createResources(options: ResourcesOptions): Resources {
       if (released) return undefined
       log('leaving', 'shutting down after the resources have stopped; a second SIGTERM exits at once')
       const gone = new Promise<void>(resolve => (onRelease = resolve))
-      requests.retire()
+      operator.afterRestarts(requests.retire)
       return Promise.race([gone, hurried])
     },
     close: async () => {
       stopTicking()
+      operator.close()
       running.close()
       await Promise.all([executor.close(), alerts.close()])
       inherited.close()

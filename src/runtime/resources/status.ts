@@ -1,20 +1,28 @@
 import type { Request } from '../../../gen/cluster/fencer.ts'
-import { runs } from '../../../gen/cluster/outcomes.ts'
-import type { ControllerState } from '../../../gen/cluster.ts'
-import type { Cib, History } from '../../../gen/policy/cib.ts'
+import type { Cluster, ControllerState } from '../../../gen/cluster.ts'
+import type { Cib } from '../../../gen/policy/cib.ts'
 import { hostsOf } from '../../../gen/policy/hosts.ts'
 import { optionsOf } from '../../../gen/policy/options.ts'
-import { infinity } from '../../../gen/policy/scores.ts'
 import type { Host } from '../../../gen/policy/state.ts'
+import { nobody } from '../../../gen/policy/values.ts'
 import type { NodeId } from '../../core/machine.ts'
 import type { Node, NodeState } from '../../core/stack.ts'
+import { isSecretName, masked } from '../../formats/cib/secrets.ts'
+import { childrenOf, within } from '../../formats/cib/xml.ts'
+import { heldByRestart } from '../../policy/edits/roles.ts'
+import { unameOf } from '../../policy/edits/tree.ts'
+import { textsOf } from '../../policy/parameters.ts'
 import { ringName } from '../ring/ring-name.ts'
+import { attributesOf, type TransientAttribute } from './attributes.ts'
 import { nameIn } from './cluster.ts'
+import { configurationOf } from './configuration.ts'
 import { machineState } from './machines.ts'
 import { obstacleText } from './nodelist.ts'
 import { conflictText } from './revisions.ts'
+import { type ResourceStatus, resourceStatuses } from './status-resources.ts'
 import { unsupportedNotes } from './unsupported.ts'
-import { failureText } from './words.ts'
+
+export type { FailedOperation, ResourceStatus } from './status-resources.ts'
 
 /** What runs where, for `muster resources`: as far as this node knows. */
 export interface ResourcesStatus {
@@ -25,6 +33,11 @@ export interface ResourcesStatus {
   readonly ring: string
   /** Nodes that have not said yet what they bring to this ring: they are starting, or run without a CIB. */
   readonly waitsFor: readonly string[]
+  /** The version of the CIB. */
+  readonly epoch: number
+  /** The properties `maintenance-mode` and `stonith-enabled`. */
+  readonly maintenance: boolean
+  readonly fencing: boolean
   readonly nodes: readonly NodeStatus[]
   readonly resources: readonly ResourceStatus[]
   readonly tickets: Readonly<Record<string, 'granted' | 'standby'>>
@@ -35,25 +48,14 @@ export interface ResourcesStatus {
 export interface NodeStatus {
   readonly name: string
   readonly is: 'online' | 'standby' | 'maintenance' | 'leaving' | 'offline' | 'unclean'
-}
-
-export interface ResourceStatus {
-  /** With the number of the instance, where instances differ. */
-  readonly name: string
-  readonly agent: string
-  /** Nodes on which it runs, or may still run. */
-  readonly on: readonly string[]
-  /** Those of them on which it is promoted, if there are any. */
-  readonly promoted?: readonly string[]
-  /** What is being done to it, as `start on alpha`. */
-  readonly doing: readonly string[]
-  readonly failures: readonly string[]
+  /** Permanent and transient ones, as the scheduler sees them. Secrets are masked. */
+  readonly attributes: Readonly<Record<string, string>>
 }
 
 export function resourcesStatus(node: Node, state: NodeState): ResourcesStatus | undefined {
   const controller = machineState(node, state, 'Controller')
   if (!controller) return undefined
-  const { replica, steps, stale, phase, waits, ring, members, reports, quorate } = controller
+  const { replica, phase, waits, ring, members, reports, quorate } = controller
   const replicator = machineState(node, state, 'Replicator')
   const heard = replicator?.offers.size ? replicator.offers : reports
   const nameOf = (id: NodeId): string => nameIn(replica.cluster, id)
@@ -61,38 +63,28 @@ export function resourcesStatus(node: Node, state: NodeState): ResourcesStatus |
   const targets = rotations.flatMap(([, { request }]) => (request.action === 'on' ? [] : [request.name]))
   const { cib } = replica.cluster
   const nodes = cib.nodes.items
-  const hosts = hostsOf(cib, optionsOf(cib)).items
-  const seen = nodes.flatMap(({ name, peer }) =>
-    (peer?.histories.items ?? []).map(history => ({ node: name, history })),
-  )
-  const configured = cib.resources.items.filter(one => one.sort === 'Primitive')
-  const removed = seen.filter(
-    ({ history }) => !configured.some(one => one.name === history.name) && runs(history.outcomes),
-  )
-  const all = [...configured, ...removed.map(({ history }) => history)]
+  const options = optionsOf(cib)
+  const hosts = hostsOf(cib, options).items
+  const attributes = shownAttributes(replica.cluster, attributesOf(node, state))
+  const revision = replicator?.loaded.at(0)?.lineage.at(0)
   return {
     quorate: phase === 'Waiting' ? quorate : cib.quorate,
-    settled: phase === 'Acting' && !stale && !waits && steps.size === 0,
+    settled: isIdle(controller),
     ring: ringName(ring),
     waitsFor: phase === 'Waiting' ? [...members].filter(id => !heard.has(id)).map(nameOf) : [],
-    nodes: hosts.map(host => ({ name: host.name, is: targets.includes(host.name) ? 'unclean' : stateOf(host) })),
-    resources: all.map(({ name, ...agent }) => {
-      const mine = seen.filter(one => one.history.name === name)
-      const promoted = mine.filter(one => isPromoted(one.history)).map(one => one.node)
-      return {
-        name,
-        agent: [agent.class, agent.provider, agent.type].filter(part => part !== '').join(':'),
-        on: mine.filter(one => runs(one.history.outcomes)).map(one => one.node),
-        ...(promoted.length > 0 && { promoted }),
-        doing: mine.flatMap(({ node, history }) =>
-          history.outcomes.items.filter(one => one.status === -1).map(({ task }) => `${task} on ${node}`),
-        ),
-        failures: nodes.flatMap(node => failuresOf(name, node)),
-      }
-    }),
+    epoch: revision?.epoch ?? 0,
+    maintenance: options.maintenance,
+    fencing: options.fencing,
+    nodes: hosts.map(host => ({
+      name: host.name,
+      is: targets.includes(host.name) ? 'unclean' : stateOf(host),
+      attributes: attributes(host.name),
+    })),
+    resources: resourceStatuses(replica.cluster, hosts),
     tickets: Object.fromEntries([...cib.tickets].map(([name, standby]) => [name, standby ? 'standby' : 'granted'])),
     notes: [
       ...unsupportedNotes(replica.cluster),
+      ...restartNotes(replica.cluster),
       ...(phase === 'Waiting' && nodes.every(one => one.peer === null)
         ? ['This node has not joined the cluster yet: the states above are unknown, and it does no fencing']
         : notesOn(cib, hosts, waits)),
@@ -105,11 +97,32 @@ export function resourcesStatus(node: Node, state: NodeState): ResourcesStatus |
   }
 }
 
-/** Until a demotion has succeeded. */
-function isPromoted({ outcomes }: History): boolean {
-  const last = outcomes.items.findLast(one => !one.latest && one.interval === 0)
-  if (last?.task === 'demote') return last.code !== 0
-  return last?.task === 'promote' ? last.code === 0 : last?.code === 8
+/** No transition is open or due. */
+export function isIdle({ phase, stale, partial, waits, steps }: ControllerState): boolean {
+  return phase === 'Acting' && !stale && !partial && !waits && steps.size === 0
+}
+
+function shownAttributes(
+  cluster: Cluster,
+  transient: readonly TransientAttribute[],
+): (node: string) => NodeStatus['attributes'] {
+  const document = configurationOf(cluster)?.document
+  const entries = childrenOf(within(document?.configuration, 'nodes'), 'node')
+  return node => {
+    const entry = entries.find(one => unameOf(one) === node)
+    const values = new Map(document && textsOf(document, entry, 'instance_attributes', nobody))
+    for (const one of transient) if (one.node === node && one.written !== null) values.set(one.name, one.written)
+    const names = [...values.keys()].sort()
+    return Object.fromEntries(names.map(name => [name, isSecretName(name) ? '***' : masked(values.get(name) ?? '')]))
+  }
+}
+
+/** Every node says so, since the one that was to end the restart may have died. */
+function restartNotes(cluster: Cluster): readonly string[] {
+  const root = configurationOf(cluster)?.document.root
+  return (root ? heldByRestart(root) : []).map(
+    id => `${id} is held stopped by a restart. If that restart was interrupted: --enable ${id}`,
+  )
 }
 
 function fencingFailure({ name, action }: Request): string {
@@ -135,8 +148,6 @@ function notesOn(cib: Cib, hosts: readonly Host[], young: boolean): string[] {
   ]
 }
 
-type Entry = ControllerState['replica']['cluster']['cib']['nodes']['items'][number]
-
 /** As the policy engine sees it. */
 function stateOf({ online, unclean, shutdown, standby, maintenance }: Host): NodeStatus['is'] {
   if (unclean) return 'unclean'
@@ -144,18 +155,4 @@ function stateOf({ online, unclean, shutdown, standby, maintenance }: Host): Nod
   if (shutdown) return 'leaving'
   if (maintenance) return 'maintenance'
   return standby ? 'standby' : 'online'
-}
-
-/** What failed there last, and what has come of it: `start timed out on beta at …; fail count INFINITY`. */
-function failuresOf(name: string, { name: node, failures, peer }: Entry): string[] {
-  const counted = failures.items.filter(one => one.name === name)
-  const last = (peer?.histories.items ?? [])
-    .filter(one => one.name === name)
-    .flatMap(one => one.outcomes.items.filter(outcome => outcome.latest))
-  if (counted.length === 0 && last.length === 0) return []
-  const whats = [...new Set(last.map(failureText))].join(', ') || 'failed'
-  const time = Math.max(...counted.map(one => one.last ?? 0), ...last.map(one => one.changed ?? 0))
-  const count = Math.max(0, ...counted.map(one => one.count))
-  const since = count >= infinity ? '; fail count INFINITY' : count > 1 ? `; fail count ${count}` : ''
-  return [`${whats} on ${node}${time > 0 ? ` at ${new Date(time * 1000).toISOString()}` : ''}${since}`]
 }

@@ -1,0 +1,91 @@
+import type { Placement } from '../../../policy/edits/placement.ts'
+import { afterRestart, stoppedForRestart } from '../../../policy/edits/roles.ts'
+import { type Edit, nodeIn, unameOf } from '../../../policy/edits/tree.ts'
+import type { Editor, EditRequest } from '../cib/editor.ts'
+import type { Result } from '../requests.ts'
+import type { ResourceStatus } from '../status.ts'
+import { changeBy } from './edits.ts'
+import { pendingText, until, type Watched } from './wait.ts'
+
+export interface Restarting extends Watched {
+  readonly editor: Editor
+  readonly withStatus: Edit
+  /** The node is shutting down, and must not leave the resource stopped. */
+  readonly isLeaving: () => boolean
+  readonly log: (text: string) => void
+}
+
+/** The first of the two changes of a restart. */
+export function stopRequestOf({ resource, node }: Placement, withStatus: Edit): EditRequest {
+  return {
+    summary: `restart ${resource}${node === undefined ? '' : ` on ${node}`}: stop`,
+    change: changeBy(
+      root => stoppedForRestart(root, { resource, node: node && unameOf(nodeIn(root, node)) }),
+      withStatus,
+    ),
+  }
+}
+
+/**
+ * Stops a resource by a change of the CIB and reverts that, as `crm_resource --restart` does. The node does it rather than the
+ * command, so only the node's own death or loss of quorum leaves it half done. The status of every node then says so.
+ */
+export async function restart(around: Restarting, given: Placement, timeoutMs: number): Promise<Result> {
+  const { editor, clock, status, isIdle, isLeaving } = around
+  const { resource, node } = given
+  const deadline = clock.now() + timeoutMs
+  const members = (): readonly ResourceStatus[] =>
+    status().resources.filter(one => [one.name, one.group, one.clone].includes(resource))
+  const isActive = (one: ResourceStatus): boolean => one.on.some(at => at === (node ?? at))
+  const before = members().filter(isActive)
+  const stop = await editor.edit(stopRequestOf({ resource, node }, around.withStatus))
+  if ('error' in stop && !stop.error.includes('may still take effect')) return stop
+  if (!('error' in stop)) await until(around, deadline, () => isLeaving() || isIdle() || !members().some(isActive))
+  const unstopped = members().filter(isActive)
+  const pending = isIdle() ? undefined : pendingText(status())
+  const held = await release(around, { resource, node })
+  if (held) return held
+  if ('error' in stop) return stop
+  if (unstopped.length > 0) {
+    const why = isLeaving() ? 'this node is shutting down' : pending ? `timed out, ${pending}` : whyNot(unstopped)
+    return { error: `the restart of ${resource} was abandoned before it had stopped: ${why}. It is enabled again` }
+  }
+  await until(around, deadline, () => isLeaving() || isIdle())
+  if (!isIdle()) return { error: `${resource} has stopped and is enabled again; still ${pendingText(status())}` }
+  const missing = members().filter(now => before.some(was => was.name === now.name && !isBack(was, now)))
+  if (missing.length === 0) return { done: true }
+  return { error: `${resource} has stopped and is enabled again, but did not start: ${whyNot(missing)}` }
+}
+
+function isBack(was: ResourceStatus, now: ResourceStatus): boolean {
+  return now.on.length - (now.failedOn?.length ?? 0) >= was.on.length
+}
+
+function whyNot(resources: readonly ResourceStatus[]): string {
+  const failures = resources.flatMap(({ name, failures }) => failures.map(text => `${name}: ${text}`))
+  return failures.slice(0, 5).join('; ') || `muster policy --why ${resources[0]?.name} has the reason`
+}
+
+/** Long enough for a membership change or two. */
+const releaseMs = 60_000
+
+/** The second change. An error if it could not be made. */
+async function release(around: Restarting, placement: Placement): Promise<{ readonly error: string } | undefined> {
+  const { editor, clock, isClosed } = around
+  const { resource } = placement
+  const deadline = clock.now() + releaseMs
+  for (;;) {
+    const result = await editor.edit({
+      summary: `restart ${resource}: start`,
+      change: changeBy(root => afterRestart(root, placement)),
+    })
+    if (!('error' in result)) return undefined
+    if (result.error.startsWith('there is no resource')) return result
+    if (clock.now() >= deadline || isClosed()) {
+      const error = `the restart leaves ${resource} stopped: ${result.error}. Start it with muster resources --enable ${resource}`
+      around.log(error)
+      return { error }
+    }
+    await until(around, clock.now() + 1000, () => false)
+  }
+}

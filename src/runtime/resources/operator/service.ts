@@ -1,0 +1,67 @@
+import type { ControllerState } from '../../../../gen/cluster.ts'
+import type { Element } from '../../../formats/cib/xml.ts'
+import type { Handlers } from '../../daemon/service.ts'
+import { usualWaitMs } from '../../groups/operator-verbs.ts'
+import { entryIn } from '../cluster.ts'
+import { machineState } from '../machines.ts'
+import type { Requests, RequestsOptions } from '../requests.ts'
+import { isIdle, type ResourcesStatus, resourcesStatus } from '../status.ts'
+import { withStatus } from '../status-xml.ts'
+import type { Surroundings } from '../surroundings.ts'
+import { editRequestOf } from './edits.ts'
+import { type Restarting, restart, stopRequestOf } from './restart.ts'
+import { idle } from './wait.ts'
+
+export interface OperatorRequests {
+  readonly requests: Handlers
+  /** Abandons the restarts that still hold a resource stopped, and calls `next` when none does. */
+  readonly afterRestarts: (next: () => void) => void
+  readonly close: () => void
+}
+
+/** Answers the verbs of `groups/operator-verbs.ts`. */
+export function operatorRequests(
+  { node, state }: RequestsOptions,
+  { cluster, system, log }: Surroundings,
+  { editor }: Requests,
+): OperatorRequests {
+  const restarts = new Map<string, Promise<unknown>>()
+  let [leaving, closed] = [false, false]
+  const around: Restarting = {
+    editor,
+    clock: system.clock,
+    isIdle: () => isIdle(machineState(node, state(), 'Controller') as ControllerState),
+    status: () => resourcesStatus(node, state()) as ResourcesStatus,
+    withStatus: (root: Element) => withStatus(root, node, state()),
+    isLeaving: () => leaving,
+    isClosed: () => closed,
+    log: text => log('cib', text),
+  }
+
+  const requests: Handlers = {
+    'resources-edit': ({ dryRun, ...command }) =>
+      (dryRun ? editor.preview : editor.edit)(editRequestOf(command, around.withStatus)),
+    'resources-wait': ({ timeout = usualWaitMs }) => idle(around, timeout),
+    'resources-restart': async ({ resource, node: named, timeout = usualWaitMs, dryRun }) => {
+      const placement = { resource, node: named && (entryIn(cluster(), Number(named))?.name ?? named) }
+      if (dryRun) return editor.preview(stopRequestOf(placement, around.withStatus))
+      if (leaving) return { error: 'this node is shutting down' }
+      if (restarts.has(resource)) return { error: `an earlier restart of ${resource} has not ended` }
+      const result = restart(around, placement, timeout).finally(() => restarts.delete(resource))
+      restarts.set(resource, result)
+      return result
+    },
+  }
+
+  return {
+    requests,
+    afterRestarts: next => {
+      leaving = true
+      if (restarts.size === 0) next()
+      else void Promise.allSettled(restarts.values()).then(next)
+    },
+    close: () => {
+      closed = true
+    },
+  }
+}

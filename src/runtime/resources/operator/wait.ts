@@ -1,0 +1,41 @@
+import type { Clock } from '../../host/clock.ts'
+import type { Result } from '../requests.ts'
+import type { ResourcesStatus } from '../status.ts'
+
+/** What waiting and restarting need of a node. */
+export interface Watched {
+  readonly clock: Clock
+  readonly isIdle: () => boolean
+  readonly status: () => ResourcesStatus
+  /** The daemon has ended. */
+  readonly isClosed: () => boolean
+}
+
+const pollMs = 100
+
+/** Whether `holds` came true before the deadline on the monotonic clock. */
+export async function until({ clock, isClosed }: Watched, deadline: number, holds: () => boolean): Promise<boolean> {
+  while (!holds()) {
+    if (clock.now() >= deadline || isClosed()) return false
+    await new Promise<void>(resolve => clock.after(pollMs, resolve))
+  }
+  return true
+}
+
+/** As `crm_resource --wait`. A change that another node has acknowledged counts, since every member has applied it. */
+export async function idle(watched: Watched, timeoutMs: number): Promise<Result> {
+  if (await until(watched, watched.clock.now() + timeoutMs, watched.isIdle)) return { done: true }
+  return { error: `timed out after ${timeoutMs / 1000} s: ${pendingText(watched.status())}` }
+}
+
+export function pendingText({ resources, nodes, waitsFor, notes }: ResourcesStatus): string {
+  const pending = [
+    ...resources.flatMap(({ name, doing }) => doing.map(action => `${name} ${action}`)),
+    ...nodes.flatMap(({ name, is }) => (is === 'unclean' ? `fencing of ${name}` : [])),
+    ...waitsFor.map(name => `${name} to join`),
+  ]
+  const more = pending.length > 10 ? ` and ${pending.length - 10} more` : ''
+  return pending.length > 0
+    ? `waiting for ${pending.slice(0, 10).join(', ')}${more}`
+    : (notes[0] ?? 'the cluster is not idle')
+}

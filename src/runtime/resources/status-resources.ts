@@ -1,0 +1,214 @@
+import { runs } from '../../../gen/cluster/outcomes.ts'
+import type { Cluster } from '../../../gen/cluster.ts'
+import type { Cib, History, NodeEntry } from '../../../gen/policy/cib.ts'
+import { found } from '../../../gen/policy/graph.ts'
+import { infinity } from '../../../gen/policy/scores.ts'
+import { type Host, type Resource, stopped } from '../../../gen/policy/state.ts'
+import { manualConstraints, manualEffect } from '../../policy/edits/placement.ts'
+import { grouped, lineage, resourceAt } from '../../policy/lookup.ts'
+import { configurationOf } from './configuration.ts'
+import { failureText } from './words.ts'
+
+/** A primitive with all its instances. Optional fields are absent where they would be false or empty. */
+export interface ResourceStatus {
+  readonly name: string
+  readonly agent: string
+  /** The ids of the group and the clone that it is in. */
+  readonly group?: string
+  readonly clone?: string
+  readonly promotable?: true
+  /** Nodes on which it runs, or may still run. */
+  readonly on: readonly string[]
+  /** Those of them on which it is promoted. */
+  readonly promoted?: readonly string[]
+  /** Those of them on which it has failed and is not recovered yet. */
+  readonly failedOn?: readonly string[]
+  /** `target-role` is Stopped. */
+  readonly disabled?: true
+  /** Also in maintenance. */
+  readonly unmanaged?: true
+  /** It, the cluster, or a node on which it runs. */
+  readonly maintenance?: true
+  /** It is no longer configured. */
+  readonly removed?: true
+  /** `migration-threshold`, unless that is infinite. */
+  readonly threshold?: number
+  /** What moves and bans have left on it or its parents, as `site prefers alpha (cli-prefer-site)`. */
+  readonly constraints?: readonly string[]
+  /** What is being done to it, as `start on alpha`. */
+  readonly doing: readonly string[]
+  /** A sentence for each node on which it has failed. */
+  readonly failures: readonly string[]
+  readonly failedOperations?: readonly FailedOperation[]
+}
+
+/** The failures of one operation on one node. */
+export interface FailedOperation {
+  readonly node: string
+  readonly operation: string
+  /** In milliseconds. */
+  readonly interval: number
+  /** 1000000 is INFINITY. A failed probe has 0. */
+  readonly count: number
+  /** Of the last failure, in ISO 8601. */
+  readonly at: string | null
+  /** As `start timed out`. */
+  readonly result: string
+  /** The agent's exit reason, or empty. */
+  readonly reason: string
+}
+
+export function resourceStatuses(cluster: Cluster, hosts: readonly Host[]): ResourceStatus[] {
+  const { cib } = cluster
+  const nodes = cib.nodes.items
+  const histories = grouped(
+    nodes.flatMap(({ name, peer }) =>
+      (peer?.histories.items ?? []).map(history => [history.name, { node: name, history }] as const),
+    ),
+  )
+  const counted = new Set(nodes.flatMap(node => node.failures.items.map(one => one.name)))
+  const resting = hosts.filter(one => one.maintenance).map(one => one.name)
+  const traits = traitsIn(cib)
+  const root = configurationOf(cluster)?.document.root
+  const manual = grouped((root ? manualConstraints(root) : []).map(one => [one.attributes.rsc, one] as const))
+  const removed = [...histories].flatMap(([name, all]) =>
+    traits.has(name) ? [] : (all.find(one => runs(one.history.outcomes))?.history ?? []),
+  )
+  return [...cib.resources.items.filter(one => one.sort === 'Primitive'), ...removed].map(({ name, ...agent }) => {
+    const mine = histories.get(name) ?? []
+    const active = mine.filter(one => runs(one.history.outcomes))
+    const on = active.map(one => one.node)
+    const known = traits.get(name) ?? { removed: true }
+    const hasFailed = counted.has(name) || mine.some(one => one.history.outcomes.items.some(each => each.latest))
+    return {
+      name,
+      agent: [agent.class, agent.provider, agent.type].filter(part => part !== '').join(':'),
+      ...known,
+      ...(on.some(node => resting.includes(node)) && { unmanaged: true, maintenance: true }),
+      on,
+      ...unlessEmpty(
+        'promoted',
+        mine.filter(one => isPromoted(one.history)).map(one => one.node),
+      ),
+      ...unlessEmpty(
+        'failedOn',
+        active.filter(one => isFailed(one.history)).map(one => one.node),
+      ),
+      ...unlessEmpty(
+        'constraints',
+        [known.clone, known.group, name].flatMap(
+          id => (id && manual.get(id)?.map(one => `${id} ${manualEffect(one)}`)) || [],
+        ),
+      ),
+      doing: mine.flatMap(({ node, history }) =>
+        history.outcomes.items.filter(one => one.status === -1).map(({ task }) => `${task} on ${node}`),
+      ),
+      failures: hasFailed ? nodes.flatMap(node => failureSentence(name, node)) : [],
+      ...unlessEmpty('failedOperations', hasFailed ? nodes.flatMap(node => failedOperations(name, node)) : []),
+    }
+  })
+}
+
+function unlessEmpty<K extends string, T>(key: K, items: readonly T[]): Partial<Record<K, readonly T[]>> {
+  return items.length === 0 ? {} : ({ [key]: items } as Record<K, readonly T[]>)
+}
+
+type Traits = Partial<
+  Pick<
+    ResourceStatus,
+    'group' | 'clone' | 'promotable' | 'disabled' | 'unmanaged' | 'maintenance' | 'removed' | 'threshold'
+  >
+>
+
+const knownTraits = new WeakMap<object, { readonly cib: Cib; readonly traits: ReadonlyMap<string, Traits> }>()
+
+/** By primitive, with inherited meta-attributes. The status changes far more often than these do. */
+function traitsIn(cib: Cib): ReadonlyMap<string, Traits> {
+  const known = knownTraits.get(cib.resources)
+  if (known?.cib.settings === cib.settings && known.cib.resourceDefaults === cib.resourceDefaults) return known.traits
+  const work = found(cib)
+  const traits = new Map<string, Traits>(
+    cib.resources.items.filter(one => one.sort === 'Primitive').map(one => [one.name, {}]),
+  )
+  for (const [id, one] of work.resources.items.entries())
+    if (one.sort === 'Primitive')
+      traits.set(
+        one.name,
+        traitsOf(
+          one,
+          lineage(work, id).map(at => resourceAt(work, at)),
+        ),
+      )
+  knownTraits.set(cib.resources, { cib, traits })
+  return traits
+}
+
+function traitsOf({ target, managed, maintenance, threshold }: Resource, parents: readonly Resource[]): Traits {
+  const [group, clone] = (['Group', 'Clone'] as const).map(sort => parents.find(one => one.sort === sort))
+  return {
+    ...(group && { group: group.name }),
+    ...(clone && { clone: clone.name }),
+    ...(clone?.promotable && { promotable: true }),
+    ...(target === stopped && { disabled: true }),
+    ...(!managed && { unmanaged: true }),
+    ...(maintenance && { maintenance: true }),
+    ...(threshold > 0 && threshold < infinity && { threshold }),
+  }
+}
+
+/** Until a demotion has succeeded. */
+function isPromoted({ outcomes }: History): boolean {
+  const last = outcomes.items.findLast(one => !one.latest && one.interval === 0)
+  if (last?.task === 'demote') return last.code !== 0
+  return last?.task === 'promote' ? last.code === 0 : last?.code === 8
+}
+
+/** A failed monitor is the last entry of a history. Any other failure has two entries, the first of which outlasts the recovery. */
+function isFailed({ outcomes }: History): boolean {
+  const [last, before] = outcomes.items.filter(one => one.status !== -1).reverse()
+  if (!last || last.latest) return last !== undefined
+  return (
+    before?.latest === true && before.task === last.task && before.code === last.code && before.status === last.status
+  )
+}
+
+function lastFailures(name: string, { peer }: NodeEntry): History['outcomes']['items'] {
+  return (peer?.histories.items ?? []).flatMap(one =>
+    one.name === name ? one.outcomes.items.filter(each => each.latest) : [],
+  )
+}
+
+const timeText = (seconds: number | null | undefined): string | null =>
+  seconds ? new Date(seconds * 1000).toISOString() : null
+
+/** Only the last failure of a resource has its exit code recorded, and a failed probe may have nothing else. */
+function failedOperations(name: string, entry: NodeEntry): FailedOperation[] {
+  const last = lastFailures(name, entry)
+  const counted = entry.failures.items.filter(one => one.name === name)
+  const same = (one: { task: string; interval: number }) => (other: typeof one) =>
+    one.task === other.task && one.interval === other.interval
+  const uncounted = last
+    .filter(one => !counted.some(same(one)))
+    .map(one => ({ ...one, count: 0, last: null, reason: '' }))
+  return [...counted, ...uncounted].map(one => {
+    const outcome = last.find(same(one))
+    return {
+      ...{ node: entry.name, operation: one.task, interval: one.interval, count: one.count },
+      at: timeText(one.last ?? outcome?.changed),
+      result: outcome ? failureText(outcome) : `${one.task} failed`.trim(),
+      reason: one.reason,
+    }
+  })
+}
+
+/** What failed there last, and what has come of it: `start timed out on beta at …; fail count INFINITY`. */
+function failureSentence(name: string, entry: NodeEntry): string[] {
+  const counted = entry.failures.items.filter(one => one.name === name)
+  const last = lastFailures(name, entry)
+  if (counted.length === 0 && last.length === 0) return []
+  const whats = [...new Set(last.map(failureText))].join(', ') || 'failed'
+  const time = timeText(Math.max(...counted.map(one => one.last ?? 0), ...last.map(one => one.changed ?? 0)))
+  const count = counted.reduce((sum, one) => sum + one.count, 0)
+  const since = count >= infinity ? '; fail count INFINITY' : count > 1 ? `; fail count ${count}` : ''
+  return [`${whats} on ${entry.name}${time ? ` at ${time}` : ''}${since}`]
+}
