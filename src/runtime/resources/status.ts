@@ -21,6 +21,7 @@ import { obstacleText } from './nodelist.ts'
 import { conflictText } from './revisions.ts'
 import { type ResourceStatus, resourceStatuses } from './status-resources.ts'
 import { unsupportedNotes } from './unsupported.ts'
+import { watchdogNotes } from './watchdog/notes.ts'
 
 export type { FailedOperation, ResourceStatus } from './status-resources.ts'
 
@@ -85,6 +86,7 @@ export function resourcesStatus(node: Node, state: NodeState): ResourcesStatus |
     notes: [
       ...unsupportedNotes(replica.cluster),
       ...restartNotes(replica.cluster),
+      ...watchdogNotes(node, state),
       ...(phase === 'Waiting' && nodes.every(one => one.peer === null)
         ? ['This node has not joined the cluster yet: the states above are unknown, and it does no fencing']
         : notesOn(cib, hosts, waits)),
