@@ -7,7 +7,7 @@ use cluster/edits: Content, Edit, Remark
 use cluster/replication: CibStore, Replicator, SaveCib, Stale
 use cluster/revisions: Revision
 use models/cluster-cibs: bare
-use models/cluster-world: RoomPort, Rooms, Gone, Dark, Part, Tear, Mend, Kill
+use models/cluster-world: RoomPort, Rooms, Gone, Part
 
 signal Write
 

@@ -63,7 +63,7 @@ model PairChanges of ClusterGuarantees {
         implies b.replica.cluster.source != ""
   sometimes conflict: exists n in members: n.discarded != []
   within oneRequest: sum([size(n.pending) for n in members where n.up]) <= 1
-  expect holds, distinct 28_947
+  expect holds, distinct 22_309
 }
 
 /// One node of a pair is fenced, misses a change and returns.
@@ -86,7 +86,7 @@ model PairReturns of ClusterGuarantees {
       Replace in a.acknowledged and b.up and b.idle and a.up and a.idle and a.Controller.ring == b.Controller.ring
         implies b.replica.cluster.source != ""
 
-  expect holds, distinct 12_730
+  expect holds, distinct 10_979
 }
 
 /// A change reaches only the node that took it, and the majority takes another.
@@ -113,7 +113,7 @@ model ClusterTornChange of ClusterGuarantees {
       and size(2.wishes) <= 1
       and (2.pending == {} or 2.Controller.members == { 2, 3 })
       and (1.pending == {} or 4.torn != {} or 4.highest > 3)
-  expect holds, distinct 14_987
+  expect holds, distinct 11_768
 }
 
 /// Node 3 misses a change, and node 2 loses its disk or gets a stale one. They may form a quorum before node 1 is back.
@@ -141,7 +141,7 @@ model ClusterLostDisk of ClusterGuarantees {
   within inTurn:
     if 1.acknowledged == {} then 1.up and 2.up and (1.wishes == [] or 1.idle and 2.idle and 3.idle and 4.highest == 5)
     else 2.up or not 1.up
-  expect holds, distinct 73_381
+  expect holds, distinct 61_062
 }
 
 /// Parameters change while the resource is started, promoted or demoted.
@@ -156,7 +156,7 @@ model ChangeInFlight of ClusterGuarantees {
     operator Command(wish in { Redefine }) at members <= 2
   }
   always takesEffect: 1.idle implies not 1.redefined
-  expect holds, distinct 115
+  expect holds, distinct 116
 }
 
 /// A cleanup and a change of parameters, in any order, while actions are in flight.
@@ -165,7 +165,7 @@ model CleanupInFlight of ChangeInFlight {
     operator Command(wish in { Redefine, Cleanup }) at members <= 3
   }
   always eventually idles: 1.idle
-  expect holds, distinct 2_271
+  expect holds, distinct 2_298
 }
 
 /// Standby outlasts a restart.
@@ -183,7 +183,7 @@ model PairStandby of ClusterGuarantees {
     operator Command(wish in { Standby }) at { 1 } <= 1
   }
   always staysInStandby: Standby in 1.acknowledged and 1.up and 1.idle implies 1 not in placesOf(ActiveOnce.active, web)
-  expect holds, distinct 7_028
+  expect holds, distinct 5_988
 }
 
 // ---------------------------------------------------------------- daemons and machines
@@ -205,7 +205,7 @@ model SingleNode of ClusterGuarantees {
     faults <= 3
   }
   always eventually recovers: recovered(ActiveOnce.active, { web: 1 }, forall n in members: not n.up or n.idle)
-  expect holds, distinct 13_222
+  expect holds, distinct 12_233
 }
 
 /// Any two of: a killed daemon, a power loss, a split, a failing operation, a shutdown.
@@ -228,7 +228,7 @@ model PairFaults of ClusterGuarantees {
   }
   always eventually recovers: recovered(ActiveOnce.active, { web: 1 }, forall n in members: not n.up or n.idle)
   within rings: forall o in room: o.highest <= 5
-  expect holds, distinct 67_081
+  expect holds, distinct 53_982
 }
 
 /// All daemons are killed while the resource runs on, and return in any order.
@@ -240,7 +240,7 @@ model ClusterRestartsAll of ClusterGuarantees {
   }
   always eventually recovers: recovered(ActiveOnce.active, { web: 1 }, forall n in members: not n.up or n.idle)
   within rings: forall o in room: o.highest <= 6
-  expect holds, distinct 49_325
+  expect holds, distinct 39_280
 }
 
 /// Node 1 shuts down in maintenance mode, which leaves its resource running; then maintenance ends.
@@ -258,7 +258,7 @@ model PairMaintenance of ClusterGuarantees {
   sometimes takesOver: 1 in FencedIsOff.off and 2.Trials.active
   within oneRequest: size(2.pending) <= 1
   within roles: 1.wishes == take([Shutdown], size(1.wishes)) and Shutdown not in 2.wishes
-  expect holds, distinct 15_183
+  expect holds, distinct 14_810
 }
 
 /// A shutdown waits for a stop, however slow, and nobody is fenced.
@@ -270,7 +270,7 @@ model ClusterShutdown of ClusterGuarantees {
   always notFenced: FencedIsOff.off == {}
   leadsTo leaves: 1.wishes != [] ~> not 1.up
   always eventually recovers: recovered(ActiveOnce.active, { web: 1 }, forall n in members: not n.up or n.idle)
-  expect holds, distinct 143
+  expect holds, distinct 136
 }
 
 /// A node leaves cleanly, returns, and is cut off before its peer has seen the end of the synchronisation.
@@ -302,7 +302,7 @@ model PairRejoins of ClusterGuarantees {
         and b.replica.cluster.cib.nodes[b.replica.cluster.hosts[a.id]].peer != None
         and b.served
         and not b.released
-  expect holds, distinct 12_223
+  expect holds, distinct 9_135
 }
 
 // ---------------------------------------------------------------- fencing and agents
@@ -320,7 +320,7 @@ model ClusterOneFencer of ClusterGuarantees {
     operator Unplug(node in { 1 }) at room <= 1
   }
   always eventually recovers: recovered(ActiveOnce.active, { web: 1 }, forall n in members: not n.up or n.idle)
-  expect holds, distinct 154
+  expect holds, distinct 126
 }
 
 /// No survivor reaches both devices of the only level.
@@ -330,7 +330,7 @@ model ClusterSplitLevel of ClusterOneFencer {
     Controller { initial: sized(3) }
   }
   nodes room: 1 of Rooms
-  expect holds, distinct 178
+  expect holds, distinct 150
 }
 
 /// A device that is no longer wired to its node has been disabled.
@@ -345,7 +345,7 @@ model ClusterDisabledDevice of ClusterGuarantees {
     operator Kill at { 1 } <= 1
   }
   sometimes moves: 2.Trials.active
-  expect holds, distinct 45
+  expect holds, distinct 38
 }
 
 /// The promoted instance loses its daemon or its link, and an operation may fail.
@@ -367,7 +367,7 @@ model PairPromotes of ClusterGuarantees {
   }
   sometimes failsOver: placesOf(ActiveOnce.active, primary) == { 2 }
   within rings: forall o in room: o.highest <= 5
-  expect holds, distinct 8_817
+  expect holds, distinct 7_123
 }
 
 /// The daemon of the promoted instance restarts while its node is in maintenance.
@@ -383,7 +383,7 @@ model PairPrimaryRestarts of ClusterGuarantees {
     restarts
     operator Kill at { 2 } <= 1
   }
-  expect holds, distinct 185
+  expect holds, distinct 150
 }
 
 /// The resource is removed from the CIB while its daemon is down.
@@ -401,7 +401,7 @@ model PairOrphan of ClusterGuarantees {
     operator Command(wish in { Replace }) at { 2 } <= 1
   }
   always noOrphan: 1.up and 1.idle and 1.replica.cluster.cib.resources == [] implies ActiveOnce.active == {}
-  expect holds, distinct 2_028
+  expect holds, distinct 1_828
 }
 
 /// The same while a restarted daemon waits for its peer, before it has probed anything.
@@ -415,7 +415,7 @@ model StartupOrphan of PairOrphan {
   world {
     operator Command(wish in { Replace }) at { 1 } <= 1
   }
-  expect holds, distinct 244
+  expect holds, distinct 232
 }
 
 /// A probe fails on a node without quorum, under `no-quorum-policy=freeze`.
@@ -446,7 +446,7 @@ model PairFailingNotify of ClusterGuarantees {
   begins settled: forall n in members: n.Controller.members == { 1, 2 }
   always transitionsEnd: forall n in members: n.replica.place.index <= 40
   always eventually recovers: recovered(ActiveOnce.active, { primary: 1 }, forall n in members: not n.up or n.idle)
-  expect holds, distinct 1_336
+  expect holds, distinct 1_197
 }
 
 // ---------------------------------------------------------------- tickets within a site
@@ -466,7 +466,7 @@ model PairLease of ClusterGuarantees {
   }
   leadsTo stops: ActiveOnce.active != {} ~> ActiveOnce.active == {}
   sometimes runs: ActiveOnce.active != {}
-  expect holds, distinct 1_567
+  expect holds, distinct 1_315
 }
 
 /// The stop does not wait for an unrelated action.
@@ -518,7 +518,7 @@ model LeaseUnprobed of LeaseBesideStuck {
   }
   within inTurn:
     size(2.pending) <= 1 and 2.wishes == take([Lease, Replace], size(2.wishes)) and (1.up or Replace in 2.acknowledged)
-  expect holds, distinct 11_667
+  expect holds, distinct 10_492
 }
 
 /// A grant does not come back from disk.
@@ -536,7 +536,7 @@ model GrantAfterReboot of ClusterGuarantees {
     operator Unplug(node in { 1 }) at room <= 1
   }
   always notRestored: 1.up and 1.idle and 1.wishes == [] implies ActiveOnce.active == {}
-  expect holds, distinct 124
+  expect holds, distinct 114
 }
 
 /// A site reports that a revoked ticket is vacant only when it is, also if a stop fails or a daemon dies.
@@ -557,5 +557,5 @@ model PairRevokes of ClusterGuarantees {
   within inTurn: size(2.pending) <= 1 and 2.wishes == take([Grant, Revoke], size(2.wishes)) and 3.highest <= 5
   always vacantMeansStopped: get(2.vacant, "shop") == Some(true) implies ActiveOnce.active == {}
   sometimes vacant: get(2.vacant, "shop") == Some(true) and 1 in FencedIsOff.off
-  expect holds, distinct 42_366
+  expect holds, distinct 37_624
 }

@@ -32,7 +32,7 @@ model ClusterRules {
 /// One of them dies.
 model ClusterCrash of ClusterRules {
   world { crashes <= 1 }
-  expect holds, distinct 121
+  expect holds, distinct 100
 }
 
 /// One is cut off: the others fence it.
@@ -41,7 +41,7 @@ model ClusterPart of ClusterRules {
     gone after Dark
     operator Part(alone in { 1, 2, 3 }) at room <= 1
   }
-  expect holds, distinct 845
+  expect holds, distinct 533
 }
 
 /// It comes back before the others have fenced it, or while they do.
@@ -50,7 +50,7 @@ model ClusterMend of ClusterPart {
     operator Part(alone in { 1 }) at room <= 1
     operator Mend at room <= 1
   }
-  expect holds, distinct 4_898
+  expect holds, distinct 3_453
 }
 
 /// It starts anew after it was fenced.
@@ -63,7 +63,7 @@ model ClusterReturn of ClusterPart {
   sometimes back:
     exists n in members:
       n.id == 1 and n.Controller.phase == Acting and n.Controller.members == { 1, 2, 3 } and n.Controller.ring.seq > 5
-  expect holds, distinct 1_344
+  expect holds, distinct 1_030
 }
 
 /// It is back before the device has said that it was fenced.
@@ -73,7 +73,7 @@ model ClusterReturnsFirst of ClusterReturn {
     Controller { initial: cluster(true, []) }
   }
   nodes room: 1 of Rooms
-  expect holds, distinct 1_494
+  expect holds, distinct 1_128
 }
 
 /// The resource dies by itself, and is found out.
@@ -100,7 +100,7 @@ model ClusterWatched of ClusterPart {
   world {
     operator Part(alone in { 1 }) at room <= 1
   }
-  expect holds, distinct 1_199
+  expect holds, distinct 715
 }
 
 /// A stop fails, or a start: its node is fenced, or another one runs it.
@@ -110,7 +110,7 @@ model ClusterFailing of ClusterRules {
     operator Part(alone in { 1 }) at room <= 1
     operator Fail at members <= 1
   }
-  expect holds, distinct 1_186
+  expect holds, distinct 770
 }
 
 /// A grant that was acknowledged reaches every later quorate ring, also where nobody is fenced.
@@ -137,7 +137,7 @@ model ClusterOrders {
         and b.Controller.ring.seq >= a.Controller.ring.seq
         implies "shop" in keys(b.replica.cluster.cib.tickets)
   sometimes grants: forall n in members: "shop" in keys(n.replica.cluster.cib.tickets)
-  expect holds, distinct 343_142
+  expect holds, distinct 311_184
 }
 
 /// Who was away when the CIB changed hears of a failed start before it has that CIB.
@@ -171,14 +171,14 @@ model ClusterCatchesUp {
         and a.Controller.ring == b.Controller.ring
         and a.replica.place == b.replica.place
         implies a.replica == b.replica
-  expect holds, distinct 37_242
+  expect holds, distinct 33_852
 }
 
 /// Whatever happened, in the end the resource runs.
 model ClusterRegains of ClusterReturn {
   fair weak deliver, timers, restarts
   always eventually serves: exists n in members: n.up and n.Trials.active
-  expect holds, distinct 1_344
+  expect holds, distinct 1_030
 }
 
 /// Without fencing a node that is cut off still runs what another one starts.
@@ -188,5 +188,5 @@ model ClusterUnfenced of ClusterPart {
   world {
     gone after Dark
   }
-  expect violated once in 22 steps
+  expect violated once in 17 steps
 }

@@ -162,7 +162,7 @@ model RecoverySettles {
     exists f in 1.own.failures: f.count >= threshold
     ~> 1.own.failures == [] or "service" in keys(1.told) and 1.told["service"].planned != Local
   sometimes movesOn: "service" in 2.active
-  expect holds, distinct 26_816
+  expect holds, distinct 26_904
 }
 
 /// Without settling stops: `service` is stopped for a restart, the start of `base` fails, and no action is left to tell it.

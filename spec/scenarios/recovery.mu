@@ -23,7 +23,7 @@ scenario "a restart fails with nowhere to go, and a settling stop tells the depe
   run BaseDies at 1
   settle for 3s
   expect 1.told["service"] == Notice(planned: Nowhere, left: Some(0)) and 1.active == {}
-  expect [f.name for f in 1.own.failures] == ["base"]
+  expect [f.task for f in 1.own.failures where f.name == "base"] == ["monitor", "start"] and size(1.own.failures) == 2
 }
 
 scenario "a move that no failure causes has no count" on RecoverySettles {

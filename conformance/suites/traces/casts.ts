@@ -49,7 +49,7 @@ export function resources(fencing = true): Cast {
           sim.clock.at(sim.clock.now() + (job.task === 'stop' ? 300 : 30), () => {
             if (!sim.up(node)) return void running.delete(node)
             const code = act(running, node, job)
-            sim.hear(node, rec({ kind: 'Ended', job, ending: rec({ status: 0, code, at: 0 }) }))
+            sim.hear(node, rec({ kind: 'Ended', job, ending: rec({ status: 0, code, at: 0, reason: '' }) }))
           })
         }
         if (signal.kind === 'Survey') {

@@ -65,8 +65,10 @@ describe('a model as a TLA+ module', () => {
 
   test('these are not said, and no others', () => {
     const all = modelsIn(shipped).filter(one => !said(one, shipped))
-    // All of these run the scheduler.
-    const ofFaults = shipped.modules.get('models/cluster-faults')?.models ?? []
+    // All of these run the controller's machines, or have clocks.
+    const ofFaults = 'cluster-faults cluster-edits attributes migration fence-history watchdog unowned'
+      .split(' ')
+      .flatMap(name => shipped.modules.get(`models/${name}`)?.models ?? [])
     const refused = all.filter(one => !ofFaults.includes(one))
     expect(all.length - refused.length).toBe(ofFaults.length)
     expect(refused.map(one => one.name).sort()).toEqual([

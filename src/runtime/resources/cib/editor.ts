@@ -1,4 +1,5 @@
 import { ClusterShape, type Configuration } from '../../../../gen/cluster.ts'
+import type { Node, NodeState } from '../../../core/stack.ts'
 import { type Rec, rec, setOf } from '../../../core/value.ts'
 import { printVerbatim } from '../../../formats/cib/verbatim.ts'
 import type { Element } from '../../../formats/cib/xml.ts'
@@ -7,7 +8,6 @@ import { printable } from '../agents/ended.ts'
 import { type Member, nameIn } from '../cluster.ts'
 import { machineState } from '../machines.ts'
 import { replacementOf } from '../replacement.ts'
-import type { RequestsOptions } from '../requests.ts'
 import { type Surroundings, seconds } from '../surroundings.ts'
 import { epochOf, exported, storable } from './export.ts'
 
@@ -38,7 +38,9 @@ export interface Editor {
   readonly edit: (request: EditRequest) => Promise<EditResult>
 }
 
-export interface EditorOptions extends Pick<RequestsOptions, 'node' | 'state'> {
+export interface EditorOptions {
+  readonly node: Node
+  readonly state: () => NodeState
   /** The nodes for a new CIB. */
   readonly members: () => readonly Member[]
   readonly revise: (edit: Rec) => Promise<{ readonly done: true } | Refused>
