@@ -40,6 +40,12 @@ import { watchdogOf } from './watchdog.ts'
 import { wireOf } from './wire.ts'
 
 const misuse = 4
+const boothFlags = [
+  ['tls', '--tls'],
+  ['tlsNodes', '--tls-nodes'],
+  ['tlsPort', '--tls-port'],
+  ['replication', '--replication'],
+] as const
 
 /** Runs one node until SIGTERM, SIGINT, `stop` over the control socket (0), or until it halts (1). */
 export async function run(given: Partial<NodeOptions>): Promise<number> {
@@ -48,6 +54,8 @@ export async function run(given: Partial<NodeOptions>): Promise<number> {
     return options.watchdog === undefined
       ? (await import('./booth.ts')).run(options)
       : fail('--watchdog requires a corosync.conf', misuse)
+  const stray = boothFlags.find(([name]) => options[name] !== undefined)
+  if (stray) return fail(`${stray[1]} requires a booth.conf`, misuse)
   const metrics = options.metrics === undefined ? undefined : readListen(options.metrics)
   if (metrics === null)
     return fail(`--metrics: expected [ADDRESS:]PORT such as 127.0.0.1:9664, found ${options.metrics}`, misuse)

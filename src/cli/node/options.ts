@@ -30,6 +30,8 @@ export interface NodeOptions {
   readonly tlsPort?: number
   /** IP addresses, separated by commas. */
   readonly tlsNodes?: string
+  /** Of a booth.conf: the file that says what is replicated between sites. */
+  readonly replication?: string
   /** The file that says which satellites there are. */
   readonly satellites?: string
   readonly json?: boolean
