@@ -1,4 +1,5 @@
-import type { NodeStatus, ResourceStatus, ResourcesStatus } from '../runtime/resources/status.ts'
+import { printable } from '../runtime/resources/agents/ended.ts'
+import type { FailedOperation, NodeStatus, ResourceStatus, ResourcesStatus } from '../runtime/resources/status.ts'
 
 const titles: Readonly<Record<NodeStatus['is'], string>> = {
   online: 'Online',
@@ -16,8 +17,10 @@ export function resourcesText(status: ResourcesStatus): string {
     const names = nodes.filter(node => node.is === is).map(node => node.name)
     return names.length === 0 ? [] : [`  * ${title}: [ ${names.join(' ')} ]`]
   })
-  const width = Math.max(0, ...resources.map(one => one.name.length + one.agent.length))
-  const failures = resources.flatMap(one => one.failures.map(text => `  * ${one.name}: ${text}`))
+  const failures = resources.flatMap(({ name, failures, failedOperations }) =>
+    (failedOperations?.map(failedOperationText) ?? failures).map(text => `  * ${name}: ${text}`),
+  )
+  const constraints = [...new Set(resources.flatMap(one => one.constraints ?? []))].map(text => `  * ${text}`)
   const granted = Object.entries(tickets).map(([name, is]) => `  * ${name}: ${is}`)
   const waits =
     status.waitsFor.length === 0
@@ -27,23 +30,80 @@ export function resourcesText(status: ResourcesStatus): string {
     `Ring ${status.ring}: ${status.quorate ? 'partition with quorum' : 'partition WITHOUT quorum'}${status.settled ? '' : ', transition in progress'}`,
     ...waits,
     ...['', 'Node List:', ...listed],
-    ...['', 'Full List of Resources:', ...resources.map(one => resourceLine(one, width, nodes))],
+    ...['', 'Full List of Resources:', ...resourceLines(status)],
     ...(notes.length > 0 ? ['', ...notes] : []),
-    ...(failures.length > 0 ? ['', 'Failed Resource Actions (--cleanup RESOURCE clears them):', ...failures] : []),
-    ...(granted.length > 0 ? ['', 'Tickets:', ...granted] : []),
+    ...section('Node Attributes:', nodes.flatMap(attributeLine)),
+    ...section('Moves and Bans (--clear RESOURCE removes them):', constraints),
+    ...section('Failed Resource Actions (--cleanup RESOURCE clears them):', failures),
+    ...section('Tickets:', granted),
     '',
   ].join('\n')
 }
 
-function resourceLine(one: ResourceStatus, width: number, nodes: readonly NodeStatus[]): string {
-  const { name, agent, doing } = one
+function section(title: string, lines: readonly string[]): readonly string[] {
+  return lines.length > 0 ? ['', title, ...lines] : []
+}
+
+/** A node of an earlier release reports none. */
+function attributeLine({ name, attributes = {} }: NodeStatus): readonly string[] {
+  const quoted = (text: string): string => (/^[^\s"\p{C}]+$/u.test(text) ? text : JSON.stringify(text))
+  const pairs = Object.entries(attributes).map(([key, value]) => `${quoted(key)}=${quoted(value)}`)
+  return pairs.length > 0 ? [printable(`  * ${name}: ${pairs.join(' ')}`)] : []
+}
+
+/** `monitor found it stopped on alpha at … (interval 10s, fail count 2): no process`. */
+export function failedOperationText({ node, interval, count, at, result, reason }: FailedOperation): string {
+  const details = [
+    ...(interval > 0 ? [`interval ${interval / 1000}s`] : []),
+    count > 0 ? `fail count ${count >= 1_000_000 ? 'INFINITY' : count}` : 'probe',
+  ]
+  return `${result} on ${node}${at ? ` at ${at}` : ''} (${details.join(', ')})${reason && `: ${printable(reason)}`}`
+}
+
+/** Members follow each other, below a line for their clone and their group. */
+function resourceLines({ resources, nodes }: ResourcesStatus): readonly string[] {
+  const label = ({ name, agent, clone, group }: ResourceStatus): string =>
+    `${clone ? '  ' : ''}${group ? '  ' : ''}  * ${name} (${agent}):`
+  const width = resources.reduce((most, one) => Math.max(most, label(one).length), 0)
+  return resources.flatMap((one, at) => {
+    const { clone, group, promotable } = one
+    const before = resources[at - 1]
+    return [
+      ...(clone && clone !== before?.clone ? [`  * Clone Set: ${clone}${promotable ? ' (promotable)' : ''}:`] : []),
+      ...(group && group !== before?.group ? [`${clone ? '  ' : ''}  * Resource Group: ${group}:`] : []),
+      `${label(one).padEnd(width)} ${stateText(one, nodes)}`,
+    ]
+  })
+}
+
+function stateText(one: ResourceStatus, nodes: readonly NodeStatus[]): string {
+  const { on, promoted = [], failedOn = [], doing } = one
   // Nobody knows whether it still runs there.
-  const unclean = (node: string) => nodes.some(({ name, is }) => name === node && is === 'unclean')
-  const on = one.on.map(node => (unclean(node) ? `${node} (UNCLEAN)` : node))
-  const where = on.length === 0 ? 'Stopped' : `Started ${on.length === 1 ? on[0] : `[ ${on.join(' ')} ]`}`
-  const role = one.promoted ? `, Promoted ${one.promoted.join(' ')}` : ''
-  const now = doing.length === 0 ? '' : ` (${doing.join(', ')})`
-  return `  * ${name} (${agent}):${' '.repeat(width - name.length - agent.length)} ${where}${role}${now}`
+  const marked = (node: string) =>
+    nodes.some(({ name, is }) => name === node && is === 'unclean') ? `${node} (UNCLEAN)` : node
+  const role = (title: string, those: readonly string[]): readonly string[] =>
+    those.length === 0
+      ? []
+      : [`${title} ${those.length === 1 ? those.map(marked) : `[ ${those.map(marked).join(' ')} ]`}`]
+  const well = on.filter(node => !failedOn.includes(node))
+  const roles = [
+    ...role(
+      'Promoted',
+      well.filter(node => promoted.includes(node)),
+    ),
+    ...role(
+      one.promotable ? 'Unpromoted' : 'Started',
+      well.filter(node => !promoted.includes(node)),
+    ),
+    ...role('FAILED', failedOn),
+  ]
+  const marks = [
+    ...(one.removed ? ['removed'] : []),
+    ...(one.disabled ? ['disabled'] : []),
+    ...(one.maintenance ? ['maintenance'] : one.unmanaged ? ['unmanaged'] : []),
+    ...doing,
+  ]
+  return `${roles.join(', ') || 'Stopped'}${marks.length > 0 ? ` (${marks.join(', ')})` : ''}`
 }
 
 /** One line that says where everything is: for whoever logs it. */

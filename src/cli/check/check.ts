@@ -40,6 +40,8 @@ export interface CheckOptions extends Omit<CheckLimits, 'resumed'> {
   readonly searchOnly?: boolean
   readonly fix?: boolean
   readonly exact?: boolean
+  readonly live?: boolean
+  readonly state?: string
   readonly matrix?: boolean
   readonly nodes?: string
   readonly candidates?: boolean
@@ -72,6 +74,11 @@ export function run(targets: readonly string[], options: CheckOptions): Promise<
 }
 
 async function check(targets: readonly string[], options: CheckOptions, leader: Leader | undefined): Promise<number> {
+  if (options.live || options.state !== undefined) {
+    if (targets.length > 0) return refuse('--live and --state take no targets')
+    leader?.alone('the check of a configuration')
+    return (await import('./cib.ts')).run(['live CIB'], { ...options, live: true })
+  }
   const kinds = targets.map(targetKind)
   const of = (...wanted: readonly TargetKind[]): string[] =>
     targets.filter((_, i) => wanted.some(one => one === kinds[i]))

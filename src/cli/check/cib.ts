@@ -6,13 +6,14 @@ import { cibJson, cibText } from '../../advise/cib/report.ts'
 import { checkedOf } from '../../advise/cib/summary.ts'
 import { readAccepted } from '../../advise/corosync/accepted.ts'
 import { Intractable } from '../../policy/intractable.ts'
+import { WrongRequest } from '../../policy/wrong-request.ts'
 import { type Checked, junit } from '../../report/junit.ts'
 import { sarif } from '../../report/sarif.ts'
 import { clearProgress } from '../../search/explore-models.ts'
 import { summaries, type Wanted, wantedReport, written } from '../../search/reports.ts'
 import { type Watch, watching } from '../../search/watch.ts'
 import { packageRoot } from '../../specs/load.ts'
-import { openCib } from '../shared/load-cib.ts'
+import { type OpenedCib, openCib } from '../shared/load-cib.ts'
 import { codeOfWorst, misuse } from '../shared/verdict-code.ts'
 
 export interface CheckCibOptions {
@@ -21,6 +22,9 @@ export interface CheckCibOptions {
   readonly faults?: number
   /** No reductions, however large the cluster is. */
   readonly exact?: boolean
+  /** Instead of a file, the CIB of the running node with the folder `state`. */
+  readonly live?: boolean
+  readonly state?: string
   readonly maxSeconds?: number
   readonly maxStates?: number
 }
@@ -47,6 +51,7 @@ export async function run(files: readonly string[], options: CheckCibOptions): P
       const before = process.cpuUsage()
       const check = await checkFile(file, options, watch).catch(error => {
         if (error instanceof Intractable) return `muster: ${file}: ${error.message}\n`
+        if (error instanceof WrongRequest) return `muster: ${error.message}\n`
         throw error
       })
       clearProgress()
@@ -71,10 +76,10 @@ export async function run(files: readonly string[], options: CheckCibOptions): P
 /** Gives the text of the errors when the file is no CIB. */
 async function checkFile(
   file: string,
-  { faults = 1, exact, maxStates }: CheckCibOptions,
+  { faults = 1, exact, maxStates, live, state }: CheckCibOptions,
   watch: Watch,
 ): Promise<CibCheck | string> {
-  const { root, diagnostics, findings } = await openCib(file)
+  const { root, diagnostics, findings } = live ? await openLive(state) : await openCib(file)
   if (!root) return findings
   const accepted = readAccepted(file)
   if (typeof accepted === 'string') return `muster check: ${accepted}\n`
@@ -87,6 +92,10 @@ async function checkFile(
       return maxStates !== undefined && states >= maxStates ? 'states' : watch.over()
     },
   })
+}
+
+async function openLive(state: string | undefined): Promise<Omit<OpenedCib, 'text'>> {
+  return { root: await (await import('../shared/live.ts')).runningCib(state), diagnostics: [], findings: '' }
 }
 
 function reportText(format: Wanted['format'], checks: readonly CibCheck[], checked: readonly Checked[]): string {

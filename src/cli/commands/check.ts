@@ -6,6 +6,7 @@ export const check: Verb = new Verb(
   'check a corosync.conf, a CIB, a booth.conf or a model, within bounds',
   'muster check corosync.conf --fix',
   'muster check cib.xml --faults 2',
+  'muster check --live',
   'muster check booth.conf cib.xml',
   'muster check Raft3211',
 )
@@ -28,6 +29,8 @@ export const check: Verb = new Verb(
   .option('--search-only', 'skip the proof; search all histories with up to --faults faults')
   .option('--fix', 'propose the smallest change of options that removes the findings')
   .optionsGroup('For a CIB:')
+  .option('--live', 'check the CIB and status of the running cluster')
+  .option('--state <folder>', 'the state folder of its node; implies --live')
   .option('--exact', 'explore all resources and nodes together, without reductions')
   .optionsGroup('For all combinations of votequorum options:')
   .option('--matrix', 'print the minimum number of faults that leads to each finding')

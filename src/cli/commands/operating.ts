@@ -6,7 +6,7 @@ export const state = [
   '--state <folder>',
   'state folder of the running node (default: the only one in .muster, else the installed one)',
 ] as const
-const watch = ['--watch', 'keep running and print every change'] as const
+export const watch = ['--watch', 'keep running and print every change'] as const
 
 export const status: Verb = new Verb(
   'status',
@@ -30,21 +30,6 @@ export const quorum: Verb = new Verb(
   .option('--cancel-wait-for-all', 'cancel wait_for_all on all nodes')
   .option(...json)
   .action(async options => leave(withState(options, (await import('../quorum.ts')).run)))
-
-export const resources: Verb = new Verb(
-  'resources',
-  'show or manage the resources of a running cluster',
-  'muster resources --state /var/lib/muster/1 --watch',
-)
-  .option(...state)
-  .option(...watch)
-  .option('--replace <cib>', "replace the cluster's CIB")
-  .option('--cleanup <resource>', 'clear its fail count and probe it again')
-  .option('--standby <node>', 'put the node in standby, also across restarts')
-  .option('--online <node>', 'take the node out of standby')
-  .option('--confirm-fenced <node>', 'declare that a lost node is off; if it is not, resources run twice')
-  .option(...json)
-  .action(async options => leave(withState(options, (await import('../resources.ts')).run)))
 
 export const reload: Verb = new Verb(
   'reload',

@@ -5,13 +5,15 @@ export const policy: Verb = new Verb(
   'policy [cib]',
   'compute placement and actions for a CIB, like crm_simulate',
   'muster policy cib.xml --why database',
+  'muster policy --why database',
 )
   .option('--why <resource>', 'explain its placement, or why it is stopped')
   .option('--html <file>', 'draw nodes, resources and actions on one page')
   .option(...json)
   .option('-x, --xml-file <cib>', 'read the CIB from this file')
   .option('-p, --xml-pipe', 'read the CIB from standard input')
-  .option('-L, --live-check', 'read the CIB of the local Pacemaker cluster with cibadmin')
+  .option('-L, --live-check', "read the CIB of the local node, or else Pacemaker's with cibadmin")
+  .option('--state <folder>', 'read the CIB of this running node; without any CIB, of the local one')
   .option('-R, --run', 'print the status and the transition, as crm_simulate does')
   .option('-S, --simulate', 'also simulate the transition and print the resulting status')
   .option('-s, --show-scores', 'print the assignment scores')

@@ -3,9 +3,10 @@ import { check } from './check.ts'
 import { cluster, node, satellite } from './daemons.ts'
 import { conform, show } from './incidents.ts'
 import { explain, tour } from './learning.ts'
-import { quorum, reload, resources, status } from './operating.ts'
+import { quorum, reload, status } from './operating.ts'
 import { policy } from './policy.ts'
 import { fmt, gen, lsp, mutate, newProject, simulate, test } from './protocols.ts'
+import { cib, resources } from './resources.ts'
 import { run } from './run.ts'
 import { certificates } from './sites.ts'
 import { ticket } from './ticket.ts'
@@ -15,7 +16,7 @@ import type { Verb } from './verb.ts'
 export const verbs: Readonly<Record<string, readonly Verb[]>> = {
   'Check a cluster or a model': [check, policy],
   'Explain an incident': [conform, show],
-  'Run a cluster': [node, satellite, cluster, status, quorum, resources, ticket, certificates, reload],
+  'Run a cluster': [node, satellite, cluster, status, quorum, resources, cib, ticket, certificates, reload],
   'Write a protocol': [newProject, test, simulate, mutate, run, gen, fmt, lsp],
   'Get help': [tour, explain],
 }

@@ -30,6 +30,7 @@ const plain: ReadonlySet<string> = new Set<keyof PolicyOptions>([
   'xmlFile',
   'xmlPipe',
   'liveCheck',
+  'state',
   'setDatetime',
   'showScores',
   'quiet',

@@ -9,22 +9,37 @@ export interface Source {
   readonly xmlFile?: string
   readonly xmlPipe?: boolean
   readonly liveCheck?: boolean
+  /** The state folder of a running node. */
+  readonly state?: string
 }
 
 type Named = Pick<OpenedCib, 'root' | 'findings'> & { readonly name: string }
 
-export async function cibFrom(given: string | undefined, { xmlFile, xmlPipe, liveCheck }: Source): Promise<Named> {
+export async function cibFrom(
+  given: string | undefined,
+  { xmlFile, xmlPipe, liveCheck, state }: Source,
+): Promise<Named> {
   const files = [given, xmlFile, xmlPipe ? '-' : undefined].filter(one => one !== undefined)
   const [file] = files
   // As for crm_simulate, a file wins over --live-check: `-Ls -x FILE` is a common habit.
   if (files.length > 1) throw new WrongRequest(`expected one CIB, found ${files.join(' and ')}`)
+  if (file !== undefined && state !== undefined) throw new WrongRequest(`expected one CIB, found ${file} and --state`)
   if (file !== undefined) return { name: file === '-' ? 'standard input' : file, ...(await openCib(file)) }
-  if (liveCheck) return liveCib()
-  throw new WrongRequest('no CIB given: use muster policy CIB.xml, --xml-pipe or --live-check')
+  if (state !== undefined) return ofNode(state)
+  if (liveCheck && (process.env.CIB_file || process.env.CIB_shadow)) return ofPacemaker()
+  return ofNode(undefined).catch((error: Error) => {
+    if (liveCheck) return ofPacemaker()
+    throw new WrongRequest(`no CIB given: use muster policy CIB.xml, --xml-pipe or --live-check (${error.message})`)
+  })
+}
+
+async function ofNode(state: string | undefined): Promise<Named> {
+  const { runningCib } = await import('../shared/live.ts')
+  return { name: 'the running cluster', root: await runningCib(state), findings: '' }
 }
 
 /** Pacemaker's own client knows how to reach its cluster, and honours CIB_file and CIB_shadow. */
-async function liveCib(): Promise<Named> {
+async function ofPacemaker(): Promise<Named> {
   const { spawnSync } = await import('node:child_process')
   const { print } = await import('../../specs/problems.ts')
   const name = 'cibadmin --query'

@@ -14,7 +14,8 @@ export const cibVerbs = {
   /** With `epoch`, a version from the history. */
   cib: { status: optional(flag), epoch: optional(epoch) },
   'cib-replace': { cib: text('the text of a CIB'), ...change },
-  'cib-patch': { patch: text('the text of a patchset'), ...change },
+  /** Without `epoch`, the patch's own source version counts, unless `force` is set. */
+  'cib-patch': { patch: text('the text of a patchset'), force: optional(flag), ...change },
   'cib-attribute': {
     section: text('nodes, crm_config, rsc_defaults or op_defaults', /^(?:nodes|crm_config|(?:rsc|op)_defaults)$/),
     node: optional(text('a node name or id')),

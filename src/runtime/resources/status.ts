@@ -21,6 +21,7 @@ import { obstacleText } from './nodelist.ts'
 import { conflictText } from './revisions.ts'
 import { type ResourceStatus, resourceStatuses } from './status-resources.ts'
 import { unsupportedNotes } from './unsupported.ts'
+import { versionNotes } from './versions.ts'
 import { watchdogNotes } from './watchdog/notes.ts'
 
 export type { FailedOperation, ResourceStatus } from './status-resources.ts'
@@ -84,6 +85,7 @@ export function resourcesStatus(node: Node, state: NodeState): ResourcesStatus |
     resources: resourceStatuses(replica.cluster, hosts),
     tickets: Object.fromEntries([...cib.tickets].map(([name, standby]) => [name, standby ? 'standby' : 'granted'])),
     notes: [
+      ...versionNotes(node, state),
       ...unsupportedNotes(replica.cluster),
       ...restartNotes(replica.cluster),
       ...watchdogNotes(node, state),

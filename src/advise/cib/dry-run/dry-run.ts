@@ -6,6 +6,7 @@ import { type Scene, violationsIn } from '../../../../gen/survival/promises.ts'
 import { planOf } from '../../../../gen/survival/reaction.ts'
 import { members, type Situation } from '../../../../gen/survival/situation.ts'
 import { List, rec, setOf } from '../../../core/value.ts'
+import { element, updating } from '../../../formats/cib/verbatim.ts'
 import { childrenOf, type Element, within } from '../../../formats/cib/xml.ts'
 import { documentOf } from '../../../policy/document.ts'
 import { idOf, unameOf, withSection } from '../../../policy/edits/tree.ts'
@@ -26,6 +27,8 @@ export interface Proposal {
   readonly cib?: Element
   /** A CIB that applies only until the cluster is idle, as during a restart. */
   readonly interim?: Element
+  /** Transient attributes of a node; `null` deletes one. */
+  readonly transient?: { readonly node: string; readonly values: Readonly<Record<string, string | null>> }
   readonly fence?: string
   readonly confirmFenced?: string
   /** Primitives whose failures are cleared, on one node or on all. */
@@ -47,7 +50,7 @@ export interface DryRun extends Exposure {
  */
 export function dryRun(live: Element, proposal: Proposal, now: number, over: () => boolean): DryRun {
   const before = settled(live, {}, now)
-  const after = settled(proposal.cib ? underStatus(proposal.cib, live) : live, proposal, now)
+  const after = settled(withTransient(proposal.cib ? underStatus(proposal.cib, live) : live, proposal), proposal, now)
   const { scene, subject } = after
   const deeds = scene.done.items
   const present = placesOf(planOf(before.subject.input.cib).survey, before.subject)
@@ -77,6 +80,23 @@ function underStatus(cib: Element, live: Element): Element {
       .map(node => ({ ...node, children: [] })),
   ])
   return { ...live, children: [...childrenOf(complete, 'configuration'), ...childrenOf(live, 'status')] }
+}
+
+function withTransient(root: Element, { transient }: Proposal): Element {
+  if (!transient) return root
+  const { node, values } = transient
+  const pairs = Object.entries(values).flatMap(([name, value]) =>
+    value === null ? [] : element('nvpair', { name, value }),
+  )
+  const changed = (state: Element): Element =>
+    updating(state, ['transient_attributes', 'instance_attributes'], set => ({
+      ...set,
+      children: [...set.children.filter(one => !Object.hasOwn(values, one.attributes.name ?? '')), ...pairs],
+    }))
+  return updating(root, ['status'], status => ({
+    ...status,
+    children: status.children.map(one => (one.attributes.uname === node ? changed(one) : one)),
+  }))
 }
 
 function settled(root: Element, proposal: Proposal, now: number): Settled {

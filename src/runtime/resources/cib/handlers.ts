@@ -36,10 +36,10 @@ export function cibHandlers(editor: Editor, { node, state }: Pick<RequestsOption
       const root = parsed(cib)
       return 'error' in root ? root : submit(dryRun, { summary, epoch, whole: true, change: () => root })
     },
-    'cib-patch': ({ patch: text, epoch: given, dryRun, summary }) => {
+    'cib-patch': ({ patch: text, epoch: given, force, dryRun, summary }) => {
       const patch = parsed(text)
       if ('error' in patch) return patch
-      const epoch = given ?? epochOfPatch(patch)
+      const epoch = given ?? (force ? undefined : epochOfPatch(patch))
       if (typeof epoch === 'object') return epoch
       return submit(dryRun, { summary: summary ?? patchSummary(patch), epoch, change: root => patched(root, patch) })
     },

@@ -2,10 +2,10 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterAll, describe, expect, test } from 'vitest'
-import { controlPath, openControl } from '../runtime/control/control.ts'
-import type { Request } from '../runtime/groups/request.ts'
-import { muster } from '../testing/muster.ts'
-import type { Json } from '../trace/values.ts'
+import { controlPath, openControl } from '../../runtime/control/control.ts'
+import type { Request } from '../../runtime/groups/request.ts'
+import { muster } from '../../testing/muster.ts'
+import type { Json } from '../../trace/values.ts'
 
 const folder = mkdtempSync(path.join(tmpdir(), 'muster-resources-'))
 afterAll(() => rmSync(folder, { recursive: true }))

@@ -1,0 +1,136 @@
+import { printVerbatim } from '../../formats/cib/verbatim.ts'
+import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
+import { idOf, lineageOf, membersOf, nodeIn, unameOf } from '../../policy/edits/tree.ts'
+import { Refusal } from '../../runtime/control/control.ts'
+import { parsed } from '../../runtime/resources/cib/changes.ts'
+import { keepingStandby } from '../../runtime/resources/cib/pairs.ts'
+import type { ResourcesStatus } from '../../runtime/resources/status.ts'
+import { type Ask, patienceMs, type Question, Unreachable } from '../shared/live.ts'
+import { type Change, cibChange, type Made, needingQuorum } from './change.ts'
+import { membersIn, vacated } from './goals.ts'
+
+// The actions of `muster resources` that are more than one edit of the CIB.
+
+const nameIn = (live: Element, node: string): string => unameOf(nodeIn(live, node))
+
+/** Unlike `muster cib --replace` it checks no version, and keeps standby that was set by command. */
+export function replacing(cib: string): Change {
+  return {
+    make: node => node<Made>({ do: 'resources-configure', cib }),
+    propose: (node, live) => {
+      const given = parsed(cib)
+      if ('error' in given) throw new Refusal(given.error)
+      return cibChange(
+        { do: 'cib-replace', cib: printVerbatim(keepingStandby(live, given)) },
+        undefined,
+        'quiet',
+      ).propose(node, live)
+    },
+  }
+}
+
+export function standby(name: string, on: boolean): Change {
+  return {
+    ...cibChange({ do: 'resources-edit', action: on ? 'standby' : 'online', node: name }),
+    make: node => node<Made>({ do: 'resources-standby', node: name, on }),
+    ...(on && { unmet: vacated(name) }),
+  }
+}
+
+export function cleanup(resource: string | undefined, on: string | undefined): Change {
+  return {
+    make: node =>
+      node<Made>({
+        do: 'resources-cleanup',
+        ...(resource !== undefined && { resource }),
+        ...(on !== undefined && { node: on }),
+      }),
+    propose: async (node, live) => {
+      const status = await node<ResourcesStatus>({ do: 'resources' })
+      const known = resource === undefined ? status.resources : membersIn(status, resource)
+      const resources =
+        known.length > 0 || resource === undefined
+          ? known.map(one => one.name)
+          : membersOf(lineageOf(live, resource)[0]).map(idOf)
+      return { cleanup: { resources, node: on && nameIn(live, on) } }
+    },
+  }
+}
+
+export function restart(resource: string, on: string | undefined, timeout: number): Change {
+  const request: Question = { do: 'resources-restart', resource, node: on, timeout }
+  const interrupted = (signal: NodeJS.Signals): void => {
+    process.stderr.write(`muster resources: interrupted; the node completes the restart of ${resource}\n`)
+    process.kill(process.pid, signal)
+  }
+  const ifLost = `If the node has died, ${resource} may stay stopped: check on another node, and use --enable ${resource}`
+  return {
+    make: async node => {
+      for (const signal of signals) process.once(signal, interrupted)
+      try {
+        // After the timeout, the node still has to enable it again.
+        return await adding(ifLost, node, request, timeout + 4 * patienceMs)
+      } finally {
+        for (const signal of signals) process.off(signal, interrupted)
+      }
+    },
+    propose: async (node, live) => ({ interim: (await cibChange(request).propose(node, live)).cib as Element }),
+  }
+}
+
+const signals = ['SIGINT', 'SIGTERM'] as const
+/** Longer than the node waits for all devices. */
+const fencingMs = 330_000
+
+export function fence(name: string, action: 'reboot' | 'off'): Change {
+  return {
+    make: node =>
+      adding(
+        'If it has fenced itself, --fence-history on another node shows that',
+        node,
+        { do: 'fence', node: name, action },
+        fencingMs,
+      ),
+    propose: async (_, live) => {
+      needingQuorum(live)
+      return { fence: nameIn(live, name) }
+    },
+  }
+}
+
+export function confirmFenced(name: string): Change {
+  return {
+    make: node => node<Made>({ do: 'resources-confirm-fenced', node: name }),
+    propose: async (_, live) => {
+      const uname = nameIn(live, name)
+      const state = childrenOf(within(live, 'status'), 'node_state').find(one => one.attributes.uname === uname)
+      if (state?.attributes.in_ccm === 'true') throw new Refusal(`${name} is still a member of the ring`)
+      needingQuorum(live)
+      return { confirmFenced: uname }
+    },
+  }
+}
+
+/** Until the node leaves the cluster. */
+export function transient(name: string, values: Readonly<Record<string, string | null>>): Change {
+  return {
+    make: async node => {
+      for (const [key, value] of Object.entries(values)) {
+        const { dropped } = await node<{ dropped?: true }>({ do: 'attribute-set', node: name, name: key, value })
+        if (dropped) throw new Refusal(`${name} is offline, and has no transient attributes`)
+      }
+      return { done: true }
+    },
+    propose: async (_, live) => ({ transient: { node: nameIn(live, name), values } }),
+  }
+}
+
+/** With advice for the case that the node goes away before it has answered. */
+async function adding(advice: string, node: Ask, request: Question, timeoutMs: number): Promise<Made> {
+  try {
+    return await node<Made>(request, timeoutMs)
+  } catch (error) {
+    const asked = error instanceof Unreachable && !error.message.includes(': connect ')
+    throw asked ? new Unreachable(`${error.message}. ${advice}`) : error
+  }
+}

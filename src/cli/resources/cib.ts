@@ -1,0 +1,128 @@
+import { type Element, limits, readXml } from '../../formats/cib/xml.ts'
+import { textIn } from '../../formats/input/decoded.ts'
+import { bytesOf } from '../../formats/input/files.ts'
+import { Refusal } from '../../runtime/control/control.ts'
+import type { CibHistory } from '../../runtime/resources/cib/handlers.ts'
+import { type Ask, nodeAt } from '../shared/live.ts'
+import {
+  actionIn,
+  type Change,
+  type ChangeOptions,
+  carryOut,
+  changing,
+  checkedCib,
+  cibChange,
+  codes,
+  Misuse,
+  reporting,
+} from './change.ts'
+
+export interface CibOptions extends ChangeOptions {
+  readonly state: string
+  /** False with `--no-status`. */
+  readonly status: boolean
+  readonly epoch?: number
+  readonly replace?: string
+  readonly patch?: string
+  readonly history?: boolean
+  readonly rollback?: number
+  readonly ifEpoch?: number
+  readonly force?: boolean
+  readonly message?: string
+}
+
+const editing = [...changing, 'ifEpoch', 'message']
+const takes = {
+  none: ['noStatus', 'epoch'],
+  history: [],
+  replace: [...editing, 'force'],
+  patch: [...editing, 'force'],
+  rollback: editing,
+}
+
+/** Prints the CIB or its history, or changes it. The exit codes are those of `muster resources`. */
+export function run(options: CibOptions): Promise<number> {
+  return reporting('cib', async () => {
+    const { status, ...given } = options
+    const action = actionIn({ ...given, ...(!status && { noStatus: true }) }, takes)
+    if (options.force && options.ifEpoch !== undefined) throw new Misuse('--force does not go with --if-epoch')
+    const node = nodeAt(options.state)
+    if (action === 'none') return exporting(node, options)
+    if (action === 'history') return showHistory(node, options)
+    return carryOut(node, await changeOf(options), options)
+  })
+}
+
+async function exporting(node: Ask, { status, epoch, json }: CibOptions): Promise<number> {
+  const answer = await node<{ readonly xml: string }>({ do: 'cib', epoch, status: status && epoch === undefined })
+  process.stdout.write(json ? `${JSON.stringify(answer)}\n` : answer.xml)
+  return codes.done
+}
+
+async function showHistory(node: Ask, { json }: CibOptions): Promise<number> {
+  const history = await node<CibHistory>({ do: 'cib-history' })
+  process.stdout.write(json ? `${JSON.stringify(history, null, 2)}\n` : historyText(history))
+  return codes.done
+}
+
+function historyText({ oldest, changes }: CibHistory): string {
+  const width = Math.max('Node'.length, ...changes.map(one => one.node.length))
+  const row = (epoch: string | number, at: string, node: string, summary: string): string =>
+    `${String(epoch).padStart(5)}  ${at.padEnd(20)}  ${node.padEnd(width)}  ${summary}\n`
+  return [
+    row('Epoch', 'Time', 'Node', 'Change'),
+    ...changes.map(one =>
+      row(one.epoch, new Date(one.at * 1000).toISOString().replace('.000', ''), one.node, one.summary),
+    ),
+    row(oldest, '', '', oldest === 0 ? '(the first CIB)' : '(the oldest that is stored)'),
+  ].join('')
+}
+
+async function changeOf({
+  replace,
+  patch,
+  rollback = 0,
+  ifEpoch,
+  force,
+  message: summary,
+}: CibOptions): Promise<Change> {
+  const advice = 'Export the CIB again and repeat your edit, or use --force'
+  const inFile = (file: string) => (line: string) =>
+    line.startsWith('stale version')
+      ? `${line}. ${advice}`
+      : line.replace(/^\d+:\d+: /, `${file === '-' ? 'standard input' : file}:$&`)
+  if (patch !== undefined)
+    return cibChange({ do: 'cib-patch', patch: textOf(patch), epoch: ifEpoch, force, summary }, inFile(patch))
+  if (replace === undefined) return cibChange({ do: 'cib-rollback', to: rollback, epoch: ifEpoch, summary })
+  const text = await checkedCib(replace)
+  const root = readXml(text, replace).root as Element
+  const epoch = force ? undefined : (ifEpoch ?? epochOf(root, replace))
+  // Its warnings were printed just now.
+  return cibChange({ do: 'cib-replace', cib: withoutStatus(text, root), epoch, summary }, inFile(replace), 'quiet')
+}
+
+function textOf(file: string): string {
+  try {
+    return textIn(bytesOf(file, limits.characters))
+  } catch (error) {
+    throw new Misuse(`${file} cannot be read: ${(error as Error).message}`)
+  }
+}
+
+function epochOf({ attributes: { epoch = '' } }: Element, file: string): number {
+  if (/^\d{1,12}$/.test(epoch)) return Number(epoch)
+  throw new Refusal(
+    `${file} has no epoch, so it could undo changes of others. Edit an export of muster cib, or use --force`,
+  )
+}
+
+/** The node ignores the status, which is most of an export. The text before it keeps its lines and columns. */
+function withoutStatus(text: string, { children }: Element): string {
+  const last = children.at(-1)
+  if (last?.name !== 'status') return text
+  const lines = text.split('\n').slice(0, last.line)
+  const rest = lines.pop() ?? ''
+  return rest.startsWith('<status', last.column - 1)
+    ? [...lines, `${rest.slice(0, last.column - 1)}</cib>\n`].join('\n')
+    : text
+}

@@ -1,0 +1,192 @@
+import { nodeIn, unameOf } from '../../policy/edits/tree.ts'
+import { fenceHistoryText } from '../../report/fence-history-text.ts'
+import { resourcesLine, resourcesText } from '../../report/resources-text.ts'
+import { Refusal } from '../../runtime/control/control.ts'
+import { sleep } from '../../runtime/host/timer.ts'
+import type { FencingEvent } from '../../runtime/resources/fence-history.ts'
+import type { ResourcesStatus } from '../../runtime/resources/status.ts'
+import { type Ask, liveCib, nodeAt, patienceMs } from '../shared/live.ts'
+import { cleanup, confirmFenced, fence, replacing, restart, standby, transient } from './actions.ts'
+import {
+  actionIn,
+  type Change,
+  type ChangeOptions,
+  carryOut,
+  changing,
+  checkedCib,
+  cibChange,
+  codes,
+  flagOf,
+  Misuse,
+  reporting,
+  timeoutMsOf,
+} from './change.ts'
+import { banned, moved, started, stopped } from './goals.ts'
+
+const placing = [...changing, 'node', 'promoted']
+
+/** By action, the options that go with it. */
+const takes = {
+  none: ['wait', 'timeout'],
+  watch: [],
+  fenceHistory: [],
+  move: placing,
+  ban: placing,
+  clear: [...changing, 'node'],
+  enable: changing,
+  disable: changing,
+  restart: [...changing, 'node'],
+  set: changing,
+  meta: changing,
+  cleanup: [...changing, 'node'],
+  standby: changing,
+  online: changing,
+  maintenance: [...changing, 'node', 'resource'],
+  attribute: [...changing, 'transient'],
+  property: changing,
+  replace: changing,
+  fence: [...changing, 'off'],
+  confirmFenced: changing,
+} satisfies Record<string, readonly string[]>
+
+type Action = keyof typeof takes
+type ChangeAction = Exclude<Action, 'none' | 'watch' | 'fenceHistory'>
+
+/** An action has its argument, or `true`. */
+export interface ResourcesOptions extends ChangeOptions, Readonly<Partial<Record<Action, string | true>>> {
+  readonly state: string
+  readonly node?: string
+  readonly resource?: string
+  readonly promoted?: boolean
+  readonly transient?: boolean
+  readonly off?: boolean
+}
+
+const withValues: readonly Action[] = ['set', 'meta', 'attribute', 'property']
+
+/**
+ * Prints what runs where (0 with quorum, 2 without), or changes it (0 done, 1 refused, 3 made but not achieved with `--wait`);
+ * 4 when nobody answers.
+ */
+export function run(options: ResourcesOptions, pairs: readonly string[] = []): Promise<number> {
+  return reporting('resources', async () => {
+    const action = actionIn(options, takes)
+    if (pairs.length > 0 && !withValues.includes(action))
+      throw new Misuse(
+        `unexpected argument ${pairs[0]}${(takes[action] as readonly string[]).includes('node') ? ': name a node with --node' : ''}`,
+      )
+    const node = nodeAt(options.state)
+    if (action === 'watch') return follow(node, options)
+    if (action === 'fenceHistory') return showFencing(node, options)
+    if (action === 'none') return show(node, options)
+    return carryOut(node, await changeOf(action, await withNodeNames(node, options), pairs), options)
+  })
+}
+
+/** The status has names, so `--wait` needs them instead of ids. */
+async function withNodeNames(node: Ask, options: ResourcesOptions): Promise<ResourcesOptions> {
+  const key = options.standby === undefined ? 'node' : 'standby'
+  const given = String(options[key])
+  if (!options.wait || !/^\d+$/.test(given)) return options
+  return { ...options, [key]: unameOf(nodeIn(await liveCib(node), given)) }
+}
+
+async function changeOf(action: ChangeAction, options: ResourcesOptions, pairs: readonly string[]): Promise<Change> {
+  const { node, promoted } = options
+  const name = String(options[action])
+  const target = { resource: name, node, promoted }
+  const edit = { do: 'resources-edit' } as const
+  const values = () => valuesOf(action, pairs)
+  switch (action) {
+    case 'move':
+    case 'ban':
+      return {
+        ...cibChange({ ...edit, action, ...target }),
+        unmet: (action === 'move' ? moved : banned)(target),
+        hint: `A location constraint remains until: muster resources --clear ${name}`,
+      }
+    case 'clear':
+      return cibChange({ ...edit, action, ...target })
+    case 'enable':
+    case 'disable':
+      return {
+        ...cibChange({ ...edit, action, resource: name }),
+        unmet: (action === 'enable' ? started : stopped)(name),
+      }
+    case 'restart':
+      return restart(name, node, timeoutMsOf(options))
+    case 'set':
+    case 'meta':
+      return cibChange({ ...edit, action, resource: name, values: values() })
+    case 'cleanup':
+      return cleanup(options.cleanup === true ? undefined : name, node)
+    case 'standby':
+    case 'online':
+      return standby(name, action === 'standby')
+    case 'maintenance':
+      return cibChange({
+        ...edit,
+        action: name === 'on' ? 'maintenance-on' : 'maintenance-off',
+        node,
+        resource: options.resource,
+      })
+    case 'attribute':
+      return options.transient
+        ? transient(name, values())
+        : cibChange({ ...edit, action, node: name, values: values() })
+    case 'property':
+      return cibChange({ ...edit, action, values: values() })
+    case 'replace':
+      return replacing(await checkedCib(name))
+    case 'fence':
+      return fence(name, options.off ? 'off' : 'reboot')
+    case 'confirmFenced':
+      return confirmFenced(name)
+  }
+}
+
+/** As in pcs, an empty value deletes the name. */
+function valuesOf(action: Action, pairs: readonly string[]): Record<string, string | null> {
+  if (pairs.length === 0) throw new Misuse(`${flagOf(action)} needs at least one NAME=VALUE`)
+  return Object.fromEntries(
+    pairs.map(pair => {
+      const at = pair.indexOf('=')
+      if (at < 1) throw new Misuse(`expected NAME=VALUE, or NAME= to delete it, found ${pair}`)
+      return [pair.slice(0, at), pair.slice(at + 1) || null]
+    }),
+  )
+}
+
+async function show(node: Ask, options: ResourcesOptions): Promise<number> {
+  const timeout = timeoutMsOf(options)
+  const timedOut = (error: Error): boolean => {
+    if (!(error instanceof Refusal)) throw error
+    process.stderr.write(`muster resources: ${error.message}\n`)
+    return true
+  }
+  const late =
+    options.wait && (await node({ do: 'resources-wait', timeout }, timeout + patienceMs).then(() => false, timedOut))
+  const status = await node<ResourcesStatus>({ do: 'resources' })
+  process.stdout.write(options.json ? `${JSON.stringify(status, null, 2)}\n` : resourcesText(status))
+  if (!status.quorate) return codes.inquorate
+  return late ? codes.unmet : codes.done
+}
+
+async function showFencing(node: Ask, { json }: ResourcesOptions): Promise<number> {
+  const answer = await node<{ readonly events: readonly FencingEvent[] }>({ do: 'fence-history' })
+  process.stdout.write(json ? `${JSON.stringify(answer, null, 2)}\n` : fenceHistoryText(answer.events))
+  return codes.done
+}
+
+/** On a terminal the page is redrawn at each change; else each change is a line. */
+async function follow(node: Ask, { json }: ResourcesOptions): Promise<number> {
+  const page = process.stdout.isTTY === true && !json
+  for (let last = ''; ; await sleep(500)) {
+    const answer = await node<ResourcesStatus>({ do: 'resources' })
+    const now = json ? JSON.stringify(answer) : page ? resourcesText(answer) : resourcesLine(answer)
+    if (now === last) continue
+    last = now
+    if (page) process.stdout.write(`\x1b[H\x1b[2J${now}`)
+    else process.stdout.write(json ? `${now}\n` : `${new Date().toISOString()} ${now}\n`)
+  }
+}

@@ -1,0 +1,48 @@
+import { readCib } from '../../formats/cib/read-cib.ts'
+import type { Element } from '../../formats/cib/xml.ts'
+import { WrongRequest } from '../../policy/wrong-request.ts'
+import { ask, controlPath, Refusal } from '../../runtime/control/control.ts'
+import type { Request } from '../../runtime/groups/request.ts'
+
+/** A request whose optional fields may be left out. */
+export type Question = Request extends infer R ? (R extends Request ? Pick<R, 'do'> & Partial<R> : never) : never
+
+/** Asks the node with this state folder. Rejects with a `Refusal`, or with `Unreachable`. */
+export type Ask = <Answer>(request: Question, timeoutMs?: number) => Promise<Answer>
+
+/** No node answers. */
+export class Unreachable extends Error {}
+
+/** Longer than a node tries to make a change. */
+export const patienceMs = 35_000
+
+export function nodeAt(state: string): Ask {
+  return async <Answer>(request: Question, timeoutMs = patienceMs) => {
+    try {
+      return (await ask(controlPath(state), request, timeoutMs)) as Answer
+    } catch (error) {
+      throw error instanceof Refusal ? error : new Unreachable(`${state}: ${(error as Error).message}`)
+    }
+  }
+}
+
+/** The cluster's CIB with its status. */
+export async function liveCib(node: Ask): Promise<Element> {
+  return cibIn((await node<{ readonly xml: string }>({ do: 'cib', status: true })).xml)
+}
+
+export function cibIn(xml: string): Element {
+  const { root, diagnostics } = readCib(xml, 'CIB')
+  if (root) return root
+  throw new WrongRequest(`the node's CIB cannot be read: ${diagnostics.map(one => one.message).join('; ')}`)
+}
+
+/** For `policy` and `check`: the CIB of the node that `--state` names, or of the default one. Throws `WrongRequest`. */
+export async function runningCib(state: string | undefined): Promise<Element> {
+  const found =
+    state === undefined ? (await import('../../runtime/control/state-folder.ts')).stateFolder(['node']) : { state }
+  if ('wrong' in found) throw new WrongRequest(found.wrong)
+  return liveCib(nodeAt(found.state)).catch((error: Error) => {
+    throw new WrongRequest(error.message)
+  })
+}
