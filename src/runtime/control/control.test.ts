@@ -292,7 +292,7 @@ describe('a control socket', () => {
   test('hangs up on a line without end', async () => {
     const socket = fresh()
     open.push(await openControl(socket, served()))
-    const [answer] = await talk(socket, 'x'.repeat(1_600_000), 1)
+    const [answer] = await talk(socket, 'x'.repeat(25 * 2 ** 20), 1)
     expect(JSON.parse(answer ?? '')).toMatchObject({ error: expect.stringContaining('longer than') })
   })
   test('is replaced when nobody listens on it, and refused when somebody does', async () => {

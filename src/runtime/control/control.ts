@@ -70,10 +70,10 @@ export function ask(path: string, request: { readonly do: string }, ms = 5000): 
     socket.on('connect', () => socket.write(`${JSON.stringify(request)}\n`))
     socket.on('data', (more: string) => {
       text += more
-      const end = text.indexOf('\n')
-      if (end < 0) return
+      // Only the new part: an answer can have megabytes.
+      if (!more.includes('\n')) return
       socket.end()
-      const answer = JSON.parse(text.slice(0, end)) as Json
+      const answer = JSON.parse(text.slice(0, text.indexOf('\n'))) as Json
       if (typeof answer === 'object' && answer !== null && 'error' in answer) reject(new Refusal(String(answer.error)))
       else resolve(answer)
     })

@@ -3,8 +3,8 @@ import { type DeliveryParts, FrameWriter, Inbox, longestFrame } from '../../form
 import type { Json } from '../../trace/values.ts'
 import { type BadRequest, type FramesRequest, type Request, readFrame, readRequest } from '../groups/request.ts'
 
-/** A message of 1 MiB in base64, and what is around it; in bytes. */
-const longestLine = 1_500_000
+/** A CIB of 16 MiB as a JSON string; in bytes. */
+const longestLine = 24 * 2 ** 20
 /** From here on nothing more is read of a client until it has read what it was told. */
 const manyUnread = 2 ** 20
 /** A client that has left so much unread is told that it is slow; at four times as much it is dropped. In bytes. */
