@@ -14,6 +14,13 @@ test.each(['y: int = -1', 'y: text = ""', 'y: bool = true', 'y: Node? = None'])(
   field => expect(errors(field, 'P(x: 1)')).toEqual([]),
 )
 
+test.each(['message', 'signal'])('so can a %s', kind => {
+  const { diagnostics } = check([
+    { module: 'a', file: 'a.mu', text: `${kind} P(x: int, y: bool = false)\nconst p: P = P(x: 1)` },
+  ])
+  expect(diagnostics.filter(one => one.severity === 'error')).toEqual([])
+})
+
 test('the other fields are still required', () => {
   expect(errors('y: int = 0', 'P(y: 1)')).toEqual(['b.mu `P` lacks `x`'])
 })

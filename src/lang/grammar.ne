@@ -45,10 +45,11 @@ rangeEnd -> "-":? %number {% d => ({ value: signed(d[0], d[1]), span: spanOf(d) 
 
 simpleDecl -> "epoch" Word ("per" Word):? {% d => documented(d, { kind: 'epoch', name: d[1], per: maybe(d[2], 1) }) %}
       | "opaque" Word {% d => documented(d, { kind: 'opaque', name: d[1] }) %}
-      | "signal" Word params:? {% d => documented(d, { kind: 'signal', name: d[1], params: d[2]?.list ?? none }) %}
-      | "message" Word params:? {% d => documented(d, { kind: 'message', name: d[1], params: d[2]?.list ?? none }) %}
+      | "signal" Word rfields:? {% d => documented(d, { kind: 'signal', name: d[1], params: d[2]?.list ?? none }) %}
+      | "message" Word rfields:? {% d => documented(d, { kind: 'message', name: d[1], params: d[2]?.list ?? none }) %}
       | "const" word ":" type "=" expr {% d => documented(d, { kind: 'const', name: d[1], type: d[3], value: d[5] }) %}
 params -> "(" (param ("," param):*):? ")" {% d => ({ list: d[1] ? list(d[1][0], d[1][1]) : none, span: spanOf(d) }) %}
+rfields -> "(" (rfield ("," rfield):*):? ")" {% d => ({ list: d[1] ? list(d[1][0], d[1][1]) : none, span: spanOf(d) }) %}
 param -> word ":" type {% d => node(d, { name: d[0], type: d[2] }) %}
 
 fnDecl -> "fn" word params ":" type fnBody

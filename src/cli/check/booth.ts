@@ -4,7 +4,6 @@ import { checkMargins, type Margin, marginAssumptions, marginText } from '../../
 import { advise, assumptionsOf } from '../../advise/booth/advise.ts'
 import type { Diagnostic } from '../../core/diagnostic.ts'
 import { readBoothConf } from '../../formats/booth/booth-conf.ts'
-import { extensions } from '../../formats/booth/extensions.ts'
 import type { Element } from '../../formats/cib/xml.ts'
 import { targetKind } from '../../formats/input/detect.ts'
 import { printDiagnostics } from '../../lang/print-diagnostic.ts'
@@ -18,8 +17,6 @@ interface Checked {
   readonly file: string
   readonly text: string
   readonly starts: boolean
-  /** The keys in it that only Muster knows. */
-  readonly extensions: readonly string[]
   readonly findings: readonly Diagnostic[]
   readonly margins: readonly Margin[]
   readonly notes: readonly string[]
@@ -49,23 +46,20 @@ export async function run(files: readonly string[], { json }: { readonly json?: 
 function check(file: string, cibs: ReadonlyMap<string, Element>): Checked {
   const text = readFileSync(file, 'utf8')
   const { conf, diagnostics } = readBoothConf(text, file, { keySize })
-  if (!conf) return { file, text, starts: false, extensions: [], findings: diagnostics, margins: [], notes: [] }
+  if (!conf) return { file, text, starts: false, findings: diagnostics, margins: [], notes: [] }
   const sites = [...cibs].map(([name, root]) => checkMargins(conf, name, inputOf(root, Math.floor(Date.now() / 1000))))
   const margins = sites.flatMap(one => one.margins)
   return {
     ...{ file, text, starts: true, margins },
-    extensions: [...extensions.keys()].filter(key => conf.spans.has(key)),
     findings: [...advise(conf), ...sites.flatMap(one => one.findings)],
     notes: margins.length > 0 ? [marginAssumptions] : assumptionsOf(conf),
   }
 }
 
-function report({ file, text, starts, extensions: own, findings, margins, notes }: Checked): string {
-  const accepted =
-    own.length > 0 ? `Muster starts with it; boothd does not know ${own.join(', ')}` : 'boothd starts with it'
+function report({ file, text, starts, findings, margins, notes }: Checked): string {
   const colour = pc.isColorSupported && process.stdout.isTTY === true
   return [
-    `${file}  ${starts ? accepted : 'boothd does not start with it'}\n`,
+    `${file}  ${starts ? 'boothd starts with it' : 'boothd does not start with it'}\n`,
     printDiagnostics(findings, new Map([[file, text]]), { colour }),
     ...margins.map(marginText),
     ...notes.map(note => `note: ${note}\n`),

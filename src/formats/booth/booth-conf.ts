@@ -1,6 +1,5 @@
 import type { Diagnostic, Span } from '../../core/diagnostic.ts'
 import { memberId, readAddress } from './address.ts'
-import { type Extension, extensions } from './extensions.ts'
 import { boothLines } from './lines.ts'
 import { fresh, readTicketKey, type TicketConf, ticketKeys, timing } from './tickets.ts'
 import { readLoosely } from './values.ts'
@@ -30,8 +29,6 @@ export interface BoothConf {
   readonly fractions: boolean
   /** Where each global key was last given. */
   readonly spans: ReadonlyMap<string, Span>
-  /** The extensions that apply to the whole file. */
-  readonly written: TicketConf['written']
   /** What `__defaults__` says. */
   readonly defaults: TicketConf
 }
@@ -65,7 +62,6 @@ export function readBoothConf(
   const members: Member[] = []
   const tickets: TicketConf[] = []
   const spans = new Map<string, Span>()
-  const written: TicketConf['written'] = new Map()
   const defaults = fresh('__defaults__', { start: 0, end: 0, line: 1, column: 1 })
   const given: { port: number; name?: string; authfile?: string; maxtimeskew: number } = {
     port: 9929,
@@ -99,14 +95,7 @@ export function readBoothConf(
     else if (tickets.some(one => one.name === name)) refuse(at, `duplicate ticket ${name}`)
     const { expire, timeout, retries, manual } = defaults
     current = Object.assign(fresh(name, at), { expire, timeout, retries, manual })
-    for (const [key, value] of defaults.written) if (extensions.has(key)) current.written.set(key, value)
     tickets.push(current)
-  }
-  const extend = ({ scope, accepts, expected }: Extension, key: string, value: string, at: Span): void => {
-    const target = scope === 'file' ? written : current?.written
-    if (!target) refuse(at, `${key} belongs to a ticket, and there is none above it`, 'move it below `ticket`')
-    else if (!accepts.test(value)) refuse(at, `\`${key}\` must be ${expected}`)
-    else target.set(key, { at, value })
   }
 
   for (const line of boothLines(text)) {
@@ -117,9 +106,7 @@ export function readBoothConf(
     const { key, value, at, valueAt } = line
     const before = spans.get(key)
     if (!ticketKeys.has(key)) spans.set(key, valueAt)
-    const extension = extensions.get(key)
-    if (extension) extend(extension, key, value, valueAt)
-    else if (key === 'site' || key === 'arbitrator') addMember(key, value, valueAt)
+    if (key === 'site' || key === 'arbitrator') addMember(key, value, valueAt)
     else if (key === 'ticket') addTicket(value, valueAt)
     else if (key === 'port') given.port = readLoosely(value)
     else if (key === 'name' && Buffer.byteLength(value) > longestName)
@@ -148,7 +135,7 @@ export function readBoothConf(
   }
   if (diagnostics.length > 0) return { conf: undefined, diagnostics }
   const fractions = [defaults, ...tickets].some(one => one.fractions)
-  return { conf: { file, members, tickets, ...given, fractions, spans, written, defaults }, diagnostics }
+  return { conf: { file, members, tickets, ...given, fractions, spans, defaults }, diagnostics }
 }
 
 function known(key: string): string | undefined {

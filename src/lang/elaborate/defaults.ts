@@ -2,14 +2,15 @@ import type { Expr, Pattern } from '../tree.ts'
 import { fresh, type Module, type Program, report } from './context.ts'
 import { exprOf } from './expr.ts'
 
-/** The defaults of a module's record fields. They are literals, so they mean the same in every module that leaves the field out. */
+/** The defaults of the fields of a module's records, messages and signals. They are literals, so they mean the same in every module that leaves the field out. */
 export function fieldDefaults(program: Program, module: Module): void {
   const scope = fresh({ program, module })
   for (const item of module.tree.items) {
-    if (item.kind !== 'type' || item.body.kind !== 'fields') continue
+    if (item.kind !== 'type' && item.kind !== 'message' && item.kind !== 'signal') continue
+    const declared = item.kind !== 'type' ? item.params : item.body.kind === 'fields' ? item.body.fields : []
     const symbol = module.own.get(item.name.text)
     if (symbol?.kind !== 'type' || symbol.shape.kind !== 'record') continue
-    for (const { name, fallback } of item.body.fields) {
+    for (const { name, fallback } of declared) {
       const field = symbol.shape.fields.find(one => one.name === name.text)
       if (!fallback || !field) continue
       const literal = literalOf(fallback)
