@@ -227,6 +227,7 @@ describe('tidy', () => {
         'src/editor/build-vsix.ts',
         'src/runtime/resources/agents/trial.ts',
         'src/runtime/resources/tools/client.ts',
+        'src/runtime/resources/tools/wrapper.ts',
         'src/runtime/resources/agents/fence-muster.ts',
       ],
       ...['src/client/index.ts', 'conformance/main.ts', 'conformance/suites/live/bench-ring.ts'],

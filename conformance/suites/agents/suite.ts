@@ -2,8 +2,11 @@ import { labSuite } from '../services/lab-suite.ts'
 import { comparedCalls } from '../services/scenarios/agent-calls.ts'
 import type { SuiteResult } from '../suite.ts'
 import { ping, stateful } from './attributes.ts'
+import { crmsh } from './crmsh.ts'
 import { failover } from './failover.ts'
+import { migrationAndReload } from './migration.ts'
 import { notifications } from './notifications.ts'
+import { pcs } from './pcs.ts'
 import { paf, pgsql } from './postgresql.ts'
 import { redis } from './redis.ts'
 import { tools } from './tools.ts'
@@ -12,15 +15,17 @@ import { tools } from './tools.ts'
 export function agents(): Promise<SuiteResult> {
   return labSuite({
     suite: 'agents',
-    scenarios: [...[paf, pgsql, redis].map(failover), ping, stateful],
-    compared: [tools(), comparedCalls(notifications)],
-    telling: 'tool_calls,paf',
+    scenarios: [...[paf, pgsql, redis].map(failover), pcs, crmsh, ping, stateful],
+    compared: [tools(), comparedCalls(notifications), migrationAndReload()],
+    telling: 'tool_calls,paf,pcs,crmsh',
     nightlyStacks: 'muster',
     labs: 3,
     hidesPacemaker: true,
     packages: {
       'postgresql-15': '/usr/lib/postgresql/15/bin/postgres',
       'resource-agents-paf': '/usr/lib/ocf/resource.d/heartbeat/pgsqlms',
+      pcs: '/usr/sbin/pcs',
+      crmsh: '/usr/sbin/crm',
       'iputils-ping': '/bin/ping',
       'libxml2-utils': '/usr/bin/xmllint',
     },

@@ -126,3 +126,46 @@ export const statusCalls: readonly string[] = [
   'crm_mon -r --as-xml',
   'OCF_ROOT=/usr/lib/ocf; . $OCF_ROOT/lib/heartbeat/ocf-shellfuncs; crm_mon_no_validation -1X',
 ]
+
+const spare = 'id="spare" class="ocf" provider="lab" type="Witness"'
+
+/** What pcs, crmsh and operators' scripts call. These run last, since they clear the failure. */
+export const operatorCalls: readonly string[] = `
+crm_mon -1 -r -f | sed -n '/nodes configured/,$p'
+crm_mon -1 -A | sed -n '/^Active/,$p'
+crm_mon --output-as=xml | grep -o '<failure .* exitcode="[0-9]*"'
+crm_attribute -l reboot -n 'fail-count-single#monitor_5000'
+crm_resource -r single -W
+crm_resource -r state-clone --locate
+crm_resource -r both -W -Q
+crm_resource -r upper -W
+crm_resource -r single --move -N op1
+crm_resource -r single --clear
+crm_resource -r single --move -N op2; cibadmin -Q --xpath "//rsc_location[@rsc='single']"
+crm_resource -r single --clear -Q; cibadmin -Q --xpath "//rsc_location[@rsc='single']"
+crm_resource -r upper --restart
+crm_resource -r single --cleanup >/dev/null; crm_resource --wait; sleep 1
+crm_attribute -l reboot -n 'fail-count-single#monitor_5000'
+crm_resource --wait --timeout=60s; crmadmin -S $(crmadmin -D | sed 's/.* //') | sed 's/op./DC/'
+stonith_admin -L
+stonith_admin --history op2
+stonith_admin --history '*' --verbose | cut -d: -f1
+stonith_admin --bogus
+cibadmin -C -o resources -X '<primitive ${spare}><!-- why --></primitive>'
+cibadmin -C -o resources -X '<primitive ${spare}/>' >/dev/null
+cibadmin -M -X '<primitive id="spare" description="a"><utilization id="u"/></primitive>'
+cibadmin -Q --xpath "//utilization[@id='u']/.."
+echo '<primitive ${spare} description="b"/>' | cibadmin -R -o resources -p
+cibadmin -Q --xpath '//resources/descendant::primitive[@id="spare"]'
+cibadmin -R -o resources -X '<primitive id="absent" class="ocf" provider="lab" type="Witness"/>'
+cibadmin -M -o resources -X '<primitive id="absent"/>'
+cibadmin -D -o resources -X '<primitive id="spare" description="a"/>'; crm_resource -r spare -m -g a
+cibadmin -D -o resources --xpath "//primitive[@id='spare']"; crm_resource -r spare -m -g a
+cibadmin -D --xpath "//primitive[@id='absent']"
+cibadmin -Q | sed '1s/ epoch="[0-9]*"/ epoch="1"/' | cibadmin -R -p
+cibadmin -P -X '<diff format="2"><change operation="modify" path="/cib/absent"/></diff>'
+cibadmin -P -X '<diff format="2"><version><source admin_epoch="0" epoch="1" num_updates="0"/><target admin_epoch="0" epoch="2" num_updates="0"/></version></diff>'
+cibadmin -C -o resources -X '<group id="twin"><primitive id="single" class="ocf" provider="lab" type="Witness"/></group>' >/dev/null
+`
+  .trim()
+  .split('\n')

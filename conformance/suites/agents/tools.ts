@@ -6,7 +6,7 @@ import { type Configuration, clone, group, monitor, primitive, roleMonitors, wit
 import type { Cluster } from '../services/cluster.ts'
 import { type Compared, compared, type Scenario } from '../services/scenario.ts'
 import { withTools } from './replicated.ts'
-import { statusCalls, toolCalls } from './tool-calls.ts'
+import { operatorCalls, statusCalls, toolCalls } from './tool-calls.ts'
 
 const configuration: Configuration = {
   resources: [
@@ -38,20 +38,28 @@ function scenarioOf(record: Map<string, string>): Scenario {
     nodes: [3],
     async run(c) {
       await c.up(configuration)
-      await c.first.shell('rm /run/witness/single')
+      c.inject(
+        'single-monitor',
+        '[ -e /run/failed ] || { : >/run/failed; echo "ocf-exit-reason:disk <a> is gone" >&2; exit 1; }',
+      )
+      await c.reports(c.first, 'the failure', ({ failed }) => failed.includes('single'))
       await c.powerOff(c.last)
       await c.fenced(c.last)
-      await c.reports(c.first, 'the failure', ({ failed }) => failed.includes('single'))
       await c.idle()
       // As in an agent. Without it, `attrd_updater -Q` of Pacemaker 2.1.5 lists all nodes, against its manual.
       const environment = 'export OCF_RESKEY_CRM_meta_on_node=op1'
-      for (const [at, call] of toolCalls.entries()) {
-        const script = `${environment}; { ${call}; } 2>/run/errors; echo "exit $?"; [ ! -s /run/errors ] || echo message`
-        record.set(`${at + 1}. ${call}`, await withTools(c, c.first, script))
+      async function recordAll(calls: readonly string[]): Promise<void> {
+        for (const call of calls) {
+          const script = `${environment}; { ${call}; } 2>/run/errors; echo "exit $?"; [ ! -s /run/errors ] || echo message`
+          const output = await withTools(c, c.first, script)
+          record.set(`${record.size + 1}. ${call}`, output.replace(/\w{3} \w{3} [ \d]\d [\d:]{8} \d{4}/g, 'TIME'))
+        }
       }
+      await recordAll(toolCalls)
       await c.idle()
-      for (const call of statusCalls) record.set(call, comparable(await withTools(c, c.first, call)))
+      for (const call of statusCalls) record.set(call, comparable(await withTools(c, c.first, `${call} 2>/dev/null`)))
       if (c.stack.kind === 'muster') await readByPacemaker(c)
+      await recordAll(operatorCalls)
       return { fenced: [c.last] }
     },
   }
@@ -77,7 +85,7 @@ async function readByPacemaker(c: Cluster): Promise<void> {
 
 /** Optional parts of the schema that Muster leaves out, and what depends on the election of a DC. */
 const ignored: ReadonlySet<string> = new Set([
-  ...['pacemakerd', 'last_update', 'last_change', 'node_history', 'failures', 'fence_history', 'bans'],
+  ...['pacemakerd', 'stack', 'last_update', 'last_change', 'node_history', 'failures', 'fence_history', 'bans'],
   ...['health', 'feature_set', 'current_dc', 'is_dc'],
 ])
 

@@ -59,7 +59,10 @@ function ofOcf({ element, promotable, scored }: Primitive, toolsOf: ToolsOf): re
 
 function ofDevice({ element, parameters }: Primitive): readonly Limitation[] {
   const { id = '', type = '' } = element.attributes
-  if (type === 'fence_watchdog') return [unsafe(element, `${id}: watchdog fencing is not supported`, id)]
+  if (type === 'fence_watchdog') {
+    const instead = 'stonith-watchdog-timeout applies to every node that runs with --watchdog'
+    return [unsafe(element, `${id}: fence_watchdog is not supported; ${instead}`, id)]
+  }
   if (!type.startsWith('fence_'))
     return [unsafe(element, `${id}: the Linux-HA plugin ${type} is not supported, only fence_* agents`, id)]
   // The agent reports success once its message is on the disk, whether or not a daemon is there to read it.

@@ -8,6 +8,8 @@ export const toolNames = [
   'crm_mon',
   'crm_node',
   'crm_resource',
+  'crmadmin',
+  'stonith_admin',
 ] as const
 export type ToolName = (typeof toolNames)[number]
 
@@ -24,7 +26,7 @@ const args: Field<readonly string[]> = {
   accepts: (value): value is string[] => Array.isArray(value) && value.every(one => typeof one === 'string'),
 }
 
-/** A command line of one of Pacemaker's tools, with the caller's `OCF_RESOURCE_INSTANCE` and the text of its `CIB_file`. */
+/** A command line of one of Pacemaker's tools, with the caller's `OCF_RESOURCE_INSTANCE`, and the texts of its `CIB_file` and its input. */
 export const toolVerbs = {
-  tool: { tool, args, instance: optional(text()), cib: optional(text()) },
+  tool: { tool, args, instance: optional(text()), cib: optional(text()), input: optional(text()) },
 } satisfies Verbs

@@ -4,8 +4,7 @@ import { toolNames, versionText } from '../../groups/tool-verbs.ts'
 
 /** Writes a script for each of Pacemaker's tools, which asks the node at `socket`. Throws if agents could not run them. */
 export function writeTools(folder: string, socket: string): void {
-  const client = path.join(import.meta.dirname, '../tools', `client${path.extname(import.meta.filename)}`)
-  const command = [process.execPath, client, socket].map(quoted).join(' ')
+  const command = commandOf('client', socket)
   mkdirSync(folder, { recursive: true, mode: 0o700 })
   for (const name of toolNames) writeScript(path.join(folder, name), `exec ${command} ${name} "$@"`)
   // Without a version of pacemakerd, ocf_local_nodename takes the host name for the node name.
@@ -16,14 +15,20 @@ export function writeTools(folder: string, socket: string): void {
   if (/[\s:'"$`\\;&|<>()*?]/.test(folder)) throw new Error(`${folder} has characters that agents do not quote`)
 }
 
+/** The shell words that start a program of `../tools`. */
+export function commandOf(program: 'client' | 'wrapper', ...args: readonly string[]): string {
+  const file = path.join(import.meta.dirname, '../tools', `${program}${path.extname(import.meta.filename)}`)
+  return [process.execPath, file, ...args].map(quoted).join(' ')
+}
+
 /** By a rename, since an agent from before a restart may be running the old one. */
-function writeScript(file: string, code: string): void {
-  writeFileSync(`${file}.new`, `#!/bin/sh\n${code}\n`, { mode: 0o700 })
+export function writeScript(file: string, code: string, mode = 0o700): void {
+  writeFileSync(`${file}.new`, `#!/bin/sh\n${code}\n`, { mode })
   renameSync(`${file}.new`, file)
   // Fails on a file system that is mounted with noexec.
   accessSync(file, constants.X_OK)
 }
 
-function quoted(word: string): string {
+export function quoted(word: string): string {
   return `'${word.replaceAll("'", "'\\''")}'`
 }

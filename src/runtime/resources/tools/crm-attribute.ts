@@ -69,9 +69,10 @@ async function run(command: Command | undefined, flags: Flags, target: Target): 
     return ''
   }
   if ('utilization' in flags)
-    await cluster.edit(`set utilization ${name} of ${node}`, root =>
-      withNodeAttribute(root, node ?? '', { name, value }, 'utilization'),
-    )
+    await cluster.edit({
+      summary: `set utilization ${name} of ${node}`,
+      change: root => withNodeAttribute(root, node ?? '', { name, value }, 'utilization'),
+    })
   else await cluster.setPermanent({ section, node, set, name, value })
   if (value !== null || !found[0] || 'quiet' in flags) return ''
   const where = `id=${found[0].id}${set === undefined ? '' : ` set=${set}`}`

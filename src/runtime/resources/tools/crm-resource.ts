@@ -1,92 +1,139 @@
-import { type About, nobody } from '../../../../gen/policy/values.ts'
-import { childrenOf, type Element, within } from '../../../formats/cib/xml.ts'
-import { type Document, documentOf } from '../../../policy/document.ts'
-import { banned } from '../../../policy/edits/placement.ts'
-import { type Pair, type ValueSet, withValue } from '../../../policy/edits/values.ts'
-import { textsOf } from '../../../policy/parameters.ts'
-import { type Configured, resourcesOf } from '../../../policy/resources.ts'
+import { promoted as promotedRole } from '../../../../gen/policy/state.ts'
+import { within } from '../../../formats/cib/xml.ts'
+import { instancesOf } from '../../../policy/edits/instances.ts'
+import { activeNodes, manualConstraints } from '../../../policy/edits/placement.ts'
+import { idOf } from '../../../policy/edits/tree.ts'
 import { exit, ToolError } from './exit.ts'
-import { defineTool, findNode, lastOf, literal, type Target, type Tool } from './tool.ts'
+import type { Parsed } from './options.ts'
+import { getValue, requireResource, setValue } from './resource-values.ts'
+import { defineTool, findNode, lastOf, literal, type Output, type Target, type Tool, timeoutOf } from './tool.ts'
 
-const options = {
-  resource: '-r --resource=',
+const commands = {
   get: '-g --get-parameter=',
   set: '-p --set-parameter=',
-  value: '-v --parameter-value=',
   delete: '-d --delete-parameter=',
+  locate: '-W --locate',
+  move: '-M --move',
+  ban: '-B --ban',
+  clear: '-U --clear',
+  cleanup: '-C --cleanup',
+  refresh: '-R --refresh',
+  restart: '--restart',
+  wait: '--wait',
+}
+const options = {
+  ...commands,
+  resource: '-r --resource=',
+  node: '-N --node=',
+  value: '-v --parameter-value=',
   meta_attributes: '-m --meta',
   utilization: '-z --utilization',
-  ban: '-B --ban',
-  node: '-N --node=',
+  promoted: '--promoted --master',
+  lifetime: '-u --lifetime=',
+  expired: '-e --expired',
+  timeout: '-T --timeout=',
+  force: '-f --force',
   quiet: '-Q --quiet',
 }
+type Flags = Parsed<keyof typeof options>['flags']
 
-/** What agents use of it. Operators have `muster resources`. */
 export const crmResource: Tool = defineTool(options, async (call, target) => {
   const { flags } = call
-  const command = lastOf(call, 'get', 'set', 'delete', 'ban')
-  if (command === undefined) throw new ToolError(exit.usage, 'expected one of -g, -p, -d and -B')
-  if (!flags.resource) throw new ToolError(exit.usage, '--resource is required')
-  const resource = flags.resource.replace(/:\d+$/, '')
-  const { document, lineage } = find(target.configuration(), resource)
-  if (command === 'ban') return ban(resource, flags.node, target)
-  const kind = lastOf(call, 'meta_attributes', 'utilization') ?? 'instance_attributes'
-  const name = flags[command] ?? ''
-  if (command === 'get') {
-    const value = inheritedValue(document, lineage, kind, name)
-    if (value !== undefined) return `${value}\n`
-    return { code: exit.ok, stdout: '', stderr: `Attribute '${name}' not found for '${resource}'\n` }
+  const command = lastOf(call, ...(Object.keys(commands) as (keyof typeof commands)[]))
+  if (command === undefined) throw new ToolError(exit.usage, 'expected a command; --help lists them')
+  if ('lifetime' in flags)
+    throw new ToolError(exit.unimplemented, '--lifetime needs rules with dates, which are not supported')
+  const resource = flags.resource?.replace(/:\d+$/, '')
+  if (resource !== undefined) requireResource(resource, target)
+  const node = flags.node === undefined ? undefined : findNode(target.configuration(), flags.node)?.attributes.uname
+  if (flags.node !== undefined && node === undefined)
+    throw new ToolError(exit.noSuchObject, `there is no node ${flags.node}`)
+  const report = (text: string): string => ('quiet' in flags ? '' : text)
+
+  if (command === 'wait') {
+    await target.cluster().ask({ do: 'resources-wait', timeout: timeoutOf(flags.timeout) })
+    return ''
   }
-  if (command === 'set' && !flags.value) throw new ToolError(exit.usage, '--parameter-value is required')
-  const value = command === 'set' ? literal(flags.value ?? '') : null
-  const report = await change(resource, kind, { name, value }, target)
-  return 'quiet' in flags ? '' : report
+  if (command === 'cleanup' || command === 'refresh') return report(await cleanUp(command, resource, node, target))
+  // No constraint has a lifetime.
+  if (command === 'clear' && 'expired' in flags) return ''
+  if (resource === undefined) throw new ToolError(exit.usage, '--resource is required')
+  const kind = lastOf(call, 'meta_attributes', 'utilization') ?? 'instance_attributes'
+  switch (command) {
+    case 'get':
+      return getValue(resource, kind, flags.get ?? '', target)
+    case 'set':
+      if (!flags.value) throw new ToolError(exit.usage, '--parameter-value is required')
+      return report(await setValue(resource, kind, { name: flags.set ?? '', value: literal(flags.value) }, target))
+    case 'delete':
+      return report(await setValue(resource, kind, { name: flags.delete ?? '', value: null }, target))
+    case 'locate':
+      return locate(resource, flags, target)
+    case 'restart':
+      if (activeNodes(target.withStatus(), { resource }).length === 0)
+        throw new ToolError(exit.noSuchObject, `${resource} is not active, so it cannot be restarted`)
+      await target.cluster().ask({ do: 'resources-restart', resource, node, timeout: timeoutOf(flags.timeout) })
+      return ''
+    default:
+      return report(await place(command, resource, node, flags, target))
+  }
 })
 
-/** PAF asks for a value in every action. */
-const parsed = new WeakMap<Element, { readonly document: Document; readonly resources: readonly Configured[] }>()
-
-/** `lineage`: the resource and its parents, from the inside out. */
-function find(root: Element, id: string): { readonly document: Document; readonly lineage: readonly Configured[] } {
-  const document = parsed.get(root)?.document ?? documentOf(root, 0)
-  const resources = parsed.get(root)?.resources ?? resourcesOf(document)
-  parsed.set(root, { document, resources })
-  const lineage: Configured[] = []
-  for (let at = resources.find(one => one.entry.name === id); at; at = resources[at.entry.parent ?? -1])
-    lineage.push(at)
-  if (lineage.length === 0) throw new ToolError(exit.noSuchObject, `there is no resource ${id}`)
-  return { document, lineage }
+/** Without a resource, --cleanup is for those that have failed, and --refresh for all. */
+async function cleanUp(
+  command: 'cleanup' | 'refresh',
+  resource: string | undefined,
+  node: string | undefined,
+  target: Target,
+): Promise<string> {
+  const all = () => within(target.configuration(), 'configuration', 'resources')?.children ?? []
+  const named =
+    resource === undefined && command === 'refresh'
+      ? all()
+          .filter(one => one.name !== 'template')
+          .map(idOf)
+      : [resource]
+  for (const one of named) await target.cluster().ask({ do: 'resources-cleanup', resource: one, node })
+  return `Cleaned up ${resource ?? 'all resources'} on ${node ?? 'all nodes'}\n`
 }
 
-function inheritedValue(
-  document: Document,
-  lineage: readonly Configured[],
-  kind: ValueSet,
-  name: string,
-): string | undefined {
-  const { class: standard, provider, type } = (lineage[0] as Configured).entry
-  const about = { ...nobody, class: standard, provider, type } as About
-  const holders = [...lineage.map(one => one.element), within(document.configuration, 'rsc_defaults')]
-  return holders.map(holder => textsOf(document, holder, kind, about).get(name)).find(value => value !== undefined)
+function locate(resource: string, flags: Flags, target: Target): string | Output {
+  const places = instancesOf(target.withStatus(), resource).flatMap(({ instance, nodes }) =>
+    nodes.map(node =>
+      'quiet' in flags
+        ? `${node}\n`
+        : `resource ${resource} is running on: ${node}${instance.role === promotedRole ? ' Promoted' : ''}\n`,
+    ),
+  )
+  if (places.length > 0) return [...new Set(places)].join('')
+  return { code: exit.ok, stdout: '', stderr: `resource ${resource} is NOT running\n` }
 }
 
-async function ban(resource: string, named: string | undefined, target: Target): Promise<string> {
-  if (named === undefined) throw new ToolError(exit.usage, '--ban needs --node')
-  const node = findNode(target.configuration(), named)?.attributes.uname
-  if (node === undefined) throw new ToolError(exit.noSuchObject, `there is no node ${named}`)
-  await target.cluster().edit(`ban ${resource} from ${node}`, root => banned(root, { resource, node }))
-  return ''
-}
-
-async function change(resource: string, kind: ValueSet, { name, value }: Pair, target: Target): Promise<string> {
-  const stored = (): { readonly set: string | undefined; readonly id: string | undefined } | undefined =>
-    childrenOf(find(target.configuration(), resource).lineage[0]?.element, kind).flatMap(set =>
-      set.children.flatMap(({ attributes: a }) => (a.name === name ? [{ set: set.attributes.id, id: a.id }] : [])),
-    )[0]
-  const before = stored()
-  const summary = `${value === null ? 'delete' : 'set'} ${name} of ${resource}`
-  await target.cluster().edit(summary, root => withValue(root, resource, kind, { name, value }))
-  const after = stored()
-  if (!after) return before ? `Deleted '${resource}' option: id=${before.id} name=${name}\n` : ''
-  return `Set '${resource}' option: id=${after.id}${before ? '' : ` set=${after.set}`} name=${name} value=${value}\n`
+async function place(
+  action: 'move' | 'ban' | 'clear',
+  resource: string,
+  node: string | undefined,
+  flags: Flags,
+  target: Target,
+): Promise<string> {
+  const cluster = target.cluster()
+  const promoted = 'promoted' in flags
+  const request = { do: 'resources-edit', resource, promoted } as const
+  const [from, ...more] = action === 'move' && node ? activeNodes(target.withStatus(), { resource, promoted }) : []
+  if (from !== undefined && from === node && more.length === 0)
+    throw new ToolError(exit.exists, `${resource} is already ${promoted ? 'promoted' : 'active'} on ${node}`)
+  const constraints = () => manualConstraints(target.configuration())
+  const before = constraints().map(idOf)
+  await cluster.ask({ ...request, action, node })
+  if (from !== undefined && 'force' in flags) await cluster.ask({ ...request, action: 'ban', node: from })
+  const after = constraints()
+  if (action === 'clear')
+    return before.flatMap(id => (after.some(one => idOf(one) === id) ? [] : `Removing constraint: ${id}\n`)).join('')
+  return after
+    .filter(one => idOf(one).startsWith('cli-ban-') && !before.includes(idOf(one)))
+    .map(
+      ({ attributes: a }) =>
+        `WARNING: ${a.id} keeps ${a.rsc} from ${a.node} until it is cleared, even if no other node is left\n`,
+    )
+    .join('')
 }

@@ -23,11 +23,9 @@ export const exit = {
 /** Ends a tool. The message goes to its standard error, after its name. */
 export class ToolError extends Error {
   readonly code: number
-  readonly stdout: string
 
-  constructor(code: number, message: string, stdout = '') {
+  constructor(code: number, message: string) {
     super(message)
     this.code = code
-    this.stdout = stdout
   }
 }

@@ -7,7 +7,9 @@ import { crmAttribute, crmMaster } from './crm-attribute.ts'
 import { crmMon } from './crm-mon.ts'
 import { crmNode } from './crm-node.ts'
 import { crmResource } from './crm-resource.ts'
+import { crmadmin } from './crmadmin.ts'
 import { exit, ToolError } from './exit.ts'
+import { stonithAdmin } from './stonith-admin.ts'
 import type { Invocation, Output, Target, Tool } from './tool.ts'
 
 const tools: Readonly<Record<ToolName, Tool>> = {
@@ -18,6 +20,8 @@ const tools: Readonly<Record<ToolName, Tool>> = {
   crm_mon: crmMon,
   crm_node: crmNode,
   crm_resource: crmResource,
+  crmadmin,
+  stonith_admin: stonithAdmin,
 }
 
 /** Never rejects. */
@@ -41,5 +45,5 @@ export function fileTarget(text: string, now: number): Target {
   function cluster(): never {
     throw new ToolError(exit.unimplemented, 'this call needs the cluster, and is not supported with CIB_file')
   }
-  return { now, configuration: read, withStatus: read, cluster }
+  return { now, configuration: read, withStatus: read, verbatim: read, fencings: () => [], cluster }
 }

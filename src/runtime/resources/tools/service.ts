@@ -5,15 +5,17 @@ import type { Json } from '../../../trace/values.ts'
 import type { Handlers } from '../../daemon/service.ts'
 import { readRequest } from '../../groups/request.ts'
 import { attributesOf } from '../attributes.ts'
-import type { Editor } from '../cib/editor.ts'
+import type { Editor, EditRequest, Refused } from '../cib/editor.ts'
 import { entryIn, nameIn } from '../cluster.ts'
+import { fenceHistoryOf } from '../fence-history.ts'
 import { machineState } from '../machines.ts'
 import type { RequestsOptions } from '../requests.ts'
+import { isIdle } from '../status.ts'
 import { withStatus } from '../status-xml.ts'
 import { type Surroundings, seconds } from '../surroundings.ts'
 import { exit, ToolError } from './exit.ts'
 import { fileTarget, runTool } from './run-tool.ts'
-import type { ClusterNode, LiveCluster, Target } from './tool.ts'
+import type { ClusterNode, LiveCluster, Output, Target } from './tool.ts'
 
 /** Adds the request `tool` to `handlers`, through which the tools set attributes. */
 export function withTools(
@@ -31,16 +33,25 @@ export function withTools(
     return root
   }
 
-  function check(answer: Json | undefined): void {
-    const { error } = answer as { readonly error?: string }
-    if (error !== undefined) throw new ToolError(controller().quorate ? exit.error : exit.noQuorum, error)
+  function checked(answer: Json | undefined): Json {
+    const { error, stale } = answer as Partial<Refused>
+    if (error === undefined) return answer as Json
+    if (error.startsWith('timed out')) throw new ToolError(exit.timeout, error)
+    if (!controller().quorate) throw new ToolError(exit.noQuorum, error)
+    // What is wrong with a CIB begins with its position.
+    throw new ToolError(stale ? exit.old : /^\d+:\d+: /.test(error) ? exit.badConfiguration : exit.error, error)
   }
 
   /** Names and values have the same limits as on the control socket. */
-  async function ask(verb: 'attribute-set' | 'cib-attribute', fields: object, client: number): Promise<void> {
-    const request = readRequest(JSON.stringify({ do: verb, ...fields }))
+  async function ask(given: Parameters<LiveCluster['ask']>[0], client: number): Promise<Json> {
+    const request = readRequest(JSON.stringify(given))
     if ('error' in request) throw new ToolError(exit.usage, request.error)
-    check(await handlers[verb]?.(request as never, client))
+    return checked(await handlers[given.do]?.(request as never, client))
+  }
+
+  async function edit(request: EditRequest): Promise<Output> {
+    const { warnings = [] } = checked(await editor.edit(request)) as { readonly warnings?: readonly string[] }
+    return { code: exit.ok, stdout: '', stderr: warnings.map(one => `warning: ${one}\n`).join('') }
   }
 
   function live(client: number): LiveCluster {
@@ -55,10 +66,12 @@ export function withTools(
       self: nodeOf(node.self),
       nodes: cluster().hosts.keys.map(nodeOf),
       quorate,
+      settled: () => isIdle(controller()),
       attributes: () => attributesOf(node, state()),
-      setTransient: change => ask('attribute-set', change, client),
-      setPermanent: change => ask('cib-attribute', change, client),
-      edit: async (summary, change) => check(await editor.edit({ summary, change })),
+      setTransient: async change => void (await ask({ do: 'attribute-set', ...change }, client)),
+      setPermanent: async change => void (await ask({ do: 'cib-attribute', ...change }, client)),
+      edit,
+      ask: request => ask(request, client),
     }
   }
 
@@ -70,6 +83,8 @@ export function withTools(
         now,
         configuration,
         withStatus: () => withStatus(configuration(), node, state()),
+        verbatim: ({ status }) => (status ? withStatus(editor.current(), node, state()) : editor.current()),
+        fencings: () => fenceHistoryOf(node, state()),
         cluster: () => live(client),
       }
       return runTool(request, request.cib === undefined ? target : fileTarget(request.cib, now))

@@ -10,24 +10,57 @@ import type { Status } from '../../../policy/simulation/cluster-status.ts'
 import { type Display, pendingTask, underWay, unusualOutcomes } from '../../../policy/simulation/primitive-line.ts'
 import { pacemakerVersion } from '../../groups/tool-verbs.ts'
 import { exit, ToolError } from './exit.ts'
+import { type FailedAction, failedActions } from './failures.ts'
 
 /** The sections of crm_mon's XML that agents read. They use grep, so attributes have Pacemaker's order. */
 export function statusSections(status: Status): readonly Tag[] {
   const { work } = status
   const display = { ...status, pending: true, unusual: unusualOutcomes(work) }
-  const primitives = allPrimitives(work).flatMap(id => (isShown(status, id) ? [resourceAt(work, id)] : []))
   const attributes = nodeAttributes(status)
+  const failures = failedActions(status).map(failureOf)
   return [
-    summary(status, primitives),
-    tag('nodes', {}, nodes(status, primitives)),
+    summary(status),
+    tag('nodes', {}, nodes(status)),
     tag('resources', {}, resources(display, work.top.items)),
     ...(attributes.length > 0 ? [tag('node_attributes', {}, attributes)] : []),
+    ...(failures.length > 0 ? [tag('failures', {}, failures)] : []),
   ]
+}
+
+export function instanceCounts(status: Status): Readonly<Record<'number' | 'disabled' | 'blocked', number>> {
+  const primitives = shownPrimitives(status)
+  return {
+    number: primitives.length,
+    disabled: primitives.filter(one => one.target === stopped || one.target === unpromoted).length,
+    blocked: primitives.filter(one => one.blocked).length,
+  }
+}
+
+function shownPrimitives(status: Status): readonly Resource[] {
+  return allPrimitives(status.work).flatMap(id => (isShown(status, id) ? [resourceAt(status.work, id)] : []))
+}
+
+function failureOf({ resource, node, task, interval, code, result, obstacle, reason, call, at }: FailedAction): Tag {
+  return tag('failure', {
+    ...{
+      op_key: `${resource}_${task}_${interval}`,
+      node,
+      exitstatus: result,
+      exitreason: reason,
+      exitcode: code,
+      call,
+    },
+    status: obstacle ?? 'complete',
+    'last-rc-change': `${new Date(at * 1000).toISOString().slice(0, 19).replace('T', ' ')}Z`,
+    ...{ queued: 0, exec: 0, interval, task },
+  })
 }
 
 const policies = { Ignore: 'ignore', Freeze: 'freeze', Halt: 'stop', DemoteAll: 'demote', FenceAll: 'suicide' }
 
-function summary({ work: { cib, options }, input }: Status, primitives: readonly Resource[]): Tag {
+function summary(status: Status): Tag {
+  const { input, work } = status
+  const { cib, options } = work
   const dc = input.nodes[cib.coordinator ?? -1]
   return tag('summary', {}, [
     tag('stack', { type: 'corosync' }),
@@ -36,11 +69,7 @@ function summary({ work: { cib, options }, input }: Status, primitives: readonly
       ...(dc && { version: pacemakerVersion, name: dc.name, id: dc.id, with_quorum: cib.quorate }),
     }),
     tag('nodes_configured', { number: input.nodes.length }),
-    tag('resources_configured', {
-      number: primitives.length,
-      disabled: primitives.filter(one => one.target === stopped || one.target === unpromoted).length,
-      blocked: primitives.filter(one => one.blocked).length,
-    }),
+    tag('resources_configured', instanceCounts(status)),
     element('cluster_options', {
       'stonith-enabled': options.fencing,
       'symmetric-cluster': options.symmetric,
@@ -53,8 +82,9 @@ function summary({ work: { cib, options }, input }: Status, primitives: readonly
   ])
 }
 
-function nodes({ work, input }: Status, primitives: readonly Resource[]): readonly Tag[] {
-  const running = grouped(primitives.flatMap(one => one.active.items.map(host => [host, one] as const)))
+function nodes(status: Status): readonly Tag[] {
+  const { work, input } = status
+  const running = grouped(shownPrimitives(status).flatMap(one => one.active.items.map(host => [host, one] as const)))
   return input.nodes.map(({ name, id, kind }, at) => {
     const { online, standby, failStandby, maintenance, pending, unclean, shutdown } = hostAt(work, at)
     return element('node', {
@@ -122,7 +152,7 @@ function targetRole({ meta }: Resource): string | undefined {
 
 const internal = /^(#|fail-count-|last-failure-|shutdown|terminate|standby|probe_complete)/
 
-function nodeAttributes({ work, input: { document, nodes } }: Status): readonly Tag[] {
+export function nodeAttributes({ work, input: { document, nodes } }: Status): readonly Tag[] {
   return nodes.flatMap(({ name, id }, at) => {
     const [entry, state] = [
       childrenOf(within(document.configuration, 'nodes'), 'node'),

@@ -1,9 +1,20 @@
+import { readMs } from '../../../formats/cib/readings.ts'
 import { childrenOf, type Element, within } from '../../../formats/cib/xml.ts'
+import type { Json } from '../../../trace/values.ts'
+import type { Request } from '../../groups/request.ts'
 import { versionText } from '../../groups/tool-verbs.ts'
+import type { EditRequest } from '../cib/editor.ts'
+import type { FencingEvent } from '../fence-history.ts'
 import { exit, ToolError } from './exit.ts'
 import { type Parsed, parseOptions, spellings } from './options.ts'
 
-export type Output = { readonly code: number; readonly stdout: string; readonly stderr: string }
+/** `reads`: the call is to be repeated with the text of this file as its `input`; `-` is standard input. */
+export type Output = {
+  readonly code: number
+  readonly stdout: string
+  readonly stderr: string
+  readonly reads?: string
+}
 
 /** What a tool works on: the cluster, or the file that `CIB_file` names. */
 export interface Target {
@@ -12,6 +23,10 @@ export interface Target {
   /** The CIB, whose status may be missing. */
   readonly configuration: () => Element
   readonly withStatus: () => Element
+  /** With its comments. */
+  readonly verbatim: (wanted: { readonly status: boolean }) => Element
+  /** The oldest first. A file has none. */
+  readonly fencings: () => readonly FencingEvent[]
   /** Throws for a file. */
   readonly cluster: () => LiveCluster
 }
@@ -21,10 +36,15 @@ export interface LiveCluster {
   readonly self: ClusterNode
   readonly nodes: readonly ClusterNode[]
   readonly quorate: boolean
+  /** Nothing is left to be done. */
+  readonly settled: () => boolean
   readonly attributes: () => readonly TransientAttribute[]
   readonly setTransient: (change: TransientChange) => Promise<void>
   readonly setPermanent: (change: PermanentChange) => Promise<void>
-  readonly edit: (summary: string, change: (root: Element) => Element) => Promise<void>
+  /** Its output has the warnings. */
+  readonly edit: (request: EditRequest) => Promise<Output>
+  /** Any request of the control socket. */
+  readonly ask: (request: { readonly do: Request['do']; readonly [field: string]: unknown }) => Promise<Json>
 }
 
 export interface ClusterNode {
@@ -62,6 +82,7 @@ export interface Invocation {
   readonly args: readonly string[]
   /** The caller's `OCF_RESOURCE_INSTANCE`. */
   readonly instance?: string | undefined
+  readonly input?: string | undefined
 }
 
 export type Tool = (invocation: Invocation, target: Target) => Promise<Output>
@@ -71,7 +92,7 @@ const common = { help: '--help --help-all -?', version: '-$ --version', verbose:
 /** `run` returns its standard output, or throws a `ToolError`. */
 export function defineTool<Key extends string>(
   options: Readonly<Record<Key, string>>,
-  run: (call: Parsed<Key> & Invocation, target: Target) => string | Output | Promise<string | Output>,
+  run: (call: Parsed<Key | 'verbose'> & Invocation, target: Target) => string | Output | Promise<string | Output>,
   usageCode: number = exit.usage,
 ): Tool {
   return async (invocation, target) => {
@@ -82,12 +103,12 @@ export function defineTool<Key extends string>(
       if (operand !== undefined) throw new ToolError(exit.usage, `Unexpected argument ${operand}`)
       if ('version' in parsed.flags) return success(`${versionText}\n`)
       if ('help' in parsed.flags) return success(helpOf(tool, Object.values(options)))
-      const result = await run({ ...invocation, ...(parsed as Parsed<Key>) }, target)
+      const result = await run({ ...invocation, ...(parsed as Parsed<Key | 'verbose'>) }, target)
       return typeof result === 'string' ? success(result) : result
     } catch (error) {
       if (!(error instanceof ToolError)) throw error
-      const { code, stdout, message } = error
-      return { code: code === exit.usage ? usageCode : code, stdout, stderr: `${tool}: ${message}\n` }
+      const { code, message } = error
+      return { code: code === exit.usage ? usageCode : code, stdout: '', stderr: `${tool}: ${message}\n` }
     }
   }
 }
@@ -120,4 +141,11 @@ export function findNode(root: Element, name: string): Element | undefined {
 export function literal(value: string): string {
   if (/^value\+[+=]/.test(value)) throw new ToolError(exit.unimplemented, 'value++ and value+=N are not supported')
   return value
+}
+
+/** In milliseconds. A bare number is in seconds. */
+export function timeoutOf(text: string | undefined): number | undefined {
+  const ms = text === undefined ? 0 : readMs(text)
+  if (ms === null) throw new ToolError(exit.usage, '--timeout needs a duration, such as 60s')
+  return ms || undefined
 }

@@ -1,3 +1,4 @@
+import { isElement } from '../../../formats/cib/verbatim.ts'
 import type { Element } from '../../../formats/cib/xml.ts'
 import { exit, ToolError } from './exit.ts'
 
@@ -11,12 +12,15 @@ interface Step {
 const longest = 1024
 
 /**
- * The elements that match a path such as `//a[@b='c' and @d]/e`, in document order. Queries run in the daemon, between two
+ * The elements that match a path such as `//a[@b='c' and @d]/e/..`, each once. Queries run in the daemon, between two
  * tokens, so this is the part of XPath that takes one pass over the tree.
  */
 export function select(root: Element, xpath: string): readonly Element[] {
-  const steps = stepsOf(xpath)
-  const found: Element[] = []
+  if (xpath.length > longest) throw new ToolError(exit.usage, `the XPath is longer than ${longest} characters`)
+  const [, path = '', ups = ''] = /^(.*?)((?:\/\.\.)*)$/s.exec(xpath) ?? []
+  const steps = stepsOf(path)
+  const found = new Set<Element>()
+  const lineage: Element[] = []
   function visit(element: Element, open: ReadonlySet<number>): void {
     const below = new Set<number>()
     for (const at of open) {
@@ -24,11 +28,14 @@ export function select(root: Element, xpath: string): readonly Element[] {
       if (step.anyDepth) below.add(at)
       if (matches(element, step)) below.add(at + 1)
     }
-    if (below.delete(steps.length)) found.push(element)
-    if (below.size > 0) for (const child of element.children) visit(child, below)
+    lineage.push(element)
+    const match = below.delete(steps.length) && lineage.at(-1 - ups.length / '/..'.length)
+    if (match) found.add(match)
+    if (below.size > 0) for (const child of element.children) if (isElement(child)) visit(child, below)
+    lineage.pop()
   }
   visit(root, new Set([0]))
-  return found
+  return [...found]
 }
 
 function matches({ name, attributes }: Element, step: Step): boolean {
@@ -41,7 +48,6 @@ function matches({ name, attributes }: Element, step: Step): boolean {
 }
 
 function stepsOf(xpath: string): readonly Step[] {
-  if (xpath.length > longest) throw new ToolError(exit.usage, `the XPath is longer than ${longest} characters`)
   let at = 0
   const take = (pattern: RegExp): RegExpExecArray | null => {
     const match = pattern.exec(xpath.slice(at))
@@ -55,8 +61,8 @@ function stepsOf(xpath: string): readonly Step[] {
   }
   const steps: Step[] = []
   do {
-    const [, slashes, name = ''] = expect(/^(\/\/?)(\*|\w[\w.-]*)/, '/NAME or //NAME')
-    const step: Step = { anyDepth: slashes === '//', name, tests: [] }
+    const [, slashes, name = ''] = expect(/^(\/descendant::|\/\/?)(\*|\w[\w.-]*)/, '/NAME or //NAME')
+    const step: Step = { anyDepth: slashes !== '/', name, tests: [] }
     while (take(/^\[/)) {
       do {
         const [, key = '', quoted] = expect(/^ *@([\w.-]+) *(?:= *('[^']*'|"[^"]*") *)?/, '@NAME')

@@ -1,0 +1,58 @@
+import type { Scenario } from '../services/scenario.ts'
+import { Shell } from './shell.ts'
+
+/** The commands of the manual's page on crmsh. The observer sees a Dummy by the name of its state file. */
+export const crmsh: Scenario = {
+  name: 'crmsh',
+  nodes: [3],
+  async run(c) {
+    const shell = new Shell(c)
+    await shell.open()
+    await shell.run('crm status', /partition with quorum/, /Online: \[ op1 op2 op3 \]/, /upper\t.*Started op3/)
+    await shell.run('crm status full', /Node op3: online/)
+    await shell.run('crm configure show', /group both lower upper/)
+    await shell.run('crm configure primitive new ocf:pacemaker:Dummy params state=/run/witness/draft')
+    await c.active('draft')
+    await shell.run('crm resource param new set state /run/witness/new')
+    await c.active('new')
+    await shell.stopped('draft')
+    await shell.run('crm --wait resource stop new')
+    await shell.stopped('new')
+    await shell.run('crm resource start new')
+    await c.active('new')
+
+    await shell.run('crm resource move both op1')
+    await c.active('upper', c.first)
+    await shell.run('crm resource locate both', /is running on: op1/)
+    await shell.run('crm resource clear both')
+    await shell.run('crm configure location home both 1000: op3')
+    await c.active('upper', c.last)
+    for (const lifetime of ['', 'reboot']) {
+      await shell.run(`crm node standby op3 ${lifetime}`)
+      await c.active('upper', ...c.others)
+      await shell.run('crm node online op3')
+      await c.active('upper', c.last)
+    }
+
+    const starts = shell.calls(c.last, 'lower', 'start')
+    await shell.run('crm --wait resource restart both')
+    c.expect('the group has started once more', shell.calls(c.last, 'lower', 'start') === starts + 1)
+    await shell.run('crm configure location usual old inf: op2')
+    await shell.breakOld()
+    await shell.run('crm resource failcount old show op2', /value=INFINITY/)
+    await shell.run('crm resource cleanup old')
+    await c.active('old', c.host(2))
+    await shell.run('crm configure property stop-all-resources=true')
+    await shell.stopped('new')
+    await shell.run('crm --wait configure delete new')
+    await shell.run('crm --wait configure property stop-all-resources=false')
+    await c.active('upper')
+    await shell.fails('crm resource status new', /new/)
+
+    await shell.run('crm --force node fence op2')
+    await c.fenced(c.host(2))
+    await c.active('old', c.first, c.last)
+    await shell.close()
+    return { fenced: [c.host(2)], remark: `${shell.commands} commands` }
+  },
+}

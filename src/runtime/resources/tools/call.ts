@@ -1,0 +1,116 @@
+// Agents call tools several times a second and each module adds to the start of a process, so this one loads next to nothing.
+
+import type { ToolName } from '../../groups/tool-verbs.ts'
+import { exit } from './exit.ts'
+import type { Output } from './tool.ts'
+
+// An import would also load all that these modules export lazily.
+const { readFileSync } = process.getBuiltinModule('node:fs')
+const { createConnection } = process.getBuiltinModule('node:net')
+
+/** `absent`: no node listens at the socket. */
+export type Answer = Output & { readonly absent?: boolean }
+type Request = { readonly tool: ToolName; readonly [field: string]: unknown }
+
+/** A longer `CIB_file` would keep the node from its ring, and is evaluated here. */
+const longestSent = 256 * 1024
+const timeoutMs = 120_000
+const attempts = 50
+
+/** Has the node at `socket` run a tool. */
+export async function call(socket: string, tool: ToolName, args: readonly string[]): Promise<Answer> {
+  const { CIB_file, CIB_shadow, OCF_RESOURCE_INSTANCE: instance } = process.env
+  if (CIB_shadow) return failure(tool, exit.unimplemented, 'CIB_shadow is not supported')
+  const request = { do: 'tool', tool, args, instance }
+  if (!CIB_file) return askWithInput(socket, request)
+  let cib: string
+  try {
+    cib = readFileSync(CIB_file, 'utf8')
+  } catch (error) {
+    return failure(tool, exit.noSuchObject, `cannot read CIB_file: ${(error as Error).message}`)
+  }
+  const answer = cib.length > longestSent ? undefined : await ask(socket, { ...request, cib })
+  if (answer && answer.code !== exit.notConnected) return answer
+  const { fileTarget, runTool } = await import('./run-tool.ts')
+  return runTool(request, fileTarget(cib, Math.floor(Date.now() / 1000)))
+}
+
+export function finish({ code, stdout, stderr }: Output): void {
+  process.exitCode = code
+  // `crm_mon | grep -q` closes the pipe early.
+  if (stdout !== '') process.stdout.on('error', () => process.exit(exit.error)).write(stdout)
+  if (stderr !== '') process.stderr.write(stderr)
+}
+
+export function failure(tool: string, code: number, message: string): Output {
+  return { code, stdout: '', stderr: `${tool}: ${message}\n` }
+}
+
+/** Only the node parses the command line, so it answers which file it needs. */
+async function askWithInput(socket: string, request: Request): Promise<Answer> {
+  const answer = await ask(socket, request)
+  if (answer.reads === undefined) return answer
+  let input: string
+  try {
+    input =
+      answer.reads === '-'
+        ? await process.getBuiltinModule('node:stream/consumers').text(process.stdin)
+        : readFileSync(answer.reads, 'utf8')
+  } catch (error) {
+    return failure(request.tool, exit.noInput, (error as Error).message)
+  }
+  return input === '' ? failure(request.tool, exit.badData, 'the input is empty') : ask(socket, { ...request, input })
+}
+
+/** A node with too many clients hangs up on the next ones before it reads their requests, so these are repeated. */
+async function ask(socket: string, request: Request): Promise<Answer> {
+  for (let attempt = 0; attempt < attempts; attempt++) {
+    const answer = await askOnce(socket, request)
+    if (answer) return answer
+    await new Promise(resolve => setTimeout(resolve, 200))
+  }
+  return failure(request.tool, exit.notConnected, 'not connected: the node has too many clients')
+}
+
+/** The address of a socket has 107 bytes, and a node may have opened its own by a relative path. */
+function connect(file: string): ReturnType<typeof createConnection> {
+  if (Buffer.byteLength(file) <= 107) return createConnection(file)
+  const here = process.cwd()
+  process.chdir(file.slice(0, file.lastIndexOf('/')))
+  const socket = createConnection(`.${file.slice(file.lastIndexOf('/'))}`)
+  process.chdir(here)
+  return socket
+}
+
+function askOnce(file: string, request: Request): Promise<Answer | undefined> {
+  const { tool } = request
+  return new Promise(resolve => {
+    const socket = connect(file).setEncoding('utf8')
+    const end = (answer: Answer | undefined): void => {
+      resolve(answer)
+      socket.destroy()
+    }
+    let text = ''
+    // These two wait for the cluster, as long as their --timeout says.
+    if (tool !== 'crm_resource' && tool !== 'stonith_admin')
+      socket.setTimeout(timeoutMs, () => end(failure(tool, exit.timeout, 'the node does not answer')))
+    socket.on('data', (more: string) => {
+      text += more
+      if (!more.endsWith('\n')) return
+      const answer = JSON.parse(text) as Output | { readonly error: string }
+      end('error' in answer ? failure(tool, exit.notConnected, `not connected: ${answer.error}`) : answer)
+    })
+    socket.on('error', ({ code = '', message }: NodeJS.ErrnoException) => {
+      if (['EAGAIN', 'EPIPE', 'ECONNRESET'].includes(code)) return
+      // VirtualDomain and Xen look for these words.
+      const output = failure(
+        tool,
+        code === 'EACCES' ? exit.noPermission : exit.notConnected,
+        `not connected: ${message}`,
+      )
+      end({ ...output, absent: code === 'ENOENT' || code === 'ECONNREFUSED' })
+    })
+    socket.on('close', () => end(undefined))
+    socket.write(`${JSON.stringify(request)}\n`)
+  })
+}

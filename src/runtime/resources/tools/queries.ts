@@ -1,0 +1,21 @@
+/** Pacemaker's tools that Muster has none of, and that work on a file. */
+export const fileTools: readonly string[] = ['crm_simulate', 'crm_ticket', 'crm_verify']
+
+/** The options that make a call a query; `*` for all calls. With `CIB_file`, some others only pretend to act. */
+const queries: Readonly<Record<string, string>> = {
+  cibadmin: '-Q -Ql --query -a --empty',
+  crm_mon: '*',
+  crm_resource: `-L --list -l --list-raw -q --query-xml -w --query-xml-raw -W --locate -a --constraints -A --stack -Y --why
+    -O --list-operations -o --list-all-operations --digests --validate --show-metadata --list-standards --list-agents
+    --list-ocf-providers --list-ocf-alternatives`,
+  crm_simulate: '*',
+  crm_ticket: '-l --info -L --details -w --raw -q --query-xml -c --constraints -G --get-attr',
+  crm_verify: '*',
+  stonith_admin: '-I --list-installed -M --metadata -K --validate',
+}
+
+/** Whether Pacemaker's own program gives the right answer to this call from a copy of the CIB. */
+export function isQuery(tool: string, args: readonly string[]): boolean {
+  const options = queries[tool]?.split(/\s+/) ?? []
+  return options.includes('*') || args.some(word => options.includes(word.replace(/=.*/s, '')))
+}
