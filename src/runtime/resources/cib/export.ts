@@ -1,7 +1,6 @@
 import type { Cluster, Configuration } from '../../../../gen/cluster.ts'
 import { element, updating } from '../../../formats/cib/verbatim.ts'
 import { type Element, within } from '../../../formats/cib/xml.ts'
-import { featureSet } from '../../../policy/graph/attributes.ts'
 import { patchedSource } from '../../../specs/externs/cib-delta.ts'
 import { nameIn } from '../cluster.ts'
 import { treeOf } from '../configuration.ts'
@@ -56,7 +55,8 @@ function completed(cluster: Cluster, epoch: number): Element {
     children: [...found.children, ...sections.filter(name => !within(found, name)).map(name => element(name))],
   }))
   const root = updating(whole, ['configuration', 'nodes'], nodes => withHosts(nodes, cluster))
-  const defaults = { crm_feature_set: featureSet, 'validate-with': 'pacemaker-3.9', admin_epoch: '0' }
+  // Those of Pacemaker 2.1.5, which refuses to change a CIB with a newer feature set.
+  const defaults = { crm_feature_set: '3.16.1', 'validate-with': 'pacemaker-3.9', admin_epoch: '0' }
   const attributes = { ...defaults, ...root.attributes, epoch: String(epoch), num_updates: '0' }
   return { ...root, attributes, children: [...root.children, element('status')] }
 }
