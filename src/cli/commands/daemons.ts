@@ -34,7 +34,10 @@ export const node: Verb = daemon(
     .option('--id <nodeid>', 'nodeid of this node (default: by its address, else by its host name)', wholeNumber),
 )
   .option('--authkey <files...>', 'key files; the first is used for sending (default: `keyfile`, if crypto is enabled)')
-  .option('--metrics <[address:]port>', 'serve Prometheus metrics at /metrics (default address: loopback)')
+  .option(
+    '--metrics <[address:]port>',
+    'serve a status page, and Prometheus metrics at /metrics (default address: loopback)',
+  )
   .option('--watchdog <device>', 'let this device reset the machine, for stonith-watchdog-timeout')
   .option('--views <group>', 'join this group with views (virtual synchrony)')
   .option('--view-nodes <ids>', 'nodes of that group, such as 1,2 (default: all)')

@@ -1,5 +1,4 @@
 import { existsSync } from 'node:fs'
-import { isIPv4 } from 'node:net'
 import { hostname } from 'node:os'
 import path from 'node:path'
 import { loadCorosyncConf, sayFindings } from '../../advise/corosync/file.ts'
@@ -14,7 +13,7 @@ import {
   settingsOf,
   type ViewGroup,
 } from '../../runtime/control/configure.ts'
-import { readListen } from '../../runtime/control/metrics-server.ts'
+import { isLoopback, readListen } from '../../runtime/control/metrics-server.ts'
 import { wrongGroup } from '../../runtime/groups/request.ts'
 import { startLive } from '../../runtime/node/live.ts'
 import { type Member, withEncryptedSource } from '../../runtime/resources/cluster.ts'
@@ -206,10 +205,6 @@ function objecting(first: CorosyncConf, beyond: SatellitesFile | undefined): Run
 /** A file for knet is taken as corosync takes it. */
 function isUndecided(conf: CorosyncConf): boolean {
   return !conf.totem.encrypted && !conf.totem.plain && !spokenKnet(conf)
-}
-
-function isLoopback(address: string): boolean {
-  return address === '::1' || (isIPv4(address) && address.startsWith('127.'))
 }
 
 function notPlain(file: string, address: string): string {

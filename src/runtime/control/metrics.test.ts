@@ -1,6 +1,7 @@
+import { once } from 'node:events'
 import { createConnection } from 'node:net'
 import fc from 'fast-check'
-import { afterEach, describe, expect, test } from 'vitest'
+import { afterEach, describe, expect, test, vi } from 'vitest'
 import { escapeLabel, type Measured, metricsText } from './metrics.ts'
 import { type MetricsServer, openMetrics, readListen } from './metrics-server.ts'
 
@@ -133,6 +134,29 @@ describe('the server', () => {
       { numRuns: 100 },
     )
     expect((await fetch(url)).status).toBe(200)
+  })
+  test('on loopback, serves further documents only under a name of loopback', async () => {
+    const page = { '/': { type: 'text/html', body: () => 'page' } }
+    const server = await openMetrics({ address: '127.0.0.1', port: 0 }, () => 'up 1\n', page)
+    open.push(server)
+    const statusOf = async (path: string, host: string) =>
+      (await send(server.url, `GET ${path} HTTP/1.0\r\n${host && `host: ${host}\r\n`}\r\n`)).split(' ')[1]
+    for (const host of ['localhost', 'LOCALHOST:8000', '127.0.0.1:9664', '[::1]:9664'])
+      expect(await statusOf('/', host), host).toBe('200')
+    for (const host of ['', 'example.org', 'localhost.example.org', '127.0.0.1.example.org', '[::2]'])
+      expect(await statusOf('/', host), host).toBe('403')
+    expect(await statusOf('/metrics', 'example.org')).toBe('200')
+    expect(await statusOf('/constructor', 'localhost')).toBe('404')
+    const { headers } = await fetch(new URL('/', server.url))
+    expect(headers.get('content-security-policy')).toContain("default-src 'none'")
+  })
+  test('holds 16 connections at most, and serves again when they end', async () => {
+    const url = await serve()
+    const idle = Array.from({ length: 16 }, () => createConnection(Number(new URL(url).port), '127.0.0.1'))
+    await Promise.all(idle.map(one => once(one, 'connect')))
+    expect(await send(url, 'GET /metrics HTTP/1.0\r\n\r\n')).toBe('')
+    for (const one of idle) one.destroy()
+    await vi.waitFor(async () => expect((await fetch(url)).status).toBe(200), 10_000)
   })
   test('rejects when the address is taken', async () => {
     const url = await serve()

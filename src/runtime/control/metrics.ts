@@ -14,9 +14,9 @@ export interface Measured {
 }
 
 type Labels = Readonly<Record<string, string | number>>
-type Sample = readonly [labels: Labels, value: number]
+export type Sample = readonly [labels: Labels, value: number]
 
-interface Metric {
+export interface Metric {
   readonly name: string
   readonly type: 'gauge' | 'counter'
   readonly help: string
@@ -28,7 +28,11 @@ interface Metric {
  * that name, with its labels; what only Muster knows begins with `muster_`.
  */
 export function metricsText(measured: Measured): string {
-  return [...corosyncMetrics(measured), ...ownMetrics(measured), ...linkMetrics(measured.status)].map(print).join('')
+  return printMetrics([...corosyncMetrics(measured), ...ownMetrics(measured), ...linkMetrics(measured.status)])
+}
+
+export function printMetrics(metrics: readonly Metric[]): string {
+  return metrics.map(print).join('')
 }
 
 /** A link of knet is healthy when it is up to every peer. */
@@ -97,17 +101,21 @@ function ownMetrics({ status, tally }: Measured): Metric[] {
   ]
 }
 
-function gauge(name: string, help: string, samples: readonly Sample[]): Metric {
+export function gauge(name: string, help: string, samples: readonly Sample[]): Metric {
   return { name, type: 'gauge', help, samples }
 }
 
-function counter(name: string, help: string, samples: readonly Sample[]): Metric {
+export function counter(name: string, help: string, samples: readonly Sample[]): Metric {
   return { name, type: 'counter', help, samples }
 }
 
 function print({ name, type, help, samples }: Metric): string {
-  const lines = samples.map(([labels, value]) => `${name}${printLabels(labels)} ${value}\n`)
+  const lines = samples.map(([labels, value]) => `${name}${printLabels(labels)} ${printValue(value)}\n`)
   return `# HELP ${name} ${help}\n# TYPE ${name} ${type}\n${lines.join('')}`
+}
+
+function printValue(value: number): string {
+  return value === Infinity ? '+Inf' : value === -Infinity ? '-Inf' : String(value)
 }
 
 function printLabels(labels: Labels): string {

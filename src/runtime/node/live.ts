@@ -10,6 +10,7 @@ import { createTally } from '../control/tally.ts'
 import { type Assembly, type Daemon, type DaemonOptions, type ServedHost, startDaemon } from '../daemon/daemon.ts'
 import { groupService, leaveService, quorumService, transportService, viewService } from '../daemon/ring-services.ts'
 import type { Service } from '../daemon/service.ts'
+import { realSystem } from '../daemon/system.ts'
 import { createGroups } from '../groups/groups.ts'
 import type { Listener } from '../groups/listeners.ts'
 import { createQuorum } from '../groups/quorum.ts'
@@ -19,8 +20,11 @@ import { createViews } from '../groups/views.ts'
 import type { Host } from '../host/host.ts'
 import type { Ports } from '../host/ports.ts'
 import type { Member } from '../resources/cluster.ts'
+import { fenceHistoryOf } from '../resources/fence-history.ts'
+import { resourceMetrics } from '../resources/metrics.ts'
 import { withCurrentCib } from '../resources/migration.ts'
 import { type ResourceServiceOptions, resourceService } from '../resources/service.ts'
+import { resourcesStatus } from '../resources/status.ts'
 import type { WatchdogDevice } from '../resources/watchdog/device.ts'
 import { watchdogService } from '../resources/watchdog/service.ts'
 import { readAuthkeys } from '../ring/authkey.ts'
@@ -31,7 +35,9 @@ import type { Cipher } from '../ring/sealing.ts'
 import type { Transport, UdpOptions } from '../ring/udp.ts'
 import type { ParentLinks } from '../satellites/parent-links.ts'
 import { openParentLinks, type Parenthood, parentsNow } from '../satellites/parenthood.ts'
+import { overviewOf } from './overview.ts'
 import { createPeers, type Nodes } from './peers.ts'
+import { recentEvents, statusPage } from './status-page.ts'
 
 export interface LiveOptions extends DaemonOptions, ResourceServiceOptions {
   readonly node: Node
@@ -47,7 +53,7 @@ export interface LiveOptions extends DaemonOptions, ResourceServiceOptions {
   readonly names?: ReadonlyMap<NodeId, string>
   /** For `reload`. */
   readonly configuration?: Configuration<Nodes>
-  /** Where to answer scrapers of metrics. */
+  /** Where to serve the metrics and the status page. */
   readonly metrics?: Listen
   /** For a stack with the machine `Watchdog`. */
   readonly watchdog?: WatchdogDevice
@@ -62,12 +68,26 @@ export interface Live extends Daemon {
 }
 
 /** A ring node. Rejects, with everything closed again, when the address, the state folder or the control socket is unavailable. */
-export async function startLive(options: LiveOptions): Promise<Live> {
+export async function startLive(given: LiveOptions): Promise<Live> {
+  const recent = given.metrics && recentEvents(given.log, (given.system ?? realSystem).clock)
+  const options = recent ? { ...given, log: recent.log } : given
   const { node, log, parenthood } = options
   return (await startDaemon(options, unanswered, async daemon => {
     // The sockets are bound before the state is touched; what arrives meanwhile is dropped.
     let host: ServedHost | undefined
-    const metrics = options.metrics && (await openMetrics(options.metrics, () => host && daemon.metrics()))
+    const overview = () =>
+      host &&
+      overviewOf({
+        status: daemon.status() as Status,
+        nameOf: id => options.names?.get(id) ?? `node ${id}`,
+        addresses: options.addresses,
+        resources: resourcesStatus(node, host.state()),
+        fencings: fenceHistoryOf(node, host.state()),
+        events: recent?.events() ?? [],
+      })
+    const metrics =
+      options.metrics &&
+      (await openMetrics(options.metrics, () => host && daemon.metrics(), statusPage(overview, daemon.system.clock)))
     if (metrics) daemon.serve([metrics])
     const transport = await openTransport(options, daemon, () => host)
     daemon.serve([transportService(transport, log)])
@@ -121,7 +141,7 @@ function ringServices(options: LiveOptions, daemon: Assembly, host: ServedHost, 
     quorumService(quorum),
     { ...tally, metrics },
     { hears: narrated.hears, status: () => narrated.status(host.state()) },
-    ...(members ? [resourceService(daemon, host, options, peers.members), peers] : []),
+    ...(members ? [resourceService(daemon, host, options, peers.members), peers, resourceMetrics(host)] : []),
   ]
 }
 

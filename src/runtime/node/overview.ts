@@ -1,0 +1,142 @@
+import type { NodeId } from '../../core/machine.ts'
+import { masked } from '../../formats/cib/secrets.ts'
+import type { Status } from '../control/narrate.ts'
+import type { FencingEvent } from '../resources/fence-history.ts'
+import type { NodeStatus, ResourceStatus, ResourcesStatus } from '../resources/status.ts'
+
+type Tone = 'good' | 'warning' | 'bad' | 'quiet'
+/** Always shown as text. */
+type Cell = string | { readonly text: string; readonly tone: Tone }
+
+interface Table {
+  readonly title: string
+  readonly columns: readonly string[]
+  readonly rows: readonly (readonly Cell[])[]
+}
+
+/** All that the status page shows. Its script knows nothing of clusters. */
+export interface Overview {
+  readonly title: string
+  readonly summary: readonly Cell[]
+  readonly notes: readonly string[]
+  readonly tables: readonly Table[]
+}
+
+export interface LoggedEvent {
+  /** Milliseconds since 1970. */
+  readonly at: number
+  readonly text: string
+}
+
+export interface Observed {
+  readonly status: Status
+  readonly nameOf: (id: NodeId) => string
+  /** Of the nodelist. */
+  readonly addresses: ReadonlyMap<NodeId, string>
+  /** Absent on a node without a CIB. */
+  readonly resources: ResourcesStatus | undefined
+  readonly fencings: readonly FencingEvent[]
+  readonly events: readonly LoggedEvent[]
+}
+
+export function overviewOf(observed: Observed): Overview {
+  const { status, nameOf, resources, fencings, events } = observed
+  const tables = [
+    resources ? table('Nodes', ['Node', 'State', 'Attributes'], resources.nodes.map(nodeRow)) : ringTable(observed),
+    table('Resources', ['Resource', 'In', 'Agent', 'State', 'Remarks'], resources?.resources.map(resourceRow)),
+    table(
+      'Tickets',
+      ['Ticket', 'At this site'],
+      Object.entries(resources?.tickets ?? {}).map(([name, is]) => [
+        name,
+        toned(is, is === 'granted' ? 'good' : 'warning'),
+      ]),
+    ),
+    table(
+      'Satellites',
+      ['Satellite', 'Parent'],
+      Object.entries(status.satellites ?? {}).map(([id, parent]) => [
+        id,
+        parent === null ? toned('none', 'bad') : toned(nameOf(parent), 'good'),
+      ]),
+    ),
+    table('Fencing', ['Time (UTC)', 'Target', 'Action', 'By', 'Result'], fencings.map(fencingRow).reverse()),
+    table('Recent events', ['Time (UTC)', 'Event'], events.map(one => [timeOf(one.at), one.text]).reverse()),
+  ]
+  return {
+    title: nameOf(status.node),
+    summary: summaryOf(observed),
+    notes: [
+      ...(resources?.waitsFor.length ? [`Waiting for ${resources.waitsFor.join(', ')}`] : []),
+      ...(resources?.notes ?? []),
+    ],
+    tables: tables.filter(one => one.rows.length > 0),
+  }
+}
+
+function summaryOf({ status, resources }: Observed): Cell[] {
+  const failed = resources?.resources.filter(one => one.failures.length > 0).length ?? 0
+  return [
+    status.quorate ? toned('Quorate', 'good') : toned('No quorum', 'bad'),
+    ...(failed > 0 ? [toned(`${failed} resource${failed === 1 ? '' : 's'} with failures`, 'bad')] : []),
+    ...(resources && !resources.settled ? [toned('In transition', 'warning')] : []),
+    ...(status.totalVotes === undefined ? [] : [`${status.totalVotes} of ${status.expectedVotes} votes`]),
+    ...(status.ring === undefined ? [] : [`ring ${status.ring}`]),
+    ...(resources ? [`CIB epoch ${resources.epoch}`] : []),
+  ]
+}
+
+function ringTable({ status, nameOf, addresses }: Observed): Table {
+  const rows = [...new Set([...addresses.keys(), ...(status.members ?? [])])].map(id => [
+    nameOf(id),
+    status.members?.includes(id) ? toned('member', 'good') : toned('absent', 'bad'),
+    addresses.get(id) ?? '',
+  ])
+  return table('Nodes', ['Node', 'State', 'Address'], rows)
+}
+
+const nodeTones: Readonly<Record<NodeStatus['is'], Tone>> = {
+  ...{ online: 'good', standby: 'warning', maintenance: 'warning', leaving: 'warning' },
+  ...{ offline: 'bad', unclean: 'bad' },
+}
+
+function nodeRow({ name, is, attributes }: NodeStatus): Cell[] {
+  const pairs = Object.entries(attributes).map(([key, value]) => `${key}=${value}`)
+  return [name, toned(is, nodeTones[is]), pairs.join('\n')]
+}
+
+function resourceRow(resource: ResourceStatus): Cell[] {
+  const { name, clone, group, agent, doing, failures, failedOperations = [], constraints = [] } = resource
+  const flag = (['removed', 'maintenance', 'unmanaged', 'disabled'] as const).find(one => resource[one])
+  const reasons = failedOperations.flatMap(one => (one.reason ? [`${one.node}: ${masked(one.reason)}`] : []))
+  const remarks = [...(flag ? [flag] : []), ...doing, ...failures, ...reasons, ...constraints]
+  return [name, [clone, group].filter(Boolean).join(' / '), agent, stateOf(resource), remarks.join('\n')]
+}
+
+function stateOf({ on, promoted = [], failedOn = [], promotable, disabled }: ResourceStatus): Cell {
+  if (on.length === 0) return toned('Stopped', disabled ? 'quiet' : 'bad')
+  const roleOn = (node: string): string =>
+    failedOn.includes(node) ? 'FAILED' : promoted.includes(node) ? 'Promoted' : promotable ? 'Unpromoted' : 'Started'
+  const lines = ['FAILED', 'Promoted', 'Unpromoted', 'Started'].flatMap(role => {
+    const nodes = on.filter(node => roleOn(node) === role)
+    return nodes.length > 0 ? [`${role} ${nodes.join(' ')}`] : []
+  })
+  return toned(lines.join('\n'), failedOn.length > 0 ? 'bad' : promotable && promoted.length === 0 ? 'warning' : 'good')
+}
+
+function fencingRow({ at, target, action, executor, status, via }: FencingEvent): Cell[] {
+  const tone = ({ success: 'quiet', pending: 'warning', failed: 'bad' } as const)[status]
+  return [at === null ? '' : timeOf(at), target, action, executor, toned(via ? `${status} (${via})` : status, tone)]
+}
+
+function table(title: string, columns: readonly string[], rows: Table['rows'] = []): Table {
+  return { title, columns, rows }
+}
+
+function toned(text: string, tone: Tone): Cell {
+  return { text, tone }
+}
+
+function timeOf(at: number | string): string {
+  return new Date(at).toISOString().slice(0, 19).replace('T', ' ')
+}
