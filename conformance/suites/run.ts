@@ -13,6 +13,7 @@ import { cibTexts } from './cib-texts/suite.ts'
 import { corosyncConf } from './conf/suite.ts'
 import { explain } from './explain/suite.ts'
 import { findings } from './findings/suite.ts'
+import { installed } from './installed/suite.ts'
 import { knetLive } from './live/knet-suite.ts'
 import { live } from './live/suite.ts'
 import { logs } from './logs/suite.ts'
@@ -83,6 +84,7 @@ export const suites: Readonly<Record<string, (options: SuiteOptions) => Promise<
   resources: resourcesLive,
   services,
   agents,
+  installed,
   runtime,
 }
 
@@ -99,6 +101,7 @@ const daemons = [
   'resources',
   'services',
   'agents',
+  'installed',
 ]
 
 export interface Options {

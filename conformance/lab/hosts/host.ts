@@ -9,11 +9,14 @@ import { command, type Exit } from './command.ts'
 
 /** Pacemaker reboots its machine when it learns that it was fenced, and corosync asks for real-time priority. */
 const confined = ['setpriv', '--bounding-set', '-sys_boot,-sys_time,-sys_module,-sys_nice']
-const environment = ['env', '-i', 'PATH=/usr/sbin:/usr/bin:/sbin:/bin', 'HOME=/run', 'LC_ALL=C.UTF-8']
+const environment = ['env', '-i', 'PATH=/usr/local/sbin:/usr/sbin:/usr/bin:/sbin:/bin', 'HOME=/run', 'LC_ALL=C.UTF-8']
+
+/** What an administrator installs. They start empty; `init` mounts them. */
+export const localFolders = ['etc/muster', 'etc/default', 'etc/systemd/system', 'usr/local/sbin']
 
 /**
- * A machine made of network, mount, UTS, IPC and PID namespaces. /var/lib and /var/log are its disk; processes, addresses,
- * mounts and /run are lost with its power. It sees the lab's folder as /run/lab.
+ * A machine made of network, mount, UTS, IPC and PID namespaces. /var/lib, /var/log and `localFolders` are its disk; processes,
+ * addresses, mounts and /run are lost with its power. It sees the lab's folder as /run/lab.
  */
 export class Host {
   readonly id: number
@@ -28,14 +31,14 @@ export class Host {
     this.name = `op${id}`
     this.#lab = lab
     this.#bridge = bridge
-    for (const folder of ['lib/heartbeat', 'log']) mkdirSync(this.disk(folder), { recursive: true })
+    for (const folder of ['lib/heartbeat', 'log', ...localFolders]) mkdirSync(this.disk(folder), { recursive: true })
   }
 
   get powered(): boolean {
     return this.#init !== undefined
   }
 
-  /** Where a file below /var is outside the host, with or without power. */
+  /** Where a file below /var or in `localFolders` is outside the host, with or without power. */
   disk(file: string): string {
     return path.join(this.#lab, this.name, file)
   }

@@ -6,9 +6,10 @@ import { createInterface } from 'node:readline'
 import { fileURLToPath } from 'node:url'
 import { packageRoot } from '../../../src/specs/load.ts'
 import { addressOf, Bridge } from './bridge.ts'
-import { Host } from './host.ts'
+import { Host, localFolders } from './host.ts'
 import type { Sample } from './observer.ts'
 import { PowerSwitch } from './power.ts'
+import { StandInWatchdog } from './watchdog.ts'
 
 const open = new Set<Bridge>()
 let made = 0
@@ -22,6 +23,7 @@ export class Lab {
   readonly power: PowerSwitch
   readonly samples: Sample[] = []
   readonly #observer: ChildProcess
+  readonly #watchdogs: StandInWatchdog[] = []
 
   constructor(folder: string, nodes: number) {
     if (made === 0) removeNamespacesAtExit()
@@ -29,6 +31,7 @@ export class Lab {
     // Copies, since the lower layer of an overlay must not change while it is mounted.
     for (const name of ['init', 'sbin', 'ocf'])
       cpSync(path.join(packageRoot(), 'conformance/lab/hosts', name), path.join(folder, name), { recursive: true })
+    for (const name of localFolders) mkdirSync(path.join(folder, 'mount-points', name), { recursive: true })
     this.bridge = new Bridge(`muster-lab-${process.pid}-${made++}`)
     open.add(this.bridge)
     this.hosts = Array.from({ length: nodes }, (_, i) => new Host(i + 1, folder, this.bridge))
@@ -48,6 +51,18 @@ export class Lab {
     return this.samples.at(-1)?.active[resource] ?? []
   }
 
+  /** Gives a host a watchdog device. A host that it resets counts as fenced, and stays off. */
+  addWatchdog(host: Host, seconds: number): StandInWatchdog {
+    const made = new StandInWatchdog(host, seconds, event => {
+      this.log(`watchdog of ${host.name}: ${event}`)
+      if (event !== 'expired') return
+      this.power.fenced.add(host.name)
+      void host.powerOff()
+    })
+    this.#watchdogs.push(made)
+    return made
+  }
+
   /** Writes a file that all hosts see, and returns its path there. */
   write(file: string, text: string): string {
     mkdirSync(path.dirname(path.join(this.folder, file)), { recursive: true })
@@ -64,6 +79,7 @@ export class Lab {
     this.#observer.stdout?.destroy()
     this.#observer.kill()
     this.power.close()
+    for (const one of this.#watchdogs) one.close()
     await Promise.all(this.hosts.map(host => host.powerOff()))
     this.bridge.remove()
     open.delete(this.bridge)

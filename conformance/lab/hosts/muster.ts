@@ -9,7 +9,7 @@ import { firstCib, type Stack, type Status } from './stack.ts'
 const state = '/var/lib/muster'
 
 /** Muster from a built checkout, which hosts cannot see below /run or /var. */
-export function muster(name: string, checkout: string): Stack {
+export function muster(name: string, checkout: string, trace = 'trace.jsonl'): Stack {
   const main = path.resolve(checkout, 'dist/src/cli/main.js')
   if (!existsSync(main)) throw new Error(`${checkout} is not a built checkout of Muster: ${main} is missing`)
   const cli = [process.execPath, main]
@@ -21,14 +21,16 @@ export function muster(name: string, checkout: string): Stack {
     daemons: ['muster'],
     storedCib: host => `${state}/kept_${host.id}`,
     install: host => host.shell(`mkdir ${state}`),
-    start: host => host.daemon('muster', ...node, '--id', String(host.id), '--trace', '/var/log/trace.jsonl'),
+    start: host => host.daemon('muster', ...node, '--id', String(host.id), '--trace', `/var/log/${trace}`),
     status: host => statusOf(host).catch(() => undefined),
     replace: (host, cib) => host.run(...resources, '--replace', cib),
     standby: (host, node, on) => host.run(...resources, on ? '--standby' : '--online', node),
     promote: (host, clone, node) => host.run(...resources, '--move', clone, '--promoted', '--node', node),
     tools: `${state}/tools`,
     conform: async hosts => {
-      const traces = hosts.map(host => host.disk('log/trace.jsonl')).filter(file => existsSync(file))
+      const traces = hosts
+        .flatMap(host => [`log/${trace}.1`, `log/${trace}`].map(file => host.disk(file)))
+        .filter(file => existsSync(file))
       if (traces.length === 0) return undefined
       const { ok, code, output } = await command([...cli, 'conform', ...traces], 900)
       return { verdict: ok ? 'accepted' : code === 1 ? 'rejected' : 'undetermined', report: output }

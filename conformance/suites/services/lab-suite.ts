@@ -24,6 +24,8 @@ export interface LabSuite {
   /** From the hosts that run Muster. */
   readonly hidesPacemaker?: true
   readonly packages?: typeof packages
+  /** How a checkout is run, if not as `muster` does. */
+  readonly musterOf?: typeof muster
 }
 
 /** A file of each Debian package that these suites need. */
@@ -103,9 +105,9 @@ function planOf({ scenarios, compared }: LabSuite, stacks: readonly Stack[], nam
   return all.filter(run => names.some(name => selects(name, run)))
 }
 
-function stackOf(name: string, { hidesPacemaker }: LabSuite): Stack {
+function stackOf(name: string, { hidesPacemaker, musterOf = muster }: LabSuite): Stack {
   if (name === 'pacemaker') return pacemaker
-  const stack = muster(name, name === 'muster' ? packageRoot() : name)
+  const stack = musterOf(name, name === 'muster' ? packageRoot() : name)
   return hidesPacemaker ? withoutPacemaker(stack) : stack
 }
 

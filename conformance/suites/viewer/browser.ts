@@ -11,6 +11,7 @@ export interface Page {
   readonly text: (selector: string) => Promise<string>
   readonly attribute: (selector: string, name: string) => Promise<string | null>
   readonly evaluate: (expression: string) => Promise<unknown>
+  readonly screenshot: (file: string) => Promise<unknown>
   /** The step of the address. */
   readonly chosen: () => Promise<string>
   readonly close: () => Promise<void>
@@ -51,6 +52,7 @@ export async function openBrowser(executablePath: string): Promise<{
         text: async selector => (await page.locator(selector).first().textContent()) ?? '',
         attribute: (selector, name_) => page.locator(selector).first().getAttribute(name_),
         evaluate: expression => page.evaluate(expression),
+        screenshot: file => page.screenshot({ path: file, fullPage: true }),
         chosen: async () => /step=(\d+)/.exec(page.url())?.[1] ?? '',
         close: () => page.close(),
       }

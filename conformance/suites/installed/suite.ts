@@ -1,0 +1,22 @@
+import { installedMuster } from '../../lab/hosts/installed.ts'
+import { labSuite } from '../services/lab-suite.ts'
+import type { SuiteResult } from '../suite.ts'
+import { defaults } from './defaults.ts'
+import { exporter } from './exporter.ts'
+import { chromium, statusPage } from './status-page.ts'
+import { upgrades } from './upgrade.ts'
+import { watchdogs } from './watchdog.ts'
+
+/** Muster as a system service: its defaults and unit, watchdog fencing, upgrades, and taking over from Pacemaker. */
+export function installed(): Promise<SuiteResult> {
+  return labSuite({
+    suite: 'installed',
+    scenarios: [...defaults, ...watchdogs, ...upgrades, statusPage],
+    compared: [exporter],
+    telling: 'defaults,watchdog_partition',
+    nightlyStacks: 'muster',
+    labs: 3,
+    musterOf: installedMuster,
+    packages: { systemd: '/usr/bin/systemd-analyze', python3: '/usr/bin/python3', chromium },
+  })
+}
