@@ -6,6 +6,7 @@ const titles: Readonly<Record<NodeStatus['is'], string>> = {
   standby: 'Standby',
   maintenance: 'Maintenance',
   leaving: 'Leaving',
+  pending: 'Pending',
   offline: 'OFFLINE',
   unclean: 'UNCLEAN (to be fenced)',
 }

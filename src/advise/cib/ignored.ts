@@ -44,6 +44,26 @@ export function ignoredFindings({ document, options, defaults, resources }: Subj
   ]
 }
 
+/** The same for values that an operator is about to set: cluster properties, or else meta-attributes of a resource. */
+export function ignoredAmong(
+  values: Readonly<Record<string, string | null>>,
+  resource?: string,
+): readonly CibFinding[] {
+  const given = new Map(
+    Object.entries(values).flatMap(([name, value]) => (value === null ? [] : [[name, { value, line: 0 }]])),
+  )
+  if (resource !== undefined) return unknown(given, metaOptions, resource)
+  return [
+    ...unknown(given, clusterOptions, 'the cluster'),
+    ...misplaced(given, name => metaOptions.has(name), 'the cluster', 'move it to the resource defaults'),
+  ]
+}
+
+/** For the operator of a Muster cluster. */
+export function ignoredText({ meaning, remedy }: CibFinding): string {
+  return `${meaning.replace(/^Pacemaker/, 'The scheduler').slice(0, -1)}: ${remedy}.`
+}
+
 /** Parameters of agents have no hyphens. */
 function ofResource(one: Written, parameters: Settings): readonly CibFinding[] {
   return [

@@ -10,13 +10,14 @@ import { cib, resources } from './resources.ts'
 import { run } from './run.ts'
 import { certificates } from './sites.ts'
 import { ticket } from './ticket.ts'
+import { tools } from './tools.ts'
 import type { Verb } from './verb.ts'
 
 /** All verbs by use, in the order of `muster --help` and of the command reference. */
 export const verbs: Readonly<Record<string, readonly Verb[]>> = {
   'Check a cluster or a model': [check, policy],
   'Explain an incident': [conform, show],
-  'Run a cluster': [node, satellite, cluster, status, quorum, resources, cib, ticket, certificates, reload],
+  'Run a cluster': [node, satellite, cluster, status, quorum, resources, cib, tools, ticket, certificates, reload],
   'Write a protocol': [newProject, test, simulate, mutate, run, gen, fmt, lsp],
   'Get help': [tour, explain],
 }

@@ -52,6 +52,7 @@ export const resources: Verb = forAnyChange(
     .option('--attribute <node>', 'set its attributes to name=value; name= deletes one')
     .option('--transient', 'with --attribute: only until the node leaves the cluster')
     .option('--property', 'set cluster properties likewise')
+    .option('--force', 'with --meta or --property: set a name or value that looks mistyped')
     .option('--replace <cib>', "replace the cluster's CIB, without the version check of muster cib")
     .optionsGroup('Fencing:')
     .option('--fence <node>', 'reboot the node with its fence device')

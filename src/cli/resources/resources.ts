@@ -37,13 +37,13 @@ const takes = {
   disable: changing,
   restart: [...changing, 'node'],
   set: changing,
-  meta: changing,
+  meta: [...changing, 'force'],
   cleanup: [...changing, 'node'],
   standby: changing,
   online: changing,
   maintenance: [...changing, 'node', 'resource'],
   attribute: [...changing, 'transient'],
-  property: changing,
+  property: [...changing, 'force'],
   replace: changing,
   fence: [...changing, 'off'],
   confirmFenced: changing,
@@ -60,6 +60,7 @@ export interface ResourcesOptions extends ChangeOptions, Readonly<Partial<Record
   readonly promoted?: boolean
   readonly transient?: boolean
   readonly off?: boolean
+  readonly force?: boolean
 }
 
 const withValues: readonly Action[] = ['set', 'meta', 'attribute', 'property']
@@ -79,7 +80,9 @@ export function run(options: ResourcesOptions, pairs: readonly string[] = []): P
     if (action === 'watch') return follow(node, options)
     if (action === 'fenceHistory') return showFencing(node, options)
     if (action === 'none') return show(node, options)
-    return carryOut(node, await changeOf(action, await withNodeNames(node, options), pairs), options)
+    // A restart waits anyway, and may end on another node.
+    const asked = await withNodeNames(node, action === 'restart' ? { ...options, wait: true } : options)
+    return carryOut(node, await changeOf(action, asked, pairs), asked)
   })
 }
 
@@ -97,6 +100,8 @@ async function changeOf(action: ChangeAction, options: ResourcesOptions, pairs: 
   const target = { resource: name, node, promoted }
   const edit = { do: 'resources-edit' } as const
   const values = () => valuesOf(action, pairs)
+  if ((action === 'meta' || action === 'property') && !options.force)
+    await refuseTypos(values(), action === 'meta' ? name : undefined)
   switch (action) {
     case 'move':
     case 'ban':
@@ -155,6 +160,13 @@ function valuesOf(action: Action, pairs: readonly string[]): Record<string, stri
       return [pair.slice(0, at), pair.slice(at + 1) || null]
     }),
   )
+}
+
+/** `stonith-enabeld=false` would be stored, and do nothing. */
+async function refuseTypos(values: Record<string, string | null>, resource: string | undefined): Promise<void> {
+  const { ignoredAmong, ignoredText } = await import('../../advise/cib/ignored.ts')
+  const found = ignoredAmong(values, resource).map(ignoredText)
+  if (found.length > 0) throw new Refusal(`${found.join(' ')} To set it all the same, use --force`)
 }
 
 async function show(node: Ask, options: ResourcesOptions): Promise<number> {

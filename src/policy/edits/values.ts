@@ -36,12 +36,6 @@ export function withNodeAttribute(
   return withSection(root, 'nodes', all => all.with(all.indexOf(node), { ...node, children }))
 }
 
-export function withProperty(root: Element, pair: Pair): Element {
-  return withSection(root, 'crm_config', all =>
-    withPair(root, all, { kind: 'cluster_property_set', id: 'cib-bootstrap-options' }, pair),
-  )
-}
-
 /** What an element says itself, without references, templates and inheritance. */
 export function ownValue({ children }: Element, kind: ValueSet, name: string): string | undefined {
   return children.flatMap(set => (set.name === kind ? set.children : [])).find(one => one.attributes.name === name)

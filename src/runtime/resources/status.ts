@@ -49,7 +49,8 @@ export interface ResourcesStatus {
 
 export interface NodeStatus {
   readonly name: string
-  readonly is: 'online' | 'standby' | 'maintenance' | 'leaving' | 'offline' | 'unclean'
+  /** `pending`: it is on the ring, and has not reported its resources yet. */
+  readonly is: 'online' | 'standby' | 'maintenance' | 'leaving' | 'offline' | 'unclean' | 'pending'
   /** Permanent and transient ones, as the scheduler sees them. Secrets are masked. */
   readonly attributes: Readonly<Record<string, string>>
 }
@@ -68,6 +69,8 @@ export function resourcesStatus(node: Node, state: NodeState): ResourcesStatus |
   const options = optionsOf(cib)
   const hosts = hostsOf(cib, options).items
   const attributes = shownAttributes(replica.cluster, attributesOf(node, state))
+  const joining = phase === 'Waiting' ? [...members].map(nameOf) : []
+  const versions = versionNotes(node, state)
   const revision = replicator?.loaded.at(0)?.lineage.at(0)
   return {
     quorate: phase === 'Waiting' ? quorate : cib.quorate,
@@ -79,19 +82,28 @@ export function resourcesStatus(node: Node, state: NodeState): ResourcesStatus |
     fencing: options.fencing,
     nodes: hosts.map(host => ({
       name: host.name,
-      is: targets.includes(host.name) ? 'unclean' : stateOf(host),
+      is:
+        host.unclean && joining.includes(host.name)
+          ? 'pending'
+          : targets.includes(host.name)
+            ? 'unclean'
+            : stateOf(host),
       attributes: attributes(host.name),
     })),
     resources: resourceStatuses(replica.cluster, hosts),
     tickets: Object.fromEntries([...cib.tickets].map(([name, standby]) => [name, standby ? 'standby' : 'granted'])),
     notes: [
-      ...versionNotes(node, state),
+      ...versions,
       ...unsupportedNotes(replica.cluster),
       ...restartNotes(replica.cluster),
       ...watchdogNotes(node, state),
-      ...(phase === 'Waiting' && nodes.every(one => one.peer === null)
+      ...(phase === 'Waiting' && (versions.length > 0 || nodes.every(one => one.peer === null))
         ? ['This node has not joined the cluster yet: the states above are unknown, and it does no fencing']
-        : notesOn(cib, hosts, waits)),
+        : notesOn(
+            cib,
+            hosts.filter(one => !joining.includes(one.name)),
+            waits,
+          )),
       ...rotations.flatMap(([, { failed, request }]) => (failed ? [fencingFailure(request)] : [])),
       ...[...(replicator?.conflicts ?? [])].flatMap(([id, lost]) =>
         lost.items.map(one => conflictText(nameOf(id), one)),

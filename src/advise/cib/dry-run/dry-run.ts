@@ -12,6 +12,7 @@ import { documentOf } from '../../../policy/document.ts'
 import { idOf, unameOf, withSection } from '../../../policy/edits/tree.ts'
 import { grouped } from '../../../policy/lookup.ts'
 import { type PlacementChange, placementChanges } from '../../../report/placement-changes.ts'
+import { ignoredFindings, ignoredText } from '../ignored.ts'
 import { type Places, placesOf } from '../overview.ts'
 import { scopeOf } from '../search/prospect.ts'
 import { newTally, Reactor } from '../search/reactor.ts'
@@ -176,5 +177,6 @@ function warningsOf({ scene, scope, subject }: Settled): readonly string[] {
       ? ['Nothing can start: fencing is enabled, and there is no fence device.']
       : []),
     ...sentences,
+    ...ignoredFindings(subject).map(ignoredText),
   ]
 }

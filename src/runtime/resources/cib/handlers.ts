@@ -1,10 +1,11 @@
 import { diffOf } from '../../../formats/cib/patchset.ts'
 import { printVerbatim } from '../../../formats/cib/verbatim.ts'
+import type { Element } from '../../../formats/cib/xml.ts'
 import type { Handlers } from '../../daemon/service.ts'
 import { nameIn } from '../cluster.ts'
 import type { RequestsOptions } from '../requests.ts'
 import { withStatus } from '../status-xml.ts'
-import { epochOfPatch, parsed, patched, patchSummary, rolledBack } from './changes.ts'
+import { epochOfPatch, parsed, patched, patchSummary, rolledBack, wellFormed } from './changes.ts'
 import type { Editor, EditRequest, EditResult } from './editor.ts'
 import { epochOf, exportedAt, oldestEpoch } from './export.ts'
 import { nodeIn, type Pair, withPair } from './pairs.ts'
@@ -34,14 +35,24 @@ export function cibHandlers(editor: Editor, { node, state }: Pick<RequestsOption
     },
     'cib-replace': ({ cib, epoch, dryRun, summary = 'replace' }) => {
       const root = parsed(cib)
-      return 'error' in root ? root : submit(dryRun, { summary, epoch, whole: true, change: () => root })
+      return 'error' in root
+        ? root
+        : submit(dryRun, { summary, epoch, whole: true, change: now => wellFormed(now, root) })
     },
-    'cib-patch': ({ patch: text, epoch: given, force, dryRun, summary }) => {
+    'cib-patch': async ({ patch: text, epoch: given, force, dryRun, summary }) => {
       const patch = parsed(text)
       if ('error' in patch) return patch
       const epoch = given ?? (force ? undefined : epochOfPatch(patch))
       if (typeof epoch === 'object') return epoch
-      return submit(dryRun, { summary: summary ?? patchSummary(patch), epoch, change: root => patched(root, patch) })
+      let idle = false
+      const change = (root: Element) => {
+        const result = patched(root, patch)
+        idle = result === root
+        return result
+      }
+      const result = await submit(dryRun, { summary: summary ?? patchSummary(patch), epoch, change })
+      // As in Pacemaker, deleting what is not there is no error. It may still be a mistyped path.
+      return idle && !('error' in result) ? { ...result, warnings: ['the patch changes nothing'] } : result
     },
     'cib-attribute': pair =>
       setPair(editor, { ...pair, node: pair.node ?? nameIn(configuration().cluster, node.self) }),
