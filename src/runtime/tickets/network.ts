@@ -9,6 +9,7 @@ import type { Datagrams } from '../ring/datagrams.ts'
 import { createOutlet, endpoint } from '../ring/sockets.ts'
 import type { TlsSettings } from '../ring/tls/links.ts'
 import { type Transport, type UdpOptions, udpuOver } from '../ring/udp.ts'
+import { causeOf, claimedSender, faultOf } from './wire.ts'
 
 export interface NetworkOptions extends Pick<UdpOptions, 'self' | 'port' | 'addresses' | 'codec' | 'deliver'> {
   /** Without it, booth's UDP. */
@@ -21,25 +22,46 @@ type Receive = (from: NodeId, bytes: Uint8Array) => void
 export interface ConfigurationChannel {
   readonly send: (to: NodeId, bytes: Uint8Array) => void
   readonly listen: (receive: Receive) => void
+  readonly connected: (member: NodeId) => boolean
+}
+
+/** Messages to and from one member. One that is dropped counts for the member that it claims to be from. */
+export interface PeerTraffic {
+  sent: number
+  received: number
+  malformed: number
+  unauthenticated: number
+  invalid: number
+  /** Of the last valid message, in milliseconds since 1970. */
+  lastReceived: number
 }
 
 export interface Network {
   readonly transport: Transport
+  /** By member. */
+  readonly traffic: ReadonlyMap<NodeId, Readonly<PeerTraffic>>
   /** Only over TLS, since a CIB has passwords. */
   readonly configuration?: ConfigurationChannel
 }
 
 /** Connects a member to the others, and logs why it drops what it drops. */
 export async function openNetwork(daemon: Assembly, options: NetworkOptions): Promise<Network> {
-  const udp: UdpOptions = { ...options, blockUnlisted: true, codec: logging(options.codec, daemon) }
+  const none = { sent: 0, received: 0, malformed: 0, unauthenticated: 0, invalid: 0, lastReceived: 0 }
+  const traffic = new Map([...options.addresses.keys()].map(id => [id, { ...none }]))
+  const udp: UdpOptions = { ...options, blockUnlisted: true, codec: counting(options, traffic, daemon) }
   const network = options.tls
     ? await overTls(udp, options.tls, daemon)
     : { transport: await daemon.system.openUdp(udp) }
   daemon.serve([transportService(network.transport, daemon.log), clockSteps(daemon)])
-  return network
+  const send: Transport['send'] = (to, message) => {
+    const peer = traffic.get(to)
+    if (peer) peer.sent++
+    network.transport.send(to, message)
+  }
+  return { ...network, traffic, transport: { ...network.transport, send } }
 }
 
-async function overTls(options: UdpOptions, tls: TlsSettings, daemon: Assembly): Promise<Network> {
+async function overTls(options: UdpOptions, tls: TlsSettings, daemon: Assembly): Promise<Omit<Network, 'traffic'>> {
   const { self, addresses } = options
   const outlet = createOutlet()
   const receivers: { ticket?: Receive; configuration?: Receive } = {}
@@ -73,6 +95,7 @@ async function overTls(options: UdpOptions, tls: TlsSettings, daemon: Assembly):
     transport,
     configuration: {
       send: (to, bytes) => links.send(to, 'configuration', bytes),
+      connected: links.connected.bind(links),
       listen: receive => {
         receivers.configuration = (from, bytes) => outlet.isCut(from) || receive(from, bytes)
       },
@@ -80,13 +103,21 @@ async function overTls(options: UdpOptions, tls: TlsSettings, daemon: Assembly):
   }
 }
 
-function logging(codec: Codec, { log, system }: Assembly): Codec {
-  const warn = sparing(text => log('dropped', text), system.clock)
+function counting({ codec, addresses }: NetworkOptions, traffic: Map<NodeId, PeerTraffic>, daemon: Assembly): Codec {
+  const { clock } = daemon.system
+  const warn = sparing(text => daemon.log('dropped', text), clock)
   return {
     ...codec,
     decode: bytes => {
       const decoded = codec.decode(bytes)
-      if ('refused' in decoded) warn(decoded.refused, `dropped a message: ${decoded.refused}`)
+      const from = claimedSender(bytes)
+      const peer = traffic.get(from)
+      if (peer) peer.received++
+      if ('refused' in decoded) {
+        const { refused } = decoded
+        if (peer) peer[faultOf(refused)]++
+        warn(refused, `dropped a message${peer ? ` in the name of ${addresses.get(from)}` : ''}: ${causeOf(refused)}`)
+      } else if (peer) peer.lastReceived = clock.wall()
       return decoded
     },
   }

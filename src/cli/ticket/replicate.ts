@@ -1,0 +1,18 @@
+import { outcomeText, type ReplicationReport, succeeded } from '../../runtime/tickets/replication/report.ts'
+import type { Action } from './action.ts'
+
+export const replicate: Action<{ readonly dryRun?: boolean; readonly force?: boolean }> = {
+  operands: 'TICKET',
+  run: async ([ticket = ''], { dryRun = false, force = false }, ask) => {
+    const answer = await ask<ReplicationReport>({ do: 'ticket-replicate', ticket, dryRun, force })
+    const lines = answer.sites.flatMap(one => [
+      `${ticket} at ${one.site}: ${outcomeText(one)}`,
+      ...(one.outcome === 'Failed' ? [] : one.lines.map(line => `  ${line}`)),
+    ])
+    return {
+      answer,
+      lines: [...lines, ...answer.notes.map(note => `note: ${note}`)],
+      done: answer.sites.every(succeeded),
+    }
+  },
+}

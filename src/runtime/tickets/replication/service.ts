@@ -1,0 +1,167 @@
+import { randomBytes } from 'node:crypto'
+import path from 'node:path'
+import type { AnyMachine, NodeId } from '../../../core/machine.ts'
+import { setOf } from '../../../core/value.ts'
+import type { Assembly, ServedHost } from '../../daemon/daemon.ts'
+import type { Service } from '../../daemon/service.ts'
+import { every } from '../../host/clock.ts'
+import { sparing } from '../../host/sparing.ts'
+import type { ConfigurationChannel } from '../network.ts'
+import { failed, openExchange } from './exchange.ts'
+import type { Offer } from './messages.ts'
+import { openReplica, type Publication, type Replica, type Response } from './replica.ts'
+import { outcomeText, type ReplicationReport, type SiteReport, succeeded } from './report.ts'
+import { defaultSettings, type Settings, type TicketSettings } from './settings.ts'
+import type { SiteCib } from './site-cib.ts'
+
+export interface ReplicationOptions {
+  /** `ConfigReplica`. */
+  readonly machine: AnyMachine
+  readonly self: NodeId
+  /** Addresses, this site's included. */
+  readonly sites: ReadonlyMap<NodeId, string>
+  /** By ticket, its owner as this member knows it. */
+  readonly owners: ReadonlyMap<string, () => NodeId | null>
+  readonly channel: ConfigurationChannel
+  readonly cib: SiteCib | undefined
+  /** Called at the start and at each reload. Throws if the file is wrong. */
+  readonly readSettings: () => Settings
+  readonly folder: string
+  readonly trace: string | undefined
+}
+
+const tickMs = 1000
+/** For `on-change`: how often the CIB is read, and when an unchanged copy is offered again. */
+const [pollMs, retryMs, recheckMs] = [3000, 10_000, 300_000]
+
+/** Replicates what depends on each ticket to the other sites, and takes their offers. */
+export function replicationService(daemon: Assembly, options: ReplicationOptions): Service {
+  const { self, sites, owners, cib, channel } = options
+  const { clock } = daemon.system
+  const log = (text: string): void => daemon.log('replication', text)
+  const nameOf = (site: NodeId): string => sites.get(site) ?? 'an arbitrator'
+  const others = [...sites.keys()].filter(site => site !== self)
+  let all = options.readSettings()
+  const settingsOf = (ticket: string): TicketSettings => all.get(ticket) ?? defaultSettings
+  const replicas = new Map<string, Replica>()
+  for (const [ticket, owner] of owners) {
+    const host = hostOf(ticket, daemon, options)
+    replicas.set(ticket, openReplica({ ticket, host, cib, owner, nameOf, settings: () => settingsOf(ticket) }))
+  }
+  const tickets = new Set(replicas.keys())
+  const exchange = openExchange({ channel, clock, nameOf, tickets, receive, warn: sparing(log, clock) })
+  /** The latest outcome of each ticket and direction. */
+  const latest = new Map<string, string>()
+  /** By ticket and site, the digest that need not be offered before `until`. */
+  const offered = new Map<string, { readonly digest: number; readonly until: number }>()
+  const nextRound = new Map<string, number>()
+
+  /** An outcome that repeats is logged once. */
+  function note(subject: string, result: Omit<SiteReport, 'site'>): void {
+    const text = outcomeText(result)
+      .slice(0, 400)
+      .replace(/\p{Cc}/gu, '?')
+    if (latest.get(subject) !== text) log(`${subject}: ${text}`)
+    latest.set(subject, result.outcome === 'Written' ? outcomeText({ outcome: 'InSync', lines: [] }) : text)
+  }
+
+  async function receive(sender: NodeId, offer: Offer): Promise<Response> {
+    const replica = replicas.get(offer.ticket) as Replica
+    const response = await replica.receive(sender, offer).catch((error: Error) => failed(error.message))
+    if (offer.dryRun) return response
+    if (response.outcome === 'InSync') await replica.record()
+    note(`${offer.ticket}: replication from ${nameOf(sender)}`, response)
+    return response
+  }
+
+  async function send(ticket: string, to: NodeId, copy: Publication, mode: Mode): Promise<SiteReport> {
+    const replica = replicas.get(ticket) as Replica
+    const { version, xml, digest } = copy
+    const reply = await exchange.offer(to, { ticket, version, xml, dryRun: mode === 'dry-run' })
+    if (reply && (await replica.acknowledge(reply, mode === 'force'))) {
+      log(`${ticket}: discarding the changes of ${nameOf(to)}, as an operator has asked`)
+      return send(ticket, to, await published(replica, true), 'plain')
+    }
+    const report: SiteReport = { site: nameOf(to), outcome: reply?.outcome ?? 'Unreachable', lines: reply?.lines ?? [] }
+    if (mode === 'dry-run') return report
+    if (succeeded(report)) await replica.record()
+    note(`${ticket}: replication to ${report.site}`, report)
+    offered.set(`${ticket} ${to}`, { digest, until: clock.now() + (succeeded(report) ? recheckMs : retryMs) })
+    return report
+  }
+
+  async function command(ticket: string, mode: Mode): Promise<ReplicationReport> {
+    const replica = replicas.get(ticket)
+    if (!replica) throw new Error(`there is no such ticket; there are ${[...tickets].join(', ')}`)
+    const copy = await published(replica, true)
+    return { sites: await Promise.all(others.map(to => send(ticket, to, copy, mode))), notes: copy.left }
+  }
+
+  async function round(ticket: string, replica: Replica, changesOnly: boolean): Promise<void> {
+    const copy = await published(replica, false)
+    latest.delete(`${ticket}: replication`)
+    const isDue = (to: NodeId): boolean => {
+      const last = offered.get(`${ticket} ${to}`)
+      return !changesOnly || last?.digest !== copy.digest || last.until <= clock.now()
+    }
+    await Promise.all(others.filter(isDue).map(to => send(ticket, to, copy, 'plain')))
+  }
+
+  const cancel = every(clock, tickMs, () => {
+    for (const [ticket, replica] of replicas) {
+      const { send: when } = settingsOf(ticket)
+      // The machine would refuse too; this spares the other sites reading their CIB.
+      if (when === 'manual' || owners.get(ticket)?.() !== self || (nextRound.get(ticket) ?? 0) > clock.now()) continue
+      nextRound.set(ticket, Number.POSITIVE_INFINITY)
+      round(ticket, replica, when === 'on-change')
+        .catch((error: Error) => note(`${ticket}: replication`, failed(error.message)))
+        .finally(() => nextRound.set(ticket, clock.now() + (when === 'on-change' ? pollMs : when)))
+    }
+  })
+
+  return {
+    requests: {
+      'ticket-replicate': ({ ticket, dryRun, force }) =>
+        command(ticket, dryRun ? 'dry-run' : force ? 'force' : 'plain').catch((error: Error) => ({
+          error: `${ticket}: ${error.message}`,
+        })),
+    },
+    status: () => (latest.size > 0 ? { replication: [...latest].map(parts => parts.join(': ')) } : undefined),
+    reload: async () => {
+      try {
+        all = options.readSettings()
+        offered.clear()
+        for (const [ticket, at] of nextRound) if (Number.isFinite(at)) nextRound.delete(ticket)
+        return undefined
+      } catch (error) {
+        log(`keeping the old replication settings: ${(error as Error).message}`)
+        return (error as Error).message
+      }
+    },
+    close: () => {
+      cancel()
+      exchange.close()
+    },
+  }
+}
+
+type Mode = 'plain' | 'dry-run' | 'force'
+
+async function published(replica: Replica, commanded: boolean): Promise<Publication> {
+  const result = await replica.publish(commanded)
+  if (typeof result === 'string') throw new Error(outcomeText({ outcome: result, lines: [] }))
+  return result
+}
+
+function hostOf(ticket: string, daemon: Assembly, options: ReplicationOptions): ServedHost {
+  const { machine, self, sites, folder, trace } = options
+  const made = machine.configure(self, { sites: setOf(sites.keys()), nonce: randomBytes(8).toString('hex') })
+  if ('refused' in made) throw new Error(made.refused.join('; '))
+  const node = { stack: { name: 'Replicas', machines: [machine] }, self, contexts: [{ self, config: made.config }] }
+  // No ticket has a dot in its name.
+  const name = `replication.${encodeURIComponent(ticket)}`
+  return daemon.host(node, {
+    ...{ name, folder: path.join(folder, name), send: () => undefined },
+    ...(trace !== undefined && { trace: `${trace}.${name}` }),
+  })
+}
