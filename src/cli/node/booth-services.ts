@@ -1,0 +1,66 @@
+import { readFileSync } from 'node:fs'
+import type { TicketState } from '../../../gen/ticket.ts'
+import type { NodeId } from '../../core/machine.ts'
+import type { BoothConf } from '../../formats/booth/booth-conf.ts'
+import type { Service } from '../../runtime/daemon/service.ts'
+import type { Peer } from '../../runtime/tickets/clients/answers.ts'
+import { serveClients } from '../../runtime/tickets/clients/server.ts'
+import type { Member } from '../../runtime/tickets/member.ts'
+import { readSettings, type Settings } from '../../runtime/tickets/replication/settings.ts'
+import { generatedMachines } from '../../specs/load.ts'
+import type { NodeOptions } from './options.ts'
+
+export interface BoothServiceOptions {
+  readonly self: NodeId
+  readonly key: Uint8Array | undefined
+  /** What `--cib` names, or its default. */
+  readonly command: string | undefined
+  readonly folder: string
+}
+
+/** For `MemberOptions.services`: booth's clients, and the replication of configuration. */
+export function boothServices(
+  conf: BoothConf,
+  options: NodeOptions,
+  { self, key, command, folder }: BoothServiceOptions,
+): (member: Member) => Promise<readonly Service[]> {
+  const members = conf.members as readonly Peer[]
+  const { replication: file, trace } = options
+
+  function settings(): Settings {
+    if (file === undefined) return new Map()
+    return readSettings(readFileSync(file, 'utf8'), file, new Set(conf.tickets.map(one => one.name)))
+  }
+
+  async function replication({ daemon, configuration: channel, hosts }: Member): Promise<Service> {
+    const sites = new Map(members.filter(one => one.role === 'site').map(one => [one.id, one.address]))
+    if (!channel || !sites.has(self)) {
+      const error = channel
+        ? 'an arbitrator has no resources to replicate'
+        : 'replication requires --tls: a CIB has passwords'
+      if (file !== undefined) throw new Error(`--replication: ${error}`)
+      return { requests: { 'ticket-replicate': () => ({ error }) } }
+    }
+    const { replicationService } = await import('../../runtime/tickets/replication/service.ts')
+    const { siteCib } = await import('../../runtime/tickets/replication/site-cib.ts')
+    const machine = (await generatedMachines(['ConfigReplica'])).get('ConfigReplica')
+    if (!machine) throw new Error('there is no machine for replication: npm run gen')
+    return replicationService(daemon, {
+      ...{ machine, self, sites, channel, folder, trace, readSettings: settings },
+      owners: new Map([...hosts].map(([ticket, host]) => [ticket, () => (host.state()[0] as TicketState).leader])),
+      cib: command === undefined ? undefined : siteCib(command, daemon.system),
+    })
+  }
+
+  return async member => {
+    const { daemon, tickets, traffic, configuration } = member
+    const port = conf.members.find(one => one.id === self)?.port ?? conf.port
+    // In this order, nothing is left open when the settings are refused; and no client comes before the hosts have started.
+    const replicating = await replication(member)
+    const clients = await serveClients({
+      ...{ self, members, port, key, tickets, traffic, maxtimeskew: conf.maxtimeskew },
+      ...{ tls: configuration !== undefined, clock: daemon.system.clock, log: text => daemon.log('client', text) },
+    })
+    return [replicating, clients]
+  }
+}

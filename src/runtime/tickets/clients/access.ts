@@ -1,0 +1,44 @@
+import { recent } from '../../../../gen/ticket.ts'
+import type { Clock } from '../../host/clock.ts'
+import { outOfTime, sizes } from '../wire.ts'
+import { type ClientRequest, changes } from './requests.ts'
+
+export interface AccessOptions {
+  /** Whether there is an `authfile`: requests are then authentic when they come here. */
+  readonly keyed: boolean
+  readonly tls: boolean
+  /** Seconds. */
+  readonly maxtimeskew: number
+}
+
+/** Where a connection comes from: this member's own host, the address of another member, or anywhere else. */
+export type Origin = 'local' | 'member' | 'remote'
+
+/** Why a request is refused, if it is: one of a fixed few. */
+export type Gate = (request: ClientRequest, bytes: Buffer, origin: Origin) => string | undefined
+
+/** Changes within twice `maxtimeskew` that are remembered. Beyond that the oldest could be replayed. */
+const mostRemembered = 10_000
+
+/** A client may do no more than it could by posing as a member. */
+export function openGate({ keyed, tls, maxtimeskew }: AccessOptions, { wall }: Pick<Clock, 'wall'>): Gate {
+  const seen = new Set<string>()
+  return (request, bytes, origin) => {
+    if (tls && changes(request) && !keyed) return 'with --tls, changes need an authfile, or muster ticket'
+    // A request does not name its member, so one that crossed the network could be replayed at another.
+    if (tls && origin !== 'local' && (changes(request) || !keyed))
+      return "with --tls, it must come from the member's own host"
+    if (!keyed)
+      return changes(request) && origin === 'remote'
+        ? "without an authfile, changes must come from a member's address"
+        : undefined
+    if (!recent(request.stamp.seconds, Math.floor(wall() / 1000), maxtimeskew)) return outOfTime
+    if (!changes(request)) return undefined
+    // The last four bytes are padding, which nothing authenticates.
+    const mac = bytes.toString('latin1', bytes.length - sizes.mac, bytes.length - 4)
+    if (seen.has(mac)) return 'it is a replay'
+    seen.add(mac)
+    if (seen.size > mostRemembered) seen.delete(seen.values().next().value as string)
+    return undefined
+  }
+}

@@ -1,0 +1,137 @@
+import type { NodeId } from '../../../core/machine.ts'
+import { atMost, type Clock } from '../../host/clock.ts'
+import type { Network } from '../network.ts'
+import type { Answer, Ticket } from '../ticket.ts'
+import { attributeLine, peerLines, ticketLine } from './listings.ts'
+import type { ClientRequest } from './requests.ts'
+
+export interface Peer {
+  readonly id: NodeId
+  readonly role: string
+  /** As the booth.conf has it, and resolved. */
+  readonly address: string
+  readonly ip: string
+}
+
+export interface AnswerOptions extends Pick<Network, 'traffic'> {
+  readonly self: NodeId
+  readonly members: readonly Peer[]
+  readonly tickets: ReadonlyMap<string, Ticket>
+  readonly clock: Clock
+  readonly log: (text: string) => void
+}
+
+/** One client's connection. `result` is booth's code, and empty for success. */
+export interface Client {
+  readonly address: string
+  readonly open: () => boolean
+  readonly reply: (result: string, more?: { readonly text?: string; readonly leader?: NodeId }) => void
+}
+
+/** booth's codes for a `Result` of the spec. Any other is `Fail`, and the log has the cause. */
+export const resultCodes: Readonly<Record<string, string>> = {
+  ...{ Success: '', Pending: 'Pend', Overgrant: 'Over', Idle: 'Tidl', Redirect: 'Redr' },
+  ...{ HandlerFailed: 'XPrg', PrerequisiteFailed: 'APrq', More: 'More', Revoking: 'More' },
+}
+
+interface Attributes {
+  readonly attributes: () => ReadonlyMap<string, string>
+  readonly setAttribute: (name: string, value: string | undefined) => Promise<Answer>
+}
+
+const pollMs = 100
+
+/** Answers requests that have passed the gate. Resolves after the last reply. */
+export function answering(options: AnswerOptions): (request: ClientRequest, client: Client) => Promise<void> {
+  const { self, members, tickets, traffic, clock, log } = options
+  const peerAt = (ip: string | null | undefined): Peer | undefined => members.find(one => one.ip === ip)
+  const updated = new Map<string, { readonly value: string; readonly at: number }>()
+
+  function list(): string {
+    const statuses = [...tickets.values()].map(one => one.status())
+    return statuses.map(one => ticketLine({ ...one, leader: peerAt(one.leader)?.address ?? one.leader })).join('')
+  }
+
+  function peers(): string {
+    const lines = members.map(({ id, role, address }) => {
+      const counts = traffic.get(id)
+      return id === self || !counts ? '' : peerLines(role, address, counts)
+    })
+    return lines.join('')
+  }
+
+  function finish({ verb, ticket }: ClientRequest, { result, owner }: Answer, client: Client): void {
+    log(`${ticket}: ${verb} from ${client.address}: ${result}`)
+    const leader = peerAt(owner)?.id
+    client.reply(resultCodes[result] ?? 'Fail', leader === undefined ? {} : { leader })
+  }
+
+  async function until(holds: () => boolean, client: Client): Promise<void> {
+    while (client.open() && !holds()) await new Promise<void>(resolve => clock.after(pollMs, resolve))
+  }
+
+  /** An answer that takes time is announced, as boothd does it. */
+  async function announced(answer: Promise<Answer>, client: Client): Promise<Answer> {
+    if ((await atMost(clock, 0, answer)) === undefined) client.reply('More')
+    return answer
+  }
+
+  async function grant(request: ClientRequest, ticket: Ticket, client: Client): Promise<Answer> {
+    const answer = await announced(ticket.grant(request.immediate), client)
+    const own = members.find(one => one.id === self)?.ip
+    if (answer.result === 'More' && request.wait) await until(() => ticket.status().leader !== null, client)
+    else if (!request.commit || !['Pending', 'Success'].includes(answer.result)) return answer
+    if (ticket.status().leader !== own) return { result: 'Overgrant' }
+    if (!ticket.status().granted && !request.commit) return { result: 'Pending' }
+    if (!ticket.status().granted) client.reply('Pend')
+    if (request.commit) await until(() => isCommitted(ticket) || ticket.status().leader !== own, client)
+    return { result: ticket.status().granted ? 'Success' : 'Lost' }
+  }
+
+  async function revoke(request: ClientRequest, ticket: Ticket, client: Client): Promise<Answer> {
+    const owner = ticket.status().leader
+    const answer = await announced(ticket.revoke(), client)
+    if (answer.result !== 'Revoking' || !request.wait) return answer
+    await until(() => ticket.status().leader !== owner, client)
+    return { result: ticket.status().leader === null ? 'Success' : 'Moved' }
+  }
+
+  async function attribute(request: ClientRequest, ticket: Ticket, client: Client): Promise<void> {
+    const { verb, name, value } = request
+    const { attributes, setAttribute } = ticket as Ticket & Partial<Attributes>
+    if (!attributes || !setAttribute) return client.reply('Fail')
+    const all = attributes()
+    const keyOf = (one: string): string => `${request.ticket} ${one}`
+    if (verb === 'attributes') {
+      const lines = [...all].map(([one, text]) => {
+        const last = updated.get(keyOf(one))
+        return attributeLine(one, text, last?.value === text ? last.at : undefined)
+      })
+      return client.reply('', { text: lines.join('') })
+    }
+    if (verb !== 'set' && !all.has(name)) return client.reply('NAtr')
+    if (verb === 'get') return client.reply('', { text: `${all.get(name)}\n` })
+    const { result } = await setAttribute(name, verb === 'set' ? value : undefined)
+    if (result !== 'Success') return finish(request, { result }, client)
+    if (verb === 'set') updated.set(keyOf(name), { value, at: clock.wall() })
+    else updated.delete(keyOf(name))
+    client.reply('')
+  }
+
+  return async (request, client) => {
+    const { verb } = request
+    if (verb === 'list' || verb === 'peers') return client.reply('', { text: verb === 'list' ? list() : peers() })
+    const ticket = tickets.get(request.ticket)
+    if (!ticket) return client.reply('IArg')
+    if (verb !== 'grant' && verb !== 'revoke') return attribute(request, ticket, client)
+    const answer = await (verb === 'grant' ? grant : revoke)(request, ticket, client)
+    finish(request, answer, client)
+    // At the third, a client without -w says that it has no result yet.
+    if (resultCodes[answer.result] === 'More') for (const _ of [2, 3]) client.reply('More')
+  }
+}
+
+function isCommitted(ticket: Ticket): boolean {
+  const { granted, committed = granted }: { readonly granted: boolean; readonly committed?: boolean } = ticket.status()
+  return committed
+}
