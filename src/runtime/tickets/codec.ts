@@ -1,9 +1,9 @@
-import { recent } from '../../../gen/ticket.ts'
 import type { Named, NodeId } from '../../core/machine.ts'
 import { rec } from '../../core/value.ts'
 import type { Codec } from '../ring/codec.ts'
+import { stampClock } from './codec-clock.ts'
 import { fromDatagram, toDatagram } from './messages.ts'
-import { decodeDatagram, encodeDatagram } from './wire.ts'
+import { decodeDatagram, encodeDatagram, outOfTime, stampAt } from './wire.ts'
 
 export interface TicketCodecOptions {
   readonly members: ReadonlySet<NodeId>
@@ -14,6 +14,8 @@ export interface TicketCodecOptions {
   readonly maxtimeskew: number
   /** Milliseconds since 1970. */
   readonly now: () => number
+  /** The monotonic clock, with which timestamps survive a step of the other. */
+  readonly steady?: () => number
 }
 
 /** A message of the machine of one ticket. */
@@ -24,12 +26,13 @@ export function ofTicket(ticket: string, of: Named): OfTicket {
 }
 
 /** Messages between members as boothd 1.0 sends them. A stranger's datagram, or an old one, comes to a reason and no more. */
-export function ticketCodec({ members, tickets, fractions, key, maxtimeskew, now }: TicketCodecOptions): Codec {
+export function ticketCodec(options: TicketCodecOptions): Codec {
+  const { members, tickets, fractions, key, maxtimeskew, now, steady = now } = options
+  const clock = stampClock({ wall: now, now: steady }, maxtimeskew)
   return {
     encode: (message, from) => {
       const { ticket, of } = message as OfTicket
-      const time = now()
-      const stamp = { seconds: Math.floor(time / 1000), microseconds: Math.floor((time % 1000) * 1000) }
+      const stamp = stampAt(clock.time())
       return { bytes: encodeDatagram(toDatagram(of, from, ticket, fractions), key && { bytes: key, stamp }) }
     },
     decode: bytes => {
@@ -38,8 +41,7 @@ export function ticketCodec({ members, tickets, fractions, key, maxtimeskew, now
       const { message, stamp } = read
       if (!members.has(message.from)) return { refused: 'its sender is no member', at: 20 }
       if (!tickets.has(message.ticket)) return { refused: 'no such ticket', at: 48 }
-      if (key && !recent(stamp.seconds, Math.floor(now() / 1000), maxtimeskew))
-        return { refused: 'too old, or clocks differ', at: 4 }
+      if (key && !clock.accepts(stamp.seconds)) return { refused: outOfTime, at: 4 }
       const made = fromDatagram(message, members, fractions)
       return 'refused' in made
         ? { refused: String(made.refused), at: 28 }
