@@ -13,8 +13,6 @@ export interface TlsSettings {
   readonly port: number
   /** Milliseconds between heartbeats, from which the other timeouts follow. */
   readonly beat: number
-  /** Further IP addresses at which members listen: a site may run its member on every node. */
-  readonly nodes?: readonly string[]
   /** Host names that a certificate may have in place of a member's address. */
   readonly names?: ReadonlyMap<NodeId, string>
 }

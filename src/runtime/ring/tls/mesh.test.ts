@@ -97,17 +97,6 @@ describe.skipIf(spawnSync('openssl', ['version']).error)('TLS between members', 
     }
   })
 
-  test('a message reaches every node of a site, also from a node that has not the address of its site', async () => {
-    const nodes = ['127.43.0.4', '127.43.0.5']
-    const site = [await member(1, 'ours/1', { nodes }), await member(1, 'ours/1', { nodes })]
-    await member(2, 'ours/2', { nodes })
-    const sender = await member(2, 'ours/2', { nodes })
-    await until(() => {
-      sender.links.send(1, 'ticket', Buffer.from('vote'))
-      expect(site.map(node => node.received[0])).toEqual(['2 ticket vote', '2 ticket vote'])
-    })
-  })
-
   test.each([
     ['theirs/2', 'does not verify against ca.pem'],
     ['ours/expired', /its certificate expired on .* \(CERT_HAS_EXPIRED\)/],

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import { once } from 'node:events'
-import type { Socket } from 'node:net'
+import { isIP, type Socket } from 'node:net'
 import { connect, createServer, type Server, type TLSSocket } from 'node:tls'
 import type { NodeId } from '../../../core/machine.ts'
 import { atMost, type Clock, every } from '../../host/clock.ts'
@@ -10,7 +10,7 @@ import { authenticate, type Credentials, outOfDate, readCredentials } from './cr
 import type { Channel, LinkOptions, Links } from './links.ts'
 
 const mostSockets = 512
-const mostPerMember = 96
+const mostPerMember = 16
 /** Messages that wait for a connection with one member, for one heartbeat at most. */
 const mostWaiting = 256
 const [hour, month] = [3_600_000, 30 * 86_400_000]
@@ -51,7 +51,7 @@ class Mesh implements Links {
   }
 
   async start(): Promise<void> {
-    const { self, addresses, nodes = [], beat } = this.#options
+    const { self, addresses, beat } = this.#options
     const server = this.#server
     server.maxConnections = mostSockets
     server.on('connection', socket => this.#track(socket as Socket))
@@ -61,15 +61,14 @@ class Mesh implements Links {
         this.#warn('handshake', `TLS handshake with ${socket.remoteAddress ?? 'a client'} failed: ${causeOf(error)}`)
       socket.destroy()
     })
-    const own = await this.#listen([this.#name(self), ...nodes])
+    await this.#listen(this.#name(self))
     server.on('error', error => this.#warn('socket', error.message))
     this.#timers.set(
       'beat',
       every(this.#clock, beat, () => this.#beat()),
     )
     this.#remind()
-    for (const member of addresses.keys()) if (member !== self) this.#dial(this.#name(member), member, 0)
-    for (const host of new Set(nodes)) if (![own, ...addresses.values()].includes(host)) this.#dial(host, undefined, 0)
+    for (const member of addresses.keys()) if (member !== self) this.#dial(member, 0)
   }
 
   send(to: NodeId, channel: Channel, bytes: Uint8Array): void {
@@ -112,25 +111,21 @@ class Mesh implements Links {
     await unbound
   }
 
-  async #listen(hosts: readonly string[]): Promise<string> {
+  async #listen(host: string): Promise<void> {
     const { port } = this.#options
-    let why = "not an address of this host; list a site's other nodes with --tls-nodes"
-    for (const host of hosts) {
-      try {
-        await once(this.#server.listen({ host, port, exclusive: true }), 'listening')
-        return host
-      } catch (error) {
-        if ((error as NodeJS.ErrnoException).code !== 'EADDRNOTAVAIL') why = (error as Error).message
-      }
-    }
-    throw new Error(`cannot listen on ${hosts.join(' or ')} port ${port}: ${why}`)
+    await once(this.#server.listen({ host, port, exclusive: true }), 'listening').catch((error: Error) => {
+      throw new Error(`cannot listen on ${host} port ${port}: ${error.message}`)
+    })
   }
 
-  /** Without `member`, the certificate tells whose node that is. */
-  #dial(host: string, member: NodeId | undefined, failures: number): void {
+  #dial(member: NodeId, failures: number): void {
+    const host = this.#name(member)
     const { port, beat } = this.#options
     const checks = { rejectUnauthorized: false, checkServerIdentity: (): undefined => undefined }
-    const socket = connect({ host, port, ...this.#credentials.context, ...checks })
+    // From the member's address, which firewalls and the other end's log know, rather than from that of its node.
+    const own = this.#name(this.#options.self)
+    const source = isIP(own) === isIP(host) && { localAddress: own }
+    const socket = connect({ host, port, ...source, ...this.#credentials.context, ...checks })
     const cancel = this.#clock.after(mostSilent * beat, () => socket.destroy(new Error('timed out')))
     const failed = (error: Error): void =>
       this.#warn(`dial ${host}`, `cannot connect to ${host} port ${port}: ${causeOf(error)}`)
@@ -139,7 +134,7 @@ class Mesh implements Links {
     socket.on('error', failed)
     socket.once('secureConnect', () => {
       cancel()
-      connection = this.#admit(socket.off('error', failed), { member })
+      connection = this.#admit(socket.off('error', failed), member)
     })
     socket.once('close', () => {
       cancel()
@@ -148,23 +143,22 @@ class Mesh implements Links {
       const delay = beat * Math.min(2, 2 ** count / 16) * (1 - Math.random() / 4)
       this.#timers.set(
         host,
-        this.#clock.after(delay, () => this.#dial(host, member, count)),
+        this.#clock.after(delay, () => this.#dial(member, count)),
       )
     })
   }
 
   /** Nothing is read from a socket, or written to it, before this has checked its certificate. */
-  #admit(socket: TLSSocket, dialled?: { readonly member: NodeId | undefined }): Connection | undefined {
+  #admit(socket: TLSSocket, dialled?: NodeId): Connection | undefined {
     let cause = 'it closed the connection'
     socket.on('error', error => (cause = causeOf(error)))
     const refuse = (code: string, why: string): undefined => {
-      this.#warn(`${code} ${dialled?.member}`, `refused ${socket.remoteAddress ?? 'a client'}: ${why}`)
+      this.#warn(`${code} ${dialled}`, `refused ${socket.remoteAddress ?? 'a client'}: ${why}`)
       socket.destroy()
     }
     const member = authenticate(socket, this.#options, this.#clock.wall())
     if (typeof member === 'object') return refuse(member.code, member.why)
-    // The nodes of one site connect too, but send only heartbeats.
-    if ((member === this.#options.self && !this.#options.nodes) || member !== (dialled?.member ?? member))
+    if (member === this.#options.self || member !== (dialled ?? member))
       return refuse('other', `its certificate is that of ${this.#name(member)}`)
     if (dialled === undefined && [...this.#connections].filter(one => one.member === member).length >= mostPerMember)
       return refuse('many', `${this.#name(member)} has ${mostPerMember} connections already`)
@@ -173,7 +167,7 @@ class Mesh implements Links {
     socket.once('close', () => this.#lost(connection, cause))
     connection.start(this.#process, {
       greeted: () => this.#greeted(member),
-      receive: (channel, bytes) => member === this.#options.self || this.#options.receive(member, channel, bytes),
+      receive: (channel, bytes) => this.#options.receive(member, channel, bytes),
     })
     return connection
   }
