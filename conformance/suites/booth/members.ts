@@ -1,0 +1,181 @@
+import { type ChildProcess, execFileSync, spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { chmodSync, chownSync, closeSync, existsSync, mkdirSync, openSync, readFileSync, writeFileSync } from 'node:fs'
+import path from 'node:path'
+import { ask } from '../../../src/runtime/control/control.ts'
+import { packageRoot } from '../../../src/specs/load.ts'
+import { command, type Exit } from '../../lab/hosts/command.ts'
+import { addNamespace, removeNamespace, runIn } from '../../lab/namespaces.ts'
+import { crmTicket, handler, netlinkEnd, steppedClock } from './fixtures.ts'
+import type { Checks } from './scenario.ts'
+
+export const [a, b, arbitrator] = ['127.0.0.11', '127.0.0.12', '127.0.0.13']
+export const addresses: readonly string[] = [a, b, arbitrator]
+export const port = 19_929
+/** boothd reads 64 bytes of an authfile, and does not trim a binary key. */
+export const key: Buffer = Buffer.from(`${'\xf0'.repeat(63)}\n`, 'latin1')
+export const times = 'expire = 8000ms\nrenewal-freq = 2500ms\ntimeout = 600ms\nretries = 3\nacquire-after = 3500ms\n'
+/** So many renewals take longer than a lease. */
+const leaseOfRenewals = 4
+
+export type Program = 'boothd' | 'muster'
+
+const nobody = 65_534
+const unprivileged = ['setpriv', '--reuid', String(nobody), '--regid', String(nobody), '--clear-groups']
+let made = 0
+
+/** Two sites and an arbitrator, each boothd or Muster, on the loopback of a namespace. A stand-in for crm_ticket observes them. */
+export class Members {
+  readonly folder: string
+  readonly conf: string
+  readonly #checks: Checks
+  readonly #space = `tk-${process.pid}-${made++}`
+  readonly #cli = [process.execPath, path.join(packageRoot(), 'dist/src/cli/main.js')]
+  readonly #children = new Map<string, ChildProcess>()
+
+  /** Runs `play`, and ends all that it has started. */
+  static async with<T>(checks: Checks, folder: string, play: (members: Members) => Promise<T>): Promise<T> {
+    const members = new Members(checks, folder)
+    try {
+      addNamespace(members.#space)
+      return await play(members)
+    } finally {
+      await Promise.all([...members.#children.keys()].map(name => members.stop(name)))
+      removeNamespace(members.#space)
+    }
+  }
+
+  private constructor(checks: Checks, folder: string) {
+    this.#checks = checks
+    this.folder = folder
+    this.conf = this.file('booth.conf')
+    for (const one of [folder, ...addresses.map(member => this.file(member))]) {
+      mkdirSync(one, { recursive: true })
+      chmodSync(one, 0o777)
+    }
+    this.writeKey('key', Buffer.concat([key, Buffer.from('ignored')]))
+    for (const [name, text] of Object.entries({ crm_ticket: crmTicket, handler, 'clock.cjs': steppedClock }))
+      writeFileSync(this.file(name), text, { mode: 0o755 })
+    this.configure(`ticket = "shop"\n${times}`)
+  }
+
+  file(...names: readonly string[]): string {
+    return path.join(this.folder, ...names)
+  }
+
+  writeKey(name: string, bytes: Buffer): void {
+    writeFileSync(this.file(name), bytes, { mode: 0o600 })
+    chownSync(this.file(name), nobody, nobody)
+  }
+
+  configure(tickets: string, authfile: string | null = 'key', file: string = this.conf): void {
+    const head = [`port = ${port}`, ...(authfile === null ? [] : [`authfile = ${this.file(authfile)}`])]
+    writeFileSync(file, [...head, `site = ${a}`, `site = ${b}`, `arbitrator = ${arbitrator}`, tickets].join('\n'))
+  }
+
+  /** Resolves when the member takes requests. */
+  async start(member: string, program: Program, ...flags: readonly string[]): Promise<void> {
+    const place = String(addresses.indexOf(member) + 1)
+    const [node = '', main = ''] = this.#cli
+    const muster = [node, '--require', this.file('clock.cjs'), main, 'node', '--config', this.conf, '--id', place]
+    const words = {
+      boothd: ['boothd', 'daemon', '-S', '-D', '-s', member, '-c', this.conf, '-l', this.file(member, 'lock')],
+      muster: [...muster, '--state', this.file(member, 'state'), ...flags],
+    }
+    const child = this.spawn(member, [...unprivileged, ...words[program]])
+    await this.#checks.until(`${program} runs at ${member}`, async () => {
+      if (child.exitCode !== null) throw new Error(`${program} has exited at ${member}:\n${this.log(member)}`)
+      if (program === 'muster') return this.ask(member, { do: 'status' }).catch(() => false)
+      return (await this.run('ss', '-Hltn', `src ${member}:${port}`)).output !== ''
+    })
+  }
+
+  /** Its output goes to `log(name)`. */
+  spawn(name: string, words: readonly string[]): ChildProcess {
+    const env = { ...process.env, PATH: `${this.folder}:${process.env.PATH}`, MEMBER: this.file(name) }
+    const log = openSync(this.file(`${name}.log`), 'a')
+    const child = spawn('ip', ['netns', 'exec', this.#space, ...words], { env, stdio: ['ignore', log, log] })
+    closeSync(log)
+    this.#children.set(name, child)
+    return child
+  }
+
+  async stop(name: string, signal: NodeJS.Signals = 'SIGKILL'): Promise<void> {
+    const child = this.#children.get(name)
+    this.#children.delete(name)
+    if (child?.kill(signal)) await once(child, 'exit')
+  }
+
+  process(name: string): ChildProcess {
+    return this.#children.get(name) as ChildProcess
+  }
+
+  log(name: string): string {
+    return textOf(this.file(`${name}.log`))
+  }
+
+  logs(member: string, pattern: RegExp): Promise<void> {
+    return this.#checks.until(`${member} logs ${pattern}`, () => pattern.test(this.log(member)))
+  }
+
+  run(...words: readonly string[]): Promise<Exit> {
+    return command(['ip', 'netns', 'exec', this.#space, ...words], 1800)
+  }
+
+  muster(...words: readonly string[]): Promise<Exit> {
+    return this.run(...this.#cli, ...words)
+  }
+
+  ask(member: string, request: { readonly do: string; readonly [field: string]: unknown }): Promise<unknown> {
+    return ask(this.file(member, 'state/control'), request, 65_000)
+  }
+
+  /** Debian's `booth` or `geostore`. Options have to precede the operands. */
+  client(line: string, member: string, conf: string = this.conf): Promise<Exit> {
+    const shim = this.file('netlink-end.so')
+    if (!existsSync(shim)) execFileSync('gcc', ['-shared', '-fPIC', '-xc', '-o', shim, '-'], { input: netlinkEnd })
+    const [program = '', action = '', ...rest] = line.split(' ')
+    return this.run('timeout', '90', 'env', `LD_PRELOAD=${shim}`, program, action, '-c', conf, '-s', member, ...rest)
+  }
+
+  /** What the site has written to its CIB, the latest last. */
+  writes(site: string, ticket = 'shop'): string[] {
+    return textOf(this.file(site, `cib-${ticket}`)).match(/\w+/g) ?? []
+  }
+
+  /** Waits until the ticket is granted there, or nowhere. Fails if it is granted at both sites on the way. */
+  ownedBy(site: string | undefined, ticket = 'shop'): Promise<void> {
+    return this.#checks.until(`${ticket} is granted at ${site ?? 'no site'}`, () => {
+      const owners = [a, b].filter(one => this.writes(one, ticket).at(-1) === 'granted')
+      if (owners.length > 1) throw new Error(`${ticket} is granted at both sites`)
+      return owners[0] === site
+    })
+  }
+
+  /** The owner keeps the ticket during `trial`, and for more than a lease after it. */
+  async keeps(site: string, trial: () => Promise<unknown>): Promise<void> {
+    const before = this.writes(site).length
+    await trial()
+    const after = this.writes(site).length
+    const lost = (): boolean => this.writes(site).slice(before).includes('revoked')
+    await this.#checks.until('a lease has passed', () => lost() || this.writes(site).length > after + leaseOfRenewals)
+    this.#checks.expect(`${site} keeps the ticket`, !lost(), this.log(site).slice(-2000))
+    await this.ownedBy(site)
+  }
+
+  /** Drops the datagrams between this member and the others; without one, none. */
+  isolate(member?: string): void {
+    runIn(this.#space, 'iptables', '-w', '-F')
+    for (const [one, other] of member === undefined ? [] : ['sd', 'ds'])
+      runIn(
+        this.#space,
+        'iptables',
+        '-w',
+        ...`-I INPUT -p udp -${one} ${member} ! -${other} ${member} -j DROP`.split(' '),
+      )
+  }
+}
+
+function textOf(file: string): string {
+  return existsSync(file) ? readFileSync(file, 'utf8') : ''
+}
