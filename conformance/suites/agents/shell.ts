@@ -23,6 +23,7 @@ export class Shell {
     const c = this.#c
     await c.up(configuration)
     await c.active('upper', c.last)
+    await c.first.shell('mkdir /var/log/crmsh')
     if (c.stack.kind !== 'muster') return
     // A writable /usr/sbin of the host's own, in which Pacemaker's programs are not hidden, and a package database for it.
     await c.first.shell(`mkdir /run/programs; mount --bind /usr/sbin /run/programs

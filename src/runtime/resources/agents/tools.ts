@@ -6,7 +6,7 @@ import { findIn } from './places.ts'
 
 /** Those that Muster lacks, and any that is called by the path which Pacemaker installs it under. */
 const tools =
-  /\b(?:crm_(?:ticket|simulate|failcount|standby|shadow)|crmadmin|stonith_admin)\b|\/usr\/sbin\/(?:crm_\w+|attrd_updater|cibadmin)\b/g
+  /\bcrm_(?:ticket|simulate|failcount|standby|shadow)\b|\/usr\/sbin\/(?:crm_\w+|attrd_updater|cibadmin|crmadmin|stonith_admin)\b/g
 const largest = 1024 * 1024
 
 /** Searches the text of installed agents, without running them. Calls in the libraries of an agent are not found. */
