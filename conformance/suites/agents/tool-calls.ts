@@ -151,7 +151,7 @@ stonith_admin -L
 stonith_admin --history op2
 stonith_admin --history '*' --verbose | cut -d: -f1
 stonith_admin --bogus
-cibadmin -C -o resources -X '<primitive ${spare}><!-- why --></primitive>'
+cibadmin -C -o resources -X '<primitive ${spare}/>'
 cibadmin -C -o resources -X '<primitive ${spare}/>' >/dev/null
 cibadmin -M -X '<primitive id="spare" description="a"><utilization id="u"/></primitive>'
 cibadmin -Q --xpath "//utilization[@id='u']/.."

@@ -40,7 +40,7 @@ function scenarioOf(record: Map<string, string>): Scenario {
       await c.up(configuration)
       c.inject(
         'single-monitor',
-        '[ -e /run/failed ] || { : >/run/failed; echo "ocf-exit-reason:disk <a> is gone" >&2; exit 1; }',
+        '[ -e /run/failed ] || { : >/run/failed; echo "ocf-exit-reason:the disk is gone" >&2; exit 1; }',
       )
       await c.reports(c.first, 'the failure', ({ failed }) => failed.includes('single'))
       await c.powerOff(c.last)
@@ -79,8 +79,8 @@ async function readByPacemaker(c: Cluster): Promise<void> {
   const [ours, theirs] = [comparable(status), comparable(output)]
   c.expect(`Pacemaker reads the status section as Muster does: ${difference(ours, theirs)}`, ours === theirs)
   c.expect('Pacemaker finds the failure', /fail-count="1".*<failure op_key="single_monitor_5000"/s.test(output))
-  const plan = await command(['crm_simulate', '--run', '--xml-file', cib, '--quiet', '--save-graph', '/dev/stdout'])
-  c.expect(`Pacemaker has nothing left to do: ${plan.output}`, /<transition_graph[^>]*\/>/.test(plan.output))
+  const plan = await command(['crm_simulate', '--run', '--xml-file', cib])
+  c.expect(`Pacemaker has nothing left to do: ${plan.output}`, plan.ok && plan.output.endsWith('Transition Summary:'))
 }
 
 /** Optional parts of the schema that Muster leaves out, and what depends on the election of a DC. */

@@ -30,6 +30,7 @@ export function limitationNotes(cluster: Cluster): readonly string[] {
 export function guarded(executor: Executor, cluster: () => Cluster): Executor {
   function refusal(instance: string): Promise<Ended> | undefined {
     const { resources = [], limitations = [] } = configurationOf(cluster()) ?? {}
+    if (limitations.length === 0) return undefined
     const name = instance.replace(/:\d+$/, '')
     for (let at = resources.find(one => one.entry.name === name); at; at = resources[at.entry.parent ?? -1]) {
       const id = at.entry.name
