@@ -22,8 +22,9 @@ export function notifications(record: Map<string, Call[]>): Scenario {
       await c.active('db.promoted', c.first)
       await step('start')
 
+      // Not on op3: Pacemaker takes an old failure of a monitor for a new one after a demotion, and restarts the instance.
       for (const [host, code, name] of [
-        [c.last, 7, 'recovery of a replica'],
+        [c.host(2), 7, 'recovery of a replica'],
         [c.first, 9, 'recovery of the primary'],
       ] as const) {
         c.inject(`db-monitor-${host.name}`, `[ -e /run/failed ] || { : >/run/failed; exit ${code}; }`)

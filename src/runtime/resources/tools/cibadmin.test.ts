@@ -23,7 +23,7 @@ async function cibadmin(args: readonly string[], input?: string) {
       return { code: 0, stdout: '', stderr: '' }
     },
   }
-  const target = { verbatim: () => root, configuration: () => bare(root), cluster: () => cluster } as Target
+  const target = { verbatim: () => root, configuration: () => bare(root), cluster: () => cluster } as unknown as Target
   const output = await runTool({ tool: 'cibadmin', args, input }, target)
   const resources = select(root, '//resources')[0]?.children.map(printVerbatim).join('')
   return { ...output, transient, resources: resources?.replace(/\n */g, '') }
