@@ -50,7 +50,6 @@ export const node: Verb = daemon(
   )
   .option('--registry', 'for a booth.conf: never two owners of a ticket, if all members use this option')
   .option('--tls <folder>', 'with --registry: use mutual TLS, with ca.pem, cert.pem and key.pem from this folder')
-  .option('--tls-nodes <addresses>', 'further nodes that run the member of a site, such as 192.0.2.2,192.0.2.3')
   .option('--tls-port <port>', "TCP port for --tls on all members (default: the booth.conf's port + 1)", wholeNumber)
   .option('--replication <file>', 'for a booth.conf: what this site replicates and accepts, and its own values')
   .action(async options => leave((await import('../node/node.ts')).run(options)))

@@ -41,7 +41,6 @@ import { wireOf } from './wire.ts'
 const misuse = 4
 const boothFlags = [
   ['tls', '--tls'],
-  ['tlsNodes', '--tls-nodes'],
   ['tlsPort', '--tls-port'],
   ['replication', '--replication'],
 ] as const

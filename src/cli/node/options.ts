@@ -28,8 +28,6 @@ export interface NodeOptions {
   /** Of a booth.conf: the folder of its certificates. */
   readonly tls?: string
   readonly tlsPort?: number
-  /** IP addresses, separated by commas. */
-  readonly tlsNodes?: string
   /** Of a booth.conf: the file that says what is replicated between sites. */
   readonly replication?: string
   /** The file that says which satellites there are. */

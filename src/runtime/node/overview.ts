@@ -97,7 +97,7 @@ function ringTable({ status, nameOf, addresses }: Observed): Table {
 
 const nodeTones: Readonly<Record<NodeStatus['is'], Tone>> = {
   ...{ online: 'good', standby: 'warning', maintenance: 'warning', leaving: 'warning' },
-  ...{ offline: 'bad', unclean: 'bad' },
+  ...{ pending: 'warning', offline: 'bad', unclean: 'bad' },
 }
 
 function nodeRow({ name, is, attributes }: NodeStatus): Cell[] {
