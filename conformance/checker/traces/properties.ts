@@ -87,10 +87,12 @@ class Properties {
   readonly #watched: readonly Watched[]
   /** Of all fields that properties read, whether the last step changed it. */
   readonly #changed: boolean[] = []
-  /** By stack. */
-  readonly #places: ReadonlyMap<string, Places>
-  /** The stack that each node runs. */
-  readonly #runs = new Map<NodeId, string>()
+  readonly #fields: readonly MachineFields[]
+  readonly #severalStacks: boolean
+  /** Of each node's last state. Stacks of one name differ: only a node with a device has the machine `Watchdog`. */
+  readonly #places = new Map<NodeId, Places>()
+  /** The stack that each node runs, or is about to start. */
+  readonly #runs = new Map<NodeId, Stack>()
   readonly #leftOut: readonly string[]
   readonly #states = new Map<NodeId, NodeState>()
   readonly #up = new Set<NodeId>()
@@ -112,7 +114,8 @@ class Properties {
     const all = always.map(property => ({ property, reads: readsOf(property.condition) }))
     const judged = all.filter(({ reads }) => !reads.network && !reads.config)
     const fields = fieldsOf(judged.map(({ reads }) => reads))
-    this.#places = new Map(stacks.map(stack => [stack.name, placesIn(stack, fields)]))
+    this.#fields = fields
+    this.#severalStacks = stacks.length > 1
     const parts = judged.map(({ property, reads }) =>
       reads.monitors ? [property.condition] : ofActed(property.condition),
     )
@@ -170,7 +173,7 @@ class Properties {
         ...this.#watched.map(({ property }) => property.name),
       ],
       notes: this.#leftOut.map(note => `${this.#model.name}: ${note}`),
-      runs: (node, stack) => void this.#runs.set(node, stack.name),
+      runs: (node, stack) => void this.#runs.set(node, stack),
       after: (node, state, signals, time = 0) =>
         this.#after(node, state, timed ? [rec({ kind: 'RecordedAt', time: Math.floor(time) }), ...signals] : signals),
       down: (node, crashed) => this.#down(node, crashed),
@@ -183,6 +186,8 @@ class Properties {
     const rose = !this.#up.has(node)
     this.#states.set(node, state)
     if (rose) {
+      const stack = this.#runs.get(node)
+      if (stack) this.#places.set(node, placesIn(stack, this.#fields))
       this.#up.add(node)
       this.#regroup()
     }
@@ -204,7 +209,7 @@ class Properties {
 
   /** Which fields are others than before. */
   #compare(node: NodeId, before: NodeState, after: NodeState): void {
-    if (this.#places.size > 1) this.#changed.fill(false)
+    if (this.#severalStacks) this.#changed.fill(false)
     for (const { place, names, first } of this.#placesOf(node).read) {
       const [old, now] = [before[place], after[place]] as unknown as [Fields, Fields]
       const touched = old !== now
@@ -264,13 +269,13 @@ class Properties {
   }
 
   #placesOf(node: NodeId): Places {
-    const places = this.#places.get(this.#runs.get(node) ?? '')
+    const places = this.#places.get(node)
     if (!places) throw new TypeError(`the stack of node ${node} is unknown`)
     return places
   }
 
   #machine(node: NodeId, machine: string): Readonly<Record<string, Value>> {
-    const place = this.#placesOf(node).of.get(machine) ?? -1
+    const place = this.#places.get(node)?.of.get(machine) ?? -1
     const state = this.#states.get(node)?.[place] as unknown as Record<string, Value> | undefined
     if (!state) throw new Breach(this.#model.file, `node ${node} has not started`)
     return state
@@ -288,7 +293,7 @@ class Properties {
     if (!group) return []
     // A run has other nodes than the model, and maybe more of them: what a node runs tells its group, where that is one of one.
     if (groups.length > 1 && groups.filter(one => one.stack.name === group.stack.name).length === 1)
-      return this.#nodes.filter(node => this.#runs.get(node) === group.stack.name)
+      return this.#nodes.filter(node => this.#runs.get(node)?.name === group.stack.name)
     return this.#nodes.filter(node => node >= group.first && node < group.first + group.count)
   }
 }
