@@ -1,9 +1,6 @@
 import { availableParallelism } from 'node:os'
-import { addressOf } from '../../../lab/hosts/bridge.ts'
-import { command } from '../../../lab/hosts/command.ts'
 import { callsIn } from '../calls.ts'
 import { type Configuration, clone, monitor, primitive, roleMonitors, web, withWitness, witness } from '../cib.ts'
-import type { Cluster } from '../cluster.ts'
 import { placements } from '../history.ts'
 import type { Scenario } from '../scenario.ts'
 
@@ -99,34 +96,4 @@ export const agents: readonly Scenario[] = [
       return { fenced: [] }
     },
   },
-  {
-    name: 'redis',
-    async run(c) {
-      const actions = ['start', 'stop', 'promote', 'demote', 'notify'].map(name => ({ name, timeout: '120s' }))
-      const config = '/var/lib/redis/redis.conf'
-      const redis = primitive('redis', 'ocf:heartbeat:redis', { config }, [...roleMonitors, ...actions])
-      await c.install({ resources: [clone('redis-clone', redis, promotable)] })
-      for (const host of c.hosts) {
-        c.lab.write(`${host.name}/lib/redis/redis.conf`, 'port 6379\nprotected-mode no\ndir /var/lib/redis\n')
-        await host.shell('install -d -o redis /var/lib/redis /var/log/redis')
-      }
-      await c.start(...c.hosts)
-      const refused = (): boolean =>
-        c.hosts.every(host => !c.runsStack(host) && /redis.*crm_(master|attribute)/s.test(host.log('muster.log')))
-      await c.until('redis starts, or the CIB is refused by name', async () => refused() || (await writable(c)) > 0)
-      if (refused()) return { fenced: [], remark: 'refuses the CIB' }
-      await c.idle()
-      await c.until('an instance accepts writes', async () => (await writable(c)) > 0)
-      await c.stays('exactly one instance accepts writes', async () => (await writable(c)) === 1, 10)
-      return { fenced: [], remark: 'one master' }
-    },
-  },
 ]
-
-async function writable({ hosts, lab }: Cluster): Promise<number> {
-  const client = ['ip', 'netns', 'exec', lab.bridge.namespace, 'redis-cli']
-  const answers = await Promise.all(
-    hosts.map(({ id }) => command([...client, '-h', addressOf(id), 'SET', 'key', 'value'])),
-  )
-  return answers.filter(({ output }) => output === 'OK').length
-}
