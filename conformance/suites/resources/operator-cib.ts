@@ -13,8 +13,13 @@ export const journalOf = (folder: string): string => path.join(folder, 'operated
 /** A group, a promotable clone, and a resource that is slow to stop. */
 export function operatedCib(folder: string): string {
   const debian = (id: string, type: string, monitor?: number): string =>
-    primitive({ id, agent: `ocf:heartbeat:${type}`, on: node => ({ state: stateFile(folder, id, node) }), ...(monitor && { monitor }) })
-  const parameters = { state: `${folder}/operated-slow/`, journal: journalOf(folder), delay: '700ms' }
+    primitive({
+      id,
+      agent: `ocf:heartbeat:${type}`,
+      on: node => ({ state: stateFile(folder, id, node) }),
+      ...(monitor && { monitor }),
+    })
+  const parameters = { state: `${folder}/operated-slow/`, journal: journalOf(folder), delay: '0' }
   const collectives = `<!-- The shop -->
     <group id="site">${debian('address', 'Dummy', 60_000)}${debian('web', 'Dummy', 1_000)}</group>
     <clone id="db-clone">

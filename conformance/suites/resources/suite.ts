@@ -7,19 +7,32 @@ import type { SuiteResult } from '../suite.ts'
 import { cibOf, type Resource } from './cib.ts'
 import { growingCluster } from './growing.ts'
 import { type Nodes, startNodes } from './nodes.ts'
+import { commandScenes } from './operator.ts'
+import { operatedCib, stateFile } from './operator-cib.ts'
+import { cli, launch, sessionIn } from './operator-session.ts'
+import { cibScenes, nobody } from './operator-versions.ts'
+import { comparePatchsets } from './patchsets.ts'
 import { type Expect, resourcesIn, type Scene, scenesOf, serviceFile, unfenced } from './scenes.ts'
 import { leaksIn } from './secrets.ts'
 
 const dummy = '/usr/lib/ocf/resource.d/heartbeat/Dummy'
+const crmDiff = '/usr/sbin/crm_diff'
 
 /** Real agents on real processes, through what goes wrong with machines and agents. */
 export async function resourcesLive(): Promise<SuiteResult> {
   const folder = mkdtempSync(path.join(tmpdir(), 'muster-resources-'))
-  const missing = existsSync(dummy) ? [] : ['service']
-  const all = scenesOf(folder)
-  const scenes = all.filter(scene => !scene.needs.some(one => missing.includes(one)))
-  const reason = `there is no ${dummy} (package resource-agents)`
-  const leftOut = all.filter(scene => !scenes.includes(scene)).map(({ name }) => ({ name, reason }))
+  const missing = await missingHere()
+  const operatorHome = path.join(folder, 'cluster-4')
+  const session = sessionIn(folder, operatorHome)
+  const leftOut: { name: string; reason: string }[] = []
+  const playable = <T extends Omit<Scene, 'play'>>(all: readonly T[], ...more: readonly string[]): readonly T[] =>
+    all.filter(({ name, needs }) => {
+      const reason = [...more, ...needs].map(one => missing.get(one)).find(one => one !== undefined)
+      if (reason !== undefined) leftOut.push({ name, reason })
+      return reason === undefined
+    })
+  const scenes = playable(scenesOf(folder))
+  const commands = playable([...commandScenes(folder, session), ...cibScenes(folder, operatorHome, session)], 'service')
   const failures: { name: string; lines: readonly string[] }[] = []
   const told: string[] = []
   let looks = 0
@@ -27,7 +40,13 @@ export async function resourcesLive(): Promise<SuiteResult> {
   /** On a cluster of their own, one after the other. */
   async function play(net: number, cib: string, scenes: readonly Scene[], dynamic?: true): Promise<Nodes> {
     const home = path.join(folder, `cluster-${net}`)
-    const lost = (node: string) => rmSync(serviceFile(folder, node), { force: true })
+    const filesOf = (node: string) =>
+      home === operatorHome
+        ? ['address', 'web', 'db'].map(one => stateFile(folder, one, node))
+        : [serviceFile(folder, node)]
+    const lost = (node: string) => {
+      for (const file of filesOf(node)) rmSync(file, { force: true })
+    }
     const nodes = await startNodes({ folder: home, net, cib, ...(dynamic ? { dynamic } : { lost }) })
     try {
       for (const { name, play } of scenes) {
@@ -58,24 +77,51 @@ export async function resourcesLive(): Promise<SuiteResult> {
     told.push(`${name}: ${report(judgement).trim().split('\n').slice(0, 2).join(';')}`)
   }
 
-  const resources = resourcesIn(folder).filter(one => !missing.includes(one.id))
+  const resources = resourcesIn(folder).filter(one => !missing.has(one.id))
   const growing = growingCluster(folder)
   const [first, second, third] = await Promise.all([
     play(1, cibOf({}, resources), scenes),
     play(2, cibOf({ 'stonith-enabled': 'false' }, [slowToStop(folder)]), [unfenced]),
     play(3, growing.cib, growing.scenes, true),
   ])
+  // By itself, since each command is a process.
+  const operated = commands.length > 0 ? await play(4, operatedCib(folder), commands) : undefined
   // Checking traces blocks this process, and requests to a cluster that still runs would time out.
   const [fenced, without, grown] = await Promise.all([first.judge(), second.judge(), third.judge()])
   judge('with fencing', fenced, fenced.judgement === 'accepted')
   judge('with a dynamic nodelist', grown, grown.judgement === 'accepted')
+  const byCommands = await operated?.judge()
+  if (byCommands) judge('with commands', byCommands, byCommands.judgement === 'accepted')
+  const patchsets = playable([{ name: 'patchsets', needs: ['pacemaker'] }])
+  for (const { name } of patchsets) {
+    const compared = comparePatchsets(
+      folder,
+      Number(process.env.MUSTER_SEED ?? 1),
+      process.env.MUSTER_NIGHTLY ? 1000 : 40,
+    )
+    looks += compared.looks
+    told.push(compared.told)
+    if (compared.failures.length > 0) failures.push({ name, lines: compared.failures })
+  }
   // A judge that sees nothing here would prove nothing above.
   const seen = without.judgement === 'rejected' && without.rejection.why.startsWith('once does not hold')
   judge('without fencing', without, seen)
   if (failures.length === 0) rmSync(folder, { recursive: true })
   else told.push(`traces and logs are in ${folder}`)
-  const played = scenes.length + growing.scenes.length + 4
+  const played =
+    scenes.length + growing.scenes.length + 4 + commands.length + Number(byCommands !== undefined) + patchsets.length
   return { suite: 'resources', matched: played - failures.length, played, looks, failures, leftOut, told }
+}
+
+/** By what scenarios need, why it is not here. */
+async function missingHere(): Promise<ReadonlyMap<string, string>> {
+  const asNobody =
+    process.getuid?.() === 0 && (await launch(process.execPath, [cli, '--version'], nobody).ended).code === 0
+  return new Map([
+    ...(existsSync(dummy) ? [] : [['service', `there is no ${dummy} (package resource-agents)`] as const]),
+    ...(existsSync(crmDiff) ? [] : [['pacemaker', `there is no ${crmDiff} (package pacemaker-cli-utils)`] as const]),
+    ...(asNobody ? [] : [['root', 'muster cannot be run as another user'] as const]),
+  ])
 }
 
 function slowToStop(folder: string): Resource {

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { element } from '../verbatim.ts'
 import type { Element } from '../xml.ts'
 
-const value = fc.constantFrom('1', '2', '', 'a b', '<&">', "it's", 'é\n')
+const value = fc.constantFrom('1', '2', '', 'a b', '<&">', "it's", 'é')
 const attributes = fc.dictionary(fc.constantFrom('name', 'value', 'score'), value, {
   maxKeys: 2,
   noNullPrototype: true,
@@ -33,10 +33,10 @@ function cibs(extra?: fc.Arbitrary<Element>): fc.Arbitrary<Element> {
 /** Trees in the shape of a CIB, in which every element has its own id. */
 export const plainTrees: fc.Arbitrary<Element> = cibs()
 export const commentedTrees: fc.Arbitrary<Element> = cibs(comment)
-/** Also with elements that no path can tell apart. */
+/** Also with elements that no path can tell apart, and with line ends in values, which crm_diff does not escape. */
 export const ambiguousTrees: fc.Arbitrary<Element> = cibs(
   fc.oneof(
     comment,
-    attributes.map(own => element('primitive', own)),
+    attributes.map(own => element('primitive', { ...own, text: 'a\nb' })),
   ),
 )

@@ -1,0 +1,94 @@
+import { type ChildProcess, spawn } from 'node:child_process'
+import { existsSync, readFileSync } from 'node:fs'
+import path from 'node:path'
+import { isDeepStrictEqual } from 'node:util'
+import { packageRoot } from '../../../src/specs/load.ts'
+import { type Name, names } from './nodes.ts'
+import { journalOf, stateFile } from './operator-cib.ts'
+
+export interface Ran {
+  readonly code: number | null
+  /** Standard output, and both outputs. */
+  readonly stdout: string
+  readonly text: string
+}
+
+export interface Running {
+  readonly child: ChildProcess
+  readonly ended: Promise<Ran>
+}
+
+/** An operator at a shell, and an observer who looks only at the agents' own files. */
+export interface Session {
+  /** Runs `muster LINE` on a node, and throws unless it exits with `code` and prints all of `prints`. */
+  readonly type: (line: string, expected?: Expected) => Promise<string>
+  readonly begin: (line: string, on: Name) => Running
+  readonly where: (resource: string) => readonly string[]
+  readonly promoted: () => readonly string[]
+  /** What `slow` did, as `gamma stop`. */
+  readonly journal: () => readonly string[]
+}
+
+export interface Expected {
+  readonly on?: Name
+  readonly code?: number
+  readonly prints?: readonly RegExp[]
+}
+
+export const cli: string = path.join(packageRoot(), 'dist', 'src', 'cli', 'main.js')
+
+export function launch(program: string, args: readonly string[], uid?: number): Running {
+  const child = spawn(program, args, {
+    stdio: ['ignore', 'pipe', 'pipe'],
+    timeout: 120_000,
+    ...(uid && { uid, gid: uid }),
+  })
+  let [stdout, text] = ['', '']
+  child.stdout.on('data', more => {
+    stdout += more
+    text += more
+  })
+  child.stderr.on('data', more => {
+    text += more
+  })
+  const ended = new Promise<Ran>(resolve => {
+    child.on('error', error => resolve({ code: null, stdout, text: error.message }))
+    child.on('close', code => resolve({ code, stdout, text }))
+  })
+  return { child, ended }
+}
+
+export function check(what: string, { code, text }: Ran, { code: wanted = 0, prints = [] }: Expected): void {
+  const missing = prints.find(one => !one.test(text))
+  if (code !== wanted || missing)
+    throw new Error(`${what}: expected exit ${wanted}${missing ? ` and ${missing}` : ''}, found exit ${code}:\n${text}`)
+}
+
+export function same(what: string, found: unknown, wanted: unknown): void {
+  if (!isDeepStrictEqual(found, wanted))
+    throw new Error(`${what}: expected ${JSON.stringify(wanted)}, found ${JSON.stringify(found)}`)
+}
+
+/** `home` has the state folders of the nodes. */
+export function sessionIn(folder: string, home: string): Session {
+  const begin = (line: string, on: Name): Running =>
+    launch(process.execPath, [
+      cli,
+      ...line.split(' '),
+      '--state',
+      path.join(home, `node-${names.indexOf(on as never) + 1}`),
+    ])
+  const where = (resource: string) => names.filter(node => existsSync(stateFile(folder, resource, node)))
+  return {
+    begin,
+    where,
+    type: async (line, expected = {}) => {
+      const ran = await begin(line, expected.on ?? 'alpha').ended
+      check(`muster ${line}`, ran, expected)
+      return ran.stdout
+    },
+    promoted: () => where('db').filter(node => readFileSync(stateFile(folder, 'db', node), 'utf8').trim() === 'master'),
+    journal: () =>
+      [...readFileSync(journalOf(folder), 'utf8').matchAll(/ (\w+) slow (\w+)$/gm)].map(one => `${one[1]} ${one[2]}`),
+  }
+}
