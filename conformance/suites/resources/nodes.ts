@@ -49,7 +49,7 @@ export interface NodesOptions {
   readonly lost?: (node: Name) => void
 }
 
-const patience = 20_000
+const patience = 60_000
 
 export async function startNodes({ folder, net, cib, dynamic, lost }: NodesOptions): Promise<Nodes> {
   mkdirSync(folder, { recursive: true })

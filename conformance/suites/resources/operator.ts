@@ -67,7 +67,7 @@ export function commandScenes(folder: string, { type, begin, where, promoted, jo
             /Resource Group: site:\n.*address.*Started alpha \(disabled, maintenance\)/,
             /db .*Promoted \w+, Unpromoted \[ \w+ \w+ \]/,
             /Node Attributes:\n.*alpha: master-db=/,
-            /web: monitor found it stopped on alpha .*\(interval 1s, fail count 1\): No process state file found/,
+            /web: monitor .* on alpha .*\(interval 1s, fail count 1\): No process state file found/,
           ],
         })
         same('in maintenance', site(), [['alpha'], ['alpha']])

@@ -11,6 +11,7 @@ import { cibVerbs } from './cib-verbs.ts'
 import { fenceVerbs } from './fence-verbs.ts'
 import type { RequestOf, Verbs } from './fields.ts'
 import { operatorVerbs } from './operator-verbs.ts'
+import { replicationVerbs } from './replication-verbs.ts'
 import { ticketVerbs } from './ticket-verbs.ts'
 import { toolVerbs } from './tool-verbs.ts'
 
@@ -33,6 +34,7 @@ const declared = {
   ...attributeVerbs,
   ...cibVerbs,
   ...ticketVerbs,
+  ...replicationVerbs,
   ...fenceVerbs,
   ...operatorVerbs,
   ...toolVerbs,

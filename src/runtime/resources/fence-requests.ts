@@ -12,6 +12,7 @@ import type { Requests, RequestsOptions } from './requests.ts'
 import type { Surroundings } from './surroundings.ts'
 
 const timeoutMs = 300_000
+const lateMs = 15_000
 const uncertain = 'it may still take effect: see the fencing history'
 
 function answerTo(name: string, outcome: FenceOutcome | undefined): Json {
@@ -42,16 +43,37 @@ export function fenceRequests(
     const target = ids.find(id => nameIn(cluster(), id) === name) ?? ids.find(id => String(id) === name)
     if (target === undefined) return { error: `there is no node ${printable(name)}` }
     if (waiting.has(target)) return { error: `an earlier request to fence ${name} has not ended` }
+    const known = new Set(rebootsOf(target))
     const outcome = new Promise<FenceOutcome>(resolve => waiting.set(target, resolve))
     try {
       const ordered = await Promise.race([outcome, order('Fence', { node: target, action })])
       // The target may be off before it has acknowledged the order.
       const begun = machineState(node, state(), 'FenceHistory')?.awaited.has(target)
       if (typeof ordered === 'object' && 'error' in ordered && !begun) return ordered
-      return answerTo(name, await atMost(clock, timeoutMs, outcome))
+      const result = await atMost(clock, timeoutMs, outcome)
+      const late = result === 'Interrupted' && action === 'reboot' && (await rebootIsRecorded(target, known))
+      return answerTo(name, late ? 'AsOrdered' : result)
     } finally {
       waiting.delete(target)
     }
+  }
+
+  /** The successful reboots that were requested on this node. */
+  function rebootsOf(target: NodeId): readonly string[] {
+    const events = [...(machineState(node, state(), 'FenceHistory')?.events ?? [])]
+    return events.flatMap(one =>
+      one.done && one.target === target && one.origin === node.self ? `${one.number} ${one.at}` : [],
+    )
+  }
+
+  /** A target that boots quickly is in the next ring, and only that ring delivers the result. */
+  async function rebootIsRecorded(target: NodeId, known: ReadonlySet<string>): Promise<boolean> {
+    const deadline = clock.now() + lateMs
+    while (rebootsOf(target).every(one => known.has(one))) {
+      if (clock.now() >= deadline) return false
+      await new Promise<void>(resolve => clock.after(100, resolve))
+    }
+    return true
   }
 
   const hearers: Readonly<Record<string, (signal: Named) => void>> = {
