@@ -3,7 +3,21 @@
 import { produce } from 'immer'
 import { match } from 'ts-pattern'
 import type { Machine, Named, NodeId, Site } from '../src/core/machine.ts'
-import { emptyMap, emptySet, has, keysOf, merge, pairs, size, subset, union, without } from '../src/core/ops.ts'
+import {
+  dropKeys,
+  emptyMap,
+  emptySet,
+  get,
+  has,
+  keepPairs,
+  keysOf,
+  merge,
+  pairs,
+  size,
+  subset,
+  union,
+  without,
+} from '../src/core/ops.ts'
 import { partialOps } from '../src/core/partial.ts'
 import { quickStep } from '../src/core/quick.ts'
 import {
@@ -18,6 +32,7 @@ import {
 import type { EnumShape, RecordShape } from '../src/core/shape.ts'
 import { type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../src/core/work.ts'
+import { type Offer, OfferShape, outbids, reclaims, wouldTake } from './ticket/bids.ts'
 
 /**
  * Tickets between sites: one of several clusters that are far apart may run what depends on a ticket. Members are sites, which can
@@ -31,26 +46,29 @@ import type { Given, Open, Reading, Work } from '../src/core/work.ts'
  *
  * A voluntary handover (revoke, shutdown) renews the lease until the site reports that its resources have stopped. After an
  * involuntary loss nobody can be asked: the site has `acquireAfter` to stop them or to fence their nodes.
+ *
+ * Elections only choose who asks for a lease, so bids cannot endanger it. A floating member is a resource of its site's cluster. It
+ * starts without stored state on whichever node it runs, and renews the lease that it finds in the cluster.
  */
 
 const file = 'spec/ticket.mu'
-const { delay, div, int, mod, unmatched } = partialOps(file)
+const { delay, div, int, mod, unmatched, valueAt } = partialOps(file)
 
-/** Why an election is held. (spec/ticket.mu:14) */
+/** Why an election is held. (spec/ticket.mu:19) */
 export type Reason = 'Admin' | 'TicketLost' | 'Reacquire' | 'StepDown'
 
-/** What is to be acknowledged. (spec/ticket.mu:16) */
+/** What is to be acknowledged. (spec/ticket.mu:21) */
 export type Request = 'OfHeartbeat' | 'OfUpdate' | 'OfRevoke'
 
-/** spec/ticket.mu:17 */
+/** spec/ticket.mu:22 */
 export type Refusal = 'TermOutdated' | 'TermStillValid' | 'YouOutdated'
 
-/** Whose promise is kept: what boothd does, or that no two sites own a ticket. (spec/ticket.mu:19) */
+/** Whose promise is kept: what boothd does, or that no two sites own a ticket. (spec/ticket.mu:24) */
 export type Keeping = 'Booth' | 'Registry'
 
 /**
  * What an operator is told. `Pending`: won, but a site that did not answer may still own it; `Redirect`: ask the owner;
- * `Revoking`: the revoke is stored, and completes when the resources have stopped. (spec/ticket.mu:22)
+ * `Revoking`: the revoke is stored, and completes when the resources have stopped. (spec/ticket.mu:27)
  */
 export type Result =
   | Rec & { readonly kind: 'Success' }
@@ -65,28 +83,48 @@ export type Result =
 /**
  * `AllStopped`: the ticket is revoked in the CIB, and nothing that depends on it is active. `Unobserved`: it is revoked, and the
  * resources cannot be observed. `NodeShutDown`: the cluster node beside this member was shut down, so no report will come.
- * (spec/ticket.mu:25)
+ * (spec/ticket.mu:30)
  */
 export type SiteStatus = 'AllStopped' | 'Unobserved' | 'NodeShutDown'
 
-/** `validFor` is what is left of the owner's lease, as far as the sender knows. (spec/ticket.mu:28) */
+/** Why an operator's request is refused. `NoTaker`: no other site answers and bids. (spec/ticket.mu:32) */
+export type Obstacle =
+  | Rec & { readonly kind: 'NoBid' }
+  | Rec & { readonly kind: 'NoQuorum' }
+  | Rec & { readonly kind: 'HandlerFailed' }
+  | Rec & { readonly kind: 'PrerequisiteFailed'; readonly name: string }
+  | Rec & { readonly kind: 'NoTaker' }
+
+/** What only the owner can do. (spec/ticket.mu:34) */
+export type Command = 'ToRevoke' | 'ToRelease'
+
+/** spec/ticket.mu:35 */
+export type Progress = 'Accepted' | 'Completed' | 'NotOwner' | 'Unwanted'
+
+/** `validFor` is what is left of the owner's lease, as far as the sender knows. (spec/ticket.mu:38) */
 export type AskStatus = Rec & { readonly kind: 'AskStatus' }
 
-/** spec/ticket.mu:29 */
+/** `vacant`: the ticket has lost its owner, and is not revoked. (spec/ticket.mu:40) */
 export type MyIndex = Rec & {
   readonly kind: 'MyIndex'
   readonly leader: NodeId | null
   readonly term: number
   readonly validFor: number
+  readonly vacant: boolean
 }
 
-/** spec/ticket.mu:30 */
+/** spec/ticket.mu:41 */
 export type RequestVote = Rec & { readonly kind: 'RequestVote'; readonly term: number; readonly reason: Reason }
 
-/** For nobody: an owner gives the ticket away. (spec/ticket.mu:32) */
-export type VoteFor = Rec & { readonly kind: 'VoteFor'; readonly leader: NodeId | null; readonly term: number }
+/** For nobody: an owner gives the ticket away. (spec/ticket.mu:43) */
+export type VoteFor = Rec & {
+  readonly kind: 'VoteFor'
+  readonly leader: NodeId | null
+  readonly term: number
+  readonly offer: Offer | null
+}
 
-/** `round` says which heartbeat is acknowledged. boothd has none, and says 0. (spec/ticket.mu:34) */
+/** `round` says which heartbeat is acknowledged. boothd has none, and says 0. (spec/ticket.mu:45) */
 export type Heartbeat = Rec & {
   readonly kind: 'Heartbeat'
   readonly term: number
@@ -94,18 +132,18 @@ export type Heartbeat = Rec & {
   readonly round: number
 }
 
-/** spec/ticket.mu:35 */
+/** spec/ticket.mu:46 */
 export type Update = Rec & { readonly kind: 'Update'; readonly term: number; readonly validFor: number }
 
 /**
  * `drained`: the resources of the sender's site have stopped. boothd does not wait for that.
- * (spec/ticket.mu:37)
+ * (spec/ticket.mu:48)
  */
 export type Revoke = Rec & { readonly kind: 'Revoke'; readonly term: number; readonly drained: boolean }
 
 /**
  * `blank`: the sender started without stored state, and may have forgotten a lease that it promised to another site.
- * (spec/ticket.mu:39)
+ * (spec/ticket.mu:50)
  */
 export type Ack = Rec & {
   readonly kind: 'Ack'
@@ -114,9 +152,10 @@ export type Ack = Rec & {
   readonly term: number
   readonly round: number
   readonly blank: boolean
+  readonly offer: Offer | null
 }
 
-/** spec/ticket.mu:40 */
+/** spec/ticket.mu:51 */
 export type Rejected = Rec & {
   readonly kind: 'Rejected'
   readonly result: Refusal
@@ -125,22 +164,40 @@ export type Rejected = Rec & {
   readonly validFor: number
 }
 
-/** `immediate`: although a site that does not answer may own it. (spec/ticket.mu:43) */
+/** An operator's command for the owner of this term. boothd does not know it. (spec/ticket.mu:53) */
+export type Forward = Rec & { readonly kind: 'Forward'; readonly command: Command; readonly term: number }
+
+/** spec/ticket.mu:54 */
+export type Forwarded = Rec & { readonly kind: 'Forwarded'; readonly command: Command; readonly progress: Progress }
+
+/** `immediate`: although a site that does not answer may own it. (spec/ticket.mu:57) */
 export type GrantTicket = Rec & { readonly kind: 'GrantTicket'; readonly immediate: boolean }
 
-/** spec/ticket.mu:44 */
+/** spec/ticket.mu:58 */
 export type RevokeTicket = Rec & { readonly kind: 'RevokeTicket' }
 
-/** spec/ticket.mu:45 */
+/** Stop the resources, and let another site take over. (spec/ticket.mu:60) */
+export type ReleaseTicket = Rec & { readonly kind: 'ReleaseTicket' }
+
+/** spec/ticket.mu:61 */
 export type Answered = Rec & { readonly kind: 'Answered'; readonly result: Result }
 
-/** The member is asked to exit, and does so after `MayExit`. (spec/ticket.mu:47) */
+/** spec/ticket.mu:62 */
+export type Declined = Rec & { readonly kind: 'Declined'; readonly obstacle: Obstacle }
+
+/** The end of a revoke and of a release, also at a member that forwarded it. (spec/ticket.mu:64) */
+export type RevokeCompleted = Rec & { readonly kind: 'RevokeCompleted' }
+
+/** spec/ticket.mu:65 */
+export type HandedOver = Rec & { readonly kind: 'HandedOver' }
+
+/** The member is asked to exit, and does so after `MayExit`. (spec/ticket.mu:67) */
 export type ShutDown = Rec & { readonly kind: 'ShutDown' }
 
-/** spec/ticket.mu:48 */
+/** spec/ticket.mu:68 */
 export type MayExit = Rec & { readonly kind: 'MayExit' }
 
-/** Into the CIB of this site: whether it may run what depends on the ticket. (spec/ticket.mu:50) */
+/** Into the CIB of this site: whether it may run what depends on the ticket. (spec/ticket.mu:70) */
 export type WriteTicket = Rec & {
   readonly kind: 'WriteTicket'
   readonly granted: boolean
@@ -151,18 +208,63 @@ export type WriteTicket = Rec & {
 
 /**
  * To the site: put the ticket in standby with this lease, and revoke it once the resources have stopped.
- * (spec/ticket.mu:52)
+ * (spec/ticket.mu:72)
  */
 export type DrainTicket = Rec & { readonly kind: 'DrainTicket'; readonly term: number; readonly validFor: number }
 
-/** The answer to the latest revocation or `DrainTicket`. (spec/ticket.mu:54) */
+/** The answer to the latest revocation or `DrainTicket`. (spec/ticket.mu:74) */
 export type SiteReported = Rec & { readonly kind: 'SiteReported'; readonly status: SiteStatus }
 
 /**
  * At a start, the CIB has the ticket granted: by boothd, or by a member with another state folder.
- * (spec/ticket.mu:56)
+ * (spec/ticket.mu:76)
  */
 export type GrantFound = Rec & { readonly kind: 'GrantFound'; readonly term: number; readonly validFor: number }
+
+/**
+ * To a floating member, once: what its predecessor left in the cluster, and at most how long the grant there lasts.
+ * (spec/ticket.mu:78)
+ */
+export type Resume = Rec & {
+  readonly kind: 'Resume'
+  readonly term: number
+  readonly revoked: boolean
+  readonly revoking: boolean
+  readonly validFor: number
+}
+
+/** spec/ticket.mu:79 */
+export type Elected = Rec & { readonly kind: 'Elected'; readonly term: number; readonly voters: SortedSet<NodeId> }
+
+/**
+ * From `Candidacy`. Not `willing`: an owner releases the ticket. Not `principal`: another partition may act for this site.
+ * `obstacle` is for operators. (spec/ticket.mu:83)
+ */
+export type Standing = Rec & {
+  readonly kind: 'Standing'
+  readonly offer: Offer | null
+  readonly value: number
+  readonly willing: boolean
+  readonly principal: boolean
+  readonly obstacle: Obstacle | null
+}
+
+/** To `Candidacy`, before an election; `byOperator` for a grant. (spec/ticket.mu:85) */
+export type Consult = Rec & { readonly kind: 'Consult'; readonly byOperator: boolean }
+
+/** spec/ticket.mu:86 */
+export type Consulted = Rec & { readonly kind: 'Consulted'; readonly obstacle: Obstacle | null }
+
+/** spec/ticket.mu:87 */
+export type Renewing = Rec & { readonly kind: 'Renewing' }
+
+/** To `Forwarder`. (spec/ticket.mu:89) */
+export type Delegate = Rec & {
+  readonly kind: 'Delegate'
+  readonly command: Command
+  readonly owners: SortedSet<NodeId>
+  readonly term: number
+}
 
 export const ReasonShape: EnumShape = {
   kind: 'enum',
@@ -218,6 +320,35 @@ export const SiteStatusShape: EnumShape = {
   cases: [{ name: 'AllStopped', fields: [] }, { name: 'Unobserved', fields: [] }, { name: 'NodeShutDown', fields: [] }],
 }
 
+export const ObstacleShape: EnumShape = {
+  kind: 'enum',
+  name: 'Obstacle',
+  cases: [
+    { name: 'NoBid', fields: [] },
+    { name: 'NoQuorum', fields: [] },
+    { name: 'HandlerFailed', fields: [] },
+    { name: 'PrerequisiteFailed', fields: [{ name: 'name', shape: { kind: 'text' } }] },
+    { name: 'NoTaker', fields: [] },
+  ],
+}
+
+export const CommandShape: EnumShape = {
+  kind: 'enum',
+  name: 'Command',
+  cases: [{ name: 'ToRevoke', fields: [] }, { name: 'ToRelease', fields: [] }],
+}
+
+export const ProgressShape: EnumShape = {
+  kind: 'enum',
+  name: 'Progress',
+  cases: [
+    { name: 'Accepted', fields: [] },
+    { name: 'Completed', fields: [] },
+    { name: 'NotOwner', fields: [] },
+    { name: 'Unwanted', fields: [] },
+  ],
+}
+
 export const AskStatusShape: RecordShape = { kind: 'record', name: 'AskStatus', tag: true, fields: [] }
 
 export const MyIndexShape: RecordShape = {
@@ -228,6 +359,7 @@ export const MyIndexShape: RecordShape = {
     { name: 'leader', shape: { kind: 'option', of: { kind: 'node' } } },
     { name: 'term', shape: { kind: 'int' } },
     { name: 'validFor', shape: { kind: 'duration' } },
+    { name: 'vacant', shape: { kind: 'bool' } },
   ],
 }
 
@@ -245,6 +377,7 @@ export const VoteForShape: RecordShape = {
   fields: [
     { name: 'leader', shape: { kind: 'option', of: { kind: 'node' } } },
     { name: 'term', shape: { kind: 'int' } },
+    { name: 'offer', shape: { kind: 'option', of: OfferShape } },
   ],
 }
 
@@ -283,6 +416,7 @@ export const AckShape: RecordShape = {
     { name: 'term', shape: { kind: 'int' } },
     { name: 'round', shape: { kind: 'int' } },
     { name: 'blank', shape: { kind: 'bool' } },
+    { name: 'offer', shape: { kind: 'option', of: OfferShape } },
   ],
 }
 
@@ -298,6 +432,20 @@ export const RejectedShape: RecordShape = {
   ],
 }
 
+export const ForwardShape: RecordShape = {
+  kind: 'record',
+  name: 'Forward',
+  tag: true,
+  fields: [{ name: 'command', shape: CommandShape }, { name: 'term', shape: { kind: 'int' } }],
+}
+
+export const ForwardedShape: RecordShape = {
+  kind: 'record',
+  name: 'Forwarded',
+  tag: true,
+  fields: [{ name: 'command', shape: CommandShape }, { name: 'progress', shape: ProgressShape }],
+}
+
 export const GrantTicketShape: RecordShape = {
   kind: 'record',
   name: 'GrantTicket',
@@ -307,12 +455,25 @@ export const GrantTicketShape: RecordShape = {
 
 export const RevokeTicketShape: RecordShape = { kind: 'record', name: 'RevokeTicket', tag: true, fields: [] }
 
+export const ReleaseTicketShape: RecordShape = { kind: 'record', name: 'ReleaseTicket', tag: true, fields: [] }
+
 export const AnsweredShape: RecordShape = {
   kind: 'record',
   name: 'Answered',
   tag: true,
   fields: [{ name: 'result', shape: ResultShape }],
 }
+
+export const DeclinedShape: RecordShape = {
+  kind: 'record',
+  name: 'Declined',
+  tag: true,
+  fields: [{ name: 'obstacle', shape: ObstacleShape }],
+}
+
+export const RevokeCompletedShape: RecordShape = { kind: 'record', name: 'RevokeCompleted', tag: true, fields: [] }
+
+export const HandedOverShape: RecordShape = { kind: 'record', name: 'HandedOver', tag: true, fields: [] }
 
 export const ShutDownShape: RecordShape = { kind: 'record', name: 'ShutDown', tag: true, fields: [] }
 
@@ -351,6 +512,65 @@ export const GrantFoundShape: RecordShape = {
   fields: [{ name: 'term', shape: { kind: 'int' } }, { name: 'validFor', shape: { kind: 'duration' } }],
 }
 
+export const ResumeShape: RecordShape = {
+  kind: 'record',
+  name: 'Resume',
+  tag: true,
+  fields: [
+    { name: 'term', shape: { kind: 'int' } },
+    { name: 'revoked', shape: { kind: 'bool' } },
+    { name: 'revoking', shape: { kind: 'bool' } },
+    { name: 'validFor', shape: { kind: 'duration' } },
+  ],
+}
+
+export const ElectedShape: RecordShape = {
+  kind: 'record',
+  name: 'Elected',
+  tag: true,
+  fields: [{ name: 'term', shape: { kind: 'int' } }, { name: 'voters', shape: { kind: 'set', of: { kind: 'node' } } }],
+}
+
+export const StandingShape: RecordShape = {
+  kind: 'record',
+  name: 'Standing',
+  tag: true,
+  fields: [
+    { name: 'offer', shape: { kind: 'option', of: OfferShape } },
+    { name: 'value', shape: { kind: 'int' } },
+    { name: 'willing', shape: { kind: 'bool' } },
+    { name: 'principal', shape: { kind: 'bool' } },
+    { name: 'obstacle', shape: { kind: 'option', of: ObstacleShape } },
+  ],
+}
+
+export const ConsultShape: RecordShape = {
+  kind: 'record',
+  name: 'Consult',
+  tag: true,
+  fields: [{ name: 'byOperator', shape: { kind: 'bool' } }],
+}
+
+export const ConsultedShape: RecordShape = {
+  kind: 'record',
+  name: 'Consulted',
+  tag: true,
+  fields: [{ name: 'obstacle', shape: { kind: 'option', of: ObstacleShape } }],
+}
+
+export const RenewingShape: RecordShape = { kind: 'record', name: 'Renewing', tag: true, fields: [] }
+
+export const DelegateShape: RecordShape = {
+  kind: 'record',
+  name: 'Delegate',
+  tag: true,
+  fields: [
+    { name: 'command', shape: CommandShape },
+    { name: 'owners', shape: { kind: 'set', of: { kind: 'node' } } },
+    { name: 'term', shape: { kind: 'int' } },
+  ],
+}
+
 const expires$ = maker<Named>('kind')
 const lost$ = maker<Named>('kind')
 const again$ = maker<Named>('kind')
@@ -363,44 +583,57 @@ const hold$ = maker<Named>('kind')
 const grace$ = maker<Named>('kind')
 const amnesia$ = maker<Named>('kind')
 const inherited$ = maker<Named>('kind')
+const abstain$ = maker<Named>('kind')
+const announce$ = maker<Named>('kind')
+const damping$ = maker<Named>('kind')
 const AskStatus$ = maker<AskStatus>('kind')
-const MyIndex$ = maker<MyIndex>('kind', 'leader', 'term', 'validFor')
+const MyIndex$ = maker<MyIndex>('kind', 'leader', 'term', 'validFor', 'vacant')
+const Declined$ = maker<Declined>('kind', 'obstacle')
+const Renewing$ = maker<Renewing>('kind')
 const Pending$ = maker<Result>('kind')
 const Answered$ = maker<Answered>('kind', 'result')
+const Success$ = maker<Result>('kind')
 const NoSite$ = maker<Result>('kind')
+const NoQuorum$ = maker<Obstacle>('kind')
 const Overgrant$ = maker<Result>('kind')
 const More$ = maker<Result>('kind')
 const Idle$ = maker<Result>('kind')
-const Redirect$ = maker<Result>('kind', 'owner')
+const Delegate$ = maker<Delegate>('kind', 'command', 'owners', 'term')
 const Revoking$ = maker<Result>('kind')
+const NoTaker$ = maker<Obstacle>('kind')
+const Forwarded$ = maker<Forwarded>('kind', 'command', 'progress')
+const VoteFor$ = maker<VoteFor>('kind', 'leader', 'term', 'offer')
 const WriteTicket$ = maker<WriteTicket>('kind', 'granted', 'owner', 'term', 'validFor')
+const Redirect$ = maker<Result>('kind', 'owner')
+const Consult$ = maker<Consult>('kind', 'byOperator')
 const RequestVote$ = maker<RequestVote>('kind', 'term', 'reason')
 const Rejected$ = maker<Rejected>('kind', 'result', 'leader', 'term', 'validFor')
-const VoteFor$ = maker<VoteFor>('kind', 'leader', 'term')
+const Elected$ = maker<Elected>('kind', 'term', 'voters')
 const Heartbeat$ = maker<Heartbeat>('kind', 'term', 'validFor', 'round')
 const Update$ = maker<Update>('kind', 'term', 'validFor')
 const Revoke$ = maker<Revoke>('kind', 'term', 'drained')
-const Success$ = maker<Result>('kind')
-const Ack$ = maker<Ack>('kind', 'request', 'leader', 'term', 'round', 'blank')
+const Ack$ = maker<Ack>('kind', 'request', 'leader', 'term', 'round', 'blank', 'offer')
 const DrainTicket$ = maker<DrainTicket>('kind', 'term', 'validFor')
+const HandedOver$ = maker<HandedOver>('kind')
+const RevokeCompleted$ = maker<RevokeCompleted>('kind')
 const MayExit$ = maker<MayExit>('kind')
 
 /**
  * Whether a datagram that its key vouches for is recent enough; all in seconds. boothd also takes an old one that is newer than
- * the last it saw, and so believes a captured one after a restart. (spec/ticket.mu:60)
+ * the last it saw, and so believes a captured one after a restart. (spec/ticket.mu:93)
  */
 export function recent(sent: number, now: number, maxtimeskew: number): boolean {
-  return Math.max(int(sent - now, '60:62'), int(now - sent, '60:74')) <= maxtimeskew
+  return Math.max(int(sent - now, '93:62'), int(now - sent, '93:74')) <= maxtimeskew
 }
 
-/** How often an owner renews its lease: half way, unless that is said. (spec/ticket.mu:63) */
+/** How often an owner renews its lease: half way, unless that is said. (spec/ticket.mu:96) */
 export function renewalOf(said: number, expire: number): number {
-  return said > 0 ? said : div(expire, 2, '63:88')
+  return said > 0 ? said : div(expire, 2, '96:88')
 }
 
-/** boothd starts only if all tries to reach a member end before the next renewal. (spec/ticket.mu:66) */
+/** boothd starts only if all tries to reach a member end before the next renewal. (spec/ticket.mu:99) */
 export function triesFit(timeout: number, retries: number, renewal: number): boolean {
-  return int(timeout * int(retries + 1, '66:84'), '66:73') < renewal
+  return int(timeout * int(retries + 1, '99:84'), '99:73') < renewal
 }
 
 export type TicketPhase = 'Init' | 'Follower' | 'Candidate' | 'Leader'
@@ -420,6 +653,11 @@ export interface TicketConfig {
   readonly rounds: number
   /** Whether a cluster answers with `SiteReported`. */
   readonly reports: boolean
+  /** Whether the stack has `Candidacy` and `Forwarder`. */
+  readonly assisted: boolean
+  readonly floating: boolean
+  /** The position of each site in booth.conf. Without it, the lower id wins a tie. */
+  readonly positions: SortedMap<NodeId, number>
   /** For reports about traces. */
   readonly addresses: SortedMap<NodeId, string>
   /** For models: the state folder is lost at each restart. */
@@ -460,9 +698,34 @@ export interface TicketState {
   /** A shutdown waits for the resources to stop. */
   readonly leaving: boolean
   readonly retired: boolean
+  /** So does a release. */
+  readonly releasing: boolean
+  /** As of the last `Standing`. */
+  readonly offer: Offer | null
+  readonly value: number
+  readonly willing: boolean
+  readonly principal: boolean
+  /** A floating member has heard `Resume`. */
+  readonly resumed: boolean
+  /** An election waits for `Consulted`. */
+  readonly consulting: boolean
+  /** The site that lost or released the ticket: an election does not wait for it. */
+  readonly former: NodeId | null
+  /** How many elections this site has left to a better bidder since the ticket had an owner. */
+  readonly deferred: number
+  /** The term whose release is still being announced. */
+  readonly released: number | null
+  /**
+   * The latest term for which the current lease was promised: a late message about an earlier one must not end it.
+   */
+  readonly pledged: number
   readonly votes: SortedMap<NodeId, NodeId>
   /** A majority acknowledged a heartbeat. */
   readonly confirmed: boolean
+  /** The sites that would take the ticket, and in which round they last said so. */
+  readonly takers: SortedMap<NodeId, number>
+  /** The sites that want it back, and since which round. */
+  readonly claims: SortedMap<NodeId, number>
   readonly armed: SortedSet<Named>
 }
 
@@ -504,8 +767,16 @@ const grace: Named = grace$({ kind: 'grace' })
 /** By then every lease that was promised before the start is over. */
 const amnesia: Named = amnesia$({ kind: 'amnesia' })
 
-/** For `Booth`: the end of a grant from before the start. */
+/** The end of a grant from before the start. */
 const inherited: Named = inherited$({ kind: 'inherited' })
+
+/** A site that has released the ticket lets the others go first. */
+const abstain: Named = abstain$({ kind: 'abstain' })
+
+const announce: Named = announce$({ kind: 'announce' })
+
+/** A fail-back that brought the ticket back here is not tried again until then. */
+const damping: Named = damping$({ kind: 'damping' })
 
 /** The state before `start`. */
 function fresh(): TicketState {
@@ -530,8 +801,21 @@ function fresh(): TicketState {
     forced: false,
     leaving: false,
     retired: false,
+    releasing: false,
+    offer: null,
+    value: 0,
+    willing: true,
+    principal: true,
+    resumed: false,
+    consulting: false,
+    former: null,
+    deferred: 0,
+    released: null,
+    pledged: 0,
     votes: emptyMap<NodeId, NodeId>(),
     confirmed: false,
+    takers: emptyMap<NodeId, number>(),
+    claims: emptyMap<NodeId, number>(),
     armed: emptySet(),
   }
 }
@@ -559,8 +843,21 @@ function copy(state: TicketState): Open<TicketState> {
     forced: state.forced,
     leaving: state.leaving,
     retired: state.retired,
+    releasing: state.releasing,
+    offer: state.offer,
+    value: state.value,
+    willing: state.willing,
+    principal: state.principal,
+    resumed: state.resumed,
+    consulting: state.consulting,
+    former: state.former,
+    deferred: state.deferred,
+    released: state.released,
+    pledged: state.pledged,
     votes: state.votes,
     confirmed: state.confirmed,
+    takers: state.takers,
+    claims: state.claims,
     armed: state.armed,
   }
 }
@@ -577,6 +874,14 @@ function settleOfTicket(state: Open<TicketState>, first: TicketState): boolean {
     state.confirmed = first.confirmed
     settled = true
   }
+  if (phase !== 'Leader' && !same(state.takers, first.takers)) {
+    state.takers = first.takers
+    settled = true
+  }
+  if (phase !== 'Leader' && !same(state.claims, first.claims)) {
+    state.claims = first.claims
+    settled = true
+  }
   return settled
 }
 
@@ -585,6 +890,14 @@ function react(name: string, phase: TicketPhase): Reaction<TicketWork> {
   return match<string, Reaction<TicketWork>>(name)
     .with('start', () => x => onStart(x))
     .with('amnesia', () => x => onAmnesia(x))
+    .with('Resume', () => (x, { body }) => onResume(x, body as Resume))
+    .with('Standing', () => (x, { body }) => onStanding(x, body as Standing))
+    .with('abstain', () => match<TicketPhase, Reaction<TicketWork>>(phase)
+      .with('Follower', () => x => onAbstain(x))
+      .with('Init', 'Candidate', 'Leader', () => ignoring('it is decided'))
+      .exhaustive())
+    .with('damping', () => ignoring('it only measures the time'))
+    .with('announce', () => x => onAnnounce(x))
     .with('SiteReported', () => (x, { body }) => onSiteReported(x, body as SiteReported))
     .with('grace', () => x => onGrace(x))
     .with('hold', () => x => onHold(x))
@@ -612,6 +925,7 @@ function react(name: string, phase: TicketPhase): Reaction<TicketWork> {
       .with('Follower', () => x => onDelay(x))
       .with('Init', 'Candidate', 'Leader', () => ignoring('it is decided'))
       .exhaustive())
+    .with('Consulted', () => (x, { body }) => onConsulted(x, body as Consulted))
     .with('RequestVote', () => (x, { body, from }) => onRequestVote(x, body as RequestVote, from))
     .with('VoteFor', () => match<TicketPhase, Reaction<TicketWork>>(phase)
       .with('Candidate', () => (x, { body, from }) => onVoteForInCandidate(x, body as VoteFor, from))
@@ -653,61 +967,141 @@ function react(name: string, phase: TicketPhase): Reaction<TicketWork> {
       .exhaustive())
     .with('GrantTicket', () => (x, { body }) => onGrantTicket(x, body as GrantTicket))
     .with('RevokeTicket', () => x => onRevokeTicket(x))
+    .with('ReleaseTicket', () => x => onReleaseTicket(x))
+    .with('Forward', () => (x, { body, from }) => onForward(x, body as Forward, from))
     .with('ShutDown', () => x => onShutDown(x))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket.mu:168 */
+/** spec/ticket.mu:244 */
 function onStart(x: TicketWork): void {
   const { config, self, state } = x
-  if (x.asked(93, config.volatile)) {
+  if (x.asked(141, config.volatile || config.floating)) {
     forget(x)
   }
-  if (x.asked(94, state.leader !== null || state.revoked)) {
-    state.committed = x.wrote(95, state.term)
+  if (!x.asked(142, !config.floating)) return x.refuse(142) // it waits for what the cluster knows
+  if (x.asked(143, state.leader !== null || state.revoked || state.vacant && !isSite(x))) {
+    state.committed = x.wrote(144, state.term)
   }
-  if (x.asked(96, strict(x) && state.leader === self)) {
-    state.vacant = x.wrote(97, true)
+  if (x.asked(145, strict(x) && state.leader === self)) {
+    state.vacant = x.wrote(146, true)
   }
-  if (x.asked(98, isBlank(x))) {
-    x.arm(amnesia, delay(int(config.expire + config.acquireAfter, '158:19'), '172:20'))
+  if (x.asked(147, isBlank(x))) {
+    x.arm(amnesia, delay(int(config.expire + config.acquireAfter, '220:19'), '249:20'))
   }
-  if (x.asked(99, state.granted || isBlank(x) && config.reports)) {
-    state.active = x.wrote(100, true)
+  if (x.asked(148, state.granted || isBlank(x) && config.reports)) {
+    state.active = x.wrote(149, true)
   }
-  if (x.asked(101, strict(x) && state.active)) {
-    x.arm(hold, delay(int(config.expire + config.acquireAfter, '154:16'), '174:30'))
+  if (x.asked(150, strict(x) && state.active)) {
+    x.arm(hold, delay(int(config.expire + config.acquireAfter, '216:16'), '251:30'))
   }
-  if (x.asked(102, state.granted && !strict(x))) {
+  if (x.asked(151, state.granted && !strict(x))) {
     x.arm(inherited, config.expire)
-  } else if (x.asked(103, state.active)) {
+  } else if (x.asked(152, state.active)) {
     write(x, false)
   }
-  if (x.asked(104, strict(x) && state.revoked)) {
+  if (x.asked(153, strict(x) && state.revoked)) {
     x.arm(stopping, config.acquireAfter)
   }
-  if (x.asked(105, state.leader !== null && state.leader !== self)) {
-    x.become(106, 'Follower')
-    x.arm(expires, delay(strict(x) ? int(config.expire + config.acquireAfter, '181:40') : config.expire, '181:7'))
+  if (x.asked(154, state.leader !== null && state.leader !== self)) {
+    x.become(155, 'Follower')
+    if (x.asked(156, strict(x))) {
+      state.pledged = x.wrote(157, state.term)
+    }
+    x.arm(expires, delay(strict(x) ? int(config.expire + config.acquireAfter, '259:40') : config.expire, '259:7'))
   } else {
     x.arm(again, config.timeout)
   }
   x.send(AskStatus$({ kind: 'AskStatus' }), others(x))
 }
 
-/** spec/ticket.mu:199 */
+/** spec/ticket.mu:277 */
 function onAmnesia(x: TicketWork): void {
   const { state } = x
-  state.complete = x.wrote(107, true)
+  state.complete = x.wrote(158, true)
 }
 
-/** spec/ticket.mu:221 */
+/** spec/ticket.mu:281 */
+function onResume(x: TicketWork, { term: last2, revoked: wasRevoked, revoking: wasRevoking, validFor }: Resume): void {
+  const { config, state } = x
+  if (!x.asked(159, config.floating && !state.resumed)) return x.refuse(159) // it has its own state
+  state.resumed = x.wrote(160, true)
+  state.revoked = x.wrote(161, wasRevoked)
+  state.revoking = x.wrote(162, wasRevoking)
+  if (x.asked(163, state.revoked)) {
+    state.term = x.wrote(164, last2)
+    state.committed = x.wrote(165, last2)
+    x.arm(stopping, config.acquireAfter)
+  }
+  state.active = x.wrote(166, true)
+  if (x.asked(167, state.principal)) {
+    speak(x)
+  }
+  if (x.asked(168, state.principal && validFor > 0 && !state.revoked)) {
+    recover(x)
+    state.granted = x.wrote(169, true)
+    state.vacant = x.wrote(170, true)
+    x.arm(inherited, delay(Math.min(config.expire, validFor), '298:7'))
+    elect(x, 'Reacquire')
+  } else {
+    write(x, false)
+  }
+}
+
+/** spec/ticket.mu:326 */
+function onStanding(x: TicketWork, { offer: now, value: bid, willing: wants, principal: acts }: Standing): void {
+  const { config, self, state } = x
+  const wasSilent = isSilent(x)
+  if (x.asked(171, !same(now, state.offer) && state.phase === 'Follower' && has(state.armed, expires))) {
+    x.send(AskStatus$({ kind: 'AskStatus' }), state.leader ?? self)
+  }
+  state.offer = x.wrote(172, now)
+  state.value = x.wrote(173, bid)
+  state.willing = x.wrote(174, wants)
+  state.principal = x.wrote(175, acts)
+  if (x.asked(176, isSilent(x) && !wasSilent)) {
+    fallSilent(x)
+  } else if (x.asked(177, wasSilent && !isSilent(x))) {
+    speak(x)
+  }
+  if (x.asked(178, state.phase === 'Leader' && !state.willing)) {
+    release(x)
+  }
+  // it asks for nothing
+  if (!x.asked(179, now !== null && wouldTake(now) && state.leader === null && !state.revoked)) return x.refuse(179)
+  state.vacant = x.wrote(180, true)
+  if (x.asked(181, state.phase === 'Init' && !has(state.armed, again))) {
+    x.arm(again, config.timeout)
+  }
+  if (x.asked(182, state.phase === 'Follower' && !has(state.armed, again) && !state.consulting)) {
+    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '342:68', 0))
+  }
+}
+
+/** spec/ticket.mu:363 */
+function onAbstain(x: TicketWork): void {
+  const { config, state } = x
+  if (x.asked(183, state.leader === null && !has(state.armed, again))) {
+    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '364:46', 0))
+  }
+}
+
+/** spec/ticket.mu:369 */
+function onAnnounce(x: TicketWork): void {
+  const { config, state } = x
+  // the lease will expire for whoever has not heard
+  if (!x.asked(184, state.retry < config.retries)) return x.refuse(184)
+  state.retry = x.wrote(185, int(state.retry + 1, '371:14'))
+  announceRelease(x)
+}
+
+/** spec/ticket.mu:404 */
 function onSiteReported(x: TicketWork, { status }: SiteReported): void {
   const { state } = x
   // the ticket is granted again
-  if (!x.asked(108, !state.granted || state.revoking || state.leaving)) return x.refuse(108)
+  if (!x.asked(186, !state.granted || state.revoking || state.leaving || state.releasing)) return x.refuse(186)
   if (status === 'AllStopped') {
-    state.active = x.wrote(109, false)
+    state.active = x.wrote(187, false)
   } else if (status === 'Unobserved') {
     allowForStop(x)
   } else {
@@ -716,71 +1110,96 @@ function onSiteReported(x: TicketWork, { status }: SiteReported): void {
   handOver(x)
 }
 
-/** spec/ticket.mu:230 */
+/** spec/ticket.mu:413 */
 function onGrace(x: TicketWork): void {
   const { state } = x
-  state.active = x.wrote(110, false)
+  state.active = x.wrote(188, false)
   handOver(x)
 }
 
-/** spec/ticket.mu:234 */
+/** spec/ticket.mu:417 */
 function onHold(x: TicketWork): void {
   const { state } = x
-  if (x.asked(111, state.phase !== 'Leader')) {
+  if (x.asked(189, state.phase !== 'Leader')) {
     exit(x)
   }
 }
 
-/** spec/ticket.mu:238 */
+/** spec/ticket.mu:421 */
 function onGrantFound(x: TicketWork, { term: theirs, validFor }: GrantFound): void {
   const { config, self, state } = x
-  if (x.asked(112, state.phase === 'Init' && state.leader === null && !state.revoked)) {
-    state.leader = x.wrote(113, self)
-    state.term = x.wrote(114, Math.max(state.term, theirs))
-    state.committed = x.wrote(115, state.term)
+  if (x.asked(190, state.phase === 'Init' && state.leader === null && !state.revoked)) {
+    state.leader = x.wrote(191, self)
+    state.term = x.wrote(192, Math.max(state.term, theirs))
+    state.committed = x.wrote(193, state.term)
     x.arm(again, config.timeout)
   }
-  if (!x.asked(116, state.phase !== 'Leader')) return x.refuse(116) // the next renewal replaces it
-  state.active = x.wrote(117, true)
-  if (x.asked(118, strict(x) || state.leader !== null && state.leader !== self || state.revoked)) {
+  if (!x.asked(194, state.phase !== 'Leader')) return x.refuse(194) // the next renewal replaces it
+  state.active = x.wrote(195, true)
+  if (x.asked(196, strict(x) || state.leader !== null && state.leader !== self || state.revoked)) {
     write(x, false)
   } else {
-    state.granted = x.wrote(119, true)
-    x.arm(inherited, delay(Math.min(config.expire, validFor), '251:7'))
+    state.granted = x.wrote(197, true)
+    x.arm(inherited, delay(Math.min(config.expire, validFor), '434:7'))
   }
 }
 
-/** spec/ticket.mu:254 */
+/** spec/ticket.mu:437 */
 function onInherited(x: TicketWork): void {
   write(x, false)
 }
 
-/** spec/ticket.mu:258 */
+/** spec/ticket.mu:441 */
 function onAskStatus(x: TicketWork, peer: NodeId): void {
-  const { state } = x
+  const { config, state } = x
+  if (!x.asked(198, !isSilent(x))) return x.refuse(198) // another partition may act for this site
   x.send(
     MyIndex$({
       kind: 'MyIndex',
       leader: state.leader,
       term: state.term,
-      validFor: x.left('spec/ticket.mu:259:48', expires),
+      validFor: x.left('spec/ticket.mu:446:17', expires),
+      vacant: state.vacant && state.leader === null && state.committed >= 0,
     }),
     peer,
   )
+  if (x.asked(
+    199,
+    strict(x) &&
+      config.assisted &&
+      state.phase === 'Leader' &&
+      state.asked !== 'OfHeartbeat' &&
+      has(config.sites, peer),
+  )) {
+    beat(x)
+  }
 }
 
-/** spec/ticket.mu:263 */
-function onMyIndex(x: TicketWork, { leader: owner, term: theirs, validFor }: MyIndex, peer: NodeId): void {
+/** spec/ticket.mu:456 */
+function onMyIndex(
+  x: TicketWork,
+  { leader: owner, term: theirs, validFor, vacant: unowned }: MyIndex,
+  peer: NodeId,
+): void {
   const { config, self, state } = x
-  if (!x.asked(120, validFor > 0 && theirs >= state.committed)) return x.refuse(120) // it knows nothing of an owner
-  if (!x.asked(121, !has(state.armed, expires))) return x.refuse(121) // there is a lease here
+  if (!x.asked(200, !isSilent(x))) return x.refuse(200) // another partition may act for this site
+  if (x.asked(
+    201,
+    strict(x) && (unowned || owner === self) && state.phase === 'Init' && state.committed < 0 && isSite(x),
+  )) {
+    state.vacant = x.wrote(202, true)
+    skipTo(x, theirs)
+    x.arm(again, config.timeout)
+  }
+  if (!x.asked(203, validFor > 0 && theirs >= state.committed)) return x.refuse(203) // it knows nothing of an owner
+  if (!x.asked(204, !has(state.armed, expires))) return x.refuse(204) // there is a lease here
   matched: {
     if (owner === null) {
       x.ignore('nobody owns it')
       break matched
     }
     if (owner !== null) {
-      if (x.asked(122, owner === self)) {
+      if (x.asked(205, owner === self)) {
         x.ignore('it is about an earlier life of ours')
         break matched
       }
@@ -789,179 +1208,245 @@ function onMyIndex(x: TicketWork, { leader: owner, term: theirs, validFor }: MyI
       follow(x, owner, theirs, Math.min(config.expire, validFor), peer)
       break matched
     }
-    unmatched('266:5')
+    unmatched('466:5')
   }
 }
 
-/** spec/ticket.mu:311 */
+/** spec/ticket.mu:522 */
 function onExpiresInFollower(x: TicketWork): void {
   const { config } = x
-  if (x.asked(123, strict(x) || config.acquireAfter === 0)) {
+  if (x.asked(206, strict(x) || config.acquireAfter === 0)) {
     lose(x, 'TicketLost')
   } else {
     x.arm(lost, config.acquireAfter)
   }
 }
 
-/** spec/ticket.mu:314 */
+/** spec/ticket.mu:525 */
 function onLost(x: TicketWork): void {
   lose(x, 'TicketLost')
 }
 
-/** spec/ticket.mu:315 */
+/** spec/ticket.mu:526 */
 function onExpiresInLeader(x: TicketWork): void {
   const { config, state } = x
-  if (x.asked(124, strict(x) && state.active)) {
-    x.arm(hold, delay(Math.max(x.left('spec/ticket.mu:316:47', hold), config.acquireAfter), '316:30'))
+  if (x.asked(207, strict(x) && state.active)) {
+    x.arm(hold, delay(Math.max(x.left('spec/ticket.mu:527:47', hold), config.acquireAfter), '527:30'))
   }
   lose(x, 'Reacquire')
 }
 
-/** spec/ticket.mu:333 */
+/** spec/ticket.mu:547 */
 function onDelay(x: TicketWork): void {
   const { state } = x
   elect(x, state.reason)
 }
 
-/** spec/ticket.mu:351 */
+/** spec/ticket.mu:564 */
+function onConsulted(x: TicketWork, { obstacle }: Consulted): void {
+  const { config, state } = x
+  if (!x.asked(208, state.consulting)) return x.refuse(208) // it is decided
+  state.consulting = x.wrote(209, false)
+  if (obstacle === null) {
+    campaign(x, state.reason)
+  } else {
+    if (x.asked(210, state.reason === 'Admin')) {
+      x.emit(Declined$({ kind: 'Declined', obstacle }))
+      state.forced = x.wrote(211, false)
+      x.cancel(commit)
+      state.reason = x.wrote(212, 'TicketLost')
+    }
+    if (x.asked(213, state.vacant || state.phase === 'Follower' && !state.revoked)) {
+      x.arm(again, config.timeout)
+    }
+  }
+}
+
+/** spec/ticket.mu:602 */
 function onRequestVote(x: TicketWork, { term: theirs, reason: why }: RequestVote, peer: NodeId): void {
   const { self, state } = x
+  if (!x.asked(214, !isSilent(x))) return x.refuse(214) // another partition may act for this site
   const owned = has(state.armed, expires) && state.leader !== peer
   const givenAway = why === 'StepDown' && state.leader !== self && !strict(x)
   const outdated = why === 'TicketLost' || strict(x) && why === 'Reacquire' && theirs <= state.committed
-  if (x.asked(125, state.revoked && outdated)) {
+  if (x.asked(215, state.revoked && outdated)) {
     reject(x, 'YouOutdated', peer)
-  } else if (x.asked(126, owned && !givenAway)) {
+  } else if (x.asked(216, owned && !givenAway)) {
     reject(x, 'TermStillValid', peer)
-  } else if (x.asked(127, theirs < state.term)) {
+  } else if (x.asked(217, theirs < state.term || strict(x) && has(state.armed, expires) && theirs <= state.pledged)) {
     reject(x, 'TermOutdated', peer)
-  } else if (x.asked(128, !has(state.armed, hold))) {
+  } else if (x.asked(218, !has(state.armed, hold))) {
     vote(x, peer, theirs)
   }
 }
 
-/** spec/ticket.mu:393 */
-function onVoteForInCandidate(x: TicketWork, { leader: choice, term: theirs }: VoteFor, peer: NodeId): void {
-  const { state } = x
-  if (!x.asked(129, choice !== null && theirs === state.term)) return x.refuse(129) // it is not about this election
-  state.votes = x.wrote(130, merge(mapOf<NodeId, NodeId>([[peer, choice ?? peer]]), state.votes))
-  if (x.asked(131, same(keysOf(state.votes), members(x)) && int(2 * mine(x), '397:37') > size(members(x)))) {
-    win(x)
-  }
-}
-
-/** spec/ticket.mu:399 */
-function onVoteForInFollower(x: TicketWork, { leader: choice, term: theirs }: VoteFor, peer: NodeId): void {
-  const { state } = x
-  // the election is over
-  if (!x.asked(132, choice === null && state.leader === peer && theirs === state.term)) return x.refuse(132)
-  lose(x, 'StepDown')
-}
-
-/** spec/ticket.mu:407 */
-function onAgainInCandidate(x: TicketWork): void {
-  const { config, state } = x
-  if (x.asked(133, int(2 * mine(x), '408:8') > size(members(x)))) {
-    win(x)
-  } else {
-    if (x.asked(134, int(2 * mine(x), '412:10') === size(state.votes))) {
-      state.committed = x.wrote(135, state.term)
-    }
-    x.become(136, 'Follower')
-    state.votedFor = x.wrote(137, null)
-    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '415:7', 0))
-  }
-}
-
-/** spec/ticket.mu:419 */
-function onRejected(x: TicketWork, { result, leader: owner, term: theirs, validFor }: Rejected, peer: NodeId): void {
-  const { config, self, state } = x
-  if (!x.asked(138, owner !== self)) return x.refuse(138) // it takes us for the owner, and will see
-  if (owner !== null) {
-    follow(x, owner, theirs, Math.max(validFor, config.timeout), peer)
-  } else {
-    if (x.asked(139, result === 'YouOutdated')) {
-      x.become(140, 'Init')
-      settle(x, null)
-      state.revoked = x.wrote(141, true)
-      state.term = x.wrote(142, Math.max(state.term, theirs))
-      if (x.asked(143, state.granted)) {
-        write(x, false)
-      }
-      handOver(x)
-    } else {
-      state.term = x.wrote(144, Math.max(state.term, theirs))
-      x.become(145, 'Follower')
-      state.votedFor = x.wrote(146, null)
-      x.cancel(again)
-      x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '436:9', 0))
-    }
-  }
-}
-
-/** spec/ticket.mu:487 */
-function onRenew(x: TicketWork): void {
-  beat(x)
-}
-
-/** spec/ticket.mu:490 */
-function onAck(
+/** spec/ticket.mu:651 */
+function onVoteForInCandidate(
   x: TicketWork,
-  { request, leader: owner, term: theirs, round: theirRound, blank }: Ack,
+  { leader: choice, term: theirs, offer: rival }: VoteFor,
   peer: NodeId,
 ): void {
   const { config, self, state } = x
-  if (!x.asked(147, state.asked === request && theirs === state.term)) return x.refuse(147) // nobody waits for it
+  if (!x.asked(219, choice !== null && theirs === state.term)) return x.refuse(219) // it is not about this election
+  state.votes = x.wrote(220, merge(mapOf<NodeId, NodeId>([[peer, choice ?? peer]]), state.votes))
+  const open = state.reason !== 'Admin' && !state.granted && !state.revoking
+  if (x.asked(221, open && outbids(rival, state.offer, precedes(x, peer, self)) && state.deferred <= config.retries)) {
+    state.deferred = x.wrote(222, int(state.deferred + 1, '657:19'))
+    state.votedFor = x.wrote(223, null)
+    state.committed = x.wrote(224, state.term)
+    x.become(225, 'Follower')
+    x.arm(again, delay(int(3 * config.timeout, '661:21'), '661:7'))
+  } else if (x.asked(226, subset(awaited(x), keysOf(state.votes)) && int(2 * mine(x), '662:48') > size(members(x)))) {
+    win(x)
+  }
+}
+
+/** spec/ticket.mu:670 */
+function onVoteForInFollower(x: TicketWork, { leader: choice, term: theirs }: VoteFor, peer: NodeId): void {
+  const { state } = x
+  // the election is over
+  if (!x.asked(
+    227,
+    choice === null && state.leader === peer && theirs === state.term && theirs >= state.pledged,
+  )) return x.refuse(227)
+  lose(x, 'StepDown')
+}
+
+/** spec/ticket.mu:678 */
+function onAgainInCandidate(x: TicketWork): void {
+  const { config, state } = x
+  if (x.asked(228, int(2 * mine(x), '679:8') > size(members(x)))) {
+    win(x)
+  } else {
+    if (x.asked(229, int(2 * mine(x), '683:10') === size(state.votes) || strict(x) && mine(x) < size(state.votes))) {
+      state.committed = x.wrote(230, state.term)
+    }
+    x.become(231, 'Follower')
+    state.votedFor = x.wrote(232, null)
+    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '686:7', 0))
+  }
+}
+
+/** spec/ticket.mu:690 */
+function onRejected(x: TicketWork, { result, leader: owner, term: theirs, validFor }: Rejected, peer: NodeId): void {
+  const { config, self, state } = x
+  matched: {
+    if (owner !== null) {
+      if (x.asked(233, owner === self)) {
+        // it takes us for the owner, and will see
+        if (!x.asked(234, strict(x) && result === 'TermOutdated' && theirs >= state.term)) return x.refuse(234)
+        skipTo(x, theirs)
+        campaign(x, state.reason)
+        break matched
+      }
+    }
+    if (owner !== null) {
+      follow(x, owner, theirs, Math.max(validFor, strict(x) ? div(config.timeout, 8, '698:71') : config.timeout), peer)
+      break matched
+    }
+    if (owner === null) {
+      if (x.asked(235, result === 'YouOutdated')) {
+        x.become(236, 'Init')
+        settle(x, null)
+        state.revoked = x.wrote(237, true)
+        skipTo(x, theirs)
+        if (x.asked(238, state.granted)) {
+          write(x, false)
+        }
+        handOver(x)
+      } else {
+        skipTo(x, theirs)
+        x.become(239, 'Follower')
+        state.votedFor = x.wrote(240, null)
+        x.cancel(again)
+        x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '711:9', 0))
+      }
+      break matched
+    }
+    unmatched('691:5')
+  }
+}
+
+/** spec/ticket.mu:764 */
+function onRenew(x: TicketWork): void {
+  const { config } = x
+  if (x.asked(241, config.assisted)) {
+    x.emit(Renewing$({ kind: 'Renewing' }))
+  }
+  beat(x)
+}
+
+/** spec/ticket.mu:770 */
+function onAck(
+  x: TicketWork,
+  { request, leader: owner, term: theirs, round: theirRound, blank, offer: rival }: Ack,
+  peer: NodeId,
+): void {
+  const { config, self, state } = x
+  if (x.asked(
+    242,
+    state.phase === 'Leader' && request === 'OfHeartbeat' && theirs === state.term && theirRound === state.round,
+  )) {
+    weigh(x, rival, peer)
+  }
+  // nobody waits for it
+  if (!x.asked(
+    243,
+    state.asked === request && (theirs === state.term || strict(x) && request === 'OfRevoke' && theirs > state.term),
+  )) return x.refuse(243)
   // it is for another heartbeat
-  if (!x.asked(148, request !== 'OfHeartbeat' || owner === self && theirRound === state.round)) return x.refuse(148)
+  if (!x.asked(244, request !== 'OfHeartbeat' || owner === self && theirRound === state.round)) return x.refuse(244)
   // the lease is over
   if (!x.asked(
-    149,
+    245,
     request !== 'OfHeartbeat' ||
       !strict(x) ||
-      x.left('spec/ticket.mu:493:52', pledge) > 0 && x.left('spec/ticket.mu:493:74', expires) > 0,
-  )) return x.refuse(149)
-  state.acked = x.wrote(150, union(state.acked, setOf<NodeId>([peer])))
-  if (x.asked(151, blank && strict(x) && !state.confirmed)) {
-    state.blanks = x.wrote(152, union(state.blanks, setOf<NodeId>([peer])))
+      x.left('spec/ticket.mu:778:52', pledge) > 0 && x.left('spec/ticket.mu:778:74', expires) > 0,
+  )) return x.refuse(245)
+  state.acked = x.wrote(246, union(state.acked, setOf<NodeId>([peer])))
+  if (x.asked(247, blank && strict(x) && !state.confirmed)) {
+    state.blanks = x.wrote(248, union(state.blanks, setOf<NodeId>([peer])))
   }
-  if (x.asked(153, subset(config.sites, state.acked))) {
+  if (x.asked(249, subset(config.sites, state.acked))) {
     x.cancel(commit)
   }
-  if (x.asked(154, request === 'OfHeartbeat' && isMajority(x, state.acked))) {
-    if (x.asked(155, isSoleOwner(x))) {
+  if (x.asked(250, request === 'OfHeartbeat' && isMajority(x, state.acked))) {
+    if (x.asked(251, isSoleOwner(x))) {
       confirm(x)
-    } else if (x.asked(156, has(state.armed, commit))) {
+    } else if (x.asked(252, has(state.armed, commit))) {
       x.emit(Answered$({ kind: 'Answered', result: Pending$({ kind: 'Pending' }) }))
     }
-  } else if (x.asked(157, request === 'OfUpdate' && !state.granted)) {
+  } else if (x.asked(253, request === 'OfUpdate' && !state.granted)) {
     commitTicket(x)
+  } else if (x.asked(254, request === 'OfRevoke' && isMajority(x, state.acked))) {
+    endRevoke(x, Success$({ kind: 'Success' }))
   }
-  if (x.asked(158, same(state.acked, members(x)))) {
-    state.asked = x.wrote(159, null)
+  if (x.asked(255, same(state.acked, members(x)))) {
+    state.asked = x.wrote(256, null)
     x.cancel(again)
   }
 }
 
-/** spec/ticket.mu:545 */
+/** spec/ticket.mu:834 */
 function onCommit(x: TicketWork): void {
   commitTicket(x)
 }
 
-/** spec/ticket.mu:547 */
+/** spec/ticket.mu:836 */
 function onStopping(x: TicketWork): void {
   commitTicket(x)
 }
 
-/** spec/ticket.mu:553 */
+/** spec/ticket.mu:842 */
 function onHeartbeat(x: TicketWork, { term: theirs, validFor, round: theirRound }: Heartbeat, peer: NodeId): void {
   const { state } = x
+  if (!x.asked(257, !isSilent(x))) return x.refuse(257) // another partition may act for this site
   const other = state.leader !== null && state.leader !== peer
   // its term is over
-  if (!x.asked(160, theirs > state.committed || theirs === state.committed && !state.revoked)) return x.refuse(160)
-  if (x.asked(161, state.phase === 'Leader' || strict(x) && other && has(state.armed, expires))) {
+  if (!x.asked(258, theirs > state.committed || theirs === state.committed && !state.revoked)) return x.refuse(258)
+  if (x.asked(259, state.phase === 'Leader' || strict(x) && other && has(state.armed, expires))) {
     reject(x, 'TermStillValid', peer)
-  } else if (x.asked(162, other && theirs < state.term)) {
+  } else if (x.asked(260, other && theirs < state.term)) {
     reject(x, 'TermOutdated', peer)
   } else {
     follow(x, peer, theirs, validFor, peer)
@@ -969,102 +1454,139 @@ function onHeartbeat(x: TicketWork, { term: theirs, validFor, round: theirRound 
   }
 }
 
-/** spec/ticket.mu:566 */
+/** spec/ticket.mu:856 */
 function onUpdate(x: TicketWork, { term: theirs, validFor }: Update, peer: NodeId): void {
   const { config, state } = x
+  if (!x.asked(261, !isSilent(x))) return x.refuse(261) // another partition may act for this site
   // its term is over
-  if (!x.asked(163, theirs > state.committed || theirs === state.committed && !state.revoked)) return x.refuse(163)
-  if (x.asked(164, state.leader !== null && state.leader !== peer)) {
+  if (!x.asked(262, theirs > state.committed || theirs === state.committed && !state.revoked)) return x.refuse(262)
+  if (x.asked(263, state.leader !== null && state.leader !== peer)) {
     reject(x, 'TermStillValid', peer)
   } else {
-    follow(x, peer, theirs, isBlank(x) ? config.expire : validFor, peer)
+    follow(
+      x,
+      peer,
+      theirs,
+      isBlank(x)
+        ? Math.max(config.expire, int(x.left('spec/ticket.mu:865:46', amnesia) - config.acquireAfter, '865:46'))
+        : validFor,
+      peer,
+    )
     recover(x)
     write(x, false)
     acknowledge(x, 'OfUpdate', 0, peer)
   }
 }
 
-/** spec/ticket.mu:583 */
+/** spec/ticket.mu:879 */
 function onRevoke(x: TicketWork, { term: theirs, drained }: Revoke, peer: NodeId): void {
   const { config, state } = x
-  if (!x.asked(165, state.revoked || state.leader === peer)) return x.refuse(165) // it is not granted there
+  if (!x.asked(264, !isSilent(x))) return x.refuse(264) // another partition may act for this site
+  const unowned = strict(x) && state.leader === null && theirs >= state.committed
+  // it is not granted there
+  if (!x.asked(265, state.revoked || state.leader === peer || unowned)) return x.refuse(265)
   // it was granted again since
-  if (!x.asked(166, state.revoked || !strict(x) || theirs >= state.term)) return x.refuse(166)
-  if (x.asked(167, !state.revoked)) {
+  if (!x.asked(
+    266,
+    state.revoked || !strict(x) || unowned || theirs >= Math.max(state.term, state.pledged),
+  )) return x.refuse(266)
+  if (x.asked(267, !state.revoked)) {
     free(x, theirs)
-    if (x.asked(168, strict(x) && !drained)) {
+    if (x.asked(268, strict(x) && !drained)) {
       x.arm(stopping, config.acquireAfter)
     }
+    if (x.asked(269, state.revoking)) {
+      handOver(x)
+    }
+  }
+  if (x.asked(270, strict(x))) {
+    skipTo(x, theirs)
   }
   acknowledge(x, 'OfRevoke', 0, peer)
 }
 
-/** spec/ticket.mu:604 */
+/** spec/ticket.mu:905 */
 function onAgainInInit(x: TicketWork): void {
-  const { self, state } = x
-  if (x.asked(169, state.leader === self)) {
+  const { config, self, state } = x
+  if (x.asked(271, state.leader === self)) {
     elect(x, 'Reacquire')
-  } else if (x.asked(170, state.vacant || state.revoking)) {
+  } else if (x.asked(272, state.asked === null && (state.vacant || state.revoking))) {
     elect(x, 'TicketLost')
+  } else if (x.asked(273, config.floating && state.committed < 0)) {
+    x.send(AskStatus$({ kind: 'AskStatus' }), others(x))
+    x.arm(again, config.renewalFreq)
   } else {
     repeat(x)
   }
 }
 
-/** spec/ticket.mu:613 */
+/** spec/ticket.mu:917 */
 function onAgainInFollower(x: TicketWork): void {
   const { state } = x
   elect(x, state.reason)
 }
 
-/** spec/ticket.mu:614 */
+/** spec/ticket.mu:918 */
 function onAgainInLeader(x: TicketWork): void {
   repeat(x)
 }
 
-/** spec/ticket.mu:633 */
+/** spec/ticket.mu:937 */
 function onGrantTicket(x: TicketWork, { immediate }: GrantTicket): void {
-  const { config, self, state } = x
-  if (x.asked(171, !has(config.sites, self))) {
+  const { config, state } = x
+  if (x.asked(274, !isSite(x))) {
     x.emit(Answered$({ kind: 'Answered', result: NoSite$({ kind: 'NoSite' }) }))
-  } else if (x.asked(172, state.leader !== null || state.revoking)) {
+  } else if (x.asked(275, isSilent(x))) {
+    x.emit(Declined$({ kind: 'Declined', obstacle: NoQuorum$({ kind: 'NoQuorum' }) }))
+  } else if (x.asked(276, state.leader !== null || state.revoking)) {
     x.emit(Answered$({ kind: 'Answered', result: Overgrant$({ kind: 'Overgrant' }) }))
   } else {
     x.emit(Answered$({ kind: 'Answered', result: More$({ kind: 'More' }) }))
-    state.forced = x.wrote(173, immediate && strict(x))
-    if (x.asked(174, immediate)) {
+    state.forced = x.wrote(277, immediate && strict(x))
+    if (x.asked(278, immediate)) {
       x.cancel(commit)
       x.cancel(stopping)
     } else {
-      x.arm(commit, delay(int(config.expire + config.acquireAfter, '148:18'), '645:9'))
+      x.arm(commit, delay(int(config.expire + config.acquireAfter, '210:18'), '951:9'))
     }
-    if (x.asked(175, state.phase !== 'Candidate')) {
+    if (x.asked(279, state.phase !== 'Candidate')) {
       elect(x, 'Admin')
     }
   }
 }
 
-/** spec/ticket.mu:651 */
+/** spec/ticket.mu:957 */
 function onRevokeTicket(x: TicketWork): void {
-  const { self, state } = x
+  const { config, self, state } = x
   const owner = state.leader
   matched: {
+    {
+      if (x.asked(280, isSilent(x))) {
+        x.emit(Declined$({ kind: 'Declined', obstacle: NoQuorum$({ kind: 'NoQuorum' }) }))
+        break matched
+      }
+    }
     if (owner === null) {
-      if (x.asked(176, !state.vacant && !state.revoking && !state.granted)) {
+      if (x.asked(281, !state.vacant && !state.revoking && !state.granted)) {
         x.emit(Answered$({ kind: 'Answered', result: Idle$({ kind: 'Idle' }) }))
         break matched
       }
     }
+    if (owner === null) {
+      if (x.asked(282, !isSite(x))) {
+        x.emit(Delegate$({ kind: 'Delegate', command: 'ToRevoke', owners: config.sites, term: state.term }))
+        break matched
+      }
+    }
     if (owner !== null) {
-      if (x.asked(177, owner !== self)) {
-        x.emit(Answered$({ kind: 'Answered', result: Redirect$({ kind: 'Redirect', owner }) }))
+      if (x.asked(283, owner !== self)) {
+        refer(x, 'ToRevoke', owner)
         break matched
       }
     }
     {
-      state.revoking = x.wrote(178, true)
-      drain(x)
-      if (x.asked(179, state.revoking)) {
+      revoke(x)
+      if (x.asked(284, state.revoking)) {
         x.emit(Answered$({ kind: 'Answered', result: Revoking$({ kind: 'Revoking' }) }))
       }
       break matched
@@ -1072,21 +1594,64 @@ function onRevokeTicket(x: TicketWork): void {
   }
 }
 
+/** spec/ticket.mu:976 */
+function onReleaseTicket(x: TicketWork): void {
+  const { self, state } = x
+  const owner = state.leader
+  matched: {
+    if (owner === null) {
+      x.emit(Answered$({ kind: 'Answered', result: Idle$({ kind: 'Idle' }) }))
+      break matched
+    }
+    if (owner !== null) {
+      if (x.asked(285, owner !== self)) {
+        refer(x, 'ToRelease', owner)
+        break matched
+      }
+    }
+    {
+      if (x.asked(286, mayRelease(x))) {
+        release(x)
+      } else {
+        x.emit(Declined$({ kind: 'Declined', obstacle: NoTaker$({ kind: 'NoTaker' }) }))
+      }
+      break matched
+    }
+  }
+}
+
+/** The sender asks again until it is completed. (spec/ticket.mu:994) */
+function onForward(x: TicketWork, { command, term: theirs }: Forward, peer: NodeId): void {
+  const { self, state } = x
+  if (!x.asked(287, isSite(x) && !isSilent(x))) return x.refuse(287) // it owns nothing
+  const ours = theirs >= state.committed &&
+    (state.leader === self || command === 'ToRevoke' && state.leader === null && state.vacant)
+  if (x.asked(288, ours && command === 'ToRevoke')) {
+    revoke(x)
+  } else if (x.asked(289, ours && mayRelease(x))) {
+    release(x)
+  }
+  const progress: Progress = command === 'ToRevoke'
+    ? state.revoking ? 'Accepted' : state.revoked ? 'Completed' : 'NotOwner'
+    : state.releasing ? 'Accepted' : state.leader !== self ? 'Completed' : ours ? 'Unwanted' : 'NotOwner'
+  x.send(Forwarded$({ kind: 'Forwarded', command, progress }), peer)
+}
+
 /**
- * boothd leaves the ticket to its site when it exits. With `Registry` the owner hands it over.
- * (spec/ticket.mu:664)
+ * boothd leaves the ticket to its site when it exits, and so does a floating member. Otherwise the owner hands it over.
+ * (spec/ticket.mu:1007)
  */
 function onShutDown(x: TicketWork): void {
-  const { self, state } = x
-  state.leaving = x.wrote(180, true)
-  if (x.asked(181, strict(x) && state.leader === self)) {
+  const { config, self, state } = x
+  state.leaving = x.wrote(290, true)
+  if (x.asked(291, strict(x) && !config.floating && state.leader === self)) {
     drain(x)
   } else {
     exit(x)
   }
 }
 
-/** spec/ticket.mu:188 */
+/** spec/ticket.mu:266 */
 function forget(x: TicketWork): void {
   const { state } = x
   state.leader = x.wrote(0, null)
@@ -1099,34 +1664,114 @@ function forget(x: TicketWork): void {
   state.complete = x.wrote(7, false)
 }
 
-/** spec/ticket.mu:203 */
+/**
+ * Without fencing the member of another partition may have made promises until it noticed the split, which `acquireAfter` covers.
+ * (spec/ticket.mu:306)
+ */
+function speak(x: TicketWork): void {
+  const { config, state } = x
+  x.become(8, 'Init')
+  state.complete = x.wrote(9, false)
+  if (x.asked(10, !state.revoked)) {
+    state.committed = x.wrote(11, -1)
+  }
+  x.arm(amnesia, delay(int(config.expire + int(2 * config.acquireAfter, '310:37'), '310:21'), '310:5'))
+  if (x.asked(12, state.active)) {
+    x.arm(hold, delay(int(config.expire + config.acquireAfter, '216:16'), '311:17'))
+  }
+  x.send(AskStatus$({ kind: 'AskStatus' }), others(x))
+  x.arm(again, config.timeout)
+}
+
+/** It tells nobody: the principal partition may go on with the same lease. (spec/ticket.mu:317) */
+function fallSilent(x: TicketWork): void {
+  x.become(13, 'Init')
+  settle(x, null)
+  x.cancel(amnesia)
+  write(x, false)
+}
+
+/** spec/ticket.mu:345 */
+function ownOffer(x: TicketWork): Offer | null {
+  const { state } = x
+  return has(state.armed, abstain) ? null : state.offer
+}
+
+/** A site has to claim the ticket at two renewals, so that a short contact moves nothing. (spec/ticket.mu:348) */
+function weigh(x: TicketWork, theirs: Offer | null, peer: NodeId): void {
+  const { config, state } = x
+  if (!x.asked(14, config.assisted && has(config.sites, peer))) return // it cannot own the ticket
+  state.takers = x.wrote(
+    15,
+    wouldTake(theirs)
+      ? merge(state.takers, mapOf<NodeId, number>([[peer, state.round]]))
+      : dropKeys(state.takers, setOf<NodeId>([peer])),
+  )
+  state.claims = x.wrote(
+    16,
+    reclaims(theirs, state.value)
+      ? merge(mapOf<NodeId, number>([[peer, state.round]]), state.claims)
+      : dropKeys(state.claims, setOf<NodeId>([peer])),
+  )
+  // it stays here
+  if (!x.asked(
+    17,
+    (get(state.claims, peer) ?? state.round) !== state.round && !has(state.armed, damping) && !state.releasing,
+  )) return
+  x.arm(damping, delay(int(5 * config.expire, '227:19'), '353:5'))
+  release(x)
+}
+
+/** spec/ticket.mu:357 */
+function release(x: TicketWork): void {
+  const { state } = x
+  if (!x.asked(18, !state.releasing)) return // it is under way
+  state.releasing = x.wrote(19, true)
+  drain(x)
+}
+
+/** spec/ticket.mu:374 */
+function announceRelease(x: TicketWork): void {
+  const { config, state } = x
+  const last2 = state.released
+  if (last2 === null) {
+    // the ticket has an owner again
+  } else {
+    x.send(VoteFor$({ kind: 'VoteFor', leader: null, term: last2, offer: null }), others(x))
+    if (x.asked(20, !state.leaving)) {
+      x.arm(announce, config.timeout)
+    }
+  }
+}
+
+/** spec/ticket.mu:386 */
 function write(x: TicketWork, now: boolean): void {
   const { config, self, state } = x
-  if (!x.asked(8, has(config.sites, self))) return // an arbitrator has no CIB
-  state.granted = x.wrote(9, now)
+  if (!x.asked(21, has(config.sites, self))) return // an arbitrator has no CIB
+  state.granted = x.wrote(22, now)
   x.emit(WriteTicket$({
     kind: 'WriteTicket',
     granted: now,
     owner: state.leader,
     term: state.term,
-    validFor: x.left('spec/ticket.mu:206:73', expires),
+    validFor: x.left('spec/ticket.mu:389:73', expires),
   }))
   x.cancel(inherited)
-  if (x.asked(10, now)) {
-    state.active = x.wrote(11, true)
+  if (x.asked(23, now)) {
+    state.active = x.wrote(24, true)
     x.cancel(grace)
     x.cancel(hold)
-  } else if (x.asked(12, !config.reports)) {
+  } else if (x.asked(25, !config.reports)) {
     allowForStop(x)
   }
 }
 
-/** spec/ticket.mu:217 */
+/** spec/ticket.mu:400 */
 function allowForStop(x: TicketWork): void {
   const { config, state } = x
-  if (x.asked(13, !strict(x))) {
-    state.active = x.wrote(14, false)
-  } else if (x.asked(15, state.active && !has(state.armed, grace))) {
+  if (x.asked(26, !strict(x))) {
+    state.active = x.wrote(27, false)
+  } else if (x.asked(28, state.active && !has(state.armed, grace))) {
     x.arm(grace, config.acquireAfter)
   }
 }
@@ -1134,40 +1779,55 @@ function allowForStop(x: TicketWork): void {
 /**
  * With `Registry` a promise is never shortened, and lasts until the owner has had time to stop. What another follower reports
  * includes that time: if it were added again, two followers would prolong a dead owner's lease for ever.
- * (spec/ticket.mu:276)
+ * (spec/ticket.mu:476)
  */
 function follow(x: TicketWork, owner: NodeId, theirs: number, validFor: number, source: NodeId): void {
   const { config, state } = x
   const margin: number = source === owner ? config.acquireAfter : 0
   const promised: number = strict(x)
-    ? Math.max(x.left('spec/ticket.mu:278:41', expires), int(validFor + margin, '278:56'))
+    ? Math.max(x.left('spec/ticket.mu:478:41', expires), int(validFor + margin, '478:56'))
     : validFor
-  x.become(16, 'Follower')
+  const latest: number = state.leader === owner ? Math.max(state.pledged, theirs) : theirs
+  x.become(29, 'Follower')
   settle(x, owner)
-  state.revoked = x.wrote(17, false)
-  state.term = x.wrote(18, theirs)
-  x.arm(expires, delay(promised, '283:5'))
-  if (x.asked(19, state.granted)) {
+  if (x.asked(30, strict(x))) {
+    state.pledged = x.wrote(31, latest)
+  }
+  if (x.asked(32, source === owner)) {
+    x.cancel(damping)
+  }
+  state.revoked = x.wrote(33, false)
+  state.term = x.wrote(34, theirs)
+  x.arm(expires, delay(promised, '486:5'))
+  if (x.asked(35, state.granted)) {
     write(x, false)
   }
-  if (x.asked(20, strict(x))) {
-    state.committed = x.wrote(21, Math.min(state.committed, theirs))
+  if (x.asked(36, strict(x))) {
+    state.committed = x.wrote(37, Math.min(state.committed, theirs))
   }
   endRevoke(x, Redirect$({ kind: 'Redirect', owner }))
   exit(x)
 }
 
-/** Whatever was under way here is over. (spec/ticket.mu:291) */
+/** Whatever was under way here is over. (spec/ticket.mu:494) */
 function settle(x: TicketWork, owner: NodeId | null): void {
   const { state } = x
-  state.leader = x.wrote(22, owner)
-  state.votedFor = x.wrote(23, null)
-  state.asked = x.wrote(24, null)
-  state.acked = x.wrote(25, emptySet<NodeId>())
-  state.blanks = x.wrote(26, emptySet<NodeId>())
-  state.forced = x.wrote(27, false)
-  state.vacant = x.wrote(28, false)
-  state.retry = x.wrote(29, 0)
+  state.leader = x.wrote(38, owner)
+  state.votedFor = x.wrote(39, null)
+  state.asked = x.wrote(40, null)
+  state.acked = x.wrote(41, emptySet<NodeId>())
+  state.blanks = x.wrote(42, emptySet<NodeId>())
+  state.forced = x.wrote(43, false)
+  state.vacant = x.wrote(44, false)
+  state.retry = x.wrote(45, 0)
+  state.releasing = x.wrote(46, false)
+  state.consulting = x.wrote(47, false)
+  state.former = x.wrote(48, null)
+  state.deferred = x.wrote(49, 0)
+  state.released = x.wrote(50, null)
+  state.pledged = x.wrote(51, 0)
+  x.cancel(announce)
+  x.cancel(abstain)
   x.cancel(expires)
   x.cancel(lost)
   x.cancel(again)
@@ -1177,38 +1837,71 @@ function settle(x: TicketWork, owner: NodeId | null): void {
   x.cancel(pledge)
 }
 
-/** spec/ticket.mu:322 */
+/** spec/ticket.mu:533 */
 function lose(x: TicketWork, why: Reason): void {
   const { config, self, state } = x
-  state.committed = x.wrote(30, state.term)
-  x.become(31, 'Follower')
+  const last2 = state.leader
+  state.committed = x.wrote(52, state.term)
+  x.become(53, 'Follower')
   settle(x, null)
-  if (!x.asked(32, has(config.sites, self))) return // an arbitrator only votes
+  state.vacant = x.wrote(54, strict(x))
+  if (!x.asked(55, isSite(x))) return // an arbitrator only votes
   write(x, false)
-  state.vacant = x.wrote(33, strict(x))
-  state.reason = x.wrote(34, why)
-  x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '330:5', 0))
+  state.reason = x.wrote(56, why)
+  if (x.asked(57, strict(x) && last2 !== self)) {
+    state.former = x.wrote(58, last2)
+  }
+  if (x.asked(59, state.former !== null && size(config.sites) === 2)) {
+    elect(x, why)
+  } else {
+    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '544:76', 0))
+  }
 }
 
-/** A term is new when the one before had an owner. (spec/ticket.mu:337) */
+/** A site that has to finish a revoke, or has the grant already, stands whatever it bids. (spec/ticket.mu:551) */
 function elect(x: TicketWork, why: Reason): void {
-  const { config, self, state } = x
-  if (!x.asked(35, !state.retired)) return // the member is about to exit
-  if (x.asked(36, state.committed >= state.term)) {
-    state.term = x.wrote(37, int(state.term + 1, '339:36'))
+  const { config, state } = x
+  if (!x.asked(60, !state.retired && !isSilent(x) && isSite(x))) return // it cannot own the ticket
+  // the other sites go first
+  if (!x.asked(61, why === 'Admin' || state.revoking || !has(state.armed, abstain))) return
+  if (x.asked(62, config.assisted && !state.revoking && !(strict(x) && state.granted))) {
+    if (!x.asked(63, why === 'Admin' || !state.consulting)) return // it has asked
+    state.reason = x.wrote(64, why)
+    state.consulting = x.wrote(65, true)
+    x.emit(Consult$({ kind: 'Consult', byOperator: why === 'Admin' }))
+  } else {
+    campaign(x, why)
   }
-  x.become(38, 'Candidate')
-  state.leader = x.wrote(39, null)
-  state.votedFor = x.wrote(40, self)
-  state.votes = x.wrote(41, mapOf<NodeId, NodeId>([[self, self]]))
-  state.reason = x.wrote(42, why)
+}
+
+/** A term is new when the one before had an owner. (spec/ticket.mu:582) */
+function campaign(x: TicketWork, why: Reason): void {
+  const { config, self, state } = x
+  state.consulting = x.wrote(66, false)
+  if (x.asked(67, state.committed >= state.term)) {
+    state.term = x.wrote(68, int(state.term + 1, '584:36'))
+  }
+  x.become(69, 'Candidate')
+  state.leader = x.wrote(70, null)
+  state.votedFor = x.wrote(71, self)
+  state.votes = x.wrote(72, mapOf<NodeId, NodeId>([[self, self]]))
+  state.reason = x.wrote(73, why)
   x.cancel(delayTimer)
   x.cancel(expires)
   x.send(RequestVote$({ kind: 'RequestVote', term: state.term, reason: why }), others(x))
   x.arm(again, config.timeout)
 }
 
-/** spec/ticket.mu:368 */
+/** That term may have had an owner, so the next election is for a later one. (spec/ticket.mu:597) */
+function skipTo(x: TicketWork, theirs: number): void {
+  const { state } = x
+  state.term = x.wrote(74, Math.max(state.term, theirs))
+  if (x.asked(75, strict(x))) {
+    state.committed = x.wrote(76, state.term)
+  }
+}
+
+/** spec/ticket.mu:620 */
 function reject(x: TicketWork, why: Refusal, peer: NodeId): void {
   const { state } = x
   x.send(
@@ -1217,267 +1910,361 @@ function reject(x: TicketWork, why: Refusal, peer: NodeId): void {
       result: why,
       leader: state.leader,
       term: state.term,
-      validFor: x.left('spec/ticket.mu:371:72', expires),
+      validFor: x.left('spec/ticket.mu:623:72', expires),
     }),
     peer,
   )
 }
 
-/** Once in each term. Who waits for an election of its own lets this one end first. (spec/ticket.mu:374) */
+/** Once in each term. Who waits for an election of its own lets this one end first. (spec/ticket.mu:626) */
 function vote(x: TicketWork, peer: NodeId, theirs: number): void {
   const { config, self, state } = x
   const newer = theirs > state.term
-  if (x.asked(43, newer)) {
-    state.term = x.wrote(44, theirs)
-    state.votedFor = x.wrote(45, null)
+  if (x.asked(77, newer)) {
+    state.term = x.wrote(78, theirs)
+    state.votedFor = x.wrote(79, null)
   }
-  state.votedFor = x.wrote(46, state.votedFor ?? peer)
-  if (x.asked(47, !has(state.armed, expires))) {
-    state.leader = x.wrote(48, null)
+  state.votedFor = x.wrote(80, state.votedFor ?? peer)
+  if (x.asked(81, !has(state.armed, expires))) {
+    state.leader = x.wrote(82, null)
     x.cancel(lost)
   }
-  x.send(VoteFor$({ kind: 'VoteFor', leader: state.votedFor, term: state.term }), peer)
+  const own = ownOffer(x)
+  if (x.asked(83, own !== null && wouldTake(own) && !has(state.armed, expires) && !state.revoked)) {
+    state.committed = x.wrote(84, state.term)
+  }
+  x.send(
+    VoteFor$({
+      kind: 'VoteFor',
+      leader: state.votedFor,
+      term: state.term,
+      offer: has(state.armed, expires) ? null : own,
+    }),
+    peer,
+  )
   // nothing else was under way
-  if (!x.asked(49, state.phase === 'Follower' || state.phase === 'Candidate' && newer)) return
-  if (!x.asked(50, !has(state.armed, expires))) return // its owner asks for it again
-  x.become(51, 'Follower')
+  if (!x.asked(85, state.phase === 'Follower' || state.phase === 'Candidate' && newer)) return
+  if (!x.asked(86, !has(state.armed, expires))) return // its owner asks for it again
+  x.become(87, 'Follower')
   x.cancel(delayTimer)
-  if (x.asked(52, has(config.sites, self))) {
+  if (x.asked(88, has(config.sites, self))) {
     x.arm(again, config.timeout)
   }
 }
 
-/** spec/ticket.mu:444 */
+/** spec/ticket.mu:719 */
 function win(x: TicketWork): void {
   const { config, self, state } = x
   const safe = !has(state.armed, commit) || subset(config.sites, keysOf(state.votes))
-  const waits = x.left('spec/ticket.mu:447:17', commit)
+  const waits = x.left('spec/ticket.mu:722:17', commit)
   const vouched = state.forced
-  x.become(53, 'Leader')
+  x.emit(Elected$({
+    kind: 'Elected',
+    term: state.term,
+    voters: setOf<NodeId>(pairs(state.votes).filter(([n, choice]) => choice === self).map(([n, choice]) => n)),
+  }))
+  x.become(89, 'Leader')
   settle(x, self)
-  state.forced = x.wrote(54, vouched)
-  state.revoked = x.wrote(55, false)
-  state.committed = x.wrote(56, state.term)
-  if (x.asked(57, !safe)) {
-    x.arm(commit, delay(waits, '454:19'))
+  state.forced = x.wrote(90, vouched)
+  state.revoked = x.wrote(91, false)
+  state.committed = x.wrote(92, state.term)
+  if (x.asked(93, !safe)) {
+    x.arm(commit, delay(waits, '730:19'))
   }
   x.arm(
     expires,
     delay(
       strict(x)
-        ? int(config.expire - div(int(2 * config.expire, '455:54'), config.drift, '455:54'), '455:38')
+        ? int(config.expire - div(int(2 * config.expire, '731:54'), config.drift, '731:54'), '731:38')
         : config.expire,
-      '455:5',
+      '731:5',
     ),
   )
   beat(x)
 }
 
-/** spec/ticket.mu:459 */
+/** spec/ticket.mu:735 */
 function beat(x: TicketWork): void {
   const { config, state } = x
-  if (x.asked(58, strict(x))) {
-    state.round = x.wrote(59, mod(int(state.round + 1, '461:17'), config.rounds, '461:16'))
+  if (x.asked(94, strict(x))) {
+    state.takers = x.wrote(95, keepPairs(state.takers, (n, last2) => last2 === state.round))
+    state.round = x.wrote(96, mod(int(state.round + 1, '738:17'), config.rounds, '738:16'))
     x.arm(
       pledge,
-      delay(int(config.expire - div(int(2 * config.expire, '152:34'), config.drift, '152:34'), '152:18'), '462:7'),
+      delay(int(config.expire - div(int(2 * config.expire, '214:34'), config.drift, '214:34'), '214:18'), '739:7'),
     )
   }
   ask(x, 'OfHeartbeat')
   say(x, 'OfHeartbeat', others(x))
 }
 
-/** spec/ticket.mu:468 */
+/** spec/ticket.mu:745 */
 function ask(x: TicketWork, what: Request): void {
   const { config, self, state } = x
-  state.asked = x.wrote(60, what)
-  state.acked = x.wrote(61, setOf<NodeId>([self]))
-  state.blanks = x.wrote(62, isBlank(x) ? setOf<NodeId>([self]) : emptySet<NodeId>())
-  state.retry = x.wrote(63, 0)
+  state.asked = x.wrote(97, what)
+  state.acked = x.wrote(98, setOf<NodeId>([self]))
+  state.blanks = x.wrote(99, isBlank(x) ? setOf<NodeId>([self]) : emptySet<NodeId>())
+  state.retry = x.wrote(100, 0)
   x.arm(again, config.timeout)
 }
 
-/** spec/ticket.mu:476 */
+/** spec/ticket.mu:753 */
 function say(x: TicketWork, what: Request, whom: SortedSet<NodeId>): void {
   const { config, state } = x
   if (what === 'OfHeartbeat') {
-    const valid: number = strict(x) ? config.expire : x.left('spec/ticket.mu:479:57', expires)
+    const valid: number = strict(x) ? config.expire : x.left('spec/ticket.mu:756:57', expires)
     x.send(Heartbeat$({ kind: 'Heartbeat', term: state.term, validFor: valid, round: state.round }), whom)
   } else if (what === 'OfUpdate') {
-    x.send(Update$({ kind: 'Update', term: state.term, validFor: x.left('spec/ticket.mu:482:47', expires) }), whom)
+    x.send(Update$({ kind: 'Update', term: state.term, validFor: x.left('spec/ticket.mu:759:47', expires) }), whom)
   } else {
     x.send(Revoke$({ kind: 'Revoke', term: state.term, drained: strict(x) }), whom)
   }
 }
 
-/** With one confirmed owner, no forgotten lease matters. (spec/ticket.mu:513) */
+/** With one confirmed owner, no forgotten lease matters. (spec/ticket.mu:800) */
 function recover(x: TicketWork): void {
   const { state } = x
-  state.complete = x.wrote(64, strict(x))
+  state.complete = x.wrote(101, strict(x))
   x.cancel(amnesia)
 }
 
-/** A majority takes this site for the owner, for another lease. (spec/ticket.mu:519) */
+/** A majority takes this site for the owner, for another lease. (spec/ticket.mu:806) */
 function confirm(x: TicketWork): void {
   const { config, state } = x
-  x.arm(expires, delay(strict(x) ? x.left('spec/ticket.mu:520:38', pledge) : config.expire, '520:5'))
+  x.arm(expires, delay(strict(x) ? x.left('spec/ticket.mu:807:38', pledge) : config.expire, '807:5'))
   x.cancel(pledge)
-  state.confirmed = x.wrote(65, true)
-  state.forced = x.wrote(66, false)
+  state.confirmed = x.wrote(102, true)
+  state.forced = x.wrote(103, false)
   recover(x)
   x.arm(renew, config.renewalFreq)
   ask(x, 'OfUpdate')
   say(x, 'OfUpdate', others(x))
-  if (x.asked(67, state.revoking || state.leaving)) {
+  x.cancel(inherited)
+  if (x.asked(104, !state.willing)) {
+    state.releasing = x.wrote(105, true)
+  }
+  if (x.asked(106, state.revoking || state.leaving || state.releasing)) {
     drain(x)
-  } else if (x.asked(68, has(state.armed, commit) || has(state.armed, stopping))) {
+  } else if (x.asked(107, has(state.armed, commit) || has(state.armed, stopping))) {
     x.emit(Answered$({ kind: 'Answered', result: Pending$({ kind: 'Pending' }) }))
   } else {
     commitTicket(x)
   }
 }
 
-/** spec/ticket.mu:537 */
+/** spec/ticket.mu:826 */
 function commitTicket(x: TicketWork): void {
   const { state } = x
   // another site may own it, or not have stopped yet
-  if (!x.asked(69, state.confirmed && !has(state.armed, commit) && !has(state.armed, stopping))) return
-  if (!x.asked(70, !state.revoking && !state.leaving && !state.retired)) return // it is being handed over
-  if (!x.asked(71, !strict(x) || x.left('spec/ticket.mu:540:26', expires) > 0)) return // the lease is over
-  if (x.asked(72, !state.granted)) {
+  if (!x.asked(108, state.confirmed && !has(state.armed, commit) && !has(state.armed, stopping))) return
+  // it is being handed over
+  if (!x.asked(109, !state.revoking && !state.leaving && !state.releasing && !state.retired)) return
+  if (!x.asked(110, !strict(x) || x.left('spec/ticket.mu:829:26', expires) > 0)) return // the lease is over
+  if (x.asked(111, !state.granted)) {
     x.emit(Answered$({ kind: 'Answered', result: Success$({ kind: 'Success' }) }))
   }
   write(x, true)
 }
 
-/** spec/ticket.mu:578 */
+/** spec/ticket.mu:874 */
 function acknowledge(x: TicketWork, request: Request, number2: number, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(73, !has(state.armed, hold))) return // resources may still be active here
+  if (!x.asked(112, !has(state.armed, hold))) return // resources may still be active here
   x.send(
-    Ack$({ kind: 'Ack', request, leader: state.leader, term: state.term, round: number2, blank: isBlank(x) }),
+    Ack$({
+      kind: 'Ack',
+      request,
+      leader: state.leader,
+      term: state.term,
+      round: number2,
+      blank: isBlank(x),
+      offer: state.offer,
+    }),
     peer,
   )
 }
 
-/** spec/ticket.mu:594 */
+/** spec/ticket.mu:895 */
 function free(x: TicketWork, last2: number): void {
   const { state } = x
-  state.committed = x.wrote(74, last2)
-  x.become(75, 'Init')
+  state.committed = x.wrote(113, last2)
+  x.become(114, 'Init')
   settle(x, null)
-  state.revoked = x.wrote(76, true)
+  state.revoked = x.wrote(115, true)
   write(x, false)
 }
 
-/** spec/ticket.mu:616 */
+/** spec/ticket.mu:920 */
 function repeat(x: TicketWork): void {
   const { config, state } = x
   const what = state.asked
   if (what === null) {
     // everybody has answered
   } else {
-    if (x.asked(77, state.retry < config.retries)) {
-      state.retry = x.wrote(78, int(state.retry + 1, '620:18'))
+    if (x.asked(116, state.retry < config.retries)) {
+      state.retry = x.wrote(117, int(state.retry + 1, '924:18'))
       say(x, what, without(members(x), state.acked))
       x.arm(again, config.timeout)
     } else {
-      state.asked = x.wrote(79, null)
-      if (x.asked(80, what === 'OfHeartbeat')) {
+      state.asked = x.wrote(118, null)
+      if (x.asked(119, what === 'OfHeartbeat')) {
         beat(x)
+      } else if (x.asked(120, what === 'OfRevoke' && state.revoking)) {
+        x.arm(again, config.timeout)
       }
     }
   }
 }
 
-/** spec/ticket.mu:669 */
+/** spec/ticket.mu:970 */
+function revoke(x: TicketWork): void {
+  const { state } = x
+  if (!x.asked(121, !state.revoking)) return // it is under way
+  state.revoking = x.wrote(122, true)
+  drain(x)
+}
+
+/** spec/ticket.mu:985 */
+function refer(x: TicketWork, command: Command, owner: NodeId): void {
+  const { config, state } = x
+  if (x.asked(123, config.assisted)) {
+    x.emit(Delegate$({ kind: 'Delegate', command, owners: setOf<NodeId>([owner]), term: state.term }))
+  } else {
+    x.emit(Answered$({ kind: 'Answered', result: Redirect$({ kind: 'Redirect', owner }) }))
+  }
+}
+
+/** spec/ticket.mu:1012 */
 function drain(x: TicketWork): void {
   const { config, state } = x
-  if (x.asked(81, state.granted && config.reports)) {
-    x.emit(DrainTicket$({ kind: 'DrainTicket', term: state.term, validFor: x.left('spec/ticket.mu:671:40', expires) }))
-  } else if (x.asked(82, state.granted)) {
+  // the grant in the cluster has to be renewed first
+  if (!x.asked(124, !(strict(x) && has(state.armed, inherited)))) return
+  if (x.asked(125, state.granted && config.reports)) {
+    x.emit(DrainTicket$({ kind: 'DrainTicket', term: state.term, validFor: x.left('spec/ticket.mu:1015:40', expires) }))
+  } else if (x.asked(126, state.granted)) {
     write(x, false)
   }
   handOver(x)
 }
 
-/** Completes whatever waited for the resources to stop. (spec/ticket.mu:679) */
+/** Completes whatever waited for the resources to stop. (spec/ticket.mu:1023) */
 function handOver(x: TicketWork): void {
-  const { self, state } = x
-  if (!x.asked(83, !state.active)) return // resources may still be active
+  const { config, self, state } = x
+  if (!x.asked(127, !state.active)) return // resources may still be active
   x.cancel(hold)
   x.cancel(grace)
-  if (x.asked(84, state.revoking && state.leader === self)) {
+  if (x.asked(128, state.revoking && state.leader === self)) {
     free(x, state.term)
-    ask(x, 'OfRevoke')
-    say(x, 'OfRevoke', others(x))
-  } else if (x.asked(85, state.leaving && state.leader === self)) {
+  } else if (x.asked(129, (state.leaving || state.releasing) && state.leader === self)) {
     lose(x, 'StepDown')
     x.cancel(delayTimer)
-    x.send(VoteFor$({ kind: 'VoteFor', leader: null, term: state.term }), others(x))
-    state.term = x.wrote(86, int(state.term + 1, '692:15'))
+    state.released = x.wrote(130, state.term)
+    announceRelease(x)
+    if (x.asked(131, !state.leaving)) {
+      x.arm(
+        abstain,
+        delay(
+          int(int(config.timeout * int(config.retries + 1, '224:37'), '224:19') + config.timeout, '224:19'),
+          '1034:24',
+        ),
+      )
+    }
+    state.term = x.wrote(132, int(state.term + 1, '1036:15'))
+    x.emit(HandedOver$({ kind: 'HandedOver' }))
   }
-  if (x.asked(87, state.revoked)) {
+  if (x.asked(133, state.revoking && state.revoked && state.asked === null)) {
+    ask(x, 'OfRevoke')
+    say(x, 'OfRevoke', others(x))
+  }
+  if (x.asked(134, state.revoked && !strict(x))) {
     endRevoke(x, Success$({ kind: 'Success' }))
   }
   exit(x)
 }
 
-/** spec/ticket.mu:698 */
+/** spec/ticket.mu:1048 */
 function endRevoke(x: TicketWork, result: Result): void {
   const { state } = x
-  if (x.asked(88, state.revoking)) {
+  if (x.asked(135, state.revoking)) {
     x.emit(Answered$({ kind: 'Answered', result }))
   }
-  state.revoking = x.wrote(89, false)
+  if (x.asked(136, state.revoking && same(result, Success$({ kind: 'Success' })))) {
+    x.emit(RevokeCompleted$({ kind: 'RevokeCompleted' }))
+  }
+  state.revoking = x.wrote(137, false)
 }
 
 /**
  * The member may still wait for another ticket: it votes meanwhile, but stands in no election.
- * (spec/ticket.mu:704)
+ * (spec/ticket.mu:1055)
  */
 function exit(x: TicketWork): void {
   const { state } = x
-  if (!x.asked(90, state.leaving)) return // no shutdown waits
-  state.leaving = x.wrote(91, false)
-  state.retired = x.wrote(92, true)
+  if (!x.asked(138, state.leaving)) return // no shutdown waits
+  state.leaving = x.wrote(139, false)
+  state.retired = x.wrote(140, true)
   x.emit(MayExit$({ kind: 'MayExit' }))
 }
 
-/** spec/ticket.mu:162 */
+/** spec/ticket.mu:229 */
 function members({ config }: TicketGiven): SortedSet<NodeId> {
   return union(config.sites, config.arbitrators)
 }
 
-/** spec/ticket.mu:163 */
+/** spec/ticket.mu:230 */
 function others({ config, self }: TicketGiven): SortedSet<NodeId> {
   return without(union(config.sites, config.arbitrators), setOf<NodeId>([self]))
 }
 
-/** spec/ticket.mu:164 */
+/** spec/ticket.mu:231 */
 function isMajority(x: TicketGiven, some: SortedSet<NodeId>): boolean {
   return 2 * size(some) > size(members(x))
 }
 
-/** spec/ticket.mu:165 */
+/** spec/ticket.mu:232 */
 function strict({ config }: TicketGiven): boolean {
   return config.keeps === 'Registry'
 }
 
-/** spec/ticket.mu:166 */
+/** spec/ticket.mu:233 */
 function isBlank(x: TicketReading): boolean {
   const { state } = x
   return strict(x) && !state.complete
 }
 
-/** spec/ticket.mu:405 */
+/** spec/ticket.mu:234 */
+function isSite({ config, self }: TicketGiven): boolean {
+  return has(config.sites, self)
+}
+
+/** It neither votes, acknowledges nor stands. (spec/ticket.mu:236) */
+function isSilent({ config, state }: TicketReading): boolean {
+  return config.floating && !(state.resumed && state.principal)
+}
+
+/** spec/ticket.mu:237 */
+function precedes({ config }: TicketGiven, a: NodeId, b: NodeId): boolean {
+  return has(keysOf(config.positions), a) && has(keysOf(config.positions), b)
+    ? valueAt(config.positions, a, '241:73') < valueAt(config.positions, b, '241:95')
+    : a < b
+}
+
+/** While one of these is silent, the election takes its time. (spec/ticket.mu:668) */
+function awaited(x: TicketReading): SortedSet<NodeId> {
+  const { config, self, state } = x
+  return !strict(x)
+    ? members(x)
+    : state.granted ? emptySet<NodeId>() : without(config.sites, setOf<NodeId>([state.former ?? self]))
+}
+
+/** spec/ticket.mu:676 */
 function mine({ self, state }: TicketReading): number {
   return size(setOf<NodeId>(pairs(state.votes).filter(([n, choice]) => choice === self).map(([n, choice]) => n)))
 }
 
 /**
  * A blank member may have promised a lease to a site that does not answer, so it helps no new owner to a majority.
- * (spec/ticket.mu:510)
+ * (spec/ticket.mu:797)
  */
 function isSoleOwner(x: TicketReading): boolean {
   const { config, state } = x
@@ -1485,6 +2272,11 @@ function isSoleOwner(x: TicketReading): boolean {
     state.forced ||
     isMajority(x, without(state.acked, state.blanks)) ||
     subset(config.sites, state.acked)
+}
+
+/** spec/ticket.mu:983 */
+function mayRelease({ config, state }: TicketReading): boolean {
+  return state.phase === 'Leader' && (state.releasing || size(state.takers) !== 0 || !config.assisted)
 }
 
 const settings: Settings<TicketConfig> = {
@@ -1500,6 +2292,9 @@ const settings: Settings<TicketConfig> = {
     { name: 'drift', shape: { kind: 'int' }, optional: true },
     { name: 'rounds', shape: { kind: 'int' }, optional: true },
     { name: 'reports', shape: { kind: 'bool' }, optional: true },
+    { name: 'assisted', shape: { kind: 'bool' }, optional: true },
+    { name: 'floating', shape: { kind: 'bool' }, optional: true },
+    { name: 'positions', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } }, optional: true },
     { name: 'addresses', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'text' } }, optional: true },
     { name: 'volatile', shape: { kind: 'bool' }, optional: true },
   ],
@@ -1514,6 +2309,9 @@ const settings: Settings<TicketConfig> = {
     drift: () => 100,
     rounds: () => 1000000000,
     reports: () => false,
+    assisted: () => false,
+    floating: () => false,
+    positions: () => emptyMap<NodeId, number>(),
     addresses: () => emptyMap<NodeId, string>(),
     volatile: () => false,
   },
@@ -1527,6 +2325,7 @@ const settings: Settings<TicketConfig> = {
       holds: ({ config }) => config.keeps === 'Booth' || config.acquireAfter > 0,
       reason: '--registry needs acquire-after above 0',
     },
+    { holds: ({ config }) => config.keeps === 'Registry' || !config.floating, reason: '--floating needs --registry' },
     {
       holds: ({ config }) => config.drift > 2 && config.rounds > 1,
       reason: 'drift must be above 2, and rounds above 1',
@@ -1539,188 +2338,298 @@ const settings: Settings<TicketConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 189, column: 5, text: 'leader := None', field: 'leader' },
-  /* 1 */ { kind: 'assign', file, line: 190, column: 5, text: 'term := 0', field: 'term' },
-  /* 2 */ { kind: 'assign', file, line: 191, column: 5, text: 'revoked := false', field: 'revoked' },
-  /* 3 */ { kind: 'assign', file, line: 192, column: 5, text: 'granted := false', field: 'granted' },
-  /* 4 */ { kind: 'assign', file, line: 193, column: 5, text: 'active := false', field: 'active' },
-  /* 5 */ { kind: 'assign', file, line: 194, column: 5, text: 'revoking := false', field: 'revoking' },
-  /* 6 */ { kind: 'assign', file, line: 195, column: 5, text: 'vacant := false', field: 'vacant' },
-  /* 7 */ { kind: 'assign', file, line: 196, column: 5, text: 'complete := false', field: 'complete' },
-  /* 8 */ { kind: 'when', file, line: 204, column: 10, text: 'self in config.sites', reason: 'an arbitrator has no CIB' },
-  /* 9 */ { kind: 'assign', file, line: 205, column: 5, text: 'granted := now', field: 'granted' },
-  /* 10 */ { kind: 'if', file, line: 208, column: 8, text: 'now' },
-  /* 11 */ { kind: 'assign', file, line: 209, column: 7, text: 'active := true', field: 'active' },
-  /* 12 */ { kind: 'if', file, line: 212, column: 15, text: 'not config.reports' },
-  /* 13 */ { kind: 'if', file, line: 218, column: 8, text: 'not strict()' },
-  /* 14 */ { kind: 'assign', file, line: 218, column: 23, text: 'active := false', field: 'active' },
-  /* 15 */ { kind: 'if', file, line: 218, column: 49, text: 'active and not armed(grace)' },
-  /* 16 */ { kind: 'assign', file, line: 279, column: 5, text: 'become Follower', field: 'phase' },
-  /* 17 */ { kind: 'assign', file, line: 281, column: 5, text: 'revoked := false', field: 'revoked' },
-  /* 18 */ { kind: 'assign', file, line: 282, column: 5, text: 'term := theirs', field: 'term' },
-  /* 19 */ { kind: 'if', file, line: 284, column: 8, text: 'granted' },
-  /* 20 */ { kind: 'if', file, line: 285, column: 8, text: 'strict()' },
-  /* 21 */ { kind: 'assign', file, line: 285, column: 19, text: 'committed := min(committed, theirs)', field: 'committed' },
-  /* 22 */ { kind: 'assign', file, line: 292, column: 5, text: 'leader := owner', field: 'leader' },
-  /* 23 */ { kind: 'assign', file, line: 293, column: 5, text: 'votedFor := None', field: 'votedFor' },
-  /* 24 */ { kind: 'assign', file, line: 294, column: 5, text: 'asked := None', field: 'asked' },
-  /* 25 */ { kind: 'assign', file, line: 295, column: 5, text: 'acked := {}', field: 'acked' },
-  /* 26 */ { kind: 'assign', file, line: 296, column: 5, text: 'blanks := {}', field: 'blanks' },
-  /* 27 */ { kind: 'assign', file, line: 297, column: 5, text: 'forced := false', field: 'forced' },
-  /* 28 */ { kind: 'assign', file, line: 298, column: 5, text: 'vacant := false', field: 'vacant' },
-  /* 29 */ { kind: 'assign', file, line: 299, column: 5, text: 'retry := 0', field: 'retry' },
-  /* 30 */ { kind: 'assign', file, line: 323, column: 5, text: 'committed := term', field: 'committed' },
-  /* 31 */ { kind: 'assign', file, line: 324, column: 5, text: 'become Follower', field: 'phase' },
-  /* 32 */ { kind: 'when', file, line: 326, column: 10, text: 'self in config.sites', reason: 'an arbitrator only votes' },
-  /* 33 */ { kind: 'assign', file, line: 328, column: 5, text: 'vacant := strict()', field: 'vacant' },
-  /* 34 */ { kind: 'assign', file, line: 329, column: 5, text: 'reason := why', field: 'reason' },
-  /* 35 */ { kind: 'when', file, line: 338, column: 10, text: 'not retired', reason: 'the member is about to exit' },
-  /* 36 */ { kind: 'if', file, line: 339, column: 8, text: 'committed >= term' },
-  /* 37 */ { kind: 'assign', file, line: 339, column: 28, text: 'term := term + 1', field: 'term' },
-  /* 38 */ { kind: 'assign', file, line: 340, column: 5, text: 'become Candidate', field: 'phase' },
-  /* 39 */ { kind: 'assign', file, line: 341, column: 5, text: 'leader := None', field: 'leader' },
-  /* 40 */ { kind: 'assign', file, line: 342, column: 5, text: 'votedFor := Some(self)', field: 'votedFor' },
-  /* 41 */ { kind: 'assign', file, line: 343, column: 5, text: 'votes := { self: self }', field: 'votes' },
-  /* 42 */ { kind: 'assign', file, line: 344, column: 5, text: 'reason := why', field: 'reason' },
-  /* 43 */ { kind: 'if', file, line: 376, column: 8, text: 'newer' },
-  /* 44 */ { kind: 'assign', file, line: 377, column: 7, text: 'term := theirs', field: 'term' },
-  /* 45 */ { kind: 'assign', file, line: 378, column: 7, text: 'votedFor := None', field: 'votedFor' },
-  /* 46 */ { kind: 'assign', file, line: 380, column: 5, text: 'votedFor := Some(votedFor ?? peer)', field: 'votedFor' },
-  /* 47 */ { kind: 'if', file, line: 381, column: 8, text: 'not armed(expires)' },
-  /* 48 */ { kind: 'assign', file, line: 382, column: 7, text: 'leader := None', field: 'leader' },
-  /* 49 */ { kind: 'when', file, line: 386, column: 10, text: 'phase == Follower or phase == Candidate and newer', reason: 'nothing else was under way' },
-  /* 50 */ { kind: 'when', file, line: 387, column: 10, text: 'not armed(expires)', reason: 'its owner asks for it again' },
-  /* 51 */ { kind: 'assign', file, line: 388, column: 5, text: 'become Follower', field: 'phase' },
-  /* 52 */ { kind: 'if', file, line: 390, column: 8, text: 'self in config.sites' },
-  /* 53 */ { kind: 'assign', file, line: 449, column: 5, text: 'become Leader', field: 'phase' },
-  /* 54 */ { kind: 'assign', file, line: 451, column: 5, text: 'forced := vouched', field: 'forced' },
-  /* 55 */ { kind: 'assign', file, line: 452, column: 5, text: 'revoked := false', field: 'revoked' },
-  /* 56 */ { kind: 'assign', file, line: 453, column: 5, text: 'committed := term', field: 'committed' },
-  /* 57 */ { kind: 'if', file, line: 454, column: 8, text: 'not safe' },
-  /* 58 */ { kind: 'if', file, line: 460, column: 8, text: 'strict()' },
-  /* 59 */ { kind: 'assign', file, line: 461, column: 7, text: 'round := (round + 1) mod config.rounds', field: 'round' },
-  /* 60 */ { kind: 'assign', file, line: 469, column: 5, text: 'asked := Some(what)', field: 'asked' },
-  /* 61 */ { kind: 'assign', file, line: 470, column: 5, text: 'acked := { self }', field: 'acked' },
-  /* 62 */ { kind: 'assign', file, line: 471, column: 5, text: 'blanks := if isBlank() then { self } else {}', field: 'blanks' },
-  /* 63 */ { kind: 'assign', file, line: 472, column: 5, text: 'retry := 0', field: 'retry' },
-  /* 64 */ { kind: 'assign', file, line: 514, column: 5, text: 'complete := strict()', field: 'complete' },
-  /* 65 */ { kind: 'assign', file, line: 522, column: 5, text: 'confirmed := true', field: 'confirmed' },
-  /* 66 */ { kind: 'assign', file, line: 523, column: 5, text: 'forced := false', field: 'forced' },
-  /* 67 */ { kind: 'if', file, line: 528, column: 8, text: 'revoking or leaving' },
-  /* 68 */ { kind: 'if', file, line: 530, column: 15, text: 'armed(commit) or armed(stopping)' },
-  /* 69 */ { kind: 'when', file, line: 538, column: 10, text: 'confirmed and not armed(commit) and not armed(stopping)', reason: 'another site may own it, or not have stopped yet' },
-  /* 70 */ { kind: 'when', file, line: 539, column: 10, text: 'not revoking and not leaving and not retired', reason: 'it is being handed over' },
-  /* 71 */ { kind: 'when', file, line: 540, column: 10, text: 'not strict() or left(expires) > 0s', reason: 'the lease is over' },
-  /* 72 */ { kind: 'if', file, line: 541, column: 8, text: 'not granted' },
-  /* 73 */ { kind: 'when', file, line: 579, column: 10, text: 'not armed(hold)', reason: 'resources may still be active here' },
-  /* 74 */ { kind: 'assign', file, line: 595, column: 5, text: 'committed := last', field: 'committed' },
-  /* 75 */ { kind: 'assign', file, line: 596, column: 5, text: 'become Init', field: 'phase' },
-  /* 76 */ { kind: 'assign', file, line: 598, column: 5, text: 'revoked := true', field: 'revoked' },
-  /* 77 */ { kind: 'if', file, line: 619, column: 24, text: 'retry < config.retries' },
-  /* 78 */ { kind: 'assign', file, line: 620, column: 9, text: 'retry := retry + 1', field: 'retry' },
-  /* 79 */ { kind: 'assign', file, line: 624, column: 9, text: 'asked := None', field: 'asked' },
-  /* 80 */ { kind: 'if', file, line: 626, column: 12, text: 'what == OfHeartbeat' },
-  /* 81 */ { kind: 'if', file, line: 670, column: 8, text: 'granted and config.reports' },
-  /* 82 */ { kind: 'if', file, line: 672, column: 15, text: 'granted' },
-  /* 83 */ { kind: 'when', file, line: 680, column: 10, text: 'not active', reason: 'resources may still be active' },
-  /* 84 */ { kind: 'if', file, line: 683, column: 8, text: 'revoking and leader == Some(self)' },
-  /* 85 */ { kind: 'if', file, line: 687, column: 15, text: 'leaving and leader == Some(self)' },
-  /* 86 */ { kind: 'assign', file, line: 692, column: 7, text: 'term := term + 1', field: 'term' },
-  /* 87 */ { kind: 'if', file, line: 694, column: 8, text: 'revoked' },
-  /* 88 */ { kind: 'if', file, line: 699, column: 8, text: 'revoking' },
-  /* 89 */ { kind: 'assign', file, line: 700, column: 5, text: 'revoking := false', field: 'revoking' },
-  /* 90 */ { kind: 'when', file, line: 705, column: 10, text: 'leaving', reason: 'no shutdown waits' },
-  /* 91 */ { kind: 'assign', file, line: 706, column: 5, text: 'leaving := false', field: 'leaving' },
-  /* 92 */ { kind: 'assign', file, line: 707, column: 5, text: 'retired := true', field: 'retired' },
-  /* 93 */ { kind: 'if', file, line: 169, column: 8, text: 'config.volatile' },
-  /* 94 */ { kind: 'if', file, line: 170, column: 8, text: 'leader is Some(_) or revoked' },
-  /* 95 */ { kind: 'assign', file, line: 170, column: 39, text: 'committed := term', field: 'committed' },
-  /* 96 */ { kind: 'if', file, line: 171, column: 8, text: 'strict() and leader == Some(self)' },
-  /* 97 */ { kind: 'assign', file, line: 171, column: 44, text: 'vacant := true', field: 'vacant' },
-  /* 98 */ { kind: 'if', file, line: 172, column: 8, text: 'isBlank()' },
-  /* 99 */ { kind: 'if', file, line: 173, column: 8, text: 'granted or isBlank() and config.reports' },
-  /* 100 */ { kind: 'assign', file, line: 173, column: 50, text: 'active := true', field: 'active' },
-  /* 101 */ { kind: 'if', file, line: 174, column: 8, text: 'strict() and active' },
-  /* 102 */ { kind: 'if', file, line: 175, column: 8, text: 'granted and not strict()' },
-  /* 103 */ { kind: 'if', file, line: 175, column: 59, text: 'active' },
-  /* 104 */ { kind: 'if', file, line: 177, column: 8, text: 'strict() and revoked' },
-  /* 105 */ { kind: 'if', file, line: 178, column: 8, text: 'leader is Some(_) and leader != Some(self)' },
-  /* 106 */ { kind: 'assign', file, line: 180, column: 7, text: 'become Follower', field: 'phase' },
-  /* 107 */ { kind: 'assign', file, line: 199, column: 16, text: 'complete := true', field: 'complete' },
-  /* 108 */ { kind: 'when', file, line: 222, column: 10, text: 'not granted or revoking or leaving', reason: 'the ticket is granted again' },
-  /* 109 */ { kind: 'assign', file, line: 224, column: 21, text: 'active := false', field: 'active' },
-  /* 110 */ { kind: 'assign', file, line: 231, column: 5, text: 'active := false', field: 'active' },
-  /* 111 */ { kind: 'if', file, line: 235, column: 8, text: 'phase != Leader' },
-  /* 112 */ { kind: 'if', file, line: 239, column: 8, text: 'phase == Init and leader == None and not revoked' },
-  /* 113 */ { kind: 'assign', file, line: 240, column: 7, text: 'leader := Some(self)', field: 'leader' },
-  /* 114 */ { kind: 'assign', file, line: 241, column: 7, text: 'term := max(term, theirs)', field: 'term' },
-  /* 115 */ { kind: 'assign', file, line: 242, column: 7, text: 'committed := term', field: 'committed' },
-  /* 116 */ { kind: 'when', file, line: 245, column: 10, text: 'phase != Leader', reason: 'the next renewal replaces it' },
-  /* 117 */ { kind: 'assign', file, line: 246, column: 5, text: 'active := true', field: 'active' },
-  /* 118 */ { kind: 'if', file, line: 247, column: 8, text: 'strict() or leader is Some(_) and leader != Some(self) or revoked' },
-  /* 119 */ { kind: 'assign', file, line: 250, column: 7, text: 'granted := true', field: 'granted' },
-  /* 120 */ { kind: 'when', file, line: 264, column: 10, text: 'validFor > 0s and theirs >= committed', reason: 'it knows nothing of an owner' },
-  /* 121 */ { kind: 'when', file, line: 265, column: 10, text: 'not armed(expires)', reason: 'there is a lease here' },
-  /* 122 */ { kind: 'where', file, line: 268, column: 23, text: 'one == self' },
-  /* 123 */ { kind: 'if', file, line: 312, column: 8, text: 'strict() or config.acquireAfter == 0s' },
-  /* 124 */ { kind: 'if', file, line: 316, column: 8, text: 'strict() and active' },
-  /* 125 */ { kind: 'if', file, line: 357, column: 8, text: 'revoked and outdated' },
-  /* 126 */ { kind: 'if', file, line: 359, column: 15, text: 'owned and not givenAway' },
-  /* 127 */ { kind: 'if', file, line: 361, column: 15, text: 'theirs < term' },
-  /* 128 */ { kind: 'if', file, line: 363, column: 15, text: 'not armed(hold)' },
-  /* 129 */ { kind: 'when', file, line: 394, column: 10, text: 'choice is Some(_) and theirs == term', reason: 'it is not about this election' },
-  /* 130 */ { kind: 'assign', file, line: 395, column: 5, text: 'votes := { peer: choice ?? peer } + votes', field: 'votes' },
-  /* 131 */ { kind: 'if', file, line: 397, column: 8, text: 'keys(votes) == members() and 2 * mine() > size(members())' },
-  /* 132 */ { kind: 'when', file, line: 400, column: 10, text: 'choice == None and leader == Some(peer) and theirs == term', reason: 'the election is over' },
-  /* 133 */ { kind: 'if', file, line: 408, column: 8, text: '2 * mine() > size(members())' },
-  /* 134 */ { kind: 'if', file, line: 412, column: 10, text: '2 * mine() == size(votes)' },
-  /* 135 */ { kind: 'assign', file, line: 412, column: 38, text: 'committed := term', field: 'committed' },
-  /* 136 */ { kind: 'assign', file, line: 413, column: 7, text: 'become Follower', field: 'phase' },
-  /* 137 */ { kind: 'assign', file, line: 414, column: 7, text: 'votedFor := None', field: 'votedFor' },
-  /* 138 */ { kind: 'when', file, line: 420, column: 10, text: 'owner != Some(self)', reason: 'it takes us for the owner, and will see' },
-  /* 139 */ { kind: 'if', file, line: 424, column: 18, text: 'result == YouOutdated' },
-  /* 140 */ { kind: 'assign', file, line: 425, column: 9, text: 'become Init', field: 'phase' },
-  /* 141 */ { kind: 'assign', file, line: 427, column: 9, text: 'revoked := true', field: 'revoked' },
-  /* 142 */ { kind: 'assign', file, line: 428, column: 9, text: 'term := max(term, theirs)', field: 'term' },
-  /* 143 */ { kind: 'if', file, line: 429, column: 12, text: 'granted' },
-  /* 144 */ { kind: 'assign', file, line: 432, column: 9, text: 'term := max(term, theirs)', field: 'term' },
-  /* 145 */ { kind: 'assign', file, line: 433, column: 9, text: 'become Follower', field: 'phase' },
-  /* 146 */ { kind: 'assign', file, line: 434, column: 9, text: 'votedFor := None', field: 'votedFor' },
-  /* 147 */ { kind: 'when', file, line: 491, column: 10, text: 'asked == Some(request) and theirs == term', reason: 'nobody waits for it' },
-  /* 148 */ { kind: 'when', file, line: 492, column: 10, text: 'request != OfHeartbeat or owner == Some(self) and theirRound == round', reason: 'it is for another heartbeat' },
-  /* 149 */ { kind: 'when', file, line: 493, column: 10, text: 'request != OfHeartbeat or not strict() or left(pledge) > 0s and left(expires) > 0s', reason: 'the lease is over' },
-  /* 150 */ { kind: 'assign', file, line: 494, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
-  /* 151 */ { kind: 'if', file, line: 495, column: 8, text: 'blank and strict() and not confirmed' },
-  /* 152 */ { kind: 'assign', file, line: 495, column: 47, text: 'blanks := blanks + { peer }', field: 'blanks' },
-  /* 153 */ { kind: 'if', file, line: 496, column: 8, text: 'config.sites subset acked' },
-  /* 154 */ { kind: 'if', file, line: 497, column: 8, text: 'request == OfHeartbeat and isMajority(acked)' },
-  /* 155 */ { kind: 'if', file, line: 498, column: 10, text: 'isSoleOwner()' },
-  /* 156 */ { kind: 'if', file, line: 498, column: 46, text: 'armed(commit)' },
-  /* 157 */ { kind: 'if', file, line: 499, column: 15, text: 'request == OfUpdate and not granted' },
-  /* 158 */ { kind: 'if', file, line: 502, column: 8, text: 'acked == members()' },
-  /* 159 */ { kind: 'assign', file, line: 503, column: 7, text: 'asked := None', field: 'asked' },
-  /* 160 */ { kind: 'when', file, line: 555, column: 10, text: 'theirs > committed or theirs == committed and not revoked', reason: 'its term is over' },
-  /* 161 */ { kind: 'if', file, line: 556, column: 8, text: 'phase == Leader or strict() and other and armed(expires)' },
-  /* 162 */ { kind: 'if', file, line: 558, column: 15, text: 'other and theirs < term' },
-  /* 163 */ { kind: 'when', file, line: 567, column: 10, text: 'theirs > committed or theirs == committed and not revoked', reason: 'its term is over' },
-  /* 164 */ { kind: 'if', file, line: 568, column: 8, text: 'leader is Some(_) and leader != Some(peer)' },
-  /* 165 */ { kind: 'when', file, line: 584, column: 10, text: 'revoked or leader == Some(peer)', reason: 'it is not granted there' },
-  /* 166 */ { kind: 'when', file, line: 585, column: 10, text: 'revoked or not strict() or theirs >= term', reason: 'it was granted again since' },
-  /* 167 */ { kind: 'if', file, line: 586, column: 8, text: 'not revoked' },
-  /* 168 */ { kind: 'if', file, line: 588, column: 10, text: 'strict() and not drained' },
-  /* 169 */ { kind: 'if', file, line: 605, column: 8, text: 'leader == Some(self)' },
-  /* 170 */ { kind: 'if', file, line: 607, column: 15, text: 'vacant or revoking' },
-  /* 171 */ { kind: 'if', file, line: 634, column: 8, text: 'not self in config.sites' },
-  /* 172 */ { kind: 'if', file, line: 636, column: 15, text: 'leader is Some(_) or revoking' },
-  /* 173 */ { kind: 'assign', file, line: 640, column: 7, text: 'forced := immediate and strict()', field: 'forced' },
-  /* 174 */ { kind: 'if', file, line: 641, column: 10, text: 'immediate' },
-  /* 175 */ { kind: 'if', file, line: 647, column: 10, text: 'phase != Candidate' },
-  /* 176 */ { kind: 'where', file, line: 653, column: 18, text: 'not vacant and not revoking and not granted' },
-  /* 177 */ { kind: 'where', file, line: 654, column: 25, text: 'owner != self' },
-  /* 178 */ { kind: 'assign', file, line: 656, column: 9, text: 'revoking := true', field: 'revoking' },
-  /* 179 */ { kind: 'if', file, line: 658, column: 12, text: 'revoking' },
-  /* 180 */ { kind: 'assign', file, line: 665, column: 5, text: 'leaving := true', field: 'leaving' },
-  /* 181 */ { kind: 'if', file, line: 666, column: 8, text: 'strict() and leader == Some(self)' },
+  /* 0 */ { kind: 'assign', file, line: 267, column: 5, text: 'leader := None', field: 'leader' },
+  /* 1 */ { kind: 'assign', file, line: 268, column: 5, text: 'term := 0', field: 'term' },
+  /* 2 */ { kind: 'assign', file, line: 269, column: 5, text: 'revoked := false', field: 'revoked' },
+  /* 3 */ { kind: 'assign', file, line: 270, column: 5, text: 'granted := false', field: 'granted' },
+  /* 4 */ { kind: 'assign', file, line: 271, column: 5, text: 'active := false', field: 'active' },
+  /* 5 */ { kind: 'assign', file, line: 272, column: 5, text: 'revoking := false', field: 'revoking' },
+  /* 6 */ { kind: 'assign', file, line: 273, column: 5, text: 'vacant := false', field: 'vacant' },
+  /* 7 */ { kind: 'assign', file, line: 274, column: 5, text: 'complete := false', field: 'complete' },
+  /* 8 */ { kind: 'assign', file, line: 307, column: 5, text: 'become Init', field: 'phase' },
+  /* 9 */ { kind: 'assign', file, line: 308, column: 5, text: 'complete := false', field: 'complete' },
+  /* 10 */ { kind: 'if', file, line: 309, column: 8, text: 'not revoked' },
+  /* 11 */ { kind: 'assign', file, line: 309, column: 22, text: 'committed := -1', field: 'committed' },
+  /* 12 */ { kind: 'if', file, line: 311, column: 8, text: 'active' },
+  /* 13 */ { kind: 'assign', file, line: 318, column: 5, text: 'become Init', field: 'phase' },
+  /* 14 */ { kind: 'when', file, line: 349, column: 10, text: 'config.assisted and peer in config.sites', reason: 'it cannot own the ticket' },
+  /* 15 */ { kind: 'assign', file, line: 350, column: 5, text: 'takers := if wouldTake(theirs) then takers + { peer: round } else takers - { peer }', field: 'takers' },
+  /* 16 */ { kind: 'assign', file, line: 351, column: 5, text: 'claims := if reclaims(theirs, value) then { peer: round } + claims else claims - { peer }', field: 'claims' },
+  /* 17 */ { kind: 'when', file, line: 352, column: 10, text: 'get(claims, peer) ?? round != round and not armed(damping) and not releasing', reason: 'it stays here' },
+  /* 18 */ { kind: 'when', file, line: 358, column: 10, text: 'not releasing', reason: 'it is under way' },
+  /* 19 */ { kind: 'assign', file, line: 359, column: 5, text: 'releasing := true', field: 'releasing' },
+  /* 20 */ { kind: 'if', file, line: 379, column: 12, text: 'not leaving' },
+  /* 21 */ { kind: 'when', file, line: 387, column: 10, text: 'self in config.sites', reason: 'an arbitrator has no CIB' },
+  /* 22 */ { kind: 'assign', file, line: 388, column: 5, text: 'granted := now', field: 'granted' },
+  /* 23 */ { kind: 'if', file, line: 391, column: 8, text: 'now' },
+  /* 24 */ { kind: 'assign', file, line: 392, column: 7, text: 'active := true', field: 'active' },
+  /* 25 */ { kind: 'if', file, line: 395, column: 15, text: 'not config.reports' },
+  /* 26 */ { kind: 'if', file, line: 401, column: 8, text: 'not strict()' },
+  /* 27 */ { kind: 'assign', file, line: 401, column: 23, text: 'active := false', field: 'active' },
+  /* 28 */ { kind: 'if', file, line: 401, column: 49, text: 'active and not armed(grace)' },
+  /* 29 */ { kind: 'assign', file, line: 480, column: 5, text: 'become Follower', field: 'phase' },
+  /* 30 */ { kind: 'if', file, line: 482, column: 8, text: 'strict()' },
+  /* 31 */ { kind: 'assign', file, line: 482, column: 19, text: 'pledged := latest', field: 'pledged' },
+  /* 32 */ { kind: 'if', file, line: 483, column: 8, text: 'source == owner' },
+  /* 33 */ { kind: 'assign', file, line: 484, column: 5, text: 'revoked := false', field: 'revoked' },
+  /* 34 */ { kind: 'assign', file, line: 485, column: 5, text: 'term := theirs', field: 'term' },
+  /* 35 */ { kind: 'if', file, line: 487, column: 8, text: 'granted' },
+  /* 36 */ { kind: 'if', file, line: 488, column: 8, text: 'strict()' },
+  /* 37 */ { kind: 'assign', file, line: 488, column: 19, text: 'committed := min(committed, theirs)', field: 'committed' },
+  /* 38 */ { kind: 'assign', file, line: 495, column: 5, text: 'leader := owner', field: 'leader' },
+  /* 39 */ { kind: 'assign', file, line: 496, column: 5, text: 'votedFor := None', field: 'votedFor' },
+  /* 40 */ { kind: 'assign', file, line: 497, column: 5, text: 'asked := None', field: 'asked' },
+  /* 41 */ { kind: 'assign', file, line: 498, column: 5, text: 'acked := {}', field: 'acked' },
+  /* 42 */ { kind: 'assign', file, line: 499, column: 5, text: 'blanks := {}', field: 'blanks' },
+  /* 43 */ { kind: 'assign', file, line: 500, column: 5, text: 'forced := false', field: 'forced' },
+  /* 44 */ { kind: 'assign', file, line: 501, column: 5, text: 'vacant := false', field: 'vacant' },
+  /* 45 */ { kind: 'assign', file, line: 502, column: 5, text: 'retry := 0', field: 'retry' },
+  /* 46 */ { kind: 'assign', file, line: 503, column: 5, text: 'releasing := false', field: 'releasing' },
+  /* 47 */ { kind: 'assign', file, line: 504, column: 5, text: 'consulting := false', field: 'consulting' },
+  /* 48 */ { kind: 'assign', file, line: 505, column: 5, text: 'former := None', field: 'former' },
+  /* 49 */ { kind: 'assign', file, line: 506, column: 5, text: 'deferred := 0', field: 'deferred' },
+  /* 50 */ { kind: 'assign', file, line: 507, column: 5, text: 'released := None', field: 'released' },
+  /* 51 */ { kind: 'assign', file, line: 508, column: 5, text: 'pledged := 0', field: 'pledged' },
+  /* 52 */ { kind: 'assign', file, line: 535, column: 5, text: 'committed := term', field: 'committed' },
+  /* 53 */ { kind: 'assign', file, line: 536, column: 5, text: 'become Follower', field: 'phase' },
+  /* 54 */ { kind: 'assign', file, line: 538, column: 5, text: 'vacant := strict()', field: 'vacant' },
+  /* 55 */ { kind: 'when', file, line: 539, column: 10, text: 'isSite()', reason: 'an arbitrator only votes' },
+  /* 56 */ { kind: 'assign', file, line: 541, column: 5, text: 'reason := why', field: 'reason' },
+  /* 57 */ { kind: 'if', file, line: 542, column: 8, text: 'strict() and last != Some(self)' },
+  /* 58 */ { kind: 'assign', file, line: 542, column: 42, text: 'former := last', field: 'former' },
+  /* 59 */ { kind: 'if', file, line: 544, column: 8, text: 'former is Some(_) and size(config.sites) == 2' },
+  /* 60 */ { kind: 'when', file, line: 552, column: 10, text: 'not retired and not isSilent() and isSite()', reason: 'it cannot own the ticket' },
+  /* 61 */ { kind: 'when', file, line: 553, column: 10, text: 'why == Admin or revoking or not armed(abstain)', reason: 'the other sites go first' },
+  /* 62 */ { kind: 'if', file, line: 554, column: 8, text: 'config.assisted and not revoking and not (strict() and granted)' },
+  /* 63 */ { kind: 'when', file, line: 555, column: 12, text: 'why == Admin or not consulting', reason: 'it has asked' },
+  /* 64 */ { kind: 'assign', file, line: 556, column: 7, text: 'reason := why', field: 'reason' },
+  /* 65 */ { kind: 'assign', file, line: 557, column: 7, text: 'consulting := true', field: 'consulting' },
+  /* 66 */ { kind: 'assign', file, line: 583, column: 5, text: 'consulting := false', field: 'consulting' },
+  /* 67 */ { kind: 'if', file, line: 584, column: 8, text: 'committed >= term' },
+  /* 68 */ { kind: 'assign', file, line: 584, column: 28, text: 'term := term + 1', field: 'term' },
+  /* 69 */ { kind: 'assign', file, line: 585, column: 5, text: 'become Candidate', field: 'phase' },
+  /* 70 */ { kind: 'assign', file, line: 586, column: 5, text: 'leader := None', field: 'leader' },
+  /* 71 */ { kind: 'assign', file, line: 587, column: 5, text: 'votedFor := Some(self)', field: 'votedFor' },
+  /* 72 */ { kind: 'assign', file, line: 588, column: 5, text: 'votes := { self: self }', field: 'votes' },
+  /* 73 */ { kind: 'assign', file, line: 589, column: 5, text: 'reason := why', field: 'reason' },
+  /* 74 */ { kind: 'assign', file, line: 598, column: 5, text: 'term := max(term, theirs)', field: 'term' },
+  /* 75 */ { kind: 'if', file, line: 599, column: 8, text: 'strict()' },
+  /* 76 */ { kind: 'assign', file, line: 599, column: 19, text: 'committed := term', field: 'committed' },
+  /* 77 */ { kind: 'if', file, line: 628, column: 8, text: 'newer' },
+  /* 78 */ { kind: 'assign', file, line: 629, column: 7, text: 'term := theirs', field: 'term' },
+  /* 79 */ { kind: 'assign', file, line: 630, column: 7, text: 'votedFor := None', field: 'votedFor' },
+  /* 80 */ { kind: 'assign', file, line: 632, column: 5, text: 'votedFor := Some(votedFor ?? peer)', field: 'votedFor' },
+  /* 81 */ { kind: 'if', file, line: 633, column: 8, text: 'not armed(expires)' },
+  /* 82 */ { kind: 'assign', file, line: 634, column: 7, text: 'leader := None', field: 'leader' },
+  /* 83 */ { kind: 'if', file, line: 639, column: 8, text: 'own is Some(_) and wouldTake(own) and not armed(expires) and not revoked' },
+  /* 84 */ { kind: 'assign', file, line: 640, column: 7, text: 'committed := term', field: 'committed' },
+  /* 85 */ { kind: 'when', file, line: 644, column: 10, text: 'phase == Follower or phase == Candidate and newer', reason: 'nothing else was under way' },
+  /* 86 */ { kind: 'when', file, line: 645, column: 10, text: 'not armed(expires)', reason: 'its owner asks for it again' },
+  /* 87 */ { kind: 'assign', file, line: 646, column: 5, text: 'become Follower', field: 'phase' },
+  /* 88 */ { kind: 'if', file, line: 648, column: 8, text: 'self in config.sites' },
+  /* 89 */ { kind: 'assign', file, line: 725, column: 5, text: 'become Leader', field: 'phase' },
+  /* 90 */ { kind: 'assign', file, line: 727, column: 5, text: 'forced := vouched', field: 'forced' },
+  /* 91 */ { kind: 'assign', file, line: 728, column: 5, text: 'revoked := false', field: 'revoked' },
+  /* 92 */ { kind: 'assign', file, line: 729, column: 5, text: 'committed := term', field: 'committed' },
+  /* 93 */ { kind: 'if', file, line: 730, column: 8, text: 'not safe' },
+  /* 94 */ { kind: 'if', file, line: 736, column: 8, text: 'strict()' },
+  /* 95 */ { kind: 'assign', file, line: 737, column: 7, text: 'takers := { n: last for n, last in takers where last == round }', field: 'takers' },
+  /* 96 */ { kind: 'assign', file, line: 738, column: 7, text: 'round := (round + 1) mod config.rounds', field: 'round' },
+  /* 97 */ { kind: 'assign', file, line: 746, column: 5, text: 'asked := Some(what)', field: 'asked' },
+  /* 98 */ { kind: 'assign', file, line: 747, column: 5, text: 'acked := { self }', field: 'acked' },
+  /* 99 */ { kind: 'assign', file, line: 748, column: 5, text: 'blanks := if isBlank() then { self } else {}', field: 'blanks' },
+  /* 100 */ { kind: 'assign', file, line: 749, column: 5, text: 'retry := 0', field: 'retry' },
+  /* 101 */ { kind: 'assign', file, line: 801, column: 5, text: 'complete := strict()', field: 'complete' },
+  /* 102 */ { kind: 'assign', file, line: 809, column: 5, text: 'confirmed := true', field: 'confirmed' },
+  /* 103 */ { kind: 'assign', file, line: 810, column: 5, text: 'forced := false', field: 'forced' },
+  /* 104 */ { kind: 'if', file, line: 816, column: 8, text: 'not willing' },
+  /* 105 */ { kind: 'assign', file, line: 816, column: 22, text: 'releasing := true', field: 'releasing' },
+  /* 106 */ { kind: 'if', file, line: 817, column: 8, text: 'revoking or leaving or releasing' },
+  /* 107 */ { kind: 'if', file, line: 819, column: 15, text: 'armed(commit) or armed(stopping)' },
+  /* 108 */ { kind: 'when', file, line: 827, column: 10, text: 'confirmed and not armed(commit) and not armed(stopping)', reason: 'another site may own it, or not have stopped yet' },
+  /* 109 */ { kind: 'when', file, line: 828, column: 10, text: 'not revoking and not leaving and not releasing and not retired', reason: 'it is being handed over' },
+  /* 110 */ { kind: 'when', file, line: 829, column: 10, text: 'not strict() or left(expires) > 0s', reason: 'the lease is over' },
+  /* 111 */ { kind: 'if', file, line: 830, column: 8, text: 'not granted' },
+  /* 112 */ { kind: 'when', file, line: 875, column: 10, text: 'not armed(hold)', reason: 'resources may still be active here' },
+  /* 113 */ { kind: 'assign', file, line: 896, column: 5, text: 'committed := last', field: 'committed' },
+  /* 114 */ { kind: 'assign', file, line: 897, column: 5, text: 'become Init', field: 'phase' },
+  /* 115 */ { kind: 'assign', file, line: 899, column: 5, text: 'revoked := true', field: 'revoked' },
+  /* 116 */ { kind: 'if', file, line: 923, column: 24, text: 'retry < config.retries' },
+  /* 117 */ { kind: 'assign', file, line: 924, column: 9, text: 'retry := retry + 1', field: 'retry' },
+  /* 118 */ { kind: 'assign', file, line: 928, column: 9, text: 'asked := None', field: 'asked' },
+  /* 119 */ { kind: 'if', file, line: 930, column: 12, text: 'what == OfHeartbeat' },
+  /* 120 */ { kind: 'if', file, line: 930, column: 51, text: 'what == OfRevoke and revoking' },
+  /* 121 */ { kind: 'when', file, line: 971, column: 10, text: 'not revoking', reason: 'it is under way' },
+  /* 122 */ { kind: 'assign', file, line: 972, column: 5, text: 'revoking := true', field: 'revoking' },
+  /* 123 */ { kind: 'if', file, line: 986, column: 8, text: 'config.assisted' },
+  /* 124 */ { kind: 'when', file, line: 1013, column: 10, text: 'not (strict() and armed(inherited))', reason: 'the grant in the cluster has to be renewed first' },
+  /* 125 */ { kind: 'if', file, line: 1014, column: 8, text: 'granted and config.reports' },
+  /* 126 */ { kind: 'if', file, line: 1016, column: 15, text: 'granted' },
+  /* 127 */ { kind: 'when', file, line: 1024, column: 10, text: 'not active', reason: 'resources may still be active' },
+  /* 128 */ { kind: 'if', file, line: 1027, column: 8, text: 'revoking and leader == Some(self)' },
+  /* 129 */ { kind: 'if', file, line: 1029, column: 15, text: '(leaving or releasing) and leader == Some(self)' },
+  /* 130 */ { kind: 'assign', file, line: 1032, column: 7, text: 'released := Some(term)', field: 'released' },
+  /* 131 */ { kind: 'if', file, line: 1034, column: 10, text: 'not leaving' },
+  /* 132 */ { kind: 'assign', file, line: 1036, column: 7, text: 'term := term + 1', field: 'term' },
+  /* 133 */ { kind: 'if', file, line: 1039, column: 8, text: 'revoking and revoked and asked == None' },
+  /* 134 */ { kind: 'if', file, line: 1044, column: 8, text: 'revoked and not strict()' },
+  /* 135 */ { kind: 'if', file, line: 1049, column: 8, text: 'revoking' },
+  /* 136 */ { kind: 'if', file, line: 1050, column: 8, text: 'revoking and result == Success' },
+  /* 137 */ { kind: 'assign', file, line: 1051, column: 5, text: 'revoking := false', field: 'revoking' },
+  /* 138 */ { kind: 'when', file, line: 1056, column: 10, text: 'leaving', reason: 'no shutdown waits' },
+  /* 139 */ { kind: 'assign', file, line: 1057, column: 5, text: 'leaving := false', field: 'leaving' },
+  /* 140 */ { kind: 'assign', file, line: 1058, column: 5, text: 'retired := true', field: 'retired' },
+  /* 141 */ { kind: 'if', file, line: 245, column: 8, text: 'config.volatile or config.floating' },
+  /* 142 */ { kind: 'when', file, line: 246, column: 10, text: 'not config.floating', reason: 'it waits for what the cluster knows' },
+  /* 143 */ { kind: 'if', file, line: 247, column: 8, text: 'leader is Some(_) or revoked or vacant and not isSite()' },
+  /* 144 */ { kind: 'assign', file, line: 247, column: 66, text: 'committed := term', field: 'committed' },
+  /* 145 */ { kind: 'if', file, line: 248, column: 8, text: 'strict() and leader == Some(self)' },
+  /* 146 */ { kind: 'assign', file, line: 248, column: 44, text: 'vacant := true', field: 'vacant' },
+  /* 147 */ { kind: 'if', file, line: 249, column: 8, text: 'isBlank()' },
+  /* 148 */ { kind: 'if', file, line: 250, column: 8, text: 'granted or isBlank() and config.reports' },
+  /* 149 */ { kind: 'assign', file, line: 250, column: 50, text: 'active := true', field: 'active' },
+  /* 150 */ { kind: 'if', file, line: 251, column: 8, text: 'strict() and active' },
+  /* 151 */ { kind: 'if', file, line: 252, column: 8, text: 'granted and not strict()' },
+  /* 152 */ { kind: 'if', file, line: 252, column: 59, text: 'active' },
+  /* 153 */ { kind: 'if', file, line: 254, column: 8, text: 'strict() and revoked' },
+  /* 154 */ { kind: 'if', file, line: 255, column: 8, text: 'leader is Some(_) and leader != Some(self)' },
+  /* 155 */ { kind: 'assign', file, line: 257, column: 7, text: 'become Follower', field: 'phase' },
+  /* 156 */ { kind: 'if', file, line: 258, column: 10, text: 'strict()' },
+  /* 157 */ { kind: 'assign', file, line: 258, column: 21, text: 'pledged := term', field: 'pledged' },
+  /* 158 */ { kind: 'assign', file, line: 277, column: 16, text: 'complete := true', field: 'complete' },
+  /* 159 */ { kind: 'when', file, line: 282, column: 10, text: 'config.floating and not resumed', reason: 'it has its own state' },
+  /* 160 */ { kind: 'assign', file, line: 283, column: 5, text: 'resumed := true', field: 'resumed' },
+  /* 161 */ { kind: 'assign', file, line: 284, column: 5, text: 'revoked := wasRevoked', field: 'revoked' },
+  /* 162 */ { kind: 'assign', file, line: 285, column: 5, text: 'revoking := wasRevoking', field: 'revoking' },
+  /* 163 */ { kind: 'if', file, line: 286, column: 8, text: 'revoked' },
+  /* 164 */ { kind: 'assign', file, line: 287, column: 7, text: 'term := last', field: 'term' },
+  /* 165 */ { kind: 'assign', file, line: 288, column: 7, text: 'committed := last', field: 'committed' },
+  /* 166 */ { kind: 'assign', file, line: 291, column: 5, text: 'active := true', field: 'active' },
+  /* 167 */ { kind: 'if', file, line: 292, column: 8, text: 'principal' },
+  /* 168 */ { kind: 'if', file, line: 293, column: 8, text: 'principal and validFor > 0s and not revoked' },
+  /* 169 */ { kind: 'assign', file, line: 296, column: 7, text: 'granted := true', field: 'granted' },
+  /* 170 */ { kind: 'assign', file, line: 297, column: 7, text: 'vacant := true', field: 'vacant' },
+  /* 171 */ { kind: 'if', file, line: 328, column: 8, text: 'now != offer and phase == Follower and armed(expires)' },
+  /* 172 */ { kind: 'assign', file, line: 329, column: 5, text: 'offer := now', field: 'offer' },
+  /* 173 */ { kind: 'assign', file, line: 330, column: 5, text: 'value := bid', field: 'value' },
+  /* 174 */ { kind: 'assign', file, line: 331, column: 5, text: 'willing := wants', field: 'willing' },
+  /* 175 */ { kind: 'assign', file, line: 332, column: 5, text: 'principal := acts', field: 'principal' },
+  /* 176 */ { kind: 'if', file, line: 333, column: 8, text: 'isSilent() and not wasSilent' },
+  /* 177 */ { kind: 'if', file, line: 335, column: 15, text: 'wasSilent and not isSilent()' },
+  /* 178 */ { kind: 'if', file, line: 338, column: 8, text: 'phase == Leader and not willing' },
+  /* 179 */ { kind: 'when', file, line: 339, column: 10, text: 'now is Some(_) and wouldTake(now) and leader == None and not revoked', reason: 'it asks for nothing' },
+  /* 180 */ { kind: 'assign', file, line: 340, column: 5, text: 'vacant := true', field: 'vacant' },
+  /* 181 */ { kind: 'if', file, line: 341, column: 8, text: 'phase == Init and not armed(again)' },
+  /* 182 */ { kind: 'if', file, line: 342, column: 8, text: 'phase == Follower and not armed(again) and not consulting' },
+  /* 183 */ { kind: 'if', file, line: 364, column: 8, text: 'leader == None and not armed(again)' },
+  /* 184 */ { kind: 'when', file, line: 370, column: 10, text: 'retry < config.retries', reason: 'the lease will expire for whoever has not heard' },
+  /* 185 */ { kind: 'assign', file, line: 371, column: 5, text: 'retry := retry + 1', field: 'retry' },
+  /* 186 */ { kind: 'when', file, line: 405, column: 10, text: 'not granted or revoking or leaving or releasing', reason: 'the ticket is granted again' },
+  /* 187 */ { kind: 'assign', file, line: 407, column: 21, text: 'active := false', field: 'active' },
+  /* 188 */ { kind: 'assign', file, line: 414, column: 5, text: 'active := false', field: 'active' },
+  /* 189 */ { kind: 'if', file, line: 418, column: 8, text: 'phase != Leader' },
+  /* 190 */ { kind: 'if', file, line: 422, column: 8, text: 'phase == Init and leader == None and not revoked' },
+  /* 191 */ { kind: 'assign', file, line: 423, column: 7, text: 'leader := Some(self)', field: 'leader' },
+  /* 192 */ { kind: 'assign', file, line: 424, column: 7, text: 'term := max(term, theirs)', field: 'term' },
+  /* 193 */ { kind: 'assign', file, line: 425, column: 7, text: 'committed := term', field: 'committed' },
+  /* 194 */ { kind: 'when', file, line: 428, column: 10, text: 'phase != Leader', reason: 'the next renewal replaces it' },
+  /* 195 */ { kind: 'assign', file, line: 429, column: 5, text: 'active := true', field: 'active' },
+  /* 196 */ { kind: 'if', file, line: 430, column: 8, text: 'strict() or leader is Some(_) and leader != Some(self) or revoked' },
+  /* 197 */ { kind: 'assign', file, line: 433, column: 7, text: 'granted := true', field: 'granted' },
+  /* 198 */ { kind: 'when', file, line: 442, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 199 */ { kind: 'if', file, line: 450, column: 8, text: 'strict() and config.assisted and phase == Leader and asked != Some(OfHeartbeat) and peer in config.sites' },
+  /* 200 */ { kind: 'when', file, line: 457, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 201 */ { kind: 'if', file, line: 459, column: 8, text: 'strict() and (unowned or owner == Some(self)) and phase == Init and committed < 0 and isSite()' },
+  /* 202 */ { kind: 'assign', file, line: 460, column: 7, text: 'vacant := true', field: 'vacant' },
+  /* 203 */ { kind: 'when', file, line: 464, column: 10, text: 'validFor > 0s and theirs >= committed', reason: 'it knows nothing of an owner' },
+  /* 204 */ { kind: 'when', file, line: 465, column: 10, text: 'not armed(expires)', reason: 'there is a lease here' },
+  /* 205 */ { kind: 'where', file, line: 468, column: 23, text: 'one == self' },
+  /* 206 */ { kind: 'if', file, line: 523, column: 8, text: 'strict() or config.acquireAfter == 0s' },
+  /* 207 */ { kind: 'if', file, line: 527, column: 8, text: 'strict() and active' },
+  /* 208 */ { kind: 'when', file, line: 565, column: 10, text: 'consulting', reason: 'it is decided' },
+  /* 209 */ { kind: 'assign', file, line: 566, column: 5, text: 'consulting := false', field: 'consulting' },
+  /* 210 */ { kind: 'if', file, line: 570, column: 12, text: 'reason == Admin' },
+  /* 211 */ { kind: 'assign', file, line: 572, column: 11, text: 'forced := false', field: 'forced' },
+  /* 212 */ { kind: 'assign', file, line: 574, column: 11, text: 'reason := TicketLost', field: 'reason' },
+  /* 213 */ { kind: 'if', file, line: 576, column: 12, text: 'vacant or phase == Follower and not revoked' },
+  /* 214 */ { kind: 'when', file, line: 603, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 215 */ { kind: 'if', file, line: 609, column: 8, text: 'revoked and outdated' },
+  /* 216 */ { kind: 'if', file, line: 611, column: 15, text: 'owned and not givenAway' },
+  /* 217 */ { kind: 'if', file, line: 613, column: 15, text: 'theirs < term or strict() and armed(expires) and theirs <= pledged' },
+  /* 218 */ { kind: 'if', file, line: 615, column: 15, text: 'not armed(hold)' },
+  /* 219 */ { kind: 'when', file, line: 652, column: 10, text: 'choice is Some(_) and theirs == term', reason: 'it is not about this election' },
+  /* 220 */ { kind: 'assign', file, line: 653, column: 5, text: 'votes := { peer: choice ?? peer } + votes', field: 'votes' },
+  /* 221 */ { kind: 'if', file, line: 656, column: 8, text: 'open and outbids(rival, offer, precedes(peer, self)) and deferred <= config.retries' },
+  /* 222 */ { kind: 'assign', file, line: 657, column: 7, text: 'deferred := deferred + 1', field: 'deferred' },
+  /* 223 */ { kind: 'assign', file, line: 658, column: 7, text: 'votedFor := None', field: 'votedFor' },
+  /* 224 */ { kind: 'assign', file, line: 659, column: 7, text: 'committed := term', field: 'committed' },
+  /* 225 */ { kind: 'assign', file, line: 660, column: 7, text: 'become Follower', field: 'phase' },
+  /* 226 */ { kind: 'if', file, line: 662, column: 15, text: 'awaited() subset keys(votes) and 2 * mine() > size(members())' },
+  /* 227 */ { kind: 'when', file, line: 671, column: 10, text: 'choice == None and leader == Some(peer) and theirs == term and theirs >= pledged', reason: 'the election is over' },
+  /* 228 */ { kind: 'if', file, line: 679, column: 8, text: '2 * mine() > size(members())' },
+  /* 229 */ { kind: 'if', file, line: 683, column: 10, text: '2 * mine() == size(votes) or strict() and mine() < size(votes)' },
+  /* 230 */ { kind: 'assign', file, line: 683, column: 75, text: 'committed := term', field: 'committed' },
+  /* 231 */ { kind: 'assign', file, line: 684, column: 7, text: 'become Follower', field: 'phase' },
+  /* 232 */ { kind: 'assign', file, line: 685, column: 7, text: 'votedFor := None', field: 'votedFor' },
+  /* 233 */ { kind: 'where', file, line: 692, column: 23, text: 'one == self' },
+  /* 234 */ { kind: 'when', file, line: 693, column: 14, text: 'strict() and result == TermOutdated and theirs >= term', reason: 'it takes us for the owner, and will see' },
+  /* 235 */ { kind: 'if', file, line: 699, column: 18, text: 'result == YouOutdated' },
+  /* 236 */ { kind: 'assign', file, line: 700, column: 9, text: 'become Init', field: 'phase' },
+  /* 237 */ { kind: 'assign', file, line: 702, column: 9, text: 'revoked := true', field: 'revoked' },
+  /* 238 */ { kind: 'if', file, line: 704, column: 12, text: 'granted' },
+  /* 239 */ { kind: 'assign', file, line: 708, column: 9, text: 'become Follower', field: 'phase' },
+  /* 240 */ { kind: 'assign', file, line: 709, column: 9, text: 'votedFor := None', field: 'votedFor' },
+  /* 241 */ { kind: 'if', file, line: 765, column: 8, text: 'config.assisted' },
+  /* 242 */ { kind: 'if', file, line: 772, column: 8, text: 'phase == Leader and request == OfHeartbeat and theirs == term and theirRound == round' },
+  /* 243 */ { kind: 'when', file, line: 775, column: 10, text: 'asked == Some(request) and (theirs == term or strict() and request == OfRevoke and theirs > term)', reason: 'nobody waits for it' },
+  /* 244 */ { kind: 'when', file, line: 777, column: 10, text: 'request != OfHeartbeat or owner == Some(self) and theirRound == round', reason: 'it is for another heartbeat' },
+  /* 245 */ { kind: 'when', file, line: 778, column: 10, text: 'request != OfHeartbeat or not strict() or left(pledge) > 0s and left(expires) > 0s', reason: 'the lease is over' },
+  /* 246 */ { kind: 'assign', file, line: 779, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
+  /* 247 */ { kind: 'if', file, line: 780, column: 8, text: 'blank and strict() and not confirmed' },
+  /* 248 */ { kind: 'assign', file, line: 780, column: 47, text: 'blanks := blanks + { peer }', field: 'blanks' },
+  /* 249 */ { kind: 'if', file, line: 781, column: 8, text: 'config.sites subset acked' },
+  /* 250 */ { kind: 'if', file, line: 782, column: 8, text: 'request == OfHeartbeat and isMajority(acked)' },
+  /* 251 */ { kind: 'if', file, line: 783, column: 10, text: 'isSoleOwner()' },
+  /* 252 */ { kind: 'if', file, line: 783, column: 46, text: 'armed(commit)' },
+  /* 253 */ { kind: 'if', file, line: 784, column: 15, text: 'request == OfUpdate and not granted' },
+  /* 254 */ { kind: 'if', file, line: 786, column: 15, text: 'request == OfRevoke and isMajority(acked)' },
+  /* 255 */ { kind: 'if', file, line: 789, column: 8, text: 'acked == members()' },
+  /* 256 */ { kind: 'assign', file, line: 790, column: 7, text: 'asked := None', field: 'asked' },
+  /* 257 */ { kind: 'when', file, line: 843, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 258 */ { kind: 'when', file, line: 845, column: 10, text: 'theirs > committed or theirs == committed and not revoked', reason: 'its term is over' },
+  /* 259 */ { kind: 'if', file, line: 846, column: 8, text: 'phase == Leader or strict() and other and armed(expires)' },
+  /* 260 */ { kind: 'if', file, line: 848, column: 15, text: 'other and theirs < term' },
+  /* 261 */ { kind: 'when', file, line: 857, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 262 */ { kind: 'when', file, line: 858, column: 10, text: 'theirs > committed or theirs == committed and not revoked', reason: 'its term is over' },
+  /* 263 */ { kind: 'if', file, line: 859, column: 8, text: 'leader is Some(_) and leader != Some(peer)' },
+  /* 264 */ { kind: 'when', file, line: 880, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 265 */ { kind: 'when', file, line: 883, column: 10, text: 'revoked or leader == Some(peer) or unowned', reason: 'it is not granted there' },
+  /* 266 */ { kind: 'when', file, line: 884, column: 10, text: 'revoked or not strict() or unowned or theirs >= max(term, pledged)', reason: 'it was granted again since' },
+  /* 267 */ { kind: 'if', file, line: 885, column: 8, text: 'not revoked' },
+  /* 268 */ { kind: 'if', file, line: 887, column: 10, text: 'strict() and not drained' },
+  /* 269 */ { kind: 'if', file, line: 888, column: 10, text: 'revoking' },
+  /* 270 */ { kind: 'if', file, line: 890, column: 8, text: 'strict()' },
+  /* 271 */ { kind: 'if', file, line: 906, column: 8, text: 'leader == Some(self)' },
+  /* 272 */ { kind: 'if', file, line: 908, column: 15, text: 'asked == None and (vacant or revoking)' },
+  /* 273 */ { kind: 'if', file, line: 910, column: 15, text: 'config.floating and committed < 0' },
+  /* 274 */ { kind: 'if', file, line: 938, column: 8, text: 'not isSite()' },
+  /* 275 */ { kind: 'if', file, line: 940, column: 15, text: 'isSilent()' },
+  /* 276 */ { kind: 'if', file, line: 942, column: 15, text: 'leader is Some(_) or revoking' },
+  /* 277 */ { kind: 'assign', file, line: 946, column: 7, text: 'forced := immediate and strict()', field: 'forced' },
+  /* 278 */ { kind: 'if', file, line: 947, column: 10, text: 'immediate' },
+  /* 279 */ { kind: 'if', file, line: 953, column: 10, text: 'phase != Candidate' },
+  /* 280 */ { kind: 'where', file, line: 959, column: 15, text: 'isSilent()' },
+  /* 281 */ { kind: 'where', file, line: 960, column: 18, text: 'not vacant and not revoking and not granted' },
+  /* 282 */ { kind: 'where', file, line: 961, column: 18, text: 'not isSite()' },
+  /* 283 */ { kind: 'where', file, line: 962, column: 25, text: 'owner != self' },
+  /* 284 */ { kind: 'if', file, line: 965, column: 12, text: 'revoking' },
+  /* 285 */ { kind: 'where', file, line: 979, column: 25, text: 'owner != self' },
+  /* 286 */ { kind: 'if', file, line: 980, column: 15, text: 'mayRelease()' },
+  /* 287 */ { kind: 'when', file, line: 995, column: 10, text: 'isSite() and not isSilent()', reason: 'it owns nothing' },
+  /* 288 */ { kind: 'if', file, line: 997, column: 8, text: 'ours and command == ToRevoke' },
+  /* 289 */ { kind: 'if', file, line: 997, column: 58, text: 'ours and mayRelease()' },
+  /* 290 */ { kind: 'assign', file, line: 1008, column: 5, text: 'leaving := true', field: 'leaving' },
+  /* 291 */ { kind: 'if', file, line: 1009, column: 8, text: 'strict() and not config.floating and leader == Some(self)' },
 ]
 
 const rules: Rules<TicketConfig, TicketState> = {
@@ -1744,6 +2653,17 @@ const rules: Rules<TicketConfig, TicketState> = {
     { name: 'forced', shape: { kind: 'bool' }, durable: false },
     { name: 'leaving', shape: { kind: 'bool' }, durable: false },
     { name: 'retired', shape: { kind: 'bool' }, durable: false },
+    { name: 'releasing', shape: { kind: 'bool' }, durable: false },
+    { name: 'offer', shape: { kind: 'option', of: OfferShape }, durable: false },
+    { name: 'value', shape: { kind: 'int' }, durable: false },
+    { name: 'willing', shape: { kind: 'bool' }, durable: false },
+    { name: 'principal', shape: { kind: 'bool' }, durable: false },
+    { name: 'resumed', shape: { kind: 'bool' }, durable: false },
+    { name: 'consulting', shape: { kind: 'bool' }, durable: false },
+    { name: 'former', shape: { kind: 'option', of: { kind: 'node' } }, durable: false },
+    { name: 'deferred', shape: { kind: 'int' }, durable: false },
+    { name: 'released', shape: { kind: 'option', of: { kind: 'int' } }, durable: false },
+    { name: 'pledged', shape: { kind: 'int' }, durable: false },
     {
       name: 'votes',
       shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'node' } },
@@ -1751,22 +2671,62 @@ const rules: Rules<TicketConfig, TicketState> = {
       phases: ['Candidate'],
     },
     { name: 'confirmed', shape: { kind: 'bool' }, durable: false, phases: ['Leader'] },
+    {
+      name: 'takers',
+      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } },
+      durable: false,
+      phases: ['Leader'],
+    },
+    {
+      name: 'claims',
+      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } },
+      durable: false,
+      phases: ['Leader'],
+    },
   ],
   fresh,
   react,
   draft: (before, write) => produce<TicketState, Open<TicketState>>(before, write),
 }
 
-/** spec/ticket.mu:68 */
+/** spec/ticket.mu:101 */
 export const Ticket: Machine<TicketConfig, TicketState, {
-  hears: SiteReported | GrantFound | GrantTicket | RevokeTicket | ShutDown,
-  emits: WriteTicket | Answered | DrainTicket | MayExit,
-  messages: AskStatus | MyIndex | RequestVote | VoteFor | Rejected | Ack | Heartbeat | Update | Revoke,
+  hears: Resume
+    | Standing
+    | SiteReported
+    | GrantFound
+    | Consulted
+    | GrantTicket
+    | RevokeTicket
+    | ReleaseTicket
+    | ShutDown,
+  emits: WriteTicket
+    | Consult
+    | Elected
+    | Answered
+    | Delegate
+    | DrainTicket
+    | HandedOver
+    | RevokeCompleted
+    | MayExit
+    | Declined
+    | Renewing,
+  messages: AskStatus
+    | MyIndex
+    | RequestVote
+    | VoteFor
+    | Rejected
+    | Ack
+    | Heartbeat
+    | Update
+    | Revoke
+    | Forward
+    | Forwarded,
 }> = {
   kind: 'machine',
   name: 'Ticket',
   module: 'ticket',
-  hash: '1d47052f9d89313bc142f689236f59b2cccfb5c0f0fe5a59d7c7f27ac6558f5c',
+  hash: 'f96166137c99253105b516d276953d6525adeedc481f92dd20ab40b95dfafa07',
   config: settings.fields,
   phases: ['Init', 'Follower', 'Candidate', 'Leader'],
   state: rules.state,
@@ -1783,6 +2743,9 @@ export const Ticket: Machine<TicketConfig, TicketState, {
     { kind: 'record', name: 'grace', tag: true, fields: [] },
     { kind: 'record', name: 'amnesia', tag: true, fields: [] },
     { kind: 'record', name: 'inherited', tag: true, fields: [] },
+    { kind: 'record', name: 'abstain', tag: true, fields: [] },
+    { kind: 'record', name: 'announce', tag: true, fields: [] },
+    { kind: 'record', name: 'damping', tag: true, fields: [] },
   ],
   receives: [
     AskStatusShape,
@@ -1794,20 +2757,44 @@ export const Ticket: Machine<TicketConfig, TicketState, {
     HeartbeatShape,
     UpdateShape,
     RevokeShape,
+    ForwardShape,
   ],
-  hears: [SiteReportedShape, GrantFoundShape, GrantTicketShape, RevokeTicketShape, ShutDownShape],
+  hears: [
+    ResumeShape,
+    StandingShape,
+    SiteReportedShape,
+    GrantFoundShape,
+    ConsultedShape,
+    GrantTicketShape,
+    RevokeTicketShape,
+    ReleaseTicketShape,
+    ShutDownShape,
+  ],
   sends: [
+    AskStatusShape,
+    VoteForShape,
     RequestVoteShape,
     RejectedShape,
-    VoteForShape,
     HeartbeatShape,
     UpdateShape,
     RevokeShape,
     AckShape,
-    AskStatusShape,
     MyIndexShape,
+    ForwardedShape,
   ],
-  emits: [WriteTicketShape, AnsweredShape, DrainTicketShape, MayExitShape],
+  emits: [
+    WriteTicketShape,
+    ConsultShape,
+    ElectedShape,
+    AnsweredShape,
+    DelegateShape,
+    DrainTicketShape,
+    HandedOverShape,
+    RevokeCompletedShape,
+    MayExitShape,
+    DeclinedShape,
+    RenewingShape,
+  ],
   sites,
   configure: (self, given) => configure(settings, self, given),
   initial: (context, kept) => firstState(rules, context, kept),

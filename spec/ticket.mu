@@ -9,6 +9,11 @@
 ///
 /// A voluntary handover (revoke, shutdown) renews the lease until the site reports that its resources have stopped. After an
 /// involuntary loss nobody can be asked: the site has `acquireAfter` to stop them or to fence their nodes.
+///
+/// Elections only choose who asks for a lease, so bids cannot endanger it. A floating member is a resource of its site's cluster. It
+/// starts without stored state on whichever node it runs, and renews the lease that it finds in the cluster.
+
+use ticket/bids: Offer, outbids, reclaims, wouldTake
 
 /// Why an election is held.
 type Reason = Admin | TicketLost | Reacquire | StepDown
@@ -23,26 +28,41 @@ type Result = Success | More | Pending | Overgrant | Idle | Redirect(owner: Node
 /// `AllStopped`: the ticket is revoked in the CIB, and nothing that depends on it is active. `Unobserved`: it is revoked, and the
 /// resources cannot be observed. `NodeShutDown`: the cluster node beside this member was shut down, so no report will come.
 type SiteStatus = AllStopped | Unobserved | NodeShutDown
+/// Why an operator's request is refused. `NoTaker`: no other site answers and bids.
+type Obstacle = NoBid | NoQuorum | HandlerFailed | PrerequisiteFailed(name: text) | NoTaker
+/// What only the owner can do.
+type Command = ToRevoke | ToRelease
+type Progress = Accepted | Completed | NotOwner | Unwanted
 
 /// `validFor` is what is left of the owner's lease, as far as the sender knows.
 message AskStatus
-message MyIndex(leader: Node?, term: int, validFor: duration)
+/// `vacant`: the ticket has lost its owner, and is not revoked.
+message MyIndex(leader: Node?, term: int, validFor: duration, vacant: bool = false)
 message RequestVote(term: int, reason: Reason)
 /// For nobody: an owner gives the ticket away.
-message VoteFor(leader: Node?, term: int)
+message VoteFor(leader: Node?, term: int, offer: Offer? = None)
 /// `round` says which heartbeat is acknowledged. boothd has none, and says 0.
 message Heartbeat(term: int, validFor: duration, round: int)
 message Update(term: int, validFor: duration)
 /// `drained`: the resources of the sender's site have stopped. boothd does not wait for that.
 message Revoke(term: int, drained: bool)
 /// `blank`: the sender started without stored state, and may have forgotten a lease that it promised to another site.
-message Ack(request: Request, leader: Node?, term: int, round: int, blank: bool)
+message Ack(request: Request, leader: Node?, term: int, round: int, blank: bool, offer: Offer? = None)
 message Rejected(result: Refusal, leader: Node?, term: int, validFor: duration)
+/// An operator's command for the owner of this term. boothd does not know it.
+message Forward(command: Command, term: int)
+message Forwarded(command: Command, progress: Progress)
 
 /// `immediate`: although a site that does not answer may own it.
 signal GrantTicket(immediate: bool)
 signal RevokeTicket
+/// Stop the resources, and let another site take over.
+signal ReleaseTicket
 signal Answered(result: Result)
+signal Declined(obstacle: Obstacle)
+/// The end of a revoke and of a release, also at a member that forwarded it.
+signal RevokeCompleted
+signal HandedOver
 /// The member is asked to exit, and does so after `MayExit`.
 signal ShutDown
 signal MayExit
@@ -54,6 +74,19 @@ signal DrainTicket(term: int, validFor: duration)
 signal SiteReported(status: SiteStatus)
 /// At a start, the CIB has the ticket granted: by boothd, or by a member with another state folder.
 signal GrantFound(term: int, validFor: duration)
+/// To a floating member, once: what its predecessor left in the cluster, and at most how long the grant there lasts.
+signal Resume(term: int, revoked: bool, revoking: bool, validFor: duration)
+signal Elected(term: int, voters: set<Node>)
+
+/// From `Candidacy`. Not `willing`: an owner releases the ticket. Not `principal`: another partition may act for this site.
+/// `obstacle` is for operators.
+signal Standing(offer: Offer?, value: int, willing: bool, principal: bool, obstacle: Obstacle? = None)
+/// To `Candidacy`, before an election; `byOperator` for a grant.
+signal Consult(byOperator: bool)
+signal Consulted(obstacle: Obstacle?)
+signal Renewing
+/// To `Forwarder`.
+signal Delegate(command: Command, owners: set<Node>, term: int)
 
 /// Whether a datagram that its key vouches for is recent enough; all in seconds. boothd also takes an old one that is newer than
 /// the last it saw, and so believes a captured one after a restart.
@@ -81,6 +114,11 @@ machine Ticket {
     rounds: int = 1_000_000_000
     /// Whether a cluster answers with `SiteReported`.
     reports: bool = false
+    /// Whether the stack has `Candidacy` and `Forwarder`.
+    assisted: bool = false
+    floating: bool = false
+    /// The position of each site in booth.conf. Without it, the lower id wins a tie.
+    positions: map<Node, int> = {}
     /// For reports about traces.
     addresses: map<Node, text> = {}
     /// For models: the state folder is lost at each restart.
@@ -90,6 +128,7 @@ machine Ticket {
   require self in config.sites + config.arbitrators else "this node is neither a site nor an arbitrator"
   require config.renewalFreq < config.expire else "renewal-freq must be less than expire"
   require config.keeps == Booth or config.acquireAfter > 0s else "--registry needs acquire-after above 0"
+  require config.keeps == Registry or not config.floating else "--floating needs --registry"
   require config.drift > 2 and config.rounds > 1 else "drift must be above 2, and rounds above 1"
   require keys(config.addresses) subset config.sites + config.arbitrators else "an address belongs to no member"
 
@@ -127,6 +166,25 @@ machine Ticket {
     /// A shutdown waits for the resources to stop.
     leaving: bool = false
     retired: bool = false
+    /// So does a release.
+    releasing: bool = false
+    /// As of the last `Standing`.
+    offer: Offer? = None
+    value: int = 0
+    willing: bool = true
+    principal: bool = true
+    /// A floating member has heard `Resume`.
+    resumed: bool = false
+    /// An election waits for `Consulted`.
+    consulting: bool = false
+    /// The site that lost or released the ticket: an election does not wait for it.
+    former: Node? = None
+    /// How many elections this site has left to a better bidder since the ticket had an owner.
+    deferred: int = 0
+    /// The term whose release is still being announced.
+    released: int? = None
+    /// The latest term for which the current lease was promised: a late message about an earlier one must not end it.
+    pledged: int = 0
   }
   state in Candidate {
     votes: map<Node, Node> = {}
@@ -134,6 +192,10 @@ machine Ticket {
   state in Leader {
     /// A majority acknowledged a heartbeat.
     confirmed: bool = false
+    /// The sites that would take the ticket, and in which round they last said so.
+    takers: map<Node, int> = {}
+    /// The sites that want it back, and since which round.
+    claims: map<Node, int> = {}
   }
   /// The owner's lease, as this member knows it; the owner's own.
   timer expires = config.expire
@@ -156,18 +218,33 @@ machine Ticket {
   timer grace = config.acquireAfter
   /// By then every lease that was promised before the start is over.
   timer amnesia = config.expire + config.acquireAfter
-  /// For `Booth`: the end of a grant from before the start.
+  /// The end of a grant from before the start.
   timer inherited = config.expire
+  /// A site that has released the ticket lets the others go first.
+  timer abstain = config.timeout * (config.retries + 1) + config.timeout
+  timer announce = config.timeout
+  /// A fail-back that brought the ticket back here is not tried again until then.
+  timer damping = 5 * config.expire
 
   fn members(): set<Node> = config.sites + config.arbitrators
   fn others(): set<Node> = config.sites + config.arbitrators - { self }
   fn isMajority(some: set<Node>): bool = 2 * size(some) > size(members())
   fn strict(): bool = config.keeps == Registry
   fn isBlank(): bool = strict() and not complete
+  fn isSite(): bool = self in config.sites
+  /// It neither votes, acknowledges nor stands.
+  fn isSilent(): bool = config.floating and not (resumed and principal)
+  fn precedes(
+    a: Node,
+    b: Node
+  ): bool =
+    if a in keys(config.positions) and b in keys(config.positions) then config.positions[a] < config.positions[b]
+    else a < b
 
   on start {
-    if config.volatile { forget() }
-    if leader is Some(_) or revoked { committed := term }
+    if config.volatile or config.floating { forget() }
+    when not config.floating else "it waits for what the cluster knows"
+    if leader is Some(_) or revoked or vacant and not isSite() { committed := term }
     if strict() and leader == Some(self) { vacant := true }
     if isBlank() { arm amnesia }
     if granted or isBlank() and config.reports { active := true }
@@ -178,6 +255,7 @@ machine Ticket {
     if leader is Some(_) and leader != Some(self) {
       // How much was left of its lease nobody remembers.
       become Follower
+      if strict() { pledged := term }
       arm expires for if strict() then config.expire + config.acquireAfter else config.expire
     } else {
       arm again
@@ -197,6 +275,111 @@ machine Ticket {
   }
 
   on amnesia { complete := true }
+
+  // ---------------------------------------------------------------- floating members
+
+  on Resume(term: last, revoked: wasRevoked, revoking: wasRevoking, validFor) {
+    when config.floating and not resumed else "it has its own state"
+    resumed := true
+    revoked := wasRevoked
+    revoking := wasRevoking
+    if revoked {
+      term := last
+      committed := last
+      arm stopping
+    }
+    active := true
+    if principal { speak() }
+    if principal and validFor > 0s and not revoked {
+      // A member promises nothing to another site while its own has the grant, so nothing is forgotten.
+      recover()
+      granted := true
+      vacant := true
+      arm inherited for min(config.expire, validFor)
+      elect(Reacquire)
+    } else {
+      write(false)
+    }
+  }
+
+  /// Without fencing the member of another partition may have made promises until it noticed the split, which `acquireAfter` covers.
+  routine speak() {
+    become Init
+    complete := false
+    if not revoked { committed := -1 }
+    arm amnesia for config.expire + 2 * config.acquireAfter
+    if active { arm hold }
+    send AskStatus to others()
+    arm again
+  }
+
+  /// It tells nobody: the principal partition may go on with the same lease.
+  routine fallSilent() {
+    become Init
+    settle(None)
+    cancel amnesia
+    write(false)
+  }
+
+  // ---------------------------------------------------------------- bids
+
+  on Standing(offer: now, value: bid, willing: wants, principal: acts) {
+    let wasSilent = isSilent()
+    if now != offer and phase == Follower and armed(expires) { send AskStatus to leader ?? self }
+    offer := now
+    value := bid
+    willing := wants
+    principal := acts
+    if isSilent() and not wasSilent {
+      fallSilent()
+    } else if wasSilent and not isSilent() {
+      speak()
+    }
+    if phase == Leader and not willing { release() }
+    when now is Some(_) and wouldTake(now) and leader == None and not revoked else "it asks for nothing"
+    vacant := true
+    if phase == Init and not armed(again) { arm again }
+    if phase == Follower and not armed(again) and not consulting { arm delay }
+  }
+
+  routine ownOffer(): Offer? { return if armed(abstain) then None else offer }
+
+  /// A site has to claim the ticket at two renewals, so that a short contact moves nothing.
+  routine weigh(theirs: Offer?, peer: Node) {
+    when config.assisted and peer in config.sites else "it cannot own the ticket"
+    takers := if wouldTake(theirs) then takers + { peer: round } else takers - { peer }
+    claims := if reclaims(theirs, value) then { peer: round } + claims else claims - { peer }
+    when get(claims, peer) ?? round != round and not armed(damping) and not releasing else "it stays here"
+    arm damping
+    release()
+  }
+
+  routine release() {
+    when not releasing else "it is under way"
+    releasing := true
+    drain()
+  }
+
+  on abstain in Follower {
+    if leader == None and not armed(again) { arm delay }
+  }
+  ignore abstain in Init, Candidate, Leader because "it is decided"
+  ignore damping in Init, Follower, Candidate, Leader because "it only measures the time"
+
+  on announce {
+    when retry < config.retries else "the lease will expire for whoever has not heard"
+    retry := retry + 1
+    announceRelease()
+  }
+  routine announceRelease() {
+    match released {
+      None => ignore "the ticket has an owner again"
+      Some(last) => {
+        send VoteFor(leader: None, term: last) to others()
+        if not leaving { arm announce }
+      }
+    }
+  }
 
   // ---------------------------------------------------------------- the cluster of this site
 
@@ -219,7 +402,7 @@ machine Ticket {
   }
 
   on SiteReported(status) {
-    when not granted or revoking or leaving else "the ticket is granted again"
+    when not granted or revoking or leaving or releasing else "the ticket is granted again"
     match status {
       AllStopped => active := false
       Unobserved => allowForStop()
@@ -256,11 +439,28 @@ machine Ticket {
   // ---------------------------------------------------------------- what members know of each other
 
   on AskStatus from peer in Init, Follower, Leader {
-    send MyIndex(leader, term: term, validFor: left(expires)) to peer
+    when not isSilent() else "another partition may act for this site"
+    send MyIndex(
+      leader,
+      term: term,
+      validFor: left(expires),
+      vacant: vacant and leader == None and committed >= 0
+    ) to peer
+    // Its acknowledgement will have its offer, long before the next renewal would.
+    if strict() and config.assisted and phase == Leader and asked != Some(OfHeartbeat) and peer in config.sites {
+      beat()
+    }
   }
   ignore AskStatus in Candidate because "an election will tell"
 
-  on MyIndex(leader: owner, term: theirs, validFor) from peer in Init, Follower {
+  on MyIndex(leader: owner, term: theirs, validFor, vacant: unowned) from peer in Init, Follower {
+    when not isSilent() else "another partition may act for this site"
+    // A member without stored state learns here that an election is due.
+    if strict() and (unowned or owner == Some(self)) and phase == Init and committed < 0 and isSite() {
+      vacant := true
+      skipTo(theirs)
+      arm again
+    }
     when validFor > 0s and theirs >= committed else "it knows nothing of an owner"
     when not armed(expires) else "there is a lease here"
     match owner {
@@ -276,8 +476,11 @@ machine Ticket {
   routine follow(owner: Node, theirs: int, validFor: duration, source: Node) {
     let margin = if source == owner then config.acquireAfter else 0s
     let promised = if strict() then max(left(expires), validFor + margin) else validFor
+    let latest = if leader == Some(owner) then max(pledged, theirs) else theirs
     become Follower
     settle(Some(owner))
+    if strict() { pledged := latest }
+    if source == owner { cancel damping }
     revoked := false
     term := theirs
     arm expires for promised
@@ -297,6 +500,14 @@ machine Ticket {
     forced := false
     vacant := false
     retry := 0
+    releasing := false
+    consulting := false
+    former := None
+    deferred := 0
+    released := None
+    pledged := 0
+    cancel announce
+    cancel abstain
     cancel expires
     cancel lost
     cancel again
@@ -320,22 +531,56 @@ machine Ticket {
   ignore lost in Leader because "it is ours"
 
   routine lose(why: Reason) {
+    let last = leader
     committed := term
     become Follower
     settle(None)
-    when self in config.sites else "an arbitrator only votes"
-    write(false)
     vacant := strict()
+    when isSite() else "an arbitrator only votes"
+    write(false)
     reason := why
-    arm delay
+    if strict() and last != Some(self) { former := last }
+    // The delay keeps rivals apart, and the only other site has none.
+    if former is Some(_) and size(config.sites) == 2 { elect(why) } else { arm delay }
   }
 
   on delay in Follower { elect(reason) }
   ignore delay in Init, Candidate, Leader because "it is decided"
 
-  /// A term is new when the one before had an owner.
+  /// A site that has to finish a revoke, or has the grant already, stands whatever it bids.
   routine elect(why: Reason) {
-    when not retired else "the member is about to exit"
+    when not retired and not isSilent() and isSite() else "it cannot own the ticket"
+    when why == Admin or revoking or not armed(abstain) else "the other sites go first"
+    if config.assisted and not revoking and not (strict() and granted) {
+      when why == Admin or not consulting else "it has asked"
+      reason := why
+      consulting := true
+      emit Consult(byOperator: why == Admin)
+    } else {
+      campaign(why)
+    }
+  }
+
+  on Consulted(obstacle) {
+    when consulting else "it is decided"
+    consulting := false
+    match obstacle {
+      None => campaign(reason)
+      Some(one) => {
+        if reason == Admin {
+          emit Declined(obstacle: one)
+          forced := false
+          cancel commit
+          reason := TicketLost
+        }
+        if vacant or phase == Follower and not revoked { arm again }
+      }
+    }
+  }
+
+  /// A term is new when the one before had an owner.
+  routine campaign(why: Reason) {
+    consulting := false
     if committed >= term { term := term + 1 }
     become Candidate
     leader := None
@@ -348,7 +593,14 @@ machine Ticket {
     arm again
   }
 
+  /// That term may have had an owner, so the next election is for a later one.
+  routine skipTo(theirs: int) {
+    term := max(term, theirs)
+    if strict() { committed := term }
+  }
+
   on RequestVote(term: theirs, reason: why) from peer {
+    when not isSilent() else "another partition may act for this site"
     let owned = armed(expires) and leader != Some(peer)
     // A ticket that was given away may still look valid.
     let givenAway = why == StepDown and leader != Some(self) and not strict()
@@ -358,7 +610,7 @@ machine Ticket {
       reject(YouOutdated, peer)
     } else if owned and not givenAway {
       reject(TermStillValid, peer)
-    } else if theirs < term {
+    } else if theirs < term or strict() and armed(expires) and theirs <= pledged {
       reject(TermOutdated, peer)
     } else if not armed(hold) {
       vote(peer, theirs)
@@ -382,7 +634,13 @@ machine Ticket {
       leader := None
       cancel lost
     }
-    send VoteFor(leader: votedFor, term: term) to peer
+    let own = ownOffer()
+    // If the candidate defers to this site, the votes of this term are spent.
+    if own is Some(_) and wouldTake(own) and not armed(expires) and not revoked {
+      committed := term
+    }
+    // The owner that asks again is not outbid: that is for a fail-back to do.
+    send VoteFor(leader: votedFor, term: term, offer: if armed(expires) then None else own) to peer
     when phase == Follower or phase == Candidate and newer else "nothing else was under way"
     when not armed(expires) else "its owner asks for it again"
     become Follower
@@ -390,14 +648,27 @@ machine Ticket {
     if self in config.sites { arm again }
   }
 
-  on VoteFor(leader: choice, term: theirs) from peer in Candidate {
+  on VoteFor(leader: choice, term: theirs, offer: rival) from peer in Candidate {
     when choice is Some(_) and theirs == term else "it is not about this election"
     votes := { peer: choice ?? peer } + votes
-    // While somebody is silent, the election takes its time.
-    if keys(votes) == members() and 2 * mine() > size(members()) { win() }
+    let open = reason != Admin and not granted and not revoking
+    // The better bidder may reach no majority, so this site defers only so often.
+    if open and outbids(rival, offer, precedes(peer, self)) and deferred <= config.retries {
+      deferred := deferred + 1
+      votedFor := None
+      committed := term
+      become Follower
+      arm again for 3 * config.timeout
+    } else if awaited() subset keys(votes) and 2 * mine() > size(members()) {
+      win()
+    }
   }
+
+  /// While one of these is silent, the election takes its time.
+  fn awaited(): set<Node> =
+    if not strict() then members() else if granted then {} else config.sites - { former ?? self }
   on VoteFor(leader: choice, term: theirs) from peer in Follower {
-    when choice == None and leader == Some(peer) and theirs == term else "the election is over"
+    when choice == None and leader == Some(peer) and theirs == term and theirs >= pledged else "the election is over"
     lose(StepDown)
   }
   ignore VoteFor in Init, Leader because "the election is over"
@@ -409,7 +680,7 @@ machine Ticket {
       win()
     } else {
       // Somebody else may have won, and will say so. After a tie the same term would end in the same way.
-      if 2 * mine() == size(votes) { committed := term }
+      if 2 * mine() == size(votes) or strict() and mine() < size(votes) { committed := term }
       become Follower
       votedFor := None
       arm delay
@@ -417,19 +688,23 @@ machine Ticket {
   }
 
   on Rejected(result, leader: owner, term: theirs, validFor) from peer in Candidate {
-    when owner != Some(self) else "it takes us for the owner, and will see"
     match owner {
+      Some(one) where one == self => {
+        when strict() and result == TermOutdated and theirs >= term else "it takes us for the owner, and will see"
+        skipTo(theirs)
+        campaign(reason)
+      }
       // Who rejects for the last moment of a lease is not asked again within the same moment.
-      Some(one) => follow(one, theirs, max(validFor, config.timeout), peer)
+      Some(one) => follow(one, theirs, max(validFor, if strict() then config.timeout div 8 else config.timeout), peer)
       None => if result == YouOutdated {
         become Init
         settle(None)
         revoked := true
-        term := max(term, theirs)
+        skipTo(theirs)
         if granted { write(false) }
         handOver()
       } else {
-        term := max(term, theirs)
+        skipTo(theirs)
         become Follower
         votedFor := None
         cancel again
@@ -446,6 +721,7 @@ machine Ticket {
     let safe = not armed(commit) or config.sites subset keys(votes)
     let waits = left(commit)
     let vouched = forced
+    emit Elected(term, voters: { n for n, choice in votes where choice == self })
     become Leader
     settle(Some(self))
     forced := vouched
@@ -458,6 +734,7 @@ machine Ticket {
 
   routine beat() {
     if strict() {
+      takers := { n: last for n, last in takers where last == round }
       round := (round + 1) mod config.rounds
       arm pledge
     }
@@ -484,11 +761,19 @@ machine Ticket {
     }
   }
 
-  on renew in Leader { beat() }
+  on renew in Leader {
+    if config.assisted { emit Renewing }
+    beat()
+  }
   ignore renew in Init, Follower, Candidate because "it is not ours"
 
-  on Ack(request, leader: owner, term: theirs, round: theirRound, blank) from peer in Init, Leader {
-    when asked == Some(request) and theirs == term else "nobody waits for it"
+  on Ack(request, leader: owner, term: theirs, round: theirRound, blank, offer: rival) from peer in Init, Leader {
+    // An acknowledgement that comes after the majority has the offer of its site, too.
+    if phase == Leader and request == OfHeartbeat and theirs == term and theirRound == round {
+      weigh(rival, peer)
+    }
+    when asked == Some(request) and (theirs == term or strict() and request == OfRevoke and theirs > term)
+      else "nobody waits for it"
     when request != OfHeartbeat or owner == Some(self) and theirRound == round else "it is for another heartbeat"
     when request != OfHeartbeat or not strict() or left(pledge) > 0s and left(expires) > 0s else "the lease is over"
     acked := acked + { peer }
@@ -498,6 +783,8 @@ machine Ticket {
       if isSoleOwner() { confirm() } else if armed(commit) { emit Answered(result: Pending) }
     } else if request == OfUpdate and not granted {
       commitTicket()
+    } else if request == OfRevoke and isMajority(acked) {
+      endRevoke(Success)
     }
     if acked == members() {
       asked := None
@@ -525,7 +812,9 @@ machine Ticket {
     arm renew
     ask(OfUpdate)
     say(OfUpdate, others())
-    if revoking or leaving {
+    cancel inherited
+    if not willing { releasing := true }
+    if revoking or leaving or releasing {
       drain()
     } else if armed(commit) or armed(stopping) {
       emit Answered(result: Pending)
@@ -536,7 +825,7 @@ machine Ticket {
 
   routine commitTicket() {
     when confirmed and not armed(commit) and not armed(stopping) else "another site may own it, or not have stopped yet"
-    when not revoking and not leaving and not retired else "it is being handed over"
+    when not revoking and not leaving and not releasing and not retired else "it is being handed over"
     when not strict() or left(expires) > 0s else "the lease is over"
     if not granted { emit Answered(result: Success) }
     write(true)
@@ -551,6 +840,7 @@ machine Ticket {
   // ---------------------------------------------------------------- those who follow it
 
   on Heartbeat(term: theirs, validFor, round: theirRound) from peer {
+    when not isSilent() else "another partition may act for this site"
     let other = leader is Some(_) and leader != Some(peer)
     when theirs > committed or theirs == committed and not revoked else "its term is over"
     if phase == Leader or strict() and other and armed(expires) {
@@ -564,11 +854,17 @@ machine Ticket {
   }
 
   on Update(term: theirs, validFor) from peer {
+    when not isSilent() else "another partition may act for this site"
     when theirs > committed or theirs == committed and not revoked else "its term is over"
     if leader is Some(_) and leader != Some(peer) {
       reject(TermStillValid, peer)
     } else {
-      follow(peer, theirs, if isBlank() then config.expire else validFor, peer)
+      follow(
+        peer,
+        theirs,
+        if isBlank() then max(config.expire, left(amnesia) - config.acquireAfter) else validFor,
+        peer
+      )
       recover()
       write(false)
       acknowledge(OfUpdate, 0, peer)
@@ -577,16 +873,21 @@ machine Ticket {
 
   routine acknowledge(request: Request, number: int, peer: Node) {
     when not armed(hold) else "resources may still be active here"
-    send Ack(request, leader: leader, term: term, round: number, blank: isBlank()) to peer
+    send Ack(request, leader: leader, term: term, round: number, blank: isBlank(), offer: offer) to peer
   }
 
   on Revoke(term: theirs, drained) from peer in Init, Follower {
-    when revoked or leader == Some(peer) else "it is not granted there"
-    when revoked or not strict() or theirs >= term else "it was granted again since"
+    when not isSilent() else "another partition may act for this site"
+    // Whoever has no owner, and knows of none since, may take a revoke from any site.
+    let unowned = strict() and leader == None and theirs >= committed
+    when revoked or leader == Some(peer) or unowned else "it is not granted there"
+    when revoked or not strict() or unowned or theirs >= max(term, pledged) else "it was granted again since"
     if not revoked {
       free(theirs)
       if strict() and not drained { arm stopping }
+      if revoking { handOver() }
     }
+    if strict() { skipTo(theirs) }
     acknowledge(OfRevoke, 0, peer)
   }
   ignore Revoke in Candidate, Leader because "it is not granted there"
@@ -604,8 +905,11 @@ machine Ticket {
   on again in Init {
     if leader == Some(self) {
       elect(Reacquire)
-    } else if vacant or revoking {
+    } else if asked == None and (vacant or revoking) {
       elect(TicketLost)
+    } else if config.floating and committed < 0 {
+      send AskStatus to others()
+      arm again for config.renewalFreq
     } else {
       repeat()
     }
@@ -623,7 +927,7 @@ machine Ticket {
       } else {
         asked := None
         // Without a majority there is nothing to wait for.
-        if what == OfHeartbeat { beat() }
+        if what == OfHeartbeat { beat() } else if what == OfRevoke and revoking { arm again }
       }
     }
   }
@@ -631,8 +935,10 @@ machine Ticket {
   // ---------------------------------------------------------------- operators
 
   on GrantTicket(immediate) {
-    if not self in config.sites {
+    if not isSite() {
       emit Answered(result: NoSite)
+    } else if isSilent() {
+      emit Declined(obstacle: NoQuorum)
     } else if leader is Some(_) or revoking {
       emit Answered(result: Overgrant)
     } else {
@@ -650,23 +956,61 @@ machine Ticket {
 
   on RevokeTicket {
     match leader {
+      _ where isSilent() => emit Declined(obstacle: NoQuorum)
       None where not vacant and not revoking and not granted => emit Answered(result: Idle)
-      Some(owner) where owner != self => emit Answered(result: Redirect(owner))
+      None where not isSite() => emit Delegate(command: ToRevoke, owners: config.sites, term: term)
+      Some(owner) where owner != self => refer(ToRevoke, owner)
       _ => {
-        revoking := true
-        drain()
+        revoke()
         if revoking { emit Answered(result: Revoking) }
       }
     }
   }
 
-  /// boothd leaves the ticket to its site when it exits. With `Registry` the owner hands it over.
+  routine revoke() {
+    when not revoking else "it is under way"
+    revoking := true
+    drain()
+  }
+
+  on ReleaseTicket {
+    match leader {
+      None => emit Answered(result: Idle)
+      Some(owner) where owner != self => refer(ToRelease, owner)
+      _ => if mayRelease() { release() } else { emit Declined(obstacle: NoTaker) }
+    }
+  }
+  fn mayRelease(): bool = phase == Leader and (releasing or takers != {} or not config.assisted)
+
+  routine refer(command: Command, owner: Node) {
+    if config.assisted {
+      emit Delegate(command, owners: { owner }, term: term)
+    } else {
+      emit Answered(result: Redirect(owner))
+    }
+  }
+
+  /// The sender asks again until it is completed.
+  on Forward(command, term: theirs) from peer {
+    when isSite() and not isSilent() else "it owns nothing"
+    let ours = theirs >= committed and (leader == Some(self) or command == ToRevoke and leader == None and vacant)
+    if ours and command == ToRevoke { revoke() } else if ours and mayRelease() { release() }
+    let progress = match command {
+      ToRevoke => if revoking then Accepted else if revoked then Completed else NotOwner
+      ToRelease =>
+        if releasing then Accepted else if leader != Some(self) then Completed else if ours then Unwanted else NotOwner
+    }
+    send Forwarded(command, progress: progress) to peer
+  }
+
+  /// boothd leaves the ticket to its site when it exits, and so does a floating member. Otherwise the owner hands it over.
   on ShutDown {
     leaving := true
-    if strict() and leader == Some(self) { drain() } else { exit() }
+    if strict() and not config.floating and leader == Some(self) { drain() } else { exit() }
   }
 
   routine drain() {
+    when not (strict() and armed(inherited)) else "the grant in the cluster has to be renewed first"
     if granted and config.reports {
       emit DrainTicket(term, validFor: left(expires))
     } else if granted {
@@ -682,21 +1026,28 @@ machine Ticket {
     cancel grace
     if revoking and leader == Some(self) {
       free(term)
-      ask(OfRevoke)
-      say(OfRevoke, others())
-    } else if leaving and leader == Some(self) {
+    } else if (leaving or releasing) and leader == Some(self) {
       lose(StepDown)
       cancel delay
-      send VoteFor(leader: None, term: term) to others()
-      // A late copy of that message must not end a lease that this site gets after a restart.
+      released := Some(term)
+      announceRelease()
+      if not leaving { arm abstain }
+      // A late copy of that message must not end a lease that this site gets afterwards.
       term := term + 1
+      emit HandedOver
     }
-    if revoked { endRevoke(Success) }
+    if revoking and revoked and asked == None {
+      ask(OfRevoke)
+      say(OfRevoke, others())
+    }
+    // With `Registry` it succeeds once a majority knows, so that no election can undo it.
+    if revoked and not strict() { endRevoke(Success) }
     exit()
   }
 
   routine endRevoke(result: Result) {
     if revoking { emit Answered(result) }
+    if revoking and result == Success { emit RevokeCompleted }
     revoking := false
   }
 

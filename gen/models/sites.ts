@@ -66,9 +66,15 @@ export type CibWrite = Rec & {
 export type CibStopped = Rec & { readonly kind: 'CibStopped'; readonly grants: number }
 
 /** spec/models/sites.mu:12 */
-export type PowerFails = Rec & { readonly kind: 'PowerFails' }
+export type CibSurvey = Rec & { readonly kind: 'CibSurvey' }
 
 /** spec/models/sites.mu:13 */
+export type CibSurveyed = Rec & { readonly kind: 'CibSurveyed'; readonly granted: boolean }
+
+/** spec/models/sites.mu:14 */
+export type PowerFails = Rec & { readonly kind: 'PowerFails' }
+
+/** spec/models/sites.mu:15 */
 export type ProcessEnds = Rec & { readonly kind: 'ProcessEnds' }
 
 export const WishShape: EnumShape = {
@@ -95,6 +101,15 @@ export const CibStoppedShape: RecordShape = {
   fields: [{ name: 'grants', shape: { kind: 'int' } }],
 }
 
+export const CibSurveyShape: RecordShape = { kind: 'record', name: 'CibSurvey', tag: true, fields: [] }
+
+export const CibSurveyedShape: RecordShape = {
+  kind: 'record',
+  name: 'CibSurveyed',
+  tag: true,
+  fields: [{ name: 'granted', shape: { kind: 'bool' } }],
+}
+
 export const PowerFailsShape: RecordShape = { kind: 'record', name: 'PowerFails', tag: true, fields: [] }
 
 export const ProcessEndsShape: RecordShape = { kind: 'record', name: 'ProcessEnds', tag: true, fields: [] }
@@ -106,6 +121,7 @@ const ProcessEnds$ = maker<ProcessEnds>('kind')
 const CibWrite$ = maker<CibWrite>('kind', 'wish', 'validFor', 'grants')
 const stopped$ = maker<Named>('kind')
 const fenced$ = maker<Named>('kind')
+const CibSurveyed$ = maker<CibSurveyed>('kind', 'granted')
 const Deactivated$ = maker<Deactivated>('kind', 'role')
 const Activated$ = maker<Activated>('kind', 'role', 'most')
 const CibStopped$ = maker<CibStopped>('kind', 'grants')
@@ -164,29 +180,29 @@ function reactOfCibWriter(name: string): Reaction<CibWriterWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/sites.mu:28 */
+/** spec/models/sites.mu:30 */
 function onWriteTicket(x: CibWriterWork, { granted, validFor }: WriteTicket): void {
   const { state } = x
   if (!x.asked(5, granted || !state.stopped)) return x.refuse(5) // the cluster knows
   begin(x, granted ? 'Run' : 'Stop', validFor)
 }
 
-/** spec/models/sites.mu:32 */
+/** spec/models/sites.mu:34 */
 function onDrainTicket(x: CibWriterWork, { validFor }: DrainTicket): void {
   begin(x, 'Standby', validFor)
 }
 
-/** spec/models/sites.mu:44 */
+/** spec/models/sites.mu:46 */
 function onRepeat(x: CibWriterWork): void {
   write(x)
 }
 
-/** spec/models/sites.mu:45 */
+/** spec/models/sites.mu:47 */
 function onLease(x: CibWriterWork): void {
   x.ignore('it only measures the time')
 }
 
-/** spec/models/sites.mu:46 */
+/** spec/models/sites.mu:48 */
 function onCibStopped(x: CibWriterWork, { grants: theirs }: CibStopped, cluster: NodeId): void {
   const { state } = x
   // it answers an earlier request
@@ -197,35 +213,35 @@ function onCibStopped(x: CibWriterWork, { grants: theirs }: CibStopped, cluster:
   x.emit(SiteReported$({ kind: 'SiteReported', status: 'AllStopped' }))
 }
 
-/** spec/models/sites.mu:53 */
+/** spec/models/sites.mu:55 */
 function onMayExit(x: CibWriterWork): void {
   x.emit(ProcessEnds$({ kind: 'ProcessEnds' }))
 }
 
-/** spec/models/sites.mu:33 */
+/** spec/models/sites.mu:35 */
 function begin(x: CibWriterWork, next: Wish, validFor: number): void {
   const { state } = x
   if (x.asked(0, state.wish === 'Run' && next !== 'Run')) {
-    state.grants = x.wrote(1, int(state.grants + 1, '34:48'))
+    state.grants = x.wrote(1, int(state.grants + 1, '36:48'))
   }
   state.wish = x.wrote(2, next)
   state.stopped = x.wrote(3, false)
   if (x.asked(4, next === 'Stop')) {
     x.cancel(lease)
   } else {
-    x.arm(lease, delay(validFor, '37:45'))
+    x.arm(lease, delay(validFor, '39:45'))
   }
   write(x)
 }
 
-/** spec/models/sites.mu:40 */
+/** spec/models/sites.mu:42 */
 function write(x: CibWriterWork): void {
   const { config, state } = x
   x.send(
     CibWrite$({
       kind: 'CibWrite',
       wish: state.wish,
-      validFor: x.left('spec/models/sites.mu:41:35', lease),
+      validFor: x.left('spec/models/sites.mu:43:35', lease),
       grants: state.grants,
     }),
     config.cluster,
@@ -242,14 +258,14 @@ const settingsOfCibWriter: Settings<CibWriterConfig> = {
 }
 
 const sitesOfCibWriter: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 34, column: 8, text: 'wish == Run and next != Run' },
-  /* 1 */ { kind: 'assign', file, line: 34, column: 38, text: 'grants := grants + 1', field: 'grants' },
-  /* 2 */ { kind: 'assign', file, line: 35, column: 5, text: 'wish := next', field: 'wish' },
-  /* 3 */ { kind: 'assign', file, line: 36, column: 5, text: 'stopped := false', field: 'stopped' },
-  /* 4 */ { kind: 'if', file, line: 37, column: 8, text: 'next == Stop' },
-  /* 5 */ { kind: 'when', file, line: 29, column: 10, text: 'granted or not stopped', reason: 'the cluster knows' },
-  /* 6 */ { kind: 'when', file, line: 47, column: 10, text: 'wish != Run and theirs == grants', reason: 'it answers an earlier request' },
-  /* 7 */ { kind: 'assign', file, line: 48, column: 5, text: 'stopped := true', field: 'stopped' },
+  /* 0 */ { kind: 'if', file, line: 36, column: 8, text: 'wish == Run and next != Run' },
+  /* 1 */ { kind: 'assign', file, line: 36, column: 38, text: 'grants := grants + 1', field: 'grants' },
+  /* 2 */ { kind: 'assign', file, line: 37, column: 5, text: 'wish := next', field: 'wish' },
+  /* 3 */ { kind: 'assign', file, line: 38, column: 5, text: 'stopped := false', field: 'stopped' },
+  /* 4 */ { kind: 'if', file, line: 39, column: 8, text: 'next == Stop' },
+  /* 5 */ { kind: 'when', file, line: 31, column: 10, text: 'granted or not stopped', reason: 'the cluster knows' },
+  /* 6 */ { kind: 'when', file, line: 49, column: 10, text: 'wish != Run and theirs == grants', reason: 'it answers an earlier request' },
+  /* 7 */ { kind: 'assign', file, line: 50, column: 5, text: 'stopped := true', field: 'stopped' },
 ]
 
 const rulesOfCibWriter: Rules<CibWriterConfig, CibWriterState> = {
@@ -265,7 +281,7 @@ const rulesOfCibWriter: Rules<CibWriterConfig, CibWriterState> = {
 
 /**
  * What src/runtime/tickets/cib.ts does: it repeats the latest write, a revocation until the resources have stopped.
- * (spec/models/sites.mu:16)
+ * (spec/models/sites.mu:18)
  */
 export const CibWriter: Machine<CibWriterConfig, CibWriterState, {
   hears: WriteTicket | DrainTicket | MayExit,
@@ -275,7 +291,7 @@ export const CibWriter: Machine<CibWriterConfig, CibWriterState, {
   kind: 'machine',
   name: 'CibWriter',
   module: 'models/sites',
-  hash: '7c82a78ea6c306daed501f60cafa2bf7cbc07380e0aa3cd20e6b648e093a5db6',
+  hash: '1e4d3bb32f3cdda905253b8c08df22c1377e7a1b3c8142c3e7e9cf414065dfcf',
   config: settingsOfCibWriter.fields,
   phases: [],
   state: rulesOfCibWriter.state,
@@ -344,6 +360,7 @@ function reactOfSiteCluster(name: string): Reaction<SiteClusterWork> {
   return match<string, Reaction<SiteClusterWork>>(name)
     .with('start', () => x => onStart(x))
     .with('CibWrite', () => (x, { body, from }) => onCibWrite(x, body as CibWrite, from))
+    .with('CibSurvey', () => (x, { from }) => onCibSurvey(x, from))
     .with('lease', () => x => onLeaseOfSiteCluster(x))
     .with('stopped', () => x => onStopped(x))
     .with('fenced', () => x => onFenced(x))
@@ -351,12 +368,12 @@ function reactOfSiteCluster(name: string): Reaction<SiteClusterWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/sites.mu:76 */
+/** spec/models/sites.mu:78 */
 function onStart(x: SiteClusterWork): void {
   act(x)
 }
 
-/** spec/models/sites.mu:77 */
+/** spec/models/sites.mu:79 */
 function onCibWrite(x: SiteClusterWork, { wish: next, validFor, grants: theirs }: CibWrite, member: NodeId): void {
   const { state } = x
   state.grants = x.wrote(7, theirs)
@@ -364,19 +381,25 @@ function onCibWrite(x: SiteClusterWork, { wish: next, validFor, grants: theirs }
   if (x.asked(9, state.wish === 'Stop')) {
     x.cancel(leaseTimer)
   } else {
-    x.arm(leaseTimer, delay(validFor, '80:45'))
+    x.arm(leaseTimer, delay(validFor, '82:45'))
   }
   act(x)
 }
 
-/** spec/models/sites.mu:83 */
+/** spec/models/sites.mu:85 */
+function onCibSurvey(x: SiteClusterWork, member: NodeId): void {
+  const { state } = x
+  x.send(CibSurveyed$({ kind: 'CibSurveyed', granted: state.wish !== 'Stop' }), member)
+}
+
+/** spec/models/sites.mu:86 */
 function onLeaseOfSiteCluster(x: SiteClusterWork): void {
   const { state } = x
   state.wish = x.wrote(10, 'Stop')
   act(x)
 }
 
-/** spec/models/sites.mu:98 */
+/** spec/models/sites.mu:101 */
 function onStopped(x: SiteClusterWork): void {
   const { state } = x
   state.running = x.wrote(11, false)
@@ -385,17 +408,17 @@ function onStopped(x: SiteClusterWork): void {
   act(x)
 }
 
-/** spec/models/sites.mu:104 */
+/** spec/models/sites.mu:107 */
 function onFenced(x: SiteClusterWork): void {
   powerOff(x)
 }
 
-/** spec/models/sites.mu:105 */
+/** spec/models/sites.mu:108 */
 function onPowerFails(x: SiteClusterWork): void {
   powerOff(x)
 }
 
-/** spec/models/sites.mu:87 */
+/** spec/models/sites.mu:90 */
 function act(x: SiteClusterWork): void {
   const { config, state } = x
   if (x.asked(0, state.wish === 'Run')) {
@@ -415,7 +438,7 @@ function act(x: SiteClusterWork): void {
   }
 }
 
-/** spec/models/sites.mu:106 */
+/** spec/models/sites.mu:109 */
 function powerOff(x: SiteClusterWork): void {
   const { self, state } = x
   state.running = x.wrote(6, false)
@@ -437,18 +460,18 @@ const settingsOfSiteCluster: Settings<SiteClusterConfig> = {
 }
 
 const sitesOfSiteCluster: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 88, column: 8, text: 'wish == Run' },
-  /* 1 */ { kind: 'if', file, line: 89, column: 10, text: 'not running' },
-  /* 2 */ { kind: 'assign', file, line: 90, column: 7, text: 'running := true', field: 'running' },
-  /* 3 */ { kind: 'if', file, line: 91, column: 15, text: 'running' },
-  /* 4 */ { kind: 'if', file, line: 92, column: 10, text: 'not armed(stopped)' },
-  /* 5 */ { kind: 'if', file, line: 93, column: 10, text: 'wish == Stop and config.fences and not armed(fenced)' },
-  /* 6 */ { kind: 'assign', file, line: 107, column: 5, text: 'running := false', field: 'running' },
-  /* 7 */ { kind: 'assign', file, line: 78, column: 5, text: 'grants := theirs', field: 'grants' },
-  /* 8 */ { kind: 'assign', file, line: 79, column: 5, text: 'wish := if validFor > 0s then next else Stop', field: 'wish' },
-  /* 9 */ { kind: 'if', file, line: 80, column: 8, text: 'wish == Stop' },
-  /* 10 */ { kind: 'assign', file, line: 84, column: 5, text: 'wish := Stop', field: 'wish' },
-  /* 11 */ { kind: 'assign', file, line: 99, column: 5, text: 'running := false', field: 'running' },
+  /* 0 */ { kind: 'if', file, line: 91, column: 8, text: 'wish == Run' },
+  /* 1 */ { kind: 'if', file, line: 92, column: 10, text: 'not running' },
+  /* 2 */ { kind: 'assign', file, line: 93, column: 7, text: 'running := true', field: 'running' },
+  /* 3 */ { kind: 'if', file, line: 94, column: 15, text: 'running' },
+  /* 4 */ { kind: 'if', file, line: 95, column: 10, text: 'not armed(stopped)' },
+  /* 5 */ { kind: 'if', file, line: 96, column: 10, text: 'wish == Stop and config.fences and not armed(fenced)' },
+  /* 6 */ { kind: 'assign', file, line: 110, column: 5, text: 'running := false', field: 'running' },
+  /* 7 */ { kind: 'assign', file, line: 80, column: 5, text: 'grants := theirs', field: 'grants' },
+  /* 8 */ { kind: 'assign', file, line: 81, column: 5, text: 'wish := if validFor > 0s then next else Stop', field: 'wish' },
+  /* 9 */ { kind: 'if', file, line: 82, column: 8, text: 'wish == Stop' },
+  /* 10 */ { kind: 'assign', file, line: 87, column: 5, text: 'wish := Stop', field: 'wish' },
+  /* 11 */ { kind: 'assign', file, line: 102, column: 5, text: 'running := false', field: 'running' },
 ]
 
 const rulesOfSiteCluster: Rules<SiteClusterConfig, SiteClusterState> = {
@@ -464,17 +487,17 @@ const rulesOfSiteCluster: Rules<SiteClusterConfig, SiteClusterState> = {
 
 /**
  * A cluster with one service. A crash is that of its daemon: the service keeps running.
- * (spec/models/sites.mu:57)
+ * (spec/models/sites.mu:59)
  */
 export const SiteCluster: Machine<SiteClusterConfig, SiteClusterState, {
   hears: PowerFails,
   emits: Activated | PoweredOff | ProcessEnds | Deactivated,
-  messages: CibWrite | CibStopped,
+  messages: CibWrite | CibSurvey | CibStopped | CibSurveyed,
 }> = {
   kind: 'machine',
   name: 'SiteCluster',
   module: 'models/sites',
-  hash: '871553d857e151fc2978ba0ae5e0662c927ba340169ecd6840513a23c7f04f0d',
+  hash: '26a4501bb54fd9a335ad8c487ff0e8da27c23a7d202800e544990906981cb381',
   config: settingsOfSiteCluster.fields,
   phases: [],
   state: rulesOfSiteCluster.state,
@@ -483,9 +506,9 @@ export const SiteCluster: Machine<SiteClusterConfig, SiteClusterState, {
     { kind: 'record', name: 'stopped', tag: true, fields: [] },
     { kind: 'record', name: 'fenced', tag: true, fields: [] },
   ],
-  receives: [CibWriteShape],
+  receives: [CibWriteShape, CibSurveyShape],
   hears: [PowerFailsShape],
-  sends: [CibStoppedShape],
+  sends: [CibStoppedShape, CibSurveyedShape],
   emits: [ActivatedShape, PoweredOffShape, ProcessEndsShape, DeactivatedShape],
   sites: sitesOfSiteCluster,
   configure: (self, given) => configure(settingsOfSiteCluster, self, given),
@@ -494,7 +517,9 @@ export const SiteCluster: Machine<SiteClusterConfig, SiteClusterState, {
   quick: quickStep(rulesOfSiteCluster, copyOfSiteCluster),
 }
 
-export interface FirstGrantConfig {}
+export interface FirstGrantConfig {
+  readonly grants: boolean
+}
 
 export interface FirstGrantState {
   readonly done: boolean
@@ -528,24 +553,28 @@ function reactOfFirstGrant(name: string): Reaction<FirstGrantWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/sites.mu:118 */
+/** spec/models/sites.mu:124 */
 function onStartOfFirstGrant(x: FirstGrantWork): void {
-  const { state } = x
-  if (x.asked(0, !state.done)) {
+  const { config, state } = x
+  if (x.asked(0, config.grants && !state.done)) {
     x.emit(GrantTicket$({ kind: 'GrantTicket', immediate: true }))
   }
   state.done = x.wrote(1, true)
 }
 
 const settingsOfFirstGrant: Settings<FirstGrantConfig> = {
-  fields: [],
-  defaults: {},
+  fields: [
+    { name: 'grants', shape: { kind: 'bool' }, optional: true },
+  ],
+  defaults: {
+    grants: () => true,
+  },
   requires: [],
 }
 
 const sitesOfFirstGrant: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 119, column: 8, text: 'not done' },
-  /* 1 */ { kind: 'assign', file, line: 120, column: 5, text: 'done := true', field: 'done' },
+  /* 0 */ { kind: 'if', file, line: 125, column: 8, text: 'config.grants and not done' },
+  /* 1 */ { kind: 'assign', file, line: 126, column: 5, text: 'done := true', field: 'done' },
 ]
 
 const rulesOfFirstGrant: Rules<FirstGrantConfig, FirstGrantState> = {
@@ -557,7 +586,7 @@ const rulesOfFirstGrant: Rules<FirstGrantConfig, FirstGrantState> = {
   draft: (before, write) => produce<FirstGrantState, Open<FirstGrantState>>(before, write),
 }
 
-/** Grants the ticket once, when the sites are first set up. (spec/models/sites.mu:114) */
+/** Grants the ticket once, when the sites are first set up. (spec/models/sites.mu:117) */
 export const FirstGrant: Machine<FirstGrantConfig, FirstGrantState, {
   hears: never,
   emits: GrantTicket,
@@ -566,7 +595,7 @@ export const FirstGrant: Machine<FirstGrantConfig, FirstGrantState, {
   kind: 'machine',
   name: 'FirstGrant',
   module: 'models/sites',
-  hash: '2f06350c2ce246b9c425abc1a0b68c476f9ac53bd6ec5434aaac33574de7ba61',
+  hash: '777543e78ae03650da5dff5497e2de6f42679786b71dfeae6c82dbf211798b07',
   config: settingsOfFirstGrant.fields,
   phases: [],
   state: rulesOfFirstGrant.state,

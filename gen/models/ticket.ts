@@ -58,7 +58,7 @@ function react(name: string): Reaction<OperatorWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/ticket.mu:9 */
+/** spec/models/ticket.mu:10 */
 function onStart(x: OperatorWork): void {
   x.emit(GrantTicket$({ kind: 'GrantTicket', immediate: true }))
 }
@@ -78,12 +78,12 @@ const rules: Rules<OperatorConfig, OperatorState> = {
   draft: (before, write) => produce<OperatorState, Open<OperatorState>>(before, write),
 }
 
-/** An operator gives the ticket to this site as soon as it is up. (spec/models/ticket.mu:8) */
+/** An operator gives the ticket to this site as soon as it is up. (spec/models/ticket.mu:9) */
 export const Operator: Machine<OperatorConfig, OperatorState, { hears: never, emits: GrantTicket, messages: never }> = {
   kind: 'machine',
   name: 'Operator',
   module: 'models/ticket',
-  hash: '37fcf19161b5f2c4f3b29d1b34751705ae96ec815d05d7dbbe06e7d60c4789de',
+  hash: 'ed3e1593aa66ba097996a48ebba9e909b4b461b2ba5989b68353d5bbb703031a',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -9,6 +9,8 @@ type Wish = Run | Standby | Stop
 /// `grants` counts the grants that have ended, and so tells the answer to this request from that to an earlier one.
 message CibWrite(wish: Wish, validFor: duration, grants: int)
 message CibStopped(grants: int)
+message CibSurvey
+message CibSurveyed(granted: bool)
 signal PowerFails
 signal ProcessEnds
 
@@ -80,6 +82,7 @@ machine SiteCluster {
     if wish == Stop { cancel lease } else { arm lease for validFor }
     act()
   }
+  on CibSurvey from member { send CibSurveyed(granted: wish != Stop) to member }
   on lease {
     wish := Stop
     act()
@@ -112,11 +115,14 @@ machine SiteCluster {
 
 /// Grants the ticket once, when the sites are first set up.
 machine FirstGrant {
+  config {
+    grants: bool = true
+  }
   durable {
     done: bool = false
   }
   on start {
-    if not done { emit GrantTicket(immediate: true) }
+    if config.grants and not done { emit GrantTicket(immediate: true) }
     done := true
   }
 }

@@ -3,6 +3,7 @@
 
 use ticket: Ticket, GrantTicket, RevokeTicket
 use ticket-laws: GrantsApart
+use ticket/members: TicketMember
 
 /// An operator gives the ticket to this site as soon as it is up.
 machine Operator {
@@ -20,6 +21,10 @@ model TicketRecorded {
     clocks timed, tick 5s
   }
   monitors GrantsApart
+}
+
+model MemberRecorded of TicketRecorded {
+  nodes 3 of TicketMember { Ticket { sites: { 1, 2 }, arbitrators: { 3 }, assisted: true } }
 }
 
 /// For scenarios: nobody has it yet.

@@ -22,8 +22,19 @@ function memberRows({ address, uptime, tickets }: MemberStatus): (readonly [stri
   ]
 }
 
-export function printOwner({ leader, term, releasing }: TicketStatus): string {
-  return `${leader ?? 'nobody'}, term ${term}${releasing ? ', waiting for its resources to stop' : ''}`
+export function printOwner(status: TicketStatus): string {
+  const { leader, term, releasing, manual, revoked, otherOwners = [], bid, obstacle } = status
+  return [
+    `${leader ?? 'nobody'}, term ${term}`,
+    manual && ', manual',
+    revoked && ', revoked',
+    releasing && ', waiting for its resources to stop',
+    otherOwners.length > 0 && `; ALSO GRANTED TO ${otherOwners.join(' and ')}`,
+    bid && bid.value > 0 && `; this site bids ${bid.value}${bid.failback ? ' with fail-back' : ''}`,
+    obstacle && `; ${obstacle}`,
+  ]
+    .filter(Boolean)
+    .join('')
 }
 
 function nodeRows(status: Status): (readonly [string, string | number])[] {

@@ -18,7 +18,7 @@ const folder = mkdtempSync(path.join(tmpdir(), 'muster-booth-'))
 afterAll(() => rmSync(folder, { recursive: true }))
 const { program } = await loadSpecs()
 if (!program) throw new Error('the specs have errors')
-const [machine, laws] = [(await linkMachines(program))('Ticket'), await lawsOf(program)]
+const [machineOf, laws] = [await linkMachines(program), await lawsOf(program)]
 const text = 'site = 10.0.0.1\nsite = 10.0.0.2\narbitrator = 10.0.0.3\nticket = shop\nacquire-after = 60\n'
 const conf = readBoothConf(text, 'booth.conf').conf as BoothConf
 const ids = conf.members.map(one => one.id as number)
@@ -29,7 +29,8 @@ function takenOver(ms: number, fate: 'paused' | 'killed'): string {
   const flight: (() => void)[] = []
   let now = 0
   const hosts = ids.map((self, i) => {
-    const made = ticketNode(machine, conf, conf.tickets[0] as TicketConf, self, { keeps: 'Registry', reports: false })
+    const mode = { keeps: 'Registry', reports: false, watches: false, floating: false } as const
+    const made = ticketNode(machineOf, conf, conf.tickets[0] as TicketConf, self, mode)
     if ('refused' in made) throw new Error(made.refused.join())
     const send = (to: number, message: Named): void => {
       const received = fromDatagram(toDatagram(message, self, 'shop', false), new Set(ids), false) as Named

@@ -1,15 +1,19 @@
 import type { Named, NodeId } from '../../../src/core/machine.ts'
-import type { Node } from '../../../src/core/stack.ts'
+import type { Node, Stack } from '../../../src/core/stack.ts'
 import { rec } from '../../../src/core/value.ts'
+
+function isMember({ name, machines }: Stack): boolean {
+  return ['Tickets', 'TicketMember', 'ManualMember'].includes(name) && ['Ticket', 'ManualTicket'].includes(machines[0]?.name ?? '')
+}
 
 /** A booth.conf without fractions of a second makes the wire carry whole seconds: what such a receiver records of this message. */
 export function inWholeSeconds({ stack }: Node, message: Named): Named | undefined {
-  if (stack.name !== 'Tickets' || !('validFor' in message) || typeof message.validFor !== 'number') return undefined
+  if (!isMember(stack) || !('validFor' in message) || typeof message.validFor !== 'number') return undefined
   return rec({ ...message, validFor: Math.floor(message.validFor / 1000) * 1000 })
 }
 
 /** The id of a booth member is a checksum of its address, which is what operators know it by. */
 export function addressesOf({ stack, contexts }: Node): readonly (readonly [NodeId, string])[] {
   const { addresses = [] } = (contexts[0]?.config ?? {}) as { readonly addresses?: Iterable<readonly [NodeId, string]> }
-  return stack.name === 'Tickets' && stack.machines[0]?.name === 'Ticket' ? [...addresses] : []
+  return isMember(stack) ? [...addresses] : []
 }

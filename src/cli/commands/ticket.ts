@@ -3,11 +3,16 @@ import { json, leave, Verb } from './verb.ts'
 
 export const ticket: Verb = new Verb(
   'ticket <action> [operands...]',
-  'list, grant or revoke booth tickets',
+  'manage booth tickets: list, grant, revoke, release, bid, attribute, replicate',
   'muster ticket grant shop --state .muster/a',
+  'muster ticket bid shop 100 --failback',
 )
   .option(...state)
   .option('--immediate', 'grant even though an unreachable site may own the ticket')
+  .option('--failback', 'bid: take the ticket back from an owner with a lower bid')
+  .option('--delete', 'attribute: delete it')
+  .option('--dry-run', 'replicate: print the differences and change nothing')
+  .option('--force', "replicate: overwrite another site's own changes")
   .option(...json)
   .action(async (action, operands, options) =>
     leave(

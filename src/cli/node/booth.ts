@@ -1,13 +1,14 @@
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
-import type { NodeId } from '../../core/machine.ts'
+import type { AnyMachine, NodeId } from '../../core/machine.ts'
 import type { BoothConf } from '../../formats/booth/booth-conf.ts'
 import { readBoothKey } from '../../formats/booth/key.ts'
 import type { TicketConf } from '../../formats/booth/tickets.ts'
 import { controlPath } from '../../runtime/control/control.ts'
 import { realClock } from '../../runtime/host/clock.ts'
-import { notYet, ticketNode } from '../../runtime/tickets/configure.ts'
+import { memberMachines, ticketNode } from '../../runtime/tickets/configure.ts'
 import { findCib, findCommand } from '../../runtime/tickets/find-cib.ts'
+import { handlerRunner } from '../../runtime/tickets/handler.ts'
 import { startMember } from '../../runtime/tickets/member.ts'
 import { generatedMachines } from '../../specs/load.ts'
 import { logger, ownOf, untilEnded } from '../shared/daemon.ts'
@@ -21,20 +22,24 @@ const misuse = 4
 export async function run(options: NodeOptions): Promise<number> {
   const conf = await loadBooth(options.config)
   if (!conf) return misuse
-  const lacking = notYet(conf)
-  if (lacking !== undefined) return fail(`${conf.file}: ${lacking}`)
+  if (conf.defaults.manual && conf.tickets.length === 0) return fail(`${conf.file}: there is no ticket`)
   const own = ownMember(conf, options.id)
   if (typeof own === 'string') return fail(own)
   const { id: self, role, port } = own
   const tls = tlsOf(conf, options)
   if (typeof tls === 'string') return fail(tls)
-  const machine = (await generatedMachines(['Ticket'])).get('Ticket')
-  if (!machine) return fail('there is no machine for tickets: npm run gen')
+  const machines = await generatedMachines(memberMachines)
+  if (machines.size < memberMachines.length) return fail('there is no machine for tickets: npm run gen')
   const command = role === 'site' ? (options.cib ?? findCommand('crm_ticket')) : undefined
-  const mode = { keeps: options.registry ? 'Registry' : 'Booth', reports: command !== undefined } as const
+  const { registry = false, floating = false } = options
+  const { fractions, maxtimeskew, tickets, file, name = path.parse(file).name } = conf
+  const cib = command === undefined ? undefined : findCib(command, { name, expiring: registry, clock: realClock })
+  if (floating && !(registry && cib)) return fail("--floating needs --registry, and a site's cluster")
+  const keeps = registry ? 'Registry' : 'Booth'
+  const mode = { keeps, reports: cib !== undefined, watches: cib?.().survey !== undefined, floating } as const
   const nodes = new Map()
   for (const ticket of conf.tickets) {
-    const made = ticketNode(machine, conf, ticket, self, mode)
+    const made = ticketNode(one => machines.get(one) as AnyMachine, conf, ticket, self, mode)
     if ('refused' in made) return fail(made.refused.map(why => refusal(conf, ticket, why)).join('\n'))
     nodes.set(ticket.name, made.node)
   }
@@ -45,7 +50,7 @@ export async function run(options: NodeOptions): Promise<number> {
   try {
     const key = conf.authfile === undefined ? undefined : keyIn(conf.authfile)
     const addresses = new Map(conf.members.map(one => [one.id as NodeId, one.ip as string]))
-    const { fractions, maxtimeskew, tickets, name = path.parse(conf.file).name } = conf
+    const commands = new Map(tickets.map(one => [one.name, one.handler]))
     const member = await startMember({
       ...{ self, addresses, port, nodes, folder, fractions, maxtimeskew, log, members: new Set(addresses.keys()) },
       control: options.control ?? controlPath(folder),
@@ -53,9 +58,8 @@ export async function run(options: NodeOptions): Promise<number> {
       patience: Math.min(60_000, Math.max(...tickets.map(one => one.timeout)) * 2 + 1000),
       ...(key && { key }),
       ...(tls && { tls }),
-      ...(command !== undefined && {
-        cib: findCib(command, { name, expiring: options.registry === true, clock: realClock }),
-      }),
+      ...{ registry, floating, isSite: role === 'site', ...(cib && { cib }) },
+      handler: handlerRunner({ commands, address: own.ip, name, file }),
       ...(options.trace !== undefined && { trace: options.trace, traceLimit: options.traceLimit }),
     })
     if (tls) process.on('SIGHUP', () => void member.reload())

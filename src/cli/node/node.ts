@@ -40,6 +40,7 @@ import { wireOf } from './wire.ts'
 
 const misuse = 4
 const boothFlags = [
+  ['floating', '--floating'],
   ['tls', '--tls'],
   ['tlsPort', '--tls-port'],
   ['replication', '--replication'],

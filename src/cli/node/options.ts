@@ -25,6 +25,8 @@ export interface NodeOptions {
   readonly cib?: string
   /** Of a booth.conf: whether never to have two owners. */
   readonly registry?: boolean
+  /** Of a booth.conf: the member is a resource of its site's cluster. */
+  readonly floating?: boolean
   /** Of a booth.conf: the folder of its certificates. */
   readonly tls?: string
   readonly tlsPort?: number

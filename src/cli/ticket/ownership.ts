@@ -21,20 +21,28 @@ export const revoke: Action = {
   run: async ([ticket = ''], _options, ask) => outcomeOf(ticket, await ask({ do: 'ticket-revoke', ticket })),
 }
 
+export const release: Action = {
+  operands: 'TICKET',
+  run: async ([ticket = ''], _options, ask) => outcomeOf(ticket, await ask({ do: 'ticket-release', ticket })),
+}
+
 const words: Readonly<Record<string, string>> = {
   Success: 'done',
   More: 'requested; the election has no result yet',
   Pending: 'pending: it is granted once no other site can own it (--immediate does not wait)',
-  Revoking: 'not revoked yet: the revoke completes when the cluster confirms that its resources have stopped',
+  Revoking: 'not revoked yet: the revoke completes when its resources have stopped and a majority knows',
+  Released: 'released: its resources have stopped, and the other sites elect an owner',
+  Releasing: 'not released yet: the release completes when its resources have stopped',
+  NotStored: 'set, but lost if the member moves before the cluster has stored it',
   Overgrant: 'refused: it is already granted',
   Idle: 'not granted to any site',
   NoSite: 'refused: an arbitrator cannot own a ticket',
-  Redirect: 'refused: revoke it at the owner',
+  Redirect: 'not done: the owner has changed or does not answer',
 }
 
 /** A `Result` of the spec, in words. */
 export function outcomeOf(ticket: string, answer: Answer): Outcome {
-  const { result, owner } = answer
-  const line = `${ticket}: ${words[result] ?? result}${owner ? `, ${owner}` : ''}`
-  return { answer, lines: [line], done: result === 'Success' || result === 'Idle' }
+  const { result, owner, cause } = answer
+  const line = `${ticket}: ${words[result] ?? (cause ? 'refused' : result)}${owner ? `, ${owner}` : ''}${cause ? `: ${cause}` : ''}`
+  return { answer, lines: [line], done: ['Success', 'Idle', 'Released'].includes(result) }
 }

@@ -1,11 +1,15 @@
 import { ask, controlPath } from '../../runtime/control/control.ts'
 import type { Action, Ask, TicketOptions } from './action.ts'
-import { grant, list, revoke } from './ownership.ts'
+import { grant, list, release, revoke } from './ownership.ts'
+import { attribute, bid } from './settings.ts'
 
 const actions: Readonly<Record<string, Action>> = {
   list,
   grant,
   revoke,
+  release,
+  bid,
+  attribute,
 }
 
 /** Longer than a member waits for an election or a revoke. */

@@ -19,6 +19,8 @@ export interface Host {
   readonly deliver: (from: NodeId, message: Named) => boolean
   /** A signal from outside: an operator, an API. `false` when nobody hears it. */
   readonly hear: (signal: Named) => boolean
+  /** Milliseconds until a timer of the machine at this index fires, if it is armed. For reports. */
+  readonly left: (machine: number, timer: Named) => number | undefined
   /** Fires a timer before its time; `false` when it is not armed. */
   readonly fire: (machine: string, timer: Named) => boolean
   /** Other values for these fields of a machine's configuration, from the next step on. The machine must not refuse them. */
@@ -188,6 +190,10 @@ export function createHost(node: Node, ports: Ports, life: Life): Host {
     state: () => state,
     stepTime: () => readAt ?? ports.now(),
     halted: () => halted,
+    left: (machine, timer) => {
+      const due = state[machine]?.armed.has(timer) ? timers.get(`${machine} ${key(timer)}`)?.due : undefined
+      return due === undefined ? undefined : Math.max(0, due - ports.now())
+    },
     start: () => {
       if (running || halted) throw new Error('a host starts once')
       running = true

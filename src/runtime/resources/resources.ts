@@ -27,6 +27,7 @@ import { nodelistNews } from './nodelist.ts'
 import { operatorRequests } from './operator/service.ts'
 import { createRequests, type RequestsOptions } from './requests.ts'
 import { revisionLog } from './revisions.ts'
+import { siteRequests } from './site-requests.ts'
 import { seconds } from './surroundings.ts'
 import { withTools } from './tools/service.ts'
 import { guarded } from './unsupported.ts'
@@ -92,6 +93,7 @@ export function createResources(options: ResourcesOptions): Resources {
   const handlers = {
     ...answering(verbs, requests.ask),
     ...cibHandlers(requests.editor, options),
+    ...siteRequests(options),
     ...attributes.requests,
     ...manual.requests,
     ...operator.requests,

@@ -42,6 +42,7 @@ export function resourceService(
     system,
     nodes,
     tools,
+    state: path.resolve(folder),
     inFlight: path.join(folder, 'in-flight'),
     log: text => log('agent', text),
   })

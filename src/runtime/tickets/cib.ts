@@ -7,7 +7,7 @@ export interface Grant {
   readonly state: 'granted' | 'standby' | 'revoked'
   readonly owner: number | null
   readonly term: number
-  /** The end of the lease in seconds since 1970, and in milliseconds on the machine's monotonic clock. */
+  /** The end of the lease in seconds since 1970, and in milliseconds on the machine's monotonic clock: 0 and infinite if manual. */
   readonly expires: number
   readonly until: number
   /** Whether the member waits for the resources to stop. */
@@ -17,11 +17,29 @@ export interface Grant {
 /** `Active`: the write is done, and the resources are not known to have stopped. */
 export type Written = SiteStatus | 'Active'
 
+/** What a site's cluster says of itself. */
+export type Survey = {
+  /** A `Partition` of the spec. */
+  readonly partition: {
+    readonly members: readonly number[]
+    readonly configured: readonly number[]
+    readonly quorate: boolean
+    readonly fencing: boolean
+  }
+  /** The granted tickets, with the milliseconds left of each lease if it tells them. */
+  readonly grants: Readonly<Record<string, number | null>>
+  /** Those that `store` has set. */
+  readonly properties: Readonly<Record<string, string>>
+}
+
 /** The cluster of a site. Calls reject when they fail. */
 export interface Cib {
   readonly write: (ticket: string, grant: Grant) => Promise<Written>
   /** The grant that the CIB has, if any. */
   readonly read?: (ticket: string) => Promise<Pick<Grant, 'term' | 'expires'> | undefined>
+  readonly survey?: () => Promise<Survey>
+  /** Sets a cluster property. */
+  readonly store?: (name: string, value: string) => Promise<unknown>
   /** A cluster that restarts forgets a grant, so it is repeated after this many milliseconds. */
   readonly repeats?: number
 }
@@ -31,12 +49,15 @@ export interface WriterOptions {
   readonly cib: () => Cib
   readonly clock: Clock
   readonly log: (text: string) => void
-  readonly found: (grant: Pick<Grant, 'term' | 'expires'>) => void
+  /** Without it, the CIB is not read. */
+  readonly found?: (grant: Pick<Grant, 'term' | 'expires'>) => void
   readonly report: (status: SiteStatus) => void
 }
 
 export interface Writer {
   readonly write: (grant: Grant) => void
+  /** Whether the last write that succeeded was a grant. */
+  readonly isGranted: () => boolean
   /** Resolves when the latest write has been attempted. */
   readonly close: () => Promise<void>
 }
@@ -54,12 +75,13 @@ export function openWriter(ticket: string, { cib, clock, log, found, report }: W
   let cancel: (() => void) | undefined
   let failure: string | undefined
   let grants = 0
+  let written: Grant['state'] | undefined
   let closed = false
 
   async function read(): Promise<void> {
     try {
-      const grant = await cib().read?.(ticket)
-      if (grant) found(grant)
+      const grant = found && (await cib().read?.(ticket))
+      if (grant) found?.(grant)
     } catch (error) {
       log(`the CIB cannot be read: ${(error as Error).message}`)
     }
@@ -90,6 +112,7 @@ export function openWriter(ticket: string, { cib, clock, log, found, report }: W
     if (status === 'NodeShutDown') return failed('no cluster node is running there')
     if (failure !== undefined) log('the CIB write succeeded')
     failure = undefined
+    written = grant.state
     if (wanted.state === 'granted') return target.repeats
     return wanted.awaited && status === 'Active' ? retryMs : undefined
   }
@@ -102,6 +125,7 @@ export function openWriter(ticket: string, { cib, clock, log, found, report }: W
 
   return {
     write,
+    isGranted: () => written === 'granted',
     close: () => {
       closed = true
       cancel?.()

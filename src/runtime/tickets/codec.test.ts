@@ -10,15 +10,20 @@ const codec = (more: object = {}) => ticketCodec({ ...common, now: () => 1_000_0
 const term = fc.nat()
 const leader = fc.constantFrom(null, 1, 2, 3)
 const validFor = fc.nat()
+const offer = fc.option(fc.record({ value: fc.nat(), failback: fc.boolean(), nodes: fc.nat(999) }).map(one => rec(one)))
+const command = fc.constantFrom('ToRevoke', 'ToRelease')
+const progress = fc.constantFrom('Accepted', 'Completed', 'NotOwner', 'Unwanted')
 const messages = fc.oneof(
   fc.record({ kind: fc.constant('AskStatus') }),
-  fc.record({ kind: fc.constant('MyIndex'), leader, term, validFor }),
+  fc.record({ kind: fc.constant('MyIndex'), leader, term, validFor, vacant: fc.boolean() }),
+  fc.record({ kind: fc.constant('Forward'), command, term }),
+  fc.record({ kind: fc.constant('Forwarded'), command, progress }),
   fc.record({
     kind: fc.constant('RequestVote'),
     term,
     reason: fc.constantFrom('Admin', 'TicketLost', 'Reacquire', 'StepDown'),
   }),
-  fc.record({ kind: fc.constant('VoteFor'), leader, term }),
+  fc.record({ kind: fc.constant('VoteFor'), leader, term, offer }),
   fc.record({ kind: fc.constant('Heartbeat'), term, validFor, round: fc.nat() }),
   fc.record({ kind: fc.constant('Update'), term, validFor }),
   fc.record({ kind: fc.constant('Revoke'), term, drained: fc.boolean() }),
@@ -29,6 +34,7 @@ const messages = fc.oneof(
     term,
     round: fc.nat(),
     blank: fc.boolean(),
+    offer,
   }),
   fc.record({
     ...{ kind: fc.constant('Rejected'), result: fc.constantFrom('TermOutdated', 'TermStillValid', 'YouOutdated') },

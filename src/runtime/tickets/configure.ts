@@ -1,36 +1,58 @@
 import type { AnyMachine, NodeId } from '../../core/machine.ts'
 import type { Node } from '../../core/stack.ts'
-import { mapOf, setOf } from '../../core/value.ts'
+import { List, mapOf, rec, setOf, type Value } from '../../core/value.ts'
 import type { BoothConf } from '../../formats/booth/booth-conf.ts'
 import { renewalOf, type TicketConf } from '../../formats/booth/tickets.ts'
 
 export type Keeping = 'Booth' | 'Registry'
 
-/** One ticket as its machine wants it: renaming and no more. */
+export interface Mode {
+  readonly keeps: Keeping
+  /** The member has a cluster to write to. */
+  readonly reports: boolean
+  /** That cluster tells its membership. */
+  readonly watches: boolean
+  readonly floating: boolean
+}
+
+/** The machines of the stacks in `spec/ticket/members.mu`. */
+export const memberMachines: readonly string[] = ['Ticket', 'ManualTicket', 'Candidacy', 'Forwarder']
+
+/** Milliseconds between two looks at the site's cluster. */
+export const surveyMs = 2000
+
+/** One ticket as its machines want it: renaming and no more. */
 export function ticketNode(
-  machine: AnyMachine,
+  machineOf: (name: string) => AnyMachine,
   { members }: BoothConf,
   ticket: TicketConf,
   self: NodeId,
-  mode: { readonly keeps: Keeping; readonly reports: boolean },
+  { keeps, reports, watches, floating }: Mode,
 ): { readonly node: Node } | { readonly refused: readonly string[] } {
-  const ids = (role: 'site' | 'arbitrator') =>
-    setOf(members.flatMap(one => (one.role === role && one.id !== undefined ? [one.id] : [])))
-  const { expire, timeout, retries, acquireAfter } = ticket
-  const given = { sites: ids('site'), arbitrators: ids('arbitrator'), renewalFreq: renewalOf(ticket), ...mode }
-  const addresses = mapOf(members.flatMap(({ id, address }) => (id === undefined ? [] : [[id, address] as const])))
-  const made = machine.configure(self, { ...given, addresses, expire, timeout, retries, acquireAfter })
-  if ('refused' in made) return made
-  return { node: { stack: { name: 'Tickets', machines: [machine] }, self, contexts: [{ self, config: made.config }] } }
-}
-
-/** What this node would not do, although the file asks for it; it does not start then. */
-export function notYet({ tickets, defaults }: BoothConf): string | undefined {
-  for (const { name, manual, written } of tickets) {
-    if (manual) return `${name}: tickets with \`mode = manual\` are not supported`
-    for (const key of ['before-acquire-handler', 'attr-prereq'])
-      if (written.has(key))
-        return `${name}: \`${key}\` is not supported, and ignoring it could grant a ticket that it forbids`
+  const known = members.flatMap(({ id, ...member }) => (id === undefined ? [] : [{ id, ...member }]))
+  const ids = (role: string): Value => setOf(known.filter(one => one.role === role).map(one => one.id))
+  const { expire, timeout, retries, acquireAfter, manual } = ticket
+  const renewalFreq = renewalOf(ticket)
+  const common = {
+    ...{ sites: ids('site'), arbitrators: ids('arbitrator'), renewalFreq, timeout, retries, reports, floating },
+    addresses: mapOf(known.map(one => [one.id, one.address] as const)),
   }
-  return defaults.manual && tickets.length === 0 ? 'there is no ticket' : undefined
+  const positions = mapOf(known.map((one, i) => [one.id, i] as const))
+  const prerequisites = new List(ticket.prerequisites.map(({ automatic, ...one }) => rec({ ...one, byOperator: !automatic })))
+  const configs: Readonly<Record<string, Readonly<Record<string, Value>>>> = {
+    ...(manual
+      ? { ManualTicket: common }
+      : { Ticket: { ...common, expire, acquireAfter, keeps, positions, assisted: true } }),
+    Candidacy: {
+      ...{ prerequisites, handler: ticket.handler.length > 0, renewalFreq, fresh: timeout * (retries + 1) },
+      ...{ watches, floating, reportLife: 3 * surveyMs },
+    },
+    Forwarder: { timeout, retries: keeps === 'Registry' ? retries : 0 },
+  }
+  const machines = Object.keys(configs).map(machineOf)
+  const made = machines.map(machine => machine.configure(self, configs[machine.name] ?? {}))
+  const refused = made.flatMap(one => ('refused' in one ? one.refused : []))
+  if (refused.length > 0) return { refused }
+  const contexts = made.flatMap(one => ('config' in one ? [{ self, config: one.config }] : []))
+  return { node: { stack: { name: manual ? 'ManualMember' : 'TicketMember', machines }, self, contexts } }
 }

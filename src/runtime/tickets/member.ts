@@ -1,19 +1,20 @@
 import path from 'node:path'
 import type { NodeId } from '../../core/machine.ts'
 import type { Node } from '../../core/stack.ts'
-import type { Json } from '../../trace/values.ts'
 import { type Assembly, type Daemon, type DaemonOptions, type ServedHost, startDaemon } from '../daemon/daemon.ts'
 import type { Service } from '../daemon/service.ts'
 import type { Stored } from '../host/store.ts'
 import type { TlsSettings } from '../ring/tls/links.ts'
 import { type OfTicket, ofTicket, type TicketCodecOptions, ticketCodec } from './codec.ts'
 import { type Network, openNetwork } from './network.ts'
+import { type RequestOptions, ticketRequests } from './requests.ts'
+import { watchSite } from './site.ts'
 import { serveTicket, type Ticket, type TicketOptions, type TicketStatus } from './ticket.ts'
 
-export interface MemberOptions extends DaemonOptions, TicketOptions, Omit<TicketCodecOptions, 'now' | 'tickets'> {
+export interface MemberOptions extends DaemonOptions, TicketOptions, RequestOptions, Omit<TicketCodecOptions, 'now' | 'tickets'> {
   readonly self: NodeId
   readonly port: number
-  /** By ticket, its machine as a node of its own. */
+  /** By ticket, its machines as a node of its own. */
   readonly nodes: ReadonlyMap<string, Node>
   readonly tls?: TlsSettings
   /** Further services, made before the hosts start. */
@@ -54,22 +55,15 @@ async function assemble(options: MemberOptions, daemon: Assembly): Promise<void>
     ...{ self, port, addresses, codec, ...(tls && { tls }) },
     deliver: (from, message) => void hosts.get((message as OfTicket).ticket)?.deliver(from, (message as OfTicket).of),
   })
-  const list = (): TicketStatus[] => [...tickets.values()].map(one => one.status())
-  const unknown = (name: string): Json => ({
-    error: `there is no ticket ${name}; there are ${[...tickets.keys()].join(', ')}`,
-  })
+  const site = options.cib && (await watchSite(daemon, options.cib, options.floating === true))
   daemon.serve([
     {
-      requests: {
-        'ticket-list': list,
-        'ticket-grant': ({ ticket, immediate = false }) => tickets.get(ticket)?.grant(immediate) ?? unknown(ticket),
-        'ticket-revoke': ({ ticket }) => tickets.get(ticket)?.revoke() ?? unknown(ticket),
-      },
+      requests: ticketRequests(tickets, options),
       status: () => ({
         node: self,
         address: addresses.get(self),
         uptime: Math.round(clock.now() - started),
-        tickets: list(),
+        tickets: [...tickets.values()].map(one => one.status()),
       }),
       shutdown: hurried => Promise.race([hurried, Promise.all([...tickets.values()].map(one => one.shutDown()))]),
     },
@@ -79,18 +73,22 @@ async function assemble(options: MemberOptions, daemon: Assembly): Promise<void>
     const host = daemon.host(node, {
       name: ticket,
       folder: path.join(options.folder, file),
-      adapt: upgraded,
+      adapt: stored => upgraded(stored, node),
       ...(options.trace && nodes.size > 1 && { trace: `${options.trace}.${file}` }),
       send: (to, message) => network.transport.send(to, ofTicket(ticket, message)),
     })
     hosts.set(ticket, host)
-    tickets.set(ticket, serveTicket(ticket, host, daemon, options))
+    tickets.set(ticket, serveTicket(ticket, host, daemon, { ...options, site }))
   }
   for (const more of options.services ?? []) daemon.serve(await more({ ...network, daemon, hosts, tickets }))
   log('started', `${nodes.size} ticket${nodes.size === 1 ? '' : 's'}, on ${addresses.get(self)}:${tls?.port ?? port}`)
 }
 
 /** Earlier releases stored none of these fields. */
-function upgraded(stored: Stored): Stored {
-  return { ...stored, Ticket: { active: false, revoking: false, vacant: false, complete: true, ...stored.Ticket } }
+function upgraded(stored: Stored, { stack }: Node): Stored | string {
+  const manual = stack.machines[0]?.name === 'ManualTicket'
+  if (manual !== 'ManualTicket' in stored)
+    return 'the `mode` of its ticket has changed. With the ticket revoked, remove the folder of this file'
+  const all = { Candidacy: { bid: null, attributes: [] }, ...stored }
+  return manual ? all : { ...all, Ticket: { active: false, revoking: false, vacant: false, complete: true, ...stored.Ticket } }
 }

@@ -1,3 +1,4 @@
+import type { Offer } from '../../../gen/ticket/bids.ts'
 import type { Named, NodeId } from '../../core/machine.ts'
 import { rec } from '../../core/value.ts'
 import { type Datagram, noOne } from './wire.ts'
@@ -5,12 +6,17 @@ import { type Datagram, noOne } from './wire.ts'
 /** What `spec/ticket.mu` says, with booth's commands. */
 const commands = {
   ...{ AskStatus: 'Stat', MyIndex: 'MIdx', RequestVote: 'RVot', VoteFor: 'VtFr', Heartbeat: 'HrtB', Update: 'UpdE' },
-  ...{ Revoke: 'Revk', Ack: 'Ack.', Rejected: 'RJC!' },
+  ...{ Revoke: 'Revk', Ack: 'Ack.', Rejected: 'RJC!', Forward: 'Fwd?', Forwarded: 'Fwd!' },
 } as const
 const requests = { OfHeartbeat: 'HrtB', OfUpdate: 'UpdE', OfRevoke: 'Revk' } as const
 const reasons = { Admin: 'Admn', TicketLost: 'TLst', Reacquire: 'Racq', StepDown: 'Spdn' } as const
 const refusals = { TermOutdated: 'TOdt', TermStillValid: 'TVld', YouOutdated: 'Outd' } as const
-/** Muster's own flags go where boothd does not look: this as the reason of an Ack, `drained` in the options of a Revoke. */
+const forwarded = { ToRevoke: 'Revk', ToRelease: 'Rels' } as const
+const progresses = { Accepted: 'More', Completed: 'Done', NotOwner: 'Redr', Unwanted: 'NoTk' } as const
+/**
+ * Muster's own fields go where boothd does not look: this as the reason of an Ack; `drained` and `vacant` in the options. An offer,
+ * which only members of a registry send, has its value in place of the validity, and `B003` or `F003` (fail-back) with its nodes as the result.
+ */
 const blank = 'Blnk'
 
 type Fields = Named & Readonly<Record<string, string | number | boolean | null | undefined>>
@@ -28,15 +34,22 @@ export function toDatagram(message: Named, self: NodeId, ticket: string, fractio
     ...{ MyIndex: 'Stat', VoteFor: said.leader === null ? '' : 'RVot', Rejected: 'RVot' },
     Ack: requests[said.request as keyof typeof requests],
   }
+  const { offer } = message as { readonly offer?: Offer | null }
+  const own = {
+    ...(offer && { result: `${offer.failback ? 'F' : 'B'}${String(Math.min(999, offer.nodes)).padStart(3, '0')}`, validFor: offer.value }),
+    ...(said.command !== undefined && { request: forwarded[said.command as keyof typeof forwarded] }),
+    ...(said.progress !== undefined && { result: progresses[said.progress as keyof typeof progresses] }),
+  }
   const valid = Number(said.validFor ?? 0)
   return {
     ...{ from: self, cmd: commands[kind], ticket, leader: (owner as number | null | undefined) ?? noOne },
     request: request[kind as keyof typeof request] ?? '',
-    options: Number(said.round ?? said.drained ?? 0),
+    options: Number(said.round ?? said.drained ?? said.vacant ?? 0),
     reason: kind === 'Revoke' ? 'Admn' : said.blank ? blank : (reasons[said.reason as keyof typeof reasons] ?? ''),
     result: refusals[said.result as keyof typeof refusals] ?? '',
     term: Number(said.term ?? 0),
     validFor: fractions ? valid : Math.floor(valid / 1000),
+    ...own,
   }
 }
 
@@ -49,15 +62,23 @@ export function fromDatagram(
   const leader = id === noOne || id === 0 ? null : id
   if (leader !== null && !members.has(leader)) return { refused: 'its leader is no member' }
   const validFor = fractions ? valid : valid * 1000
+  const offer = /^[BF]\d{3}$/.test(result) ? rec({ value: valid, failback: result[0] === 'F', nodes: Number(result.slice(1)) }) : null
+  const command = keyOf(forwarded, request)
   switch (keyOf(commands, cmd)) {
+    case 'Forward':
+      return command ? rec({ kind: 'Forward', command, term }) : { refused: 'it forwards no command' }
+    case 'Forwarded': {
+      const progress = keyOf(progresses, result)
+      return command && progress ? rec({ kind: 'Forwarded', command, progress }) : { refused: 'it answers nothing' }
+    }
     case 'AskStatus':
       return rec({ kind: 'AskStatus' })
     case 'MyIndex':
-      return rec({ kind: 'MyIndex', leader, term, validFor })
+      return rec({ kind: 'MyIndex', leader, term, validFor, vacant: options === 1 })
     case 'RequestVote':
       return rec({ kind: 'RequestVote', term, reason: keyOf(reasons, reason) ?? 'Reacquire' })
     case 'VoteFor':
-      return rec({ kind: 'VoteFor', leader, term })
+      return rec({ kind: 'VoteFor', leader, term, offer })
     case 'Heartbeat':
       if (leader !== from) return { refused: 'it speaks for another leader' }
       return rec({ kind: 'Heartbeat', term, validFor, round: options })
@@ -69,7 +90,7 @@ export function fromDatagram(
     case 'Ack': {
       const what = keyOf(requests, request)
       return what
-        ? rec({ kind: 'Ack', request: what, leader, term, round: options, blank: reason === blank })
+        ? rec({ kind: 'Ack', request: what, leader, term, round: options, blank: reason === blank, offer })
         : { refused: 'it answers nothing' }
     }
     case 'Rejected': {

@@ -1,8 +1,10 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import path from 'node:path'
+import { propertySet } from '../../formats/cib/ticket-properties.ts'
 import type { Clock } from '../host/clock.ts'
 import type { Cib, Grant } from './cib.ts'
 import { attributesOf, commandCib, outputOf, queryTicket } from './command-cib.ts'
+import { surveyOf } from './pacemaker-survey.ts'
 
 export interface PacemakerOptions {
   /** Of the booth configuration. */
@@ -59,11 +61,13 @@ export function pacemakerCib(command: string, { name, expiring, clock }: Pacemak
   return {
     ...commandCib(command, name),
     repeats: 5_000,
+    survey: async () => surveyOf(await tool('cibadmin', '--query'), clock.wall()),
+    store: (property, value) => tool('crm_attribute', '--type', 'crm_config', '--set-name', propertySet, '--name', property, '--update', value),
     write: async (ticket, grant) => {
       const before = await queryTicket(command, ticket)
       const flags = flagsOf(grant, before)
       if (grant.state !== 'revoked' && grant.until <= clock.now()) throw new Error('the lease has expired')
-      if (expiring && grant.state !== 'revoked') guard(ticket, grant)
+      if (expiring && grant.state !== 'revoked' && Number.isFinite(grant.until)) guard(ticket, grant)
       // Even a write that changes nothing can abort the transition, so that the DC is never idle.
       if (flags.length > 0 || before.expires !== String(grant.expires))
         await outputOf(command, ['-t', ticket, ...flags, ...attributesOf(grant, name)])

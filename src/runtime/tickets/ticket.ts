@@ -1,16 +1,27 @@
-import type { Answered, DrainTicket, TicketState, WriteTicket } from '../../../gen/ticket.ts'
+import type { RunHandler as RunSignal } from '../../../gen/ticket/candidacy.ts'
+import type { SeveralOwners } from '../../../gen/ticket/manual.ts'
+import type { Answered, Declined, DrainTicket, WriteTicket } from '../../../gen/ticket.ts'
 import type { Named, NodeId } from '../../core/machine.ts'
 import { rec } from '../../core/value.ts'
 import type { Assembly, ServedHost } from '../daemon/daemon.ts'
 import { type Cib, type Grant, openWriter } from './cib.ts'
+import type { RunHandler } from './handler.ts'
+import { narration } from './narration.ts'
+import type { Site } from './site.ts'
+import { type TicketView, viewOf } from './view.ts'
 
 export interface TicketOptions {
   readonly addresses: ReadonlyMap<NodeId, string>
   /** Absent at an arbitrator, and at a site without a cluster. */
   readonly cib?: () => Cib
+  /** The member is a resource of that cluster. */
+  readonly floating?: boolean
+  readonly handler?: RunHandler
   /** How long an operator waits for the end of an election. */
   readonly patience: number
 }
+
+export type Bid = { readonly value: number; readonly failback: boolean }
 
 export type TicketStatus = {
   readonly ticket: string
@@ -18,82 +29,133 @@ export type TicketStatus = {
   readonly term: number
   readonly granted: boolean
   readonly state: string
-  /** A revoke or a shutdown waits for the resources to stop. */
+  /** A revoke, a release or a shutdown waits for the resources to stop. */
   readonly releasing: boolean
+  readonly manual: boolean
+  readonly revoked: boolean
+  /** The end of the owner's lease as this member knows it, in milliseconds since 1970. */
+  readonly expires: number | null
+  /** Until when a grant waits for a site that does not answer, likewise. */
+  readonly pendingUntil: number | null
+  /** It is granted here, and the CIB has that, or there is no CIB. */
+  readonly committed: boolean
+  /** Further sites that have a manual ticket. */
+  readonly otherOwners: readonly string[]
+  readonly bid: Bid | null
+  /** Why this site would not take the ticket in an election. */
+  readonly obstacle: string | null
 }
 
-/** A `Result` of the spec. */
-export type Answer = { readonly result: string; readonly owner?: string }
+/** A `Result` or an `Obstacle` of the spec, or `Released`, `Releasing`, or `NotStored` with its `cause`. */
+export type Answer = { readonly result: string; readonly owner?: string; readonly cause?: string }
 
 export interface Ticket {
   readonly status: () => TicketStatus
   readonly grant: (immediate: boolean) => Promise<Answer>
   readonly revoke: () => Promise<Answer>
+  readonly release: () => Promise<Answer>
+  readonly setBid: (bid: Bid | undefined) => Promise<Answer>
+  readonly attributes: () => ReadonlyMap<string, string>
+  /** Rejects when the site has too many. */
+  readonly setAttribute: (name: string, value: string | undefined) => Promise<Answer>
   /** Resolves when the member may exit. */
   readonly shutDown: () => Promise<void>
 }
 
 /** After this long a revoke answers `Revoking`, and continues. */
 const revokeMs = 60_000
+/** They have to fit into a cluster property. */
+export const mostAttributes = 128
+const obstacles = ['NoBid', 'NoQuorum', 'HandlerFailed', 'PrerequisiteFailed']
 
-/** Connects the machine of one ticket to the site's CIB and to operators. */
-export function serveTicket(ticket: string, host: ServedHost, daemon: Assembly, options: TicketOptions): Ticket {
+/** Connects the machines of one ticket to the site's CIB, to its handler and to operators. */
+export function serveTicket(
+  ticket: string,
+  host: ServedHost,
+  daemon: Assembly,
+  options: TicketOptions & { readonly site: Site | undefined },
+): Ticket {
   const { clock } = daemon.system
-  const state = (): TicketState => host.state()[0] as TicketState
+  const view = (): TicketView => viewOf(host)
   const nameOf = (id: NodeId): string => options.addresses.get(id) ?? String(id)
+  const log = (event: string, text: string): void => daemon.log(event, `${ticket}: ${text}`)
+  const story = narration(host, nameOf, log)
   const waiting = new Set<(answer?: Answer) => void>()
   let exit: (() => void) | undefined
+  let running: AbortController | undefined
   const writer =
     options.cib &&
     openWriter(ticket, {
       cib: options.cib,
       clock,
-      log: text => daemon.log('cib', `${ticket}: ${text}`),
+      log: text => log('cib', text),
       report: status => host.hear(rec({ kind: 'SiteReported', status })),
-      found: ({ term, expires }) =>
-        host.hear(rec({ kind: 'GrantFound', term, validFor: Math.max(0, Math.floor(expires * 1000 - clock.wall())) })),
+      ...(!options.floating && {
+        found: ({ term, expires }) =>
+          host.hear(rec({ kind: 'GrantFound', term, validFor: Math.max(0, Math.floor(expires * 1000 - clock.wall())) })),
+      }),
     })
 
+  function endOf(timer: string): number | null {
+    const left = view().manual ? undefined : host.left(0, rec({ kind: timer }))
+    return left === undefined ? null : Math.floor(clock.wall() + left)
+  }
+
   function write(wanted: Grant['state'], { term, validFor }: DrainTicket | WriteTicket): void {
-    const { leader: owner, active, leaving } = state()
-    const texts = {
-      granted: 'granted here',
-      standby: `waiting for its resources to stop${leaving ? ' (a second SIGTERM exits without a handover)' : ''}`,
-      revoked: `not granted here; owner: ${owner === null ? 'none' : nameOf(owner)}`,
-    }
-    daemon.log('ticket', `${ticket}: ${texts[wanted]}, term ${term}`)
-    const until = Math.floor(host.stepTime() + validFor)
-    const expires = Math.floor((clock.wall() + until - clock.now()) / 1000)
-    writer?.write({ state: wanted, owner, term, expires, until, awaited: active && wanted !== 'granted' })
+    const { owners, active, manual } = view()
+    story.write(wanted, term)
+    const until = manual ? Number.POSITIVE_INFINITY : Math.floor(host.stepTime() + validFor)
+    const expires = manual ? 0 : Math.floor((clock.wall() + until - clock.now()) / 1000)
+    const awaited = active && wanted !== 'granted'
+    writer?.write({ state: wanted, owner: owners[0] ?? null, term, expires, until, awaited })
+  }
+
+  async function runHandler({ run }: RunSignal): Promise<void> {
+    running = new AbortController()
+    const expires = Math.floor((endOf('expires') ?? 0) / 1000)
+    const failure = await options.handler?.({ ticket, expires, signal: running.signal })
+    story.handled(failure)
+    host.hear(rec({ kind: 'HandlerEnded', run, passed: failure === undefined }))
+  }
+
+  function answer(given: Answer): void {
+    for (const take of waiting) take(given)
   }
 
   const handlers: Readonly<Record<string, (signal: never) => void>> = {
     WriteTicket: (signal: WriteTicket) => write(signal.granted ? 'granted' : 'revoked', signal),
     DrainTicket: (signal: DrainTicket) => write('standby', signal),
-    Answered: ({ result }: Answered) => {
-      const answer = { result: result.kind, ...(result.kind === 'Redirect' && { owner: nameOf(result.owner) }) }
-      for (const take of waiting) take(answer)
-    },
+    Answered: ({ result }: Answered) =>
+      answer({ result: result.kind, ...(result.kind === 'Redirect' && { owner: nameOf(result.owner) }) }),
+    Declined: ({ obstacle }: Declined) => answer({ result: obstacle.kind, cause: story.obstacleText(obstacle) }),
+    RevokeCompleted: () => answer({ result: 'Revoked' }),
+    HandedOver: () => answer({ result: 'Released' }),
+    SeveralOwners: ({ owners }: SeveralOwners) => story.severalOwners(owners.items),
+    RunHandler: (signal: RunSignal) => void runHandler(signal),
+    KillHandler: () => running?.abort(),
     MayExit: () => exit?.(),
   }
   host.serve([
     {
       hears: kind => handlers[kind] as ((signal: Named) => void) | undefined,
+      observe: story.observe,
       close: () => {
         for (const take of waiting) take()
+        running?.abort()
         return writer?.close()
       },
     },
   ])
+  options.site?.attach(ticket, host)
 
   /** The first of the `final` results, or `interim` after `ms`. Other results answer other operators. */
   function operate(signal: Named, final: readonly string[], interim: string, ms: number): Promise<Answer> {
     return new Promise(resolve => {
-      const take = (answer?: Answer): void => {
-        if (answer && !final.includes(answer.result)) return
+      const take = (given?: Answer): void => {
+        if (given && !final.includes(given.result)) return
         waiting.delete(take)
         cancel()
-        resolve(answer ?? { result: interim })
+        resolve(given ?? { result: interim })
       }
       const cancel = clock.after(ms, () => take())
       waiting.add(take)
@@ -101,20 +163,42 @@ export function serveTicket(ticket: string, host: ServedHost, daemon: Assembly, 
     })
   }
 
+  async function set(signal: Named): Promise<Answer> {
+    host.hear(signal)
+    const cause = await options.site?.refresh()
+    return options.floating && cause !== undefined ? { result: 'NotStored', cause } : { result: 'Success' }
+  }
+
+  function status(): TicketStatus {
+    const { owners, term, granted, phase, revoking, leaving, releasing, manual, revoked, candidacy } = view()
+    const [leader = null, ...otherOwners] = owners.map(nameOf)
+    const { bid } = candidacy
+    return {
+      ...{ ticket, leader, term, granted, state: phase, releasing: revoking || leaving || releasing, manual, revoked },
+      ...{ expires: endOf('expires'), pendingUntil: phase === 'Leader' && !granted ? endOf('commit') : null },
+      ...{ committed: granted && (writer?.isGranted() ?? true), otherOwners, obstacle: story.obstacle() },
+      bid: bid && { value: bid.value, failback: bid.failback },
+    }
+  }
+
+  const granting = ['Success', 'Pending', 'Overgrant', 'NoSite', 'Revoking', ...obstacles]
   return {
-    status: () => {
-      const { leader, term, granted, phase, revoking, leaving } = state()
-      const owner = leader === null ? null : nameOf(leader)
-      return { ticket, leader: owner, term, granted, state: phase, releasing: revoking || leaving }
+    status,
+    grant: immediate => operate(rec({ kind: 'GrantTicket', immediate }), granting, 'More', options.patience),
+    revoke: async () => {
+      const final = ['Revoked', 'Idle', 'Redirect', 'NoQuorum']
+      const given = await operate(rec({ kind: 'RevokeTicket' }), final, 'Revoking', revokeMs)
+      return given.result === 'Revoked' ? { result: 'Success' } : given
     },
-    grant: immediate =>
-      operate(
-        rec({ kind: 'GrantTicket', immediate }),
-        ['Success', 'Pending', 'Overgrant', 'NoSite', 'Revoking'],
-        'More',
-        options.patience,
-      ),
-    revoke: () => operate(rec({ kind: 'RevokeTicket' }), ['Success', 'Idle', 'Redirect'], 'Revoking', revokeMs),
+    release: () => operate(rec({ kind: 'ReleaseTicket' }), ['Released', 'Idle', 'Redirect', 'NoTaker'], 'Releasing', revokeMs),
+    setBid: bid => set(rec({ kind: 'SetBid', bid: bid ? rec({ ...bid }) : null })),
+    attributes: () => new Map(view().candidacy.attributes),
+    setAttribute: async (name, value) => {
+      const { attributes } = view().candidacy
+      if (value !== undefined && attributes.size >= mostAttributes && !attributes.has(name))
+        throw new Error(`${ticket} has ${mostAttributes} attributes already`)
+      return set(rec({ kind: 'SetAttribute', name, value: value ?? null }))
+    },
     shutDown: () =>
       new Promise(resolve => {
         exit = resolve

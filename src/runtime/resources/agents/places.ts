@@ -10,6 +10,8 @@ export interface Places {
   readonly initFolder: string
   /** The state folders of trial nodes on this machine, for `fence_muster`. */
   readonly nodes?: string
+  /** The state folder of this node, for `ocf:muster:TicketMember`. */
+  readonly state?: string | undefined
   /** The folder with Pacemaker's tools for OCF agents. */
   readonly tools?: string | undefined
   /** What agents and the executor have as PATH. */

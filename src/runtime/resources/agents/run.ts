@@ -22,6 +22,8 @@ export interface ExecutorOptions {
   readonly nodes?: string
   /** A folder that records the running actions, for the next incarnation of the node. */
   readonly inFlight?: string
+  /** The state folder of this node. */
+  readonly state?: string | undefined
   /** The folder with Pacemaker's tools for OCF agents. */
   readonly tools?: string | undefined
   /** PATH of everything that is run. */
@@ -51,6 +53,7 @@ export function createExecutor(options: ExecutorOptions): Executor {
     initFolder: options.initFolder ?? '/etc/init.d',
     path: options.path ?? systemPath,
     tools: options.tools,
+    state: options.state,
     ...(options.nodes !== undefined && { nodes: options.nodes }),
   }
   const turns = takeTurns(system)

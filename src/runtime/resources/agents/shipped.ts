@@ -1,12 +1,16 @@
 import path from 'node:path'
+import { fileURLToPath } from 'node:url'
 
 /** Muster's own agents: programs of this folder, which this very Node runs. */
 const trial = 'trial'
 const fence = 'fence-muster'
+/** A script, since Pacemaker runs it too. It is not compiled, so it is found from `dist` as well. */
+const member = fileURLToPath(new URL(`../../../../${import.meta.url.endsWith('.js') ? '../' : ''}src/install/ocf/TicketMember`, import.meta.url))
 
 /** What runs an agent of Muster, or nothing when the name is another's. */
 export function shippedAgent(standard: string, provider: string, type: string): readonly string[] | undefined {
   if (standard === 'ocf' && provider === 'muster' && type === 'Trial') return run(trial)
+  if (standard === 'ocf' && provider === 'muster' && type === 'TicketMember') return ['/bin/sh', member]
   return standard === 'stonith' && type === 'fence_muster' ? run(fence) : undefined
 }
 

@@ -154,7 +154,7 @@ function boothMember(world: World, spec: Spec, machine: Machine): Start {
   const nodes = new Map(
     conf.tickets.map(one => [
       one.name,
-      accepted(ticketNode(spec('Ticket'), conf, one, self, { keeps: 'Registry', reports: Boolean(machine.site) })),
+      accepted(ticketNode(spec, conf, one, self, { keeps: 'Registry', reports: Boolean(machine.site), watches: Boolean(machine.site), floating: false })),
     ]),
   )
   const { fractions, maxtimeskew } = conf
@@ -162,7 +162,7 @@ function boothMember(world: World, spec: Spec, machine: Machine): Start {
     const options = optionsOf(world, process, peers)
     return startMember({
       ...{ ...options, self, addresses, nodes, fractions, maxtimeskew, members: new Set(peers.keys()) },
-      ...{ port: 9929, patience: 3000 },
+      ...{ port: 9929, patience: 3000, registry: true, isSite: Boolean(machine.site) },
       ...(machine.site && { cib: () => nodeCib(folders.node, options.system) }),
     })
   }

@@ -1,0 +1,451 @@
+// Written by `npm run gen` from spec/models/registry.mu. Do not edit.
+
+import { produce } from 'immer'
+import { match } from 'ts-pattern'
+import type { Machine, Named, NodeId, Site } from '../../src/core/machine.ts'
+import { emptyMap, emptySet, get, has, keepPairs, merge, size, union, without } from '../../src/core/ops.ts'
+import { partialOps } from '../../src/core/partial.ts'
+import { quickStep } from '../../src/core/quick.ts'
+import {
+  type Reaction,
+  type Rules,
+  type Settings,
+  configure,
+  firstState,
+  ignoring,
+  takeStep,
+} from '../../src/core/reduce.ts'
+import type { RecordShape } from '../../src/core/shape.ts'
+import { type Rec, type SortedMap, type SortedSet, maker, mapOf, setOf } from '../../src/core/value.ts'
+import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import { type CibSurvey, CibSurveyShape, type CibSurveyed, CibSurveyedShape } from '../models/sites.ts'
+import {
+  type Elected,
+  ElectedShape,
+  type GrantTicket,
+  GrantTicketShape,
+  type Resume,
+  ResumeShape,
+  type RevokeCompleted,
+  RevokeCompletedShape,
+  type Standing,
+  StandingShape,
+  type WriteTicket,
+  WriteTicketShape,
+} from '../ticket.ts'
+import { type Bid, BidShape } from '../ticket/bids.ts'
+import {
+  type HandlerEnded,
+  HandlerEndedShape,
+  type Partition,
+  type PartitionIs,
+  PartitionIsShape,
+  type Restore,
+  RestoreShape,
+  type RunHandler,
+  RunHandlerShape,
+} from '../ticket/candidacy.ts'
+
+/**
+ * The ticket registry with bids, checked by where the service runs. As in `sites`, nodes 1 to 3 are the members, and 4 and 5 the
+ * clusters of sites 1 and 2. Site 1 bids 2, and site 2 bids 1.
+ */
+
+const file = 'spec/models/registry.mu'
+const { int } = partialOps(file)
+
+/**
+ * A `before-acquire-handler` that passes until `Break`. It takes no time, or hangs.
+ * (spec/models/registry.mu:50)
+ */
+export type Break = Rec & { readonly kind: 'Break'; readonly hangs: boolean }
+
+export const BreakShape: RecordShape = {
+  kind: 'record',
+  name: 'Break',
+  tag: true,
+  fields: [{ name: 'hangs', shape: { kind: 'bool' } }],
+}
+
+const Bid$ = maker<Bid>('value', 'failback')
+const HandlerEnded$ = maker<HandlerEnded>('kind', 'run', 'passed')
+const CibSurvey$ = maker<CibSurvey>('kind')
+const Restore$ = maker<Restore>('kind', 'bid', 'attributes')
+const Partition$ = maker<Partition>('members', 'configured', 'quorate', 'fencing')
+const PartitionIs$ = maker<PartitionIs>('kind', 'partition')
+const Resume$ = maker<Resume>('kind', 'term', 'revoked', 'revoking', 'validFor')
+const GrantTicket$ = maker<GrantTicket>('kind', 'immediate')
+
+export const high: Bid = Bid$({ value: 2, failback: false })
+
+export const low: Bid = Bid$({ value: 1, failback: false })
+
+export const withdrawn: Bid | null = Bid$({ value: 0, failback: false })
+
+export const reclaiming: Bid | null = Bid$({ value: 3, failback: true })
+
+export interface OwnershipConfig {}
+
+export interface OwnershipState {
+  readonly winners: SortedMap<number, NodeId>
+  /** The term of the last grant. */
+  readonly latest: number
+  readonly unwilling: SortedSet<NodeId>
+  readonly owners: SortedSet<NodeId>
+  readonly revoked: boolean
+  readonly armed: SortedSet<Named>
+}
+
+type OwnershipGiven = Given<OwnershipConfig>
+type OwnershipReading = Reading<OwnershipConfig, OwnershipState>
+type OwnershipWork = Work<OwnershipConfig, OwnershipState>
+
+/** The state before `start`. */
+function freshOfOwnership(): OwnershipState {
+  return {
+    winners: emptyMap<number, NodeId>(),
+    latest: 0,
+    unwilling: emptySet<NodeId>(),
+    owners: emptySet<NodeId>(),
+    revoked: false,
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfOwnership(state: OwnershipState): Open<OwnershipState> {
+  return {
+    winners: state.winners,
+    latest: state.latest,
+    unwilling: state.unwilling,
+    owners: state.owners,
+    revoked: state.revoked,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfOwnership(name: string): Reaction<OwnershipWork> {
+  return match<string, Reaction<OwnershipWork>>(name)
+    .with('start', () => () => {})
+    .with('Elected', () => (x, { body, at }) => onElected(x, body as Elected, at))
+    .with('Standing', () => (x, { body, at }) => onStanding(x, body as Standing, at))
+    .with('WriteTicket', () => (x, { body, at }) => onWriteTicket(x, body as WriteTicket, at))
+    .with('RevokeCompleted', () => (x, { at }) => onRevokeCompleted(x, at))
+    .with('GrantTicket', () => (x, { at }) => onGrantTicket(x, at))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/models/registry.mu:29 */
+function onElected(x: OwnershipWork, { term, voters }: Elected, node: NodeId): void {
+  const { state } = x
+  x.assert(0, 'electedByMajority', size(voters) >= 2)
+  x.assert(1, 'oneWinnerPerTerm', (get(state.winners, term) ?? node) === node)
+  x.assert(2, 'arbitratorNeverOwns', node !== 3)
+  state.winners = x.wrote(
+    3,
+    merge(keepPairs(state.winners, (t, n) => t >= int(term - 1, '33:54')), mapOf<number, NodeId>([[term, node]])),
+  )
+}
+
+/** spec/models/registry.mu:35 */
+function onStanding(x: OwnershipWork, { willing }: Standing, node: NodeId): void {
+  const { state } = x
+  state.unwilling = x.wrote(
+    4,
+    willing ? without(state.unwilling, setOf<NodeId>([node])) : union(state.unwilling, setOf<NodeId>([node])),
+  )
+}
+
+/** spec/models/registry.mu:38 */
+function onWriteTicket(x: OwnershipWork, { granted, term }: WriteTicket, node: NodeId): void {
+  const { state } = x
+  if (!x.asked(5, granted)) return x.refuse(5) // it is revoked there
+  x.assert(6, 'termsNeverDecrease', term >= state.latest)
+  x.assert(7, 'neverToBidZero', !has(state.unwilling, node))
+  x.assert(8, 'staysRevoked', !state.revoked)
+  state.latest = x.wrote(9, term)
+}
+
+/** spec/models/registry.mu:45 */
+function onRevokeCompleted(x: OwnershipWork, node: NodeId): void {
+  const { state } = x
+  state.revoked = x.wrote(10, true)
+}
+
+/** spec/models/registry.mu:46 */
+function onGrantTicket(x: OwnershipWork, node: NodeId): void {
+  const { state } = x
+  state.revoked = x.wrote(11, false)
+}
+
+const settingsOfOwnership: Settings<OwnershipConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sitesOfOwnership: readonly Site[] = [
+  /* 0 */ { kind: 'assert', file, line: 30, column: 31, text: 'size(voters) >= 2' },
+  /* 1 */ { kind: 'assert', file, line: 31, column: 30, text: 'get(winners, term) ?? node == node' },
+  /* 2 */ { kind: 'assert', file, line: 32, column: 33, text: 'node != 3' },
+  /* 3 */ { kind: 'assign', file, line: 33, column: 5, text: 'winners := { t: n for t, n in winners where t >= term - 1 } + { term: node }', field: 'winners' },
+  /* 4 */ { kind: 'assign', file, line: 36, column: 5, text: 'unwilling := if willing then unwilling - { node } else unwilling + { node }', field: 'unwilling' },
+  /* 5 */ { kind: 'when', file, line: 39, column: 10, text: 'granted', reason: 'it is revoked there' },
+  /* 6 */ { kind: 'assert', file, line: 40, column: 32, text: 'term >= latest' },
+  /* 7 */ { kind: 'assert', file, line: 41, column: 28, text: 'node not in unwilling' },
+  /* 8 */ { kind: 'assert', file, line: 42, column: 26, text: 'not revoked' },
+  /* 9 */ { kind: 'assign', file, line: 43, column: 5, text: 'latest := term', field: 'latest' },
+  /* 10 */ { kind: 'assign', file, line: 45, column: 32, text: 'revoked := true', field: 'revoked' },
+  /* 11 */ { kind: 'assign', file, line: 46, column: 28, text: 'revoked := false', field: 'revoked' },
+]
+
+const rulesOfOwnership: Rules<OwnershipConfig, OwnershipState> = {
+  state: [
+    { name: 'winners', shape: { kind: 'map', key: { kind: 'int' }, of: { kind: 'node' } }, durable: false },
+    { name: 'latest', shape: { kind: 'int' }, durable: false },
+    { name: 'unwilling', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'owners', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'revoked', shape: { kind: 'bool' }, durable: false },
+  ],
+  fresh: freshOfOwnership,
+  react: reactOfOwnership,
+  draft: (before, write) => produce<OwnershipState, Open<OwnershipState>>(before, write),
+}
+
+/** spec/models/registry.mu:20 */
+export const Ownership: Machine<OwnershipConfig, OwnershipState> = {
+  kind: 'monitor',
+  name: 'Ownership',
+  module: 'models/registry',
+  hash: 'b2916c440dfbc311e46c6d489a56162da1651072e1113c1288de6232ba0d3ec3',
+  config: settingsOfOwnership.fields,
+  phases: [],
+  state: rulesOfOwnership.state,
+  timers: [],
+  receives: [],
+  hears: [ElectedShape, StandingShape, WriteTicketShape, RevokeCompletedShape, GrantTicketShape],
+  sends: [],
+  emits: [],
+  sites: sitesOfOwnership,
+  configure: (self, given) => configure(settingsOfOwnership, self, given),
+  initial: (context, kept) => firstState(rulesOfOwnership, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfOwnership, context, state, input, watch),
+  quick: quickStep(rulesOfOwnership, copyOfOwnership),
+}
+
+export interface HandlerConfig {}
+
+export interface HandlerState {
+  readonly broken: boolean
+  readonly hanging: boolean
+  readonly armed: SortedSet<Named>
+}
+
+type HandlerGiven = Given<HandlerConfig>
+type HandlerReading = Reading<HandlerConfig, HandlerState>
+type HandlerWork = Work<HandlerConfig, HandlerState>
+
+/** The state before `start`. */
+function freshOfHandler(): HandlerState {
+  return {
+    broken: false,
+    hanging: false,
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfHandler(state: HandlerState): Open<HandlerState> {
+  return {
+    broken: state.broken,
+    hanging: state.hanging,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfHandler(name: string): Reaction<HandlerWork> {
+  return match<string, Reaction<HandlerWork>>(name)
+    .with('start', () => () => {})
+    .with('Break', () => (x, { body }) => onBreak(x, body as Break))
+    .with('RunHandler', () => (x, { body }) => onRunHandler(x, body as RunHandler))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/models/registry.mu:57 */
+function onBreak(x: HandlerWork, { hangs }: Break): void {
+  const { state } = x
+  state.broken = x.wrote(0, true)
+  state.hanging = x.wrote(1, hangs)
+}
+
+/** spec/models/registry.mu:61 */
+function onRunHandler(x: HandlerWork, { run }: RunHandler): void {
+  const { state } = x
+  if (x.asked(2, !state.hanging)) {
+    x.emit(HandlerEnded$({ kind: 'HandlerEnded', run, passed: !state.broken }))
+  }
+}
+
+const settingsOfHandler: Settings<HandlerConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sitesOfHandler: readonly Site[] = [
+  /* 0 */ { kind: 'assign', file, line: 58, column: 5, text: 'broken := true', field: 'broken' },
+  /* 1 */ { kind: 'assign', file, line: 59, column: 5, text: 'hanging := hangs', field: 'hanging' },
+  /* 2 */ { kind: 'if', file, line: 62, column: 8, text: 'not hanging' },
+]
+
+const rulesOfHandler: Rules<HandlerConfig, HandlerState> = {
+  state: [
+    { name: 'broken', shape: { kind: 'bool' }, durable: false },
+    { name: 'hanging', shape: { kind: 'bool' }, durable: false },
+  ],
+  fresh: freshOfHandler,
+  react: reactOfHandler,
+  draft: (before, write) => produce<HandlerState, Open<HandlerState>>(before, write),
+}
+
+/** spec/models/registry.mu:52 */
+export const Handler: Machine<HandlerConfig, HandlerState, {
+  hears: Break | RunHandler,
+  emits: HandlerEnded,
+  messages: never,
+}> = {
+  kind: 'machine',
+  name: 'Handler',
+  module: 'models/registry',
+  hash: '5039ecea2f9c65f11f4fa40cafae671cfef10d7d49c7f30465592bc9dde8c027',
+  config: settingsOfHandler.fields,
+  phases: [],
+  state: rulesOfHandler.state,
+  timers: [],
+  receives: [],
+  hears: [BreakShape, RunHandlerShape],
+  sends: [],
+  emits: [HandlerEndedShape],
+  sites: sitesOfHandler,
+  configure: (self, given) => configure(settingsOfHandler, self, given),
+  initial: (context, kept) => firstState(rulesOfHandler, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfHandler, context, state, input, watch),
+  quick: quickStep(rulesOfHandler, copyOfHandler),
+}
+
+export interface SuccessorConfig {
+  readonly cluster: NodeId
+  readonly bid: Bid
+}
+
+export interface SuccessorState {
+  readonly begun: boolean
+  readonly armed: SortedSet<Named>
+}
+
+type SuccessorGiven = Given<SuccessorConfig>
+type SuccessorReading = Reading<SuccessorConfig, SuccessorState>
+type SuccessorWork = Work<SuccessorConfig, SuccessorState>
+
+/** The state before `start`. */
+function freshOfSuccessor(): SuccessorState {
+  return {
+    begun: false,
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfSuccessor(state: SuccessorState): Open<SuccessorState> {
+  return {
+    begun: state.begun,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfSuccessor(name: string): Reaction<SuccessorWork> {
+  return match<string, Reaction<SuccessorWork>>(name)
+    .with('start', () => x => onStart(x))
+    .with('CibSurveyed', () => (x, { body, from }) => onCibSurveyed(x, body as CibSurveyed, from))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/models/registry.mu:75 */
+function onStart(x: SuccessorWork): void {
+  const { config } = x
+  x.send(CibSurvey$({ kind: 'CibSurvey' }), config.cluster)
+}
+
+/** spec/models/registry.mu:76 */
+function onCibSurveyed(x: SuccessorWork, { granted: has2 }: CibSurveyed, cluster: NodeId): void {
+  const { config, state } = x
+  x.emit(Restore$({ kind: 'Restore', bid: config.bid, attributes: emptyMap<string, string>() }))
+  x.emit(PartitionIs$({
+    kind: 'PartitionIs',
+    partition: Partition$({
+      members: setOf<NodeId>([1]),
+      configured: setOf<NodeId>([1]),
+      quorate: true,
+      fencing: true,
+    }),
+  }))
+  x.emit(Resume$({ kind: 'Resume', term: 0, revoked: false, revoking: false, validFor: has2 ? 3600000 : 0 }))
+  if (x.asked(0, !state.begun)) {
+    x.emit(GrantTicket$({ kind: 'GrantTicket', immediate: true }))
+  }
+  state.begun = x.wrote(1, true)
+}
+
+const settingsOfSuccessor: Settings<SuccessorConfig> = {
+  fields: [
+    { name: 'cluster', shape: { kind: 'node' }, optional: false },
+    { name: 'bid', shape: BidShape, optional: false },
+  ],
+  defaults: {},
+  requires: [],
+}
+
+const sitesOfSuccessor: readonly Site[] = [
+  /* 0 */ { kind: 'if', file, line: 80, column: 8, text: 'not begun' },
+  /* 1 */ { kind: 'assign', file, line: 81, column: 5, text: 'begun := true', field: 'begun' },
+]
+
+const rulesOfSuccessor: Rules<SuccessorConfig, SuccessorState> = {
+  state: [
+    { name: 'begun', shape: { kind: 'bool' }, durable: true },
+  ],
+  fresh: freshOfSuccessor,
+  react: reactOfSuccessor,
+  draft: (before, write) => produce<SuccessorState, Open<SuccessorState>>(before, write),
+}
+
+/**
+ * What src/runtime/tickets/site.ts does at the start of a floating member, in a site with fencing.
+ * (spec/models/registry.mu:67)
+ */
+export const Successor: Machine<SuccessorConfig, SuccessorState, {
+  hears: never,
+  emits: Restore | PartitionIs | Resume | GrantTicket,
+  messages: CibSurveyed | CibSurvey,
+}> = {
+  kind: 'machine',
+  name: 'Successor',
+  module: 'models/registry',
+  hash: '9c57db3001888b3de57b7735061bfd0fb3ff05f4963124f5d891778716471475',
+  config: settingsOfSuccessor.fields,
+  phases: [],
+  state: rulesOfSuccessor.state,
+  timers: [],
+  receives: [CibSurveyedShape],
+  hears: [],
+  sends: [CibSurveyShape],
+  emits: [RestoreShape, PartitionIsShape, ResumeShape, GrantTicketShape],
+  sites: sitesOfSuccessor,
+  configure: (self, given) => configure(settingsOfSuccessor, self, given),
+  initial: (context, kept) => firstState(rulesOfSuccessor, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfSuccessor, context, state, input, watch),
+  quick: quickStep(rulesOfSuccessor, copyOfSuccessor),
+}

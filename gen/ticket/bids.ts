@@ -1,0 +1,59 @@
+// Written by `npm run gen` from spec/ticket/bids.mu. Do not edit.
+
+import type { RecordShape } from '../../src/core/shape.ts'
+import { type Rec, maker } from '../../src/core/value.ts'
+
+/**
+ * Ownership of a ticket is apart from its value to a site. The value is a bid: the highest wins an election, then the site with more
+ * nodes, then the one that comes first in booth.conf. A site that bids 0 does not get the ticket, and releases one that it owns.
+ */
+
+/** `failback`: the site takes the ticket from an owner with a lower bid. (spec/ticket/bids.mu:5) */
+export type Bid = Rec & { readonly value: number; readonly failback: boolean }
+
+/** What a site tells the others. Its value is 0 while it could not take the ticket. (spec/ticket/bids.mu:7) */
+export type Offer = Rec & { readonly value: number; readonly failback: boolean; readonly nodes: number }
+
+export const BidShape: RecordShape = {
+  kind: 'record',
+  name: 'Bid',
+  tag: false,
+  fields: [{ name: 'value', shape: { kind: 'int' } }, { name: 'failback', shape: { kind: 'bool' } }],
+}
+
+export const OfferShape: RecordShape = {
+  kind: 'record',
+  name: 'Offer',
+  tag: false,
+  fields: [
+    { name: 'value', shape: { kind: 'int' } },
+    { name: 'failback', shape: { kind: 'bool' } },
+    { name: 'nodes', shape: { kind: 'int' } },
+  ],
+}
+
+const Offer$ = maker<Offer>('value', 'failback', 'nodes')
+
+/**
+ * A site without a bid comes behind all that have one. `precedes`: the first site wins a tie.
+ * (spec/ticket/bids.mu:10)
+ */
+export function outbids(one: Offer | null, other: Offer | null, precedes: boolean): boolean {
+  const none = Offer$({ value: 0, failback: false, nodes: 0 })
+  const a = one ?? none
+  const b = other ?? none
+  return a.value > b.value ||
+    a.value > 0 && a.value === b.value && (a.nodes > b.nodes || a.nodes === b.nodes && precedes)
+}
+
+/** Only by value: a node that comes or goes moves no service. (spec/ticket/bids.mu:19) */
+export function reclaims(offer: Offer | null, value: number): boolean {
+  if (offer !== null) return offer.failback && offer.value > value
+  return false
+}
+
+/** spec/ticket/bids.mu:24 */
+export function wouldTake(offer: Offer | null): boolean {
+  if (offer !== null) return offer.value > 0
+  return true
+}

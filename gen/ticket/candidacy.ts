@@ -1,0 +1,609 @@
+// Written by `npm run gen` from spec/ticket/candidacy.mu. Do not edit.
+
+import { produce } from 'immer'
+import { match } from 'ts-pattern'
+import type { Machine, Named, NodeId, Site } from '../../src/core/machine.ts'
+import { dropKeys, emptyMap, emptySet, first, get, given, has, intersect, merge, size } from '../../src/core/ops.ts'
+import { partialOps } from '../../src/core/partial.ts'
+import { quickStep } from '../../src/core/quick.ts'
+import {
+  type Reaction,
+  type Rules,
+  type Settings,
+  configure,
+  firstState,
+  ignoring,
+  takeStep,
+} from '../../src/core/reduce.ts'
+import type { RecordShape } from '../../src/core/shape.ts'
+import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
+import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import {
+  type Consult,
+  ConsultShape,
+  type Consulted,
+  ConsultedShape,
+  type Obstacle,
+  type Renewing,
+  RenewingShape,
+  type Standing,
+  StandingShape,
+} from '../ticket.ts'
+import { type Bid, BidShape, type Offer } from '../ticket/bids.ts'
+
+/**
+ * Whether a site may own a ticket, and what it bids: by its operator's bid, its attributes, its `before-acquire-handler`, and the
+ * state of its cluster. It tells `Ticket` or `ManualTicket`, which run the protocol.
+ */
+
+const file = 'spec/ticket/candidacy.mu'
+const { int, min, mod, unmatched } = partialOps(file)
+
+/** An `attr-prereq`. It applies to grants by an operator, or else to elections. (spec/ticket/candidacy.mu:8) */
+export type Prerequisite = Rec & {
+  readonly byOperator: boolean
+  readonly name: string
+  readonly equal: boolean
+  readonly value: string
+}
+
+/**
+ * The partition of the cluster node beside this member. `configured`: all nodes of the site. `fencing`: `stonith-enabled`.
+ * (spec/ticket/candidacy.mu:10)
+ */
+export type Partition = Rec & {
+  readonly members: SortedSet<NodeId>
+  readonly configured: SortedSet<NodeId>
+  readonly quorate: boolean
+  readonly fencing: boolean
+}
+
+/** spec/ticket/candidacy.mu:12 */
+export type SetBid = Rec & { readonly kind: 'SetBid'; readonly bid: Bid | null }
+
+/** spec/ticket/candidacy.mu:13 */
+export type SetAttribute = Rec & { readonly kind: 'SetAttribute'; readonly name: string; readonly value: string | null }
+
+/** To a floating member, at its start: what its predecessor left in the cluster. (spec/ticket/candidacy.mu:15) */
+export type Restore = Rec & {
+  readonly kind: 'Restore'
+  readonly bid: Bid | null
+  readonly attributes: SortedMap<string, string>
+}
+
+/** Again and again; `None` if the node does not answer. (spec/ticket/candidacy.mu:17) */
+export type PartitionIs = Rec & { readonly kind: 'PartitionIs'; readonly partition: Partition | null }
+
+/** `run` tells the result from that of an earlier run. (spec/ticket/candidacy.mu:19) */
+export type RunHandler = Rec & { readonly kind: 'RunHandler'; readonly run: number }
+
+/** spec/ticket/candidacy.mu:20 */
+export type KillHandler = Rec & { readonly kind: 'KillHandler' }
+
+/** spec/ticket/candidacy.mu:21 */
+export type HandlerEnded = Rec & { readonly kind: 'HandlerEnded'; readonly run: number; readonly passed: boolean }
+
+export const PrerequisiteShape: RecordShape = {
+  kind: 'record',
+  name: 'Prerequisite',
+  tag: false,
+  fields: [
+    { name: 'byOperator', shape: { kind: 'bool' } },
+    { name: 'name', shape: { kind: 'text' } },
+    { name: 'equal', shape: { kind: 'bool' } },
+    { name: 'value', shape: { kind: 'text' } },
+  ],
+}
+
+export const PartitionShape: RecordShape = {
+  kind: 'record',
+  name: 'Partition',
+  tag: false,
+  fields: [
+    { name: 'members', shape: { kind: 'set', of: { kind: 'node' } } },
+    { name: 'configured', shape: { kind: 'set', of: { kind: 'node' } } },
+    { name: 'quorate', shape: { kind: 'bool' } },
+    { name: 'fencing', shape: { kind: 'bool' } },
+  ],
+}
+
+export const SetBidShape: RecordShape = {
+  kind: 'record',
+  name: 'SetBid',
+  tag: true,
+  fields: [{ name: 'bid', shape: { kind: 'option', of: BidShape } }],
+}
+
+export const SetAttributeShape: RecordShape = {
+  kind: 'record',
+  name: 'SetAttribute',
+  tag: true,
+  fields: [
+    { name: 'name', shape: { kind: 'text' } },
+    { name: 'value', shape: { kind: 'option', of: { kind: 'text' } } },
+  ],
+}
+
+export const RestoreShape: RecordShape = {
+  kind: 'record',
+  name: 'Restore',
+  tag: true,
+  fields: [
+    { name: 'bid', shape: { kind: 'option', of: BidShape } },
+    { name: 'attributes', shape: { kind: 'map', key: { kind: 'text' }, of: { kind: 'text' } } },
+  ],
+}
+
+export const PartitionIsShape: RecordShape = {
+  kind: 'record',
+  name: 'PartitionIs',
+  tag: true,
+  fields: [{ name: 'partition', shape: { kind: 'option', of: PartitionShape } }],
+}
+
+export const RunHandlerShape: RecordShape = {
+  kind: 'record',
+  name: 'RunHandler',
+  tag: true,
+  fields: [{ name: 'run', shape: { kind: 'int' } }],
+}
+
+export const KillHandlerShape: RecordShape = { kind: 'record', name: 'KillHandler', tag: true, fields: [] }
+
+export const HandlerEndedShape: RecordShape = {
+  kind: 'record',
+  name: 'HandlerEnded',
+  tag: true,
+  fields: [{ name: 'run', shape: { kind: 'int' } }, { name: 'passed', shape: { kind: 'bool' } }],
+}
+
+const deadline$ = maker<Named>('kind')
+const recent$ = maker<Named>('kind')
+const probe$ = maker<Named>('kind')
+const report$ = maker<Named>('kind')
+const Consulted$ = maker<Consulted>('kind', 'obstacle')
+const KillHandler$ = maker<KillHandler>('kind')
+const NoQuorum$ = maker<Obstacle>('kind')
+const HandlerFailed$ = maker<Obstacle>('kind')
+const Standing$ = maker<Standing>('kind', 'offer', 'value', 'willing', 'principal', 'obstacle')
+const RunHandler$ = maker<RunHandler>('kind', 'run')
+const Bid$ = maker<Bid>('value', 'failback')
+const NoBid$ = maker<Obstacle>('kind')
+const PrerequisiteFailed$ = maker<Obstacle>('kind', 'name')
+const Offer$ = maker<Offer>('value', 'failback', 'nodes')
+
+/**
+ * Whether this partition may act for its site. With fencing the cluster starts its member once only. Without, it takes more than half
+ * of the nodes, or half with the lowest id: no two partitions have that, whatever their quorum options.
+ * (spec/ticket/candidacy.mu:25)
+ */
+export function isPrincipal(p: Partition): boolean {
+  const share = 2 * size(intersect(p.members, p.configured)) - size(p.configured)
+  return p.fencing ||
+    p.quorate && (share > 0 || share === 0 && p.members.items.some(n => n === min(p.configured, '27:94')))
+}
+
+/** A missing attribute equals no value. (spec/ticket/candidacy.mu:31) */
+export function unmet(
+  prerequisites: List<Prerequisite>,
+  attributes: SortedMap<string, string>,
+  byOperator: boolean,
+): string | null {
+  return first(
+    new List<string>(
+      prerequisites.items.filter(
+        p => p.byOperator === byOperator && get(attributes, p.name) === p.value !== p.equal
+      ).map(p => p.name),
+    ),
+  )
+}
+
+export interface CandidacyConfig {
+  readonly prerequisites: List<Prerequisite>
+  readonly handler: boolean
+  /** The longest that the handler may run, and how often a site that bids runs it without owning the ticket. */
+  readonly renewalFreq: number
+  /** Elections within this time share a run of the handler. */
+  readonly fresh: number
+  /** Whether `PartitionIs` comes while the site bids or its member floats, and for how long each counts. */
+  readonly watches: boolean
+  readonly reportLife: number
+  readonly floating: boolean
+  /** For models: the bid at the first start. */
+  readonly initial: Bid | null
+  /** For models: after so many runs their numbers come again. */
+  readonly runs: number
+}
+
+export interface CandidacyState {
+  readonly bid: Bid | null
+  readonly attributes: SortedMap<string, string>
+  readonly partition: Partition | null
+  /** With fencing, as last reported: then a node that does not answer leaves no doubt who acts for the site. */
+  readonly principal: boolean
+  readonly fencing: boolean
+  /** The last result of the handler. */
+  readonly passed: boolean | null
+  readonly run: number
+  /** `Consult` waits for the handler. */
+  readonly waiting: boolean
+  readonly armed: SortedSet<Named>
+}
+
+type CandidacyGiven = Given<CandidacyConfig>
+type CandidacyReading = Reading<CandidacyConfig, CandidacyState>
+type CandidacyWork = Work<CandidacyConfig, CandidacyState>
+
+const deadline: Named = deadline$({ kind: 'deadline' })
+
+const recent: Named = recent$({ kind: 'recent' })
+
+const probe: Named = probe$({ kind: 'probe' })
+
+const report: Named = report$({ kind: 'report' })
+
+/** The state before `start`. */
+function fresh({ config }: CandidacyGiven): CandidacyState {
+  return {
+    bid: config.initial,
+    attributes: emptyMap<string, string>(),
+    partition: null,
+    principal: !config.floating,
+    fencing: false,
+    passed: null,
+    run: 0,
+    waiting: false,
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copy(state: CandidacyState): Open<CandidacyState> {
+  return {
+    bid: state.bid,
+    attributes: state.attributes,
+    partition: state.partition,
+    principal: state.principal,
+    fencing: state.fencing,
+    passed: state.passed,
+    run: state.run,
+    waiting: state.waiting,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function react(name: string): Reaction<CandidacyWork> {
+  return match<string, Reaction<CandidacyWork>>(name)
+    .with('start', () => x => onStart(x))
+    .with('Restore', () => (x, { body }) => onRestore(x, body as Restore))
+    .with('SetBid', () => (x, { body }) => onSetBid(x, body as SetBid))
+    .with('SetAttribute', () => (x, { body }) => onSetAttribute(x, body as SetAttribute))
+    .with('PartitionIs', () => (x, { body }) => onPartitionIs(x, body as PartitionIs))
+    .with('report', () => x => onReport(x))
+    .with('Consult', () => (x, { body }) => onConsult(x, body as Consult))
+    .with('Renewing', () => x => onRenewing(x))
+    .with('probe', () => x => onProbe(x))
+    .with('HandlerEnded', () => (x, { body }) => onHandlerEnded(x, body as HandlerEnded))
+    .with('deadline', () => x => onDeadline(x))
+    .with('recent', () => x => onRecent(x))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/ticket/candidacy.mu:121 */
+function onStart(x: CandidacyWork): void {
+  const { config } = x
+  if (!x.asked(11, !config.floating)) return x.refuse(11) // what it has stored may be outdated
+  changed(x)
+}
+
+/** spec/ticket/candidacy.mu:125 */
+function onRestore(x: CandidacyWork, { bid: stored, attributes: all }: Restore): void {
+  const { state } = x
+  state.bid = x.wrote(12, stored)
+  state.attributes = x.wrote(13, all)
+  changed(x)
+}
+
+/** spec/ticket/candidacy.mu:130 */
+function onSetBid(x: CandidacyWork, { bid: next }: SetBid): void {
+  const { state } = x
+  state.bid = x.wrote(14, next)
+  changed(x)
+}
+
+/** spec/ticket/candidacy.mu:134 */
+function onSetAttribute(x: CandidacyWork, { name: name2, value }: SetAttribute): void {
+  const { state } = x
+  state.attributes = x.wrote(
+    15,
+    value !== null
+      ? merge(state.attributes, mapOf<string, string>([[name2, value]]))
+      : dropKeys(state.attributes, setOf<string>([name2])),
+  )
+  publish(x)
+}
+
+/** spec/ticket/candidacy.mu:146 */
+function onPartitionIs(x: CandidacyWork, { partition: now }: PartitionIs): void {
+  observe(x, now)
+}
+
+/** spec/ticket/candidacy.mu:147 */
+function onReport(x: CandidacyWork): void {
+  observe(x, null)
+}
+
+/** spec/ticket/candidacy.mu:165 */
+function onConsult(x: CandidacyWork, { byOperator }: Consult): void {
+  const { config, state } = x
+  if (x.asked(16, obstacle(x, byOperator) !== null || !config.handler)) {
+    x.emit(Consulted$({ kind: 'Consulted', obstacle: obstacle(x, byOperator) }))
+  } else if (x.asked(17, has(state.armed, recent) && !byOperator)) {
+    answer(x)
+  } else {
+    state.waiting = x.wrote(18, true)
+    runHandler(x)
+  }
+}
+
+/**
+ * The renewal does not wait for it: an owner whose handler fails or hangs releases the ticket cleanly.
+ * (spec/ticket/candidacy.mu:180)
+ */
+function onRenewing(x: CandidacyWork): void {
+  runHandler(x)
+}
+
+/** A site that could not take the ticket must not ask for a fail-back. (spec/ticket/candidacy.mu:182) */
+function onProbe(x: CandidacyWork): void {
+  if (x.asked(19, bidValue(x) > 0)) {
+    runHandler(x)
+  }
+}
+
+/** spec/ticket/candidacy.mu:192 */
+function onHandlerEnded(x: CandidacyWork, { run: which, passed: now }: HandlerEnded): void {
+  const { state } = x
+  if (!x.asked(20, which === state.run && has(state.armed, deadline))) return x.refuse(20) // it was killed
+  x.cancel(deadline)
+  conclude(x, now)
+}
+
+/** spec/ticket/candidacy.mu:197 */
+function onDeadline(x: CandidacyWork): void {
+  x.emit(KillHandler$({ kind: 'KillHandler' }))
+  conclude(x, false)
+}
+
+/** spec/ticket/candidacy.mu:209 */
+function onRecent(x: CandidacyWork): void {
+  x.ignore('it only measures the time')
+}
+
+/** spec/ticket/candidacy.mu:109 */
+function publish(x: CandidacyWork): void {
+  const { state } = x
+  x.emit(Standing$({
+    kind: 'Standing',
+    offer: offer(x),
+    value: bidValue(x),
+    willing: !isWithdrawn(x) && (state.passed ?? true),
+    principal: state.principal,
+    obstacle: !state.principal
+      ? NoQuorum$({ kind: 'NoQuorum' })
+      : state.passed === false ? HandlerFailed$({ kind: 'HandlerFailed' }) : obstacle(x, false),
+  }))
+}
+
+/** spec/ticket/candidacy.mu:141 */
+function changed(x: CandidacyWork): void {
+  publish(x)
+  if (x.asked(0, bidValue(x) > 0)) {
+    runHandler(x)
+  }
+}
+
+/** spec/ticket/candidacy.mu:148 */
+function observe(x: CandidacyWork, now: Partition | null): void {
+  const { config, state } = x
+  const before2 = state.principal
+  if (now !== null) {
+    x.arm(report, config.reportLife)
+    state.fencing = x.wrote(1, now.fencing)
+    state.principal = x.wrote(2, !config.floating || isPrincipal(now))
+  } else {
+    state.principal = x.wrote(3, !config.floating || state.fencing)
+  }
+  if (!x.asked(4, !same(now, state.partition) || state.principal !== before2)) return // nothing has changed
+  state.partition = x.wrote(5, now)
+  publish(x)
+}
+
+/** spec/ticket/candidacy.mu:175 */
+function answer(x: CandidacyWork): void {
+  const { state } = x
+  x.emit(Consulted$({
+    kind: 'Consulted',
+    obstacle: state.passed ?? false ? null : HandlerFailed$({ kind: 'HandlerFailed' }),
+  }))
+}
+
+/** spec/ticket/candidacy.mu:186 */
+function runHandler(x: CandidacyWork): void {
+  const { config, state } = x
+  if (!x.asked(6, config.handler && !has(state.armed, deadline))) return // there is none, or it is running
+  state.run = x.wrote(7, mod(int(state.run + 1, '188:13'), config.runs, '188:12'))
+  x.arm(deadline, config.renewalFreq)
+  x.emit(RunHandler$({ kind: 'RunHandler', run: state.run }))
+}
+
+/** spec/ticket/candidacy.mu:201 */
+function conclude(x: CandidacyWork, now: boolean): void {
+  const { config, state } = x
+  state.passed = x.wrote(8, now)
+  x.arm(recent, config.fresh)
+  x.arm(probe, config.renewalFreq)
+  publish(x)
+  if (x.asked(9, state.waiting)) {
+    answer(x)
+  }
+  state.waiting = x.wrote(10, false)
+}
+
+/** spec/ticket/candidacy.mu:80 */
+function bidValue({ state }: CandidacyReading): number {
+  return (state.bid ?? Bid$({ value: 0, failback: false })).value
+}
+
+/** spec/ticket/candidacy.mu:81 */
+function isWithdrawn(x: CandidacyReading): boolean {
+  const { state } = x
+  return state.bid !== null && bidValue(x) === 0
+}
+
+/** spec/ticket/candidacy.mu:82 */
+function isServing({ config, state }: CandidacyReading): boolean {
+  const p = state.partition
+  if (p !== null) return p.quorate
+  return !config.watches || state.bid === null && !config.floating
+}
+
+/** What stands in the way, apart from the handler. (spec/ticket/candidacy.mu:88) */
+function obstacle(x: CandidacyReading, byOperator: boolean): Obstacle | null {
+  const { config, state } = x
+  const name2 = unmet(config.prerequisites, state.attributes, byOperator)
+  {
+    if (isWithdrawn(x)) {
+      return NoBid$({ kind: 'NoBid' })
+    }
+  }
+  {
+    if (!isServing(x)) {
+      return NoQuorum$({ kind: 'NoQuorum' })
+    }
+  }
+  if (name2 !== null) {
+    return PrerequisiteFailed$({ kind: 'PrerequisiteFailed', name: name2 })
+  }
+  if (name2 === null) {
+    return null
+  }
+  return unmatched('88:46')
+}
+
+/** spec/ticket/candidacy.mu:95 */
+function offer(x: CandidacyReading): Offer | null {
+  const { config, state } = x
+  const b = state.bid
+  if (b === null) return null
+  return Offer$({
+    value: obstacle(x, false) === null && (state.passed ?? !config.handler) ? b.value : 0,
+    failback: b.failback,
+    nodes: given(state.partition, it => it !== null ? size(it.members) : 1),
+  })
+}
+
+const settings: Settings<CandidacyConfig> = {
+  fields: [
+    { name: 'prerequisites', shape: { kind: 'list', of: PrerequisiteShape }, optional: true },
+    { name: 'handler', shape: { kind: 'bool' }, optional: true },
+    { name: 'renewalFreq', shape: { kind: 'duration' }, optional: true },
+    { name: 'fresh', shape: { kind: 'duration' }, optional: true },
+    { name: 'watches', shape: { kind: 'bool' }, optional: true },
+    { name: 'reportLife', shape: { kind: 'duration' }, optional: true },
+    { name: 'floating', shape: { kind: 'bool' }, optional: true },
+    { name: 'initial', shape: { kind: 'option', of: BidShape }, optional: true },
+    { name: 'runs', shape: { kind: 'int' }, optional: true },
+  ],
+  defaults: {
+    prerequisites: () => List.of<Prerequisite>(),
+    handler: () => false,
+    renewalFreq: () => 300000,
+    fresh: () => 55000,
+    watches: () => false,
+    reportLife: () => 15000,
+    floating: () => false,
+    initial: () => null,
+    runs: () => 1000000000,
+  },
+  requires: [],
+}
+
+const sites: readonly Site[] = [
+  /* 0 */ { kind: 'if', file, line: 143, column: 8, text: 'bidValue() > 0' },
+  /* 1 */ { kind: 'assign', file, line: 153, column: 9, text: 'fencing := p.fencing', field: 'fencing' },
+  /* 2 */ { kind: 'assign', file, line: 154, column: 9, text: 'principal := not config.floating or isPrincipal(p)', field: 'principal' },
+  /* 3 */ { kind: 'assign', file, line: 156, column: 15, text: 'principal := not config.floating or fencing', field: 'principal' },
+  /* 4 */ { kind: 'when', file, line: 158, column: 10, text: 'now != partition or principal != before', reason: 'nothing has changed' },
+  /* 5 */ { kind: 'assign', file, line: 159, column: 5, text: 'partition := now', field: 'partition' },
+  /* 6 */ { kind: 'when', file, line: 187, column: 10, text: 'config.handler and not armed(deadline)', reason: 'there is none, or it is running' },
+  /* 7 */ { kind: 'assign', file, line: 188, column: 5, text: 'run := (run + 1) mod config.runs', field: 'run' },
+  /* 8 */ { kind: 'assign', file, line: 202, column: 5, text: 'passed := Some(now)', field: 'passed' },
+  /* 9 */ { kind: 'if', file, line: 206, column: 8, text: 'waiting' },
+  /* 10 */ { kind: 'assign', file, line: 207, column: 5, text: 'waiting := false', field: 'waiting' },
+  /* 11 */ { kind: 'when', file, line: 122, column: 10, text: 'not config.floating', reason: 'what it has stored may be outdated' },
+  /* 12 */ { kind: 'assign', file, line: 126, column: 5, text: 'bid := stored', field: 'bid' },
+  /* 13 */ { kind: 'assign', file, line: 127, column: 5, text: 'attributes := all', field: 'attributes' },
+  /* 14 */ { kind: 'assign', file, line: 131, column: 5, text: 'bid := next', field: 'bid' },
+  /* 15 */ { kind: 'assign', file, line: 135, column: 5, text: 'attributes := match value { Some(text) => attributes + { name: text } None => attributes - { name } }', field: 'attributes' },
+  /* 16 */ { kind: 'if', file, line: 166, column: 8, text: 'obstacle(byOperator) is Some(_) or not config.handler' },
+  /* 17 */ { kind: 'if', file, line: 168, column: 15, text: 'armed(recent) and not byOperator' },
+  /* 18 */ { kind: 'assign', file, line: 171, column: 7, text: 'waiting := true', field: 'waiting' },
+  /* 19 */ { kind: 'if', file, line: 183, column: 8, text: 'bidValue() > 0' },
+  /* 20 */ { kind: 'when', file, line: 193, column: 10, text: 'which == run and armed(deadline)', reason: 'it was killed' },
+]
+
+const rules: Rules<CandidacyConfig, CandidacyState> = {
+  state: [
+    { name: 'bid', shape: { kind: 'option', of: BidShape }, durable: true },
+    { name: 'attributes', shape: { kind: 'map', key: { kind: 'text' }, of: { kind: 'text' } }, durable: true },
+    { name: 'partition', shape: { kind: 'option', of: PartitionShape }, durable: false },
+    { name: 'principal', shape: { kind: 'bool' }, durable: false },
+    { name: 'fencing', shape: { kind: 'bool' }, durable: false },
+    { name: 'passed', shape: { kind: 'option', of: { kind: 'bool' } }, durable: false },
+    { name: 'run', shape: { kind: 'int' }, durable: false },
+    { name: 'waiting', shape: { kind: 'bool' }, durable: false },
+  ],
+  fresh,
+  react,
+  draft: (before, write) => produce<CandidacyState, Open<CandidacyState>>(before, write),
+}
+
+/** spec/ticket/candidacy.mu:43 */
+export const Candidacy: Machine<CandidacyConfig, CandidacyState, {
+  hears: Restore | SetBid | SetAttribute | PartitionIs | Consult | Renewing | HandlerEnded,
+  emits: Standing | Consulted | RunHandler | KillHandler,
+  messages: never,
+}> = {
+  kind: 'machine',
+  name: 'Candidacy',
+  module: 'ticket/candidacy',
+  hash: '926a855c1ce4e5f1c13ec4f5fecb10c5da040b08d79ed4473269ee40d0300243',
+  config: settings.fields,
+  phases: [],
+  state: rules.state,
+  timers: [
+    { kind: 'record', name: 'deadline', tag: true, fields: [] },
+    { kind: 'record', name: 'recent', tag: true, fields: [] },
+    { kind: 'record', name: 'probe', tag: true, fields: [] },
+    { kind: 'record', name: 'report', tag: true, fields: [] },
+  ],
+  receives: [],
+  hears: [
+    RestoreShape,
+    SetBidShape,
+    SetAttributeShape,
+    PartitionIsShape,
+    ConsultShape,
+    RenewingShape,
+    HandlerEndedShape,
+  ],
+  sends: [],
+  emits: [StandingShape, ConsultedShape, RunHandlerShape, KillHandlerShape],
+  sites,
+  configure: (self, given) => configure(settings, self, given),
+  initial: (context, kept) => firstState(rules, context, kept),
+  step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
+  quick: quickStep(rules, copy),
+}

@@ -1,0 +1,257 @@
+// Written by `npm run gen` from spec/ticket/forwarder.mu. Do not edit.
+
+import { produce } from 'immer'
+import { match } from 'ts-pattern'
+import type { Machine, Named, NodeId, Site } from '../../src/core/machine.ts'
+import { alter, dropKeys, emptyMap, emptySet, has, keysOf, put, without } from '../../src/core/ops.ts'
+import { partialOps } from '../../src/core/partial.ts'
+import { quickStep } from '../../src/core/quick.ts'
+import {
+  type Reaction,
+  type Rules,
+  type Settings,
+  configure,
+  firstState,
+  ignoring,
+  takeStep,
+} from '../../src/core/reduce.ts'
+import type { RecordShape } from '../../src/core/shape.ts'
+import { type Rec, type SortedMap, type SortedSet, maker, same, setOf } from '../../src/core/value.ts'
+import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import {
+  type Answered,
+  AnsweredShape,
+  type Command,
+  CommandShape,
+  type Declined,
+  DeclinedShape,
+  type Delegate,
+  DelegateShape,
+  type Forward,
+  ForwardShape,
+  type Forwarded,
+  ForwardedShape,
+  type HandedOver,
+  HandedOverShape,
+  type Obstacle,
+  type Result,
+  type RevokeCompleted,
+  RevokeCompletedShape,
+} from '../ticket.ts'
+
+/** Takes an operator's revoke or release to the owner, and asks until it has completed. */
+
+const file = 'spec/ticket/forwarder.mu'
+const { delay, int, min, unmatched, valueAt } = partialOps(file)
+
+/** spec/ticket/forwarder.mu:5 */
+export type Errand = Rec & { readonly owners: SortedSet<NodeId>; readonly term: number; readonly silences: number }
+
+export const ErrandShape: RecordShape = {
+  kind: 'record',
+  name: 'Errand',
+  tag: false,
+  fields: [
+    { name: 'owners', shape: { kind: 'set', of: { kind: 'node' } } },
+    { name: 'term', shape: { kind: 'int' } },
+    { name: 'silences', shape: { kind: 'int' } },
+  ],
+}
+
+const poll$ = maker<Poll>('kind', 'command')
+const Errand$ = maker<Errand>('owners', 'term', 'silences')
+const Redirect$ = maker<Result>('kind', 'owner')
+const Answered$ = maker<Answered>('kind', 'result')
+const NoTaker$ = maker<Obstacle>('kind')
+const Declined$ = maker<Declined>('kind', 'obstacle')
+const RevokeCompleted$ = maker<RevokeCompleted>('kind')
+const HandedOver$ = maker<HandedOver>('kind')
+const Forward$ = maker<Forward>('kind', 'command', 'term')
+
+export interface ForwarderConfig {
+  readonly timeout: number
+  /** boothd never answers. */
+  readonly retries: number
+}
+
+export interface ForwarderState {
+  readonly errands: SortedMap<Command, Errand>
+  readonly armed: SortedSet<Named>
+}
+
+type ForwarderGiven = Given<ForwarderConfig>
+type ForwarderReading = Reading<ForwarderConfig, ForwarderState>
+type ForwarderWork = Work<ForwarderConfig, ForwarderState>
+
+type Poll = Rec & { readonly kind: 'poll'; readonly command: Command }
+const poll = (command: Command): Poll => poll$({ kind: 'poll', command })
+
+/** The state before `start`. */
+function fresh(): ForwarderState {
+  return {
+    errands: emptyMap<Command, Errand>(),
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copy(state: ForwarderState): Open<ForwarderState> {
+  return {
+    errands: state.errands,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function react(name: string): Reaction<ForwarderWork> {
+  return match<string, Reaction<ForwarderWork>>(name)
+    .with('start', () => () => {})
+    .with('Delegate', () => (x, { body }) => onDelegate(x, body as Delegate))
+    .with('poll', () => (x, { body }) => onPoll(x, body as Poll))
+    .with('Forwarded', () => (x, { body, from }) => onForwarded(x, body as Forwarded, from))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/ticket/forwarder.mu:18 */
+function onDelegate(x: ForwarderWork, { command, owners, term }: Delegate): void {
+  ask(x, command, Errand$({ owners, term, silences: 0 }))
+}
+
+/** spec/ticket/forwarder.mu:27 */
+function onPoll(x: ForwarderWork, { command }: Poll): void {
+  const { config, state } = x
+  const errand = valueAt(state.errands, command, '28:18')
+  if (x.asked(2, errand.silences <= int(config.retries - 1, '29:27'))) {
+    ask(x, command, alter(errand, { silences: int(errand.silences + 1, '30:44') }))
+  } else {
+    finish(x, command)
+    x.emit(Answered$({ kind: 'Answered', result: Redirect$({ kind: 'Redirect', owner: min(errand.owners, '33:38') }) }))
+  }
+}
+
+/** spec/ticket/forwarder.mu:37 */
+function onForwarded(x: ForwarderWork, { command, progress }: Forwarded, peer: NodeId): void {
+  const { config, state } = x
+  // nobody waits for it
+  if (!x.asked(
+    3,
+    has(keysOf(state.errands), command) && has(valueAt(state.errands, command, '38:47').owners, peer),
+  )) return x.refuse(3)
+  matched: {
+    if (progress === 'Accepted') {
+      state.errands = x.wrote(
+        4,
+        put(state.errands, command, alter(valueAt(state.errands, command, '41:9'), { silences: -1 })),
+      )
+      x.arm(poll(command), delay(Math.min(config.timeout, 500), '42:9'))
+      break matched
+    }
+    if (progress === 'NotOwner') {
+      if (x.asked(5, !same(valueAt(state.errands, command, '44:22').owners, setOf<NodeId>([peer])))) {
+        state.errands = x.wrote(
+          6,
+          put(
+            state.errands,
+            command,
+            alter(valueAt(state.errands, command, '45:24'), {
+              owners: without(valueAt(state.errands, command, '45:51').owners, setOf<NodeId>([peer])),
+            }),
+          ),
+        )
+        break matched
+      }
+    }
+    if (progress === 'NotOwner') {
+      finish(x, command)
+      x.emit(Answered$({ kind: 'Answered', result: Redirect$({ kind: 'Redirect', owner: peer }) }))
+      break matched
+    }
+    if (progress === 'Unwanted') {
+      finish(x, command)
+      x.emit(Declined$({ kind: 'Declined', obstacle: NoTaker$({ kind: 'NoTaker' }) }))
+      break matched
+    }
+    if (progress === 'Completed') {
+      finish(x, command)
+      if (x.asked(7, command === 'ToRevoke')) {
+        x.emit(RevokeCompleted$({ kind: 'RevokeCompleted' }))
+      } else {
+        x.emit(HandedOver$({ kind: 'HandedOver' }))
+      }
+      break matched
+    }
+    unmatched('39:5')
+  }
+}
+
+/** spec/ticket/forwarder.mu:21 */
+function ask(x: ForwarderWork, command: Command, errand: Errand): void {
+  const { config, state } = x
+  state.errands = x.wrote(0, put(state.errands, command, errand))
+  x.send(Forward$({ kind: 'Forward', command, term: errand.term }), errand.owners)
+  x.arm(poll(command), config.timeout)
+}
+
+/** spec/ticket/forwarder.mu:61 */
+function finish(x: ForwarderWork, command: Command): void {
+  const { state } = x
+  state.errands = x.wrote(1, dropKeys(state.errands, setOf<Command>([command])))
+  x.cancel(poll(command))
+}
+
+const settings: Settings<ForwarderConfig> = {
+  fields: [
+    { name: 'timeout', shape: { kind: 'duration' }, optional: true },
+    { name: 'retries', shape: { kind: 'int' }, optional: true },
+  ],
+  defaults: {
+    timeout: () => 5000,
+    retries: () => 10,
+  },
+  requires: [],
+}
+
+const sites: readonly Site[] = [
+  /* 0 */ { kind: 'assign', file, line: 22, column: 5, text: 'errands[command] := errand', field: 'errands' },
+  /* 1 */ { kind: 'assign', file, line: 62, column: 5, text: 'errands := errands - { command }', field: 'errands' },
+  /* 2 */ { kind: 'if', file, line: 29, column: 8, text: 'errand.silences <= config.retries - 1' },
+  /* 3 */ { kind: 'when', file, line: 38, column: 10, text: 'command in keys(errands) and peer in errands[command].owners', reason: 'nobody waits for it' },
+  /* 4 */ { kind: 'assign', file, line: 41, column: 9, text: 'errands[command].silences := -1', field: 'errands' },
+  /* 5 */ { kind: 'where', file, line: 44, column: 22, text: 'errands[command].owners != { peer }' },
+  /* 6 */ { kind: 'assign', file, line: 45, column: 24, text: 'errands[command].owners := errands[command].owners - { peer }', field: 'errands' },
+  /* 7 */ { kind: 'if', file, line: 56, column: 12, text: 'command == ToRevoke' },
+]
+
+const rules: Rules<ForwarderConfig, ForwarderState> = {
+  state: [
+    { name: 'errands', shape: { kind: 'map', key: CommandShape, of: ErrandShape }, durable: false },
+  ],
+  fresh,
+  react,
+  draft: (before, write) => produce<ForwarderState, Open<ForwarderState>>(before, write),
+}
+
+/** spec/ticket/forwarder.mu:7 */
+export const Forwarder: Machine<ForwarderConfig, ForwarderState, {
+  hears: Delegate,
+  emits: Answered | Declined | RevokeCompleted | HandedOver,
+  messages: Forwarded | Forward,
+}> = {
+  kind: 'machine',
+  name: 'Forwarder',
+  module: 'ticket/forwarder',
+  hash: '7cd9a5cb48b9ef1ed0b7724a20109d1d1dcd506565f99dcc449b69aa782786fa',
+  config: settings.fields,
+  phases: [],
+  state: rules.state,
+  timers: [{ kind: 'record', name: 'poll', tag: true, fields: [{ name: 'command', shape: CommandShape }] }],
+  receives: [ForwardedShape],
+  hears: [DelegateShape],
+  sends: [ForwardShape],
+  emits: [AnsweredShape, DeclinedShape, RevokeCompletedShape, HandedOverShape],
+  sites,
+  configure: (self, given) => configure(settings, self, given),
+  initial: (context, kept) => firstState(rules, context, kept),
+  step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
+  quick: quickStep(rules, copy),
+}

@@ -1,0 +1,716 @@
+// Written by `npm run gen` from spec/ticket/manual.mu. Do not edit.
+
+import { produce } from 'immer'
+import { match } from 'ts-pattern'
+import type { Machine, Named, NodeId, Site } from '../../src/core/machine.ts'
+import { emptyMap, emptySet, first, has, size, toList, union, without } from '../../src/core/ops.ts'
+import { partialOps } from '../../src/core/partial.ts'
+import { quickStep } from '../../src/core/quick.ts'
+import {
+  type Reaction,
+  type Rules,
+  type Settings,
+  configure,
+  firstState,
+  ignoring,
+  takeStep,
+} from '../../src/core/reduce.ts'
+import type { RecordShape } from '../../src/core/shape.ts'
+import { type Rec, type SortedMap, type SortedSet, maker, same, setOf } from '../../src/core/value.ts'
+import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import {
+  type Ack,
+  AckShape,
+  type Answered,
+  AnsweredShape,
+  type AskStatus,
+  AskStatusShape,
+  type Consult,
+  ConsultShape,
+  type Consulted,
+  ConsultedShape,
+  type Declined,
+  DeclinedShape,
+  type Delegate,
+  DelegateShape,
+  type DrainTicket,
+  DrainTicketShape,
+  type Forward,
+  ForwardShape,
+  type Forwarded,
+  ForwardedShape,
+  type GrantFound,
+  GrantFoundShape,
+  type GrantTicket,
+  GrantTicketShape,
+  type Heartbeat,
+  HeartbeatShape,
+  type MayExit,
+  MayExitShape,
+  type MyIndex,
+  MyIndexShape,
+  type Obstacle,
+  type Rejected,
+  RejectedShape,
+  type Renewing,
+  RenewingShape,
+  type Request,
+  RequestShape,
+  type Result,
+  type Resume,
+  ResumeShape,
+  type Revoke,
+  type RevokeCompleted,
+  RevokeCompletedShape,
+  RevokeShape,
+  type RevokeTicket,
+  RevokeTicketShape,
+  type ShutDown,
+  ShutDownShape,
+  type SiteReported,
+  SiteReportedShape,
+  type Standing,
+  StandingShape,
+  type Update,
+  UpdateShape,
+  type WriteTicket,
+  WriteTicketShape,
+} from '../ticket.ts'
+
+/**
+ * A ticket with `mode = manual`: no election, no lease and no failover. A grant takes effect at once, and lasts until it is revoked.
+ * Only the operator keeps two sites from owning it: a site that has not heard of the owner, or is forced, takes it too.
+ */
+
+const file = 'spec/ticket/manual.mu'
+const { delay, int, min } = partialOps(file)
+
+/**
+ * The other sites that claim the ticket while this member knows of more than one owner.
+ * (spec/ticket/manual.mu:9)
+ */
+export type SeveralOwners = Rec & { readonly kind: 'SeveralOwners'; readonly owners: SortedSet<NodeId> }
+
+export const SeveralOwnersShape: RecordShape = {
+  kind: 'record',
+  name: 'SeveralOwners',
+  tag: true,
+  fields: [{ name: 'owners', shape: { kind: 'set', of: { kind: 'node' } } }],
+}
+
+const again$ = maker<Named>('kind')
+const renew$ = maker<Named>('kind')
+const AskStatus$ = maker<AskStatus>('kind')
+const MayExit$ = maker<MayExit>('kind')
+const Renewing$ = maker<Renewing>('kind')
+const MyIndex$ = maker<MyIndex>('kind', 'leader', 'term', 'validFor', 'vacant')
+const Rejected$ = maker<Rejected>('kind', 'result', 'leader', 'term', 'validFor')
+const Ack$ = maker<Ack>('kind', 'request', 'leader', 'term', 'round', 'blank', 'offer')
+const NoSite$ = maker<Result>('kind')
+const Answered$ = maker<Answered>('kind', 'result')
+const Success$ = maker<Result>('kind')
+const Overgrant$ = maker<Result>('kind')
+const NoQuorum$ = maker<Obstacle>('kind')
+const Declined$ = maker<Declined>('kind', 'obstacle')
+const Consult$ = maker<Consult>('kind', 'byOperator')
+const Revoking$ = maker<Result>('kind')
+const Idle$ = maker<Result>('kind')
+const Delegate$ = maker<Delegate>('kind', 'command', 'owners', 'term')
+const Revoke$ = maker<Revoke>('kind', 'term', 'drained')
+const Forwarded$ = maker<Forwarded>('kind', 'command', 'progress')
+const WriteTicket$ = maker<WriteTicket>('kind', 'granted', 'owner', 'term', 'validFor')
+const SeveralOwners$ = maker<SeveralOwners>('kind', 'owners')
+const Heartbeat$ = maker<Heartbeat>('kind', 'term', 'validFor', 'round')
+const DrainTicket$ = maker<DrainTicket>('kind', 'term', 'validFor')
+const RevokeCompleted$ = maker<RevokeCompleted>('kind')
+
+export interface ManualTicketConfig {
+  readonly sites: SortedSet<NodeId>
+  readonly arbitrators: SortedSet<NodeId>
+  readonly renewalFreq: number
+  readonly timeout: number
+  readonly retries: number
+  /** Whether a cluster answers with `SiteReported`. */
+  readonly reports: boolean
+  readonly floating: boolean
+  /** For reports about traces. */
+  readonly addresses: SortedMap<NodeId, string>
+}
+
+export interface ManualTicketState {
+  /** The sites that have the ticket, as far as this member knows. */
+  readonly owners: SortedSet<NodeId>
+  readonly term: number
+  readonly revoking: boolean
+  readonly asked: Request | null
+  readonly acked: SortedSet<NodeId>
+  readonly retry: number
+  /** A grant waits for `Consulted`. */
+  readonly consulting: boolean
+  readonly principal: boolean
+  readonly armed: SortedSet<Named>
+}
+
+type ManualTicketGiven = Given<ManualTicketConfig>
+type ManualTicketReading = Reading<ManualTicketConfig, ManualTicketState>
+type ManualTicketWork = Work<ManualTicketConfig, ManualTicketState>
+
+const again: Named = again$({ kind: 'again' })
+
+/** As often as boothd, at least. */
+const renew: Named = renew$({ kind: 'renew' })
+
+/** The state before `start`. */
+function fresh(): ManualTicketState {
+  return {
+    owners: emptySet<NodeId>(),
+    term: 0,
+    revoking: false,
+    asked: null,
+    acked: emptySet<NodeId>(),
+    retry: 0,
+    consulting: false,
+    principal: true,
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copy(state: ManualTicketState): Open<ManualTicketState> {
+  return {
+    owners: state.owners,
+    term: state.term,
+    revoking: state.revoking,
+    asked: state.asked,
+    acked: state.acked,
+    retry: state.retry,
+    consulting: state.consulting,
+    principal: state.principal,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function react(name: string): Reaction<ManualTicketWork> {
+  return match<string, Reaction<ManualTicketWork>>(name)
+    .with('start', () => x => onStart(x))
+    .with('GrantFound', () => (x, { body }) => onGrantFound(x, body as GrantFound))
+    .with('Resume', () => (x, { body }) => onResume(x, body as Resume))
+    .with('ShutDown', () => x => onShutDown(x))
+    .with('renew', () => x => onRenew(x))
+    .with('again', () => x => onAgain(x))
+    .with('Ack', () => (x, { body, from }) => onAck(x, body as Ack, from))
+    .with('Rejected', () => (x, { body, from }) => onRejected(x, body as Rejected, from))
+    .with('AskStatus', () => (x, { from }) => onAskStatus(x, from))
+    .with('MyIndex', () => (x, { body, from }) => onMyIndex(x, body as MyIndex, from))
+    .with('Heartbeat', () => (x, { body, from }) => onHeartbeat(x, body as Heartbeat, from))
+    .with('Update', () => (x, { body, from }) => onUpdate(x, body as Update, from))
+    .with('Revoke', () => (x, { body, from }) => onRevoke(x, body as Revoke, from))
+    .with('GrantTicket', () => (x, { body }) => onGrantTicket(x, body as GrantTicket))
+    .with('Consulted', () => (x, { body }) => onConsulted(x, body as Consulted))
+    .with('Standing', () => (x, { body }) => onStanding(x, body as Standing))
+    .with('RevokeTicket', () => x => onRevokeTicket(x))
+    .with('Forward', () => (x, { body, from }) => onForward(x, body as Forward, from))
+    .with('SiteReported', () => (x, { body }) => onSiteReported(x, body as SiteReported))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/ticket/manual.mu:48 */
+function onStart(x: ManualTicketWork): void {
+  const { config, state } = x
+  if (x.asked(16, config.floating)) {
+    state.owners = x.wrote(17, emptySet<NodeId>())
+    state.revoking = x.wrote(18, false)
+  }
+  if (x.asked(19, granted(x))) {
+    serve(x)
+  }
+  x.send(AskStatus$({ kind: 'AskStatus' }), others(x))
+}
+
+/** spec/ticket/manual.mu:56 */
+function onGrantFound(x: ManualTicketWork, { term: theirs }: GrantFound): void {
+  const { state } = x
+  if (!x.asked(20, !granted(x))) return x.refuse(20) // it knows
+  state.term = x.wrote(21, Math.max(state.term, theirs))
+  acquire(x)
+}
+
+/** spec/ticket/manual.mu:61 */
+function onResume(x: ManualTicketWork, { revoking: wasRevoking, validFor }: Resume): void {
+  const { state } = x
+  if (!x.asked(22, validFor > 0)) return x.refuse(22) // the site does not have it
+  state.revoking = x.wrote(23, wasRevoking)
+  acquire(x)
+}
+
+/** spec/ticket/manual.mu:66 */
+function onShutDown(x: ManualTicketWork): void {
+  x.emit(MayExit$({ kind: 'MayExit' }))
+}
+
+/** spec/ticket/manual.mu:91 */
+function onRenew(x: ManualTicketWork): void {
+  x.emit(Renewing$({ kind: 'Renewing' }))
+  beat(x)
+}
+
+/** spec/ticket/manual.mu:101 */
+function onAgain(x: ManualTicketWork): void {
+  const { config, state } = x
+  state.retry = x.wrote(24, int(state.retry + 1, '102:14'))
+  if (x.asked(25, state.retry <= config.retries)) {
+    repeat(x)
+  }
+}
+
+/** spec/ticket/manual.mu:113 */
+function onAck(x: ManualTicketWork, { request }: Ack, peer: NodeId): void {
+  const { state } = x
+  if (!x.asked(26, state.asked === request)) return x.refuse(26) // nobody waits for it
+  state.acked = x.wrote(27, union(state.acked, setOf<NodeId>([peer])))
+  if (x.asked(28, same(state.acked, others(x)))) {
+    x.cancel(again)
+  }
+}
+
+/** spec/ticket/manual.mu:118 */
+function onRejected(x: ManualTicketWork, { leader: owner }: Rejected, peer: NodeId): void {
+  const { state } = x
+  if (!x.asked(29, granted(x) && owner === peer)) return x.refuse(29) // it is about no second owner
+  note(x, peer)
+  state.acked = x.wrote(30, union(state.acked, setOf<NodeId>([peer])))
+}
+
+/** spec/ticket/manual.mu:126 */
+function onAskStatus(x: ManualTicketWork, peer: NodeId): void {
+  const { state } = x
+  x.send(MyIndex$({ kind: 'MyIndex', leader: leader(x), term: state.term, validFor: 0, vacant: false }), peer)
+}
+
+/** Only a site's word about itself counts. (spec/ticket/manual.mu:128) */
+function onMyIndex(x: ManualTicketWork, { leader: owner, term: theirs }: MyIndex, peer: NodeId): void {
+  const { state } = x
+  if (x.asked(31, owner === peer)) {
+    follow(x, peer, theirs)
+  } else {
+    state.owners = x.wrote(32, without(state.owners, setOf<NodeId>([peer])))
+  }
+}
+
+/** spec/ticket/manual.mu:139 */
+function onHeartbeat(x: ManualTicketWork, { term: theirs }: Heartbeat, peer: NodeId): void {
+  const { self, state } = x
+  follow(x, peer, theirs)
+  if (x.asked(33, granted(x))) {
+    x.send(Rejected$({ kind: 'Rejected', result: 'TermStillValid', leader: self, term: state.term, validFor: 0 }), peer)
+  } else {
+    x.send(
+      Ack$({ kind: 'Ack', request: 'OfHeartbeat', leader: peer, term: theirs, round: 0, blank: false, offer: null }),
+      peer,
+    )
+  }
+}
+
+/** spec/ticket/manual.mu:147 */
+function onUpdate(x: ManualTicketWork, { term: theirs }: Update, peer: NodeId): void {
+  follow(x, peer, theirs)
+  x.send(
+    Ack$({ kind: 'Ack', request: 'OfUpdate', leader: peer, term: theirs, round: 0, blank: false, offer: null }),
+    peer,
+  )
+}
+
+/** spec/ticket/manual.mu:151 */
+function onRevoke(x: ManualTicketWork, { term: theirs }: Revoke, peer: NodeId): void {
+  const { state } = x
+  const known = has(state.owners, peer)
+  state.owners = x.wrote(34, without(state.owners, setOf<NodeId>([peer])))
+  x.send(
+    Ack$({ kind: 'Ack', request: 'OfRevoke', leader: leader(x), term: theirs, round: 0, blank: false, offer: null }),
+    peer,
+  )
+  if (x.asked(35, granted(x))) {
+    beat(x)
+  } else if (x.asked(36, known)) {
+    write(x)
+  }
+}
+
+/** spec/ticket/manual.mu:160 */
+function onGrantTicket(x: ManualTicketWork, { immediate }: GrantTicket): void {
+  const { config, self, state } = x
+  if (x.asked(37, !has(config.sites, self))) {
+    x.emit(Answered$({ kind: 'Answered', result: NoSite$({ kind: 'NoSite' }) }))
+  } else if (x.asked(38, granted(x) && !state.revoking)) {
+    x.emit(Answered$({ kind: 'Answered', result: Success$({ kind: 'Success' }) }))
+  } else if (x.asked(39, state.revoking || size(state.owners) !== 0 && !immediate)) {
+    x.emit(Answered$({ kind: 'Answered', result: Overgrant$({ kind: 'Overgrant' }) }))
+  } else if (x.asked(40, !state.principal)) {
+    x.emit(Declined$({ kind: 'Declined', obstacle: NoQuorum$({ kind: 'NoQuorum' }) }))
+  } else {
+    state.consulting = x.wrote(41, true)
+    x.emit(Consult$({ kind: 'Consult', byOperator: true }))
+  }
+}
+
+/** spec/ticket/manual.mu:174 */
+function onConsulted(x: ManualTicketWork, { obstacle }: Consulted): void {
+  const { state } = x
+  if (!x.asked(42, state.consulting)) return x.refuse(42) // no grant waits
+  state.consulting = x.wrote(43, false)
+  if (obstacle !== null) {
+    x.emit(Declined$({ kind: 'Declined', obstacle }))
+  } else {
+    acquire(x)
+    x.emit(Answered$({ kind: 'Answered', result: Success$({ kind: 'Success' }) }))
+  }
+}
+
+/** Like boothd, an owner whose handler fails gives the ticket up. (spec/ticket/manual.mu:187) */
+function onStanding(x: ManualTicketWork, { willing, principal: acts }: Standing): void {
+  const { state } = x
+  const changed = acts !== state.principal
+  state.principal = x.wrote(44, acts)
+  if (!x.asked(45, granted(x))) return x.refuse(45) // it has nothing to give up
+  if (x.asked(46, !willing)) {
+    revoke(x)
+  } else if (x.asked(47, changed && !state.revoking)) {
+    write(x)
+  }
+}
+
+/** spec/ticket/manual.mu:194 */
+function onRevokeTicket(x: ManualTicketWork): void {
+  const { state } = x
+  if (x.asked(48, granted(x))) {
+    revoke(x)
+    if (x.asked(49, state.revoking)) {
+      x.emit(Answered$({ kind: 'Answered', result: Revoking$({ kind: 'Revoking' }) }))
+    }
+  } else if (x.asked(50, size(state.owners) === 0)) {
+    x.emit(Answered$({ kind: 'Answered', result: Idle$({ kind: 'Idle' }) }))
+  } else {
+    x.emit(Delegate$({
+      kind: 'Delegate',
+      command: 'ToRevoke',
+      owners: setOf<NodeId>([min(state.owners, '201:50')]),
+      term: state.term,
+    }))
+  }
+}
+
+/** spec/ticket/manual.mu:204 */
+function onForward(x: ManualTicketWork, { command }: Forward, peer: NodeId): void {
+  const { state } = x
+  if (!x.asked(51, command === 'ToRevoke')) return x.refuse(51) // a manual ticket is not handed over
+  if (x.asked(52, granted(x))) {
+    revoke(x)
+  }
+  if (x.asked(53, !granted(x))) {
+    x.send(Revoke$({ kind: 'Revoke', term: state.term, drained: true }), peer)
+  }
+  x.send(Forwarded$({ kind: 'Forwarded', command, progress: granted(x) ? 'Accepted' : 'Completed' }), peer)
+}
+
+/** spec/ticket/manual.mu:218 */
+function onSiteReported(x: ManualTicketWork, { status }: SiteReported): void {
+  const { state } = x
+  // no revoke waits, or nothing is known
+  if (!x.asked(54, state.revoking && status !== 'NodeShutDown')) return x.refuse(54)
+  stopped(x)
+}
+
+/** spec/ticket/manual.mu:68 */
+function acquire(x: ManualTicketWork): void {
+  const { self } = x
+  note(x, self)
+  serve(x)
+}
+
+/** spec/ticket/manual.mu:72 */
+function serve(x: ManualTicketWork): void {
+  const { state } = x
+  if (x.asked(0, state.revoking)) {
+    drain(x)
+  } else {
+    write(x)
+  }
+  beat(x)
+}
+
+/** spec/ticket/manual.mu:76 */
+function write(x: ManualTicketWork): void {
+  const { config, self, state } = x
+  if (!x.asked(1, has(config.sites, self))) return // an arbitrator has no CIB
+  x.emit(WriteTicket$({
+    kind: 'WriteTicket',
+    granted: granted(x) && state.principal,
+    owner: leader(x),
+    term: state.term,
+    validFor: 0,
+  }))
+}
+
+/** spec/ticket/manual.mu:80 */
+function note(x: ManualTicketWork, owner: NodeId): void {
+  const { state } = x
+  state.owners = x.wrote(2, union(state.owners, setOf<NodeId>([owner])))
+  if (x.asked(3, size(state.owners) > 1)) {
+    x.emit(SeveralOwners$({ kind: 'SeveralOwners', owners: state.owners }))
+  }
+}
+
+/** spec/ticket/manual.mu:87 */
+function beat(x: ManualTicketWork): void {
+  const { config } = x
+  x.arm(renew, delay(Math.min(config.renewalFreq, 60000), '88:5'))
+  ask(x, 'OfHeartbeat')
+}
+
+/** spec/ticket/manual.mu:95 */
+function ask(x: ManualTicketWork, what: Request): void {
+  const { state } = x
+  state.asked = x.wrote(4, what)
+  state.acked = x.wrote(5, emptySet<NodeId>())
+  state.retry = x.wrote(6, 0)
+  repeat(x)
+}
+
+/** spec/ticket/manual.mu:105 */
+function repeat(x: ManualTicketWork): void {
+  const { config, state } = x
+  if (x.asked(7, state.asked === 'OfRevoke')) {
+    x.send(Revoke$({ kind: 'Revoke', term: state.term, drained: true }), without(others(x), state.acked))
+  } else {
+    x.send(Heartbeat$({ kind: 'Heartbeat', term: state.term, validFor: 0, round: 0 }), without(others(x), state.acked))
+  }
+  x.arm(again, config.timeout)
+}
+
+/** spec/ticket/manual.mu:131 */
+function follow(x: ManualTicketWork, owner: NodeId, theirs: number): void {
+  const { self, state } = x
+  const known = has(state.owners, owner)
+  note(x, owner)
+  state.term = x.wrote(8, Math.max(state.term, theirs))
+  if (x.asked(9, !known && !granted(x))) {
+    write(x)
+  }
+  if (x.asked(10, size(state.owners) > 1)) {
+    x.send(AskStatus$({ kind: 'AskStatus' }), without(state.owners, setOf<NodeId>([owner, self])))
+  }
+}
+
+/** spec/ticket/manual.mu:210 */
+function revoke(x: ManualTicketWork): void {
+  const { state } = x
+  if (!x.asked(11, !state.revoking)) return // it is under way
+  state.revoking = x.wrote(12, true)
+  drain(x)
+}
+
+/** spec/ticket/manual.mu:215 */
+function drain(x: ManualTicketWork): void {
+  const { config, state } = x
+  if (x.asked(13, config.reports)) {
+    x.emit(DrainTicket$({ kind: 'DrainTicket', term: state.term, validFor: 0 }))
+  } else {
+    stopped(x)
+  }
+}
+
+/** spec/ticket/manual.mu:222 */
+function stopped(x: ManualTicketWork): void {
+  const { self, state } = x
+  state.revoking = x.wrote(14, false)
+  state.owners = x.wrote(15, without(state.owners, setOf<NodeId>([self])))
+  x.cancel(renew)
+  write(x)
+  ask(x, 'OfRevoke')
+  x.emit(RevokeCompleted$({ kind: 'RevokeCompleted' }))
+}
+
+/** spec/ticket/manual.mu:44 */
+function others({ config, self }: ManualTicketGiven): SortedSet<NodeId> {
+  return without(union(config.sites, config.arbitrators), setOf<NodeId>([self]))
+}
+
+/** spec/ticket/manual.mu:45 */
+function granted({ self, state }: ManualTicketReading): boolean {
+  return has(state.owners, self)
+}
+
+/** spec/ticket/manual.mu:46 */
+function leader(x: ManualTicketReading): NodeId | null {
+  const { self, state } = x
+  return granted(x) ? self : first(toList(state.owners))
+}
+
+const settings: Settings<ManualTicketConfig> = {
+  fields: [
+    { name: 'sites', shape: { kind: 'set', of: { kind: 'node' } }, optional: false },
+    { name: 'arbitrators', shape: { kind: 'set', of: { kind: 'node' } }, optional: true },
+    { name: 'renewalFreq', shape: { kind: 'duration' }, optional: true },
+    { name: 'timeout', shape: { kind: 'duration' }, optional: true },
+    { name: 'retries', shape: { kind: 'int' }, optional: true },
+    { name: 'reports', shape: { kind: 'bool' }, optional: true },
+    { name: 'floating', shape: { kind: 'bool' }, optional: true },
+    { name: 'addresses', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'text' } }, optional: true },
+  ],
+  defaults: {
+    arbitrators: () => emptySet<NodeId>(),
+    renewalFreq: () => 60000,
+    timeout: () => 5000,
+    retries: () => 10,
+    reports: () => false,
+    floating: () => false,
+    addresses: () => emptyMap<NodeId, string>(),
+  },
+  requires: [
+    {
+      holds: ({ config, self }) => has(union(config.sites, config.arbitrators), self),
+      reason: 'this node is neither a site nor an arbitrator',
+    },
+  ],
+}
+
+const sites: readonly Site[] = [
+  /* 0 */ { kind: 'if', file, line: 73, column: 8, text: 'revoking' },
+  /* 1 */ { kind: 'when', file, line: 77, column: 10, text: 'self in config.sites', reason: 'an arbitrator has no CIB' },
+  /* 2 */ { kind: 'assign', file, line: 81, column: 5, text: 'owners := owners + { owner }', field: 'owners' },
+  /* 3 */ { kind: 'if', file, line: 82, column: 8, text: 'size(owners) > 1' },
+  /* 4 */ { kind: 'assign', file, line: 96, column: 5, text: 'asked := Some(what)', field: 'asked' },
+  /* 5 */ { kind: 'assign', file, line: 97, column: 5, text: 'acked := {}', field: 'acked' },
+  /* 6 */ { kind: 'assign', file, line: 98, column: 5, text: 'retry := 0', field: 'retry' },
+  /* 7 */ { kind: 'if', file, line: 106, column: 8, text: 'asked == Some(OfRevoke)' },
+  /* 8 */ { kind: 'assign', file, line: 134, column: 5, text: 'term := max(term, theirs)', field: 'term' },
+  /* 9 */ { kind: 'if', file, line: 135, column: 8, text: 'not known and not granted()' },
+  /* 10 */ { kind: 'if', file, line: 137, column: 8, text: 'size(owners) > 1' },
+  /* 11 */ { kind: 'when', file, line: 211, column: 10, text: 'not revoking', reason: 'it is under way' },
+  /* 12 */ { kind: 'assign', file, line: 212, column: 5, text: 'revoking := true', field: 'revoking' },
+  /* 13 */ { kind: 'if', file, line: 216, column: 8, text: 'config.reports' },
+  /* 14 */ { kind: 'assign', file, line: 223, column: 5, text: 'revoking := false', field: 'revoking' },
+  /* 15 */ { kind: 'assign', file, line: 224, column: 5, text: 'owners := owners - { self }', field: 'owners' },
+  /* 16 */ { kind: 'if', file, line: 49, column: 8, text: 'config.floating' },
+  /* 17 */ { kind: 'assign', file, line: 50, column: 7, text: 'owners := {}', field: 'owners' },
+  /* 18 */ { kind: 'assign', file, line: 51, column: 7, text: 'revoking := false', field: 'revoking' },
+  /* 19 */ { kind: 'if', file, line: 53, column: 8, text: 'granted()' },
+  /* 20 */ { kind: 'when', file, line: 57, column: 10, text: 'not granted()', reason: 'it knows' },
+  /* 21 */ { kind: 'assign', file, line: 58, column: 5, text: 'term := max(term, theirs)', field: 'term' },
+  /* 22 */ { kind: 'when', file, line: 62, column: 10, text: 'validFor > 0s', reason: 'the site does not have it' },
+  /* 23 */ { kind: 'assign', file, line: 63, column: 5, text: 'revoking := wasRevoking', field: 'revoking' },
+  /* 24 */ { kind: 'assign', file, line: 102, column: 5, text: 'retry := retry + 1', field: 'retry' },
+  /* 25 */ { kind: 'if', file, line: 103, column: 8, text: 'retry <= config.retries' },
+  /* 26 */ { kind: 'when', file, line: 114, column: 10, text: 'asked == Some(request)', reason: 'nobody waits for it' },
+  /* 27 */ { kind: 'assign', file, line: 115, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
+  /* 28 */ { kind: 'if', file, line: 116, column: 8, text: 'acked == others()' },
+  /* 29 */ { kind: 'when', file, line: 119, column: 10, text: 'granted() and owner == Some(peer)', reason: 'it is about no second owner' },
+  /* 30 */ { kind: 'assign', file, line: 121, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
+  /* 31 */ { kind: 'if', file, line: 129, column: 8, text: 'owner == Some(peer)' },
+  /* 32 */ { kind: 'assign', file, line: 129, column: 60, text: 'owners := owners - { peer }', field: 'owners' },
+  /* 33 */ { kind: 'if', file, line: 141, column: 8, text: 'granted()' },
+  /* 34 */ { kind: 'assign', file, line: 153, column: 5, text: 'owners := owners - { peer }', field: 'owners' },
+  /* 35 */ { kind: 'if', file, line: 155, column: 8, text: 'granted()' },
+  /* 36 */ { kind: 'if', file, line: 155, column: 37, text: 'known' },
+  /* 37 */ { kind: 'if', file, line: 161, column: 8, text: 'not self in config.sites' },
+  /* 38 */ { kind: 'if', file, line: 163, column: 15, text: 'granted() and not revoking' },
+  /* 39 */ { kind: 'if', file, line: 165, column: 15, text: 'revoking or owners != {} and not immediate' },
+  /* 40 */ { kind: 'if', file, line: 167, column: 15, text: 'not principal' },
+  /* 41 */ { kind: 'assign', file, line: 170, column: 7, text: 'consulting := true', field: 'consulting' },
+  /* 42 */ { kind: 'when', file, line: 175, column: 10, text: 'consulting', reason: 'no grant waits' },
+  /* 43 */ { kind: 'assign', file, line: 176, column: 5, text: 'consulting := false', field: 'consulting' },
+  /* 44 */ { kind: 'assign', file, line: 189, column: 5, text: 'principal := acts', field: 'principal' },
+  /* 45 */ { kind: 'when', file, line: 190, column: 10, text: 'granted()', reason: 'it has nothing to give up' },
+  /* 46 */ { kind: 'if', file, line: 191, column: 8, text: 'not willing' },
+  /* 47 */ { kind: 'if', file, line: 191, column: 41, text: 'changed and not revoking' },
+  /* 48 */ { kind: 'if', file, line: 195, column: 8, text: 'granted()' },
+  /* 49 */ { kind: 'if', file, line: 197, column: 10, text: 'revoking' },
+  /* 50 */ { kind: 'if', file, line: 198, column: 15, text: 'owners == {}' },
+  /* 51 */ { kind: 'when', file, line: 205, column: 10, text: 'command == ToRevoke', reason: 'a manual ticket is not handed over' },
+  /* 52 */ { kind: 'if', file, line: 206, column: 8, text: 'granted()' },
+  /* 53 */ { kind: 'if', file, line: 207, column: 8, text: 'not granted()' },
+  /* 54 */ { kind: 'when', file, line: 219, column: 10, text: 'revoking and status != NodeShutDown', reason: 'no revoke waits, or nothing is known' },
+]
+
+const rules: Rules<ManualTicketConfig, ManualTicketState> = {
+  state: [
+    { name: 'owners', shape: { kind: 'set', of: { kind: 'node' } }, durable: true },
+    { name: 'term', shape: { kind: 'int' }, durable: true },
+    { name: 'revoking', shape: { kind: 'bool' }, durable: true },
+    { name: 'asked', shape: { kind: 'option', of: RequestShape }, durable: false },
+    { name: 'acked', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'retry', shape: { kind: 'int' }, durable: false },
+    { name: 'consulting', shape: { kind: 'bool' }, durable: false },
+    { name: 'principal', shape: { kind: 'bool' }, durable: false },
+  ],
+  fresh,
+  react,
+  draft: (before, write) => produce<ManualTicketState, Open<ManualTicketState>>(before, write),
+}
+
+/** spec/ticket/manual.mu:11 */
+export const ManualTicket: Machine<ManualTicketConfig, ManualTicketState, {
+  hears: GrantFound | Resume | ShutDown | GrantTicket | Consulted | Standing | RevokeTicket | SiteReported,
+  emits: WriteTicket
+    | SeveralOwners
+    | DrainTicket
+    | RevokeCompleted
+    | MayExit
+    | Renewing
+    | Answered
+    | Declined
+    | Consult
+    | Delegate,
+  messages: Ack | Rejected | AskStatus | MyIndex | Heartbeat | Update | Revoke | Forward | Forwarded,
+}> = {
+  kind: 'machine',
+  name: 'ManualTicket',
+  module: 'ticket/manual',
+  hash: '3cdd2052d83201f93084185a36387741094d847df97cfc307c551c7c7ef44d64',
+  config: settings.fields,
+  phases: [],
+  state: rules.state,
+  timers: [
+    { kind: 'record', name: 'again', tag: true, fields: [] },
+    { kind: 'record', name: 'renew', tag: true, fields: [] },
+  ],
+  receives: [
+    AckShape,
+    RejectedShape,
+    AskStatusShape,
+    MyIndexShape,
+    HeartbeatShape,
+    UpdateShape,
+    RevokeShape,
+    ForwardShape,
+  ],
+  hears: [
+    GrantFoundShape,
+    ResumeShape,
+    ShutDownShape,
+    GrantTicketShape,
+    ConsultedShape,
+    StandingShape,
+    RevokeTicketShape,
+    SiteReportedShape,
+  ],
+  sends: [RevokeShape, HeartbeatShape, AskStatusShape, MyIndexShape, RejectedShape, AckShape, ForwardedShape],
+  emits: [
+    WriteTicketShape,
+    SeveralOwnersShape,
+    DrainTicketShape,
+    RevokeCompletedShape,
+    MayExitShape,
+    RenewingShape,
+    AnsweredShape,
+    DeclinedShape,
+    ConsultShape,
+    DelegateShape,
+  ],
+  sites,
+  configure: (self, given) => configure(settings, self, given),
+  initial: (context, kept) => firstState(rules, context, kept),
+  step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
+  quick: quickStep(rules, copy),
+}

@@ -1,0 +1,354 @@
+/// The ticket registry with bids, checked by where the service runs. As in `sites`, nodes 1 to 3 are the members, and 4 and 5 the
+/// clusters of sites 1 and 2. Site 1 bids 2, and site 2 bids 1.
+
+use ticket: Ticket,
+  GrantTicket,
+  RevokeTicket,
+  ReleaseTicket,
+  RevokeCompleted,
+  Elected,
+  WriteTicket,
+  Standing,
+  Resume,
+  ShutDown
+use ticket/bids: Bid
+use ticket/candidacy: Candidacy, Partition, SetBid, Restore, PartitionIs, RunHandler, HandlerEnded
+use ticket/forwarder: Forwarder
+use promises: ActiveOnce
+use models/sites: CibWriter, CibSurvey, CibSurveyed, Site, ProcessEnds, FirstGrant
+
+monitor Ownership {
+  state {
+    winners: map<int, Node> = {}
+    /// The term of the last grant.
+    latest: int = 0
+    unwilling: set<Node> = {}
+    owners: set<Node> = {}
+    revoked: bool = false
+  }
+  on Elected(term, voters) at node {
+    assert electedByMajority: size(voters) >= 2
+    assert oneWinnerPerTerm: get(winners, term) ?? node == node
+    assert arbitratorNeverOwns: node != 3
+    winners := { t: n for t, n in winners where t >= term - 1 } + { term: node }
+  }
+  on Standing(willing) at node {
+    unwilling := if willing then unwilling - { node } else unwilling + { node }
+  }
+  on WriteTicket(granted, term) at node {
+    when granted else "it is revoked there"
+    assert termsNeverDecrease: term >= latest
+    assert neverToBidZero: node not in unwilling
+    assert staysRevoked: not revoked
+    latest := term
+  }
+  on RevokeCompleted at node { revoked := true }
+  on GrantTicket at node { revoked := false }
+}
+
+/// A `before-acquire-handler` that passes until `Break`. It takes no time, or hangs.
+signal Break(hangs: bool)
+
+machine Handler {
+  state {
+    broken: bool = false
+    hanging: bool = false
+  }
+  on Break(hangs) {
+    broken := true
+    hanging := hangs
+  }
+  on RunHandler(run) {
+    if not hanging { emit HandlerEnded(run, passed: not broken) }
+  }
+}
+
+/// What src/runtime/tickets/site.ts does at the start of a floating member, in a site with fencing.
+machine Successor {
+  config {
+    cluster: Node
+    bid: Bid
+  }
+  durable {
+    begun: bool = false
+  }
+  on start { send CibSurvey to config.cluster }
+  on CibSurveyed(granted: has) from cluster {
+    emit Restore(bid: Some(config.bid), attributes: {})
+    emit PartitionIs(partition: Some(Partition(members: { 1 }, configured: { 1 }, quorate: true, fencing: true)))
+    emit Resume(term: 0, revoked: false, revoking: false, validFor: if has then 1h else 0s)
+    if not begun { emit GrantTicket(immediate: true) }
+    begun := true
+  }
+}
+
+stack Bidder = Ticket, Candidacy, Forwarder, CibWriter, Handler, FirstGrant
+stack FloatingBidder = Ticket, Candidacy, Forwarder, CibWriter, Successor
+stack Voter = Ticket, Candidacy, Forwarder
+
+const high: Bid = Bid(value: 2, failback: false)
+const low: Bid = Bid(value: 1, failback: false)
+const withdrawn: Bid? = Some(Bid(value: 0, failback: false))
+
+/// All members start without state, and nobody grants anything.
+model RegistryElects {
+  nodes first: 1 of Bidder {
+    Ticket {
+      sites: { 1, 2 },
+      arbitrators: { 3 },
+      expire: 4s,
+      renewalFreq: 2s,
+      timeout: 1s,
+      retries: 0,
+      acquireAfter: 2s,
+      keeps: Registry,
+      drift: 1_000_000,
+      rounds: 2,
+      assisted: true,
+      reports: true
+    },
+    Candidacy { initial: Some(high), renewalFreq: 2s, fresh: 1s, runs: 2 },
+    Forwarder { timeout: 1s, retries: 0 },
+    CibWriter { cluster: 4 },
+    FirstGrant { grants: false }
+  }
+  nodes second: 1 of Bidder {
+    Ticket {
+      sites: { 1, 2 },
+      arbitrators: { 3 },
+      expire: 4s,
+      renewalFreq: 2s,
+      timeout: 1s,
+      retries: 0,
+      acquireAfter: 2s,
+      keeps: Registry,
+      drift: 1_000_000,
+      rounds: 2,
+      assisted: true,
+      reports: true
+    },
+    Candidacy { initial: Some(low), renewalFreq: 2s, fresh: 1s, runs: 2 },
+    Forwarder { timeout: 1s, retries: 0 },
+    CibWriter { cluster: 5 },
+    FirstGrant { grants: false }
+  }
+  nodes arbitrator: 1 of Voter {
+    Ticket {
+      sites: { 1, 2 },
+      arbitrators: { 3 },
+      expire: 4s,
+      renewalFreq: 2s,
+      timeout: 1s,
+      retries: 0,
+      acquireAfter: 2s,
+      keeps: Registry,
+      drift: 1_000_000,
+      rounds: 2,
+      assisted: true
+    },
+    Forwarder { timeout: 1s, retries: 0 }
+  }
+  nodes here: 1 of Site { member: 1 }
+  nodes there: 1 of Site { member: 2 }
+  world {
+    links stream, delay 0s .. 0s
+    clocks timed, tick 1s
+  }
+  monitors ActiveOnce, Ownership
+  fair weak deliver, timers
+  always oneOwner: no a in first, b in second: a.Ticket.granted and b.Ticket.granted and a.up and b.up
+  always runsAlone:
+    (no n in here, m in second: n.running and m.Ticket.granted)
+      and no n in there, m in first: n.running and m.Ticket.granted and m.up
+  always highestWins: no n in there: n.running
+  always eventually served: exists n in here: n.running
+  expect holds
+}
+/// Of equal bids, the first site's wins.
+model RegistryTie of RegistryElects {
+  nodes second: 1 { Candidacy { initial: Some(high) } }
+  expect holds
+}
+
+/// The service runs at site 1, whose value becomes 0. Its stop may outlast `expire` and `acquire-after` together.
+model RegistryWithdraws of RegistryElects {
+  nodes first: 1 { FirstGrant { grants: true } }
+  nodes here: 1 { stop: 7s }
+  world {
+    schedule {
+      run SetBid(bid: withdrawn) at 1
+    }
+  }
+  begins runs: (forall n in here: n.running) and forall n in first: n.asked == None
+  always highestWins: true
+  always ownsWhileStopping: no n in here, m in first: n.running and m.Ticket.phase != Leader
+  always eventually served: true
+  leadsTo relinquished: exists m in first: m.Candidacy.bid == withdrawn ~> exists n in there: n.running
+  sometimes moves: exists n in there: n.running
+  expect holds
+}
+/// Its lease may end meanwhile, since the site is cut off.
+model RegistryWithdrawsCut of RegistryWithdraws {
+  nodes here: 1 { stop: 7s, fences: true }
+  world {
+    gone after ProcessEnds
+    schedule {
+      run SetBid(bid: withdrawn) at 1
+      split { 1, 4 }, { 2, 3, 5 }
+    }
+  }
+  always ownsWhileStopping: true
+  always oneOwner: true
+  leadsTo relinquished: exists m in first: m.Candidacy.bid == withdrawn ~> exists n in there: n.running
+  expect holds
+}
+/// Both sites bid 0: nobody gets the ticket.
+model RegistryNoBids of RegistryWithdraws {
+  nodes second: 1 { Candidacy { initial: withdrawn } }
+  always unwanted: no n in there: n.running
+  leadsTo relinquished: exists m in first: m.Candidacy.bid == withdrawn ~> no m in first: m.Ticket.granted
+  sometimes moves: no m in first: m.Ticket.granted
+  expect holds
+}
+
+const reclaiming: Bid? = Some(Bid(value: 3, failback: true))
+/// Site 2 outbids the owner, with automatic fail-back.
+model RegistryFailsBack of RegistryWithdraws {
+  nodes here: 1 { stop: 1s }
+  world {
+    schedule {
+      run SetBid(bid: reclaiming) at 2
+    }
+  }
+  leadsTo relinquished: exists m in second: m.Candidacy.bid == reclaiming ~> exists n in there: n.running
+  expect holds
+}
+/// Without it, the ticket stays.
+model RegistryStays of RegistryFailsBack {
+  world {
+    schedule {
+      run SetBid(bid: Some(Bid(value: 3, failback: false))) at 2
+    }
+  }
+  always stays: forall n in here: n.running
+  leadsTo relinquished: true ~> true
+  sometimes moves: exists m in second: m.Candidacy.bidValue == 3
+  expect holds
+}
+/// An operator at the arbitrator moves it to the lower bidder.
+model RegistryReleases of RegistryFailsBack {
+  world {
+    schedule {
+      run ReleaseTicket at 3
+    }
+  }
+  leadsTo relinquished: exists m in first: m.releasing ~> exists n in there: n.running
+  expect holds
+}
+/// The owner's handler fails or hangs.
+model RegistryHandlerFails of RegistryFailsBack {
+  nodes first: 1 { Candidacy { handler: true } }
+  world {
+    schedule {}
+    operator Break(hangs in { true, false }) at first <= 1
+  }
+  leadsTo relinquished: exists m in first: m.broken ~> exists n in there: n.running
+  expect holds
+}
+
+/// A revoke at the other site, which bids on.
+model RegistryRevokes of RegistryFailsBack {
+  world {
+    schedule {
+      run RevokeTicket at 2
+    }
+  }
+  leadsTo relinquished: exists m in second: m.errands != {} ~> Ownership.revoked
+  always revokedIsStopped: Ownership.revoked implies no n in here: n.running
+  sometimes moves: Ownership.revoked
+  expect holds
+}
+/// The owner is cut off at any moment of its revoke.
+model RegistryRevokesCut of RegistryRevokes {
+  world {
+    schedule {
+      run RevokeTicket at 1
+      split { 1, 4 }, { 2, 3, 5 }
+    }
+  }
+  always ownsWhileStopping: true
+  leadsTo relinquished: true ~> true
+  expect holds
+}
+
+/// The owner is cut off.
+model RegistryIsolated of RegistryFailsBack {
+  world {
+    schedule {
+      split { 1, 4 }, { 2, 3, 5 }
+    }
+  }
+  always ownsWhileStopping: true
+  always leaseIsPromised:
+    forall m in first:
+      m.Ticket.granted
+        implies (exists n in second: n.Ticket.leader == Some(1)) or exists n in arbitrator: n.Ticket.leader == Some(1)
+  leadsTo relinquished: not healed ~> (no m in first: m.Ticket.granted) and exists n in there: n.running
+  expect holds
+}
+/// It is heard, and hears nothing. booth never fails over then.
+model RegistryDeafOwner of RegistryIsolated {
+  world {
+    links datagram, delay 0s .. 0s
+    schedule {
+      cut 2 to 1
+      cut 3 to 1
+    }
+  }
+  leadsTo relinquished: not connected(1, 2) and not connected(1, 3) ~> exists n in there: n.running
+  expect holds
+}
+/// The same with clocks that gain or lose up to a quarter, while the ticket fails back.
+model RegistryDrift of RegistryFailsBack {
+  nodes first: 1 { Ticket { drift: 4, expire: 8s } }
+  nodes second: 1 { Ticket { drift: 4, expire: 8s } }
+  nodes arbitrator: 1 { Ticket { drift: 4, expire: 8s } }
+  world {
+    clocks timed, tick 1s, drift 1 in 4
+  }
+  expect holds
+}
+
+/// The owner's member floats, and moves to another node.
+model RegistryMoves of RegistryFailsBack {
+  nodes first: 1 of FloatingBidder {
+    Ticket {
+      sites: { 1, 2 },
+      arbitrators: { 3 },
+      expire: 4s,
+      renewalFreq: 2s,
+      timeout: 1s,
+      retries: 0,
+      acquireAfter: 2s,
+      keeps: Registry,
+      drift: 1_000_000,
+      rounds: 2,
+      assisted: true,
+      reports: true,
+      floating: true
+    },
+    Candidacy { floating: true, reportLife: 0s },
+    CibWriter { cluster: 4 },
+    Successor { cluster: 4, bid: high }
+  }
+  nodes second: 1
+  world {
+    schedule {}
+    reboots <= 1
+  }
+  always ownsWhileStopping: true
+  always stays: forall n in here: n.running
+  leadsTo relinquished: true ~> true
+  sometimes moves: exists m in first: m.Ticket.granted and m.Ticket.phase == Candidate
+  expect holds
+}

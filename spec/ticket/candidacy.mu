@@ -1,0 +1,210 @@
+/// Whether a site may own a ticket, and what it bids: by its operator's bid, its attributes, its `before-acquire-handler`, and the
+/// state of its cluster. It tells `Ticket` or `ManualTicket`, which run the protocol.
+
+use ticket: Obstacle, Standing, Consult, Consulted, Renewing
+use ticket/bids: Bid, Offer
+
+/// An `attr-prereq`. It applies to grants by an operator, or else to elections.
+type Prerequisite = { byOperator: bool, name: text, equal: bool, value: text }
+/// The partition of the cluster node beside this member. `configured`: all nodes of the site. `fencing`: `stonith-enabled`.
+type Partition = { members: set<Node>, configured: set<Node>, quorate: bool, fencing: bool }
+
+signal SetBid(bid: Bid?)
+signal SetAttribute(name: text, value: text?)
+/// To a floating member, at its start: what its predecessor left in the cluster.
+signal Restore(bid: Bid?, attributes: map<text, text>)
+/// Again and again; `None` if the node does not answer.
+signal PartitionIs(partition: Partition?)
+/// `run` tells the result from that of an earlier run.
+signal RunHandler(run: int)
+signal KillHandler
+signal HandlerEnded(run: int, passed: bool)
+
+/// Whether this partition may act for its site. With fencing the cluster starts its member once only. Without, it takes more than half
+/// of the nodes, or half with the lowest id: no two partitions have that, whatever their quorum options.
+fn isPrincipal(p: Partition): bool {
+  let share = 2 * size(p.members & p.configured) - size(p.configured)
+  return p.fencing or p.quorate and (share > 0 or share == 0 and exists n in p.members: n == min(p.configured))
+}
+
+/// A missing attribute equals no value.
+fn unmet(
+  prerequisites: list<Prerequisite>,
+  attributes: map<text, text>,
+  byOperator: bool
+): text? = first(
+  [
+    p.name
+    for p in prerequisites
+    where p.byOperator == byOperator and (get(attributes, p.name) == Some(p.value)) != p.equal
+  ]
+)
+
+machine Candidacy {
+  config {
+    prerequisites: list<Prerequisite> = []
+    handler: bool = false
+    /// The longest that the handler may run, and how often a site that bids runs it without owning the ticket.
+    renewalFreq: duration = 300s
+    /// Elections within this time share a run of the handler.
+    fresh: duration = 55s
+    /// Whether `PartitionIs` comes while the site bids or its member floats, and for how long each counts.
+    watches: bool = false
+    reportLife: duration = 15s
+    floating: bool = false
+    /// For models: the bid at the first start.
+    initial: Bid? = None
+    /// For models: after so many runs their numbers come again.
+    runs: int = 1_000_000_000
+  }
+  durable {
+    bid: Bid? = config.initial
+    attributes: map<text, text> = {}
+  }
+  state {
+    partition: Partition? = None
+    /// With fencing, as last reported: then a node that does not answer leaves no doubt who acts for the site.
+    principal: bool = not config.floating
+    fencing: bool = false
+    /// The last result of the handler.
+    passed: bool? = None
+    run: int = 0
+    /// `Consult` waits for the handler.
+    waiting: bool = false
+  }
+  timer deadline = config.renewalFreq
+  timer recent = config.fresh
+  timer probe = config.renewalFreq
+  timer report = config.reportLife
+
+  fn bidValue(): int = (bid ?? Bid(value: 0, failback: false)).value
+  fn isWithdrawn(): bool = bid is Some(_) and bidValue() == 0
+  fn isServing(): bool = match partition {
+    Some(p) => p.quorate
+    None => not config.watches or bid == None and not config.floating
+  }
+
+  /// What stands in the way, apart from the handler.
+  fn obstacle(byOperator: bool): Obstacle? = match unmet(config.prerequisites, attributes, byOperator) {
+    _ where isWithdrawn() => Some(NoBid)
+    _ where not isServing() => Some(NoQuorum)
+    Some(name) => Some(PrerequisiteFailed(name))
+    None => None
+  }
+
+  fn offer(): Offer? = match bid {
+    None => None
+    Some(b) => Some(
+      Offer(
+        value: if obstacle(false) == None and passed ?? (not config.handler) then b.value else 0,
+        failback: b.failback,
+        nodes: match partition {
+          Some(p) => size(p.members)
+          None => 1
+        }
+      )
+    )
+  }
+
+  routine publish() {
+    emit Standing(
+      offer: offer(),
+      value: bidValue(),
+      willing: not isWithdrawn() and passed ?? true,
+      principal: principal,
+      obstacle: if not principal then Some(NoQuorum)
+      else if passed == Some(false) then Some(HandlerFailed)
+      else obstacle(false)
+    )
+  }
+
+  on start {
+    when not config.floating else "what it has stored may be outdated"
+    changed()
+  }
+  on Restore(bid: stored, attributes: all) {
+    bid := stored
+    attributes := all
+    changed()
+  }
+  on SetBid(bid: next) {
+    bid := next
+    changed()
+  }
+  on SetAttribute(name, value) {
+    attributes := match value {
+      Some(text) => attributes + { name: text }
+      None => attributes - { name }
+    }
+    publish()
+  }
+  routine changed() {
+    publish()
+    if bidValue() > 0 { runHandler() }
+  }
+
+  on PartitionIs(partition: now) { observe(now) }
+  on report { observe(None) }
+  routine observe(now: Partition?) {
+    let before = principal
+    match now {
+      Some(p) => {
+        arm report
+        fencing := p.fencing
+        principal := not config.floating or isPrincipal(p)
+      }
+      None => principal := not config.floating or fencing
+    }
+    when now != partition or principal != before else "nothing has changed"
+    partition := now
+    publish()
+  }
+
+  // ---------------------------------------------------------------- the handler
+
+  on Consult(byOperator) {
+    if obstacle(byOperator) is Some(_) or not config.handler {
+      emit Consulted(obstacle: obstacle(byOperator))
+    } else if armed(recent) and not byOperator {
+      answer()
+    } else {
+      waiting := true
+      runHandler()
+    }
+  }
+  routine answer() {
+    emit Consulted(obstacle: if passed ?? false then None else Some(HandlerFailed))
+  }
+
+  /// The renewal does not wait for it: an owner whose handler fails or hangs releases the ticket cleanly.
+  on Renewing { runHandler() }
+  /// A site that could not take the ticket must not ask for a fail-back.
+  on probe {
+    if bidValue() > 0 { runHandler() }
+  }
+
+  routine runHandler() {
+    when config.handler and not armed(deadline) else "there is none, or it is running"
+    run := (run + 1) mod config.runs
+    arm deadline
+    emit RunHandler(run)
+  }
+  on HandlerEnded(run: which, passed: now) {
+    when which == run and armed(deadline) else "it was killed"
+    cancel deadline
+    conclude(now)
+  }
+  on deadline {
+    emit KillHandler
+    conclude(false)
+  }
+  routine conclude(now: bool) {
+    passed := Some(now)
+    arm recent
+    arm probe
+    publish()
+    if waiting { answer() }
+    waiting := false
+  }
+  on recent { ignore "it only measures the time" }
+}

@@ -1,0 +1,230 @@
+/// A ticket with `mode = manual`: no election, no lease and no failover. A grant takes effect at once, and lasts until it is revoked.
+/// Only the operator keeps two sites from owning it: a site that has not heard of the owner, or is forced, takes it too.
+
+use ticket: AskStatus, MyIndex, Heartbeat, Update, Revoke, Ack, Rejected, Forward, Forwarded, Request
+use ticket: GrantTicket, RevokeTicket, Answered, Declined, ShutDown, MayExit, Delegate, RevokeCompleted
+use ticket: WriteTicket, DrainTicket, SiteReported, GrantFound, Resume, Standing, Consult, Consulted, Renewing
+
+/// The other sites that claim the ticket while this member knows of more than one owner.
+signal SeveralOwners(owners: set<Node>)
+
+machine ManualTicket {
+  config {
+    sites: set<Node>
+    arbitrators: set<Node> = {}
+    renewalFreq: duration = 60s
+    timeout: duration = 5s
+    retries: int = 10
+    /// Whether a cluster answers with `SiteReported`.
+    reports: bool = false
+    floating: bool = false
+    /// For reports about traces.
+    addresses: map<Node, text> = {}
+  }
+  require self in config.sites + config.arbitrators else "this node is neither a site nor an arbitrator"
+
+  durable {
+    /// The sites that have the ticket, as far as this member knows.
+    owners: set<Node> = {}
+    term: int = 0
+    revoking: bool = false
+  }
+  state {
+    asked: Request? = None
+    acked: set<Node> = {}
+    retry: int = 0
+    /// A grant waits for `Consulted`.
+    consulting: bool = false
+    principal: bool = true
+  }
+  timer again = config.timeout
+  /// As often as boothd, at least.
+  timer renew = min(config.renewalFreq, 60s)
+
+  fn others(): set<Node> = config.sites + config.arbitrators - { self }
+  fn granted(): bool = self in owners
+  fn leader(): Node? = if granted() then Some(self) else first(toList(owners))
+
+  on start {
+    if config.floating {
+      owners := {}
+      revoking := false
+    }
+    if granted() { serve() }
+    send AskStatus to others()
+  }
+  on GrantFound(term: theirs) {
+    when not granted() else "it knows"
+    term := max(term, theirs)
+    acquire()
+  }
+  on Resume(revoking: wasRevoking, validFor) {
+    when validFor > 0s else "the site does not have it"
+    revoking := wasRevoking
+    acquire()
+  }
+  on ShutDown { emit MayExit }
+
+  routine acquire() {
+    note(self)
+    serve()
+  }
+  routine serve() {
+    if revoking { drain() } else { write() }
+    beat()
+  }
+  routine write() {
+    when self in config.sites else "an arbitrator has no CIB"
+    emit WriteTicket(granted: granted() and principal, owner: leader(), term: term, validFor: 0s)
+  }
+  routine note(owner: Node) {
+    owners := owners + { owner }
+    if size(owners) > 1 { emit SeveralOwners(owners) }
+  }
+
+  // ---------------------------------------------------------------- the owner
+
+  routine beat() {
+    arm renew
+    ask(OfHeartbeat)
+  }
+  on renew {
+    emit Renewing
+    beat()
+  }
+  routine ask(what: Request) {
+    asked := Some(what)
+    acked := {}
+    retry := 0
+    repeat()
+  }
+  on again {
+    retry := retry + 1
+    if retry <= config.retries { repeat() }
+  }
+  routine repeat() {
+    if asked == Some(OfRevoke) {
+      send Revoke(term, drained: true) to others() - acked
+    } else {
+      send Heartbeat(term, validFor: 0s, round: 0) to others() - acked
+    }
+    arm again
+  }
+  on Ack(request) from peer {
+    when asked == Some(request) else "nobody waits for it"
+    acked := acked + { peer }
+    if acked == others() { cancel again }
+  }
+  on Rejected(leader: owner) from peer {
+    when granted() and owner == Some(peer) else "it is about no second owner"
+    note(peer)
+    acked := acked + { peer }
+  }
+
+  // ---------------------------------------------------------------- the others
+
+  on AskStatus from peer { send MyIndex(leader: leader(), term: term, validFor: 0s) to peer }
+  /// Only a site's word about itself counts.
+  on MyIndex(leader: owner, term: theirs) from peer {
+    if owner == Some(peer) { follow(peer, theirs) } else { owners := owners - { peer } }
+  }
+  routine follow(owner: Node, theirs: int) {
+    let known = owner in owners
+    note(owner)
+    term := max(term, theirs)
+    if not known and not granted() { write() }
+    // One of two owners may have been revoked unheard.
+    if size(owners) > 1 { send AskStatus to owners - { owner, self } }
+  }
+  on Heartbeat(term: theirs) from peer {
+    follow(peer, theirs)
+    if granted() {
+      send Rejected(result: TermStillValid, leader: Some(self), term: term, validFor: 0s) to peer
+    } else {
+      send Ack(request: OfHeartbeat, leader: Some(peer), term: theirs, round: 0, blank: false) to peer
+    }
+  }
+  on Update(term: theirs) from peer {
+    follow(peer, theirs)
+    send Ack(request: OfUpdate, leader: Some(peer), term: theirs, round: 0, blank: false) to peer
+  }
+  on Revoke(term: theirs) from peer {
+    let known = peer in owners
+    owners := owners - { peer }
+    send Ack(request: OfRevoke, leader: leader(), term: theirs, round: 0, blank: false) to peer
+    if granted() { beat() } else if known { write() }
+  }
+
+  // ---------------------------------------------------------------- operators
+
+  on GrantTicket(immediate) {
+    if not self in config.sites {
+      emit Answered(result: NoSite)
+    } else if granted() and not revoking {
+      emit Answered(result: Success)
+    } else if revoking or owners != {} and not immediate {
+      emit Answered(result: Overgrant)
+    } else if not principal {
+      emit Declined(obstacle: NoQuorum)
+    } else {
+      consulting := true
+      emit Consult(byOperator: true)
+    }
+  }
+  on Consulted(obstacle) {
+    when consulting else "no grant waits"
+    consulting := false
+    match obstacle {
+      Some(one) => emit Declined(obstacle: one)
+      None => {
+        acquire()
+        emit Answered(result: Success)
+      }
+    }
+  }
+
+  /// Like boothd, an owner whose handler fails gives the ticket up.
+  on Standing(willing, principal: acts) {
+    let changed = acts != principal
+    principal := acts
+    when granted() else "it has nothing to give up"
+    if not willing { revoke() } else if changed and not revoking { write() }
+  }
+
+  on RevokeTicket {
+    if granted() {
+      revoke()
+      if revoking { emit Answered(result: Revoking) }
+    } else if owners == {} {
+      emit Answered(result: Idle)
+    } else {
+      emit Delegate(command: ToRevoke, owners: { min(owners) }, term: term)
+    }
+  }
+  on Forward(command) from peer {
+    when command == ToRevoke else "a manual ticket is not handed over"
+    if granted() { revoke() }
+    if not granted() { send Revoke(term, drained: true) to peer }
+    send Forwarded(command, progress: if granted() then Accepted else Completed) to peer
+  }
+  routine revoke() {
+    when not revoking else "it is under way"
+    revoking := true
+    drain()
+  }
+  routine drain() {
+    if config.reports { emit DrainTicket(term, validFor: 0s) } else { stopped() }
+  }
+  on SiteReported(status) {
+    when revoking and status != NodeShutDown else "no revoke waits, or nothing is known"
+    stopped()
+  }
+  routine stopped() {
+    revoking := false
+    owners := owners - { self }
+    cancel renew
+    write()
+    ask(OfRevoke)
+    emit RevokeCompleted
+  }
+}

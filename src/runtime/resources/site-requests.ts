@@ -1,0 +1,26 @@
+import { optionsOf } from '../../../gen/policy/options.ts'
+import type { Handlers } from '../daemon/service.ts'
+import { propertiesIn } from '../../formats/cib/ticket-properties.ts'
+import { configurationOf } from './configuration.ts'
+import { machineState } from './machines.ts'
+import type { RequestsOptions } from './requests.ts'
+
+/** What the ticket member on this machine needs to know of its site, at a cost that does not grow with the resources. */
+export function siteRequests({ node, state, members }: RequestsOptions): Handlers {
+  return {
+    'resources-site': () => {
+      const controller = machineState(node, state(), 'Controller')
+      if (!controller) return { error: 'this node runs no resources' }
+      const { cluster } = controller.replica
+      const partition = {
+        members: controller.members.items,
+        configured: members().map(one => one.id),
+        quorate: controller.quorate,
+        fencing: optionsOf(cluster.cib).fencing,
+      }
+      // The nodes time the lease themselves.
+      const grants = Object.fromEntries([...cluster.cib.tickets].map(([ticket]) => [ticket, null]))
+      return { partition, grants, properties: propertiesIn(configurationOf(cluster)?.document.root) }
+    },
+  }
+}

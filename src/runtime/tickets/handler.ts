@@ -1,0 +1,69 @@
+import { readdirSync, statSync } from 'node:fs'
+import path from 'node:path'
+import { printable } from '../resources/agents/ended.ts'
+import { type Outcome, runProgram } from '../resources/agents/program.ts'
+import { realAgents } from '../resources/agents/system.ts'
+
+export interface HandlerCall {
+  readonly ticket: string
+  /** The end of the lease in seconds since 1970, or 0. */
+  readonly expires: number
+  readonly signal: AbortSignal
+}
+
+/** Runs a ticket's `before-acquire-handler`. Resolves with why it failed, if it did. */
+export type RunHandler = (call: HandlerCall) => Promise<string | undefined>
+
+export interface HandlerOptions {
+  /** By ticket: a program or a folder of programs, and the arguments. */
+  readonly commands: ReadonlyMap<string, readonly string[]>
+  readonly address: string
+  readonly name: string
+  readonly file: string
+}
+
+/** The spec ends a run, by the signal. */
+const week = 7 * 86_400_000
+
+/** With boothd's environment. The programs of a folder run in the order of their names, until one fails. */
+export function handlerRunner({ commands, address, name, file }: HandlerOptions): RunHandler {
+  return async ({ ticket, expires, signal }) => {
+    const [target = '', ...args] = commands.get(ticket) ?? []
+    const env = {
+      ...(process.env as Record<string, string>),
+      ...{ BOOTH_TICKET: ticket, BOOTH_LOCAL: address, BOOTH_CONF_NAME: name, BOOTH_CONF_PATH: path.resolve(file) },
+      BOOTH_TICKET_EXPIRES: String(expires),
+    }
+    const leash = { system: realAgents, until: realAgents.clock.now() + week, signal, holds: (): void => undefined }
+    try {
+      for (const program of programsOf(path.resolve(target))) {
+        const failure = failureOf(await runProgram({ file: program, args, env }, leash))
+        if (failure !== undefined) return `${printable(program)} ${failure}`
+      }
+      return undefined
+    } catch (error) {
+      return (error as Error).message
+    }
+  }
+}
+
+function programsOf(target: string): readonly string[] {
+  if (!statSync(target).isDirectory()) return [target]
+  const names = readdirSync(target).filter(name => !name.startsWith('.'))
+  return names.sort().map(name => path.join(target, name))
+}
+
+function failureOf(outcome: Outcome): string | undefined {
+  switch (outcome.kind) {
+    case 'exited': {
+      const said = printable(outcome.errors.trim().split('\n').at(-1) ?? '').slice(0, 200)
+      return outcome.code === 0 ? undefined : `exited with ${outcome.code}${said && `: ${said}`}`
+    }
+    case 'killed':
+      return `was killed by ${outcome.by}`
+    case 'not started':
+      return `cannot be started: ${outcome.why}`
+    default:
+      return 'did not end within renewal-freq'
+  }
+}

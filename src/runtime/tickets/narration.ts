@@ -1,0 +1,81 @@
+import type { Obstacle, Standing } from '../../../gen/ticket.ts'
+import type { NodeId } from '../../core/machine.ts'
+import type { NodeStep } from '../../core/stack.ts'
+import type { Log } from '../daemon/daemon.ts'
+import type { Host } from '../host/host.ts'
+import { printable } from '../resources/agents/ended.ts'
+import type { Grant } from './cib.ts'
+import { viewOf } from './view.ts'
+
+/** Logs what happens to one ticket, and why. */
+export interface Narration {
+  readonly observe: (step: NodeStep) => void
+  readonly write: (state: Grant['state'], term: number) => void
+  /** With why the handler failed, if it did. */
+  readonly handled: (failure: string | undefined) => void
+  readonly severalOwners: (owners: readonly NodeId[]) => void
+  readonly obstacleText: (obstacle: Obstacle) => string
+  /** What keeps this site out of elections. */
+  readonly obstacle: () => string | null
+}
+
+export function narration(host: Host, nameOf: (id: NodeId) => string, log: Log): Narration {
+  let handlerFailure: string | undefined
+  let obstacle: string | null = null
+  let rivals = ''
+
+  function obstacleText(one: Obstacle): string {
+    switch (one.kind) {
+      case 'NoBid':
+        return 'this site bids 0'
+      case 'NoQuorum':
+        return viewOf(host).candidacy.principal
+          ? "this site's cluster has no quorum, or does not answer"
+          : 'without fencing, only a partition with most of the nodes, or half with the lowest id, acts for this site'
+      case 'HandlerFailed':
+        return `before-acquire-handler failed: ${handlerFailure ?? 'it did not end within renewal-freq'}`
+      case 'PrerequisiteFailed':
+        return `attr-prereq ${printable(one.name)} is not met`
+      case 'NoTaker':
+        return 'no other site answers and would take it'
+    }
+  }
+
+  function releaseCause(): string {
+    const { revoking, leaving, candidacy } = viewOf(host)
+    if (revoking) return 'to revoke it'
+    if (leaving) return 'to shut down (a second SIGTERM exits without a handover)'
+    if (candidacy.bid?.value === 0) return 'to release it, since this site bids 0'
+    return candidacy.passed === false ? 'to release it, since its handler failed' : 'to release it to another site'
+  }
+
+  return {
+    obstacleText,
+    obstacle: () => obstacle,
+    observe: ({ parts }) => {
+      const signals = parts.flatMap(({ effects }) => effects.flatMap(one => (one.kind === 'emit' ? [one.signal] : [])))
+      const standing = signals.findLast((one): one is Standing => one.kind === 'Standing')
+      if (!standing) return
+      const now = standing.obstacle && obstacleText(standing.obstacle)
+      if (now !== obstacle) log('ticket', now ? `this site stands in no election: ${now}` : 'this site stands in elections')
+      obstacle = now
+    },
+    write: (state, term) => {
+      const [owner] = viewOf(host).owners
+      const texts = {
+        granted: 'granted here',
+        standby: `waiting for its resources to stop, ${releaseCause()}`,
+        revoked: `not granted here; owner: ${owner === undefined ? 'none' : nameOf(owner)}`,
+      }
+      log('ticket', `${texts[state]}, term ${term}`)
+    },
+    handled: failure => {
+      handlerFailure = failure
+    },
+    severalOwners: owners => {
+      const now = owners.map(nameOf).join(' and ')
+      if (now !== rivals) log('ticket', `WARNING: this manual ticket is granted to ${now}; revoke it at one of them`)
+      rivals = now
+    },
+  }
+}

@@ -1,0 +1,47 @@
+import type { Json } from '../../trace/values.ts'
+import type { Handlers } from '../daemon/service.ts'
+import type { Answer, Ticket } from './ticket.ts'
+
+export interface RequestOptions {
+  readonly isSite: boolean
+  readonly registry: boolean
+  /** Asks an owner that does not know forwarded commands, as booth's client would. */
+  readonly revokeAt?: ((address: string, ticket: string) => Promise<Answer>) | undefined
+}
+
+/** Answers the verbs of `groups/ticket-verbs.ts`. */
+export function ticketRequests(tickets: ReadonlyMap<string, Ticket>, options: RequestOptions): Handlers {
+  const { isSite, registry, revokeAt } = options
+
+  async function on(name: string, act: (ticket: Ticket) => Json | Promise<Json>): Promise<Json> {
+    const ticket = tickets.get(name)
+    if (!ticket) return { error: `there is no ticket ${name}; there are ${[...tickets.keys()].join(', ')}` }
+    try {
+      return await act(ticket)
+    } catch (error) {
+      return { error: (error as Error).message }
+    }
+  }
+  const automatic = (name: string, act: (ticket: Ticket) => Json | Promise<Json>): Promise<Json> =>
+    on(name, one => (one.status().manual ? { error: `${name} is a manual ticket: grant or revoke it` } : act(one)))
+
+  return {
+    'ticket-list': () => [...tickets.values()].map(one => one.status()),
+    'ticket-grant': ({ ticket, immediate = false }) => on(ticket, one => one.grant(immediate)),
+    'ticket-revoke': ({ ticket }) =>
+      on(ticket, async one => {
+        const answer = await one.revoke()
+        if (answer.owner === undefined || !revokeAt) return answer
+        return revokeAt(answer.owner, ticket).catch((error: Error) => ({ ...answer, cause: error.message }))
+      }),
+    'ticket-release': ({ ticket }) => automatic(ticket, one => one.release()),
+    'ticket-bid': ({ ticket, value, failback = false }) =>
+      automatic(ticket, one => {
+        if (!isSite) return { result: 'NoSite' }
+        if (!registry) return { error: 'bids need --registry on all members' }
+        return one.setBid(value === null ? undefined : { value, failback })
+      }),
+    'ticket-attributes': ({ ticket }) => on(ticket, one => ({ attributes: Object.fromEntries(one.attributes()) })),
+    'ticket-attribute': ({ ticket, name, value }) => on(ticket, one => one.setAttribute(name, value ?? undefined)),
+  }
+}

@@ -1,0 +1,51 @@
+import type { TicketView } from './view.ts'
+
+/** What a floating member leaves in its cluster for its successor, as one cluster property for each ticket. */
+export interface Settings {
+  readonly bid?: { readonly value: number; readonly failback: boolean }
+  readonly attributes?: readonly (readonly [string, string])[]
+  /** The term of the revoke. */
+  readonly revoked?: number
+  readonly revoking?: true
+  /** Of a manual ticket, which a restart of the cluster must not end. */
+  readonly granted?: true
+}
+
+export const largestBid: number = 2 ** 31 - 1
+
+/** A ticket's name has no dot, and an XML id no slash. */
+export function propertyOf(ticket: string): string {
+  return `ticket-${ticket.replaceAll('/', '.')}`
+}
+
+export function printSettings({ candidacy, manual, granted, revoked, revoking, term }: TicketView): string {
+  const { bid, attributes } = candidacy
+  const settings: Settings = {
+    ...(bid && { bid: { value: bid.value, failback: bid.failback } }),
+    ...(attributes.size > 0 && { attributes: [...attributes] }),
+    ...(revoked && { revoked: term }),
+    ...(revoking && { revoking }),
+    ...(manual && granted && { granted }),
+  }
+  return JSON.stringify(settings)
+}
+
+/** Throws if the text is not what `printSettings` makes: guessing could grant a ticket that a bid or an attribute forbids. */
+export function readSettings(text = '{}'): Settings {
+  const read: unknown = JSON.parse(text)
+  if (typeof read !== 'object' || read === null || Array.isArray(read)) throw new Error('expected a JSON object')
+  const { bid, attributes, revoked, revoking, granted } = read as Record<keyof Settings, never>
+  const isCount = (value: unknown): boolean => Number.isInteger(value) && Number(value) >= 0 && Number(value) <= largestBid
+  const isPair = (pair: unknown): boolean =>
+    Array.isArray(pair) && pair.length === 2 && pair.every(one => typeof one === 'string')
+  const { value, failback } = (bid ?? {}) as Partial<NonNullable<Settings['bid']>>
+  const wrong = Object.entries({
+    bid: bid !== undefined && !(isCount(value) && typeof failback === 'boolean'),
+    attributes: attributes !== undefined && !(Array.isArray(attributes) && (attributes as unknown[]).every(isPair)),
+    revoked: revoked !== undefined && !isCount(revoked),
+    revoking: revoking !== undefined && revoking !== true,
+    granted: granted !== undefined && granted !== true,
+  }).find(([, is]) => is)
+  if (wrong) throw new Error(`its field ${wrong[0]} is not valid`)
+  return read
+}
