@@ -1341,25 +1341,31 @@ function onRejected(x: TicketWork, { result, leader: owner, term: theirs, validF
       }
     }
     if (owner !== null) {
-      follow(x, owner, theirs, Math.max(validFor, strict(x) ? div(config.timeout, 8, '698:71') : config.timeout), peer)
+      if (x.asked(235, strict(x) && state.reason === 'StepDown' && state.former === owner)) {
+        x.ignore('it has not heard of the release yet')
+        break matched
+      }
+    }
+    if (owner !== null) {
+      follow(x, owner, theirs, Math.max(validFor, strict(x) ? div(config.timeout, 8, '701:71') : config.timeout), peer)
       break matched
     }
     if (owner === null) {
-      if (x.asked(235, result === 'YouOutdated')) {
-        x.become(236, 'Init')
+      if (x.asked(236, result === 'YouOutdated')) {
+        x.become(237, 'Init')
         settle(x, null)
-        state.revoked = x.wrote(237, true)
+        state.revoked = x.wrote(238, true)
         skipTo(x, theirs)
-        if (x.asked(238, state.granted)) {
+        if (x.asked(239, state.granted)) {
           write(x, false)
         }
         handOver(x)
       } else {
         skipTo(x, theirs)
-        x.become(239, 'Follower')
-        state.votedFor = x.wrote(240, null)
+        x.become(240, 'Follower')
+        state.votedFor = x.wrote(241, null)
         x.cancel(again)
-        x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '711:9', 0))
+        x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '714:9', 0))
       }
       break matched
     }
@@ -1367,16 +1373,16 @@ function onRejected(x: TicketWork, { result, leader: owner, term: theirs, validF
   }
 }
 
-/** spec/ticket.mu:764 */
+/** spec/ticket.mu:767 */
 function onRenew(x: TicketWork): void {
   const { config } = x
-  if (x.asked(241, config.assisted)) {
+  if (x.asked(242, config.assisted)) {
     x.emit(Renewing$({ kind: 'Renewing' }))
   }
   beat(x)
 }
 
-/** spec/ticket.mu:770 */
+/** spec/ticket.mu:773 */
 function onAck(
   x: TicketWork,
   { request, leader: owner, term: theirs, round: theirRound, blank, offer: rival }: Ack,
@@ -1384,69 +1390,69 @@ function onAck(
 ): void {
   const { config, self, state } = x
   if (x.asked(
-    242,
+    243,
     state.phase === 'Leader' && request === 'OfHeartbeat' && theirs === state.term && theirRound === state.round,
   )) {
     weigh(x, rival, peer)
   }
   // nobody waits for it
   if (!x.asked(
-    243,
+    244,
     state.asked === request && (theirs === state.term || strict(x) && request === 'OfRevoke' && theirs > state.term),
-  )) return x.refuse(243)
+  )) return x.refuse(244)
   // it is for another heartbeat
-  if (!x.asked(244, request !== 'OfHeartbeat' || owner === self && theirRound === state.round)) return x.refuse(244)
+  if (!x.asked(245, request !== 'OfHeartbeat' || owner === self && theirRound === state.round)) return x.refuse(245)
   // the lease is over
   if (!x.asked(
-    245,
+    246,
     request !== 'OfHeartbeat' ||
       !strict(x) ||
-      x.left('spec/ticket.mu:778:52', pledge) > 0 && x.left('spec/ticket.mu:778:74', expires) > 0,
-  )) return x.refuse(245)
-  state.acked = x.wrote(246, union(state.acked, setOf<NodeId>([peer])))
-  if (x.asked(247, blank && strict(x) && !state.confirmed)) {
-    state.blanks = x.wrote(248, union(state.blanks, setOf<NodeId>([peer])))
+      x.left('spec/ticket.mu:781:52', pledge) > 0 && x.left('spec/ticket.mu:781:74', expires) > 0,
+  )) return x.refuse(246)
+  state.acked = x.wrote(247, union(state.acked, setOf<NodeId>([peer])))
+  if (x.asked(248, blank && strict(x) && !state.confirmed)) {
+    state.blanks = x.wrote(249, union(state.blanks, setOf<NodeId>([peer])))
   }
-  if (x.asked(249, subset(config.sites, state.acked))) {
+  if (x.asked(250, subset(config.sites, state.acked))) {
     x.cancel(commit)
   }
-  if (x.asked(250, request === 'OfHeartbeat' && isMajority(x, state.acked))) {
-    if (x.asked(251, isSoleOwner(x))) {
+  if (x.asked(251, request === 'OfHeartbeat' && isMajority(x, state.acked))) {
+    if (x.asked(252, isSoleOwner(x))) {
       confirm(x)
-    } else if (x.asked(252, has(state.armed, commit))) {
+    } else if (x.asked(253, has(state.armed, commit))) {
       x.emit(Answered$({ kind: 'Answered', result: Pending$({ kind: 'Pending' }) }))
     }
-  } else if (x.asked(253, request === 'OfUpdate' && !state.granted)) {
+  } else if (x.asked(254, request === 'OfUpdate' && !state.granted)) {
     commitTicket(x)
-  } else if (x.asked(254, request === 'OfRevoke' && isMajority(x, state.acked))) {
+  } else if (x.asked(255, request === 'OfRevoke' && isMajority(x, state.acked))) {
     endRevoke(x, Success$({ kind: 'Success' }))
   }
-  if (x.asked(255, same(state.acked, members(x)))) {
-    state.asked = x.wrote(256, null)
+  if (x.asked(256, same(state.acked, members(x)))) {
+    state.asked = x.wrote(257, null)
     x.cancel(again)
   }
 }
 
-/** spec/ticket.mu:834 */
+/** spec/ticket.mu:837 */
 function onCommit(x: TicketWork): void {
   commitTicket(x)
 }
 
-/** spec/ticket.mu:836 */
+/** spec/ticket.mu:839 */
 function onStopping(x: TicketWork): void {
   commitTicket(x)
 }
 
-/** spec/ticket.mu:842 */
+/** spec/ticket.mu:845 */
 function onHeartbeat(x: TicketWork, { term: theirs, validFor, round: theirRound }: Heartbeat, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(257, !isSilent(x))) return x.refuse(257) // another partition may act for this site
+  if (!x.asked(258, !isSilent(x))) return x.refuse(258) // another partition may act for this site
   const other = state.leader !== null && state.leader !== peer
   // its term is over
-  if (!x.asked(258, theirs > state.committed || theirs === state.committed && !state.revoked)) return x.refuse(258)
-  if (x.asked(259, state.phase === 'Leader' || strict(x) && other && has(state.armed, expires))) {
+  if (!x.asked(259, theirs > state.committed || theirs === state.committed && !state.revoked)) return x.refuse(259)
+  if (x.asked(260, state.phase === 'Leader' || strict(x) && other && has(state.armed, expires))) {
     reject(x, 'TermStillValid', peer)
-  } else if (x.asked(260, other && theirs < state.term)) {
+  } else if (x.asked(261, other && theirs < state.term)) {
     reject(x, 'TermOutdated', peer)
   } else {
     follow(x, peer, theirs, validFor, peer)
@@ -1454,13 +1460,13 @@ function onHeartbeat(x: TicketWork, { term: theirs, validFor, round: theirRound 
   }
 }
 
-/** spec/ticket.mu:856 */
+/** spec/ticket.mu:859 */
 function onUpdate(x: TicketWork, { term: theirs, validFor }: Update, peer: NodeId): void {
   const { config, state } = x
-  if (!x.asked(261, !isSilent(x))) return x.refuse(261) // another partition may act for this site
+  if (!x.asked(262, !isSilent(x))) return x.refuse(262) // another partition may act for this site
   // its term is over
-  if (!x.asked(262, theirs > state.committed || theirs === state.committed && !state.revoked)) return x.refuse(262)
-  if (x.asked(263, state.leader !== null && state.leader !== peer)) {
+  if (!x.asked(263, theirs > state.committed || theirs === state.committed && !state.revoked)) return x.refuse(263)
+  if (x.asked(264, state.leader !== null && state.leader !== peer)) {
     reject(x, 'TermStillValid', peer)
   } else {
     follow(
@@ -1468,7 +1474,7 @@ function onUpdate(x: TicketWork, { term: theirs, validFor }: Update, peer: NodeI
       peer,
       theirs,
       isBlank(x)
-        ? Math.max(config.expire, int(x.left('spec/ticket.mu:865:46', amnesia) - config.acquireAfter, '865:46'))
+        ? Math.max(config.expire, int(x.left('spec/ticket.mu:868:46', amnesia) - config.acquireAfter, '868:46'))
         : validFor,
       peer,
     )
@@ -1478,41 +1484,41 @@ function onUpdate(x: TicketWork, { term: theirs, validFor }: Update, peer: NodeI
   }
 }
 
-/** spec/ticket.mu:879 */
+/** spec/ticket.mu:882 */
 function onRevoke(x: TicketWork, { term: theirs, drained }: Revoke, peer: NodeId): void {
   const { config, state } = x
-  if (!x.asked(264, !isSilent(x))) return x.refuse(264) // another partition may act for this site
+  if (!x.asked(265, !isSilent(x))) return x.refuse(265) // another partition may act for this site
   const unowned = strict(x) && state.leader === null && theirs >= state.committed
   // it is not granted there
-  if (!x.asked(265, state.revoked || state.leader === peer || unowned)) return x.refuse(265)
+  if (!x.asked(266, state.revoked || state.leader === peer || unowned)) return x.refuse(266)
   // it was granted again since
   if (!x.asked(
-    266,
+    267,
     state.revoked || !strict(x) || unowned || theirs >= Math.max(state.term, state.pledged),
-  )) return x.refuse(266)
-  if (x.asked(267, !state.revoked)) {
+  )) return x.refuse(267)
+  if (x.asked(268, !state.revoked)) {
     free(x, theirs)
-    if (x.asked(268, strict(x) && !drained)) {
+    if (x.asked(269, strict(x) && !drained)) {
       x.arm(stopping, config.acquireAfter)
     }
-    if (x.asked(269, state.revoking)) {
+    if (x.asked(270, state.revoking)) {
       handOver(x)
     }
   }
-  if (x.asked(270, strict(x))) {
+  if (x.asked(271, strict(x))) {
     skipTo(x, theirs)
   }
   acknowledge(x, 'OfRevoke', 0, peer)
 }
 
-/** spec/ticket.mu:905 */
+/** spec/ticket.mu:908 */
 function onAgainInInit(x: TicketWork): void {
   const { config, self, state } = x
-  if (x.asked(271, state.leader === self)) {
+  if (x.asked(272, state.leader === self)) {
     elect(x, 'Reacquire')
-  } else if (x.asked(272, state.asked === null && (state.vacant || state.revoking))) {
+  } else if (x.asked(273, state.asked === null && (state.vacant || state.revoking))) {
     elect(x, 'TicketLost')
-  } else if (x.asked(273, config.floating && state.committed < 0)) {
+  } else if (x.asked(274, config.floating && state.committed < 0)) {
     x.send(AskStatus$({ kind: 'AskStatus' }), others(x))
     x.arm(again, config.renewalFreq)
   } else {
@@ -1520,73 +1526,73 @@ function onAgainInInit(x: TicketWork): void {
   }
 }
 
-/** spec/ticket.mu:917 */
+/** spec/ticket.mu:920 */
 function onAgainInFollower(x: TicketWork): void {
   const { state } = x
   elect(x, state.reason)
 }
 
-/** spec/ticket.mu:918 */
+/** spec/ticket.mu:921 */
 function onAgainInLeader(x: TicketWork): void {
   repeat(x)
 }
 
-/** spec/ticket.mu:937 */
+/** spec/ticket.mu:940 */
 function onGrantTicket(x: TicketWork, { immediate }: GrantTicket): void {
   const { config, state } = x
-  if (x.asked(274, !isSite(x))) {
+  if (x.asked(275, !isSite(x))) {
     x.emit(Answered$({ kind: 'Answered', result: NoSite$({ kind: 'NoSite' }) }))
-  } else if (x.asked(275, isSilent(x))) {
+  } else if (x.asked(276, isSilent(x))) {
     x.emit(Declined$({ kind: 'Declined', obstacle: NoQuorum$({ kind: 'NoQuorum' }) }))
-  } else if (x.asked(276, state.leader !== null || state.revoking)) {
+  } else if (x.asked(277, state.leader !== null || state.revoking)) {
     x.emit(Answered$({ kind: 'Answered', result: Overgrant$({ kind: 'Overgrant' }) }))
   } else {
     x.emit(Answered$({ kind: 'Answered', result: More$({ kind: 'More' }) }))
-    state.forced = x.wrote(277, immediate && strict(x))
-    if (x.asked(278, immediate)) {
+    state.forced = x.wrote(278, immediate && strict(x))
+    if (x.asked(279, immediate)) {
       x.cancel(commit)
       x.cancel(stopping)
     } else {
-      x.arm(commit, delay(int(config.expire + config.acquireAfter, '210:18'), '951:9'))
+      x.arm(commit, delay(int(config.expire + config.acquireAfter, '210:18'), '954:9'))
     }
-    if (x.asked(279, state.phase !== 'Candidate')) {
+    if (x.asked(280, state.phase !== 'Candidate')) {
       elect(x, 'Admin')
     }
   }
 }
 
-/** spec/ticket.mu:957 */
+/** spec/ticket.mu:960 */
 function onRevokeTicket(x: TicketWork): void {
   const { config, self, state } = x
   const owner = state.leader
   matched: {
     {
-      if (x.asked(280, isSilent(x))) {
+      if (x.asked(281, isSilent(x))) {
         x.emit(Declined$({ kind: 'Declined', obstacle: NoQuorum$({ kind: 'NoQuorum' }) }))
         break matched
       }
     }
     if (owner === null) {
-      if (x.asked(281, !state.vacant && !state.revoking && !state.granted)) {
+      if (x.asked(282, !state.vacant && !state.revoking && !state.granted)) {
         x.emit(Answered$({ kind: 'Answered', result: Idle$({ kind: 'Idle' }) }))
         break matched
       }
     }
     if (owner === null) {
-      if (x.asked(282, !isSite(x))) {
+      if (x.asked(283, !isSite(x))) {
         x.emit(Delegate$({ kind: 'Delegate', command: 'ToRevoke', owners: config.sites, term: state.term }))
         break matched
       }
     }
     if (owner !== null) {
-      if (x.asked(283, owner !== self)) {
+      if (x.asked(284, owner !== self)) {
         refer(x, 'ToRevoke', owner)
         break matched
       }
     }
     {
       revoke(x)
-      if (x.asked(284, state.revoking)) {
+      if (x.asked(285, state.revoking)) {
         x.emit(Answered$({ kind: 'Answered', result: Revoking$({ kind: 'Revoking' }) }))
       }
       break matched
@@ -1594,7 +1600,7 @@ function onRevokeTicket(x: TicketWork): void {
   }
 }
 
-/** spec/ticket.mu:976 */
+/** spec/ticket.mu:979 */
 function onReleaseTicket(x: TicketWork): void {
   const { self, state } = x
   const owner = state.leader
@@ -1604,13 +1610,13 @@ function onReleaseTicket(x: TicketWork): void {
       break matched
     }
     if (owner !== null) {
-      if (x.asked(285, owner !== self)) {
+      if (x.asked(286, owner !== self)) {
         refer(x, 'ToRelease', owner)
         break matched
       }
     }
     {
-      if (x.asked(286, mayRelease(x))) {
+      if (x.asked(287, mayRelease(x))) {
         release(x)
       } else {
         x.emit(Declined$({ kind: 'Declined', obstacle: NoTaker$({ kind: 'NoTaker' }) }))
@@ -1620,15 +1626,15 @@ function onReleaseTicket(x: TicketWork): void {
   }
 }
 
-/** The sender asks again until it is completed. (spec/ticket.mu:994) */
+/** The sender asks again until it is completed. (spec/ticket.mu:997) */
 function onForward(x: TicketWork, { command, term: theirs }: Forward, peer: NodeId): void {
   const { self, state } = x
-  if (!x.asked(287, isSite(x) && !isSilent(x))) return x.refuse(287) // it owns nothing
+  if (!x.asked(288, isSite(x) && !isSilent(x))) return x.refuse(288) // it owns nothing
   const ours = theirs >= state.committed &&
     (state.leader === self || command === 'ToRevoke' && state.leader === null && state.vacant)
-  if (x.asked(288, ours && command === 'ToRevoke')) {
+  if (x.asked(289, ours && command === 'ToRevoke')) {
     revoke(x)
-  } else if (x.asked(289, ours && mayRelease(x))) {
+  } else if (x.asked(290, ours && mayRelease(x))) {
     release(x)
   }
   const progress: Progress = command === 'ToRevoke'
@@ -1639,12 +1645,12 @@ function onForward(x: TicketWork, { command, term: theirs }: Forward, peer: Node
 
 /**
  * boothd leaves the ticket to its site when it exits, and so does a floating member. Otherwise the owner hands it over.
- * (spec/ticket.mu:1007)
+ * (spec/ticket.mu:1010)
  */
 function onShutDown(x: TicketWork): void {
   const { config, self, state } = x
-  state.leaving = x.wrote(290, true)
-  if (x.asked(291, strict(x) && !config.floating && state.leader === self)) {
+  state.leaving = x.wrote(291, true)
+  if (x.asked(292, strict(x) && !config.floating && state.leader === self)) {
     drain(x)
   } else {
     exit(x)
@@ -1952,11 +1958,11 @@ function vote(x: TicketWork, peer: NodeId, theirs: number): void {
   }
 }
 
-/** spec/ticket.mu:719 */
+/** spec/ticket.mu:722 */
 function win(x: TicketWork): void {
   const { config, self, state } = x
   const safe = !has(state.armed, commit) || subset(config.sites, keysOf(state.votes))
-  const waits = x.left('spec/ticket.mu:722:17', commit)
+  const waits = x.left('spec/ticket.mu:725:17', commit)
   const vouched = state.forced
   x.emit(Elected$({
     kind: 'Elected',
@@ -1969,36 +1975,36 @@ function win(x: TicketWork): void {
   state.revoked = x.wrote(91, false)
   state.committed = x.wrote(92, state.term)
   if (x.asked(93, !safe)) {
-    x.arm(commit, delay(waits, '730:19'))
+    x.arm(commit, delay(waits, '733:19'))
   }
   x.arm(
     expires,
     delay(
       strict(x)
-        ? int(config.expire - div(int(2 * config.expire, '731:54'), config.drift, '731:54'), '731:38')
+        ? int(config.expire - div(int(2 * config.expire, '734:54'), config.drift, '734:54'), '734:38')
         : config.expire,
-      '731:5',
+      '734:5',
     ),
   )
   beat(x)
 }
 
-/** spec/ticket.mu:735 */
+/** spec/ticket.mu:738 */
 function beat(x: TicketWork): void {
   const { config, state } = x
   if (x.asked(94, strict(x))) {
     state.takers = x.wrote(95, keepPairs(state.takers, (n, last2) => last2 === state.round))
-    state.round = x.wrote(96, mod(int(state.round + 1, '738:17'), config.rounds, '738:16'))
+    state.round = x.wrote(96, mod(int(state.round + 1, '741:17'), config.rounds, '741:16'))
     x.arm(
       pledge,
-      delay(int(config.expire - div(int(2 * config.expire, '214:34'), config.drift, '214:34'), '214:18'), '739:7'),
+      delay(int(config.expire - div(int(2 * config.expire, '214:34'), config.drift, '214:34'), '214:18'), '742:7'),
     )
   }
   ask(x, 'OfHeartbeat')
   say(x, 'OfHeartbeat', others(x))
 }
 
-/** spec/ticket.mu:745 */
+/** spec/ticket.mu:748 */
 function ask(x: TicketWork, what: Request): void {
   const { config, self, state } = x
   state.asked = x.wrote(97, what)
@@ -2008,30 +2014,30 @@ function ask(x: TicketWork, what: Request): void {
   x.arm(again, config.timeout)
 }
 
-/** spec/ticket.mu:753 */
+/** spec/ticket.mu:756 */
 function say(x: TicketWork, what: Request, whom: SortedSet<NodeId>): void {
   const { config, state } = x
   if (what === 'OfHeartbeat') {
-    const valid: number = strict(x) ? config.expire : x.left('spec/ticket.mu:756:57', expires)
+    const valid: number = strict(x) ? config.expire : x.left('spec/ticket.mu:759:57', expires)
     x.send(Heartbeat$({ kind: 'Heartbeat', term: state.term, validFor: valid, round: state.round }), whom)
   } else if (what === 'OfUpdate') {
-    x.send(Update$({ kind: 'Update', term: state.term, validFor: x.left('spec/ticket.mu:759:47', expires) }), whom)
+    x.send(Update$({ kind: 'Update', term: state.term, validFor: x.left('spec/ticket.mu:762:47', expires) }), whom)
   } else {
     x.send(Revoke$({ kind: 'Revoke', term: state.term, drained: strict(x) }), whom)
   }
 }
 
-/** With one confirmed owner, no forgotten lease matters. (spec/ticket.mu:800) */
+/** With one confirmed owner, no forgotten lease matters. (spec/ticket.mu:803) */
 function recover(x: TicketWork): void {
   const { state } = x
   state.complete = x.wrote(101, strict(x))
   x.cancel(amnesia)
 }
 
-/** A majority takes this site for the owner, for another lease. (spec/ticket.mu:806) */
+/** A majority takes this site for the owner, for another lease. (spec/ticket.mu:809) */
 function confirm(x: TicketWork): void {
   const { config, state } = x
-  x.arm(expires, delay(strict(x) ? x.left('spec/ticket.mu:807:38', pledge) : config.expire, '807:5'))
+  x.arm(expires, delay(strict(x) ? x.left('spec/ticket.mu:810:38', pledge) : config.expire, '810:5'))
   x.cancel(pledge)
   state.confirmed = x.wrote(102, true)
   state.forced = x.wrote(103, false)
@@ -2052,21 +2058,21 @@ function confirm(x: TicketWork): void {
   }
 }
 
-/** spec/ticket.mu:826 */
+/** spec/ticket.mu:829 */
 function commitTicket(x: TicketWork): void {
   const { state } = x
   // another site may own it, or not have stopped yet
   if (!x.asked(108, state.confirmed && !has(state.armed, commit) && !has(state.armed, stopping))) return
   // it is being handed over
   if (!x.asked(109, !state.revoking && !state.leaving && !state.releasing && !state.retired)) return
-  if (!x.asked(110, !strict(x) || x.left('spec/ticket.mu:829:26', expires) > 0)) return // the lease is over
+  if (!x.asked(110, !strict(x) || x.left('spec/ticket.mu:832:26', expires) > 0)) return // the lease is over
   if (x.asked(111, !state.granted)) {
     x.emit(Answered$({ kind: 'Answered', result: Success$({ kind: 'Success' }) }))
   }
   write(x, true)
 }
 
-/** spec/ticket.mu:874 */
+/** spec/ticket.mu:877 */
 function acknowledge(x: TicketWork, request: Request, number2: number, peer: NodeId): void {
   const { state } = x
   if (!x.asked(112, !has(state.armed, hold))) return // resources may still be active here
@@ -2084,7 +2090,7 @@ function acknowledge(x: TicketWork, request: Request, number2: number, peer: Nod
   )
 }
 
-/** spec/ticket.mu:895 */
+/** spec/ticket.mu:898 */
 function free(x: TicketWork, last2: number): void {
   const { state } = x
   state.committed = x.wrote(113, last2)
@@ -2094,7 +2100,7 @@ function free(x: TicketWork, last2: number): void {
   write(x, false)
 }
 
-/** spec/ticket.mu:920 */
+/** spec/ticket.mu:923 */
 function repeat(x: TicketWork): void {
   const { config, state } = x
   const what = state.asked
@@ -2102,7 +2108,7 @@ function repeat(x: TicketWork): void {
     // everybody has answered
   } else {
     if (x.asked(116, state.retry < config.retries)) {
-      state.retry = x.wrote(117, int(state.retry + 1, '924:18'))
+      state.retry = x.wrote(117, int(state.retry + 1, '927:18'))
       say(x, what, without(members(x), state.acked))
       x.arm(again, config.timeout)
     } else {
@@ -2116,7 +2122,7 @@ function repeat(x: TicketWork): void {
   }
 }
 
-/** spec/ticket.mu:970 */
+/** spec/ticket.mu:973 */
 function revoke(x: TicketWork): void {
   const { state } = x
   if (!x.asked(121, !state.revoking)) return // it is under way
@@ -2124,7 +2130,7 @@ function revoke(x: TicketWork): void {
   drain(x)
 }
 
-/** spec/ticket.mu:985 */
+/** spec/ticket.mu:988 */
 function refer(x: TicketWork, command: Command, owner: NodeId): void {
   const { config, state } = x
   if (x.asked(123, config.assisted)) {
@@ -2134,20 +2140,20 @@ function refer(x: TicketWork, command: Command, owner: NodeId): void {
   }
 }
 
-/** spec/ticket.mu:1012 */
+/** spec/ticket.mu:1015 */
 function drain(x: TicketWork): void {
   const { config, state } = x
   // the grant in the cluster has to be renewed first
   if (!x.asked(124, !(strict(x) && has(state.armed, inherited)))) return
   if (x.asked(125, state.granted && config.reports)) {
-    x.emit(DrainTicket$({ kind: 'DrainTicket', term: state.term, validFor: x.left('spec/ticket.mu:1015:40', expires) }))
+    x.emit(DrainTicket$({ kind: 'DrainTicket', term: state.term, validFor: x.left('spec/ticket.mu:1018:40', expires) }))
   } else if (x.asked(126, state.granted)) {
     write(x, false)
   }
   handOver(x)
 }
 
-/** Completes whatever waited for the resources to stop. (spec/ticket.mu:1023) */
+/** Completes whatever waited for the resources to stop. (spec/ticket.mu:1026) */
 function handOver(x: TicketWork): void {
   const { config, self, state } = x
   if (!x.asked(127, !state.active)) return // resources may still be active
@@ -2165,11 +2171,11 @@ function handOver(x: TicketWork): void {
         abstain,
         delay(
           int(int(config.timeout * int(config.retries + 1, '224:37'), '224:19') + config.timeout, '224:19'),
-          '1034:24',
+          '1037:24',
         ),
       )
     }
-    state.term = x.wrote(132, int(state.term + 1, '1036:15'))
+    state.term = x.wrote(132, int(state.term + 1, '1039:15'))
     x.emit(HandedOver$({ kind: 'HandedOver' }))
   }
   if (x.asked(133, state.revoking && state.revoked && state.asked === null)) {
@@ -2182,7 +2188,7 @@ function handOver(x: TicketWork): void {
   exit(x)
 }
 
-/** spec/ticket.mu:1048 */
+/** spec/ticket.mu:1051 */
 function endRevoke(x: TicketWork, result: Result): void {
   const { state } = x
   if (x.asked(135, state.revoking)) {
@@ -2196,7 +2202,7 @@ function endRevoke(x: TicketWork, result: Result): void {
 
 /**
  * The member may still wait for another ticket: it votes meanwhile, but stands in no election.
- * (spec/ticket.mu:1055)
+ * (spec/ticket.mu:1058)
  */
 function exit(x: TicketWork): void {
   const { state } = x
@@ -2264,7 +2270,7 @@ function mine({ self, state }: TicketReading): number {
 
 /**
  * A blank member may have promised a lease to a site that does not answer, so it helps no new owner to a majority.
- * (spec/ticket.mu:797)
+ * (spec/ticket.mu:800)
  */
 function isSoleOwner(x: TicketReading): boolean {
   const { config, state } = x
@@ -2274,7 +2280,7 @@ function isSoleOwner(x: TicketReading): boolean {
     subset(config.sites, state.acked)
 }
 
-/** spec/ticket.mu:983 */
+/** spec/ticket.mu:986 */
 function mayRelease({ config, state }: TicketReading): boolean {
   return state.phase === 'Leader' && (state.releasing || size(state.takers) !== 0 || !config.assisted)
 }
@@ -2427,58 +2433,58 @@ const sites: readonly Site[] = [
   /* 86 */ { kind: 'when', file, line: 645, column: 10, text: 'not armed(expires)', reason: 'its owner asks for it again' },
   /* 87 */ { kind: 'assign', file, line: 646, column: 5, text: 'become Follower', field: 'phase' },
   /* 88 */ { kind: 'if', file, line: 648, column: 8, text: 'self in config.sites' },
-  /* 89 */ { kind: 'assign', file, line: 725, column: 5, text: 'become Leader', field: 'phase' },
-  /* 90 */ { kind: 'assign', file, line: 727, column: 5, text: 'forced := vouched', field: 'forced' },
-  /* 91 */ { kind: 'assign', file, line: 728, column: 5, text: 'revoked := false', field: 'revoked' },
-  /* 92 */ { kind: 'assign', file, line: 729, column: 5, text: 'committed := term', field: 'committed' },
-  /* 93 */ { kind: 'if', file, line: 730, column: 8, text: 'not safe' },
-  /* 94 */ { kind: 'if', file, line: 736, column: 8, text: 'strict()' },
-  /* 95 */ { kind: 'assign', file, line: 737, column: 7, text: 'takers := { n: last for n, last in takers where last == round }', field: 'takers' },
-  /* 96 */ { kind: 'assign', file, line: 738, column: 7, text: 'round := (round + 1) mod config.rounds', field: 'round' },
-  /* 97 */ { kind: 'assign', file, line: 746, column: 5, text: 'asked := Some(what)', field: 'asked' },
-  /* 98 */ { kind: 'assign', file, line: 747, column: 5, text: 'acked := { self }', field: 'acked' },
-  /* 99 */ { kind: 'assign', file, line: 748, column: 5, text: 'blanks := if isBlank() then { self } else {}', field: 'blanks' },
-  /* 100 */ { kind: 'assign', file, line: 749, column: 5, text: 'retry := 0', field: 'retry' },
-  /* 101 */ { kind: 'assign', file, line: 801, column: 5, text: 'complete := strict()', field: 'complete' },
-  /* 102 */ { kind: 'assign', file, line: 809, column: 5, text: 'confirmed := true', field: 'confirmed' },
-  /* 103 */ { kind: 'assign', file, line: 810, column: 5, text: 'forced := false', field: 'forced' },
-  /* 104 */ { kind: 'if', file, line: 816, column: 8, text: 'not willing' },
-  /* 105 */ { kind: 'assign', file, line: 816, column: 22, text: 'releasing := true', field: 'releasing' },
-  /* 106 */ { kind: 'if', file, line: 817, column: 8, text: 'revoking or leaving or releasing' },
-  /* 107 */ { kind: 'if', file, line: 819, column: 15, text: 'armed(commit) or armed(stopping)' },
-  /* 108 */ { kind: 'when', file, line: 827, column: 10, text: 'confirmed and not armed(commit) and not armed(stopping)', reason: 'another site may own it, or not have stopped yet' },
-  /* 109 */ { kind: 'when', file, line: 828, column: 10, text: 'not revoking and not leaving and not releasing and not retired', reason: 'it is being handed over' },
-  /* 110 */ { kind: 'when', file, line: 829, column: 10, text: 'not strict() or left(expires) > 0s', reason: 'the lease is over' },
-  /* 111 */ { kind: 'if', file, line: 830, column: 8, text: 'not granted' },
-  /* 112 */ { kind: 'when', file, line: 875, column: 10, text: 'not armed(hold)', reason: 'resources may still be active here' },
-  /* 113 */ { kind: 'assign', file, line: 896, column: 5, text: 'committed := last', field: 'committed' },
-  /* 114 */ { kind: 'assign', file, line: 897, column: 5, text: 'become Init', field: 'phase' },
-  /* 115 */ { kind: 'assign', file, line: 899, column: 5, text: 'revoked := true', field: 'revoked' },
-  /* 116 */ { kind: 'if', file, line: 923, column: 24, text: 'retry < config.retries' },
-  /* 117 */ { kind: 'assign', file, line: 924, column: 9, text: 'retry := retry + 1', field: 'retry' },
-  /* 118 */ { kind: 'assign', file, line: 928, column: 9, text: 'asked := None', field: 'asked' },
-  /* 119 */ { kind: 'if', file, line: 930, column: 12, text: 'what == OfHeartbeat' },
-  /* 120 */ { kind: 'if', file, line: 930, column: 51, text: 'what == OfRevoke and revoking' },
-  /* 121 */ { kind: 'when', file, line: 971, column: 10, text: 'not revoking', reason: 'it is under way' },
-  /* 122 */ { kind: 'assign', file, line: 972, column: 5, text: 'revoking := true', field: 'revoking' },
-  /* 123 */ { kind: 'if', file, line: 986, column: 8, text: 'config.assisted' },
-  /* 124 */ { kind: 'when', file, line: 1013, column: 10, text: 'not (strict() and armed(inherited))', reason: 'the grant in the cluster has to be renewed first' },
-  /* 125 */ { kind: 'if', file, line: 1014, column: 8, text: 'granted and config.reports' },
-  /* 126 */ { kind: 'if', file, line: 1016, column: 15, text: 'granted' },
-  /* 127 */ { kind: 'when', file, line: 1024, column: 10, text: 'not active', reason: 'resources may still be active' },
-  /* 128 */ { kind: 'if', file, line: 1027, column: 8, text: 'revoking and leader == Some(self)' },
-  /* 129 */ { kind: 'if', file, line: 1029, column: 15, text: '(leaving or releasing) and leader == Some(self)' },
-  /* 130 */ { kind: 'assign', file, line: 1032, column: 7, text: 'released := Some(term)', field: 'released' },
-  /* 131 */ { kind: 'if', file, line: 1034, column: 10, text: 'not leaving' },
-  /* 132 */ { kind: 'assign', file, line: 1036, column: 7, text: 'term := term + 1', field: 'term' },
-  /* 133 */ { kind: 'if', file, line: 1039, column: 8, text: 'revoking and revoked and asked == None' },
-  /* 134 */ { kind: 'if', file, line: 1044, column: 8, text: 'revoked and not strict()' },
-  /* 135 */ { kind: 'if', file, line: 1049, column: 8, text: 'revoking' },
-  /* 136 */ { kind: 'if', file, line: 1050, column: 8, text: 'revoking and result == Success' },
-  /* 137 */ { kind: 'assign', file, line: 1051, column: 5, text: 'revoking := false', field: 'revoking' },
-  /* 138 */ { kind: 'when', file, line: 1056, column: 10, text: 'leaving', reason: 'no shutdown waits' },
-  /* 139 */ { kind: 'assign', file, line: 1057, column: 5, text: 'leaving := false', field: 'leaving' },
-  /* 140 */ { kind: 'assign', file, line: 1058, column: 5, text: 'retired := true', field: 'retired' },
+  /* 89 */ { kind: 'assign', file, line: 728, column: 5, text: 'become Leader', field: 'phase' },
+  /* 90 */ { kind: 'assign', file, line: 730, column: 5, text: 'forced := vouched', field: 'forced' },
+  /* 91 */ { kind: 'assign', file, line: 731, column: 5, text: 'revoked := false', field: 'revoked' },
+  /* 92 */ { kind: 'assign', file, line: 732, column: 5, text: 'committed := term', field: 'committed' },
+  /* 93 */ { kind: 'if', file, line: 733, column: 8, text: 'not safe' },
+  /* 94 */ { kind: 'if', file, line: 739, column: 8, text: 'strict()' },
+  /* 95 */ { kind: 'assign', file, line: 740, column: 7, text: 'takers := { n: last for n, last in takers where last == round }', field: 'takers' },
+  /* 96 */ { kind: 'assign', file, line: 741, column: 7, text: 'round := (round + 1) mod config.rounds', field: 'round' },
+  /* 97 */ { kind: 'assign', file, line: 749, column: 5, text: 'asked := Some(what)', field: 'asked' },
+  /* 98 */ { kind: 'assign', file, line: 750, column: 5, text: 'acked := { self }', field: 'acked' },
+  /* 99 */ { kind: 'assign', file, line: 751, column: 5, text: 'blanks := if isBlank() then { self } else {}', field: 'blanks' },
+  /* 100 */ { kind: 'assign', file, line: 752, column: 5, text: 'retry := 0', field: 'retry' },
+  /* 101 */ { kind: 'assign', file, line: 804, column: 5, text: 'complete := strict()', field: 'complete' },
+  /* 102 */ { kind: 'assign', file, line: 812, column: 5, text: 'confirmed := true', field: 'confirmed' },
+  /* 103 */ { kind: 'assign', file, line: 813, column: 5, text: 'forced := false', field: 'forced' },
+  /* 104 */ { kind: 'if', file, line: 819, column: 8, text: 'not willing' },
+  /* 105 */ { kind: 'assign', file, line: 819, column: 22, text: 'releasing := true', field: 'releasing' },
+  /* 106 */ { kind: 'if', file, line: 820, column: 8, text: 'revoking or leaving or releasing' },
+  /* 107 */ { kind: 'if', file, line: 822, column: 15, text: 'armed(commit) or armed(stopping)' },
+  /* 108 */ { kind: 'when', file, line: 830, column: 10, text: 'confirmed and not armed(commit) and not armed(stopping)', reason: 'another site may own it, or not have stopped yet' },
+  /* 109 */ { kind: 'when', file, line: 831, column: 10, text: 'not revoking and not leaving and not releasing and not retired', reason: 'it is being handed over' },
+  /* 110 */ { kind: 'when', file, line: 832, column: 10, text: 'not strict() or left(expires) > 0s', reason: 'the lease is over' },
+  /* 111 */ { kind: 'if', file, line: 833, column: 8, text: 'not granted' },
+  /* 112 */ { kind: 'when', file, line: 878, column: 10, text: 'not armed(hold)', reason: 'resources may still be active here' },
+  /* 113 */ { kind: 'assign', file, line: 899, column: 5, text: 'committed := last', field: 'committed' },
+  /* 114 */ { kind: 'assign', file, line: 900, column: 5, text: 'become Init', field: 'phase' },
+  /* 115 */ { kind: 'assign', file, line: 902, column: 5, text: 'revoked := true', field: 'revoked' },
+  /* 116 */ { kind: 'if', file, line: 926, column: 24, text: 'retry < config.retries' },
+  /* 117 */ { kind: 'assign', file, line: 927, column: 9, text: 'retry := retry + 1', field: 'retry' },
+  /* 118 */ { kind: 'assign', file, line: 931, column: 9, text: 'asked := None', field: 'asked' },
+  /* 119 */ { kind: 'if', file, line: 933, column: 12, text: 'what == OfHeartbeat' },
+  /* 120 */ { kind: 'if', file, line: 933, column: 51, text: 'what == OfRevoke and revoking' },
+  /* 121 */ { kind: 'when', file, line: 974, column: 10, text: 'not revoking', reason: 'it is under way' },
+  /* 122 */ { kind: 'assign', file, line: 975, column: 5, text: 'revoking := true', field: 'revoking' },
+  /* 123 */ { kind: 'if', file, line: 989, column: 8, text: 'config.assisted' },
+  /* 124 */ { kind: 'when', file, line: 1016, column: 10, text: 'not (strict() and armed(inherited))', reason: 'the grant in the cluster has to be renewed first' },
+  /* 125 */ { kind: 'if', file, line: 1017, column: 8, text: 'granted and config.reports' },
+  /* 126 */ { kind: 'if', file, line: 1019, column: 15, text: 'granted' },
+  /* 127 */ { kind: 'when', file, line: 1027, column: 10, text: 'not active', reason: 'resources may still be active' },
+  /* 128 */ { kind: 'if', file, line: 1030, column: 8, text: 'revoking and leader == Some(self)' },
+  /* 129 */ { kind: 'if', file, line: 1032, column: 15, text: '(leaving or releasing) and leader == Some(self)' },
+  /* 130 */ { kind: 'assign', file, line: 1035, column: 7, text: 'released := Some(term)', field: 'released' },
+  /* 131 */ { kind: 'if', file, line: 1037, column: 10, text: 'not leaving' },
+  /* 132 */ { kind: 'assign', file, line: 1039, column: 7, text: 'term := term + 1', field: 'term' },
+  /* 133 */ { kind: 'if', file, line: 1042, column: 8, text: 'revoking and revoked and asked == None' },
+  /* 134 */ { kind: 'if', file, line: 1047, column: 8, text: 'revoked and not strict()' },
+  /* 135 */ { kind: 'if', file, line: 1052, column: 8, text: 'revoking' },
+  /* 136 */ { kind: 'if', file, line: 1053, column: 8, text: 'revoking and result == Success' },
+  /* 137 */ { kind: 'assign', file, line: 1054, column: 5, text: 'revoking := false', field: 'revoking' },
+  /* 138 */ { kind: 'when', file, line: 1059, column: 10, text: 'leaving', reason: 'no shutdown waits' },
+  /* 139 */ { kind: 'assign', file, line: 1060, column: 5, text: 'leaving := false', field: 'leaving' },
+  /* 140 */ { kind: 'assign', file, line: 1061, column: 5, text: 'retired := true', field: 'retired' },
   /* 141 */ { kind: 'if', file, line: 245, column: 8, text: 'config.volatile or config.floating' },
   /* 142 */ { kind: 'when', file, line: 246, column: 10, text: 'not config.floating', reason: 'it waits for what the cluster knows' },
   /* 143 */ { kind: 'if', file, line: 247, column: 8, text: 'leader is Some(_) or revoked or vacant and not isSite()' },
@@ -2573,63 +2579,64 @@ const sites: readonly Site[] = [
   /* 232 */ { kind: 'assign', file, line: 685, column: 7, text: 'votedFor := None', field: 'votedFor' },
   /* 233 */ { kind: 'where', file, line: 692, column: 23, text: 'one == self' },
   /* 234 */ { kind: 'when', file, line: 693, column: 14, text: 'strict() and result == TermOutdated and theirs >= term', reason: 'it takes us for the owner, and will see' },
-  /* 235 */ { kind: 'if', file, line: 699, column: 18, text: 'result == YouOutdated' },
-  /* 236 */ { kind: 'assign', file, line: 700, column: 9, text: 'become Init', field: 'phase' },
-  /* 237 */ { kind: 'assign', file, line: 702, column: 9, text: 'revoked := true', field: 'revoked' },
-  /* 238 */ { kind: 'if', file, line: 704, column: 12, text: 'granted' },
-  /* 239 */ { kind: 'assign', file, line: 708, column: 9, text: 'become Follower', field: 'phase' },
-  /* 240 */ { kind: 'assign', file, line: 709, column: 9, text: 'votedFor := None', field: 'votedFor' },
-  /* 241 */ { kind: 'if', file, line: 765, column: 8, text: 'config.assisted' },
-  /* 242 */ { kind: 'if', file, line: 772, column: 8, text: 'phase == Leader and request == OfHeartbeat and theirs == term and theirRound == round' },
-  /* 243 */ { kind: 'when', file, line: 775, column: 10, text: 'asked == Some(request) and (theirs == term or strict() and request == OfRevoke and theirs > term)', reason: 'nobody waits for it' },
-  /* 244 */ { kind: 'when', file, line: 777, column: 10, text: 'request != OfHeartbeat or owner == Some(self) and theirRound == round', reason: 'it is for another heartbeat' },
-  /* 245 */ { kind: 'when', file, line: 778, column: 10, text: 'request != OfHeartbeat or not strict() or left(pledge) > 0s and left(expires) > 0s', reason: 'the lease is over' },
-  /* 246 */ { kind: 'assign', file, line: 779, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
-  /* 247 */ { kind: 'if', file, line: 780, column: 8, text: 'blank and strict() and not confirmed' },
-  /* 248 */ { kind: 'assign', file, line: 780, column: 47, text: 'blanks := blanks + { peer }', field: 'blanks' },
-  /* 249 */ { kind: 'if', file, line: 781, column: 8, text: 'config.sites subset acked' },
-  /* 250 */ { kind: 'if', file, line: 782, column: 8, text: 'request == OfHeartbeat and isMajority(acked)' },
-  /* 251 */ { kind: 'if', file, line: 783, column: 10, text: 'isSoleOwner()' },
-  /* 252 */ { kind: 'if', file, line: 783, column: 46, text: 'armed(commit)' },
-  /* 253 */ { kind: 'if', file, line: 784, column: 15, text: 'request == OfUpdate and not granted' },
-  /* 254 */ { kind: 'if', file, line: 786, column: 15, text: 'request == OfRevoke and isMajority(acked)' },
-  /* 255 */ { kind: 'if', file, line: 789, column: 8, text: 'acked == members()' },
-  /* 256 */ { kind: 'assign', file, line: 790, column: 7, text: 'asked := None', field: 'asked' },
-  /* 257 */ { kind: 'when', file, line: 843, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 258 */ { kind: 'when', file, line: 845, column: 10, text: 'theirs > committed or theirs == committed and not revoked', reason: 'its term is over' },
-  /* 259 */ { kind: 'if', file, line: 846, column: 8, text: 'phase == Leader or strict() and other and armed(expires)' },
-  /* 260 */ { kind: 'if', file, line: 848, column: 15, text: 'other and theirs < term' },
-  /* 261 */ { kind: 'when', file, line: 857, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 262 */ { kind: 'when', file, line: 858, column: 10, text: 'theirs > committed or theirs == committed and not revoked', reason: 'its term is over' },
-  /* 263 */ { kind: 'if', file, line: 859, column: 8, text: 'leader is Some(_) and leader != Some(peer)' },
-  /* 264 */ { kind: 'when', file, line: 880, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 265 */ { kind: 'when', file, line: 883, column: 10, text: 'revoked or leader == Some(peer) or unowned', reason: 'it is not granted there' },
-  /* 266 */ { kind: 'when', file, line: 884, column: 10, text: 'revoked or not strict() or unowned or theirs >= max(term, pledged)', reason: 'it was granted again since' },
-  /* 267 */ { kind: 'if', file, line: 885, column: 8, text: 'not revoked' },
-  /* 268 */ { kind: 'if', file, line: 887, column: 10, text: 'strict() and not drained' },
-  /* 269 */ { kind: 'if', file, line: 888, column: 10, text: 'revoking' },
-  /* 270 */ { kind: 'if', file, line: 890, column: 8, text: 'strict()' },
-  /* 271 */ { kind: 'if', file, line: 906, column: 8, text: 'leader == Some(self)' },
-  /* 272 */ { kind: 'if', file, line: 908, column: 15, text: 'asked == None and (vacant or revoking)' },
-  /* 273 */ { kind: 'if', file, line: 910, column: 15, text: 'config.floating and committed < 0' },
-  /* 274 */ { kind: 'if', file, line: 938, column: 8, text: 'not isSite()' },
-  /* 275 */ { kind: 'if', file, line: 940, column: 15, text: 'isSilent()' },
-  /* 276 */ { kind: 'if', file, line: 942, column: 15, text: 'leader is Some(_) or revoking' },
-  /* 277 */ { kind: 'assign', file, line: 946, column: 7, text: 'forced := immediate and strict()', field: 'forced' },
-  /* 278 */ { kind: 'if', file, line: 947, column: 10, text: 'immediate' },
-  /* 279 */ { kind: 'if', file, line: 953, column: 10, text: 'phase != Candidate' },
-  /* 280 */ { kind: 'where', file, line: 959, column: 15, text: 'isSilent()' },
-  /* 281 */ { kind: 'where', file, line: 960, column: 18, text: 'not vacant and not revoking and not granted' },
-  /* 282 */ { kind: 'where', file, line: 961, column: 18, text: 'not isSite()' },
-  /* 283 */ { kind: 'where', file, line: 962, column: 25, text: 'owner != self' },
-  /* 284 */ { kind: 'if', file, line: 965, column: 12, text: 'revoking' },
-  /* 285 */ { kind: 'where', file, line: 979, column: 25, text: 'owner != self' },
-  /* 286 */ { kind: 'if', file, line: 980, column: 15, text: 'mayRelease()' },
-  /* 287 */ { kind: 'when', file, line: 995, column: 10, text: 'isSite() and not isSilent()', reason: 'it owns nothing' },
-  /* 288 */ { kind: 'if', file, line: 997, column: 8, text: 'ours and command == ToRevoke' },
-  /* 289 */ { kind: 'if', file, line: 997, column: 58, text: 'ours and mayRelease()' },
-  /* 290 */ { kind: 'assign', file, line: 1008, column: 5, text: 'leaving := true', field: 'leaving' },
-  /* 291 */ { kind: 'if', file, line: 1009, column: 8, text: 'strict() and not config.floating and leader == Some(self)' },
+  /* 235 */ { kind: 'where', file, line: 697, column: 23, text: 'strict() and reason == StepDown and former == Some(one)' },
+  /* 236 */ { kind: 'if', file, line: 702, column: 18, text: 'result == YouOutdated' },
+  /* 237 */ { kind: 'assign', file, line: 703, column: 9, text: 'become Init', field: 'phase' },
+  /* 238 */ { kind: 'assign', file, line: 705, column: 9, text: 'revoked := true', field: 'revoked' },
+  /* 239 */ { kind: 'if', file, line: 707, column: 12, text: 'granted' },
+  /* 240 */ { kind: 'assign', file, line: 711, column: 9, text: 'become Follower', field: 'phase' },
+  /* 241 */ { kind: 'assign', file, line: 712, column: 9, text: 'votedFor := None', field: 'votedFor' },
+  /* 242 */ { kind: 'if', file, line: 768, column: 8, text: 'config.assisted' },
+  /* 243 */ { kind: 'if', file, line: 775, column: 8, text: 'phase == Leader and request == OfHeartbeat and theirs == term and theirRound == round' },
+  /* 244 */ { kind: 'when', file, line: 778, column: 10, text: 'asked == Some(request) and (theirs == term or strict() and request == OfRevoke and theirs > term)', reason: 'nobody waits for it' },
+  /* 245 */ { kind: 'when', file, line: 780, column: 10, text: 'request != OfHeartbeat or owner == Some(self) and theirRound == round', reason: 'it is for another heartbeat' },
+  /* 246 */ { kind: 'when', file, line: 781, column: 10, text: 'request != OfHeartbeat or not strict() or left(pledge) > 0s and left(expires) > 0s', reason: 'the lease is over' },
+  /* 247 */ { kind: 'assign', file, line: 782, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
+  /* 248 */ { kind: 'if', file, line: 783, column: 8, text: 'blank and strict() and not confirmed' },
+  /* 249 */ { kind: 'assign', file, line: 783, column: 47, text: 'blanks := blanks + { peer }', field: 'blanks' },
+  /* 250 */ { kind: 'if', file, line: 784, column: 8, text: 'config.sites subset acked' },
+  /* 251 */ { kind: 'if', file, line: 785, column: 8, text: 'request == OfHeartbeat and isMajority(acked)' },
+  /* 252 */ { kind: 'if', file, line: 786, column: 10, text: 'isSoleOwner()' },
+  /* 253 */ { kind: 'if', file, line: 786, column: 46, text: 'armed(commit)' },
+  /* 254 */ { kind: 'if', file, line: 787, column: 15, text: 'request == OfUpdate and not granted' },
+  /* 255 */ { kind: 'if', file, line: 789, column: 15, text: 'request == OfRevoke and isMajority(acked)' },
+  /* 256 */ { kind: 'if', file, line: 792, column: 8, text: 'acked == members()' },
+  /* 257 */ { kind: 'assign', file, line: 793, column: 7, text: 'asked := None', field: 'asked' },
+  /* 258 */ { kind: 'when', file, line: 846, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 259 */ { kind: 'when', file, line: 848, column: 10, text: 'theirs > committed or theirs == committed and not revoked', reason: 'its term is over' },
+  /* 260 */ { kind: 'if', file, line: 849, column: 8, text: 'phase == Leader or strict() and other and armed(expires)' },
+  /* 261 */ { kind: 'if', file, line: 851, column: 15, text: 'other and theirs < term' },
+  /* 262 */ { kind: 'when', file, line: 860, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 263 */ { kind: 'when', file, line: 861, column: 10, text: 'theirs > committed or theirs == committed and not revoked', reason: 'its term is over' },
+  /* 264 */ { kind: 'if', file, line: 862, column: 8, text: 'leader is Some(_) and leader != Some(peer)' },
+  /* 265 */ { kind: 'when', file, line: 883, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 266 */ { kind: 'when', file, line: 886, column: 10, text: 'revoked or leader == Some(peer) or unowned', reason: 'it is not granted there' },
+  /* 267 */ { kind: 'when', file, line: 887, column: 10, text: 'revoked or not strict() or unowned or theirs >= max(term, pledged)', reason: 'it was granted again since' },
+  /* 268 */ { kind: 'if', file, line: 888, column: 8, text: 'not revoked' },
+  /* 269 */ { kind: 'if', file, line: 890, column: 10, text: 'strict() and not drained' },
+  /* 270 */ { kind: 'if', file, line: 891, column: 10, text: 'revoking' },
+  /* 271 */ { kind: 'if', file, line: 893, column: 8, text: 'strict()' },
+  /* 272 */ { kind: 'if', file, line: 909, column: 8, text: 'leader == Some(self)' },
+  /* 273 */ { kind: 'if', file, line: 911, column: 15, text: 'asked == None and (vacant or revoking)' },
+  /* 274 */ { kind: 'if', file, line: 913, column: 15, text: 'config.floating and committed < 0' },
+  /* 275 */ { kind: 'if', file, line: 941, column: 8, text: 'not isSite()' },
+  /* 276 */ { kind: 'if', file, line: 943, column: 15, text: 'isSilent()' },
+  /* 277 */ { kind: 'if', file, line: 945, column: 15, text: 'leader is Some(_) or revoking' },
+  /* 278 */ { kind: 'assign', file, line: 949, column: 7, text: 'forced := immediate and strict()', field: 'forced' },
+  /* 279 */ { kind: 'if', file, line: 950, column: 10, text: 'immediate' },
+  /* 280 */ { kind: 'if', file, line: 956, column: 10, text: 'phase != Candidate' },
+  /* 281 */ { kind: 'where', file, line: 962, column: 15, text: 'isSilent()' },
+  /* 282 */ { kind: 'where', file, line: 963, column: 18, text: 'not vacant and not revoking and not granted' },
+  /* 283 */ { kind: 'where', file, line: 964, column: 18, text: 'not isSite()' },
+  /* 284 */ { kind: 'where', file, line: 965, column: 25, text: 'owner != self' },
+  /* 285 */ { kind: 'if', file, line: 968, column: 12, text: 'revoking' },
+  /* 286 */ { kind: 'where', file, line: 982, column: 25, text: 'owner != self' },
+  /* 287 */ { kind: 'if', file, line: 983, column: 15, text: 'mayRelease()' },
+  /* 288 */ { kind: 'when', file, line: 998, column: 10, text: 'isSite() and not isSilent()', reason: 'it owns nothing' },
+  /* 289 */ { kind: 'if', file, line: 1000, column: 8, text: 'ours and command == ToRevoke' },
+  /* 290 */ { kind: 'if', file, line: 1000, column: 58, text: 'ours and mayRelease()' },
+  /* 291 */ { kind: 'assign', file, line: 1011, column: 5, text: 'leaving := true', field: 'leaving' },
+  /* 292 */ { kind: 'if', file, line: 1012, column: 8, text: 'strict() and not config.floating and leader == Some(self)' },
 ]
 
 const rules: Rules<TicketConfig, TicketState> = {
@@ -2726,7 +2733,7 @@ export const Ticket: Machine<TicketConfig, TicketState, {
   kind: 'machine',
   name: 'Ticket',
   module: 'ticket',
-  hash: 'f96166137c99253105b516d276953d6525adeedc481f92dd20ab40b95dfafa07',
+  hash: '6ad8b856236daf8cfe60f05a966f219a1601a6566dafbd9eff0f650accbbc145',
   config: settings.fields,
   phases: ['Init', 'Follower', 'Candidate', 'Leader'],
   state: rules.state,

@@ -694,6 +694,9 @@ machine Ticket {
         skipTo(theirs)
         campaign(reason)
       }
+      Some(one) where strict()
+        and reason == StepDown
+        and former == Some(one) => ignore "it has not heard of the release yet"
       // Who rejects for the last moment of a lease is not asked again within the same moment.
       Some(one) => follow(one, theirs, max(validFor, if strict() then config.timeout div 8 else config.timeout), peer)
       None => if result == YouOutdated {

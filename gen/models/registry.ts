@@ -56,7 +56,7 @@ const { int } = partialOps(file)
 
 /**
  * A `before-acquire-handler` that passes until `Break`. It takes no time, or hangs.
- * (spec/models/registry.mu:50)
+ * (spec/models/registry.mu:52)
  */
 export type Break = Rec & { readonly kind: 'Break'; readonly hangs: boolean }
 
@@ -91,7 +91,7 @@ export interface OwnershipState {
   /** The term of the last grant. */
   readonly latest: number
   readonly unwilling: SortedSet<NodeId>
-  readonly owners: SortedSet<NodeId>
+  readonly restarted: SortedSet<NodeId>
   readonly revoked: boolean
   readonly armed: SortedSet<Named>
 }
@@ -106,7 +106,7 @@ function freshOfOwnership(): OwnershipState {
     winners: emptyMap<number, NodeId>(),
     latest: 0,
     unwilling: emptySet<NodeId>(),
-    owners: emptySet<NodeId>(),
+    restarted: emptySet<NodeId>(),
     revoked: false,
     armed: emptySet(),
   }
@@ -118,7 +118,7 @@ function copyOfOwnership(state: OwnershipState): Open<OwnershipState> {
     winners: state.winners,
     latest: state.latest,
     unwilling: state.unwilling,
-    owners: state.owners,
+    restarted: state.restarted,
     revoked: state.revoked,
     armed: state.armed,
   }
@@ -131,12 +131,13 @@ function reactOfOwnership(name: string): Reaction<OwnershipWork> {
     .with('Elected', () => (x, { body, at }) => onElected(x, body as Elected, at))
     .with('Standing', () => (x, { body, at }) => onStanding(x, body as Standing, at))
     .with('WriteTicket', () => (x, { body, at }) => onWriteTicket(x, body as WriteTicket, at))
+    .with('crash', () => (x, { at }) => onCrash(x, at))
     .with('RevokeCompleted', () => (x, { at }) => onRevokeCompleted(x, at))
     .with('GrantTicket', () => (x, { at }) => onGrantTicket(x, at))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/registry.mu:29 */
+/** spec/models/registry.mu:30 */
 function onElected(x: OwnershipWork, { term, voters }: Elected, node: NodeId): void {
   const { state } = x
   x.assert(0, 'electedByMajority', size(voters) >= 2)
@@ -144,11 +145,11 @@ function onElected(x: OwnershipWork, { term, voters }: Elected, node: NodeId): v
   x.assert(2, 'arbitratorNeverOwns', node !== 3)
   state.winners = x.wrote(
     3,
-    merge(keepPairs(state.winners, (t, n) => t >= int(term - 1, '33:54')), mapOf<number, NodeId>([[term, node]])),
+    merge(keepPairs(state.winners, (t, n) => t >= int(term - 1, '34:54')), mapOf<number, NodeId>([[term, node]])),
   )
 }
 
-/** spec/models/registry.mu:35 */
+/** spec/models/registry.mu:36 */
 function onStanding(x: OwnershipWork, { willing }: Standing, node: NodeId): void {
   const { state } = x
   state.unwilling = x.wrote(
@@ -157,7 +158,7 @@ function onStanding(x: OwnershipWork, { willing }: Standing, node: NodeId): void
   )
 }
 
-/** spec/models/registry.mu:38 */
+/** spec/models/registry.mu:39 */
 function onWriteTicket(x: OwnershipWork, { granted, term }: WriteTicket, node: NodeId): void {
   const { state } = x
   if (!x.asked(5, granted)) return x.refuse(5) // it is revoked there
@@ -167,16 +168,22 @@ function onWriteTicket(x: OwnershipWork, { granted, term }: WriteTicket, node: N
   state.latest = x.wrote(9, term)
 }
 
-/** spec/models/registry.mu:45 */
-function onRevokeCompleted(x: OwnershipWork, node: NodeId): void {
+/** spec/models/registry.mu:46 */
+function onCrash(x: OwnershipWork, node: NodeId): void {
   const { state } = x
-  state.revoked = x.wrote(10, true)
+  state.restarted = x.wrote(10, union(state.restarted, setOf<NodeId>([node])))
 }
 
-/** spec/models/registry.mu:46 */
+/** spec/models/registry.mu:47 */
+function onRevokeCompleted(x: OwnershipWork, node: NodeId): void {
+  const { state } = x
+  state.revoked = x.wrote(11, true)
+}
+
+/** spec/models/registry.mu:48 */
 function onGrantTicket(x: OwnershipWork, node: NodeId): void {
   const { state } = x
-  state.revoked = x.wrote(11, false)
+  state.revoked = x.wrote(12, false)
 }
 
 const settingsOfOwnership: Settings<OwnershipConfig> = {
@@ -186,18 +193,19 @@ const settingsOfOwnership: Settings<OwnershipConfig> = {
 }
 
 const sitesOfOwnership: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 30, column: 31, text: 'size(voters) >= 2' },
-  /* 1 */ { kind: 'assert', file, line: 31, column: 30, text: 'get(winners, term) ?? node == node' },
-  /* 2 */ { kind: 'assert', file, line: 32, column: 33, text: 'node != 3' },
-  /* 3 */ { kind: 'assign', file, line: 33, column: 5, text: 'winners := { t: n for t, n in winners where t >= term - 1 } + { term: node }', field: 'winners' },
-  /* 4 */ { kind: 'assign', file, line: 36, column: 5, text: 'unwilling := if willing then unwilling - { node } else unwilling + { node }', field: 'unwilling' },
-  /* 5 */ { kind: 'when', file, line: 39, column: 10, text: 'granted', reason: 'it is revoked there' },
-  /* 6 */ { kind: 'assert', file, line: 40, column: 32, text: 'term >= latest' },
-  /* 7 */ { kind: 'assert', file, line: 41, column: 28, text: 'node not in unwilling' },
-  /* 8 */ { kind: 'assert', file, line: 42, column: 26, text: 'not revoked' },
-  /* 9 */ { kind: 'assign', file, line: 43, column: 5, text: 'latest := term', field: 'latest' },
-  /* 10 */ { kind: 'assign', file, line: 45, column: 32, text: 'revoked := true', field: 'revoked' },
-  /* 11 */ { kind: 'assign', file, line: 46, column: 28, text: 'revoked := false', field: 'revoked' },
+  /* 0 */ { kind: 'assert', file, line: 31, column: 31, text: 'size(voters) >= 2' },
+  /* 1 */ { kind: 'assert', file, line: 32, column: 30, text: 'get(winners, term) ?? node == node' },
+  /* 2 */ { kind: 'assert', file, line: 33, column: 33, text: 'node != 3' },
+  /* 3 */ { kind: 'assign', file, line: 34, column: 5, text: 'winners := { t: n for t, n in winners where t >= term - 1 } + { term: node }', field: 'winners' },
+  /* 4 */ { kind: 'assign', file, line: 37, column: 5, text: 'unwilling := if willing then unwilling - { node } else unwilling + { node }', field: 'unwilling' },
+  /* 5 */ { kind: 'when', file, line: 40, column: 10, text: 'granted', reason: 'it is revoked there' },
+  /* 6 */ { kind: 'assert', file, line: 41, column: 32, text: 'term >= latest' },
+  /* 7 */ { kind: 'assert', file, line: 42, column: 28, text: 'node not in unwilling' },
+  /* 8 */ { kind: 'assert', file, line: 43, column: 26, text: 'not revoked' },
+  /* 9 */ { kind: 'assign', file, line: 44, column: 5, text: 'latest := term', field: 'latest' },
+  /* 10 */ { kind: 'assign', file, line: 46, column: 22, text: 'restarted := restarted + { node }', field: 'restarted' },
+  /* 11 */ { kind: 'assign', file, line: 47, column: 32, text: 'revoked := true', field: 'revoked' },
+  /* 12 */ { kind: 'assign', file, line: 48, column: 28, text: 'revoked := false', field: 'revoked' },
 ]
 
 const rulesOfOwnership: Rules<OwnershipConfig, OwnershipState> = {
@@ -205,7 +213,7 @@ const rulesOfOwnership: Rules<OwnershipConfig, OwnershipState> = {
     { name: 'winners', shape: { kind: 'map', key: { kind: 'int' }, of: { kind: 'node' } }, durable: false },
     { name: 'latest', shape: { kind: 'int' }, durable: false },
     { name: 'unwilling', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
-    { name: 'owners', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'restarted', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'revoked', shape: { kind: 'bool' }, durable: false },
   ],
   fresh: freshOfOwnership,
@@ -213,18 +221,25 @@ const rulesOfOwnership: Rules<OwnershipConfig, OwnershipState> = {
   draft: (before, write) => produce<OwnershipState, Open<OwnershipState>>(before, write),
 }
 
-/** spec/models/registry.mu:20 */
+/** spec/models/registry.mu:21 */
 export const Ownership: Machine<OwnershipConfig, OwnershipState> = {
   kind: 'monitor',
   name: 'Ownership',
   module: 'models/registry',
-  hash: 'b2916c440dfbc311e46c6d489a56162da1651072e1113c1288de6232ba0d3ec3',
+  hash: 'aafc99cf7ca931c53a0a091d2ccb1980c49a9d3708093b2f1f494869d48e345a',
   config: settingsOfOwnership.fields,
   phases: [],
   state: rulesOfOwnership.state,
   timers: [],
   receives: [],
-  hears: [ElectedShape, StandingShape, WriteTicketShape, RevokeCompletedShape, GrantTicketShape],
+  hears: [
+    ElectedShape,
+    StandingShape,
+    WriteTicketShape,
+    RevokeCompletedShape,
+    GrantTicketShape,
+    { kind: 'record', name: 'crash', tag: true, fields: [] },
+  ],
   sends: [],
   emits: [],
   sites: sitesOfOwnership,
@@ -273,14 +288,14 @@ function reactOfHandler(name: string): Reaction<HandlerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/registry.mu:57 */
+/** spec/models/registry.mu:59 */
 function onBreak(x: HandlerWork, { hangs }: Break): void {
   const { state } = x
   state.broken = x.wrote(0, true)
   state.hanging = x.wrote(1, hangs)
 }
 
-/** spec/models/registry.mu:61 */
+/** spec/models/registry.mu:63 */
 function onRunHandler(x: HandlerWork, { run }: RunHandler): void {
   const { state } = x
   if (x.asked(2, !state.hanging)) {
@@ -295,9 +310,9 @@ const settingsOfHandler: Settings<HandlerConfig> = {
 }
 
 const sitesOfHandler: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 58, column: 5, text: 'broken := true', field: 'broken' },
-  /* 1 */ { kind: 'assign', file, line: 59, column: 5, text: 'hanging := hangs', field: 'hanging' },
-  /* 2 */ { kind: 'if', file, line: 62, column: 8, text: 'not hanging' },
+  /* 0 */ { kind: 'assign', file, line: 60, column: 5, text: 'broken := true', field: 'broken' },
+  /* 1 */ { kind: 'assign', file, line: 61, column: 5, text: 'hanging := hangs', field: 'hanging' },
+  /* 2 */ { kind: 'if', file, line: 64, column: 8, text: 'not hanging' },
 ]
 
 const rulesOfHandler: Rules<HandlerConfig, HandlerState> = {
@@ -310,7 +325,7 @@ const rulesOfHandler: Rules<HandlerConfig, HandlerState> = {
   draft: (before, write) => produce<HandlerState, Open<HandlerState>>(before, write),
 }
 
-/** spec/models/registry.mu:52 */
+/** spec/models/registry.mu:54 */
 export const Handler: Machine<HandlerConfig, HandlerState, {
   hears: Break | RunHandler,
   emits: HandlerEnded,
@@ -319,7 +334,7 @@ export const Handler: Machine<HandlerConfig, HandlerState, {
   kind: 'machine',
   name: 'Handler',
   module: 'models/registry',
-  hash: '5039ecea2f9c65f11f4fa40cafae671cfef10d7d49c7f30465592bc9dde8c027',
+  hash: '52fe3dee12b30a937ce24d40b3d30bb4e7f040ced1d45c7c5fb6882201d6744c',
   config: settingsOfHandler.fields,
   phases: [],
   state: rulesOfHandler.state,
@@ -373,13 +388,13 @@ function reactOfSuccessor(name: string): Reaction<SuccessorWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/registry.mu:75 */
+/** spec/models/registry.mu:77 */
 function onStart(x: SuccessorWork): void {
   const { config } = x
   x.send(CibSurvey$({ kind: 'CibSurvey' }), config.cluster)
 }
 
-/** spec/models/registry.mu:76 */
+/** spec/models/registry.mu:78 */
 function onCibSurveyed(x: SuccessorWork, { granted: has2 }: CibSurveyed, cluster: NodeId): void {
   const { config, state } = x
   x.emit(Restore$({ kind: 'Restore', bid: config.bid, attributes: emptyMap<string, string>() }))
@@ -409,8 +424,8 @@ const settingsOfSuccessor: Settings<SuccessorConfig> = {
 }
 
 const sitesOfSuccessor: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 80, column: 8, text: 'not begun' },
-  /* 1 */ { kind: 'assign', file, line: 81, column: 5, text: 'begun := true', field: 'begun' },
+  /* 0 */ { kind: 'if', file, line: 82, column: 8, text: 'not begun' },
+  /* 1 */ { kind: 'assign', file, line: 83, column: 5, text: 'begun := true', field: 'begun' },
 ]
 
 const rulesOfSuccessor: Rules<SuccessorConfig, SuccessorState> = {
@@ -424,7 +439,7 @@ const rulesOfSuccessor: Rules<SuccessorConfig, SuccessorState> = {
 
 /**
  * What src/runtime/tickets/site.ts does at the start of a floating member, in a site with fencing.
- * (spec/models/registry.mu:67)
+ * (spec/models/registry.mu:69)
  */
 export const Successor: Machine<SuccessorConfig, SuccessorState, {
   hears: never,
@@ -434,7 +449,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'models/registry',
-  hash: '9c57db3001888b3de57b7735061bfd0fb3ff05f4963124f5d891778716471475',
+  hash: 'd386aa4a862b78c5b96db8f66d033f0451c391f194a534cce718df5051c06d45',
   config: settingsOfSuccessor.fields,
   phases: [],
   state: rulesOfSuccessor.state,

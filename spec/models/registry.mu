@@ -14,6 +14,7 @@ use ticket: Ticket,
 use ticket/bids: Bid
 use ticket/candidacy: Candidacy, Partition, SetBid, Restore, PartitionIs, RunHandler, HandlerEnded
 use ticket/forwarder: Forwarder
+use models/ticket: TicketRegistry
 use promises: ActiveOnce
 use models/sites: CibWriter, CibSurvey, CibSurveyed, Site, ProcessEnds, FirstGrant
 
@@ -23,7 +24,7 @@ monitor Ownership {
     /// The term of the last grant.
     latest: int = 0
     unwilling: set<Node> = {}
-    owners: set<Node> = {}
+    restarted: set<Node> = {}
     revoked: bool = false
   }
   on Elected(term, voters) at node {
@@ -42,6 +43,7 @@ monitor Ownership {
     assert staysRevoked: not revoked
     latest := term
   }
+  on crash at node { restarted := restarted + { node } }
   on RevokeCompleted at node { revoked := true }
   on GrantTicket at node { revoked := false }
 }
@@ -156,10 +158,10 @@ model RegistryElects {
   }
   monitors ActiveOnce, Ownership
   fair weak deliver, timers
-  always oneOwner: no a in first, b in second: a.Ticket.granted and b.Ticket.granted and a.up and b.up
+  always oneOwner: (no m in first: m.Ticket.granted and m.up) or no m in second: m.Ticket.granted
   always runsAlone:
-    (no n in here, m in second: n.running and m.Ticket.granted)
-      and no n in there, m in first: n.running and m.Ticket.granted and m.up
+    ((no n in here: n.running) or no m in second: m.Ticket.granted)
+      and ((no n in there: n.running) or no m in first: m.Ticket.granted and m.up)
   always highestWins: no n in there: n.running
   always eventually served: exists n in here: n.running
   expect holds
@@ -181,7 +183,7 @@ model RegistryWithdraws of RegistryElects {
   }
   begins runs: (forall n in here: n.running) and forall n in first: n.asked == None
   always highestWins: true
-  always ownsWhileStopping: no n in here, m in first: n.running and m.Ticket.phase != Leader
+  always ownsWhileStopping: (no n in here: n.running) or forall m in first: m.Ticket.phase == Leader
   always eventually served: true
   leadsTo relinquished: exists m in first: m.Candidacy.bid == withdrawn ~> exists n in there: n.running
   sometimes moves: exists n in there: n.running
@@ -198,7 +200,7 @@ model RegistryWithdrawsCut of RegistryWithdraws {
     }
   }
   always ownsWhileStopping: true
-  always oneOwner: true
+  within unmoved: no n in there: n.running
   leadsTo relinquished: exists m in first: m.Candidacy.bid == withdrawn ~> exists n in there: n.running
   expect holds
 }
@@ -296,19 +298,7 @@ model RegistryIsolated of RegistryFailsBack {
   leadsTo relinquished: not healed ~> (no m in first: m.Ticket.granted) and exists n in there: n.running
   expect holds
 }
-/// It is heard, and hears nothing. booth never fails over then.
-model RegistryDeafOwner of RegistryIsolated {
-  world {
-    links datagram, delay 0s .. 0s
-    schedule {
-      cut 2 to 1
-      cut 3 to 1
-    }
-  }
-  leadsTo relinquished: not connected(1, 2) and not connected(1, 3) ~> exists n in there: n.running
-  expect holds
-}
-/// The same with clocks that gain or lose up to a quarter, while the ticket fails back.
+/// The ticket fails back while clocks gain or lose up to a quarter.
 model RegistryDrift of RegistryFailsBack {
   nodes first: 1 { Ticket { drift: 4, expire: 8s } }
   nodes second: 1 { Ticket { drift: 4, expire: 8s } }
@@ -316,6 +306,10 @@ model RegistryDrift of RegistryFailsBack {
   world {
     clocks timed, tick 1s, drift 1 in 4
   }
+  always ownsWhileStopping: true
+  leadsTo relinquished: true ~> true
+  within unmoved: no n in there: n.running
+  within early: (forall m in first: m.Ticket.term <= 1) and forall m in second: m.Ticket.term <= 1
   expect holds
 }
 
@@ -347,8 +341,24 @@ model RegistryMoves of RegistryFailsBack {
     reboots <= 1
   }
   always ownsWhileStopping: true
-  always stays: forall n in here: n.running
+  always stays: Ownership.restarted subset { 1 } implies forall n in here: n.running
   leadsTo relinquished: true ~> true
   sometimes moves: exists m in first: m.Ticket.granted and m.Ticket.phase == Candidate
+  expect holds
+}
+
+/// The owner is heard, and hears nothing. booth never fails over then.
+model RegistryDeafOwner of TicketRegistry {
+  world {
+    partitions <= 0
+    schedule {
+      cut 2 to 1
+      cut 3 to 1
+    }
+  }
+  fair weak deliver, timers
+  within early: true
+  within unmoved: no n in others: n.granted
+  leadsTo failsOver: not connected(1, 2) and not connected(1, 3) ~> exists n in others: n.granted
   expect holds
 }

@@ -3,7 +3,10 @@ import type { Node, Stack } from '../../../src/core/stack.ts'
 import { rec } from '../../../src/core/value.ts'
 
 function isMember({ name, machines }: Stack): boolean {
-  return ['Tickets', 'TicketMember', 'ManualMember'].includes(name) && ['Ticket', 'ManualTicket'].includes(machines[0]?.name ?? '')
+  return (
+    ['Tickets', 'TicketMember', 'ManualMember'].includes(name) &&
+    ['Ticket', 'ManualTicket'].includes(machines[0]?.name ?? '')
+  )
 }
 
 /** A booth.conf without fractions of a second makes the wire carry whole seconds: what such a receiver records of this message. */

@@ -49,7 +49,10 @@ export const node: Verb = daemon(
     "run the resources of this CIB; for a booth.conf: the command, or a node's state folder, that receives ticket changes",
   )
   .option('--registry', 'for a booth.conf: never two owners of a ticket, if all members use this option')
-  .option('--floating', 'with --registry: the member is a cluster resource, and its site keeps its tickets when it moves')
+  .option(
+    '--floating',
+    'with --registry: the member is a cluster resource, and its site keeps its tickets when it moves',
+  )
   .option('--tls <folder>', 'with --registry: use mutual TLS, with ca.pem, cert.pem and key.pem from this folder')
   .option('--tls-port <port>', "TCP port for --tls on all members (default: the booth.conf's port + 1)", wholeNumber)
   .option('--replication <file>', 'for a booth.conf: what this site replicates and accepts, and its own values')

@@ -6,6 +6,7 @@ import { readBoothKey } from '../../formats/booth/key.ts'
 import type { TicketConf } from '../../formats/booth/tickets.ts'
 import { controlPath } from '../../runtime/control/control.ts'
 import { realClock } from '../../runtime/host/clock.ts'
+import { revokeAt } from '../../runtime/tickets/clients/revoke-at.ts'
 import { memberMachines, ticketNode } from '../../runtime/tickets/configure.ts'
 import { findCib, findCommand } from '../../runtime/tickets/find-cib.ts'
 import { handlerRunner } from '../../runtime/tickets/handler.ts'
@@ -13,6 +14,7 @@ import { startMember } from '../../runtime/tickets/member.ts'
 import { generatedMachines } from '../../specs/load.ts'
 import { logger, ownOf, untilEnded } from '../shared/daemon.ts'
 import { loadBooth } from '../shared/load-booth.ts'
+import { boothServices } from './booth-services.ts'
 import type { NodeOptions } from './options.ts'
 import { tlsOf } from './tls.ts'
 
@@ -56,6 +58,8 @@ export async function run(options: NodeOptions): Promise<number> {
       control: options.control ?? controlPath(folder),
       seed: options.seed ?? Date.now() % 2 ** 32,
       patience: Math.min(60_000, Math.max(...tickets.map(one => one.timeout)) * 2 + 1000),
+      services: [boothServices(conf, options, { self, key, command, folder })],
+      revokeAt: registry ? undefined : (address, ticket) => revokeAt(address, port, ticket, { self, key }),
       ...(key && { key }),
       ...(tls && { tls }),
       ...{ registry, floating, isSite: role === 'site', ...(cib && { cib }) },

@@ -22,6 +22,10 @@ export const attribute: Action<{ readonly delete?: boolean }> = {
     const shown = Object.entries(attributes).filter(([one]) => name === undefined || one === name)
     const lines = shown.map(([one, text]) => (name === undefined ? `${one}=${text}` : text))
     const missing = name !== undefined && shown.length === 0
-    return { answer: Object.fromEntries(shown), lines: missing ? [`${ticket}: no attribute ${name}`] : lines, done: !missing }
+    return {
+      answer: Object.fromEntries(shown),
+      lines: missing ? [`${ticket}: no attribute ${name}`] : lines,
+      done: !missing,
+    }
   },
 }

@@ -1,6 +1,7 @@
 import { ask, controlPath } from '../../runtime/control/control.ts'
 import type { Action, Ask, TicketOptions } from './action.ts'
 import { grant, list, release, revoke } from './ownership.ts'
+import { replicate } from './replicate.ts'
 import { attribute, bid } from './settings.ts'
 
 const actions: Readonly<Record<string, Action>> = {
@@ -10,6 +11,7 @@ const actions: Readonly<Record<string, Action>> = {
   release,
   bid,
   attribute,
+  replicate,
 }
 
 /** Longer than a member waits for an election or a revoke. */

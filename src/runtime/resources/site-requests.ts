@@ -1,6 +1,6 @@
 import { optionsOf } from '../../../gen/policy/options.ts'
-import type { Handlers } from '../daemon/service.ts'
 import { propertiesIn } from '../../formats/cib/ticket-properties.ts'
+import type { Handlers } from '../daemon/service.ts'
 import { configurationOf } from './configuration.ts'
 import { machineState } from './machines.ts'
 import type { RequestsOptions } from './requests.ts'

@@ -38,7 +38,9 @@ export function ticketNode(
     addresses: mapOf(known.map(one => [one.id, one.address] as const)),
   }
   const positions = mapOf(known.map((one, i) => [one.id, i] as const))
-  const prerequisites = new List(ticket.prerequisites.map(({ automatic, ...one }) => rec({ ...one, byOperator: !automatic })))
+  const prerequisites = new List(
+    ticket.prerequisites.map(({ automatic, ...one }) => rec({ ...one, byOperator: !automatic })),
+  )
   const configs: Readonly<Record<string, Readonly<Record<string, Value>>>> = {
     ...(manual
       ? { ManualTicket: common }

@@ -11,7 +11,11 @@ import { type RequestOptions, ticketRequests } from './requests.ts'
 import { watchSite } from './site.ts'
 import { serveTicket, type Ticket, type TicketOptions, type TicketStatus } from './ticket.ts'
 
-export interface MemberOptions extends DaemonOptions, TicketOptions, RequestOptions, Omit<TicketCodecOptions, 'now' | 'tickets'> {
+export interface MemberOptions
+  extends DaemonOptions,
+    TicketOptions,
+    RequestOptions,
+    Omit<TicketCodecOptions, 'now' | 'tickets'> {
   readonly self: NodeId
   readonly port: number
   /** By ticket, its machines as a node of its own. */
@@ -50,7 +54,12 @@ async function assemble(options: MemberOptions, daemon: Assembly): Promise<void>
   const tickets = new Map<string, Ticket>()
   // TLS needs neither booth's MAC nor its timestamps, which depend on the system clock.
   const { key: _, ...keyless } = options
-  const codec = ticketCodec({ ...(tls ? keyless : options), tickets: new Set(nodes.keys()), now: clock.wall })
+  const codec = ticketCodec({
+    ...(tls ? keyless : options),
+    tickets: new Set(nodes.keys()),
+    now: clock.wall,
+    steady: clock.now,
+  })
   const network = await openNetwork(daemon, {
     ...{ self, port, addresses, codec, ...(tls && { tls }) },
     deliver: (from, message) => void hosts.get((message as OfTicket).ticket)?.deliver(from, (message as OfTicket).of),
@@ -90,5 +99,7 @@ function upgraded(stored: Stored, { stack }: Node): Stored | string {
   if (manual !== 'ManualTicket' in stored)
     return 'the `mode` of its ticket has changed. With the ticket revoked, remove the folder of this file'
   const all = { Candidacy: { bid: null, attributes: [] }, ...stored }
-  return manual ? all : { ...all, Ticket: { active: false, revoking: false, vacant: false, complete: true, ...stored.Ticket } }
+  return manual
+    ? all
+    : { ...all, Ticket: { active: false, revoking: false, vacant: false, complete: true, ...stored.Ticket } }
 }

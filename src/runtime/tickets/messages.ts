@@ -36,7 +36,10 @@ export function toDatagram(message: Named, self: NodeId, ticket: string, fractio
   }
   const { offer } = message as { readonly offer?: Offer | null }
   const own = {
-    ...(offer && { result: `${offer.failback ? 'F' : 'B'}${String(Math.min(999, offer.nodes)).padStart(3, '0')}`, validFor: offer.value }),
+    ...(offer && {
+      result: `${offer.failback ? 'F' : 'B'}${String(Math.min(999, offer.nodes)).padStart(3, '0')}`,
+      validFor: offer.value,
+    }),
     ...(said.command !== undefined && { request: forwarded[said.command as keyof typeof forwarded] }),
     ...(said.progress !== undefined && { result: progresses[said.progress as keyof typeof progresses] }),
   }
@@ -62,7 +65,9 @@ export function fromDatagram(
   const leader = id === noOne || id === 0 ? null : id
   if (leader !== null && !members.has(leader)) return { refused: 'its leader is no member' }
   const validFor = fractions ? valid : valid * 1000
-  const offer = /^[BF]\d{3}$/.test(result) ? rec({ value: valid, failback: result[0] === 'F', nodes: Number(result.slice(1)) }) : null
+  const offer = /^[BF]\d{3}$/.test(result)
+    ? rec({ value: valid, failback: result[0] === 'F', nodes: Number(result.slice(1)) })
+    : null
   const command = keyOf(forwarded, request)
   switch (keyOf(commands, cmd)) {
     case 'Forward':

@@ -57,7 +57,8 @@ export function narration(host: Host, nameOf: (id: NodeId) => string, log: Log):
       const standing = signals.findLast((one): one is Standing => one.kind === 'Standing')
       if (!standing) return
       const now = standing.obstacle && obstacleText(standing.obstacle)
-      if (now !== obstacle) log('ticket', now ? `this site stands in no election: ${now}` : 'this site stands in elections')
+      if (now !== obstacle)
+        log('ticket', now ? `this site stands in no election: ${now}` : 'this site stands in elections')
       obstacle = now
     },
     write: (state, term) => {

@@ -15,7 +15,8 @@ export function nodeCib(folder: string, { ask }: Pick<System, 'ask'>): Cib {
       return ask(controlPath(folder), request, timeoutMs)
     },
     write: async (ticket, { state, until }) => {
-      const lease = state === 'revoked' ? { granted: false } : { granted: true, ...(Number.isFinite(until) && { until }) }
+      const lease =
+        state === 'revoked' ? { granted: false } : { granted: true, ...(Number.isFinite(until) && { until }) }
       const request = { do: 'resources-ticket', ticket, ...lease, ...(state === 'standby' && { standby: true }) }
       try {
         const { stopped } = (await ask(controlPath(folder), request, timeoutMs)) as { readonly stopped?: boolean }

@@ -62,7 +62,8 @@ export function pacemakerCib(command: string, { name, expiring, clock }: Pacemak
     ...commandCib(command, name),
     repeats: 5_000,
     survey: async () => surveyOf(await tool('cibadmin', '--query'), clock.wall()),
-    store: (property, value) => tool('crm_attribute', '--type', 'crm_config', '--set-name', propertySet, '--name', property, '--update', value),
+    store: (property, value) =>
+      tool('crm_attribute', '--type', 'crm_config', '--set-name', propertySet, '--name', property, '--update', value),
     write: async (ticket, grant) => {
       const before = await queryTicket(command, ticket)
       const flags = flagsOf(grant, before)

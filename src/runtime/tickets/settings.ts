@@ -35,7 +35,8 @@ export function readSettings(text = '{}'): Settings {
   const read: unknown = JSON.parse(text)
   if (typeof read !== 'object' || read === null || Array.isArray(read)) throw new Error('expected a JSON object')
   const { bid, attributes, revoked, revoking, granted } = read as Record<keyof Settings, never>
-  const isCount = (value: unknown): boolean => Number.isInteger(value) && Number(value) >= 0 && Number(value) <= largestBid
+  const isCount = (value: unknown): boolean =>
+    Number.isInteger(value) && Number(value) >= 0 && Number(value) <= largestBid
   const isPair = (pair: unknown): boolean =>
     Array.isArray(pair) && pair.length === 2 && pair.every(one => typeof one === 'string')
   const { value, failback } = (bid ?? {}) as Partial<NonNullable<Settings['bid']>>

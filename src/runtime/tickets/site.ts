@@ -32,14 +32,19 @@ export async function watchSite(daemon: Assembly, cib: () => Cib, floating: bool
 
   function tell(found: Survey | undefined, to: Iterable<ServedHost>): void {
     const partition = found
-      ? rec({ ...found.partition, members: setOf(found.partition.members), configured: setOf(found.partition.configured) })
+      ? rec({
+          ...found.partition,
+          members: setOf(found.partition.members),
+          configured: setOf(found.partition.configured),
+        })
       : null
     for (const host of to) host.hear(rec({ kind: 'PartitionIs', partition }))
   }
 
   async function look(): Promise<string | undefined> {
     queued = false
-    if (!floating && (!cib().survey || [...hosts.values()].every(one => viewOf(one).candidacy.bid === null))) return undefined
+    if (!floating && (!cib().survey || [...hosts.values()].every(one => viewOf(one).candidacy.bid === null)))
+      return undefined
     let found: Survey | undefined
     let why: string | undefined
     try {
@@ -74,7 +79,9 @@ export async function watchSite(daemon: Assembly, cib: () => Cib, floating: bool
     host.hear(rec({ kind: 'Resume', term: revoked ?? 0, revoked: revoked !== undefined, revoking, validFor }))
   }
 
-  daemon.serve([{ close: every(clock, surveyMs, () => void refresh()), shutdown: hurried => Promise.race([hurried, refresh()]) }])
+  daemon.serve([
+    { close: every(clock, surveyMs, () => void refresh()), shutdown: hurried => Promise.race([hurried, refresh()]) },
+  ])
   return {
     refresh,
     attach: (ticket, host) => {

@@ -92,7 +92,9 @@ export function serveTicket(
       report: status => host.hear(rec({ kind: 'SiteReported', status })),
       ...(!options.floating && {
         found: ({ term, expires }) =>
-          host.hear(rec({ kind: 'GrantFound', term, validFor: Math.max(0, Math.floor(expires * 1000 - clock.wall())) })),
+          host.hear(
+            rec({ kind: 'GrantFound', term, validFor: Math.max(0, Math.floor(expires * 1000 - clock.wall())) }),
+          ),
       }),
     })
 
@@ -190,7 +192,8 @@ export function serveTicket(
       const given = await operate(rec({ kind: 'RevokeTicket' }), final, 'Revoking', revokeMs)
       return given.result === 'Revoked' ? { result: 'Success' } : given
     },
-    release: () => operate(rec({ kind: 'ReleaseTicket' }), ['Released', 'Idle', 'Redirect', 'NoTaker'], 'Releasing', revokeMs),
+    release: () =>
+      operate(rec({ kind: 'ReleaseTicket' }), ['Released', 'Idle', 'Redirect', 'NoTaker'], 'Releasing', revokeMs),
     setBid: bid => set(rec({ kind: 'SetBid', bid: bid ? rec({ ...bid }) : null })),
     attributes: () => new Map(view().candidacy.attributes),
     setAttribute: async (name, value) => {

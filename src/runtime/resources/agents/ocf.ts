@@ -26,7 +26,11 @@ export async function runOcf(operation: Operation, places: Places, leash: Leash)
   const env = {
     ...ocfEnvironment(operation, places.path, existsSync(path.join(root, 'lib/heartbeat')) ? root : usualRoot),
     ...(places.tools && { HA_SBIN_DIR: places.tools, PATH: `${places.tools}:${places.path}` }),
-    ...(program === own && { MUSTER_LIFE: thisLife(), MUSTER_NODE: process.execPath, MUSTER_STATE: places.state ?? '' }),
+    ...(program === own && {
+      MUSTER_LIFE: thisLife(),
+      MUSTER_NODE: process.execPath,
+      MUSTER_STATE: places.state ?? '',
+    }),
   }
   return endedOf(await runProgram({ file, args: [...args, task], env }, leash), task, timeout, ocfCode)
 }

@@ -5,7 +5,9 @@ import { fileURLToPath } from 'node:url'
 const trial = 'trial'
 const fence = 'fence-muster'
 /** A script, since Pacemaker runs it too. It is not compiled, so it is found from `dist` as well. */
-const member = fileURLToPath(new URL(`../../../../${import.meta.url.endsWith('.js') ? '../' : ''}src/install/ocf/TicketMember`, import.meta.url))
+const member = fileURLToPath(
+  new URL(`../../../../${import.meta.url.endsWith('.js') ? '../' : ''}src/install/ocf/TicketMember`, import.meta.url),
+)
 
 /** What runs an agent of Muster, or nothing when the name is another's. */
 export function shippedAgent(standard: string, provider: string, type: string): readonly string[] | undefined {

@@ -154,7 +154,14 @@ function boothMember(world: World, spec: Spec, machine: Machine): Start {
   const nodes = new Map(
     conf.tickets.map(one => [
       one.name,
-      accepted(ticketNode(spec, conf, one, self, { keeps: 'Registry', reports: Boolean(machine.site), watches: Boolean(machine.site), floating: false })),
+      accepted(
+        ticketNode(spec, conf, one, self, {
+          keeps: 'Registry',
+          reports: Boolean(machine.site),
+          watches: Boolean(machine.site),
+          floating: false,
+        }),
+      ),
     ]),
   )
   const { fractions, maxtimeskew } = conf
