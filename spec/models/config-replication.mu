@@ -153,7 +153,7 @@ model ConfigTwoSites {
   }
   monitors ConfigKept
   sometimes bothWays: forall n in nodes: n.written
-  expect holds
+  expect holds, distinct 2242
 }
 
 /// The second site edits again while the operator forces.
@@ -166,6 +166,7 @@ model ConfigForced of ConfigTwoSites {
   }
   sometimes bothWays: true
   sometimes forced: 2.written and 2.made > 0 and 2.cib.discarded != {}
+  expect holds, distinct 99
 }
 
 /// The sites may disagree about the owner, and the third has not opted in.
@@ -183,7 +184,7 @@ model ConfigDirection {
   }
   monitors ConfigKept
   sometimes follows: 2.written and 2.owner == Some(1)
-  expect holds
+  expect holds, distinct 196
 }
 
 /// A site that has missed an edit sends its older copy to one that has received it.
@@ -196,5 +197,5 @@ model ConfigThreeSites {
   }
   monitors ConfigKept
   sometimes behind: size(3.cib.edits) == 2 and size(2.cib.edits) == 1
-  expect holds
+  expect holds, distinct 15331
 }

@@ -35,7 +35,7 @@ mutant AnySiteSends of ConfigReplica on ConfigDirection {
 
 /// The owner's running resources are reconfigured by a site that has not heard of the grant.
 mutant OwnerReceives of ConfigReplica on ConfigDirection {
-  change `(owner ?? sender) != sender` to `false`
+  change `owner ?? sender != sender` to `false`
   caught by ownerKeepsItsCopy
 }
 

@@ -1,3 +1,5 @@
+import { execFileSync } from 'node:child_process'
+
 /** Stands in for a cluster, and logs each grant and revoke. boothd first asks whether one call can set several things (4: yes). */
 export const crmTicket = `#!/bin/sh
 case " $* " in
@@ -24,7 +26,7 @@ process.on('SIGUSR2', () => (offset = Number(require('node:fs').readFileSync(pro
  * For LD_PRELOAD. booth 1.0 lists the host's addresses, and misses the end of the list if that shares a datagram with them, as it
  * does since Linux 6.9. Its client then waits for ever. This repeats the end when nothing else is left.
  */
-export const netlinkEnd = `#define _GNU_SOURCE
+const netlinkEnd = `#define _GNU_SOURCE
 #include <linux/netlink.h>
 #include <sys/socket.h>
 #include <sys/syscall.h>
@@ -39,3 +41,7 @@ ssize_t recvmsg(int socket, struct msghdr *message, int flags) {
   return NLMSG_HDRLEN;
 }
 `
+
+export function buildShim(file: string): void {
+  execFileSync('gcc', ['-shared', '-fPIC', '-xc', '-o', file, '-'], { input: netlinkEnd })
+}

@@ -4,6 +4,7 @@ import path from 'node:path'
 import { missingForNamespaces } from '../../lab/namespaces.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
 import { clientScenarios } from './clients.ts'
+import { migration } from './migration.ts'
 import { mixedScenarios } from './mixed.ts'
 import { replicationScenarios } from './replication.ts'
 import { robustnessScenarios } from './robustness.ts'
@@ -13,7 +14,7 @@ const suite = 'tickets-live'
 const programs = ['boothd', 'setpriv', 'gcc', 'openssl', 'tcpdump', 'nft', 'corosync', 'pacemakerd']
 /** The longest first. */
 const scenarios: Readonly<Record<string, Scenario>> = {
-  ...{ ...replicationScenarios, ...robustnessScenarios },
+  ...{ ...replicationScenarios, migration, ...robustnessScenarios },
   ...{ ...mixedScenarios, ...clientScenarios },
 }
 

@@ -1,4 +1,4 @@
-import { type ChildProcess, execFileSync, spawn } from 'node:child_process'
+import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { chmodSync, chownSync, closeSync, existsSync, mkdirSync, openSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
@@ -6,7 +6,7 @@ import { ask } from '../../../src/runtime/control/control.ts'
 import { packageRoot } from '../../../src/specs/load.ts'
 import { command, type Exit } from '../../lab/hosts/command.ts'
 import { addNamespace, removeNamespace, runIn } from '../../lab/namespaces.ts'
-import { crmTicket, handler, netlinkEnd, steppedClock } from './fixtures.ts'
+import { buildShim, crmTicket, handler, steppedClock } from './fixtures.ts'
 import type { Checks } from './scenario.ts'
 
 export const [a, b, arbitrator] = ['127.0.0.11', '127.0.0.12', '127.0.0.13']
@@ -133,7 +133,7 @@ export class Members {
   /** Debian's `booth` or `geostore`. Options have to precede the operands. */
   client(line: string, member: string, conf: string = this.conf): Promise<Exit> {
     const shim = this.file('netlink-end.so')
-    if (!existsSync(shim)) execFileSync('gcc', ['-shared', '-fPIC', '-xc', '-o', shim, '-'], { input: netlinkEnd })
+    if (!existsSync(shim)) buildShim(shim)
     const [program = '', action = '', ...rest] = line.split(' ')
     return this.run('timeout', '90', 'env', `LD_PRELOAD=${shim}`, program, action, '-c', conf, '-s', member, ...rest)
   }

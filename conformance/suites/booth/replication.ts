@@ -121,6 +121,23 @@ class Sites {
     await ask(host.file(`${nodeState}/control`), request, 60_000)
   }
 
+  /** What a member does when another writer comes between its read and its write. */
+  async refusesStalePatch(host: Host): Promise<void> {
+    const target = this.#stacks.get(host) === pacemaker ? 'crm_ticket' : nodeState
+    const from = (file: string): string => JSON.stringify(path.join(packageRoot(), 'dist/src/runtime', file))
+    const code = `import { siteCib } from ${from('tickets/replication/site-cib.js')}
+      import { withRecord } from ${from('tickets/replication/record.js')}
+      import { realSystem } from ${from('daemon/system.js')}
+      const cib = siteCib('${target}', realSystem)
+      const write = (before, name) => cib.change(before, withRecord(before, name, { version: [], digest: 1 }), name)
+      let before
+      do before = await cib.read(); while (!(await write(before, 'winner')))
+      console.log(await write(before, 'loser'))`
+    const { output } = await host.run(process.execPath, '--input-type=module', '-e', code)
+    const refused = output === 'false' && !(await this.configuration(host)).includes('loser')
+    this.#checks.expect(`${host.name} refuses a patch for an older version`, refused, output)
+  }
+
   has(host: Host, label: string): Promise<void> {
     const holds = async () => (await this.configuration(host)).includes(`value="${label}"`)
     return this.#checks.until(`the CIB of ${host.name} has ${label}`, holds)
@@ -162,7 +179,7 @@ async function firstCopy(sites: Sites, checks: Checks): Promise<void> {
 async function conflicts(sites: Sites, checks: Checks): Promise<void> {
   const { a, b } = sites
   await sites.relabel(b, 'hotfix')
-  await sites.replicate(b, 4, /another site owns the ticket/)
+  await sites.replicate(b, 1, /another site owns the ticket/)
   await sites.relabel(a, 'v2')
   await sites.replicate(a, 1, /conflict.*\n {2}- .*"hotfix".*\n {2}\+ .*"v2"/s)
   await sites.has(b, 'hotfix')
@@ -195,6 +212,7 @@ async function followsTheTicket(sites: Sites, checks: Checks): Promise<void> {
   const first = await sites.configuration(a)
   checks.expect('the first site keeps its own', first.includes('shop-prefers') && !first.includes('"second"'), first)
   checks.expect('web never ran twice', !lab.samples.some(({ active }) => (active.web?.length ?? 0) > 1))
+  for (const host of [a, b]) await sites.refusesStalePatch(host)
   const trace = await a.run(...cli, 'conform', '/var/log/member.jsonl.replication.shop')
   checks.expect('the trace of the decisions is accepted', trace.ok, trace.output)
 }

@@ -83,6 +83,22 @@ const certificates = playing(async (members, checks) => {
   })
 })
 
+/** The owner's own certificate expires while it runs, and the operator first installs another member's. */
+const ownCertificate = playing(async (members, checks) => {
+  const now = Date.now()
+  const until = (name: string): number => now + (name === a ? 45_000 : 1000 * hour)
+  const subjects = addresses.map(name => ({ name, addresses: [name], from: now - hour, until: until(name) }))
+  makeTrialCertificates(members.file('tls'), subjects)
+  await granted(members, 'muster', one => tls(members, `tls/${one}`))
+  await members.keeps(a, async () => {
+    await members.logs(a, /cert.pem expired on .*: other members refuse new connections/)
+    cpSync(members.file('tls', b), members.file('tls', a), { recursive: true })
+    execFileSync('chown', ['-R', '65534', members.file('tls')])
+    const { ok, output } = await members.muster('reload', '--state', members.file(a, 'state'))
+    checks.expect('the reload is refused with its cause', !ok && output.includes(`must name ${a}`), output)
+  })
+})
+
 /** The port for booth's clients has no certificates, so without a key it changes nothing. */
 const clientsUnderTls = playing(async (members, checks) => {
   members.configure(`ticket = "shop"\n${times}`, null)
@@ -142,6 +158,7 @@ function mutated(connections: number): Scenario['play'] {
 
 export const robustnessScenarios: Readonly<Record<string, Scenario>> = {
   certificates: { play: certificates },
+  own_certificate: { play: ownCertificate, nightly: true },
   clients_under_tls: { play: clientsUnderTls, nightly: true },
   clock_steps: { play: clockSteps('boothd', false) },
   clock_steps_all: { play: clockSteps('muster', false), nightly: true },

@@ -58,22 +58,24 @@ export function withCopy(cib: Element, ticket: string, offered: Element): Elemen
   const taken = new Set(rest.filter(one => one.name !== 'node').flatMap(idsIn))
   const ids = partsOf(offered).flatMap(idsIn)
   const clash = ids.find(id => taken.has(id))
-  if (clash !== undefined) throw new Error(`this site has a ${clash} that does not depend on ${ticket}`)
+  if (clash !== undefined)
+    throw new Error(`the receiver already has the id ${clash}, on something that does not depend on ${ticket}`)
   const brought = new Set(ids)
   if (brought.size < ids.length) throw new Error('the offer has an id twice')
   const removed = new Set([...own].flatMap(idsIn).filter(id => !brought.has(id)))
   for (const one of rest) {
     const needed = referencesOf(one).find(id => removed.has(id))
-    if (needed !== undefined) throw new Error(`${needed} would be deleted, but ${idOf(one)} of this site refers to it`)
+    if (needed !== undefined)
+      throw new Error(`${needed} would be deleted, but ${idOf(one)} of the receiver refers to it`)
   }
   for (const one of partsOf(offered)) {
     const needed = referencesOf(one).find(id => !brought.has(id) && !taken.has(id))
-    if (needed !== undefined) throw new Error(`${idOf(one)} refers to ${needed}, which this site has to define`)
+    if (needed !== undefined) throw new Error(`${idOf(one)} refers to ${needed}, which the receiver has to define`)
   }
   const result = offered.children.reduce((root, section) => withSection(root, own, section), cib)
   // Otherwise a sender could add what runs here without the ticket, or take over what belongs to this site.
   if (digestOf(select(result, ticket).copy) !== digestOf(offered))
-    throw new Error(`here other resources or constraints would depend on ${ticket} than those of the offer`)
+    throw new Error(`at the receiver, other resources or constraints would depend on ${ticket} than those of the offer`)
   return result
 }
 

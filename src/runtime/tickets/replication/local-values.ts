@@ -26,7 +26,7 @@ export function localised(offer: Element, values: readonly LocalValue[], own: El
     const kept = current.get(resource)?.filter(one => one.attributes.name === attributes.name) ?? []
     const value = mine?.value ?? (kept.find(one => idOf(one) === idOf(pair)) ?? kept[0])?.attributes.value
     if (value === undefined)
-      throw new Error(`this site needs "local ${resource} ${attributes.name} = VALUE" in its --replication file`)
+      throw new Error(`the receiver needs "local ${resource} ${attributes.name} = VALUE" in its --replication file`)
     return { ...pair, attributes: { ...attributes, value } }
   })
 }

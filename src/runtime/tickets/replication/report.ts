@@ -17,7 +17,7 @@ const texts: Readonly<Record<SiteReport['outcome'], string>> = {
   Conflict: 'conflict: the receiver has changes that the sender lacks; muster ticket replicate --force discards them',
   NotOwner: 'refused: another site owns the ticket',
   NotAccepted: 'refused: the receiver has no "accept = yes" for this ticket in its --replication file',
-  NothingDepends: 'refused: no resource depends on the ticket here',
+  NothingDepends: 'refused: no resource of the sender depends on the ticket',
   Unreachable: 'no answer',
   Failed: 'failed',
 }

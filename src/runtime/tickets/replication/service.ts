@@ -93,7 +93,9 @@ export function replicationService(daemon: Assembly, options: ReplicationOptions
   async function command(ticket: string, mode: Mode): Promise<ReplicationReport> {
     const replica = replicas.get(ticket)
     if (!replica) throw new Error(`there is no such ticket; there are ${[...tickets].join(', ')}`)
-    const copy = await published(replica, true)
+    const copy = await replica.publish(true)
+    if (typeof copy === 'string')
+      return { sites: others.map(to => ({ site: nameOf(to), outcome: copy, lines: [] })), notes: [] }
     return { sites: await Promise.all(others.map(to => send(ticket, to, copy, mode))), notes: copy.left }
   }
 
