@@ -1,6 +1,7 @@
 import { existsSync, readFileSync, rmSync, statSync } from 'node:fs'
 import path from 'node:path'
 import { packageRoot } from '../../../src/specs/load.ts'
+import { addressOf } from '../../lab/hosts/bridge.ts'
 import { setOptions } from '../../lab/hosts/installed.ts'
 import { firstCib } from '../../lab/hosts/stack.ts'
 import { web, withWitness } from '../services/cib.ts'
@@ -75,6 +76,26 @@ export const defaults: readonly Scenario[] = [
       await c.idle()
       await prints(c, c.last, 'muster resources', /web.*Started op[12]/)
       await prints(c, c.last, 'muster node; echo $?', /already running.*\n1$/)
+      return { fenced: [] }
+    },
+  },
+  {
+    name: 'ticket_unit',
+    nodes: [3],
+    async run(c) {
+      const constraints = ['<rsc_ticket id="needs" rsc="db" ticket="shop" loss-policy="stop"/>']
+      await c.up({ ...withWitness({ resources: [] }, 'db', 1), constraints })
+      const members = `site = ${addressOf(1)}\nsite = ${addressOf(2)}\narbitrator = ${addressOf(3)}`
+      const conf = c.lab.write('booth/booth.conf', `transport = UDP\nport = 9929\n${members}\nticket = shop\n`)
+      for (const host of [c.first, c.last])
+        await host.shell(`mount --bind ${path.dirname(conf)} /etc/booth
+          cp '${units[1]}' /etc/systemd/system
+          echo 'MUSTER_TICKET_OPTIONS="--cib /var/lib/muster"' >>/etc/default/muster
+          systemctl start muster-ticket`)
+      await prints(c, c.first, 'muster ticket grant shop --immediate; muster ticket list', /shop: 10\.77\.0\.1/)
+      await c.active('db', c.first)
+      await prints(c, c.first, 'muster status', /quorate/i)
+      await c.first.shell('systemctl stop muster-ticket')
       return { fenced: [] }
     },
   },

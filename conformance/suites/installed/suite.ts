@@ -4,6 +4,7 @@ import type { SuiteResult } from '../suite.ts'
 import { defaults } from './defaults.ts'
 import { exporter } from './exporter.ts'
 import { chromium, statusPage } from './status-page.ts'
+import { takeovers } from './takeover.ts'
 import { upgrades } from './upgrade.ts'
 import { watchdogs } from './watchdog.ts'
 
@@ -11,12 +12,12 @@ import { watchdogs } from './watchdog.ts'
 export function installed(): Promise<SuiteResult> {
   return labSuite({
     suite: 'installed',
-    scenarios: [...defaults, ...watchdogs, ...upgrades, statusPage],
+    scenarios: [...defaults, ...watchdogs, ...upgrades, statusPage, ...takeovers],
     compared: [exporter],
-    telling: 'defaults,watchdog_partition',
+    telling: 'defaults,watchdog_partition,status_page,takeover',
     nightlyStacks: 'muster',
-    labs: 3,
+    labs: 4,
     musterOf: installedMuster,
-    packages: { systemd: '/usr/bin/systemd-analyze', python3: '/usr/bin/python3', chromium },
+    packages: { systemd: '/usr/bin/systemd-analyze', python3: '/usr/bin/python3', booth: '/etc/booth', chromium },
   })
 }

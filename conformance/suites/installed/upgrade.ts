@@ -44,7 +44,10 @@ function upgrade(commit: string): Scenario {
       await old.idle()
       await Promise.all(c.hosts.map(host => old.stop(host)))
       for (const host of c.hosts) await install(c, host)
-      await c.start(...c.hosts)
+      // The node with the services comes after the startup timeout, and must not be fenced for that.
+      await c.start(...c.others)
+      await c.idle(c.others)
+      await c.start(c.last)
       await c.idle()
       await prints(c, c.first, 'muster resources', /added.*op1[\s\S]*maintenance-mode is on/)
       await c.replace(changed)
@@ -94,6 +97,9 @@ function mixedRing(commit: string): Scenario {
 
       await c.start(c.first)
       await logs(c, c.first, /(op2 runs an incompatible release[\s\S]*){2}/)
+      // No ring takes its shutdown, so it needs a second SIGTERM.
+      await c.host(2).signal('muster', 'TERM')
+      await logs(c, c.host(2), /at once/)
       await old.stop(c.host(2))
       await install(c, c.host(2))
       await c.start(c.host(2))

@@ -90,8 +90,11 @@ export const watchdogs: readonly Scenario[] = [
     name: 'watchdog_shutdown',
     nodes: [3],
     async run(c) {
-      const watchdogs = equip(c)
+      const watchdogs = equip(c, c.others)
       await c.up(selfFencing())
+      setOptions(c.last, `--watchdog ${watchdogs.at(-1)?.device}`)
+      await c.last.shell('systemctl restart muster')
+      await c.idle()
       await armed(c, watchdogs)
       await c.stop(c.last)
       await c.served(...c.others)
@@ -110,7 +113,9 @@ export const watchdogs: readonly Scenario[] = [
       await armed(c, watchdogs)
       check()
 
-      await Promise.all(c.hosts.map(host => c.stop(host)))
+      await c.first.shell('muster resources --property stonith-watchdog-timeout=0')
+      await c.until('the watchdogs stop', () => watchdogs.every(one => !one.running))
+      for (const host of c.hosts) await c.stop(host)
       await c.stays('no host is reset', () => c.hosts.every(host => host.powered), 3 * deviceSeconds)
       return { fenced: [] }
     },

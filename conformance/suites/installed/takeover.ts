@@ -1,0 +1,137 @@
+import { readFileSync } from 'node:fs'
+import path from 'node:path'
+import { packageRoot } from '../../../src/specs/load.ts'
+import type { Host } from '../../lab/hosts/host.ts'
+import { installPackage } from '../../lab/hosts/installed.ts'
+import { pacemaker } from '../../lab/hosts/pacemaker.ts'
+import { Clients } from '../agents/clients.ts'
+import { type Database, writes } from '../agents/failover.ts'
+import { paf } from '../agents/postgresql.ts'
+import { redis } from '../agents/redis.ts'
+import { type Configuration, clone, primitive, roleMonitors, web, withWitness } from '../services/cib.ts'
+import { Cluster } from '../services/cluster.ts'
+import type { Scenario } from '../services/scenario.ts'
+import { nginxPid, prints, undisturbed } from './expectations.ts'
+
+/** Stateful sets its own promotion scores, which no stack stores. It records its calls in `envfile`. */
+const stateful = primitive(
+  'db',
+  'ocf:pacemaker:Stateful',
+  { state: '/run/stateful', envfile: '/var/log/stateful-calls' },
+  roleMonitors,
+)
+const services: Configuration = withWitness(
+  { ...web(3), resources: [...web(3).resources, clone('db-clone', stateful, { promotable: true })] },
+  'cache',
+  1,
+)
+
+interface Block {
+  readonly everywhere: boolean
+  readonly script: string
+}
+
+function blocksOf(heading: string): Block[] {
+  const page = readFileSync(path.join(packageRoot(), 'src/docs/run/takeover.md'), 'utf8')
+  const section = page.split(/^## /m).find(one => one.startsWith(`${heading}\n`)) ?? ''
+  const blocks = [...section.matchAll(/^```sh\n(.*)\n([\s\S]*?)^```/gm)]
+  if (blocks.length === 0) throw new Error(`takeover.md has no commands under ${heading}`)
+  return blocks.map(([, where, script = '']) => ({ everywhere: where === '# on every node', script }))
+}
+
+/** One node after the other, as an operator would. */
+async function follow(c: Cluster, blocks: readonly Block[]): Promise<string> {
+  let printed = ''
+  for (const { everywhere, script } of blocks)
+    for (const host of everywhere ? c.hosts : [c.first]) {
+      const { ok, output } = await host.run('sh', '-ec', script)
+      c.lab.log(`${host.name}# ${script}${output}`)
+      c.expect(`on ${host.name}, these commands succeed: ${script}${output}`, ok)
+      printed += `${output}\n`
+    }
+  return printed
+}
+
+/** Runs the commands of takeover.md on a real Pacemaker cluster, and calls `unchanged` after each way. */
+async function thereAndBack(c: Cluster, before: Cluster, unchanged: () => Promise<void>): Promise<void> {
+  for (const host of c.hosts) installPackage(host, packageRoot())
+  const printed = await follow(c, blocksOf('To Muster'))
+  const actions = new Set(printed.match(/\* (Start|Stop|Move|Restart|Recover|Promote|Demote|Fence) +\w+/g))
+  c.expect(`only the fence device is started: ${[...actions]}`, /^\* Start +power$/.test([...actions].join()))
+  await c.idle()
+  await unchanged()
+  await c.first.shell('muster resources --meta power priority=7 --wait')
+
+  const back = blocksOf('Back to Pacemaker')
+  await follow(c, back.slice(0, -1))
+  await before.idle()
+  await follow(c, back.slice(-1))
+  await before.idle()
+  await unchanged()
+  await prints(c, c.last, 'crm_resource -r power --meta -g priority', /^7$/)
+}
+
+const takeover: Scenario = {
+  name: 'takeover',
+  nodes: [3],
+  async run(c) {
+    const before = new Cluster(c.lab, pacemaker)
+    await before.up(services)
+    await c.active('cache', c.first)
+    await c.active('stateful.promoted')
+    // Away from where a scheduler puts it by itself.
+    const other = c.isActive('stateful.promoted', c.last) ? c.host(2) : c.last
+    await c.first.shell(`crm_resource --move --promoted -r db-clone -N ${other.name}`)
+    await c.active('stateful.promoted', other)
+    await c.first.shell('crm_resource --clear -r db-clone')
+    await before.idle()
+
+    const statefulCalls = (): string =>
+      c.hosts.map(host => host.log('stateful-calls').match(/^### (start|stop|promote|demote)/gm)).join('; ')
+    const [check, pid, calls] = [undisturbed(c), await nginxPid(c.last), statefulCalls()]
+    await thereAndBack(c, before, async () => {
+      check()
+      c.expect('nginx is the same process', pid === (await nginxPid(c.last)))
+      c.expect(`Stateful had only these calls: ${calls}`, calls.includes('promote') && statefulCalls() === calls)
+    })
+    await c.first.shell('rm /run/witness/cache')
+    await before.reports(c.first, 'that it monitors again', ({ failed }) => failed.includes('cache'))
+    return { fenced: [] }
+  },
+}
+
+/** Under a client that writes all the time. */
+function takeoverOf(database: Database, server: string): Scenario {
+  return {
+    name: `takeover_${database.name}`,
+    nodes: [3],
+    async run(c) {
+      const before = new Cluster(c.lab, pacemaker)
+      await before.install(database.configuration)
+      await database.create(before)
+      const clients = new Clients(c.lab, database.dialect)
+      const servers = async (): Promise<string> =>
+        (await Promise.all(c.hosts.map(host => host.run('pgrep', '-o', '-x', server)))).map(one => one.output).join()
+      try {
+        await before.start(...c.hosts)
+        await c.until('there is a primary', () => clients.primary !== undefined, 240)
+        const primary = clients.primary as Host
+        await c.until('two replicas follow', async () => (await database.successors(before, primary)).length > 0)
+        await before.idle()
+        const [check, pids] = [undisturbed(c), await servers()]
+        await thereAndBack(c, before, async () => {
+          await writes(c, clients)
+          check()
+          c.expect(`the servers are still ${pids}`, /^\d+,\d+,\d+$/.test(pids) && (await servers()) === pids)
+          c.expect(`${primary.name} is the only primary`, clients.primary === primary && clients.overlaps.length === 0)
+        })
+        c.expect('no acknowledged row is lost', (await clients.missingOn(primary)).length === 0)
+        return { fenced: [], remark: `${clients.acknowledged.length} rows` }
+      } finally {
+        await clients.close()
+      }
+    },
+  }
+}
+
+export const takeovers: readonly Scenario[] = [takeover, takeoverOf(paf, 'postgres'), takeoverOf(redis, 'redis-server')]
