@@ -28,13 +28,13 @@ function compared(session: (members: Members, say: Say, program: Program) => Pro
 
 type Say = (line: string, member?: string, conf?: string) => Promise<void>
 
-/** Without times, process ids and counts of packets. Whether a result is announced first depends on timing, also with boothd. */
+/** Without times, process ids and counts of packets. Two lines depend on timing, also with boothd. */
 function normal(output: string): string {
   return output
     .replace(/^\w{3} [ \d]\d [\d:]{8} \S+ \S+ \[\d+\]: /gm, '')
+    .replace(/^.*packet timestamp older than previous one\n/gm, '')
     .replace(/^.*request sent, waiting for the result.*\n/gm, '')
     .replace(/\d{4}-\d\d-\d\d \d\d:\d\d:\d\d/g, 'TIME')
-    .replaceAll('leader: none', 'leader: NONE')
     .replace(/(pkts|resends):\d+/g, '$1:N')
 }
 
@@ -80,7 +80,7 @@ function booth(authfile: string | null): Scenario['play'] {
 }
 
 const delayedGrant = compared(async (members, say, program) => {
-  members.configure(`ticket = "shop"\n${times}ticket = "mail"\n${times}`)
+  members.configure(`ticket = "shop"\n${times}expire = 600\nticket = "mail"\n${times}`)
   await startAll(members, program, [a, arbitrator])
   await say('booth grant -w shop')
   await say('booth list')

@@ -1,4 +1,5 @@
 import { execFileSync } from 'node:child_process'
+import { readFileSync, writeFileSync } from 'node:fs'
 
 /** Stands in for a cluster, and logs each grant and revoke. boothd first asks whether one call can set several things (4: yes). */
 export const crmTicket = `#!/bin/sh
@@ -10,8 +11,10 @@ case " $* " in
 esac
 `
 
-/** A before-acquire-handler that fails at a member whose folder has the file `unfit`. */
+/** A before-acquire-handler that fails or hangs at a member whose folder has such a file, and logs how it was called. */
 export const handler = `#!/bin/sh
+echo "$BOOTH_TICKET $BOOTH_LOCAL $BOOTH_CONF_NAME $BOOTH_CONF_PATH $*" > "$MEMBER/called"
+[ ! -e "$MEMBER/hangs" ] || exec sleep 20
 [ ! -e "$MEMBER/unfit" ]
 `
 
@@ -42,6 +45,11 @@ ssize_t recvmsg(int socket, struct msghdr *message, int flags) {
 }
 `
 
+let shim: Buffer | undefined
+
+/** Compiles once, since that holds all scenarios up. */
 export function buildShim(file: string): void {
-  execFileSync('gcc', ['-shared', '-fPIC', '-xc', '-o', file, '-'], { input: netlinkEnd })
+  if (shim) writeFileSync(file, shim)
+  else execFileSync('gcc', ['-shared', '-fPIC', '-xc', '-o', file, '-'], { input: netlinkEnd })
+  shim = readFileSync(file)
 }

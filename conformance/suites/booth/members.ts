@@ -53,6 +53,7 @@ export class Members {
       mkdirSync(one, { recursive: true })
       chmodSync(one, 0o777)
     }
+    buildShim(this.file('shim.so'))
     this.writeKey('key', Buffer.concat([key, Buffer.from('ignored')]))
     for (const [name, text] of Object.entries({ crm_ticket: crmTicket, handler, 'clock.cjs': steppedClock }))
       writeFileSync(this.file(name), text, { mode: 0o755 })
@@ -132,8 +133,7 @@ export class Members {
 
   /** Debian's `booth` or `geostore`. Options have to precede the operands. */
   client(line: string, member: string, conf: string = this.conf): Promise<Exit> {
-    const shim = this.file('netlink-end.so')
-    if (!existsSync(shim)) buildShim(shim)
+    const shim = this.file('shim.so')
     const [program = '', action = '', ...rest] = line.split(' ')
     return this.run('timeout', '90', 'env', `LD_PRELOAD=${shim}`, program, action, '-c', conf, '-s', member, ...rest)
   }

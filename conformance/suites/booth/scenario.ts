@@ -22,7 +22,7 @@ export class Checks {
   }
 
   async until(what: string, holds: () => unknown): Promise<void> {
-    const end = performance.now() + 120_000
+    const end = performance.now() + 90_000
     while (!(await holds())) {
       if (performance.now() > end) throw new Error(`timed out waiting until ${what}`)
       await sleep(100)

@@ -1,5 +1,4 @@
 import { readFileSync } from 'node:fs'
-import type { TicketState } from '../../../gen/ticket.ts'
 import type { NodeId } from '../../core/machine.ts'
 import type { BoothConf } from '../../formats/booth/booth-conf.ts'
 import type { Service } from '../../runtime/daemon/service.ts'
@@ -7,6 +6,7 @@ import type { Peer } from '../../runtime/tickets/clients/answers.ts'
 import { serveClients } from '../../runtime/tickets/clients/server.ts'
 import type { Member } from '../../runtime/tickets/member.ts'
 import { readSettings, type Settings } from '../../runtime/tickets/replication/settings.ts'
+import { viewOf } from '../../runtime/tickets/view.ts'
 import { generatedMachines } from '../../specs/load.ts'
 import type { NodeOptions } from './options.ts'
 
@@ -47,7 +47,7 @@ export function boothServices(
     if (!machine) throw new Error('there is no machine for replication: npm run gen')
     return replicationService(daemon, {
       ...{ machine, self, sites, channel, folder, trace, readSettings: settings },
-      owners: new Map([...hosts].map(([ticket, host]) => [ticket, () => (host.state()[0] as TicketState).leader])),
+      owners: new Map([...hosts].map(([ticket, host]) => [ticket, () => viewOf(host).owners[0] ?? null])),
       cib: command === undefined ? undefined : siteCib(command, daemon.system),
     })
   }

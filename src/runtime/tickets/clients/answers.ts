@@ -1,8 +1,9 @@
 import type { NodeId } from '../../../core/machine.ts'
+import { ticketVerbs } from '../../groups/ticket-verbs.ts'
 import { atMost, type Clock } from '../../host/clock.ts'
 import type { Network } from '../network.ts'
 import type { Answer, Ticket } from '../ticket.ts'
-import { attributeLine, peerLines, ticketLine } from './listings.ts'
+import { attributeLine, peerLines, ticketList } from './listings.ts'
 import type { ClientRequest } from './requests.ts'
 
 export interface Peer {
@@ -34,11 +35,6 @@ export const resultCodes: Readonly<Record<string, string>> = {
   ...{ HandlerFailed: 'XPrg', PrerequisiteFailed: 'APrq', More: 'More', Revoking: 'More' },
 }
 
-interface Attributes {
-  readonly attributes: () => ReadonlyMap<string, string>
-  readonly setAttribute: (name: string, value: string | undefined) => Promise<Answer>
-}
-
 const pollMs = 100
 
 /** Answers requests that have passed the gate. Resolves after the last reply. */
@@ -49,7 +45,7 @@ export function answering(options: AnswerOptions): (request: ClientRequest, clie
 
   function list(): string {
     const statuses = [...tickets.values()].map(one => one.status())
-    return statuses.map(one => ticketLine({ ...one, leader: peerAt(one.leader)?.address ?? one.leader })).join('')
+    return ticketList(statuses, ip => peerAt(ip)?.address ?? ip)
   }
 
   function peers(): string {
@@ -60,8 +56,8 @@ export function answering(options: AnswerOptions): (request: ClientRequest, clie
     return lines.join('')
   }
 
-  function finish({ verb, ticket }: ClientRequest, { result, owner }: Answer, client: Client): void {
-    log(`${ticket}: ${verb} from ${client.address}: ${result}`)
+  function finish({ verb, ticket }: ClientRequest, { result, owner, cause }: Answer, client: Client): void {
+    log(`${ticket}: ${verb} from ${client.address}: ${cause === undefined ? result : `refused: ${cause}`}`)
     const leader = peerAt(owner)?.id
     client.reply(resultCodes[result] ?? 'Fail', leader === undefined ? {} : { leader })
   }
@@ -84,7 +80,7 @@ export function answering(options: AnswerOptions): (request: ClientRequest, clie
     if (ticket.status().leader !== own) return { result: 'Overgrant' }
     if (!ticket.status().granted && !request.commit) return { result: 'Pending' }
     if (!ticket.status().granted) client.reply('Pend')
-    if (request.commit) await until(() => isCommitted(ticket) || ticket.status().leader !== own, client)
+    if (request.commit) await until(() => ticket.status().committed || ticket.status().leader !== own, client)
     return { result: ticket.status().granted ? 'Success' : 'Lost' }
   }
 
@@ -98,9 +94,7 @@ export function answering(options: AnswerOptions): (request: ClientRequest, clie
 
   async function attribute(request: ClientRequest, ticket: Ticket, client: Client): Promise<void> {
     const { verb, name, value } = request
-    const { attributes, setAttribute } = ticket as Ticket & Partial<Attributes>
-    if (!attributes || !setAttribute) return client.reply('Fail')
-    const all = attributes()
+    const all = ticket.attributes()
     const keyOf = (one: string): string => `${request.ticket} ${one}`
     if (verb === 'attributes') {
       const lines = [...all].map(([one, text]) => {
@@ -111,8 +105,8 @@ export function answering(options: AnswerOptions): (request: ClientRequest, clie
     }
     if (verb !== 'set' && !all.has(name)) return client.reply('NAtr')
     if (verb === 'get') return client.reply('', { text: `${all.get(name)}\n` })
-    const { result } = await setAttribute(name, verb === 'set' ? value : undefined)
-    if (result !== 'Success') return finish(request, { result }, client)
+    const answer = await setAttribute(ticket, name, verb === 'set' ? value : undefined)
+    if (answer.result !== 'Success') return finish(request, answer, client)
     if (verb === 'set') updated.set(keyOf(name), { value, at: clock.wall() })
     else updated.delete(keyOf(name))
     client.reply('')
@@ -131,7 +125,10 @@ export function answering(options: AnswerOptions): (request: ClientRequest, clie
   }
 }
 
-function isCommitted(ticket: Ticket): boolean {
-  const { granted, committed = granted }: { readonly granted: boolean; readonly committed?: boolean } = ticket.status()
-  return committed
+/** With the limits of `muster ticket attribute`. */
+async function setAttribute(ticket: Ticket, name: string, value: string | undefined): Promise<Answer> {
+  const fields = ticketVerbs['ticket-attribute']
+  if (!fields.name.accepts(name)) return { result: 'Refused', cause: `the name must be ${fields.name.expected}` }
+  if (!fields.value.accepts(value ?? null)) return { result: 'Refused', cause: 'the value must be printable' }
+  return ticket.setAttribute(name, value).catch((error: Error) => ({ result: 'Refused', cause: error.message }))
 }

@@ -82,10 +82,13 @@ describe('the server', () => {
 
   async function serve(): Promise<string[]> {
     const logged: string[] = []
-    const ticket = { status: () => ({ ticket: 'shop', leader: null }), revoke: async () => ({ result: 'Success' }) }
+    const ticket = {
+      status: () => ({ ticket: 'shop', leader: null, otherOwners: [] }),
+      revoke: async () => ({ result: 'Success' }),
+    }
     const service = await serveClients({
       ...{ self: 1, members: [{ id: 1, role: 'site', address: ip, ip }], port, key, tls: false, maxtimeskew: 600 },
-      ...{ tickets: new Map([['shop', ticket as Ticket]]), traffic: new Map(), clock: realClock },
+      ...{ tickets: new Map([['shop', ticket as unknown as Ticket]]), traffic: new Map(), clock: realClock },
       log: text => void logged.push(text),
     })
     onTestFinished(() => void service.close?.())

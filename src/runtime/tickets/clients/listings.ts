@@ -1,20 +1,23 @@
 import type { PeerTraffic } from '../network.ts'
+import type { TicketStatus } from '../ticket.ts'
 
 // What boothd sends to its clients as text. Scripts parse it, so the layout is boothd's.
 
-export interface Listed {
-  readonly ticket: string
-  readonly leader: string | null
-  readonly manual?: boolean
-  /** Milliseconds since 1970. */
-  readonly expires?: number | null
-  readonly pendingUntil?: number | null
-}
-
-export function ticketLine({ ticket, leader, manual, expires, pendingUntil }: Listed): string {
-  const pending = pendingUntil ? ` (commit pending until ${timeText(pendingUntil)})` : ''
-  const lease = leader === null ? '' : `, expires: ${manual || !expires ? 'INF' : timeText(expires)}${pending}`
-  return `ticket: ${ticket}, leader: ${leader ?? 'NONE'}${lease}${manual ? ' [manual mode]' : ''}\n`
+/** `nameOf` spells an address as the booth.conf does. */
+export function ticketList(tickets: readonly TicketStatus[], nameOf: (ip: string) => string): string {
+  const lines = tickets.map(({ ticket, leader, revoked, manual, expires, pendingUntil }) => {
+    const pending = pendingUntil ? ` (commit pending until ${timeText(pendingUntil)})` : ''
+    const nobody = revoked ? 'none' : 'NONE'
+    const owner =
+      leader === null ? nobody : `${nameOf(leader)}, expires: ${expires ? timeText(expires) : 'INF'}${pending}`
+    return `ticket: ${ticket}, leader: ${owner}${manual ? ' [manual mode]' : ''}\n`
+  })
+  const warnings = tickets.map(({ ticket, leader, otherOwners }) => {
+    if (leader === null || otherOwners.length === 0) return ''
+    const sites = [leader, ...otherOwners].map(nameOf).sort().join(', ')
+    return `\nWARNING: The ticket ${ticket} is granted to multiple sites: ${sites}. Revoke the ticket from the faulty sites.\n`
+  })
+  return [...lines, ...warnings].join('')
 }
 
 /** Errors in sending and repeated messages are not counted by member. */
