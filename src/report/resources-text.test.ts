@@ -55,3 +55,32 @@ test('a line says where everything is', () => {
   expect(resourcesLine(status)).toBe('quorate: power on alpha, web on beta gamma, shop stopped')
   expect(resourcesLine({ ...status, quorate: false, resources: [] })).toBe('not quorate: no resources')
 })
+
+test('clones and groups are nested, with roles and marks; what agents say stays on its line', () => {
+  const failure = { node: 'beta', operation: 'monitor', interval: 500, count: 2, at: null, result: 'monitor timed out' }
+  const member = { ...trial, clone: 'db-clone', group: 'db', promotable: true } as const
+  const text = resourcesText({
+    ...status,
+    nodes: [{ name: 'alpha', is: 'online', attributes: { note: 'a\nb', rack: '1' } }],
+    resources: [
+      {
+        ...member,
+        name: 'disk',
+        on: ['alpha', 'beta', 'gamma'],
+        promoted: ['alpha'],
+        failedOn: ['beta'],
+        unmanaged: true,
+      },
+      { ...member, name: 'sql', disabled: true, failedOperations: [{ ...failure, reason: 'no\x1b[2J' }] },
+    ],
+  })
+  expect(text.split('\n').slice(6)).toEqual([
+    '  * Clone Set: db-clone (promotable):',
+    '    * Resource Group: db:',
+    '      * disk (ocf:muster:Trial): Promoted alpha, Unpromoted gamma, FAILED beta (unmanaged)',
+    '      * sql (ocf:muster:Trial):  Stopped (disabled)',
+    ...['', 'Node Attributes:', '  * alpha: note="a\\nb" rack=1'],
+    ...['', 'Failed Resource Actions (--cleanup RESOURCE clears them):'],
+    ...['  * sql: monitor timed out on beta (interval 0.5s, fail count 2): no\\x1b[2J', ''],
+  ])
+})

@@ -121,7 +121,7 @@ export async function startNodes({ folder, net, cib, dynamic, lost }: NodesOptio
 async function corosyncConf(net: number): Promise<CorosyncConf> {
   const node = (name: string, i: number) =>
     `node {\nnodeid: ${i + 1}\nname: ${name}\nring0_addr: 127.95.${net}.${i + 1}\n}`
-  const text = `totem {\nversion: 2\ntransport: udpu\ntoken: 2000\ntoken_coefficient: 0\n}
+  const text = `totem {\nversion: 2\ntransport: udpu\ntoken: ${Number(process.env.MUSTER_TOKEN ?? 2000)}\ntoken_coefficient: 0\n}
 nodelist {\n${all.map(node).join('\n')}\n}\nquorum {\nprovider: corosync_votequorum\n}\n`
   const { conf } = readCorosyncConf(text, 'corosync.conf')
   if (!conf) throw new Error('the configuration has errors')

@@ -19,7 +19,8 @@ const unpacked = new WeakMap<Element, Work_>()
 export function instancesOf(root: Element, id: string): readonly Instance[] {
   const [resource] = lineageOf(root, id)
   const names = new Set([resource, ...membersOf(resource)].map(idOf))
-  const work = unpacked.get(root) ?? withHistory(found(inputOf(bare(root), 0).cib))
+  // Not the time 0: members count as such since now, and 0 means that they are none.
+  const work = unpacked.get(root) ?? withHistory(found(inputOf(bare(root), 1).cib))
   unpacked.set(root, work)
   return work.resources.items
     .filter(one => one.sort === 'Primitive' && names.has(one.name))

@@ -41,7 +41,9 @@ export function banned(root: Element, placement: Placement): Element {
   const old = manualConstraints(root).find(one => idOf(one) === id)
   // Narrowing a ban to the promoted role would start the resource there.
   if (old && placement.promoted && readRole(old.attributes.role) !== promotedRole) return root
-  const free = withoutConstraints(root, one => one === old)
+  // A preference for this node would be void, and status would show both.
+  const isVoid = (one: Element) => !placement.promoted && idOf(one) === `cli-prefer-${resource}` && nodeOf(one) === node
+  const free = withoutConstraints(root, one => one === old || isVoid(one))
   return withLocation(free, id, { ...placement, resource, node }, '-INFINITY')
 }
 

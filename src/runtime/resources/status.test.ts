@@ -65,6 +65,16 @@ describe('a resource', () => {
     expect(failures(once)).toEqual([`monitor found it stopped on alpha ${time}`])
     expect(failures(ending(once, watch, 7))).toEqual([`monitor found it stopped on alpha ${time}; fail count 2`])
     const probe = job('web', 'monitor', { expected: 7 })
+    expect(of('web', present(alpha, once), beta)?.failedOn).toEqual(['alpha'])
+    const recovered = ending(ending(once, job('web', 'stop')), job('web', 'start'))
+    expect(of('web', present(alpha, recovered), beta)?.failedOn).toBeUndefined()
+    expect(of('web', present(alpha, ending(recovered, job('web', 'stop'), 1)), beta)).toMatchObject({
+      failedOn: ['alpha'],
+      failedOperations: [
+        { node: 'alpha', operation: 'monitor', interval: 1_000, count: 1 },
+        { node: 'alpha', operation: 'stop', count: 1_000_000, result: 'stop failed with 1' },
+      ],
+    })
     expect(failures(ending(untouched, probe, 5, 7))).toEqual([`monitor failed with 5 (not installed) on alpha ${time}`])
   })
 })

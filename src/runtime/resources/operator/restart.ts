@@ -82,7 +82,7 @@ async function release(around: Restarting, placement: Placement): Promise<{ read
     if (!('error' in result)) return undefined
     if (result.error.startsWith('there is no resource')) return result
     if (clock.now() >= deadline || isClosed()) {
-      const error = `the restart leaves ${resource} stopped: ${result.error}. Start it with muster resources --enable ${resource}`
+      const error = `the restart may leave ${resource} stopped: ${result.error}. Start it with muster resources --enable ${resource}`
       around.log(error)
       return { error }
     }

@@ -1,0 +1,190 @@
+import { statSync, writeFileSync } from 'node:fs'
+import path from 'node:path'
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
+import { ask, controlPath } from '../../runtime/control/control.ts'
+import type { Ended } from '../../runtime/resources/agents/operation.ts'
+import { type LoneNode, loneNode } from '../../runtime/resources/operator/testing/lone-node.ts'
+import { trial } from '../../runtime/resources/testing/cib.ts'
+import { muster } from '../../testing/muster.ts'
+
+const cib = `<cib><configuration>
+<crm_config><cluster_property_set id="o"><nvpair id="f" name="stonith-enabled" value="false"/></cluster_property_set></crm_config>
+<nodes/><resources><!-- ours --><group id="site">${trial('address')}${trial('web')}</group></resources><constraints/>
+</configuration></cib>`
+
+let node: LoneNode
+beforeEach(async () => {
+  node = await loneNode(cib)
+})
+afterEach(() => node.close())
+
+const typed = (line: string) => muster(...line.split(' '), '--state', node.folder)
+const exported = async () => (await typed('cib --no-status')).stdout
+function saved(text: string): string {
+  writeFileSync(path.join(node.folder, 'file.xml'), text)
+  return path.join(node.folder, 'file.xml')
+}
+const patchOf = (change: string, version = '') => saved(`<diff format="2">${version}\n${change}\n</diff>`)
+const creating = (xml: string) => `<change operation="create" path="/cib/configuration/resources">\n${xml}</change>`
+
+/** The command fails with this, with and without `--dry-run`, and the CIB stays as it was. */
+async function refused(line: string, why: string, status = 1): Promise<void> {
+  const before = await exported()
+  for (const command of [line, `${line} --dry-run`])
+    expect(await typed(command)).toEqual({ status, stdout: '', stderr: expect.stringContaining(why) })
+  expect(await exported()).toBe(before)
+}
+
+describe('a change is refused, and changes nothing', () => {
+  test('with a malformed patch', async () => {
+    const deleting = (at: string) => `<change operation="delete" path="/cib/configuration${at}"/>`
+    for (const [change, why] of [
+      ['<change', 'file.xml:3:2: disallowed character'],
+      [`${creating(trial('new'))}\n<change operation="modify" path="/cib/none"/>`, 'file.xml:4:1: cannot modify'],
+      [
+        creating('<primitiv id="db"/>'),
+        'file.xml:3:1: <primitiv> db cannot be in <resources>; did you mean primitive?',
+      ],
+      [creating('<primitive id="db" class="ocf"/>'), 'file.xml:3:1: <primitive> db has no type'],
+      [creating(trial('web')), 'the id web is used twice'],
+      [creating('<group id="empty"/>'), 'file.xml:3:1: this group has no resource in it'],
+      [deleting(''), 'the patch would leave no configuration'],
+    ] as const)
+      await refused(`cib --patch ${patchOf(change)}`, why)
+    await refused('cib --patch /nowhere', 'cannot be read', 4)
+    expect(await typed(`cib --json --patch ${patchOf(deleting('/tags'))}`)).toMatchObject({
+      stderr: 'warning: the patch changes nothing\n',
+      stdout: expect.stringContaining('"epoch":0'),
+    })
+    expect(node.calls).toEqual([])
+  })
+
+  test('with a stale version, unless it is forced', async () => {
+    const old = (await typed('cib')).stdout
+    await typed('resources --set web port=80')
+    const stale = 'stale version: the change is for epoch 0, and the CIB has epoch 1'
+    await refused(`cib --replace ${saved(old)}`, stale)
+    await refused(`cib --replace ${saved(cib)}`, 'file.xml has no epoch')
+    await refused('cib --rollback 0 --if-epoch 0', stale)
+    await refused('cib --rollback 9', 'there is no epoch 9: the history has 0 to 1')
+    const patch = patchOf(creating(trial('db')), '<version><source epoch="0"/></version>')
+    await refused(`cib --patch ${patch}`, stale)
+    expect((await typed(`cib --patch ${patch} --force --wait`)).stdout).toBe('  * Start   db  on alpha\ndone\n')
+    expect((await typed(`cib --replace ${saved(old)} --force`)).status).toBe(0)
+    expect(await exported()).not.toMatch(/port|"db"/)
+  })
+
+  test('without quorum', async () => {
+    const file = saved(await exported())
+    node.setQuorum(false)
+    const edits = [
+      '--disable web',
+
+      '--standby alpha',
+      '--maintenance on',
+      '--fence alpha',
+      `--replace ${file}`,
+    ]
+    for (const line of [...edits.map(one => `resources ${one}`), `cib --replace ${file}`])
+      await refused(line, 'this partition has no quorum')
+  })
+
+  test('with a mistake on the command line', async () => {
+    await refused('resources --disable wbe', 'there is no resource wbe; did you mean web?')
+    await refused('resources --ban web --node beta', 'there is no node beta')
+    await refused('resources --move web --promoted', 'web is not promotable')
+    await refused('resources --property stonith-enabeld=true', 'write stonith-enabled instead')
+    await refused('resources --meta web target-role=Stoped', 'write stopped')
+    await refused('resources --set web port', 'expected NAME=VALUE', 4)
+    await refused('resources --disable web --node alpha', '--node does not go with --disable', 4)
+    await refused('resources --maintenance on --node alpha --resource web', 'not both')
+  })
+})
+
+test('only its owner may use the control socket, which checks each request', async () => {
+  const socket = controlPath(node.folder)
+  expect(statSync(socket).mode & 0o777).toBe(0o600)
+  const edit = (fields: object) => ask(socket, { do: 'resources-edit', action: 'set', ...fields } as never)
+  await expect(edit({ resource: 'web' })).rejects.toThrow('set needs "values"')
+  await expect(edit({ resource: 'web', values: { a: '\0' } })).rejects.toThrow('"values" must be')
+})
+
+test('the history names changes without their values, and a rollback is one more', async () => {
+  const first = await exported()
+  await typed('resources --set web password=a<b"c=d port=80 --wait')
+  await typed('resources --set web port=80')
+  expect(await exported()).toContain('name="password" value="a&lt;b&quot;c=d"')
+  await typed('cib --rollback 0 --wait')
+  expect(node.calls).toEqual(['stop web', 'start web', 'stop web', 'start web'])
+  expect(await exported()).toBe(first.replace(' epoch="0"', ' epoch="2"'))
+  expect((await typed('cib --history')).stdout).toMatch(
+    /2 .* alpha +rollback to epoch 0\n +1 .* alpha +set web password, port\n +0 /,
+  )
+})
+
+test('attributes and maintenance show in the status, without secrets', async () => {
+  await typed('resources --attribute alpha rack=1 password=made-up')
+  await typed('resources --attribute 1 load=low --transient')
+  await typed('resources --maintenance on --node 1 --wait')
+  const { stdout } = await typed('resources')
+  expect(stdout).toContain('  * alpha: load=low maintenance=true password=*** rack=1\n')
+  expect(stdout).toContain('  * Resource Group: site:\n    * address (ocf:muster:Trial): Started alpha (maintenance)\n')
+})
+
+test('--wait exits 3 if the change is made and fails, or takes too long', async () => {
+  await typed('resources --disable web --wait')
+  node.results.set('start web', Promise.resolve({ status: 0, code: 1, reason: 'port in use' }))
+  const failed = await typed('resources --enable web --wait')
+  expect(failed).toMatchObject({
+    status: 3,
+    stderr: expect.stringMatching(/web is stopped.*\n.*INFINITY\): port in use\n/),
+  })
+  node.results.set('start web', new Promise(() => {}))
+  await typed('resources --cleanup')
+  const waiting = ask(controlPath(node.folder), { do: 'resources-wait', timeout: 1 } as never)
+  await expect(waiting).rejects.toThrow('timed out after 0.001 s: waiting for web start on alpha')
+})
+
+describe('a restart', () => {
+  const configuration = async () => (await exported()).replace(/ epoch="\d+"/, '')
+  const restart = (timeout: number) =>
+    ask(controlPath(node.folder), { do: 'resources-restart', resource: 'web', timeout } as never)
+  function slowStop(): void {
+    node.results.set('stop web', new Promise<Ended>(() => {}))
+  }
+
+  test('leaves the configuration as it was, and a disabled member stopped', async () => {
+    await typed('resources --disable web --wait')
+    const before = await configuration()
+    expect((await typed('resources --restart site --dry-run')).stdout).toContain(
+      'would:\n  * Restart address  on alpha\nNo',
+    )
+    expect((await typed('resources --restart site')).status).toBe(0)
+    expect([node.calls, await configuration()]).toEqual([['stop web', 'stop address', 'start address'], before])
+    await refused('resources --restart web', 'web is not active')
+  })
+
+  test('says so if the resource does not come back', async () => {
+    node.results.set('start web', Promise.resolve({ status: 0, code: 1 }))
+    await expect(restart(60_000)).rejects.toThrow(
+      'web has stopped and is enabled again, but did not start: web: start failed',
+    )
+  })
+
+  test('enables the resource again when it times out', async () => {
+    const before = await configuration()
+    slowStop()
+    await expect(restart(1)).rejects.toThrow('timed out, waiting for web stop on alpha. It is enabled again')
+    expect(await configuration()).toBe(before)
+  })
+
+  test('and before its node shuts down', async () => {
+    const before = await configuration()
+    slowStop()
+    const second = expect(restart(60_000)).rejects.toThrow('this node is shutting down. It is enabled again')
+    await vi.waitFor(async () => expect(await exported()).toContain('cli-restart-web'), 30_000)
+    void node.resources.shutdown?.(new Promise(() => {}))
+    await second
+    expect(await configuration()).toBe(before)
+  })
+})

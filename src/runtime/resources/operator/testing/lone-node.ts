@@ -1,0 +1,91 @@
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import type { Announce } from '../../../../../gen/cluster.ts'
+import type { Named } from '../../../../core/machine.ts'
+import { initialState, type Node, nodeStep } from '../../../../core/stack.ts'
+import { rec, setOf } from '../../../../core/value.ts'
+import { controllerStack } from '../../../../specs/stacks.ts'
+import { configureNode } from '../../../control/configure.ts'
+import { controlPath, openControl } from '../../../control/control.ts'
+import type { Ended, Operation } from '../../agents/operation.ts'
+import { clusterOf } from '../../cluster.ts'
+import { createResources, type Resources } from '../../resources.ts'
+
+/** A cluster of the node alpha, with its control socket. Its ring delivers at once, and its agents are a set of names. */
+export interface LoneNode {
+  readonly folder: string
+  readonly resources: Resources
+  /** Starts and stops, as `start web`. */
+  readonly calls: string[]
+  /** By call, what happens instead of success. */
+  readonly results: Map<string, Promise<Ended>>
+  readonly setQuorum: (quorate: boolean) => void
+  readonly close: () => Promise<void>
+}
+
+const machines = [
+  'CibStore',
+  'Replicator',
+  'Leases',
+  'Attributes',
+  'FenceScheduler',
+  'FenceHistory',
+  'Controller',
+  'Executor',
+]
+const members = [{ id: 1, name: 'alpha' }]
+
+export async function loneNode(cib: string): Promise<LoneNode> {
+  const whole = await controllerStack(false)
+  const stack = { name: 'Lone', machines: whole.machines.filter(one => machines.includes(one.name)) }
+  const initial = clusterOf(cib, 'cib.xml', members).cluster as never
+  const { node } = configureNode(stack, 1, { Controller: { initial } }) as { node: Node }
+  const folder = mkdtempSync(path.join(tmpdir(), 'muster-lone-'))
+  let { state } = nodeStep(node, initialState(node), { kind: 'start' })
+  const [calls, results, active] = [[] as string[], new Map<string, Promise<Ended>>(), new Set<string>()]
+
+  function hear(signal: Named): void {
+    const step = nodeStep(node, state, { kind: 'signal', signal: signal as never }, {})
+    state = step.state
+    for (const effect of step.parts.flatMap(part => part.effects)) {
+      if (effect.kind !== 'emit') continue
+      const { signal: said } = effect
+      if (said.kind === 'Announce')
+        queueMicrotask(() => hear(rec({ kind: 'Announced', word: (said as Announce).word, from: 1 })))
+      else resources.hears(said.kind)?.(said)
+    }
+  }
+
+  async function run({ task, resource }: Operation): Promise<Ended> {
+    if (task === 'meta-data') return { status: 0, code: 0 }
+    if (task === 'monitor') return { status: 0, code: active.has(resource) ? 0 : 7 }
+    calls.push(`${task} ${resource}`)
+    const result = (await results.get(`${task} ${resource}`)) ?? { status: 0, code: 0 }
+    if (result.code === 0) active[task === 'stop' ? 'delete' : 'add'](resource)
+    return result
+  }
+
+  const resources: Resources = createResources({
+    ...{ node, state: () => state, members: () => members, folder, hear, stop: () => undefined, log: () => undefined },
+    executor: { run, fence: async () => ({ status: 0, code: 1 }), close: async () => undefined },
+  })
+  const setQuorum = (quorate: boolean): void => hear(rec({ kind: 'QuorumChanged', quorate }))
+  const ring = rec({ rep: 1, seq: 1 })
+  hear(rec({ kind: 'Regular', ring, members: setOf([1]) }))
+  setQuorum(true)
+  hear(rec({ kind: 'SyncDone', ring }))
+  const control = await openControl(controlPath(folder), {
+    answer: (request, client) => resources.requests?.[request.do]?.(request as never, client) ?? null,
+    gone: () => undefined,
+  })
+  await resources.requests?.['resources-wait']?.({ do: 'resources-wait', timeout: undefined }, 0)
+  calls.length = 0
+  return {
+    ...{ folder, resources, calls, results, setQuorum },
+    close: async () => {
+      await Promise.all([control.close(), resources.close()])
+      rmSync(folder, { recursive: true })
+    },
+  }
+}
