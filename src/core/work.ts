@@ -8,7 +8,7 @@ import {
   type NodeId,
   type Watch,
 } from './machine.ts'
-import { compare, rec, SortedSet } from './value.ts'
+import { compare, rec, SortedSet, search } from './value.ts'
 
 const nothing: readonly Effect[] = []
 
@@ -183,6 +183,7 @@ export function disarmed(running: SortedSet<Named>, timer: Named): SortedSet<Nam
  */
 export function placeOf(running: SortedSet<Named>, timer: Named): number {
   const { items } = running
+  if (items.length > 16) return search(items, timer)
   for (let i = 0; i < items.length; i++) {
     const one = items[i] as Named
     if (one === timer) return i
