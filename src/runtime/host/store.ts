@@ -6,6 +6,7 @@ import { decodeKept, encodeKept } from '../../trace/events.ts'
 import type { Json } from '../../trace/values.ts'
 import { type Files, realFiles, replaceFile } from './files.ts'
 import { PortError } from './host.ts'
+import { beginJournal, type Journal, journalFile, replayed, type Seal } from './journal.ts'
 
 /** What a node finds on its disk. */
 export interface Kept {
@@ -15,7 +16,7 @@ export interface Kept {
   readonly state?: NodeState
 }
 
-/** The durable state of one node, in one file of its state folder: `kept_<nodeid>`. */
+/** The durable state of one node, in its state folder: in `kept_<nodeid>`, or in a journal that this file names. */
 export interface Store {
   readonly file: string
   readonly kept: Kept
@@ -23,8 +24,11 @@ export interface Store {
   readonly save: (state: NodeState) => void
 }
 
-const version = 1
-const largest = 16 * 1024 * 1024
+const largestFile = 16 * 2 ** 20
+/** Room for the largest CIB, its history, and some losers of conflicts. */
+const largestState = 160 * 2 ** 20
+/** A larger state goes into a journal, so that a change writes only itself. */
+const largestPlain = 64 * 2 ** 10
 
 /** The state that a file holds is not usable. Starting without it could break what earlier lives promised. */
 export class StoreError extends Error {
@@ -67,53 +71,69 @@ export function openStore(folder: string, stack: Stack, self: NodeId, options: S
   }
   const file = path.join(folder, `kept_${self}`)
   const kept = load(file, stack, self, options)
-  const incarnation = kept.incarnation
-  const write = (state: NodeState | undefined) => {
-    const content = { node: self, lives: incarnation + 1, kept: state ? encodeKept(stack, state) : null }
+  const head = { node: self, lives: kept.incarnation + 1 }
+  let journal: Journal | undefined
+
+  function writeWhole(state: NodeState | undefined): void {
+    const stored = state ? encodeKept(stack, state) : null
+    const whole = JSON.stringify(stored)
+    if (Buffer.byteLength(whole) > largestState) throw new RangeError(`it has more than ${largestState} bytes`)
+    const inUse = contentOf(files, file)?.journal?.slot
+    const large = state !== undefined && whole.length > largestPlain
+    journal = large ? beginJournal({ files, file, stack }, inUse === 'a' ? 'b' : 'a', { state, whole }) : undefined
+    replaceFile(files, file, sealed(journal ? { ...head, journal: journal.seal() } : { ...head, kept: stored }))
+    if (inUse) files.write(journalFile(file, inUse), '')
+  }
+
+  function save(state: NodeState | undefined): void {
     try {
-      const text = sealed(content)
-      if (Buffer.byteLength(text) > largest) throw new RangeError(`more than ${largest} bytes would not be read again`)
-      replaceFile(files, file, text)
+      if (state && journal?.add(state)) replaceFile(files, file, sealed({ ...head, journal: journal.seal() }))
+      else writeWhole(state)
     } catch (error) {
+      journal = undefined
       throw new PortError(`${file}: the state cannot be saved: ${(error as Error).message}`, { cause: error })
     }
   }
-  write(kept.state)
-  return { file, kept, save: write }
+  save(kept.state)
+  return { file, kept, save }
 }
 
+/** Version 1 has `kept`, version 2 `journal`. */
 interface Content {
+  readonly version?: number
   readonly node: NodeId
   readonly lives: number
-  readonly kept: Stored | null
+  readonly kept?: Stored | null
+  readonly journal?: Seal
 }
 
 /** One line of JSON for people to read, and over exactly these bytes a checksum, for the disk's mistakes. */
 function sealed(content: Content): string {
-  const line = JSON.stringify({ muster: 'kept', version, ...content })
+  const line = JSON.stringify({ muster: 'kept', version: content.journal ? 2 : 1, ...content })
   return `${line}\n${createHash('sha256').update(line).digest('hex')}\n`
 }
 
 function load(file: string, stack: Stack, self: NodeId, options: StoreOptions): Kept {
   const { adapt = stored => stored, files = realFiles } = options
-  const text = contentOf(files, file)
-  if (text === undefined) return { incarnation: 0 }
-  const [line = '', sum = ''] = text.split('\n')
-  if (`${line}\n${sum}\n` !== text || createHash('sha256').update(line).digest('hex') !== sum)
-    return setAside(file, options)
-  const content = JSON.parse(line) as Content & { readonly version: number }
-  if (content.version !== version) throw new StoreError(file, `is of version ${content.version}, not ${version}`)
+  const content = contentOf(files, file)
+  if (content === undefined) return { incarnation: 0 }
+  if (content === null) return setAside(file, 'its checksum does not match', options)
+  const { version, journal } = content
+  if (version !== 1 && version !== 2) throw new StoreError(file, `is of version ${version}, not 1 or 2`)
   if (content.node !== self) throw new StoreError(file, `belongs to node ${content.node}, not to node ${self}`)
-  if (content.kept === null) return { incarnation: content.lives }
-  const stored = adapt(content.kept)
+  const where = journal && journalFile(file, journal.slot)
+  const found = where ? (replayed(textOf(files, where, 3 * largestState) ?? '', journal) as Stored) : content.kept
+  if (found === undefined) return setAside(file, `${where} is missing or does not match its checksum`, options)
+  if (found === null) return { incarnation: content.lives }
+  const stored = adapt(found)
   if (typeof stored === 'string') throw new MisfitError(file, stored)
   const state = decodeKept(stack, stored)
   if ('why' in state) throw new MisfitError(file, [state.path.slice(2).join('.'), state.why].filter(Boolean).join(': '))
   return { incarnation: content.lives, state }
 }
 
-function setAside(file: string, { files = realFiles, onDamage }: StoreOptions): Kept {
-  const damaged = 'is damaged: its checksum does not match'
+function setAside(file: string, why: string, { files = realFiles, onDamage }: StoreOptions): Kept {
+  const damaged = `is damaged: ${why}`
   const advice = 'Move it away and start this node while the others are running: it then joins them without its state'
   if (!onDamage) throw new StoreError(file, `${damaged}. ${advice}`)
   try {
@@ -125,7 +145,16 @@ function setAside(file: string, { files = realFiles, onDamage }: StoreOptions): 
   return { incarnation: 0 }
 }
 
-function contentOf(files: Files, file: string): string | undefined {
+/** `null` if it is damaged. */
+function contentOf(files: Files, file: string): Content | null | undefined {
+  const text = textOf(files, file, largestFile)
+  if (text === undefined) return undefined
+  const [line = '', sum = ''] = text.split('\n')
+  const whole = `${line}\n${sum}\n` === text && createHash('sha256').update(line).digest('hex') === sum
+  return whole ? (JSON.parse(line) as Content) : null
+}
+
+function textOf(files: Files, file: string, largest: number): string | undefined {
   try {
     const size = files.size(file)
     if (size === undefined) return undefined

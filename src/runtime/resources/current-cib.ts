@@ -1,4 +1,5 @@
 import path from 'node:path'
+import type { Announced } from '../../../gen/cluster.ts'
 import { decrypted } from '../../trace/encrypted.ts'
 import type { Listener } from '../groups/listeners.ts'
 import { replaceFile } from '../host/files.ts'
@@ -7,6 +8,9 @@ import { limitationNotes } from './unsupported.ts'
 
 const changes: readonly string[] = ['Loaded', 'Synchronized', 'Reconfigured']
 
+/** Of the encrypted text. The copy of a larger CIB waits for the next tick of the minute or the shutdown, so that a change is cheap. */
+const largestAtOnce = 64 * 2 ** 10
+
 /**
  * For the operator, once for each CIB: logs what nodes do not support of it, and writes its XML to the state folder, since the
  * state file has it encrypted. Nothing reads that copy.
@@ -14,15 +18,30 @@ const changes: readonly string[] = ['Loaded', 'Synchronized', 'Reconfigured']
 export function currentCib(folder: string, { cluster, system, log }: Surroundings): Listener {
   const file = path.join(folder, 'current-cib.xml')
   let last: string | undefined
+  let written: string | undefined
+
   function publish(): void {
     if (last === cluster().source) return
     last = cluster().source
     for (const note of limitationNotes(cluster())) log('cib', note)
+    if (written === undefined || Math.min(last.length, written.length) <= largestAtOnce) write()
+  }
+
+  function write(): void {
+    if (last === undefined || last === written) return
+    written = last
     try {
       replaceFile(system.files, file, decrypted(last))
     } catch (error) {
       log('cib', `cannot update ${file}: ${(error as Error).message}`)
     }
   }
-  return { hears: kind => (changes.includes(kind) ? publish : undefined) }
+
+  return {
+    hears: kind => {
+      if (kind === 'Announced') return signal => (signal as Announced).word.kind === 'Ticks' && write()
+      if (kind === 'Released') return write
+      return changes.includes(kind) ? publish : undefined
+    },
+  }
 }

@@ -31,7 +31,7 @@ interface Entry {
   readonly meta: Pairs
 }
 
-/** A burst of starts costs few writes. */
+/** A burst of starts costs few writes: one in so many milliseconds, or in one for each entry. */
 const coalescingMs = 200
 const largest = 16 * 1024 * 1024
 
@@ -91,7 +91,7 @@ export function inheritance(folder: string, { cluster, here, hear, log, system }
         meta: kept,
       })
     } else if (!inactive || !entries.delete(resource)) return
-    cancel ??= system.clock.after(coalescingMs, save)
+    cancel ??= system.clock.after(Math.max(coalescingMs, entries.size), save)
   }
 
   return {

@@ -1,0 +1,74 @@
+import { createHash, type Hash } from 'node:crypto'
+import path from 'node:path'
+import { deltaOf, jsonWithDelta } from '../../core/delta.ts'
+import type { NodeState, Stack } from '../../core/stack.ts'
+import { same, type Value } from '../../core/value.ts'
+import type { Json } from '../../trace/values.ts'
+import { type Files, replaceFile } from './files.ts'
+
+/*
+ * A large durable state, as lines of JSON: the whole state, then the difference of each save from the one before. A `Seal` says how
+ * much of the file counts, so what a crash left behind that is ignored, and whatever is missing of it is damage.
+ */
+
+/** Of the file `NAME.SLOT`. `length` is in UTF-16 units. */
+export interface Seal {
+  readonly slot: 'a' | 'b'
+  readonly length: number
+  readonly sha256: string
+}
+
+export interface Journal {
+  readonly seal: () => Seal
+  /** `false` when the differences have outgrown the whole: it is time for a new journal. */
+  readonly add: (state: NodeState) => boolean
+}
+
+export const journalFile = (file: string, slot: Seal['slot']): string => `${file}.${slot}`
+
+/** `whole` is the JSON of `state`. The slot is the one that the seal on disk does not name. */
+export function beginJournal(
+  { files, file, stack }: { readonly files: Files; readonly file: string; readonly stack: Stack },
+  slot: Seal['slot'],
+  { state, whole }: { readonly state: NodeState; readonly whole: string },
+): Journal {
+  const name = journalFile(file, slot)
+  const hash: Hash = createHash('sha256').update(`${whole}\n`)
+  const first = whole.length + 1
+  let [length, last] = [first, state]
+  // A power loss must not bring back a seal of this slot.
+  files.syncFolder(path.dirname(file))
+  replaceFile(files, name, `${whole}\n`)
+  return {
+    seal: () => ({ slot, length, sha256: hash.copy().digest('hex') }),
+    add: now => {
+      if (!files.append) return false
+      const line = `${JSON.stringify(differences(stack, last, now))}\n`
+      if (length + line.length > 2 * first) return false
+      files.append(name, line)
+      hash.update(line)
+      length += line.length
+      last = now
+      return true
+    },
+  }
+}
+
+/** The last state as JSON; `undefined` if the text is not what was sealed. */
+export function replayed(text: string, { length, sha256 }: Seal): Json | undefined {
+  const sealed = text.slice(0, length)
+  if (createHash('sha256').update(sealed).digest('hex') !== sha256) return undefined
+  const lines = sealed.trimEnd().split('\n')
+  return lines.map(line => JSON.parse(line) as Json).reduce((state, delta) => jsonWithDelta(state, delta))
+}
+
+function differences(stack: Stack, before: NodeState, after: NodeState): Json {
+  const all: Record<string, Record<string, Json>> = {}
+  for (const [i, machine] of stack.machines.entries())
+    for (const { name, shape, durable } of machine.state) {
+      const [old, now] = [before, after].map(state => (state[i] as unknown as Record<string, Value>)[name] as Value)
+      if (durable && !same(old, now))
+        all[machine.name] = { ...all[machine.name], [name]: deltaOf(shape, old as Value, now as Value) }
+    }
+  return all
+}
