@@ -1,9 +1,10 @@
-import { type ChildProcess, spawn } from 'node:child_process'
-import type { Readable } from 'node:stream'
+import { spawn } from 'node:child_process'
+import type { Readable, Writable } from 'node:stream'
 import type { ToolsOf } from '../../../policy/support/agents.ts'
 import type { Clock } from '../../host/clock.ts'
 import type { InFlight } from './in-flight.ts'
 import { keepOutput } from './kept-output.ts'
+import { type Child, spawnLightly } from './light-spawn.ts'
 import { openPipe } from './pipes.ts'
 import type { Found } from './places.ts'
 
@@ -78,14 +79,14 @@ export function spawnProgram(program: Program, leash: Leash): Promise<Outcome> {
   if (leash.signal.aborted) return Promise.resolve({ kind: 'cancelled', stuck: false })
   const launched = launch(program)
   if ('kind' in launched) return Promise.resolve(launched)
-  const { child, stdout, stderr } = launched
+  const { child, stdin, stdout, stderr } = launched
   if (child.pid !== undefined && leash.spawned) child.once('exit', leash.spawned(child.pid))
   const output = keepOutput(stdout, 'beginning')
   const errors = keepOutput(stderr, 'end')
   const errorText = () => leash.conceal?.(errors.text()) ?? errors.text()
   const closed = Promise.all([stdout, stderr].map(stream => new Promise(done => stream.once('close', done))))
   // It need not read what it is told.
-  child.stdin?.on('error', () => {}).end(program.input)
+  stdin?.on('error', () => {}).end(program.input)
 
   return new Promise(resolve => {
     let ending: 'timed out' | 'cancelled' | undefined
@@ -107,7 +108,7 @@ export function spawnProgram(program: Program, leash: Leash): Promise<Outcome> {
       clearTimeout(late)
       clearTimeout(stuck)
       leash.signal.removeEventListener('abort', cancel)
-      for (const stream of [child.stdin, stdout, stderr]) stream?.destroy()
+      for (const stream of [stdin, stdout, stderr]) stream?.destroy()
       leash.hears?.(errorText())
       resolve(outcome)
     }
@@ -116,7 +117,7 @@ export function spawnProgram(program: Program, leash: Leash): Promise<Outcome> {
       gone()
       finish(notStarted(error))
     })
-    child.once('exit', (code, signal) => {
+    child.once('exit', (code: number | null, signal: string | null) => {
       gone()
       clearTimeout(late)
       if (ending !== undefined) return finish({ kind: ending, stuck: false })
@@ -135,7 +136,8 @@ export function spawnProgram(program: Program, leash: Leash): Promise<Outcome> {
 }
 
 interface Launched {
-  readonly child: ChildProcess
+  readonly child: Child
+  readonly stdin?: Writable | null
   readonly stdout: Readable
   readonly stderr: Readable
 }
@@ -143,6 +145,10 @@ interface Launched {
 function launch({ file, args, env, input }: Program): Launched | Outcome {
   const [out, err] = [openPipe(), openPipe()]
   try {
+    if (out && err && input === undefined) {
+      const child = spawnLightly(file, args, env, [out.writer, err.writer])
+      if (child) return { child, stdout: out.reader, stderr: err.reader }
+    }
     const stdin = input === undefined ? 'ignore' : 'pipe'
     const child = spawn(file, args, {
       env,
@@ -150,7 +156,7 @@ function launch({ file, args, env, input }: Program): Launched | Outcome {
       stdio: [stdin, out?.writer ?? 'pipe', err?.writer ?? 'pipe'],
     })
     const [stdout, stderr] = [out?.reader ?? child.stdout, err?.reader ?? child.stderr]
-    if (stdout && stderr) return { child, stdout, stderr }
+    if (stdout && stderr) return { child, stdin: child.stdin, stdout, stderr }
     // No file descriptors are left, not even for its output; it says so once more as an event.
     child.on('error', () => {})
     return { kind: 'not started', code: 'EMFILE', why: `spawn ${file} EMFILE` }
@@ -169,7 +175,7 @@ function notStarted(error: NodeJS.ErrnoException): Outcome {
 }
 
 /** The group has the number of its first process, which nobody else gets before that one's exit is known here. */
-function killGroup(child: ChildProcess): void {
+function killGroup(child: Child): void {
   if (child.pid === undefined || child.exitCode !== null || child.signalCode !== null) return
   try {
     process.kill(-child.pid, 'SIGKILL')
