@@ -27,6 +27,9 @@ export interface Recorder {
   readonly stop: (time: number) => string
 }
 
+/** After a larger one a life goes on without changes: with a large CIB, each result of an agent would repeat all of it. */
+const largestChange = 256 * 2 ** 10
+
 /**
  * Writes the trace of one life of a node. Times are milliseconds; the same steps make the same bytes.
  * `before` is the state that `start` was run on.
@@ -36,6 +39,7 @@ export function recorder(node: Node, before: NodeState, options: RecordOptions):
   let state = before
   let index = 0
   let latest = 0
+  let { changes } = options
 
   /** An `Event` as JSON. */
   function line(time: number, input: TraceInput, step: NodeStep | undefined): string {
@@ -43,8 +47,8 @@ export function recorder(node: Node, before: NodeState, options: RecordOptions):
     latest = Math.max(latest, Math.round(time * 1000) / 1000)
     const begin = `{"node":${node.self},"index":${index++},"time":${latest},"input":${JSON.stringify(input)}`
     const effects = step ? effectsText(node.stack, step.effects) : '[]'
-    const changed =
-      options.changes && step ? `,"changed":${JSON.stringify(changedFields(node.stack, state, step.state))}` : ''
+    const changed = changes && step ? `,"changed":${JSON.stringify(changedFields(node.stack, state, step.state))}` : ''
+    if (changed.length > largestChange) changes = false
     if (step) state = step.state
     return `${begin},"effects":${effects},"digest":"${digest(state)}"${changed}}`
   }

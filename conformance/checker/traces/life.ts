@@ -84,7 +84,7 @@ export function beginLife(
     if ('why' in outside) return { ok: false, ...outside }
     const made = step(event, outside)
     if (kind !== 'start' || !made.ok) return made
-    const unsaved = disk !== undefined && firstDifference(disk[0], encodeKept(node.stack, before)) !== undefined
+    const unsaved = disk !== undefined && keptDifference(disk[0], encodeKept(node.stack, before)) !== undefined
     return { ...made, kept: before, unsaved }
   }
 
@@ -104,8 +104,8 @@ export function beginLife(
     const path: JsonPath = ['input', 'kept']
     const fresh = initialState(node)
     const brought = kept ?? encodeKept(node.stack, fresh)
-    if (disk?.every(one => firstDifference(one, brought))) {
-      const difference = firstDifference(disk[0] as Kept, brought)
+    if (disk?.every(one => keptDifference(one, brought))) {
+      const difference = keptDifference(disk[0], brought)
       const where = difference?.path.join('.')
       const why = `${where} was restored as ${show(difference?.found)}, but stored as ${show(difference?.expected)}`
       return { path: kept ? [...path, ...(difference?.path ?? [])] : ['input'], why }
@@ -184,4 +184,11 @@ export function beginLife(
     stopped: () => stopped,
     onDisk: () => [encodeKept(node.stack, state), ...(stopped ? [] : [encodeKept(node.stack, before)])],
   }
+}
+
+/** A machine without durable fields may come and go between starts, as `Watchdog` does. */
+function keptDifference(stored: Kept | undefined, brought: Kept): ReturnType<typeof firstDifference> {
+  const durable = (kept: Kept = {}) =>
+    Object.fromEntries(Object.entries(kept).filter(([, fields]) => Object.keys(fields).length > 0))
+  return firstDifference(durable(stored), durable(brought))
 }
