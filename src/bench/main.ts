@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { judgeCapture, wireLawsOf } from '../../conformance/checker/captures/judge.ts'
+import { benchBesidePacemaker } from '../../conformance/suites/figures/figures.ts'
 import type { AnyMachine, Context, Input, Named } from '../core/machine.ts'
 import { mapOf, rec, setOf } from '../core/value.ts'
 import { readCapture } from '../formats/pcap.ts'
@@ -26,6 +27,7 @@ const parts: Readonly<Record<string, () => Promise<void>>> = {
   'cluster-simulation': () => benchClusterSimulation(line),
   delivery: () => benchDelivery(line),
   mpi: () => benchMpi(text => void process.stdout.write(`${text}\n`)),
+  pacemaker: () => benchBesidePacemaker(line),
   policy: () => benchPolicy(line),
   replay: () => benchReplay(line),
   simulation: () => benchSimulation(line),
@@ -134,8 +136,9 @@ async function captures(): Promise<void> {
   )
 }
 
+// The comparison with Pacemaker needs root, so it runs only by name.
 const wanted = process.argv.slice(2)
-for (const name of wanted.length > 0 ? wanted : Object.keys(parts)) {
+for (const name of wanted.length > 0 ? wanted : Object.keys(parts).filter(one => one !== 'pacemaker')) {
   const part = parts[name]
   if (!part) {
     process.stderr.write(`no part ${name}; there are ${Object.keys(parts).join(', ')}\n`)

@@ -1,0 +1,62 @@
+import { mkdtempSync, rmSync } from 'node:fs'
+import { loadavg, tmpdir } from 'node:os'
+import path from 'node:path'
+import { packageRoot } from '../../../src/specs/load.ts'
+import { Lab } from '../../lab/hosts/lab.ts'
+import { muster } from '../../lab/hosts/muster.ts'
+import { pacemaker } from '../../lab/hosts/pacemaker.ts'
+import { firstCib, type Stack } from '../../lab/hosts/stack.ts'
+import { Cluster } from '../services/cluster.ts'
+import { idle, large, type Note, type Row, start } from './rows.ts'
+import { installAgents, workload } from './workload.ts'
+
+const rows: Readonly<Record<string, Row>> = { idle, start, large }
+
+/**
+ * Muster beside the installed corosync and Pacemaker, one after the other on three lab hosts; needs root. MUSTER_ROWS and
+ * MUSTER_STACKS choose among them. Pacemaker gets the row `large` only if MUSTER_STACKS names it: that takes hours.
+ */
+export async function benchBesidePacemaker(line: (what: string, value: string) => void): Promise<void> {
+  const chosen = process.env.MUSTER_STACKS?.split(',')
+  for (const name of process.env.MUSTER_ROWS?.split(',') ?? Object.keys(rows)) {
+    const row = rows[name]
+    if (!row) throw new Error(`MUSTER_ROWS: there is no row ${name}; there are ${Object.keys(rows).join(', ')}`)
+    const kinds = chosen ?? (row === large ? ['muster'] : ['muster', 'pacemaker'])
+    const ours = new Map<string, number>()
+    for (const stack of [withoutTrace(), pacemaker].filter(one => kinds.includes(one.kind)))
+      await measure(stack, row, (figure, value) => {
+        if (stack.kind === 'muster') ours.set(figure, value)
+        const known = stack.kind === 'pacemaker' ? ours.get(figure) : undefined
+        const ratio = known === undefined ? '' : `; Muster has ${(known / value).toFixed(3)} of that`
+        line(`${stack.name}, ${figure}`, `${Number(value.toPrecision(3))}${ratio} (load ${loadavg()[0]?.toFixed(1)})`)
+      })
+  }
+}
+
+/** The lab's folder stays after a failure, and with MUSTER_VERBOSE. */
+async function measure(stack: Stack, row: Row, note: Note): Promise<void> {
+  const folder = mkdtempSync(path.join(tmpdir(), 'muster-figures-'))
+  const lab = new Lab(folder, 3)
+  try {
+    installAgents(lab)
+    const cluster = new Cluster(lab, stack)
+    await cluster.up(workload(0, 'Light'))
+    await row(cluster, note)
+  } catch (error) {
+    throw new Error(`${(error as Error).message}; the logs are in ${folder}`)
+  } finally {
+    await lab.close()
+  }
+  if (!process.env.MUSTER_VERBOSE) rmSync(folder, { recursive: true })
+}
+
+/** As it is installed. MUSTER_NODE_FLAGS are for Node, such as `--cpu-prof`; MUSTER_FLAGS for the daemon, such as `--trace`. */
+function withoutTrace(): Stack {
+  const flags = (name: string): string[] => process.env[name]?.split(' ') ?? []
+  const cli = [process.execPath, ...flags('MUSTER_NODE_FLAGS'), path.join(packageRoot(), 'dist/src/cli/main.js')]
+  const files = ['--config', '/etc/corosync/corosync.conf', '--state', '/var/lib/muster', '--cib', firstCib]
+  return {
+    ...muster('muster', packageRoot()),
+    start: host => host.daemon('muster', ...cli, 'node', ...files, '--id', String(host.id), ...flags('MUSTER_FLAGS')),
+  }
+}

@@ -1,0 +1,96 @@
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { Cluster } from '../services/cluster.ts'
+import { type Usage, usedDuring } from './usage.ts'
+import { type Agent, activeCount, fencingToStart, workload } from './workload.ts'
+
+export type Note = (figure: string, value: number) => void
+
+/** Each gets three idle nodes with a fence device. */
+export type Row = (cluster: Cluster, note: Note) => Promise<void>
+
+const idleSeconds = Number(process.env.MUSTER_IDLE_SECONDS ?? 60)
+const patienceSeconds = 1800
+
+export async function idle(cluster: Cluster, note: Note, what = 'idle'): Promise<void> {
+  await sleep(15_000)
+  const { cpuSeconds, pssMib } = await usedDuring(cluster.hosts, () => sleep(idleSeconds * 1000))
+  note(`${what}: % of a core`, (100 * cpuSeconds) / idleSeconds)
+  note(`${what}: PSS, MiB`, pssMib)
+}
+
+/** Starts 400 resources; then a node loses its power. */
+export async function start(cluster: Cluster, note: Note): Promise<void> {
+  await started(cluster, note, 400, 'Timed')
+  if (idleSeconds > 0) await idle(cluster, note, 'idle with 400')
+  await recovered(cluster, note, 400)
+  note('400: fencing done to first start, ms', fencingToStart(cluster.lab))
+}
+
+/** Starts 5,000, changes one, and loses a node, which returns after it has missed a change. */
+export async function large(cluster: Cluster, note: Note): Promise<void> {
+  const { first, last, hosts, lab } = cluster
+  const count = Number(process.env.MUSTER_RESOURCES ?? 5000)
+  const change = async (value: string): Promise<void> => {
+    const words = ['-t', 'crm_config', '-n', 'figure', '-v', value]
+    const set = () => first.run(`${cluster.stack.tools}/crm_attribute`, ...words)
+    await cluster.until('the change is acknowledged', async () => (await set()).ok)
+  }
+  await started(cluster, note, count, 'Light')
+  // The least of three, since monitors and the copy of the CIB that is written once a minute get in between.
+  const changes: Usage[] = []
+  for (const value of ['first', 'second', 'third']) changes.push(await usedDuring(hosts, () => change(value)))
+  const least = (name: keyof Usage): number => Math.min(...changes.map(one => one[name]))
+  note(`${count}: a change, KiB sent a node`, least('sent') / 1024)
+  note(`${count}: a change, KiB written a node`, least('written') / 1024)
+  note(`${count}: a change, CPU s a node`, least('cpuSeconds'))
+  note(`${count}: PSS, MiB`, least('pssMib'))
+  await recovered(cluster, note, count)
+  await change('missed')
+  const began = performance.now()
+  await cluster.start(last)
+  await settled(cluster)
+  note(`${count}: a node rejoins, s`, (performance.now() - began) / 1000)
+  cluster.expect('all resources are still active', activeCount(lab) === count)
+  cluster.expect('no other node was fenced', lab.power.requests.length === 1)
+  // The one loss that is due is that of the power failure.
+  const losses = cluster.others.map(host => host.log(`${cluster.stack.daemons[0]}.log`).match(tokenLost)?.length ?? 0)
+  note(`${count}: token timeouts (one is due)`, Math.max(...losses))
+}
+
+const tokenLost = /A processor failed|token lost/g
+
+async function started(cluster: Cluster, note: Note, count: number, agent: Agent): Promise<void> {
+  const began = performance.now()
+  const { cpuSeconds } = await usedDuring(cluster.hosts, async () => {
+    // On a busy machine the answer may take too long, and the operator is told to try again.
+    const replace = () => cluster.tryReplace(cluster.first, workload(count, agent))
+    await cluster.until('the CIB is replaced', replace)
+    await allActive(cluster, count)
+  })
+  note(`start of ${count}: CPU s a node`, cpuSeconds)
+  note(`start of ${count}: s`, (performance.now() - began) / 1000)
+  await settled(cluster)
+}
+
+async function recovered(cluster: Cluster, note: Note, count: number): Promise<void> {
+  const began = performance.now()
+  await cluster.powerOff(cluster.last)
+  await allActive(cluster, count)
+  note(`${count}: power loss until all run again, s`, (performance.now() - began) / 1000)
+  await settled(cluster)
+}
+
+function allActive(cluster: Cluster, count: number): Promise<void> {
+  return cluster.until(`${count} resources are active`, () => activeCount(cluster.lab) === count, patienceSeconds)
+}
+
+/** Asks seldom, since the status of a large cluster costs its daemons CPU. */
+function settled(cluster: Cluster): Promise<void> {
+  const powered = cluster.hosts.filter(host => host.powered)
+  const isIdle = async (): Promise<boolean> => {
+    await sleep(3000)
+    const status = await cluster.stack.status(cluster.first)
+    return status?.idle === true && status.members.length === powered.length
+  }
+  return cluster.until('the cluster is idle', isIdle, patienceSeconds)
+}
