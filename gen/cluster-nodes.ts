@@ -2,8 +2,9 @@
 
 import { produce } from 'immer'
 import { match } from 'ts-pattern'
-import type { Machine, Named, Site } from '../src/core/machine.ts'
-import { emptySet, external } from '../src/core/ops.ts'
+import type { Machine, Named, NodeId, Site } from '../src/core/machine.ts'
+import { append, dropKeys, emptyMap, emptySet, external, get, put, size } from '../src/core/ops.ts'
+import { partialOps } from '../src/core/partial.ts'
 import { quickStep } from '../src/core/quick.ts'
 import {
   type Reaction,
@@ -15,23 +16,38 @@ import {
   onlyFor,
   takeStep,
 } from '../src/core/reduce.ts'
-import { type List, type SortedSet, maker } from '../src/core/value.ts'
+import { List, type SortedMap, type SortedSet, maker, setOf } from '../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../src/core/work.ts'
 import { type Announce, AnnounceShape, type Announced, AnnouncedShape, type CibWord } from './cluster.ts'
-import { type Deliver, DeliverShape, type Multicast, MulticastShape, type Payload } from './types.ts'
+import {
+  type Deliver,
+  DeliverShape,
+  type Multicast,
+  MulticastShape,
+  type Payload,
+  type Regular,
+  RegularShape,
+} from './types.ts'
 
 /** Nodes that run resources: nodes of corosync with a controller over the ring, and satellites if there are any. */
 
 const file = 'spec/cluster-nodes.mu'
+const { div, int, mod, range, sum } = partialOps(file)
 
 const GroupMcast$ = maker<Payload>('kind', 'group', 'pid', 'body', 'size')
 const Multicast$ = maker<Multicast>('kind', 'payload')
 const Announced$ = maker<Announced>('kind', 'word', 'from')
 
+/** In bytes. */
+export const largestWord: number = 134217728
+
 /**
  * Nobody is in this group: corosync carries what is said to it in the ring's order, and hands it to none of its clients.
  */
 export const controllers: string = 'muster-resources-3'
+
+/** The process id of a message is 1 for a whole word, and for a part of one `count * mostParts + index`. */
+export const mostParts: number = 10000
 
 /** A word as the body of a message, and back; nothing, where the bytes are none. (spec/cluster-nodes.mu:26) */
 export function written(word: CibWord): string {
@@ -48,9 +64,24 @@ export function sizeOf(body2: string): number {
   return external('cluster-nodes.sizeOf', body2)
 }
 
-export interface ControllerWordsConfig {}
+/** The bytes from one place up to another, or to the end. (spec/cluster-nodes.mu:30) */
+export function cut(body2: string, from2: number, upTo: number): string {
+  return external('cluster-nodes.cut', body2, from2, upTo)
+}
+
+/** spec/cluster-nodes.mu:31 */
+export function joined(parts: List<string>): string {
+  return external('cluster-nodes.joined', parts)
+}
+
+export interface ControllerWordsConfig {
+  /** In bytes. */
+  readonly largestPart: number
+}
 
 export interface ControllerWordsState {
+  /** By sender, the beginning of a word. */
+  readonly begun: SortedMap<NodeId, List<string>>
   readonly armed: SortedSet<Named>
 }
 
@@ -61,6 +92,7 @@ type ControllerWordsWork = Work<ControllerWordsConfig, ControllerWordsState>
 /** The state before `start`. */
 function fresh(): ControllerWordsState {
   return {
+    begun: emptyMap<NodeId, List<string>>(),
     armed: emptySet(),
   }
 }
@@ -68,6 +100,7 @@ function fresh(): ControllerWordsState {
 /** A state to write to. */
 function copy(state: ControllerWordsState): Open<ControllerWordsState> {
   return {
+    begun: state.begun,
     armed: state.armed,
   }
 }
@@ -77,6 +110,7 @@ function react(name: string): Reaction<ControllerWordsWork> {
   return match<string, Reaction<ControllerWordsWork>>(name)
     .with('start', () => () => {})
     .with('Announce', () => (x, { body }) => onAnnounce(x, body as Announce))
+    .with('Regular', () => x => onRegular(x))
     .with('Deliver', () => onlyFor(
       'payload',
       ['GroupMcast'],
@@ -86,23 +120,40 @@ function react(name: string): Reaction<ControllerWordsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster-nodes.mu:35 */
+/** spec/cluster-nodes.mu:53 */
 function onAnnounce(x: ControllerWordsWork, { word }: Announce): void {
+  const { config } = x
   const body2 = written(word)
-  x.emit(Multicast$({
-    kind: 'Multicast',
-    payload: GroupMcast$({ kind: 'GroupMcast', group: controllers, pid: 1, body: body2, size: sizeOf(body2) }),
-  }))
+  const count = int(div(int(sizeOf(body2) - 1, '55:18'), config.largestPart, '55:17') + 1, '55:17')
+  if (x.asked(5, count === 1)) {
+    say(x, 1, body2)
+  } else {
+    for (const i of range(0, int(count - 1, '59:22'), '59:16').items) {
+      say(
+        x,
+        int(int(count * mostParts, '61:13') + i, '61:13'),
+        cut(body2, int(i * config.largestPart, '61:46'), int(int(i + 1, '61:71') * config.largestPart, '61:70')),
+      )
+    }
+  }
 }
 
-/** spec/cluster-nodes.mu:39 */
+/** spec/cluster-nodes.mu:72 */
+function onRegular(x: ControllerWordsWork): void {
+  const { state } = x
+  state.begun = x.wrote(6, emptyMap<NodeId, List<string>>())
+}
+
+/** spec/cluster-nodes.mu:73 */
 function onDeliver(x: ControllerWordsWork, { payload, from: peer }: Deliver): void {
   matched: {
     if (payload.kind === 'GroupMcast') {
-      const { group, body: body2 } = payload
-      if (x.asked(0, group === controllers)) {
-        for (const word of read(body2).items) {
-          x.emit(Announced$({ kind: 'Announced', word, from: peer }))
+      const { group, pid, body: body2 } = payload
+      if (x.asked(7, group === controllers)) {
+        if (x.asked(8, pid < mostParts)) {
+          hear(x, body2, peer)
+        } else {
+          assemble(x, body2, mod(pid, mostParts, '79:24'), div(pid, mostParts, '79:43'), peer)
         }
         break matched
       }
@@ -114,42 +165,90 @@ function onDeliver(x: ControllerWordsWork, { payload, from: peer }: Deliver): vo
   }
 }
 
+/** spec/cluster-nodes.mu:65 */
+function say(x: ControllerWordsWork, pid: number, body2: string): void {
+  x.emit(Multicast$({
+    kind: 'Multicast',
+    payload: GroupMcast$({ kind: 'GroupMcast', group: controllers, pid, body: body2, size: sizeOf(body2) }),
+  }))
+}
+
+/** spec/cluster-nodes.mu:84 */
+function assemble(x: ControllerWordsWork, body2: string, index: number, count: number, peer: NodeId): void {
+  const { state } = x
+  const before2 = index === 0 ? List.of<string>() : get(state.begun, peer) ?? List.of<string>()
+  state.begun = x.wrote(0, dropKeys(state.begun, setOf<NodeId>([peer])))
+  if (!x.asked(1, size(before2) === index && index < count)) return // its beginning was on another ring
+  if (!x.asked(2, sum(before2.items.map(one => sizeOf(one)), '88:10') < largestWord)) return // no CIB is so large
+  if (x.asked(3, int(index + 1, '89:8') < count)) {
+    state.begun = x.wrote(4, put(state.begun, peer, append(before2, body2)))
+  } else {
+    hear(x, joined(append(before2, body2)), peer)
+  }
+}
+
+/** spec/cluster-nodes.mu:95 */
+function hear(x: ControllerWordsWork, body2: string, peer: NodeId): void {
+  for (const word of read(body2).items) {
+    x.emit(Announced$({ kind: 'Announced', word, from: peer }))
+  }
+}
+
 const settings: Settings<ControllerWordsConfig> = {
-  fields: [],
-  defaults: {},
+  fields: [
+    { name: 'largestPart', shape: { kind: 'int' }, optional: true },
+  ],
+  defaults: {
+    largestPart: () => 262144,
+  },
   requires: [],
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'where', file, line: 41, column: 43, text: 'group == controllers' },
+  /* 0 */ { kind: 'assign', file, line: 86, column: 5, text: 'begun := begun - { peer }', field: 'begun' },
+  /* 1 */ { kind: 'when', file, line: 87, column: 10, text: 'size(before) == index and index < count', reason: 'its beginning was on another ring' },
+  /* 2 */ { kind: 'when', file, line: 88, column: 10, text: 'sum(sizeOf(one) for one in before) < largestWord', reason: 'no CIB is so large' },
+  /* 3 */ { kind: 'if', file, line: 89, column: 8, text: 'index + 1 < count' },
+  /* 4 */ { kind: 'assign', file, line: 90, column: 7, text: 'begun[peer] := append(before, body)', field: 'begun' },
+  /* 5 */ { kind: 'if', file, line: 56, column: 8, text: 'count == 1' },
+  /* 6 */ { kind: 'assign', file, line: 72, column: 16, text: 'begun := {}', field: 'begun' },
+  /* 7 */ { kind: 'where', file, line: 75, column: 45, text: 'group == controllers' },
+  /* 8 */ { kind: 'if', file, line: 76, column: 30, text: 'pid < mostParts' },
 ]
 
 const rules: Rules<ControllerWordsConfig, ControllerWordsState> = {
-  state: [],
+  state: [
+    {
+      name: 'begun',
+      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'list', of: { kind: 'text' } } },
+      durable: false,
+    },
+  ],
   fresh,
   react,
   draft: (before, write) => produce<ControllerWordsState, Open<ControllerWordsState>>(before, write),
 }
 
 /**
- * What controllers say to each other rides on the ring as what process groups say does.
- * (spec/cluster-nodes.mu:34)
+ * What controllers say to each other rides on the ring as what process groups say does. A large word, such as a CIB, goes in parts,
+ * and has its place in the order at the last. If the ring ends in between it is lost, as any word may be then.
+ * (spec/cluster-nodes.mu:44)
  */
 export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsState, {
-  hears: Announce | Deliver,
+  hears: Announce | Regular | Deliver,
   emits: Multicast | Announced,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster-nodes',
-  hash: '36a699ef13c16f8a39890ffdd8b4825b6ee91a7735bfe95b950129ab5ceabf72',
+  hash: 'ad38231699b3e558220e94eca67dc65632a9ad3f178b0b3709b4930d6a794861',
   config: settings.fields,
   phases: [],
   state: rules.state,
   timers: [],
   receives: [],
-  hears: [AnnounceShape, DeliverShape],
+  hears: [AnnounceShape, RegularShape, DeliverShape],
   sends: [],
   emits: [MulticastShape, AnnouncedShape],
   sites,

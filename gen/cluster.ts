@@ -5,6 +5,8 @@ import { match } from 'ts-pattern'
 import type { Machine, Named, NodeId, Site } from '../src/core/machine.ts'
 import {
   alter,
+  append,
+  drop,
   dropKeys,
   emptyMap,
   emptySet,
@@ -15,7 +17,6 @@ import {
   indices,
   intersect,
   keepKeys,
-  keepPairs,
   keysOf,
   mapValues,
   merge,
@@ -104,6 +105,15 @@ import {
   present,
   updated,
 } from './cluster/peers.ts'
+import {
+  type StepIndex,
+  StepIndexShape,
+  indexOf,
+  noSteps,
+  windowOf,
+  withBegun,
+  withoutStep,
+} from './cluster/progress.ts'
 import { type Notice, NoticeShape, lineage } from './cluster/recovery.ts'
 import { type Instance, InstanceShape, outdatedOn, withReloads } from './cluster/reload.ts'
 import { type Revision, RevisionShape } from './cluster/revisions.ts'
@@ -117,7 +127,7 @@ import {
   decided,
   fencingIn,
   hostOf,
-  inFlight,
+  isUnblocked,
   promotingAfterProbes,
   ready,
   unabortable,
@@ -161,21 +171,21 @@ import { type QuorumChanged, QuorumChangedShape } from './votequorum.ts'
 const file = 'spec/cluster.mu'
 const { delay, int, itemAt, max, maxOf, min, replaceAt, round, valueAt } = partialOps(file)
 
-/** A point of the order: a ring, and how many events it has had. (spec/cluster.mu:69) */
+/** A point of the order: a ring, and how many events it has had. (spec/cluster.mu:71) */
 export type Place = Rec & { readonly ring: Ring; readonly index: number }
 
 /**
  * `source` is the CIB as it was written, for whoever runs agents; `hosts` says which node of the ring is which of the CIB.
- * (spec/cluster.mu:72)
+ * (spec/cluster.mu:74)
  */
 export type Cluster = Rec & { readonly source: string; readonly cib: Cib; readonly hosts: SortedMap<NodeId, number> }
 
-/** With its status. (spec/cluster.mu:74) */
+/** With its status. (spec/cluster.mu:76) */
 export type Replica = Rec & { readonly place: Place; readonly cluster: Cluster }
 
 /**
  * Without status, as it is stored. `standby` was set by command. `defined`: when the parameters of a resource last changed.
- * `imported`: the revision that was taken from a release which kept no lineage. (spec/cluster.mu:77)
+ * `imported`: the revision that was taken from a release which kept no lineage. (spec/cluster.mu:79)
  */
 export type Configuration = Rec & {
   readonly cluster: Cluster
@@ -186,13 +196,13 @@ export type Configuration = Rec & {
   readonly edits: EditLog
 }
 
-/** spec/cluster.mu:85 */
+/** spec/cluster.mu:87 */
 export type Grant = Rec & { readonly place: Place; readonly standby: boolean; readonly leased: boolean }
 
 /**
  * What a member reports on a new ring. `fresh`: it has not been in a cluster since it started. `departed`: it has shut down but for
  * its exit. `panics`: its cluster has had quorum. `since`: its first ring with others, which tells its incarnations apart.
- * `unprobed`: what it has inherited, until that is probed. (spec/cluster.mu:90)
+ * `unprobed`: what it has inherited, until that is probed. (spec/cluster.mu:92)
  */
 export type Report = Rec & {
   readonly quorate: boolean
@@ -208,7 +218,7 @@ export type Report = Rec & {
   readonly seen: SortedMap<NodeId, number>
 }
 
-/** A request to the cluster. (spec/cluster.mu:105) */
+/** A request to the cluster. (spec/cluster.mu:107) */
 export type Order =
   | Rec & { readonly kind: 'Configure'; readonly cluster: Cluster; readonly changed: SortedSet<string> }
   | Rec & { readonly kind: 'SetStandby'; readonly node: NodeId; readonly on: boolean }
@@ -227,7 +237,7 @@ export type Order =
   | Rec & { readonly kind: 'Retire' }
   | Rec & { readonly kind: 'Barrier' }
 
-/** What members send each other, in the ring's order. (spec/cluster.mu:126) */
+/** What members send each other, in the ring's order. (spec/cluster.mu:128) */
 export type CibWord =
   | Rec & { readonly kind: 'HasDigest'; readonly ring: Ring; readonly digest: string }
   | Rec & { readonly kind: 'Offers'; readonly ring: Ring; readonly revision: Revision; readonly served: boolean }
@@ -273,33 +283,33 @@ export type CibWord =
   | Rec & { readonly kind: 'Ticks'; readonly now: number }
   | Rec & { readonly kind: 'Enough' }
 
-/** spec/cluster.mu:163 */
+/** spec/cluster.mu:165 */
 export type Announce = Rec & { readonly kind: 'Announce'; readonly word: CibWord }
 
-/** spec/cluster.mu:164 */
+/** spec/cluster.mu:166 */
 export type Announced = Rec & { readonly kind: 'Announced'; readonly word: CibWord; readonly from: NodeId }
 
 /**
  * Run this, and end a recurring operation of the same resource if it is in the way of a stop or a demotion. And back. The task
- * `settle` is a stop of what is stopped already; no other node hears of it. (spec/cluster.mu:170)
+ * `settle` is a stop of what is stopped already; no other node hears of it. (spec/cluster.mu:172)
  */
 export type Run = Rec & { readonly kind: 'Run'; readonly job: Job; readonly notice: Notice | null }
 
-/** spec/cluster.mu:171 */
+/** spec/cluster.mu:173 */
 export type Ended = Rec & { readonly kind: 'Ended'; readonly job: Job; readonly ending: Ending }
 
-/** Before a stop has ended: its agent asks for settling stops. (spec/cluster.mu:173) */
+/** Before a stop has ended: its agent asks for settling stops. (spec/cluster.mu:175) */
 export type Settles = Rec & { readonly kind: 'Settles'; readonly job: Job }
 
 /**
  * At the start: probes for what the last daemon may have left active; with true, under other parameters than the stored CIB has.
- * (spec/cluster.mu:175)
+ * (spec/cluster.mu:177)
  */
 export type Inherited = Rec & { readonly kind: 'Inherited'; readonly probes: SortedMap<Job, boolean> }
 
 /**
  * Which of these differ from the CIB only in parameters that their agents can reload? And the answer.
- * (spec/cluster.mu:177)
+ * (spec/cluster.mu:179)
  */
 export type CompareParameters = Rec & {
   readonly kind: 'CompareParameters'
@@ -307,7 +317,7 @@ export type CompareParameters = Rec & {
   readonly instances: SortedSet<Instance>
 }
 
-/** spec/cluster.mu:178 */
+/** spec/cluster.mu:180 */
 export type ParametersCompared = Rec & {
   readonly kind: 'ParametersCompared'
   readonly place: Place
@@ -316,76 +326,76 @@ export type ParametersCompared = Rec & {
 
 /**
  * A request, with a number above 0. It is `done` when all members have applied it, and is repeated on each new ring until it is answered
- * or withdrawn. (spec/cluster.mu:181)
+ * or withdrawn. (spec/cluster.mu:183)
  */
 export type Ask = Rec & { readonly kind: 'Ask'; readonly id: number; readonly order: Order }
 
-/** spec/cluster.mu:182 */
+/** spec/cluster.mu:184 */
 export type Answer = Rec & { readonly kind: 'Answer'; readonly id: number; readonly done: boolean }
 
-/** spec/cluster.mu:183 */
+/** spec/cluster.mu:185 */
 export type Withdraw = Rec & { readonly kind: 'Withdraw'; readonly id: number }
 
-/** Now and then: the time in seconds, so that failures expire. (spec/cluster.mu:185) */
+/** Now and then: the time in seconds, so that failures expire. (spec/cluster.mu:187) */
 export type Clock = Rec & { readonly kind: 'Clock'; readonly now: number }
 
 /**
  * This node may exit. Unless it has shut down cleanly, one of the next two comes before.
- * (spec/cluster.mu:187)
+ * (spec/cluster.mu:189)
  */
 export type Released = Rec & { readonly kind: 'Released' }
 
-/** spec/cluster.mu:188 */
+/** spec/cluster.mu:190 */
 export type ShutdownEscalated = Rec & { readonly kind: 'ShutdownEscalated' }
 
-/** spec/cluster.mu:189 */
+/** spec/cluster.mu:191 */
 export type FencedAlive = Rec & { readonly kind: 'FencedAlive' }
 
-/** After a revocation or standby: nothing in this site is active that needs the ticket. (spec/cluster.mu:191) */
+/** After a revocation or standby: nothing in this site is active that needs the ticket. (spec/cluster.mu:193) */
 export type TicketStopped = Rec & { readonly kind: 'TicketStopped'; readonly ticket: string }
 
 /**
  * With replication. `Synchronized`: all members of a new ring have this configuration. `Serving`: and the same status.
- * (spec/cluster.mu:196)
+ * (spec/cluster.mu:198)
  */
 export type FirstCib = Rec & { readonly kind: 'FirstCib'; readonly cluster: Cluster }
 
-/** spec/cluster.mu:197 */
+/** spec/cluster.mu:199 */
 export type Loaded = Rec & { readonly kind: 'Loaded'; readonly cluster: Cluster }
 
-/** spec/cluster.mu:198 */
+/** spec/cluster.mu:200 */
 export type Synchronized = Rec & {
   readonly kind: 'Synchronized'
   readonly cluster: Cluster
   readonly changed: SortedSet<string>
 }
 
-/** spec/cluster.mu:199 */
+/** spec/cluster.mu:201 */
 export type Serving = Rec & { readonly kind: 'Serving'; readonly quorate: boolean }
 
-/** spec/cluster.mu:200 */
+/** spec/cluster.mu:202 */
 export type Reconfigured = Rec & {
   readonly kind: 'Reconfigured'
   readonly cluster: Cluster
   readonly changed: SortedSet<string>
 }
 
-/** spec/cluster.mu:201 */
+/** spec/cluster.mu:203 */
 export type Obey = Rec & { readonly kind: 'Obey'; readonly order: Order; readonly from: NodeId }
 
-/** From the leases: what is granted; with true, on standby. (spec/cluster.mu:203) */
+/** From the leases: what is granted; with true, on standby. (spec/cluster.mu:205) */
 export type TicketsAre = Rec & { readonly kind: 'TicketsAre'; readonly tickets: SortedMap<string, boolean> }
 
-/** From the attributes: what the scheduler is to see, by node and name. (spec/cluster.mu:205) */
+/** From the attributes: what the scheduler is to see, by node and name. (spec/cluster.mu:207) */
 export type AttributesAre = Rec & {
   readonly kind: 'AttributesAre'
   readonly written: SortedMap<NodeId, SortedMap<string, AttributeValue>>
 }
 
-/** To the fence scheduler: all fencing that the transition waits for. (spec/cluster.mu:207) */
+/** To the fence scheduler: all fencing that the transition waits for. (spec/cluster.mu:209) */
 export type FencingNeeded = Rec & { readonly kind: 'FencingNeeded'; readonly requests: SortedMap<NodeId, Request> }
 
-/** spec/cluster.mu:208 */
+/** spec/cluster.mu:210 */
 export type FencingOrdered = Rec & {
   readonly kind: 'FencingOrdered'
   readonly node: NodeId
@@ -395,13 +405,13 @@ export type FencingOrdered = Rec & {
 
 /**
  * To the watchdog: this node has shut down but for its exit. `vacant`: it leaves nothing running.
- * (spec/cluster.mu:210)
+ * (spec/cluster.mu:212)
  */
 export type Departing = Rec & { readonly kind: 'Departing'; readonly vacant: boolean }
 
 /**
  * With the executor. `host` is this node in the transition, `action` one of its actions, or -1 for a probe of the controller's own. `cluster` is what it was computed
- * from: another configuration may follow in the same step. (spec/cluster.mu:213)
+ * from: another configuration may follow in the same step. (spec/cluster.mu:215)
  */
 export type Planned = Rec & {
   readonly kind: 'Planned'
@@ -410,16 +420,16 @@ export type Planned = Rec & {
   readonly cluster: Cluster
 }
 
-/** spec/cluster.mu:214 */
+/** spec/cluster.mu:216 */
 export type Execute = Rec & { readonly kind: 'Execute'; readonly job: Job; readonly action: number }
 
-/** spec/cluster.mu:215 */
+/** spec/cluster.mu:217 */
 export type CancelRecurring = Rec & { readonly kind: 'CancelRecurring'; readonly job: Job }
 
-/** spec/cluster.mu:216 */
+/** spec/cluster.mu:218 */
 export type Finished = Rec & { readonly kind: 'Finished'; readonly job: Job; readonly ending: Ending }
 
-/** spec/cluster.mu:217 */
+/** spec/cluster.mu:219 */
 export type Drain = Rec & { readonly kind: 'Drain' }
 
 export const PlaceShape: RecordShape = {
@@ -916,19 +926,19 @@ const Request$ = maker<Request>('name', 'action', 'timeout', 'delay', 'barred', 
 /** The number of the request by which a node makes sure that all know of its clean shutdown. */
 export const farewell: number = 0
 
-/** spec/cluster.mu:219 */
+/** spec/cluster.mu:221 */
 export function earlier(one: Place, other: Place): boolean {
   return one.ring.seq !== other.ring.seq
     ? one.ring.seq < other.ring.seq
     : one.ring.rep !== other.ring.rep ? one.ring.rep < other.ring.rep : one.index < other.index
 }
 
-/** spec/cluster.mu:227 */
+/** spec/cluster.mu:229 */
 export function flag(on: boolean): Value {
   return Value$({ text: on ? 'true' : 'false', truth: on, score: null, ms: null, number: null, thousandths: null })
 }
 
-/** With the transient attributes of its nodes. (spec/cluster.mu:239) */
+/** With the transient attributes of its nodes. (spec/cluster.mu:241) */
 export function attributed(given2: Cluster, written: SortedMap<NodeId, SortedMap<string, AttributeValue>>): Cluster {
   let cluster: Cluster = given2
   for (const [n, h] of pairs(keepKeys(given2.hosts, keysOf(written)))) {
@@ -937,8 +947,8 @@ export function attributed(given2: Cluster, written: SortedMap<NodeId, SortedMap
         nodes: replaceAt(
           cluster.cib.nodes,
           h,
-          withAttributes(itemAt(given2.cib.nodes, h, '242:44'), valueAt(written, n, '242:64')),
-          '242:5',
+          withAttributes(itemAt(given2.cib.nodes, h, '244:44'), valueAt(written, n, '244:64')),
+          '244:5',
         ),
       }),
     })
@@ -957,6 +967,10 @@ export interface ControllerConfig {
   readonly parting: number
   /** The host answers `CompareParameters`. Otherwise every change of parameters is a restart. */
   readonly reloads: boolean
+  /**
+   * How many probes and starts a node has at a time; the same on all members. An aborted transition waits for no more than these.
+   */
+  readonly window: number
 }
 
 export interface ControllerState {
@@ -984,6 +998,11 @@ export interface ControllerState {
   readonly doubted: SortedSet<string>
   readonly doubts: SortedSet<string>
   readonly steps: SortedMap<number, Step>
+  readonly index: StepIndex
+  /** Steps that may have become unblocked. */
+  readonly due: SortedSet<number>
+  /** By host, unblocked steps that wait for its window. */
+  readonly backlog: SortedMap<number, List<number>>
   /** The transition is aborted: something happened that the steps do not know of. */
   readonly stale: boolean
   /** Steps that are taken even then. */
@@ -1037,6 +1056,9 @@ function fresh({ config, self }: ControllerGiven): ControllerState {
     doubted: emptySet<string>(),
     doubts: emptySet<string>(),
     steps: emptyMap<number, Step>(),
+    index: noSteps,
+    due: emptySet<number>(),
+    backlog: emptyMap<number, List<number>>(),
     stale: true,
     lasting: emptySet<number>(),
     routes: emptyMap<number, Route>(),
@@ -1075,6 +1097,9 @@ function copy(state: ControllerState): Open<ControllerState> {
     doubted: state.doubted,
     doubts: state.doubts,
     steps: state.steps,
+    index: state.index,
+    due: state.due,
+    backlog: state.backlog,
     stale: state.stale,
     lasting: state.lasting,
     routes: state.routes,
@@ -1097,6 +1122,18 @@ function settle(state: Open<ControllerState>, first: ControllerState): boolean {
   let settled = false
   if (phase !== 'Acting' && !same(state.steps, first.steps)) {
     state.steps = first.steps
+    settled = true
+  }
+  if (phase !== 'Acting' && !same(state.index, first.index)) {
+    state.index = first.index
+    settled = true
+  }
+  if (phase !== 'Acting' && !same(state.due, first.due)) {
+    state.due = first.due
+    settled = true
+  }
+  if (phase !== 'Acting' && !same(state.backlog, first.backlog)) {
+    state.backlog = first.backlog
     settled = true
   }
   if (phase !== 'Acting' && !same(state.stale, first.stale)) {
@@ -1191,79 +1228,79 @@ function react(name: string, phase: ControllerPhase): Reaction<ControllerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster.mu:324 */
+/** spec/cluster.mu:333 */
 function onStart(x: ControllerWork): void {
   const { config } = x
   x.emit(FirstCib$({ kind: 'FirstCib', cluster: config.initial }))
 }
 
-/** spec/cluster.mu:325 */
+/** spec/cluster.mu:334 */
 function onInherited(x: ControllerWork, { probes }: Inherited): void {
   const { state } = x
-  state.inherited = x.wrote(128, probes)
-}
-
-/** spec/cluster.mu:326 */
-function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
-  const { state } = x
-  state.replica = x.wrote(129, alter(state.replica, { cluster }))
-}
-
-/** What is delivered from here on may have gaps. (spec/cluster.mu:331) */
-function onTransitional(x: ControllerWork): void {
-  const { state } = x
-  suspend(x)
-  state.members = x.wrote(130, emptySet<NodeId>())
+  state.inherited = x.wrote(142, probes)
 }
 
 /** spec/cluster.mu:335 */
+function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
+  const { state } = x
+  state.replica = x.wrote(143, alter(state.replica, { cluster }))
+}
+
+/** What is delivered from here on may have gaps. (spec/cluster.mu:340) */
+function onTransitional(x: ControllerWork): void {
+  const { state } = x
+  suspend(x)
+  state.members = x.wrote(144, emptySet<NodeId>())
+}
+
+/** spec/cluster.mu:344 */
 function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   suspend(x)
-  state.ring = x.wrote(131, installed)
-  state.members = x.wrote(132, all)
+  state.ring = x.wrote(145, installed)
+  state.members = x.wrote(146, all)
 }
 
-/** spec/cluster.mu:347 */
+/** spec/cluster.mu:356 */
 function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): void {
   const { self, state } = x
   state.doubted = x.wrote(
-    133,
+    147,
     union(union(state.doubted, migratable(state.replica.cluster.cib)), migratable(cluster.cib)),
   )
   configureOfController(x, cluster, changed)
-  if (!x.asked(134, size(state.members) !== 0)) return x.refuse(134) // the ring has ended
+  if (!x.asked(148, size(state.members) !== 0)) return x.refuse(148) // the ring has ended
   probeInherited(x)
-  if (x.asked(135, state.since === 0 && size(state.members) > 1)) {
-    state.since = x.wrote(136, state.ring.seq)
+  if (x.asked(149, state.since === 0 && size(state.members) > 1)) {
+    state.since = x.wrote(150, state.ring.seq)
   }
   state.seen = x.wrote(
-    137,
+    151,
     merge(state.seen, mapOf<NodeId, number>(state.members.items.map(n => [n, state.ring.seq] as const))),
   )
   for (const h of keepKeys(cluster.hosts, state.fenced).values) {
     state.replica = x.wrote(
-      138,
+      152,
       alter(state.replica, {
         cluster: alter(state.replica.cluster, {
           cib: alter(state.replica.cluster.cib, {
             nodes: replaceAt(
               state.replica.cluster.cib.nodes,
               h,
-              down(itemAt(state.replica.cluster.cib.nodes, h, '355:44')),
-              '355:7',
+              down(itemAt(state.replica.cluster.cib.nodes, h, '364:44')),
+              '364:7',
             ),
           }),
         }),
       }),
     )
   }
-  state.fenced = x.wrote(139, emptySet<NodeId>())
+  state.fenced = x.wrote(153, emptySet<NodeId>())
   const cib = state.replica.cluster.cib
   const absences = mapOf<NodeId, Absence>(
     pairs(dropKeys(cluster.hosts, state.members)).filter(
-      ([n2, h2]) => itemAt(cib.nodes, h2, '362:13').peer !== null
-    ).map(([n2, h2]) => [n2, absenceOf(itemAt(cib.nodes, h2, '360:20'), get(state.asOf, n2) ?? 0)] as const),
+      ([n2, h2]) => itemAt(cib.nodes, h2, '371:13').peer !== null
+    ).map(([n2, h2]) => [n2, absenceOf(itemAt(cib.nodes, h2, '369:20'), get(state.asOf, n2) ?? 0)] as const),
   )
   const report = Report$({
     quorate: state.quorate,
@@ -1278,7 +1315,7 @@ function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): 
     absences,
     seen: dropKeys(state.seen, state.members),
   })
-  if (x.asked(140, size(state.doubted) !== 0)) {
+  if (x.asked(154, size(state.doubted) !== 0)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: InDoubt$({ kind: 'InDoubt', ring: state.ring, resources: state.doubted }),
@@ -1287,28 +1324,28 @@ function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): 
   x.emit(Announce$({ kind: 'Announce', word: Brings$({ kind: 'Brings', ring: state.ring, report }) }))
 }
 
-/** spec/cluster.mu:392 */
+/** spec/cluster.mu:401 */
 function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): void {
   const { self, state } = x
-  if (!x.asked(141, now !== state.quorate)) return x.refuse(141) // it is as it was
-  state.quorate = x.wrote(142, now)
-  if (x.asked(143, has(keysOf(state.reports), self))) {
+  if (!x.asked(155, now !== state.quorate)) return x.refuse(155) // it is as it was
+  state.quorate = x.wrote(156, now)
+  if (x.asked(157, has(keysOf(state.reports), self))) {
     x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now }) }))
   }
 }
 
-/** spec/cluster.mu:398 */
+/** spec/cluster.mu:407 */
 function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announced): void {
   const { self, state } = x
   matched: {
     if (word.kind === 'Brings') {
       const { ring: theirs, report } = word
-      if (x.asked(144, same(theirs, state.ring) && has(state.members, from2))) {
-        state.reports = x.wrote(145, put(state.reports, from2, report))
-        if (x.asked(146, from2 === self && report.quorate !== state.quorate)) {
+      if (x.asked(158, same(theirs, state.ring) && has(state.members, from2))) {
+        state.reports = x.wrote(159, put(state.reports, from2, report))
+        if (x.asked(160, from2 === self && report.quorate !== state.quorate)) {
           x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now: state.quorate }) }))
         }
-        if (x.asked(147, subset(state.members, keysOf(state.reports)))) {
+        if (x.asked(161, subset(state.members, keysOf(state.reports)))) {
           begin(x)
         }
         break matched
@@ -1316,31 +1353,31 @@ function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announce
     }
     if (word.kind === 'InDoubt') {
       const { ring: theirs2, resources } = word
-      if (x.asked(148, same(theirs2, state.ring))) {
-        state.doubts = x.wrote(149, union(state.doubts, resources))
+      if (x.asked(162, same(theirs2, state.ring))) {
+        state.doubts = x.wrote(163, union(state.doubts, resources))
         break matched
       }
     }
     if (word.kind === 'HasQuorum') {
       const { now } = word
-      if (x.asked(150, has(keysOf(state.reports), from2))) {
+      if (x.asked(164, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          151,
-          put(state.reports, from2, alter(valueAt(state.reports, from2, '406:53'), { quorate: now })),
+          165,
+          put(state.reports, from2, alter(valueAt(state.reports, from2, '415:53'), { quorate: now })),
         )
         break matched
       }
     }
     if (word.kind === 'Ran') {
       const { job, ending } = word
-      if (x.asked(152, has(keysOf(state.reports), from2))) {
+      if (x.asked(166, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          153,
+          167,
           put(
             state.reports,
             from2,
-            alter(valueAt(state.reports, from2, '407:55'), {
-              own: after(x, valueAt(state.reports, from2, '407:82').own, job, ending),
+            alter(valueAt(state.reports, from2, '416:55'), {
+              own: after(x, valueAt(state.reports, from2, '416:82').own, job, ending),
             }),
           ),
         )
@@ -1349,18 +1386,18 @@ function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announce
     }
     if (word.kind === 'Fenced') {
       const { node, done: done2 } = word
-      if (x.asked(154, done2 && has(keysOf(state.reports), from2))) {
+      if (x.asked(168, done2 && has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          155,
+          169,
           put(
             state.reports,
             from2,
-            alter(valueAt(state.reports, from2, '409:9'), {
+            alter(valueAt(state.reports, from2, '418:9'), {
               absences: put(
-                valueAt(state.reports, from2, '409:9').absences,
+                valueAt(state.reports, from2, '418:9').absences,
                 node,
                 Absence$({
-                  seq: get(valueAt(state.reports, from2, '409:58').seen, node) ?? 0,
+                  seq: get(valueAt(state.reports, from2, '418:58').seen, node) ?? 0,
                   clean: true,
                   active: List.of<History>(),
                 }),
@@ -1368,8 +1405,8 @@ function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announce
             }),
           ),
         )
-        if (x.asked(156, from2 === self)) {
-          state.fenced = x.wrote(157, without(state.fenced, setOf<NodeId>([node])))
+        if (x.asked(170, from2 === self)) {
+          state.fenced = x.wrote(171, without(state.fenced, setOf<NodeId>([node])))
         }
         break matched
       }
@@ -1386,7 +1423,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announce
   }
 }
 
-/** spec/cluster.mu:471 */
+/** spec/cluster.mu:480 */
 function onAnnouncedInActing(x: ControllerWork, { word, from: from2 }: Announced): void {
   const { state } = x
   matched: {
@@ -1397,14 +1434,14 @@ function onAnnouncedInActing(x: ControllerWork, { word, from: from2 }: Announced
     }
     if (word.kind === 'Fenced') {
       const { node, done: done2 } = word
-      if (x.asked(158, done2)) {
+      if (x.asked(172, done2)) {
         fencedAt(x, node)
         break matched
       }
     }
     if (word.kind === 'Unfenced') {
       const { node: node2, done: done3 } = word
-      if (x.asked(159, done3)) {
+      if (x.asked(173, done3)) {
         unfencedAt(x, node2)
         break matched
       }
@@ -1416,10 +1453,10 @@ function onAnnouncedInActing(x: ControllerWork, { word, from: from2 }: Announced
     }
     if (word.kind === 'HasQuorum') {
       const { now } = word
-      if (x.asked(160, has(keysOf(state.reports), from2))) {
+      if (x.asked(174, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          161,
-          put(state.reports, from2, alter(valueAt(state.reports, from2, '478:9'), { quorate: now })),
+          175,
+          put(state.reports, from2, alter(valueAt(state.reports, from2, '487:9'), { quorate: now })),
         )
         recount(x)
         break matched
@@ -1427,28 +1464,28 @@ function onAnnouncedInActing(x: ControllerWork, { word, from: from2 }: Announced
     }
     if (word.kind === 'CanReload') {
       const { place: asked, instances } = word
-      if (x.asked(162, same(get(state.comparing, from2), asked))) {
-        state.comparing = x.wrote(163, dropKeys(state.comparing, setOf<NodeId>([from2])))
-        state.reloadable = x.wrote(164, put(state.reloadable, from2, instances))
+      if (x.asked(176, same(get(state.comparing, from2), asked))) {
+        state.comparing = x.wrote(177, dropKeys(state.comparing, setOf<NodeId>([from2])))
+        state.reloadable = x.wrote(178, put(state.reloadable, from2, instances))
         break matched
       }
     }
     if (word.kind === 'Ticks') {
       const { now: now2 } = word
       state.replica = x.wrote(
-        165,
+        179,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { now: now2 }) }),
         }),
       )
-      if (x.asked(166, size(inFlight(state.steps)) === 0)) {
-        state.stale = x.wrote(167, true)
+      if (x.asked(180, size(state.index.flying) === 0)) {
+        state.stale = x.wrote(181, true)
       }
       break matched
     }
     if (word.kind === 'Enough') {
-      state.waits = x.wrote(168, false)
-      state.fresh = x.wrote(169, false)
+      state.waits = x.wrote(182, false)
+      state.fresh = x.wrote(183, false)
       break matched
     }
     {
@@ -1459,27 +1496,27 @@ function onAnnouncedInActing(x: ControllerWork, { word, from: from2 }: Announced
   go(x)
 }
 
-/** spec/cluster.mu:563 */
+/** spec/cluster.mu:573 */
 function onEnough(x: ControllerWork): void {
   const { self, state } = x
-  if (!x.asked(170, self === min(state.members, '564:18'))) return x.refuse(170) // the first member says it
+  if (!x.asked(184, self === min(state.members, '574:18'))) return x.refuse(184) // the first member says it
   x.emit(Announce$({ kind: 'Announce', word: Enough$({ kind: 'Enough' }) }))
 }
 
-/** spec/cluster.mu:569 */
+/** spec/cluster.mu:579 */
 function onClock(x: ControllerWork, { now }: Clock): void {
   const { self, state } = x
   // the first member says it
-  if (!x.asked(171, size(state.members) !== 0 && self === min(state.members, '570:36'))) return x.refuse(171)
+  if (!x.asked(185, size(state.members) !== 0 && self === min(state.members, '580:36'))) return x.refuse(185)
   x.emit(Announce$({ kind: 'Announce', word: Ticks$({ kind: 'Ticks', now }) }))
 }
 
-/** spec/cluster.mu:573 */
+/** spec/cluster.mu:583 */
 function onShareNodelist(x: ControllerWork, { snapshot }: ShareNodelist): void {
   x.emit(Announce$({ kind: 'Announce', word: Lists$({ kind: 'Lists', snapshot }) }))
 }
 
-/** spec/cluster.mu:577 */
+/** spec/cluster.mu:587 */
 function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
   const { state } = x
   matched: {
@@ -1499,14 +1536,14 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'ConfirmFenced') {
       const { node: node2 } = order
-      if (x.asked(172, !has(state.members, node2))) {
+      if (x.asked(186, !has(state.members, node2))) {
         fencedAt(x, node2)
         break matched
       }
     }
     if (order.kind === 'Fence') {
       const { node: node3, action } = order
-      if (x.asked(173, has(keysOf(state.replica.cluster.hosts), node3))) {
+      if (x.asked(187, has(keysOf(state.replica.cluster.hosts), node3))) {
         orderFencing(x, node3, action, from2)
         break matched
       }
@@ -1526,61 +1563,61 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
       break matched
     }
   }
-  if (x.asked(174, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
+  if (x.asked(188, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
     go(x)
   }
 }
 
-/** spec/cluster.mu:636 */
+/** spec/cluster.mu:646 */
 function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
   const { state } = x
-  if (x.asked(175, !same(tickets, state.replica.cluster.cib.tickets))) {
-    state.stale = x.wrote(176, true)
+  if (x.asked(189, !same(tickets, state.replica.cluster.cib.tickets))) {
+    state.stale = x.wrote(190, true)
   }
   state.replica = x.wrote(
-    177,
+    191,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { tickets }) }),
     }),
   )
-  if (x.asked(178, state.phase === 'Acting')) {
+  if (x.asked(192, state.phase === 'Acting')) {
     go(x)
   }
 }
 
-/** spec/cluster.mu:642 */
+/** spec/cluster.mu:652 */
 function onAttributesAre(x: ControllerWork, { written }: AttributesAre): void {
   const { state } = x
-  if (!x.asked(179, !same(written, state.attributes))) return x.refuse(179) // nothing has changed
-  state.attributes = x.wrote(180, written)
-  state.stale = x.wrote(181, true)
-  if (x.asked(182, state.phase === 'Acting')) {
+  if (!x.asked(193, !same(written, state.attributes))) return x.refuse(193) // nothing has changed
+  state.attributes = x.wrote(194, written)
+  state.stale = x.wrote(195, true)
+  if (x.asked(196, state.phase === 'Acting')) {
     go(x)
   }
 }
 
-/** spec/cluster.mu:649 */
+/** spec/cluster.mu:659 */
 function onParametersCompared(x: ControllerWork, { place: asked, reloadable: instances }: ParametersCompared): void {
   x.emit(Announce$({ kind: 'Announce', word: CanReload$({ kind: 'CanReload', place: asked, instances }) }))
 }
 
-/** spec/cluster.mu:654 */
+/** spec/cluster.mu:664 */
 function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): void {
   const { state } = x
   configureOfController(x, cluster, changed)
-  if (!x.asked(183, state.phase === 'Acting')) return x.refuse(183) // only a ring that serves changes it
+  if (!x.asked(197, state.phase === 'Acting')) return x.refuse(197) // only a ring that serves changes it
   for (const [n, h] of pairs(keepKeys(cluster.hosts, keysOf(state.reports)))) {
     for (const job of only(
-      valueAt(state.reports, n, '659:31').unprobed,
+      valueAt(state.reports, n, '669:31').unprobed,
       j => has(changed, j.name) || !isConfigured(j, cluster.cib),
     ).items) {
       state.reports = x.wrote(
-        184,
+        198,
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, '660:9'), {
-            unprobed: without(valueAt(state.reports, n, '660:32').unprobed, setOf<Job>([job])),
+          alter(valueAt(state.reports, n, '670:9'), {
+            unprobed: without(valueAt(state.reports, n, '670:32').unprobed, setOf<Job>([job])),
           }),
         ),
       )
@@ -1591,17 +1628,17 @@ function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): 
   go(x)
 }
 
-/** spec/cluster.mu:703 */
+/** spec/cluster.mu:714 */
 function onAsk(x: ControllerWork, { order }: Ask): void {
   const { config, state } = x
-  if (!x.asked(185, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(185) // it is for replication
-  x.arm(escalation, delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), '705:5'))
+  if (!x.asked(199, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(199) // it is for replication
+  x.arm(escalation, delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), '716:5'))
 }
 
-/** Only a shutdown that is blocked is given up. Actions have their own timeouts. (spec/cluster.mu:722) */
+/** Only a shutdown that is blocked is given up. Actions have their own timeouts. (spec/cluster.mu:733) */
 function onEscalation(x: ControllerWork): void {
   const { config, state } = x
-  if (x.asked(186, state.phase === 'Acting' && underWay(x))) {
+  if (x.asked(200, state.phase === 'Acting' && underWay(x))) {
     x.arm(escalation, config.parting)
   } else {
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
@@ -1609,31 +1646,31 @@ function onEscalation(x: ControllerWork): void {
   }
 }
 
-/** spec/cluster.mu:731 */
+/** spec/cluster.mu:742 */
 function onAnswer(x: ControllerWork, { id }: Answer): void {
-  if (!x.asked(187, id === farewell)) return x.refuse(187) // it is for the host
+  if (!x.asked(201, id === farewell)) return x.refuse(201) // it is for the host
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
 }
 
-/** spec/cluster.mu:895 */
+/** spec/cluster.mu:954 */
 function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
   // a recurring operation finds what it did before
-  if (!x.asked(188, job.interval === 0 || isNews(state.own, job, ending))) return x.refuse(188)
-  state.own = x.wrote(189, after(x, state.own, job, ending))
+  if (!x.asked(202, job.interval === 0 || isNews(state.own, job, ending))) return x.refuse(202)
+  state.own = x.wrote(203, after(x, state.own, job, ending))
   x.emit(Announce$({ kind: 'Announce', word: Ran$({ kind: 'Ran', job, ending }) }))
 }
 
-/** To fence a member ends the ring, so the announcement may come too late for it. (spec/cluster.mu:902) */
+/** To fence a member ends the ring, so the announcement may come too late for it. (spec/cluster.mu:961) */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
-  if (x.asked(190, done2 && action !== 'on')) {
-    state.fenced = x.wrote(191, union(state.fenced, setOf<NodeId>([node])))
+  if (x.asked(204, done2 && action !== 'on')) {
+    state.fenced = x.wrote(205, union(state.fenced, setOf<NodeId>([node])))
   }
 }
 
-/** spec/cluster.mu:340 */
+/** spec/cluster.mu:349 */
 function suspend(x: ControllerWork): void {
   const { state } = x
   x.become(0, 'Waiting')
@@ -1644,7 +1681,7 @@ function suspend(x: ControllerWork): void {
 
 /**
  * The scheduler probes what is configured, as it is configured now. It would miss what was removed or changed while no daemon ran.
- * (spec/cluster.mu:382)
+ * (spec/cluster.mu:391)
  */
 function probeInherited(x: ControllerWork): void {
   const { state } = x
@@ -1657,36 +1694,36 @@ function probeInherited(x: ControllerWork): void {
   }
 }
 
-/** spec/cluster.mu:417 */
+/** spec/cluster.mu:426 */
 function begin(x: ControllerWork): void {
   const { config, state } = x
   x.become(6, 'Acting')
   let cib: Cib = state.replica.cluster.cib
   for (const [n, h] of pairs(state.replica.cluster.hosts)) {
     if (x.asked(7, has(state.members, n))) {
-      const node = present(itemAt(cib.nodes, h, '422:28'), valueAt(state.reports, n, '422:42').own)
+      const node = present(itemAt(cib.nodes, h, '431:28'), valueAt(state.reports, n, '431:42').own)
       cib = alter(cib, {
-        nodes: replaceAt(cib.nodes, h, valueAt(state.reports, n, '423:28').departed ? departed(node) : node, '423:9'),
+        nodes: replaceAt(cib.nodes, h, valueAt(state.reports, n, '432:28').departed ? departed(node) : node, '432:9'),
       })
     } else {
       state.seen = x.wrote(
         8,
-        put(state.seen, n, max(new List<number>(state.reports.values.map(r => get(r.seen, n) ?? 0)), '425:20')),
+        put(state.seen, n, max(new List<number>(state.reports.values.map(r => get(r.seen, n) ?? 0)), '434:20')),
       )
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
           accounted(
-            itemAt(cib.nodes, h, '427:11'),
+            itemAt(cib.nodes, h, '436:11'),
             new List<Absence>(
               state.reports.values.filter(r2 => has(keysOf(r2.absences), n)).map(
-                r2 => valueAt(r2.absences, n, '428:12')
+                r2 => valueAt(r2.absences, n, '437:12')
               ),
             ),
-            valueAt(state.seen, n, '429:11'),
+            valueAt(state.seen, n, '438:11'),
           ),
-          '426:9',
+          '435:9',
         ),
       })
     }
@@ -1700,9 +1737,9 @@ function begin(x: ControllerWork): void {
   )
   state.doubted = x.wrote(11, state.doubts)
   state.doubts = x.wrote(12, emptySet<string>())
-  cib = alter(cib, { now: maxOf(state.reports.values, r4 => r4.now, [], '437:16') })
+  cib = alter(cib, { now: maxOf(state.reports.values, r4 => r4.now, [], '446:16') })
   cib = alter(cib, { panics: state.reports.values.some(r5 => r5.panics) })
-  cib = alter(cib, { coordinator: get(state.replica.cluster.hosts, min(state.members, '439:51')) })
+  cib = alter(cib, { coordinator: get(state.replica.cluster.hosts, min(state.members, '448:51')) })
   state.replica = x.wrote(
     13,
     Replica$({ place: Place$({ ring: state.ring, index: 0 }), cluster: alter(state.replica.cluster, { cib }) }),
@@ -1724,7 +1761,7 @@ function begin(x: ControllerWork): void {
   go(x)
 }
 
-/** spec/cluster.mu:462 */
+/** spec/cluster.mu:471 */
 function recount(x: ControllerWork): void {
   const { state } = x
   state.replica = x.wrote(
@@ -1745,7 +1782,7 @@ function recount(x: ControllerWork): void {
   x.emit(Serving$({ kind: 'Serving', quorate: quorum(x) }))
 }
 
-/** spec/cluster.mu:499 */
+/** spec/cluster.mu:508 */
 function learn(x: ControllerWork, host: number, now: Own): void {
   const { state } = x
   state.replica = x.wrote(
@@ -1756,8 +1793,8 @@ function learn(x: ControllerWork, host: number, now: Own): void {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             host,
-            updated(itemAt(state.replica.cluster.cib.nodes, host, '502:50'), now),
-            '502:7',
+            updated(itemAt(state.replica.cluster.cib.nodes, host, '511:50'), now),
+            '511:7',
           ),
         }),
       }),
@@ -1765,7 +1802,7 @@ function learn(x: ControllerWork, host: number, now: Own): void {
   )
 }
 
-/** spec/cluster.mu:504 */
+/** spec/cluster.mu:513 */
 function ranAt(x: ControllerWork, from2: NodeId, job: Job, ending: Ending): void {
   const { state } = x
   const h = get(state.replica.cluster.hosts, from2)
@@ -1776,8 +1813,8 @@ function ranAt(x: ControllerWork, from2: NodeId, job: Job, ending: Ending): void
         put(
           state.reports,
           from2,
-          alter(valueAt(state.reports, from2, '507:9'), {
-            own: after(x, valueAt(state.reports, from2, '507:36').own, job, ending),
+          alter(valueAt(state.reports, from2, '516:9'), {
+            own: after(x, valueAt(state.reports, from2, '516:36').own, job, ending),
           }),
         ),
       )
@@ -1792,112 +1829,113 @@ function ranAt(x: ControllerWork, from2: NodeId, job: Job, ending: Ending): void
         }),
       }),
     )
-    const mine = setOf<number>(
-      pairs(state.steps).filter(([id, s]) => s.begun && same(s.deed, Runs$({ kind: 'Runs', host: h, job }))).map(
-        ([id, s]) => id
-      ),
-    )
-    const reprobe = mine.items.some(id2 => isReprobe(valueAt(state.steps, id2, '513:52')))
-    state.steps = x.wrote(26, dropKeys(state.steps, mine))
-    if (x.asked(27, size(mine) !== 0 && !failed(job, ending))) {
+    const deed = Runs$({ kind: 'Runs', host: h, job })
+    const mine = get(state.index.flying, deed) ?? emptySet<number>()
+    const reprobe = mine.items.some(id => isReprobe(valueAt(state.steps, id, '523:52')))
+    finish(x, mine)
+    if (x.asked(26, size(mine) !== 0 && !failed(job, ending))) {
       followMigration(x, job, reprobe)
     }
-    if (x.asked(28, job.task === 'reload-agent' && has(keysOf(state.reloadable), from2))) {
+    if (x.asked(27, job.task === 'reload-agent' && has(keysOf(state.reloadable), from2))) {
       state.reloadable = x.wrote(
-        29,
+        28,
         put(
           state.reloadable,
           from2,
           without(
-            valueAt(state.reloadable, from2, '517:31'),
+            valueAt(state.reloadable, from2, '527:31'),
             setOf<Instance>([Instance$({ name: job.name, number: job.number })]),
           ),
         ),
       )
     }
     // its result is not recorded, so another transition would only repeat it
-    if (!x.asked(30, job.task !== 'notify')) return
-    if (x.asked(31, size(mine) === 0 || failed(job, ending) || isProbe(job) && ending.code !== job.expected)) {
-      state.stale = x.wrote(32, true)
+    if (!x.asked(29, job.task !== 'notify')) return
+    if (x.asked(30, size(mine) === 0 || failed(job, ending) || isProbe(job) && ending.code !== job.expected)) {
+      state.stale = x.wrote(31, true)
     }
   }
 }
 
-/** spec/cluster.mu:528 */
+/** spec/cluster.mu:538 */
 function followMigration(x: ControllerWork, job: Job, reprobe: boolean): void {
   const { state } = x
-  if (x.asked(33, job.task === 'migrate_to')) {
-    state.lasting = x.wrote(34, union(state.lasting, arrivals(state.steps, job)))
+  if (x.asked(32, job.task === 'migrate_to')) {
+    state.lasting = x.wrote(33, union(state.lasting, arrivals(state.steps, job)))
   }
-  if (!x.asked(35, reprobe || job.task === 'migrate_from')) return // it says nothing of other nodes
+  if (!x.asked(34, reprobe || job.task === 'migrate_from')) return // it says nothing of other nodes
   // another node or instance is still in doubt
   if (!x.asked(
-    36,
+    35,
     !pairs(state.steps).some(
       ([id, s]) => concerns(s, setOf<string>([job.name])) && (isReprobe(s) || !reprobe && has(keysOf(state.routes), id))
     ),
   )) return
-  if (x.asked(37, !state.stale)) {
-    state.doubted = x.wrote(38, without(state.doubted, setOf<string>([job.name])))
+  if (x.asked(36, !state.stale)) {
+    state.doubted = x.wrote(37, without(state.doubted, setOf<string>([job.name])))
   }
 }
 
-/** spec/cluster.mu:536 */
+/** spec/cluster.mu:546 */
 function fencedAt(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
-  state.fenced = x.wrote(39, without(state.fenced, setOf<NodeId>([node])))
-  if (!x.asked(40, has(keysOf(state.replica.cluster.hosts), node))) return // it has no part in this
-  const h = valueAt(state.replica.cluster.hosts, node, '539:13')
+  state.fenced = x.wrote(38, without(state.fenced, setOf<NodeId>([node])))
+  if (!x.asked(39, has(keysOf(state.replica.cluster.hosts), node))) return // it has no part in this
+  const h = valueAt(state.replica.cluster.hosts, node, '549:13')
   state.replica = x.wrote(
-    41,
+    40,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             h,
-            down(itemAt(state.replica.cluster.cib.nodes, h, '540:42')),
-            '540:5',
+            down(itemAt(state.replica.cluster.cib.nodes, h, '550:42')),
+            '550:5',
           ),
         }),
       }),
     }),
   )
   const over = setOf<number>(pairs(state.steps).filter(([id, s]) => s.begun && hostOf(s) === h).map(([id, s]) => id))
-  if (x.asked(42, has(state.members, node) || size(over) === 0)) {
-    state.stale = x.wrote(43, true)
+  if (x.asked(41, has(state.members, node) || size(over) === 0)) {
+    state.stale = x.wrote(42, true)
   }
-  state.steps = x.wrote(44, dropKeys(state.steps, over))
+  finish(x, over)
   fence(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  if (x.asked(45, node === self)) {
+  if (x.asked(43, node === self)) {
     x.emit(FencedAlive$({ kind: 'FencedAlive' }))
     x.emit(Drain$({ kind: 'Drain' }))
   }
 }
 
-/** spec/cluster.mu:553 */
+/** spec/cluster.mu:563 */
 function unfencedAt(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   // nobody waits for it
   if (!x.asked(
-    46,
+    44,
     has(keysOf(state.fencing), node) &&
-      valueAt(state.fencing, node, '554:36').action === 'on' &&
+      valueAt(state.fencing, node, '564:36').action === 'on' &&
       has(keysOf(state.replica.cluster.hosts), node),
   )) return
-  const h = valueAt(state.replica.cluster.hosts, node, '556:13')
-  state.steps = x.wrote(
-    47,
-    keepPairs(state.steps, (id, s) => !s.begun || !same(s.deed, Fences$({ kind: 'Fences', host: h, action: 'on' }))),
+  const h = valueAt(state.replica.cluster.hosts, node, '566:13')
+  finish(
+    x,
+    setOf<number>(
+      pairs(keepKeys(state.steps, state.index.fences)).filter(
+        ([id, s]) => s.begun && same(s.deed, Fences$({ kind: 'Fences', host: h, action: 'on' }))
+      ).map(([id, s]) => id),
+    ),
   )
   fence(x, dropKeys(state.fencing, setOf<NodeId>([node])))
   learn(x, h, unfenced(known(x, h)))
-  if (x.asked(48, node === self)) {
-    state.own = x.wrote(49, unfenced(state.own))
+  if (x.asked(45, node === self)) {
+    state.own = x.wrote(46, unfenced(state.own))
   }
 }
 
-/** There may be no transition yet, or a stale one, to say which devices are barred. (spec/cluster.mu:594) */
+/** There may be no transition yet, or a stale one, to say which devices are barred. (spec/cluster.mu:604) */
 function orderFencing(x: ControllerWork, node: NodeId, action: string, origin: NodeId): void {
   const { state } = x
   const unusable = given(
@@ -1907,7 +1945,7 @@ function orderFencing(x: ControllerWork, node: NodeId, action: string, origin: N
         ? barredOn(decided(state.replica.cluster.cib).work, it)
         : setOf<string>(state.replica.cluster.cib.resources.items.map(r => r.name)),
   )
-  const request = alter(requestFor(x, valueAt(state.replica.cluster.hosts, node, '599:30'), action), {
+  const request = alter(requestFor(x, valueAt(state.replica.cluster.hosts, node, '609:30'), action), {
     delay: 0,
     barred: unusable,
   })
@@ -1916,7 +1954,7 @@ function orderFencing(x: ControllerWork, node: NodeId, action: string, origin: N
 
 /**
  * Of a group or clone, all its primitives. The name may also be one that is no longer configured.
- * (spec/cluster.mu:604)
+ * (spec/cluster.mu:614)
  */
 function cleanUp(x: ControllerWork, resource: string, nodes: SortedSet<NodeId>): void {
   const { self, state } = x
@@ -1925,20 +1963,20 @@ function cleanUp(x: ControllerWork, resource: string, nodes: SortedSet<NodeId>):
     setOf<string>([resource]),
     setOf<string>(
       indices(cib.resources).items.filter(
-        e => lineage(cib, e).items.some(p => itemAt(cib.resources, p, '611:46').name === resource)
-      ).map(e => itemAt(cib.resources, e, '609:11').name),
+        e => lineage(cib, e).items.some(p => itemAt(cib.resources, p, '621:46').name === resource)
+      ).map(e => itemAt(cib.resources, e, '619:11').name),
     ),
   )
   for (const name2 of names.items) {
-    if (x.asked(50, has(nodes, self))) {
-      state.own = x.wrote(51, forgiven(state.own, name2))
+    if (x.asked(47, has(nodes, self))) {
+      state.own = x.wrote(48, forgiven(state.own, name2))
     }
     for (const h of keepKeys(state.replica.cluster.hosts, nodes).values) {
       learn(x, h, forgiven(known(x, h), name2))
     }
   }
   state.cleanups = x.wrote(
-    52,
+    49,
     merge(
       state.cleanups,
       mapOf<NodeId, SortedSet<string>>(
@@ -1946,44 +1984,44 @@ function cleanUp(x: ControllerWork, resource: string, nodes: SortedSet<NodeId>):
       ),
     ),
   )
-  state.stale = x.wrote(53, true)
+  state.stale = x.wrote(50, true)
 }
 
 /**
  * History is erased only when the probes can follow at once. Meanwhile a resource could be removed or changed, and never be found.
- * (spec/cluster.mu:622)
+ * (spec/cluster.mu:632)
  */
 function eraseHistories(x: ControllerWork): void {
   const { self, state } = x
   const cib = state.replica.cluster.cib
-  state.own = x.wrote(54, cleaned(state.own, get(state.cleanups, self) ?? emptySet<string>(), underDeadman(cib), cib))
+  state.own = x.wrote(51, cleaned(state.own, get(state.cleanups, self) ?? emptySet<string>(), underDeadman(cib), cib))
   for (const [n, h] of pairs(keepKeys(state.replica.cluster.hosts, keysOf(state.cleanups)))) {
-    learn(x, h, cleaned(known(x, h), valueAt(state.cleanups, n, '626:53'), underDeadman(cib), cib))
+    learn(x, h, cleaned(known(x, h), valueAt(state.cleanups, n, '636:53'), underDeadman(cib), cib))
   }
-  state.cleanups = x.wrote(55, emptyMap<NodeId, SortedSet<string>>())
+  state.cleanups = x.wrote(52, emptyMap<NodeId, SortedSet<string>>())
 }
 
-/** spec/cluster.mu:630 */
+/** spec/cluster.mu:640 */
 function watch(x: ControllerWork, ticket: string, leaving: boolean): void {
   const { state } = x
-  if (!x.asked(56, leaving !== has(keysOf(state.vacant), ticket))) return // it is as it was
+  if (!x.asked(53, leaving !== has(keysOf(state.vacant), ticket))) return // it is as it was
   state.vacant = x.wrote(
-    57,
+    54,
     leaving
       ? merge(state.vacant, mapOf<string, boolean>([[ticket, false]]))
       : dropKeys(state.vacant, setOf<string>([ticket])),
   )
-  state.stale = x.wrote(58, true)
+  state.stale = x.wrote(55, true)
 }
 
 /**
  * Another configuration under the present status. It may have other nodes, or have them in other places.
- * (spec/cluster.mu:669)
+ * (spec/cluster.mu:679)
  */
 function configureOfController(x: ControllerWork, given2: Cluster, changed: SortedSet<string>): void {
   const { self, state } = x
-  state.own = x.wrote(59, outdated(state.own, changed))
-  state.inherited = x.wrote(60, mapValues(state.inherited, (was, job) => was || has(changed, job.name)))
+  state.own = x.wrote(56, outdated(state.own, changed))
+  state.inherited = x.wrote(57, mapValues(state.inherited, (was, job) => was || has(changed, job.name)))
   const before2 = state.replica.cluster
   let cib: Cib = alter(given2.cib, {
     now: before2.cib.now,
@@ -1992,78 +2030,79 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
     tickets: before2.cib.tickets,
   })
   for (const [n, h] of pairs(given2.hosts)) {
-    if (x.asked(61, has(keysOf(before2.hosts), n))) {
-      const old = itemAt(before2.cib.nodes, valueAt(before2.hosts, n, '681:36'), '681:19')
+    if (x.asked(58, has(keysOf(before2.hosts), n))) {
+      const old = itemAt(before2.cib.nodes, valueAt(before2.hosts, n, '691:36'), '691:19')
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
-          updated(alter(itemAt(cib.nodes, h, '682:33'), { peer: old.peer }), outdated(ownOf(old), changed)),
-          '682:9',
+          updated(alter(itemAt(cib.nodes, h, '692:33'), { peer: old.peer }), outdated(ownOf(old), changed)),
+          '692:9',
         ),
       })
-    } else if (x.asked(62, has(keysOf(state.reports), n))) {
+    } else if (x.asked(59, has(keysOf(state.reports), n))) {
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
-          present(itemAt(cib.nodes, h, '684:33'), valueAt(state.reports, n, '684:47').own),
-          '684:9',
+          present(itemAt(cib.nodes, h, '694:33'), valueAt(state.reports, n, '694:47').own),
+          '694:9',
         ),
       })
     }
   }
   cib = alter(cib, { coordinator: get(given2.hosts, first(state.members) ?? self) })
-  if (x.asked(63, !same(given2.hosts, before2.hosts))) {
+  if (x.asked(60, !same(given2.hosts, before2.hosts))) {
     state.steps = x.wrote(
-      64,
+      61,
       carriedOver(
         state.steps,
         mapOf<number, number>(
           pairs(keepKeys(before2.hosts, keysOf(given2.hosts))).map(
-            ([n2, h2]) => [h2, valueAt(given2.hosts, n2, '689:40')] as const
+            ([n2, h2]) => [h2, valueAt(given2.hosts, n2, '699:40')] as const
           ),
         ),
       ),
     )
+    state.index = x.wrote(62, indexOf(state.steps))
   }
-  if (x.asked(65, size(changed) !== 0)) {
-    state.comparing = x.wrote(66, emptyMap<NodeId, Place>())
-    state.reloadable = x.wrote(67, emptyMap<NodeId, SortedSet<Instance>>())
+  if (x.asked(63, size(changed) !== 0)) {
+    state.comparing = x.wrote(64, emptyMap<NodeId, Place>())
+    state.reloadable = x.wrote(65, emptyMap<NodeId, SortedSet<Instance>>())
   }
-  state.stale = x.wrote(68, true)
-  state.replica = x.wrote(69, alter(state.replica, { cluster: alter(given2, { cib }) }))
+  state.stale = x.wrote(66, true)
+  state.replica = x.wrote(67, alter(state.replica, { cluster: alter(given2, { cib }) }))
 }
 
-/** spec/cluster.mu:708 */
+/** spec/cluster.mu:719 */
 function retire(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   const h = get(state.replica.cluster.hosts, node)
   if (h === null) {
-    if (x.asked(70, node === self)) {
+    if (x.asked(68, node === self)) {
       x.emit(Drain$({ kind: 'Drain' }))
     }
   } else {
     learn(x, h, marked(known(x, h), 'shutdown', flag(true)))
-    state.stale = x.wrote(71, true)
-    if (!x.asked(72, node === self)) return // another node shuts down
-    state.own = x.wrote(73, marked(state.own, 'shutdown', flag(true)))
-    x.arm(escalation, delay(patience(x), '716:9'))
+    state.stale = x.wrote(69, true)
+    if (!x.asked(70, node === self)) return // another node shuts down
+    state.own = x.wrote(71, marked(state.own, 'shutdown', flag(true)))
+    x.arm(escalation, delay(patience(x), '727:9'))
   }
 }
 
-/** spec/cluster.mu:739 */
+/** spec/cluster.mu:750 */
 function go(x: ControllerWork): void {
   const { state } = x
   state.replica = x.wrote(
-    74,
+    72,
     alter(state.replica, {
-      place: alter(state.replica.place, { index: int(state.replica.place.index + 1, '740:28') }),
+      place: alter(state.replica.place, { index: int(state.replica.place.index + 1, '751:28') }),
     }),
   )
   advance(x)
-  if (x.asked(75, !underWay(x) && (state.partial || idle(x) && state.vacant.values.some(done2 => !done2)))) {
-    state.stale = x.wrote(76, true)
+  if (x.asked(73, !underWay(x) && (state.partial || idle(x) && state.vacant.values.some(done2 => !done2)))) {
+    state.stale = x.wrote(74, true)
     advance(x)
   }
   x.emit(RosterIs$({
@@ -2074,51 +2113,129 @@ function go(x: ControllerWork): void {
 
 /**
  * An aborted transition is followed by another when its actions have ended. Fencing goes on across transitions.
- * (spec/cluster.mu:753)
+ * (spec/cluster.mu:764)
  */
 function advance(x: ControllerWork): void {
   const { config, state } = x
-  if (!x.asked(77, !state.waits)) return // nodes may still come
-  if (x.asked(78, state.stale)) {
+  if (!x.asked(75, !state.waits)) return // nodes may still come
+  if (x.asked(76, state.stale)) {
     windDown(x)
   }
-  if (x.asked(79, state.stale && config.reloads && !underWay(x))) {
+  if (x.asked(77, state.stale && config.reloads && !underWay(x))) {
     compareParameters(x)
   }
-  if (x.asked(80, state.stale && (!underWay(x) && size(state.comparing) === 0 || overdue(state.replica.cluster.cib)))) {
+  if (x.asked(78, state.stale && (!underWay(x) && size(state.comparing) === 0 || overdue(state.replica.cluster.cib)))) {
     plan(x)
   }
-  if (!x.asked(81, !state.stale)) return // actions are in flight
-  let next: List<number> = ready(state.steps)
-  for (let turn = 0; x.asked(82, size(next) !== 0); turn++) {
-    round(turn, 10000, '760:5')
-    for (const id of next.items) {
-      fire(x, id)
-    }
-    next = ready(state.steps)
+  if (x.asked(79, state.stale)) {
+    state.due = x.wrote(80, emptySet<number>())
+    state.backlog = x.wrote(81, emptyMap<number, List<number>>())
   }
-  const actions = fencingIn(state.steps)
+  if (!x.asked(82, !state.stale)) return // actions are in flight
+  for (const h of keysOf(state.backlog).items) {
+    refill(x, h)
+  }
+  let next: List<number> = takeReady(x)
+  for (let turn = 0; x.asked(83, size(next) !== 0); turn++) {
+    round(turn, 100000, '776:5')
+    for (const id of next.items) {
+      admit(x, id)
+    }
+    next = takeReady(x)
+  }
+  const actions = fencingIn(keepKeys(state.steps, state.index.fences))
   fence(
     x,
     mapOf<NodeId, Request>(
-      pairs(state.replica.cluster.hosts).filter(([n, h]) => has(keysOf(actions), h)).map(
-        ([n, h]) => [n, requestFor(x, h, valueAt(actions, h, '765:30'))] as const
+      pairs(state.replica.cluster.hosts).filter(([n, h2]) => has(keysOf(actions), h2)).map(
+        ([n, h2]) => [n, requestFor(x, h2, valueAt(actions, h2, '781:30'))] as const
       ),
     ),
   )
 }
 
-/** spec/cluster.mu:773 */
+/** What `ready` says of all steps. Those are looked through only when none has begun. (spec/cluster.mu:785) */
+function takeReady(x: ControllerWork): List<number> {
+  const { state } = x
+  const next = new List<number>(
+    pairs(keepKeys(state.steps, union(state.due, state.index.releases))).filter(
+      ([id, s]) => isUnblocked(state.steps, s)
+    ).map(([id, s]) => id),
+  )
+  state.due = x.wrote(84, emptySet<number>())
+  if (x.asked(
+    85,
+    size(next) !== 0 ||
+      size(state.index.flying) !== 0 ||
+      state.index.fences.items.some(id2 => valueAt(state.steps, id2, '788:71').begun),
+  )) {
+    return next
+  }
+  return ready(state.steps)
+}
+
+/** spec/cluster.mu:795 */
+function admit(x: ControllerWork, id: number): void {
+  const { state } = x
+  const h = windowOf(valueAt(state.steps, id, '796:20').deed)
+  matched: {
+    if (h !== null) {
+      if (x.asked(86, isFull(x, h))) {
+        state.backlog = x.wrote(87, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
+        break matched
+      }
+    }
+    {
+      fire(x, id)
+      break matched
+    }
+  }
+}
+
+/** spec/cluster.mu:801 */
+function refill(x: ControllerWork, host: number): void {
+  const { state } = x
+  let rest: List<number> = valueAt(state.backlog, host, '802:16')
+  const limit = size(valueAt(state.backlog, host, '803:54'))
+  for (let turn = 0; x.asked(88, size(rest) !== 0 && !isFull(x, host)); turn++) {
+    round(turn, limit, '803:5')
+    if (x.asked(
+      89,
+      has(state.steps, itemAt(rest, 0, '805:10')) && !valueAt(state.steps, itemAt(rest, 0, '805:41'), '805:35').begun,
+    )) {
+      fire(x, itemAt(rest, 0, '805:63'))
+    }
+    rest = drop(rest, 1)
+  }
+  state.backlog = x.wrote(
+    90,
+    size(rest) === 0
+      ? dropKeys(state.backlog, setOf<number>([host]))
+      : merge(state.backlog, mapOf<number, List<number>>([[host, rest]])),
+  )
+}
+
+/** spec/cluster.mu:811 */
+function finish(x: ControllerWork, over: SortedSet<number>): void {
+  const { state } = x
+  for (const id of over.items) {
+    state.due = x.wrote(91, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
+    state.index = x.wrote(92, withoutStep(state.index, id, valueAt(state.steps, id, '814:39')))
+    state.steps = x.wrote(93, dropKeys(state.steps, setOf<number>([id])))
+  }
+}
+
+/** spec/cluster.mu:824 */
 function windDown(x: ControllerWork): void {
-  for (let turn = 0; x.asked(83, size(unblockedLasting(x)) !== 0); turn++) {
-    round(turn, 10000, '774:5')
+  for (let turn = 0; x.asked(94, size(unblockedLasting(x)) !== 0); turn++) {
+    round(turn, 10000, '825:5')
     for (const id of unblockedLasting(x).items) {
       fire(x, id)
     }
   }
 }
 
-/** spec/cluster.mu:779 */
+/** spec/cluster.mu:830 */
 function compareParameters(x: ControllerWork): void {
   const { self, state } = x
   for (const [n, h] of pairs(
@@ -2127,29 +2244,29 @@ function compareParameters(x: ControllerWork): void {
       keysOf(state.comparing),
     ),
   )) {
-    const instances = outdatedOn(itemAt(state.replica.cluster.cib.nodes, h, '781:34'))
-    if (x.asked(84, size(instances) !== 0)) {
-      state.comparing = x.wrote(85, put(state.comparing, n, state.replica.place))
-      if (x.asked(86, n === self)) {
+    const instances = outdatedOn(itemAt(state.replica.cluster.cib.nodes, h, '832:34'))
+    if (x.asked(95, size(instances) !== 0)) {
+      state.comparing = x.wrote(96, put(state.comparing, n, state.replica.place))
+      if (x.asked(97, n === self)) {
         x.emit(CompareParameters$({ kind: 'CompareParameters', place: state.replica.place, instances }))
       }
     }
   }
 }
 
-/** spec/cluster.mu:789 */
+/** spec/cluster.mu:840 */
 function fence(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
   const { state } = x
-  if (!x.asked(87, !same(requests, state.fencing))) return // it goes on
-  state.fencing = x.wrote(88, requests)
+  if (!x.asked(98, !same(requests, state.fencing))) return // it goes on
+  state.fencing = x.wrote(99, requests)
   x.emit(FencingNeeded$({ kind: 'FencingNeeded', requests }))
 }
 
-/** spec/cluster.mu:795 */
+/** spec/cluster.mu:846 */
 function plan(x: ControllerWork): void {
   const { state } = x
-  state.partial = x.wrote(89, underWay(x))
-  if (x.asked(90, size(state.cleanups) !== 0 && !state.partial)) {
+  state.partial = x.wrote(100, underWay(x))
+  if (x.asked(101, size(state.cleanups) !== 0 && !state.partial)) {
     eraseHistories(x)
   }
   const cluster = attributed(state.replica.cluster, state.attributes)
@@ -2159,87 +2276,91 @@ function plan(x: ControllerWork): void {
       nodes: replaceAt(
         cib.nodes,
         h,
-        withReloads(itemAt(cib.nodes, h, '801:35'), valueAt(state.reloadable, n, '801:49')),
-        '801:7',
+        withReloads(itemAt(cib.nodes, h, '852:35'), valueAt(state.reloadable, n, '852:49')),
+        '852:7',
       ),
     })
   }
-  state.stale = x.wrote(91, false)
+  state.stale = x.wrote(102, false)
   const transition = decided(state.partial ? assumingActive(cib) : cib)
   const probing = promotingAfterProbes(canonicalSteps(transition))
   const all = afterOpposites(probing, cib)
   state.steps = x.wrote(
-    92,
+    103,
     state.partial ? urgentSteps(all, state.steps, cib) : withoutDoubtfulStarts(all, transition.work),
   )
-  if (x.asked(93, size(state.doubted) !== 0)) {
-    state.doubted = x.wrote(94, intersect(state.doubted, setOf<string>(cib.resources.items.map(r => r.name))))
+  if (x.asked(104, size(state.doubted) !== 0)) {
+    state.doubted = x.wrote(105, intersect(state.doubted, setOf<string>(cib.resources.items.map(r => r.name))))
   }
-  if (x.asked(95, !state.partial)) {
-    state.steps = x.wrote(96, withReprobes(state.steps, transition.work, state.doubted))
+  if (x.asked(106, !state.partial)) {
+    state.steps = x.wrote(107, withReprobes(state.steps, transition.work, state.doubted))
   }
-  state.exposed = x.wrote(97, size(state.doubted) !== 0 && hasUnfenced(all, transition.work))
-  state.routes = x.wrote(98, routesOf(state.steps, transition.work))
-  state.lasting = x.wrote(99, unabortable(state.steps, transition.work))
+  state.exposed = x.wrote(108, size(state.doubted) !== 0 && hasUnfenced(all, transition.work))
+  state.index = x.wrote(109, indexOf(state.steps))
+  state.due = x.wrote(110, keysOf(state.steps))
+  state.backlog = x.wrote(111, emptyMap<number, List<number>>())
+  state.routes = x.wrote(112, routesOf(state.steps, transition.work))
+  state.lasting = x.wrote(113, unabortable(state.steps, transition.work))
   state.delays = x.wrote(
-    100,
+    114,
     mapOf<number, number>(
       transition.work.actions.items.filter(a => a.delay > 0).map(a => [a.host ?? 0, a.delay] as const),
     ),
   )
   for (const [ticket, done2] of pairs(state.vacant)) {
-    state.vacant = x.wrote(101, put(state.vacant, ticket, !state.partial && vacated(transition.work, all, ticket)))
-    if (x.asked(102, valueAt(state.vacant, ticket, '816:10') && !done2)) {
+    state.vacant = x.wrote(115, put(state.vacant, ticket, !state.partial && vacated(transition.work, all, ticket)))
+    if (x.asked(116, valueAt(state.vacant, ticket, '870:10') && !done2)) {
       x.emit(TicketStopped$({ kind: 'TicketStopped', ticket }))
     }
   }
-  if (x.asked(103, handsOver(transition.work, state.steps))) {
-    state.partial = x.wrote(104, true)
+  if (x.asked(117, handsOver(transition.work, state.steps))) {
+    state.partial = x.wrote(118, true)
   }
   const h2 = place(x)
   if (h2 === null) {
-    state.barred = x.wrote(105, setOf<string>(cib.resources.items.map(r2 => r2.name)))
+    state.barred = x.wrote(119, setOf<string>(cib.resources.items.map(r2 => r2.name)))
   } else {
-    state.barred = x.wrote(106, barredOn(transition.work, h2))
+    state.barred = x.wrote(120, barredOn(transition.work, h2))
     x.emit(Planned$({ kind: 'Planned', transition, host: h2, cluster }))
   }
 }
 
-/** spec/cluster.mu:846 */
+/** spec/cluster.mu:900 */
 function fire(x: ControllerWork, id: number): void {
   const { state } = x
-  const step = valueAt(state.steps, id, '847:16')
-  if (x.asked(107, hostOf(step) === null)) {
-    state.steps = x.wrote(108, dropKeys(state.steps, setOf<number>([id])))
+  const step = valueAt(state.steps, id, '901:16')
+  if (x.asked(121, hostOf(step) === null)) {
+    finish(x, setOf<number>([id]))
   } else {
-    state.steps = x.wrote(109, put(state.steps, id, alter(valueAt(state.steps, id, '848:64'), { begun: true })))
+    state.steps = x.wrote(122, put(state.steps, id, alter(valueAt(state.steps, id, '905:7'), { begun: true })))
+    state.index = x.wrote(123, withBegun(state.index, id, step.deed))
   }
   const it = step.deed
   matched: {
     if (it.kind === 'Runs') {
       const { host: h, job } = it
       learn(x, h, initiated(x, known(x, h), id, job))
-      if (x.asked(110, has(state.routes, id))) {
-        state.doubted = x.wrote(111, union(state.doubted, setOf<string>([job.name])))
+      if (x.asked(124, has(state.routes, id))) {
+        state.doubted = x.wrote(125, union(state.doubted, setOf<string>([job.name])))
       }
       for (const [n, report] of pairs(state.reports)) {
-        if (x.asked(112, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
+        if (x.asked(126, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
           state.reports = x.wrote(
-            113,
+            127,
             put(
               state.reports,
               n,
-              alter(valueAt(state.reports, n, '855:13'), {
+              alter(valueAt(state.reports, n, '914:13'), {
                 unprobed: only(report.unprobed, j => !sameResource(j, job)),
               }),
             ),
           )
         }
       }
-      if (!x.asked(114, h === place(x))) return // another node runs it
-      state.own = x.wrote(115, initiated(x, state.own, id, job))
+      if (!x.asked(128, h === place(x))) return // another node runs it
+      state.own = x.wrote(129, initiated(x, state.own, id, job))
       state.inherited = x.wrote(
-        116,
+        130,
         dropKeys(state.inherited, only(keysOf(state.inherited), j2 => sameResource(j2, job))),
       )
       x.emit(Execute$({ kind: 'Execute', job, action: step.action }))
@@ -2248,31 +2369,31 @@ function fire(x: ControllerWork, id: number): void {
     if (it.kind === 'Ends') {
       const { host: h2, job: job2 } = it
       learn(x, h2, unwatched(known(x, h2), job2))
-      if (!x.asked(117, h2 === place(x))) return // another node cancels it
-      state.own = x.wrote(118, unwatched(state.own, job2))
+      if (!x.asked(131, h2 === place(x))) return // another node cancels it
+      state.own = x.wrote(132, unwatched(state.own, job2))
       x.emit(CancelRecurring$({ kind: 'CancelRecurring', job: job2 }))
       break matched
     }
     if (it.kind === 'Forgives') {
       const { host: h3, name: name2 } = it
       learn(x, h3, forgiven(known(x, h3), name2))
-      if (x.asked(119, h3 === place(x))) {
-        state.own = x.wrote(120, forgiven(state.own, name2))
+      if (x.asked(133, h3 === place(x))) {
+        state.own = x.wrote(134, forgiven(state.own, name2))
       }
       break matched
     }
     if (it.kind === 'Forgets') {
       const { host: h4, name: name3 } = it
       learn(x, h4, forgotten(known(x, h4), name3))
-      if (x.asked(121, h4 === place(x))) {
-        state.own = x.wrote(122, forgotten(state.own, name3))
+      if (x.asked(135, h4 === place(x))) {
+        state.own = x.wrote(136, forgotten(state.own, name3))
       }
       break matched
     }
     if (it.kind === 'Releases') {
       const { host: h5 } = it
-      if (x.asked(123, state.exposed)) {
-        if (x.asked(124, h5 === place(x))) {
+      if (x.asked(137, state.exposed)) {
+        if (x.asked(138, h5 === place(x))) {
           x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
           x.emit(Drain$({ kind: 'Drain' }))
         }
@@ -2282,22 +2403,22 @@ function fire(x: ControllerWork, id: number): void {
     if (it.kind === 'Releases') {
       const { host: h6 } = it
       state.replica = x.wrote(
-        125,
+        139,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, {
             cib: alter(state.replica.cluster.cib, {
               nodes: replaceAt(
                 state.replica.cluster.cib.nodes,
                 h6,
-                departed(itemAt(state.replica.cluster.cib.nodes, h6, '883:50')),
-                '883:9',
+                departed(itemAt(state.replica.cluster.cib.nodes, h6, '942:50')),
+                '942:9',
               ),
             }),
           }),
         }),
       )
-      if (!x.asked(126, h6 === place(x))) return // another node leaves
-      state.released = x.wrote(127, true)
+      if (!x.asked(140, h6 === place(x))) return // another node leaves
+      state.released = x.wrote(141, true)
       x.emit(Departing$({ kind: 'Departing', vacant: size(activeIn(state.own)) === 0 && size(state.inherited) === 0 }))
       x.emit(Ask$({ kind: 'Ask', id: farewell, order: Barrier$({ kind: 'Barrier' }) }))
       break matched
@@ -2309,32 +2430,32 @@ function fire(x: ControllerWork, id: number): void {
   }
 }
 
-/** spec/cluster.mu:314 */
+/** spec/cluster.mu:323 */
 function place({ self, state }: ControllerReading): number | null {
   return get(state.replica.cluster.hosts, self)
 }
 
-/** spec/cluster.mu:315 */
+/** spec/cluster.mu:324 */
 function quorum({ state }: ControllerReading): boolean {
   return subset(state.members, keysOf(state.reports)) && state.reports.values.every(report => report.quorate)
 }
 
-/** spec/cluster.mu:316 */
+/** spec/cluster.mu:325 */
 function idle({ state }: ControllerReading): boolean {
   return state.phase === 'Acting' && !state.stale && !state.partial && !state.waits && size(state.steps) === 0
 }
 
-/** spec/cluster.mu:317 */
+/** spec/cluster.mu:326 */
 function settings({ state }: ControllerReading): SortedMap<string, Value> {
   return merged(state.replica.cluster.cib.settings, nobody)
 }
 
-/** spec/cluster.mu:318 */
+/** spec/cluster.mu:327 */
 function after(x: ControllerReading, before2: Own, job: Job, ending: Ending): Own {
   return ended(before2, job, ending, truth(settings(x), 'start-failure-is-fatal', true))
 }
 
-/** A member that the CIB lacks may be added later, and then its own state is needed. (spec/cluster.mu:450) */
+/** A member that the CIB lacks may be added later, and then its own state is needed. (spec/cluster.mu:459) */
 function spent(report: Report, listed: boolean): Report {
   return alter(report, {
     fresh: false,
@@ -2346,48 +2467,53 @@ function spent(report: Report, listed: boolean): Report {
   })
 }
 
-/** spec/cluster.mu:498 */
+/** spec/cluster.mu:507 */
 function known({ state }: ControllerReading, host: number): Own {
-  return ownOf(itemAt(state.replica.cluster.cib.nodes, host, '498:36'))
+  return ownOf(itemAt(state.replica.cluster.cib.nodes, host, '507:36'))
 }
 
-/** spec/cluster.mu:701 */
+/** spec/cluster.mu:712 */
 function patience(x: ControllerReading): number {
-  return int(time(settings(x), 'shutdown-escalation', 1200000) * 1, '701:29')
+  return int(time(settings(x), 'shutdown-escalation', 1200000) * 1, '712:29')
 }
 
-/** spec/cluster.mu:750 */
+/** spec/cluster.mu:761 */
 function underWay({ state }: ControllerReading): boolean {
-  return size(inFlight(state.steps)) !== 0 || state.replica.cluster.cib.nodes.items.some(node => busy(node))
+  return size(state.index.flying) !== 0 || state.replica.cluster.cib.nodes.items.some(node => busy(node))
 }
 
-/** spec/cluster.mu:768 */
+/** spec/cluster.mu:794 */
+function isFull({ config, state }: ControllerReading, host: number): boolean {
+  return (get(state.index.load, host) ?? 0) >= config.window
+}
+
+/** spec/cluster.mu:819 */
 function unblockedLasting({ state }: ControllerReading): SortedSet<number> {
   return only(
     state.lasting,
     id => has(state.steps, id) &&
-      !valueAt(state.steps, id, '771:31').begun &&
-      !valueAt(state.steps, id, '771:63').after.items.some(other => has(state.steps, other)),
+      !valueAt(state.steps, id, '822:31').begun &&
+      !valueAt(state.steps, id, '822:63').after.items.some(other => has(state.steps, other)),
   )
 }
 
-/** spec/cluster.mu:828 */
+/** spec/cluster.mu:882 */
 function requestFor(x: ControllerReading, host: number, action: string): Request {
   const { state } = x
   return Request$({
-    name: itemAt(state.replica.cluster.cib.nodes, host, '832:11').name,
+    name: itemAt(state.replica.cluster.cib.nodes, host, '886:11').name,
     action,
     timeout: time(settings(x), 'fencing-timeout', time(settings(x), 'stonith-timeout', 60000)),
-    delay: action === 'on' ? 0 : int(1000 * (get(state.delays, host) ?? 0), '835:42'),
+    delay: action === 'on' ? 0 : int(1000 * (get(state.delays, host) ?? 0), '889:42'),
     barred: state.barred,
     succeeded: emptySet<Call>(),
   })
 }
 
-/** spec/cluster.mu:840 */
+/** spec/cluster.mu:894 */
 function initiated({ state }: ControllerReading, before2: Own, id: number, job: Job): Own {
   return has(state.routes, id)
-    ? routed(begun(before2, job), job, valueAt(state.routes, id, '844:65'), state.replica.cluster.cib)
+    ? routed(begun(before2, job), job, valueAt(state.routes, id, '898:65'), state.replica.cluster.cib)
     : begun(before2, job)
 }
 
@@ -2397,208 +2523,224 @@ const settingsOfController: Settings<ControllerConfig> = {
     { name: 'joining', shape: { kind: 'duration' }, optional: true },
     { name: 'parting', shape: { kind: 'duration' }, optional: true },
     { name: 'reloads', shape: { kind: 'bool' }, optional: true },
+    { name: 'window', shape: { kind: 'int' }, optional: true },
   ],
   defaults: {
     joining: () => 20000,
     parting: () => 15000,
     reloads: () => false,
+    window: () => 128,
   },
   requires: [],
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 341, column: 5, text: 'become Waiting', field: 'phase' },
-  /* 1 */ { kind: 'assign', file, line: 342, column: 5, text: 'reports := {}', field: 'reports' },
-  /* 2 */ { kind: 'assign', file, line: 343, column: 5, text: 'doubts := {}', field: 'doubts' },
-  /* 3 */ { kind: 'if', file, line: 384, column: 10, text: 'changed or not isConfigured(job, replica.cluster.cib)' },
-  /* 4 */ { kind: 'assign', file, line: 385, column: 9, text: 'inherited := inherited - { job }', field: 'inherited' },
-  /* 5 */ { kind: 'assign', file, line: 386, column: 9, text: 'own := outdated(begun(own, job), { job.name })', field: 'own' },
-  /* 6 */ { kind: 'assign', file, line: 418, column: 5, text: 'become Acting', field: 'phase' },
-  /* 7 */ { kind: 'if', file, line: 421, column: 10, text: 'n in members' },
-  /* 8 */ { kind: 'assign', file, line: 425, column: 9, text: 'seen[n] := max([get(r.seen, n) ?? 0 for _, r in reports])', field: 'seen' },
-  /* 9 */ { kind: 'assign', file, line: 433, column: 5, text: 'asOf := seen', field: 'asOf' },
-  /* 10 */ { kind: 'assign', file, line: 434, column: 5, text: 'cleanups := { n: r.cleanups for n, r in reports where r.cleanups != {} }', field: 'cleanups' },
-  /* 11 */ { kind: 'assign', file, line: 435, column: 5, text: 'doubted := doubts', field: 'doubted' },
-  /* 12 */ { kind: 'assign', file, line: 436, column: 5, text: 'doubts := {}', field: 'doubts' },
-  /* 13 */ { kind: 'assign', file, line: 440, column: 5, text: 'replica := Replica(place: Place(ring: ring, index: 0), cluster: replica.cluster with { cib: cib })', field: 'replica' },
-  /* 14 */ { kind: 'assign', file, line: 442, column: 5, text: 'waits := (forall _, r in reports: r.fresh) and not keys(replica.cluster.hosts) subset members', field: 'waits' },
-  /* 15 */ { kind: 'if', file, line: 443, column: 8, text: 'waits' },
-  /* 16 */ { kind: 'assign', file, line: 443, column: 36, text: 'fresh := false', field: 'fresh' },
-  /* 17 */ { kind: 'assign', file, line: 444, column: 5, text: 'reports := { n: spent(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
-  /* 18 */ { kind: 'assign', file, line: 463, column: 5, text: 'replica.cluster.cib.quorate := quorum()', field: 'replica' },
-  /* 19 */ { kind: 'if', file, line: 464, column: 8, text: 'quorum()' },
-  /* 20 */ { kind: 'assign', file, line: 464, column: 19, text: 'replica.cluster.cib.panics := true', field: 'replica' },
-  /* 21 */ { kind: 'assign', file, line: 465, column: 5, text: 'stale := true', field: 'stale' },
-  /* 22 */ { kind: 'assign', file, line: 502, column: 7, text: 'replica.cluster.cib.nodes[host] := updated(replica.cluster.cib.nodes[host], now)', field: 'replica' },
-  /* 23 */ { kind: 'if', file, line: 506, column: 18, text: 'from in keys(reports)' },
-  /* 24 */ { kind: 'assign', file, line: 507, column: 9, text: 'reports[from].own := after(reports[from].own, job, ending)', field: 'reports' },
-  /* 25 */ { kind: 'assign', file, line: 511, column: 9, text: 'replica.cluster.cib.now := max(replica.cluster.cib.now, ending.at)', field: 'replica' },
-  /* 26 */ { kind: 'assign', file, line: 514, column: 9, text: 'steps := steps - mine', field: 'steps' },
-  /* 27 */ { kind: 'if', file, line: 515, column: 12, text: 'mine != {} and not failed(job, ending)' },
-  /* 28 */ { kind: 'if', file, line: 516, column: 12, text: 'job.task == "reload-agent" and from in keys(reloadable)' },
-  /* 29 */ { kind: 'assign', file, line: 517, column: 11, text: 'reloadable[from] := reloadable[from] - { Instance(name: job.name, number: job.number) }', field: 'reloadable' },
-  /* 30 */ { kind: 'when', file, line: 519, column: 14, text: 'job.task != "notify"', reason: 'its result is not recorded, so another transition would only repeat it' },
-  /* 31 */ { kind: 'if', file, line: 521, column: 12, text: 'mine == {} or failed(job, ending) or isProbe(job) and ending.code != job.expected' },
-  /* 32 */ { kind: 'assign', file, line: 522, column: 11, text: 'stale := true', field: 'stale' },
-  /* 33 */ { kind: 'if', file, line: 529, column: 8, text: 'job.task == "migrate_to"' },
-  /* 34 */ { kind: 'assign', file, line: 529, column: 35, text: 'lasting := lasting + arrivals(steps, job)', field: 'lasting' },
-  /* 35 */ { kind: 'when', file, line: 530, column: 10, text: 'reprobe or job.task == "migrate_from"', reason: 'it says nothing of other nodes' },
-  /* 36 */ { kind: 'when', file, line: 531, column: 10, text: 'no id, s in steps: concerns(s, { job.name }) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
-  /* 37 */ { kind: 'if', file, line: 533, column: 8, text: 'not stale' },
-  /* 38 */ { kind: 'assign', file, line: 533, column: 20, text: 'doubted := doubted - { job.name }', field: 'doubted' },
-  /* 39 */ { kind: 'assign', file, line: 537, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 40 */ { kind: 'when', file, line: 538, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'it has no part in this' },
-  /* 41 */ { kind: 'assign', file, line: 540, column: 5, text: 'replica.cluster.cib.nodes[h] := down(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 42 */ { kind: 'if', file, line: 543, column: 8, text: 'node in members or over == {}' },
-  /* 43 */ { kind: 'assign', file, line: 543, column: 40, text: 'stale := true', field: 'stale' },
-  /* 44 */ { kind: 'assign', file, line: 544, column: 5, text: 'steps := steps - over', field: 'steps' },
-  /* 45 */ { kind: 'if', file, line: 547, column: 8, text: 'node == self' },
-  /* 46 */ { kind: 'when', file, line: 554, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'nobody waits for it' },
-  /* 47 */ { kind: 'assign', file, line: 557, column: 5, text: 'steps := { id: s for id, s in steps where not s.begun or s.deed != Fences(host: h, action: "on") }', field: 'steps' },
-  /* 48 */ { kind: 'if', file, line: 560, column: 8, text: 'node == self' },
-  /* 49 */ { kind: 'assign', file, line: 560, column: 23, text: 'own := unfenced(own)', field: 'own' },
-  /* 50 */ { kind: 'if', file, line: 614, column: 10, text: 'self in nodes' },
-  /* 51 */ { kind: 'assign', file, line: 614, column: 26, text: 'own := forgiven(own, name)', field: 'own' },
-  /* 52 */ { kind: 'assign', file, line: 617, column: 5, text: 'cleanups := cleanups + { n: (get(cleanups, n) ?? {}) + names for n in nodes }', field: 'cleanups' },
-  /* 53 */ { kind: 'assign', file, line: 618, column: 5, text: 'stale := true', field: 'stale' },
-  /* 54 */ { kind: 'assign', file, line: 624, column: 5, text: 'own := cleaned(own, get(cleanups, self) ?? {}, underDeadman(cib), cib)', field: 'own' },
-  /* 55 */ { kind: 'assign', file, line: 627, column: 5, text: 'cleanups := {}', field: 'cleanups' },
-  /* 56 */ { kind: 'when', file, line: 631, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'it is as it was' },
-  /* 57 */ { kind: 'assign', file, line: 632, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
-  /* 58 */ { kind: 'assign', file, line: 633, column: 5, text: 'stale := true', field: 'stale' },
-  /* 59 */ { kind: 'assign', file, line: 670, column: 5, text: 'own := outdated(own, changed)', field: 'own' },
-  /* 60 */ { kind: 'assign', file, line: 671, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
-  /* 61 */ { kind: 'if', file, line: 680, column: 10, text: 'n in keys(before.hosts)' },
-  /* 62 */ { kind: 'if', file, line: 683, column: 17, text: 'n in keys(reports)' },
-  /* 63 */ { kind: 'if', file, line: 688, column: 8, text: 'given.hosts != before.hosts' },
-  /* 64 */ { kind: 'assign', file, line: 689, column: 7, text: 'steps := carriedOver(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
-  /* 65 */ { kind: 'if', file, line: 691, column: 8, text: 'changed != {}' },
-  /* 66 */ { kind: 'assign', file, line: 692, column: 7, text: 'comparing := {}', field: 'comparing' },
-  /* 67 */ { kind: 'assign', file, line: 693, column: 7, text: 'reloadable := {}', field: 'reloadable' },
-  /* 68 */ { kind: 'assign', file, line: 695, column: 5, text: 'stale := true', field: 'stale' },
-  /* 69 */ { kind: 'assign', file, line: 696, column: 5, text: 'replica.cluster := given with { cib: cib }', field: 'replica' },
-  /* 70 */ { kind: 'if', file, line: 710, column: 18, text: 'node == self' },
-  /* 71 */ { kind: 'assign', file, line: 713, column: 9, text: 'stale := true', field: 'stale' },
-  /* 72 */ { kind: 'when', file, line: 714, column: 14, text: 'node == self', reason: 'another node shuts down' },
-  /* 73 */ { kind: 'assign', file, line: 715, column: 9, text: 'own := marked(own, "shutdown", Some(flag(true)))', field: 'own' },
-  /* 74 */ { kind: 'assign', file, line: 740, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
-  /* 75 */ { kind: 'if', file, line: 743, column: 8, text: 'not underWay() and (partial or idle() and exists _, done in vacant: not done)' },
-  /* 76 */ { kind: 'assign', file, line: 744, column: 7, text: 'stale := true', field: 'stale' },
-  /* 77 */ { kind: 'when', file, line: 754, column: 10, text: 'not waits', reason: 'nodes may still come' },
-  /* 78 */ { kind: 'if', file, line: 755, column: 8, text: 'stale' },
-  /* 79 */ { kind: 'if', file, line: 756, column: 8, text: 'stale and config.reloads and not underWay()' },
-  /* 80 */ { kind: 'if', file, line: 757, column: 8, text: 'stale and (not underWay() and comparing == {} or overdue(replica.cluster.cib))' },
-  /* 81 */ { kind: 'when', file, line: 758, column: 10, text: 'not stale', reason: 'actions are in flight' },
-  /* 82 */ { kind: 'while', file, line: 760, column: 11, text: 'next != []' },
-  /* 83 */ { kind: 'while', file, line: 774, column: 11, text: 'unblockedLasting() != {}' },
-  /* 84 */ { kind: 'if', file, line: 782, column: 10, text: 'instances != {}' },
-  /* 85 */ { kind: 'assign', file, line: 783, column: 9, text: 'comparing[n] := replica.place', field: 'comparing' },
-  /* 86 */ { kind: 'if', file, line: 784, column: 12, text: 'n == self' },
-  /* 87 */ { kind: 'when', file, line: 790, column: 10, text: 'requests != fencing', reason: 'it goes on' },
-  /* 88 */ { kind: 'assign', file, line: 791, column: 5, text: 'fencing := requests', field: 'fencing' },
-  /* 89 */ { kind: 'assign', file, line: 796, column: 5, text: 'partial := underWay()', field: 'partial' },
-  /* 90 */ { kind: 'if', file, line: 797, column: 8, text: 'cleanups != {} and not partial' },
-  /* 91 */ { kind: 'assign', file, line: 803, column: 5, text: 'stale := false', field: 'stale' },
-  /* 92 */ { kind: 'assign', file, line: 807, column: 5, text: 'steps := if partial then urgentSteps(all, steps, cib) else withoutDoubtfulStarts(all, transition.work)', field: 'steps' },
-  /* 93 */ { kind: 'if', file, line: 808, column: 8, text: 'doubted != {}' },
-  /* 94 */ { kind: 'assign', file, line: 808, column: 24, text: 'doubted := doubted & { r.name for r in cib.resources }', field: 'doubted' },
-  /* 95 */ { kind: 'if', file, line: 809, column: 8, text: 'not partial' },
-  /* 96 */ { kind: 'assign', file, line: 809, column: 22, text: 'steps := withReprobes(steps, transition.work, doubted)', field: 'steps' },
-  /* 97 */ { kind: 'assign', file, line: 810, column: 5, text: 'exposed := doubted != {} and hasUnfenced(all, transition.work)', field: 'exposed' },
-  /* 98 */ { kind: 'assign', file, line: 811, column: 5, text: 'routes := routesOf(steps, transition.work)', field: 'routes' },
-  /* 99 */ { kind: 'assign', file, line: 812, column: 5, text: 'lasting := unabortable(steps, transition.work)', field: 'lasting' },
-  /* 100 */ { kind: 'assign', file, line: 813, column: 5, text: 'delays := { a.host ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
-  /* 101 */ { kind: 'assign', file, line: 815, column: 7, text: 'vacant[ticket] := not partial and vacated(transition.work, all, ticket)', field: 'vacant' },
-  /* 102 */ { kind: 'if', file, line: 816, column: 10, text: 'vacant[ticket] and not done' },
-  /* 103 */ { kind: 'if', file, line: 818, column: 8, text: 'handsOver(transition.work, steps)' },
-  /* 104 */ { kind: 'assign', file, line: 818, column: 44, text: 'partial := true', field: 'partial' },
-  /* 105 */ { kind: 'assign', file, line: 820, column: 15, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
-  /* 106 */ { kind: 'assign', file, line: 822, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
-  /* 107 */ { kind: 'if', file, line: 848, column: 8, text: 'hostOf(step) == None' },
-  /* 108 */ { kind: 'assign', file, line: 848, column: 31, text: 'steps := steps - { id }', field: 'steps' },
-  /* 109 */ { kind: 'assign', file, line: 848, column: 64, text: 'steps[id].begun := true', field: 'steps' },
-  /* 110 */ { kind: 'if', file, line: 852, column: 12, text: 'id in routes' },
-  /* 111 */ { kind: 'assign', file, line: 852, column: 27, text: 'doubted := doubted + { job.name }', field: 'doubted' },
-  /* 112 */ { kind: 'if', file, line: 854, column: 14, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
-  /* 113 */ { kind: 'assign', file, line: 855, column: 13, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
-  /* 114 */ { kind: 'when', file, line: 858, column: 14, text: 'Some(h) == place()', reason: 'another node runs it' },
-  /* 115 */ { kind: 'assign', file, line: 859, column: 9, text: 'own := initiated(own, id, job)', field: 'own' },
-  /* 116 */ { kind: 'assign', file, line: 860, column: 9, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
-  /* 117 */ { kind: 'when', file, line: 865, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
-  /* 118 */ { kind: 'assign', file, line: 866, column: 9, text: 'own := unwatched(own, job)', field: 'own' },
-  /* 119 */ { kind: 'if', file, line: 871, column: 12, text: 'Some(h) == place()' },
-  /* 120 */ { kind: 'assign', file, line: 871, column: 33, text: 'own := forgiven(own, name)', field: 'own' },
-  /* 121 */ { kind: 'if', file, line: 875, column: 12, text: 'Some(h) == place()' },
-  /* 122 */ { kind: 'assign', file, line: 875, column: 33, text: 'own := forgotten(own, name)', field: 'own' },
-  /* 123 */ { kind: 'where', file, line: 878, column: 25, text: 'exposed' },
-  /* 124 */ { kind: 'if', file, line: 878, column: 39, text: 'Some(h) == place()' },
-  /* 125 */ { kind: 'assign', file, line: 883, column: 9, text: 'replica.cluster.cib.nodes[h] := departed(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 126 */ { kind: 'when', file, line: 884, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 127 */ { kind: 'assign', file, line: 885, column: 9, text: 'released := true', field: 'released' },
-  /* 128 */ { kind: 'assign', file, line: 325, column: 26, text: 'inherited := probes', field: 'inherited' },
-  /* 129 */ { kind: 'assign', file, line: 326, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
-  /* 130 */ { kind: 'assign', file, line: 333, column: 5, text: 'members := {}', field: 'members' },
-  /* 131 */ { kind: 'assign', file, line: 337, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 132 */ { kind: 'assign', file, line: 338, column: 5, text: 'members := all', field: 'members' },
-  /* 133 */ { kind: 'assign', file, line: 348, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
-  /* 134 */ { kind: 'when', file, line: 350, column: 10, text: 'members != {}', reason: 'the ring has ended' },
-  /* 135 */ { kind: 'if', file, line: 352, column: 8, text: 'since == 0 and size(members) > 1' },
-  /* 136 */ { kind: 'assign', file, line: 352, column: 43, text: 'since := ring.seq', field: 'since' },
-  /* 137 */ { kind: 'assign', file, line: 353, column: 5, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
-  /* 138 */ { kind: 'assign', file, line: 355, column: 7, text: 'replica.cluster.cib.nodes[h] := down(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 139 */ { kind: 'assign', file, line: 357, column: 5, text: 'fenced := {}', field: 'fenced' },
-  /* 140 */ { kind: 'if', file, line: 377, column: 8, text: 'doubted != {}' },
-  /* 141 */ { kind: 'when', file, line: 393, column: 10, text: 'now != quorate', reason: 'it is as it was' },
-  /* 142 */ { kind: 'assign', file, line: 394, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 143 */ { kind: 'if', file, line: 395, column: 8, text: 'self in keys(reports)' },
-  /* 144 */ { kind: 'where', file, line: 400, column: 36, text: 'theirs == ring and from in members' },
-  /* 145 */ { kind: 'assign', file, line: 401, column: 9, text: 'reports[from] := report', field: 'reports' },
-  /* 146 */ { kind: 'if', file, line: 402, column: 12, text: 'from == self and report.quorate != quorate' },
-  /* 147 */ { kind: 'if', file, line: 403, column: 12, text: 'members subset keys(reports)' },
-  /* 148 */ { kind: 'where', file, line: 405, column: 40, text: 'theirs == ring' },
-  /* 149 */ { kind: 'assign', file, line: 405, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
-  /* 150 */ { kind: 'where', file, line: 406, column: 28, text: 'from in keys(reports)' },
-  /* 151 */ { kind: 'assign', file, line: 406, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 152 */ { kind: 'where', file, line: 407, column: 30, text: 'from in keys(reports)' },
-  /* 153 */ { kind: 'assign', file, line: 407, column: 55, text: 'reports[from].own := after(reports[from].own, job, ending)', field: 'reports' },
-  /* 154 */ { kind: 'where', file, line: 408, column: 35, text: 'done and from in keys(reports)' },
-  /* 155 */ { kind: 'assign', file, line: 409, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
-  /* 156 */ { kind: 'if', file, line: 410, column: 12, text: 'from == self' },
-  /* 157 */ { kind: 'assign', file, line: 410, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 158 */ { kind: 'where', file, line: 474, column: 35, text: 'done' },
-  /* 159 */ { kind: 'where', file, line: 475, column: 34, text: 'done' },
-  /* 160 */ { kind: 'where', file, line: 477, column: 28, text: 'from in keys(reports)' },
-  /* 161 */ { kind: 'assign', file, line: 478, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 162 */ { kind: 'where', file, line: 481, column: 41, text: 'get(comparing, from) == Some(asked)' },
-  /* 163 */ { kind: 'assign', file, line: 482, column: 9, text: 'comparing := comparing - { from }', field: 'comparing' },
-  /* 164 */ { kind: 'assign', file, line: 483, column: 9, text: 'reloadable[from] := instances', field: 'reloadable' },
-  /* 165 */ { kind: 'assign', file, line: 486, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
-  /* 166 */ { kind: 'if', file, line: 487, column: 12, text: 'inFlight(steps) == []' },
-  /* 167 */ { kind: 'assign', file, line: 487, column: 36, text: 'stale := true', field: 'stale' },
-  /* 168 */ { kind: 'assign', file, line: 490, column: 9, text: 'waits := false', field: 'waits' },
-  /* 169 */ { kind: 'assign', file, line: 491, column: 9, text: 'fresh := false', field: 'fresh' },
-  /* 170 */ { kind: 'when', file, line: 564, column: 10, text: 'self == min(members)', reason: 'the first member says it' },
-  /* 171 */ { kind: 'when', file, line: 570, column: 10, text: 'members != {} and self == min(members)', reason: 'the first member says it' },
-  /* 172 */ { kind: 'where', file, line: 582, column: 33, text: 'node not in members' },
-  /* 173 */ { kind: 'where', file, line: 583, column: 33, text: 'node in keys(replica.cluster.hosts)' },
-  /* 174 */ { kind: 'if', file, line: 589, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 175 */ { kind: 'if', file, line: 637, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
-  /* 176 */ { kind: 'assign', file, line: 637, column: 49, text: 'stale := true', field: 'stale' },
-  /* 177 */ { kind: 'assign', file, line: 638, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
-  /* 178 */ { kind: 'if', file, line: 639, column: 8, text: 'phase == Acting' },
-  /* 179 */ { kind: 'when', file, line: 643, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
-  /* 180 */ { kind: 'assign', file, line: 644, column: 5, text: 'attributes := written', field: 'attributes' },
-  /* 181 */ { kind: 'assign', file, line: 645, column: 5, text: 'stale := true', field: 'stale' },
-  /* 182 */ { kind: 'if', file, line: 646, column: 8, text: 'phase == Acting' },
-  /* 183 */ { kind: 'when', file, line: 656, column: 10, text: 'phase == Acting', reason: 'only a ring that serves changes it' },
-  /* 184 */ { kind: 'assign', file, line: 660, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
-  /* 185 */ { kind: 'when', file, line: 704, column: 10, text: 'order == Retire', reason: 'it is for replication' },
-  /* 186 */ { kind: 'if', file, line: 723, column: 8, text: 'phase == Acting and underWay()' },
-  /* 187 */ { kind: 'when', file, line: 732, column: 10, text: 'id == farewell', reason: 'it is for the host' },
-  /* 188 */ { kind: 'when', file, line: 896, column: 10, text: 'job.interval == 0 or isNews(own, job, ending)', reason: 'a recurring operation finds what it did before' },
-  /* 189 */ { kind: 'assign', file, line: 897, column: 5, text: 'own := after(own, job, ending)', field: 'own' },
-  /* 190 */ { kind: 'if', file, line: 903, column: 8, text: 'done and action != "on"' },
-  /* 191 */ { kind: 'assign', file, line: 903, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 0 */ { kind: 'assign', file, line: 350, column: 5, text: 'become Waiting', field: 'phase' },
+  /* 1 */ { kind: 'assign', file, line: 351, column: 5, text: 'reports := {}', field: 'reports' },
+  /* 2 */ { kind: 'assign', file, line: 352, column: 5, text: 'doubts := {}', field: 'doubts' },
+  /* 3 */ { kind: 'if', file, line: 393, column: 10, text: 'changed or not isConfigured(job, replica.cluster.cib)' },
+  /* 4 */ { kind: 'assign', file, line: 394, column: 9, text: 'inherited := inherited - { job }', field: 'inherited' },
+  /* 5 */ { kind: 'assign', file, line: 395, column: 9, text: 'own := outdated(begun(own, job), { job.name })', field: 'own' },
+  /* 6 */ { kind: 'assign', file, line: 427, column: 5, text: 'become Acting', field: 'phase' },
+  /* 7 */ { kind: 'if', file, line: 430, column: 10, text: 'n in members' },
+  /* 8 */ { kind: 'assign', file, line: 434, column: 9, text: 'seen[n] := max([get(r.seen, n) ?? 0 for _, r in reports])', field: 'seen' },
+  /* 9 */ { kind: 'assign', file, line: 442, column: 5, text: 'asOf := seen', field: 'asOf' },
+  /* 10 */ { kind: 'assign', file, line: 443, column: 5, text: 'cleanups := { n: r.cleanups for n, r in reports where r.cleanups != {} }', field: 'cleanups' },
+  /* 11 */ { kind: 'assign', file, line: 444, column: 5, text: 'doubted := doubts', field: 'doubted' },
+  /* 12 */ { kind: 'assign', file, line: 445, column: 5, text: 'doubts := {}', field: 'doubts' },
+  /* 13 */ { kind: 'assign', file, line: 449, column: 5, text: 'replica := Replica(place: Place(ring: ring, index: 0), cluster: replica.cluster with { cib: cib })', field: 'replica' },
+  /* 14 */ { kind: 'assign', file, line: 451, column: 5, text: 'waits := (forall _, r in reports: r.fresh) and not keys(replica.cluster.hosts) subset members', field: 'waits' },
+  /* 15 */ { kind: 'if', file, line: 452, column: 8, text: 'waits' },
+  /* 16 */ { kind: 'assign', file, line: 452, column: 36, text: 'fresh := false', field: 'fresh' },
+  /* 17 */ { kind: 'assign', file, line: 453, column: 5, text: 'reports := { n: spent(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
+  /* 18 */ { kind: 'assign', file, line: 472, column: 5, text: 'replica.cluster.cib.quorate := quorum()', field: 'replica' },
+  /* 19 */ { kind: 'if', file, line: 473, column: 8, text: 'quorum()' },
+  /* 20 */ { kind: 'assign', file, line: 473, column: 19, text: 'replica.cluster.cib.panics := true', field: 'replica' },
+  /* 21 */ { kind: 'assign', file, line: 474, column: 5, text: 'stale := true', field: 'stale' },
+  /* 22 */ { kind: 'assign', file, line: 511, column: 7, text: 'replica.cluster.cib.nodes[host] := updated(replica.cluster.cib.nodes[host], now)', field: 'replica' },
+  /* 23 */ { kind: 'if', file, line: 515, column: 18, text: 'from in keys(reports)' },
+  /* 24 */ { kind: 'assign', file, line: 516, column: 9, text: 'reports[from].own := after(reports[from].own, job, ending)', field: 'reports' },
+  /* 25 */ { kind: 'assign', file, line: 520, column: 9, text: 'replica.cluster.cib.now := max(replica.cluster.cib.now, ending.at)', field: 'replica' },
+  /* 26 */ { kind: 'if', file, line: 525, column: 12, text: 'mine != {} and not failed(job, ending)' },
+  /* 27 */ { kind: 'if', file, line: 526, column: 12, text: 'job.task == "reload-agent" and from in keys(reloadable)' },
+  /* 28 */ { kind: 'assign', file, line: 527, column: 11, text: 'reloadable[from] := reloadable[from] - { Instance(name: job.name, number: job.number) }', field: 'reloadable' },
+  /* 29 */ { kind: 'when', file, line: 529, column: 14, text: 'job.task != "notify"', reason: 'its result is not recorded, so another transition would only repeat it' },
+  /* 30 */ { kind: 'if', file, line: 531, column: 12, text: 'mine == {} or failed(job, ending) or isProbe(job) and ending.code != job.expected' },
+  /* 31 */ { kind: 'assign', file, line: 532, column: 11, text: 'stale := true', field: 'stale' },
+  /* 32 */ { kind: 'if', file, line: 539, column: 8, text: 'job.task == "migrate_to"' },
+  /* 33 */ { kind: 'assign', file, line: 539, column: 35, text: 'lasting := lasting + arrivals(steps, job)', field: 'lasting' },
+  /* 34 */ { kind: 'when', file, line: 540, column: 10, text: 'reprobe or job.task == "migrate_from"', reason: 'it says nothing of other nodes' },
+  /* 35 */ { kind: 'when', file, line: 541, column: 10, text: 'no id, s in steps: concerns(s, { job.name }) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
+  /* 36 */ { kind: 'if', file, line: 543, column: 8, text: 'not stale' },
+  /* 37 */ { kind: 'assign', file, line: 543, column: 20, text: 'doubted := doubted - { job.name }', field: 'doubted' },
+  /* 38 */ { kind: 'assign', file, line: 547, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 39 */ { kind: 'when', file, line: 548, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'it has no part in this' },
+  /* 40 */ { kind: 'assign', file, line: 550, column: 5, text: 'replica.cluster.cib.nodes[h] := down(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 41 */ { kind: 'if', file, line: 553, column: 8, text: 'node in members or over == {}' },
+  /* 42 */ { kind: 'assign', file, line: 553, column: 40, text: 'stale := true', field: 'stale' },
+  /* 43 */ { kind: 'if', file, line: 557, column: 8, text: 'node == self' },
+  /* 44 */ { kind: 'when', file, line: 564, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'nobody waits for it' },
+  /* 45 */ { kind: 'if', file, line: 570, column: 8, text: 'node == self' },
+  /* 46 */ { kind: 'assign', file, line: 570, column: 23, text: 'own := unfenced(own)', field: 'own' },
+  /* 47 */ { kind: 'if', file, line: 624, column: 10, text: 'self in nodes' },
+  /* 48 */ { kind: 'assign', file, line: 624, column: 26, text: 'own := forgiven(own, name)', field: 'own' },
+  /* 49 */ { kind: 'assign', file, line: 627, column: 5, text: 'cleanups := cleanups + { n: (get(cleanups, n) ?? {}) + names for n in nodes }', field: 'cleanups' },
+  /* 50 */ { kind: 'assign', file, line: 628, column: 5, text: 'stale := true', field: 'stale' },
+  /* 51 */ { kind: 'assign', file, line: 634, column: 5, text: 'own := cleaned(own, get(cleanups, self) ?? {}, underDeadman(cib), cib)', field: 'own' },
+  /* 52 */ { kind: 'assign', file, line: 637, column: 5, text: 'cleanups := {}', field: 'cleanups' },
+  /* 53 */ { kind: 'when', file, line: 641, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'it is as it was' },
+  /* 54 */ { kind: 'assign', file, line: 642, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
+  /* 55 */ { kind: 'assign', file, line: 643, column: 5, text: 'stale := true', field: 'stale' },
+  /* 56 */ { kind: 'assign', file, line: 680, column: 5, text: 'own := outdated(own, changed)', field: 'own' },
+  /* 57 */ { kind: 'assign', file, line: 681, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
+  /* 58 */ { kind: 'if', file, line: 690, column: 10, text: 'n in keys(before.hosts)' },
+  /* 59 */ { kind: 'if', file, line: 693, column: 17, text: 'n in keys(reports)' },
+  /* 60 */ { kind: 'if', file, line: 698, column: 8, text: 'given.hosts != before.hosts' },
+  /* 61 */ { kind: 'assign', file, line: 699, column: 7, text: 'steps := carriedOver(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
+  /* 62 */ { kind: 'assign', file, line: 700, column: 7, text: 'index := indexOf(steps)', field: 'index' },
+  /* 63 */ { kind: 'if', file, line: 702, column: 8, text: 'changed != {}' },
+  /* 64 */ { kind: 'assign', file, line: 703, column: 7, text: 'comparing := {}', field: 'comparing' },
+  /* 65 */ { kind: 'assign', file, line: 704, column: 7, text: 'reloadable := {}', field: 'reloadable' },
+  /* 66 */ { kind: 'assign', file, line: 706, column: 5, text: 'stale := true', field: 'stale' },
+  /* 67 */ { kind: 'assign', file, line: 707, column: 5, text: 'replica.cluster := given with { cib: cib }', field: 'replica' },
+  /* 68 */ { kind: 'if', file, line: 721, column: 18, text: 'node == self' },
+  /* 69 */ { kind: 'assign', file, line: 724, column: 9, text: 'stale := true', field: 'stale' },
+  /* 70 */ { kind: 'when', file, line: 725, column: 14, text: 'node == self', reason: 'another node shuts down' },
+  /* 71 */ { kind: 'assign', file, line: 726, column: 9, text: 'own := marked(own, "shutdown", Some(flag(true)))', field: 'own' },
+  /* 72 */ { kind: 'assign', file, line: 751, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
+  /* 73 */ { kind: 'if', file, line: 754, column: 8, text: 'not underWay() and (partial or idle() and exists _, done in vacant: not done)' },
+  /* 74 */ { kind: 'assign', file, line: 755, column: 7, text: 'stale := true', field: 'stale' },
+  /* 75 */ { kind: 'when', file, line: 765, column: 10, text: 'not waits', reason: 'nodes may still come' },
+  /* 76 */ { kind: 'if', file, line: 766, column: 8, text: 'stale' },
+  /* 77 */ { kind: 'if', file, line: 767, column: 8, text: 'stale and config.reloads and not underWay()' },
+  /* 78 */ { kind: 'if', file, line: 768, column: 8, text: 'stale and (not underWay() and comparing == {} or overdue(replica.cluster.cib))' },
+  /* 79 */ { kind: 'if', file, line: 769, column: 8, text: 'stale' },
+  /* 80 */ { kind: 'assign', file, line: 770, column: 7, text: 'due := {}', field: 'due' },
+  /* 81 */ { kind: 'assign', file, line: 771, column: 7, text: 'backlog := {}', field: 'backlog' },
+  /* 82 */ { kind: 'when', file, line: 773, column: 10, text: 'not stale', reason: 'actions are in flight' },
+  /* 83 */ { kind: 'while', file, line: 776, column: 11, text: 'next != []' },
+  /* 84 */ { kind: 'assign', file, line: 787, column: 5, text: 'due := {}', field: 'due' },
+  /* 85 */ { kind: 'if', file, line: 788, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
+  /* 86 */ { kind: 'where', file, line: 797, column: 21, text: 'isFull(h)' },
+  /* 87 */ { kind: 'assign', file, line: 797, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
+  /* 88 */ { kind: 'while', file, line: 803, column: 11, text: 'rest != [] and not isFull(host)' },
+  /* 89 */ { kind: 'if', file, line: 805, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
+  /* 90 */ { kind: 'assign', file, line: 808, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
+  /* 91 */ { kind: 'assign', file, line: 813, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
+  /* 92 */ { kind: 'assign', file, line: 814, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
+  /* 93 */ { kind: 'assign', file, line: 815, column: 7, text: 'steps := steps - { id }', field: 'steps' },
+  /* 94 */ { kind: 'while', file, line: 825, column: 11, text: 'unblockedLasting() != {}' },
+  /* 95 */ { kind: 'if', file, line: 833, column: 10, text: 'instances != {}' },
+  /* 96 */ { kind: 'assign', file, line: 834, column: 9, text: 'comparing[n] := replica.place', field: 'comparing' },
+  /* 97 */ { kind: 'if', file, line: 835, column: 12, text: 'n == self' },
+  /* 98 */ { kind: 'when', file, line: 841, column: 10, text: 'requests != fencing', reason: 'it goes on' },
+  /* 99 */ { kind: 'assign', file, line: 842, column: 5, text: 'fencing := requests', field: 'fencing' },
+  /* 100 */ { kind: 'assign', file, line: 847, column: 5, text: 'partial := underWay()', field: 'partial' },
+  /* 101 */ { kind: 'if', file, line: 848, column: 8, text: 'cleanups != {} and not partial' },
+  /* 102 */ { kind: 'assign', file, line: 854, column: 5, text: 'stale := false', field: 'stale' },
+  /* 103 */ { kind: 'assign', file, line: 858, column: 5, text: 'steps := if partial then urgentSteps(all, steps, cib) else withoutDoubtfulStarts(all, transition.work)', field: 'steps' },
+  /* 104 */ { kind: 'if', file, line: 859, column: 8, text: 'doubted != {}' },
+  /* 105 */ { kind: 'assign', file, line: 859, column: 24, text: 'doubted := doubted & { r.name for r in cib.resources }', field: 'doubted' },
+  /* 106 */ { kind: 'if', file, line: 860, column: 8, text: 'not partial' },
+  /* 107 */ { kind: 'assign', file, line: 860, column: 22, text: 'steps := withReprobes(steps, transition.work, doubted)', field: 'steps' },
+  /* 108 */ { kind: 'assign', file, line: 861, column: 5, text: 'exposed := doubted != {} and hasUnfenced(all, transition.work)', field: 'exposed' },
+  /* 109 */ { kind: 'assign', file, line: 862, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 110 */ { kind: 'assign', file, line: 863, column: 5, text: 'due := keys(steps)', field: 'due' },
+  /* 111 */ { kind: 'assign', file, line: 864, column: 5, text: 'backlog := {}', field: 'backlog' },
+  /* 112 */ { kind: 'assign', file, line: 865, column: 5, text: 'routes := routesOf(steps, transition.work)', field: 'routes' },
+  /* 113 */ { kind: 'assign', file, line: 866, column: 5, text: 'lasting := unabortable(steps, transition.work)', field: 'lasting' },
+  /* 114 */ { kind: 'assign', file, line: 867, column: 5, text: 'delays := { a.host ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
+  /* 115 */ { kind: 'assign', file, line: 869, column: 7, text: 'vacant[ticket] := not partial and vacated(transition.work, all, ticket)', field: 'vacant' },
+  /* 116 */ { kind: 'if', file, line: 870, column: 10, text: 'vacant[ticket] and not done' },
+  /* 117 */ { kind: 'if', file, line: 872, column: 8, text: 'handsOver(transition.work, steps)' },
+  /* 118 */ { kind: 'assign', file, line: 872, column: 44, text: 'partial := true', field: 'partial' },
+  /* 119 */ { kind: 'assign', file, line: 874, column: 15, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
+  /* 120 */ { kind: 'assign', file, line: 876, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
+  /* 121 */ { kind: 'if', file, line: 902, column: 8, text: 'hostOf(step) == None' },
+  /* 122 */ { kind: 'assign', file, line: 905, column: 7, text: 'steps[id].begun := true', field: 'steps' },
+  /* 123 */ { kind: 'assign', file, line: 906, column: 7, text: 'index := withBegun(index, id, step.deed)', field: 'index' },
+  /* 124 */ { kind: 'if', file, line: 911, column: 12, text: 'id in routes' },
+  /* 125 */ { kind: 'assign', file, line: 911, column: 27, text: 'doubted := doubted + { job.name }', field: 'doubted' },
+  /* 126 */ { kind: 'if', file, line: 913, column: 14, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
+  /* 127 */ { kind: 'assign', file, line: 914, column: 13, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
+  /* 128 */ { kind: 'when', file, line: 917, column: 14, text: 'Some(h) == place()', reason: 'another node runs it' },
+  /* 129 */ { kind: 'assign', file, line: 918, column: 9, text: 'own := initiated(own, id, job)', field: 'own' },
+  /* 130 */ { kind: 'assign', file, line: 919, column: 9, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
+  /* 131 */ { kind: 'when', file, line: 924, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
+  /* 132 */ { kind: 'assign', file, line: 925, column: 9, text: 'own := unwatched(own, job)', field: 'own' },
+  /* 133 */ { kind: 'if', file, line: 930, column: 12, text: 'Some(h) == place()' },
+  /* 134 */ { kind: 'assign', file, line: 930, column: 33, text: 'own := forgiven(own, name)', field: 'own' },
+  /* 135 */ { kind: 'if', file, line: 934, column: 12, text: 'Some(h) == place()' },
+  /* 136 */ { kind: 'assign', file, line: 934, column: 33, text: 'own := forgotten(own, name)', field: 'own' },
+  /* 137 */ { kind: 'where', file, line: 937, column: 25, text: 'exposed' },
+  /* 138 */ { kind: 'if', file, line: 937, column: 39, text: 'Some(h) == place()' },
+  /* 139 */ { kind: 'assign', file, line: 942, column: 9, text: 'replica.cluster.cib.nodes[h] := departed(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 140 */ { kind: 'when', file, line: 943, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 141 */ { kind: 'assign', file, line: 944, column: 9, text: 'released := true', field: 'released' },
+  /* 142 */ { kind: 'assign', file, line: 334, column: 26, text: 'inherited := probes', field: 'inherited' },
+  /* 143 */ { kind: 'assign', file, line: 335, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
+  /* 144 */ { kind: 'assign', file, line: 342, column: 5, text: 'members := {}', field: 'members' },
+  /* 145 */ { kind: 'assign', file, line: 346, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 146 */ { kind: 'assign', file, line: 347, column: 5, text: 'members := all', field: 'members' },
+  /* 147 */ { kind: 'assign', file, line: 357, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
+  /* 148 */ { kind: 'when', file, line: 359, column: 10, text: 'members != {}', reason: 'the ring has ended' },
+  /* 149 */ { kind: 'if', file, line: 361, column: 8, text: 'since == 0 and size(members) > 1' },
+  /* 150 */ { kind: 'assign', file, line: 361, column: 43, text: 'since := ring.seq', field: 'since' },
+  /* 151 */ { kind: 'assign', file, line: 362, column: 5, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
+  /* 152 */ { kind: 'assign', file, line: 364, column: 7, text: 'replica.cluster.cib.nodes[h] := down(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 153 */ { kind: 'assign', file, line: 366, column: 5, text: 'fenced := {}', field: 'fenced' },
+  /* 154 */ { kind: 'if', file, line: 386, column: 8, text: 'doubted != {}' },
+  /* 155 */ { kind: 'when', file, line: 402, column: 10, text: 'now != quorate', reason: 'it is as it was' },
+  /* 156 */ { kind: 'assign', file, line: 403, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 157 */ { kind: 'if', file, line: 404, column: 8, text: 'self in keys(reports)' },
+  /* 158 */ { kind: 'where', file, line: 409, column: 36, text: 'theirs == ring and from in members' },
+  /* 159 */ { kind: 'assign', file, line: 410, column: 9, text: 'reports[from] := report', field: 'reports' },
+  /* 160 */ { kind: 'if', file, line: 411, column: 12, text: 'from == self and report.quorate != quorate' },
+  /* 161 */ { kind: 'if', file, line: 412, column: 12, text: 'members subset keys(reports)' },
+  /* 162 */ { kind: 'where', file, line: 414, column: 40, text: 'theirs == ring' },
+  /* 163 */ { kind: 'assign', file, line: 414, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
+  /* 164 */ { kind: 'where', file, line: 415, column: 28, text: 'from in keys(reports)' },
+  /* 165 */ { kind: 'assign', file, line: 415, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 166 */ { kind: 'where', file, line: 416, column: 30, text: 'from in keys(reports)' },
+  /* 167 */ { kind: 'assign', file, line: 416, column: 55, text: 'reports[from].own := after(reports[from].own, job, ending)', field: 'reports' },
+  /* 168 */ { kind: 'where', file, line: 417, column: 35, text: 'done and from in keys(reports)' },
+  /* 169 */ { kind: 'assign', file, line: 418, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
+  /* 170 */ { kind: 'if', file, line: 419, column: 12, text: 'from == self' },
+  /* 171 */ { kind: 'assign', file, line: 419, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 172 */ { kind: 'where', file, line: 483, column: 35, text: 'done' },
+  /* 173 */ { kind: 'where', file, line: 484, column: 34, text: 'done' },
+  /* 174 */ { kind: 'where', file, line: 486, column: 28, text: 'from in keys(reports)' },
+  /* 175 */ { kind: 'assign', file, line: 487, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 176 */ { kind: 'where', file, line: 490, column: 41, text: 'get(comparing, from) == Some(asked)' },
+  /* 177 */ { kind: 'assign', file, line: 491, column: 9, text: 'comparing := comparing - { from }', field: 'comparing' },
+  /* 178 */ { kind: 'assign', file, line: 492, column: 9, text: 'reloadable[from] := instances', field: 'reloadable' },
+  /* 179 */ { kind: 'assign', file, line: 495, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
+  /* 180 */ { kind: 'if', file, line: 496, column: 12, text: 'index.flying == {}' },
+  /* 181 */ { kind: 'assign', file, line: 496, column: 33, text: 'stale := true', field: 'stale' },
+  /* 182 */ { kind: 'assign', file, line: 499, column: 9, text: 'waits := false', field: 'waits' },
+  /* 183 */ { kind: 'assign', file, line: 500, column: 9, text: 'fresh := false', field: 'fresh' },
+  /* 184 */ { kind: 'when', file, line: 574, column: 10, text: 'self == min(members)', reason: 'the first member says it' },
+  /* 185 */ { kind: 'when', file, line: 580, column: 10, text: 'members != {} and self == min(members)', reason: 'the first member says it' },
+  /* 186 */ { kind: 'where', file, line: 592, column: 33, text: 'node not in members' },
+  /* 187 */ { kind: 'where', file, line: 593, column: 33, text: 'node in keys(replica.cluster.hosts)' },
+  /* 188 */ { kind: 'if', file, line: 599, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 189 */ { kind: 'if', file, line: 647, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
+  /* 190 */ { kind: 'assign', file, line: 647, column: 49, text: 'stale := true', field: 'stale' },
+  /* 191 */ { kind: 'assign', file, line: 648, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
+  /* 192 */ { kind: 'if', file, line: 649, column: 8, text: 'phase == Acting' },
+  /* 193 */ { kind: 'when', file, line: 653, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
+  /* 194 */ { kind: 'assign', file, line: 654, column: 5, text: 'attributes := written', field: 'attributes' },
+  /* 195 */ { kind: 'assign', file, line: 655, column: 5, text: 'stale := true', field: 'stale' },
+  /* 196 */ { kind: 'if', file, line: 656, column: 8, text: 'phase == Acting' },
+  /* 197 */ { kind: 'when', file, line: 666, column: 10, text: 'phase == Acting', reason: 'only a ring that serves changes it' },
+  /* 198 */ { kind: 'assign', file, line: 670, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
+  /* 199 */ { kind: 'when', file, line: 715, column: 10, text: 'order == Retire', reason: 'it is for replication' },
+  /* 200 */ { kind: 'if', file, line: 734, column: 8, text: 'phase == Acting and underWay()' },
+  /* 201 */ { kind: 'when', file, line: 743, column: 10, text: 'id == farewell', reason: 'it is for the host' },
+  /* 202 */ { kind: 'when', file, line: 955, column: 10, text: 'job.interval == 0 or isNews(own, job, ending)', reason: 'a recurring operation finds what it did before' },
+  /* 203 */ { kind: 'assign', file, line: 956, column: 5, text: 'own := after(own, job, ending)', field: 'own' },
+  /* 204 */ { kind: 'if', file, line: 962, column: 8, text: 'done and action != "on"' },
+  /* 205 */ { kind: 'assign', file, line: 962, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {
@@ -2633,6 +2775,14 @@ const rules: Rules<ControllerConfig, ControllerState> = {
     { name: 'doubted', shape: { kind: 'set', of: { kind: 'text' } }, durable: false },
     { name: 'doubts', shape: { kind: 'set', of: { kind: 'text' } }, durable: false },
     { name: 'steps', shape: { kind: 'map', key: { kind: 'int' }, of: StepShape }, durable: false, phases: ['Acting'] },
+    { name: 'index', shape: StepIndexShape, durable: false, phases: ['Acting'] },
+    { name: 'due', shape: { kind: 'set', of: { kind: 'int' } }, durable: false, phases: ['Acting'] },
+    {
+      name: 'backlog',
+      shape: { kind: 'map', key: { kind: 'int' }, of: { kind: 'list', of: { kind: 'int' } } },
+      durable: false,
+      phases: ['Acting'],
+    },
     { name: 'stale', shape: { kind: 'bool' }, durable: false, phases: ['Acting'] },
     { name: 'lasting', shape: { kind: 'set', of: { kind: 'int' } }, durable: false, phases: ['Acting'] },
     {
@@ -2681,7 +2831,7 @@ const rules: Rules<ControllerConfig, ControllerState> = {
   draft: (before, write) => produce<ControllerState, Open<ControllerState>>(before, write),
 }
 
-/** spec/cluster.mu:250 */
+/** spec/cluster.mu:252 */
 export const Controller: Machine<ControllerConfig, ControllerState, {
   hears: Inherited
     | Loaded
@@ -2723,7 +2873,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster',
-  hash: '7b005c668737a9dfa8a73587f60d8f12097e00e5e03923e2bbe471d9b0cb2ade',
+  hash: 'dad55cc0c1876b249226d228f099bb0c87172eeaba6a4c72c7eab14a9d994f95',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

@@ -29,6 +29,7 @@ export const machines: Readonly<Record<string, () => Promise<AnyMachine>>> = {
   Writer: () => import('./models/cluster-edits.ts').then(one => one.Writer),
   RecordedActivity: () => import('./models/cluster-evidence.ts').then(one => one.RecordedActivity),
   RecordedFencing: () => import('./models/cluster-evidence.ts').then(one => one.RecordedFencing),
+  Announcer: () => import('./models/cluster-words.ts').then(one => one.Announcer),
   Room: () => import('./models/cluster-world.ts').then(one => one.Room),
   RoomPort: () => import('./models/cluster-world.ts').then(one => one.RoomPort),
   FragileDisk: () => import('./models/cluster-world.ts').then(one => one.FragileDisk),

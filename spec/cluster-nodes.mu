@@ -1,6 +1,6 @@
 /// Nodes that run resources: nodes of corosync with a controller over the ring, and satellites if there are any.
 
-use types: Multicast, Deliver
+use types: Multicast, Deliver, Regular
 use evs: Evs
 use totempg: Totempg
 use sync: Sync
@@ -26,22 +26,74 @@ use cluster: Controller, CibWord, Announce, Announced
 extern fn written(word: CibWord): text
 extern fn read(body: text): list<CibWord>
 extern fn sizeOf(body: text): int
+/// The bytes from one place up to another, or to the end.
+extern fn cut(body: text, from: int, upTo: int): text
+extern fn joined(parts: list<text>): text
+
+/// In bytes.
+const largestWord: int = 134_217_728
 
 /// Nobody is in this group: corosync carries what is said to it in the ring's order, and hands it to none of its clients.
 const controllers: text = "muster-resources-3"
 
-/// What controllers say to each other rides on the ring as what process groups say does.
+/// The process id of a message is 1 for a whole word, and for a part of one `count * mostParts + index`.
+const mostParts: int = 10_000
+
+/// What controllers say to each other rides on the ring as what process groups say does. A large word, such as a CIB, goes in parts,
+/// and has its place in the order at the last. If the ring ends in between it is lost, as any word may be then.
 machine ControllerWords {
+  config {
+    /// In bytes.
+    largestPart: int = 262_144
+  }
+  state {
+    /// By sender, the beginning of a word.
+    begun: map<Node, list<text>> = {}
+  }
   on Announce(word) {
     let body = written(word)
-    emit Multicast(payload: GroupMcast(group: controllers, pid: 1, body: body, size: sizeOf(body)))
+    let count = (sizeOf(body) - 1) div config.largestPart + 1
+    if count == 1 {
+      say(1, body)
+    } else {
+      for i in [0 .. count
+        - 1] {
+        say(count * mostParts + i, cut(body, i * config.largestPart, (i + 1) * config.largestPart))
+      }
+    }
   }
+  routine say(
+    pid: int,
+    body: text
+  ) {
+    emit Multicast(payload: GroupMcast(group: controllers, pid: pid, body: body, size: sizeOf(body)))
+  }
+
+  on Regular { begun := {} }
   on Deliver(payload, from: peer) {
     match payload {
-      GroupMcast(group, _, body, _) where group
-        == controllers => for word in read(body) { emit Announced(word, from: peer) }
+      GroupMcast(group, pid, body, _) where group
+        == controllers => if pid < mostParts {
+        hear(body, peer)
+      } else {
+        assemble(body, pid mod mostParts, pid div mostParts, peer)
+      }
       _ => ignore "it is not for controllers"
     }
+  }
+  routine assemble(body: text, index: int, count: int, peer: Node) {
+    let before = if index == 0 then [] else get(begun, peer) ?? []
+    begun := begun - { peer }
+    when size(before) == index and index < count else "its beginning was on another ring"
+    when sum(sizeOf(one) for one in before) < largestWord else "no CIB is so large"
+    if index + 1 < count {
+      begun[peer] := append(before, body)
+    } else {
+      hear(joined(append(before, body)), peer)
+    }
+  }
+  routine hear(body: text, peer: Node) {
+    for word in read(body) { emit Announced(word, from: peer) }
   }
 }
 

@@ -47,17 +47,19 @@ use cluster/migration: Route,
   withReprobes,
   withSafeMigrations
 use cluster/peers: Absence, absenceOf, accounted, activeIn, departed, down, present, updated
+use cluster/progress: StepIndex, indexOf, noSteps, windowOf, withBegun, withoutStep
 use cluster/recovery: Notice, lineage
 use cluster/reload: Instance, outdatedOn, withReloads
 use cluster/revisions: Revision
 use cluster/roster: rosterOf
-use cluster/steps: Step,
+use cluster/steps: Deed,
+  Step,
   canonicalSteps,
   carriedOver,
   decided,
   fencingIn,
   hostOf,
-  inFlight,
+  isUnblocked,
   promotingAfterProbes,
   ready,
   unabortable,
@@ -257,6 +259,8 @@ machine Controller {
     parting: duration = 15s
     /// The host answers `CompareParameters`. Otherwise every change of parameters is a restart.
     reloads: bool = false
+    /// How many probes and starts a node has at a time; the same on all members. An aborted transition waits for no more than these.
+    window: int = 128
   }
   phases Waiting, Acting
   durable {
@@ -287,6 +291,11 @@ machine Controller {
   }
   state in Acting {
     steps: map<int, Step> = {}
+    index: StepIndex = noSteps
+    /// Steps that may have become unblocked.
+    due: set<int> = {}
+    /// By host, unblocked steps that wait for its window.
+    backlog: map<int, list<int>> = {}
     /// The transition is aborted: something happened that the steps do not know of.
     stale: bool = true
     /// Steps that are taken even then.
@@ -484,7 +493,7 @@ machine Controller {
       }
       Ticks(now) => {
         replica.cluster.cib.now := now
-        if inFlight(steps) == [] { stale := true }
+        if index.flying == {} { stale := true }
       }
       Enough => {
         waits := false
@@ -509,9 +518,10 @@ machine Controller {
       Some(h) => {
         learn(h, after(known(h), job, ending))
         replica.cluster.cib.now := max(replica.cluster.cib.now, ending.at)
-        let mine = { id for id, s in steps where s.begun and s.deed == Runs(host: h, job: job) }
+        let deed: Deed = Runs(host: h, job: job)
+        let mine = get(index.flying, deed) ?? {}
         let reprobe = exists id in mine: isReprobe(steps[id])
-        steps := steps - mine
+        finish(mine)
         if mine != {} and not failed(job, ending) { followMigration(job, reprobe) }
         if job.task == "reload-agent" and from in keys(reloadable) {
           reloadable[from] := reloadable[from] - { Instance(name: job.name, number: job.number) }
@@ -541,7 +551,7 @@ machine Controller {
     // What it was doing is over, though not done.
     let over = { id for id, s in steps where s.begun and hostOf(s) == Some(h) }
     if node in members or over == {} { stale := true }
-    steps := steps - over
+    finish(over)
     fence(fencing - { node })
     // As `fence-reaction=stop`: it is cut off from its storage, or the device has hit something else.
     if node == self {
@@ -554,7 +564,7 @@ machine Controller {
     when node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)
       else "nobody waits for it"
     let h = replica.cluster.hosts[node]
-    steps := { id: s for id, s in steps where not s.begun or s.deed != Fences(host: h, action: "on") }
+    finish({ id for id, s in steps & index.fences where s.begun and s.deed == Fences(host: h, action: "on") })
     fence(fencing - { node })
     learn(h, unfenced(known(h)))
     if node == self { own := unfenced(own) }
@@ -687,6 +697,7 @@ machine Controller {
     cib.coordinator := get(given.hosts, first(members) ?? self)
     if given.hosts != before.hosts {
       steps := carriedOver(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })
+      index := indexOf(steps)
     }
     if changed != {} {
       comparing := {}
@@ -747,7 +758,7 @@ machine Controller {
     emit RosterIs(roster: rosterOf(replica.cluster.cib, replica.cluster.hosts, members))
   }
 
-  fn underWay(): bool = inFlight(steps) != [] or exists node in replica.cluster.cib.nodes: busy(node)
+  fn underWay(): bool = index.flying != {} or exists node in replica.cluster.cib.nodes: busy(node)
 
   /// An aborted transition is followed by another when its actions have ended. Fencing goes on across transitions.
   routine advance() {
@@ -755,14 +766,54 @@ machine Controller {
     if stale { windDown() }
     if stale and config.reloads and not underWay() { compareParameters() }
     if stale and (not underWay() and comparing == {} or overdue(replica.cluster.cib)) { plan() }
-    when not stale else "actions are in flight"
-    var next = ready(steps)
-    while next != [] limit 10_000 {
-      for id in next { fire(id) }
-      next := ready(steps)
+    if stale {
+      due := {}
+      backlog := {}
     }
-    let actions = fencingIn(steps)
+    when not stale else "actions are in flight"
+    for h in keys(backlog) { refill(h) }
+    var next = takeReady()
+    while next != [] limit 100_000 {
+      for id in next { admit(id) }
+      next := takeReady()
+    }
+    let actions = fencingIn(steps & index.fences)
     fence({ n: requestFor(h, actions[h]) for n, h in replica.cluster.hosts where h in keys(actions) })
+  }
+
+  /// What `ready` says of all steps. Those are looked through only when none has begun.
+  routine takeReady(): list<int> {
+    let next = [id for id, s in steps & (due + index.releases) where isUnblocked(steps, s)]
+    due := {}
+    if next != [] or index.flying != {} or exists id in index.fences: steps[id].begun {
+      return next
+    }
+    return ready(steps)
+  }
+
+  fn isFull(host: int): bool = get(index.load, host) ?? 0 >= config.window
+  routine admit(id: int) {
+    match windowOf(steps[id].deed) {
+      Some(h) where isFull(h) => backlog[h] := append(get(backlog, h) ?? [], id)
+      _ => fire(id)
+    }
+  }
+  routine refill(host: int) {
+    var rest = backlog[host]
+    while rest != [] and not isFull(host) limit size(backlog[host]) {
+      // A probe that breaks a cycle is listed again when the cycle has ended.
+      if rest[0] in steps and not steps[rest[0]].begun { fire(rest[0]) }
+      rest := drop(rest, 1)
+    }
+    backlog := if rest == [] then backlog - { host } else backlog + { host: rest }
+  }
+
+  routine finish(over: set<int>) {
+    for id in over {
+      due := due + (get(index.followers, id) ?? {})
+      index := withoutStep(index, id, steps[id])
+      steps := steps - { id }
+    }
   }
 
   fn unblockedLasting(): set<int> = {
@@ -808,6 +859,9 @@ machine Controller {
     if doubted != {} { doubted := doubted & { r.name for r in cib.resources } }
     if not partial { steps := withReprobes(steps, transition.work, doubted) }
     exposed := doubted != {} and hasUnfenced(all, transition.work)
+    index := indexOf(steps)
+    due := keys(steps)
+    backlog := {}
     routes := routesOf(steps, transition.work)
     lasting := unabortable(steps, transition.work)
     delays := { a.host ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }
@@ -845,7 +899,12 @@ machine Controller {
 
   routine fire(id: int) {
     let step = steps[id]
-    if hostOf(step) == None { steps := steps - { id } } else { steps[id].begun := true }
+    if hostOf(step) == None {
+      finish({ id })
+    } else {
+      steps[id].begun := true
+      index := withBegun(index, id, step.deed)
+    }
     match step.deed {
       Runs(h, job) => {
         learn(h, initiated(known(h), id, job))

@@ -621,7 +621,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: 'ba884e035177cb6d9383daeed2252407ee1785b005d1169b349dd9c7f5d41173',
+  hash: 'd17fcc05de2d5065a0b7f56746f5700090bb09b06996cf6bf9a339a0db6f75e7',
   config: settings.fields,
   phases: ['Collecting', 'Sharing'],
   state: rules.state,

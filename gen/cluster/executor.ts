@@ -7,19 +7,20 @@ import {
   alter,
   among,
   append,
-  concat,
   dropKeys,
   emptyMap,
   emptySet,
   first,
   get,
   has,
-  keepKeys,
+  keepPairs,
   keysOf,
   merge,
   only,
   pairs,
   put,
+  size,
+  toList,
   toSet,
   union,
   without,
@@ -35,7 +36,7 @@ import {
   ignoring,
   takeStep,
 } from '../../src/core/reduce.ts'
-import { List, type Rec, type SortedMap, type SortedSet, maker, same, setOf } from '../../src/core/value.ts'
+import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
 import {
   type CancelRecurring,
@@ -59,6 +60,7 @@ import {
 } from '../cluster.ts'
 import { type Ending, type Job, JobShape, failed, sameResource } from '../cluster/outcomes.ts'
 import { type Notice, NoticeShape, givenUp, noticesOn } from '../cluster/recovery.ts'
+import { type Instance, InstanceShape } from '../cluster/reload.ts'
 
 /**
  * The operations of one node: never two of one resource at once, recurring ones again and again, and settling stops.
@@ -67,19 +69,56 @@ import { type Notice, NoticeShape, givenUp, noticesOn } from '../cluster/recover
 const file = 'spec/cluster/executor.mu'
 const { delay, int, valueAt } = partialOps(file)
 
+const Instance$ = maker<Instance>('name', 'number')
 const again$ = maker<Again>('kind', 'job')
 const Run$ = maker<Run>('kind', 'job', 'notice')
 const Finished$ = maker<Finished>('kind', 'job', 'ending')
 const Released$ = maker<Released>('kind')
 
+/** spec/cluster/executor.mu:8 */
+export function subject(job: Job): Instance {
+  return Instance$({ name: job.name, number: job.number })
+}
+
+/** spec/cluster/executor.mu:12 */
+export function beside(jobs: SortedMap<Instance, List<Job>>, job: Job): List<Job> {
+  return get(jobs, subject(job)) ?? List.of<Job>()
+}
+
+/** spec/cluster/executor.mu:13 */
+export function replaced(
+  jobs: SortedMap<Instance, List<Job>>,
+  job: Job,
+  now: List<Job>,
+): SortedMap<Instance, List<Job>> {
+  return size(now) === 0
+    ? dropKeys(jobs, setOf<Instance>([subject(job)]))
+    : merge(jobs, mapOf<Instance, List<Job>>([[subject(job), now]]))
+}
+
+/** spec/cluster/executor.mu:18 */
+export function has_(jobs: SortedMap<Instance, List<Job>>, job: Job): boolean {
+  return beside(jobs, job).items.some(j => same(j, job))
+}
+
+/** spec/cluster/executor.mu:19 */
+export function plus(jobs: SortedMap<Instance, List<Job>>, job: Job): SortedMap<Instance, List<Job>> {
+  return replaced(jobs, job, append(beside(jobs, job), job))
+}
+
+/** spec/cluster/executor.mu:20 */
+export function minus(jobs: SortedMap<Instance, List<Job>>, job: Job): SortedMap<Instance, List<Job>> {
+  return replaced(jobs, job, new List<Job>(beside(jobs, job).items.filter(j => !same(j, job))))
+}
+
 export interface ExecutorConfig {}
 
 export interface ExecutorState {
   /** Operations that run, and those that wait for one of the same resource to end. */
-  readonly running: List<Job>
-  readonly queue: List<Job>
+  readonly running: SortedMap<Instance, List<Job>>
+  readonly queue: SortedMap<Instance, List<Job>>
   /** Recurring operations, between their runs too. */
-  readonly recurring: SortedSet<Job>
+  readonly recurring: SortedMap<Instance, List<Job>>
   /** What the stops of this node are told, until they end. */
   readonly notices: SortedMap<Job, Notice>
   /** Stops that announced a start here, to agents that want to hear if it is given up. */
@@ -99,9 +138,9 @@ const again = (job: Job): Again => again$({ kind: 'again', job })
 /** The state before `start`. */
 function fresh(): ExecutorState {
   return {
-    running: List.of<Job>(),
-    queue: List.of<Job>(),
-    recurring: emptySet<Job>(),
+    running: emptyMap<Instance, List<Job>>(),
+    queue: emptyMap<Instance, List<Job>>(),
+    recurring: emptyMap<Instance, List<Job>>(),
     notices: emptyMap<Job, Notice>(),
     promised: emptySet<Job>(),
     draining: false,
@@ -136,52 +175,58 @@ function react(name: string): Reaction<ExecutorWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/executor.mu:23 */
+/** spec/cluster/executor.mu:38 */
 function onPlanned(x: ExecutorWork, { transition, host }: Planned): void {
   const { state } = x
   state.notices = x.wrote(
     15,
-    merge(noticesOn(transition, host), keepKeys(state.notices, toSet(concat(state.running, state.queue)))),
+    merge(
+      noticesOn(transition, host),
+      keepPairs(state.notices, (j, n) => has_(state.running, j) || has_(state.queue, j)),
+    ),
   )
   for (const [job, notice] of pairs(givenUp(transition, host, state.promised))) {
     settle(x, job, notice)
   }
 }
 
-/** A resource is not monitored while something is done to it. (spec/cluster/executor.mu:29) */
+/** A resource is not monitored while something is done to it. (spec/cluster/executor.mu:44) */
 function onExecute(x: ExecutorWork, { job, action }: Execute): void {
   const { state } = x
   if (x.asked(16, job.interval > 0)) {
-    state.recurring = x.wrote(17, union(state.recurring, setOf<Job>([job])))
+    state.recurring = x.wrote(
+      17,
+      replaced(state.recurring, job, toList(union(toSet(beside(state.recurring, job)), setOf<Job>([job])))),
+    )
   } else if (x.asked(18, action >= 0 && !among<string>(job.task, 'notify', 'reload-agent'))) {
-    rest(x, only(state.recurring, j => sameResource(j, job)))
+    rest(x, beside(state.recurring, job))
   }
   run(x, job)
 }
 
-/** spec/cluster/executor.mu:37 */
+/** spec/cluster/executor.mu:52 */
 function onCancelRecurring(x: ExecutorWork, { job }: CancelRecurring): void {
   const { state } = x
-  rest(x, only(state.recurring, j => sameResource(j, job) && j.interval === job.interval))
+  rest(x, new List<Job>(beside(state.recurring, job).items.filter(j => j.interval === job.interval)))
 }
 
-/** spec/cluster/executor.mu:40 */
+/** spec/cluster/executor.mu:55 */
 function onAgain(x: ExecutorWork, { job }: Again): void {
   run(x, job)
 }
 
-/** spec/cluster/executor.mu:59 */
+/** spec/cluster/executor.mu:76 */
 function onEnded(x: ExecutorWork, { job, ending }: Ended): void {
   const { state } = x
-  if (!x.asked(19, has(toSet(state.running), job))) return x.refuse(19) // nobody asked for it
-  state.running = x.wrote(20, new List<Job>(state.running.items.filter(j => !same(j, job))))
+  if (!x.asked(19, has_(state.running, job))) return x.refuse(19) // nobody asked for it
+  state.running = x.wrote(20, minus(state.running, job))
   concluded(x, job, ending)
   report(x, job, ending)
-  const next = first(new List<Job>(state.queue.items.filter(j2 => sameResource(j2, job))))
+  const next = first(beside(state.queue, job))
   matched: {
     if (next !== null) {
-      if (x.asked(21, !state.running.items.some(j4 => sameResource(j4, job)))) {
-        state.queue = x.wrote(22, new List<Job>(state.queue.items.filter(j3 => !same(j3, next))))
+      if (x.asked(21, size(beside(state.running, job)) === 0)) {
+        state.queue = x.wrote(22, minus(state.queue, next))
         run(x, next)
         break matched
       }
@@ -194,63 +239,64 @@ function onEnded(x: ExecutorWork, { job, ending }: Ended): void {
   release(x)
 }
 
-/** spec/cluster/executor.mu:81 */
+/** spec/cluster/executor.mu:98 */
 function onDrain(x: ExecutorWork): void {
   const { state } = x
   state.draining = x.wrote(23, true)
   release(x)
 }
 
-/** spec/cluster/executor.mu:95 */
+/** spec/cluster/executor.mu:112 */
 function onSettles(x: ExecutorWork, { job }: Settles): void {
   const { state } = x
   if (!x.asked(24, promises(x, job))) return x.refuse(24) // it was promised nothing
   state.promised = x.wrote(25, union(only(state.promised, j => !sameResource(j, job)), setOf<Job>([job])))
 }
 
-/** spec/cluster/executor.mu:42 */
-function rest(x: ExecutorWork, those: SortedSet<Job>): void {
+/** spec/cluster/executor.mu:57 */
+function rest(x: ExecutorWork, those: List<Job>): void {
   const { state } = x
   for (const job of those.items) {
     x.cancel(again(job))
+    state.recurring = x.wrote(0, minus(state.recurring, job))
+    state.queue = x.wrote(1, minus(state.queue, job))
   }
-  state.recurring = x.wrote(0, without(state.recurring, those))
-  state.queue = x.wrote(1, new List<Job>(state.queue.items.filter(j => !has(those, j))))
 }
 
-/** spec/cluster/executor.mu:48 */
+/** spec/cluster/executor.mu:65 */
 function run(x: ExecutorWork, job: Job): void {
   const { state } = x
-  if (x.asked(2, state.running.items.some(j => sameResource(j, job) && !gives(j, job)))) {
-    state.queue = x.wrote(3, append(state.queue, job))
+  if (x.asked(2, beside(state.running, job).items.some(j => !gives(j, job)))) {
+    state.queue = x.wrote(3, plus(state.queue, job))
   } else {
-    state.running = x.wrote(4, append(state.running, job))
+    state.running = x.wrote(4, plus(state.running, job))
     x.emit(Run$({ kind: 'Run', job, notice: get(state.notices, job) }))
   }
 }
 
-/** spec/cluster/executor.mu:74 */
+/** spec/cluster/executor.mu:91 */
 function report(x: ExecutorWork, job: Job, ending: Ending): void {
   const { state } = x
   if (!x.asked(5, job.task !== 'settle')) return // even its failure changes nothing
-  if (!x.asked(6, job.interval === 0 || has(state.recurring, job))) return // it was cancelled meanwhile
+  if (!x.asked(6, job.interval === 0 || has_(state.recurring, job))) return // it was cancelled meanwhile
   if (x.asked(7, job.interval > 0)) {
-    x.arm(again(job), delay(int(job.interval * 1, '77:46'), '77:27'))
+    x.arm(again(job), delay(int(job.interval * 1, '94:46'), '94:27'))
   }
   x.emit(Finished$({ kind: 'Finished', job, ending }))
 }
 
-/** spec/cluster/executor.mu:85 */
+/** spec/cluster/executor.mu:102 */
 function release(x: ExecutorWork): void {
   const { state } = x
-  if (!x.asked(8, state.draining && !state.running.items.some(j => j.interval === 0))) return // it stays
+  // it stays
+  if (!x.asked(8, state.draining && !state.running.values.some(all => all.items.some(j => j.interval === 0)))) return
   state.draining = x.wrote(9, false)
   x.emit(Released$({ kind: 'Released' }))
 }
 
 /**
  * A promise is over when the resource has started, or a stop has taken it back.
- * (spec/cluster/executor.mu:101)
+ * (spec/cluster/executor.mu:118)
  */
 function concluded(x: ExecutorWork, job: Job, ending: Ending): void {
   const { state } = x
@@ -260,7 +306,7 @@ function concluded(x: ExecutorWork, job: Job, ending: Ending): void {
   state.notices = x.wrote(12, dropKeys(state.notices, setOf<Job>([job])))
 }
 
-/** spec/cluster/executor.mu:108 */
+/** spec/cluster/executor.mu:125 */
 function settle(x: ExecutorWork, stop: Job, notice: Notice): void {
   const { state } = x
   const job = alter(stop, { task: 'settle' })
@@ -269,14 +315,14 @@ function settle(x: ExecutorWork, stop: Job, notice: Notice): void {
   run(x, job)
 }
 
-/** A monitor that hangs would put off the very stop that it calls for. (spec/cluster/executor.mu:57) */
+/** A monitor that hangs would put off the very stop that it calls for. (spec/cluster/executor.mu:74) */
 function gives(way: Job, next: Job): boolean {
   return way.interval > 0 && among<string>(next.task, 'stop', 'demote')
 }
 
-/** spec/cluster/executor.mu:93 */
+/** spec/cluster/executor.mu:110 */
 function promises({ state }: ExecutorReading, job: Job): boolean {
-  return has(keysOf(state.notices), job) && valueAt(state.notices, job, '93:58').planned === 'Local'
+  return has(keysOf(state.notices), job) && valueAt(state.notices, job, '110:58').planned === 'Local'
 }
 
 const settings: Settings<ExecutorConfig> = {
@@ -286,39 +332,43 @@ const settings: Settings<ExecutorConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 44, column: 5, text: 'recurring := recurring - those', field: 'recurring' },
-  /* 1 */ { kind: 'assign', file, line: 45, column: 5, text: 'queue := [j for j in queue where j not in those]', field: 'queue' },
-  /* 2 */ { kind: 'if', file, line: 49, column: 8, text: 'exists j in running: sameResource(j, job) and not gives(j, job)' },
-  /* 3 */ { kind: 'assign', file, line: 50, column: 7, text: 'queue := append(queue, job)', field: 'queue' },
-  /* 4 */ { kind: 'assign', file, line: 52, column: 7, text: 'running := append(running, job)', field: 'running' },
-  /* 5 */ { kind: 'when', file, line: 75, column: 10, text: 'job.task != "settle"', reason: 'even its failure changes nothing' },
-  /* 6 */ { kind: 'when', file, line: 76, column: 10, text: 'job.interval == 0 or job in recurring', reason: 'it was cancelled meanwhile' },
-  /* 7 */ { kind: 'if', file, line: 77, column: 8, text: 'job.interval > 0' },
-  /* 8 */ { kind: 'when', file, line: 86, column: 10, text: 'draining and no j in running: j.interval == 0', reason: 'it stays' },
-  /* 9 */ { kind: 'assign', file, line: 87, column: 5, text: 'draining := false', field: 'draining' },
-  /* 10 */ { kind: 'if', file, line: 102, column: 8, text: 'job.task == "start" and not failed(job, ending) or job.task == "stop" and not promises(job)' },
-  /* 11 */ { kind: 'assign', file, line: 103, column: 7, text: 'promised := { j for j in promised where not sameResource(j, job) }', field: 'promised' },
-  /* 12 */ { kind: 'assign', file, line: 105, column: 5, text: 'notices := notices - { job }', field: 'notices' },
-  /* 13 */ { kind: 'assign', file, line: 110, column: 5, text: 'promised := promised - { stop }', field: 'promised' },
-  /* 14 */ { kind: 'assign', file, line: 111, column: 5, text: 'notices[job] := notice', field: 'notices' },
-  /* 15 */ { kind: 'assign', file, line: 24, column: 5, text: 'notices := noticesOn(transition, host) + notices & toSet(running + queue)', field: 'notices' },
-  /* 16 */ { kind: 'if', file, line: 30, column: 8, text: 'job.interval > 0' },
-  /* 17 */ { kind: 'assign', file, line: 31, column: 7, text: 'recurring := recurring + { job }', field: 'recurring' },
-  /* 18 */ { kind: 'if', file, line: 32, column: 15, text: 'action >= 0 and job.task not in { "notify", "reload-agent" }' },
-  /* 19 */ { kind: 'when', file, line: 60, column: 10, text: 'job in toSet(running)', reason: 'nobody asked for it' },
-  /* 20 */ { kind: 'assign', file, line: 61, column: 5, text: 'running := [j for j in running where j != job]', field: 'running' },
-  /* 21 */ { kind: 'where', file, line: 65, column: 24, text: 'no j in running: sameResource(j, job)' },
-  /* 22 */ { kind: 'assign', file, line: 66, column: 9, text: 'queue := [j for j in queue where j != next]', field: 'queue' },
-  /* 23 */ { kind: 'assign', file, line: 82, column: 5, text: 'draining := true', field: 'draining' },
-  /* 24 */ { kind: 'when', file, line: 96, column: 10, text: 'promises(job)', reason: 'it was promised nothing' },
-  /* 25 */ { kind: 'assign', file, line: 97, column: 5, text: 'promised := { j for j in promised where not sameResource(j, job) } + { job }', field: 'promised' },
+  /* 0 */ { kind: 'assign', file, line: 60, column: 7, text: 'recurring := minus(recurring, job)', field: 'recurring' },
+  /* 1 */ { kind: 'assign', file, line: 61, column: 7, text: 'queue := minus(queue, job)', field: 'queue' },
+  /* 2 */ { kind: 'if', file, line: 66, column: 8, text: 'exists j in beside(running, job): not gives(j, job)' },
+  /* 3 */ { kind: 'assign', file, line: 67, column: 7, text: 'queue := plus(queue, job)', field: 'queue' },
+  /* 4 */ { kind: 'assign', file, line: 69, column: 7, text: 'running := plus(running, job)', field: 'running' },
+  /* 5 */ { kind: 'when', file, line: 92, column: 10, text: 'job.task != "settle"', reason: 'even its failure changes nothing' },
+  /* 6 */ { kind: 'when', file, line: 93, column: 10, text: 'job.interval == 0 or has(recurring, job)', reason: 'it was cancelled meanwhile' },
+  /* 7 */ { kind: 'if', file, line: 94, column: 8, text: 'job.interval > 0' },
+  /* 8 */ { kind: 'when', file, line: 103, column: 10, text: 'draining and no _, all in running: exists j in all: j.interval == 0', reason: 'it stays' },
+  /* 9 */ { kind: 'assign', file, line: 104, column: 5, text: 'draining := false', field: 'draining' },
+  /* 10 */ { kind: 'if', file, line: 119, column: 8, text: 'job.task == "start" and not failed(job, ending) or job.task == "stop" and not promises(job)' },
+  /* 11 */ { kind: 'assign', file, line: 120, column: 7, text: 'promised := { j for j in promised where not sameResource(j, job) }', field: 'promised' },
+  /* 12 */ { kind: 'assign', file, line: 122, column: 5, text: 'notices := notices - { job }', field: 'notices' },
+  /* 13 */ { kind: 'assign', file, line: 127, column: 5, text: 'promised := promised - { stop }', field: 'promised' },
+  /* 14 */ { kind: 'assign', file, line: 128, column: 5, text: 'notices[job] := notice', field: 'notices' },
+  /* 15 */ { kind: 'assign', file, line: 39, column: 5, text: 'notices := noticesOn(transition, host) + { j: n for j, n in notices where has(running, j) or has(queue, j) }', field: 'notices' },
+  /* 16 */ { kind: 'if', file, line: 45, column: 8, text: 'job.interval > 0' },
+  /* 17 */ { kind: 'assign', file, line: 46, column: 7, text: 'recurring := replaced(recurring, job, toList(toSet(beside(recurring, job)) + { job }))', field: 'recurring' },
+  /* 18 */ { kind: 'if', file, line: 47, column: 15, text: 'action >= 0 and job.task not in { "notify", "reload-agent" }' },
+  /* 19 */ { kind: 'when', file, line: 77, column: 10, text: 'has(running, job)', reason: 'nobody asked for it' },
+  /* 20 */ { kind: 'assign', file, line: 78, column: 5, text: 'running := minus(running, job)', field: 'running' },
+  /* 21 */ { kind: 'where', file, line: 82, column: 24, text: 'beside(running, job) == []' },
+  /* 22 */ { kind: 'assign', file, line: 83, column: 9, text: 'queue := minus(queue, next)', field: 'queue' },
+  /* 23 */ { kind: 'assign', file, line: 99, column: 5, text: 'draining := true', field: 'draining' },
+  /* 24 */ { kind: 'when', file, line: 113, column: 10, text: 'promises(job)', reason: 'it was promised nothing' },
+  /* 25 */ { kind: 'assign', file, line: 114, column: 5, text: 'promised := { j for j in promised where not sameResource(j, job) } + { job }', field: 'promised' },
 ]
 
 const rules: Rules<ExecutorConfig, ExecutorState> = {
   state: [
-    { name: 'running', shape: { kind: 'list', of: JobShape }, durable: false },
-    { name: 'queue', shape: { kind: 'list', of: JobShape }, durable: false },
-    { name: 'recurring', shape: { kind: 'set', of: JobShape }, durable: false },
+    { name: 'running', shape: { kind: 'map', key: InstanceShape, of: { kind: 'list', of: JobShape } }, durable: false },
+    { name: 'queue', shape: { kind: 'map', key: InstanceShape, of: { kind: 'list', of: JobShape } }, durable: false },
+    {
+      name: 'recurring',
+      shape: { kind: 'map', key: InstanceShape, of: { kind: 'list', of: JobShape } },
+      durable: false,
+    },
     { name: 'notices', shape: { kind: 'map', key: JobShape, of: NoticeShape }, durable: false },
     { name: 'promised', shape: { kind: 'set', of: JobShape }, durable: false },
     { name: 'draining', shape: { kind: 'bool' }, durable: false },
@@ -328,7 +378,7 @@ const rules: Rules<ExecutorConfig, ExecutorState> = {
   draft: (before, write) => produce<ExecutorState, Open<ExecutorState>>(before, write),
 }
 
-/** spec/cluster/executor.mu:7 */
+/** spec/cluster/executor.mu:22 */
 export const Executor: Machine<ExecutorConfig, ExecutorState, {
   hears: Planned | Execute | CancelRecurring | Ended | Drain | Settles,
   emits: Run | Finished | Released,
@@ -337,7 +387,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: '15b7c97542c6857f4ced353dfc617924d96d1948b95c290ced203ac85421fa7b',
+  hash: '46c25337b8a763f6f9a5bb0196eb047bb83defd97bd2df54de4cc10fff42e380',
   config: settings.fields,
   phases: [],
   state: rules.state,

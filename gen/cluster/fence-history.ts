@@ -366,7 +366,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: 'cdc80700e3a7ee956c53e791669c3f8805b77dedc66805c37e83eb9d0b0f567a',
+  hash: '75b638bc5eb53ab24ac72c4c4895b3a47099480a5484c0210d1c73ebc1406769',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -645,7 +645,7 @@ export const Fencer: Machine<FencerConfig, FencerState, {
   kind: 'machine',
   name: 'Fencer',
   module: 'cluster/fencer',
-  hash: 'ca3e2b3caff977898d1cd35cfdee27c81566dae49db3e2e3b8372d01726befcc',
+  hash: '5e9792cf82a7cc0f048888f975fa9acce4a6b5e7940d74814673b7dce092b02c',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -382,7 +382,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: 'ff54b7de3aac8e7b2454e3f19ff1cd4964a13fca1625607fa83885a597f2f0c1',
+  hash: '92bd747dc3cc22e933e8c769c3e70ed07ca5c72d3a259cb35840f721c883b99b',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -1,9 +1,23 @@
 // Written by `npm run gen` from spec/cluster/outcomes.mu. Do not edit.
 
-import { alter, among, append, concat, first, given, has, keysOf, last, size, sortBy } from '../../src/core/ops.ts'
+import {
+  alter,
+  among,
+  append,
+  concat,
+  drop,
+  first,
+  given,
+  has,
+  keysOf,
+  last,
+  size,
+  sortBy,
+  take,
+} from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
-import { List, type Rec, type SortedSet, maker, mapOf, setOf } from '../../src/core/value.ts'
+import { List, type Rec, type SortedSet, compare, maker, mapOf, setOf } from '../../src/core/value.ts'
 import {
   type Cib,
   type Failures,
@@ -22,7 +36,7 @@ import { type Block, BlockShape, type Rule, type Value } from '../policy/values.
  */
 
 const file = 'spec/cluster/outcomes.mu'
-const { sum } = partialOps(file)
+const { div, int, itemAt, range, replaceAt, round, sum } = partialOps(file)
 
 /**
  * An operation of a resource on a node. `expected` is the exit code that it is to have. `notifies` tells one notification
@@ -52,7 +66,10 @@ export type Ending = Rec & {
   readonly reason: string
 }
 
-/** What a node knows of itself, and forgets when it dies. (spec/cluster/outcomes.mu:28) */
+/**
+ * What a node knows of itself, and forgets when it dies. The histories are sorted by name.
+ * (spec/cluster/outcomes.mu:28)
+ */
 export type Own = Rec & {
   readonly transient: List<Block>
   readonly failures: List<Failures>
@@ -189,9 +206,49 @@ export function replaces(o: Outcome, job: Job): boolean {
   return !o.latest && o.interval === job.interval && (job.interval === 0 || o.task === job.task)
 }
 
-/** spec/cluster/outcomes.mu:84 */
+/** For histories that were read from a file. (spec/cluster/outcomes.mu:85) */
+export function sorted(own: Own): Own {
+  return alter(own, { histories: new List<History>(sortBy(own.histories.items, h => [h.name])) })
+}
+
+/** The place behind the histories of this name and all earlier ones. (spec/cluster/outcomes.mu:88) */
+export function placeBehind(histories: List<History>, name2: string): number {
+  let low: number = 0
+  let high: number = size(histories)
+  for (let turn = 0; low < high; turn++) {
+    round(turn, 64, '91:3')
+    const middle = div(int(low + high, '92:19'), 2, '92:18')
+    if (compare(itemAt(histories, middle, '93:8').name, name2) <= 0) {
+      low = int(middle + 1, '93:48')
+    } else {
+      high = middle
+    }
+  }
+  return low
+}
+
+/**
+ * The place of the job's history, given the place `behind` those of its name; -1 if there is none.
+ * (spec/cluster/outcomes.mu:99)
+ */
+export function placeOf(histories: List<History>, job: Job, behind: number): number {
+  let at2: number = int(behind - 1, '100:12')
+  const limit = behind
+  for (let turn = 0; at2 >= 0 && itemAt(histories, at2, '101:21').name === job.name; turn++) {
+    round(turn, limit, '101:3')
+    if (itemAt(histories, at2, '102:8').number === job.number) {
+      return at2
+    }
+    at2 = int(at2 - 1, '103:11')
+  }
+  return -1
+}
+
+/** Of the instances of one resource, the one that was written last comes last. (spec/cluster/outcomes.mu:109) */
 export function withOutcomes(own: Own, job: Job, outcomes: List<Outcome>): Own {
-  const others = new List<History>(own.histories.items.filter(h => !(h.name === job.name && h.number === job.number)))
+  let histories: List<History> = own.histories
+  const behind = placeBehind(histories, job.name)
+  const at2 = placeOf(histories, job, behind)
   const mine = History$({
     name: job.name,
     number: job.number,
@@ -200,33 +257,32 @@ export function withOutcomes(own: Own, job: Job, outcomes: List<Outcome>): Own {
     type: job.type,
     outcomes,
   })
-  const running = new List<History>(
-    own.histories.items.filter(
-      h2 => h2.name === job.name &&
-        h2.number === job.number &&
-        job.task !== 'start' &&
-        mayRun(outcomes) &&
-        mayRun(h2.outcomes)
-    ),
-  )
-  const now = alter(first(running) ?? mine, { outcomes })
-  return alter(own, { histories: new List<History>(sortBy(append(others, now).items, h3 => [h3.name])) })
+  const running = at2 >= 0 &&
+    job.task !== 'start' &&
+    mayRun(outcomes) &&
+    mayRun(itemAt(histories, at2, '122:81').outcomes)
+  const now = running ? alter(itemAt(histories, at2, '123:29'), { outcomes }) : mine
+  if (at2 < 0) {
+    return alter(own, { histories: concat(append(take(histories, behind), now), drop(histories, behind)) })
+  }
+  for (const i of range(int(at2 + 1, '127:13'), int(behind - 1, '127:23'), '127:12').items) {
+    const key = int(i - 1, '127:47')
+    histories = replaceAt(histories, key, itemAt(histories, i, '127:57'), '127:37')
+  }
+  const key2 = int(behind - 1, '128:13')
+  histories = replaceAt(histories, key2, now, '128:3')
+  return alter(own, { histories })
 }
 
-/** spec/cluster/outcomes.mu:108 */
+/** spec/cluster/outcomes.mu:132 */
 export function outcomesOf(own: Own, job: Job): List<Outcome> {
-  const outcomes = first(
-    new List<List<Outcome>>(
-      own.histories.items.filter(h => h.name === job.name && h.number === job.number).map(h => h.outcomes),
-    ),
-  )
-  if (outcomes !== null) return outcomes
-  return List.of<Outcome>()
+  const at2 = placeOf(own.histories, job, placeBehind(own.histories, job.name))
+  return at2 < 0 ? List.of<Outcome>() : itemAt(own.histories, at2, '134:33').outcomes
 }
 
 /**
  * Of a recurring operation: its first run, and a failure. One that goes on failing until its resource is stopped has failed once.
- * (spec/cluster/outcomes.mu:119)
+ * (spec/cluster/outcomes.mu:138)
  */
 export function isNews(own: Own, job: Job, ending: Ending): boolean {
   const outcomes = outcomesOf(own, job)
@@ -237,7 +293,7 @@ export function isNews(own: Own, job: Job, ending: Ending): boolean {
 
 /**
  * A resource has its old parameters until it is stopped, whatever else is done to it.
- * (spec/cluster/outcomes.mu:128)
+ * (spec/cluster/outcomes.mu:147)
  */
 export function inheriting(own: Own, job: Job, now: Outcome): Outcome {
   const before2 = new List<Outcome>(
@@ -254,7 +310,7 @@ export function inheriting(own: Own, job: Job, now: Outcome): Outcome {
 
 /**
  * The scheduler does not compare the parameters of a demotion, so that is recorded as the start whose role it returns to.
- * (spec/cluster/outcomes.mu:140)
+ * (spec/cluster/outcomes.mu:159)
  */
 export function restarting(o: Outcome): Outcome {
   return alter(o, {
@@ -265,7 +321,7 @@ export function restarting(o: Outcome): Outcome {
 
 /**
  * Notifications leave nothing behind. A stop or demotion cancels the monitors that have not answered yet.
- * (spec/cluster/outcomes.mu:148)
+ * (spec/cluster/outcomes.mu:167)
  */
 export function begun(own: Own, job: Job): Own {
   return job.task === 'notify'
@@ -289,7 +345,7 @@ export function begun(own: Own, job: Job): Own {
 
 /**
  * `fatal`: a failed start rules the node out at once, as a failed stop always does.
- * (spec/cluster/outcomes.mu:169)
+ * (spec/cluster/outcomes.mu:188)
  */
 export function ended(own: Own, job: Job, ending: Ending, fatal: boolean): Own {
   if (job.task === 'notify') {
@@ -331,10 +387,10 @@ export function ended(own: Own, job: Job, ending: Ending, fatal: boolean): Own {
 
 /**
  * Each operation has its own count. A failed probe adds nothing, but leaves its reason.
- * (spec/cluster/outcomes.mu:197)
+ * (spec/cluster/outcomes.mu:216)
  */
 export function counted(own: Own, job: Job, ending: Ending, fatal: boolean): Own {
-  const before2 = sum(own.failures.items.filter(f => isOf(f, job)).map(f => f.count), '198:16')
+  const before2 = sum(own.failures.items.filter(f => isOf(f, job)).map(f => f.count), '217:16')
   const now = Failures$({
     name: job.name,
     number: job.number,
@@ -351,14 +407,14 @@ export function counted(own: Own, job: Job, ending: Ending, fatal: boolean): Own
   return alter(own, { failures: new List<Failures>(sortBy(append(others, now).items, f3 => [f3.name])) })
 }
 
-/** spec/cluster/outcomes.mu:212 */
+/** spec/cluster/outcomes.mu:231 */
 export function isOf(f: Failures, job: Job): boolean {
   return f.name === job.name && f.number === job.number && f.task === job.task && f.interval === job.interval
 }
 
 /**
  * A reload leaves the role as it is, and with it the last action. That now has the parameters with which the reload began.
- * (spec/cluster/outcomes.mu:218)
+ * (spec/cluster/outcomes.mu:237)
  */
 export function reloaded(own: Own, job: Job, ending: Ending): Own {
   const all = outcomesOf(own, job)
@@ -376,7 +432,7 @@ export function reloaded(own: Own, job: Job, ending: Ending): Own {
 
 /**
  * The scheduler would order the halves of a migration by the clocks of two nodes. Without times, it counts on the resource being
- * at both ends until the source has stopped it. (spec/cluster/outcomes.mu:234)
+ * at both ends until the source has stopped it. (spec/cluster/outcomes.mu:253)
  */
 export function withRoute(now: Outcome, outcomes: List<Outcome>): Outcome {
   const pending = first(
@@ -386,7 +442,7 @@ export function withRoute(now: Outcome, outcomes: List<Outcome>): Outcome {
   return now
 }
 
-/** Its failures are forgiven; so is the last one that was kept. (spec/cluster/outcomes.mu:243) */
+/** Its failures are forgiven; so is the last one that was kept. (spec/cluster/outcomes.mu:262) */
 export function forgiven(own: Own, name2: string): Own {
   return alter(own, {
     failures: new List<Failures>(own.failures.items.filter(f => f.name !== name2)),
@@ -400,7 +456,7 @@ export function forgiven(own: Own, name2: string): Own {
 
 /**
  * What was done for these resources was done with other parameters than they have now.
- * (spec/cluster/outcomes.mu:255)
+ * (spec/cluster/outcomes.mu:274)
  */
 export function outdated(own: Own, names: SortedSet<string>): Own {
   return alter(own, {
@@ -414,7 +470,7 @@ export function outdated(own: Own, names: SortedSet<string>): Own {
   })
 }
 
-/** Nothing is known of a resource any more: whoever wants to know has to look. (spec/cluster/outcomes.mu:266) */
+/** Nothing is known of a resource any more: whoever wants to know has to look. (spec/cluster/outcomes.mu:285) */
 export function forgotten(own: Own, name2: string): Own {
   return alter(own, {
     failures: new List<Failures>(own.failures.items.filter(f => f.name !== name2)),
@@ -424,7 +480,7 @@ export function forgotten(own: Own, name2: string): Own {
 
 /**
  * A cleanup keeps the history of what runs in a form that the CIB no longer has: no probe would find it. Likewise of what is
- * `pinned` and runs. (spec/cluster/outcomes.mu:276)
+ * `pinned` and runs. (spec/cluster/outcomes.mu:295)
  */
 export function cleaned(own: Own, names: SortedSet<string>, pinned: SortedSet<string>, cib: Cib): Own {
   return alter(own, {
@@ -437,7 +493,7 @@ export function cleaned(own: Own, names: SortedSet<string>, pinned: SortedSet<st
   })
 }
 
-/** A stop that failed is recorded as the start before it. (spec/cluster/outcomes.mu:290) */
+/** A stop that failed is recorded as the start before it. (spec/cluster/outcomes.mu:309) */
 export function stopAgain(h: History): History {
   return alter(h, {
     outcomes: new List<Outcome>(
@@ -448,7 +504,7 @@ export function stopAgain(h: History): History {
   })
 }
 
-/** spec/cluster/outcomes.mu:299 */
+/** spec/cluster/outcomes.mu:318 */
 export function isObsolete(h: History, cib: Cib): boolean {
   const configured = cib.resources.items.some(
     r => r.name === h.name && r.class === h.class && r.provider === h.provider && r.type === h.type
@@ -457,7 +513,7 @@ export function isObsolete(h: History, cib: Cib): boolean {
     h.outcomes.items.some(o => o.interval === 0 && !o.latest && (!configured || o.parameters === 'Restarting'))
 }
 
-/** spec/cluster/outcomes.mu:307 */
+/** spec/cluster/outcomes.mu:326 */
 export function unwatched(own: Own, job: Job): Own {
   return withOutcomes(
     own,
@@ -466,7 +522,7 @@ export function unwatched(own: Own, job: Job): Own {
   )
 }
 
-/** With this attribute for as long as the node lives, or without it. (spec/cluster/outcomes.mu:317) */
+/** With this attribute for as long as the node lives, or without it. (spec/cluster/outcomes.mu:336) */
 export function marked(own: Own, name2: string, value: Value | null): Own {
   const others = new List<Block>(own.transient.items.filter(b => !has(keysOf(b.values), name2)))
   return alter(own, {
@@ -479,14 +535,14 @@ export function marked(own: Own, name2: string, value: Value | null): Own {
   })
 }
 
-/** Its devices have let it in, until it is fenced or starts anew. (spec/cluster/outcomes.mu:328) */
+/** Its devices have let it in, until it is fenced or starts anew. (spec/cluster/outcomes.mu:347) */
 export function unfenced(own: Own): Own {
   return marked(own, '#node-unfenced', raised)
 }
 
 /**
  * Whether it runs, by the last thing that was heard of it. A stop that has not ended, or failed, may leave it running.
- * (spec/cluster/outcomes.mu:339)
+ * (spec/cluster/outcomes.mu:358)
  */
 export function runs(outcomes: List<Outcome>): boolean {
   const o = last(new List<Outcome>(outcomes.items.filter(o2 => !o2.latest && o2.interval === 0)))
@@ -496,7 +552,7 @@ export function runs(outcomes: List<Outcome>): boolean {
     : o.task === 'monitor' ? o.code === 0 || o.code === 8 : o.task !== 'stop' || o.code !== 0
 }
 
-/** Whether something is under way. (spec/cluster/outcomes.mu:348) */
+/** Whether something is under way. (spec/cluster/outcomes.mu:367) */
 export function busy(node: NodeEntry): boolean {
   const p = node.peer
   if (p !== null) return p.online > 0 && p.histories.items.some(h => h.outcomes.items.some(o => o.status === -1))
@@ -505,7 +561,7 @@ export function busy(node: NodeEntry): boolean {
 
 /**
  * Whether it runs, or an operation that failed or has not ended may have left it running.
- * (spec/cluster/outcomes.mu:354)
+ * (spec/cluster/outcomes.mu:373)
  */
 export function mayRun(outcomes: List<Outcome>): boolean {
   const o = last(new List<Outcome>(outcomes.items.filter(o2 => !o2.latest && o2.interval === 0)))

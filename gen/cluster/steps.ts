@@ -399,43 +399,39 @@ export function fencingIn(steps: SortedMap<number, Step>): SortedMap<number, str
  * (spec/cluster/steps.mu:176)
  */
 export function ready(steps: SortedMap<number, Step>): List<number> {
-  const next = unblocked(steps)
-  if (size(next) !== 0 || steps.values.some(s => s.begun)) {
+  const next = new List<number>(pairs(steps).filter(([id, s]) => isUnblocked(steps, s)).map(([id, s]) => id))
+  if (size(next) !== 0 || steps.values.some(s2 => s2.begun)) {
     return next
   }
   const unfencing = new List<number>(
     pairs(steps).filter(
-      ([id, s2]) => given(s2.deed, it => it.kind === 'Fences' && it.action === 'on') &&
-        !keepKeys(steps, s2.after).values.some(other => other.deed.kind === 'Fences')
-    ).map(([id, s2]) => id),
+      ([id2, s3]) => given(s3.deed, it => it.kind === 'Fences' && it.action === 'on') &&
+        !keepKeys(steps, s3.after).values.some(other => other.deed.kind === 'Fences')
+    ).map(([id2, s3]) => id2),
   )
   if (size(unfencing) !== 0) {
     return unfencing
   }
-  return new List<number>(pairs(steps).filter(([id2, s3]) => probed(s3) !== null).map(([id2, s3]) => id2))
+  return new List<number>(pairs(steps).filter(([id3, s4]) => probed(s4) !== null).map(([id3, s4]) => id3))
 }
 
 /**
  * A node leaves only when it has done its probes: they may find something to stop.
  * (spec/cluster/steps.mu:189)
  */
-export function unblocked(steps: SortedMap<number, Step>): List<number> {
-  return new List<number>(
-    pairs(steps).filter(
-      ([id, s]) => !s.begun &&
-        !meets(s.after, keysOf(steps)) &&
-        given(
-          s.deed,
-          it =>
-            it.kind === 'Releases'
-              ? !steps.values.some(other => hostOf(other) === it.host && taskOf(other) === 'monitor')
-              : true,
-        )
-    ).map(([id, s]) => id),
-  )
+export function isUnblocked(steps: SortedMap<number, Step>, s: Step): boolean {
+  return !s.begun &&
+    !s.after.items.some(id => has(steps, id)) &&
+    given(
+      s.deed,
+      it =>
+        it.kind === 'Releases'
+          ? !steps.values.some(other => hostOf(other) === it.host && taskOf(other) === 'monitor')
+          : true,
+    )
 }
 
-/** spec/cluster/steps.mu:200 */
+/** spec/cluster/steps.mu:197 */
 export function deedOf(work: Work_, action: Action): Deed {
   if (action.pseudo) {
     return Passes$({ kind: 'Passes' })
@@ -450,19 +446,19 @@ export function deedOf(work: Work_, action: Action): Deed {
   if (task === 'ClearFailures') return Forgives$({
     kind: 'Forgives',
     host: h,
-    name: itemAt(work.resources, r, '211:50').name,
+    name: itemAt(work.resources, r, '208:50').name,
   })
-  if (task === 'Delete') return Forgets$({ kind: 'Forgets', host: h, name: itemAt(work.resources, r, '212:42').name })
+  if (task === 'Delete') return Forgets$({ kind: 'Forgets', host: h, name: itemAt(work.resources, r, '209:42').name })
   if (task === 'ClearHistory') return Forgets$({
     kind: 'Forgets',
     host: h,
-    name: itemAt(work.resources, r, '213:48').name,
+    name: itemAt(work.resources, r, '210:48').name,
   })
   if (task === 'Cancel') return Ends$({ kind: 'Ends', host: h, job: jobOf(work, r, 'monitor', action.key) })
   return Runs$({ kind: 'Runs', host: h, job: jobOf(work, r, called(task), action.key) })
 }
 
-/** As agents call it. (spec/cluster/steps.mu:222) */
+/** As agents call it. (spec/cluster/steps.mu:219) */
 export function called(task: Task): string {
   if (task === 'Start') return 'start'
   if (task === 'Stop') return 'stop'
@@ -475,10 +471,10 @@ export function called(task: Task): string {
   return 'monitor'
 }
 
-/** spec/cluster/steps.mu:236 */
+/** spec/cluster/steps.mu:233 */
 export function jobOf(work: Work_, r: number, task: string, key: Key): Job {
-  const resource = itemAt(work.resources, r, '237:18')
-  const entry = itemAt(work.cib.resources, resource.entry, '238:15')
+  const resource = itemAt(work.resources, r, '234:18')
+  const entry = itemAt(work.cib.resources, resource.entry, '235:15')
   const asked = time(valuesOf_(work, r, task, key.interval), 'timeout', patience)
   return Job$({
     name: resource.name,
@@ -494,7 +490,7 @@ export function jobOf(work: Work_, r: number, task: string, key: Key): Job {
   })
 }
 
-/** The exit code of a monitor when all is well: of a probe that nothing runs. (spec/cluster/steps.mu:255) */
+/** The exit code of a monitor when all is well: of a probe that nothing runs. (spec/cluster/steps.mu:252) */
 export function watched(resource: Resource, interval: number): number {
   if (interval === 0) {
     return 7

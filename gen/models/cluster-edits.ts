@@ -234,7 +234,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'models/cluster-edits',
-  hash: '7348b69d30d01021f7be88870f6223b34c665dc4ae7a8ec61c0dd169f50070cc',
+  hash: '17e696189236c56cef08ec510663d0735a3122e3341e05ea1f5dc7b04ba43e6d',
   config: settings.fields,
   phases: [],
   state: rules.state,

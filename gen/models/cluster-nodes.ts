@@ -1,10 +1,11 @@
 // Written by `npm run gen` from spec/models/cluster-nodes.mu. Do not edit.
 
 import type { NodeId } from '../../src/core/machine.ts'
-import { get, given } from '../../src/core/ops.ts'
+import { get, given, without } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import { type SortedSet, setOf } from '../../src/core/value.ts'
 import type { Cluster } from '../cluster.ts'
+import { migratable } from '../cluster/migration.ts'
 import { type Own, runs } from '../cluster/outcomes.ts'
 import type { Cib } from '../policy/cib.ts'
 
@@ -13,12 +14,19 @@ import type { Cib } from '../policy/cib.ts'
 const file = 'spec/models/cluster-nodes.mu'
 const { itemAt } = partialOps(file)
 
-/** What runs on a node, by what it knows of itself, and may run only once. (spec/models/cluster-nodes.mu:15) */
+/**
+ * What runs on a node, by what it knows of itself, and may run only once. The source of a live migration is stopped after the
+ * target has taken over, so only `RecordedActivity` checks a resource that can migrate.
+ * (spec/models/cluster-nodes.mu:17)
+ */
 export function alone(own: Own, cib: Cib): SortedSet<string> {
-  return setOf<string>(own.histories.items.filter(h => runs(h.outcomes) && isSingle(h.name, cib)).map(h => h.name))
+  return without(
+    setOf<string>(own.histories.items.filter(h => runs(h.outcomes) && isSingle(h.name, cib)).map(h => h.name)),
+    migratable(cib),
+  )
 }
 
-/** spec/models/cluster-nodes.mu:19 */
+/** spec/models/cluster-nodes.mu:21 */
 export function isSingle(name2: string, cib: Cib): boolean {
   return cib.resources.items.some(
     r => r.name === name2 &&
@@ -28,19 +36,19 @@ export function isSingle(name2: string, cib: Cib): boolean {
         it =>
           it === null
             ? true
-            : itemAt(cib.resources, it, '25:20').sort === 'Group' && itemAt(cib.resources, it, '25:55').parent === null,
+            : itemAt(cib.resources, it, '27:20').sort === 'Group' && itemAt(cib.resources, it, '27:55').parent === null,
       )
   )
 }
 
 /**
  * Whether a member takes this node for gone, with all that ran there: it was fenced, or had stopped everything.
- * (spec/models/cluster-nodes.mu:29)
+ * (spec/models/cluster-nodes.mu:31)
  */
 export function isGone(cluster: Cluster, node: NodeId): boolean {
   const h = get(cluster.hosts, node)
   if (h === null) return false
-  const p = itemAt(cluster.cib.nodes, h, '31:20').peer
+  const p = itemAt(cluster.cib.nodes, h, '33:20').peer
   if (p === null) return false
   return p.online <= 0 && p.expected === 'down'
 }

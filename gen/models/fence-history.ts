@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'models/fence-history',
-  hash: 'd702a2f57b7c86dbc14ece5e6ad0f24462688c94d0c118b38ac714f1cb51426d',
+  hash: '9e4aef99ee9601cbb0f542e101d6818394bd462f256e17d65a332c60a4cdec6c',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -140,7 +140,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'models/unowned',
-  hash: '61eb3e07ea9df8b76b069013f7b141a115cd7d913940e3bd2bc4cb01c75a974c',
+  hash: '821ad7fb80406bac62ca2d76e0aa23f7f0b0f1a27dca47086687910f01e8ac20',
   config: settings.fields,
   phases: [],
   state: rules.state,

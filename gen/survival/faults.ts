@@ -24,7 +24,7 @@ import {
 import { partialOps } from '../../src/core/partial.ts'
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
-import { type Ending, type Job, ended, forgiven, ownOf, runs, untouched } from '../cluster/outcomes.ts'
+import { type Ending, type Job, ended, forgiven, ownOf, runs, sorted, untouched } from '../cluster/outcomes.ts'
 import { absent, down, present } from '../cluster/peers.ts'
 import type { Cib, Failures, History, NodeEntry, Outcome, Promotion } from '../policy/cib.ts'
 import { optionsOf } from '../policy/options.ts'
@@ -556,7 +556,7 @@ export function crashed(at2: Situation, name2: string, h: number): Situation {
     at2,
     h,
     ended(
-      ownAt(at2, h),
+      sorted(ownAt(at2, h)),
       job,
       Ending$({ status: 0, code: job.expected === 8 ? 9 : 1, at: at2.cib.now, reason: '' }),
       false,

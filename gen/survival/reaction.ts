@@ -32,6 +32,7 @@ import {
   isProbe,
   ownOf,
   runs,
+  sorted,
   unwatched,
 } from '../cluster/outcomes.ts'
 import { down, present, updated } from '../cluster/peers.ts'
@@ -250,7 +251,7 @@ export function did(given2: Round, deed: Deed, survey: Survey): Round {
     }
   } else if (deed.kind === 'Ends') {
     const { host: h2, job: job2 } = deed
-    round2 = alter(round2, { at: knowing(at2, h2, unwatched(ownAt(at2, h2), recorded(ownAt(at2, h2), job2))) })
+    round2 = alter(round2, { at: knowing(at2, h2, unwatched(sorted(ownAt(at2, h2)), recorded(ownAt(at2, h2), job2))) })
   } else if (deed.kind === 'Forgives') {
     const { host: h3, name: name2 } = deed
     round2 = alter(round2, { at: knowing(at2, h3, forgiven(ownAt(at2, h3), name2)) })
@@ -375,7 +376,7 @@ export function succeeded(given2: Situation, h: number, job: Job, survey: Survey
   const found = isProbe(job) &&
     own.histories.items.some(one => one.name === job.name && one.number === job.number && runs(one.outcomes))
   const ending = Ending$({ status: 0, code: found ? 0 : job.expected, at: given2.cib.now, reason: '' })
-  const at2 = knowing(given2, h, ended(own, job, ending, true))
+  const at2 = knowing(given2, h, ended(sorted(own), job, ending, true))
   if (job.task === 'stop') {
     return withdrawn(at2, h, job)
   }
@@ -482,7 +483,7 @@ export function wishing(given2: Situation, h: number, job: Job): Situation {
  */
 export function broke(at2: Situation, h: number, job: Job, survey: Survey): Situation {
   const fatal = job.task === 'stop' || truth(merged(at2.cib.settings, nobody), 'start-failure-is-fatal', true)
-  const own = ended(ownAt(at2, h), job, Ending$({ status: 0, code: 1, at: at2.cib.now, reason: '' }), fatal)
+  const own = ended(sorted(ownAt(at2, h)), job, Ending$({ status: 0, code: 1, at: at2.cib.now, reason: '' }), fatal)
   return knowing(
     at2,
     h,

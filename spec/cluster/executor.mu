@@ -3,14 +3,29 @@
 use cluster: Planned, Execute, CancelRecurring, Finished, Drain, Run, Ended, Settles, Released
 use cluster/outcomes: Job, Ending, failed, sameResource
 use cluster/recovery: Notice, givenUp, noticesOn
+use cluster/reload: Instance
+
+fn subject(job: Job): Instance = Instance(name: job.name, number: job.number)
+
+/// Jobs by resource. `beside` gives those of a job's resource, and `replaced` sets them.
+type Jobs = map<Instance, list<Job>>
+fn beside(jobs: Jobs, job: Job): list<Job> = get(jobs, subject(job)) ?? []
+fn replaced(
+  jobs: Jobs,
+  job: Job,
+  now: list<Job>
+): Jobs = if now == [] then jobs - { subject(job) } else jobs + { subject(job): now }
+fn has(jobs: Jobs, job: Job): bool = exists j in beside(jobs, job): j == job
+fn plus(jobs: Jobs, job: Job): Jobs = replaced(jobs, job, append(beside(jobs, job), job))
+fn minus(jobs: Jobs, job: Job): Jobs = replaced(jobs, job, [j for j in beside(jobs, job) where j != job])
 
 machine Executor {
   state {
     /// Operations that run, and those that wait for one of the same resource to end.
-    running: list<Job> = []
-    queue: list<Job> = []
+    running: Jobs = {}
+    queue: Jobs = {}
     /// Recurring operations, between their runs too.
-    recurring: set<Job> = {}
+    recurring: Jobs = {}
     /// What the stops of this node are told, until they end.
     notices: map<Job, Notice> = {}
     /// Stops that announced a start here, to agents that want to hear if it is given up.
@@ -21,35 +36,37 @@ machine Executor {
   timer again(job: Job) = 10s
 
   on Planned(transition, host) {
-    notices := noticesOn(transition, host) + notices & toSet(running + queue)
+    notices := noticesOn(transition, host) + { j: n for j, n in notices where has(running, j) or has(queue, j) }
     for job, notice in givenUp(transition, host, promised) { settle(job, notice) }
   }
 
   /// A resource is not monitored while something is done to it.
   on Execute(job, action) {
     if job.interval > 0 {
-      recurring := recurring + { job }
+      recurring := replaced(recurring, job, toList(toSet(beside(recurring, job)) + { job }))
     } else if action >= 0 and job.task not in { "notify", "reload-agent" } {
-      rest({ j for j in recurring where sameResource(j, job) })
+      rest(beside(recurring, job))
     }
     run(job)
   }
   on CancelRecurring(job) {
-    rest({ j for j in recurring where sameResource(j, job) and j.interval == job.interval })
+    rest([j for j in beside(recurring, job) where j.interval == job.interval])
   }
   on again(job) { run(job) }
 
-  routine rest(those: set<Job>) {
-    for job in those { cancel again(job) }
-    recurring := recurring - those
-    queue := [j for j in queue where j not in those]
+  routine rest(those: list<Job>) {
+    for job in those {
+      cancel again(job)
+      recurring := minus(recurring, job)
+      queue := minus(queue, job)
+    }
   }
 
   routine run(job: Job) {
-    if exists j in running: sameResource(j, job) and not gives(j, job) {
-      queue := append(queue, job)
+    if exists j in beside(running, job): not gives(j, job) {
+      queue := plus(queue, job)
     } else {
-      running := append(running, job)
+      running := plus(running, job)
       emit Run(job, notice: get(notices, job))
     }
   }
@@ -57,13 +74,13 @@ machine Executor {
   fn gives(way: Job, next: Job): bool = way.interval > 0 and next.task in { "stop", "demote" }
 
   on Ended(job, ending) {
-    when job in toSet(running) else "nobody asked for it"
-    running := [j for j in running where j != job]
+    when has(running, job) else "nobody asked for it"
+    running := minus(running, job)
     concluded(job, ending)
     report(job, ending)
-    match first([j for j in queue where sameResource(j, job)]) {
-      Some(next) where no j in running: sameResource(j, job) => {
-        queue := [j for j in queue where j != next]
+    match first(beside(queue, job)) {
+      Some(next) where beside(running, job) == [] => {
+        queue := minus(queue, next)
         run(next)
       }
       _ => ignore "nothing waits for it, or a stop ended it"
@@ -73,7 +90,7 @@ machine Executor {
 
   routine report(job: Job, ending: Ending) {
     when job.task != "settle" else "even its failure changes nothing"
-    when job.interval == 0 or job in recurring else "it was cancelled meanwhile"
+    when job.interval == 0 or has(recurring, job) else "it was cancelled meanwhile"
     if job.interval > 0 { arm again(job) for job.interval * 1ms }
     emit Finished(job, ending)
   }
@@ -83,7 +100,7 @@ machine Executor {
     release()
   }
   routine release() {
-    when draining and no j in running: j.interval == 0 else "it stays"
+    when draining and no _, all in running: exists j in all: j.interval == 0 else "it stays"
     draining := false
     emit Released
   }

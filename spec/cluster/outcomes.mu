@@ -24,7 +24,7 @@ type Job = {
 /// in seconds. `reason` is the agent's exit reason, after a failure.
 type Ending = { status: int, code: int, at: int, reason: text = "" }
 
-/// What a node knows of itself, and forgets when it dies.
+/// What a node knows of itself, and forgets when it dies. The histories are sorted by name.
 type Own = { transient: list<Block>, failures: list<Failures>, histories: list<History> }
 const untouched: Own = Own(transient: [], failures: [], histories: [])
 
@@ -81,8 +81,35 @@ fn replaces(
   job: Job
 ): bool = not o.latest and o.interval == job.interval and (job.interval == 0 or o.task == job.task)
 
+/// For histories that were read from a file.
+fn sorted(own: Own): Own = own with { histories: [h for h in own.histories by h.name] }
+
+/// The place behind the histories of this name and all earlier ones.
+fn placeBehind(histories: list<History>, name: text): int {
+  var low = 0
+  var high = size(histories)
+  while low < high limit 64 {
+    let middle = (low + high) div 2
+    if histories[middle].name <= name { low := middle + 1 } else { high := middle }
+  }
+  return low
+}
+
+/// The place of the job's history, given the place `behind` those of its name; -1 if there is none.
+fn placeOf(histories: list<History>, job: Job, behind: int): int {
+  var at = behind - 1
+  while at >= 0 and histories[at].name == job.name limit behind {
+    if histories[at].number == job.number { return at }
+    at := at - 1
+  }
+  return -1
+}
+
+/// Of the instances of one resource, the one that was written last comes last.
 fn withOutcomes(own: Own, job: Job, outcomes: list<Outcome>): Own {
-  let others = [h for h in own.histories where not (h.name == job.name and h.number == job.number)]
+  var histories = own.histories
+  let behind = placeBehind(histories, job.name)
+  let at = placeOf(histories, job, behind)
   let mine = History(
     name: job.name,
     number: job.number,
@@ -92,27 +119,19 @@ fn withOutcomes(own: Own, job: Job, outcomes: list<Outcome>): Own {
     outcomes: outcomes
   )
   // A job names the agent that is configured now. What runs has the old one until it is stopped.
-  let running = [
-    h
-    for h in own.histories
-    where h.name == job.name
-      and h.number == job.number
-      and job.task != "start"
-      and mayRun(outcomes)
-      and mayRun(h.outcomes)
-  ]
-  let now = (first(running) ?? mine) with { outcomes: outcomes }
-  return own with { histories: [h for h in append(others, now) by h.name] }
+  let running = at >= 0 and job.task != "start" and mayRun(outcomes) and mayRun(histories[at].outcomes)
+  let now = if running then histories[at] with { outcomes: outcomes } else mine
+  if at < 0 {
+    return own with { histories: append(take(histories, behind), now) + drop(histories, behind) }
+  }
+  for i in [at + 1 .. behind - 1] { histories[i - 1] := histories[i] }
+  histories[behind - 1] := now
+  return own with { histories: histories }
 }
 
-fn outcomesOf(
-  own: Own,
-  job: Job
-): list<Outcome> = match first(
-  [h.outcomes for h in own.histories where h.name == job.name and h.number == job.number]
-) {
-  Some(outcomes) => outcomes
-  None => []
+fn outcomesOf(own: Own, job: Job): list<Outcome> {
+  let at = placeOf(own.histories, job, placeBehind(own.histories, job.name))
+  return if at < 0 then [] else own.histories[at].outcomes
 }
 
 /// Of a recurring operation: its first run, and a failure. One that goes on failing until its resource is stopped has failed once.

@@ -174,7 +174,7 @@ fn fencingIn(steps: map<int, Step>): map<int, text> {
 /// A graph can have a cycle: a node is unfenced after a stop, which waits for a probe, which waits for the unfencing. If nothing else
 /// can happen, unfencing goes first, or else the probes. Neither activates anything.
 fn ready(steps: map<int, Step>): list<int> {
-  let next = unblocked(steps)
+  let next = [id for id, s in steps where isUnblocked(steps, s)]
   if next != [] or exists _, s in steps: s.begun { return next }
   let unfencing = [
     id
@@ -186,16 +186,13 @@ fn ready(steps: map<int, Step>): list<int> {
 }
 
 /// A node leaves only when it has done its probes: they may find something to stop.
-fn unblocked(steps: map<int, Step>): list<int> = [
-  id
-  for id, s in steps
-  where not s.begun
-    and not s.after meets keys(steps)
+fn isUnblocked(steps: map<int, Step>, s: Step): bool =
+  not s.begun
+    and (no id in s.after: id in steps)
     and match s.deed {
       Releases(h) => no _, other in steps: hostOf(other) == Some(h) and taskOf(other) == "monitor"
       _ => true
     }
-]
 
 fn deedOf(work: Work, action: Action): Deed {
   if action.pseudo { return Passes }

@@ -231,6 +231,21 @@ model PairFaults of ClusterGuarantees {
   expect holds, distinct 53_982
 }
 
+/// Each node has one probe or start at a time, and two resources to probe.
+model PairWindow of PairFaults {
+  nodes members: 2 of Controlled {
+    RoomPort { room: 3, quorum: 1, all: 2 },
+    Controller { initial: withDisabled(sized(2), "spare"), window: 1 },
+    Console { base: withDisabled(sized(2), "spare") }
+  }
+  nodes room: 1 of Rooms
+  world { faults <= 1 }
+  always withinWindow: forall n in members: forall _, count in n.index.load: count <= 1
+  always windowFilled: forall n in members: keys(n.backlog) subset keys(n.index.load)
+  sometimes defers: exists n in members: n.backlog != {}
+  expect holds, distinct 2_296
+}
+
 /// All daemons are killed while the resource runs on, and return in any order.
 model ClusterRestartsAll of ClusterGuarantees {
   world {

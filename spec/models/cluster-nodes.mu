@@ -3,6 +3,7 @@
 use cluster-nodes: CorosyncController, CorosyncWhole
 use satellite-nodes: CorosyncSatellite
 use cluster: Cluster
+use cluster/migration: migratable
 use cluster/outcomes: Own, runs
 use policy/cib: Cib
 use models/cluster-cibs: cluster
@@ -11,11 +12,12 @@ use models/cluster-evidence: RecordedActivity, RecordedFencing
 use models/evs: RingIds
 use models/satellite: Bonds
 
-/// What runs on a node, by what it knows of itself, and may run only once.
+/// What runs on a node, by what it knows of itself, and may run only once. The source of a live migration is stopped after the
+/// target has taken over, so only `RecordedActivity` checks a resource that can migrate.
 fn alone(
   own: Own,
   cib: Cib
-): set<text> = { h.name for h in own.histories where runs(h.outcomes) and isSingle(h.name, cib) }
+): set<text> = { h.name for h in own.histories where runs(h.outcomes) and isSingle(h.name, cib) } - migratable(cib)
 fn isSingle(name: text, cib: Cib): bool =
   exists r in cib.resources:
     r.name == name

@@ -1,6 +1,8 @@
 /// The controller and the policy engine on three nodes, with one kind of fault at a time.
 
 use promises: ActiveOnce, FencedIsOff
+use cluster/progress: indexOf
+use cluster/steps: ready
 use models/cluster-cibs: cluster
 use models/cluster-world: Controlled, Rooms, ExecutorRules, Gone, Dark, Part, Mend, Die, Fail, Break, Command, Wish
 
@@ -26,6 +28,7 @@ model ClusterRules {
         and a.Controller.ring == b.Controller.ring
         and a.replica.place == b.replica.place
         implies a.replica == b.replica
+  always indexed: forall n in members: n.index == indexOf(n.steps) and (n.stale or ready(n.steps) == [])
   sometimes moves: exists n in members: n.id != 1 and n.Trials.active
 }
 

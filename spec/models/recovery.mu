@@ -154,7 +154,7 @@ model RecoverySettles {
   fair strong timers
   /// R1: at quiescence it does not wait for a start.
   always notLeftWaiting:
-    forall n in members: n.steps == {} and not n.stale and n.running == [] implies "service" not in n.expecting
+    forall n in members: n.steps == {} and not n.stale and n.running == {} implies "service" not in n.expecting
   /// R2: an announced start is attempted or withdrawn.
   leadsTo keptOrTakenBack: "service" in 1.expecting ~> "service" not in 1.expecting
   /// Once the group is banned from the node, the agent is notified, unless an operator makes the node eligible again.

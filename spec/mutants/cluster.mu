@@ -1,11 +1,13 @@
 /// Faults of the controller and the machines beside it.
 
 use cluster: Controller
+use cluster-nodes: ControllerWords
 use cluster/executor: Executor
 use cluster/fence-scheduler: FenceScheduler
 use cluster/fencer: Fencer
 use cluster/leases: Leases
 use cluster/replication: Replicator
+use models/cluster-words: WordsInParts
 use models/fencer: FencerLevels
 use models/cluster: ClusterCatchesUp, ClusterPart, ClusterWatched
 use models/cluster-faults: PairChanges,
@@ -17,6 +19,7 @@ use models/cluster-faults: PairChanges,
   PairOrphan,
   ChangeInFlight,
   PairFaults,
+  PairWindow,
   PairRejoins,
   PairRevokes,
   ClusterDisabledDevice,
@@ -146,7 +149,7 @@ mutant ForgetsOrphans of Controller on PairOrphan {
 
 /// A cleanup erases the history at once, and with it that the resource has yet to be restarted or stopped.
 mutant CleanupErasesChange of Controller on CleanupInFlight {
-  change `forgiven(known(h), resource)` to `forgotten(known(h), resource)`
+  change `for _, h in replica.cluster.hosts & nodes { learn(h, forgiven(known(h), name)) }` to `for _, h in replica.cluster.hosts & nodes { learn(h, forgotten(known(h), name)) }`
   caught by takesEffect
 }
 
@@ -163,9 +166,15 @@ mutant RecoversFailedProbe of Controller on FrozenProbe {
   caught by withQuorum
 }
 
+/// What waits for a window is taken up only when nothing else is in flight.
+mutant LeavesWindowEmpty of Controller on PairWindow {
+  change `for h in keys(backlog) { refill(h) }` to ``
+  caught by windowFilled
+}
+
 /// Two monitors of one resource run at once.
 mutant WatchesTwice of Executor on ClusterWatched {
-  change `exists j in running: sameResource(j, job) and not gives(j, job)` to `false`
+  change `exists j in beside(running, job): not gives(j, job)` to `false`
   caught by oneAtATime
 }
 
@@ -271,4 +280,12 @@ mutant UnknownMeansStopped of Controller on LeaseUnprobed {
   change `overdue(replica.cluster.cib)` to `overdue(replica.cluster.cib with {
     nodes: [n for n in replica.cluster.cib.nodes where ownOf(n).histories != []] })`
   caught by stops
+}
+
+// ---------------------------------------------------------------- words in parts
+
+/// The beginning of one word is joined to the end of another.
+mutant JoinsAcrossRings of ControllerWords on WordsInParts {
+  change `on Regular { begun := {} }` to `on Regular { begun := begun }`
+  caught by neverMixed
 }

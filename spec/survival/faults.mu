@@ -1,6 +1,6 @@
 /// What may happen to a cluster at rest, and what that does to it before it reacts.
 
-use cluster/outcomes: Ending, Job, ended, forgiven, ownOf, runs, untouched
+use cluster/outcomes: Ending, Job, ended, forgiven, ownOf, runs, sorted, untouched
 use cluster/peers: absent, down, present
 use policy/cib: Cib, History, NodeEntry, Outcome
 use policy/options: optionsOf
@@ -270,7 +270,7 @@ fn crashed(at: Situation, name: text, h: int): Situation = match monitorOf(at, n
   Some(job) => knowing(
     at,
     h,
-    ended(ownAt(at, h), job, Ending(status: 0, code: if job.expected == 8 then 9 else 1, at: at.cib.now), false)
+    ended(sorted(ownAt(at, h)), job, Ending(status: 0, code: if job.expected == 8 then 9 else 1, at: at.cib.now), false)
   )
   None => at
 }

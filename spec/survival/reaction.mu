@@ -1,6 +1,6 @@
 /// One transition of a cluster: what the policy engine plans, and what comes of it. All succeeds that is not broken.
 
-use cluster/outcomes: Ending, Job, Own, ended, forgiven, forgotten, isProbe, ownOf, runs, unwatched
+use cluster/outcomes: Ending, Job, Own, ended, forgiven, forgotten, isProbe, ownOf, runs, sorted, unwatched
 use cluster/peers: down, present, updated
 use cluster/steps: Deed, Step, stepsIn
 use policy/cib: Cib, Promotion
@@ -102,7 +102,7 @@ fn did(given: Round, deed: Deed, survey: Survey): Round {
         round.at := succeeded(at, h, known, survey)
       }
     }
-    Ends(h, job) => round.at := knowing(at, h, unwatched(ownAt(at, h), recorded(ownAt(at, h), job)))
+    Ends(h, job) => round.at := knowing(at, h, unwatched(sorted(ownAt(at, h)), recorded(ownAt(at, h), job)))
     Forgives(h, name) => round.at := knowing(at, h, forgiven(ownAt(at, h), name))
     Forgets(h, name) => round.at := knowing(at, h, forgotten(ownAt(at, h), name))
     Fences(h, action) => round.at := if action == "on" then admitted(at, h) else gone(at, h)
@@ -174,7 +174,7 @@ fn succeeded(given: Situation, h: int, job: Job, survey: Survey): Situation {
     isProbe(job)
       and exists one in own.histories: one.name == job.name and one.number == job.number and runs(one.outcomes)
   let ending = Ending(status: 0, code: if found then 0 else job.expected, at: given.cib.now)
-  let at = knowing(given, h, ended(own, job, ending, true))
+  let at = knowing(given, h, ended(sorted(own), job, ending, true))
   if job.task == "stop" { return withdrawn(at, h, job) }
   if job.task != "start" { return at }
   if job.type == "remote" { return connected(at, job.name) }
@@ -230,7 +230,7 @@ fn wishing(given: Situation, h: int, job: Job): Situation {
 /// threshold they are not counted, so that the situation repeats.
 fn broke(at: Situation, h: int, job: Job, survey: Survey): Situation {
   let fatal = job.task == "stop" or truth(merged(at.cib.settings, nobody), "start-failure-is-fatal", true)
-  let own = ended(ownAt(at, h), job, Ending(status: 0, code: 1, at: at.cib.now), fatal)
+  let own = ended(sorted(ownAt(at, h)), job, Ending(status: 0, code: 1, at: at.cib.now), fatal)
   return knowing(at, h, if fatal then own else withCount(own, job.name, max(1, survey.services[job.name].threshold)))
 }
 

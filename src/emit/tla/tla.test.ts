@@ -66,7 +66,7 @@ describe('a model as a TLA+ module', () => {
   test('these are not said, and no others', () => {
     const all = modelsIn(shipped).filter(one => !said(one, shipped))
     // All of these run the controller's machines, or have clocks.
-    const ofFaults = 'cluster-faults cluster-edits attributes migration fence-history watchdog unowned'
+    const ofFaults = 'cluster-faults cluster-edits cluster-words attributes migration fence-history watchdog unowned'
       .split(' ')
       .flatMap(name => shipped.modules.get(`models/${name}`)?.models ?? [])
     const refused = all.filter(one => !ofFaults.includes(one))

@@ -40,8 +40,8 @@ export const cibCodes: Readonly<Record<string, { readonly title: string; readonl
   CB007: {
     title: 'The CIB is too large for a ring',
     explanation:
-      'Members of a Muster cluster hand each other the whole CIB when a ring is formed, as one message. Some 400 resources ' +
-      'fit. `muster policy` takes CIBs of any size.',
+      'Each member of a Muster cluster keeps the XML and what is compiled from it in memory, and takes up to 16 MiB of both. ' +
+      'Some 25,000 simple resources fit. `muster policy` takes CIBs of any size.',
   },
   CB008: {
     title: 'A line could not be parsed',

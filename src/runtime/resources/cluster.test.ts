@@ -53,11 +53,11 @@ describe('a file that cannot be run is refused at its place', () => {
     expect(clusterOf(text, 'cib.xml', members).cluster).toBeUndefined()
     expect(found(text)[0]).toContain(place)
   })
-  test('a CIB that members could not hand each other', () => {
-    const many = (count: number) => cib(Array.from({ length: count }, (_, i) => trial(`r${i}`)).join(''))
-    expect(found(many(300))).toEqual([])
-    expect(found(many(3_000))).toEqual(['CB007 cib.xml:1:1'])
-    expect(clusterOf(many(3_000), 'cib.xml', members).cluster).toBeUndefined()
+  test('a CIB of more than 16 MiB', () => {
+    const large = (mib: number) =>
+      cib(Array.from({ length: mib }, (_, i) => `${trial(`r${i}`)}<!--${'x'.repeat(2 ** 20)}-->`).join(''))
+    expect(found(large(1))).toEqual([])
+    expect(found(large(16))).toEqual(['CB007 cib.xml:1:1'])
   })
 })
 

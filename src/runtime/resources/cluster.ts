@@ -37,7 +37,7 @@ export interface Admission {
   /** The cluster may run this CIB already, so unsafe features are only warned of. `unsupported.ts` contains them. */
   readonly stored?: boolean
   /** Messages of limitations that the cluster's CIB has already: they do not stand in the way of another change. */
-  readonly known?: ReadonlySet<string>
+  readonly known?: () => ReadonlySet<string>
   /** The tree that the text was printed from, with the lines and columns that its author knows. */
   readonly tree?: Element | undefined
 }
@@ -86,13 +86,13 @@ export function clusterOf(
   const cluster = rec({ source: text, cib: input.cib, hosts: mapOf(hosts) }) as Cluster
   const size = textOf(ClusterShape, cluster).length
   if (size <= largest) return { cluster, diagnostics }
-  const kib = (bytes: number) => `${Math.ceil(bytes / 1024)} KiB`
-  const message = `this CIB takes ${kib(size)}, and nodes can synchronise at most ${kib(largest)}`
+  const mib = (bytes: number) => `${Math.ceil(bytes / 2 ** 20)} MiB`
+  const message = `this CIB takes ${mib(size)} with what is compiled from it, and nodes take at most ${mib(largest)}`
   return refused('CB007', message)
 }
 
-/** A message of the ring has up to a mebibyte, and what happens to resources needs about as much as they do. */
-const largest = 400 * 1024
+/** Bounds what sets and patterns can make of a short text. Some 25,000 resources fit. */
+const largest = 16 * 2 ** 20
 
 /** Of each severity. */
 const mostFindings = 100
@@ -102,7 +102,9 @@ function unsupportedIn(
   at: ReturnType<typeof findingsIn>,
   { toolsOf, stored, known }: Admission,
 ): Diagnostic[] {
-  const all = limitationsOf(root, toolsOf).filter(one => !known?.has(one.message))
+  const found = limitationsOf(root, toolsOf)
+  const old = found.length > 0 ? known?.() : undefined
+  const all = found.filter(one => !old?.has(one.message))
   return [true, false].flatMap(unsafe =>
     all
       .filter(one => one.unsafe === unsafe)

@@ -4,6 +4,7 @@ import { type About, merged, nobody } from '../../../gen/policy/values.ts'
 import { mapOf } from '../../core/value.ts'
 import { childrenOf } from '../../formats/cib/xml.ts'
 import { type Document, resolvedChildren } from '../../policy/document.ts'
+import { remembered } from '../../policy/lookup.ts'
 import { type Parameterized, parametersIn, textsOf } from '../../policy/parameters.ts'
 import { configurationOf } from './configuration.ts'
 
@@ -27,13 +28,28 @@ interface Found extends Parameterized {
   readonly about: About
 }
 
+type Finder = (resource: string) => Found | undefined
+
+/** By host. A change of the CIB compares all its resources, and a transition asks for many at once. */
+const finders = new WeakMap<Cluster, (host: number) => Finder>()
+
 function find(cluster: Cluster, host: number, resource: string): Found | undefined {
+  const onHost = finders.get(cluster) ?? remembered((at: number) => finderOn(cluster, at))
+  finders.set(cluster, onHost)
+  return onHost(host)(resource)
+}
+
+function finderOn(cluster: Cluster, host: number): Finder {
   const known = configurationOf(cluster)
-  const node = cluster.cib.nodes.items[host]
-  if (!known || !node) return undefined
-  const attributes = mapOf([...new Map([...merged(node.permanent, nobody), ...merged(node.transient, nobody)])])
-  const found = parametersIn(known.document, known.resources, attributes)(resource)
-  return found && { ...found, document: known.document, about: { ...nobody, attributes } as About }
+  const node = cluster.cib.nodes.at(host)
+  if (!known || !node) return () => undefined
+  const { document, resources } = known
+  const attributes = mapOf([...merged(node.permanent, nobody), ...merged(node.transient, nobody)])
+  const about = { ...nobody, attributes } as About
+  return resource => {
+    const found = parametersIn(document, resources, attributes)(resource)
+    return found && { configured: found.configured, parameters: found.parameters, document, about }
+  }
 }
 
 /** As agents know it: `web`, or `web:1` of a unique clone. */

@@ -28,12 +28,13 @@ export function replacementOf(
   { tree, lenient }: { readonly tree?: Element; readonly lenient?: boolean } = {},
 ): Replacement | { readonly error: string } {
   const before = lenient ? configurationOf(current) : undefined
-  const known = new Set(
-    before &&
-      limitationsOf(bare(before.tree), toolsOf)
-        .concat(before.limitations)
-        .map(one => one.message),
-  )
+  const known = () =>
+    new Set(
+      before &&
+        limitationsOf(bare(before.tree), toolsOf)
+          .concat(before.limitations)
+          .map(one => one.message),
+    )
   const { cluster: plain, diagnostics } = clusterOf(text, 'CIB', members, { toolsOf, tree, known })
   const lines = (severity: Diagnostic['severity']) =>
     diagnostics
@@ -58,10 +59,13 @@ function changedIn(before: Cluster, after: Cluster): SortedSet<string> {
   const nodes = before.hosts.keys.filter(id => after.hosts.has(id))
   const historiesOn = (id: number) => entryIn(before, id)?.peer?.histories.items ?? []
   const names = new Set([...before.cib.resources.items, ...nodes.flatMap(historiesOn)].map(one => one.name))
+  const running = new Map(
+    nodes.map(id => [id, new Set(historiesOn(id).flatMap(one => (runs(one.outcomes) ? one.name : [])))]),
+  )
   const changed = [...names].filter(name => {
     const textIn = (cluster: Cluster, id: number) =>
       JSON.stringify([...startParametersOf(cluster, cluster.hosts.get(id) ?? -1, name)].sort())
-    const active = nodes.filter(id => historiesOn(id).some(one => one.name === name && runs(one.outcomes)))
+    const active = nodes.filter(id => running.get(id)?.has(name))
     return (active.length > 0 ? active : nodes).some(id => textIn(before, id) !== textIn(after, id))
   })
   return setOf(changed)

@@ -26,5 +26,7 @@ export function provideWords({ name, hears }: Pick<AnyMachine, 'name' | 'hears'>
       return new List(said === undefined ? [] : [said])
     },
     [`${module}.sizeOf`]: (body: string) => body.length,
+    [`${module}.cut`]: (body: string, from: number, upTo: number) => body.slice(from, upTo),
+    [`${module}.joined`]: (parts: List<string>) => parts.items.join(''),
   })
 }

@@ -48,6 +48,7 @@ export interface EditorOptions {
 
 /** No attempt begins later than this after the request. */
 const patienceMs = 15_000
+const longestStallMs = 200
 const longestSummary = 200
 
 export function createEditor(
@@ -87,8 +88,11 @@ export function createEditor(
     const epoch = epochOf(before)
     // This node may be the one that is behind, so the ring is asked all the same.
     const outdated = (request.epoch ?? epoch) !== epoch
+    const began = clock.now()
     const proposal = outdated ? unchanged : propose(before, request)
     if ('error' in proposal) return proposal
+    // A large CIB has held up the ring's token, and will do so again when the change is applied. It goes round in between.
+    if (clock.now() - began > longestStallMs) await new Promise<void>(resolve => clock.after(longestStallMs, resolve))
     const { content, changed, undo, warnings } = proposal
     const summary = printable(request.summary).slice(0, longestSummary)
     const remark = rec({ at: seconds(clock), summary, undo, bytes: undo.length })

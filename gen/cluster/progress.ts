@@ -1,0 +1,142 @@
+// Written by `npm run gen` from spec/cluster/progress.mu. Do not edit.
+
+import {
+  alter,
+  append,
+  dropKeys,
+  emptyMap,
+  emptySet,
+  get,
+  has,
+  mapValues,
+  merge,
+  pairs,
+  put,
+  size,
+  toSet,
+  union,
+  without,
+} from '../../src/core/ops.ts'
+import { partialOps } from '../../src/core/partial.ts'
+import type { RecordShape } from '../../src/core/shape.ts'
+import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, setOf } from '../../src/core/value.ts'
+import { isProbe } from '../cluster/outcomes.ts'
+import { type Deed, DeedShape, type Step } from '../cluster/steps.ts'
+
+/** An index of the steps of a transition, so that a result costs the same in a graph of any size. */
+
+const file = 'spec/cluster/progress.mu'
+const { int } = partialOps(file)
+
+/**
+ * `followers`: by step, those that wait for it. `flying`: the operations that have begun. `load`: by host, how many of those
+ * count for its window. `fences`, `releases`: the steps of those kinds. (spec/cluster/progress.mu:8)
+ */
+export type StepIndex = Rec & {
+  readonly followers: SortedMap<number, SortedSet<number>>
+  readonly flying: SortedMap<Deed, SortedSet<number>>
+  readonly load: SortedMap<number, number>
+  readonly fences: SortedSet<number>
+  readonly releases: SortedSet<number>
+}
+
+export const StepIndexShape: RecordShape = {
+  kind: 'record',
+  name: 'StepIndex',
+  tag: false,
+  fields: [
+    { name: 'followers', shape: { kind: 'map', key: { kind: 'int' }, of: { kind: 'set', of: { kind: 'int' } } } },
+    { name: 'flying', shape: { kind: 'map', key: DeedShape, of: { kind: 'set', of: { kind: 'int' } } } },
+    { name: 'load', shape: { kind: 'map', key: { kind: 'int' }, of: { kind: 'int' } } },
+    { name: 'fences', shape: { kind: 'set', of: { kind: 'int' } } },
+    { name: 'releases', shape: { kind: 'set', of: { kind: 'int' } } },
+  ],
+}
+
+const StepIndex$ = maker<StepIndex>('followers', 'flying', 'load', 'fences', 'releases')
+
+export const noSteps: StepIndex = StepIndex$({
+  followers: emptyMap<number, SortedSet<number>>(),
+  flying: emptyMap<Deed, SortedSet<number>>(),
+  load: emptyMap<number, number>(),
+  fences: emptySet<number>(),
+  releases: emptySet<number>(),
+})
+
+/** spec/cluster/progress.mu:17 */
+export function indexOf(steps: SortedMap<number, Step>): StepIndex {
+  let followers: SortedMap<number, List<number>> = emptyMap<number, List<number>>()
+  for (const [id, s] of pairs(steps)) {
+    for (const other of s.after.items) {
+      if (has(steps, other)) {
+        followers = put(followers, other, append(get(followers, other) ?? List.of<number>(), id))
+      }
+    }
+  }
+  let index: StepIndex = StepIndex$({
+    followers: mapValues(followers, all => toSet(all)),
+    flying: emptyMap<Deed, SortedSet<number>>(),
+    load: emptyMap<number, number>(),
+    fences: setOf<number>(pairs(steps).filter(([id2, s2]) => s2.deed.kind === 'Fences').map(([id2, s2]) => id2)),
+    releases: setOf<number>(pairs(steps).filter(([id3, s3]) => s3.deed.kind === 'Releases').map(([id3, s3]) => id3)),
+  })
+  for (const [id4, s4] of pairs(steps)) {
+    if (s4.begun) {
+      index = withBegun(index, id4, s4.deed)
+    }
+  }
+  return index
+}
+
+/**
+ * The host of a probe or a start. Only these wait for a window: all else is urgent, or follows one of them.
+ * (spec/cluster/progress.mu:38)
+ */
+export function windowOf(deed: Deed): number | null {
+  if (deed.kind === 'Runs') {
+    const { host: h, job } = deed
+    if (isProbe(job) || job.task === 'start') {
+      return h
+    }
+  }
+  {
+    return null
+  }
+}
+
+/** spec/cluster/progress.mu:43 */
+export function loaded(load: SortedMap<number, number>, deed: Deed, more: number): SortedMap<number, number> {
+  if (windowOf(deed) === null) {
+    return load
+  }
+  const host = windowOf(deed) ?? 0
+  const now = int((get(load, host) ?? 0) + more, '46:13')
+  return now === 0 ? dropKeys(load, setOf<number>([host])) : merge(load, mapOf<number, number>([[host, now]]))
+}
+
+/** spec/cluster/progress.mu:50 */
+export function withBegun(given2: StepIndex, id: number, deed: Deed): StepIndex {
+  let index: StepIndex = given2
+  if (deed.kind === 'Runs') {
+    index = alter(index, {
+      flying: put(index.flying, deed, union(get(index.flying, deed) ?? emptySet<number>(), setOf<number>([id]))),
+    })
+  }
+  index = alter(index, { load: loaded(index.load, deed, 1) })
+  return index
+}
+
+/** spec/cluster/progress.mu:57 */
+export function withoutStep(index: StepIndex, id: number, step: Step): StepIndex {
+  const deed = step.deed
+  const others = without(get(index.flying, deed) ?? emptySet<number>(), setOf<number>([id]))
+  return StepIndex$({
+    followers: dropKeys(index.followers, setOf<number>([id])),
+    flying: size(others) === 0
+      ? dropKeys(index.flying, setOf<Deed>([deed]))
+      : merge(index.flying, mapOf<Deed, SortedSet<number>>([[deed, others]])),
+    load: step.begun ? loaded(index.load, deed, -1) : index.load,
+    fences: without(index.fences, setOf<number>([id])),
+    releases: without(index.releases, setOf<number>([id])),
+  })
+}

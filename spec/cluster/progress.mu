@@ -1,0 +1,67 @@
+/// An index of the steps of a transition, so that a result costs the same in a graph of any size.
+
+use cluster/outcomes: isProbe
+use cluster/steps: Deed, Step
+
+/// `followers`: by step, those that wait for it. `flying`: the operations that have begun. `load`: by host, how many of those
+/// count for its window. `fences`, `releases`: the steps of those kinds.
+type StepIndex = {
+  followers: map<int, set<int>>,
+  flying: map<Deed, set<int>>,
+  load: map<int, int>,
+  fences: set<int>,
+  releases: set<int>
+}
+const noSteps: StepIndex = StepIndex(followers: {}, flying: {}, load: {}, fences: {}, releases: {})
+
+fn indexOf(steps: map<int, Step>): StepIndex {
+  var followers: map<int, list<int>> = {}
+  for id, s in steps {
+    for other in s.after {
+      if other in steps { followers[other] := append(get(followers, other) ?? [], id) }
+    }
+  }
+  var index = StepIndex(
+    followers: { id: toSet(all) for id, all in followers },
+    flying: {},
+    load: {},
+    fences: { id for id, s in steps where s.deed is Fences(_, _) },
+    releases: { id for id, s in steps where s.deed is Releases(_) }
+  )
+  for id, s in steps {
+    if s.begun { index := withBegun(index, id, s.deed) }
+  }
+  return index
+}
+
+/// The host of a probe or a start. Only these wait for a window: all else is urgent, or follows one of them.
+fn windowOf(deed: Deed): int? = match deed {
+  Runs(h, job) where isProbe(job) or job.task == "start" => Some(h)
+  _ => None
+}
+
+fn loaded(load: map<int, int>, deed: Deed, more: int): map<int, int> {
+  if windowOf(deed) == None { return load }
+  let host = windowOf(deed) ?? 0
+  let now = (get(load, host) ?? 0) + more
+  return if now == 0 then load - { host } else load + { host: now }
+}
+
+fn withBegun(given: StepIndex, id: int, deed: Deed): StepIndex {
+  var index = given
+  if deed is Runs(_, _) { index.flying[deed] := (get(index.flying, deed) ?? {}) + { id } }
+  index.load := loaded(index.load, deed, 1)
+  return index
+}
+
+fn withoutStep(index: StepIndex, id: int, step: Step): StepIndex {
+  let deed = step.deed
+  let others = (get(index.flying, deed) ?? {}) - { id }
+  return StepIndex(
+    followers: index.followers - { id },
+    flying: if others == {} then index.flying - { deed } else index.flying + { deed: others },
+    load: if step.begun then loaded(index.load, deed, -1) else index.load,
+    fences: index.fences - { id },
+    releases: index.releases - { id }
+  )
+}
