@@ -73,7 +73,7 @@ export function narrator(node: Node, say: (remark: Remark) => void): Narrator {
     // The resource service logs these in full, or they are for monitors.
     ...['Revised', 'Acknowledged', 'Superseded', 'InForce', 'Discarded', 'FencingFailed', 'FencedAlive'],
     ...['ShutdownEscalated', 'LeaseExpired', 'TicketStopped'],
-    ...['DateEvent', 'FenceAnswer', 'Incompatible', 'Departing'],
+    ...['DateEvent', 'FenceAnswer', 'Incompatible', 'Departing', 'AttributeUpdated', 'Stale'],
     ...['ArmWatchdog', 'FeedWatchdog', 'DisarmWatchdog', 'WatchdogStarved'],
     // These are for clients of process groups.
     ...['CpgAnswer', 'CpgDeliver', 'CpgConfchg', 'CpgTotemConfchg'],
