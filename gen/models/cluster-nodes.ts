@@ -3,11 +3,11 @@
 import type { NodeId } from '../../src/core/machine.ts'
 import { get, given, without } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
-import { type SortedSet, setOf } from '../../src/core/value.ts'
+import { type List, type SortedSet, setOf } from '../../src/core/value.ts'
 import type { Cluster } from '../cluster.ts'
 import { migratable } from '../cluster/migration.ts'
 import { type Own, runs } from '../cluster/outcomes.ts'
-import type { Cib } from '../policy/cib.ts'
+import type { Cib, Outcome } from '../policy/cib.ts'
 
 /** What recorded runs of nodes with resources are judged by: whole nodes, too many states to explore. */
 
@@ -21,12 +21,25 @@ const { itemAt } = partialOps(file)
  */
 export function alone(own: Own, cib: Cib): SortedSet<string> {
   return without(
-    setOf<string>(own.histories.items.filter(h => runs(h.outcomes) && isSingle(h.name, cib)).map(h => h.name)),
+    setOf<string>(
+      own.histories.items.filter(h => runs(h.outcomes) && !isPrecaution(h.outcomes) && isSingle(h.name, cib)).map(
+        h => h.name
+      ),
+    ),
     migratable(cib),
   )
 }
 
-/** spec/models/cluster-nodes.mu:21 */
+/**
+ * A stop after a failed probe: nothing has shown that the resource runs there.
+ * (spec/models/cluster-nodes.mu:24)
+ */
+export function isPrecaution(outcomes: List<Outcome>): boolean {
+  return outcomes.items.some(o => o.latest && o.task === 'monitor' && o.interval === 0) &&
+    outcomes.items.some(o2 => o2.task === 'stop' && o2.status === -1)
+}
+
+/** spec/models/cluster-nodes.mu:29 */
 export function isSingle(name2: string, cib: Cib): boolean {
   return cib.resources.items.some(
     r => r.name === name2 &&
@@ -36,19 +49,19 @@ export function isSingle(name2: string, cib: Cib): boolean {
         it =>
           it === null
             ? true
-            : itemAt(cib.resources, it, '27:20').sort === 'Group' && itemAt(cib.resources, it, '27:55').parent === null,
+            : itemAt(cib.resources, it, '35:20').sort === 'Group' && itemAt(cib.resources, it, '35:55').parent === null,
       )
   )
 }
 
 /**
  * Whether a member takes this node for gone, with all that ran there: it was fenced, or had stopped everything.
- * (spec/models/cluster-nodes.mu:31)
+ * (spec/models/cluster-nodes.mu:39)
  */
 export function isGone(cluster: Cluster, node: NodeId): boolean {
   const h = get(cluster.hosts, node)
   if (h === null) return false
-  const p = itemAt(cluster.cib.nodes, h, '33:20').peer
+  const p = itemAt(cluster.cib.nodes, h, '41:20').peer
   if (p === null) return false
   return p.online <= 0 && p.expected === 'down'
 }

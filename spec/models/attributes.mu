@@ -111,7 +111,7 @@ model ScoreRestart of AttributeRules {
     operator Kill at members <= 1
   }
   sometimes promotes: exists n in members: n.Trials.promoted
-  expect holds
+  expect holds, distinct 17_314
 }
 
 /// Fabric fencing leaves the daemon alive, with its attributes, and the node returns. Only the other node has quorum alone.
@@ -143,7 +143,7 @@ model ScoreFenced {
   always voided:
     forall n in strong:
       1 in n.fencedOnce and n.Controller.phase == Acting implies 1 not in keys(n.Controller.attributes)
-  expect holds
+  expect holds, distinct 2_025
 }
 
 /// A dampened value reaches the scheduler even if the ring changes meanwhile, and a private one never does.
@@ -163,7 +163,7 @@ model AttributeDampened of AttributeRules {
     exists n in members: exists _, a in n.table[n.id]: not a.private
     ~> exists n in members: n.Controller.attributes != {}
   sometimes delayed: exists n in members: exists _, a in n.table[n.id]: not a.private and a.written == None
-  expect holds
+  expect holds, distinct 2_958
 }
 
 /// The score that a start sets aborts the transition. The instance hears of its start all the same.
@@ -179,5 +179,5 @@ model ScoreNotified {
   }
   always toldOfStart: forall n in members: n.Trials.promoted implies n.notified
   sometimes promotes: exists n in members: n.Trials.promoted
-  expect holds
+  expect holds, distinct 34
 }

@@ -5,7 +5,7 @@ use satellite-nodes: CorosyncSatellite
 use cluster: Cluster
 use cluster/migration: migratable
 use cluster/outcomes: Own, runs
-use policy/cib: Cib
+use policy/cib: Cib, Outcome
 use models/cluster-cibs: cluster
 use promises: ChangesKept
 use models/cluster-evidence: RecordedActivity, RecordedFencing
@@ -17,7 +17,15 @@ use models/satellite: Bonds
 fn alone(
   own: Own,
   cib: Cib
-): set<text> = { h.name for h in own.histories where runs(h.outcomes) and isSingle(h.name, cib) } - migratable(cib)
+): set<text> =
+  { h.name for h in own.histories where runs(h.outcomes) and not isPrecaution(h.outcomes) and isSingle(h.name, cib) }
+    - migratable(cib)
+/// A stop after a failed probe: nothing has shown that the resource runs there.
+fn isPrecaution(
+  outcomes: list<Outcome>
+): bool =
+  (exists o in outcomes: o.latest and o.task == "monitor" and o.interval == 0)
+    and exists o in outcomes: o.task == "stop" and o.status == -1
 fn isSingle(name: text, cib: Cib): bool =
   exists r in cib.resources:
     r.name == name

@@ -106,7 +106,7 @@ model Migration {
       and forall a, b in members: a.up and a.Controller.phase == Acting and a.steps == {} and a.replica == b.replica
   always once: forall o in room: size(o.guests) <= 1 and not o.overlooked
   sometimes live: (forall o in room: o.guests == { 2 } and o.starts == 1) and forall n in members: n.steps == {}
-  expect holds
+  expect holds, distinct 109
 }
 
 /// The source is cut off at any point, and goes on until it is fenced.
@@ -116,7 +116,7 @@ model MigrationSourceLost of Migration {
     timers early <= 1
     operator Part(alone in { 1 }) at room <= 1
   }
-  expect holds
+  expect holds, distinct 84_306
 }
 
 model MigrationTargetLost of Migration {
@@ -124,7 +124,7 @@ model MigrationTargetLost of Migration {
     gone after Dark
     operator Part(alone in { 2 }) at room <= 1
   }
-  expect holds
+  expect holds, distinct 32_636
 }
 
 /// A half of the migration reports a failure.
@@ -133,7 +133,7 @@ model MigrationFails of Migration {
     operator Fail at room <= 1
   }
   sometimes recovers: forall o in room: o.guests != {} and o.starts == 2
-  expect holds
+  expect holds, distinct 6_042
 }
 
 /// The ring breaks when the request has reached only the source, which begins a migration that no other node knows of.
@@ -143,5 +143,5 @@ model MigrationUnseen of Migration {
     operator Tear(alone in { 1 }) at room <= 1
     timers early <= 1
   }
-  expect holds
+  expect holds, distinct 39_021
 }

@@ -11,6 +11,12 @@ mutant ScoreForAnyIncarnation of Attributes on ScoreRestart {
   caught by freshScore
 }
 
+/// Members keep what they knew of a node, as attrd's peers do.
+mutant ScoreOutlivesRestart of Attributes on ScoreRestart {
+  change `if n in void then {} else s.attributes` to `if n in void then {} else (get(table, n) ?? {}) + s.attributes`
+  caught by agreed
+}
+
 mutant ScoreOutlivesFencing of Attributes on ScoreFenced {
   change `if n in void then {} else s.attributes` to `s.attributes`
   caught by voided

@@ -7,6 +7,7 @@ use cluster/fence-scheduler: FenceScheduler
 use cluster/fencer: Fencer
 use cluster/leases: Leases
 use cluster/replication: Replicator
+use models/cluster-edits: TwoWriters
 use models/cluster-words: WordsInParts
 use models/fencer: FencerLevels
 use models/cluster: ClusterCatchesUp, ClusterPart, ClusterWatched
@@ -67,6 +68,18 @@ mutant AcknowledgesAlone of Replicator on ClusterTornChange {
 mutant DropsTheLoser of Replicator on PairChanges {
   change `not descends(given.lineage, revision())` to `false`
   caught by loserKept
+}
+
+/// An edit is applied to whatever revision there is.
+mutant IgnoresBase of Replicator on TwoWriters {
+  change `if isCurrent(edit.base)` to `if true`
+  caught by oneWinner
+}
+
+/// An edit that is repeated on the next ring is called stale, although its first copy took effect.
+mutant ForgetsReceipts of Replicator on TwoWriters {
+  change `if tookEffect(before.edits, origin, edit)` to `if false`
+  caught by staleHadNoEffect
 }
 
 /// Standby is not stored.

@@ -11,19 +11,24 @@ const changes: readonly string[] = ['Loaded', 'Synchronized', 'Reconfigured']
 /** Of the encrypted text. The copy of a larger CIB waits for the next tick of the minute or the shutdown, so that a change is cheap. */
 const largestAtOnce = 64 * 2 ** 10
 
+const withoutPlace = (note: string): string => note.replace(/:\d+:\d+/, '')
+
 /**
- * For the operator, once for each CIB: logs what nodes do not support of it, and writes its XML to the state folder, since the
+ * For the operator: logs what nodes do not support of a CIB, unless the last had it too, and writes its XML to the state folder, since the
  * state file has it encrypted. Nothing reads that copy.
  */
 export function currentCib(folder: string, { cluster, system, log }: Surroundings): Listener {
   const file = path.join(folder, 'current-cib.xml')
   let last: string | undefined
   let written: string | undefined
+  let logged: ReadonlySet<string> = new Set()
 
   function publish(): void {
     if (last === cluster().source) return
     last = cluster().source
-    for (const note of limitationNotes(cluster())) log('cib', note)
+    const notes = limitationNotes(cluster())
+    for (const note of notes) if (!logged.has(withoutPlace(note))) log('cib', note)
+    logged = new Set(notes.map(withoutPlace))
     if (written === undefined || Math.min(last.length, written.length) <= largestAtOnce) write()
   }
 
