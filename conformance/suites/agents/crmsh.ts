@@ -1,3 +1,4 @@
+import type { Cluster } from '../services/cluster.ts'
 import type { Scenario } from '../services/scenario.ts'
 import { Shell } from './shell.ts'
 
@@ -52,7 +53,26 @@ export const crmsh: Scenario = {
     await shell.run('crm --force node fence op2')
     await c.fenced(c.host(2))
     await c.active('old', c.first, c.last)
+    if (c.stack.kind === 'muster') await refusals(c, shell)
     await shell.close()
     return { fenced: [c.host(2)], remark: `${shell.commands} commands` }
   },
+}
+
+/** What the wrappers must not pass off as done. op2 is off. */
+async function refusals(c: Cluster, shell: Shell): Promise<void> {
+  const query = 'cibadmin -Q -o configuration'
+  const before = await shell.run(query)
+  await shell.fails('crm resource move both op1 PT5M', /--lifetime .* not supported/)
+  await shell.fails('crm --force configure property shutdown-lock=true', /shutdown-lock is not supported/)
+  await shell.fails('crm_resource --fail -r old -N op1', /Unknown option --fail/)
+  await shell.fails('crm_ticket --grant --force -t shop', /only queries/)
+  await shell.fails('setpriv --reuid nobody crm_attribute -n stop-all-resources -v true', /EACCES/)
+  await c.powerOff(c.last)
+  await shell.fails('until crm_node -q | grep -q 0; do sleep 1; done; crm resource stop both', /no quorum/)
+  c.expect('the refused commands have changed nothing', (await shell.run(query)) === before)
+  await c.signal(c.first, 'KILL')
+  await c.until('the node has exited', () => !c.runsStack(c.first))
+  await shell.run('crm_resource --list-standards', /ocf/)
+  await shell.fails('cibadmin -Q', /Could not connect to the CIB/)
 }

@@ -60,7 +60,7 @@ export const pgsql: Database = {
   name: 'pgsql',
   configuration: replicated('ocf:heartbeat:pgsql', {
     ...{ pgctl: `${bindir}/pg_ctl`, psql: `${bindir}/psql`, pgdata, config: `${pgdata}/postgresql.conf` },
-    ...{ pghost: sockets, socketdir: sockets, tmpdir: `${home}/agent`, logfile: `${home}/log` },
+    ...{ socketdir: sockets, tmpdir: `${home}/agent`, logfile: `${home}/log` },
     ...{ rep_mode: 'sync', node_list: 'op1 op2 op3', master_ip: address, restore_command: 'false' },
   }),
   create: c => create(c, copy),

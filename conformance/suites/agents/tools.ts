@@ -39,7 +39,7 @@ function scenarioOf(record: Map<string, string>): Scenario {
     async run(c) {
       await c.up(configuration)
       c.inject(
-        'single-monitor',
+        'single-monitor-op1',
         '[ -e /run/failed ] || { : >/run/failed; echo "ocf-exit-reason:the disk is gone" >&2; exit 1; }',
       )
       await c.reports(c.first, 'the failure', ({ failed }) => failed.includes('single'))
