@@ -147,6 +147,9 @@ crm_resource -r upper --restart
 crm_resource -r single --cleanup >/dev/null; crm_resource --wait; sleep 1
 crm_attribute -l reboot -n 'fail-count-single#monitor_5000'
 crm_resource --wait --timeout=60s; crmadmin -S $(crmadmin -D | sed 's/.* //') | sed 's/op./DC/'
+crm_resource --refresh -r both >/dev/null; crm_resource --wait; crm_resource -r lower -W
+cibadmin --upgrade --force; cibadmin -Q | grep -o 'validate-with="[^"]*"'
+crm_mon -1 --fence-history | sed -n '/^Fencing History/,$p' | cut -d: -f1
 stonith_admin -L
 stonith_admin --history op2
 stonith_admin --history '*' --verbose | cut -d: -f1
@@ -159,8 +162,8 @@ echo '<primitive ${spare} description="b"/>' | cibadmin -R -o resources -p
 cibadmin -Q --xpath '//resources/descendant::primitive[@id="spare"]'
 cibadmin -R -o resources -X '<primitive id="absent" class="ocf" provider="lab" type="Witness"/>'
 cibadmin -M -o resources -X '<primitive id="absent"/>'
-cibadmin -D -o resources -X '<primitive id="spare" description="a"/>'; crm_resource -r spare -m -g a
-cibadmin -D -o resources --xpath "//primitive[@id='spare']"; crm_resource -r spare -m -g a
+cibadmin -D -o resources -X '<primitive id="spare" description="a"/>'; cibadmin -Q -o resources | grep -c spare
+cibadmin -D -o resources --xpath "//primitive[@id='spare']"; cibadmin -Q -o resources | grep -c spare
 cibadmin -D --xpath "//primitive[@id='absent']"
 cibadmin -Q | sed '1s/ epoch="[0-9]*"/ epoch="1"/' | cibadmin -R -p
 cibadmin -P -X '<diff format="2"><change operation="modify" path="/cib/absent"/></diff>'
