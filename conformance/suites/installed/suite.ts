@@ -12,7 +12,8 @@ import { watchdogs } from './watchdog.ts'
 export function installed(): Promise<SuiteResult> {
   return labSuite({
     suite: 'installed',
-    scenarios: [...defaults, ...watchdogs, ...upgrades, statusPage, ...takeovers],
+    // The longest first.
+    scenarios: [...takeovers, ...upgrades, ...watchdogs, statusPage, ...defaults],
     compared: [exporter],
     telling: 'defaults,watchdog_partition,status_page,takeover',
     nightlyStacks: 'muster',
