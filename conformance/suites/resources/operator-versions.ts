@@ -1,6 +1,7 @@
 import { chmodSync, linkSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
+import { names } from './nodes.ts'
 import { check, cli, launch, type Session, same } from './operator-session.ts'
 import type { Scene } from './scenes.ts'
 
@@ -49,6 +50,14 @@ export function cibScenes(folder: string, home: string, { type, where }: Session
         await type('cib --history', {
           prints: [/gamma +rollback to epoch \d+\n.*alpha +second\n.*beta +patch: create not-alpha\n/],
         })
+      },
+    },
+    {
+      name: 'changes that are made on all nodes at once are all kept',
+      needs: [],
+      play: async () => {
+        await Promise.all(names.map(on => type(`resources --attribute alpha from-${on}=1`, { on })))
+        await type('resources', { prints: [/alpha: from-alpha=1 from-beta=1 from-gamma=1 /] })
       },
     },
     {

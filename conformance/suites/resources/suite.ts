@@ -79,13 +79,14 @@ export async function resourcesLive(): Promise<SuiteResult> {
 
   const resources = resourcesIn(folder).filter(one => !missing.has(one.id))
   const growing = growingCluster(folder)
-  const [first, second, third] = await Promise.all([
+  const brief = play(2, cibOf({ 'stonith-enabled': 'false' }, [slowToStop(folder)]), [unfenced])
+  const [first, second, third, operated] = await Promise.all([
     play(1, cibOf({}, resources), scenes),
-    play(2, cibOf({ 'stonith-enabled': 'false' }, [slowToStop(folder)]), [unfenced]),
+    brief,
     play(3, growing.cib, growing.scenes, true),
+    // Each command is a process, so no more than three clusters run at a time.
+    brief.then(() => (commands.length > 0 ? play(4, operatedCib(folder), commands) : undefined)),
   ])
-  // By itself, since each command is a process.
-  const operated = commands.length > 0 ? await play(4, operatedCib(folder), commands) : undefined
   // Checking traces blocks this process, and requests to a cluster that still runs would time out.
   const [fenced, without, grown] = await Promise.all([first.judge(), second.judge(), third.judge()])
   judge('with fencing', fenced, fenced.judgement === 'accepted')

@@ -114,6 +114,10 @@ test('the history names changes without their values, and a rollback is one more
   await typed('resources --set web password=a<b"c=d port=80 --wait')
   await typed('resources --set web port=80')
   expect(await exported()).toContain('name="password" value="a&lt;b&quot;c=d"')
+  for (const line of ['cib --rollback 0', `resources --replace ${saved(cib)}`])
+    expect(JSON.parse((await typed(`${line} --dry-run --json`)).stdout)).toMatchObject({
+      changes: [{ what: 'Restart', resource: 'web', nodes: ['alpha'] }],
+    })
   await typed('cib --rollback 0 --wait')
   expect(node.calls).toEqual(['stop web', 'start web', 'stop web', 'start web'])
   expect(await exported()).toBe(first.replace(' epoch="0"', ' epoch="2"'))

@@ -54,7 +54,7 @@ export function createRequests({ node, state, members }: RequestsOptions, around
     const [mixed] = versionNotes(node, state())
     if (mixed !== undefined) return { error: mixed }
     const id = ++count
-    const wasQuorate = controller().quorate
+    const { quorate: wasQuorate, ring } = controller()
     const answer = new Promise<boolean | 'stale'>(resolve => waiting.set(id, resolve))
     hear(rec({ kind: 'Ask', id, order: rec({ kind, ...fields }) }))
     const done = await atMost(system.clock, timeoutMs, answer)
@@ -62,7 +62,9 @@ export function createRequests({ node, state, members }: RequestsOptions, around
     if (done === 'stale') return { error: 'the CIB has changed meanwhile', stale: true }
     if (done) return { done }
     if (done === undefined) hear(rec({ kind: 'Withdraw', id }))
-    if (controller().quorate) return { error: `the membership is changing; ${unconfirmed}` }
+    const slow = done === undefined && controller().phase === 'Acting' && controller().ring.seq === ring.seq
+    const why = slow ? `no answer within ${timeoutMs / 1000} s` : 'the membership is changing'
+    if (controller().quorate) return { error: `${why}; ${unconfirmed}` }
     return { error: `this partition has no quorum${wasQuorate ? `; ${unconfirmed}` : ''}` }
   }
 
