@@ -651,6 +651,8 @@ export interface TicketConfig {
   readonly drift: number
   /** For `Registry`: after so many heartbeats their numbers come again. */
   readonly rounds: number
+  /** For `Registry`: the least time until a site asks again for a ticket whose lease was about to end. */
+  readonly recheck: number
   /** Whether a cluster answers with `SiteReported`. */
   readonly reports: boolean
   /** Whether the stack has `Candidacy` and `Forwarder`. */
@@ -973,7 +975,7 @@ function react(name: string, phase: TicketPhase): Reaction<TicketWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket.mu:244 */
+/** spec/ticket.mu:246 */
 function onStart(x: TicketWork): void {
   const { config, self, state } = x
   if (x.asked(141, config.volatile || config.floating)) {
@@ -987,13 +989,13 @@ function onStart(x: TicketWork): void {
     state.vacant = x.wrote(146, true)
   }
   if (x.asked(147, isBlank(x))) {
-    x.arm(amnesia, delay(int(config.expire + config.acquireAfter, '220:19'), '249:20'))
+    x.arm(amnesia, delay(int(config.expire + config.acquireAfter, '222:19'), '251:20'))
   }
   if (x.asked(148, state.granted || isBlank(x) && config.reports)) {
     state.active = x.wrote(149, true)
   }
   if (x.asked(150, strict(x) && state.active)) {
-    x.arm(hold, delay(int(config.expire + config.acquireAfter, '216:16'), '251:30'))
+    x.arm(hold, delay(int(config.expire + config.acquireAfter, '218:16'), '253:30'))
   }
   if (x.asked(151, state.granted && !strict(x))) {
     x.arm(inherited, config.expire)
@@ -1008,20 +1010,20 @@ function onStart(x: TicketWork): void {
     if (x.asked(156, strict(x))) {
       state.pledged = x.wrote(157, state.term)
     }
-    x.arm(expires, delay(strict(x) ? int(config.expire + config.acquireAfter, '259:40') : config.expire, '259:7'))
+    x.arm(expires, delay(strict(x) ? int(config.expire + config.acquireAfter, '261:40') : config.expire, '261:7'))
   } else {
     x.arm(again, config.timeout)
   }
   x.send(AskStatus$({ kind: 'AskStatus' }), others(x))
 }
 
-/** spec/ticket.mu:277 */
+/** spec/ticket.mu:279 */
 function onAmnesia(x: TicketWork): void {
   const { state } = x
   state.complete = x.wrote(158, true)
 }
 
-/** spec/ticket.mu:281 */
+/** spec/ticket.mu:283 */
 function onResume(x: TicketWork, { term: last2, revoked: wasRevoked, revoking: wasRevoking, validFor }: Resume): void {
   const { config, state } = x
   if (!x.asked(159, config.floating && !state.resumed)) return x.refuse(159) // it has its own state
@@ -1041,14 +1043,14 @@ function onResume(x: TicketWork, { term: last2, revoked: wasRevoked, revoking: w
     recover(x)
     state.granted = x.wrote(169, true)
     state.vacant = x.wrote(170, true)
-    x.arm(inherited, delay(Math.min(config.expire, validFor), '298:7'))
+    x.arm(inherited, delay(Math.min(config.expire, validFor), '300:7'))
     elect(x, 'Reacquire')
   } else {
     write(x, false)
   }
 }
 
-/** spec/ticket.mu:326 */
+/** spec/ticket.mu:328 */
 function onStanding(x: TicketWork, { offer: now, value: bid, willing: wants, principal: acts }: Standing): void {
   const { config, self, state } = x
   const wasSilent = isSilent(x)
@@ -1074,28 +1076,28 @@ function onStanding(x: TicketWork, { offer: now, value: bid, willing: wants, pri
     x.arm(again, config.timeout)
   }
   if (x.asked(182, state.phase === 'Follower' && !has(state.armed, again) && !state.consulting)) {
-    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '342:68', 0))
+    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '344:68', 0))
   }
 }
 
-/** spec/ticket.mu:363 */
+/** spec/ticket.mu:365 */
 function onAbstain(x: TicketWork): void {
   const { config, state } = x
   if (x.asked(183, state.leader === null && !has(state.armed, again))) {
-    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '364:46', 0))
+    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '366:46', 0))
   }
 }
 
-/** spec/ticket.mu:369 */
+/** spec/ticket.mu:371 */
 function onAnnounce(x: TicketWork): void {
   const { config, state } = x
   // the lease will expire for whoever has not heard
   if (!x.asked(184, state.retry < config.retries)) return x.refuse(184)
-  state.retry = x.wrote(185, int(state.retry + 1, '371:14'))
+  state.retry = x.wrote(185, int(state.retry + 1, '373:14'))
   announceRelease(x)
 }
 
-/** spec/ticket.mu:404 */
+/** spec/ticket.mu:406 */
 function onSiteReported(x: TicketWork, { status }: SiteReported): void {
   const { state } = x
   // the ticket is granted again
@@ -1110,14 +1112,14 @@ function onSiteReported(x: TicketWork, { status }: SiteReported): void {
   handOver(x)
 }
 
-/** spec/ticket.mu:413 */
+/** spec/ticket.mu:415 */
 function onGrace(x: TicketWork): void {
   const { state } = x
   state.active = x.wrote(188, false)
   handOver(x)
 }
 
-/** spec/ticket.mu:417 */
+/** spec/ticket.mu:419 */
 function onHold(x: TicketWork): void {
   const { state } = x
   if (x.asked(189, state.phase !== 'Leader')) {
@@ -1125,7 +1127,7 @@ function onHold(x: TicketWork): void {
   }
 }
 
-/** spec/ticket.mu:421 */
+/** spec/ticket.mu:423 */
 function onGrantFound(x: TicketWork, { term: theirs, validFor }: GrantFound): void {
   const { config, self, state } = x
   if (x.asked(190, state.phase === 'Init' && state.leader === null && !state.revoked)) {
@@ -1140,16 +1142,16 @@ function onGrantFound(x: TicketWork, { term: theirs, validFor }: GrantFound): vo
     write(x, false)
   } else {
     state.granted = x.wrote(197, true)
-    x.arm(inherited, delay(Math.min(config.expire, validFor), '434:7'))
+    x.arm(inherited, delay(Math.min(config.expire, validFor), '436:7'))
   }
 }
 
-/** spec/ticket.mu:437 */
+/** spec/ticket.mu:439 */
 function onInherited(x: TicketWork): void {
   write(x, false)
 }
 
-/** spec/ticket.mu:441 */
+/** spec/ticket.mu:443 */
 function onAskStatus(x: TicketWork, peer: NodeId): void {
   const { config, state } = x
   if (!x.asked(198, !isSilent(x))) return x.refuse(198) // another partition may act for this site
@@ -1158,7 +1160,7 @@ function onAskStatus(x: TicketWork, peer: NodeId): void {
       kind: 'MyIndex',
       leader: state.leader,
       term: state.term,
-      validFor: x.left('spec/ticket.mu:446:17', expires),
+      validFor: x.left('spec/ticket.mu:448:17', expires),
       vacant: state.vacant && state.leader === null && state.committed >= 0,
     }),
     peer,
@@ -1175,7 +1177,7 @@ function onAskStatus(x: TicketWork, peer: NodeId): void {
   }
 }
 
-/** spec/ticket.mu:456 */
+/** spec/ticket.mu:458 */
 function onMyIndex(
   x: TicketWork,
   { leader: owner, term: theirs, validFor, vacant: unowned }: MyIndex,
@@ -1208,11 +1210,11 @@ function onMyIndex(
       follow(x, owner, theirs, Math.min(config.expire, validFor), peer)
       break matched
     }
-    unmatched('466:5')
+    unmatched('468:5')
   }
 }
 
-/** spec/ticket.mu:522 */
+/** spec/ticket.mu:524 */
 function onExpiresInFollower(x: TicketWork): void {
   const { config } = x
   if (x.asked(206, strict(x) || config.acquireAfter === 0)) {
@@ -1222,27 +1224,27 @@ function onExpiresInFollower(x: TicketWork): void {
   }
 }
 
-/** spec/ticket.mu:525 */
+/** spec/ticket.mu:527 */
 function onLost(x: TicketWork): void {
   lose(x, 'TicketLost')
 }
 
-/** spec/ticket.mu:526 */
+/** spec/ticket.mu:528 */
 function onExpiresInLeader(x: TicketWork): void {
   const { config, state } = x
   if (x.asked(207, strict(x) && state.active)) {
-    x.arm(hold, delay(Math.max(x.left('spec/ticket.mu:527:47', hold), config.acquireAfter), '527:30'))
+    x.arm(hold, delay(Math.max(x.left('spec/ticket.mu:529:47', hold), config.acquireAfter), '529:30'))
   }
   lose(x, 'Reacquire')
 }
 
-/** spec/ticket.mu:547 */
+/** spec/ticket.mu:549 */
 function onDelay(x: TicketWork): void {
   const { state } = x
   elect(x, state.reason)
 }
 
-/** spec/ticket.mu:564 */
+/** spec/ticket.mu:566 */
 function onConsulted(x: TicketWork, { obstacle }: Consulted): void {
   const { config, state } = x
   if (!x.asked(208, state.consulting)) return x.refuse(208) // it is decided
@@ -1262,7 +1264,7 @@ function onConsulted(x: TicketWork, { obstacle }: Consulted): void {
   }
 }
 
-/** spec/ticket.mu:602 */
+/** spec/ticket.mu:604 */
 function onRequestVote(x: TicketWork, { term: theirs, reason: why }: RequestVote, peer: NodeId): void {
   const { self, state } = x
   if (!x.asked(214, !isSilent(x))) return x.refuse(214) // another partition may act for this site
@@ -1280,7 +1282,7 @@ function onRequestVote(x: TicketWork, { term: theirs, reason: why }: RequestVote
   }
 }
 
-/** spec/ticket.mu:651 */
+/** spec/ticket.mu:653 */
 function onVoteForInCandidate(
   x: TicketWork,
   { leader: choice, term: theirs, offer: rival }: VoteFor,
@@ -1291,17 +1293,17 @@ function onVoteForInCandidate(
   state.votes = x.wrote(220, merge(mapOf<NodeId, NodeId>([[peer, choice ?? peer]]), state.votes))
   const open = state.reason !== 'Admin' && !state.granted && !state.revoking
   if (x.asked(221, open && outbids(rival, state.offer, precedes(x, peer, self)) && state.deferred <= config.retries)) {
-    state.deferred = x.wrote(222, int(state.deferred + 1, '657:19'))
+    state.deferred = x.wrote(222, int(state.deferred + 1, '659:19'))
     state.votedFor = x.wrote(223, null)
     state.committed = x.wrote(224, state.term)
     x.become(225, 'Follower')
-    x.arm(again, delay(int(3 * config.timeout, '661:21'), '661:7'))
-  } else if (x.asked(226, subset(awaited(x), keysOf(state.votes)) && int(2 * mine(x), '662:48') > size(members(x)))) {
+    x.arm(again, delay(int(3 * config.timeout, '663:21'), '663:7'))
+  } else if (x.asked(226, subset(awaited(x), keysOf(state.votes)) && int(2 * mine(x), '664:48') > size(members(x)))) {
     win(x)
   }
 }
 
-/** spec/ticket.mu:670 */
+/** spec/ticket.mu:672 */
 function onVoteForInFollower(x: TicketWork, { leader: choice, term: theirs }: VoteFor, peer: NodeId): void {
   const { state } = x
   // the election is over
@@ -1312,22 +1314,22 @@ function onVoteForInFollower(x: TicketWork, { leader: choice, term: theirs }: Vo
   lose(x, 'StepDown')
 }
 
-/** spec/ticket.mu:678 */
+/** spec/ticket.mu:680 */
 function onAgainInCandidate(x: TicketWork): void {
   const { config, state } = x
-  if (x.asked(228, int(2 * mine(x), '679:8') > size(members(x)))) {
+  if (x.asked(228, int(2 * mine(x), '681:8') > size(members(x)))) {
     win(x)
   } else {
-    if (x.asked(229, int(2 * mine(x), '683:10') === size(state.votes) || strict(x) && mine(x) < size(state.votes))) {
+    if (x.asked(229, int(2 * mine(x), '685:10') === size(state.votes) || strict(x) && mine(x) < size(state.votes))) {
       state.committed = x.wrote(230, state.term)
     }
     x.become(231, 'Follower')
     state.votedFor = x.wrote(232, null)
-    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '686:7', 0))
+    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '688:7', 0))
   }
 }
 
-/** spec/ticket.mu:690 */
+/** spec/ticket.mu:692 */
 function onRejected(x: TicketWork, { result, leader: owner, term: theirs, validFor }: Rejected, peer: NodeId): void {
   const { config, self, state } = x
   matched: {
@@ -1347,7 +1349,7 @@ function onRejected(x: TicketWork, { result, leader: owner, term: theirs, validF
       }
     }
     if (owner !== null) {
-      follow(x, owner, theirs, Math.max(validFor, strict(x) ? div(config.timeout, 8, '701:71') : config.timeout), peer)
+      follow(x, owner, theirs, Math.max(validFor, strict(x) ? config.recheck : config.timeout), peer)
       break matched
     }
     if (owner === null) {
@@ -1365,15 +1367,15 @@ function onRejected(x: TicketWork, { result, leader: owner, term: theirs, validF
         x.become(240, 'Follower')
         state.votedFor = x.wrote(241, null)
         x.cancel(again)
-        x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '714:9', 0))
+        x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '716:9', 0))
       }
       break matched
     }
-    unmatched('691:5')
+    unmatched('693:5')
   }
 }
 
-/** spec/ticket.mu:767 */
+/** spec/ticket.mu:769 */
 function onRenew(x: TicketWork): void {
   const { config } = x
   if (x.asked(242, config.assisted)) {
@@ -1382,7 +1384,7 @@ function onRenew(x: TicketWork): void {
   beat(x)
 }
 
-/** spec/ticket.mu:773 */
+/** spec/ticket.mu:775 */
 function onAck(
   x: TicketWork,
   { request, leader: owner, term: theirs, round: theirRound, blank, offer: rival }: Ack,
@@ -1407,7 +1409,7 @@ function onAck(
     246,
     request !== 'OfHeartbeat' ||
       !strict(x) ||
-      x.left('spec/ticket.mu:781:52', pledge) > 0 && x.left('spec/ticket.mu:781:74', expires) > 0,
+      x.left('spec/ticket.mu:783:52', pledge) > 0 && x.left('spec/ticket.mu:783:74', expires) > 0,
   )) return x.refuse(246)
   state.acked = x.wrote(247, union(state.acked, setOf<NodeId>([peer])))
   if (x.asked(248, blank && strict(x) && !state.confirmed)) {
@@ -1433,17 +1435,17 @@ function onAck(
   }
 }
 
-/** spec/ticket.mu:837 */
+/** spec/ticket.mu:839 */
 function onCommit(x: TicketWork): void {
   commitTicket(x)
 }
 
-/** spec/ticket.mu:839 */
+/** spec/ticket.mu:841 */
 function onStopping(x: TicketWork): void {
   commitTicket(x)
 }
 
-/** spec/ticket.mu:845 */
+/** spec/ticket.mu:847 */
 function onHeartbeat(x: TicketWork, { term: theirs, validFor, round: theirRound }: Heartbeat, peer: NodeId): void {
   const { state } = x
   if (!x.asked(258, !isSilent(x))) return x.refuse(258) // another partition may act for this site
@@ -1460,7 +1462,7 @@ function onHeartbeat(x: TicketWork, { term: theirs, validFor, round: theirRound 
   }
 }
 
-/** spec/ticket.mu:859 */
+/** spec/ticket.mu:861 */
 function onUpdate(x: TicketWork, { term: theirs, validFor }: Update, peer: NodeId): void {
   const { config, state } = x
   if (!x.asked(262, !isSilent(x))) return x.refuse(262) // another partition may act for this site
@@ -1474,7 +1476,7 @@ function onUpdate(x: TicketWork, { term: theirs, validFor }: Update, peer: NodeI
       peer,
       theirs,
       isBlank(x)
-        ? Math.max(config.expire, int(x.left('spec/ticket.mu:868:46', amnesia) - config.acquireAfter, '868:46'))
+        ? Math.max(config.expire, int(x.left('spec/ticket.mu:870:46', amnesia) - config.acquireAfter, '870:46'))
         : validFor,
       peer,
     )
@@ -1484,7 +1486,7 @@ function onUpdate(x: TicketWork, { term: theirs, validFor }: Update, peer: NodeI
   }
 }
 
-/** spec/ticket.mu:882 */
+/** spec/ticket.mu:884 */
 function onRevoke(x: TicketWork, { term: theirs, drained }: Revoke, peer: NodeId): void {
   const { config, state } = x
   if (!x.asked(265, !isSilent(x))) return x.refuse(265) // another partition may act for this site
@@ -1511,7 +1513,7 @@ function onRevoke(x: TicketWork, { term: theirs, drained }: Revoke, peer: NodeId
   acknowledge(x, 'OfRevoke', 0, peer)
 }
 
-/** spec/ticket.mu:908 */
+/** spec/ticket.mu:910 */
 function onAgainInInit(x: TicketWork): void {
   const { config, self, state } = x
   if (x.asked(272, state.leader === self)) {
@@ -1526,18 +1528,18 @@ function onAgainInInit(x: TicketWork): void {
   }
 }
 
-/** spec/ticket.mu:920 */
+/** spec/ticket.mu:922 */
 function onAgainInFollower(x: TicketWork): void {
   const { state } = x
   elect(x, state.reason)
 }
 
-/** spec/ticket.mu:921 */
+/** spec/ticket.mu:923 */
 function onAgainInLeader(x: TicketWork): void {
   repeat(x)
 }
 
-/** spec/ticket.mu:940 */
+/** spec/ticket.mu:942 */
 function onGrantTicket(x: TicketWork, { immediate }: GrantTicket): void {
   const { config, state } = x
   if (x.asked(275, !isSite(x))) {
@@ -1553,7 +1555,7 @@ function onGrantTicket(x: TicketWork, { immediate }: GrantTicket): void {
       x.cancel(commit)
       x.cancel(stopping)
     } else {
-      x.arm(commit, delay(int(config.expire + config.acquireAfter, '210:18'), '954:9'))
+      x.arm(commit, delay(int(config.expire + config.acquireAfter, '212:18'), '956:9'))
     }
     if (x.asked(280, state.phase !== 'Candidate')) {
       elect(x, 'Admin')
@@ -1561,7 +1563,7 @@ function onGrantTicket(x: TicketWork, { immediate }: GrantTicket): void {
   }
 }
 
-/** spec/ticket.mu:960 */
+/** spec/ticket.mu:962 */
 function onRevokeTicket(x: TicketWork): void {
   const { config, self, state } = x
   const owner = state.leader
@@ -1600,7 +1602,7 @@ function onRevokeTicket(x: TicketWork): void {
   }
 }
 
-/** spec/ticket.mu:979 */
+/** spec/ticket.mu:981 */
 function onReleaseTicket(x: TicketWork): void {
   const { self, state } = x
   const owner = state.leader
@@ -1626,7 +1628,7 @@ function onReleaseTicket(x: TicketWork): void {
   }
 }
 
-/** The sender asks again until it is completed. (spec/ticket.mu:997) */
+/** The sender asks again until it is completed. (spec/ticket.mu:999) */
 function onForward(x: TicketWork, { command, term: theirs }: Forward, peer: NodeId): void {
   const { self, state } = x
   if (!x.asked(288, isSite(x) && !isSilent(x))) return x.refuse(288) // it owns nothing
@@ -1645,7 +1647,7 @@ function onForward(x: TicketWork, { command, term: theirs }: Forward, peer: Node
 
 /**
  * boothd leaves the ticket to its site when it exits, and so does a floating member. Otherwise the owner hands it over.
- * (spec/ticket.mu:1010)
+ * (spec/ticket.mu:1012)
  */
 function onShutDown(x: TicketWork): void {
   const { config, self, state } = x
@@ -1657,7 +1659,7 @@ function onShutDown(x: TicketWork): void {
   }
 }
 
-/** spec/ticket.mu:266 */
+/** spec/ticket.mu:268 */
 function forget(x: TicketWork): void {
   const { state } = x
   state.leader = x.wrote(0, null)
@@ -1672,7 +1674,7 @@ function forget(x: TicketWork): void {
 
 /**
  * Without fencing the member of another partition may have made promises until it noticed the split, which `acquireAfter` covers.
- * (spec/ticket.mu:306)
+ * (spec/ticket.mu:308)
  */
 function speak(x: TicketWork): void {
   const { config, state } = x
@@ -1681,15 +1683,15 @@ function speak(x: TicketWork): void {
   if (x.asked(10, !state.revoked)) {
     state.committed = x.wrote(11, -1)
   }
-  x.arm(amnesia, delay(int(config.expire + int(2 * config.acquireAfter, '310:37'), '310:21'), '310:5'))
+  x.arm(amnesia, delay(int(config.expire + int(2 * config.acquireAfter, '312:37'), '312:21'), '312:5'))
   if (x.asked(12, state.active)) {
-    x.arm(hold, delay(int(config.expire + config.acquireAfter, '216:16'), '311:17'))
+    x.arm(hold, delay(int(config.expire + config.acquireAfter, '218:16'), '313:17'))
   }
   x.send(AskStatus$({ kind: 'AskStatus' }), others(x))
   x.arm(again, config.timeout)
 }
 
-/** It tells nobody: the principal partition may go on with the same lease. (spec/ticket.mu:317) */
+/** It tells nobody: the principal partition may go on with the same lease. (spec/ticket.mu:319) */
 function fallSilent(x: TicketWork): void {
   x.become(13, 'Init')
   settle(x, null)
@@ -1697,13 +1699,13 @@ function fallSilent(x: TicketWork): void {
   write(x, false)
 }
 
-/** spec/ticket.mu:345 */
+/** spec/ticket.mu:347 */
 function ownOffer(x: TicketWork): Offer | null {
   const { state } = x
   return has(state.armed, abstain) ? null : state.offer
 }
 
-/** A site has to claim the ticket at two renewals, so that a short contact moves nothing. (spec/ticket.mu:348) */
+/** A site has to claim the ticket at two renewals, so that a short contact moves nothing. (spec/ticket.mu:350) */
 function weigh(x: TicketWork, theirs: Offer | null, peer: NodeId): void {
   const { config, state } = x
   if (!x.asked(14, config.assisted && has(config.sites, peer))) return // it cannot own the ticket
@@ -1724,11 +1726,11 @@ function weigh(x: TicketWork, theirs: Offer | null, peer: NodeId): void {
     17,
     (get(state.claims, peer) ?? state.round) !== state.round && !has(state.armed, damping) && !state.releasing,
   )) return
-  x.arm(damping, delay(int(5 * config.expire, '227:19'), '353:5'))
+  x.arm(damping, delay(int(5 * config.expire, '229:19'), '355:5'))
   release(x)
 }
 
-/** spec/ticket.mu:357 */
+/** spec/ticket.mu:359 */
 function release(x: TicketWork): void {
   const { state } = x
   if (!x.asked(18, !state.releasing)) return // it is under way
@@ -1736,7 +1738,7 @@ function release(x: TicketWork): void {
   drain(x)
 }
 
-/** spec/ticket.mu:374 */
+/** spec/ticket.mu:376 */
 function announceRelease(x: TicketWork): void {
   const { config, state } = x
   const last2 = state.released
@@ -1750,7 +1752,7 @@ function announceRelease(x: TicketWork): void {
   }
 }
 
-/** spec/ticket.mu:386 */
+/** spec/ticket.mu:388 */
 function write(x: TicketWork, now: boolean): void {
   const { config, self, state } = x
   if (!x.asked(21, has(config.sites, self))) return // an arbitrator has no CIB
@@ -1760,7 +1762,7 @@ function write(x: TicketWork, now: boolean): void {
     granted: now,
     owner: state.leader,
     term: state.term,
-    validFor: x.left('spec/ticket.mu:389:73', expires),
+    validFor: x.left('spec/ticket.mu:391:73', expires),
   }))
   x.cancel(inherited)
   if (x.asked(23, now)) {
@@ -1772,7 +1774,7 @@ function write(x: TicketWork, now: boolean): void {
   }
 }
 
-/** spec/ticket.mu:400 */
+/** spec/ticket.mu:402 */
 function allowForStop(x: TicketWork): void {
   const { config, state } = x
   if (x.asked(26, !strict(x))) {
@@ -1785,13 +1787,13 @@ function allowForStop(x: TicketWork): void {
 /**
  * With `Registry` a promise is never shortened, and lasts until the owner has had time to stop. What another follower reports
  * includes that time: if it were added again, two followers would prolong a dead owner's lease for ever.
- * (spec/ticket.mu:476)
+ * (spec/ticket.mu:478)
  */
 function follow(x: TicketWork, owner: NodeId, theirs: number, validFor: number, source: NodeId): void {
   const { config, state } = x
   const margin: number = source === owner ? config.acquireAfter : 0
   const promised: number = strict(x)
-    ? Math.max(x.left('spec/ticket.mu:478:41', expires), int(validFor + margin, '478:56'))
+    ? Math.max(x.left('spec/ticket.mu:480:41', expires), int(validFor + margin, '480:56'))
     : validFor
   const latest: number = state.leader === owner ? Math.max(state.pledged, theirs) : theirs
   x.become(29, 'Follower')
@@ -1804,7 +1806,7 @@ function follow(x: TicketWork, owner: NodeId, theirs: number, validFor: number, 
   }
   state.revoked = x.wrote(33, false)
   state.term = x.wrote(34, theirs)
-  x.arm(expires, delay(promised, '486:5'))
+  x.arm(expires, delay(promised, '488:5'))
   if (x.asked(35, state.granted)) {
     write(x, false)
   }
@@ -1815,7 +1817,7 @@ function follow(x: TicketWork, owner: NodeId, theirs: number, validFor: number, 
   exit(x)
 }
 
-/** Whatever was under way here is over. (spec/ticket.mu:494) */
+/** Whatever was under way here is over. (spec/ticket.mu:496) */
 function settle(x: TicketWork, owner: NodeId | null): void {
   const { state } = x
   state.leader = x.wrote(38, owner)
@@ -1843,7 +1845,7 @@ function settle(x: TicketWork, owner: NodeId | null): void {
   x.cancel(pledge)
 }
 
-/** spec/ticket.mu:533 */
+/** spec/ticket.mu:535 */
 function lose(x: TicketWork, why: Reason): void {
   const { config, self, state } = x
   const last2 = state.leader
@@ -1860,11 +1862,11 @@ function lose(x: TicketWork, why: Reason): void {
   if (x.asked(59, state.former !== null && size(config.sites) === 2)) {
     elect(x, why)
   } else {
-    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '544:76', 0))
+    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '546:76', 0))
   }
 }
 
-/** A site that has to finish a revoke, or has the grant already, stands whatever it bids. (spec/ticket.mu:551) */
+/** A site that has to finish a revoke, or has the grant already, stands whatever it bids. (spec/ticket.mu:553) */
 function elect(x: TicketWork, why: Reason): void {
   const { config, state } = x
   if (!x.asked(60, !state.retired && !isSilent(x) && isSite(x))) return // it cannot own the ticket
@@ -1880,12 +1882,12 @@ function elect(x: TicketWork, why: Reason): void {
   }
 }
 
-/** A term is new when the one before had an owner. (spec/ticket.mu:582) */
+/** A term is new when the one before had an owner. (spec/ticket.mu:584) */
 function campaign(x: TicketWork, why: Reason): void {
   const { config, self, state } = x
   state.consulting = x.wrote(66, false)
   if (x.asked(67, state.committed >= state.term)) {
-    state.term = x.wrote(68, int(state.term + 1, '584:36'))
+    state.term = x.wrote(68, int(state.term + 1, '586:36'))
   }
   x.become(69, 'Candidate')
   state.leader = x.wrote(70, null)
@@ -1898,7 +1900,7 @@ function campaign(x: TicketWork, why: Reason): void {
   x.arm(again, config.timeout)
 }
 
-/** That term may have had an owner, so the next election is for a later one. (spec/ticket.mu:597) */
+/** That term may have had an owner, so the next election is for a later one. (spec/ticket.mu:599) */
 function skipTo(x: TicketWork, theirs: number): void {
   const { state } = x
   state.term = x.wrote(74, Math.max(state.term, theirs))
@@ -1907,7 +1909,7 @@ function skipTo(x: TicketWork, theirs: number): void {
   }
 }
 
-/** spec/ticket.mu:620 */
+/** spec/ticket.mu:622 */
 function reject(x: TicketWork, why: Refusal, peer: NodeId): void {
   const { state } = x
   x.send(
@@ -1916,13 +1918,13 @@ function reject(x: TicketWork, why: Refusal, peer: NodeId): void {
       result: why,
       leader: state.leader,
       term: state.term,
-      validFor: x.left('spec/ticket.mu:623:72', expires),
+      validFor: x.left('spec/ticket.mu:625:72', expires),
     }),
     peer,
   )
 }
 
-/** Once in each term. Who waits for an election of its own lets this one end first. (spec/ticket.mu:626) */
+/** Once in each term. Who waits for an election of its own lets this one end first. (spec/ticket.mu:628) */
 function vote(x: TicketWork, peer: NodeId, theirs: number): void {
   const { config, self, state } = x
   const newer = theirs > state.term
@@ -1958,11 +1960,11 @@ function vote(x: TicketWork, peer: NodeId, theirs: number): void {
   }
 }
 
-/** spec/ticket.mu:722 */
+/** spec/ticket.mu:724 */
 function win(x: TicketWork): void {
   const { config, self, state } = x
   const safe = !has(state.armed, commit) || subset(config.sites, keysOf(state.votes))
-  const waits = x.left('spec/ticket.mu:725:17', commit)
+  const waits = x.left('spec/ticket.mu:727:17', commit)
   const vouched = state.forced
   x.emit(Elected$({
     kind: 'Elected',
@@ -1975,36 +1977,36 @@ function win(x: TicketWork): void {
   state.revoked = x.wrote(91, false)
   state.committed = x.wrote(92, state.term)
   if (x.asked(93, !safe)) {
-    x.arm(commit, delay(waits, '733:19'))
+    x.arm(commit, delay(waits, '735:19'))
   }
   x.arm(
     expires,
     delay(
       strict(x)
-        ? int(config.expire - div(int(2 * config.expire, '734:54'), config.drift, '734:54'), '734:38')
+        ? int(config.expire - div(int(2 * config.expire, '736:54'), config.drift, '736:54'), '736:38')
         : config.expire,
-      '734:5',
+      '736:5',
     ),
   )
   beat(x)
 }
 
-/** spec/ticket.mu:738 */
+/** spec/ticket.mu:740 */
 function beat(x: TicketWork): void {
   const { config, state } = x
   if (x.asked(94, strict(x))) {
     state.takers = x.wrote(95, keepPairs(state.takers, (n, last2) => last2 === state.round))
-    state.round = x.wrote(96, mod(int(state.round + 1, '741:17'), config.rounds, '741:16'))
+    state.round = x.wrote(96, mod(int(state.round + 1, '743:17'), config.rounds, '743:16'))
     x.arm(
       pledge,
-      delay(int(config.expire - div(int(2 * config.expire, '214:34'), config.drift, '214:34'), '214:18'), '742:7'),
+      delay(int(config.expire - div(int(2 * config.expire, '216:34'), config.drift, '216:34'), '216:18'), '744:7'),
     )
   }
   ask(x, 'OfHeartbeat')
   say(x, 'OfHeartbeat', others(x))
 }
 
-/** spec/ticket.mu:748 */
+/** spec/ticket.mu:750 */
 function ask(x: TicketWork, what: Request): void {
   const { config, self, state } = x
   state.asked = x.wrote(97, what)
@@ -2014,30 +2016,30 @@ function ask(x: TicketWork, what: Request): void {
   x.arm(again, config.timeout)
 }
 
-/** spec/ticket.mu:756 */
+/** spec/ticket.mu:758 */
 function say(x: TicketWork, what: Request, whom: SortedSet<NodeId>): void {
   const { config, state } = x
   if (what === 'OfHeartbeat') {
-    const valid: number = strict(x) ? config.expire : x.left('spec/ticket.mu:759:57', expires)
+    const valid: number = strict(x) ? config.expire : x.left('spec/ticket.mu:761:57', expires)
     x.send(Heartbeat$({ kind: 'Heartbeat', term: state.term, validFor: valid, round: state.round }), whom)
   } else if (what === 'OfUpdate') {
-    x.send(Update$({ kind: 'Update', term: state.term, validFor: x.left('spec/ticket.mu:762:47', expires) }), whom)
+    x.send(Update$({ kind: 'Update', term: state.term, validFor: x.left('spec/ticket.mu:764:47', expires) }), whom)
   } else {
     x.send(Revoke$({ kind: 'Revoke', term: state.term, drained: strict(x) }), whom)
   }
 }
 
-/** With one confirmed owner, no forgotten lease matters. (spec/ticket.mu:803) */
+/** With one confirmed owner, no forgotten lease matters. (spec/ticket.mu:805) */
 function recover(x: TicketWork): void {
   const { state } = x
   state.complete = x.wrote(101, strict(x))
   x.cancel(amnesia)
 }
 
-/** A majority takes this site for the owner, for another lease. (spec/ticket.mu:809) */
+/** A majority takes this site for the owner, for another lease. (spec/ticket.mu:811) */
 function confirm(x: TicketWork): void {
   const { config, state } = x
-  x.arm(expires, delay(strict(x) ? x.left('spec/ticket.mu:810:38', pledge) : config.expire, '810:5'))
+  x.arm(expires, delay(strict(x) ? x.left('spec/ticket.mu:812:38', pledge) : config.expire, '812:5'))
   x.cancel(pledge)
   state.confirmed = x.wrote(102, true)
   state.forced = x.wrote(103, false)
@@ -2058,21 +2060,21 @@ function confirm(x: TicketWork): void {
   }
 }
 
-/** spec/ticket.mu:829 */
+/** spec/ticket.mu:831 */
 function commitTicket(x: TicketWork): void {
   const { state } = x
   // another site may own it, or not have stopped yet
   if (!x.asked(108, state.confirmed && !has(state.armed, commit) && !has(state.armed, stopping))) return
   // it is being handed over
   if (!x.asked(109, !state.revoking && !state.leaving && !state.releasing && !state.retired)) return
-  if (!x.asked(110, !strict(x) || x.left('spec/ticket.mu:832:26', expires) > 0)) return // the lease is over
+  if (!x.asked(110, !strict(x) || x.left('spec/ticket.mu:834:26', expires) > 0)) return // the lease is over
   if (x.asked(111, !state.granted)) {
     x.emit(Answered$({ kind: 'Answered', result: Success$({ kind: 'Success' }) }))
   }
   write(x, true)
 }
 
-/** spec/ticket.mu:877 */
+/** spec/ticket.mu:879 */
 function acknowledge(x: TicketWork, request: Request, number2: number, peer: NodeId): void {
   const { state } = x
   if (!x.asked(112, !has(state.armed, hold))) return // resources may still be active here
@@ -2090,7 +2092,7 @@ function acknowledge(x: TicketWork, request: Request, number2: number, peer: Nod
   )
 }
 
-/** spec/ticket.mu:898 */
+/** spec/ticket.mu:900 */
 function free(x: TicketWork, last2: number): void {
   const { state } = x
   state.committed = x.wrote(113, last2)
@@ -2100,7 +2102,7 @@ function free(x: TicketWork, last2: number): void {
   write(x, false)
 }
 
-/** spec/ticket.mu:923 */
+/** spec/ticket.mu:925 */
 function repeat(x: TicketWork): void {
   const { config, state } = x
   const what = state.asked
@@ -2108,7 +2110,7 @@ function repeat(x: TicketWork): void {
     // everybody has answered
   } else {
     if (x.asked(116, state.retry < config.retries)) {
-      state.retry = x.wrote(117, int(state.retry + 1, '927:18'))
+      state.retry = x.wrote(117, int(state.retry + 1, '929:18'))
       say(x, what, without(members(x), state.acked))
       x.arm(again, config.timeout)
     } else {
@@ -2122,7 +2124,7 @@ function repeat(x: TicketWork): void {
   }
 }
 
-/** spec/ticket.mu:973 */
+/** spec/ticket.mu:975 */
 function revoke(x: TicketWork): void {
   const { state } = x
   if (!x.asked(121, !state.revoking)) return // it is under way
@@ -2130,7 +2132,7 @@ function revoke(x: TicketWork): void {
   drain(x)
 }
 
-/** spec/ticket.mu:988 */
+/** spec/ticket.mu:990 */
 function refer(x: TicketWork, command: Command, owner: NodeId): void {
   const { config, state } = x
   if (x.asked(123, config.assisted)) {
@@ -2140,20 +2142,20 @@ function refer(x: TicketWork, command: Command, owner: NodeId): void {
   }
 }
 
-/** spec/ticket.mu:1015 */
+/** spec/ticket.mu:1017 */
 function drain(x: TicketWork): void {
   const { config, state } = x
   // the grant in the cluster has to be renewed first
   if (!x.asked(124, !(strict(x) && has(state.armed, inherited)))) return
   if (x.asked(125, state.granted && config.reports)) {
-    x.emit(DrainTicket$({ kind: 'DrainTicket', term: state.term, validFor: x.left('spec/ticket.mu:1018:40', expires) }))
+    x.emit(DrainTicket$({ kind: 'DrainTicket', term: state.term, validFor: x.left('spec/ticket.mu:1020:40', expires) }))
   } else if (x.asked(126, state.granted)) {
     write(x, false)
   }
   handOver(x)
 }
 
-/** Completes whatever waited for the resources to stop. (spec/ticket.mu:1026) */
+/** Completes whatever waited for the resources to stop. (spec/ticket.mu:1028) */
 function handOver(x: TicketWork): void {
   const { config, self, state } = x
   if (!x.asked(127, !state.active)) return // resources may still be active
@@ -2170,12 +2172,12 @@ function handOver(x: TicketWork): void {
       x.arm(
         abstain,
         delay(
-          int(int(config.timeout * int(config.retries + 1, '224:37'), '224:19') + config.timeout, '224:19'),
-          '1037:24',
+          int(int(config.timeout * int(config.retries + 1, '226:37'), '226:19') + config.timeout, '226:19'),
+          '1039:24',
         ),
       )
     }
-    state.term = x.wrote(132, int(state.term + 1, '1039:15'))
+    state.term = x.wrote(132, int(state.term + 1, '1041:15'))
     x.emit(HandedOver$({ kind: 'HandedOver' }))
   }
   if (x.asked(133, state.revoking && state.revoked && state.asked === null)) {
@@ -2188,7 +2190,7 @@ function handOver(x: TicketWork): void {
   exit(x)
 }
 
-/** spec/ticket.mu:1051 */
+/** spec/ticket.mu:1053 */
 function endRevoke(x: TicketWork, result: Result): void {
   const { state } = x
   if (x.asked(135, state.revoking)) {
@@ -2202,7 +2204,7 @@ function endRevoke(x: TicketWork, result: Result): void {
 
 /**
  * The member may still wait for another ticket: it votes meanwhile, but stands in no election.
- * (spec/ticket.mu:1058)
+ * (spec/ticket.mu:1060)
  */
 function exit(x: TicketWork): void {
   const { state } = x
@@ -2212,50 +2214,50 @@ function exit(x: TicketWork): void {
   x.emit(MayExit$({ kind: 'MayExit' }))
 }
 
-/** spec/ticket.mu:229 */
+/** spec/ticket.mu:231 */
 function members({ config }: TicketGiven): SortedSet<NodeId> {
   return union(config.sites, config.arbitrators)
 }
 
-/** spec/ticket.mu:230 */
+/** spec/ticket.mu:232 */
 function others({ config, self }: TicketGiven): SortedSet<NodeId> {
   return without(union(config.sites, config.arbitrators), setOf<NodeId>([self]))
 }
 
-/** spec/ticket.mu:231 */
+/** spec/ticket.mu:233 */
 function isMajority(x: TicketGiven, some: SortedSet<NodeId>): boolean {
   return 2 * size(some) > size(members(x))
 }
 
-/** spec/ticket.mu:232 */
+/** spec/ticket.mu:234 */
 function strict({ config }: TicketGiven): boolean {
   return config.keeps === 'Registry'
 }
 
-/** spec/ticket.mu:233 */
+/** spec/ticket.mu:235 */
 function isBlank(x: TicketReading): boolean {
   const { state } = x
   return strict(x) && !state.complete
 }
 
-/** spec/ticket.mu:234 */
+/** spec/ticket.mu:236 */
 function isSite({ config, self }: TicketGiven): boolean {
   return has(config.sites, self)
 }
 
-/** It neither votes, acknowledges nor stands. (spec/ticket.mu:236) */
+/** It neither votes, acknowledges nor stands. (spec/ticket.mu:238) */
 function isSilent({ config, state }: TicketReading): boolean {
   return config.floating && !(state.resumed && state.principal)
 }
 
-/** spec/ticket.mu:237 */
+/** spec/ticket.mu:239 */
 function precedes({ config }: TicketGiven, a: NodeId, b: NodeId): boolean {
   return has(keysOf(config.positions), a) && has(keysOf(config.positions), b)
-    ? valueAt(config.positions, a, '241:73') < valueAt(config.positions, b, '241:95')
+    ? valueAt(config.positions, a, '243:73') < valueAt(config.positions, b, '243:95')
     : a < b
 }
 
-/** While one of these is silent, the election takes its time. (spec/ticket.mu:668) */
+/** While one of these is silent, the election takes its time. (spec/ticket.mu:670) */
 function awaited(x: TicketReading): SortedSet<NodeId> {
   const { config, self, state } = x
   return !strict(x)
@@ -2263,14 +2265,14 @@ function awaited(x: TicketReading): SortedSet<NodeId> {
     : state.granted ? emptySet<NodeId>() : without(config.sites, setOf<NodeId>([state.former ?? self]))
 }
 
-/** spec/ticket.mu:676 */
+/** spec/ticket.mu:678 */
 function mine({ self, state }: TicketReading): number {
   return size(setOf<NodeId>(pairs(state.votes).filter(([n, choice]) => choice === self).map(([n, choice]) => n)))
 }
 
 /**
  * A blank member may have promised a lease to a site that does not answer, so it helps no new owner to a majority.
- * (spec/ticket.mu:800)
+ * (spec/ticket.mu:802)
  */
 function isSoleOwner(x: TicketReading): boolean {
   const { config, state } = x
@@ -2280,7 +2282,7 @@ function isSoleOwner(x: TicketReading): boolean {
     subset(config.sites, state.acked)
 }
 
-/** spec/ticket.mu:986 */
+/** spec/ticket.mu:988 */
 function mayRelease({ config, state }: TicketReading): boolean {
   return state.phase === 'Leader' && (state.releasing || size(state.takers) !== 0 || !config.assisted)
 }
@@ -2297,6 +2299,7 @@ const settings: Settings<TicketConfig> = {
     { name: 'keeps', shape: KeepingShape, optional: true },
     { name: 'drift', shape: { kind: 'int' }, optional: true },
     { name: 'rounds', shape: { kind: 'int' }, optional: true },
+    { name: 'recheck', shape: { kind: 'duration' }, optional: true },
     { name: 'reports', shape: { kind: 'bool' }, optional: true },
     { name: 'assisted', shape: { kind: 'bool' }, optional: true },
     { name: 'floating', shape: { kind: 'bool' }, optional: true },
@@ -2314,6 +2317,7 @@ const settings: Settings<TicketConfig> = {
     keeps: () => 'Booth',
     drift: () => 100,
     rounds: () => 1000000000,
+    recheck: () => 1000,
     reports: () => false,
     assisted: () => false,
     floating: () => false,
@@ -2344,299 +2348,299 @@ const settings: Settings<TicketConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 267, column: 5, text: 'leader := None', field: 'leader' },
-  /* 1 */ { kind: 'assign', file, line: 268, column: 5, text: 'term := 0', field: 'term' },
-  /* 2 */ { kind: 'assign', file, line: 269, column: 5, text: 'revoked := false', field: 'revoked' },
-  /* 3 */ { kind: 'assign', file, line: 270, column: 5, text: 'granted := false', field: 'granted' },
-  /* 4 */ { kind: 'assign', file, line: 271, column: 5, text: 'active := false', field: 'active' },
-  /* 5 */ { kind: 'assign', file, line: 272, column: 5, text: 'revoking := false', field: 'revoking' },
-  /* 6 */ { kind: 'assign', file, line: 273, column: 5, text: 'vacant := false', field: 'vacant' },
-  /* 7 */ { kind: 'assign', file, line: 274, column: 5, text: 'complete := false', field: 'complete' },
-  /* 8 */ { kind: 'assign', file, line: 307, column: 5, text: 'become Init', field: 'phase' },
-  /* 9 */ { kind: 'assign', file, line: 308, column: 5, text: 'complete := false', field: 'complete' },
-  /* 10 */ { kind: 'if', file, line: 309, column: 8, text: 'not revoked' },
-  /* 11 */ { kind: 'assign', file, line: 309, column: 22, text: 'committed := -1', field: 'committed' },
-  /* 12 */ { kind: 'if', file, line: 311, column: 8, text: 'active' },
-  /* 13 */ { kind: 'assign', file, line: 318, column: 5, text: 'become Init', field: 'phase' },
-  /* 14 */ { kind: 'when', file, line: 349, column: 10, text: 'config.assisted and peer in config.sites', reason: 'it cannot own the ticket' },
-  /* 15 */ { kind: 'assign', file, line: 350, column: 5, text: 'takers := if wouldTake(theirs) then takers + { peer: round } else takers - { peer }', field: 'takers' },
-  /* 16 */ { kind: 'assign', file, line: 351, column: 5, text: 'claims := if reclaims(theirs, value) then { peer: round } + claims else claims - { peer }', field: 'claims' },
-  /* 17 */ { kind: 'when', file, line: 352, column: 10, text: 'get(claims, peer) ?? round != round and not armed(damping) and not releasing', reason: 'it stays here' },
-  /* 18 */ { kind: 'when', file, line: 358, column: 10, text: 'not releasing', reason: 'it is under way' },
-  /* 19 */ { kind: 'assign', file, line: 359, column: 5, text: 'releasing := true', field: 'releasing' },
-  /* 20 */ { kind: 'if', file, line: 379, column: 12, text: 'not leaving' },
-  /* 21 */ { kind: 'when', file, line: 387, column: 10, text: 'self in config.sites', reason: 'an arbitrator has no CIB' },
-  /* 22 */ { kind: 'assign', file, line: 388, column: 5, text: 'granted := now', field: 'granted' },
-  /* 23 */ { kind: 'if', file, line: 391, column: 8, text: 'now' },
-  /* 24 */ { kind: 'assign', file, line: 392, column: 7, text: 'active := true', field: 'active' },
-  /* 25 */ { kind: 'if', file, line: 395, column: 15, text: 'not config.reports' },
-  /* 26 */ { kind: 'if', file, line: 401, column: 8, text: 'not strict()' },
-  /* 27 */ { kind: 'assign', file, line: 401, column: 23, text: 'active := false', field: 'active' },
-  /* 28 */ { kind: 'if', file, line: 401, column: 49, text: 'active and not armed(grace)' },
-  /* 29 */ { kind: 'assign', file, line: 480, column: 5, text: 'become Follower', field: 'phase' },
-  /* 30 */ { kind: 'if', file, line: 482, column: 8, text: 'strict()' },
-  /* 31 */ { kind: 'assign', file, line: 482, column: 19, text: 'pledged := latest', field: 'pledged' },
-  /* 32 */ { kind: 'if', file, line: 483, column: 8, text: 'source == owner' },
-  /* 33 */ { kind: 'assign', file, line: 484, column: 5, text: 'revoked := false', field: 'revoked' },
-  /* 34 */ { kind: 'assign', file, line: 485, column: 5, text: 'term := theirs', field: 'term' },
-  /* 35 */ { kind: 'if', file, line: 487, column: 8, text: 'granted' },
-  /* 36 */ { kind: 'if', file, line: 488, column: 8, text: 'strict()' },
-  /* 37 */ { kind: 'assign', file, line: 488, column: 19, text: 'committed := min(committed, theirs)', field: 'committed' },
-  /* 38 */ { kind: 'assign', file, line: 495, column: 5, text: 'leader := owner', field: 'leader' },
-  /* 39 */ { kind: 'assign', file, line: 496, column: 5, text: 'votedFor := None', field: 'votedFor' },
-  /* 40 */ { kind: 'assign', file, line: 497, column: 5, text: 'asked := None', field: 'asked' },
-  /* 41 */ { kind: 'assign', file, line: 498, column: 5, text: 'acked := {}', field: 'acked' },
-  /* 42 */ { kind: 'assign', file, line: 499, column: 5, text: 'blanks := {}', field: 'blanks' },
-  /* 43 */ { kind: 'assign', file, line: 500, column: 5, text: 'forced := false', field: 'forced' },
-  /* 44 */ { kind: 'assign', file, line: 501, column: 5, text: 'vacant := false', field: 'vacant' },
-  /* 45 */ { kind: 'assign', file, line: 502, column: 5, text: 'retry := 0', field: 'retry' },
-  /* 46 */ { kind: 'assign', file, line: 503, column: 5, text: 'releasing := false', field: 'releasing' },
-  /* 47 */ { kind: 'assign', file, line: 504, column: 5, text: 'consulting := false', field: 'consulting' },
-  /* 48 */ { kind: 'assign', file, line: 505, column: 5, text: 'former := None', field: 'former' },
-  /* 49 */ { kind: 'assign', file, line: 506, column: 5, text: 'deferred := 0', field: 'deferred' },
-  /* 50 */ { kind: 'assign', file, line: 507, column: 5, text: 'released := None', field: 'released' },
-  /* 51 */ { kind: 'assign', file, line: 508, column: 5, text: 'pledged := 0', field: 'pledged' },
-  /* 52 */ { kind: 'assign', file, line: 535, column: 5, text: 'committed := term', field: 'committed' },
-  /* 53 */ { kind: 'assign', file, line: 536, column: 5, text: 'become Follower', field: 'phase' },
-  /* 54 */ { kind: 'assign', file, line: 538, column: 5, text: 'vacant := strict()', field: 'vacant' },
-  /* 55 */ { kind: 'when', file, line: 539, column: 10, text: 'isSite()', reason: 'an arbitrator only votes' },
-  /* 56 */ { kind: 'assign', file, line: 541, column: 5, text: 'reason := why', field: 'reason' },
-  /* 57 */ { kind: 'if', file, line: 542, column: 8, text: 'strict() and last != Some(self)' },
-  /* 58 */ { kind: 'assign', file, line: 542, column: 42, text: 'former := last', field: 'former' },
-  /* 59 */ { kind: 'if', file, line: 544, column: 8, text: 'former is Some(_) and size(config.sites) == 2' },
-  /* 60 */ { kind: 'when', file, line: 552, column: 10, text: 'not retired and not isSilent() and isSite()', reason: 'it cannot own the ticket' },
-  /* 61 */ { kind: 'when', file, line: 553, column: 10, text: 'why == Admin or revoking or not armed(abstain)', reason: 'the other sites go first' },
-  /* 62 */ { kind: 'if', file, line: 554, column: 8, text: 'config.assisted and not revoking and not (strict() and granted)' },
-  /* 63 */ { kind: 'when', file, line: 555, column: 12, text: 'why == Admin or not consulting', reason: 'it has asked' },
-  /* 64 */ { kind: 'assign', file, line: 556, column: 7, text: 'reason := why', field: 'reason' },
-  /* 65 */ { kind: 'assign', file, line: 557, column: 7, text: 'consulting := true', field: 'consulting' },
-  /* 66 */ { kind: 'assign', file, line: 583, column: 5, text: 'consulting := false', field: 'consulting' },
-  /* 67 */ { kind: 'if', file, line: 584, column: 8, text: 'committed >= term' },
-  /* 68 */ { kind: 'assign', file, line: 584, column: 28, text: 'term := term + 1', field: 'term' },
-  /* 69 */ { kind: 'assign', file, line: 585, column: 5, text: 'become Candidate', field: 'phase' },
-  /* 70 */ { kind: 'assign', file, line: 586, column: 5, text: 'leader := None', field: 'leader' },
-  /* 71 */ { kind: 'assign', file, line: 587, column: 5, text: 'votedFor := Some(self)', field: 'votedFor' },
-  /* 72 */ { kind: 'assign', file, line: 588, column: 5, text: 'votes := { self: self }', field: 'votes' },
-  /* 73 */ { kind: 'assign', file, line: 589, column: 5, text: 'reason := why', field: 'reason' },
-  /* 74 */ { kind: 'assign', file, line: 598, column: 5, text: 'term := max(term, theirs)', field: 'term' },
-  /* 75 */ { kind: 'if', file, line: 599, column: 8, text: 'strict()' },
-  /* 76 */ { kind: 'assign', file, line: 599, column: 19, text: 'committed := term', field: 'committed' },
-  /* 77 */ { kind: 'if', file, line: 628, column: 8, text: 'newer' },
-  /* 78 */ { kind: 'assign', file, line: 629, column: 7, text: 'term := theirs', field: 'term' },
-  /* 79 */ { kind: 'assign', file, line: 630, column: 7, text: 'votedFor := None', field: 'votedFor' },
-  /* 80 */ { kind: 'assign', file, line: 632, column: 5, text: 'votedFor := Some(votedFor ?? peer)', field: 'votedFor' },
-  /* 81 */ { kind: 'if', file, line: 633, column: 8, text: 'not armed(expires)' },
-  /* 82 */ { kind: 'assign', file, line: 634, column: 7, text: 'leader := None', field: 'leader' },
-  /* 83 */ { kind: 'if', file, line: 639, column: 8, text: 'own is Some(_) and wouldTake(own) and not armed(expires) and not revoked' },
-  /* 84 */ { kind: 'assign', file, line: 640, column: 7, text: 'committed := term', field: 'committed' },
-  /* 85 */ { kind: 'when', file, line: 644, column: 10, text: 'phase == Follower or phase == Candidate and newer', reason: 'nothing else was under way' },
-  /* 86 */ { kind: 'when', file, line: 645, column: 10, text: 'not armed(expires)', reason: 'its owner asks for it again' },
-  /* 87 */ { kind: 'assign', file, line: 646, column: 5, text: 'become Follower', field: 'phase' },
-  /* 88 */ { kind: 'if', file, line: 648, column: 8, text: 'self in config.sites' },
-  /* 89 */ { kind: 'assign', file, line: 728, column: 5, text: 'become Leader', field: 'phase' },
-  /* 90 */ { kind: 'assign', file, line: 730, column: 5, text: 'forced := vouched', field: 'forced' },
-  /* 91 */ { kind: 'assign', file, line: 731, column: 5, text: 'revoked := false', field: 'revoked' },
-  /* 92 */ { kind: 'assign', file, line: 732, column: 5, text: 'committed := term', field: 'committed' },
-  /* 93 */ { kind: 'if', file, line: 733, column: 8, text: 'not safe' },
-  /* 94 */ { kind: 'if', file, line: 739, column: 8, text: 'strict()' },
-  /* 95 */ { kind: 'assign', file, line: 740, column: 7, text: 'takers := { n: last for n, last in takers where last == round }', field: 'takers' },
-  /* 96 */ { kind: 'assign', file, line: 741, column: 7, text: 'round := (round + 1) mod config.rounds', field: 'round' },
-  /* 97 */ { kind: 'assign', file, line: 749, column: 5, text: 'asked := Some(what)', field: 'asked' },
-  /* 98 */ { kind: 'assign', file, line: 750, column: 5, text: 'acked := { self }', field: 'acked' },
-  /* 99 */ { kind: 'assign', file, line: 751, column: 5, text: 'blanks := if isBlank() then { self } else {}', field: 'blanks' },
-  /* 100 */ { kind: 'assign', file, line: 752, column: 5, text: 'retry := 0', field: 'retry' },
-  /* 101 */ { kind: 'assign', file, line: 804, column: 5, text: 'complete := strict()', field: 'complete' },
-  /* 102 */ { kind: 'assign', file, line: 812, column: 5, text: 'confirmed := true', field: 'confirmed' },
-  /* 103 */ { kind: 'assign', file, line: 813, column: 5, text: 'forced := false', field: 'forced' },
-  /* 104 */ { kind: 'if', file, line: 819, column: 8, text: 'not willing' },
-  /* 105 */ { kind: 'assign', file, line: 819, column: 22, text: 'releasing := true', field: 'releasing' },
-  /* 106 */ { kind: 'if', file, line: 820, column: 8, text: 'revoking or leaving or releasing' },
-  /* 107 */ { kind: 'if', file, line: 822, column: 15, text: 'armed(commit) or armed(stopping)' },
-  /* 108 */ { kind: 'when', file, line: 830, column: 10, text: 'confirmed and not armed(commit) and not armed(stopping)', reason: 'another site may own it, or not have stopped yet' },
-  /* 109 */ { kind: 'when', file, line: 831, column: 10, text: 'not revoking and not leaving and not releasing and not retired', reason: 'it is being handed over' },
-  /* 110 */ { kind: 'when', file, line: 832, column: 10, text: 'not strict() or left(expires) > 0s', reason: 'the lease is over' },
-  /* 111 */ { kind: 'if', file, line: 833, column: 8, text: 'not granted' },
-  /* 112 */ { kind: 'when', file, line: 878, column: 10, text: 'not armed(hold)', reason: 'resources may still be active here' },
-  /* 113 */ { kind: 'assign', file, line: 899, column: 5, text: 'committed := last', field: 'committed' },
-  /* 114 */ { kind: 'assign', file, line: 900, column: 5, text: 'become Init', field: 'phase' },
-  /* 115 */ { kind: 'assign', file, line: 902, column: 5, text: 'revoked := true', field: 'revoked' },
-  /* 116 */ { kind: 'if', file, line: 926, column: 24, text: 'retry < config.retries' },
-  /* 117 */ { kind: 'assign', file, line: 927, column: 9, text: 'retry := retry + 1', field: 'retry' },
-  /* 118 */ { kind: 'assign', file, line: 931, column: 9, text: 'asked := None', field: 'asked' },
-  /* 119 */ { kind: 'if', file, line: 933, column: 12, text: 'what == OfHeartbeat' },
-  /* 120 */ { kind: 'if', file, line: 933, column: 51, text: 'what == OfRevoke and revoking' },
-  /* 121 */ { kind: 'when', file, line: 974, column: 10, text: 'not revoking', reason: 'it is under way' },
-  /* 122 */ { kind: 'assign', file, line: 975, column: 5, text: 'revoking := true', field: 'revoking' },
-  /* 123 */ { kind: 'if', file, line: 989, column: 8, text: 'config.assisted' },
-  /* 124 */ { kind: 'when', file, line: 1016, column: 10, text: 'not (strict() and armed(inherited))', reason: 'the grant in the cluster has to be renewed first' },
-  /* 125 */ { kind: 'if', file, line: 1017, column: 8, text: 'granted and config.reports' },
-  /* 126 */ { kind: 'if', file, line: 1019, column: 15, text: 'granted' },
-  /* 127 */ { kind: 'when', file, line: 1027, column: 10, text: 'not active', reason: 'resources may still be active' },
-  /* 128 */ { kind: 'if', file, line: 1030, column: 8, text: 'revoking and leader == Some(self)' },
-  /* 129 */ { kind: 'if', file, line: 1032, column: 15, text: '(leaving or releasing) and leader == Some(self)' },
-  /* 130 */ { kind: 'assign', file, line: 1035, column: 7, text: 'released := Some(term)', field: 'released' },
-  /* 131 */ { kind: 'if', file, line: 1037, column: 10, text: 'not leaving' },
-  /* 132 */ { kind: 'assign', file, line: 1039, column: 7, text: 'term := term + 1', field: 'term' },
-  /* 133 */ { kind: 'if', file, line: 1042, column: 8, text: 'revoking and revoked and asked == None' },
-  /* 134 */ { kind: 'if', file, line: 1047, column: 8, text: 'revoked and not strict()' },
-  /* 135 */ { kind: 'if', file, line: 1052, column: 8, text: 'revoking' },
-  /* 136 */ { kind: 'if', file, line: 1053, column: 8, text: 'revoking and result == Success' },
-  /* 137 */ { kind: 'assign', file, line: 1054, column: 5, text: 'revoking := false', field: 'revoking' },
-  /* 138 */ { kind: 'when', file, line: 1059, column: 10, text: 'leaving', reason: 'no shutdown waits' },
-  /* 139 */ { kind: 'assign', file, line: 1060, column: 5, text: 'leaving := false', field: 'leaving' },
-  /* 140 */ { kind: 'assign', file, line: 1061, column: 5, text: 'retired := true', field: 'retired' },
-  /* 141 */ { kind: 'if', file, line: 245, column: 8, text: 'config.volatile or config.floating' },
-  /* 142 */ { kind: 'when', file, line: 246, column: 10, text: 'not config.floating', reason: 'it waits for what the cluster knows' },
-  /* 143 */ { kind: 'if', file, line: 247, column: 8, text: 'leader is Some(_) or revoked or vacant and not isSite()' },
-  /* 144 */ { kind: 'assign', file, line: 247, column: 66, text: 'committed := term', field: 'committed' },
-  /* 145 */ { kind: 'if', file, line: 248, column: 8, text: 'strict() and leader == Some(self)' },
-  /* 146 */ { kind: 'assign', file, line: 248, column: 44, text: 'vacant := true', field: 'vacant' },
-  /* 147 */ { kind: 'if', file, line: 249, column: 8, text: 'isBlank()' },
-  /* 148 */ { kind: 'if', file, line: 250, column: 8, text: 'granted or isBlank() and config.reports' },
-  /* 149 */ { kind: 'assign', file, line: 250, column: 50, text: 'active := true', field: 'active' },
-  /* 150 */ { kind: 'if', file, line: 251, column: 8, text: 'strict() and active' },
-  /* 151 */ { kind: 'if', file, line: 252, column: 8, text: 'granted and not strict()' },
-  /* 152 */ { kind: 'if', file, line: 252, column: 59, text: 'active' },
-  /* 153 */ { kind: 'if', file, line: 254, column: 8, text: 'strict() and revoked' },
-  /* 154 */ { kind: 'if', file, line: 255, column: 8, text: 'leader is Some(_) and leader != Some(self)' },
-  /* 155 */ { kind: 'assign', file, line: 257, column: 7, text: 'become Follower', field: 'phase' },
-  /* 156 */ { kind: 'if', file, line: 258, column: 10, text: 'strict()' },
-  /* 157 */ { kind: 'assign', file, line: 258, column: 21, text: 'pledged := term', field: 'pledged' },
-  /* 158 */ { kind: 'assign', file, line: 277, column: 16, text: 'complete := true', field: 'complete' },
-  /* 159 */ { kind: 'when', file, line: 282, column: 10, text: 'config.floating and not resumed', reason: 'it has its own state' },
-  /* 160 */ { kind: 'assign', file, line: 283, column: 5, text: 'resumed := true', field: 'resumed' },
-  /* 161 */ { kind: 'assign', file, line: 284, column: 5, text: 'revoked := wasRevoked', field: 'revoked' },
-  /* 162 */ { kind: 'assign', file, line: 285, column: 5, text: 'revoking := wasRevoking', field: 'revoking' },
-  /* 163 */ { kind: 'if', file, line: 286, column: 8, text: 'revoked' },
-  /* 164 */ { kind: 'assign', file, line: 287, column: 7, text: 'term := last', field: 'term' },
-  /* 165 */ { kind: 'assign', file, line: 288, column: 7, text: 'committed := last', field: 'committed' },
-  /* 166 */ { kind: 'assign', file, line: 291, column: 5, text: 'active := true', field: 'active' },
-  /* 167 */ { kind: 'if', file, line: 292, column: 8, text: 'principal' },
-  /* 168 */ { kind: 'if', file, line: 293, column: 8, text: 'principal and validFor > 0s and not revoked' },
-  /* 169 */ { kind: 'assign', file, line: 296, column: 7, text: 'granted := true', field: 'granted' },
-  /* 170 */ { kind: 'assign', file, line: 297, column: 7, text: 'vacant := true', field: 'vacant' },
-  /* 171 */ { kind: 'if', file, line: 328, column: 8, text: 'now != offer and phase == Follower and armed(expires)' },
-  /* 172 */ { kind: 'assign', file, line: 329, column: 5, text: 'offer := now', field: 'offer' },
-  /* 173 */ { kind: 'assign', file, line: 330, column: 5, text: 'value := bid', field: 'value' },
-  /* 174 */ { kind: 'assign', file, line: 331, column: 5, text: 'willing := wants', field: 'willing' },
-  /* 175 */ { kind: 'assign', file, line: 332, column: 5, text: 'principal := acts', field: 'principal' },
-  /* 176 */ { kind: 'if', file, line: 333, column: 8, text: 'isSilent() and not wasSilent' },
-  /* 177 */ { kind: 'if', file, line: 335, column: 15, text: 'wasSilent and not isSilent()' },
-  /* 178 */ { kind: 'if', file, line: 338, column: 8, text: 'phase == Leader and not willing' },
-  /* 179 */ { kind: 'when', file, line: 339, column: 10, text: 'now is Some(_) and wouldTake(now) and leader == None and not revoked', reason: 'it asks for nothing' },
-  /* 180 */ { kind: 'assign', file, line: 340, column: 5, text: 'vacant := true', field: 'vacant' },
-  /* 181 */ { kind: 'if', file, line: 341, column: 8, text: 'phase == Init and not armed(again)' },
-  /* 182 */ { kind: 'if', file, line: 342, column: 8, text: 'phase == Follower and not armed(again) and not consulting' },
-  /* 183 */ { kind: 'if', file, line: 364, column: 8, text: 'leader == None and not armed(again)' },
-  /* 184 */ { kind: 'when', file, line: 370, column: 10, text: 'retry < config.retries', reason: 'the lease will expire for whoever has not heard' },
-  /* 185 */ { kind: 'assign', file, line: 371, column: 5, text: 'retry := retry + 1', field: 'retry' },
-  /* 186 */ { kind: 'when', file, line: 405, column: 10, text: 'not granted or revoking or leaving or releasing', reason: 'the ticket is granted again' },
-  /* 187 */ { kind: 'assign', file, line: 407, column: 21, text: 'active := false', field: 'active' },
-  /* 188 */ { kind: 'assign', file, line: 414, column: 5, text: 'active := false', field: 'active' },
-  /* 189 */ { kind: 'if', file, line: 418, column: 8, text: 'phase != Leader' },
-  /* 190 */ { kind: 'if', file, line: 422, column: 8, text: 'phase == Init and leader == None and not revoked' },
-  /* 191 */ { kind: 'assign', file, line: 423, column: 7, text: 'leader := Some(self)', field: 'leader' },
-  /* 192 */ { kind: 'assign', file, line: 424, column: 7, text: 'term := max(term, theirs)', field: 'term' },
-  /* 193 */ { kind: 'assign', file, line: 425, column: 7, text: 'committed := term', field: 'committed' },
-  /* 194 */ { kind: 'when', file, line: 428, column: 10, text: 'phase != Leader', reason: 'the next renewal replaces it' },
-  /* 195 */ { kind: 'assign', file, line: 429, column: 5, text: 'active := true', field: 'active' },
-  /* 196 */ { kind: 'if', file, line: 430, column: 8, text: 'strict() or leader is Some(_) and leader != Some(self) or revoked' },
-  /* 197 */ { kind: 'assign', file, line: 433, column: 7, text: 'granted := true', field: 'granted' },
-  /* 198 */ { kind: 'when', file, line: 442, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 199 */ { kind: 'if', file, line: 450, column: 8, text: 'strict() and config.assisted and phase == Leader and asked != Some(OfHeartbeat) and peer in config.sites' },
-  /* 200 */ { kind: 'when', file, line: 457, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 201 */ { kind: 'if', file, line: 459, column: 8, text: 'strict() and (unowned or owner == Some(self)) and phase == Init and committed < 0 and isSite()' },
-  /* 202 */ { kind: 'assign', file, line: 460, column: 7, text: 'vacant := true', field: 'vacant' },
-  /* 203 */ { kind: 'when', file, line: 464, column: 10, text: 'validFor > 0s and theirs >= committed', reason: 'it knows nothing of an owner' },
-  /* 204 */ { kind: 'when', file, line: 465, column: 10, text: 'not armed(expires)', reason: 'there is a lease here' },
-  /* 205 */ { kind: 'where', file, line: 468, column: 23, text: 'one == self' },
-  /* 206 */ { kind: 'if', file, line: 523, column: 8, text: 'strict() or config.acquireAfter == 0s' },
-  /* 207 */ { kind: 'if', file, line: 527, column: 8, text: 'strict() and active' },
-  /* 208 */ { kind: 'when', file, line: 565, column: 10, text: 'consulting', reason: 'it is decided' },
-  /* 209 */ { kind: 'assign', file, line: 566, column: 5, text: 'consulting := false', field: 'consulting' },
-  /* 210 */ { kind: 'if', file, line: 570, column: 12, text: 'reason == Admin' },
-  /* 211 */ { kind: 'assign', file, line: 572, column: 11, text: 'forced := false', field: 'forced' },
-  /* 212 */ { kind: 'assign', file, line: 574, column: 11, text: 'reason := TicketLost', field: 'reason' },
-  /* 213 */ { kind: 'if', file, line: 576, column: 12, text: 'vacant or phase == Follower and not revoked' },
-  /* 214 */ { kind: 'when', file, line: 603, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 215 */ { kind: 'if', file, line: 609, column: 8, text: 'revoked and outdated' },
-  /* 216 */ { kind: 'if', file, line: 611, column: 15, text: 'owned and not givenAway' },
-  /* 217 */ { kind: 'if', file, line: 613, column: 15, text: 'theirs < term or strict() and armed(expires) and theirs <= pledged' },
-  /* 218 */ { kind: 'if', file, line: 615, column: 15, text: 'not armed(hold)' },
-  /* 219 */ { kind: 'when', file, line: 652, column: 10, text: 'choice is Some(_) and theirs == term', reason: 'it is not about this election' },
-  /* 220 */ { kind: 'assign', file, line: 653, column: 5, text: 'votes := { peer: choice ?? peer } + votes', field: 'votes' },
-  /* 221 */ { kind: 'if', file, line: 656, column: 8, text: 'open and outbids(rival, offer, precedes(peer, self)) and deferred <= config.retries' },
-  /* 222 */ { kind: 'assign', file, line: 657, column: 7, text: 'deferred := deferred + 1', field: 'deferred' },
-  /* 223 */ { kind: 'assign', file, line: 658, column: 7, text: 'votedFor := None', field: 'votedFor' },
-  /* 224 */ { kind: 'assign', file, line: 659, column: 7, text: 'committed := term', field: 'committed' },
-  /* 225 */ { kind: 'assign', file, line: 660, column: 7, text: 'become Follower', field: 'phase' },
-  /* 226 */ { kind: 'if', file, line: 662, column: 15, text: 'awaited() subset keys(votes) and 2 * mine() > size(members())' },
-  /* 227 */ { kind: 'when', file, line: 671, column: 10, text: 'choice == None and leader == Some(peer) and theirs == term and theirs >= pledged', reason: 'the election is over' },
-  /* 228 */ { kind: 'if', file, line: 679, column: 8, text: '2 * mine() > size(members())' },
-  /* 229 */ { kind: 'if', file, line: 683, column: 10, text: '2 * mine() == size(votes) or strict() and mine() < size(votes)' },
-  /* 230 */ { kind: 'assign', file, line: 683, column: 75, text: 'committed := term', field: 'committed' },
-  /* 231 */ { kind: 'assign', file, line: 684, column: 7, text: 'become Follower', field: 'phase' },
-  /* 232 */ { kind: 'assign', file, line: 685, column: 7, text: 'votedFor := None', field: 'votedFor' },
-  /* 233 */ { kind: 'where', file, line: 692, column: 23, text: 'one == self' },
-  /* 234 */ { kind: 'when', file, line: 693, column: 14, text: 'strict() and result == TermOutdated and theirs >= term', reason: 'it takes us for the owner, and will see' },
-  /* 235 */ { kind: 'where', file, line: 697, column: 23, text: 'strict() and reason == StepDown and former == Some(one)' },
-  /* 236 */ { kind: 'if', file, line: 702, column: 18, text: 'result == YouOutdated' },
-  /* 237 */ { kind: 'assign', file, line: 703, column: 9, text: 'become Init', field: 'phase' },
-  /* 238 */ { kind: 'assign', file, line: 705, column: 9, text: 'revoked := true', field: 'revoked' },
-  /* 239 */ { kind: 'if', file, line: 707, column: 12, text: 'granted' },
-  /* 240 */ { kind: 'assign', file, line: 711, column: 9, text: 'become Follower', field: 'phase' },
-  /* 241 */ { kind: 'assign', file, line: 712, column: 9, text: 'votedFor := None', field: 'votedFor' },
-  /* 242 */ { kind: 'if', file, line: 768, column: 8, text: 'config.assisted' },
-  /* 243 */ { kind: 'if', file, line: 775, column: 8, text: 'phase == Leader and request == OfHeartbeat and theirs == term and theirRound == round' },
-  /* 244 */ { kind: 'when', file, line: 778, column: 10, text: 'asked == Some(request) and (theirs == term or strict() and request == OfRevoke and theirs > term)', reason: 'nobody waits for it' },
-  /* 245 */ { kind: 'when', file, line: 780, column: 10, text: 'request != OfHeartbeat or owner == Some(self) and theirRound == round', reason: 'it is for another heartbeat' },
-  /* 246 */ { kind: 'when', file, line: 781, column: 10, text: 'request != OfHeartbeat or not strict() or left(pledge) > 0s and left(expires) > 0s', reason: 'the lease is over' },
-  /* 247 */ { kind: 'assign', file, line: 782, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
-  /* 248 */ { kind: 'if', file, line: 783, column: 8, text: 'blank and strict() and not confirmed' },
-  /* 249 */ { kind: 'assign', file, line: 783, column: 47, text: 'blanks := blanks + { peer }', field: 'blanks' },
-  /* 250 */ { kind: 'if', file, line: 784, column: 8, text: 'config.sites subset acked' },
-  /* 251 */ { kind: 'if', file, line: 785, column: 8, text: 'request == OfHeartbeat and isMajority(acked)' },
-  /* 252 */ { kind: 'if', file, line: 786, column: 10, text: 'isSoleOwner()' },
-  /* 253 */ { kind: 'if', file, line: 786, column: 46, text: 'armed(commit)' },
-  /* 254 */ { kind: 'if', file, line: 787, column: 15, text: 'request == OfUpdate and not granted' },
-  /* 255 */ { kind: 'if', file, line: 789, column: 15, text: 'request == OfRevoke and isMajority(acked)' },
-  /* 256 */ { kind: 'if', file, line: 792, column: 8, text: 'acked == members()' },
-  /* 257 */ { kind: 'assign', file, line: 793, column: 7, text: 'asked := None', field: 'asked' },
-  /* 258 */ { kind: 'when', file, line: 846, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 259 */ { kind: 'when', file, line: 848, column: 10, text: 'theirs > committed or theirs == committed and not revoked', reason: 'its term is over' },
-  /* 260 */ { kind: 'if', file, line: 849, column: 8, text: 'phase == Leader or strict() and other and armed(expires)' },
-  /* 261 */ { kind: 'if', file, line: 851, column: 15, text: 'other and theirs < term' },
-  /* 262 */ { kind: 'when', file, line: 860, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 263 */ { kind: 'when', file, line: 861, column: 10, text: 'theirs > committed or theirs == committed and not revoked', reason: 'its term is over' },
-  /* 264 */ { kind: 'if', file, line: 862, column: 8, text: 'leader is Some(_) and leader != Some(peer)' },
-  /* 265 */ { kind: 'when', file, line: 883, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 266 */ { kind: 'when', file, line: 886, column: 10, text: 'revoked or leader == Some(peer) or unowned', reason: 'it is not granted there' },
-  /* 267 */ { kind: 'when', file, line: 887, column: 10, text: 'revoked or not strict() or unowned or theirs >= max(term, pledged)', reason: 'it was granted again since' },
-  /* 268 */ { kind: 'if', file, line: 888, column: 8, text: 'not revoked' },
-  /* 269 */ { kind: 'if', file, line: 890, column: 10, text: 'strict() and not drained' },
-  /* 270 */ { kind: 'if', file, line: 891, column: 10, text: 'revoking' },
-  /* 271 */ { kind: 'if', file, line: 893, column: 8, text: 'strict()' },
-  /* 272 */ { kind: 'if', file, line: 909, column: 8, text: 'leader == Some(self)' },
-  /* 273 */ { kind: 'if', file, line: 911, column: 15, text: 'asked == None and (vacant or revoking)' },
-  /* 274 */ { kind: 'if', file, line: 913, column: 15, text: 'config.floating and committed < 0' },
-  /* 275 */ { kind: 'if', file, line: 941, column: 8, text: 'not isSite()' },
-  /* 276 */ { kind: 'if', file, line: 943, column: 15, text: 'isSilent()' },
-  /* 277 */ { kind: 'if', file, line: 945, column: 15, text: 'leader is Some(_) or revoking' },
-  /* 278 */ { kind: 'assign', file, line: 949, column: 7, text: 'forced := immediate and strict()', field: 'forced' },
-  /* 279 */ { kind: 'if', file, line: 950, column: 10, text: 'immediate' },
-  /* 280 */ { kind: 'if', file, line: 956, column: 10, text: 'phase != Candidate' },
-  /* 281 */ { kind: 'where', file, line: 962, column: 15, text: 'isSilent()' },
-  /* 282 */ { kind: 'where', file, line: 963, column: 18, text: 'not vacant and not revoking and not granted' },
-  /* 283 */ { kind: 'where', file, line: 964, column: 18, text: 'not isSite()' },
-  /* 284 */ { kind: 'where', file, line: 965, column: 25, text: 'owner != self' },
-  /* 285 */ { kind: 'if', file, line: 968, column: 12, text: 'revoking' },
-  /* 286 */ { kind: 'where', file, line: 982, column: 25, text: 'owner != self' },
-  /* 287 */ { kind: 'if', file, line: 983, column: 15, text: 'mayRelease()' },
-  /* 288 */ { kind: 'when', file, line: 998, column: 10, text: 'isSite() and not isSilent()', reason: 'it owns nothing' },
-  /* 289 */ { kind: 'if', file, line: 1000, column: 8, text: 'ours and command == ToRevoke' },
-  /* 290 */ { kind: 'if', file, line: 1000, column: 58, text: 'ours and mayRelease()' },
-  /* 291 */ { kind: 'assign', file, line: 1011, column: 5, text: 'leaving := true', field: 'leaving' },
-  /* 292 */ { kind: 'if', file, line: 1012, column: 8, text: 'strict() and not config.floating and leader == Some(self)' },
+  /* 0 */ { kind: 'assign', file, line: 269, column: 5, text: 'leader := None', field: 'leader' },
+  /* 1 */ { kind: 'assign', file, line: 270, column: 5, text: 'term := 0', field: 'term' },
+  /* 2 */ { kind: 'assign', file, line: 271, column: 5, text: 'revoked := false', field: 'revoked' },
+  /* 3 */ { kind: 'assign', file, line: 272, column: 5, text: 'granted := false', field: 'granted' },
+  /* 4 */ { kind: 'assign', file, line: 273, column: 5, text: 'active := false', field: 'active' },
+  /* 5 */ { kind: 'assign', file, line: 274, column: 5, text: 'revoking := false', field: 'revoking' },
+  /* 6 */ { kind: 'assign', file, line: 275, column: 5, text: 'vacant := false', field: 'vacant' },
+  /* 7 */ { kind: 'assign', file, line: 276, column: 5, text: 'complete := false', field: 'complete' },
+  /* 8 */ { kind: 'assign', file, line: 309, column: 5, text: 'become Init', field: 'phase' },
+  /* 9 */ { kind: 'assign', file, line: 310, column: 5, text: 'complete := false', field: 'complete' },
+  /* 10 */ { kind: 'if', file, line: 311, column: 8, text: 'not revoked' },
+  /* 11 */ { kind: 'assign', file, line: 311, column: 22, text: 'committed := -1', field: 'committed' },
+  /* 12 */ { kind: 'if', file, line: 313, column: 8, text: 'active' },
+  /* 13 */ { kind: 'assign', file, line: 320, column: 5, text: 'become Init', field: 'phase' },
+  /* 14 */ { kind: 'when', file, line: 351, column: 10, text: 'config.assisted and peer in config.sites', reason: 'it cannot own the ticket' },
+  /* 15 */ { kind: 'assign', file, line: 352, column: 5, text: 'takers := if wouldTake(theirs) then takers + { peer: round } else takers - { peer }', field: 'takers' },
+  /* 16 */ { kind: 'assign', file, line: 353, column: 5, text: 'claims := if reclaims(theirs, value) then { peer: round } + claims else claims - { peer }', field: 'claims' },
+  /* 17 */ { kind: 'when', file, line: 354, column: 10, text: 'get(claims, peer) ?? round != round and not armed(damping) and not releasing', reason: 'it stays here' },
+  /* 18 */ { kind: 'when', file, line: 360, column: 10, text: 'not releasing', reason: 'it is under way' },
+  /* 19 */ { kind: 'assign', file, line: 361, column: 5, text: 'releasing := true', field: 'releasing' },
+  /* 20 */ { kind: 'if', file, line: 381, column: 12, text: 'not leaving' },
+  /* 21 */ { kind: 'when', file, line: 389, column: 10, text: 'self in config.sites', reason: 'an arbitrator has no CIB' },
+  /* 22 */ { kind: 'assign', file, line: 390, column: 5, text: 'granted := now', field: 'granted' },
+  /* 23 */ { kind: 'if', file, line: 393, column: 8, text: 'now' },
+  /* 24 */ { kind: 'assign', file, line: 394, column: 7, text: 'active := true', field: 'active' },
+  /* 25 */ { kind: 'if', file, line: 397, column: 15, text: 'not config.reports' },
+  /* 26 */ { kind: 'if', file, line: 403, column: 8, text: 'not strict()' },
+  /* 27 */ { kind: 'assign', file, line: 403, column: 23, text: 'active := false', field: 'active' },
+  /* 28 */ { kind: 'if', file, line: 403, column: 49, text: 'active and not armed(grace)' },
+  /* 29 */ { kind: 'assign', file, line: 482, column: 5, text: 'become Follower', field: 'phase' },
+  /* 30 */ { kind: 'if', file, line: 484, column: 8, text: 'strict()' },
+  /* 31 */ { kind: 'assign', file, line: 484, column: 19, text: 'pledged := latest', field: 'pledged' },
+  /* 32 */ { kind: 'if', file, line: 485, column: 8, text: 'source == owner' },
+  /* 33 */ { kind: 'assign', file, line: 486, column: 5, text: 'revoked := false', field: 'revoked' },
+  /* 34 */ { kind: 'assign', file, line: 487, column: 5, text: 'term := theirs', field: 'term' },
+  /* 35 */ { kind: 'if', file, line: 489, column: 8, text: 'granted' },
+  /* 36 */ { kind: 'if', file, line: 490, column: 8, text: 'strict()' },
+  /* 37 */ { kind: 'assign', file, line: 490, column: 19, text: 'committed := min(committed, theirs)', field: 'committed' },
+  /* 38 */ { kind: 'assign', file, line: 497, column: 5, text: 'leader := owner', field: 'leader' },
+  /* 39 */ { kind: 'assign', file, line: 498, column: 5, text: 'votedFor := None', field: 'votedFor' },
+  /* 40 */ { kind: 'assign', file, line: 499, column: 5, text: 'asked := None', field: 'asked' },
+  /* 41 */ { kind: 'assign', file, line: 500, column: 5, text: 'acked := {}', field: 'acked' },
+  /* 42 */ { kind: 'assign', file, line: 501, column: 5, text: 'blanks := {}', field: 'blanks' },
+  /* 43 */ { kind: 'assign', file, line: 502, column: 5, text: 'forced := false', field: 'forced' },
+  /* 44 */ { kind: 'assign', file, line: 503, column: 5, text: 'vacant := false', field: 'vacant' },
+  /* 45 */ { kind: 'assign', file, line: 504, column: 5, text: 'retry := 0', field: 'retry' },
+  /* 46 */ { kind: 'assign', file, line: 505, column: 5, text: 'releasing := false', field: 'releasing' },
+  /* 47 */ { kind: 'assign', file, line: 506, column: 5, text: 'consulting := false', field: 'consulting' },
+  /* 48 */ { kind: 'assign', file, line: 507, column: 5, text: 'former := None', field: 'former' },
+  /* 49 */ { kind: 'assign', file, line: 508, column: 5, text: 'deferred := 0', field: 'deferred' },
+  /* 50 */ { kind: 'assign', file, line: 509, column: 5, text: 'released := None', field: 'released' },
+  /* 51 */ { kind: 'assign', file, line: 510, column: 5, text: 'pledged := 0', field: 'pledged' },
+  /* 52 */ { kind: 'assign', file, line: 537, column: 5, text: 'committed := term', field: 'committed' },
+  /* 53 */ { kind: 'assign', file, line: 538, column: 5, text: 'become Follower', field: 'phase' },
+  /* 54 */ { kind: 'assign', file, line: 540, column: 5, text: 'vacant := strict()', field: 'vacant' },
+  /* 55 */ { kind: 'when', file, line: 541, column: 10, text: 'isSite()', reason: 'an arbitrator only votes' },
+  /* 56 */ { kind: 'assign', file, line: 543, column: 5, text: 'reason := why', field: 'reason' },
+  /* 57 */ { kind: 'if', file, line: 544, column: 8, text: 'strict() and last != Some(self)' },
+  /* 58 */ { kind: 'assign', file, line: 544, column: 42, text: 'former := last', field: 'former' },
+  /* 59 */ { kind: 'if', file, line: 546, column: 8, text: 'former is Some(_) and size(config.sites) == 2' },
+  /* 60 */ { kind: 'when', file, line: 554, column: 10, text: 'not retired and not isSilent() and isSite()', reason: 'it cannot own the ticket' },
+  /* 61 */ { kind: 'when', file, line: 555, column: 10, text: 'why == Admin or revoking or not armed(abstain)', reason: 'the other sites go first' },
+  /* 62 */ { kind: 'if', file, line: 556, column: 8, text: 'config.assisted and not revoking and not (strict() and granted)' },
+  /* 63 */ { kind: 'when', file, line: 557, column: 12, text: 'why == Admin or not consulting', reason: 'it has asked' },
+  /* 64 */ { kind: 'assign', file, line: 558, column: 7, text: 'reason := why', field: 'reason' },
+  /* 65 */ { kind: 'assign', file, line: 559, column: 7, text: 'consulting := true', field: 'consulting' },
+  /* 66 */ { kind: 'assign', file, line: 585, column: 5, text: 'consulting := false', field: 'consulting' },
+  /* 67 */ { kind: 'if', file, line: 586, column: 8, text: 'committed >= term' },
+  /* 68 */ { kind: 'assign', file, line: 586, column: 28, text: 'term := term + 1', field: 'term' },
+  /* 69 */ { kind: 'assign', file, line: 587, column: 5, text: 'become Candidate', field: 'phase' },
+  /* 70 */ { kind: 'assign', file, line: 588, column: 5, text: 'leader := None', field: 'leader' },
+  /* 71 */ { kind: 'assign', file, line: 589, column: 5, text: 'votedFor := Some(self)', field: 'votedFor' },
+  /* 72 */ { kind: 'assign', file, line: 590, column: 5, text: 'votes := { self: self }', field: 'votes' },
+  /* 73 */ { kind: 'assign', file, line: 591, column: 5, text: 'reason := why', field: 'reason' },
+  /* 74 */ { kind: 'assign', file, line: 600, column: 5, text: 'term := max(term, theirs)', field: 'term' },
+  /* 75 */ { kind: 'if', file, line: 601, column: 8, text: 'strict()' },
+  /* 76 */ { kind: 'assign', file, line: 601, column: 19, text: 'committed := term', field: 'committed' },
+  /* 77 */ { kind: 'if', file, line: 630, column: 8, text: 'newer' },
+  /* 78 */ { kind: 'assign', file, line: 631, column: 7, text: 'term := theirs', field: 'term' },
+  /* 79 */ { kind: 'assign', file, line: 632, column: 7, text: 'votedFor := None', field: 'votedFor' },
+  /* 80 */ { kind: 'assign', file, line: 634, column: 5, text: 'votedFor := Some(votedFor ?? peer)', field: 'votedFor' },
+  /* 81 */ { kind: 'if', file, line: 635, column: 8, text: 'not armed(expires)' },
+  /* 82 */ { kind: 'assign', file, line: 636, column: 7, text: 'leader := None', field: 'leader' },
+  /* 83 */ { kind: 'if', file, line: 641, column: 8, text: 'own is Some(_) and wouldTake(own) and not armed(expires) and not revoked' },
+  /* 84 */ { kind: 'assign', file, line: 642, column: 7, text: 'committed := term', field: 'committed' },
+  /* 85 */ { kind: 'when', file, line: 646, column: 10, text: 'phase == Follower or phase == Candidate and newer', reason: 'nothing else was under way' },
+  /* 86 */ { kind: 'when', file, line: 647, column: 10, text: 'not armed(expires)', reason: 'its owner asks for it again' },
+  /* 87 */ { kind: 'assign', file, line: 648, column: 5, text: 'become Follower', field: 'phase' },
+  /* 88 */ { kind: 'if', file, line: 650, column: 8, text: 'self in config.sites' },
+  /* 89 */ { kind: 'assign', file, line: 730, column: 5, text: 'become Leader', field: 'phase' },
+  /* 90 */ { kind: 'assign', file, line: 732, column: 5, text: 'forced := vouched', field: 'forced' },
+  /* 91 */ { kind: 'assign', file, line: 733, column: 5, text: 'revoked := false', field: 'revoked' },
+  /* 92 */ { kind: 'assign', file, line: 734, column: 5, text: 'committed := term', field: 'committed' },
+  /* 93 */ { kind: 'if', file, line: 735, column: 8, text: 'not safe' },
+  /* 94 */ { kind: 'if', file, line: 741, column: 8, text: 'strict()' },
+  /* 95 */ { kind: 'assign', file, line: 742, column: 7, text: 'takers := { n: last for n, last in takers where last == round }', field: 'takers' },
+  /* 96 */ { kind: 'assign', file, line: 743, column: 7, text: 'round := (round + 1) mod config.rounds', field: 'round' },
+  /* 97 */ { kind: 'assign', file, line: 751, column: 5, text: 'asked := Some(what)', field: 'asked' },
+  /* 98 */ { kind: 'assign', file, line: 752, column: 5, text: 'acked := { self }', field: 'acked' },
+  /* 99 */ { kind: 'assign', file, line: 753, column: 5, text: 'blanks := if isBlank() then { self } else {}', field: 'blanks' },
+  /* 100 */ { kind: 'assign', file, line: 754, column: 5, text: 'retry := 0', field: 'retry' },
+  /* 101 */ { kind: 'assign', file, line: 806, column: 5, text: 'complete := strict()', field: 'complete' },
+  /* 102 */ { kind: 'assign', file, line: 814, column: 5, text: 'confirmed := true', field: 'confirmed' },
+  /* 103 */ { kind: 'assign', file, line: 815, column: 5, text: 'forced := false', field: 'forced' },
+  /* 104 */ { kind: 'if', file, line: 821, column: 8, text: 'not willing' },
+  /* 105 */ { kind: 'assign', file, line: 821, column: 22, text: 'releasing := true', field: 'releasing' },
+  /* 106 */ { kind: 'if', file, line: 822, column: 8, text: 'revoking or leaving or releasing' },
+  /* 107 */ { kind: 'if', file, line: 824, column: 15, text: 'armed(commit) or armed(stopping)' },
+  /* 108 */ { kind: 'when', file, line: 832, column: 10, text: 'confirmed and not armed(commit) and not armed(stopping)', reason: 'another site may own it, or not have stopped yet' },
+  /* 109 */ { kind: 'when', file, line: 833, column: 10, text: 'not revoking and not leaving and not releasing and not retired', reason: 'it is being handed over' },
+  /* 110 */ { kind: 'when', file, line: 834, column: 10, text: 'not strict() or left(expires) > 0s', reason: 'the lease is over' },
+  /* 111 */ { kind: 'if', file, line: 835, column: 8, text: 'not granted' },
+  /* 112 */ { kind: 'when', file, line: 880, column: 10, text: 'not armed(hold)', reason: 'resources may still be active here' },
+  /* 113 */ { kind: 'assign', file, line: 901, column: 5, text: 'committed := last', field: 'committed' },
+  /* 114 */ { kind: 'assign', file, line: 902, column: 5, text: 'become Init', field: 'phase' },
+  /* 115 */ { kind: 'assign', file, line: 904, column: 5, text: 'revoked := true', field: 'revoked' },
+  /* 116 */ { kind: 'if', file, line: 928, column: 24, text: 'retry < config.retries' },
+  /* 117 */ { kind: 'assign', file, line: 929, column: 9, text: 'retry := retry + 1', field: 'retry' },
+  /* 118 */ { kind: 'assign', file, line: 933, column: 9, text: 'asked := None', field: 'asked' },
+  /* 119 */ { kind: 'if', file, line: 935, column: 12, text: 'what == OfHeartbeat' },
+  /* 120 */ { kind: 'if', file, line: 935, column: 51, text: 'what == OfRevoke and revoking' },
+  /* 121 */ { kind: 'when', file, line: 976, column: 10, text: 'not revoking', reason: 'it is under way' },
+  /* 122 */ { kind: 'assign', file, line: 977, column: 5, text: 'revoking := true', field: 'revoking' },
+  /* 123 */ { kind: 'if', file, line: 991, column: 8, text: 'config.assisted' },
+  /* 124 */ { kind: 'when', file, line: 1018, column: 10, text: 'not (strict() and armed(inherited))', reason: 'the grant in the cluster has to be renewed first' },
+  /* 125 */ { kind: 'if', file, line: 1019, column: 8, text: 'granted and config.reports' },
+  /* 126 */ { kind: 'if', file, line: 1021, column: 15, text: 'granted' },
+  /* 127 */ { kind: 'when', file, line: 1029, column: 10, text: 'not active', reason: 'resources may still be active' },
+  /* 128 */ { kind: 'if', file, line: 1032, column: 8, text: 'revoking and leader == Some(self)' },
+  /* 129 */ { kind: 'if', file, line: 1034, column: 15, text: '(leaving or releasing) and leader == Some(self)' },
+  /* 130 */ { kind: 'assign', file, line: 1037, column: 7, text: 'released := Some(term)', field: 'released' },
+  /* 131 */ { kind: 'if', file, line: 1039, column: 10, text: 'not leaving' },
+  /* 132 */ { kind: 'assign', file, line: 1041, column: 7, text: 'term := term + 1', field: 'term' },
+  /* 133 */ { kind: 'if', file, line: 1044, column: 8, text: 'revoking and revoked and asked == None' },
+  /* 134 */ { kind: 'if', file, line: 1049, column: 8, text: 'revoked and not strict()' },
+  /* 135 */ { kind: 'if', file, line: 1054, column: 8, text: 'revoking' },
+  /* 136 */ { kind: 'if', file, line: 1055, column: 8, text: 'revoking and result == Success' },
+  /* 137 */ { kind: 'assign', file, line: 1056, column: 5, text: 'revoking := false', field: 'revoking' },
+  /* 138 */ { kind: 'when', file, line: 1061, column: 10, text: 'leaving', reason: 'no shutdown waits' },
+  /* 139 */ { kind: 'assign', file, line: 1062, column: 5, text: 'leaving := false', field: 'leaving' },
+  /* 140 */ { kind: 'assign', file, line: 1063, column: 5, text: 'retired := true', field: 'retired' },
+  /* 141 */ { kind: 'if', file, line: 247, column: 8, text: 'config.volatile or config.floating' },
+  /* 142 */ { kind: 'when', file, line: 248, column: 10, text: 'not config.floating', reason: 'it waits for what the cluster knows' },
+  /* 143 */ { kind: 'if', file, line: 249, column: 8, text: 'leader is Some(_) or revoked or vacant and not isSite()' },
+  /* 144 */ { kind: 'assign', file, line: 249, column: 66, text: 'committed := term', field: 'committed' },
+  /* 145 */ { kind: 'if', file, line: 250, column: 8, text: 'strict() and leader == Some(self)' },
+  /* 146 */ { kind: 'assign', file, line: 250, column: 44, text: 'vacant := true', field: 'vacant' },
+  /* 147 */ { kind: 'if', file, line: 251, column: 8, text: 'isBlank()' },
+  /* 148 */ { kind: 'if', file, line: 252, column: 8, text: 'granted or isBlank() and config.reports' },
+  /* 149 */ { kind: 'assign', file, line: 252, column: 50, text: 'active := true', field: 'active' },
+  /* 150 */ { kind: 'if', file, line: 253, column: 8, text: 'strict() and active' },
+  /* 151 */ { kind: 'if', file, line: 254, column: 8, text: 'granted and not strict()' },
+  /* 152 */ { kind: 'if', file, line: 254, column: 59, text: 'active' },
+  /* 153 */ { kind: 'if', file, line: 256, column: 8, text: 'strict() and revoked' },
+  /* 154 */ { kind: 'if', file, line: 257, column: 8, text: 'leader is Some(_) and leader != Some(self)' },
+  /* 155 */ { kind: 'assign', file, line: 259, column: 7, text: 'become Follower', field: 'phase' },
+  /* 156 */ { kind: 'if', file, line: 260, column: 10, text: 'strict()' },
+  /* 157 */ { kind: 'assign', file, line: 260, column: 21, text: 'pledged := term', field: 'pledged' },
+  /* 158 */ { kind: 'assign', file, line: 279, column: 16, text: 'complete := true', field: 'complete' },
+  /* 159 */ { kind: 'when', file, line: 284, column: 10, text: 'config.floating and not resumed', reason: 'it has its own state' },
+  /* 160 */ { kind: 'assign', file, line: 285, column: 5, text: 'resumed := true', field: 'resumed' },
+  /* 161 */ { kind: 'assign', file, line: 286, column: 5, text: 'revoked := wasRevoked', field: 'revoked' },
+  /* 162 */ { kind: 'assign', file, line: 287, column: 5, text: 'revoking := wasRevoking', field: 'revoking' },
+  /* 163 */ { kind: 'if', file, line: 288, column: 8, text: 'revoked' },
+  /* 164 */ { kind: 'assign', file, line: 289, column: 7, text: 'term := last', field: 'term' },
+  /* 165 */ { kind: 'assign', file, line: 290, column: 7, text: 'committed := last', field: 'committed' },
+  /* 166 */ { kind: 'assign', file, line: 293, column: 5, text: 'active := true', field: 'active' },
+  /* 167 */ { kind: 'if', file, line: 294, column: 8, text: 'principal' },
+  /* 168 */ { kind: 'if', file, line: 295, column: 8, text: 'principal and validFor > 0s and not revoked' },
+  /* 169 */ { kind: 'assign', file, line: 298, column: 7, text: 'granted := true', field: 'granted' },
+  /* 170 */ { kind: 'assign', file, line: 299, column: 7, text: 'vacant := true', field: 'vacant' },
+  /* 171 */ { kind: 'if', file, line: 330, column: 8, text: 'now != offer and phase == Follower and armed(expires)' },
+  /* 172 */ { kind: 'assign', file, line: 331, column: 5, text: 'offer := now', field: 'offer' },
+  /* 173 */ { kind: 'assign', file, line: 332, column: 5, text: 'value := bid', field: 'value' },
+  /* 174 */ { kind: 'assign', file, line: 333, column: 5, text: 'willing := wants', field: 'willing' },
+  /* 175 */ { kind: 'assign', file, line: 334, column: 5, text: 'principal := acts', field: 'principal' },
+  /* 176 */ { kind: 'if', file, line: 335, column: 8, text: 'isSilent() and not wasSilent' },
+  /* 177 */ { kind: 'if', file, line: 337, column: 15, text: 'wasSilent and not isSilent()' },
+  /* 178 */ { kind: 'if', file, line: 340, column: 8, text: 'phase == Leader and not willing' },
+  /* 179 */ { kind: 'when', file, line: 341, column: 10, text: 'now is Some(_) and wouldTake(now) and leader == None and not revoked', reason: 'it asks for nothing' },
+  /* 180 */ { kind: 'assign', file, line: 342, column: 5, text: 'vacant := true', field: 'vacant' },
+  /* 181 */ { kind: 'if', file, line: 343, column: 8, text: 'phase == Init and not armed(again)' },
+  /* 182 */ { kind: 'if', file, line: 344, column: 8, text: 'phase == Follower and not armed(again) and not consulting' },
+  /* 183 */ { kind: 'if', file, line: 366, column: 8, text: 'leader == None and not armed(again)' },
+  /* 184 */ { kind: 'when', file, line: 372, column: 10, text: 'retry < config.retries', reason: 'the lease will expire for whoever has not heard' },
+  /* 185 */ { kind: 'assign', file, line: 373, column: 5, text: 'retry := retry + 1', field: 'retry' },
+  /* 186 */ { kind: 'when', file, line: 407, column: 10, text: 'not granted or revoking or leaving or releasing', reason: 'the ticket is granted again' },
+  /* 187 */ { kind: 'assign', file, line: 409, column: 21, text: 'active := false', field: 'active' },
+  /* 188 */ { kind: 'assign', file, line: 416, column: 5, text: 'active := false', field: 'active' },
+  /* 189 */ { kind: 'if', file, line: 420, column: 8, text: 'phase != Leader' },
+  /* 190 */ { kind: 'if', file, line: 424, column: 8, text: 'phase == Init and leader == None and not revoked' },
+  /* 191 */ { kind: 'assign', file, line: 425, column: 7, text: 'leader := Some(self)', field: 'leader' },
+  /* 192 */ { kind: 'assign', file, line: 426, column: 7, text: 'term := max(term, theirs)', field: 'term' },
+  /* 193 */ { kind: 'assign', file, line: 427, column: 7, text: 'committed := term', field: 'committed' },
+  /* 194 */ { kind: 'when', file, line: 430, column: 10, text: 'phase != Leader', reason: 'the next renewal replaces it' },
+  /* 195 */ { kind: 'assign', file, line: 431, column: 5, text: 'active := true', field: 'active' },
+  /* 196 */ { kind: 'if', file, line: 432, column: 8, text: 'strict() or leader is Some(_) and leader != Some(self) or revoked' },
+  /* 197 */ { kind: 'assign', file, line: 435, column: 7, text: 'granted := true', field: 'granted' },
+  /* 198 */ { kind: 'when', file, line: 444, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 199 */ { kind: 'if', file, line: 452, column: 8, text: 'strict() and config.assisted and phase == Leader and asked != Some(OfHeartbeat) and peer in config.sites' },
+  /* 200 */ { kind: 'when', file, line: 459, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 201 */ { kind: 'if', file, line: 461, column: 8, text: 'strict() and (unowned or owner == Some(self)) and phase == Init and committed < 0 and isSite()' },
+  /* 202 */ { kind: 'assign', file, line: 462, column: 7, text: 'vacant := true', field: 'vacant' },
+  /* 203 */ { kind: 'when', file, line: 466, column: 10, text: 'validFor > 0s and theirs >= committed', reason: 'it knows nothing of an owner' },
+  /* 204 */ { kind: 'when', file, line: 467, column: 10, text: 'not armed(expires)', reason: 'there is a lease here' },
+  /* 205 */ { kind: 'where', file, line: 470, column: 23, text: 'one == self' },
+  /* 206 */ { kind: 'if', file, line: 525, column: 8, text: 'strict() or config.acquireAfter == 0s' },
+  /* 207 */ { kind: 'if', file, line: 529, column: 8, text: 'strict() and active' },
+  /* 208 */ { kind: 'when', file, line: 567, column: 10, text: 'consulting', reason: 'it is decided' },
+  /* 209 */ { kind: 'assign', file, line: 568, column: 5, text: 'consulting := false', field: 'consulting' },
+  /* 210 */ { kind: 'if', file, line: 572, column: 12, text: 'reason == Admin' },
+  /* 211 */ { kind: 'assign', file, line: 574, column: 11, text: 'forced := false', field: 'forced' },
+  /* 212 */ { kind: 'assign', file, line: 576, column: 11, text: 'reason := TicketLost', field: 'reason' },
+  /* 213 */ { kind: 'if', file, line: 578, column: 12, text: 'vacant or phase == Follower and not revoked' },
+  /* 214 */ { kind: 'when', file, line: 605, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 215 */ { kind: 'if', file, line: 611, column: 8, text: 'revoked and outdated' },
+  /* 216 */ { kind: 'if', file, line: 613, column: 15, text: 'owned and not givenAway' },
+  /* 217 */ { kind: 'if', file, line: 615, column: 15, text: 'theirs < term or strict() and armed(expires) and theirs <= pledged' },
+  /* 218 */ { kind: 'if', file, line: 617, column: 15, text: 'not armed(hold)' },
+  /* 219 */ { kind: 'when', file, line: 654, column: 10, text: 'choice is Some(_) and theirs == term', reason: 'it is not about this election' },
+  /* 220 */ { kind: 'assign', file, line: 655, column: 5, text: 'votes := { peer: choice ?? peer } + votes', field: 'votes' },
+  /* 221 */ { kind: 'if', file, line: 658, column: 8, text: 'open and outbids(rival, offer, precedes(peer, self)) and deferred <= config.retries' },
+  /* 222 */ { kind: 'assign', file, line: 659, column: 7, text: 'deferred := deferred + 1', field: 'deferred' },
+  /* 223 */ { kind: 'assign', file, line: 660, column: 7, text: 'votedFor := None', field: 'votedFor' },
+  /* 224 */ { kind: 'assign', file, line: 661, column: 7, text: 'committed := term', field: 'committed' },
+  /* 225 */ { kind: 'assign', file, line: 662, column: 7, text: 'become Follower', field: 'phase' },
+  /* 226 */ { kind: 'if', file, line: 664, column: 15, text: 'awaited() subset keys(votes) and 2 * mine() > size(members())' },
+  /* 227 */ { kind: 'when', file, line: 673, column: 10, text: 'choice == None and leader == Some(peer) and theirs == term and theirs >= pledged', reason: 'the election is over' },
+  /* 228 */ { kind: 'if', file, line: 681, column: 8, text: '2 * mine() > size(members())' },
+  /* 229 */ { kind: 'if', file, line: 685, column: 10, text: '2 * mine() == size(votes) or strict() and mine() < size(votes)' },
+  /* 230 */ { kind: 'assign', file, line: 685, column: 75, text: 'committed := term', field: 'committed' },
+  /* 231 */ { kind: 'assign', file, line: 686, column: 7, text: 'become Follower', field: 'phase' },
+  /* 232 */ { kind: 'assign', file, line: 687, column: 7, text: 'votedFor := None', field: 'votedFor' },
+  /* 233 */ { kind: 'where', file, line: 694, column: 23, text: 'one == self' },
+  /* 234 */ { kind: 'when', file, line: 695, column: 14, text: 'strict() and result == TermOutdated and theirs >= term', reason: 'it takes us for the owner, and will see' },
+  /* 235 */ { kind: 'where', file, line: 699, column: 23, text: 'strict() and reason == StepDown and former == Some(one)' },
+  /* 236 */ { kind: 'if', file, line: 704, column: 18, text: 'result == YouOutdated' },
+  /* 237 */ { kind: 'assign', file, line: 705, column: 9, text: 'become Init', field: 'phase' },
+  /* 238 */ { kind: 'assign', file, line: 707, column: 9, text: 'revoked := true', field: 'revoked' },
+  /* 239 */ { kind: 'if', file, line: 709, column: 12, text: 'granted' },
+  /* 240 */ { kind: 'assign', file, line: 713, column: 9, text: 'become Follower', field: 'phase' },
+  /* 241 */ { kind: 'assign', file, line: 714, column: 9, text: 'votedFor := None', field: 'votedFor' },
+  /* 242 */ { kind: 'if', file, line: 770, column: 8, text: 'config.assisted' },
+  /* 243 */ { kind: 'if', file, line: 777, column: 8, text: 'phase == Leader and request == OfHeartbeat and theirs == term and theirRound == round' },
+  /* 244 */ { kind: 'when', file, line: 780, column: 10, text: 'asked == Some(request) and (theirs == term or strict() and request == OfRevoke and theirs > term)', reason: 'nobody waits for it' },
+  /* 245 */ { kind: 'when', file, line: 782, column: 10, text: 'request != OfHeartbeat or owner == Some(self) and theirRound == round', reason: 'it is for another heartbeat' },
+  /* 246 */ { kind: 'when', file, line: 783, column: 10, text: 'request != OfHeartbeat or not strict() or left(pledge) > 0s and left(expires) > 0s', reason: 'the lease is over' },
+  /* 247 */ { kind: 'assign', file, line: 784, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
+  /* 248 */ { kind: 'if', file, line: 785, column: 8, text: 'blank and strict() and not confirmed' },
+  /* 249 */ { kind: 'assign', file, line: 785, column: 47, text: 'blanks := blanks + { peer }', field: 'blanks' },
+  /* 250 */ { kind: 'if', file, line: 786, column: 8, text: 'config.sites subset acked' },
+  /* 251 */ { kind: 'if', file, line: 787, column: 8, text: 'request == OfHeartbeat and isMajority(acked)' },
+  /* 252 */ { kind: 'if', file, line: 788, column: 10, text: 'isSoleOwner()' },
+  /* 253 */ { kind: 'if', file, line: 788, column: 46, text: 'armed(commit)' },
+  /* 254 */ { kind: 'if', file, line: 789, column: 15, text: 'request == OfUpdate and not granted' },
+  /* 255 */ { kind: 'if', file, line: 791, column: 15, text: 'request == OfRevoke and isMajority(acked)' },
+  /* 256 */ { kind: 'if', file, line: 794, column: 8, text: 'acked == members()' },
+  /* 257 */ { kind: 'assign', file, line: 795, column: 7, text: 'asked := None', field: 'asked' },
+  /* 258 */ { kind: 'when', file, line: 848, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 259 */ { kind: 'when', file, line: 850, column: 10, text: 'theirs > committed or theirs == committed and not revoked', reason: 'its term is over' },
+  /* 260 */ { kind: 'if', file, line: 851, column: 8, text: 'phase == Leader or strict() and other and armed(expires)' },
+  /* 261 */ { kind: 'if', file, line: 853, column: 15, text: 'other and theirs < term' },
+  /* 262 */ { kind: 'when', file, line: 862, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 263 */ { kind: 'when', file, line: 863, column: 10, text: 'theirs > committed or theirs == committed and not revoked', reason: 'its term is over' },
+  /* 264 */ { kind: 'if', file, line: 864, column: 8, text: 'leader is Some(_) and leader != Some(peer)' },
+  /* 265 */ { kind: 'when', file, line: 885, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 266 */ { kind: 'when', file, line: 888, column: 10, text: 'revoked or leader == Some(peer) or unowned', reason: 'it is not granted there' },
+  /* 267 */ { kind: 'when', file, line: 889, column: 10, text: 'revoked or not strict() or unowned or theirs >= max(term, pledged)', reason: 'it was granted again since' },
+  /* 268 */ { kind: 'if', file, line: 890, column: 8, text: 'not revoked' },
+  /* 269 */ { kind: 'if', file, line: 892, column: 10, text: 'strict() and not drained' },
+  /* 270 */ { kind: 'if', file, line: 893, column: 10, text: 'revoking' },
+  /* 271 */ { kind: 'if', file, line: 895, column: 8, text: 'strict()' },
+  /* 272 */ { kind: 'if', file, line: 911, column: 8, text: 'leader == Some(self)' },
+  /* 273 */ { kind: 'if', file, line: 913, column: 15, text: 'asked == None and (vacant or revoking)' },
+  /* 274 */ { kind: 'if', file, line: 915, column: 15, text: 'config.floating and committed < 0' },
+  /* 275 */ { kind: 'if', file, line: 943, column: 8, text: 'not isSite()' },
+  /* 276 */ { kind: 'if', file, line: 945, column: 15, text: 'isSilent()' },
+  /* 277 */ { kind: 'if', file, line: 947, column: 15, text: 'leader is Some(_) or revoking' },
+  /* 278 */ { kind: 'assign', file, line: 951, column: 7, text: 'forced := immediate and strict()', field: 'forced' },
+  /* 279 */ { kind: 'if', file, line: 952, column: 10, text: 'immediate' },
+  /* 280 */ { kind: 'if', file, line: 958, column: 10, text: 'phase != Candidate' },
+  /* 281 */ { kind: 'where', file, line: 964, column: 15, text: 'isSilent()' },
+  /* 282 */ { kind: 'where', file, line: 965, column: 18, text: 'not vacant and not revoking and not granted' },
+  /* 283 */ { kind: 'where', file, line: 966, column: 18, text: 'not isSite()' },
+  /* 284 */ { kind: 'where', file, line: 967, column: 25, text: 'owner != self' },
+  /* 285 */ { kind: 'if', file, line: 970, column: 12, text: 'revoking' },
+  /* 286 */ { kind: 'where', file, line: 984, column: 25, text: 'owner != self' },
+  /* 287 */ { kind: 'if', file, line: 985, column: 15, text: 'mayRelease()' },
+  /* 288 */ { kind: 'when', file, line: 1000, column: 10, text: 'isSite() and not isSilent()', reason: 'it owns nothing' },
+  /* 289 */ { kind: 'if', file, line: 1002, column: 8, text: 'ours and command == ToRevoke' },
+  /* 290 */ { kind: 'if', file, line: 1002, column: 58, text: 'ours and mayRelease()' },
+  /* 291 */ { kind: 'assign', file, line: 1013, column: 5, text: 'leaving := true', field: 'leaving' },
+  /* 292 */ { kind: 'if', file, line: 1014, column: 8, text: 'strict() and not config.floating and leader == Some(self)' },
 ]
 
 const rules: Rules<TicketConfig, TicketState> = {
@@ -2733,7 +2737,7 @@ export const Ticket: Machine<TicketConfig, TicketState, {
   kind: 'machine',
   name: 'Ticket',
   module: 'ticket',
-  hash: '6ad8b856236daf8cfe60f05a966f219a1601a6566dafbd9eff0f650accbbc145',
+  hash: '3338c94efc0ef687187c77192acbb6437630a5cb440cea18da36e915a7c93b80',
   config: settings.fields,
   phases: ['Init', 'Follower', 'Candidate', 'Leader'],
   state: rules.state,

@@ -112,6 +112,8 @@ machine Ticket {
     drift: int = 100
     /// For `Registry`: after so many heartbeats their numbers come again.
     rounds: int = 1_000_000_000
+    /// For `Registry`: the least time until a site asks again for a ticket whose lease was about to end.
+    recheck: duration = 1s
     /// Whether a cluster answers with `SiteReported`.
     reports: bool = false
     /// Whether the stack has `Candidacy` and `Forwarder`.
@@ -698,7 +700,7 @@ machine Ticket {
         and reason == StepDown
         and former == Some(one) => ignore "it has not heard of the release yet"
       // Who rejects for the last moment of a lease is not asked again within the same moment.
-      Some(one) => follow(one, theirs, max(validFor, if strict() then config.timeout div 8 else config.timeout), peer)
+      Some(one) => follow(one, theirs, max(validFor, if strict() then config.recheck else config.timeout), peer)
       None => if result == YouOutdated {
         become Init
         settle(None)

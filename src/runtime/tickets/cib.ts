@@ -37,6 +37,9 @@ export interface Cib {
   readonly write: (ticket: string, grant: Grant) => Promise<Written>
   /** The grant that the CIB has, if any. */
   readonly read?: (ticket: string) => Promise<Pick<Grant, 'term' | 'expires'> | undefined>
+  /** boothd keeps the attributes of a site in the ticket's state, so either can take over from the other. */
+  readonly attributes?: (ticket: string) => Promise<readonly (readonly [string, string])[]>
+  readonly setAttribute?: (ticket: string, name: string, value: string | undefined) => Promise<void>
   readonly survey?: () => Promise<Survey>
   /** Sets a cluster property. */
   readonly store?: (name: string, value: string) => Promise<unknown>

@@ -7,12 +7,22 @@ const timeoutMs = 20_000
 /** What crm_ticket exits with for an unknown ticket, in Pacemaker 1 and 2. */
 const noSuchTicket: readonly unknown[] = [6, 105]
 
+/** Tells the standby of a handover from one that an operator has set, which stays. */
+export const marker = 'muster-handover'
+const reserved = ['id', 'granted', 'standby', 'last-granted', 'owner', 'expires', 'term', 'booth-cfg-name', marker]
+
 /** Any command that takes the arguments which boothd gives to `crm_ticket`. `name` is that of the booth configuration. */
 export function commandCib(command: string, name: string): Cib {
   return {
     read: async ticket => {
       const { granted, term, expires } = await queryTicket(command, ticket)
       return granted === 'true' ? { term: count(term, 2 ** 31), expires: count(expires, 2 ** 40) } : undefined
+    },
+    attributes: async ticket => Object.entries(await queryTicket(command, ticket)).filter(([key]) => !reserved.includes(key)),
+    setAttribute: async (ticket, key, value) => {
+      // An attribute named `granted` must not grant the ticket.
+      if (reserved.includes(key) || !/^[A-Za-z_][\w.-]*$/.test(key)) return
+      await outputOf(command, ['-t', ticket, ...(value === undefined ? ['-D', key] : ['-S', key, `--attr-value=${value}`])])
     },
     write: async (ticket, grant) => {
       await outputOf(command, ['-t', ticket, grant.state === 'granted' ? '-g' : '-r', ...attributesOf(grant, name)])

@@ -3,7 +3,6 @@ import type { NodeId } from '../../core/machine.ts'
 import type { NodeStep } from '../../core/stack.ts'
 import type { Log } from '../daemon/daemon.ts'
 import type { Host } from '../host/host.ts'
-import { printable } from '../resources/agents/ended.ts'
 import type { Grant } from './cib.ts'
 import { viewOf } from './view.ts'
 
@@ -35,7 +34,7 @@ export function narration(host: Host, nameOf: (id: NodeId) => string, log: Log):
       case 'HandlerFailed':
         return `before-acquire-handler failed: ${handlerFailure ?? 'it did not end within renewal-freq'}`
       case 'PrerequisiteFailed':
-        return `attr-prereq ${printable(one.name)} is not met`
+        return `attr-prereq ${one.name} is not met`
       case 'NoTaker':
         return 'no other site answers and would take it'
     }

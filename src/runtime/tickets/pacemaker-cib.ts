@@ -3,7 +3,7 @@ import path from 'node:path'
 import { propertySet } from '../../formats/cib/ticket-properties.ts'
 import type { Clock } from '../host/clock.ts'
 import type { Cib, Grant } from './cib.ts'
-import { attributesOf, commandCib, outputOf, queryTicket } from './command-cib.ts'
+import { attributesOf, commandCib, marker, outputOf, queryTicket } from './command-cib.ts'
 import { surveyOf } from './pacemaker-survey.ts'
 
 export interface PacemakerOptions {
@@ -13,9 +13,6 @@ export interface PacemakerOptions {
   readonly expiring: boolean
   readonly clock: Clock
 }
-
-/** Tells the standby of a handover from one that an operator has set, which stays. */
-const marker = 'muster-handover'
 
 /** Pacemaker ignores `expires`. This outlives the member, and revokes the ticket unless the CIB has another lease by then. */
 const expiry = `sleep "$3"
@@ -54,7 +51,7 @@ export function pacemakerCib(command: string, { name, expiring, clock }: Pacemak
   /** A start in flight need not be in the CIB. With `CIB_file` there is no controller. */
   async function idle(): Promise<boolean> {
     if (process.env.CIB_file) return true
-    const coordinator = (await tool('crmadmin', '--dc_lookup')).trim().split(/\s/).at(-1) ?? ''
+    const coordinator = (await tool('crmadmin', '--dc_lookup', '--timeout', '2000')).trim().split(/\s/).at(-1) ?? ''
     return (await tool('crmadmin', '--status', coordinator)).includes('S_IDLE')
   }
 

@@ -1,3 +1,4 @@
+import type { Partition } from '../../../gen/ticket/candidacy.ts'
 import { mapOf, rec, setOf } from '../../core/value.ts'
 import type { Assembly, ServedHost } from '../daemon/daemon.ts'
 import { every } from '../host/clock.ts'
@@ -31,13 +32,7 @@ export async function watchSite(daemon: Assembly, cib: () => Cib, floating: bool
   let failure: string | undefined
 
   function tell(found: Survey | undefined, to: Iterable<ServedHost>): void {
-    const partition = found
-      ? rec({
-          ...found.partition,
-          members: setOf(found.partition.members),
-          configured: setOf(found.partition.configured),
-        })
-      : null
+    const partition = found ? partitionOf(found) : null
     for (const host of to) host.hear(rec({ kind: 'PartitionIs', partition }))
   }
 
@@ -74,7 +69,7 @@ export async function watchSite(daemon: Assembly, cib: () => Cib, floating: bool
     const { bid, attributes = [], revoked, revoking = false, granted } = settings
     const left = Object.hasOwn(found.grants, ticket) ? (found.grants[ticket] ?? longest) : undefined
     const validFor = viewOf(host).manual ? (granted || left !== undefined ? longest : 0) : (left ?? 0)
-    host.hear(rec({ kind: 'Restore', bid: bid ? rec({ ...bid }) : null, attributes: mapOf(attributes) }))
+    host.hear(rec({ kind: 'Restore', bid: bid ? rec({ value: bid.value, failback: bid.failback }) : null, attributes: mapOf(attributes) }))
     tell(found, [host])
     host.hear(rec({ kind: 'Resume', term: revoked ?? 0, revoked: revoked !== undefined, revoking, validFor }))
   }
@@ -98,6 +93,10 @@ export async function watchSite(daemon: Assembly, cib: () => Cib, floating: bool
       host.serve([{ observe }])
     },
   }
+}
+
+function partitionOf({ partition: { members, configured, quorate, fencing } }: Survey): Partition {
+  return rec({ members: setOf(members), configured: setOf(configured), quorate, fencing })
 }
 
 /** For a grant whose end the cluster does not tell. The spec shortens it to `expire`. */

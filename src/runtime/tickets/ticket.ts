@@ -5,7 +5,6 @@ import type { Named, NodeId } from '../../core/machine.ts'
 import { rec } from '../../core/value.ts'
 import type { Assembly, ServedHost } from '../daemon/daemon.ts'
 import { type Cib, type Grant, openWriter } from './cib.ts'
-import type { RunHandler } from './handler.ts'
 import { narration } from './narration.ts'
 import type { Site } from './site.ts'
 import { type TicketView, viewOf } from './view.ts'
@@ -20,6 +19,16 @@ export interface TicketOptions {
   /** How long an operator waits for the end of an election. */
   readonly patience: number
 }
+
+export interface HandlerCall {
+  readonly ticket: string
+  /** The end of the lease in seconds since 1970, or 0. */
+  readonly expires: number
+  readonly signal: AbortSignal
+}
+
+/** Runs a ticket's `before-acquire-handler`. Resolves with why it failed, if it did. */
+export type RunHandler = (call: HandlerCall) => Promise<string | undefined>
 
 export type Bid = { readonly value: number; readonly failback: boolean }
 
@@ -149,6 +158,12 @@ export function serveTicket(
     },
   ])
   options.site?.attach(ticket, host)
+  void importAttributes().catch((error: Error) => log('cib', `its attributes cannot be read: ${error.message}`))
+
+  async function importAttributes(): Promise<void> {
+    for (const [name, value] of (await options.cib?.().attributes?.(ticket))?.slice(0, mostAttributes) ?? [])
+      if (!view().candidacy.attributes.has(name)) host.hear(rec({ kind: 'SetAttribute', name, value }))
+  }
 
   /** The first of the `final` results, or `interim` after `ms`. Other results answer other operators. */
   function operate(signal: Named, final: readonly string[], interim: string, ms: number): Promise<Answer> {
@@ -200,7 +215,9 @@ export function serveTicket(
       const { attributes } = view().candidacy
       if (value !== undefined && attributes.size >= mostAttributes && !attributes.has(name))
         throw new Error(`${ticket} has ${mostAttributes} attributes already`)
-      return set(rec({ kind: 'SetAttribute', name, value: value ?? null }))
+      const done = await set(rec({ kind: 'SetAttribute', name, value: value ?? null }))
+      await options.cib?.().setAttribute?.(ticket, name, value).catch((error: Error) => log('cib', `its attribute ${name} is not in the CIB: ${error.message}`))
+      return done
     },
     shutDown: () =>
       new Promise(resolve => {

@@ -2,7 +2,7 @@ import type { WriteTicket } from '../../../../gen/ticket.ts'
 import { inMaintenance, isQuorate } from './beliefs.ts'
 import { isFencingFault } from './schedule.ts'
 import { reachDevices } from './setup.ts'
-import { faultOn, type Machine, runs, type Site, type World } from './world.ts'
+import { faultOn, type Machine, memberOf, runs, type Site, type World } from './world.ts'
 
 /**
  * `spec/promises.mu` assumes that a site which loses a ticket involuntarily can stop or fence within `acquire-after`. Random faults do
@@ -23,7 +23,6 @@ export function watchAssumptions(world: World): Assumptions {
   const ticket = booth?.conf.tickets[0]
   if (!booth || !ticket) return { sample: () => undefined, excuses: () => false }
   const { now } = world.clock
-  const members = world.machines.filter(one => one.units.includes('booth'))
   const records = world.machines.map(() => ({
     hinderedAt: 0,
     hadTimeAt: 0,
@@ -39,11 +38,11 @@ export function watchAssumptions(world: World): Assumptions {
   }
 
   function canRenew(site: Site): boolean {
-    const member = site.machines[0] as Machine
+    const member = memberOf(site.machines[0] as Machine)
     if (handedOver.has(member)) return true
     return (
       runs(member, 'booth') &&
-      members.some(one => one !== member && runs(one, 'booth') && connected(world, member, one))
+      world.machines.some(one => one.site !== site && runs(one, 'booth') && connected(world, member, one))
     )
   }
 
@@ -62,7 +61,7 @@ export function watchAssumptions(world: World): Assumptions {
     started: ({ machine, unit }) => (unit === 'node' ? disturb(machine) : handedOver.delete(machine)),
     exited: ({ machine, unit, exit }) => {
       if (unit === 'node') disturb(machine)
-      else if (exit === 'stopped' && runs(machine, 'node')) handedOver.add(machine)
+      else if (exit === 'stopped' && !booth.floating && runs(machine, 'node')) handedOver.add(machine)
     },
   })
   return {

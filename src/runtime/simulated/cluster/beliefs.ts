@@ -3,8 +3,10 @@ import { optionsOf } from '../../../../gen/policy/options.ts'
 import { decrypted } from '../../../trace/encrypted.ts'
 import { quorumInfo } from '../../groups/quorum-info.ts'
 import { resourcesStatus } from '../../resources/status.ts'
+import type { MemberStatus } from '../../tickets/member.ts'
+import type { TicketStatus } from '../../tickets/ticket.ts'
 import { maintenanceMark } from './cib.ts'
-import type { Machine } from './world.ts'
+import { type Machine, runs, type Site } from './world.ts'
 
 /* All that the simulation reads from the daemons' own state. Where a resource runs is never among it. */
 
@@ -39,7 +41,8 @@ export function isSettled(machine: Machine): boolean {
   return host !== undefined && resourcesStatus(host.node, host.state())?.settled === true
 }
 
-export function ownsTicket(machine: Machine): boolean {
-  const status = machine.processes.get('booth')?.daemon?.status() as { tickets: { granted: boolean }[] } | undefined
-  return status?.tickets[0]?.granted === true
+/** At the member of this site, if that runs beside a running node. */
+export function ticketAt({ machines }: Site): TicketStatus | undefined {
+  const member = machines.find(one => runs(one, 'booth') && runs(one, 'node'))
+  return (member?.processes.get('booth')?.daemon?.status() as MemberStatus | undefined)?.tickets[0]
 }

@@ -6,6 +6,7 @@ import { configureNode, machineConfigs } from '../../control/configure.ts'
 import type { Daemon, DaemonOptions } from '../../daemon/daemon.ts'
 import type { System } from '../../daemon/system.ts'
 import { together } from '../../groups/listeners.ts'
+import type { Clock } from '../../host/clock.ts'
 import { PortError } from '../../host/host.ts'
 import { StoreError } from '../../host/store.ts'
 import { startLive } from '../../node/live.ts'
@@ -14,9 +15,10 @@ import { nodelistConfig } from '../../resources/nodelist.ts'
 import { ticketNode } from '../../tickets/configure.ts'
 import { startMember } from '../../tickets/member.ts'
 import { nodeCib } from '../../tickets/node-cib.ts'
+import type { RunHandler } from '../../tickets/ticket.ts'
 import { agentsOf } from './agents.ts'
 import type { Unit } from './schedule.ts'
-import { bothSupplies } from './setup.ts'
+import { bothSupplies, memberResource, type Setup } from './setup.ts'
 import { systemOf } from './system.ts'
 import {
   endProcess,
@@ -25,6 +27,7 @@ import {
   type Machine,
   type Process,
   type Site,
+  setInstance,
   setPower,
   violate,
   type World,
@@ -48,6 +51,7 @@ export function supervisor(world: World, spec: Spec): () => void {
       start: (unit === 'node' ? ringNode : boothMember)(world, spec, machine),
     })),
   )
+  if (world.setup.booth?.floating) runFloating(world, spec)
   return () => {
     const now = world.clock.now()
     for (const { machine, unit, start } of units) {
@@ -64,6 +68,22 @@ export function supervisor(world: World, spec: Spec): () => void {
         void live(world, { machine, unit, alive: true, hangUps: new Set() }, start)
     }
   }
+}
+
+/** A floating member lives exactly as long as its resource. */
+function runFloating(world: World, spec: Spec): void {
+  const starts = new Map(world.sites.flatMap(site => site.machines).map(one => [one, boothMember(world, spec, one)]))
+  world.observers.push({
+    role: (machine, resource, promoted, active) => {
+      if (resource !== memberResource || promoted) return
+      if (!active) endProcess(world, machine.processes.get('booth'))
+      else void live(world, { machine, unit: 'booth', alive: true, hangUps: new Set() }, starts.get(machine) as Start)
+    },
+    exited: ({ machine, unit }) => {
+      if (unit === 'booth' && machine.site && machine.resources.get(memberResource)?.failed === false)
+        setInstance(world, machine, memberResource, undefined)
+    },
+  })
 }
 
 export function keptDown({ faults }: World, { name }: Machine, unit: Unit): boolean {
@@ -88,7 +108,7 @@ async function live(world: World, process: Process, start: Start): Promise<void>
   world.log(machine.name, `[${unit} exits${error ? `: ${error.message}` : ''}]`)
   // The operator follows the advice in the refusal. A ring node has to manage unaided.
   if (error instanceof StoreError && unit === 'booth') machine.disk.restore(folders.booth, -1)
-  else if (error && !(error instanceof PortError))
+  else if (error && !(error instanceof PortError) && !error.message.startsWith('--floating cannot read'))
     violate(world, 'crash', `${unit} on ${machine.name}: ${error.message}`)
   if (error) machine.notBefore[unit] = world.clock.now() + restartDelay
   endProcess(world, process)
@@ -147,10 +167,13 @@ function forgetUnrecorded({ disk, definitions }: Machine): void {
 
 function boothMember(world: World, spec: Spec, machine: Machine): Start {
   const conf = world.setup.booth?.conf as BoothConf
-  const machines = world.machines.filter(one => one.units.includes('booth'))
+  const { floating: floats, tls } = world.setup.booth as NonNullable<Setup['booth']>
+  const floating = floats && machine.site !== undefined
+  const machines = world.machines.filter(one => (one.site?.machines[0] ?? one) === one)
+  const listed = machine.site?.machines[0] ?? machine
   const peers = new Map(conf.members.map(({ id }, i) => [id as NodeId, machines[i] as Machine]))
   const addresses = new Map(conf.members.map(({ id, ip }) => [id as NodeId, ip as string]))
-  const self = conf.members[machines.indexOf(machine)]?.id as NodeId
+  const self = conf.members[machines.indexOf(listed)]?.id as NodeId
   const nodes = new Map(
     conf.tickets.map(one => [
       one.name,
@@ -159,7 +182,7 @@ function boothMember(world: World, spec: Spec, machine: Machine): Start {
           keeps: 'Registry',
           reports: Boolean(machine.site),
           watches: Boolean(machine.site),
-          floating: false,
+          floating,
         }),
       ),
     ]),
@@ -170,9 +193,20 @@ function boothMember(world: World, spec: Spec, machine: Machine): Start {
     return startMember({
       ...{ ...options, self, addresses, nodes, fractions, maxtimeskew, members: new Set(peers.keys()) },
       ...{ port: 9929, patience: 3000, registry: true, isSite: Boolean(machine.site) },
+      ...{ floating, handler: handlerOf(world, listed, options.system.clock) },
+      ...(tls && { tls: { folder: '', port: 9930, beat: 1000 } }),
       ...(machine.site && { cib: () => nodeCib(folders.node, options.system) }),
     })
   }
+}
+
+function handlerOf(world: World, machine: Machine, clock: Clock): RunHandler {
+  return ({ signal }) =>
+    new Promise(resolve => {
+      signal.addEventListener('abort', () => resolve('killed'))
+      if (!faultOn(world, machine, 'handler-hangs'))
+        clock.after(machine.r.between(5, 500), () => resolve(faultOn(world, machine, 'handler-fails') && 'exited with 1'))
+    })
 }
 
 function accepted(made: { readonly node: Node } | { readonly refused: readonly string[] }): Node {

@@ -54,7 +54,29 @@ export function drawSchedule(r: Random, setup: Setup, facts: readonly CibFacts[]
   }
   for (const fault of [...faults])
     faults.push(...drawCompanions(r, fault, targets.find(one => one.names.includes(fault.on[0] ?? '')) ?? main))
+  faults.push(...drawRegistry(r.fork(1), setup, duration))
   return faults.sort((a, b) => a.at - b.at)
+}
+
+/** Commands and failures that move a ticket cleanly, for the other faults to interrupt. */
+function drawRegistry(r: Random, { booth, sites }: Setup, duration: number): Fault[] {
+  const members = sites.map(site => namesIn(site).slice(0, 1))
+  const bid = (at: number, on: readonly string[], amount: number): Fault => ({
+    ...{ at, kind: 'bid', on, subject: 'shop', amount, ms: 0 },
+    ...(r.chance(0.5) && { action: 'failback' }),
+  })
+  const faults = booth?.bids ? members.map((on, i) => bid(r.between(4000, 12_000), on, r.between(1, 3 - i))) : []
+  const possible: Kind[] = [
+    ...(booth?.bids ? (['bid', 'bid', 'release'] as const) : []),
+    ...(booth?.conf.tickets[0]?.handler.length ? (['handler-fails', 'handler-hangs'] as const) : []),
+  ]
+  for (let at = r.between(10_000, 30_000); at < duration && possible.length > 0; at += r.between(0, 30_000)) {
+    const [kind, on] = [r.pick(possible), r.pick(members)]
+    if (kind === 'bid') faults.push(bid(at, on, r.pick([0, 0, 1, 5])))
+    else if (kind === 'release') faults.push({ at, kind, on: r.pick([on, [arbitrator]]), subject: 'shop', ms: 0 })
+    else faults.push({ at, kind, on, ms: r.between(1000, 40_000) })
+  }
+  return faults
 }
 
 /** What tends to come along: maintenance is for restarting a daemon, a change gets corrected, and a site is cut off while it is busy. */

@@ -4,18 +4,21 @@ import { printXml, type Tag, tag } from '../../../formats/cib/print-xml.ts'
 import { type CorosyncConf, readCorosyncConf } from '../../../formats/corosync-conf.ts'
 import { pairs } from './cib.ts'
 import { drawFencing } from './draw-fencing.ts'
-import type { Setup, SiteSetup } from './setup.ts'
+import { memberResource, replica, type Setup, type SiteSetup } from './setup.ts'
 
 type Dependents = NonNullable<Setup['booth']>['dependents']
 
-const boothConf = `site = 10.0.1.1
+/** A floating member needs a lease that outlasts its move. */
+const boothConf = (floating: boolean, handler: boolean): string => `site = 10.0.1.1
 site = 10.0.2.1
 arbitrator = 10.0.3.1
 ticket = shop
-  expire = 10
+  expire = ${floating ? 20 : 10}
+  renewal-freq = 5
   timeout = 1
   retries = 3
   acquire-after = 20
+${handler ? 'before-acquire-handler = simulated' : ''}
 `
 
 /** A random topology with random CIBs. */
@@ -25,14 +28,18 @@ export function drawSetup(r: Random): Setup {
   const dependents: Dependents = new Map(
     geo || r.chance(0.15) ? [['shop', r.chance(0.8) ? 'Started' : 'Promoted']] : [],
   )
+  const registry = r.fork(1)
+  const has = (share: number): boolean => geo && registry.chance(share)
+  const [floating, tls, bids, handler, unowned] = [has(0.4), has(0.3), has(0.5), has(0.25), has(0.3)]
   const sizes = geo ? [r.pick([1, 2, 3, 3]), r.pick([1, 1, 2])] : [r.pick([1, 2, 2, 2, 3, 3, 3, 3, 3, 4, 5])]
   const sites = sizes.map((size, i) => {
     const names = Array.from({ length: size }, (_, n) => `${'ab'[i]}${n + 1}`)
-    return drawSite(r, names, drawConf(r, names, i + 1, geo), { geo, dependents, lossPolicy })
+    return drawSite(r, names, drawConf(r, names, i + 1, geo), { geo, dependents, lossPolicy, floating, unowned })
   })
-  const conf = geo ? readBoothConf(boothConf, 'booth.conf').conf : undefined
-  const summary = sites.map(one => one.summary).join('; ')
-  return { sites, summary, ...(conf && { booth: { conf, dependents, lossPolicy } }) }
+  const conf = geo ? readBoothConf(boothConf(floating, handler), 'booth.conf').conf : undefined
+  const features = Object.entries({ floating, tls, bids, handler, unowned }).flatMap(([name, on]) => (on ? [name] : []))
+  const summary = [...sites.map(one => one.summary), ...(features.length > 0 ? [features.join(', ')] : [])].join('; ')
+  return { sites, summary, ...(conf && { booth: { conf, dependents, lossPolicy, floating, tls, bids } }) }
 }
 
 function drawConf(r: Random, names: readonly string[], site: number, geo: boolean): CorosyncConf {
@@ -55,6 +62,8 @@ interface Ticketing {
   readonly geo: boolean
   readonly dependents: Dependents
   readonly lossPolicy: string
+  readonly floating: boolean
+  readonly unowned: boolean
 }
 
 function drawSite(
@@ -87,7 +96,7 @@ function drawSite(
       {},
       names.map((uname, i) => tag('node', { id: i + 1, uname }, [scores(uname)])),
     ),
-    tag('resources', {}, [...fencing.devices, ...resources]),
+    tag('resources', {}, [...fencing.devices, ...resources, ...ofRegistry(ticketing)]),
     tag('constraints', {}, [...fencing.constraints, ...drawConstraints(r, names, ids, ticketing)]),
     tag('fencing-topology', {}, fencing.levels),
     tag('rsc_defaults', {}, [pairs('meta_attributes', 'resources', defaults)]),
@@ -101,6 +110,14 @@ function drawSite(
     cib,
     summary: `${nodes} with ${ids.join(', ')}, fenced by ${fencing.summary}`,
   }
+}
+
+function ofRegistry({ floating, unowned }: Ticketing): Tag[] {
+  return [...(floating ? [memberResource] : []), ...(unowned ? [replica] : [])].map(id =>
+    tag('primitive', { id, class: 'ocf', provider: 'simulated', type: 'Service' }, [
+      tag('operations', {}, [tag('op', { id: `${id}-0`, name: 'monitor', interval: 5 })]),
+    ]),
+  )
 }
 
 function drawResources(r: Random, size: number, { geo, dependents }: Ticketing, transientScores: boolean): Tag[] {
@@ -163,5 +180,6 @@ function drawConstraints(r: Random, names: readonly string[], ids: readonly stri
     const subject = role === 'Promoted' ? { rsc: `${id}-clone`, 'rsc-role': role } : { rsc: id }
     add('rsc_ticket', { ...subject, ticket: 'shop', 'loss-policy': ticketing.lossPolicy })
   }
+  if (ticketing.unowned) add('rsc_ticket', { rsc: replica, ticket: 'not.shop' })
   return all
 }

@@ -1,7 +1,7 @@
 import type { Operator } from './operator.ts'
 import { type Fault, faultText, triggers } from './schedule.ts'
 import { whenRunning } from './system.ts'
-import { endProcess, folders, type Machine, type Process, setInstance, setPower, type World } from './world.ts'
+import { endProcess, folders, type Machine, memberOf, type Process, setInstance, setPower, type World } from './world.ts'
 
 /** A fault whose trigger does not come within this time begins without it. */
 const longestWait = 15_000
@@ -35,7 +35,7 @@ export function inject(world: World, operator: Operator, fault: Fault): () => vo
 
 function begin(world: World, operator: Operator, fault: Fault, machine: Machine): (() => void) | undefined {
   const { kind, unit = 'node', subject = '', amount = 0 } = fault
-  const process = machine.processes.get(unit)
+  const process = (unit === 'booth' ? memberOf(machine) : machine).processes.get(unit)
   switch (kind) {
     case 'power-off':
       return void setPower(world, machine, false)

@@ -1,9 +1,10 @@
 import type { Json } from '../../../trace/values.ts'
+import { ticketAt } from './beliefs.ts'
 import { editedCib, type Version } from './cib.ts'
 import { holdersOf } from './oracle.ts'
 import type { Fault, Unit } from './schedule.ts'
 import { request } from './system.ts'
-import { type Machine, runs, type Site, violate, type World } from './world.ts'
+import { type Machine, memberOf, runs, type Site, violate, type World } from './world.ts'
 
 /** Gives commands through control sockets, and remembers the answers. */
 export interface Operator {
@@ -32,14 +33,14 @@ export function createOperator(world: World): Operator {
     (site): Replacement => ({ site, serial: 0, maintenance: false, sent: -1, acknowledged: -1 }),
   )
   const standbys: { readonly machine: Machine; readonly on: boolean; readonly alone: boolean; done: boolean }[] = []
-  let [revokedAt, grantedAt, open] = [-1, -1, 0]
+  let [revokedAt, grantedAt, grantSentAt, open] = [-1, -1, -1, 0]
 
   async function ask(machine: Machine, unit: Unit, what: string, asked: object): Promise<Json | undefined> {
     // Any node of the cluster will do.
     const at =
       unit === 'node' && !runs(machine, unit)
         ? (machine.site?.machines.find(one => runs(one, unit)) ?? machine)
-        : machine
+        : unit === 'booth' ? memberOf(machine) : machine
     open++
     try {
       const answer = await request(world, at, unit, asked)
@@ -66,12 +67,15 @@ export function createOperator(world: World): Operator {
       return void ask(machine, 'node', kind, { do: 'resources-ticket', ticket, granted: kind === 'grant' })
     const sent = clock.now()
     if (kind === 'revoke') revokedAt = sent
+    else grantSentAt = sent
+    const owner = world.sites.find(site => ticketAt(site)?.granted)?.machines[0]
     const answer = await ask(machine, 'booth', kind, { do: `ticket-${kind}`, ticket })
     if ((answer as { result?: string } | undefined)?.result !== 'Success') return
     if (kind === 'grant') grantedAt = sent
-    else
+    // A grant may overtake the answer to a forwarded revoke.
+    else if (grantSentAt < sent)
       for (const [resource, role] of world.setup.booth.dependents)
-        for (const { name } of holdersOf(machine.site as Site, resource, role === 'Promoted'))
+        for (const { name } of holdersOf(owner?.site ?? (machine.site as Site), resource, role === 'Promoted'))
           violate(world, 'revokedIsStopped', `the revoke has succeeded, and ${name} still has ${resource}`)
   }
 
@@ -92,7 +96,7 @@ export function createOperator(world: World): Operator {
     world.faults.delete(held)
   }
 
-  function command({ kind, subject = '', action }: Fault, machine: Machine): (() => void) | undefined {
+  function command({ kind, subject = '', action, amount }: Fault, machine: Machine): (() => void) | undefined {
     const node = machine.name
     switch (kind) {
       case 'replace':
@@ -104,6 +108,10 @@ export function createOperator(world: World): Operator {
       case 'grant':
       case 'revoke':
         return void setTicket(machine, kind, subject)
+      case 'bid':
+        return void ask(machine, 'booth', kind, { do: 'ticket-bid', ticket: subject, value: amount, failback: action === 'failback' })
+      case 'release':
+        return void ask(machine, 'booth', kind, { do: 'ticket-release', ticket: subject })
       case 'standby':
         void standby(machine, true)
         return () => void standby(machine, false)

@@ -5,6 +5,7 @@ import { rec } from '../../../core/value.ts'
 import { type Watching, watchers } from '../sim-monitors.ts'
 import type { Spec } from './daemons.ts'
 import type { Unit } from './schedule.ts'
+import { replica } from './setup.ts'
 import { type Machine, type Site, violate, type World } from './world.ts'
 
 type Activity = ActiveOnceState['active']
@@ -42,7 +43,8 @@ export function createOracle(world: World, spec: Spec, excuses: (machine: Machin
     tell(site && local.get(site), signal, nodeid, () => `${name} reports ${JSON.stringify(signal)}`)
   }
   /** In true time, whatever the member's clock says. */
-  function lease({ index, name, rate }: Machine, signal: WriteTicket): void {
+  function lease({ site, name, rate }: Machine, signal: WriteTicket): void {
+    const index = world.sites.indexOf(site as Site)
     tell(everywhere, { kind: 'RecordedAt', time: Math.floor(world.clock.now()) }, index)
     const text = (): string => `${name} grants the ticket during the lease of another site`
     tell(everywhere, { ...signal, validFor: Math.floor(signal.validFor / rate) }, index, text)
@@ -59,6 +61,7 @@ export function createOracle(world: World, spec: Spec, excuses: (machine: Machin
       tell(everywhere, { kind: 'Deactivated', role }, machine.index)
       return
     }
+    checkOpposites(world, machine, resource, promoted)
     const holders = holdersOf(isShared(world, resource, promoted) ? world : site, resource, promoted)
     for (const other of holders.filter(one => one.site !== site && excuses(one))) {
       excused++
@@ -95,6 +98,15 @@ export function createOracle(world: World, spec: Spec, excuses: (machine: Machin
     quorumsIntersect: site => intersecting.has(site),
     forgot: unit => forgetful.has(unit),
     excused: () => excused,
+  }
+}
+
+/** What needs the ticket and what needs its absence are never active at one site. */
+function checkOpposites(world: World, { site }: Machine, resource: string, promoted: boolean): void {
+  if (resource !== replica && !isShared(world, resource, promoted)) return
+  for (const [owned, role] of world.setup.booth?.dependents ?? []) {
+    const [one, other] = [holdersOf(site as Site, owned, role === 'Promoted')[0], holdersOf(site as Site, replica, false)[0]]
+    if (one && other) violate(world, 'oppositesApart', `${one.name} has ${owned} while ${other.name} has ${replica}`)
   }
 }
 

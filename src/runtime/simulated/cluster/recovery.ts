@@ -2,7 +2,7 @@ import type { Role } from '../../../../gen/promises.ts'
 import { recovered } from '../../../../gen/promises.ts'
 import { mapOf, rec } from '../../../core/value.ts'
 import { decrypted } from '../../../trace/encrypted.ts'
-import { clusterAt, inMaintenance, isQuorate, isSettled, ownsTicket } from './beliefs.ts'
+import { clusterAt, inMaintenance, isQuorate, isSettled, ticketAt } from './beliefs.ts'
 import { definitionOf, serialOf } from './cib.ts'
 import { keptDown } from './daemons.ts'
 import type { Operator } from './operator.ts'
@@ -62,9 +62,8 @@ interface Compared extends Demand {
 /** `owed`: some site has to own the ticket once everything is repaired. */
 function demands(world: World, sites: readonly Site[], owed: boolean): Compared[] {
   const repaired = world.faults.size === 0
-  const owner =
-    sites.find(site => site.machines.some(one => ownsTicket(one) && runs(one, 'node'))) ??
-    (owed && repaired ? sites[0] : undefined)
+  const actual = sites.find(site => ticketAt(site)?.granted)
+  const owner = repaired ? rightfulOwner(sites, actual, owed) : actual
   return sites.flatMap(site =>
     runnableIn(site, world.setup.booth && (site === owner ? site.tickets : [])).flatMap(demand => {
       const { resource, promoted } = demand
@@ -76,6 +75,16 @@ function demands(world: World, sites: readonly Site[], owed: boolean): Compared[
       return [{ ...demand, found, role: roleOf(world, site, resource, promoted) }]
     }),
   )
+}
+
+/** Without faults: a site that bids 0 has released the ticket, a higher bid with fail-back has it, and a bid gets a free one. */
+function rightfulOwner(sites: readonly Site[], actual: Site | undefined, owed: boolean): Site | undefined {
+  const bidOf = (site: Site): number => ticketAt(site)?.bid?.value ?? 0
+  const willing = sites.filter(site => ticketAt(site) && ticketAt(site)?.bid?.value !== 0)
+  if (actual && willing.includes(actual))
+    return willing.find(site => ticketAt(site)?.bid?.failback && bidOf(site) > bidOf(actual)) ?? actual
+  const wanted = willing.some(site => bidOf(site) > 0) && !sites.some(site => ticketAt(site)?.revoked)
+  return owed || wanted ? willing[0] : undefined
 }
 
 /** `ChangesKept` follows the revisions that nodes report. This compares what really runs with what the operator was told. */

@@ -16,7 +16,9 @@ export const kinds = [
   'resource-dies',
   ...commands,
 ] as const
-export type Kind = (typeof kinds)[number]
+/** Drawn apart, for the setups that have bids or a handler. */
+type RegistryKind = 'bid' | 'release' | 'handler-fails' | 'handler-hangs'
+export type Kind = (typeof kinds)[number] | RegistryKind
 
 /** Signals of a daemon that a fault can wait for. Drawn times alone hardly ever hit the milliseconds after one. */
 export const triggers = {
@@ -41,9 +43,9 @@ export interface Fault {
   readonly unit?: Unit
   /** A resource or a ticket. A fault of agents without one hits all resources. */
   readonly subject?: string
-  /** The action of an agent, the edit of a CIB, or the scope of maintenance. */
+  /** The action of an agent, the edit of a CIB, the scope of maintenance, or `failback`. */
   readonly action?: string
-  /** Percent of packets; seconds of a clock step, or of the age of a stale state. */
+  /** Percent of packets; seconds of a clock step, or of the age of a stale state; a bid. */
   readonly amount?: number
 }
 
@@ -54,7 +56,7 @@ export const isFencingFault = ({ kind }: Fault): boolean => among(ofFencing, kin
 
 /** `agent-slow stop web on a1 a2 for 12.5s` */
 export function faultText({ kind, on, ms, unit, subject, action, amount, when }: Fault): string {
-  const size = amount && `${amount}${kind === 'packet-loss' ? '%' : 's'}`
+  const size = kind === 'bid' ? String(amount) : amount && `${amount}${kind === 'packet-loss' ? '%' : 's'}`
   const place =
     kind === 'one-way-cut' ? `from ${on.join(' to ')}` : `${kind === 'partition' ? 'around' : 'on'} ${on.join(' ')}`
   const length = ms === undefined ? 'until repaired' : ms > 0 && `for ${ms / 1000}s`

@@ -4,12 +4,17 @@ import type { CorosyncConf } from '../../../formats/corosync-conf.ts'
 /** What is simulated: configuration files, and the hardware behind them. */
 export interface Setup {
   readonly sites: readonly SiteSetup[]
-  /** With two sites. Each has its member on its first machine, and the arbitrator has a machine of its own. */
+  /** With two sites. Each has its member on its first machine, unless that floats, and the arbitrator has a machine of its own. */
   readonly booth?: {
     readonly conf: BoothConf
     /** Resources that depend on the ticket, in any role or only when promoted. */
     readonly dependents: ReadonlyMap<string, 'Started' | 'Promoted'>
     readonly lossPolicy: string
+    /** The members are the resource `member` of their sites. */
+    readonly floating: boolean
+    readonly tls: boolean
+    /** Operators bid and release. */
+    readonly bids: boolean
   }
   /** One line for reports. */
   readonly summary: string
@@ -36,6 +41,9 @@ export interface PowerSwitch {
 export type Supply = 'left' | 'right'
 export const bothSupplies: readonly Supply[] = ['left', 'right']
 export const arbitrator = 'arbitrator'
+export const memberResource = 'member'
+/** It depends on not owning the ticket. */
+export const replica = 'replica'
 
 export function namesIn({ conf }: SiteSetup): string[] {
   return conf.nodes.map(one => one.name ?? one.address)

@@ -11,7 +11,7 @@ import { type Transport, type UdpOptions, udpuOver } from '../../ring/udp.ts'
 import { failure } from './disk.ts'
 import { linksOver } from './links.ts'
 import type { Unit } from './schedule.ts'
-import { type Datagram, faultOn, type Machine, type Process, setPower, type World } from './world.ts'
+import { type Datagram, faultOn, type Machine, memberOf, type Process, setPower, type World } from './world.ts'
 
 const epoch = Date.UTC(2026, 0, 1)
 /** Datagrams that the socket of a stopped process holds. */
@@ -122,7 +122,8 @@ function udpOf(world: World, process: Process, peers: ReadonlyMap<NodeId, Machin
   const routes = new Map([...options.addresses].map(([id, address]) => [address, peers.get(id) as Machine]))
   const datagrams: Datagrams = {
     send: (bytes, address, left) => {
-      const to = routes.get(address) as Machine
+      const listed = routes.get(address) as Machine
+      const to = unit === 'booth' ? memberOf(listed) : listed
       const loss = (faultOn(world, machine, 'packet-loss') ?? faultOn(world, to, 'packet-loss'))?.amount
       const datagram = { kind: 'Datagram', unit, source, bytes } as Datagram
       if (process.alive && !(loss && machine.r.chance(loss / 100))) world.net.send(machine.index, to.index, datagram)

@@ -169,9 +169,15 @@ export function createWorld(
   }
   for (const site of sites)
     for (const [i, name] of namesIn(site).entries())
-      add(name, site, site.conf.nodes[i]?.id ?? 0, setup.booth && i === 0 ? ['node', 'booth'] : ['node'])
+      add(name, site, site.conf.nodes[i]?.id ?? 0, setup.booth?.floating === false && i === 0 ? ['node', 'booth'] : ['node'])
   if (setup.booth) add(arbitrator, undefined, 0, ['booth'])
   return world
+}
+
+/** Where the member of this machine's site is: the machine with the site's address. */
+export function memberOf(machine: Machine): Machine {
+  const { machines = [machine] } = machine.site ?? {}
+  return machines.find(one => one.processes.has('booth')) ?? (machines[0] as Machine)
 }
 
 export function faultOn(world: World, { name }: Machine, kind: Kind): Fault | undefined {

@@ -1,18 +1,9 @@
 import { readdirSync, statSync } from 'node:fs'
 import path from 'node:path'
-import { printable } from '../resources/agents/ended.ts'
-import { type Outcome, runProgram } from '../resources/agents/program.ts'
-import { realAgents } from '../resources/agents/system.ts'
-
-export interface HandlerCall {
-  readonly ticket: string
-  /** The end of the lease in seconds since 1970, or 0. */
-  readonly expires: number
-  readonly signal: AbortSignal
-}
-
-/** Runs a ticket's `before-acquire-handler`. Resolves with why it failed, if it did. */
-export type RunHandler = (call: HandlerCall) => Promise<string | undefined>
+import { printable } from '../../runtime/resources/agents/ended.ts'
+import { type Outcome, runProgram } from '../../runtime/resources/agents/program.ts'
+import { realAgents } from '../../runtime/resources/agents/system.ts'
+import type { RunHandler } from '../../runtime/tickets/ticket.ts'
 
 export interface HandlerOptions {
   /** By ticket: a program or a folder of programs, and the arguments. */
