@@ -37,10 +37,11 @@ export class Clients {
   #longestGap = 0
   #closed = false
 
-  constructor(lab: Lab, dialect: Dialect) {
+  /** `target`: where rows go, asked for each. */
+  constructor(lab: Lab, dialect: Dialect, target: () => string = () => address) {
     this.#lab = lab
     this.#dialect = dialect
-    void this.#insert()
+    void this.#insert(target)
     for (const host of lab.hosts) void this.#probe(host)
   }
 
@@ -84,10 +85,15 @@ export class Clients {
     return session
   }
 
-  async #insert(): Promise<void> {
-    const session = this.#connect(address)
+  async #insert(target: () => string): Promise<void> {
+    // The constructor returns first.
+    await sleep(0)
+    const sessions = new Map<string, Session>()
     let last: number | undefined
     for (let row = 1; !this.#closed; row++) {
+      const to = target()
+      const session = sessions.get(to) ?? this.#connect(to)
+      sessions.set(to, session)
       const done = this.#dialect.succeeded((await session.ask(this.#dialect.insert(row))) ?? '')
       if (done) {
         const now = performance.now()

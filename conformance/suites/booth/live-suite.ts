@@ -4,6 +4,7 @@ import path from 'node:path'
 import { missingForNamespaces } from '../../lab/namespaces.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
 import { clientScenarios } from './clients.ts'
+import { failoverTime } from './failover-time.ts'
 import { migration } from './migration.ts'
 import { mixedScenarios } from './mixed.ts'
 import { replicationScenarios } from './replication.ts'
@@ -15,7 +16,7 @@ const programs = ['boothd', 'setpriv', 'gcc', 'openssl', 'tcpdump', 'nft', 'coro
 /** The longest first. */
 const scenarios: Readonly<Record<string, Scenario>> = {
   ...{ ...replicationScenarios, migration, ...robustnessScenarios },
-  ...{ ...mixedScenarios, ...clientScenarios },
+  ...{ ...mixedScenarios, ...clientScenarios, failover_time: failoverTime },
 }
 
 /** Members of Muster beside boothd, booth's clients and Pacemaker. MUSTER_TICKETS selects scenarios by name. */

@@ -1,11 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Host } from '../../lab/hosts/host.ts'
-import { type Layout, memberState, type Sites, takeover } from './sites.ts'
-
-/** Begins with `shop` at the first site. In every scenario the observer must never see it on two hosts. */
-export interface Scenario extends Layout {
-  readonly play: (sites: Sites) => Promise<void>
-}
+import { documented } from './page.ts'
+import { registryScenarios } from './registry.ts'
+import type { Scenario } from './scenario.ts'
+import { memberState, type Sites, takeover } from './sites.ts'
 
 const slow = `sleep ${takeover}`
 
@@ -130,6 +128,8 @@ async function othersWiped(sites: Sites): Promise<void> {
 const fenced = { nodes: 3, lossPolicy: 'fence' } as const
 
 export const scenarios: Readonly<Record<string, Scenario>> = {
+  documented,
+  ...registryScenarios,
   shutdown: { play: shutdown },
   revoke: { play: revoke },
   revoke_unfenced: { play: revoke, ...fenced },

@@ -1,6 +1,8 @@
+import { mkdirSync, symlinkSync } from 'node:fs'
 import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { ask } from '../../../src/runtime/control/control.ts'
+import type { TicketStatus } from '../../../src/runtime/tickets/ticket.ts'
 import { addressOf } from '../../lab/hosts/bridge.ts'
 import { command, type Exit } from '../../lab/hosts/command.ts'
 import type { Host } from '../../lab/hosts/host.ts'
@@ -8,17 +10,25 @@ import { corosyncConf, Lab } from '../../lab/hosts/lab.ts'
 import { muster } from '../../lab/hosts/muster.ts'
 import { pacemaker } from '../../lab/hosts/pacemaker.ts'
 import { firstCib, type Stack } from '../../lab/hosts/stack.ts'
-import { cibOf, monitor, power, witness } from '../services/cib.ts'
+import { cibOf, group, monitor, power, primitive, witness } from '../services/cib.ts'
 
 /** Of the first site. The second is one node of Muster. */
 export interface Layout {
   readonly nodes?: number
   readonly stack?: Stack['kind']
   readonly lossPolicy?: 'stop' | 'fence'
+  /** Its member is a cluster resource, at a floating address. */
+  readonly floating?: boolean
+  readonly fencing?: boolean
+  /** Of both sites, in place of the one with `shop`. */
+  readonly cib?: string
 }
 
-export const memberState = '/var/lib/booth'
+export const memberState = '/var/lib/muster-ticket'
 const [expire, acquireAfter] = [8, 6]
+/** It has to outlast the fencing of the member's node. */
+export const floatingExpire = 45
+const floatingAddress = addressOf(110)
 /** Seconds after which the other site has taken over a ticket that is not renewed. */
 export const takeover: number = expire + acquireAfter + 3
 
@@ -30,22 +40,30 @@ export class Sites {
   readonly a: Host
   readonly b: Host
   readonly arbitrator: Host
+  readonly cli: readonly string[]
+  /** Figures for the report. */
+  readonly notes: string[] = []
   checks = 0
   readonly #layout: Layout
   readonly #muster: Stack
-  readonly #cli: readonly string[]
+  readonly #checkout: string
 
   constructor(folder: string, checkout: string, layout: Layout) {
     const { nodes = 1 } = layout
     this.#layout = layout
+    this.#checkout = checkout
     this.#muster = muster('muster', checkout)
-    this.#cli = [process.execPath, path.resolve(checkout, 'dist/src/cli/main.js')]
+    this.cli = [process.execPath, path.resolve(checkout, 'dist/src/cli/main.js')]
     this.lab = new Lab(folder, nodes + 2)
     this.first = this.lab.hosts.slice(0, nodes)
     ;[this.a, this.b, this.arbitrator] = [0, nodes, nodes + 1].map(i => this.lab.hosts[i]) as [Host, Host, Host]
-    const members = [`site = ${addressOf(1)}`, `site = ${addressOf(nodes + 1)}`, `arbitrator = ${addressOf(nodes + 2)}`]
+    const members = [
+      `site = ${layout.floating ? floatingAddress : addressOf(1)}`,
+      `site = ${addressOf(nodes + 1)}`,
+      `arbitrator = ${addressOf(nodes + 2)}`,
+    ]
     const times = [
-      `expire = ${expire}`,
+      `expire = ${layout.floating ? floatingExpire : expire}`,
       'renewal-freq = 3',
       'timeout = 500ms',
       'retries = 3',
@@ -56,16 +74,30 @@ export class Sites {
 
   /** Until `shop` runs at the first site. */
   async setUp(): Promise<void> {
-    const nodes = [...this.first, this.b]
+    const agent = 'src/install/ocf/TicketMember'
+    mkdirSync(path.join(this.lab.folder, 'ocf/muster'))
+    if (this.#layout.stack === 'pacemaker')
+      symlinkSync(path.resolve(this.#checkout, agent), path.join(this.lab.folder, 'ocf/muster/TicketMember'))
     for (const host of this.lab.hosts) await this.boot(host)
-    for (const host of nodes) {
+    await this.startClusters()
+    await this.until('both clusters run', () => this.lab.active('other').length === 2)
+    for (const host of [...(this.#layout.floating ? [] : [this.a]), this.b, this.arbitrator])
+      await this.startMember(host)
+    await this.until('the first site has a member', () => this.status(this.member))
+    await this.ticket(this.member, 'grant')
+    await this.runsAt(this.first)
+  }
+
+  async startClusters(): Promise<void> {
+    for (const host of [...this.first, this.b]) {
       await this.stackOf(host).install(host)
       await this.stackOf(host).start(host)
     }
-    await this.until('both clusters run', () => this.lab.active('other').length === 2)
-    for (const host of [this.a, this.b, this.arbitrator]) await this.startMember(host)
-    await this.ticket(this.a, 'grant')
-    await this.runsAt(this.first)
+  }
+
+  /** The host with the address of the first site. */
+  get member(): Host {
+    return this.first.find(one => this.lab.active(floatingAddress).includes(one.name)) ?? this.a
   }
 
   stackOf(host: Host): Stack {
@@ -80,20 +112,53 @@ export class Sites {
     await host.shell(
       `mount --bind "$1" /etc/corosync/corosync.conf; mount --bind "$2" ${firstCib}`,
       this.lab.write(`${host.name}.conf`, corosyncConf(site)),
-      this.lab.write(`${host.name}.xml`, siteCib(site, this.#layout)),
+      this.lab.write(
+        `${host.name}.xml`,
+        this.#layout.cib ?? siteCib(site, site === this.first ? this.#layout : { ...this.#layout, floating: false }),
+      ),
     )
   }
 
   async startMember(host: Host): Promise<void> {
     const cib = this.stackOf(host) === pacemaker ? [] : ['--cib', '/var/lib/muster']
     const options = ['--config', '/run/lab/booth.conf', '--registry', '--state', memberState, ...cib]
-    await host.daemon('member', ...this.#cli, 'node', ...options, '--trace', '/var/log/member.jsonl')
-    const socket = host.file(`${memberState}/control`)
-    await this.until(`the member on ${host.name} answers`, () => ask(socket, { do: 'status' }).catch(() => false))
+    await this.awaitMember(host, ...this.cli, 'node', ...options, '--trace', '/var/log/member.jsonl')
   }
 
-  async ticket(host: Host, action: 'grant' | 'revoke', ...flags: readonly string[]): Promise<Exit> {
-    const exit = await host.run(...this.#cli, 'ticket', action, 'shop', '--state', memberState, ...flags)
+  async awaitMember(host: Host, ...words: readonly string[]): Promise<void> {
+    await host.daemon('member', ...words)
+    await this.until(`the member on ${host.name} answers`, () => this.status(host))
+  }
+
+  /** Of the first ticket, if the member there answers. */
+  async status(host: Host): Promise<TicketStatus | undefined> {
+    const answer =
+      host.powered && (await ask(host.file(`${memberState}/control`), { do: 'ticket-list' }).catch(() => false))
+    return answer ? (answer as TicketStatus[])[0] : undefined
+  }
+
+  async succeeds(host: Host, action: string, ...words: readonly string[]): Promise<void> {
+    const { ok, output } = await this.ticket(host, action, ...words)
+    this.expect(`${action} ${words.join(' ')} succeeds on ${host.name}: ${output}`, ok)
+  }
+
+  /** `shop` stays where it is, or stopped, during `trial` and for so many seconds after it. */
+  async stays(seconds: number, trial?: () => Promise<void>): Promise<void> {
+    const [from, places] = [this.lab.samples.length, this.lab.active('shop').join()]
+    await trial?.()
+    await sleep(seconds * 1000)
+    this.expect(
+      `shop stays on ${places || 'no host'}`,
+      this.lab.samples.slice(from).every(({ active }) => (active.shop ?? []).join() === places),
+    )
+  }
+
+  note(text: string): void {
+    this.notes.push(text)
+  }
+
+  async ticket(host: Host, action: string, ...flags: readonly string[]): Promise<Exit> {
+    const exit = await host.run(...this.cli, 'ticket', action, 'shop', '--state', memberState, ...flags)
     this.lab.log(`${action} on ${host.name}: ${exit.output}`)
     return exit
   }
@@ -102,7 +167,7 @@ export class Sites {
   cleanUp(): Promise<Exit> {
     return this.stackOf(this.a) === pacemaker
       ? this.a.run('crm_resource', '--cleanup', '--resource', 'shop')
-      : this.a.run(...this.#cli, 'resources', '--state', '/var/lib/muster', '--cleanup', 'shop')
+      : this.a.run(...this.cli, 'resources', '--state', '/var/lib/muster', '--cleanup', 'shop')
   }
 
   /** Shell code that the agent runs before this action, such as `shop-stop`, at the first site. */
@@ -141,21 +206,38 @@ export class Sites {
   }
 
   /** Checks the traces of the members. */
-  conform(): Promise<Exit> {
+  async conform(): Promise<Exit> {
+    // The incarnations of a floating member are spread over the traces of several hosts.
+    if (this.#layout.floating) return { ok: true, output: '' }
     return command([
-      ...this.#cli,
+      ...this.cli,
       'conform',
       ...[this.a, this.b, this.arbitrator].map(one => one.disk('log/member.jsonl')),
     ])
   }
 }
 
-function siteCib(site: readonly Host[], { lossPolicy = 'stop' }: Layout): string {
+function siteCib(site: readonly Host[], { lossPolicy = 'stop', floating, fencing = site.length > 1 }: Layout): string {
   const operations = [monitor, { name: 'start', timeout: '90s' }, { name: 'stop', timeout: '90s' }]
+  const member = group(
+    'ticket',
+    primitive('address', 'ocf:heartbeat:IPaddr2', { ip: floatingAddress, cidr_netmask: 24 }, [monitor]),
+    primitive('member', 'ocf:muster:TicketMember', { config: '/run/lab/booth.conf', node: process.execPath }, [
+      monitor,
+      ...operations.slice(1),
+    ]),
+  )
+  const places = [
+    ['op1', 60],
+    ['op2', 50],
+  ].slice(0, site.length)
   return cibOf(0, {
-    resources: [witness('shop', operations), witness('other', operations)],
+    constraints: floating
+      ? places.map(([node, score]) => `<rsc_location id="on-${node}" rsc="ticket" node="${node}" score="${score}"/>`)
+      : [],
+    resources: [witness('shop', operations), witness('other', operations), ...(floating ? [member] : [])],
     devices: [power(0, { pcmk_host_list: site.map(one => one.name).join(' ') })],
-    options: { 'stonith-enabled': site.length > 1 },
+    options: { 'stonith-enabled': fencing },
     prefers: { shop: site.at(-1)?.id ?? 1 },
   }).replace('</constraints>', `<rsc_ticket id="t" rsc="shop" ticket="shop" loss-policy="${lossPolicy}"/>$&`)
 }

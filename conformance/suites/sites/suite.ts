@@ -10,25 +10,26 @@ import { Sites } from './sites.ts'
 
 const suite = 'sites'
 /** What runs on every change. */
-const telling = ['shutdown', 'pause', 'reboot', 'node_dies', 'cut_while_busy']
+const telling = ['member_moves', 'documented', 'bids', 'shutdown', 'pause', 'reboot', 'node_dies', 'cut_while_busy']
 
 interface Outcome {
   readonly name: string
   readonly lines: readonly string[]
   readonly checks: number
+  readonly notes: readonly string[]
 }
 
 /** A service that depends on a ticket, at two sites under faults, watched by an observer outside both. */
 export async function sites(): Promise<SuiteResult> {
   const { MUSTER_NIGHTLY, MUSTER_SITES, MUSTER_LABS, MUSTER_KEEP } = process.env
-  const missing = missingForNamespaces('nft', 'corosync', 'pacemakerd', 'crm_ticket')
+  const missing = missingForNamespaces('nft', 'corosync', 'pacemakerd', 'crm_ticket', 'redis-server', 'openssl')
   if (missing !== undefined) return skipped(suite, missing)
   const names = MUSTER_SITES?.split(',') ?? (MUSTER_NIGHTLY ? Object.keys(scenarios) : telling)
   const folder = mkdtempSync(path.join(tmpdir(), 'muster-sites-'))
   const outcomes: Outcome[] = []
   const queue = names.values()
   await Promise.all(
-    names.slice(0, Number(MUSTER_LABS) || telling.length).map(async (_, i) => {
+    names.slice(0, Number(MUSTER_LABS) || 6).map(async (_, i) => {
       // Booting is what costs.
       await sleep(i * 3000)
       for (const name of queue) outcomes.push(await play(name, folder))
@@ -40,13 +41,17 @@ export async function sites(): Promise<SuiteResult> {
   return {
     ...{ suite, matched: names.length - failures.length, played: names.length, failures, leftOut: [] },
     looks: outcomes.reduce((sum, one) => sum + one.checks, 0),
-    told: kept ? [`journals, logs and traces are in ${folder}`] : [],
+    told: [
+      ...outcomes.flatMap(({ name, notes }) => notes.map(note => `${name}: ${note}`)),
+      ...(kept ? [`journals, logs and traces are in ${folder}`] : []),
+    ],
   }
 }
 
 async function play(name: string, folder: string): Promise<Outcome> {
   const scenario = Object.hasOwn(scenarios, name) ? scenarios[name] : undefined
-  if (!scenario) return { name, lines: [`no such scenario; there are ${Object.keys(scenarios).join(', ')}`], checks: 0 }
+  if (!scenario)
+    return { name, lines: [`no such scenario; there are ${Object.keys(scenarios).join(', ')}`], checks: 0, notes: [] }
   const both = new Sites(
     mkdtempSync(path.join(folder, `${name}-`)),
     process.env.MUSTER_CHECKOUT ?? packageRoot(),
@@ -54,16 +59,18 @@ async function play(name: string, folder: string): Promise<Outcome> {
   )
   const lines: string[] = []
   try {
-    await both.setUp()
+    if (!scenario.bare) await both.setUp()
     await scenario.play(both)
   } catch (error) {
     lines.push((error as Error).message)
   } finally {
     await both.lab.close()
   }
-  const twice = both.lab.samples.find(({ active }) => (active.shop?.length ?? 0) > 1)
+  // Without fencing, nothing keeps the nodes of one site apart.
+  const counts = (hosts: readonly string[]): boolean => scenario.fencing !== false || hosts.includes(both.b.name)
+  const twice = both.lab.samples.find(({ active: { shop = [] } }) => shop.length > 1 && counts(shop))
   if (twice) lines.push(`shop is active on ${twice.active.shop?.join(' and ')}`)
   const traces = await both.conform()
   if (!traces.ok) lines.push(traces.output)
-  return { name, lines, checks: both.checks }
+  return { name, lines, checks: both.checks, notes: both.notes }
 }

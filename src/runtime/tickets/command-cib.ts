@@ -18,11 +18,16 @@ export function commandCib(command: string, name: string): Cib {
       const { granted, term, expires } = await queryTicket(command, ticket)
       return granted === 'true' ? { term: count(term, 2 ** 31), expires: count(expires, 2 ** 40) } : undefined
     },
-    attributes: async ticket => Object.entries(await queryTicket(command, ticket)).filter(([key]) => !reserved.includes(key)),
+    attributes: async ticket =>
+      Object.entries(await queryTicket(command, ticket)).filter(([key]) => !reserved.includes(key)),
     setAttribute: async (ticket, key, value) => {
       // An attribute named `granted` must not grant the ticket.
       if (reserved.includes(key) || !/^[A-Za-z_][\w.-]*$/.test(key)) return
-      await outputOf(command, ['-t', ticket, ...(value === undefined ? ['-D', key] : ['-S', key, `--attr-value=${value}`])])
+      await outputOf(command, [
+        '-t',
+        ticket,
+        ...(value === undefined ? ['-D', key] : ['-S', key, `--attr-value=${value}`]),
+      ])
     },
     write: async (ticket, grant) => {
       await outputOf(command, ['-t', ticket, grant.state === 'granted' ? '-g' : '-r', ...attributesOf(grant, name)])

@@ -39,12 +39,24 @@ export function ticketNode(
   }
   const positions = mapOf(known.map((one, i) => [one.id, i] as const))
   const prerequisites = new List(
-    ticket.prerequisites.map(({ automatic, name, equal, value }) => rec({ byOperator: !automatic, name, equal, value })),
+    ticket.prerequisites.map(({ automatic, name, equal, value }) =>
+      rec({ byOperator: !automatic, name, equal, value }),
+    ),
   )
   const configs: Readonly<Record<string, Readonly<Record<string, Value>>>> = {
     ...(manual
       ? { ManualTicket: common }
-      : { Ticket: { ...common, expire, acquireAfter, keeps, positions, recheck: Math.ceil(timeout / 8), assisted: true } }),
+      : {
+          Ticket: {
+            ...common,
+            expire,
+            acquireAfter,
+            keeps,
+            positions,
+            recheck: Math.ceil(timeout / 8),
+            assisted: true,
+          },
+        }),
     Candidacy: {
       ...{ prerequisites, handler: ticket.handler.length > 0, renewalFreq, fresh: timeout * (retries + 1) },
       ...{ watches, floating, reportLife: 3 * surveyMs },

@@ -69,7 +69,13 @@ export async function watchSite(daemon: Assembly, cib: () => Cib, floating: bool
     const { bid, attributes = [], revoked, revoking = false, granted } = settings
     const left = Object.hasOwn(found.grants, ticket) ? (found.grants[ticket] ?? longest) : undefined
     const validFor = viewOf(host).manual ? (granted || left !== undefined ? longest : 0) : (left ?? 0)
-    host.hear(rec({ kind: 'Restore', bid: bid ? rec({ value: bid.value, failback: bid.failback }) : null, attributes: mapOf(attributes) }))
+    host.hear(
+      rec({
+        kind: 'Restore',
+        bid: bid ? rec({ value: bid.value, failback: bid.failback }) : null,
+        attributes: mapOf(attributes),
+      }),
+    )
     tell(found, [host])
     host.hear(rec({ kind: 'Resume', term: revoked ?? 0, revoked: revoked !== undefined, revoking, validFor }))
   }

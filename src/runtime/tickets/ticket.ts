@@ -216,7 +216,10 @@ export function serveTicket(
       if (value !== undefined && attributes.size >= mostAttributes && !attributes.has(name))
         throw new Error(`${ticket} has ${mostAttributes} attributes already`)
       const done = await set(rec({ kind: 'SetAttribute', name, value: value ?? null }))
-      await options.cib?.().setAttribute?.(ticket, name, value).catch((error: Error) => log('cib', `its attribute ${name} is not in the CIB: ${error.message}`))
+      await options
+        .cib?.()
+        .setAttribute?.(ticket, name, value)
+        .catch((error: Error) => log('cib', `its attribute ${name} is not in the CIB: ${error.message}`))
       return done
     },
     shutDown: () =>

@@ -2,6 +2,7 @@ import { attributed, type Cluster, type ControllerState } from '../../../../gen/
 import { optionsOf } from '../../../../gen/policy/options.ts'
 import { decrypted } from '../../../trace/encrypted.ts'
 import { quorumInfo } from '../../groups/quorum-info.ts'
+import { machineState } from '../../resources/machines.ts'
 import { resourcesStatus } from '../../resources/status.ts'
 import type { MemberStatus } from '../../tickets/member.ts'
 import type { TicketStatus } from '../../tickets/ticket.ts'
@@ -39,6 +40,15 @@ export function isQuorate(machine: Machine): boolean {
 export function isSettled(machine: Machine): boolean {
   const host = machine.processes.get('node')?.host
   return host !== undefined && resourcesStatus(host.node, host.state())?.settled === true
+}
+
+/** The scheduler has the current value of each attribute of this node, and none that is private. */
+export function attributesWritten({ processes, nodeid }: Machine): boolean {
+  const host = processes.get('node')?.host
+  if (!host) return false
+  const current = machineState(host.node, host.state(), 'Attributes')?.table.get(nodeid) ?? []
+  const seen = machineState(host.node, host.state(), 'Controller')?.attributes.get(nodeid)
+  return [...current].every(([name, one]) => seen?.get(name)?.exact === (one.private ? undefined : one.current?.exact))
 }
 
 /** At the member of this site, if that runs beside a running node. */

@@ -138,7 +138,9 @@ function ringNode(world: World, spec: Spec, machine: Machine): Start {
   const node = accepted(
     configureNode({ name: 'CorosyncController', machines: controllerMachines.map(spec) }, machine.nodeid, {
       ...machineConfigs(conf),
-      Controller: { initial: cluster, reloads: true },
+      // Small enough for these CIBs to meet them. A stuck agent must not hold up what a ticket waits for.
+      ControllerWords: { largestPart: 2000 },
+      Controller: { initial: cluster, reloads: true, ...(!world.setup.booth && { window: 3 }) },
       Nodelist: nodelistConfig(conf, { id: machine.nodeid, name: machine.name }),
     }),
   )
@@ -205,7 +207,9 @@ function handlerOf(world: World, machine: Machine, clock: Clock): RunHandler {
     new Promise(resolve => {
       signal.addEventListener('abort', () => resolve('killed'))
       if (!faultOn(world, machine, 'handler-hangs'))
-        clock.after(machine.r.between(5, 500), () => resolve(faultOn(world, machine, 'handler-fails') && 'exited with 1'))
+        clock.after(machine.r.between(5, 500), () =>
+          resolve(faultOn(world, machine, 'handler-fails') && 'exited with 1'),
+        )
     })
 }
 

@@ -1,7 +1,16 @@
 import type { Operator } from './operator.ts'
 import { type Fault, faultText, triggers } from './schedule.ts'
 import { whenRunning } from './system.ts'
-import { endProcess, folders, type Machine, memberOf, type Process, setInstance, setPower, type World } from './world.ts'
+import {
+  endProcess,
+  folders,
+  type Machine,
+  memberOf,
+  type Process,
+  setInstance,
+  setPower,
+  type World,
+} from './world.ts'
 
 /** A fault whose trigger does not come within this time begins without it. */
 const longestWait = 15_000

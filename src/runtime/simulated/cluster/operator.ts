@@ -40,7 +40,9 @@ export function createOperator(world: World): Operator {
     const at =
       unit === 'node' && !runs(machine, unit)
         ? (machine.site?.machines.find(one => runs(one, unit)) ?? machine)
-        : unit === 'booth' ? memberOf(machine) : machine
+        : unit === 'booth'
+          ? memberOf(machine)
+          : machine
     open++
     try {
       const answer = await request(world, at, unit, asked)
@@ -109,7 +111,12 @@ export function createOperator(world: World): Operator {
       case 'revoke':
         return void setTicket(machine, kind, subject)
       case 'bid':
-        return void ask(machine, 'booth', kind, { do: 'ticket-bid', ticket: subject, value: amount, failback: action === 'failback' })
+        return void ask(machine, 'booth', kind, {
+          do: 'ticket-bid',
+          ticket: subject,
+          value: amount,
+          failback: action === 'failback',
+        })
       case 'release':
         return void ask(machine, 'booth', kind, { do: 'ticket-release', ticket: subject })
       case 'standby':

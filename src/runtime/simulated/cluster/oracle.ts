@@ -105,7 +105,10 @@ export function createOracle(world: World, spec: Spec, excuses: (machine: Machin
 function checkOpposites(world: World, { site }: Machine, resource: string, promoted: boolean): void {
   if (resource !== replica && !isShared(world, resource, promoted)) return
   for (const [owned, role] of world.setup.booth?.dependents ?? []) {
-    const [one, other] = [holdersOf(site as Site, owned, role === 'Promoted')[0], holdersOf(site as Site, replica, false)[0]]
+    const [one, other] = [
+      holdersOf(site as Site, owned, role === 'Promoted')[0],
+      holdersOf(site as Site, replica, false)[0],
+    ]
     if (one && other) violate(world, 'oppositesApart', `${one.name} has ${owned} while ${other.name} has ${replica}`)
   }
 }

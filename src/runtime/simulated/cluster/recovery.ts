@@ -2,7 +2,7 @@ import type { Role } from '../../../../gen/promises.ts'
 import { recovered } from '../../../../gen/promises.ts'
 import { mapOf, rec } from '../../../core/value.ts'
 import { decrypted } from '../../../trace/encrypted.ts'
-import { clusterAt, inMaintenance, isQuorate, isSettled, ticketAt } from './beliefs.ts'
+import { attributesWritten, clusterAt, inMaintenance, isQuorate, isSettled, ticketAt } from './beliefs.ts'
 import { definitionOf, serialOf } from './cib.ts'
 import { keptDown } from './daemons.ts'
 import type { Operator } from './operator.ts'
@@ -51,6 +51,7 @@ function isIdle(world: World, machine: Machine, checked: boolean): boolean {
   if (units.some(unit => !keptDown(world, machine, unit) && !runs(machine, unit))) return false
   if (!checked || !runs(machine, 'node')) return true
   if (processes.get('node')?.leaving || world.clock.now() - busyAt < quiet) return false
+  if (!attributesWritten(machine)) return false
   return [...agents].every(one => one.recurring) && isSettled(machine) && !inMaintenance(machine)
 }
 

@@ -90,6 +90,12 @@ function* setScore(world: World, machine: Machine, resource: string): Generator<
   const instance = machine.resources.get(resource)
   const value = instance ? String(instance.promoted ? 10 : 5) : null
   if (value) report(world, machine, { kind: 'ScoreRequested', resource, machine: machine.nodeid })
+  // As ping and PAF do.
+  for (const more of [
+    { name: 'dampened', dampen: 2000 },
+    { name: 'private', private: true },
+  ])
+    request(world, machine, 'node', { do: 'attribute-set', value, ...more }).catch(() => undefined)
   let waiting = true
   request(world, machine, 'node', { do: 'attribute-set', name: `master-${resource}`, value })
     .catch(() => undefined)

@@ -169,7 +169,12 @@ export function createWorld(
   }
   for (const site of sites)
     for (const [i, name] of namesIn(site).entries())
-      add(name, site, site.conf.nodes[i]?.id ?? 0, setup.booth?.floating === false && i === 0 ? ['node', 'booth'] : ['node'])
+      add(
+        name,
+        site,
+        site.conf.nodes[i]?.id ?? 0,
+        setup.booth?.floating === false && i === 0 ? ['node', 'booth'] : ['node'],
+      )
   if (setup.booth) add(arbitrator, undefined, 0, ['booth'])
   return world
 }

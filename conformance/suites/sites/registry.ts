@@ -1,0 +1,156 @@
+import { setTimeout as sleep } from 'node:timers/promises'
+import { random } from '../../../src/core/random.ts'
+import type { Host } from '../../lab/hosts/host.ts'
+import type { Scenario } from './scenario.ts'
+import { floatingExpire, memberState, type Sites, takeover } from './sites.ts'
+
+/** A bid of 0 outlasts a stop that is longer than a lease; then fail-back by command and by itself. */
+async function bids(sites: Sites): Promise<void> {
+  const { a, b, arbitrator } = sites
+  await sites.succeeds(b, 'bid', '50')
+  sites.inject('shop-stop', `sleep ${takeover}`)
+  await sites.succeeds(a, 'bid', '0')
+  await sites.runsAt([b])
+  sites.inject('shop-stop', '')
+  sites.expect('a release needs a bidder', /no other site/.test((await sites.ticket(b, 'release')).output))
+  await sites.succeeds(a, 'bid', '100')
+  await sites.stays(takeover / 2)
+  await sites.succeeds(arbitrator, 'release')
+  await sites.runsAt(sites.first)
+  await sites.succeeds(b, 'bid', '200', '--failback')
+  await sites.runsAt([b])
+  await sites.succeeds(a, 'revoke')
+  sites.expect('nothing runs after the revoke', sites.lab.active('shop').length === 0)
+  await sites.stays(takeover / 2)
+  sites.expect('no node is fenced', sites.lab.power.requests.length === 0)
+}
+
+/** The member is killed, is moved by command, and loses its node. The service, on the last node, is never touched. */
+async function memberMoves(sites: Sites): Promise<void> {
+  await sites.succeeds(sites.member, 'bid', '70')
+  await sites.succeeds(sites.member, 'attribute', 'state', 'in sync')
+  await sites.succeeds(sites.b, 'bid', '60')
+  const renewed = (): Promise<void> =>
+    sites.until(
+      'the member renews the lease',
+      async () =>
+        (await sites.status(sites.member))?.state === 'Leader' && (await sites.status(sites.member))?.committed,
+    )
+  const movedFrom = (host: Host): Promise<void> =>
+    sites.until(`the member has left ${host.name}`, () => sites.member !== host && sites.status(sites.member))
+  await sites.stays(floatingExpire + 2, async () => {
+    const [first, second] = sites.first as [Host, Host]
+    await first.shell(`kill -9 $(cat ${memberState}/pid)`)
+    await renewed()
+    await sites.stackOf(first).standby(first, first.name, true)
+    await movedFrom(first)
+    await renewed()
+    await sites.stackOf(first).standby(first, first.name, false)
+    await second.powerOff()
+    await movedFrom(second)
+    await renewed()
+  })
+  const { bid } = (await sites.status(sites.member)) ?? {}
+  sites.expect('the bid has moved along', bid?.value === 70)
+  const { output } = await sites.ticket(sites.member, 'attribute', 'state')
+  sites.expect('so has the attribute', output.trim() === 'in sync')
+  await sites.succeeds(sites.member, 'bid', '0')
+  await sites.runsAt([sites.b])
+}
+
+/** Two nodes without fencing: both halves are quorate and start a member. The half with the lowest id keeps the ticket. */
+async function siteSplits(sites: Sites): Promise<void> {
+  const [first, second] = sites.first as [Host, Host]
+  sites.lab.bridge.drop(first.id, second.id)
+  sites.lab.bridge.drop(second.id, first.id)
+  await sites.until('the other half has a member that does not act', async () =>
+    /without fencing/.test((await sites.status(second))?.obstacle ?? ''),
+  )
+  await sites.until('shop runs in the first half alone', () => sites.lab.active('shop').join() === first.name)
+  sites.expect('the other half is refused', !(await sites.ticket(second, 'grant', '--immediate')).ok)
+  // Both halves have the site's address. The router of a real site would keep one path.
+  await second.shell('ip addr flush dev eth0 to 10.77.0.110')
+  await sites.stays(floatingExpire + 2)
+}
+
+type Fault = (sites: Sites, host: Host) => Promise<() => Promise<unknown>>
+const cutting =
+  (links: (host: Host, other: Host) => readonly (readonly [Host, Host])[]): Fault =>
+  async (sites, host) => {
+    for (const other of sites.lab.hosts.filter(one => one !== host))
+      for (const [from, to] of links(host, other)) sites.lab.bridge.drop(from.id, to.id)
+    return async () => sites.lab.bridge.heal()
+  }
+const ending =
+  (signal: 'KILL' | 'TERM', wipe: boolean): Fault =>
+  async (sites, host) => {
+    await host.signal('member', signal)
+    return async () => {
+      await sites.until('the member has exited', () => !host.runs('member'))
+      if (wipe) await host.shell(`rm -r ${memberState}`)
+      await sites.startMember(host)
+    }
+  }
+
+const faults: Readonly<Record<string, Fault>> = {
+  isolated: cutting((host, other) => [
+    [host, other],
+    [other, host],
+  ]),
+  deaf: cutting((host, other) => [[other, host]]),
+  mute: cutting((host, other) => [[host, other]]),
+  killed: ending('KILL', false),
+  wiped: ending('KILL', true),
+  'shut down': ending('TERM', false),
+  paused: async (_, host) => {
+    await host.signal('member', 'STOP')
+    return () => host.signal('member', 'CONT')
+  },
+  'powered off': async (sites, host) => {
+    await host.powerOff()
+    return async () => {
+      await sites.boot(host)
+      if (host !== sites.arbitrator) await sites.stackOf(host).start(host)
+      await sites.startMember(host)
+    }
+  },
+}
+
+/** Three faults, most of them at the owner, some in the middle of a fail-back. Stops take 2 s. */
+function randomFaults(seed: number): Scenario['play'] {
+  return async sites => {
+    const r = random(seed)
+    const both = [sites.a, sites.b]
+    for (const { name } of both) sites.lab.write(`faults/shop-stop-${name}`, 'sleep 2')
+    for (let round = 1; round <= 3; round++) {
+      const owner = both.find(one => sites.lab.active('shop').includes(one.name)) ?? sites.a
+      const other = both.find(one => one !== owner) as Host
+      if (r.chance(0.5)) {
+        await sites.succeeds(other, 'bid', String(round), '--failback')
+        await sleep(r.between(1000, 5000))
+      }
+      const [name, host] = [r.pick(Object.keys(faults)), r.pick([owner, owner, owner, other, sites.arbitrator])]
+      sites.lab.log(`fault: ${host.name} is ${name}`)
+      const repair = await (faults[name] as Fault)(sites, host)
+      await sleep(r.pick([r.between(0, takeover), takeover + 4, takeover + 4]) * 1000)
+      await repair()
+      await sites.runsAt(both)
+    }
+    const visits = sites.lab.samples.flatMap(({ active }) => active.shop ?? [])
+    sites.note(`shop changed sites ${visits.filter((one, i) => i > 0 && one !== visits[i - 1]).length} times`)
+  }
+}
+
+const floating = { nodes: 3, floating: true, lossPolicy: 'fence' } as const
+const firstSeed = 1 + 20 * (Number(process.env.MUSTER_SEED ?? 1) - 1)
+
+export const registryScenarios: Readonly<Record<string, Scenario>> = {
+  bids: { play: bids },
+  member_moves: { play: memberMoves, ...floating },
+  site_splits: { play: siteSplits, nodes: 2, floating: true, fencing: false },
+  pacemaker_bids: { play: bids, stack: 'pacemaker' },
+  pacemaker_member_moves: { play: memberMoves, stack: 'pacemaker', ...floating },
+  ...Object.fromEntries(
+    Array.from({ length: 20 }, (_, i) => [`random_${firstSeed + i}`, { play: randomFaults(firstSeed + i) }]),
+  ),
+}
