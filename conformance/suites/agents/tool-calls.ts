@@ -149,7 +149,7 @@ crm_attribute -l reboot -n 'fail-count-single#monitor_5000'
 crm_resource --wait --timeout=60s; crmadmin -S $(crmadmin -D | sed 's/.* //') | sed 's/op./DC/'
 crm_resource --refresh -r both >/dev/null; crm_resource --wait; crm_resource -r lower -W
 cibadmin --upgrade --force; cibadmin -Q | grep -o 'validate-with="[^"]*"'
-crm_mon -1 --fence-history | sed -n '/^Fencing History/,$p' | cut -d: -f1
+crm_mon -1 --fence-history | sed -n '/^Fencing History/,$p' | sed 's/ by op. for .*@op. / /; s/ at .*//'
 stonith_admin -L
 stonith_admin --history op2
 stonith_admin --history '*' --verbose | cut -d: -f1

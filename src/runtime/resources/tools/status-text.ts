@@ -6,7 +6,7 @@ import { resourceList } from '../../../policy/simulation/resource-list.ts'
 import { pacemakerVersion } from '../../groups/tool-verbs.ts'
 import type { FencingEvent } from '../fence-history.ts'
 import { type FailedAction, failCounts, failedActions } from './failures.ts'
-import { fencingLine } from './fencing-line.ts'
+import { statusLine } from './fencing-line.ts'
 import { instanceCounts, nodeAttributes } from './status-sections.ts'
 
 export interface TextOptions {
@@ -105,8 +105,7 @@ function fencingSections({ fencing, events }: TextOptions): readonly (readonly [
   const newest = events.toReversed()
   const isOvertaken = (event: FencingEvent, at: number): boolean =>
     newest.slice(0, at).some(one => one.target === event.target && one.status !== 'pending')
-  const lines = (wanted: (event: FencingEvent, at: number) => boolean) =>
-    newest.filter(wanted).map(one => fencingLine(one, fencing === 3))
+  const lines = (wanted: (event: FencingEvent, at: number) => boolean) => newest.filter(wanted).map(statusLine)
   return [
     ['Failed Fencing Actions', lines((one, at) => one.status === 'failed' && (fencing === 3 || !isOvertaken(one, at)))],
     fencing === 1

@@ -1,5 +1,5 @@
 import { exit, ToolError } from './exit.ts'
-import { fencingLine } from './fencing-line.ts'
+import { historyLine } from './fencing-line.ts'
 import { defineTool, findNode, lastOf, type Target, type Tool } from './tool.ts'
 import { select } from './xpath.ts'
 
@@ -43,7 +43,7 @@ function history(target: Target, node: string, verbose: boolean): string {
   const last = events.find(one => one.status === 'success')
   const shown = verbose ? events : events.filter(one => one.status === 'pending' || one === last)
   return counted(
-    shown.map(one => fencingLine(one, verbose)),
+    shown.map(one => historyLine(one, verbose)),
     'event',
   )
 }
