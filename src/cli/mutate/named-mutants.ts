@@ -7,6 +7,7 @@ import { interpretMachine } from '../../lang/interpret/machine.ts'
 import { mutated } from '../../lang/mutate.ts'
 import type { TModel, TMutant } from '../../lang/typed.ts'
 import { drilling } from '../../runtime/simulated/drill.ts'
+import { provideWords } from '../../specs/externs/words.ts'
 import { machinesOf, modelsOf, type Source } from '../../specs/load.ts'
 
 /** Beyond these a search is given up and random walks go on, always the same; beyond those a mutant has got away. */
@@ -22,9 +23,14 @@ export function violatedBy(
   const { program } = mutated(sources, mutant)
   if (!program) return mutant.models.map(({ name }) => ({ model: name, properties: [] }))
   const machines = machinesOf(program)
+  const machineOf = (name: string) => {
+    const machine = interpretMachine(machines.get(name) as never, program)
+    provideWords(machine)
+    return machine
+  }
   return mutant.models.map(({ name }) => {
     const model = modelsOf(program).get(name) as TModel
-    const closed = close(model, program, machine => interpretMachine(machines.get(machine) as never, program))
+    const closed = close(model, program, machineOf)
     if (!model.world.running) {
       const limits = { ...noLimits, states: mostStates }
       const { findings, limit } = explore(closed, limits, () => undefined, mutant.caught, usual)
