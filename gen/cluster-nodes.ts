@@ -242,7 +242,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster-nodes',
-  hash: 'ad38231699b3e558220e94eca67dc65632a9ad3f178b0b3709b4930d6a794861',
+  hash: '593d3592c7c848c6fda21f8cfbaf6a44b06b7b48294ebc8416917d5863c054c9',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -1496,27 +1496,27 @@ function onAnnouncedInActing(x: ControllerWork, { word, from: from2 }: Announced
   go(x)
 }
 
-/** spec/cluster.mu:573 */
+/** spec/cluster.mu:574 */
 function onEnough(x: ControllerWork): void {
   const { self, state } = x
-  if (!x.asked(184, self === min(state.members, '574:18'))) return x.refuse(184) // the first member says it
+  if (!x.asked(184, self === min(state.members, '575:18'))) return x.refuse(184) // the first member says it
   x.emit(Announce$({ kind: 'Announce', word: Enough$({ kind: 'Enough' }) }))
 }
 
-/** spec/cluster.mu:579 */
+/** spec/cluster.mu:580 */
 function onClock(x: ControllerWork, { now }: Clock): void {
   const { self, state } = x
   // the first member says it
-  if (!x.asked(185, size(state.members) !== 0 && self === min(state.members, '580:36'))) return x.refuse(185)
+  if (!x.asked(185, size(state.members) !== 0 && self === min(state.members, '581:36'))) return x.refuse(185)
   x.emit(Announce$({ kind: 'Announce', word: Ticks$({ kind: 'Ticks', now }) }))
 }
 
-/** spec/cluster.mu:583 */
+/** spec/cluster.mu:584 */
 function onShareNodelist(x: ControllerWork, { snapshot }: ShareNodelist): void {
   x.emit(Announce$({ kind: 'Announce', word: Lists$({ kind: 'Lists', snapshot }) }))
 }
 
-/** spec/cluster.mu:587 */
+/** spec/cluster.mu:588 */
 function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
   const { state } = x
   matched: {
@@ -1568,7 +1568,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
   }
 }
 
-/** spec/cluster.mu:646 */
+/** spec/cluster.mu:647 */
 function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
   const { state } = x
   if (x.asked(189, !same(tickets, state.replica.cluster.cib.tickets))) {
@@ -1585,7 +1585,7 @@ function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
   }
 }
 
-/** spec/cluster.mu:652 */
+/** spec/cluster.mu:653 */
 function onAttributesAre(x: ControllerWork, { written }: AttributesAre): void {
   const { state } = x
   if (!x.asked(193, !same(written, state.attributes))) return x.refuse(193) // nothing has changed
@@ -1596,19 +1596,19 @@ function onAttributesAre(x: ControllerWork, { written }: AttributesAre): void {
   }
 }
 
-/** spec/cluster.mu:659 */
+/** spec/cluster.mu:660 */
 function onParametersCompared(x: ControllerWork, { place: asked, reloadable: instances }: ParametersCompared): void {
   x.emit(Announce$({ kind: 'Announce', word: CanReload$({ kind: 'CanReload', place: asked, instances }) }))
 }
 
-/** spec/cluster.mu:664 */
+/** spec/cluster.mu:665 */
 function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): void {
   const { state } = x
   configureOfController(x, cluster, changed)
   if (!x.asked(197, state.phase === 'Acting')) return x.refuse(197) // only a ring that serves changes it
   for (const [n, h] of pairs(keepKeys(cluster.hosts, keysOf(state.reports)))) {
     for (const job of only(
-      valueAt(state.reports, n, '669:31').unprobed,
+      valueAt(state.reports, n, '670:31').unprobed,
       j => has(changed, j.name) || !isConfigured(j, cluster.cib),
     ).items) {
       state.reports = x.wrote(
@@ -1616,8 +1616,8 @@ function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): 
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, '670:9'), {
-            unprobed: without(valueAt(state.reports, n, '670:32').unprobed, setOf<Job>([job])),
+          alter(valueAt(state.reports, n, '671:9'), {
+            unprobed: without(valueAt(state.reports, n, '671:32').unprobed, setOf<Job>([job])),
           }),
         ),
       )
@@ -1628,14 +1628,14 @@ function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): 
   go(x)
 }
 
-/** spec/cluster.mu:714 */
+/** spec/cluster.mu:715 */
 function onAsk(x: ControllerWork, { order }: Ask): void {
   const { config, state } = x
   if (!x.asked(199, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(199) // it is for replication
-  x.arm(escalation, delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), '716:5'))
+  x.arm(escalation, delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), '717:5'))
 }
 
-/** Only a shutdown that is blocked is given up. Actions have their own timeouts. (spec/cluster.mu:733) */
+/** Only a shutdown that is blocked is given up. Actions have their own timeouts. (spec/cluster.mu:734) */
 function onEscalation(x: ControllerWork): void {
   const { config, state } = x
   if (x.asked(200, state.phase === 'Acting' && underWay(x))) {
@@ -1646,14 +1646,14 @@ function onEscalation(x: ControllerWork): void {
   }
 }
 
-/** spec/cluster.mu:742 */
+/** spec/cluster.mu:743 */
 function onAnswer(x: ControllerWork, { id }: Answer): void {
   if (!x.asked(201, id === farewell)) return x.refuse(201) // it is for the host
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
 }
 
-/** spec/cluster.mu:954 */
+/** spec/cluster.mu:955 */
 function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
   // a recurring operation finds what it did before
@@ -1662,7 +1662,7 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   x.emit(Announce$({ kind: 'Announce', word: Ran$({ kind: 'Ran', job, ending }) }))
 }
 
-/** To fence a member ends the ring, so the announcement may come too late for it. (spec/cluster.mu:961) */
+/** To fence a member ends the ring, so the announcement may come too late for it. (spec/cluster.mu:962) */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
   if (x.asked(204, done2 && action !== 'on')) {
@@ -1864,24 +1864,25 @@ function followMigration(x: ControllerWork, job: Job, reprobe: boolean): void {
     state.lasting = x.wrote(33, union(state.lasting, arrivals(state.steps, job)))
   }
   if (!x.asked(34, reprobe || job.task === 'migrate_from')) return // it says nothing of other nodes
+  const names = setOf<string>([job.name])
   // another node or instance is still in doubt
   if (!x.asked(
     35,
     !pairs(state.steps).some(
-      ([id, s]) => concerns(s, setOf<string>([job.name])) && (isReprobe(s) || !reprobe && has(keysOf(state.routes), id))
+      ([id, s]) => concerns(s, names) && (isReprobe(s) || !reprobe && has(keysOf(state.routes), id))
     ),
   )) return
   if (x.asked(36, !state.stale)) {
-    state.doubted = x.wrote(37, without(state.doubted, setOf<string>([job.name])))
+    state.doubted = x.wrote(37, without(state.doubted, names))
   }
 }
 
-/** spec/cluster.mu:546 */
+/** spec/cluster.mu:547 */
 function fencedAt(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   state.fenced = x.wrote(38, without(state.fenced, setOf<NodeId>([node])))
   if (!x.asked(39, has(keysOf(state.replica.cluster.hosts), node))) return // it has no part in this
-  const h = valueAt(state.replica.cluster.hosts, node, '549:13')
+  const h = valueAt(state.replica.cluster.hosts, node, '550:13')
   state.replica = x.wrote(
     40,
     alter(state.replica, {
@@ -1890,8 +1891,8 @@ function fencedAt(x: ControllerWork, node: NodeId): void {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             h,
-            down(itemAt(state.replica.cluster.cib.nodes, h, '550:42')),
-            '550:5',
+            down(itemAt(state.replica.cluster.cib.nodes, h, '551:42')),
+            '551:5',
           ),
         }),
       }),
@@ -1909,17 +1910,17 @@ function fencedAt(x: ControllerWork, node: NodeId): void {
   }
 }
 
-/** spec/cluster.mu:563 */
+/** spec/cluster.mu:564 */
 function unfencedAt(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   // nobody waits for it
   if (!x.asked(
     44,
     has(keysOf(state.fencing), node) &&
-      valueAt(state.fencing, node, '564:36').action === 'on' &&
+      valueAt(state.fencing, node, '565:36').action === 'on' &&
       has(keysOf(state.replica.cluster.hosts), node),
   )) return
-  const h = valueAt(state.replica.cluster.hosts, node, '566:13')
+  const h = valueAt(state.replica.cluster.hosts, node, '567:13')
   finish(
     x,
     setOf<number>(
@@ -1935,7 +1936,7 @@ function unfencedAt(x: ControllerWork, node: NodeId): void {
   }
 }
 
-/** There may be no transition yet, or a stale one, to say which devices are barred. (spec/cluster.mu:604) */
+/** There may be no transition yet, or a stale one, to say which devices are barred. (spec/cluster.mu:605) */
 function orderFencing(x: ControllerWork, node: NodeId, action: string, origin: NodeId): void {
   const { state } = x
   const unusable = given(
@@ -1945,7 +1946,7 @@ function orderFencing(x: ControllerWork, node: NodeId, action: string, origin: N
         ? barredOn(decided(state.replica.cluster.cib).work, it)
         : setOf<string>(state.replica.cluster.cib.resources.items.map(r => r.name)),
   )
-  const request = alter(requestFor(x, valueAt(state.replica.cluster.hosts, node, '609:30'), action), {
+  const request = alter(requestFor(x, valueAt(state.replica.cluster.hosts, node, '610:30'), action), {
     delay: 0,
     barred: unusable,
   })
@@ -1954,7 +1955,7 @@ function orderFencing(x: ControllerWork, node: NodeId, action: string, origin: N
 
 /**
  * Of a group or clone, all its primitives. The name may also be one that is no longer configured.
- * (spec/cluster.mu:614)
+ * (spec/cluster.mu:615)
  */
 function cleanUp(x: ControllerWork, resource: string, nodes: SortedSet<NodeId>): void {
   const { self, state } = x
@@ -1963,8 +1964,8 @@ function cleanUp(x: ControllerWork, resource: string, nodes: SortedSet<NodeId>):
     setOf<string>([resource]),
     setOf<string>(
       indices(cib.resources).items.filter(
-        e => lineage(cib, e).items.some(p => itemAt(cib.resources, p, '621:46').name === resource)
-      ).map(e => itemAt(cib.resources, e, '619:11').name),
+        e => lineage(cib, e).items.some(p => itemAt(cib.resources, p, '622:46').name === resource)
+      ).map(e => itemAt(cib.resources, e, '620:11').name),
     ),
   )
   for (const name2 of names.items) {
@@ -1989,19 +1990,19 @@ function cleanUp(x: ControllerWork, resource: string, nodes: SortedSet<NodeId>):
 
 /**
  * History is erased only when the probes can follow at once. Meanwhile a resource could be removed or changed, and never be found.
- * (spec/cluster.mu:632)
+ * (spec/cluster.mu:633)
  */
 function eraseHistories(x: ControllerWork): void {
   const { self, state } = x
   const cib = state.replica.cluster.cib
   state.own = x.wrote(51, cleaned(state.own, get(state.cleanups, self) ?? emptySet<string>(), underDeadman(cib), cib))
   for (const [n, h] of pairs(keepKeys(state.replica.cluster.hosts, keysOf(state.cleanups)))) {
-    learn(x, h, cleaned(known(x, h), valueAt(state.cleanups, n, '636:53'), underDeadman(cib), cib))
+    learn(x, h, cleaned(known(x, h), valueAt(state.cleanups, n, '637:53'), underDeadman(cib), cib))
   }
   state.cleanups = x.wrote(52, emptyMap<NodeId, SortedSet<string>>())
 }
 
-/** spec/cluster.mu:640 */
+/** spec/cluster.mu:641 */
 function watch(x: ControllerWork, ticket: string, leaving: boolean): void {
   const { state } = x
   if (!x.asked(53, leaving !== has(keysOf(state.vacant), ticket))) return // it is as it was
@@ -2016,7 +2017,7 @@ function watch(x: ControllerWork, ticket: string, leaving: boolean): void {
 
 /**
  * Another configuration under the present status. It may have other nodes, or have them in other places.
- * (spec/cluster.mu:679)
+ * (spec/cluster.mu:680)
  */
 function configureOfController(x: ControllerWork, given2: Cluster, changed: SortedSet<string>): void {
   const { self, state } = x
@@ -2031,13 +2032,13 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
   })
   for (const [n, h] of pairs(given2.hosts)) {
     if (x.asked(58, has(keysOf(before2.hosts), n))) {
-      const old = itemAt(before2.cib.nodes, valueAt(before2.hosts, n, '691:36'), '691:19')
+      const old = itemAt(before2.cib.nodes, valueAt(before2.hosts, n, '692:36'), '692:19')
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
-          updated(alter(itemAt(cib.nodes, h, '692:33'), { peer: old.peer }), outdated(ownOf(old), changed)),
-          '692:9',
+          updated(alter(itemAt(cib.nodes, h, '693:33'), { peer: old.peer }), outdated(ownOf(old), changed)),
+          '693:9',
         ),
       })
     } else if (x.asked(59, has(keysOf(state.reports), n))) {
@@ -2045,8 +2046,8 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
         nodes: replaceAt(
           cib.nodes,
           h,
-          present(itemAt(cib.nodes, h, '694:33'), valueAt(state.reports, n, '694:47').own),
-          '694:9',
+          present(itemAt(cib.nodes, h, '695:33'), valueAt(state.reports, n, '695:47').own),
+          '695:9',
         ),
       })
     }
@@ -2059,7 +2060,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
         state.steps,
         mapOf<number, number>(
           pairs(keepKeys(before2.hosts, keysOf(given2.hosts))).map(
-            ([n2, h2]) => [h2, valueAt(given2.hosts, n2, '699:40')] as const
+            ([n2, h2]) => [h2, valueAt(given2.hosts, n2, '700:40')] as const
           ),
         ),
       ),
@@ -2074,7 +2075,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
   state.replica = x.wrote(67, alter(state.replica, { cluster: alter(given2, { cib }) }))
 }
 
-/** spec/cluster.mu:719 */
+/** spec/cluster.mu:720 */
 function retire(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   const h = get(state.replica.cluster.hosts, node)
@@ -2087,17 +2088,17 @@ function retire(x: ControllerWork, node: NodeId): void {
     state.stale = x.wrote(69, true)
     if (!x.asked(70, node === self)) return // another node shuts down
     state.own = x.wrote(71, marked(state.own, 'shutdown', flag(true)))
-    x.arm(escalation, delay(patience(x), '727:9'))
+    x.arm(escalation, delay(patience(x), '728:9'))
   }
 }
 
-/** spec/cluster.mu:750 */
+/** spec/cluster.mu:751 */
 function go(x: ControllerWork): void {
   const { state } = x
   state.replica = x.wrote(
     72,
     alter(state.replica, {
-      place: alter(state.replica.place, { index: int(state.replica.place.index + 1, '751:28') }),
+      place: alter(state.replica.place, { index: int(state.replica.place.index + 1, '752:28') }),
     }),
   )
   advance(x)
@@ -2113,7 +2114,7 @@ function go(x: ControllerWork): void {
 
 /**
  * An aborted transition is followed by another when its actions have ended. Fencing goes on across transitions.
- * (spec/cluster.mu:764)
+ * (spec/cluster.mu:765)
  */
 function advance(x: ControllerWork): void {
   const { config, state } = x
@@ -2137,7 +2138,7 @@ function advance(x: ControllerWork): void {
   }
   let next: List<number> = takeReady(x)
   for (let turn = 0; x.asked(83, size(next) !== 0); turn++) {
-    round(turn, 100000, '776:5')
+    round(turn, 100000, '777:5')
     for (const id of next.items) {
       admit(x, id)
     }
@@ -2148,13 +2149,13 @@ function advance(x: ControllerWork): void {
     x,
     mapOf<NodeId, Request>(
       pairs(state.replica.cluster.hosts).filter(([n, h2]) => has(keysOf(actions), h2)).map(
-        ([n, h2]) => [n, requestFor(x, h2, valueAt(actions, h2, '781:30'))] as const
+        ([n, h2]) => [n, requestFor(x, h2, valueAt(actions, h2, '782:30'))] as const
       ),
     ),
   )
 }
 
-/** What `ready` says of all steps. Those are looked through only when none has begun. (spec/cluster.mu:785) */
+/** What `ready` says of all steps. Those are looked through only when none has begun. (spec/cluster.mu:786) */
 function takeReady(x: ControllerWork): List<number> {
   const { state } = x
   const next = new List<number>(
@@ -2167,17 +2168,17 @@ function takeReady(x: ControllerWork): List<number> {
     85,
     size(next) !== 0 ||
       size(state.index.flying) !== 0 ||
-      state.index.fences.items.some(id2 => valueAt(state.steps, id2, '788:71').begun),
+      state.index.fences.items.some(id2 => valueAt(state.steps, id2, '789:71').begun),
   )) {
     return next
   }
   return ready(state.steps)
 }
 
-/** spec/cluster.mu:795 */
+/** spec/cluster.mu:796 */
 function admit(x: ControllerWork, id: number): void {
   const { state } = x
-  const h = windowOf(valueAt(state.steps, id, '796:20').deed)
+  const h = windowOf(valueAt(state.steps, id, '797:20').deed)
   matched: {
     if (h !== null) {
       if (x.asked(86, isFull(x, h))) {
@@ -2192,18 +2193,18 @@ function admit(x: ControllerWork, id: number): void {
   }
 }
 
-/** spec/cluster.mu:801 */
+/** spec/cluster.mu:802 */
 function refill(x: ControllerWork, host: number): void {
   const { state } = x
-  let rest: List<number> = valueAt(state.backlog, host, '802:16')
-  const limit = size(valueAt(state.backlog, host, '803:54'))
+  let rest: List<number> = valueAt(state.backlog, host, '803:16')
+  const limit = size(valueAt(state.backlog, host, '804:54'))
   for (let turn = 0; x.asked(88, size(rest) !== 0 && !isFull(x, host)); turn++) {
-    round(turn, limit, '803:5')
+    round(turn, limit, '804:5')
     if (x.asked(
       89,
-      has(state.steps, itemAt(rest, 0, '805:10')) && !valueAt(state.steps, itemAt(rest, 0, '805:41'), '805:35').begun,
+      has(state.steps, itemAt(rest, 0, '806:10')) && !valueAt(state.steps, itemAt(rest, 0, '806:41'), '806:35').begun,
     )) {
-      fire(x, itemAt(rest, 0, '805:63'))
+      fire(x, itemAt(rest, 0, '806:63'))
     }
     rest = drop(rest, 1)
   }
@@ -2215,27 +2216,27 @@ function refill(x: ControllerWork, host: number): void {
   )
 }
 
-/** spec/cluster.mu:811 */
+/** spec/cluster.mu:812 */
 function finish(x: ControllerWork, over: SortedSet<number>): void {
   const { state } = x
   for (const id of over.items) {
     state.due = x.wrote(91, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
-    state.index = x.wrote(92, withoutStep(state.index, id, valueAt(state.steps, id, '814:39')))
+    state.index = x.wrote(92, withoutStep(state.index, id, valueAt(state.steps, id, '815:39')))
     state.steps = x.wrote(93, dropKeys(state.steps, setOf<number>([id])))
   }
 }
 
-/** spec/cluster.mu:824 */
+/** spec/cluster.mu:825 */
 function windDown(x: ControllerWork): void {
   for (let turn = 0; x.asked(94, size(unblockedLasting(x)) !== 0); turn++) {
-    round(turn, 10000, '825:5')
+    round(turn, 10000, '826:5')
     for (const id of unblockedLasting(x).items) {
       fire(x, id)
     }
   }
 }
 
-/** spec/cluster.mu:830 */
+/** spec/cluster.mu:831 */
 function compareParameters(x: ControllerWork): void {
   const { self, state } = x
   for (const [n, h] of pairs(
@@ -2244,7 +2245,7 @@ function compareParameters(x: ControllerWork): void {
       keysOf(state.comparing),
     ),
   )) {
-    const instances = outdatedOn(itemAt(state.replica.cluster.cib.nodes, h, '832:34'))
+    const instances = outdatedOn(itemAt(state.replica.cluster.cib.nodes, h, '833:34'))
     if (x.asked(95, size(instances) !== 0)) {
       state.comparing = x.wrote(96, put(state.comparing, n, state.replica.place))
       if (x.asked(97, n === self)) {
@@ -2254,7 +2255,7 @@ function compareParameters(x: ControllerWork): void {
   }
 }
 
-/** spec/cluster.mu:840 */
+/** spec/cluster.mu:841 */
 function fence(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
   const { state } = x
   if (!x.asked(98, !same(requests, state.fencing))) return // it goes on
@@ -2262,7 +2263,7 @@ function fence(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
   x.emit(FencingNeeded$({ kind: 'FencingNeeded', requests }))
 }
 
-/** spec/cluster.mu:846 */
+/** spec/cluster.mu:847 */
 function plan(x: ControllerWork): void {
   const { state } = x
   state.partial = x.wrote(100, underWay(x))
@@ -2276,8 +2277,8 @@ function plan(x: ControllerWork): void {
       nodes: replaceAt(
         cib.nodes,
         h,
-        withReloads(itemAt(cib.nodes, h, '852:35'), valueAt(state.reloadable, n, '852:49')),
-        '852:7',
+        withReloads(itemAt(cib.nodes, h, '853:35'), valueAt(state.reloadable, n, '853:49')),
+        '853:7',
       ),
     })
   }
@@ -2309,7 +2310,7 @@ function plan(x: ControllerWork): void {
   )
   for (const [ticket, done2] of pairs(state.vacant)) {
     state.vacant = x.wrote(115, put(state.vacant, ticket, !state.partial && vacated(transition.work, all, ticket)))
-    if (x.asked(116, valueAt(state.vacant, ticket, '870:10') && !done2)) {
+    if (x.asked(116, valueAt(state.vacant, ticket, '871:10') && !done2)) {
       x.emit(TicketStopped$({ kind: 'TicketStopped', ticket }))
     }
   }
@@ -2325,14 +2326,14 @@ function plan(x: ControllerWork): void {
   }
 }
 
-/** spec/cluster.mu:900 */
+/** spec/cluster.mu:901 */
 function fire(x: ControllerWork, id: number): void {
   const { state } = x
-  const step = valueAt(state.steps, id, '901:16')
+  const step = valueAt(state.steps, id, '902:16')
   if (x.asked(121, hostOf(step) === null)) {
     finish(x, setOf<number>([id]))
   } else {
-    state.steps = x.wrote(122, put(state.steps, id, alter(valueAt(state.steps, id, '905:7'), { begun: true })))
+    state.steps = x.wrote(122, put(state.steps, id, alter(valueAt(state.steps, id, '906:7'), { begun: true })))
     state.index = x.wrote(123, withBegun(state.index, id, step.deed))
   }
   const it = step.deed
@@ -2350,7 +2351,7 @@ function fire(x: ControllerWork, id: number): void {
             put(
               state.reports,
               n,
-              alter(valueAt(state.reports, n, '914:13'), {
+              alter(valueAt(state.reports, n, '915:13'), {
                 unprobed: only(report.unprobed, j => !sameResource(j, job)),
               }),
             ),
@@ -2410,8 +2411,8 @@ function fire(x: ControllerWork, id: number): void {
               nodes: replaceAt(
                 state.replica.cluster.cib.nodes,
                 h6,
-                departed(itemAt(state.replica.cluster.cib.nodes, h6, '942:50')),
-                '942:9',
+                departed(itemAt(state.replica.cluster.cib.nodes, h6, '943:50')),
+                '943:9',
               ),
             }),
           }),
@@ -2472,48 +2473,48 @@ function known({ state }: ControllerReading, host: number): Own {
   return ownOf(itemAt(state.replica.cluster.cib.nodes, host, '507:36'))
 }
 
-/** spec/cluster.mu:712 */
+/** spec/cluster.mu:713 */
 function patience(x: ControllerReading): number {
-  return int(time(settings(x), 'shutdown-escalation', 1200000) * 1, '712:29')
+  return int(time(settings(x), 'shutdown-escalation', 1200000) * 1, '713:29')
 }
 
-/** spec/cluster.mu:761 */
+/** spec/cluster.mu:762 */
 function underWay({ state }: ControllerReading): boolean {
   return size(state.index.flying) !== 0 || state.replica.cluster.cib.nodes.items.some(node => busy(node))
 }
 
-/** spec/cluster.mu:794 */
+/** spec/cluster.mu:795 */
 function isFull({ config, state }: ControllerReading, host: number): boolean {
   return (get(state.index.load, host) ?? 0) >= config.window
 }
 
-/** spec/cluster.mu:819 */
+/** spec/cluster.mu:820 */
 function unblockedLasting({ state }: ControllerReading): SortedSet<number> {
   return only(
     state.lasting,
     id => has(state.steps, id) &&
-      !valueAt(state.steps, id, '822:31').begun &&
-      !valueAt(state.steps, id, '822:63').after.items.some(other => has(state.steps, other)),
+      !valueAt(state.steps, id, '823:31').begun &&
+      !valueAt(state.steps, id, '823:63').after.items.some(other => has(state.steps, other)),
   )
 }
 
-/** spec/cluster.mu:882 */
+/** spec/cluster.mu:883 */
 function requestFor(x: ControllerReading, host: number, action: string): Request {
   const { state } = x
   return Request$({
-    name: itemAt(state.replica.cluster.cib.nodes, host, '886:11').name,
+    name: itemAt(state.replica.cluster.cib.nodes, host, '887:11').name,
     action,
     timeout: time(settings(x), 'fencing-timeout', time(settings(x), 'stonith-timeout', 60000)),
-    delay: action === 'on' ? 0 : int(1000 * (get(state.delays, host) ?? 0), '889:42'),
+    delay: action === 'on' ? 0 : int(1000 * (get(state.delays, host) ?? 0), '890:42'),
     barred: state.barred,
     succeeded: emptySet<Call>(),
   })
 }
 
-/** spec/cluster.mu:894 */
+/** spec/cluster.mu:895 */
 function initiated({ state }: ControllerReading, before2: Own, id: number, job: Job): Own {
   return has(state.routes, id)
-    ? routed(begun(before2, job), job, valueAt(state.routes, id, '898:65'), state.replica.cluster.cib)
+    ? routed(begun(before2, job), job, valueAt(state.routes, id, '899:65'), state.replica.cluster.cib)
     : begun(before2, job)
 }
 
@@ -2570,113 +2571,113 @@ const sites: readonly Site[] = [
   /* 32 */ { kind: 'if', file, line: 539, column: 8, text: 'job.task == "migrate_to"' },
   /* 33 */ { kind: 'assign', file, line: 539, column: 35, text: 'lasting := lasting + arrivals(steps, job)', field: 'lasting' },
   /* 34 */ { kind: 'when', file, line: 540, column: 10, text: 'reprobe or job.task == "migrate_from"', reason: 'it says nothing of other nodes' },
-  /* 35 */ { kind: 'when', file, line: 541, column: 10, text: 'no id, s in steps: concerns(s, { job.name }) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
-  /* 36 */ { kind: 'if', file, line: 543, column: 8, text: 'not stale' },
-  /* 37 */ { kind: 'assign', file, line: 543, column: 20, text: 'doubted := doubted - { job.name }', field: 'doubted' },
-  /* 38 */ { kind: 'assign', file, line: 547, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 39 */ { kind: 'when', file, line: 548, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'it has no part in this' },
-  /* 40 */ { kind: 'assign', file, line: 550, column: 5, text: 'replica.cluster.cib.nodes[h] := down(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 41 */ { kind: 'if', file, line: 553, column: 8, text: 'node in members or over == {}' },
-  /* 42 */ { kind: 'assign', file, line: 553, column: 40, text: 'stale := true', field: 'stale' },
-  /* 43 */ { kind: 'if', file, line: 557, column: 8, text: 'node == self' },
-  /* 44 */ { kind: 'when', file, line: 564, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'nobody waits for it' },
-  /* 45 */ { kind: 'if', file, line: 570, column: 8, text: 'node == self' },
-  /* 46 */ { kind: 'assign', file, line: 570, column: 23, text: 'own := unfenced(own)', field: 'own' },
-  /* 47 */ { kind: 'if', file, line: 624, column: 10, text: 'self in nodes' },
-  /* 48 */ { kind: 'assign', file, line: 624, column: 26, text: 'own := forgiven(own, name)', field: 'own' },
-  /* 49 */ { kind: 'assign', file, line: 627, column: 5, text: 'cleanups := cleanups + { n: (get(cleanups, n) ?? {}) + names for n in nodes }', field: 'cleanups' },
-  /* 50 */ { kind: 'assign', file, line: 628, column: 5, text: 'stale := true', field: 'stale' },
-  /* 51 */ { kind: 'assign', file, line: 634, column: 5, text: 'own := cleaned(own, get(cleanups, self) ?? {}, underDeadman(cib), cib)', field: 'own' },
-  /* 52 */ { kind: 'assign', file, line: 637, column: 5, text: 'cleanups := {}', field: 'cleanups' },
-  /* 53 */ { kind: 'when', file, line: 641, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'it is as it was' },
-  /* 54 */ { kind: 'assign', file, line: 642, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
-  /* 55 */ { kind: 'assign', file, line: 643, column: 5, text: 'stale := true', field: 'stale' },
-  /* 56 */ { kind: 'assign', file, line: 680, column: 5, text: 'own := outdated(own, changed)', field: 'own' },
-  /* 57 */ { kind: 'assign', file, line: 681, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
-  /* 58 */ { kind: 'if', file, line: 690, column: 10, text: 'n in keys(before.hosts)' },
-  /* 59 */ { kind: 'if', file, line: 693, column: 17, text: 'n in keys(reports)' },
-  /* 60 */ { kind: 'if', file, line: 698, column: 8, text: 'given.hosts != before.hosts' },
-  /* 61 */ { kind: 'assign', file, line: 699, column: 7, text: 'steps := carriedOver(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
-  /* 62 */ { kind: 'assign', file, line: 700, column: 7, text: 'index := indexOf(steps)', field: 'index' },
-  /* 63 */ { kind: 'if', file, line: 702, column: 8, text: 'changed != {}' },
-  /* 64 */ { kind: 'assign', file, line: 703, column: 7, text: 'comparing := {}', field: 'comparing' },
-  /* 65 */ { kind: 'assign', file, line: 704, column: 7, text: 'reloadable := {}', field: 'reloadable' },
-  /* 66 */ { kind: 'assign', file, line: 706, column: 5, text: 'stale := true', field: 'stale' },
-  /* 67 */ { kind: 'assign', file, line: 707, column: 5, text: 'replica.cluster := given with { cib: cib }', field: 'replica' },
-  /* 68 */ { kind: 'if', file, line: 721, column: 18, text: 'node == self' },
-  /* 69 */ { kind: 'assign', file, line: 724, column: 9, text: 'stale := true', field: 'stale' },
-  /* 70 */ { kind: 'when', file, line: 725, column: 14, text: 'node == self', reason: 'another node shuts down' },
-  /* 71 */ { kind: 'assign', file, line: 726, column: 9, text: 'own := marked(own, "shutdown", Some(flag(true)))', field: 'own' },
-  /* 72 */ { kind: 'assign', file, line: 751, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
-  /* 73 */ { kind: 'if', file, line: 754, column: 8, text: 'not underWay() and (partial or idle() and exists _, done in vacant: not done)' },
-  /* 74 */ { kind: 'assign', file, line: 755, column: 7, text: 'stale := true', field: 'stale' },
-  /* 75 */ { kind: 'when', file, line: 765, column: 10, text: 'not waits', reason: 'nodes may still come' },
-  /* 76 */ { kind: 'if', file, line: 766, column: 8, text: 'stale' },
-  /* 77 */ { kind: 'if', file, line: 767, column: 8, text: 'stale and config.reloads and not underWay()' },
-  /* 78 */ { kind: 'if', file, line: 768, column: 8, text: 'stale and (not underWay() and comparing == {} or overdue(replica.cluster.cib))' },
-  /* 79 */ { kind: 'if', file, line: 769, column: 8, text: 'stale' },
-  /* 80 */ { kind: 'assign', file, line: 770, column: 7, text: 'due := {}', field: 'due' },
-  /* 81 */ { kind: 'assign', file, line: 771, column: 7, text: 'backlog := {}', field: 'backlog' },
-  /* 82 */ { kind: 'when', file, line: 773, column: 10, text: 'not stale', reason: 'actions are in flight' },
-  /* 83 */ { kind: 'while', file, line: 776, column: 11, text: 'next != []' },
-  /* 84 */ { kind: 'assign', file, line: 787, column: 5, text: 'due := {}', field: 'due' },
-  /* 85 */ { kind: 'if', file, line: 788, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
-  /* 86 */ { kind: 'where', file, line: 797, column: 21, text: 'isFull(h)' },
-  /* 87 */ { kind: 'assign', file, line: 797, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
-  /* 88 */ { kind: 'while', file, line: 803, column: 11, text: 'rest != [] and not isFull(host)' },
-  /* 89 */ { kind: 'if', file, line: 805, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
-  /* 90 */ { kind: 'assign', file, line: 808, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
-  /* 91 */ { kind: 'assign', file, line: 813, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
-  /* 92 */ { kind: 'assign', file, line: 814, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
-  /* 93 */ { kind: 'assign', file, line: 815, column: 7, text: 'steps := steps - { id }', field: 'steps' },
-  /* 94 */ { kind: 'while', file, line: 825, column: 11, text: 'unblockedLasting() != {}' },
-  /* 95 */ { kind: 'if', file, line: 833, column: 10, text: 'instances != {}' },
-  /* 96 */ { kind: 'assign', file, line: 834, column: 9, text: 'comparing[n] := replica.place', field: 'comparing' },
-  /* 97 */ { kind: 'if', file, line: 835, column: 12, text: 'n == self' },
-  /* 98 */ { kind: 'when', file, line: 841, column: 10, text: 'requests != fencing', reason: 'it goes on' },
-  /* 99 */ { kind: 'assign', file, line: 842, column: 5, text: 'fencing := requests', field: 'fencing' },
-  /* 100 */ { kind: 'assign', file, line: 847, column: 5, text: 'partial := underWay()', field: 'partial' },
-  /* 101 */ { kind: 'if', file, line: 848, column: 8, text: 'cleanups != {} and not partial' },
-  /* 102 */ { kind: 'assign', file, line: 854, column: 5, text: 'stale := false', field: 'stale' },
-  /* 103 */ { kind: 'assign', file, line: 858, column: 5, text: 'steps := if partial then urgentSteps(all, steps, cib) else withoutDoubtfulStarts(all, transition.work)', field: 'steps' },
-  /* 104 */ { kind: 'if', file, line: 859, column: 8, text: 'doubted != {}' },
-  /* 105 */ { kind: 'assign', file, line: 859, column: 24, text: 'doubted := doubted & { r.name for r in cib.resources }', field: 'doubted' },
-  /* 106 */ { kind: 'if', file, line: 860, column: 8, text: 'not partial' },
-  /* 107 */ { kind: 'assign', file, line: 860, column: 22, text: 'steps := withReprobes(steps, transition.work, doubted)', field: 'steps' },
-  /* 108 */ { kind: 'assign', file, line: 861, column: 5, text: 'exposed := doubted != {} and hasUnfenced(all, transition.work)', field: 'exposed' },
-  /* 109 */ { kind: 'assign', file, line: 862, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 110 */ { kind: 'assign', file, line: 863, column: 5, text: 'due := keys(steps)', field: 'due' },
-  /* 111 */ { kind: 'assign', file, line: 864, column: 5, text: 'backlog := {}', field: 'backlog' },
-  /* 112 */ { kind: 'assign', file, line: 865, column: 5, text: 'routes := routesOf(steps, transition.work)', field: 'routes' },
-  /* 113 */ { kind: 'assign', file, line: 866, column: 5, text: 'lasting := unabortable(steps, transition.work)', field: 'lasting' },
-  /* 114 */ { kind: 'assign', file, line: 867, column: 5, text: 'delays := { a.host ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
-  /* 115 */ { kind: 'assign', file, line: 869, column: 7, text: 'vacant[ticket] := not partial and vacated(transition.work, all, ticket)', field: 'vacant' },
-  /* 116 */ { kind: 'if', file, line: 870, column: 10, text: 'vacant[ticket] and not done' },
-  /* 117 */ { kind: 'if', file, line: 872, column: 8, text: 'handsOver(transition.work, steps)' },
-  /* 118 */ { kind: 'assign', file, line: 872, column: 44, text: 'partial := true', field: 'partial' },
-  /* 119 */ { kind: 'assign', file, line: 874, column: 15, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
-  /* 120 */ { kind: 'assign', file, line: 876, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
-  /* 121 */ { kind: 'if', file, line: 902, column: 8, text: 'hostOf(step) == None' },
-  /* 122 */ { kind: 'assign', file, line: 905, column: 7, text: 'steps[id].begun := true', field: 'steps' },
-  /* 123 */ { kind: 'assign', file, line: 906, column: 7, text: 'index := withBegun(index, id, step.deed)', field: 'index' },
-  /* 124 */ { kind: 'if', file, line: 911, column: 12, text: 'id in routes' },
-  /* 125 */ { kind: 'assign', file, line: 911, column: 27, text: 'doubted := doubted + { job.name }', field: 'doubted' },
-  /* 126 */ { kind: 'if', file, line: 913, column: 14, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
-  /* 127 */ { kind: 'assign', file, line: 914, column: 13, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
-  /* 128 */ { kind: 'when', file, line: 917, column: 14, text: 'Some(h) == place()', reason: 'another node runs it' },
-  /* 129 */ { kind: 'assign', file, line: 918, column: 9, text: 'own := initiated(own, id, job)', field: 'own' },
-  /* 130 */ { kind: 'assign', file, line: 919, column: 9, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
-  /* 131 */ { kind: 'when', file, line: 924, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
-  /* 132 */ { kind: 'assign', file, line: 925, column: 9, text: 'own := unwatched(own, job)', field: 'own' },
-  /* 133 */ { kind: 'if', file, line: 930, column: 12, text: 'Some(h) == place()' },
-  /* 134 */ { kind: 'assign', file, line: 930, column: 33, text: 'own := forgiven(own, name)', field: 'own' },
-  /* 135 */ { kind: 'if', file, line: 934, column: 12, text: 'Some(h) == place()' },
-  /* 136 */ { kind: 'assign', file, line: 934, column: 33, text: 'own := forgotten(own, name)', field: 'own' },
-  /* 137 */ { kind: 'where', file, line: 937, column: 25, text: 'exposed' },
-  /* 138 */ { kind: 'if', file, line: 937, column: 39, text: 'Some(h) == place()' },
-  /* 139 */ { kind: 'assign', file, line: 942, column: 9, text: 'replica.cluster.cib.nodes[h] := departed(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 140 */ { kind: 'when', file, line: 943, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 141 */ { kind: 'assign', file, line: 944, column: 9, text: 'released := true', field: 'released' },
+  /* 35 */ { kind: 'when', file, line: 542, column: 10, text: 'no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
+  /* 36 */ { kind: 'if', file, line: 544, column: 8, text: 'not stale' },
+  /* 37 */ { kind: 'assign', file, line: 544, column: 20, text: 'doubted := doubted - names', field: 'doubted' },
+  /* 38 */ { kind: 'assign', file, line: 548, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 39 */ { kind: 'when', file, line: 549, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'it has no part in this' },
+  /* 40 */ { kind: 'assign', file, line: 551, column: 5, text: 'replica.cluster.cib.nodes[h] := down(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 41 */ { kind: 'if', file, line: 554, column: 8, text: 'node in members or over == {}' },
+  /* 42 */ { kind: 'assign', file, line: 554, column: 40, text: 'stale := true', field: 'stale' },
+  /* 43 */ { kind: 'if', file, line: 558, column: 8, text: 'node == self' },
+  /* 44 */ { kind: 'when', file, line: 565, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'nobody waits for it' },
+  /* 45 */ { kind: 'if', file, line: 571, column: 8, text: 'node == self' },
+  /* 46 */ { kind: 'assign', file, line: 571, column: 23, text: 'own := unfenced(own)', field: 'own' },
+  /* 47 */ { kind: 'if', file, line: 625, column: 10, text: 'self in nodes' },
+  /* 48 */ { kind: 'assign', file, line: 625, column: 26, text: 'own := forgiven(own, name)', field: 'own' },
+  /* 49 */ { kind: 'assign', file, line: 628, column: 5, text: 'cleanups := cleanups + { n: (get(cleanups, n) ?? {}) + names for n in nodes }', field: 'cleanups' },
+  /* 50 */ { kind: 'assign', file, line: 629, column: 5, text: 'stale := true', field: 'stale' },
+  /* 51 */ { kind: 'assign', file, line: 635, column: 5, text: 'own := cleaned(own, get(cleanups, self) ?? {}, underDeadman(cib), cib)', field: 'own' },
+  /* 52 */ { kind: 'assign', file, line: 638, column: 5, text: 'cleanups := {}', field: 'cleanups' },
+  /* 53 */ { kind: 'when', file, line: 642, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'it is as it was' },
+  /* 54 */ { kind: 'assign', file, line: 643, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
+  /* 55 */ { kind: 'assign', file, line: 644, column: 5, text: 'stale := true', field: 'stale' },
+  /* 56 */ { kind: 'assign', file, line: 681, column: 5, text: 'own := outdated(own, changed)', field: 'own' },
+  /* 57 */ { kind: 'assign', file, line: 682, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
+  /* 58 */ { kind: 'if', file, line: 691, column: 10, text: 'n in keys(before.hosts)' },
+  /* 59 */ { kind: 'if', file, line: 694, column: 17, text: 'n in keys(reports)' },
+  /* 60 */ { kind: 'if', file, line: 699, column: 8, text: 'given.hosts != before.hosts' },
+  /* 61 */ { kind: 'assign', file, line: 700, column: 7, text: 'steps := carriedOver(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
+  /* 62 */ { kind: 'assign', file, line: 701, column: 7, text: 'index := indexOf(steps)', field: 'index' },
+  /* 63 */ { kind: 'if', file, line: 703, column: 8, text: 'changed != {}' },
+  /* 64 */ { kind: 'assign', file, line: 704, column: 7, text: 'comparing := {}', field: 'comparing' },
+  /* 65 */ { kind: 'assign', file, line: 705, column: 7, text: 'reloadable := {}', field: 'reloadable' },
+  /* 66 */ { kind: 'assign', file, line: 707, column: 5, text: 'stale := true', field: 'stale' },
+  /* 67 */ { kind: 'assign', file, line: 708, column: 5, text: 'replica.cluster := given with { cib: cib }', field: 'replica' },
+  /* 68 */ { kind: 'if', file, line: 722, column: 18, text: 'node == self' },
+  /* 69 */ { kind: 'assign', file, line: 725, column: 9, text: 'stale := true', field: 'stale' },
+  /* 70 */ { kind: 'when', file, line: 726, column: 14, text: 'node == self', reason: 'another node shuts down' },
+  /* 71 */ { kind: 'assign', file, line: 727, column: 9, text: 'own := marked(own, "shutdown", Some(flag(true)))', field: 'own' },
+  /* 72 */ { kind: 'assign', file, line: 752, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
+  /* 73 */ { kind: 'if', file, line: 755, column: 8, text: 'not underWay() and (partial or idle() and exists _, done in vacant: not done)' },
+  /* 74 */ { kind: 'assign', file, line: 756, column: 7, text: 'stale := true', field: 'stale' },
+  /* 75 */ { kind: 'when', file, line: 766, column: 10, text: 'not waits', reason: 'nodes may still come' },
+  /* 76 */ { kind: 'if', file, line: 767, column: 8, text: 'stale' },
+  /* 77 */ { kind: 'if', file, line: 768, column: 8, text: 'stale and config.reloads and not underWay()' },
+  /* 78 */ { kind: 'if', file, line: 769, column: 8, text: 'stale and (not underWay() and comparing == {} or overdue(replica.cluster.cib))' },
+  /* 79 */ { kind: 'if', file, line: 770, column: 8, text: 'stale' },
+  /* 80 */ { kind: 'assign', file, line: 771, column: 7, text: 'due := {}', field: 'due' },
+  /* 81 */ { kind: 'assign', file, line: 772, column: 7, text: 'backlog := {}', field: 'backlog' },
+  /* 82 */ { kind: 'when', file, line: 774, column: 10, text: 'not stale', reason: 'actions are in flight' },
+  /* 83 */ { kind: 'while', file, line: 777, column: 11, text: 'next != []' },
+  /* 84 */ { kind: 'assign', file, line: 788, column: 5, text: 'due := {}', field: 'due' },
+  /* 85 */ { kind: 'if', file, line: 789, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
+  /* 86 */ { kind: 'where', file, line: 798, column: 21, text: 'isFull(h)' },
+  /* 87 */ { kind: 'assign', file, line: 798, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
+  /* 88 */ { kind: 'while', file, line: 804, column: 11, text: 'rest != [] and not isFull(host)' },
+  /* 89 */ { kind: 'if', file, line: 806, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
+  /* 90 */ { kind: 'assign', file, line: 809, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
+  /* 91 */ { kind: 'assign', file, line: 814, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
+  /* 92 */ { kind: 'assign', file, line: 815, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
+  /* 93 */ { kind: 'assign', file, line: 816, column: 7, text: 'steps := steps - { id }', field: 'steps' },
+  /* 94 */ { kind: 'while', file, line: 826, column: 11, text: 'unblockedLasting() != {}' },
+  /* 95 */ { kind: 'if', file, line: 834, column: 10, text: 'instances != {}' },
+  /* 96 */ { kind: 'assign', file, line: 835, column: 9, text: 'comparing[n] := replica.place', field: 'comparing' },
+  /* 97 */ { kind: 'if', file, line: 836, column: 12, text: 'n == self' },
+  /* 98 */ { kind: 'when', file, line: 842, column: 10, text: 'requests != fencing', reason: 'it goes on' },
+  /* 99 */ { kind: 'assign', file, line: 843, column: 5, text: 'fencing := requests', field: 'fencing' },
+  /* 100 */ { kind: 'assign', file, line: 848, column: 5, text: 'partial := underWay()', field: 'partial' },
+  /* 101 */ { kind: 'if', file, line: 849, column: 8, text: 'cleanups != {} and not partial' },
+  /* 102 */ { kind: 'assign', file, line: 855, column: 5, text: 'stale := false', field: 'stale' },
+  /* 103 */ { kind: 'assign', file, line: 859, column: 5, text: 'steps := if partial then urgentSteps(all, steps, cib) else withoutDoubtfulStarts(all, transition.work)', field: 'steps' },
+  /* 104 */ { kind: 'if', file, line: 860, column: 8, text: 'doubted != {}' },
+  /* 105 */ { kind: 'assign', file, line: 860, column: 24, text: 'doubted := doubted & { r.name for r in cib.resources }', field: 'doubted' },
+  /* 106 */ { kind: 'if', file, line: 861, column: 8, text: 'not partial' },
+  /* 107 */ { kind: 'assign', file, line: 861, column: 22, text: 'steps := withReprobes(steps, transition.work, doubted)', field: 'steps' },
+  /* 108 */ { kind: 'assign', file, line: 862, column: 5, text: 'exposed := doubted != {} and hasUnfenced(all, transition.work)', field: 'exposed' },
+  /* 109 */ { kind: 'assign', file, line: 863, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 110 */ { kind: 'assign', file, line: 864, column: 5, text: 'due := keys(steps)', field: 'due' },
+  /* 111 */ { kind: 'assign', file, line: 865, column: 5, text: 'backlog := {}', field: 'backlog' },
+  /* 112 */ { kind: 'assign', file, line: 866, column: 5, text: 'routes := routesOf(steps, transition.work)', field: 'routes' },
+  /* 113 */ { kind: 'assign', file, line: 867, column: 5, text: 'lasting := unabortable(steps, transition.work)', field: 'lasting' },
+  /* 114 */ { kind: 'assign', file, line: 868, column: 5, text: 'delays := { a.host ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
+  /* 115 */ { kind: 'assign', file, line: 870, column: 7, text: 'vacant[ticket] := not partial and vacated(transition.work, all, ticket)', field: 'vacant' },
+  /* 116 */ { kind: 'if', file, line: 871, column: 10, text: 'vacant[ticket] and not done' },
+  /* 117 */ { kind: 'if', file, line: 873, column: 8, text: 'handsOver(transition.work, steps)' },
+  /* 118 */ { kind: 'assign', file, line: 873, column: 44, text: 'partial := true', field: 'partial' },
+  /* 119 */ { kind: 'assign', file, line: 875, column: 15, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
+  /* 120 */ { kind: 'assign', file, line: 877, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
+  /* 121 */ { kind: 'if', file, line: 903, column: 8, text: 'hostOf(step) == None' },
+  /* 122 */ { kind: 'assign', file, line: 906, column: 7, text: 'steps[id].begun := true', field: 'steps' },
+  /* 123 */ { kind: 'assign', file, line: 907, column: 7, text: 'index := withBegun(index, id, step.deed)', field: 'index' },
+  /* 124 */ { kind: 'if', file, line: 912, column: 12, text: 'id in routes' },
+  /* 125 */ { kind: 'assign', file, line: 912, column: 27, text: 'doubted := doubted + { job.name }', field: 'doubted' },
+  /* 126 */ { kind: 'if', file, line: 914, column: 14, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
+  /* 127 */ { kind: 'assign', file, line: 915, column: 13, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
+  /* 128 */ { kind: 'when', file, line: 918, column: 14, text: 'Some(h) == place()', reason: 'another node runs it' },
+  /* 129 */ { kind: 'assign', file, line: 919, column: 9, text: 'own := initiated(own, id, job)', field: 'own' },
+  /* 130 */ { kind: 'assign', file, line: 920, column: 9, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
+  /* 131 */ { kind: 'when', file, line: 925, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
+  /* 132 */ { kind: 'assign', file, line: 926, column: 9, text: 'own := unwatched(own, job)', field: 'own' },
+  /* 133 */ { kind: 'if', file, line: 931, column: 12, text: 'Some(h) == place()' },
+  /* 134 */ { kind: 'assign', file, line: 931, column: 33, text: 'own := forgiven(own, name)', field: 'own' },
+  /* 135 */ { kind: 'if', file, line: 935, column: 12, text: 'Some(h) == place()' },
+  /* 136 */ { kind: 'assign', file, line: 935, column: 33, text: 'own := forgotten(own, name)', field: 'own' },
+  /* 137 */ { kind: 'where', file, line: 938, column: 25, text: 'exposed' },
+  /* 138 */ { kind: 'if', file, line: 938, column: 39, text: 'Some(h) == place()' },
+  /* 139 */ { kind: 'assign', file, line: 943, column: 9, text: 'replica.cluster.cib.nodes[h] := departed(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 140 */ { kind: 'when', file, line: 944, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 141 */ { kind: 'assign', file, line: 945, column: 9, text: 'released := true', field: 'released' },
   /* 142 */ { kind: 'assign', file, line: 334, column: 26, text: 'inherited := probes', field: 'inherited' },
   /* 143 */ { kind: 'assign', file, line: 335, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
   /* 144 */ { kind: 'assign', file, line: 342, column: 5, text: 'members := {}', field: 'members' },
@@ -2719,28 +2720,28 @@ const sites: readonly Site[] = [
   /* 181 */ { kind: 'assign', file, line: 496, column: 33, text: 'stale := true', field: 'stale' },
   /* 182 */ { kind: 'assign', file, line: 499, column: 9, text: 'waits := false', field: 'waits' },
   /* 183 */ { kind: 'assign', file, line: 500, column: 9, text: 'fresh := false', field: 'fresh' },
-  /* 184 */ { kind: 'when', file, line: 574, column: 10, text: 'self == min(members)', reason: 'the first member says it' },
-  /* 185 */ { kind: 'when', file, line: 580, column: 10, text: 'members != {} and self == min(members)', reason: 'the first member says it' },
-  /* 186 */ { kind: 'where', file, line: 592, column: 33, text: 'node not in members' },
-  /* 187 */ { kind: 'where', file, line: 593, column: 33, text: 'node in keys(replica.cluster.hosts)' },
-  /* 188 */ { kind: 'if', file, line: 599, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 189 */ { kind: 'if', file, line: 647, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
-  /* 190 */ { kind: 'assign', file, line: 647, column: 49, text: 'stale := true', field: 'stale' },
-  /* 191 */ { kind: 'assign', file, line: 648, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
-  /* 192 */ { kind: 'if', file, line: 649, column: 8, text: 'phase == Acting' },
-  /* 193 */ { kind: 'when', file, line: 653, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
-  /* 194 */ { kind: 'assign', file, line: 654, column: 5, text: 'attributes := written', field: 'attributes' },
-  /* 195 */ { kind: 'assign', file, line: 655, column: 5, text: 'stale := true', field: 'stale' },
-  /* 196 */ { kind: 'if', file, line: 656, column: 8, text: 'phase == Acting' },
-  /* 197 */ { kind: 'when', file, line: 666, column: 10, text: 'phase == Acting', reason: 'only a ring that serves changes it' },
-  /* 198 */ { kind: 'assign', file, line: 670, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
-  /* 199 */ { kind: 'when', file, line: 715, column: 10, text: 'order == Retire', reason: 'it is for replication' },
-  /* 200 */ { kind: 'if', file, line: 734, column: 8, text: 'phase == Acting and underWay()' },
-  /* 201 */ { kind: 'when', file, line: 743, column: 10, text: 'id == farewell', reason: 'it is for the host' },
-  /* 202 */ { kind: 'when', file, line: 955, column: 10, text: 'job.interval == 0 or isNews(own, job, ending)', reason: 'a recurring operation finds what it did before' },
-  /* 203 */ { kind: 'assign', file, line: 956, column: 5, text: 'own := after(own, job, ending)', field: 'own' },
-  /* 204 */ { kind: 'if', file, line: 962, column: 8, text: 'done and action != "on"' },
-  /* 205 */ { kind: 'assign', file, line: 962, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 184 */ { kind: 'when', file, line: 575, column: 10, text: 'self == min(members)', reason: 'the first member says it' },
+  /* 185 */ { kind: 'when', file, line: 581, column: 10, text: 'members != {} and self == min(members)', reason: 'the first member says it' },
+  /* 186 */ { kind: 'where', file, line: 593, column: 33, text: 'node not in members' },
+  /* 187 */ { kind: 'where', file, line: 594, column: 33, text: 'node in keys(replica.cluster.hosts)' },
+  /* 188 */ { kind: 'if', file, line: 600, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 189 */ { kind: 'if', file, line: 648, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
+  /* 190 */ { kind: 'assign', file, line: 648, column: 49, text: 'stale := true', field: 'stale' },
+  /* 191 */ { kind: 'assign', file, line: 649, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
+  /* 192 */ { kind: 'if', file, line: 650, column: 8, text: 'phase == Acting' },
+  /* 193 */ { kind: 'when', file, line: 654, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
+  /* 194 */ { kind: 'assign', file, line: 655, column: 5, text: 'attributes := written', field: 'attributes' },
+  /* 195 */ { kind: 'assign', file, line: 656, column: 5, text: 'stale := true', field: 'stale' },
+  /* 196 */ { kind: 'if', file, line: 657, column: 8, text: 'phase == Acting' },
+  /* 197 */ { kind: 'when', file, line: 667, column: 10, text: 'phase == Acting', reason: 'only a ring that serves changes it' },
+  /* 198 */ { kind: 'assign', file, line: 671, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
+  /* 199 */ { kind: 'when', file, line: 716, column: 10, text: 'order == Retire', reason: 'it is for replication' },
+  /* 200 */ { kind: 'if', file, line: 735, column: 8, text: 'phase == Acting and underWay()' },
+  /* 201 */ { kind: 'when', file, line: 744, column: 10, text: 'id == farewell', reason: 'it is for the host' },
+  /* 202 */ { kind: 'when', file, line: 956, column: 10, text: 'job.interval == 0 or isNews(own, job, ending)', reason: 'a recurring operation finds what it did before' },
+  /* 203 */ { kind: 'assign', file, line: 957, column: 5, text: 'own := after(own, job, ending)', field: 'own' },
+  /* 204 */ { kind: 'if', file, line: 963, column: 8, text: 'done and action != "on"' },
+  /* 205 */ { kind: 'assign', file, line: 963, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {
@@ -2873,7 +2874,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster',
-  hash: 'dad55cc0c1876b249226d228f099bb0c87172eeaba6a4c72c7eab14a9d994f95',
+  hash: '6267f6c601a0c79d85c0ae84757d1c436a6d4bed6358fef7f85ad627779b2e19',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

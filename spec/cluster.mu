@@ -538,9 +538,10 @@ machine Controller {
   routine followMigration(job: Job, reprobe: bool) {
     if job.task == "migrate_to" { lasting := lasting + arrivals(steps, job) }
     when reprobe or job.task == "migrate_from" else "it says nothing of other nodes"
-    when no id, s in steps: concerns(s, { job.name }) and (isReprobe(s) or not reprobe and id in keys(routes))
+    let names = { job.name }
+    when no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))
       else "another node or instance is still in doubt"
-    if not stale { doubted := doubted - { job.name } }
+    if not stale { doubted := doubted - names }
   }
 
   routine fencedAt(node: Node) {

@@ -621,7 +621,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: 'd17fcc05de2d5065a0b7f56746f5700090bb09b06996cf6bf9a339a0db6f75e7',
+  hash: 'a3bc6ac1a3207a33a2d8abb6f9f15a5cfb014574b82fd545cfc8887dfdc638b4',
   config: settings.fields,
   phases: ['Collecting', 'Sharing'],
   state: rules.state,

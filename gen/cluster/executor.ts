@@ -387,7 +387,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: '46c25337b8a763f6f9a5bb0196eb047bb83defd97bd2df54de4cc10fff42e380',
+  hash: '72caae1bfc4015b8e2b92f25eeae6fff9007bbf46406f7b818e145569ef40ea9',
   config: settings.fields,
   phases: [],
   state: rules.state,

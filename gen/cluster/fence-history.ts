@@ -366,7 +366,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: '75b638bc5eb53ab24ac72c4c4895b3a47099480a5484c0210d1c73ebc1406769',
+  hash: '458d9d651b6a55ce6afbf06090e5a8876b4a1f38e444df6deb56282e7c6ca96b',
   config: settings.fields,
   phases: [],
   state: rules.state,

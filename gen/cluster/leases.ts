@@ -382,7 +382,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: '92bd747dc3cc22e933e8c769c3e70ed07ca5c72d3a259cb35840f721c883b99b',
+  hash: 'c3eb537fa0cb2d98b1c29e16018606a24f5c24a112623205f65bfa13b8a9790f',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -5,10 +5,14 @@ import {
   among,
   concat,
   dropKeys,
+  emptyMap,
   emptySet,
+  get,
   given,
   has,
   indices,
+  intersect,
+  keepKeys,
   keepPairs,
   keysOf,
   last,
@@ -22,7 +26,7 @@ import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
 import { type Job, type Own, mayRun, outcomesOf, outdated, ownOf, raised, withOutcomes } from '../cluster/outcomes.ts'
 import { lineage } from '../cluster/recovery.ts'
-import { outdatedOn } from '../cluster/reload.ts'
+import { isOutdated, outdatedOn } from '../cluster/reload.ts'
 import { type Deed, type Step, hostOf, jobOf, probed, taskOf, withSuccessors } from '../cluster/steps.ts'
 import { dependencies, dependentsOfAll } from '../cluster/ticket-loss.ts'
 import { recurring } from '../policy/actions.ts'
@@ -41,7 +45,7 @@ import { type Block, type Rule, type Value, truth } from '../policy/values.ts'
 const file = 'spec/cluster/migration.mu'
 const { int, itemAt, valueAt } = partialOps(file)
 
-/** By name, as histories have them. (spec/cluster/migration.mu:110) */
+/** By name, as histories have them. (spec/cluster/migration.mu:117) */
 export type Route = Rec & { readonly source: string; readonly target: string }
 
 export const RouteShape: RecordShape = {
@@ -132,13 +136,12 @@ export function withReprobes(
       r => has(doubted, itemAt(work.resources, r, '60:11').name) && !itemAt(work.resources, r, '60:53').removed
     ).map(r => jobOf(work, r, 'monitor', recurring(0))),
   )
+  const byName = stepsByName(given2)
   let steps: SortedMap<number, Step> = given2
-  let id3: number = int((last(keysOf(given2)) ?? 0) + 1, '63:12')
+  let id3: number = int((last(keysOf(given2)) ?? 0) + 1, '64:12')
   for (const probe of probes.items) {
-    const ahead = keepPairs(
-      early,
-      (i, s3) => concerns(s3, setOf<string>([probe.name])) && (probed(s3) !== null || taskOf(s3) === 'stop'),
-    )
+    const own = get(byName, probe.name) ?? emptySet<number>()
+    const ahead = keepPairs(keepKeys(early, own), (i, s3) => probed(s3) !== null || taskOf(s3) === 'stop')
     for (const h of indices(work.hosts).items) {
       if (seemsInactive(work, h, probe, ahead)) {
         steps = put(
@@ -151,43 +154,55 @@ export function withReprobes(
             begun: false,
           }),
         )
-        for (const a of activations.items) {
-          if (concerns(valueAt(given2, a, '75:23'), setOf<string>([probe.name]))) {
-            steps = put(
-              steps,
-              a,
-              alter(valueAt(steps, a, '75:51'), {
-                after: union(valueAt(steps, a, '75:69').after, setOf<number>([id3])),
-              }),
-            )
-          }
+        for (const a of intersect(own, activations).items) {
+          steps = put(
+            steps,
+            a,
+            alter(valueAt(steps, a, '72:38'), { after: union(valueAt(steps, a, '72:56').after, setOf<number>([id3])) }),
+          )
         }
-        id3 = int(id3 + 1, '77:15')
+        id3 = int(id3 + 1, '73:15')
       }
     }
   }
   return steps
 }
 
+/** spec/cluster/migration.mu:80 */
+export function stepsByName(steps: SortedMap<number, Step>): SortedMap<string, SortedSet<number>> {
+  let all: SortedMap<string, SortedSet<number>> = emptyMap<string, SortedSet<number>>()
+  for (const [id, s] of pairs(steps)) {
+    const it = s.deed
+    if (it.kind === 'Runs') {
+      const { job } = it
+      const key = job.name
+      all = put(all, key, union(get(all, job.name) ?? emptySet<number>(), setOf<number>([id])))
+    } else {
+      // it is of no resource
+    }
+  }
+  return all
+}
+
 /**
  * After the steps `ahead`. A node that neither has a history nor gets a probe is excluded from discovery.
- * (spec/cluster/migration.mu:85)
+ * (spec/cluster/migration.mu:92)
  */
 export function seemsInactive(work: Work_, host: number, probe: Job, ahead: SortedMap<number, Step>): boolean {
-  if (!itemAt(work.hosts, host, '86:10').online || itemAt(work.hosts, host, '86:37').unclean) {
+  if (!itemAt(work.hosts, host, '93:10').online || itemAt(work.hosts, host, '93:37').unclean) {
     return false
   }
-  const outcomes = outcomesOf(ownOf(itemAt(work.cib.nodes, host, '87:35')), probe)
+  const outcomes = outcomesOf(ownOf(itemAt(work.cib.nodes, host, '94:35')), probe)
   return size(outcomes) !== 0 && !mayRun(outcomes) || ahead.values.some(s => hostOf(s) === host)
 }
 
 /**
  * The steps that complete a migration whose `migrate_to` has just succeeded: an abort must not leave the resource paused.
- * (spec/cluster/migration.mu:92)
+ * (spec/cluster/migration.mu:99)
  */
 export function arrivals(steps: SortedMap<number, Step>, job: Job): SortedSet<number> {
   return setOf<number>(
-    pairs(steps).filter(([id, s]) => concerns(s, setOf<string>([job.name])) && taskOf(s) === 'migrate_from').map(
+    pairs(steps).filter(([id, s]) => taskOf(s) === 'migrate_from' && concerns(s, setOf<string>([job.name]))).map(
       ([id, s]) => id
     ),
   )
@@ -195,7 +210,7 @@ export function arrivals(steps: SortedMap<number, Step>, job: Job): SortedSet<nu
 
 /**
  * Some resources move by stop and start in any case. One that depends on a ticket could arrive unnoticed in a partition that has
- * just lost it. One whose parameters have changed has to restart anyway. (spec/cluster/migration.mu:99)
+ * just lost it. One whose parameters have changed has to restart anyway. (spec/cluster/migration.mu:106)
  */
 export function withSafeMigrations(cib: Cib): Cib {
   if (size(migratable(cib)) === 0) {
@@ -218,31 +233,34 @@ export function withSafeMigrations(cib: Cib): Cib {
   })
 }
 
-/** By step, for both halves of each migration. (spec/cluster/migration.mu:113) */
+/** By step, for both halves of each migration. (spec/cluster/migration.mu:120) */
 export function routesOf(steps: SortedMap<number, Step>, work: Work_): SortedMap<number, Route> {
   return mapOf<number, Route>(
     pairs(steps).filter(([id, s]) => among<string>(taskOf(s), 'migrate_to', 'migrate_from')).map(
-      ([id, s]) => [id, routeOf(work, itemAt(work.actions, s.action, '117:21').resource ?? 0)] as const
+      ([id, s]) => [id, routeOf(work, itemAt(work.actions, s.action, '124:21').resource ?? 0)] as const
     ),
   )
 }
 
-/** spec/cluster/migration.mu:121 */
+/** spec/cluster/migration.mu:128 */
 export function routeOf(work: Work_, r: number): Route {
   return Route$({
-    source: itemAt(work.hosts, current(work, r) ?? 0, '124:26').name,
-    target: itemAt(work.hosts, itemAt(work.resources, r, '124:85').place ?? 0, '124:74').name,
+    source: itemAt(work.hosts, current(work, r) ?? 0, '131:26').name,
+    target: itemAt(work.hosts, itemAt(work.resources, r, '131:85').place ?? 0, '131:74').name,
   })
 }
 
 /**
  * Adds the route to a job that has begun. If the parameters have changed on the way, the resource arrives with the old ones.
- * (spec/cluster/migration.mu:127)
+ * (spec/cluster/migration.mu:134)
  */
 export function routed(own: Own, job: Job, route: Route, cib: Cib): Own {
-  const old = cib.nodes.items.some(n => n.name === route.source && outdatedOn(n).items.some(i => i.name === job.name))
+  const old = cib.nodes.items.some(
+    n => n.name === route.source && ownOf(n).histories.items.some(h => h.name === job.name && isOutdated(h))
+  )
   const outcomes = new List<Outcome>(
     outcomesOf(own, job).items.map(o => o.status === -1 ? alter(o, { source: route.source, target: route.target }) : o),
   )
-  return outdated(withOutcomes(own, job, outcomes), old ? setOf<string>([job.name]) : emptySet<string>())
+  const now = withOutcomes(own, job, outcomes)
+  return old ? outdated(now, setOf<string>([job.name])) : now
 }

@@ -32,18 +32,19 @@ export function instanceOf(h: History): Instance {
   return Instance$({ name: h.name, number: h.number })
 }
 
-/** What runs there with other parameters than the CIB has. (spec/cluster/reload.mu:13) */
-export function outdatedOn(node: NodeEntry): SortedSet<Instance> {
-  return setOf<Instance>(
-    ownOf(node).histories.items.filter(
-      h => h.class === 'ocf' &&
-        h.outcomes.items.some(o => o.parameters === 'Restarting' && o.interval === 0 && !o.latest) &&
-        runs(h.outcomes)
-    ).map(h => instanceOf(h)),
-  )
+/** It runs with other parameters than the CIB has. (spec/cluster/reload.mu:13) */
+export function isOutdated(h: History): boolean {
+  return h.class === 'ocf' &&
+    h.outcomes.items.some(o => o.parameters === 'Restarting' && o.interval === 0 && !o.latest) &&
+    runs(h.outcomes)
 }
 
-/** spec/cluster/reload.mu:23 */
+/** spec/cluster/reload.mu:20 */
+export function outdatedOn(node: NodeEntry): SortedSet<Instance> {
+  return setOf<Instance>(ownOf(node).histories.items.filter(h => isOutdated(h)).map(h => instanceOf(h)))
+}
+
+/** spec/cluster/reload.mu:22 */
 export function withReloads(node: NodeEntry, reloadable: SortedSet<Instance>): NodeEntry {
   if (size(reloadable) === 0) {
     return node
@@ -57,7 +58,7 @@ export function withReloads(node: NodeEntry, reloadable: SortedSet<Instance>): N
   )
 }
 
-/** spec/cluster/reload.mu:32 */
+/** spec/cluster/reload.mu:31 */
 export function reloading(h: History): History {
   return alter(h, {
     outcomes: new List<Outcome>(

@@ -234,7 +234,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'models/cluster-edits',
-  hash: '17e696189236c56cef08ec510663d0735a3122e3341e05ea1f5dc7b04ba43e6d',
+  hash: '7608fc5581f7f835b566593188ef38426d9a8b263dd9f566fe3a0300b23bb045',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -4,7 +4,6 @@ import { produce } from 'immer'
 import { match } from 'ts-pattern'
 import type { Machine, Named, NodeId, Site } from '../../src/core/machine.ts'
 import { emptySet, union } from '../../src/core/ops.ts'
-import { partialOps } from '../../src/core/partial.ts'
 import { quickStep } from '../../src/core/quick.ts'
 import {
   type Reaction,
@@ -17,15 +16,15 @@ import {
 } from '../../src/core/reduce.ts'
 import { type SortedSet, maker, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
-import { type Announce, AnnounceShape, type Announced, AnnouncedShape, type CibWord } from '../cluster.ts'
+import { type Announce, AnnounceShape, type Announced, AnnouncedShape, type CibWord, type Place } from '../cluster.ts'
 import { type Regular, RegularShape, type Ring, RingShape } from '../types.ts'
 
 /** Words that go over the ring in parts, while rings are abandoned halfway. */
 
 const file = 'spec/models/cluster-words.mu'
-const { mod } = partialOps(file)
 
-const HasDigest$ = maker<CibWord>('kind', 'ring', 'digest')
+const Place$ = maker<Place>('ring', 'index')
+const Expired$ = maker<CibWord>('kind', 'ring', 'ticket', 'place')
 const Announce$ = maker<Announce>('kind', 'word')
 
 export interface AnnouncerConfig {}
@@ -73,22 +72,25 @@ function react(name: string): Reaction<AnnouncerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/cluster-words.mu:17 */
+/** spec/models/cluster-words.mu:16 */
 function onRegular(x: AnnouncerWork, { ring, members }: Regular): void {
   const { state } = x
   state.current = x.wrote(0, ring)
   state.together = x.wrote(1, members)
   state.heard = x.wrote(2, emptySet<NodeId>())
-  x.emit(Announce$({ kind: 'Announce', word: HasDigest$({ kind: 'HasDigest', ring, digest: digestOn(ring) }) }))
+  x.emit(Announce$({
+    kind: 'Announce',
+    word: Expired$({ kind: 'Expired', ring, ticket: '', place: Place$({ ring, index: 0 }) }),
+  }))
 }
 
-/** spec/models/cluster-words.mu:23 */
+/** spec/models/cluster-words.mu:22 */
 function onAnnounced(x: AnnouncerWork, { word, from: from2 }: Announced): void {
   const { state } = x
   matched: {
-    if (word.kind === 'HasDigest') {
-      const { ring, digest } = word
-      if (x.asked(3, digest === digestOn(ring))) {
+    if (word.kind === 'Expired') {
+      const { ring, place } = word
+      if (x.asked(3, same(place.ring, ring))) {
         if (x.asked(4, same(ring, state.current))) {
           state.heard = x.wrote(5, union(state.heard, setOf<NodeId>([from2])))
         }
@@ -102,11 +104,6 @@ function onAnnounced(x: AnnouncerWork, { word, from: from2 }: Announced): void {
   }
 }
 
-/** spec/models/cluster-words.mu:15 */
-function digestOn(ring: Ring): string {
-  return mod(ring.seq, 2, '15:38') === 0 ? 'even' : 'odd!'
-}
-
 const settings: Settings<AnnouncerConfig> = {
   fields: [],
   defaults: {},
@@ -114,13 +111,13 @@ const settings: Settings<AnnouncerConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 18, column: 5, text: 'current := Some(ring)', field: 'current' },
-  /* 1 */ { kind: 'assign', file, line: 19, column: 5, text: 'together := members', field: 'together' },
-  /* 2 */ { kind: 'assign', file, line: 20, column: 5, text: 'heard := {}', field: 'heard' },
-  /* 3 */ { kind: 'where', file, line: 25, column: 37, text: 'digest == digestOn(ring)' },
-  /* 4 */ { kind: 'if', file, line: 25, column: 68, text: 'Some(ring) == current' },
-  /* 5 */ { kind: 'assign', file, line: 26, column: 9, text: 'heard := heard + { from }', field: 'heard' },
-  /* 6 */ { kind: 'assign', file, line: 28, column: 12, text: 'garbled := true', field: 'garbled' },
+  /* 0 */ { kind: 'assign', file, line: 17, column: 5, text: 'current := Some(ring)', field: 'current' },
+  /* 1 */ { kind: 'assign', file, line: 18, column: 5, text: 'together := members', field: 'together' },
+  /* 2 */ { kind: 'assign', file, line: 19, column: 5, text: 'heard := {}', field: 'heard' },
+  /* 3 */ { kind: 'where', file, line: 24, column: 37, text: 'place.ring == ring' },
+  /* 4 */ { kind: 'if', file, line: 24, column: 62, text: 'Some(ring) == current' },
+  /* 5 */ { kind: 'assign', file, line: 25, column: 9, text: 'heard := heard + { from }', field: 'heard' },
+  /* 6 */ { kind: 'assign', file, line: 27, column: 12, text: 'garbled := true', field: 'garbled' },
 ]
 
 const rules: Rules<AnnouncerConfig, AnnouncerState> = {
@@ -135,10 +132,7 @@ const rules: Rules<AnnouncerConfig, AnnouncerState> = {
   draft: (before, write) => produce<AnnouncerState, Open<AnnouncerState>>(before, write),
 }
 
-/**
- * Says one word on each ring. Those of different rings differ in both of their parts.
- * (spec/models/cluster-words.mu:8)
- */
+/** Says one word on each ring. Both of its parts name the ring. (spec/models/cluster-words.mu:8) */
 export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   hears: Regular | Announced,
   emits: Announce,
@@ -147,7 +141,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'models/cluster-words',
-  hash: 'fe456f9ac3d32c4d664aeed7b2abc7e119c68c6107ae16c081ff6737b3fda783',
+  hash: '6b994c1874da02123724ac32a56a5ba85a4600c06c0d8c95d33f154e5f6c5f08',
   config: settings.fields,
   phases: [],
   state: rules.state,

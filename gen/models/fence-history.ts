@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'models/fence-history',
-  hash: '9e4aef99ee9601cbb0f542e101d6818394bd462f256e17d65a332c60a4cdec6c',
+  hash: '666e666708e75e6271d41c0f46bede160d47ca4c30dedc4d1abb1392f62de834',
   config: settings.fields,
   phases: [],
   state: rules.state,

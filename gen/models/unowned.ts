@@ -140,7 +140,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'models/unowned',
-  hash: '821ad7fb80406bac62ca2d76e0aa23f7f0b0f1a27dca47086687910f01e8ac20',
+  hash: '569b273a08bdfce5b19ee60cc44bf4a44608680d0161c0b5187e77bc5266786e',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -6,7 +6,7 @@
 
 use cluster/outcomes: Job, Own, mayRun, outcomesOf, outdated, ownOf, raised, withOutcomes
 use cluster/recovery: lineage
-use cluster/reload: outdatedOn
+use cluster/reload: isOutdated, outdatedOn
 use cluster/steps: Step, hostOf, jobOf, probed, taskOf, withSuccessors
 use cluster/ticket-loss: dependencies, dependentsOfAll
 use policy/actions: recurring
@@ -59,26 +59,33 @@ fn withReprobes(given: map<int, Step>, work: Work, doubted: set<text>): map<int,
     for r in indices(work.resources)
     where work.resources[r].name in doubted and not work.resources[r].removed
   }
+  let byName = stepsByName(given)
   var steps = given
   var id = (last(keys(given)) ?? 0) + 1
   for probe in probes {
     // A first probe ends only after an agent that the last daemon left behind.
-    let ahead = {
-      i: s
-      for i, s in early
-      where concerns(s, { probe.name }) and (probed(s) != None or taskOf(s) == "stop")
-    }
+    let own = get(byName, probe.name) ?? {}
+    let ahead = { i: s for i, s in early & own where probed(s) != None or taskOf(s) == "stop" }
     for h in indices(work.hosts) {
       if seemsInactive(work, h, probe, ahead) {
         steps[id] := Step(deed: Runs(host: h, job: probe), action: -1, after: fencing + keys(ahead), begun: false)
-        for a in activations {
-          if concerns(given[a], { probe.name }) { steps[a].after := steps[a].after + { id } }
-        }
+        for a in own & activations { steps[a].after := steps[a].after + { id } }
         id := id + 1
       }
     }
   }
   return steps
+}
+
+fn stepsByName(steps: map<int, Step>): map<text, set<int>> {
+  var all: map<text, set<int>> = {}
+  for id, s in steps {
+    match s.deed {
+      Runs(_, job) => all[job.name] := (get(all, job.name) ?? {}) + { id }
+      _ => ignore "it is of no resource"
+    }
+  }
+  return all
 }
 
 /// After the steps `ahead`. A node that neither has a history nor gets a probe is excluded from discovery.
@@ -92,7 +99,7 @@ fn seemsInactive(work: Work, host: int, probe: Job, ahead: map<int, Step>): bool
 fn arrivals(
   steps: map<int, Step>,
   job: Job
-): set<int> = { id for id, s in steps where concerns(s, { job.name }) and taskOf(s) == "migrate_from" }
+): set<int> = { id for id, s in steps where taskOf(s) == "migrate_from" and concerns(s, { job.name }) }
 
 /// Some resources move by stop and start in any case. One that depends on a ticket could arrive unnoticed in a partition that has
 /// just lost it. One whose parameters have changed has to restart anyway.
@@ -125,10 +132,13 @@ fn routeOf(
 
 /// Adds the route to a job that has begun. If the parameters have changed on the way, the resource arrives with the old ones.
 fn routed(own: Own, job: Job, route: Route, cib: Cib): Own {
-  let old = exists n in cib.nodes: n.name == route.source and exists i in outdatedOn(n): i.name == job.name
+  let old =
+    exists n in cib.nodes:
+      n.name == route.source and exists h in ownOf(n).histories: h.name == job.name and isOutdated(h)
   let outcomes = [
     if o.status == -1 then o with { source: Some(route.source), target: Some(route.target) } else o
     for o in outcomesOf(own, job)
   ]
-  return outdated(withOutcomes(own, job, outcomes), if old then { job.name } else {})
+  let now = withOutcomes(own, job, outcomes)
+  return if old then outdated(now, { job.name }) else now
 }

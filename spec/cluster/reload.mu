@@ -9,16 +9,15 @@ type Instance = { name: text, number: int? }
 
 fn instanceOf(h: History): Instance = Instance(name: h.name, number: h.number)
 
-/// What runs there with other parameters than the CIB has.
-fn outdatedOn(
-  node: NodeEntry
-): set<Instance> = {
-  instanceOf(h)
-  for h in ownOf(node).histories
-  where h.class == "ocf"
+/// It runs with other parameters than the CIB has.
+fn isOutdated(
+  h: History
+): bool =
+  h.class == "ocf"
     and (exists o in h.outcomes: o.parameters == Restarting and o.interval == 0 and not o.latest)
     and runs(h.outcomes)
-}
+
+fn outdatedOn(node: NodeEntry): set<Instance> = { instanceOf(h) for h in ownOf(node).histories where isOutdated(h) }
 
 fn withReloads(node: NodeEntry, reloadable: set<Instance>): NodeEntry {
   if reloadable == {} { return node }

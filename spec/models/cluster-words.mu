@@ -1,10 +1,10 @@
 /// Words that go over the ring in parts, while rings are abandoned halfway.
 
 use types: Deliver, Multicast, Regular, Ring
-use cluster: Announce, Announced
+use cluster: Announce, Announced, Place
 use cluster-nodes: ControllerWords
 
-/// Says one word on each ring. Those of different rings differ in both of their parts.
+/// Says one word on each ring. Both of its parts name the ring.
 machine Announcer {
   state {
     current: Ring? = None
@@ -12,17 +12,16 @@ machine Announcer {
     together: set<Node> = {}
     garbled: bool = false
   }
-  fn digestOn(ring: Ring): text = if ring.seq mod 2 == 0 then "even" else "odd!"
 
   on Regular(ring, members) {
     current := Some(ring)
     together := members
     heard := {}
-    emit Announce(word: HasDigest(ring, digest: digestOn(ring)))
+    emit Announce(word: Expired(ring, ticket: "", place: Place(ring: ring, index: 0)))
   }
   on Announced(word, from) {
     match word {
-      HasDigest(ring, digest) where digest == digestOn(ring) => if Some(ring) == current {
+      Expired(ring, _, place) where place.ring == ring => if Some(ring) == current {
         heard := heard + { from }
       }
       _ => garbled := true
@@ -39,8 +38,7 @@ model WordsInParts {
     partitions <= 2
     abandoned <= 2
   }
-  within bounded: forall n in nodes: (n.current ?? Ring(rep: 1, seq: 0)).seq < 40
   always neverMixed: no n in nodes: n.garbled
   always allArrive: forall n in nodes: n.heard == n.together and n.begun == {}
-  expect holds
+  expect holds, distinct 63
 }
