@@ -43,7 +43,7 @@ export function fenceRequests(
     const target = ids.find(id => nameIn(cluster(), id) === name) ?? ids.find(id => String(id) === name)
     if (target === undefined) return { error: `there is no node ${printable(name)}` }
     if (waiting.has(target)) return { error: `an earlier request to fence ${name} has not ended` }
-    const known = new Set(rebootsOf(target))
+    const known = new Set(successesOf(target))
     const outcome = new Promise<FenceOutcome>(resolve => waiting.set(target, resolve))
     try {
       const ordered = await Promise.race([outcome, order('Fence', { node: target, action })])
@@ -51,15 +51,15 @@ export function fenceRequests(
       const begun = machineState(node, state(), 'FenceHistory')?.awaited.has(target)
       if (typeof ordered === 'object' && 'error' in ordered && !begun) return ordered
       const result = await atMost(clock, timeoutMs, outcome)
-      const late = result === 'Interrupted' && action === 'reboot' && (await rebootIsRecorded(target, known))
-      return answerTo(name, late ? 'AsOrdered' : result)
+      if (result !== 'Interrupted' || !(await isRecorded(target, known))) return answerTo(name, result)
+      return action === 'reboot' ? { done: true } : { error: `${name} was fenced, but has joined the cluster again` }
     } finally {
       waiting.delete(target)
     }
   }
 
-  /** The successful reboots that were requested on this node. */
-  function rebootsOf(target: NodeId): readonly string[] {
+  /** The successful fencings that were requested on this node. */
+  function successesOf(target: NodeId): readonly string[] {
     const events = [...(machineState(node, state(), 'FenceHistory')?.events ?? [])]
     return events.flatMap(one =>
       one.done && one.target === target && one.origin === node.self ? `${one.number} ${one.at}` : [],
@@ -67,9 +67,9 @@ export function fenceRequests(
   }
 
   /** A target that boots quickly is in the next ring, and only that ring delivers the result. */
-  async function rebootIsRecorded(target: NodeId, known: ReadonlySet<string>): Promise<boolean> {
+  async function isRecorded(target: NodeId, known: ReadonlySet<string>): Promise<boolean> {
     const deadline = clock.now() + lateMs
-    while (rebootsOf(target).every(one => known.has(one))) {
+    while (successesOf(target).every(one => known.has(one))) {
       if (clock.now() >= deadline) return false
       await new Promise<void>(resolve => clock.after(100, resolve))
     }
