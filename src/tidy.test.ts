@@ -226,7 +226,6 @@ describe('tidy', () => {
         'conformance/lab/hosts/observer.ts',
         'src/editor/build-vsix.ts',
         'src/runtime/resources/agents/trial.ts',
-        'src/runtime/resources/tools/client.ts',
         'src/runtime/resources/tools/wrapper.ts',
         'src/runtime/resources/agents/fence-muster.ts',
       ],

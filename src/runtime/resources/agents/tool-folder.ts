@@ -4,7 +4,7 @@ import { toolNames, versionText } from '../../groups/tool-verbs.ts'
 
 /** Writes a script for each of Pacemaker's tools, which asks the node at `socket`. Throws if agents could not run them. */
 export function writeTools(folder: string, socket: string): void {
-  const command = commandOf('client', socket)
+  const command = commandOf('client.cjs', socket)
   mkdirSync(folder, { recursive: true, mode: 0o700 })
   for (const name of toolNames) writeScript(path.join(folder, name), `exec ${command} ${name} "$@"`)
   // Without a version of pacemakerd, ocf_local_nodename takes the host name for the node name.
@@ -16,8 +16,8 @@ export function writeTools(folder: string, socket: string): void {
 }
 
 /** The shell words that start a program of `../tools`. */
-export function commandOf(program: 'client' | 'wrapper', ...args: readonly string[]): string {
-  const file = path.join(import.meta.dirname, '../tools', `${program}${path.extname(import.meta.filename)}`)
+export function commandOf(program: 'client.cjs' | 'wrapper.js', ...args: readonly string[]): string {
+  const file = path.join(import.meta.dirname, '../tools', program)
   return [process.execPath, file, ...args].map(quoted).join(' ')
 }
 

@@ -34,7 +34,7 @@ export function installWrappers(folder: string, socket: string, diverter: Divert
     const code = [
       mark,
       `[ -z "$CIB_file$CIB_shadow" ] || [ ! -x ${original} ] || exec ${original} "$@"`,
-      `exec ${commandOf('wrapper', socket, originalOf(file), tool)} "$@"`,
+      `exec ${commandOf('wrapper.js', socket, originalOf(file), tool)} "$@"`,
     ]
     writeScript(file, code.join('\n'), 0o755)
   }

@@ -1,4 +1,4 @@
-// Agents call tools several times a second and each module adds to the start of a process, so this one loads next to nothing.
+// Each module adds to the start of a process, so this one loads next to nothing.
 
 import type { ToolName } from '../../groups/tool-verbs.ts'
 import { exit } from './exit.ts'
@@ -14,10 +14,9 @@ type Request = { readonly tool: ToolName; readonly [field: string]: unknown }
 
 /** A longer `CIB_file` would keep the node from its ring, and is evaluated here. */
 const longestSent = 256 * 1024
-const timeoutMs = 120_000
 const attempts = 50
 
-/** Has the node at `socket` run a tool. */
+/** Has the node at `socket` run a tool. The node limits how long that takes. */
 export async function call(socket: string, tool: ToolName, args: readonly string[]): Promise<Answer> {
   const { CIB_file, CIB_shadow, OCF_RESOURCE_INSTANCE: instance } = process.env
   if (CIB_shadow) return failure(tool, exit.unimplemented, 'CIB_shadow is not supported')
@@ -91,9 +90,6 @@ function askOnce(file: string, request: Request): Promise<Answer | undefined> {
       socket.destroy()
     }
     let text = ''
-    // These two wait for the cluster, as long as their --timeout says.
-    if (tool !== 'crm_resource' && tool !== 'stonith_admin')
-      socket.setTimeout(timeoutMs, () => end(failure(tool, exit.timeout, 'the node does not answer')))
     socket.on('data', (more: string) => {
       text += more
       if (!more.endsWith('\n')) return

@@ -1,0 +1,36 @@
+/**
+ * `client SOCKET TOOL ARGUMENT…` has the node run a tool. Agents call tools several times a second, and Node's loader for ES modules
+ * adds half to the start of a process. So this is CommonJS, and leaves all but a plain call with a plain answer to `call.ts`.
+ */
+import type { ToolName } from '../../groups/tool-verbs.ts'
+import type { Output } from './tool.ts'
+
+const [socketPath, tool, ...args] = process.argv.slice(2) as [string, ToolName, ...string[]]
+const { CIB_file, CIB_shadow, OCF_RESOURCE_INSTANCE: instance } = process.env
+
+if (CIB_file || CIB_shadow || Buffer.byteLength(socketPath) > 107) void general()
+else plain()
+
+async function general(): Promise<void> {
+  const { call, finish } = await import('./call.ts')
+  finish(await call(socketPath, tool, args))
+}
+
+/** Without an output, the node has not run the call. */
+function plain(): void {
+  const socket = process.getBuiltinModule('node:net').createConnection(socketPath).setEncoding('utf8')
+  let text = ''
+  socket.on('data', (more: string) => {
+    text += more
+    if (more.endsWith('\n')) socket.destroy()
+  })
+  socket.on('error', () => undefined)
+  socket.on('close', () => {
+    const { code, stdout, stderr, reads } = (text.endsWith('\n') ? JSON.parse(text) : {}) as Partial<Output>
+    if (code === undefined || reads !== undefined) return void general()
+    process.exitCode = code
+    if (stdout) process.stdout.on('error', () => process.exit(1)).write(stdout)
+    if (stderr) process.stderr.write(stderr)
+  })
+  socket.write(`${JSON.stringify({ do: 'tool', tool, args, instance })}\n`)
+}
