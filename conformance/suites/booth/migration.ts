@@ -54,6 +54,7 @@ async function replaceOwner(lab: Lab, checks: Checks): Promise<void> {
     )
   await checks.until('boothd grants the ticket', async () => (await client('booth grant -w shop')).ok)
   await checks.until('shop runs at the first site', () => lab.active('shop').includes(a.name))
+  await client('geostore set replica current')
 
   await a.signal('boothd', 'TERM')
   await checks.until('boothd has exited', () => !a.runs('boothd'))
@@ -63,6 +64,10 @@ async function replaceOwner(lab: Lab, checks: Checks): Promise<void> {
     () => (a.log('member.log').match(/shop: granted here/g)?.length ?? 0) > 7,
   )
   checks.expect('shop has not stopped', !/^shop\tstop/m.test(a.log('agent-calls')), a.log('member.log'))
+  checks.matches("boothd's attribute is taken over", (await client('geostore get replica')).output, /^current$/)
+  await client('geostore set replica stale')
+  const stored = async () => (await a.run('crm_ticket', '-t', 'shop', '-G', 'replica')).output === 'stale'
+  await checks.until('the attribute is in the CIB', stored)
 
   for (const { id } of [b, arbitrator]) {
     lab.bridge.drop(a.id, id)

@@ -162,9 +162,11 @@ const usual = ['failover_owner', 'handler_site', 'manual_owner', 'revoke_arbitra
 
 export const mixedScenarios: Readonly<Record<string, Scenario>> = Object.fromEntries(
   Object.entries(plays).flatMap(([what, [tickets, play]]) =>
-    Object.entries(roles).map(([role, muster]) => {
+    Object.entries(roles).flatMap(([role, muster]) => {
+      // A boothd whose handler hangs lets the lease expire and elects itself again, without end.
+      if (what === 'hanging' && !muster.includes(a)) return []
       const name = `${what}_${role}`
-      return [name, { play: mixed(muster, tickets, play), nightly: !usual.includes(name) }]
+      return [[name, { play: mixed(muster, tickets, play), nightly: !usual.includes(name) }]]
     }),
   ),
 )
