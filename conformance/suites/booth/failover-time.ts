@@ -1,5 +1,4 @@
 import { statSync } from 'node:fs'
-import { median } from '../../../src/bench/figures.ts'
 import { a, addresses, b, Members, type Program } from './members.ts'
 import type { Checks, Scenario } from './scenario.ts'
 
@@ -32,7 +31,8 @@ export const failoverTime: Scenario = {
   play: async (checks, folder) => {
     for (const program of ['boothd', 'muster'] as const) {
       const found = await Members.with(checks, `${folder}/${program}`, members => measure(members, checks, program))
-      const [least, middle, most] = [Math.min(...found), median(found), Math.max(...found)].map(one => one.toFixed(2))
+      const median = found.toSorted((x, y) => x - y)[found.length >> 1] ?? 0
+      const [least, middle, most] = [Math.min(...found), median, Math.max(...found)].map(one => one.toFixed(2))
       checks.notes.push(`${program} fails over in ${middle} times expire (${least} to ${most} in ${rounds} runs)`)
     }
   },
