@@ -61,7 +61,22 @@ async function notCountedOn(c: Cluster): Promise<Ending> {
 }
 
 export const watchdogs: readonly Scenario[] = [
-  afterFault('partition', c => c.isolate(c.last)),
+  {
+    name: 'watchdog_partition',
+    nodes: [3],
+    async run(c) {
+      const watchdogs = equip(c)
+      await c.install({ ...web(3), devices: [] })
+      await c.start(...c.hosts)
+      await c.idle()
+      c.expect('no device is opened before the CIB asks for it', !watchdogs.some(one => one.starts > 0))
+      await c.first.shell('muster resources --property stonith-watchdog-timeout=-1 have-watchdog=true')
+      await c.served(c.last)
+      await armed(c, watchdogs)
+      c.isolate(c.last)
+      return failover(c)
+    },
+  },
   afterFault('freeze', c => c.signal(c.last, 'STOP')),
   afterFault('kill', async c => {
     await c.signal(c.last, 'KILL')
