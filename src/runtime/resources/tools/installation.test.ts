@@ -3,8 +3,8 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { isQuery } from '../tools/queries.ts'
-import { byRenaming, installWrappers, removeWrappers } from './tool-wrappers.ts'
+import { byRenaming, installWrappers, removeWrappers } from './installation.ts'
+import { isQuery } from './queries.ts'
 
 let folder = ''
 const cibadmin = (): string => path.join(folder, 'cibadmin')

@@ -2,8 +2,8 @@ import { execFileSync } from 'node:child_process'
 import { existsSync, lstatSync, readFileSync, renameSync, rmSync } from 'node:fs'
 import path from 'node:path'
 import { toolNames } from '../../groups/tool-verbs.ts'
-import { fileTools } from '../tools/queries.ts'
-import { commandOf, quoted, writeScript } from './tool-folder.ts'
+import { commandOf, quoted, writeScript } from '../agents/tool-folder.ts'
+import { fileTools } from './queries.ts'
 
 export const wrappedTools: readonly string[] = [...toolNames, ...fileTools].sort()
 
