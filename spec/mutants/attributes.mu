@@ -17,6 +17,12 @@ mutant ScoreOutlivesRestart of Attributes on ScoreRestart {
   caught by agreed
 }
 
+/// A node stores its attributes.
+mutant ScoreOnDisk of Attributes on ScoreRestart {
+  change `table: map<Node, map<text, NodeAttribute>> = { self: {} }` to `} durable { table: map<Node, map<text, NodeAttribute>> = { self: {} } } state {`
+  caught by freshScore
+}
+
 mutant ScoreOutlivesFencing of Attributes on ScoreFenced {
   change `if n in void then {} else s.attributes` to `s.attributes`
   caught by voided

@@ -66,9 +66,10 @@ describe('a model as a TLA+ module', () => {
   test('these are not said, and no others', () => {
     const all = modelsIn(shipped).filter(one => !said(one, shipped))
     // All of these run the controller's machines, or have clocks.
-    const ofFaults = 'cluster-faults cluster-edits cluster-words attributes migration fence-history watchdog unowned'
-      .split(' ')
-      .flatMap(name => shipped.modules.get(`models/${name}`)?.models ?? [])
+    const ofFaults =
+      'cluster-faults cluster-edits cluster-words attributes migration fence-history watchdog unowned registry'
+        .split(' ')
+        .flatMap(name => shipped.modules.get(`models/${name}`)?.models ?? [])
     const refused = all.filter(one => !ofFaults.includes(one))
     expect(all.length - refused.length).toBe(ofFaults.length)
     expect(refused.map(one => one.name).sort()).toEqual([
@@ -120,6 +121,7 @@ describe('a model as a TLA+ module', () => {
         'LeaverCounts',
         'Majority3GivenUp',
         'Majority3InTurn',
+        'MemberRecorded',
         ...['Edits', 'Off', 'Restarts', 'Rules'].map(one => `Nodelist${one}`),
         'OneCut',
         'OrderCrash',
