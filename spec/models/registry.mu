@@ -1,16 +1,7 @@
 /// The ticket registry with bids, checked by where the service runs. As in `sites`, nodes 1 to 3 are the members, and 4 and 5 the
 /// clusters of sites 1 and 2. Site 1 bids 2, and site 2 bids 1.
 
-use ticket: Ticket,
-  GrantTicket,
-  RevokeTicket,
-  ReleaseTicket,
-  RevokeCompleted,
-  Elected,
-  WriteTicket,
-  Standing,
-  Resume,
-  ShutDown
+use ticket: Ticket, GrantTicket, RevokeTicket, ReleaseTicket, RevokeCompleted, Elected, WriteTicket, Standing, Resume
 use ticket/bids: Bid
 use ticket/candidacy: Candidacy, Partition, SetBid, Restore, PartitionIs, RunHandler, HandlerEnded
 use ticket/forwarder: Forwarder
@@ -84,7 +75,20 @@ machine Successor {
   }
 }
 
-stack Bidder = Ticket, Candidacy, Forwarder, CibWriter, Handler, FirstGrant
+/// Notes a grant that is written within 5 s of an operator's asking for it.
+machine Stopwatch {
+  state {
+    early: bool = false
+  }
+  timer waited = 5s
+  on GrantTicket(immediate) {
+    if not immediate { arm waited }
+  }
+  on WriteTicket(granted) { early := early or granted and armed(waited) }
+  on waited { ignore "it only measures the time" }
+}
+
+stack Bidder = Ticket, Candidacy, Forwarder, CibWriter, Handler, FirstGrant, Stopwatch
 stack FloatingBidder = Ticket, Candidacy, Forwarder, CibWriter, Successor
 stack Voter = Ticket, Candidacy, Forwarder
 
@@ -169,6 +173,34 @@ model RegistryElects {
 /// Of equal bids, the first site's wins.
 model RegistryTie of RegistryElects {
   nodes second: 1 { Candidacy { initial: Some(high) } }
+  expect holds
+}
+
+/// The higher bid is withdrawn at any moment, during its election too.
+model RegistryWithdrawsEarly of RegistryElects {
+  world {
+    schedule {
+      run SetBid(bid: withdrawn) at 1
+    }
+  }
+  always highestWins: true
+  always eventually served: true
+  within unserved: (no n in here: n.running) and no n in there: n.running
+  expect holds
+}
+/// Nobody bids, and an operator grants the ticket while the other site is down.
+model RegistryGrantWaits of RegistryElects {
+  nodes first: 1 { Candidacy { initial: None } }
+  nodes second: 1 { Candidacy { initial: None } }
+  world {
+    schedule {
+      crash 2
+      run GrantTicket(immediate: false) at 1
+    }
+  }
+  always waits: no m in first: m.early
+  always eventually served: true
+  sometimes runs: exists n in here: n.running
   expect holds
 }
 
@@ -298,18 +330,25 @@ model RegistryIsolated of RegistryFailsBack {
   leadsTo relinquished: not healed ~> (no m in first: m.Ticket.granted) and exists n in there: n.running
   expect holds
 }
-/// The ticket fails back while clocks gain or lose up to a quarter.
+/// The owner withdraws and is cut off, while clocks gain or lose up to a quarter. Timers as short as a tick may fire at once here, so those
+/// of elections are longer.
 model RegistryDrift of RegistryFailsBack {
-  nodes first: 1 { Ticket { drift: 4, expire: 8s } }
-  nodes second: 1 { Ticket { drift: 4, expire: 8s } }
-  nodes arbitrator: 1 { Ticket { drift: 4, expire: 8s } }
+  nodes first: 1 { Ticket { drift: 4, timeout: 9s, renewalFreq: 3s, acquireAfter: 3s }, CibWriter { period: 30s } }
+  nodes second: 1 { Ticket { drift: 4, timeout: 9s, acquireAfter: 3s }, CibWriter { period: 30s } }
+  nodes arbitrator: 1 { Ticket { drift: 4, timeout: 9s, acquireAfter: 3s } }
   world {
     clocks timed, tick 1s, drift 1 in 4
+    schedule {
+      run SetBid(bid: withdrawn) at 1
+      split { 1, 4 }, { 2, 3, 5 }
+    }
   }
   always ownsWhileStopping: true
   leadsTo relinquished: true ~> true
   within unmoved: no n in there: n.running
-  within early: (forall m in first: m.Ticket.term <= 1) and forall m in second: m.Ticket.term <= 1
+  within early:
+    (forall m in first: m.Ticket.term <= 1 and (m.Ticket.phase != Leader or m.Ticket.term == 0))
+      and forall m in second: m.Ticket.term <= 1
   expect holds
 }
 
@@ -344,6 +383,26 @@ model RegistryMoves of RegistryFailsBack {
   always stays: Ownership.restarted subset { 1 } implies forall n in here: n.running
   leadsTo relinquished: true ~> true
   sometimes moves: exists m in first: m.Ticket.granted and m.Ticket.phase == Candidate
+  expect holds
+}
+
+const lesser: Partition? = Some(Partition(members: { 2 }, configured: { 1, 2 }, quorate: true, fencing: false))
+const whole: Partition? = Some(Partition(members: { 1 }, configured: { 1 }, quorate: true, fencing: true))
+/// It finds itself in the smaller partition of its site, and later in the whole site again.
+model RegistrySplits of RegistryMoves {
+  world {
+    reboots <= 0
+    schedule {
+      run PartitionIs(partition: lesser) at 1
+      run PartitionIs(partition: whole) at 1
+    }
+  }
+  always stays: true
+  always onlyPrincipalOwns: forall m in first: m.Candidacy.principal or not m.Ticket.granted
+  leadsTo relinquished:
+    exists m in first: m.Candidacy.principal
+    ~> (exists n in here: n.running) or (exists n in there: n.running) or no m in first: m.Candidacy.principal
+  sometimes moves: exists n in there: n.running
   expect holds
 }
 

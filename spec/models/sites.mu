@@ -18,6 +18,7 @@ signal ProcessEnds
 machine CibWriter {
   config {
     cluster: Node
+    period: duration = 2s
   }
   state {
     wish: Wish = Stop
@@ -25,7 +26,7 @@ machine CibWriter {
     grants: int = 0
   }
   timer lease = 1s
-  timer repeat = 2s
+  timer repeat = config.period
 
   on WriteTicket(granted, validFor) {
     when granted or not stopped else "the cluster knows"
@@ -63,6 +64,8 @@ machine SiteCluster {
     stop: duration = 1s
     /// `loss-policy=fence`
     fences: bool = false
+    /// How long a write takes to arrive, without anybody knowing.
+    lag: duration = 0s
   }
   durable {
     running: bool = false
@@ -79,7 +82,7 @@ machine SiteCluster {
   on CibWrite(wish: next, validFor, grants: theirs) from member {
     grants := theirs
     wish := if validFor > 0s then next else Stop
-    if wish == Stop { cancel lease } else { arm lease for validFor }
+    if wish == Stop { cancel lease } else { arm lease for validFor + config.lag }
     act()
   }
   on CibSurvey from member { send CibSurveyed(granted: wish != Stop) to member }

@@ -150,3 +150,19 @@ scenario "a grant from before the start expires at a site that is cut off" on Ti
   settle for 7s
   expect not 1.granted
 }
+
+scenario "a revoke whose owner is cut off completes when a majority knows" on TicketGiven with {
+  keeps: Registry,
+  acquireAfter: 2s
+} {
+  run GrantTicket(immediate: true) at 1
+  settle for 2s
+  crash 2
+  split { 1 }, { 2, 3 }
+  run RevokeTicket at 1
+  settle for 20s
+  expect 1.revoking and not 1.granted and not 3.revoked
+  heal
+  settle for 10s
+  expect not 1.revoking and 1.revoked and 3.revoked
+}
