@@ -715,6 +715,9 @@ export interface TicketState {
   readonly former: NodeId | null
   /** How many elections this site has left to a better bidder since the ticket had an owner. */
   readonly deferred: number
+  /** For `Registry`: the last term in which this member voted for another site, or won, and for whom. */
+  readonly spent: number
+  readonly spentOn: NodeId | null
   /** The term whose release is still being announced. */
   readonly released: number | null
   /**
@@ -812,6 +815,8 @@ function fresh(): TicketState {
     consulting: false,
     former: null,
     deferred: 0,
+    spent: -1,
+    spentOn: null,
     released: null,
     pledged: 0,
     votes: emptyMap<NodeId, NodeId>(),
@@ -854,6 +859,8 @@ function copy(state: TicketState): Open<TicketState> {
     consulting: state.consulting,
     former: state.former,
     deferred: state.deferred,
+    spent: state.spent,
+    spentOn: state.spentOn,
     released: state.released,
     pledged: state.pledged,
     votes: state.votes,
@@ -975,135 +982,135 @@ function react(name: string, phase: TicketPhase): Reaction<TicketWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket.mu:246 */
+/** spec/ticket.mu:249 */
 function onStart(x: TicketWork): void {
   const { config, self, state } = x
-  if (x.asked(141, config.volatile || config.floating)) {
+  if (x.asked(144, config.volatile || config.floating)) {
     forget(x)
   }
-  if (!x.asked(142, !config.floating)) return x.refuse(142) // it waits for what the cluster knows
-  if (x.asked(143, state.leader !== null || state.revoked || state.vacant && !isSite(x))) {
-    state.committed = x.wrote(144, state.term)
+  if (!x.asked(145, !config.floating)) return x.refuse(145) // it waits for what the cluster knows
+  if (x.asked(146, state.leader !== null || state.revoked || state.vacant && !isSite(x))) {
+    state.committed = x.wrote(147, state.term)
   }
-  if (x.asked(145, strict(x) && state.leader === self)) {
-    state.vacant = x.wrote(146, true)
+  if (x.asked(148, strict(x) && state.leader === self)) {
+    state.vacant = x.wrote(149, true)
   }
-  if (x.asked(147, isBlank(x))) {
-    x.arm(amnesia, delay(int(config.expire + config.acquireAfter, '222:19'), '251:20'))
+  if (x.asked(150, isBlank(x))) {
+    x.arm(amnesia, delay(int(config.expire + config.acquireAfter, '225:19'), '254:20'))
   }
-  if (x.asked(148, state.granted || isBlank(x) && config.reports)) {
-    state.active = x.wrote(149, true)
+  if (x.asked(151, state.granted || isBlank(x) && config.reports)) {
+    state.active = x.wrote(152, true)
   }
-  if (x.asked(150, strict(x) && state.active)) {
-    x.arm(hold, delay(int(config.expire + config.acquireAfter, '218:16'), '253:30'))
+  if (x.asked(153, strict(x) && state.active)) {
+    x.arm(hold, delay(int(config.expire + config.acquireAfter, '221:16'), '256:30'))
   }
-  if (x.asked(151, state.granted && !strict(x))) {
+  if (x.asked(154, state.granted && !strict(x))) {
     x.arm(inherited, config.expire)
-  } else if (x.asked(152, state.active)) {
+  } else if (x.asked(155, state.active)) {
     write(x, false)
   }
-  if (x.asked(153, strict(x) && state.revoked)) {
+  if (x.asked(156, strict(x) && state.revoked)) {
     x.arm(stopping, config.acquireAfter)
   }
-  if (x.asked(154, state.leader !== null && state.leader !== self)) {
-    x.become(155, 'Follower')
-    if (x.asked(156, strict(x))) {
-      state.pledged = x.wrote(157, state.term)
+  if (x.asked(157, state.leader !== null && state.leader !== self)) {
+    x.become(158, 'Follower')
+    if (x.asked(159, strict(x))) {
+      state.pledged = x.wrote(160, state.term)
     }
-    x.arm(expires, delay(strict(x) ? int(config.expire + config.acquireAfter, '261:40') : config.expire, '261:7'))
+    x.arm(expires, delay(strict(x) ? int(config.expire + config.acquireAfter, '264:40') : config.expire, '264:7'))
   } else {
     x.arm(again, config.timeout)
   }
   x.send(AskStatus$({ kind: 'AskStatus' }), others(x))
 }
 
-/** spec/ticket.mu:279 */
+/** spec/ticket.mu:282 */
 function onAmnesia(x: TicketWork): void {
   const { state } = x
-  state.complete = x.wrote(158, true)
+  state.complete = x.wrote(161, true)
 }
 
-/** spec/ticket.mu:283 */
+/** spec/ticket.mu:286 */
 function onResume(x: TicketWork, { term: last2, revoked: wasRevoked, revoking: wasRevoking, validFor }: Resume): void {
   const { config, state } = x
-  if (!x.asked(159, config.floating && !state.resumed)) return x.refuse(159) // it has its own state
-  state.resumed = x.wrote(160, true)
-  state.revoked = x.wrote(161, wasRevoked)
-  state.revoking = x.wrote(162, wasRevoking)
-  if (x.asked(163, state.revoked)) {
-    state.term = x.wrote(164, last2)
-    state.committed = x.wrote(165, last2)
+  if (!x.asked(162, config.floating && !state.resumed)) return x.refuse(162) // it has its own state
+  state.resumed = x.wrote(163, true)
+  state.revoked = x.wrote(164, wasRevoked)
+  state.revoking = x.wrote(165, wasRevoking)
+  if (x.asked(166, state.revoked)) {
+    state.term = x.wrote(167, last2)
+    state.committed = x.wrote(168, last2)
     x.arm(stopping, config.acquireAfter)
   }
-  state.active = x.wrote(166, true)
-  if (x.asked(167, state.principal)) {
+  state.active = x.wrote(169, true)
+  if (x.asked(170, state.principal)) {
     speak(x)
   }
-  if (x.asked(168, state.principal && validFor > 0 && !state.revoked)) {
+  if (x.asked(171, state.principal && validFor > 0 && !state.revoked)) {
     recover(x)
-    state.granted = x.wrote(169, true)
-    state.vacant = x.wrote(170, true)
-    x.arm(inherited, delay(Math.min(config.expire, validFor), '300:7'))
+    state.granted = x.wrote(172, true)
+    state.vacant = x.wrote(173, true)
+    x.arm(inherited, delay(Math.min(config.expire, validFor), '303:7'))
     elect(x, 'Reacquire')
   } else {
     write(x, false)
   }
 }
 
-/** spec/ticket.mu:328 */
+/** spec/ticket.mu:331 */
 function onStanding(x: TicketWork, { offer: now, value: bid, willing: wants, principal: acts }: Standing): void {
   const { config, self, state } = x
   const wasSilent = isSilent(x)
-  if (x.asked(171, !same(now, state.offer) && state.phase === 'Follower' && has(state.armed, expires))) {
+  if (x.asked(174, !same(now, state.offer) && state.phase === 'Follower' && has(state.armed, expires))) {
     x.send(AskStatus$({ kind: 'AskStatus' }), state.leader ?? self)
   }
-  state.offer = x.wrote(172, now)
-  state.value = x.wrote(173, bid)
-  state.willing = x.wrote(174, wants)
-  state.principal = x.wrote(175, acts)
-  if (x.asked(176, isSilent(x) && !wasSilent)) {
+  state.offer = x.wrote(175, now)
+  state.value = x.wrote(176, bid)
+  state.willing = x.wrote(177, wants)
+  state.principal = x.wrote(178, acts)
+  if (x.asked(179, isSilent(x) && !wasSilent)) {
     fallSilent(x)
-  } else if (x.asked(177, wasSilent && !isSilent(x))) {
+  } else if (x.asked(180, wasSilent && !isSilent(x))) {
     speak(x)
   }
-  if (x.asked(178, state.phase === 'Leader' && !state.willing)) {
+  if (x.asked(181, state.phase === 'Leader' && !state.willing)) {
     release(x)
   }
   // it asks for nothing
-  if (!x.asked(179, now !== null && wouldTake(now) && state.leader === null && !state.revoked)) return x.refuse(179)
-  state.vacant = x.wrote(180, true)
-  if (x.asked(181, state.phase === 'Init' && !has(state.armed, again))) {
+  if (!x.asked(182, now !== null && wouldTake(now) && state.leader === null && !state.revoked)) return x.refuse(182)
+  state.vacant = x.wrote(183, true)
+  if (x.asked(184, state.phase === 'Init' && !has(state.armed, again))) {
     x.arm(again, config.timeout)
   }
-  if (x.asked(182, state.phase === 'Follower' && !has(state.armed, again) && !state.consulting)) {
-    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '344:68', 0))
+  if (x.asked(185, state.phase === 'Follower' && !has(state.armed, again) && !state.consulting)) {
+    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '347:68', 0))
   }
 }
 
-/** spec/ticket.mu:365 */
+/** spec/ticket.mu:368 */
 function onAbstain(x: TicketWork): void {
   const { config, state } = x
-  if (x.asked(183, state.leader === null && !has(state.armed, again))) {
-    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '366:46', 0))
+  if (x.asked(186, state.leader === null && !has(state.armed, again))) {
+    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '369:46', 0))
   }
 }
 
-/** spec/ticket.mu:371 */
+/** spec/ticket.mu:374 */
 function onAnnounce(x: TicketWork): void {
   const { config, state } = x
   // the lease will expire for whoever has not heard
-  if (!x.asked(184, state.retry < config.retries)) return x.refuse(184)
-  state.retry = x.wrote(185, int(state.retry + 1, '373:14'))
+  if (!x.asked(187, state.retry < config.retries)) return x.refuse(187)
+  state.retry = x.wrote(188, int(state.retry + 1, '376:14'))
   announceRelease(x)
 }
 
-/** spec/ticket.mu:406 */
+/** spec/ticket.mu:409 */
 function onSiteReported(x: TicketWork, { status }: SiteReported): void {
   const { state } = x
   // the ticket is granted again
-  if (!x.asked(186, !state.granted || state.revoking || state.leaving || state.releasing)) return x.refuse(186)
+  if (!x.asked(189, !state.granted || state.revoking || state.leaving || state.releasing)) return x.refuse(189)
   if (status === 'AllStopped') {
-    state.active = x.wrote(187, false)
+    state.active = x.wrote(190, false)
   } else if (status === 'Unobserved') {
     allowForStop(x)
   } else {
@@ -1112,61 +1119,61 @@ function onSiteReported(x: TicketWork, { status }: SiteReported): void {
   handOver(x)
 }
 
-/** spec/ticket.mu:415 */
+/** spec/ticket.mu:418 */
 function onGrace(x: TicketWork): void {
   const { state } = x
-  state.active = x.wrote(188, false)
+  state.active = x.wrote(191, false)
   handOver(x)
 }
 
-/** spec/ticket.mu:419 */
+/** spec/ticket.mu:422 */
 function onHold(x: TicketWork): void {
   const { state } = x
-  if (x.asked(189, state.phase !== 'Leader')) {
+  if (x.asked(192, state.phase !== 'Leader')) {
     exit(x)
   }
 }
 
-/** spec/ticket.mu:423 */
+/** spec/ticket.mu:426 */
 function onGrantFound(x: TicketWork, { term: theirs, validFor }: GrantFound): void {
   const { config, self, state } = x
-  if (x.asked(190, state.phase === 'Init' && state.leader === null && !state.revoked)) {
-    state.leader = x.wrote(191, self)
-    state.term = x.wrote(192, Math.max(state.term, theirs))
-    state.committed = x.wrote(193, state.term)
+  if (x.asked(193, state.phase === 'Init' && state.leader === null && !state.revoked)) {
+    state.leader = x.wrote(194, self)
+    state.term = x.wrote(195, Math.max(state.term, theirs))
+    state.committed = x.wrote(196, state.term)
     x.arm(again, config.timeout)
   }
-  if (!x.asked(194, state.phase !== 'Leader')) return x.refuse(194) // the next renewal replaces it
-  state.active = x.wrote(195, true)
-  if (x.asked(196, strict(x) || state.leader !== null && state.leader !== self || state.revoked)) {
+  if (!x.asked(197, state.phase !== 'Leader')) return x.refuse(197) // the next renewal replaces it
+  state.active = x.wrote(198, true)
+  if (x.asked(199, strict(x) || state.leader !== null && state.leader !== self || state.revoked)) {
     write(x, false)
   } else {
-    state.granted = x.wrote(197, true)
-    x.arm(inherited, delay(Math.min(config.expire, validFor), '436:7'))
+    state.granted = x.wrote(200, true)
+    x.arm(inherited, delay(Math.min(config.expire, validFor), '439:7'))
   }
 }
 
-/** spec/ticket.mu:439 */
+/** spec/ticket.mu:442 */
 function onInherited(x: TicketWork): void {
   write(x, false)
 }
 
-/** spec/ticket.mu:443 */
+/** spec/ticket.mu:446 */
 function onAskStatus(x: TicketWork, peer: NodeId): void {
   const { config, state } = x
-  if (!x.asked(198, !isSilent(x))) return x.refuse(198) // another partition may act for this site
+  if (!x.asked(201, !isSilent(x))) return x.refuse(201) // another partition may act for this site
   x.send(
     MyIndex$({
       kind: 'MyIndex',
       leader: state.leader,
       term: state.term,
-      validFor: x.left('spec/ticket.mu:448:17', expires),
+      validFor: x.left('spec/ticket.mu:451:17', expires),
       vacant: state.vacant && state.leader === null && state.committed >= 0,
     }),
     peer,
   )
   if (x.asked(
-    199,
+    202,
     strict(x) &&
       config.assisted &&
       state.phase === 'Leader' &&
@@ -1177,31 +1184,31 @@ function onAskStatus(x: TicketWork, peer: NodeId): void {
   }
 }
 
-/** spec/ticket.mu:458 */
+/** spec/ticket.mu:461 */
 function onMyIndex(
   x: TicketWork,
   { leader: owner, term: theirs, validFor, vacant: unowned }: MyIndex,
   peer: NodeId,
 ): void {
   const { config, self, state } = x
-  if (!x.asked(200, !isSilent(x))) return x.refuse(200) // another partition may act for this site
+  if (!x.asked(203, !isSilent(x))) return x.refuse(203) // another partition may act for this site
   if (x.asked(
-    201,
+    204,
     strict(x) && (unowned || owner === self) && state.phase === 'Init' && state.committed < 0 && isSite(x),
   )) {
-    state.vacant = x.wrote(202, true)
+    state.vacant = x.wrote(205, true)
     skipTo(x, theirs)
     x.arm(again, config.timeout)
   }
-  if (!x.asked(203, validFor > 0 && theirs >= state.committed)) return x.refuse(203) // it knows nothing of an owner
-  if (!x.asked(204, !has(state.armed, expires))) return x.refuse(204) // there is a lease here
+  if (!x.asked(206, validFor > 0 && theirs >= state.committed)) return x.refuse(206) // it knows nothing of an owner
+  if (!x.asked(207, !has(state.armed, expires))) return x.refuse(207) // there is a lease here
   matched: {
     if (owner === null) {
       x.ignore('nobody owns it')
       break matched
     }
     if (owner !== null) {
-      if (x.asked(205, owner === self)) {
+      if (x.asked(208, owner === self)) {
         x.ignore('it is about an earlier life of ours')
         break matched
       }
@@ -1210,140 +1217,146 @@ function onMyIndex(
       follow(x, owner, theirs, Math.min(config.expire, validFor), peer)
       break matched
     }
-    unmatched('468:5')
+    unmatched('471:5')
   }
 }
 
-/** spec/ticket.mu:524 */
+/** spec/ticket.mu:527 */
 function onExpiresInFollower(x: TicketWork): void {
   const { config } = x
-  if (x.asked(206, strict(x) || config.acquireAfter === 0)) {
+  if (x.asked(209, strict(x) || config.acquireAfter === 0)) {
     lose(x, 'TicketLost')
   } else {
     x.arm(lost, config.acquireAfter)
   }
 }
 
-/** spec/ticket.mu:527 */
+/** spec/ticket.mu:530 */
 function onLost(x: TicketWork): void {
   lose(x, 'TicketLost')
 }
 
-/** spec/ticket.mu:528 */
+/** spec/ticket.mu:531 */
 function onExpiresInLeader(x: TicketWork): void {
   const { config, state } = x
-  if (x.asked(207, strict(x) && state.active)) {
-    x.arm(hold, delay(Math.max(x.left('spec/ticket.mu:529:47', hold), config.acquireAfter), '529:30'))
+  if (x.asked(210, strict(x) && state.active)) {
+    x.arm(hold, delay(Math.max(x.left('spec/ticket.mu:532:47', hold), config.acquireAfter), '532:30'))
   }
   lose(x, 'Reacquire')
 }
 
-/** spec/ticket.mu:549 */
+/** spec/ticket.mu:552 */
 function onDelay(x: TicketWork): void {
   const { state } = x
   elect(x, state.reason)
 }
 
-/** spec/ticket.mu:566 */
+/** spec/ticket.mu:569 */
 function onConsulted(x: TicketWork, { obstacle }: Consulted): void {
   const { config, state } = x
-  if (!x.asked(208, state.consulting)) return x.refuse(208) // it is decided
-  state.consulting = x.wrote(209, false)
+  if (!x.asked(211, state.consulting)) return x.refuse(211) // it is decided
+  state.consulting = x.wrote(212, false)
   if (obstacle === null) {
     campaign(x, state.reason)
   } else {
-    if (x.asked(210, state.reason === 'Admin')) {
+    if (x.asked(213, state.reason === 'Admin')) {
       x.emit(Declined$({ kind: 'Declined', obstacle }))
-      state.forced = x.wrote(211, false)
+      state.forced = x.wrote(214, false)
       x.cancel(commit)
-      state.reason = x.wrote(212, 'TicketLost')
+      state.reason = x.wrote(215, 'TicketLost')
     }
-    if (x.asked(213, state.vacant || state.phase === 'Follower' && !state.revoked)) {
+    if (x.asked(216, state.vacant || state.phase === 'Follower' && !state.revoked)) {
       x.arm(again, config.timeout)
     }
   }
 }
 
-/** spec/ticket.mu:604 */
+/** spec/ticket.mu:608 */
 function onRequestVote(x: TicketWork, { term: theirs, reason: why }: RequestVote, peer: NodeId): void {
   const { self, state } = x
-  if (!x.asked(214, !isSilent(x))) return x.refuse(214) // another partition may act for this site
+  if (!x.asked(217, !isSilent(x))) return x.refuse(217) // another partition may act for this site
   const owned = has(state.armed, expires) && state.leader !== peer
   const givenAway = why === 'StepDown' && state.leader !== self && !strict(x)
   const outdated = why === 'TicketLost' || strict(x) && why === 'Reacquire' && theirs <= state.committed
-  if (x.asked(215, state.revoked && outdated)) {
+  if (x.asked(218, state.revoked && outdated)) {
     reject(x, 'YouOutdated', peer)
-  } else if (x.asked(216, owned && !givenAway)) {
+  } else if (x.asked(219, owned && !givenAway)) {
     reject(x, 'TermStillValid', peer)
-  } else if (x.asked(217, theirs < state.term || strict(x) && has(state.armed, expires) && theirs <= state.pledged)) {
+  } else if (x.asked(220, theirs < state.term || strict(x) && has(state.armed, expires) && theirs <= state.pledged)) {
     reject(x, 'TermOutdated', peer)
-  } else if (x.asked(218, !has(state.armed, hold))) {
+  } else if (x.asked(221, !has(state.armed, hold))) {
     vote(x, peer, theirs)
   }
 }
 
-/** spec/ticket.mu:653 */
+/** spec/ticket.mu:659 */
 function onVoteForInCandidate(
   x: TicketWork,
   { leader: choice, term: theirs, offer: rival }: VoteFor,
   peer: NodeId,
 ): void {
   const { config, self, state } = x
-  if (!x.asked(219, choice !== null && theirs === state.term)) return x.refuse(219) // it is not about this election
-  state.votes = x.wrote(220, merge(mapOf<NodeId, NodeId>([[peer, choice ?? peer]]), state.votes))
+  if (!x.asked(222, choice !== null && theirs === state.term)) return x.refuse(222) // it is not about this election
+  state.votes = x.wrote(223, merge(mapOf<NodeId, NodeId>([[peer, choice ?? peer]]), state.votes))
   const open = state.reason !== 'Admin' && !state.granted && !state.revoking
-  if (x.asked(221, open && outbids(rival, state.offer, precedes(x, peer, self)) && state.deferred <= config.retries)) {
-    state.deferred = x.wrote(222, int(state.deferred + 1, '659:19'))
-    state.votedFor = x.wrote(223, null)
-    state.committed = x.wrote(224, state.term)
-    x.become(225, 'Follower')
-    x.arm(again, delay(int(3 * config.timeout, '663:21'), '663:7'))
-  } else if (x.asked(226, subset(awaited(x), keysOf(state.votes)) && int(2 * mine(x), '664:48') > size(members(x)))) {
+  if (x.asked(224, open && outbids(rival, state.offer, precedes(x, peer, self)) && state.deferred <= config.retries)) {
+    state.deferred = x.wrote(225, int(state.deferred + 1, '665:19'))
+    state.votedFor = x.wrote(226, null)
+    state.committed = x.wrote(227, state.term)
+    x.become(228, 'Follower')
+    x.arm(again, delay(int(3 * config.timeout, '669:21'), '669:7'))
+  } else if (x.asked(229, subset(awaited(x), keysOf(state.votes)) && int(2 * mine(x), '670:48') > size(members(x)))) {
     win(x)
   }
 }
 
-/** spec/ticket.mu:672 */
+/** spec/ticket.mu:678 */
 function onVoteForInFollower(x: TicketWork, { leader: choice, term: theirs }: VoteFor, peer: NodeId): void {
   const { state } = x
   // the election is over
   if (!x.asked(
-    227,
+    230,
     choice === null && state.leader === peer && theirs === state.term && theirs >= state.pledged,
-  )) return x.refuse(227)
+  )) return x.refuse(230)
   lose(x, 'StepDown')
 }
 
-/** spec/ticket.mu:680 */
+/** spec/ticket.mu:686 */
 function onAgainInCandidate(x: TicketWork): void {
   const { config, state } = x
-  if (x.asked(228, int(2 * mine(x), '681:8') > size(members(x)))) {
+  if (x.asked(231, int(2 * mine(x), '687:8') > size(members(x)))) {
     win(x)
   } else {
-    if (x.asked(229, int(2 * mine(x), '685:10') === size(state.votes) || strict(x) && mine(x) < size(state.votes))) {
-      state.committed = x.wrote(230, state.term)
+    if (x.asked(232, int(2 * mine(x), '691:10') === size(state.votes) || strict(x) && mine(x) < size(state.votes))) {
+      state.committed = x.wrote(233, state.term)
     }
-    x.become(231, 'Follower')
-    state.votedFor = x.wrote(232, null)
-    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '688:7', 0))
+    x.become(234, 'Follower')
+    state.votedFor = x.wrote(235, null)
+    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '694:7', 0))
   }
 }
 
-/** spec/ticket.mu:692 */
+/** spec/ticket.mu:698 */
 function onRejected(x: TicketWork, { result, leader: owner, term: theirs, validFor }: Rejected, peer: NodeId): void {
   const { config, self, state } = x
   matched: {
+    {
+      if (x.asked(236, strict(x) && result === 'TermOutdated' && theirs < state.term)) {
+        x.ignore('it answers an earlier request')
+        break matched
+      }
+    }
     if (owner !== null) {
-      if (x.asked(233, owner === self)) {
+      if (x.asked(237, owner === self)) {
         // it takes us for the owner, and will see
-        if (!x.asked(234, strict(x) && result === 'TermOutdated' && theirs >= state.term)) return x.refuse(234)
+        if (!x.asked(238, strict(x) && result === 'TermOutdated' && theirs >= state.term)) return x.refuse(238)
         skipTo(x, theirs)
         campaign(x, state.reason)
         break matched
       }
     }
     if (owner !== null) {
-      if (x.asked(235, strict(x) && state.reason === 'StepDown' && state.former === owner)) {
+      if (x.asked(239, strict(x) && state.reason === 'StepDown' && state.former === owner)) {
         x.ignore('it has not heard of the release yet')
         break matched
       }
@@ -1353,38 +1366,38 @@ function onRejected(x: TicketWork, { result, leader: owner, term: theirs, validF
       break matched
     }
     if (owner === null) {
-      if (x.asked(236, result === 'YouOutdated')) {
-        x.become(237, 'Init')
+      if (x.asked(240, result === 'YouOutdated')) {
+        x.become(241, 'Init')
         settle(x, null)
-        state.revoked = x.wrote(238, true)
+        state.revoked = x.wrote(242, true)
         skipTo(x, theirs)
-        if (x.asked(239, state.granted)) {
+        if (x.asked(243, state.granted)) {
           write(x, false)
         }
         handOver(x)
       } else {
         skipTo(x, theirs)
-        x.become(240, 'Follower')
-        state.votedFor = x.wrote(241, null)
+        x.become(244, 'Follower')
+        state.votedFor = x.wrote(245, null)
         x.cancel(again)
-        x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '716:9', 0))
+        x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '723:9', 0))
       }
       break matched
     }
-    unmatched('693:5')
+    unmatched('699:5')
   }
 }
 
-/** spec/ticket.mu:769 */
+/** spec/ticket.mu:777 */
 function onRenew(x: TicketWork): void {
   const { config } = x
-  if (x.asked(242, config.assisted)) {
+  if (x.asked(246, config.assisted)) {
     x.emit(Renewing$({ kind: 'Renewing' }))
   }
   beat(x)
 }
 
-/** spec/ticket.mu:775 */
+/** spec/ticket.mu:783 */
 function onAck(
   x: TicketWork,
   { request, leader: owner, term: theirs, round: theirRound, blank, offer: rival }: Ack,
@@ -1392,69 +1405,69 @@ function onAck(
 ): void {
   const { config, self, state } = x
   if (x.asked(
-    243,
+    247,
     state.phase === 'Leader' && request === 'OfHeartbeat' && theirs === state.term && theirRound === state.round,
   )) {
     weigh(x, rival, peer)
   }
   // nobody waits for it
   if (!x.asked(
-    244,
+    248,
     state.asked === request && (theirs === state.term || strict(x) && request === 'OfRevoke' && theirs > state.term),
-  )) return x.refuse(244)
+  )) return x.refuse(248)
   // it is for another heartbeat
-  if (!x.asked(245, request !== 'OfHeartbeat' || owner === self && theirRound === state.round)) return x.refuse(245)
+  if (!x.asked(249, request !== 'OfHeartbeat' || owner === self && theirRound === state.round)) return x.refuse(249)
   // the lease is over
   if (!x.asked(
-    246,
+    250,
     request !== 'OfHeartbeat' ||
       !strict(x) ||
-      x.left('spec/ticket.mu:783:52', pledge) > 0 && x.left('spec/ticket.mu:783:74', expires) > 0,
-  )) return x.refuse(246)
-  state.acked = x.wrote(247, union(state.acked, setOf<NodeId>([peer])))
-  if (x.asked(248, blank && strict(x) && !state.confirmed)) {
-    state.blanks = x.wrote(249, union(state.blanks, setOf<NodeId>([peer])))
+      x.left('spec/ticket.mu:791:52', pledge) > 0 && x.left('spec/ticket.mu:791:74', expires) > 0,
+  )) return x.refuse(250)
+  state.acked = x.wrote(251, union(state.acked, setOf<NodeId>([peer])))
+  if (x.asked(252, blank && strict(x) && !state.confirmed)) {
+    state.blanks = x.wrote(253, union(state.blanks, setOf<NodeId>([peer])))
   }
-  if (x.asked(250, subset(config.sites, state.acked))) {
+  if (x.asked(254, subset(config.sites, state.acked))) {
     x.cancel(commit)
   }
-  if (x.asked(251, request === 'OfHeartbeat' && isMajority(x, state.acked))) {
-    if (x.asked(252, isSoleOwner(x))) {
+  if (x.asked(255, request === 'OfHeartbeat' && isMajority(x, state.acked))) {
+    if (x.asked(256, isSoleOwner(x))) {
       confirm(x)
-    } else if (x.asked(253, has(state.armed, commit))) {
+    } else if (x.asked(257, has(state.armed, commit))) {
       x.emit(Answered$({ kind: 'Answered', result: Pending$({ kind: 'Pending' }) }))
     }
-  } else if (x.asked(254, request === 'OfUpdate' && !state.granted)) {
+  } else if (x.asked(258, request === 'OfUpdate' && !state.granted)) {
     commitTicket(x)
-  } else if (x.asked(255, request === 'OfRevoke' && isMajority(x, state.acked))) {
+  } else if (x.asked(259, request === 'OfRevoke' && isMajority(x, state.acked))) {
     endRevoke(x, Success$({ kind: 'Success' }))
   }
-  if (x.asked(256, same(state.acked, members(x)))) {
-    state.asked = x.wrote(257, null)
+  if (x.asked(260, same(state.acked, members(x)))) {
+    state.asked = x.wrote(261, null)
     x.cancel(again)
   }
 }
 
-/** spec/ticket.mu:839 */
+/** spec/ticket.mu:847 */
 function onCommit(x: TicketWork): void {
   commitTicket(x)
 }
 
-/** spec/ticket.mu:841 */
+/** spec/ticket.mu:849 */
 function onStopping(x: TicketWork): void {
   commitTicket(x)
 }
 
-/** spec/ticket.mu:847 */
+/** spec/ticket.mu:855 */
 function onHeartbeat(x: TicketWork, { term: theirs, validFor, round: theirRound }: Heartbeat, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(258, !isSilent(x))) return x.refuse(258) // another partition may act for this site
+  if (!x.asked(262, !isSilent(x))) return x.refuse(262) // another partition may act for this site
   const other = state.leader !== null && state.leader !== peer
   // its term is over
-  if (!x.asked(259, theirs > state.committed || theirs === state.committed && !state.revoked)) return x.refuse(259)
-  if (x.asked(260, state.phase === 'Leader' || strict(x) && other && has(state.armed, expires))) {
+  if (!x.asked(263, theirs > state.committed || theirs === state.committed && !state.revoked)) return x.refuse(263)
+  if (x.asked(264, state.phase === 'Leader' || strict(x) && other && has(state.armed, expires))) {
     reject(x, 'TermStillValid', peer)
-  } else if (x.asked(261, other && theirs < state.term)) {
+  } else if (x.asked(265, other && theirs < state.term)) {
     reject(x, 'TermOutdated', peer)
   } else {
     follow(x, peer, theirs, validFor, peer)
@@ -1462,13 +1475,13 @@ function onHeartbeat(x: TicketWork, { term: theirs, validFor, round: theirRound 
   }
 }
 
-/** spec/ticket.mu:861 */
+/** spec/ticket.mu:869 */
 function onUpdate(x: TicketWork, { term: theirs, validFor }: Update, peer: NodeId): void {
   const { config, state } = x
-  if (!x.asked(262, !isSilent(x))) return x.refuse(262) // another partition may act for this site
+  if (!x.asked(266, !isSilent(x))) return x.refuse(266) // another partition may act for this site
   // its term is over
-  if (!x.asked(263, theirs > state.committed || theirs === state.committed && !state.revoked)) return x.refuse(263)
-  if (x.asked(264, state.leader !== null && state.leader !== peer)) {
+  if (!x.asked(267, theirs > state.committed || theirs === state.committed && !state.revoked)) return x.refuse(267)
+  if (x.asked(268, state.leader !== null && state.leader !== peer)) {
     reject(x, 'TermStillValid', peer)
   } else {
     follow(
@@ -1476,7 +1489,7 @@ function onUpdate(x: TicketWork, { term: theirs, validFor }: Update, peer: NodeI
       peer,
       theirs,
       isBlank(x)
-        ? Math.max(config.expire, int(x.left('spec/ticket.mu:870:46', amnesia) - config.acquireAfter, '870:46'))
+        ? Math.max(config.expire, int(x.left('spec/ticket.mu:878:46', amnesia) - config.acquireAfter, '878:46'))
         : validFor,
       peer,
     )
@@ -1486,41 +1499,41 @@ function onUpdate(x: TicketWork, { term: theirs, validFor }: Update, peer: NodeI
   }
 }
 
-/** spec/ticket.mu:884 */
+/** spec/ticket.mu:892 */
 function onRevoke(x: TicketWork, { term: theirs, drained }: Revoke, peer: NodeId): void {
   const { config, state } = x
-  if (!x.asked(265, !isSilent(x))) return x.refuse(265) // another partition may act for this site
+  if (!x.asked(269, !isSilent(x))) return x.refuse(269) // another partition may act for this site
   const unowned = strict(x) && state.leader === null && theirs >= state.committed
   // it is not granted there
-  if (!x.asked(266, state.revoked || state.leader === peer || unowned)) return x.refuse(266)
+  if (!x.asked(270, state.revoked || state.leader === peer || unowned)) return x.refuse(270)
   // it was granted again since
   if (!x.asked(
-    267,
+    271,
     state.revoked || !strict(x) || unowned || theirs >= Math.max(state.term, state.pledged),
-  )) return x.refuse(267)
-  if (x.asked(268, !state.revoked)) {
+  )) return x.refuse(271)
+  if (x.asked(272, !state.revoked)) {
     free(x, theirs)
-    if (x.asked(269, strict(x) && !drained)) {
+    if (x.asked(273, strict(x) && !drained)) {
       x.arm(stopping, config.acquireAfter)
     }
-    if (x.asked(270, state.revoking)) {
+    if (x.asked(274, state.revoking)) {
       handOver(x)
     }
   }
-  if (x.asked(271, strict(x))) {
+  if (x.asked(275, strict(x))) {
     skipTo(x, theirs)
   }
   acknowledge(x, 'OfRevoke', 0, peer)
 }
 
-/** spec/ticket.mu:910 */
+/** spec/ticket.mu:918 */
 function onAgainInInit(x: TicketWork): void {
   const { config, self, state } = x
-  if (x.asked(272, state.leader === self)) {
+  if (x.asked(276, state.leader === self)) {
     elect(x, 'Reacquire')
-  } else if (x.asked(273, state.asked === null && (state.vacant || state.revoking))) {
+  } else if (x.asked(277, state.asked === null && (state.vacant || state.revoking))) {
     elect(x, 'TicketLost')
-  } else if (x.asked(274, config.floating && state.committed < 0)) {
+  } else if (x.asked(278, config.floating && state.committed < 0)) {
     x.send(AskStatus$({ kind: 'AskStatus' }), others(x))
     x.arm(again, config.renewalFreq)
   } else {
@@ -1528,73 +1541,73 @@ function onAgainInInit(x: TicketWork): void {
   }
 }
 
-/** spec/ticket.mu:922 */
+/** spec/ticket.mu:930 */
 function onAgainInFollower(x: TicketWork): void {
   const { state } = x
   elect(x, state.reason)
 }
 
-/** spec/ticket.mu:923 */
+/** spec/ticket.mu:931 */
 function onAgainInLeader(x: TicketWork): void {
   repeat(x)
 }
 
-/** spec/ticket.mu:942 */
+/** spec/ticket.mu:950 */
 function onGrantTicket(x: TicketWork, { immediate }: GrantTicket): void {
   const { config, state } = x
-  if (x.asked(275, !isSite(x))) {
+  if (x.asked(279, !isSite(x))) {
     x.emit(Answered$({ kind: 'Answered', result: NoSite$({ kind: 'NoSite' }) }))
-  } else if (x.asked(276, isSilent(x))) {
+  } else if (x.asked(280, isSilent(x))) {
     x.emit(Declined$({ kind: 'Declined', obstacle: NoQuorum$({ kind: 'NoQuorum' }) }))
-  } else if (x.asked(277, state.leader !== null || state.revoking)) {
+  } else if (x.asked(281, state.leader !== null || state.revoking)) {
     x.emit(Answered$({ kind: 'Answered', result: Overgrant$({ kind: 'Overgrant' }) }))
   } else {
     x.emit(Answered$({ kind: 'Answered', result: More$({ kind: 'More' }) }))
-    state.forced = x.wrote(278, immediate && strict(x))
-    if (x.asked(279, immediate)) {
+    state.forced = x.wrote(282, immediate && strict(x))
+    if (x.asked(283, immediate)) {
       x.cancel(commit)
       x.cancel(stopping)
     } else {
-      x.arm(commit, delay(int(config.expire + config.acquireAfter, '212:18'), '956:9'))
+      x.arm(commit, delay(int(config.expire + config.acquireAfter, '215:18'), '964:9'))
     }
-    if (x.asked(280, state.phase !== 'Candidate')) {
+    if (x.asked(284, state.phase !== 'Candidate')) {
       elect(x, 'Admin')
     }
   }
 }
 
-/** spec/ticket.mu:962 */
+/** spec/ticket.mu:970 */
 function onRevokeTicket(x: TicketWork): void {
   const { config, self, state } = x
   const owner = state.leader
   matched: {
     {
-      if (x.asked(281, isSilent(x))) {
+      if (x.asked(285, isSilent(x))) {
         x.emit(Declined$({ kind: 'Declined', obstacle: NoQuorum$({ kind: 'NoQuorum' }) }))
         break matched
       }
     }
     if (owner === null) {
-      if (x.asked(282, !state.vacant && !state.revoking && !state.granted)) {
+      if (x.asked(286, !state.vacant && !state.revoking && !state.granted)) {
         x.emit(Answered$({ kind: 'Answered', result: Idle$({ kind: 'Idle' }) }))
         break matched
       }
     }
     if (owner === null) {
-      if (x.asked(283, !isSite(x))) {
+      if (x.asked(287, !isSite(x))) {
         x.emit(Delegate$({ kind: 'Delegate', command: 'ToRevoke', owners: config.sites, term: state.term }))
         break matched
       }
     }
     if (owner !== null) {
-      if (x.asked(284, owner !== self)) {
+      if (x.asked(288, owner !== self)) {
         refer(x, 'ToRevoke', owner)
         break matched
       }
     }
     {
       revoke(x)
-      if (x.asked(285, state.revoking)) {
+      if (x.asked(289, state.revoking)) {
         x.emit(Answered$({ kind: 'Answered', result: Revoking$({ kind: 'Revoking' }) }))
       }
       break matched
@@ -1602,7 +1615,7 @@ function onRevokeTicket(x: TicketWork): void {
   }
 }
 
-/** spec/ticket.mu:981 */
+/** spec/ticket.mu:989 */
 function onReleaseTicket(x: TicketWork): void {
   const { self, state } = x
   const owner = state.leader
@@ -1612,13 +1625,13 @@ function onReleaseTicket(x: TicketWork): void {
       break matched
     }
     if (owner !== null) {
-      if (x.asked(286, owner !== self)) {
+      if (x.asked(290, owner !== self)) {
         refer(x, 'ToRelease', owner)
         break matched
       }
     }
     {
-      if (x.asked(287, mayRelease(x))) {
+      if (x.asked(291, mayRelease(x))) {
         release(x)
       } else {
         x.emit(Declined$({ kind: 'Declined', obstacle: NoTaker$({ kind: 'NoTaker' }) }))
@@ -1628,15 +1641,15 @@ function onReleaseTicket(x: TicketWork): void {
   }
 }
 
-/** The sender asks again until it is completed. (spec/ticket.mu:999) */
+/** The sender asks again until it is completed. (spec/ticket.mu:1007) */
 function onForward(x: TicketWork, { command, term: theirs }: Forward, peer: NodeId): void {
   const { self, state } = x
-  if (!x.asked(288, isSite(x) && !isSilent(x))) return x.refuse(288) // it owns nothing
+  if (!x.asked(292, isSite(x) && !isSilent(x))) return x.refuse(292) // it owns nothing
   const ours = theirs >= state.committed &&
     (state.leader === self || command === 'ToRevoke' && state.leader === null && state.vacant)
-  if (x.asked(289, ours && command === 'ToRevoke')) {
+  if (x.asked(293, ours && command === 'ToRevoke')) {
     revoke(x)
-  } else if (x.asked(290, ours && mayRelease(x))) {
+  } else if (x.asked(294, ours && mayRelease(x))) {
     release(x)
   }
   const progress: Progress = command === 'ToRevoke'
@@ -1647,19 +1660,19 @@ function onForward(x: TicketWork, { command, term: theirs }: Forward, peer: Node
 
 /**
  * boothd leaves the ticket to its site when it exits, and so does a floating member. Otherwise the owner hands it over.
- * (spec/ticket.mu:1012)
+ * (spec/ticket.mu:1020)
  */
 function onShutDown(x: TicketWork): void {
   const { config, self, state } = x
-  state.leaving = x.wrote(291, true)
-  if (x.asked(292, strict(x) && !config.floating && state.leader === self)) {
+  state.leaving = x.wrote(295, true)
+  if (x.asked(296, strict(x) && !config.floating && state.leader === self)) {
     drain(x)
   } else {
     exit(x)
   }
 }
 
-/** spec/ticket.mu:268 */
+/** spec/ticket.mu:271 */
 function forget(x: TicketWork): void {
   const { state } = x
   state.leader = x.wrote(0, null)
@@ -1674,7 +1687,7 @@ function forget(x: TicketWork): void {
 
 /**
  * Without fencing the member of another partition may have made promises until it noticed the split, which `acquireAfter` covers.
- * (spec/ticket.mu:308)
+ * (spec/ticket.mu:311)
  */
 function speak(x: TicketWork): void {
   const { config, state } = x
@@ -1683,15 +1696,15 @@ function speak(x: TicketWork): void {
   if (x.asked(10, !state.revoked)) {
     state.committed = x.wrote(11, -1)
   }
-  x.arm(amnesia, delay(int(config.expire + int(2 * config.acquireAfter, '312:37'), '312:21'), '312:5'))
+  x.arm(amnesia, delay(int(config.expire + int(2 * config.acquireAfter, '315:37'), '315:21'), '315:5'))
   if (x.asked(12, state.active)) {
-    x.arm(hold, delay(int(config.expire + config.acquireAfter, '218:16'), '313:17'))
+    x.arm(hold, delay(int(config.expire + config.acquireAfter, '221:16'), '316:17'))
   }
   x.send(AskStatus$({ kind: 'AskStatus' }), others(x))
   x.arm(again, config.timeout)
 }
 
-/** It tells nobody: the principal partition may go on with the same lease. (spec/ticket.mu:319) */
+/** It tells nobody: the principal partition may go on with the same lease. (spec/ticket.mu:322) */
 function fallSilent(x: TicketWork): void {
   x.become(13, 'Init')
   settle(x, null)
@@ -1699,13 +1712,13 @@ function fallSilent(x: TicketWork): void {
   write(x, false)
 }
 
-/** spec/ticket.mu:347 */
+/** spec/ticket.mu:350 */
 function ownOffer(x: TicketWork): Offer | null {
   const { state } = x
   return has(state.armed, abstain) ? null : state.offer
 }
 
-/** A site has to claim the ticket at two renewals, so that a short contact moves nothing. (spec/ticket.mu:350) */
+/** A site has to claim the ticket at two renewals, so that a short contact moves nothing. (spec/ticket.mu:353) */
 function weigh(x: TicketWork, theirs: Offer | null, peer: NodeId): void {
   const { config, state } = x
   if (!x.asked(14, config.assisted && has(config.sites, peer))) return // it cannot own the ticket
@@ -1726,11 +1739,11 @@ function weigh(x: TicketWork, theirs: Offer | null, peer: NodeId): void {
     17,
     (get(state.claims, peer) ?? state.round) !== state.round && !has(state.armed, damping) && !state.releasing,
   )) return
-  x.arm(damping, delay(int(5 * config.expire, '229:19'), '355:5'))
+  x.arm(damping, delay(int(5 * config.expire, '232:19'), '358:5'))
   release(x)
 }
 
-/** spec/ticket.mu:359 */
+/** spec/ticket.mu:362 */
 function release(x: TicketWork): void {
   const { state } = x
   if (!x.asked(18, !state.releasing)) return // it is under way
@@ -1738,7 +1751,7 @@ function release(x: TicketWork): void {
   drain(x)
 }
 
-/** spec/ticket.mu:376 */
+/** spec/ticket.mu:379 */
 function announceRelease(x: TicketWork): void {
   const { config, state } = x
   const last2 = state.released
@@ -1752,7 +1765,7 @@ function announceRelease(x: TicketWork): void {
   }
 }
 
-/** spec/ticket.mu:388 */
+/** spec/ticket.mu:391 */
 function write(x: TicketWork, now: boolean): void {
   const { config, self, state } = x
   if (!x.asked(21, has(config.sites, self))) return // an arbitrator has no CIB
@@ -1762,7 +1775,7 @@ function write(x: TicketWork, now: boolean): void {
     granted: now,
     owner: state.leader,
     term: state.term,
-    validFor: x.left('spec/ticket.mu:391:73', expires),
+    validFor: x.left('spec/ticket.mu:394:73', expires),
   }))
   x.cancel(inherited)
   if (x.asked(23, now)) {
@@ -1774,7 +1787,7 @@ function write(x: TicketWork, now: boolean): void {
   }
 }
 
-/** spec/ticket.mu:402 */
+/** spec/ticket.mu:405 */
 function allowForStop(x: TicketWork): void {
   const { config, state } = x
   if (x.asked(26, !strict(x))) {
@@ -1787,13 +1800,13 @@ function allowForStop(x: TicketWork): void {
 /**
  * With `Registry` a promise is never shortened, and lasts until the owner has had time to stop. What another follower reports
  * includes that time: if it were added again, two followers would prolong a dead owner's lease for ever.
- * (spec/ticket.mu:478)
+ * (spec/ticket.mu:481)
  */
 function follow(x: TicketWork, owner: NodeId, theirs: number, validFor: number, source: NodeId): void {
   const { config, state } = x
   const margin: number = source === owner ? config.acquireAfter : 0
   const promised: number = strict(x)
-    ? Math.max(x.left('spec/ticket.mu:480:41', expires), int(validFor + margin, '480:56'))
+    ? Math.max(x.left('spec/ticket.mu:483:41', expires), int(validFor + margin, '483:56'))
     : validFor
   const latest: number = state.leader === owner ? Math.max(state.pledged, theirs) : theirs
   x.become(29, 'Follower')
@@ -1806,7 +1819,7 @@ function follow(x: TicketWork, owner: NodeId, theirs: number, validFor: number, 
   }
   state.revoked = x.wrote(33, false)
   state.term = x.wrote(34, theirs)
-  x.arm(expires, delay(promised, '488:5'))
+  x.arm(expires, delay(promised, '491:5'))
   if (x.asked(35, state.granted)) {
     write(x, false)
   }
@@ -1817,7 +1830,7 @@ function follow(x: TicketWork, owner: NodeId, theirs: number, validFor: number, 
   exit(x)
 }
 
-/** Whatever was under way here is over. (spec/ticket.mu:496) */
+/** Whatever was under way here is over. (spec/ticket.mu:499) */
 function settle(x: TicketWork, owner: NodeId | null): void {
   const { state } = x
   state.leader = x.wrote(38, owner)
@@ -1845,7 +1858,7 @@ function settle(x: TicketWork, owner: NodeId | null): void {
   x.cancel(pledge)
 }
 
-/** spec/ticket.mu:535 */
+/** spec/ticket.mu:538 */
 function lose(x: TicketWork, why: Reason): void {
   const { config, self, state } = x
   const last2 = state.leader
@@ -1862,11 +1875,11 @@ function lose(x: TicketWork, why: Reason): void {
   if (x.asked(59, state.former !== null && size(config.sites) === 2)) {
     elect(x, why)
   } else {
-    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '546:76', 0))
+    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '549:76', 0))
   }
 }
 
-/** A site that has to finish a revoke, or has the grant already, stands whatever it bids. (spec/ticket.mu:553) */
+/** A site that has to finish a revoke, or has the grant already, stands whatever it bids. (spec/ticket.mu:556) */
 function elect(x: TicketWork, why: Reason): void {
   const { config, state } = x
   if (!x.asked(60, !state.retired && !isSilent(x) && isSite(x))) return // it cannot own the ticket
@@ -1882,34 +1895,35 @@ function elect(x: TicketWork, why: Reason): void {
   }
 }
 
-/** A term is new when the one before had an owner. (spec/ticket.mu:584) */
+/** A term is new when the one before had an owner. (spec/ticket.mu:587) */
 function campaign(x: TicketWork, why: Reason): void {
   const { config, self, state } = x
   state.consulting = x.wrote(66, false)
   if (x.asked(67, state.committed >= state.term)) {
-    state.term = x.wrote(68, int(state.term + 1, '586:36'))
+    state.term = x.wrote(68, int(state.term + 1, '589:36'))
   }
-  x.become(69, 'Candidate')
-  state.leader = x.wrote(70, null)
-  state.votedFor = x.wrote(71, self)
-  state.votes = x.wrote(72, mapOf<NodeId, NodeId>([[self, self]]))
-  state.reason = x.wrote(73, why)
+  state.term = x.wrote(69, Math.max(state.term, int(state.spent + 1, '590:23')))
+  x.become(70, 'Candidate')
+  state.leader = x.wrote(71, null)
+  state.votedFor = x.wrote(72, self)
+  state.votes = x.wrote(73, mapOf<NodeId, NodeId>([[self, self]]))
+  state.reason = x.wrote(74, why)
   x.cancel(delayTimer)
   x.cancel(expires)
   x.send(RequestVote$({ kind: 'RequestVote', term: state.term, reason: why }), others(x))
   x.arm(again, config.timeout)
 }
 
-/** That term may have had an owner, so the next election is for a later one. (spec/ticket.mu:599) */
+/** That term may have had an owner, so the next election is for a later one. (spec/ticket.mu:603) */
 function skipTo(x: TicketWork, theirs: number): void {
   const { state } = x
-  state.term = x.wrote(74, Math.max(state.term, theirs))
-  if (x.asked(75, strict(x))) {
-    state.committed = x.wrote(76, state.term)
+  state.term = x.wrote(75, Math.max(state.term, theirs))
+  if (x.asked(76, strict(x))) {
+    state.committed = x.wrote(77, state.term)
   }
 }
 
-/** spec/ticket.mu:622 */
+/** spec/ticket.mu:626 */
 function reject(x: TicketWork, why: Refusal, peer: NodeId): void {
   const { state } = x
   x.send(
@@ -1918,29 +1932,36 @@ function reject(x: TicketWork, why: Refusal, peer: NodeId): void {
       result: why,
       leader: state.leader,
       term: state.term,
-      validFor: x.left('spec/ticket.mu:625:72', expires),
+      validFor: x.left('spec/ticket.mu:629:72', expires),
     }),
     peer,
   )
 }
 
-/** Once in each term. Who waits for an election of its own lets this one end first. (spec/ticket.mu:628) */
+/** spec/ticket.mu:631 */
+function spend(x: TicketWork, choice: NodeId): void {
+  const { state } = x
+  state.spent = x.wrote(78, state.term)
+  state.spentOn = x.wrote(79, choice)
+}
+
+/** Once in each term. Who waits for an election of its own lets this one end first. (spec/ticket.mu:637) */
 function vote(x: TicketWork, peer: NodeId, theirs: number): void {
   const { config, self, state } = x
   const newer = theirs > state.term
-  if (x.asked(77, newer)) {
-    state.term = x.wrote(78, theirs)
-    state.votedFor = x.wrote(79, null)
+  if (x.asked(80, newer)) {
+    state.term = x.wrote(81, theirs)
+    state.votedFor = x.wrote(82, null)
   }
-  state.votedFor = x.wrote(80, state.votedFor ?? peer)
-  if (x.asked(81, !has(state.armed, expires))) {
-    state.leader = x.wrote(82, null)
+  state.votedFor = x.wrote(83, strict(x) && theirs <= state.spent ? state.spentOn : state.votedFor ?? peer)
+  if (x.asked(84, strict(x) && theirs > state.spent && state.votedFor === peer)) {
+    spend(x, peer)
+  }
+  if (x.asked(85, !has(state.armed, expires))) {
+    state.leader = x.wrote(86, null)
     x.cancel(lost)
   }
   const own = ownOffer(x)
-  if (x.asked(83, own !== null && wouldTake(own) && !has(state.armed, expires) && !state.revoked)) {
-    state.committed = x.wrote(84, state.term)
-  }
   x.send(
     VoteFor$({
       kind: 'VoteFor',
@@ -1951,133 +1972,136 @@ function vote(x: TicketWork, peer: NodeId, theirs: number): void {
     peer,
   )
   // nothing else was under way
-  if (!x.asked(85, state.phase === 'Follower' || state.phase === 'Candidate' && newer)) return
-  if (!x.asked(86, !has(state.armed, expires))) return // its owner asks for it again
-  x.become(87, 'Follower')
+  if (!x.asked(87, state.phase === 'Follower' || state.phase === 'Candidate' && newer)) return
+  if (!x.asked(88, !has(state.armed, expires))) return // its owner asks for it again
+  x.become(89, 'Follower')
   x.cancel(delayTimer)
-  if (x.asked(88, has(config.sites, self))) {
+  if (x.asked(90, has(config.sites, self))) {
     x.arm(again, config.timeout)
   }
 }
 
-/** spec/ticket.mu:724 */
+/** spec/ticket.mu:731 */
 function win(x: TicketWork): void {
   const { config, self, state } = x
   const safe = !has(state.armed, commit) || subset(config.sites, keysOf(state.votes))
-  const waits = x.left('spec/ticket.mu:727:17', commit)
+  const waits = x.left('spec/ticket.mu:734:17', commit)
   const vouched = state.forced
   x.emit(Elected$({
     kind: 'Elected',
     term: state.term,
     voters: setOf<NodeId>(pairs(state.votes).filter(([n, choice]) => choice === self).map(([n, choice]) => n)),
   }))
-  x.become(89, 'Leader')
+  if (x.asked(91, strict(x))) {
+    spend(x, self)
+  }
+  x.become(92, 'Leader')
   settle(x, self)
-  state.forced = x.wrote(90, vouched)
-  state.revoked = x.wrote(91, false)
-  state.committed = x.wrote(92, state.term)
-  if (x.asked(93, !safe)) {
-    x.arm(commit, delay(waits, '735:19'))
+  state.forced = x.wrote(93, vouched)
+  state.revoked = x.wrote(94, false)
+  state.committed = x.wrote(95, state.term)
+  if (x.asked(96, !safe)) {
+    x.arm(commit, delay(waits, '743:19'))
   }
   x.arm(
     expires,
     delay(
       strict(x)
-        ? int(config.expire - div(int(2 * config.expire, '736:54'), config.drift, '736:54'), '736:38')
+        ? int(config.expire - div(int(2 * config.expire, '744:54'), config.drift, '744:54'), '744:38')
         : config.expire,
-      '736:5',
+      '744:5',
     ),
   )
   beat(x)
 }
 
-/** spec/ticket.mu:740 */
+/** spec/ticket.mu:748 */
 function beat(x: TicketWork): void {
   const { config, state } = x
-  if (x.asked(94, strict(x))) {
-    state.takers = x.wrote(95, keepPairs(state.takers, (n, last2) => last2 === state.round))
-    state.round = x.wrote(96, mod(int(state.round + 1, '743:17'), config.rounds, '743:16'))
+  if (x.asked(97, strict(x))) {
+    state.takers = x.wrote(98, keepPairs(state.takers, (n, last2) => last2 === state.round))
+    state.round = x.wrote(99, mod(int(state.round + 1, '751:17'), config.rounds, '751:16'))
     x.arm(
       pledge,
-      delay(int(config.expire - div(int(2 * config.expire, '216:34'), config.drift, '216:34'), '216:18'), '744:7'),
+      delay(int(config.expire - div(int(2 * config.expire, '219:34'), config.drift, '219:34'), '219:18'), '752:7'),
     )
   }
   ask(x, 'OfHeartbeat')
   say(x, 'OfHeartbeat', others(x))
 }
 
-/** spec/ticket.mu:750 */
+/** spec/ticket.mu:758 */
 function ask(x: TicketWork, what: Request): void {
   const { config, self, state } = x
-  state.asked = x.wrote(97, what)
-  state.acked = x.wrote(98, setOf<NodeId>([self]))
-  state.blanks = x.wrote(99, isBlank(x) ? setOf<NodeId>([self]) : emptySet<NodeId>())
-  state.retry = x.wrote(100, 0)
+  state.asked = x.wrote(100, what)
+  state.acked = x.wrote(101, setOf<NodeId>([self]))
+  state.blanks = x.wrote(102, isBlank(x) ? setOf<NodeId>([self]) : emptySet<NodeId>())
+  state.retry = x.wrote(103, 0)
   x.arm(again, config.timeout)
 }
 
-/** spec/ticket.mu:758 */
+/** spec/ticket.mu:766 */
 function say(x: TicketWork, what: Request, whom: SortedSet<NodeId>): void {
   const { config, state } = x
   if (what === 'OfHeartbeat') {
-    const valid: number = strict(x) ? config.expire : x.left('spec/ticket.mu:761:57', expires)
+    const valid: number = strict(x) ? config.expire : x.left('spec/ticket.mu:769:57', expires)
     x.send(Heartbeat$({ kind: 'Heartbeat', term: state.term, validFor: valid, round: state.round }), whom)
   } else if (what === 'OfUpdate') {
-    x.send(Update$({ kind: 'Update', term: state.term, validFor: x.left('spec/ticket.mu:764:47', expires) }), whom)
+    x.send(Update$({ kind: 'Update', term: state.term, validFor: x.left('spec/ticket.mu:772:47', expires) }), whom)
   } else {
     x.send(Revoke$({ kind: 'Revoke', term: state.term, drained: strict(x) }), whom)
   }
 }
 
-/** With one confirmed owner, no forgotten lease matters. (spec/ticket.mu:805) */
+/** With one confirmed owner, no forgotten lease matters. (spec/ticket.mu:813) */
 function recover(x: TicketWork): void {
   const { state } = x
-  state.complete = x.wrote(101, strict(x))
+  state.complete = x.wrote(104, strict(x))
   x.cancel(amnesia)
 }
 
-/** A majority takes this site for the owner, for another lease. (spec/ticket.mu:811) */
+/** A majority takes this site for the owner, for another lease. (spec/ticket.mu:819) */
 function confirm(x: TicketWork): void {
   const { config, state } = x
-  x.arm(expires, delay(strict(x) ? x.left('spec/ticket.mu:812:38', pledge) : config.expire, '812:5'))
+  x.arm(expires, delay(strict(x) ? x.left('spec/ticket.mu:820:38', pledge) : config.expire, '820:5'))
   x.cancel(pledge)
-  state.confirmed = x.wrote(102, true)
-  state.forced = x.wrote(103, false)
+  state.confirmed = x.wrote(105, true)
+  state.forced = x.wrote(106, false)
   recover(x)
   x.arm(renew, config.renewalFreq)
   ask(x, 'OfUpdate')
   say(x, 'OfUpdate', others(x))
   x.cancel(inherited)
-  if (x.asked(104, !state.willing)) {
-    state.releasing = x.wrote(105, true)
+  if (x.asked(107, !state.willing)) {
+    state.releasing = x.wrote(108, true)
   }
-  if (x.asked(106, state.revoking || state.leaving || state.releasing)) {
+  if (x.asked(109, state.revoking || state.leaving || state.releasing)) {
     drain(x)
-  } else if (x.asked(107, has(state.armed, commit) || has(state.armed, stopping))) {
+  } else if (x.asked(110, has(state.armed, commit) || has(state.armed, stopping))) {
     x.emit(Answered$({ kind: 'Answered', result: Pending$({ kind: 'Pending' }) }))
   } else {
     commitTicket(x)
   }
 }
 
-/** spec/ticket.mu:831 */
+/** spec/ticket.mu:839 */
 function commitTicket(x: TicketWork): void {
   const { state } = x
   // another site may own it, or not have stopped yet
-  if (!x.asked(108, state.confirmed && !has(state.armed, commit) && !has(state.armed, stopping))) return
+  if (!x.asked(111, state.confirmed && !has(state.armed, commit) && !has(state.armed, stopping))) return
   // it is being handed over
-  if (!x.asked(109, !state.revoking && !state.leaving && !state.releasing && !state.retired)) return
-  if (!x.asked(110, !strict(x) || x.left('spec/ticket.mu:834:26', expires) > 0)) return // the lease is over
-  if (x.asked(111, !state.granted)) {
+  if (!x.asked(112, !state.revoking && !state.leaving && !state.releasing && !state.retired)) return
+  if (!x.asked(113, !strict(x) || x.left('spec/ticket.mu:842:26', expires) > 0)) return // the lease is over
+  if (x.asked(114, !state.granted)) {
     x.emit(Answered$({ kind: 'Answered', result: Success$({ kind: 'Success' }) }))
   }
   write(x, true)
 }
 
-/** spec/ticket.mu:879 */
+/** spec/ticket.mu:887 */
 function acknowledge(x: TicketWork, request: Request, number2: number, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(112, !has(state.armed, hold))) return // resources may still be active here
+  if (!x.asked(115, !has(state.armed, hold))) return // resources may still be active here
   x.send(
     Ack$({
       kind: 'Ack',
@@ -2092,172 +2116,172 @@ function acknowledge(x: TicketWork, request: Request, number2: number, peer: Nod
   )
 }
 
-/** spec/ticket.mu:900 */
+/** spec/ticket.mu:908 */
 function free(x: TicketWork, last2: number): void {
   const { state } = x
-  state.committed = x.wrote(113, last2)
-  x.become(114, 'Init')
+  state.committed = x.wrote(116, last2)
+  x.become(117, 'Init')
   settle(x, null)
-  state.revoked = x.wrote(115, true)
+  state.revoked = x.wrote(118, true)
   write(x, false)
 }
 
-/** spec/ticket.mu:925 */
+/** spec/ticket.mu:933 */
 function repeat(x: TicketWork): void {
   const { config, state } = x
   const what = state.asked
   if (what === null) {
     // everybody has answered
   } else {
-    if (x.asked(116, state.retry < config.retries)) {
-      state.retry = x.wrote(117, int(state.retry + 1, '929:18'))
+    if (x.asked(119, state.retry < config.retries)) {
+      state.retry = x.wrote(120, int(state.retry + 1, '937:18'))
       say(x, what, without(members(x), state.acked))
       x.arm(again, config.timeout)
     } else {
-      state.asked = x.wrote(118, null)
-      if (x.asked(119, what === 'OfHeartbeat')) {
+      state.asked = x.wrote(121, null)
+      if (x.asked(122, what === 'OfHeartbeat')) {
         beat(x)
-      } else if (x.asked(120, what === 'OfRevoke' && state.revoking)) {
+      } else if (x.asked(123, what === 'OfRevoke' && state.revoking)) {
         x.arm(again, config.timeout)
       }
     }
   }
 }
 
-/** spec/ticket.mu:975 */
+/** spec/ticket.mu:983 */
 function revoke(x: TicketWork): void {
   const { state } = x
-  if (!x.asked(121, !state.revoking)) return // it is under way
-  state.revoking = x.wrote(122, true)
+  if (!x.asked(124, !state.revoking)) return // it is under way
+  state.revoking = x.wrote(125, true)
   drain(x)
 }
 
-/** spec/ticket.mu:990 */
+/** spec/ticket.mu:998 */
 function refer(x: TicketWork, command: Command, owner: NodeId): void {
   const { config, state } = x
-  if (x.asked(123, config.assisted)) {
+  if (x.asked(126, config.assisted)) {
     x.emit(Delegate$({ kind: 'Delegate', command, owners: setOf<NodeId>([owner]), term: state.term }))
   } else {
     x.emit(Answered$({ kind: 'Answered', result: Redirect$({ kind: 'Redirect', owner }) }))
   }
 }
 
-/** spec/ticket.mu:1017 */
+/** spec/ticket.mu:1025 */
 function drain(x: TicketWork): void {
   const { config, state } = x
   // the grant in the cluster has to be renewed first
-  if (!x.asked(124, !(strict(x) && has(state.armed, inherited)))) return
-  if (x.asked(125, state.granted && config.reports)) {
-    x.emit(DrainTicket$({ kind: 'DrainTicket', term: state.term, validFor: x.left('spec/ticket.mu:1020:40', expires) }))
-  } else if (x.asked(126, state.granted)) {
+  if (!x.asked(127, !(strict(x) && has(state.armed, inherited)))) return
+  if (x.asked(128, state.granted && config.reports)) {
+    x.emit(DrainTicket$({ kind: 'DrainTicket', term: state.term, validFor: x.left('spec/ticket.mu:1028:40', expires) }))
+  } else if (x.asked(129, state.granted)) {
     write(x, false)
   }
   handOver(x)
 }
 
-/** Completes whatever waited for the resources to stop. (spec/ticket.mu:1028) */
+/** Completes whatever waited for the resources to stop. (spec/ticket.mu:1036) */
 function handOver(x: TicketWork): void {
   const { config, self, state } = x
-  if (!x.asked(127, !state.active)) return // resources may still be active
+  if (!x.asked(130, !state.active)) return // resources may still be active
   x.cancel(hold)
   x.cancel(grace)
-  if (x.asked(128, state.revoking && state.leader === self)) {
+  if (x.asked(131, state.revoking && state.leader === self)) {
     free(x, state.term)
-  } else if (x.asked(129, (state.leaving || state.releasing) && state.leader === self)) {
+  } else if (x.asked(132, (state.leaving || state.releasing) && state.leader === self)) {
     lose(x, 'StepDown')
     x.cancel(delayTimer)
-    state.released = x.wrote(130, state.term)
+    state.released = x.wrote(133, state.term)
     announceRelease(x)
-    if (x.asked(131, !state.leaving)) {
+    if (x.asked(134, !state.leaving)) {
       x.arm(
         abstain,
         delay(
-          int(int(config.timeout * int(config.retries + 1, '226:37'), '226:19') + config.timeout, '226:19'),
-          '1039:24',
+          int(int(config.timeout * int(config.retries + 1, '229:37'), '229:19') + config.timeout, '229:19'),
+          '1047:24',
         ),
       )
     }
-    state.term = x.wrote(132, int(state.term + 1, '1041:15'))
+    state.term = x.wrote(135, int(state.term + 1, '1049:15'))
     x.emit(HandedOver$({ kind: 'HandedOver' }))
   }
-  if (x.asked(133, state.revoking && state.revoked && state.asked === null)) {
+  if (x.asked(136, state.revoking && state.revoked && state.asked === null)) {
     ask(x, 'OfRevoke')
     say(x, 'OfRevoke', others(x))
   }
-  if (x.asked(134, state.revoked && !strict(x))) {
+  if (x.asked(137, state.revoked && !strict(x))) {
     endRevoke(x, Success$({ kind: 'Success' }))
   }
   exit(x)
 }
 
-/** spec/ticket.mu:1053 */
+/** spec/ticket.mu:1061 */
 function endRevoke(x: TicketWork, result: Result): void {
   const { state } = x
-  if (x.asked(135, state.revoking)) {
+  if (x.asked(138, state.revoking)) {
     x.emit(Answered$({ kind: 'Answered', result }))
   }
-  if (x.asked(136, state.revoking && same(result, Success$({ kind: 'Success' })))) {
+  if (x.asked(139, state.revoking && same(result, Success$({ kind: 'Success' })))) {
     x.emit(RevokeCompleted$({ kind: 'RevokeCompleted' }))
   }
-  state.revoking = x.wrote(137, false)
+  state.revoking = x.wrote(140, false)
 }
 
 /**
  * The member may still wait for another ticket: it votes meanwhile, but stands in no election.
- * (spec/ticket.mu:1060)
+ * (spec/ticket.mu:1068)
  */
 function exit(x: TicketWork): void {
   const { state } = x
-  if (!x.asked(138, state.leaving)) return // no shutdown waits
-  state.leaving = x.wrote(139, false)
-  state.retired = x.wrote(140, true)
+  if (!x.asked(141, state.leaving)) return // no shutdown waits
+  state.leaving = x.wrote(142, false)
+  state.retired = x.wrote(143, true)
   x.emit(MayExit$({ kind: 'MayExit' }))
 }
 
-/** spec/ticket.mu:231 */
+/** spec/ticket.mu:234 */
 function members({ config }: TicketGiven): SortedSet<NodeId> {
   return union(config.sites, config.arbitrators)
 }
 
-/** spec/ticket.mu:232 */
+/** spec/ticket.mu:235 */
 function others({ config, self }: TicketGiven): SortedSet<NodeId> {
   return without(union(config.sites, config.arbitrators), setOf<NodeId>([self]))
 }
 
-/** spec/ticket.mu:233 */
+/** spec/ticket.mu:236 */
 function isMajority(x: TicketGiven, some: SortedSet<NodeId>): boolean {
   return 2 * size(some) > size(members(x))
 }
 
-/** spec/ticket.mu:234 */
+/** spec/ticket.mu:237 */
 function strict({ config }: TicketGiven): boolean {
   return config.keeps === 'Registry'
 }
 
-/** spec/ticket.mu:235 */
+/** spec/ticket.mu:238 */
 function isBlank(x: TicketReading): boolean {
   const { state } = x
   return strict(x) && !state.complete
 }
 
-/** spec/ticket.mu:236 */
+/** spec/ticket.mu:239 */
 function isSite({ config, self }: TicketGiven): boolean {
   return has(config.sites, self)
 }
 
-/** It neither votes, acknowledges nor stands. (spec/ticket.mu:238) */
+/** It neither votes, acknowledges nor stands. (spec/ticket.mu:241) */
 function isSilent({ config, state }: TicketReading): boolean {
   return config.floating && !(state.resumed && state.principal)
 }
 
-/** spec/ticket.mu:239 */
+/** spec/ticket.mu:242 */
 function precedes({ config }: TicketGiven, a: NodeId, b: NodeId): boolean {
   return has(keysOf(config.positions), a) && has(keysOf(config.positions), b)
-    ? valueAt(config.positions, a, '243:73') < valueAt(config.positions, b, '243:95')
+    ? valueAt(config.positions, a, '246:73') < valueAt(config.positions, b, '246:95')
     : a < b
 }
 
-/** While one of these is silent, the election takes its time. (spec/ticket.mu:670) */
+/** While one of these is silent, the election takes its time. (spec/ticket.mu:676) */
 function awaited(x: TicketReading): SortedSet<NodeId> {
   const { config, self, state } = x
   return !strict(x)
@@ -2265,14 +2289,14 @@ function awaited(x: TicketReading): SortedSet<NodeId> {
     : state.granted ? emptySet<NodeId>() : without(config.sites, setOf<NodeId>([state.former ?? self]))
 }
 
-/** spec/ticket.mu:678 */
+/** spec/ticket.mu:684 */
 function mine({ self, state }: TicketReading): number {
   return size(setOf<NodeId>(pairs(state.votes).filter(([n, choice]) => choice === self).map(([n, choice]) => n)))
 }
 
 /**
  * A blank member may have promised a lease to a site that does not answer, so it helps no new owner to a majority.
- * (spec/ticket.mu:802)
+ * (spec/ticket.mu:810)
  */
 function isSoleOwner(x: TicketReading): boolean {
   const { config, state } = x
@@ -2282,7 +2306,7 @@ function isSoleOwner(x: TicketReading): boolean {
     subset(config.sites, state.acked)
 }
 
-/** spec/ticket.mu:988 */
+/** spec/ticket.mu:996 */
 function mayRelease({ config, state }: TicketReading): boolean {
   return state.phase === 'Leader' && (state.releasing || size(state.takers) !== 0 || !config.assisted)
 }
@@ -2348,299 +2372,303 @@ const settings: Settings<TicketConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 269, column: 5, text: 'leader := None', field: 'leader' },
-  /* 1 */ { kind: 'assign', file, line: 270, column: 5, text: 'term := 0', field: 'term' },
-  /* 2 */ { kind: 'assign', file, line: 271, column: 5, text: 'revoked := false', field: 'revoked' },
-  /* 3 */ { kind: 'assign', file, line: 272, column: 5, text: 'granted := false', field: 'granted' },
-  /* 4 */ { kind: 'assign', file, line: 273, column: 5, text: 'active := false', field: 'active' },
-  /* 5 */ { kind: 'assign', file, line: 274, column: 5, text: 'revoking := false', field: 'revoking' },
-  /* 6 */ { kind: 'assign', file, line: 275, column: 5, text: 'vacant := false', field: 'vacant' },
-  /* 7 */ { kind: 'assign', file, line: 276, column: 5, text: 'complete := false', field: 'complete' },
-  /* 8 */ { kind: 'assign', file, line: 309, column: 5, text: 'become Init', field: 'phase' },
-  /* 9 */ { kind: 'assign', file, line: 310, column: 5, text: 'complete := false', field: 'complete' },
-  /* 10 */ { kind: 'if', file, line: 311, column: 8, text: 'not revoked' },
-  /* 11 */ { kind: 'assign', file, line: 311, column: 22, text: 'committed := -1', field: 'committed' },
-  /* 12 */ { kind: 'if', file, line: 313, column: 8, text: 'active' },
-  /* 13 */ { kind: 'assign', file, line: 320, column: 5, text: 'become Init', field: 'phase' },
-  /* 14 */ { kind: 'when', file, line: 351, column: 10, text: 'config.assisted and peer in config.sites', reason: 'it cannot own the ticket' },
-  /* 15 */ { kind: 'assign', file, line: 352, column: 5, text: 'takers := if wouldTake(theirs) then takers + { peer: round } else takers - { peer }', field: 'takers' },
-  /* 16 */ { kind: 'assign', file, line: 353, column: 5, text: 'claims := if reclaims(theirs, value) then { peer: round } + claims else claims - { peer }', field: 'claims' },
-  /* 17 */ { kind: 'when', file, line: 354, column: 10, text: 'get(claims, peer) ?? round != round and not armed(damping) and not releasing', reason: 'it stays here' },
-  /* 18 */ { kind: 'when', file, line: 360, column: 10, text: 'not releasing', reason: 'it is under way' },
-  /* 19 */ { kind: 'assign', file, line: 361, column: 5, text: 'releasing := true', field: 'releasing' },
-  /* 20 */ { kind: 'if', file, line: 381, column: 12, text: 'not leaving' },
-  /* 21 */ { kind: 'when', file, line: 389, column: 10, text: 'self in config.sites', reason: 'an arbitrator has no CIB' },
-  /* 22 */ { kind: 'assign', file, line: 390, column: 5, text: 'granted := now', field: 'granted' },
-  /* 23 */ { kind: 'if', file, line: 393, column: 8, text: 'now' },
-  /* 24 */ { kind: 'assign', file, line: 394, column: 7, text: 'active := true', field: 'active' },
-  /* 25 */ { kind: 'if', file, line: 397, column: 15, text: 'not config.reports' },
-  /* 26 */ { kind: 'if', file, line: 403, column: 8, text: 'not strict()' },
-  /* 27 */ { kind: 'assign', file, line: 403, column: 23, text: 'active := false', field: 'active' },
-  /* 28 */ { kind: 'if', file, line: 403, column: 49, text: 'active and not armed(grace)' },
-  /* 29 */ { kind: 'assign', file, line: 482, column: 5, text: 'become Follower', field: 'phase' },
-  /* 30 */ { kind: 'if', file, line: 484, column: 8, text: 'strict()' },
-  /* 31 */ { kind: 'assign', file, line: 484, column: 19, text: 'pledged := latest', field: 'pledged' },
-  /* 32 */ { kind: 'if', file, line: 485, column: 8, text: 'source == owner' },
-  /* 33 */ { kind: 'assign', file, line: 486, column: 5, text: 'revoked := false', field: 'revoked' },
-  /* 34 */ { kind: 'assign', file, line: 487, column: 5, text: 'term := theirs', field: 'term' },
-  /* 35 */ { kind: 'if', file, line: 489, column: 8, text: 'granted' },
-  /* 36 */ { kind: 'if', file, line: 490, column: 8, text: 'strict()' },
-  /* 37 */ { kind: 'assign', file, line: 490, column: 19, text: 'committed := min(committed, theirs)', field: 'committed' },
-  /* 38 */ { kind: 'assign', file, line: 497, column: 5, text: 'leader := owner', field: 'leader' },
-  /* 39 */ { kind: 'assign', file, line: 498, column: 5, text: 'votedFor := None', field: 'votedFor' },
-  /* 40 */ { kind: 'assign', file, line: 499, column: 5, text: 'asked := None', field: 'asked' },
-  /* 41 */ { kind: 'assign', file, line: 500, column: 5, text: 'acked := {}', field: 'acked' },
-  /* 42 */ { kind: 'assign', file, line: 501, column: 5, text: 'blanks := {}', field: 'blanks' },
-  /* 43 */ { kind: 'assign', file, line: 502, column: 5, text: 'forced := false', field: 'forced' },
-  /* 44 */ { kind: 'assign', file, line: 503, column: 5, text: 'vacant := false', field: 'vacant' },
-  /* 45 */ { kind: 'assign', file, line: 504, column: 5, text: 'retry := 0', field: 'retry' },
-  /* 46 */ { kind: 'assign', file, line: 505, column: 5, text: 'releasing := false', field: 'releasing' },
-  /* 47 */ { kind: 'assign', file, line: 506, column: 5, text: 'consulting := false', field: 'consulting' },
-  /* 48 */ { kind: 'assign', file, line: 507, column: 5, text: 'former := None', field: 'former' },
-  /* 49 */ { kind: 'assign', file, line: 508, column: 5, text: 'deferred := 0', field: 'deferred' },
-  /* 50 */ { kind: 'assign', file, line: 509, column: 5, text: 'released := None', field: 'released' },
-  /* 51 */ { kind: 'assign', file, line: 510, column: 5, text: 'pledged := 0', field: 'pledged' },
-  /* 52 */ { kind: 'assign', file, line: 537, column: 5, text: 'committed := term', field: 'committed' },
-  /* 53 */ { kind: 'assign', file, line: 538, column: 5, text: 'become Follower', field: 'phase' },
-  /* 54 */ { kind: 'assign', file, line: 540, column: 5, text: 'vacant := strict()', field: 'vacant' },
-  /* 55 */ { kind: 'when', file, line: 541, column: 10, text: 'isSite()', reason: 'an arbitrator only votes' },
-  /* 56 */ { kind: 'assign', file, line: 543, column: 5, text: 'reason := why', field: 'reason' },
-  /* 57 */ { kind: 'if', file, line: 544, column: 8, text: 'strict() and last != Some(self)' },
-  /* 58 */ { kind: 'assign', file, line: 544, column: 42, text: 'former := last', field: 'former' },
-  /* 59 */ { kind: 'if', file, line: 546, column: 8, text: 'former is Some(_) and size(config.sites) == 2' },
-  /* 60 */ { kind: 'when', file, line: 554, column: 10, text: 'not retired and not isSilent() and isSite()', reason: 'it cannot own the ticket' },
-  /* 61 */ { kind: 'when', file, line: 555, column: 10, text: 'why == Admin or revoking or not armed(abstain)', reason: 'the other sites go first' },
-  /* 62 */ { kind: 'if', file, line: 556, column: 8, text: 'config.assisted and not revoking and not (strict() and granted)' },
-  /* 63 */ { kind: 'when', file, line: 557, column: 12, text: 'why == Admin or not consulting', reason: 'it has asked' },
-  /* 64 */ { kind: 'assign', file, line: 558, column: 7, text: 'reason := why', field: 'reason' },
-  /* 65 */ { kind: 'assign', file, line: 559, column: 7, text: 'consulting := true', field: 'consulting' },
-  /* 66 */ { kind: 'assign', file, line: 585, column: 5, text: 'consulting := false', field: 'consulting' },
-  /* 67 */ { kind: 'if', file, line: 586, column: 8, text: 'committed >= term' },
-  /* 68 */ { kind: 'assign', file, line: 586, column: 28, text: 'term := term + 1', field: 'term' },
-  /* 69 */ { kind: 'assign', file, line: 587, column: 5, text: 'become Candidate', field: 'phase' },
-  /* 70 */ { kind: 'assign', file, line: 588, column: 5, text: 'leader := None', field: 'leader' },
-  /* 71 */ { kind: 'assign', file, line: 589, column: 5, text: 'votedFor := Some(self)', field: 'votedFor' },
-  /* 72 */ { kind: 'assign', file, line: 590, column: 5, text: 'votes := { self: self }', field: 'votes' },
-  /* 73 */ { kind: 'assign', file, line: 591, column: 5, text: 'reason := why', field: 'reason' },
-  /* 74 */ { kind: 'assign', file, line: 600, column: 5, text: 'term := max(term, theirs)', field: 'term' },
-  /* 75 */ { kind: 'if', file, line: 601, column: 8, text: 'strict()' },
-  /* 76 */ { kind: 'assign', file, line: 601, column: 19, text: 'committed := term', field: 'committed' },
-  /* 77 */ { kind: 'if', file, line: 630, column: 8, text: 'newer' },
-  /* 78 */ { kind: 'assign', file, line: 631, column: 7, text: 'term := theirs', field: 'term' },
-  /* 79 */ { kind: 'assign', file, line: 632, column: 7, text: 'votedFor := None', field: 'votedFor' },
-  /* 80 */ { kind: 'assign', file, line: 634, column: 5, text: 'votedFor := Some(votedFor ?? peer)', field: 'votedFor' },
-  /* 81 */ { kind: 'if', file, line: 635, column: 8, text: 'not armed(expires)' },
-  /* 82 */ { kind: 'assign', file, line: 636, column: 7, text: 'leader := None', field: 'leader' },
-  /* 83 */ { kind: 'if', file, line: 641, column: 8, text: 'own is Some(_) and wouldTake(own) and not armed(expires) and not revoked' },
-  /* 84 */ { kind: 'assign', file, line: 642, column: 7, text: 'committed := term', field: 'committed' },
-  /* 85 */ { kind: 'when', file, line: 646, column: 10, text: 'phase == Follower or phase == Candidate and newer', reason: 'nothing else was under way' },
-  /* 86 */ { kind: 'when', file, line: 647, column: 10, text: 'not armed(expires)', reason: 'its owner asks for it again' },
-  /* 87 */ { kind: 'assign', file, line: 648, column: 5, text: 'become Follower', field: 'phase' },
-  /* 88 */ { kind: 'if', file, line: 650, column: 8, text: 'self in config.sites' },
-  /* 89 */ { kind: 'assign', file, line: 730, column: 5, text: 'become Leader', field: 'phase' },
-  /* 90 */ { kind: 'assign', file, line: 732, column: 5, text: 'forced := vouched', field: 'forced' },
-  /* 91 */ { kind: 'assign', file, line: 733, column: 5, text: 'revoked := false', field: 'revoked' },
-  /* 92 */ { kind: 'assign', file, line: 734, column: 5, text: 'committed := term', field: 'committed' },
-  /* 93 */ { kind: 'if', file, line: 735, column: 8, text: 'not safe' },
-  /* 94 */ { kind: 'if', file, line: 741, column: 8, text: 'strict()' },
-  /* 95 */ { kind: 'assign', file, line: 742, column: 7, text: 'takers := { n: last for n, last in takers where last == round }', field: 'takers' },
-  /* 96 */ { kind: 'assign', file, line: 743, column: 7, text: 'round := (round + 1) mod config.rounds', field: 'round' },
-  /* 97 */ { kind: 'assign', file, line: 751, column: 5, text: 'asked := Some(what)', field: 'asked' },
-  /* 98 */ { kind: 'assign', file, line: 752, column: 5, text: 'acked := { self }', field: 'acked' },
-  /* 99 */ { kind: 'assign', file, line: 753, column: 5, text: 'blanks := if isBlank() then { self } else {}', field: 'blanks' },
-  /* 100 */ { kind: 'assign', file, line: 754, column: 5, text: 'retry := 0', field: 'retry' },
-  /* 101 */ { kind: 'assign', file, line: 806, column: 5, text: 'complete := strict()', field: 'complete' },
-  /* 102 */ { kind: 'assign', file, line: 814, column: 5, text: 'confirmed := true', field: 'confirmed' },
-  /* 103 */ { kind: 'assign', file, line: 815, column: 5, text: 'forced := false', field: 'forced' },
-  /* 104 */ { kind: 'if', file, line: 821, column: 8, text: 'not willing' },
-  /* 105 */ { kind: 'assign', file, line: 821, column: 22, text: 'releasing := true', field: 'releasing' },
-  /* 106 */ { kind: 'if', file, line: 822, column: 8, text: 'revoking or leaving or releasing' },
-  /* 107 */ { kind: 'if', file, line: 824, column: 15, text: 'armed(commit) or armed(stopping)' },
-  /* 108 */ { kind: 'when', file, line: 832, column: 10, text: 'confirmed and not armed(commit) and not armed(stopping)', reason: 'another site may own it, or not have stopped yet' },
-  /* 109 */ { kind: 'when', file, line: 833, column: 10, text: 'not revoking and not leaving and not releasing and not retired', reason: 'it is being handed over' },
-  /* 110 */ { kind: 'when', file, line: 834, column: 10, text: 'not strict() or left(expires) > 0s', reason: 'the lease is over' },
-  /* 111 */ { kind: 'if', file, line: 835, column: 8, text: 'not granted' },
-  /* 112 */ { kind: 'when', file, line: 880, column: 10, text: 'not armed(hold)', reason: 'resources may still be active here' },
-  /* 113 */ { kind: 'assign', file, line: 901, column: 5, text: 'committed := last', field: 'committed' },
-  /* 114 */ { kind: 'assign', file, line: 902, column: 5, text: 'become Init', field: 'phase' },
-  /* 115 */ { kind: 'assign', file, line: 904, column: 5, text: 'revoked := true', field: 'revoked' },
-  /* 116 */ { kind: 'if', file, line: 928, column: 24, text: 'retry < config.retries' },
-  /* 117 */ { kind: 'assign', file, line: 929, column: 9, text: 'retry := retry + 1', field: 'retry' },
-  /* 118 */ { kind: 'assign', file, line: 933, column: 9, text: 'asked := None', field: 'asked' },
-  /* 119 */ { kind: 'if', file, line: 935, column: 12, text: 'what == OfHeartbeat' },
-  /* 120 */ { kind: 'if', file, line: 935, column: 51, text: 'what == OfRevoke and revoking' },
-  /* 121 */ { kind: 'when', file, line: 976, column: 10, text: 'not revoking', reason: 'it is under way' },
-  /* 122 */ { kind: 'assign', file, line: 977, column: 5, text: 'revoking := true', field: 'revoking' },
-  /* 123 */ { kind: 'if', file, line: 991, column: 8, text: 'config.assisted' },
-  /* 124 */ { kind: 'when', file, line: 1018, column: 10, text: 'not (strict() and armed(inherited))', reason: 'the grant in the cluster has to be renewed first' },
-  /* 125 */ { kind: 'if', file, line: 1019, column: 8, text: 'granted and config.reports' },
-  /* 126 */ { kind: 'if', file, line: 1021, column: 15, text: 'granted' },
-  /* 127 */ { kind: 'when', file, line: 1029, column: 10, text: 'not active', reason: 'resources may still be active' },
-  /* 128 */ { kind: 'if', file, line: 1032, column: 8, text: 'revoking and leader == Some(self)' },
-  /* 129 */ { kind: 'if', file, line: 1034, column: 15, text: '(leaving or releasing) and leader == Some(self)' },
-  /* 130 */ { kind: 'assign', file, line: 1037, column: 7, text: 'released := Some(term)', field: 'released' },
-  /* 131 */ { kind: 'if', file, line: 1039, column: 10, text: 'not leaving' },
-  /* 132 */ { kind: 'assign', file, line: 1041, column: 7, text: 'term := term + 1', field: 'term' },
-  /* 133 */ { kind: 'if', file, line: 1044, column: 8, text: 'revoking and revoked and asked == None' },
-  /* 134 */ { kind: 'if', file, line: 1049, column: 8, text: 'revoked and not strict()' },
-  /* 135 */ { kind: 'if', file, line: 1054, column: 8, text: 'revoking' },
-  /* 136 */ { kind: 'if', file, line: 1055, column: 8, text: 'revoking and result == Success' },
-  /* 137 */ { kind: 'assign', file, line: 1056, column: 5, text: 'revoking := false', field: 'revoking' },
-  /* 138 */ { kind: 'when', file, line: 1061, column: 10, text: 'leaving', reason: 'no shutdown waits' },
-  /* 139 */ { kind: 'assign', file, line: 1062, column: 5, text: 'leaving := false', field: 'leaving' },
-  /* 140 */ { kind: 'assign', file, line: 1063, column: 5, text: 'retired := true', field: 'retired' },
-  /* 141 */ { kind: 'if', file, line: 247, column: 8, text: 'config.volatile or config.floating' },
-  /* 142 */ { kind: 'when', file, line: 248, column: 10, text: 'not config.floating', reason: 'it waits for what the cluster knows' },
-  /* 143 */ { kind: 'if', file, line: 249, column: 8, text: 'leader is Some(_) or revoked or vacant and not isSite()' },
-  /* 144 */ { kind: 'assign', file, line: 249, column: 66, text: 'committed := term', field: 'committed' },
-  /* 145 */ { kind: 'if', file, line: 250, column: 8, text: 'strict() and leader == Some(self)' },
-  /* 146 */ { kind: 'assign', file, line: 250, column: 44, text: 'vacant := true', field: 'vacant' },
-  /* 147 */ { kind: 'if', file, line: 251, column: 8, text: 'isBlank()' },
-  /* 148 */ { kind: 'if', file, line: 252, column: 8, text: 'granted or isBlank() and config.reports' },
-  /* 149 */ { kind: 'assign', file, line: 252, column: 50, text: 'active := true', field: 'active' },
-  /* 150 */ { kind: 'if', file, line: 253, column: 8, text: 'strict() and active' },
-  /* 151 */ { kind: 'if', file, line: 254, column: 8, text: 'granted and not strict()' },
-  /* 152 */ { kind: 'if', file, line: 254, column: 59, text: 'active' },
-  /* 153 */ { kind: 'if', file, line: 256, column: 8, text: 'strict() and revoked' },
-  /* 154 */ { kind: 'if', file, line: 257, column: 8, text: 'leader is Some(_) and leader != Some(self)' },
-  /* 155 */ { kind: 'assign', file, line: 259, column: 7, text: 'become Follower', field: 'phase' },
-  /* 156 */ { kind: 'if', file, line: 260, column: 10, text: 'strict()' },
-  /* 157 */ { kind: 'assign', file, line: 260, column: 21, text: 'pledged := term', field: 'pledged' },
-  /* 158 */ { kind: 'assign', file, line: 279, column: 16, text: 'complete := true', field: 'complete' },
-  /* 159 */ { kind: 'when', file, line: 284, column: 10, text: 'config.floating and not resumed', reason: 'it has its own state' },
-  /* 160 */ { kind: 'assign', file, line: 285, column: 5, text: 'resumed := true', field: 'resumed' },
-  /* 161 */ { kind: 'assign', file, line: 286, column: 5, text: 'revoked := wasRevoked', field: 'revoked' },
-  /* 162 */ { kind: 'assign', file, line: 287, column: 5, text: 'revoking := wasRevoking', field: 'revoking' },
-  /* 163 */ { kind: 'if', file, line: 288, column: 8, text: 'revoked' },
-  /* 164 */ { kind: 'assign', file, line: 289, column: 7, text: 'term := last', field: 'term' },
-  /* 165 */ { kind: 'assign', file, line: 290, column: 7, text: 'committed := last', field: 'committed' },
-  /* 166 */ { kind: 'assign', file, line: 293, column: 5, text: 'active := true', field: 'active' },
-  /* 167 */ { kind: 'if', file, line: 294, column: 8, text: 'principal' },
-  /* 168 */ { kind: 'if', file, line: 295, column: 8, text: 'principal and validFor > 0s and not revoked' },
-  /* 169 */ { kind: 'assign', file, line: 298, column: 7, text: 'granted := true', field: 'granted' },
-  /* 170 */ { kind: 'assign', file, line: 299, column: 7, text: 'vacant := true', field: 'vacant' },
-  /* 171 */ { kind: 'if', file, line: 330, column: 8, text: 'now != offer and phase == Follower and armed(expires)' },
-  /* 172 */ { kind: 'assign', file, line: 331, column: 5, text: 'offer := now', field: 'offer' },
-  /* 173 */ { kind: 'assign', file, line: 332, column: 5, text: 'value := bid', field: 'value' },
-  /* 174 */ { kind: 'assign', file, line: 333, column: 5, text: 'willing := wants', field: 'willing' },
-  /* 175 */ { kind: 'assign', file, line: 334, column: 5, text: 'principal := acts', field: 'principal' },
-  /* 176 */ { kind: 'if', file, line: 335, column: 8, text: 'isSilent() and not wasSilent' },
-  /* 177 */ { kind: 'if', file, line: 337, column: 15, text: 'wasSilent and not isSilent()' },
-  /* 178 */ { kind: 'if', file, line: 340, column: 8, text: 'phase == Leader and not willing' },
-  /* 179 */ { kind: 'when', file, line: 341, column: 10, text: 'now is Some(_) and wouldTake(now) and leader == None and not revoked', reason: 'it asks for nothing' },
-  /* 180 */ { kind: 'assign', file, line: 342, column: 5, text: 'vacant := true', field: 'vacant' },
-  /* 181 */ { kind: 'if', file, line: 343, column: 8, text: 'phase == Init and not armed(again)' },
-  /* 182 */ { kind: 'if', file, line: 344, column: 8, text: 'phase == Follower and not armed(again) and not consulting' },
-  /* 183 */ { kind: 'if', file, line: 366, column: 8, text: 'leader == None and not armed(again)' },
-  /* 184 */ { kind: 'when', file, line: 372, column: 10, text: 'retry < config.retries', reason: 'the lease will expire for whoever has not heard' },
-  /* 185 */ { kind: 'assign', file, line: 373, column: 5, text: 'retry := retry + 1', field: 'retry' },
-  /* 186 */ { kind: 'when', file, line: 407, column: 10, text: 'not granted or revoking or leaving or releasing', reason: 'the ticket is granted again' },
-  /* 187 */ { kind: 'assign', file, line: 409, column: 21, text: 'active := false', field: 'active' },
-  /* 188 */ { kind: 'assign', file, line: 416, column: 5, text: 'active := false', field: 'active' },
-  /* 189 */ { kind: 'if', file, line: 420, column: 8, text: 'phase != Leader' },
-  /* 190 */ { kind: 'if', file, line: 424, column: 8, text: 'phase == Init and leader == None and not revoked' },
-  /* 191 */ { kind: 'assign', file, line: 425, column: 7, text: 'leader := Some(self)', field: 'leader' },
-  /* 192 */ { kind: 'assign', file, line: 426, column: 7, text: 'term := max(term, theirs)', field: 'term' },
-  /* 193 */ { kind: 'assign', file, line: 427, column: 7, text: 'committed := term', field: 'committed' },
-  /* 194 */ { kind: 'when', file, line: 430, column: 10, text: 'phase != Leader', reason: 'the next renewal replaces it' },
-  /* 195 */ { kind: 'assign', file, line: 431, column: 5, text: 'active := true', field: 'active' },
-  /* 196 */ { kind: 'if', file, line: 432, column: 8, text: 'strict() or leader is Some(_) and leader != Some(self) or revoked' },
-  /* 197 */ { kind: 'assign', file, line: 435, column: 7, text: 'granted := true', field: 'granted' },
-  /* 198 */ { kind: 'when', file, line: 444, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 199 */ { kind: 'if', file, line: 452, column: 8, text: 'strict() and config.assisted and phase == Leader and asked != Some(OfHeartbeat) and peer in config.sites' },
-  /* 200 */ { kind: 'when', file, line: 459, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 201 */ { kind: 'if', file, line: 461, column: 8, text: 'strict() and (unowned or owner == Some(self)) and phase == Init and committed < 0 and isSite()' },
-  /* 202 */ { kind: 'assign', file, line: 462, column: 7, text: 'vacant := true', field: 'vacant' },
-  /* 203 */ { kind: 'when', file, line: 466, column: 10, text: 'validFor > 0s and theirs >= committed', reason: 'it knows nothing of an owner' },
-  /* 204 */ { kind: 'when', file, line: 467, column: 10, text: 'not armed(expires)', reason: 'there is a lease here' },
-  /* 205 */ { kind: 'where', file, line: 470, column: 23, text: 'one == self' },
-  /* 206 */ { kind: 'if', file, line: 525, column: 8, text: 'strict() or config.acquireAfter == 0s' },
-  /* 207 */ { kind: 'if', file, line: 529, column: 8, text: 'strict() and active' },
-  /* 208 */ { kind: 'when', file, line: 567, column: 10, text: 'consulting', reason: 'it is decided' },
-  /* 209 */ { kind: 'assign', file, line: 568, column: 5, text: 'consulting := false', field: 'consulting' },
-  /* 210 */ { kind: 'if', file, line: 572, column: 12, text: 'reason == Admin' },
-  /* 211 */ { kind: 'assign', file, line: 574, column: 11, text: 'forced := false', field: 'forced' },
-  /* 212 */ { kind: 'assign', file, line: 576, column: 11, text: 'reason := TicketLost', field: 'reason' },
-  /* 213 */ { kind: 'if', file, line: 578, column: 12, text: 'vacant or phase == Follower and not revoked' },
-  /* 214 */ { kind: 'when', file, line: 605, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 215 */ { kind: 'if', file, line: 611, column: 8, text: 'revoked and outdated' },
-  /* 216 */ { kind: 'if', file, line: 613, column: 15, text: 'owned and not givenAway' },
-  /* 217 */ { kind: 'if', file, line: 615, column: 15, text: 'theirs < term or strict() and armed(expires) and theirs <= pledged' },
-  /* 218 */ { kind: 'if', file, line: 617, column: 15, text: 'not armed(hold)' },
-  /* 219 */ { kind: 'when', file, line: 654, column: 10, text: 'choice is Some(_) and theirs == term', reason: 'it is not about this election' },
-  /* 220 */ { kind: 'assign', file, line: 655, column: 5, text: 'votes := { peer: choice ?? peer } + votes', field: 'votes' },
-  /* 221 */ { kind: 'if', file, line: 658, column: 8, text: 'open and outbids(rival, offer, precedes(peer, self)) and deferred <= config.retries' },
-  /* 222 */ { kind: 'assign', file, line: 659, column: 7, text: 'deferred := deferred + 1', field: 'deferred' },
-  /* 223 */ { kind: 'assign', file, line: 660, column: 7, text: 'votedFor := None', field: 'votedFor' },
-  /* 224 */ { kind: 'assign', file, line: 661, column: 7, text: 'committed := term', field: 'committed' },
-  /* 225 */ { kind: 'assign', file, line: 662, column: 7, text: 'become Follower', field: 'phase' },
-  /* 226 */ { kind: 'if', file, line: 664, column: 15, text: 'awaited() subset keys(votes) and 2 * mine() > size(members())' },
-  /* 227 */ { kind: 'when', file, line: 673, column: 10, text: 'choice == None and leader == Some(peer) and theirs == term and theirs >= pledged', reason: 'the election is over' },
-  /* 228 */ { kind: 'if', file, line: 681, column: 8, text: '2 * mine() > size(members())' },
-  /* 229 */ { kind: 'if', file, line: 685, column: 10, text: '2 * mine() == size(votes) or strict() and mine() < size(votes)' },
-  /* 230 */ { kind: 'assign', file, line: 685, column: 75, text: 'committed := term', field: 'committed' },
-  /* 231 */ { kind: 'assign', file, line: 686, column: 7, text: 'become Follower', field: 'phase' },
-  /* 232 */ { kind: 'assign', file, line: 687, column: 7, text: 'votedFor := None', field: 'votedFor' },
-  /* 233 */ { kind: 'where', file, line: 694, column: 23, text: 'one == self' },
-  /* 234 */ { kind: 'when', file, line: 695, column: 14, text: 'strict() and result == TermOutdated and theirs >= term', reason: 'it takes us for the owner, and will see' },
-  /* 235 */ { kind: 'where', file, line: 699, column: 23, text: 'strict() and reason == StepDown and former == Some(one)' },
-  /* 236 */ { kind: 'if', file, line: 704, column: 18, text: 'result == YouOutdated' },
-  /* 237 */ { kind: 'assign', file, line: 705, column: 9, text: 'become Init', field: 'phase' },
-  /* 238 */ { kind: 'assign', file, line: 707, column: 9, text: 'revoked := true', field: 'revoked' },
-  /* 239 */ { kind: 'if', file, line: 709, column: 12, text: 'granted' },
-  /* 240 */ { kind: 'assign', file, line: 713, column: 9, text: 'become Follower', field: 'phase' },
-  /* 241 */ { kind: 'assign', file, line: 714, column: 9, text: 'votedFor := None', field: 'votedFor' },
-  /* 242 */ { kind: 'if', file, line: 770, column: 8, text: 'config.assisted' },
-  /* 243 */ { kind: 'if', file, line: 777, column: 8, text: 'phase == Leader and request == OfHeartbeat and theirs == term and theirRound == round' },
-  /* 244 */ { kind: 'when', file, line: 780, column: 10, text: 'asked == Some(request) and (theirs == term or strict() and request == OfRevoke and theirs > term)', reason: 'nobody waits for it' },
-  /* 245 */ { kind: 'when', file, line: 782, column: 10, text: 'request != OfHeartbeat or owner == Some(self) and theirRound == round', reason: 'it is for another heartbeat' },
-  /* 246 */ { kind: 'when', file, line: 783, column: 10, text: 'request != OfHeartbeat or not strict() or left(pledge) > 0s and left(expires) > 0s', reason: 'the lease is over' },
-  /* 247 */ { kind: 'assign', file, line: 784, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
-  /* 248 */ { kind: 'if', file, line: 785, column: 8, text: 'blank and strict() and not confirmed' },
-  /* 249 */ { kind: 'assign', file, line: 785, column: 47, text: 'blanks := blanks + { peer }', field: 'blanks' },
-  /* 250 */ { kind: 'if', file, line: 786, column: 8, text: 'config.sites subset acked' },
-  /* 251 */ { kind: 'if', file, line: 787, column: 8, text: 'request == OfHeartbeat and isMajority(acked)' },
-  /* 252 */ { kind: 'if', file, line: 788, column: 10, text: 'isSoleOwner()' },
-  /* 253 */ { kind: 'if', file, line: 788, column: 46, text: 'armed(commit)' },
-  /* 254 */ { kind: 'if', file, line: 789, column: 15, text: 'request == OfUpdate and not granted' },
-  /* 255 */ { kind: 'if', file, line: 791, column: 15, text: 'request == OfRevoke and isMajority(acked)' },
-  /* 256 */ { kind: 'if', file, line: 794, column: 8, text: 'acked == members()' },
-  /* 257 */ { kind: 'assign', file, line: 795, column: 7, text: 'asked := None', field: 'asked' },
-  /* 258 */ { kind: 'when', file, line: 848, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 259 */ { kind: 'when', file, line: 850, column: 10, text: 'theirs > committed or theirs == committed and not revoked', reason: 'its term is over' },
-  /* 260 */ { kind: 'if', file, line: 851, column: 8, text: 'phase == Leader or strict() and other and armed(expires)' },
-  /* 261 */ { kind: 'if', file, line: 853, column: 15, text: 'other and theirs < term' },
-  /* 262 */ { kind: 'when', file, line: 862, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 263 */ { kind: 'when', file, line: 863, column: 10, text: 'theirs > committed or theirs == committed and not revoked', reason: 'its term is over' },
-  /* 264 */ { kind: 'if', file, line: 864, column: 8, text: 'leader is Some(_) and leader != Some(peer)' },
-  /* 265 */ { kind: 'when', file, line: 885, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 266 */ { kind: 'when', file, line: 888, column: 10, text: 'revoked or leader == Some(peer) or unowned', reason: 'it is not granted there' },
-  /* 267 */ { kind: 'when', file, line: 889, column: 10, text: 'revoked or not strict() or unowned or theirs >= max(term, pledged)', reason: 'it was granted again since' },
-  /* 268 */ { kind: 'if', file, line: 890, column: 8, text: 'not revoked' },
-  /* 269 */ { kind: 'if', file, line: 892, column: 10, text: 'strict() and not drained' },
-  /* 270 */ { kind: 'if', file, line: 893, column: 10, text: 'revoking' },
-  /* 271 */ { kind: 'if', file, line: 895, column: 8, text: 'strict()' },
-  /* 272 */ { kind: 'if', file, line: 911, column: 8, text: 'leader == Some(self)' },
-  /* 273 */ { kind: 'if', file, line: 913, column: 15, text: 'asked == None and (vacant or revoking)' },
-  /* 274 */ { kind: 'if', file, line: 915, column: 15, text: 'config.floating and committed < 0' },
-  /* 275 */ { kind: 'if', file, line: 943, column: 8, text: 'not isSite()' },
-  /* 276 */ { kind: 'if', file, line: 945, column: 15, text: 'isSilent()' },
-  /* 277 */ { kind: 'if', file, line: 947, column: 15, text: 'leader is Some(_) or revoking' },
-  /* 278 */ { kind: 'assign', file, line: 951, column: 7, text: 'forced := immediate and strict()', field: 'forced' },
-  /* 279 */ { kind: 'if', file, line: 952, column: 10, text: 'immediate' },
-  /* 280 */ { kind: 'if', file, line: 958, column: 10, text: 'phase != Candidate' },
-  /* 281 */ { kind: 'where', file, line: 964, column: 15, text: 'isSilent()' },
-  /* 282 */ { kind: 'where', file, line: 965, column: 18, text: 'not vacant and not revoking and not granted' },
-  /* 283 */ { kind: 'where', file, line: 966, column: 18, text: 'not isSite()' },
-  /* 284 */ { kind: 'where', file, line: 967, column: 25, text: 'owner != self' },
-  /* 285 */ { kind: 'if', file, line: 970, column: 12, text: 'revoking' },
-  /* 286 */ { kind: 'where', file, line: 984, column: 25, text: 'owner != self' },
-  /* 287 */ { kind: 'if', file, line: 985, column: 15, text: 'mayRelease()' },
-  /* 288 */ { kind: 'when', file, line: 1000, column: 10, text: 'isSite() and not isSilent()', reason: 'it owns nothing' },
-  /* 289 */ { kind: 'if', file, line: 1002, column: 8, text: 'ours and command == ToRevoke' },
-  /* 290 */ { kind: 'if', file, line: 1002, column: 58, text: 'ours and mayRelease()' },
-  /* 291 */ { kind: 'assign', file, line: 1013, column: 5, text: 'leaving := true', field: 'leaving' },
-  /* 292 */ { kind: 'if', file, line: 1014, column: 8, text: 'strict() and not config.floating and leader == Some(self)' },
+  /* 0 */ { kind: 'assign', file, line: 272, column: 5, text: 'leader := None', field: 'leader' },
+  /* 1 */ { kind: 'assign', file, line: 273, column: 5, text: 'term := 0', field: 'term' },
+  /* 2 */ { kind: 'assign', file, line: 274, column: 5, text: 'revoked := false', field: 'revoked' },
+  /* 3 */ { kind: 'assign', file, line: 275, column: 5, text: 'granted := false', field: 'granted' },
+  /* 4 */ { kind: 'assign', file, line: 276, column: 5, text: 'active := false', field: 'active' },
+  /* 5 */ { kind: 'assign', file, line: 277, column: 5, text: 'revoking := false', field: 'revoking' },
+  /* 6 */ { kind: 'assign', file, line: 278, column: 5, text: 'vacant := false', field: 'vacant' },
+  /* 7 */ { kind: 'assign', file, line: 279, column: 5, text: 'complete := false', field: 'complete' },
+  /* 8 */ { kind: 'assign', file, line: 312, column: 5, text: 'become Init', field: 'phase' },
+  /* 9 */ { kind: 'assign', file, line: 313, column: 5, text: 'complete := false', field: 'complete' },
+  /* 10 */ { kind: 'if', file, line: 314, column: 8, text: 'not revoked' },
+  /* 11 */ { kind: 'assign', file, line: 314, column: 22, text: 'committed := -1', field: 'committed' },
+  /* 12 */ { kind: 'if', file, line: 316, column: 8, text: 'active' },
+  /* 13 */ { kind: 'assign', file, line: 323, column: 5, text: 'become Init', field: 'phase' },
+  /* 14 */ { kind: 'when', file, line: 354, column: 10, text: 'config.assisted and peer in config.sites', reason: 'it cannot own the ticket' },
+  /* 15 */ { kind: 'assign', file, line: 355, column: 5, text: 'takers := if wouldTake(theirs) then takers + { peer: round } else takers - { peer }', field: 'takers' },
+  /* 16 */ { kind: 'assign', file, line: 356, column: 5, text: 'claims := if reclaims(theirs, value) then { peer: round } + claims else claims - { peer }', field: 'claims' },
+  /* 17 */ { kind: 'when', file, line: 357, column: 10, text: 'get(claims, peer) ?? round != round and not armed(damping) and not releasing', reason: 'it stays here' },
+  /* 18 */ { kind: 'when', file, line: 363, column: 10, text: 'not releasing', reason: 'it is under way' },
+  /* 19 */ { kind: 'assign', file, line: 364, column: 5, text: 'releasing := true', field: 'releasing' },
+  /* 20 */ { kind: 'if', file, line: 384, column: 12, text: 'not leaving' },
+  /* 21 */ { kind: 'when', file, line: 392, column: 10, text: 'self in config.sites', reason: 'an arbitrator has no CIB' },
+  /* 22 */ { kind: 'assign', file, line: 393, column: 5, text: 'granted := now', field: 'granted' },
+  /* 23 */ { kind: 'if', file, line: 396, column: 8, text: 'now' },
+  /* 24 */ { kind: 'assign', file, line: 397, column: 7, text: 'active := true', field: 'active' },
+  /* 25 */ { kind: 'if', file, line: 400, column: 15, text: 'not config.reports' },
+  /* 26 */ { kind: 'if', file, line: 406, column: 8, text: 'not strict()' },
+  /* 27 */ { kind: 'assign', file, line: 406, column: 23, text: 'active := false', field: 'active' },
+  /* 28 */ { kind: 'if', file, line: 406, column: 49, text: 'active and not armed(grace)' },
+  /* 29 */ { kind: 'assign', file, line: 485, column: 5, text: 'become Follower', field: 'phase' },
+  /* 30 */ { kind: 'if', file, line: 487, column: 8, text: 'strict()' },
+  /* 31 */ { kind: 'assign', file, line: 487, column: 19, text: 'pledged := latest', field: 'pledged' },
+  /* 32 */ { kind: 'if', file, line: 488, column: 8, text: 'source == owner' },
+  /* 33 */ { kind: 'assign', file, line: 489, column: 5, text: 'revoked := false', field: 'revoked' },
+  /* 34 */ { kind: 'assign', file, line: 490, column: 5, text: 'term := theirs', field: 'term' },
+  /* 35 */ { kind: 'if', file, line: 492, column: 8, text: 'granted' },
+  /* 36 */ { kind: 'if', file, line: 493, column: 8, text: 'strict()' },
+  /* 37 */ { kind: 'assign', file, line: 493, column: 19, text: 'committed := min(committed, theirs)', field: 'committed' },
+  /* 38 */ { kind: 'assign', file, line: 500, column: 5, text: 'leader := owner', field: 'leader' },
+  /* 39 */ { kind: 'assign', file, line: 501, column: 5, text: 'votedFor := None', field: 'votedFor' },
+  /* 40 */ { kind: 'assign', file, line: 502, column: 5, text: 'asked := None', field: 'asked' },
+  /* 41 */ { kind: 'assign', file, line: 503, column: 5, text: 'acked := {}', field: 'acked' },
+  /* 42 */ { kind: 'assign', file, line: 504, column: 5, text: 'blanks := {}', field: 'blanks' },
+  /* 43 */ { kind: 'assign', file, line: 505, column: 5, text: 'forced := false', field: 'forced' },
+  /* 44 */ { kind: 'assign', file, line: 506, column: 5, text: 'vacant := false', field: 'vacant' },
+  /* 45 */ { kind: 'assign', file, line: 507, column: 5, text: 'retry := 0', field: 'retry' },
+  /* 46 */ { kind: 'assign', file, line: 508, column: 5, text: 'releasing := false', field: 'releasing' },
+  /* 47 */ { kind: 'assign', file, line: 509, column: 5, text: 'consulting := false', field: 'consulting' },
+  /* 48 */ { kind: 'assign', file, line: 510, column: 5, text: 'former := None', field: 'former' },
+  /* 49 */ { kind: 'assign', file, line: 511, column: 5, text: 'deferred := 0', field: 'deferred' },
+  /* 50 */ { kind: 'assign', file, line: 512, column: 5, text: 'released := None', field: 'released' },
+  /* 51 */ { kind: 'assign', file, line: 513, column: 5, text: 'pledged := 0', field: 'pledged' },
+  /* 52 */ { kind: 'assign', file, line: 540, column: 5, text: 'committed := term', field: 'committed' },
+  /* 53 */ { kind: 'assign', file, line: 541, column: 5, text: 'become Follower', field: 'phase' },
+  /* 54 */ { kind: 'assign', file, line: 543, column: 5, text: 'vacant := strict()', field: 'vacant' },
+  /* 55 */ { kind: 'when', file, line: 544, column: 10, text: 'isSite()', reason: 'an arbitrator only votes' },
+  /* 56 */ { kind: 'assign', file, line: 546, column: 5, text: 'reason := why', field: 'reason' },
+  /* 57 */ { kind: 'if', file, line: 547, column: 8, text: 'strict() and last != Some(self)' },
+  /* 58 */ { kind: 'assign', file, line: 547, column: 42, text: 'former := last', field: 'former' },
+  /* 59 */ { kind: 'if', file, line: 549, column: 8, text: 'former is Some(_) and size(config.sites) == 2' },
+  /* 60 */ { kind: 'when', file, line: 557, column: 10, text: 'not retired and not isSilent() and isSite()', reason: 'it cannot own the ticket' },
+  /* 61 */ { kind: 'when', file, line: 558, column: 10, text: 'why == Admin or revoking or not armed(abstain)', reason: 'the other sites go first' },
+  /* 62 */ { kind: 'if', file, line: 559, column: 8, text: 'config.assisted and not revoking and not (strict() and granted)' },
+  /* 63 */ { kind: 'when', file, line: 560, column: 12, text: 'why == Admin or not consulting', reason: 'it has asked' },
+  /* 64 */ { kind: 'assign', file, line: 561, column: 7, text: 'reason := why', field: 'reason' },
+  /* 65 */ { kind: 'assign', file, line: 562, column: 7, text: 'consulting := true', field: 'consulting' },
+  /* 66 */ { kind: 'assign', file, line: 588, column: 5, text: 'consulting := false', field: 'consulting' },
+  /* 67 */ { kind: 'if', file, line: 589, column: 8, text: 'committed >= term' },
+  /* 68 */ { kind: 'assign', file, line: 589, column: 28, text: 'term := term + 1', field: 'term' },
+  /* 69 */ { kind: 'assign', file, line: 590, column: 5, text: 'term := max(term, spent + 1)', field: 'term' },
+  /* 70 */ { kind: 'assign', file, line: 591, column: 5, text: 'become Candidate', field: 'phase' },
+  /* 71 */ { kind: 'assign', file, line: 592, column: 5, text: 'leader := None', field: 'leader' },
+  /* 72 */ { kind: 'assign', file, line: 593, column: 5, text: 'votedFor := Some(self)', field: 'votedFor' },
+  /* 73 */ { kind: 'assign', file, line: 594, column: 5, text: 'votes := { self: self }', field: 'votes' },
+  /* 74 */ { kind: 'assign', file, line: 595, column: 5, text: 'reason := why', field: 'reason' },
+  /* 75 */ { kind: 'assign', file, line: 604, column: 5, text: 'term := max(term, theirs)', field: 'term' },
+  /* 76 */ { kind: 'if', file, line: 605, column: 8, text: 'strict()' },
+  /* 77 */ { kind: 'assign', file, line: 605, column: 19, text: 'committed := term', field: 'committed' },
+  /* 78 */ { kind: 'assign', file, line: 632, column: 5, text: 'spent := term', field: 'spent' },
+  /* 79 */ { kind: 'assign', file, line: 633, column: 5, text: 'spentOn := Some(choice)', field: 'spentOn' },
+  /* 80 */ { kind: 'if', file, line: 639, column: 8, text: 'newer' },
+  /* 81 */ { kind: 'assign', file, line: 640, column: 7, text: 'term := theirs', field: 'term' },
+  /* 82 */ { kind: 'assign', file, line: 641, column: 7, text: 'votedFor := None', field: 'votedFor' },
+  /* 83 */ { kind: 'assign', file, line: 643, column: 5, text: 'votedFor := if strict() and theirs <= spent then spentOn else Some(votedFor ?? peer)', field: 'votedFor' },
+  /* 84 */ { kind: 'if', file, line: 644, column: 8, text: 'strict() and theirs > spent and votedFor == Some(peer)' },
+  /* 85 */ { kind: 'if', file, line: 645, column: 8, text: 'not armed(expires)' },
+  /* 86 */ { kind: 'assign', file, line: 646, column: 7, text: 'leader := None', field: 'leader' },
+  /* 87 */ { kind: 'when', file, line: 652, column: 10, text: 'phase == Follower or phase == Candidate and newer', reason: 'nothing else was under way' },
+  /* 88 */ { kind: 'when', file, line: 653, column: 10, text: 'not armed(expires)', reason: 'its owner asks for it again' },
+  /* 89 */ { kind: 'assign', file, line: 654, column: 5, text: 'become Follower', field: 'phase' },
+  /* 90 */ { kind: 'if', file, line: 656, column: 8, text: 'self in config.sites' },
+  /* 91 */ { kind: 'if', file, line: 737, column: 8, text: 'strict()' },
+  /* 92 */ { kind: 'assign', file, line: 738, column: 5, text: 'become Leader', field: 'phase' },
+  /* 93 */ { kind: 'assign', file, line: 740, column: 5, text: 'forced := vouched', field: 'forced' },
+  /* 94 */ { kind: 'assign', file, line: 741, column: 5, text: 'revoked := false', field: 'revoked' },
+  /* 95 */ { kind: 'assign', file, line: 742, column: 5, text: 'committed := term', field: 'committed' },
+  /* 96 */ { kind: 'if', file, line: 743, column: 8, text: 'not safe' },
+  /* 97 */ { kind: 'if', file, line: 749, column: 8, text: 'strict()' },
+  /* 98 */ { kind: 'assign', file, line: 750, column: 7, text: 'takers := { n: last for n, last in takers where last == round }', field: 'takers' },
+  /* 99 */ { kind: 'assign', file, line: 751, column: 7, text: 'round := (round + 1) mod config.rounds', field: 'round' },
+  /* 100 */ { kind: 'assign', file, line: 759, column: 5, text: 'asked := Some(what)', field: 'asked' },
+  /* 101 */ { kind: 'assign', file, line: 760, column: 5, text: 'acked := { self }', field: 'acked' },
+  /* 102 */ { kind: 'assign', file, line: 761, column: 5, text: 'blanks := if isBlank() then { self } else {}', field: 'blanks' },
+  /* 103 */ { kind: 'assign', file, line: 762, column: 5, text: 'retry := 0', field: 'retry' },
+  /* 104 */ { kind: 'assign', file, line: 814, column: 5, text: 'complete := strict()', field: 'complete' },
+  /* 105 */ { kind: 'assign', file, line: 822, column: 5, text: 'confirmed := true', field: 'confirmed' },
+  /* 106 */ { kind: 'assign', file, line: 823, column: 5, text: 'forced := false', field: 'forced' },
+  /* 107 */ { kind: 'if', file, line: 829, column: 8, text: 'not willing' },
+  /* 108 */ { kind: 'assign', file, line: 829, column: 22, text: 'releasing := true', field: 'releasing' },
+  /* 109 */ { kind: 'if', file, line: 830, column: 8, text: 'revoking or leaving or releasing' },
+  /* 110 */ { kind: 'if', file, line: 832, column: 15, text: 'armed(commit) or armed(stopping)' },
+  /* 111 */ { kind: 'when', file, line: 840, column: 10, text: 'confirmed and not armed(commit) and not armed(stopping)', reason: 'another site may own it, or not have stopped yet' },
+  /* 112 */ { kind: 'when', file, line: 841, column: 10, text: 'not revoking and not leaving and not releasing and not retired', reason: 'it is being handed over' },
+  /* 113 */ { kind: 'when', file, line: 842, column: 10, text: 'not strict() or left(expires) > 0s', reason: 'the lease is over' },
+  /* 114 */ { kind: 'if', file, line: 843, column: 8, text: 'not granted' },
+  /* 115 */ { kind: 'when', file, line: 888, column: 10, text: 'not armed(hold)', reason: 'resources may still be active here' },
+  /* 116 */ { kind: 'assign', file, line: 909, column: 5, text: 'committed := last', field: 'committed' },
+  /* 117 */ { kind: 'assign', file, line: 910, column: 5, text: 'become Init', field: 'phase' },
+  /* 118 */ { kind: 'assign', file, line: 912, column: 5, text: 'revoked := true', field: 'revoked' },
+  /* 119 */ { kind: 'if', file, line: 936, column: 24, text: 'retry < config.retries' },
+  /* 120 */ { kind: 'assign', file, line: 937, column: 9, text: 'retry := retry + 1', field: 'retry' },
+  /* 121 */ { kind: 'assign', file, line: 941, column: 9, text: 'asked := None', field: 'asked' },
+  /* 122 */ { kind: 'if', file, line: 943, column: 12, text: 'what == OfHeartbeat' },
+  /* 123 */ { kind: 'if', file, line: 943, column: 51, text: 'what == OfRevoke and revoking' },
+  /* 124 */ { kind: 'when', file, line: 984, column: 10, text: 'not revoking', reason: 'it is under way' },
+  /* 125 */ { kind: 'assign', file, line: 985, column: 5, text: 'revoking := true', field: 'revoking' },
+  /* 126 */ { kind: 'if', file, line: 999, column: 8, text: 'config.assisted' },
+  /* 127 */ { kind: 'when', file, line: 1026, column: 10, text: 'not (strict() and armed(inherited))', reason: 'the grant in the cluster has to be renewed first' },
+  /* 128 */ { kind: 'if', file, line: 1027, column: 8, text: 'granted and config.reports' },
+  /* 129 */ { kind: 'if', file, line: 1029, column: 15, text: 'granted' },
+  /* 130 */ { kind: 'when', file, line: 1037, column: 10, text: 'not active', reason: 'resources may still be active' },
+  /* 131 */ { kind: 'if', file, line: 1040, column: 8, text: 'revoking and leader == Some(self)' },
+  /* 132 */ { kind: 'if', file, line: 1042, column: 15, text: '(leaving or releasing) and leader == Some(self)' },
+  /* 133 */ { kind: 'assign', file, line: 1045, column: 7, text: 'released := Some(term)', field: 'released' },
+  /* 134 */ { kind: 'if', file, line: 1047, column: 10, text: 'not leaving' },
+  /* 135 */ { kind: 'assign', file, line: 1049, column: 7, text: 'term := term + 1', field: 'term' },
+  /* 136 */ { kind: 'if', file, line: 1052, column: 8, text: 'revoking and revoked and asked == None' },
+  /* 137 */ { kind: 'if', file, line: 1057, column: 8, text: 'revoked and not strict()' },
+  /* 138 */ { kind: 'if', file, line: 1062, column: 8, text: 'revoking' },
+  /* 139 */ { kind: 'if', file, line: 1063, column: 8, text: 'revoking and result == Success' },
+  /* 140 */ { kind: 'assign', file, line: 1064, column: 5, text: 'revoking := false', field: 'revoking' },
+  /* 141 */ { kind: 'when', file, line: 1069, column: 10, text: 'leaving', reason: 'no shutdown waits' },
+  /* 142 */ { kind: 'assign', file, line: 1070, column: 5, text: 'leaving := false', field: 'leaving' },
+  /* 143 */ { kind: 'assign', file, line: 1071, column: 5, text: 'retired := true', field: 'retired' },
+  /* 144 */ { kind: 'if', file, line: 250, column: 8, text: 'config.volatile or config.floating' },
+  /* 145 */ { kind: 'when', file, line: 251, column: 10, text: 'not config.floating', reason: 'it waits for what the cluster knows' },
+  /* 146 */ { kind: 'if', file, line: 252, column: 8, text: 'leader is Some(_) or revoked or vacant and not isSite()' },
+  /* 147 */ { kind: 'assign', file, line: 252, column: 66, text: 'committed := term', field: 'committed' },
+  /* 148 */ { kind: 'if', file, line: 253, column: 8, text: 'strict() and leader == Some(self)' },
+  /* 149 */ { kind: 'assign', file, line: 253, column: 44, text: 'vacant := true', field: 'vacant' },
+  /* 150 */ { kind: 'if', file, line: 254, column: 8, text: 'isBlank()' },
+  /* 151 */ { kind: 'if', file, line: 255, column: 8, text: 'granted or isBlank() and config.reports' },
+  /* 152 */ { kind: 'assign', file, line: 255, column: 50, text: 'active := true', field: 'active' },
+  /* 153 */ { kind: 'if', file, line: 256, column: 8, text: 'strict() and active' },
+  /* 154 */ { kind: 'if', file, line: 257, column: 8, text: 'granted and not strict()' },
+  /* 155 */ { kind: 'if', file, line: 257, column: 59, text: 'active' },
+  /* 156 */ { kind: 'if', file, line: 259, column: 8, text: 'strict() and revoked' },
+  /* 157 */ { kind: 'if', file, line: 260, column: 8, text: 'leader is Some(_) and leader != Some(self)' },
+  /* 158 */ { kind: 'assign', file, line: 262, column: 7, text: 'become Follower', field: 'phase' },
+  /* 159 */ { kind: 'if', file, line: 263, column: 10, text: 'strict()' },
+  /* 160 */ { kind: 'assign', file, line: 263, column: 21, text: 'pledged := term', field: 'pledged' },
+  /* 161 */ { kind: 'assign', file, line: 282, column: 16, text: 'complete := true', field: 'complete' },
+  /* 162 */ { kind: 'when', file, line: 287, column: 10, text: 'config.floating and not resumed', reason: 'it has its own state' },
+  /* 163 */ { kind: 'assign', file, line: 288, column: 5, text: 'resumed := true', field: 'resumed' },
+  /* 164 */ { kind: 'assign', file, line: 289, column: 5, text: 'revoked := wasRevoked', field: 'revoked' },
+  /* 165 */ { kind: 'assign', file, line: 290, column: 5, text: 'revoking := wasRevoking', field: 'revoking' },
+  /* 166 */ { kind: 'if', file, line: 291, column: 8, text: 'revoked' },
+  /* 167 */ { kind: 'assign', file, line: 292, column: 7, text: 'term := last', field: 'term' },
+  /* 168 */ { kind: 'assign', file, line: 293, column: 7, text: 'committed := last', field: 'committed' },
+  /* 169 */ { kind: 'assign', file, line: 296, column: 5, text: 'active := true', field: 'active' },
+  /* 170 */ { kind: 'if', file, line: 297, column: 8, text: 'principal' },
+  /* 171 */ { kind: 'if', file, line: 298, column: 8, text: 'principal and validFor > 0s and not revoked' },
+  /* 172 */ { kind: 'assign', file, line: 301, column: 7, text: 'granted := true', field: 'granted' },
+  /* 173 */ { kind: 'assign', file, line: 302, column: 7, text: 'vacant := true', field: 'vacant' },
+  /* 174 */ { kind: 'if', file, line: 333, column: 8, text: 'now != offer and phase == Follower and armed(expires)' },
+  /* 175 */ { kind: 'assign', file, line: 334, column: 5, text: 'offer := now', field: 'offer' },
+  /* 176 */ { kind: 'assign', file, line: 335, column: 5, text: 'value := bid', field: 'value' },
+  /* 177 */ { kind: 'assign', file, line: 336, column: 5, text: 'willing := wants', field: 'willing' },
+  /* 178 */ { kind: 'assign', file, line: 337, column: 5, text: 'principal := acts', field: 'principal' },
+  /* 179 */ { kind: 'if', file, line: 338, column: 8, text: 'isSilent() and not wasSilent' },
+  /* 180 */ { kind: 'if', file, line: 340, column: 15, text: 'wasSilent and not isSilent()' },
+  /* 181 */ { kind: 'if', file, line: 343, column: 8, text: 'phase == Leader and not willing' },
+  /* 182 */ { kind: 'when', file, line: 344, column: 10, text: 'now is Some(_) and wouldTake(now) and leader == None and not revoked', reason: 'it asks for nothing' },
+  /* 183 */ { kind: 'assign', file, line: 345, column: 5, text: 'vacant := true', field: 'vacant' },
+  /* 184 */ { kind: 'if', file, line: 346, column: 8, text: 'phase == Init and not armed(again)' },
+  /* 185 */ { kind: 'if', file, line: 347, column: 8, text: 'phase == Follower and not armed(again) and not consulting' },
+  /* 186 */ { kind: 'if', file, line: 369, column: 8, text: 'leader == None and not armed(again)' },
+  /* 187 */ { kind: 'when', file, line: 375, column: 10, text: 'retry < config.retries', reason: 'the lease will expire for whoever has not heard' },
+  /* 188 */ { kind: 'assign', file, line: 376, column: 5, text: 'retry := retry + 1', field: 'retry' },
+  /* 189 */ { kind: 'when', file, line: 410, column: 10, text: 'not granted or revoking or leaving or releasing', reason: 'the ticket is granted again' },
+  /* 190 */ { kind: 'assign', file, line: 412, column: 21, text: 'active := false', field: 'active' },
+  /* 191 */ { kind: 'assign', file, line: 419, column: 5, text: 'active := false', field: 'active' },
+  /* 192 */ { kind: 'if', file, line: 423, column: 8, text: 'phase != Leader' },
+  /* 193 */ { kind: 'if', file, line: 427, column: 8, text: 'phase == Init and leader == None and not revoked' },
+  /* 194 */ { kind: 'assign', file, line: 428, column: 7, text: 'leader := Some(self)', field: 'leader' },
+  /* 195 */ { kind: 'assign', file, line: 429, column: 7, text: 'term := max(term, theirs)', field: 'term' },
+  /* 196 */ { kind: 'assign', file, line: 430, column: 7, text: 'committed := term', field: 'committed' },
+  /* 197 */ { kind: 'when', file, line: 433, column: 10, text: 'phase != Leader', reason: 'the next renewal replaces it' },
+  /* 198 */ { kind: 'assign', file, line: 434, column: 5, text: 'active := true', field: 'active' },
+  /* 199 */ { kind: 'if', file, line: 435, column: 8, text: 'strict() or leader is Some(_) and leader != Some(self) or revoked' },
+  /* 200 */ { kind: 'assign', file, line: 438, column: 7, text: 'granted := true', field: 'granted' },
+  /* 201 */ { kind: 'when', file, line: 447, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 202 */ { kind: 'if', file, line: 455, column: 8, text: 'strict() and config.assisted and phase == Leader and asked != Some(OfHeartbeat) and peer in config.sites' },
+  /* 203 */ { kind: 'when', file, line: 462, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 204 */ { kind: 'if', file, line: 464, column: 8, text: 'strict() and (unowned or owner == Some(self)) and phase == Init and committed < 0 and isSite()' },
+  /* 205 */ { kind: 'assign', file, line: 465, column: 7, text: 'vacant := true', field: 'vacant' },
+  /* 206 */ { kind: 'when', file, line: 469, column: 10, text: 'validFor > 0s and theirs >= committed', reason: 'it knows nothing of an owner' },
+  /* 207 */ { kind: 'when', file, line: 470, column: 10, text: 'not armed(expires)', reason: 'there is a lease here' },
+  /* 208 */ { kind: 'where', file, line: 473, column: 23, text: 'one == self' },
+  /* 209 */ { kind: 'if', file, line: 528, column: 8, text: 'strict() or config.acquireAfter == 0s' },
+  /* 210 */ { kind: 'if', file, line: 532, column: 8, text: 'strict() and active' },
+  /* 211 */ { kind: 'when', file, line: 570, column: 10, text: 'consulting', reason: 'it is decided' },
+  /* 212 */ { kind: 'assign', file, line: 571, column: 5, text: 'consulting := false', field: 'consulting' },
+  /* 213 */ { kind: 'if', file, line: 575, column: 12, text: 'reason == Admin' },
+  /* 214 */ { kind: 'assign', file, line: 577, column: 11, text: 'forced := false', field: 'forced' },
+  /* 215 */ { kind: 'assign', file, line: 579, column: 11, text: 'reason := TicketLost', field: 'reason' },
+  /* 216 */ { kind: 'if', file, line: 581, column: 12, text: 'vacant or phase == Follower and not revoked' },
+  /* 217 */ { kind: 'when', file, line: 609, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 218 */ { kind: 'if', file, line: 615, column: 8, text: 'revoked and outdated' },
+  /* 219 */ { kind: 'if', file, line: 617, column: 15, text: 'owned and not givenAway' },
+  /* 220 */ { kind: 'if', file, line: 619, column: 15, text: 'theirs < term or strict() and armed(expires) and theirs <= pledged' },
+  /* 221 */ { kind: 'if', file, line: 621, column: 15, text: 'not armed(hold)' },
+  /* 222 */ { kind: 'when', file, line: 660, column: 10, text: 'choice is Some(_) and theirs == term', reason: 'it is not about this election' },
+  /* 223 */ { kind: 'assign', file, line: 661, column: 5, text: 'votes := { peer: choice ?? peer } + votes', field: 'votes' },
+  /* 224 */ { kind: 'if', file, line: 664, column: 8, text: 'open and outbids(rival, offer, precedes(peer, self)) and deferred <= config.retries' },
+  /* 225 */ { kind: 'assign', file, line: 665, column: 7, text: 'deferred := deferred + 1', field: 'deferred' },
+  /* 226 */ { kind: 'assign', file, line: 666, column: 7, text: 'votedFor := None', field: 'votedFor' },
+  /* 227 */ { kind: 'assign', file, line: 667, column: 7, text: 'committed := term', field: 'committed' },
+  /* 228 */ { kind: 'assign', file, line: 668, column: 7, text: 'become Follower', field: 'phase' },
+  /* 229 */ { kind: 'if', file, line: 670, column: 15, text: 'awaited() subset keys(votes) and 2 * mine() > size(members())' },
+  /* 230 */ { kind: 'when', file, line: 679, column: 10, text: 'choice == None and leader == Some(peer) and theirs == term and theirs >= pledged', reason: 'the election is over' },
+  /* 231 */ { kind: 'if', file, line: 687, column: 8, text: '2 * mine() > size(members())' },
+  /* 232 */ { kind: 'if', file, line: 691, column: 10, text: '2 * mine() == size(votes) or strict() and mine() < size(votes)' },
+  /* 233 */ { kind: 'assign', file, line: 691, column: 75, text: 'committed := term', field: 'committed' },
+  /* 234 */ { kind: 'assign', file, line: 692, column: 7, text: 'become Follower', field: 'phase' },
+  /* 235 */ { kind: 'assign', file, line: 693, column: 7, text: 'votedFor := None', field: 'votedFor' },
+  /* 236 */ { kind: 'where', file, line: 700, column: 15, text: 'strict() and result == TermOutdated and theirs < term' },
+  /* 237 */ { kind: 'where', file, line: 701, column: 23, text: 'one == self' },
+  /* 238 */ { kind: 'when', file, line: 702, column: 14, text: 'strict() and result == TermOutdated and theirs >= term', reason: 'it takes us for the owner, and will see' },
+  /* 239 */ { kind: 'where', file, line: 706, column: 23, text: 'strict() and reason == StepDown and former == Some(one)' },
+  /* 240 */ { kind: 'if', file, line: 711, column: 18, text: 'result == YouOutdated' },
+  /* 241 */ { kind: 'assign', file, line: 712, column: 9, text: 'become Init', field: 'phase' },
+  /* 242 */ { kind: 'assign', file, line: 714, column: 9, text: 'revoked := true', field: 'revoked' },
+  /* 243 */ { kind: 'if', file, line: 716, column: 12, text: 'granted' },
+  /* 244 */ { kind: 'assign', file, line: 720, column: 9, text: 'become Follower', field: 'phase' },
+  /* 245 */ { kind: 'assign', file, line: 721, column: 9, text: 'votedFor := None', field: 'votedFor' },
+  /* 246 */ { kind: 'if', file, line: 778, column: 8, text: 'config.assisted' },
+  /* 247 */ { kind: 'if', file, line: 785, column: 8, text: 'phase == Leader and request == OfHeartbeat and theirs == term and theirRound == round' },
+  /* 248 */ { kind: 'when', file, line: 788, column: 10, text: 'asked == Some(request) and (theirs == term or strict() and request == OfRevoke and theirs > term)', reason: 'nobody waits for it' },
+  /* 249 */ { kind: 'when', file, line: 790, column: 10, text: 'request != OfHeartbeat or owner == Some(self) and theirRound == round', reason: 'it is for another heartbeat' },
+  /* 250 */ { kind: 'when', file, line: 791, column: 10, text: 'request != OfHeartbeat or not strict() or left(pledge) > 0s and left(expires) > 0s', reason: 'the lease is over' },
+  /* 251 */ { kind: 'assign', file, line: 792, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
+  /* 252 */ { kind: 'if', file, line: 793, column: 8, text: 'blank and strict() and not confirmed' },
+  /* 253 */ { kind: 'assign', file, line: 793, column: 47, text: 'blanks := blanks + { peer }', field: 'blanks' },
+  /* 254 */ { kind: 'if', file, line: 794, column: 8, text: 'config.sites subset acked' },
+  /* 255 */ { kind: 'if', file, line: 795, column: 8, text: 'request == OfHeartbeat and isMajority(acked)' },
+  /* 256 */ { kind: 'if', file, line: 796, column: 10, text: 'isSoleOwner()' },
+  /* 257 */ { kind: 'if', file, line: 796, column: 46, text: 'armed(commit)' },
+  /* 258 */ { kind: 'if', file, line: 797, column: 15, text: 'request == OfUpdate and not granted' },
+  /* 259 */ { kind: 'if', file, line: 799, column: 15, text: 'request == OfRevoke and isMajority(acked)' },
+  /* 260 */ { kind: 'if', file, line: 802, column: 8, text: 'acked == members()' },
+  /* 261 */ { kind: 'assign', file, line: 803, column: 7, text: 'asked := None', field: 'asked' },
+  /* 262 */ { kind: 'when', file, line: 856, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 263 */ { kind: 'when', file, line: 858, column: 10, text: 'theirs > committed or theirs == committed and not revoked', reason: 'its term is over' },
+  /* 264 */ { kind: 'if', file, line: 859, column: 8, text: 'phase == Leader or strict() and other and armed(expires)' },
+  /* 265 */ { kind: 'if', file, line: 861, column: 15, text: 'other and theirs < term' },
+  /* 266 */ { kind: 'when', file, line: 870, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 267 */ { kind: 'when', file, line: 871, column: 10, text: 'theirs > committed or theirs == committed and not revoked', reason: 'its term is over' },
+  /* 268 */ { kind: 'if', file, line: 872, column: 8, text: 'leader is Some(_) and leader != Some(peer)' },
+  /* 269 */ { kind: 'when', file, line: 893, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 270 */ { kind: 'when', file, line: 896, column: 10, text: 'revoked or leader == Some(peer) or unowned', reason: 'it is not granted there' },
+  /* 271 */ { kind: 'when', file, line: 897, column: 10, text: 'revoked or not strict() or unowned or theirs >= max(term, pledged)', reason: 'it was granted again since' },
+  /* 272 */ { kind: 'if', file, line: 898, column: 8, text: 'not revoked' },
+  /* 273 */ { kind: 'if', file, line: 900, column: 10, text: 'strict() and not drained' },
+  /* 274 */ { kind: 'if', file, line: 901, column: 10, text: 'revoking' },
+  /* 275 */ { kind: 'if', file, line: 903, column: 8, text: 'strict()' },
+  /* 276 */ { kind: 'if', file, line: 919, column: 8, text: 'leader == Some(self)' },
+  /* 277 */ { kind: 'if', file, line: 921, column: 15, text: 'asked == None and (vacant or revoking)' },
+  /* 278 */ { kind: 'if', file, line: 923, column: 15, text: 'config.floating and committed < 0' },
+  /* 279 */ { kind: 'if', file, line: 951, column: 8, text: 'not isSite()' },
+  /* 280 */ { kind: 'if', file, line: 953, column: 15, text: 'isSilent()' },
+  /* 281 */ { kind: 'if', file, line: 955, column: 15, text: 'leader is Some(_) or revoking' },
+  /* 282 */ { kind: 'assign', file, line: 959, column: 7, text: 'forced := immediate and strict()', field: 'forced' },
+  /* 283 */ { kind: 'if', file, line: 960, column: 10, text: 'immediate' },
+  /* 284 */ { kind: 'if', file, line: 966, column: 10, text: 'phase != Candidate' },
+  /* 285 */ { kind: 'where', file, line: 972, column: 15, text: 'isSilent()' },
+  /* 286 */ { kind: 'where', file, line: 973, column: 18, text: 'not vacant and not revoking and not granted' },
+  /* 287 */ { kind: 'where', file, line: 974, column: 18, text: 'not isSite()' },
+  /* 288 */ { kind: 'where', file, line: 975, column: 25, text: 'owner != self' },
+  /* 289 */ { kind: 'if', file, line: 978, column: 12, text: 'revoking' },
+  /* 290 */ { kind: 'where', file, line: 992, column: 25, text: 'owner != self' },
+  /* 291 */ { kind: 'if', file, line: 993, column: 15, text: 'mayRelease()' },
+  /* 292 */ { kind: 'when', file, line: 1008, column: 10, text: 'isSite() and not isSilent()', reason: 'it owns nothing' },
+  /* 293 */ { kind: 'if', file, line: 1010, column: 8, text: 'ours and command == ToRevoke' },
+  /* 294 */ { kind: 'if', file, line: 1010, column: 58, text: 'ours and mayRelease()' },
+  /* 295 */ { kind: 'assign', file, line: 1021, column: 5, text: 'leaving := true', field: 'leaving' },
+  /* 296 */ { kind: 'if', file, line: 1022, column: 8, text: 'strict() and not config.floating and leader == Some(self)' },
 ]
 
 const rules: Rules<TicketConfig, TicketState> = {
@@ -2673,6 +2701,8 @@ const rules: Rules<TicketConfig, TicketState> = {
     { name: 'consulting', shape: { kind: 'bool' }, durable: false },
     { name: 'former', shape: { kind: 'option', of: { kind: 'node' } }, durable: false },
     { name: 'deferred', shape: { kind: 'int' }, durable: false },
+    { name: 'spent', shape: { kind: 'int' }, durable: false },
+    { name: 'spentOn', shape: { kind: 'option', of: { kind: 'node' } }, durable: false },
     { name: 'released', shape: { kind: 'option', of: { kind: 'int' } }, durable: false },
     { name: 'pledged', shape: { kind: 'int' }, durable: false },
     {
@@ -2737,7 +2767,7 @@ export const Ticket: Machine<TicketConfig, TicketState, {
   kind: 'machine',
   name: 'Ticket',
   module: 'ticket',
-  hash: '3338c94efc0ef687187c77192acbb6437630a5cb440cea18da36e915a7c93b80',
+  hash: 'aaaa630e261acbb10eadd245e57b1a9068b8c58ee18524fc30cf9bb7265ef4e6',
   config: settings.fields,
   phases: ['Init', 'Follower', 'Candidate', 'Leader'],
   state: rules.state,

@@ -183,6 +183,9 @@ machine Ticket {
     former: Node? = None
     /// How many elections this site has left to a better bidder since the ticket had an owner.
     deferred: int = 0
+    /// For `Registry`: the last term in which this member voted for another site, or won, and for whom.
+    spent: int = -1
+    spentOn: Node? = None
     /// The term whose release is still being announced.
     released: int? = None
     /// The latest term for which the current lease was promised: a late message about an earlier one must not end it.
@@ -584,6 +587,7 @@ machine Ticket {
   routine campaign(why: Reason) {
     consulting := false
     if committed >= term { term := term + 1 }
+    term := max(term, spent + 1)
     become Candidate
     leader := None
     votedFor := Some(self)
@@ -624,6 +628,11 @@ machine Ticket {
     peer: Node
   ) { send Rejected(result: why, leader: leader, term: term, validFor: left(expires)) to peer }
 
+  routine spend(choice: Node) {
+    spent := term
+    spentOn := Some(choice)
+  }
+
   /// Once in each term. Who waits for an election of its own lets this one end first.
   routine vote(peer: Node, theirs: int) {
     let newer = theirs > term
@@ -631,16 +640,13 @@ machine Ticket {
       term := theirs
       votedFor := None
     }
-    votedFor := Some(votedFor ?? peer)
+    votedFor := if strict() and theirs <= spent then spentOn else Some(votedFor ?? peer)
+    if strict() and theirs > spent and votedFor == Some(peer) { spend(peer) }
     if not armed(expires) {
       leader := None
       cancel lost
     }
     let own = ownOffer()
-    // If the candidate defers to this site, the votes of this term are spent.
-    if own is Some(_) and wouldTake(own) and not armed(expires) and not revoked {
-      committed := term
-    }
     // The owner that asks again is not outbid: that is for a fail-back to do.
     send VoteFor(leader: votedFor, term: term, offer: if armed(expires) then None else own) to peer
     when phase == Follower or phase == Candidate and newer else "nothing else was under way"
@@ -691,6 +697,7 @@ machine Ticket {
 
   on Rejected(result, leader: owner, term: theirs, validFor) from peer in Candidate {
     match owner {
+      _ where strict() and result == TermOutdated and theirs < term => ignore "it answers an earlier request"
       Some(one) where one == self => {
         when strict() and result == TermOutdated and theirs >= term else "it takes us for the owner, and will see"
         skipTo(theirs)
@@ -727,6 +734,7 @@ machine Ticket {
     let waits = left(commit)
     let vouched = forced
     emit Elected(term, voters: { n for n, choice in votes where choice == self })
+    if strict() { spend(self) }
     become Leader
     settle(Some(self))
     forced := vouched

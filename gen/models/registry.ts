@@ -56,7 +56,7 @@ const { int } = partialOps(file)
 
 /**
  * A `before-acquire-handler` that passes until `Break`. It takes no time, or hangs.
- * (spec/models/registry.mu:52)
+ * (spec/models/registry.mu:43)
  */
 export type Break = Rec & { readonly kind: 'Break'; readonly hangs: boolean }
 
@@ -68,13 +68,14 @@ export const BreakShape: RecordShape = {
 }
 
 const Bid$ = maker<Bid>('value', 'failback')
+const Partition$ = maker<Partition>('members', 'configured', 'quorate', 'fencing')
 const HandlerEnded$ = maker<HandlerEnded>('kind', 'run', 'passed')
 const CibSurvey$ = maker<CibSurvey>('kind')
 const Restore$ = maker<Restore>('kind', 'bid', 'attributes')
-const Partition$ = maker<Partition>('members', 'configured', 'quorate', 'fencing')
 const PartitionIs$ = maker<PartitionIs>('kind', 'partition')
 const Resume$ = maker<Resume>('kind', 'term', 'revoked', 'revoking', 'validFor')
 const GrantTicket$ = maker<GrantTicket>('kind', 'immediate')
+const waited$ = maker<Named>('kind')
 
 export const high: Bid = Bid$({ value: 2, failback: false })
 
@@ -83,6 +84,20 @@ export const low: Bid = Bid$({ value: 1, failback: false })
 export const withdrawn: Bid | null = Bid$({ value: 0, failback: false })
 
 export const reclaiming: Bid | null = Bid$({ value: 3, failback: true })
+
+export const lesser: Partition | null = Partition$({
+  members: setOf<NodeId>([2]),
+  configured: setOf<NodeId>([1, 2]),
+  quorate: true,
+  fencing: false,
+})
+
+export const whole: Partition | null = Partition$({
+  members: setOf<NodeId>([1]),
+  configured: setOf<NodeId>([1]),
+  quorate: true,
+  fencing: true,
+})
 
 export interface OwnershipConfig {}
 
@@ -137,7 +152,7 @@ function reactOfOwnership(name: string): Reaction<OwnershipWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/registry.mu:30 */
+/** spec/models/registry.mu:21 */
 function onElected(x: OwnershipWork, { term, voters }: Elected, node: NodeId): void {
   const { state } = x
   x.assert(0, 'electedByMajority', size(voters) >= 2)
@@ -145,11 +160,11 @@ function onElected(x: OwnershipWork, { term, voters }: Elected, node: NodeId): v
   x.assert(2, 'arbitratorNeverOwns', node !== 3)
   state.winners = x.wrote(
     3,
-    merge(keepPairs(state.winners, (t, n) => t >= int(term - 1, '34:54')), mapOf<number, NodeId>([[term, node]])),
+    merge(keepPairs(state.winners, (t, n) => t >= int(term - 1, '25:54')), mapOf<number, NodeId>([[term, node]])),
   )
 }
 
-/** spec/models/registry.mu:36 */
+/** spec/models/registry.mu:27 */
 function onStanding(x: OwnershipWork, { willing }: Standing, node: NodeId): void {
   const { state } = x
   state.unwilling = x.wrote(
@@ -158,7 +173,7 @@ function onStanding(x: OwnershipWork, { willing }: Standing, node: NodeId): void
   )
 }
 
-/** spec/models/registry.mu:39 */
+/** spec/models/registry.mu:30 */
 function onWriteTicket(x: OwnershipWork, { granted, term }: WriteTicket, node: NodeId): void {
   const { state } = x
   if (!x.asked(5, granted)) return x.refuse(5) // it is revoked there
@@ -168,19 +183,19 @@ function onWriteTicket(x: OwnershipWork, { granted, term }: WriteTicket, node: N
   state.latest = x.wrote(9, term)
 }
 
-/** spec/models/registry.mu:46 */
+/** spec/models/registry.mu:37 */
 function onCrash(x: OwnershipWork, node: NodeId): void {
   const { state } = x
   state.restarted = x.wrote(10, union(state.restarted, setOf<NodeId>([node])))
 }
 
-/** spec/models/registry.mu:47 */
+/** spec/models/registry.mu:38 */
 function onRevokeCompleted(x: OwnershipWork, node: NodeId): void {
   const { state } = x
   state.revoked = x.wrote(11, true)
 }
 
-/** spec/models/registry.mu:48 */
+/** spec/models/registry.mu:39 */
 function onGrantTicket(x: OwnershipWork, node: NodeId): void {
   const { state } = x
   state.revoked = x.wrote(12, false)
@@ -193,19 +208,19 @@ const settingsOfOwnership: Settings<OwnershipConfig> = {
 }
 
 const sitesOfOwnership: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 31, column: 31, text: 'size(voters) >= 2' },
-  /* 1 */ { kind: 'assert', file, line: 32, column: 30, text: 'get(winners, term) ?? node == node' },
-  /* 2 */ { kind: 'assert', file, line: 33, column: 33, text: 'node != 3' },
-  /* 3 */ { kind: 'assign', file, line: 34, column: 5, text: 'winners := { t: n for t, n in winners where t >= term - 1 } + { term: node }', field: 'winners' },
-  /* 4 */ { kind: 'assign', file, line: 37, column: 5, text: 'unwilling := if willing then unwilling - { node } else unwilling + { node }', field: 'unwilling' },
-  /* 5 */ { kind: 'when', file, line: 40, column: 10, text: 'granted', reason: 'it is revoked there' },
-  /* 6 */ { kind: 'assert', file, line: 41, column: 32, text: 'term >= latest' },
-  /* 7 */ { kind: 'assert', file, line: 42, column: 28, text: 'node not in unwilling' },
-  /* 8 */ { kind: 'assert', file, line: 43, column: 26, text: 'not revoked' },
-  /* 9 */ { kind: 'assign', file, line: 44, column: 5, text: 'latest := term', field: 'latest' },
-  /* 10 */ { kind: 'assign', file, line: 46, column: 22, text: 'restarted := restarted + { node }', field: 'restarted' },
-  /* 11 */ { kind: 'assign', file, line: 47, column: 32, text: 'revoked := true', field: 'revoked' },
-  /* 12 */ { kind: 'assign', file, line: 48, column: 28, text: 'revoked := false', field: 'revoked' },
+  /* 0 */ { kind: 'assert', file, line: 22, column: 31, text: 'size(voters) >= 2' },
+  /* 1 */ { kind: 'assert', file, line: 23, column: 30, text: 'get(winners, term) ?? node == node' },
+  /* 2 */ { kind: 'assert', file, line: 24, column: 33, text: 'node != 3' },
+  /* 3 */ { kind: 'assign', file, line: 25, column: 5, text: 'winners := { t: n for t, n in winners where t >= term - 1 } + { term: node }', field: 'winners' },
+  /* 4 */ { kind: 'assign', file, line: 28, column: 5, text: 'unwilling := if willing then unwilling - { node } else unwilling + { node }', field: 'unwilling' },
+  /* 5 */ { kind: 'when', file, line: 31, column: 10, text: 'granted', reason: 'it is revoked there' },
+  /* 6 */ { kind: 'assert', file, line: 32, column: 32, text: 'term >= latest' },
+  /* 7 */ { kind: 'assert', file, line: 33, column: 28, text: 'node not in unwilling' },
+  /* 8 */ { kind: 'assert', file, line: 34, column: 26, text: 'not revoked' },
+  /* 9 */ { kind: 'assign', file, line: 35, column: 5, text: 'latest := term', field: 'latest' },
+  /* 10 */ { kind: 'assign', file, line: 37, column: 22, text: 'restarted := restarted + { node }', field: 'restarted' },
+  /* 11 */ { kind: 'assign', file, line: 38, column: 32, text: 'revoked := true', field: 'revoked' },
+  /* 12 */ { kind: 'assign', file, line: 39, column: 28, text: 'revoked := false', field: 'revoked' },
 ]
 
 const rulesOfOwnership: Rules<OwnershipConfig, OwnershipState> = {
@@ -221,12 +236,12 @@ const rulesOfOwnership: Rules<OwnershipConfig, OwnershipState> = {
   draft: (before, write) => produce<OwnershipState, Open<OwnershipState>>(before, write),
 }
 
-/** spec/models/registry.mu:21 */
+/** spec/models/registry.mu:12 */
 export const Ownership: Machine<OwnershipConfig, OwnershipState> = {
   kind: 'monitor',
   name: 'Ownership',
   module: 'models/registry',
-  hash: '97f95901fbb037505b3c9073c66d4e252b33393f7d331f89883f876d153c76f9',
+  hash: '6eced327397a42aa0bbc9a689028d3e3ff1cd267b73df353d394322d84c08e64',
   config: settingsOfOwnership.fields,
   phases: [],
   state: rulesOfOwnership.state,
@@ -288,14 +303,14 @@ function reactOfHandler(name: string): Reaction<HandlerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/registry.mu:59 */
+/** spec/models/registry.mu:50 */
 function onBreak(x: HandlerWork, { hangs }: Break): void {
   const { state } = x
   state.broken = x.wrote(0, true)
   state.hanging = x.wrote(1, hangs)
 }
 
-/** spec/models/registry.mu:63 */
+/** spec/models/registry.mu:54 */
 function onRunHandler(x: HandlerWork, { run }: RunHandler): void {
   const { state } = x
   if (x.asked(2, !state.hanging)) {
@@ -310,9 +325,9 @@ const settingsOfHandler: Settings<HandlerConfig> = {
 }
 
 const sitesOfHandler: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 60, column: 5, text: 'broken := true', field: 'broken' },
-  /* 1 */ { kind: 'assign', file, line: 61, column: 5, text: 'hanging := hangs', field: 'hanging' },
-  /* 2 */ { kind: 'if', file, line: 64, column: 8, text: 'not hanging' },
+  /* 0 */ { kind: 'assign', file, line: 51, column: 5, text: 'broken := true', field: 'broken' },
+  /* 1 */ { kind: 'assign', file, line: 52, column: 5, text: 'hanging := hangs', field: 'hanging' },
+  /* 2 */ { kind: 'if', file, line: 55, column: 8, text: 'not hanging' },
 ]
 
 const rulesOfHandler: Rules<HandlerConfig, HandlerState> = {
@@ -325,7 +340,7 @@ const rulesOfHandler: Rules<HandlerConfig, HandlerState> = {
   draft: (before, write) => produce<HandlerState, Open<HandlerState>>(before, write),
 }
 
-/** spec/models/registry.mu:54 */
+/** spec/models/registry.mu:45 */
 export const Handler: Machine<HandlerConfig, HandlerState, {
   hears: Break | RunHandler,
   emits: HandlerEnded,
@@ -334,7 +349,7 @@ export const Handler: Machine<HandlerConfig, HandlerState, {
   kind: 'machine',
   name: 'Handler',
   module: 'models/registry',
-  hash: '99f8e330ed93603ebaf1a2778e147c0d741ebc7f0c5938ee05bd0b29e53e312a',
+  hash: '41306d1d3155f542d679e25d94bf972a287f30f9c7732b59d06e678b8a5d3394',
   config: settingsOfHandler.fields,
   phases: [],
   state: rulesOfHandler.state,
@@ -388,13 +403,13 @@ function reactOfSuccessor(name: string): Reaction<SuccessorWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/registry.mu:77 */
+/** spec/models/registry.mu:68 */
 function onStart(x: SuccessorWork): void {
   const { config } = x
   x.send(CibSurvey$({ kind: 'CibSurvey' }), config.cluster)
 }
 
-/** spec/models/registry.mu:78 */
+/** spec/models/registry.mu:69 */
 function onCibSurveyed(x: SuccessorWork, { granted: has2 }: CibSurveyed, cluster: NodeId): void {
   const { config, state } = x
   x.emit(Restore$({ kind: 'Restore', bid: config.bid, attributes: emptyMap<string, string>() }))
@@ -424,8 +439,8 @@ const settingsOfSuccessor: Settings<SuccessorConfig> = {
 }
 
 const sitesOfSuccessor: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 82, column: 8, text: 'not begun' },
-  /* 1 */ { kind: 'assign', file, line: 83, column: 5, text: 'begun := true', field: 'begun' },
+  /* 0 */ { kind: 'if', file, line: 73, column: 8, text: 'not begun' },
+  /* 1 */ { kind: 'assign', file, line: 74, column: 5, text: 'begun := true', field: 'begun' },
 ]
 
 const rulesOfSuccessor: Rules<SuccessorConfig, SuccessorState> = {
@@ -439,7 +454,7 @@ const rulesOfSuccessor: Rules<SuccessorConfig, SuccessorState> = {
 
 /**
  * What src/runtime/tickets/site.ts does at the start of a floating member, in a site with fencing.
- * (spec/models/registry.mu:69)
+ * (spec/models/registry.mu:60)
  */
 export const Successor: Machine<SuccessorConfig, SuccessorState, {
   hears: never,
@@ -449,7 +464,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'models/registry',
-  hash: '571964bd7c0e5b81b5db801b1dfd25ef81357e430925ee56d5c7aa9abeb0303c',
+  hash: '4b1d418b896959264017c58f0a9e30b447f9d18740a1f2eeecf09050dbcbe6cf',
   config: settingsOfSuccessor.fields,
   phases: [],
   state: rulesOfSuccessor.state,
@@ -463,4 +478,106 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   initial: (context, kept) => firstState(rulesOfSuccessor, context, kept),
   step: (context, state, input, watch) => takeStep(rulesOfSuccessor, context, state, input, watch),
   quick: quickStep(rulesOfSuccessor, copyOfSuccessor),
+}
+
+export interface StopwatchConfig {}
+
+export interface StopwatchState {
+  readonly early: boolean
+  readonly armed: SortedSet<Named>
+}
+
+type StopwatchGiven = Given<StopwatchConfig>
+type StopwatchReading = Reading<StopwatchConfig, StopwatchState>
+type StopwatchWork = Work<StopwatchConfig, StopwatchState>
+
+const waited: Named = waited$({ kind: 'waited' })
+
+/** The state before `start`. */
+function freshOfStopwatch(): StopwatchState {
+  return {
+    early: false,
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfStopwatch(state: StopwatchState): Open<StopwatchState> {
+  return {
+    early: state.early,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfStopwatch(name: string): Reaction<StopwatchWork> {
+  return match<string, Reaction<StopwatchWork>>(name)
+    .with('start', () => () => {})
+    .with('GrantTicket', () => (x, { body }) => onGrantTicketOfStopwatch(x, body as GrantTicket))
+    .with('WriteTicket', () => (x, { body }) => onWriteTicketOfStopwatch(x, body as WriteTicket))
+    .with('waited', () => x => onWaited(x))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/models/registry.mu:84 */
+function onGrantTicketOfStopwatch(x: StopwatchWork, { immediate }: GrantTicket): void {
+  if (x.asked(0, !immediate)) {
+    x.arm(waited, 5000)
+  }
+}
+
+/** spec/models/registry.mu:87 */
+function onWriteTicketOfStopwatch(x: StopwatchWork, { granted }: WriteTicket): void {
+  const { state } = x
+  state.early = x.wrote(1, state.early || granted && has(state.armed, waited))
+}
+
+/** spec/models/registry.mu:88 */
+function onWaited(x: StopwatchWork): void {
+  x.ignore('it only measures the time')
+}
+
+const settingsOfStopwatch: Settings<StopwatchConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sitesOfStopwatch: readonly Site[] = [
+  /* 0 */ { kind: 'if', file, line: 85, column: 8, text: 'not immediate' },
+  /* 1 */ { kind: 'assign', file, line: 87, column: 29, text: 'early := early or granted and armed(waited)', field: 'early' },
+]
+
+const rulesOfStopwatch: Rules<StopwatchConfig, StopwatchState> = {
+  state: [
+    { name: 'early', shape: { kind: 'bool' }, durable: false },
+  ],
+  fresh: freshOfStopwatch,
+  react: reactOfStopwatch,
+  draft: (before, write) => produce<StopwatchState, Open<StopwatchState>>(before, write),
+}
+
+/** Notes a grant that is written within 5 s of an operator's asking for it. (spec/models/registry.mu:79) */
+export const Stopwatch: Machine<StopwatchConfig, StopwatchState, {
+  hears: GrantTicket | WriteTicket,
+  emits: never,
+  messages: never,
+}> = {
+  kind: 'machine',
+  name: 'Stopwatch',
+  module: 'models/registry',
+  hash: '1408d93f1a6dff41c08e5355d30461b3d260039f910d503b92d16118e9489e7e',
+  config: settingsOfStopwatch.fields,
+  phases: [],
+  state: rulesOfStopwatch.state,
+  timers: [{ kind: 'record', name: 'waited', tag: true, fields: [] }],
+  receives: [],
+  hears: [GrantTicketShape, WriteTicketShape],
+  sends: [],
+  emits: [],
+  sites: sitesOfStopwatch,
+  configure: (self, given) => configure(settingsOfStopwatch, self, given),
+  initial: (context, kept) => firstState(rulesOfStopwatch, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfStopwatch, context, state, input, watch),
+  quick: quickStep(rulesOfStopwatch, copyOfStopwatch),
 }

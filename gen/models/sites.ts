@@ -130,6 +130,7 @@ const GrantTicket$ = maker<GrantTicket>('kind', 'immediate')
 
 export interface CibWriterConfig {
   readonly cluster: NodeId
+  readonly period: number
 }
 
 export interface CibWriterState {
@@ -180,29 +181,29 @@ function reactOfCibWriter(name: string): Reaction<CibWriterWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/sites.mu:30 */
+/** spec/models/sites.mu:31 */
 function onWriteTicket(x: CibWriterWork, { granted, validFor }: WriteTicket): void {
   const { state } = x
   if (!x.asked(5, granted || !state.stopped)) return x.refuse(5) // the cluster knows
   begin(x, granted ? 'Run' : 'Stop', validFor)
 }
 
-/** spec/models/sites.mu:34 */
+/** spec/models/sites.mu:35 */
 function onDrainTicket(x: CibWriterWork, { validFor }: DrainTicket): void {
   begin(x, 'Standby', validFor)
 }
 
-/** spec/models/sites.mu:46 */
+/** spec/models/sites.mu:47 */
 function onRepeat(x: CibWriterWork): void {
   write(x)
 }
 
-/** spec/models/sites.mu:47 */
+/** spec/models/sites.mu:48 */
 function onLease(x: CibWriterWork): void {
   x.ignore('it only measures the time')
 }
 
-/** spec/models/sites.mu:48 */
+/** spec/models/sites.mu:49 */
 function onCibStopped(x: CibWriterWork, { grants: theirs }: CibStopped, cluster: NodeId): void {
   const { state } = x
   // it answers an earlier request
@@ -213,59 +214,62 @@ function onCibStopped(x: CibWriterWork, { grants: theirs }: CibStopped, cluster:
   x.emit(SiteReported$({ kind: 'SiteReported', status: 'AllStopped' }))
 }
 
-/** spec/models/sites.mu:55 */
+/** spec/models/sites.mu:56 */
 function onMayExit(x: CibWriterWork): void {
   x.emit(ProcessEnds$({ kind: 'ProcessEnds' }))
 }
 
-/** spec/models/sites.mu:35 */
+/** spec/models/sites.mu:36 */
 function begin(x: CibWriterWork, next: Wish, validFor: number): void {
   const { state } = x
   if (x.asked(0, state.wish === 'Run' && next !== 'Run')) {
-    state.grants = x.wrote(1, int(state.grants + 1, '36:48'))
+    state.grants = x.wrote(1, int(state.grants + 1, '37:48'))
   }
   state.wish = x.wrote(2, next)
   state.stopped = x.wrote(3, false)
   if (x.asked(4, next === 'Stop')) {
     x.cancel(lease)
   } else {
-    x.arm(lease, delay(validFor, '39:45'))
+    x.arm(lease, delay(validFor, '40:45'))
   }
   write(x)
 }
 
-/** spec/models/sites.mu:42 */
+/** spec/models/sites.mu:43 */
 function write(x: CibWriterWork): void {
   const { config, state } = x
   x.send(
     CibWrite$({
       kind: 'CibWrite',
       wish: state.wish,
-      validFor: x.left('spec/models/sites.mu:43:35', lease),
+      validFor: x.left('spec/models/sites.mu:44:35', lease),
       grants: state.grants,
     }),
     config.cluster,
   )
-  x.arm(repeat, 2000)
+  x.arm(repeat, config.period)
 }
 
 const settingsOfCibWriter: Settings<CibWriterConfig> = {
   fields: [
     { name: 'cluster', shape: { kind: 'node' }, optional: false },
+    { name: 'period', shape: { kind: 'duration' }, optional: true },
   ],
-  defaults: {},
+  defaults: {
+    period: () => 2000,
+  },
   requires: [],
 }
 
 const sitesOfCibWriter: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 36, column: 8, text: 'wish == Run and next != Run' },
-  /* 1 */ { kind: 'assign', file, line: 36, column: 38, text: 'grants := grants + 1', field: 'grants' },
-  /* 2 */ { kind: 'assign', file, line: 37, column: 5, text: 'wish := next', field: 'wish' },
-  /* 3 */ { kind: 'assign', file, line: 38, column: 5, text: 'stopped := false', field: 'stopped' },
-  /* 4 */ { kind: 'if', file, line: 39, column: 8, text: 'next == Stop' },
-  /* 5 */ { kind: 'when', file, line: 31, column: 10, text: 'granted or not stopped', reason: 'the cluster knows' },
-  /* 6 */ { kind: 'when', file, line: 49, column: 10, text: 'wish != Run and theirs == grants', reason: 'it answers an earlier request' },
-  /* 7 */ { kind: 'assign', file, line: 50, column: 5, text: 'stopped := true', field: 'stopped' },
+  /* 0 */ { kind: 'if', file, line: 37, column: 8, text: 'wish == Run and next != Run' },
+  /* 1 */ { kind: 'assign', file, line: 37, column: 38, text: 'grants := grants + 1', field: 'grants' },
+  /* 2 */ { kind: 'assign', file, line: 38, column: 5, text: 'wish := next', field: 'wish' },
+  /* 3 */ { kind: 'assign', file, line: 39, column: 5, text: 'stopped := false', field: 'stopped' },
+  /* 4 */ { kind: 'if', file, line: 40, column: 8, text: 'next == Stop' },
+  /* 5 */ { kind: 'when', file, line: 32, column: 10, text: 'granted or not stopped', reason: 'the cluster knows' },
+  /* 6 */ { kind: 'when', file, line: 50, column: 10, text: 'wish != Run and theirs == grants', reason: 'it answers an earlier request' },
+  /* 7 */ { kind: 'assign', file, line: 51, column: 5, text: 'stopped := true', field: 'stopped' },
 ]
 
 const rulesOfCibWriter: Rules<CibWriterConfig, CibWriterState> = {
@@ -291,7 +295,7 @@ export const CibWriter: Machine<CibWriterConfig, CibWriterState, {
   kind: 'machine',
   name: 'CibWriter',
   module: 'models/sites',
-  hash: '90152b8378db351a091b9ede1084d38428b8496fde6adab6cbb6928b5102dbe7',
+  hash: 'ef5adb29f0bfde9255700cb0a19eafd842448dd4b87c94c15e5c73a8e7995386',
   config: settingsOfCibWriter.fields,
   phases: [],
   state: rulesOfCibWriter.state,
@@ -316,6 +320,8 @@ export interface SiteClusterConfig {
   readonly stop: number
   /** `loss-policy=fence` */
   readonly fences: boolean
+  /** How long a write takes to arrive, without anybody knowing. */
+  readonly lag: number
 }
 
 export interface SiteClusterState {
@@ -368,38 +374,38 @@ function reactOfSiteCluster(name: string): Reaction<SiteClusterWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/sites.mu:78 */
+/** spec/models/sites.mu:81 */
 function onStart(x: SiteClusterWork): void {
   act(x)
 }
 
-/** spec/models/sites.mu:79 */
+/** spec/models/sites.mu:82 */
 function onCibWrite(x: SiteClusterWork, { wish: next, validFor, grants: theirs }: CibWrite, member: NodeId): void {
-  const { state } = x
+  const { config, state } = x
   state.grants = x.wrote(7, theirs)
   state.wish = x.wrote(8, validFor > 0 ? next : 'Stop')
   if (x.asked(9, state.wish === 'Stop')) {
     x.cancel(leaseTimer)
   } else {
-    x.arm(leaseTimer, delay(validFor, '82:45'))
+    x.arm(leaseTimer, delay(int(validFor + config.lag, '85:59'), '85:45'))
   }
   act(x)
 }
 
-/** spec/models/sites.mu:85 */
+/** spec/models/sites.mu:88 */
 function onCibSurvey(x: SiteClusterWork, member: NodeId): void {
   const { state } = x
   x.send(CibSurveyed$({ kind: 'CibSurveyed', granted: state.wish !== 'Stop' }), member)
 }
 
-/** spec/models/sites.mu:86 */
+/** spec/models/sites.mu:89 */
 function onLeaseOfSiteCluster(x: SiteClusterWork): void {
   const { state } = x
   state.wish = x.wrote(10, 'Stop')
   act(x)
 }
 
-/** spec/models/sites.mu:101 */
+/** spec/models/sites.mu:104 */
 function onStopped(x: SiteClusterWork): void {
   const { state } = x
   state.running = x.wrote(11, false)
@@ -408,17 +414,17 @@ function onStopped(x: SiteClusterWork): void {
   act(x)
 }
 
-/** spec/models/sites.mu:107 */
+/** spec/models/sites.mu:110 */
 function onFenced(x: SiteClusterWork): void {
   powerOff(x)
 }
 
-/** spec/models/sites.mu:108 */
+/** spec/models/sites.mu:111 */
 function onPowerFails(x: SiteClusterWork): void {
   powerOff(x)
 }
 
-/** spec/models/sites.mu:90 */
+/** spec/models/sites.mu:93 */
 function act(x: SiteClusterWork): void {
   const { config, state } = x
   if (x.asked(0, state.wish === 'Run')) {
@@ -438,7 +444,7 @@ function act(x: SiteClusterWork): void {
   }
 }
 
-/** spec/models/sites.mu:109 */
+/** spec/models/sites.mu:112 */
 function powerOff(x: SiteClusterWork): void {
   const { self, state } = x
   state.running = x.wrote(6, false)
@@ -451,27 +457,29 @@ const settingsOfSiteCluster: Settings<SiteClusterConfig> = {
     { name: 'member', shape: { kind: 'node' }, optional: false },
     { name: 'stop', shape: { kind: 'duration' }, optional: true },
     { name: 'fences', shape: { kind: 'bool' }, optional: true },
+    { name: 'lag', shape: { kind: 'duration' }, optional: true },
   ],
   defaults: {
     stop: () => 1000,
     fences: () => false,
+    lag: () => 0,
   },
   requires: [],
 }
 
 const sitesOfSiteCluster: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 91, column: 8, text: 'wish == Run' },
-  /* 1 */ { kind: 'if', file, line: 92, column: 10, text: 'not running' },
-  /* 2 */ { kind: 'assign', file, line: 93, column: 7, text: 'running := true', field: 'running' },
-  /* 3 */ { kind: 'if', file, line: 94, column: 15, text: 'running' },
-  /* 4 */ { kind: 'if', file, line: 95, column: 10, text: 'not armed(stopped)' },
-  /* 5 */ { kind: 'if', file, line: 96, column: 10, text: 'wish == Stop and config.fences and not armed(fenced)' },
-  /* 6 */ { kind: 'assign', file, line: 110, column: 5, text: 'running := false', field: 'running' },
-  /* 7 */ { kind: 'assign', file, line: 80, column: 5, text: 'grants := theirs', field: 'grants' },
-  /* 8 */ { kind: 'assign', file, line: 81, column: 5, text: 'wish := if validFor > 0s then next else Stop', field: 'wish' },
-  /* 9 */ { kind: 'if', file, line: 82, column: 8, text: 'wish == Stop' },
-  /* 10 */ { kind: 'assign', file, line: 87, column: 5, text: 'wish := Stop', field: 'wish' },
-  /* 11 */ { kind: 'assign', file, line: 102, column: 5, text: 'running := false', field: 'running' },
+  /* 0 */ { kind: 'if', file, line: 94, column: 8, text: 'wish == Run' },
+  /* 1 */ { kind: 'if', file, line: 95, column: 10, text: 'not running' },
+  /* 2 */ { kind: 'assign', file, line: 96, column: 7, text: 'running := true', field: 'running' },
+  /* 3 */ { kind: 'if', file, line: 97, column: 15, text: 'running' },
+  /* 4 */ { kind: 'if', file, line: 98, column: 10, text: 'not armed(stopped)' },
+  /* 5 */ { kind: 'if', file, line: 99, column: 10, text: 'wish == Stop and config.fences and not armed(fenced)' },
+  /* 6 */ { kind: 'assign', file, line: 113, column: 5, text: 'running := false', field: 'running' },
+  /* 7 */ { kind: 'assign', file, line: 83, column: 5, text: 'grants := theirs', field: 'grants' },
+  /* 8 */ { kind: 'assign', file, line: 84, column: 5, text: 'wish := if validFor > 0s then next else Stop', field: 'wish' },
+  /* 9 */ { kind: 'if', file, line: 85, column: 8, text: 'wish == Stop' },
+  /* 10 */ { kind: 'assign', file, line: 90, column: 5, text: 'wish := Stop', field: 'wish' },
+  /* 11 */ { kind: 'assign', file, line: 105, column: 5, text: 'running := false', field: 'running' },
 ]
 
 const rulesOfSiteCluster: Rules<SiteClusterConfig, SiteClusterState> = {
@@ -487,7 +495,7 @@ const rulesOfSiteCluster: Rules<SiteClusterConfig, SiteClusterState> = {
 
 /**
  * A cluster with one service. A crash is that of its daemon: the service keeps running.
- * (spec/models/sites.mu:59)
+ * (spec/models/sites.mu:60)
  */
 export const SiteCluster: Machine<SiteClusterConfig, SiteClusterState, {
   hears: PowerFails,
@@ -497,7 +505,7 @@ export const SiteCluster: Machine<SiteClusterConfig, SiteClusterState, {
   kind: 'machine',
   name: 'SiteCluster',
   module: 'models/sites',
-  hash: '531e241ea6e0fd9ecd68dcb5654b7c5d97b3e75ff9d81fe033c935ea703f8fa8',
+  hash: 'e272b0dc006ab4902db6ad72902e3b9af3b0705b6740f0e0f69795be5bcef715',
   config: settingsOfSiteCluster.fields,
   phases: [],
   state: rulesOfSiteCluster.state,
@@ -553,7 +561,7 @@ function reactOfFirstGrant(name: string): Reaction<FirstGrantWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/sites.mu:124 */
+/** spec/models/sites.mu:127 */
 function onStartOfFirstGrant(x: FirstGrantWork): void {
   const { config, state } = x
   if (x.asked(0, config.grants && !state.done)) {
@@ -573,8 +581,8 @@ const settingsOfFirstGrant: Settings<FirstGrantConfig> = {
 }
 
 const sitesOfFirstGrant: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 125, column: 8, text: 'config.grants and not done' },
-  /* 1 */ { kind: 'assign', file, line: 126, column: 5, text: 'done := true', field: 'done' },
+  /* 0 */ { kind: 'if', file, line: 128, column: 8, text: 'config.grants and not done' },
+  /* 1 */ { kind: 'assign', file, line: 129, column: 5, text: 'done := true', field: 'done' },
 ]
 
 const rulesOfFirstGrant: Rules<FirstGrantConfig, FirstGrantState> = {
@@ -586,7 +594,7 @@ const rulesOfFirstGrant: Rules<FirstGrantConfig, FirstGrantState> = {
   draft: (before, write) => produce<FirstGrantState, Open<FirstGrantState>>(before, write),
 }
 
-/** Grants the ticket once, when the sites are first set up. (spec/models/sites.mu:117) */
+/** Grants the ticket once, when the sites are first set up. (spec/models/sites.mu:120) */
 export const FirstGrant: Machine<FirstGrantConfig, FirstGrantState, {
   hears: never,
   emits: GrantTicket,

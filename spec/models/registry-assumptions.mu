@@ -5,10 +5,10 @@ use types: Regular, Ring
 use ticket: Ticket, Ack
 use ticket/candidacy: Candidacy, Partition, PartitionIs
 use models/ticket: TicketRegistry
-use models/sites: SitesCut, SitesArbitratorWiped, Arbitrator
+use models/sites: SitesKill, SitesCut, SitesArbitratorWiped, Arbitrator
 
 /// The cluster counts the lease from long after the member did.
-model SitesLateWrite of SitesCut {
+model SitesLateWrite of SitesKill {
   nodes here: 1 { lag: 3s }
   expect violated once
 }

@@ -330,21 +330,24 @@ model RegistryIsolated of RegistryFailsBack {
   leadsTo relinquished: not healed ~> (no m in first: m.Ticket.granted) and exists n in there: n.running
   expect holds
 }
-/// The owner withdraws and is cut off, while clocks gain or lose up to a quarter. Timers as short as a tick may fire at once here, so those
+/// The owner is cut off, while clocks gain or lose up to a quarter. Timers as short as a tick may fire at once here, so those
 /// of elections are longer.
 model RegistryDrift of RegistryFailsBack {
-  nodes first: 1 { Ticket { drift: 4, timeout: 9s, renewalFreq: 3s, acquireAfter: 3s }, CibWriter { period: 30s } }
-  nodes second: 1 { Ticket { drift: 4, timeout: 9s, acquireAfter: 3s }, CibWriter { period: 30s } }
-  nodes arbitrator: 1 { Ticket { drift: 4, timeout: 9s, acquireAfter: 3s } }
+  nodes first: 1 {
+    Ticket { drift: 4, rounds: 9, timeout: 9s, renewalFreq: 1s, acquireAfter: 4s },
+    CibWriter { period: 30s }
+  }
+  nodes second: 1 { Ticket { drift: 4, timeout: 9s, acquireAfter: 4s }, CibWriter { period: 30s } }
+  nodes arbitrator: 1 { Ticket { drift: 4, timeout: 9s, acquireAfter: 4s } }
   world {
     clocks timed, tick 1s, drift 1 in 4
     schedule {
-      run SetBid(bid: withdrawn) at 1
       split { 1, 4 }, { 2, 3, 5 }
     }
   }
   always ownsWhileStopping: true
   leadsTo relinquished: true ~> true
+  within renewedOnce: forall m in first: m.round <= 2
   within unmoved: no n in there: n.running
   within early:
     (forall m in first: m.Ticket.term <= 1 and (m.Ticket.phase != Leader or m.Ticket.term == 0))
@@ -398,6 +401,8 @@ model RegistrySplits of RegistryMoves {
     }
   }
   always stays: true
+  // Only the random delay ends a duel of two candidates, and a search tries every delay.
+  within early: (forall m in first: m.Ticket.term <= 3) and forall m in second: m.Ticket.term <= 3
   always onlyPrincipalOwns: forall m in first: m.Candidacy.principal or not m.Ticket.granted
   leadsTo relinquished:
     exists m in first: m.Candidacy.principal

@@ -19,10 +19,10 @@ mutant IgnoresBids of Ticket on RegistryElects {
   caught by highestWins
 }
 
-/// The better bidder stands in the term in which all have voted for the other.
-mutant StandsInSpentTerm of Ticket on RegistryElects {
-  change `not armed(expires) and not revoked { committed := term }` to `false { committed := term }`
-  caught by highestWins
+/// A member forgets its vote when the lease of the last owner ends.
+mutant VotesTwice of Ticket on RegistrySplits {
+  change `strict() and theirs <= spent` to `false`
+  caught by oneWinnerPerTerm
 }
 
 /// A site that bids 0 gives the ticket away while its resources still stop.

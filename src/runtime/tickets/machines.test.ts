@@ -25,7 +25,7 @@ function member(place: number, keys = '') {
   const sent: string[] = []
   const idle = () => undefined
   const send = (_: number, { kind }: Named) => void sent.push(kind)
-  const ports = { now: () => 0, send, after: () => idle, choose: Math.min, save: idle, observe: idle }
+  const ports = { now: () => 0, send, after: () => idle, choose: Math.min, save: idle, observe: idle, record: undefined }
   const host = createHost(made.node, ports, { incarnation: 0, changes: false, onHalt: idle })
   host.start()
   return { host, sent, first: ids[0] as number, hear: (signal: object) => host.hear(rec(signal) as Named) }

@@ -18,16 +18,16 @@ export function clusterAt(machine: Machine): Cluster | undefined {
   return controller && attributed(controller.replica.cluster, controller.attributes)
 }
 
-/** By the settings of a CIB, which are one object for as long as the configuration is in force. */
-const maintained = new WeakMap<object, boolean>()
+/** For the last configuration of each machine. */
+const maintained = new WeakMap<Machine, { readonly source: string; readonly found: boolean }>()
 
 export function inMaintenance(machine: Machine): boolean {
   const cluster = clusterAt(machine)
   if (!cluster) return false
   const { cib, source } = cluster
-  const found =
-    maintained.get(cib.settings) ?? (optionsOf(cib).maintenance || decrypted(source).includes(maintenanceMark))
-  maintained.set(cib.settings, found)
+  const last = maintained.get(machine)
+  const found = last?.source === source ? last.found : optionsOf(cib).maintenance || decrypted(source).includes(maintenanceMark)
+  maintained.set(machine, { source, found })
   return found
 }
 
