@@ -14,7 +14,7 @@ const rows: Readonly<Record<string, Row>> = { idle, start, large }
 
 /**
  * Muster beside the installed corosync and Pacemaker, one after the other on three lab hosts; needs root. MUSTER_ROWS and
- * MUSTER_STACKS choose among them. Pacemaker gets the row `large` only if MUSTER_STACKS names it: that takes hours.
+ * MUSTER_STACKS choose among them. Pacemaker gets the row `large` only if MUSTER_STACKS names it.
  */
 export async function benchBesidePacemaker(line: (what: string, value: string) => void): Promise<void> {
   const chosen = process.env.MUSTER_STACKS?.split(',')
