@@ -4,6 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { type CorosyncConf, readCorosyncConf } from '../../../src/formats/corosync-conf.ts'
 import { printCorosyncConf } from '../../../src/formats/print-conf.ts'
 import { onLoopback } from '../../../src/runtime/cluster.ts'
+import { ask, controlPath } from '../../../src/runtime/control/control.ts'
 import { type NodeProcess, nodeProcess } from '../../../src/runtime/processes.ts'
 import type { ResourceStatus, ResourcesStatus } from '../../../src/runtime/resources/status.ts'
 import { loadSpecs, packageRoot } from '../../../src/specs/load.ts'
@@ -94,7 +95,7 @@ export async function startNodes({ folder, net, cib, dynamic, lost }: NodesOptio
   return {
     log,
     node: name => nodes[all.indexOf(name as Name)] as NodeProcess,
-    ask: request => up().ask(request),
+    ask: request => ask(controlPath(path.join(folder, `node-${up().id}`)), request, patience),
     relist: async listed => {
       list(listed)
       for (const one of first) await one.ask({ do: 'reload' })

@@ -115,7 +115,7 @@ export function commandScenes(folder: string, { type, begin, where, promoted, jo
         rmSync(stateFile(folder, 'db', 'beta'))
         check('the restart', await command.ended, { code: 4, prints: [/slow may stay stopped.*--enable slow/] })
         await expect('fencing fails', now => now.notes.some(one => one.includes('--confirm-fenced beta')))
-        await type('resources --confirm-fenced beta --dry-run', { prints: [/Stop +db +on beta/] })
+        await type('resources --confirm-fenced beta --dry-run', { prints: [/alpha is lost: .*web stay down/] })
         await type('resources --confirm-fenced beta --wait')
         await type('resources', { prints: [/OFFLINE: \[ beta \]/, /slow is held stopped by a restart.*--enable slow/] })
         same('slow', journal().at(-1), 'gamma stop')
