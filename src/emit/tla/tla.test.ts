@@ -145,7 +145,7 @@ describe('a model as a TLA+ module', () => {
         .map(one => one.name)
         .filter(name => name.startsWith('Sites'))
         .sort(),
-      ...['Squall', 'Steps', 'Storm', 'TicketGiven', 'TicketLostUpdate', 'TicketRecorded'],
+      ...['Squall', 'Steps', 'Storm', 'TicketForged', 'TicketGiven', 'TicketLostUpdate', 'TicketRecorded'],
       ...['', 'Drift', 'Loose', 'Reboot'].map(one => `TicketRegistry${one}`),
       ...['TicketWaits', 'TwoCrash', 'WaitsApart'],
     ])
