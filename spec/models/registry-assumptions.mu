@@ -10,7 +10,7 @@ use models/sites: SitesKill, SitesCut, SitesArbitratorWiped, Arbitrator
 /// The cluster counts the lease from long after the member did.
 model SitesLateWrite of SitesKill {
   nodes here: 1 { lag: 3s }
-  expect violated once
+  expect violated once in 14 steps
 }
 
 signal Replay
@@ -49,20 +49,20 @@ model TicketForged of TicketRegistry {
       run Replay at 3
     }
   }
-  expect violated oneOwner
+  expect violated oneOwner in 19 steps
 }
 
 /// The arbitrator forgets its promise at a restart, and does not know that it has: it is a boothd, or has an old state folder.
 model SitesForgetful of SitesArbitratorWiped {
   nodes arbitrator: 1 { keeps: Booth }
-  expect violated once
+  expect violated once in 25 steps
 }
 
 /// Only the owner's booth.conf has an `acquire-after` that covers its stop.
 model SitesOtherTimes of SitesCut {
   nodes first: 1 { Ticket { acquireAfter: 5s } }
   nodes here: 1 { stop: 4s }
-  expect violated once
+  expect violated once in 21 steps
 }
 
 /// The arbitrator is being replaced, and only the owner's booth.conf has the new one.
@@ -85,7 +85,7 @@ model SitesOtherMembers of SitesCut {
       split { 1, 4, 6 }, { 2, 3, 5 }
     }
   }
-  expect violated once
+  expect violated once in 29 steps
 }
 
 signal Multicast(payload: int)
@@ -121,10 +121,10 @@ model SiteSplits {
   }
   always onePrincipal: no a, b in alive: a.principal and b.principal and not a.members meets b.members
   sometimes half: exists n in alive: n.principal and size(n.members) == 2
-  expect holds
+  expect holds, distinct 368
 }
 /// With fencing that reports success and does nothing, both do.
 model SiteSplitsUnfenced of SiteSplits {
   nodes 4 { SiteNode { fencing: true } }
-  expect violated onePrincipal
+  expect violated onePrincipal in 1 steps
 }

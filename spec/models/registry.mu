@@ -67,8 +67,8 @@ machine Successor {
   }
   on start { send CibSurvey to config.cluster }
   on CibSurveyed(granted: has) from cluster {
-    emit Restore(bid: Some(config.bid), attributes: {})
     emit PartitionIs(partition: Some(Partition(members: { 1 }, configured: { 1 }, quorate: true, fencing: true)))
+    emit Restore(bid: Some(config.bid), attributes: {})
     emit Resume(term: 0, revoked: false, revoking: false, validFor: if has then 1h else 0s)
     if not begun { emit GrantTicket(immediate: true) }
     begun := true
@@ -168,12 +168,12 @@ model RegistryElects {
       and ((no n in there: n.running) or no m in first: m.Ticket.granted and m.up)
   always highestWins: no n in there: n.running
   always eventually served: exists n in here: n.running
-  expect holds
+  expect holds, distinct 12_754
 }
 /// Of equal bids, the first site's wins.
 model RegistryTie of RegistryElects {
   nodes second: 1 { Candidacy { initial: Some(high) } }
-  expect holds
+  expect holds, distinct 12_754
 }
 
 /// The higher bid is withdrawn at any moment, during its election too.
@@ -186,7 +186,7 @@ model RegistryWithdrawsEarly of RegistryElects {
   always highestWins: true
   always eventually served: true
   within unserved: (no n in here: n.running) and no n in there: n.running
-  expect holds
+  expect holds, distinct 54_950
 }
 /// Nobody bids, and an operator grants the ticket while the other site is down.
 model RegistryGrantWaits of RegistryElects {
@@ -201,7 +201,7 @@ model RegistryGrantWaits of RegistryElects {
   always waits: no m in first: m.early
   always eventually served: true
   sometimes runs: exists n in here: n.running
-  expect holds
+  expect holds, distinct 16_200
 }
 
 /// The service runs at site 1, whose value becomes 0. Its stop may outlast `expire` and `acquire-after` together.
@@ -219,7 +219,7 @@ model RegistryWithdraws of RegistryElects {
   always eventually served: true
   leadsTo relinquished: exists m in first: m.Candidacy.bid == withdrawn ~> exists n in there: n.running
   sometimes moves: exists n in there: n.running
-  expect holds
+  expect holds, distinct 38_416
 }
 /// Its lease may end meanwhile, since the site is cut off.
 model RegistryWithdrawsCut of RegistryWithdraws {
@@ -234,7 +234,7 @@ model RegistryWithdrawsCut of RegistryWithdraws {
   always ownsWhileStopping: true
   within unmoved: no n in there: n.running
   leadsTo relinquished: exists m in first: m.Candidacy.bid == withdrawn ~> exists n in there: n.running
-  expect holds
+  expect holds, distinct 57_434
 }
 /// Both sites bid 0: nobody gets the ticket.
 model RegistryNoBids of RegistryWithdraws {
@@ -242,7 +242,7 @@ model RegistryNoBids of RegistryWithdraws {
   always unwanted: no n in there: n.running
   leadsTo relinquished: exists m in first: m.Candidacy.bid == withdrawn ~> no m in first: m.Ticket.granted
   sometimes moves: no m in first: m.Ticket.granted
-  expect holds
+  expect holds, distinct 3_340
 }
 
 const reclaiming: Bid? = Some(Bid(value: 3, failback: true))
@@ -255,7 +255,7 @@ model RegistryFailsBack of RegistryWithdraws {
     }
   }
   leadsTo relinquished: exists m in second: m.Candidacy.bid == reclaiming ~> exists n in there: n.running
-  expect holds
+  expect holds, distinct 18_852
 }
 /// Without it, the ticket stays.
 model RegistryStays of RegistryFailsBack {
@@ -267,7 +267,7 @@ model RegistryStays of RegistryFailsBack {
   always stays: forall n in here: n.running
   leadsTo relinquished: true ~> true
   sometimes moves: exists m in second: m.Candidacy.bidValue == 3
-  expect holds
+  expect holds, distinct 3_306
 }
 /// An operator at the arbitrator moves it to the lower bidder.
 model RegistryReleases of RegistryFailsBack {
@@ -277,7 +277,7 @@ model RegistryReleases of RegistryFailsBack {
     }
   }
   leadsTo relinquished: exists m in first: m.releasing ~> exists n in there: n.running
-  expect holds
+  expect holds, distinct 99_308
 }
 /// The owner's handler fails or hangs.
 model RegistryHandlerFails of RegistryFailsBack {
@@ -287,7 +287,7 @@ model RegistryHandlerFails of RegistryFailsBack {
     operator Break(hangs in { true, false }) at first <= 1
   }
   leadsTo relinquished: exists m in first: m.broken ~> exists n in there: n.running
-  expect holds
+  expect holds, distinct 152_836
 }
 
 /// A revoke at the other site, which bids on.
@@ -300,7 +300,7 @@ model RegistryRevokes of RegistryFailsBack {
   leadsTo relinquished: exists m in second: m.errands != {} ~> Ownership.revoked
   always revokedIsStopped: Ownership.revoked implies no n in here: n.running
   sometimes moves: Ownership.revoked
-  expect holds
+  expect holds, distinct 7_094
 }
 /// The owner is cut off at any moment of its revoke.
 model RegistryRevokesCut of RegistryRevokes {
@@ -312,7 +312,7 @@ model RegistryRevokesCut of RegistryRevokes {
   }
   always ownsWhileStopping: true
   leadsTo relinquished: true ~> true
-  expect holds
+  expect holds, distinct 4_250
 }
 
 /// The owner is cut off.
@@ -328,7 +328,7 @@ model RegistryIsolated of RegistryFailsBack {
       m.Ticket.granted
         implies (exists n in second: n.Ticket.leader == Some(1)) or exists n in arbitrator: n.Ticket.leader == Some(1)
   leadsTo relinquished: not healed ~> (no m in first: m.Ticket.granted) and exists n in there: n.running
-  expect holds
+  expect holds, distinct 2_580
 }
 /// The owner is cut off, while clocks gain or lose up to a quarter. Timers as short as a tick may fire at once here, so those
 /// of elections are longer.
@@ -352,7 +352,7 @@ model RegistryDrift of RegistryFailsBack {
   within early:
     (forall m in first: m.Ticket.term <= 1 and (m.Ticket.phase != Leader or m.Ticket.term == 0))
       and forall m in second: m.Ticket.term <= 1
-  expect holds
+  expect holds, distinct 347_418
 }
 
 /// The owner's member floats, and moves to another node.
@@ -386,7 +386,7 @@ model RegistryMoves of RegistryFailsBack {
   always stays: Ownership.restarted subset { 1 } implies forall n in here: n.running
   leadsTo relinquished: true ~> true
   sometimes moves: exists m in first: m.Ticket.granted and m.Ticket.phase == Candidate
-  expect holds
+  expect holds, distinct 283_588
 }
 
 const lesser: Partition? = Some(Partition(members: { 2 }, configured: { 1, 2 }, quorate: true, fencing: false))
@@ -408,7 +408,7 @@ model RegistrySplits of RegistryMoves {
     exists m in first: m.Candidacy.principal
     ~> (exists n in here: n.running) or (exists n in there: n.running) or no m in first: m.Candidacy.principal
   sometimes moves: exists n in there: n.running
-  expect holds
+  expect holds, distinct 345_239
 }
 
 /// The owner is heard, and hears nothing. booth never fails over then.
@@ -424,5 +424,5 @@ model RegistryDeafOwner of TicketRegistry {
   within early: true
   within unmoved: no n in others: n.granted
   leadsTo failsOver: not connected(1, 2) and not connected(1, 3) ~> exists n in others: n.granted
-  expect holds
+  expect holds, distinct 968
 }

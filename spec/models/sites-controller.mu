@@ -58,5 +58,5 @@ model SitesController of SitesKill {
   begins granted: (forall n in here: n.doing is Some(_)) and forall n in first: n.granted and n.asked == None
   sometimes runs: exists n in here: n.active
   within renewals: forall n in here: n.requests <= 7
-  expect holds, distinct 60_954
+  expect holds, distinct 60_716
 }

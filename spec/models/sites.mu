@@ -196,7 +196,7 @@ model SitesKill {
   sometimes moves: exists n in there: n.running
   within unmoved: no n in there: n.running
   within early: (forall n in first: n.term <= 1) and forall n in second: n.term <= 1
-  expect holds, distinct 33_848
+  expect holds, distinct 14_513
 }
 /// It is paused for any time.
 model SitesPause of SitesKill {
@@ -207,7 +207,7 @@ model SitesPause of SitesKill {
     }
   }
   within early: (forall n in first: n.term == 0) and forall n in second: n.term <= 1
-  expect holds, distinct 527_184
+  expect holds, distinct 488_384
 }
 /// It gets SIGTERM, and the stop may outlast `expire` and `acquire-after` together.
 model SitesShutdown of SitesKill {
@@ -218,7 +218,7 @@ model SitesShutdown of SitesKill {
       run ShutDown at 1
     }
   }
-  expect holds, distinct 3_120
+  expect holds, distinct 3_080
 }
 /// The ticket is revoked, and granted to the other site with `--immediate`.
 model SitesRevoke of SitesKill {
@@ -230,7 +230,7 @@ model SitesRevoke of SitesKill {
     }
   }
   always revokedIsStopped: no m in first, n in here: m.revoked and n.running
-  expect holds, distinct 17_266
+  expect holds, distinct 47_600
 }
 /// The same while CIB writes fail: the cluster's daemon is dead for any time, and its service runs on.
 model SitesWriteFails of SitesRevoke {
@@ -243,7 +243,7 @@ model SitesWriteFails of SitesRevoke {
       run GrantTicket(immediate: true) at 2
     }
   }
-  expect holds, distinct 9_428
+  expect holds, distinct 23_890
 }
 /// The site loses power, and its cluster boots without the member.
 model SitesReboot of SitesKill {
@@ -255,7 +255,7 @@ model SitesReboot of SitesKill {
       restart 4
     }
   }
-  expect holds, distinct 556
+  expect holds, distinct 546
 }
 /// The site is cut off.
 model SitesCut of SitesKill {
@@ -264,7 +264,7 @@ model SitesCut of SitesKill {
       split { 1, 4 }, { 2, 3, 5 }
     }
   }
-  expect holds, distinct 2_520
+  expect holds, distinct 2_244
 }
 /// The other site misses renewals; then the owner loses the arbitrator, and reaches the other site again.
 model SitesRegroup of SitesKill {
@@ -275,7 +275,7 @@ model SitesRegroup of SitesKill {
       mend 1 to 2
     }
   }
-  expect holds, distinct 10_844
+  expect holds, distinct 10_086
 }
 /// The same, and the owner's member loses its state folder.
 model SitesOwnerWiped of SitesKill {
@@ -289,7 +289,7 @@ model SitesOwnerWiped of SitesKill {
       restart 1
     }
   }
-  expect holds, distinct 6_241
+  expect holds, distinct 6_468
 }
 /// The arbitrator loses its state folder while the sites do not reach each other.
 model SitesArbitratorWiped of SitesKill {
@@ -301,7 +301,8 @@ model SitesArbitratorWiped of SitesKill {
       restart 3
     }
   }
-  expect holds, distinct 131_820
+  within early: (forall n in first: n.term <= 1) and forall n in second: n.term <= 2
+  expect holds, distinct 160_124
 }
 /// The other site's member loses its state folder, and nobody else knows the lease.
 model SitesFollowerWiped of SitesKill {
@@ -315,12 +316,12 @@ model SitesFollowerWiped of SitesKill {
       run GrantTicket(immediate: false) at 2
     }
   }
-  expect holds, distinct 104_854
+  expect holds, distinct 104_214
 }
 /// A stop may outlast `acquire-after`: a site that is cut off cannot ask for more time.
 model SitesSlowStop of SitesCut {
   nodes here: 1 { stop: 8s }
-  expect violated once
+  expect violated once in 21 steps
 }
 /// `loss-policy=fence` covers that.
 model SitesSlowStopFenced of SitesCut {
@@ -331,7 +332,7 @@ model SitesSlowStopFenced of SitesCut {
       split { 1, 4 }, { 2, 3, 5 }
     }
   }
-  expect holds, distinct 3_696
+  expect holds, distinct 3_284
 }
 /// The member and the only cluster daemon of a site die, and the machine stays up: nothing is left to stop the service.
 model SitesOrphaned of SitesKill {
@@ -341,7 +342,7 @@ model SitesOrphaned of SitesKill {
       crash 1
     }
   }
-  expect violated once
+  expect violated once in 15 steps
 }
 /// Any two faults, in any order.
 model SitesTwoFaults of SitesKill {
@@ -356,5 +357,5 @@ model SitesTwoFaults of SitesKill {
     gone after ProcessEnds
     faults <= 2
   }
-  expect holds, distinct 973_545
+  expect holds, distinct 1_200_872
 }

@@ -131,7 +131,7 @@ model TicketRegistry of TicketLostUpdate {
     drift: 1_000,
     rounds: 2
   }
-  expect holds, distinct 114_380
+  expect holds, distinct 322_570
 }
 /// A member dies and is back at once. Renewals are few, so that much depends on each.
 model TicketRegistryReboot of TicketRegistry {
@@ -169,7 +169,7 @@ model TicketRegistryReboot of TicketRegistry {
     }
   }
   within early: forall n in nodes: n.term <= 1 and (n.granted implies n.id == 1)
-  expect holds, distinct 20_125
+  expect holds, distinct 19_756
 }
 /// Clocks that gain or lose up to a quarter. Timers that are as short as a tick may fire at once here, so those of elections are longer.
 model TicketRegistryDrift of TicketRegistry {
@@ -183,6 +183,7 @@ model TicketRegistryDrift of TicketRegistry {
       retries: 0,
       acquireAfter: 1s,
       keeps: Registry,
+      recheck: 2s,
       drift: 4,
       rounds: 9
     }
@@ -196,6 +197,7 @@ model TicketRegistryDrift of TicketRegistry {
     retries: 0,
     acquireAfter: 1s,
     keeps: Registry,
+    recheck: 2s,
     drift: 4,
     rounds: 9
   }
@@ -207,7 +209,7 @@ model TicketRegistryDrift of TicketRegistry {
     }
   }
   within early: forall n in nodes: n.term <= 1 and n.round <= 2 and (n.granted implies n.id == 1)
-  expect holds, distinct 369_898
+  expect holds, distinct 370_442
 }
 /// Clocks that are worse than stated.
 model TicketRegistryLoose of TicketRegistryDrift {
@@ -221,6 +223,7 @@ model TicketRegistryLoose of TicketRegistryDrift {
       retries: 0,
       acquireAfter: 1s,
       keeps: Registry,
+      recheck: 2s,
       drift: 1_000,
       rounds: 9
     }
@@ -234,8 +237,9 @@ model TicketRegistryLoose of TicketRegistryDrift {
     retries: 0,
     acquireAfter: 1s,
     keeps: Registry,
+    recheck: 2s,
     drift: 1_000,
     rounds: 9
   }
-  expect violated oneOwner in 15 steps
+  expect violated oneOwner in 12 steps
 }

@@ -59,7 +59,8 @@ async function play(sites: Sites): Promise<void> {
     if (withReplica) await sites.until('its replica is online', online)
   }
   try {
-    for (const host of [a, b]) await sites.until(`redis runs on ${host.name}`, async () => (await host.run('redis-cli', 'ping')).ok)
+    for (const host of [a, b])
+      await sites.until(`redis runs on ${host.name}`, async () => (await host.run('redis-cli', 'ping')).ok)
     await follow(sites, 'Bid')
     await serves(a, true)
     await follow(sites, 'Planned switchover')

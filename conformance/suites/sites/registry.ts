@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { random } from '../../../src/core/random.ts'
 import type { Host } from '../../lab/hosts/host.ts'
 import type { Scenario } from './scenario.ts'
-import { floatingExpire, memberState, type Sites, takeover } from './sites.ts'
+import { floatingAddress, floatingExpire, memberState, type Sites, takeover } from './sites.ts'
 
 /** A bid of 0 outlasts a stop that is longer than a lease; then fail-back by command and by itself. */
 async function bids(sites: Sites): Promise<void> {
@@ -61,6 +61,10 @@ async function memberMoves(sites: Sites): Promise<void> {
 /** Two nodes without fencing: both halves are quorate and start a member. The half with the lowest id keeps the ticket. */
 async function siteSplits(sites: Sites): Promise<void> {
   const [first, second] = sites.first as [Host, Host]
+  // Both halves will have the site's address: the other members keep their path to the first.
+  const { output: mac } = await first.run('sh', '-c', "ip -br link show eth0 | awk '{ print $3 }'")
+  for (const host of [sites.b, sites.arbitrator])
+    await host.shell(`ip neigh replace ${floatingAddress} lladdr ${mac.trim()} dev eth0`)
   sites.lab.bridge.drop(first.id, second.id)
   sites.lab.bridge.drop(second.id, first.id)
   await sites.until('the other half has a member that does not act', async () =>
@@ -68,8 +72,6 @@ async function siteSplits(sites: Sites): Promise<void> {
   )
   await sites.until('shop runs in the first half alone', () => sites.lab.active('shop').join() === first.name)
   sites.expect('the other half is refused', !(await sites.ticket(second, 'grant', '--immediate')).ok)
-  // Both halves have the site's address. The router of a real site would keep one path.
-  await second.shell('ip addr flush dev eth0 to 10.77.0.110')
   await sites.stays(floatingExpire + 2)
 }
 

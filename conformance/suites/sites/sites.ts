@@ -28,7 +28,7 @@ export const memberState = '/var/lib/muster-ticket'
 const [expire, acquireAfter] = [8, 6]
 /** It has to outlast the fencing of the member's node. */
 export const floatingExpire = 45
-const floatingAddress = addressOf(110)
+export const floatingAddress: string = addressOf(110)
 /** Seconds after which the other site has taken over a ticket that is not renewed. */
 export const takeover: number = expire + acquireAfter + 3
 

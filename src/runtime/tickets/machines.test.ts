@@ -20,12 +20,26 @@ function member(place: number, keys = '') {
   const conf = readBoothConf(text, 'booth.conf').conf as BoothConf
   const ids = conf.members.map(one => one.id as number)
   const mode = { keeps: 'Registry', reports: false, watches: false, floating: false } as const
-  const made = ticketNode(name => machines.get(name) as never, conf, conf.tickets[0] as never, ids[place] as number, mode)
+  const made = ticketNode(
+    name => machines.get(name) as never,
+    conf,
+    conf.tickets[0] as never,
+    ids[place] as number,
+    mode,
+  )
   if ('refused' in made) throw new Error(made.refused.join())
   const sent: string[] = []
   const idle = () => undefined
   const send = (_: number, { kind }: Named) => void sent.push(kind)
-  const ports = { now: () => 0, send, after: () => idle, choose: Math.min, save: idle, observe: idle, record: undefined }
+  const ports = {
+    now: () => 0,
+    send,
+    after: () => idle,
+    choose: Math.min,
+    save: idle,
+    observe: idle,
+    record: undefined,
+  }
   const host = createHost(made.node, ports, { incarnation: 0, changes: false, onHalt: idle })
   host.start()
   return { host, sent, first: ids[0] as number, hear: (signal: object) => host.hear(rec(signal) as Named) }
@@ -72,7 +86,10 @@ test('the settings of a floating member are read as they were written', () => {
       const { host, hear } = member(0)
       hear({ kind: 'SetBid', bid: rec({ value, failback }) })
       hear({ kind: 'SetAttribute', name, value: text })
-      expect(readSettings(printSettings(viewOf(host)))).toEqual({ bid: { value, failback }, attributes: [[name, text]] })
+      expect(readSettings(printSettings(viewOf(host)))).toEqual({
+        bid: { value, failback },
+        attributes: [[name, text]],
+      })
     }),
     { ...run, numRuns: 30 },
   )

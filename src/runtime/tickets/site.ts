@@ -69,6 +69,7 @@ export async function watchSite(daemon: Assembly, cib: () => Cib, floating: bool
     const { bid, attributes = [], revoked, revoking = false, granted } = settings
     const left = Object.hasOwn(found.grants, ticket) ? (found.grants[ticket] ?? longest) : undefined
     const validFor = viewOf(host).manual ? (granted || left !== undefined ? longest : 0) : (left ?? 0)
+    tell(found, [host])
     host.hear(
       rec({
         kind: 'Restore',
@@ -76,7 +77,6 @@ export async function watchSite(daemon: Assembly, cib: () => Cib, floating: bool
         attributes: mapOf(attributes),
       }),
     )
-    tell(found, [host])
     host.hear(rec({ kind: 'Resume', term: revoked ?? 0, revoked: revoked !== undefined, revoking, validFor }))
   }
 

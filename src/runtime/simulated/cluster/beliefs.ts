@@ -26,7 +26,8 @@ export function inMaintenance(machine: Machine): boolean {
   if (!cluster) return false
   const { cib, source } = cluster
   const last = maintained.get(machine)
-  const found = last?.source === source ? last.found : optionsOf(cib).maintenance || decrypted(source).includes(maintenanceMark)
+  const found =
+    last?.source === source ? last.found : optionsOf(cib).maintenance || decrypted(source).includes(maintenanceMark)
   maintained.set(machine, { source, found })
   return found
 }
