@@ -6,7 +6,12 @@ import { type SuiteResult, skipped } from '../suite.ts'
 import { knownSeeds } from './known-seeds.ts'
 
 const suite = 'simulation-mutants'
-const files = ['spec/mutants/cluster.mu', 'spec/mutants/ticket.mu', 'spec/mutants/sites.mu']
+const files = [
+  'spec/mutants/attributes.mu',
+  'spec/mutants/cluster.mu',
+  'spec/mutants/ticket.mu',
+  'spec/mutants/sites.mu',
+]
 /** So many are found at least. */
 const pinned = Object.keys(knownSeeds).length
 
