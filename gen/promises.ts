@@ -66,7 +66,7 @@ import { type Ring, RingShape } from './types.ts'
  * involuntarily stops or fences what depends on it within `acquire-after`. That takes managed resources, a running daemon on each of
  * their machines or a quorate partition that can fence them, and time for a membership change and for the probes of a restarted
  * daemon. Where a stop can take longer, or fail, only `loss-policy=fence` meets this.
- * - A ticket process may lose its state folder, but is not given an old copy of it.
+ * - A ticket process may lose its state folder, but is not given an old copy of it. A site whose member floats has fencing.
  * - An acknowledged change survives while one disk that stored it does.
  */
 

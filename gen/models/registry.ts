@@ -71,8 +71,8 @@ const Bid$ = maker<Bid>('value', 'failback')
 const Partition$ = maker<Partition>('members', 'configured', 'quorate', 'fencing')
 const HandlerEnded$ = maker<HandlerEnded>('kind', 'run', 'passed')
 const CibSurvey$ = maker<CibSurvey>('kind')
-const Restore$ = maker<Restore>('kind', 'bid', 'attributes')
 const PartitionIs$ = maker<PartitionIs>('kind', 'partition')
+const Restore$ = maker<Restore>('kind', 'bid', 'attributes')
 const Resume$ = maker<Resume>('kind', 'term', 'revoked', 'revoking', 'validFor')
 const GrantTicket$ = maker<GrantTicket>('kind', 'immediate')
 const waited$ = maker<Named>('kind')
@@ -412,7 +412,6 @@ function onStart(x: SuccessorWork): void {
 /** spec/models/registry.mu:69 */
 function onCibSurveyed(x: SuccessorWork, { granted: has2 }: CibSurveyed, cluster: NodeId): void {
   const { config, state } = x
-  x.emit(Restore$({ kind: 'Restore', bid: config.bid, attributes: emptyMap<string, string>() }))
   x.emit(PartitionIs$({
     kind: 'PartitionIs',
     partition: Partition$({
@@ -422,6 +421,7 @@ function onCibSurveyed(x: SuccessorWork, { granted: has2 }: CibSurveyed, cluster
       fencing: true,
     }),
   }))
+  x.emit(Restore$({ kind: 'Restore', bid: config.bid, attributes: emptyMap<string, string>() }))
   x.emit(Resume$({ kind: 'Resume', term: 0, revoked: false, revoking: false, validFor: has2 ? 3600000 : 0 }))
   if (x.asked(0, !state.begun)) {
     x.emit(GrantTicket$({ kind: 'GrantTicket', immediate: true }))
@@ -458,13 +458,13 @@ const rulesOfSuccessor: Rules<SuccessorConfig, SuccessorState> = {
  */
 export const Successor: Machine<SuccessorConfig, SuccessorState, {
   hears: never,
-  emits: Restore | PartitionIs | Resume | GrantTicket,
+  emits: PartitionIs | Restore | Resume | GrantTicket,
   messages: CibSurveyed | CibSurvey,
 }> = {
   kind: 'machine',
   name: 'Successor',
   module: 'models/registry',
-  hash: '4b1d418b896959264017c58f0a9e30b447f9d18740a1f2eeecf09050dbcbe6cf',
+  hash: '5ee1160023c3b0320a49947cf48c1b71eda5c7d44e62d20db70776c0ab2b9caa',
   config: settingsOfSuccessor.fields,
   phases: [],
   state: rulesOfSuccessor.state,
@@ -472,7 +472,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   receives: [CibSurveyedShape],
   hears: [],
   sends: [CibSurveyShape],
-  emits: [RestoreShape, PartitionIsShape, ResumeShape, GrantTicketShape],
+  emits: [PartitionIsShape, RestoreShape, ResumeShape, GrantTicketShape],
   sites: sitesOfSuccessor,
   configure: (self, given) => configure(settingsOfSuccessor, self, given),
   initial: (context, kept) => firstState(rulesOfSuccessor, context, kept),
