@@ -1,7 +1,8 @@
 /// Faults of tickets, most of which booth once had. Whoever keeps the promise of a registry notices them.
 
 use ticket: Ticket
-use models/ticket: TicketRegistry, TicketRegistryReboot, TicketRegistryDrift
+use models/registry: RegistryGrantWaits
+use models/ticket: TicketRegistryReboot, TicketRegistryDrift
 
 /// Members vote for another site, and follow it, although somebody's lease goes on (upstream 7c9e110).
 mutant VotesWhileValid of Ticket on TicketRegistryReboot {
@@ -35,7 +36,7 @@ mutant TrustsClocks of Ticket on TicketRegistryDrift {
 }
 
 /// The ticket stands in the CIB before a majority knows (upstream 79dd290).
-mutant WritesTooEarly of Ticket on TicketRegistry {
+mutant WritesTooEarly of Ticket on RegistryGrantWaits {
   change `settle(Some(self))` to `settle(Some(self)) write(true)`
-  caught by oneOwner
+  caught by waits
 }

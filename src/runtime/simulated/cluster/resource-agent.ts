@@ -62,7 +62,9 @@ export function resourceAgent(
     )
       return { code: codes.generic }
     if (task === 'reload-agent' && code === codes.ok) machine.definitions.set(resource, definition)
-    if (env.OCF_RESKEY_sets_score && task !== 'notify') yield* setScore(world, machine, resource)
+    // A replica has no score until a monitor has seen it catch up, so an older one would get it promoted.
+    if (env.OCF_RESKEY_sets_score && (recurring || ['promote', 'demote', 'stop'].includes(task)))
+      yield* setScore(world, machine, resource)
     if (!asksState || code === codes.ok) return { code, output: 'active' }
     // Neither has a word for "failed, and still active" that would not read as stopped.
     return code === codes.notRunning ? { code: lsbStopped, output: 'inactive' } : { code: codes.noPermission }
