@@ -3,7 +3,7 @@
 import { produce } from 'immer'
 import { match } from 'ts-pattern'
 import type { Machine, Named, NodeId, Site } from '../../src/core/machine.ts'
-import { emptyMap, emptySet, first, has, size, toList, union, without } from '../../src/core/ops.ts'
+import { emptyMap, emptySet, first, has, keysOf, size, subset, toList, union, without } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import { quickStep } from '../../src/core/quick.ts'
 import {
@@ -215,7 +215,7 @@ function react(name: string): Reaction<ManualTicketWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/manual.mu:48 */
+/** spec/ticket/manual.mu:49 */
 function onStart(x: ManualTicketWork): void {
   const { config, state } = x
   if (x.asked(16, config.floating)) {
@@ -228,7 +228,7 @@ function onStart(x: ManualTicketWork): void {
   x.send(AskStatus$({ kind: 'AskStatus' }), others(x))
 }
 
-/** spec/ticket/manual.mu:56 */
+/** spec/ticket/manual.mu:57 */
 function onGrantFound(x: ManualTicketWork, { term: theirs }: GrantFound): void {
   const { state } = x
   if (!x.asked(20, !granted(x))) return x.refuse(20) // it knows
@@ -236,7 +236,7 @@ function onGrantFound(x: ManualTicketWork, { term: theirs }: GrantFound): void {
   acquire(x)
 }
 
-/** spec/ticket/manual.mu:61 */
+/** spec/ticket/manual.mu:62 */
 function onResume(x: ManualTicketWork, { revoking: wasRevoking, validFor }: Resume): void {
   const { state } = x
   if (!x.asked(22, validFor > 0)) return x.refuse(22) // the site does not have it
@@ -244,27 +244,27 @@ function onResume(x: ManualTicketWork, { revoking: wasRevoking, validFor }: Resu
   acquire(x)
 }
 
-/** spec/ticket/manual.mu:66 */
+/** spec/ticket/manual.mu:67 */
 function onShutDown(x: ManualTicketWork): void {
   x.emit(MayExit$({ kind: 'MayExit' }))
 }
 
-/** spec/ticket/manual.mu:91 */
+/** spec/ticket/manual.mu:92 */
 function onRenew(x: ManualTicketWork): void {
   x.emit(Renewing$({ kind: 'Renewing' }))
   beat(x)
 }
 
-/** spec/ticket/manual.mu:101 */
+/** spec/ticket/manual.mu:102 */
 function onAgain(x: ManualTicketWork): void {
   const { config, state } = x
-  state.retry = x.wrote(24, int(state.retry + 1, '102:14'))
+  state.retry = x.wrote(24, int(state.retry + 1, '103:14'))
   if (x.asked(25, state.retry <= config.retries)) {
     repeat(x)
   }
 }
 
-/** spec/ticket/manual.mu:113 */
+/** spec/ticket/manual.mu:114 */
 function onAck(x: ManualTicketWork, { request }: Ack, peer: NodeId): void {
   const { state } = x
   if (!x.asked(26, state.asked === request)) return x.refuse(26) // nobody waits for it
@@ -274,7 +274,7 @@ function onAck(x: ManualTicketWork, { request }: Ack, peer: NodeId): void {
   }
 }
 
-/** spec/ticket/manual.mu:118 */
+/** spec/ticket/manual.mu:119 */
 function onRejected(x: ManualTicketWork, { leader: owner }: Rejected, peer: NodeId): void {
   const { state } = x
   if (!x.asked(29, granted(x) && owner === peer)) return x.refuse(29) // it is about no second owner
@@ -282,13 +282,13 @@ function onRejected(x: ManualTicketWork, { leader: owner }: Rejected, peer: Node
   state.acked = x.wrote(30, union(state.acked, setOf<NodeId>([peer])))
 }
 
-/** spec/ticket/manual.mu:126 */
+/** spec/ticket/manual.mu:127 */
 function onAskStatus(x: ManualTicketWork, peer: NodeId): void {
   const { state } = x
   x.send(MyIndex$({ kind: 'MyIndex', leader: leader(x), term: state.term, validFor: 0, vacant: false }), peer)
 }
 
-/** Only a site's word about itself counts. (spec/ticket/manual.mu:128) */
+/** Only a site's word about itself counts. (spec/ticket/manual.mu:129) */
 function onMyIndex(x: ManualTicketWork, { leader: owner, term: theirs }: MyIndex, peer: NodeId): void {
   const { state } = x
   if (x.asked(31, owner === peer)) {
@@ -298,7 +298,7 @@ function onMyIndex(x: ManualTicketWork, { leader: owner, term: theirs }: MyIndex
   }
 }
 
-/** spec/ticket/manual.mu:139 */
+/** spec/ticket/manual.mu:140 */
 function onHeartbeat(x: ManualTicketWork, { term: theirs }: Heartbeat, peer: NodeId): void {
   const { self, state } = x
   follow(x, peer, theirs)
@@ -312,7 +312,7 @@ function onHeartbeat(x: ManualTicketWork, { term: theirs }: Heartbeat, peer: Nod
   }
 }
 
-/** spec/ticket/manual.mu:147 */
+/** spec/ticket/manual.mu:148 */
 function onUpdate(x: ManualTicketWork, { term: theirs }: Update, peer: NodeId): void {
   follow(x, peer, theirs)
   x.send(
@@ -321,7 +321,7 @@ function onUpdate(x: ManualTicketWork, { term: theirs }: Update, peer: NodeId): 
   )
 }
 
-/** spec/ticket/manual.mu:151 */
+/** spec/ticket/manual.mu:152 */
 function onRevoke(x: ManualTicketWork, { term: theirs }: Revoke, peer: NodeId): void {
   const { state } = x
   const known = has(state.owners, peer)
@@ -337,7 +337,7 @@ function onRevoke(x: ManualTicketWork, { term: theirs }: Revoke, peer: NodeId): 
   }
 }
 
-/** spec/ticket/manual.mu:160 */
+/** spec/ticket/manual.mu:161 */
 function onGrantTicket(x: ManualTicketWork, { immediate }: GrantTicket): void {
   const { config, self, state } = x
   if (x.asked(37, !has(config.sites, self))) {
@@ -354,7 +354,7 @@ function onGrantTicket(x: ManualTicketWork, { immediate }: GrantTicket): void {
   }
 }
 
-/** spec/ticket/manual.mu:174 */
+/** spec/ticket/manual.mu:175 */
 function onConsulted(x: ManualTicketWork, { obstacle }: Consulted): void {
   const { state } = x
   if (!x.asked(42, state.consulting)) return x.refuse(42) // no grant waits
@@ -367,7 +367,7 @@ function onConsulted(x: ManualTicketWork, { obstacle }: Consulted): void {
   }
 }
 
-/** Like boothd, an owner whose handler fails gives the ticket up. (spec/ticket/manual.mu:187) */
+/** Like boothd, an owner whose handler fails gives the ticket up. (spec/ticket/manual.mu:188) */
 function onStanding(x: ManualTicketWork, { willing, principal: acts }: Standing): void {
   const { state } = x
   const changed = acts !== state.principal
@@ -380,7 +380,7 @@ function onStanding(x: ManualTicketWork, { willing, principal: acts }: Standing)
   }
 }
 
-/** spec/ticket/manual.mu:194 */
+/** spec/ticket/manual.mu:195 */
 function onRevokeTicket(x: ManualTicketWork): void {
   const { state } = x
   if (x.asked(48, granted(x))) {
@@ -394,13 +394,13 @@ function onRevokeTicket(x: ManualTicketWork): void {
     x.emit(Delegate$({
       kind: 'Delegate',
       command: 'ToRevoke',
-      owners: setOf<NodeId>([min(state.owners, '201:50')]),
+      owners: setOf<NodeId>([min(state.owners, '202:50')]),
       term: state.term,
     }))
   }
 }
 
-/** spec/ticket/manual.mu:204 */
+/** spec/ticket/manual.mu:205 */
 function onForward(x: ManualTicketWork, { command }: Forward, peer: NodeId): void {
   const { state } = x
   if (!x.asked(51, command === 'ToRevoke')) return x.refuse(51) // a manual ticket is not handed over
@@ -413,7 +413,7 @@ function onForward(x: ManualTicketWork, { command }: Forward, peer: NodeId): voi
   x.send(Forwarded$({ kind: 'Forwarded', command, progress: granted(x) ? 'Accepted' : 'Completed' }), peer)
 }
 
-/** spec/ticket/manual.mu:218 */
+/** spec/ticket/manual.mu:219 */
 function onSiteReported(x: ManualTicketWork, { status }: SiteReported): void {
   const { state } = x
   // no revoke waits, or nothing is known
@@ -421,14 +421,14 @@ function onSiteReported(x: ManualTicketWork, { status }: SiteReported): void {
   stopped(x)
 }
 
-/** spec/ticket/manual.mu:68 */
+/** spec/ticket/manual.mu:69 */
 function acquire(x: ManualTicketWork): void {
   const { self } = x
   note(x, self)
   serve(x)
 }
 
-/** spec/ticket/manual.mu:72 */
+/** spec/ticket/manual.mu:73 */
 function serve(x: ManualTicketWork): void {
   const { state } = x
   if (x.asked(0, state.revoking)) {
@@ -439,7 +439,7 @@ function serve(x: ManualTicketWork): void {
   beat(x)
 }
 
-/** spec/ticket/manual.mu:76 */
+/** spec/ticket/manual.mu:77 */
 function write(x: ManualTicketWork): void {
   const { config, self, state } = x
   if (!x.asked(1, has(config.sites, self))) return // an arbitrator has no CIB
@@ -452,7 +452,7 @@ function write(x: ManualTicketWork): void {
   }))
 }
 
-/** spec/ticket/manual.mu:80 */
+/** spec/ticket/manual.mu:81 */
 function note(x: ManualTicketWork, owner: NodeId): void {
   const { state } = x
   state.owners = x.wrote(2, union(state.owners, setOf<NodeId>([owner])))
@@ -461,14 +461,14 @@ function note(x: ManualTicketWork, owner: NodeId): void {
   }
 }
 
-/** spec/ticket/manual.mu:87 */
+/** spec/ticket/manual.mu:88 */
 function beat(x: ManualTicketWork): void {
   const { config } = x
-  x.arm(renew, delay(Math.min(config.renewalFreq, 60000), '88:5'))
+  x.arm(renew, delay(Math.min(config.renewalFreq, 60000), '89:5'))
   ask(x, 'OfHeartbeat')
 }
 
-/** spec/ticket/manual.mu:95 */
+/** spec/ticket/manual.mu:96 */
 function ask(x: ManualTicketWork, what: Request): void {
   const { state } = x
   state.asked = x.wrote(4, what)
@@ -477,7 +477,7 @@ function ask(x: ManualTicketWork, what: Request): void {
   repeat(x)
 }
 
-/** spec/ticket/manual.mu:105 */
+/** spec/ticket/manual.mu:106 */
 function repeat(x: ManualTicketWork): void {
   const { config, state } = x
   if (x.asked(7, state.asked === 'OfRevoke')) {
@@ -488,7 +488,7 @@ function repeat(x: ManualTicketWork): void {
   x.arm(again, config.timeout)
 }
 
-/** spec/ticket/manual.mu:131 */
+/** spec/ticket/manual.mu:132 */
 function follow(x: ManualTicketWork, owner: NodeId, theirs: number): void {
   const { self, state } = x
   const known = has(state.owners, owner)
@@ -502,7 +502,7 @@ function follow(x: ManualTicketWork, owner: NodeId, theirs: number): void {
   }
 }
 
-/** spec/ticket/manual.mu:210 */
+/** spec/ticket/manual.mu:211 */
 function revoke(x: ManualTicketWork): void {
   const { state } = x
   if (!x.asked(11, !state.revoking)) return // it is under way
@@ -510,7 +510,7 @@ function revoke(x: ManualTicketWork): void {
   drain(x)
 }
 
-/** spec/ticket/manual.mu:215 */
+/** spec/ticket/manual.mu:216 */
 function drain(x: ManualTicketWork): void {
   const { config, state } = x
   if (x.asked(13, config.reports)) {
@@ -520,7 +520,7 @@ function drain(x: ManualTicketWork): void {
   }
 }
 
-/** spec/ticket/manual.mu:222 */
+/** spec/ticket/manual.mu:223 */
 function stopped(x: ManualTicketWork): void {
   const { self, state } = x
   state.revoking = x.wrote(14, false)
@@ -531,17 +531,17 @@ function stopped(x: ManualTicketWork): void {
   x.emit(RevokeCompleted$({ kind: 'RevokeCompleted' }))
 }
 
-/** spec/ticket/manual.mu:44 */
+/** spec/ticket/manual.mu:45 */
 function others({ config, self }: ManualTicketGiven): SortedSet<NodeId> {
   return without(union(config.sites, config.arbitrators), setOf<NodeId>([self]))
 }
 
-/** spec/ticket/manual.mu:45 */
+/** spec/ticket/manual.mu:46 */
 function granted({ self, state }: ManualTicketReading): boolean {
   return has(state.owners, self)
 }
 
-/** spec/ticket/manual.mu:46 */
+/** spec/ticket/manual.mu:47 */
 function leader(x: ManualTicketReading): NodeId | null {
   const { self, state } = x
   return granted(x) ? self : first(toList(state.owners))
@@ -572,65 +572,69 @@ const settings: Settings<ManualTicketConfig> = {
       holds: ({ config, self }) => has(union(config.sites, config.arbitrators), self),
       reason: 'this node is neither a site nor an arbitrator',
     },
+    {
+      holds: ({ config }) => subset(keysOf(config.addresses), union(config.sites, config.arbitrators)),
+      reason: 'an address belongs to no member',
+    },
   ],
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 73, column: 8, text: 'revoking' },
-  /* 1 */ { kind: 'when', file, line: 77, column: 10, text: 'self in config.sites', reason: 'an arbitrator has no CIB' },
-  /* 2 */ { kind: 'assign', file, line: 81, column: 5, text: 'owners := owners + { owner }', field: 'owners' },
-  /* 3 */ { kind: 'if', file, line: 82, column: 8, text: 'size(owners) > 1' },
-  /* 4 */ { kind: 'assign', file, line: 96, column: 5, text: 'asked := Some(what)', field: 'asked' },
-  /* 5 */ { kind: 'assign', file, line: 97, column: 5, text: 'acked := {}', field: 'acked' },
-  /* 6 */ { kind: 'assign', file, line: 98, column: 5, text: 'retry := 0', field: 'retry' },
-  /* 7 */ { kind: 'if', file, line: 106, column: 8, text: 'asked == Some(OfRevoke)' },
-  /* 8 */ { kind: 'assign', file, line: 134, column: 5, text: 'term := max(term, theirs)', field: 'term' },
-  /* 9 */ { kind: 'if', file, line: 135, column: 8, text: 'not known and not granted()' },
-  /* 10 */ { kind: 'if', file, line: 137, column: 8, text: 'size(owners) > 1' },
-  /* 11 */ { kind: 'when', file, line: 211, column: 10, text: 'not revoking', reason: 'it is under way' },
-  /* 12 */ { kind: 'assign', file, line: 212, column: 5, text: 'revoking := true', field: 'revoking' },
-  /* 13 */ { kind: 'if', file, line: 216, column: 8, text: 'config.reports' },
-  /* 14 */ { kind: 'assign', file, line: 223, column: 5, text: 'revoking := false', field: 'revoking' },
-  /* 15 */ { kind: 'assign', file, line: 224, column: 5, text: 'owners := owners - { self }', field: 'owners' },
-  /* 16 */ { kind: 'if', file, line: 49, column: 8, text: 'config.floating' },
-  /* 17 */ { kind: 'assign', file, line: 50, column: 7, text: 'owners := {}', field: 'owners' },
-  /* 18 */ { kind: 'assign', file, line: 51, column: 7, text: 'revoking := false', field: 'revoking' },
-  /* 19 */ { kind: 'if', file, line: 53, column: 8, text: 'granted()' },
-  /* 20 */ { kind: 'when', file, line: 57, column: 10, text: 'not granted()', reason: 'it knows' },
-  /* 21 */ { kind: 'assign', file, line: 58, column: 5, text: 'term := max(term, theirs)', field: 'term' },
-  /* 22 */ { kind: 'when', file, line: 62, column: 10, text: 'validFor > 0s', reason: 'the site does not have it' },
-  /* 23 */ { kind: 'assign', file, line: 63, column: 5, text: 'revoking := wasRevoking', field: 'revoking' },
-  /* 24 */ { kind: 'assign', file, line: 102, column: 5, text: 'retry := retry + 1', field: 'retry' },
-  /* 25 */ { kind: 'if', file, line: 103, column: 8, text: 'retry <= config.retries' },
-  /* 26 */ { kind: 'when', file, line: 114, column: 10, text: 'asked == Some(request)', reason: 'nobody waits for it' },
-  /* 27 */ { kind: 'assign', file, line: 115, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
-  /* 28 */ { kind: 'if', file, line: 116, column: 8, text: 'acked == others()' },
-  /* 29 */ { kind: 'when', file, line: 119, column: 10, text: 'granted() and owner == Some(peer)', reason: 'it is about no second owner' },
-  /* 30 */ { kind: 'assign', file, line: 121, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
-  /* 31 */ { kind: 'if', file, line: 129, column: 8, text: 'owner == Some(peer)' },
-  /* 32 */ { kind: 'assign', file, line: 129, column: 60, text: 'owners := owners - { peer }', field: 'owners' },
-  /* 33 */ { kind: 'if', file, line: 141, column: 8, text: 'granted()' },
-  /* 34 */ { kind: 'assign', file, line: 153, column: 5, text: 'owners := owners - { peer }', field: 'owners' },
-  /* 35 */ { kind: 'if', file, line: 155, column: 8, text: 'granted()' },
-  /* 36 */ { kind: 'if', file, line: 155, column: 37, text: 'known' },
-  /* 37 */ { kind: 'if', file, line: 161, column: 8, text: 'not self in config.sites' },
-  /* 38 */ { kind: 'if', file, line: 163, column: 15, text: 'granted() and not revoking' },
-  /* 39 */ { kind: 'if', file, line: 165, column: 15, text: 'revoking or owners != {} and not immediate' },
-  /* 40 */ { kind: 'if', file, line: 167, column: 15, text: 'not principal' },
-  /* 41 */ { kind: 'assign', file, line: 170, column: 7, text: 'consulting := true', field: 'consulting' },
-  /* 42 */ { kind: 'when', file, line: 175, column: 10, text: 'consulting', reason: 'no grant waits' },
-  /* 43 */ { kind: 'assign', file, line: 176, column: 5, text: 'consulting := false', field: 'consulting' },
-  /* 44 */ { kind: 'assign', file, line: 189, column: 5, text: 'principal := acts', field: 'principal' },
-  /* 45 */ { kind: 'when', file, line: 190, column: 10, text: 'granted()', reason: 'it has nothing to give up' },
-  /* 46 */ { kind: 'if', file, line: 191, column: 8, text: 'not willing' },
-  /* 47 */ { kind: 'if', file, line: 191, column: 41, text: 'changed and not revoking' },
-  /* 48 */ { kind: 'if', file, line: 195, column: 8, text: 'granted()' },
-  /* 49 */ { kind: 'if', file, line: 197, column: 10, text: 'revoking' },
-  /* 50 */ { kind: 'if', file, line: 198, column: 15, text: 'owners == {}' },
-  /* 51 */ { kind: 'when', file, line: 205, column: 10, text: 'command == ToRevoke', reason: 'a manual ticket is not handed over' },
-  /* 52 */ { kind: 'if', file, line: 206, column: 8, text: 'granted()' },
-  /* 53 */ { kind: 'if', file, line: 207, column: 8, text: 'not granted()' },
-  /* 54 */ { kind: 'when', file, line: 219, column: 10, text: 'revoking and status != NodeShutDown', reason: 'no revoke waits, or nothing is known' },
+  /* 0 */ { kind: 'if', file, line: 74, column: 8, text: 'revoking' },
+  /* 1 */ { kind: 'when', file, line: 78, column: 10, text: 'self in config.sites', reason: 'an arbitrator has no CIB' },
+  /* 2 */ { kind: 'assign', file, line: 82, column: 5, text: 'owners := owners + { owner }', field: 'owners' },
+  /* 3 */ { kind: 'if', file, line: 83, column: 8, text: 'size(owners) > 1' },
+  /* 4 */ { kind: 'assign', file, line: 97, column: 5, text: 'asked := Some(what)', field: 'asked' },
+  /* 5 */ { kind: 'assign', file, line: 98, column: 5, text: 'acked := {}', field: 'acked' },
+  /* 6 */ { kind: 'assign', file, line: 99, column: 5, text: 'retry := 0', field: 'retry' },
+  /* 7 */ { kind: 'if', file, line: 107, column: 8, text: 'asked == Some(OfRevoke)' },
+  /* 8 */ { kind: 'assign', file, line: 135, column: 5, text: 'term := max(term, theirs)', field: 'term' },
+  /* 9 */ { kind: 'if', file, line: 136, column: 8, text: 'not known and not granted()' },
+  /* 10 */ { kind: 'if', file, line: 138, column: 8, text: 'size(owners) > 1' },
+  /* 11 */ { kind: 'when', file, line: 212, column: 10, text: 'not revoking', reason: 'it is under way' },
+  /* 12 */ { kind: 'assign', file, line: 213, column: 5, text: 'revoking := true', field: 'revoking' },
+  /* 13 */ { kind: 'if', file, line: 217, column: 8, text: 'config.reports' },
+  /* 14 */ { kind: 'assign', file, line: 224, column: 5, text: 'revoking := false', field: 'revoking' },
+  /* 15 */ { kind: 'assign', file, line: 225, column: 5, text: 'owners := owners - { self }', field: 'owners' },
+  /* 16 */ { kind: 'if', file, line: 50, column: 8, text: 'config.floating' },
+  /* 17 */ { kind: 'assign', file, line: 51, column: 7, text: 'owners := {}', field: 'owners' },
+  /* 18 */ { kind: 'assign', file, line: 52, column: 7, text: 'revoking := false', field: 'revoking' },
+  /* 19 */ { kind: 'if', file, line: 54, column: 8, text: 'granted()' },
+  /* 20 */ { kind: 'when', file, line: 58, column: 10, text: 'not granted()', reason: 'it knows' },
+  /* 21 */ { kind: 'assign', file, line: 59, column: 5, text: 'term := max(term, theirs)', field: 'term' },
+  /* 22 */ { kind: 'when', file, line: 63, column: 10, text: 'validFor > 0s', reason: 'the site does not have it' },
+  /* 23 */ { kind: 'assign', file, line: 64, column: 5, text: 'revoking := wasRevoking', field: 'revoking' },
+  /* 24 */ { kind: 'assign', file, line: 103, column: 5, text: 'retry := retry + 1', field: 'retry' },
+  /* 25 */ { kind: 'if', file, line: 104, column: 8, text: 'retry <= config.retries' },
+  /* 26 */ { kind: 'when', file, line: 115, column: 10, text: 'asked == Some(request)', reason: 'nobody waits for it' },
+  /* 27 */ { kind: 'assign', file, line: 116, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
+  /* 28 */ { kind: 'if', file, line: 117, column: 8, text: 'acked == others()' },
+  /* 29 */ { kind: 'when', file, line: 120, column: 10, text: 'granted() and owner == Some(peer)', reason: 'it is about no second owner' },
+  /* 30 */ { kind: 'assign', file, line: 122, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
+  /* 31 */ { kind: 'if', file, line: 130, column: 8, text: 'owner == Some(peer)' },
+  /* 32 */ { kind: 'assign', file, line: 130, column: 60, text: 'owners := owners - { peer }', field: 'owners' },
+  /* 33 */ { kind: 'if', file, line: 142, column: 8, text: 'granted()' },
+  /* 34 */ { kind: 'assign', file, line: 154, column: 5, text: 'owners := owners - { peer }', field: 'owners' },
+  /* 35 */ { kind: 'if', file, line: 156, column: 8, text: 'granted()' },
+  /* 36 */ { kind: 'if', file, line: 156, column: 37, text: 'known' },
+  /* 37 */ { kind: 'if', file, line: 162, column: 8, text: 'not self in config.sites' },
+  /* 38 */ { kind: 'if', file, line: 164, column: 15, text: 'granted() and not revoking' },
+  /* 39 */ { kind: 'if', file, line: 166, column: 15, text: 'revoking or owners != {} and not immediate' },
+  /* 40 */ { kind: 'if', file, line: 168, column: 15, text: 'not principal' },
+  /* 41 */ { kind: 'assign', file, line: 171, column: 7, text: 'consulting := true', field: 'consulting' },
+  /* 42 */ { kind: 'when', file, line: 176, column: 10, text: 'consulting', reason: 'no grant waits' },
+  /* 43 */ { kind: 'assign', file, line: 177, column: 5, text: 'consulting := false', field: 'consulting' },
+  /* 44 */ { kind: 'assign', file, line: 190, column: 5, text: 'principal := acts', field: 'principal' },
+  /* 45 */ { kind: 'when', file, line: 191, column: 10, text: 'granted()', reason: 'it has nothing to give up' },
+  /* 46 */ { kind: 'if', file, line: 192, column: 8, text: 'not willing' },
+  /* 47 */ { kind: 'if', file, line: 192, column: 41, text: 'changed and not revoking' },
+  /* 48 */ { kind: 'if', file, line: 196, column: 8, text: 'granted()' },
+  /* 49 */ { kind: 'if', file, line: 198, column: 10, text: 'revoking' },
+  /* 50 */ { kind: 'if', file, line: 199, column: 15, text: 'owners == {}' },
+  /* 51 */ { kind: 'when', file, line: 206, column: 10, text: 'command == ToRevoke', reason: 'a manual ticket is not handed over' },
+  /* 52 */ { kind: 'if', file, line: 207, column: 8, text: 'granted()' },
+  /* 53 */ { kind: 'if', file, line: 208, column: 8, text: 'not granted()' },
+  /* 54 */ { kind: 'when', file, line: 220, column: 10, text: 'revoking and status != NodeShutDown', reason: 'no revoke waits, or nothing is known' },
 ]
 
 const rules: Rules<ManualTicketConfig, ManualTicketState> = {
@@ -667,7 +671,7 @@ export const ManualTicket: Machine<ManualTicketConfig, ManualTicketState, {
   kind: 'machine',
   name: 'ManualTicket',
   module: 'ticket/manual',
-  hash: '3cdd2052d83201f93084185a36387741094d847df97cfc307c551c7c7ef44d64',
+  hash: 'b1416dd8fc74ecf6ffc12a3f7c30c01d540abcca91290d7eb12d31346d253087',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -153,7 +153,7 @@ model ConfigTwoSites {
   }
   monitors ConfigKept
   sometimes bothWays: forall n in nodes: n.written
-  expect holds, distinct 2242
+  expect holds, distinct 2_242
 }
 
 /// The second site edits again while the operator forces.
@@ -197,5 +197,5 @@ model ConfigThreeSites {
   }
   monitors ConfigKept
   sometimes behind: size(3.cib.edits) == 2 and size(2.cib.edits) == 1
-  expect holds, distinct 15331
+  expect holds, distinct 15_331
 }

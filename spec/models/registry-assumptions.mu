@@ -1,7 +1,7 @@
 /// Each model drops one assumption of the registry, and shows the service at two sites. Three more are beside the models that they
 /// derive from: `TicketRegistryLoose` (drift), `SitesSlowStop` (the time to stop) and `SitesOrphaned` (a daemon is left to stop it).
 
-use types: Regular, Ring
+use types: Regular
 use ticket: Ticket, Ack
 use ticket/candidacy: Candidacy, Partition, PartitionIs
 use models/ticket: TicketRegistry

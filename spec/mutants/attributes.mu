@@ -19,7 +19,8 @@ mutant ScoreOutlivesRestart of Attributes on ScoreRestart {
 
 /// A node stores its attributes.
 mutant ScoreOnDisk of Attributes on ScoreRestart {
-  change `table: map<Node, map<text, NodeAttribute>> = { self: {} }` to `} durable { table: map<Node, map<text, NodeAttribute>> = { self: {} } } state {`
+  change `table: map<Node` to `} durable { table: map<Node`
+  change `NodeAttribute>> = { self: {} }` to `NodeAttribute>> = { self: {} } } state {`
   caught by freshScore
 }
 

@@ -162,7 +162,7 @@ mutant ForgetsOrphans of Controller on PairOrphan {
 
 /// A cleanup erases the history at once, and with it that the resource has yet to be restarted or stopped.
 mutant CleanupErasesChange of Controller on CleanupInFlight {
-  change `for _, h in replica.cluster.hosts & nodes { learn(h, forgiven(known(h), name)) }` to `for _, h in replica.cluster.hosts & nodes { learn(h, forgotten(known(h), name)) }`
+  change `hosts & nodes { learn(h, forgiven(` to `hosts & nodes { learn(h, forgotten(`
   caught by takesEffect
 }
 

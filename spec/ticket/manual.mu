@@ -22,6 +22,7 @@ machine ManualTicket {
     addresses: map<Node, text> = {}
   }
   require self in config.sites + config.arbitrators else "this node is neither a site nor an arbitrator"
+  require keys(config.addresses) subset config.sites + config.arbitrators else "an address belongs to no member"
 
   durable {
     /// The sites that have the ticket, as far as this member knows.

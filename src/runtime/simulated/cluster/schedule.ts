@@ -17,8 +17,8 @@ export const kinds = [
   ...commands,
 ] as const
 /** Drawn apart, for the setups that have bids or a handler. */
-type RegistryKind = 'bid' | 'release' | 'handler-fails' | 'handler-hangs'
-export type Kind = (typeof kinds)[number] | RegistryKind
+export const registryKinds = ['bid', 'release', 'handler-fails', 'handler-hangs'] as const
+export type Kind = (typeof kinds)[number] | (typeof registryKinds)[number]
 
 /** Signals of a daemon that a fault can wait for. Drawn times alone hardly ever hit the milliseconds after one. */
 export const triggers = {
