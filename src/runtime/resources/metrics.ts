@@ -154,7 +154,7 @@ function fencingMetrics(history: readonly FencingEvent[]): Metric[] {
     at === null ? [] : [[{ target, action, status }, Date.parse(at) / 1000]],
   )
   return [
-    gauge('muster_fencing_pending', 'The number of fencing actions under way.', [[{}, pending.length]]),
+    gauge('muster_fencing_pending', 'The number of fencing actions in progress.', [[{}, pending.length]]),
     gauge('muster_fencing_last_timestamp_seconds', 'When a fencing last succeeded, and failed.', distinct(ended)),
   ]
 }
