@@ -40,7 +40,7 @@ export async function simulationMutants(): Promise<SuiteResult> {
 
 async function hunt(mutant: TMutant, runs: number): Promise<{ readonly tried: number; readonly found?: string }> {
   const [spec, shipped] = [await mutatedSpec(mutant), await shippedSpec()]
-  const twoSites = mutant.models.some(({ name }) => /Ticket|Sites|Lease|Grant|Revoke/.test(name))
+  const twoSites = mutant.models.some(({ name }) => /Ticket|Sites|Registry|Lease|Grant|Revoke/.test(name))
   let tried = 0
   for (let i = 0; tried < runs; i++) {
     const seed = i > 0 ? i : knownSeeds[mutant.name]

@@ -52,6 +52,8 @@ export interface WriterOptions {
   readonly cib: () => Cib
   readonly clock: Clock
   readonly log: (text: string) => void
+  /** Nothing is read or written before this resolves. */
+  readonly ready?: Promise<void>
   /** Without it, the CIB is not read. */
   readonly found?: (grant: Pick<Grant, 'term' | 'expires'>) => void
   readonly report: (status: SiteStatus) => void
@@ -71,10 +73,10 @@ const retryMs = 500
  * Reads the ticket from the CIB, then keeps the CIB at the latest write: one call at a time, repeated until it succeeds and, where that
  * is awaited, the resources have stopped. `CibWriter` in spec/models/sites.mu is its model.
  */
-export function openWriter(ticket: string, { cib, clock, log, found, report }: WriterOptions): Writer {
+export function openWriter(ticket: string, { cib, clock, log, ready, found, report }: WriterOptions): Writer {
   let latest: Grant | undefined
   let attempted: Grant | undefined
-  let queue: Promise<void> = read()
+  let queue: Promise<void> = ready ? ready.then(read) : read()
   let cancel: (() => void) | undefined
   let failure: string | undefined
   let grants = 0

@@ -92,11 +92,15 @@ export function serveTicket(
   const waiting = new Set<(answer?: Answer) => void>()
   let exit: (() => void) | undefined
   let running: AbortController | undefined
+  // A host takes no signal before its first step, which waits for the member's other services.
+  let begin = (): void => undefined
+  const ready = new Promise<void>(resolve => (begin = resolve))
   const writer =
     options.cib &&
     openWriter(ticket, {
       cib: options.cib,
       clock,
+      ready,
       log: text => log('cib', text),
       report: status => host.hear(rec({ kind: 'SiteReported', status })),
       ...(!options.floating && {
@@ -149,8 +153,12 @@ export function serveTicket(
   host.serve([
     {
       hears: kind => handlers[kind] as ((signal: Named) => void) | undefined,
-      observe: story.observe,
+      observe: step => {
+        begin()
+        story.observe(step)
+      },
       close: () => {
+        begin()
         for (const take of waiting) take()
         running?.abort()
         return writer?.close()
@@ -158,7 +166,9 @@ export function serveTicket(
     },
   ])
   options.site?.attach(ticket, host)
-  void importAttributes().catch((error: Error) => log('cib', `its attributes cannot be read: ${error.message}`))
+  void ready
+    .then(importAttributes)
+    .catch((error: Error) => log('cib', `its attributes cannot be read: ${error.message}`))
 
   async function importAttributes(): Promise<void> {
     for (const [name, value] of (await options.cib?.().attributes?.(ticket))?.slice(0, mostAttributes) ?? [])

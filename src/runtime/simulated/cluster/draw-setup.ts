@@ -170,7 +170,9 @@ function drawConstraints(r: Random, names: readonly string[], ids: readonly stri
     const first = free[i + 1]
     if (first === undefined) break
     const promoted = first === 'db-clone' && !rsc.endsWith('clone')
-    const score = r.pick(['INFINITY', 'INFINITY', '-INFINITY', '50'])
+    const drawn = r.pick(['INFINITY', 'INFINITY', '-INFINITY', '50'])
+    // With two clones that exclude each other, crm_simulate too can move instances in every transition.
+    const score = drawn === '-INFINITY' && [rsc, first].every(id => id.endsWith('clone')) ? '50' : drawn
     if (r.chance(0.5))
       add('rsc_colocation', { rsc, 'with-rsc': first, score, ...(promoted && { 'with-rsc-role': 'Promoted' }) })
     const order = { first, then: rsc, 'first-action': promoted ? 'promote' : 'start', 'then-action': 'start' }

@@ -74,7 +74,9 @@ test('a schedule is shrunk to the fault that matters', async () => {
 
 test('seeds draw every size of cluster and every kind of fault', () => {
   const trials = Array.from({ length: 150 }, (_, seed) => drawTrial({ spec }, seed))
-  expect(new Set(trials.flatMap(one => one.faults.map(fault => fault.kind)))).toEqual(new Set([...kinds, ...registryKinds]))
+  expect(new Set(trials.flatMap(one => one.faults.map(fault => fault.kind)))).toEqual(
+    new Set([...kinds, ...registryKinds]),
+  )
   expect(new Set(trials.map(one => one.setup.sites[0]?.conf.nodes.length))).toEqual(new Set([1, 2, 3, 4, 5]))
   expect(new Set(trials.map(one => one.setup.sites.length))).toEqual(new Set([1, 2]))
 })
