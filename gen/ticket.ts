@@ -1251,112 +1251,124 @@ function onDelay(x: TicketWork): void {
   elect(x, state.reason)
 }
 
-/** spec/ticket.mu:569 */
+/** spec/ticket.mu:572 */
 function onConsulted(x: TicketWork, { obstacle }: Consulted): void {
   const { config, state } = x
   if (!x.asked(211, state.consulting)) return x.refuse(211) // it is decided
   state.consulting = x.wrote(212, false)
-  if (obstacle === null) {
-    campaign(x, state.reason)
-  } else {
-    if (x.asked(213, state.reason === 'Admin')) {
-      x.emit(Declined$({ kind: 'Declined', obstacle }))
-      state.forced = x.wrote(214, false)
-      x.cancel(commit)
-      state.reason = x.wrote(215, 'TicketLost')
+  matched: {
+    if (obstacle === null) {
+      campaign(x, state.reason)
+      break matched
     }
-    if (x.asked(216, state.vacant || state.phase === 'Follower' && !state.revoked)) {
-      x.arm(again, config.timeout)
+    if (obstacle !== null) {
+      if (x.asked(213, isStopping(x))) {
+        campaign(x, state.reason)
+        break matched
+      }
     }
+    if (obstacle !== null) {
+      if (x.asked(214, state.reason === 'Admin')) {
+        x.emit(Declined$({ kind: 'Declined', obstacle }))
+        state.forced = x.wrote(215, false)
+        x.cancel(commit)
+        state.reason = x.wrote(216, 'TicketLost')
+      }
+      if (x.asked(217, state.vacant || state.phase === 'Follower' && !state.revoked)) {
+        x.arm(again, config.timeout)
+      }
+      break matched
+    }
+    unmatched('575:5')
   }
 }
 
-/** spec/ticket.mu:608 */
+/** spec/ticket.mu:612 */
 function onRequestVote(x: TicketWork, { term: theirs, reason: why }: RequestVote, peer: NodeId): void {
   const { self, state } = x
-  if (!x.asked(217, !isSilent(x))) return x.refuse(217) // another partition may act for this site
+  if (!x.asked(218, !isSilent(x))) return x.refuse(218) // another partition may act for this site
   const owned = has(state.armed, expires) && state.leader !== peer
   const givenAway = why === 'StepDown' && state.leader !== self && !strict(x)
   const outdated = why === 'TicketLost' || strict(x) && why === 'Reacquire' && theirs <= state.committed
-  if (x.asked(218, state.revoked && outdated)) {
+  if (x.asked(219, state.revoked && outdated)) {
     reject(x, 'YouOutdated', peer)
-  } else if (x.asked(219, owned && !givenAway)) {
+  } else if (x.asked(220, owned && !givenAway)) {
     reject(x, 'TermStillValid', peer)
-  } else if (x.asked(220, theirs < state.term || strict(x) && has(state.armed, expires) && theirs <= state.pledged)) {
+  } else if (x.asked(221, theirs < state.term || strict(x) && has(state.armed, expires) && theirs <= state.pledged)) {
     reject(x, 'TermOutdated', peer)
-  } else if (x.asked(221, !has(state.armed, hold))) {
+  } else if (x.asked(222, !has(state.armed, hold))) {
     vote(x, peer, theirs)
   }
 }
 
-/** spec/ticket.mu:659 */
+/** spec/ticket.mu:663 */
 function onVoteForInCandidate(
   x: TicketWork,
   { leader: choice, term: theirs, offer: rival }: VoteFor,
   peer: NodeId,
 ): void {
   const { config, self, state } = x
-  if (!x.asked(222, choice !== null && theirs === state.term)) return x.refuse(222) // it is not about this election
-  state.votes = x.wrote(223, merge(mapOf<NodeId, NodeId>([[peer, choice ?? peer]]), state.votes))
-  const open = state.reason !== 'Admin' && !state.granted && !state.revoking
-  if (x.asked(224, open && outbids(rival, state.offer, precedes(x, peer, self)) && state.deferred <= config.retries)) {
-    state.deferred = x.wrote(225, int(state.deferred + 1, '665:19'))
-    state.votedFor = x.wrote(226, null)
-    state.committed = x.wrote(227, state.term)
-    x.become(228, 'Follower')
-    x.arm(again, delay(int(3 * config.timeout, '669:21'), '669:7'))
-  } else if (x.asked(229, subset(awaited(x), keysOf(state.votes)) && int(2 * mine(x), '670:48') > size(members(x)))) {
+  if (!x.asked(223, choice !== null && theirs === state.term)) return x.refuse(223) // it is not about this election
+  state.votes = x.wrote(224, merge(mapOf<NodeId, NodeId>([[peer, choice ?? peer]]), state.votes))
+  const open = state.reason !== 'Admin' && !state.granted && !state.revoking && !isStopping(x)
+  if (x.asked(225, open && outbids(rival, state.offer, precedes(x, peer, self)) && state.deferred <= config.retries)) {
+    state.deferred = x.wrote(226, int(state.deferred + 1, '669:19'))
+    state.votedFor = x.wrote(227, null)
+    state.committed = x.wrote(228, state.term)
+    x.become(229, 'Follower')
+    x.arm(again, delay(int(3 * config.timeout, '673:21'), '673:7'))
+  } else if (x.asked(230, subset(awaited(x), keysOf(state.votes)) && int(2 * mine(x), '674:48') > size(members(x)))) {
     win(x)
   }
 }
 
-/** spec/ticket.mu:678 */
+/** spec/ticket.mu:682 */
 function onVoteForInFollower(x: TicketWork, { leader: choice, term: theirs }: VoteFor, peer: NodeId): void {
   const { state } = x
   // the election is over
   if (!x.asked(
-    230,
+    231,
     choice === null && state.leader === peer && theirs === state.term && theirs >= state.pledged,
-  )) return x.refuse(230)
+  )) return x.refuse(231)
   lose(x, 'StepDown')
 }
 
-/** spec/ticket.mu:686 */
+/** spec/ticket.mu:690 */
 function onAgainInCandidate(x: TicketWork): void {
   const { config, state } = x
-  if (x.asked(231, int(2 * mine(x), '687:8') > size(members(x)))) {
+  if (x.asked(232, int(2 * mine(x), '691:8') > size(members(x)))) {
     win(x)
   } else {
-    if (x.asked(232, int(2 * mine(x), '691:10') === size(state.votes) || strict(x) && mine(x) < size(state.votes))) {
-      state.committed = x.wrote(233, state.term)
+    if (x.asked(233, int(2 * mine(x), '695:10') === size(state.votes) || strict(x) && mine(x) < size(state.votes))) {
+      state.committed = x.wrote(234, state.term)
     }
-    x.become(234, 'Follower')
-    state.votedFor = x.wrote(235, null)
-    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '694:7', 0))
+    x.become(235, 'Follower')
+    state.votedFor = x.wrote(236, null)
+    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '698:7', 0))
   }
 }
 
-/** spec/ticket.mu:698 */
+/** spec/ticket.mu:702 */
 function onRejected(x: TicketWork, { result, leader: owner, term: theirs, validFor }: Rejected, peer: NodeId): void {
   const { config, self, state } = x
   matched: {
     {
-      if (x.asked(236, strict(x) && result === 'TermOutdated' && theirs < state.term)) {
+      if (x.asked(237, strict(x) && result === 'TermOutdated' && theirs < state.term)) {
         x.ignore('it answers an earlier request')
         break matched
       }
     }
     if (owner !== null) {
-      if (x.asked(237, owner === self)) {
+      if (x.asked(238, owner === self)) {
         // it takes us for the owner, and will see
-        if (!x.asked(238, strict(x) && result === 'TermOutdated' && theirs >= state.term)) return x.refuse(238)
+        if (!x.asked(239, strict(x) && result === 'TermOutdated' && theirs >= state.term)) return x.refuse(239)
         skipTo(x, theirs)
         campaign(x, state.reason)
         break matched
       }
     }
     if (owner !== null) {
-      if (x.asked(239, strict(x) && state.reason === 'StepDown' && state.former === owner)) {
+      if (x.asked(240, strict(x) && state.reason === 'StepDown' && state.former === owner)) {
         x.ignore('it has not heard of the release yet')
         break matched
       }
@@ -1366,38 +1378,38 @@ function onRejected(x: TicketWork, { result, leader: owner, term: theirs, validF
       break matched
     }
     if (owner === null) {
-      if (x.asked(240, result === 'YouOutdated')) {
-        x.become(241, 'Init')
+      if (x.asked(241, result === 'YouOutdated')) {
+        x.become(242, 'Init')
         settle(x, null)
-        state.revoked = x.wrote(242, true)
+        state.revoked = x.wrote(243, true)
         skipTo(x, theirs)
-        if (x.asked(243, state.granted)) {
+        if (x.asked(244, state.granted)) {
           write(x, false)
         }
         handOver(x)
       } else {
         skipTo(x, theirs)
-        x.become(244, 'Follower')
-        state.votedFor = x.wrote(245, null)
+        x.become(245, 'Follower')
+        state.votedFor = x.wrote(246, null)
         x.cancel(again)
-        x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '723:9', 0))
+        x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '727:9', 0))
       }
       break matched
     }
-    unmatched('699:5')
+    unmatched('703:5')
   }
 }
 
-/** spec/ticket.mu:777 */
+/** spec/ticket.mu:781 */
 function onRenew(x: TicketWork): void {
   const { config } = x
-  if (x.asked(246, config.assisted)) {
+  if (x.asked(247, config.assisted)) {
     x.emit(Renewing$({ kind: 'Renewing' }))
   }
   beat(x)
 }
 
-/** spec/ticket.mu:783 */
+/** spec/ticket.mu:787 */
 function onAck(
   x: TicketWork,
   { request, leader: owner, term: theirs, round: theirRound, blank, offer: rival }: Ack,
@@ -1405,69 +1417,69 @@ function onAck(
 ): void {
   const { config, self, state } = x
   if (x.asked(
-    247,
+    248,
     state.phase === 'Leader' && request === 'OfHeartbeat' && theirs === state.term && theirRound === state.round,
   )) {
     weigh(x, rival, peer)
   }
   // nobody waits for it
   if (!x.asked(
-    248,
+    249,
     state.asked === request && (theirs === state.term || strict(x) && request === 'OfRevoke' && theirs > state.term),
-  )) return x.refuse(248)
+  )) return x.refuse(249)
   // it is for another heartbeat
-  if (!x.asked(249, request !== 'OfHeartbeat' || owner === self && theirRound === state.round)) return x.refuse(249)
+  if (!x.asked(250, request !== 'OfHeartbeat' || owner === self && theirRound === state.round)) return x.refuse(250)
   // the lease is over
   if (!x.asked(
-    250,
+    251,
     request !== 'OfHeartbeat' ||
       !strict(x) ||
-      x.left('spec/ticket.mu:791:52', pledge) > 0 && x.left('spec/ticket.mu:791:74', expires) > 0,
-  )) return x.refuse(250)
-  state.acked = x.wrote(251, union(state.acked, setOf<NodeId>([peer])))
-  if (x.asked(252, blank && strict(x) && !state.confirmed)) {
-    state.blanks = x.wrote(253, union(state.blanks, setOf<NodeId>([peer])))
+      x.left('spec/ticket.mu:795:52', pledge) > 0 && x.left('spec/ticket.mu:795:74', expires) > 0,
+  )) return x.refuse(251)
+  state.acked = x.wrote(252, union(state.acked, setOf<NodeId>([peer])))
+  if (x.asked(253, blank && strict(x) && !state.confirmed)) {
+    state.blanks = x.wrote(254, union(state.blanks, setOf<NodeId>([peer])))
   }
-  if (x.asked(254, subset(config.sites, state.acked))) {
+  if (x.asked(255, subset(config.sites, state.acked))) {
     x.cancel(commit)
   }
-  if (x.asked(255, request === 'OfHeartbeat' && isMajority(x, state.acked))) {
-    if (x.asked(256, isSoleOwner(x))) {
+  if (x.asked(256, request === 'OfHeartbeat' && isMajority(x, state.acked))) {
+    if (x.asked(257, isSoleOwner(x))) {
       confirm(x)
-    } else if (x.asked(257, has(state.armed, commit))) {
+    } else if (x.asked(258, has(state.armed, commit))) {
       x.emit(Answered$({ kind: 'Answered', result: Pending$({ kind: 'Pending' }) }))
     }
-  } else if (x.asked(258, request === 'OfUpdate' && !state.granted)) {
+  } else if (x.asked(259, request === 'OfUpdate' && !state.granted)) {
     commitTicket(x)
-  } else if (x.asked(259, request === 'OfRevoke' && isMajority(x, state.acked))) {
+  } else if (x.asked(260, request === 'OfRevoke' && isMajority(x, state.acked))) {
     endRevoke(x, Success$({ kind: 'Success' }))
   }
-  if (x.asked(260, same(state.acked, members(x)))) {
-    state.asked = x.wrote(261, null)
+  if (x.asked(261, same(state.acked, members(x)))) {
+    state.asked = x.wrote(262, null)
     x.cancel(again)
   }
 }
 
-/** spec/ticket.mu:847 */
+/** spec/ticket.mu:851 */
 function onCommit(x: TicketWork): void {
   commitTicket(x)
 }
 
-/** spec/ticket.mu:849 */
+/** spec/ticket.mu:853 */
 function onStopping(x: TicketWork): void {
   commitTicket(x)
 }
 
-/** spec/ticket.mu:855 */
+/** spec/ticket.mu:859 */
 function onHeartbeat(x: TicketWork, { term: theirs, validFor, round: theirRound }: Heartbeat, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(262, !isSilent(x))) return x.refuse(262) // another partition may act for this site
+  if (!x.asked(263, !isSilent(x))) return x.refuse(263) // another partition may act for this site
   const other = state.leader !== null && state.leader !== peer
   // its term is over
-  if (!x.asked(263, theirs > state.committed || theirs === state.committed && !state.revoked)) return x.refuse(263)
-  if (x.asked(264, state.phase === 'Leader' || strict(x) && other && has(state.armed, expires))) {
+  if (!x.asked(264, theirs > state.committed || theirs === state.committed && !state.revoked)) return x.refuse(264)
+  if (x.asked(265, state.phase === 'Leader' || strict(x) && other && has(state.armed, expires))) {
     reject(x, 'TermStillValid', peer)
-  } else if (x.asked(265, other && theirs < state.term)) {
+  } else if (x.asked(266, other && theirs < state.term)) {
     reject(x, 'TermOutdated', peer)
   } else {
     follow(x, peer, theirs, validFor, peer)
@@ -1475,13 +1487,13 @@ function onHeartbeat(x: TicketWork, { term: theirs, validFor, round: theirRound 
   }
 }
 
-/** spec/ticket.mu:869 */
+/** spec/ticket.mu:873 */
 function onUpdate(x: TicketWork, { term: theirs, validFor }: Update, peer: NodeId): void {
   const { config, state } = x
-  if (!x.asked(266, !isSilent(x))) return x.refuse(266) // another partition may act for this site
+  if (!x.asked(267, !isSilent(x))) return x.refuse(267) // another partition may act for this site
   // its term is over
-  if (!x.asked(267, theirs > state.committed || theirs === state.committed && !state.revoked)) return x.refuse(267)
-  if (x.asked(268, state.leader !== null && state.leader !== peer)) {
+  if (!x.asked(268, theirs > state.committed || theirs === state.committed && !state.revoked)) return x.refuse(268)
+  if (x.asked(269, state.leader !== null && state.leader !== peer)) {
     reject(x, 'TermStillValid', peer)
   } else {
     follow(
@@ -1489,7 +1501,7 @@ function onUpdate(x: TicketWork, { term: theirs, validFor }: Update, peer: NodeI
       peer,
       theirs,
       isBlank(x)
-        ? Math.max(config.expire, int(x.left('spec/ticket.mu:878:46', amnesia) - config.acquireAfter, '878:46'))
+        ? Math.max(config.expire, int(x.left('spec/ticket.mu:882:46', amnesia) - config.acquireAfter, '882:46'))
         : validFor,
       peer,
     )
@@ -1499,41 +1511,41 @@ function onUpdate(x: TicketWork, { term: theirs, validFor }: Update, peer: NodeI
   }
 }
 
-/** spec/ticket.mu:892 */
+/** spec/ticket.mu:896 */
 function onRevoke(x: TicketWork, { term: theirs, drained }: Revoke, peer: NodeId): void {
   const { config, state } = x
-  if (!x.asked(269, !isSilent(x))) return x.refuse(269) // another partition may act for this site
+  if (!x.asked(270, !isSilent(x))) return x.refuse(270) // another partition may act for this site
   const unowned = strict(x) && state.leader === null && theirs >= state.committed
   // it is not granted there
-  if (!x.asked(270, state.revoked || state.leader === peer || unowned)) return x.refuse(270)
+  if (!x.asked(271, state.revoked || state.leader === peer || unowned)) return x.refuse(271)
   // it was granted again since
   if (!x.asked(
-    271,
+    272,
     state.revoked || !strict(x) || unowned || theirs >= Math.max(state.term, state.pledged),
-  )) return x.refuse(271)
-  if (x.asked(272, !state.revoked)) {
+  )) return x.refuse(272)
+  if (x.asked(273, !state.revoked)) {
     free(x, theirs)
-    if (x.asked(273, strict(x) && !drained)) {
+    if (x.asked(274, strict(x) && !drained)) {
       x.arm(stopping, config.acquireAfter)
     }
-    if (x.asked(274, state.revoking)) {
+    if (x.asked(275, state.revoking)) {
       handOver(x)
     }
   }
-  if (x.asked(275, strict(x))) {
+  if (x.asked(276, strict(x))) {
     skipTo(x, theirs)
   }
   acknowledge(x, 'OfRevoke', 0, peer)
 }
 
-/** spec/ticket.mu:918 */
+/** spec/ticket.mu:922 */
 function onAgainInInit(x: TicketWork): void {
   const { config, self, state } = x
-  if (x.asked(276, state.leader === self)) {
+  if (x.asked(277, state.leader === self)) {
     elect(x, 'Reacquire')
-  } else if (x.asked(277, state.asked === null && (state.vacant || state.revoking))) {
+  } else if (x.asked(278, state.asked === null && (state.vacant || state.revoking))) {
     elect(x, 'TicketLost')
-  } else if (x.asked(278, config.floating && state.committed < 0)) {
+  } else if (x.asked(279, config.floating && state.committed < 0)) {
     x.send(AskStatus$({ kind: 'AskStatus' }), others(x))
     x.arm(again, config.renewalFreq)
   } else {
@@ -1541,73 +1553,73 @@ function onAgainInInit(x: TicketWork): void {
   }
 }
 
-/** spec/ticket.mu:930 */
+/** spec/ticket.mu:934 */
 function onAgainInFollower(x: TicketWork): void {
   const { state } = x
   elect(x, state.reason)
 }
 
-/** spec/ticket.mu:931 */
+/** spec/ticket.mu:935 */
 function onAgainInLeader(x: TicketWork): void {
   repeat(x)
 }
 
-/** spec/ticket.mu:950 */
+/** spec/ticket.mu:954 */
 function onGrantTicket(x: TicketWork, { immediate }: GrantTicket): void {
   const { config, state } = x
-  if (x.asked(279, !isSite(x))) {
+  if (x.asked(280, !isSite(x))) {
     x.emit(Answered$({ kind: 'Answered', result: NoSite$({ kind: 'NoSite' }) }))
-  } else if (x.asked(280, isSilent(x))) {
+  } else if (x.asked(281, isSilent(x))) {
     x.emit(Declined$({ kind: 'Declined', obstacle: NoQuorum$({ kind: 'NoQuorum' }) }))
-  } else if (x.asked(281, state.leader !== null || state.revoking)) {
+  } else if (x.asked(282, state.leader !== null || state.revoking)) {
     x.emit(Answered$({ kind: 'Answered', result: Overgrant$({ kind: 'Overgrant' }) }))
   } else {
     x.emit(Answered$({ kind: 'Answered', result: More$({ kind: 'More' }) }))
-    state.forced = x.wrote(282, immediate && strict(x))
-    if (x.asked(283, immediate)) {
+    state.forced = x.wrote(283, immediate && strict(x))
+    if (x.asked(284, immediate)) {
       x.cancel(commit)
       x.cancel(stopping)
     } else {
-      x.arm(commit, delay(int(config.expire + config.acquireAfter, '215:18'), '964:9'))
+      x.arm(commit, delay(int(config.expire + config.acquireAfter, '215:18'), '968:9'))
     }
-    if (x.asked(284, state.phase !== 'Candidate')) {
+    if (x.asked(285, state.phase !== 'Candidate')) {
       elect(x, 'Admin')
     }
   }
 }
 
-/** spec/ticket.mu:970 */
+/** spec/ticket.mu:974 */
 function onRevokeTicket(x: TicketWork): void {
   const { config, self, state } = x
   const owner = state.leader
   matched: {
     {
-      if (x.asked(285, isSilent(x))) {
+      if (x.asked(286, isSilent(x))) {
         x.emit(Declined$({ kind: 'Declined', obstacle: NoQuorum$({ kind: 'NoQuorum' }) }))
         break matched
       }
     }
     if (owner === null) {
-      if (x.asked(286, !state.vacant && !state.revoking && !state.granted)) {
+      if (x.asked(287, !state.vacant && !state.revoking && !state.granted)) {
         x.emit(Answered$({ kind: 'Answered', result: Idle$({ kind: 'Idle' }) }))
         break matched
       }
     }
     if (owner === null) {
-      if (x.asked(287, !isSite(x))) {
+      if (x.asked(288, !isSite(x))) {
         x.emit(Delegate$({ kind: 'Delegate', command: 'ToRevoke', owners: config.sites, term: state.term }))
         break matched
       }
     }
     if (owner !== null) {
-      if (x.asked(288, owner !== self)) {
+      if (x.asked(289, owner !== self)) {
         refer(x, 'ToRevoke', owner)
         break matched
       }
     }
     {
       revoke(x)
-      if (x.asked(289, state.revoking)) {
+      if (x.asked(290, state.revoking)) {
         x.emit(Answered$({ kind: 'Answered', result: Revoking$({ kind: 'Revoking' }) }))
       }
       break matched
@@ -1615,7 +1627,7 @@ function onRevokeTicket(x: TicketWork): void {
   }
 }
 
-/** spec/ticket.mu:989 */
+/** spec/ticket.mu:993 */
 function onReleaseTicket(x: TicketWork): void {
   const { self, state } = x
   const owner = state.leader
@@ -1625,13 +1637,13 @@ function onReleaseTicket(x: TicketWork): void {
       break matched
     }
     if (owner !== null) {
-      if (x.asked(290, owner !== self)) {
+      if (x.asked(291, owner !== self)) {
         refer(x, 'ToRelease', owner)
         break matched
       }
     }
     {
-      if (x.asked(291, mayRelease(x))) {
+      if (x.asked(292, mayRelease(x))) {
         release(x)
       } else {
         x.emit(Declined$({ kind: 'Declined', obstacle: NoTaker$({ kind: 'NoTaker' }) }))
@@ -1641,15 +1653,15 @@ function onReleaseTicket(x: TicketWork): void {
   }
 }
 
-/** The sender asks again until it is completed. (spec/ticket.mu:1007) */
+/** The sender asks again until it is completed. (spec/ticket.mu:1011) */
 function onForward(x: TicketWork, { command, term: theirs }: Forward, peer: NodeId): void {
   const { self, state } = x
-  if (!x.asked(292, isSite(x) && !isSilent(x))) return x.refuse(292) // it owns nothing
+  if (!x.asked(293, isSite(x) && !isSilent(x))) return x.refuse(293) // it owns nothing
   const ours = theirs >= state.committed &&
     (state.leader === self || command === 'ToRevoke' && state.leader === null && state.vacant)
-  if (x.asked(293, ours && command === 'ToRevoke')) {
+  if (x.asked(294, ours && command === 'ToRevoke')) {
     revoke(x)
-  } else if (x.asked(294, ours && mayRelease(x))) {
+  } else if (x.asked(295, ours && mayRelease(x))) {
     release(x)
   }
   const progress: Progress = command === 'ToRevoke'
@@ -1660,12 +1672,12 @@ function onForward(x: TicketWork, { command, term: theirs }: Forward, peer: Node
 
 /**
  * boothd leaves the ticket to its site when it exits, and so does a floating member. Otherwise the owner hands it over.
- * (spec/ticket.mu:1020)
+ * (spec/ticket.mu:1024)
  */
 function onShutDown(x: TicketWork): void {
   const { config, self, state } = x
-  state.leaving = x.wrote(295, true)
-  if (x.asked(296, strict(x) && !config.floating && state.leader === self)) {
+  state.leaving = x.wrote(296, true)
+  if (x.asked(297, strict(x) && !config.floating && state.leader === self)) {
     drain(x)
   } else {
     exit(x)
@@ -1895,14 +1907,14 @@ function elect(x: TicketWork, why: Reason): void {
   }
 }
 
-/** A term is new when the one before had an owner. (spec/ticket.mu:587) */
+/** A term is new when the one before had an owner. (spec/ticket.mu:591) */
 function campaign(x: TicketWork, why: Reason): void {
   const { config, self, state } = x
   state.consulting = x.wrote(66, false)
   if (x.asked(67, state.committed >= state.term)) {
-    state.term = x.wrote(68, int(state.term + 1, '589:36'))
+    state.term = x.wrote(68, int(state.term + 1, '593:36'))
   }
-  state.term = x.wrote(69, Math.max(state.term, int(state.spent + 1, '590:23')))
+  state.term = x.wrote(69, Math.max(state.term, int(state.spent + 1, '594:23')))
   x.become(70, 'Candidate')
   state.leader = x.wrote(71, null)
   state.votedFor = x.wrote(72, self)
@@ -1914,7 +1926,7 @@ function campaign(x: TicketWork, why: Reason): void {
   x.arm(again, config.timeout)
 }
 
-/** That term may have had an owner, so the next election is for a later one. (spec/ticket.mu:603) */
+/** That term may have had an owner, so the next election is for a later one. (spec/ticket.mu:607) */
 function skipTo(x: TicketWork, theirs: number): void {
   const { state } = x
   state.term = x.wrote(75, Math.max(state.term, theirs))
@@ -1923,7 +1935,7 @@ function skipTo(x: TicketWork, theirs: number): void {
   }
 }
 
-/** spec/ticket.mu:626 */
+/** spec/ticket.mu:630 */
 function reject(x: TicketWork, why: Refusal, peer: NodeId): void {
   const { state } = x
   x.send(
@@ -1932,20 +1944,20 @@ function reject(x: TicketWork, why: Refusal, peer: NodeId): void {
       result: why,
       leader: state.leader,
       term: state.term,
-      validFor: x.left('spec/ticket.mu:629:72', expires),
+      validFor: x.left('spec/ticket.mu:633:72', expires),
     }),
     peer,
   )
 }
 
-/** spec/ticket.mu:631 */
+/** spec/ticket.mu:635 */
 function spend(x: TicketWork, choice: NodeId): void {
   const { state } = x
   state.spent = x.wrote(78, state.term)
   state.spentOn = x.wrote(79, choice)
 }
 
-/** Once in each term. Who waits for an election of its own lets this one end first. (spec/ticket.mu:637) */
+/** Once in each term. Who waits for an election of its own lets this one end first. (spec/ticket.mu:641) */
 function vote(x: TicketWork, peer: NodeId, theirs: number): void {
   const { config, self, state } = x
   const newer = theirs > state.term
@@ -1981,11 +1993,11 @@ function vote(x: TicketWork, peer: NodeId, theirs: number): void {
   }
 }
 
-/** spec/ticket.mu:731 */
+/** spec/ticket.mu:735 */
 function win(x: TicketWork): void {
   const { config, self, state } = x
   const safe = !has(state.armed, commit) || subset(config.sites, keysOf(state.votes))
-  const waits = x.left('spec/ticket.mu:734:17', commit)
+  const waits = x.left('spec/ticket.mu:738:17', commit)
   const vouched = state.forced
   x.emit(Elected$({
     kind: 'Elected',
@@ -2001,36 +2013,36 @@ function win(x: TicketWork): void {
   state.revoked = x.wrote(94, false)
   state.committed = x.wrote(95, state.term)
   if (x.asked(96, !safe)) {
-    x.arm(commit, delay(waits, '743:19'))
+    x.arm(commit, delay(waits, '747:19'))
   }
   x.arm(
     expires,
     delay(
       strict(x)
-        ? int(config.expire - div(int(2 * config.expire, '744:54'), config.drift, '744:54'), '744:38')
+        ? int(config.expire - div(int(2 * config.expire, '748:54'), config.drift, '748:54'), '748:38')
         : config.expire,
-      '744:5',
+      '748:5',
     ),
   )
   beat(x)
 }
 
-/** spec/ticket.mu:748 */
+/** spec/ticket.mu:752 */
 function beat(x: TicketWork): void {
   const { config, state } = x
   if (x.asked(97, strict(x))) {
     state.takers = x.wrote(98, keepPairs(state.takers, (n, last2) => last2 === state.round))
-    state.round = x.wrote(99, mod(int(state.round + 1, '751:17'), config.rounds, '751:16'))
+    state.round = x.wrote(99, mod(int(state.round + 1, '755:17'), config.rounds, '755:16'))
     x.arm(
       pledge,
-      delay(int(config.expire - div(int(2 * config.expire, '219:34'), config.drift, '219:34'), '219:18'), '752:7'),
+      delay(int(config.expire - div(int(2 * config.expire, '219:34'), config.drift, '219:34'), '219:18'), '756:7'),
     )
   }
   ask(x, 'OfHeartbeat')
   say(x, 'OfHeartbeat', others(x))
 }
 
-/** spec/ticket.mu:758 */
+/** spec/ticket.mu:762 */
 function ask(x: TicketWork, what: Request): void {
   const { config, self, state } = x
   state.asked = x.wrote(100, what)
@@ -2040,30 +2052,30 @@ function ask(x: TicketWork, what: Request): void {
   x.arm(again, config.timeout)
 }
 
-/** spec/ticket.mu:766 */
+/** spec/ticket.mu:770 */
 function say(x: TicketWork, what: Request, whom: SortedSet<NodeId>): void {
   const { config, state } = x
   if (what === 'OfHeartbeat') {
-    const valid: number = strict(x) ? config.expire : x.left('spec/ticket.mu:769:57', expires)
+    const valid: number = strict(x) ? config.expire : x.left('spec/ticket.mu:773:57', expires)
     x.send(Heartbeat$({ kind: 'Heartbeat', term: state.term, validFor: valid, round: state.round }), whom)
   } else if (what === 'OfUpdate') {
-    x.send(Update$({ kind: 'Update', term: state.term, validFor: x.left('spec/ticket.mu:772:47', expires) }), whom)
+    x.send(Update$({ kind: 'Update', term: state.term, validFor: x.left('spec/ticket.mu:776:47', expires) }), whom)
   } else {
     x.send(Revoke$({ kind: 'Revoke', term: state.term, drained: strict(x) }), whom)
   }
 }
 
-/** With one confirmed owner, no forgotten lease matters. (spec/ticket.mu:813) */
+/** With one confirmed owner, no forgotten lease matters. (spec/ticket.mu:817) */
 function recover(x: TicketWork): void {
   const { state } = x
   state.complete = x.wrote(104, strict(x))
   x.cancel(amnesia)
 }
 
-/** A majority takes this site for the owner, for another lease. (spec/ticket.mu:819) */
+/** A majority takes this site for the owner, for another lease. (spec/ticket.mu:823) */
 function confirm(x: TicketWork): void {
   const { config, state } = x
-  x.arm(expires, delay(strict(x) ? x.left('spec/ticket.mu:820:38', pledge) : config.expire, '820:5'))
+  x.arm(expires, delay(strict(x) ? x.left('spec/ticket.mu:824:38', pledge) : config.expire, '824:5'))
   x.cancel(pledge)
   state.confirmed = x.wrote(105, true)
   state.forced = x.wrote(106, false)
@@ -2084,21 +2096,21 @@ function confirm(x: TicketWork): void {
   }
 }
 
-/** spec/ticket.mu:839 */
+/** spec/ticket.mu:843 */
 function commitTicket(x: TicketWork): void {
   const { state } = x
   // another site may own it, or not have stopped yet
   if (!x.asked(111, state.confirmed && !has(state.armed, commit) && !has(state.armed, stopping))) return
   // it is being handed over
   if (!x.asked(112, !state.revoking && !state.leaving && !state.releasing && !state.retired)) return
-  if (!x.asked(113, !strict(x) || x.left('spec/ticket.mu:842:26', expires) > 0)) return // the lease is over
+  if (!x.asked(113, !strict(x) || x.left('spec/ticket.mu:846:26', expires) > 0)) return // the lease is over
   if (x.asked(114, !state.granted)) {
     x.emit(Answered$({ kind: 'Answered', result: Success$({ kind: 'Success' }) }))
   }
   write(x, true)
 }
 
-/** spec/ticket.mu:887 */
+/** spec/ticket.mu:891 */
 function acknowledge(x: TicketWork, request: Request, number2: number, peer: NodeId): void {
   const { state } = x
   if (!x.asked(115, !has(state.armed, hold))) return // resources may still be active here
@@ -2116,7 +2128,7 @@ function acknowledge(x: TicketWork, request: Request, number2: number, peer: Nod
   )
 }
 
-/** spec/ticket.mu:908 */
+/** spec/ticket.mu:912 */
 function free(x: TicketWork, last2: number): void {
   const { state } = x
   state.committed = x.wrote(116, last2)
@@ -2126,7 +2138,7 @@ function free(x: TicketWork, last2: number): void {
   write(x, false)
 }
 
-/** spec/ticket.mu:933 */
+/** spec/ticket.mu:937 */
 function repeat(x: TicketWork): void {
   const { config, state } = x
   const what = state.asked
@@ -2134,7 +2146,7 @@ function repeat(x: TicketWork): void {
     // everybody has answered
   } else {
     if (x.asked(119, state.retry < config.retries)) {
-      state.retry = x.wrote(120, int(state.retry + 1, '937:18'))
+      state.retry = x.wrote(120, int(state.retry + 1, '941:18'))
       say(x, what, without(members(x), state.acked))
       x.arm(again, config.timeout)
     } else {
@@ -2148,7 +2160,7 @@ function repeat(x: TicketWork): void {
   }
 }
 
-/** spec/ticket.mu:983 */
+/** spec/ticket.mu:987 */
 function revoke(x: TicketWork): void {
   const { state } = x
   if (!x.asked(124, !state.revoking)) return // it is under way
@@ -2156,7 +2168,7 @@ function revoke(x: TicketWork): void {
   drain(x)
 }
 
-/** spec/ticket.mu:998 */
+/** spec/ticket.mu:1002 */
 function refer(x: TicketWork, command: Command, owner: NodeId): void {
   const { config, state } = x
   if (x.asked(126, config.assisted)) {
@@ -2166,20 +2178,20 @@ function refer(x: TicketWork, command: Command, owner: NodeId): void {
   }
 }
 
-/** spec/ticket.mu:1025 */
+/** spec/ticket.mu:1029 */
 function drain(x: TicketWork): void {
   const { config, state } = x
   // the grant in the cluster has to be renewed first
   if (!x.asked(127, !(strict(x) && has(state.armed, inherited)))) return
   if (x.asked(128, state.granted && config.reports)) {
-    x.emit(DrainTicket$({ kind: 'DrainTicket', term: state.term, validFor: x.left('spec/ticket.mu:1028:40', expires) }))
+    x.emit(DrainTicket$({ kind: 'DrainTicket', term: state.term, validFor: x.left('spec/ticket.mu:1032:40', expires) }))
   } else if (x.asked(129, state.granted)) {
     write(x, false)
   }
   handOver(x)
 }
 
-/** Completes whatever waited for the resources to stop. (spec/ticket.mu:1036) */
+/** Completes whatever waited for the resources to stop. (spec/ticket.mu:1040) */
 function handOver(x: TicketWork): void {
   const { config, self, state } = x
   if (!x.asked(130, !state.active)) return // resources may still be active
@@ -2197,11 +2209,11 @@ function handOver(x: TicketWork): void {
         abstain,
         delay(
           int(int(config.timeout * int(config.retries + 1, '229:37'), '229:19') + config.timeout, '229:19'),
-          '1047:24',
+          '1051:24',
         ),
       )
     }
-    state.term = x.wrote(135, int(state.term + 1, '1049:15'))
+    state.term = x.wrote(135, int(state.term + 1, '1053:15'))
     x.emit(HandedOver$({ kind: 'HandedOver' }))
   }
   if (x.asked(136, state.revoking && state.revoked && state.asked === null)) {
@@ -2214,7 +2226,7 @@ function handOver(x: TicketWork): void {
   exit(x)
 }
 
-/** spec/ticket.mu:1061 */
+/** spec/ticket.mu:1065 */
 function endRevoke(x: TicketWork, result: Result): void {
   const { state } = x
   if (x.asked(138, state.revoking)) {
@@ -2228,7 +2240,7 @@ function endRevoke(x: TicketWork, result: Result): void {
 
 /**
  * The member may still wait for another ticket: it votes meanwhile, but stands in no election.
- * (spec/ticket.mu:1068)
+ * (spec/ticket.mu:1072)
  */
 function exit(x: TicketWork): void {
   const { state } = x
@@ -2281,7 +2293,16 @@ function precedes({ config }: TicketGiven, a: NodeId, b: NodeId): boolean {
     : a < b
 }
 
-/** While one of these is silent, the election takes its time. (spec/ticket.mu:676) */
+/**
+ * A former owner whose resources may still be active takes the ticket back whatever it bids, to release it when they have stopped.
+ * (spec/ticket.mu:570)
+ */
+function isStopping(x: TicketReading): boolean {
+  const { state } = x
+  return strict(x) && state.active && state.reason === 'Reacquire'
+}
+
+/** While one of these is silent, the election takes its time. (spec/ticket.mu:680) */
 function awaited(x: TicketReading): SortedSet<NodeId> {
   const { config, self, state } = x
   return !strict(x)
@@ -2289,14 +2310,14 @@ function awaited(x: TicketReading): SortedSet<NodeId> {
     : state.granted ? emptySet<NodeId>() : without(config.sites, setOf<NodeId>([state.former ?? self]))
 }
 
-/** spec/ticket.mu:684 */
+/** spec/ticket.mu:688 */
 function mine({ self, state }: TicketReading): number {
   return size(setOf<NodeId>(pairs(state.votes).filter(([n, choice]) => choice === self).map(([n, choice]) => n)))
 }
 
 /**
  * A blank member may have promised a lease to a site that does not answer, so it helps no new owner to a majority.
- * (spec/ticket.mu:810)
+ * (spec/ticket.mu:814)
  */
 function isSoleOwner(x: TicketReading): boolean {
   const { config, state } = x
@@ -2306,7 +2327,7 @@ function isSoleOwner(x: TicketReading): boolean {
     subset(config.sites, state.acked)
 }
 
-/** spec/ticket.mu:996 */
+/** spec/ticket.mu:1000 */
 function mayRelease({ config, state }: TicketReading): boolean {
   return state.phase === 'Leader' && (state.releasing || size(state.takers) !== 0 || !config.assisted)
 }
@@ -2438,84 +2459,84 @@ const sites: readonly Site[] = [
   /* 63 */ { kind: 'when', file, line: 560, column: 12, text: 'why == Admin or not consulting', reason: 'it has asked' },
   /* 64 */ { kind: 'assign', file, line: 561, column: 7, text: 'reason := why', field: 'reason' },
   /* 65 */ { kind: 'assign', file, line: 562, column: 7, text: 'consulting := true', field: 'consulting' },
-  /* 66 */ { kind: 'assign', file, line: 588, column: 5, text: 'consulting := false', field: 'consulting' },
-  /* 67 */ { kind: 'if', file, line: 589, column: 8, text: 'committed >= term' },
-  /* 68 */ { kind: 'assign', file, line: 589, column: 28, text: 'term := term + 1', field: 'term' },
-  /* 69 */ { kind: 'assign', file, line: 590, column: 5, text: 'term := max(term, spent + 1)', field: 'term' },
-  /* 70 */ { kind: 'assign', file, line: 591, column: 5, text: 'become Candidate', field: 'phase' },
-  /* 71 */ { kind: 'assign', file, line: 592, column: 5, text: 'leader := None', field: 'leader' },
-  /* 72 */ { kind: 'assign', file, line: 593, column: 5, text: 'votedFor := Some(self)', field: 'votedFor' },
-  /* 73 */ { kind: 'assign', file, line: 594, column: 5, text: 'votes := { self: self }', field: 'votes' },
-  /* 74 */ { kind: 'assign', file, line: 595, column: 5, text: 'reason := why', field: 'reason' },
-  /* 75 */ { kind: 'assign', file, line: 604, column: 5, text: 'term := max(term, theirs)', field: 'term' },
-  /* 76 */ { kind: 'if', file, line: 605, column: 8, text: 'strict()' },
-  /* 77 */ { kind: 'assign', file, line: 605, column: 19, text: 'committed := term', field: 'committed' },
-  /* 78 */ { kind: 'assign', file, line: 632, column: 5, text: 'spent := term', field: 'spent' },
-  /* 79 */ { kind: 'assign', file, line: 633, column: 5, text: 'spentOn := Some(choice)', field: 'spentOn' },
-  /* 80 */ { kind: 'if', file, line: 639, column: 8, text: 'newer' },
-  /* 81 */ { kind: 'assign', file, line: 640, column: 7, text: 'term := theirs', field: 'term' },
-  /* 82 */ { kind: 'assign', file, line: 641, column: 7, text: 'votedFor := None', field: 'votedFor' },
-  /* 83 */ { kind: 'assign', file, line: 643, column: 5, text: 'votedFor := if strict() and theirs <= spent then spentOn else Some(votedFor ?? peer)', field: 'votedFor' },
-  /* 84 */ { kind: 'if', file, line: 644, column: 8, text: 'strict() and theirs > spent and votedFor == Some(peer)' },
-  /* 85 */ { kind: 'if', file, line: 645, column: 8, text: 'not armed(expires)' },
-  /* 86 */ { kind: 'assign', file, line: 646, column: 7, text: 'leader := None', field: 'leader' },
-  /* 87 */ { kind: 'when', file, line: 652, column: 10, text: 'phase == Follower or phase == Candidate and newer', reason: 'nothing else was under way' },
-  /* 88 */ { kind: 'when', file, line: 653, column: 10, text: 'not armed(expires)', reason: 'its owner asks for it again' },
-  /* 89 */ { kind: 'assign', file, line: 654, column: 5, text: 'become Follower', field: 'phase' },
-  /* 90 */ { kind: 'if', file, line: 656, column: 8, text: 'self in config.sites' },
-  /* 91 */ { kind: 'if', file, line: 737, column: 8, text: 'strict()' },
-  /* 92 */ { kind: 'assign', file, line: 738, column: 5, text: 'become Leader', field: 'phase' },
-  /* 93 */ { kind: 'assign', file, line: 740, column: 5, text: 'forced := vouched', field: 'forced' },
-  /* 94 */ { kind: 'assign', file, line: 741, column: 5, text: 'revoked := false', field: 'revoked' },
-  /* 95 */ { kind: 'assign', file, line: 742, column: 5, text: 'committed := term', field: 'committed' },
-  /* 96 */ { kind: 'if', file, line: 743, column: 8, text: 'not safe' },
-  /* 97 */ { kind: 'if', file, line: 749, column: 8, text: 'strict()' },
-  /* 98 */ { kind: 'assign', file, line: 750, column: 7, text: 'takers := { n: last for n, last in takers where last == round }', field: 'takers' },
-  /* 99 */ { kind: 'assign', file, line: 751, column: 7, text: 'round := (round + 1) mod config.rounds', field: 'round' },
-  /* 100 */ { kind: 'assign', file, line: 759, column: 5, text: 'asked := Some(what)', field: 'asked' },
-  /* 101 */ { kind: 'assign', file, line: 760, column: 5, text: 'acked := { self }', field: 'acked' },
-  /* 102 */ { kind: 'assign', file, line: 761, column: 5, text: 'blanks := if isBlank() then { self } else {}', field: 'blanks' },
-  /* 103 */ { kind: 'assign', file, line: 762, column: 5, text: 'retry := 0', field: 'retry' },
-  /* 104 */ { kind: 'assign', file, line: 814, column: 5, text: 'complete := strict()', field: 'complete' },
-  /* 105 */ { kind: 'assign', file, line: 822, column: 5, text: 'confirmed := true', field: 'confirmed' },
-  /* 106 */ { kind: 'assign', file, line: 823, column: 5, text: 'forced := false', field: 'forced' },
-  /* 107 */ { kind: 'if', file, line: 829, column: 8, text: 'not willing' },
-  /* 108 */ { kind: 'assign', file, line: 829, column: 22, text: 'releasing := true', field: 'releasing' },
-  /* 109 */ { kind: 'if', file, line: 830, column: 8, text: 'revoking or leaving or releasing' },
-  /* 110 */ { kind: 'if', file, line: 832, column: 15, text: 'armed(commit) or armed(stopping)' },
-  /* 111 */ { kind: 'when', file, line: 840, column: 10, text: 'confirmed and not armed(commit) and not armed(stopping)', reason: 'another site may own it, or not have stopped yet' },
-  /* 112 */ { kind: 'when', file, line: 841, column: 10, text: 'not revoking and not leaving and not releasing and not retired', reason: 'it is being handed over' },
-  /* 113 */ { kind: 'when', file, line: 842, column: 10, text: 'not strict() or left(expires) > 0s', reason: 'the lease is over' },
-  /* 114 */ { kind: 'if', file, line: 843, column: 8, text: 'not granted' },
-  /* 115 */ { kind: 'when', file, line: 888, column: 10, text: 'not armed(hold)', reason: 'resources may still be active here' },
-  /* 116 */ { kind: 'assign', file, line: 909, column: 5, text: 'committed := last', field: 'committed' },
-  /* 117 */ { kind: 'assign', file, line: 910, column: 5, text: 'become Init', field: 'phase' },
-  /* 118 */ { kind: 'assign', file, line: 912, column: 5, text: 'revoked := true', field: 'revoked' },
-  /* 119 */ { kind: 'if', file, line: 936, column: 24, text: 'retry < config.retries' },
-  /* 120 */ { kind: 'assign', file, line: 937, column: 9, text: 'retry := retry + 1', field: 'retry' },
-  /* 121 */ { kind: 'assign', file, line: 941, column: 9, text: 'asked := None', field: 'asked' },
-  /* 122 */ { kind: 'if', file, line: 943, column: 12, text: 'what == OfHeartbeat' },
-  /* 123 */ { kind: 'if', file, line: 943, column: 51, text: 'what == OfRevoke and revoking' },
-  /* 124 */ { kind: 'when', file, line: 984, column: 10, text: 'not revoking', reason: 'it is under way' },
-  /* 125 */ { kind: 'assign', file, line: 985, column: 5, text: 'revoking := true', field: 'revoking' },
-  /* 126 */ { kind: 'if', file, line: 999, column: 8, text: 'config.assisted' },
-  /* 127 */ { kind: 'when', file, line: 1026, column: 10, text: 'not (strict() and armed(inherited))', reason: 'the grant in the cluster has to be renewed first' },
-  /* 128 */ { kind: 'if', file, line: 1027, column: 8, text: 'granted and config.reports' },
-  /* 129 */ { kind: 'if', file, line: 1029, column: 15, text: 'granted' },
-  /* 130 */ { kind: 'when', file, line: 1037, column: 10, text: 'not active', reason: 'resources may still be active' },
-  /* 131 */ { kind: 'if', file, line: 1040, column: 8, text: 'revoking and leader == Some(self)' },
-  /* 132 */ { kind: 'if', file, line: 1042, column: 15, text: '(leaving or releasing) and leader == Some(self)' },
-  /* 133 */ { kind: 'assign', file, line: 1045, column: 7, text: 'released := Some(term)', field: 'released' },
-  /* 134 */ { kind: 'if', file, line: 1047, column: 10, text: 'not leaving' },
-  /* 135 */ { kind: 'assign', file, line: 1049, column: 7, text: 'term := term + 1', field: 'term' },
-  /* 136 */ { kind: 'if', file, line: 1052, column: 8, text: 'revoking and revoked and asked == None' },
-  /* 137 */ { kind: 'if', file, line: 1057, column: 8, text: 'revoked and not strict()' },
-  /* 138 */ { kind: 'if', file, line: 1062, column: 8, text: 'revoking' },
-  /* 139 */ { kind: 'if', file, line: 1063, column: 8, text: 'revoking and result == Success' },
-  /* 140 */ { kind: 'assign', file, line: 1064, column: 5, text: 'revoking := false', field: 'revoking' },
-  /* 141 */ { kind: 'when', file, line: 1069, column: 10, text: 'leaving', reason: 'no shutdown waits' },
-  /* 142 */ { kind: 'assign', file, line: 1070, column: 5, text: 'leaving := false', field: 'leaving' },
-  /* 143 */ { kind: 'assign', file, line: 1071, column: 5, text: 'retired := true', field: 'retired' },
+  /* 66 */ { kind: 'assign', file, line: 592, column: 5, text: 'consulting := false', field: 'consulting' },
+  /* 67 */ { kind: 'if', file, line: 593, column: 8, text: 'committed >= term' },
+  /* 68 */ { kind: 'assign', file, line: 593, column: 28, text: 'term := term + 1', field: 'term' },
+  /* 69 */ { kind: 'assign', file, line: 594, column: 5, text: 'term := max(term, spent + 1)', field: 'term' },
+  /* 70 */ { kind: 'assign', file, line: 595, column: 5, text: 'become Candidate', field: 'phase' },
+  /* 71 */ { kind: 'assign', file, line: 596, column: 5, text: 'leader := None', field: 'leader' },
+  /* 72 */ { kind: 'assign', file, line: 597, column: 5, text: 'votedFor := Some(self)', field: 'votedFor' },
+  /* 73 */ { kind: 'assign', file, line: 598, column: 5, text: 'votes := { self: self }', field: 'votes' },
+  /* 74 */ { kind: 'assign', file, line: 599, column: 5, text: 'reason := why', field: 'reason' },
+  /* 75 */ { kind: 'assign', file, line: 608, column: 5, text: 'term := max(term, theirs)', field: 'term' },
+  /* 76 */ { kind: 'if', file, line: 609, column: 8, text: 'strict()' },
+  /* 77 */ { kind: 'assign', file, line: 609, column: 19, text: 'committed := term', field: 'committed' },
+  /* 78 */ { kind: 'assign', file, line: 636, column: 5, text: 'spent := term', field: 'spent' },
+  /* 79 */ { kind: 'assign', file, line: 637, column: 5, text: 'spentOn := Some(choice)', field: 'spentOn' },
+  /* 80 */ { kind: 'if', file, line: 643, column: 8, text: 'newer' },
+  /* 81 */ { kind: 'assign', file, line: 644, column: 7, text: 'term := theirs', field: 'term' },
+  /* 82 */ { kind: 'assign', file, line: 645, column: 7, text: 'votedFor := None', field: 'votedFor' },
+  /* 83 */ { kind: 'assign', file, line: 647, column: 5, text: 'votedFor := if strict() and theirs <= spent then spentOn else Some(votedFor ?? peer)', field: 'votedFor' },
+  /* 84 */ { kind: 'if', file, line: 648, column: 8, text: 'strict() and theirs > spent and votedFor == Some(peer)' },
+  /* 85 */ { kind: 'if', file, line: 649, column: 8, text: 'not armed(expires)' },
+  /* 86 */ { kind: 'assign', file, line: 650, column: 7, text: 'leader := None', field: 'leader' },
+  /* 87 */ { kind: 'when', file, line: 656, column: 10, text: 'phase == Follower or phase == Candidate and newer', reason: 'nothing else was under way' },
+  /* 88 */ { kind: 'when', file, line: 657, column: 10, text: 'not armed(expires)', reason: 'its owner asks for it again' },
+  /* 89 */ { kind: 'assign', file, line: 658, column: 5, text: 'become Follower', field: 'phase' },
+  /* 90 */ { kind: 'if', file, line: 660, column: 8, text: 'self in config.sites' },
+  /* 91 */ { kind: 'if', file, line: 741, column: 8, text: 'strict()' },
+  /* 92 */ { kind: 'assign', file, line: 742, column: 5, text: 'become Leader', field: 'phase' },
+  /* 93 */ { kind: 'assign', file, line: 744, column: 5, text: 'forced := vouched', field: 'forced' },
+  /* 94 */ { kind: 'assign', file, line: 745, column: 5, text: 'revoked := false', field: 'revoked' },
+  /* 95 */ { kind: 'assign', file, line: 746, column: 5, text: 'committed := term', field: 'committed' },
+  /* 96 */ { kind: 'if', file, line: 747, column: 8, text: 'not safe' },
+  /* 97 */ { kind: 'if', file, line: 753, column: 8, text: 'strict()' },
+  /* 98 */ { kind: 'assign', file, line: 754, column: 7, text: 'takers := { n: last for n, last in takers where last == round }', field: 'takers' },
+  /* 99 */ { kind: 'assign', file, line: 755, column: 7, text: 'round := (round + 1) mod config.rounds', field: 'round' },
+  /* 100 */ { kind: 'assign', file, line: 763, column: 5, text: 'asked := Some(what)', field: 'asked' },
+  /* 101 */ { kind: 'assign', file, line: 764, column: 5, text: 'acked := { self }', field: 'acked' },
+  /* 102 */ { kind: 'assign', file, line: 765, column: 5, text: 'blanks := if isBlank() then { self } else {}', field: 'blanks' },
+  /* 103 */ { kind: 'assign', file, line: 766, column: 5, text: 'retry := 0', field: 'retry' },
+  /* 104 */ { kind: 'assign', file, line: 818, column: 5, text: 'complete := strict()', field: 'complete' },
+  /* 105 */ { kind: 'assign', file, line: 826, column: 5, text: 'confirmed := true', field: 'confirmed' },
+  /* 106 */ { kind: 'assign', file, line: 827, column: 5, text: 'forced := false', field: 'forced' },
+  /* 107 */ { kind: 'if', file, line: 833, column: 8, text: 'not willing' },
+  /* 108 */ { kind: 'assign', file, line: 833, column: 22, text: 'releasing := true', field: 'releasing' },
+  /* 109 */ { kind: 'if', file, line: 834, column: 8, text: 'revoking or leaving or releasing' },
+  /* 110 */ { kind: 'if', file, line: 836, column: 15, text: 'armed(commit) or armed(stopping)' },
+  /* 111 */ { kind: 'when', file, line: 844, column: 10, text: 'confirmed and not armed(commit) and not armed(stopping)', reason: 'another site may own it, or not have stopped yet' },
+  /* 112 */ { kind: 'when', file, line: 845, column: 10, text: 'not revoking and not leaving and not releasing and not retired', reason: 'it is being handed over' },
+  /* 113 */ { kind: 'when', file, line: 846, column: 10, text: 'not strict() or left(expires) > 0s', reason: 'the lease is over' },
+  /* 114 */ { kind: 'if', file, line: 847, column: 8, text: 'not granted' },
+  /* 115 */ { kind: 'when', file, line: 892, column: 10, text: 'not armed(hold)', reason: 'resources may still be active here' },
+  /* 116 */ { kind: 'assign', file, line: 913, column: 5, text: 'committed := last', field: 'committed' },
+  /* 117 */ { kind: 'assign', file, line: 914, column: 5, text: 'become Init', field: 'phase' },
+  /* 118 */ { kind: 'assign', file, line: 916, column: 5, text: 'revoked := true', field: 'revoked' },
+  /* 119 */ { kind: 'if', file, line: 940, column: 24, text: 'retry < config.retries' },
+  /* 120 */ { kind: 'assign', file, line: 941, column: 9, text: 'retry := retry + 1', field: 'retry' },
+  /* 121 */ { kind: 'assign', file, line: 945, column: 9, text: 'asked := None', field: 'asked' },
+  /* 122 */ { kind: 'if', file, line: 947, column: 12, text: 'what == OfHeartbeat' },
+  /* 123 */ { kind: 'if', file, line: 947, column: 51, text: 'what == OfRevoke and revoking' },
+  /* 124 */ { kind: 'when', file, line: 988, column: 10, text: 'not revoking', reason: 'it is under way' },
+  /* 125 */ { kind: 'assign', file, line: 989, column: 5, text: 'revoking := true', field: 'revoking' },
+  /* 126 */ { kind: 'if', file, line: 1003, column: 8, text: 'config.assisted' },
+  /* 127 */ { kind: 'when', file, line: 1030, column: 10, text: 'not (strict() and armed(inherited))', reason: 'the grant in the cluster has to be renewed first' },
+  /* 128 */ { kind: 'if', file, line: 1031, column: 8, text: 'granted and config.reports' },
+  /* 129 */ { kind: 'if', file, line: 1033, column: 15, text: 'granted' },
+  /* 130 */ { kind: 'when', file, line: 1041, column: 10, text: 'not active', reason: 'resources may still be active' },
+  /* 131 */ { kind: 'if', file, line: 1044, column: 8, text: 'revoking and leader == Some(self)' },
+  /* 132 */ { kind: 'if', file, line: 1046, column: 15, text: '(leaving or releasing) and leader == Some(self)' },
+  /* 133 */ { kind: 'assign', file, line: 1049, column: 7, text: 'released := Some(term)', field: 'released' },
+  /* 134 */ { kind: 'if', file, line: 1051, column: 10, text: 'not leaving' },
+  /* 135 */ { kind: 'assign', file, line: 1053, column: 7, text: 'term := term + 1', field: 'term' },
+  /* 136 */ { kind: 'if', file, line: 1056, column: 8, text: 'revoking and revoked and asked == None' },
+  /* 137 */ { kind: 'if', file, line: 1061, column: 8, text: 'revoked and not strict()' },
+  /* 138 */ { kind: 'if', file, line: 1066, column: 8, text: 'revoking' },
+  /* 139 */ { kind: 'if', file, line: 1067, column: 8, text: 'revoking and result == Success' },
+  /* 140 */ { kind: 'assign', file, line: 1068, column: 5, text: 'revoking := false', field: 'revoking' },
+  /* 141 */ { kind: 'when', file, line: 1073, column: 10, text: 'leaving', reason: 'no shutdown waits' },
+  /* 142 */ { kind: 'assign', file, line: 1074, column: 5, text: 'leaving := false', field: 'leaving' },
+  /* 143 */ { kind: 'assign', file, line: 1075, column: 5, text: 'retired := true', field: 'retired' },
   /* 144 */ { kind: 'if', file, line: 250, column: 8, text: 'config.volatile or config.floating' },
   /* 145 */ { kind: 'when', file, line: 251, column: 10, text: 'not config.floating', reason: 'it waits for what the cluster knows' },
   /* 146 */ { kind: 'if', file, line: 252, column: 8, text: 'leader is Some(_) or revoked or vacant and not isSite()' },
@@ -2583,92 +2604,93 @@ const sites: readonly Site[] = [
   /* 208 */ { kind: 'where', file, line: 473, column: 23, text: 'one == self' },
   /* 209 */ { kind: 'if', file, line: 528, column: 8, text: 'strict() or config.acquireAfter == 0s' },
   /* 210 */ { kind: 'if', file, line: 532, column: 8, text: 'strict() and active' },
-  /* 211 */ { kind: 'when', file, line: 570, column: 10, text: 'consulting', reason: 'it is decided' },
-  /* 212 */ { kind: 'assign', file, line: 571, column: 5, text: 'consulting := false', field: 'consulting' },
-  /* 213 */ { kind: 'if', file, line: 575, column: 12, text: 'reason == Admin' },
-  /* 214 */ { kind: 'assign', file, line: 577, column: 11, text: 'forced := false', field: 'forced' },
-  /* 215 */ { kind: 'assign', file, line: 579, column: 11, text: 'reason := TicketLost', field: 'reason' },
-  /* 216 */ { kind: 'if', file, line: 581, column: 12, text: 'vacant or phase == Follower and not revoked' },
-  /* 217 */ { kind: 'when', file, line: 609, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 218 */ { kind: 'if', file, line: 615, column: 8, text: 'revoked and outdated' },
-  /* 219 */ { kind: 'if', file, line: 617, column: 15, text: 'owned and not givenAway' },
-  /* 220 */ { kind: 'if', file, line: 619, column: 15, text: 'theirs < term or strict() and armed(expires) and theirs <= pledged' },
-  /* 221 */ { kind: 'if', file, line: 621, column: 15, text: 'not armed(hold)' },
-  /* 222 */ { kind: 'when', file, line: 660, column: 10, text: 'choice is Some(_) and theirs == term', reason: 'it is not about this election' },
-  /* 223 */ { kind: 'assign', file, line: 661, column: 5, text: 'votes := { peer: choice ?? peer } + votes', field: 'votes' },
-  /* 224 */ { kind: 'if', file, line: 664, column: 8, text: 'open and outbids(rival, offer, precedes(peer, self)) and deferred <= config.retries' },
-  /* 225 */ { kind: 'assign', file, line: 665, column: 7, text: 'deferred := deferred + 1', field: 'deferred' },
-  /* 226 */ { kind: 'assign', file, line: 666, column: 7, text: 'votedFor := None', field: 'votedFor' },
-  /* 227 */ { kind: 'assign', file, line: 667, column: 7, text: 'committed := term', field: 'committed' },
-  /* 228 */ { kind: 'assign', file, line: 668, column: 7, text: 'become Follower', field: 'phase' },
-  /* 229 */ { kind: 'if', file, line: 670, column: 15, text: 'awaited() subset keys(votes) and 2 * mine() > size(members())' },
-  /* 230 */ { kind: 'when', file, line: 679, column: 10, text: 'choice == None and leader == Some(peer) and theirs == term and theirs >= pledged', reason: 'the election is over' },
-  /* 231 */ { kind: 'if', file, line: 687, column: 8, text: '2 * mine() > size(members())' },
-  /* 232 */ { kind: 'if', file, line: 691, column: 10, text: '2 * mine() == size(votes) or strict() and mine() < size(votes)' },
-  /* 233 */ { kind: 'assign', file, line: 691, column: 75, text: 'committed := term', field: 'committed' },
-  /* 234 */ { kind: 'assign', file, line: 692, column: 7, text: 'become Follower', field: 'phase' },
-  /* 235 */ { kind: 'assign', file, line: 693, column: 7, text: 'votedFor := None', field: 'votedFor' },
-  /* 236 */ { kind: 'where', file, line: 700, column: 15, text: 'strict() and result == TermOutdated and theirs < term' },
-  /* 237 */ { kind: 'where', file, line: 701, column: 23, text: 'one == self' },
-  /* 238 */ { kind: 'when', file, line: 702, column: 14, text: 'strict() and result == TermOutdated and theirs >= term', reason: 'it takes us for the owner, and will see' },
-  /* 239 */ { kind: 'where', file, line: 706, column: 23, text: 'strict() and reason == StepDown and former == Some(one)' },
-  /* 240 */ { kind: 'if', file, line: 711, column: 18, text: 'result == YouOutdated' },
-  /* 241 */ { kind: 'assign', file, line: 712, column: 9, text: 'become Init', field: 'phase' },
-  /* 242 */ { kind: 'assign', file, line: 714, column: 9, text: 'revoked := true', field: 'revoked' },
-  /* 243 */ { kind: 'if', file, line: 716, column: 12, text: 'granted' },
-  /* 244 */ { kind: 'assign', file, line: 720, column: 9, text: 'become Follower', field: 'phase' },
-  /* 245 */ { kind: 'assign', file, line: 721, column: 9, text: 'votedFor := None', field: 'votedFor' },
-  /* 246 */ { kind: 'if', file, line: 778, column: 8, text: 'config.assisted' },
-  /* 247 */ { kind: 'if', file, line: 785, column: 8, text: 'phase == Leader and request == OfHeartbeat and theirs == term and theirRound == round' },
-  /* 248 */ { kind: 'when', file, line: 788, column: 10, text: 'asked == Some(request) and (theirs == term or strict() and request == OfRevoke and theirs > term)', reason: 'nobody waits for it' },
-  /* 249 */ { kind: 'when', file, line: 790, column: 10, text: 'request != OfHeartbeat or owner == Some(self) and theirRound == round', reason: 'it is for another heartbeat' },
-  /* 250 */ { kind: 'when', file, line: 791, column: 10, text: 'request != OfHeartbeat or not strict() or left(pledge) > 0s and left(expires) > 0s', reason: 'the lease is over' },
-  /* 251 */ { kind: 'assign', file, line: 792, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
-  /* 252 */ { kind: 'if', file, line: 793, column: 8, text: 'blank and strict() and not confirmed' },
-  /* 253 */ { kind: 'assign', file, line: 793, column: 47, text: 'blanks := blanks + { peer }', field: 'blanks' },
-  /* 254 */ { kind: 'if', file, line: 794, column: 8, text: 'config.sites subset acked' },
-  /* 255 */ { kind: 'if', file, line: 795, column: 8, text: 'request == OfHeartbeat and isMajority(acked)' },
-  /* 256 */ { kind: 'if', file, line: 796, column: 10, text: 'isSoleOwner()' },
-  /* 257 */ { kind: 'if', file, line: 796, column: 46, text: 'armed(commit)' },
-  /* 258 */ { kind: 'if', file, line: 797, column: 15, text: 'request == OfUpdate and not granted' },
-  /* 259 */ { kind: 'if', file, line: 799, column: 15, text: 'request == OfRevoke and isMajority(acked)' },
-  /* 260 */ { kind: 'if', file, line: 802, column: 8, text: 'acked == members()' },
-  /* 261 */ { kind: 'assign', file, line: 803, column: 7, text: 'asked := None', field: 'asked' },
-  /* 262 */ { kind: 'when', file, line: 856, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 263 */ { kind: 'when', file, line: 858, column: 10, text: 'theirs > committed or theirs == committed and not revoked', reason: 'its term is over' },
-  /* 264 */ { kind: 'if', file, line: 859, column: 8, text: 'phase == Leader or strict() and other and armed(expires)' },
-  /* 265 */ { kind: 'if', file, line: 861, column: 15, text: 'other and theirs < term' },
-  /* 266 */ { kind: 'when', file, line: 870, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 267 */ { kind: 'when', file, line: 871, column: 10, text: 'theirs > committed or theirs == committed and not revoked', reason: 'its term is over' },
-  /* 268 */ { kind: 'if', file, line: 872, column: 8, text: 'leader is Some(_) and leader != Some(peer)' },
-  /* 269 */ { kind: 'when', file, line: 893, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 270 */ { kind: 'when', file, line: 896, column: 10, text: 'revoked or leader == Some(peer) or unowned', reason: 'it is not granted there' },
-  /* 271 */ { kind: 'when', file, line: 897, column: 10, text: 'revoked or not strict() or unowned or theirs >= max(term, pledged)', reason: 'it was granted again since' },
-  /* 272 */ { kind: 'if', file, line: 898, column: 8, text: 'not revoked' },
-  /* 273 */ { kind: 'if', file, line: 900, column: 10, text: 'strict() and not drained' },
-  /* 274 */ { kind: 'if', file, line: 901, column: 10, text: 'revoking' },
-  /* 275 */ { kind: 'if', file, line: 903, column: 8, text: 'strict()' },
-  /* 276 */ { kind: 'if', file, line: 919, column: 8, text: 'leader == Some(self)' },
-  /* 277 */ { kind: 'if', file, line: 921, column: 15, text: 'asked == None and (vacant or revoking)' },
-  /* 278 */ { kind: 'if', file, line: 923, column: 15, text: 'config.floating and committed < 0' },
-  /* 279 */ { kind: 'if', file, line: 951, column: 8, text: 'not isSite()' },
-  /* 280 */ { kind: 'if', file, line: 953, column: 15, text: 'isSilent()' },
-  /* 281 */ { kind: 'if', file, line: 955, column: 15, text: 'leader is Some(_) or revoking' },
-  /* 282 */ { kind: 'assign', file, line: 959, column: 7, text: 'forced := immediate and strict()', field: 'forced' },
-  /* 283 */ { kind: 'if', file, line: 960, column: 10, text: 'immediate' },
-  /* 284 */ { kind: 'if', file, line: 966, column: 10, text: 'phase != Candidate' },
-  /* 285 */ { kind: 'where', file, line: 972, column: 15, text: 'isSilent()' },
-  /* 286 */ { kind: 'where', file, line: 973, column: 18, text: 'not vacant and not revoking and not granted' },
-  /* 287 */ { kind: 'where', file, line: 974, column: 18, text: 'not isSite()' },
-  /* 288 */ { kind: 'where', file, line: 975, column: 25, text: 'owner != self' },
-  /* 289 */ { kind: 'if', file, line: 978, column: 12, text: 'revoking' },
-  /* 290 */ { kind: 'where', file, line: 992, column: 25, text: 'owner != self' },
-  /* 291 */ { kind: 'if', file, line: 993, column: 15, text: 'mayRelease()' },
-  /* 292 */ { kind: 'when', file, line: 1008, column: 10, text: 'isSite() and not isSilent()', reason: 'it owns nothing' },
-  /* 293 */ { kind: 'if', file, line: 1010, column: 8, text: 'ours and command == ToRevoke' },
-  /* 294 */ { kind: 'if', file, line: 1010, column: 58, text: 'ours and mayRelease()' },
-  /* 295 */ { kind: 'assign', file, line: 1021, column: 5, text: 'leaving := true', field: 'leaving' },
-  /* 296 */ { kind: 'if', file, line: 1022, column: 8, text: 'strict() and not config.floating and leader == Some(self)' },
+  /* 211 */ { kind: 'when', file, line: 573, column: 10, text: 'consulting', reason: 'it is decided' },
+  /* 212 */ { kind: 'assign', file, line: 574, column: 5, text: 'consulting := false', field: 'consulting' },
+  /* 213 */ { kind: 'where', file, line: 577, column: 21, text: 'isStopping()' },
+  /* 214 */ { kind: 'if', file, line: 579, column: 12, text: 'reason == Admin' },
+  /* 215 */ { kind: 'assign', file, line: 581, column: 11, text: 'forced := false', field: 'forced' },
+  /* 216 */ { kind: 'assign', file, line: 583, column: 11, text: 'reason := TicketLost', field: 'reason' },
+  /* 217 */ { kind: 'if', file, line: 585, column: 12, text: 'vacant or phase == Follower and not revoked' },
+  /* 218 */ { kind: 'when', file, line: 613, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 219 */ { kind: 'if', file, line: 619, column: 8, text: 'revoked and outdated' },
+  /* 220 */ { kind: 'if', file, line: 621, column: 15, text: 'owned and not givenAway' },
+  /* 221 */ { kind: 'if', file, line: 623, column: 15, text: 'theirs < term or strict() and armed(expires) and theirs <= pledged' },
+  /* 222 */ { kind: 'if', file, line: 625, column: 15, text: 'not armed(hold)' },
+  /* 223 */ { kind: 'when', file, line: 664, column: 10, text: 'choice is Some(_) and theirs == term', reason: 'it is not about this election' },
+  /* 224 */ { kind: 'assign', file, line: 665, column: 5, text: 'votes := { peer: choice ?? peer } + votes', field: 'votes' },
+  /* 225 */ { kind: 'if', file, line: 668, column: 8, text: 'open and outbids(rival, offer, precedes(peer, self)) and deferred <= config.retries' },
+  /* 226 */ { kind: 'assign', file, line: 669, column: 7, text: 'deferred := deferred + 1', field: 'deferred' },
+  /* 227 */ { kind: 'assign', file, line: 670, column: 7, text: 'votedFor := None', field: 'votedFor' },
+  /* 228 */ { kind: 'assign', file, line: 671, column: 7, text: 'committed := term', field: 'committed' },
+  /* 229 */ { kind: 'assign', file, line: 672, column: 7, text: 'become Follower', field: 'phase' },
+  /* 230 */ { kind: 'if', file, line: 674, column: 15, text: 'awaited() subset keys(votes) and 2 * mine() > size(members())' },
+  /* 231 */ { kind: 'when', file, line: 683, column: 10, text: 'choice == None and leader == Some(peer) and theirs == term and theirs >= pledged', reason: 'the election is over' },
+  /* 232 */ { kind: 'if', file, line: 691, column: 8, text: '2 * mine() > size(members())' },
+  /* 233 */ { kind: 'if', file, line: 695, column: 10, text: '2 * mine() == size(votes) or strict() and mine() < size(votes)' },
+  /* 234 */ { kind: 'assign', file, line: 695, column: 75, text: 'committed := term', field: 'committed' },
+  /* 235 */ { kind: 'assign', file, line: 696, column: 7, text: 'become Follower', field: 'phase' },
+  /* 236 */ { kind: 'assign', file, line: 697, column: 7, text: 'votedFor := None', field: 'votedFor' },
+  /* 237 */ { kind: 'where', file, line: 704, column: 15, text: 'strict() and result == TermOutdated and theirs < term' },
+  /* 238 */ { kind: 'where', file, line: 705, column: 23, text: 'one == self' },
+  /* 239 */ { kind: 'when', file, line: 706, column: 14, text: 'strict() and result == TermOutdated and theirs >= term', reason: 'it takes us for the owner, and will see' },
+  /* 240 */ { kind: 'where', file, line: 710, column: 23, text: 'strict() and reason == StepDown and former == Some(one)' },
+  /* 241 */ { kind: 'if', file, line: 715, column: 18, text: 'result == YouOutdated' },
+  /* 242 */ { kind: 'assign', file, line: 716, column: 9, text: 'become Init', field: 'phase' },
+  /* 243 */ { kind: 'assign', file, line: 718, column: 9, text: 'revoked := true', field: 'revoked' },
+  /* 244 */ { kind: 'if', file, line: 720, column: 12, text: 'granted' },
+  /* 245 */ { kind: 'assign', file, line: 724, column: 9, text: 'become Follower', field: 'phase' },
+  /* 246 */ { kind: 'assign', file, line: 725, column: 9, text: 'votedFor := None', field: 'votedFor' },
+  /* 247 */ { kind: 'if', file, line: 782, column: 8, text: 'config.assisted' },
+  /* 248 */ { kind: 'if', file, line: 789, column: 8, text: 'phase == Leader and request == OfHeartbeat and theirs == term and theirRound == round' },
+  /* 249 */ { kind: 'when', file, line: 792, column: 10, text: 'asked == Some(request) and (theirs == term or strict() and request == OfRevoke and theirs > term)', reason: 'nobody waits for it' },
+  /* 250 */ { kind: 'when', file, line: 794, column: 10, text: 'request != OfHeartbeat or owner == Some(self) and theirRound == round', reason: 'it is for another heartbeat' },
+  /* 251 */ { kind: 'when', file, line: 795, column: 10, text: 'request != OfHeartbeat or not strict() or left(pledge) > 0s and left(expires) > 0s', reason: 'the lease is over' },
+  /* 252 */ { kind: 'assign', file, line: 796, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
+  /* 253 */ { kind: 'if', file, line: 797, column: 8, text: 'blank and strict() and not confirmed' },
+  /* 254 */ { kind: 'assign', file, line: 797, column: 47, text: 'blanks := blanks + { peer }', field: 'blanks' },
+  /* 255 */ { kind: 'if', file, line: 798, column: 8, text: 'config.sites subset acked' },
+  /* 256 */ { kind: 'if', file, line: 799, column: 8, text: 'request == OfHeartbeat and isMajority(acked)' },
+  /* 257 */ { kind: 'if', file, line: 800, column: 10, text: 'isSoleOwner()' },
+  /* 258 */ { kind: 'if', file, line: 800, column: 46, text: 'armed(commit)' },
+  /* 259 */ { kind: 'if', file, line: 801, column: 15, text: 'request == OfUpdate and not granted' },
+  /* 260 */ { kind: 'if', file, line: 803, column: 15, text: 'request == OfRevoke and isMajority(acked)' },
+  /* 261 */ { kind: 'if', file, line: 806, column: 8, text: 'acked == members()' },
+  /* 262 */ { kind: 'assign', file, line: 807, column: 7, text: 'asked := None', field: 'asked' },
+  /* 263 */ { kind: 'when', file, line: 860, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 264 */ { kind: 'when', file, line: 862, column: 10, text: 'theirs > committed or theirs == committed and not revoked', reason: 'its term is over' },
+  /* 265 */ { kind: 'if', file, line: 863, column: 8, text: 'phase == Leader or strict() and other and armed(expires)' },
+  /* 266 */ { kind: 'if', file, line: 865, column: 15, text: 'other and theirs < term' },
+  /* 267 */ { kind: 'when', file, line: 874, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 268 */ { kind: 'when', file, line: 875, column: 10, text: 'theirs > committed or theirs == committed and not revoked', reason: 'its term is over' },
+  /* 269 */ { kind: 'if', file, line: 876, column: 8, text: 'leader is Some(_) and leader != Some(peer)' },
+  /* 270 */ { kind: 'when', file, line: 897, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 271 */ { kind: 'when', file, line: 900, column: 10, text: 'revoked or leader == Some(peer) or unowned', reason: 'it is not granted there' },
+  /* 272 */ { kind: 'when', file, line: 901, column: 10, text: 'revoked or not strict() or unowned or theirs >= max(term, pledged)', reason: 'it was granted again since' },
+  /* 273 */ { kind: 'if', file, line: 902, column: 8, text: 'not revoked' },
+  /* 274 */ { kind: 'if', file, line: 904, column: 10, text: 'strict() and not drained' },
+  /* 275 */ { kind: 'if', file, line: 905, column: 10, text: 'revoking' },
+  /* 276 */ { kind: 'if', file, line: 907, column: 8, text: 'strict()' },
+  /* 277 */ { kind: 'if', file, line: 923, column: 8, text: 'leader == Some(self)' },
+  /* 278 */ { kind: 'if', file, line: 925, column: 15, text: 'asked == None and (vacant or revoking)' },
+  /* 279 */ { kind: 'if', file, line: 927, column: 15, text: 'config.floating and committed < 0' },
+  /* 280 */ { kind: 'if', file, line: 955, column: 8, text: 'not isSite()' },
+  /* 281 */ { kind: 'if', file, line: 957, column: 15, text: 'isSilent()' },
+  /* 282 */ { kind: 'if', file, line: 959, column: 15, text: 'leader is Some(_) or revoking' },
+  /* 283 */ { kind: 'assign', file, line: 963, column: 7, text: 'forced := immediate and strict()', field: 'forced' },
+  /* 284 */ { kind: 'if', file, line: 964, column: 10, text: 'immediate' },
+  /* 285 */ { kind: 'if', file, line: 970, column: 10, text: 'phase != Candidate' },
+  /* 286 */ { kind: 'where', file, line: 976, column: 15, text: 'isSilent()' },
+  /* 287 */ { kind: 'where', file, line: 977, column: 18, text: 'not vacant and not revoking and not granted' },
+  /* 288 */ { kind: 'where', file, line: 978, column: 18, text: 'not isSite()' },
+  /* 289 */ { kind: 'where', file, line: 979, column: 25, text: 'owner != self' },
+  /* 290 */ { kind: 'if', file, line: 982, column: 12, text: 'revoking' },
+  /* 291 */ { kind: 'where', file, line: 996, column: 25, text: 'owner != self' },
+  /* 292 */ { kind: 'if', file, line: 997, column: 15, text: 'mayRelease()' },
+  /* 293 */ { kind: 'when', file, line: 1012, column: 10, text: 'isSite() and not isSilent()', reason: 'it owns nothing' },
+  /* 294 */ { kind: 'if', file, line: 1014, column: 8, text: 'ours and command == ToRevoke' },
+  /* 295 */ { kind: 'if', file, line: 1014, column: 58, text: 'ours and mayRelease()' },
+  /* 296 */ { kind: 'assign', file, line: 1025, column: 5, text: 'leaving := true', field: 'leaving' },
+  /* 297 */ { kind: 'if', file, line: 1026, column: 8, text: 'strict() and not config.floating and leader == Some(self)' },
 ]
 
 const rules: Rules<TicketConfig, TicketState> = {
@@ -2767,7 +2789,7 @@ export const Ticket: Machine<TicketConfig, TicketState, {
   kind: 'machine',
   name: 'Ticket',
   module: 'ticket',
-  hash: 'aaaa630e261acbb10eadd245e57b1a9068b8c58ee18524fc30cf9bb7265ef4e6',
+  hash: '73911470edcfbb928eea63f2396d846931d722c570a2fa8acfdd477675c17b6c',
   config: settings.fields,
   phases: ['Init', 'Follower', 'Candidate', 'Leader'],
   state: rules.state,

@@ -566,11 +566,15 @@ machine Ticket {
     }
   }
 
+  /// A former owner whose resources may still be active takes the ticket back whatever it bids, to release it when they have stopped.
+  fn isStopping(): bool = strict() and active and reason == Reacquire
+
   on Consulted(obstacle) {
     when consulting else "it is decided"
     consulting := false
     match obstacle {
       None => campaign(reason)
+      Some(_) where isStopping() => campaign(reason)
       Some(one) => {
         if reason == Admin {
           emit Declined(obstacle: one)
@@ -659,7 +663,7 @@ machine Ticket {
   on VoteFor(leader: choice, term: theirs, offer: rival) from peer in Candidate {
     when choice is Some(_) and theirs == term else "it is not about this election"
     votes := { peer: choice ?? peer } + votes
-    let open = reason != Admin and not granted and not revoking
+    let open = reason != Admin and not granted and not revoking and not isStopping()
     // The better bidder may reach no majority, so this site defers only so often.
     if open and outbids(rival, offer, precedes(peer, self)) and deferred <= config.retries {
       deferred := deferred + 1

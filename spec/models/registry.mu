@@ -234,7 +234,19 @@ model RegistryWithdrawsCut of RegistryWithdraws {
   always ownsWhileStopping: true
   within unmoved: no n in there: n.running
   leadsTo relinquished: exists m in first: m.Candidacy.bid == withdrawn ~> exists n in there: n.running
-  expect holds, distinct 57_434
+  expect holds, distinct 58_574
+}
+/// Its member restarts meanwhile, and the stop outlasts the search.
+model RegistryWithdrawsRestarts of RegistryWithdraws {
+  nodes here: 1 { stop: 9s }
+  world { reboots <= 1 }
+  always ownsWhileStopping: true
+  leadsTo relinquished: true ~> true
+  within owner:
+    Ownership.restarted subset { 1 } and (Ownership.restarted == {} or exists m in first: m.Candidacy.bid == withdrawn)
+  within stopping: exists n in here: n.running
+  sometimes moves: Ownership.restarted == { 1 } and exists m in first: m.Ticket.phase == Leader
+  expect holds, distinct 19_834
 }
 /// Both sites bid 0: nobody gets the ticket.
 model RegistryNoBids of RegistryWithdraws {

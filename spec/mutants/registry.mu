@@ -5,6 +5,7 @@ use ticket/candidacy: Candidacy
 use models/registry: RegistryElects,
   RegistryWithdraws,
   RegistryWithdrawsEarly,
+  RegistryWithdrawsRestarts,
   RegistryStays,
   RegistryRevokesCut,
   RegistryMoves,
@@ -29,6 +30,12 @@ mutant VotesTwice of Ticket on RegistrySplits {
 mutant ReleasesAtOnce of Ticket on RegistryWithdraws {
   change `when not active else "resources may still be active"` to `when releasing or not active else "it is a revoke"`
   caught by ownsWhileStopping
+}
+
+/// After a restart, a site that bids 0 leaves the ticket to expire while its resources still stop.
+mutant AbandonsRelease of Ticket on RegistryWithdrawsRestarts {
+  change `Some(_) where isStopping() => campaign(reason)` to ``
+  caught by runsAlone
 }
 
 /// A bid that becomes 0 during the election is overlooked.

@@ -13,12 +13,20 @@ export function printStatus(status: Status | MemberStatus): string {
   return rows.map(([name, value]) => `${name.padEnd(width)}  ${value}\n`).join('')
 }
 
-function memberRows({ address, uptime, tickets }: MemberStatus): (readonly [string, string])[] {
+function memberRows({
+  address,
+  uptime,
+  tickets,
+  tls = [],
+  replication = [],
+}: MemberStatus): (readonly [string, string])[] {
   return [
     ['booth member', `${address} (up ${(uptime / 1000).toFixed(1)} s)`],
     ...tickets.map(
       one => [`ticket ${one.ticket}`, `${one.granted ? '' : 'not '}granted here; owner ${printOwner(one)}`] as const,
     ),
+    ...tls.map(one => [`member ${one.address}`, one.connected ? 'connected' : 'NOT CONNECTED: see the log'] as const),
+    ...replication.map(line => ['replication', line] as const),
   ]
 }
 

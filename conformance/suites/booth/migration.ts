@@ -59,10 +59,9 @@ async function replaceOwner(lab: Lab, checks: Checks): Promise<void> {
   await a.signal('boothd', 'TERM')
   await checks.until('boothd has exited', () => !a.runs('boothd'))
   await a.daemon('member', ...cli, 'node', '--config', conf, '--state', '/var/lib/member')
-  await checks.until(
-    'Muster renews for a whole lease',
-    () => (a.log('member.log').match(/shop: granted here/g)?.length ?? 0) > 7,
-  )
+  const expires = async (): Promise<number> => Number((await a.run('crm_ticket', '-t', 'shop', '-G', 'expires')).output)
+  const inherited = await expires()
+  await checks.until('Muster renews for a whole lease', async () => (await expires()) > inherited + 35)
   checks.expect('shop has not stopped', !/^shop\tstop/m.test(a.log('agent-calls')), a.log('member.log'))
   checks.matches("boothd's attribute is taken over", (await client('geostore get replica')).output, /^current$/)
   await client('geostore set replica stale')

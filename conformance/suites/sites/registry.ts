@@ -75,6 +75,38 @@ async function siteSplits(sites: Sites): Promise<void> {
   await sites.stays(floatingExpire + 2)
 }
 
+/** The member restarts while the stop after a bid of 0 has failed. */
+async function restartsWhileReleasing(sites: Sites): Promise<void> {
+  const { a, b } = sites
+  sites.inject('shop-stop', 'exit 1')
+  await sites.succeeds(b, 'bid', '50')
+  sites.expect('--dry-run is refused', !(await sites.ticket(a, 'revoke', '--dry-run')).ok)
+  await sites.stays(takeover + 3, async () => {
+    await sites.succeeds(a, 'bid', '0')
+    await a.signal('member', 'KILL')
+    await sites.startMember(a)
+  })
+  sites.inject('shop-stop', '')
+  await sites.cleanUp()
+  await sites.runsAt([b])
+}
+
+/** The owner of a manual ticket loses its state folder. */
+async function manualWiped(sites: Sites): Promise<void> {
+  const { a, b } = sites
+  await a.signal('member', 'KILL')
+  await a.shell(`rm -r ${memberState}`)
+  await sites.startMember(a)
+  await sites.until(
+    'it finds its grant',
+    async () => (await sites.status(a))?.granted && (await sites.status(b))?.leader,
+  )
+  sites.expect('the other site is refused', !(await sites.ticket(b, 'grant')).ok)
+  await sites.succeeds(b, 'revoke')
+  await sites.succeeds(b, 'grant')
+  await sites.runsAt([b])
+}
+
 type Fault = (sites: Sites, host: Host) => Promise<() => Promise<unknown>>
 const cutting =
   (links: (host: Host, other: Host) => readonly (readonly [Host, Host])[]): Fault =>
@@ -148,6 +180,8 @@ const firstSeed = 1 + 20 * (Number(process.env.MUSTER_SEED ?? 1) - 1)
 
 export const registryScenarios: Readonly<Record<string, Scenario>> = {
   bids: { play: bids },
+  restarts_while_releasing: { play: restartsWhileReleasing },
+  manual_wiped: { play: manualWiped, manual: true },
   member_moves: { play: memberMoves, ...floating },
   site_splits: { play: siteSplits, nodes: 2, floating: true, fencing: false },
   pacemaker_bids: { play: bids, stack: 'pacemaker' },

@@ -20,6 +20,7 @@ export interface Layout {
   /** Its member is a cluster resource, at a floating address. */
   readonly floating?: boolean
   readonly fencing?: boolean
+  readonly manual?: boolean
   /** Of both sites, in place of the one with `shop`. */
   readonly cib?: string
 }
@@ -67,6 +68,7 @@ export class Sites {
       'renewal-freq = 3',
       'timeout = 500ms',
       'retries = 3',
+      ...(layout.manual ? ['mode = manual'] : []),
       `acquire-after = ${acquireAfter}`,
     ]
     this.lab.write('booth.conf', [...members, 'ticket = "shop"', ...times, ''].join('\n'))

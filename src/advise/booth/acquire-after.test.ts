@@ -36,6 +36,13 @@ fencing_topology n1: ipmi n2: ipmi pdu\nrsc_ticket k t: db loss-policy=fence\npr
   expect(findings).toEqual([])
 })
 
+test('a CIB without nodes approves nothing', () => {
+  const { conf } = readBoothConf('ticket = t\n', 'booth.conf')
+  const { root } = readPosted('<cib><configuration><nodes/><resources/><constraints/></configuration></cib>', 'cib')
+  const { margins, findings } = checkMargins(conf as BoothConf, 'cib', inputOf(root as Element, 0))
+  expect([margins, findings.map(one => one.severity)]).toEqual([[], ['error']])
+})
+
 test('the smallest value passes, and a second less does not', () => {
   expect(check('rsc_ticket k t: fs', 143).findings).toEqual([])
   expect(check('rsc_ticket k t: fs', 142).findings[0]?.hint).toContain('acquire-after = 143')

@@ -25,6 +25,12 @@ export function checkMargins(
   cib: string,
   input: PolicyInput,
 ): { readonly margins: readonly Margin[]; readonly findings: readonly Diagnostic[] } {
+  if (input.nodes.length === 0) {
+    const message = `${cib} lists no nodes, so acquire-after cannot be checked against it`
+    const hint = 'use the CIB of the running cluster: muster cib, or cibadmin --query'
+    const span = conf.tickets[0]?.at ?? conf.defaults.at
+    return { margins: [], findings: [{ severity: 'error', code: 'BC005', file: conf.file, span, message, hint }] }
+  }
   const stopTime = stopTimes(input)
   const margins: Margin[] = []
   const findings: Diagnostic[] = []

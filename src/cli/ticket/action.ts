@@ -9,6 +9,8 @@ export interface TicketOptions {
 export interface Action<Options = object> {
   /** As in a usage line: `TICKET NAME [VALUE]`. */
   readonly operands: string
+  /** The names of those flags. */
+  readonly flags?: readonly string[]
   /** An error that it throws is printed, with exit code 4. */
   readonly run: (operands: readonly string[], options: Options & TicketOptions, ask: Ask) => Promise<Outcome>
 }

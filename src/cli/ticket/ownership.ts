@@ -12,6 +12,7 @@ export const list: Action = {
 
 export const grant: Action<{ readonly immediate?: boolean }> = {
   operands: 'TICKET',
+  flags: ['immediate'],
   run: async ([ticket = ''], { immediate }, ask) =>
     outcomeOf(ticket, await ask({ do: 'ticket-grant', ticket, ...(immediate && { immediate }) })),
 }

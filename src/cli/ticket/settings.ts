@@ -4,6 +4,7 @@ import { outcomeOf } from './ownership.ts'
 
 export const bid: Action<{ readonly failback?: boolean }> = {
   operands: 'TICKET VALUE',
+  flags: ['failback'],
   run: async ([ticket = '', given = ''], { failback = false }, ask) => {
     if (given !== 'none' && !(/^\d+$/.test(given) && Number(given) <= largestBid))
       throw new Error(`a bid is a whole number from 0 to ${largestBid}, or none`)
@@ -14,6 +15,7 @@ export const bid: Action<{ readonly failback?: boolean }> = {
 
 export const attribute: Action<{ readonly delete?: boolean }> = {
   operands: 'TICKET [NAME] [VALUE]',
+  flags: ['delete'],
   run: async ([ticket = '', name, value], options, ask) => {
     if (options.delete && (name === undefined || value !== undefined)) throw new Error('--delete takes TICKET NAME')
     if (name !== undefined && (value !== undefined || options.delete))

@@ -14,6 +14,11 @@ const actions: Readonly<Record<string, Action>> = {
   replicate,
 }
 
+/** Releases accept `--immediate` with any action. */
+const ownFlags = Object.values(actions)
+  .flatMap(one => one.flags ?? [])
+  .filter(flag => flag !== 'immediate')
+
 /** Longer than a member waits for an election or a revoke. */
 const patience = 65_000
 
@@ -24,6 +29,9 @@ export async function run(name: string, operands: readonly string[], options: Ti
   const expected = action.operands.match(/\S+/g) ?? []
   if (operands.length > expected.length || operands.length < expected.filter(one => !one.startsWith('[')).length)
     return fail(`${name} takes ${action.operands || 'no ticket'}`)
+  const stray = ownFlags.find(flag => flag in options && !action.flags?.includes(flag))
+  if (stray)
+    return fail(`${name} takes no --${stray.replace(/[A-Z]/, letter => `-${letter.toLowerCase()}`)}; nothing was done`)
   const member = (request =>
     ask(controlPath(options.state), request, patience).catch((error: Error) => {
       throw new Error(`${options.state}: ${error.message}`)

@@ -39,8 +39,8 @@ export function ticketNode(
   }
   const positions = mapOf(known.map((one, i) => [one.id, i] as const))
   const prerequisites = new List(
-    ticket.prerequisites.map(({ automatic, name, equal, value }) =>
-      rec({ byOperator: !automatic, name, equal, value }),
+    (known.some(one => one.id === self && one.role === 'site') ? ticket.prerequisites : []).map(
+      ({ automatic, name, equal, value }) => rec({ byOperator: !automatic, name, equal, value }),
     ),
   )
   const configs: Readonly<Record<string, Readonly<Record<string, Value>>>> = {

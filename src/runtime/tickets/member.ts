@@ -37,6 +37,10 @@ export interface MemberStatus {
   /** Milliseconds. */
   readonly uptime: number
   readonly tickets: readonly TicketStatus[]
+  /** With TLS: the other members. */
+  readonly tls?: readonly { readonly address: string; readonly connected: boolean }[]
+  /** The latest result for each ticket and site. */
+  readonly replication?: readonly string[]
   readonly counters: Readonly<Record<string, number>>
 }
 

@@ -21,7 +21,7 @@ export interface Narration {
 export function narration(host: Host, nameOf: (id: NodeId) => string, log: Log): Narration {
   let handlerFailure: string | undefined
   let obstacle: string | null = null
-  let rivals = ''
+  let [rivals, written] = ['', '']
 
   function obstacleText(one: Obstacle): string {
     switch (one.kind) {
@@ -64,10 +64,13 @@ export function narration(host: Host, nameOf: (id: NodeId) => string, log: Log):
       const [owner] = viewOf(host).owners
       const texts = {
         granted: 'granted here',
-        standby: `waiting for its resources to stop, ${releaseCause()}`,
+        standby: `waiting for its resources to stop, ${releaseCause()}; a failed stop needs a cleanup in the cluster`,
         revoked: `not granted here; owner: ${owner === undefined ? 'none' : nameOf(owner)}`,
       }
-      log('ticket', `${texts[state]}, term ${term}`)
+      const text = `${texts[state]}, term ${term}`
+      // Renewals would bury the events.
+      if (text !== written) log('ticket', text)
+      written = text
     },
     handled: failure => {
       handlerFailure = failure

@@ -5,6 +5,7 @@ import type { Named, NodeId } from '../../core/machine.ts'
 import { rec } from '../../core/value.ts'
 import type { Assembly, ServedHost } from '../daemon/daemon.ts'
 import { type Cib, type Grant, openWriter } from './cib.ts'
+import { surveyMs } from './configure.ts'
 import { narration } from './narration.ts'
 import type { Site } from './site.ts'
 import { type TicketView, viewOf } from './view.ts'
@@ -92,6 +93,8 @@ export function serveTicket(
   const waiting = new Set<(answer?: Answer) => void>()
   let exit: (() => void) | undefined
   let running: AbortController | undefined
+  let cancelSearch: (() => void) | undefined
+  let closed = false
   // A host takes no signal before its first step, which waits for the member's other services.
   let begin = (): void => undefined
   const ready = new Promise<void>(resolve => (begin = resolve))
@@ -160,6 +163,8 @@ export function serveTicket(
       close: () => {
         begin()
         for (const take of waiting) take()
+        closed = true
+        cancelSearch?.()
         running?.abort()
         return writer?.close()
       },
@@ -169,6 +174,18 @@ export function serveTicket(
   void ready
     .then(importAttributes)
     .catch((error: Error) => log('cib', `its attributes cannot be read: ${error.message}`))
+
+  if (host.node.stack.name === 'ManualMember' && !options.floating) void ready.then(findManualGrant)
+
+  /** It never expires, so a member that has lost its state has to find it, however long its node is down. */
+  async function findManualGrant(): Promise<void> {
+    const cib = options.cib?.()
+    if (closed || !cib?.survey || cib.read) return
+    const found = await cib.survey().catch(() => undefined)
+    if (!found?.partition.quorate) cancelSearch = clock.after(surveyMs, findManualGrant)
+    else if (Object.hasOwn(found.grants, ticket)) host.hear(rec({ kind: 'GrantFound', term: 0, validFor: 0 }))
+    if (closed) cancelSearch?.()
+  }
 
   async function importAttributes(): Promise<void> {
     for (const [name, value] of (await options.cib?.().attributes?.(ticket))?.slice(0, mostAttributes) ?? [])
