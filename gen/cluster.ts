@@ -1237,50 +1237,50 @@ function onStart(x: ControllerWork): void {
 /** spec/cluster.mu:334 */
 function onInherited(x: ControllerWork, { probes }: Inherited): void {
   const { state } = x
-  state.inherited = x.wrote(142, probes)
+  state.inherited = x.wrote(144, probes)
 }
 
 /** spec/cluster.mu:335 */
 function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
   const { state } = x
-  state.replica = x.wrote(143, alter(state.replica, { cluster }))
+  state.replica = x.wrote(145, alter(state.replica, { cluster }))
 }
 
 /** What is delivered from here on may have gaps. (spec/cluster.mu:340) */
 function onTransitional(x: ControllerWork): void {
   const { state } = x
   suspend(x)
-  state.members = x.wrote(144, emptySet<NodeId>())
+  state.members = x.wrote(146, emptySet<NodeId>())
 }
 
 /** spec/cluster.mu:344 */
 function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   suspend(x)
-  state.ring = x.wrote(145, installed)
-  state.members = x.wrote(146, all)
+  state.ring = x.wrote(147, installed)
+  state.members = x.wrote(148, all)
 }
 
 /** spec/cluster.mu:356 */
 function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): void {
   const { self, state } = x
   state.doubted = x.wrote(
-    147,
+    149,
     union(union(state.doubted, migratable(state.replica.cluster.cib)), migratable(cluster.cib)),
   )
   configureOfController(x, cluster, changed)
-  if (!x.asked(148, size(state.members) !== 0)) return x.refuse(148) // the ring has ended
+  if (!x.asked(150, size(state.members) !== 0)) return x.refuse(150) // the ring has ended
   probeInherited(x)
-  if (x.asked(149, state.since === 0 && size(state.members) > 1)) {
-    state.since = x.wrote(150, state.ring.seq)
+  if (x.asked(151, state.since === 0 && size(state.members) > 1)) {
+    state.since = x.wrote(152, state.ring.seq)
   }
   state.seen = x.wrote(
-    151,
+    153,
     merge(state.seen, mapOf<NodeId, number>(state.members.items.map(n => [n, state.ring.seq] as const))),
   )
   for (const h of keepKeys(cluster.hosts, state.fenced).values) {
     state.replica = x.wrote(
-      152,
+      154,
       alter(state.replica, {
         cluster: alter(state.replica.cluster, {
           cib: alter(state.replica.cluster.cib, {
@@ -1295,7 +1295,7 @@ function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): 
       }),
     )
   }
-  state.fenced = x.wrote(153, emptySet<NodeId>())
+  state.fenced = x.wrote(155, emptySet<NodeId>())
   const cib = state.replica.cluster.cib
   const absences = mapOf<NodeId, Absence>(
     pairs(dropKeys(cluster.hosts, state.members)).filter(
@@ -1315,7 +1315,7 @@ function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): 
     absences,
     seen: dropKeys(state.seen, state.members),
   })
-  if (x.asked(154, size(state.doubted) !== 0)) {
+  if (x.asked(156, size(state.doubted) !== 0)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: InDoubt$({ kind: 'InDoubt', ring: state.ring, resources: state.doubted }),
@@ -1327,9 +1327,9 @@ function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): 
 /** spec/cluster.mu:401 */
 function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): void {
   const { self, state } = x
-  if (!x.asked(155, now !== state.quorate)) return x.refuse(155) // it is as it was
-  state.quorate = x.wrote(156, now)
-  if (x.asked(157, has(keysOf(state.reports), self))) {
+  if (!x.asked(157, now !== state.quorate)) return x.refuse(157) // it is as it was
+  state.quorate = x.wrote(158, now)
+  if (x.asked(159, has(keysOf(state.reports), self))) {
     x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now }) }))
   }
 }
@@ -1340,12 +1340,12 @@ function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announce
   matched: {
     if (word.kind === 'Brings') {
       const { ring: theirs, report } = word
-      if (x.asked(158, same(theirs, state.ring) && has(state.members, from2))) {
-        state.reports = x.wrote(159, put(state.reports, from2, report))
-        if (x.asked(160, from2 === self && report.quorate !== state.quorate)) {
+      if (x.asked(160, same(theirs, state.ring) && has(state.members, from2))) {
+        state.reports = x.wrote(161, put(state.reports, from2, report))
+        if (x.asked(162, from2 === self && report.quorate !== state.quorate)) {
           x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now: state.quorate }) }))
         }
-        if (x.asked(161, subset(state.members, keysOf(state.reports)))) {
+        if (x.asked(163, subset(state.members, keysOf(state.reports)))) {
           begin(x)
         }
         break matched
@@ -1353,16 +1353,16 @@ function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announce
     }
     if (word.kind === 'InDoubt') {
       const { ring: theirs2, resources } = word
-      if (x.asked(162, same(theirs2, state.ring))) {
-        state.doubts = x.wrote(163, union(state.doubts, resources))
+      if (x.asked(164, same(theirs2, state.ring))) {
+        state.doubts = x.wrote(165, union(state.doubts, resources))
         break matched
       }
     }
     if (word.kind === 'HasQuorum') {
       const { now } = word
-      if (x.asked(164, has(keysOf(state.reports), from2))) {
+      if (x.asked(166, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          165,
+          167,
           put(state.reports, from2, alter(valueAt(state.reports, from2, '415:53'), { quorate: now })),
         )
         break matched
@@ -1370,9 +1370,9 @@ function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announce
     }
     if (word.kind === 'Ran') {
       const { job, ending } = word
-      if (x.asked(166, has(keysOf(state.reports), from2))) {
+      if (x.asked(168, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          167,
+          169,
           put(
             state.reports,
             from2,
@@ -1386,9 +1386,9 @@ function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announce
     }
     if (word.kind === 'Fenced') {
       const { node, done: done2 } = word
-      if (x.asked(168, done2 && has(keysOf(state.reports), from2))) {
+      if (x.asked(170, done2 && has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          169,
+          171,
           put(
             state.reports,
             from2,
@@ -1405,8 +1405,8 @@ function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announce
             }),
           ),
         )
-        if (x.asked(170, from2 === self)) {
-          state.fenced = x.wrote(171, without(state.fenced, setOf<NodeId>([node])))
+        if (x.asked(172, from2 === self)) {
+          state.fenced = x.wrote(173, without(state.fenced, setOf<NodeId>([node])))
         }
         break matched
       }
@@ -1434,14 +1434,14 @@ function onAnnouncedInActing(x: ControllerWork, { word, from: from2 }: Announced
     }
     if (word.kind === 'Fenced') {
       const { node, done: done2 } = word
-      if (x.asked(172, done2)) {
+      if (x.asked(174, done2)) {
         fencedAt(x, node)
         break matched
       }
     }
     if (word.kind === 'Unfenced') {
       const { node: node2, done: done3 } = word
-      if (x.asked(173, done3)) {
+      if (x.asked(175, done3)) {
         unfencedAt(x, node2)
         break matched
       }
@@ -1453,9 +1453,9 @@ function onAnnouncedInActing(x: ControllerWork, { word, from: from2 }: Announced
     }
     if (word.kind === 'HasQuorum') {
       const { now } = word
-      if (x.asked(174, has(keysOf(state.reports), from2))) {
+      if (x.asked(176, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          175,
+          177,
           put(state.reports, from2, alter(valueAt(state.reports, from2, '487:9'), { quorate: now })),
         )
         recount(x)
@@ -1464,28 +1464,28 @@ function onAnnouncedInActing(x: ControllerWork, { word, from: from2 }: Announced
     }
     if (word.kind === 'CanReload') {
       const { place: asked, instances } = word
-      if (x.asked(176, same(get(state.comparing, from2), asked))) {
-        state.comparing = x.wrote(177, dropKeys(state.comparing, setOf<NodeId>([from2])))
-        state.reloadable = x.wrote(178, put(state.reloadable, from2, instances))
+      if (x.asked(178, same(get(state.comparing, from2), asked))) {
+        state.comparing = x.wrote(179, dropKeys(state.comparing, setOf<NodeId>([from2])))
+        state.reloadable = x.wrote(180, put(state.reloadable, from2, instances))
         break matched
       }
     }
     if (word.kind === 'Ticks') {
       const { now: now2 } = word
       state.replica = x.wrote(
-        179,
+        181,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { now: now2 }) }),
         }),
       )
-      if (x.asked(180, size(state.index.flying) === 0)) {
-        state.stale = x.wrote(181, true)
+      if (x.asked(182, size(state.index.flying) === 0)) {
+        state.stale = x.wrote(183, true)
       }
       break matched
     }
     if (word.kind === 'Enough') {
-      state.waits = x.wrote(182, false)
-      state.fresh = x.wrote(183, false)
+      state.waits = x.wrote(184, false)
+      state.fresh = x.wrote(185, false)
       break matched
     }
     {
@@ -1499,7 +1499,7 @@ function onAnnouncedInActing(x: ControllerWork, { word, from: from2 }: Announced
 /** spec/cluster.mu:574 */
 function onEnough(x: ControllerWork): void {
   const { self, state } = x
-  if (!x.asked(184, self === min(state.members, '575:18'))) return x.refuse(184) // the first member says it
+  if (!x.asked(186, self === min(state.members, '575:18'))) return x.refuse(186) // the first member says it
   x.emit(Announce$({ kind: 'Announce', word: Enough$({ kind: 'Enough' }) }))
 }
 
@@ -1507,7 +1507,7 @@ function onEnough(x: ControllerWork): void {
 function onClock(x: ControllerWork, { now }: Clock): void {
   const { self, state } = x
   // the first member says it
-  if (!x.asked(185, size(state.members) !== 0 && self === min(state.members, '581:36'))) return x.refuse(185)
+  if (!x.asked(187, size(state.members) !== 0 && self === min(state.members, '581:36'))) return x.refuse(187)
   x.emit(Announce$({ kind: 'Announce', word: Ticks$({ kind: 'Ticks', now }) }))
 }
 
@@ -1536,14 +1536,14 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'ConfirmFenced') {
       const { node: node2 } = order
-      if (x.asked(186, !has(state.members, node2))) {
+      if (x.asked(188, !has(state.members, node2))) {
         fencedAt(x, node2)
         break matched
       }
     }
     if (order.kind === 'Fence') {
       const { node: node3, action } = order
-      if (x.asked(187, has(keysOf(state.replica.cluster.hosts), node3))) {
+      if (x.asked(189, has(keysOf(state.replica.cluster.hosts), node3))) {
         orderFencing(x, node3, action, from2)
         break matched
       }
@@ -1563,7 +1563,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
       break matched
     }
   }
-  if (x.asked(188, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
+  if (x.asked(190, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
     go(x)
   }
 }
@@ -1571,16 +1571,16 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
 /** spec/cluster.mu:647 */
 function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
   const { state } = x
-  if (x.asked(189, !same(tickets, state.replica.cluster.cib.tickets))) {
-    state.stale = x.wrote(190, true)
+  if (x.asked(191, !same(tickets, state.replica.cluster.cib.tickets))) {
+    state.stale = x.wrote(192, true)
   }
   state.replica = x.wrote(
-    191,
+    193,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { tickets }) }),
     }),
   )
-  if (x.asked(192, state.phase === 'Acting')) {
+  if (x.asked(194, state.phase === 'Acting')) {
     go(x)
   }
 }
@@ -1588,10 +1588,10 @@ function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
 /** spec/cluster.mu:653 */
 function onAttributesAre(x: ControllerWork, { written }: AttributesAre): void {
   const { state } = x
-  if (!x.asked(193, !same(written, state.attributes))) return x.refuse(193) // nothing has changed
-  state.attributes = x.wrote(194, written)
-  state.stale = x.wrote(195, true)
-  if (x.asked(196, state.phase === 'Acting')) {
+  if (!x.asked(195, !same(written, state.attributes))) return x.refuse(195) // nothing has changed
+  state.attributes = x.wrote(196, written)
+  state.stale = x.wrote(197, true)
+  if (x.asked(198, state.phase === 'Acting')) {
     go(x)
   }
 }
@@ -1605,14 +1605,14 @@ function onParametersCompared(x: ControllerWork, { place: asked, reloadable: ins
 function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): void {
   const { state } = x
   configureOfController(x, cluster, changed)
-  if (!x.asked(197, state.phase === 'Acting')) return x.refuse(197) // only a ring that serves changes it
+  if (!x.asked(199, state.phase === 'Acting')) return x.refuse(199) // only a ring that serves changes it
   for (const [n, h] of pairs(keepKeys(cluster.hosts, keysOf(state.reports)))) {
     for (const job of only(
       valueAt(state.reports, n, '670:31').unprobed,
       j => has(changed, j.name) || !isConfigured(j, cluster.cib),
     ).items) {
       state.reports = x.wrote(
-        198,
+        200,
         put(
           state.reports,
           n,
@@ -1631,14 +1631,14 @@ function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): 
 /** spec/cluster.mu:715 */
 function onAsk(x: ControllerWork, { order }: Ask): void {
   const { config, state } = x
-  if (!x.asked(199, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(199) // it is for replication
+  if (!x.asked(201, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(201) // it is for replication
   x.arm(escalation, delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), '717:5'))
 }
 
 /** Only a shutdown that is blocked is given up. Actions have their own timeouts. (spec/cluster.mu:734) */
 function onEscalation(x: ControllerWork): void {
   const { config, state } = x
-  if (x.asked(200, state.phase === 'Acting' && underWay(x))) {
+  if (x.asked(202, state.phase === 'Acting' && underWay(x))) {
     x.arm(escalation, config.parting)
   } else {
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
@@ -1648,25 +1648,25 @@ function onEscalation(x: ControllerWork): void {
 
 /** spec/cluster.mu:743 */
 function onAnswer(x: ControllerWork, { id }: Answer): void {
-  if (!x.asked(201, id === farewell)) return x.refuse(201) // it is for the host
+  if (!x.asked(203, id === farewell)) return x.refuse(203) // it is for the host
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
 }
 
-/** spec/cluster.mu:955 */
+/** spec/cluster.mu:957 */
 function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
   // a recurring operation finds what it did before
-  if (!x.asked(202, job.interval === 0 || isNews(state.own, job, ending))) return x.refuse(202)
-  state.own = x.wrote(203, after(x, state.own, job, ending))
+  if (!x.asked(204, job.interval === 0 || isNews(state.own, job, ending))) return x.refuse(204)
+  state.own = x.wrote(205, after(x, state.own, job, ending))
   x.emit(Announce$({ kind: 'Announce', word: Ran$({ kind: 'Ran', job, ending }) }))
 }
 
-/** To fence a member ends the ring, so the announcement may come too late for it. (spec/cluster.mu:962) */
+/** To fence a member ends the ring, so the announcement may come too late for it. (spec/cluster.mu:964) */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
-  if (x.asked(204, done2 && action !== 'on')) {
-    state.fenced = x.wrote(205, union(state.fenced, setOf<NodeId>([node])))
+  if (x.asked(206, done2 && action !== 'on')) {
+    state.fenced = x.wrote(207, union(state.fenced, setOf<NodeId>([node])))
   }
 }
 
@@ -2377,24 +2377,27 @@ function fire(x: ControllerWork, id: number): void {
     }
     if (it.kind === 'Forgives') {
       const { host: h3, name: name2 } = it
+      if (x.asked(133, !same(forgiven(known(x, h3), name2), known(x, h3)))) {
+        state.partial = x.wrote(134, true)
+      }
       learn(x, h3, forgiven(known(x, h3), name2))
-      if (x.asked(133, h3 === place(x))) {
-        state.own = x.wrote(134, forgiven(state.own, name2))
+      if (x.asked(135, h3 === place(x))) {
+        state.own = x.wrote(136, forgiven(state.own, name2))
       }
       break matched
     }
     if (it.kind === 'Forgets') {
       const { host: h4, name: name3 } = it
       learn(x, h4, forgotten(known(x, h4), name3))
-      if (x.asked(135, h4 === place(x))) {
-        state.own = x.wrote(136, forgotten(state.own, name3))
+      if (x.asked(137, h4 === place(x))) {
+        state.own = x.wrote(138, forgotten(state.own, name3))
       }
       break matched
     }
     if (it.kind === 'Releases') {
       const { host: h5 } = it
-      if (x.asked(137, state.exposed)) {
-        if (x.asked(138, h5 === place(x))) {
+      if (x.asked(139, state.exposed)) {
+        if (x.asked(140, h5 === place(x))) {
           x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
           x.emit(Drain$({ kind: 'Drain' }))
         }
@@ -2404,22 +2407,22 @@ function fire(x: ControllerWork, id: number): void {
     if (it.kind === 'Releases') {
       const { host: h6 } = it
       state.replica = x.wrote(
-        139,
+        141,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, {
             cib: alter(state.replica.cluster.cib, {
               nodes: replaceAt(
                 state.replica.cluster.cib.nodes,
                 h6,
-                departed(itemAt(state.replica.cluster.cib.nodes, h6, '943:50')),
-                '943:9',
+                departed(itemAt(state.replica.cluster.cib.nodes, h6, '945:50')),
+                '945:9',
               ),
             }),
           }),
         }),
       )
-      if (!x.asked(140, h6 === place(x))) return // another node leaves
-      state.released = x.wrote(141, true)
+      if (!x.asked(142, h6 === place(x))) return // another node leaves
+      state.released = x.wrote(143, true)
       x.emit(Departing$({ kind: 'Departing', vacant: size(activeIn(state.own)) === 0 && size(state.inherited) === 0 }))
       x.emit(Ask$({ kind: 'Ask', id: farewell, order: Barrier$({ kind: 'Barrier' }) }))
       break matched
@@ -2669,79 +2672,81 @@ const sites: readonly Site[] = [
   /* 130 */ { kind: 'assign', file, line: 920, column: 9, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
   /* 131 */ { kind: 'when', file, line: 925, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
   /* 132 */ { kind: 'assign', file, line: 926, column: 9, text: 'own := unwatched(own, job)', field: 'own' },
-  /* 133 */ { kind: 'if', file, line: 931, column: 12, text: 'Some(h) == place()' },
-  /* 134 */ { kind: 'assign', file, line: 931, column: 33, text: 'own := forgiven(own, name)', field: 'own' },
-  /* 135 */ { kind: 'if', file, line: 935, column: 12, text: 'Some(h) == place()' },
-  /* 136 */ { kind: 'assign', file, line: 935, column: 33, text: 'own := forgotten(own, name)', field: 'own' },
-  /* 137 */ { kind: 'where', file, line: 938, column: 25, text: 'exposed' },
-  /* 138 */ { kind: 'if', file, line: 938, column: 39, text: 'Some(h) == place()' },
-  /* 139 */ { kind: 'assign', file, line: 943, column: 9, text: 'replica.cluster.cib.nodes[h] := departed(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 140 */ { kind: 'when', file, line: 944, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 141 */ { kind: 'assign', file, line: 945, column: 9, text: 'released := true', field: 'released' },
-  /* 142 */ { kind: 'assign', file, line: 334, column: 26, text: 'inherited := probes', field: 'inherited' },
-  /* 143 */ { kind: 'assign', file, line: 335, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
-  /* 144 */ { kind: 'assign', file, line: 342, column: 5, text: 'members := {}', field: 'members' },
-  /* 145 */ { kind: 'assign', file, line: 346, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 146 */ { kind: 'assign', file, line: 347, column: 5, text: 'members := all', field: 'members' },
-  /* 147 */ { kind: 'assign', file, line: 357, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
-  /* 148 */ { kind: 'when', file, line: 359, column: 10, text: 'members != {}', reason: 'the ring has ended' },
-  /* 149 */ { kind: 'if', file, line: 361, column: 8, text: 'since == 0 and size(members) > 1' },
-  /* 150 */ { kind: 'assign', file, line: 361, column: 43, text: 'since := ring.seq', field: 'since' },
-  /* 151 */ { kind: 'assign', file, line: 362, column: 5, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
-  /* 152 */ { kind: 'assign', file, line: 364, column: 7, text: 'replica.cluster.cib.nodes[h] := down(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 153 */ { kind: 'assign', file, line: 366, column: 5, text: 'fenced := {}', field: 'fenced' },
-  /* 154 */ { kind: 'if', file, line: 386, column: 8, text: 'doubted != {}' },
-  /* 155 */ { kind: 'when', file, line: 402, column: 10, text: 'now != quorate', reason: 'it is as it was' },
-  /* 156 */ { kind: 'assign', file, line: 403, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 157 */ { kind: 'if', file, line: 404, column: 8, text: 'self in keys(reports)' },
-  /* 158 */ { kind: 'where', file, line: 409, column: 36, text: 'theirs == ring and from in members' },
-  /* 159 */ { kind: 'assign', file, line: 410, column: 9, text: 'reports[from] := report', field: 'reports' },
-  /* 160 */ { kind: 'if', file, line: 411, column: 12, text: 'from == self and report.quorate != quorate' },
-  /* 161 */ { kind: 'if', file, line: 412, column: 12, text: 'members subset keys(reports)' },
-  /* 162 */ { kind: 'where', file, line: 414, column: 40, text: 'theirs == ring' },
-  /* 163 */ { kind: 'assign', file, line: 414, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
-  /* 164 */ { kind: 'where', file, line: 415, column: 28, text: 'from in keys(reports)' },
-  /* 165 */ { kind: 'assign', file, line: 415, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 166 */ { kind: 'where', file, line: 416, column: 30, text: 'from in keys(reports)' },
-  /* 167 */ { kind: 'assign', file, line: 416, column: 55, text: 'reports[from].own := after(reports[from].own, job, ending)', field: 'reports' },
-  /* 168 */ { kind: 'where', file, line: 417, column: 35, text: 'done and from in keys(reports)' },
-  /* 169 */ { kind: 'assign', file, line: 418, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
-  /* 170 */ { kind: 'if', file, line: 419, column: 12, text: 'from == self' },
-  /* 171 */ { kind: 'assign', file, line: 419, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 172 */ { kind: 'where', file, line: 483, column: 35, text: 'done' },
-  /* 173 */ { kind: 'where', file, line: 484, column: 34, text: 'done' },
-  /* 174 */ { kind: 'where', file, line: 486, column: 28, text: 'from in keys(reports)' },
-  /* 175 */ { kind: 'assign', file, line: 487, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 176 */ { kind: 'where', file, line: 490, column: 41, text: 'get(comparing, from) == Some(asked)' },
-  /* 177 */ { kind: 'assign', file, line: 491, column: 9, text: 'comparing := comparing - { from }', field: 'comparing' },
-  /* 178 */ { kind: 'assign', file, line: 492, column: 9, text: 'reloadable[from] := instances', field: 'reloadable' },
-  /* 179 */ { kind: 'assign', file, line: 495, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
-  /* 180 */ { kind: 'if', file, line: 496, column: 12, text: 'index.flying == {}' },
-  /* 181 */ { kind: 'assign', file, line: 496, column: 33, text: 'stale := true', field: 'stale' },
-  /* 182 */ { kind: 'assign', file, line: 499, column: 9, text: 'waits := false', field: 'waits' },
-  /* 183 */ { kind: 'assign', file, line: 500, column: 9, text: 'fresh := false', field: 'fresh' },
-  /* 184 */ { kind: 'when', file, line: 575, column: 10, text: 'self == min(members)', reason: 'the first member says it' },
-  /* 185 */ { kind: 'when', file, line: 581, column: 10, text: 'members != {} and self == min(members)', reason: 'the first member says it' },
-  /* 186 */ { kind: 'where', file, line: 593, column: 33, text: 'node not in members' },
-  /* 187 */ { kind: 'where', file, line: 594, column: 33, text: 'node in keys(replica.cluster.hosts)' },
-  /* 188 */ { kind: 'if', file, line: 600, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 189 */ { kind: 'if', file, line: 648, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
-  /* 190 */ { kind: 'assign', file, line: 648, column: 49, text: 'stale := true', field: 'stale' },
-  /* 191 */ { kind: 'assign', file, line: 649, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
-  /* 192 */ { kind: 'if', file, line: 650, column: 8, text: 'phase == Acting' },
-  /* 193 */ { kind: 'when', file, line: 654, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
-  /* 194 */ { kind: 'assign', file, line: 655, column: 5, text: 'attributes := written', field: 'attributes' },
-  /* 195 */ { kind: 'assign', file, line: 656, column: 5, text: 'stale := true', field: 'stale' },
-  /* 196 */ { kind: 'if', file, line: 657, column: 8, text: 'phase == Acting' },
-  /* 197 */ { kind: 'when', file, line: 667, column: 10, text: 'phase == Acting', reason: 'only a ring that serves changes it' },
-  /* 198 */ { kind: 'assign', file, line: 671, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
-  /* 199 */ { kind: 'when', file, line: 716, column: 10, text: 'order == Retire', reason: 'it is for replication' },
-  /* 200 */ { kind: 'if', file, line: 735, column: 8, text: 'phase == Acting and underWay()' },
-  /* 201 */ { kind: 'when', file, line: 744, column: 10, text: 'id == farewell', reason: 'it is for the host' },
-  /* 202 */ { kind: 'when', file, line: 956, column: 10, text: 'job.interval == 0 or isNews(own, job, ending)', reason: 'a recurring operation finds what it did before' },
-  /* 203 */ { kind: 'assign', file, line: 957, column: 5, text: 'own := after(own, job, ending)', field: 'own' },
-  /* 204 */ { kind: 'if', file, line: 963, column: 8, text: 'done and action != "on"' },
-  /* 205 */ { kind: 'assign', file, line: 963, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 133 */ { kind: 'if', file, line: 931, column: 12, text: 'forgiven(known(h), name) != known(h)' },
+  /* 134 */ { kind: 'assign', file, line: 931, column: 51, text: 'partial := true', field: 'partial' },
+  /* 135 */ { kind: 'if', file, line: 933, column: 12, text: 'Some(h) == place()' },
+  /* 136 */ { kind: 'assign', file, line: 933, column: 33, text: 'own := forgiven(own, name)', field: 'own' },
+  /* 137 */ { kind: 'if', file, line: 937, column: 12, text: 'Some(h) == place()' },
+  /* 138 */ { kind: 'assign', file, line: 937, column: 33, text: 'own := forgotten(own, name)', field: 'own' },
+  /* 139 */ { kind: 'where', file, line: 940, column: 25, text: 'exposed' },
+  /* 140 */ { kind: 'if', file, line: 940, column: 39, text: 'Some(h) == place()' },
+  /* 141 */ { kind: 'assign', file, line: 945, column: 9, text: 'replica.cluster.cib.nodes[h] := departed(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 142 */ { kind: 'when', file, line: 946, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 143 */ { kind: 'assign', file, line: 947, column: 9, text: 'released := true', field: 'released' },
+  /* 144 */ { kind: 'assign', file, line: 334, column: 26, text: 'inherited := probes', field: 'inherited' },
+  /* 145 */ { kind: 'assign', file, line: 335, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
+  /* 146 */ { kind: 'assign', file, line: 342, column: 5, text: 'members := {}', field: 'members' },
+  /* 147 */ { kind: 'assign', file, line: 346, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 148 */ { kind: 'assign', file, line: 347, column: 5, text: 'members := all', field: 'members' },
+  /* 149 */ { kind: 'assign', file, line: 357, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
+  /* 150 */ { kind: 'when', file, line: 359, column: 10, text: 'members != {}', reason: 'the ring has ended' },
+  /* 151 */ { kind: 'if', file, line: 361, column: 8, text: 'since == 0 and size(members) > 1' },
+  /* 152 */ { kind: 'assign', file, line: 361, column: 43, text: 'since := ring.seq', field: 'since' },
+  /* 153 */ { kind: 'assign', file, line: 362, column: 5, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
+  /* 154 */ { kind: 'assign', file, line: 364, column: 7, text: 'replica.cluster.cib.nodes[h] := down(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 155 */ { kind: 'assign', file, line: 366, column: 5, text: 'fenced := {}', field: 'fenced' },
+  /* 156 */ { kind: 'if', file, line: 386, column: 8, text: 'doubted != {}' },
+  /* 157 */ { kind: 'when', file, line: 402, column: 10, text: 'now != quorate', reason: 'it is as it was' },
+  /* 158 */ { kind: 'assign', file, line: 403, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 159 */ { kind: 'if', file, line: 404, column: 8, text: 'self in keys(reports)' },
+  /* 160 */ { kind: 'where', file, line: 409, column: 36, text: 'theirs == ring and from in members' },
+  /* 161 */ { kind: 'assign', file, line: 410, column: 9, text: 'reports[from] := report', field: 'reports' },
+  /* 162 */ { kind: 'if', file, line: 411, column: 12, text: 'from == self and report.quorate != quorate' },
+  /* 163 */ { kind: 'if', file, line: 412, column: 12, text: 'members subset keys(reports)' },
+  /* 164 */ { kind: 'where', file, line: 414, column: 40, text: 'theirs == ring' },
+  /* 165 */ { kind: 'assign', file, line: 414, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
+  /* 166 */ { kind: 'where', file, line: 415, column: 28, text: 'from in keys(reports)' },
+  /* 167 */ { kind: 'assign', file, line: 415, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 168 */ { kind: 'where', file, line: 416, column: 30, text: 'from in keys(reports)' },
+  /* 169 */ { kind: 'assign', file, line: 416, column: 55, text: 'reports[from].own := after(reports[from].own, job, ending)', field: 'reports' },
+  /* 170 */ { kind: 'where', file, line: 417, column: 35, text: 'done and from in keys(reports)' },
+  /* 171 */ { kind: 'assign', file, line: 418, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
+  /* 172 */ { kind: 'if', file, line: 419, column: 12, text: 'from == self' },
+  /* 173 */ { kind: 'assign', file, line: 419, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 174 */ { kind: 'where', file, line: 483, column: 35, text: 'done' },
+  /* 175 */ { kind: 'where', file, line: 484, column: 34, text: 'done' },
+  /* 176 */ { kind: 'where', file, line: 486, column: 28, text: 'from in keys(reports)' },
+  /* 177 */ { kind: 'assign', file, line: 487, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 178 */ { kind: 'where', file, line: 490, column: 41, text: 'get(comparing, from) == Some(asked)' },
+  /* 179 */ { kind: 'assign', file, line: 491, column: 9, text: 'comparing := comparing - { from }', field: 'comparing' },
+  /* 180 */ { kind: 'assign', file, line: 492, column: 9, text: 'reloadable[from] := instances', field: 'reloadable' },
+  /* 181 */ { kind: 'assign', file, line: 495, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
+  /* 182 */ { kind: 'if', file, line: 496, column: 12, text: 'index.flying == {}' },
+  /* 183 */ { kind: 'assign', file, line: 496, column: 33, text: 'stale := true', field: 'stale' },
+  /* 184 */ { kind: 'assign', file, line: 499, column: 9, text: 'waits := false', field: 'waits' },
+  /* 185 */ { kind: 'assign', file, line: 500, column: 9, text: 'fresh := false', field: 'fresh' },
+  /* 186 */ { kind: 'when', file, line: 575, column: 10, text: 'self == min(members)', reason: 'the first member says it' },
+  /* 187 */ { kind: 'when', file, line: 581, column: 10, text: 'members != {} and self == min(members)', reason: 'the first member says it' },
+  /* 188 */ { kind: 'where', file, line: 593, column: 33, text: 'node not in members' },
+  /* 189 */ { kind: 'where', file, line: 594, column: 33, text: 'node in keys(replica.cluster.hosts)' },
+  /* 190 */ { kind: 'if', file, line: 600, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 191 */ { kind: 'if', file, line: 648, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
+  /* 192 */ { kind: 'assign', file, line: 648, column: 49, text: 'stale := true', field: 'stale' },
+  /* 193 */ { kind: 'assign', file, line: 649, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
+  /* 194 */ { kind: 'if', file, line: 650, column: 8, text: 'phase == Acting' },
+  /* 195 */ { kind: 'when', file, line: 654, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
+  /* 196 */ { kind: 'assign', file, line: 655, column: 5, text: 'attributes := written', field: 'attributes' },
+  /* 197 */ { kind: 'assign', file, line: 656, column: 5, text: 'stale := true', field: 'stale' },
+  /* 198 */ { kind: 'if', file, line: 657, column: 8, text: 'phase == Acting' },
+  /* 199 */ { kind: 'when', file, line: 667, column: 10, text: 'phase == Acting', reason: 'only a ring that serves changes it' },
+  /* 200 */ { kind: 'assign', file, line: 671, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
+  /* 201 */ { kind: 'when', file, line: 716, column: 10, text: 'order == Retire', reason: 'it is for replication' },
+  /* 202 */ { kind: 'if', file, line: 735, column: 8, text: 'phase == Acting and underWay()' },
+  /* 203 */ { kind: 'when', file, line: 744, column: 10, text: 'id == farewell', reason: 'it is for the host' },
+  /* 204 */ { kind: 'when', file, line: 958, column: 10, text: 'job.interval == 0 or isNews(own, job, ending)', reason: 'a recurring operation finds what it did before' },
+  /* 205 */ { kind: 'assign', file, line: 959, column: 5, text: 'own := after(own, job, ending)', field: 'own' },
+  /* 206 */ { kind: 'if', file, line: 965, column: 8, text: 'done and action != "on"' },
+  /* 207 */ { kind: 'assign', file, line: 965, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {
@@ -2874,7 +2879,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster',
-  hash: '6267f6c601a0c79d85c0ae84757d1c436a6d4bed6358fef7f85ad627779b2e19',
+  hash: '99e542b0ae8e74e65b8316686e4e87a65d1b2fb1feb777e3e8ae1916357f9c06',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

@@ -927,6 +927,8 @@ machine Controller {
         emit CancelRecurring(job)
       }
       Forgives(h, name) => {
+        // What the failures ruled out is for another transition to do.
+        if forgiven(known(h), name) != known(h) { partial := true }
         learn(h, forgiven(known(h), name))
         if Some(h) == place() { own := forgiven(own, name) }
       }

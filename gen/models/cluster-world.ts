@@ -203,7 +203,7 @@ export type Wish =
 /** spec/models/cluster-world.mu:62 */
 export type Command = Rec & { readonly kind: 'Command'; readonly wish: Wish }
 
-/** Two operations of one resource at once. (spec/models/cluster-world.mu:398) */
+/** Two operations of one resource at once. (spec/models/cluster-world.mu:403) */
 export type Twice = Rec & { readonly kind: 'Twice' }
 
 export const SaidShape: RecordShape = {
@@ -1155,6 +1155,8 @@ export interface TrialsConfig {
   readonly instances: number
   /** Operations that always fail. */
   readonly broken: SortedSet<string>
+  /** Until the parameters change, a start fails as `not configured`, which bans the resource from every node. */
+  readonly misconfigured: boolean
   /** Where it is promoted before the cluster starts. */
   readonly primaries: SortedSet<NodeId>
 }
@@ -1167,6 +1169,7 @@ export interface TrialsState {
   readonly fails: boolean
   /** The parameters have changed since the last start was called. */
   readonly redefined: boolean
+  readonly misconfigured: boolean
   readonly armed: SortedSet<Named>
 }
 
@@ -1177,7 +1180,7 @@ type TrialsWork = Work<TrialsConfig, TrialsState>
 const takes: Named = takes$({ kind: 'takes' })
 
 /** The state before `start`. */
-function freshOfTrials(): TrialsState {
+function freshOfTrials({ config }: TrialsGiven): TrialsState {
   return {
     active: false,
     promoted: false,
@@ -1185,6 +1188,7 @@ function freshOfTrials(): TrialsState {
     doing: null,
     fails: false,
     redefined: false,
+    misconfigured: config.misconfigured,
     armed: emptySet(),
   }
 }
@@ -1198,6 +1202,7 @@ function copyOfTrials(state: TrialsState): Open<TrialsState> {
     doing: state.doing,
     fails: state.fails,
     redefined: state.redefined,
+    misconfigured: state.misconfigured,
     armed: state.armed,
   }
 }
@@ -1216,7 +1221,7 @@ function reactOfTrials(name: string): Reaction<TrialsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/cluster-world.mu:328 */
+/** spec/models/cluster-world.mu:331 */
 function onBooted(x: TrialsWork, { boots }: Booted): void {
   const { config, self, state } = x
   if (!x.asked(5, boots !== state.boot)) return x.refuse(5) // only the daemon has restarted
@@ -1228,7 +1233,7 @@ function onBooted(x: TrialsWork, { boots }: Booted): void {
   act(x, 'promote')
 }
 
-/** spec/models/cluster-world.mu:337 */
+/** spec/models/cluster-world.mu:340 */
 function onStartOfTrials(x: TrialsWork): void {
   const { state } = x
   if (x.asked(10, state.active)) {
@@ -1236,7 +1241,7 @@ function onStartOfTrials(x: TrialsWork): void {
   }
 }
 
-/** spec/models/cluster-world.mu:340 */
+/** spec/models/cluster-world.mu:343 */
 function onRun(x: TrialsWork, { job }: Run): void {
   const { state } = x
   if (x.asked(11, job.name !== 'web' && job.task !== 'start')) {
@@ -1254,47 +1259,50 @@ function onRun(x: TrialsWork, { job }: Run): void {
     }
   }
   state.doing = x.wrote(14, job)
-  if (x.asked(15, job.task === 'start')) {
-    state.redefined = x.wrote(16, false)
+  if (x.asked(15, job.task === 'start' && state.redefined)) {
+    state.misconfigured = x.wrote(16, false)
+  }
+  if (x.asked(17, job.task === 'start')) {
+    state.redefined = x.wrote(18, false)
   }
   x.arm(takes, 1000)
 }
 
-/** spec/models/cluster-world.mu:357 */
+/** spec/models/cluster-world.mu:361 */
 function onReconfigured(x: TrialsWork, { changed }: Reconfigured): void {
   const { state } = x
-  if (x.asked(17, has(changed, 'web'))) {
-    state.redefined = x.wrote(18, true)
+  if (x.asked(19, has(changed, 'web'))) {
+    state.redefined = x.wrote(20, true)
   }
 }
 
-/** spec/models/cluster-world.mu:360 */
+/** spec/models/cluster-world.mu:364 */
 function onTakes(x: TrialsWork): void {
   finish(x)
 }
 
-/** spec/models/cluster-world.mu:361 */
+/** spec/models/cluster-world.mu:365 */
 function onBreak(x: TrialsWork): void {
   const { state } = x
-  if (!x.asked(19, state.doing !== null)) return x.refuse(19) // it does nothing
-  state.fails = x.wrote(20, true)
+  if (!x.asked(21, state.doing !== null)) return x.refuse(21) // it does nothing
+  state.fails = x.wrote(22, true)
   finish(x)
 }
 
-/** spec/models/cluster-world.mu:390 */
+/** spec/models/cluster-world.mu:395 */
 function onFail(x: TrialsWork): void {
   const { state } = x
-  state.fails = x.wrote(21, true)
+  state.fails = x.wrote(23, true)
 }
 
-/** spec/models/cluster-world.mu:391 */
+/** spec/models/cluster-world.mu:396 */
 function onDie(x: TrialsWork): void {
   const { state } = x
-  if (!x.asked(22, state.active)) return x.refuse(22) // it does not run
+  if (!x.asked(24, state.active)) return x.refuse(24) // it does not run
   act(x, 'stop')
 }
 
-/** spec/models/cluster-world.mu:366 */
+/** spec/models/cluster-world.mu:370 */
 function finish(x: TrialsWork): void {
   const { config, state } = x
   const job = state.doing
@@ -1302,19 +1310,20 @@ function finish(x: TrialsWork): void {
     // it was stopped
   } else {
     state.doing = x.wrote(0, null)
-    const failing = state.fails && job.task !== 'monitor' || has(config.broken, job.task)
+    const refuses = state.misconfigured && job.task === 'start'
+    const failing = refuses || state.fails && job.task !== 'monitor' || has(config.broken, job.task)
     if (x.asked(1, failing)) {
       state.fails = x.wrote(2, false)
     } else {
       act(x, job.task)
     }
     const found: number = state.promoted ? 8 : state.active ? 0 : 7
-    const code: number = failing ? 1 : job.task === 'monitor' ? found : 0
+    const code: number = refuses ? 6 : failing ? 1 : job.task === 'monitor' ? found : 0
     x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: 0, code, at: 0, reason: '' }) }))
   }
 }
 
-/** spec/models/cluster-world.mu:379 */
+/** spec/models/cluster-world.mu:384 */
 function act(x: TrialsWork, task: string): void {
   const { config, state } = x
   if (task === 'start') {
@@ -1336,40 +1345,44 @@ const settingsOfTrials: Settings<TrialsConfig> = {
   fields: [
     { name: 'instances', shape: { kind: 'int' }, optional: true },
     { name: 'broken', shape: { kind: 'set', of: { kind: 'text' } }, optional: true },
+    { name: 'misconfigured', shape: { kind: 'bool' }, optional: true },
     { name: 'primaries', shape: { kind: 'set', of: { kind: 'node' } }, optional: true },
   ],
   defaults: {
     instances: () => 1,
     broken: () => emptySet<string>(),
+    misconfigured: () => false,
     primaries: () => emptySet<NodeId>(),
   },
   requires: [],
 }
 
 const sitesOfTrials: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 370, column: 9, text: 'doing := None', field: 'doing' },
-  /* 1 */ { kind: 'if', file, line: 372, column: 12, text: 'failing' },
-  /* 2 */ { kind: 'assign', file, line: 372, column: 22, text: 'fails := false', field: 'fails' },
-  /* 3 */ { kind: 'assign', file, line: 387, column: 5, text: 'active := task != "stop"', field: 'active' },
-  /* 4 */ { kind: 'assign', file, line: 388, column: 5, text: 'promoted := task == "promote"', field: 'promoted' },
-  /* 5 */ { kind: 'when', file, line: 329, column: 10, text: 'boots != boot', reason: 'only the daemon has restarted' },
-  /* 6 */ { kind: 'assign', file, line: 330, column: 5, text: 'boot := boots', field: 'boot' },
-  /* 7 */ { kind: 'assign', file, line: 331, column: 5, text: 'active := false', field: 'active' },
-  /* 8 */ { kind: 'assign', file, line: 332, column: 5, text: 'promoted := false', field: 'promoted' },
-  /* 9 */ { kind: 'when', file, line: 333, column: 10, text: 'boots == 0 and self in config.primaries', reason: 'nothing runs after a boot' },
-  /* 10 */ { kind: 'if', file, line: 338, column: 8, text: 'active' },
-  /* 11 */ { kind: 'if', file, line: 341, column: 8, text: 'job.name != "web" and job.task != "start"' },
-  /* 12 */ { kind: 'when', file, line: 344, column: 10, text: 'job.name == "web"', reason: 'it is stuck' },
-  /* 13 */ { kind: 'if', file, line: 347, column: 25, text: 'other.interval > 0 and job.task == "stop"' },
-  /* 14 */ { kind: 'assign', file, line: 353, column: 5, text: 'doing := Some(job)', field: 'doing' },
-  /* 15 */ { kind: 'if', file, line: 354, column: 8, text: 'job.task == "start"' },
-  /* 16 */ { kind: 'assign', file, line: 354, column: 30, text: 'redefined := false', field: 'redefined' },
-  /* 17 */ { kind: 'if', file, line: 358, column: 8, text: '"web" in changed' },
-  /* 18 */ { kind: 'assign', file, line: 358, column: 27, text: 'redefined := true', field: 'redefined' },
-  /* 19 */ { kind: 'when', file, line: 362, column: 10, text: 'doing is Some(_)', reason: 'it does nothing' },
-  /* 20 */ { kind: 'assign', file, line: 363, column: 5, text: 'fails := true', field: 'fails' },
-  /* 21 */ { kind: 'assign', file, line: 390, column: 13, text: 'fails := true', field: 'fails' },
-  /* 22 */ { kind: 'when', file, line: 392, column: 10, text: 'active', reason: 'it does not run' },
+  /* 0 */ { kind: 'assign', file, line: 374, column: 9, text: 'doing := None', field: 'doing' },
+  /* 1 */ { kind: 'if', file, line: 377, column: 12, text: 'failing' },
+  /* 2 */ { kind: 'assign', file, line: 377, column: 22, text: 'fails := false', field: 'fails' },
+  /* 3 */ { kind: 'assign', file, line: 392, column: 5, text: 'active := task != "stop"', field: 'active' },
+  /* 4 */ { kind: 'assign', file, line: 393, column: 5, text: 'promoted := task == "promote"', field: 'promoted' },
+  /* 5 */ { kind: 'when', file, line: 332, column: 10, text: 'boots != boot', reason: 'only the daemon has restarted' },
+  /* 6 */ { kind: 'assign', file, line: 333, column: 5, text: 'boot := boots', field: 'boot' },
+  /* 7 */ { kind: 'assign', file, line: 334, column: 5, text: 'active := false', field: 'active' },
+  /* 8 */ { kind: 'assign', file, line: 335, column: 5, text: 'promoted := false', field: 'promoted' },
+  /* 9 */ { kind: 'when', file, line: 336, column: 10, text: 'boots == 0 and self in config.primaries', reason: 'nothing runs after a boot' },
+  /* 10 */ { kind: 'if', file, line: 341, column: 8, text: 'active' },
+  /* 11 */ { kind: 'if', file, line: 344, column: 8, text: 'job.name != "web" and job.task != "start"' },
+  /* 12 */ { kind: 'when', file, line: 347, column: 10, text: 'job.name == "web"', reason: 'it is stuck' },
+  /* 13 */ { kind: 'if', file, line: 350, column: 25, text: 'other.interval > 0 and job.task == "stop"' },
+  /* 14 */ { kind: 'assign', file, line: 356, column: 5, text: 'doing := Some(job)', field: 'doing' },
+  /* 15 */ { kind: 'if', file, line: 357, column: 8, text: 'job.task == "start" and redefined' },
+  /* 16 */ { kind: 'assign', file, line: 357, column: 44, text: 'misconfigured := false', field: 'misconfigured' },
+  /* 17 */ { kind: 'if', file, line: 358, column: 8, text: 'job.task == "start"' },
+  /* 18 */ { kind: 'assign', file, line: 358, column: 30, text: 'redefined := false', field: 'redefined' },
+  /* 19 */ { kind: 'if', file, line: 362, column: 8, text: '"web" in changed' },
+  /* 20 */ { kind: 'assign', file, line: 362, column: 27, text: 'redefined := true', field: 'redefined' },
+  /* 21 */ { kind: 'when', file, line: 366, column: 10, text: 'doing is Some(_)', reason: 'it does nothing' },
+  /* 22 */ { kind: 'assign', file, line: 367, column: 5, text: 'fails := true', field: 'fails' },
+  /* 23 */ { kind: 'assign', file, line: 395, column: 13, text: 'fails := true', field: 'fails' },
+  /* 24 */ { kind: 'when', file, line: 397, column: 10, text: 'active', reason: 'it does not run' },
 ]
 
 const rulesOfTrials: Rules<TrialsConfig, TrialsState> = {
@@ -1380,6 +1393,7 @@ const rulesOfTrials: Rules<TrialsConfig, TrialsState> = {
     { name: 'doing', shape: { kind: 'option', of: JobShape }, durable: false },
     { name: 'fails', shape: { kind: 'bool' }, durable: false },
     { name: 'redefined', shape: { kind: 'bool' }, durable: false },
+    { name: 'misconfigured', shape: { kind: 'bool' }, durable: false },
   ],
   fresh: freshOfTrials,
   react: reactOfTrials,
@@ -1395,7 +1409,7 @@ export const Trials: Machine<TrialsConfig, TrialsState, {
   kind: 'machine',
   name: 'Trials',
   module: 'models/cluster-world',
-  hash: '7baf284ed6daeff0f6bfe6417bbf4193b744c2d4b9d578efbbc739c52e78d4c0',
+  hash: 'c226516526c0c54e4ace76815ba9bf255f1923a5224c59a2ba48f07d04ec17ba',
   config: settingsOfTrials.fields,
   phases: [],
   state: rulesOfTrials.state,
@@ -1452,7 +1466,7 @@ function reactOfConsole(name: string): Reaction<ConsoleWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/cluster-world.mu:411 */
+/** spec/models/cluster-world.mu:416 */
 function onCommand(x: ConsoleWork, { wish }: Command): void {
   const { config, self, state } = x
   state.wishes = x.wrote(0, append(state.wishes, wish))
@@ -1498,18 +1512,18 @@ function onCommand(x: ConsoleWork, { wish }: Command): void {
   }
 }
 
-/** spec/models/cluster-world.mu:431 */
+/** spec/models/cluster-world.mu:436 */
 function onAnswer(x: ConsoleWork, { id, done: done2 }: Answer): void {
   const { state } = x
   if (x.asked(1, done2 && id > 0)) {
     state.acknowledged = x.wrote(
       2,
-      union(state.acknowledged, setOf<Wish>([itemAt(state.wishes, int(id - 1, '432:66'), '432:59')])),
+      union(state.acknowledged, setOf<Wish>([itemAt(state.wishes, int(id - 1, '437:66'), '437:59')])),
     )
   }
 }
 
-/** spec/models/cluster-world.mu:428 */
+/** spec/models/cluster-world.mu:433 */
 function replace(x: ConsoleWork, given2: Cluster): void {
   const { state } = x
   x.emit(Ask$({
@@ -1530,9 +1544,9 @@ const settingsOfConsole: Settings<ConsoleConfig> = {
 }
 
 const sitesOfConsole: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 412, column: 5, text: 'wishes := append(wishes, wish)', field: 'wishes' },
-  /* 1 */ { kind: 'if', file, line: 432, column: 8, text: 'done and id > 0' },
-  /* 2 */ { kind: 'assign', file, line: 432, column: 26, text: 'acknowledged := acknowledged + { wishes[id - 1] }', field: 'acknowledged' },
+  /* 0 */ { kind: 'assign', file, line: 417, column: 5, text: 'wishes := append(wishes, wish)', field: 'wishes' },
+  /* 1 */ { kind: 'if', file, line: 437, column: 8, text: 'done and id > 0' },
+  /* 2 */ { kind: 'assign', file, line: 437, column: 26, text: 'acknowledged := acknowledged + { wishes[id - 1] }', field: 'acknowledged' },
 ]
 
 const rulesOfConsole: Rules<ConsoleConfig, ConsoleState> = {
@@ -1545,7 +1559,7 @@ const rulesOfConsole: Rules<ConsoleConfig, ConsoleState> = {
   draft: (before, write) => produce<ConsoleState, Open<ConsoleState>>(before, write),
 }
 
-/** The operator, who remembers what was acknowledged. (spec/models/cluster-world.mu:401) */
+/** The operator, who remembers what was acknowledged. (spec/models/cluster-world.mu:406) */
 export const Console: Machine<ConsoleConfig, ConsoleState, { hears: Command | Answer, emits: Ask, messages: never }> = {
   kind: 'machine',
   name: 'Console',
@@ -1603,7 +1617,7 @@ function reactOfExecutorRules(name: string): Reaction<ExecutorRulesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/cluster-world.mu:452 */
+/** spec/models/cluster-world.mu:457 */
 function onQuorumChanged(x: ExecutorRulesWork, { quorate: now }: QuorumChanged, node: NodeId): void {
   const { state } = x
   state.quorate = x.wrote(
@@ -1612,13 +1626,13 @@ function onQuorumChanged(x: ExecutorRulesWork, { quorate: now }: QuorumChanged, 
   )
 }
 
-/** spec/models/cluster-world.mu:455 */
+/** spec/models/cluster-world.mu:460 */
 function onRunOfExecutorRules(x: ExecutorRulesWork, { job }: Run, node: NodeId): void {
   const { state } = x
   x.assert(1, 'withQuorum', job.task !== 'start' || has(state.quorate, node))
 }
 
-/** spec/models/cluster-world.mu:456 */
+/** spec/models/cluster-world.mu:461 */
 function onTwice(x: ExecutorRulesWork, node: NodeId): void {
   x.assert(2, 'oneAtATime', false)
 }
@@ -1630,9 +1644,9 @@ const settingsOfExecutorRules: Settings<ExecutorRulesConfig> = {
 }
 
 const sitesOfExecutorRules: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 453, column: 5, text: 'quorate := if now then quorate + { node } else quorate - { node }', field: 'quorate' },
-  /* 1 */ { kind: 'assert', file, line: 455, column: 44, text: 'job.task != "start" or node in quorate' },
-  /* 2 */ { kind: 'assert', file, line: 456, column: 41, text: 'false' },
+  /* 0 */ { kind: 'assign', file, line: 458, column: 5, text: 'quorate := if now then quorate + { node } else quorate - { node }', field: 'quorate' },
+  /* 1 */ { kind: 'assert', file, line: 460, column: 44, text: 'job.task != "start" or node in quorate' },
+  /* 2 */ { kind: 'assert', file, line: 461, column: 41, text: 'false' },
 ]
 
 const rulesOfExecutorRules: Rules<ExecutorRulesConfig, ExecutorRulesState> = {
@@ -1644,7 +1658,7 @@ const rulesOfExecutorRules: Rules<ExecutorRulesConfig, ExecutorRulesState> = {
   draft: (before, write) => produce<ExecutorRulesState, Open<ExecutorRulesState>>(before, write),
 }
 
-/** spec/models/cluster-world.mu:448 */
+/** spec/models/cluster-world.mu:453 */
 export const ExecutorRules: Machine<ExecutorRulesConfig, ExecutorRulesState> = {
   kind: 'monitor',
   name: 'ExecutorRules',

@@ -159,6 +159,14 @@ model ChangeInFlight of ClusterGuarantees {
   expect holds, distinct 116
 }
 
+/// A wrong parameter is corrected. The transition that clears the failure still has the ban that it caused.
+model ChangeCorrects of ChangeInFlight {
+  nodes members: 1 { Trials { misconfigured: true } }
+  always takesEffect: 1.idle implies not 1.redefined
+  sometimes starts: 1.active
+  expect holds, distinct 73
+}
+
 /// A cleanup and a change of parameters, in any order, while actions are in flight.
 model CleanupInFlight of ChangeInFlight {
   world {

@@ -308,6 +308,8 @@ machine Trials {
     instances: int = 1
     /// Operations that always fail.
     broken: set<text> = {}
+    /// Until the parameters change, a start fails as `not configured`, which bans the resource from every node.
+    misconfigured: bool = false
     /// Where it is promoted before the cluster starts.
     primaries: set<Node> = {}
   }
@@ -322,6 +324,7 @@ machine Trials {
     fails: bool = false
     /// The parameters have changed since the last start was called.
     redefined: bool = false
+    misconfigured: bool = config.misconfigured
   }
   timer takes = 1s
 
@@ -351,6 +354,7 @@ machine Trials {
       }
     }
     doing := Some(job)
+    if job.task == "start" and redefined { misconfigured := false }
     if job.task == "start" { redefined := false }
     arm takes
   }
@@ -368,10 +372,11 @@ machine Trials {
       None => ignore "it was stopped"
       Some(job) => {
         doing := None
-        let failing = fails and job.task != "monitor" or job.task in config.broken
+        let refuses = misconfigured and job.task == "start"
+        let failing = refuses or fails and job.task != "monitor" or job.task in config.broken
         if failing { fails := false } else { act(job.task) }
         let found = if promoted then 8 else if active then 0 else 7
-        let code = if failing then 1 else if job.task == "monitor" then found else 0
+        let code = if refuses then 6 else if failing then 1 else if job.task == "monitor" then found else 0
         emit Ended(job: job, ending: Ending(status: 0, code: code, at: 0))
       }
     }

@@ -19,6 +19,7 @@ use models/cluster-faults: PairChanges,
   PairPrimaryRestarts,
   PairOrphan,
   ChangeInFlight,
+  ChangeCorrects,
   PairFaults,
   PairWindow,
   PairRejoins,
@@ -158,6 +159,12 @@ mutant PromotesBeforeProbes of Controller on PairPrimaryRestarts {
 mutant ForgetsOrphans of Controller on PairOrphan {
   change `inherited := probes` to `inherited := {}`
   caught by noOrphan
+}
+
+/// No transition follows the one that clears the failures of corrected parameters.
+mutant StaysBannedAfterCorrection of Controller on ChangeCorrects {
+  change `if forgiven(known(h), name) != known(h) { partial := true }` to ``
+  caught by takesEffect
 }
 
 /// A cleanup erases the history at once, and with it that the resource has yet to be restarted or stopped.
