@@ -9,6 +9,8 @@ import { Intractable } from '../../policy/intractable.ts'
 import { WrongRequest } from '../../policy/wrong-request.ts'
 import { type Checked, junit } from '../../report/junit.ts'
 import { sarif } from '../../report/sarif.ts'
+import { troublesText } from '../../report/troubles-text.ts'
+import type { ResourcesStatus } from '../../runtime/resources/status.ts'
 import { clearProgress } from '../../search/explore-models.ts'
 import { summaries, type Wanted, wantedReport, written } from '../../search/reports.ts'
 import { type Watch, watching } from '../../search/watch.ts'
@@ -49,7 +51,7 @@ export async function run(files: readonly string[], options: CheckCibOptions): P
   try {
     for (const file of files) {
       const before = process.cpuUsage()
-      const check = await checkFile(file, options, watch).catch(error => {
+      const check = await checkFile(file, options, watch, quiet).catch(error => {
         if (error instanceof Intractable) return `muster: ${file}: ${error.message}\n`
         if (error instanceof WrongRequest) return `muster: ${error.message}\n`
         throw error
@@ -78,8 +80,11 @@ async function checkFile(
   file: string,
   { faults = 1, exact, maxStates, live, state }: CheckCibOptions,
   watch: Watch,
+  quiet: boolean,
 ): Promise<CibCheck | string> {
-  const { root, diagnostics, findings } = live ? await openLive(state) : await openCib(file)
+  const { root, diagnostics, findings } = live
+    ? await openLive(state, quiet ? process.stderr : process.stdout)
+    : await openCib(file)
   if (!root) return findings
   const accepted = readAccepted(file)
   if (typeof accepted === 'string') return `muster check: ${accepted}\n`
@@ -94,8 +99,12 @@ async function checkFile(
   })
 }
 
-async function openLive(state: string | undefined): Promise<Omit<OpenedCib, 'text'>> {
-  return { root: await (await import('../shared/live.ts')).runningCib(state), diagnostics: [], findings: '' }
+/** Prints first what is wrong now, lest `holds` be taken for good health. */
+async function openLive(state: string | undefined, output: NodeJS.WriteStream): Promise<Omit<OpenedCib, 'text'>> {
+  const { fromRunning, runningCib } = await import('../shared/live.ts')
+  const root = await runningCib(state)
+  output.write(troublesText(await fromRunning(state, node => node<ResourcesStatus>({ do: 'resources' }))))
+  return { root, diagnostics: [], findings: '' }
 }
 
 function reportText(format: Wanted['format'], checks: readonly CibCheck[], checked: readonly Checked[]): string {

@@ -1,6 +1,6 @@
 import { InvalidArgumentError, Option } from 'commander'
 import { state, watch, withState } from './operating.ts'
-import { json, leave, Verb, wholeNumber } from './verb.ts'
+import { json, leave, refusingRepeats, Verb, wholeNumber } from './verb.ts'
 
 function seconds(text: string): number {
   const value = wholeNumber(text)
@@ -9,11 +9,12 @@ function seconds(text: string): number {
 }
 
 function forAnyChange(verb: Verb): Verb {
-  return verb
+  const complete = verb
     .optionsGroup('With any change:')
     .option('--dry-run', 'change nothing; print what would stop or move, and which faults would no longer be survived')
     .option('--wait', 'wait until the cluster is idle; exit 3 if the change did not have its effect')
     .option('--timeout <seconds>', 'how long to wait (default: 600)', seconds)
+  return refusingRepeats(complete)
 }
 
 export const resources: Verb = forAnyChange(
@@ -52,7 +53,7 @@ export const resources: Verb = forAnyChange(
     .option('--attribute <node>', 'set its attributes to name=value; name= deletes one')
     .option('--transient', 'with --attribute: only until the node leaves the cluster')
     .option('--property', 'set cluster properties likewise')
-    .option('--force', 'with --meta or --property: set a name or value that looks mistyped')
+    .option('--force', 'with --meta, --attribute or --property: set a name or value that looks mistyped')
     .option('--replace <cib>', "replace the cluster's CIB, without the version check of muster cib")
     .optionsGroup('Fencing:')
     .option('--fence <node>', 'reboot the node with its fence device')
@@ -82,6 +83,6 @@ export const cib: Verb = forAnyChange(
     .option('--patch <patchset>', 'apply the output of crm_diff, unless the CIB has changed since its source version')
     .option('--rollback <epoch>', 'restore the configuration of this epoch, as a new change', wholeNumber)
     .option('--if-epoch <n>', 'refuse the change unless the CIB has this epoch', wholeNumber)
-    .option('--force', 'skip the version check')
+    .option('--force', 'accept agents that this node lacks, and skip the version check unless --if-epoch is given')
     .option('--message <text>', 'describe the change for the history'),
 ).action(async options => leave(withState(options, (await import('../resources/cib.ts')).run, ['node'])))

@@ -1,3 +1,4 @@
+import type { EventEmitter } from 'node:events'
 import { Command, InvalidArgumentError, Option } from 'commander'
 
 /** The definition of a verb. Its action imports the implementation, so that `muster --help` loads none of them. */
@@ -28,6 +29,19 @@ export function wholeNumber(text: string): number {
 /** Collects the values of an option that may be repeated. */
 export function repeated(text: string, before: readonly string[] = []): readonly string[] {
   return [...before, text]
+}
+
+/** Commander keeps the last value of a repeated option, so `--disable a --disable b` would silently leave a running. */
+export function refusingRepeats(verb: Verb): Verb {
+  for (const option of verb.options.filter(one => (one.required || one.optional) && one.parseArg !== repeated)) {
+    const key = option.attributeName()
+    // Ahead of commander's own listener, which stores the value.
+    ;(verb as unknown as EventEmitter).prependListener(`option:${option.name()}`, (given: string | null) => {
+      if (verb.getOptionValueSource(key) === 'cli' && String(verb.getOptionValue(key)) !== String(given ?? true))
+        verb.error(`error: ${option.long} is given more than once; use one command for each`)
+    })
+  }
+  return verb
 }
 
 export const json = ['--json', 'print JSON'] as const

@@ -74,7 +74,8 @@ export async function run(given: Partial<NodeOptions>): Promise<number> {
   const folder = options.state ?? path.join('.muster', `node-${self}`)
   // A node that has run before continues with its stored CIB, whatever the file asks for.
   const stored = existsSync(path.join(folder, `kept_${self}`))
-  const cib = options.cib === undefined ? undefined : await loadCib(options.cib, members, { stored })
+  const cib =
+    options.cib === undefined ? undefined : await loadCib(options.cib, members, { stored }, stored ? 'lossy' : 'exact')
   if (cib) process.stderr.write(cib.findings)
   const cluster = cib?.cluster && withEncryptedSource(cib.cluster)
   if (cib && !cluster) return misuse

@@ -7,7 +7,7 @@ import { keepingStandby } from '../../runtime/resources/cib/pairs.ts'
 import type { ResourcesStatus } from '../../runtime/resources/status.ts'
 import { type Ask, patienceMs, type Question, Unreachable } from '../shared/live.ts'
 import { type Change, cibChange, type Made, needingQuorum } from './change.ts'
-import { membersIn, vacated } from './goals.ts'
+import { membersIn, restarted, stranded, vacated } from './goals.ts'
 
 // The actions of `muster resources` that are more than one edit of the CIB.
 
@@ -16,14 +16,14 @@ const nameIn = (live: Element, node: string): string => unameOf(nodeIn(live, nod
 /** Unlike `muster cib --replace` it checks no version, and keeps standby that was set by command. */
 export function replacing(cib: string): Change {
   return {
-    make: node => node<Made>({ do: 'resources-configure', cib }),
+    make: cibChange({ do: 'resources-configure', cib }, line => line, 'checked').make,
     propose: (node, live) => {
       const given = parsed(cib)
       if ('error' in given) throw new Refusal(given.error)
       return cibChange(
         { do: 'cib-replace', cib: printVerbatim(keepingStandby(live, given)) },
         undefined,
-        'quiet',
+        'checked',
       ).propose(node, live)
     },
   }
@@ -33,7 +33,7 @@ export function standby(name: string, on: boolean): Change {
   return {
     ...cibChange({ do: 'resources-edit', action: on ? 'standby' : 'online', node: name }),
     make: node => node<Made>({ do: 'resources-standby', node: name, on }),
-    ...(on && { unmet: vacated(name) }),
+    ...(on && { unmet: vacated(name), warnings: stranded }),
   }
 }
 
@@ -74,6 +74,7 @@ export function restart(resource: string, on: string | undefined, timeout: numbe
         for (const signal of signals) process.off(signal, interrupted)
       }
     },
+    inPlace: restarted({ resource, node: on }),
     propose: async (node, live) => ({ interim: (await cibChange(request).propose(node, live)).cib as Element }),
   }
 }
@@ -95,6 +96,7 @@ export function fence(name: string, action: 'reboot' | 'off'): Change {
       needingQuorum(live)
       return { fence: nameIn(live, name) }
     },
+    fences: true,
   }
 }
 

@@ -8,6 +8,7 @@ import { usualWaitMs } from '../../runtime/groups/operator-verbs.ts'
 import type { ResourcesStatus } from '../../runtime/resources/status.ts'
 import { type Ask, cibIn, liveCib, patienceMs, type Question, Unreachable } from '../shared/live.ts'
 import { loadCib } from '../shared/load-cib.ts'
+import { fencedText, watchFencing } from './fenced.ts'
 
 export const codes = { done: 0, refused: 1, inquorate: 2, unmet: 3, misuse: 4, nobody: 4 }
 
@@ -26,6 +27,12 @@ export interface Change {
   readonly propose: (node: Ask, live: Element) => Promise<Proposal>
   /** For `--wait`: what the operator asked for and the idle cluster does not do. */
   readonly unmet?: (before: ResourcesStatus, after: ResourcesStatus) => readonly string[]
+  /** For `--wait`: what the operator may not have expected. */
+  readonly warnings?: (before: ResourcesStatus, after: ResourcesStatus) => readonly string[]
+  /** For `--wait`: what was done without changing a placement. */
+  readonly inPlace?: (before: ResourcesStatus, after: ResourcesStatus) => readonly PlacementChange[]
+  /** Fencing is its purpose. */
+  readonly fences?: true
   /** What to know afterwards. */
   readonly hint?: string
 }
@@ -39,19 +46,22 @@ export interface Made {
 /** The command line is wrong, and the node was not asked. */
 export class Misuse extends Error {}
 
-/** A change that the node makes by editing the CIB. `reword` gets each line of its errors and warnings. */
+/**
+ * A change that the node makes by editing the CIB. `reword` gets each line of its errors and warnings. Of a `checked` CIB, the
+ * warnings that have a position were printed by `checkedCib`.
+ */
 export function cibChange(
   request: Question,
   reword: (line: string) => string = withoutPosition,
-  warnings: 'print' | 'quiet' = 'print',
+  checked?: 'checked',
 ): Change {
   async function send<T extends Pick<Made, 'warnings'>>(node: Ask, more: object): Promise<T> {
     const answer = await node<T>({ ...request, ...more }).catch((error: Error) => {
       if (!(error instanceof Refusal)) throw error
       throw new Refusal(error.message.split('\n').map(reword).join('\n'))
     })
-    if (warnings === 'print')
-      for (const line of answer.warnings ?? []) process.stderr.write(`warning: ${reword(line)}\n`)
+    for (const line of answer.warnings ?? [])
+      if (!checked || withoutPosition(line) === line) process.stderr.write(`warning: ${reword(line)}\n`)
     return answer
   }
   return {
@@ -70,7 +80,7 @@ function withoutPosition(line: string): string {
 
 /** What is wrong with a CIB is said here, with its place, before anybody is asked. */
 export async function checkedCib(file: string): Promise<string> {
-  const { findings, cluster, text } = await loadCib(file, [])
+  const { findings, cluster, text } = await loadCib(file, [], {}, 'exact')
   process.stderr.write(findings)
   if (!cluster) throw new Misuse('')
   return text
@@ -91,45 +101,67 @@ export async function carryOut(node: Ask, change: Change, options: ChangeOptions
     ;(await import('../shared/dry-run.ts')).printDryRun(live, proposal, options)
     return codes.done
   }
-  const before = options.wait ? await node<ResourcesStatus>({ do: 'resources' }) : undefined
+  const start = options.wait
+    ? { before: await node<ResourcesStatus>({ do: 'resources' }), fencedSince: await watchFencing(node) }
+    : undefined
   const made = await change.make(node)
-  const { changes, unmet = [] } = before
-    ? await outcome(node, change, before, timeoutMsOf(options))
-    : ({} as Partial<Outcome>)
+  const result = start && (await outcome(node, change, start, timeoutMsOf(options)))
+  const { changes = [], fenced = [], unmet = [], warnings = [] } = result ?? {}
   const lines = [
-    ...placementLines(changes ?? []),
+    ...fenced.map(name => `  * Fence   ${name}`),
+    ...placementLines(changes),
     ...(change.hint ? [change.hint] : []),
     ...(unmet.length > 0 ? [] : ['done']),
   ]
-  const fields = { ...made, ...(changes && { changes, unmet }) }
+  const fields = {
+    ...made,
+    ...(result && { changes, fenced, unmet }),
+    ...(warnings.length > 0 && { warnings: [...(made.warnings ?? []), ...warnings] }),
+  }
   process.stdout.write(options.json ? `${JSON.stringify(fields)}\n` : lines.map(line => `${line}\n`).join(''))
+  for (const line of warnings) process.stderr.write(`warning: ${line}\n`)
   for (const line of unmet) process.stderr.write(`not achieved: ${line}\n`)
   return unmet.length > 0 ? codes.unmet : codes.done
 }
 
-interface Outcome {
-  readonly changes: readonly PlacementChange[]
-  readonly unmet: readonly string[]
+interface Start {
+  readonly before: ResourcesStatus
+  readonly fencedSince: () => Promise<readonly string[]>
 }
 
-async function outcome(node: Ask, change: Change, before: ResourcesStatus, timeout: number): Promise<Outcome> {
+interface Outcome {
+  readonly changes: readonly PlacementChange[]
+  readonly fenced: readonly string[]
+  readonly unmet: readonly string[]
+  readonly warnings: readonly string[]
+}
+
+async function outcome(node: Ask, change: Change, { before, fencedSince }: Start, timeout: number): Promise<Outcome> {
   const placements = ({ resources }: ResourcesStatus) => Object.fromEntries(resources.map(one => [one.name, one]))
+  const isDue = (name: string) => change.fences || before.nodes.some(one => one.name === name && one.is === 'unclean')
+  const unexpected = (fenced: readonly string[]) => fenced.filter(name => !isDue(name)).map(fencedText)
   try {
     await node({ do: 'resources-wait', timeout }, timeout + patienceMs)
     const after = await node<ResourcesStatus>({ do: 'resources' })
-    const unmet = [...(change.unmet?.(before, after) ?? []), ...newFailures(before, after)]
+    const fenced = await fencedSince()
+    const unmet = [...unexpected(fenced), ...(change.unmet?.(before, after) ?? []), ...newFailures(before, after)]
     return {
-      changes: placementChanges(placements(before), placements(after)),
+      changes: [...placementChanges(placements(before), placements(after)), ...(change.inPlace?.(before, after) ?? [])],
+      fenced,
       unmet: [
         ...(after.quorate ? [] : ['this partition has no quorum']),
         ...unmet,
         ...(unmet.length > 0 ? after.notes : []),
       ],
+      warnings: change.warnings?.(before, after) ?? [],
     }
   } catch (error) {
     // The change is made, so this must not look like a refusal.
-    if (error instanceof Refusal || error instanceof Unreachable) return { changes: [], unmet: [error.message] }
-    throw error
+    if (!(error instanceof Refusal || error instanceof Unreachable)) throw error
+    const lost = error instanceof Unreachable
+    const fenced = lost ? [] : await fencedSince().catch(() => [])
+    const advice = lost ? '. If this node was fenced, --fence-history on another node shows that' : ''
+    return { changes: [], fenced, unmet: [...unexpected(fenced), error.message + advice], warnings: [] }
   }
 }
 

@@ -1,6 +1,7 @@
+import { whyNoPatchset } from '../../formats/cib/patchset-apply.ts'
 import { type Element, limits, readXml } from '../../formats/cib/xml.ts'
-import { textIn } from '../../formats/input/decoded.ts'
 import { bytesOf } from '../../formats/input/files.ts'
+import { xmlTextIn } from '../../formats/input/xml-text.ts'
 import { Refusal } from '../../runtime/control/control.ts'
 import type { CibHistory } from '../../runtime/resources/cib/handlers.ts'
 import { type Ask, nodeAt } from '../shared/live.ts'
@@ -37,7 +38,7 @@ const takes = {
   history: [],
   replace: [...editing, 'force'],
   patch: [...editing, 'force'],
-  rollback: editing,
+  rollback: [...editing, 'force'],
 }
 
 /** Prints the CIB or its history, or changes it. The exit codes are those of `muster resources`. */
@@ -45,7 +46,6 @@ export function run(options: CibOptions): Promise<number> {
   return reporting('cib', async () => {
     const { status, ...given } = options
     const action = actionIn({ ...given, ...(!status && { noStatus: true }) }, takes)
-    if (options.force && options.ifEpoch !== undefined) throw new Misuse('--force does not go with --if-epoch')
     const node = nodeAt(options.state)
     if (action === 'none') return exporting(node, options)
     if (action === 'history') return showHistory(node, options)
@@ -91,19 +91,30 @@ async function changeOf({
     line.startsWith('stale version')
       ? `${line}. ${advice}`
       : line.replace(/^\d+:\d+: /, `${file === '-' ? 'standard input' : file}:$&`)
+  const common = { summary, checkAgents: !force }
   if (patch !== undefined)
-    return cibChange({ do: 'cib-patch', patch: textOf(patch), epoch: ifEpoch, force, summary }, inFile(patch))
-  if (replace === undefined) return cibChange({ do: 'cib-rollback', to: rollback, epoch: ifEpoch, summary })
+    return cibChange({ do: 'cib-patch', patch: patchIn(patch), epoch: ifEpoch, force, ...common }, inFile(patch))
+  if (replace === undefined) return cibChange({ do: 'cib-rollback', to: rollback, epoch: ifEpoch, ...common })
   const text = await checkedCib(replace)
   const root = readXml(text, replace).root as Element
-  const epoch = force ? undefined : (ifEpoch ?? epochOf(root, replace))
-  // Its warnings were printed just now.
-  return cibChange({ do: 'cib-replace', cib: withoutStatus(text, root), epoch, summary }, inFile(replace), 'quiet')
+  const epoch = ifEpoch ?? (force ? undefined : epochOf(root, replace))
+  return cibChange({ do: 'cib-replace', cib: withoutStatus(text, root), epoch, ...common }, inFile(replace), 'checked')
+}
+
+function patchIn(file: string): string {
+  const text = textOf(file)
+  const { root, diagnostics } = readXml(text, file)
+  const wrong = ({ line, column }: { line: number; column: number }, what: string): string =>
+    `${file === '-' ? 'standard input' : file}:${line}:${column}: ${what}`
+  if (!root) throw new Misuse(diagnostics.map(one => wrong(one.span, one.message)).join('\n'))
+  const mistake = whyNoPatchset(root)
+  if (mistake !== undefined) throw new Misuse(wrong(root, mistake))
+  return text
 }
 
 function textOf(file: string): string {
   try {
-    return textIn(bytesOf(file, limits.characters))
+    return xmlTextIn(bytesOf(file, limits.characters), 'exact')
   } catch (error) {
     throw new Misuse(`${file} cannot be read: ${(error as Error).message}`)
   }

@@ -62,3 +62,21 @@ export function vacated(node: string): Goal {
   return (_, { resources }) =>
     resources.flatMap(one => (one.on.includes(node) ? `${one.name} is still active on ${node}` : []))
 }
+
+/** A ban or standby has had its effect even so, but hardly the one that the operator had in mind. */
+export function stranded(before: ResourcesStatus, after: ResourcesStatus): readonly string[] {
+  const active = new Set(before.resources.flatMap(one => (one.on.length > 0 ? one.name : [])))
+  return after.resources.flatMap(({ name, on, disabled }) =>
+    active.has(name) && on.length === 0 && !disabled ? `${name} now runs nowhere (muster policy --why ${name})` : [],
+  )
+}
+
+/** The instances that are back where they were. */
+export function restarted({ resource, node }: Target): NonNullable<Change['inPlace']> {
+  return (before, after) =>
+    membersIn(after, resource).flatMap(({ name, on }) => {
+      const was = membersIn(before, name).flatMap(one => one.on)
+      const nodes = on.filter(at => was.includes(at) && at === (node ?? at))
+      return nodes.length === 0 ? [] : { what: 'Restart' as const, resource: name, nodes }
+    })
+}

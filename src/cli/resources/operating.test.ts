@@ -20,7 +20,7 @@ afterEach(() => node.close())
 
 const typed = (line: string) => muster(...line.split(' '), '--state', node.folder)
 const exported = async () => (await typed('cib --no-status')).stdout
-function saved(text: string): string {
+function saved(text: string | Buffer): string {
   writeFileSync(path.join(node.folder, 'file.xml'), text)
   return path.join(node.folder, 'file.xml')
 }
@@ -39,7 +39,6 @@ describe('a change is refused, and changes nothing', () => {
   test('with a malformed patch', async () => {
     const deleting = (at: string) => `<change operation="delete" path="/cib/configuration${at}"/>`
     for (const [change, why] of [
-      ['<change', 'file.xml:3:2: disallowed character'],
       [`${creating(trial('new'))}\n<change operation="modify" path="/cib/none"/>`, 'file.xml:4:1: cannot modify'],
       [
         creating('<primitiv id="db"/>'),
@@ -51,6 +50,8 @@ describe('a change is refused, and changes nothing', () => {
       [deleting(''), 'the patch would leave no configuration'],
     ] as const)
       await refused(`cib --patch ${patchOf(change)}`, why)
+    await refused(`cib --patch ${patchOf('<change')}`, 'file.xml:3:2: disallowed character', 4)
+    await refused(`cib --patch ${saved(cib)}`, 'file.xml:1:1: expected a patchset', 4)
     await refused('cib --patch /nowhere', 'cannot be read', 4)
     expect(await typed(`cib --json --patch ${patchOf(deleting('/tags'))}`)).toMatchObject({
       stderr: 'warning: the patch changes nothing\n',
@@ -98,6 +99,45 @@ describe('a change is refused, and changes nothing', () => {
     await refused('resources --set web port', 'expected NAME=VALUE', 4)
     await refused('resources --disable web --node alpha', '--node does not go with --disable', 4)
     await refused('resources --maintenance on --node alpha --resource web', 'not both')
+    await refused('resources --disable web --disable address', '--disable is given more than once', 4)
+    await refused('resources --cleanup web --cleanup', '--cleanup is given more than once', 4)
+    await refused('cib --rollback 0 --rollback 1', '--rollback is given more than once', 4)
+    await refused('resources --attribute alpha standby=maybe', 'write true or false')
+    await refused('resources --attribute alpha maintenance=maybe --transient', 'write true or false')
+    await refused('resources --attribute alpha rack=\x01', 'the value of rack has a control character', 4)
+  })
+
+  test('by muster cib if it newly names an agent that is not installed; other ways warn', async () => {
+    for (const [agent, file] of [
+      ['class="ocf" provider="heartbeat" type="ngnix"', 'resource.d/heartbeat/ngnix'],
+      ['class="lsb" type="ngnix"', 'ngnix'],
+      ['class="stonith" type="fence_lba"', 'fence_lba'],
+    ])
+      await refused(
+        `cib --patch ${patchOf(creating(`<primitive id="new" ${agent}/>`))}`,
+        `the agent of new is not installed on this node: ${node.folder}/${file}: no such agent`,
+      )
+    const mistyped = saved((await exported()).replace('"Trial"', '"Trail"'))
+    const missing = 'the agent of address is not installed'
+    const warned = { status: 0, stderr: expect.stringContaining(`warning: ${missing}`) }
+    await refused(`cib --replace ${mistyped}`, missing)
+    expect(await typed(`cib --replace ${mistyped} --force --if-epoch 0 --dry-run`)).toMatchObject(warned)
+    expect(await typed(`resources --replace ${mistyped}`)).toMatchObject(warned)
+    expect(await typed(`cib --replace ${saved(await exported())}`)).toMatchObject({ status: 0, stderr: '' })
+    await typed('cib --rollback 0')
+    await refused('cib --rollback 1', missing)
+    expect(await typed('cib --rollback 1 --force')).toMatchObject(warned)
+  })
+
+  test('with a file that is not UTF-8, unless it declares its encoding', async () => {
+    const bytes = (head: string) => saved(Buffer.from(head + cib.replace('ours', 'Müller \x80'), 'latin1'))
+    for (const command of ['cib --force --replace', 'cib --patch', 'resources --replace'])
+      await refused(`${command} ${bytes('')}`, 'line 3, column 26 is not valid UTF-8', 4)
+    expect((await typed(`resources --replace ${bytes('<?xml version="1.0" encoding="windows-1252"?>')}`)).status).toBe(
+      0,
+    )
+    expect(await exported()).toContain('Müller €')
+    expect(await exported()).not.toContain('1252')
   })
 })
 
@@ -149,6 +189,24 @@ test('--wait exits 3 if the change is made and fails, or takes too long', async 
   await expect(waiting).rejects.toThrow('timed out after 0.001 s: waiting for web start on alpha')
 })
 
+test('--wait and check --live say what runs nowhere', async () => {
+  const stranded = { status: 0, stderr: 'warning: web now runs nowhere (muster policy --why web)\n' }
+  expect(await typed('resources --ban web --wait')).toMatchObject(stranded)
+  expect((await typed('check --live')).stdout).toMatch(/^The cluster now.*\n {2}\* Stopped, although enabled: web\n/)
+  expect((await typed('resources --standby alpha --wait')).stderr).toContain('address now runs nowhere')
+})
+
+test('--wait reports a fencing that happened meanwhile', async () => {
+  const event = (target: string) => ({ target, action: 'reboot', status: 'success', at: '2026-01-01T00:00:00.000Z' })
+  const histories = [[event('beta')], [event('beta'), event('gamma')]]
+  Object.assign(node.resources.requests ?? {}, { 'fence-history': () => ({ events: histories.shift() }) })
+  expect(await typed('resources --set web port=80 --wait')).toEqual({
+    status: 3,
+    stdout: '  * Fence   gamma\n',
+    stderr: expect.stringContaining('gamma was fenced meanwhile'),
+  })
+})
+
 describe('a restart', () => {
   const configuration = async () => (await exported()).replace(/ epoch="\d+"/, '')
   const restart = (timeout: number) =>
@@ -163,7 +221,10 @@ describe('a restart', () => {
     expect((await typed('resources --restart site --dry-run')).stdout).toContain(
       'would:\n  * Restart address  on alpha\nNo',
     )
-    expect((await typed('resources --restart site')).status).toBe(0)
+    expect(await typed('resources --restart site')).toMatchObject({
+      status: 0,
+      stdout: '  * Restart address  on alpha\ndone\n',
+    })
     expect([node.calls, await configuration()]).toEqual([['stop web', 'stop address', 'start address'], before])
     await refused('resources --restart web', 'web is not active')
   })

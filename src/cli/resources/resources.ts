@@ -1,7 +1,9 @@
+import { readTruth } from '../../formats/cib/readings.ts'
 import { nodeIn, unameOf } from '../../policy/edits/tree.ts'
 import { fenceHistoryText } from '../../report/fence-history-text.ts'
 import { resourcesLine, resourcesText } from '../../report/resources-text.ts'
 import { Refusal } from '../../runtime/control/control.ts'
+import { value, word } from '../../runtime/groups/cib-verbs.ts'
 import { sleep } from '../../runtime/host/timer.ts'
 import type { FencingEvent } from '../../runtime/resources/fence-history.ts'
 import type { ResourcesStatus } from '../../runtime/resources/status.ts'
@@ -21,7 +23,8 @@ import {
   reporting,
   timeoutMsOf,
 } from './change.ts'
-import { banned, moved, started, stopped } from './goals.ts'
+import { fencedText, watchFencing } from './fenced.ts'
+import { banned, moved, started, stopped, stranded } from './goals.ts'
 
 const placing = [...changing, 'node', 'promoted']
 
@@ -42,7 +45,7 @@ const takes = {
   standby: changing,
   online: changing,
   maintenance: [...changing, 'node', 'resource'],
-  attribute: [...changing, 'transient'],
+  attribute: [...changing, 'transient', 'force'],
   property: [...changing, 'force'],
   replace: changing,
   fence: [...changing, 'off'],
@@ -102,12 +105,14 @@ async function changeOf(action: ChangeAction, options: ResourcesOptions, pairs: 
   const values = () => valuesOf(action, pairs)
   if ((action === 'meta' || action === 'property') && !options.force)
     await refuseTypos(values(), action === 'meta' ? name : undefined)
+  if (action === 'attribute' && !options.force) refuseNonBooleans(values())
   switch (action) {
     case 'move':
     case 'ban':
       return {
         ...cibChange({ ...edit, action, ...target }),
         unmet: (action === 'move' ? moved : banned)(target),
+        warnings: stranded,
         hint: `A location constraint remains until: muster resources --clear ${name}`,
       }
     case 'clear':
@@ -157,7 +162,11 @@ function valuesOf(action: Action, pairs: readonly string[]): Record<string, stri
     pairs.map(pair => {
       const at = pair.indexOf('=')
       if (at < 1) throw new Misuse(`expected NAME=VALUE, or NAME= to delete it, found ${pair}`)
-      return [pair.slice(0, at), pair.slice(at + 1) || null]
+      const [name, text] = [pair.slice(0, at), pair.slice(at + 1)]
+      if (!word.accepts(name)) throw new Misuse(`${JSON.stringify(name)} is not ${word.expected}`)
+      if (!value.accepts(text))
+        throw new Misuse(`the value of ${name} has a control character, or more than 65,536 characters`)
+      return [name, text || null]
     }),
   )
 }
@@ -169,6 +178,17 @@ async function refuseTypos(values: Record<string, string | null>, resource: stri
   if (found.length > 0) throw new Refusal(`${found.join(' ')} To set it all the same, use --force`)
 }
 
+/** The scheduler would take `standby=maybe` for false. */
+function refuseNonBooleans(values: Record<string, string | null>): void {
+  for (const name of ['standby', 'maintenance']) {
+    const given = values[name]
+    if (given && readTruth(given.toLowerCase()) === null)
+      throw new Refusal(
+        `The scheduler ignores the value "${given}" of ${name}: write true or false. To set it all the same, use --force`,
+      )
+  }
+}
+
 async function show(node: Ask, options: ResourcesOptions): Promise<number> {
   const timeout = timeoutMsOf(options)
   const timedOut = (error: Error): boolean => {
@@ -176,10 +196,12 @@ async function show(node: Ask, options: ResourcesOptions): Promise<number> {
     process.stderr.write(`muster resources: ${error.message}\n`)
     return true
   }
+  const fencedSince = options.wait ? await watchFencing(node) : undefined
   const late =
     options.wait && (await node({ do: 'resources-wait', timeout }, timeout + patienceMs).then(() => false, timedOut))
   const status = await node<ResourcesStatus>({ do: 'resources' })
   process.stdout.write(options.json ? `${JSON.stringify(status, null, 2)}\n` : resourcesText(status))
+  for (const name of (await fencedSince?.()) ?? []) process.stderr.write(`warning: ${fencedText(name)}\n`)
   if (!status.quorate) return codes.inquorate
   return late ? codes.unmet : codes.done
 }

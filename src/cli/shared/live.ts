@@ -38,11 +38,16 @@ export function cibIn(xml: string): Element {
 }
 
 /** For `policy` and `check`: the CIB of the node that `--state` names, or of the default one. Throws `WrongRequest`. */
-export async function runningCib(state: string | undefined): Promise<Element> {
+export function runningCib(state: string | undefined): Promise<Element> {
+  return fromRunning(state, liveCib)
+}
+
+/** The same for any question. */
+export async function fromRunning<T>(state: string | undefined, read: (node: Ask) => Promise<T>): Promise<T> {
   const found =
     state === undefined ? (await import('../../runtime/control/state-folder.ts')).stateFolder(['node']) : { state }
   if ('wrong' in found) throw new WrongRequest(found.wrong)
-  return liveCib(nodeAt(found.state)).catch((error: Error) => {
+  return read(nodeAt(found.state)).catch((error: Error) => {
     throw new WrongRequest(error.message)
   })
 }

@@ -5,8 +5,8 @@ import { isXml } from '../../formats/cib/recognise.ts'
 import { masked } from '../../formats/cib/secrets.ts'
 import { type Element, limits } from '../../formats/cib/xml.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
-import { textIn } from '../../formats/input/decoded.ts'
 import { bytesOf } from '../../formats/input/files.ts'
+import { type Fidelity, xmlTextIn } from '../../formats/input/xml-text.ts'
 import { unpacked } from '../../formats/packed.ts'
 import type { Admission, Member } from '../../runtime/resources/cluster.ts'
 import { print } from '../../specs/problems.ts'
@@ -33,26 +33,32 @@ export async function openCib(file: string): Promise<OpenedCib> {
   // Loading the readers of text takes longer than a small decision.
   const read = async (text: string) =>
     (isXml(text) ? readCib : (await import('../../formats/cib/read-posted.ts')).readPosted)(text, file)
-  return { root: undefined, ...(await loaded(file, read)) }
+  return { root: undefined, ...(await loaded(file, 'lossy', read)) }
 }
 
 /** The same for nodes that are to run it. They take only XML, in which nothing is assumed. */
-export async function loadCib(file: string, members: readonly Member[], admission: Admission = {}): Promise<LoadedCib> {
+export async function loadCib(
+  file: string,
+  members: readonly Member[],
+  admission: Admission = {},
+  fidelity: Fidelity = 'lossy',
+): Promise<LoadedCib> {
   const toolsOf = (await import('../../runtime/resources/agents/tools.ts')).installedTools()
   const { clusterOf } = await import('../../runtime/resources/cluster.ts')
   return {
     cluster: undefined,
-    ...(await loaded(file, async text => clusterOf(text, file, members, { toolsOf, ...admission }))),
+    ...(await loaded(file, fidelity, async text => clusterOf(text, file, members, { toolsOf, ...admission }))),
   }
 }
 
 async function loaded<T extends Pick<Loaded, 'diagnostics'>>(
   file: string,
+  fidelity: Fidelity,
   read: (text: string) => Promise<T>,
 ): Promise<Loaded | (Loaded & T)> {
   let text: string
   try {
-    text = textIn(unpacked(bytesOf(file, limits.characters), limits.characters))
+    text = xmlTextIn(unpacked(bytesOf(file, limits.characters), limits.characters), fidelity)
   } catch (error) {
     const findings = `muster: the CIB ${file} cannot be read: ${(error as Error).message}\n`
     return { text: '', diagnostics: [], findings }

@@ -7,9 +7,8 @@ import { type Element, within } from './xml.ts'
  */
 export function applyPatchset(root: Element, patch: Element): { readonly root: Element } | { readonly error: string } {
   try {
-    if (patch.name !== 'diff') throw new Malformed(patch, `expected a patchset (<diff>), found <${patch.name}>`)
-    if (patch.attributes.format !== '2')
-      throw new Malformed(patch, 'expected format="2"; crm_diff writes it if both CIBs have a crm_feature_set')
+    const mistake = whyNoPatchset(patch)
+    if (mistake !== undefined) throw new Malformed(patch, mistake)
     const tree = new Draft(root)
     const changes = patch.children.filter(one => isElement(one) && one.name !== 'version')
     const insertions = changes.flatMap(one => apply(tree, one) ?? [])
@@ -19,6 +18,13 @@ export function applyPatchset(root: Element, patch: Element): { readonly root: E
     if (error instanceof Malformed) return { error: error.message }
     throw error
   }
+}
+
+export function whyNoPatchset({ name, attributes }: Element): string | undefined {
+  if (name !== 'diff') return `expected a patchset (<diff>), found <${name}>`
+  return attributes.format === '2'
+    ? undefined
+    : 'expected format="2"; crm_diff writes it if both CIBs have a crm_feature_set'
 }
 
 class Malformed extends Error {

@@ -21,7 +21,8 @@ test.each<[string, Partial<Parts>, Request]>([
     {},
   ],
   ['x runs on a: the scores are equal (0), and it runs on a already.', {}, {}],
-  ['x runs on b: no other node is available.', {}, { nodeDown: ['a'] }],
+  ['x is to run on b (now stopped): no other node is available.', {}, { nodeDown: ['a'] }],
+  ['x is to run on b (now on unclean node a): ', {}, { nodeFail: ['a'] }],
   [
     'failed there too often (start returned 1, error occurred; fail count INFINITY',
     {},

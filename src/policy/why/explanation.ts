@@ -128,15 +128,26 @@ function sentenceOf(decision: Decision, id: number, { text, leader }: Said): Sai
   const { work } = decision
   const resource = resourceAt(work, id)
   const [name, node] = [longName(resource), hostName(work, resource.place)]
-  if (node === undefined) return { text: `${name} runs nowhere: ${text}.`, leader }
+  const now = presentWords(work, id)
+  const runs = (where: string): string => (now ? `${name} is to run ${where} (now ${now})` : `${name} runs ${where}`)
+  if (node === undefined) return { text: `${runs('nowhere')}: ${text}.`, leader }
   const start = actionsFor(work, id).find(one => one.task === 'Start' && !one.runnable && !one.optional)
-  if (!start || !resource.managed)
-    return { text: `${name} runs on ${node}: ${text}.${promotionWords(work, id)}`, leader }
+  if (!start || !resource.managed) return { text: `${runs(`on ${node}`)}: ${text}.${promotionWords(work, id)}`, leader }
   const awaited = start.reason && 'action' in start.reason ? work.actions.at(start.reason.action)?.resource : undefined
   return {
     text: `${name} cannot start on ${node}: it is blocked ${start.reason ? `due to ${causeText(start.reason, decision)}` : blockWords(work)}.`,
     leader: typeof awaited === 'number' && resourceAt(work, awaited).sort === 'Primitive' ? awaited : undefined,
   }
+}
+
+/** Where it is, unless that is where it is to be. */
+function presentWords(work: Work_, id: number): string | undefined {
+  const { active, place, failed } = resourceAt(work, id)
+  const hosts = [...active].map(host => hostAt(work, host))
+  if (hosts.length === 0) return place === null ? undefined : 'stopped'
+  if (hosts.length === 1 && active.at(0) === place && !failed && !hosts[0]?.unclean) return undefined
+  const names = listText(hosts.map(one => (one.unclean ? `unclean node ${one.name}` : one.name)))
+  return `${failed ? 'failed ' : ''}on ${names}`
 }
 
 function blockWords(work: Work_): string {

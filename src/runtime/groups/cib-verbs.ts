@@ -1,8 +1,16 @@
 import { flag, integer, nullable, optional, text, type Verbs } from './fields.ts'
 
 export const epoch = integer(0, 2 ** 40)
-/** `epoch`: the change is made only if the CIB still has it. `summary` goes into the history, the log and traces. */
-const change = { epoch: optional(epoch), summary: optional(text()), dryRun: optional(flag) }
+/**
+ * `epoch`: the change is made only if the CIB still has it. `summary` goes into the history, the log and traces. `checkAgents`: it
+ * is refused if it newly names an agent that the node lacks.
+ */
+const change = {
+  epoch: optional(epoch),
+  summary: optional(text()),
+  dryRun: optional(flag),
+  checkAgents: optional(flag),
+}
 export const word = text('a name of up to 255 printable characters', /^[^\p{C}]{1,255}$/u)
 export const value = text(
   'a text that XML can hold, up to 65,536 characters',

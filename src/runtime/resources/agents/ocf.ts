@@ -3,21 +3,22 @@ import path from 'node:path'
 import { endedOf, notInstalled, reasonPrefix } from './ended.ts'
 import { thisLife } from './lives.ts'
 import { codes, type Ended, type Operation, undegraded } from './operation.ts'
-import type { Places } from './places.ts'
+import type { Found, Places } from './places.ts'
 import { type Leash, runProgram } from './program.ts'
 import { shippedAgent } from './shipped.ts'
 
 /** Where agents find the functions that they share, unless their own root has some. */
 const usualRoot = '/usr/lib/ocf'
 
+export function findOcf(provider: string, type: string, places: Places): Found {
+  const roots = places.ocfRoots.map(root => path.join(root, 'resource.d'))
+  return places.find(roots, provider, type)
+}
+
 /** Runs `resource.d/PROVIDER/TYPE TASK`. All else that an agent has to know is in its environment. */
 export async function runOcf(operation: Operation, places: Places, leash: Leash): Promise<Ended> {
   const { provider, type, task, timeout } = operation
-  const found = places.find(
-    places.ocfRoots.map(root => path.join(root, 'resource.d')),
-    provider,
-    type,
-  )
+  const found = findOcf(provider, type, places)
   const own = shippedAgent('ocf', provider, type)
   const program = 'file' in found ? [found.file] : own
   if (program === undefined) return notInstalled('why' in found ? found.why : '')

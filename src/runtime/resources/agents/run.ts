@@ -1,6 +1,7 @@
 import { concealing } from '../../../formats/cib/secrets.ts'
 import { notInstalled, printable, reasonPrefix } from './ended.ts'
 import { fenceDevices } from './fence-devices.ts'
+import { type Agent, whyMissing } from './missing.ts'
 import { runOcf } from './ocf.ts'
 import { type Ended, type Fencing, type Operation, statuses } from './operation.ts'
 import type { Places } from './places.ts'
@@ -38,6 +39,8 @@ export interface Executor {
   readonly run: (operation: Operation) => Promise<Ended>
   /** Fenced is whoever is answered with status 0 and code 0, and nobody else. Never rejects. */
   readonly fence: (fencing: Fencing) => Promise<Ended>
+  /** Why this agent cannot run on this node, if it cannot. */
+  readonly whyMissing?: (agent: Agent) => string | undefined
   /** Ends what still runs. What comes later is cancelled at once. */
   readonly close: () => Promise<void>
 }
@@ -123,6 +126,7 @@ export function createExecutor(options: ExecutorOptions): Executor {
       }
       return take(asked, device.parameters, leash => devices.fence({ ...fencing, timeout }, leash))
     },
+    whyMissing: agent => whyMissing(agent, places),
     close: turns.close,
   }
 }

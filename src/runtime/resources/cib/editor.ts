@@ -10,6 +10,7 @@ import { machineState } from '../machines.ts'
 import { replacementOf } from '../replacement.ts'
 import { type Surroundings, seconds } from '../surroundings.ts'
 import { epochOf, exported, storable } from './export.ts'
+import { missingAgents } from './missing-agents.ts'
 
 export type Refused = { readonly error: string; readonly stale?: true }
 export type EditResult =
@@ -27,6 +28,8 @@ export interface EditRequest {
   readonly change: (root: Element) => Element | Refused
   /** The operator replaces the whole CIB: that resolves conflicts, and unsupported features are refused even if they were there. */
   readonly whole?: boolean
+  /** To newly name an agent that this node lacks is refused, rather than warned of. */
+  readonly checkAgents?: boolean | undefined
 }
 
 /** Changes the cluster's CIB by compare-and-swap. `spec/cluster/replication.mu` decides whether a swap succeeds. */
@@ -53,14 +56,14 @@ const longestSummary = 200
 
 export function createEditor(
   { node, state, members, revise }: EditorOptions,
-  { cluster, system }: Surroundings,
+  { cluster, system, executor }: Surroundings,
 ): Editor {
   const { clock } = system
   const configuration = () => machineState(node, state(), 'Replicator')?.loaded.at(0) as Configuration
   let queue: Promise<unknown> = Promise.resolve()
   let count = 0
 
-  function propose(before: Configuration, { change, whole = false }: EditRequest) {
+  function propose(before: Configuration, { change, whole = false, checkAgents }: EditRequest) {
     const root = exported(before)
     const result = change(root)
     if ('error' in result) return result
@@ -78,8 +81,16 @@ export function createEditor(
       { tree, lenient: !whole },
     )
     if ('error' in made) return made
+    const missing = missingAgents(before.cluster, made.cluster, executor)
+    if (checkAgents && missing.length > 0)
+      return {
+        error: [...missing, 'Correct the name or install the agent. If only other nodes need it, use --force'].join(
+          '\n',
+        ),
+      }
+    const warnings = [...made.warnings, ...missing]
     const content = rec({ kind: 'Delta', ...clusterDelta(ClusterShape, before.cluster, made.cluster) })
-    return { ...made, result, content, undo: sourceDelta(made.cluster.source, before.cluster.source) }
+    return { ...made, warnings, result, content, undo: sourceDelta(made.cluster.source, before.cluster.source) }
   }
 
   /** Nothing if another writer came first. */

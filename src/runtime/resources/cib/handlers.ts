@@ -33,13 +33,13 @@ export function cibHandlers(editor: Editor, { node, state }: Pick<RequestsOption
       const root = exportedAt(configuration(), epoch)
       return 'error' in root ? root : { xml: printVerbatim(status ? withStatus(root, node, state()) : root), epoch }
     },
-    'cib-replace': ({ cib, epoch, dryRun, summary = 'replace' }) => {
+    'cib-replace': ({ cib, epoch, dryRun, checkAgents, summary = 'replace' }) => {
       const root = parsed(cib)
       return 'error' in root
         ? root
-        : submit(dryRun, { summary, epoch, whole: true, change: now => wellFormed(now, root) })
+        : submit(dryRun, { summary, epoch, checkAgents, whole: true, change: now => wellFormed(now, root) })
     },
-    'cib-patch': async ({ patch: text, epoch: given, force, dryRun, summary }) => {
+    'cib-patch': async ({ patch: text, epoch: given, force, dryRun, checkAgents, summary }) => {
       const patch = parsed(text)
       if ('error' in patch) return patch
       const epoch = given ?? (force ? undefined : epochOfPatch(patch))
@@ -50,17 +50,17 @@ export function cibHandlers(editor: Editor, { node, state }: Pick<RequestsOption
         idle = result === root
         return result
       }
-      const result = await submit(dryRun, { summary: summary ?? patchSummary(patch), epoch, change })
+      const result = await submit(dryRun, { summary: summary ?? patchSummary(patch), epoch, checkAgents, change })
       // As in Pacemaker, deleting what is not there is no error. It may still be a mistyped path.
       return idle && !('error' in result) ? { ...result, warnings: ['the patch changes nothing'] } : result
     },
     'cib-attribute': pair =>
       setPair(editor, { ...pair, node: pair.node ?? nameIn(configuration().cluster, node.self) }),
     'cib-history': () => historyOf(editor),
-    'cib-rollback': async ({ to, epoch, dryRun, summary = `rollback to epoch ${to}` }) => {
+    'cib-rollback': async ({ to, epoch, dryRun, checkAgents, summary = `rollback to epoch ${to}` }) => {
       const old = exportedAt(configuration(), to)
       if ('error' in old) return old
-      const result = await submit(dryRun, { summary, epoch, change: root => rolledBack(root, old) })
+      const result = await submit(dryRun, { summary, epoch, checkAgents, change: root => rolledBack(root, old) })
       if ('error' in result || diffOf(old, rolledBack(editor.current(), old)).children.length === 0) return result
       const warning = "node attributes (standby too) and agents' replication properties are not rolled back"
       return { ...result, warnings: [...(result.warnings ?? []), warning] }

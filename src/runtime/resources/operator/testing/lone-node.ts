@@ -8,7 +8,9 @@ import { rec, setOf } from '../../../../core/value.ts'
 import { controllerStack } from '../../../../specs/stacks.ts'
 import { configureNode } from '../../../control/configure.ts'
 import { controlPath, openControl } from '../../../control/control.ts'
+import { whyMissing } from '../../agents/missing.ts'
 import type { Ended, Operation } from '../../agents/operation.ts'
+import { findIn } from '../../agents/places.ts'
 import { clusterOf } from '../../cluster.ts'
 import { createResources, type Resources } from '../../resources.ts'
 
@@ -42,6 +44,7 @@ export async function loneNode(cib: string): Promise<LoneNode> {
   const initial = clusterOf(cib, 'cib.xml', members).cluster as never
   const { node } = configureNode(stack, 1, { Controller: { initial } }) as { node: Node }
   const folder = mkdtempSync(path.join(tmpdir(), 'muster-lone-'))
+  const places = { find: findIn, ocfRoots: [folder], fenceFolders: [folder], initFolder: folder, path: '' }
   let { state } = nodeStep(node, initialState(node), { kind: 'start' })
   const [calls, results, active] = [[] as string[], new Map<string, Promise<Ended>>(), new Set<string>()]
 
@@ -68,7 +71,12 @@ export async function loneNode(cib: string): Promise<LoneNode> {
 
   const resources: Resources = createResources({
     ...{ node, state: () => state, members: () => members, folder, hear, stop: () => undefined, log: () => undefined },
-    executor: { run, fence: async () => ({ status: 0, code: 1 }), close: async () => undefined },
+    executor: {
+      run,
+      whyMissing: agent => whyMissing(agent, places),
+      fence: async () => ({ status: 0, code: 1 }),
+      close: async () => undefined,
+    },
   })
   const setQuorum = (quorate: boolean): void => hear(rec({ kind: 'QuorumChanged', quorate }))
   const ring = rec({ rep: 1, seq: 1 })

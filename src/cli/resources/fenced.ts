@@ -1,0 +1,15 @@
+import type { FencingEvent } from '../../runtime/resources/fence-history.ts'
+import type { Ask } from '../shared/live.ts'
+
+/** Resolves with a function that names the nodes which have been fenced since. The status does not show one that is back. */
+export async function watchFencing(node: Ask): Promise<() => Promise<readonly string[]>> {
+  const fencings = async () =>
+    (await node<{ readonly events: readonly FencingEvent[] }>({ do: 'fence-history' })).events.filter(
+      one => one.status === 'success' && one.action !== 'on' && one.via !== 'confirmation',
+    )
+  const keyOf = ({ target, at }: FencingEvent): string => `${target} ${at}`
+  const known = new Set((await fencings()).map(keyOf))
+  return async () => [...new Set((await fencings()).flatMap(one => (known.has(keyOf(one)) ? [] : one.target)))]
+}
+
+export const fencedText = (name: string): string => `${name} was fenced meanwhile (muster resources --fence-history)`

@@ -1,0 +1,34 @@
+import type { ResourcesStatus } from '../runtime/resources/status.ts'
+
+const mostNamed = 10
+
+/** What is wrong with a running cluster at this moment, which a verdict on its configuration does not say. Empty if nothing is. */
+export function troublesText({ quorate, notes, nodes, resources }: ResourcesStatus): string {
+  const unclean = nodes.flatMap(one => (one.is === 'unclean' ? one.name : []))
+  const wanted = resources.filter(one => !one.disabled && !one.removed)
+  const down = wanted.filter(
+    ({ on, failedOn = [] }) => on.length > 0 && on.every(node => unclean.includes(node) || failedOn.includes(node)),
+  )
+  const stopped = wanted.filter(one => one.on.length === 0)
+  const lines = [
+    ...(quorate ? [] : ['This partition has no quorum']),
+    ...notes,
+    ...listed('Unclean nodes', unclean),
+    ...listed(
+      'Failed, or on an unclean node',
+      down.map(one => one.name),
+    ),
+    ...listed(
+      'Stopped, although enabled',
+      stopped.map(one => one.name),
+    ),
+  ]
+  if (lines.length === 0) return ''
+  const items = lines.map(line => `  * ${line}\n`).join('')
+  return `The cluster now (see muster resources):\n${items}The verdict is on its configuration, not on this state.\n\n`
+}
+
+function listed(what: string, names: readonly string[]): readonly string[] {
+  const more = names.length > mostNamed ? ` and ${names.length - mostNamed} more` : ''
+  return names.length === 0 ? [] : [`${what}: ${names.slice(0, mostNamed).join(', ')}${more}`]
+}

@@ -1,0 +1,16 @@
+import { findFenceAgent } from './fence-agent.ts'
+import { findOcf } from './ocf.ts'
+import type { Operation } from './operation.ts'
+import type { Places } from './places.ts'
+import { shippedAgent } from './shipped.ts'
+
+export type Agent = Pick<Operation, 'standard' | 'provider' | 'type'>
+
+/** Why an OCF, LSB or fence agent cannot run here, with its path. Only systemd knows which units there are. */
+export function whyMissing({ standard, provider, type }: Agent, places: Places): string | undefined {
+  if (shippedAgent(standard, provider, type)) return undefined
+  const why = (found: object): string | undefined => ('why' in found ? String(found.why) : undefined)
+  if (standard === 'ocf') return why(findOcf(provider, type, places))
+  if (standard === 'lsb') return why(places.find([places.initFolder], type))
+  return standard === 'stonith' ? why(findFenceAgent(type, places)) : undefined
+}

@@ -1,0 +1,22 @@
+import type { Cluster } from '../../../../gen/cluster.ts'
+import { printable } from '../agents/ended.ts'
+import type { Executor } from '../agents/run.ts'
+
+const mostNamed = 10
+
+/** A sentence for each primitive that a change gives an agent which this node lacks. */
+export function missingAgents(before: Cluster, after: Cluster, { whyMissing }: Executor): readonly string[] {
+  const old = new Map(before.cib.resources.items.map(one => [one.name, one]))
+  const found = after.cib.resources.items.flatMap(({ sort, name, class: standard, provider, type }) => {
+    const was = old.get(name)
+    if (sort !== 'Primitive' || (was?.class === standard && was.provider === provider && was.type === type)) return []
+    const why = whyMissing?.({ standard, provider, type })
+    return why === undefined ? [] : printable(`the agent of ${name} is not installed on this node: ${why}`)
+  })
+  if (found.length === 0) return []
+  return [
+    ...found.slice(0, mostNamed),
+    ...(found.length > mostNamed ? [`the same goes for ${found.length - mostNamed} more resources`] : []),
+    'without its agent a resource can neither start nor stop, and a failed stop gets the node fenced',
+  ]
+}
