@@ -6,7 +6,7 @@ import { parsed } from '../../runtime/resources/cib/changes.ts'
 import { keepingStandby } from '../../runtime/resources/cib/pairs.ts'
 import type { ResourcesStatus } from '../../runtime/resources/status.ts'
 import { type Ask, patienceMs, type Question, Unreachable } from '../shared/live.ts'
-import { type Change, cibChange, type Made, needingQuorum } from './change.ts'
+import { type Change, cibChange, type Made, needingQuorum, wentAway } from './change.ts'
 import { membersIn, restarted, stranded, vacated } from './goals.ts'
 
 // The actions of `muster resources` that are more than one edit of the CIB.
@@ -132,7 +132,6 @@ async function adding(advice: string, node: Ask, request: Question, timeoutMs: n
   try {
     return await node<Made>(request, timeoutMs)
   } catch (error) {
-    const asked = error instanceof Unreachable && !error.message.includes(': connect ')
-    throw asked ? new Unreachable(`${error.message}. ${advice}`) : error
+    throw wentAway(error) ? new Unreachable(`${(error as Error).message}. ${advice}`) : error
   }
 }

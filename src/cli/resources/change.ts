@@ -57,6 +57,7 @@ export function cibChange(
 ): Change {
   async function send<T extends Pick<Made, 'warnings'>>(node: Ask, more: object): Promise<T> {
     const answer = await node<T>({ ...request, ...more }).catch((error: Error) => {
+      if (wentAway(error) && !('dryRun' in more)) throw new Unreachable(`${error.message}. ${ifGone}`)
       if (!(error instanceof Refusal)) throw error
       throw new Refusal(error.message.split('\n').map(reword).join('\n'))
     })
@@ -71,6 +72,14 @@ export function cibChange(
       return { cib: cibIn((await send<{ xml: string; warnings: string[] }>(node, { dryRun: true })).xml) }
     },
   }
+}
+
+const ifGone =
+  'The change may be made, and this node fenced: on another node, see muster cib --history and muster resources --fence-history'
+
+/** The node was asked, and did not answer. */
+export function wentAway(error: unknown): boolean {
+  return error instanceof Unreachable && !error.message.includes(': connect ')
 }
 
 /** The position is in a text that the operator has not seen. */

@@ -22,7 +22,14 @@ test.each<[string, Partial<Parts>, Request]>([
   ],
   ['x runs on a: the scores are equal (0), and it runs on a already.', {}, {}],
   ['x is to run on b (now stopped): no other node is available.', {}, { nodeDown: ['a'] }],
-  ['x is to run on b (now on unclean node a): ', {}, { nodeFail: ['a'] }],
+  [
+    'x is to run on b (now on unclean node a): ',
+    {
+      options: { 'stonith-enabled': 'true' },
+      resources: `${dummy('x')}<primitive id="z" class="stonith" type="fence_x"/>`,
+    },
+    { nodeFail: ['a'] },
+  ],
   [
     'failed there too often (start returned 1, error occurred; fail count INFINITY',
     {},
