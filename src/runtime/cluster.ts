@@ -205,6 +205,7 @@ function isSettled(statuses: readonly Status[], nodes: number): boolean {
     one.phase === 'Operational' &&
     one.ring === first?.ring &&
     one.quorate === first?.quorate &&
+    one.totalVotes === first?.totalVotes &&
     one.members?.length === nodes
   return statuses.length === nodes && statuses.every(alike)
 }

@@ -3,6 +3,7 @@ import type { WriteTicket } from '../../../../gen/ticket.ts'
 import type { Named } from '../../../core/machine.ts'
 import { rec } from '../../../core/value.ts'
 import { type Watching, watchers } from '../sim-monitors.ts'
+import { clusterAt } from './beliefs.ts'
 import type { Spec } from './daemons.ts'
 import type { Unit } from './schedule.ts'
 import { replica } from './setup.ts'
@@ -102,14 +103,19 @@ export function createOracle(world: World, spec: Spec, excuses: (machine: Machin
 }
 
 /** What needs the ticket and what needs its absence are never active at one site. */
-function checkOpposites(world: World, { site }: Machine, resource: string, promoted: boolean): void {
+function checkOpposites(world: World, machine: Machine, resource: string, promoted: boolean): void {
+  const { site } = machine
   if (resource !== replica && !isShared(world, resource, promoted)) return
   for (const [owned, role] of world.setup.booth?.dependents ?? []) {
     const [one, other] = [
       holdersOf(site as Site, owned, role === 'Promoted')[0],
       holdersOf(site as Site, replica, false)[0],
     ]
-    if (one && other) violate(world, 'oppositesApart', `${one.name} has ${owned} while ${other.name} has ${replica}`)
+    // A resource that the operator has deleted has no constraint any more.
+    const configured = (name: string): boolean =>
+      clusterAt(machine)?.cib.resources.items.some(entry => entry.name === name) === true
+    if (one && other && [owned, replica].every(configured))
+      violate(world, 'oppositesApart', `${one.name} has ${owned} while ${other.name} has ${replica}`)
   }
 }
 
