@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { exploreModel } from '../../search/explore-models.ts'
-import { linkMachines, loadSpecs, modelsOf } from '../../specs/load.ts'
+import { closure, linkMachines, loadSpecs, modelsOf } from '../../specs/load.ts'
 import { nightly, thorough } from '../../testing/random.ts'
 import { violatedBy } from '../mutate/named-mutants.ts'
 
@@ -48,7 +48,11 @@ const mutants = thorough
 describe('the mutants of spec/mutants', () => {
   test('are there', () => expect(mutants.length).toBeGreaterThanOrEqual(soon.length))
   test.each(mutants.map(one => [one.name, one] as const))('%s is caught by the property that it names', (_, mutant) => {
-    for (const { properties } of violatedBy(sources, mutant))
+    const needed = closure(
+      sources,
+      sources.filter(one => one.file === mutant.file),
+    )
+    for (const { properties } of violatedBy(needed, mutant))
       expect(properties).toEqual(expect.arrayContaining([...mutant.caught]))
   })
 })
