@@ -223,7 +223,8 @@ export type GrantFound = Rec & { readonly kind: 'GrantFound'; readonly term: num
 
 /**
  * To a floating member, once: what its predecessor left in the cluster, and at most how long the grant there lasts.
- * (spec/ticket.mu:78)
+ * `inUse`: the ticket had an owner, or was waiting for one. No other member may remember that.
+ * (spec/ticket.mu:79)
  */
 export type Resume = Rec & {
   readonly kind: 'Resume'
@@ -231,14 +232,15 @@ export type Resume = Rec & {
   readonly revoked: boolean
   readonly revoking: boolean
   readonly validFor: number
+  readonly inUse: boolean
 }
 
-/** spec/ticket.mu:79 */
+/** spec/ticket.mu:80 */
 export type Elected = Rec & { readonly kind: 'Elected'; readonly term: number; readonly voters: SortedSet<NodeId> }
 
 /**
  * From `Candidacy`. Not `willing`: an owner releases the ticket. Not `principal`: another partition may act for this site.
- * `obstacle` is for operators. (spec/ticket.mu:83)
+ * `obstacle` is for operators. (spec/ticket.mu:84)
  */
 export type Standing = Rec & {
   readonly kind: 'Standing'
@@ -249,16 +251,16 @@ export type Standing = Rec & {
   readonly obstacle: Obstacle | null
 }
 
-/** To `Candidacy`, before an election; `byOperator` for a grant. (spec/ticket.mu:85) */
+/** To `Candidacy`, before an election; `byOperator` for a grant. (spec/ticket.mu:86) */
 export type Consult = Rec & { readonly kind: 'Consult'; readonly byOperator: boolean }
 
-/** spec/ticket.mu:86 */
+/** spec/ticket.mu:87 */
 export type Consulted = Rec & { readonly kind: 'Consulted'; readonly obstacle: Obstacle | null }
 
-/** spec/ticket.mu:87 */
+/** spec/ticket.mu:88 */
 export type Renewing = Rec & { readonly kind: 'Renewing' }
 
-/** To `Forwarder`. (spec/ticket.mu:89) */
+/** To `Forwarder`. (spec/ticket.mu:90) */
 export type Delegate = Rec & {
   readonly kind: 'Delegate'
   readonly command: Command
@@ -521,6 +523,7 @@ export const ResumeShape: RecordShape = {
     { name: 'revoked', shape: { kind: 'bool' } },
     { name: 'revoking', shape: { kind: 'bool' } },
     { name: 'validFor', shape: { kind: 'duration' } },
+    { name: 'inUse', shape: { kind: 'bool' } },
   ],
 }
 
@@ -620,20 +623,20 @@ const MayExit$ = maker<MayExit>('kind')
 
 /**
  * Whether a datagram that its key vouches for is recent enough; all in seconds. boothd also takes an old one that is newer than
- * the last it saw, and so believes a captured one after a restart. (spec/ticket.mu:93)
+ * the last it saw, and so believes a captured one after a restart. (spec/ticket.mu:94)
  */
 export function recent(sent: number, now: number, maxtimeskew: number): boolean {
-  return Math.max(int(sent - now, '93:62'), int(now - sent, '93:74')) <= maxtimeskew
+  return Math.max(int(sent - now, '94:62'), int(now - sent, '94:74')) <= maxtimeskew
 }
 
-/** How often an owner renews its lease: half way, unless that is said. (spec/ticket.mu:96) */
+/** How often an owner renews its lease: half way, unless that is said. (spec/ticket.mu:97) */
 export function renewalOf(said: number, expire: number): number {
-  return said > 0 ? said : div(expire, 2, '96:88')
+  return said > 0 ? said : div(expire, 2, '97:88')
 }
 
-/** boothd starts only if all tries to reach a member end before the next renewal. (spec/ticket.mu:99) */
+/** boothd starts only if all tries to reach a member end before the next renewal. (spec/ticket.mu:100) */
 export function triesFit(timeout: number, retries: number, renewal: number): boolean {
-  return int(timeout * int(retries + 1, '99:84'), '99:73') < renewal
+  return int(timeout * int(retries + 1, '100:84'), '100:73') < renewal
 }
 
 export type TicketPhase = 'Init' | 'Follower' | 'Candidate' | 'Leader'
@@ -982,7 +985,7 @@ function react(name: string, phase: TicketPhase): Reaction<TicketWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket.mu:249 */
+/** spec/ticket.mu:250 */
 function onStart(x: TicketWork): void {
   const { config, self, state } = x
   if (x.asked(144, config.volatile || config.floating)) {
@@ -996,13 +999,13 @@ function onStart(x: TicketWork): void {
     state.vacant = x.wrote(149, true)
   }
   if (x.asked(150, isBlank(x))) {
-    x.arm(amnesia, delay(int(config.expire + config.acquireAfter, '225:19'), '254:20'))
+    x.arm(amnesia, delay(int(config.expire + config.acquireAfter, '226:19'), '255:20'))
   }
   if (x.asked(151, state.granted || isBlank(x) && config.reports)) {
     state.active = x.wrote(152, true)
   }
   if (x.asked(153, strict(x) && state.active)) {
-    x.arm(hold, delay(int(config.expire + config.acquireAfter, '221:16'), '256:30'))
+    x.arm(hold, delay(int(config.expire + config.acquireAfter, '222:16'), '257:30'))
   }
   if (x.asked(154, state.granted && !strict(x))) {
     x.arm(inherited, config.expire)
@@ -1017,100 +1020,104 @@ function onStart(x: TicketWork): void {
     if (x.asked(159, strict(x))) {
       state.pledged = x.wrote(160, state.term)
     }
-    x.arm(expires, delay(strict(x) ? int(config.expire + config.acquireAfter, '264:40') : config.expire, '264:7'))
+    x.arm(expires, delay(strict(x) ? int(config.expire + config.acquireAfter, '265:40') : config.expire, '265:7'))
   } else {
     x.arm(again, config.timeout)
   }
   x.send(AskStatus$({ kind: 'AskStatus' }), others(x))
 }
 
-/** spec/ticket.mu:282 */
+/** spec/ticket.mu:283 */
 function onAmnesia(x: TicketWork): void {
   const { state } = x
   state.complete = x.wrote(161, true)
 }
 
-/** spec/ticket.mu:286 */
-function onResume(x: TicketWork, { term: last2, revoked: wasRevoked, revoking: wasRevoking, validFor }: Resume): void {
+/** spec/ticket.mu:287 */
+function onResume(
+  x: TicketWork,
+  { term: last2, revoked: wasRevoked, revoking: wasRevoking, validFor, inUse }: Resume,
+): void {
   const { config, state } = x
   if (!x.asked(162, config.floating && !state.resumed)) return x.refuse(162) // it has its own state
   state.resumed = x.wrote(163, true)
   state.revoked = x.wrote(164, wasRevoked)
   state.revoking = x.wrote(165, wasRevoking)
-  if (x.asked(166, state.revoked)) {
-    state.term = x.wrote(167, last2)
-    state.committed = x.wrote(168, last2)
+  state.vacant = x.wrote(166, inUse && !state.revoked)
+  if (x.asked(167, state.revoked)) {
+    state.term = x.wrote(168, last2)
+    state.committed = x.wrote(169, last2)
     x.arm(stopping, config.acquireAfter)
   }
-  state.active = x.wrote(169, true)
-  if (x.asked(170, state.principal)) {
+  state.active = x.wrote(170, true)
+  if (x.asked(171, state.principal)) {
     speak(x)
   }
-  if (x.asked(171, state.principal && validFor > 0 && !state.revoked)) {
+  if (x.asked(172, state.principal && validFor > 0 && !state.revoked)) {
     recover(x)
-    state.granted = x.wrote(172, true)
-    state.vacant = x.wrote(173, true)
-    x.arm(inherited, delay(Math.min(config.expire, validFor), '303:7'))
+    state.granted = x.wrote(173, true)
+    state.vacant = x.wrote(174, true)
+    x.arm(inherited, delay(Math.min(config.expire, validFor), '305:7'))
     elect(x, 'Reacquire')
   } else {
     write(x, false)
   }
 }
 
-/** spec/ticket.mu:331 */
+/** spec/ticket.mu:333 */
 function onStanding(x: TicketWork, { offer: now, value: bid, willing: wants, principal: acts }: Standing): void {
   const { config, self, state } = x
   const wasSilent = isSilent(x)
-  if (x.asked(174, !same(now, state.offer) && state.phase === 'Follower' && has(state.armed, expires))) {
+  if (x.asked(175, !same(now, state.offer) && state.phase === 'Follower' && has(state.armed, expires))) {
     x.send(AskStatus$({ kind: 'AskStatus' }), state.leader ?? self)
   }
-  state.offer = x.wrote(175, now)
-  state.value = x.wrote(176, bid)
-  state.willing = x.wrote(177, wants)
-  state.principal = x.wrote(178, acts)
-  if (x.asked(179, isSilent(x) && !wasSilent)) {
+  state.offer = x.wrote(176, now)
+  state.value = x.wrote(177, bid)
+  state.willing = x.wrote(178, wants)
+  state.principal = x.wrote(179, acts)
+  if (x.asked(180, isSilent(x) && !wasSilent)) {
     fallSilent(x)
-  } else if (x.asked(180, wasSilent && !isSilent(x))) {
+  } else if (x.asked(181, wasSilent && !isSilent(x))) {
     speak(x)
   }
-  if (x.asked(181, state.phase === 'Leader' && !state.willing)) {
+  if (x.asked(182, state.phase === 'Leader' && !state.willing)) {
     release(x)
   }
   // it asks for nothing
-  if (!x.asked(182, now !== null && wouldTake(now) && state.leader === null && !state.revoked)) return x.refuse(182)
-  state.vacant = x.wrote(183, true)
-  if (x.asked(184, state.phase === 'Init' && !has(state.armed, again))) {
+  if (!x.asked(183, now !== null && wouldTake(now) && state.leader === null && !state.revoked)) return x.refuse(183)
+  state.vacant = x.wrote(184, true)
+  if (x.asked(185, state.phase === 'Init' && !has(state.armed, again))) {
     x.arm(again, config.timeout)
   }
-  if (x.asked(185, state.phase === 'Follower' && !has(state.armed, again) && !state.consulting)) {
-    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '347:68', 0))
+  if (x.asked(186, state.phase === 'Follower' && !has(state.armed, again) && !state.consulting)) {
+    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '349:68', 0))
   }
 }
 
-/** spec/ticket.mu:368 */
+/** spec/ticket.mu:370 */
 function onAbstain(x: TicketWork): void {
   const { config, state } = x
-  if (x.asked(186, state.leader === null && !has(state.armed, again))) {
-    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '369:46', 0))
+  if (x.asked(187, state.leader === null && !has(state.armed, again))) {
+    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '371:46', 0))
   }
 }
 
-/** spec/ticket.mu:374 */
+/** spec/ticket.mu:376 */
 function onAnnounce(x: TicketWork): void {
   const { config, state } = x
   // the lease will expire for whoever has not heard
-  if (!x.asked(187, state.retry < config.retries)) return x.refuse(187)
-  state.retry = x.wrote(188, int(state.retry + 1, '376:14'))
+  if (!x.asked(188, state.retry < config.retries)) return x.refuse(188)
+  state.retry = x.wrote(189, int(state.retry + 1, '378:14'))
   announceRelease(x)
 }
 
-/** spec/ticket.mu:409 */
+/** spec/ticket.mu:411 */
 function onSiteReported(x: TicketWork, { status }: SiteReported): void {
   const { state } = x
   // the ticket is granted again
-  if (!x.asked(189, !state.granted || state.revoking || state.leaving || state.releasing)) return x.refuse(189)
+  if (!x.asked(190, !state.granted || state.revoking || state.leaving || state.releasing)) return x.refuse(190)
   if (status === 'AllStopped') {
-    state.active = x.wrote(190, false)
+    state.active = x.wrote(191, false)
   } else if (status === 'Unobserved') {
     allowForStop(x)
   } else {
@@ -1119,61 +1126,61 @@ function onSiteReported(x: TicketWork, { status }: SiteReported): void {
   handOver(x)
 }
 
-/** spec/ticket.mu:418 */
+/** spec/ticket.mu:420 */
 function onGrace(x: TicketWork): void {
   const { state } = x
-  state.active = x.wrote(191, false)
+  state.active = x.wrote(192, false)
   handOver(x)
 }
 
-/** spec/ticket.mu:422 */
+/** spec/ticket.mu:424 */
 function onHold(x: TicketWork): void {
   const { state } = x
-  if (x.asked(192, state.phase !== 'Leader')) {
+  if (x.asked(193, state.phase !== 'Leader')) {
     exit(x)
   }
 }
 
-/** spec/ticket.mu:426 */
+/** spec/ticket.mu:428 */
 function onGrantFound(x: TicketWork, { term: theirs, validFor }: GrantFound): void {
   const { config, self, state } = x
-  if (x.asked(193, state.phase === 'Init' && state.leader === null && !state.revoked)) {
-    state.leader = x.wrote(194, self)
-    state.term = x.wrote(195, Math.max(state.term, theirs))
-    state.committed = x.wrote(196, state.term)
+  if (x.asked(194, state.phase === 'Init' && state.leader === null && !state.revoked)) {
+    state.leader = x.wrote(195, self)
+    state.term = x.wrote(196, Math.max(state.term, theirs))
+    state.committed = x.wrote(197, state.term)
     x.arm(again, config.timeout)
   }
-  if (!x.asked(197, state.phase !== 'Leader')) return x.refuse(197) // the next renewal replaces it
-  state.active = x.wrote(198, true)
-  if (x.asked(199, strict(x) || state.leader !== null && state.leader !== self || state.revoked)) {
+  if (!x.asked(198, state.phase !== 'Leader')) return x.refuse(198) // the next renewal replaces it
+  state.active = x.wrote(199, true)
+  if (x.asked(200, strict(x) || state.leader !== null && state.leader !== self || state.revoked)) {
     write(x, false)
   } else {
-    state.granted = x.wrote(200, true)
-    x.arm(inherited, delay(Math.min(config.expire, validFor), '439:7'))
+    state.granted = x.wrote(201, true)
+    x.arm(inherited, delay(Math.min(config.expire, validFor), '441:7'))
   }
 }
 
-/** spec/ticket.mu:442 */
+/** spec/ticket.mu:444 */
 function onInherited(x: TicketWork): void {
   write(x, false)
 }
 
-/** spec/ticket.mu:446 */
+/** spec/ticket.mu:448 */
 function onAskStatus(x: TicketWork, peer: NodeId): void {
   const { config, state } = x
-  if (!x.asked(201, !isSilent(x))) return x.refuse(201) // another partition may act for this site
+  if (!x.asked(202, !isSilent(x))) return x.refuse(202) // another partition may act for this site
   x.send(
     MyIndex$({
       kind: 'MyIndex',
       leader: state.leader,
       term: state.term,
-      validFor: x.left('spec/ticket.mu:451:17', expires),
+      validFor: x.left('spec/ticket.mu:453:17', expires),
       vacant: state.vacant && state.leader === null && state.committed >= 0,
     }),
     peer,
   )
   if (x.asked(
-    202,
+    203,
     strict(x) &&
       config.assisted &&
       state.phase === 'Leader' &&
@@ -1184,31 +1191,31 @@ function onAskStatus(x: TicketWork, peer: NodeId): void {
   }
 }
 
-/** spec/ticket.mu:461 */
+/** spec/ticket.mu:463 */
 function onMyIndex(
   x: TicketWork,
   { leader: owner, term: theirs, validFor, vacant: unowned }: MyIndex,
   peer: NodeId,
 ): void {
   const { config, self, state } = x
-  if (!x.asked(203, !isSilent(x))) return x.refuse(203) // another partition may act for this site
+  if (!x.asked(204, !isSilent(x))) return x.refuse(204) // another partition may act for this site
   if (x.asked(
-    204,
+    205,
     strict(x) && (unowned || owner === self) && state.phase === 'Init' && state.committed < 0 && isSite(x),
   )) {
-    state.vacant = x.wrote(205, true)
+    state.vacant = x.wrote(206, true)
     skipTo(x, theirs)
     x.arm(again, config.timeout)
   }
-  if (!x.asked(206, validFor > 0 && theirs >= state.committed)) return x.refuse(206) // it knows nothing of an owner
-  if (!x.asked(207, !has(state.armed, expires))) return x.refuse(207) // there is a lease here
+  if (!x.asked(207, validFor > 0 && theirs >= state.committed)) return x.refuse(207) // it knows nothing of an owner
+  if (!x.asked(208, !has(state.armed, expires))) return x.refuse(208) // there is a lease here
   matched: {
     if (owner === null) {
       x.ignore('nobody owns it')
       break matched
     }
     if (owner !== null) {
-      if (x.asked(208, owner === self)) {
+      if (x.asked(209, owner === self)) {
         x.ignore('it is about an earlier life of ours')
         break matched
       }
@@ -1217,158 +1224,158 @@ function onMyIndex(
       follow(x, owner, theirs, Math.min(config.expire, validFor), peer)
       break matched
     }
-    unmatched('471:5')
+    unmatched('473:5')
   }
 }
 
-/** spec/ticket.mu:527 */
+/** spec/ticket.mu:529 */
 function onExpiresInFollower(x: TicketWork): void {
   const { config } = x
-  if (x.asked(209, strict(x) || config.acquireAfter === 0)) {
+  if (x.asked(210, strict(x) || config.acquireAfter === 0)) {
     lose(x, 'TicketLost')
   } else {
     x.arm(lost, config.acquireAfter)
   }
 }
 
-/** spec/ticket.mu:530 */
+/** spec/ticket.mu:532 */
 function onLost(x: TicketWork): void {
   lose(x, 'TicketLost')
 }
 
-/** spec/ticket.mu:531 */
+/** spec/ticket.mu:533 */
 function onExpiresInLeader(x: TicketWork): void {
   const { config, state } = x
-  if (x.asked(210, strict(x) && state.active)) {
-    x.arm(hold, delay(Math.max(x.left('spec/ticket.mu:532:47', hold), config.acquireAfter), '532:30'))
+  if (x.asked(211, strict(x) && state.active)) {
+    x.arm(hold, delay(Math.max(x.left('spec/ticket.mu:534:47', hold), config.acquireAfter), '534:30'))
   }
   lose(x, 'Reacquire')
 }
 
-/** spec/ticket.mu:552 */
+/** spec/ticket.mu:554 */
 function onDelay(x: TicketWork): void {
   const { state } = x
   elect(x, state.reason)
 }
 
-/** spec/ticket.mu:572 */
+/** spec/ticket.mu:574 */
 function onConsulted(x: TicketWork, { obstacle }: Consulted): void {
   const { config, state } = x
-  if (!x.asked(211, state.consulting)) return x.refuse(211) // it is decided
-  state.consulting = x.wrote(212, false)
+  if (!x.asked(212, state.consulting)) return x.refuse(212) // it is decided
+  state.consulting = x.wrote(213, false)
   matched: {
     if (obstacle === null) {
       campaign(x, state.reason)
       break matched
     }
     if (obstacle !== null) {
-      if (x.asked(213, isStopping(x))) {
+      if (x.asked(214, isStopping(x))) {
         campaign(x, state.reason)
         break matched
       }
     }
     if (obstacle !== null) {
-      if (x.asked(214, state.reason === 'Admin')) {
+      if (x.asked(215, state.reason === 'Admin')) {
         x.emit(Declined$({ kind: 'Declined', obstacle }))
-        state.forced = x.wrote(215, false)
+        state.forced = x.wrote(216, false)
         x.cancel(commit)
-        state.reason = x.wrote(216, 'TicketLost')
+        state.reason = x.wrote(217, 'TicketLost')
       }
-      if (x.asked(217, state.vacant || state.phase === 'Follower' && !state.revoked)) {
+      if (x.asked(218, state.vacant || state.phase === 'Follower' && !state.revoked)) {
         x.arm(again, config.timeout)
       }
       break matched
     }
-    unmatched('575:5')
+    unmatched('577:5')
   }
 }
 
-/** spec/ticket.mu:612 */
+/** spec/ticket.mu:614 */
 function onRequestVote(x: TicketWork, { term: theirs, reason: why }: RequestVote, peer: NodeId): void {
   const { self, state } = x
-  if (!x.asked(218, !isSilent(x))) return x.refuse(218) // another partition may act for this site
+  if (!x.asked(219, !isSilent(x))) return x.refuse(219) // another partition may act for this site
   const owned = has(state.armed, expires) && state.leader !== peer
   const givenAway = why === 'StepDown' && state.leader !== self && !strict(x)
   const outdated = why === 'TicketLost' || strict(x) && why === 'Reacquire' && theirs <= state.committed
-  if (x.asked(219, state.revoked && outdated)) {
+  if (x.asked(220, state.revoked && outdated)) {
     reject(x, 'YouOutdated', peer)
-  } else if (x.asked(220, owned && !givenAway)) {
+  } else if (x.asked(221, owned && !givenAway)) {
     reject(x, 'TermStillValid', peer)
-  } else if (x.asked(221, theirs < state.term || strict(x) && has(state.armed, expires) && theirs <= state.pledged)) {
+  } else if (x.asked(222, theirs < state.term || strict(x) && has(state.armed, expires) && theirs <= state.pledged)) {
     reject(x, 'TermOutdated', peer)
-  } else if (x.asked(222, !has(state.armed, hold))) {
+  } else if (x.asked(223, !has(state.armed, hold))) {
     vote(x, peer, theirs)
   }
 }
 
-/** spec/ticket.mu:663 */
+/** spec/ticket.mu:665 */
 function onVoteForInCandidate(
   x: TicketWork,
   { leader: choice, term: theirs, offer: rival }: VoteFor,
   peer: NodeId,
 ): void {
   const { config, self, state } = x
-  if (!x.asked(223, choice !== null && theirs === state.term)) return x.refuse(223) // it is not about this election
-  state.votes = x.wrote(224, merge(mapOf<NodeId, NodeId>([[peer, choice ?? peer]]), state.votes))
+  if (!x.asked(224, choice !== null && theirs === state.term)) return x.refuse(224) // it is not about this election
+  state.votes = x.wrote(225, merge(mapOf<NodeId, NodeId>([[peer, choice ?? peer]]), state.votes))
   const open = state.reason !== 'Admin' && !state.granted && !state.revoking && !isStopping(x)
-  if (x.asked(225, open && outbids(rival, state.offer, precedes(x, peer, self)) && state.deferred <= config.retries)) {
-    state.deferred = x.wrote(226, int(state.deferred + 1, '669:19'))
-    state.votedFor = x.wrote(227, null)
-    state.committed = x.wrote(228, state.term)
-    x.become(229, 'Follower')
-    x.arm(again, delay(int(3 * config.timeout, '673:21'), '673:7'))
-  } else if (x.asked(230, subset(awaited(x), keysOf(state.votes)) && int(2 * mine(x), '674:48') > size(members(x)))) {
+  if (x.asked(226, open && outbids(rival, state.offer, precedes(x, peer, self)) && state.deferred <= config.retries)) {
+    state.deferred = x.wrote(227, int(state.deferred + 1, '671:19'))
+    state.votedFor = x.wrote(228, null)
+    state.committed = x.wrote(229, state.term)
+    x.become(230, 'Follower')
+    x.arm(again, delay(int(3 * config.timeout, '675:21'), '675:7'))
+  } else if (x.asked(231, subset(awaited(x), keysOf(state.votes)) && int(2 * mine(x), '676:48') > size(members(x)))) {
     win(x)
   }
 }
 
-/** spec/ticket.mu:682 */
+/** spec/ticket.mu:684 */
 function onVoteForInFollower(x: TicketWork, { leader: choice, term: theirs }: VoteFor, peer: NodeId): void {
   const { state } = x
   // the election is over
   if (!x.asked(
-    231,
+    232,
     choice === null && state.leader === peer && theirs === state.term && theirs >= state.pledged,
-  )) return x.refuse(231)
+  )) return x.refuse(232)
   lose(x, 'StepDown')
 }
 
-/** spec/ticket.mu:690 */
+/** spec/ticket.mu:692 */
 function onAgainInCandidate(x: TicketWork): void {
   const { config, state } = x
-  if (x.asked(232, int(2 * mine(x), '691:8') > size(members(x)))) {
+  if (x.asked(233, int(2 * mine(x), '693:8') > size(members(x)))) {
     win(x)
   } else {
-    if (x.asked(233, int(2 * mine(x), '695:10') === size(state.votes) || strict(x) && mine(x) < size(state.votes))) {
-      state.committed = x.wrote(234, state.term)
+    if (x.asked(234, int(2 * mine(x), '697:10') === size(state.votes) || strict(x) && mine(x) < size(state.votes))) {
+      state.committed = x.wrote(235, state.term)
     }
-    x.become(235, 'Follower')
-    state.votedFor = x.wrote(236, null)
-    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '698:7', 0))
+    x.become(236, 'Follower')
+    state.votedFor = x.wrote(237, null)
+    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '700:7', 0))
   }
 }
 
-/** spec/ticket.mu:702 */
+/** spec/ticket.mu:704 */
 function onRejected(x: TicketWork, { result, leader: owner, term: theirs, validFor }: Rejected, peer: NodeId): void {
   const { config, self, state } = x
   matched: {
     {
-      if (x.asked(237, strict(x) && result === 'TermOutdated' && theirs < state.term)) {
+      if (x.asked(238, strict(x) && result === 'TermOutdated' && theirs < state.term)) {
         x.ignore('it answers an earlier request')
         break matched
       }
     }
     if (owner !== null) {
-      if (x.asked(238, owner === self)) {
+      if (x.asked(239, owner === self)) {
         // it takes us for the owner, and will see
-        if (!x.asked(239, strict(x) && result === 'TermOutdated' && theirs >= state.term)) return x.refuse(239)
+        if (!x.asked(240, strict(x) && result === 'TermOutdated' && theirs >= state.term)) return x.refuse(240)
         skipTo(x, theirs)
         campaign(x, state.reason)
         break matched
       }
     }
     if (owner !== null) {
-      if (x.asked(240, strict(x) && state.reason === 'StepDown' && state.former === owner)) {
+      if (x.asked(241, strict(x) && state.reason === 'StepDown' && state.former === owner)) {
         x.ignore('it has not heard of the release yet')
         break matched
       }
@@ -1378,38 +1385,38 @@ function onRejected(x: TicketWork, { result, leader: owner, term: theirs, validF
       break matched
     }
     if (owner === null) {
-      if (x.asked(241, result === 'YouOutdated')) {
-        x.become(242, 'Init')
+      if (x.asked(242, result === 'YouOutdated')) {
+        x.become(243, 'Init')
         settle(x, null)
-        state.revoked = x.wrote(243, true)
+        state.revoked = x.wrote(244, true)
         skipTo(x, theirs)
-        if (x.asked(244, state.granted)) {
+        if (x.asked(245, state.granted)) {
           write(x, false)
         }
         handOver(x)
       } else {
         skipTo(x, theirs)
-        x.become(245, 'Follower')
-        state.votedFor = x.wrote(246, null)
+        x.become(246, 'Follower')
+        state.votedFor = x.wrote(247, null)
         x.cancel(again)
-        x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '727:9', 0))
+        x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '729:9', 0))
       }
       break matched
     }
-    unmatched('703:5')
+    unmatched('705:5')
   }
 }
 
-/** spec/ticket.mu:781 */
+/** spec/ticket.mu:783 */
 function onRenew(x: TicketWork): void {
   const { config } = x
-  if (x.asked(247, config.assisted)) {
+  if (x.asked(248, config.assisted)) {
     x.emit(Renewing$({ kind: 'Renewing' }))
   }
   beat(x)
 }
 
-/** spec/ticket.mu:787 */
+/** spec/ticket.mu:789 */
 function onAck(
   x: TicketWork,
   { request, leader: owner, term: theirs, round: theirRound, blank, offer: rival }: Ack,
@@ -1417,69 +1424,69 @@ function onAck(
 ): void {
   const { config, self, state } = x
   if (x.asked(
-    248,
+    249,
     state.phase === 'Leader' && request === 'OfHeartbeat' && theirs === state.term && theirRound === state.round,
   )) {
     weigh(x, rival, peer)
   }
   // nobody waits for it
   if (!x.asked(
-    249,
+    250,
     state.asked === request && (theirs === state.term || strict(x) && request === 'OfRevoke' && theirs > state.term),
-  )) return x.refuse(249)
+  )) return x.refuse(250)
   // it is for another heartbeat
-  if (!x.asked(250, request !== 'OfHeartbeat' || owner === self && theirRound === state.round)) return x.refuse(250)
+  if (!x.asked(251, request !== 'OfHeartbeat' || owner === self && theirRound === state.round)) return x.refuse(251)
   // the lease is over
   if (!x.asked(
-    251,
+    252,
     request !== 'OfHeartbeat' ||
       !strict(x) ||
-      x.left('spec/ticket.mu:795:52', pledge) > 0 && x.left('spec/ticket.mu:795:74', expires) > 0,
-  )) return x.refuse(251)
-  state.acked = x.wrote(252, union(state.acked, setOf<NodeId>([peer])))
-  if (x.asked(253, blank && strict(x) && !state.confirmed)) {
-    state.blanks = x.wrote(254, union(state.blanks, setOf<NodeId>([peer])))
+      x.left('spec/ticket.mu:797:52', pledge) > 0 && x.left('spec/ticket.mu:797:74', expires) > 0,
+  )) return x.refuse(252)
+  state.acked = x.wrote(253, union(state.acked, setOf<NodeId>([peer])))
+  if (x.asked(254, blank && strict(x) && !state.confirmed)) {
+    state.blanks = x.wrote(255, union(state.blanks, setOf<NodeId>([peer])))
   }
-  if (x.asked(255, subset(config.sites, state.acked))) {
+  if (x.asked(256, subset(config.sites, state.acked))) {
     x.cancel(commit)
   }
-  if (x.asked(256, request === 'OfHeartbeat' && isMajority(x, state.acked))) {
-    if (x.asked(257, isSoleOwner(x))) {
+  if (x.asked(257, request === 'OfHeartbeat' && isMajority(x, state.acked))) {
+    if (x.asked(258, isSoleOwner(x))) {
       confirm(x)
-    } else if (x.asked(258, has(state.armed, commit))) {
+    } else if (x.asked(259, has(state.armed, commit))) {
       x.emit(Answered$({ kind: 'Answered', result: Pending$({ kind: 'Pending' }) }))
     }
-  } else if (x.asked(259, request === 'OfUpdate' && !state.granted)) {
+  } else if (x.asked(260, request === 'OfUpdate' && !state.granted)) {
     commitTicket(x)
-  } else if (x.asked(260, request === 'OfRevoke' && isMajority(x, state.acked))) {
+  } else if (x.asked(261, request === 'OfRevoke' && isMajority(x, state.acked))) {
     endRevoke(x, Success$({ kind: 'Success' }))
   }
-  if (x.asked(261, same(state.acked, members(x)))) {
-    state.asked = x.wrote(262, null)
+  if (x.asked(262, same(state.acked, members(x)))) {
+    state.asked = x.wrote(263, null)
     x.cancel(again)
   }
 }
 
-/** spec/ticket.mu:851 */
+/** spec/ticket.mu:853 */
 function onCommit(x: TicketWork): void {
   commitTicket(x)
 }
 
-/** spec/ticket.mu:853 */
+/** spec/ticket.mu:855 */
 function onStopping(x: TicketWork): void {
   commitTicket(x)
 }
 
-/** spec/ticket.mu:859 */
+/** spec/ticket.mu:861 */
 function onHeartbeat(x: TicketWork, { term: theirs, validFor, round: theirRound }: Heartbeat, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(263, !isSilent(x))) return x.refuse(263) // another partition may act for this site
+  if (!x.asked(264, !isSilent(x))) return x.refuse(264) // another partition may act for this site
   const other = state.leader !== null && state.leader !== peer
   // its term is over
-  if (!x.asked(264, theirs > state.committed || theirs === state.committed && !state.revoked)) return x.refuse(264)
-  if (x.asked(265, state.phase === 'Leader' || strict(x) && other && has(state.armed, expires))) {
+  if (!x.asked(265, theirs > state.committed || theirs === state.committed && !state.revoked)) return x.refuse(265)
+  if (x.asked(266, state.phase === 'Leader' || strict(x) && other && has(state.armed, expires))) {
     reject(x, 'TermStillValid', peer)
-  } else if (x.asked(266, other && theirs < state.term)) {
+  } else if (x.asked(267, other && theirs < state.term)) {
     reject(x, 'TermOutdated', peer)
   } else {
     follow(x, peer, theirs, validFor, peer)
@@ -1487,13 +1494,13 @@ function onHeartbeat(x: TicketWork, { term: theirs, validFor, round: theirRound 
   }
 }
 
-/** spec/ticket.mu:873 */
+/** spec/ticket.mu:875 */
 function onUpdate(x: TicketWork, { term: theirs, validFor }: Update, peer: NodeId): void {
   const { config, state } = x
-  if (!x.asked(267, !isSilent(x))) return x.refuse(267) // another partition may act for this site
+  if (!x.asked(268, !isSilent(x))) return x.refuse(268) // another partition may act for this site
   // its term is over
-  if (!x.asked(268, theirs > state.committed || theirs === state.committed && !state.revoked)) return x.refuse(268)
-  if (x.asked(269, state.leader !== null && state.leader !== peer)) {
+  if (!x.asked(269, theirs > state.committed || theirs === state.committed && !state.revoked)) return x.refuse(269)
+  if (x.asked(270, state.leader !== null && state.leader !== peer)) {
     reject(x, 'TermStillValid', peer)
   } else {
     follow(
@@ -1501,7 +1508,7 @@ function onUpdate(x: TicketWork, { term: theirs, validFor }: Update, peer: NodeI
       peer,
       theirs,
       isBlank(x)
-        ? Math.max(config.expire, int(x.left('spec/ticket.mu:882:46', amnesia) - config.acquireAfter, '882:46'))
+        ? Math.max(config.expire, int(x.left('spec/ticket.mu:884:46', amnesia) - config.acquireAfter, '884:46'))
         : validFor,
       peer,
     )
@@ -1511,41 +1518,41 @@ function onUpdate(x: TicketWork, { term: theirs, validFor }: Update, peer: NodeI
   }
 }
 
-/** spec/ticket.mu:896 */
+/** spec/ticket.mu:898 */
 function onRevoke(x: TicketWork, { term: theirs, drained }: Revoke, peer: NodeId): void {
   const { config, state } = x
-  if (!x.asked(270, !isSilent(x))) return x.refuse(270) // another partition may act for this site
+  if (!x.asked(271, !isSilent(x))) return x.refuse(271) // another partition may act for this site
   const unowned = strict(x) && state.leader === null && theirs >= state.committed
   // it is not granted there
-  if (!x.asked(271, state.revoked || state.leader === peer || unowned)) return x.refuse(271)
+  if (!x.asked(272, state.revoked || state.leader === peer || unowned)) return x.refuse(272)
   // it was granted again since
   if (!x.asked(
-    272,
+    273,
     state.revoked || !strict(x) || unowned || theirs >= Math.max(state.term, state.pledged),
-  )) return x.refuse(272)
-  if (x.asked(273, !state.revoked)) {
+  )) return x.refuse(273)
+  if (x.asked(274, !state.revoked)) {
     free(x, theirs)
-    if (x.asked(274, strict(x) && !drained)) {
+    if (x.asked(275, strict(x) && !drained)) {
       x.arm(stopping, config.acquireAfter)
     }
-    if (x.asked(275, state.revoking)) {
+    if (x.asked(276, state.revoking)) {
       handOver(x)
     }
   }
-  if (x.asked(276, strict(x))) {
+  if (x.asked(277, strict(x))) {
     skipTo(x, theirs)
   }
   acknowledge(x, 'OfRevoke', 0, peer)
 }
 
-/** spec/ticket.mu:922 */
+/** spec/ticket.mu:924 */
 function onAgainInInit(x: TicketWork): void {
   const { config, self, state } = x
-  if (x.asked(277, state.leader === self)) {
+  if (x.asked(278, state.leader === self)) {
     elect(x, 'Reacquire')
-  } else if (x.asked(278, state.asked === null && (state.vacant || state.revoking))) {
+  } else if (x.asked(279, state.asked === null && (state.vacant || state.revoking))) {
     elect(x, 'TicketLost')
-  } else if (x.asked(279, config.floating && state.committed < 0)) {
+  } else if (x.asked(280, config.floating && state.committed < 0)) {
     x.send(AskStatus$({ kind: 'AskStatus' }), others(x))
     x.arm(again, config.renewalFreq)
   } else {
@@ -1553,73 +1560,73 @@ function onAgainInInit(x: TicketWork): void {
   }
 }
 
-/** spec/ticket.mu:934 */
+/** spec/ticket.mu:936 */
 function onAgainInFollower(x: TicketWork): void {
   const { state } = x
   elect(x, state.reason)
 }
 
-/** spec/ticket.mu:935 */
+/** spec/ticket.mu:937 */
 function onAgainInLeader(x: TicketWork): void {
   repeat(x)
 }
 
-/** spec/ticket.mu:954 */
+/** spec/ticket.mu:956 */
 function onGrantTicket(x: TicketWork, { immediate }: GrantTicket): void {
   const { config, state } = x
-  if (x.asked(280, !isSite(x))) {
+  if (x.asked(281, !isSite(x))) {
     x.emit(Answered$({ kind: 'Answered', result: NoSite$({ kind: 'NoSite' }) }))
-  } else if (x.asked(281, isSilent(x))) {
+  } else if (x.asked(282, isSilent(x))) {
     x.emit(Declined$({ kind: 'Declined', obstacle: NoQuorum$({ kind: 'NoQuorum' }) }))
-  } else if (x.asked(282, state.leader !== null || state.revoking)) {
+  } else if (x.asked(283, state.leader !== null || state.revoking)) {
     x.emit(Answered$({ kind: 'Answered', result: Overgrant$({ kind: 'Overgrant' }) }))
   } else {
     x.emit(Answered$({ kind: 'Answered', result: More$({ kind: 'More' }) }))
-    state.forced = x.wrote(283, immediate && strict(x))
-    if (x.asked(284, immediate)) {
+    state.forced = x.wrote(284, immediate && strict(x))
+    if (x.asked(285, immediate)) {
       x.cancel(commit)
       x.cancel(stopping)
     } else {
-      x.arm(commit, delay(int(config.expire + config.acquireAfter, '215:18'), '968:9'))
+      x.arm(commit, delay(int(config.expire + config.acquireAfter, '216:18'), '970:9'))
     }
-    if (x.asked(285, state.phase !== 'Candidate')) {
+    if (x.asked(286, state.phase !== 'Candidate')) {
       elect(x, 'Admin')
     }
   }
 }
 
-/** spec/ticket.mu:974 */
+/** spec/ticket.mu:976 */
 function onRevokeTicket(x: TicketWork): void {
   const { config, self, state } = x
   const owner = state.leader
   matched: {
     {
-      if (x.asked(286, isSilent(x))) {
+      if (x.asked(287, isSilent(x))) {
         x.emit(Declined$({ kind: 'Declined', obstacle: NoQuorum$({ kind: 'NoQuorum' }) }))
         break matched
       }
     }
     if (owner === null) {
-      if (x.asked(287, !state.vacant && !state.revoking && !state.granted)) {
+      if (x.asked(288, !state.vacant && !state.revoking && !state.granted)) {
         x.emit(Answered$({ kind: 'Answered', result: Idle$({ kind: 'Idle' }) }))
         break matched
       }
     }
     if (owner === null) {
-      if (x.asked(288, !isSite(x))) {
+      if (x.asked(289, !isSite(x))) {
         x.emit(Delegate$({ kind: 'Delegate', command: 'ToRevoke', owners: config.sites, term: state.term }))
         break matched
       }
     }
     if (owner !== null) {
-      if (x.asked(289, owner !== self)) {
+      if (x.asked(290, owner !== self)) {
         refer(x, 'ToRevoke', owner)
         break matched
       }
     }
     {
       revoke(x)
-      if (x.asked(290, state.revoking)) {
+      if (x.asked(291, state.revoking)) {
         x.emit(Answered$({ kind: 'Answered', result: Revoking$({ kind: 'Revoking' }) }))
       }
       break matched
@@ -1627,7 +1634,7 @@ function onRevokeTicket(x: TicketWork): void {
   }
 }
 
-/** spec/ticket.mu:993 */
+/** spec/ticket.mu:995 */
 function onReleaseTicket(x: TicketWork): void {
   const { self, state } = x
   const owner = state.leader
@@ -1637,13 +1644,13 @@ function onReleaseTicket(x: TicketWork): void {
       break matched
     }
     if (owner !== null) {
-      if (x.asked(291, owner !== self)) {
+      if (x.asked(292, owner !== self)) {
         refer(x, 'ToRelease', owner)
         break matched
       }
     }
     {
-      if (x.asked(292, mayRelease(x))) {
+      if (x.asked(293, mayRelease(x))) {
         release(x)
       } else {
         x.emit(Declined$({ kind: 'Declined', obstacle: NoTaker$({ kind: 'NoTaker' }) }))
@@ -1653,15 +1660,15 @@ function onReleaseTicket(x: TicketWork): void {
   }
 }
 
-/** The sender asks again until it is completed. (spec/ticket.mu:1011) */
+/** The sender asks again until it is completed. (spec/ticket.mu:1013) */
 function onForward(x: TicketWork, { command, term: theirs }: Forward, peer: NodeId): void {
   const { self, state } = x
-  if (!x.asked(293, isSite(x) && !isSilent(x))) return x.refuse(293) // it owns nothing
+  if (!x.asked(294, isSite(x) && !isSilent(x))) return x.refuse(294) // it owns nothing
   const ours = theirs >= state.committed &&
     (state.leader === self || command === 'ToRevoke' && state.leader === null && state.vacant)
-  if (x.asked(294, ours && command === 'ToRevoke')) {
+  if (x.asked(295, ours && command === 'ToRevoke')) {
     revoke(x)
-  } else if (x.asked(295, ours && mayRelease(x))) {
+  } else if (x.asked(296, ours && mayRelease(x))) {
     release(x)
   }
   const progress: Progress = command === 'ToRevoke'
@@ -1672,19 +1679,19 @@ function onForward(x: TicketWork, { command, term: theirs }: Forward, peer: Node
 
 /**
  * boothd leaves the ticket to its site when it exits, and so does a floating member. Otherwise the owner hands it over.
- * (spec/ticket.mu:1024)
+ * (spec/ticket.mu:1026)
  */
 function onShutDown(x: TicketWork): void {
   const { config, self, state } = x
-  state.leaving = x.wrote(296, true)
-  if (x.asked(297, strict(x) && !config.floating && state.leader === self)) {
+  state.leaving = x.wrote(297, true)
+  if (x.asked(298, strict(x) && !config.floating && state.leader === self)) {
     drain(x)
   } else {
     exit(x)
   }
 }
 
-/** spec/ticket.mu:271 */
+/** spec/ticket.mu:272 */
 function forget(x: TicketWork): void {
   const { state } = x
   state.leader = x.wrote(0, null)
@@ -1699,7 +1706,7 @@ function forget(x: TicketWork): void {
 
 /**
  * Without fencing the member of another partition may have made promises until it noticed the split, which `acquireAfter` covers.
- * (spec/ticket.mu:311)
+ * (spec/ticket.mu:313)
  */
 function speak(x: TicketWork): void {
   const { config, state } = x
@@ -1708,15 +1715,15 @@ function speak(x: TicketWork): void {
   if (x.asked(10, !state.revoked)) {
     state.committed = x.wrote(11, -1)
   }
-  x.arm(amnesia, delay(int(config.expire + int(2 * config.acquireAfter, '315:37'), '315:21'), '315:5'))
+  x.arm(amnesia, delay(int(config.expire + int(2 * config.acquireAfter, '317:37'), '317:21'), '317:5'))
   if (x.asked(12, state.active)) {
-    x.arm(hold, delay(int(config.expire + config.acquireAfter, '221:16'), '316:17'))
+    x.arm(hold, delay(int(config.expire + config.acquireAfter, '222:16'), '318:17'))
   }
   x.send(AskStatus$({ kind: 'AskStatus' }), others(x))
   x.arm(again, config.timeout)
 }
 
-/** It tells nobody: the principal partition may go on with the same lease. (spec/ticket.mu:322) */
+/** It tells nobody: the principal partition may go on with the same lease. (spec/ticket.mu:324) */
 function fallSilent(x: TicketWork): void {
   x.become(13, 'Init')
   settle(x, null)
@@ -1724,13 +1731,13 @@ function fallSilent(x: TicketWork): void {
   write(x, false)
 }
 
-/** spec/ticket.mu:350 */
+/** spec/ticket.mu:352 */
 function ownOffer(x: TicketWork): Offer | null {
   const { state } = x
   return has(state.armed, abstain) ? null : state.offer
 }
 
-/** A site has to claim the ticket at two renewals, so that a short contact moves nothing. (spec/ticket.mu:353) */
+/** A site has to claim the ticket at two renewals, so that a short contact moves nothing. (spec/ticket.mu:355) */
 function weigh(x: TicketWork, theirs: Offer | null, peer: NodeId): void {
   const { config, state } = x
   if (!x.asked(14, config.assisted && has(config.sites, peer))) return // it cannot own the ticket
@@ -1751,11 +1758,11 @@ function weigh(x: TicketWork, theirs: Offer | null, peer: NodeId): void {
     17,
     (get(state.claims, peer) ?? state.round) !== state.round && !has(state.armed, damping) && !state.releasing,
   )) return
-  x.arm(damping, delay(int(5 * config.expire, '232:19'), '358:5'))
+  x.arm(damping, delay(int(5 * config.expire, '233:19'), '360:5'))
   release(x)
 }
 
-/** spec/ticket.mu:362 */
+/** spec/ticket.mu:364 */
 function release(x: TicketWork): void {
   const { state } = x
   if (!x.asked(18, !state.releasing)) return // it is under way
@@ -1763,7 +1770,7 @@ function release(x: TicketWork): void {
   drain(x)
 }
 
-/** spec/ticket.mu:379 */
+/** spec/ticket.mu:381 */
 function announceRelease(x: TicketWork): void {
   const { config, state } = x
   const last2 = state.released
@@ -1777,7 +1784,7 @@ function announceRelease(x: TicketWork): void {
   }
 }
 
-/** spec/ticket.mu:391 */
+/** spec/ticket.mu:393 */
 function write(x: TicketWork, now: boolean): void {
   const { config, self, state } = x
   if (!x.asked(21, has(config.sites, self))) return // an arbitrator has no CIB
@@ -1787,7 +1794,7 @@ function write(x: TicketWork, now: boolean): void {
     granted: now,
     owner: state.leader,
     term: state.term,
-    validFor: x.left('spec/ticket.mu:394:73', expires),
+    validFor: x.left('spec/ticket.mu:396:73', expires),
   }))
   x.cancel(inherited)
   if (x.asked(23, now)) {
@@ -1799,7 +1806,7 @@ function write(x: TicketWork, now: boolean): void {
   }
 }
 
-/** spec/ticket.mu:405 */
+/** spec/ticket.mu:407 */
 function allowForStop(x: TicketWork): void {
   const { config, state } = x
   if (x.asked(26, !strict(x))) {
@@ -1812,13 +1819,13 @@ function allowForStop(x: TicketWork): void {
 /**
  * With `Registry` a promise is never shortened, and lasts until the owner has had time to stop. What another follower reports
  * includes that time: if it were added again, two followers would prolong a dead owner's lease for ever.
- * (spec/ticket.mu:481)
+ * (spec/ticket.mu:483)
  */
 function follow(x: TicketWork, owner: NodeId, theirs: number, validFor: number, source: NodeId): void {
   const { config, state } = x
   const margin: number = source === owner ? config.acquireAfter : 0
   const promised: number = strict(x)
-    ? Math.max(x.left('spec/ticket.mu:483:41', expires), int(validFor + margin, '483:56'))
+    ? Math.max(x.left('spec/ticket.mu:485:41', expires), int(validFor + margin, '485:56'))
     : validFor
   const latest: number = state.leader === owner ? Math.max(state.pledged, theirs) : theirs
   x.become(29, 'Follower')
@@ -1831,7 +1838,7 @@ function follow(x: TicketWork, owner: NodeId, theirs: number, validFor: number, 
   }
   state.revoked = x.wrote(33, false)
   state.term = x.wrote(34, theirs)
-  x.arm(expires, delay(promised, '491:5'))
+  x.arm(expires, delay(promised, '493:5'))
   if (x.asked(35, state.granted)) {
     write(x, false)
   }
@@ -1842,7 +1849,7 @@ function follow(x: TicketWork, owner: NodeId, theirs: number, validFor: number, 
   exit(x)
 }
 
-/** Whatever was under way here is over. (spec/ticket.mu:499) */
+/** Whatever was under way here is over. (spec/ticket.mu:501) */
 function settle(x: TicketWork, owner: NodeId | null): void {
   const { state } = x
   state.leader = x.wrote(38, owner)
@@ -1870,7 +1877,7 @@ function settle(x: TicketWork, owner: NodeId | null): void {
   x.cancel(pledge)
 }
 
-/** spec/ticket.mu:538 */
+/** spec/ticket.mu:540 */
 function lose(x: TicketWork, why: Reason): void {
   const { config, self, state } = x
   const last2 = state.leader
@@ -1887,11 +1894,11 @@ function lose(x: TicketWork, why: Reason): void {
   if (x.asked(59, state.former !== null && size(config.sites) === 2)) {
     elect(x, why)
   } else {
-    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '549:76', 0))
+    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '551:76', 0))
   }
 }
 
-/** A site that has to finish a revoke, or has the grant already, stands whatever it bids. (spec/ticket.mu:556) */
+/** A site that has to finish a revoke, or has the grant already, stands whatever it bids. (spec/ticket.mu:558) */
 function elect(x: TicketWork, why: Reason): void {
   const { config, state } = x
   if (!x.asked(60, !state.retired && !isSilent(x) && isSite(x))) return // it cannot own the ticket
@@ -1907,14 +1914,14 @@ function elect(x: TicketWork, why: Reason): void {
   }
 }
 
-/** A term is new when the one before had an owner. (spec/ticket.mu:591) */
+/** A term is new when the one before had an owner. (spec/ticket.mu:593) */
 function campaign(x: TicketWork, why: Reason): void {
   const { config, self, state } = x
   state.consulting = x.wrote(66, false)
   if (x.asked(67, state.committed >= state.term)) {
-    state.term = x.wrote(68, int(state.term + 1, '593:36'))
+    state.term = x.wrote(68, int(state.term + 1, '595:36'))
   }
-  state.term = x.wrote(69, Math.max(state.term, int(state.spent + 1, '594:23')))
+  state.term = x.wrote(69, Math.max(state.term, int(state.spent + 1, '596:23')))
   x.become(70, 'Candidate')
   state.leader = x.wrote(71, null)
   state.votedFor = x.wrote(72, self)
@@ -1926,7 +1933,7 @@ function campaign(x: TicketWork, why: Reason): void {
   x.arm(again, config.timeout)
 }
 
-/** That term may have had an owner, so the next election is for a later one. (spec/ticket.mu:607) */
+/** That term may have had an owner, so the next election is for a later one. (spec/ticket.mu:609) */
 function skipTo(x: TicketWork, theirs: number): void {
   const { state } = x
   state.term = x.wrote(75, Math.max(state.term, theirs))
@@ -1935,7 +1942,7 @@ function skipTo(x: TicketWork, theirs: number): void {
   }
 }
 
-/** spec/ticket.mu:630 */
+/** spec/ticket.mu:632 */
 function reject(x: TicketWork, why: Refusal, peer: NodeId): void {
   const { state } = x
   x.send(
@@ -1944,20 +1951,20 @@ function reject(x: TicketWork, why: Refusal, peer: NodeId): void {
       result: why,
       leader: state.leader,
       term: state.term,
-      validFor: x.left('spec/ticket.mu:633:72', expires),
+      validFor: x.left('spec/ticket.mu:635:72', expires),
     }),
     peer,
   )
 }
 
-/** spec/ticket.mu:635 */
+/** spec/ticket.mu:637 */
 function spend(x: TicketWork, choice: NodeId): void {
   const { state } = x
   state.spent = x.wrote(78, state.term)
   state.spentOn = x.wrote(79, choice)
 }
 
-/** Once in each term. Who waits for an election of its own lets this one end first. (spec/ticket.mu:641) */
+/** Once in each term. Who waits for an election of its own lets this one end first. (spec/ticket.mu:643) */
 function vote(x: TicketWork, peer: NodeId, theirs: number): void {
   const { config, self, state } = x
   const newer = theirs > state.term
@@ -1993,11 +2000,11 @@ function vote(x: TicketWork, peer: NodeId, theirs: number): void {
   }
 }
 
-/** spec/ticket.mu:735 */
+/** spec/ticket.mu:737 */
 function win(x: TicketWork): void {
   const { config, self, state } = x
   const safe = !has(state.armed, commit) || subset(config.sites, keysOf(state.votes))
-  const waits = x.left('spec/ticket.mu:738:17', commit)
+  const waits = x.left('spec/ticket.mu:740:17', commit)
   const vouched = state.forced
   x.emit(Elected$({
     kind: 'Elected',
@@ -2013,36 +2020,36 @@ function win(x: TicketWork): void {
   state.revoked = x.wrote(94, false)
   state.committed = x.wrote(95, state.term)
   if (x.asked(96, !safe)) {
-    x.arm(commit, delay(waits, '747:19'))
+    x.arm(commit, delay(waits, '749:19'))
   }
   x.arm(
     expires,
     delay(
       strict(x)
-        ? int(config.expire - div(int(2 * config.expire, '748:54'), config.drift, '748:54'), '748:38')
+        ? int(config.expire - div(int(2 * config.expire, '750:54'), config.drift, '750:54'), '750:38')
         : config.expire,
-      '748:5',
+      '750:5',
     ),
   )
   beat(x)
 }
 
-/** spec/ticket.mu:752 */
+/** spec/ticket.mu:754 */
 function beat(x: TicketWork): void {
   const { config, state } = x
   if (x.asked(97, strict(x))) {
     state.takers = x.wrote(98, keepPairs(state.takers, (n, last2) => last2 === state.round))
-    state.round = x.wrote(99, mod(int(state.round + 1, '755:17'), config.rounds, '755:16'))
+    state.round = x.wrote(99, mod(int(state.round + 1, '757:17'), config.rounds, '757:16'))
     x.arm(
       pledge,
-      delay(int(config.expire - div(int(2 * config.expire, '219:34'), config.drift, '219:34'), '219:18'), '756:7'),
+      delay(int(config.expire - div(int(2 * config.expire, '220:34'), config.drift, '220:34'), '220:18'), '758:7'),
     )
   }
   ask(x, 'OfHeartbeat')
   say(x, 'OfHeartbeat', others(x))
 }
 
-/** spec/ticket.mu:762 */
+/** spec/ticket.mu:764 */
 function ask(x: TicketWork, what: Request): void {
   const { config, self, state } = x
   state.asked = x.wrote(100, what)
@@ -2052,30 +2059,30 @@ function ask(x: TicketWork, what: Request): void {
   x.arm(again, config.timeout)
 }
 
-/** spec/ticket.mu:770 */
+/** spec/ticket.mu:772 */
 function say(x: TicketWork, what: Request, whom: SortedSet<NodeId>): void {
   const { config, state } = x
   if (what === 'OfHeartbeat') {
-    const valid: number = strict(x) ? config.expire : x.left('spec/ticket.mu:773:57', expires)
+    const valid: number = strict(x) ? config.expire : x.left('spec/ticket.mu:775:57', expires)
     x.send(Heartbeat$({ kind: 'Heartbeat', term: state.term, validFor: valid, round: state.round }), whom)
   } else if (what === 'OfUpdate') {
-    x.send(Update$({ kind: 'Update', term: state.term, validFor: x.left('spec/ticket.mu:776:47', expires) }), whom)
+    x.send(Update$({ kind: 'Update', term: state.term, validFor: x.left('spec/ticket.mu:778:47', expires) }), whom)
   } else {
     x.send(Revoke$({ kind: 'Revoke', term: state.term, drained: strict(x) }), whom)
   }
 }
 
-/** With one confirmed owner, no forgotten lease matters. (spec/ticket.mu:817) */
+/** With one confirmed owner, no forgotten lease matters. (spec/ticket.mu:819) */
 function recover(x: TicketWork): void {
   const { state } = x
   state.complete = x.wrote(104, strict(x))
   x.cancel(amnesia)
 }
 
-/** A majority takes this site for the owner, for another lease. (spec/ticket.mu:823) */
+/** A majority takes this site for the owner, for another lease. (spec/ticket.mu:825) */
 function confirm(x: TicketWork): void {
   const { config, state } = x
-  x.arm(expires, delay(strict(x) ? x.left('spec/ticket.mu:824:38', pledge) : config.expire, '824:5'))
+  x.arm(expires, delay(strict(x) ? x.left('spec/ticket.mu:826:38', pledge) : config.expire, '826:5'))
   x.cancel(pledge)
   state.confirmed = x.wrote(105, true)
   state.forced = x.wrote(106, false)
@@ -2096,21 +2103,21 @@ function confirm(x: TicketWork): void {
   }
 }
 
-/** spec/ticket.mu:843 */
+/** spec/ticket.mu:845 */
 function commitTicket(x: TicketWork): void {
   const { state } = x
   // another site may own it, or not have stopped yet
   if (!x.asked(111, state.confirmed && !has(state.armed, commit) && !has(state.armed, stopping))) return
   // it is being handed over
   if (!x.asked(112, !state.revoking && !state.leaving && !state.releasing && !state.retired)) return
-  if (!x.asked(113, !strict(x) || x.left('spec/ticket.mu:846:26', expires) > 0)) return // the lease is over
+  if (!x.asked(113, !strict(x) || x.left('spec/ticket.mu:848:26', expires) > 0)) return // the lease is over
   if (x.asked(114, !state.granted)) {
     x.emit(Answered$({ kind: 'Answered', result: Success$({ kind: 'Success' }) }))
   }
   write(x, true)
 }
 
-/** spec/ticket.mu:891 */
+/** spec/ticket.mu:893 */
 function acknowledge(x: TicketWork, request: Request, number2: number, peer: NodeId): void {
   const { state } = x
   if (!x.asked(115, !has(state.armed, hold))) return // resources may still be active here
@@ -2128,7 +2135,7 @@ function acknowledge(x: TicketWork, request: Request, number2: number, peer: Nod
   )
 }
 
-/** spec/ticket.mu:912 */
+/** spec/ticket.mu:914 */
 function free(x: TicketWork, last2: number): void {
   const { state } = x
   state.committed = x.wrote(116, last2)
@@ -2138,7 +2145,7 @@ function free(x: TicketWork, last2: number): void {
   write(x, false)
 }
 
-/** spec/ticket.mu:937 */
+/** spec/ticket.mu:939 */
 function repeat(x: TicketWork): void {
   const { config, state } = x
   const what = state.asked
@@ -2146,7 +2153,7 @@ function repeat(x: TicketWork): void {
     // everybody has answered
   } else {
     if (x.asked(119, state.retry < config.retries)) {
-      state.retry = x.wrote(120, int(state.retry + 1, '941:18'))
+      state.retry = x.wrote(120, int(state.retry + 1, '943:18'))
       say(x, what, without(members(x), state.acked))
       x.arm(again, config.timeout)
     } else {
@@ -2160,7 +2167,7 @@ function repeat(x: TicketWork): void {
   }
 }
 
-/** spec/ticket.mu:987 */
+/** spec/ticket.mu:989 */
 function revoke(x: TicketWork): void {
   const { state } = x
   if (!x.asked(124, !state.revoking)) return // it is under way
@@ -2168,7 +2175,7 @@ function revoke(x: TicketWork): void {
   drain(x)
 }
 
-/** spec/ticket.mu:1002 */
+/** spec/ticket.mu:1004 */
 function refer(x: TicketWork, command: Command, owner: NodeId): void {
   const { config, state } = x
   if (x.asked(126, config.assisted)) {
@@ -2178,20 +2185,20 @@ function refer(x: TicketWork, command: Command, owner: NodeId): void {
   }
 }
 
-/** spec/ticket.mu:1029 */
+/** spec/ticket.mu:1031 */
 function drain(x: TicketWork): void {
   const { config, state } = x
   // the grant in the cluster has to be renewed first
   if (!x.asked(127, !(strict(x) && has(state.armed, inherited)))) return
   if (x.asked(128, state.granted && config.reports)) {
-    x.emit(DrainTicket$({ kind: 'DrainTicket', term: state.term, validFor: x.left('spec/ticket.mu:1032:40', expires) }))
+    x.emit(DrainTicket$({ kind: 'DrainTicket', term: state.term, validFor: x.left('spec/ticket.mu:1034:40', expires) }))
   } else if (x.asked(129, state.granted)) {
     write(x, false)
   }
   handOver(x)
 }
 
-/** Completes whatever waited for the resources to stop. (spec/ticket.mu:1040) */
+/** Completes whatever waited for the resources to stop. (spec/ticket.mu:1042) */
 function handOver(x: TicketWork): void {
   const { config, self, state } = x
   if (!x.asked(130, !state.active)) return // resources may still be active
@@ -2208,12 +2215,12 @@ function handOver(x: TicketWork): void {
       x.arm(
         abstain,
         delay(
-          int(int(config.timeout * int(config.retries + 1, '229:37'), '229:19') + config.timeout, '229:19'),
-          '1051:24',
+          int(int(config.timeout * int(config.retries + 1, '230:37'), '230:19') + config.timeout, '230:19'),
+          '1053:24',
         ),
       )
     }
-    state.term = x.wrote(135, int(state.term + 1, '1053:15'))
+    state.term = x.wrote(135, int(state.term + 1, '1055:15'))
     x.emit(HandedOver$({ kind: 'HandedOver' }))
   }
   if (x.asked(136, state.revoking && state.revoked && state.asked === null)) {
@@ -2226,7 +2233,7 @@ function handOver(x: TicketWork): void {
   exit(x)
 }
 
-/** spec/ticket.mu:1065 */
+/** spec/ticket.mu:1067 */
 function endRevoke(x: TicketWork, result: Result): void {
   const { state } = x
   if (x.asked(138, state.revoking)) {
@@ -2240,7 +2247,7 @@ function endRevoke(x: TicketWork, result: Result): void {
 
 /**
  * The member may still wait for another ticket: it votes meanwhile, but stands in no election.
- * (spec/ticket.mu:1072)
+ * (spec/ticket.mu:1074)
  */
 function exit(x: TicketWork): void {
   const { state } = x
@@ -2250,59 +2257,59 @@ function exit(x: TicketWork): void {
   x.emit(MayExit$({ kind: 'MayExit' }))
 }
 
-/** spec/ticket.mu:234 */
+/** spec/ticket.mu:235 */
 function members({ config }: TicketGiven): SortedSet<NodeId> {
   return union(config.sites, config.arbitrators)
 }
 
-/** spec/ticket.mu:235 */
+/** spec/ticket.mu:236 */
 function others({ config, self }: TicketGiven): SortedSet<NodeId> {
   return without(union(config.sites, config.arbitrators), setOf<NodeId>([self]))
 }
 
-/** spec/ticket.mu:236 */
+/** spec/ticket.mu:237 */
 function isMajority(x: TicketGiven, some: SortedSet<NodeId>): boolean {
   return 2 * size(some) > size(members(x))
 }
 
-/** spec/ticket.mu:237 */
+/** spec/ticket.mu:238 */
 function strict({ config }: TicketGiven): boolean {
   return config.keeps === 'Registry'
 }
 
-/** spec/ticket.mu:238 */
+/** spec/ticket.mu:239 */
 function isBlank(x: TicketReading): boolean {
   const { state } = x
   return strict(x) && !state.complete
 }
 
-/** spec/ticket.mu:239 */
+/** spec/ticket.mu:240 */
 function isSite({ config, self }: TicketGiven): boolean {
   return has(config.sites, self)
 }
 
-/** It neither votes, acknowledges nor stands. (spec/ticket.mu:241) */
+/** It neither votes, acknowledges nor stands. (spec/ticket.mu:242) */
 function isSilent({ config, state }: TicketReading): boolean {
   return config.floating && !(state.resumed && state.principal)
 }
 
-/** spec/ticket.mu:242 */
+/** spec/ticket.mu:243 */
 function precedes({ config }: TicketGiven, a: NodeId, b: NodeId): boolean {
   return has(keysOf(config.positions), a) && has(keysOf(config.positions), b)
-    ? valueAt(config.positions, a, '246:73') < valueAt(config.positions, b, '246:95')
+    ? valueAt(config.positions, a, '247:73') < valueAt(config.positions, b, '247:95')
     : a < b
 }
 
 /**
  * A former owner whose resources may still be active takes the ticket back whatever it bids, to release it when they have stopped.
- * (spec/ticket.mu:570)
+ * (spec/ticket.mu:572)
  */
 function isStopping(x: TicketReading): boolean {
   const { state } = x
   return strict(x) && state.active && state.reason === 'Reacquire'
 }
 
-/** While one of these is silent, the election takes its time. (spec/ticket.mu:680) */
+/** While one of these is silent, the election takes its time. (spec/ticket.mu:682) */
 function awaited(x: TicketReading): SortedSet<NodeId> {
   const { config, self, state } = x
   return !strict(x)
@@ -2310,14 +2317,14 @@ function awaited(x: TicketReading): SortedSet<NodeId> {
     : state.granted ? emptySet<NodeId>() : without(config.sites, setOf<NodeId>([state.former ?? self]))
 }
 
-/** spec/ticket.mu:688 */
+/** spec/ticket.mu:690 */
 function mine({ self, state }: TicketReading): number {
   return size(setOf<NodeId>(pairs(state.votes).filter(([n, choice]) => choice === self).map(([n, choice]) => n)))
 }
 
 /**
  * A blank member may have promised a lease to a site that does not answer, so it helps no new owner to a majority.
- * (spec/ticket.mu:814)
+ * (spec/ticket.mu:816)
  */
 function isSoleOwner(x: TicketReading): boolean {
   const { config, state } = x
@@ -2327,7 +2334,7 @@ function isSoleOwner(x: TicketReading): boolean {
     subset(config.sites, state.acked)
 }
 
-/** spec/ticket.mu:1000 */
+/** spec/ticket.mu:1002 */
 function mayRelease({ config, state }: TicketReading): boolean {
   return state.phase === 'Leader' && (state.releasing || size(state.takers) !== 0 || !config.assisted)
 }
@@ -2393,304 +2400,305 @@ const settings: Settings<TicketConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 272, column: 5, text: 'leader := None', field: 'leader' },
-  /* 1 */ { kind: 'assign', file, line: 273, column: 5, text: 'term := 0', field: 'term' },
-  /* 2 */ { kind: 'assign', file, line: 274, column: 5, text: 'revoked := false', field: 'revoked' },
-  /* 3 */ { kind: 'assign', file, line: 275, column: 5, text: 'granted := false', field: 'granted' },
-  /* 4 */ { kind: 'assign', file, line: 276, column: 5, text: 'active := false', field: 'active' },
-  /* 5 */ { kind: 'assign', file, line: 277, column: 5, text: 'revoking := false', field: 'revoking' },
-  /* 6 */ { kind: 'assign', file, line: 278, column: 5, text: 'vacant := false', field: 'vacant' },
-  /* 7 */ { kind: 'assign', file, line: 279, column: 5, text: 'complete := false', field: 'complete' },
-  /* 8 */ { kind: 'assign', file, line: 312, column: 5, text: 'become Init', field: 'phase' },
-  /* 9 */ { kind: 'assign', file, line: 313, column: 5, text: 'complete := false', field: 'complete' },
-  /* 10 */ { kind: 'if', file, line: 314, column: 8, text: 'not revoked' },
-  /* 11 */ { kind: 'assign', file, line: 314, column: 22, text: 'committed := -1', field: 'committed' },
-  /* 12 */ { kind: 'if', file, line: 316, column: 8, text: 'active' },
-  /* 13 */ { kind: 'assign', file, line: 323, column: 5, text: 'become Init', field: 'phase' },
-  /* 14 */ { kind: 'when', file, line: 354, column: 10, text: 'config.assisted and peer in config.sites', reason: 'it cannot own the ticket' },
-  /* 15 */ { kind: 'assign', file, line: 355, column: 5, text: 'takers := if wouldTake(theirs) then takers + { peer: round } else takers - { peer }', field: 'takers' },
-  /* 16 */ { kind: 'assign', file, line: 356, column: 5, text: 'claims := if reclaims(theirs, value) then { peer: round } + claims else claims - { peer }', field: 'claims' },
-  /* 17 */ { kind: 'when', file, line: 357, column: 10, text: 'get(claims, peer) ?? round != round and not armed(damping) and not releasing', reason: 'it stays here' },
-  /* 18 */ { kind: 'when', file, line: 363, column: 10, text: 'not releasing', reason: 'it is under way' },
-  /* 19 */ { kind: 'assign', file, line: 364, column: 5, text: 'releasing := true', field: 'releasing' },
-  /* 20 */ { kind: 'if', file, line: 384, column: 12, text: 'not leaving' },
-  /* 21 */ { kind: 'when', file, line: 392, column: 10, text: 'self in config.sites', reason: 'an arbitrator has no CIB' },
-  /* 22 */ { kind: 'assign', file, line: 393, column: 5, text: 'granted := now', field: 'granted' },
-  /* 23 */ { kind: 'if', file, line: 396, column: 8, text: 'now' },
-  /* 24 */ { kind: 'assign', file, line: 397, column: 7, text: 'active := true', field: 'active' },
-  /* 25 */ { kind: 'if', file, line: 400, column: 15, text: 'not config.reports' },
-  /* 26 */ { kind: 'if', file, line: 406, column: 8, text: 'not strict()' },
-  /* 27 */ { kind: 'assign', file, line: 406, column: 23, text: 'active := false', field: 'active' },
-  /* 28 */ { kind: 'if', file, line: 406, column: 49, text: 'active and not armed(grace)' },
-  /* 29 */ { kind: 'assign', file, line: 485, column: 5, text: 'become Follower', field: 'phase' },
-  /* 30 */ { kind: 'if', file, line: 487, column: 8, text: 'strict()' },
-  /* 31 */ { kind: 'assign', file, line: 487, column: 19, text: 'pledged := latest', field: 'pledged' },
-  /* 32 */ { kind: 'if', file, line: 488, column: 8, text: 'source == owner' },
-  /* 33 */ { kind: 'assign', file, line: 489, column: 5, text: 'revoked := false', field: 'revoked' },
-  /* 34 */ { kind: 'assign', file, line: 490, column: 5, text: 'term := theirs', field: 'term' },
-  /* 35 */ { kind: 'if', file, line: 492, column: 8, text: 'granted' },
-  /* 36 */ { kind: 'if', file, line: 493, column: 8, text: 'strict()' },
-  /* 37 */ { kind: 'assign', file, line: 493, column: 19, text: 'committed := min(committed, theirs)', field: 'committed' },
-  /* 38 */ { kind: 'assign', file, line: 500, column: 5, text: 'leader := owner', field: 'leader' },
-  /* 39 */ { kind: 'assign', file, line: 501, column: 5, text: 'votedFor := None', field: 'votedFor' },
-  /* 40 */ { kind: 'assign', file, line: 502, column: 5, text: 'asked := None', field: 'asked' },
-  /* 41 */ { kind: 'assign', file, line: 503, column: 5, text: 'acked := {}', field: 'acked' },
-  /* 42 */ { kind: 'assign', file, line: 504, column: 5, text: 'blanks := {}', field: 'blanks' },
-  /* 43 */ { kind: 'assign', file, line: 505, column: 5, text: 'forced := false', field: 'forced' },
-  /* 44 */ { kind: 'assign', file, line: 506, column: 5, text: 'vacant := false', field: 'vacant' },
-  /* 45 */ { kind: 'assign', file, line: 507, column: 5, text: 'retry := 0', field: 'retry' },
-  /* 46 */ { kind: 'assign', file, line: 508, column: 5, text: 'releasing := false', field: 'releasing' },
-  /* 47 */ { kind: 'assign', file, line: 509, column: 5, text: 'consulting := false', field: 'consulting' },
-  /* 48 */ { kind: 'assign', file, line: 510, column: 5, text: 'former := None', field: 'former' },
-  /* 49 */ { kind: 'assign', file, line: 511, column: 5, text: 'deferred := 0', field: 'deferred' },
-  /* 50 */ { kind: 'assign', file, line: 512, column: 5, text: 'released := None', field: 'released' },
-  /* 51 */ { kind: 'assign', file, line: 513, column: 5, text: 'pledged := 0', field: 'pledged' },
-  /* 52 */ { kind: 'assign', file, line: 540, column: 5, text: 'committed := term', field: 'committed' },
-  /* 53 */ { kind: 'assign', file, line: 541, column: 5, text: 'become Follower', field: 'phase' },
-  /* 54 */ { kind: 'assign', file, line: 543, column: 5, text: 'vacant := strict()', field: 'vacant' },
-  /* 55 */ { kind: 'when', file, line: 544, column: 10, text: 'isSite()', reason: 'an arbitrator only votes' },
-  /* 56 */ { kind: 'assign', file, line: 546, column: 5, text: 'reason := why', field: 'reason' },
-  /* 57 */ { kind: 'if', file, line: 547, column: 8, text: 'strict() and last != Some(self)' },
-  /* 58 */ { kind: 'assign', file, line: 547, column: 42, text: 'former := last', field: 'former' },
-  /* 59 */ { kind: 'if', file, line: 549, column: 8, text: 'former is Some(_) and size(config.sites) == 2' },
-  /* 60 */ { kind: 'when', file, line: 557, column: 10, text: 'not retired and not isSilent() and isSite()', reason: 'it cannot own the ticket' },
-  /* 61 */ { kind: 'when', file, line: 558, column: 10, text: 'why == Admin or revoking or not armed(abstain)', reason: 'the other sites go first' },
-  /* 62 */ { kind: 'if', file, line: 559, column: 8, text: 'config.assisted and not revoking and not (strict() and granted)' },
-  /* 63 */ { kind: 'when', file, line: 560, column: 12, text: 'why == Admin or not consulting', reason: 'it has asked' },
-  /* 64 */ { kind: 'assign', file, line: 561, column: 7, text: 'reason := why', field: 'reason' },
-  /* 65 */ { kind: 'assign', file, line: 562, column: 7, text: 'consulting := true', field: 'consulting' },
-  /* 66 */ { kind: 'assign', file, line: 592, column: 5, text: 'consulting := false', field: 'consulting' },
-  /* 67 */ { kind: 'if', file, line: 593, column: 8, text: 'committed >= term' },
-  /* 68 */ { kind: 'assign', file, line: 593, column: 28, text: 'term := term + 1', field: 'term' },
-  /* 69 */ { kind: 'assign', file, line: 594, column: 5, text: 'term := max(term, spent + 1)', field: 'term' },
-  /* 70 */ { kind: 'assign', file, line: 595, column: 5, text: 'become Candidate', field: 'phase' },
-  /* 71 */ { kind: 'assign', file, line: 596, column: 5, text: 'leader := None', field: 'leader' },
-  /* 72 */ { kind: 'assign', file, line: 597, column: 5, text: 'votedFor := Some(self)', field: 'votedFor' },
-  /* 73 */ { kind: 'assign', file, line: 598, column: 5, text: 'votes := { self: self }', field: 'votes' },
-  /* 74 */ { kind: 'assign', file, line: 599, column: 5, text: 'reason := why', field: 'reason' },
-  /* 75 */ { kind: 'assign', file, line: 608, column: 5, text: 'term := max(term, theirs)', field: 'term' },
-  /* 76 */ { kind: 'if', file, line: 609, column: 8, text: 'strict()' },
-  /* 77 */ { kind: 'assign', file, line: 609, column: 19, text: 'committed := term', field: 'committed' },
-  /* 78 */ { kind: 'assign', file, line: 636, column: 5, text: 'spent := term', field: 'spent' },
-  /* 79 */ { kind: 'assign', file, line: 637, column: 5, text: 'spentOn := Some(choice)', field: 'spentOn' },
-  /* 80 */ { kind: 'if', file, line: 643, column: 8, text: 'newer' },
-  /* 81 */ { kind: 'assign', file, line: 644, column: 7, text: 'term := theirs', field: 'term' },
-  /* 82 */ { kind: 'assign', file, line: 645, column: 7, text: 'votedFor := None', field: 'votedFor' },
-  /* 83 */ { kind: 'assign', file, line: 647, column: 5, text: 'votedFor := if strict() and theirs <= spent then spentOn else Some(votedFor ?? peer)', field: 'votedFor' },
-  /* 84 */ { kind: 'if', file, line: 648, column: 8, text: 'strict() and theirs > spent and votedFor == Some(peer)' },
-  /* 85 */ { kind: 'if', file, line: 649, column: 8, text: 'not armed(expires)' },
-  /* 86 */ { kind: 'assign', file, line: 650, column: 7, text: 'leader := None', field: 'leader' },
-  /* 87 */ { kind: 'when', file, line: 656, column: 10, text: 'phase == Follower or phase == Candidate and newer', reason: 'nothing else was under way' },
-  /* 88 */ { kind: 'when', file, line: 657, column: 10, text: 'not armed(expires)', reason: 'its owner asks for it again' },
-  /* 89 */ { kind: 'assign', file, line: 658, column: 5, text: 'become Follower', field: 'phase' },
-  /* 90 */ { kind: 'if', file, line: 660, column: 8, text: 'self in config.sites' },
-  /* 91 */ { kind: 'if', file, line: 741, column: 8, text: 'strict()' },
-  /* 92 */ { kind: 'assign', file, line: 742, column: 5, text: 'become Leader', field: 'phase' },
-  /* 93 */ { kind: 'assign', file, line: 744, column: 5, text: 'forced := vouched', field: 'forced' },
-  /* 94 */ { kind: 'assign', file, line: 745, column: 5, text: 'revoked := false', field: 'revoked' },
-  /* 95 */ { kind: 'assign', file, line: 746, column: 5, text: 'committed := term', field: 'committed' },
-  /* 96 */ { kind: 'if', file, line: 747, column: 8, text: 'not safe' },
-  /* 97 */ { kind: 'if', file, line: 753, column: 8, text: 'strict()' },
-  /* 98 */ { kind: 'assign', file, line: 754, column: 7, text: 'takers := { n: last for n, last in takers where last == round }', field: 'takers' },
-  /* 99 */ { kind: 'assign', file, line: 755, column: 7, text: 'round := (round + 1) mod config.rounds', field: 'round' },
-  /* 100 */ { kind: 'assign', file, line: 763, column: 5, text: 'asked := Some(what)', field: 'asked' },
-  /* 101 */ { kind: 'assign', file, line: 764, column: 5, text: 'acked := { self }', field: 'acked' },
-  /* 102 */ { kind: 'assign', file, line: 765, column: 5, text: 'blanks := if isBlank() then { self } else {}', field: 'blanks' },
-  /* 103 */ { kind: 'assign', file, line: 766, column: 5, text: 'retry := 0', field: 'retry' },
-  /* 104 */ { kind: 'assign', file, line: 818, column: 5, text: 'complete := strict()', field: 'complete' },
-  /* 105 */ { kind: 'assign', file, line: 826, column: 5, text: 'confirmed := true', field: 'confirmed' },
-  /* 106 */ { kind: 'assign', file, line: 827, column: 5, text: 'forced := false', field: 'forced' },
-  /* 107 */ { kind: 'if', file, line: 833, column: 8, text: 'not willing' },
-  /* 108 */ { kind: 'assign', file, line: 833, column: 22, text: 'releasing := true', field: 'releasing' },
-  /* 109 */ { kind: 'if', file, line: 834, column: 8, text: 'revoking or leaving or releasing' },
-  /* 110 */ { kind: 'if', file, line: 836, column: 15, text: 'armed(commit) or armed(stopping)' },
-  /* 111 */ { kind: 'when', file, line: 844, column: 10, text: 'confirmed and not armed(commit) and not armed(stopping)', reason: 'another site may own it, or not have stopped yet' },
-  /* 112 */ { kind: 'when', file, line: 845, column: 10, text: 'not revoking and not leaving and not releasing and not retired', reason: 'it is being handed over' },
-  /* 113 */ { kind: 'when', file, line: 846, column: 10, text: 'not strict() or left(expires) > 0s', reason: 'the lease is over' },
-  /* 114 */ { kind: 'if', file, line: 847, column: 8, text: 'not granted' },
-  /* 115 */ { kind: 'when', file, line: 892, column: 10, text: 'not armed(hold)', reason: 'resources may still be active here' },
-  /* 116 */ { kind: 'assign', file, line: 913, column: 5, text: 'committed := last', field: 'committed' },
-  /* 117 */ { kind: 'assign', file, line: 914, column: 5, text: 'become Init', field: 'phase' },
-  /* 118 */ { kind: 'assign', file, line: 916, column: 5, text: 'revoked := true', field: 'revoked' },
-  /* 119 */ { kind: 'if', file, line: 940, column: 24, text: 'retry < config.retries' },
-  /* 120 */ { kind: 'assign', file, line: 941, column: 9, text: 'retry := retry + 1', field: 'retry' },
-  /* 121 */ { kind: 'assign', file, line: 945, column: 9, text: 'asked := None', field: 'asked' },
-  /* 122 */ { kind: 'if', file, line: 947, column: 12, text: 'what == OfHeartbeat' },
-  /* 123 */ { kind: 'if', file, line: 947, column: 51, text: 'what == OfRevoke and revoking' },
-  /* 124 */ { kind: 'when', file, line: 988, column: 10, text: 'not revoking', reason: 'it is under way' },
-  /* 125 */ { kind: 'assign', file, line: 989, column: 5, text: 'revoking := true', field: 'revoking' },
-  /* 126 */ { kind: 'if', file, line: 1003, column: 8, text: 'config.assisted' },
-  /* 127 */ { kind: 'when', file, line: 1030, column: 10, text: 'not (strict() and armed(inherited))', reason: 'the grant in the cluster has to be renewed first' },
-  /* 128 */ { kind: 'if', file, line: 1031, column: 8, text: 'granted and config.reports' },
-  /* 129 */ { kind: 'if', file, line: 1033, column: 15, text: 'granted' },
-  /* 130 */ { kind: 'when', file, line: 1041, column: 10, text: 'not active', reason: 'resources may still be active' },
-  /* 131 */ { kind: 'if', file, line: 1044, column: 8, text: 'revoking and leader == Some(self)' },
-  /* 132 */ { kind: 'if', file, line: 1046, column: 15, text: '(leaving or releasing) and leader == Some(self)' },
-  /* 133 */ { kind: 'assign', file, line: 1049, column: 7, text: 'released := Some(term)', field: 'released' },
-  /* 134 */ { kind: 'if', file, line: 1051, column: 10, text: 'not leaving' },
-  /* 135 */ { kind: 'assign', file, line: 1053, column: 7, text: 'term := term + 1', field: 'term' },
-  /* 136 */ { kind: 'if', file, line: 1056, column: 8, text: 'revoking and revoked and asked == None' },
-  /* 137 */ { kind: 'if', file, line: 1061, column: 8, text: 'revoked and not strict()' },
-  /* 138 */ { kind: 'if', file, line: 1066, column: 8, text: 'revoking' },
-  /* 139 */ { kind: 'if', file, line: 1067, column: 8, text: 'revoking and result == Success' },
-  /* 140 */ { kind: 'assign', file, line: 1068, column: 5, text: 'revoking := false', field: 'revoking' },
-  /* 141 */ { kind: 'when', file, line: 1073, column: 10, text: 'leaving', reason: 'no shutdown waits' },
-  /* 142 */ { kind: 'assign', file, line: 1074, column: 5, text: 'leaving := false', field: 'leaving' },
-  /* 143 */ { kind: 'assign', file, line: 1075, column: 5, text: 'retired := true', field: 'retired' },
-  /* 144 */ { kind: 'if', file, line: 250, column: 8, text: 'config.volatile or config.floating' },
-  /* 145 */ { kind: 'when', file, line: 251, column: 10, text: 'not config.floating', reason: 'it waits for what the cluster knows' },
-  /* 146 */ { kind: 'if', file, line: 252, column: 8, text: 'leader is Some(_) or revoked or vacant and not isSite()' },
-  /* 147 */ { kind: 'assign', file, line: 252, column: 66, text: 'committed := term', field: 'committed' },
-  /* 148 */ { kind: 'if', file, line: 253, column: 8, text: 'strict() and leader == Some(self)' },
-  /* 149 */ { kind: 'assign', file, line: 253, column: 44, text: 'vacant := true', field: 'vacant' },
-  /* 150 */ { kind: 'if', file, line: 254, column: 8, text: 'isBlank()' },
-  /* 151 */ { kind: 'if', file, line: 255, column: 8, text: 'granted or isBlank() and config.reports' },
-  /* 152 */ { kind: 'assign', file, line: 255, column: 50, text: 'active := true', field: 'active' },
-  /* 153 */ { kind: 'if', file, line: 256, column: 8, text: 'strict() and active' },
-  /* 154 */ { kind: 'if', file, line: 257, column: 8, text: 'granted and not strict()' },
-  /* 155 */ { kind: 'if', file, line: 257, column: 59, text: 'active' },
-  /* 156 */ { kind: 'if', file, line: 259, column: 8, text: 'strict() and revoked' },
-  /* 157 */ { kind: 'if', file, line: 260, column: 8, text: 'leader is Some(_) and leader != Some(self)' },
-  /* 158 */ { kind: 'assign', file, line: 262, column: 7, text: 'become Follower', field: 'phase' },
-  /* 159 */ { kind: 'if', file, line: 263, column: 10, text: 'strict()' },
-  /* 160 */ { kind: 'assign', file, line: 263, column: 21, text: 'pledged := term', field: 'pledged' },
-  /* 161 */ { kind: 'assign', file, line: 282, column: 16, text: 'complete := true', field: 'complete' },
-  /* 162 */ { kind: 'when', file, line: 287, column: 10, text: 'config.floating and not resumed', reason: 'it has its own state' },
-  /* 163 */ { kind: 'assign', file, line: 288, column: 5, text: 'resumed := true', field: 'resumed' },
-  /* 164 */ { kind: 'assign', file, line: 289, column: 5, text: 'revoked := wasRevoked', field: 'revoked' },
-  /* 165 */ { kind: 'assign', file, line: 290, column: 5, text: 'revoking := wasRevoking', field: 'revoking' },
-  /* 166 */ { kind: 'if', file, line: 291, column: 8, text: 'revoked' },
-  /* 167 */ { kind: 'assign', file, line: 292, column: 7, text: 'term := last', field: 'term' },
-  /* 168 */ { kind: 'assign', file, line: 293, column: 7, text: 'committed := last', field: 'committed' },
-  /* 169 */ { kind: 'assign', file, line: 296, column: 5, text: 'active := true', field: 'active' },
-  /* 170 */ { kind: 'if', file, line: 297, column: 8, text: 'principal' },
-  /* 171 */ { kind: 'if', file, line: 298, column: 8, text: 'principal and validFor > 0s and not revoked' },
-  /* 172 */ { kind: 'assign', file, line: 301, column: 7, text: 'granted := true', field: 'granted' },
-  /* 173 */ { kind: 'assign', file, line: 302, column: 7, text: 'vacant := true', field: 'vacant' },
-  /* 174 */ { kind: 'if', file, line: 333, column: 8, text: 'now != offer and phase == Follower and armed(expires)' },
-  /* 175 */ { kind: 'assign', file, line: 334, column: 5, text: 'offer := now', field: 'offer' },
-  /* 176 */ { kind: 'assign', file, line: 335, column: 5, text: 'value := bid', field: 'value' },
-  /* 177 */ { kind: 'assign', file, line: 336, column: 5, text: 'willing := wants', field: 'willing' },
-  /* 178 */ { kind: 'assign', file, line: 337, column: 5, text: 'principal := acts', field: 'principal' },
-  /* 179 */ { kind: 'if', file, line: 338, column: 8, text: 'isSilent() and not wasSilent' },
-  /* 180 */ { kind: 'if', file, line: 340, column: 15, text: 'wasSilent and not isSilent()' },
-  /* 181 */ { kind: 'if', file, line: 343, column: 8, text: 'phase == Leader and not willing' },
-  /* 182 */ { kind: 'when', file, line: 344, column: 10, text: 'now is Some(_) and wouldTake(now) and leader == None and not revoked', reason: 'it asks for nothing' },
-  /* 183 */ { kind: 'assign', file, line: 345, column: 5, text: 'vacant := true', field: 'vacant' },
-  /* 184 */ { kind: 'if', file, line: 346, column: 8, text: 'phase == Init and not armed(again)' },
-  /* 185 */ { kind: 'if', file, line: 347, column: 8, text: 'phase == Follower and not armed(again) and not consulting' },
-  /* 186 */ { kind: 'if', file, line: 369, column: 8, text: 'leader == None and not armed(again)' },
-  /* 187 */ { kind: 'when', file, line: 375, column: 10, text: 'retry < config.retries', reason: 'the lease will expire for whoever has not heard' },
-  /* 188 */ { kind: 'assign', file, line: 376, column: 5, text: 'retry := retry + 1', field: 'retry' },
-  /* 189 */ { kind: 'when', file, line: 410, column: 10, text: 'not granted or revoking or leaving or releasing', reason: 'the ticket is granted again' },
-  /* 190 */ { kind: 'assign', file, line: 412, column: 21, text: 'active := false', field: 'active' },
-  /* 191 */ { kind: 'assign', file, line: 419, column: 5, text: 'active := false', field: 'active' },
-  /* 192 */ { kind: 'if', file, line: 423, column: 8, text: 'phase != Leader' },
-  /* 193 */ { kind: 'if', file, line: 427, column: 8, text: 'phase == Init and leader == None and not revoked' },
-  /* 194 */ { kind: 'assign', file, line: 428, column: 7, text: 'leader := Some(self)', field: 'leader' },
-  /* 195 */ { kind: 'assign', file, line: 429, column: 7, text: 'term := max(term, theirs)', field: 'term' },
-  /* 196 */ { kind: 'assign', file, line: 430, column: 7, text: 'committed := term', field: 'committed' },
-  /* 197 */ { kind: 'when', file, line: 433, column: 10, text: 'phase != Leader', reason: 'the next renewal replaces it' },
-  /* 198 */ { kind: 'assign', file, line: 434, column: 5, text: 'active := true', field: 'active' },
-  /* 199 */ { kind: 'if', file, line: 435, column: 8, text: 'strict() or leader is Some(_) and leader != Some(self) or revoked' },
-  /* 200 */ { kind: 'assign', file, line: 438, column: 7, text: 'granted := true', field: 'granted' },
-  /* 201 */ { kind: 'when', file, line: 447, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 202 */ { kind: 'if', file, line: 455, column: 8, text: 'strict() and config.assisted and phase == Leader and asked != Some(OfHeartbeat) and peer in config.sites' },
-  /* 203 */ { kind: 'when', file, line: 462, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 204 */ { kind: 'if', file, line: 464, column: 8, text: 'strict() and (unowned or owner == Some(self)) and phase == Init and committed < 0 and isSite()' },
-  /* 205 */ { kind: 'assign', file, line: 465, column: 7, text: 'vacant := true', field: 'vacant' },
-  /* 206 */ { kind: 'when', file, line: 469, column: 10, text: 'validFor > 0s and theirs >= committed', reason: 'it knows nothing of an owner' },
-  /* 207 */ { kind: 'when', file, line: 470, column: 10, text: 'not armed(expires)', reason: 'there is a lease here' },
-  /* 208 */ { kind: 'where', file, line: 473, column: 23, text: 'one == self' },
-  /* 209 */ { kind: 'if', file, line: 528, column: 8, text: 'strict() or config.acquireAfter == 0s' },
-  /* 210 */ { kind: 'if', file, line: 532, column: 8, text: 'strict() and active' },
-  /* 211 */ { kind: 'when', file, line: 573, column: 10, text: 'consulting', reason: 'it is decided' },
-  /* 212 */ { kind: 'assign', file, line: 574, column: 5, text: 'consulting := false', field: 'consulting' },
-  /* 213 */ { kind: 'where', file, line: 577, column: 21, text: 'isStopping()' },
-  /* 214 */ { kind: 'if', file, line: 579, column: 12, text: 'reason == Admin' },
-  /* 215 */ { kind: 'assign', file, line: 581, column: 11, text: 'forced := false', field: 'forced' },
-  /* 216 */ { kind: 'assign', file, line: 583, column: 11, text: 'reason := TicketLost', field: 'reason' },
-  /* 217 */ { kind: 'if', file, line: 585, column: 12, text: 'vacant or phase == Follower and not revoked' },
-  /* 218 */ { kind: 'when', file, line: 613, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 219 */ { kind: 'if', file, line: 619, column: 8, text: 'revoked and outdated' },
-  /* 220 */ { kind: 'if', file, line: 621, column: 15, text: 'owned and not givenAway' },
-  /* 221 */ { kind: 'if', file, line: 623, column: 15, text: 'theirs < term or strict() and armed(expires) and theirs <= pledged' },
-  /* 222 */ { kind: 'if', file, line: 625, column: 15, text: 'not armed(hold)' },
-  /* 223 */ { kind: 'when', file, line: 664, column: 10, text: 'choice is Some(_) and theirs == term', reason: 'it is not about this election' },
-  /* 224 */ { kind: 'assign', file, line: 665, column: 5, text: 'votes := { peer: choice ?? peer } + votes', field: 'votes' },
-  /* 225 */ { kind: 'if', file, line: 668, column: 8, text: 'open and outbids(rival, offer, precedes(peer, self)) and deferred <= config.retries' },
-  /* 226 */ { kind: 'assign', file, line: 669, column: 7, text: 'deferred := deferred + 1', field: 'deferred' },
-  /* 227 */ { kind: 'assign', file, line: 670, column: 7, text: 'votedFor := None', field: 'votedFor' },
-  /* 228 */ { kind: 'assign', file, line: 671, column: 7, text: 'committed := term', field: 'committed' },
-  /* 229 */ { kind: 'assign', file, line: 672, column: 7, text: 'become Follower', field: 'phase' },
-  /* 230 */ { kind: 'if', file, line: 674, column: 15, text: 'awaited() subset keys(votes) and 2 * mine() > size(members())' },
-  /* 231 */ { kind: 'when', file, line: 683, column: 10, text: 'choice == None and leader == Some(peer) and theirs == term and theirs >= pledged', reason: 'the election is over' },
-  /* 232 */ { kind: 'if', file, line: 691, column: 8, text: '2 * mine() > size(members())' },
-  /* 233 */ { kind: 'if', file, line: 695, column: 10, text: '2 * mine() == size(votes) or strict() and mine() < size(votes)' },
-  /* 234 */ { kind: 'assign', file, line: 695, column: 75, text: 'committed := term', field: 'committed' },
-  /* 235 */ { kind: 'assign', file, line: 696, column: 7, text: 'become Follower', field: 'phase' },
-  /* 236 */ { kind: 'assign', file, line: 697, column: 7, text: 'votedFor := None', field: 'votedFor' },
-  /* 237 */ { kind: 'where', file, line: 704, column: 15, text: 'strict() and result == TermOutdated and theirs < term' },
-  /* 238 */ { kind: 'where', file, line: 705, column: 23, text: 'one == self' },
-  /* 239 */ { kind: 'when', file, line: 706, column: 14, text: 'strict() and result == TermOutdated and theirs >= term', reason: 'it takes us for the owner, and will see' },
-  /* 240 */ { kind: 'where', file, line: 710, column: 23, text: 'strict() and reason == StepDown and former == Some(one)' },
-  /* 241 */ { kind: 'if', file, line: 715, column: 18, text: 'result == YouOutdated' },
-  /* 242 */ { kind: 'assign', file, line: 716, column: 9, text: 'become Init', field: 'phase' },
-  /* 243 */ { kind: 'assign', file, line: 718, column: 9, text: 'revoked := true', field: 'revoked' },
-  /* 244 */ { kind: 'if', file, line: 720, column: 12, text: 'granted' },
-  /* 245 */ { kind: 'assign', file, line: 724, column: 9, text: 'become Follower', field: 'phase' },
-  /* 246 */ { kind: 'assign', file, line: 725, column: 9, text: 'votedFor := None', field: 'votedFor' },
-  /* 247 */ { kind: 'if', file, line: 782, column: 8, text: 'config.assisted' },
-  /* 248 */ { kind: 'if', file, line: 789, column: 8, text: 'phase == Leader and request == OfHeartbeat and theirs == term and theirRound == round' },
-  /* 249 */ { kind: 'when', file, line: 792, column: 10, text: 'asked == Some(request) and (theirs == term or strict() and request == OfRevoke and theirs > term)', reason: 'nobody waits for it' },
-  /* 250 */ { kind: 'when', file, line: 794, column: 10, text: 'request != OfHeartbeat or owner == Some(self) and theirRound == round', reason: 'it is for another heartbeat' },
-  /* 251 */ { kind: 'when', file, line: 795, column: 10, text: 'request != OfHeartbeat or not strict() or left(pledge) > 0s and left(expires) > 0s', reason: 'the lease is over' },
-  /* 252 */ { kind: 'assign', file, line: 796, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
-  /* 253 */ { kind: 'if', file, line: 797, column: 8, text: 'blank and strict() and not confirmed' },
-  /* 254 */ { kind: 'assign', file, line: 797, column: 47, text: 'blanks := blanks + { peer }', field: 'blanks' },
-  /* 255 */ { kind: 'if', file, line: 798, column: 8, text: 'config.sites subset acked' },
-  /* 256 */ { kind: 'if', file, line: 799, column: 8, text: 'request == OfHeartbeat and isMajority(acked)' },
-  /* 257 */ { kind: 'if', file, line: 800, column: 10, text: 'isSoleOwner()' },
-  /* 258 */ { kind: 'if', file, line: 800, column: 46, text: 'armed(commit)' },
-  /* 259 */ { kind: 'if', file, line: 801, column: 15, text: 'request == OfUpdate and not granted' },
-  /* 260 */ { kind: 'if', file, line: 803, column: 15, text: 'request == OfRevoke and isMajority(acked)' },
-  /* 261 */ { kind: 'if', file, line: 806, column: 8, text: 'acked == members()' },
-  /* 262 */ { kind: 'assign', file, line: 807, column: 7, text: 'asked := None', field: 'asked' },
-  /* 263 */ { kind: 'when', file, line: 860, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 264 */ { kind: 'when', file, line: 862, column: 10, text: 'theirs > committed or theirs == committed and not revoked', reason: 'its term is over' },
-  /* 265 */ { kind: 'if', file, line: 863, column: 8, text: 'phase == Leader or strict() and other and armed(expires)' },
-  /* 266 */ { kind: 'if', file, line: 865, column: 15, text: 'other and theirs < term' },
-  /* 267 */ { kind: 'when', file, line: 874, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 268 */ { kind: 'when', file, line: 875, column: 10, text: 'theirs > committed or theirs == committed and not revoked', reason: 'its term is over' },
-  /* 269 */ { kind: 'if', file, line: 876, column: 8, text: 'leader is Some(_) and leader != Some(peer)' },
-  /* 270 */ { kind: 'when', file, line: 897, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 271 */ { kind: 'when', file, line: 900, column: 10, text: 'revoked or leader == Some(peer) or unowned', reason: 'it is not granted there' },
-  /* 272 */ { kind: 'when', file, line: 901, column: 10, text: 'revoked or not strict() or unowned or theirs >= max(term, pledged)', reason: 'it was granted again since' },
-  /* 273 */ { kind: 'if', file, line: 902, column: 8, text: 'not revoked' },
-  /* 274 */ { kind: 'if', file, line: 904, column: 10, text: 'strict() and not drained' },
-  /* 275 */ { kind: 'if', file, line: 905, column: 10, text: 'revoking' },
-  /* 276 */ { kind: 'if', file, line: 907, column: 8, text: 'strict()' },
-  /* 277 */ { kind: 'if', file, line: 923, column: 8, text: 'leader == Some(self)' },
-  /* 278 */ { kind: 'if', file, line: 925, column: 15, text: 'asked == None and (vacant or revoking)' },
-  /* 279 */ { kind: 'if', file, line: 927, column: 15, text: 'config.floating and committed < 0' },
-  /* 280 */ { kind: 'if', file, line: 955, column: 8, text: 'not isSite()' },
-  /* 281 */ { kind: 'if', file, line: 957, column: 15, text: 'isSilent()' },
-  /* 282 */ { kind: 'if', file, line: 959, column: 15, text: 'leader is Some(_) or revoking' },
-  /* 283 */ { kind: 'assign', file, line: 963, column: 7, text: 'forced := immediate and strict()', field: 'forced' },
-  /* 284 */ { kind: 'if', file, line: 964, column: 10, text: 'immediate' },
-  /* 285 */ { kind: 'if', file, line: 970, column: 10, text: 'phase != Candidate' },
-  /* 286 */ { kind: 'where', file, line: 976, column: 15, text: 'isSilent()' },
-  /* 287 */ { kind: 'where', file, line: 977, column: 18, text: 'not vacant and not revoking and not granted' },
-  /* 288 */ { kind: 'where', file, line: 978, column: 18, text: 'not isSite()' },
-  /* 289 */ { kind: 'where', file, line: 979, column: 25, text: 'owner != self' },
-  /* 290 */ { kind: 'if', file, line: 982, column: 12, text: 'revoking' },
-  /* 291 */ { kind: 'where', file, line: 996, column: 25, text: 'owner != self' },
-  /* 292 */ { kind: 'if', file, line: 997, column: 15, text: 'mayRelease()' },
-  /* 293 */ { kind: 'when', file, line: 1012, column: 10, text: 'isSite() and not isSilent()', reason: 'it owns nothing' },
-  /* 294 */ { kind: 'if', file, line: 1014, column: 8, text: 'ours and command == ToRevoke' },
-  /* 295 */ { kind: 'if', file, line: 1014, column: 58, text: 'ours and mayRelease()' },
-  /* 296 */ { kind: 'assign', file, line: 1025, column: 5, text: 'leaving := true', field: 'leaving' },
-  /* 297 */ { kind: 'if', file, line: 1026, column: 8, text: 'strict() and not config.floating and leader == Some(self)' },
+  /* 0 */ { kind: 'assign', file, line: 273, column: 5, text: 'leader := None', field: 'leader' },
+  /* 1 */ { kind: 'assign', file, line: 274, column: 5, text: 'term := 0', field: 'term' },
+  /* 2 */ { kind: 'assign', file, line: 275, column: 5, text: 'revoked := false', field: 'revoked' },
+  /* 3 */ { kind: 'assign', file, line: 276, column: 5, text: 'granted := false', field: 'granted' },
+  /* 4 */ { kind: 'assign', file, line: 277, column: 5, text: 'active := false', field: 'active' },
+  /* 5 */ { kind: 'assign', file, line: 278, column: 5, text: 'revoking := false', field: 'revoking' },
+  /* 6 */ { kind: 'assign', file, line: 279, column: 5, text: 'vacant := false', field: 'vacant' },
+  /* 7 */ { kind: 'assign', file, line: 280, column: 5, text: 'complete := false', field: 'complete' },
+  /* 8 */ { kind: 'assign', file, line: 314, column: 5, text: 'become Init', field: 'phase' },
+  /* 9 */ { kind: 'assign', file, line: 315, column: 5, text: 'complete := false', field: 'complete' },
+  /* 10 */ { kind: 'if', file, line: 316, column: 8, text: 'not revoked' },
+  /* 11 */ { kind: 'assign', file, line: 316, column: 22, text: 'committed := -1', field: 'committed' },
+  /* 12 */ { kind: 'if', file, line: 318, column: 8, text: 'active' },
+  /* 13 */ { kind: 'assign', file, line: 325, column: 5, text: 'become Init', field: 'phase' },
+  /* 14 */ { kind: 'when', file, line: 356, column: 10, text: 'config.assisted and peer in config.sites', reason: 'it cannot own the ticket' },
+  /* 15 */ { kind: 'assign', file, line: 357, column: 5, text: 'takers := if wouldTake(theirs) then takers + { peer: round } else takers - { peer }', field: 'takers' },
+  /* 16 */ { kind: 'assign', file, line: 358, column: 5, text: 'claims := if reclaims(theirs, value) then { peer: round } + claims else claims - { peer }', field: 'claims' },
+  /* 17 */ { kind: 'when', file, line: 359, column: 10, text: 'get(claims, peer) ?? round != round and not armed(damping) and not releasing', reason: 'it stays here' },
+  /* 18 */ { kind: 'when', file, line: 365, column: 10, text: 'not releasing', reason: 'it is under way' },
+  /* 19 */ { kind: 'assign', file, line: 366, column: 5, text: 'releasing := true', field: 'releasing' },
+  /* 20 */ { kind: 'if', file, line: 386, column: 12, text: 'not leaving' },
+  /* 21 */ { kind: 'when', file, line: 394, column: 10, text: 'self in config.sites', reason: 'an arbitrator has no CIB' },
+  /* 22 */ { kind: 'assign', file, line: 395, column: 5, text: 'granted := now', field: 'granted' },
+  /* 23 */ { kind: 'if', file, line: 398, column: 8, text: 'now' },
+  /* 24 */ { kind: 'assign', file, line: 399, column: 7, text: 'active := true', field: 'active' },
+  /* 25 */ { kind: 'if', file, line: 402, column: 15, text: 'not config.reports' },
+  /* 26 */ { kind: 'if', file, line: 408, column: 8, text: 'not strict()' },
+  /* 27 */ { kind: 'assign', file, line: 408, column: 23, text: 'active := false', field: 'active' },
+  /* 28 */ { kind: 'if', file, line: 408, column: 49, text: 'active and not armed(grace)' },
+  /* 29 */ { kind: 'assign', file, line: 487, column: 5, text: 'become Follower', field: 'phase' },
+  /* 30 */ { kind: 'if', file, line: 489, column: 8, text: 'strict()' },
+  /* 31 */ { kind: 'assign', file, line: 489, column: 19, text: 'pledged := latest', field: 'pledged' },
+  /* 32 */ { kind: 'if', file, line: 490, column: 8, text: 'source == owner' },
+  /* 33 */ { kind: 'assign', file, line: 491, column: 5, text: 'revoked := false', field: 'revoked' },
+  /* 34 */ { kind: 'assign', file, line: 492, column: 5, text: 'term := theirs', field: 'term' },
+  /* 35 */ { kind: 'if', file, line: 494, column: 8, text: 'granted' },
+  /* 36 */ { kind: 'if', file, line: 495, column: 8, text: 'strict()' },
+  /* 37 */ { kind: 'assign', file, line: 495, column: 19, text: 'committed := min(committed, theirs)', field: 'committed' },
+  /* 38 */ { kind: 'assign', file, line: 502, column: 5, text: 'leader := owner', field: 'leader' },
+  /* 39 */ { kind: 'assign', file, line: 503, column: 5, text: 'votedFor := None', field: 'votedFor' },
+  /* 40 */ { kind: 'assign', file, line: 504, column: 5, text: 'asked := None', field: 'asked' },
+  /* 41 */ { kind: 'assign', file, line: 505, column: 5, text: 'acked := {}', field: 'acked' },
+  /* 42 */ { kind: 'assign', file, line: 506, column: 5, text: 'blanks := {}', field: 'blanks' },
+  /* 43 */ { kind: 'assign', file, line: 507, column: 5, text: 'forced := false', field: 'forced' },
+  /* 44 */ { kind: 'assign', file, line: 508, column: 5, text: 'vacant := false', field: 'vacant' },
+  /* 45 */ { kind: 'assign', file, line: 509, column: 5, text: 'retry := 0', field: 'retry' },
+  /* 46 */ { kind: 'assign', file, line: 510, column: 5, text: 'releasing := false', field: 'releasing' },
+  /* 47 */ { kind: 'assign', file, line: 511, column: 5, text: 'consulting := false', field: 'consulting' },
+  /* 48 */ { kind: 'assign', file, line: 512, column: 5, text: 'former := None', field: 'former' },
+  /* 49 */ { kind: 'assign', file, line: 513, column: 5, text: 'deferred := 0', field: 'deferred' },
+  /* 50 */ { kind: 'assign', file, line: 514, column: 5, text: 'released := None', field: 'released' },
+  /* 51 */ { kind: 'assign', file, line: 515, column: 5, text: 'pledged := 0', field: 'pledged' },
+  /* 52 */ { kind: 'assign', file, line: 542, column: 5, text: 'committed := term', field: 'committed' },
+  /* 53 */ { kind: 'assign', file, line: 543, column: 5, text: 'become Follower', field: 'phase' },
+  /* 54 */ { kind: 'assign', file, line: 545, column: 5, text: 'vacant := strict()', field: 'vacant' },
+  /* 55 */ { kind: 'when', file, line: 546, column: 10, text: 'isSite()', reason: 'an arbitrator only votes' },
+  /* 56 */ { kind: 'assign', file, line: 548, column: 5, text: 'reason := why', field: 'reason' },
+  /* 57 */ { kind: 'if', file, line: 549, column: 8, text: 'strict() and last != Some(self)' },
+  /* 58 */ { kind: 'assign', file, line: 549, column: 42, text: 'former := last', field: 'former' },
+  /* 59 */ { kind: 'if', file, line: 551, column: 8, text: 'former is Some(_) and size(config.sites) == 2' },
+  /* 60 */ { kind: 'when', file, line: 559, column: 10, text: 'not retired and not isSilent() and isSite()', reason: 'it cannot own the ticket' },
+  /* 61 */ { kind: 'when', file, line: 560, column: 10, text: 'why == Admin or revoking or not armed(abstain)', reason: 'the other sites go first' },
+  /* 62 */ { kind: 'if', file, line: 561, column: 8, text: 'config.assisted and not revoking and not (strict() and granted)' },
+  /* 63 */ { kind: 'when', file, line: 562, column: 12, text: 'why == Admin or not consulting', reason: 'it has asked' },
+  /* 64 */ { kind: 'assign', file, line: 563, column: 7, text: 'reason := why', field: 'reason' },
+  /* 65 */ { kind: 'assign', file, line: 564, column: 7, text: 'consulting := true', field: 'consulting' },
+  /* 66 */ { kind: 'assign', file, line: 594, column: 5, text: 'consulting := false', field: 'consulting' },
+  /* 67 */ { kind: 'if', file, line: 595, column: 8, text: 'committed >= term' },
+  /* 68 */ { kind: 'assign', file, line: 595, column: 28, text: 'term := term + 1', field: 'term' },
+  /* 69 */ { kind: 'assign', file, line: 596, column: 5, text: 'term := max(term, spent + 1)', field: 'term' },
+  /* 70 */ { kind: 'assign', file, line: 597, column: 5, text: 'become Candidate', field: 'phase' },
+  /* 71 */ { kind: 'assign', file, line: 598, column: 5, text: 'leader := None', field: 'leader' },
+  /* 72 */ { kind: 'assign', file, line: 599, column: 5, text: 'votedFor := Some(self)', field: 'votedFor' },
+  /* 73 */ { kind: 'assign', file, line: 600, column: 5, text: 'votes := { self: self }', field: 'votes' },
+  /* 74 */ { kind: 'assign', file, line: 601, column: 5, text: 'reason := why', field: 'reason' },
+  /* 75 */ { kind: 'assign', file, line: 610, column: 5, text: 'term := max(term, theirs)', field: 'term' },
+  /* 76 */ { kind: 'if', file, line: 611, column: 8, text: 'strict()' },
+  /* 77 */ { kind: 'assign', file, line: 611, column: 19, text: 'committed := term', field: 'committed' },
+  /* 78 */ { kind: 'assign', file, line: 638, column: 5, text: 'spent := term', field: 'spent' },
+  /* 79 */ { kind: 'assign', file, line: 639, column: 5, text: 'spentOn := Some(choice)', field: 'spentOn' },
+  /* 80 */ { kind: 'if', file, line: 645, column: 8, text: 'newer' },
+  /* 81 */ { kind: 'assign', file, line: 646, column: 7, text: 'term := theirs', field: 'term' },
+  /* 82 */ { kind: 'assign', file, line: 647, column: 7, text: 'votedFor := None', field: 'votedFor' },
+  /* 83 */ { kind: 'assign', file, line: 649, column: 5, text: 'votedFor := if strict() and theirs <= spent then spentOn else Some(votedFor ?? peer)', field: 'votedFor' },
+  /* 84 */ { kind: 'if', file, line: 650, column: 8, text: 'strict() and theirs > spent and votedFor == Some(peer)' },
+  /* 85 */ { kind: 'if', file, line: 651, column: 8, text: 'not armed(expires)' },
+  /* 86 */ { kind: 'assign', file, line: 652, column: 7, text: 'leader := None', field: 'leader' },
+  /* 87 */ { kind: 'when', file, line: 658, column: 10, text: 'phase == Follower or phase == Candidate and newer', reason: 'nothing else was under way' },
+  /* 88 */ { kind: 'when', file, line: 659, column: 10, text: 'not armed(expires)', reason: 'its owner asks for it again' },
+  /* 89 */ { kind: 'assign', file, line: 660, column: 5, text: 'become Follower', field: 'phase' },
+  /* 90 */ { kind: 'if', file, line: 662, column: 8, text: 'self in config.sites' },
+  /* 91 */ { kind: 'if', file, line: 743, column: 8, text: 'strict()' },
+  /* 92 */ { kind: 'assign', file, line: 744, column: 5, text: 'become Leader', field: 'phase' },
+  /* 93 */ { kind: 'assign', file, line: 746, column: 5, text: 'forced := vouched', field: 'forced' },
+  /* 94 */ { kind: 'assign', file, line: 747, column: 5, text: 'revoked := false', field: 'revoked' },
+  /* 95 */ { kind: 'assign', file, line: 748, column: 5, text: 'committed := term', field: 'committed' },
+  /* 96 */ { kind: 'if', file, line: 749, column: 8, text: 'not safe' },
+  /* 97 */ { kind: 'if', file, line: 755, column: 8, text: 'strict()' },
+  /* 98 */ { kind: 'assign', file, line: 756, column: 7, text: 'takers := { n: last for n, last in takers where last == round }', field: 'takers' },
+  /* 99 */ { kind: 'assign', file, line: 757, column: 7, text: 'round := (round + 1) mod config.rounds', field: 'round' },
+  /* 100 */ { kind: 'assign', file, line: 765, column: 5, text: 'asked := Some(what)', field: 'asked' },
+  /* 101 */ { kind: 'assign', file, line: 766, column: 5, text: 'acked := { self }', field: 'acked' },
+  /* 102 */ { kind: 'assign', file, line: 767, column: 5, text: 'blanks := if isBlank() then { self } else {}', field: 'blanks' },
+  /* 103 */ { kind: 'assign', file, line: 768, column: 5, text: 'retry := 0', field: 'retry' },
+  /* 104 */ { kind: 'assign', file, line: 820, column: 5, text: 'complete := strict()', field: 'complete' },
+  /* 105 */ { kind: 'assign', file, line: 828, column: 5, text: 'confirmed := true', field: 'confirmed' },
+  /* 106 */ { kind: 'assign', file, line: 829, column: 5, text: 'forced := false', field: 'forced' },
+  /* 107 */ { kind: 'if', file, line: 835, column: 8, text: 'not willing' },
+  /* 108 */ { kind: 'assign', file, line: 835, column: 22, text: 'releasing := true', field: 'releasing' },
+  /* 109 */ { kind: 'if', file, line: 836, column: 8, text: 'revoking or leaving or releasing' },
+  /* 110 */ { kind: 'if', file, line: 838, column: 15, text: 'armed(commit) or armed(stopping)' },
+  /* 111 */ { kind: 'when', file, line: 846, column: 10, text: 'confirmed and not armed(commit) and not armed(stopping)', reason: 'another site may own it, or not have stopped yet' },
+  /* 112 */ { kind: 'when', file, line: 847, column: 10, text: 'not revoking and not leaving and not releasing and not retired', reason: 'it is being handed over' },
+  /* 113 */ { kind: 'when', file, line: 848, column: 10, text: 'not strict() or left(expires) > 0s', reason: 'the lease is over' },
+  /* 114 */ { kind: 'if', file, line: 849, column: 8, text: 'not granted' },
+  /* 115 */ { kind: 'when', file, line: 894, column: 10, text: 'not armed(hold)', reason: 'resources may still be active here' },
+  /* 116 */ { kind: 'assign', file, line: 915, column: 5, text: 'committed := last', field: 'committed' },
+  /* 117 */ { kind: 'assign', file, line: 916, column: 5, text: 'become Init', field: 'phase' },
+  /* 118 */ { kind: 'assign', file, line: 918, column: 5, text: 'revoked := true', field: 'revoked' },
+  /* 119 */ { kind: 'if', file, line: 942, column: 24, text: 'retry < config.retries' },
+  /* 120 */ { kind: 'assign', file, line: 943, column: 9, text: 'retry := retry + 1', field: 'retry' },
+  /* 121 */ { kind: 'assign', file, line: 947, column: 9, text: 'asked := None', field: 'asked' },
+  /* 122 */ { kind: 'if', file, line: 949, column: 12, text: 'what == OfHeartbeat' },
+  /* 123 */ { kind: 'if', file, line: 949, column: 51, text: 'what == OfRevoke and revoking' },
+  /* 124 */ { kind: 'when', file, line: 990, column: 10, text: 'not revoking', reason: 'it is under way' },
+  /* 125 */ { kind: 'assign', file, line: 991, column: 5, text: 'revoking := true', field: 'revoking' },
+  /* 126 */ { kind: 'if', file, line: 1005, column: 8, text: 'config.assisted' },
+  /* 127 */ { kind: 'when', file, line: 1032, column: 10, text: 'not (strict() and armed(inherited))', reason: 'the grant in the cluster has to be renewed first' },
+  /* 128 */ { kind: 'if', file, line: 1033, column: 8, text: 'granted and config.reports' },
+  /* 129 */ { kind: 'if', file, line: 1035, column: 15, text: 'granted' },
+  /* 130 */ { kind: 'when', file, line: 1043, column: 10, text: 'not active', reason: 'resources may still be active' },
+  /* 131 */ { kind: 'if', file, line: 1046, column: 8, text: 'revoking and leader == Some(self)' },
+  /* 132 */ { kind: 'if', file, line: 1048, column: 15, text: '(leaving or releasing) and leader == Some(self)' },
+  /* 133 */ { kind: 'assign', file, line: 1051, column: 7, text: 'released := Some(term)', field: 'released' },
+  /* 134 */ { kind: 'if', file, line: 1053, column: 10, text: 'not leaving' },
+  /* 135 */ { kind: 'assign', file, line: 1055, column: 7, text: 'term := term + 1', field: 'term' },
+  /* 136 */ { kind: 'if', file, line: 1058, column: 8, text: 'revoking and revoked and asked == None' },
+  /* 137 */ { kind: 'if', file, line: 1063, column: 8, text: 'revoked and not strict()' },
+  /* 138 */ { kind: 'if', file, line: 1068, column: 8, text: 'revoking' },
+  /* 139 */ { kind: 'if', file, line: 1069, column: 8, text: 'revoking and result == Success' },
+  /* 140 */ { kind: 'assign', file, line: 1070, column: 5, text: 'revoking := false', field: 'revoking' },
+  /* 141 */ { kind: 'when', file, line: 1075, column: 10, text: 'leaving', reason: 'no shutdown waits' },
+  /* 142 */ { kind: 'assign', file, line: 1076, column: 5, text: 'leaving := false', field: 'leaving' },
+  /* 143 */ { kind: 'assign', file, line: 1077, column: 5, text: 'retired := true', field: 'retired' },
+  /* 144 */ { kind: 'if', file, line: 251, column: 8, text: 'config.volatile or config.floating' },
+  /* 145 */ { kind: 'when', file, line: 252, column: 10, text: 'not config.floating', reason: 'it waits for what the cluster knows' },
+  /* 146 */ { kind: 'if', file, line: 253, column: 8, text: 'leader is Some(_) or revoked or vacant and not isSite()' },
+  /* 147 */ { kind: 'assign', file, line: 253, column: 66, text: 'committed := term', field: 'committed' },
+  /* 148 */ { kind: 'if', file, line: 254, column: 8, text: 'strict() and leader == Some(self)' },
+  /* 149 */ { kind: 'assign', file, line: 254, column: 44, text: 'vacant := true', field: 'vacant' },
+  /* 150 */ { kind: 'if', file, line: 255, column: 8, text: 'isBlank()' },
+  /* 151 */ { kind: 'if', file, line: 256, column: 8, text: 'granted or isBlank() and config.reports' },
+  /* 152 */ { kind: 'assign', file, line: 256, column: 50, text: 'active := true', field: 'active' },
+  /* 153 */ { kind: 'if', file, line: 257, column: 8, text: 'strict() and active' },
+  /* 154 */ { kind: 'if', file, line: 258, column: 8, text: 'granted and not strict()' },
+  /* 155 */ { kind: 'if', file, line: 258, column: 59, text: 'active' },
+  /* 156 */ { kind: 'if', file, line: 260, column: 8, text: 'strict() and revoked' },
+  /* 157 */ { kind: 'if', file, line: 261, column: 8, text: 'leader is Some(_) and leader != Some(self)' },
+  /* 158 */ { kind: 'assign', file, line: 263, column: 7, text: 'become Follower', field: 'phase' },
+  /* 159 */ { kind: 'if', file, line: 264, column: 10, text: 'strict()' },
+  /* 160 */ { kind: 'assign', file, line: 264, column: 21, text: 'pledged := term', field: 'pledged' },
+  /* 161 */ { kind: 'assign', file, line: 283, column: 16, text: 'complete := true', field: 'complete' },
+  /* 162 */ { kind: 'when', file, line: 288, column: 10, text: 'config.floating and not resumed', reason: 'it has its own state' },
+  /* 163 */ { kind: 'assign', file, line: 289, column: 5, text: 'resumed := true', field: 'resumed' },
+  /* 164 */ { kind: 'assign', file, line: 290, column: 5, text: 'revoked := wasRevoked', field: 'revoked' },
+  /* 165 */ { kind: 'assign', file, line: 291, column: 5, text: 'revoking := wasRevoking', field: 'revoking' },
+  /* 166 */ { kind: 'assign', file, line: 292, column: 5, text: 'vacant := inUse and not revoked', field: 'vacant' },
+  /* 167 */ { kind: 'if', file, line: 293, column: 8, text: 'revoked' },
+  /* 168 */ { kind: 'assign', file, line: 294, column: 7, text: 'term := last', field: 'term' },
+  /* 169 */ { kind: 'assign', file, line: 295, column: 7, text: 'committed := last', field: 'committed' },
+  /* 170 */ { kind: 'assign', file, line: 298, column: 5, text: 'active := true', field: 'active' },
+  /* 171 */ { kind: 'if', file, line: 299, column: 8, text: 'principal' },
+  /* 172 */ { kind: 'if', file, line: 300, column: 8, text: 'principal and validFor > 0s and not revoked' },
+  /* 173 */ { kind: 'assign', file, line: 303, column: 7, text: 'granted := true', field: 'granted' },
+  /* 174 */ { kind: 'assign', file, line: 304, column: 7, text: 'vacant := true', field: 'vacant' },
+  /* 175 */ { kind: 'if', file, line: 335, column: 8, text: 'now != offer and phase == Follower and armed(expires)' },
+  /* 176 */ { kind: 'assign', file, line: 336, column: 5, text: 'offer := now', field: 'offer' },
+  /* 177 */ { kind: 'assign', file, line: 337, column: 5, text: 'value := bid', field: 'value' },
+  /* 178 */ { kind: 'assign', file, line: 338, column: 5, text: 'willing := wants', field: 'willing' },
+  /* 179 */ { kind: 'assign', file, line: 339, column: 5, text: 'principal := acts', field: 'principal' },
+  /* 180 */ { kind: 'if', file, line: 340, column: 8, text: 'isSilent() and not wasSilent' },
+  /* 181 */ { kind: 'if', file, line: 342, column: 15, text: 'wasSilent and not isSilent()' },
+  /* 182 */ { kind: 'if', file, line: 345, column: 8, text: 'phase == Leader and not willing' },
+  /* 183 */ { kind: 'when', file, line: 346, column: 10, text: 'now is Some(_) and wouldTake(now) and leader == None and not revoked', reason: 'it asks for nothing' },
+  /* 184 */ { kind: 'assign', file, line: 347, column: 5, text: 'vacant := true', field: 'vacant' },
+  /* 185 */ { kind: 'if', file, line: 348, column: 8, text: 'phase == Init and not armed(again)' },
+  /* 186 */ { kind: 'if', file, line: 349, column: 8, text: 'phase == Follower and not armed(again) and not consulting' },
+  /* 187 */ { kind: 'if', file, line: 371, column: 8, text: 'leader == None and not armed(again)' },
+  /* 188 */ { kind: 'when', file, line: 377, column: 10, text: 'retry < config.retries', reason: 'the lease will expire for whoever has not heard' },
+  /* 189 */ { kind: 'assign', file, line: 378, column: 5, text: 'retry := retry + 1', field: 'retry' },
+  /* 190 */ { kind: 'when', file, line: 412, column: 10, text: 'not granted or revoking or leaving or releasing', reason: 'the ticket is granted again' },
+  /* 191 */ { kind: 'assign', file, line: 414, column: 21, text: 'active := false', field: 'active' },
+  /* 192 */ { kind: 'assign', file, line: 421, column: 5, text: 'active := false', field: 'active' },
+  /* 193 */ { kind: 'if', file, line: 425, column: 8, text: 'phase != Leader' },
+  /* 194 */ { kind: 'if', file, line: 429, column: 8, text: 'phase == Init and leader == None and not revoked' },
+  /* 195 */ { kind: 'assign', file, line: 430, column: 7, text: 'leader := Some(self)', field: 'leader' },
+  /* 196 */ { kind: 'assign', file, line: 431, column: 7, text: 'term := max(term, theirs)', field: 'term' },
+  /* 197 */ { kind: 'assign', file, line: 432, column: 7, text: 'committed := term', field: 'committed' },
+  /* 198 */ { kind: 'when', file, line: 435, column: 10, text: 'phase != Leader', reason: 'the next renewal replaces it' },
+  /* 199 */ { kind: 'assign', file, line: 436, column: 5, text: 'active := true', field: 'active' },
+  /* 200 */ { kind: 'if', file, line: 437, column: 8, text: 'strict() or leader is Some(_) and leader != Some(self) or revoked' },
+  /* 201 */ { kind: 'assign', file, line: 440, column: 7, text: 'granted := true', field: 'granted' },
+  /* 202 */ { kind: 'when', file, line: 449, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 203 */ { kind: 'if', file, line: 457, column: 8, text: 'strict() and config.assisted and phase == Leader and asked != Some(OfHeartbeat) and peer in config.sites' },
+  /* 204 */ { kind: 'when', file, line: 464, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 205 */ { kind: 'if', file, line: 466, column: 8, text: 'strict() and (unowned or owner == Some(self)) and phase == Init and committed < 0 and isSite()' },
+  /* 206 */ { kind: 'assign', file, line: 467, column: 7, text: 'vacant := true', field: 'vacant' },
+  /* 207 */ { kind: 'when', file, line: 471, column: 10, text: 'validFor > 0s and theirs >= committed', reason: 'it knows nothing of an owner' },
+  /* 208 */ { kind: 'when', file, line: 472, column: 10, text: 'not armed(expires)', reason: 'there is a lease here' },
+  /* 209 */ { kind: 'where', file, line: 475, column: 23, text: 'one == self' },
+  /* 210 */ { kind: 'if', file, line: 530, column: 8, text: 'strict() or config.acquireAfter == 0s' },
+  /* 211 */ { kind: 'if', file, line: 534, column: 8, text: 'strict() and active' },
+  /* 212 */ { kind: 'when', file, line: 575, column: 10, text: 'consulting', reason: 'it is decided' },
+  /* 213 */ { kind: 'assign', file, line: 576, column: 5, text: 'consulting := false', field: 'consulting' },
+  /* 214 */ { kind: 'where', file, line: 579, column: 21, text: 'isStopping()' },
+  /* 215 */ { kind: 'if', file, line: 581, column: 12, text: 'reason == Admin' },
+  /* 216 */ { kind: 'assign', file, line: 583, column: 11, text: 'forced := false', field: 'forced' },
+  /* 217 */ { kind: 'assign', file, line: 585, column: 11, text: 'reason := TicketLost', field: 'reason' },
+  /* 218 */ { kind: 'if', file, line: 587, column: 12, text: 'vacant or phase == Follower and not revoked' },
+  /* 219 */ { kind: 'when', file, line: 615, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 220 */ { kind: 'if', file, line: 621, column: 8, text: 'revoked and outdated' },
+  /* 221 */ { kind: 'if', file, line: 623, column: 15, text: 'owned and not givenAway' },
+  /* 222 */ { kind: 'if', file, line: 625, column: 15, text: 'theirs < term or strict() and armed(expires) and theirs <= pledged' },
+  /* 223 */ { kind: 'if', file, line: 627, column: 15, text: 'not armed(hold)' },
+  /* 224 */ { kind: 'when', file, line: 666, column: 10, text: 'choice is Some(_) and theirs == term', reason: 'it is not about this election' },
+  /* 225 */ { kind: 'assign', file, line: 667, column: 5, text: 'votes := { peer: choice ?? peer } + votes', field: 'votes' },
+  /* 226 */ { kind: 'if', file, line: 670, column: 8, text: 'open and outbids(rival, offer, precedes(peer, self)) and deferred <= config.retries' },
+  /* 227 */ { kind: 'assign', file, line: 671, column: 7, text: 'deferred := deferred + 1', field: 'deferred' },
+  /* 228 */ { kind: 'assign', file, line: 672, column: 7, text: 'votedFor := None', field: 'votedFor' },
+  /* 229 */ { kind: 'assign', file, line: 673, column: 7, text: 'committed := term', field: 'committed' },
+  /* 230 */ { kind: 'assign', file, line: 674, column: 7, text: 'become Follower', field: 'phase' },
+  /* 231 */ { kind: 'if', file, line: 676, column: 15, text: 'awaited() subset keys(votes) and 2 * mine() > size(members())' },
+  /* 232 */ { kind: 'when', file, line: 685, column: 10, text: 'choice == None and leader == Some(peer) and theirs == term and theirs >= pledged', reason: 'the election is over' },
+  /* 233 */ { kind: 'if', file, line: 693, column: 8, text: '2 * mine() > size(members())' },
+  /* 234 */ { kind: 'if', file, line: 697, column: 10, text: '2 * mine() == size(votes) or strict() and mine() < size(votes)' },
+  /* 235 */ { kind: 'assign', file, line: 697, column: 75, text: 'committed := term', field: 'committed' },
+  /* 236 */ { kind: 'assign', file, line: 698, column: 7, text: 'become Follower', field: 'phase' },
+  /* 237 */ { kind: 'assign', file, line: 699, column: 7, text: 'votedFor := None', field: 'votedFor' },
+  /* 238 */ { kind: 'where', file, line: 706, column: 15, text: 'strict() and result == TermOutdated and theirs < term' },
+  /* 239 */ { kind: 'where', file, line: 707, column: 23, text: 'one == self' },
+  /* 240 */ { kind: 'when', file, line: 708, column: 14, text: 'strict() and result == TermOutdated and theirs >= term', reason: 'it takes us for the owner, and will see' },
+  /* 241 */ { kind: 'where', file, line: 712, column: 23, text: 'strict() and reason == StepDown and former == Some(one)' },
+  /* 242 */ { kind: 'if', file, line: 717, column: 18, text: 'result == YouOutdated' },
+  /* 243 */ { kind: 'assign', file, line: 718, column: 9, text: 'become Init', field: 'phase' },
+  /* 244 */ { kind: 'assign', file, line: 720, column: 9, text: 'revoked := true', field: 'revoked' },
+  /* 245 */ { kind: 'if', file, line: 722, column: 12, text: 'granted' },
+  /* 246 */ { kind: 'assign', file, line: 726, column: 9, text: 'become Follower', field: 'phase' },
+  /* 247 */ { kind: 'assign', file, line: 727, column: 9, text: 'votedFor := None', field: 'votedFor' },
+  /* 248 */ { kind: 'if', file, line: 784, column: 8, text: 'config.assisted' },
+  /* 249 */ { kind: 'if', file, line: 791, column: 8, text: 'phase == Leader and request == OfHeartbeat and theirs == term and theirRound == round' },
+  /* 250 */ { kind: 'when', file, line: 794, column: 10, text: 'asked == Some(request) and (theirs == term or strict() and request == OfRevoke and theirs > term)', reason: 'nobody waits for it' },
+  /* 251 */ { kind: 'when', file, line: 796, column: 10, text: 'request != OfHeartbeat or owner == Some(self) and theirRound == round', reason: 'it is for another heartbeat' },
+  /* 252 */ { kind: 'when', file, line: 797, column: 10, text: 'request != OfHeartbeat or not strict() or left(pledge) > 0s and left(expires) > 0s', reason: 'the lease is over' },
+  /* 253 */ { kind: 'assign', file, line: 798, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
+  /* 254 */ { kind: 'if', file, line: 799, column: 8, text: 'blank and strict() and not confirmed' },
+  /* 255 */ { kind: 'assign', file, line: 799, column: 47, text: 'blanks := blanks + { peer }', field: 'blanks' },
+  /* 256 */ { kind: 'if', file, line: 800, column: 8, text: 'config.sites subset acked' },
+  /* 257 */ { kind: 'if', file, line: 801, column: 8, text: 'request == OfHeartbeat and isMajority(acked)' },
+  /* 258 */ { kind: 'if', file, line: 802, column: 10, text: 'isSoleOwner()' },
+  /* 259 */ { kind: 'if', file, line: 802, column: 46, text: 'armed(commit)' },
+  /* 260 */ { kind: 'if', file, line: 803, column: 15, text: 'request == OfUpdate and not granted' },
+  /* 261 */ { kind: 'if', file, line: 805, column: 15, text: 'request == OfRevoke and isMajority(acked)' },
+  /* 262 */ { kind: 'if', file, line: 808, column: 8, text: 'acked == members()' },
+  /* 263 */ { kind: 'assign', file, line: 809, column: 7, text: 'asked := None', field: 'asked' },
+  /* 264 */ { kind: 'when', file, line: 862, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 265 */ { kind: 'when', file, line: 864, column: 10, text: 'theirs > committed or theirs == committed and not revoked', reason: 'its term is over' },
+  /* 266 */ { kind: 'if', file, line: 865, column: 8, text: 'phase == Leader or strict() and other and armed(expires)' },
+  /* 267 */ { kind: 'if', file, line: 867, column: 15, text: 'other and theirs < term' },
+  /* 268 */ { kind: 'when', file, line: 876, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 269 */ { kind: 'when', file, line: 877, column: 10, text: 'theirs > committed or theirs == committed and not revoked', reason: 'its term is over' },
+  /* 270 */ { kind: 'if', file, line: 878, column: 8, text: 'leader is Some(_) and leader != Some(peer)' },
+  /* 271 */ { kind: 'when', file, line: 899, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 272 */ { kind: 'when', file, line: 902, column: 10, text: 'revoked or leader == Some(peer) or unowned', reason: 'it is not granted there' },
+  /* 273 */ { kind: 'when', file, line: 903, column: 10, text: 'revoked or not strict() or unowned or theirs >= max(term, pledged)', reason: 'it was granted again since' },
+  /* 274 */ { kind: 'if', file, line: 904, column: 8, text: 'not revoked' },
+  /* 275 */ { kind: 'if', file, line: 906, column: 10, text: 'strict() and not drained' },
+  /* 276 */ { kind: 'if', file, line: 907, column: 10, text: 'revoking' },
+  /* 277 */ { kind: 'if', file, line: 909, column: 8, text: 'strict()' },
+  /* 278 */ { kind: 'if', file, line: 925, column: 8, text: 'leader == Some(self)' },
+  /* 279 */ { kind: 'if', file, line: 927, column: 15, text: 'asked == None and (vacant or revoking)' },
+  /* 280 */ { kind: 'if', file, line: 929, column: 15, text: 'config.floating and committed < 0' },
+  /* 281 */ { kind: 'if', file, line: 957, column: 8, text: 'not isSite()' },
+  /* 282 */ { kind: 'if', file, line: 959, column: 15, text: 'isSilent()' },
+  /* 283 */ { kind: 'if', file, line: 961, column: 15, text: 'leader is Some(_) or revoking' },
+  /* 284 */ { kind: 'assign', file, line: 965, column: 7, text: 'forced := immediate and strict()', field: 'forced' },
+  /* 285 */ { kind: 'if', file, line: 966, column: 10, text: 'immediate' },
+  /* 286 */ { kind: 'if', file, line: 972, column: 10, text: 'phase != Candidate' },
+  /* 287 */ { kind: 'where', file, line: 978, column: 15, text: 'isSilent()' },
+  /* 288 */ { kind: 'where', file, line: 979, column: 18, text: 'not vacant and not revoking and not granted' },
+  /* 289 */ { kind: 'where', file, line: 980, column: 18, text: 'not isSite()' },
+  /* 290 */ { kind: 'where', file, line: 981, column: 25, text: 'owner != self' },
+  /* 291 */ { kind: 'if', file, line: 984, column: 12, text: 'revoking' },
+  /* 292 */ { kind: 'where', file, line: 998, column: 25, text: 'owner != self' },
+  /* 293 */ { kind: 'if', file, line: 999, column: 15, text: 'mayRelease()' },
+  /* 294 */ { kind: 'when', file, line: 1014, column: 10, text: 'isSite() and not isSilent()', reason: 'it owns nothing' },
+  /* 295 */ { kind: 'if', file, line: 1016, column: 8, text: 'ours and command == ToRevoke' },
+  /* 296 */ { kind: 'if', file, line: 1016, column: 58, text: 'ours and mayRelease()' },
+  /* 297 */ { kind: 'assign', file, line: 1027, column: 5, text: 'leaving := true', field: 'leaving' },
+  /* 298 */ { kind: 'if', file, line: 1028, column: 8, text: 'strict() and not config.floating and leader == Some(self)' },
 ]
 
 const rules: Rules<TicketConfig, TicketState> = {
@@ -2752,7 +2760,7 @@ const rules: Rules<TicketConfig, TicketState> = {
   draft: (before, write) => produce<TicketState, Open<TicketState>>(before, write),
 }
 
-/** spec/ticket.mu:101 */
+/** spec/ticket.mu:102 */
 export const Ticket: Machine<TicketConfig, TicketState, {
   hears: Resume
     | Standing
@@ -2789,7 +2797,7 @@ export const Ticket: Machine<TicketConfig, TicketState, {
   kind: 'machine',
   name: 'Ticket',
   module: 'ticket',
-  hash: '73911470edcfbb928eea63f2396d846931d722c570a2fa8acfdd477675c17b6c',
+  hash: '8f0d84d75344611f364ddee370f3b8d52c006aa0557fea74cac61f87eef7ccb6',
   config: settings.fields,
   phases: ['Init', 'Follower', 'Candidate', 'Leader'],
   state: rules.state,

@@ -75,7 +75,8 @@ signal SiteReported(status: SiteStatus)
 /// At a start, the CIB has the ticket granted: by boothd, or by a member with another state folder.
 signal GrantFound(term: int, validFor: duration)
 /// To a floating member, once: what its predecessor left in the cluster, and at most how long the grant there lasts.
-signal Resume(term: int, revoked: bool, revoking: bool, validFor: duration)
+/// `inUse`: the ticket had an owner, or was waiting for one. No other member may remember that.
+signal Resume(term: int, revoked: bool, revoking: bool, validFor: duration, inUse: bool = false)
 signal Elected(term: int, voters: set<Node>)
 
 /// From `Candidacy`. Not `willing`: an owner releases the ticket. Not `principal`: another partition may act for this site.
@@ -283,11 +284,12 @@ machine Ticket {
 
   // ---------------------------------------------------------------- floating members
 
-  on Resume(term: last, revoked: wasRevoked, revoking: wasRevoking, validFor) {
+  on Resume(term: last, revoked: wasRevoked, revoking: wasRevoking, validFor, inUse) {
     when config.floating and not resumed else "it has its own state"
     resumed := true
     revoked := wasRevoked
     revoking := wasRevoking
+    vacant := inUse and not revoked
     if revoked {
       term := last
       committed := last

@@ -73,7 +73,7 @@ const HandlerEnded$ = maker<HandlerEnded>('kind', 'run', 'passed')
 const CibSurvey$ = maker<CibSurvey>('kind')
 const PartitionIs$ = maker<PartitionIs>('kind', 'partition')
 const Restore$ = maker<Restore>('kind', 'bid', 'attributes')
-const Resume$ = maker<Resume>('kind', 'term', 'revoked', 'revoking', 'validFor')
+const Resume$ = maker<Resume>('kind', 'term', 'revoked', 'revoking', 'validFor', 'inUse')
 const GrantTicket$ = maker<GrantTicket>('kind', 'immediate')
 const waited$ = maker<Named>('kind')
 
@@ -241,7 +241,7 @@ export const Ownership: Machine<OwnershipConfig, OwnershipState> = {
   kind: 'monitor',
   name: 'Ownership',
   module: 'models/registry',
-  hash: '6eced327397a42aa0bbc9a689028d3e3ff1cd267b73df353d394322d84c08e64',
+  hash: 'c4f68158b640abc8c4409440107941f12c7efdb01c77695fcba0f79096eea72c',
   config: settingsOfOwnership.fields,
   phases: [],
   state: rulesOfOwnership.state,
@@ -349,7 +349,7 @@ export const Handler: Machine<HandlerConfig, HandlerState, {
   kind: 'machine',
   name: 'Handler',
   module: 'models/registry',
-  hash: '41306d1d3155f542d679e25d94bf972a287f30f9c7732b59d06e678b8a5d3394',
+  hash: 'e7faeccd2d6845aa5a47ca039d57871dd99854291bc7e947df2b71502686fc1c',
   config: settingsOfHandler.fields,
   phases: [],
   state: rulesOfHandler.state,
@@ -422,7 +422,14 @@ function onCibSurveyed(x: SuccessorWork, { granted: has2 }: CibSurveyed, cluster
     }),
   }))
   x.emit(Restore$({ kind: 'Restore', bid: config.bid, attributes: emptyMap<string, string>() }))
-  x.emit(Resume$({ kind: 'Resume', term: 0, revoked: false, revoking: false, validFor: has2 ? 3600000 : 0 }))
+  x.emit(Resume$({
+    kind: 'Resume',
+    term: 0,
+    revoked: false,
+    revoking: false,
+    validFor: has2 ? 3600000 : 0,
+    inUse: false,
+  }))
   if (x.asked(0, !state.begun)) {
     x.emit(GrantTicket$({ kind: 'GrantTicket', immediate: true }))
   }
@@ -464,7 +471,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'models/registry',
-  hash: '5ee1160023c3b0320a49947cf48c1b71eda5c7d44e62d20db70776c0ab2b9caa',
+  hash: '8cecc2ea0571a462d2890f6b630cdd9d8635e7954f6e569aa9eef0fcdc02e9ad',
   config: settingsOfSuccessor.fields,
   phases: [],
   state: rulesOfSuccessor.state,
@@ -566,7 +573,7 @@ export const Stopwatch: Machine<StopwatchConfig, StopwatchState, {
   kind: 'machine',
   name: 'Stopwatch',
   module: 'models/registry',
-  hash: '1408d93f1a6dff41c08e5355d30461b3d260039f910d503b92d16118e9489e7e',
+  hash: '00b50e2fe85f00fd190c130d6df1841b0365fdad28627c3c4adad17062cb859f',
   config: settingsOfStopwatch.fields,
   phases: [],
   state: rulesOfStopwatch.state,

@@ -83,7 +83,7 @@ export const Operator: Machine<OperatorConfig, OperatorState, { hears: never, em
   kind: 'machine',
   name: 'Operator',
   module: 'models/ticket',
-  hash: 'ed3e1593aa66ba097996a48ebba9e909b4b461b2ba5989b68353d5bbb703031a',
+  hash: '605bbebf4868e0b10a778ac2c6eb876a9252a21e64cd2748c7f7562d6ee3eedc',
   config: settings.fields,
   phases: [],
   state: rules.state,

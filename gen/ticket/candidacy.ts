@@ -579,7 +579,7 @@ export const Candidacy: Machine<CandidacyConfig, CandidacyState, {
   kind: 'machine',
   name: 'Candidacy',
   module: 'ticket/candidacy',
-  hash: '926a855c1ce4e5f1c13ec4f5fecb10c5da040b08d79ed4473269ee40d0300243',
+  hash: '4ca4a3ef9a000f04ab210bdc76e09f19f0eb4aba5c4e8046c48598eee2d8ed6e',
   config: settings.fields,
   phases: [],
   state: rules.state,

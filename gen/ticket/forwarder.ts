@@ -240,7 +240,7 @@ export const Forwarder: Machine<ForwarderConfig, ForwarderState, {
   kind: 'machine',
   name: 'Forwarder',
   module: 'ticket/forwarder',
-  hash: '7cd9a5cb48b9ef1ed0b7724a20109d1d1dcd506565f99dcc449b69aa782786fa',
+  hash: '12d5a1ef4d4afc95715f1f13de560474bddf26cb9e7d624b51061178c10a2a8b',
   config: settings.fields,
   phases: [],
   state: rules.state,

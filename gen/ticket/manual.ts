@@ -671,7 +671,7 @@ export const ManualTicket: Machine<ManualTicketConfig, ManualTicketState, {
   kind: 'machine',
   name: 'ManualTicket',
   module: 'ticket/manual',
-  hash: 'b1416dd8fc74ecf6ffc12a3f7c30c01d540abcca91290d7eb12d31346d253087',
+  hash: '0a5bff30ba0a4b9bb98e4c9851cd5b0d1720f02a45312074ddedb782dfd38e7b',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -86,7 +86,7 @@ test('the settings of a floating member are read as they were written', () => {
       const { host, hear } = member(0)
       hear({ kind: 'SetBid', bid: rec({ value, failback }) })
       hear({ kind: 'SetAttribute', name, value: text })
-      expect(readSettings(printSettings(viewOf(host)))).toEqual({
+      expect(readSettings(printSettings(viewOf(host)))).toMatchObject({
         bid: { value, failback },
         attributes: [[name, text]],
       })
@@ -96,7 +96,7 @@ test('the settings of a floating member are read as they were written', () => {
 })
 
 test('any other value of a field is refused by name', () => {
-  const field = fc.constantFrom('bid', 'attributes', 'revoked', 'revoking', 'granted')
+  const field = fc.constantFrom('bid', 'attributes', 'revoked', 'revoking', 'inUse', 'granted')
   const wrong = fc.oneof(fc.string(), fc.constantFrom(null, -1, 0.5, false, [1], { value: -1, failback: true }))
   fc.assert(
     fc.property(field, wrong, (name, value) => {

@@ -7,6 +7,7 @@ export interface Settings {
   /** The term of the revoke. */
   readonly revoked?: number
   readonly revoking?: true
+  readonly inUse?: true
   /** Of a manual ticket, which a restart of the cluster must not end. */
   readonly granted?: true
 }
@@ -18,13 +19,15 @@ export function propertyOf(ticket: string): string {
   return `ticket-${ticket.replaceAll('/', '.')}`
 }
 
-export function printSettings({ candidacy, manual, granted, revoked, revoking, term }: TicketView): string {
+export function printSettings(view: TicketView): string {
+  const { candidacy, manual, granted, revoked, revoking, term, owners, vacant, phase } = view
   const { bid, attributes } = candidacy
   const settings: Settings = {
     ...(bid && { bid: { value: bid.value, failback: bid.failback } }),
     ...(attributes.size > 0 && { attributes: [...attributes] }),
     ...(revoked && { revoked: term }),
     ...(revoking && { revoking }),
+    ...(!manual && !revoked && (owners.length > 0 || vacant || phase === 'Candidate') && { inUse: true }),
     ...(manual && granted && { granted }),
   }
   return JSON.stringify(settings)
@@ -34,7 +37,7 @@ export function printSettings({ candidacy, manual, granted, revoked, revoking, t
 export function readSettings(text = '{}'): Settings {
   const read: unknown = JSON.parse(text)
   if (typeof read !== 'object' || read === null || Array.isArray(read)) throw new Error('expected a JSON object')
-  const { bid, attributes, revoked, revoking, granted } = read as Record<keyof Settings, never>
+  const { bid, attributes, revoked, revoking, inUse, granted } = read as Record<keyof Settings, never>
   const isCount = (value: unknown): boolean =>
     Number.isInteger(value) && Number(value) >= 0 && Number(value) <= largestBid
   const isPair = (pair: unknown): boolean =>
@@ -45,6 +48,7 @@ export function readSettings(text = '{}'): Settings {
     attributes: attributes !== undefined && !(Array.isArray(attributes) && (attributes as unknown[]).every(isPair)),
     revoked: revoked !== undefined && !isCount(revoked),
     revoking: revoking !== undefined && revoking !== true,
+    inUse: inUse !== undefined && inUse !== true,
     granted: granted !== undefined && granted !== true,
   }).find(([, is]) => is)
   if (wrong) throw new Error(`its field ${wrong[0]} is not valid`)

@@ -66,7 +66,7 @@ export async function watchSite(daemon: Assembly, cib: () => Cib, floating: bool
   }
 
   function resume(ticket: string, host: ServedHost, found: Survey, settings: Settings): void {
-    const { bid, attributes = [], revoked, revoking = false, granted } = settings
+    const { bid, attributes = [], revoked, revoking = false, inUse = false, granted } = settings
     const left = Object.hasOwn(found.grants, ticket) ? (found.grants[ticket] ?? longest) : undefined
     const validFor = viewOf(host).manual ? (granted || left !== undefined ? longest : 0) : (left ?? 0)
     tell(found, [host])
@@ -77,7 +77,7 @@ export async function watchSite(daemon: Assembly, cib: () => Cib, floating: bool
         attributes: mapOf(attributes),
       }),
     )
-    host.hear(rec({ kind: 'Resume', term: revoked ?? 0, revoked: revoked !== undefined, revoking, validFor }))
+    host.hear(rec({ kind: 'Resume', term: revoked ?? 0, revoked: revoked !== undefined, revoking, validFor, inUse }))
   }
 
   daemon.serve([

@@ -14,6 +14,8 @@ export interface TicketView {
   readonly phase: string
   /** Resources that depend on it may be active here. */
   readonly active: boolean
+  /** It has lost its owner, and an election is due. */
+  readonly vacant: boolean
   readonly revoked: boolean
   readonly revoking: boolean
   readonly leaving: boolean
@@ -30,7 +32,17 @@ export function viewOf({ node, state }: Pick<Host, 'node' | 'state'>): TicketVie
   const { owners, term, revoking } = state()[0] as ManualTicketState
   const granted = owners.has(node.self)
   return {
-    ...{ manual: true, term, granted, revoking, active: revoking, revoked: false, leaving: false, releasing: false },
+    ...{
+      manual: true,
+      term,
+      granted,
+      revoking,
+      active: revoking,
+      vacant: false,
+      revoked: false,
+      leaving: false,
+      releasing: false,
+    },
     owners: owners.items.toSorted((a, b) => Number(b === node.self) - Number(a === node.self)),
     phase: granted ? 'Leader' : owners.size > 0 ? 'Follower' : 'Init',
     candidacy,

@@ -53,6 +53,10 @@ export function supervisor(world: World, spec: Spec): () => void {
   )
   if (world.setup.booth?.floating) runFloating(world, spec)
   return () => {
+    // For its monitor to find. An action that is in progress reports first.
+    for (const one of world.setup.booth?.floating ? world.machines : [])
+      if (!one.processes.has('booth') && one.resources.get(memberResource)?.failed === false)
+        setInstance(world, one, memberResource, undefined)
     const now = world.clock.now()
     for (const { machine, unit, start } of units) {
       if (!machine.on && now >= machine.notBefore.boot && !faultOn(world, machine, 'power-off')) {
@@ -70,7 +74,7 @@ export function supervisor(world: World, spec: Spec): () => void {
   }
 }
 
-/** A floating member lives exactly as long as its resource. */
+/** A floating member starts and ends with its resource. */
 function runFloating(world: World, spec: Spec): void {
   const starts = new Map(world.sites.flatMap(site => site.machines).map(one => [one, boothMember(world, spec, one)]))
   world.observers.push({
@@ -78,10 +82,6 @@ function runFloating(world: World, spec: Spec): void {
       if (resource !== memberResource || promoted) return
       if (!active) endProcess(world, machine.processes.get('booth'))
       else void live(world, { machine, unit: 'booth', alive: true, hangUps: new Set() }, starts.get(machine) as Start)
-    },
-    exited: ({ machine, unit }) => {
-      if (unit === 'booth' && machine.site && machine.resources.get(memberResource)?.failed === false)
-        setInstance(world, machine, memberResource, undefined)
     },
   })
 }
