@@ -10,7 +10,7 @@ const ring = ['core', 'trace', 'formats', 'gen', 'runtime/host']
 const groups = [...ring, 'specs', 'runtime/ring']
 const running = [...groups, 'runtime/groups', 'runtime/control', 'runtime/daemon']
 /** New services, a room for each. */
-const services = ['runtime/tickets', 'runtime/satellites', 'runtime/resources', 'runtime/node']
+const services = ['runtime/tickets', 'runtime/satellites', 'runtime/resources', 'runtime/node', 'runtime/ipc']
 const anything = [
   ...[
     ...language,
@@ -53,7 +53,8 @@ const mayImport: Record<string, readonly string[]> = {
   'runtime/node': [...running, ...services],
   'runtime/daemon': running,
   'runtime/tickets': [...running, 'policy'],
-  'runtime/satellites': running,
+  'runtime/ipc': running,
+  'runtime/satellites': [...running, 'runtime/ipc'],
   'runtime/resources': [...running, 'policy'],
   'runtime/model': [...groups, 'lang', 'explore', 'specs', 'runtime/simulated'],
   runtime: [...running, ...services, 'runtime/simulated', 'runtime/model'],

@@ -39,6 +39,7 @@ export const node: Verb = daemon(
     'serve a status page, and Prometheus metrics at /metrics (default address: loopback)',
   )
   .option('--watchdog <device>', 'let this device reset the machine, for stonith-watchdog-timeout')
+  .option('--corosync-ipc', "serve corosync's client libraries, for Pacemaker and corosync's tools")
   .option('--views <group>', 'join this group with views (virtual synchrony)')
   .option('--view-nodes <ids>', 'nodes of that group, such as 1,2 (default: all)')
   .option('--satellites <file>', 'the satellites file, identical on every ring node')

@@ -50,9 +50,9 @@ const boothFlags = [
 export async function run(given: Partial<NodeOptions>): Promise<number> {
   const options = withDefaults(given)
   if ((await import('../../formats/input/detect.ts')).isBooth(options.config))
-    return options.watchdog === undefined
+    return options.watchdog === undefined && !options.corosyncIpc
       ? (await import('./booth.ts')).run(options)
-      : fail('--watchdog requires a corosync.conf', misuse)
+      : fail(`${options.corosyncIpc ? '--corosync-ipc' : '--watchdog'} requires a corosync.conf`, misuse)
   const stray = boothFlags.find(([name]) => options[name] !== undefined)
   if (stray) return fail(`${stray[1]} requires a booth.conf`, misuse)
   const metrics = options.metrics === undefined ? undefined : readListen(options.metrics)
@@ -127,6 +127,7 @@ export async function run(given: Partial<NodeOptions>): Promise<number> {
           log,
         }),
       },
+      ...(options.corosyncIpc && { ipc: { conf: () => conf } }),
       ...(watchdog && { watchdog }),
       ...(metrics && { metrics }),
       ...(cluster && { members }),

@@ -17,6 +17,7 @@ export interface NodeOptions {
   /** `[ADDRESS:]PORT` */
   readonly metrics?: string
   readonly watchdog?: string
+  readonly corosyncIpc?: boolean
   /** The group with views that the node takes part in. */
   readonly views?: string
   /** Node ids, separated by commas: who takes part in it, when not all nodes do. */

@@ -19,6 +19,7 @@ import type { Request } from '../groups/request.ts'
 import { createViews } from '../groups/views.ts'
 import type { Host } from '../host/host.ts'
 import type { Ports } from '../host/ports.ts'
+import type { RingContext } from '../ipc/library.ts'
 import type { Member } from '../resources/cluster.ts'
 import { fenceHistoryOf } from '../resources/fence-history.ts'
 import { resourceMetrics } from '../resources/metrics.ts'
@@ -57,6 +58,8 @@ export interface LiveOptions extends DaemonOptions, ResourceServiceOptions {
   readonly metrics?: Listen
   /** For a stack with the machine `Watchdog`. */
   readonly watchdog?: WatchdogDevice
+  /** To serve corosync's client libraries. */
+  readonly ipc?: Pick<RingContext, 'conf'>
   /** For a node with satellites. */
   readonly parenthood?: Parenthood
   /** For a node that runs resources: all nodes of the ring, by the names that a CIB has for them. */
@@ -104,14 +107,23 @@ export async function startLive(given: LiveOptions): Promise<Live> {
       ...sending(transport, satellites),
       ...(options.members && { adapt: withCurrentCib, onDamage: text => log('state', text) }),
     })
-    host.serve(ringServices(options, daemon, host, transport))
+    const { services, ...ring } = ringServices(options, daemon, host, transport)
+    host.serve(services)
+    if (options.ipc) {
+      const { serveCorosyncIpc } = await import('../ipc/service.ts')
+      await serveCorosyncIpc({ daemon, host, ring: { ...options.ipc, ...ring, transport } })
+    }
     const address = `${options.addresses.get(node.self)}:${options.port}`
     log('started', `started for the ${ordinal(host.incarnation + 1)} time, on ${address}`)
     if (metrics) log('metrics', `metrics at ${metrics.url}`)
   })) as Live
 }
 
-function ringServices(options: LiveOptions, daemon: Assembly, host: ServedHost, transport: Transport): Service[] {
+interface RingServices extends Pick<RingContext, 'quorum' | 'votes'> {
+  readonly services: readonly Service[]
+}
+
+function ringServices(options: LiveOptions, daemon: Assembly, host: ServedHost, transport: Transport): RingServices {
   const { node, addresses, members, configuration, log } = options
   const { hear, incarnation } = host
   const { tell, deliver } = daemon
@@ -130,7 +142,7 @@ function ringServices(options: LiveOptions, daemon: Assembly, host: ServedHost, 
       ...{ address: addresses.get(node.self) ?? '', up: transport.up() },
     })
   const keyfiles = options.sealed?.keyfiles
-  return [
+  const services = [
     { status: () => ({ node: node.self, incarnation, uptime: Math.round(clock.now() - began) }) },
     { reload: reloader({ configuration, keyfiles, transport, command: quorum.command, relist: peers.relist, log }) },
     ...(transport.knet ? [followReloads(daemon.reload, transport.knet.activateKey, log)] : []),
@@ -143,6 +155,7 @@ function ringServices(options: LiveOptions, daemon: Assembly, host: ServedHost, 
     { hears: narrated.hears, status: () => narrated.status(host.state()) },
     ...(members ? [resourceService(daemon, host, options, peers.members), peers, resourceMetrics(host)] : []),
   ]
+  return { services, quorum, votes }
 }
 
 function unanswered(request: Request): string {

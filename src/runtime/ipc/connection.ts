@@ -1,0 +1,129 @@
+import type { Clock } from '../host/clock.ts'
+import type { Library } from './library.ts'
+import { MalformedRequest, message, Request } from './wire.ts'
+
+/** The shared memory between the server and one client. */
+export interface Channel {
+  readonly pid: number
+  /** Each is `false` when the client's buffer is full. */
+  readonly respond: (bytes: Buffer) => boolean
+  readonly offer: (bytes: Buffer) => boolean
+  readonly pause: (paused: boolean) => void
+  /** In a later turn of the event loop; `closed` follows. */
+  readonly disconnect: () => void
+}
+
+export interface Attendant {
+  /** The bytes are valid until this returns. */
+  readonly requests: (all: readonly Buffer[]) => void
+  readonly closed: () => void
+}
+
+/** What the connections of a daemon share. */
+export interface Connections {
+  readonly attend: (library: Library, channel: Channel) => Attendant
+  readonly counts: () => { readonly connections: number; readonly queuedBytes: number; readonly dropped: number }
+}
+
+/** Bytes of events that wait for one client, and for all. The first has room for two of cpg's largest messages. */
+export const queueLimits = { client: 40 * 2 ** 20, all: 128 * 2 ** 20 } as const
+/** What a waiting event costs beside its bytes. */
+const eventOverhead = 128
+/** The libraries wait for each response, so only a faulty client has several outstanding. */
+const mostOutstanding = 16
+const longestRetry = 64
+
+/** Between channels and libraries: dispatches requests, queues events, and bounds what a client can cost. */
+export function createConnections(clock: Clock, log: (event: string, text: string) => void): Connections {
+  const queues = new Set<{ bytes: number; readonly drop: (reason: string) => void }>()
+  let [lastClient, queuedBytes, dropped] = [0, 0, 0]
+
+  function attend(library: Library, channel: Channel): Attendant {
+    const queue = { bytes: 0, drop }
+    let events: Buffer[] = []
+    let [open, outstanding] = [true, 0]
+    let cancelRetry: (() => void) | undefined
+
+    function end(): void {
+      open = false
+      cancelRetry?.()
+      events = []
+      account(-queue.bytes)
+      queues.delete(queue)
+    }
+
+    function drop(reason: string): void {
+      if (!open) return
+      end()
+      dropped++
+      log('ipc', `disconnected ${library.name} client with pid ${channel.pid}: ${reason}`)
+      channel.disconnect()
+    }
+
+    function account(bytes: number): void {
+      queue.bytes += bytes
+      queuedBytes += bytes
+    }
+
+    function event(bytes: Buffer): void {
+      if (!open || (events.length === 0 && channel.offer(bytes))) return
+      // The caller may use its buffer again.
+      if (events.push(Buffer.from(bytes)) === 1) retry(1)
+      account(bytes.length + eventOverhead)
+      const longest = queuedBytes > queueLimits.all ? [...queues].reduce((a, b) => (b.bytes > a.bytes ? b : a)) : queue
+      if (longest !== queue || queue.bytes > queueLimits.client || queuedBytes > queueLimits.all)
+        longest.drop(`it has not read ${Math.round(longest.bytes / 2 ** 20)} MiB of events`)
+    }
+
+    /** libqb does not report when a client's buffer has room again. */
+    function retry(ms: number): void {
+      cancelRetry = clock.after(ms, () => {
+        const full = events.findIndex(bytes => !channel.offer(bytes))
+        for (const sent of events.splice(0, full < 0 ? events.length : full)) account(-sent.length - eventOverhead)
+        if (full >= 0) retry(full > 0 ? 1 : Math.min(2 * ms, longestRetry))
+      })
+    }
+
+    function respond(bytes: Buffer): void {
+      if (open && !channel.respond(bytes)) drop('it does not read its responses')
+    }
+
+    function fail(error: unknown): void {
+      drop(`${error instanceof MalformedRequest ? 'malformed request' : 'request failed'}: ${(error as Error).message}`)
+    }
+
+    function handle(request: Request): void {
+      const handler = session.requests[request.id]
+      const response = handler ? handler(request) : message(0, 'NotSupported')
+      if (response instanceof Promise) {
+        response.then(respond, fail).finally(() => outstanding--)
+        if (++outstanding > mostOutstanding) drop('it does not wait for its responses')
+      } else if (response) respond(response)
+    }
+
+    queues.add(queue)
+    const session = library.open({
+      client: --lastClient,
+      pid: channel.pid,
+      event,
+      disconnect: drop,
+      pause: channel.pause,
+    })
+    return {
+      requests: all => {
+        try {
+          for (const bytes of all) if (open) handle(new Request(bytes))
+          session.flush?.()
+        } catch (error) {
+          fail(error)
+        }
+      },
+      closed: () => {
+        end()
+        session.closed?.()
+      },
+    }
+  }
+
+  return { attend, counts: () => ({ connections: queues.size, queuedBytes, dropped }) }
+}

@@ -1,0 +1,84 @@
+/** A C pointer. */
+export type Pointer = number | bigint
+type Native = (...given: unknown[]) => number
+
+/** What is used of koffi. Its own types would make it a condition of the build. */
+interface Koffi {
+  readonly load: (path: string | null) => { readonly func: (prototype: string) => Native }
+  readonly proto: (result: string, parameters: readonly string[]) => unknown
+  readonly pointer: (type: unknown) => unknown
+  readonly register: (body: (...given: never[]) => number, type: unknown) => bigint
+  readonly call: (callee: unknown, type: unknown, ...given: unknown[]) => number
+  readonly node: { readonly poll: (fd: number, wanted: Readiness, ready: Ready) => Poll }
+}
+
+export interface Readiness {
+  readonly readable: boolean
+  readonly writable: boolean
+  readonly disconnect: boolean
+}
+export type Ready = (status: number, events: Readiness) => void
+/** Polling ends when this is collected. */
+export interface Poll {
+  readonly start: (wanted: Readiness, ready: Ready) => void
+  readonly close: () => void
+}
+
+const prototypes = {
+  create: 'uintptr_t qb_ipcs_create(const char *, int, int, void *)',
+  setPollHandlers: 'void qb_ipcs_poll_handlers_set(uintptr_t, void *)',
+  enforceBufferSize: 'void qb_ipcs_enforce_buffer_size(uintptr_t, uint32_t)',
+  run: 'int qb_ipcs_run(uintptr_t)',
+  destroy: 'void qb_ipcs_destroy(uintptr_t)',
+  rateLimit: 'void qb_ipcs_request_rate_limit(uintptr_t, int)',
+  respond: 'long qb_ipcs_response_send(uintptr_t, void *, size_t)',
+  event: 'long qb_ipcs_event_send(uintptr_t, void *, size_t)',
+  disconnect: 'void qb_ipcs_disconnect(uintptr_t)',
+  stats: 'int qb_ipcs_connection_stats_get(uintptr_t, void *, int)',
+  bufferSize: 'int qb_ipcs_connection_get_buffer_size(uintptr_t)',
+  // Of libc, which libqb links.
+  copy: 'void memcpy(void *, uintptr_t, size_t)',
+  ioctl: 'int ioctl(int, unsigned long, void *)',
+} as const
+
+/** The server half of libqb (qbipcs.h), without its event loop. */
+export interface Libqb extends Readonly<Record<keyof typeof prototypes, Native>> {
+  /** The address of a function that C can call. It is never released. */
+  readonly callback: (parameters: readonly string[], body: (...given: never[]) => number | undefined) => bigint
+  /** Calls a `qb_ipcs_dispatch_fn_t`. */
+  readonly dispatch: (callee: unknown, fd: number, events: number, data: Pointer) => number
+  readonly poll: Koffi['node']['poll']
+}
+
+/** Rejects with what is missing, and how to get it. */
+export async function loadLibqb(): Promise<Libqb> {
+  if (process.platform !== 'linux' || !['x64', 'arm64'].includes(process.arch))
+    throw new Error(`--corosync-ipc requires Linux on x64 or arm64; this is ${process.platform} on ${process.arch}`)
+  const koffi: Koffi = await import('koffi' as string).then(
+    module => module.default,
+    () => {
+      throw new Error(
+        '--corosync-ipc requires the optional package koffi: run `npm install --include=optional` for Muster',
+      )
+    },
+  )
+  const library = open(koffi)
+  const functions = Object.entries(prototypes).map(([name, prototype]) => [name, library.func(prototype)])
+  const dispatcher = koffi.proto('int', ['int', 'int', 'uintptr_t'])
+  return {
+    ...(Object.fromEntries(functions) as Record<keyof typeof prototypes, Native>),
+    callback: (parameters, body) =>
+      koffi.register((...given) => body(...given) ?? 0, koffi.pointer(koffi.proto('int', parameters))),
+    dispatch: (callee, fd, events, data) => koffi.call(callee, dispatcher, fd, events, data),
+    poll: koffi.node.poll,
+  }
+}
+
+function open(koffi: Koffi): ReturnType<Koffi['load']> {
+  try {
+    return koffi.load('libqb.so.100')
+  } catch (error) {
+    const cause = (error as Error).message
+    throw new Error(`--corosync-ipc requires libqb 2 (Debian: libqb100, Fedora: libqb): ${cause}`, { cause: error })
+  }
+}

@@ -1,0 +1,174 @@
+import { constants } from 'node:os'
+import type { Attendant, Channel } from './connection.ts'
+import type { Libqb, Pointer, Poll, Readiness } from './libqb.ts'
+
+export interface ServerOptions {
+  readonly name: string
+  /** 0, or the errno with which the client is refused. */
+  readonly admit: (uid: number, gid: number) => number
+  readonly attend: (channel: Channel) => Attendant
+}
+
+/** What corosync's libraries ask for, for each of a connection's three ring buffers. */
+export const bufferSize = 2 ** 20
+
+const [POLLIN, POLLOUT, POLLHUP] = [1, 4, 16]
+const FIONREAD = 0x541b
+const sharedMemory = 1
+/** `multicastsOff` is the level at which libcpg returns CS_ERR_TRY_AGAIN. */
+const rates = { fast: 0, multicastsOff: 4 } as const
+const { EAGAIN, EADDRINUSE, EMSGSIZE } = constants.errno
+const pointer = 'uintptr_t'
+
+interface Watch {
+  events: number
+  /** The connection, once it is established. */
+  data: Pointer
+  dispatcher: unknown
+  poll?: Poll
+}
+
+/** The requests of one dispatch. Each fits, since the dispatch ends when half of it is full. */
+const inbox = Buffer.allocUnsafeSlow(2 * bufferSize)
+const unread = new Int32Array(1)
+
+/** A server of libqb with shared memory, whose descriptors are in Node's event loop. Returns what closes it. */
+export function openServer(qb: Libqb, { name, admit, attend }: ServerOptions): () => void {
+  const watches = new Map<number, Watch>()
+  const clients = new Map<Pointer, Attendant>()
+  const pausing = new Set<Pointer>()
+  let [held, serving] = [false, true]
+  let [requests, filled, announced]: [Buffer[], number, number] = [[], 0, 0]
+  /** Libraries are not called from within libqb, which uses a connection after its callbacks. */
+  let gone: Attendant[] = []
+
+  function ready(fd: number, watch: Watch, status: number, got: Readiness): void {
+    const client = clients.get(watch.data)
+    const input = got.readable || got.disconnect
+    // A client writes a request to shared memory, then a byte to the socket. libqb waits without limit for the byte of
+    // each request that it has read, so a client stopped between the two would stop the node: only those are read.
+    announced = client && input && qb.ioctl(fd, FIONREAD, unread) === 0 ? (unread[0] as number) : 0
+    const readable = client ? announced > 0 : got.readable
+    // What a client sent before it disconnected is read first.
+    const events = readable ? POLLIN : status < 0 || input ? POLLHUP : 0
+    qb.dispatch(watch.dispatcher, fd, events | (got.writable ? POLLOUT : 0), watch.data)
+    if (requests.length > 0) {
+      const all = requests
+      ;[requests, filled] = [[], 0]
+      client?.requests(all)
+    }
+    reportGone()
+  }
+
+  /** libqb has flow control for a whole server only. It changes between turns, so every client is read in each. */
+  function regulate(again = false): void {
+    setImmediate(() => {
+      if (!serving || (held === pausing.size > 0 && !again)) return
+      held = pausing.size > 0
+      qb.rateLimit(server, held ? rates.multicastsOff : rates.fast)
+      for (const [fd, one] of watches) arm(fd, one)
+    })
+  }
+
+  function reportGone(): void {
+    const all = gone
+    if (all.length > 0) gone = []
+    for (const client of all) client.closed()
+  }
+
+  /** `size` is the client's claim. A negative result ends the dispatch, and the request counts as read. */
+  function requested(_connection: Pointer, data: Pointer, size: Pointer): number {
+    const request = inbox.subarray(filled, filled + (size <= bufferSize ? Number(size) : 0))
+    qb.copy(request, data, request.length)
+    requests.push(request)
+    filled += request.length
+    return --announced > 0 && filled <= bufferSize && request.length > 0 ? 0 : -1
+  }
+
+  function arm(fd: number, watch: Watch): void {
+    // libqb reads nothing while it is held, so to poll for input would spin.
+    const readable = !(held && clients.has(watch.data))
+    const wanted = { readable, writable: (watch.events & POLLOUT) !== 0, disconnect: readable }
+    const told = (status: number, got: Readiness) => ready(fd, watch, status, got)
+    if (watch.poll) watch.poll.start(wanted, told)
+    else watch.poll = qb.poll(fd, wanted, told)
+  }
+
+  function watch(_priority: number, fd: number, events: number, data: Pointer, dispatcher: unknown): undefined {
+    const one = Object.assign(watches.get(fd) ?? {}, { events, data, dispatcher })
+    watches.set(fd, one)
+    arm(fd, one)
+  }
+
+  function unwatch(fd: number): undefined {
+    watches.get(fd)?.poll?.close()
+    watches.delete(fd)
+  }
+
+  function created(connection: Pointer): undefined {
+    const stats = Buffer.alloc(64)
+    qb.stats(connection, stats, 0)
+    // libqb uses the address of a closed connection again.
+    const live = () => clients.get(connection) === client
+    const client: Attendant = attend({
+      pid: stats.readInt32LE(0),
+      respond: bytes => !live() || qb.respond(connection, bytes, bytes.length) !== -EAGAIN,
+      offer: bytes => !live() || qb.event(connection, bytes, bytes.length) !== -EAGAIN,
+      pause: paused => {
+        if (!live() || pausing.has(connection) === paused) return
+        pausing[paused ? 'add' : 'delete'](connection)
+        regulate()
+      },
+      disconnect: () =>
+        setImmediate(() => {
+          if (live()) qb.disconnect(connection)
+          reportGone()
+        }),
+    })
+    clients.set(connection, client)
+    if (held) regulate(true)
+  }
+
+  function closed(connection: Pointer): undefined {
+    const client = clients.get(connection)
+    if (client) gone.push(client)
+    clients.delete(connection)
+    if (pausing.delete(connection)) regulate()
+  }
+
+  /** The client chooses the size of the buffers, and libqb allocates them after this. */
+  function accept(connection: Pointer, uid: number, gid: number): number {
+    return -(qb.bufferSize(connection) > bufferSize ? EMSGSIZE : admit(uid, gid))
+  }
+
+  const server = qb.create(
+    ...[name, 0, sharedMemory],
+    BigUint64Array.of(
+      qb.callback([pointer, 'uint', 'uint'], accept),
+      qb.callback([pointer], created),
+      qb.callback([pointer, pointer, 'size_t'], requested),
+      qb.callback([pointer], closed),
+      0n,
+    ),
+  )
+  const watching = ['int', 'int', 'int', pointer, 'void *']
+  const change = (...given: Parameters<typeof watch>) => (watches.has(given[1]) ? watch(...given) : undefined)
+  qb.setPollHandlers(
+    server,
+    BigUint64Array.of(0n, qb.callback(watching, watch), qb.callback(watching, change), qb.callback(['int'], unwatch)),
+  )
+  // A request is then never longer than the memory behind it, whatever it claims.
+  qb.enforceBufferSize(server, bufferSize)
+  const failure = -qb.run(server)
+  if (failure === EADDRINUSE)
+    throw new Error(
+      `--corosync-ipc: another process serves "${name}" on this machine; stop corosync, or the other Muster node, first`,
+    )
+  if (failure !== 0) throw new Error(`--corosync-ipc: libqb cannot serve "${name}": errno ${failure}`)
+  qb.rateLimit(server, rates.fast)
+  return () => {
+    serving = false
+    qb.destroy(server)
+    for (const fd of [...watches.keys()]) unwatch(fd)
+  }
+}

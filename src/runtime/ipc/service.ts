@@ -1,0 +1,39 @@
+import { constants } from 'node:os'
+import type { Service } from '../daemon/service.ts'
+import { cfgLibrary } from './cfg/service.ts'
+import { cmapLibrary } from './cmap/service.ts'
+import { createConnections } from './connection.ts'
+import { cpgLibrary } from './cpg/service.ts'
+import { loadLibqb } from './libqb.ts'
+import type { IpcContext } from './library.ts'
+import { quorumLibrary } from './quorum/service.ts'
+import { openServer } from './server.ts'
+import { votequorumLibrary } from './votequorum/service.ts'
+
+/** Each takes 3 MiB of /dev/shm. Pacemaker has six. */
+const mostConnections = 512
+const { EACCES, EMFILE } = constants.errno
+
+/** Serves corosync's client libraries from this daemon. Rejects without koffi or libqb, and beside another server. */
+export async function serveCorosyncIpc(context: IpcContext): Promise<void> {
+  const { host, daemon } = context
+  const qb = await loadLibqb()
+  const connections = createConnections(daemon.system.clock, daemon.log)
+  const cmap = cmapLibrary(context)
+  const libraries = [cmap, cfgLibrary(context), cpgLibrary(context), quorumLibrary(context), votequorumLibrary(context)]
+
+  function admit(uid: number, gid: number): number {
+    const allowed = uid === 0 || gid === 0 || cmap.allows(uid, gid)
+    if (allowed && connections.counts().connections < mostConnections) return 0
+    const why = allowed ? `${mostConnections} clients are connected` : 'it is neither root nor listed in uidgid'
+    daemon.log('ipc', `refused a client with uid ${uid} and gid ${gid}: ${why}`)
+    return allowed ? EMFILE : EACCES
+  }
+
+  const status: Service = { status: () => ({ ipc: connections.counts() }) }
+  host.serve([status, ...libraries])
+  for (const library of libraries) {
+    const close = openServer(qb, { name: library.name, admit, attend: channel => connections.attend(library, channel) })
+    daemon.serve([{ close }])
+  }
+}
