@@ -11,6 +11,7 @@ import { knetCaptures } from './captures/knet-suite.ts'
 import { captures } from './captures/suite.ts'
 import { cibTexts } from './cib-texts/suite.ts'
 import { corosyncConf } from './conf/suite.ts'
+import { corosyncIpc } from './corosync-ipc/suite.ts'
 import { explain } from './explain/suite.ts'
 import { findings } from './findings/suite.ts'
 import { installed } from './installed/suite.ts'
@@ -85,6 +86,7 @@ export const suites: Readonly<Record<string, (options: SuiteOptions) => Promise<
   services,
   agents,
   installed,
+  'corosync-ipc': corosyncIpc,
   runtime,
 }
 
@@ -102,6 +104,7 @@ const daemons = [
   'services',
   'agents',
   'installed',
+  'corosync-ipc',
 ]
 
 export interface Options {

@@ -62,9 +62,9 @@ export class Bridge {
   }
 }
 
-/** Hosts have their node id as the last byte; 100 to 199 are for floating addresses. */
-export function addressOf(id: number): string {
-  return `10.77.0.${id}`
+/** Hosts have their node id as the last byte; 100 to 199 are for floating addresses. Link 1 is a second subnet. */
+export function addressOf(id: number, link = 0): string {
+  return `10.77.${link}.${id}`
 }
 
 /** The same after a reboot, so that the ARP caches of peers stay valid. */

@@ -46,11 +46,7 @@ const packages: Readonly<Record<string, string>> = {
 export async function labSuite(given: LabSuite): Promise<SuiteResult> {
   const { suite, telling, nightlyStacks } = given
   const { CI, MUSTER_NIGHTLY, MUSTER_STACKS, MUSTER_SCENARIOS, MUSTER_KEEP } = process.env
-  const missing = Object.entries({ ...packages, ...given.packages }).flatMap(([name, file]) =>
-    existsSync(file) ? [] : [name],
-  )
-  const obstacle =
-    missing.length > 0 ? `not installed: ${missing.join(', ')}` : missingForNamespaces('unshare', 'nsenter', 'setpriv')
+  const obstacle = obstacleTo(given.packages)
   if (obstacle !== undefined) return (CI ? cannotRun : skipped)(suite, obstacle)
 
   let runs: readonly Run[]
@@ -88,6 +84,14 @@ export async function labSuite(given: LabSuite): Promise<SuiteResult> {
   }
 }
 
+/** Why this machine cannot run a lab with these further packages, if it cannot. */
+export function obstacleTo(more: typeof packages = {}): string | undefined {
+  const missing = Object.entries({ ...packages, ...more }).flatMap(([name, file]) => (existsSync(file) ? [] : [name]))
+  return missing.length > 0
+    ? `not installed: ${missing.join(', ')}`
+    : missingForNamespaces('unshare', 'nsenter', 'setpriv')
+}
+
 function planOf({ scenarios, compared }: LabSuite, stacks: readonly Stack[], names: readonly string[]): readonly Run[] {
   const all: Run[] = [
     ...compared.flatMap(one =>
@@ -111,17 +115,21 @@ function stackOf(name: string, { hidesPacemaker, musterOf = muster }: LabSuite):
   return hidesPacemaker ? withoutPacemaker(stack) : stack
 }
 
+function playAll(runs: readonly Run[], folder: string, atOnce: number): Promise<Outcome[]> {
+  return inLabs(runs, atOnce, async run => {
+    const outcome = await play(run, path.join(folder, titleOf(run).replace(/\W+/g, '-')))
+    if (process.env.MUSTER_VERBOSE) console.error([titleOf(run), ...cellsOf(outcome), ...outcome.failures].join('  '))
+    return outcome
+  })
+}
+
 /** Labs mostly wait, so several run at once. Booting is what costs, so they start apart. */
-async function playAll(runs: readonly Run[], folder: string, atOnce: number): Promise<Outcome[]> {
-  const outcomes: Outcome[] = []
+export async function inLabs<R, O>(runs: readonly R[], atOnce: number, playOne: (run: R) => Promise<O>): Promise<O[]> {
+  const outcomes: O[] = []
   const queue = runs.entries()
   async function worker(_: unknown, place: number): Promise<void> {
     await sleep(place * 4000)
-    for (const [i, run] of queue) {
-      const outcome = await play(run, path.join(folder, titleOf(run).replace(/\W+/g, '-')))
-      outcomes[i] = outcome
-      if (process.env.MUSTER_VERBOSE) console.error([titleOf(run), ...cellsOf(outcome), ...outcome.failures].join('  '))
-    }
+    for (const [i, run] of queue) outcomes[i] = await playOne(run)
   }
   const labs = Math.max(1, Number(process.env.MUSTER_LABS) || atOnce)
   await Promise.all(runs.slice(0, labs).map(worker))
@@ -132,6 +140,6 @@ function titleOf({ scenario, nodes, stack }: Run): string {
   return `${scenario.name}/${nodes} on ${stack.name}`
 }
 
-function cannotRun(suite: string, reason: string): SuiteResult {
+export function cannotRun(suite: string, reason: string): SuiteResult {
   return { suite, matched: 0, played: 1, looks: 0, failures: [{ name: 'cannot run', lines: [reason] }], leftOut: [] }
 }

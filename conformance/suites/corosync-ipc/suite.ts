@@ -1,0 +1,81 @@
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { Lab } from '../../lab/hosts/lab.ts'
+import { cannotRun, inLabs, obstacleTo } from '../services/lab-suite.ts'
+import { type SuiteResult, skipped } from '../suite.ts'
+import { replacements } from './replace.ts'
+import { Ring } from './ring.ts'
+import type { Scenario } from './scenario.ts'
+
+const suite = 'corosync-ipc'
+/** The longest first. */
+const scenarios = [...replacements]
+
+const packages = {
+  gcc: '/usr/bin/gcc',
+  pcs: '/usr/sbin/pcs',
+  systemd: '/usr/bin/systemd-analyze',
+  'corosync-qdevice': '/usr/sbin/corosync-qdevice',
+  'corosync-qnetd': '/usr/bin/corosync-qnetd',
+  ...Object.fromEntries(
+    ['cfg', 'cmap', 'cpg', 'quorum', 'votequorum'].map(name => [`lib${name}-dev`, `/usr/include/corosync/${name}.h`]),
+  ),
+}
+
+interface Outcome {
+  readonly name: string
+  readonly lines: readonly string[]
+  readonly looks: number
+  readonly told: string
+}
+
+/** Debian's programs for corosync, on Muster. MUSTER_IPC=NAME,… selects scenarios; `NAME*` stands for all that begin so. */
+export async function corosyncIpc(): Promise<SuiteResult> {
+  const { CI, MUSTER_IPC, MUSTER_NIGHTLY, MUSTER_KEEP } = process.env
+  const obstacle = obstacleTo(packages)
+  if (obstacle !== undefined) return (CI ? cannotRun : skipped)(suite, obstacle)
+  const names = MUSTER_IPC?.split(',')
+  const unknown = names?.find(name => !scenarios.some(one => selects(name, one)))
+  if (unknown !== undefined)
+    return cannotRun(suite, `no scenario ${unknown}; there are ${scenarios.map(one => one.name).join(', ')}`)
+  const chosen = scenarios.filter(one => names?.some(name => selects(name, one)) ?? (MUSTER_NIGHTLY || !one.nightly))
+
+  const folder = mkdtempSync(path.join(tmpdir(), `muster-${suite}-`))
+  const outcomes = await inLabs(chosen, 3, one => play(one, folder))
+  const failures = outcomes.filter(one => one.lines.length > 0).map(({ name, lines }) => ({ name, lines }))
+  const told = outcomes.map(one => one.told)
+  if (failures.length === 0 && !MUSTER_KEEP) rmSync(folder, { recursive: true })
+  else told.push(`journals, logs and traces are in ${folder}`)
+  const looks = outcomes.reduce((sum, one) => sum + one.looks, 0)
+  return { suite, matched: chosen.length - failures.length, played: chosen.length, looks, failures, leftOut: [], told }
+}
+
+function selects(name: string, scenario: Scenario): boolean {
+  return name.endsWith('*') ? scenario.name.startsWith(name.slice(0, -1)) : scenario.name === name
+}
+
+async function play({ name, run }: Scenario, folder: string): Promise<Outcome> {
+  const rings: Ring[] = []
+  const started = performance.now()
+  const ending = await run(async options => {
+    const ring = new Ring(new Lab(path.join(folder, `${name}-${rings.length + 1}`), options.hosts.length), options)
+    rings.push(ring)
+    await ring.open()
+    return ring
+  }).catch((error: Error) => error)
+  const lines = ending instanceof Error ? ending.message.split('\n') : []
+  for (const { lab } of rings) {
+    if (ending instanceof Error) lab.log(ending.stack ?? ending.message)
+    await lab.close()
+  }
+  for (const { stack, hosts, options } of lines.length === 0 ? rings : []) {
+    const traces = options.unchecked ? undefined : await stack.conform?.(hosts)
+    if (traces && traces.verdict !== 'accepted')
+      lines.push(`muster conform: ${traces.verdict}`, ...traces.report.split('\n').slice(0, 12))
+  }
+  const seconds = Math.round((performance.now() - started) / 1000)
+  const told = `${name} (${seconds} s)${typeof ending === 'string' ? `: ${ending}` : ''}`
+  if (process.env.MUSTER_VERBOSE) console.error([told, ...lines].join('\n  '))
+  return { name, lines, looks: rings.reduce((sum, ring) => sum + ring.checks, 0), told }
+}
