@@ -4,13 +4,18 @@ import path from 'node:path'
 import { Lab } from '../../lab/hosts/lab.ts'
 import { cannotRun, inLabs, obstacleTo } from '../services/lab-suite.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
+import { cfg } from './cfg.ts'
+import { cmap } from './cmap.ts'
+import { cpg } from './cpg.ts'
+import { qdevice } from './qdevice.ts'
+import { quorum } from './quorum.ts'
 import { replacements } from './replace.ts'
 import { Ring } from './ring.ts'
 import type { Scenario } from './scenario.ts'
 
 const suite = 'corosync-ipc'
 /** The longest first. */
-const scenarios = [...replacements]
+const scenarios = [...replacements, ...qdevice, ...cfg, ...quorum, ...cmap, ...cpg]
 
 const packages = {
   gcc: '/usr/bin/gcc',
