@@ -1,5 +1,77 @@
-import type { Access, IpcContext, Library } from '../library.ts'
+import { readFileSync } from 'node:fs'
+import type { NodeId } from '../../../core/machine.ts'
+import { rec } from '../../../core/value.ts'
+import type { Service } from '../../daemon/service.ts'
+import { together } from '../../groups/listeners.ts'
+import type { Access, IpcContext, Library, RingContext } from '../library.ts'
+import { errorOf } from '../wire.ts'
+import { admits } from './access.ts'
+import { configurationKeys } from './configuration.ts'
+import { memberKeys, votequorumKeys } from './runtime-keys.ts'
+import { cmapSession } from './session.ts'
+import { statistics } from './statistics.ts'
+import { createStore, type Store } from './store.ts'
+import { u8, u32 } from './values.ts'
+import { clientWrites, type WritePorts } from './writes.ts'
 
-export function cmapLibrary(_context: IpcContext): Library & { readonly allows: Access } {
-  return { name: 'cmap', open: () => ({ requests: {} }), allows: () => false }
+export interface Cmap extends Library {
+  readonly allows: Access
+  /** For the keys of other services. */
+  readonly store: Store
+}
+
+/** libcmap: the configuration and some of the state of this node, as typed keys. */
+export function cmapLibrary(context: IpcContext): Cmap {
+  const { daemon, host, ring } = context
+  const store = createStore()
+  store.put('runtime.votequorum.this_node_id', u32(host.node.self))
+  if (!ring) store.put('runtime.satellite', u8(1))
+  const ofRing = ring && ringKeys(store, context, ring)
+  const keys = { ...store, write: clientWrites(store, ofRing) }
+  const stats = statistics(daemon.system.clock, ring && (() => ring.transport.knet?.links() ?? []))
+  return {
+    name: 'cmap',
+    store,
+    open: connection => cmapSession([keys, stats], connection),
+    allows: (uid, gid) => admits(store, uid, gid),
+    ...(ofRing && {
+      hears: together([ofRing, stats]).hears,
+      observe: step => {
+        ofRing.observe(step)
+        stats.observe(step)
+      },
+    }),
+  }
+}
+
+function ringKeys(
+  store: Store,
+  { daemon, host }: IpcContext,
+  ring: RingContext,
+): WritePorts & Required<Pick<Service, 'hears' | 'observe'>> {
+  const { node } = host
+  const configuration = configurationKeys(store, {
+    self: node.self,
+    first: { conf: ring.conf(), text: readFileSync(ring.conf().file, 'utf8') },
+    apply: async () => 'the configuration changes only by a reload',
+    conf: ring.conf,
+    log: text => daemon.log('cmap', text),
+  })
+  const followVotes = votequorumKeys(store, node, ring.conf().quorum)
+  followVotes(host.state())
+  return {
+    configure: configuration.write,
+    cancelWaitForAll: () => errorOf(ring.quorum.command(rec({ kind: 'CancelWaitForAll' }))),
+    dynamic: () => ring.conf().dynamic === true && node.stack.machines.some(one => one.name === 'Nodelist'),
+    hears: memberKeys(store, node.self, id => addressesOf(ring, id)).hears,
+    observe: ({ state }) => followVotes(state),
+  }
+}
+
+function addressesOf({ transport, conf }: RingContext, node: NodeId): (readonly [link: number, address: string])[] {
+  const links = transport.knet?.links() ?? []
+  const theirs = links.filter(one => one.node === node)
+  if (theirs.length > 0) return theirs.map(({ link, address }) => [link, address])
+  if (links.length > 0) return [...new Map(links.map(({ link, local }) => [link, local]))]
+  return conf().nodes.flatMap(({ id, address }) => (id === node ? [[0, address] as const] : []))
 }

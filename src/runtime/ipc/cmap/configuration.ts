@@ -1,0 +1,107 @@
+import type { NodeId } from '../../../core/machine.ts'
+import type { CorosyncConf } from '../../../formats/corosync-conf.ts'
+import { type CsError, errors } from '../wire.ts'
+import { accessKeys } from './access.ts'
+import { derivedKeys, effectiveKeys, fileKeys, sectionsOf } from './conf-keys.ts'
+import { printSections, type Section, withNodes, withOption } from './conf-text.ts'
+import { replaceKeys, type Store } from './store.ts'
+import { integer, textOf, u8, type Value } from './values.ts'
+
+interface ConfSource {
+  readonly conf: CorosyncConf
+  readonly text: string
+}
+
+export interface ConfigurationPorts {
+  readonly self: NodeId
+  readonly first: ConfSource
+  /** A reload from this text in place of the file. Resolves with why nothing changed. */
+  readonly apply: (text: string) => Promise<string | undefined>
+  readonly conf: () => CorosyncConf
+  readonly log: (text: string) => void
+}
+
+/** The keys of the configuration in force: they follow reloads, and the node follows them. */
+export interface ConfigurationKeys {
+  readonly began: () => void
+  /** Without a source the reload was rejected. */
+  readonly ended: (source: ConfSource | undefined) => void
+  /** The key changes only if the node accepts the configuration that results. */
+  readonly write: (key: string, value: Value | undefined) => CsError | Promise<CsError>
+}
+
+/** A reload deletes what the file no longer has under these, also what clients wrote there. */
+const reloaded = ['logging.', 'totem.', 'nodelist.', 'quorum.', 'uidgid.config.', 'nozzle.', 'runtime.config.']
+/** These keep their first values, as in corosync. */
+const fixed =
+  /^(totem\.(version|threads|ip_version|rrp_mode|netmtu|transport|cluster_name)$|quorum\.provider$|system\.)/
+
+export function configurationKeys(store: Store, ports: ConfigurationPorts): ConfigurationKeys {
+  const { self, first, log } = ports
+  let root: Section = load(first, false)
+  let [reloading, writing] = [false, false]
+
+  function load({ conf, text }: ConfSource, again: boolean): Section {
+    const sections = sectionsOf(text)
+    const file = fileKeys(sections)
+    const all = [file, derivedKeys(file, conf, self), effectiveKeys(file, conf), accessKeys(conf.file, sections, log)]
+    const keys = new Map(all.flatMap(some => [...some]))
+    for (const key of again ? keys.keys() : []) {
+      if (!fixed.test(key)) continue
+      const old = store.get(key)
+      if (old) keys.set(key, old)
+      else keys.delete(key)
+    }
+    replaceKeys(store, reloaded, keys)
+    return sections
+  }
+
+  function began(): void {
+    reloading = true
+    store.put('config.totemconfig_reload_in_progress', u8(1))
+  }
+
+  function ended(source: ConfSource | undefined): void {
+    store.put('config.reload_in_progress', u8(1))
+    if (source) root = load(source, true)
+    store.put('config.reload_status', integer('i32', source ? errors.Ok : errors.InvalidParam))
+    store.put('config.totemconfig_reload_in_progress', u8(0))
+    store.put('config.reload_in_progress', u8(0))
+    reloading = false
+  }
+
+  function edited(key: string, value: Value | undefined): Section {
+    if (!key.startsWith('nodelist.')) return withOption(root, key.split('.'), value && textOf(value))
+    const nodes = new Map(store.under('nodelist.node.'))
+    if (value) nodes.set(key, value)
+    else nodes.delete(key)
+    const links = ports.conf().knet?.links.map(({ link }) => `ring${link}_addr`) ?? ['ring0_addr']
+    // corosync.conf(5): with several links every node needs a name.
+    return withNodes(root, nodes, ['nodeid', ...links, ...(links.length > 1 ? ['name'] : [])])
+  }
+
+  async function write(key: string, value: Value | undefined): Promise<CsError> {
+    const next = edited(key, value)
+    const text = printSections(next)
+    const refused = await ports.apply(text)
+    if (refused !== undefined) {
+      log(`${value ? 'setting' : 'deleting'} ${key} was rejected: ${refused}`)
+      return 'InvalidParam'
+    }
+    root = next
+    store.put(key, value)
+    replaceKeys(store, ['runtime.config.'], effectiveKeys(store.under('totem.'), ports.conf()))
+    log(`${key} is ${value ? `set to ${textOf(value)}` : 'deleted'} until the next reload`)
+    return 'Ok'
+  }
+
+  return {
+    began,
+    ended,
+    write: (key, value) => {
+      if (reloading || writing) return 'TryAgain'
+      writing = true
+      return write(key, value).finally(() => (writing = false))
+    },
+  }
+}

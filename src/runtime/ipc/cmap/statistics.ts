@@ -1,0 +1,89 @@
+import type { GatherEntered } from '../../../../gen/evs.ts'
+import type { Service } from '../../daemon/service.ts'
+import { type Clock, every } from '../../host/clock.ts'
+import type { LinkStatus } from '../../ring/udp.ts'
+import type { KeyMap } from './session.ts'
+import { createStore, replaceKeys } from './store.ts'
+import { u8, u64 } from './values.ts'
+
+/** By the kinds of messages, the causes of GATHER, and signals. */
+const counted: Readonly<Record<string, string>> = {
+  Token: 'orf_token_rx',
+  Mcast: 'mcast_rx',
+  Join: 'memb_join_rx',
+  CommitToken: 'memb_commit_token_rx',
+  MergeDetect: 'memb_merge_detect_rx',
+  HoldCancel: 'token_hold_cancel_rx',
+  ConsensusTimeout: 'consensus_timeouts',
+  TokenLostInOperational: 'operational_token_lost',
+  TokenLostInGather: 'gather_token_lost',
+  TokenLostInCommit: 'commit_token_lost',
+  TokenLostInRecovery: 'recovery_token_lost',
+  GatherEntered: 'gather_entered',
+  Regular: 'operational_entered',
+}
+
+/** In milliseconds: how old a figure may be when it is read, and how often trackers are notified, as in corosync. */
+const [freshFor, trackedEvery] = [100, 1500]
+
+/** The map of `corosync-cmapctl -m stats`: those of corosync's figures that a node measures. A satellite has none. */
+export function statistics(
+  clock: Clock,
+  links: (() => readonly LinkStatus[]) | undefined,
+): KeyMap & Required<Pick<Service, 'hears' | 'observe'>> {
+  const store = createStore()
+  const counts = new Map(Object.keys(counted).map(kind => [kind, { count: 0 }]))
+  let refreshed = Number.NEGATIVE_INFINITY
+
+  function count(kind: string): void {
+    const counter = counts.get(kind)
+    if (counter) counter.count++
+  }
+
+  function refresh(): void {
+    if (!links || clock.now() - refreshed < freshFor) return
+    refreshed = clock.now()
+    const srp = [...counts].map(([kind, { count }]) => [`stats.srp.${counted[kind]}`, u64(count)] as const)
+    const knet = links().flatMap(({ node, link, up, udpu }) =>
+      udpu ? [] : [[`stats.knet.node${node}.link${link}.connected`, u8(up)] as const],
+    )
+    replaceKeys(store, ['stats.'], new Map([...srp, ...knet]))
+  }
+
+  return {
+    get: key => {
+      refresh()
+      return store.get(key)
+    },
+    next: (prefix, after) => {
+      refresh()
+      return store.next(prefix, after)
+    },
+    track: changed => {
+      refresh()
+      const ends = [store.track(changed), every(clock, trackedEvery, refresh)]
+      return () => {
+        for (const end of ends) end()
+      }
+    },
+    write: (key, value) => {
+      if (!key.startsWith('stats.clear.')) return 'Access'
+      if (!value || !/^stats\.clear\.(knet|ipc|totem|schedmiss|all)/.test(key)) return 'NotSupported'
+      if (/^stats\.clear\.(totem|all)/.test(key)) for (const counter of counts.values()) counter.count = 0
+      refreshed = Number.NEGATIVE_INFINITY
+      return 'Ok'
+    },
+    observe: ({ parts }) => {
+      const input = parts[0]?.input
+      if (input?.kind === 'message') count(input.message.kind)
+    },
+    hears: kind => {
+      if (kind === 'Regular') return () => count(kind)
+      if (kind !== 'GatherEntered') return undefined
+      return signal => {
+        count(kind)
+        count((signal as GatherEntered).cause)
+      }
+    },
+  }
+}
