@@ -1,5 +1,3 @@
-import { readFileSync } from 'node:fs'
-import path from 'node:path'
 import { packageRoot } from '../../../src/specs/load.ts'
 import type { Host } from '../../lab/hosts/host.ts'
 import { installPackage } from '../../lab/hosts/installed.ts'
@@ -12,6 +10,7 @@ import { type Configuration, clone, primitive, roleMonitors, web, withWitness } 
 import { Cluster } from '../services/cluster.ts'
 import type { Scenario } from '../services/scenario.ts'
 import { nginxPid, prints, undisturbed } from './expectations.ts'
+import { blocksOf, follow } from './page.ts'
 
 /** Stateful sets its own promotion scores, which no stack stores. It records its calls in `envfile`. */
 const stateful = primitive(
@@ -26,45 +25,19 @@ const services: Configuration = withWitness(
   1,
 )
 
-interface Block {
-  readonly everywhere: boolean
-  readonly script: string
-}
-
-function blocksOf(heading: string): Block[] {
-  const page = readFileSync(path.join(packageRoot(), 'src/docs/run/takeover.md'), 'utf8')
-  const section = page.split(/^## /m).find(one => one.startsWith(`${heading}\n`)) ?? ''
-  const blocks = [...section.matchAll(/^```sh\n(.*)\n([\s\S]*?)^```/gm)]
-  if (blocks.length === 0) throw new Error(`takeover.md has no commands under ${heading}`)
-  return blocks.map(([, where, script = '']) => ({ everywhere: where === '# on every node', script }))
-}
-
-/** One node after the other, as an operator would. */
-async function follow(c: Cluster, blocks: readonly Block[]): Promise<string> {
-  let printed = ''
-  for (const { everywhere, script } of blocks)
-    for (const host of everywhere ? c.hosts : [c.first]) {
-      const { ok, output } = await host.run('sh', '-ec', script)
-      c.lab.log(`${host.name}# ${script}${output}`)
-      c.expect(`on ${host.name}, these commands succeed: ${script}${output}`, ok)
-      printed += `${output}\n`
-    }
-  return printed
-}
-
 /** Runs the commands of takeover.md on a real Pacemaker cluster, and calls `unchanged` after each way. */
 async function thereAndBack(c: Cluster, before: Cluster, unchanged: () => Promise<void>): Promise<void> {
   for (const host of c.hosts) installPackage(host, packageRoot())
   // Two resource managers on one machine would each start everything.
   await prints(c, c.first, 'timeout 60 muster node; echo $?', /EADDRINUSE.*\n1$/)
-  const printed = await follow(c, blocksOf('To Muster'))
+  const printed = await follow(c, blocksOf('takeover.md', 'To Muster'))
   const actions = new Set(printed.match(/\* (Start|Stop|Move|Restart|Recover|Promote|Demote|Fence) +\w+/g))
   c.expect(`only the fence device is started: ${[...actions]}`, /^\* Start +power$/.test([...actions].join()))
   await c.idle()
   await unchanged()
   await c.first.shell('muster resources --meta power priority=7 --wait')
 
-  const back = blocksOf('Back to Pacemaker')
+  const back = blocksOf('takeover.md', 'Back to Pacemaker')
   await follow(c, back.slice(0, -1))
   await before.idle()
   await follow(c, back.slice(-1))

@@ -1,0 +1,70 @@
+import { existsSync, statSync } from 'node:fs'
+import type { Host } from '../../lab/hosts/host.ts'
+import type { Lab } from '../../lab/hosts/lab.ts'
+
+const logFile = 'pacemaker/pacemaker.log'
+
+interface Controller {
+  readonly pid: string
+  readonly isDc: boolean
+  readonly quorate: boolean
+}
+
+/** Follows which hosts are Pacemaker's DC and believe that they have quorum. It reads their logs, which a cut does not hide. */
+export class Coordinators {
+  /** Each time that there were several. */
+  readonly overlaps: string[] = []
+  /** All that have ever been one. */
+  readonly seen = new Set<Host>()
+  /** A merge gives the DCs of both sides quorum until they have held an election, on corosync too. */
+  merging = false
+  readonly #lab: Lab
+  readonly #read = new Map<Host, { readonly size: number; readonly controller: Controller }>()
+  readonly #timer = setInterval(() => this.#sample(), 50).unref()
+  #last = ''
+
+  constructor(lab: Lab) {
+    this.#lab = lab
+  }
+
+  get now(): readonly Host[] {
+    return this.#lab.hosts.filter(host => {
+      const { pid, isDc, quorate } = this.#controllerOf(host)
+      return isDc && quorate && host.powered && existsSync(host.file(`/proc/${pid}`))
+    })
+  }
+
+  close(): void {
+    clearInterval(this.#timer)
+  }
+
+  #sample(): void {
+    const hosts = this.now
+    const names = hosts.map(host => host.name).join(' and ')
+    // A sweep is not atomic: it could see both ends of a handover. A second one cannot.
+    if (names === this.#last || this.now.length !== hosts.length) return
+    this.#last = names
+    this.#lab.log(`DC with quorum: ${names || 'none'}`)
+    for (const host of hosts) this.seen.add(host)
+    if (hosts.length > 1 && !this.merging) this.overlaps.push(names)
+  }
+
+  #controllerOf(host: Host): Controller {
+    const size = statSync(host.disk(`log/${logFile}`), { throwIfNoEntry: false })?.size ?? 0
+    const known = this.#read.get(host)
+    if (known?.size === size) return known.controller
+    const controller = lastController(host.log(logFile))
+    this.#read.set(host, { size, controller })
+    return controller
+  }
+}
+
+function lastController(log: string): Controller {
+  let last: Controller = { pid: '', isDc: false, quorate: false }
+  const events = /pacemaker-controld +\[(\d+)\].*(Starting Pacemaker|Taking over DC|DC role released|Quorum acquired|Quorum lost)/g
+  for (const [, pid = '', event = ''] of log.matchAll(events))
+    if (event.startsWith('Starting')) last = { pid, isDc: false, quorate: false }
+    else if (event.startsWith('Quorum')) last = { ...last, quorate: event === 'Quorum acquired' }
+    else last = { ...last, isDc: event === 'Taking over DC' }
+  return last
+}
