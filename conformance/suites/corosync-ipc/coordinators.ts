@@ -61,7 +61,8 @@ export class Coordinators {
 
 function lastController(log: string): Controller {
   let last: Controller = { pid: '', isDc: false, quorate: false }
-  const events = /pacemaker-controld +\[(\d+)\].*(Starting Pacemaker|Taking over DC|DC role released|Quorum acquired|Quorum lost)/g
+  const events =
+    /pacemaker-controld +\[(\d+)\].*(Starting Pacemaker|Taking over DC|DC role released|Quorum acquired|Quorum lost)/g
   for (const [, pid = '', event = ''] of log.matchAll(events))
     if (event.startsWith('Starting')) last = { pid, isDc: false, quorate: false }
     else if (event.startsWith('Quorum')) last = { ...last, quorate: event === 'Quorum acquired' }
