@@ -242,7 +242,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster-nodes',
-  hash: '593d3592c7c848c6fda21f8cfbaf6a44b06b7b48294ebc8416917d5863c054c9',
+  hash: 'cc1eaf74ad6dd717030ca80c1b5ef50f4512edb4a90b2b40bf8189db3827d9a9',
   config: settings.fields,
   phases: [],
   state: rules.state,

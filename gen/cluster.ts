@@ -2879,7 +2879,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster',
-  hash: '99e542b0ae8e74e65b8316686e4e87a65d1b2fb1feb777e3e8ae1916357f9c06',
+  hash: '6ca4e8568a3335f023b5b6d514396cba2b0f2c5a71755dbc9942a77f71392641',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

@@ -12,6 +12,7 @@ import {
   emptySet,
   get,
   has,
+  indices,
   intersect,
   only,
   pairs,
@@ -69,25 +70,24 @@ import {
  * - A leave of a process that nobody knows is told to nobody.
  * - The totem configuration is told at each join, without asking for it.
  * - Requests during a synchronisation wait for its end, where corosync has the client try again.
- *
- * Left out: iteration over all groups, cpg_local_get. Fragments are read and not sent: what a client hands in is whole.
+ * - The fragments of a large message enter the ring's queue together, so a new ring does not interrupt their sender.
  */
 
 const file = 'spec/cpg.mu'
-const { int, min, unmatched, valueAt } = partialOps(file)
+const { int, itemAt, min, sum, unmatched, valueAt } = partialOps(file)
 
-/** A member of a group, as it is told. (spec/cpg.mu:18) */
+/** A member of a group, as it is told. (spec/cpg.mu:17) */
 export type Address = Rec & { readonly node: NodeId; readonly pid: number }
 
-/** Who came or went, and why. (spec/cpg.mu:20) */
+/** Who came or went, and why. (spec/cpg.mu:19) */
 export type Change = Rec & { readonly node: NodeId; readonly pid: number; readonly reason: CpgReason }
 
-/** What becomes of a request; the names are those of cs_error_t. (spec/cpg.mu:22) */
+/** What becomes of a request; the names are those of cs_error_t. (spec/cpg.mu:21) */
 export type CpgResult = 'Ok' | 'TryAgain' | 'Exist' | 'NotExist' | 'Busy' | 'TooBig' | 'NotSupported'
 
 /**
  * From a client, a number that whoever runs the node gives out: a process, by its number, wants to be in a group. Of one
- * group at a time. (spec/cpg.mu:28)
+ * group at a time. (spec/cpg.mu:27)
  */
 export type CpgJoin = Rec & {
   readonly kind: 'CpgJoin'
@@ -96,10 +96,10 @@ export type CpgJoin = Rec & {
   readonly pid: number
 }
 
-/** spec/cpg.mu:29 */
+/** spec/cpg.mu:28 */
 export type CpgLeave = Rec & { readonly kind: 'CpgLeave'; readonly client: number }
 
-/** Multicast this to the group; `size` is in bytes. (spec/cpg.mu:31) */
+/** Multicast this to the group; `size` is in bytes. (spec/cpg.mu:30) */
 export type CpgMcast = Rec & {
   readonly kind: 'CpgMcast'
   readonly client: number
@@ -107,13 +107,23 @@ export type CpgMcast = Rec & {
   readonly size: number
 }
 
-/** The client is gone, without a word or with one. (spec/cpg.mu:33) */
+/** A piece of a message, of at most `largest` bytes. (spec/cpg.mu:32) */
+export type Fragment = Rec & { readonly body: string; readonly size: number }
+
+/** Multicast one message that is too large for `CpgMcast`. (spec/cpg.mu:34) */
+export type CpgMcastFragments = Rec & {
+  readonly kind: 'CpgMcastFragments'
+  readonly client: number
+  readonly fragments: List<Fragment>
+}
+
+/** The client is gone, without a word or with one. (spec/cpg.mu:36) */
 export type CpgFinalize = Rec & { readonly kind: 'CpgFinalize'; readonly client: number }
 
-/** To a client: what becomes of its last request. (spec/cpg.mu:36) */
+/** To a client: what becomes of its last request. (spec/cpg.mu:39) */
 export type CpgAnswer = Rec & { readonly kind: 'CpgAnswer'; readonly client: number; readonly result: CpgResult }
 
-/** To members: a message, in parts to be put together. (spec/cpg.mu:38) */
+/** To members: a message, in parts to be put together. (spec/cpg.mu:41) */
 export type CpgDeliver = Rec & {
   readonly kind: 'CpgDeliver'
   readonly clients: SortedSet<number>
@@ -123,7 +133,7 @@ export type CpgDeliver = Rec & {
   readonly parts: List<string>
 }
 
-/** To members: who is in the group from here on, who left, who joined. (spec/cpg.mu:40) */
+/** To members: who is in the group from here on, who left, who joined. (spec/cpg.mu:43) */
 export type CpgConfchg = Rec & {
   readonly kind: 'CpgConfchg'
   readonly clients: SortedSet<number>
@@ -133,7 +143,7 @@ export type CpgConfchg = Rec & {
   readonly joined: SortedSet<Change>
 }
 
-/** To members: the ring, once groups are synchronised on it. (spec/cpg.mu:42) */
+/** To members: the ring, once groups are synchronised on it. (spec/cpg.mu:45) */
 export type CpgTotemConfchg = Rec & {
   readonly kind: 'CpgTotemConfchg'
   readonly clients: SortedSet<number>
@@ -141,18 +151,18 @@ export type CpgTotemConfchg = Rec & {
   readonly members: SortedSet<NodeId>
 }
 
-/** A process of a group, by its node and its number there. (spec/cpg.mu:45) */
+/** A process of a group, by its node and its number there. (spec/cpg.mu:48) */
 export type Process = Rec & { readonly group: string; readonly node: NodeId; readonly pid: number }
 
-/** How far a client's membership is. `Closed`: it is gone, and its leave is on its way. (spec/cpg.mu:48) */
+/** How far a client's membership is. `Closed`: it is gone, and its leave is on its way. (spec/cpg.mu:51) */
 export type Membership = 'Joining' | 'Joined' | 'Leaving' | 'Closed'
 
-/** spec/cpg.mu:49 */
+/** spec/cpg.mu:52 */
 export type Client = Rec & { readonly group: string; readonly pid: number; readonly membership: Membership }
 
 /**
  * A message in fragments: what is here, in bytes too, and the clients who were members at its first one.
- * (spec/cpg.mu:52)
+ * (spec/cpg.mu:55)
  */
 export type Fragments = Rec & {
   readonly parts: List<string>
@@ -218,6 +228,23 @@ export const CpgMcastShape: RecordShape = {
     { name: 'client', shape: { kind: 'int' } },
     { name: 'body', shape: { kind: 'text' } },
     { name: 'size', shape: { kind: 'int' } },
+  ],
+}
+
+export const FragmentShape: RecordShape = {
+  kind: 'record',
+  name: 'Fragment',
+  tag: false,
+  fields: [{ name: 'body', shape: { kind: 'text' } }, { name: 'size', shape: { kind: 'int' } }],
+}
+
+export const CpgMcastFragmentsShape: RecordShape = {
+  kind: 'record',
+  name: 'CpgMcastFragments',
+  tag: true,
+  fields: [
+    { name: 'client', shape: { kind: 'int' } },
+    { name: 'fragments', shape: { kind: 'list', of: FragmentShape } },
   ],
 }
 
@@ -322,6 +349,7 @@ const Client$ = maker<Client>('group', 'pid', 'membership')
 const ProcJoin$ = maker<Payload>('kind', 'group', 'pid')
 const ProcLeave$ = maker<Payload>('kind', 'group', 'pid', 'reason')
 const GroupMcast$ = maker<Payload>('kind', 'group', 'pid', 'body', 'size')
+const GroupFragmentOf$ = maker<Payload>('kind', 'whole', 'group', 'pid', 'place', 'body', 'size')
 const Process$ = maker<Process>('group', 'node', 'pid')
 const Downlist$ = maker<Payload>('kind', 'before', 'left')
 const Multicast$ = maker<Multicast>('kind', 'payload')
@@ -350,7 +378,7 @@ export const overhead: number = 200
 /** So many requests wait for the end of a synchronisation; a leave waits all the same. */
 export const mostHeld: number = 1000
 
-/** spec/cpg.mu:63 */
+/** spec/cpg.mu:66 */
 export function inGroup(all: SortedSet<Process>, group: string): SortedSet<Process> {
   return only(all, p => p.group === group)
 }
@@ -430,10 +458,11 @@ function react(name: string): Reaction<CpgWork> {
     .with('CpgJoin', () => (x, { body }) => onCpgJoin(x, body as CpgJoin))
     .with('CpgLeave', () => (x, { body }) => onCpgLeave(x, body as CpgLeave))
     .with('CpgMcast', () => (x, { body }) => onCpgMcast(x, body as CpgMcast))
+    .with('CpgMcastFragments', () => (x, { body }) => onCpgMcastFragments(x, body as CpgMcastFragments))
     .with('CpgFinalize', () => (x, { body }) => onCpgFinalize(x, body as CpgFinalize))
     .with('Deliver', () => onlyFor(
       'payload',
-      ['ProcJoin', 'ProcLeave', 'JoinList', 'GroupMcast', 'GroupFragment'],
+      ['ProcJoin', 'ProcLeave', 'JoinList', 'GroupMcast', 'GroupFragment', 'GroupFragmentOf'],
       'of another service, or of those who were lost: each node sees for itself',
       (x, { body }) => onDeliver(x, body as Deliver),
     ))
@@ -445,26 +474,26 @@ function react(name: string): Reaction<CpgWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cpg.mu:94 */
+/** spec/cpg.mu:97 */
 function onCpgJoin(x: CpgWork, { client, group, pid }: CpgJoin): void {
   const { state } = x
   const result = admission(x, client, group, pid)
   x.emit(CpgAnswer$({ kind: 'CpgAnswer', client, result }))
-  if (!x.asked(21, result === 'Ok')) return x.refuse(21) // it may not join now
-  state.clients = x.wrote(22, put(state.clients, client, Client$({ group, pid, membership: 'Joining' })))
+  if (!x.asked(23, result === 'Ok')) return x.refuse(23) // it may not join now
+  state.clients = x.wrote(24, put(state.clients, client, Client$({ group, pid, membership: 'Joining' })))
   say(x, ProcJoin$({ kind: 'ProcJoin', group, pid }))
 }
 
-/** spec/cpg.mu:116 */
+/** spec/cpg.mu:119 */
 function onCpgLeave(x: CpgWork, { client }: CpgLeave): void {
   const { state } = x
   const mine = get(state.clients, client)
   matched: {
     if (mine !== null) {
-      if (x.asked(23, mine.membership === 'Joined')) {
+      if (x.asked(25, mine.membership === 'Joined')) {
         state.clients = x.wrote(
-          24,
-          put(state.clients, client, alter(valueAt(state.clients, client, '119:9'), { membership: 'Leaving' })),
+          26,
+          put(state.clients, client, alter(valueAt(state.clients, client, '122:9'), { membership: 'Leaving' })),
         )
         say(x, ProcLeave$({ kind: 'ProcLeave', group: mine.group, pid: mine.pid, reason: 'ByLeave' }))
         x.emit(CpgAnswer$({ kind: 'CpgAnswer', client, result: 'Ok' }))
@@ -479,21 +508,21 @@ function onCpgLeave(x: CpgWork, { client }: CpgLeave): void {
       x.emit(CpgAnswer$({ kind: 'CpgAnswer', client, result: 'NotExist' }))
       break matched
     }
-    unmatched('117:5')
+    unmatched('120:5')
   }
 }
 
-/** spec/cpg.mu:128 */
+/** spec/cpg.mu:131 */
 function onCpgMcast(x: CpgWork, { client, body: body2, size: bytes }: CpgMcast): void {
   const { state } = x
   const mine = get(state.clients, client)
   matched: {
     if (mine !== null) {
-      if (x.asked(25, among<Membership>(mine.membership, 'Joining', 'Joined'))) {
-        const result = capacity(x, bytes)
+      if (x.asked(27, among<Membership>(mine.membership, 'Joining', 'Joined'))) {
+        const result: CpgResult = (bytes > largest ? 'TooBig' : capacity(x, bytes)) as CpgResult
         x.emit(CpgAnswer$({ kind: 'CpgAnswer', client, result }))
-        if (!x.asked(26, result === 'Ok')) return x.refuse(26) // there is no room for it
-        state.owed = x.wrote(27, int(int(state.owed + bytes, '134:17') + overhead, '134:17'))
+        if (!x.asked(28, result === 'Ok')) return x.refuse(28) // there is no room for it
+        state.owed = x.wrote(29, int(int(state.owed + bytes, '137:17') + overhead, '137:17'))
         say(x, GroupMcast$({ kind: 'GroupMcast', group: mine.group, pid: mine.pid, body: body2, size: bytes }))
         break matched
       }
@@ -505,24 +534,64 @@ function onCpgMcast(x: CpgWork, { client, body: body2, size: bytes }: CpgMcast):
   }
 }
 
-/** spec/cpg.mu:148 */
+/** spec/cpg.mu:144 */
+function onCpgMcastFragments(x: CpgWork, { client, fragments: all }: CpgMcastFragments): void {
+  const { state } = x
+  const mine = get(state.clients, client)
+  matched: {
+    if (mine !== null) {
+      if (x.asked(30, among<Membership>(mine.membership, 'Joining', 'Joined'))) {
+        const whole = sum(all.items.map(one => one.size), '147:21')
+        const fits = size(all) > 1 && whole <= largestWhole && all.items.every(one2 => one2.size <= largest)
+        const result: CpgResult = (fits ? capacity(x, whole) : 'TooBig') as CpgResult
+        x.emit(CpgAnswer$({ kind: 'CpgAnswer', client, result }))
+        if (!x.asked(31, result === 'Ok')) return x.refuse(31) // there is no room for it
+        state.owed = x.wrote(32, int(int(state.owed + whole, '152:17') + int(size(all) * overhead, '152:32'), '152:17'))
+        for (const i of indices(all).items) {
+          const place: FragmentPlace = (i === 0
+            ? 'FirstFragment'
+            : int(i + 1, '154:60') < size(all) ? 'NextFragment' : 'LastFragment') as FragmentPlace
+          say(
+            x,
+            GroupFragmentOf$({
+              kind: 'GroupFragmentOf',
+              whole,
+              group: mine.group,
+              pid: mine.pid,
+              place,
+              body: itemAt(all, i, '155:67').body,
+              size: itemAt(all, i, '155:80').size,
+            }),
+          )
+        }
+        break matched
+      }
+    }
+    {
+      x.emit(CpgAnswer$({ kind: 'CpgAnswer', client, result: 'NotExist' }))
+      break matched
+    }
+  }
+}
+
+/** spec/cpg.mu:167 */
 function onCpgFinalize(x: CpgWork, { client }: CpgFinalize): void {
   const { state } = x
   const mine = get(state.clients, client)
   if (mine !== null) {
-    if (x.asked(28, mine.membership !== 'Leaving')) {
+    if (x.asked(33, mine.membership !== 'Leaving')) {
       say(x, ProcLeave$({ kind: 'ProcLeave', group: mine.group, pid: mine.pid, reason: 'ProcDown' }))
     }
     state.clients = x.wrote(
-      29,
-      put(state.clients, client, alter(valueAt(state.clients, client, '154:9'), { membership: 'Closed' })),
+      34,
+      put(state.clients, client, alter(valueAt(state.clients, client, '173:9'), { membership: 'Closed' })),
     )
   } else {
     x.ignore('it was in no group')
   }
 }
 
-/** spec/cpg.mu:190 */
+/** spec/cpg.mu:209 */
 function onDeliver(x: CpgWork, { payload, from: peer }: Deliver): void {
   const { config, self, state } = x
   if (payload.kind === 'ProcJoin') {
@@ -533,46 +602,49 @@ function onDeliver(x: CpgWork, { payload, from: peer }: Deliver): void {
     exit(x, Process$({ group: group2, node: peer, pid: pid2 }), reason)
   } else if (payload.kind === 'JoinList') {
     const { processes: theirs } = payload
-    if (!x.asked(30, config.enabled)) return x.refuse(30) // there are no process groups here
+    if (!x.asked(35, config.enabled)) return x.refuse(35) // there are no process groups here
     state.listed = x.wrote(
-      31,
+      36,
       union(state.listed, setOf<Process>(theirs.items.map(p => Process$({ group: p.group, node: peer, pid: p.pid })))),
     )
   } else if (payload.kind === 'GroupMcast') {
     const { group: group3, pid: pid3, body: body2, size: bytes } = payload
-    if (x.asked(32, peer === self)) {
-      state.owed = x.wrote(33, Math.max(0, int(int(state.owed - bytes, '199:42') - overhead, '199:42')))
+    if (x.asked(37, peer === self)) {
+      state.owed = x.wrote(38, Math.max(0, int(int(state.owed - bytes, '218:42') - overhead, '218:42')))
     }
     deliver(x, group3, peer, pid3, List.of<string>(body2), listeners(x, group3))
   } else if (payload.kind === 'GroupFragment') {
     const { group: group4, pid: pid4, place, body: body3, size: bytes2 } = payload
     collect(x, Process$({ group: group4, node: peer, pid: pid4 }), place, body3, bytes2)
+  } else if (payload.kind === 'GroupFragmentOf') {
+    const { group: group5, pid: pid5, place: place2, body: body4, size: bytes3 } = payload
+    collect(x, Process$({ group: group5, node: peer, pid: pid5 }), place2, body4, bytes3)
   } else {
     x.ignore('of another service, or of those who were lost: each node sees for itself')
   }
 }
 
-/** spec/cpg.mu:269 */
+/** spec/cpg.mu:292 */
 function onTransitional(x: CpgWork, { members: came }: Transitional): void {
   const { config, state } = x
-  if (!x.asked(34, config.enabled)) return x.refuse(34) // there are no process groups here
-  state.along = x.wrote(35, intersect(state.along, came))
+  if (!x.asked(39, config.enabled)) return x.refuse(39) // there are no process groups here
+  state.along = x.wrote(40, intersect(state.along, came))
 }
 
-/** spec/cpg.mu:274 */
+/** spec/cpg.mu:297 */
 function onRegular(x: CpgWork, { ring: installed, members: all }: Regular): void {
   const { config, state } = x
-  if (!x.asked(36, config.enabled)) return x.refuse(36) // there are no process groups here
-  state.ring = x.wrote(37, installed)
-  state.members = x.wrote(38, all)
-  state.listed = x.wrote(39, emptySet<Process>())
-  state.synchronised = x.wrote(40, false)
+  if (!x.asked(41, config.enabled)) return x.refuse(41) // there are no process groups here
+  state.ring = x.wrote(42, installed)
+  state.members = x.wrote(43, all)
+  state.listed = x.wrote(44, emptySet<Process>())
+  state.synchronised = x.wrote(45, false)
 }
 
-/** Whom this node lost, for the others' logs, and then the processes that it has. (spec/cpg.mu:283) */
+/** Whom this node lost, for the others' logs, and then the processes that it has. (spec/cpg.mu:306) */
 function onTurn(x: CpgWork, { service }: Turn): void {
   const { config, self, state } = x
-  if (!x.asked(41, config.enabled && service === 2)) return x.refuse(41) // another service has its turn
+  if (!x.asked(46, config.enabled && service === 2)) return x.refuse(46) // another service has its turn
   x.emit(Multicast$({
     kind: 'Multicast',
     payload: Downlist$({ kind: 'Downlist', before: size(state.settled), left: without(state.settled, state.along) }),
@@ -580,26 +652,26 @@ function onTurn(x: CpgWork, { service }: Turn): void {
   const own = setOf<GroupPid>(
     state.processes.items.filter(p => p.node === self).map(p => GroupPid$({ group: p.group, pid: p.pid })),
   )
-  if (x.asked(42, size(own) !== 0)) {
+  if (x.asked(47, size(own) !== 0)) {
     x.emit(Multicast$({ kind: 'Multicast', payload: JoinList$({ kind: 'JoinList', processes: own }) }))
   }
 }
 
 /**
  * Processes of lost nodes go, those that members have come, those that nobody has any more go.
- * (spec/cpg.mu:291)
+ * (spec/cpg.mu:314)
  */
 function onActivate(x: CpgWork, { service }: Activate): void {
   const { config, self, state } = x
-  if (!x.asked(43, config.enabled && service === 2)) return x.refuse(43) // of another service
+  if (!x.asked(48, config.enabled && service === 2)) return x.refuse(48) // of another service
   const lost = without(state.settled, state.along)
-  state.settled = x.wrote(44, state.members)
-  state.along = x.wrote(45, state.members)
+  state.settled = x.wrote(49, state.members)
+  state.along = x.wrote(50, state.members)
   remove(x, only(state.processes, p => has(lost, p.node)), 'NodeDown')
   const news = without(only(state.listed, p2 => p2.node !== self), state.processes)
-  state.processes = x.wrote(46, union(state.processes, news))
+  state.processes = x.wrote(51, union(state.processes, news))
   for (const [c, one] of pairs(state.clients)) {
-    if (x.asked(47, speaksFor(x, c) && size(inGroup(news, one.group)) !== 0)) {
+    if (x.asked(52, speaksFor(x, c) && size(inGroup(news, one.group)) !== 0)) {
       tell(
         x,
         one.group,
@@ -611,29 +683,29 @@ function onActivate(x: CpgWork, { service }: Activate): void {
     }
   }
   remove(x, without(only(state.processes, p4 => p4.node !== self), state.listed), 'ProcDown')
-  state.listed = x.wrote(48, emptySet<Process>())
+  state.listed = x.wrote(53, emptySet<Process>())
   const all = setOf<number>(
     pairs(state.clients).filter(([c2, one2]) => among<Membership>(one2.membership, 'Joined', 'Leaving')).map(
       ([c2, one2]) => c2
     ),
   )
-  if (x.asked(49, size(all) !== 0)) {
+  if (x.asked(54, size(all) !== 0)) {
     x.emit(CpgTotemConfchg$({ kind: 'CpgTotemConfchg', clients: all, ring: state.ring, members: state.members }))
   }
 }
 
-/** spec/cpg.mu:310 */
+/** spec/cpg.mu:333 */
 function onSyncDone(x: CpgWork): void {
   const { config, state } = x
-  if (!x.asked(50, config.enabled)) return x.refuse(50) // there are no process groups here
-  state.synchronised = x.wrote(51, true)
+  if (!x.asked(55, config.enabled)) return x.refuse(55) // there are no process groups here
+  state.synchronised = x.wrote(56, true)
   for (const payload of state.held.items) {
     x.emit(Multicast$({ kind: 'Multicast', payload }))
   }
-  state.held = x.wrote(52, List.of<Payload>())
+  state.held = x.wrote(57, List.of<Payload>())
 }
 
-/** Groups speak on a ring only when they know who is in them. (spec/cpg.mu:161) */
+/** Groups speak on a ring only when they know who is in them. (spec/cpg.mu:180) */
 function say(x: CpgWork, payload: Payload): void {
   const { state } = x
   if (x.asked(0, state.synchronised)) {
@@ -645,7 +717,7 @@ function say(x: CpgWork, payload: Payload): void {
 
 /**
  * Who came is a member now, and who went is none; clients of this node learn it of themselves here.
- * (spec/cpg.mu:176)
+ * (spec/cpg.mu:195)
  */
 function tell(x: CpgWork, group: string, left: SortedSet<Change>, joined: SortedSet<Change>): void {
   const { self, state } = x
@@ -658,7 +730,7 @@ function tell(x: CpgWork, group: string, left: SortedSet<Change>, joined: Sorted
   for (const c2 of fresh2.items) {
     state.clients = x.wrote(
       2,
-      put(state.clients, c2, alter(valueAt(state.clients, c2, '179:22'), { membership: 'Joined' })),
+      put(state.clients, c2, alter(valueAt(state.clients, c2, '198:22'), { membership: 'Joined' })),
     )
   }
   const members = setOf<Address>(inGroup(state.processes, group).items.map(p => Address$({ node: p.node, pid: p.pid })))
@@ -671,7 +743,7 @@ function tell(x: CpgWork, group: string, left: SortedSet<Change>, joined: Sorted
   }
 }
 
-/** spec/cpg.mu:209 */
+/** spec/cpg.mu:231 */
 function enter(x: CpgWork, who: Process): void {
   const { config, state } = x
   if (!x.asked(5, config.enabled)) return // there are no process groups here
@@ -680,7 +752,7 @@ function enter(x: CpgWork, who: Process): void {
   tell(x, who.group, emptySet<Change>(), setOf<Change>([Change$({ node: who.node, pid: who.pid, reason: 'ByJoin' })]))
 }
 
-/** spec/cpg.mu:216 */
+/** spec/cpg.mu:238 */
 function exit(x: CpgWork, who: Process, reason: CpgReason): void {
   const { self, state } = x
   const gone = setOf<number>(
@@ -695,7 +767,7 @@ function exit(x: CpgWork, who: Process, reason: CpgReason): void {
   state.clients = x.wrote(8, dropKeys(state.clients, gone))
 }
 
-/** Groups of which somebody is gone are told, each once. (spec/cpg.mu:227) */
+/** Groups of which somebody is gone are told, each once. (spec/cpg.mu:249) */
 function remove(x: CpgWork, gone: SortedSet<Process>, reason: CpgReason): void {
   const { state } = x
   const known = intersect(gone, state.processes)
@@ -713,7 +785,7 @@ function remove(x: CpgWork, gone: SortedSet<Process>, reason: CpgReason): void {
   }
 }
 
-/** To members of this node, if the sender's node has a member. (spec/cpg.mu:239) */
+/** To members of this node, if the sender's node has a member. (spec/cpg.mu:261) */
 function deliver(
   x: CpgWork,
   group: string,
@@ -729,13 +801,16 @@ function deliver(
   x.emit(CpgDeliver$({ kind: 'CpgDeliver', clients: members, group, node, pid, parts }))
 }
 
-/** Whoever joined after the first fragment gets none of it. (spec/cpg.mu:246) */
+/** Whoever joined after the first fragment gets none of it. (spec/cpg.mu:268) */
 function collect(x: CpgWork, who: Process, place: FragmentPlace, body2: string, bytes: number): void {
-  const { state } = x
-  if (!x.asked(14, has(state.processes, who))) return // of nobody in the group
-  if (x.asked(15, place === 'FirstFragment')) {
+  const { self, state } = x
+  if (x.asked(14, who.node === self)) {
+    state.owed = x.wrote(15, Math.max(0, int(int(state.owed - bytes, '269:42') - overhead, '269:42')))
+  }
+  if (!x.asked(16, has(state.processes, who))) return // of nobody in the group
+  if (x.asked(17, place === 'FirstFragment')) {
     state.fragments = x.wrote(
-      16,
+      18,
       put(state.fragments, who, Fragments$({ parts: List.of<string>(body2), bytes, clients: listeners(x, who.group) })),
     )
   } else {
@@ -745,21 +820,21 @@ function collect(x: CpgWork, who: Process, place: FragmentPlace, body2: string, 
     } else {
       const now = Fragments$({
         parts: append(before2.parts, body2),
-        bytes: int(before2.bytes + bytes, '254:73'),
+        bytes: int(before2.bytes + bytes, '277:73'),
         clients: before2.clients,
       })
-      state.fragments = x.wrote(17, dropKeys(state.fragments, setOf<Process>([who])))
-      if (!x.asked(18, now.bytes <= largestWhole)) return // it is too large
-      if (x.asked(19, place === 'LastFragment')) {
+      state.fragments = x.wrote(19, dropKeys(state.fragments, setOf<Process>([who])))
+      if (!x.asked(20, now.bytes <= largestWhole)) return // it is too large
+      if (x.asked(21, place === 'LastFragment')) {
         deliver(x, who.group, who.node, who.pid, now.parts, intersect(now.clients, listeners(x, who.group)))
       } else {
-        state.fragments = x.wrote(20, put(state.fragments, who, now))
+        state.fragments = x.wrote(22, put(state.fragments, who, now))
       }
     }
   }
 }
 
-/** spec/cpg.mu:102 */
+/** spec/cpg.mu:105 */
 function admission({ config, state }: CpgReading, client: number, group: string, pid: number): CpgResult {
   if (!config.enabled) {
     return 'NotSupported'
@@ -780,17 +855,13 @@ function admission({ config, state }: CpgReading, client: number, group: string,
   return mine.membership === 'Leaving' ? 'Busy' : 'Exist'
 }
 
-/** spec/cpg.mu:141 */
+/** spec/cpg.mu:162 */
 function capacity({ config, state }: CpgReading, bytes: number): CpgResult {
-  return bytes > largest
-    ? 'TooBig'
-    : state.owed > 0 && int(int(state.owed + bytes, '145:26') + overhead, '145:26') > config.underWay ||
-        size(state.held) >= mostHeld
-        ? 'TryAgain'
-        : 'Ok'
+  const full = state.owed > 0 && int(int(state.owed + bytes, '163:29') + overhead, '163:29') > config.underWay
+  return full || size(state.held) >= mostHeld ? 'TryAgain' : 'Ok'
 }
 
-/** Those who are told what happens in a group. (spec/cpg.mu:168) */
+/** Those who are told what happens in a group. (spec/cpg.mu:187) */
 function listeners({ state }: CpgReading, group: string): SortedSet<number> {
   return setOf<number>(
     pairs(state.clients).filter(
@@ -801,17 +872,17 @@ function listeners({ state }: CpgReading, group: string): SortedSet<number> {
 
 /**
  * One client of each group that this node has clients in: who tells of a group goes through these.
- * (spec/cpg.mu:173)
+ * (spec/cpg.mu:192)
  */
 function speaksFor({ state }: CpgReading, client: number): boolean {
   return client ===
     min(
       setOf<number>(
-        pairs(state.clients).filter(([c, one]) => one.group === valueAt(state.clients, client, '173:96').group).map(
+        pairs(state.clients).filter(([c, one]) => one.group === valueAt(state.clients, client, '192:96').group).map(
           ([c, one]) => c
         ),
       ),
-      '173:47',
+      '192:47',
     )
 }
 
@@ -828,59 +899,64 @@ const settings: Settings<CpgConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 162, column: 8, text: 'synchronised' },
-  /* 1 */ { kind: 'assign', file, line: 162, column: 56, text: 'held := append(held, payload)', field: 'held' },
-  /* 2 */ { kind: 'assign', file, line: 179, column: 22, text: 'clients[c].membership := Joined', field: 'clients' },
-  /* 3 */ { kind: 'if', file, line: 182, column: 8, text: 'told != {}' },
-  /* 4 */ { kind: 'if', file, line: 185, column: 8, text: 'fresh != {}' },
-  /* 5 */ { kind: 'when', file, line: 210, column: 10, text: 'config.enabled', reason: 'there are no process groups here' },
-  /* 6 */ { kind: 'when', file, line: 211, column: 10, text: 'who not in processes', reason: 'it is there already' },
-  /* 7 */ { kind: 'assign', file, line: 212, column: 5, text: 'processes := processes + { who }', field: 'processes' },
-  /* 8 */ { kind: 'assign', file, line: 223, column: 5, text: 'clients := clients - gone', field: 'clients' },
-  /* 9 */ { kind: 'assign', file, line: 229, column: 5, text: 'processes := processes - known', field: 'processes' },
-  /* 10 */ { kind: 'assign', file, line: 230, column: 5, text: 'fragments := fragments - known', field: 'fragments' },
-  /* 11 */ { kind: 'if', file, line: 232, column: 10, text: 'speaksFor(c) and inGroup(known, one.group) != {}' },
-  /* 12 */ { kind: 'when', file, line: 240, column: 10, text: 'members != {}', reason: 'nobody here is in this group' },
-  /* 13 */ { kind: 'when', file, line: 241, column: 10, text: 'exists p in processes: p.group == group and p.node == node', reason: 'of a node without a member' },
-  /* 14 */ { kind: 'when', file, line: 247, column: 10, text: 'who in processes', reason: 'of nobody in the group' },
-  /* 15 */ { kind: 'if', file, line: 248, column: 8, text: 'place == FirstFragment' },
-  /* 16 */ { kind: 'assign', file, line: 249, column: 7, text: 'fragments[who] := Fragments(parts: [body], bytes: bytes, clients: listeners(who.group))', field: 'fragments' },
-  /* 17 */ { kind: 'assign', file, line: 255, column: 11, text: 'fragments := fragments - { who }', field: 'fragments' },
-  /* 18 */ { kind: 'when', file, line: 256, column: 16, text: 'now.bytes <= largestWhole', reason: 'it is too large' },
-  /* 19 */ { kind: 'if', file, line: 257, column: 14, text: 'place == LastFragment' },
-  /* 20 */ { kind: 'assign', file, line: 260, column: 13, text: 'fragments[who] := now', field: 'fragments' },
-  /* 21 */ { kind: 'when', file, line: 97, column: 10, text: 'result == Ok', reason: 'it may not join now' },
-  /* 22 */ { kind: 'assign', file, line: 98, column: 5, text: 'clients[client] := Client(group: group, pid: pid, membership: Joining)', field: 'clients' },
-  /* 23 */ { kind: 'where', file, line: 118, column: 24, text: 'mine.membership == Joined' },
-  /* 24 */ { kind: 'assign', file, line: 119, column: 9, text: 'clients[client].membership := Leaving', field: 'clients' },
-  /* 25 */ { kind: 'where', file, line: 130, column: 24, text: 'mine.membership in { Joining, Joined }' },
-  /* 26 */ { kind: 'when', file, line: 133, column: 14, text: 'result == Ok', reason: 'there is no room for it' },
-  /* 27 */ { kind: 'assign', file, line: 134, column: 9, text: 'owed := owed + bytes + overhead', field: 'owed' },
-  /* 28 */ { kind: 'if', file, line: 151, column: 12, text: 'mine.membership != Leaving' },
-  /* 29 */ { kind: 'assign', file, line: 154, column: 9, text: 'clients[client].membership := Closed', field: 'clients' },
-  /* 30 */ { kind: 'when', file, line: 195, column: 14, text: 'config.enabled', reason: 'there are no process groups here' },
-  /* 31 */ { kind: 'assign', file, line: 196, column: 9, text: 'listed := listed + { Process(group: p.group, node: peer, pid: p.pid) for p in theirs }', field: 'listed' },
-  /* 32 */ { kind: 'if', file, line: 199, column: 12, text: 'peer == self' },
-  /* 33 */ { kind: 'assign', file, line: 199, column: 27, text: 'owed := max(0, owed - bytes - overhead)', field: 'owed' },
-  /* 34 */ { kind: 'when', file, line: 270, column: 10, text: 'config.enabled', reason: 'there are no process groups here' },
-  /* 35 */ { kind: 'assign', file, line: 271, column: 5, text: 'along := along & came', field: 'along' },
-  /* 36 */ { kind: 'when', file, line: 275, column: 10, text: 'config.enabled', reason: 'there are no process groups here' },
-  /* 37 */ { kind: 'assign', file, line: 276, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 38 */ { kind: 'assign', file, line: 277, column: 5, text: 'members := all', field: 'members' },
-  /* 39 */ { kind: 'assign', file, line: 278, column: 5, text: 'listed := {}', field: 'listed' },
-  /* 40 */ { kind: 'assign', file, line: 279, column: 5, text: 'synchronised := false', field: 'synchronised' },
-  /* 41 */ { kind: 'when', file, line: 284, column: 10, text: 'config.enabled and service == 2', reason: 'another service has its turn' },
-  /* 42 */ { kind: 'if', file, line: 287, column: 8, text: 'own != {}' },
-  /* 43 */ { kind: 'when', file, line: 292, column: 10, text: 'config.enabled and service == 2', reason: 'of another service' },
-  /* 44 */ { kind: 'assign', file, line: 294, column: 5, text: 'settled := members', field: 'settled' },
-  /* 45 */ { kind: 'assign', file, line: 295, column: 5, text: 'along := members', field: 'along' },
-  /* 46 */ { kind: 'assign', file, line: 298, column: 5, text: 'processes := processes + news', field: 'processes' },
-  /* 47 */ { kind: 'if', file, line: 300, column: 10, text: 'speaksFor(c) and inGroup(news, one.group) != {}' },
-  /* 48 */ { kind: 'assign', file, line: 305, column: 5, text: 'listed := {}', field: 'listed' },
-  /* 49 */ { kind: 'if', file, line: 307, column: 8, text: 'all != {}' },
-  /* 50 */ { kind: 'when', file, line: 311, column: 10, text: 'config.enabled', reason: 'there are no process groups here' },
-  /* 51 */ { kind: 'assign', file, line: 312, column: 5, text: 'synchronised := true', field: 'synchronised' },
-  /* 52 */ { kind: 'assign', file, line: 314, column: 5, text: 'held := []', field: 'held' },
+  /* 0 */ { kind: 'if', file, line: 181, column: 8, text: 'synchronised' },
+  /* 1 */ { kind: 'assign', file, line: 181, column: 56, text: 'held := append(held, payload)', field: 'held' },
+  /* 2 */ { kind: 'assign', file, line: 198, column: 22, text: 'clients[c].membership := Joined', field: 'clients' },
+  /* 3 */ { kind: 'if', file, line: 201, column: 8, text: 'told != {}' },
+  /* 4 */ { kind: 'if', file, line: 204, column: 8, text: 'fresh != {}' },
+  /* 5 */ { kind: 'when', file, line: 232, column: 10, text: 'config.enabled', reason: 'there are no process groups here' },
+  /* 6 */ { kind: 'when', file, line: 233, column: 10, text: 'who not in processes', reason: 'it is there already' },
+  /* 7 */ { kind: 'assign', file, line: 234, column: 5, text: 'processes := processes + { who }', field: 'processes' },
+  /* 8 */ { kind: 'assign', file, line: 245, column: 5, text: 'clients := clients - gone', field: 'clients' },
+  /* 9 */ { kind: 'assign', file, line: 251, column: 5, text: 'processes := processes - known', field: 'processes' },
+  /* 10 */ { kind: 'assign', file, line: 252, column: 5, text: 'fragments := fragments - known', field: 'fragments' },
+  /* 11 */ { kind: 'if', file, line: 254, column: 10, text: 'speaksFor(c) and inGroup(known, one.group) != {}' },
+  /* 12 */ { kind: 'when', file, line: 262, column: 10, text: 'members != {}', reason: 'nobody here is in this group' },
+  /* 13 */ { kind: 'when', file, line: 263, column: 10, text: 'exists p in processes: p.group == group and p.node == node', reason: 'of a node without a member' },
+  /* 14 */ { kind: 'if', file, line: 269, column: 8, text: 'who.node == self' },
+  /* 15 */ { kind: 'assign', file, line: 269, column: 27, text: 'owed := max(0, owed - bytes - overhead)', field: 'owed' },
+  /* 16 */ { kind: 'when', file, line: 270, column: 10, text: 'who in processes', reason: 'of nobody in the group' },
+  /* 17 */ { kind: 'if', file, line: 271, column: 8, text: 'place == FirstFragment' },
+  /* 18 */ { kind: 'assign', file, line: 272, column: 7, text: 'fragments[who] := Fragments(parts: [body], bytes: bytes, clients: listeners(who.group))', field: 'fragments' },
+  /* 19 */ { kind: 'assign', file, line: 278, column: 11, text: 'fragments := fragments - { who }', field: 'fragments' },
+  /* 20 */ { kind: 'when', file, line: 279, column: 16, text: 'now.bytes <= largestWhole', reason: 'it is too large' },
+  /* 21 */ { kind: 'if', file, line: 280, column: 14, text: 'place == LastFragment' },
+  /* 22 */ { kind: 'assign', file, line: 283, column: 13, text: 'fragments[who] := now', field: 'fragments' },
+  /* 23 */ { kind: 'when', file, line: 100, column: 10, text: 'result == Ok', reason: 'it may not join now' },
+  /* 24 */ { kind: 'assign', file, line: 101, column: 5, text: 'clients[client] := Client(group: group, pid: pid, membership: Joining)', field: 'clients' },
+  /* 25 */ { kind: 'where', file, line: 121, column: 24, text: 'mine.membership == Joined' },
+  /* 26 */ { kind: 'assign', file, line: 122, column: 9, text: 'clients[client].membership := Leaving', field: 'clients' },
+  /* 27 */ { kind: 'where', file, line: 133, column: 24, text: 'mine.membership in { Joining, Joined }' },
+  /* 28 */ { kind: 'when', file, line: 136, column: 14, text: 'result == Ok', reason: 'there is no room for it' },
+  /* 29 */ { kind: 'assign', file, line: 137, column: 9, text: 'owed := owed + bytes + overhead', field: 'owed' },
+  /* 30 */ { kind: 'where', file, line: 146, column: 24, text: 'mine.membership in { Joining, Joined }' },
+  /* 31 */ { kind: 'when', file, line: 151, column: 14, text: 'result == Ok', reason: 'there is no room for it' },
+  /* 32 */ { kind: 'assign', file, line: 152, column: 9, text: 'owed := owed + whole + size(all) * overhead', field: 'owed' },
+  /* 33 */ { kind: 'if', file, line: 170, column: 12, text: 'mine.membership != Leaving' },
+  /* 34 */ { kind: 'assign', file, line: 173, column: 9, text: 'clients[client].membership := Closed', field: 'clients' },
+  /* 35 */ { kind: 'when', file, line: 214, column: 14, text: 'config.enabled', reason: 'there are no process groups here' },
+  /* 36 */ { kind: 'assign', file, line: 215, column: 9, text: 'listed := listed + { Process(group: p.group, node: peer, pid: p.pid) for p in theirs }', field: 'listed' },
+  /* 37 */ { kind: 'if', file, line: 218, column: 12, text: 'peer == self' },
+  /* 38 */ { kind: 'assign', file, line: 218, column: 27, text: 'owed := max(0, owed - bytes - overhead)', field: 'owed' },
+  /* 39 */ { kind: 'when', file, line: 293, column: 10, text: 'config.enabled', reason: 'there are no process groups here' },
+  /* 40 */ { kind: 'assign', file, line: 294, column: 5, text: 'along := along & came', field: 'along' },
+  /* 41 */ { kind: 'when', file, line: 298, column: 10, text: 'config.enabled', reason: 'there are no process groups here' },
+  /* 42 */ { kind: 'assign', file, line: 299, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 43 */ { kind: 'assign', file, line: 300, column: 5, text: 'members := all', field: 'members' },
+  /* 44 */ { kind: 'assign', file, line: 301, column: 5, text: 'listed := {}', field: 'listed' },
+  /* 45 */ { kind: 'assign', file, line: 302, column: 5, text: 'synchronised := false', field: 'synchronised' },
+  /* 46 */ { kind: 'when', file, line: 307, column: 10, text: 'config.enabled and service == 2', reason: 'another service has its turn' },
+  /* 47 */ { kind: 'if', file, line: 310, column: 8, text: 'own != {}' },
+  /* 48 */ { kind: 'when', file, line: 315, column: 10, text: 'config.enabled and service == 2', reason: 'of another service' },
+  /* 49 */ { kind: 'assign', file, line: 317, column: 5, text: 'settled := members', field: 'settled' },
+  /* 50 */ { kind: 'assign', file, line: 318, column: 5, text: 'along := members', field: 'along' },
+  /* 51 */ { kind: 'assign', file, line: 321, column: 5, text: 'processes := processes + news', field: 'processes' },
+  /* 52 */ { kind: 'if', file, line: 323, column: 10, text: 'speaksFor(c) and inGroup(news, one.group) != {}' },
+  /* 53 */ { kind: 'assign', file, line: 328, column: 5, text: 'listed := {}', field: 'listed' },
+  /* 54 */ { kind: 'if', file, line: 330, column: 8, text: 'all != {}' },
+  /* 55 */ { kind: 'when', file, line: 334, column: 10, text: 'config.enabled', reason: 'there are no process groups here' },
+  /* 56 */ { kind: 'assign', file, line: 335, column: 5, text: 'synchronised := true', field: 'synchronised' },
+  /* 57 */ { kind: 'assign', file, line: 337, column: 5, text: 'held := []', field: 'held' },
 ]
 
 const rules: Rules<CpgConfig, CpgState> = {
@@ -902,16 +978,26 @@ const rules: Rules<CpgConfig, CpgState> = {
   draft: (before, write) => produce<CpgState, Open<CpgState>>(before, write),
 }
 
-/** spec/cpg.mu:65 */
+/** spec/cpg.mu:68 */
 export const Cpg: Machine<CpgConfig, CpgState, {
-  hears: CpgJoin | CpgLeave | CpgMcast | CpgFinalize | Deliver | Transitional | Regular | Turn | Activate | SyncDone,
+  hears: CpgJoin
+    | CpgLeave
+    | CpgMcast
+    | CpgMcastFragments
+    | CpgFinalize
+    | Deliver
+    | Transitional
+    | Regular
+    | Turn
+    | Activate
+    | SyncDone,
   emits: Multicast | CpgConfchg | CpgTotemConfchg | CpgDeliver | CpgAnswer,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'Cpg',
   module: 'cpg',
-  hash: 'bdcf46fd75a49c09f09877046e52a3451a6afbde179da93f742766cac584b542',
+  hash: 'ab2163ea7d6fcf9f256b1fbacf457fd40647d9e5484d804d03b5dbfec54a90fc',
   config: settings.fields,
   phases: [],
   state: rules.state,
@@ -921,6 +1007,7 @@ export const Cpg: Machine<CpgConfig, CpgState, {
     CpgJoinShape,
     CpgLeaveShape,
     CpgMcastShape,
+    CpgMcastFragmentsShape,
     CpgFinalizeShape,
     DeliverShape,
     TransitionalShape,

@@ -1867,7 +1867,7 @@ export const Evs: Machine<EvsConfig, EvsState, {
   kind: 'machine',
   name: 'Evs',
   module: 'evs',
-  hash: '2c60defcf4ea3d582a77b6b4026b20001c95ca8c286dd68af5461edcad94c6af',
+  hash: '7fa4c31a47db83ccb84d0a2abaf9e3944f33c31f0a49e5a07a23e41039c42206',
   config: settings.fields,
   phases: ['Gather', 'Commit', 'Recovery', 'Operational'],
   state: rules.state,

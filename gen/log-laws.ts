@@ -1331,7 +1331,7 @@ export const LogLaws: Machine<LogLawsConfig, LogLawsState> = {
   kind: 'monitor',
   name: 'LogLaws',
   module: 'log-laws',
-  hash: '6eafb7bf684d70d4f1b3e0ab5bcecfa99eb2db173b0c28493499ec6412823eb4',
+  hash: '8f864a64fe5da5b65f84ab9c90321c1185004a9a977833710059aea4919e507b',
   config: settings.fields,
   phases: [],
   state: rules.state,

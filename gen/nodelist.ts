@@ -541,7 +541,7 @@ export const Nodelist: Machine<NodelistConfig, NodelistState, {
   kind: 'machine',
   name: 'Nodelist',
   module: 'nodelist',
-  hash: '8446f45545d2d95a909c66f3c6e9f13fcaeaf255e6963ab3faa1933d1abb219c',
+  hash: '332b0a0cd55a1fb679a724308c1007609d50d95fd1dc77a84c715ff325cc9837',
   config: settings.fields,
   phases: [],
   state: rules.state,

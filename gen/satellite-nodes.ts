@@ -146,7 +146,7 @@ export const ParentWords: Machine<ParentWordsConfig, ParentWordsState, {
   kind: 'machine',
   name: 'ParentWords',
   module: 'satellite-nodes',
-  hash: '56bb9c08f1c2d2aa58a0567bfb082e8af981cf5ce0d026f34871f9f0fe330c3b',
+  hash: '28bd571fee98ef25ce73f5b9d4c156ba220bd5652c8c399c821bd30720526d83',
   config: settings.fields,
   phases: [],
   state: rules.state,

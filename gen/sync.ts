@@ -359,7 +359,7 @@ export const Sync: Machine<SyncConfig, SyncState, {
   kind: 'machine',
   name: 'Sync',
   module: 'sync',
-  hash: '2c85c6c9246cc63340461f9a9d2f16f32ce0380339bb38e856790f2f3ce6f1a9',
+  hash: 'ff464acf6cbd2120d96d3a3edcc05ec077f185168fbdf26fd7472f32437856f6',
   config: settings.fields,
   phases: ['Idle', 'Building', 'Turning'],
   state: rules.state,

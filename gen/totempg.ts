@@ -449,7 +449,7 @@ export const Totempg: Machine<TotempgConfig, TotempgState, {
   kind: 'machine',
   name: 'Totempg',
   module: 'totempg',
-  hash: '04fd57bfbaa191ef8355f4548ec9438ea17d4d0d4b5bb3c01b9396df53676d45',
+  hash: 'ccf9b67201ed0ac2e88891d1d3d5071fee04219b26b410ff8f24824a21888821',
   config: settings.fields,
   phases: [],
   state: rules.state,

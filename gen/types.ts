@@ -108,7 +108,10 @@ export type GroupMessage =
  * and of the device who has it and what it is called; a service build and a barrier, which synchronise services after a
  * new ring; what process groups say, where `size` counts bytes, and whom a node lost and which processes it has in their
  * synchronisation; what the filters of a group with views say; that all are to read their configuration again, or to seal with
- * the key that they read; and, in models, something with a number. (spec/types.mu:71)
+ * the key that they read; and, in models, something with a number.
+ *
+ * A fragment is sent as `GroupFragmentOf`, with the size of its message, and decoded without it. The satellites' framing
+ * numbers these cases, so new ones go last. (spec/types.mu:74)
  */
 export type Payload =
   | Rec & {
@@ -146,15 +149,24 @@ export type Payload =
   | Rec & { readonly kind: 'ReloadConfig' }
   | Rec & { readonly kind: 'ActivateCrypto' }
   | Rec & { readonly kind: 'Note'; readonly id: number }
+  | Rec & {
+    readonly kind: 'GroupFragmentOf'
+    readonly whole: number
+    readonly group: string
+    readonly pid: number
+    readonly place: FragmentPlace
+    readonly body: string
+    readonly size: number
+  }
 
-/** Bytes, one character below U+0100 for each. (spec/types.mu:90) */
+/** Bytes, one character below U+0100 for each. (spec/types.mu:94) */
 export type Bytes = string
 
 /**
  * What one multicast carries: something of a service, or a message of the old ring that is passed on in recovery.
  *
  * A packet has pieces of messages: the first may be the rest of one, and the last may go on in the sender's next packet.
- * (spec/types.mu:95)
+ * (spec/types.mu:99)
  */
 export type Body =
   | Rec & { readonly kind: 'Plain'; readonly payload: Payload }
@@ -163,7 +175,7 @@ export type Body =
 
 /**
  * A message with its place in the order of its ring. `ordinal` counts what its sender sent, for whoever reads a capture.
- * (spec/types.mu:98)
+ * (spec/types.mu:102)
  */
 export type Mcasted = Rec & {
   readonly ring: Ring
@@ -177,13 +189,13 @@ export type Mcasted = Rec & {
 /**
  * Down: number this and send it to every member, ourselves included. `urgent` is what services say while a ring is
  * synchronised: it goes first, and all else waits for `SyncDone`. Whoever says it knows which it is; the ring may be further.
- * (spec/types.mu:104)
+ * (spec/types.mu:108)
  */
 export type Send = Rec & { readonly kind: 'Send'; readonly body: Body; readonly urgent: boolean }
 
 /**
  * Down: as the last thing that was sent is still waiting, send both in its place; if it is not, this one alone.
- * (spec/types.mu:106)
+ * (spec/types.mu:110)
  */
 export type SendTogether = Rec & {
   readonly kind: 'SendTogether'
@@ -193,33 +205,33 @@ export type SendTogether = Rec & {
   readonly urgent: boolean
 }
 
-/** Up: a member's message, in the ring's order. (spec/types.mu:108) */
+/** Up: a member's message, in the ring's order. (spec/types.mu:112) */
 export type Delivered = Rec & { readonly kind: 'Delivered'; readonly of: Mcasted }
 
-/** Up: the transitional configuration, and the regular one. (spec/types.mu:110) */
+/** Up: the transitional configuration, and the regular one. (spec/types.mu:114) */
 export type Moved = Rec & { readonly kind: 'Moved'; readonly ring: Ring; readonly members: SortedSet<NodeId> }
 
-/** spec/types.mu:111 */
+/** spec/types.mu:115 */
 export type Installed = Rec & { readonly kind: 'Installed'; readonly ring: Ring; readonly members: SortedSet<NodeId> }
 
 /**
  * Down: every member has synchronised its services on this ring. Which one is said, because the next may have come in between.
- * (spec/types.mu:113)
+ * (spec/types.mu:117)
  */
 export type SyncDone = Rec & { readonly kind: 'SyncDone'; readonly ring: Ring }
 
-/** Down: the node is about to stop; its peers need not wait for a timeout. (spec/types.mu:115) */
+/** Down: the node is about to stop; its peers need not wait for a timeout. (spec/types.mu:119) */
 export type Leave = Rec & { readonly kind: 'Leave' }
 
-/** Down: send this to every member of the ring, ourselves included, in one order for all. (spec/types.mu:120) */
+/** Down: send this to every member of the ring, ourselves included, in one order for all. (spec/types.mu:124) */
 export type Multicast = Rec & { readonly kind: 'Multicast'; readonly payload: Payload }
 
-/** Up: a member's payload, in the ring's order. (spec/types.mu:122) */
+/** Up: a member's payload, in the ring's order. (spec/types.mu:126) */
 export type Deliver = Rec & { readonly kind: 'Deliver'; readonly payload: Payload; readonly from: NodeId }
 
 /**
  * Up: who of the old ring came along to the new one. Delivered before each regular configuration.
- * (spec/types.mu:124)
+ * (spec/types.mu:128)
  */
 export type Transitional = Rec & {
   readonly kind: 'Transitional'
@@ -227,7 +239,7 @@ export type Transitional = Rec & {
   readonly members: SortedSet<NodeId>
 }
 
-/** Up: a ring is installed; these are its members. (spec/types.mu:126) */
+/** Up: a ring is installed; these are its members. (spec/types.mu:130) */
 export type Regular = Rec & { readonly kind: 'Regular'; readonly ring: Ring; readonly members: SortedSet<NodeId> }
 
 export const RingShape: RecordShape = {
@@ -445,6 +457,17 @@ export const PayloadShape: EnumShape = {
     { name: 'ReloadConfig', fields: [] },
     { name: 'ActivateCrypto', fields: [] },
     { name: 'Note', fields: [{ name: 'id', shape: { kind: 'int' } }] },
+    {
+      name: 'GroupFragmentOf',
+      fields: [
+        { name: 'whole', shape: { kind: 'int' } },
+        { name: 'group', shape: { kind: 'text' } },
+        { name: 'pid', shape: { kind: 'int' } },
+        { name: 'place', shape: FragmentPlaceShape },
+        { name: 'body', shape: { kind: 'text' } },
+        { name: 'size', shape: { kind: 'int' } },
+      ],
+    },
   ],
 }
 

@@ -1250,7 +1250,7 @@ export const ViewFilter: Machine<ViewFilterConfig, ViewFilterState, {
   kind: 'machine',
   name: 'ViewFilter',
   module: 'view-filter',
-  hash: '9e699d4d4be3cafc014a6d7916412faba90394a715ce087215dfd6cedadf30c2',
+  hash: '3508961301e00be9ea19a7209dd4655f77f717189c19922879ca1016954aab51',
   config: settings.fields,
   phases: ['Waiting', 'Exchanging', 'Installing', 'Stable', 'Blocked'],
   state: rules.state,

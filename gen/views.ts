@@ -733,7 +733,7 @@ export const Views: Machine<ViewsConfig, ViewsState, {
   kind: 'machine',
   name: 'Views',
   module: 'views',
-  hash: '5812e7679830d9ac5d2c768dfc3b7b4c50f47b928ce23d6b06a5f11992f3cfd0',
+  hash: 'f2d2d8272cbf3723e9f192e7763ec8b4ddb5023b20f3c63c542218df317fe525',
   config: settings.fields,
   phases: [],
   state: rules.state,

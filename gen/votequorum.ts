@@ -1852,7 +1852,7 @@ export const Votequorum: Machine<VotequorumConfig, VotequorumState, {
   kind: 'machine',
   name: 'Votequorum',
   module: 'votequorum',
-  hash: '2a93ff567a599b239601aa8419f34c6ef182404753d8cc58ecb90c07e959f3bf',
+  hash: '6e6aa33969b9f677a5857ec724f6635d05a5c12084a0c5b9b16e1c01c10d7e0a',
   config: settings.fields,
   phases: [],
   state: rules.state,

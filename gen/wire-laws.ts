@@ -731,7 +731,7 @@ export const WireLaws: Machine<WireLawsConfig, WireLawsState> = {
   kind: 'monitor',
   name: 'WireLaws',
   module: 'wire-laws',
-  hash: '17b354b68d412a43e94d0c19e41a71e3ce24e6a95dee46cde62bc3d3b321a812',
+  hash: 'f2cf167d6dd6c523ae90824d44ed9e9f49c32ddf9ab239ad364bbd4307de9c72',
   config: settings.fields,
   phases: [],
   state: rules.state,

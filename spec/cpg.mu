@@ -8,8 +8,7 @@
 /// - A leave of a process that nobody knows is told to nobody.
 /// - The totem configuration is told at each join, without asking for it.
 /// - Requests during a synchronisation wait for its end, where corosync has the client try again.
-///
-/// Left out: iteration over all groups, cpg_local_get. Fragments are read and not sent: what a client hands in is whole.
+/// - The fragments of a large message enter the ring's queue together, so a new ring does not interrupt their sender.
 
 use types: CpgReason, FragmentPlace, GroupPid, Ring, SyncDone, Payload, Multicast, Deliver, Transitional, Regular
 use sync: Turn, Activate
@@ -29,6 +28,10 @@ signal CpgJoin(client: int, group: text, pid: int)
 signal CpgLeave(client: int)
 /// Multicast this to the group; `size` is in bytes.
 signal CpgMcast(client: int, body: text, size: int)
+/// A piece of a message, of at most `largest` bytes.
+type Fragment = { body: text, size: int }
+/// Multicast one message that is too large for `CpgMcast`.
+signal CpgMcastFragments(client: int, fragments: list<Fragment>)
 /// The client is gone, without a word or with one.
 signal CpgFinalize(client: int)
 
@@ -128,7 +131,7 @@ machine Cpg {
   on CpgMcast(client, body, size: bytes) {
     match get(clients, client) {
       Some(mine) where mine.membership in { Joining, Joined } => {
-        let result = capacity(bytes)
+        let result = if bytes > largest then TooBig else capacity(bytes)
         emit CpgAnswer(client, result: result)
         when result == Ok else "there is no room for it"
         owed := owed + bytes + overhead
@@ -138,12 +141,28 @@ machine Cpg {
     }
   }
 
-  fn capacity(
-    bytes: int
-  ): CpgResult =
-    if bytes > largest then TooBig
-    else if owed > 0 and owed + bytes + overhead > config.underWay or size(held) >= mostHeld then TryAgain
-    else Ok
+  on CpgMcastFragments(client, fragments: all) {
+    match get(clients, client) {
+      Some(mine) where mine.membership in { Joining, Joined } => {
+        let whole = sum([one.size for one in all])
+        let fits = size(all) > 1 and whole <= largestWhole and forall one in all: one.size <= largest
+        let result = if fits then capacity(whole) else TooBig
+        emit CpgAnswer(client, result: result)
+        when result == Ok else "there is no room for it"
+        owed := owed + whole + size(all) * overhead
+        for i in indices(all) {
+          let place = if i == 0 then FirstFragment else if i + 1 < size(all) then NextFragment else LastFragment
+          say(GroupFragmentOf(whole, mine.group, mine.pid, place, all[i].body, all[i].size))
+        }
+      }
+      _ => emit CpgAnswer(client, result: NotExist)
+    }
+  }
+
+  fn capacity(bytes: int): CpgResult {
+    let full = owed > 0 and owed + bytes + overhead > config.underWay
+    return if full or size(held) >= mostHeld then TryAgain else Ok
+  }
 
   on CpgFinalize(client) {
     match get(clients, client) {
@@ -202,6 +221,9 @@ machine Cpg {
       GroupFragment(group, pid, place, body, bytes) => {
         collect(Process(group: group, node: peer, pid: pid), place, body, bytes)
       }
+      GroupFragmentOf(_, group, pid, place, body, bytes) => {
+        collect(Process(group: group, node: peer, pid: pid), place, body, bytes)
+      }
       _ => ignore "of another service, or of those who were lost: each node sees for itself"
     }
   }
@@ -244,6 +266,7 @@ machine Cpg {
 
   /// Whoever joined after the first fragment gets none of it.
   routine collect(who: Process, place: FragmentPlace, body: text, bytes: int) {
+    if who.node == self { owed := max(0, owed - bytes - overhead) }
     when who in processes else "of nobody in the group"
     if place == FirstFragment {
       fragments[who] := Fragments(parts: [body], bytes: bytes, clients: listeners(who.group))

@@ -68,6 +68,9 @@ type GroupMessage =
 /// new ring; what process groups say, where `size` counts bytes, and whom a node lost and which processes it has in their
 /// synchronisation; what the filters of a group with views say; that all are to read their configuration again, or to seal with
 /// the key that they read; and, in models, something with a number.
+///
+/// A fragment is sent as `GroupFragmentOf`, with the size of its message, and decoded without it. The satellites' framing
+/// numbers these cases, so new ones go last.
 type Payload =
   | NodeInfo(about: Node?, votes: int, expected: int, flags: set<Flag>)
   | Reconfigure(about: Node?, change: Change)
@@ -85,6 +88,7 @@ type Payload =
   | ReloadConfig
   | ActivateCrypto
   | Note(id: int)
+  | GroupFragmentOf(whole: int, group: text, pid: int, place: FragmentPlace, body: text, size: int)
 
 /// Bytes, one character below U+0100 for each.
 opaque Bytes

@@ -16,13 +16,13 @@ export interface GroupPerson {
 
 const program = fileURLToPath(new URL('../../../conformance/examples/clients/cpg-client.py', import.meta.url))
 
-export interface CpgClient {
+interface CpgClient {
   readonly command: (line: string) => void
   readonly close: () => Promise<void>
 }
 
 /** Runs cpg-client.py, a client over libcpg, in the namespaces of a running corosync. */
-export function cpgClient(pid: number, group: string, onLine: (line: string) => void): CpgClient {
+function cpgClient(pid: number, group: string, onLine: (line: string) => void): CpgClient {
   const child = spawn('nsenter', beside(pid, 'python3', program, group), { stdio: ['pipe', 'pipe', 'ignore'] })
   const gone = new Promise<void>(resolve => child.once('exit', () => resolve()))
   let rest = ''

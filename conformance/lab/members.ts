@@ -211,6 +211,7 @@ export interface MusterOptions {
   readonly likeCorosync: boolean
   /** It records a trace. */
   readonly recorded: boolean
+  readonly corosyncIpc: boolean
   /** The group with views that it has, and the nodes that take part in it. */
   readonly views?: { readonly group: string; readonly nodes: readonly number[] }
 }
@@ -249,6 +250,7 @@ export class MusterMember extends Process implements Member {
       '--state',
       this.#folder,
       ...(this.#options.likeCorosync ? ['--promises', 'corosync31'] : []),
+      ...(this.#options.corosyncIpc ? ['--corosync-ipc'] : []),
       ...(this.#options.recorded ? ['--trace', this.traceFile()] : []),
       ...(this.#options.views === undefined ? [] : ['--views', this.#options.views.group]),
       ...(this.#options.views === undefined ? [] : ['--view-nodes', this.#options.views.nodes.join(',')]),

@@ -67,6 +67,7 @@ export class Ring {
       debug = false,
       likeCorosync = false,
       recorded = false,
+      corosyncIpc = false,
       views: group,
       knet,
       ...setup
@@ -91,7 +92,13 @@ export class Ring {
     const members = [
       ...real.map(node => new RealMember(node, this.#network, folder, this.#conf)),
       ...muster.map(
-        node => new MusterMember(node, this.#network, folder, this.#conf, cli, { likeCorosync, recorded, ...views }),
+        node =>
+          new MusterMember(node, this.#network, folder, this.#conf, cli, {
+            likeCorosync,
+            recorded,
+            corosyncIpc,
+            ...views,
+          }),
       ),
     ]
     this.members = new Map(members.map(one => [one.node, one]))

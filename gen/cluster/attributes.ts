@@ -621,7 +621,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: 'a3bc6ac1a3207a33a2d8abb6f9f15a5cfb014574b82fd545cfc8887dfdc638b4',
+  hash: 'f9d1de0567fd3c3f554424a90b8e101f85f844f50afb5a2b228ad0aee7dde12a',
   config: settings.fields,
   phases: ['Collecting', 'Sharing'],
   state: rules.state,

@@ -387,7 +387,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: '72caae1bfc4015b8e2b92f25eeae6fff9007bbf46406f7b818e145569ef40ea9',
+  hash: 'be59015fd3c50b1b3d3a6042cfe4bf0578514e7c8443ff09d48577d71ffe4f2d',
   config: settings.fields,
   phases: [],
   state: rules.state,

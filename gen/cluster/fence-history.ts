@@ -366,7 +366,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: '458d9d651b6a55ce6afbf06090e5a8876b4a1f38e444df6deb56282e7c6ca96b',
+  hash: '7bc97a5298fc31f2052feb21b622f185766f0a67405047e16aad2ef1533ea444',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -645,7 +645,7 @@ export const Fencer: Machine<FencerConfig, FencerState, {
   kind: 'machine',
   name: 'Fencer',
   module: 'cluster/fencer',
-  hash: '5e9792cf82a7cc0f048888f975fa9acce4a6b5e7940d74814673b7dce092b02c',
+  hash: '3ca9d8af94a6b2ff186fb59374e8d9931eb11cd470ca888922b0ef42d9dc62fa',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -382,7 +382,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: 'c3eb537fa0cb2d98b1c29e16018606a24f5c24a112623205f65bfa13b8a9790f',
+  hash: '2e8856c3178d33f7fdc0099e555b94e8baf051f3185add7116649016f7d41fb7',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -201,7 +201,7 @@ export const Versions: Machine<VersionsConfig, VersionsState, {
   kind: 'machine',
   name: 'Versions',
   module: 'cluster/versions',
-  hash: 'e1ef6933f8dc0034909dbe3327a06580be9f359d828a57ef829b0e24429b3eac',
+  hash: 'dab2d09fa0cd7ee9929ae4cac1aa9ffbe26182bbbc3a6a628b1ba9f87a62f114',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -234,7 +234,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'models/cluster-edits',
-  hash: '7608fc5581f7f835b566593188ef38426d9a8b263dd9f566fe3a0300b23bb045',
+  hash: 'd3de03ec5962dcfb7dab3b114ee719390a3ca7b9309f9fb3fb24cc7fd5059c65',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -141,7 +141,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'models/cluster-words',
-  hash: '6b994c1874da02123724ac32a56a5ba85a4600c06c0d8c95d33f154e5f6c5f08',
+  hash: '913950c3b0bbfca0167a6b7983995f4ff60a679603e0239e978ca3f707efcf06',
   config: settings.fields,
   phases: [],
   state: rules.state,

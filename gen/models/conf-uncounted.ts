@@ -101,7 +101,7 @@ export const Uncounted: Machine<UncountedConfig, UncountedState, { hears: Regula
   kind: 'machine',
   name: 'Uncounted',
   module: 'models/conf-uncounted',
-  hash: 'd468b0915302f425f793be8256c51ca7c0972aeb1fed37ec2fff6383e6ed222a',
+  hash: '9a271021cff2691e1c9895683ccafacad8ea718c82c68ad5fe4a39ae2bad3dc3',
   config: settings.fields,
   phases: [],
   state: rules.state,

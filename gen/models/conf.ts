@@ -130,7 +130,7 @@ export const Formed: Machine<FormedConfig, FormedState> = {
   kind: 'monitor',
   name: 'Formed',
   module: 'models/conf',
-  hash: 'f60c7689e6d655992d51dd61c04e713aa00d6a82342ad027c3026749076e69ad',
+  hash: '1c08a66cb5166d8ca0b962be6fb7e93c0331c2baaca38b0cc7b4e55d8f0532df',
   config: settings.fields,
   phases: [],
   state: rules.state,

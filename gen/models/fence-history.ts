@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'models/fence-history',
-  hash: '666e666708e75e6271d41c0f46bede160d47ca4c30dedc4d1abb1392f62de834',
+  hash: 'ff92cba398f6b5a5d33539895b222525c7ae7a97183e267827a2a6fee16479f0',
   config: settings.fields,
   phases: [],
   state: rules.state,

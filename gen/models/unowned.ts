@@ -140,7 +140,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'models/unowned',
-  hash: '569b273a08bdfce5b19ee60cc44bf4a44608680d0161c0b5187e77bc5266786e',
+  hash: '6302f3ba36fbaa62bf0298bf1fbfe112cf1552bcf2831d27d1b225e26daee8f9',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -179,7 +179,7 @@ export const Attendant: Machine<AttendantConfig, AttendantState, {
   kind: 'machine',
   name: 'Attendant',
   module: 'models/views',
-  hash: '7f47dd8d20fde93c898ebfe8c8367f7f57470b9ef0d0da720e7e63a8482a7756',
+  hash: 'a5a8ee22eaaa1e306cffc12f27b1ef2030644e7a5b7b4553e61703fc2b0b2fe7',
   config: settings.fields,
   phases: [],
   state: rules.state,

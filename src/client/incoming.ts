@@ -1,4 +1,5 @@
 import type { Frame } from '../formats/control-frames.ts'
+import { groupText } from '../formats/group-name.ts'
 import type { Delivery } from './events.ts'
 
 /** Reads deliveries. The body is a copy: whoever gets it may do with it what they like, and it keeps nothing else alive. */
@@ -17,7 +18,7 @@ export function createDeliveryReader(): (frame: Frame) => Delivery {
 
   function groupIn(bytes: Buffer, from: number, to: number): string {
     if (!same(known.bytes, bytes, from, to))
-      known = { bytes: copyOf(bytes, from, to), group: bytes.toString('utf8', from, to) }
+      known = { bytes: copyOf(bytes, from, to), group: groupText(bytes.subarray(from, to)) }
     return known.group
   }
 

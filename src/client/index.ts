@@ -17,7 +17,7 @@ export interface GroupOptions {
 /** A connection to a node, in one group at a time. When it closes, its process leaves the group (`procdown`). */
 export interface GroupClient {
   /**
-   * Asks to be in a group: a name of 1 to 127 bytes. Resolves when the node has taken the request; this process is a member from
+   * Asks to be in a group: a name of 1 to 128 bytes. Resolves when the node has taken the request; this process is a member from
    * the first `configuration` on that has it. Waits while the same process is still on its way out. Rejects with `Exist`
    * when it is in a group already, or when the same process is in this one.
    */

@@ -1,15 +1,18 @@
-import { readFileSync } from 'node:fs'
-import { availableParallelism, loadavg } from 'node:os'
-import { connectGroup } from '../../../src/client/index.ts'
-import { cpgClient } from '../../lab/group-clients.ts'
-import { MusterMember, type RealMember } from '../../lab/members.ts'
-import { missingHere } from '../../lab/namespaces.ts'
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { availableParallelism, loadavg, tmpdir } from 'node:os'
+import path from 'node:path'
+import { createInterface } from 'node:readline'
+import type { MusterMember, RealMember } from '../../lab/members.ts'
+import { beside, missingHere } from '../../lab/namespaces.ts'
 import { encrypted, type KnetSetup, plain, Ring, sayTransport } from '../../lab/ring.ts'
+import { compiled, hexOf } from '../corosync-ipc/cpg-probe.ts'
 
 /**
  * `npm run bench:ring`: three nodes on this machine, Muster and corosync in turn: deliveries a second at each node, and what the three
- * daemons use of the CPU for one; and how long after a kill -9 the others are a ring without the one that died. All clients are
- * local processes; corosync's speak libcpg. Arguments choose parts and transports: `npm run bench:ring -- deliveries knet`.
+ * daemons use of the CPU for one; and how long after a kill -9 the others are a ring without the one that died. Both have
+ * the same C client of libcpg. Arguments choose parts and transports: `npm run bench:ring -- deliveries knet`.
  */
 const sizes = [
   { bytes: 64, messages: 100_000 },
@@ -26,57 +29,32 @@ const nodes = [1, 2, 3]
 const warmUps = 4
 const turns = 5
 const longest = 120_000
-/** A client has so many messages on their way to its node at most: as many as the library puts into one request. */
-const together = 256
+const pings = 2_000
 
-/** A client that sends and counts. */
+/** cpg-probe, which answers `receive` and `ping` with one line. */
 interface Counter {
-  readonly count: (messages: number) => Promise<void>
-  readonly burst: (messages: number, bytes: number) => void
-  readonly close: () => Promise<void>
+  readonly tell: (step: string) => void
+  readonly ask: (step: string) => Promise<string>
+  readonly close: () => Promise<unknown>
 }
 
-function realCounter(pid: number): Counter {
-  let counted: () => void = () => undefined
-  const { command, close } = cpgClient(pid, 'bench', text => {
-    if (text.includes('"counted"')) counted()
-  })
+function counterBeside(pid: number, probe: string): Counter {
+  const child = spawn('nsenter', beside(pid, probe, hexOf('bench')), { stdio: ['pipe', 'pipe', 'inherit'] })
+  const lines = createInterface(child.stdout)[Symbol.asyncIterator]()
+  const ended = once(child, 'exit')
+  const tell = (step: string): void => void child.stdin.write(`${step}\n`)
   return {
-    count: messages =>
-      new Promise(resolve => {
-        counted = resolve
-        command(`count ${messages}`)
-      }),
-    burst: (messages, bytes) => command(`burst ${messages} ${bytes}`),
-    close,
-  }
-}
-
-async function musterCounter(socket: string): Promise<Counter> {
-  let left = 0
-  let counted: () => void = () => undefined
-  const client = await connectGroup({
-    socket,
-    onEvent: ({ event }) => {
-      if (event === 'deliver' && --left === 0) counted()
+    tell,
+    ask: async step => {
+      tell(step)
+      const { value = 'it has exited' } = await lines.next()
+      if (!/^(received|round trip) /.test(value)) throw new Error(`cpg-probe: ${value}`)
+      return value
     },
-  })
-  await client.join('bench')
-  return {
-    count: messages =>
-      new Promise(resolve => {
-        left = messages
-        counted = resolve
-      }),
-    burst: async (messages, bytes) => {
-      const body = Buffer.alloc(bytes, 'x')
-      let unsent = messages
-      const keepSending = async () => {
-        while (unsent-- > 0) await client.send(body)
-      }
-      await Promise.all(Array.from({ length: together }, keepSending))
+    close: () => {
+      child.kill('SIGKILL')
+      return ended
     },
-    close: client.close,
   }
 }
 
@@ -100,24 +78,27 @@ type Load = Record<'senders' | 'messages' | 'bytes', number>
 
 async function withRing<T>(kind: Kind, knet: KnetSetup | undefined, use: (one: Contender) => Promise<T>): Promise<T> {
   // The timeouts of links follow that of the token, and have to outlast a busy processor.
-  const ring = new Ring(kind === 'corosync' ? nodes : [], kind === 'muster' ? nodes : [], { knet, token: 3000 })
+  const options = { knet, token: 3000, corosyncIpc: true }
+  const ring = new Ring(kind === 'corosync' ? nodes : [], kind === 'muster' ? nodes : [], options)
+  const folder = mkdtempSync(path.join(tmpdir(), 'muster-bench-'))
   const counters: Counter[] = []
   try {
     for (const node of nodes) ring.of(node).start()
     const wrong = await ring.settled()
     if (wrong.length > 0) throw new Error(wrong.join('; '))
     const pids = nodes.map(node => (ring.of(node) as RealMember | MusterMember).pid())
-    for (const node of nodes) {
-      const member = ring.of(node)
-      counters.push(
-        member instanceof MusterMember ? await musterCounter(member.socket()) : realCounter(pids[node - 1] as number),
-      )
-    }
-    await new Promise(resolve => setTimeout(resolve, 1500))
+    const probe = compiled('cpg-probe', 'cpg', folder)
+    counters.push(...pids.map(pid => counterBeside(pid, probe)))
+    for (const one of counters) one.tell(`members:${nodes.length}`)
+    await Promise.all(counters.map(one => one.ask('receive:0')))
     return await use({ kind, counters, pids })
   } finally {
     for (const one of counters) await one.close()
+    // A killed daemon would leave its buffers in /dev/shm.
+    for (const node of nodes) ring.of(node).signal('SIGTERM')
+    for (const node of nodes) await ring.of(node).gone()
     await ring.close()
+    rmSync(folder, { recursive: true })
   }
 }
 
@@ -139,7 +120,20 @@ async function measure(both: readonly Contender[], knet: KnetSetup | undefined):
       )
     }
   }
+  rates.set('round trip, 64 bytes, us', await roundTrips(both))
   return rates
+}
+
+/** The median of each, from a node that is not the representative, while the other two receive. */
+async function roundTrips(both: readonly Contender[]): Promise<number[]> {
+  const medians = both.map((): number[] => [])
+  for (let turn = 0; turn <= turns; turn++)
+    for (const [i, { counters }] of both.entries()) {
+      const said = counters[1]?.ask(`ping:${pings}:64`)
+      await Promise.all(counters.map(one => one.ask(`receive:${pings}`)))
+      if (turn > 0) medians[i]?.push(Number((await said)?.split(' ')[2]))
+    }
+  return medians.map(all => all.sort((a, b) => a - b)[turns >> 1] as number)
 }
 
 /** The median run of each, or one that failed. A shared machine is a third faster in one minute than in the next. */
@@ -157,10 +151,10 @@ type Run = Awaited<ReturnType<typeof timed>>
 async function timed({ kind, counters, pids }: Contender, { senders, messages, bytes }: Load) {
   const each = Math.floor(messages / senders)
   const total = each * senders
-  const all = Promise.all(counters.map(one => one.count(total)))
   await new Promise(resolve => setTimeout(resolve, 300))
   const [began, cpu] = [performance.now(), used(pids)]
-  for (const one of counters.slice(0, senders)) one.burst(each, bytes)
+  for (const one of counters.slice(0, senders)) one.tell(`send:${each}:${bytes}`)
+  const all = Promise.all(counters.map(one => one.ask(`receive:${total}`)))
   const done = await Promise.race([all, new Promise<'late'>(resolve => setTimeout(resolve, longest, 'late').unref())])
   const rate = done === 'late' ? Number.NaN : Math.round((1000 * total) / (performance.now() - began))
   return { kind, rate, costs: used(pids).map((now, i) => (((now - (cpu[i] as number)) / total) * 1e6).toFixed(0)) }
@@ -238,7 +232,7 @@ const parts = { deliveries, failover }
 const wanted = process.argv.slice(2)
 const known = Object.keys({ ...parts, ...transports })
 const unknown = wanted.find(name => !known.includes(name))
-const missing = missingHere()
+const missing = missingHere('gcc')
 if (unknown !== undefined) {
   process.stderr.write(`there is no part or transport ${unknown}: ${known.join(', ')}\n`)
   process.exitCode = 2

@@ -3,6 +3,7 @@ import type { Context, NodeId } from '../../core/machine.ts'
 import type { Node, Stack } from '../../core/stack.ts'
 import { List, mapOf, rec, setOf, type Value } from '../../core/value.ts'
 import type { CorosyncConf, QuorumConf } from '../../formats/corosync-conf.ts'
+import { groupBytes } from '../../formats/group-name.ts'
 import { latin1 } from '../../formats/totem/payload.ts'
 import { provideServices } from '../../specs/externs/services.ts'
 import { overhead } from '../ring/envelope-bytes.ts'
@@ -76,7 +77,7 @@ export function machineConfigs(
       expectedVotesTracking: quorum.expectedVotesTracking,
       promises,
     },
-    Views: { group: views ? latin1(Buffer.from(views.group)) : null, underWay: 2 ** 20 },
+    Views: { group: views ? latin1(groupBytes(views.group) as Buffer) : null, underWay: 2 ** 20 },
     // Half of a pair may have quorum alone; no process is there before a client comes.
     ViewFilter: { enabled: views !== undefined, participants, present: false, uniqueQuorum: !quorum.twoNode },
   }

@@ -46,6 +46,8 @@ export function converse(socket: Socket, number: number, { answer, gone }: Serve
   let way = inLines(inbox, write)
   let framed = false
   let slow = false
+  /** Of the largest message since all was read: one alone may be longer than the limits. */
+  let largest = 0
   let busy = false
   /** Nothing more is said or heard: it was dropped, or what it says has no end. */
   let over = false
@@ -60,7 +62,7 @@ export function converse(socket: Socket, number: number, { answer, gone }: Serve
   function open(): boolean {
     if (over || socket.writableEnded || socket.destroyed) return false
     const waiting = socket.writableLength + way.waiting()
-    if (waiting > 4 * slowAt) {
+    if (waiting - largest > 4 * slowAt) {
       hangUp({ event: 'dropped', waiting })
       // What waits for it is thrown away when it does not read it soon.
       setTimeout(() => socket.destroy(), patience).unref()
@@ -68,7 +70,7 @@ export function converse(socket: Socket, number: number, { answer, gone }: Serve
     }
     // What one turn of the loop says leaves in one write: a packet of the ring may hold a hundred messages.
     if (way.waiting() === 0) setImmediate(flush)
-    if (waiting > slowAt && !slow) {
+    if (waiting - largest > slowAt && !slow) {
       slow = true
       way.text(JSON.stringify({ event: 'slow', waiting }))
     }
@@ -83,8 +85,11 @@ export function converse(socket: Socket, number: number, { answer, gone }: Serve
 
   function deliver(delivery: DeliveryParts, line: () => string): void {
     if (!open()) return
+    const before = socket.writableLength + way.waiting()
     way.deliver(delivery, line)
     if (way.waiting() > longestWrite) flush()
+    const added = socket.writableLength + way.waiting() - before
+    if (added > slowAt) largest = Math.max(largest, added)
   }
 
   function flush(): void {
@@ -153,6 +158,7 @@ export function converse(socket: Socket, number: number, { answer, gone }: Serve
   })
   socket.on('drain', () => {
     slow = false
+    largest = 0
     if (busy) return
     socket.resume()
     work()

@@ -1,7 +1,8 @@
 import type { Named, NodeId } from '../../core/machine.ts'
 import { maker, type Rec, rec } from '../../core/value.ts'
 import type { DeliveryParts } from '../../formats/control-frames.ts'
-import { bytesOfLatin1, latin1 } from '../../formats/totem/payload.ts'
+import { groupBytes, groupText } from '../../formats/group-name.ts'
+import { latin1 } from '../../formats/totem/payload.ts'
 import type { Json } from '../../trace/values.ts'
 import { ringName } from '../ring/ring-name.ts'
 import { handed, type Said } from './handed.ts'
@@ -116,7 +117,7 @@ export function createGroups({ hear, tell, deliver }: GroupPorts): Groups {
 function signalOf(client: number, request: Exclude<GroupRequest, { readonly do: 'send' }>): Named {
   switch (request.do) {
     case 'join':
-      return rec({ kind: 'CpgJoin', client, group: latin1(Buffer.from(request.group)), pid: request.pid })
+      return rec({ kind: 'CpgJoin', client, group: latin1(groupBytes(request.group) as Buffer), pid: request.pid })
     case 'leave':
       return rec({ kind: 'CpgLeave', client })
   }
@@ -142,7 +143,6 @@ function changeOf({ node, pid, reason }: Change): Json {
   return { node, pid, reason: reasons[reason] ?? reason }
 }
 
-/** A client is told of its own group only, whose name it gave as text. */
 function nameOf(group: string): string {
-  return Buffer.from(bytesOfLatin1(group)).toString('utf8')
+  return groupText(Buffer.from(group, 'latin1'))
 }

@@ -1,5 +1,6 @@
 import type { NodeId } from '../../core/machine.ts'
 import { type Frame, frameKind } from '../../formats/control-frames.ts'
+import { groupBytes, longestGroup } from '../../formats/group-name.ts'
 import type { RingId } from '../../formats/totem/bytes.ts'
 import { longestViewGroup, viewPrefix } from '../../specs/externs/view-messages.ts'
 import { firstError, placeOf } from '../../trace/json-place.ts'
@@ -110,8 +111,6 @@ export interface BadRequest {
   readonly offset: number
 }
 
-/** Room for the end of a name in corosync's array of 128 bytes. */
-const longestGroup = 127
 /** Generations and ring sequences count up by ones and fours; a claim beyond is malice, and sums would not be exact. */
 const mostClaimed = 2 ** 40
 /** As many votes as corosync-quorumtool takes. */
@@ -254,10 +253,9 @@ function readJoin({ group, pid }: Record<string, unknown>, bad: Bad): Request | 
 
 /** What is wrong with the name of a group, if anything. */
 export function wrongGroup(group: unknown, longest: number): string | undefined {
-  if (typeof group !== 'string' || group.length === 0 || Buffer.byteLength(group) > longest)
-    return `"group" must be a name of 1 to ${longest} bytes`
-  // A lone surrogate has no bytes of its own; corosync ends names at a NUL.
-  return /\p{Surrogate}|\0/u.test(group) ? '"group" contains an invalid character' : undefined
+  const bytes = typeof group === 'string' && group.length <= longest ? groupBytes(group) : Buffer.alloc(0)
+  if (!bytes) return '"group" contains an invalid character'
+  return bytes.length === 0 || bytes.length > longest ? `"group" must be a name of 1 to ${longest} bytes` : undefined
 }
 
 function readSend(verb: 'send' | 'view-send', { bodies }: Record<string, unknown>, bad: Bad): Request | BadRequest {

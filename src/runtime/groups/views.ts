@@ -1,6 +1,7 @@
 import type { Named, NodeId } from '../../core/machine.ts'
 import type { Node, NodeStep } from '../../core/stack.ts'
 import { rec } from '../../core/value.ts'
+import { groupBytes } from '../../formats/group-name.ts'
 import { latin1 } from '../../formats/totem/payload.ts'
 import type { Json } from '../../trace/values.ts'
 import { ringName } from '../ring/ring-name.ts'
@@ -104,7 +105,7 @@ function signalOf(client: number, request: Exclude<ViewRequest, { readonly do: '
         generation: remembers.generation,
       }
       return rec({
-        ...{ kind: 'ViewJoin', client, group: latin1(Buffer.from(request.group)) },
+        ...{ kind: 'ViewJoin', client, group: latin1(groupBytes(request.group) as Buffer) },
         view: view ? rec(view) : null,
       })
     }

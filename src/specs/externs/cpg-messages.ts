@@ -13,10 +13,7 @@ type Any = Rec & Record<string, any>
 /** Nobody reads who sent a multicast of CPG from here: the ring says it. */
 const source = { nodeid: 0, conn: 0n }
 
-/**
- * A payload of process groups (`spec/types.mu`) as corosync's message. Throws `TypeError` for a payload that is none;
- * fragments are only read.
- */
+/** A payload of process groups (`spec/types.mu`) as corosync's message. Throws `TypeError` for a payload that is none. */
 export function cpgMessage(payload: Any): ServiceMessage {
   const { kind, group, pid } = payload
   switch (kind) {
@@ -34,6 +31,10 @@ export function cpgMessage(payload: Any): ServiceMessage {
       }
     case 'GroupMcast':
       return { kind: 'CpgMcast', group, pid, source, data: bytesOfLatin1(payload.body) }
+    case 'GroupFragmentOf': {
+      const [msglen, type] = [payload.whole, places.indexOf(payload.place)]
+      return { kind: 'CpgPartialMcast', group, msglen, pid, type, source, data: bytesOfLatin1(payload.body) }
+    }
     default:
       throw new TypeError(`there is no ${kind} on the wire`)
   }

@@ -1,5 +1,165 @@
-import type { IpcContext, Library } from '../library.ts'
+import type { CpgAnswer, CpgConfchg, CpgDeliver, CpgState, CpgTotemConfchg } from '../../../../gen/cpg.ts'
+import type { Named } from '../../../core/machine.ts'
+import { List, maker, type Rec, rec } from '../../../core/value.ts'
+import type { Connection, IpcContext, Library, Session } from '../library.ts'
+import { type CsError, message, type Request } from '../wire.ts'
+import { assemblers } from './assembly.ts'
+import { listingRequests } from './listing.ts'
+import { confchgEvent, createDeliveryWriter, groupAt, mostMembers, requests, responses, ringEvent } from './messages.ts'
+import { createOutbox } from './outbox.ts'
 
-export function cpgLibrary(_context: IpcContext): Library {
-  return { name: 'cpg', open: () => ({ requests: {} }) }
+interface Member {
+  readonly connection: Connection
+  /** The ring event that follows its own join, which libcpg's CPG_MODEL_V1_DELIVER_INITIAL_TOTEM_CONF asks for. */
+  skipsRing: boolean
+}
+
+/** The groups of Muster's own controllers, parents and views. A client of `uidgid` must not speak for them. */
+const reservedPrefix = 'muster-'
+
+const mcast = maker<Rec & Named & Readonly<Record<string, string | number>>>('kind', 'client', 'body', 'size')
+
+/** libcpg, on the signals of `spec/cpg.mu`. */
+export function cpgLibrary({ host, daemon }: IpcContext): Library {
+  const machine = host.node.stack.machines.findIndex(one => one.name === 'Cpg')
+  const state = () => host.state()[machine] as unknown as CpgState
+  const members = new Map<number, Member>()
+  /** Outboxes that wait for room in the ring's queue, longest first. */
+  const blocked = new Set<() => void>()
+  const [newAssembler, write] = [assemblers(), createDeliveryWriter()]
+  let answer: CsError = 'Ok'
+  let [seen, due]: [unknown, boolean] = [undefined, false]
+
+  function ask(signal: Named): CsError {
+    answer = 'Ok'
+    return host.hear(signal) ? answer : 'NotSupported'
+  }
+
+  function open(connection: Connection): Session {
+    const { client } = connection
+    const member: Member = { connection, skipsRing: false }
+    const [outbox, assembler] = [createOutbox(ask), newAssembler()]
+    members.set(client, member)
+
+    function flush(): void {
+      const done = outbox.drain()
+      if (done) blocked.delete(flush)
+      else blocked.add(flush)
+      seen = state()
+      connection.pause(!done)
+    }
+
+    /** Behind the multicasts before it. */
+    function inTurn(response: number, signal: Named): Promise<Buffer> {
+      return new Promise(resolve => outbox.push(signal, said => resolve(message(response, said))))
+    }
+
+    function join(request: Request): Buffer {
+      const [group, pid, flags] = [groupAt(request, 16), request.u32(152), request.u32(160)]
+      if (group.startsWith(reservedPrefix)) return message(responses.join, 'Access')
+      if ([...state().processes].filter(one => one.group === group).length >= mostMembers)
+        return message(responses.join, 'NoSpace')
+      if (!state().clients.has(client)) member.skipsRing = (flags & 1) === 0
+      return message(
+        responses.join,
+        blocked.has(flush) ? 'TryAgain' : ask(rec({ kind: 'CpgJoin', client, group, pid })),
+      )
+    }
+
+    function send(request: Request): undefined {
+      const size = request.u32(32)
+      outbox.push(mcast({ kind: 'CpgMcast', client, body: request.latin1(40, size), size }), refused)
+    }
+
+    /** As in corosync, a multicast outside of a group is dropped. */
+    function refused(said: CsError): void {
+      if (said !== 'Ok' && said !== 'NotExist') connection.disconnect(`its multicast was refused: ${said}`)
+    }
+
+    function sendFragment(request: Request): Buffer | Promise<Buffer> {
+      const whole = assembler.take(request)
+      if (typeof whole !== 'object') return message(responses.partialSend, whole ?? 'Ok')
+      const fragments = new List(whole.map(body => rec({ body, size: body.length })))
+      return inTurn(responses.partialSend, rec({ kind: 'CpgMcastFragments', client, fragments }))
+    }
+
+    return {
+      requests: {
+        [requests.join]: join,
+        [requests.leave]: () => inTurn(responses.leave, rec({ kind: 'CpgLeave', client })),
+        [requests.mcast]: send,
+        [requests.partialMcast]: sendFragment,
+        [requests.localGet]: () => message(responses.localGet, 'Ok', 32, { 24: host.node.self }),
+        [requests.finalize]: () => {
+          members.delete(client)
+          return message(responses.finalize, 'Ok')
+        },
+        ...listingRequests(() => state().processes),
+      },
+      flush,
+      closed: () => {
+        members.delete(client)
+        assembler.discard()
+        outbox.push(rec({ kind: 'CpgFinalize', client }))
+        flush()
+      },
+    }
+  }
+
+  function delivered(delivery: CpgDeliver): void {
+    const { items } = delivery.clients
+    // Those of the control socket are positive.
+    if ((items[0] as number) > 0) return
+    write(delivery, event => {
+      for (const client of items) members.get(client)?.connection.event(event)
+    })
+  }
+
+  function changed(change: CpgConfchg): void {
+    const longest = Math.max(change.members.size, change.left.size, change.joined.size)
+    for (const client of change.clients) {
+      const connection = members.get(client)?.connection
+      if (longest > mostMembers) connection?.disconnect(`its group has ${longest} members; libcpg takes ${mostMembers}`)
+      else connection?.event(confchgEvent(change))
+    }
+  }
+
+  function ringChanged({ clients, ring, members: nodes }: CpgTotemConfchg): void {
+    for (const client of clients) {
+      const member = members.get(client)
+      if (!member) continue
+      if (nodes.size > mostMembers) member.connection.disconnect(`libcpg takes a ring of ${mostMembers} nodes`)
+      else if (!member.skipsRing) member.connection.event(ringEvent(ring, nodes.items))
+      member.skipsRing = false
+    }
+  }
+
+  /** On a satellite. libcpg has no event for a gap. */
+  function missed(): void {
+    for (const [client, { connection }] of members)
+      if (state().clients.has(client)) connection.disconnect('messages of its group were lost')
+  }
+
+  const hearing: Readonly<Record<string, (signal: never) => void>> = {
+    CpgAnswer: ({ result }: CpgAnswer) => {
+      answer = result
+    },
+    CpgDeliver: delivered,
+    CpgConfchg: changed,
+    CpgTotemConfchg: ringChanged,
+    Missed: missed,
+  }
+  return {
+    name: 'cpg',
+    open,
+    hears: kind => hearing[kind] as ((signal: Named) => void) | undefined,
+    observe: step => {
+      if (blocked.size === 0 || due || step.state[machine] === seen) return
+      due = true
+      daemon.system.clock.soon(() => {
+        due = false
+        for (const flush of [...blocked]) flush()
+      })
+    },
+  }
 }
