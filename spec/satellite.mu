@@ -11,7 +11,7 @@
 
 use types: Ring, GroupPid, Payload, SyncDone, Multicast, Deliver, Transitional, Regular
 use sync: Turn, Activate
-use votequorum: QuorumChanged
+use votequorum: QuorumChanged, RingQuorum
 
 /// A place in the order of what the nodes of a ring were told, counted from its installation. What a node was told after it had
 /// lost members others may have been told differently: `part` is the least of those who were told the same.
@@ -53,6 +53,8 @@ signal Lost(peer: Node)
 signal Attached(parent: Node, bond: Place)
 /// It has none: what it knows is of the past, and it has no part in a quorate partition.
 signal Detached
+/// Quorum, for clients. Only a quorate parent claims a satellite or sends it a ring, so no message of its own is needed.
+signal QuorumForwarded(verdict: RingQuorum)
 /// It has heard all that was for it up to this place.
 signal Reached(place: Place)
 /// What was said between the last delivery and this place is missing, for good.
@@ -77,7 +79,8 @@ machine Satellite {
   state {
     parent: Node? = None
     last: Place? = None
-    /// The members of the ring, as they were told last.
+    /// The ring and its members, as they were told last.
+    latest: Ring = Ring(rep: self, seq: 0)
     members: set<Node> = {}
     /// Processes of this satellite that are in groups.
     own: set<GroupPid> = {}
@@ -91,6 +94,8 @@ machine Satellite {
   on Hello(bond: theirs) from peer {
     if earlier(bond, theirs) {
       bond := theirs
+      // On a later ring it waits for the roster.
+      if parent == None and theirs.ring == latest { forward(true) }
       parent := Some(peer)
       become Bound
       send Welcome(bond: theirs, life: life, last: last, own: own) to peer
@@ -116,7 +121,12 @@ machine Satellite {
     parent := None
     become Alone
     emit Detached
+    forward(false)
   }
+
+  routine forward(
+    quorate: bool
+  ) { emit QuorumForwarded(verdict: RingQuorum(ring: latest, members: members, quorate: quorate)) }
 
   // ---------------------------------------------------------------- what is said here
 
@@ -175,10 +185,12 @@ machine Satellite {
       }
     }
     emit Transitional(ring, members: members & all)
+    latest := ring
     members := all
     emit Regular(ring, members: all)
     for n, theirs in processes { emit Deliver(payload: JoinList(theirs), from: n) }
     emit Activate(service: 2)
+    forward(true)
     emit SyncDone(ring)
     for saying in owed { say(saying) }
   }

@@ -26,6 +26,11 @@ type Promises = Manual | Corosync31
 type Standing = { votes: int, expected: int, flags: set<Flag>, member: bool }
 type NodeState = Member | Dead | Departing
 
+/// Quorum with the ring on which it was decided.
+type RingQuorum = { ring: Ring, members: set<Node>, quorate: bool }
+type VoteCount = { total: int, quorum: int, expected: int, highestExpected: int }
+type Conclusion = { verdict: RingQuorum, votes: VoteCount }
+
 type Request = SetExpected | SetVotes | ReadConfig | Register | Unregister | Rename | Poll | AllowMasterWins
 /// As cs_error_t of libvotequorum names them.
 type Answer = Ok | InvalidParameter | Access | NotExist | NameNotFound | Exists | TryAgain | WrongRing
@@ -34,6 +39,13 @@ type Answer = Ok | InvalidParameter | Access | NotExist | NameNotFound | Exists 
 
 /// The verdict: told after each sync, and when it changes between two.
 signal QuorumChanged(quorate: bool, members: set<Node>, total: int, quorum: int, expected: int)
+/// What clients are shown: at each new ring, at each verdict, and in answer to `GetQuorum`. While a ring is synchronised it is
+/// still the previous ring with its verdict.
+signal QuorumReported(verdict: RingQuorum)
+signal GetQuorum
+/// Also in answer: the votes on that ring, and every node that was ever heard of. `undecided`: the ring that is being
+/// synchronised, which is never quorate.
+signal VotesReported(votes: VoteCount, nodes: map<Node, NodeState>, undecided: RingQuorum?)
 /// What the quorum device is told of a new ring; its polls carry the ring.
 signal NodeListChanged(ring: Ring, members: set<Node>)
 signal ExpectedVotesChanged(expected: int)
@@ -66,6 +78,8 @@ signal NoInfo(node: Node)
 /// votequorum_setexpected(3) and votequorum_setvotes(3).
 signal SetExpectedVotes(expected: int)
 signal SetNodeVotes(node: Node, votes: int)
+/// The same for node 0, the quorum device.
+signal SetDeviceVotes(votes: int)
 /// quorum.cancel_wait_for_all.
 signal CancelWaitForAll
 /// The configuration was read again (corosync-cfgtool -R), here as on every node.
@@ -191,6 +205,8 @@ machine Votequorum {
     /// Between the installation of a ring and its activation.
     syncing: bool = false
     heard: set<Node> = {}
+    /// Meanwhile, how the last active ring ended.
+    concluded: Conclusion? = None
     /// Of the quorum device. A reload may forbid it to operate.
     deviceVotes: int = votesOfDevice(given()) ?? 0
     deviceName: text? = None
@@ -350,7 +366,15 @@ machine Votequorum {
 
   routine announce() {
     emit QuorumChanged(quorate, members: current, total: total(), quorum: quorum, expected: mine().expected)
+    emit QuorumReported(verdict: reported().verdict)
   }
+
+  fn reported(): Conclusion =
+    concluded
+      ?? Conclusion(
+        verdict: RingQuorum(ring: ring, members: current, quorate: quorate and current != {}),
+        votes: VoteCount(total: total(), quorum: quorum, expected: mine().expected, highestExpected: highestExpected())
+      )
 
   // ---------------------------------------------------------------- a new ring
 
@@ -364,6 +388,7 @@ machine Votequorum {
 
   /// A ring is installed: who went no longer counts, and everybody tells everybody what it brings.
   on Regular(ring: installed, members: view) {
+    concluded := Some(reported())
     syncing := true
     heard := {}
     let gone = current - view
@@ -383,6 +408,7 @@ machine Votequorum {
     current := view
     ring := installed
     awaited := false
+    emit QuorumReported(verdict: reported().verdict)
     if registered() and DeviceAlive in mine().flags { awaitDevice() }
     if config.speaking == AtOnce { introduce() }
   }
@@ -425,6 +451,7 @@ machine Votequorum {
   routine activate() {
     recount(false, false)
     syncing := false
+    concluded := None
     announce()
   }
   /// Without services a ring is active when all have been heard.
@@ -531,14 +558,27 @@ machine Votequorum {
     when heardOf(node) else "no such node was ever a member"
     let before = (get(known, node) ?? departed[node]).votes
     setVotes(node, votes)
-    let needed = majority(highestExpected(), true)
-    let fits = votes >= 0 and needed >= total() div 2 and needed <= total()
+    let fits = votes >= 0 and inReach()
     emit Answered(request: SetVotes, answer: if fits then Ok else InvalidParameter)
     if not fits { setVotes(node, before) }
     when fits else "so many, or so few, that quorum would be out of reach"
     emit Multicast(payload: Reconfigure(about: Some(node), change: NodeVotes(votes)))
   }
 
+  on SetDeviceVotes(votes) {
+    let before = deviceVotes
+    deviceVotes := votes
+    let fits = votes >= 0 and inReach()
+    emit Answered(request: SetVotes, answer: if fits then Ok else InvalidParameter)
+    if not fits { deviceVotes := before }
+    when fits else "so many, or so few, that quorum would be out of reach"
+    emit Multicast(payload: Reconfigure(about: None, change: NodeVotes(votes)))
+  }
+
+  fn inReach(): bool {
+    let needed = majority(highestExpected(), true)
+    return needed >= total() div 2 and needed <= total()
+  }
   fn heardOf(node: Node): bool = node in keys(known) or node in keys(departed)
   routine setVotes(node: Node, votes: int) {
     if node in keys(known) { known[node].votes := votes } else { departed[node].votes := votes }
@@ -729,6 +769,14 @@ machine Votequorum {
 
   // ---------------------------------------------------------------- for quorumtool
 
+  on GetQuorum {
+    emit QuorumReported(verdict: reported().verdict)
+    emit VotesReported(
+      votes: reported().votes,
+      nodes: { n: stateOf(n, s) for n, s in departed + known },
+      undecided: if syncing then Some(RingQuorum(ring: ring, members: current, quorate: false)) else None
+    )
+  }
   on GetInfo(about) {
     let node = about ?? self
     if heardOf(node) {
@@ -737,13 +785,17 @@ machine Votequorum {
       emit NoInfo(node: node)
     }
   }
+  fn stateOf(
+    node: Node,
+    s: Standing
+  ): NodeState = if s.member then Member else if Leaving in s.flags and node in current then Departing else Dead
   routine inform(
     node: Node,
     s: Standing
   ) {
     emit Info(
       node: node,
-      state: if s.member then Member else if Leaving in s.flags and node in current then Departing else Dead,
+      state: stateOf(node, s),
       votes: s.votes,
       expected: s.expected,
       highestExpected: highestExpected(),

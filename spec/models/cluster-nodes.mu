@@ -9,8 +9,9 @@ use policy/cib: Cib, Outcome
 use models/cluster-cibs: cluster
 use promises: ChangesKept
 use models/cluster-evidence: RecordedActivity, RecordedFencing
+use quorum-laws: QuorumOfItsRing
 use models/evs: RingIds
-use models/satellite: Bonds
+use models/satellite: Bonds, Forwarded
 
 /// What runs on a node, by what it knows of itself, and may run only once. The source of a live migration is stopped after the
 /// target has taken over, so only `RecordedActivity` checks a resource that can migrate.
@@ -54,7 +55,7 @@ model Resources3 {
     links datagram
     crashes <= 1
   }
-  monitors RingIds, RecordedActivity, RecordedFencing, ChangesKept
+  monitors RingIds, QuorumOfItsRing, RecordedActivity, RecordedFencing, ChangesKept
   /// What may run once runs on one node, and elsewhere only once that one is fenced.
   always runsOnce:
     no a, b in members:
@@ -86,5 +87,7 @@ model ResourcesBeyond of Resources3 {
     Controller { initial: cluster(true, [1_000, 2_000]) }
   }
   nodes satellites: 2 of CorosyncSatellite { Cpg { enabled: true } }
-  monitors RingIds, RecordedActivity, RecordedFencing, ChangesKept, Bonds
+  monitors RingIds, QuorumOfItsRing, RecordedActivity, RecordedFencing, ChangesKept, Bonds, Forwarded
+  /// A satellite without a parent is not quorate.
+  always isolated: forall s in satellites: s.id in keys(Forwarded.quorate) implies s.Satellite.phase == Bound
 }

@@ -7,6 +7,7 @@ use totempg: Totempg
 use sync: Sync
 use cpg: Cpg, CpgJoin, CpgLeave, CpgMcast, CpgFinalize, CpgAnswer, CpgConfchg, CpgDeliver
 use votequorum: Votequorum, QuorumChanged
+use quorum-laws: QuorumOfItsRing
 use models/ring: FlowRules
 use models/evs: RingIds
 use models/primary: PrimaryComponents
@@ -183,7 +184,7 @@ model Clusters of FlowRules {
     operator Quit at any node <= 4
     operator Vanish at any node <= 4
   }
-  monitors RingIds, Calls, Verdicts, PrimaryComponents, Calm
+  monitors RingIds, Calls, Verdicts, QuorumOfItsRing, PrimaryComponents, Calm
 }
 
 /// Nobody dies and nobody leaves: whoever is told that a client left is told that its node is away.

@@ -1,6 +1,7 @@
 /// Whole nodes: votequorum over the membership protocol.
 
 use corosync: Corosync
+use quorum-laws: QuorumOfItsRing
 use models/ring: RingRules
 use models/evs: RingIds
 use models/view-filter: Synchrony, StampOrder, SameVerdict
@@ -14,7 +15,7 @@ model Three of RingRules {
     timers early <= 0
   }
   /// The last three of a group with views, which runs have and the models here have not.
-  monitors RingIds, Synchrony, StampOrder, SameVerdict
+  monitors QuorumOfItsRing, RingIds, Synchrony, StampOrder, SameVerdict
   within rings: forall n in nodes: n.heardSeq <= 5
   within hops: forall n in nodes: n.myHop <= 20
   /// Applies to installed views whose members have exchanged nodeinfo: before that a node may still have the quorum state of its
@@ -34,7 +35,7 @@ model Pair2 of RingRules {
     links datagram
     partitions <= 1
   }
-  monitors RingIds, Synchrony, StampOrder, SameVerdict
+  monitors QuorumOfItsRing, RingIds, Synchrony, StampOrder, SameVerdict
 }
 
 /// Two whole nodes without faults, whose messages keep their order on the way: they form a ring, synchronise, and act
@@ -44,7 +45,7 @@ model Two of Three {
     Evs { peers: nodes, seqnoUnchanged: 0 },
     Votequorum { votes: { n: 1 for n in nodes }, speaking: Synchronised }
   }
-  monitors RingIds
+  monitors QuorumOfItsRing, RingIds
   world {
     links stream
     crashes <= 0

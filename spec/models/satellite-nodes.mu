@@ -2,8 +2,9 @@
 
 use satellite-nodes: CorosyncParent, CorosyncSatellite
 use satellite: Whose
+use quorum-laws: QuorumOfItsRing
 use models/evs: RingIds
-use models/satellite: Bonds
+use models/satellite: Bonds, Forwarded
 
 model Beyond32 {
   nodes parents: 3 of CorosyncParent {
@@ -16,7 +17,9 @@ model Beyond32 {
     links datagram
     crashes <= 1
   }
-  monitors RingIds, Bonds
+  monitors RingIds, QuorumOfItsRing, Bonds, Forwarded
+  /// A satellite without a parent is not quorate.
+  always isolated: forall s in satellites: s.id in keys(Forwarded.quorate) implies s.Satellite.phase == Bound
   /// At the same sequence number all parents have the same state.
   always agreed:
     forall a, b in parents:

@@ -2,8 +2,8 @@
 /// order for those who are in it.
 
 use types: Ring, Payload, SyncDone, Multicast, Deliver, Transitional, Regular
-use votequorum: QuorumChanged
-use satellite: Satellite, Parent, Place, Whose, Word, Tell, Told, Lost, Attached, Reached, Missed
+use votequorum: QuorumChanged, RingQuorum
+use satellite: Satellite, Parent, Place, Whose, Word, Tell, Told, Lost, Attached, Reached, Missed, QuorumForwarded
 
 /// What parents say to each other, and what processes on them say.
 type Load = Words(word: Word) | Plain(payload: Payload)
@@ -123,6 +123,19 @@ monitor Bonds {
   on crash at node { reached := reached - { node } }
 }
 
+/// What each satellite that is quorate shows its clients.
+monitor Forwarded {
+  state {
+    quorate: map<Node, RingQuorum> = {}
+  }
+  on QuorumForwarded(
+    verdict
+  ) at node {
+    quorate := if verdict.quorate then quorate + { node: verdict } else quorate - { node }
+  }
+  on crash at node { quorate := quorate - { node } }
+}
+
 fn comesLater(old: Place?, new: Place): bool = match old {
   None => true
   Some(o) => o.ring.seq < new.ring.seq or o.ring == new.ring and o.index < new.index
@@ -189,7 +202,7 @@ model SatelliteRules {
     operator Speak at { 4 } <= 1
     timers early <= 0
   }
-  monitors Bonds, Beyond, Whole
+  monitors Bonds, Forwarded, Beyond, Whole
   begins adopted: forall p in parents: forall s in satellites: s.phase == Bound and s.last is Some(_)
   within ring: forall o in order: o.up
   /// At the same sequence number all parents have the same state.
@@ -208,6 +221,14 @@ model SatelliteRules {
   always quorate: forall p in parents: p.phase == Acting and p.sessions != {} implies size(p.Parent.members) >= 2
   /// A satellite retains each message that it sent until it is delivered back.
   always kept: forall s in satellites: size(s.owed) + size(own(s.id, get(Beyond.heard, s.id) ?? [])) >= s.count
+  /// A satellite without a parent is not quorate.
+  always isolated: forall s in satellites: s.id in keys(Forwarded.quorate) implies s.phase == Bound
+  /// A satellite is quorate only with a ring that had quorum.
+  always ofQuorateRing: forall _, verdict in Forwarded.quorate: size(verdict.members) >= 2
+  /// A satellite that has a parent and knows the parent's ring is quorate.
+  always regains:
+    forall s in satellites:
+      s.up and s.phase == Bound and s.latest == s.bond.ring implies s.id in keys(Forwarded.quorate)
   sometimes moved: exists s in satellites: s.parent == Some(3) and s.last is Some(_)
 }
 
@@ -250,7 +271,7 @@ model SatellitesAdopted of Satellites32 {
     operator Speak at { 4 } <= 0
   }
   fair weak deliver
-  always eventually adopted: forall s in satellites: s.up implies s.phase == Bound
+  always eventually adopted: forall s in satellites: s.up implies s.phase == Bound and s.id in keys(Forwarded.quorate)
   expect holds, distinct 6_712
 }
 
@@ -267,7 +288,7 @@ model SatellitesForget of Satellites32 {
     operator Speak at { 4 } <= 2
     operator Part(alone in { 1, 2 }) at order <= 1
   }
-  monitors Bonds, Beyond
+  monitors Bonds, Forwarded, Beyond
   sometimes told: Beyond.missing != {}
   expect holds, distinct 345_882
 }
@@ -281,7 +302,7 @@ model SatellitesHear of SatellitesPart {
     operator Speak at { 2 } <= 2
     operator Part(alone in { 1, 3 }) at order <= 2
   }
-  monitors Bonds, Beyond
+  monitors Bonds, Forwarded, Beyond
   sometimes moved: exists s in satellites: s.parent == Some(2) and s.last is Some(_)
   expect holds, distinct 5_271_989
 }
@@ -292,7 +313,7 @@ model SatellitesTwice of SatellitesPart {
     operator Speak at { 4 } <= 0
     operator Part(alone in { 1, 3 }) at order <= 2
   }
-  monitors Bonds, Beyond
+  monitors Bonds, Forwarded, Beyond
   expect holds, distinct 96_792
 }
 
@@ -305,6 +326,6 @@ model SatellitesStorm of SatelliteRules {
     operator Speak at satellites <= 3
     operator Part(alone in { 1, 2, 3 }) at order <= 2
   }
-  monitors Bonds, Beyond
+  monitors Bonds, Forwarded, Beyond
   within ring: forall p in parents: forall o in order: o.up and connected(p, o)
 }

@@ -6,8 +6,10 @@
 /// a master (byMaster in models/votequorum-options). VQ6 covers: no fewer votes are expected than are here. VQ7 onlyNews: between
 /// the installation of a ring and its activation nobody is told anything. VQ8 onlyMembers: who is not here does not count.
 /// VQ9 castOnThisRing: in models/votequorum-options. VQ10 continuous: consecutive quorate views have a member in common.
+/// VQ11 decidedOnItsRing: no ring is shown with the quorum of the ring before.
 
 use votequorum: QuorumChanged, NodeListChanged
+use quorum-laws: QuorumOfItsRing
 use models/conf: Conf, Voting, Formed, Uniqueness
 
 fn membersOf(n: Voting): set<Node> = { id for id, s in n.known where s.member }
@@ -61,7 +63,7 @@ monitor Continuity {
 model Kept of Conf {
   nodes 3 of Voting { votes: { n: 1 for n in nodes } }
   world { partitions <= 1  crashes <= 1 }
-  monitors Formed, Steady, Announced, Continuity
+  monitors Formed, Steady, Announced, Continuity, QuorumOfItsRing
   always enough: forall n in alive: n.quorate and not n.syncing implies n.quorum <= votesHere(n)
   always covers: forall n in alive: not n.syncing implies votesHere(n) <= expectedBy(n)
   always onlyMembers: forall n in alive: membersOf(n) subset n.current + { n.id }

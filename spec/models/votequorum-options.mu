@@ -15,6 +15,7 @@ use votequorum: Votequorum,
   SetMasterWins,
   QuorumChanged,
   Answered
+use quorum-laws: QuorumOfItsRing
 use models/conf: Conf, Uniqueness, Voting, Formed
 
 /// Nodes that boot, stop and boot again in a whole network.
@@ -298,6 +299,7 @@ model Device2 of Uniqueness {
       "q"
     }, castsVote in { true, false }, ring in { Ring(rep: 1, seq: 0), Ring(rep: 2, seq: 0) }) at any node
   }
+  monitors Formed, QuorumOfItsRing
   /// The device votes for one partition at a time, so only one is quorate.
   always oneQuorate:
     no a, b in alive:

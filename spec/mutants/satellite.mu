@@ -1,7 +1,7 @@
 /// Faults of satellites and their parents.
 
 use satellite: Satellite, Parent
-use models/satellite: Satellites32, SatellitesPart, SatellitesForget, SatellitesTwice
+use models/satellite: Satellites32, SatellitesCut, SatellitesReboot, SatellitesPart, SatellitesForget, SatellitesTwice
 
 /// A claim that was overtaken has the satellite all the same.
 mutant TakesOldClaims of Satellite on SatellitesTwice {
@@ -48,4 +48,22 @@ mutant ClaimsAtOnce of Parent on SatellitesTwice {
 mutant HidesGaps of Parent on SatellitesForget {
   change `last => snapshot(satellite, last is Some(_))` to `last => snapshot(satellite, false)`
   caught by unbroken
+}
+
+/// A satellite that has lost its parent stays quorate.
+mutant QuorateAlone of Satellite on SatellitesPart {
+  change `forward(false)` to ``
+  caught by isolated
+}
+
+/// A satellite that is adopted again on the same ring waits for a roster that never comes.
+mutant QuorumOnlyByRoster of Satellite on SatellitesCut {
+  change `if parent == None and theirs.ring == latest { forward(true) }` to ``
+  caught by regains
+}
+
+/// A claim alone makes a satellite quorate, with whatever ring it knew.
+mutant QuorumByClaim of Satellite on SatellitesReboot {
+  change `parent == None and theirs.ring == latest` to `parent == None`
+  caught by ofQuorateRing
 }

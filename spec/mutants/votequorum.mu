@@ -10,6 +10,7 @@ use models/votequorum-options: ReloadWaits,
   Evens,
   TooFew,
   Device2,
+  DeviceTwice,
   ReloadFails,
   MasterWins,
   PairTieBreaker,
@@ -40,6 +41,19 @@ mutant TheGoneStillVote of Votequorum on Majority3 {
 mutant DoesNotWait of Votequorum on WaitsForAll {
   change `when total() == mine().expected else "waiting for all cluster members"` to ``
   caught by everybodyFirst
+}
+
+/// Muster once showed a new ring at once, with the verdict on the ring before.
+mutant ShowsOldQuorumOnNewRing of Votequorum on Kept {
+  change `Some(reported())` to `Some(reported() with { verdict: reported().verdict with { ring: installed, members: view } })`
+  caught by decidedOnItsRing
+}
+
+/// A ring that is interrupted before its verdict passes on the quorum that it inherited.
+mutant ShowsQuorumOfInterruptedRing of Votequorum on DeviceTwice {
+  change `concluded := Some(reported())` to `concluded := None
+    concluded := Some(reported())`
+  caught by decidedOnItsRing
 }
 
 // ---------------------------------------------------------------- faults that corosync once had, each named by its repair

@@ -46,6 +46,7 @@ export function printOwner(status: TicketStatus): string {
 }
 
 function nodeRows(status: Status): (readonly [string, string | number])[] {
+  const next = status.synchronising
   const yes = (value: boolean | undefined) => (value === undefined ? 'unknown' : value ? 'yes' : 'no')
   return [
     ['node', `${status.node} (up ${(status.uptime / 1000).toFixed(1)} s, process start ${status.incarnation + 1})`],
@@ -53,6 +54,7 @@ function nodeRows(status: Status): (readonly [string, string | number])[] {
     ['ring', status.ring ?? 'none'],
     ['members', status.members?.join(' ') ?? 'none'],
     ['quorate', yes(status.quorate)],
+    ...(next ? [['synchronising', `ring ${next.ring} with ${next.members.join(' ')}`] as const] : []),
     ['expected votes', status.expectedVotes ?? 'unknown'],
     ['total votes', status.totalVotes ?? 'unknown'],
     ['quorum', status.quorum ?? 'unknown'],

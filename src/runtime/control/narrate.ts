@@ -1,7 +1,7 @@
 import type { NodeId } from '../../core/machine.ts'
 import type { Node, NodeState } from '../../core/stack.ts'
 import type { Listener } from '../groups/listeners.ts'
-import { quorumInfo } from '../groups/quorum-info.ts'
+import { quorumReport } from '../groups/quorum-info.ts'
 import { sayViewEvent, type ViewEvent } from '../groups/view-names.ts'
 import { type ViewStatus, viewStatus } from '../groups/view-status.ts'
 import { ringName } from '../ring/ring-name.ts'
@@ -16,6 +16,8 @@ export interface Status {
   readonly ring?: string
   readonly members?: readonly NodeId[]
   readonly quorate?: boolean
+  /** A later ring, on which quorum is not decided yet. */
+  readonly synchronising?: { readonly ring: string; readonly members: readonly NodeId[] }
   readonly expectedVotes?: number
   readonly quorum?: number
   readonly totalVotes?: number
@@ -67,7 +69,7 @@ export function narrator(node: Node, say: (remark: Remark) => void): Narrator {
     'Transitional',
     'Activate',
     // For the quorum device and for whoever asked.
-    ...['NodeListChanged', 'Answered', 'Info', 'NoInfo'],
+    ...['NodeListChanged', 'QuorumReported', 'Answered', 'Info', 'NoInfo'],
     // What runs is told when it has ended.
     ...['Run', 'Shoot', 'Survey', 'Deferred', 'PeersAre', 'Answer', 'Released'],
     // The resource service logs these in full, or they are for monitors.
@@ -119,18 +121,26 @@ export function narrator(node: Node, say: (remark: Remark) => void): Narrator {
       return {
         ...(phase !== undefined && { phase }),
         ...(regular && { ring: ringName(regular.ring), members: [...regular.members] }),
-        ...(quorum && votesNow(node, state)),
+        ...(regular && votesNow(node, state)),
         ...(views && { views }),
       }
     },
   }
 }
 
-/** The verdict may be old news while the numbers behind it change. */
+/** With the ring that they belong to, which may be the one before the latest. */
 function votesNow(node: Node, state: NodeState): Partial<Status> {
-  const info = quorumInfo(node, state)
-  if (!info) return {}
-  return { quorate: info.quorate, expectedVotes: info.expected, quorum: info.quorum, totalVotes: info.total }
+  const report = quorumReport(node, state)
+  if (!report) return {}
+  const { verdict, undecided } = report
+  const { expected, quorum, total } = report.votes
+  const named = ({ ring, members }: Regular) => ({ ring: ringName(ring), members: [...members] })
+  // Before the first verdict there is no earlier ring.
+  if (verdict.members.size === 0) return { quorate: false }
+  return {
+    ...{ ...named(verdict), quorate: verdict.quorate, ...(undecided && { synchronising: named(undecided) }) },
+    ...{ expectedVotes: expected, quorum, totalVotes: total },
+  }
 }
 
 /** `TokenLostInCommit` as `token lost in commit`. */

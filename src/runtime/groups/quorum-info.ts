@@ -1,6 +1,8 @@
+import type { NodeState as MemberState, QuorumReported, VotesReported } from '../../../gen/votequorum.ts'
 import type { Named, NodeId } from '../../core/machine.ts'
 import { type Node, type NodeState, nodeStep } from '../../core/stack.ts'
 import { rec, type SortedSet } from '../../core/value.ts'
+import { ringName } from '../ring/ring-name.ts'
 
 /** What corosync-quorumtool(8) shows of a node, under names of our own. */
 export interface QuorumStatus {
@@ -9,6 +11,8 @@ export interface QuorumStatus {
   /** As corosync writes it: representative and sequence, both in hexadecimal; absent before the first ring. */
   readonly ring?: string
   readonly quorate: boolean
+  /** Quorum on this ring is not decided yet. */
+  readonly undecided?: true
   readonly expectedVotes: number
   readonly highestExpected: number
   readonly totalVotes: number
@@ -32,6 +36,7 @@ export interface QuorumMember {
 
 /** The answer to `GetInfo` of `spec/votequorum.mu`. */
 export interface QuorumInfo {
+  readonly state: MemberState
   readonly quorate: boolean
   readonly votes: number
   readonly expected: number
@@ -50,32 +55,54 @@ export interface QuorumInfo {
 
 /** votequorum_getinfo(3), asked of a state: of a node, or of the node itself. `undefined`: nobody knows such a node. */
 export function quorumInfo(node: Node, state: NodeState, about: NodeId | null = null): QuorumInfo | undefined {
-  const asked = nodeStep(node, state, { kind: 'signal', signal: rec({ kind: 'GetInfo', about }) })
-  const said = asked.effects.flatMap(({ effect }): Named[] => (effect.kind === 'emit' ? [effect.signal] : []))
-  return said.find(signal => signal.kind === 'Info') as unknown as QuorumInfo | undefined
+  return answersTo(node, state, rec({ kind: 'GetInfo', about })).find(signal => signal.kind === 'Info') as
+    | QuorumInfo
+    | undefined
 }
+
+export type QuorumReport = Pick<QuorumReported, 'verdict'> & Pick<VotesReported, 'votes' | 'nodes' | 'undecided'>
+
+/**
+ * Quorum together with the ring on which it was decided: the source for whatever shows both. `undefined` when no machine of the
+ * stack counts votes.
+ */
+export function quorumReport(node: Node, state: NodeState): QuorumReport | undefined {
+  const answers = answersTo(node, state, rec({ kind: 'GetQuorum' }))
+  return answers.length > 0 ? Object.assign({}, ...answers) : undefined
+}
+
+function answersTo(node: Node, state: NodeState, signal: Named): Named[] {
+  const { effects } = nodeStep(node, state, { kind: 'signal', signal })
+  return effects.flatMap(({ effect }) => (effect.kind === 'emit' ? [effect.signal] : []))
+}
+
+/** Which ring is shown while a new one is synchronised: the last with a verdict, or the new one without quorum. */
+export type ShownRing = 'decided' | 'newest'
 
 /** `undefined` when no machine of the stack counts votes. */
 export function quorumStatus(
   node: Node,
   state: NodeState,
-  view: { readonly ring?: string; readonly members?: readonly NodeId[] },
+  shown: ShownRing | object,
   nameOf: (node: NodeId) => string,
 ): QuorumStatus | undefined {
-  const info = quorumInfo(node, state)
-  if (!info) return undefined
-  const infos = (view.members ?? []).map(id => ({ id, info: quorumInfo(node, state, id) }))
+  const [report, info] = [quorumReport(node, state), quorumInfo(node, state)]
+  if (!report || !info) return undefined
+  const undecided = shown === 'newest' ? report.undecided : null
+  const [verdict, votes] = undecided ? [undecided, info] : [report.verdict, report.votes]
+  const infos = [...verdict.members].map(id => ({ id, info: quorumInfo(node, state, id) }))
   const device = infos.find(one => one.info?.flags.has('DeviceRegistered'))?.info
   return {
     node: node.self,
     provider: 'corosync_votequorum',
-    ...(view.ring !== undefined && { ring: view.ring }),
-    quorate: info.quorate,
-    expectedVotes: info.expected,
-    highestExpected: info.highestExpected,
-    totalVotes: info.total,
-    quorum: info.quorum,
-    flags: flagsOf(info),
+    ...(infos.length > 0 && { ring: ringName(verdict.ring) }),
+    quorate: verdict.quorate,
+    ...(undecided && { undecided: true }),
+    expectedVotes: votes.expected,
+    highestExpected: votes.highestExpected,
+    totalVotes: votes.total,
+    quorum: votes.quorum,
+    flags: flagsOf({ ...info, quorate: verdict.quorate }),
     members: infos.map(({ id, info }) => memberOf(id, nameOf(id), info)),
     ...(device && { device: { name: device.deviceName ?? '', votes: device.deviceVotes } }),
   }

@@ -4,7 +4,7 @@ import { rec } from '../../core/value.ts'
 import type { Json } from '../../trace/values.ts'
 import type { Clock } from '../host/clock.ts'
 import type { Listener } from './listeners.ts'
-import type { QuorumStatus } from './quorum-info.ts'
+import type { QuorumStatus, ShownRing } from './quorum-info.ts'
 import { refusalOf } from './refusal.ts'
 import type { QuorumRequest } from './request.ts'
 
@@ -16,6 +16,8 @@ export interface Quorum extends Listener {
   readonly ask: (client: number, request: QuorumRequest) => Json | Promise<Json>
   /** The signal's answer, as the machine gives it within the step. */
   readonly command: (signal: Named) => QuorumAnswer
+  /** A promise when the registration has to come back from the ring. */
+  readonly register: (name: string) => QuorumAnswer | Promise<QuorumAnswer>
   /** The client's connection is gone. */
   readonly gone: (client: number) => void
   /** Of a step, all but its signals. */
@@ -36,7 +38,7 @@ export interface QuorumPorts {
   /** One line for a client, without its newline. */
   readonly tell: (client: number, line: string) => void
   /** How the node is now; `undefined` when it counts no votes. */
-  readonly status: () => QuorumStatus | undefined
+  readonly status: (shown: ShownRing) => QuorumStatus | undefined
 }
 
 interface Answered {
@@ -46,7 +48,7 @@ interface Answered {
 
 const noVotequorum = { error: 'this node does not run votequorum' }
 
-export function createQuorum({ node, clock, hear, tell, status }: QuorumPorts): Quorum {
+export function createQuorum({ node, clock, hear, tell, status: statusOf }: QuorumPorts): Quorum {
   const { self, stack } = node
   const machine = stack.machines.findIndex(one => one.name === 'Votequorum')
   /** What the step that is under way has said to whoever asked. */
@@ -57,6 +59,9 @@ export function createQuorum({ node, clock, hear, tell, status }: QuorumPorts): 
   const watching = new Map<number, string>()
   let seen: unknown
   let due = false
+  /** A device on the control socket learns only from `quorum` and `watch` which ring to poll on, and the verdict waits for it. */
+  let ownDevice = false
+  const status = () => statusOf(ownDevice ? 'newest' : 'decided')
 
   /** What the machine says to a signal in the step that takes it; `undefined` when it says nothing. */
   function give(signal: Named): QuorumAnswer | undefined {
@@ -106,9 +111,13 @@ export function createQuorum({ node, clock, hear, tell, status }: QuorumPorts): 
       case 'watch':
         return watch(client)
       case 'device-register':
+        ownDevice = true
         return register(request.name)
-      default:
-        return command(signalOf(self, request))
+      default: {
+        const answer = command(signalOf(self, request))
+        if (request.do === 'device-unregister' && 'result' in answer && answer.result === 'Ok') ownDevice = false
+        return answer
+      }
     }
   }
 
@@ -129,6 +138,7 @@ export function createQuorum({ node, clock, hear, tell, status }: QuorumPorts): 
   return {
     ask: (client, request) => ask(client, request) as Json | Promise<Json>,
     command,
+    register,
     hears: kind => (kind === 'Answered' ? note : undefined),
     gone: client => void watching.delete(client),
     observe: step => {

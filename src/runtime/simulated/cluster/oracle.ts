@@ -11,9 +11,9 @@ import { type Machine, type Site, violate, type World } from './world.ts'
 
 type Activity = ActiveOnceState['active']
 
-export const monitors = ['ActiveOnce', 'GrantsApart', 'ChangesKept', 'FencedIsOff', 'FreshScores']
+export const monitors = ['ActiveOnce', 'GrantsApart', 'ChangesKept', 'FencedIsOff', 'FreshScores', 'QuorumOfItsRing']
 
-/** Feeds the monitors of `spec/promises.mu` with what happens on the machines. */
+/** Feeds the monitors of `spec/promises.mu` and `spec/quorum-laws.mu` with what happens on the machines. */
 export interface Oracle {
   /** `text` describes the violation, should there be one. */
   readonly tell: (signal: Named, text: () => string) => void
