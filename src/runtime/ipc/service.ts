@@ -16,11 +16,12 @@ const { EACCES, EMFILE } = constants.errno
 
 /** Serves corosync's client libraries from this daemon. Rejects without koffi or libqb, and beside another server. */
 export async function serveCorosyncIpc(context: IpcContext): Promise<void> {
-  const { host, daemon } = context
+  const { host, daemon, ring } = context
   const qb = await loadLibqb()
   const connections = createConnections(daemon.system.clock, daemon.log)
   const cmap = cmapLibrary(context)
-  const libraries = [cmap, cfgLibrary(context), cpgLibrary(context), quorumLibrary(context), votequorumLibrary(context)]
+  const libraries = [cmap, cfgLibrary(context), cpgLibrary(context), quorumLibrary()]
+  if (ring) libraries.push(votequorumLibrary(host, ring.quorum))
 
   function admit(uid: number, gid: number): number {
     const allowed = uid === 0 || gid === 0 || cmap.allows(uid, gid)

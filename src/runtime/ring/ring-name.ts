@@ -5,6 +5,10 @@ export function ringName({ rep, seq }: RingId): string {
   return `${rep.toString(16)}.${seq.toString(16)}`
 }
 
+export function sameRing(one: RingId, other: RingId): boolean {
+  return one.rep === other.rep && one.seq === other.seq
+}
+
 /** `1a.2c`; `undefined` when it names no ring. */
 export function readRing(text: string): RingId | undefined {
   const [, rep, seq] = /^([0-9a-f]+)\.([0-9a-f]+)$/.exec(text) ?? []

@@ -1,0 +1,41 @@
+import type { Named } from '../../../core/machine.ts'
+import { rec } from '../../../core/value.ts'
+import type { Request } from '../wire.ts'
+
+/** VOTEQUORUM_QDEVICE_MAX_NAME_LEN, with the NUL. */
+const nameSize = 255
+/** As on the control socket, and as many as corosync-quorumtool takes. */
+const mostVotes = 0x7fff_ffff
+
+/** By request id, the signal of `spec/votequorum.mu` that a request stands for; `undefined` for an invalid parameter. */
+export const commands: Readonly<Record<number, (request: Request) => Named | undefined>> = {
+  1: function setExpected(request) {
+    const expected = request.u32(16)
+    return expected <= mostVotes ? rec({ kind: 'SetExpectedVotes', expected }) : undefined
+  },
+  2: function setVotes(request) {
+    const [votes, node] = [request.u32(16), request.u32(20)]
+    if (votes > mostVotes) return undefined
+    return node === 0 ? rec({ kind: 'SetDeviceVotes', votes }) : rec({ kind: 'SetNodeVotes', node, votes })
+  },
+  6: function unregister(request) {
+    return rec({ kind: 'UnregisterDevice', name: deviceName(request) })
+  },
+  7: function rename(request) {
+    return rec({ kind: 'RenameDevice', old: deviceName(request), new: deviceName(request, 16 + nameSize) })
+  },
+  8: function poll(request) {
+    const [rep, seq] = [request.u32(280), Number(request.u64(288))]
+    // What can name no ring stands for one that is never installed, so that the machine gives its usual refusal.
+    const ring = rec(rep > 0 && Number.isSafeInteger(seq) ? { rep, seq } : { rep: 1, seq: -1 })
+    return rec({ kind: 'PollDevice', name: deviceName(request), castsVote: request.u32(272) !== 0, ring })
+  },
+  9: function masterWins(request) {
+    return rec({ kind: 'SetMasterWins', name: deviceName(request), allowed: request.u32(272) !== 0 })
+  },
+}
+
+/** The last byte of the field is taken for the NUL, whatever it is. */
+export function deviceName(request: Request, at = 16): string {
+  return request.text(at, nameSize).slice(0, nameSize - 1)
+}
