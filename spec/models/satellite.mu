@@ -247,7 +247,7 @@ model SatellitesPart of Satellites32 {
   always oneBond:
     forall a, b in parents:
       forall s, mine in a.sessions: a.id != b.id and s in keys(b.sessions) implies b.sessions[s].bond != mine.bond
-  expect holds, distinct 12_772
+  expect holds, distinct 13_385
 }
 
 /// A connection breaks.

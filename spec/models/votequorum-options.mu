@@ -314,7 +314,7 @@ model Device2 of Uniqueness {
   always enough: forall n in alive: n.quorate and not n.syncing implies n.quorum <= 2
   sometimes alone: exists n in alive: n.quorate and n.current == { n.id } and not n.syncing
   sometimes waitsForIt: exists n in alive: n.syncing
-  expect holds, distinct 1_579
+  expect holds, distinct 2_049
 }
 /// A device that votes for two partitions makes both act.
 model DeviceTwice of Device2 {
@@ -347,7 +347,7 @@ model MasterWins of Device2 {
         implies a.quorate == b.quorate
   always enough: true
   sometimes alone: exists n in alive: n.quorate and not n.syncing
-  expect holds, distinct 3_348
+  expect holds, distinct 4_693
 }
 
 /// What comes from the network may be from anybody.
