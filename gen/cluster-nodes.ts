@@ -242,7 +242,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster-nodes',
-  hash: 'cc1eaf74ad6dd717030ca80c1b5ef50f4512edb4a90b2b40bf8189db3827d9a9',
+  hash: '52ae1451a48226366096e91675d4691953e0913a12f1b6e654133f528106e585',
   config: settings.fields,
   phases: [],
   state: rules.state,

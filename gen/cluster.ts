@@ -2879,7 +2879,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster',
-  hash: '6ca4e8568a3335f023b5b6d514396cba2b0f2c5a71755dbc9942a77f71392641',
+  hash: '252b8c3da60b65f10b280b57ea85ebbc62aab902ff682e91c919ed0d9ef843a3',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

@@ -997,7 +997,7 @@ export const Cpg: Machine<CpgConfig, CpgState, {
   kind: 'machine',
   name: 'Cpg',
   module: 'cpg',
-  hash: 'ab2163ea7d6fcf9f256b1fbacf457fd40647d9e5484d804d03b5dbfec54a90fc',
+  hash: 'f8391961534e1848115297e57fff8b43bf512cbd850bbd2d7bb80d42ed85fae1',
   config: settings.fields,
   phases: [],
   state: rules.state,

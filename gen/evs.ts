@@ -1867,7 +1867,7 @@ export const Evs: Machine<EvsConfig, EvsState, {
   kind: 'machine',
   name: 'Evs',
   module: 'evs',
-  hash: '7fa4c31a47db83ccb84d0a2abaf9e3944f33c31f0a49e5a07a23e41039c42206',
+  hash: '556935da2a859ee08d0fdcb09fa0b0a8707d4a78b05bad4f064b93c0c7c167dd',
   config: settings.fields,
   phases: ['Gather', 'Commit', 'Recovery', 'Operational'],
   state: rules.state,

@@ -4,6 +4,7 @@ import type { AnyMachine } from '../src/core/machine.ts'
 
 /** Every machine and monitor of the specs, by name. Its module is loaded when it is asked for. */
 export const machines: Readonly<Record<string, () => Promise<AnyMachine>>> = {
+  Cfg: () => import('./cfg.ts').then(one => one.Cfg),
   ControllerWords: () => import('./cluster-nodes.ts').then(one => one.ControllerWords),
   Controller: () => import('./cluster.ts').then(one => one.Controller),
   Attributes: () => import('./cluster/attributes.ts').then(one => one.Attributes),
@@ -26,6 +27,7 @@ export const machines: Readonly<Record<string, () => Promise<AnyMachine>>> = {
   Rekeying: () => import('./knet.ts').then(one => one.Rekeying),
   LogLaws: () => import('./log-laws.ts').then(one => one.LogLaws),
   AttributeCalls: () => import('./models/attributes.ts').then(one => one.AttributeCalls),
+  CfgClients: () => import('./models/cfg.ts').then(one => one.CfgClients),
   Writer: () => import('./models/cluster-edits.ts').then(one => one.Writer),
   RecordedActivity: () => import('./models/cluster-evidence.ts').then(one => one.RecordedActivity),
   RecordedFencing: () => import('./models/cluster-evidence.ts').then(one => one.RecordedFencing),

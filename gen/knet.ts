@@ -15,8 +15,11 @@ import {
   has,
   includes,
   intersect,
+  keepPairs,
   keysOf,
+  mapValues,
   negate,
+  pairs,
   put,
   size,
   sortBy,
@@ -122,54 +125,57 @@ export type SendPong = Rec & { readonly kind: 'SendPong'; readonly path: Path; r
 /** spec/knet.mu:31 */
 export type GotPong = Rec & { readonly kind: 'GotPong'; readonly path: Path; readonly stamp: number }
 
-/** spec/knet.mu:33 */
+/** Down: the host has configured other peers, links or options. (spec/knet.mu:34) */
+export type Relinked = Rec & { readonly kind: 'Relinked' }
+
+/** spec/knet.mu:35 */
 export type LinkUp = Rec & { readonly kind: 'LinkUp'; readonly path: Path }
 
-/** spec/knet.mu:34 */
+/** spec/knet.mu:36 */
 export type LinkDown = Rec & { readonly kind: 'LinkDown'; readonly path: Path }
 
-/** Out: the peer counts anew, and fragments that it sent before belong to nothing. (spec/knet.mu:36) */
+/** Out: the peer counts anew, and fragments that it sent before belong to nothing. (spec/knet.mu:38) */
 export type Renumbered = Rec & { readonly kind: 'Renumbered'; readonly peer: NodeId }
 
 /**
  * Numbers that did not come, both ends included. Most never will: a sender has one counter for all its peers.
- * (spec/knet.mu:41)
+ * (spec/knet.mu:43)
  */
 export type Gap = Rec & { readonly low: number; readonly high: number }
 
 /**
  * Everything up to `newest` came, but for the gaps. These numbers do not wrap; those on the wire do.
- * (spec/knet.mu:43)
+ * (spec/knet.mu:45)
  */
 export type Seen = Rec & { readonly newest: number; readonly gaps: List<Gap> }
 
 /**
  * Only a pong with a stamp above `answered` counts. `misses`: how often the wait for one has run out since the last.
- * (spec/knet.mu:70)
+ * (spec/knet.mu:72)
  */
 export type Health = Rec & { readonly pongs: number; readonly answered: number; readonly misses: number }
 
-/** What the latest ping of a peer said. (spec/knet.mu:73) */
+/** What the latest ping of a peer said. (spec/knet.mu:75) */
 export type Heartbeat = Rec & { readonly stamp: number; readonly seq: number }
 
-/** `bytes`: of the whole IP packet. (spec/knet.mu:267) */
+/** `bytes`: of the whole IP packet. (spec/knet.mu:279) */
 export type SendProbe = Rec & { readonly kind: 'SendProbe'; readonly path: Path; readonly bytes: number }
 
-/** spec/knet.mu:268 */
+/** spec/knet.mu:280 */
 export type GotProbe = Rec & { readonly kind: 'GotProbe'; readonly path: Path; readonly bytes: number }
 
-/** spec/knet.mu:269 */
+/** spec/knet.mu:281 */
 export type SendProbeReply = Rec & { readonly kind: 'SendProbeReply'; readonly path: Path; readonly bytes: number }
 
-/** spec/knet.mu:270 */
+/** spec/knet.mu:282 */
 export type GotProbeReply = Rec & { readonly kind: 'GotProbeReply'; readonly path: Path; readonly bytes: number }
 
-/** Out: a search has ended with another size than it began with. (spec/knet.mu:272) */
+/** Out: a search has ended with another size than it began with. (spec/knet.mu:284) */
 export type MtuChanged = Rec & { readonly kind: 'MtuChanged'; readonly path: Path; readonly bytes: number }
 
 /**
  * `good` gets through, `bad` does not, `trying` is under way; `before` was the MTU when the search began.
- * (spec/knet.mu:275)
+ * (spec/knet.mu:287)
  */
 export type Search = Rec & {
   readonly good: number
@@ -180,17 +186,17 @@ export type Search = Rec & {
 
 /**
  * Down: the host has read another key, cipher or hash. Each such generation has the next number; the first is 0.
- * (spec/knet.mu:339)
+ * (spec/knet.mu:351)
  */
 export type KeyLoaded = Rec & { readonly kind: 'KeyLoaded' }
 
-/** Down: corosync says over the ring that every member has read it. (spec/knet.mu:341) */
+/** Down: corosync says over the ring that every member has read it. (spec/knet.mu:353) */
 export type KeyActivated = Rec & { readonly kind: 'KeyActivated' }
 
-/** Up: a peer's frame opened with this generation. (spec/knet.mu:343) */
+/** Up: a peer's frame opened with this generation. (spec/knet.mu:355) */
 export type KeyUsed = Rec & { readonly kind: 'KeyUsed'; readonly peer: NodeId; readonly generation: number }
 
-/** Out: from now on only the newest generation opens anything. (spec/knet.mu:345) */
+/** Out: from now on only the newest generation opens anything. (spec/knet.mu:357) */
 export type KeysRetired = Rec & { readonly kind: 'KeysRetired' }
 
 export const PathShape: RecordShape = {
@@ -303,6 +309,8 @@ export const GotPongShape: RecordShape = {
   tag: true,
   fields: [{ name: 'path', shape: PathShape }, { name: 'stamp', shape: { kind: 'int' } }],
 }
+
+export const RelinkedShape: RecordShape = { kind: 'record', name: 'Relinked', tag: true, fields: [] }
 
 export const LinkUpShape: RecordShape = {
   kind: 'record',
@@ -445,45 +453,45 @@ const KeysRetired$ = maker<KeysRetired>('kind')
 /** A message that is overtaken by more gaps than these is taken for a duplicate. */
 export const mostGaps: number = 64
 
-/** How far `seq` is ahead of `base` on a circle of `numbers`; negative when it is behind. (spec/knet.mu:49) */
+/** How far `seq` is ahead of `base` on a circle of `numbers`; negative when it is behind. (spec/knet.mu:51) */
 export function ahead(seq: number, base: number, numbers: number): number {
   return int(
-    mod(int(int(seq - base, '49:53') + div(numbers, 2, '49:66'), '49:53'), numbers, '49:52') - div(numbers, 2, '49:95'),
-    '49:52',
+    mod(int(int(seq - base, '51:53') + div(numbers, 2, '51:66'), '51:53'), numbers, '51:52') - div(numbers, 2, '51:95'),
+    '51:52',
   )
 }
 
-/** spec/knet.mu:51 */
+/** spec/knet.mu:53 */
 export function isNew(seen: Seen, n: number): boolean {
   return n > seen.newest || seen.gaps.items.some(gap => gap.low <= n && n <= gap.high)
 }
 
-/** spec/knet.mu:53 */
+/** spec/knet.mu:55 */
 export function latest(gaps: List<Gap>): List<Gap> {
-  return size(gaps) > int(2 * mostGaps, '53:57') ? drop(gaps, int(size(gaps) - mostGaps, '53:86')) : gaps
+  return size(gaps) > int(2 * mostGaps, '55:57') ? drop(gaps, int(size(gaps) - mostGaps, '55:86')) : gaps
 }
 
-/** The sender has got as far as `n`, and none of these came. (spec/knet.mu:56) */
+/** The sender has got as far as `n`, and none of these came. (spec/knet.mu:58) */
 export function skipped(seen: Seen, n: number): Seen {
-  return Seen$({ newest: n, gaps: latest(append(seen.gaps, Gap$({ low: int(seen.newest + 1, '56:91'), high: n }))) })
+  return Seen$({ newest: n, gaps: latest(append(seen.gaps, Gap$({ low: int(seen.newest + 1, '58:91'), high: n }))) })
 }
 
-/** After a number that is new. (spec/knet.mu:59) */
+/** After a number that is new. (spec/knet.mu:61) */
 export function marked(seen: Seen, n: number): Seen {
-  if (n === int(seen.newest + 1, '60:11')) {
+  if (n === int(seen.newest + 1, '62:11')) {
     return alter(seen, { newest: n })
   }
   if (n > seen.newest) {
-    return alter(skipped(seen, int(n - 1, '61:45')), { newest: n })
+    return alter(skipped(seen, int(n - 1, '63:45')), { newest: n })
   }
   const below = new List<Gap>(
     seen.gaps.items.filter(gap => gap.low < n).map(
-      gap => Gap$({ low: gap.low, high: Math.min(gap.high, int(n - 1, '62:43')) })
+      gap => Gap$({ low: gap.low, high: Math.min(gap.high, int(n - 1, '64:43')) })
     ),
   )
   const above = new List<Gap>(
     seen.gaps.items.filter(gap2 => gap2.high > n).map(
-      gap2 => Gap$({ low: Math.max(gap2.low, int(n + 1, '63:33')), high: gap2.high })
+      gap2 => Gap$({ low: Math.max(gap2.low, int(n + 1, '65:33')), high: gap2.high })
     ),
   )
   return alter(seen, { gaps: latest(concat(below, above)) })
@@ -570,6 +578,7 @@ function reactOfLinks(name: string): Reaction<LinksWork> {
   return match<string, Reaction<LinksWork>>(name)
     .with('start', () => x => onStart(x))
     .with('beat', () => (x, { body }) => onBeat(x, body as Beat))
+    .with('Relinked', () => x => onRelinked(x))
     .with('GotPong', () => (x, { body }) => onGotPong(x, body as GotPong))
     .with('pong', () => (x, { body }) => onPong(x, body as Pong))
     .with('GotPing', () => (x, { body }) => onGotPing(x, body as GotPing))
@@ -580,150 +589,164 @@ function reactOfLinks(name: string): Reaction<LinksWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/knet.mu:123 */
+/** spec/knet.mu:128 */
 function onStart(x: LinksWork): void {
   const { config, state } = x
   state.born = x.wrote(7, state.clock)
   for (const link of keysOf(config.links).items) {
-    pingAll(x, link, true)
-    x.arm(beat(link), delay(valueAt(config.links, link, '127:26').interval, '127:7'))
+    heartbeat(x, link)
   }
 }
 
-/** spec/knet.mu:130 */
+/** spec/knet.mu:132 */
 function onBeat(x: LinksWork, { link }: Beat): void {
-  const { config, state } = x
-  for (const peer of without(keysOf(state.usable), config.peers).items) {
-    lower(x, Path$({ peer, link }))
-  }
-  state.udpu = x.wrote(8, intersect(state.udpu, config.peers))
-  pingAll(x, link, true)
-  x.arm(beat(link), delay(valueAt(config.links, link, '135:24').interval, '135:5'))
+  const { config } = x
+  if (!x.asked(8, has(config.links, link))) return x.refuse(8) // the link was removed
+  heartbeat(x, link)
 }
 
-/** spec/knet.mu:147 */
+/** What was removed is not pinged, so no missing pong would take it down. (spec/knet.mu:142) */
+function onRelinked(x: LinksWork): void {
+  const { config, state } = x
+  state.health = x.wrote(9, keepPairs(state.health, (path, known) => isConfigured(x, path)))
+  for (const [peer, links] of pairs(state.usable)) {
+    for (const link of links.items) {
+      if (x.asked(10, !isConfigured(x, Path$({ peer, link })))) {
+        lower(x, Path$({ peer, link }))
+      }
+    }
+  }
+  state.usable = x.wrote(11, mapValues(state.usable, links2 => ranked(x, links2)))
+  state.udpu = x.wrote(12, intersect(state.udpu, config.peers))
+  for (const link2 of keysOf(config.links).items) {
+    heartbeat(x, link2)
+  }
+}
+
+/** spec/knet.mu:163 */
 function onGotPong(x: LinksWork, { path, stamp }: GotPong): void {
   const { config, state } = x
   const before2 = healthOf(x, path)
-  if (x.asked(9, stamp <= before2.answered || stamp > state.clock)) {
+  if (x.asked(13, stamp <= before2.answered || stamp > state.clock)) {
     x.emit(Discarded$({ kind: 'Discarded', reason: 'StalePong' }))
   } else {
-    const enough = int(valueAt(config.links, path.link, '152:20').pongCount + 1, '152:20')
+    const enough = int(valueAt(config.links, path.link, '168:20').pongCount + 1, '168:20')
     state.health = x.wrote(
-      10,
+      14,
       put(
         state.health,
         path,
-        Health$({ pongs: Math.min(int(before2.pongs + 1, '153:41'), enough), answered: stamp, misses: 0 }),
+        Health$({ pongs: Math.min(int(before2.pongs + 1, '169:41'), enough), answered: stamp, misses: 0 }),
       ),
     )
     x.cancel(pong(path))
-    if (x.asked(11, valueAt(state.health, path, '155:10').pongs === enough)) {
+    if (x.asked(15, valueAt(state.health, path, '171:10').pongs === enough)) {
       raise(x, path)
     }
   }
 }
 
-/** spec/knet.mu:159 */
+/** spec/knet.mu:175 */
 function onPong(x: LinksWork, { path }: Pong): void {
   const { config, state } = x
-  const misses = int(healthOf(x, path).misses + 1, '160:18')
+  if (!x.asked(16, isConfigured(x, path))) return x.refuse(16) // the link or the peer was removed
+  const misses = int(healthOf(x, path).misses + 1, '177:18')
   const allowed: number = same(linksTo(x, path.peer), List.of<number>(path.link))
-    ? int(config.tries * config.lastChance, '161:61')
+    ? int(config.tries * config.lastChance, '178:61')
     : config.tries
-  if (x.asked(12, misses < allowed)) {
-    state.health = x.wrote(13, put(state.health, path, alter(healthOf(x, path), { misses })))
-    if (x.asked(14, isUp(x, path))) {
+  if (x.asked(17, misses < allowed)) {
+    state.health = x.wrote(18, put(state.health, path, alter(healthOf(x, path), { misses })))
+    if (x.asked(19, isUp(x, path))) {
       ping(x, path, true)
     } else {
-      x.arm(pong(path), delay(patience(x, valueAt(config.links, path.link, '167:37')), '167:9'))
+      x.arm(pong(path), delay(patience(x, valueAt(config.links, path.link, '184:37')), '184:9'))
     }
   } else {
-    state.health = x.wrote(15, put(state.health, path, Health$({ pongs: 0, answered: state.clock, misses: 0 })))
+    state.health = x.wrote(20, put(state.health, path, Health$({ pongs: 0, answered: state.clock, misses: 0 })))
     lower(x, path)
   }
 }
 
-/** spec/knet.mu:192 */
+/** spec/knet.mu:204 */
 function onGotPing(x: LinksWork, { path, stamp, seq: theirs }: GotPing): void {
   const { config, state } = x
   x.emit(SendPong$({ kind: 'SendPong', path, stamp }))
   const peer = path.peer
   // an old ping says nothing of the peer's numbers
   if (!x.asked(
-    16,
-    !has(state.armed, trust(peer)) || stamp > valueAt(state.heard, peer, '195:44').stamp,
-  )) return x.refuse(16)
-  if (x.asked(17, countsAnew(x, peer, theirs))) {
-    state.windows = x.wrote(18, put(state.windows, peer, Seen$({ newest: theirs, gaps: List.of<Gap>() })))
+    21,
+    !has(state.armed, trust(peer)) || stamp > valueAt(state.heard, peer, '207:44').stamp,
+  )) return x.refuse(21)
+  if (x.asked(22, countsAnew(x, peer, theirs))) {
+    state.windows = x.wrote(23, put(state.windows, peer, Seen$({ newest: theirs, gaps: List.of<Gap>() })))
     x.emit(Renumbered$({ kind: 'Renumbered', peer }))
-  } else if (x.asked(19, lead(x, peer, theirs) >= config.stride)) {
+  } else if (x.asked(24, lead(x, peer, theirs) >= config.stride)) {
     state.windows = x.wrote(
-      20,
+      25,
       put(
         state.windows,
         peer,
         skipped(
-          valueAt(state.windows, peer, '200:32'),
-          int(valueAt(state.windows, peer, '200:47').newest + lead(x, peer, theirs), '200:47'),
+          valueAt(state.windows, peer, '212:32'),
+          int(valueAt(state.windows, peer, '212:47').newest + lead(x, peer, theirs), '212:47'),
         ),
       ),
     )
   }
-  state.heard = x.wrote(21, put(state.heard, peer, Heartbeat$({ stamp, seq: theirs })))
+  state.heard = x.wrote(26, put(state.heard, peer, Heartbeat$({ stamp, seq: theirs })))
   x.arm(
     trust(peer),
-    delay(int(2 * maxOf(valuesOf(config.links).items, options => options.timeout, [], '113:33'), '113:29'), '203:5'),
+    delay(int(2 * maxOf(valuesOf(config.links).items, options => options.timeout, [], '115:33'), '115:29'), '215:5'),
   )
 }
 
-/** spec/knet.mu:217 */
+/** spec/knet.mu:229 */
 function onSubmit(x: LinksWork, { receivers }: Submit): void {
   const { config, state } = x
   let paths: List<Path> = List.of<Path>()
   for (const peer of receivers.items) {
     const links = linksTo(x, peer)
     for (const link of links.items) {
-      if (x.asked(22, config.mode === 'Active' || link === itemAt(links, 0, '222:45'))) {
+      if (x.asked(27, config.mode === 'Active' || link === itemAt(links, 0, '234:45'))) {
         paths = append(paths, Path$({ peer, link }))
       }
     }
-    if (x.asked(23, config.mode === 'RoundRobin' && size(links) > 1)) {
-      state.usable = x.wrote(24, put(state.usable, peer, append(drop(links, 1), itemAt(links, 0, '225:48'))))
+    if (x.asked(28, config.mode === 'RoundRobin' && size(links) > 1)) {
+      state.usable = x.wrote(29, put(state.usable, peer, append(drop(links, 1), itemAt(links, 0, '237:48'))))
     }
   }
-  if (x.asked(25, size(paths) !== 0)) {
-    state.seq = x.wrote(26, int(mod(state.seq, int(config.numbers - 1, '229:38'), '229:29') + 1, '229:29'))
+  if (x.asked(30, size(paths) !== 0)) {
+    state.seq = x.wrote(31, int(mod(state.seq, int(config.numbers - 1, '241:38'), '241:29') + 1, '241:29'))
   }
   x.emit(Carry$({ kind: 'Carry', seq: state.seq, paths, overUdpu: intersect(state.udpu, receivers) }))
-  if (x.asked(27, size(paths) !== 0 && mod(state.seq, config.stride, '231:24') === 0)) {
+  if (x.asked(32, size(paths) !== 0 && mod(state.seq, config.stride, '243:24') === 0)) {
     for (const link2 of keysOf(config.links).items) {
       pingAll(x, link2, false)
     }
   }
 }
 
-/** spec/knet.mu:236 */
+/** spec/knet.mu:248 */
 function onGotData(x: LinksWork, { path, seq: theirs }: GotData): void {
   const { config, state } = x
   const peer = path.peer
-  if (x.asked(28, size(linksTo(x, peer)) === 0 && healthOf(x, path).pongs === 0)) {
+  if (x.asked(33, size(linksTo(x, peer)) === 0 && healthOf(x, path).pongs === 0)) {
     x.emit(Discarded$({ kind: 'Discarded', reason: 'Unreachable' }))
   } else {
-    if (x.asked(29, !has(state.windows, peer))) {
+    if (x.asked(34, !has(state.windows, peer))) {
       state.windows = x.wrote(
-        30,
+        35,
         put(
           state.windows,
           peer,
-          skipped(Seen$({ newest: int(theirs - config.stride, '242:47'), gaps: List.of<Gap>() }), theirs),
+          skipped(Seen$({ newest: int(theirs - config.stride, '254:47'), gaps: List.of<Gap>() }), theirs),
         ),
       )
     }
-    const n = int(valueAt(state.windows, peer, '244:15').newest + lead(x, peer, theirs), '244:15')
-    if (x.asked(31, isNew(valueAt(state.windows, peer, '245:16'), n))) {
-      state.windows = x.wrote(32, put(state.windows, peer, marked(valueAt(state.windows, peer, '246:33'), n)))
-      if (x.asked(33, size(linksTo(x, peer)) === 0)) {
+    const n = int(valueAt(state.windows, peer, '256:15').newest + lead(x, peer, theirs), '256:15')
+    if (x.asked(36, isNew(valueAt(state.windows, peer, '257:16'), n))) {
+      state.windows = x.wrote(37, put(state.windows, peer, marked(valueAt(state.windows, peer, '258:33'), n)))
+      if (x.asked(38, size(linksTo(x, peer)) === 0)) {
         raise(x, path)
       }
       x.emit(Accepted$({ kind: 'Accepted' }))
@@ -733,15 +756,22 @@ function onGotData(x: LinksWork, { path, seq: theirs }: GotData): void {
   }
 }
 
-/** Nobody is spoken to over udpu first: corosync would log each datagram as an error. (spec/knet.mu:257) */
+/** Nobody is spoken to over udpu first: corosync would log each datagram as an error. (spec/knet.mu:269) */
 function onGotUdpu(x: LinksWork, { peer }: GotUdpu): void {
   const { state } = x
-  if (!x.asked(34, size(linksTo(x, peer)) === 0)) return x.refuse(34) // it speaks knet
-  state.udpu = x.wrote(35, union(state.udpu, setOf<NodeId>([peer])))
+  if (!x.asked(39, size(linksTo(x, peer)) === 0)) return x.refuse(39) // it speaks knet
+  state.udpu = x.wrote(40, union(state.udpu, setOf<NodeId>([peer])))
   x.emit(Accepted$({ kind: 'Accepted' }))
 }
 
-/** spec/knet.mu:138 */
+/** spec/knet.mu:136 */
+function heartbeat(x: LinksWork, link: number): void {
+  const { config } = x
+  pingAll(x, link, true)
+  x.arm(beat(link), delay(valueAt(config.links, link, '138:24').interval, '138:5'))
+}
+
+/** spec/knet.mu:154 */
 function pingAll(x: LinksWork, link: number, timed: boolean): void {
   const { config } = x
   for (const peer of config.peers.items) {
@@ -749,39 +779,27 @@ function pingAll(x: LinksWork, link: number, timed: boolean): void {
   }
 }
 
-/** spec/knet.mu:141 */
+/** spec/knet.mu:157 */
 function ping(x: LinksWork, path: Path, timed: boolean): void {
   const { config, state } = x
-  state.clock = x.wrote(0, int(state.clock + 1, '142:14'))
+  state.clock = x.wrote(0, int(state.clock + 1, '158:14'))
   x.emit(SendPing$({ kind: 'SendPing', path, stamp: state.clock, seq: state.seq, timed }))
   if (x.asked(1, !has(state.armed, pong(path)))) {
-    x.arm(pong(path), delay(patience(x, valueAt(config.links, path.link, '144:60')), '144:32'))
+    x.arm(pong(path), delay(patience(x, valueAt(config.links, path.link, '160:60')), '160:32'))
   }
 }
 
-/** The highest priority first, and of equals the lowest number. (spec/knet.mu:176) */
+/** spec/knet.mu:192 */
 function raise(x: LinksWork, path: Path): void {
-  const { config, state } = x
+  const { state } = x
   if (!x.asked(2, !isUp(x, path))) return // it is up already
   const key = path.peer
-  state.usable = x.wrote(
-    3,
-    put(
-      state.usable,
-      key,
-      new List<number>(
-        sortBy(
-          append(linksTo(x, path.peer), path.link).items,
-          link => [int(link - int(8 * valueAt(config.links, link, '181:21').priority, '181:17'), '181:10')],
-        ),
-      ),
-    ),
-  )
+  state.usable = x.wrote(3, put(state.usable, key, ranked(x, append(linksTo(x, path.peer), path.link))))
   state.udpu = x.wrote(4, without(state.udpu, setOf<NodeId>([path.peer])))
   x.emit(LinkUp$({ kind: 'LinkUp', path }))
 }
 
-/** spec/knet.mu:186 */
+/** spec/knet.mu:198 */
 function lower(x: LinksWork, path: Path): void {
   const { state } = x
   if (!x.asked(5, isUp(x, path))) return // it is down already
@@ -795,37 +813,52 @@ function lower(x: LinksWork, path: Path): void {
 
 /**
  * The timeout counts from the last pong, this from the ping after it: a node that was held up itself blames no link.
- * (spec/knet.mu:116)
+ * (spec/knet.mu:118)
  */
 function patience({ config }: LinksGiven, options: LinkOptions): number {
   return div(
-    Math.max(int(options.timeout - options.interval, '118:21'), div(options.timeout, 2, '118:57')),
+    Math.max(int(options.timeout - options.interval, '120:21'), div(options.timeout, 2, '120:57')),
     config.tries,
-    '118:17',
+    '120:17',
   )
 }
 
-/** spec/knet.mu:119 */
+/** spec/knet.mu:121 */
 function healthOf({ state }: LinksReading, path: Path): Health {
   return get(state.health, path) ?? Health$({ pongs: 0, answered: state.born, misses: 0 })
 }
 
-/** spec/knet.mu:120 */
+/** spec/knet.mu:122 */
 function linksTo({ state }: LinksReading, peer: NodeId): List<number> {
   return get(state.usable, peer) ?? List.of<number>()
 }
 
-/** spec/knet.mu:121 */
+/** spec/knet.mu:123 */
 function isUp(x: LinksReading, path: Path): boolean {
   return includes(linksTo(x, path.peer), path.link)
 }
 
-/** spec/knet.mu:207 */
-function lead({ config, state }: LinksReading, peer: NodeId, theirs: number): number {
-  return ahead(theirs, valueAt(state.windows, peer, '207:57').newest, config.numbers)
+/** spec/knet.mu:124 */
+function isConfigured({ config }: LinksGiven, path: Path): boolean {
+  return has(config.peers, path.peer) && has(config.links, path.link)
 }
 
-/** Nothing on the wire names a life: a restart shows as a number that went back. (spec/knet.mu:210) */
+/** The highest priority first, and of equals the lowest number. (spec/knet.mu:126) */
+function ranked({ config }: LinksGiven, links: List<number>): List<number> {
+  return new List<number>(
+    sortBy(
+      links.items,
+      link => [int(link - int(8 * valueAt(config.links, link, '126:82').priority, '126:78'), '126:71')],
+    ),
+  )
+}
+
+/** spec/knet.mu:219 */
+function lead({ config, state }: LinksReading, peer: NodeId, theirs: number): number {
+  return ahead(theirs, valueAt(state.windows, peer, '219:57').newest, config.numbers)
+}
+
+/** Nothing on the wire names a life: a restart shows as a number that went back. (spec/knet.mu:222) */
 function countsAnew(x: LinksReading, peer: NodeId, theirs: number): boolean {
   const { config, state } = x
   if (!has(state.windows, peer) || lead(x, peer, theirs) < negate(config.stride)) {
@@ -834,7 +867,7 @@ function countsAnew(x: LinksReading, peer: NodeId, theirs: number): boolean {
   if (!has(state.heard, peer)) {
     return false
   }
-  const before2 = valueAt(state.heard, peer, '213:18').seq
+  const before2 = valueAt(state.heard, peer, '225:18').seq
   return theirs === 0 ? before2 !== 0 : ahead(theirs, before2, config.numbers) < 0
 }
 
@@ -860,49 +893,54 @@ const settingsOfLinks: Settings<LinksConfig> = {
   requires: [
     { holds: ({ config }) => size(config.links) > 0, reason: 'there is no link' },
     {
-      holds: ({ config }) => int(2 * config.stride, '93:11') < config.numbers,
+      holds: ({ config }) => int(2 * config.stride, '95:11') < config.numbers,
       reason: 'peers could not tell a later number from an earlier one',
     },
   ],
 }
 
 const sitesOfLinks: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 142, column: 5, text: 'clock := clock + 1', field: 'clock' },
-  /* 1 */ { kind: 'if', file, line: 144, column: 8, text: 'not armed(pong(path))' },
-  /* 2 */ { kind: 'when', file, line: 177, column: 10, text: 'not isUp(path)', reason: 'it is up already' },
-  /* 3 */ { kind: 'assign', file, line: 178, column: 5, text: 'usable[path.peer] := [ link for link in append(linksTo(path.peer), path.link) by link - 8 * config.links[link].priority ]', field: 'usable' },
-  /* 4 */ { kind: 'assign', file, line: 183, column: 5, text: 'udpu := udpu - { path.peer }', field: 'udpu' },
-  /* 5 */ { kind: 'when', file, line: 187, column: 10, text: 'isUp(path)', reason: 'it is down already' },
-  /* 6 */ { kind: 'assign', file, line: 188, column: 5, text: 'usable[path.peer] := [link for link in linksTo(path.peer) where link != path.link]', field: 'usable' },
-  /* 7 */ { kind: 'assign', file, line: 124, column: 5, text: 'born := clock', field: 'born' },
-  /* 8 */ { kind: 'assign', file, line: 133, column: 5, text: 'udpu := udpu & config.peers', field: 'udpu' },
-  /* 9 */ { kind: 'if', file, line: 149, column: 8, text: 'stamp <= before.answered or stamp > clock' },
-  /* 10 */ { kind: 'assign', file, line: 153, column: 7, text: 'health[path] := Health(pongs: min(before.pongs + 1, enough), answered: stamp, misses: 0)', field: 'health' },
-  /* 11 */ { kind: 'if', file, line: 155, column: 10, text: 'health[path].pongs == enough' },
-  /* 12 */ { kind: 'if', file, line: 162, column: 8, text: 'misses < allowed' },
-  /* 13 */ { kind: 'assign', file, line: 163, column: 7, text: 'health[path] := healthOf(path) with { misses: misses }', field: 'health' },
-  /* 14 */ { kind: 'if', file, line: 164, column: 10, text: 'isUp(path)' },
-  /* 15 */ { kind: 'assign', file, line: 170, column: 7, text: 'health[path] := Health(pongs: 0, answered: clock, misses: 0)', field: 'health' },
-  /* 16 */ { kind: 'when', file, line: 195, column: 10, text: 'not armed(trust(peer)) or stamp > heard[peer].stamp', reason: 'an old ping says nothing of the peer\'s numbers' },
-  /* 17 */ { kind: 'if', file, line: 196, column: 8, text: 'countsAnew(peer, theirs)' },
-  /* 18 */ { kind: 'assign', file, line: 197, column: 7, text: 'windows[peer] := Seen(newest: theirs, gaps: [])', field: 'windows' },
-  /* 19 */ { kind: 'if', file, line: 199, column: 15, text: 'lead(peer, theirs) >= config.stride' },
-  /* 20 */ { kind: 'assign', file, line: 200, column: 7, text: 'windows[peer] := skipped(windows[peer], windows[peer].newest + lead(peer, theirs))', field: 'windows' },
-  /* 21 */ { kind: 'assign', file, line: 202, column: 5, text: 'heard[peer] := Heartbeat(stamp, seq: theirs)', field: 'heard' },
-  /* 22 */ { kind: 'if', file, line: 222, column: 12, text: 'config.mode == Active or link == links[0]' },
-  /* 23 */ { kind: 'if', file, line: 224, column: 10, text: 'config.mode == RoundRobin and size(links) > 1' },
-  /* 24 */ { kind: 'assign', file, line: 225, column: 9, text: 'usable[peer] := append(drop(links, 1), links[0])', field: 'usable' },
-  /* 25 */ { kind: 'if', file, line: 229, column: 8, text: 'paths != []' },
-  /* 26 */ { kind: 'assign', file, line: 229, column: 22, text: 'seq := seq mod (config.numbers - 1) + 1', field: 'seq' },
-  /* 27 */ { kind: 'if', file, line: 231, column: 8, text: 'paths != [] and seq mod config.stride == 0' },
-  /* 28 */ { kind: 'if', file, line: 238, column: 8, text: 'linksTo(peer) == [] and healthOf(path).pongs == 0' },
-  /* 29 */ { kind: 'if', file, line: 241, column: 10, text: 'peer not in windows' },
-  /* 30 */ { kind: 'assign', file, line: 242, column: 9, text: 'windows[peer] := skipped(Seen(newest: theirs - config.stride, gaps: []), theirs)', field: 'windows' },
-  /* 31 */ { kind: 'if', file, line: 245, column: 10, text: 'isNew(windows[peer], n)' },
-  /* 32 */ { kind: 'assign', file, line: 246, column: 9, text: 'windows[peer] := marked(windows[peer], n)', field: 'windows' },
-  /* 33 */ { kind: 'if', file, line: 248, column: 12, text: 'linksTo(peer) == []' },
-  /* 34 */ { kind: 'when', file, line: 258, column: 10, text: 'linksTo(peer) == []', reason: 'it speaks knet' },
-  /* 35 */ { kind: 'assign', file, line: 259, column: 5, text: 'udpu := udpu + { peer }', field: 'udpu' },
+  /* 0 */ { kind: 'assign', file, line: 158, column: 5, text: 'clock := clock + 1', field: 'clock' },
+  /* 1 */ { kind: 'if', file, line: 160, column: 8, text: 'not armed(pong(path))' },
+  /* 2 */ { kind: 'when', file, line: 193, column: 10, text: 'not isUp(path)', reason: 'it is up already' },
+  /* 3 */ { kind: 'assign', file, line: 194, column: 5, text: 'usable[path.peer] := ranked(append(linksTo(path.peer), path.link))', field: 'usable' },
+  /* 4 */ { kind: 'assign', file, line: 195, column: 5, text: 'udpu := udpu - { path.peer }', field: 'udpu' },
+  /* 5 */ { kind: 'when', file, line: 199, column: 10, text: 'isUp(path)', reason: 'it is down already' },
+  /* 6 */ { kind: 'assign', file, line: 200, column: 5, text: 'usable[path.peer] := [link for link in linksTo(path.peer) where link != path.link]', field: 'usable' },
+  /* 7 */ { kind: 'assign', file, line: 129, column: 5, text: 'born := clock', field: 'born' },
+  /* 8 */ { kind: 'when', file, line: 133, column: 10, text: 'link in config.links', reason: 'the link was removed' },
+  /* 9 */ { kind: 'assign', file, line: 143, column: 5, text: 'health := { path: known for path, known in health where isConfigured(path) }', field: 'health' },
+  /* 10 */ { kind: 'if', file, line: 146, column: 12, text: 'not isConfigured(Path(peer, link))' },
+  /* 11 */ { kind: 'assign', file, line: 149, column: 5, text: 'usable := { peer: ranked(links) for peer, links in usable }', field: 'usable' },
+  /* 12 */ { kind: 'assign', file, line: 150, column: 5, text: 'udpu := udpu & config.peers', field: 'udpu' },
+  /* 13 */ { kind: 'if', file, line: 165, column: 8, text: 'stamp <= before.answered or stamp > clock' },
+  /* 14 */ { kind: 'assign', file, line: 169, column: 7, text: 'health[path] := Health(pongs: min(before.pongs + 1, enough), answered: stamp, misses: 0)', field: 'health' },
+  /* 15 */ { kind: 'if', file, line: 171, column: 10, text: 'health[path].pongs == enough' },
+  /* 16 */ { kind: 'when', file, line: 176, column: 10, text: 'isConfigured(path)', reason: 'the link or the peer was removed' },
+  /* 17 */ { kind: 'if', file, line: 179, column: 8, text: 'misses < allowed' },
+  /* 18 */ { kind: 'assign', file, line: 180, column: 7, text: 'health[path] := healthOf(path) with { misses: misses }', field: 'health' },
+  /* 19 */ { kind: 'if', file, line: 181, column: 10, text: 'isUp(path)' },
+  /* 20 */ { kind: 'assign', file, line: 187, column: 7, text: 'health[path] := Health(pongs: 0, answered: clock, misses: 0)', field: 'health' },
+  /* 21 */ { kind: 'when', file, line: 207, column: 10, text: 'not armed(trust(peer)) or stamp > heard[peer].stamp', reason: 'an old ping says nothing of the peer\'s numbers' },
+  /* 22 */ { kind: 'if', file, line: 208, column: 8, text: 'countsAnew(peer, theirs)' },
+  /* 23 */ { kind: 'assign', file, line: 209, column: 7, text: 'windows[peer] := Seen(newest: theirs, gaps: [])', field: 'windows' },
+  /* 24 */ { kind: 'if', file, line: 211, column: 15, text: 'lead(peer, theirs) >= config.stride' },
+  /* 25 */ { kind: 'assign', file, line: 212, column: 7, text: 'windows[peer] := skipped(windows[peer], windows[peer].newest + lead(peer, theirs))', field: 'windows' },
+  /* 26 */ { kind: 'assign', file, line: 214, column: 5, text: 'heard[peer] := Heartbeat(stamp, seq: theirs)', field: 'heard' },
+  /* 27 */ { kind: 'if', file, line: 234, column: 12, text: 'config.mode == Active or link == links[0]' },
+  /* 28 */ { kind: 'if', file, line: 236, column: 10, text: 'config.mode == RoundRobin and size(links) > 1' },
+  /* 29 */ { kind: 'assign', file, line: 237, column: 9, text: 'usable[peer] := append(drop(links, 1), links[0])', field: 'usable' },
+  /* 30 */ { kind: 'if', file, line: 241, column: 8, text: 'paths != []' },
+  /* 31 */ { kind: 'assign', file, line: 241, column: 22, text: 'seq := seq mod (config.numbers - 1) + 1', field: 'seq' },
+  /* 32 */ { kind: 'if', file, line: 243, column: 8, text: 'paths != [] and seq mod config.stride == 0' },
+  /* 33 */ { kind: 'if', file, line: 250, column: 8, text: 'linksTo(peer) == [] and healthOf(path).pongs == 0' },
+  /* 34 */ { kind: 'if', file, line: 253, column: 10, text: 'peer not in windows' },
+  /* 35 */ { kind: 'assign', file, line: 254, column: 9, text: 'windows[peer] := skipped(Seen(newest: theirs - config.stride, gaps: []), theirs)', field: 'windows' },
+  /* 36 */ { kind: 'if', file, line: 257, column: 10, text: 'isNew(windows[peer], n)' },
+  /* 37 */ { kind: 'assign', file, line: 258, column: 9, text: 'windows[peer] := marked(windows[peer], n)', field: 'windows' },
+  /* 38 */ { kind: 'if', file, line: 260, column: 12, text: 'linksTo(peer) == []' },
+  /* 39 */ { kind: 'when', file, line: 270, column: 10, text: 'linksTo(peer) == []', reason: 'it speaks knet' },
+  /* 40 */ { kind: 'assign', file, line: 271, column: 5, text: 'udpu := udpu + { peer }', field: 'udpu' },
 ]
 
 const rulesOfLinks: Rules<LinksConfig, LinksState> = {
@@ -925,16 +963,16 @@ const rulesOfLinks: Rules<LinksConfig, LinksState> = {
   draft: (before, write) => produce<LinksState, Open<LinksState>>(before, write),
 }
 
-/** spec/knet.mu:75 */
+/** spec/knet.mu:77 */
 export const Links: Machine<LinksConfig, LinksState, {
-  hears: GotPong | GotPing | Submit | GotData | GotUdpu,
+  hears: Relinked | GotPong | GotPing | Submit | GotData | GotUdpu,
   emits: SendPing | LinkUp | LinkDown | Discarded | SendPong | Renumbered | Carry | Accepted,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'Links',
   module: 'knet',
-  hash: '96f3805e2a31b3e7e2712415762754d5b9858cce2f3cbcfc32f6c1ae9f446b92',
+  hash: '2e478d5a7bc94c2e04fa86601fb9da29116fdf12772487be671b97409f938ea1',
   config: settingsOfLinks.fields,
   phases: [],
   state: rulesOfLinks.state,
@@ -944,7 +982,7 @@ export const Links: Machine<LinksConfig, LinksState, {
     { kind: 'record', name: 'trust', tag: true, fields: [{ name: 'peer', shape: { kind: 'node' } }] },
   ],
   receives: [],
-  hears: [GotPongShape, GotPingShape, SubmitShape, GotDataShape, GotUdpuShape],
+  hears: [RelinkedShape, GotPongShape, GotPingShape, SubmitShape, GotDataShape, GotUdpuShape],
   sends: [],
   emits: [
     SendPingShape,
@@ -1016,19 +1054,19 @@ function reactOfPathMtu(name: string): Reaction<PathMtuWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/knet.mu:291 */
+/** spec/knet.mu:303 */
 function onLinkUp(x: PathMtuWork, { path }: LinkUp): void {
   const { config, state } = x
-  state.mtu = x.wrote(4, put(state.mtu, path, valueAt(config.links, path.link, '292:18').leastMtu))
+  state.mtu = x.wrote(4, put(state.mtu, path, valueAt(config.links, path.link, '304:18').leastMtu))
   begin(x, path)
 }
 
-/** spec/knet.mu:295 */
+/** spec/knet.mu:307 */
 function onAgain(x: PathMtuWork, { path }: Again): void {
   begin(x, path)
 }
 
-/** spec/knet.mu:296 */
+/** spec/knet.mu:308 */
 function onLinkDown(x: PathMtuWork, { path }: LinkDown): void {
   const { state } = x
   state.mtu = x.wrote(5, dropKeys(state.mtu, setOf<Path>([path])))
@@ -1037,70 +1075,70 @@ function onLinkDown(x: PathMtuWork, { path }: LinkDown): void {
   x.cancel(again(path))
 }
 
-/** spec/knet.mu:303 */
+/** spec/knet.mu:315 */
 function onGotProbe(x: PathMtuWork, { path, bytes }: GotProbe): void {
   x.emit(SendProbeReply$({ kind: 'SendProbeReply', path, bytes }))
 }
 
-/** spec/knet.mu:304 */
+/** spec/knet.mu:316 */
 function onGotProbeReply(x: PathMtuWork, { path, bytes }: GotProbeReply): void {
   const { state } = x
   // no probe of this size is under way
   if (!x.asked(
     7,
-    has(state.searches, path) && valueAt(state.searches, path, '305:31').trying === bytes,
+    has(state.searches, path) && valueAt(state.searches, path, '317:31').trying === bytes,
   )) return x.refuse(7)
   x.cancel(reply(path))
-  state.mtu = x.wrote(8, put(state.mtu, path, Math.max(valueAt(state.mtu, path, '307:22'), bytes)))
-  narrow(x, path, alter(valueAt(state.searches, path, '308:18'), { good: bytes }))
+  state.mtu = x.wrote(8, put(state.mtu, path, Math.max(valueAt(state.mtu, path, '319:22'), bytes)))
+  narrow(x, path, alter(valueAt(state.searches, path, '320:18'), { good: bytes }))
 }
 
-/** spec/knet.mu:310 */
+/** spec/knet.mu:322 */
 function onReply(x: PathMtuWork, { path }: Reply): void {
   const { state } = x
-  const search = valueAt(state.searches, path, '311:18')
-  if (x.asked(9, search.trying <= valueAt(state.mtu, path, '312:25'))) {
+  const search = valueAt(state.searches, path, '323:18')
+  if (x.asked(9, search.trying <= valueAt(state.mtu, path, '324:25'))) {
     state.mtu = x.wrote(10, put(state.mtu, path, search.good))
   }
   narrow(x, path, alter(search, { bad: search.trying }))
 }
 
-/** spec/knet.mu:316 */
+/** spec/knet.mu:328 */
 function begin(x: PathMtuWork, path: Path): void {
   const { config, state } = x
-  const options = valueAt(config.links, path.link, '317:19')
+  const options = valueAt(config.links, path.link, '329:19')
   probe(
     x,
     path,
     Search$({
       good: options.leastMtu,
-      bad: int(options.mostMtu + 1, '318:53'),
+      bad: int(options.mostMtu + 1, '330:53'),
       trying: options.mostMtu,
-      before: valueAt(state.mtu, path, '318:107'),
+      before: valueAt(state.mtu, path, '330:107'),
     }),
   )
 }
 
-/** spec/knet.mu:320 */
+/** spec/knet.mu:332 */
 function narrow(x: PathMtuWork, path: Path, search: Search): void {
   const { config, state } = x
-  if (x.asked(0, int(search.bad - search.good, '321:8') > 1)) {
-    probe(x, path, alter(search, { trying: div(int(search.good + search.bad, '322:42'), 2, '322:41') }))
+  if (x.asked(0, int(search.bad - search.good, '333:8') > 1)) {
+    probe(x, path, alter(search, { trying: div(int(search.good + search.bad, '334:42'), 2, '334:41') }))
   } else {
     state.searches = x.wrote(1, dropKeys(state.searches, setOf<Path>([path])))
     x.arm(again(path), config.every)
-    if (x.asked(2, valueAt(state.mtu, path, '326:10') !== search.before)) {
-      x.emit(MtuChanged$({ kind: 'MtuChanged', path, bytes: valueAt(state.mtu, path, '326:68') }))
+    if (x.asked(2, valueAt(state.mtu, path, '338:10') !== search.before)) {
+      x.emit(MtuChanged$({ kind: 'MtuChanged', path, bytes: valueAt(state.mtu, path, '338:68') }))
     }
   }
 }
 
-/** spec/knet.mu:329 */
+/** spec/knet.mu:341 */
 function probe(x: PathMtuWork, path: Path, search: Search): void {
   const { config, state } = x
   state.searches = x.wrote(3, put(state.searches, path, search))
   x.emit(SendProbe$({ kind: 'SendProbe', path, bytes: search.trying }))
-  x.arm(reply(path), delay(valueAt(config.links, path.link, '332:25').timeout, '332:5'))
+  x.arm(reply(path), delay(valueAt(config.links, path.link, '344:25').timeout, '344:5'))
 }
 
 const settingsOfPathMtu: Settings<PathMtuConfig> = {
@@ -1115,17 +1153,17 @@ const settingsOfPathMtu: Settings<PathMtuConfig> = {
 }
 
 const sitesOfPathMtu: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 321, column: 8, text: 'search.bad - search.good > 1' },
-  /* 1 */ { kind: 'assign', file, line: 324, column: 7, text: 'searches := searches - { path }', field: 'searches' },
-  /* 2 */ { kind: 'if', file, line: 326, column: 10, text: 'mtu[path] != search.before' },
-  /* 3 */ { kind: 'assign', file, line: 330, column: 5, text: 'searches[path] := search', field: 'searches' },
-  /* 4 */ { kind: 'assign', file, line: 292, column: 5, text: 'mtu[path] := config.links[path.link].leastMtu', field: 'mtu' },
-  /* 5 */ { kind: 'assign', file, line: 297, column: 5, text: 'mtu := mtu - { path }', field: 'mtu' },
-  /* 6 */ { kind: 'assign', file, line: 298, column: 5, text: 'searches := searches - { path }', field: 'searches' },
-  /* 7 */ { kind: 'when', file, line: 305, column: 10, text: 'path in searches and searches[path].trying == bytes', reason: 'no probe of this size is under way' },
-  /* 8 */ { kind: 'assign', file, line: 307, column: 5, text: 'mtu[path] := max(mtu[path], bytes)', field: 'mtu' },
-  /* 9 */ { kind: 'if', file, line: 312, column: 8, text: 'search.trying <= mtu[path]' },
-  /* 10 */ { kind: 'assign', file, line: 312, column: 37, text: 'mtu[path] := search.good', field: 'mtu' },
+  /* 0 */ { kind: 'if', file, line: 333, column: 8, text: 'search.bad - search.good > 1' },
+  /* 1 */ { kind: 'assign', file, line: 336, column: 7, text: 'searches := searches - { path }', field: 'searches' },
+  /* 2 */ { kind: 'if', file, line: 338, column: 10, text: 'mtu[path] != search.before' },
+  /* 3 */ { kind: 'assign', file, line: 342, column: 5, text: 'searches[path] := search', field: 'searches' },
+  /* 4 */ { kind: 'assign', file, line: 304, column: 5, text: 'mtu[path] := config.links[path.link].leastMtu', field: 'mtu' },
+  /* 5 */ { kind: 'assign', file, line: 309, column: 5, text: 'mtu := mtu - { path }', field: 'mtu' },
+  /* 6 */ { kind: 'assign', file, line: 310, column: 5, text: 'searches := searches - { path }', field: 'searches' },
+  /* 7 */ { kind: 'when', file, line: 317, column: 10, text: 'path in searches and searches[path].trying == bytes', reason: 'no probe of this size is under way' },
+  /* 8 */ { kind: 'assign', file, line: 319, column: 5, text: 'mtu[path] := max(mtu[path], bytes)', field: 'mtu' },
+  /* 9 */ { kind: 'if', file, line: 324, column: 8, text: 'search.trying <= mtu[path]' },
+  /* 10 */ { kind: 'assign', file, line: 324, column: 37, text: 'mtu[path] := search.good', field: 'mtu' },
 ]
 
 const rulesOfPathMtu: Rules<PathMtuConfig, PathMtuState> = {
@@ -1140,7 +1178,7 @@ const rulesOfPathMtu: Rules<PathMtuConfig, PathMtuState> = {
 
 /**
  * Tries the largest size first, and then halves. Each path is searched by itself, so a silent one holds up no other.
- * (spec/knet.mu:278)
+ * (spec/knet.mu:290)
  */
 export const PathMtu: Machine<PathMtuConfig, PathMtuState, {
   hears: LinkUp | LinkDown | GotProbe | GotProbeReply,
@@ -1150,7 +1188,7 @@ export const PathMtu: Machine<PathMtuConfig, PathMtuState, {
   kind: 'machine',
   name: 'PathMtu',
   module: 'knet',
-  hash: 'fd213f62a796880edb397de49043da90a06254de8431cd3c11dfdf62414e82a4',
+  hash: '5e63c16f647d263ebe25032fe96ee6fd2c47b2b38505ac65c3118798f2b60e8a',
   config: settingsOfPathMtu.fields,
   phases: [],
   state: rulesOfPathMtu.state,
@@ -1224,28 +1262,28 @@ function reactOfRekeying(name: string): Reaction<RekeyingWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/knet.mu:365 */
+/** spec/knet.mu:377 */
 function onLinkUpOfRekeying(x: RekeyingWork, { path }: LinkUp): void {
   const { state } = x
   state.paths = x.wrote(3, union(state.paths, setOf<Path>([path])))
   review(x)
 }
 
-/** spec/knet.mu:369 */
+/** spec/knet.mu:381 */
 function onLinkDownOfRekeying(x: RekeyingWork, { path }: LinkDown): void {
   const { state } = x
   state.paths = x.wrote(4, without(state.paths, setOf<Path>([path])))
   review(x)
 }
 
-/** spec/knet.mu:373 */
+/** spec/knet.mu:385 */
 function onKeyLoaded(x: RekeyingWork): void {
   const { state } = x
-  state.newest = x.wrote(5, int(state.newest + 1, '374:15'))
+  state.newest = x.wrote(5, int(state.newest + 1, '386:15'))
   review(x)
 }
 
-/** spec/knet.mu:377 */
+/** spec/knet.mu:389 */
 function onKeyActivated(x: RekeyingWork): void {
   const { state } = x
   if (!x.asked(6, state.oldest < state.newest)) return x.refuse(6) // nothing new was read
@@ -1256,7 +1294,7 @@ function onKeyActivated(x: RekeyingWork): void {
   review(x)
 }
 
-/** spec/knet.mu:382 */
+/** spec/knet.mu:394 */
 function onKeyUsed(x: RekeyingWork, { peer, generation }: KeyUsed): void {
   const { state } = x
   if (!x.asked(8, generation > (get(state.using, peer) ?? state.oldest))) return x.refuse(8) // no peer goes back
@@ -1264,7 +1302,7 @@ function onKeyUsed(x: RekeyingWork, { peer, generation }: KeyUsed): void {
   review(x)
 }
 
-/** spec/knet.mu:392 */
+/** spec/knet.mu:404 */
 function onLinger(x: RekeyingWork): void {
   const { state } = x
   state.oldest = x.wrote(10, state.newest)
@@ -1272,7 +1310,7 @@ function onLinger(x: RekeyingWork): void {
   x.emit(KeysRetired$({ kind: 'KeysRetired' }))
 }
 
-/** spec/knet.mu:388 */
+/** spec/knet.mu:400 */
 function review(x: RekeyingWork): void {
   const { config, state } = x
   if (!x.asked(0, state.oldest < state.newest)) return // there is one generation
@@ -1283,7 +1321,7 @@ function review(x: RekeyingWork): void {
   }
 }
 
-/** spec/knet.mu:363 */
+/** spec/knet.mu:375 */
 function allFollow({ state }: RekeyingReading): boolean {
   return state.paths.items.every(path => get(state.using, path.peer) === state.newest)
 }
@@ -1299,18 +1337,18 @@ const settingsOfRekeying: Settings<RekeyingConfig> = {
 }
 
 const sitesOfRekeying: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 389, column: 10, text: 'oldest < newest', reason: 'there is one generation' },
-  /* 1 */ { kind: 'if', file, line: 390, column: 8, text: 'not allFollow()' },
-  /* 2 */ { kind: 'if', file, line: 390, column: 50, text: 'not armed(linger)' },
-  /* 3 */ { kind: 'assign', file, line: 366, column: 5, text: 'paths := paths + { path }', field: 'paths' },
-  /* 4 */ { kind: 'assign', file, line: 370, column: 5, text: 'paths := paths - { path }', field: 'paths' },
-  /* 5 */ { kind: 'assign', file, line: 374, column: 5, text: 'newest := newest + 1', field: 'newest' },
-  /* 6 */ { kind: 'when', file, line: 378, column: 10, text: 'oldest < newest', reason: 'nothing new was read' },
-  /* 7 */ { kind: 'assign', file, line: 379, column: 25, text: 'using[path.peer] := newest', field: 'using' },
-  /* 8 */ { kind: 'when', file, line: 383, column: 10, text: 'generation > get(using, peer) ?? oldest', reason: 'no peer goes back' },
-  /* 9 */ { kind: 'assign', file, line: 384, column: 5, text: 'using[peer] := generation', field: 'using' },
-  /* 10 */ { kind: 'assign', file, line: 393, column: 5, text: 'oldest := newest', field: 'oldest' },
-  /* 11 */ { kind: 'assign', file, line: 394, column: 5, text: 'using := {}', field: 'using' },
+  /* 0 */ { kind: 'when', file, line: 401, column: 10, text: 'oldest < newest', reason: 'there is one generation' },
+  /* 1 */ { kind: 'if', file, line: 402, column: 8, text: 'not allFollow()' },
+  /* 2 */ { kind: 'if', file, line: 402, column: 50, text: 'not armed(linger)' },
+  /* 3 */ { kind: 'assign', file, line: 378, column: 5, text: 'paths := paths + { path }', field: 'paths' },
+  /* 4 */ { kind: 'assign', file, line: 382, column: 5, text: 'paths := paths - { path }', field: 'paths' },
+  /* 5 */ { kind: 'assign', file, line: 386, column: 5, text: 'newest := newest + 1', field: 'newest' },
+  /* 6 */ { kind: 'when', file, line: 390, column: 10, text: 'oldest < newest', reason: 'nothing new was read' },
+  /* 7 */ { kind: 'assign', file, line: 391, column: 25, text: 'using[path.peer] := newest', field: 'using' },
+  /* 8 */ { kind: 'when', file, line: 395, column: 10, text: 'generation > get(using, peer) ?? oldest', reason: 'no peer goes back' },
+  /* 9 */ { kind: 'assign', file, line: 396, column: 5, text: 'using[peer] := generation', field: 'using' },
+  /* 10 */ { kind: 'assign', file, line: 405, column: 5, text: 'oldest := newest', field: 'oldest' },
+  /* 11 */ { kind: 'assign', file, line: 406, column: 5, text: 'using := {}', field: 'using' },
 ]
 
 const rulesOfRekeying: Rules<RekeyingConfig, RekeyingState> = {
@@ -1327,7 +1365,7 @@ const rulesOfRekeying: Rules<RekeyingConfig, RekeyingState> = {
 
 /**
  * Nodes read a new key one by one. A peer is sent what it was last heard to use, and pings with the newest generation as
- * well; the older ones go once no peer that is reachable needs them. (spec/knet.mu:349)
+ * well; the older ones go once no peer that is reachable needs them. (spec/knet.mu:361)
  */
 export const Rekeying: Machine<RekeyingConfig, RekeyingState, {
   hears: LinkUp | LinkDown | KeyLoaded | KeyActivated | KeyUsed,
@@ -1337,7 +1375,7 @@ export const Rekeying: Machine<RekeyingConfig, RekeyingState, {
   kind: 'machine',
   name: 'Rekeying',
   module: 'knet',
-  hash: 'f88012e21e735cbbeb30535bc6028f8b3cd72e8a55d5c9aa676d91b03d6bab7b',
+  hash: '30e4940ef3c6d1f444d5eca82b584eb1e0c7cfba8cdb5533c801c034875be877',
   config: settingsOfRekeying.fields,
   phases: [],
   state: rulesOfRekeying.state,

@@ -1331,7 +1331,7 @@ export const LogLaws: Machine<LogLawsConfig, LogLawsState> = {
   kind: 'monitor',
   name: 'LogLaws',
   module: 'log-laws',
-  hash: '8f864a64fe5da5b65f84ab9c90321c1185004a9a977833710059aea4919e507b',
+  hash: '1575bae33f20f2e6bd57c4fea3d39e09c8c31383aaf6beb6729b41acd4da42b8',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -541,7 +541,7 @@ export const Nodelist: Machine<NodelistConfig, NodelistState, {
   kind: 'machine',
   name: 'Nodelist',
   module: 'nodelist',
-  hash: '332b0a0cd55a1fb679a724308c1007609d50d95fd1dc77a84c715ff325cc9837',
+  hash: 'aac6ecc15b1f4016c676191290e1f0f08efe2e2ea4ede9dfa1b9922486c056f5',
   config: settings.fields,
   phases: [],
   state: rules.state,

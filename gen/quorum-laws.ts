@@ -154,7 +154,7 @@ export const QuorumOfItsRing: Machine<QuorumOfItsRingConfig, QuorumOfItsRingStat
   kind: 'monitor',
   name: 'QuorumOfItsRing',
   module: 'quorum-laws',
-  hash: '58e2b8f68a4dbf3ef479e1da0ee93bc42a2634956b59473ba7e0397477af3519',
+  hash: '7ec0958cb69e5b629e914d39a75829ae29435fc41968d75c24a89b6d6366e11f',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -146,7 +146,7 @@ export const ParentWords: Machine<ParentWordsConfig, ParentWordsState, {
   kind: 'machine',
   name: 'ParentWords',
   module: 'satellite-nodes',
-  hash: '28bd571fee98ef25ce73f5b9d4c156ba220bd5652c8c399c821bd30720526d83',
+  hash: 'b074dda47b2bdbbf97b76fb561815c99f55042d685558db9f3d03ec8b5cf0b84',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -59,7 +59,7 @@ import {
   type Transitional,
   TransitionalShape,
 } from './types.ts'
-import { type QuorumChanged, QuorumChangedShape } from './votequorum.ts'
+import { type QuorumChanged, QuorumChangedShape, type RingQuorum, RingQuorumShape } from './votequorum.ts'
 
 /**
  * Satellites: nodes beyond the ring. A satellite has no vote and is in no membership. One node of the ring, its parent, hands it
@@ -158,15 +158,21 @@ export type Attached = Rec & { readonly kind: 'Attached'; readonly parent: NodeI
  */
 export type Detached = Rec & { readonly kind: 'Detached' }
 
-/** It has heard all that was for it up to this place. (spec/satellite.mu:57) */
+/**
+ * Quorum, for clients. Only a quorate parent claims a satellite or sends it a ring, so no message of its own is needed.
+ * (spec/satellite.mu:57)
+ */
+export type QuorumForwarded = Rec & { readonly kind: 'QuorumForwarded'; readonly verdict: RingQuorum }
+
+/** It has heard all that was for it up to this place. (spec/satellite.mu:59) */
 export type Reached = Rec & { readonly kind: 'Reached'; readonly place: Place }
 
-/** What was said between the last delivery and this place is missing, for good. (spec/satellite.mu:59) */
+/** What was said between the last delivery and this place is missing, for good. (spec/satellite.mu:61) */
 export type Missed = Rec & { readonly kind: 'Missed'; readonly place: Place }
 
 /**
  * Whose a satellite is: with this parent, which has claimed it or has it, under the bond that the claim's place names.
- * (spec/satellite.mu:191)
+ * (spec/satellite.mu:203)
  */
 export type Whose =
   | Rec & { readonly kind: 'Nobodys' }
@@ -176,7 +182,7 @@ export type Whose =
 /**
  * What all parents know of a satellite: whose it is, who tried to reach it in vain since it had a parent, in which life it is,
  * how much of what it said in this life was told, and which processes it has. `gone`: those were told as gone, as nobody
- * reached it. (spec/satellite.mu:196)
+ * reached it. (spec/satellite.mu:208)
  */
 export type Known = Rec & {
   readonly whose: Whose
@@ -189,7 +195,7 @@ export type Known = Rec & {
 
 /**
  * What a parent brings to a new ring: whether it has quorum, what it knows and since which place, the latest news, and which satellites it has.
- * (spec/satellite.mu:199)
+ * (spec/satellite.mu:211)
  */
 export type Report = Rec & {
   readonly quorate: boolean
@@ -201,7 +207,7 @@ export type Report = Rec & {
 
 /**
  * What parents say to each other, in the ring's order: on a new ring what each brings; that its quorum changed; whom it claims; that a satellite is its own, and no longer; that those whom nobody
- * reached are to be tried again; and what a satellite says. (spec/satellite.mu:203)
+ * reached are to be tried again; and what a satellite says. (spec/satellite.mu:215)
  */
 export type Word =
   | Rec & { readonly kind: 'Standing'; readonly ring: Ring; readonly report: Report }
@@ -218,21 +224,21 @@ export type Word =
   | Rec & { readonly kind: 'Again' }
   | Rec & { readonly kind: 'Says'; readonly satellite: NodeId; readonly life: number; readonly saying: Saying }
 
-/** Down: say this to all nodes of the ring, ourselves included. Up: one said it. (spec/satellite.mu:213) */
+/** Down: say this to all nodes of the ring, ourselves included. Up: one said it. (spec/satellite.mu:225) */
 export type Tell = Rec & { readonly kind: 'Tell'; readonly word: Word }
 
-/** spec/satellite.mu:214 */
+/** spec/satellite.mu:226 */
 export type Told = Rec & { readonly kind: 'Told'; readonly word: Word; readonly from: NodeId }
 
-/** To whoever watches: which node has a satellite now, and that it has none. (spec/satellite.mu:217) */
+/** To whoever watches: which node has a satellite now, and that it has none. (spec/satellite.mu:229) */
 export type Adopted = Rec & { readonly kind: 'Adopted'; readonly satellite: NodeId; readonly parent: NodeId }
 
-/** spec/satellite.mu:218 */
+/** spec/satellite.mu:230 */
 export type Orphaned = Rec & { readonly kind: 'Orphaned'; readonly satellite: NodeId }
 
 /**
  * What satellites are told, with its place: that a node said something, or that a ring was installed.
- * (spec/satellite.mu:221)
+ * (spec/satellite.mu:233)
  */
 export type News =
   | Rec & {
@@ -249,12 +255,12 @@ export type News =
     readonly processes: SortedMap<NodeId, SortedSet<GroupPid>>
   }
 
-/** spec/satellite.mu:224 */
+/** spec/satellite.mu:236 */
 export type Entry = Rec & { readonly place: Place; readonly news: News }
 
 /**
  * A connection to a satellite that we claimed: what it said of itself, and whether it has all up to now.
- * (spec/satellite.mu:227)
+ * (spec/satellite.mu:239)
  */
 export type Session = Rec & {
   readonly bond: Place
@@ -364,6 +370,13 @@ export const AttachedShape: RecordShape = {
 }
 
 export const DetachedShape: RecordShape = { kind: 'record', name: 'Detached', tag: true, fields: [] }
+
+export const QuorumForwardedShape: RecordShape = {
+  kind: 'record',
+  name: 'QuorumForwarded',
+  tag: true,
+  fields: [{ name: 'verdict', shape: RingQuorumShape }],
+}
 
 export const ReachedShape: RecordShape = {
   kind: 'record',
@@ -534,6 +547,8 @@ const JoinList$ = maker<Payload>('kind', 'processes')
 const Activate$ = maker<Activate>('kind', 'service')
 const SyncDone$ = maker<SyncDone>('kind', 'ring')
 const Detached$ = maker<Detached>('kind')
+const RingQuorum$ = maker<RingQuorum>('ring', 'members', 'quorate')
+const QuorumForwarded$ = maker<QuorumForwarded>('kind', 'verdict')
 const Up$ = maker<Up>('kind', 'saying')
 const again$ = maker<Named>('kind')
 const grace$ = maker<Named>('kind')
@@ -562,14 +577,14 @@ const Entry$ = maker<Entry>('place', 'news')
 const Down$ = maker<Down>('kind', 'place', 'payload', 'from', 'number')
 const Roster$ = maker<Roster>('kind', 'place', 'ring', 'members', 'processes', 'told', 'gap')
 
-/** Whether one place comes before another. (spec/satellite.mu:62) */
+/** Whether one place comes before another. (spec/satellite.mu:64) */
 export function earlier(one: Place, other: Place): boolean {
   return one.ring.seq !== other.ring.seq
     ? one.ring.seq < other.ring.seq
     : one.ring.rep !== other.ring.rep ? one.ring.rep < other.ring.rep : one.index < other.index
 }
 
-/** spec/satellite.mu:229 */
+/** spec/satellite.mu:241 */
 export function unknown_(): Known {
   return Known$({
     whose: Nobodys$({ kind: 'Nobodys' }),
@@ -583,7 +598,7 @@ export function unknown_(): Known {
 
 /**
  * What satellites hear of: process groups, and notes in models. Nothing else may come from them either.
- * (spec/satellite.mu:232)
+ * (spec/satellite.mu:244)
  */
 export function carried(payload: Payload): boolean {
   if (payload.kind === 'ProcJoin') return true
@@ -594,7 +609,7 @@ export function carried(payload: Payload): boolean {
   return false
 }
 
-/** The group that a message is for; what changes processes is for all. (spec/satellite.mu:242) */
+/** The group that a message is for; what changes processes is for all. (spec/satellite.mu:254) */
 export function groupOf(payload: Payload): string | null {
   if (payload.kind === 'GroupMcast') {
     const { group } = payload
@@ -607,7 +622,7 @@ export function groupOf(payload: Payload): string | null {
   return null
 }
 
-/** spec/satellite.mu:248 */
+/** spec/satellite.mu:260 */
 export function changed(own: SortedSet<GroupPid>, payload: Payload): SortedSet<GroupPid> {
   if (payload.kind === 'ProcJoin') {
     const { group, pid } = payload
@@ -620,7 +635,7 @@ export function changed(own: SortedSet<GroupPid>, payload: Payload): SortedSet<G
   return own
 }
 
-/** In bytes; what has no body weighs next to nothing. (spec/satellite.mu:255) */
+/** In bytes; what has no body weighs next to nothing. (spec/satellite.mu:267) */
 export function weightOf(news: News): number {
   if (news.kind === 'Said' && news.payload.kind === 'GroupMcast') {
     const bytes = news.payload.size
@@ -644,7 +659,8 @@ export interface SatelliteState {
   readonly bond: Place
   readonly parent: NodeId | null
   readonly last: Place | null
-  /** The members of the ring, as they were told last. */
+  /** The ring and its members, as they were told last. */
+  readonly latest: Ring
   readonly members: SortedSet<NodeId>
   /** Processes of this satellite that are in groups. */
   readonly own: SortedSet<GroupPid>
@@ -666,6 +682,7 @@ function freshOfSatellite({ self }: SatelliteGiven): SatelliteState {
     bond: Place$({ ring: Ring$({ rep: self, seq: 0 }), index: 0, part: null }),
     parent: null,
     last: null,
+    latest: Ring$({ rep: self, seq: 0 }),
     members: emptySet<NodeId>(),
     own: emptySet<GroupPid>(),
     count: 0,
@@ -682,6 +699,7 @@ function copyOfSatellite(state: SatelliteState): Open<SatelliteState> {
     bond: state.bond,
     parent: state.parent,
     last: state.last,
+    latest: state.latest,
     members: state.members,
     own: state.own,
     count: state.count,
@@ -719,19 +737,22 @@ function reactOfSatellite(name: string, phase: SatellitePhase): Reaction<Satelli
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite.mu:89 */
+/** spec/satellite.mu:92 */
 function onStart(x: SatelliteWork): void {
   const { state } = x
-  state.life = x.wrote(5, int(state.life + 1, '89:22'))
+  state.life = x.wrote(5, int(state.life + 1, '92:22'))
 }
 
-/** spec/satellite.mu:91 */
+/** spec/satellite.mu:94 */
 function onHello(x: SatelliteWork, { bond: theirs }: Hello, peer: NodeId): void {
   const { state } = x
   if (x.asked(6, earlier(state.bond, theirs))) {
     state.bond = x.wrote(7, theirs)
-    state.parent = x.wrote(8, peer)
-    x.become(9, 'Bound')
+    if (x.asked(8, state.parent === null && same(theirs.ring, state.latest))) {
+      forward(x, true)
+    }
+    state.parent = x.wrote(9, peer)
+    x.become(10, 'Bound')
     x.send(Welcome$({ kind: 'Welcome', bond: theirs, life: state.life, last: state.last, own: state.own }), peer)
     x.emit(Attached$({ kind: 'Attached', parent: peer, bond: theirs }))
     for (const saying of state.owed.items) {
@@ -742,93 +763,105 @@ function onHello(x: SatelliteWork, { bond: theirs }: Hello, peer: NodeId): void 
   }
 }
 
-/** spec/satellite.mu:104 */
-function onRelease(x: SatelliteWork, peer: NodeId): void {
-  const { state } = x
-  if (!x.asked(10, state.parent === peer)) return x.refuse(10) // an earlier parent
-  leave(x)
-}
-
 /** spec/satellite.mu:109 */
-function onLost(x: SatelliteWork, { peer }: Lost): void {
+function onRelease(x: SatelliteWork, peer: NodeId): void {
   const { state } = x
   if (!x.asked(11, state.parent === peer)) return x.refuse(11) // an earlier parent
   leave(x)
 }
 
+/** spec/satellite.mu:114 */
+function onLost(x: SatelliteWork, { peer }: Lost): void {
+  const { state } = x
+  if (!x.asked(12, state.parent === peer)) return x.refuse(12) // an earlier parent
+  leave(x)
+}
+
 /**
  * Kept until it has come back: whoever is the parent then says it, and what comes twice is dropped by all.
- * (spec/satellite.mu:124)
+ * (spec/satellite.mu:134)
  */
 function onMulticast(x: SatelliteWork, { payload }: Multicast): void {
   const { state } = x
-  state.count = x.wrote(12, int(state.count + 1, '125:14'))
+  state.count = x.wrote(13, int(state.count + 1, '135:14'))
   const saying = Saying$({ number: state.count, payload })
-  state.owed = x.wrote(13, append(state.owed, saying))
+  state.owed = x.wrote(14, append(state.owed, saying))
   say(x, saying)
 }
 
-/** spec/satellite.mu:140 */
+/** spec/satellite.mu:150 */
 function onDown(x: SatelliteWork, { place, payload, from: from2, number: number2 }: Down, peer: NodeId): void {
   const { self, state } = x
-  if (!x.asked(14, state.parent === peer)) return x.refuse(14) // an earlier parent
-  state.last = x.wrote(15, place)
+  if (!x.asked(15, state.parent === peer)) return x.refuse(15) // an earlier parent
+  state.last = x.wrote(16, place)
   x.emit(Reached$({ kind: 'Reached', place }))
-  if (x.asked(16, from2 === self)) {
+  if (x.asked(17, from2 === self)) {
     settle(x, payload, number2)
   }
   x.emit(Deliver$({ kind: 'Deliver', payload, from: from2 }))
 }
 
-/** spec/satellite.mu:158 */
+/** spec/satellite.mu:168 */
 function onMark(x: SatelliteWork, { place }: Mark, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(17, state.parent === peer)) return x.refuse(17) // an earlier parent
-  state.last = x.wrote(18, place)
+  if (!x.asked(18, state.parent === peer)) return x.refuse(18) // an earlier parent
+  state.last = x.wrote(19, place)
 }
 
 /**
  * Groups are synchronised here in one step, with what the nodes of the ring found out in theirs.
- * (spec/satellite.mu:165)
+ * (spec/satellite.mu:175)
  */
 function onRoster(x: SatelliteWork, { place, ring, members: all, processes, told, gap }: Roster, peer: NodeId): void {
   const { self, state } = x
-  if (!x.asked(19, state.parent === peer)) return x.refuse(19) // an earlier parent
-  state.last = x.wrote(20, place)
-  if (x.asked(21, gap)) {
+  if (!x.asked(20, state.parent === peer)) return x.refuse(20) // an earlier parent
+  state.last = x.wrote(21, place)
+  if (x.asked(22, gap)) {
     x.emit(Missed$({ kind: 'Missed', place }))
   }
   for (const saying of state.owed.items) {
-    if (x.asked(22, saying.number <= told)) {
+    if (x.asked(23, saying.number <= told)) {
       settle(x, saying.payload, saying.number)
       x.emit(Deliver$({ kind: 'Deliver', payload: saying.payload, from: self }))
-      if (x.asked(23, gap)) {
+      if (x.asked(24, gap)) {
         x.emit(Missed$({ kind: 'Missed', place }))
       }
     }
   }
   x.emit(Transitional$({ kind: 'Transitional', ring, members: intersect(state.members, all) }))
-  state.members = x.wrote(24, all)
+  state.latest = x.wrote(25, ring)
+  state.members = x.wrote(26, all)
   x.emit(Regular$({ kind: 'Regular', ring, members: all }))
   for (const [n, theirs] of pairs(processes)) {
     x.emit(Deliver$({ kind: 'Deliver', payload: JoinList$({ kind: 'JoinList', processes: theirs }), from: n }))
   }
   x.emit(Activate$({ kind: 'Activate', service: 2 }))
+  forward(x, true)
   x.emit(SyncDone$({ kind: 'SyncDone', ring }))
   for (const saying2 of state.owed.items) {
     say(x, saying2)
   }
 }
 
-/** spec/satellite.mu:115 */
+/** spec/satellite.mu:120 */
 function leave(x: SatelliteWork): void {
   const { state } = x
   state.parent = x.wrote(0, null)
   x.become(1, 'Alone')
   x.emit(Detached$({ kind: 'Detached' }))
+  forward(x, false)
 }
 
-/** spec/satellite.mu:131 */
+/** spec/satellite.mu:127 */
+function forward(x: SatelliteWork, quorate: boolean): void {
+  const { state } = x
+  x.emit(QuorumForwarded$({
+    kind: 'QuorumForwarded',
+    verdict: RingQuorum$({ ring: state.latest, members: state.members, quorate }),
+  }))
+}
+
+/** spec/satellite.mu:141 */
 function say(x: SatelliteWork, saying: Saying): void {
   const { state } = x
   const p = state.parent
@@ -839,7 +872,7 @@ function say(x: SatelliteWork, saying: Saying): void {
   }
 }
 
-/** spec/satellite.mu:149 */
+/** spec/satellite.mu:159 */
 function settle(x: SatelliteWork, payload: Payload, number2: number): void {
   const { state } = x
   state.owed = x.wrote(2, new List<Saying>(state.owed.items.filter(s => s.number !== number2)))
@@ -861,31 +894,33 @@ const settingsOfSatellite: Settings<SatelliteConfig> = {
 }
 
 const sitesOfSatellite: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 116, column: 5, text: 'parent := None', field: 'parent' },
-  /* 1 */ { kind: 'assign', file, line: 117, column: 5, text: 'become Alone', field: 'phase' },
-  /* 2 */ { kind: 'assign', file, line: 150, column: 5, text: 'owed := [s for s in owed where s.number != number]', field: 'owed' },
-  /* 3 */ { kind: 'assign', file, line: 152, column: 31, text: 'own := own + { GroupPid(group: group, pid: pid) }', field: 'own' },
-  /* 4 */ { kind: 'assign', file, line: 153, column: 35, text: 'own := own - { GroupPid(group: group, pid: pid) }', field: 'own' },
-  /* 5 */ { kind: 'assign', file, line: 89, column: 14, text: 'life := life + 1', field: 'life' },
-  /* 6 */ { kind: 'if', file, line: 92, column: 8, text: 'earlier(bond, theirs)' },
-  /* 7 */ { kind: 'assign', file, line: 93, column: 7, text: 'bond := theirs', field: 'bond' },
-  /* 8 */ { kind: 'assign', file, line: 94, column: 7, text: 'parent := Some(peer)', field: 'parent' },
-  /* 9 */ { kind: 'assign', file, line: 95, column: 7, text: 'become Bound', field: 'phase' },
-  /* 10 */ { kind: 'when', file, line: 105, column: 10, text: 'parent == Some(peer)', reason: 'an earlier parent' },
+  /* 0 */ { kind: 'assign', file, line: 121, column: 5, text: 'parent := None', field: 'parent' },
+  /* 1 */ { kind: 'assign', file, line: 122, column: 5, text: 'become Alone', field: 'phase' },
+  /* 2 */ { kind: 'assign', file, line: 160, column: 5, text: 'owed := [s for s in owed where s.number != number]', field: 'owed' },
+  /* 3 */ { kind: 'assign', file, line: 162, column: 31, text: 'own := own + { GroupPid(group: group, pid: pid) }', field: 'own' },
+  /* 4 */ { kind: 'assign', file, line: 163, column: 35, text: 'own := own - { GroupPid(group: group, pid: pid) }', field: 'own' },
+  /* 5 */ { kind: 'assign', file, line: 92, column: 14, text: 'life := life + 1', field: 'life' },
+  /* 6 */ { kind: 'if', file, line: 95, column: 8, text: 'earlier(bond, theirs)' },
+  /* 7 */ { kind: 'assign', file, line: 96, column: 7, text: 'bond := theirs', field: 'bond' },
+  /* 8 */ { kind: 'if', file, line: 98, column: 10, text: 'parent == None and theirs.ring == latest' },
+  /* 9 */ { kind: 'assign', file, line: 99, column: 7, text: 'parent := Some(peer)', field: 'parent' },
+  /* 10 */ { kind: 'assign', file, line: 100, column: 7, text: 'become Bound', field: 'phase' },
   /* 11 */ { kind: 'when', file, line: 110, column: 10, text: 'parent == Some(peer)', reason: 'an earlier parent' },
-  /* 12 */ { kind: 'assign', file, line: 125, column: 5, text: 'count := count + 1', field: 'count' },
-  /* 13 */ { kind: 'assign', file, line: 127, column: 5, text: 'owed := append(owed, saying)', field: 'owed' },
-  /* 14 */ { kind: 'when', file, line: 141, column: 10, text: 'parent == Some(peer)', reason: 'an earlier parent' },
-  /* 15 */ { kind: 'assign', file, line: 142, column: 5, text: 'last := Some(place)', field: 'last' },
-  /* 16 */ { kind: 'if', file, line: 144, column: 8, text: 'from == self' },
-  /* 17 */ { kind: 'when', file, line: 159, column: 10, text: 'parent == Some(peer)', reason: 'an earlier parent' },
-  /* 18 */ { kind: 'assign', file, line: 160, column: 5, text: 'last := Some(place)', field: 'last' },
-  /* 19 */ { kind: 'when', file, line: 166, column: 10, text: 'parent == Some(peer)', reason: 'an earlier parent' },
-  /* 20 */ { kind: 'assign', file, line: 167, column: 5, text: 'last := Some(place)', field: 'last' },
-  /* 21 */ { kind: 'if', file, line: 168, column: 8, text: 'gap' },
-  /* 22 */ { kind: 'if', file, line: 171, column: 10, text: 'saying.number <= told' },
-  /* 23 */ { kind: 'if', file, line: 174, column: 12, text: 'gap' },
-  /* 24 */ { kind: 'assign', file, line: 178, column: 5, text: 'members := all', field: 'members' },
+  /* 12 */ { kind: 'when', file, line: 115, column: 10, text: 'parent == Some(peer)', reason: 'an earlier parent' },
+  /* 13 */ { kind: 'assign', file, line: 135, column: 5, text: 'count := count + 1', field: 'count' },
+  /* 14 */ { kind: 'assign', file, line: 137, column: 5, text: 'owed := append(owed, saying)', field: 'owed' },
+  /* 15 */ { kind: 'when', file, line: 151, column: 10, text: 'parent == Some(peer)', reason: 'an earlier parent' },
+  /* 16 */ { kind: 'assign', file, line: 152, column: 5, text: 'last := Some(place)', field: 'last' },
+  /* 17 */ { kind: 'if', file, line: 154, column: 8, text: 'from == self' },
+  /* 18 */ { kind: 'when', file, line: 169, column: 10, text: 'parent == Some(peer)', reason: 'an earlier parent' },
+  /* 19 */ { kind: 'assign', file, line: 170, column: 5, text: 'last := Some(place)', field: 'last' },
+  /* 20 */ { kind: 'when', file, line: 176, column: 10, text: 'parent == Some(peer)', reason: 'an earlier parent' },
+  /* 21 */ { kind: 'assign', file, line: 177, column: 5, text: 'last := Some(place)', field: 'last' },
+  /* 22 */ { kind: 'if', file, line: 178, column: 8, text: 'gap' },
+  /* 23 */ { kind: 'if', file, line: 181, column: 10, text: 'saying.number <= told' },
+  /* 24 */ { kind: 'if', file, line: 184, column: 12, text: 'gap' },
+  /* 25 */ { kind: 'assign', file, line: 188, column: 5, text: 'latest := ring', field: 'latest' },
+  /* 26 */ { kind: 'assign', file, line: 189, column: 5, text: 'members := all', field: 'members' },
 ]
 
 const rulesOfSatellite: Rules<SatelliteConfig, SatelliteState> = {
@@ -894,6 +929,7 @@ const rulesOfSatellite: Rules<SatelliteConfig, SatelliteState> = {
     { name: 'bond', shape: PlaceShape, durable: true },
     { name: 'parent', shape: { kind: 'option', of: { kind: 'node' } }, durable: false },
     { name: 'last', shape: { kind: 'option', of: PlaceShape }, durable: false },
+    { name: 'latest', shape: RingShape, durable: false },
     { name: 'members', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'own', shape: { kind: 'set', of: GroupPidShape }, durable: false },
     { name: 'count', shape: { kind: 'int' }, durable: false },
@@ -904,16 +940,25 @@ const rulesOfSatellite: Rules<SatelliteConfig, SatelliteState> = {
   draft: (before, write) => produce<SatelliteState, Open<SatelliteState>>(before, write),
 }
 
-/** spec/satellite.mu:70 */
+/** spec/satellite.mu:72 */
 export const Satellite: Machine<SatelliteConfig, SatelliteState, {
   hears: Lost | Multicast,
-  emits: Detached | Attached | Reached | Deliver | Missed | Transitional | Regular | Activate | SyncDone,
+  emits: Detached
+    | QuorumForwarded
+    | Attached
+    | Reached
+    | Deliver
+    | Missed
+    | Transitional
+    | Regular
+    | Activate
+    | SyncDone,
   messages: Hello | Release | Down | Mark | Roster | Up | Welcome | Taken,
 }> = {
   kind: 'machine',
   name: 'Satellite',
   module: 'satellite',
-  hash: '2f6a224f86bd8c0b8a7b1bae7617e93c9edc89ed09c6394e4bfc6177470f7e49',
+  hash: '1e7dd5c8961e6fe1c78d224bbabbd07ef7506a1228cde553f36f6ae77cda51da',
   config: settingsOfSatellite.fields,
   phases: ['Alone', 'Bound'],
   state: rulesOfSatellite.state,
@@ -923,6 +968,7 @@ export const Satellite: Machine<SatelliteConfig, SatelliteState, {
   sends: [UpShape, WelcomeShape, TakenShape],
   emits: [
     DetachedShape,
+    QuorumForwardedShape,
     AttachedShape,
     ReachedShape,
     DeliverShape,
@@ -1066,13 +1112,13 @@ function reactOfParent(name: string, phase: ParentPhase): Reaction<ParentWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite.mu:306 */
+/** spec/satellite.mu:318 */
 function onTransitional(x: ParentWork, { members: along }: Transitional): void {
   const { state } = x
   state.part = x.wrote(47, first(along))
 }
 
-/** spec/satellite.mu:307 */
+/** spec/satellite.mu:319 */
 function onRegular(x: ParentWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   x.become(48, 'Waiting')
@@ -1087,7 +1133,7 @@ function onRegular(x: ParentWork, { ring: installed, members: all }: Regular): v
   x.cancel(grace)
 }
 
-/** Behind the synchronisation of services, so that all know of their quorum. (spec/satellite.mu:321) */
+/** Behind the synchronisation of services, so that all know of their quorum. (spec/satellite.mu:333) */
 function onSyncDone(x: ParentWork, { ring: done2 }: SyncDone): void {
   const { state } = x
   if (!x.asked(56, same(done2, state.ring))) return x.refuse(56) // of an earlier ring
@@ -1101,7 +1147,7 @@ function onSyncDone(x: ParentWork, { ring: done2 }: SyncDone): void {
   x.emit(Tell$({ kind: 'Tell', word: Standing$({ kind: 'Standing', ring: state.ring, report }) }))
 }
 
-/** spec/satellite.mu:326 */
+/** spec/satellite.mu:338 */
 function onQuorumChanged(x: ParentWork, { quorate: now }: QuorumChanged): void {
   const { self, state } = x
   if (!x.asked(57, now !== state.quorate)) return x.refuse(57) // it is as it was
@@ -1111,7 +1157,7 @@ function onQuorumChanged(x: ParentWork, { quorate: now }: QuorumChanged): void {
   }
 }
 
-/** spec/satellite.mu:391 */
+/** spec/satellite.mu:403 */
 function onGrace(x: ParentWork): void {
   const { state } = x
   for (const s of keysOf(state.known).items) {
@@ -1121,10 +1167,10 @@ function onGrace(x: ParentWork): void {
   forget(x)
 }
 
-/** spec/satellite.mu:416 */
+/** spec/satellite.mu:428 */
 function onToldInWaiting(x: ParentWork, { word, from: from2 }: Told): void {
   const { state } = x
-  state.index = x.wrote(61, int(state.index + 1, '417:14'))
+  state.index = x.wrote(61, int(state.index + 1, '429:14'))
   if (word.kind === 'Standing') {
     const { ring: theirs, report } = word
     if (!x.asked(62, same(theirs, state.ring))) return x.refuse(62) // of an earlier ring
@@ -1145,10 +1191,10 @@ function onToldInWaiting(x: ParentWork, { word, from: from2 }: Told): void {
   }
 }
 
-/** spec/satellite.mu:430 */
+/** spec/satellite.mu:442 */
 function onToldInIdle(x: ParentWork, { word, from: from2 }: Told): void {
   const { state } = x
-  state.index = x.wrote(66, int(state.index + 1, '431:14'))
+  state.index = x.wrote(66, int(state.index + 1, '443:14'))
   if (word.kind === 'Quorate') {
     const { quorate: now } = word
     hearQuorum(x, from2, now)
@@ -1160,10 +1206,10 @@ function onToldInIdle(x: ParentWork, { word, from: from2 }: Told): void {
   }
 }
 
-/** spec/satellite.mu:445 */
+/** spec/satellite.mu:457 */
 function onToldInActing(x: ParentWork, { word, from: from2 }: Told): void {
   const { self, state } = x
-  state.index = x.wrote(68, int(state.index + 1, '446:14'))
+  state.index = x.wrote(68, int(state.index + 1, '458:14'))
   state.at = x.wrote(69, here(x))
   if (word.kind === 'Claim') {
     const { satellites } = word
@@ -1175,9 +1221,9 @@ function onToldInActing(x: ParentWork, { word, from: from2 }: Told): void {
     // it is another's by now
     if (!x.asked(
       70,
-      same(valueAt(state.known, s2, '451:14').whose, Claimed$({ kind: 'Claimed', parent: from2, bond })),
+      same(valueAt(state.known, s2, '463:14').whose, Claimed$({ kind: 'Claimed', parent: from2, bond })),
     )) return x.refuse(70)
-    const missed = valueAt(state.known, s2, '453:22').gone && size(own) !== 0
+    const missed = valueAt(state.known, s2, '465:22').gone && size(own) !== 0
     bound(x, s2, Held$({ kind: 'Held', parent: from2, bond }), life, own)
     x.emit(Adopted$({ kind: 'Adopted', satellite: s2, parent: from2 }))
     if (x.asked(71, from2 === self && has(keysOf(state.sessions), s2))) {
@@ -1195,7 +1241,7 @@ function onToldInActing(x: ParentWork, { word, from: from2 }: Told): void {
             Held$({ kind: 'Held', parent: from2, bond: bond2 }),
           ],
         ),
-        valueAt(state.known, s3, '459:14').whose,
+        valueAt(state.known, s3, '471:14').whose,
       ),
     )) return x.refuse(72)
     unbound(x, s3, from2)
@@ -1213,10 +1259,10 @@ function onToldInActing(x: ParentWork, { word, from: from2 }: Told): void {
     // it was told already
     if (!x.asked(
       74,
-      valueAt(state.known, s6, '470:14').life === life2 &&
-        saying.number === int(valueAt(state.known, s6, '470:57').told + 1, '470:57'),
+      valueAt(state.known, s6, '482:14').life === life2 &&
+        saying.number === int(valueAt(state.known, s6, '482:57').told + 1, '482:57'),
     )) return x.refuse(74)
-    state.known = x.wrote(75, put(state.known, s6, alter(valueAt(state.known, s6, '471:9'), { told: saying.number })))
+    state.known = x.wrote(75, put(state.known, s6, alter(valueAt(state.known, s6, '483:9'), { told: saying.number })))
     tell(x, s6, saying.payload, saying.number)
   } else if (word.kind === 'Quorate') {
     const { quorate: now } = word
@@ -1229,50 +1275,50 @@ function onToldInActing(x: ParentWork, { word, from: from2 }: Told): void {
   }
 }
 
-/** spec/satellite.mu:523 */
+/** spec/satellite.mu:535 */
 function onAgain(x: ParentWork): void {
   const { self, state } = x
-  if (!x.asked(77, self === min(state.members, '524:18'))) return x.refuse(77) // the first member says it
+  if (!x.asked(77, self === min(state.members, '536:18'))) return x.refuse(77) // the first member says it
   x.emit(Tell$({ kind: 'Tell', word: Again$({ kind: 'Again' }) }))
 }
 
-/** spec/satellite.mu:561 */
+/** spec/satellite.mu:573 */
 function onDeliverInWaiting(x: ParentWork, { payload, from: from2 }: Deliver): void {
   const { state } = x
   if (!x.asked(78, has(state.members, from2))) return x.refuse(78) // a satellite's: it was told in its place
   hearNode(x, payload, from2)
   if (!x.asked(79, carried(payload))) return x.refuse(79) // satellites do not hear of it
-  state.index = x.wrote(80, int(state.index + 1, '565:14'))
+  state.index = x.wrote(80, int(state.index + 1, '577:14'))
   record(x, payload, from2, 0, emptySet<NodeId>())
 }
 
-/** spec/satellite.mu:568 */
+/** spec/satellite.mu:580 */
 function onDeliverInActing(x: ParentWork, { payload, from: from2 }: Deliver): void {
   const { config, state } = x
   if (!x.asked(81, has(state.members, from2))) return x.refuse(81) // a satellite's: it was told in its place
   hearNode(x, payload, from2)
   if (!x.asked(82, carried(payload))) return x.refuse(82) // satellites do not hear of it
-  state.index = x.wrote(83, int(state.index + 1, '572:14'))
+  state.index = x.wrote(83, int(state.index + 1, '584:14'))
   state.at = x.wrote(84, here(x))
   record(x, payload, from2, 0, open(x))
-  if (x.asked(85, mod(state.index, config.mark, '575:8') === 0)) {
+  if (x.asked(85, mod(state.index, config.mark, '587:8') === 0)) {
     x.send(Mark$({ kind: 'Mark', place: state.at }), open(x))
   }
 }
 
-/** spec/satellite.mu:577 */
+/** spec/satellite.mu:589 */
 function onDeliverInIdle(x: ParentWork, { payload, from: from2 }: Deliver): void {
   const { state } = x
   if (!x.asked(86, has(state.members, from2))) return x.refuse(86) // a satellite's: it was told in its place
   hearNode(x, payload, from2)
   if (!x.asked(87, carried(payload))) return x.refuse(87) // satellites do not hear of it
-  state.index = x.wrote(88, int(state.index + 1, '581:14'))
+  state.index = x.wrote(88, int(state.index + 1, '593:14'))
   forget(x)
 }
 
 /**
  * In their synchronisation process groups forget whom no node lists: satellites are listed here.
- * (spec/satellite.mu:594)
+ * (spec/satellite.mu:606)
  */
 function onTurn(x: ParentWork, { service }: Turn): void {
   const { state } = x
@@ -1284,14 +1330,14 @@ function onTurn(x: ParentWork, { service }: Turn): void {
   }
 }
 
-/** spec/satellite.mu:600 */
+/** spec/satellite.mu:612 */
 function onActivate(x: ParentWork, { service }: Activate): void {
   const { state } = x
   if (!x.asked(91, service === 2)) return x.refuse(91) // another service had its turn
   state.processes = x.wrote(92, state.listed)
 }
 
-/** spec/satellite.mu:647 */
+/** spec/satellite.mu:659 */
 function onWelcome(x: ParentWork, { bond, life, last: last2, own }: Welcome, peer: NodeId): void {
   const { state } = x
   const session = get(state.sessions, peer)
@@ -1310,7 +1356,7 @@ function onWelcome(x: ParentWork, { bond, life, last: last2, own }: Welcome, pee
   }
 }
 
-/** spec/satellite.mu:656 */
+/** spec/satellite.mu:668 */
 function onUp(x: ParentWork, { saying }: Up, peer: NodeId): void {
   const { state } = x
   const session = get(state.sessions, peer)
@@ -1328,24 +1374,24 @@ function onUp(x: ParentWork, { saying }: Up, peer: NodeId): void {
   }
 }
 
-/** spec/satellite.mu:664 */
+/** spec/satellite.mu:676 */
 function onTaken(x: ParentWork, { bond }: Taken, peer: NodeId): void {
   x.send(Release$({ kind: 'Release' }), peer)
   lose(x, peer)
 }
 
-/** spec/satellite.mu:668 */
+/** spec/satellite.mu:680 */
 function onLostOfParent(x: ParentWork, { peer }: Lost): void {
   lose(x, peer)
 }
 
 /**
  * All members have said what they bring. Who knows the latest place tells what goes on; of several the first, since they
- * may have parted there. (spec/satellite.mu:334)
+ * may have parted there. (spec/satellite.mu:346)
  */
 function settleOfParent(x: ParentWork): void {
   const { state } = x
-  let best: Report = valueAt(state.reports, min(state.members, '335:24'), '335:16')
+  let best: Report = valueAt(state.reports, min(state.members, '347:24'), '347:16')
   for (const report of state.reports.values) {
     if (x.asked(0, earlier(best.at, report.at) || same(best.at, report.at) && earlier(best.heard, report.heard))) {
       best = report
@@ -1364,7 +1410,7 @@ function settleOfParent(x: ParentWork): void {
   )
 }
 
-/** spec/satellite.mu:358 */
+/** spec/satellite.mu:370 */
 function begin(x: ParentWork): void {
   const { self, state } = x
   x.become(4, 'Acting')
@@ -1375,11 +1421,11 @@ function begin(x: ParentWork): void {
   for (const [s, session] of pairs(state.sessions)) {
     if (x.asked(
       6,
-      !same(valueAt(state.known, s, '366:10').whose, Held$({ kind: 'Held', parent: self, bond: session.bond })),
+      !same(valueAt(state.known, s, '378:10').whose, Held$({ kind: 'Held', parent: self, bond: session.bond })),
     )) {
       release(x, s)
     } else if (x.asked(7, whole)) {
-      for (const entry of concat(since, List.of<Entry>(itemAt(state.news, size(state.news) - 1, '369:31'))).items) {
+      for (const entry of concat(since, List.of<Entry>(itemAt(state.news, size(state.news) - 1, '381:31'))).items) {
         hand(x, entry, setOf<NodeId>([s]))
       }
     } else {
@@ -1407,7 +1453,7 @@ function begin(x: ParentWork): void {
 
 /**
  * Satellites go to where quorum is. Quorum may be back at once: only then are they gone to this partition, as lost nodes are.
- * (spec/satellite.mu:385)
+ * (spec/satellite.mu:397)
  */
 function end(x: ParentWork): void {
   const { state } = x
@@ -1419,24 +1465,24 @@ function end(x: ParentWork): void {
   x.arm(grace, 10000)
 }
 
-/** spec/satellite.mu:398 */
+/** spec/satellite.mu:410 */
 function release(x: ParentWork, satellite: NodeId): void {
   const { state } = x
   state.sessions = x.wrote(11, dropKeys(state.sessions, setOf<NodeId>([satellite])))
   x.send(Release$({ kind: 'Release' }), satellite)
 }
 
-/** Process groups on this node learn which processes a satellite has. (spec/satellite.mu:404) */
+/** Process groups on this node learn which processes a satellite has. (spec/satellite.mu:416) */
 function show(x: ParentWork, satellite: NodeId, now: SortedSet<GroupPid>): void {
   const { state } = x
-  for (const p of without(valueAt(state.known, satellite, '405:14').own, now).items) {
+  for (const p of without(valueAt(state.known, satellite, '417:14').own, now).items) {
     x.emit(Deliver$({
       kind: 'Deliver',
       payload: ProcLeave$({ kind: 'ProcLeave', group: p.group, pid: p.pid, reason: 'NodeDown' }),
       from: satellite,
     }))
   }
-  for (const p2 of without(now, valueAt(state.known, satellite, '409:20').own).items) {
+  for (const p2 of without(now, valueAt(state.known, satellite, '421:20').own).items) {
     x.emit(Deliver$({
       kind: 'Deliver',
       payload: ProcJoin$({ kind: 'ProcJoin', group: p2.group, pid: p2.pid }),
@@ -1445,27 +1491,27 @@ function show(x: ParentWork, satellite: NodeId, now: SortedSet<GroupPid>): void 
   }
 }
 
-/** spec/satellite.mu:440 */
+/** spec/satellite.mu:452 */
 function hearQuorum(x: ParentWork, from2: NodeId, now: boolean): void {
   const { state } = x
   if (!x.asked(12, has(keysOf(state.reports), from2))) return // of an earlier ring
   state.reports = x.wrote(
     13,
-    put(state.reports, from2, alter(valueAt(state.reports, from2, '442:5'), { quorate: now })),
+    put(state.reports, from2, alter(valueAt(state.reports, from2, '454:5'), { quorate: now })),
   )
 }
 
-/** spec/satellite.mu:482 */
+/** spec/satellite.mu:494 */
 function claimed(x: ParentWork, satellite: NodeId, from2: NodeId): void {
   const { self, state } = x
   // another claim came first
-  if (!x.asked(14, same(valueAt(state.known, satellite, '483:10').whose, Nobodys$({ kind: 'Nobodys' })))) return
+  if (!x.asked(14, same(valueAt(state.known, satellite, '495:10').whose, Nobodys$({ kind: 'Nobodys' })))) return
   state.known = x.wrote(
     15,
     put(
       state.known,
       satellite,
-      alter(valueAt(state.known, satellite, '484:5'), {
+      alter(valueAt(state.known, satellite, '496:5'), {
         whose: Claimed$({ kind: 'Claimed', parent: from2, bond: here(x) }),
       }),
     ),
@@ -1479,14 +1525,14 @@ function claimed(x: ParentWork, satellite: NodeId, from2: NodeId): void {
   }
 }
 
-/** spec/satellite.mu:491 */
+/** spec/satellite.mu:503 */
 function bound(x: ParentWork, satellite: NodeId, whose: Whose, life: number, own: SortedSet<GroupPid>): void {
   const { state } = x
-  const prior = valueAt(state.known, satellite, '492:17')
+  const prior = valueAt(state.known, satellite, '504:17')
   if (x.asked(18, life !== prior.life)) {
     dismiss(x, satellite)
-    state.known = x.wrote(19, put(state.known, satellite, alter(valueAt(state.known, satellite, '496:7'), { told: 0 })))
-    state.known = x.wrote(20, put(state.known, satellite, alter(valueAt(state.known, satellite, '497:7'), { life })))
+    state.known = x.wrote(19, put(state.known, satellite, alter(valueAt(state.known, satellite, '508:7'), { told: 0 })))
+    state.known = x.wrote(20, put(state.known, satellite, alter(valueAt(state.known, satellite, '509:7'), { life })))
   } else if (x.asked(21, prior.gone)) {
     for (const p of own.items) {
       tell(x, satellite, ProcJoin$({ kind: 'ProcJoin', group: p.group, pid: p.pid }), 0)
@@ -1497,15 +1543,15 @@ function bound(x: ParentWork, satellite: NodeId, whose: Whose, life: number, own
     put(
       state.known,
       satellite,
-      alter(valueAt(state.known, satellite, '501:25'), { whose, tried: emptySet<NodeId>(), gone: false }),
+      alter(valueAt(state.known, satellite, '513:25'), { whose, tried: emptySet<NodeId>(), gone: false }),
     ),
   )
 }
 
-/** spec/satellite.mu:504 */
+/** spec/satellite.mu:516 */
 function unbound(x: ParentWork, satellite: NodeId, from2: NodeId): void {
   const { state } = x
-  if (x.asked(23, valueAt(state.known, satellite, '505:8').whose.kind === 'Held')) {
+  if (x.asked(23, valueAt(state.known, satellite, '517:8').whose.kind === 'Held')) {
     x.emit(Orphaned$({ kind: 'Orphaned', satellite }))
   }
   state.known = x.wrote(
@@ -1513,7 +1559,7 @@ function unbound(x: ParentWork, satellite: NodeId, from2: NodeId): void {
     put(
       state.known,
       satellite,
-      alter(valueAt(state.known, satellite, '506:5'), { whose: Nobodys$({ kind: 'Nobodys' }) }),
+      alter(valueAt(state.known, satellite, '518:5'), { whose: Nobodys$({ kind: 'Nobodys' }) }),
     ),
   )
   state.known = x.wrote(
@@ -1521,16 +1567,16 @@ function unbound(x: ParentWork, satellite: NodeId, from2: NodeId): void {
     put(
       state.known,
       satellite,
-      alter(valueAt(state.known, satellite, '507:5'), {
-        tried: union(valueAt(state.known, satellite, '507:31').tried, setOf<NodeId>([from2])),
+      alter(valueAt(state.known, satellite, '519:5'), {
+        tried: union(valueAt(state.known, satellite, '519:31').tried, setOf<NodeId>([from2])),
       }),
     ),
   )
-  if (x.asked(26, subset(state.members, valueAt(state.known, satellite, '508:23').tried))) {
+  if (x.asked(26, subset(state.members, valueAt(state.known, satellite, '520:23').tried))) {
     dismiss(x, satellite)
     state.known = x.wrote(
       27,
-      put(state.known, satellite, alter(valueAt(state.known, satellite, '510:7'), { gone: true })),
+      put(state.known, satellite, alter(valueAt(state.known, satellite, '522:7'), { gone: true })),
     )
     x.arm(again, 5000)
   } else {
@@ -1538,17 +1584,17 @@ function unbound(x: ParentWork, satellite: NodeId, from2: NodeId): void {
   }
 }
 
-/** spec/satellite.mu:517 */
+/** spec/satellite.mu:529 */
 function dismiss(x: ParentWork, satellite: NodeId): void {
   const { state } = x
-  for (const p of valueAt(state.known, satellite, '518:14').own.items) {
+  for (const p of valueAt(state.known, satellite, '530:14').own.items) {
     tell(x, satellite, ProcLeave$({ kind: 'ProcLeave', group: p.group, pid: p.pid, reason: 'NodeDown' }), 0)
   }
 }
 
 /**
  * Every parent computes for all who takes whom: who is preferred, else who has the fewest, else the first. Each claims its own.
- * (spec/satellite.mu:530)
+ * (spec/satellite.mu:542)
  */
 function adopt(x: ParentWork, which: SortedSet<NodeId>): void {
   const { config, self, state } = x
@@ -1562,21 +1608,21 @@ function adopt(x: ParentWork, which: SortedSet<NodeId>): void {
   )
   let mine: SortedSet<NodeId> = emptySet<NodeId>()
   for (const s2 of which.items) {
-    const free = without(state.members, valueAt(state.known, s2, '534:28').tried)
+    const free = without(state.members, valueAt(state.known, s2, '546:28').tried)
     if (x.asked(
       28,
-      same(valueAt(state.known, s2, '535:10').whose, Nobodys$({ kind: 'Nobodys' })) && size(free) !== 0,
+      same(valueAt(state.known, s2, '547:10').whose, Nobodys$({ kind: 'Nobodys' })) && size(free) !== 0,
     )) {
-      const fewest = min(setOf<number>(pairs(load).filter(([p2, n]) => has(free, p2)).map(([p2, n]) => n)), '536:22')
+      const fewest = min(setOf<number>(pairs(load).filter(([p2, n]) => has(free, p2)).map(([p2, n]) => n)), '548:22')
       const preferred = first(
         new List<NodeId>((get(config.satellites, s2) ?? List.of<NodeId>()).items.filter(p3 => has(free, p3))),
       )
       const chosen = preferred ??
         min(
           setOf<NodeId>(pairs(load).filter(([p4, n2]) => has(free, p4) && n2 === fewest).map(([p4, n2]) => p4)),
-          '538:35',
+          '550:35',
         )
-      load = put(load, chosen, int(valueAt(load, chosen, '539:25') + 1, '539:25'))
+      load = put(load, chosen, int(valueAt(load, chosen, '551:25') + 1, '551:25'))
       if (x.asked(29, chosen === self)) {
         mine = union(mine, setOf<NodeId>([s2]))
       }
@@ -1587,7 +1633,7 @@ function adopt(x: ParentWork, which: SortedSet<NodeId>): void {
   }
 }
 
-/** What a satellite says is said in its name, here and to satellites. (spec/satellite.mu:555) */
+/** What a satellite says is said in its name, here and to satellites. (spec/satellite.mu:567) */
 function tell(x: ParentWork, satellite: NodeId, payload: Payload, number2: number): void {
   const { state } = x
   state.known = x.wrote(
@@ -1595,8 +1641,8 @@ function tell(x: ParentWork, satellite: NodeId, payload: Payload, number2: numbe
     put(
       state.known,
       satellite,
-      alter(valueAt(state.known, satellite, '556:5'), {
-        own: changed(valueAt(state.known, satellite, '556:37').own, payload),
+      alter(valueAt(state.known, satellite, '568:5'), {
+        own: changed(valueAt(state.known, satellite, '568:37').own, payload),
       }),
     ),
   )
@@ -1604,7 +1650,7 @@ function tell(x: ParentWork, satellite: NodeId, payload: Payload, number2: numbe
   x.emit(Deliver$({ kind: 'Deliver', payload, from: satellite }))
 }
 
-/** spec/satellite.mu:586 */
+/** spec/satellite.mu:598 */
 function hearNode(x: ParentWork, payload: Payload, from2: NodeId): void {
   const { state } = x
   if (payload.kind === 'JoinList') {
@@ -1618,39 +1664,39 @@ function hearNode(x: ParentWork, payload: Payload, from2: NodeId): void {
   }
 }
 
-/** Kept for those who are to hear it, and handed to those of them who are there now. (spec/satellite.mu:614) */
+/** Kept for those who are to hear it, and handed to those of them who are there now. (spec/satellite.mu:626) */
 function record(x: ParentWork, payload: Payload, from2: NodeId, number2: number, now: SortedSet<NodeId>): void {
   const { state } = x
   const all = audience(x, payload, from2)
   if (!x.asked(34, size(all) !== 0)) return // no satellite is to hear it
   keep(x, Said$({ kind: 'Said', payload, from: from2, number: number2, audience: all }))
-  hand(x, itemAt(state.news, size(state.news) - 1, '618:10'), now)
+  hand(x, itemAt(state.news, size(state.news) - 1, '630:10'), now)
 }
 
-/** spec/satellite.mu:620 */
+/** spec/satellite.mu:632 */
 function keep(x: ParentWork, what: News): void {
   const { config, state } = x
   state.news = x.wrote(35, append(state.news, Entry$({ place: here(x), news: what })))
-  state.weight = x.wrote(36, int(state.weight + weightOf(what), '622:15'))
+  state.weight = x.wrote(36, int(state.weight + weightOf(what), '634:15'))
   for (let turn = 0; x.asked(
     37,
     size(state.news) > 1 && (size(state.news) > config.history || state.weight > config.weight),
   ); turn++) {
-    round(turn, 100000, '623:5')
-    state.weight = x.wrote(38, int(state.weight - weightOf(itemAt(state.news, 0, '624:35').news), '624:17'))
-    state.dropped = x.wrote(39, itemAt(state.news, 0, '625:18').place)
+    round(turn, 100000, '635:5')
+    state.weight = x.wrote(38, int(state.weight - weightOf(itemAt(state.news, 0, '636:35').news), '636:17'))
+    state.dropped = x.wrote(39, itemAt(state.news, 0, '637:18').place)
     state.news = x.wrote(40, drop(state.news, 1))
   }
 }
 
-/** spec/satellite.mu:629 */
+/** spec/satellite.mu:641 */
 function forget(x: ParentWork): void {
   const { state } = x
   state.news = x.wrote(41, List.of<Entry>())
   state.weight = x.wrote(42, 0)
 }
 
-/** spec/satellite.mu:634 */
+/** spec/satellite.mu:646 */
 function hand(x: ParentWork, entry: Entry, whom: SortedSet<NodeId>): void {
   const it = entry.news
   if (it.kind === 'Said') {
@@ -1665,7 +1711,7 @@ function hand(x: ParentWork, entry: Entry, whom: SortedSet<NodeId>): void {
   }
 }
 
-/** spec/satellite.mu:670 */
+/** spec/satellite.mu:682 */
 function lose(x: ParentWork, satellite: NodeId): void {
   const { state } = x
   const session = get(state.sessions, satellite)
@@ -1679,11 +1725,11 @@ function lose(x: ParentWork, satellite: NodeId): void {
 
 /**
  * What it has not heard yet, if that is all still here; else how things are now, and that something is missing.
- * (spec/satellite.mu:681)
+ * (spec/satellite.mu:693)
  */
 function resume(x: ParentWork, satellite: NodeId, missed: boolean): void {
   const { state } = x
-  const last2 = valueAt(state.sessions, satellite, '682:11').last
+  const last2 = valueAt(state.sessions, satellite, '694:11').last
   matched: {
     if (last2 !== null) {
       if (x.asked(44, !missed && state.news.items.some(e => same(e.place, last2)))) {
@@ -1702,47 +1748,47 @@ function resume(x: ParentWork, satellite: NodeId, missed: boolean): void {
   }
   state.sessions = x.wrote(
     46,
-    put(state.sessions, satellite, alter(valueAt(state.sessions, satellite, '690:5'), { open: true })),
+    put(state.sessions, satellite, alter(valueAt(state.sessions, satellite, '702:5'), { open: true })),
   )
 }
 
-/** spec/satellite.mu:692 */
+/** spec/satellite.mu:704 */
 function snapshot(x: ParentWork, satellite: NodeId, gap: boolean): void {
   const { state } = x
   x.send(
     Roster$({
       kind: 'Roster',
-      place: itemAt(state.news, size(state.news) - 1, '697:14').place,
+      place: itemAt(state.news, size(state.news) - 1, '709:14').place,
       ring: state.ring,
       members: state.members,
       processes: everybody(x),
-      told: valueAt(state.known, satellite, '701:13').told,
+      told: valueAt(state.known, satellite, '713:13').told,
       gap,
     }),
     satellite,
   )
 }
 
-/** spec/satellite.mu:300 */
+/** spec/satellite.mu:312 */
 function here({ state }: ParentReading): Place {
   return Place$({ ring: state.ring, index: state.index, part: state.part })
 }
 
-/** spec/satellite.mu:301 */
+/** spec/satellite.mu:313 */
 function latest({ state }: ParentReading): Place {
-  return size(state.news) === 0 ? state.at : itemAt(state.news, size(state.news) - 1, '301:51').place
+  return size(state.news) === 0 ? state.at : itemAt(state.news, size(state.news) - 1, '313:51').place
 }
 
-/** spec/satellite.mu:302 */
+/** spec/satellite.mu:314 */
 function open({ state }: ParentReading): SortedSet<NodeId> {
   return setOf<NodeId>(pairs(state.sessions).filter(([s, session]) => session.open).map(([s, session]) => s))
 }
 
-/** spec/satellite.mu:350 */
+/** spec/satellite.mu:362 */
 function kept({ state }: ParentReading, satellite: NodeId, whose: Whose): Whose {
   if (whose.kind === 'Held') {
     const { parent } = whose
-    if (has(state.members, parent) && has(valueAt(state.reports, parent, '351:62').keeps, satellite)) {
+    if (has(state.members, parent) && has(valueAt(state.reports, parent, '363:62').keeps, satellite)) {
       return whose
     }
   }
@@ -1751,12 +1797,12 @@ function kept({ state }: ParentReading, satellite: NodeId, whose: Whose): Whose 
   }
 }
 
-/** All members see at the same place whether they have quorum. (spec/satellite.mu:356) */
+/** All members see at the same place whether they have quorum. (spec/satellite.mu:368) */
 function quorum({ state }: ParentReading): boolean {
   return subset(state.members, keysOf(state.reports)) && state.reports.values.every(report => report.quorate)
 }
 
-/** spec/satellite.mu:546 */
+/** spec/satellite.mu:558 */
 function parentOf(whose: Whose): NodeId | null {
   if (whose.kind === 'Nobodys') return null
   if (whose.kind === 'Claimed') {
@@ -1767,14 +1813,14 @@ function parentOf(whose: Whose): NodeId | null {
   return parent2
 }
 
-/** spec/satellite.mu:605 */
+/** spec/satellite.mu:617 */
 function everybody({ state }: ParentReading): SortedMap<NodeId, SortedSet<GroupPid>> {
   return keepPairs(merge(state.processes, mapValues(state.known, k => k.own)), (n, own) => size(own) !== 0)
 }
 
 /**
  * Messages are for satellites with a process in their group, and for whoever sent them.
- * (spec/satellite.mu:608)
+ * (spec/satellite.mu:620)
  */
 function audience({ state }: ParentReading, payload: Payload, from2: NodeId): SortedSet<NodeId> {
   const group = groupOf(payload)
@@ -1804,102 +1850,102 @@ const settingsOfParent: Settings<ParentConfig> = {
 }
 
 const sitesOfParent: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 337, column: 10, text: 'earlier(best.at, report.at) or best.at == report.at and earlier(best.heard, report.heard)' },
-  /* 1 */ { kind: 'if', file, line: 342, column: 8, text: 'best.at != at or best.heard != came' },
-  /* 2 */ { kind: 'assign', file, line: 344, column: 7, text: 'dropped := here()', field: 'dropped' },
-  /* 3 */ { kind: 'assign', file, line: 347, column: 5, text: 'known := { s: k with { whose: kept(s, k.whose), tried: {} } for s, k in best.known }', field: 'known' },
-  /* 4 */ { kind: 'assign', file, line: 359, column: 5, text: 'become Acting', field: 'phase' },
-  /* 5 */ { kind: 'assign', file, line: 363, column: 5, text: 'at := here()', field: 'at' },
-  /* 6 */ { kind: 'if', file, line: 366, column: 10, text: 'known[s].whose != Held(parent: self, bond: session.bond)' },
-  /* 7 */ { kind: 'if', file, line: 368, column: 17, text: 'whole' },
-  /* 8 */ { kind: 'where', file, line: 377, column: 34, text: 'parent == self and s not in keys(sessions)' },
-  /* 9 */ { kind: 'assign', file, line: 386, column: 5, text: 'become Idle', field: 'phase' },
-  /* 10 */ { kind: 'assign', file, line: 388, column: 5, text: 'known := { s: k with { whose: Nobodys } for s, k in known }', field: 'known' },
-  /* 11 */ { kind: 'assign', file, line: 399, column: 5, text: 'sessions := sessions - { satellite }', field: 'sessions' },
-  /* 12 */ { kind: 'when', file, line: 441, column: 10, text: 'from in keys(reports)', reason: 'of an earlier ring' },
-  /* 13 */ { kind: 'assign', file, line: 442, column: 5, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 14 */ { kind: 'when', file, line: 483, column: 10, text: 'known[satellite].whose == Nobodys', reason: 'another claim came first' },
-  /* 15 */ { kind: 'assign', file, line: 484, column: 5, text: 'known[satellite].whose := Claimed(parent: from, bond: here())', field: 'known' },
-  /* 16 */ { kind: 'if', file, line: 485, column: 8, text: 'from == self' },
-  /* 17 */ { kind: 'assign', file, line: 486, column: 7, text: 'sessions[satellite] := Session(bond: here(), life: 0, last: None, open: false)', field: 'sessions' },
-  /* 18 */ { kind: 'if', file, line: 493, column: 8, text: 'life != prior.life' },
-  /* 19 */ { kind: 'assign', file, line: 496, column: 7, text: 'known[satellite].told := 0', field: 'known' },
-  /* 20 */ { kind: 'assign', file, line: 497, column: 7, text: 'known[satellite].life := life', field: 'known' },
-  /* 21 */ { kind: 'if', file, line: 498, column: 15, text: 'prior.gone' },
-  /* 22 */ { kind: 'assign', file, line: 501, column: 5, text: 'known[satellite] := known[satellite] with { whose: whose, tried: {}, gone: false }', field: 'known' },
-  /* 23 */ { kind: 'if', file, line: 505, column: 8, text: 'known[satellite].whose is Held(_, _)' },
-  /* 24 */ { kind: 'assign', file, line: 506, column: 5, text: 'known[satellite].whose := Nobodys', field: 'known' },
-  /* 25 */ { kind: 'assign', file, line: 507, column: 5, text: 'known[satellite].tried := known[satellite].tried + { from }', field: 'known' },
-  /* 26 */ { kind: 'if', file, line: 508, column: 8, text: 'members subset known[satellite].tried' },
-  /* 27 */ { kind: 'assign', file, line: 510, column: 7, text: 'known[satellite].gone := true', field: 'known' },
-  /* 28 */ { kind: 'if', file, line: 535, column: 10, text: 'known[s].whose == Nobodys and free != {}' },
-  /* 29 */ { kind: 'if', file, line: 540, column: 12, text: 'chosen == self' },
-  /* 30 */ { kind: 'if', file, line: 543, column: 8, text: 'mine != {}' },
-  /* 31 */ { kind: 'assign', file, line: 556, column: 5, text: 'known[satellite].own := changed(known[satellite].own, payload)', field: 'known' },
-  /* 32 */ { kind: 'assign', file, line: 588, column: 27, text: 'listed[from] := theirs', field: 'listed' },
-  /* 33 */ { kind: 'assign', file, line: 589, column: 12, text: 'processes[from] := changed(get(processes, from) ?? {}, payload)', field: 'processes' },
-  /* 34 */ { kind: 'when', file, line: 616, column: 10, text: 'all != {}', reason: 'no satellite is to hear it' },
-  /* 35 */ { kind: 'assign', file, line: 621, column: 5, text: 'news := append(news, Entry(place: here(), news: what))', field: 'news' },
-  /* 36 */ { kind: 'assign', file, line: 622, column: 5, text: 'weight := weight + weightOf(what)', field: 'weight' },
-  /* 37 */ { kind: 'while', file, line: 623, column: 11, text: 'size(news) > 1 and (size(news) > config.history or weight > config.weight)' },
-  /* 38 */ { kind: 'assign', file, line: 624, column: 7, text: 'weight := weight - weightOf(news[0].news)', field: 'weight' },
-  /* 39 */ { kind: 'assign', file, line: 625, column: 7, text: 'dropped := news[0].place', field: 'dropped' },
-  /* 40 */ { kind: 'assign', file, line: 626, column: 7, text: 'news := drop(news, 1)', field: 'news' },
-  /* 41 */ { kind: 'assign', file, line: 630, column: 5, text: 'news := []', field: 'news' },
-  /* 42 */ { kind: 'assign', file, line: 631, column: 5, text: 'weight := 0', field: 'weight' },
-  /* 43 */ { kind: 'assign', file, line: 674, column: 9, text: 'sessions := sessions - { satellite }', field: 'sessions' },
-  /* 44 */ { kind: 'where', file, line: 683, column: 24, text: 'not missed and exists e in news: e.place == last' },
-  /* 45 */ { kind: 'if', file, line: 685, column: 14, text: 'earlier(last, entry.place)' },
-  /* 46 */ { kind: 'assign', file, line: 690, column: 5, text: 'sessions[satellite].open := true', field: 'sessions' },
-  /* 47 */ { kind: 'assign', file, line: 306, column: 37, text: 'part := first(along)', field: 'part' },
-  /* 48 */ { kind: 'assign', file, line: 308, column: 5, text: 'become Waiting', field: 'phase' },
-  /* 49 */ { kind: 'assign', file, line: 309, column: 5, text: 'came := latest()', field: 'came' },
-  /* 50 */ { kind: 'assign', file, line: 310, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 51 */ { kind: 'assign', file, line: 311, column: 5, text: 'members := all', field: 'members' },
-  /* 52 */ { kind: 'assign', file, line: 312, column: 5, text: 'index := 0', field: 'index' },
-  /* 53 */ { kind: 'assign', file, line: 313, column: 5, text: 'part := None', field: 'part' },
-  /* 54 */ { kind: 'assign', file, line: 314, column: 5, text: 'listed := {}', field: 'listed' },
-  /* 55 */ { kind: 'assign', file, line: 315, column: 5, text: 'reports := {}', field: 'reports' },
-  /* 56 */ { kind: 'when', file, line: 322, column: 10, text: 'done == ring', reason: 'of an earlier ring' },
-  /* 57 */ { kind: 'when', file, line: 327, column: 10, text: 'now != quorate', reason: 'it is as it was' },
-  /* 58 */ { kind: 'assign', file, line: 328, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 59 */ { kind: 'if', file, line: 329, column: 8, text: 'self in keys(reports)' },
-  /* 60 */ { kind: 'assign', file, line: 393, column: 5, text: 'known := { s: k with { own: {}, gone: true } for s, k in known }', field: 'known' },
-  /* 61 */ { kind: 'assign', file, line: 417, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 62 */ { kind: 'when', file, line: 420, column: 14, text: 'theirs == ring', reason: 'of an earlier ring' },
-  /* 63 */ { kind: 'assign', file, line: 421, column: 9, text: 'reports[from] := report', field: 'reports' },
-  /* 64 */ { kind: 'when', file, line: 422, column: 14, text: 'members subset keys(reports)', reason: 'not all have said what they bring' },
-  /* 65 */ { kind: 'if', file, line: 424, column: 12, text: 'quorum()' },
-  /* 66 */ { kind: 'assign', file, line: 431, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 67 */ { kind: 'if', file, line: 435, column: 12, text: 'quorum()' },
-  /* 68 */ { kind: 'assign', file, line: 446, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 69 */ { kind: 'assign', file, line: 447, column: 5, text: 'at := here()', field: 'at' },
-  /* 70 */ { kind: 'when', file, line: 451, column: 14, text: 'known[s].whose == Claimed(parent: from, bond: bond)', reason: 'it is another\'s by now' },
-  /* 71 */ { kind: 'if', file, line: 456, column: 12, text: 'from == self and s in keys(sessions)' },
-  /* 72 */ { kind: 'when', file, line: 459, column: 14, text: 'known[s].whose in { Claimed(parent: from, bond: bond), Held(parent: from, bond: bond) }', reason: 'it is another\'s by now' },
-  /* 73 */ { kind: 'assign', file, line: 465, column: 9, text: 'known := { s: if s in lonely then k with { tried: {} } else k for s, k in known }', field: 'known' },
-  /* 74 */ { kind: 'when', file, line: 470, column: 14, text: 'known[s].life == life and saying.number == known[s].told + 1', reason: 'it was told already' },
-  /* 75 */ { kind: 'assign', file, line: 471, column: 9, text: 'known[s].told := saying.number', field: 'known' },
-  /* 76 */ { kind: 'if', file, line: 476, column: 12, text: 'not quorum()' },
-  /* 77 */ { kind: 'when', file, line: 524, column: 10, text: 'self == min(members)', reason: 'the first member says it' },
-  /* 78 */ { kind: 'when', file, line: 562, column: 10, text: 'from in members', reason: 'a satellite\'s: it was told in its place' },
-  /* 79 */ { kind: 'when', file, line: 564, column: 10, text: 'carried(payload)', reason: 'satellites do not hear of it' },
-  /* 80 */ { kind: 'assign', file, line: 565, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 81 */ { kind: 'when', file, line: 569, column: 10, text: 'from in members', reason: 'a satellite\'s: it was told in its place' },
-  /* 82 */ { kind: 'when', file, line: 571, column: 10, text: 'carried(payload)', reason: 'satellites do not hear of it' },
-  /* 83 */ { kind: 'assign', file, line: 572, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 84 */ { kind: 'assign', file, line: 573, column: 5, text: 'at := here()', field: 'at' },
-  /* 85 */ { kind: 'if', file, line: 575, column: 8, text: 'index mod config.mark == 0' },
-  /* 86 */ { kind: 'when', file, line: 578, column: 10, text: 'from in members', reason: 'a satellite\'s: it was told in its place' },
-  /* 87 */ { kind: 'when', file, line: 580, column: 10, text: 'carried(payload)', reason: 'satellites do not hear of it' },
-  /* 88 */ { kind: 'assign', file, line: 581, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 89 */ { kind: 'when', file, line: 595, column: 10, text: 'service == 2', reason: 'another service has its turn' },
-  /* 90 */ { kind: 'if', file, line: 597, column: 10, text: 'k.own != {}' },
-  /* 91 */ { kind: 'when', file, line: 601, column: 10, text: 'service == 2', reason: 'another service had its turn' },
-  /* 92 */ { kind: 'assign', file, line: 602, column: 5, text: 'processes := listed', field: 'processes' },
-  /* 93 */ { kind: 'where', file, line: 649, column: 27, text: 'session.bond == bond' },
-  /* 94 */ { kind: 'assign', file, line: 650, column: 9, text: 'sessions[peer] := session with { life: life, last: last }', field: 'sessions' },
-  /* 95 */ { kind: 'where', file, line: 658, column: 27, text: 'carried( saying.payload )' },
+  /* 0 */ { kind: 'if', file, line: 349, column: 10, text: 'earlier(best.at, report.at) or best.at == report.at and earlier(best.heard, report.heard)' },
+  /* 1 */ { kind: 'if', file, line: 354, column: 8, text: 'best.at != at or best.heard != came' },
+  /* 2 */ { kind: 'assign', file, line: 356, column: 7, text: 'dropped := here()', field: 'dropped' },
+  /* 3 */ { kind: 'assign', file, line: 359, column: 5, text: 'known := { s: k with { whose: kept(s, k.whose), tried: {} } for s, k in best.known }', field: 'known' },
+  /* 4 */ { kind: 'assign', file, line: 371, column: 5, text: 'become Acting', field: 'phase' },
+  /* 5 */ { kind: 'assign', file, line: 375, column: 5, text: 'at := here()', field: 'at' },
+  /* 6 */ { kind: 'if', file, line: 378, column: 10, text: 'known[s].whose != Held(parent: self, bond: session.bond)' },
+  /* 7 */ { kind: 'if', file, line: 380, column: 17, text: 'whole' },
+  /* 8 */ { kind: 'where', file, line: 389, column: 34, text: 'parent == self and s not in keys(sessions)' },
+  /* 9 */ { kind: 'assign', file, line: 398, column: 5, text: 'become Idle', field: 'phase' },
+  /* 10 */ { kind: 'assign', file, line: 400, column: 5, text: 'known := { s: k with { whose: Nobodys } for s, k in known }', field: 'known' },
+  /* 11 */ { kind: 'assign', file, line: 411, column: 5, text: 'sessions := sessions - { satellite }', field: 'sessions' },
+  /* 12 */ { kind: 'when', file, line: 453, column: 10, text: 'from in keys(reports)', reason: 'of an earlier ring' },
+  /* 13 */ { kind: 'assign', file, line: 454, column: 5, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 14 */ { kind: 'when', file, line: 495, column: 10, text: 'known[satellite].whose == Nobodys', reason: 'another claim came first' },
+  /* 15 */ { kind: 'assign', file, line: 496, column: 5, text: 'known[satellite].whose := Claimed(parent: from, bond: here())', field: 'known' },
+  /* 16 */ { kind: 'if', file, line: 497, column: 8, text: 'from == self' },
+  /* 17 */ { kind: 'assign', file, line: 498, column: 7, text: 'sessions[satellite] := Session(bond: here(), life: 0, last: None, open: false)', field: 'sessions' },
+  /* 18 */ { kind: 'if', file, line: 505, column: 8, text: 'life != prior.life' },
+  /* 19 */ { kind: 'assign', file, line: 508, column: 7, text: 'known[satellite].told := 0', field: 'known' },
+  /* 20 */ { kind: 'assign', file, line: 509, column: 7, text: 'known[satellite].life := life', field: 'known' },
+  /* 21 */ { kind: 'if', file, line: 510, column: 15, text: 'prior.gone' },
+  /* 22 */ { kind: 'assign', file, line: 513, column: 5, text: 'known[satellite] := known[satellite] with { whose: whose, tried: {}, gone: false }', field: 'known' },
+  /* 23 */ { kind: 'if', file, line: 517, column: 8, text: 'known[satellite].whose is Held(_, _)' },
+  /* 24 */ { kind: 'assign', file, line: 518, column: 5, text: 'known[satellite].whose := Nobodys', field: 'known' },
+  /* 25 */ { kind: 'assign', file, line: 519, column: 5, text: 'known[satellite].tried := known[satellite].tried + { from }', field: 'known' },
+  /* 26 */ { kind: 'if', file, line: 520, column: 8, text: 'members subset known[satellite].tried' },
+  /* 27 */ { kind: 'assign', file, line: 522, column: 7, text: 'known[satellite].gone := true', field: 'known' },
+  /* 28 */ { kind: 'if', file, line: 547, column: 10, text: 'known[s].whose == Nobodys and free != {}' },
+  /* 29 */ { kind: 'if', file, line: 552, column: 12, text: 'chosen == self' },
+  /* 30 */ { kind: 'if', file, line: 555, column: 8, text: 'mine != {}' },
+  /* 31 */ { kind: 'assign', file, line: 568, column: 5, text: 'known[satellite].own := changed(known[satellite].own, payload)', field: 'known' },
+  /* 32 */ { kind: 'assign', file, line: 600, column: 27, text: 'listed[from] := theirs', field: 'listed' },
+  /* 33 */ { kind: 'assign', file, line: 601, column: 12, text: 'processes[from] := changed(get(processes, from) ?? {}, payload)', field: 'processes' },
+  /* 34 */ { kind: 'when', file, line: 628, column: 10, text: 'all != {}', reason: 'no satellite is to hear it' },
+  /* 35 */ { kind: 'assign', file, line: 633, column: 5, text: 'news := append(news, Entry(place: here(), news: what))', field: 'news' },
+  /* 36 */ { kind: 'assign', file, line: 634, column: 5, text: 'weight := weight + weightOf(what)', field: 'weight' },
+  /* 37 */ { kind: 'while', file, line: 635, column: 11, text: 'size(news) > 1 and (size(news) > config.history or weight > config.weight)' },
+  /* 38 */ { kind: 'assign', file, line: 636, column: 7, text: 'weight := weight - weightOf(news[0].news)', field: 'weight' },
+  /* 39 */ { kind: 'assign', file, line: 637, column: 7, text: 'dropped := news[0].place', field: 'dropped' },
+  /* 40 */ { kind: 'assign', file, line: 638, column: 7, text: 'news := drop(news, 1)', field: 'news' },
+  /* 41 */ { kind: 'assign', file, line: 642, column: 5, text: 'news := []', field: 'news' },
+  /* 42 */ { kind: 'assign', file, line: 643, column: 5, text: 'weight := 0', field: 'weight' },
+  /* 43 */ { kind: 'assign', file, line: 686, column: 9, text: 'sessions := sessions - { satellite }', field: 'sessions' },
+  /* 44 */ { kind: 'where', file, line: 695, column: 24, text: 'not missed and exists e in news: e.place == last' },
+  /* 45 */ { kind: 'if', file, line: 697, column: 14, text: 'earlier(last, entry.place)' },
+  /* 46 */ { kind: 'assign', file, line: 702, column: 5, text: 'sessions[satellite].open := true', field: 'sessions' },
+  /* 47 */ { kind: 'assign', file, line: 318, column: 37, text: 'part := first(along)', field: 'part' },
+  /* 48 */ { kind: 'assign', file, line: 320, column: 5, text: 'become Waiting', field: 'phase' },
+  /* 49 */ { kind: 'assign', file, line: 321, column: 5, text: 'came := latest()', field: 'came' },
+  /* 50 */ { kind: 'assign', file, line: 322, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 51 */ { kind: 'assign', file, line: 323, column: 5, text: 'members := all', field: 'members' },
+  /* 52 */ { kind: 'assign', file, line: 324, column: 5, text: 'index := 0', field: 'index' },
+  /* 53 */ { kind: 'assign', file, line: 325, column: 5, text: 'part := None', field: 'part' },
+  /* 54 */ { kind: 'assign', file, line: 326, column: 5, text: 'listed := {}', field: 'listed' },
+  /* 55 */ { kind: 'assign', file, line: 327, column: 5, text: 'reports := {}', field: 'reports' },
+  /* 56 */ { kind: 'when', file, line: 334, column: 10, text: 'done == ring', reason: 'of an earlier ring' },
+  /* 57 */ { kind: 'when', file, line: 339, column: 10, text: 'now != quorate', reason: 'it is as it was' },
+  /* 58 */ { kind: 'assign', file, line: 340, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 59 */ { kind: 'if', file, line: 341, column: 8, text: 'self in keys(reports)' },
+  /* 60 */ { kind: 'assign', file, line: 405, column: 5, text: 'known := { s: k with { own: {}, gone: true } for s, k in known }', field: 'known' },
+  /* 61 */ { kind: 'assign', file, line: 429, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 62 */ { kind: 'when', file, line: 432, column: 14, text: 'theirs == ring', reason: 'of an earlier ring' },
+  /* 63 */ { kind: 'assign', file, line: 433, column: 9, text: 'reports[from] := report', field: 'reports' },
+  /* 64 */ { kind: 'when', file, line: 434, column: 14, text: 'members subset keys(reports)', reason: 'not all have said what they bring' },
+  /* 65 */ { kind: 'if', file, line: 436, column: 12, text: 'quorum()' },
+  /* 66 */ { kind: 'assign', file, line: 443, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 67 */ { kind: 'if', file, line: 447, column: 12, text: 'quorum()' },
+  /* 68 */ { kind: 'assign', file, line: 458, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 69 */ { kind: 'assign', file, line: 459, column: 5, text: 'at := here()', field: 'at' },
+  /* 70 */ { kind: 'when', file, line: 463, column: 14, text: 'known[s].whose == Claimed(parent: from, bond: bond)', reason: 'it is another\'s by now' },
+  /* 71 */ { kind: 'if', file, line: 468, column: 12, text: 'from == self and s in keys(sessions)' },
+  /* 72 */ { kind: 'when', file, line: 471, column: 14, text: 'known[s].whose in { Claimed(parent: from, bond: bond), Held(parent: from, bond: bond) }', reason: 'it is another\'s by now' },
+  /* 73 */ { kind: 'assign', file, line: 477, column: 9, text: 'known := { s: if s in lonely then k with { tried: {} } else k for s, k in known }', field: 'known' },
+  /* 74 */ { kind: 'when', file, line: 482, column: 14, text: 'known[s].life == life and saying.number == known[s].told + 1', reason: 'it was told already' },
+  /* 75 */ { kind: 'assign', file, line: 483, column: 9, text: 'known[s].told := saying.number', field: 'known' },
+  /* 76 */ { kind: 'if', file, line: 488, column: 12, text: 'not quorum()' },
+  /* 77 */ { kind: 'when', file, line: 536, column: 10, text: 'self == min(members)', reason: 'the first member says it' },
+  /* 78 */ { kind: 'when', file, line: 574, column: 10, text: 'from in members', reason: 'a satellite\'s: it was told in its place' },
+  /* 79 */ { kind: 'when', file, line: 576, column: 10, text: 'carried(payload)', reason: 'satellites do not hear of it' },
+  /* 80 */ { kind: 'assign', file, line: 577, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 81 */ { kind: 'when', file, line: 581, column: 10, text: 'from in members', reason: 'a satellite\'s: it was told in its place' },
+  /* 82 */ { kind: 'when', file, line: 583, column: 10, text: 'carried(payload)', reason: 'satellites do not hear of it' },
+  /* 83 */ { kind: 'assign', file, line: 584, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 84 */ { kind: 'assign', file, line: 585, column: 5, text: 'at := here()', field: 'at' },
+  /* 85 */ { kind: 'if', file, line: 587, column: 8, text: 'index mod config.mark == 0' },
+  /* 86 */ { kind: 'when', file, line: 590, column: 10, text: 'from in members', reason: 'a satellite\'s: it was told in its place' },
+  /* 87 */ { kind: 'when', file, line: 592, column: 10, text: 'carried(payload)', reason: 'satellites do not hear of it' },
+  /* 88 */ { kind: 'assign', file, line: 593, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 89 */ { kind: 'when', file, line: 607, column: 10, text: 'service == 2', reason: 'another service has its turn' },
+  /* 90 */ { kind: 'if', file, line: 609, column: 10, text: 'k.own != {}' },
+  /* 91 */ { kind: 'when', file, line: 613, column: 10, text: 'service == 2', reason: 'another service had its turn' },
+  /* 92 */ { kind: 'assign', file, line: 614, column: 5, text: 'processes := listed', field: 'processes' },
+  /* 93 */ { kind: 'where', file, line: 661, column: 27, text: 'session.bond == bond' },
+  /* 94 */ { kind: 'assign', file, line: 662, column: 9, text: 'sessions[peer] := session with { life: life, last: last }', field: 'sessions' },
+  /* 95 */ { kind: 'where', file, line: 670, column: 27, text: 'carried( saying.payload )' },
 ]
 
 const rulesOfParent: Rules<ParentConfig, ParentState> = {
@@ -1933,7 +1979,7 @@ const rulesOfParent: Rules<ParentConfig, ParentState> = {
   draft: (before, write) => produce<ParentState, Open<ParentState>>(before, write),
 }
 
-/** spec/satellite.mu:261 */
+/** spec/satellite.mu:273 */
 export const Parent: Machine<ParentConfig, ParentState, {
   hears: Transitional | Regular | SyncDone | QuorumChanged | Told | Deliver | Turn | Activate | Lost,
   emits: Tell | Deliver | Orphaned | Adopted,
@@ -1942,7 +1988,7 @@ export const Parent: Machine<ParentConfig, ParentState, {
   kind: 'machine',
   name: 'Parent',
   module: 'satellite',
-  hash: '3d802fb0bf1b1b5093c8d3da30cbde29b4b4a77ad5db4bd1f6b4da8f541e7737',
+  hash: 'b6d7060d669e5a8c08208efa29a1eaa898f1f483ef4a36ef524965e35192d562',
   config: settingsOfParent.fields,
   phases: ['Waiting', 'Acting', 'Idle'],
   state: rulesOfParent.state,

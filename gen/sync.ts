@@ -359,7 +359,7 @@ export const Sync: Machine<SyncConfig, SyncState, {
   kind: 'machine',
   name: 'Sync',
   module: 'sync',
-  hash: 'ff464acf6cbd2120d96d3a3edcc05ec077f185168fbdf26fd7472f32437856f6',
+  hash: 'f2eeb29e1c848f5fd237d33236c8524b75df550dfd6218a5d89c8a4054d7a0ba',
   config: settings.fields,
   phases: ['Idle', 'Building', 'Turning'],
   state: rules.state,

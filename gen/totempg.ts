@@ -449,7 +449,7 @@ export const Totempg: Machine<TotempgConfig, TotempgState, {
   kind: 'machine',
   name: 'Totempg',
   module: 'totempg',
-  hash: 'ccf9b67201ed0ac2e88891d1d3d5071fee04219b26b410ff8f24824a21888821',
+  hash: '4270b3f22665282cf8786639692e689ee488ef6dcc84b65ae14b06a1ba81f676',
   config: settings.fields,
   phases: [],
   state: rules.state,

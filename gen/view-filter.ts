@@ -1250,7 +1250,7 @@ export const ViewFilter: Machine<ViewFilterConfig, ViewFilterState, {
   kind: 'machine',
   name: 'ViewFilter',
   module: 'view-filter',
-  hash: '3508961301e00be9ea19a7209dd4655f77f717189c19922879ca1016954aab51',
+  hash: 'ffdf0409541f4033fcd9295d4583c2b183c14175b8e480b96aba48ea30b37119',
   config: settings.fields,
   phases: ['Waiting', 'Exchanging', 'Installing', 'Stable', 'Blocked'],
   state: rules.state,

@@ -733,7 +733,7 @@ export const Views: Machine<ViewsConfig, ViewsState, {
   kind: 'machine',
   name: 'Views',
   module: 'views',
-  hash: 'f2d2d8272cbf3723e9f192e7763ec8b4ddb5023b20f3c63c542218df317fe525',
+  hash: '6b471e3f70030233898832136459b9ebf57573beb2594c13e4c799a0e8570fcc',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -119,7 +119,21 @@ export type Standing = Rec & {
 /** spec/votequorum.mu:27 */
 export type NodeState = 'Member' | 'Dead' | 'Departing'
 
-/** spec/votequorum.mu:29 */
+/** Quorum with the ring on which it was decided. (spec/votequorum.mu:30) */
+export type RingQuorum = Rec & { readonly ring: Ring; readonly members: SortedSet<NodeId>; readonly quorate: boolean }
+
+/** spec/votequorum.mu:31 */
+export type VoteCount = Rec & {
+  readonly total: number
+  readonly quorum: number
+  readonly expected: number
+  readonly highestExpected: number
+}
+
+/** spec/votequorum.mu:32 */
+export type Conclusion = Rec & { readonly verdict: RingQuorum; readonly votes: VoteCount }
+
+/** spec/votequorum.mu:34 */
 export type Request =
   | 'SetExpected'
   | 'SetVotes'
@@ -130,7 +144,7 @@ export type Request =
   | 'Poll'
   | 'AllowMasterWins'
 
-/** As cs_error_t of libvotequorum names them. (spec/votequorum.mu:31) */
+/** As cs_error_t of libvotequorum names them. (spec/votequorum.mu:36) */
 export type Answer =
   | 'Ok'
   | 'InvalidParameter'
@@ -141,7 +155,7 @@ export type Answer =
   | 'TryAgain'
   | 'WrongRing'
 
-/** The verdict: told after each sync, and when it changes between two. (spec/votequorum.mu:36) */
+/** The verdict: told after each sync, and when it changes between two. (spec/votequorum.mu:41) */
 export type QuorumChanged = Rec & {
   readonly kind: 'QuorumChanged'
   readonly quorate: boolean
@@ -151,26 +165,46 @@ export type QuorumChanged = Rec & {
   readonly expected: number
 }
 
-/** What the quorum device is told of a new ring; its polls carry the ring. (spec/votequorum.mu:38) */
+/**
+ * What clients are shown: at each new ring, at each verdict, and in answer to `GetQuorum`. While a ring is synchronised it is
+ * still the previous ring with its verdict. (spec/votequorum.mu:44)
+ */
+export type QuorumReported = Rec & { readonly kind: 'QuorumReported'; readonly verdict: RingQuorum }
+
+/** spec/votequorum.mu:45 */
+export type GetQuorum = Rec & { readonly kind: 'GetQuorum' }
+
+/**
+ * Also in answer: the votes on that ring, and every node that was ever heard of. `undecided`: the ring that is being
+ * synchronised, which is never quorate. (spec/votequorum.mu:48)
+ */
+export type VotesReported = Rec & {
+  readonly kind: 'VotesReported'
+  readonly votes: VoteCount
+  readonly nodes: SortedMap<NodeId, NodeState>
+  readonly undecided: RingQuorum | null
+}
+
+/** What the quorum device is told of a new ring; its polls carry the ring. (spec/votequorum.mu:50) */
 export type NodeListChanged = Rec & {
   readonly kind: 'NodeListChanged'
   readonly ring: Ring
   readonly members: SortedSet<NodeId>
 }
 
-/** spec/votequorum.mu:39 */
+/** spec/votequorum.mu:51 */
 export type ExpectedVotesChanged = Rec & { readonly kind: 'ExpectedVotesChanged'; readonly expected: number }
 
-/** spec/votequorum.mu:40 */
+/** spec/votequorum.mu:52 */
 export type Answered = Rec & { readonly kind: 'Answered'; readonly request: Request; readonly answer: Answer }
 
 /**
  * votequorum_getinfo(3): of a node, ourselves without one. `total` counts the device as that node does.
- * (spec/votequorum.mu:42)
+ * (spec/votequorum.mu:54)
  */
 export type GetInfo = Rec & { readonly kind: 'GetInfo'; readonly about: NodeId | null }
 
-/** spec/votequorum.mu:43 */
+/** spec/votequorum.mu:55 */
 export type Info = Rec & {
   readonly kind: 'Info'
   readonly node: NodeId
@@ -191,34 +225,37 @@ export type Info = Rec & {
   readonly deviceVotes: number
 }
 
-/** There is no such node. (spec/votequorum.mu:62) */
+/** There is no such node. (spec/votequorum.mu:74) */
 export type NoInfo = Rec & { readonly kind: 'NoInfo'; readonly node: NodeId }
 
-/** votequorum_setexpected(3) and votequorum_setvotes(3). (spec/votequorum.mu:67) */
+/** votequorum_setexpected(3) and votequorum_setvotes(3). (spec/votequorum.mu:79) */
 export type SetExpectedVotes = Rec & { readonly kind: 'SetExpectedVotes'; readonly expected: number }
 
-/** spec/votequorum.mu:68 */
+/** spec/votequorum.mu:80 */
 export type SetNodeVotes = Rec & { readonly kind: 'SetNodeVotes'; readonly node: NodeId; readonly votes: number }
 
-/** quorum.cancel_wait_for_all. (spec/votequorum.mu:70) */
+/** The same for node 0, the quorum device. (spec/votequorum.mu:82) */
+export type SetDeviceVotes = Rec & { readonly kind: 'SetDeviceVotes'; readonly votes: number }
+
+/** quorum.cancel_wait_for_all. (spec/votequorum.mu:84) */
 export type CancelWaitForAll = Rec & { readonly kind: 'CancelWaitForAll' }
 
-/** The configuration was read again (corosync-cfgtool -R), here as on every node. (spec/votequorum.mu:72) */
+/** The configuration was read again (corosync-cfgtool -R), here as on every node. (spec/votequorum.mu:86) */
 export type Reload = Rec & { readonly kind: 'Reload'; readonly settings: Settings_; readonly succeeded: boolean }
 
-/** The node is to stop in good order; `Leave` follows when the others have heard. (spec/votequorum.mu:74) */
+/** The node is to stop in good order; `Leave` follows when the others have heard. (spec/votequorum.mu:88) */
 export type ShutDown = Rec & { readonly kind: 'ShutDown' }
 
-/** spec/votequorum.mu:78 */
+/** spec/votequorum.mu:92 */
 export type RegisterDevice = Rec & { readonly kind: 'RegisterDevice'; readonly name: string }
 
-/** spec/votequorum.mu:79 */
+/** spec/votequorum.mu:93 */
 export type UnregisterDevice = Rec & { readonly kind: 'UnregisterDevice'; readonly name: string }
 
-/** spec/votequorum.mu:80 */
+/** spec/votequorum.mu:94 */
 export type RenameDevice = Rec & { readonly kind: 'RenameDevice'; readonly old: string; readonly new: string }
 
-/** spec/votequorum.mu:81 */
+/** spec/votequorum.mu:95 */
 export type PollDevice = Rec & {
   readonly kind: 'PollDevice'
   readonly name: string
@@ -226,13 +263,13 @@ export type PollDevice = Rec & {
   readonly ring: Ring
 }
 
-/** spec/votequorum.mu:82 */
+/** spec/votequorum.mu:96 */
 export type SetMasterWins = Rec & { readonly kind: 'SetMasterWins'; readonly name: string; readonly allowed: boolean }
 
 /**
  * When a member of a new ring says what it brings: as it is installed; in its turn, when it may have heard others, as
  * worlds of views give turns; or in the turn of its service (`Sync`), which also says when all are through.
- * (spec/votequorum.mu:123)
+ * (spec/votequorum.mu:137)
  */
 export type Speaking = 'AtOnce' | 'InTurn' | 'Synchronised'
 
@@ -294,6 +331,36 @@ export const NodeStateShape: EnumShape = {
   cases: [{ name: 'Member', fields: [] }, { name: 'Dead', fields: [] }, { name: 'Departing', fields: [] }],
 }
 
+export const RingQuorumShape: RecordShape = {
+  kind: 'record',
+  name: 'RingQuorum',
+  tag: false,
+  fields: [
+    { name: 'ring', shape: RingShape },
+    { name: 'members', shape: { kind: 'set', of: { kind: 'node' } } },
+    { name: 'quorate', shape: { kind: 'bool' } },
+  ],
+}
+
+export const VoteCountShape: RecordShape = {
+  kind: 'record',
+  name: 'VoteCount',
+  tag: false,
+  fields: [
+    { name: 'total', shape: { kind: 'int' } },
+    { name: 'quorum', shape: { kind: 'int' } },
+    { name: 'expected', shape: { kind: 'int' } },
+    { name: 'highestExpected', shape: { kind: 'int' } },
+  ],
+}
+
+export const ConclusionShape: RecordShape = {
+  kind: 'record',
+  name: 'Conclusion',
+  tag: false,
+  fields: [{ name: 'verdict', shape: RingQuorumShape }, { name: 'votes', shape: VoteCountShape }],
+}
+
 export const RequestShape: EnumShape = {
   kind: 'enum',
   name: 'Request',
@@ -334,6 +401,26 @@ export const QuorumChangedShape: RecordShape = {
     { name: 'total', shape: { kind: 'int' } },
     { name: 'quorum', shape: { kind: 'int' } },
     { name: 'expected', shape: { kind: 'int' } },
+  ],
+}
+
+export const QuorumReportedShape: RecordShape = {
+  kind: 'record',
+  name: 'QuorumReported',
+  tag: true,
+  fields: [{ name: 'verdict', shape: RingQuorumShape }],
+}
+
+export const GetQuorumShape: RecordShape = { kind: 'record', name: 'GetQuorum', tag: true, fields: [] }
+
+export const VotesReportedShape: RecordShape = {
+  kind: 'record',
+  name: 'VotesReported',
+  tag: true,
+  fields: [
+    { name: 'votes', shape: VoteCountShape },
+    { name: 'nodes', shape: { kind: 'map', key: { kind: 'node' }, of: NodeStateShape } },
+    { name: 'undecided', shape: { kind: 'option', of: RingQuorumShape } },
   ],
 }
 
@@ -410,6 +497,13 @@ export const SetNodeVotesShape: RecordShape = {
   fields: [{ name: 'node', shape: { kind: 'node' } }, { name: 'votes', shape: { kind: 'int' } }],
 }
 
+export const SetDeviceVotesShape: RecordShape = {
+  kind: 'record',
+  name: 'SetDeviceVotes',
+  tag: true,
+  fields: [{ name: 'votes', shape: { kind: 'int' } }],
+}
+
 export const CancelWaitForAllShape: RecordShape = { kind: 'record', name: 'CancelWaitForAll', tag: true, fields: [] }
 
 export const ReloadShape: RecordShape = {
@@ -469,6 +563,7 @@ export const SpeakingShape: EnumShape = {
 const shrink$ = maker<Named>('kind')
 const poll$ = maker<Named>('kind')
 const Ring$ = maker<Ring>('rep', 'seq')
+const QuorumReported$ = maker<QuorumReported>('kind', 'verdict')
 const Answered$ = maker<Answered>('kind', 'request', 'answer')
 const ExpectedVotes$ = maker<Change>('kind', 'votes')
 const Reconfigure$ = maker<Payload>('kind', 'about', 'change')
@@ -478,6 +573,8 @@ const WaitForAllCancelled$ = maker<Change>('kind')
 const Leave$ = maker<Leave>('kind')
 const DeviceRegistration$ = maker<Payload>('kind', 'name', 'registers')
 const DeviceRename$ = maker<Payload>('kind', 'old', 'new')
+const RingQuorum$ = maker<RingQuorum>('ring', 'members', 'quorate')
+const VotesReported$ = maker<VotesReported>('kind', 'votes', 'nodes', 'undecided')
 const NoInfo$ = maker<NoInfo>('kind', 'node')
 const ExpectedVotesChanged$ = maker<ExpectedVotesChanged>('kind', 'expected')
 const QuorumChanged$ = maker<QuorumChanged>('kind', 'quorate', 'members', 'total', 'quorum', 'expected')
@@ -507,6 +604,8 @@ const Info$ = maker<Info>(
 )
 const Settings$ = maker<Settings_>('votes', 'expectedVotes', 'twoNode', 'device')
 const Off$ = maker<TieBreaker>('kind')
+const VoteCount$ = maker<VoteCount>('total', 'quorum', 'expected', 'highestExpected')
+const Conclusion$ = maker<Conclusion>('verdict', 'votes')
 
 const Flag$DeviceAlive$DeviceCastsVote = setOf<Flag>(['DeviceAlive', 'DeviceCastsVote'])
 const Flag$First$WaitingForAll = setOf<Flag>(['First', 'WaitingForAll'])
@@ -516,52 +615,52 @@ export const deviceFlags: SortedSet<Flag> = setOf<Flag>(
   ['DeviceRegistered', 'DeviceAlive', 'DeviceCastsVote', 'DeviceMasterWins', 'DeviceInfoSet'],
 )
 
-/** spec/votequorum.mu:86 */
+/** spec/votequorum.mu:100 */
 export function nodelistVotes(votes: SortedMap<NodeId, number>): number {
-  return sum(votes.values, '86:48')
+  return sum(votes.values, '100:48')
 }
 
-/** spec/votequorum.mu:87 */
+/** spec/votequorum.mu:101 */
 export function allHaveOne(votes: SortedMap<NodeId, number>): boolean {
   return nodelistVotes(votes) === size(votes)
 }
 
-/** spec/votequorum.mu:89 */
+/** spec/votequorum.mu:103 */
 export function membersOf(known: SortedMap<NodeId, Standing>): SortedMap<NodeId, Standing> {
   return keepPairs(known, (n, s) => s.member)
 }
 
-/** spec/votequorum.mu:90 */
+/** spec/votequorum.mu:104 */
 export function votesOf(known: SortedMap<NodeId, Standing>): number {
-  return sum(membersOf(known).values.map(s => s.votes), '90:47')
+  return sum(membersOf(known).values.map(s => s.votes), '104:47')
 }
 
-/** The device's votes; none are known when they cannot be derived. (spec/votequorum.mu:93) */
+/** The device's votes; none are known when they cannot be derived. (spec/votequorum.mu:107) */
 export function votesOfDevice(s: Settings_): number | null {
   const d = s.device
   if (d === null) return 0
   const v = d.votes
   if (v !== null) return v
-  return s.expectedVotes === null && allHaveOne(s.votes) ? Math.max(0, int(nodelistVotes(s.votes) - 1, '97:81')) : null
+  return s.expectedVotes === null && allHaveOne(s.votes) ? Math.max(0, int(nodelistVotes(s.votes) - 1, '111:81')) : null
 }
 
 /**
  * quorum.expected_votes, else what the nodelist has, together with a device whose votes follow from it.
- * (spec/votequorum.mu:102)
+ * (spec/votequorum.mu:116)
  */
 export function expectedOf(s: Settings_): number {
   return s.expectedVotes ??
     int(
       nodelistVotes(s.votes) + given(s.device, it => it === null ? 0 : it.votes === null ? votesOfDevice(s) ?? 0 : 0),
-      '104:8',
+      '118:8',
     )
 }
 
-/** The device has votes, and at least two are left for the nodes. (spec/votequorum.mu:111) */
+/** The device has votes, and at least two are left for the nodes. (spec/votequorum.mu:125) */
 export function deviceFits(s: Settings_): boolean {
   const v = votesOfDevice(s)
   if (v === null) return false
-  return v === 0 || given(s.expectedVotes, it => it === null ? true : int(it - v, '117:20') >= 2)
+  return v === 0 || given(s.expectedVotes, it => it === null ? true : int(it - v, '131:20') >= 2)
 }
 
 export interface VotequorumConfig {
@@ -610,6 +709,8 @@ export interface VotequorumState {
   /** Between the installation of a ring and its activation. */
   readonly syncing: boolean
   readonly heard: SortedSet<NodeId>
+  /** Meanwhile, how the last active ring ended. */
+  readonly concluded: Conclusion | null
   /** Of the quorum device. A reload may forbid it to operate. */
   readonly deviceVotes: number
   readonly deviceName: string | null
@@ -650,6 +751,7 @@ function fresh(x: VotequorumGiven): VotequorumState {
     floor: expectedOf(givenOfVotequorum(x)),
     syncing: false,
     heard: emptySet<NodeId>(),
+    concluded: null,
     deviceVotes: votesOfDevice(givenOfVotequorum(x)) ?? 0,
     deviceName: null,
     registering: null,
@@ -680,6 +782,7 @@ function copy(state: VotequorumState): Open<VotequorumState> {
     floor: state.floor,
     syncing: state.syncing,
     heard: state.heard,
+    concluded: state.concluded,
     deviceVotes: state.deviceVotes,
     deviceName: state.deviceName,
     registering: state.registering,
@@ -707,6 +810,7 @@ function react(name: string): Reaction<VotequorumWork> {
     ))
     .with('SetExpectedVotes', () => (x, { body }) => onSetExpectedVotes(x, body as SetExpectedVotes))
     .with('SetNodeVotes', () => (x, { body }) => onSetNodeVotes(x, body as SetNodeVotes))
+    .with('SetDeviceVotes', () => (x, { body }) => onSetDeviceVotes(x, body as SetDeviceVotes))
     .with('CancelWaitForAll', () => x => onCancelWaitForAll(x))
     .with('Reload', () => (x, { body }) => onReload(x, body as Reload))
     .with('ShutDown', () => x => onShutDown(x))
@@ -717,35 +821,37 @@ function react(name: string): Reaction<VotequorumWork> {
     .with('PollDevice', () => (x, { body }) => onPollDevice(x, body as PollDevice))
     .with('SetMasterWins', () => (x, { body }) => onSetMasterWins(x, body as SetMasterWins))
     .with('poll', () => x => onPoll(x))
+    .with('GetQuorum', () => x => onGetQuorum(x))
     .with('GetInfo', () => (x, { body }) => onGetInfo(x, body as GetInfo))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/votequorum.mu:357 */
+/** spec/votequorum.mu:381 */
 function onStart(x: VotequorumWork): void {
   const { config, self, state } = x
-  if (x.asked(61, config.promises === 'Corosync31')) {
-    state.barrier = x.wrote(62, 0)
+  if (x.asked(62, config.promises === 'Corosync31')) {
+    state.barrier = x.wrote(63, 0)
   }
   state.known = x.wrote(
-    63,
-    put(state.known, self, alter(valueAt(state.known, self, '360:5'), { expected: tracked(x, givenOfVotequorum(x)) })),
+    64,
+    put(state.known, self, alter(valueAt(state.known, self, '384:5'), { expected: tracked(x, givenOfVotequorum(x)) })),
   )
-  state.floor = x.wrote(64, mine(x).expected)
+  state.floor = x.wrote(65, mine(x).expected)
   recount(x, false, false)
 }
 
 /**
  * A ring is installed: who went no longer counts, and everybody tells everybody what it brings.
- * (spec/votequorum.mu:366)
+ * (spec/votequorum.mu:390)
  */
 function onRegular(x: VotequorumWork, { ring: installed, members: view }: Regular): void {
   const { config, state } = x
-  state.syncing = x.wrote(65, true)
-  state.heard = x.wrote(66, emptySet<NodeId>())
+  state.concluded = x.wrote(66, reported(x))
+  state.syncing = x.wrote(67, true)
+  state.heard = x.wrote(68, emptySet<NodeId>())
   const gone = without(state.current, view)
   state.departed = x.wrote(
-    67,
+    69,
     merge(
       state.departed,
       mapOf<NodeId, Standing>(
@@ -756,54 +862,55 @@ function onRegular(x: VotequorumWork, { ring: installed, members: view }: Regula
     ),
   )
   state.known = x.wrote(
-    68,
+    70,
     mapOf<NodeId, Standing>(
       pairs(state.known).filter(([n2, s2]) => !has(gone, n2) || has(s2.flags, 'Leaving')).map(
         ([n2, s2]) => [n2, has(gone, n2) ? alter(s2, { member: false }) : s2] as const
       ),
     ),
   )
-  if (x.asked(69, size(view) > 1)) {
+  if (x.asked(71, size(view) > 1)) {
     setFlag(x, 'First', false)
   }
   const someWent = size(view) >= state.quorum && size(gone) !== 0
   const breaksTies = config.tieBreaker.kind !== 'Off' && tieBreaker(x).kind !== 'Off'
   const tieHere = breaksTies && size(view) <= state.quorum && isHere(x, state.lowest)
-  if (x.asked(70, state.standing && (someWent || tieHere))) {
+  if (x.asked(72, state.standing && (someWent || tieHere))) {
     x.arm(shrink, config.window)
   }
-  state.previous = x.wrote(71, state.current)
-  state.current = x.wrote(72, view)
-  state.ring = x.wrote(73, installed)
-  state.awaited = x.wrote(74, false)
-  if (x.asked(75, registered(x) && has(mine(x).flags, 'DeviceAlive'))) {
+  state.previous = x.wrote(73, state.current)
+  state.current = x.wrote(74, view)
+  state.ring = x.wrote(75, installed)
+  state.awaited = x.wrote(76, false)
+  x.emit(QuorumReported$({ kind: 'QuorumReported', verdict: reported(x).verdict }))
+  if (x.asked(77, registered(x) && has(mine(x).flags, 'DeviceAlive'))) {
     awaitDevice(x)
   }
-  if (x.asked(76, config.speaking === 'AtOnce')) {
+  if (x.asked(78, config.speaking === 'AtOnce')) {
     introduce(x)
   }
 }
 
-/** spec/votequorum.mu:389 */
+/** spec/votequorum.mu:415 */
 function onSpeak(x: VotequorumWork): void {
   const { config } = x
-  if (!x.asked(77, config.speaking === 'InTurn')) return x.refuse(77) // its turn comes otherwise
+  if (!x.asked(79, config.speaking === 'InTurn')) return x.refuse(79) // its turn comes otherwise
   introduce(x)
 }
 
-/** spec/votequorum.mu:393 */
+/** spec/votequorum.mu:419 */
 function onTurn(x: VotequorumWork, { service }: Turn): void {
-  if (!x.asked(78, synchronised(x) && service === 5)) return x.refuse(78) // another service has its turn
+  if (!x.asked(80, synchronised(x) && service === 5)) return x.refuse(80) // another service has its turn
   introduce(x)
 }
 
-/** spec/votequorum.mu:397 */
+/** spec/votequorum.mu:423 */
 function onActivate(x: VotequorumWork, { service }: Activate): void {
-  if (!x.asked(79, synchronised(x) && service === 5)) return x.refuse(79) // another service had its turn
+  if (!x.asked(81, synchronised(x) && service === 5)) return x.refuse(81) // another service had its turn
   activate(x)
 }
 
-/** spec/votequorum.mu:437 */
+/** spec/votequorum.mu:464 */
 function onDeliver(x: VotequorumWork, { payload, from: peer }: Deliver): void {
   const { state } = x
   if (payload.kind === 'NodeInfo') {
@@ -811,10 +918,10 @@ function onDeliver(x: VotequorumWork, { payload, from: peer }: Deliver): void {
     if (about === null) {
       hearDevice(x, peer, votes)
     } else {
-      if (!x.asked(80, about === peer)) return x.refuse(80) // of somebody else
+      if (!x.asked(82, about === peer)) return x.refuse(82) // of somebody else
       hear(x, peer, votes, expected, flags)
-      if (x.asked(81, !synchronised(x))) {
-        state.heard = x.wrote(82, union(state.heard, setOf<NodeId>([peer])))
+      if (x.asked(83, !synchronised(x))) {
+        state.heard = x.wrote(84, union(state.heard, setOf<NodeId>([peer])))
       }
       activateWhenHeard(x)
     }
@@ -823,27 +930,27 @@ function onDeliver(x: VotequorumWork, { payload, from: peer }: Deliver): void {
     reconfigure(x, about2, change)
   } else if (payload.kind === 'DeviceRegistration') {
     const { name: name2, registers } = payload
-    if (x.asked(83, registers)) {
+    if (x.asked(85, registers)) {
       hearRegistration(x, peer, name2)
     } else {
       forgetName(x)
     }
   } else if (payload.kind === 'DeviceRename') {
     const { old, new: new2 } = payload
-    if (x.asked(84, state.deviceName === old && new2 !== '')) {
-      state.deviceName = x.wrote(85, new2)
+    if (x.asked(86, state.deviceName === old && new2 !== '')) {
+      state.deviceName = x.wrote(87, new2)
     }
   } else {
     x.ignore('of another service')
   }
 }
 
-/** Not below what is here, and not so high that a quorate cluster would lose quorum. (spec/votequorum.mu:520) */
+/** Not below what is here, and not so high that a quorate cluster would lose quorum. (spec/votequorum.mu:547) */
 function onSetExpectedVotes(x: VotequorumWork, { expected }: SetExpectedVotes): void {
   const { self, state } = x
   const fits = expected > 0 && expected >= total(x) && (!state.quorate || majority(x, expected, true) <= total(x))
   x.emit(Answered$({ kind: 'Answered', request: 'SetExpected', answer: fits ? 'Ok' : 'InvalidParameter' }))
-  if (!x.asked(86, fits)) return x.refuse(86) // too few, or too many for a quorate cluster
+  if (!x.asked(88, fits)) return x.refuse(88) // too few, or too many for a quorate cluster
   expect(x, expected)
   x.emit(Multicast$({
     kind: 'Multicast',
@@ -855,32 +962,48 @@ function onSetExpectedVotes(x: VotequorumWork, { expected }: SetExpectedVotes): 
   }))
 }
 
-/** Not so many, nor so few, that quorum would be out of reach. (spec/votequorum.mu:529) */
+/** Not so many, nor so few, that quorum would be out of reach. (spec/votequorum.mu:556) */
 function onSetNodeVotes(x: VotequorumWork, { node, votes }: SetNodeVotes): void {
   const { state } = x
-  if (x.asked(87, !heardOf(x, node))) {
+  if (x.asked(89, !heardOf(x, node))) {
     x.emit(Answered$({ kind: 'Answered', request: 'SetVotes', answer: 'NameNotFound' }))
   }
-  if (!x.asked(88, heardOf(x, node))) return x.refuse(88) // no such node was ever a member
-  const before2 = (get(state.known, node) ?? valueAt(state.departed, node, '532:39')).votes
+  if (!x.asked(90, heardOf(x, node))) return x.refuse(90) // no such node was ever a member
+  const before2 = (get(state.known, node) ?? valueAt(state.departed, node, '559:39')).votes
   setVotes(x, node, votes)
-  const needed = majority(x, highestExpected(x), true)
-  const fits = votes >= 0 && needed >= div(total(x), 2, '535:41') && needed <= total(x)
+  const fits = votes >= 0 && inReach(x)
   x.emit(Answered$({ kind: 'Answered', request: 'SetVotes', answer: fits ? 'Ok' : 'InvalidParameter' }))
-  if (x.asked(89, !fits)) {
+  if (x.asked(91, !fits)) {
     setVotes(x, node, before2)
   }
-  if (!x.asked(90, fits)) return x.refuse(90) // so many, or so few, that quorum would be out of reach
+  if (!x.asked(92, fits)) return x.refuse(92) // so many, or so few, that quorum would be out of reach
   x.emit(Multicast$({
     kind: 'Multicast',
     payload: Reconfigure$({ kind: 'Reconfigure', about: node, change: NodeVotes$({ kind: 'NodeVotes', votes }) }),
   }))
 }
 
-/** spec/votequorum.mu:547 */
+/** spec/votequorum.mu:568 */
+function onSetDeviceVotes(x: VotequorumWork, { votes }: SetDeviceVotes): void {
+  const { state } = x
+  const before2 = state.deviceVotes
+  state.deviceVotes = x.wrote(93, votes)
+  const fits = votes >= 0 && inReach(x)
+  x.emit(Answered$({ kind: 'Answered', request: 'SetVotes', answer: fits ? 'Ok' : 'InvalidParameter' }))
+  if (x.asked(94, !fits)) {
+    state.deviceVotes = x.wrote(95, before2)
+  }
+  if (!x.asked(96, fits)) return x.refuse(96) // so many, or so few, that quorum would be out of reach
+  x.emit(Multicast$({
+    kind: 'Multicast',
+    payload: Reconfigure$({ kind: 'Reconfigure', about: null, change: NodeVotes$({ kind: 'NodeVotes', votes }) }),
+  }))
+}
+
+/** spec/votequorum.mu:587 */
 function onCancelWaitForAll(x: VotequorumWork): void {
   const { config, self } = x
-  if (x.asked(91, config.promises === 'Corosync31')) {
+  if (x.asked(97, config.promises === 'Corosync31')) {
     configureAnew(x)
   }
   x.emit(Multicast$({
@@ -895,7 +1018,7 @@ function onCancelWaitForAll(x: VotequorumWork): void {
 
 /**
  * votequorum(5): votes, quorum_votes, expected_votes and two_node change at run time, and the device.
- * (spec/votequorum.mu:554)
+ * (spec/votequorum.mu:594)
  */
 function onReload(x: VotequorumWork, { settings: new2, succeeded }: Reload): void {
   const { config, state } = x
@@ -903,25 +1026,25 @@ function onReload(x: VotequorumWork, { settings: new2, succeeded }: Reload): voi
     (new2.expectedVotes !== null || size(new2.votes) !== 0) &&
     (!state.standing || canBreakTies(x, new2.votes, new2.twoNode))
   x.emit(Answered$({ kind: 'Answered', request: 'ReadConfig', answer: usable ? 'Ok' : 'InvalidParameter' }))
-  if (x.asked(92, succeeded && !usable)) {
+  if (x.asked(98, succeeded && !usable)) {
     say(x)
     sayDevice(x)
   }
-  if (!x.asked(93, usable)) return x.refuse(93) // what was configured before goes on
+  if (!x.asked(99, usable)) return x.refuse(99) // what was configured before goes on
   const pairs2 = new2.twoNode && !(new2.device !== null && registered(x))
-  state.settings = x.wrote(94, alter(new2, { twoNode: pairs2 }))
+  state.settings = x.wrote(100, alter(new2, { twoNode: pairs2 }))
   state.operable = x.wrote(
-    95,
+    101,
     new2.device === null ||
       !(pairs2 || state.standing || config.allowDownscale) && tieBreaker(x).kind === 'Off' && deviceFits(new2),
   )
   configureAnew(x)
 }
 
-/** Only with allow_downscale a node that leaves is told from one that is lost. (spec/votequorum.mu:593) */
+/** Only with allow_downscale a node that leaves is told from one that is lost. (spec/votequorum.mu:633) */
 function onShutDown(x: VotequorumWork): void {
   const { config } = x
-  if (x.asked(96, config.allowDownscale)) {
+  if (x.asked(102, config.allowDownscale)) {
     setFlag(x, 'Leaving', true)
     say(x)
   } else {
@@ -929,14 +1052,14 @@ function onShutDown(x: VotequorumWork): void {
   }
 }
 
-/** last_man_standing_window is over: those who are here are all that is expected. (spec/votequorum.mu:603) */
+/** last_man_standing_window is over: those who are here are all that is expected. (spec/votequorum.mu:643) */
 function onShrink(x: VotequorumWork): void {
   const { state } = x
-  if (!x.asked(97, state.quorate)) return x.refuse(97) // only a quorate partition lowers its expectations
+  if (!x.asked(103, state.quorate)) return x.refuse(103) // only a quorate partition lowers its expectations
   recount(x, true, true)
 }
 
-/** All nodes have one device, by name: the first that is registered. (spec/votequorum.mu:637) */
+/** All nodes have one device, by name: the first that is registered. (spec/votequorum.mu:677) */
 function onRegisterDevice(x: VotequorumWork, { name: name2 }: RegisterDevice): void {
   const { state } = x
   const answer: Answer = (!state.operable
@@ -946,8 +1069,8 @@ function onRegisterDevice(x: VotequorumWork, { name: name2 }: RegisterDevice): v
         : registered(x)
             ? state.deviceName === name2 ? 'Ok' : 'Exists'
             : state.registering !== null ? 'TryAgain' : 'Ok') as Answer
-  if (x.asked(98, answer === 'Ok' && !registered(x))) {
-    state.registering = x.wrote(99, name2)
+  if (x.asked(104, answer === 'Ok' && !registered(x))) {
+    state.registering = x.wrote(105, name2)
     x.emit(Multicast$({
       kind: 'Multicast',
       payload: DeviceRegistration$({ kind: 'DeviceRegistration', name: name2, registers: true }),
@@ -957,18 +1080,18 @@ function onRegisterDevice(x: VotequorumWork, { name: name2 }: RegisterDevice): v
   }
 }
 
-/** spec/votequorum.mu:668 */
+/** spec/votequorum.mu:708 */
 function onUnregisterDevice(x: VotequorumWork, { name: name2 }: UnregisterDevice): void {
   const { self, state } = x
   const answer: Answer = (!registered(x)
     ? 'NotExist'
     : state.deviceName !== name2 ? 'InvalidParameter' : 'Ok') as Answer
   x.emit(Answered$({ kind: 'Answered', request: 'Unregister', answer }))
-  if (!x.asked(100, answer === 'Ok')) return x.refuse(100) // there is no such device
+  if (!x.asked(106, answer === 'Ok')) return x.refuse(106) // there is no such device
   x.cancel(poll)
   state.known = x.wrote(
-    101,
-    put(state.known, self, alter(valueAt(state.known, self, '673:5'), { flags: without(mine(x).flags, deviceFlags) })),
+    107,
+    put(state.known, self, alter(valueAt(state.known, self, '713:5'), { flags: without(mine(x).flags, deviceFlags) })),
   )
   say(x)
   x.emit(Multicast$({
@@ -978,72 +1101,84 @@ function onUnregisterDevice(x: VotequorumWork, { name: name2 }: UnregisterDevice
   noLongerAwait(x)
 }
 
-/** spec/votequorum.mu:682 */
+/** spec/votequorum.mu:722 */
 function onRenameDevice(x: VotequorumWork, { old, new: new2 }: RenameDevice): void {
   const { state } = x
   const answer: Answer = (!registered(x)
     ? 'NotExist'
     : state.deviceName !== old || new2 === '' ? 'InvalidParameter' : 'Ok') as Answer
   x.emit(Answered$({ kind: 'Answered', request: 'Rename', answer }))
-  if (!x.asked(102, answer === 'Ok')) return x.refuse(102) // there is no such device
+  if (!x.asked(108, answer === 'Ok')) return x.refuse(108) // there is no such device
   x.emit(Multicast$({ kind: 'Multicast', payload: DeviceRename$({ kind: 'DeviceRename', old, new: new2 }) }))
 }
 
-/** A poll counts on the ring that it is about: the device has seen who is here. (spec/votequorum.mu:691) */
+/** A poll counts on the ring that it is about: the device has seen who is here. (spec/votequorum.mu:731) */
 function onPollDevice(x: VotequorumWork, { name: name2, castsVote, ring: theirs }: PollDevice): void {
   const { state } = x
   const answer: Answer = (state.operable && registered(x) && !same(theirs, state.ring)
     ? 'WrongRing'
     : refusal(x, name2)) as Answer
   x.emit(Answered$({ kind: 'Answered', request: 'Poll', answer }))
-  if (!x.asked(103, answer === 'Ok')) return x.refuse(103) // the poll is refused
-  state.polledOn = x.wrote(104, theirs)
+  if (!x.asked(109, answer === 'Ok')) return x.refuse(109) // the poll is refused
+  state.polledOn = x.wrote(110, theirs)
   const old = mine(x).flags
   setFlag(x, 'DeviceAlive', true)
   setFlag(x, 'DeviceCastsVote', castsVote)
-  if (x.asked(105, !same(mine(x).flags, old))) {
+  if (x.asked(111, !same(mine(x).flags, old))) {
     say(x)
   }
   expectPoll(x, given(state.settings.device, it => it === null ? 10000 : it.timeout))
   noLongerAwait(x)
 }
 
-/** spec/votequorum.mu:712 */
+/** spec/votequorum.mu:752 */
 function onSetMasterWins(x: VotequorumWork, { name: name2, allowed }: SetMasterWins): void {
   const { state } = x
   const answer = refusal(x, name2)
   x.emit(Answered$({ kind: 'Answered', request: 'AllowMasterWins', answer }))
-  if (!x.asked(106, answer === 'Ok')) return x.refuse(106) // there is no such device
+  if (!x.asked(112, answer === 'Ok')) return x.refuse(112) // there is no such device
   const old = mine(x).flags
   setFlag(x, 'DeviceMasterWins', allowed)
-  if (x.asked(107, !same(mine(x).flags, old))) {
+  if (x.asked(113, !same(mine(x).flags, old))) {
     say(x)
   }
-  state.masterWins = x.wrote(108, allowed)
+  state.masterWins = x.wrote(114, allowed)
 }
 
-/** The device has gone silent. (spec/votequorum.mu:723) */
+/** The device has gone silent. (spec/votequorum.mu:763) */
 function onPoll(x: VotequorumWork): void {
   const { self, state } = x
-  if (!x.asked(109, has(mine(x).flags, 'DeviceAlive'))) return x.refuse(109) // it never spoke
+  if (!x.asked(115, has(mine(x).flags, 'DeviceAlive'))) return x.refuse(115) // it never spoke
   state.known = x.wrote(
-    110,
+    116,
     put(
       state.known,
       self,
-      alter(valueAt(state.known, self, '725:5'), { flags: without(mine(x).flags, Flag$DeviceAlive$DeviceCastsVote) }),
+      alter(valueAt(state.known, self, '765:5'), { flags: without(mine(x).flags, Flag$DeviceAlive$DeviceCastsVote) }),
     ),
   )
   say(x)
   noLongerAwait(x)
 }
 
-/** spec/votequorum.mu:732 */
+/** spec/votequorum.mu:772 */
+function onGetQuorum(x: VotequorumWork): void {
+  const { state } = x
+  x.emit(QuorumReported$({ kind: 'QuorumReported', verdict: reported(x).verdict }))
+  x.emit(VotesReported$({
+    kind: 'VotesReported',
+    votes: reported(x).votes,
+    nodes: mapValues(merge(state.departed, state.known), (s, n) => stateOf(x, n, s)),
+    undecided: state.syncing ? RingQuorum$({ ring: state.ring, members: state.current, quorate: false }) : null,
+  }))
+}
+
+/** spec/votequorum.mu:780 */
 function onGetInfo(x: VotequorumWork, { about }: GetInfo): void {
   const { self, state } = x
   const node = about ?? self
-  if (x.asked(111, heardOf(x, node))) {
-    inform(x, node, get(state.known, node) ?? valueAt(state.departed, node, '735:40'))
+  if (x.asked(117, heardOf(x, node))) {
+    inform(x, node, get(state.known, node) ?? valueAt(state.departed, node, '783:40'))
   } else {
     x.emit(NoInfo$({ kind: 'NoInfo', node }))
   }
@@ -1051,13 +1186,13 @@ function onGetInfo(x: VotequorumWork, { about }: GetInfo): void {
 
 /**
  * Every change of votes, members or expectations ends here. `byCount`: what is here is all that is expected.
- * (spec/votequorum.mu:305)
+ * (spec/votequorum.mu:321)
  */
 function recount(x: VotequorumWork, mayShrink: boolean, byCount: boolean): void {
   const { config, self, state } = x
-  const all = int(votesOf(state.known) + state.deviceVotes, '306:15')
+  const all = int(votesOf(state.known) + state.deviceVotes, '322:15')
   if (x.asked(0, all > mine(x).expected)) {
-    state.known = x.wrote(1, put(state.known, self, alter(valueAt(state.known, self, '308:7'), { expected: all })))
+    state.known = x.wrote(1, put(state.known, self, alter(valueAt(state.known, self, '324:7'), { expected: all })))
     x.emit(ExpectedVotesChanged$({ kind: 'ExpectedVotesChanged', expected: all }))
   }
   if (x.asked(2, tracks(x))) {
@@ -1072,13 +1207,13 @@ function recount(x: VotequorumWork, mayShrink: boolean, byCount: boolean): void 
   judge(x)
 }
 
-/** spec/votequorum.mu:319 */
+/** spec/votequorum.mu:335 */
 function expect(x: VotequorumWork, votes: number): void {
   const { state } = x
   state.known = x.wrote(6, mapValues(state.known, s => s.member ? alter(s, { expected: votes }) : s))
 }
 
-/** spec/votequorum.mu:323 */
+/** spec/votequorum.mu:339 */
 function judge(x: VotequorumWork): void {
   const { config, self, state } = x
   if (x.asked(7, waits(x) && state.waiting)) {
@@ -1087,8 +1222,8 @@ function judge(x: VotequorumWork): void {
   }
   const enough = state.quorum <= total(x)
   if (x.asked(9, enough && config.tieBreaker.kind !== 'Off')) {
-    state.lowest = x.wrote(10, min(union(keysOf(members(x)), setOf<NodeId>([self])), '330:22'))
-    state.highest = x.wrote(11, max(union(keysOf(members(x)), setOf<NodeId>([self])), '331:23'))
+    state.lowest = x.wrote(10, min(union(keysOf(members(x)), setOf<NodeId>([self])), '346:22'))
+    state.highest = x.wrote(11, max(union(keysOf(members(x)), setOf<NodeId>([self])), '347:23'))
   }
   const now = enough || tieBroken(x) || masterHere(x)
   const changed = now !== state.quorate
@@ -1102,14 +1237,14 @@ function judge(x: VotequorumWork): void {
   }
 }
 
-/** spec/votequorum.mu:341 */
+/** spec/votequorum.mu:357 */
 function wait(x: VotequorumWork, still: boolean): void {
   const { state } = x
   state.waiting = x.wrote(15, still)
   setFlag(x, 'WaitingForAll', still)
 }
 
-/** spec/votequorum.mu:346 */
+/** spec/votequorum.mu:362 */
 function setFlag(x: VotequorumWork, flag: Flag, on: boolean): void {
   const { self, state } = x
   state.known = x.wrote(
@@ -1117,14 +1252,14 @@ function setFlag(x: VotequorumWork, flag: Flag, on: boolean): void {
     put(
       state.known,
       self,
-      alter(valueAt(state.known, self, '349:7'), {
+      alter(valueAt(state.known, self, '365:7'), {
         flags: on ? union(mine(x).flags, setOf<Flag>([flag])) : without(mine(x).flags, setOf<Flag>([flag])),
       }),
     ),
   )
 }
 
-/** spec/votequorum.mu:351 */
+/** spec/votequorum.mu:367 */
 function announce(x: VotequorumWork): void {
   const { state } = x
   x.emit(QuorumChanged$({
@@ -1135,9 +1270,10 @@ function announce(x: VotequorumWork): void {
     quorum: state.quorum,
     expected: mine(x).expected,
   }))
+  x.emit(QuorumReported$({ kind: 'QuorumReported', verdict: reported(x).verdict }))
 }
 
-/** spec/votequorum.mu:404 */
+/** spec/votequorum.mu:430 */
 function introduce(x: VotequorumWork): void {
   const { state } = x
   say(x)
@@ -1154,7 +1290,7 @@ function introduce(x: VotequorumWork): void {
   x.emit(NodeListChanged$({ kind: 'NodeListChanged', ring: state.ring, members: state.current }))
 }
 
-/** spec/votequorum.mu:414 */
+/** spec/votequorum.mu:440 */
 function say(x: VotequorumWork): void {
   const { self } = x
   x.emit(Multicast$({
@@ -1169,7 +1305,7 @@ function say(x: VotequorumWork): void {
   }))
 }
 
-/** spec/votequorum.mu:419 */
+/** spec/votequorum.mu:445 */
 function sayDevice(x: VotequorumWork): void {
   const { state } = x
   if (x.asked(17, state.settings.device !== null || state.deviceVotes > 0)) {
@@ -1186,81 +1322,82 @@ function sayDevice(x: VotequorumWork): void {
   }
 }
 
-/** spec/votequorum.mu:425 */
+/** spec/votequorum.mu:451 */
 function activate(x: VotequorumWork): void {
   const { state } = x
   recount(x, false, false)
   state.syncing = x.wrote(18, false)
+  state.concluded = x.wrote(19, null)
   announce(x)
 }
 
-/** Without services a ring is active when all have been heard. (spec/votequorum.mu:431) */
+/** Without services a ring is active when all have been heard. (spec/votequorum.mu:458) */
 function activateWhenHeard(x: VotequorumWork): void {
   const { state } = x
-  if (x.asked(19, state.syncing && !synchronised(x) && !state.awaited && subset(state.current, state.heard))) {
+  if (x.asked(20, state.syncing && !synchronised(x) && !state.awaited && subset(state.current, state.heard))) {
     activate(x)
   }
 }
 
-/** An inquorate node believes a quorate one, also about the votes to expect. (spec/votequorum.mu:460) */
+/** An inquorate node believes a quorate one, also about the votes to expect. (spec/votequorum.mu:487) */
 function hear(x: VotequorumWork, peer: NodeId, votes: number, expected: number, flags: SortedSet<Flag>): void {
   const { self, state } = x
   const old = get(state.known, peer)
   const leaves = has(flags, 'Leaving')
   const believes = !state.quorate && has(flags, 'Quorate')
-  if (x.asked(20, believes)) {
-    state.known = x.wrote(21, put(state.known, self, alter(valueAt(state.known, self, '464:19'), { expected })))
+  if (x.asked(21, believes)) {
+    state.known = x.wrote(22, put(state.known, self, alter(valueAt(state.known, self, '491:19'), { expected })))
   }
   const theirs: number = has(flags, 'Quorate') || tracks(x) ? expected : mine(x).expected
-  state.known = x.wrote(22, put(state.known, peer, Standing$({ votes, expected: theirs, flags, member: !leaves })))
-  state.departed = x.wrote(23, dropKeys(state.departed, setOf<NodeId>([peer])))
-  if (x.asked(24, votes > 1)) {
-    state.standing = x.wrote(25, false)
+  state.known = x.wrote(23, put(state.known, peer, Standing$({ votes, expected: theirs, flags, member: !leaves })))
+  state.departed = x.wrote(24, dropKeys(state.departed, setOf<NodeId>([peer])))
+  if (x.asked(25, votes > 1)) {
+    state.standing = x.wrote(26, false)
     x.cancel(shrink)
   }
-  if (x.asked(26, peer === self || has(flags, 'First') || !same(old, get(state.known, peer)))) {
+  if (x.asked(27, peer === self || has(flags, 'First') || !same(old, get(state.known, peer)))) {
     recount(x, believes || leaves, leaves)
   }
-  const told = valueAt(state.known, peer, '475:16').flags
-  if (x.asked(27, waits(x) && has(told, 'Quorate') && !has(told, 'WaitingForAll'))) {
+  const told = valueAt(state.known, peer, '502:16').flags
+  if (x.asked(28, waits(x) && has(told, 'Quorate') && !has(told, 'WaitingForAll'))) {
     wait(x, false)
   }
-  if (x.asked(28, peer === self && leaves)) {
+  if (x.asked(29, peer === self && leaves)) {
     x.emit(Leave$({ kind: 'Leave' }))
   }
 }
 
 /**
  * The device's votes never fall, but for what an inquorate node believes a quorate one.
- * (spec/votequorum.mu:481)
+ * (spec/votequorum.mu:508)
  */
 function hearDevice(x: VotequorumWork, peer: NodeId, votes: number): void {
   const { state } = x
-  if (!x.asked(29, has(keysOf(state.known), peer))) return // of a node that has not been heard of
-  const believes = !state.quorate && has(valueAt(state.known, peer, '483:47').flags, 'Quorate')
+  if (!x.asked(30, has(keysOf(state.known), peer))) return // of a node that has not been heard of
+  const believes = !state.quorate && has(valueAt(state.known, peer, '510:47').flags, 'Quorate')
   const now: number = believes ? votes : Math.max(state.deviceVotes, votes)
-  if (!x.asked(30, now !== state.deviceVotes)) return // nothing new
-  state.deviceVotes = x.wrote(31, now)
+  if (!x.asked(31, now !== state.deviceVotes)) return // nothing new
+  state.deviceVotes = x.wrote(32, now)
   recount(x, false, false)
 }
 
-/** Every node applies it where it is delivered, its sender too. (spec/votequorum.mu:493) */
+/** Every node applies it where it is delivered, its sender too. (spec/votequorum.mu:520) */
 function reconfigure(x: VotequorumWork, about: NodeId | null, change: Change): void {
   const { self, state } = x
   if (change.kind === 'ExpectedVotes') {
     const { votes } = change
-    if (x.asked(32, votes > 0)) {
+    if (x.asked(33, votes > 0)) {
       expect(x, votes)
     }
     x.emit(ExpectedVotesChanged$({ kind: 'ExpectedVotesChanged', expected: mine(x).expected }))
-    state.floor = x.wrote(33, votes)
-    if (x.asked(34, tracks(x))) {
+    state.floor = x.wrote(34, votes)
+    if (x.asked(35, tracks(x))) {
       state.known = x.wrote(
-        35,
+        36,
         put(
           state.known,
           self,
-          alter(valueAt(state.known, self, '499:23'), { expected: Math.max(mine(x).expected, state.barrier) }),
+          alter(valueAt(state.known, self, '526:23'), { expected: Math.max(mine(x).expected, state.barrier) }),
         ),
       )
     }
@@ -1268,9 +1405,9 @@ function reconfigure(x: VotequorumWork, about: NodeId | null, change: Change): v
   } else if (change.kind === 'NodeVotes') {
     const { votes: votes2 } = change
     if (about === null) {
-      state.deviceVotes = x.wrote(36, votes2)
+      state.deviceVotes = x.wrote(37, votes2)
     } else {
-      if (!x.asked(37, heardOf(x, about))) return // of a node that has not been heard of
+      if (!x.asked(38, heardOf(x, about))) return // of a node that has not been heard of
       setVotes(x, about, votes2)
     }
     recount(x, true, false)
@@ -1280,36 +1417,36 @@ function reconfigure(x: VotequorumWork, about: NodeId | null, change: Change): v
   }
 }
 
-/** spec/votequorum.mu:543 */
+/** spec/votequorum.mu:583 */
 function setVotes(x: VotequorumWork, node: NodeId, votes: number): void {
   const { state } = x
-  if (x.asked(38, has(keysOf(state.known), node))) {
-    state.known = x.wrote(39, put(state.known, node, alter(valueAt(state.known, node, '544:30'), { votes })))
+  if (x.asked(39, has(keysOf(state.known), node))) {
+    state.known = x.wrote(40, put(state.known, node, alter(valueAt(state.known, node, '584:30'), { votes })))
   } else {
-    state.departed = x.wrote(40, put(state.departed, node, alter(valueAt(state.departed, node, '544:66'), { votes })))
+    state.departed = x.wrote(41, put(state.departed, node, alter(valueAt(state.departed, node, '584:66'), { votes })))
   }
 }
 
-/** What operators set since is forgotten, by all. (spec/votequorum.mu:575) */
+/** What operators set since is forgotten, by all. (spec/votequorum.mu:615) */
 function configureAnew(x: VotequorumWork): void {
   const { self, state } = x
   const old = mine(x)
   state.known = x.wrote(
-    41,
+    42,
     put(
       state.known,
       self,
       alter(old, { votes: ownVotes(x, state.settings.votes), expected: tracked(x, state.settings) }),
     ),
   )
-  state.floor = x.wrote(42, mine(x).expected)
-  state.deviceVotes = x.wrote(43, votesOfDevice(state.settings) ?? state.deviceVotes)
-  if (x.asked(44, !waits(x))) {
+  state.floor = x.wrote(43, mine(x).expected)
+  state.deviceVotes = x.wrote(44, votesOfDevice(state.settings) ?? state.deviceVotes)
+  if (x.asked(45, !waits(x))) {
     wait(x, false)
   }
   say(x)
   sayDevice(x)
-  if (x.asked(45, mine(x).votes !== old.votes)) {
+  if (x.asked(46, mine(x).votes !== old.votes)) {
     x.emit(Multicast$({
       kind: 'Multicast',
       payload: Reconfigure$({
@@ -1319,7 +1456,7 @@ function configureAnew(x: VotequorumWork): void {
       }),
     }))
   }
-  if (x.asked(46, mine(x).expected !== old.expected)) {
+  if (x.asked(47, mine(x).expected !== old.expected)) {
     x.emit(Multicast$({
       kind: 'Multicast',
       payload: Reconfigure$({
@@ -1331,36 +1468,36 @@ function configureAnew(x: VotequorumWork): void {
   }
 }
 
-/** The ring is not active before the device has polled on it, or its time is over. (spec/votequorum.mu:611) */
+/** The ring is not active before the device has polled on it, or its time is over. (spec/votequorum.mu:651) */
 function awaitDevice(x: VotequorumWork): void {
   const { state } = x
-  state.awaited = x.wrote(47, true)
+  state.awaited = x.wrote(48, true)
   expectPoll(x, given(state.settings.device, it => it === null ? 30000 : it.syncTimeout))
-  if (x.asked(48, synchronised(x))) {
+  if (x.asked(49, synchronised(x))) {
     x.emit(Hold$({ kind: 'Hold', service: 5 }))
   }
 }
 
-/** spec/votequorum.mu:621 */
+/** spec/votequorum.mu:661 */
 function noLongerAwait(x: VotequorumWork): void {
   const { state } = x
-  if (!x.asked(49, state.awaited)) return // nothing waits for the device
-  state.awaited = x.wrote(50, false)
-  if (x.asked(51, synchronised(x))) {
+  if (!x.asked(50, state.awaited)) return // nothing waits for the device
+  state.awaited = x.wrote(51, false)
+  if (x.asked(52, synchronised(x))) {
     x.emit(Release$({ kind: 'Release', service: 5 }))
   }
   activateWhenHeard(x)
 }
 
-/** spec/votequorum.mu:652 */
+/** spec/votequorum.mu:692 */
 function hearRegistration(x: VotequorumWork, peer: NodeId, name2: string): void {
   const { self, state } = x
-  if (!x.asked(52, name2 !== '')) return // a device without a name
-  if (!x.asked(53, peer !== self || state.registering !== null)) return // said of a new ring
-  state.deviceName = x.wrote(54, state.deviceName ?? name2)
-  if (!x.asked(55, peer === self)) return // of another node's connection
-  state.registering = x.wrote(56, null)
-  if (x.asked(57, state.deviceName === name2)) {
+  if (!x.asked(53, name2 !== '')) return // a device without a name
+  if (!x.asked(54, peer !== self || state.registering !== null)) return // said of a new ring
+  state.deviceName = x.wrote(55, state.deviceName ?? name2)
+  if (!x.asked(56, peer === self)) return // of another node's connection
+  state.registering = x.wrote(57, null)
+  if (x.asked(58, state.deviceName === name2)) {
     setFlag(x, 'DeviceRegistered', true)
     sayDevice(x)
     say(x)
@@ -1370,33 +1507,33 @@ function hearRegistration(x: VotequorumWork, peer: NodeId, name2: string): void 
   }
 }
 
-/** spec/votequorum.mu:678 */
+/** spec/votequorum.mu:718 */
 function forgetName(x: VotequorumWork): void {
   const { state } = x
-  if (x.asked(58, !members(x).values.some(s => has(s.flags, 'DeviceRegistered')))) {
-    state.deviceName = x.wrote(59, null)
+  if (x.asked(59, !members(x).values.some(s => has(s.flags, 'DeviceRegistered')))) {
+    state.deviceName = x.wrote(60, null)
   }
 }
 
-/** spec/votequorum.mu:708 */
+/** spec/votequorum.mu:748 */
 function expectPoll(x: VotequorumWork, within2: number): void {
   const { config } = x
-  if (x.asked(60, !config.steadyDevice)) {
-    x.arm(poll, delay(within2, '709:34'))
+  if (x.asked(61, !config.steadyDevice)) {
+    x.arm(poll, delay(within2, '749:34'))
   }
 }
 
-/** spec/votequorum.mu:740 */
+/** spec/votequorum.mu:792 */
 function inform(x: VotequorumWork, node: NodeId, s: Standing): void {
   const { config, state } = x
   x.emit(Info$({
     kind: 'Info',
     node,
-    state: s.member ? 'Member' : has(s.flags, 'Leaving') && has(state.current, node) ? 'Departing' : 'Dead',
+    state: stateOf(x, node, s),
     votes: s.votes,
     expected: s.expected,
     highestExpected: highestExpected(x),
-    total: int(votesOf(state.known) + (has(s.flags, 'DeviceCastsVote') ? state.deviceVotes : 0), '750:14'),
+    total: int(votesOf(state.known) + (has(s.flags, 'DeviceCastsVote') ? state.deviceVotes : 0), '802:14'),
     quorum: state.quorum,
     quorate: state.quorate,
     twoNode: pair(x),
@@ -1410,7 +1547,7 @@ function inform(x: VotequorumWork, node: NodeId, s: Standing): void {
   }))
 }
 
-/** spec/votequorum.mu:214 */
+/** spec/votequorum.mu:230 */
 function givenOfVotequorum({ config }: VotequorumGiven): Settings_ {
   return Settings$({
     votes: config.votes,
@@ -1420,53 +1557,53 @@ function givenOfVotequorum({ config }: VotequorumGiven): Settings_ {
   })
 }
 
-/** spec/votequorum.mu:221 */
+/** spec/votequorum.mu:237 */
 function waitsWith({ config }: VotequorumGiven, twoNode: boolean): boolean {
   return config.waitForAll ?? twoNode
 }
 
-/** spec/votequorum.mu:222 */
+/** spec/votequorum.mu:238 */
 function waits(x: VotequorumReading): boolean {
   const { state } = x
   return waitsWith(x, state.settings.twoNode)
 }
 
-/** two_node gives way to a tie-breaker; the wait_for_all that it brought stays. (spec/votequorum.mu:224) */
+/** two_node gives way to a tie-breaker; the wait_for_all that it brought stays. (spec/votequorum.mu:240) */
 function pair({ config, state }: VotequorumReading): boolean {
   return state.settings.twoNode && config.tieBreaker.kind === 'Off'
 }
 
-/** In an odd cluster a tie-breaker without wait_for_all is off. (spec/votequorum.mu:226) */
+/** In an odd cluster a tie-breaker without wait_for_all is off. (spec/votequorum.mu:242) */
 function tieBreakerWith(x: VotequorumGiven, votes: SortedMap<NodeId, number>, twoNode: boolean): TieBreaker {
   const { config } = x
-  return mod(nodelistVotes(votes), 2, '229:22') === 1 && !waitsWith(x, twoNode)
+  return mod(nodelistVotes(votes), 2, '245:22') === 1 && !waitsWith(x, twoNode)
     ? Off$({ kind: 'Off' })
     : config.tieBreaker
 }
 
-/** spec/votequorum.mu:230 */
+/** spec/votequorum.mu:246 */
 function tieBreaker(x: VotequorumReading): TieBreaker {
   const { state } = x
   return tieBreakerWith(x, state.settings.votes, state.settings.twoNode)
 }
 
-/** spec/votequorum.mu:231 */
+/** spec/votequorum.mu:247 */
 function canBreakTies(x: VotequorumGiven, votes: SortedMap<NodeId, number>, twoNode: boolean): boolean {
   const { config } = x
   return config.tieBreaker.kind === 'Off' || !config.lastManStanding || tieBreakerWith(x, votes, twoNode).kind !== 'Off'
 }
 
-/** allow_downscale brings expected_votes_tracking. (spec/votequorum.mu:236) */
+/** allow_downscale brings expected_votes_tracking. (spec/votequorum.mu:252) */
 function tracks({ config }: VotequorumGiven): boolean {
   return config.expectedVotesTracking || config.allowDownscale
 }
 
-/** spec/votequorum.mu:238 */
+/** spec/votequorum.mu:254 */
 function ownVotes({ config, self }: VotequorumGiven, votes: SortedMap<NodeId, number>): number {
   return get(votes, self) ?? config.ownVotes
 }
 
-/** spec/votequorum.mu:240 */
+/** spec/votequorum.mu:256 */
 function newcomer(x: VotequorumGiven): Standing {
   const { config } = x
   return Standing$({
@@ -1480,7 +1617,7 @@ function newcomer(x: VotequorumGiven): Standing {
 /**
  * votequorum(5), "expected_votes_tracking": what was seen is the least. corosync puts it in the place of quorum.expected_votes,
  * even where that is more; and where nothing was seen yet, nothing: then only the nodelist counts.
- * (spec/votequorum.mu:249)
+ * (spec/votequorum.mu:265)
  */
 function tracked(x: VotequorumReading, s: Settings_): number {
   const { config, state } = x
@@ -1491,39 +1628,39 @@ function tracked(x: VotequorumReading, s: Settings_): number {
         : Math.max(expectedOf(s), state.barrier)
 }
 
-/** spec/votequorum.mu:259 */
+/** spec/votequorum.mu:275 */
 function mine({ self, state }: VotequorumReading): Standing {
-  return valueAt(state.known, self, '259:25')
+  return valueAt(state.known, self, '275:25')
 }
 
-/** spec/votequorum.mu:260 */
+/** spec/votequorum.mu:276 */
 function members({ state }: VotequorumReading): SortedMap<NodeId, Standing> {
   return membersOf(state.known)
 }
 
-/** The members' votes, and those of the device where it casts them through this node. (spec/votequorum.mu:262) */
+/** The members' votes, and those of the device where it casts them through this node. (spec/votequorum.mu:278) */
 function total(x: VotequorumReading): number {
   const { state } = x
-  return int(votesOf(state.known) + (has(mine(x).flags, 'DeviceCastsVote') ? state.deviceVotes : 0), '262:21')
+  return int(votesOf(state.known) + (has(mine(x).flags, 'DeviceCastsVote') ? state.deviceVotes : 0), '278:21')
 }
 
-/** What quorumtool shows as the highest expected. (spec/votequorum.mu:264) */
+/** What quorumtool shows as the highest expected. (spec/votequorum.mu:280) */
 function highestExpected(x: VotequorumReading): number {
-  return maxOf(members(x).values, s => s.expected, [0], '264:31')
+  return maxOf(members(x).values, s => s.expected, [0], '280:31')
 }
 
-/** spec/votequorum.mu:265 */
+/** spec/votequorum.mu:281 */
 function registered(x: VotequorumReading): boolean {
   return has(mine(x).flags, 'DeviceRegistered')
 }
 
 /**
  * Half the expected votes, rounded up past the middle. It falls only when this recount may lower it.
- * (spec/votequorum.mu:268)
+ * (spec/votequorum.mu:284)
  */
 function majority(x: VotequorumReading, most: number, mayShrink: boolean): number {
   const { state } = x
-  const needed = Math.max(div(int(most + 2, '269:23'), 2, '269:22'), div(int(total(x) + 2, '269:41'), 2, '269:40'))
+  const needed = Math.max(div(int(most + 2, '285:23'), 2, '285:22'), div(int(total(x) + 2, '285:41'), 2, '285:40'))
   const here = size(members(x)) + (has(mine(x).flags, 'DeviceCastsVote') ? 1 : 0)
   if (pair(x) && here <= 2) {
     return 1
@@ -1531,21 +1668,21 @@ function majority(x: VotequorumReading, most: number, mayShrink: boolean): numbe
   return mayShrink ? needed : Math.max(state.quorum, needed)
 }
 
-/** corosync keeps quorum in eight bits. (spec/votequorum.mu:276) */
+/** corosync keeps quorum in eight bits. (spec/votequorum.mu:292) */
 function kept({ config }: VotequorumGiven, needed: number): number {
-  return config.promises === 'Corosync31' ? mod(needed, 256, '276:69') : needed
+  return config.promises === 'Corosync31' ? mod(needed, 256, '292:69') : needed
 }
 
-/** Exactly half is here, and the nodes that went cannot have quorum on their own. (spec/votequorum.mu:279) */
+/** Exactly half is here, and the nodes that went cannot have quorum on their own. (spec/votequorum.mu:295) */
 function tieBroken(x: VotequorumReading): boolean {
   const { config, state } = x
   return config.tieBreaker.kind !== 'Off' &&
-    total(x) === div(mine(x).expected, 2, '281:22') &&
+    total(x) === div(mine(x).expected, 2, '297:22') &&
     size(state.previous) - size(state.current) < state.quorum &&
     tieBreakerHere(x)
 }
 
-/** spec/votequorum.mu:285 */
+/** spec/votequorum.mu:301 */
 function tieBreakerHere(x: VotequorumReading): boolean {
   const { state } = x
   const it = tieBreaker(x)
@@ -1558,35 +1695,65 @@ function tieBreakerHere(x: VotequorumReading): boolean {
   return !before(order, chosen).items.some(n2 => has(state.previous, n2))
 }
 
-/** spec/votequorum.mu:295 */
+/** spec/votequorum.mu:311 */
 function isHere(x: VotequorumReading, n: NodeId | null): boolean {
   if (n === null) return false
   return has(members(x), n)
 }
 
-/** master_wins: a member's vote of the device is enough. (spec/votequorum.mu:301) */
+/** master_wins: a member's vote of the device is enough. (spec/votequorum.mu:317) */
 function masterHere(x: VotequorumReading): boolean {
   const { state } = x
   return state.masterWins &&
     members(x).values.some(s => has(s.flags, 'DeviceMasterWins') && has(s.flags, 'DeviceCastsVote'))
 }
 
-/** spec/votequorum.mu:402 */
+/** spec/votequorum.mu:372 */
+function reported(x: VotequorumReading): Conclusion {
+  const { state } = x
+  return state.concluded ??
+    Conclusion$({
+      verdict: RingQuorum$({
+        ring: state.ring,
+        members: state.current,
+        quorate: state.quorate && size(state.current) !== 0,
+      }),
+      votes: VoteCount$({
+        total: total(x),
+        quorum: state.quorum,
+        expected: mine(x).expected,
+        highestExpected: highestExpected(x),
+      }),
+    })
+}
+
+/** spec/votequorum.mu:428 */
 function synchronised({ config }: VotequorumGiven): boolean {
   return config.speaking === 'Synchronised'
 }
 
-/** spec/votequorum.mu:542 */
+/** spec/votequorum.mu:578 */
+function inReach(x: VotequorumReading): boolean {
+  const needed = majority(x, highestExpected(x), true)
+  return needed >= div(total(x), 2, '580:22') && needed <= total(x)
+}
+
+/** spec/votequorum.mu:582 */
 function heardOf({ state }: VotequorumReading, node: NodeId): boolean {
   return has(keysOf(state.known), node) || has(keysOf(state.departed), node)
 }
 
-/** spec/votequorum.mu:628 */
+/** spec/votequorum.mu:668 */
 function refusal(x: VotequorumReading, name2: string): Answer {
   const { state } = x
   return !state.operable
     ? 'Access'
     : !registered(x) ? 'NotExist' : state.deviceName !== name2 ? 'InvalidParameter' : 'Ok'
+}
+
+/** spec/votequorum.mu:788 */
+function stateOf({ state }: VotequorumReading, node: NodeId, s: Standing): NodeState {
+  return s.member ? 'Member' : has(s.flags, 'Leaving') && has(state.current, node) ? 'Departing' : 'Dead'
 }
 
 const settings: Settings<VotequorumConfig> = {
@@ -1674,118 +1841,124 @@ const settings: Settings<VotequorumConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 307, column: 8, text: 'all > mine().expected' },
-  /* 1 */ { kind: 'assign', file, line: 308, column: 7, text: 'known[self].expected := all', field: 'known' },
-  /* 2 */ { kind: 'if', file, line: 311, column: 8, text: 'tracks()' },
-  /* 3 */ { kind: 'assign', file, line: 311, column: 19, text: 'barrier := max(barrier, mine().expected)', field: 'barrier' },
-  /* 4 */ { kind: 'assign', file, line: 314, column: 5, text: 'quorum := kept(majority(if byCount and count > 0 then least else highestExpected(), mayShrink))', field: 'quorum' },
-  /* 5 */ { kind: 'if', file, line: 315, column: 8, text: 'byCount and count > 0' },
-  /* 6 */ { kind: 'assign', file, line: 320, column: 5, text: 'known := { n: if s.member then s with { expected: votes } else s for n, s in known }', field: 'known' },
-  /* 7 */ { kind: 'if', file, line: 324, column: 8, text: 'waits() and waiting' },
-  /* 8 */ { kind: 'when', file, line: 325, column: 12, text: 'total() == mine().expected', reason: 'waiting for all cluster members' },
-  /* 9 */ { kind: 'if', file, line: 329, column: 8, text: 'enough and not config.tieBreaker is Off' },
-  /* 10 */ { kind: 'assign', file, line: 330, column: 7, text: 'lowest := Some(min(keys(members()) + { self }))', field: 'lowest' },
-  /* 11 */ { kind: 'assign', file, line: 331, column: 7, text: 'highest := Some(max(keys(members()) + { self }))', field: 'highest' },
-  /* 12 */ { kind: 'assign', file, line: 335, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 13 */ { kind: 'if', file, line: 337, column: 8, text: 'waits()' },
-  /* 14 */ { kind: 'if', file, line: 338, column: 8, text: 'changed and not syncing' },
-  /* 15 */ { kind: 'assign', file, line: 342, column: 5, text: 'waiting := still', field: 'waiting' },
-  /* 16 */ { kind: 'assign', file, line: 349, column: 7, text: 'known[self].flags := if on then mine().flags + { flag } else mine().flags - { flag }', field: 'known' },
-  /* 17 */ { kind: 'if', file, line: 420, column: 8, text: 'settings.device is Some(_) or deviceVotes > 0' },
-  /* 18 */ { kind: 'assign', file, line: 427, column: 5, text: 'syncing := false', field: 'syncing' },
-  /* 19 */ { kind: 'if', file, line: 432, column: 8, text: 'syncing and not synchronised() and not awaited and current subset heard' },
-  /* 20 */ { kind: 'if', file, line: 464, column: 8, text: 'believes' },
-  /* 21 */ { kind: 'assign', file, line: 464, column: 19, text: 'known[self].expected := expected', field: 'known' },
-  /* 22 */ { kind: 'assign', file, line: 466, column: 5, text: 'known[peer] := Standing(votes: votes, expected: theirs, flags: flags, member: not leaves)', field: 'known' },
-  /* 23 */ { kind: 'assign', file, line: 467, column: 5, text: 'departed := departed - { peer }', field: 'departed' },
-  /* 24 */ { kind: 'if', file, line: 468, column: 8, text: 'votes > 1' },
-  /* 25 */ { kind: 'assign', file, line: 469, column: 7, text: 'standing := false', field: 'standing' },
-  /* 26 */ { kind: 'if', file, line: 472, column: 8, text: 'peer == self or First in flags or old != get(known, peer)' },
-  /* 27 */ { kind: 'if', file, line: 476, column: 8, text: 'waits() and Quorate in told and WaitingForAll not in told' },
-  /* 28 */ { kind: 'if', file, line: 477, column: 8, text: 'peer == self and leaves' },
-  /* 29 */ { kind: 'when', file, line: 482, column: 10, text: 'peer in keys(known)', reason: 'of a node that has not been heard of' },
-  /* 30 */ { kind: 'when', file, line: 485, column: 10, text: 'now != deviceVotes', reason: 'nothing new' },
-  /* 31 */ { kind: 'assign', file, line: 486, column: 5, text: 'deviceVotes := now', field: 'deviceVotes' },
-  /* 32 */ { kind: 'if', file, line: 496, column: 12, text: 'votes > 0' },
-  /* 33 */ { kind: 'assign', file, line: 498, column: 9, text: 'floor := votes', field: 'floor' },
-  /* 34 */ { kind: 'if', file, line: 499, column: 12, text: 'tracks()' },
-  /* 35 */ { kind: 'assign', file, line: 499, column: 23, text: 'known[self].expected := max(mine().expected, barrier)', field: 'known' },
-  /* 36 */ { kind: 'assign', file, line: 504, column: 19, text: 'deviceVotes := votes', field: 'deviceVotes' },
-  /* 37 */ { kind: 'when', file, line: 506, column: 18, text: 'heardOf(node)', reason: 'of a node that has not been heard of' },
-  /* 38 */ { kind: 'if', file, line: 544, column: 8, text: 'node in keys(known)' },
-  /* 39 */ { kind: 'assign', file, line: 544, column: 30, text: 'known[node].votes := votes', field: 'known' },
-  /* 40 */ { kind: 'assign', file, line: 544, column: 66, text: 'departed[node].votes := votes', field: 'departed' },
-  /* 41 */ { kind: 'assign', file, line: 577, column: 5, text: 'known[self] := old with { votes: ownVotes(settings.votes), expected: tracked(settings) }', field: 'known' },
-  /* 42 */ { kind: 'assign', file, line: 578, column: 5, text: 'floor := mine().expected', field: 'floor' },
-  /* 43 */ { kind: 'assign', file, line: 579, column: 5, text: 'deviceVotes := votesOfDevice(settings) ?? deviceVotes', field: 'deviceVotes' },
-  /* 44 */ { kind: 'if', file, line: 581, column: 8, text: 'not waits()' },
-  /* 45 */ { kind: 'if', file, line: 584, column: 8, text: 'mine().votes != old.votes' },
-  /* 46 */ { kind: 'if', file, line: 587, column: 8, text: 'mine().expected != old.expected' },
-  /* 47 */ { kind: 'assign', file, line: 612, column: 5, text: 'awaited := true', field: 'awaited' },
-  /* 48 */ { kind: 'if', file, line: 619, column: 8, text: 'synchronised()' },
-  /* 49 */ { kind: 'when', file, line: 622, column: 10, text: 'awaited', reason: 'nothing waits for the device' },
-  /* 50 */ { kind: 'assign', file, line: 623, column: 5, text: 'awaited := false', field: 'awaited' },
-  /* 51 */ { kind: 'if', file, line: 624, column: 8, text: 'synchronised()' },
-  /* 52 */ { kind: 'when', file, line: 653, column: 10, text: 'name != ""', reason: 'a device without a name' },
-  /* 53 */ { kind: 'when', file, line: 654, column: 10, text: 'peer != self or registering is Some(_)', reason: 'said of a new ring' },
-  /* 54 */ { kind: 'assign', file, line: 655, column: 5, text: 'deviceName := Some(deviceName ?? name)', field: 'deviceName' },
-  /* 55 */ { kind: 'when', file, line: 656, column: 10, text: 'peer == self', reason: 'of another node\'s connection' },
-  /* 56 */ { kind: 'assign', file, line: 657, column: 5, text: 'registering := None', field: 'registering' },
-  /* 57 */ { kind: 'if', file, line: 658, column: 8, text: 'deviceName == Some(name)' },
-  /* 58 */ { kind: 'if', file, line: 679, column: 8, text: 'no n, s in members(): DeviceRegistered in s.flags' },
-  /* 59 */ { kind: 'assign', file, line: 679, column: 60, text: 'deviceName := None', field: 'deviceName' },
-  /* 60 */ { kind: 'if', file, line: 709, column: 8, text: 'not config.steadyDevice' },
-  /* 61 */ { kind: 'if', file, line: 359, column: 8, text: 'config.promises is Corosync31' },
-  /* 62 */ { kind: 'assign', file, line: 359, column: 40, text: 'barrier := 0', field: 'barrier' },
-  /* 63 */ { kind: 'assign', file, line: 360, column: 5, text: 'known[self].expected := tracked(given())', field: 'known' },
-  /* 64 */ { kind: 'assign', file, line: 361, column: 5, text: 'floor := mine().expected', field: 'floor' },
-  /* 65 */ { kind: 'assign', file, line: 367, column: 5, text: 'syncing := true', field: 'syncing' },
-  /* 66 */ { kind: 'assign', file, line: 368, column: 5, text: 'heard := {}', field: 'heard' },
-  /* 67 */ { kind: 'assign', file, line: 371, column: 5, text: 'departed := departed + { n: s with { member: false } for n, s in known where n in gone and Leaving not in s.flags }', field: 'departed' },
-  /* 68 */ { kind: 'assign', file, line: 372, column: 5, text: 'known := { n: if n in gone then s with { member: false } else s for n, s in known where n not in gone or Leaving in s.flags }', field: 'known' },
-  /* 69 */ { kind: 'if', file, line: 377, column: 8, text: 'size(view) > 1' },
-  /* 70 */ { kind: 'if', file, line: 381, column: 8, text: 'standing and (someWent or tieHere)' },
-  /* 71 */ { kind: 'assign', file, line: 382, column: 5, text: 'previous := current', field: 'previous' },
-  /* 72 */ { kind: 'assign', file, line: 383, column: 5, text: 'current := view', field: 'current' },
-  /* 73 */ { kind: 'assign', file, line: 384, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 74 */ { kind: 'assign', file, line: 385, column: 5, text: 'awaited := false', field: 'awaited' },
-  /* 75 */ { kind: 'if', file, line: 386, column: 8, text: 'registered() and DeviceAlive in mine().flags' },
-  /* 76 */ { kind: 'if', file, line: 387, column: 8, text: 'config.speaking == AtOnce' },
-  /* 77 */ { kind: 'when', file, line: 390, column: 10, text: 'config.speaking == InTurn', reason: 'its turn comes otherwise' },
-  /* 78 */ { kind: 'when', file, line: 394, column: 10, text: 'synchronised() and service == 5', reason: 'another service has its turn' },
-  /* 79 */ { kind: 'when', file, line: 398, column: 10, text: 'synchronised() and service == 5', reason: 'another service had its turn' },
-  /* 80 */ { kind: 'when', file, line: 442, column: 16, text: 'node == peer', reason: 'of somebody else' },
-  /* 81 */ { kind: 'if', file, line: 444, column: 14, text: 'not synchronised()' },
-  /* 82 */ { kind: 'assign', file, line: 444, column: 35, text: 'heard := heard + { peer }', field: 'heard' },
-  /* 83 */ { kind: 'if', file, line: 449, column: 49, text: 'registers' },
-  /* 84 */ { kind: 'if', file, line: 454, column: 36, text: 'deviceName == Some(old) and new != ""' },
-  /* 85 */ { kind: 'assign', file, line: 454, column: 76, text: 'deviceName := Some(new)', field: 'deviceName' },
-  /* 86 */ { kind: 'when', file, line: 523, column: 10, text: 'fits', reason: 'too few, or too many for a quorate cluster' },
-  /* 87 */ { kind: 'if', file, line: 530, column: 8, text: 'not heardOf(node)' },
-  /* 88 */ { kind: 'when', file, line: 531, column: 10, text: 'heardOf(node)', reason: 'no such node was ever a member' },
-  /* 89 */ { kind: 'if', file, line: 537, column: 8, text: 'not fits' },
-  /* 90 */ { kind: 'when', file, line: 538, column: 10, text: 'fits', reason: 'so many, or so few, that quorum would be out of reach' },
-  /* 91 */ { kind: 'if', file, line: 549, column: 8, text: 'config.promises is Corosync31' },
-  /* 92 */ { kind: 'if', file, line: 561, column: 8, text: 'succeeded and not usable' },
-  /* 93 */ { kind: 'when', file, line: 565, column: 10, text: 'usable', reason: 'what was configured before goes on' },
-  /* 94 */ { kind: 'assign', file, line: 568, column: 5, text: 'settings := new with { twoNode: pairs }', field: 'settings' },
-  /* 95 */ { kind: 'assign', file, line: 569, column: 5, text: 'operable := new.device == None or not (pairs or standing or config.allowDownscale) and tieBreaker() is Off and deviceFits(new)', field: 'operable' },
-  /* 96 */ { kind: 'if', file, line: 594, column: 8, text: 'config.allowDownscale' },
-  /* 97 */ { kind: 'when', file, line: 604, column: 10, text: 'quorate', reason: 'only a quorate partition lowers its expectations' },
-  /* 98 */ { kind: 'if', file, line: 644, column: 8, text: 'answer is Ok and not registered()' },
-  /* 99 */ { kind: 'assign', file, line: 645, column: 7, text: 'registering := Some(name)', field: 'registering' },
-  /* 100 */ { kind: 'when', file, line: 671, column: 10, text: 'answer is Ok', reason: 'there is no such device' },
-  /* 101 */ { kind: 'assign', file, line: 673, column: 5, text: 'known[self].flags := mine().flags - deviceFlags', field: 'known' },
-  /* 102 */ { kind: 'when', file, line: 686, column: 10, text: 'answer is Ok', reason: 'there is no such device' },
-  /* 103 */ { kind: 'when', file, line: 694, column: 10, text: 'answer is Ok', reason: 'the poll is refused' },
-  /* 104 */ { kind: 'assign', file, line: 695, column: 5, text: 'polledOn := Some(theirs)', field: 'polledOn' },
-  /* 105 */ { kind: 'if', file, line: 699, column: 8, text: 'mine().flags != old' },
-  /* 106 */ { kind: 'when', file, line: 715, column: 10, text: 'answer is Ok', reason: 'there is no such device' },
-  /* 107 */ { kind: 'if', file, line: 718, column: 8, text: 'mine().flags != old' },
-  /* 108 */ { kind: 'assign', file, line: 719, column: 5, text: 'masterWins := allowed', field: 'masterWins' },
-  /* 109 */ { kind: 'when', file, line: 724, column: 10, text: 'DeviceAlive in mine().flags', reason: 'it never spoke' },
-  /* 110 */ { kind: 'assign', file, line: 725, column: 5, text: 'known[self].flags := mine().flags - { DeviceAlive, DeviceCastsVote }', field: 'known' },
-  /* 111 */ { kind: 'if', file, line: 734, column: 8, text: 'heardOf(node)' },
+  /* 0 */ { kind: 'if', file, line: 323, column: 8, text: 'all > mine().expected' },
+  /* 1 */ { kind: 'assign', file, line: 324, column: 7, text: 'known[self].expected := all', field: 'known' },
+  /* 2 */ { kind: 'if', file, line: 327, column: 8, text: 'tracks()' },
+  /* 3 */ { kind: 'assign', file, line: 327, column: 19, text: 'barrier := max(barrier, mine().expected)', field: 'barrier' },
+  /* 4 */ { kind: 'assign', file, line: 330, column: 5, text: 'quorum := kept(majority(if byCount and count > 0 then least else highestExpected(), mayShrink))', field: 'quorum' },
+  /* 5 */ { kind: 'if', file, line: 331, column: 8, text: 'byCount and count > 0' },
+  /* 6 */ { kind: 'assign', file, line: 336, column: 5, text: 'known := { n: if s.member then s with { expected: votes } else s for n, s in known }', field: 'known' },
+  /* 7 */ { kind: 'if', file, line: 340, column: 8, text: 'waits() and waiting' },
+  /* 8 */ { kind: 'when', file, line: 341, column: 12, text: 'total() == mine().expected', reason: 'waiting for all cluster members' },
+  /* 9 */ { kind: 'if', file, line: 345, column: 8, text: 'enough and not config.tieBreaker is Off' },
+  /* 10 */ { kind: 'assign', file, line: 346, column: 7, text: 'lowest := Some(min(keys(members()) + { self }))', field: 'lowest' },
+  /* 11 */ { kind: 'assign', file, line: 347, column: 7, text: 'highest := Some(max(keys(members()) + { self }))', field: 'highest' },
+  /* 12 */ { kind: 'assign', file, line: 351, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 13 */ { kind: 'if', file, line: 353, column: 8, text: 'waits()' },
+  /* 14 */ { kind: 'if', file, line: 354, column: 8, text: 'changed and not syncing' },
+  /* 15 */ { kind: 'assign', file, line: 358, column: 5, text: 'waiting := still', field: 'waiting' },
+  /* 16 */ { kind: 'assign', file, line: 365, column: 7, text: 'known[self].flags := if on then mine().flags + { flag } else mine().flags - { flag }', field: 'known' },
+  /* 17 */ { kind: 'if', file, line: 446, column: 8, text: 'settings.device is Some(_) or deviceVotes > 0' },
+  /* 18 */ { kind: 'assign', file, line: 453, column: 5, text: 'syncing := false', field: 'syncing' },
+  /* 19 */ { kind: 'assign', file, line: 454, column: 5, text: 'concluded := None', field: 'concluded' },
+  /* 20 */ { kind: 'if', file, line: 459, column: 8, text: 'syncing and not synchronised() and not awaited and current subset heard' },
+  /* 21 */ { kind: 'if', file, line: 491, column: 8, text: 'believes' },
+  /* 22 */ { kind: 'assign', file, line: 491, column: 19, text: 'known[self].expected := expected', field: 'known' },
+  /* 23 */ { kind: 'assign', file, line: 493, column: 5, text: 'known[peer] := Standing(votes: votes, expected: theirs, flags: flags, member: not leaves)', field: 'known' },
+  /* 24 */ { kind: 'assign', file, line: 494, column: 5, text: 'departed := departed - { peer }', field: 'departed' },
+  /* 25 */ { kind: 'if', file, line: 495, column: 8, text: 'votes > 1' },
+  /* 26 */ { kind: 'assign', file, line: 496, column: 7, text: 'standing := false', field: 'standing' },
+  /* 27 */ { kind: 'if', file, line: 499, column: 8, text: 'peer == self or First in flags or old != get(known, peer)' },
+  /* 28 */ { kind: 'if', file, line: 503, column: 8, text: 'waits() and Quorate in told and WaitingForAll not in told' },
+  /* 29 */ { kind: 'if', file, line: 504, column: 8, text: 'peer == self and leaves' },
+  /* 30 */ { kind: 'when', file, line: 509, column: 10, text: 'peer in keys(known)', reason: 'of a node that has not been heard of' },
+  /* 31 */ { kind: 'when', file, line: 512, column: 10, text: 'now != deviceVotes', reason: 'nothing new' },
+  /* 32 */ { kind: 'assign', file, line: 513, column: 5, text: 'deviceVotes := now', field: 'deviceVotes' },
+  /* 33 */ { kind: 'if', file, line: 523, column: 12, text: 'votes > 0' },
+  /* 34 */ { kind: 'assign', file, line: 525, column: 9, text: 'floor := votes', field: 'floor' },
+  /* 35 */ { kind: 'if', file, line: 526, column: 12, text: 'tracks()' },
+  /* 36 */ { kind: 'assign', file, line: 526, column: 23, text: 'known[self].expected := max(mine().expected, barrier)', field: 'known' },
+  /* 37 */ { kind: 'assign', file, line: 531, column: 19, text: 'deviceVotes := votes', field: 'deviceVotes' },
+  /* 38 */ { kind: 'when', file, line: 533, column: 18, text: 'heardOf(node)', reason: 'of a node that has not been heard of' },
+  /* 39 */ { kind: 'if', file, line: 584, column: 8, text: 'node in keys(known)' },
+  /* 40 */ { kind: 'assign', file, line: 584, column: 30, text: 'known[node].votes := votes', field: 'known' },
+  /* 41 */ { kind: 'assign', file, line: 584, column: 66, text: 'departed[node].votes := votes', field: 'departed' },
+  /* 42 */ { kind: 'assign', file, line: 617, column: 5, text: 'known[self] := old with { votes: ownVotes(settings.votes), expected: tracked(settings) }', field: 'known' },
+  /* 43 */ { kind: 'assign', file, line: 618, column: 5, text: 'floor := mine().expected', field: 'floor' },
+  /* 44 */ { kind: 'assign', file, line: 619, column: 5, text: 'deviceVotes := votesOfDevice(settings) ?? deviceVotes', field: 'deviceVotes' },
+  /* 45 */ { kind: 'if', file, line: 621, column: 8, text: 'not waits()' },
+  /* 46 */ { kind: 'if', file, line: 624, column: 8, text: 'mine().votes != old.votes' },
+  /* 47 */ { kind: 'if', file, line: 627, column: 8, text: 'mine().expected != old.expected' },
+  /* 48 */ { kind: 'assign', file, line: 652, column: 5, text: 'awaited := true', field: 'awaited' },
+  /* 49 */ { kind: 'if', file, line: 659, column: 8, text: 'synchronised()' },
+  /* 50 */ { kind: 'when', file, line: 662, column: 10, text: 'awaited', reason: 'nothing waits for the device' },
+  /* 51 */ { kind: 'assign', file, line: 663, column: 5, text: 'awaited := false', field: 'awaited' },
+  /* 52 */ { kind: 'if', file, line: 664, column: 8, text: 'synchronised()' },
+  /* 53 */ { kind: 'when', file, line: 693, column: 10, text: 'name != ""', reason: 'a device without a name' },
+  /* 54 */ { kind: 'when', file, line: 694, column: 10, text: 'peer != self or registering is Some(_)', reason: 'said of a new ring' },
+  /* 55 */ { kind: 'assign', file, line: 695, column: 5, text: 'deviceName := Some(deviceName ?? name)', field: 'deviceName' },
+  /* 56 */ { kind: 'when', file, line: 696, column: 10, text: 'peer == self', reason: 'of another node\'s connection' },
+  /* 57 */ { kind: 'assign', file, line: 697, column: 5, text: 'registering := None', field: 'registering' },
+  /* 58 */ { kind: 'if', file, line: 698, column: 8, text: 'deviceName == Some(name)' },
+  /* 59 */ { kind: 'if', file, line: 719, column: 8, text: 'no n, s in members(): DeviceRegistered in s.flags' },
+  /* 60 */ { kind: 'assign', file, line: 719, column: 60, text: 'deviceName := None', field: 'deviceName' },
+  /* 61 */ { kind: 'if', file, line: 749, column: 8, text: 'not config.steadyDevice' },
+  /* 62 */ { kind: 'if', file, line: 383, column: 8, text: 'config.promises is Corosync31' },
+  /* 63 */ { kind: 'assign', file, line: 383, column: 40, text: 'barrier := 0', field: 'barrier' },
+  /* 64 */ { kind: 'assign', file, line: 384, column: 5, text: 'known[self].expected := tracked(given())', field: 'known' },
+  /* 65 */ { kind: 'assign', file, line: 385, column: 5, text: 'floor := mine().expected', field: 'floor' },
+  /* 66 */ { kind: 'assign', file, line: 391, column: 5, text: 'concluded := Some(reported())', field: 'concluded' },
+  /* 67 */ { kind: 'assign', file, line: 392, column: 5, text: 'syncing := true', field: 'syncing' },
+  /* 68 */ { kind: 'assign', file, line: 393, column: 5, text: 'heard := {}', field: 'heard' },
+  /* 69 */ { kind: 'assign', file, line: 396, column: 5, text: 'departed := departed + { n: s with { member: false } for n, s in known where n in gone and Leaving not in s.flags }', field: 'departed' },
+  /* 70 */ { kind: 'assign', file, line: 397, column: 5, text: 'known := { n: if n in gone then s with { member: false } else s for n, s in known where n not in gone or Leaving in s.flags }', field: 'known' },
+  /* 71 */ { kind: 'if', file, line: 402, column: 8, text: 'size(view) > 1' },
+  /* 72 */ { kind: 'if', file, line: 406, column: 8, text: 'standing and (someWent or tieHere)' },
+  /* 73 */ { kind: 'assign', file, line: 407, column: 5, text: 'previous := current', field: 'previous' },
+  /* 74 */ { kind: 'assign', file, line: 408, column: 5, text: 'current := view', field: 'current' },
+  /* 75 */ { kind: 'assign', file, line: 409, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 76 */ { kind: 'assign', file, line: 410, column: 5, text: 'awaited := false', field: 'awaited' },
+  /* 77 */ { kind: 'if', file, line: 412, column: 8, text: 'registered() and DeviceAlive in mine().flags' },
+  /* 78 */ { kind: 'if', file, line: 413, column: 8, text: 'config.speaking == AtOnce' },
+  /* 79 */ { kind: 'when', file, line: 416, column: 10, text: 'config.speaking == InTurn', reason: 'its turn comes otherwise' },
+  /* 80 */ { kind: 'when', file, line: 420, column: 10, text: 'synchronised() and service == 5', reason: 'another service has its turn' },
+  /* 81 */ { kind: 'when', file, line: 424, column: 10, text: 'synchronised() and service == 5', reason: 'another service had its turn' },
+  /* 82 */ { kind: 'when', file, line: 469, column: 16, text: 'node == peer', reason: 'of somebody else' },
+  /* 83 */ { kind: 'if', file, line: 471, column: 14, text: 'not synchronised()' },
+  /* 84 */ { kind: 'assign', file, line: 471, column: 35, text: 'heard := heard + { peer }', field: 'heard' },
+  /* 85 */ { kind: 'if', file, line: 476, column: 49, text: 'registers' },
+  /* 86 */ { kind: 'if', file, line: 481, column: 36, text: 'deviceName == Some(old) and new != ""' },
+  /* 87 */ { kind: 'assign', file, line: 481, column: 76, text: 'deviceName := Some(new)', field: 'deviceName' },
+  /* 88 */ { kind: 'when', file, line: 550, column: 10, text: 'fits', reason: 'too few, or too many for a quorate cluster' },
+  /* 89 */ { kind: 'if', file, line: 557, column: 8, text: 'not heardOf(node)' },
+  /* 90 */ { kind: 'when', file, line: 558, column: 10, text: 'heardOf(node)', reason: 'no such node was ever a member' },
+  /* 91 */ { kind: 'if', file, line: 563, column: 8, text: 'not fits' },
+  /* 92 */ { kind: 'when', file, line: 564, column: 10, text: 'fits', reason: 'so many, or so few, that quorum would be out of reach' },
+  /* 93 */ { kind: 'assign', file, line: 570, column: 5, text: 'deviceVotes := votes', field: 'deviceVotes' },
+  /* 94 */ { kind: 'if', file, line: 573, column: 8, text: 'not fits' },
+  /* 95 */ { kind: 'assign', file, line: 573, column: 19, text: 'deviceVotes := before', field: 'deviceVotes' },
+  /* 96 */ { kind: 'when', file, line: 574, column: 10, text: 'fits', reason: 'so many, or so few, that quorum would be out of reach' },
+  /* 97 */ { kind: 'if', file, line: 589, column: 8, text: 'config.promises is Corosync31' },
+  /* 98 */ { kind: 'if', file, line: 601, column: 8, text: 'succeeded and not usable' },
+  /* 99 */ { kind: 'when', file, line: 605, column: 10, text: 'usable', reason: 'what was configured before goes on' },
+  /* 100 */ { kind: 'assign', file, line: 608, column: 5, text: 'settings := new with { twoNode: pairs }', field: 'settings' },
+  /* 101 */ { kind: 'assign', file, line: 609, column: 5, text: 'operable := new.device == None or not (pairs or standing or config.allowDownscale) and tieBreaker() is Off and deviceFits(new)', field: 'operable' },
+  /* 102 */ { kind: 'if', file, line: 634, column: 8, text: 'config.allowDownscale' },
+  /* 103 */ { kind: 'when', file, line: 644, column: 10, text: 'quorate', reason: 'only a quorate partition lowers its expectations' },
+  /* 104 */ { kind: 'if', file, line: 684, column: 8, text: 'answer is Ok and not registered()' },
+  /* 105 */ { kind: 'assign', file, line: 685, column: 7, text: 'registering := Some(name)', field: 'registering' },
+  /* 106 */ { kind: 'when', file, line: 711, column: 10, text: 'answer is Ok', reason: 'there is no such device' },
+  /* 107 */ { kind: 'assign', file, line: 713, column: 5, text: 'known[self].flags := mine().flags - deviceFlags', field: 'known' },
+  /* 108 */ { kind: 'when', file, line: 726, column: 10, text: 'answer is Ok', reason: 'there is no such device' },
+  /* 109 */ { kind: 'when', file, line: 734, column: 10, text: 'answer is Ok', reason: 'the poll is refused' },
+  /* 110 */ { kind: 'assign', file, line: 735, column: 5, text: 'polledOn := Some(theirs)', field: 'polledOn' },
+  /* 111 */ { kind: 'if', file, line: 739, column: 8, text: 'mine().flags != old' },
+  /* 112 */ { kind: 'when', file, line: 755, column: 10, text: 'answer is Ok', reason: 'there is no such device' },
+  /* 113 */ { kind: 'if', file, line: 758, column: 8, text: 'mine().flags != old' },
+  /* 114 */ { kind: 'assign', file, line: 759, column: 5, text: 'masterWins := allowed', field: 'masterWins' },
+  /* 115 */ { kind: 'when', file, line: 764, column: 10, text: 'DeviceAlive in mine().flags', reason: 'it never spoke' },
+  /* 116 */ { kind: 'assign', file, line: 765, column: 5, text: 'known[self].flags := mine().flags - { DeviceAlive, DeviceCastsVote }', field: 'known' },
+  /* 117 */ { kind: 'if', file, line: 782, column: 8, text: 'heardOf(node)' },
 ]
 
 const rules: Rules<VotequorumConfig, VotequorumState> = {
@@ -1806,6 +1979,7 @@ const rules: Rules<VotequorumConfig, VotequorumState> = {
     { name: 'floor', shape: { kind: 'int' }, durable: false },
     { name: 'syncing', shape: { kind: 'bool' }, durable: false },
     { name: 'heard', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'concluded', shape: { kind: 'option', of: ConclusionShape }, durable: false },
     { name: 'deviceVotes', shape: { kind: 'int' }, durable: false },
     { name: 'deviceName', shape: { kind: 'option', of: { kind: 'text' } }, durable: false },
     { name: 'registering', shape: { kind: 'option', of: { kind: 'text' } }, durable: false },
@@ -1819,7 +1993,7 @@ const rules: Rules<VotequorumConfig, VotequorumState> = {
   draft: (before, write) => produce<VotequorumState, Open<VotequorumState>>(before, write),
 }
 
-/** spec/votequorum.mu:125 */
+/** spec/votequorum.mu:139 */
 export const Votequorum: Machine<VotequorumConfig, VotequorumState, {
   hears: Regular
     | Speak
@@ -1828,6 +2002,7 @@ export const Votequorum: Machine<VotequorumConfig, VotequorumState, {
     | Deliver
     | SetExpectedVotes
     | SetNodeVotes
+    | SetDeviceVotes
     | CancelWaitForAll
     | Reload
     | ShutDown
@@ -1836,9 +2011,11 @@ export const Votequorum: Machine<VotequorumConfig, VotequorumState, {
     | RenameDevice
     | PollDevice
     | SetMasterWins
+    | GetQuorum
     | GetInfo,
   emits: ExpectedVotesChanged
     | QuorumChanged
+    | QuorumReported
     | Multicast
     | NodeListChanged
     | Leave
@@ -1846,13 +2023,14 @@ export const Votequorum: Machine<VotequorumConfig, VotequorumState, {
     | Release
     | Answered
     | Info
+    | VotesReported
     | NoInfo,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'Votequorum',
   module: 'votequorum',
-  hash: '6e6aa33969b9f677a5857ec724f6635d05a5c12084a0c5b9b16e1c01c10d7e0a',
+  hash: '954a8191af55c2547e58069f28a544c132e0e8c7b74f1618e1b5de595205c8e7',
   config: settings.fields,
   phases: [],
   state: rules.state,
@@ -1869,6 +2047,7 @@ export const Votequorum: Machine<VotequorumConfig, VotequorumState, {
     DeliverShape,
     SetExpectedVotesShape,
     SetNodeVotesShape,
+    SetDeviceVotesShape,
     CancelWaitForAllShape,
     ReloadShape,
     ShutDownShape,
@@ -1877,12 +2056,14 @@ export const Votequorum: Machine<VotequorumConfig, VotequorumState, {
     RenameDeviceShape,
     PollDeviceShape,
     SetMasterWinsShape,
+    GetQuorumShape,
     GetInfoShape,
   ],
   sends: [],
   emits: [
     ExpectedVotesChangedShape,
     QuorumChangedShape,
+    QuorumReportedShape,
     MulticastShape,
     NodeListChangedShape,
     LeaveShape,
@@ -1890,6 +2071,7 @@ export const Votequorum: Machine<VotequorumConfig, VotequorumState, {
     ReleaseShape,
     AnsweredShape,
     InfoShape,
+    VotesReportedShape,
     NoInfoShape,
   ],
   sites,

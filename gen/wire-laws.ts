@@ -731,7 +731,7 @@ export const WireLaws: Machine<WireLawsConfig, WireLawsState> = {
   kind: 'monitor',
   name: 'WireLaws',
   module: 'wire-laws',
-  hash: 'f2cf167d6dd6c523ae90824d44ed9e9f49c32ddf9ab239ad364bbd4307de9c72',
+  hash: 'c4e341deb55da04d56c4c306728b5ca3864ba0f538a46d204f659522b2499820',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -7,5 +7,6 @@ use cpg: Cpg
 use votequorum: Votequorum
 use views: Views
 use view-filter: ViewFilter
+use cfg: Cfg
 
-stack Corosync = Evs, Totempg, Sync, Cpg, Votequorum, Views, ViewFilter
+stack Corosync = Evs, Totempg, Sync, Cpg, Votequorum, Views, ViewFilter, Cfg

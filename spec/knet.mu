@@ -30,6 +30,8 @@ signal GotPing(path: Path, stamp: int, seq: int)
 signal SendPong(path: Path, stamp: int)
 signal GotPong(path: Path, stamp: int)
 
+/// Down: the host has configured other peers, links or options.
+signal Relinked
 signal LinkUp(path: Path)
 signal LinkDown(path: Path)
 /// Out: the peer counts anew, and fragments that it sent before belong to nothing.
@@ -119,20 +121,34 @@ machine Links {
   fn healthOf(path: Path): Health = get(health, path) ?? Health(pongs: 0, answered: born, misses: 0)
   fn linksTo(peer: Node): list<int> = get(usable, peer) ?? []
   fn isUp(path: Path): bool = path.link in linksTo(path.peer)
+  fn isConfigured(path: Path): bool = path.peer in config.peers and path.link in config.links
+  /// The highest priority first, and of equals the lowest number.
+  fn ranked(links: list<int>): list<int> = [link for link in links by link - 8 * config.links[link].priority]
 
   on start {
     born := clock
-    for link in keys(config.links) {
-      pingAll(link, true)
-      arm beat(link) for config.links[link].interval
-    }
+    for link in keys(config.links) { heartbeat(link) }
   }
   on beat(link) {
-    // A node that has left the nodelist is not pinged, so no missing pong would take its links down.
-    for peer in keys(usable) - config.peers { lower(Path(peer, link)) }
-    udpu := udpu & config.peers
+    when link in config.links else "the link was removed"
+    heartbeat(link)
+  }
+  routine heartbeat(link: int) {
     pingAll(link, true)
     arm beat(link) for config.links[link].interval
+  }
+
+  /// What was removed is not pinged, so no missing pong would take it down.
+  on Relinked {
+    health := { path: known for path, known in health where isConfigured(path) }
+    for peer, links in usable {
+      for link in links {
+        if not isConfigured(Path(peer, link)) { lower(Path(peer, link)) }
+      }
+    }
+    usable := { peer: ranked(links) for peer, links in usable }
+    udpu := udpu & config.peers
+    for link in keys(config.links) { heartbeat(link) }
   }
 
   routine pingAll(link: int, timed: bool) {
@@ -157,6 +173,7 @@ machine Links {
   }
 
   on pong(path) {
+    when isConfigured(path) else "the link or the peer was removed"
     let misses = healthOf(path).misses + 1
     let allowed = if linksTo(path.peer) == [path.link] then config.tries * config.lastChance else config.tries
     if misses < allowed {
@@ -172,14 +189,9 @@ machine Links {
     }
   }
 
-  /// The highest priority first, and of equals the lowest number.
   routine raise(path: Path) {
     when not isUp(path) else "it is up already"
-    usable[path.peer] := [
-      link
-      for link in append(linksTo(path.peer), path.link)
-      by link - 8 * config.links[link].priority
-    ]
+    usable[path.peer] := ranked(append(linksTo(path.peer), path.link))
     udpu := udpu - { path.peer }
     emit LinkUp(path)
   }

@@ -71,6 +71,8 @@ type GroupMessage =
 ///
 /// A fragment is sent as `GroupFragmentOf`, with the size of its message, and decoded without it. The satellites' framing
 /// numbers these cases, so new ones go last.
+/// Last, that a node is to exit at once, and that the sender shuts down. Satellites know cases by index:
+/// add new ones at the end.
 type Payload =
   | NodeInfo(about: Node?, votes: int, expected: int, flags: set<Flag>)
   | Reconfigure(about: Node?, change: Change)
@@ -89,6 +91,8 @@ type Payload =
   | ActivateCrypto
   | Note(id: int)
   | GroupFragmentOf(whole: int, group: text, pid: int, place: FragmentPlace, body: text, size: int)
+  | KillNode(node: Node, reason: text)
+  | ShutdownNode
 
 /// Bytes, one character below U+0100 for each.
 opaque Bytes

@@ -621,7 +621,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: 'f9d1de0567fd3c3f554424a90b8e101f85f844f50afb5a2b228ad0aee7dde12a',
+  hash: '1d126514a67a90915b1fa161f8ed670560aa7350769380220bb47769bb6b2cfd',
   config: settings.fields,
   phases: ['Collecting', 'Sharing'],
   state: rules.state,

@@ -387,7 +387,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: 'be59015fd3c50b1b3d3a6042cfe4bf0578514e7c8443ff09d48577d71ffe4f2d',
+  hash: '7011471003cb2728a6003492f7d3b1e69b35ab6fa59179fbd2272f0b860a3b1d',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -366,7 +366,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: '7bc97a5298fc31f2052feb21b622f185766f0a67405047e16aad2ef1533ea444',
+  hash: '361d28dde714e545e41fdfa2addd7b0f30b8315e61fc84f7fab7b3ba7951dd7d',
   config: settings.fields,
   phases: [],
   state: rules.state,

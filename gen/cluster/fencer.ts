@@ -645,7 +645,7 @@ export const Fencer: Machine<FencerConfig, FencerState, {
   kind: 'machine',
   name: 'Fencer',
   module: 'cluster/fencer',
-  hash: '3ca9d8af94a6b2ff186fb59374e8d9931eb11cd470ca888922b0ef42d9dc62fa',
+  hash: 'fda22667ca4fd3bab5e913795217ba0172e8ad5e5d71799a3df26a6d47d5bc9f',
   config: settings.fields,
   phases: [],
   state: rules.state,

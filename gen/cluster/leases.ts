@@ -382,7 +382,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: '2e8856c3178d33f7fdc0099e555b94e8baf051f3185add7116649016f7d41fb7',
+  hash: '39568fddf8b9a17596bb1c27f0de05a28746a7332203e49384ad044cf14a269e',
   config: settings.fields,
   phases: [],
   state: rules.state,

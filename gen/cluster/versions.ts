@@ -201,7 +201,7 @@ export const Versions: Machine<VersionsConfig, VersionsState, {
   kind: 'machine',
   name: 'Versions',
   module: 'cluster/versions',
-  hash: 'dab2d09fa0cd7ee9929ae4cac1aa9ffbe26182bbbc3a6a628b1ba9f87a62f114',
+  hash: '7851c09671a263347beabdf1444563a10b5463be26a04b07d2b4cb3d8c00e943',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -234,7 +234,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'models/cluster-edits',
-  hash: 'd3de03ec5962dcfb7dab3b114ee719390a3ca7b9309f9fb3fb24cc7fd5059c65',
+  hash: '66e2e2645e41c76255025583ede3d671168c934a41d64cbecc19ea3c15c0b5a8',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -141,7 +141,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'models/cluster-words',
-  hash: '913950c3b0bbfca0167a6b7983995f4ff60a679603e0239e978ca3f707efcf06',
+  hash: '1783ef0b7027e68e3fae3903e3f8f875aaaf702b8f099d2e41b0ef2ab5a98055',
   config: settings.fields,
   phases: [],
   state: rules.state,

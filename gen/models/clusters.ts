@@ -65,19 +65,19 @@ import { type QuorumChanged, QuorumChangedShape } from '../votequorum.ts'
 const file = 'spec/models/clusters.mu'
 const { int, itemAt, mod, valueAt } = partialOps(file)
 
-/** The client on this node says its next word, or first goes into the group. (spec/models/clusters.mu:16) */
+/** The client on this node says its next word, or first goes into the group. (spec/models/clusters.mu:17) */
 export type Call = Rec & { readonly kind: 'Call' }
 
-/** It leaves, and says so, or it does not. (spec/models/clusters.mu:18) */
+/** It leaves, and says so, or it does not. (spec/models/clusters.mu:19) */
 export type Quit = Rec & { readonly kind: 'Quit' }
 
-/** spec/models/clusters.mu:19 */
+/** spec/models/clusters.mu:20 */
 export type Vanish = Rec & { readonly kind: 'Vanish' }
 
-/** Who listens to whom. (spec/models/clusters.mu:61) */
+/** Who listens to whom. (spec/models/clusters.mu:62) */
 export type Ear = Rec & { readonly node: NodeId; readonly of: NodeId }
 
-/** Whether the node is quorate, and with whom. (spec/models/clusters.mu:125) */
+/** Whether the node is quorate, and with whom. (spec/models/clusters.mu:126) */
 export type Verdict = Rec & { readonly quorate: boolean; readonly members: SortedSet<NodeId> }
 
 export const CallShape: RecordShape = { kind: 'record', name: 'Call', tag: true, fields: [] }
@@ -158,14 +158,14 @@ function reactOfGroupCaller(name: string): Reaction<GroupCallerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/clusters.mu:30 */
+/** spec/models/clusters.mu:31 */
 function onCall(x: GroupCallerWork): void {
   const { state } = x
   if (x.asked(0, state.here)) {
     x.emit(CpgMcast$({
       kind: 'CpgMcast',
       client: 1,
-      body: itemAt(words, mod(state.said, size(words), '32:44'), '32:38'),
+      body: itemAt(words, mod(state.said, size(words), '33:44'), '33:38'),
       size: 1,
     }))
   } else {
@@ -175,14 +175,14 @@ function onCall(x: GroupCallerWork): void {
   }
 }
 
-/** spec/models/clusters.mu:39 */
+/** spec/models/clusters.mu:40 */
 function onQuit(x: GroupCallerWork): void {
   const { state } = x
   if (!x.asked(3, state.here)) return x.refuse(3) // it is in no group
   x.emit(CpgLeave$({ kind: 'CpgLeave', client: 1 }))
 }
 
-/** spec/models/clusters.mu:43 */
+/** spec/models/clusters.mu:44 */
 function onVanish(x: GroupCallerWork): void {
   const { state } = x
   if (!x.asked(4, state.here)) return x.refuse(4) // it is in no group
@@ -191,18 +191,18 @@ function onVanish(x: GroupCallerWork): void {
   x.emit(CpgFinalize$({ kind: 'CpgFinalize', client: 1 }))
 }
 
-/** spec/models/clusters.mu:49 */
+/** spec/models/clusters.mu:50 */
 function onCpgAnswer(x: GroupCallerWork, { result }: CpgAnswer): void {
   const { state } = x
   if (x.asked(7, result === 'Ok' && state.here)) {
-    state.said = x.wrote(8, int(state.said + 1, '50:40'))
+    state.said = x.wrote(8, int(state.said + 1, '51:40'))
   }
   if (x.asked(9, result !== 'Ok' && !state.here)) {
     state.asked = x.wrote(10, false)
   }
 }
 
-/** spec/models/clusters.mu:53 */
+/** spec/models/clusters.mu:54 */
 function onCpgConfchg(x: GroupCallerWork, { members }: CpgConfchg): void {
   const { self, state } = x
   const now = members.items.some(m => m.node === self && m.pid === 7)
@@ -219,20 +219,20 @@ const settingsOfGroupCaller: Settings<GroupCallerConfig> = {
 }
 
 const sitesOfGroupCaller: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 31, column: 8, text: 'here' },
-  /* 1 */ { kind: 'when', file, line: 34, column: 12, text: 'not asked', reason: 'it is on its way in' },
-  /* 2 */ { kind: 'assign', file, line: 35, column: 7, text: 'asked := true', field: 'asked' },
-  /* 3 */ { kind: 'when', file, line: 40, column: 10, text: 'here', reason: 'it is in no group' },
-  /* 4 */ { kind: 'when', file, line: 44, column: 10, text: 'here', reason: 'it is in no group' },
-  /* 5 */ { kind: 'assign', file, line: 45, column: 5, text: 'here := false', field: 'here' },
-  /* 6 */ { kind: 'assign', file, line: 46, column: 5, text: 'asked := false', field: 'asked' },
-  /* 7 */ { kind: 'if', file, line: 50, column: 8, text: 'result == Ok and here' },
-  /* 8 */ { kind: 'assign', file, line: 50, column: 32, text: 'said := said + 1', field: 'said' },
-  /* 9 */ { kind: 'if', file, line: 51, column: 8, text: 'result != Ok and not here' },
-  /* 10 */ { kind: 'assign', file, line: 51, column: 36, text: 'asked := false', field: 'asked' },
-  /* 11 */ { kind: 'if', file, line: 55, column: 8, text: 'here and not now' },
-  /* 12 */ { kind: 'assign', file, line: 55, column: 27, text: 'asked := false', field: 'asked' },
-  /* 13 */ { kind: 'assign', file, line: 56, column: 5, text: 'here := now', field: 'here' },
+  /* 0 */ { kind: 'if', file, line: 32, column: 8, text: 'here' },
+  /* 1 */ { kind: 'when', file, line: 35, column: 12, text: 'not asked', reason: 'it is on its way in' },
+  /* 2 */ { kind: 'assign', file, line: 36, column: 7, text: 'asked := true', field: 'asked' },
+  /* 3 */ { kind: 'when', file, line: 41, column: 10, text: 'here', reason: 'it is in no group' },
+  /* 4 */ { kind: 'when', file, line: 45, column: 10, text: 'here', reason: 'it is in no group' },
+  /* 5 */ { kind: 'assign', file, line: 46, column: 5, text: 'here := false', field: 'here' },
+  /* 6 */ { kind: 'assign', file, line: 47, column: 5, text: 'asked := false', field: 'asked' },
+  /* 7 */ { kind: 'if', file, line: 51, column: 8, text: 'result == Ok and here' },
+  /* 8 */ { kind: 'assign', file, line: 51, column: 32, text: 'said := said + 1', field: 'said' },
+  /* 9 */ { kind: 'if', file, line: 52, column: 8, text: 'result != Ok and not here' },
+  /* 10 */ { kind: 'assign', file, line: 52, column: 36, text: 'asked := false', field: 'asked' },
+  /* 11 */ { kind: 'if', file, line: 56, column: 8, text: 'here and not now' },
+  /* 12 */ { kind: 'assign', file, line: 56, column: 27, text: 'asked := false', field: 'asked' },
+  /* 13 */ { kind: 'assign', file, line: 57, column: 5, text: 'here := now', field: 'here' },
 ]
 
 const rulesOfGroupCaller: Rules<GroupCallerConfig, GroupCallerState> = {
@@ -246,7 +246,7 @@ const rulesOfGroupCaller: Rules<GroupCallerConfig, GroupCallerState> = {
   draft: (before, write) => produce<GroupCallerState, Open<GroupCallerState>>(before, write),
 }
 
-/** spec/models/clusters.mu:24 */
+/** spec/models/clusters.mu:25 */
 export const GroupCaller: Machine<GroupCallerConfig, GroupCallerState, {
   hears: Call | Quit | Vanish | CpgAnswer | CpgConfchg,
   emits: CpgMcast | CpgJoin | CpgLeave | CpgFinalize,
@@ -255,7 +255,7 @@ export const GroupCaller: Machine<GroupCallerConfig, GroupCallerState, {
   kind: 'machine',
   name: 'GroupCaller',
   module: 'models/clusters',
-  hash: 'd635456d1da9d70c2627a1b3125e67c2499d984005f0648c5e4befbac6a7366a',
+  hash: 'da529cbda994a084592aa4c1aad3670aa4e535020b04c1da66fd16da98eb4d8e',
   config: settingsOfGroupCaller.fields,
   phases: [],
   state: rulesOfGroupCaller.state,
@@ -319,27 +319,27 @@ function reactOfCalls(name: string): Reaction<CallsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/clusters.mu:73 */
+/** spec/models/clusters.mu:74 */
 function onCpgLeave(x: CallsWork, node: NodeId): void {
   const { state } = x
   state.quit = x.wrote(2, union(state.quit, setOf<NodeId>([node])))
 }
 
-/** spec/models/clusters.mu:74 */
+/** spec/models/clusters.mu:75 */
 function onCpgFinalize(x: CallsWork, node: NodeId): void {
   const { state } = x
   state.quit = x.wrote(3, union(state.quit, setOf<NodeId>([node])))
   forget(x, node)
 }
 
-/** spec/models/clusters.mu:78 */
+/** spec/models/clusters.mu:79 */
 function onCrash(x: CallsWork, node: NodeId): void {
   const { state } = x
   state.quit = x.wrote(4, union(state.quit, setOf<NodeId>([node])))
   forget(x, node)
 }
 
-/** spec/models/clusters.mu:87 */
+/** spec/models/clusters.mu:88 */
 function onCpgConfchgOfCalls(x: CallsWork, { members, left, joined }: CpgConfchg, node: NodeId): void {
   const { state } = x
   const came = setOf<NodeId>(joined.items.map(j => j.node))
@@ -364,13 +364,13 @@ function onCpgConfchgOfCalls(x: CallsWork, { members, left, joined }: CpgConfchg
   state.next = x.wrote(10, keepPairs(state.next, (e, i) => e.node !== node || has(without(now, came), e.of)))
 }
 
-/** spec/models/clusters.mu:103 */
+/** spec/models/clusters.mu:104 */
 function onCpgDeliver(x: CallsWork, { node: from2, parts }: CpgDeliver, node: NodeId): void {
   const { state } = x
   x.assert(11, 'member', has(get(state.views, node) ?? emptySet<NodeId>(), from2))
   const ear = Ear$({ node, of: from2 })
   const heard = new List<number>(
-    indices(words).items.filter(i => itemAt(words, i, '106:50') === itemAt(parts, 0, '106:62')),
+    indices(words).items.filter(i => itemAt(words, i, '107:50') === itemAt(parts, 0, '107:62')),
   )
   x.assert(12, 'whole', size(parts) === 1 && size(heard) !== 0)
   const due = get(state.next, ear)
@@ -379,11 +379,11 @@ function onCpgDeliver(x: CallsWork, { node: from2, parts }: CpgDeliver, node: No
   }
   state.next = x.wrote(
     14,
-    put(state.next, ear, mod(int(itemAt(heard, 0, '112:19') + 1, '112:19'), size(words), '112:18')),
+    put(state.next, ear, mod(int(itemAt(heard, 0, '113:19') + 1, '113:19'), size(words), '113:18')),
   )
 }
 
-/** spec/models/clusters.mu:115 */
+/** spec/models/clusters.mu:116 */
 function onTick(x: CallsWork, { quiet, parts }: Tick, node: NodeId): void {
   const { state } = x
   x.assert(
@@ -392,13 +392,13 @@ function onTick(x: CallsWork, { quiet, parts }: Tick, node: NodeId): void {
     quiet < 10000 ||
       parts.items.every(
         part => intersect(part, keysOf(state.views)).items.every(
-          n => same(valueAt(state.views, n, '120:76'), intersect(part, keysOf(state.views)))
+          n => same(valueAt(state.views, n, '121:76'), intersect(part, keysOf(state.views)))
         )
       ),
   )
 }
 
-/** spec/models/clusters.mu:82 */
+/** spec/models/clusters.mu:83 */
 function forget(x: CallsWork, node: NodeId): void {
   const { state } = x
   state.views = x.wrote(0, dropKeys(state.views, setOf<NodeId>([node])))
@@ -412,22 +412,22 @@ const settingsOfCalls: Settings<CallsConfig> = {
 }
 
 const sitesOfCalls: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 83, column: 5, text: 'views := views - { node }', field: 'views' },
-  /* 1 */ { kind: 'assign', file, line: 84, column: 5, text: 'next := { e: i for e, i in next where e.node != node }', field: 'next' },
-  /* 2 */ { kind: 'assign', file, line: 73, column: 25, text: 'quit := quit + { node }', field: 'quit' },
-  /* 3 */ { kind: 'assign', file, line: 75, column: 5, text: 'quit := quit + { node }', field: 'quit' },
-  /* 4 */ { kind: 'assign', file, line: 79, column: 5, text: 'quit := quit + { node }', field: 'quit' },
-  /* 5 */ { kind: 'assert', file, line: 91, column: 22, text: 'not went meets now and came subset now' },
-  /* 6 */ { kind: 'assert', file, line: 94, column: 41, text: 'before + came - went == now and went subset before and not came meets before' },
-  /* 7 */ { kind: 'assert', file, line: 97, column: 24, text: 'forall l in left: l.reason is NodeDown or l.node in quit' },
-  /* 8 */ { kind: 'assign', file, line: 98, column: 5, text: 'views[node] := now', field: 'views' },
-  /* 9 */ { kind: 'if', file, line: 99, column: 8, text: 'node not in now' },
-  /* 10 */ { kind: 'assign', file, line: 100, column: 5, text: 'next := { e: i for e, i in next where e.node != node or e.of in now - came }', field: 'next' },
-  /* 11 */ { kind: 'assert', file, line: 104, column: 20, text: 'from in get(views, node) ?? {}' },
-  /* 12 */ { kind: 'assert', file, line: 107, column: 19, text: 'size(parts) == 1 and heard != []' },
-  /* 13 */ { kind: 'assert', file, line: 110, column: 37, text: 'heard == [due]' },
-  /* 14 */ { kind: 'assign', file, line: 112, column: 5, text: 'next[ear] := (heard[0] + 1) mod size(words)', field: 'next' },
-  /* 15 */ { kind: 'assert', file, line: 120, column: 7, text: 'quiet < 10s or forall part in parts: forall n in part & keys(views): views[n] == part & keys(views)' },
+  /* 0 */ { kind: 'assign', file, line: 84, column: 5, text: 'views := views - { node }', field: 'views' },
+  /* 1 */ { kind: 'assign', file, line: 85, column: 5, text: 'next := { e: i for e, i in next where e.node != node }', field: 'next' },
+  /* 2 */ { kind: 'assign', file, line: 74, column: 25, text: 'quit := quit + { node }', field: 'quit' },
+  /* 3 */ { kind: 'assign', file, line: 76, column: 5, text: 'quit := quit + { node }', field: 'quit' },
+  /* 4 */ { kind: 'assign', file, line: 80, column: 5, text: 'quit := quit + { node }', field: 'quit' },
+  /* 5 */ { kind: 'assert', file, line: 92, column: 22, text: 'not went meets now and came subset now' },
+  /* 6 */ { kind: 'assert', file, line: 95, column: 41, text: 'before + came - went == now and went subset before and not came meets before' },
+  /* 7 */ { kind: 'assert', file, line: 98, column: 24, text: 'forall l in left: l.reason is NodeDown or l.node in quit' },
+  /* 8 */ { kind: 'assign', file, line: 99, column: 5, text: 'views[node] := now', field: 'views' },
+  /* 9 */ { kind: 'if', file, line: 100, column: 8, text: 'node not in now' },
+  /* 10 */ { kind: 'assign', file, line: 101, column: 5, text: 'next := { e: i for e, i in next where e.node != node or e.of in now - came }', field: 'next' },
+  /* 11 */ { kind: 'assert', file, line: 105, column: 20, text: 'from in get(views, node) ?? {}' },
+  /* 12 */ { kind: 'assert', file, line: 108, column: 19, text: 'size(parts) == 1 and heard != []' },
+  /* 13 */ { kind: 'assert', file, line: 111, column: 37, text: 'heard == [due]' },
+  /* 14 */ { kind: 'assign', file, line: 113, column: 5, text: 'next[ear] := (heard[0] + 1) mod size(words)', field: 'next' },
+  /* 15 */ { kind: 'assert', file, line: 121, column: 7, text: 'quiet < 10s or forall part in parts: forall n in part & keys(views): views[n] == part & keys(views)' },
 ]
 
 const rulesOfCalls: Rules<CallsConfig, CallsState> = {
@@ -445,12 +445,12 @@ const rulesOfCalls: Rules<CallsConfig, CallsState> = {
   draft: (before, write) => produce<CallsState, Open<CallsState>>(before, write),
 }
 
-/** What the clients of one group are told of each other. (spec/models/clusters.mu:64) */
+/** What the clients of one group are told of each other. (spec/models/clusters.mu:65) */
 export const Calls: Machine<CallsConfig, CallsState> = {
   kind: 'monitor',
   name: 'Calls',
   module: 'models/clusters',
-  hash: '5e0a62a4e11bab02ee2fffda96f741a18036d2f22a2724e455ea6439471ca598',
+  hash: 'ecdeb05850afb78ee0f4caffe92598c870cede642e6aeb86a3b4863fccc4a936',
   config: settingsOfCalls.fields,
   phases: [],
   state: rulesOfCalls.state,
@@ -522,13 +522,13 @@ function reactOfVerdicts(name: string): Reaction<VerdictsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/clusters.mu:137 */
+/** spec/models/clusters.mu:138 */
 function onRegular(x: VerdictsWork, { ring }: Regular, node: NodeId): void {
   const { state } = x
   state.rings = x.wrote(0, put(state.rings, node, ring))
 }
 
-/** spec/models/clusters.mu:138 */
+/** spec/models/clusters.mu:139 */
 function onQuorumChanged(x: VerdictsWork, { quorate, members }: QuorumChanged, node: NodeId): void {
   const { state } = x
   const now = Verdict$({ quorate, members })
@@ -544,7 +544,7 @@ function onQuorumChanged(x: VerdictsWork, { quorate, members }: QuorumChanged, n
   x.assert(4, 'oneQuorate', state.verdicts.values.every(v2 => !(v2.quorate && quorate) || meets(v2.members, members)))
 }
 
-/** spec/models/clusters.mu:150 */
+/** spec/models/clusters.mu:151 */
 function onTickOfVerdicts(x: VerdictsWork, { quiet, parts }: Tick, node: NodeId): void {
   const { state } = x
   for (const part of parts.items) {
@@ -562,7 +562,7 @@ function onTickOfVerdicts(x: VerdictsWork, { quiet, parts }: Tick, node: NodeId)
   )
 }
 
-/** spec/models/clusters.mu:157 */
+/** spec/models/clusters.mu:158 */
 function onCrashOfVerdicts(x: VerdictsWork, node: NodeId): void {
   const { state } = x
   state.rings = x.wrote(7, dropKeys(state.rings, setOf<NodeId>([node])))
@@ -576,15 +576,15 @@ const settingsOfVerdicts: Settings<VerdictsConfig> = {
 }
 
 const sitesOfVerdicts: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 137, column: 30, text: 'rings[node] := ring', field: 'rings' },
-  /* 1 */ { kind: 'assert', file, line: 143, column: 24, text: 'get(first, ring) ?? now == now' },
-  /* 2 */ { kind: 'assign', file, line: 144, column: 9, text: 'first := { r: v for r, v in first where r in values(rings) } + { ring: now }', field: 'first' },
-  /* 3 */ { kind: 'assign', file, line: 147, column: 5, text: 'verdicts[node] := now', field: 'verdicts' },
-  /* 4 */ { kind: 'assert', file, line: 148, column: 24, text: 'forall n, v in verdicts: v.quorate and quorate implies v.members meets members' },
-  /* 5 */ { kind: 'assign', file, line: 151, column: 25, text: 'all := all + part', field: 'all' },
-  /* 6 */ { kind: 'assert', file, line: 153, column: 7, text: 'quiet < 10s or forall part in parts: forall n in part: get(verdicts, n) == Some(Verdict(quorate: 2 * size(part) > size(all), members: part))' },
-  /* 7 */ { kind: 'assign', file, line: 158, column: 5, text: 'rings := rings - { node }', field: 'rings' },
-  /* 8 */ { kind: 'assign', file, line: 159, column: 5, text: 'verdicts := verdicts - { node }', field: 'verdicts' },
+  /* 0 */ { kind: 'assign', file, line: 138, column: 30, text: 'rings[node] := ring', field: 'rings' },
+  /* 1 */ { kind: 'assert', file, line: 144, column: 24, text: 'get(first, ring) ?? now == now' },
+  /* 2 */ { kind: 'assign', file, line: 145, column: 9, text: 'first := { r: v for r, v in first where r in values(rings) } + { ring: now }', field: 'first' },
+  /* 3 */ { kind: 'assign', file, line: 148, column: 5, text: 'verdicts[node] := now', field: 'verdicts' },
+  /* 4 */ { kind: 'assert', file, line: 149, column: 24, text: 'forall n, v in verdicts: v.quorate and quorate implies v.members meets members' },
+  /* 5 */ { kind: 'assign', file, line: 152, column: 25, text: 'all := all + part', field: 'all' },
+  /* 6 */ { kind: 'assert', file, line: 154, column: 7, text: 'quiet < 10s or forall part in parts: forall n in part: get(verdicts, n) == Some(Verdict(quorate: 2 * size(part) > size(all), members: part))' },
+  /* 7 */ { kind: 'assign', file, line: 159, column: 5, text: 'rings := rings - { node }', field: 'rings' },
+  /* 8 */ { kind: 'assign', file, line: 160, column: 5, text: 'verdicts := verdicts - { node }', field: 'verdicts' },
 ]
 
 const rulesOfVerdicts: Rules<VerdictsConfig, VerdictsState> = {
@@ -601,13 +601,13 @@ const rulesOfVerdicts: Rules<VerdictsConfig, VerdictsState> = {
 
 /**
  * Members of a ring come to one verdict, of two partitions one at most acts, and in the end exactly who has a majority.
- * (spec/models/clusters.mu:128)
+ * (spec/models/clusters.mu:129)
  */
 export const Verdicts: Machine<VerdictsConfig, VerdictsState> = {
   kind: 'monitor',
   name: 'Verdicts',
   module: 'models/clusters',
-  hash: 'f5911afa7374c46ee529c45b109c1872a3a47e5919538576b6ab3c39eee8c81b',
+  hash: '39b3aeabbf8e11d4b1c002c73f90896d97582678738e9461b4ba24498b633b1c',
   config: settingsOfVerdicts.fields,
   phases: [],
   state: rulesOfVerdicts.state,

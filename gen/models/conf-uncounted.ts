@@ -101,7 +101,7 @@ export const Uncounted: Machine<UncountedConfig, UncountedState, { hears: Regula
   kind: 'machine',
   name: 'Uncounted',
   module: 'models/conf-uncounted',
-  hash: '9a271021cff2691e1c9895683ccafacad8ea718c82c68ad5fe4a39ae2bad3dc3',
+  hash: '9755974d1727e4725919c0dd8bf5c3697b5e3fe6a5fc245d84937cefc51ceb11',
   config: settings.fields,
   phases: [],
   state: rules.state,

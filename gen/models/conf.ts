@@ -130,7 +130,7 @@ export const Formed: Machine<FormedConfig, FormedState> = {
   kind: 'monitor',
   name: 'Formed',
   module: 'models/conf',
-  hash: '1c08a66cb5166d8ca0b962be6fb7e93c0331c2baaca38b0cc7b4e55d8f0532df',
+  hash: '209c0faf9c90206a445317fef8cacff0cc3dd4a114bd133e92f493aa4ce3aab4',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'models/fence-history',
-  hash: 'ff92cba398f6b5a5d33539895b222525c7ae7a97183e267827a2a6fee16479f0',
+  hash: 'c0b808869a32ed34ce120b2840eeb3077bf5a7b7cb557ef8dd871d513cd68f61',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -46,6 +46,8 @@ import {
   MissedShape,
   type Place,
   PlaceShape,
+  type QuorumForwarded,
+  QuorumForwardedShape,
   type Reached,
   ReachedShape,
   type Tell,
@@ -71,7 +73,7 @@ import {
   type Transitional,
   TransitionalShape,
 } from '../types.ts'
-import { type QuorumChanged, QuorumChangedShape } from '../votequorum.ts'
+import { type QuorumChanged, QuorumChangedShape, type RingQuorum, RingQuorumShape } from '../votequorum.ts'
 
 /**
  * Satellites and their parents. The ring below the parents is a node that promises what extended virtual synchrony does: one
@@ -178,7 +180,7 @@ const Note$ = maker<Payload>('kind', 'id')
 const Multicast$ = maker<Multicast>('kind', 'payload')
 const Remark$ = maker<Remark>('from', 'id')
 
-/** spec/models/satellite.mu:126 */
+/** spec/models/satellite.mu:139 */
 export function comesLater(old: Place | null, new2: Place): boolean {
   if (old === null) return true
   return old.ring.seq < new2.ring.seq || same(old.ring, new2.ring) && old.index < new2.index
@@ -186,14 +188,14 @@ export function comesLater(old: Place | null, new2: Place): boolean {
 
 /**
  * Whoever heard both heard one right after the other, and nothing before what was the first.
- * (spec/models/satellite.mu:167)
+ * (spec/models/satellite.mu:180)
  */
 export function follows(all: List<Remark>, one: Remark | null, next: Remark): boolean {
   return !has(toSet(all), next) ||
     (one === null ? size(before(all, next)) === 0 : !has(toSet(all), one) || same(last(before(all, next)), one))
 }
 
-/** spec/models/satellite.mu:179 */
+/** spec/models/satellite.mu:192 */
 export function own(n: NodeId, all: List<Remark>): List<Remark> {
   return new List<Remark>(all.items.filter(x2 => x2.from === n))
 }
@@ -332,7 +334,7 @@ export const Order: Machine<OrderConfig, OrderState, {
   kind: 'machine',
   name: 'Order',
   module: 'models/satellite',
-  hash: 'e06ff224612aaf5625b09a35d56d57fd3ee8aa1c346a390d02b79362af1c33a5',
+  hash: 'fde9e2876aa9ed217a171a4522dbcb412cf3196d1981c540095aca75f532af93',
   config: settingsOfOrder.fields,
   phases: [],
   state: rulesOfOrder.state,
@@ -461,7 +463,7 @@ export const OrderPort: Machine<OrderPortConfig, OrderPortState, {
   kind: 'machine',
   name: 'OrderPort',
   module: 'models/satellite',
-  hash: 'eba2c595d428b05802ab3e423283e31505fe4d3807b89cdf1ce24d1b800d7e6f',
+  hash: 'f0668399b3d6214db16d6d51ab16044983403028e8dd62d26000089e86562793',
   config: settingsOfOrderPort.fields,
   phases: [],
   state: rulesOfOrderPort.state,
@@ -547,7 +549,7 @@ export const SatelliteTalker: Machine<SatelliteTalkerConfig, SatelliteTalkerStat
   kind: 'machine',
   name: 'SatelliteTalker',
   module: 'models/satellite',
-  hash: 'dd56ca165cdaa33a6dc2d1b17bc05bd45fbf8ff9417eeb0654882f7bba6600de',
+  hash: 'bd1b003f73952c76d07575187225d5666844a0d2c18090f6696d70708e1b5c4a',
   config: settingsOfSatelliteTalker.fields,
   phases: [],
   state: rulesOfSatelliteTalker.state,
@@ -655,7 +657,7 @@ export const Bonds: Machine<BondsConfig, BondsState> = {
   kind: 'monitor',
   name: 'Bonds',
   module: 'models/satellite',
-  hash: 'f33c07ddcd1fb971ed9e1bd568e65072e387f7553d8a51e98a4dac269dbca98d',
+  hash: 'c6bb1a5afe1105d48e3c0a35a435f6d61fb8bf14433018d874ff2501ac18ea6f',
   config: settingsOfBonds.fields,
   phases: [],
   state: rulesOfBonds.state,
@@ -669,6 +671,100 @@ export const Bonds: Machine<BondsConfig, BondsState> = {
   initial: (context, kept) => firstState(rulesOfBonds, context, kept),
   step: (context, state, input, watch) => takeStep(rulesOfBonds, context, state, input, watch),
   quick: quickStep(rulesOfBonds, copyOfBonds),
+}
+
+export interface ForwardedConfig {}
+
+export interface ForwardedState {
+  readonly quorate: SortedMap<NodeId, RingQuorum>
+  readonly armed: SortedSet<Named>
+}
+
+type ForwardedGiven = Given<ForwardedConfig>
+type ForwardedReading = Reading<ForwardedConfig, ForwardedState>
+type ForwardedWork = Work<ForwardedConfig, ForwardedState>
+
+/** The state before `start`. */
+function freshOfForwarded(): ForwardedState {
+  return {
+    quorate: emptyMap<NodeId, RingQuorum>(),
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfForwarded(state: ForwardedState): Open<ForwardedState> {
+  return {
+    quorate: state.quorate,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfForwarded(name: string): Reaction<ForwardedWork> {
+  return match<string, Reaction<ForwardedWork>>(name)
+    .with('start', () => () => {})
+    .with('QuorumForwarded', () => (x, { body, at }) => onQuorumForwarded(x, body as QuorumForwarded, at))
+    .with('crash', () => (x, { at }) => onCrashOfForwarded(x, at))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/models/satellite.mu:131 */
+function onQuorumForwarded(x: ForwardedWork, { verdict }: QuorumForwarded, node: NodeId): void {
+  const { state } = x
+  state.quorate = x.wrote(
+    0,
+    verdict.quorate
+      ? merge(state.quorate, mapOf<NodeId, RingQuorum>([[node, verdict]]))
+      : dropKeys(state.quorate, setOf<NodeId>([node])),
+  )
+}
+
+/** spec/models/satellite.mu:136 */
+function onCrashOfForwarded(x: ForwardedWork, node: NodeId): void {
+  const { state } = x
+  state.quorate = x.wrote(1, dropKeys(state.quorate, setOf<NodeId>([node])))
+}
+
+const settingsOfForwarded: Settings<ForwardedConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sitesOfForwarded: readonly Site[] = [
+  /* 0 */ { kind: 'assign', file, line: 134, column: 5, text: 'quorate := if verdict.quorate then quorate + { node: verdict } else quorate - { node }', field: 'quorate' },
+  /* 1 */ { kind: 'assign', file, line: 136, column: 22, text: 'quorate := quorate - { node }', field: 'quorate' },
+]
+
+const rulesOfForwarded: Rules<ForwardedConfig, ForwardedState> = {
+  state: [
+    { name: 'quorate', shape: { kind: 'map', key: { kind: 'node' }, of: RingQuorumShape }, durable: false },
+  ],
+  fresh: freshOfForwarded,
+  react: reactOfForwarded,
+  draft: (before, write) => produce<ForwardedState, Open<ForwardedState>>(before, write),
+}
+
+/** What each satellite that is quorate shows its clients. (spec/models/satellite.mu:127) */
+export const Forwarded: Machine<ForwardedConfig, ForwardedState> = {
+  kind: 'monitor',
+  name: 'Forwarded',
+  module: 'models/satellite',
+  hash: '8580baaa05065cf35284d4831b51eaa743e8cafbe7c1b0bd5f1c7e23ac1eb0d0',
+  config: settingsOfForwarded.fields,
+  phases: [],
+  state: rulesOfForwarded.state,
+  timers: [],
+  receives: [],
+  hears: [QuorumForwardedShape, { kind: 'record', name: 'crash', tag: true, fields: [] }],
+  sends: [],
+  emits: [],
+  sites: sitesOfForwarded,
+  configure: (self, given) => configure(settingsOfForwarded, self, given),
+  initial: (context, kept) => firstState(rulesOfForwarded, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfForwarded, context, state, input, watch),
+  quick: quickStep(rulesOfForwarded, copyOfForwarded),
 }
 
 export interface BeyondConfig {}
@@ -725,26 +821,26 @@ function reactOfBeyond(name: string): Reaction<BeyondWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/satellite.mu:141 */
+/** spec/models/satellite.mu:154 */
 function onAttachedOfBeyond(x: BeyondWork, node: NodeId): void {
   const { state } = x
   state.satellites = x.wrote(0, union(state.satellites, setOf<NodeId>([node])))
 }
 
-/** spec/models/satellite.mu:142 */
+/** spec/models/satellite.mu:155 */
 function onMissed(x: BeyondWork, node: NodeId): void {
   const { state } = x
   state.missing = x.wrote(1, union(state.missing, setOf<NodeId>([node])))
   state.unsure = x.wrote(2, union(state.unsure, setOf<NodeId>([node])))
 }
 
-/** spec/models/satellite.mu:146 */
+/** spec/models/satellite.mu:159 */
 function onCrashOfBeyond(x: BeyondWork, node: NodeId): void {
   const { state } = x
   state.unsure = x.wrote(3, union(state.unsure, setOf<NodeId>([node])))
 }
 
-/** spec/models/satellite.mu:147 */
+/** spec/models/satellite.mu:160 */
 function onDeliver(x: BeyondWork, { payload, from: from2 }: Deliver, node: NodeId): void {
   const { state } = x
   if (payload.kind === 'Note') {
@@ -774,15 +870,15 @@ const settingsOfBeyond: Settings<BeyondConfig> = {
 }
 
 const sitesOfBeyond: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 141, column: 25, text: 'satellites := satellites + { node }', field: 'satellites' },
-  /* 1 */ { kind: 'assign', file, line: 143, column: 5, text: 'missing := missing + { node }', field: 'missing' },
-  /* 2 */ { kind: 'assign', file, line: 144, column: 5, text: 'unsure := unsure + { node }', field: 'unsure' },
-  /* 3 */ { kind: 'assign', file, line: 146, column: 22, text: 'unsure := unsure + { node }', field: 'unsure' },
-  /* 4 */ { kind: 'assert', file, line: 152, column: 22, text: 'now not in toSet(mine)' },
-  /* 5 */ { kind: 'assert', file, line: 154, column: 25, text: 'forall x in toSet(mine): x.from == from implies x.id < id' },
-  /* 6 */ { kind: 'assert', file, line: 157, column: 11, text: 'node not in satellites or node in unsure or forall _, theirs in heard: follows(theirs, last(mine), now)' },
-  /* 7 */ { kind: 'assign', file, line: 158, column: 9, text: 'heard[node] := append(mine, now)', field: 'heard' },
-  /* 8 */ { kind: 'assign', file, line: 159, column: 9, text: 'unsure := unsure - { node }', field: 'unsure' },
+  /* 0 */ { kind: 'assign', file, line: 154, column: 25, text: 'satellites := satellites + { node }', field: 'satellites' },
+  /* 1 */ { kind: 'assign', file, line: 156, column: 5, text: 'missing := missing + { node }', field: 'missing' },
+  /* 2 */ { kind: 'assign', file, line: 157, column: 5, text: 'unsure := unsure + { node }', field: 'unsure' },
+  /* 3 */ { kind: 'assign', file, line: 159, column: 22, text: 'unsure := unsure + { node }', field: 'unsure' },
+  /* 4 */ { kind: 'assert', file, line: 165, column: 22, text: 'now not in toSet(mine)' },
+  /* 5 */ { kind: 'assert', file, line: 167, column: 25, text: 'forall x in toSet(mine): x.from == from implies x.id < id' },
+  /* 6 */ { kind: 'assert', file, line: 170, column: 11, text: 'node not in satellites or node in unsure or forall _, theirs in heard: follows(theirs, last(mine), now)' },
+  /* 7 */ { kind: 'assign', file, line: 171, column: 9, text: 'heard[node] := append(mine, now)', field: 'heard' },
+  /* 8 */ { kind: 'assign', file, line: 172, column: 9, text: 'unsure := unsure - { node }', field: 'unsure' },
 ]
 
 const rulesOfBeyond: Rules<BeyondConfig, BeyondState> = {
@@ -801,12 +897,12 @@ const rulesOfBeyond: Rules<BeyondConfig, BeyondState> = {
   draft: (before, write) => produce<BeyondState, Open<BeyondState>>(before, write),
 }
 
-/** What satellites hear of each other. (spec/models/satellite.mu:132) */
+/** What satellites hear of each other. (spec/models/satellite.mu:145) */
 export const Beyond: Machine<BeyondConfig, BeyondState> = {
   kind: 'monitor',
   name: 'Beyond',
   module: 'models/satellite',
-  hash: 'c1fa2efae51898be26bab24527aa468dda798c4259f951e5c84c5b13014429e3',
+  hash: '878c8cde4bf8b0794a377bac13e3e997c4fb718767564b83f03414a888b22b86',
   config: settingsOfBeyond.fields,
   phases: [],
   state: rulesOfBeyond.state,
@@ -854,7 +950,7 @@ function reactOfWhole(name: string): Reaction<WholeWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/satellite.mu:176 */
+/** spec/models/satellite.mu:189 */
 function onMissedOfWhole(x: WholeWork, node: NodeId): void {
   x.assert(0, 'whole', false)
 }
@@ -866,7 +962,7 @@ const settingsOfWhole: Settings<WholeConfig> = {
 }
 
 const sitesOfWhole: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 176, column: 37, text: 'false' },
+  /* 0 */ { kind: 'assert', file, line: 189, column: 37, text: 'false' },
 ]
 
 const rulesOfWhole: Rules<WholeConfig, WholeState> = {
@@ -876,12 +972,12 @@ const rulesOfWhole: Rules<WholeConfig, WholeState> = {
   draft: (before, write) => produce<WholeState, Open<WholeState>>(before, write),
 }
 
-/** As long as parents remember enough, nothing is missing, whoever dies. (spec/models/satellite.mu:175) */
+/** As long as parents remember enough, nothing is missing, whoever dies. (spec/models/satellite.mu:188) */
 export const Whole: Machine<WholeConfig, WholeState> = {
   kind: 'monitor',
   name: 'Whole',
   module: 'models/satellite',
-  hash: 'ee0d74eb2e481c8f1ce3c926d9a8923df68488212ffeabbaca880482bd03698b',
+  hash: '241d2664955f163c61279ab148f77119cb2238043e9d301826991df45c627620',
   config: settingsOfWhole.fields,
   phases: [],
   state: rulesOfWhole.state,

@@ -140,7 +140,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'models/unowned',
-  hash: '6302f3ba36fbaa62bf0298bf1fbfe112cf1552bcf2831d27d1b225e26daee8f9',
+  hash: 'bac3486bc92ad1a7398c86a92443f27eae08195956cffdc44b5ecd4a447b39d1',
   config: settings.fields,
   phases: [],
   state: rules.state,

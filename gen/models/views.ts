@@ -179,7 +179,7 @@ export const Attendant: Machine<AttendantConfig, AttendantState, {
   kind: 'machine',
   name: 'Attendant',
   module: 'models/views',
-  hash: 'a5a8ee22eaaa1e306cffc12f27b1ef2030644e7a5b7b4553e61703fc2b0b2fe7',
+  hash: 'e673b8ef6ce63e7786728489967846d5f65229953756e1c4e27debd65c549f4f',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -27,6 +27,7 @@ import { type NodeListChanged, NodeListChangedShape, type QuorumChanged, QuorumC
  * a master (byMaster in models/votequorum-options). VQ6 covers: no fewer votes are expected than are here. VQ7 onlyNews: between
  * the installation of a ring and its activation nobody is told anything. VQ8 onlyMembers: who is not here does not count.
  * VQ9 castOnThisRing: in models/votequorum-options. VQ10 continuous: consecutive quorate views have a member in common.
+ * VQ11 decidedOnItsRing: no ring is shown with the quorum of the ring before.
  */
 
 const file = 'spec/models/votequorum-laws.mu'
@@ -67,14 +68,14 @@ function reactOfSteady(name: string): Reaction<SteadyWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/votequorum-laws.mu:22 */
+/** spec/models/votequorum-laws.mu:24 */
 function onQuorumChanged(x: SteadyWork, { quorum }: QuorumChanged, node: NodeId): void {
   const { state } = x
   x.assert(0, 'neverFalls', (get(state.last, node) ?? 0) <= quorum)
   state.last = x.wrote(1, put(state.last, node, quorum))
 }
 
-/** spec/models/votequorum-laws.mu:26 */
+/** spec/models/votequorum-laws.mu:28 */
 function onCrash(x: SteadyWork, node: NodeId): void {
   const { state } = x
   state.last = x.wrote(2, dropKeys(state.last, setOf<NodeId>([node])))
@@ -87,9 +88,9 @@ const settingsOfSteady: Settings<SteadyConfig> = {
 }
 
 const sitesOfSteady: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 23, column: 24, text: 'get(last, node) ?? 0 <= quorum' },
-  /* 1 */ { kind: 'assign', file, line: 24, column: 5, text: 'last[node] := quorum', field: 'last' },
-  /* 2 */ { kind: 'assign', file, line: 26, column: 22, text: 'last := last - { node }', field: 'last' },
+  /* 0 */ { kind: 'assert', file, line: 25, column: 24, text: 'get(last, node) ?? 0 <= quorum' },
+  /* 1 */ { kind: 'assign', file, line: 26, column: 5, text: 'last[node] := quorum', field: 'last' },
+  /* 2 */ { kind: 'assign', file, line: 28, column: 22, text: 'last := last - { node }', field: 'last' },
 ]
 
 const rulesOfSteady: Rules<SteadyConfig, SteadyState> = {
@@ -101,12 +102,12 @@ const rulesOfSteady: Rules<SteadyConfig, SteadyState> = {
   draft: (before, write) => produce<SteadyState, Open<SteadyState>>(before, write),
 }
 
-/** VQ3 (spec/models/votequorum-laws.mu:18) */
+/** VQ3 (spec/models/votequorum-laws.mu:20) */
 export const Steady: Machine<SteadyConfig, SteadyState> = {
   kind: 'monitor',
   name: 'Steady',
   module: 'models/votequorum-laws',
-  hash: 'ef6f126e7a756c0e13fbe4481cd8321ae184da78079a81bf05d5f27cd19eb76a',
+  hash: 'c9ef47d0f51b2de2ded2daa2b6aad66ecc3e9cae0b98ff1811288b9312de29ff',
   config: settingsOfSteady.fields,
   phases: [],
   state: rulesOfSteady.state,
@@ -162,13 +163,13 @@ function reactOfAnnounced(name: string): Reaction<AnnouncedWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/votequorum-laws.mu:35 */
+/** spec/models/votequorum-laws.mu:37 */
 function onNodeListChanged(x: AnnouncedWork, node: NodeId): void {
   const { state } = x
   state.syncing = x.wrote(0, union(state.syncing, setOf<NodeId>([node])))
 }
 
-/** spec/models/votequorum-laws.mu:36 */
+/** spec/models/votequorum-laws.mu:38 */
 function onQuorumChangedOfAnnounced(x: AnnouncedWork, { quorate }: QuorumChanged, node: NodeId): void {
   const { state } = x
   x.assert(1, 'onlyNews', has(state.syncing, node) || get(state.last, node) !== quorate)
@@ -176,7 +177,7 @@ function onQuorumChangedOfAnnounced(x: AnnouncedWork, { quorate }: QuorumChanged
   state.last = x.wrote(3, put(state.last, node, quorate))
 }
 
-/** spec/models/votequorum-laws.mu:41 */
+/** spec/models/votequorum-laws.mu:43 */
 function onCrashOfAnnounced(x: AnnouncedWork, node: NodeId): void {
   const { state } = x
   state.syncing = x.wrote(4, without(state.syncing, setOf<NodeId>([node])))
@@ -190,12 +191,12 @@ const settingsOfAnnounced: Settings<AnnouncedConfig> = {
 }
 
 const sitesOfAnnounced: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 35, column: 32, text: 'syncing := syncing + { node }', field: 'syncing' },
-  /* 1 */ { kind: 'assert', file, line: 37, column: 22, text: 'node in syncing or get(last, node) != Some(quorate)' },
-  /* 2 */ { kind: 'assign', file, line: 38, column: 5, text: 'syncing := syncing - { node }', field: 'syncing' },
-  /* 3 */ { kind: 'assign', file, line: 39, column: 5, text: 'last[node] := quorate', field: 'last' },
-  /* 4 */ { kind: 'assign', file, line: 42, column: 5, text: 'syncing := syncing - { node }', field: 'syncing' },
-  /* 5 */ { kind: 'assign', file, line: 43, column: 5, text: 'last := last - { node }', field: 'last' },
+  /* 0 */ { kind: 'assign', file, line: 37, column: 32, text: 'syncing := syncing + { node }', field: 'syncing' },
+  /* 1 */ { kind: 'assert', file, line: 39, column: 22, text: 'node in syncing or get(last, node) != Some(quorate)' },
+  /* 2 */ { kind: 'assign', file, line: 40, column: 5, text: 'syncing := syncing - { node }', field: 'syncing' },
+  /* 3 */ { kind: 'assign', file, line: 41, column: 5, text: 'last[node] := quorate', field: 'last' },
+  /* 4 */ { kind: 'assign', file, line: 44, column: 5, text: 'syncing := syncing - { node }', field: 'syncing' },
+  /* 5 */ { kind: 'assign', file, line: 45, column: 5, text: 'last := last - { node }', field: 'last' },
 ]
 
 const rulesOfAnnounced: Rules<AnnouncedConfig, AnnouncedState> = {
@@ -210,13 +211,13 @@ const rulesOfAnnounced: Rules<AnnouncedConfig, AnnouncedState> = {
 
 /**
  * VQ7: one verdict when a ring is active, and between rings only what is new.
- * (spec/models/votequorum-laws.mu:30)
+ * (spec/models/votequorum-laws.mu:32)
  */
 export const Announced: Machine<AnnouncedConfig, AnnouncedState> = {
   kind: 'monitor',
   name: 'Announced',
   module: 'models/votequorum-laws',
-  hash: '06b0ac439332ecbd794cc13284af97db67e0cc3c3ed9ef0e9fdde17f3e35b120',
+  hash: '9c74c386f96784790e682249921ede97b39df745fd09d4e0d9163981ef600b66',
   config: settingsOfAnnounced.fields,
   phases: [],
   state: rulesOfAnnounced.state,
@@ -267,7 +268,7 @@ function reactOfContinuity(name: string): Reaction<ContinuityWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/votequorum-laws.mu:52 */
+/** spec/models/votequorum-laws.mu:54 */
 function onQuorumChangedOfContinuity(x: ContinuityWork, { quorate, members }: QuorumChanged, node: NodeId): void {
   const { state } = x
   if (x.asked(0, quorate)) {
@@ -283,9 +284,9 @@ const settingsOfContinuity: Settings<ContinuityConfig> = {
 }
 
 const sitesOfContinuity: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 53, column: 8, text: 'quorate' },
-  /* 1 */ { kind: 'assert', file, line: 54, column: 26, text: 'last == {} or last meets members' },
-  /* 2 */ { kind: 'assign', file, line: 55, column: 7, text: 'last := members', field: 'last' },
+  /* 0 */ { kind: 'if', file, line: 55, column: 8, text: 'quorate' },
+  /* 1 */ { kind: 'assert', file, line: 56, column: 26, text: 'last == {} or last meets members' },
+  /* 2 */ { kind: 'assign', file, line: 57, column: 7, text: 'last := members', field: 'last' },
 ]
 
 const rulesOfContinuity: Rules<ContinuityConfig, ContinuityState> = {
@@ -297,12 +298,12 @@ const rulesOfContinuity: Rules<ContinuityConfig, ContinuityState> = {
   draft: (before, write) => produce<ContinuityState, Open<ContinuityState>>(before, write),
 }
 
-/** VQ10 (spec/models/votequorum-laws.mu:48) */
+/** VQ10 (spec/models/votequorum-laws.mu:50) */
 export const Continuity: Machine<ContinuityConfig, ContinuityState> = {
   kind: 'monitor',
   name: 'Continuity',
   module: 'models/votequorum-laws',
-  hash: 'a6be9fcc7a3b28f429e50a09dc9df20664184f8effff8eabe6ad666f0e985e95',
+  hash: 'b9fcaca7f64b890caa0e8034131ab1d9e4fc952762183fa6d3d113f98a8c5f3e',
   config: settingsOfContinuity.fields,
   phases: [],
   state: rulesOfContinuity.state,

@@ -59,7 +59,7 @@ function reactOfRemembering(name: string): Reaction<RememberingWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/votequorum-options.mu:100 */
+/** spec/models/votequorum-options.mu:101 */
 function onQuorumChanged(x: RememberingWork, { members, quorate, expected }: QuorumChanged, node: NodeId): void {
   const { state } = x
   if (x.asked(0, size(members) === 1 && !quorate)) {
@@ -75,9 +75,9 @@ const settingsOfRemembering: Settings<RememberingConfig> = {
 }
 
 const sitesOfRemembering: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 101, column: 8, text: 'size(members) == 1 and not quorate' },
-  /* 1 */ { kind: 'assert', file, line: 101, column: 63, text: 'get(most, node) ?? 0 <= expected' },
-  /* 2 */ { kind: 'assign', file, line: 102, column: 5, text: 'most[node] := max(get(most, node) ?? 0, expected)', field: 'most' },
+  /* 0 */ { kind: 'if', file, line: 102, column: 8, text: 'size(members) == 1 and not quorate' },
+  /* 1 */ { kind: 'assert', file, line: 102, column: 63, text: 'get(most, node) ?? 0 <= expected' },
+  /* 2 */ { kind: 'assign', file, line: 103, column: 5, text: 'most[node] := max(get(most, node) ?? 0, expected)', field: 'most' },
 ]
 
 const rulesOfRemembering: Rules<RememberingConfig, RememberingState> = {
@@ -89,12 +89,12 @@ const rulesOfRemembering: Rules<RememberingConfig, RememberingState> = {
   draft: (before, write) => produce<RememberingState, Open<RememberingState>>(before, write),
 }
 
-/** What a node expected once it expects after every boot. (spec/models/votequorum-options.mu:96) */
+/** What a node expected once it expects after every boot. (spec/models/votequorum-options.mu:97) */
 export const Remembering: Machine<RememberingConfig, RememberingState> = {
   kind: 'monitor',
   name: 'Remembering',
   module: 'models/votequorum-options',
-  hash: '7909cd3c9d085c1be86448d64e2256a8813dfcd184ceee92a69a2e593f37f9da',
+  hash: 'ed33a6269dc26e054cb8a8d4e6d4d346857f056e0f5781b9be29b5ae5135b4e9',
   config: settingsOfRemembering.fields,
   phases: [],
   state: rulesOfRemembering.state,
@@ -142,7 +142,7 @@ function reactOfRefusing(name: string): Reaction<RefusingWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/votequorum-options.mu:155 */
+/** spec/models/votequorum-options.mu:156 */
 function onAnswered(x: RefusingWork, { answer }: Answered, node: NodeId): void {
   x.assert(0, 'refuses', answer === 'InvalidParameter')
 }
@@ -154,7 +154,7 @@ const settingsOfRefusing: Settings<RefusingConfig> = {
 }
 
 const sitesOfRefusing: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 155, column: 49, text: 'answer is InvalidParameter' },
+  /* 0 */ { kind: 'assert', file, line: 156, column: 49, text: 'answer is InvalidParameter' },
 ]
 
 const rulesOfRefusing: Rules<RefusingConfig, RefusingState> = {
@@ -164,12 +164,12 @@ const rulesOfRefusing: Rules<RefusingConfig, RefusingState> = {
   draft: (before, write) => produce<RefusingState, Open<RefusingState>>(before, write),
 }
 
-/** What it asks for is refused below the votes that are here. (spec/models/votequorum-options.mu:154) */
+/** What it asks for is refused below the votes that are here. (spec/models/votequorum-options.mu:155) */
 export const Refusing: Machine<RefusingConfig, RefusingState> = {
   kind: 'monitor',
   name: 'Refusing',
   module: 'models/votequorum-options',
-  hash: '3935e208c58de6656483fbd0d4cb28a17186e61c0ad824ef8190f31d71de9806',
+  hash: '9f14b8b96e6bd16fd9131f32417250552a1fa7acaaf36a362bcaef4c87d279e2',
   config: settingsOfRefusing.fields,
   phases: [],
   state: rulesOfRefusing.state,

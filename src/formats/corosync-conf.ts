@@ -1,7 +1,7 @@
 import type { Diagnostic, Span } from '../core/diagnostic.ts'
 import { type ConfSection, parseConf } from './conf-tree.ts'
 import { type KnetConf, readKnet } from './knet-options.ts'
-import { checkLinks } from './links.ts'
+import { checkLinks, linksOf } from './links.ts'
 import { type LoggingConf, readLogging } from './logging-options.ts'
 import { nearest } from './nearest.ts'
 import { areTooMany, listNodes, type NodeConf, readNodes } from './nodelist-options.ts'
@@ -69,7 +69,11 @@ function interpret(root: ConfSection, file: string, reader: Reader, report: Repo
   const totem = readTotem(named('totem'), { nodes: count, root: root.nameSpan, reader }, context)
   const { conf, interfaces, families } = totem
   const { transport, clearNodeHighBit } = conf
-  const nodes = readNodes(listed, { transport, clearNodeHighBit, families }, context)
+  // `pcs cluster link remove 0` leaves such a file; corosync then finds the local node by its name.
+  const byName = transport === 'knet' && listed.every(node => node.options.given('name'))
+  const links = byName ? listed.flatMap(linksOf) : []
+  const firstLink = links.length > 0 ? Math.min(...links) : 0
+  const nodes = readNodes(listed, { transport, clearNodeHighBit, families, firstLink }, context)
   const clusterName = spans.has('totem.cluster_name') ? conf.clusterName : undefined
   checkLinks({ transport, interfaces, nodes: listed, clusterName }, report)
   const quorum = readQuorum(named('quorum'), context)

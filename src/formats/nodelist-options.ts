@@ -15,7 +15,7 @@ export interface NodeConf {
   /** The file gives no id, and corosync makes it of what the name of the host stands for: `id` is any that is free. */
   readonly standIn?: true
   readonly name?: string
-  /** `ring0_addr`: an IP address or a host name. */
+  /** `ring0_addr`, or that of the first link: an IP address or a host name. */
   readonly address: string
   /** `quorum_votes`; without it 1. */
   readonly votes: number
@@ -34,7 +34,11 @@ export const mostNodes = 384
 /** knet counts hosts in 16 bits. */
 const knetIds = 65_536
 
-type Rules = Pick<TotemConf, 'transport' | 'clearNodeHighBit'> & { readonly families: readonly (4 | 6)[] }
+type Rules = Pick<TotemConf, 'transport' | 'clearNodeHighBit'> & {
+  readonly families: readonly (4 | 6)[]
+  /** The link that gives a node its `address`. */
+  readonly firstLink: number
+}
 
 /** The node sections in the order of the file. */
 export function listNodes(sections: readonly ConfSection[], root: Span, context: Context): ListedNode[] {
@@ -127,10 +131,14 @@ function unusedIds(listed: readonly ListedNode[]): () => NodeId {
   }
 }
 
-/** Of link 0; the addresses on others have to be some, too. */
-function readAddress({ options: o, span }: ListedNode, { families }: Rules, report: Report): string | undefined {
-  if (!o.given('ring0_addr'))
-    report.error('CF013', span, 'the node has no ring0_addr', 'add ring0_addr: … with its address')
+/** Of the first link; the addresses on others have to be some, too. */
+function readAddress(
+  { options: o, span }: ListedNode,
+  { families, firstLink }: Rules,
+  report: Report,
+): string | undefined {
+  const needed = `ring${firstLink}_addr`
+  if (!o.given(needed)) report.error('CF013', span, `the node has no ${needed}`, `add ${needed}: … with its address`)
   let first: string | undefined
   for (const name of Object.keys(nodeWords.keys).filter(key => key.startsWith('ring'))) {
     const [text, place] = [o.text(name), o.span(name)]
@@ -150,7 +158,7 @@ function readAddress({ options: o, span }: ListedNode, { families }: Rules, repo
         `write ip_version: ipv${family}`,
       )
     else if (address !== text) report.warn('CF014', place, `corosync reads ${text} as ${address}`)
-    if (name === 'ring0_addr') first = address
+    if (name === needed) first = address
   }
   return first
 }

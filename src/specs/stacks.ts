@@ -4,7 +4,7 @@ import { provideWords } from './externs/words.ts'
 import { generatedMachines, linkMachines, loadSpecs, shippedFolder } from './load.ts'
 
 /** The stack of `spec/corosync.mu`, lowest first; a test holds the two together. */
-export const corosyncMachines = ['Evs', 'Totempg', 'Sync', 'Cpg', 'Votequorum', 'Views', 'ViewFilter']
+export const corosyncMachines = ['Evs', 'Totempg', 'Sync', 'Cpg', 'Votequorum', 'Views', 'ViewFilter', 'Cfg']
 
 /** The stacks of `spec/satellite-nodes.mu`: a node of the ring that has satellites, and a satellite. */
 export const parentMachines = [...corosyncMachines, 'ParentWords', 'Parent']

@@ -10,7 +10,6 @@ import {
   machineConfigs,
   type Promises,
   packetSizes,
-  settingsOf,
   type ViewGroup,
 } from '../../runtime/control/configure.ts'
 import { isLoopback, readListen } from '../../runtime/control/metrics-server.ts'
@@ -34,7 +33,7 @@ import { logger, ownOf, untilEnded } from '../shared/daemon.ts'
 import { loadCib } from '../shared/load-cib.ts'
 import { withDefaults } from './installed.ts'
 import type { NodeOptions } from './options.ts'
-import { listedMembers, type Running, rereading } from './reread.ts'
+import { listedMembers, loaded, type Running, rereading } from './reread.ts'
 import { watchdogOf } from './watchdog.ts'
 import { wireOf } from './wire.ts'
 
@@ -46,7 +45,7 @@ const boothFlags = [
   ['replication', '--replication'],
 ] as const
 
-/** Runs one node until SIGTERM, SIGINT, `stop` over the control socket (0), or until it halts (1). */
+/** Runs one node until SIGTERM, SIGINT, `stop` over the control socket (0), until it halts (1), or until a member kills it (255). */
 export async function run(given: Partial<NodeOptions>): Promise<number> {
   const options = withDefaults(given)
   if ((await import('../../formats/input/detect.ts')).isBooth(options.config))
@@ -107,6 +106,7 @@ export async function run(given: Partial<NodeOptions>): Promise<number> {
   try {
     const { authkey } = options
     const { knet, keyfiles } = await wireOf(conf, authkey, log)
+    const first = loaded({ conf, text }, addresses, { knet, keyfiles })
     const live = await startLive({
       node: made.node,
       addresses,
@@ -115,19 +115,12 @@ export async function run(given: Partial<NodeOptions>): Promise<number> {
       folder,
       seed: options.seed ?? Date.now() % 2 ** 32,
       log,
-      names: new Map(conf.nodes.flatMap(node => (node.name === undefined ? [] : [[node.id, node.name] as const]))),
-      configuration: {
-        settings: settingsOf(conf),
-        reread: rereading({
-          conf,
-          self,
-          authkey,
-          resources: cluster !== undefined,
-          objection: objecting(conf, beyond),
-          log,
-        }),
-      },
-      ...(options.corosyncIpc && { ipc: { conf: () => conf } }),
+      names: first.nodes.names,
+      configuration: rereading({
+        ...{ first, self, authkey, log, objection: objecting(conf, beyond) },
+        ...{ resources: cluster !== undefined, watchdog: watchdog !== undefined },
+      }),
+      ipc: options.corosyncIpc === true,
       ...(watchdog && { watchdog }),
       ...(metrics && { metrics }),
       ...(cluster && { members }),

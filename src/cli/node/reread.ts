@@ -1,112 +1,115 @@
-import { isDeepStrictEqual } from 'node:util'
-import { loadCorosyncConf } from '../../advise/corosync/file.ts'
+import { loadCorosyncConf, readConfText } from '../../advise/corosync/file.ts'
 import type { Diagnostic } from '../../core/diagnostic.ts'
 import type { NodeId } from '../../core/machine.ts'
-import type { CorosyncConf, NodeConf } from '../../formats/corosync-conf.ts'
+import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 import { printCorosyncConf } from '../../formats/print-conf.ts'
-import { settingsOf } from '../../runtime/control/configure.ts'
-import type { Reread } from '../../runtime/control/reload.ts'
+import { machineConfigs, settingsOf } from '../../runtime/control/configure.ts'
+import type { Configuration, ConfSource, Loaded, Reread, Wire } from '../../runtime/control/reload.ts'
 import type { Nodes } from '../../runtime/node/peers.ts'
-import type { Member } from '../../runtime/resources/cluster.ts'
 import { listingOf } from '../../runtime/resources/nodelist.ts'
-import { spokenKnet } from '../../runtime/ring/knet/settings.ts'
+import { type Log, spokenKnet } from '../../runtime/ring/knet/settings.ts'
 import { resolveAddresses } from '../../runtime/ring/resolve.ts'
 import { membersOf } from '../shared/load-cib.ts'
+import { refusedChange, refusedWiring } from './refusals.ts'
 import { wireOf } from './wire.ts'
 
 export interface Running {
-  readonly conf: CorosyncConf
+  readonly first: Loaded<Nodes>
   readonly self: NodeId
   /** `--authkey` */
   readonly authkey?: readonly string[] | undefined
-  /** Only a node that runs resources can follow a dynamic nodelist. */
   readonly resources: boolean
+  /** Its lease was computed from Totem's timers, so they stay. */
+  readonly watchdog: boolean
   /** Why it would not have started with these nodes. */
   readonly objection: (conf: CorosyncConf, addresses: Nodes['addresses']) => string | undefined
-  readonly log: (event: string, text: string) => void
+  readonly log: Log
 }
 
-/** Reads the corosync.conf of a running node anew. Nodes come and go only in a dynamic nodelist, and keep their addresses. */
-export function rereading({
-  conf: first,
-  self,
-  authkey,
-  resources,
-  objection,
-  log,
-}: Running): () => Promise<Reread<Nodes>> {
-  let listed = first.nodes
-  return async () => {
-    const { conf, diagnostics } = await loadCorosyncConf(first.file, 'Muster')
-    if (!conf) return { refused: diagnostics.filter(isError).map(shortly).join('; ') }
-    for (const one of diagnostics) log('reload', shortly(one))
-    const dynamic = resources && conf.dynamic
-    const changed = dynamic ? movedNode(listed, conf, self) : changedNode(listed, conf)
-    if (changed !== undefined) return { refused: changed }
-    const addresses = await resolveAddresses(dynamic ? conf.nodes : [], spokenKnet(first)?.family)
-    const refused = objection(conf, addresses)
-    if (refused !== undefined) return { refused }
-    const wire = spokenKnet(first) && spokenKnet(conf) && (await wireOf(conf, authkey, log))
-    const later = wire ? waitingOverKnet(first, conf) : waiting(first, conf)
-    for (const line of later) log('reload', `${conf.file}: takes effect after a restart: ${line}`)
-    listed = conf.nodes
-    const nodes = { listing: listingOf(conf), addresses, members: listedMembers(conf) }
-    return { settings: settingsOf(conf), ...(resources && { nodes }), ...(wire && { wire }) }
-  }
+export function loaded(source: ConfSource, addresses: Nodes['addresses'], wire: Wire): Loaded<Nodes> {
+  const { conf } = source
+  const { peers: _, ...totem } = machineConfigs(conf).Evs
+  const names = new Map(conf.nodes.flatMap(({ id, name }) => (name === undefined ? [] : [[id, name] as const])))
+  const nodes = { listing: listingOf(conf), addresses, names, members: listedMembers(conf) }
+  return { source, settings: settingsOf(conf), totem, nodes, wire }
 }
 
-export function listedMembers(conf: CorosyncConf): readonly Member[] {
+export function listedMembers(conf: CorosyncConf): Nodes['members'] {
   return membersOf(conf).map(one => (conf.dynamic ? { ...one, unseen: true } : one))
 }
 
-function changedNode(before: readonly NodeConf[], conf: CorosyncConf): string | undefined {
-  const other = conf.nodes.findIndex(({ id, address }) => !before.some(one => one.id === id && one.address === address))
-  if (other < 0 && conf.nodes.length === before.length) return undefined
-  const hint = 'with --cib, `dynamic: 1` in the nodelist allows it'
-  return `${placeOf(conf, Math.max(0, other))}: nodes and addresses cannot change while nodes run; restart them (${hint})`
+/** The corosync.conf of a running node. Nodes and links come and go, and keep their addresses meanwhile. */
+export function rereading(running: Running): Configuration<Nodes> {
+  return { first: running.first, reread: (inForce, text) => reread(running, inForce, text) }
 }
 
-function movedNode(before: readonly NodeConf[], conf: CorosyncConf, self: NodeId): string | undefined {
-  if (!conf.nodes.some(one => one.id === self))
-    return `${conf.file}: the local node ${self} is no longer in the nodelist; stop it`
-  const moved = conf.nodes.findIndex(({ id, address }) =>
-    before.some(one => (one.id === id) !== (one.address === address)),
-  )
-  if (moved < 0) return undefined
-  return `${placeOf(conf, moved)}: a reload cannot change the nodeid or address of a node; remove it with one reload, and add it with the next`
+async function reread(running: Running, inForce: Loaded<Nodes>, given: string | undefined): Promise<Reread<Nodes>> {
+  const { first, log } = running
+  const { file } = first.source.conf
+  const { conf, diagnostics, text } =
+    given === undefined ? await loadCorosyncConf(file, 'Muster') : readConfText(given, file, 'Muster')
+  if (!conf) return { refused: diagnostics.flatMap(one => (one.severity === 'error' ? shortly(one) : [])).join('; ') }
+  const miswired = refusedWiring(inForce.source, conf, diagnostics)
+  if (miswired) return { refused: shortly({ ...miswired, severity: 'error' }) }
+  if (given === undefined) for (const one of diagnostics) log('reload', shortly(one))
+  const overKnet = first.wire.knet !== undefined && spokenKnet(conf) !== undefined
+  const wire = overKnet ? await rewired(running, inForce, conf) : inForce.wire
+  const read = loaded({ conf, text }, await addressesOf(inForce, conf, overKnet ? wire : undefined), wire)
+  const refused = refusedChange(inForce, read, running) ?? running.objection(conf, read.nodes.addresses)
+  if (refused !== undefined) return { refused }
+  const later = waiting(running, conf, overKnet ? wire : undefined)
+  if (given === undefined) for (const line of later) log('reload', `${file}: takes effect after a restart: ${line}`)
+  else {
+    const known = waiting(running, inForce.source.conf, overKnet ? inForce.wire : undefined)
+    const line = later.find(one => !known.includes(one))
+    if (line !== undefined) return { refused: `${line} needs a restart` }
+  }
+  return running.watchdog ? { ...read, totem: first.totem } : read
 }
 
-function placeOf(conf: CorosyncConf, node: number): string {
-  const { line, column } = conf.spans.get(`nodelist.node.${node}.ring0_addr`) ?? { line: 1, column: 1 }
-  return `${conf.file}:${line}:${column}`
+/** A link keeps the port that it is bound to. Throws where a link that is new or in use has a name without an address. */
+async function rewired({ authkey, log }: Running, inForce: Loaded<Nodes>, conf: CorosyncConf): Promise<Wire> {
+  const bound = (link: number) => inForce.wire.knet?.links.find(one => one.link === link)
+  const unused = inForce.source.conf.knet?.links.filter(({ link }) => !bound(link)).map(one => one.link) ?? []
+  const { keyfiles, knet } = await wireOf(conf, authkey, log, link => unused.includes(link))
+  const links = knet?.links.map(one => ({ ...one, port: bound(one.link)?.port ?? one.port })) ?? []
+  return { keyfiles, knet: knet && { ...knet, links } }
+}
+
+/** Over udpu only new names are looked up: a reload must work while the name server does not. */
+async function addressesOf(inForce: Loaded<Nodes>, conf: CorosyncConf, wire?: Wire): Promise<Nodes['addresses']> {
+  const overKnet = wire?.knet?.links[0]?.addresses
+  if (overKnet) return overKnet
+  const { source, nodes } = inForce
+  const known = conf.nodes.map(({ id, address }) => {
+    const unchanged = source.conf.nodes.some(one => one.id === id && one.address === address)
+    return { id, address: (unchanged && nodes.addresses.get(id)) || address }
+  })
+  return resolveAddresses(known, inForce.wire.knet?.family)
 }
 
 /** votequorum(5): these change at run time; `timeout` and `sync_timeout` are the device's. */
-const changeable = /^(votes|quorum_votes|expected_votes|two_node|model|timeout|sync_timeout|config_version|dynamic):/
+const quorumOptions = 'votes quorum_votes expected_votes two_node model timeout sync_timeout config_version dynamic'
+const totemOptions =
+  'token token_retransmit hold join consensus merge fail_recv_const seqno_unchanged_const window_size max_messages ' +
+  'miss_count_const cancel_token_hold_on_retransmit'
+const knetOptions = 'crypto_cipher crypto_hash keyfile mcastport'
 
-/** The options that say something else now and are not heard before a restart. */
-function waiting(before: CorosyncConf, now: CorosyncConf): string[] {
+/** The options that differ from those of the start, and need a restart. `wire` is given over knet. */
+function waiting({ first, resources, watchdog }: Running, now: CorosyncConf, wire: Wire | undefined): string[] {
+  const before = first.source.conf
+  const applied = ['ring0_addr', quorumOptions, !resources && 'name', !watchdog && totemOptions, wire && knetOptions]
+  const changeable = applied.flatMap(names => (names ? names.split(' ') : []))
   const options = (conf: CorosyncConf) =>
     printCorosyncConf({ ...conf, nodes: conf.nodes.filter(({ id }) => before.nodes.some(one => one.id === id)) })
       .split('\n')
       .map(line => line.trim())
   const old = new Set(options(before))
-  return options(now).filter(line => line.includes(':') && !old.has(line) && !changeable.test(line))
-}
-
-/** Key and cipher change at once, links do not. */
-function waitingOverKnet(before: CorosyncConf, now: CorosyncConf): string[] {
-  const stays = ({ id }: { readonly id: NodeId }) => [before, now].every(conf => conf.nodes.some(one => one.id === id))
-  const links = ({ knet }: CorosyncConf) => ({
-    ...{ ...knet, crypto: undefined, key: undefined },
-    links: knet?.links.map(one => ({ ...one, addresses: one.addresses.filter(stays) })),
-  })
-  const lines = waiting(before, now).filter(line => !/^(crypto_cipher|crypto_hash|keyfile):/.test(line))
-  return isDeepStrictEqual(links(before), links(now)) ? lines : [...lines, 'knet links and options']
-}
-
-function isError({ severity }: Diagnostic): boolean {
-  return severity === 'error'
+  const ports = (now.knet?.links ?? [])
+    .filter(({ link, port }) => wire?.knet?.links.some(one => one.link === link && one.port !== port))
+    .map(({ link, port }) => `mcastport: ${port} of link ${link}`)
+  const changed = options(now).filter(line => line.includes(':') && !old.has(line))
+  return [...changed.filter(line => !changeable.includes(line.slice(0, line.indexOf(':')))), ...ports]
 }
 
 function shortly({ file, span, severity, code, message }: Diagnostic): string {

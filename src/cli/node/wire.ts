@@ -5,7 +5,12 @@ import type { Wire } from '../../runtime/control/reload.ts'
 import { type Log, resolveKnet, spokenKnet } from '../../runtime/ring/knet/settings.ts'
 
 /** How a node of this file speaks, and with which keys: those of `--authkey`, else `keyfile`, else `key`, else the usual file. */
-export async function wireOf(conf: CorosyncConf, authkey: readonly string[] | undefined, log: Log): Promise<Wire> {
+export async function wireOf(
+  conf: CorosyncConf,
+  authkey: readonly string[] | undefined,
+  log: Log,
+  optional?: (link: number) => boolean,
+): Promise<Wire> {
   const { encrypted, keyfile } = conf.totem
   const knet = spokenKnet(conf)
   const written = encrypted && !authkey ? knet?.key : undefined
@@ -14,5 +19,5 @@ export async function wireOf(conf: CorosyncConf, authkey: readonly string[] | un
     log('key', `${conf.file}: totem.key is shorter than ${MIN_KEY} bytes; ${keyfile} is read instead`)
   // Beside `key` the file is only for peers that speak udpu.
   const files = authkey ?? (key === undefined || existsSync(keyfile) ? [keyfile] : [])
-  return { keyfiles: encrypted ? files : undefined, knet: knet && (await resolveKnet({ ...knet, key }, log)) }
+  return { keyfiles: encrypted ? files : undefined, knet: knet && (await resolveKnet({ ...knet, key }, log, optional)) }
 }

@@ -3,10 +3,13 @@ import type { NodeId } from '../../core/machine.ts'
 import { canonicalAddress } from '../../formats/addresses.ts'
 import { notifyReady } from './notify.ts'
 
+/** corosync too exits with 255 when it is killed. */
+const exitCodes = { stopped: 0, halted: 1, killed: 255 } as const
+
 /** What runs until it is stopped, or halts. */
 export interface Daemon {
   readonly stop: () => void
-  readonly ended: Promise<'stopped' | 'halted'>
+  readonly ended: Promise<keyof typeof exitCodes>
 }
 
 export type Log = (event: string, text: string) => void
@@ -20,7 +23,7 @@ export function logger(self: NodeId, name: string, json: boolean): Log {
   }
 }
 
-/** Until SIGTERM, SIGINT or `stop` over the control socket (0), or until it halts (1). */
+/** Until SIGTERM, SIGINT or `stop` over the control socket (0), until it halts (1), or until a member kills it (255). */
 export async function untilEnded({ stop, ended }: Daemon, log: Log): Promise<number> {
   process.on('SIGTERM', stop)
   process.on('SIGINT', stop)
@@ -29,7 +32,7 @@ export async function untilEnded({ stop, ended }: Daemon, log: Log): Promise<num
   process.off('SIGTERM', stop)
   process.off('SIGINT', stop)
   if (how === 'stopped') log('stopped', 'stopped')
-  return how === 'stopped' ? 0 : 1
+  return exitCodes[how]
 }
 
 /** Like corosync: the one whose address is one of this machine's; with several, nobody can tell. */

@@ -159,6 +159,18 @@ export interface QdeviceExtraInfo extends Struct {
   readonly data: Uint8Array
 }
 
+/** cfg.c: this node is to exit at once. `reason` ends in a NUL. */
+export interface CfgKillNode extends Struct {
+  readonly kind: 'CfgKillNode'
+  readonly nodeid: number
+  readonly reason: string
+}
+
+/** cfg.c: the sender shuts down at an operator's request. */
+export interface CfgShutdown extends Struct {
+  readonly kind: 'CfgShutdown'
+}
+
 /** cfg.c: every member is to read its configuration again. */
 export interface CfgReload extends Struct {
   readonly kind: 'CfgReload'
@@ -171,6 +183,8 @@ export interface CfgReconfigureCrypto extends Struct {
 }
 
 export type ServiceMessage =
+  | CfgKillNode
+  | CfgShutdown
   | CfgReload
   | CfgReconfigureCrypto
   | CmapMcast

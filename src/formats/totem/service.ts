@@ -46,6 +46,8 @@ const syncs: Layouts<SyncMessage> = {
 }
 const services: Layouts<ServiceMessage> = {
   CmapMcast: { id: 0, size: 48, fields: { reason: u8(16), items: cmapItems(24, 48) } },
+  CfgKillNode: { id: cfg(1), size: 288, fields: { nodeid: u32(16), reason: name(24) } },
+  CfgShutdown: { id: cfg(2), size: 16, fields: {} },
   CfgReload: { id: cfg(3), size: 32, fields: {} },
   CfgReconfigureCrypto: { id: cfg(4), size: 24, fields: { phase: u32(16) } },
   CpgProcJoin: { id: cpg(0), size: 168, fields: procFields },

@@ -1,19 +1,54 @@
-import type { Deliver } from '../../../gen/types.ts'
-import type { NodeId } from '../../core/machine.ts'
+import type { KillOrdered, ReloadOrdered, ShutdownAnnounced, ShutdownVetoed } from '../../../gen/cfg.ts'
+import type { Named } from '../../core/machine.ts'
+import { rec } from '../../core/value.ts'
+import type { Assembly } from '../daemon/daemon.ts'
 import type { Listener } from '../groups/listeners.ts'
+import type { Host } from '../host/host.ts'
 
-/** What `corosync-cfgtool -R` on any member asks of all. */
-export interface CfgRequests {
-  readonly reload: (from: NodeId) => void
-  /** Members seal with the new key or cipher from now on. */
+export interface CfgParts {
+  readonly daemon: Pick<Assembly, 'reload' | 'stop' | 'stopping' | 'kill' | 'log' | 'system'>
+  readonly hear: Host['hear']
+  /** Encrypts with the key or cipher that the last reload read. */
   readonly activateKey: () => void
+  readonly runsResources: boolean
 }
 
-/** Hears the messages of corosync's cfg service. They are for the host, which owns files and keys. */
-export function cfgListener(requests: CfgRequests): Listener {
-  function delivered({ payload, from }: Deliver): void {
-    if (payload.kind === 'ReloadConfig') requests.reload(from)
-    else if (payload.kind === 'ActivateCrypto') requests.activateKey()
+/** Does what the machine `Cfg` orders, for `corosync-cfgtool` on any member. */
+export function cfgService({ daemon, hear, activateKey, runsResources }: CfgParts): Listener {
+  const { log } = daemon
+  const { soon } = daemon.system.clock
+  // One after the other: a key is read before it is used.
+  let last: Promise<unknown> = Promise.resolve()
+
+  async function reload({ from, client }: ReloadOrdered): Promise<void> {
+    log('reload', `node ${from} asks for a reload`)
+    const succeeded = (await daemon.reload()) === undefined
+    if (client !== null) hear(rec({ kind: 'ReloadEnded', client, succeeded }))
   }
-  return { hears: kind => (kind === 'Deliver' ? signal => delivered(signal as Deliver) : undefined) }
+
+  function kill({ from, reason }: KillOrdered): void {
+    log('killed', `killed by node ${from}: ${JSON.stringify(reason)}`)
+    if (runsResources)
+      log('killed', 'resources are not stopped: they run until this node is fenced, or is started and probes them')
+    soon(daemon.kill)
+  }
+
+  const hearers: Readonly<Record<string, (signal: Named) => void>> = {
+    ReloadOrdered: signal => {
+      last = last.then(() => reload(signal as ReloadOrdered))
+    },
+    KeyChangeOrdered: () => {
+      last = last.then(activateKey)
+    },
+    KillOrdered: signal => kill(signal as KillOrdered),
+    // A second request to stop would not wait for the resources.
+    ShutdownOrdered: () => soon(() => daemon.stopping() || daemon.stop()),
+    ShutdownAnnounced: signal =>
+      log('shutdown', `node ${(signal as ShutdownAnnounced).node} is shut down by an operator`),
+    ShutdownVetoed: signal => {
+      const { refused, silent } = signal as ShutdownVetoed
+      log('shutdown', `shutdown vetoed by clients of libcfg: ${refused} refused, ${silent} did not reply in time`)
+    },
+  }
+  return { hears: kind => hearers[kind] }
 }

@@ -1,7 +1,9 @@
 import type { Named } from '../../core/machine.ts'
-import { rec } from '../../core/value.ts'
+import { rec, same } from '../../core/value.ts'
+import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 import type { QuorumAnswer } from '../groups/quorum.ts'
-import { type Authkey, readAuthkeys } from '../ring/authkey.ts'
+import type { Host } from '../host/host.ts'
+import { readAuthkeys } from '../ring/authkey.ts'
 import type { KnetSettings } from '../ring/knet/settings.ts'
 import type { Transport } from '../ring/udp.ts'
 import type { MachineConfig } from './configure.ts'
@@ -12,81 +14,120 @@ export interface Wire {
   readonly knet: KnetSettings | undefined
 }
 
-/** `wire`: where that can change. `settings`: as `settingsOf` makes them. `nodes`: its nodelist, where that is of interest. `refused`: what is wrong with the file, and where. */
-export type Reread<Nodes> =
-  | { readonly settings: MachineConfig; readonly nodes?: Nodes; readonly wire?: Wire }
-  | { readonly refused: string }
+export interface ConfSource {
+  readonly conf: CorosyncConf
+  readonly text: string
+}
 
-/** What a node was configured with, and how to read that again. */
-export interface Configuration<Nodes> {
+/** A corosync.conf, and what a running node takes from it. */
+export interface Loaded<Nodes> {
+  readonly source: ConfSource
+  /** As `settingsOf` makes them. */
   readonly settings: MachineConfig
-  readonly reread: () => Promise<Reread<Nodes>>
+  /** The timers and limits of `Evs`. */
+  readonly totem: MachineConfig
+  readonly nodes: Nodes
+  readonly wire: Wire
+}
+
+/** `refused`: what is wrong with the file, and where. */
+export type Reread<Nodes> = Loaded<Nodes> | { readonly refused: string }
+
+/** What a node was started with, and how to read it again: the file, or `text` in its place. */
+export interface Configuration<Nodes> {
+  readonly first: Loaded<Nodes>
+  readonly reread: (inForce: Loaded<Nodes>, text?: string) => Promise<Reread<Nodes>>
+}
+
+export interface ReloadWatcher {
+  /** Before the file is read. */
+  readonly began: () => void
+  /** After everything has taken effect; without a source if the reload was rejected. */
+  readonly ended: (source: ConfSource | undefined) => void
+}
+
+/** Changes run one after the other. Each resolves with the reason if nothing has changed. */
+export interface Reloader {
+  readonly source: () => ConfSource
+  /** Reads the configuration and the keys again. */
+  readonly reload: () => Promise<string | undefined>
+  /** Takes this text for the file's, unless it needs a restart. No key is read, and no watcher called. */
+  readonly apply: (text: string) => Promise<string | undefined>
+  readonly watch: (watcher: ReloadWatcher) => void
 }
 
 export interface ReloadParts<Nodes> {
-  /** Without it there are only keys to read. */
-  readonly configuration: Configuration<Nodes> | undefined
+  readonly configuration: Configuration<Nodes>
   readonly relist: (nodes: Nodes) => void
-  /** At the start; none where datagrams go plain. */
-  readonly keyfiles: readonly string[] | undefined
-  readonly transport: Pick<Transport, 'rekey'>
+  readonly transport: Pick<Transport, 'rekey' | 'knet'>
+  readonly configure: Host['configure']
   readonly command: (signal: Named) => QuorumAnswer
   readonly log: (event: string, text: string) => void
 }
 
-/**
- * Reads the configuration and the keys anew (corosync-cfgtool(8), "-R"). Everything is read before anything changes;
- * votequorum is told either way, and has the last word. Resolves with why nothing changed.
- */
-export function reloader<Nodes>(parts: ReloadParts<Nodes>): () => Promise<string | undefined> {
-  const { configuration, transport, command, relist, log } = parts
-  let { keyfiles } = parts
-  let last = configuration?.settings
+/** Everything is read, and new links are bound, before anything changes. votequorum is told either way, and has the last word. */
+export function reloader<Nodes>(parts: ReloadParts<Nodes>): Reloader {
+  const { configuration, transport, command, log } = parts
+  const watchers: ReloadWatcher[] = []
+  let inForce = configuration.first
+  let last: Promise<unknown> = Promise.resolve()
 
-  async function read(): Promise<Read<Nodes> | { readonly refused: string }> {
+  function inTurn(run: () => Promise<string | undefined>): Promise<string | undefined> {
+    const result = last.then(run)
+    last = result.catch(() => undefined)
+    return result
+  }
+
+  async function prepare(text: string | undefined) {
     try {
-      const conf = await configuration?.reread()
-      if (conf && 'refused' in conf) return conf
-      const wire = conf?.wire ?? { keyfiles, knet: undefined }
-      return { wire, keys: readAuthkeys(wire.keyfiles ?? []), settings: conf?.settings, nodes: conf?.nodes }
+      const next = await configuration.reread(inForce, text)
+      if ('refused' in next) return next
+      const keys = text === undefined ? readAuthkeys(next.wire.keyfiles ?? []) : undefined
+      return { next, keys, links: next.wire.knet && (await transport.knet?.prepare(next.wire.knet)) }
     } catch (error) {
       return { refused: (error as Error).message }
     }
   }
 
-  /** Without settings there is nobody to tell. */
-  function tell(settings: MachineConfig | undefined, succeeded: boolean): string | undefined {
-    if (!settings) return undefined
+  function tell(settings: MachineConfig, succeeded: boolean): string | undefined {
     const answer = command(rec({ kind: 'Reload', settings: rec(settings), succeeded }))
     if ('error' in answer) return answer.error
     return answer.result === 'Ok' ? undefined : `votequorum: ${answer.reason ?? answer.result}`
   }
 
-  function take(got: Read<Nodes> | { readonly refused: string }): string | undefined {
-    if ('refused' in got) {
-      tell(last, false)
-      return got.refused
+  async function change(text?: string): Promise<string | undefined> {
+    const prepared = await prepare(text)
+    if ('refused' in prepared) {
+      tell(inForce.settings, false)
+      return prepared.refused
     }
-    const refused = tell(got.settings, true)
-    if (refused !== undefined) return refused
-    last = got.settings
-    keyfiles = got.wire.keyfiles
-    transport.rekey(got.keys, got.wire.knet)
-    if (got.nodes) relist(got.nodes)
+    const { next, keys, links } = prepared
+    const refused = tell(next.settings, true)
+    if (refused !== undefined) {
+      await links?.abandon()
+      return refused
+    }
+    if (!same(rec(next.totem), rec(inForce.totem))) parts.configure('Evs', next.totem)
+    inForce = next
+    if (keys) transport.rekey(keys, next.wire.knet)
+    links?.commit()
+    parts.relist(next.nodes)
     return undefined
   }
 
-  return async () => {
-    const why = take(await read())
-    const what = keyfiles ? 'configuration and keys were' : 'the configuration was'
+  async function reload(): Promise<string | undefined> {
+    for (const one of watchers) one.began()
+    const why = await change()
+    const what = inForce.wire.keyfiles ? 'configuration and keys were' : 'the configuration was'
     log('reload', why === undefined ? `${what} reloaded` : `reload rejected: ${why}`)
+    for (const one of watchers) one.ended(why === undefined ? inForce.source : undefined)
     return why
   }
-}
 
-interface Read<Nodes> {
-  readonly wire: Wire
-  readonly nodes: Nodes | undefined
-  readonly keys: readonly Authkey[]
-  readonly settings: MachineConfig | undefined
+  return {
+    source: () => inForce.source,
+    reload: () => inTurn(reload),
+    apply: text => inTurn(() => change(text)),
+    watch: watcher => void watchers.push(watcher),
+  }
 }

@@ -12,8 +12,8 @@ import type { Handlers, Service } from './service.ts'
 import { realSystem, type System } from './system.ts'
 
 export type Log = (event: string, text: string) => void
-/** 'halted' after a run-time error of a spec, or when the disk failed. */
-export type Exit = 'stopped' | 'halted'
+/** 'halted' after a run-time error of a spec, or when the disk failed; 'killed' by a member of the ring. */
+export type Exit = 'stopped' | 'halted' | 'killed'
 
 export interface DaemonOptions {
   /** Holds the durable state and, unless `control` says otherwise, the control socket. One folder for one daemon. */
@@ -62,6 +62,9 @@ export interface ServedHost extends Host {
 export interface Assembly extends Daemon, Pick<Control, 'tell' | 'deliver'> {
   readonly system: System
   readonly log: Log
+  readonly stopping: () => boolean
+  /** Closes everything without shutting a service down. */
+  readonly kill: () => void
   /** Adds services that take no signals. */
   readonly serve: (services: readonly Service[]) => void
   /** Opens the store and the trace. The host starts when the assembly is complete. */
@@ -151,7 +154,18 @@ export async function startDaemon(
     },
   })
   try {
-    await assemble({ ...daemon, system, log, serve, host, tell: control.tell, deliver: control.deliver })
+    const [stopping, kill] = [() => phase !== 'running', () => void finish('killed')]
+    await assemble({
+      ...daemon,
+      stopping,
+      kill,
+      system,
+      log,
+      serve,
+      host,
+      tell: control.tell,
+      deliver: control.deliver,
+    })
   } catch (error) {
     await finish('halted')
     throw error

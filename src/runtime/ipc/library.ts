@@ -1,4 +1,6 @@
+import type { NodeId } from '../../core/machine.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
+import type { Reloader } from '../control/reload.ts'
 import type { Assembly, ServedHost } from '../daemon/daemon.ts'
 import type { Service } from '../daemon/service.ts'
 import type { Quorum } from '../groups/quorum.ts'
@@ -48,6 +50,9 @@ export interface IpcContext {
 export interface RingContext {
   /** The configuration in force. */
   readonly conf: () => CorosyncConf
+  readonly reloads: Reloader
+  /** Of the nodes that this one speaks with, on the first link. */
+  readonly addresses: () => ReadonlyMap<NodeId, string>
   readonly transport: Transport
   readonly quorum: Quorum
   readonly votes: () => QuorumStatus | undefined

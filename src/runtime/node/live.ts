@@ -1,18 +1,17 @@
 import { randomBytes } from 'node:crypto'
 import type { NodeId } from '../../core/machine.ts'
 import type { Node } from '../../core/stack.ts'
-import { cfgListener } from '../control/cfg.ts'
+import { cfgService } from '../control/cfg.ts'
 import { metricsText } from '../control/metrics.ts'
 import { type Listen, openMetrics } from '../control/metrics-server.ts'
 import { narrator, type Status } from '../control/narrate.ts'
-import { type Configuration, reloader } from '../control/reload.ts'
+import { type Configuration, type Reloader, reloader } from '../control/reload.ts'
 import { createTally } from '../control/tally.ts'
 import { type Assembly, type Daemon, type DaemonOptions, type ServedHost, startDaemon } from '../daemon/daemon.ts'
 import { groupService, leaveService, quorumService, transportService, viewService } from '../daemon/ring-services.ts'
 import type { Service } from '../daemon/service.ts'
 import { realSystem } from '../daemon/system.ts'
 import { createGroups } from '../groups/groups.ts'
-import type { Listener } from '../groups/listeners.ts'
 import { createQuorum } from '../groups/quorum.ts'
 import { quorumStatus } from '../groups/quorum-info.ts'
 import type { Request } from '../groups/request.ts'
@@ -37,7 +36,7 @@ import type { Transport, UdpOptions } from '../ring/udp.ts'
 import type { ParentLinks } from '../satellites/parent-links.ts'
 import { openParentLinks, type Parenthood, parentsNow } from '../satellites/parenthood.ts'
 import { overviewOf } from './overview.ts'
-import { createPeers, type Nodes } from './peers.ts'
+import { createPeers, type Nodes, type Peers } from './peers.ts'
 import { recentEvents, statusPage } from './status-page.ts'
 
 export interface LiveOptions extends DaemonOptions, ResourceServiceOptions {
@@ -58,8 +57,8 @@ export interface LiveOptions extends DaemonOptions, ResourceServiceOptions {
   readonly metrics?: Listen
   /** For a stack with the machine `Watchdog`. */
   readonly watchdog?: WatchdogDevice
-  /** To serve corosync's client libraries. */
-  readonly ipc?: Pick<RingContext, 'conf'>
+  /** To serve corosync's client libraries, which needs `configuration`. */
+  readonly ipc?: boolean
   /** For a node with satellites. */
   readonly parenthood?: Parenthood
   /** For a node that runs resources: all nodes of the ring, by the names that a CIB has for them. */
@@ -78,12 +77,13 @@ export async function startLive(given: LiveOptions): Promise<Live> {
   return (await startDaemon(options, unanswered, async daemon => {
     // The sockets are bound before the state is touched; what arrives meanwhile is dropped.
     let host: ServedHost | undefined
+    let peers: Peers | undefined
     const overview = () =>
       host &&
       overviewOf({
         status: daemon.status() as Status,
-        nameOf: id => options.names?.get(id) ?? `node ${id}`,
-        addresses: options.addresses,
+        nameOf: id => peers?.names().get(id) ?? `node ${id}`,
+        addresses: peers?.addresses() ?? options.addresses,
         resources: resourcesStatus(node, host.state()),
         fencings: fenceHistoryOf(node, host.state()),
         events: recent?.events() ?? [],
@@ -107,11 +107,13 @@ export async function startLive(given: LiveOptions): Promise<Live> {
       ...sending(transport, satellites),
       ...(options.members && { adapt: withCurrentCib, onDamage: text => log('state', text) }),
     })
-    const { services, ...ring } = ringServices(options, daemon, host, transport)
+    peers = createPeers({ names: new Map(), members: [], ...options }, transport, host)
+    const { services, reloads, ...ring } = ringServices(options, daemon, host, transport, peers)
     host.serve(services)
-    if (options.ipc) {
+    if (options.ipc && reloads) {
       const { serveCorosyncIpc } = await import('../ipc/service.ts')
-      await serveCorosyncIpc({ daemon, host, ring: { ...options.ipc, ...ring, transport } })
+      const conf = () => reloads.source().conf
+      await serveCorosyncIpc({ daemon, host, ring: { ...ring, reloads, conf, addresses: peers.addresses, transport } })
     }
     const address = `${options.addresses.get(node.self)}:${options.port}`
     log('started', `started for the ${ordinal(host.incarnation + 1)} time, on ${address}`)
@@ -121,31 +123,47 @@ export async function startLive(given: LiveOptions): Promise<Live> {
 
 interface RingServices extends Pick<RingContext, 'quorum' | 'votes'> {
   readonly services: readonly Service[]
+  readonly reloads: Reloader | undefined
 }
 
-function ringServices(options: LiveOptions, daemon: Assembly, host: ServedHost, transport: Transport): RingServices {
-  const { node, addresses, members, configuration, log } = options
+function ringServices(
+  options: LiveOptions,
+  daemon: Assembly,
+  host: ServedHost,
+  transport: Transport,
+  peers: Peers,
+): RingServices {
+  const { node, members, configuration, log } = options
   const { hear, incarnation } = host
   const { tell, deliver } = daemon
   const { clock } = daemon.system
   const began = clock.now()
   const narrated = narrator(node, ({ event, text }) => log(event, text))
-  const peers = createPeers({ addresses, members: members ?? [] }, transport, () => host)
   const nameOf = (id: NodeId) =>
-    options.names?.get(id) ?? addresses.get(id) ?? peers.members().find(one => one.id === id)?.name ?? ''
+    peers.names().get(id) ?? peers.addresses().get(id) ?? peers.members().find(one => one.id === id)?.name ?? ''
   const votes = () => quorumStatus(node, host.state(), narrated.status(host.state()), nameOf)
   const quorum = createQuorum({ node, clock, hear, tell, status: votes })
   const tally = createTally()
   const metrics = () =>
     metricsText({
       ...{ status: daemon.status() as Status, quorum: votes(), tally: tally.counts() },
-      ...{ address: addresses.get(node.self) ?? '', up: transport.up() },
+      ...{ address: peers.addresses().get(node.self) ?? '', up: transport.up() },
     })
-  const keyfiles = options.sealed?.keyfiles
+  const reloads =
+    configuration &&
+    reloader({
+      configuration,
+      transport,
+      configure: host.configure,
+      command: quorum.command,
+      relist: peers.relist,
+      log,
+    })
+  const activateKey = () => transport.knet?.activateKey()
   const services = [
     { status: () => ({ node: node.self, incarnation, uptime: Math.round(clock.now() - began) }) },
-    { reload: reloader({ configuration, keyfiles, transport, command: quorum.command, relist: peers.relist, log }) },
-    ...(transport.knet ? [followReloads(daemon.reload, transport.knet.activateKey, log)] : []),
+    ...(reloads ? [{ reload: reloads.reload }] : []),
+    cfgService({ daemon, hear, activateKey, runsResources: members !== undefined }),
     ...(options.watchdog ? [watchdogService(options.watchdog, host, log)] : []),
     leaveService(host, clock),
     groupService(createGroups({ hear, tell, deliver })),
@@ -155,27 +173,13 @@ function ringServices(options: LiveOptions, daemon: Assembly, host: ServedHost, 
     { hears: narrated.hears, status: () => narrated.status(host.state()) },
     ...(members ? [resourceService(daemon, host, options, peers.members), peers, resourceMetrics(host)] : []),
   ]
-  return { services, quorum, votes }
+  return { services, reloads, quorum, votes }
 }
 
 function unanswered(request: Request): string {
   return request.do.startsWith('ticket')
     ? 'this node has no tickets: ask a member that runs a booth.conf'
     : 'this node runs no resources: muster node --cib FILE does'
-}
-
-/** One after the other: a key is read before it is used. */
-function followReloads(reload: Live['reload'], activateKey: () => void, log: LiveOptions['log']): Listener {
-  let last: Promise<unknown> = Promise.resolve()
-  return cfgListener({
-    reload: from => {
-      log('reload', `node ${from} asks for a reload`)
-      last = last.then(reload)
-    },
-    activateKey: () => {
-      last = last.then(activateKey)
-    },
-  })
 }
 
 async function openTransport(

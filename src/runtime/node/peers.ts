@@ -1,41 +1,57 @@
 import type { Listing, PeersAre } from '../../../gen/nodelist.ts'
 import type { NodeId } from '../../core/machine.ts'
-import { rec } from '../../core/value.ts'
+import { rec, type SortedSet, same, setOf } from '../../core/value.ts'
 import type { Listener } from '../groups/listeners.ts'
 import type { Host } from '../host/host.ts'
 import type { Member } from '../resources/cluster.ts'
 import type { Transport } from '../ring/udp.ts'
 
-/** The nodelist of a corosync.conf that was read anew. */
+/** The nodelist of a corosync.conf. */
 export interface Nodes {
   readonly listing: Listing
+  /** On the first link. */
   readonly addresses: ReadonlyMap<NodeId, string>
+  readonly names: ReadonlyMap<NodeId, string>
   readonly members: readonly Member[]
 }
 
-/** Whom a running node speaks with: the machine `Nodelist` says when that changes. */
+/** Whom a running node speaks with: those who are listed or, if it runs resources, those whom the machine `Nodelist` names. */
 export interface Peers extends Listener {
   readonly relist: (nodes: Nodes) => void
+  readonly addresses: () => Nodes['addresses']
+  readonly names: () => Nodes['names']
   readonly members: () => readonly Member[]
 }
 
-export function createPeers(first: Omit<Nodes, 'listing'>, transport: Transport, host: () => Host): Peers {
-  let { addresses, members } = first
+export function createPeers(first: Omit<Nodes, 'listing'>, transport: Transport, host: Host): Peers {
+  let { addresses, names, members } = first
+  let listed = setOf(addresses.keys())
 
-  function change({ peers }: PeersAre): void {
+  function change(peers: SortedSet<NodeId>): void {
     addresses = new Map([...addresses].filter(([id]) => peers.has(id)))
+    names = new Map([...names].filter(([id]) => peers.has(id)))
     transport.readdress(addresses)
-    host().configure('Evs', { peers })
+    host.configure('Evs', { peers })
+  }
+
+  function relist(nodes: Nodes): void {
+    const { listing } = nodes
+    const before = setOf(addresses.keys())
+    // A delisted node that is still spoken with keeps its address, also where it is listed again.
+    const kept = [...addresses].filter(([id]) => !listed.has(id))
+    addresses = new Map([...addresses, ...nodes.addresses, ...kept])
+    names = new Map([...names, ...nodes.names])
+    members = nodes.members
+    listed = listing.ids
+    const followed = host.hear(rec({ kind: 'Relisted', listing, succeeded: true }))
+    if (!followed && !same(before, listed)) change(listed)
   }
 
   return {
-    hears: kind => (kind === 'PeersAre' ? signal => change(signal as PeersAre) : undefined),
+    hears: kind => (kind === 'PeersAre' ? signal => change((signal as PeersAre).peers) : undefined),
+    relist,
+    addresses: () => addresses,
+    names: () => names,
     members: () => members,
-    relist: nodes => {
-      // A node that is spoken with keeps its address, also where it is delisted and listed again.
-      addresses = new Map([...nodes.addresses, ...addresses])
-      members = nodes.members
-      host().hear(rec({ kind: 'Relisted', listing: nodes.listing, succeeded: true }))
-    },
   }
 }

@@ -23,17 +23,28 @@ export interface UdpOptions {
 
 export interface Transport extends Traffic {
   readonly send: (to: NodeId, message: Named) => void
-  /** Other keys and, over knet, what the configuration says now: its cipher, and where new nodes are. */
+  /** Other keys and, over knet, the cipher that the configuration has now. */
   readonly rekey: (keys: readonly Authkey[], settings?: KnetSettings) => void
   /** What knet has and udpu has not. */
   readonly knet?: {
     readonly multicast: (to: readonly NodeId[], message: Named) => void
     readonly activateKey: () => void
     readonly links: () => readonly LinkStatus[]
+    /** This node's address on each link that it uses. */
+    readonly local: () => ReadonlyMap<number, string>
+    /** The largest payload of one datagram, as last measured. */
+    readonly dataMtu: (node: NodeId, link: number) => number
+    /** Binds the links that are new, or rejects with the system's reason. Nothing else changes before `commit`. */
+    readonly prepare: (settings: KnetSettings) => Promise<Relinking>
   }
   /** From now on these are the nodes, this one included. */
   readonly readdress: (addresses: UdpOptions['addresses']) => void
   readonly close: () => Promise<void>
+}
+
+export interface Relinking {
+  readonly commit: () => void
+  readonly abandon: () => Promise<void>
 }
 
 /**

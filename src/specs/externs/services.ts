@@ -85,6 +85,10 @@ function encoded(payload: Any): string {
         oldName: deviceName(payload.old),
         newName: deviceName(payload.new),
       })
+    case 'KillNode':
+      return service({ kind: 'CfgKillNode', nodeid: payload.node, reason: `${payload.reason}\0` })
+    case 'ShutdownNode':
+      return service({ kind: 'CfgShutdown' })
     case 'ReloadConfig':
       return service({ kind: 'CfgReload' })
     case 'ActivateCrypto':
@@ -162,6 +166,10 @@ function servicePayload(message: ServiceMessage): Value[] {
     }
     case 'QdeviceRename':
       return [rec({ kind: 'DeviceRename', old: message.oldName, new: message.newName })]
+    case 'CfgKillNode':
+      return [rec({ kind: 'KillNode', node: message.nodeid, reason: message.reason.split('\0')[0] as string })]
+    case 'CfgShutdown':
+      return [rec({ kind: 'ShutdownNode' })]
     case 'CfgReload':
       return [rec({ kind: 'ReloadConfig' })]
     case 'CfgReconfigureCrypto':

@@ -30,6 +30,8 @@ export const service: fc.Arbitrary<ServiceMessage> = fc.oneof(
   fc.record({ kind: kind('VotequorumNodeInfo'), nodeid: u32, votes: u32, expectedVotes: u32, flags: u32 }),
   fc.record({ kind: kind('VotequorumReconfigure'), nodeid: u32, value: u32, param: u8 }),
   fc.record({ kind: kind('QdeviceRegister'), operation: u32, name: text(255, 1) }),
+  fc.record({ kind: kind('CfgKillNode'), nodeid: u32, reason: text(256, 0) }),
+  fc.record({ kind: kind('CfgShutdown') }),
   fc.record({ kind: kind('CfgReload') }),
   fc.record({ kind: kind('CfgReconfigureCrypto'), phase: u32 }),
   fc.record({ kind: kind('QdeviceRename'), oldName: text(255, 1), newName: text(255, 1) }),

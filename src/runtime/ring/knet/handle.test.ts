@@ -154,10 +154,10 @@ describe('two ends of knet', () => {
 
   test('a peer that is delisted has no links, until it is listed again', () => {
     const pair = new Pair()
-    pair.node(1).machines.admit([1])
+    pair.node(1).relink(settingsOf(plain, 'passive'), [1])
     pair.wait(1000)
     expect(pair.node(1).machines.keys().paths.items).toEqual([])
-    pair.node(1).machines.admit([1, 2])
+    pair.node(1).relink(settingsOf(plain, 'passive'), [1, 2])
     pair.wait(3000)
     expect(pair.say('a')).toEqual(['a'])
   })

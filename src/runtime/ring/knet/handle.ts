@@ -60,14 +60,18 @@ export class Handle {
   readonly machines: Machines
   readonly #options: HandleOptions
   readonly #keyring: Keyring
-  readonly #families: ReadonlyMap<number, 4 | 6>
+  #settings: KnetSettings
+  #families: ReadonlyMap<number, 4 | 6>
+  /** What path MTU discovery last found, by the name of the path. */
+  readonly #found = new Map<string, number>()
   readonly #fragments = new Map<NodeId, ReturnType<typeof reassembly>>()
 
   constructor(options: HandleOptions) {
     const { self, settings, clock, secrets } = options
     this.#options = options
     this.#keyring = createKeyring(secrets)
-    this.#families = new Map(settings.links.map(one => [one.link, familyOf(one.addresses.get(self))]))
+    this.#settings = settings
+    this.#families = familiesOf(self, settings)
     this.machines = createMachines(self, settings, clock, said => this.#perform(said))
   }
 
@@ -117,6 +121,20 @@ export class Handle {
     return this.machines.sizes().mtu.get(pathOf({ peer, link }))
   }
 
+  /** The largest payload of one datagram. As in libknet, a link that is down keeps its last, and one that was never up has 0. */
+  dataMtu(peer: NodeId, link: number): number {
+    const path = pathOf({ peer, link })
+    const bytes = this.mtu(peer, link) ?? this.#found.get(named(path))
+    return bytes === undefined ? 0 : dataMtu(this.#sealerFor(peer), bytes, this.#family(path))
+  }
+
+  /** Other links, options or nodes. Keys are not its concern. */
+  relink(settings: KnetSettings, nodes: Iterable<NodeId>): void {
+    this.#settings = settings
+    this.#families = familiesOf(this.#options.self, settings)
+    this.machines.relink(settings, nodes)
+  }
+
   rekey(secrets: Secrets): void {
     if (!this.#keyring.load(secrets)) return
     const { cipher, hash } = secrets.crypto
@@ -133,8 +151,8 @@ export class Handle {
 
   /** Paths that are alike, as they nearly always are, are sent the very same datagrams. */
   #carry({ seq, paths }: spec.Carry, message: Uint8Array, broadcast: boolean): void {
-    const { self: node, settings, launch } = this.#options
-    const { compression, payload } = compress(settings.compression, message)
+    const { self: node, launch } = this.#options
+    const { compression, payload } = compress(this.#settings.compression, message)
     let last: { sealer: Sealer; room: number; datagrams: readonly Uint8Array[] } | undefined
     for (const path of paths.items) {
       const sealer = this.#sealerFor(path.peer)
@@ -218,6 +236,7 @@ export class Handle {
         log(said.kind, `${named(said.path)} is ${said.kind === 'LinkUp' ? 'up' : 'down'}`)
         break
       case 'MtuChanged':
+        this.#found.set(named(said.path), said.bytes)
         log(said.kind, `${named(said.path)} has an MTU of ${said.bytes}`)
     }
   }
@@ -241,6 +260,10 @@ export class Handle {
   #family({ link }: spec.Path): 4 | 6 {
     return this.#families.get(link) ?? 4
   }
+}
+
+function familiesOf(self: NodeId, { links }: KnetSettings): ReadonlyMap<number, 4 | 6> {
+  return new Map(links.map(one => [one.link, familyOf(one.addresses.get(self))]))
 }
 
 const named = ({ peer, link }: spec.Path) => `link ${link} to node ${peer}`

@@ -2,7 +2,7 @@ import type * as spec from '../../../../gen/knet.ts'
 import { Links, PathMtu, Rekeying } from '../../../../gen/knet.ts'
 import type { AnyMachine, Named, NodeId } from '../../../core/machine.ts'
 import type { Node } from '../../../core/stack.ts'
-import { setOf } from '../../../core/value.ts'
+import { rec, setOf } from '../../../core/value.ts'
 import { createHost } from '../../host/host.ts'
 import type { Ports } from '../../host/ports.ts'
 import { type KnetSettings, linkOptions } from './settings.ts'
@@ -30,14 +30,15 @@ export interface Machines {
   readonly links: () => ReturnType<typeof Links.initial>
   readonly sizes: () => ReturnType<typeof PathMtu.initial>
   readonly keys: () => ReturnType<typeof Rekeying.initial>
-  readonly admit: (nodes: Iterable<NodeId>) => void
+  /** From now on these are the links and the nodes. */
+  readonly relink: (settings: KnetSettings, nodes: Iterable<NodeId>) => void
   readonly stop: () => void
 }
 
 /** `now` goes on over restarts of the process. */
 export type Clock = Pick<Ports, 'now' | 'after'>
 
-/** `perform` hears what is said at the start and on timers. */
+/** `perform` hears what is said at the start, on timers and after `relink`. */
 export function createMachines(
   self: NodeId,
   settings: KnetSettings,
@@ -83,7 +84,12 @@ export function createMachines(
     links: stateOf(0),
     sizes: stateOf(1),
     keys: stateOf(2),
-    admit: nodes => host.configure(Links.name, { peers: others(self, nodes) }),
+    relink: (now, nodes) => {
+      const links = linkOptions(self, now)
+      host.configure(Links.name, { peers: others(self, nodes), links, mode: modes[now.mode] })
+      host.configure(PathMtu.name, { links, every: now.pmtudInterval })
+      host.hear(rec({ kind: 'Relinked' }))
+    },
     stop: () => host.stop(false),
   }
 }

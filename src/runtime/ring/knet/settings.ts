@@ -28,9 +28,15 @@ export function spokenKnet({ knet }: CorosyncConf): KnetConf | undefined {
 
 export type Log = (event: string, text: string) => void
 
-/** A node needs link 0. It runs without a further one that cannot be had, and says so. */
+/** A node starts without any link but the first. */
+export function furtherLinks({ links }: KnetConf | KnetSettings): (link: number) => boolean {
+  return link => link !== links[0]?.link
+}
+
+/** An `optional` link that cannot be had is logged and left out; any other throws. */
 export async function forEachLink<Link extends { readonly link: number }, Made>(
   links: readonly Link[],
+  optional: (link: number) => boolean,
   log: Log,
   make: (link: Link) => Promise<Made>,
 ): Promise<Made[]> {
@@ -39,15 +45,17 @@ export async function forEachLink<Link extends { readonly link: number }, Made>(
     try {
       made.push(await make(one))
     } catch (error) {
-      if (one.link === 0) throw error
-      log('link', `link ${one.link} is not used: ${(error as Error).message}`)
+      const { message } = error as Error
+      if (!optional(one.link)) throw new Error(`link ${one.link}: ${message}`, { cause: error })
+      log('link', `link ${one.link} is not used: ${message}`)
     }
   return made
 }
 
-export async function resolveKnet(knet: KnetConf, log: Log): Promise<KnetSettings> {
+export async function resolveKnet(knet: KnetConf, log: Log, optional = furtherLinks(knet)): Promise<KnetSettings> {
   const links = await forEachLink(
     knet.links.filter(one => !one.sctp),
+    optional,
     log,
     async one => ({
       ...one,

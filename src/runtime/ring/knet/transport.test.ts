@@ -33,14 +33,39 @@ async function open(self: number, nodes: number[], over: 'knet' | 'udpu' = 'knet
   return { ...transport, heard, onUdpu }
 }
 
+async function relink({ knet }: Transport, settings: KnetSettings): Promise<void> {
+  ;(await knet?.prepare(settings))?.commit()
+}
+
 test('a stranger is not answered until it is listed, and then on every link', async () => {
   const [one, two] = [await open(1, [1]), await open(2, [1, 2])]
   await soon(() => expect(Object.keys(one.counters.all())).toEqual(['unlisted address']))
-  one.rekey([], settingsOf([1, 2]))
+  await relink(one, settingsOf([1, 2]))
   one.readdress(on(0, [1, 2]))
   for (const node of [one, two]) await soon(() => expect(node.knet?.links().map(link => link.up)).toEqual([true, true]))
   two.send(1, message)
   await soon(() => expect(one.heard).toHaveBeenCalledWith(2, message))
+})
+
+test('a link is added and the first one removed, and a link that cannot be bound changes nothing', async () => {
+  const nodes = [await open(1, [1, 2]), await open(2, [1, 2])] as const
+  const [one, two] = nodes
+  const both = settingsOf([1, 2])
+  const only = (...links: number[]): KnetSettings => ({
+    ...both,
+    links: both.links.filter(l => links.includes(l.link)),
+  })
+  const up = (node: Transport) => node.knet?.links().map(link => [link.link, link.up])
+  for (const link of [0, 1, 0]) {
+    for (const node of nodes) await relink(node, only(link))
+    for (const node of nodes) await soon(() => expect(up(node)).toEqual([[link, true]]))
+    one.heard.mockClear()
+    two.send(1, message)
+    await soon(() => expect(one.heard).toHaveBeenCalledWith(2, message))
+  }
+  const taken = both.links.map(link => ({ ...link, addresses: on(0, [1, 2]) }))
+  await expect(relink(one, { ...both, links: taken })).rejects.toThrow(/^link 1: bind EADDRINUSE/)
+  expect(up(one)).toEqual([[0, true]])
 })
 
 test('a peer that speaks udpu is answered so, but not once encryption is turned on', async () => {

@@ -1,12 +1,14 @@
 import type { Named, NodeId } from '../../../core/machine.ts'
 import { after } from '../../host/timer.ts'
 import type { Authkey } from '../authkey.ts'
-import { bindEndpoint, createOutlet, type Endpoint, endpoint } from '../sockets.ts'
-import { type Arrival, type LinkStatus, type Transport, type UdpOptions, udpuOver } from '../udp.ts'
+import type { Datagrams } from '../datagrams.ts'
+import { createOutlet, type Endpoint, endpoint } from '../sockets.ts'
+import { type Arrival, type LinkStatus, type Relinking, type Transport, type UdpOptions, udpuOver } from '../udp.ts'
 import { Handle } from './handle.ts'
 import { secretsOf } from './keyring.ts'
+import { addressLinks, bindLinks, closeLinks, type Ends } from './link-sockets.ts'
 import type { Clock } from './machines.ts'
-import { forEachLink, type KnetSettings, type Log } from './settings.ts'
+import { furtherLinks, type KnetSettings, type Log } from './settings.ts'
 
 /** What is of `UdpOptions` is for peers that speak udpu on link 0. */
 export interface KnetOptions extends UdpOptions {
@@ -17,9 +19,6 @@ export interface KnetOptions extends UdpOptions {
   readonly onUdpu: (any: boolean) => void
 }
 
-/** As libknet has them: one visit of the token may bring more than a megabyte. */
-const buffers = 8 * 2 ** 20
-
 const clock: Clock = {
   // The clock that libknet stamps its pings with.
   now: () => Number(process.hrtime.bigint()) / 1e6,
@@ -27,34 +26,24 @@ const clock: Clock = {
   after: (ms, fire) => after(ms, () => setImmediate(fire)),
 }
 
-/** Binds one socket for each link, and speaks Totem over knet. Rejects with the system's reason when link 0 cannot be bound. */
+/** Binds one socket for each link, and speaks Totem over knet. Rejects with the system's reason when the first cannot be bound. */
 export async function openKnet(options: KnetOptions): Promise<Transport> {
   const { self, settings, log } = options
-  const ends = new Map(
-    await forEachLink(settings.links, log, async one => [one.link, await bindEndpoint(self, one, buffers)] as const),
-  )
-  const granted = (ends.get(0) as Endpoint).socket?.getRecvBufferSize() ?? buffers
-  if (granted < buffers / 2)
-    log(
-      'link',
-      `socket buffers hold only ${granted} bytes, so bursts are lost and retransmitted: set net.core.rmem_max to ${buffers}`,
-    )
-  return connect(ends, {
-    ...options,
-    settings: { ...settings, links: settings.links.filter(one => ends.has(one.link)) },
-  })
+  return connect(await bindLinks(self, settings.links, furtherLinks(settings), log), options)
 }
 
-function connect(ends: Map<number, Endpoint>, options: KnetOptions): Transport {
+function connect(ends: Ends, options: KnetOptions): Transport {
   const { self, codec, log } = options
-  let { settings } = options
+  let { settings, addresses: nodes } = options
+  let { crypto } = settings
   let open = true
   let anyUdpu = false
   const outlet = createOutlet()
   const { count } = outlet.traffic.counters
-  const udpu = udpuOver(ends.get(0) as Endpoint, outlet, options)
+  const udpu = udpuOver(endpoint({ datagrams: overLink0(ends) }, nodes), outlet, options)
+  const bound = (): KnetSettings => ({ ...settings, links: settings.links.filter(one => ends.has(one.link)) })
   const handle = new Handle({
-    ...{ self, settings, clock, log, secrets: secretsOf(settings, options.keys) },
+    ...{ self, settings: bound(), clock, log, secrets: secretsOf(settings, options.keys) },
     launch: (link, to, datagram) => outlet.launch(ends.get(link) as Endpoint, to, datagram),
   })
 
@@ -74,7 +63,7 @@ function connect(ends: Map<number, Endpoint>, options: KnetOptions): Transport {
   }
 
   /** udpu is no way around encryption that a reload has turned on. */
-  const udpuAllowed = () => options.envelope !== undefined || settings.crypto.hash === 'none'
+  const udpuAllowed = () => options.envelope !== undefined || crypto.hash === 'none'
 
   function accept(link: number, datagram: Uint8Array, source: string): Arrival {
     const from = ends.get(link)?.owners.get(source)
@@ -106,42 +95,86 @@ function connect(ends: Map<number, Endpoint>, options: KnetOptions): Transport {
     udpu.arrive(arrival)
   }
 
-  /** A node that is spoken with keeps its addresses. */
-  function readdress(nodes: Endpoint['addresses']): void {
-    udpu.readdress(nodes)
-    for (const [link, end] of ends) {
-      const listed = link === 0 ? nodes : (settings.links.find(one => one.link === link)?.addresses ?? [])
-      ends.set(link, endpoint(end, new Map([...listed, ...end.addresses].filter(([node]) => nodes.has(node)))))
-    }
-    handle.machines.admit(nodes.keys())
+  function readdress(now: Endpoint['addresses']): void {
+    nodes = now
+    addressLinks(ends, settings, nodes)
+    udpu.readdress(ends.get(0)?.addresses ?? nodes)
+    handle.relink(bound(), nodes.keys())
   }
 
-  for (const [link, { socket, datagrams }] of ends) {
+  function listen([link, { socket, datagrams }]: readonly [number, Endpoint]): void {
     datagrams.listen((datagram, source) => open && arrive(accept(link, datagram, source)))
     socket?.on('error', () => count('socket error'))
   }
+
+  /** A link that the node has run without so far is tried again, and is no reason to refuse. */
+  async function prepare(next: KnetSettings): Promise<Relinking> {
+    const missing = next.links.filter(one => !ends.has(one.link))
+    const known = (link: number) => missing.length < next.links.length && settings.links.some(one => one.link === link)
+    const added = await bindLinks(self, missing, known, log)
+    const abandon = () => closeLinks(added)
+    return { abandon, commit: () => (open ? relink(next, added) : void abandon()) }
+  }
+
+  function relink(next: KnetSettings, added: Ends): void {
+    const removed = new Map([...ends].filter(([link]) => !next.links.some(one => one.link === link)))
+    settings = next
+    for (const link of removed.keys()) ends.delete(link)
+    for (const [link, end] of added) ends.set(link, end)
+    for (const one of added) listen(one)
+    for (const link of added.keys()) log('link', `link ${link} is added`)
+    for (const link of removed.keys()) log('link', `link ${link} is removed`)
+    readdress(nodes)
+    void closeLinks(removed)
+  }
+
+  for (const one of ends) listen(one)
   handle.machines.start()
   return {
     ...outlet.traffic,
     send: (to, message) => multicast([to], message),
     readdress,
     rekey: (keys, now = settings) => {
-      settings = now
+      crypto = now.crypto
       udpu.rekey(keys)
       handle.rekey(secretsOf(now, keys))
     },
-    knet: { multicast, activateKey: () => handle.activateKey(), links: () => linksOf(self, ends, handle) },
+    knet: {
+      multicast,
+      prepare,
+      activateKey: () => handle.activateKey(),
+      links: () => linksOf(self, ends, handle),
+      local: () => new Map(inOrder(ends).map(([link, { addresses }]) => [link, addresses.get(self) ?? ''])),
+      dataMtu: (node, link) => handle.dataMtu(node, link),
+    },
     close: async () => {
       if (!open) return
       open = false
       handle.machines.stop()
-      await Promise.all([...ends].map(([link, end]) => (link === 0 ? udpu.close() : end.datagrams.close())))
+      await Promise.all([udpu.close(), closeLinks(ends)])
     },
   }
 }
 
-function linksOf(self: NodeId, ends: ReadonlyMap<number, Endpoint>, handle: Handle): LinkStatus[] {
-  return [...ends].flatMap(([link, { addresses }]) =>
+/** For udpu, which shares a socket that a reload may close. */
+function overLink0(ends: Ends): Datagrams {
+  return {
+    send: (datagram, address, left) => {
+      const end = ends.get(0)
+      if (end) end.datagrams.send(datagram, address, left)
+      else left(new Error('there is no link 0'))
+    },
+    listen: () => undefined,
+    close: () => Promise.resolve(),
+  }
+}
+
+function inOrder(ends: Ends): [number, Endpoint][] {
+  return [...ends].sort(([a], [b]) => a - b)
+}
+
+function linksOf(self: NodeId, ends: Ends, handle: Handle): LinkStatus[] {
+  return inOrder(ends).flatMap(([link, { addresses }]) =>
     [...addresses]
       .filter(([node]) => node !== self)
       .map(([node, address]): LinkStatus => {

@@ -1,0 +1,99 @@
+import { readConfText } from '../../advise/corosync/file.ts'
+import type { Diagnostic } from '../../core/diagnostic.ts'
+import type { NodeId } from '../../core/machine.ts'
+import type { CorosyncConf } from '../../formats/corosync-conf.ts'
+import type { ConfSource, Loaded } from '../../runtime/control/reload.ts'
+import type { Nodes } from '../../runtime/node/peers.ts'
+
+/** What corosync refuses, while a node of Muster starts with a warning. */
+const miswirings = ['CF023', 'CF024']
+
+/** A finding that comes with a change of nodes or links. The corosync nodes of the ring would stay behind. */
+export function refusedWiring(
+  before: ConfSource,
+  conf: CorosyncConf,
+  diagnostics: readonly Diagnostic[],
+): Diagnostic | undefined {
+  const wiring = ({ spans }: CorosyncConf): string => `${[...spans.keys()].filter(path => /_addr$/.test(path)).sort()}`
+  if (wiring(before.conf) === wiring(conf)) return undefined
+  const known = readConfText(before.text, conf.file, 'Muster').diagnostics.map(one => one.message)
+  return diagnostics.find(one => miswirings.includes(one.code) && !known.includes(one.message))
+}
+
+/** Why a running node cannot go from one configuration to the other. */
+export function refusedChange(
+  before: Loaded<Nodes>,
+  now: Loaded<Nodes>,
+  { self, resources }: { readonly self: NodeId; readonly resources: boolean },
+): string | undefined {
+  const { conf } = now.source
+  if (!now.nodes.listing.ids.has(self))
+    return `${conf.file}: the local node ${self} is no longer in the nodelist; stop it`
+  return (
+    changedTransport(before.source.conf, conf) ??
+    movedNode(before, now) ??
+    (resources ? againstResources(before.nodes, now) : undefined)
+  )
+}
+
+function changedTransport(before: CorosyncConf, conf: CorosyncConf): string | undefined {
+  const changed = conf.knet?.links.find(({ link, sctp }) =>
+    before.knet?.links.some(one => one.link === link && one.sctp !== sctp),
+  )
+  if (!changed) return undefined
+  const place = placeOf(conf, `totem.interface.${changed.link}.knet_transport`)
+  return `${place}: a reload cannot change the knet_transport of link ${changed.link}; ${inTwoSteps('the link')}`
+}
+
+/** Neither another spelling of an address nor a name that now resolves differently is a move. */
+function movedNode(before: Loaded<Nodes>, now: Loaded<Nodes>): string | undefined {
+  const { conf } = now.source
+  for (const [i, { id }] of conf.nodes.entries())
+    for (const [link, to] of addressesOf(now, id)) {
+      const from = addressesOf(before, id).get(link)
+      if (!from || from.written === to.written || from.resolved === to.resolved) continue
+      const advice = inTwoSteps(now.wire.knet ? 'the link or the node' : 'the node')
+      const change = `the address of node ${id} on link ${link} from ${from.written} to ${to.written}`
+      return `${placeOf(conf, `nodelist.node.${i}.ring${link}_addr`)}: a reload cannot change ${change}; ${advice}`
+    }
+  return undefined
+}
+
+interface Address {
+  readonly written: string
+  readonly resolved: string | undefined
+}
+
+/** By link. */
+function addressesOf({ source: { conf }, nodes, wire }: Loaded<Nodes>, id: NodeId): ReadonlyMap<number, Address> {
+  const links = wire.knet && conf.knet ? conf.knet.links : [{ link: 0, addresses: conf.nodes }]
+  return new Map(
+    links.flatMap(({ link, addresses }) => {
+      const written = addresses.find(one => one.id === id)?.address
+      const resolved = wire.knet ? wire.knet.links.find(one => one.link === link)?.addresses : nodes.addresses
+      return written === undefined ? [] : [[link, { written, resolved: resolved?.get(id) }] as const]
+    }),
+  )
+}
+
+/** The CIB has to follow the ring, and a delisted node is spoken with until it has stopped. */
+function againstResources(before: Nodes, { source: { conf }, nodes }: Loaded<Nodes>): string | undefined {
+  const added = conf.nodes.findIndex(({ id }) => !before.listing.ids.has(id))
+  const place = (node: number): string => placeOf(conf, `nodelist.node.${node}.nodeid`)
+  if (!conf.dynamic && (added >= 0 || conf.nodes.length !== before.listing.ids.items.length))
+    return `${place(added)}: with --cib, a reload adds or removes nodes only if the nodelist has \`dynamic: 1\``
+  const owners = new Map([...before.addresses].map(([id, address]) => [address, id]))
+  const heir = conf.nodes.findIndex(
+    ({ id }) => !before.listing.ids.has(id) && owners.has(nodes.addresses.get(id) ?? ''),
+  )
+  return heir < 0 ? undefined : `${place(heir)}: a reload cannot change the nodeid of a node; ${inTwoSteps('it')}`
+}
+
+function inTwoSteps(what: string): string {
+  return `remove ${what} with one reload, and add it with the next`
+}
+
+function placeOf({ file, spans }: CorosyncConf, path: string): string {
+  const span = spans.get(path)
+  return span ? `${file}:${span.line}:${span.column}` : file
+}

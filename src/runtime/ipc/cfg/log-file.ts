@@ -1,0 +1,29 @@
+import { closeSync, fstatSync, openSync, readlinkSync } from 'node:fs'
+import type { Log } from '../../daemon/daemon.ts'
+
+const stderr = 2
+
+/**
+ * A node logs to stderr. Where that is a file, the result opens its path again, which logrotate may have renamed meanwhile,
+ * and resolves with whether that worked. A pipe or the journal needs nothing.
+ */
+export function logFile(log: Log): () => Promise<boolean> {
+  const path = fstatSync(stderr).isFile() ? readlinkSync(`/proc/self/fd/${stderr}`) : undefined
+  return async () => {
+    if (path === undefined) return true
+    try {
+      // Node has no dup2.
+      const { default: koffi } = await import('koffi' as string)
+      const dup2: (from: number, to: number) => number = koffi.load(null).func('int dup2(int, int)')
+      const fd = openSync(path, 'a', 0o640)
+      const moved = dup2(fd, stderr)
+      closeSync(fd)
+      if (moved < 0) throw new Error('dup2 failed')
+      log('log', `${path} was reopened`)
+      return true
+    } catch (error) {
+      log('log', `${path} cannot be reopened: ${(error as Error).message}`)
+      return false
+    }
+  }
+}

@@ -1,0 +1,45 @@
+import type { NodeId } from '../../../core/machine.ts'
+import { bindEndpoint, type Endpoint, endpoint } from '../sockets.ts'
+import { forEachLink, type KnetSettings, type Log } from './settings.ts'
+
+/** As libknet has them: one visit of the token may bring more than a megabyte. */
+const buffers = 8 * 2 ** 20
+
+/** By link. */
+export type Ends = Map<number, Endpoint>
+
+/** Binds these links. Rejects, with all of them closed again, when one that is not `optional` cannot be bound. */
+export async function bindLinks(
+  self: NodeId,
+  links: KnetSettings['links'],
+  optional: (link: number) => boolean,
+  log: Log,
+): Promise<Ends> {
+  const ends: Ends = new Map()
+  try {
+    await forEachLink(links, optional, log, async one => ends.set(one.link, await bindEndpoint(self, one, buffers)))
+  } catch (error) {
+    await closeLinks(ends)
+    throw error
+  }
+  const granted = [...ends.values()][0]?.socket?.getRecvBufferSize() ?? buffers
+  if (granted < buffers / 2)
+    log(
+      'link',
+      `socket buffers hold only ${granted} bytes, so bursts are lost and retransmitted: set net.core.rmem_max to ${buffers}`,
+    )
+  return ends
+}
+
+export async function closeLinks(ends: Ends): Promise<void> {
+  await Promise.all([...ends.values()].map(end => end.datagrams.close()))
+}
+
+/** Gives each link the addresses of just these nodes. One that is spoken with keeps those that it has. */
+export function addressLinks(ends: Ends, { links }: KnetSettings, nodes: Endpoint['addresses']): void {
+  for (const [link, end] of ends) {
+    const listed = links.find(one => one.link === link)?.addresses ?? []
+    const all = [...(link === 0 ? nodes : []), ...listed, ...end.addresses]
+    ends.set(link, endpoint(end, new Map(all.filter(([node]) => nodes.has(node)))))
+  }
+}
