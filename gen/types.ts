@@ -108,12 +108,10 @@ export type GroupMessage =
  * and of the device who has it and what it is called; a service build and a barrier, which synchronise services after a
  * new ring; what process groups say, where `size` counts bytes, and whom a node lost and which processes it has in their
  * synchronisation; what the filters of a group with views say; that all are to read their configuration again, or to seal with
- * the key that they read; and, in models, something with a number.
+ * the key that they read; that a node is to exit at once, or that the sender shuts down; and, in models, something with a number.
  *
  * A fragment is sent as `GroupFragmentOf`, with the size of its message, and decoded without it. The satellites' framing
- * numbers these cases, so new ones go last.
- * Last, that a node is to exit at once, and that the sender shuts down. Satellites know cases by index:
- * add new ones at the end. (spec/types.mu:76)
+ * numbers these cases, so new ones go last. (spec/types.mu:74)
  */
 export type Payload =
   | Rec & {
@@ -163,14 +161,14 @@ export type Payload =
   | Rec & { readonly kind: 'KillNode'; readonly node: NodeId; readonly reason: string }
   | Rec & { readonly kind: 'ShutdownNode' }
 
-/** Bytes, one character below U+0100 for each. (spec/types.mu:98) */
+/** Bytes, one character below U+0100 for each. (spec/types.mu:96) */
 export type Bytes = string
 
 /**
  * What one multicast carries: something of a service, or a message of the old ring that is passed on in recovery.
  *
  * A packet has pieces of messages: the first may be the rest of one, and the last may go on in the sender's next packet.
- * (spec/types.mu:103)
+ * (spec/types.mu:101)
  */
 export type Body =
   | Rec & { readonly kind: 'Plain'; readonly payload: Payload }
@@ -179,7 +177,7 @@ export type Body =
 
 /**
  * A message with its place in the order of its ring. `ordinal` counts what its sender sent, for whoever reads a capture.
- * (spec/types.mu:106)
+ * (spec/types.mu:104)
  */
 export type Mcasted = Rec & {
   readonly ring: Ring
@@ -193,13 +191,13 @@ export type Mcasted = Rec & {
 /**
  * Down: number this and send it to every member, ourselves included. `urgent` is what services say while a ring is
  * synchronised: it goes first, and all else waits for `SyncDone`. Whoever says it knows which it is; the ring may be further.
- * (spec/types.mu:112)
+ * (spec/types.mu:110)
  */
 export type Send = Rec & { readonly kind: 'Send'; readonly body: Body; readonly urgent: boolean }
 
 /**
  * Down: as the last thing that was sent is still waiting, send both in its place; if it is not, this one alone.
- * (spec/types.mu:114)
+ * (spec/types.mu:112)
  */
 export type SendTogether = Rec & {
   readonly kind: 'SendTogether'
@@ -209,33 +207,33 @@ export type SendTogether = Rec & {
   readonly urgent: boolean
 }
 
-/** Up: a member's message, in the ring's order. (spec/types.mu:116) */
+/** Up: a member's message, in the ring's order. (spec/types.mu:114) */
 export type Delivered = Rec & { readonly kind: 'Delivered'; readonly of: Mcasted }
 
-/** Up: the transitional configuration, and the regular one. (spec/types.mu:118) */
+/** Up: the transitional configuration, and the regular one. (spec/types.mu:116) */
 export type Moved = Rec & { readonly kind: 'Moved'; readonly ring: Ring; readonly members: SortedSet<NodeId> }
 
-/** spec/types.mu:119 */
+/** spec/types.mu:117 */
 export type Installed = Rec & { readonly kind: 'Installed'; readonly ring: Ring; readonly members: SortedSet<NodeId> }
 
 /**
  * Down: every member has synchronised its services on this ring. Which one is said, because the next may have come in between.
- * (spec/types.mu:121)
+ * (spec/types.mu:119)
  */
 export type SyncDone = Rec & { readonly kind: 'SyncDone'; readonly ring: Ring }
 
-/** Down: the node is about to stop; its peers need not wait for a timeout. (spec/types.mu:123) */
+/** Down: the node is about to stop; its peers need not wait for a timeout. (spec/types.mu:121) */
 export type Leave = Rec & { readonly kind: 'Leave' }
 
-/** Down: send this to every member of the ring, ourselves included, in one order for all. (spec/types.mu:128) */
+/** Down: send this to every member of the ring, ourselves included, in one order for all. (spec/types.mu:126) */
 export type Multicast = Rec & { readonly kind: 'Multicast'; readonly payload: Payload }
 
-/** Up: a member's payload, in the ring's order. (spec/types.mu:130) */
+/** Up: a member's payload, in the ring's order. (spec/types.mu:128) */
 export type Deliver = Rec & { readonly kind: 'Deliver'; readonly payload: Payload; readonly from: NodeId }
 
 /**
  * Up: who of the old ring came along to the new one. Delivered before each regular configuration.
- * (spec/types.mu:132)
+ * (spec/types.mu:130)
  */
 export type Transitional = Rec & {
   readonly kind: 'Transitional'
@@ -243,7 +241,7 @@ export type Transitional = Rec & {
   readonly members: SortedSet<NodeId>
 }
 
-/** Up: a ring is installed; these are its members. (spec/types.mu:134) */
+/** Up: a ring is installed; these are its members. (spec/types.mu:132) */
 export type Regular = Rec & { readonly kind: 'Regular'; readonly ring: Ring; readonly members: SortedSet<NodeId> }
 
 export const RingShape: RecordShape = {

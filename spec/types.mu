@@ -67,12 +67,10 @@ type GroupMessage =
 /// and of the device who has it and what it is called; a service build and a barrier, which synchronise services after a
 /// new ring; what process groups say, where `size` counts bytes, and whom a node lost and which processes it has in their
 /// synchronisation; what the filters of a group with views say; that all are to read their configuration again, or to seal with
-/// the key that they read; and, in models, something with a number.
+/// the key that they read; that a node is to exit at once, or that the sender shuts down; and, in models, something with a number.
 ///
 /// A fragment is sent as `GroupFragmentOf`, with the size of its message, and decoded without it. The satellites' framing
 /// numbers these cases, so new ones go last.
-/// Last, that a node is to exit at once, and that the sender shuts down. Satellites know cases by index:
-/// add new ones at the end.
 type Payload =
   | NodeInfo(about: Node?, votes: int, expected: int, flags: set<Flag>)
   | Reconfigure(about: Node?, change: Change)

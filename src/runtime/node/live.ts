@@ -13,7 +13,7 @@ import type { Service } from '../daemon/service.ts'
 import { realSystem } from '../daemon/system.ts'
 import { createGroups } from '../groups/groups.ts'
 import { createQuorum } from '../groups/quorum.ts'
-import { quorumStatus } from '../groups/quorum-info.ts'
+import { quorumStatus, type ShownRing } from '../groups/quorum-info.ts'
 import type { Request } from '../groups/request.ts'
 import { createViews } from '../groups/views.ts'
 import type { Host } from '../host/host.ts'
@@ -141,7 +141,7 @@ function ringServices(
   const narrated = narrator(node, ({ event, text }) => log(event, text))
   const nameOf = (id: NodeId) =>
     peers.names().get(id) ?? peers.addresses().get(id) ?? peers.members().find(one => one.id === id)?.name ?? ''
-  const votes = () => quorumStatus(node, host.state(), narrated.status(host.state()), nameOf)
+  const votes = (shown: ShownRing = 'decided') => quorumStatus(node, host.state(), shown, nameOf)
   const quorum = createQuorum({ node, clock, hear, tell, status: votes })
   const tally = createTally()
   const metrics = () =>

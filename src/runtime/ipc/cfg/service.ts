@@ -1,6 +1,8 @@
 import type { CfgAnswered, CfgCall, CfgResult, ShutdownMode, ShutdownProposed } from '../../../../gen/cfg.ts'
 import type { Named } from '../../../core/machine.ts'
 import { rec } from '../../../core/value.ts'
+import type { Store } from '../cmap/store.ts'
+import { integerOf, type Value } from '../cmap/values.ts'
 import type { Connection, Handler, IpcContext, Library, Session } from '../library.ts'
 import { type CsError, MalformedRequest, message, type Request } from '../wire.ts'
 import { logFile } from './log-file.ts'
@@ -36,8 +38,8 @@ interface Client {
   respond?: (response: Buffer) => void
 }
 
-/** libcfg. The machine `Cfg` decides on kills, reloads and shutdowns. `shutdownTimeout` reads that key of cmap. */
-export function cfgLibrary(context: IpcContext, shutdownTimeout?: () => number | undefined): Library {
+/** libcfg. The machine `Cfg` decides on kills, reloads and shutdowns. */
+export function cfgLibrary(context: IpcContext, cmap?: Pick<Store, 'get'>): Library {
   const { host, daemon, ring } = context
   const clients = new Map<number, Client>()
   const reopenLog = logFile(daemon.log)
@@ -68,7 +70,7 @@ export function cfgLibrary(context: IpcContext, shutdownTimeout?: () => number |
         [requests.shutdown]: request =>
           ask('ShutdownCall', 'AskShutdown', {
             mode: modes[request.u32(16)] ?? 'Vetoable',
-            timeout: Math.min(shutdownTimeout?.() ?? defaultTimeout, longestTimeout),
+            timeout: timeoutOf(cmap?.get('cfg.shutdown_timeout')),
           }),
         [requests.reply]: request => ask('ReplyCall', 'ReplyToShutdown', { agrees: request.u32(16) !== 0 }),
         [requests.addresses]: request => nodeAddresses(view(), request.u32(16) || host.node.self),
@@ -98,6 +100,10 @@ export function cfgLibrary(context: IpcContext, shutdownTimeout?: () => number |
     },
   }
   return { name: 'cfg', open, hears: kind => hearers[kind] }
+}
+
+function timeoutOf(value: Value | undefined): number {
+  return value?.type === 'u32' ? Math.min(Number(integerOf(value)), longestTimeout) : defaultTimeout
 }
 
 /** A cs_name_t. On the ring it needs room for its NUL. */

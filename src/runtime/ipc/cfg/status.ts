@@ -71,6 +71,8 @@ export function nodeStatus({ self, knet, links }: RingView, node: NodeId, versio
 
 /** The response has one family for all addresses: those of another family than the first link's are left out. */
 export function nodeAddresses({ links }: RingView, node: NodeId): Buffer {
+  // A satellite knows no addresses, and corosync-quorumtool would print an error for each node.
+  if (links.size === 0) return message(responses.addresses, 'Ok', 32, { 24: inet })
   const all = links.get(node)?.map(one => one.address) ?? []
   if (all.length === 0) return message(responses.addresses, 'NotExist', 32)
   const six = isIPv6(all[0] as string)
