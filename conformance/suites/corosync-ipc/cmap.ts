@@ -102,7 +102,6 @@ const asUser = (uid: number, gid: number) =>
   `setpriv --reuid ${uid} --regid ${gid} --clear-groups corosync-cmapctl -g totem.cluster_name`
 
 async function keysAndCalls(twins: Twins): Promise<void> {
-  // The nodes of a twin may have met at once, or after a ring of their own: then they have joined once all the same.
   const listed = await twins.same(1, 'corosync-cmapctl -b', without(), 30)
   twins.muster.expect('the keys are listed', listed.includes('runtime.members.2.status (str) = joined'))
   await twins.both(({ lab }) => {
@@ -110,7 +109,7 @@ async function keysAndCalls(twins: Twins): Promise<void> {
     lab.write('keys', '# a comment\nt.one u32 1\n^t.flt\n^^t.i\nt.two str two\n')
   })
   const script = `${cmapctl(calls)}\ncorosync-cmapctl -s t.last u8 1`
-  await twins.same(1, tracked('-b -T t.', script, 't.last'), text => text, 0)
+  await twins.same(1, tracked('-b -T t.', script, 't.last'))
   await twins.same(1, tracked('-t t.on', cmapctl('-s t.one u8 2\n-s t.on u8 3'), 't.on '))
   const [theirs, ours] = await twins.both(ring => ring.sh(ring.first, 'corosync-cmapctl -m stats | cut -d= -f1'))
   const invented = ours.split('\n').filter(line => !theirs.split('\n').includes(line))
@@ -132,7 +131,8 @@ async function access(twins: Twins): Promise<void> {
 }
 
 async function actingWrites(twins: Twins): Promise<void> {
-  const votes = 'corosync-quorumtool -s | grep -i "expected\\|^Quor[a-z]*:"; corosync-cmapctl quorum. runtime.votequorum.'
+  const votes =
+    'corosync-quorumtool -s | grep -i "expected\\|^Quor[a-z]*:"; corosync-cmapctl quorum. runtime.votequorum.'
   const after = async (lines: string, script: string, pattern: RegExp) => {
     await twins.same(1, cmapctl(lines))
     await twins.muster.prints(twins.muster.first, script, pattern)
@@ -159,7 +159,8 @@ async function reload(twins: Twins): Promise<void> {
 }
 
 async function departure(twins: Twins): Promise<void> {
-  const members = (pattern: RegExp) => twins.both(ring => ring.prints(ring.first, 'corosync-cmapctl runtime.members.2', pattern))
+  const members = (pattern: RegExp) =>
+    twins.both(ring => ring.prints(ring.first, 'corosync-cmapctl runtime.members.2', pattern))
   await twins.both(ring => ring.stop(ring.last))
   await members(/= left/)
   await twins.both(ring => ring.stop(ring.first))
@@ -193,14 +194,16 @@ async function dynamicNodelist(open: Open): Promise<void> {
   const ring = await open({
     hosts: ['muster', 'muster', 'nothing'],
     conf: text([1, 2]),
-    cib: { resources: [witness('roamer')], prefers: { roamer: 3 }, options: { 'resource-stickiness': 0 } },
+    cib: { resources: [witness('roamer')] },
   })
   const [pair, third] = [ring.hosts.slice(0, 2), ring.last]
   const everywhere = async (lines: string) => {
     for (const host of pair) ring.expect(`${lines} succeeds`, !/exit|Error/.test(await ring.sh(host, cmapctl(lines))))
   }
   await everywhere(
-    ['name str op3', 'nodeid u32 3', `ring0_addr str ${addressOf(3)}`].map(key => `-s nodelist.node.2.${key}`).join('\n'),
+    ['name str op3', 'nodeid u32 3', `ring0_addr str ${addressOf(3)}`]
+      .map(key => `-s nodelist.node.2.${key}`)
+      .join('\n'),
   )
   await inCib(ring, 'op1 op2')
   ring.configure(text([1, 2, 3]), [third])
@@ -219,7 +222,7 @@ async function dynamicNodelist(open: Open): Promise<void> {
 }
 
 async function inCib(ring: Ring, names: string): Promise<void> {
-  const script = `muster resources --state /var/lib/muster --cib | sed -n 's/.*<node .*uname="\\([^"]*\\)".*/\\1/p' | xargs`
+  const script = `muster cib --state /var/lib/muster --no-status | sed -n 's/.*<node .*uname="\\([^"]*\\)".*/\\1/p' | xargs`
   await ring.prints(ring.first, script, new RegExp(`^${names}\\s*$`))
 }
 

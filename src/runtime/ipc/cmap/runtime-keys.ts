@@ -64,8 +64,12 @@ export function votequorumKeys(store: Store, node: Node, options: QuorumConf): (
     put('two_node', u8(info?.twoNode ?? false))
     put('wait_for_all_status', u8(now.waiting), info?.waitForAll === true)
     put('atb_type', u32(tieBreaker), options.autoTieBreaker)
-    put('lowest_node_id', u32(now.lowest ?? 0), now.lowest !== null)
-    put('highest_node_id', u32(now.highest ?? 0), now.highest !== null)
+    if (now.quorate) {
+      // The machine remembers these only for a tie-breaker.
+      const members = [...now.known].flatMap(([id, { member }]) => (member ? [id] : []))
+      put('lowest_node_id', u32(now.lowest ?? Math.min(node.self, ...members)))
+      put('highest_node_id', u32(now.highest ?? Math.max(node.self, ...members)))
+    }
     put('ev_tracking_barrier', u32(now.barrier), options.expectedVotesTracking || options.allowDownscale)
     put('qdevice_can_operate', u8(now.operable), !now.operable)
     put('qdevice_master_wins', u8(now.masterWins), now.masterWins)

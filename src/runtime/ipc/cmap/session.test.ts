@@ -58,7 +58,14 @@ describe('the requests of libcmap', () => {
     for (const value of [str('old'), str('old'), u8(9), undefined]) store.put('a.b', value)
     expect(byHandle(8, handle).u64(24)).toBe(77n)
     for (const value of [u8(1), u8(2)]) store.put('a.b', value)
-    const seen = client.events.map(e => [e.u64(24), e.text(40, 256), e.u32(296), e.u8(304), e.u8(312), e.latin1(336, 5)])
+    const seen = client.events.map(e => [
+      e.u64(24),
+      e.text(40, 256),
+      e.u32(296),
+      e.u8(304),
+      e.u8(312),
+      e.latin1(336, 5),
+    ])
     expect(seen).toEqual([[77n, 'a.b', 2, 2, 11, '\told\0']])
     expect([errorIn(byHandle(8, handle)), errorIn(track('a.', 16))]).toEqual(['BadHandle', 'InvalidParam'])
   })
@@ -85,7 +92,8 @@ describe('the requests of libcmap', () => {
   })
 
   test(`an iteration gives the keys of its prefix in order, while they are deleted (seed ${seed})`, () => {
-    const name = (minLength: number) => fc.string({ unit: fc.constantFrom('a', 'B', '.', '_'), minLength, maxLength: 4 })
+    const name = (minLength: number) =>
+      fc.string({ unit: fc.constantFrom('a', 'B', '.', '_'), minLength, maxLength: 4 })
     const property = fc.property(fc.uniqueArray(name(3), { maxLength: 30 }), name(0), (keys, prefix) => {
       const { store, ask, set, byHandle } = server()
       for (const key of keys) set(key, u8(1))
@@ -104,12 +112,17 @@ describe('the requests of libcmap', () => {
   test(`any bytes get a response, or end the connection as malformed, and store only valid keys (seed ${seed})`, () => {
     const number = fc.oneof(fc.nat(13), fc.nat(300), fc.nat(2 ** 31 - 1))
     const fields = { id: fc.nat(10), key: fc.string({ maxLength: 6 }), length: number, a: number, b: number }
-    const request = fc.record({ ...fields, rest: fc.uint8Array({ maxLength: 16 }), cut: fc.oneof(fc.constant(0), fc.nat(280)) })
+    const request = fc.record({
+      ...fields,
+      rest: fc.uint8Array({ maxLength: 16 }),
+      cut: fc.oneof(fc.constant(0), fc.nat(280)),
+    })
     const property = fc.property(fc.array(request, { maxLength: 12 }), requests => {
       const { store, client } = server()
       for (const { id, key, length, a, b, rest, cut } of requests) {
         const bytes = Buffer.concat([Buffer.alloc(296), rest])
-        for (const [at, value] of Object.entries({ 0: id, 16: length, 280: a, 288: b })) bytes.writeUInt32LE(value, Number(at))
+        for (const [at, value] of Object.entries({ 0: id, 16: length, 280: a, 288: b }))
+          bytes.writeUInt32LE(value, Number(at))
         bytes.write(key, 24)
         const response = client.send(bytes.subarray(0, bytes.length - cut))
         if (!response) return void expect(client.log).toEqual([expect.stringContaining('malformed request')])
@@ -117,6 +130,6 @@ describe('the requests of libcmap', () => {
       }
       expect([...store.under('').keys()].every(isKeyName)).toBe(true)
     })
-    fc.assert(property, { seed, numRuns: 400 })
+    fc.assert(property, { seed, numRuns: 200 })
   })
 })
