@@ -111,7 +111,7 @@ async function keysAndCalls(twins: Twins): Promise<void> {
   const script = `${cmapctl(calls)}\ncorosync-cmapctl -s t.last u8 1`
   await twins.same(1, tracked('-b -T t.', script, 't.last'))
   await twins.same(1, tracked('-t t.on', cmapctl('-s t.one u8 2\n-s t.on u8 3'), 't.on '))
-  const [theirs, ours] = await twins.both(ring => ring.sh(ring.first, 'corosync-cmapctl -m stats | cut -d= -f1'))
+  const [theirs, ours] = await twins.both(ring => ring.sh(ring.first, "corosync-cmapctl -m stats | sed 's/ =.*//'"))
   const invented = ours.split('\n').filter(line => !theirs.split('\n').includes(line))
   twins.muster.expect(`corosync has these statistics too: ${invented}`, invented.length === 0)
   await twins.muster.prints(twins.muster.first, 'corosync-cmapctl -m stats stats.srp.orf', /rx \(u64\) = [1-9]/)

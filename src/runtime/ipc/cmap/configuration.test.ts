@@ -23,7 +23,13 @@ function started(text: string, file = '/nowhere/corosync.conf') {
     conf = next ?? conf
     return next ? undefined : 'it is invalid'
   }
-  const keys = configurationKeys(store, { self: 1, first, apply, conf: () => conf, log: line => log.push(line) })
+  const keys = configurationKeys(store, {
+    self: 1,
+    fixedTimers: false,
+    apply,
+    source: () => ({ text, conf }),
+    log: line => log.push(line),
+  })
   const write = clientWrites(store, {
     configure: keys.write,
     cancelWaitForAll: () => 'Ok',

@@ -1,5 +1,6 @@
 import type { NodeId } from '../../../core/machine.ts'
 import type { CorosyncConf } from '../../../formats/corosync-conf.ts'
+import type { ConfSource, Reloader, ReloadWatcher } from '../../control/reload.ts'
 import { type CsError, errors } from '../wire.ts'
 import { accessKeys } from './access.ts'
 import { derivedKeys, effectiveKeys, fileKeys, sectionsOf } from './conf-keys.ts'
@@ -7,25 +8,15 @@ import { printSections, type Section, withNodes, withOption } from './conf-text.
 import { replaceKeys, type Store } from './store.ts'
 import { integer, textOf, u8, type Value } from './values.ts'
 
-interface ConfSource {
-  readonly conf: CorosyncConf
-  readonly text: string
-}
-
-export interface ConfigurationPorts {
+export interface ConfigurationPorts extends Pick<Reloader, 'source' | 'apply'> {
   readonly self: NodeId
-  readonly first: ConfSource
-  /** A reload from this text in place of the file. Resolves with why nothing changed. */
-  readonly apply: (text: string) => Promise<string | undefined>
-  readonly conf: () => CorosyncConf
+  /** A node with a watchdog keeps the timers that it started with. */
+  readonly fixedTimers: boolean
   readonly log: (text: string) => void
 }
 
 /** The keys of the configuration in force: they follow reloads, and the node follows them. */
-export interface ConfigurationKeys {
-  readonly began: () => void
-  /** Without a source the reload was rejected. */
-  readonly ended: (source: ConfSource | undefined) => void
+export interface ConfigurationKeys extends ReloadWatcher {
   /** The key changes only if the node accepts the configuration that results. */
   readonly write: (key: string, value: Value | undefined) => CsError | Promise<CsError>
 }
@@ -37,14 +28,20 @@ const fixed =
   /^(totem\.(version|threads|ip_version|rrp_mode|netmtu|transport|cluster_name)$|quorum\.provider$|system\.)/
 
 export function configurationKeys(store: Store, ports: ConfigurationPorts): ConfigurationKeys {
-  const { self, first, log } = ports
+  const { self, log } = ports
+  const first = ports.source()
   let root: Section = load(first, false)
   let [reloading, writing] = [false, false]
 
   function load({ conf, text }: ConfSource, again: boolean): Section {
     const sections = sectionsOf(text)
     const file = fileKeys(sections)
-    const all = [file, derivedKeys(file, conf, self), effectiveKeys(file, conf), accessKeys(conf.file, sections, log)]
+    const all = [
+      file,
+      derivedKeys(file, conf, self),
+      effectiveKeys(file, inForce(conf)),
+      accessKeys(conf.file, sections, log),
+    ]
     const keys = new Map(all.flatMap(some => [...some]))
     for (const key of again ? keys.keys() : []) {
       if (!fixed.test(key)) continue
@@ -54,6 +51,11 @@ export function configurationKeys(store: Store, ports: ConfigurationPorts): Conf
     }
     replaceKeys(store, reloaded, keys)
     return sections
+  }
+
+  function inForce(conf: CorosyncConf): CorosyncConf {
+    const { totem } = first.conf
+    return { ...conf, totem: ports.fixedTimers ? totem : { ...conf.totem, blockUnlistedIps: totem.blockUnlistedIps } }
   }
 
   function began(): void {
@@ -75,22 +77,23 @@ export function configurationKeys(store: Store, ports: ConfigurationPorts): Conf
     const nodes = new Map(store.under('nodelist.node.'))
     if (value) nodes.set(key, value)
     else nodes.delete(key)
-    const links = ports.conf().knet?.links.map(({ link }) => `ring${link}_addr`) ?? ['ring0_addr']
+    const links = ports.source().conf.knet?.links.map(({ link }) => `ring${link}_addr`) ?? ['ring0_addr']
     // corosync.conf(5): with several links every node needs a name.
     return withNodes(root, nodes, ['nodeid', ...links, ...(links.length > 1 ? ['name'] : [])])
   }
 
   async function write(key: string, value: Value | undefined): Promise<CsError> {
     const next = edited(key, value)
-    const text = printSections(next)
-    const refused = await ports.apply(text)
+    const refused = await ports.apply(printSections(next))
     if (refused !== undefined) {
-      log(`${value ? 'setting' : 'deleting'} ${key} was rejected: ${refused}`)
+      // Its positions are in a text that nobody has seen.
+      const reason = refused.replaceAll(first.conf.file, '').replace(/:\d+:\d+: (error )?/g, '')
+      log(`${value ? 'setting' : 'deleting'} ${key} was rejected: ${reason}`)
       return 'InvalidParam'
     }
     root = next
     store.put(key, value)
-    replaceKeys(store, ['runtime.config.'], effectiveKeys(store.under('totem.'), ports.conf()))
+    replaceKeys(store, ['runtime.config.'], effectiveKeys(store.under('totem.'), inForce(ports.source().conf)))
     log(`${key} is ${value ? `set to ${textOf(value)}` : 'deleted'} until the next reload`)
     return 'Ok'
   }

@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs'
 import type { NodeId } from '../../../core/machine.ts'
 import { rec } from '../../../core/value.ts'
 import type { Service } from '../../daemon/service.ts'
@@ -28,7 +27,7 @@ export function cmapLibrary(context: IpcContext): Cmap {
   if (!ring) store.put('runtime.satellite', u8(1))
   const ofRing = ring && ringKeys(store, context, ring)
   const keys = { ...store, write: clientWrites(store, ofRing) }
-  const stats = statistics(daemon.system.clock, ring && (() => ring.transport.knet?.links() ?? []))
+  const stats = statistics(daemon.system.clock, ring?.transport)
   return {
     name: 'cmap',
     store,
@@ -50,28 +49,32 @@ function ringKeys(
   ring: RingContext,
 ): WritePorts & Required<Pick<Service, 'hears' | 'observe'>> {
   const { node } = host
+  const runs = (machine: string) => node.stack.machines.some(one => one.name === machine)
   const configuration = configurationKeys(store, {
     self: node.self,
-    first: { conf: ring.conf(), text: readFileSync(ring.conf().file, 'utf8') },
-    apply: async () => 'the configuration changes only by a reload',
-    conf: ring.conf,
+    source: ring.reloads.source,
+    apply: ring.reloads.apply,
+    fixedTimers: runs('Watchdog'),
     log: text => daemon.log('cmap', text),
   })
+  ring.reloads.watch(configuration)
   const followVotes = votequorumKeys(store, node, ring.conf().quorum)
   followVotes(host.state())
   return {
     configure: configuration.write,
     cancelWaitForAll: () => errorOf(ring.quorum.command(rec({ kind: 'CancelWaitForAll' }))),
-    dynamic: () => ring.conf().dynamic === true && node.stack.machines.some(one => one.name === 'Nodelist'),
-    hears: memberKeys(store, node.self, id => addressesOf(ring, id)).hears,
+    dynamic: () => ring.conf().dynamic === true && runs('Nodelist'),
+    hears: memberKeys(store, node.self, id => addressesOf(ring, id, node.self)).hears,
     observe: ({ state }) => followVotes(state),
   }
 }
 
-function addressesOf({ transport, conf }: RingContext, node: NodeId): (readonly [link: number, address: string])[] {
-  const links = transport.knet?.links() ?? []
-  const theirs = links.filter(one => one.node === node)
-  if (theirs.length > 0) return theirs.map(({ link, address }) => [link, address])
-  if (links.length > 0) return [...new Map(links.map(({ link, local }) => [link, local]))]
-  return conf().nodes.flatMap(({ id, address }) => (id === node ? [[0, address] as const] : []))
+function addressesOf(
+  { transport: { knet }, addresses }: RingContext,
+  node: NodeId,
+  self: NodeId,
+): (readonly [link: number, address: string])[] {
+  if (!knet) return [[0, addresses().get(node) ?? '']]
+  if (node === self) return [...knet.local()]
+  return knet.links().flatMap(one => (one.node === node ? [[one.link, one.address] as const] : []))
 }

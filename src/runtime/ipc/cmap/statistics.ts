@@ -1,10 +1,10 @@
 import type { GatherEntered } from '../../../../gen/evs.ts'
 import type { Service } from '../../daemon/service.ts'
 import { type Clock, every } from '../../host/clock.ts'
-import type { LinkStatus } from '../../ring/udp.ts'
+import type { Transport } from '../../ring/udp.ts'
 import type { KeyMap } from './session.ts'
 import { createStore, replaceKeys } from './store.ts'
-import { u8, u64 } from './values.ts'
+import { u8, u32, u64, type Value } from './values.ts'
 
 /** By the kinds of messages, the causes of GATHER, and signals. */
 const counted: Readonly<Record<string, string>> = {
@@ -29,7 +29,7 @@ const [freshFor, trackedEvery] = [100, 1500]
 /** The map of `corosync-cmapctl -m stats`: those of corosync's figures that a node measures. A satellite has none. */
 export function statistics(
   clock: Clock,
-  links: (() => readonly LinkStatus[]) | undefined,
+  transport: Pick<Transport, 'knet'> | undefined,
 ): KeyMap & Required<Pick<Service, 'hears' | 'observe'>> {
   const store = createStore()
   const counts = new Map(Object.keys(counted).map(kind => [kind, { count: 0 }]))
@@ -41,13 +41,10 @@ export function statistics(
   }
 
   function refresh(): void {
-    if (!links || clock.now() - refreshed < freshFor) return
+    if (!transport || clock.now() - refreshed < freshFor) return
     refreshed = clock.now()
     const srp = [...counts].map(([kind, { count }]) => [`stats.srp.${counted[kind]}`, u64(count)] as const)
-    const knet = links().flatMap(({ node, link, up, udpu }) =>
-      udpu ? [] : [[`stats.knet.node${node}.link${link}.connected`, u8(up)] as const],
-    )
-    replaceKeys(store, ['stats.'], new Map([...srp, ...knet]))
+    replaceKeys(store, ['stats.'], new Map([...srp, ...linkKeys(transport)]))
   }
 
   return {
@@ -86,4 +83,16 @@ export function statistics(
       }
     },
   }
+}
+
+/** A peer that speaks udpu has no link of knet. */
+function linkKeys({ knet }: Pick<Transport, 'knet'>): (readonly [string, Value])[] {
+  if (!knet) return []
+  return knet.links().flatMap(({ node, link, up, udpu }) => {
+    if (udpu) return []
+    const figures = { enabled: u8(1), connected: u8(up), mtu: u32(knet.dataMtu(node, link)) }
+    return Object.entries(figures).map(
+      ([name, value]) => [`stats.knet.node${node}.link${link}.${name}`, value] as const,
+    )
+  })
 }

@@ -42,7 +42,14 @@ const rules: readonly (readonly [RegExp, Rule])[] = [
   ],
   [/^quorum\.cancel_wait_for_all$/, 'cancel'],
   [anyOf('quorum', 'expected_votes votes two_node device\\.(model|votes|timeout|sync_timeout)'), 'option'],
-  [anyOf('totem', 'config_version'), 'option'],
+  [
+    anyOf(
+      'totem',
+      `config_version token token_coefficient token_retransmit token_retransmits_before_loss_const hold join consensus merge
+       fail_recv_const seqno_unchanged_const window_size max_messages miss_count_const cancel_token_hold_on_retransmit`,
+    ),
+    'option',
+  ],
   // corosync-qdevice reads and tracks these itself.
   [/^(quorum\.device|logging\.logger_subsys\.QDEVICE)\./, 'stored'],
   [/^(totem|quorum|logging)\./, 'unsupported'],
