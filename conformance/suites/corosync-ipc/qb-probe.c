@@ -20,7 +20,9 @@ static void request(qb_ipcc_connection_t *connection, int id, int claimed) {
 
 static int answered(qb_ipcc_connection_t *connection) {
   static char response[BUFFER];
-  return qb_ipcc_recv(connection, response, sizeof response, 5000) > 0;
+  for (int i = 0; i < 3000 && qb_ipcc_is_connected(connection); i++)
+    if (qb_ipcc_recv(connection, response, sizeof response, 10) > 0) return 1;
+  return 0;
 }
 
 int main(int argc, char **argv) {

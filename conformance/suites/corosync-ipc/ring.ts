@@ -25,7 +25,7 @@ export interface RingOptions {
   readonly cib?: Configuration
   /** Of `muster node`, in place of `--corosync-ipc`. */
   readonly flags?: readonly string[]
-  /** The traces are not checked. */
+  /** No traces are recorded. */
   readonly unchecked?: true
 }
 
@@ -81,7 +81,8 @@ export class Ring extends Cluster {
   /** Starts what last ran on each host, or Muster. */
   override async start(...hosts: readonly Host[]): Promise<void> {
     const { cib, flags = ['--corosync-ipc'] } = this.options
-    const node = ['node', '--trace', '/var/log/trace.jsonl', ...(cib ? ['--cib', firstCib] : []), ...flags]
+    const trace = this.options.unchecked ? [] : ['--trace', '/var/log/trace.jsonl']
+    const node = ['node', ...trace, ...(cib ? ['--cib', firstCib] : []), ...flags]
     const files = ['--config', '/etc/corosync/corosync.conf', '--state', '/var/lib/muster']
     for (const host of hosts) {
       await this.boot(host)

@@ -66,7 +66,8 @@ export const satellite: Verb = daemon(
     'muster satellite --config satellites --id 101',
   )
     .requiredOption('--config <file>', 'the satellites file')
-    .option('--id <nodeid>', 'nodeid of this satellite', wholeNumber),
+    .option('--id <nodeid>', 'nodeid of this satellite', wholeNumber)
+    .option('--corosync-ipc', "serve corosync's client libraries, except libvotequorum"),
 ).action(async options => leave((await import('../satellite.ts')).run(options)))
 
 export const cluster: Verb = new Verb(
