@@ -3,6 +3,8 @@ import type { Host } from '../../lab/hosts/host.ts'
 import type { Lab } from '../../lab/hosts/lab.ts'
 
 const logFile = 'pacemaker/pacemaker.log'
+/** In milliseconds: about the token and consensus timeouts together. */
+const noticed = 2.5 * Number(process.env.MUSTER_TOKEN ?? 3000)
 
 interface Controller {
   readonly pid: string
@@ -12,16 +14,15 @@ interface Controller {
 
 /** Follows which hosts are Pacemaker's DC and believe that they have quorum. It reads their logs, which a cut does not hide. */
 export class Coordinators {
-  /** Each time that there were several. */
+  /** Each time that there were several without a cut, or for longer than a cut explains. */
   readonly overlaps: string[] = []
-  /** All that have ever been one. */
-  readonly seen = new Set<Host>()
-  /** A merge gives the DCs of both sides quorum until they have held an election, on corosync too. */
-  merging = false
+  /** The longest time with several, in milliseconds. */
+  longest = 0
   readonly #lab: Lab
   readonly #read = new Map<Host, { readonly size: number; readonly controller: Controller }>()
   readonly #timer = setInterval(() => this.#sample(), 50).unref()
-  #last = ''
+  #last = { names: '', count: 0, since: 0 }
+  #cut = false
 
   constructor(lab: Lab) {
     this.#lab = lab
@@ -34,6 +35,16 @@ export class Coordinators {
     })
   }
 
+  /**
+   * Allows a short overlap while `steps` cut or heal the network. It happens on corosync too: each side notices a cut by its own
+   * timers, and a merge gives both DCs quorum until they have held an election.
+   */
+  async duringCut(steps: () => Promise<void>): Promise<void> {
+    this.#cut = true
+    await steps()
+    this.#cut = false
+  }
+
   close(): void {
     clearInterval(this.#timer)
   }
@@ -41,12 +52,14 @@ export class Coordinators {
   #sample(): void {
     const hosts = this.now
     const names = hosts.map(host => host.name).join(' and ')
+    const lasted = this.#last.count > 1 ? performance.now() - this.#last.since : 0
+    if (lasted > noticed && this.longest <= noticed) this.overlaps.push(`${this.#last.names} for over ${noticed} ms`)
+    this.longest = Math.max(this.longest, lasted)
     // A sweep is not atomic: it could see both ends of a handover. A second one cannot.
-    if (names === this.#last || this.now.length !== hosts.length) return
-    this.#last = names
+    if (names === this.#last.names || this.now.length !== hosts.length) return
+    this.#last = { names, count: hosts.length, since: performance.now() }
     this.#lab.log(`DC with quorum: ${names || 'none'}`)
-    for (const host of hosts) this.seen.add(host)
-    if (hosts.length > 1 && !this.merging) this.overlaps.push(names)
+    if (hosts.length > 1 && !this.#cut) this.overlaps.push(names)
   }
 
   #controllerOf(host: Host): Controller {

@@ -6,7 +6,7 @@ import { pacemaker } from '../../lab/hosts/pacemaker.ts'
 import { nginxPid, prints, undisturbed } from '../installed/expectations.ts'
 import { blocksOf, follow } from '../installed/page.ts'
 import { web, withWitness } from '../services/cib.ts'
-import { Cluster, namesOf } from '../services/cluster.ts'
+import { Cluster } from '../services/cluster.ts'
 import { activeTwice, downtime } from '../services/history.ts'
 import { Coordinators } from './coordinators.ts'
 import type { Open, Scenario } from './scenario.ts'
@@ -24,9 +24,9 @@ export const replacements: readonly Scenario[] = [
         await vetoed(c)
         await fencedAfter(c, serving(c), host => c.powerOff(host))
         await rejoined(c)
-        await fencedAfter(c, await coordinator(c, dcs), host => c.isolate(host))
+        await dcs.duringCut(async () => fencedAfter(c, await coordinator(c, dcs), host => c.isolate(host)))
         await rejoined(c)
-        await partitionAndMerge(c, dcs)
+        await dcs.duringCut(() => partitionAndMerge(c, dcs))
         await fencedAfter(c, serving(c), host => c.signal(host, 'KILL'))
         await rejoined(c)
         await dailyWork(c)
@@ -39,12 +39,12 @@ export const replacements: readonly Scenario[] = [
     name: 'replace_mixed',
     nightly: true,
     run: open =>
-      onPacemaker(open, async c => {
+      onPacemaker(open, async (c, dcs) => {
         await toMuster(c, [c.last])
         await runs(c, c.first, 'corosync')
         // First the Muster node, then the corosync node that took over.
         for (let i = 0; i < 2; i++) {
-          await fencedAfter(c, serving(c), host => c.isolate(host))
+          await dcs.duringCut(() => fencedAfter(c, serving(c), host => c.isolate(host)))
           await rejoined(c)
         }
         return 'both kinds were fenced'
@@ -79,12 +79,12 @@ async function onPacemaker(open: Open, steps: (c: Cluster, dcs: Coordinators) =>
     const twice = activeTwice(lab.samples, [])
     c.expect(`nothing is active twice: ${twice}`, twice.length === 0)
     c.expect(`never two DCs with quorum: ${dcs.overlaps}`, dcs.overlaps.length === 0)
-    c.expect(`the logs show that the DC has moved: ${namesOf([...dcs.seen])}`, dcs.seen.size > 1)
+    await coordinator(c, dcs)
     for (const host of c.hosts) {
       const alone = host.log('pacemaker/pacemaker.log').match(/Quorum (retained|acquired) .*members=1$/m)
       c.expect(`${host.name} never has quorum alone: ${alone?.[0]}`, !alone)
     }
-    return remark
+    return dcs.longest > 0 ? `${remark}; two DCs for ${Math.round(dcs.longest)} ms at a cut` : remark
   } finally {
     dcs.close()
     ring.checks += c.checks
@@ -157,11 +157,9 @@ async function partitionAndMerge(c: Cluster, dcs: Coordinators): Promise<void> {
   c.isolate(dc)
   await prints(c, dc, 'crm_mon -1', /partition WITHOUT quorum/)
   await c.idle(others)
-  dcs.merging = true
   c.heal()
   await c.idle()
   await coordinator(c, dcs)
-  dcs.merging = false
   check()
   await c.standby(dc, false)
   await dc.shell('crm_attribute --name stonith-enabled --update true; crm_resource --wait')
