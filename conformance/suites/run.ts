@@ -160,7 +160,11 @@ async function resultsOf(names: readonly string[], options: SuiteOptions): Promi
 
 async function inTurn(names: readonly string[], options: SuiteOptions): Promise<readonly SuiteResult[]> {
   const results: SuiteResult[] = []
-  for (const name of names) results.push(await (suites[name] as (typeof suites)[string])(options))
+  for (const name of names) {
+    const started = performance.now()
+    results.push(await (suites[name] as (typeof suites)[string])(options))
+    if (process.env.MUSTER_TIMED) console.error(`took ${Math.round((performance.now() - started) / 1000)} s: ${name}`)
+  }
   return results
 }
 

@@ -23,9 +23,19 @@ import {
 import { windowInNewView } from './window.ts'
 
 /** How often each is played, and the token timeouts in milliseconds: `MUSTER_ROUNDS=5 MUSTER_TOKENS=300,500,1000`; `MUSTER_FINDINGS`: which. */
-const chosen = new RegExp(process.env.MUSTER_FINDINGS ?? '')
+const chosen = process.env.MUSTER_FINDINGS ?? (process.env.MUSTER_NIGHTLY ? '' : undefined)
 const rounds = Number(process.env.MUSTER_ROUNDS ?? 1)
 const tokens = (process.env.MUSTER_TOKENS ?? '300').split(',').map(Number)
+
+/** What runs on every change, by the start of its name: one finding of each kind. They depend on corosync, not on Muster's code. */
+const telling = [
+  'a message let go of',
+  'auto_tie_breaker, four nodes, two splits',
+  'last_man_standing, four nodes, two splits',
+  'expected_votes_tracking',
+  'wait_for_all and allow_downscale, six nodes',
+  'a quorum device with one vote',
+]
 
 const listed = ['auto_tie_breaker: 1', 'auto_tie_breaker_node: 1 3']
 const standing = ['last_man_standing: 1', 'last_man_standing_window: 300']
@@ -228,7 +238,7 @@ export async function findings(): Promise<SuiteResult> {
   if (missing !== undefined) return skipped('findings', missing)
   const failures: { name: string; lines: string[] }[] = []
   const told: string[] = []
-  const wanted = all.filter(one => chosen.test(one.name))
+  const wanted = all.filter(({ name }) => new RegExp(chosen ?? `^(${telling.join('|')})`).test(name))
   for (const { name, always, play } of wanted)
     for (const token of tokens) {
       const results: Played[] = []

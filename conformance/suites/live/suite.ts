@@ -7,7 +7,7 @@ import { apart, nodeDies, ordered } from './groups.ts'
 import { viewGroup, viewsEvict, viewsOutlive } from './views.ts'
 
 /** Random rounds of faults on each ring; the seed repeats them. */
-export const rounds = Number(process.env.MUSTER_ROUNDS ?? 10)
+export const rounds = Number(process.env.MUSTER_ROUNDS ?? (process.env.MUSTER_NIGHTLY ? 10 : 2))
 const seed = Number(process.env.MUSTER_SEED ?? 1)
 
 /** A ring, and what is played on it until something differs. */
@@ -136,9 +136,13 @@ export const scenes: readonly Scene[] = [
 
 /** Muster nodes in rings with real corosync: after each fault all of them show the same members, ring, votes and quorum. */
 export function live(): Promise<SuiteResult> {
+  const { MUSTER_NIGHTLY, MUSTER_ROUNDS, MUSTER_SCENES, MUSTER_RINGS } = process.env
+  const whole = MUSTER_NIGHTLY || MUSTER_ROUNDS || MUSTER_SCENES || MUSTER_RINGS
+  // On every change each scene is played on one ring. Neighbours are alike, so both rings meet nearly every kind of fault.
+  const share = (ring: number) => scenes.filter((_, i) => whole || i % 2 === ring)
   return playPlans('live', [
-    { real: [1, 2, 3], muster: [4, 5], options: {}, scenes, rounds },
-    { real: [3], muster: [1, 2, 4, 5], options: {}, scenes, rounds },
+    { real: [1, 2, 3], muster: [4, 5], options: {}, scenes: share(1), rounds },
+    { real: [3], muster: [1, 2, 4, 5], options: {}, scenes: share(0), rounds },
   ])
 }
 

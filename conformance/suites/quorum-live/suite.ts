@@ -8,7 +8,7 @@ import { sayDrawn, sayJudged } from './say.ts'
 import { knet, type Reducers, stage } from './stage.ts'
 
 /** Scenarios are numbered by their seeds, from `seed` on. Every third has Muster nodes in its ring. */
-const rounds = Number(process.env.MUSTER_ROUNDS ?? 15)
+const rounds = Number(process.env.MUSTER_ROUNDS ?? (process.env.MUSTER_NIGHTLY ? 15 : 6))
 const seed = Number(process.env.MUSTER_SEED ?? 1)
 /** So many rings at once. */
 const rings = 2
