@@ -242,7 +242,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster-nodes',
-  hash: '52ae1451a48226366096e91675d4691953e0913a12f1b6e654133f528106e585',
+  hash: '7832ea665d50d5262aa79b1e6ee97fdccd2674e2c4d20124a979fcf92f2e015f',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -36,17 +36,17 @@ const Told$ = maker<Told>('kind', 'word', 'from')
  */
 export const parents: string = 'muster-satellites'
 
-/** A word as the body of a message, and back; nothing, where the bytes are none. (spec/satellite-nodes.mu:15) */
+/** A word as the body of a message, and back; nothing, where the bytes are none. (spec/satellite-nodes.mu:16) */
 export function written(word: Word): string {
   return external('satellite-nodes.written', word)
 }
 
-/** spec/satellite-nodes.mu:16 */
+/** spec/satellite-nodes.mu:17 */
 export function read(body2: string): List<Word> {
   return external('satellite-nodes.read', body2)
 }
 
-/** spec/satellite-nodes.mu:17 */
+/** spec/satellite-nodes.mu:18 */
 export function sizeOf(body2: string): number {
   return external('satellite-nodes.sizeOf', body2)
 }
@@ -89,7 +89,7 @@ function react(name: string): Reaction<ParentWordsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite-nodes.mu:24 */
+/** spec/satellite-nodes.mu:25 */
 function onTell(x: ParentWordsWork, { word }: Tell): void {
   const body2 = written(word)
   x.emit(Multicast$({
@@ -98,7 +98,7 @@ function onTell(x: ParentWordsWork, { word }: Tell): void {
   }))
 }
 
-/** spec/satellite-nodes.mu:28 */
+/** spec/satellite-nodes.mu:29 */
 function onDeliver(x: ParentWordsWork, { payload, from: peer }: Deliver): void {
   matched: {
     if (payload.kind === 'GroupMcast') {
@@ -124,7 +124,7 @@ const settings: Settings<ParentWordsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'where', file, line: 30, column: 43, text: 'group == parents' },
+  /* 0 */ { kind: 'where', file, line: 31, column: 43, text: 'group == parents' },
 ]
 
 const rules: Rules<ParentWordsConfig, ParentWordsState> = {
@@ -136,7 +136,7 @@ const rules: Rules<ParentWordsConfig, ParentWordsState> = {
 
 /**
  * What parents say to each other rides on the ring as what process groups say does.
- * (spec/satellite-nodes.mu:23)
+ * (spec/satellite-nodes.mu:24)
  */
 export const ParentWords: Machine<ParentWordsConfig, ParentWordsState, {
   hears: Tell | Deliver,
@@ -146,7 +146,7 @@ export const ParentWords: Machine<ParentWordsConfig, ParentWordsState, {
   kind: 'machine',
   name: 'ParentWords',
   module: 'satellite-nodes',
-  hash: 'b074dda47b2bdbbf97b76fb561815c99f55042d685558db9f3d03ec8b5cf0b84',
+  hash: '122d357d039fddce6e5a5e21ac78dc362cf520e6344cbb5cb36a4863b11cc57c',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -172,7 +172,7 @@ export type Missed = Rec & { readonly kind: 'Missed'; readonly place: Place }
 
 /**
  * Whose a satellite is: with this parent, which has claimed it or has it, under the bond that the claim's place names.
- * (spec/satellite.mu:203)
+ * (spec/satellite.mu:209)
  */
 export type Whose =
   | Rec & { readonly kind: 'Nobodys' }
@@ -182,7 +182,7 @@ export type Whose =
 /**
  * What all parents know of a satellite: whose it is, who tried to reach it in vain since it had a parent, in which life it is,
  * how much of what it said in this life was told, and which processes it has. `gone`: those were told as gone, as nobody
- * reached it. (spec/satellite.mu:208)
+ * reached it. (spec/satellite.mu:214)
  */
 export type Known = Rec & {
   readonly whose: Whose
@@ -195,7 +195,7 @@ export type Known = Rec & {
 
 /**
  * What a parent brings to a new ring: whether it has quorum, what it knows and since which place, the latest news, and which satellites it has.
- * (spec/satellite.mu:211)
+ * (spec/satellite.mu:217)
  */
 export type Report = Rec & {
   readonly quorate: boolean
@@ -207,7 +207,7 @@ export type Report = Rec & {
 
 /**
  * What parents say to each other, in the ring's order: on a new ring what each brings; that its quorum changed; whom it claims; that a satellite is its own, and no longer; that those whom nobody
- * reached are to be tried again; and what a satellite says. (spec/satellite.mu:215)
+ * reached are to be tried again; and what a satellite says. (spec/satellite.mu:221)
  */
 export type Word =
   | Rec & { readonly kind: 'Standing'; readonly ring: Ring; readonly report: Report }
@@ -224,21 +224,21 @@ export type Word =
   | Rec & { readonly kind: 'Again' }
   | Rec & { readonly kind: 'Says'; readonly satellite: NodeId; readonly life: number; readonly saying: Saying }
 
-/** Down: say this to all nodes of the ring, ourselves included. Up: one said it. (spec/satellite.mu:225) */
+/** Down: say this to all nodes of the ring, ourselves included. Up: one said it. (spec/satellite.mu:231) */
 export type Tell = Rec & { readonly kind: 'Tell'; readonly word: Word }
 
-/** spec/satellite.mu:226 */
+/** spec/satellite.mu:232 */
 export type Told = Rec & { readonly kind: 'Told'; readonly word: Word; readonly from: NodeId }
 
-/** To whoever watches: which node has a satellite now, and that it has none. (spec/satellite.mu:229) */
+/** To whoever watches: which node has a satellite now, and that it has none. (spec/satellite.mu:235) */
 export type Adopted = Rec & { readonly kind: 'Adopted'; readonly satellite: NodeId; readonly parent: NodeId }
 
-/** spec/satellite.mu:230 */
+/** spec/satellite.mu:236 */
 export type Orphaned = Rec & { readonly kind: 'Orphaned'; readonly satellite: NodeId }
 
 /**
  * What satellites are told, with its place: that a node said something, or that a ring was installed.
- * (spec/satellite.mu:233)
+ * (spec/satellite.mu:239)
  */
 export type News =
   | Rec & {
@@ -255,12 +255,12 @@ export type News =
     readonly processes: SortedMap<NodeId, SortedSet<GroupPid>>
   }
 
-/** spec/satellite.mu:236 */
+/** spec/satellite.mu:242 */
 export type Entry = Rec & { readonly place: Place; readonly news: News }
 
 /**
  * A connection to a satellite that we claimed: what it said of itself, and whether it has all up to now.
- * (spec/satellite.mu:239)
+ * (spec/satellite.mu:245)
  */
 export type Session = Rec & {
   readonly bond: Place
@@ -529,6 +529,7 @@ export const SessionShape: RecordShape = {
   ],
 }
 
+const GroupFragment$ = maker<Payload>('kind', 'group', 'pid', 'place', 'body', 'size')
 const Nobodys$ = maker<Whose>('kind')
 const Known$ = maker<Known>('whose', 'tried', 'life', 'told', 'own', 'gone')
 const GroupPid$ = maker<GroupPid>('group', 'pid')
@@ -584,7 +585,19 @@ export function earlier(one: Place, other: Place): boolean {
     : one.ring.rep !== other.ring.rep ? one.ring.rep < other.ring.rep : one.index < other.index
 }
 
-/** spec/satellite.mu:241 */
+/**
+ * A fragment travels in the form in which the ring delivers one, which parents and satellites of all releases read.
+ * (spec/satellite.mu:73)
+ */
+export function asDelivered(payload: Payload): Payload {
+  if (payload.kind === 'GroupFragmentOf') {
+    const { group, pid, place, body: body2, size: bytes } = payload
+    return GroupFragment$({ kind: 'GroupFragment', group, pid, place, body: body2, size: bytes })
+  }
+  return payload
+}
+
+/** spec/satellite.mu:247 */
 export function unknown_(): Known {
   return Known$({
     whose: Nobodys$({ kind: 'Nobodys' }),
@@ -598,7 +611,7 @@ export function unknown_(): Known {
 
 /**
  * What satellites hear of: process groups, and notes in models. Nothing else may come from them either.
- * (spec/satellite.mu:244)
+ * (spec/satellite.mu:250)
  */
 export function carried(payload: Payload): boolean {
   if (payload.kind === 'ProcJoin') return true
@@ -609,7 +622,7 @@ export function carried(payload: Payload): boolean {
   return false
 }
 
-/** The group that a message is for; what changes processes is for all. (spec/satellite.mu:254) */
+/** The group that a message is for; what changes processes is for all. (spec/satellite.mu:260) */
 export function groupOf(payload: Payload): string | null {
   if (payload.kind === 'GroupMcast') {
     const { group } = payload
@@ -622,7 +635,7 @@ export function groupOf(payload: Payload): string | null {
   return null
 }
 
-/** spec/satellite.mu:260 */
+/** spec/satellite.mu:266 */
 export function changed(own: SortedSet<GroupPid>, payload: Payload): SortedSet<GroupPid> {
   if (payload.kind === 'ProcJoin') {
     const { group, pid } = payload
@@ -635,7 +648,7 @@ export function changed(own: SortedSet<GroupPid>, payload: Payload): SortedSet<G
   return own
 }
 
-/** In bytes; what has no body weighs next to nothing. (spec/satellite.mu:267) */
+/** In bytes; what has no body weighs next to nothing. (spec/satellite.mu:273) */
 export function weightOf(news: News): number {
   if (news.kind === 'Said' && news.payload.kind === 'GroupMcast') {
     const bytes = news.payload.size
@@ -737,13 +750,13 @@ function reactOfSatellite(name: string, phase: SatellitePhase): Reaction<Satelli
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite.mu:92 */
+/** spec/satellite.mu:98 */
 function onStart(x: SatelliteWork): void {
   const { state } = x
-  state.life = x.wrote(5, int(state.life + 1, '92:22'))
+  state.life = x.wrote(5, int(state.life + 1, '98:22'))
 }
 
-/** spec/satellite.mu:94 */
+/** spec/satellite.mu:100 */
 function onHello(x: SatelliteWork, { bond: theirs }: Hello, peer: NodeId): void {
   const { state } = x
   if (x.asked(6, earlier(state.bond, theirs))) {
@@ -763,14 +776,14 @@ function onHello(x: SatelliteWork, { bond: theirs }: Hello, peer: NodeId): void 
   }
 }
 
-/** spec/satellite.mu:109 */
+/** spec/satellite.mu:115 */
 function onRelease(x: SatelliteWork, peer: NodeId): void {
   const { state } = x
   if (!x.asked(11, state.parent === peer)) return x.refuse(11) // an earlier parent
   leave(x)
 }
 
-/** spec/satellite.mu:114 */
+/** spec/satellite.mu:120 */
 function onLost(x: SatelliteWork, { peer }: Lost): void {
   const { state } = x
   if (!x.asked(12, state.parent === peer)) return x.refuse(12) // an earlier parent
@@ -779,17 +792,17 @@ function onLost(x: SatelliteWork, { peer }: Lost): void {
 
 /**
  * Kept until it has come back: whoever is the parent then says it, and what comes twice is dropped by all.
- * (spec/satellite.mu:134)
+ * (spec/satellite.mu:140)
  */
 function onMulticast(x: SatelliteWork, { payload }: Multicast): void {
   const { state } = x
-  state.count = x.wrote(13, int(state.count + 1, '135:14'))
-  const saying = Saying$({ number: state.count, payload })
+  state.count = x.wrote(13, int(state.count + 1, '141:14'))
+  const saying = Saying$({ number: state.count, payload: asDelivered(payload) })
   state.owed = x.wrote(14, append(state.owed, saying))
   say(x, saying)
 }
 
-/** spec/satellite.mu:150 */
+/** spec/satellite.mu:156 */
 function onDown(x: SatelliteWork, { place, payload, from: from2, number: number2 }: Down, peer: NodeId): void {
   const { self, state } = x
   if (!x.asked(15, state.parent === peer)) return x.refuse(15) // an earlier parent
@@ -801,7 +814,7 @@ function onDown(x: SatelliteWork, { place, payload, from: from2, number: number2
   x.emit(Deliver$({ kind: 'Deliver', payload, from: from2 }))
 }
 
-/** spec/satellite.mu:168 */
+/** spec/satellite.mu:174 */
 function onMark(x: SatelliteWork, { place }: Mark, peer: NodeId): void {
   const { state } = x
   if (!x.asked(18, state.parent === peer)) return x.refuse(18) // an earlier parent
@@ -810,7 +823,7 @@ function onMark(x: SatelliteWork, { place }: Mark, peer: NodeId): void {
 
 /**
  * Groups are synchronised here in one step, with what the nodes of the ring found out in theirs.
- * (spec/satellite.mu:175)
+ * (spec/satellite.mu:181)
  */
 function onRoster(x: SatelliteWork, { place, ring, members: all, processes, told, gap }: Roster, peer: NodeId): void {
   const { self, state } = x
@@ -843,7 +856,7 @@ function onRoster(x: SatelliteWork, { place, ring, members: all, processes, told
   }
 }
 
-/** spec/satellite.mu:120 */
+/** spec/satellite.mu:126 */
 function leave(x: SatelliteWork): void {
   const { state } = x
   state.parent = x.wrote(0, null)
@@ -852,7 +865,7 @@ function leave(x: SatelliteWork): void {
   forward(x, false)
 }
 
-/** spec/satellite.mu:127 */
+/** spec/satellite.mu:133 */
 function forward(x: SatelliteWork, quorate: boolean): void {
   const { state } = x
   x.emit(QuorumForwarded$({
@@ -861,7 +874,7 @@ function forward(x: SatelliteWork, quorate: boolean): void {
   }))
 }
 
-/** spec/satellite.mu:141 */
+/** spec/satellite.mu:147 */
 function say(x: SatelliteWork, saying: Saying): void {
   const { state } = x
   const p = state.parent
@@ -872,7 +885,7 @@ function say(x: SatelliteWork, saying: Saying): void {
   }
 }
 
-/** spec/satellite.mu:159 */
+/** spec/satellite.mu:165 */
 function settle(x: SatelliteWork, payload: Payload, number2: number): void {
   const { state } = x
   state.owed = x.wrote(2, new List<Saying>(state.owed.items.filter(s => s.number !== number2)))
@@ -894,33 +907,33 @@ const settingsOfSatellite: Settings<SatelliteConfig> = {
 }
 
 const sitesOfSatellite: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 121, column: 5, text: 'parent := None', field: 'parent' },
-  /* 1 */ { kind: 'assign', file, line: 122, column: 5, text: 'become Alone', field: 'phase' },
-  /* 2 */ { kind: 'assign', file, line: 160, column: 5, text: 'owed := [s for s in owed where s.number != number]', field: 'owed' },
-  /* 3 */ { kind: 'assign', file, line: 162, column: 31, text: 'own := own + { GroupPid(group: group, pid: pid) }', field: 'own' },
-  /* 4 */ { kind: 'assign', file, line: 163, column: 35, text: 'own := own - { GroupPid(group: group, pid: pid) }', field: 'own' },
-  /* 5 */ { kind: 'assign', file, line: 92, column: 14, text: 'life := life + 1', field: 'life' },
-  /* 6 */ { kind: 'if', file, line: 95, column: 8, text: 'earlier(bond, theirs)' },
-  /* 7 */ { kind: 'assign', file, line: 96, column: 7, text: 'bond := theirs', field: 'bond' },
-  /* 8 */ { kind: 'if', file, line: 98, column: 10, text: 'parent == None and theirs.ring == latest' },
-  /* 9 */ { kind: 'assign', file, line: 99, column: 7, text: 'parent := Some(peer)', field: 'parent' },
-  /* 10 */ { kind: 'assign', file, line: 100, column: 7, text: 'become Bound', field: 'phase' },
-  /* 11 */ { kind: 'when', file, line: 110, column: 10, text: 'parent == Some(peer)', reason: 'an earlier parent' },
-  /* 12 */ { kind: 'when', file, line: 115, column: 10, text: 'parent == Some(peer)', reason: 'an earlier parent' },
-  /* 13 */ { kind: 'assign', file, line: 135, column: 5, text: 'count := count + 1', field: 'count' },
-  /* 14 */ { kind: 'assign', file, line: 137, column: 5, text: 'owed := append(owed, saying)', field: 'owed' },
-  /* 15 */ { kind: 'when', file, line: 151, column: 10, text: 'parent == Some(peer)', reason: 'an earlier parent' },
-  /* 16 */ { kind: 'assign', file, line: 152, column: 5, text: 'last := Some(place)', field: 'last' },
-  /* 17 */ { kind: 'if', file, line: 154, column: 8, text: 'from == self' },
-  /* 18 */ { kind: 'when', file, line: 169, column: 10, text: 'parent == Some(peer)', reason: 'an earlier parent' },
-  /* 19 */ { kind: 'assign', file, line: 170, column: 5, text: 'last := Some(place)', field: 'last' },
-  /* 20 */ { kind: 'when', file, line: 176, column: 10, text: 'parent == Some(peer)', reason: 'an earlier parent' },
-  /* 21 */ { kind: 'assign', file, line: 177, column: 5, text: 'last := Some(place)', field: 'last' },
-  /* 22 */ { kind: 'if', file, line: 178, column: 8, text: 'gap' },
-  /* 23 */ { kind: 'if', file, line: 181, column: 10, text: 'saying.number <= told' },
-  /* 24 */ { kind: 'if', file, line: 184, column: 12, text: 'gap' },
-  /* 25 */ { kind: 'assign', file, line: 188, column: 5, text: 'latest := ring', field: 'latest' },
-  /* 26 */ { kind: 'assign', file, line: 189, column: 5, text: 'members := all', field: 'members' },
+  /* 0 */ { kind: 'assign', file, line: 127, column: 5, text: 'parent := None', field: 'parent' },
+  /* 1 */ { kind: 'assign', file, line: 128, column: 5, text: 'become Alone', field: 'phase' },
+  /* 2 */ { kind: 'assign', file, line: 166, column: 5, text: 'owed := [s for s in owed where s.number != number]', field: 'owed' },
+  /* 3 */ { kind: 'assign', file, line: 168, column: 31, text: 'own := own + { GroupPid(group: group, pid: pid) }', field: 'own' },
+  /* 4 */ { kind: 'assign', file, line: 169, column: 35, text: 'own := own - { GroupPid(group: group, pid: pid) }', field: 'own' },
+  /* 5 */ { kind: 'assign', file, line: 98, column: 14, text: 'life := life + 1', field: 'life' },
+  /* 6 */ { kind: 'if', file, line: 101, column: 8, text: 'earlier(bond, theirs)' },
+  /* 7 */ { kind: 'assign', file, line: 102, column: 7, text: 'bond := theirs', field: 'bond' },
+  /* 8 */ { kind: 'if', file, line: 104, column: 10, text: 'parent == None and theirs.ring == latest' },
+  /* 9 */ { kind: 'assign', file, line: 105, column: 7, text: 'parent := Some(peer)', field: 'parent' },
+  /* 10 */ { kind: 'assign', file, line: 106, column: 7, text: 'become Bound', field: 'phase' },
+  /* 11 */ { kind: 'when', file, line: 116, column: 10, text: 'parent == Some(peer)', reason: 'an earlier parent' },
+  /* 12 */ { kind: 'when', file, line: 121, column: 10, text: 'parent == Some(peer)', reason: 'an earlier parent' },
+  /* 13 */ { kind: 'assign', file, line: 141, column: 5, text: 'count := count + 1', field: 'count' },
+  /* 14 */ { kind: 'assign', file, line: 143, column: 5, text: 'owed := append(owed, saying)', field: 'owed' },
+  /* 15 */ { kind: 'when', file, line: 157, column: 10, text: 'parent == Some(peer)', reason: 'an earlier parent' },
+  /* 16 */ { kind: 'assign', file, line: 158, column: 5, text: 'last := Some(place)', field: 'last' },
+  /* 17 */ { kind: 'if', file, line: 160, column: 8, text: 'from == self' },
+  /* 18 */ { kind: 'when', file, line: 175, column: 10, text: 'parent == Some(peer)', reason: 'an earlier parent' },
+  /* 19 */ { kind: 'assign', file, line: 176, column: 5, text: 'last := Some(place)', field: 'last' },
+  /* 20 */ { kind: 'when', file, line: 182, column: 10, text: 'parent == Some(peer)', reason: 'an earlier parent' },
+  /* 21 */ { kind: 'assign', file, line: 183, column: 5, text: 'last := Some(place)', field: 'last' },
+  /* 22 */ { kind: 'if', file, line: 184, column: 8, text: 'gap' },
+  /* 23 */ { kind: 'if', file, line: 187, column: 10, text: 'saying.number <= told' },
+  /* 24 */ { kind: 'if', file, line: 190, column: 12, text: 'gap' },
+  /* 25 */ { kind: 'assign', file, line: 194, column: 5, text: 'latest := ring', field: 'latest' },
+  /* 26 */ { kind: 'assign', file, line: 195, column: 5, text: 'members := all', field: 'members' },
 ]
 
 const rulesOfSatellite: Rules<SatelliteConfig, SatelliteState> = {
@@ -940,7 +953,7 @@ const rulesOfSatellite: Rules<SatelliteConfig, SatelliteState> = {
   draft: (before, write) => produce<SatelliteState, Open<SatelliteState>>(before, write),
 }
 
-/** spec/satellite.mu:72 */
+/** spec/satellite.mu:78 */
 export const Satellite: Machine<SatelliteConfig, SatelliteState, {
   hears: Lost | Multicast,
   emits: Detached
@@ -958,7 +971,7 @@ export const Satellite: Machine<SatelliteConfig, SatelliteState, {
   kind: 'machine',
   name: 'Satellite',
   module: 'satellite',
-  hash: '1e7dd5c8961e6fe1c78d224bbabbd07ef7506a1228cde553f36f6ae77cda51da',
+  hash: '1064c65ef95a61ef19790b84178f2e22c1e45da7f25451223feba89222116c80',
   config: settingsOfSatellite.fields,
   phases: ['Alone', 'Bound'],
   state: rulesOfSatellite.state,
@@ -1112,13 +1125,13 @@ function reactOfParent(name: string, phase: ParentPhase): Reaction<ParentWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite.mu:318 */
+/** spec/satellite.mu:324 */
 function onTransitional(x: ParentWork, { members: along }: Transitional): void {
   const { state } = x
   state.part = x.wrote(47, first(along))
 }
 
-/** spec/satellite.mu:319 */
+/** spec/satellite.mu:325 */
 function onRegular(x: ParentWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   x.become(48, 'Waiting')
@@ -1133,7 +1146,7 @@ function onRegular(x: ParentWork, { ring: installed, members: all }: Regular): v
   x.cancel(grace)
 }
 
-/** Behind the synchronisation of services, so that all know of their quorum. (spec/satellite.mu:333) */
+/** Behind the synchronisation of services, so that all know of their quorum. (spec/satellite.mu:339) */
 function onSyncDone(x: ParentWork, { ring: done2 }: SyncDone): void {
   const { state } = x
   if (!x.asked(56, same(done2, state.ring))) return x.refuse(56) // of an earlier ring
@@ -1147,7 +1160,7 @@ function onSyncDone(x: ParentWork, { ring: done2 }: SyncDone): void {
   x.emit(Tell$({ kind: 'Tell', word: Standing$({ kind: 'Standing', ring: state.ring, report }) }))
 }
 
-/** spec/satellite.mu:338 */
+/** spec/satellite.mu:344 */
 function onQuorumChanged(x: ParentWork, { quorate: now }: QuorumChanged): void {
   const { self, state } = x
   if (!x.asked(57, now !== state.quorate)) return x.refuse(57) // it is as it was
@@ -1157,7 +1170,7 @@ function onQuorumChanged(x: ParentWork, { quorate: now }: QuorumChanged): void {
   }
 }
 
-/** spec/satellite.mu:403 */
+/** spec/satellite.mu:409 */
 function onGrace(x: ParentWork): void {
   const { state } = x
   for (const s of keysOf(state.known).items) {
@@ -1167,10 +1180,10 @@ function onGrace(x: ParentWork): void {
   forget(x)
 }
 
-/** spec/satellite.mu:428 */
+/** spec/satellite.mu:434 */
 function onToldInWaiting(x: ParentWork, { word, from: from2 }: Told): void {
   const { state } = x
-  state.index = x.wrote(61, int(state.index + 1, '429:14'))
+  state.index = x.wrote(61, int(state.index + 1, '435:14'))
   if (word.kind === 'Standing') {
     const { ring: theirs, report } = word
     if (!x.asked(62, same(theirs, state.ring))) return x.refuse(62) // of an earlier ring
@@ -1191,10 +1204,10 @@ function onToldInWaiting(x: ParentWork, { word, from: from2 }: Told): void {
   }
 }
 
-/** spec/satellite.mu:442 */
+/** spec/satellite.mu:448 */
 function onToldInIdle(x: ParentWork, { word, from: from2 }: Told): void {
   const { state } = x
-  state.index = x.wrote(66, int(state.index + 1, '443:14'))
+  state.index = x.wrote(66, int(state.index + 1, '449:14'))
   if (word.kind === 'Quorate') {
     const { quorate: now } = word
     hearQuorum(x, from2, now)
@@ -1206,10 +1219,10 @@ function onToldInIdle(x: ParentWork, { word, from: from2 }: Told): void {
   }
 }
 
-/** spec/satellite.mu:457 */
+/** spec/satellite.mu:463 */
 function onToldInActing(x: ParentWork, { word, from: from2 }: Told): void {
   const { self, state } = x
-  state.index = x.wrote(68, int(state.index + 1, '458:14'))
+  state.index = x.wrote(68, int(state.index + 1, '464:14'))
   state.at = x.wrote(69, here(x))
   if (word.kind === 'Claim') {
     const { satellites } = word
@@ -1221,9 +1234,9 @@ function onToldInActing(x: ParentWork, { word, from: from2 }: Told): void {
     // it is another's by now
     if (!x.asked(
       70,
-      same(valueAt(state.known, s2, '463:14').whose, Claimed$({ kind: 'Claimed', parent: from2, bond })),
+      same(valueAt(state.known, s2, '469:14').whose, Claimed$({ kind: 'Claimed', parent: from2, bond })),
     )) return x.refuse(70)
-    const missed = valueAt(state.known, s2, '465:22').gone && size(own) !== 0
+    const missed = valueAt(state.known, s2, '471:22').gone && size(own) !== 0
     bound(x, s2, Held$({ kind: 'Held', parent: from2, bond }), life, own)
     x.emit(Adopted$({ kind: 'Adopted', satellite: s2, parent: from2 }))
     if (x.asked(71, from2 === self && has(keysOf(state.sessions), s2))) {
@@ -1241,7 +1254,7 @@ function onToldInActing(x: ParentWork, { word, from: from2 }: Told): void {
             Held$({ kind: 'Held', parent: from2, bond: bond2 }),
           ],
         ),
-        valueAt(state.known, s3, '471:14').whose,
+        valueAt(state.known, s3, '477:14').whose,
       ),
     )) return x.refuse(72)
     unbound(x, s3, from2)
@@ -1259,10 +1272,10 @@ function onToldInActing(x: ParentWork, { word, from: from2 }: Told): void {
     // it was told already
     if (!x.asked(
       74,
-      valueAt(state.known, s6, '482:14').life === life2 &&
-        saying.number === int(valueAt(state.known, s6, '482:57').told + 1, '482:57'),
+      valueAt(state.known, s6, '488:14').life === life2 &&
+        saying.number === int(valueAt(state.known, s6, '488:57').told + 1, '488:57'),
     )) return x.refuse(74)
-    state.known = x.wrote(75, put(state.known, s6, alter(valueAt(state.known, s6, '483:9'), { told: saying.number })))
+    state.known = x.wrote(75, put(state.known, s6, alter(valueAt(state.known, s6, '489:9'), { told: saying.number })))
     tell(x, s6, saying.payload, saying.number)
   } else if (word.kind === 'Quorate') {
     const { quorate: now } = word
@@ -1275,50 +1288,50 @@ function onToldInActing(x: ParentWork, { word, from: from2 }: Told): void {
   }
 }
 
-/** spec/satellite.mu:535 */
+/** spec/satellite.mu:541 */
 function onAgain(x: ParentWork): void {
   const { self, state } = x
-  if (!x.asked(77, self === min(state.members, '536:18'))) return x.refuse(77) // the first member says it
+  if (!x.asked(77, self === min(state.members, '542:18'))) return x.refuse(77) // the first member says it
   x.emit(Tell$({ kind: 'Tell', word: Again$({ kind: 'Again' }) }))
 }
 
-/** spec/satellite.mu:573 */
+/** spec/satellite.mu:579 */
 function onDeliverInWaiting(x: ParentWork, { payload, from: from2 }: Deliver): void {
   const { state } = x
   if (!x.asked(78, has(state.members, from2))) return x.refuse(78) // a satellite's: it was told in its place
   hearNode(x, payload, from2)
   if (!x.asked(79, carried(payload))) return x.refuse(79) // satellites do not hear of it
-  state.index = x.wrote(80, int(state.index + 1, '577:14'))
+  state.index = x.wrote(80, int(state.index + 1, '583:14'))
   record(x, payload, from2, 0, emptySet<NodeId>())
 }
 
-/** spec/satellite.mu:580 */
+/** spec/satellite.mu:586 */
 function onDeliverInActing(x: ParentWork, { payload, from: from2 }: Deliver): void {
   const { config, state } = x
   if (!x.asked(81, has(state.members, from2))) return x.refuse(81) // a satellite's: it was told in its place
   hearNode(x, payload, from2)
   if (!x.asked(82, carried(payload))) return x.refuse(82) // satellites do not hear of it
-  state.index = x.wrote(83, int(state.index + 1, '584:14'))
+  state.index = x.wrote(83, int(state.index + 1, '590:14'))
   state.at = x.wrote(84, here(x))
   record(x, payload, from2, 0, open(x))
-  if (x.asked(85, mod(state.index, config.mark, '587:8') === 0)) {
+  if (x.asked(85, mod(state.index, config.mark, '593:8') === 0)) {
     x.send(Mark$({ kind: 'Mark', place: state.at }), open(x))
   }
 }
 
-/** spec/satellite.mu:589 */
+/** spec/satellite.mu:595 */
 function onDeliverInIdle(x: ParentWork, { payload, from: from2 }: Deliver): void {
   const { state } = x
   if (!x.asked(86, has(state.members, from2))) return x.refuse(86) // a satellite's: it was told in its place
   hearNode(x, payload, from2)
   if (!x.asked(87, carried(payload))) return x.refuse(87) // satellites do not hear of it
-  state.index = x.wrote(88, int(state.index + 1, '593:14'))
+  state.index = x.wrote(88, int(state.index + 1, '599:14'))
   forget(x)
 }
 
 /**
  * In their synchronisation process groups forget whom no node lists: satellites are listed here.
- * (spec/satellite.mu:606)
+ * (spec/satellite.mu:612)
  */
 function onTurn(x: ParentWork, { service }: Turn): void {
   const { state } = x
@@ -1330,14 +1343,14 @@ function onTurn(x: ParentWork, { service }: Turn): void {
   }
 }
 
-/** spec/satellite.mu:612 */
+/** spec/satellite.mu:618 */
 function onActivate(x: ParentWork, { service }: Activate): void {
   const { state } = x
   if (!x.asked(91, service === 2)) return x.refuse(91) // another service had its turn
   state.processes = x.wrote(92, state.listed)
 }
 
-/** spec/satellite.mu:659 */
+/** spec/satellite.mu:665 */
 function onWelcome(x: ParentWork, { bond, life, last: last2, own }: Welcome, peer: NodeId): void {
   const { state } = x
   const session = get(state.sessions, peer)
@@ -1356,7 +1369,7 @@ function onWelcome(x: ParentWork, { bond, life, last: last2, own }: Welcome, pee
   }
 }
 
-/** spec/satellite.mu:668 */
+/** spec/satellite.mu:674 */
 function onUp(x: ParentWork, { saying }: Up, peer: NodeId): void {
   const { state } = x
   const session = get(state.sessions, peer)
@@ -1374,24 +1387,24 @@ function onUp(x: ParentWork, { saying }: Up, peer: NodeId): void {
   }
 }
 
-/** spec/satellite.mu:676 */
+/** spec/satellite.mu:682 */
 function onTaken(x: ParentWork, { bond }: Taken, peer: NodeId): void {
   x.send(Release$({ kind: 'Release' }), peer)
   lose(x, peer)
 }
 
-/** spec/satellite.mu:680 */
+/** spec/satellite.mu:686 */
 function onLostOfParent(x: ParentWork, { peer }: Lost): void {
   lose(x, peer)
 }
 
 /**
  * All members have said what they bring. Who knows the latest place tells what goes on; of several the first, since they
- * may have parted there. (spec/satellite.mu:346)
+ * may have parted there. (spec/satellite.mu:352)
  */
 function settleOfParent(x: ParentWork): void {
   const { state } = x
-  let best: Report = valueAt(state.reports, min(state.members, '347:24'), '347:16')
+  let best: Report = valueAt(state.reports, min(state.members, '353:24'), '353:16')
   for (const report of state.reports.values) {
     if (x.asked(0, earlier(best.at, report.at) || same(best.at, report.at) && earlier(best.heard, report.heard))) {
       best = report
@@ -1410,7 +1423,7 @@ function settleOfParent(x: ParentWork): void {
   )
 }
 
-/** spec/satellite.mu:370 */
+/** spec/satellite.mu:376 */
 function begin(x: ParentWork): void {
   const { self, state } = x
   x.become(4, 'Acting')
@@ -1421,11 +1434,11 @@ function begin(x: ParentWork): void {
   for (const [s, session] of pairs(state.sessions)) {
     if (x.asked(
       6,
-      !same(valueAt(state.known, s, '378:10').whose, Held$({ kind: 'Held', parent: self, bond: session.bond })),
+      !same(valueAt(state.known, s, '384:10').whose, Held$({ kind: 'Held', parent: self, bond: session.bond })),
     )) {
       release(x, s)
     } else if (x.asked(7, whole)) {
-      for (const entry of concat(since, List.of<Entry>(itemAt(state.news, size(state.news) - 1, '381:31'))).items) {
+      for (const entry of concat(since, List.of<Entry>(itemAt(state.news, size(state.news) - 1, '387:31'))).items) {
         hand(x, entry, setOf<NodeId>([s]))
       }
     } else {
@@ -1453,7 +1466,7 @@ function begin(x: ParentWork): void {
 
 /**
  * Satellites go to where quorum is. Quorum may be back at once: only then are they gone to this partition, as lost nodes are.
- * (spec/satellite.mu:397)
+ * (spec/satellite.mu:403)
  */
 function end(x: ParentWork): void {
   const { state } = x
@@ -1465,24 +1478,24 @@ function end(x: ParentWork): void {
   x.arm(grace, 10000)
 }
 
-/** spec/satellite.mu:410 */
+/** spec/satellite.mu:416 */
 function release(x: ParentWork, satellite: NodeId): void {
   const { state } = x
   state.sessions = x.wrote(11, dropKeys(state.sessions, setOf<NodeId>([satellite])))
   x.send(Release$({ kind: 'Release' }), satellite)
 }
 
-/** Process groups on this node learn which processes a satellite has. (spec/satellite.mu:416) */
+/** Process groups on this node learn which processes a satellite has. (spec/satellite.mu:422) */
 function show(x: ParentWork, satellite: NodeId, now: SortedSet<GroupPid>): void {
   const { state } = x
-  for (const p of without(valueAt(state.known, satellite, '417:14').own, now).items) {
+  for (const p of without(valueAt(state.known, satellite, '423:14').own, now).items) {
     x.emit(Deliver$({
       kind: 'Deliver',
       payload: ProcLeave$({ kind: 'ProcLeave', group: p.group, pid: p.pid, reason: 'NodeDown' }),
       from: satellite,
     }))
   }
-  for (const p2 of without(now, valueAt(state.known, satellite, '421:20').own).items) {
+  for (const p2 of without(now, valueAt(state.known, satellite, '427:20').own).items) {
     x.emit(Deliver$({
       kind: 'Deliver',
       payload: ProcJoin$({ kind: 'ProcJoin', group: p2.group, pid: p2.pid }),
@@ -1491,27 +1504,27 @@ function show(x: ParentWork, satellite: NodeId, now: SortedSet<GroupPid>): void 
   }
 }
 
-/** spec/satellite.mu:452 */
+/** spec/satellite.mu:458 */
 function hearQuorum(x: ParentWork, from2: NodeId, now: boolean): void {
   const { state } = x
   if (!x.asked(12, has(keysOf(state.reports), from2))) return // of an earlier ring
   state.reports = x.wrote(
     13,
-    put(state.reports, from2, alter(valueAt(state.reports, from2, '454:5'), { quorate: now })),
+    put(state.reports, from2, alter(valueAt(state.reports, from2, '460:5'), { quorate: now })),
   )
 }
 
-/** spec/satellite.mu:494 */
+/** spec/satellite.mu:500 */
 function claimed(x: ParentWork, satellite: NodeId, from2: NodeId): void {
   const { self, state } = x
   // another claim came first
-  if (!x.asked(14, same(valueAt(state.known, satellite, '495:10').whose, Nobodys$({ kind: 'Nobodys' })))) return
+  if (!x.asked(14, same(valueAt(state.known, satellite, '501:10').whose, Nobodys$({ kind: 'Nobodys' })))) return
   state.known = x.wrote(
     15,
     put(
       state.known,
       satellite,
-      alter(valueAt(state.known, satellite, '496:5'), {
+      alter(valueAt(state.known, satellite, '502:5'), {
         whose: Claimed$({ kind: 'Claimed', parent: from2, bond: here(x) }),
       }),
     ),
@@ -1525,14 +1538,14 @@ function claimed(x: ParentWork, satellite: NodeId, from2: NodeId): void {
   }
 }
 
-/** spec/satellite.mu:503 */
+/** spec/satellite.mu:509 */
 function bound(x: ParentWork, satellite: NodeId, whose: Whose, life: number, own: SortedSet<GroupPid>): void {
   const { state } = x
-  const prior = valueAt(state.known, satellite, '504:17')
+  const prior = valueAt(state.known, satellite, '510:17')
   if (x.asked(18, life !== prior.life)) {
     dismiss(x, satellite)
-    state.known = x.wrote(19, put(state.known, satellite, alter(valueAt(state.known, satellite, '508:7'), { told: 0 })))
-    state.known = x.wrote(20, put(state.known, satellite, alter(valueAt(state.known, satellite, '509:7'), { life })))
+    state.known = x.wrote(19, put(state.known, satellite, alter(valueAt(state.known, satellite, '514:7'), { told: 0 })))
+    state.known = x.wrote(20, put(state.known, satellite, alter(valueAt(state.known, satellite, '515:7'), { life })))
   } else if (x.asked(21, prior.gone)) {
     for (const p of own.items) {
       tell(x, satellite, ProcJoin$({ kind: 'ProcJoin', group: p.group, pid: p.pid }), 0)
@@ -1543,15 +1556,15 @@ function bound(x: ParentWork, satellite: NodeId, whose: Whose, life: number, own
     put(
       state.known,
       satellite,
-      alter(valueAt(state.known, satellite, '513:25'), { whose, tried: emptySet<NodeId>(), gone: false }),
+      alter(valueAt(state.known, satellite, '519:25'), { whose, tried: emptySet<NodeId>(), gone: false }),
     ),
   )
 }
 
-/** spec/satellite.mu:516 */
+/** spec/satellite.mu:522 */
 function unbound(x: ParentWork, satellite: NodeId, from2: NodeId): void {
   const { state } = x
-  if (x.asked(23, valueAt(state.known, satellite, '517:8').whose.kind === 'Held')) {
+  if (x.asked(23, valueAt(state.known, satellite, '523:8').whose.kind === 'Held')) {
     x.emit(Orphaned$({ kind: 'Orphaned', satellite }))
   }
   state.known = x.wrote(
@@ -1559,7 +1572,7 @@ function unbound(x: ParentWork, satellite: NodeId, from2: NodeId): void {
     put(
       state.known,
       satellite,
-      alter(valueAt(state.known, satellite, '518:5'), { whose: Nobodys$({ kind: 'Nobodys' }) }),
+      alter(valueAt(state.known, satellite, '524:5'), { whose: Nobodys$({ kind: 'Nobodys' }) }),
     ),
   )
   state.known = x.wrote(
@@ -1567,16 +1580,16 @@ function unbound(x: ParentWork, satellite: NodeId, from2: NodeId): void {
     put(
       state.known,
       satellite,
-      alter(valueAt(state.known, satellite, '519:5'), {
-        tried: union(valueAt(state.known, satellite, '519:31').tried, setOf<NodeId>([from2])),
+      alter(valueAt(state.known, satellite, '525:5'), {
+        tried: union(valueAt(state.known, satellite, '525:31').tried, setOf<NodeId>([from2])),
       }),
     ),
   )
-  if (x.asked(26, subset(state.members, valueAt(state.known, satellite, '520:23').tried))) {
+  if (x.asked(26, subset(state.members, valueAt(state.known, satellite, '526:23').tried))) {
     dismiss(x, satellite)
     state.known = x.wrote(
       27,
-      put(state.known, satellite, alter(valueAt(state.known, satellite, '522:7'), { gone: true })),
+      put(state.known, satellite, alter(valueAt(state.known, satellite, '528:7'), { gone: true })),
     )
     x.arm(again, 5000)
   } else {
@@ -1584,17 +1597,17 @@ function unbound(x: ParentWork, satellite: NodeId, from2: NodeId): void {
   }
 }
 
-/** spec/satellite.mu:529 */
+/** spec/satellite.mu:535 */
 function dismiss(x: ParentWork, satellite: NodeId): void {
   const { state } = x
-  for (const p of valueAt(state.known, satellite, '530:14').own.items) {
+  for (const p of valueAt(state.known, satellite, '536:14').own.items) {
     tell(x, satellite, ProcLeave$({ kind: 'ProcLeave', group: p.group, pid: p.pid, reason: 'NodeDown' }), 0)
   }
 }
 
 /**
  * Every parent computes for all who takes whom: who is preferred, else who has the fewest, else the first. Each claims its own.
- * (spec/satellite.mu:542)
+ * (spec/satellite.mu:548)
  */
 function adopt(x: ParentWork, which: SortedSet<NodeId>): void {
   const { config, self, state } = x
@@ -1608,21 +1621,21 @@ function adopt(x: ParentWork, which: SortedSet<NodeId>): void {
   )
   let mine: SortedSet<NodeId> = emptySet<NodeId>()
   for (const s2 of which.items) {
-    const free = without(state.members, valueAt(state.known, s2, '546:28').tried)
+    const free = without(state.members, valueAt(state.known, s2, '552:28').tried)
     if (x.asked(
       28,
-      same(valueAt(state.known, s2, '547:10').whose, Nobodys$({ kind: 'Nobodys' })) && size(free) !== 0,
+      same(valueAt(state.known, s2, '553:10').whose, Nobodys$({ kind: 'Nobodys' })) && size(free) !== 0,
     )) {
-      const fewest = min(setOf<number>(pairs(load).filter(([p2, n]) => has(free, p2)).map(([p2, n]) => n)), '548:22')
+      const fewest = min(setOf<number>(pairs(load).filter(([p2, n]) => has(free, p2)).map(([p2, n]) => n)), '554:22')
       const preferred = first(
         new List<NodeId>((get(config.satellites, s2) ?? List.of<NodeId>()).items.filter(p3 => has(free, p3))),
       )
       const chosen = preferred ??
         min(
           setOf<NodeId>(pairs(load).filter(([p4, n2]) => has(free, p4) && n2 === fewest).map(([p4, n2]) => p4)),
-          '550:35',
+          '556:35',
         )
-      load = put(load, chosen, int(valueAt(load, chosen, '551:25') + 1, '551:25'))
+      load = put(load, chosen, int(valueAt(load, chosen, '557:25') + 1, '557:25'))
       if (x.asked(29, chosen === self)) {
         mine = union(mine, setOf<NodeId>([s2]))
       }
@@ -1633,7 +1646,7 @@ function adopt(x: ParentWork, which: SortedSet<NodeId>): void {
   }
 }
 
-/** What a satellite says is said in its name, here and to satellites. (spec/satellite.mu:567) */
+/** What a satellite says is said in its name, here and to satellites. (spec/satellite.mu:573) */
 function tell(x: ParentWork, satellite: NodeId, payload: Payload, number2: number): void {
   const { state } = x
   state.known = x.wrote(
@@ -1641,8 +1654,8 @@ function tell(x: ParentWork, satellite: NodeId, payload: Payload, number2: numbe
     put(
       state.known,
       satellite,
-      alter(valueAt(state.known, satellite, '568:5'), {
-        own: changed(valueAt(state.known, satellite, '568:37').own, payload),
+      alter(valueAt(state.known, satellite, '574:5'), {
+        own: changed(valueAt(state.known, satellite, '574:37').own, payload),
       }),
     ),
   )
@@ -1650,7 +1663,7 @@ function tell(x: ParentWork, satellite: NodeId, payload: Payload, number2: numbe
   x.emit(Deliver$({ kind: 'Deliver', payload, from: satellite }))
 }
 
-/** spec/satellite.mu:598 */
+/** spec/satellite.mu:604 */
 function hearNode(x: ParentWork, payload: Payload, from2: NodeId): void {
   const { state } = x
   if (payload.kind === 'JoinList') {
@@ -1664,39 +1677,39 @@ function hearNode(x: ParentWork, payload: Payload, from2: NodeId): void {
   }
 }
 
-/** Kept for those who are to hear it, and handed to those of them who are there now. (spec/satellite.mu:626) */
+/** Kept for those who are to hear it, and handed to those of them who are there now. (spec/satellite.mu:632) */
 function record(x: ParentWork, payload: Payload, from2: NodeId, number2: number, now: SortedSet<NodeId>): void {
   const { state } = x
   const all = audience(x, payload, from2)
   if (!x.asked(34, size(all) !== 0)) return // no satellite is to hear it
   keep(x, Said$({ kind: 'Said', payload, from: from2, number: number2, audience: all }))
-  hand(x, itemAt(state.news, size(state.news) - 1, '630:10'), now)
+  hand(x, itemAt(state.news, size(state.news) - 1, '636:10'), now)
 }
 
-/** spec/satellite.mu:632 */
+/** spec/satellite.mu:638 */
 function keep(x: ParentWork, what: News): void {
   const { config, state } = x
   state.news = x.wrote(35, append(state.news, Entry$({ place: here(x), news: what })))
-  state.weight = x.wrote(36, int(state.weight + weightOf(what), '634:15'))
+  state.weight = x.wrote(36, int(state.weight + weightOf(what), '640:15'))
   for (let turn = 0; x.asked(
     37,
     size(state.news) > 1 && (size(state.news) > config.history || state.weight > config.weight),
   ); turn++) {
-    round(turn, 100000, '635:5')
-    state.weight = x.wrote(38, int(state.weight - weightOf(itemAt(state.news, 0, '636:35').news), '636:17'))
-    state.dropped = x.wrote(39, itemAt(state.news, 0, '637:18').place)
+    round(turn, 100000, '641:5')
+    state.weight = x.wrote(38, int(state.weight - weightOf(itemAt(state.news, 0, '642:35').news), '642:17'))
+    state.dropped = x.wrote(39, itemAt(state.news, 0, '643:18').place)
     state.news = x.wrote(40, drop(state.news, 1))
   }
 }
 
-/** spec/satellite.mu:641 */
+/** spec/satellite.mu:647 */
 function forget(x: ParentWork): void {
   const { state } = x
   state.news = x.wrote(41, List.of<Entry>())
   state.weight = x.wrote(42, 0)
 }
 
-/** spec/satellite.mu:646 */
+/** spec/satellite.mu:652 */
 function hand(x: ParentWork, entry: Entry, whom: SortedSet<NodeId>): void {
   const it = entry.news
   if (it.kind === 'Said') {
@@ -1711,7 +1724,7 @@ function hand(x: ParentWork, entry: Entry, whom: SortedSet<NodeId>): void {
   }
 }
 
-/** spec/satellite.mu:682 */
+/** spec/satellite.mu:688 */
 function lose(x: ParentWork, satellite: NodeId): void {
   const { state } = x
   const session = get(state.sessions, satellite)
@@ -1725,11 +1738,11 @@ function lose(x: ParentWork, satellite: NodeId): void {
 
 /**
  * What it has not heard yet, if that is all still here; else how things are now, and that something is missing.
- * (spec/satellite.mu:693)
+ * (spec/satellite.mu:699)
  */
 function resume(x: ParentWork, satellite: NodeId, missed: boolean): void {
   const { state } = x
-  const last2 = valueAt(state.sessions, satellite, '694:11').last
+  const last2 = valueAt(state.sessions, satellite, '700:11').last
   matched: {
     if (last2 !== null) {
       if (x.asked(44, !missed && state.news.items.some(e => same(e.place, last2)))) {
@@ -1748,47 +1761,47 @@ function resume(x: ParentWork, satellite: NodeId, missed: boolean): void {
   }
   state.sessions = x.wrote(
     46,
-    put(state.sessions, satellite, alter(valueAt(state.sessions, satellite, '702:5'), { open: true })),
+    put(state.sessions, satellite, alter(valueAt(state.sessions, satellite, '708:5'), { open: true })),
   )
 }
 
-/** spec/satellite.mu:704 */
+/** spec/satellite.mu:710 */
 function snapshot(x: ParentWork, satellite: NodeId, gap: boolean): void {
   const { state } = x
   x.send(
     Roster$({
       kind: 'Roster',
-      place: itemAt(state.news, size(state.news) - 1, '709:14').place,
+      place: itemAt(state.news, size(state.news) - 1, '715:14').place,
       ring: state.ring,
       members: state.members,
       processes: everybody(x),
-      told: valueAt(state.known, satellite, '713:13').told,
+      told: valueAt(state.known, satellite, '719:13').told,
       gap,
     }),
     satellite,
   )
 }
 
-/** spec/satellite.mu:312 */
+/** spec/satellite.mu:318 */
 function here({ state }: ParentReading): Place {
   return Place$({ ring: state.ring, index: state.index, part: state.part })
 }
 
-/** spec/satellite.mu:313 */
+/** spec/satellite.mu:319 */
 function latest({ state }: ParentReading): Place {
-  return size(state.news) === 0 ? state.at : itemAt(state.news, size(state.news) - 1, '313:51').place
+  return size(state.news) === 0 ? state.at : itemAt(state.news, size(state.news) - 1, '319:51').place
 }
 
-/** spec/satellite.mu:314 */
+/** spec/satellite.mu:320 */
 function open({ state }: ParentReading): SortedSet<NodeId> {
   return setOf<NodeId>(pairs(state.sessions).filter(([s, session]) => session.open).map(([s, session]) => s))
 }
 
-/** spec/satellite.mu:362 */
+/** spec/satellite.mu:368 */
 function kept({ state }: ParentReading, satellite: NodeId, whose: Whose): Whose {
   if (whose.kind === 'Held') {
     const { parent } = whose
-    if (has(state.members, parent) && has(valueAt(state.reports, parent, '363:62').keeps, satellite)) {
+    if (has(state.members, parent) && has(valueAt(state.reports, parent, '369:62').keeps, satellite)) {
       return whose
     }
   }
@@ -1797,12 +1810,12 @@ function kept({ state }: ParentReading, satellite: NodeId, whose: Whose): Whose 
   }
 }
 
-/** All members see at the same place whether they have quorum. (spec/satellite.mu:368) */
+/** All members see at the same place whether they have quorum. (spec/satellite.mu:374) */
 function quorum({ state }: ParentReading): boolean {
   return subset(state.members, keysOf(state.reports)) && state.reports.values.every(report => report.quorate)
 }
 
-/** spec/satellite.mu:558 */
+/** spec/satellite.mu:564 */
 function parentOf(whose: Whose): NodeId | null {
   if (whose.kind === 'Nobodys') return null
   if (whose.kind === 'Claimed') {
@@ -1813,14 +1826,14 @@ function parentOf(whose: Whose): NodeId | null {
   return parent2
 }
 
-/** spec/satellite.mu:617 */
+/** spec/satellite.mu:623 */
 function everybody({ state }: ParentReading): SortedMap<NodeId, SortedSet<GroupPid>> {
   return keepPairs(merge(state.processes, mapValues(state.known, k => k.own)), (n, own) => size(own) !== 0)
 }
 
 /**
  * Messages are for satellites with a process in their group, and for whoever sent them.
- * (spec/satellite.mu:620)
+ * (spec/satellite.mu:626)
  */
 function audience({ state }: ParentReading, payload: Payload, from2: NodeId): SortedSet<NodeId> {
   const group = groupOf(payload)
@@ -1850,102 +1863,102 @@ const settingsOfParent: Settings<ParentConfig> = {
 }
 
 const sitesOfParent: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 349, column: 10, text: 'earlier(best.at, report.at) or best.at == report.at and earlier(best.heard, report.heard)' },
-  /* 1 */ { kind: 'if', file, line: 354, column: 8, text: 'best.at != at or best.heard != came' },
-  /* 2 */ { kind: 'assign', file, line: 356, column: 7, text: 'dropped := here()', field: 'dropped' },
-  /* 3 */ { kind: 'assign', file, line: 359, column: 5, text: 'known := { s: k with { whose: kept(s, k.whose), tried: {} } for s, k in best.known }', field: 'known' },
-  /* 4 */ { kind: 'assign', file, line: 371, column: 5, text: 'become Acting', field: 'phase' },
-  /* 5 */ { kind: 'assign', file, line: 375, column: 5, text: 'at := here()', field: 'at' },
-  /* 6 */ { kind: 'if', file, line: 378, column: 10, text: 'known[s].whose != Held(parent: self, bond: session.bond)' },
-  /* 7 */ { kind: 'if', file, line: 380, column: 17, text: 'whole' },
-  /* 8 */ { kind: 'where', file, line: 389, column: 34, text: 'parent == self and s not in keys(sessions)' },
-  /* 9 */ { kind: 'assign', file, line: 398, column: 5, text: 'become Idle', field: 'phase' },
-  /* 10 */ { kind: 'assign', file, line: 400, column: 5, text: 'known := { s: k with { whose: Nobodys } for s, k in known }', field: 'known' },
-  /* 11 */ { kind: 'assign', file, line: 411, column: 5, text: 'sessions := sessions - { satellite }', field: 'sessions' },
-  /* 12 */ { kind: 'when', file, line: 453, column: 10, text: 'from in keys(reports)', reason: 'of an earlier ring' },
-  /* 13 */ { kind: 'assign', file, line: 454, column: 5, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 14 */ { kind: 'when', file, line: 495, column: 10, text: 'known[satellite].whose == Nobodys', reason: 'another claim came first' },
-  /* 15 */ { kind: 'assign', file, line: 496, column: 5, text: 'known[satellite].whose := Claimed(parent: from, bond: here())', field: 'known' },
-  /* 16 */ { kind: 'if', file, line: 497, column: 8, text: 'from == self' },
-  /* 17 */ { kind: 'assign', file, line: 498, column: 7, text: 'sessions[satellite] := Session(bond: here(), life: 0, last: None, open: false)', field: 'sessions' },
-  /* 18 */ { kind: 'if', file, line: 505, column: 8, text: 'life != prior.life' },
-  /* 19 */ { kind: 'assign', file, line: 508, column: 7, text: 'known[satellite].told := 0', field: 'known' },
-  /* 20 */ { kind: 'assign', file, line: 509, column: 7, text: 'known[satellite].life := life', field: 'known' },
-  /* 21 */ { kind: 'if', file, line: 510, column: 15, text: 'prior.gone' },
-  /* 22 */ { kind: 'assign', file, line: 513, column: 5, text: 'known[satellite] := known[satellite] with { whose: whose, tried: {}, gone: false }', field: 'known' },
-  /* 23 */ { kind: 'if', file, line: 517, column: 8, text: 'known[satellite].whose is Held(_, _)' },
-  /* 24 */ { kind: 'assign', file, line: 518, column: 5, text: 'known[satellite].whose := Nobodys', field: 'known' },
-  /* 25 */ { kind: 'assign', file, line: 519, column: 5, text: 'known[satellite].tried := known[satellite].tried + { from }', field: 'known' },
-  /* 26 */ { kind: 'if', file, line: 520, column: 8, text: 'members subset known[satellite].tried' },
-  /* 27 */ { kind: 'assign', file, line: 522, column: 7, text: 'known[satellite].gone := true', field: 'known' },
-  /* 28 */ { kind: 'if', file, line: 547, column: 10, text: 'known[s].whose == Nobodys and free != {}' },
-  /* 29 */ { kind: 'if', file, line: 552, column: 12, text: 'chosen == self' },
-  /* 30 */ { kind: 'if', file, line: 555, column: 8, text: 'mine != {}' },
-  /* 31 */ { kind: 'assign', file, line: 568, column: 5, text: 'known[satellite].own := changed(known[satellite].own, payload)', field: 'known' },
-  /* 32 */ { kind: 'assign', file, line: 600, column: 27, text: 'listed[from] := theirs', field: 'listed' },
-  /* 33 */ { kind: 'assign', file, line: 601, column: 12, text: 'processes[from] := changed(get(processes, from) ?? {}, payload)', field: 'processes' },
-  /* 34 */ { kind: 'when', file, line: 628, column: 10, text: 'all != {}', reason: 'no satellite is to hear it' },
-  /* 35 */ { kind: 'assign', file, line: 633, column: 5, text: 'news := append(news, Entry(place: here(), news: what))', field: 'news' },
-  /* 36 */ { kind: 'assign', file, line: 634, column: 5, text: 'weight := weight + weightOf(what)', field: 'weight' },
-  /* 37 */ { kind: 'while', file, line: 635, column: 11, text: 'size(news) > 1 and (size(news) > config.history or weight > config.weight)' },
-  /* 38 */ { kind: 'assign', file, line: 636, column: 7, text: 'weight := weight - weightOf(news[0].news)', field: 'weight' },
-  /* 39 */ { kind: 'assign', file, line: 637, column: 7, text: 'dropped := news[0].place', field: 'dropped' },
-  /* 40 */ { kind: 'assign', file, line: 638, column: 7, text: 'news := drop(news, 1)', field: 'news' },
-  /* 41 */ { kind: 'assign', file, line: 642, column: 5, text: 'news := []', field: 'news' },
-  /* 42 */ { kind: 'assign', file, line: 643, column: 5, text: 'weight := 0', field: 'weight' },
-  /* 43 */ { kind: 'assign', file, line: 686, column: 9, text: 'sessions := sessions - { satellite }', field: 'sessions' },
-  /* 44 */ { kind: 'where', file, line: 695, column: 24, text: 'not missed and exists e in news: e.place == last' },
-  /* 45 */ { kind: 'if', file, line: 697, column: 14, text: 'earlier(last, entry.place)' },
-  /* 46 */ { kind: 'assign', file, line: 702, column: 5, text: 'sessions[satellite].open := true', field: 'sessions' },
-  /* 47 */ { kind: 'assign', file, line: 318, column: 37, text: 'part := first(along)', field: 'part' },
-  /* 48 */ { kind: 'assign', file, line: 320, column: 5, text: 'become Waiting', field: 'phase' },
-  /* 49 */ { kind: 'assign', file, line: 321, column: 5, text: 'came := latest()', field: 'came' },
-  /* 50 */ { kind: 'assign', file, line: 322, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 51 */ { kind: 'assign', file, line: 323, column: 5, text: 'members := all', field: 'members' },
-  /* 52 */ { kind: 'assign', file, line: 324, column: 5, text: 'index := 0', field: 'index' },
-  /* 53 */ { kind: 'assign', file, line: 325, column: 5, text: 'part := None', field: 'part' },
-  /* 54 */ { kind: 'assign', file, line: 326, column: 5, text: 'listed := {}', field: 'listed' },
-  /* 55 */ { kind: 'assign', file, line: 327, column: 5, text: 'reports := {}', field: 'reports' },
-  /* 56 */ { kind: 'when', file, line: 334, column: 10, text: 'done == ring', reason: 'of an earlier ring' },
-  /* 57 */ { kind: 'when', file, line: 339, column: 10, text: 'now != quorate', reason: 'it is as it was' },
-  /* 58 */ { kind: 'assign', file, line: 340, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 59 */ { kind: 'if', file, line: 341, column: 8, text: 'self in keys(reports)' },
-  /* 60 */ { kind: 'assign', file, line: 405, column: 5, text: 'known := { s: k with { own: {}, gone: true } for s, k in known }', field: 'known' },
-  /* 61 */ { kind: 'assign', file, line: 429, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 62 */ { kind: 'when', file, line: 432, column: 14, text: 'theirs == ring', reason: 'of an earlier ring' },
-  /* 63 */ { kind: 'assign', file, line: 433, column: 9, text: 'reports[from] := report', field: 'reports' },
-  /* 64 */ { kind: 'when', file, line: 434, column: 14, text: 'members subset keys(reports)', reason: 'not all have said what they bring' },
-  /* 65 */ { kind: 'if', file, line: 436, column: 12, text: 'quorum()' },
-  /* 66 */ { kind: 'assign', file, line: 443, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 67 */ { kind: 'if', file, line: 447, column: 12, text: 'quorum()' },
-  /* 68 */ { kind: 'assign', file, line: 458, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 69 */ { kind: 'assign', file, line: 459, column: 5, text: 'at := here()', field: 'at' },
-  /* 70 */ { kind: 'when', file, line: 463, column: 14, text: 'known[s].whose == Claimed(parent: from, bond: bond)', reason: 'it is another\'s by now' },
-  /* 71 */ { kind: 'if', file, line: 468, column: 12, text: 'from == self and s in keys(sessions)' },
-  /* 72 */ { kind: 'when', file, line: 471, column: 14, text: 'known[s].whose in { Claimed(parent: from, bond: bond), Held(parent: from, bond: bond) }', reason: 'it is another\'s by now' },
-  /* 73 */ { kind: 'assign', file, line: 477, column: 9, text: 'known := { s: if s in lonely then k with { tried: {} } else k for s, k in known }', field: 'known' },
-  /* 74 */ { kind: 'when', file, line: 482, column: 14, text: 'known[s].life == life and saying.number == known[s].told + 1', reason: 'it was told already' },
-  /* 75 */ { kind: 'assign', file, line: 483, column: 9, text: 'known[s].told := saying.number', field: 'known' },
-  /* 76 */ { kind: 'if', file, line: 488, column: 12, text: 'not quorum()' },
-  /* 77 */ { kind: 'when', file, line: 536, column: 10, text: 'self == min(members)', reason: 'the first member says it' },
-  /* 78 */ { kind: 'when', file, line: 574, column: 10, text: 'from in members', reason: 'a satellite\'s: it was told in its place' },
-  /* 79 */ { kind: 'when', file, line: 576, column: 10, text: 'carried(payload)', reason: 'satellites do not hear of it' },
-  /* 80 */ { kind: 'assign', file, line: 577, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 81 */ { kind: 'when', file, line: 581, column: 10, text: 'from in members', reason: 'a satellite\'s: it was told in its place' },
-  /* 82 */ { kind: 'when', file, line: 583, column: 10, text: 'carried(payload)', reason: 'satellites do not hear of it' },
-  /* 83 */ { kind: 'assign', file, line: 584, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 84 */ { kind: 'assign', file, line: 585, column: 5, text: 'at := here()', field: 'at' },
-  /* 85 */ { kind: 'if', file, line: 587, column: 8, text: 'index mod config.mark == 0' },
-  /* 86 */ { kind: 'when', file, line: 590, column: 10, text: 'from in members', reason: 'a satellite\'s: it was told in its place' },
-  /* 87 */ { kind: 'when', file, line: 592, column: 10, text: 'carried(payload)', reason: 'satellites do not hear of it' },
-  /* 88 */ { kind: 'assign', file, line: 593, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 89 */ { kind: 'when', file, line: 607, column: 10, text: 'service == 2', reason: 'another service has its turn' },
-  /* 90 */ { kind: 'if', file, line: 609, column: 10, text: 'k.own != {}' },
-  /* 91 */ { kind: 'when', file, line: 613, column: 10, text: 'service == 2', reason: 'another service had its turn' },
-  /* 92 */ { kind: 'assign', file, line: 614, column: 5, text: 'processes := listed', field: 'processes' },
-  /* 93 */ { kind: 'where', file, line: 661, column: 27, text: 'session.bond == bond' },
-  /* 94 */ { kind: 'assign', file, line: 662, column: 9, text: 'sessions[peer] := session with { life: life, last: last }', field: 'sessions' },
-  /* 95 */ { kind: 'where', file, line: 670, column: 27, text: 'carried( saying.payload )' },
+  /* 0 */ { kind: 'if', file, line: 355, column: 10, text: 'earlier(best.at, report.at) or best.at == report.at and earlier(best.heard, report.heard)' },
+  /* 1 */ { kind: 'if', file, line: 360, column: 8, text: 'best.at != at or best.heard != came' },
+  /* 2 */ { kind: 'assign', file, line: 362, column: 7, text: 'dropped := here()', field: 'dropped' },
+  /* 3 */ { kind: 'assign', file, line: 365, column: 5, text: 'known := { s: k with { whose: kept(s, k.whose), tried: {} } for s, k in best.known }', field: 'known' },
+  /* 4 */ { kind: 'assign', file, line: 377, column: 5, text: 'become Acting', field: 'phase' },
+  /* 5 */ { kind: 'assign', file, line: 381, column: 5, text: 'at := here()', field: 'at' },
+  /* 6 */ { kind: 'if', file, line: 384, column: 10, text: 'known[s].whose != Held(parent: self, bond: session.bond)' },
+  /* 7 */ { kind: 'if', file, line: 386, column: 17, text: 'whole' },
+  /* 8 */ { kind: 'where', file, line: 395, column: 34, text: 'parent == self and s not in keys(sessions)' },
+  /* 9 */ { kind: 'assign', file, line: 404, column: 5, text: 'become Idle', field: 'phase' },
+  /* 10 */ { kind: 'assign', file, line: 406, column: 5, text: 'known := { s: k with { whose: Nobodys } for s, k in known }', field: 'known' },
+  /* 11 */ { kind: 'assign', file, line: 417, column: 5, text: 'sessions := sessions - { satellite }', field: 'sessions' },
+  /* 12 */ { kind: 'when', file, line: 459, column: 10, text: 'from in keys(reports)', reason: 'of an earlier ring' },
+  /* 13 */ { kind: 'assign', file, line: 460, column: 5, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 14 */ { kind: 'when', file, line: 501, column: 10, text: 'known[satellite].whose == Nobodys', reason: 'another claim came first' },
+  /* 15 */ { kind: 'assign', file, line: 502, column: 5, text: 'known[satellite].whose := Claimed(parent: from, bond: here())', field: 'known' },
+  /* 16 */ { kind: 'if', file, line: 503, column: 8, text: 'from == self' },
+  /* 17 */ { kind: 'assign', file, line: 504, column: 7, text: 'sessions[satellite] := Session(bond: here(), life: 0, last: None, open: false)', field: 'sessions' },
+  /* 18 */ { kind: 'if', file, line: 511, column: 8, text: 'life != prior.life' },
+  /* 19 */ { kind: 'assign', file, line: 514, column: 7, text: 'known[satellite].told := 0', field: 'known' },
+  /* 20 */ { kind: 'assign', file, line: 515, column: 7, text: 'known[satellite].life := life', field: 'known' },
+  /* 21 */ { kind: 'if', file, line: 516, column: 15, text: 'prior.gone' },
+  /* 22 */ { kind: 'assign', file, line: 519, column: 5, text: 'known[satellite] := known[satellite] with { whose: whose, tried: {}, gone: false }', field: 'known' },
+  /* 23 */ { kind: 'if', file, line: 523, column: 8, text: 'known[satellite].whose is Held(_, _)' },
+  /* 24 */ { kind: 'assign', file, line: 524, column: 5, text: 'known[satellite].whose := Nobodys', field: 'known' },
+  /* 25 */ { kind: 'assign', file, line: 525, column: 5, text: 'known[satellite].tried := known[satellite].tried + { from }', field: 'known' },
+  /* 26 */ { kind: 'if', file, line: 526, column: 8, text: 'members subset known[satellite].tried' },
+  /* 27 */ { kind: 'assign', file, line: 528, column: 7, text: 'known[satellite].gone := true', field: 'known' },
+  /* 28 */ { kind: 'if', file, line: 553, column: 10, text: 'known[s].whose == Nobodys and free != {}' },
+  /* 29 */ { kind: 'if', file, line: 558, column: 12, text: 'chosen == self' },
+  /* 30 */ { kind: 'if', file, line: 561, column: 8, text: 'mine != {}' },
+  /* 31 */ { kind: 'assign', file, line: 574, column: 5, text: 'known[satellite].own := changed(known[satellite].own, payload)', field: 'known' },
+  /* 32 */ { kind: 'assign', file, line: 606, column: 27, text: 'listed[from] := theirs', field: 'listed' },
+  /* 33 */ { kind: 'assign', file, line: 607, column: 12, text: 'processes[from] := changed(get(processes, from) ?? {}, payload)', field: 'processes' },
+  /* 34 */ { kind: 'when', file, line: 634, column: 10, text: 'all != {}', reason: 'no satellite is to hear it' },
+  /* 35 */ { kind: 'assign', file, line: 639, column: 5, text: 'news := append(news, Entry(place: here(), news: what))', field: 'news' },
+  /* 36 */ { kind: 'assign', file, line: 640, column: 5, text: 'weight := weight + weightOf(what)', field: 'weight' },
+  /* 37 */ { kind: 'while', file, line: 641, column: 11, text: 'size(news) > 1 and (size(news) > config.history or weight > config.weight)' },
+  /* 38 */ { kind: 'assign', file, line: 642, column: 7, text: 'weight := weight - weightOf(news[0].news)', field: 'weight' },
+  /* 39 */ { kind: 'assign', file, line: 643, column: 7, text: 'dropped := news[0].place', field: 'dropped' },
+  /* 40 */ { kind: 'assign', file, line: 644, column: 7, text: 'news := drop(news, 1)', field: 'news' },
+  /* 41 */ { kind: 'assign', file, line: 648, column: 5, text: 'news := []', field: 'news' },
+  /* 42 */ { kind: 'assign', file, line: 649, column: 5, text: 'weight := 0', field: 'weight' },
+  /* 43 */ { kind: 'assign', file, line: 692, column: 9, text: 'sessions := sessions - { satellite }', field: 'sessions' },
+  /* 44 */ { kind: 'where', file, line: 701, column: 24, text: 'not missed and exists e in news: e.place == last' },
+  /* 45 */ { kind: 'if', file, line: 703, column: 14, text: 'earlier(last, entry.place)' },
+  /* 46 */ { kind: 'assign', file, line: 708, column: 5, text: 'sessions[satellite].open := true', field: 'sessions' },
+  /* 47 */ { kind: 'assign', file, line: 324, column: 37, text: 'part := first(along)', field: 'part' },
+  /* 48 */ { kind: 'assign', file, line: 326, column: 5, text: 'become Waiting', field: 'phase' },
+  /* 49 */ { kind: 'assign', file, line: 327, column: 5, text: 'came := latest()', field: 'came' },
+  /* 50 */ { kind: 'assign', file, line: 328, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 51 */ { kind: 'assign', file, line: 329, column: 5, text: 'members := all', field: 'members' },
+  /* 52 */ { kind: 'assign', file, line: 330, column: 5, text: 'index := 0', field: 'index' },
+  /* 53 */ { kind: 'assign', file, line: 331, column: 5, text: 'part := None', field: 'part' },
+  /* 54 */ { kind: 'assign', file, line: 332, column: 5, text: 'listed := {}', field: 'listed' },
+  /* 55 */ { kind: 'assign', file, line: 333, column: 5, text: 'reports := {}', field: 'reports' },
+  /* 56 */ { kind: 'when', file, line: 340, column: 10, text: 'done == ring', reason: 'of an earlier ring' },
+  /* 57 */ { kind: 'when', file, line: 345, column: 10, text: 'now != quorate', reason: 'it is as it was' },
+  /* 58 */ { kind: 'assign', file, line: 346, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 59 */ { kind: 'if', file, line: 347, column: 8, text: 'self in keys(reports)' },
+  /* 60 */ { kind: 'assign', file, line: 411, column: 5, text: 'known := { s: k with { own: {}, gone: true } for s, k in known }', field: 'known' },
+  /* 61 */ { kind: 'assign', file, line: 435, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 62 */ { kind: 'when', file, line: 438, column: 14, text: 'theirs == ring', reason: 'of an earlier ring' },
+  /* 63 */ { kind: 'assign', file, line: 439, column: 9, text: 'reports[from] := report', field: 'reports' },
+  /* 64 */ { kind: 'when', file, line: 440, column: 14, text: 'members subset keys(reports)', reason: 'not all have said what they bring' },
+  /* 65 */ { kind: 'if', file, line: 442, column: 12, text: 'quorum()' },
+  /* 66 */ { kind: 'assign', file, line: 449, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 67 */ { kind: 'if', file, line: 453, column: 12, text: 'quorum()' },
+  /* 68 */ { kind: 'assign', file, line: 464, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 69 */ { kind: 'assign', file, line: 465, column: 5, text: 'at := here()', field: 'at' },
+  /* 70 */ { kind: 'when', file, line: 469, column: 14, text: 'known[s].whose == Claimed(parent: from, bond: bond)', reason: 'it is another\'s by now' },
+  /* 71 */ { kind: 'if', file, line: 474, column: 12, text: 'from == self and s in keys(sessions)' },
+  /* 72 */ { kind: 'when', file, line: 477, column: 14, text: 'known[s].whose in { Claimed(parent: from, bond: bond), Held(parent: from, bond: bond) }', reason: 'it is another\'s by now' },
+  /* 73 */ { kind: 'assign', file, line: 483, column: 9, text: 'known := { s: if s in lonely then k with { tried: {} } else k for s, k in known }', field: 'known' },
+  /* 74 */ { kind: 'when', file, line: 488, column: 14, text: 'known[s].life == life and saying.number == known[s].told + 1', reason: 'it was told already' },
+  /* 75 */ { kind: 'assign', file, line: 489, column: 9, text: 'known[s].told := saying.number', field: 'known' },
+  /* 76 */ { kind: 'if', file, line: 494, column: 12, text: 'not quorum()' },
+  /* 77 */ { kind: 'when', file, line: 542, column: 10, text: 'self == min(members)', reason: 'the first member says it' },
+  /* 78 */ { kind: 'when', file, line: 580, column: 10, text: 'from in members', reason: 'a satellite\'s: it was told in its place' },
+  /* 79 */ { kind: 'when', file, line: 582, column: 10, text: 'carried(payload)', reason: 'satellites do not hear of it' },
+  /* 80 */ { kind: 'assign', file, line: 583, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 81 */ { kind: 'when', file, line: 587, column: 10, text: 'from in members', reason: 'a satellite\'s: it was told in its place' },
+  /* 82 */ { kind: 'when', file, line: 589, column: 10, text: 'carried(payload)', reason: 'satellites do not hear of it' },
+  /* 83 */ { kind: 'assign', file, line: 590, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 84 */ { kind: 'assign', file, line: 591, column: 5, text: 'at := here()', field: 'at' },
+  /* 85 */ { kind: 'if', file, line: 593, column: 8, text: 'index mod config.mark == 0' },
+  /* 86 */ { kind: 'when', file, line: 596, column: 10, text: 'from in members', reason: 'a satellite\'s: it was told in its place' },
+  /* 87 */ { kind: 'when', file, line: 598, column: 10, text: 'carried(payload)', reason: 'satellites do not hear of it' },
+  /* 88 */ { kind: 'assign', file, line: 599, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 89 */ { kind: 'when', file, line: 613, column: 10, text: 'service == 2', reason: 'another service has its turn' },
+  /* 90 */ { kind: 'if', file, line: 615, column: 10, text: 'k.own != {}' },
+  /* 91 */ { kind: 'when', file, line: 619, column: 10, text: 'service == 2', reason: 'another service had its turn' },
+  /* 92 */ { kind: 'assign', file, line: 620, column: 5, text: 'processes := listed', field: 'processes' },
+  /* 93 */ { kind: 'where', file, line: 667, column: 27, text: 'session.bond == bond' },
+  /* 94 */ { kind: 'assign', file, line: 668, column: 9, text: 'sessions[peer] := session with { life: life, last: last }', field: 'sessions' },
+  /* 95 */ { kind: 'where', file, line: 676, column: 27, text: 'carried( saying.payload )' },
 ]
 
 const rulesOfParent: Rules<ParentConfig, ParentState> = {
@@ -1979,7 +1992,7 @@ const rulesOfParent: Rules<ParentConfig, ParentState> = {
   draft: (before, write) => produce<ParentState, Open<ParentState>>(before, write),
 }
 
-/** spec/satellite.mu:273 */
+/** spec/satellite.mu:279 */
 export const Parent: Machine<ParentConfig, ParentState, {
   hears: Transitional | Regular | SyncDone | QuorumChanged | Told | Deliver | Turn | Activate | Lost,
   emits: Tell | Deliver | Orphaned | Adopted,
@@ -1988,7 +2001,7 @@ export const Parent: Machine<ParentConfig, ParentState, {
   kind: 'machine',
   name: 'Parent',
   module: 'satellite',
-  hash: 'b6d7060d669e5a8c08208efa29a1eaa898f1f483ef4a36ef524965e35192d562',
+  hash: 'ed195b4087b01929cd8476bc8fce202d43f61aa750ae4455855c23367e4780b1',
   config: settingsOfParent.fields,
   phases: ['Waiting', 'Acting', 'Idle'],
   state: rulesOfParent.state,

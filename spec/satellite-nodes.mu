@@ -7,6 +7,7 @@ use totempg: Totempg
 use sync: Sync
 use cpg: Cpg
 use votequorum: Votequorum
+use cfg: Cfg
 use views: Views
 use view-filter: ViewFilter
 use satellite: Satellite, Parent, Word, Tell, Told
@@ -35,5 +36,5 @@ machine ParentWords {
   }
 }
 
-stack CorosyncParent = Evs, Totempg, Sync, Cpg, Votequorum, Views, ViewFilter, ParentWords, Parent
+stack CorosyncParent = Evs, Totempg, Sync, Cpg, Votequorum, Views, ViewFilter, Cfg, ParentWords, Parent
 stack CorosyncSatellite = Satellite, Cpg

@@ -69,6 +69,12 @@ fn earlier(
   else if one.ring.rep != other.ring.rep then one.ring.rep < other.ring.rep
   else one.index < other.index
 
+/// A fragment travels in the form in which the ring delivers one, which parents and satellites of all releases read.
+fn asDelivered(payload: Payload): Payload = match payload {
+  GroupFragmentOf(_, group, pid, place, body, bytes) => GroupFragment(group, pid, place, body, bytes)
+  _ => payload
+}
+
 machine Satellite {
   phases Alone, Bound
   durable {
@@ -133,7 +139,7 @@ machine Satellite {
   /// Kept until it has come back: whoever is the parent then says it, and what comes twice is dropped by all.
   on Multicast(payload) {
     count := count + 1
-    let saying = Saying(number: count, payload: payload)
+    let saying = Saying(number: count, payload: asDelivered(payload))
     owed := append(owed, saying)
     say(saying)
   }

@@ -141,7 +141,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'models/cluster-words',
-  hash: '1783ef0b7027e68e3fae3903e3f8f875aaaf702b8f099d2e41b0ef2ab5a98055',
+  hash: '81bf40ec31199518dbb4b9c7b29cf610417535b162fd20d64f259ccee09f176f',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -170,7 +170,7 @@ describe('muster reload', () => {
     const line = broken.split('\n').findIndex(one => one.includes('many')) + 1
     expect(await refused(broken)).toContain(`c.conf:${line}:19: error CF010: `)
     expect(await refused(printCorosyncConf({ ...conf, nodes: two.slice(1) }))).toContain(
-      'cannot change while nodes run',
+      'the local node 1 is no longer in the nodelist',
     )
     rmSync(file)
     expect(await muster('reload', '--state', stateOf(1))).toMatchObject({

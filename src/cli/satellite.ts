@@ -15,6 +15,7 @@ export interface SatelliteOptions {
   /** Bytes. */
   readonly traceLimit?: number
   readonly seed?: number
+  readonly corosyncIpc?: boolean
   readonly json?: boolean
 }
 
@@ -34,6 +35,7 @@ export async function run(options: SatelliteOptions): Promise<number> {
     const live = await startSatellite({
       ...{ node: made.node, parent: await parentMachine(), conf, key: file.key, log },
       folder: options.state ?? path.join('.muster', `satellite-${conf.id}`),
+      corosyncIpc: options.corosyncIpc === true,
       seed: options.seed ?? Date.now() % 2 ** 32,
       ...(options.control !== undefined && { control: options.control }),
       ...(options.trace !== undefined && { trace: options.trace, traceLimit: options.traceLimit }),

@@ -1,10 +1,11 @@
 import { clean } from '../lang/print-diagnostic.ts'
 import type { QuorumMember, QuorumStatus } from '../runtime/groups/quorum-info.ts'
+import type { SatelliteQuorum } from '../runtime/satellites/follower.ts'
 
 /** What `corosync-quorumtool -s` prints (its labels, columns and blanks), for whatever reads that. */
-export function quorumText(status: QuorumStatus, now: Date): string {
+export function quorumText(status: QuorumStatus | SatelliteQuorum, now: Date): string {
   const { quorate } = status
-  return [
+  const head = [
     ...title('Quorum information'),
     `Date:             ${dateText(now)}`,
     `Quorum provider:  ${status.provider}`,
@@ -13,6 +14,13 @@ export function quorumText(status: QuorumStatus, now: Date): string {
     `Ring ID:          ${status.ring ?? 'none'}`,
     `Quorate:          ${quorate ? 'Yes' : 'No'}`,
     '',
+  ]
+  if (status.provider !== 'corosync_votequorum') {
+    const rows = ['Nodeid', ...status.members.map(one => String(one.node))].map(cell => cell.padStart(10))
+    return [...head, ...title('Membership information'), ...rows, ''].join('\n')
+  }
+  return [
+    ...head,
     ...title('Votequorum information'),
     `Expected votes:   ${status.expectedVotes}`,
     `Highest expected: ${status.highestExpected}`,
@@ -27,12 +35,15 @@ export function quorumText(status: QuorumStatus, now: Date): string {
 }
 
 /** The same on one line: for a log that grows a line with every change. */
-export function quorumLine(status: QuorumStatus): string {
-  const { quorate, expectedVotes, highestExpected, totalVotes, quorum, flags, members, ring } = status
+export function quorumLine(status: QuorumStatus | SatelliteQuorum): string {
+  const head = `Quorate: ${status.quorate ? 'Yes' : 'No'}, Ring ID: ${status.ring ?? 'none'}`
+  if (status.provider !== 'corosync_votequorum')
+    return `${head}, Members: ${status.members.map(one => one.node).join(' ')}`
+  const { quorate, expectedVotes, highestExpected, totalVotes, quorum, flags, members } = status
   const votes = `Expected votes: ${expectedVotes}, Highest expected: ${highestExpected}, Total votes: ${totalVotes}`
   const needed = `Quorum: ${quorum}${quorate ? '' : ' Activity blocked'}`
   const who = members.map(({ node, votes }) => `${node}:${votes ?? '-'}`).join(' ')
-  return `Quorate: ${quorate ? 'Yes' : 'No'}, Ring ID: ${ring ?? 'none'}, ${votes}, ${needed}, Flags: ${flags.join(' ')}, Members: ${who}`
+  return `${head}, ${votes}, ${needed}, Flags: ${flags.join(' ')}, Members: ${who}`
 }
 
 function title(text: string): string[] {

@@ -77,6 +77,9 @@ export function narrator(node: Node, say: (remark: Remark) => void): Narrator {
     ...['ShutdownEscalated', 'LeaseExpired', 'TicketStopped'],
     ...['DateEvent', 'FenceAnswer', 'Incompatible', 'Departing', 'AttributeUpdated', 'Stale'],
     ...['ArmWatchdog', 'FeedWatchdog', 'DisarmWatchdog', 'WatchdogStarved'],
+    // The cfg service logs these, or they are for its clients.
+    ...['CfgAnswered', 'ShutdownProposed', 'ReloadOrdered', 'KeyChangeOrdered', 'KillOrdered', 'ShutdownOrdered'],
+    ...['ShutdownAnnounced', 'ShutdownVetoed'],
     // These are for clients of process groups.
     ...['CpgAnswer', 'CpgDeliver', 'CpgConfchg', 'CpgTotemConfchg'],
     // And these for the process of a group with views.

@@ -83,7 +83,7 @@ export type ShownRing = 'decided' | 'newest'
 export function quorumStatus(
   node: Node,
   state: NodeState,
-  shown: ShownRing | object,
+  shown: ShownRing,
   nameOf: (node: NodeId) => string,
 ): QuorumStatus | undefined {
   const [report, info] = [quorumReport(node, state), quorumInfo(node, state)]

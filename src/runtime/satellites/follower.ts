@@ -1,11 +1,27 @@
+import type { QuorumForwarded } from '../../../gen/satellite.ts'
 import type { Named, NodeId } from '../../core/machine.ts'
 import type { Json } from '../../trace/values.ts'
 import type { Listener } from '../groups/listeners.ts'
 import { ringName } from '../ring/ring-name.ts'
 
-/** Follows what a satellite says of its parent: for the log, for `muster status`, and for clients that miss something. */
+/** The answer to `quorum` and `watch` on a satellite, which is not told of votes. */
+export type SatelliteQuorum = {
+  readonly node: NodeId
+  readonly provider: typeof satelliteProvider
+  /** The last ring that a parent reported; absent before the first. */
+  readonly ring?: string
+  readonly quorate: boolean
+  readonly members: readonly { readonly node: NodeId }[]
+}
+
+export const satelliteProvider = 'muster_satellite'
+
+/** Follows a satellite's parent and quorum: for the log, for `muster status`, and for clients. */
 export interface Follower extends Listener {
   readonly status: () => { readonly [name: string]: Json }
+  readonly quorum: () => SatelliteQuorum
+  /** The client is sent `quorum` again at each change. */
+  readonly watch: (client: number) => SatelliteQuorum
   /** This client has to do with groups. */
   readonly has: (client: number) => void
   readonly gone: (client: number) => void
@@ -14,18 +30,16 @@ export interface Follower extends Listener {
 interface Attached {
   readonly parent: NodeId
 }
-interface Regular {
-  readonly ring: { readonly rep: NodeId; readonly seq: number }
-  readonly members: Iterable<NodeId>
-}
 
 export function createFollower(
+  self: NodeId,
   log: (event: string, text: string) => void,
   tell: (client: number, line: string) => void,
 ): Follower {
   const clients = new Set<number>()
+  const watchers = new Set<number>()
   let parent: NodeId | undefined
-  let ring: { readonly ring: string; readonly members: readonly NodeId[] } | undefined
+  let quorum: SatelliteQuorum = { node: self, provider: satelliteProvider, quorate: false, members: [] }
 
   const hearing: Readonly<Record<string, (signal: Named) => void>> = {
     Attached: signal => {
@@ -40,21 +54,34 @@ export function createFollower(
       log('missed', 'messages were lost: no parent still had them')
       for (const client of clients) tell(client, '{"event":"missed"}')
     },
-    Regular: signal => {
-      const now = signal as unknown as Regular
-      ring = { ring: ringName(now.ring), members: [...now.members] }
+    QuorumForwarded: signal => {
+      const { ring, members, quorate } = (signal as QuorumForwarded).verdict
+      const before = JSON.stringify(quorum)
+      quorum = {
+        ...{ node: self, provider: satelliteProvider, ...(members.size > 0 && { ring: ringName(ring) }) },
+        ...{ quorate, members: [...members].map(node => ({ node })) },
+      }
+      const line = JSON.stringify(quorum)
+      if (line !== before) for (const client of watchers) tell(client, line)
     },
   }
   return {
     hears: kind => hearing[kind],
-    // Only a quorate parent keeps a satellite.
     status: () => ({
       satellite: true,
-      quorate: parent !== undefined,
+      quorate: quorum.quorate,
       ...(parent !== undefined && { parent }),
-      ...ring,
+      ...(quorum.ring !== undefined && { ring: quorum.ring, members: quorum.members.map(one => one.node) }),
     }),
+    quorum: () => quorum,
+    watch: client => {
+      watchers.add(client)
+      return quorum
+    },
     has: client => void clients.add(client),
-    gone: client => void clients.delete(client),
+    gone: client => {
+      clients.delete(client)
+      watchers.delete(client)
+    },
   }
 }

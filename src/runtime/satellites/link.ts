@@ -21,12 +21,14 @@ export interface Link {
 export interface LinkOptions {
   readonly socket: Socket
   readonly sealed: Sealed
+  /** In place of `mostUnread`. */
+  readonly backlog?: number
   readonly take: (bytes: Uint8Array) => void
   /** It broke, and why. */
   readonly closed: (why: string) => void
 }
 
-export function createLink({ socket, sealed, take, closed }: LinkOptions): Link {
+export function createLink({ socket, sealed, take, closed, backlog = mostUnread }: LinkOptions): Link {
   const inbox = new Inbox()
   let sent = 0
   let heard = 0
@@ -60,7 +62,7 @@ export function createLink({ socket, sealed, take, closed }: LinkOptions): Link 
     socket.write(head)
     socket.write(content)
     socket.uncork()
-    if (socket.writableLength > mostUnread) end('too slow')
+    if (socket.writableLength > backlog) end('too slow')
   }
 
   function work(): void {

@@ -19,11 +19,14 @@ export interface SatelliteOptions extends DaemonOptions {
   readonly conf: SatelliteConf
   /** The file of the cluster's key. */
   readonly key: string
+  /** Whether to serve corosync's client libraries. */
+  readonly corosyncIpc?: boolean
 }
 
 export type SatelliteLive = Daemon
 
-const unanswered = (): string => 'a satellite serves only process groups: send this request to a ring node'
+const unanswered = (): string =>
+  'a satellite serves only process groups and the state of quorum: send this request to a ring node'
 
 /** Rejects, with everything closed again, when the key, the address, the state folder or the control socket is unavailable. */
 export async function startSatellite(options: SatelliteOptions): Promise<SatelliteLive> {
@@ -44,7 +47,7 @@ export async function startSatellite(options: SatelliteOptions): Promise<Satelli
     host = daemon.host(node, { send: server.send })
     const { hear, incarnation } = host
     const groups = createGroups({ hear, tell: daemon.tell, deliver: daemon.deliver })
-    const follower = createFollower(log, daemon.tell)
+    const follower = createFollower(node.self, log, daemon.tell)
     const requests = answering(['join', 'leave', 'send'], (request, client) => {
       if (request.do !== 'leave') follower.has(client)
       return groups.ask(client, request)
@@ -52,8 +55,9 @@ export async function startSatellite(options: SatelliteOptions): Promise<Satelli
     host.serve([
       { status: () => ({ node: node.self, incarnation, counters: count.all() }) },
       { ...groups, requests },
-      follower,
+      { ...follower, requests: { quorum: follower.quorum, watch: (_, client) => follower.watch(client) } },
     ])
+    if (options.corosyncIpc) await (await import('../ipc/service.ts')).serveCorosyncIpc({ daemon, host })
     log('started', `process start ${incarnation + 1} on ${conf.address}:${conf.port}; waiting for a parent`)
   })
 }

@@ -9,6 +9,8 @@ import { meetParent } from './meeting.ts'
 
 /** Connections at once, strangers among them: each costs a socket and some bytes until it has proved itself, or its time is up. */
 const mostConnections = 128
+/** A satellite sends libcpg's largest message, of 16 MiB, in one step. */
+const backlog = 24 * 2 ** 20
 
 /** Where a satellite listens for whoever wants to be its parent. */
 export interface SatelliteServer {
@@ -39,7 +41,7 @@ export async function openSatelliteServer(options: SatelliteServerOptions): Prom
     const { parent, sealed } = await meetParent(socket, key, self, randomBytes(32))
     links.get(parent)?.finish()
     const link: Link = createLink({
-      ...{ socket, sealed },
+      ...{ socket, sealed, backlog },
       take: bytes => {
         const message = codecs.into.decode(bytes)
         if (!message) counters.count('parent says what is no message')

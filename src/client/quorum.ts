@@ -1,0 +1,80 @@
+import { createConnection } from 'node:net'
+import { createInterface } from 'node:readline'
+import { GroupError } from './connection.ts'
+
+/** Quorum, with the ring on which it was decided. */
+export interface QuorumState {
+  readonly quorate: boolean
+  /** As corosync writes it; absent before the first ring. */
+  readonly ring?: string
+  /** The ids of the ring's nodes. Satellites are not among them. */
+  readonly members: readonly number[]
+}
+
+export interface QuorumOptions {
+  /** The control socket of a running node or satellite. */
+  readonly socket: string
+  /** Called with the present state, then at each change. If the node goes away, the last call is without quorum. */
+  readonly onChange: (state: QuorumState) => void
+}
+
+export interface QuorumWatch {
+  /** Resolves when the connection is gone, by whomever. */
+  readonly closed: Promise<void>
+  readonly close: () => Promise<void>
+}
+
+interface Line {
+  readonly error?: string
+  readonly quorate?: boolean
+  readonly undecided?: true
+  readonly ring?: string
+  readonly members?: readonly { readonly node: number }[]
+}
+
+/** Resolves after the first call of `onChange`. Rejects when nothing listens there, or what listens knows no quorum. */
+export function watchQuorum({ socket: path, onChange }: QuorumOptions): Promise<QuorumWatch> {
+  return new Promise((resolve, reject) => {
+    let last: QuorumState | undefined
+    let wanted = true
+    const socket = createConnection(path, () => socket.write('{"do":"watch"}\n'))
+    const closed = new Promise<void>(done => socket.once('close', () => done()))
+
+    function close(): Promise<void> {
+      wanted = false
+      socket.destroy()
+      return closed
+    }
+
+    function report(state: QuorumState): void {
+      if (!wanted || JSON.stringify(state) === JSON.stringify(last)) return
+      last = state
+      onChange(state)
+    }
+
+    socket.on('close', () => {
+      if (last) report({ ...last, quorate: false })
+      reject(new GroupError('the node closed the connection'))
+    })
+    const lines = createInterface({ input: socket }).on('error', reject)
+    lines.on('line', text => {
+      const { error, quorate, undecided, ring, members = [] } = readLine(text)
+      if (error !== undefined) {
+        reject(new GroupError(error))
+        socket.destroy()
+      }
+      // A ring without a verdict is for the quorum device, and no loss of quorum.
+      if (quorate === undefined || (undecided && last)) return
+      resolve({ closed, close })
+      report({ quorate, ...(ring !== undefined && { ring }), members: members.map(one => one.node) })
+    })
+  })
+}
+
+function readLine(text: string): Line {
+  try {
+    return JSON.parse(text) ?? {}
+  } catch {
+    return { error: 'the peer is not a Muster node' }
+  }
+}
