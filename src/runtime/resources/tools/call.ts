@@ -15,8 +15,10 @@ type Request = { readonly tool: ToolName; readonly [field: string]: unknown }
 /** A longer `CIB_file` would keep the node from its ring, and is evaluated here. */
 const longestSent = 256 * 1024
 const attempts = 50
+/** After so long without an answer a node is asked whether it is alive, and has as long again to say so. */
+const silenceMs = 30_000
 
-/** Has the node at `socket` run a tool. The node limits how long that takes. */
+/** Has the node at `socket` run a tool. The node limits how long that takes; one that hangs is given up. */
 export async function call(socket: string, tool: ToolName, args: readonly string[]): Promise<Answer> {
   const { CIB_file, CIB_shadow, OCF_RESOURCE_INSTANCE: instance } = process.env
   if (CIB_shadow) return failure(tool, exit.unimplemented, 'CIB_shadow is not supported')
@@ -81,14 +83,21 @@ function connect(file: string): ReturnType<typeof createConnection> {
   return socket
 }
 
-function askOnce(file: string, request: Request): Promise<Answer | undefined> {
+function askOnce(file: string, request: Request, role: 'call' | 'probe' = 'call'): Promise<Answer | undefined> {
   const { tool } = request
   return new Promise(resolve => {
     const socket = connect(file).setEncoding('utf8')
     const end = (answer: Answer | undefined): void => {
       resolve(answer)
+      clearInterval(timer)
       socket.destroy()
     }
+    // No fixed limit would do, since `crm_resource --wait` may rightly take an hour.
+    const timer = setInterval(async () => {
+      const hung = failure(tool, exit.timeout, 'timed out: the node does not answer. A change may still take effect')
+      const sign = role === 'probe' ? hung : await askOnce(file, { do: 'tool', tool, args: ['--version'] }, 'probe')
+      if (sign?.code === exit.timeout) end(sign)
+    }, silenceMs).unref()
     let text = ''
     socket.on('data', (more: string) => {
       text += more
