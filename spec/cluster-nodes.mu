@@ -8,6 +8,7 @@ use cpg: Cpg
 use votequorum: Votequorum
 use views: Views
 use view-filter: ViewFilter
+use cfg: Cfg
 use satellite: Parent
 use satellite-nodes: ParentWords
 use cluster/attributes: Attributes
@@ -105,6 +106,7 @@ stack CorosyncController = Evs,
   Votequorum,
   Views,
   ViewFilter,
+  Cfg,
   ControllerWords,
   Versions,
   WatchdogWitness,
@@ -125,6 +127,7 @@ stack CorosyncWhole = Evs,
   Votequorum,
   Views,
   ViewFilter,
+  Cfg,
   ParentWords,
   Parent,
   ControllerWords,
