@@ -1,6 +1,7 @@
 import { optionsOf } from '../../../gen/policy/options.ts'
 import { propertiesIn } from '../../formats/cib/ticket-properties.ts'
 import type { Handlers } from '../daemon/service.ts'
+import { quorumReport } from '../groups/quorum-info.ts'
 import { configurationOf } from './configuration.ts'
 import { machineState } from './machines.ts'
 import type { RequestsOptions } from './requests.ts'
@@ -12,10 +13,11 @@ export function siteRequests({ node, state, members }: RequestsOptions): Handler
       const controller = machineState(node, state(), 'Controller')
       if (!controller) return { error: 'this node runs no resources' }
       const { cluster } = controller.replica
+      const decided = quorumReport(node, state())?.verdict ?? controller
       const partition = {
-        members: controller.members.items,
+        members: decided.members.items,
         configured: members().map(one => one.id),
-        quorate: controller.quorate,
+        quorate: decided.quorate,
         fencing: optionsOf(cluster.cib).fencing,
       }
       // The nodes time the lease themselves.

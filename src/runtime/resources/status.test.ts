@@ -9,7 +9,8 @@ import { List, mapOf, rec, setOf, type Value } from '../../core/value.ts'
 import { resourcesStatus } from './status.ts'
 import { cib, clusterIn, job, trial } from './testing/cib.ts'
 
-const node = { self: 1, stack: { name: 'S', machines: [{ name: 'Other' }, { name: 'Controller' }] } } as unknown as Node
+const machines = ['Other', 'Controller'].map(name => ({ name, receives: [], hears: [], timers: [] }))
+const node = { self: 1, stack: { name: 'S', machines } } as unknown as Node
 const { cib: read, ...rest } = clusterIn(cib(`${trial('web')}${trial('shop')}`))
 const [alpha, beta] = read.nodes.items as [NodeEntry, NodeEntry]
 

@@ -12,6 +12,7 @@ import { childrenOf, within } from '../../formats/cib/xml.ts'
 import { heldByRestart } from '../../policy/edits/roles.ts'
 import { unameOf } from '../../policy/edits/tree.ts'
 import { textsOf } from '../../policy/parameters.ts'
+import { quorumReport } from '../groups/quorum-info.ts'
 import { ringName } from '../ring/ring-name.ts'
 import { attributesOf, type TransientAttribute } from './attributes.ts'
 import { nameIn } from './cluster.ts'
@@ -70,12 +71,14 @@ export function resourcesStatus(node: Node, state: NodeState): ResourcesStatus |
   const hosts = hostsOf(cib, options).items
   const attributes = shownAttributes(replica.cluster, attributesOf(node, state))
   const joining = phase === 'Waiting' ? [...members].map(nameOf) : []
+  // Between two rings the controller has the new ring, and the quorum of the old one.
+  const decided = phase === 'Waiting' ? quorumReport(node, state)?.verdict : undefined
   const versions = versionNotes(node, state)
   const revision = replicator?.loaded.at(0)?.lineage.at(0)
   return {
-    quorate: phase === 'Waiting' ? quorate : cib.quorate,
+    quorate: decided?.quorate ?? (phase === 'Waiting' ? quorate : cib.quorate),
     settled: isIdle(controller),
-    ring: ringName(ring),
+    ring: ringName(decided?.ring ?? ring),
     waitsFor: phase === 'Waiting' ? [...members].filter(id => !heard.has(id)).map(nameOf) : [],
     epoch: revision?.epoch ?? 0,
     maintenance: options.maintenance,
@@ -118,7 +121,7 @@ export function isIdle({ phase, stale, partial, waits, steps }: ControllerState)
   return phase === 'Acting' && !stale && !partial && !waits && steps.size === 0
 }
 
-function shownAttributes(
+export function shownAttributes(
   cluster: Cluster,
   transient: readonly TransientAttribute[],
 ): (node: string) => NodeStatus['attributes'] {

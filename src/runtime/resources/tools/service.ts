@@ -3,6 +3,7 @@ import { bare } from '../../../formats/cib/verbatim.ts'
 import type { Element } from '../../../formats/cib/xml.ts'
 import type { Json } from '../../../trace/values.ts'
 import type { Handlers } from '../../daemon/service.ts'
+import { quorumReport } from '../../groups/quorum-info.ts'
 import { readRequest } from '../../groups/request.ts'
 import { attributesOf } from '../attributes.ts'
 import type { Editor, EditRequest, Refused } from '../cib/editor.ts'
@@ -55,7 +56,7 @@ export function withTools(
   }
 
   function live(client: number): LiveCluster {
-    const { members, quorate } = controller()
+    const { members, quorate } = quorumReport(node, state())?.verdict ?? controller()
     const nodeOf = (id: number): ClusterNode => ({
       id,
       name: nameIn(cluster(), id),
