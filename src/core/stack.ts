@@ -124,6 +124,10 @@ export function nodeStep(
     readonly watch?: ((machine: number, site: number, held?: boolean, value?: unknown) => void) | undefined
     /** The milliseconds that are left of a timer which ran before the step, for machines that ask (`left(t)`). */
     readonly left?: ((machine: number, timer: Named) => number) | undefined
+    /** Sees the step so far before a signal of this kind is taken. */
+    readonly before?:
+      | { readonly signal: string; readonly look: (step: Pick<NodeStep, 'state' | 'effects'>) => void }
+      | undefined
   } = {},
 ): NodeStep {
   const told = options.left || input.kind === 'start' ? undefined : input.left
@@ -169,9 +173,12 @@ class Running {
 
   take(input: Input, machine: number | undefined): NodeStep {
     const waiting = this.#waiting
+    const checkpoint = this.#options.before
     waiting.push({ machines: machine === undefined ? takersBy(this.#routes, input) : [machine], input, depth: 0 })
     for (let item = waiting.pop(); item; item = waiting.pop()) {
       const from = waiting.length
+      if (checkpoint && item.input.kind === 'signal' && item.input.signal.kind === checkpoint.signal)
+        checkpoint.look({ state: this.#states, effects: this.#effects })
       for (const one of item.machines) this.#part(one, item)
       // Said in this order, and the first is next.
       if (waiting.length - from > 1) turn(waiting, from)

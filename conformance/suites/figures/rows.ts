@@ -9,6 +9,8 @@ export type Note = (figure: string, value: number) => void
 export type Row = (cluster: Cluster, note: Note) => Promise<void>
 
 const idleSeconds = Number(process.env.MUSTER_IDLE_SECONDS ?? 60)
+/** A real device takes seconds. With 0, the figure is how long the peers of the fencing node need for their own transition graphs. */
+const fenceMs = Number(process.env.MUSTER_FENCE_MS ?? 1000)
 const patienceSeconds = 1800
 
 export async function idle(cluster: Cluster, note: Note, what = 'idle'): Promise<void> {
@@ -22,6 +24,7 @@ export async function idle(cluster: Cluster, note: Note, what = 'idle'): Promise
 export async function start(cluster: Cluster, note: Note): Promise<void> {
   await started(cluster, note, 400, 'Timed')
   if (idleSeconds > 0) await idle(cluster, note, 'idle with 400')
+  cluster.lab.power.latency = fenceMs
   await recovered(cluster, note, 400)
   note('400: fencing done to first start, ms', fencingToStart(cluster.lab))
 }
@@ -38,7 +41,9 @@ export async function large(cluster: Cluster, note: Note): Promise<void> {
   await started(cluster, note, count, 'Light')
   // The least of three, since monitors and the copy of the CIB that is written once a minute get in between.
   const changes: Usage[] = []
-  for (const value of ['first', 'second', 'third']) changes.push(await usedDuring(hosts, () => change(value)))
+  // Nodes read the XML of a large CIB after they have acknowledged it.
+  for (const value of ['first', 'second', 'third'])
+    changes.push(await usedDuring(hosts, () => change(value).then(() => sleep(1000))))
   const least = (name: keyof Usage): number => Math.min(...changes.map(one => one[name]))
   note(`${count}: a change, KiB sent a node`, least('sent') / 1024)
   note(`${count}: a change, KiB written a node`, least('written') / 1024)

@@ -25,6 +25,12 @@ export interface Host {
   readonly fire: (machine: string, timer: Named) => boolean
   /** Other values for these fields of a machine's configuration, from the next step on. The machine must not refuse them. */
   readonly configure: (machine: string, fields: Readonly<Record<string, Value>>) => void
+  /**
+   * This signal hands a message to machines that may take long with it. What a step has sent before its first such signal leaves
+   * at once, so that peers work at the same time, as if those machines were another process. Not if a durable field has changed
+   * by then, nor with a trace, which has whole steps.
+   */
+  readonly sendBefore: (signal: string) => void
   /** No further step. With `orderly`, the trace says that this was meant. */
   readonly stop: (orderly: boolean) => void
   /** Why the node halted of itself: a spec's own run-time error, or a disk that does not keep what it is given. */
@@ -60,6 +66,9 @@ export function createHost(node: Node, ports: Ports, life: Life): Host {
   const timers = new Map<string, Running>()
   let asked: Remaining[] = []
   let readAt: number | undefined
+  let before: { readonly signal: string; readonly look: typeof sendEarly } | undefined
+  /** How many effects of this step `sendEarly` has been through; -1 until it is called. */
+  let early = -1
   const sameDurable = comparingDurable(node)
 
   /** Inputs that arrive during a step (from a port that calls back all the same) wait for its end. */
@@ -78,20 +87,29 @@ export function createHost(node: Node, ports: Ports, life: Life): Host {
   function step(outside: OutsideInput): void {
     const { input, machine } = outside
     try {
-      const made = nodeStep(configured, state, input, { machine, left })
+      const made = nodeStep(configured, state, input, { machine, left, before })
       if (trace) write(trace, timed(outside), made)
       if (asked.length > 0) asked = []
       state = made.state
       save()
       ports.observe(made)
-      for (const { machine: by, effect } of made.effects) perform(by, effect)
+      let at = 0
+      for (const { machine: by, effect } of made.effects)
+        if (at++ >= early || effect.kind !== 'send') perform(by, effect)
     } catch (error) {
       // A machine breaches, a disk fails: either way this node must not say another word.
       halt(error instanceof Error ? error : new Error(String(error)))
       if (!(error instanceof Breach) && !(error instanceof PortError)) throw error
     } finally {
       readAt = undefined
+      early = -1
     }
+  }
+
+  function sendEarly(step: Pick<NodeStep, 'state' | 'effects'>): void {
+    if (early >= 0) return
+    early = kept && sameDurable(kept, step.state) ? step.effects.length : 0
+    for (const { machine, effect } of step.effects.slice(0, early)) if (effect.kind === 'send') perform(machine, effect)
   }
 
   /** What the machines asked of the clock is written down with the input, since a replay has none. */
@@ -225,6 +243,9 @@ export function createHost(node: Node, ports: Ports, life: Life): Host {
       if ('why' in made) throw new TypeError(made.why)
       configured = made
       if (running && trace) note(trace.configure(traceTime(), input))
+    },
+    sendBefore: signal => {
+      if (!trace) before = { signal, look: sendEarly }
     },
     stop: orderly => {
       if (running && orderly && trace) note(trace.stop(traceTime()))

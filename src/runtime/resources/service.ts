@@ -20,12 +20,14 @@ export interface ResourceServiceOptions {
 /** The resource manager of a ring node whose state is in `folder`. */
 export function resourceService(
   daemon: Assembly,
-  { node, state, hear }: Host,
+  { node, state, hear, sendBefore }: Host,
   { folder, control = controlPath(folder), agents = realAgents }: ResourceServiceOptions,
   members: () => readonly Member[],
 ): Service {
   const { log } = daemon
   const system = { ...agents, ...daemon.system }
+  // Else the sender of a word would store and schedule first, with the token in its hands, and all others after it.
+  sendBefore('Announced')
   try {
     system.writePidFile(path.join(folder, 'pid'))
   } catch (error) {

@@ -48,9 +48,14 @@ export function takeTurns(system: AgentSystem = realAgents): Turns {
     const pulled = new AbortController()
     const held: Promise<unknown>[] = before.map(turn => turn.gone)
 
-    async function begin(): Promise<Ended> {
+    async function isFree(): Promise<boolean> {
       await Promise.all(before.map(turn => turn.ended))
-      if (!(await within(system.clock, Promise.all(held), timeout, pulled.signal)) && !pulled.signal.aborted)
+      return within(system.clock, Promise.all(held), timeout, pulled.signal)
+    }
+
+    async function begin(): Promise<Ended> {
+      // With nothing before it, it begins in this call: the first start of a transition does not wait until all others are prepared.
+      if (before.length > 0 && !(await isFree()) && !pulled.signal.aborted)
         return {
           status: statuses.timedOut,
           code: codes.generic,
