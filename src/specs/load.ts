@@ -9,9 +9,11 @@ import type { Parsed } from '../lang/parse.ts'
 import type { TMachine, TModel, TProgram } from '../lang/typed.ts'
 import { provideServices } from './externs/services.ts'
 import { provideWords } from './externs/words.ts'
+import { generatedMachines } from './generated.ts'
 import { isSpecFile, shippedFolder, specFolder } from './project.ts'
 import { parsedBefore } from './trees.ts'
 
+export { generatedMachines } from './generated.ts'
 export { packageRoot, projectRoot, shippedFolder, specFolder } from './project.ts'
 
 /** `module` is the path below the spec folder without `.mu`, `file` as diagnostics and sites name it. */
@@ -193,18 +195,4 @@ export async function linkMachines(program: TProgram): Promise<(name: string) =>
 /** In a project `spec/` is the project's, so the lines of the library are named otherwise than in gen/. */
 function placed(made: AnyMachine, typed: TMachine): AnyMachine {
   return isLibrary(typed) ? { ...made, sites: typed.sites } : made
-}
-
-/** Those of the machines of these names that gen/ has, by name. */
-export async function generatedMachines(names: readonly string[]): Promise<Map<string, AnyMachine>> {
-  try {
-    const { machines } = (await import('../../gen/index.ts')) as {
-      machines: Readonly<Record<string, () => Promise<AnyMachine>>>
-    }
-    const found = await Promise.all(names.map(name => (Object.hasOwn(machines, name) ? machines[name]?.() : undefined)))
-    return new Map(found.flatMap(one => (one ? [[one.name, one] as const] : [])))
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code !== 'ERR_MODULE_NOT_FOUND') throw error
-    return new Map()
-  }
 }

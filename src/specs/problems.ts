@@ -1,7 +1,7 @@
-import pc from 'picocolors'
-import type { Diagnostic } from '../core/diagnostic.ts'
-import { printDiagnostics } from '../lang/print-diagnostic.ts'
 import { readSources, type Specs, shippedFolder } from './load.ts'
+import { print } from './print.ts'
+
+export { print } from './print.ts'
 
 /** Errors and warnings of specs, on stderr. The shipped specs' warnings are left out: they are for those who work on them. */
 export function printProblems(specs: Pick<Specs, 'diagnostics' | 'sources'>): void {
@@ -10,8 +10,4 @@ export function printProblems(specs: Pick<Specs, 'diagnostics' | 'sources'>): vo
   const own = new Set(specs.sources.filter(one => !shipped.has(one.text)).map(one => one.file))
   const shown = specs.diagnostics.filter(one => one.severity === 'error' || own.has(one.file))
   if (shown.length > 0) process.stderr.write(print(shown, new Map(specs.sources.map(one => [one.file, one.text]))))
-}
-
-export function print(diagnostics: readonly Diagnostic[], sources: ReadonlyMap<string, string>): string {
-  return printDiagnostics(diagnostics, sources, { colour: pc.isColorSupported && process.stderr.isTTY === true })
 }

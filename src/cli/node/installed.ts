@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import path from 'node:path'
 import { systemFolders } from '../../runtime/control/state-folder.ts'
-import { packageRoot } from '../../specs/load.ts'
+import { packageRoot } from '../../specs/project.ts'
 import type { NodeOptions } from './options.ts'
 
 const firstCib = '/etc/muster/cib.xml'

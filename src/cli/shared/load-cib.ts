@@ -9,7 +9,7 @@ import { bytesOf } from '../../formats/input/files.ts'
 import { type Fidelity, xmlTextIn } from '../../formats/input/xml-text.ts'
 import { unpacked } from '../../formats/packed.ts'
 import type { Admission, Member } from '../../runtime/resources/cluster.ts'
-import { print } from '../../specs/problems.ts'
+import { print } from '../../specs/print.ts'
 
 interface Loaded {
   readonly text: string

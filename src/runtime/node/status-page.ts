@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { masked } from '../../formats/cib/secrets.ts'
-import { packageRoot } from '../../specs/load.ts'
+import { packageRoot } from '../../specs/project.ts'
 import type { Documents } from '../control/metrics-server.ts'
 import type { Log } from '../daemon/daemon.ts'
 import type { Clock } from '../host/clock.ts'
