@@ -18,6 +18,19 @@ export interface Configured {
 
 /** All resources, members behind their parent. */
 export function resourcesOf(document: Document): readonly Configured[] {
+  // A simulation writes into the status.
+  if (document.status?.children.length) return resourcesIn(document)
+  const known = byRoot.get(document.root)
+  if (known?.now === document.now) return known.resources
+  const resources = resourcesIn(document)
+  byRoot.set(document.root, { now: document.now, resources })
+  return resources
+}
+
+/** The admission of a CIB, its limitations and its parameters all ask. */
+const byRoot = new WeakMap<Element, { readonly now: number; readonly resources: readonly Configured[] }>()
+
+function resourcesIn(document: Document): readonly Configured[] {
   const all: Configured[] = []
   const add = (given: Element, parent: number | null): number | undefined => {
     const sort = sorts[given.name as keyof typeof sorts]

@@ -27,11 +27,18 @@ export interface Pair {
 
 /** The pairs of all sets of a kind, whatever their rules say: each may come to apply. */
 export function pairsOf(document: Document, holder: Element | undefined, sets: string): readonly Pair[] {
+  if (!holder?.children.some(child => child.name === sets)) return []
   return resolvedChildren(document, holder, sets)
     .flatMap(set => resolvedChildren(document, childrenOf(set, 'attributes')[0] ?? set, 'nvpair'))
     .map(at => ({ at, name: at.attributes.name ?? '', value: at.attributes.value ?? '' }))
 }
 
 export function descendants(element: Element | undefined): readonly Element[] {
-  return element?.children.flatMap(child => [child, ...descendants(child)]) ?? []
+  const all: Element[] = []
+  const add = (child: Element): void => {
+    all.push(child)
+    child.children.forEach(add)
+  }
+  element?.children.forEach(add)
+  return all
 }

@@ -18,12 +18,14 @@ export const longestStartDelay = 300_000
 export function limitationsOf(given: Element, toolsOf: ToolsOf = () => []): readonly Limitation[] {
   const { root, limitations } = onRing(given)
   const document = documentOf(root, 0)
+  const ofElements: Limitation[] = []
+  for (const element of descendants(document.configuration)) ofElements.push(...elementLimitations(element))
   return [
     ...limitations,
     ...mistakesIn(document),
     ...optionLimitations(document),
     ...resourceLimitations(document, toolsOf),
-    ...descendants(document.configuration).flatMap(elementLimitations),
+    ...ofElements,
   ].sort((a, b) => a.at.line - b.at.line || a.at.column - b.at.column)
 }
 
@@ -80,7 +82,9 @@ function elementLimitations(element: Element): readonly Limitation[] {
       return ofSetting(element, name, value)
     case 'op':
       return [
-        ...Object.entries(element.attributes).flatMap(pair => ofSetting(element, ...pair)),
+        ...settings.flatMap(one =>
+          one in element.attributes ? ofSetting(element, one, element.attributes[one] ?? '') : [],
+        ),
         ...(!['monitor', 'start', 'stop', 'promote', 'demote'].includes(name) && (readMs(interval) ?? 0) > 0
           ? [differs(element, `the recurring operation ${name} is not run: only monitor recurs`)]
           : []),
@@ -89,6 +93,8 @@ function elementLimitations(element: Element): readonly Limitation[] {
       return []
   }
 }
+
+const settings = ['interval-origin', 'start-delay']
 
 function ofSetting(at: Element, name: string, value: string): readonly Limitation[] {
   if (name === 'interval-origin')

@@ -1,12 +1,14 @@
 import { infinity } from '../../../gen/policy/scores.ts'
 import { readScore } from '../../formats/cib/readings.ts'
-import { type Element, within } from '../../formats/cib/xml.ts'
+import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
 import { grouped } from '../lookup.ts'
 import { connects } from '../remotes.ts'
 import { type Limitation, unsafe } from './limitation.ts'
 
 /** Muster runs resources on the members of the ring only. This is a CIB without its bundles, remote nodes and guest nodes. */
 export function onRing(root: Element): { readonly root: Element; readonly limitations: readonly Limitation[] } {
+  const sections = childrenOf(root, 'configuration').flatMap(one => one.children)
+  if (!sections.some(hasBeyond)) return { root, limitations: [] }
   const limitations: Limitation[] = []
   const dependents = grouped(within(root, 'configuration', 'constraints')?.children.flatMap(dependencyOf) ?? [])
   const without = (element: Element): Element => ({
@@ -30,6 +32,10 @@ export function onRing(root: Element): { readonly root: Element; readonly limita
     ),
   })
   return { root: configuration(root), limitations }
+}
+
+function hasBeyond(element: Element): boolean {
+  return beyond(element) !== undefined || element.children.some(hasBeyond)
 }
 
 function beyond({ name, attributes: a }: Element): string | undefined {

@@ -119,11 +119,13 @@ function printValue(value: number): string {
 }
 
 function printLabels(labels: Labels): string {
-  const all = Object.entries(labels).map(([name, value]) => `${name}="${escapeLabel(String(value))}"`)
+  const all: string[] = []
+  for (const name in labels) all.push(`${name}="${escapeLabel(String(labels[name]))}"`)
   return all.length === 0 ? '' : `{${all.join(',')}}`
 }
 
 /** The three characters that the format escapes in the value of a label. */
 export function escapeLabel(value: string): string {
+  if (!/[\\\n"]/.test(value)) return value
   return value.replace(/\\/g, '\\\\').replace(/\n/g, '\\n').replace(/"/g, '\\"')
 }

@@ -2,11 +2,11 @@ import type { Job } from '../../../gen/cluster/outcomes.ts'
 import type { Notice } from '../../../gen/cluster/recovery.ts'
 import type { Instance } from '../../../gen/cluster/reload.ts'
 import type { Cluster, Planned } from '../../../gen/cluster.ts'
-import type { Action, Work_ } from '../../../gen/policy/state.ts'
+import { type Action, allNamed, type Work_ } from '../../../gen/policy/state.ts'
 import { key, rec } from '../../core/value.ts'
 import { type Attributes, attributesIn, featureSet } from '../../policy/graph/attributes.ts'
 import type { Values } from '../../policy/graph/configuration.ts'
-import { actionAt } from '../../policy/lookup.ts'
+import { actionAt, resourceAt } from '../../policy/lookup.ts'
 import { nodeNames } from '../../policy/nodes.ts'
 import { longestStartDelay } from '../../policy/support/limitations.ts'
 import { codes, type Ended, foundActive, type Operation, statuses } from './agents/operation.ts'
@@ -47,7 +47,10 @@ interface Call {
 }
 
 export function createCalls(cluster: () => Cluster, here: () => number): Calls {
-  let plan: Plan | undefined
+  /** Most transitions have nothing for this node, and the XML of a new CIB need not be read while the ring waits. */
+  let planned: Planned | undefined
+  let made: Plan | undefined
+  const latestPlan = (): Plan | undefined => (made ??= planned && planOf(planned))
   const calls = new Map<string, Call>()
   /** By resource: the call with which it is active, or may be; and its last stop, which a settling stop repeats. */
   const [active, stopped] = [new Map<string, Operation>(), new Map<string, Operation>()]
@@ -61,10 +64,12 @@ export function createCalls(cluster: () => Cluster, here: () => number): Calls {
   }
 
   return {
-    planned: planned => {
-      plan = planOf(planned)
+    planned: signal => {
+      planned = signal
+      made = undefined
     },
     initiated: (job, action) => {
+      const plan = latestPlan()
       if (plan) calls.set(key(job), callIn(plan, job, actionAt(plan.work, action)))
     },
     ended: (operation, result) => {
@@ -91,7 +96,8 @@ export function createCalls(cluster: () => Cluster, here: () => number): Calls {
       const job = given.task === 'settle' ? (rec({ ...given, task: 'stop' }) as Job) : given
       const { task, interval } = job
       const stored = calls.get(key(job)) ?? unplanned(job)
-      const call = plan && interval > 0 ? refreshed(stored, job, plan) : stored
+      const plan = interval > 0 && latestPlan()
+      const call = plan ? refreshed(stored, job, plan) : stored
       // A settling stop may follow a stop.
       if (call.action && (interval > 0 || task === 'stop')) calls.set(key(job), { ...call, first: false })
       else calls.delete(key(job))
@@ -158,11 +164,11 @@ function callIn({ cluster, host, attributesOf }: Plan, { name, task }: Job, acti
 function refreshed(call: Call, job: Job, plan: Plan): Call {
   const { work, host, cluster } = plan
   if (call.source === cluster.source || !call.action) return call
-  const resource = work.resources.items.findIndex(
-    ({ name, number, unique, removed, active }) =>
-      name === job.name && !removed && (unique ? number === job.number : active.items.includes(host)),
-  )
-  if (resource < 0) return call
+  const resource = allNamed(work, job.name).items.find(id => {
+    const { number, unique, removed, active } = resourceAt(work, id)
+    return !removed && (unique ? number === job.number : active.items.includes(host))
+  })
+  if (resource === undefined) return call
   const now = callIn(plan, job, rec({ ...call.action, resource, host }) as Action)
   const textOf = ({ ofResource }: Call) => JSON.stringify([...ofResource].sort())
   if (textOf(now) !== textOf(call)) return call

@@ -115,16 +115,16 @@ function unsupportedIn(
 
 /** The scheduler's input has node attributes, meta attributes and options in clear. It needs no secret that no rule refers to. */
 function withoutSecrets(root: Element): Element {
-  const referred = new Set(
-    descendants(root).flatMap(one =>
-      Object.entries(one.attributes).flatMap(([key, text]) =>
-        key.endsWith('attribute') || (key === 'value' && one.name === 'expression') ? [text] : [],
-      ),
-    ),
-  )
+  const referred = new Set<string | undefined>()
+  for (const { name, attributes } of descendants(root))
+    for (const key in attributes)
+      if (key.endsWith('attribute') || (key === 'value' && name === 'expression')) referred.add(attributes[key])
   const without = (element: Element): Element => {
     if (element.name === 'utilization') return element
-    if (element.name !== 'nvpair') return { ...element, children: element.children.map(without) }
+    if (element.name !== 'nvpair') {
+      const children = element.children.map(without)
+      return children.every((one, at) => one === element.children[at]) ? element : { ...element, children }
+    }
     const { name = '', value } = element.attributes
     if (value === undefined || referred.has(name) || /^(?:master-|#|pcmk_)/.test(name)) return element
     return { ...element, attributes: { ...element.attributes, value: isSecretName(name) ? '***' : masked(value) } }

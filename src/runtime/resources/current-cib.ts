@@ -11,6 +11,8 @@ const changes: readonly string[] = ['Loaded', 'Synchronized', 'Reconfigured']
 /** Of the encrypted text. The copy of a larger CIB waits for the next tick of the minute or the shutdown, so that a change is cheap. */
 const largestAtOnce = 64 * 2 ** 10
 
+const tokenRoundMs = 50
+
 const withoutPlace = (note: string): string => note.replace(/:\d+:\d+/, '')
 
 /**
@@ -23,6 +25,12 @@ export function currentCib(folder: string, { cluster, system, log }: Surrounding
   let written: string | undefined
   let logged: ReadonlySet<string> = new Set()
 
+  function changed(): void {
+    // Reading a large one takes as long as scheduling it did. The token goes round in between.
+    if (last !== undefined && cluster().source.length > largestAtOnce) system.clock.after(tokenRoundMs, publish)
+    else publish()
+  }
+
   function publish(): void {
     if (last === cluster().source) return
     last = cluster().source
@@ -30,6 +38,11 @@ export function currentCib(folder: string, { cluster, system, log }: Surrounding
     for (const note of notes) if (!logged.has(withoutPlace(note))) log('cib', note)
     logged = new Set(notes.map(withoutPlace))
     if (written === undefined || Math.min(last.length, written.length) <= largestAtOnce) write()
+  }
+
+  function flush(): void {
+    if (last !== undefined) publish()
+    write()
   }
 
   function write(): void {
@@ -44,9 +57,9 @@ export function currentCib(folder: string, { cluster, system, log }: Surrounding
 
   return {
     hears: kind => {
-      if (kind === 'Announced') return signal => (signal as Announced).word.kind === 'Ticks' && write()
-      if (kind === 'Released') return write
-      return changes.includes(kind) ? publish : undefined
+      if (kind === 'Announced') return signal => (signal as Announced).word.kind === 'Ticks' && flush()
+      if (kind === 'Released') return flush
+      return changes.includes(kind) ? changed : undefined
     },
   }
 }

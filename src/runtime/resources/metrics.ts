@@ -12,11 +12,12 @@ import { longName } from '../../policy/names.ts'
 import { counter, gauge, type Metric, printMetrics, type Sample } from '../control/metrics.ts'
 import type { Service } from '../daemon/service.ts'
 import type { Host } from '../host/host.ts'
+import { attributesOf } from './attributes.ts'
 import { nameIn } from './cluster.ts'
 import { configurationOf } from './configuration.ts'
 import { type FencingEvent, fenceHistoryOf } from './fence-history.ts'
 import { machineState } from './machines.ts'
-import { resourcesStatus } from './status.ts'
+import { shownAttributes } from './status.ts'
 
 /** What ha_cluster_exporter reads from crm_mon and cibadmin, with its names and labels, and the fencing history. */
 export function resourceMetrics({ node, state }: Pick<Host, 'node' | 'state'>): Service {
@@ -46,9 +47,10 @@ function statusMetrics(cluster: Cluster): Metric[] {
 }
 
 function otherMetrics(node: Node, state: NodeState, cluster: Cluster): Metric[] {
-  const attributes = (resourcesStatus(node, state)?.nodes ?? []).flatMap(one =>
+  const shown = shownAttributes(cluster, attributesOf(node, state))
+  const attributes = cluster.cib.nodes.items.flatMap(one =>
     // As in crm_mon, standby is a status.
-    Object.entries(one.attributes)
+    Object.entries(shown(one.name))
       .filter(([name]) => name !== 'standby')
       .map(([name, value]): Sample => [{ node: one.name, name, value }, 1]),
   )
@@ -88,7 +90,7 @@ function nodeSamples({ hosts, cib }: Work_): Sample[] {
 }
 
 function resourceSamples(work: Work_): Sample[] {
-  const samples = allPrimitives(work).flatMap(id => {
+  const rows = allPrimitives(work).flatMap(id => {
     const resource = resourceAt(work, id)
     const { removed, blocked, failed, role, unique } = resource
     const places = resource.active.items.map(host => hostAt(work, host).name)
@@ -103,13 +105,17 @@ function resourceSamples(work: Work_): Sample[] {
       agent: [entry?.class, entry?.provider, entry?.type].filter(Boolean).join(':'),
       ...{ group: group?.name ?? '', clone: clone?.name ?? '' },
     }
-    const flags = { active: active(work, resource), orphaned: removed, blocked, failed }
-    return (places.length > 0 ? places : ['']).flatMap(node =>
-      flagSamples({ node, ...labels }, { ...flags, failure_ignored: resource.ignoresFailures }),
-    )
+    const flags = {
+      active: active(work, resource),
+      orphaned: removed,
+      blocked,
+      failed,
+      failure_ignored: resource.ignoresFailures,
+    }
+    return (places.length > 0 ? places : ['']).map(node => [{ node, ...labels }, flags] as const)
   })
   // Stopped instances of a clone have the same labels.
-  return distinct(samples)
+  return distinct(rows).flatMap(([labels, flags]) => flagSamples(labels, flags))
 }
 
 /** As in crm_mon: for each resource that has run or failed on a node. */
@@ -160,6 +166,6 @@ function fencingMetrics(history: readonly FencingEvent[]): Metric[] {
 }
 
 /** The last of the samples with the same labels: a scraper rejects duplicates. */
-function distinct(samples: readonly Sample[]): Sample[] {
+function distinct<Row extends readonly [Sample[0], unknown]>(samples: readonly Row[]): Row[] {
   return [...new Map(samples.map(one => [Object.values(one[0]).join('\0'), one])).values()]
 }

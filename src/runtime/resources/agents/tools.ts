@@ -11,11 +11,13 @@ const largest = 1024 * 1024
 
 /** Searches the text of installed agents, without running them. Calls in the libraries of an agent are not found. */
 export function installedTools(root = '/usr/lib/ocf'): ToolsOf {
-  const toolsIn = remembered((file: string) => [...new Set(codeOf(file).match(tools))])
-  return (provider, type) => {
-    const found = findIn([path.join(root, 'resource.d')], provider, type)
-    return 'file' in found ? toolsIn(found.file) : []
-  }
+  const ofProvider = remembered((provider: string) =>
+    remembered((type: string) => {
+      const found = findIn([path.join(root, 'resource.d')], provider, type)
+      return 'file' in found ? [...new Set(codeOf(found.file).match(tools))] : []
+    }),
+  )
+  return (provider, type) => ofProvider(provider)(type)
 }
 
 /** Without comments and descriptions. */
