@@ -19,7 +19,7 @@ export const reloads: readonly Scenario[] = [
 
 /** A third node is added, joins, is killed and is removed. It serves no libraries. */
 async function nodes(open: Open, conf: Conf): Promise<void> {
-  const ring = await open({ hosts, conf: { ...conf, nodes: [1, 2] }, unchecked: true })
+  const ring = await open({ hosts, conf: { ...conf, nodes: [1, 2] } })
   const [muster, corosync, third] = [ring.host(1), ring.host(2), ring.host(3)]
   const expects = async (votes: number): Promise<void> => {
     for (const host of ring.others)
@@ -27,7 +27,7 @@ async function nodes(open: Open, conf: Conf): Promise<void> {
   }
   await reload(ring, muster, { ...conf, nodes: [1, 2, 3] })
   await expects(3)
-  await third.daemon('muster', 'muster', 'node', '--id', '3')
+  await third.daemon('muster', 'muster', 'node', '--id', '3', '--trace', '/var/log/trace.jsonl')
   await ring.formed(ring.hosts)
   await ring.prints(muster, 'corosync-quorumtool -l', /3 +1 op3/)
 

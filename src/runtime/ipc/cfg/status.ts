@@ -26,6 +26,8 @@ const responses = { ringStatus: 0, addresses: 11, nodeStatus: 16 } as const
 const [inet, inet6] = [2, 10]
 /** Of libknet's link from a node to itself. */
 const loopbackMtu = 65_535
+/** Over udpu corosync also subtracts two headers of a multicast, which recovery nests. */
+const totemHeaders = 62
 
 export function ringView(
   { node, state }: Pick<Host, 'node' | 'state'>,
@@ -38,7 +40,7 @@ export function ringView(
   if (!knet) {
     // udpu has no pings: a node is connected while it is a member.
     const links = [...ring.addresses()].map(([id, address]): [NodeId, Link[]] => {
-      const headers = isIPv6(address) ? 48 : 28
+      const headers = (isIPv6(address) ? 48 : 28) + totemHeaders
       return [id, [{ link: 0, address, connected: joined.has(id), mtu: ring.conf().totem.netmtu - headers }]]
     })
     return { self, knet: false, links: new Map(links) }
