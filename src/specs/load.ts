@@ -107,7 +107,7 @@ export async function loaded(sources: readonly Source[]): Promise<Specs> {
 }
 
 /** Sets of files that were asked for last, the latest first. All shipped specs take a second, and many models have a few of their own. */
-const lastChecked: { readonly sources: readonly Source[]; readonly made: Promise<Checked> }[] = []
+const lastChecked: { readonly sources: readonly Source[]; readonly made: Promise<Checked>; saved: number }[] = []
 const mostChecked = 3
 
 /** Whoever asks for the same files again, gets the same program. */
@@ -116,15 +116,13 @@ function checked(sources: readonly Source[]): Promise<Checked> {
     one => one.sources.length === sources.length && sources.every((source, i) => source === one.sources[i]),
   )
   const [known] = at < 0 ? [] : lastChecked.splice(at, 1)
-  const now = known ?? { sources, made: parsedAndChecked(sources) }
+  const now = known ?? { sources, made: parsedAndChecked(sources), saved: 0 }
+  now.saved += sources.length
   lastChecked.unshift(now)
-  // The largest set is the dearest: it stays.
+  // The set that saves the most work stays: a large one that is often asked for.
   if (lastChecked.length > mostChecked) {
-    const largest = Math.max(...lastChecked.map(one => one.sources.length))
-    lastChecked.splice(
-      lastChecked.findLastIndex(one => one.sources.length < largest),
-      1,
-    )
+    const best = lastChecked.reduce((a, b) => (b.saved > a.saved ? b : a))
+    lastChecked.splice(lastChecked.at(-1) === best ? -2 : -1, 1)
   }
   return now.made
 }
