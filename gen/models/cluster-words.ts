@@ -141,7 +141,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'models/cluster-words',
-  hash: '81bf40ec31199518dbb4b9c7b29cf610417535b162fd20d64f259ccee09f176f',
+  hash: '71617c6cc1883a3319c37f6b65ec24c60e54666c34d49fcf96b6ad4929ec24c0',
   config: settings.fields,
   phases: [],
   state: rules.state,
