@@ -1,7 +1,7 @@
 import type { AnyMachine } from '../core/machine.ts'
 import type { Stack } from '../core/stack.ts'
 import { provideWords } from './externs/words.ts'
-import { generatedMachines, linkMachines, loadSpecs, shippedFolder } from './load.ts'
+import { generatedMachines } from './generated.ts'
 
 /** The stack of `spec/corosync.mu`, lowest first; a test holds the two together. */
 export const corosyncMachines = ['Evs', 'Totempg', 'Sync', 'Cpg', 'Votequorum', 'Views', 'ViewFilter', 'Cfg']
@@ -80,6 +80,7 @@ async function generated(names: readonly string[]): Promise<((name: string) => A
 }
 
 async function interpreted(): Promise<(name: string) => AnyMachine> {
+  const { linkMachines, loadSpecs, shippedFolder } = await import('./load.ts')
   const { program } = await loadSpecs(shippedFolder())
   if (!program) throw new Error('the specs have errors: run muster check for details')
   return linkMachines(program)
