@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs'
 import { addressOf } from '../../lab/hosts/bridge.ts'
-import { witness } from '../services/cib.ts'
+import type { Host } from '../../lab/hosts/host.ts'
 import { Twins } from './compare.ts'
 import { type Conf, confOf, section } from './conf.ts'
 import type { Ring } from './ring.ts'
@@ -11,11 +11,15 @@ const differing: readonly (readonly [keys: RegExp, reason: string])[] = [
   [/^(internal_configuration|runtime\.services)\./, "corosync's service engines and their counters"],
   [/^resources\.(system\.|watchdog_timeout)/, "corosync's mon and wd services, which Muster does not have"],
   [/^runtime\.(blackbox\.|force_gather)/, 'triggers that Muster does not have'],
+  [/^runtime\.votequorum\.atb_type \(u32\) = 0/, 'corosync adds it at the first reconfiguration without a tie-breaker'],
   [/^runtime\.members\.[^1]\.config_version/, "Muster does not exchange it; it knows only the local node's"],
 ]
 
 /** corosync deletes both in a reload, since the file does not have them, and then adds the first again. Muster keeps them. */
 const churned = /^(nodelist\.local_node_pos|totem\.interface\.\d\.bindnetaddr)/
+
+/** Muster has them only over knet, and derives them from the token in force; corosync, from the one before the last reload. */
+const pings = /^runtime\.config\.totem\.interface\./
 
 function without(...more: readonly RegExp[]): (text: string) => string {
   const patterns = [...differing.map(([keys]) => keys), ...more]
@@ -25,6 +29,8 @@ function without(...more: readonly RegExp[]): (text: string) => string {
       .split('\n')
       .filter(line => !differs(line))
       .join('\n')
+      // A loaded machine may lose a ring; cmap_members checks the count.
+      .replace(/(join_count \(u32\) =) \d+/g, '$1 N')
 }
 
 const conf: Conf = {
@@ -136,7 +142,7 @@ async function actingWrites(twins: Twins): Promise<void> {
   const after = async (lines: string, script: string, pattern: RegExp) => {
     await twins.same(1, cmapctl(lines))
     await twins.muster.prints(twins.muster.first, script, pattern)
-    await twins.same(1, script, without(), 30)
+    await twins.same(1, script, without(pings), 30)
   }
   await after('-s totem.token u32 7000', 'corosync-cmapctl runtime.config.totem.', /consensus \(u32\) = 8400/)
   await after('-s quorum.two_node u8 0\n-s quorum.expected_votes u32 5', votes, /Quorate: +No/)
@@ -153,12 +159,14 @@ async function reload(twins: Twins): Promise<void> {
   })
   const script = tracked("-T ''", 'corosync-cfgtool -R', 'config.reload_in_progress (u8) = 0')
   // The version travels around corosync's ring before its key changes.
-  await twins.same(1, script, without(churned, /^runtime\.members\.1\.config_version/))
-  await twins.same(1, 'corosync-cmapctl', without(churned), 30)
+  await twins.same(1, script, without(churned, pings, /^runtime\.members\.1\.config_version/))
+  await twins.same(1, 'corosync-cmapctl', without(churned, pings), 30)
   await twins.same(1, `${asUser(7002, 7002)}; ${asUser(7000, 7001)}`)
 }
 
-async function departure(twins: Twins): Promise<void> {
+/** A node that starts alone waits for the other until it is told not to; then the other comes and goes. */
+async function departure(open: Open): Promise<void> {
+  const twins = await Twins.open(open, 2, { conf: { quorum: { two_node: 1 } } })
   const members = (pattern: RegExp) =>
     twins.both(ring => ring.prints(ring.first, 'corosync-cmapctl runtime.members.2', pattern))
   await twins.both(ring => ring.stop(ring.last))
@@ -185,40 +193,40 @@ async function tools(open: Open): Promise<void> {
 async function options(open: Open): Promise<void> {
   const quorum = { auto_tie_breaker: 1, auto_tie_breaker_node: 'highest', last_man_standing: 1, wait_for_all: 1 }
   const twins = await Twins.open(open, 2, { conf: { transport: 'udpu', quorum } })
-  await twins.same(1, 'corosync-cmapctl', without(), 30)
-  await departure(twins)
+  await twins.same(1, 'corosync-cmapctl', without(pings), 30)
 }
 
 async function dynamicNodelist(open: Open): Promise<void> {
-  const text = (nodes: readonly number[]) => confOf({ nodes }).replace('nodelist {', 'nodelist {\n  dynamic: 1')
   const ring = await open({
-    hosts: ['muster', 'muster', 'nothing'],
-    conf: text([1, 2]),
-    cib: { resources: [witness('roamer')] },
+    hosts: ['muster', 'muster', 'muster'],
+    conf: confOf({ nodes: [1, 2, 3] }).replace('nodelist {', 'nodelist {\n  dynamic: 1'),
+    cib: { resources: [] },
   })
   const [pair, third] = [ring.hosts.slice(0, 2), ring.last]
-  const everywhere = async (lines: string) => {
-    for (const host of pair) ring.expect(`${lines} succeeds`, !/exit|Error/.test(await ring.sh(host, cmapctl(lines))))
+  const on = async (hosts: readonly Host[], ...lines: readonly string[]) => {
+    for (const host of hosts)
+      ring.expect(`${lines} succeeds`, !/exit|Error/.test(await ring.sh(host, cmapctl(lines.join('\n')))))
   }
-  await everywhere(
-    ['name str op3', 'nodeid u32 3', `ring0_addr str ${addressOf(3)}`]
-      .map(key => `-s nodelist.node.2.${key}`)
-      .join('\n'),
-  )
-  await inCib(ring, 'op1 op2')
-  ring.configure(text([1, 2, 3]), [third])
-  await ring.start(third)
-  await ring.formed()
-  await inCib(ring, 'op1 op2 op3')
+  await ring.idle()
   await ring.prints(ring.first, cmapctl('-s nodelist.node.2.nodeid u32 4'), /CS_ERR_INVALID_PARAM/, 0)
   await ring.prints(ring.first, cmapctl('-d nodelist.node.0.nodeid'), /CS_ERR_ACCESS/, 0)
   await ring.stop(third)
   await ring.formed(pair)
+  await on([ring.first], '-D nodelist.node.2.')
+  await ring.until('op1 waits for op2', () => ring.first.log('muster.log').includes('nodelist of some members only'))
   await inCib(ring, 'op1 op2 op3')
-  await everywhere('-D nodelist.node.2.')
+  await on([ring.host(2)], '-D nodelist.node.2.')
   await inCib(ring, 'op1 op2')
-  await everywhere('-s nodelist.node.0.quorum_votes u32 3')
-  await ring.prints(ring.host(2), 'corosync-quorumtool -s', /Expected votes: +4\n[\s\S]*Total votes: +4/)
+  await ring.prints(ring.first, 'corosync-quorumtool -s', /Expected votes: +2\n/)
+
+  const keys = ['name str op3', 'nodeid u32 3', `ring0_addr str ${addressOf(3)}`]
+  await on(pair, ...keys.map(key => `-s nodelist.node.2.${key}`))
+  await inCib(ring, 'op1 op2')
+  await ring.start(third)
+  await ring.formed()
+  await inCib(ring, 'op1 op2 op3')
+  await on(ring.hosts, '-s nodelist.node.0.quorum_votes u32 3')
+  await ring.prints(third, 'corosync-quorumtool -s', /Expected votes: +5\n[\s\S]*Total votes: +5/)
 }
 
 async function inCib(ring: Ring, names: string): Promise<void> {
@@ -230,4 +238,5 @@ export const cmap: readonly Scenario[] = [
   { name: 'cmap_tools', run: tools },
   { name: 'cmap_nodelist', run: dynamicNodelist },
   { name: 'cmap_options', nightly: true, run: options },
+  { name: 'cmap_members', nightly: true, run: departure },
 ]
