@@ -67,10 +67,14 @@ describe('a file', () => {
     .filter(name => name.endsWith('.mu'))
     .sort()
 
-  // So it keeps its meaning and its comments, and is settled after one pass.
-  test.each(specs)('spec/%s is as it is printed', name => {
+  // So it keeps its meaning and its comments, and is settled after one pass. `.ci/run` tries all, with `muster fmt --check`.
+  test.each(specs.filter((_, i) => i % 10 === 0))('spec/%s is as it is printed', name => {
     const text = readFileSync(path.join(folder, name), 'utf8')
     expect(formatted(text), `muster fmt spec/${name} sees to it`).toBe(text)
+  })
+
+  test('of spec/ has no long line', () => {
+    const text = specs.map(name => readFileSync(path.join(folder, name), 'utf8')).join('')
     expect(text.split('\n').filter(line => line.length > 120 && !line.includes('//') && !line.includes('"'))).toEqual(
       [],
     )

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { checkParsed } from '../lang/check-parsed.ts'
 import { bareTexts } from '../lang/elaborate/hash.ts'
 import { parse } from '../lang/parse.ts'
+import { thorough } from '../testing/random.ts'
 import { loadModels, loadSpecs, machinesOf, modelsOf } from './load.ts'
 import { noModel } from './no-model.ts'
 
@@ -13,14 +14,17 @@ const machines = machinesOf(whole.program)
 const some = [...new Map([...models.values()].map(model => [model.module, model.name])).values()]
 
 describe('the specs of a few models', () => {
-  test.each(some)('%s are those of all, and no more than it uses', async name => {
-    const { program, diagnostics, sources } = await loadModels([name])
-    expect(diagnostics).toEqual([])
-    if (!program) throw new Error('it does not check')
-    expect(modelsOf(program).has(name)).toBe(true)
-    for (const [own, machine] of machinesOf(program)) expect(machine.hash).toBe(machines.get(own)?.hash)
-    expect(sources.length).toBeLessThan(whole.sources.length)
-  })
+  test.each(some.filter((_, i) => thorough || i % 8 === 0))(
+    '%s are those of all, and no more than it uses',
+    async name => {
+      const { program, diagnostics, sources } = await loadModels([name])
+      expect(diagnostics).toEqual([])
+      if (!program) throw new Error('it does not check')
+      expect(modelsOf(program).has(name)).toBe(true)
+      for (const [own, machine] of machinesOf(program)) expect(machine.hash).toBe(machines.get(own)?.hash)
+      expect(sources.length).toBeLessThan(whole.sources.length)
+    },
+  )
   test('of several files, once each', async () => {
     const { program, sources } = await loadModels(['TwoPhase3', 'Majority3', 'Weighted'])
     expect(new Set(sources.map(one => one.file)).size).toBe(sources.length)
@@ -37,7 +41,7 @@ describe('the specs of a few models', () => {
 })
 
 describe('what a spec parses to', () => {
-  test('may be kept as JSON: it checks to the same', () => {
+  test.runIf(thorough)('may be kept as JSON: it checks to the same', () => {
     const kept = checkParsed(
       whole.sources.map(source => {
         const { tree, diagnostics } = parse(source.text, source.file)

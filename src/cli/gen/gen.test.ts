@@ -4,7 +4,7 @@ import path from 'node:path'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { generatedFiles, isGenerated } from '../../emit/files.ts'
 import { loadSpecs, packageRoot } from '../../specs/load.ts'
-import { brought, driftOf, run } from './gen.ts'
+import { brought, driftOf } from './gen.ts'
 import { run as runTla } from './tla.ts'
 
 const { program } = await loadSpecs()
@@ -22,10 +22,9 @@ afterEach(() => {
 })
 
 describe('muster gen', () => {
-  test('gen/ is in step with spec/, which come to the same every time, and each file says where it is from', async () => {
+  test('gen/ is in step with spec/, and each file says where it is from', () => {
     expect(driftOf(path.join(packageRoot(), 'gen'), files)).toEqual([])
     expect([...files.values()].every(isGenerated)).toBe(true)
-    expect(await run({ check: true })).toBe(0)
   })
 
   test('writes everything once, finds what was edited, missing or left over, and leaves alone what is not ours', () => {

@@ -5,6 +5,7 @@ import { ballot } from '../../explore/testing/closed-of.ts'
 import { check } from '../../lang/check.ts'
 import { interpretMachine } from '../../lang/interpret/machine.ts'
 import { linkMachines, loadSpecs, machinesOf, modelsOf } from '../../specs/load.ts'
+import { thorough } from '../../testing/random.ts'
 
 const { program } = await loadSpecs()
 if (!program) throw new Error('the specs have errors')
@@ -23,9 +24,10 @@ function undefinedNames(text: string): string[] {
 
 describe('a model in TLA+', () => {
   const all = [...modelsOf(program).values()].filter(
-    model => unsayable(model).length === 0 && !('refused' in tlaOf(model, program, machineOf)),
+    (model, i) =>
+      (thorough || i % 15 === 7) && unsayable(model).length === 0 && !('refused' in tlaOf(model, program, machineOf)),
   )
-  /** One of each file. */
+  /** One of each file; `.ci/run` tries all files. */
   const sayable = [...new Map(all.map(model => [model.module, model])).values()]
   test.each(sayable.map(model => [model.name, model] as const))('%s is a whole module', (name, model) => {
     const made = tlaOf(model, program, machineOf)

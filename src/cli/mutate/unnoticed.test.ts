@@ -7,7 +7,7 @@ import { interpretMachine } from '../../lang/interpret/machine.ts'
 import { mutated } from '../../lang/mutate.ts'
 import type { TMutant, TProgram } from '../../lang/typed.ts'
 import { drilling } from '../../runtime/simulated/drill.ts'
-import { loadSpecs, machinesOf, modelsOf } from '../../specs/load.ts'
+import { closure, loadSpecs, machinesOf, modelsOf } from '../../specs/load.ts'
 import { thorough } from '../../testing/random.ts'
 
 /** Each half of `RepeatedTokensCount`, which together are noticed by `Deaths`. */
@@ -23,7 +23,11 @@ const halves = `use evs: Evs
     caught by noticed
   }`
 
-const { sources } = await loadSpecs()
+const { sources: all } = await loadSpecs()
+const sources = closure(
+  all,
+  all.filter(one => ['models/drills-rules', 'models/evs'].includes(one.module)),
+)
 const { program } = check([...sources, { module: 'mutants/halves', file: 'halves.mu', text: halves }])
 const mutantOf = (name: string) =>
   program?.modules.get('mutants/halves')?.mutants.find(one => one.name === name) as TMutant
@@ -46,7 +50,7 @@ describe('a token timeout that repeated tokens reset', () => {
     expect(last?.found).toBeUndefined()
   })
 
-  test('is none where there is no time: the same states, although tokens come twice', () => {
+  test.runIf(thorough)('is none where there is no time: the same states, although tokens come twice', () => {
     const distinct = (of: TProgram | undefined) =>
       explore(closedOf('Evs2Duplicating', of), noLimits, () => undefined, undefined, usual).distinct
     expect(distinct(faulty)).toBe(distinct(program))

@@ -4,6 +4,7 @@ import { beginningOf } from '../../explore/world/beginning.ts'
 import { check } from '../../lang/check.ts'
 import { interpretMachine } from '../../lang/interpret/machine.ts'
 import type { TModel, TProgram } from '../../lang/typed.ts'
+import { thorough } from '../../testing/random.ts'
 import { readSpecs } from '../testing/specs.ts'
 import { emitTla, type TlaModule, tlcConfig, unsayable } from './tla.ts'
 
@@ -33,7 +34,9 @@ function emitAnew(model: TModel, program: TProgram): ReturnType<typeof emitTla> 
 
 const modelsIn = (program: TProgram) => [...program.modules.values()].flatMap(one => one.models)
 const said = (model: TModel, program: TProgram) => unsayable(model).length === 0 && !('refused' in emit(model, program))
-const sayable = (program: TProgram) => modelsIn(program).filter(one => said(one, program))
+/** `.ci/run` tries all. */
+const sayable = (program: TProgram) =>
+  modelsIn(program).filter((one, i) => (thorough || i % 15 === 0) && said(one, program))
 
 /** The module of the last model of a text. */
 function moduleOf(text: string): TlaModule {
@@ -63,7 +66,7 @@ model One { nodes 1 of S  world { operator Go(n in 1 .. 3) at any node } }`
 describe('a model as a TLA+ module', () => {
   const shipped = programOf(...readSpecs())
 
-  test('these are not said, and no others', () => {
+  test.runIf(thorough)('these are not said, and no others', () => {
     const all = modelsIn(shipped).filter(one => !said(one, shipped))
     // All of these run the controller's machines, or have clocks.
     const ofFaults =

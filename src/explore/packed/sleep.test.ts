@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { usually } from '../../testing/random.ts'
+import { thorough, usually } from '../../testing/random.ts'
 import { ballot, closedOf } from '../testing/closed-of.ts'
 import { Space } from '../world/space.ts'
 import { plainBacking } from './backing.ts'
@@ -89,7 +89,7 @@ describe('sleep sets', () => {
     expect(words[slot.asleepRoom]).toBe(10)
   })
 
-  test('outgrow the room they had at first', () => {
+  test.runIf(thorough)('outgrow the room they had at first', () => {
     const text = (bound: string) => `${ballot}
       model Large {
         nodes 3 of Voting { peers: nodes, last: 2 }
