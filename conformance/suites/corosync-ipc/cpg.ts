@@ -41,7 +41,7 @@ async function tools(open: Open): Promise<void> {
     }
     await ring.prints(one, 'corosync-cpgtool -n | wc -l', /^3/)
   })
-  const withoutPids = (text: string): string => text.replace(/^\t\t *\d+/gm, 'PID').replace(/,\d+,(\d+ )/g, ',PID,$1')
+  const withoutPids = (text: string): string => text.replace(/^\t\t *\d+/gm, 'PID').replace(/,\d+,(\d+)$/gm, ',PID,$1')
   for (const flags of ['', '-e', '-n', '-d ,']) await twins.same(1, `corosync-cpgtool ${flags} | cat -v`, withoutPids)
   const visit = `/run/lab/cpg-probe ${hexOf('crmd\0')} verbose members:4 list send:2:64 receive:2 leave members:3`
   await twins.same(2, visit)

@@ -57,7 +57,10 @@ export const node: Verb = daemon(
   .option('--tls <folder>', 'with --registry: use mutual TLS, with ca.pem, cert.pem and key.pem from this folder')
   .option('--tls-port <port>', "TCP port for --tls on all members (default: the booth.conf's port + 1)", wholeNumber)
   .option('--replication <file>', 'for a booth.conf: what this site replicates and accepts, and its own values')
-  .action(async options => leave((await import('../node/node.ts')).run(options)))
+  .action(async options => {
+    const { loadFrugally } = await import('../node/engine.ts')
+    return leave((await loadFrugally(() => import('../node/node.ts'))).run(options))
+  })
 
 export const satellite: Verb = daemon(
   new Verb(
