@@ -73,16 +73,20 @@ export function openStore(folder: string, stack: Stack, self: NodeId, options: S
   const kept = load(file, stack, self, options)
   const head = { node: self, lives: kept.incarnation + 1 }
   let journal: Journal | undefined
+  /** The last save is known to have left a file that names no journal. */
+  let plain = false
 
   function writeWhole(state: NodeState | undefined): void {
     const stored = state ? encodeKept(stack, state) : null
     const whole = JSON.stringify(stored)
     if (Buffer.byteLength(whole) > largestState) throw new RangeError(`it has more than ${largestState} bytes`)
-    const inUse = contentOf(files, file)?.journal?.slot
+    const inUse = plain ? undefined : contentOf(files, file)?.journal?.slot
+    plain = false
     const large = state !== undefined && whole.length > largestPlain
     journal = large ? beginJournal({ files, file, stack }, inUse === 'a' ? 'b' : 'a', { state, whole }) : undefined
     replaceFile(files, file, sealed(journal ? { ...head, journal: journal.seal() } : { ...head, kept: stored }))
     if (inUse) files.write(journalFile(file, inUse), '')
+    plain = !large
   }
 
   function save(state: NodeState | undefined): void {

@@ -6,7 +6,7 @@ import { clusterDelta, patchedCluster, patchedSource, sourceDelta } from '../../
 import { usually } from '../../testing/random.ts'
 import { decrypted } from '../../trace/encrypted.ts'
 import { withEncryptedSource } from './cluster.ts'
-import { type Replacement, replacementOf } from './replacement.ts'
+import { changedIn, type Replacement, replacementOf } from './replacement.ts'
 import { cib, clusterIn, members, trial } from './testing/cib.ts'
 
 const parameter = (id: string, value: number): string =>
@@ -16,6 +16,29 @@ const resource = (n: number, value = 0): string => {
   return n % 5 === 0 ? `<group id="g${n}">${primitive}</group>` : primitive
 }
 const replaced = (before: Cluster, text: string) => replacementOf(text, before, members) as Replacement
+
+test('the resources that a change restarts are those that a comparison of all parameters finds', () => {
+  const pair = (value: number) => `<nvpair name="v" value="${value}"/>`
+  const rule = '<rule score="1"><expression attribute="rack" operation="eq" value="1"/></rule>'
+  const set = (content: string) => `<instance_attributes>${content}</instance_attributes>`
+  const sets = ['', set(pair(0)), set(pair(1)), set(rule + pair(1)), '<instance_attributes id-ref="shared"/>']
+  const textOf = ([rack = 0, shared = 0, group = 0, member = 0, start = 0, template = 0]: readonly number[]) =>
+    cib(
+      `<template id="t" class="ocf" provider="muster" type="Trial">${sets[template]}</template><primitive id="a" template="t"/>` +
+        trial('b', `<instance_attributes id="shared">${pair(shared)}</instance_attributes>`) +
+        `<group id="g">${sets[group]}${trial('c', sets[member])}</group>` +
+        trial('d', `<operations><op name="start" interval="0">${sets[start]}</op></operations>`),
+      `<nodes><node id="1" uname="alpha">${set(`<nvpair name="rack" value="${rack % 2}"/>`)}</node></nodes>`,
+    )
+  const choices = fc.array(fc.nat(4), { minLength: 6, maxLength: 6 })
+  fc.assert(
+    fc.property(choices, fc.nat(5), fc.nat(4), (given, at, now) => {
+      const [before, after] = [clusterIn(textOf(given)), clusterIn(textOf(given.with(at, now)))]
+      expect(changedIn(before, after).items).toEqual(changedIn(before, after, new Set()).items)
+    }),
+    { numRuns: usually(30) },
+  )
+})
 
 describe('the delta between two CIBs', () => {
   const texts = fc

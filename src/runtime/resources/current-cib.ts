@@ -26,9 +26,9 @@ export function currentCib(folder: string, { cluster, system, log }: Surrounding
   let logged: ReadonlySet<string> = new Set()
 
   function changed(): void {
-    // Reading a large one takes as long as scheduling it did. The token goes round in between.
-    if (last !== undefined && cluster().source.length > largestAtOnce) system.clock.after(tokenRoundMs, publish)
-    else publish()
+    // The acknowledgement and the token go round first: a copy takes two syncs, and a large CIB takes long to read.
+    if (last === undefined) publish()
+    else if (last !== cluster().source) system.clock.after(tokenRoundMs, publish)
   }
 
   function publish(): void {

@@ -10,6 +10,7 @@ import { encryptedLike } from '../../trace/encrypted.ts'
 import { clusterOf, entryIn, type Member } from './cluster.ts'
 import { configurationOf } from './configuration.ts'
 import { startParametersOf } from './operations.ts'
+import { writtenAlike } from './written-alike.ts'
 
 export interface Replacement {
   readonly cluster: Cluster
@@ -54,8 +55,15 @@ function withTransient(cluster: Cluster, current: Cluster): Cluster {
   return rec({ ...cluster, cib: rec({ ...cluster.cib, nodes: new List(nodes) }) }) as Cluster
 }
 
-/** Rules make parameters depend on the node, so they are compared where the resource is active, or else on all nodes. */
-function changedIn(before: Cluster, after: Cluster): SortedSet<string> {
+/**
+ * Rules make parameters depend on the node, so they are compared where the resource is active, or else on all nodes. Those of
+ * `unchanged` resources are not computed.
+ */
+export function changedIn(
+  before: Cluster,
+  after: Cluster,
+  unchanged: ReadonlySet<string> = writtenAlike(before, after),
+): SortedSet<string> {
   const nodes = before.hosts.keys.filter(id => after.hosts.has(id))
   const historiesOn = (id: number) => entryIn(before, id)?.peer?.histories.items ?? []
   const names = new Set([...before.cib.resources.items, ...nodes.flatMap(historiesOn)].map(one => one.name))
@@ -63,6 +71,7 @@ function changedIn(before: Cluster, after: Cluster): SortedSet<string> {
     nodes.map(id => [id, new Set(historiesOn(id).flatMap(one => (runs(one.outcomes) ? one.name : [])))]),
   )
   const changed = [...names].filter(name => {
+    if (unchanged.has(name)) return false
     const textIn = (cluster: Cluster, id: number) =>
       JSON.stringify([...startParametersOf(cluster, cluster.hosts.get(id) ?? -1, name)].sort())
     const active = nodes.filter(id => running.get(id)?.has(name))

@@ -1,0 +1,35 @@
+import type { Cluster } from '../../../gen/cluster.ts'
+import type { Element } from '../../formats/cib/xml.ts'
+import { configurationOf } from './configuration.ts'
+
+/** Resources that have the same parameters in both CIBs by their XML alone: it is equal, up to their top, and has no rule or reference. */
+export function writtenAlike(before: Cluster, after: Cluster): ReadonlySet<string> {
+  const [old = [], now = []] = [before, after].map(one => configurationOf(one)?.resources)
+  const byName = new Map(old.map(one => [one.entry.name, one]))
+  const alike = new Set<string>()
+  if (byName.size < old.length || new Set(now.map(one => one.entry.name)).size < now.length) return alike
+  // Members stand behind their parents.
+  for (const { element, entry } of now) {
+    const was = byName.get(entry.name)
+    if (was?.entry.sort !== entry.sort) continue
+    const parent = now[entry.parent ?? -1]?.entry.name
+    if (parent !== old[was.entry.parent ?? -1]?.entry.name || (parent !== undefined && !alike.has(parent))) continue
+    if (allAlike(holdersOf(was.element), holdersOf(element))) alike.add(entry.name)
+  }
+  return alike
+}
+
+function holdersOf({ children }: Element): readonly Element[] {
+  return children.filter(({ name }) => name === 'instance_attributes' || name === 'operations')
+}
+
+function allAlike(ones: readonly Element[], others: readonly Element[]): boolean {
+  return ones.length === others.length && ones.every((one, at) => isAlike(one, others[at] as Element))
+}
+
+function isAlike({ name, attributes, children }: Element, other: Element): boolean {
+  if (name !== other.name || name === 'rule' || 'id-ref' in attributes) return false
+  for (const key in attributes) if (attributes[key] !== other.attributes[key]) return false
+  for (const key in other.attributes) if (!(key in attributes)) return false
+  return allAlike(children, other.children)
+}
