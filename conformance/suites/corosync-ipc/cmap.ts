@@ -47,16 +47,16 @@ const conf: Conf = {
 }
 
 /** One line for each call of corosync-cmapctl. */
-const calls = `-s t.i8 i8 -128
+const calls = `-s -- t.i8 i8 -128
 -s t.u8 u8 255
--s t.i16 i16 -32768
+-s -- t.i16 i16 -32768
 -s t.u16 u16 65535
--s t.i32 i32 -2147483648
+-s -- t.i32 i32 -2147483648
 -s t.u32 u32 4294967295
--s t.i64 i64 -9223372036854775808
+-s -- t.i64 i64 -9223372036854775808
 -s t.u64 u64 18446744073709551615
 -s t.flt flt 1.5
--s t.dbl dbl -2.25
+-s -- t.dbl dbl -2.25
 -s t.str str 'grüß dich'
 -s t.empty str ''
 -s t.bin bin /run/lab/bytes
@@ -94,12 +94,12 @@ kk large.
 
 /** What a tracker prints while the script runs, up to the key `last`. */
 function tracked(option: string, script: string, last: string): string {
-  return `: > /tmp/tracked
-seen() { for i in $(seq 1200); do grep -q "$1" /tmp/tracked && return; sleep 0.05; done; }
-(seen '> ${last}'; echo q) | stdbuf -oL corosync-cmapctl ${option} >> /tmp/tracked &
+  return `: > /var/log/tracked
+seen() { for i in $(seq 1200); do grep -q "$1" /var/log/tracked && return; sleep 0.05; done; }
+(seen '> ${last}'; echo q) | stdbuf -oL corosync-cmapctl ${option} >> /var/log/tracked &
 seen finish
 ${script}
-wait; cat /tmp/tracked`
+wait; cat /var/log/tracked`
 }
 
 const cmapctl = (lines: string) =>
