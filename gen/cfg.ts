@@ -100,15 +100,11 @@ export type UntrackShutdowns = Rec & { readonly kind: 'UntrackShutdowns'; readon
 /** spec/cfg.mu:23 */
 export type CfgClientGone = Rec & { readonly kind: 'CfgClientGone'; readonly client: number }
 
-/**
- * To a tracker. As corosync does, it is told once more when the time for replies has `expired`.
- * (spec/cfg.mu:25)
- */
+/** To a tracker. (spec/cfg.mu:25) */
 export type ShutdownProposed = Rec & {
   readonly kind: 'ShutdownProposed'
   readonly client: number
   readonly mode: ShutdownMode
-  readonly expired: boolean
 }
 
 /**
@@ -257,11 +253,7 @@ export const ShutdownProposedShape: RecordShape = {
   kind: 'record',
   name: 'ShutdownProposed',
   tag: true,
-  fields: [
-    { name: 'client', shape: { kind: 'int' } },
-    { name: 'mode', shape: ShutdownModeShape },
-    { name: 'expired', shape: { kind: 'bool' } },
-  ],
+  fields: [{ name: 'client', shape: { kind: 'int' } }, { name: 'mode', shape: ShutdownModeShape }],
 }
 
 export const ReloadOrderedShape: RecordShape = {
@@ -328,7 +320,7 @@ const CfgAnswered$ = maker<CfgAnswered>('kind', 'client', 'call', 'result')
 const KillNode$ = maker<Payload>('kind', 'node', 'reason')
 const Multicast$ = maker<Multicast>('kind', 'payload')
 const ReloadConfig$ = maker<Payload>('kind')
-const ShutdownProposed$ = maker<ShutdownProposed>('kind', 'client', 'mode', 'expired')
+const ShutdownProposed$ = maker<ShutdownProposed>('kind', 'client', 'mode')
 const ShutdownProposal$ = maker<ShutdownProposal>('client', 'mode', 'silent', 'refused')
 const ShutdownVetoed$ = maker<ShutdownVetoed>('kind', 'refused', 'silent')
 const ShutdownNode$ = maker<Payload>('kind')
@@ -486,7 +478,7 @@ function onAskShutdown(x: CfgWork, { client, mode, timeout }: AskShutdown): void
   } else {
     const asked = without(state.trackers, setOf<number>([client]))
     for (const tracker of asked.items) {
-      x.emit(ShutdownProposed$({ kind: 'ShutdownProposed', client: tracker, mode, expired: false }))
+      x.emit(ShutdownProposed$({ kind: 'ShutdownProposed', client: tracker, mode }))
     }
     x.arm(replies, delay(timeout, '113:7'))
     review(x, ShutdownProposal$({ client, mode, silent: asked, refused: emptySet<number>() }))
@@ -503,7 +495,7 @@ function onTrackShutdowns(x: CfgWork, { client }: TrackShutdowns): void {
     if (open !== null) {
       if (x.asked(23, open.client !== client)) {
         state.proposal = x.wrote(24, alter(open, { silent: union(open.silent, setOf<number>([client])) }))
-        x.emit(ShutdownProposed$({ kind: 'ShutdownProposed', client, mode: open.mode, expired: false }))
+        x.emit(ShutdownProposed$({ kind: 'ShutdownProposed', client, mode: open.mode }))
         break matched
       }
     }
@@ -572,9 +564,6 @@ function onReplies(x: CfgWork): void {
   const open = state.proposal
   if (open !== null) {
     decide(x, open)
-    for (const tracker of state.trackers.items) {
-      x.emit(ShutdownProposed$({ kind: 'ShutdownProposed', client: tracker, mode: open.mode, expired: true }))
-    }
   } else {
     x.ignore('it is cancelled with the proposal')
   }
@@ -598,7 +587,7 @@ function untrack(x: CfgWork, client: number): void {
   }
 }
 
-/** spec/cfg.mu:173 */
+/** spec/cfg.mu:168 */
 function review(x: CfgWork, open: ShutdownProposal): void {
   const { state } = x
   state.proposal = x.wrote(1, open)
@@ -607,7 +596,7 @@ function review(x: CfgWork, open: ShutdownProposal): void {
   }
 }
 
-/** spec/cfg.mu:178 */
+/** spec/cfg.mu:173 */
 function decide(x: CfgWork, open: ShutdownProposal): void {
   withdraw(x)
   if (x.asked(3, open.mode === 'Regardless' || size(union(open.refused, open.silent)) === 0)) {
@@ -618,14 +607,14 @@ function decide(x: CfgWork, open: ShutdownProposal): void {
   }
 }
 
-/** spec/cfg.mu:188 */
+/** spec/cfg.mu:183 */
 function withdraw(x: CfgWork): void {
   const { state } = x
   state.proposal = x.wrote(4, null)
   x.cancel(replies)
 }
 
-/** The node stops when the ring has delivered this, so the others log why it leaves. (spec/cfg.mu:194) */
+/** The node stops when the ring has delivered this, so the others log why it leaves. (spec/cfg.mu:189) */
 function depart(x: CfgWork, client: number): void {
   const { state } = x
   x.emit(CfgAnswered$({ kind: 'CfgAnswered', client, call: 'ShutdownCall', result: 'CfgOk' }))
@@ -642,12 +631,12 @@ const settings: Settings<CfgConfig> = {
 
 const sites: readonly Site[] = [
   /* 0 */ { kind: 'assign', file, line: 153, column: 5, text: 'trackers := trackers - { client }', field: 'trackers' },
-  /* 1 */ { kind: 'assign', file, line: 174, column: 5, text: 'proposal := Some(open)', field: 'proposal' },
-  /* 2 */ { kind: 'if', file, line: 175, column: 8, text: 'open.silent == {}' },
-  /* 3 */ { kind: 'if', file, line: 180, column: 8, text: 'open.mode == Regardless or open.refused + open.silent == {}' },
-  /* 4 */ { kind: 'assign', file, line: 189, column: 5, text: 'proposal := None', field: 'proposal' },
-  /* 5 */ { kind: 'when', file, line: 196, column: 10, text: 'not departing', reason: 'it is announced already' },
-  /* 6 */ { kind: 'assign', file, line: 197, column: 5, text: 'departing := true', field: 'departing' },
+  /* 1 */ { kind: 'assign', file, line: 169, column: 5, text: 'proposal := Some(open)', field: 'proposal' },
+  /* 2 */ { kind: 'if', file, line: 170, column: 8, text: 'open.silent == {}' },
+  /* 3 */ { kind: 'if', file, line: 175, column: 8, text: 'open.mode == Regardless or open.refused + open.silent == {}' },
+  /* 4 */ { kind: 'assign', file, line: 184, column: 5, text: 'proposal := None', field: 'proposal' },
+  /* 5 */ { kind: 'when', file, line: 191, column: 10, text: 'not departing', reason: 'it is announced already' },
+  /* 6 */ { kind: 'assign', file, line: 192, column: 5, text: 'departing := true', field: 'departing' },
   /* 7 */ { kind: 'assign', file, line: 58, column: 25, text: 'joined := members', field: 'joined' },
   /* 8 */ { kind: 'if', file, line: 63, column: 12, text: 'peer == self' },
   /* 9 */ { kind: 'assign', file, line: 63, column: 27, text: 'killing := killing - { node }', field: 'killing' },
@@ -710,7 +699,7 @@ export const Cfg: Machine<CfgConfig, CfgState, {
   kind: 'machine',
   name: 'Cfg',
   module: 'cfg',
-  hash: '9675aaf3205e9f6d6df08f6a10a45f3ae2ffb8e6386ab6145c8fd7530b92e84b',
+  hash: 'd77753acb561ded0f4f8aecb12f559f3a8d9df49585aec4aec1fe8cad678ea0e',
   config: settings.fields,
   phases: [],
   state: rules.state,

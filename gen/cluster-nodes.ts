@@ -242,7 +242,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster-nodes',
-  hash: '541fd89fe2b0c84650c9eb6567cf32b56b03ec81663a237981ad9351ec549746',
+  hash: '46f38234ed5b456b86f67254edddf2bc0a1822c480a58964bafefcc4bf3429b1',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -146,7 +146,7 @@ export const ParentWords: Machine<ParentWordsConfig, ParentWordsState, {
   kind: 'machine',
   name: 'ParentWords',
   module: 'satellite-nodes',
-  hash: '122d357d039fddce6e5a5e21ac78dc362cf520e6344cbb5cb36a4863b11cc57c',
+  hash: 'c43e4356771eee0caa637b942516566a8a5ec1f3b665f3cb42ec850baada4738',
   config: settings.fields,
   phases: [],
   state: rules.state,

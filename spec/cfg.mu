@@ -21,8 +21,8 @@ signal CfgAnswered(client: int, call: CfgCall, result: CfgResult)
 signal TrackShutdowns(client: int)
 signal UntrackShutdowns(client: int)
 signal CfgClientGone(client: int)
-/// To a tracker. As corosync does, it is told once more when the time for replies has `expired`.
-signal ShutdownProposed(client: int, mode: ShutdownMode, expired: bool)
+/// To a tracker.
+signal ShutdownProposed(client: int, mode: ShutdownMode)
 
 /// To the host: read the configuration again. And back, if a client of this node waits for it.
 signal ReloadOrdered(from: Node, client: int?)
@@ -109,7 +109,7 @@ machine Cfg {
       emit CfgAnswered(client, call: ShutdownCall, result: AlreadyProposed)
     } else {
       let asked = trackers - { client }
-      for tracker in asked { emit ShutdownProposed(client: tracker, mode, expired: false) }
+      for tracker in asked { emit ShutdownProposed(client: tracker, mode) }
       arm replies for timeout
       review(ShutdownProposal(client, mode, silent: asked, refused: {}))
     }
@@ -121,7 +121,7 @@ machine Cfg {
     match proposal {
       Some(open) where open.client != client => {
         proposal := Some(open with { silent: open.silent + { client } })
-        emit ShutdownProposed(client, mode: open.mode, expired: false)
+        emit ShutdownProposed(client, mode: open.mode)
       }
       _ => ignore "there is nothing to ask it"
     }
@@ -160,12 +160,7 @@ machine Cfg {
   /// Silence is a veto.
   on replies {
     match proposal {
-      Some(open) => {
-        decide(open)
-        for tracker in trackers {
-          emit ShutdownProposed(client: tracker, mode: open.mode, expired: true)
-        }
-      }
+      Some(open) => decide(open)
       None => ignore "it is cancelled with the proposal"
     }
   }

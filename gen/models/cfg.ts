@@ -363,7 +363,7 @@ export const CfgClients: Machine<CfgClientsConfig, CfgClientsState, {
   kind: 'machine',
   name: 'CfgClients',
   module: 'models/cfg',
-  hash: 'b44c7310cc67381ed871eceb49657cf4ba3a6c0d5587cbedaf95f48974245e4d',
+  hash: 'eec071d96b06f922629f7022271d564a904fc700ba18c3f09d641b85fc47e0f6',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -141,7 +141,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'models/cluster-words',
-  hash: '71617c6cc1883a3319c37f6b65ec24c60e54666c34d49fcf96b6ad4929ec24c0',
+  hash: '05415ab8cb4c4327c09ad51eb32f2fd771d3a4f74b597e3bf65c7f3fb22910eb',
   config: settings.fields,
   phases: [],
   state: rules.state,

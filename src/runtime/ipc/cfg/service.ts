@@ -94,8 +94,8 @@ export function cfgLibrary(context: IpcContext, cmap?: Pick<Store, 'get'>): Libr
       clients.get(client)?.respond?.(message(calls[call], results[result]))
     },
     ShutdownProposed: signal => {
-      const { client, mode, expired } = signal as ShutdownProposed
-      const event = message(shutdownEvent, expired ? 'Timeout' : 'Ok', 32, { 24: modes.indexOf(mode) })
+      const { client, mode } = signal as ShutdownProposed
+      const event = message(shutdownEvent, 'Ok', 32, { 24: modes.indexOf(mode) })
       clients.get(client)?.connection.event(event)
     },
   }
