@@ -32,14 +32,14 @@ afterAll(() => rmSync(folder, { recursive: true }))
 
 let count = 0
 /** Judges these traces, one file a node. */
-function judge(lines: Lines) {
+function judge(lines: Lines, mixed = false) {
   const place = path.join(folder, String(count++))
   const files = [...lines].map(([node, text]) => {
     const file = `${place}-${node}.jsonl`
     writeFileSync(file, `${text.join('\n')}\n`)
     return file
   })
-  return conform(files, laws)
+  return conform(files, { ...laws, mixed })
 }
 
 // biome-ignore lint/suspicious/noExplicitAny: tests take lines apart
@@ -217,6 +217,18 @@ describe('judging a recorded run', () => {
     })
     const silent = new Map([...run].map(([node, text]) => [node, node === 2 ? text.slice(0, 1) : text]))
     expect(judge(silent)).toMatchObject({ judgement: 'rejected', rejection: { input: 'Join from 2' } })
+    expect(judge(forged.lines, true)).toMatchObject({ judgement: 'rejected', rejection: { line: forged.at } })
+  })
+
+  it('takes messages of a node from before and after its trace only in a mixed run', () => {
+    const own = run.get(3) as string[]
+    const second = own.findLastIndex(line => !line.includes('"input"'))
+    for (const part of [own.slice(0, second), own.slice(second)]) {
+      const lines = new Map(run).set(3, part)
+      expect(judge(lines)).toMatchObject({ rejection: { why: expect.stringContaining('node 3 has sent no such') } })
+      const mixed = judge(lines, true)
+      expect([mixed.judgement, mixed.unverified > 0]).toEqual(['accepted', true])
+    }
   })
 
   it.each<[string, (line: Loose) => void, string]>([

@@ -18,6 +18,8 @@ import { type Sends, sends } from './sends.ts'
 
 /** What traces are judged by. */
 export interface Laws {
+  /** Whenever a node's trace shows it down, it may have run corosync. Its messages of those times are taken as they come. */
+  readonly mixed?: boolean
   /** The reducer of this name from the text with this hash; `undefined` when it is not here, with what is here instead. */
   readonly machineOf: (name: string, hash: string) => AnyMachine | { readonly missing: string }
   /**
@@ -94,6 +96,8 @@ class Run {
   readonly #disks = new Map<NodeId, readonly Kept[]>()
   readonly #losses = new Map<NodeId, number>()
   readonly #traced = new Set<NodeId>()
+  /** Nodes between the first and the last event of a life. */
+  readonly #up = new Set<NodeId>()
   /** Nodes whose trace has lost its beginning by rotation. */
   readonly #truncated = new Set<NodeId>()
   /** Of the latest header of each node: what its messages are decoded by. */
@@ -202,6 +206,7 @@ class Run {
   #close(key: LifeKey): Judgement | BrokenLaw | undefined {
     const life = this.#lives.get(nameOf(key))
     if (!life) return undefined
+    this.#up.delete(key.node)
     this.#disks.set(key.node, life.onDisk())
     if (!life.stopped()) this.#crashes++
     const failed = this.#judge?.down(key.node, !life.stopped())
@@ -216,6 +221,7 @@ class Run {
     if (known) return known
     const life = beginLife(this.#headers.get(name) as Opened, this.#disks.get(next.life.node), this.#inputs)
     this.#lives.set(name, life)
+    this.#up.add(next.life.node)
     return life
   }
 
@@ -237,7 +243,7 @@ class Run {
           const rounded = inWholeSeconds(this.#nodes.get(life.self) as Node, effect.message)
           if (rounded) this.#sends.sent(life.self, effect.to, rounded)
         }
-    if (kindOf(next.event) === 'message' && !this.#traced.has(senderOf(next.event))) this.#unverified++
+    if (kindOf(next.event) === 'message' && this.#isUntraced(senderOf(next.event))) this.#unverified++
     const failed = this.#judge?.after(life.self, life.state(), step ? signalsOf(step) : [], next.event.time)
     if (failed) {
       const broken = brokenBy(failed, `${next.at.file}:${next.at.line}`)
@@ -258,10 +264,14 @@ class Run {
     const from = senderOf(event)
     let sent: (() => boolean) | undefined
     return () => {
-      if (!this.#traced.has(from) || this.#truncated.has(from)) return true
+      if (this.#isUntraced(from) || this.#truncated.has(from)) return true
       sent ??= this.#sending(event, from)
       return sent()
     }
+  }
+
+  #isUntraced(node: NodeId): boolean {
+    return !(this.#laws.mixed ? this.#up : this.#traced).has(node)
   }
 
   #sending(event: Event, from: NodeId): () => boolean {

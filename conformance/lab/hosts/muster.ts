@@ -32,7 +32,10 @@ export function muster(name: string, checkout: string, trace = 'trace.jsonl'): S
         .flatMap(host => [`log/${trace}.1`, `log/${trace}`].map(file => host.disk(file)))
         .filter(file => existsSync(file))
       if (traces.length === 0) return undefined
-      const { ok, code, output } = await command([...cli, 'conform', ...traces], 900)
+      const ranBoth = (host: Host): boolean =>
+        existsSync(host.disk(`log/${trace}`)) && host.log('corosync.log').includes('Corosync Cluster Engine')
+      const flags = hosts.some(ranBoth) ? ['--mixed'] : []
+      const { ok, code, output } = await command([...cli, 'conform', ...flags, ...traces], 900)
       return { verdict: ok ? 'accepted' : code === 1 ? 'rejected' : 'undetermined', report: output }
     },
   }

@@ -15,6 +15,7 @@ export const conform: Verb = new Verb(
   .option('--explain', 'reproduce the packets step by step with the Totem spec')
   .optionsGroup('For traces:')
   .option('--model <name>', 'check the properties of this model')
+  .option('--mixed', 'nodes may have run corosync whenever their traces show them down')
   .option('--app <file>', "module that implements the spec's extern functions, as for run")
   .option('--map <file>', "mapping from the names in a program's plain traces to those of the spec")
   .option('--schema', 'print the JSON Schema of trace files')

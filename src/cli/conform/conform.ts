@@ -31,7 +31,9 @@ export async function run(files: readonly string[], options: ConformOptions): Pr
   return await withFiles(files, async (kept, nameOf) => {
     const series = seriesIn(kept)
     if (!series) return await judge(kept, options, nameOf)
-    const other = (['app', 'authkey', 'config', 'explain', 'map', 'model', 'spec'] as const).find(name => options[name])
+    const other = (['app', 'authkey', 'config', 'explain', 'map', 'mixed', 'model', 'spec'] as const).find(
+      name => options[name],
+    )
     if (other === undefined)
       return (await import('./transitions.ts')).conformTransitions(series, options.json === true, nameOf)
     process.stderr.write(`muster: --${other} does not apply to pe-input files\n`)

@@ -35,6 +35,8 @@ export interface TraceOptions {
   readonly map?: string | undefined
   /** A module that exports `externs`. */
   readonly app?: string | undefined
+  /** Nodes ran corosync before or after their traces. */
+  readonly mixed?: boolean
 }
 
 /** The judgement of the traces of one run, plain or recorded by generated nodes; or the text of a misuse. */
@@ -47,15 +49,15 @@ export async function judgeTraces(files: readonly string[], options: TraceOption
   const own = plain || (await ranOwnModel(headers))
   const program = programOf(await loadSpecs(options.spec ?? (own ? undefined : shippedFolder())))
   if (typeof program === 'string') return program
-  const { model, spec, app } = options
+  const { model, spec, app, mixed = false } = options
   const refused = app === undefined ? undefined : await provideFrom(app, program)
   if (refused !== undefined) return `muster: ${refused}\n`
   // An author edits the spec all the time, and wants to know whether the runs on file still fit it.
   const edited = own && spec === undefined ? editedSince(files, program) : []
-  if (!plain && edited.length === 0)
-    return unlessExtern(
-      conform(files, await lawsOf(spec === undefined ? await recordedBy(files, program) : program, model)),
-    )
+  if (!plain && edited.length === 0) {
+    const laws = await lawsOf(spec === undefined ? await recordedBy(files, program) : program, model)
+    return unlessExtern(conform(files, { ...laws, mixed }))
+  }
   const judgement = conformPlain(files, { program, machineOf: await linkMachines(program), mapping, model })
   const notes = edited.map(
     name => `the recorded version of ${name}: the spec has changed, and the current version is used`,
