@@ -1,6 +1,5 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { usually } from '../testing/random.ts'
 import { misformed } from './envelope.ts'
 import { WrittenEvent } from './written.ts'
 
@@ -55,7 +54,7 @@ describe('an event in the bytes of its line', () => {
         expect(found.from).toBe(parsed.input.from ?? 0)
         expect(JSON.parse(found.valueText)).toEqual(parsed.input[parsed.input.kind])
       }),
-      { numRuns: usually(250) },
+      { numRuns: 1000 },
     )
   })
 
@@ -99,7 +98,7 @@ describe('an event in the bytes of its line', () => {
         expect(misformed('event', parsed)).toBe(undefined)
         expect(taken(found)).toEqual(parsed)
       }),
-      { numRuns: usually(1250) },
+      { numRuns: 5000 },
     )
     // A hundred of them on average, give or take ten.
     expect(Math.min(accepted, refused)).toBeGreaterThan(50)

@@ -103,8 +103,7 @@ describe('the wire suite', () => {
 /** What a real corosync 3.1.7 sent; it lies outside the project. */
 const corpus = path.join(process.env.MUSTER_CORPUS ?? '../shared/corpus', 'corosync')
 describe.skipIf(!existsSync(corpus))(`real datagrams in ${corpus} (skipped without it)`, () => {
-  // The suite reads the long runs too.
-  const names = existsSync(corpus) ? wireFiles(corpus).filter(name => !name.includes('nemesis')) : []
+  const names = existsSync(corpus) ? wireFiles(corpus) : []
   const met = new Set<string>()
   test.each(names)('%s comes back byte for byte', name => {
     const { looks, lines, tally } = checkFile(readFileSync(path.join(corpus, name)), name)
