@@ -66,7 +66,7 @@ describe('judging a recorded run', () => {
     const events = [...run.values()].flat().filter(line => line.includes('"input"')).length
     expect(judgement.events).toBe(events)
     expect(judgement.properties).toEqual([
-      ...['RingIds', 'Synchrony', 'StampOrder', 'SameVerdict'],
+      ...['QuorumOfItsRing', 'RingIds', 'Synchrony', 'StampOrder', 'SameVerdict'],
       ...[
         'recoveredFirst',
         'takesTurns',
