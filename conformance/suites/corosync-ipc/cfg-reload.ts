@@ -13,6 +13,7 @@ export const reloads: readonly Scenario[] = [
   { name: 'cfg_links', run: open => links(open, {}, false) },
   { name: 'cfg_nodes_plain', nightly: true, run: open => nodes(open, { plain: true }) },
   { name: 'cfg_nodes_udpu', nightly: true, run: open => nodes(open, { transport: 'udpu' }) },
+  { name: 'cfg_nodes_running', nightly: true, run: runningNode },
   { name: 'cfg_links_replaced', nightly: true, run: open => links(open, {}, true) },
   { name: 'cfg_links_plain', nightly: true, run: open => links(open, { plain: true }, true) },
 ]
@@ -45,6 +46,17 @@ async function nodes(open: Open, conf: Conf): Promise<void> {
   await ring.sh(muster, 'corosync-cfgtool -k 2')
   await ring.until('corosync is killed', () => !corosync.runs('corosync'))
   ring.expect('it logs why', corosync.log('corosync.log').includes('Killed by node 1 : Killed by corosync-cfgtool'))
+}
+
+/** A node that is removed while it runs is cut off, and returns when it is listed again. */
+async function runningNode(open: Open): Promise<void> {
+  const ring = await open({ hosts: ['muster', 'corosync', 'muster'] })
+  await reload(ring, ring.first, { nodes: [1, 2] })
+  await ring.formed(ring.others)
+  await ring.formed([ring.last])
+  ring.expect('op3 refuses the file', ring.last.log('muster.log').includes('no longer in the nodelist'))
+  await reload(ring, ring.first, { nodes: [1, 2, 3] })
+  await ring.formed()
 }
 
 /** The ring stays through a new link, a new key, a refused change, a cut, and perhaps the removal of link 0. */
