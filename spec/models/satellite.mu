@@ -234,7 +234,7 @@ model SatelliteRules {
 
 /// All that is asked of them.
 model Satellites32 of SatelliteRules {
-  expect holds, distinct 115_681
+  expect holds, distinct 127_105
 }
 
 /// A parent is cut off from the others, and still has its satellites for a while: without quorum it keeps none.
@@ -262,7 +262,7 @@ model SatellitesReboot of Satellites32 {
   world { crashes <= 0  reboots <= 1 }
   within ring: forall p in parents: forall o in order: connected(p, o)
   sometimes moved: exists s in satellites: s.life == 2 and s.last is Some(_)
-  expect holds, distinct 489_263
+  expect holds, distinct 506_679
 }
 
 /// Whoever loses its parent gets another.
@@ -272,7 +272,7 @@ model SatellitesAdopted of Satellites32 {
   }
   fair weak deliver
   always eventually adopted: forall s in satellites: s.up implies s.phase == Bound and s.id in keys(Forwarded.quorate)
-  expect holds, distinct 6_712
+  expect holds, distinct 7_288
 }
 
 /// Parents remember one thing: what is missing is told.
@@ -290,7 +290,7 @@ model SatellitesForget of Satellites32 {
   }
   monitors Bonds, Forwarded, Beyond
   sometimes told: Beyond.missing != {}
-  expect holds, distinct 345_882
+  expect holds, distinct 363_793
 }
 
 /// A process on a parent speaks while its ring comes and goes.
@@ -314,7 +314,7 @@ model SatellitesTwice of SatellitesPart {
     operator Part(alone in { 1, 3 }) at order <= 2
   }
   monitors Bonds, Forwarded, Beyond
-  expect holds, distinct 96_792
+  expect holds, distinct 107_521
 }
 
 /// All of it together, for walks.

@@ -32,9 +32,10 @@ export const satellite: Scenario = {
 
     await ring.start(...ring.others)
     await reports('true 1,2')
-    const output = await shows(/Nodes: +2\n.*Quorate: +Yes\n/s)
+    const output = await shows(/Nodes: +2\n.*Quorate: +Yes/s)
     ring.expect(`corosync-quorumtool has no complaint:\n${output}`, !/Unable|exit/.test(output))
     await ring.prints(host, `muster quorum --state ${state}`, /Quorate: +Yes\n.* 1\n +2$/ms)
+    await ring.prints(host, 'corosync-quorumtool -l', /^ +1 .*\n +2 /m, 5)
     await exchange(ring)
 
     await ring.stop(ring.host(2))
