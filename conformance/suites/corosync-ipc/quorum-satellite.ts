@@ -35,7 +35,7 @@ export const satellite: Scenario = {
     const output = await shows(/Nodes: +2\n.*Quorate: +Yes/s)
     ring.expect(`corosync-quorumtool has no complaint:\n${output}`, !/Unable|exit/.test(output))
     await ring.prints(host, `muster quorum --state ${state}`, /Quorate: +Yes\n.* 1\n +2$/ms)
-    await ring.prints(host, 'corosync-quorumtool -l', /^ +1 .*\n +2 /m, 5)
+    await ring.prints(host, 'corosync-quorumtool -l', /^ +1 .*\n +2/m)
     await exchange(ring)
 
     await ring.stop(ring.host(2))

@@ -9,6 +9,7 @@ import { narrator } from '../../control/narrate.ts'
 import { listening } from '../../groups/listeners.ts'
 import { createQuorum } from '../../groups/quorum.ts'
 import { type QuorumStatus, quorumStatus } from '../../groups/quorum-info.ts'
+import { type Clock, realClock } from '../../host/clock.ts'
 import { createSim } from '../../simulated/sim.ts'
 import { calmLinks } from '../../simulated/sim-net.ts'
 import { clusterOf } from '../../testing/cluster.ts'
@@ -35,7 +36,7 @@ function ring(ids: readonly number[]) {
       shown.add(`${members} ${quorate} ${totalVotes}`)
     },
   })
-  const clock = { ...sim.clock, soon: (act: () => void) => void sim.clock.after(0, act) }
+  const clock: Clock = { ...realClock, soon: act => void sim.clock.at(sim.clock.now(), act) }
   const quorum = createQuorum({
     ...{ node, clock, hear: signal => sim.hear(1, signal) },
     tell: (_, line) => watched.push(JSON.parse(line)),
