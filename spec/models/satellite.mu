@@ -304,7 +304,7 @@ model SatellitesHear of SatellitesPart {
   }
   monitors Bonds, Forwarded, Beyond
   sometimes moved: exists s in satellites: s.parent == Some(2) and s.last is Some(_)
-  expect holds, distinct 5_271_989
+  expect holds, distinct 6_166_968
 }
 
 /// One parent after the other is apart from the others: claims overtake each other.
