@@ -178,7 +178,7 @@ describe('clients of process groups on three nodes', () => {
     await a.client.join('once')
     await expect(a.client.join('twice')).rejects.toMatchObject({ refusal: 'Exist' })
     await expect(b.client.join('once')).rejects.toMatchObject({ refusal: 'Exist' })
-    await expect(b.client.join('')).rejects.toThrow(/1 to 127 bytes/)
+    await expect(b.client.join('')).rejects.toThrow(/1 to 128 bytes/)
     // The same process again, as soon as it is gone.
     await a.client.close()
     await b.client.join('once')
@@ -199,7 +199,7 @@ describe('clients of process groups on three nodes', () => {
     const answers = text.split('\n').slice(0, 4)
     expect(answers.map(line => JSON.parse(line))).toEqual([
       { error: 'a message must be base64 with padding', offset: 23 },
-      { error: '"group" must be a name of 1 to 127 bytes', offset: 21 },
+      { error: '"group" must be a name of 1 to 128 bytes', offset: 21 },
       { error: 'invalid JSON', offset: 0 },
       { result: 'NotExist', taken: 0 },
     ])

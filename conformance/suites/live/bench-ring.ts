@@ -127,11 +127,11 @@ async function measure(both: readonly Contender[], knet: KnetSetup | undefined):
 /** The median of each, from a node that is not the representative, while the other two receive. */
 async function roundTrips(both: readonly Contender[]): Promise<number[]> {
   const medians = both.map((): number[] => [])
-  for (let turn = 0; turn <= turns; turn++)
+  for (let turn = -2 * warmUps; turn < turns; turn++)
     for (const [i, { counters }] of both.entries()) {
       const said = counters[1]?.ask(`ping:${pings}:64`)
       await Promise.all(counters.map(one => one.ask(`receive:${pings}`)))
-      if (turn > 0) medians[i]?.push(Number((await said)?.split(' ')[2]))
+      if (turn >= 0) medians[i]?.push(Number((await said)?.split(' ')[2]))
     }
   return medians.map(all => all.sort((a, b) => a - b)[turns >> 1] as number)
 }
