@@ -9,8 +9,8 @@ import { captureFiles, datagramsOf, drawn, mutants, read, type Source } from '..
 import { type SuiteOptions, type SuiteResult, skipped } from '../suite.ts'
 import { expectedOf } from './expected.ts'
 
-/** To find no way to explain a mutant takes some two seconds: so many are tried, and MUSTER_TIMES=4 tries all. */
-const tried = Math.min(mutants, 60 * Number(process.env.MUSTER_TIMES ?? 1))
+/** To find no way to explain a mutant takes some two seconds: three of each kind are tried, and MUSTER_TIMES=10 tries all. */
+const tried = Math.min(mutants, 21 * Number(process.env.MUSTER_TIMES ?? 1))
 
 /**
  * Every capture of a real ring below the corpus is explained as far as `expected.ts` says, by the machine alone; and captures in
