@@ -45,7 +45,9 @@ mutant DoesNotWait of Votequorum on WaitsForAll {
 
 /// Muster once showed a new ring at once, with the verdict on the ring before.
 mutant ShowsOldQuorumOnNewRing of Votequorum on Kept {
-  change `Some(reported())` to `Some(reported() with { verdict: reported().verdict with { ring: installed, members: view } })`
+  change `Some(reported())` to `Some(
+    reported() with { verdict: reported().verdict with { ring: installed, members: view } }
+  )`
   caught by decidedOnItsRing
 }
 

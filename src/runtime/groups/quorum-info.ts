@@ -25,6 +25,9 @@ export interface QuorumStatus {
   readonly device?: { readonly name: string; readonly votes: number }
 }
 
+/** The quorum provider that a satellite names. */
+export const satelliteProvider = 'muster_satellite'
+
 export interface QuorumMember {
   readonly node: NodeId
   readonly name: string

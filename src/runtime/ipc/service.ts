@@ -1,6 +1,6 @@
 import { constants } from 'node:os'
 import type { Service } from '../daemon/service.ts'
-import { satelliteProvider } from '../satellites/follower.ts'
+import { satelliteProvider } from '../groups/quorum-info.ts'
 import { cfgLibrary } from './cfg/service.ts'
 import { cmapLibrary } from './cmap/service.ts'
 import { str } from './cmap/values.ts'

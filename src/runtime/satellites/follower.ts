@@ -2,6 +2,7 @@ import type { QuorumForwarded } from '../../../gen/satellite.ts'
 import type { Named, NodeId } from '../../core/machine.ts'
 import type { Json } from '../../trace/values.ts'
 import type { Listener } from '../groups/listeners.ts'
+import { satelliteProvider } from '../groups/quorum-info.ts'
 import { ringName } from '../ring/ring-name.ts'
 
 /** The answer to `quorum` and `watch` on a satellite, which is not told of votes. */
@@ -13,8 +14,6 @@ export type SatelliteQuorum = {
   readonly quorate: boolean
   readonly members: readonly { readonly node: NodeId }[]
 }
-
-export const satelliteProvider = 'muster_satellite'
 
 /** Follows a satellite's parent and quorum: for the log, for `muster status`, and for clients. */
 export interface Follower extends Listener {
