@@ -1,21 +1,33 @@
 import { setFlagsFromString } from 'node:v8'
+import type { Service } from '../../runtime/daemon/service.ts'
 
-/** Eight times the usual: what a function must have run before V8 optimises it, in bytes of its code. */
-const budget = 540_672
+/** What a function must have run before V8 optimises it, in bytes of its code. */
+const budgets = { usual: 67_584, idle: 8 * 67_584 } as const
 /** Later releases of V8 have no such flag, and print an error. */
 const hasBudget = process.versions.node.startsWith('20.')
 
 /**
  * Loads a daemon, and sets V8 up for a process that is mostly idle. Modules survive every collection, so V8 would answer their loading
  * with 16 MiB more for young objects. And it would optimise the handling of an idle ring's tokens and pings, which for minutes costs
- * more than it saves; what is really busy reaches the larger budget within milliseconds.
+ * more than it saves.
  */
 export async function loadFrugally<T>(load: () => Promise<T>): Promise<T> {
-  if (hasBudget) setFlagsFromString(`--interrupt-budget=${budget}`)
+  setBudget(budgets.idle)
   setFlagsFromString('--semi-space-growth-factor=1')
   try {
     return await load()
   } finally {
     setFlagsFromString('--semi-space-growth-factor=2')
   }
+}
+
+/** A node that carries the traffic of applications is not idle: there the larger budget costs a quarter more CPU a message. */
+export function optimiseForTraffic(): Service {
+  let deliveries = 0
+  const delivered = (): void => void (++deliveries === 1000 && setBudget(budgets.usual))
+  return { hears: kind => (kind === 'CpgDeliver' ? delivered : undefined) }
+}
+
+function setBudget(bytes: number): void {
+  if (hasBudget) setFlagsFromString(`--interrupt-budget=${bytes}`)
 }

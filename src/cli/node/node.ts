@@ -31,6 +31,7 @@ import { longestViewGroup } from '../../specs/externs/view-messages.ts'
 import { controllerStack, corosyncStack, parentStack, satelliteMachine } from '../../specs/stacks.ts'
 import { logger, ownOf, untilEnded } from '../shared/daemon.ts'
 import { loadCib } from '../shared/load-cib.ts'
+import { optimiseForTraffic } from './engine.ts'
 import { withDefaults } from './installed.ts'
 import type { NodeOptions } from './options.ts'
 import { listedMembers, loaded, type Running, rereading } from './reread.ts'
@@ -115,6 +116,7 @@ export async function run(given: Partial<NodeOptions>): Promise<number> {
       folder,
       seed: options.seed ?? Date.now() % 2 ** 32,
       log,
+      observer: optimiseForTraffic,
       names: first.nodes.names,
       configuration: rereading({
         ...{ first, self, authkey, log, objection: objecting(conf, beyond) },
