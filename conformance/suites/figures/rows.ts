@@ -38,6 +38,9 @@ export async function large(cluster: Cluster, note: Note): Promise<void> {
     const set = () => first.run(`${cluster.stack.tools}/crm_attribute`, ...words)
     await cluster.until('the change is acknowledged', async () => (await set()).ok)
   }
+  // Only the node that times out first logs a lost token, but all log the ring that follows.
+  const rings = (): number => first.log(`${cluster.stack.daemons[0]}.log`).match(newRing)?.length ?? 0
+  const ringsBefore = rings()
   await started(cluster, note, count, 'Light')
   // The least of three, since monitors and the copy of the CIB that is written once a minute get in between.
   const changes: Usage[] = []
@@ -57,12 +60,10 @@ export async function large(cluster: Cluster, note: Note): Promise<void> {
   note(`${count}: a node rejoins, s`, (performance.now() - began) / 1000)
   cluster.expect('all resources are still active', activeCount(lab) === count)
   cluster.expect('no other node was fenced', lab.power.requests.length === 1)
-  // The one loss that is due is that of the power failure.
-  const losses = cluster.others.map(host => host.log(`${cluster.stack.daemons[0]}.log`).match(tokenLost)?.length ?? 0)
-  note(`${count}: token timeouts (one is due)`, Math.max(...losses))
+  note(`${count}: new rings (two are due: the power loss, and the return)`, rings() - ringsBefore)
 }
 
-const tokenLost = /A processor failed|token lost/g
+const newRing = /A new membership|formed ring/g
 
 async function started(cluster: Cluster, note: Note, count: number, agent: Agent): Promise<void> {
   const began = performance.now()
