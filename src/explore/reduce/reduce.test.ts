@@ -82,7 +82,7 @@ describe('a reduced search', () => {
   )
   // The courses of rings in which members have turns, and that are given up, are very many.
   const fewer = ({ views, faults }: TModel['world']) => (views?.turns && faults.abandoned > 0 ? 1_000 : few)
-  test.each((thorough ? searched : searched.filter((_, i) => i % 3 === 0)).map(one => [one.name, one] as const))(
+  test.each((thorough ? searched : searched.filter((_, i) => i % 6 === 0)).map(one => [one.name, one] as const))(
     'of %s says the same',
     (_, model) => {
       compare(model, close(model, shipped, machineOf), fewer(model.world))

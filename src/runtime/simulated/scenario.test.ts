@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { linkMachines, loadSpecs } from '../../specs/load.ts'
+import { thorough } from '../../testing/random.ts'
 import { shipped } from '../testing/specs.ts'
 import { runScenario } from './scenario.ts'
 
@@ -8,7 +9,9 @@ const scenarios = [...program.modules.values()].flatMap(module => module.scenari
 
 describe('the scenarios of spec/', () => {
   test('are there', () => expect(scenarios.length).toBeGreaterThan(5))
-  test.each(scenarios.map(one => [`${one.file}: ${one.title}`, one] as const))('%s', (_, scenario) => {
+  // `.ci/run` plays all, with `muster check --expect`.
+  const played = scenarios.filter((_, i) => thorough || i % 4 === 0)
+  test.each(played.map(one => [`${one.file}: ${one.title}`, one] as const))('%s', (_, scenario) => {
     expect(runScenario(scenario, { program, machineOf })).toEqual({ ok: true, title: scenario.title })
   })
 })
