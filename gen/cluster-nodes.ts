@@ -242,7 +242,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster-nodes',
-  hash: '46f38234ed5b456b86f67254edddf2bc0a1822c480a58964bafefcc4bf3429b1',
+  hash: 'f4424881a1adee1a6d17bbaa7597c3572300c12bf6c1fab21f6b52a7af97bf81',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -2879,7 +2879,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster',
-  hash: '252b8c3da60b65f10b280b57ea85ebbc62aab902ff682e91c919ed0d9ef843a3',
+  hash: '47df05b84088230b634770e72fa7fea36402290e0b570f32e6e6a75d9b1a860b',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

@@ -1331,7 +1331,7 @@ export const LogLaws: Machine<LogLawsConfig, LogLawsState> = {
   kind: 'monitor',
   name: 'LogLaws',
   module: 'log-laws',
-  hash: '1575bae33f20f2e6bd57c4fea3d39e09c8c31383aaf6beb6729b41acd4da42b8',
+  hash: '1a02e572c355bef7b47acfb9d80ee6647ed7c34e40082d15cda309a9d48d2ad5',
   config: settings.fields,
   phases: [],
   state: rules.state,

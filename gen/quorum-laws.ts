@@ -154,7 +154,7 @@ export const QuorumOfItsRing: Machine<QuorumOfItsRingConfig, QuorumOfItsRingStat
   kind: 'monitor',
   name: 'QuorumOfItsRing',
   module: 'quorum-laws',
-  hash: '7ec0958cb69e5b629e914d39a75829ae29435fc41968d75c24a89b6d6366e11f',
+  hash: '9d36147a67c73b403214ff1fe1c2649e4cec5c2eddac7d12358674e37501a298',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -146,7 +146,7 @@ export const ParentWords: Machine<ParentWordsConfig, ParentWordsState, {
   kind: 'machine',
   name: 'ParentWords',
   module: 'satellite-nodes',
-  hash: 'c43e4356771eee0caa637b942516566a8a5ec1f3b665f3cb42ec850baada4738',
+  hash: '1f23b3f43455dc5d7231344ed7eea6d9f90afc99a7b88cd1c12a8278eac562ef',
   config: settings.fields,
   phases: [],
   state: rules.state,

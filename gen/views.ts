@@ -733,7 +733,7 @@ export const Views: Machine<ViewsConfig, ViewsState, {
   kind: 'machine',
   name: 'Views',
   module: 'views',
-  hash: '6b471e3f70030233898832136459b9ebf57573beb2594c13e4c799a0e8570fcc',
+  hash: '9737350e243045aceeff2fa6bf541c69fd6b7ef658d40170df4eafeef1d14791',
   config: settings.fields,
   phases: [],
   state: rules.state,

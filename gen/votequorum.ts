@@ -130,10 +130,7 @@ export type VoteCount = Rec & {
   readonly highestExpected: number
 }
 
-/** spec/votequorum.mu:32 */
-export type Conclusion = Rec & { readonly verdict: RingQuorum; readonly votes: VoteCount }
-
-/** spec/votequorum.mu:34 */
+/** spec/votequorum.mu:33 */
 export type Request =
   | 'SetExpected'
   | 'SetVotes'
@@ -144,7 +141,7 @@ export type Request =
   | 'Poll'
   | 'AllowMasterWins'
 
-/** As cs_error_t of libvotequorum names them. (spec/votequorum.mu:36) */
+/** As cs_error_t of libvotequorum names them. (spec/votequorum.mu:35) */
 export type Answer =
   | 'Ok'
   | 'InvalidParameter'
@@ -155,7 +152,7 @@ export type Answer =
   | 'TryAgain'
   | 'WrongRing'
 
-/** The verdict: told after each sync, and when it changes between two. (spec/votequorum.mu:41) */
+/** The verdict: told after each sync, and when it changes between two. (spec/votequorum.mu:40) */
 export type QuorumChanged = Rec & {
   readonly kind: 'QuorumChanged'
   readonly quorate: boolean
@@ -167,16 +164,16 @@ export type QuorumChanged = Rec & {
 
 /**
  * What clients are shown: at each new ring, at each verdict, and in answer to `GetQuorum`. While a ring is synchronised it is
- * still the previous ring with its verdict. (spec/votequorum.mu:44)
+ * still the previous ring with its verdict. (spec/votequorum.mu:43)
  */
 export type QuorumReported = Rec & { readonly kind: 'QuorumReported'; readonly verdict: RingQuorum }
 
-/** spec/votequorum.mu:45 */
+/** spec/votequorum.mu:44 */
 export type GetQuorum = Rec & { readonly kind: 'GetQuorum' }
 
 /**
  * Also in answer: the votes on that ring, and every node that was ever heard of. `undecided`: the ring that is being
- * synchronised, which is never quorate. (spec/votequorum.mu:48)
+ * synchronised, which is never quorate. (spec/votequorum.mu:47)
  */
 export type VotesReported = Rec & {
   readonly kind: 'VotesReported'
@@ -185,26 +182,26 @@ export type VotesReported = Rec & {
   readonly undecided: RingQuorum | null
 }
 
-/** What the quorum device is told of a new ring; its polls carry the ring. (spec/votequorum.mu:50) */
+/** What the quorum device is told of a new ring; its polls carry the ring. (spec/votequorum.mu:49) */
 export type NodeListChanged = Rec & {
   readonly kind: 'NodeListChanged'
   readonly ring: Ring
   readonly members: SortedSet<NodeId>
 }
 
-/** spec/votequorum.mu:51 */
+/** spec/votequorum.mu:50 */
 export type ExpectedVotesChanged = Rec & { readonly kind: 'ExpectedVotesChanged'; readonly expected: number }
 
-/** spec/votequorum.mu:52 */
+/** spec/votequorum.mu:51 */
 export type Answered = Rec & { readonly kind: 'Answered'; readonly request: Request; readonly answer: Answer }
 
 /**
  * votequorum_getinfo(3): of a node, ourselves without one. `total` counts the device as that node does.
- * (spec/votequorum.mu:54)
+ * (spec/votequorum.mu:53)
  */
 export type GetInfo = Rec & { readonly kind: 'GetInfo'; readonly about: NodeId | null }
 
-/** spec/votequorum.mu:55 */
+/** spec/votequorum.mu:54 */
 export type Info = Rec & {
   readonly kind: 'Info'
   readonly node: NodeId
@@ -225,37 +222,37 @@ export type Info = Rec & {
   readonly deviceVotes: number
 }
 
-/** There is no such node. (spec/votequorum.mu:74) */
+/** There is no such node. (spec/votequorum.mu:73) */
 export type NoInfo = Rec & { readonly kind: 'NoInfo'; readonly node: NodeId }
 
-/** votequorum_setexpected(3) and votequorum_setvotes(3). (spec/votequorum.mu:79) */
+/** votequorum_setexpected(3) and votequorum_setvotes(3). (spec/votequorum.mu:78) */
 export type SetExpectedVotes = Rec & { readonly kind: 'SetExpectedVotes'; readonly expected: number }
 
-/** spec/votequorum.mu:80 */
+/** spec/votequorum.mu:79 */
 export type SetNodeVotes = Rec & { readonly kind: 'SetNodeVotes'; readonly node: NodeId; readonly votes: number }
 
-/** The same for node 0, the quorum device. (spec/votequorum.mu:82) */
+/** The same for node 0, the quorum device. (spec/votequorum.mu:81) */
 export type SetDeviceVotes = Rec & { readonly kind: 'SetDeviceVotes'; readonly votes: number }
 
-/** quorum.cancel_wait_for_all. (spec/votequorum.mu:84) */
+/** quorum.cancel_wait_for_all. (spec/votequorum.mu:83) */
 export type CancelWaitForAll = Rec & { readonly kind: 'CancelWaitForAll' }
 
-/** The configuration was read again (corosync-cfgtool -R), here as on every node. (spec/votequorum.mu:86) */
+/** The configuration was read again (corosync-cfgtool -R), here as on every node. (spec/votequorum.mu:85) */
 export type Reload = Rec & { readonly kind: 'Reload'; readonly settings: Settings_; readonly succeeded: boolean }
 
-/** The node is to stop in good order; `Leave` follows when the others have heard. (spec/votequorum.mu:88) */
+/** The node is to stop in good order; `Leave` follows when the others have heard. (spec/votequorum.mu:87) */
 export type ShutDown = Rec & { readonly kind: 'ShutDown' }
 
-/** spec/votequorum.mu:92 */
+/** spec/votequorum.mu:91 */
 export type RegisterDevice = Rec & { readonly kind: 'RegisterDevice'; readonly name: string }
 
-/** spec/votequorum.mu:93 */
+/** spec/votequorum.mu:92 */
 export type UnregisterDevice = Rec & { readonly kind: 'UnregisterDevice'; readonly name: string }
 
-/** spec/votequorum.mu:94 */
+/** spec/votequorum.mu:93 */
 export type RenameDevice = Rec & { readonly kind: 'RenameDevice'; readonly old: string; readonly new: string }
 
-/** spec/votequorum.mu:95 */
+/** spec/votequorum.mu:94 */
 export type PollDevice = Rec & {
   readonly kind: 'PollDevice'
   readonly name: string
@@ -263,13 +260,13 @@ export type PollDevice = Rec & {
   readonly ring: Ring
 }
 
-/** spec/votequorum.mu:96 */
+/** spec/votequorum.mu:95 */
 export type SetMasterWins = Rec & { readonly kind: 'SetMasterWins'; readonly name: string; readonly allowed: boolean }
 
 /**
  * When a member of a new ring says what it brings: as it is installed; in its turn, when it may have heard others, as
  * worlds of views give turns; or in the turn of its service (`Sync`), which also says when all are through.
- * (spec/votequorum.mu:137)
+ * (spec/votequorum.mu:136)
  */
 export type Speaking = 'AtOnce' | 'InTurn' | 'Synchronised'
 
@@ -352,13 +349,6 @@ export const VoteCountShape: RecordShape = {
     { name: 'expected', shape: { kind: 'int' } },
     { name: 'highestExpected', shape: { kind: 'int' } },
   ],
-}
-
-export const ConclusionShape: RecordShape = {
-  kind: 'record',
-  name: 'Conclusion',
-  tag: false,
-  fields: [{ name: 'verdict', shape: RingQuorumShape }, { name: 'votes', shape: VoteCountShape }],
 }
 
 export const RequestShape: EnumShape = {
@@ -563,7 +553,7 @@ export const SpeakingShape: EnumShape = {
 const shrink$ = maker<Named>('kind')
 const poll$ = maker<Named>('kind')
 const Ring$ = maker<Ring>('rep', 'seq')
-const QuorumReported$ = maker<QuorumReported>('kind', 'verdict')
+const RingQuorum$ = maker<RingQuorum>('ring', 'members', 'quorate')
 const Answered$ = maker<Answered>('kind', 'request', 'answer')
 const ExpectedVotes$ = maker<Change>('kind', 'votes')
 const Reconfigure$ = maker<Payload>('kind', 'about', 'change')
@@ -573,11 +563,11 @@ const WaitForAllCancelled$ = maker<Change>('kind')
 const Leave$ = maker<Leave>('kind')
 const DeviceRegistration$ = maker<Payload>('kind', 'name', 'registers')
 const DeviceRename$ = maker<Payload>('kind', 'old', 'new')
-const RingQuorum$ = maker<RingQuorum>('ring', 'members', 'quorate')
 const VotesReported$ = maker<VotesReported>('kind', 'votes', 'nodes', 'undecided')
 const NoInfo$ = maker<NoInfo>('kind', 'node')
 const ExpectedVotesChanged$ = maker<ExpectedVotesChanged>('kind', 'expected')
 const QuorumChanged$ = maker<QuorumChanged>('kind', 'quorate', 'members', 'total', 'quorum', 'expected')
+const QuorumReported$ = maker<QuorumReported>('kind', 'verdict')
 const NodeListChanged$ = maker<NodeListChanged>('kind', 'ring', 'members')
 const NodeInfo$ = maker<Payload>('kind', 'about', 'votes', 'expected', 'flags')
 const Standing$ = maker<Standing>('votes', 'expected', 'flags', 'member')
@@ -605,7 +595,6 @@ const Info$ = maker<Info>(
 const Settings$ = maker<Settings_>('votes', 'expectedVotes', 'twoNode', 'device')
 const Off$ = maker<TieBreaker>('kind')
 const VoteCount$ = maker<VoteCount>('total', 'quorum', 'expected', 'highestExpected')
-const Conclusion$ = maker<Conclusion>('verdict', 'votes')
 
 const Flag$DeviceAlive$DeviceCastsVote = setOf<Flag>(['DeviceAlive', 'DeviceCastsVote'])
 const Flag$First$WaitingForAll = setOf<Flag>(['First', 'WaitingForAll'])
@@ -615,52 +604,52 @@ export const deviceFlags: SortedSet<Flag> = setOf<Flag>(
   ['DeviceRegistered', 'DeviceAlive', 'DeviceCastsVote', 'DeviceMasterWins', 'DeviceInfoSet'],
 )
 
-/** spec/votequorum.mu:100 */
+/** spec/votequorum.mu:99 */
 export function nodelistVotes(votes: SortedMap<NodeId, number>): number {
-  return sum(votes.values, '100:48')
+  return sum(votes.values, '99:48')
 }
 
-/** spec/votequorum.mu:101 */
+/** spec/votequorum.mu:100 */
 export function allHaveOne(votes: SortedMap<NodeId, number>): boolean {
   return nodelistVotes(votes) === size(votes)
 }
 
-/** spec/votequorum.mu:103 */
+/** spec/votequorum.mu:102 */
 export function membersOf(known: SortedMap<NodeId, Standing>): SortedMap<NodeId, Standing> {
   return keepPairs(known, (n, s) => s.member)
 }
 
-/** spec/votequorum.mu:104 */
+/** spec/votequorum.mu:103 */
 export function votesOf(known: SortedMap<NodeId, Standing>): number {
-  return sum(membersOf(known).values.map(s => s.votes), '104:47')
+  return sum(membersOf(known).values.map(s => s.votes), '103:47')
 }
 
-/** The device's votes; none are known when they cannot be derived. (spec/votequorum.mu:107) */
+/** The device's votes; none are known when they cannot be derived. (spec/votequorum.mu:106) */
 export function votesOfDevice(s: Settings_): number | null {
   const d = s.device
   if (d === null) return 0
   const v = d.votes
   if (v !== null) return v
-  return s.expectedVotes === null && allHaveOne(s.votes) ? Math.max(0, int(nodelistVotes(s.votes) - 1, '111:81')) : null
+  return s.expectedVotes === null && allHaveOne(s.votes) ? Math.max(0, int(nodelistVotes(s.votes) - 1, '110:81')) : null
 }
 
 /**
  * quorum.expected_votes, else what the nodelist has, together with a device whose votes follow from it.
- * (spec/votequorum.mu:116)
+ * (spec/votequorum.mu:115)
  */
 export function expectedOf(s: Settings_): number {
   return s.expectedVotes ??
     int(
       nodelistVotes(s.votes) + given(s.device, it => it === null ? 0 : it.votes === null ? votesOfDevice(s) ?? 0 : 0),
-      '118:8',
+      '117:8',
     )
 }
 
-/** The device has votes, and at least two are left for the nodes. (spec/votequorum.mu:125) */
+/** The device has votes, and at least two are left for the nodes. (spec/votequorum.mu:124) */
 export function deviceFits(s: Settings_): boolean {
   const v = votesOfDevice(s)
   if (v === null) return false
-  return v === 0 || given(s.expectedVotes, it => it === null ? true : int(it - v, '131:20') >= 2)
+  return v === 0 || given(s.expectedVotes, it => it === null ? true : int(it - v, '130:20') >= 2)
 }
 
 export interface VotequorumConfig {
@@ -709,8 +698,12 @@ export interface VotequorumState {
   /** Between the installation of a ring and its activation. */
   readonly syncing: boolean
   readonly heard: SortedSet<NodeId>
-  /** Meanwhile, how the last active ring ended. */
-  readonly concluded: Conclusion | null
+  /**
+   * Meanwhile, how the last active ring ended. `concluded` is only copied and emitted, never passed through a function: that
+   * keeps it and `ring` outside the cone of influence, which the checks of configurations rely on.
+   */
+  readonly concluded: RingQuorum
+  readonly concludedVotes: VoteCount | null
   /** Of the quorum device. A reload may forbid it to operate. */
   readonly deviceVotes: number
   readonly deviceName: string | null
@@ -751,7 +744,8 @@ function fresh(x: VotequorumGiven): VotequorumState {
     floor: expectedOf(givenOfVotequorum(x)),
     syncing: false,
     heard: emptySet<NodeId>(),
-    concluded: null,
+    concluded: RingQuorum$({ ring: Ring$({ rep: self, seq: 0 }), members: emptySet<NodeId>(), quorate: false }),
+    concludedVotes: null,
     deviceVotes: votesOfDevice(givenOfVotequorum(x)) ?? 0,
     deviceName: null,
     registering: null,
@@ -783,6 +777,7 @@ function copy(state: VotequorumState): Open<VotequorumState> {
     syncing: state.syncing,
     heard: state.heard,
     concluded: state.concluded,
+    concludedVotes: state.concludedVotes,
     deviceVotes: state.deviceVotes,
     deviceName: state.deviceName,
     registering: state.registering,
@@ -826,32 +821,34 @@ function react(name: string): Reaction<VotequorumWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/votequorum.mu:381 */
+/** spec/votequorum.mu:395 */
 function onStart(x: VotequorumWork): void {
   const { config, self, state } = x
-  if (x.asked(62, config.promises === 'Corosync31')) {
-    state.barrier = x.wrote(63, 0)
+  if (x.asked(66, config.promises === 'Corosync31')) {
+    state.barrier = x.wrote(67, 0)
   }
   state.known = x.wrote(
-    64,
-    put(state.known, self, alter(valueAt(state.known, self, '384:5'), { expected: tracked(x, givenOfVotequorum(x)) })),
+    68,
+    put(state.known, self, alter(valueAt(state.known, self, '398:5'), { expected: tracked(x, givenOfVotequorum(x)) })),
   )
-  state.floor = x.wrote(65, mine(x).expected)
+  state.floor = x.wrote(69, mine(x).expected)
   recount(x, false, false)
 }
 
 /**
  * A ring is installed: who went no longer counts, and everybody tells everybody what it brings.
- * (spec/votequorum.mu:390)
+ * (spec/votequorum.mu:404)
  */
 function onRegular(x: VotequorumWork, { ring: installed, members: view }: Regular): void {
   const { config, state } = x
-  state.concluded = x.wrote(66, reported(x))
-  state.syncing = x.wrote(67, true)
-  state.heard = x.wrote(68, emptySet<NodeId>())
+  if (x.asked(70, !state.syncing)) {
+    conclude(x)
+  }
+  state.syncing = x.wrote(71, true)
+  state.heard = x.wrote(72, emptySet<NodeId>())
   const gone = without(state.current, view)
   state.departed = x.wrote(
-    69,
+    73,
     merge(
       state.departed,
       mapOf<NodeId, Standing>(
@@ -862,55 +859,55 @@ function onRegular(x: VotequorumWork, { ring: installed, members: view }: Regula
     ),
   )
   state.known = x.wrote(
-    70,
+    74,
     mapOf<NodeId, Standing>(
       pairs(state.known).filter(([n2, s2]) => !has(gone, n2) || has(s2.flags, 'Leaving')).map(
         ([n2, s2]) => [n2, has(gone, n2) ? alter(s2, { member: false }) : s2] as const
       ),
     ),
   )
-  if (x.asked(71, size(view) > 1)) {
+  if (x.asked(75, size(view) > 1)) {
     setFlag(x, 'First', false)
   }
   const someWent = size(view) >= state.quorum && size(gone) !== 0
   const breaksTies = config.tieBreaker.kind !== 'Off' && tieBreaker(x).kind !== 'Off'
   const tieHere = breaksTies && size(view) <= state.quorum && isHere(x, state.lowest)
-  if (x.asked(72, state.standing && (someWent || tieHere))) {
+  if (x.asked(76, state.standing && (someWent || tieHere))) {
     x.arm(shrink, config.window)
   }
-  state.previous = x.wrote(73, state.current)
-  state.current = x.wrote(74, view)
-  state.ring = x.wrote(75, installed)
-  state.awaited = x.wrote(76, false)
-  x.emit(QuorumReported$({ kind: 'QuorumReported', verdict: reported(x).verdict }))
-  if (x.asked(77, registered(x) && has(mine(x).flags, 'DeviceAlive'))) {
+  state.previous = x.wrote(77, state.current)
+  state.current = x.wrote(78, view)
+  state.ring = x.wrote(79, installed)
+  state.awaited = x.wrote(80, false)
+  report(x)
+  if (x.asked(81, registered(x) && has(mine(x).flags, 'DeviceAlive'))) {
     awaitDevice(x)
   }
-  if (x.asked(78, config.speaking === 'AtOnce')) {
+  if (x.asked(82, config.speaking === 'AtOnce')) {
     introduce(x)
   }
 }
 
-/** spec/votequorum.mu:415 */
+/** spec/votequorum.mu:429 */
 function onSpeak(x: VotequorumWork): void {
   const { config } = x
-  if (!x.asked(79, config.speaking === 'InTurn')) return x.refuse(79) // its turn comes otherwise
+  if (!x.asked(83, config.speaking === 'InTurn')) return x.refuse(83) // its turn comes otherwise
   introduce(x)
 }
 
-/** spec/votequorum.mu:419 */
+/** spec/votequorum.mu:433 */
 function onTurn(x: VotequorumWork, { service }: Turn): void {
-  if (!x.asked(80, synchronised(x) && service === 5)) return x.refuse(80) // another service has its turn
+  if (!x.asked(84, synchronised(x) && service === 5)) return x.refuse(84) // another service has its turn
   introduce(x)
 }
 
-/** spec/votequorum.mu:423 */
+/** spec/votequorum.mu:437 */
 function onActivate(x: VotequorumWork, { service }: Activate): void {
-  if (!x.asked(81, synchronised(x) && service === 5)) return x.refuse(81) // another service had its turn
+  if (!x.asked(85, synchronised(x) && service === 5)) return x.refuse(85) // another service had its turn
   activate(x)
 }
 
-/** spec/votequorum.mu:464 */
+/** spec/votequorum.mu:479 */
 function onDeliver(x: VotequorumWork, { payload, from: peer }: Deliver): void {
   const { state } = x
   if (payload.kind === 'NodeInfo') {
@@ -918,10 +915,10 @@ function onDeliver(x: VotequorumWork, { payload, from: peer }: Deliver): void {
     if (about === null) {
       hearDevice(x, peer, votes)
     } else {
-      if (!x.asked(82, about === peer)) return x.refuse(82) // of somebody else
+      if (!x.asked(86, about === peer)) return x.refuse(86) // of somebody else
       hear(x, peer, votes, expected, flags)
-      if (x.asked(83, !synchronised(x))) {
-        state.heard = x.wrote(84, union(state.heard, setOf<NodeId>([peer])))
+      if (x.asked(87, !synchronised(x))) {
+        state.heard = x.wrote(88, union(state.heard, setOf<NodeId>([peer])))
       }
       activateWhenHeard(x)
     }
@@ -930,27 +927,27 @@ function onDeliver(x: VotequorumWork, { payload, from: peer }: Deliver): void {
     reconfigure(x, about2, change)
   } else if (payload.kind === 'DeviceRegistration') {
     const { name: name2, registers } = payload
-    if (x.asked(85, registers)) {
+    if (x.asked(89, registers)) {
       hearRegistration(x, peer, name2)
     } else {
       forgetName(x)
     }
   } else if (payload.kind === 'DeviceRename') {
     const { old, new: new2 } = payload
-    if (x.asked(86, state.deviceName === old && new2 !== '')) {
-      state.deviceName = x.wrote(87, new2)
+    if (x.asked(90, state.deviceName === old && new2 !== '')) {
+      state.deviceName = x.wrote(91, new2)
     }
   } else {
     x.ignore('of another service')
   }
 }
 
-/** Not below what is here, and not so high that a quorate cluster would lose quorum. (spec/votequorum.mu:547) */
+/** Not below what is here, and not so high that a quorate cluster would lose quorum. (spec/votequorum.mu:562) */
 function onSetExpectedVotes(x: VotequorumWork, { expected }: SetExpectedVotes): void {
   const { self, state } = x
   const fits = expected > 0 && expected >= total(x) && (!state.quorate || majority(x, expected, true) <= total(x))
   x.emit(Answered$({ kind: 'Answered', request: 'SetExpected', answer: fits ? 'Ok' : 'InvalidParameter' }))
-  if (!x.asked(88, fits)) return x.refuse(88) // too few, or too many for a quorate cluster
+  if (!x.asked(92, fits)) return x.refuse(92) // too few, or too many for a quorate cluster
   expect(x, expected)
   x.emit(Multicast$({
     kind: 'Multicast',
@@ -962,48 +959,48 @@ function onSetExpectedVotes(x: VotequorumWork, { expected }: SetExpectedVotes): 
   }))
 }
 
-/** Not so many, nor so few, that quorum would be out of reach. (spec/votequorum.mu:556) */
+/** Not so many, nor so few, that quorum would be out of reach. (spec/votequorum.mu:571) */
 function onSetNodeVotes(x: VotequorumWork, { node, votes }: SetNodeVotes): void {
   const { state } = x
-  if (x.asked(89, !heardOf(x, node))) {
+  if (x.asked(93, !heardOf(x, node))) {
     x.emit(Answered$({ kind: 'Answered', request: 'SetVotes', answer: 'NameNotFound' }))
   }
-  if (!x.asked(90, heardOf(x, node))) return x.refuse(90) // no such node was ever a member
-  const before2 = (get(state.known, node) ?? valueAt(state.departed, node, '559:39')).votes
+  if (!x.asked(94, heardOf(x, node))) return x.refuse(94) // no such node was ever a member
+  const before2 = (get(state.known, node) ?? valueAt(state.departed, node, '574:39')).votes
   setVotes(x, node, votes)
   const fits = votes >= 0 && inReach(x)
   x.emit(Answered$({ kind: 'Answered', request: 'SetVotes', answer: fits ? 'Ok' : 'InvalidParameter' }))
-  if (x.asked(91, !fits)) {
+  if (x.asked(95, !fits)) {
     setVotes(x, node, before2)
   }
-  if (!x.asked(92, fits)) return x.refuse(92) // so many, or so few, that quorum would be out of reach
+  if (!x.asked(96, fits)) return x.refuse(96) // so many, or so few, that quorum would be out of reach
   x.emit(Multicast$({
     kind: 'Multicast',
     payload: Reconfigure$({ kind: 'Reconfigure', about: node, change: NodeVotes$({ kind: 'NodeVotes', votes }) }),
   }))
 }
 
-/** spec/votequorum.mu:568 */
+/** spec/votequorum.mu:583 */
 function onSetDeviceVotes(x: VotequorumWork, { votes }: SetDeviceVotes): void {
   const { state } = x
   const before2 = state.deviceVotes
-  state.deviceVotes = x.wrote(93, votes)
+  state.deviceVotes = x.wrote(97, votes)
   const fits = votes >= 0 && inReach(x)
   x.emit(Answered$({ kind: 'Answered', request: 'SetVotes', answer: fits ? 'Ok' : 'InvalidParameter' }))
-  if (x.asked(94, !fits)) {
-    state.deviceVotes = x.wrote(95, before2)
+  if (x.asked(98, !fits)) {
+    state.deviceVotes = x.wrote(99, before2)
   }
-  if (!x.asked(96, fits)) return x.refuse(96) // so many, or so few, that quorum would be out of reach
+  if (!x.asked(100, fits)) return x.refuse(100) // so many, or so few, that quorum would be out of reach
   x.emit(Multicast$({
     kind: 'Multicast',
     payload: Reconfigure$({ kind: 'Reconfigure', about: null, change: NodeVotes$({ kind: 'NodeVotes', votes }) }),
   }))
 }
 
-/** spec/votequorum.mu:587 */
+/** spec/votequorum.mu:602 */
 function onCancelWaitForAll(x: VotequorumWork): void {
   const { config, self } = x
-  if (x.asked(97, config.promises === 'Corosync31')) {
+  if (x.asked(101, config.promises === 'Corosync31')) {
     configureAnew(x)
   }
   x.emit(Multicast$({
@@ -1018,7 +1015,7 @@ function onCancelWaitForAll(x: VotequorumWork): void {
 
 /**
  * votequorum(5): votes, quorum_votes, expected_votes and two_node change at run time, and the device.
- * (spec/votequorum.mu:594)
+ * (spec/votequorum.mu:609)
  */
 function onReload(x: VotequorumWork, { settings: new2, succeeded }: Reload): void {
   const { config, state } = x
@@ -1026,25 +1023,25 @@ function onReload(x: VotequorumWork, { settings: new2, succeeded }: Reload): voi
     (new2.expectedVotes !== null || size(new2.votes) !== 0) &&
     (!state.standing || canBreakTies(x, new2.votes, new2.twoNode))
   x.emit(Answered$({ kind: 'Answered', request: 'ReadConfig', answer: usable ? 'Ok' : 'InvalidParameter' }))
-  if (x.asked(98, succeeded && !usable)) {
+  if (x.asked(102, succeeded && !usable)) {
     say(x)
     sayDevice(x)
   }
-  if (!x.asked(99, usable)) return x.refuse(99) // what was configured before goes on
+  if (!x.asked(103, usable)) return x.refuse(103) // what was configured before goes on
   const pairs2 = new2.twoNode && !(new2.device !== null && registered(x))
-  state.settings = x.wrote(100, alter(new2, { twoNode: pairs2 }))
+  state.settings = x.wrote(104, alter(new2, { twoNode: pairs2 }))
   state.operable = x.wrote(
-    101,
+    105,
     new2.device === null ||
       !(pairs2 || state.standing || config.allowDownscale) && tieBreaker(x).kind === 'Off' && deviceFits(new2),
   )
   configureAnew(x)
 }
 
-/** Only with allow_downscale a node that leaves is told from one that is lost. (spec/votequorum.mu:633) */
+/** Only with allow_downscale a node that leaves is told from one that is lost. (spec/votequorum.mu:648) */
 function onShutDown(x: VotequorumWork): void {
   const { config } = x
-  if (x.asked(102, config.allowDownscale)) {
+  if (x.asked(106, config.allowDownscale)) {
     setFlag(x, 'Leaving', true)
     say(x)
   } else {
@@ -1052,14 +1049,14 @@ function onShutDown(x: VotequorumWork): void {
   }
 }
 
-/** last_man_standing_window is over: those who are here are all that is expected. (spec/votequorum.mu:643) */
+/** last_man_standing_window is over: those who are here are all that is expected. (spec/votequorum.mu:658) */
 function onShrink(x: VotequorumWork): void {
   const { state } = x
-  if (!x.asked(103, state.quorate)) return x.refuse(103) // only a quorate partition lowers its expectations
+  if (!x.asked(107, state.quorate)) return x.refuse(107) // only a quorate partition lowers its expectations
   recount(x, true, true)
 }
 
-/** All nodes have one device, by name: the first that is registered. (spec/votequorum.mu:677) */
+/** All nodes have one device, by name: the first that is registered. (spec/votequorum.mu:692) */
 function onRegisterDevice(x: VotequorumWork, { name: name2 }: RegisterDevice): void {
   const { state } = x
   const answer: Answer = (!state.operable
@@ -1069,8 +1066,8 @@ function onRegisterDevice(x: VotequorumWork, { name: name2 }: RegisterDevice): v
         : registered(x)
             ? state.deviceName === name2 ? 'Ok' : 'Exists'
             : state.registering !== null ? 'TryAgain' : 'Ok') as Answer
-  if (x.asked(104, answer === 'Ok' && !registered(x))) {
-    state.registering = x.wrote(105, name2)
+  if (x.asked(108, answer === 'Ok' && !registered(x))) {
+    state.registering = x.wrote(109, name2)
     x.emit(Multicast$({
       kind: 'Multicast',
       payload: DeviceRegistration$({ kind: 'DeviceRegistration', name: name2, registers: true }),
@@ -1080,18 +1077,18 @@ function onRegisterDevice(x: VotequorumWork, { name: name2 }: RegisterDevice): v
   }
 }
 
-/** spec/votequorum.mu:708 */
+/** spec/votequorum.mu:723 */
 function onUnregisterDevice(x: VotequorumWork, { name: name2 }: UnregisterDevice): void {
   const { self, state } = x
   const answer: Answer = (!registered(x)
     ? 'NotExist'
     : state.deviceName !== name2 ? 'InvalidParameter' : 'Ok') as Answer
   x.emit(Answered$({ kind: 'Answered', request: 'Unregister', answer }))
-  if (!x.asked(106, answer === 'Ok')) return x.refuse(106) // there is no such device
+  if (!x.asked(110, answer === 'Ok')) return x.refuse(110) // there is no such device
   x.cancel(poll)
   state.known = x.wrote(
-    107,
-    put(state.known, self, alter(valueAt(state.known, self, '713:5'), { flags: without(mine(x).flags, deviceFlags) })),
+    111,
+    put(state.known, self, alter(valueAt(state.known, self, '728:5'), { flags: without(mine(x).flags, deviceFlags) })),
   )
   say(x)
   x.emit(Multicast$({
@@ -1101,84 +1098,84 @@ function onUnregisterDevice(x: VotequorumWork, { name: name2 }: UnregisterDevice
   noLongerAwait(x)
 }
 
-/** spec/votequorum.mu:722 */
+/** spec/votequorum.mu:737 */
 function onRenameDevice(x: VotequorumWork, { old, new: new2 }: RenameDevice): void {
   const { state } = x
   const answer: Answer = (!registered(x)
     ? 'NotExist'
     : state.deviceName !== old || new2 === '' ? 'InvalidParameter' : 'Ok') as Answer
   x.emit(Answered$({ kind: 'Answered', request: 'Rename', answer }))
-  if (!x.asked(108, answer === 'Ok')) return x.refuse(108) // there is no such device
+  if (!x.asked(112, answer === 'Ok')) return x.refuse(112) // there is no such device
   x.emit(Multicast$({ kind: 'Multicast', payload: DeviceRename$({ kind: 'DeviceRename', old, new: new2 }) }))
 }
 
-/** A poll counts on the ring that it is about: the device has seen who is here. (spec/votequorum.mu:731) */
+/** A poll counts on the ring that it is about: the device has seen who is here. (spec/votequorum.mu:746) */
 function onPollDevice(x: VotequorumWork, { name: name2, castsVote, ring: theirs }: PollDevice): void {
   const { state } = x
   const answer: Answer = (state.operable && registered(x) && !same(theirs, state.ring)
     ? 'WrongRing'
     : refusal(x, name2)) as Answer
   x.emit(Answered$({ kind: 'Answered', request: 'Poll', answer }))
-  if (!x.asked(109, answer === 'Ok')) return x.refuse(109) // the poll is refused
-  state.polledOn = x.wrote(110, theirs)
+  if (!x.asked(113, answer === 'Ok')) return x.refuse(113) // the poll is refused
+  state.polledOn = x.wrote(114, theirs)
   const old = mine(x).flags
   setFlag(x, 'DeviceAlive', true)
   setFlag(x, 'DeviceCastsVote', castsVote)
-  if (x.asked(111, !same(mine(x).flags, old))) {
+  if (x.asked(115, !same(mine(x).flags, old))) {
     say(x)
   }
   expectPoll(x, given(state.settings.device, it => it === null ? 10000 : it.timeout))
   noLongerAwait(x)
 }
 
-/** spec/votequorum.mu:752 */
+/** spec/votequorum.mu:767 */
 function onSetMasterWins(x: VotequorumWork, { name: name2, allowed }: SetMasterWins): void {
   const { state } = x
   const answer = refusal(x, name2)
   x.emit(Answered$({ kind: 'Answered', request: 'AllowMasterWins', answer }))
-  if (!x.asked(112, answer === 'Ok')) return x.refuse(112) // there is no such device
+  if (!x.asked(116, answer === 'Ok')) return x.refuse(116) // there is no such device
   const old = mine(x).flags
   setFlag(x, 'DeviceMasterWins', allowed)
-  if (x.asked(113, !same(mine(x).flags, old))) {
+  if (x.asked(117, !same(mine(x).flags, old))) {
     say(x)
   }
-  state.masterWins = x.wrote(114, allowed)
+  state.masterWins = x.wrote(118, allowed)
 }
 
-/** The device has gone silent. (spec/votequorum.mu:763) */
+/** The device has gone silent. (spec/votequorum.mu:778) */
 function onPoll(x: VotequorumWork): void {
   const { self, state } = x
-  if (!x.asked(115, has(mine(x).flags, 'DeviceAlive'))) return x.refuse(115) // it never spoke
+  if (!x.asked(119, has(mine(x).flags, 'DeviceAlive'))) return x.refuse(119) // it never spoke
   state.known = x.wrote(
-    116,
+    120,
     put(
       state.known,
       self,
-      alter(valueAt(state.known, self, '765:5'), { flags: without(mine(x).flags, Flag$DeviceAlive$DeviceCastsVote) }),
+      alter(valueAt(state.known, self, '780:5'), { flags: without(mine(x).flags, Flag$DeviceAlive$DeviceCastsVote) }),
     ),
   )
   say(x)
   noLongerAwait(x)
 }
 
-/** spec/votequorum.mu:772 */
+/** spec/votequorum.mu:787 */
 function onGetQuorum(x: VotequorumWork): void {
   const { state } = x
-  x.emit(QuorumReported$({ kind: 'QuorumReported', verdict: reported(x).verdict }))
+  report(x)
   x.emit(VotesReported$({
     kind: 'VotesReported',
-    votes: reported(x).votes,
+    votes: state.concludedVotes ?? voteCount(x),
     nodes: mapValues(merge(state.departed, state.known), (s, n) => stateOf(x, n, s)),
     undecided: state.syncing ? RingQuorum$({ ring: state.ring, members: state.current, quorate: false }) : null,
   }))
 }
 
-/** spec/votequorum.mu:780 */
+/** spec/votequorum.mu:795 */
 function onGetInfo(x: VotequorumWork, { about }: GetInfo): void {
   const { self, state } = x
   const node = about ?? self
-  if (x.asked(117, heardOf(x, node))) {
-    inform(x, node, get(state.known, node) ?? valueAt(state.departed, node, '783:40'))
+  if (x.asked(121, heardOf(x, node))) {
+    inform(x, node, get(state.known, node) ?? valueAt(state.departed, node, '798:40'))
   } else {
     x.emit(NoInfo$({ kind: 'NoInfo', node }))
   }
@@ -1186,13 +1183,13 @@ function onGetInfo(x: VotequorumWork, { about }: GetInfo): void {
 
 /**
  * Every change of votes, members or expectations ends here. `byCount`: what is here is all that is expected.
- * (spec/votequorum.mu:321)
+ * (spec/votequorum.mu:322)
  */
 function recount(x: VotequorumWork, mayShrink: boolean, byCount: boolean): void {
   const { config, self, state } = x
-  const all = int(votesOf(state.known) + state.deviceVotes, '322:15')
+  const all = int(votesOf(state.known) + state.deviceVotes, '323:15')
   if (x.asked(0, all > mine(x).expected)) {
-    state.known = x.wrote(1, put(state.known, self, alter(valueAt(state.known, self, '324:7'), { expected: all })))
+    state.known = x.wrote(1, put(state.known, self, alter(valueAt(state.known, self, '325:7'), { expected: all })))
     x.emit(ExpectedVotesChanged$({ kind: 'ExpectedVotesChanged', expected: all }))
   }
   if (x.asked(2, tracks(x))) {
@@ -1207,13 +1204,13 @@ function recount(x: VotequorumWork, mayShrink: boolean, byCount: boolean): void 
   judge(x)
 }
 
-/** spec/votequorum.mu:335 */
+/** spec/votequorum.mu:336 */
 function expect(x: VotequorumWork, votes: number): void {
   const { state } = x
   state.known = x.wrote(6, mapValues(state.known, s => s.member ? alter(s, { expected: votes }) : s))
 }
 
-/** spec/votequorum.mu:339 */
+/** spec/votequorum.mu:340 */
 function judge(x: VotequorumWork): void {
   const { config, self, state } = x
   if (x.asked(7, waits(x) && state.waiting)) {
@@ -1222,8 +1219,8 @@ function judge(x: VotequorumWork): void {
   }
   const enough = state.quorum <= total(x)
   if (x.asked(9, enough && config.tieBreaker.kind !== 'Off')) {
-    state.lowest = x.wrote(10, min(union(keysOf(members(x)), setOf<NodeId>([self])), '346:22'))
-    state.highest = x.wrote(11, max(union(keysOf(members(x)), setOf<NodeId>([self])), '347:23'))
+    state.lowest = x.wrote(10, min(union(keysOf(members(x)), setOf<NodeId>([self])), '347:22'))
+    state.highest = x.wrote(11, max(union(keysOf(members(x)), setOf<NodeId>([self])), '348:23'))
   }
   const now = enough || tieBroken(x) || masterHere(x)
   const changed = now !== state.quorate
@@ -1237,14 +1234,14 @@ function judge(x: VotequorumWork): void {
   }
 }
 
-/** spec/votequorum.mu:357 */
+/** spec/votequorum.mu:358 */
 function wait(x: VotequorumWork, still: boolean): void {
   const { state } = x
   state.waiting = x.wrote(15, still)
   setFlag(x, 'WaitingForAll', still)
 }
 
-/** spec/votequorum.mu:362 */
+/** spec/votequorum.mu:363 */
 function setFlag(x: VotequorumWork, flag: Flag, on: boolean): void {
   const { self, state } = x
   state.known = x.wrote(
@@ -1252,14 +1249,14 @@ function setFlag(x: VotequorumWork, flag: Flag, on: boolean): void {
     put(
       state.known,
       self,
-      alter(valueAt(state.known, self, '365:7'), {
+      alter(valueAt(state.known, self, '366:7'), {
         flags: on ? union(mine(x).flags, setOf<Flag>([flag])) : without(mine(x).flags, setOf<Flag>([flag])),
       }),
     ),
   )
 }
 
-/** spec/votequorum.mu:367 */
+/** spec/votequorum.mu:368 */
 function announce(x: VotequorumWork): void {
   const { state } = x
   x.emit(QuorumChanged$({
@@ -1270,10 +1267,32 @@ function announce(x: VotequorumWork): void {
     quorum: state.quorum,
     expected: mine(x).expected,
   }))
-  x.emit(QuorumReported$({ kind: 'QuorumReported', verdict: reported(x).verdict }))
+  report(x)
 }
 
-/** spec/votequorum.mu:430 */
+/** spec/votequorum.mu:373 */
+function report(x: VotequorumWork): void {
+  const { state } = x
+  const acts = state.quorate && size(state.current) !== 0
+  if (x.asked(17, state.syncing)) {
+    x.emit(QuorumReported$({ kind: 'QuorumReported', verdict: state.concluded }))
+  } else {
+    x.emit(QuorumReported$({
+      kind: 'QuorumReported',
+      verdict: RingQuorum$({ ring: state.ring, members: state.current, quorate: acts }),
+    }))
+  }
+}
+
+/** spec/votequorum.mu:381 */
+function conclude(x: VotequorumWork): void {
+  const { state } = x
+  const acts = state.quorate && size(state.current) !== 0
+  state.concluded = x.wrote(18, RingQuorum$({ ring: state.ring, members: state.current, quorate: acts }))
+  state.concludedVotes = x.wrote(19, voteCount(x))
+}
+
+/** spec/votequorum.mu:444 */
 function introduce(x: VotequorumWork): void {
   const { state } = x
   say(x)
@@ -1290,7 +1309,7 @@ function introduce(x: VotequorumWork): void {
   x.emit(NodeListChanged$({ kind: 'NodeListChanged', ring: state.ring, members: state.current }))
 }
 
-/** spec/votequorum.mu:440 */
+/** spec/votequorum.mu:454 */
 function say(x: VotequorumWork): void {
   const { self } = x
   x.emit(Multicast$({
@@ -1305,10 +1324,10 @@ function say(x: VotequorumWork): void {
   }))
 }
 
-/** spec/votequorum.mu:445 */
+/** spec/votequorum.mu:459 */
 function sayDevice(x: VotequorumWork): void {
   const { state } = x
-  if (x.asked(17, state.settings.device !== null || state.deviceVotes > 0)) {
+  if (x.asked(20, state.settings.device !== null || state.deviceVotes > 0)) {
     x.emit(Multicast$({
       kind: 'Multicast',
       payload: NodeInfo$({
@@ -1322,82 +1341,86 @@ function sayDevice(x: VotequorumWork): void {
   }
 }
 
-/** spec/votequorum.mu:451 */
+/** spec/votequorum.mu:465 */
 function activate(x: VotequorumWork): void {
-  const { state } = x
+  const { self, state } = x
   recount(x, false, false)
-  state.syncing = x.wrote(18, false)
-  state.concluded = x.wrote(19, null)
+  state.syncing = x.wrote(21, false)
+  state.concluded = x.wrote(
+    22,
+    RingQuorum$({ ring: Ring$({ rep: self, seq: 0 }), members: emptySet<NodeId>(), quorate: false }),
+  )
+  state.concludedVotes = x.wrote(23, null)
   announce(x)
 }
 
-/** Without services a ring is active when all have been heard. (spec/votequorum.mu:458) */
+/** Without services a ring is active when all have been heard. (spec/votequorum.mu:473) */
 function activateWhenHeard(x: VotequorumWork): void {
   const { state } = x
-  if (x.asked(20, state.syncing && !synchronised(x) && !state.awaited && subset(state.current, state.heard))) {
+  if (x.asked(24, state.syncing && !synchronised(x) && !state.awaited && subset(state.current, state.heard))) {
     activate(x)
   }
 }
 
-/** An inquorate node believes a quorate one, also about the votes to expect. (spec/votequorum.mu:487) */
+/** An inquorate node believes a quorate one, also about the votes to expect. (spec/votequorum.mu:502) */
 function hear(x: VotequorumWork, peer: NodeId, votes: number, expected: number, flags: SortedSet<Flag>): void {
   const { self, state } = x
   const old = get(state.known, peer)
   const leaves = has(flags, 'Leaving')
   const believes = !state.quorate && has(flags, 'Quorate')
-  if (x.asked(21, believes)) {
-    state.known = x.wrote(22, put(state.known, self, alter(valueAt(state.known, self, '491:19'), { expected })))
+  if (x.asked(25, believes)) {
+    state.known = x.wrote(26, put(state.known, self, alter(valueAt(state.known, self, '506:19'), { expected })))
   }
   const theirs: number = has(flags, 'Quorate') || tracks(x) ? expected : mine(x).expected
-  state.known = x.wrote(23, put(state.known, peer, Standing$({ votes, expected: theirs, flags, member: !leaves })))
-  state.departed = x.wrote(24, dropKeys(state.departed, setOf<NodeId>([peer])))
-  if (x.asked(25, votes > 1)) {
-    state.standing = x.wrote(26, false)
+  state.known = x.wrote(27, put(state.known, peer, Standing$({ votes, expected: theirs, flags, member: !leaves })))
+  state.departed = x.wrote(28, dropKeys(state.departed, setOf<NodeId>([peer])))
+  if (x.asked(29, votes > 1)) {
+    state.standing = x.wrote(30, false)
     x.cancel(shrink)
   }
-  if (x.asked(27, peer === self || has(flags, 'First') || !same(old, get(state.known, peer)))) {
+  if (x.asked(31, peer === self || has(flags, 'First') || !same(old, get(state.known, peer)))) {
     recount(x, believes || leaves, leaves)
   }
-  const told = valueAt(state.known, peer, '502:16').flags
-  if (x.asked(28, waits(x) && has(told, 'Quorate') && !has(told, 'WaitingForAll'))) {
+  const told = valueAt(state.known, peer, '517:16').flags
+  if (x.asked(32, waits(x) && has(told, 'Quorate') && !has(told, 'WaitingForAll'))) {
     wait(x, false)
   }
-  if (x.asked(29, peer === self && leaves)) {
+  if (x.asked(33, peer === self && leaves)) {
     x.emit(Leave$({ kind: 'Leave' }))
   }
 }
 
 /**
  * The device's votes never fall, but for what an inquorate node believes a quorate one.
- * (spec/votequorum.mu:508)
+ * (spec/votequorum.mu:523)
  */
 function hearDevice(x: VotequorumWork, peer: NodeId, votes: number): void {
   const { state } = x
-  if (!x.asked(30, has(keysOf(state.known), peer))) return // of a node that has not been heard of
-  const believes = !state.quorate && has(valueAt(state.known, peer, '510:47').flags, 'Quorate')
+  if (!x.asked(34, has(keysOf(state.known), peer))) return // of a node that has not been heard of
+  const believes = !state.quorate && has(valueAt(state.known, peer, '525:47').flags, 'Quorate')
   const now: number = believes ? votes : Math.max(state.deviceVotes, votes)
-  if (!x.asked(31, now !== state.deviceVotes)) return // nothing new
-  state.deviceVotes = x.wrote(32, now)
+  if (!x.asked(35, now !== state.deviceVotes)) return // nothing new
+  state.deviceVotes = x.wrote(36, now)
   recount(x, false, false)
 }
 
-/** Every node applies it where it is delivered, its sender too. (spec/votequorum.mu:520) */
+/** Every node applies it where it is delivered, its sender too. (spec/votequorum.mu:535) */
 function reconfigure(x: VotequorumWork, about: NodeId | null, change: Change): void {
   const { self, state } = x
   if (change.kind === 'ExpectedVotes') {
     const { votes } = change
-    if (x.asked(33, votes > 0)) {
+    if (x.asked(37, votes > 0)) {
       expect(x, votes)
     }
     x.emit(ExpectedVotesChanged$({ kind: 'ExpectedVotesChanged', expected: mine(x).expected }))
-    state.floor = x.wrote(34, votes)
-    if (x.asked(35, tracks(x))) {
+    state.floor = x.wrote(38, votes)
+    if (x.asked(39, tracks(x))) {
       state.known = x.wrote(
-        36,
+        40,
         put(
           state.known,
           self,
-          alter(valueAt(state.known, self, '526:23'), { expected: Math.max(mine(x).expected, state.barrier) }),
+          alter(valueAt(state.known, self, '541:23'), { expected: Math.max(mine(x).expected, state.barrier) }),
         ),
       )
     }
@@ -1405,9 +1428,9 @@ function reconfigure(x: VotequorumWork, about: NodeId | null, change: Change): v
   } else if (change.kind === 'NodeVotes') {
     const { votes: votes2 } = change
     if (about === null) {
-      state.deviceVotes = x.wrote(37, votes2)
+      state.deviceVotes = x.wrote(41, votes2)
     } else {
-      if (!x.asked(38, heardOf(x, about))) return // of a node that has not been heard of
+      if (!x.asked(42, heardOf(x, about))) return // of a node that has not been heard of
       setVotes(x, about, votes2)
     }
     recount(x, true, false)
@@ -1417,36 +1440,36 @@ function reconfigure(x: VotequorumWork, about: NodeId | null, change: Change): v
   }
 }
 
-/** spec/votequorum.mu:583 */
+/** spec/votequorum.mu:598 */
 function setVotes(x: VotequorumWork, node: NodeId, votes: number): void {
   const { state } = x
-  if (x.asked(39, has(keysOf(state.known), node))) {
-    state.known = x.wrote(40, put(state.known, node, alter(valueAt(state.known, node, '584:30'), { votes })))
+  if (x.asked(43, has(keysOf(state.known), node))) {
+    state.known = x.wrote(44, put(state.known, node, alter(valueAt(state.known, node, '599:30'), { votes })))
   } else {
-    state.departed = x.wrote(41, put(state.departed, node, alter(valueAt(state.departed, node, '584:66'), { votes })))
+    state.departed = x.wrote(45, put(state.departed, node, alter(valueAt(state.departed, node, '599:66'), { votes })))
   }
 }
 
-/** What operators set since is forgotten, by all. (spec/votequorum.mu:615) */
+/** What operators set since is forgotten, by all. (spec/votequorum.mu:630) */
 function configureAnew(x: VotequorumWork): void {
   const { self, state } = x
   const old = mine(x)
   state.known = x.wrote(
-    42,
+    46,
     put(
       state.known,
       self,
       alter(old, { votes: ownVotes(x, state.settings.votes), expected: tracked(x, state.settings) }),
     ),
   )
-  state.floor = x.wrote(43, mine(x).expected)
-  state.deviceVotes = x.wrote(44, votesOfDevice(state.settings) ?? state.deviceVotes)
-  if (x.asked(45, !waits(x))) {
+  state.floor = x.wrote(47, mine(x).expected)
+  state.deviceVotes = x.wrote(48, votesOfDevice(state.settings) ?? state.deviceVotes)
+  if (x.asked(49, !waits(x))) {
     wait(x, false)
   }
   say(x)
   sayDevice(x)
-  if (x.asked(46, mine(x).votes !== old.votes)) {
+  if (x.asked(50, mine(x).votes !== old.votes)) {
     x.emit(Multicast$({
       kind: 'Multicast',
       payload: Reconfigure$({
@@ -1456,7 +1479,7 @@ function configureAnew(x: VotequorumWork): void {
       }),
     }))
   }
-  if (x.asked(47, mine(x).expected !== old.expected)) {
+  if (x.asked(51, mine(x).expected !== old.expected)) {
     x.emit(Multicast$({
       kind: 'Multicast',
       payload: Reconfigure$({
@@ -1468,36 +1491,36 @@ function configureAnew(x: VotequorumWork): void {
   }
 }
 
-/** The ring is not active before the device has polled on it, or its time is over. (spec/votequorum.mu:651) */
+/** The ring is not active before the device has polled on it, or its time is over. (spec/votequorum.mu:666) */
 function awaitDevice(x: VotequorumWork): void {
   const { state } = x
-  state.awaited = x.wrote(48, true)
+  state.awaited = x.wrote(52, true)
   expectPoll(x, given(state.settings.device, it => it === null ? 30000 : it.syncTimeout))
-  if (x.asked(49, synchronised(x))) {
+  if (x.asked(53, synchronised(x))) {
     x.emit(Hold$({ kind: 'Hold', service: 5 }))
   }
 }
 
-/** spec/votequorum.mu:661 */
+/** spec/votequorum.mu:676 */
 function noLongerAwait(x: VotequorumWork): void {
   const { state } = x
-  if (!x.asked(50, state.awaited)) return // nothing waits for the device
-  state.awaited = x.wrote(51, false)
-  if (x.asked(52, synchronised(x))) {
+  if (!x.asked(54, state.awaited)) return // nothing waits for the device
+  state.awaited = x.wrote(55, false)
+  if (x.asked(56, synchronised(x))) {
     x.emit(Release$({ kind: 'Release', service: 5 }))
   }
   activateWhenHeard(x)
 }
 
-/** spec/votequorum.mu:692 */
+/** spec/votequorum.mu:707 */
 function hearRegistration(x: VotequorumWork, peer: NodeId, name2: string): void {
   const { self, state } = x
-  if (!x.asked(53, name2 !== '')) return // a device without a name
-  if (!x.asked(54, peer !== self || state.registering !== null)) return // said of a new ring
-  state.deviceName = x.wrote(55, state.deviceName ?? name2)
-  if (!x.asked(56, peer === self)) return // of another node's connection
-  state.registering = x.wrote(57, null)
-  if (x.asked(58, state.deviceName === name2)) {
+  if (!x.asked(57, name2 !== '')) return // a device without a name
+  if (!x.asked(58, peer !== self || state.registering !== null)) return // said of a new ring
+  state.deviceName = x.wrote(59, state.deviceName ?? name2)
+  if (!x.asked(60, peer === self)) return // of another node's connection
+  state.registering = x.wrote(61, null)
+  if (x.asked(62, state.deviceName === name2)) {
     setFlag(x, 'DeviceRegistered', true)
     sayDevice(x)
     say(x)
@@ -1507,23 +1530,23 @@ function hearRegistration(x: VotequorumWork, peer: NodeId, name2: string): void 
   }
 }
 
-/** spec/votequorum.mu:718 */
+/** spec/votequorum.mu:733 */
 function forgetName(x: VotequorumWork): void {
   const { state } = x
-  if (x.asked(59, !members(x).values.some(s => has(s.flags, 'DeviceRegistered')))) {
-    state.deviceName = x.wrote(60, null)
+  if (x.asked(63, !members(x).values.some(s => has(s.flags, 'DeviceRegistered')))) {
+    state.deviceName = x.wrote(64, null)
   }
 }
 
-/** spec/votequorum.mu:748 */
+/** spec/votequorum.mu:763 */
 function expectPoll(x: VotequorumWork, within2: number): void {
   const { config } = x
-  if (x.asked(61, !config.steadyDevice)) {
-    x.arm(poll, delay(within2, '749:34'))
+  if (x.asked(65, !config.steadyDevice)) {
+    x.arm(poll, delay(within2, '764:34'))
   }
 }
 
-/** spec/votequorum.mu:792 */
+/** spec/votequorum.mu:807 */
 function inform(x: VotequorumWork, node: NodeId, s: Standing): void {
   const { config, state } = x
   x.emit(Info$({
@@ -1533,7 +1556,7 @@ function inform(x: VotequorumWork, node: NodeId, s: Standing): void {
     votes: s.votes,
     expected: s.expected,
     highestExpected: highestExpected(x),
-    total: int(votesOf(state.known) + (has(s.flags, 'DeviceCastsVote') ? state.deviceVotes : 0), '802:14'),
+    total: int(votesOf(state.known) + (has(s.flags, 'DeviceCastsVote') ? state.deviceVotes : 0), '817:14'),
     quorum: state.quorum,
     quorate: state.quorate,
     twoNode: pair(x),
@@ -1547,7 +1570,7 @@ function inform(x: VotequorumWork, node: NodeId, s: Standing): void {
   }))
 }
 
-/** spec/votequorum.mu:230 */
+/** spec/votequorum.mu:231 */
 function givenOfVotequorum({ config }: VotequorumGiven): Settings_ {
   return Settings$({
     votes: config.votes,
@@ -1557,53 +1580,53 @@ function givenOfVotequorum({ config }: VotequorumGiven): Settings_ {
   })
 }
 
-/** spec/votequorum.mu:237 */
+/** spec/votequorum.mu:238 */
 function waitsWith({ config }: VotequorumGiven, twoNode: boolean): boolean {
   return config.waitForAll ?? twoNode
 }
 
-/** spec/votequorum.mu:238 */
+/** spec/votequorum.mu:239 */
 function waits(x: VotequorumReading): boolean {
   const { state } = x
   return waitsWith(x, state.settings.twoNode)
 }
 
-/** two_node gives way to a tie-breaker; the wait_for_all that it brought stays. (spec/votequorum.mu:240) */
+/** two_node gives way to a tie-breaker; the wait_for_all that it brought stays. (spec/votequorum.mu:241) */
 function pair({ config, state }: VotequorumReading): boolean {
   return state.settings.twoNode && config.tieBreaker.kind === 'Off'
 }
 
-/** In an odd cluster a tie-breaker without wait_for_all is off. (spec/votequorum.mu:242) */
+/** In an odd cluster a tie-breaker without wait_for_all is off. (spec/votequorum.mu:243) */
 function tieBreakerWith(x: VotequorumGiven, votes: SortedMap<NodeId, number>, twoNode: boolean): TieBreaker {
   const { config } = x
-  return mod(nodelistVotes(votes), 2, '245:22') === 1 && !waitsWith(x, twoNode)
+  return mod(nodelistVotes(votes), 2, '246:22') === 1 && !waitsWith(x, twoNode)
     ? Off$({ kind: 'Off' })
     : config.tieBreaker
 }
 
-/** spec/votequorum.mu:246 */
+/** spec/votequorum.mu:247 */
 function tieBreaker(x: VotequorumReading): TieBreaker {
   const { state } = x
   return tieBreakerWith(x, state.settings.votes, state.settings.twoNode)
 }
 
-/** spec/votequorum.mu:247 */
+/** spec/votequorum.mu:248 */
 function canBreakTies(x: VotequorumGiven, votes: SortedMap<NodeId, number>, twoNode: boolean): boolean {
   const { config } = x
   return config.tieBreaker.kind === 'Off' || !config.lastManStanding || tieBreakerWith(x, votes, twoNode).kind !== 'Off'
 }
 
-/** allow_downscale brings expected_votes_tracking. (spec/votequorum.mu:252) */
+/** allow_downscale brings expected_votes_tracking. (spec/votequorum.mu:253) */
 function tracks({ config }: VotequorumGiven): boolean {
   return config.expectedVotesTracking || config.allowDownscale
 }
 
-/** spec/votequorum.mu:254 */
+/** spec/votequorum.mu:255 */
 function ownVotes({ config, self }: VotequorumGiven, votes: SortedMap<NodeId, number>): number {
   return get(votes, self) ?? config.ownVotes
 }
 
-/** spec/votequorum.mu:256 */
+/** spec/votequorum.mu:257 */
 function newcomer(x: VotequorumGiven): Standing {
   const { config } = x
   return Standing$({
@@ -1617,7 +1640,7 @@ function newcomer(x: VotequorumGiven): Standing {
 /**
  * votequorum(5), "expected_votes_tracking": what was seen is the least. corosync puts it in the place of quorum.expected_votes,
  * even where that is more; and where nothing was seen yet, nothing: then only the nodelist counts.
- * (spec/votequorum.mu:265)
+ * (spec/votequorum.mu:266)
  */
 function tracked(x: VotequorumReading, s: Settings_): number {
   const { config, state } = x
@@ -1628,39 +1651,39 @@ function tracked(x: VotequorumReading, s: Settings_): number {
         : Math.max(expectedOf(s), state.barrier)
 }
 
-/** spec/votequorum.mu:275 */
+/** spec/votequorum.mu:276 */
 function mine({ self, state }: VotequorumReading): Standing {
-  return valueAt(state.known, self, '275:25')
+  return valueAt(state.known, self, '276:25')
 }
 
-/** spec/votequorum.mu:276 */
+/** spec/votequorum.mu:277 */
 function members({ state }: VotequorumReading): SortedMap<NodeId, Standing> {
   return membersOf(state.known)
 }
 
-/** The members' votes, and those of the device where it casts them through this node. (spec/votequorum.mu:278) */
+/** The members' votes, and those of the device where it casts them through this node. (spec/votequorum.mu:279) */
 function total(x: VotequorumReading): number {
   const { state } = x
-  return int(votesOf(state.known) + (has(mine(x).flags, 'DeviceCastsVote') ? state.deviceVotes : 0), '278:21')
+  return int(votesOf(state.known) + (has(mine(x).flags, 'DeviceCastsVote') ? state.deviceVotes : 0), '279:21')
 }
 
-/** What quorumtool shows as the highest expected. (spec/votequorum.mu:280) */
+/** What quorumtool shows as the highest expected. (spec/votequorum.mu:281) */
 function highestExpected(x: VotequorumReading): number {
-  return maxOf(members(x).values, s => s.expected, [0], '280:31')
+  return maxOf(members(x).values, s => s.expected, [0], '281:31')
 }
 
-/** spec/votequorum.mu:281 */
+/** spec/votequorum.mu:282 */
 function registered(x: VotequorumReading): boolean {
   return has(mine(x).flags, 'DeviceRegistered')
 }
 
 /**
  * Half the expected votes, rounded up past the middle. It falls only when this recount may lower it.
- * (spec/votequorum.mu:284)
+ * (spec/votequorum.mu:285)
  */
 function majority(x: VotequorumReading, most: number, mayShrink: boolean): number {
   const { state } = x
-  const needed = Math.max(div(int(most + 2, '285:23'), 2, '285:22'), div(int(total(x) + 2, '285:41'), 2, '285:40'))
+  const needed = Math.max(div(int(most + 2, '286:23'), 2, '286:22'), div(int(total(x) + 2, '286:41'), 2, '286:40'))
   const here = size(members(x)) + (has(mine(x).flags, 'DeviceCastsVote') ? 1 : 0)
   if (pair(x) && here <= 2) {
     return 1
@@ -1668,21 +1691,21 @@ function majority(x: VotequorumReading, most: number, mayShrink: boolean): numbe
   return mayShrink ? needed : Math.max(state.quorum, needed)
 }
 
-/** corosync keeps quorum in eight bits. (spec/votequorum.mu:292) */
+/** corosync keeps quorum in eight bits. (spec/votequorum.mu:293) */
 function kept({ config }: VotequorumGiven, needed: number): number {
-  return config.promises === 'Corosync31' ? mod(needed, 256, '292:69') : needed
+  return config.promises === 'Corosync31' ? mod(needed, 256, '293:69') : needed
 }
 
-/** Exactly half is here, and the nodes that went cannot have quorum on their own. (spec/votequorum.mu:295) */
+/** Exactly half is here, and the nodes that went cannot have quorum on their own. (spec/votequorum.mu:296) */
 function tieBroken(x: VotequorumReading): boolean {
   const { config, state } = x
   return config.tieBreaker.kind !== 'Off' &&
-    total(x) === div(mine(x).expected, 2, '297:22') &&
+    total(x) === div(mine(x).expected, 2, '298:22') &&
     size(state.previous) - size(state.current) < state.quorum &&
     tieBreakerHere(x)
 }
 
-/** spec/votequorum.mu:301 */
+/** spec/votequorum.mu:302 */
 function tieBreakerHere(x: VotequorumReading): boolean {
   const { state } = x
   const it = tieBreaker(x)
@@ -1695,55 +1718,47 @@ function tieBreakerHere(x: VotequorumReading): boolean {
   return !before(order, chosen).items.some(n2 => has(state.previous, n2))
 }
 
-/** spec/votequorum.mu:311 */
+/** spec/votequorum.mu:312 */
 function isHere(x: VotequorumReading, n: NodeId | null): boolean {
   if (n === null) return false
   return has(members(x), n)
 }
 
-/** master_wins: a member's vote of the device is enough. (spec/votequorum.mu:317) */
+/** master_wins: a member's vote of the device is enough. (spec/votequorum.mu:318) */
 function masterHere(x: VotequorumReading): boolean {
   const { state } = x
   return state.masterWins &&
     members(x).values.some(s => has(s.flags, 'DeviceMasterWins') && has(s.flags, 'DeviceCastsVote'))
 }
 
-/** spec/votequorum.mu:372 */
-function reported(x: VotequorumReading): Conclusion {
+/** spec/votequorum.mu:386 */
+function voteCount(x: VotequorumReading): VoteCount {
   const { state } = x
-  return state.concluded ??
-    Conclusion$({
-      verdict: RingQuorum$({
-        ring: state.ring,
-        members: state.current,
-        quorate: state.quorate && size(state.current) !== 0,
-      }),
-      votes: VoteCount$({
-        total: total(x),
-        quorum: state.quorum,
-        expected: mine(x).expected,
-        highestExpected: highestExpected(x),
-      }),
-    })
+  return VoteCount$({
+    total: total(x),
+    quorum: state.quorum,
+    expected: mine(x).expected,
+    highestExpected: highestExpected(x),
+  })
 }
 
-/** spec/votequorum.mu:428 */
+/** spec/votequorum.mu:442 */
 function synchronised({ config }: VotequorumGiven): boolean {
   return config.speaking === 'Synchronised'
 }
 
-/** spec/votequorum.mu:578 */
+/** spec/votequorum.mu:593 */
 function inReach(x: VotequorumReading): boolean {
   const needed = majority(x, highestExpected(x), true)
-  return needed >= div(total(x), 2, '580:22') && needed <= total(x)
+  return needed >= div(total(x), 2, '595:22') && needed <= total(x)
 }
 
-/** spec/votequorum.mu:582 */
+/** spec/votequorum.mu:597 */
 function heardOf({ state }: VotequorumReading, node: NodeId): boolean {
   return has(keysOf(state.known), node) || has(keysOf(state.departed), node)
 }
 
-/** spec/votequorum.mu:668 */
+/** spec/votequorum.mu:683 */
 function refusal(x: VotequorumReading, name2: string): Answer {
   const { state } = x
   return !state.operable
@@ -1751,7 +1766,7 @@ function refusal(x: VotequorumReading, name2: string): Answer {
     : !registered(x) ? 'NotExist' : state.deviceName !== name2 ? 'InvalidParameter' : 'Ok'
 }
 
-/** spec/votequorum.mu:788 */
+/** spec/votequorum.mu:803 */
 function stateOf({ state }: VotequorumReading, node: NodeId, s: Standing): NodeState {
   return s.member ? 'Member' : has(s.flags, 'Leaving') && has(state.current, node) ? 'Departing' : 'Dead'
 }
@@ -1841,124 +1856,128 @@ const settings: Settings<VotequorumConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 323, column: 8, text: 'all > mine().expected' },
-  /* 1 */ { kind: 'assign', file, line: 324, column: 7, text: 'known[self].expected := all', field: 'known' },
-  /* 2 */ { kind: 'if', file, line: 327, column: 8, text: 'tracks()' },
-  /* 3 */ { kind: 'assign', file, line: 327, column: 19, text: 'barrier := max(barrier, mine().expected)', field: 'barrier' },
-  /* 4 */ { kind: 'assign', file, line: 330, column: 5, text: 'quorum := kept(majority(if byCount and count > 0 then least else highestExpected(), mayShrink))', field: 'quorum' },
-  /* 5 */ { kind: 'if', file, line: 331, column: 8, text: 'byCount and count > 0' },
-  /* 6 */ { kind: 'assign', file, line: 336, column: 5, text: 'known := { n: if s.member then s with { expected: votes } else s for n, s in known }', field: 'known' },
-  /* 7 */ { kind: 'if', file, line: 340, column: 8, text: 'waits() and waiting' },
-  /* 8 */ { kind: 'when', file, line: 341, column: 12, text: 'total() == mine().expected', reason: 'waiting for all cluster members' },
-  /* 9 */ { kind: 'if', file, line: 345, column: 8, text: 'enough and not config.tieBreaker is Off' },
-  /* 10 */ { kind: 'assign', file, line: 346, column: 7, text: 'lowest := Some(min(keys(members()) + { self }))', field: 'lowest' },
-  /* 11 */ { kind: 'assign', file, line: 347, column: 7, text: 'highest := Some(max(keys(members()) + { self }))', field: 'highest' },
-  /* 12 */ { kind: 'assign', file, line: 351, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 13 */ { kind: 'if', file, line: 353, column: 8, text: 'waits()' },
-  /* 14 */ { kind: 'if', file, line: 354, column: 8, text: 'changed and not syncing' },
-  /* 15 */ { kind: 'assign', file, line: 358, column: 5, text: 'waiting := still', field: 'waiting' },
-  /* 16 */ { kind: 'assign', file, line: 365, column: 7, text: 'known[self].flags := if on then mine().flags + { flag } else mine().flags - { flag }', field: 'known' },
-  /* 17 */ { kind: 'if', file, line: 446, column: 8, text: 'settings.device is Some(_) or deviceVotes > 0' },
-  /* 18 */ { kind: 'assign', file, line: 453, column: 5, text: 'syncing := false', field: 'syncing' },
-  /* 19 */ { kind: 'assign', file, line: 454, column: 5, text: 'concluded := None', field: 'concluded' },
-  /* 20 */ { kind: 'if', file, line: 459, column: 8, text: 'syncing and not synchronised() and not awaited and current subset heard' },
-  /* 21 */ { kind: 'if', file, line: 491, column: 8, text: 'believes' },
-  /* 22 */ { kind: 'assign', file, line: 491, column: 19, text: 'known[self].expected := expected', field: 'known' },
-  /* 23 */ { kind: 'assign', file, line: 493, column: 5, text: 'known[peer] := Standing(votes: votes, expected: theirs, flags: flags, member: not leaves)', field: 'known' },
-  /* 24 */ { kind: 'assign', file, line: 494, column: 5, text: 'departed := departed - { peer }', field: 'departed' },
-  /* 25 */ { kind: 'if', file, line: 495, column: 8, text: 'votes > 1' },
-  /* 26 */ { kind: 'assign', file, line: 496, column: 7, text: 'standing := false', field: 'standing' },
-  /* 27 */ { kind: 'if', file, line: 499, column: 8, text: 'peer == self or First in flags or old != get(known, peer)' },
-  /* 28 */ { kind: 'if', file, line: 503, column: 8, text: 'waits() and Quorate in told and WaitingForAll not in told' },
-  /* 29 */ { kind: 'if', file, line: 504, column: 8, text: 'peer == self and leaves' },
-  /* 30 */ { kind: 'when', file, line: 509, column: 10, text: 'peer in keys(known)', reason: 'of a node that has not been heard of' },
-  /* 31 */ { kind: 'when', file, line: 512, column: 10, text: 'now != deviceVotes', reason: 'nothing new' },
-  /* 32 */ { kind: 'assign', file, line: 513, column: 5, text: 'deviceVotes := now', field: 'deviceVotes' },
-  /* 33 */ { kind: 'if', file, line: 523, column: 12, text: 'votes > 0' },
-  /* 34 */ { kind: 'assign', file, line: 525, column: 9, text: 'floor := votes', field: 'floor' },
-  /* 35 */ { kind: 'if', file, line: 526, column: 12, text: 'tracks()' },
-  /* 36 */ { kind: 'assign', file, line: 526, column: 23, text: 'known[self].expected := max(mine().expected, barrier)', field: 'known' },
-  /* 37 */ { kind: 'assign', file, line: 531, column: 19, text: 'deviceVotes := votes', field: 'deviceVotes' },
-  /* 38 */ { kind: 'when', file, line: 533, column: 18, text: 'heardOf(node)', reason: 'of a node that has not been heard of' },
-  /* 39 */ { kind: 'if', file, line: 584, column: 8, text: 'node in keys(known)' },
-  /* 40 */ { kind: 'assign', file, line: 584, column: 30, text: 'known[node].votes := votes', field: 'known' },
-  /* 41 */ { kind: 'assign', file, line: 584, column: 66, text: 'departed[node].votes := votes', field: 'departed' },
-  /* 42 */ { kind: 'assign', file, line: 617, column: 5, text: 'known[self] := old with { votes: ownVotes(settings.votes), expected: tracked(settings) }', field: 'known' },
-  /* 43 */ { kind: 'assign', file, line: 618, column: 5, text: 'floor := mine().expected', field: 'floor' },
-  /* 44 */ { kind: 'assign', file, line: 619, column: 5, text: 'deviceVotes := votesOfDevice(settings) ?? deviceVotes', field: 'deviceVotes' },
-  /* 45 */ { kind: 'if', file, line: 621, column: 8, text: 'not waits()' },
-  /* 46 */ { kind: 'if', file, line: 624, column: 8, text: 'mine().votes != old.votes' },
-  /* 47 */ { kind: 'if', file, line: 627, column: 8, text: 'mine().expected != old.expected' },
-  /* 48 */ { kind: 'assign', file, line: 652, column: 5, text: 'awaited := true', field: 'awaited' },
-  /* 49 */ { kind: 'if', file, line: 659, column: 8, text: 'synchronised()' },
-  /* 50 */ { kind: 'when', file, line: 662, column: 10, text: 'awaited', reason: 'nothing waits for the device' },
-  /* 51 */ { kind: 'assign', file, line: 663, column: 5, text: 'awaited := false', field: 'awaited' },
-  /* 52 */ { kind: 'if', file, line: 664, column: 8, text: 'synchronised()' },
-  /* 53 */ { kind: 'when', file, line: 693, column: 10, text: 'name != ""', reason: 'a device without a name' },
-  /* 54 */ { kind: 'when', file, line: 694, column: 10, text: 'peer != self or registering is Some(_)', reason: 'said of a new ring' },
-  /* 55 */ { kind: 'assign', file, line: 695, column: 5, text: 'deviceName := Some(deviceName ?? name)', field: 'deviceName' },
-  /* 56 */ { kind: 'when', file, line: 696, column: 10, text: 'peer == self', reason: 'of another node\'s connection' },
-  /* 57 */ { kind: 'assign', file, line: 697, column: 5, text: 'registering := None', field: 'registering' },
-  /* 58 */ { kind: 'if', file, line: 698, column: 8, text: 'deviceName == Some(name)' },
-  /* 59 */ { kind: 'if', file, line: 719, column: 8, text: 'no n, s in members(): DeviceRegistered in s.flags' },
-  /* 60 */ { kind: 'assign', file, line: 719, column: 60, text: 'deviceName := None', field: 'deviceName' },
-  /* 61 */ { kind: 'if', file, line: 749, column: 8, text: 'not config.steadyDevice' },
-  /* 62 */ { kind: 'if', file, line: 383, column: 8, text: 'config.promises is Corosync31' },
-  /* 63 */ { kind: 'assign', file, line: 383, column: 40, text: 'barrier := 0', field: 'barrier' },
-  /* 64 */ { kind: 'assign', file, line: 384, column: 5, text: 'known[self].expected := tracked(given())', field: 'known' },
-  /* 65 */ { kind: 'assign', file, line: 385, column: 5, text: 'floor := mine().expected', field: 'floor' },
-  /* 66 */ { kind: 'assign', file, line: 391, column: 5, text: 'concluded := Some(reported())', field: 'concluded' },
-  /* 67 */ { kind: 'assign', file, line: 392, column: 5, text: 'syncing := true', field: 'syncing' },
-  /* 68 */ { kind: 'assign', file, line: 393, column: 5, text: 'heard := {}', field: 'heard' },
-  /* 69 */ { kind: 'assign', file, line: 396, column: 5, text: 'departed := departed + { n: s with { member: false } for n, s in known where n in gone and Leaving not in s.flags }', field: 'departed' },
-  /* 70 */ { kind: 'assign', file, line: 397, column: 5, text: 'known := { n: if n in gone then s with { member: false } else s for n, s in known where n not in gone or Leaving in s.flags }', field: 'known' },
-  /* 71 */ { kind: 'if', file, line: 402, column: 8, text: 'size(view) > 1' },
-  /* 72 */ { kind: 'if', file, line: 406, column: 8, text: 'standing and (someWent or tieHere)' },
-  /* 73 */ { kind: 'assign', file, line: 407, column: 5, text: 'previous := current', field: 'previous' },
-  /* 74 */ { kind: 'assign', file, line: 408, column: 5, text: 'current := view', field: 'current' },
-  /* 75 */ { kind: 'assign', file, line: 409, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 76 */ { kind: 'assign', file, line: 410, column: 5, text: 'awaited := false', field: 'awaited' },
-  /* 77 */ { kind: 'if', file, line: 412, column: 8, text: 'registered() and DeviceAlive in mine().flags' },
-  /* 78 */ { kind: 'if', file, line: 413, column: 8, text: 'config.speaking == AtOnce' },
-  /* 79 */ { kind: 'when', file, line: 416, column: 10, text: 'config.speaking == InTurn', reason: 'its turn comes otherwise' },
-  /* 80 */ { kind: 'when', file, line: 420, column: 10, text: 'synchronised() and service == 5', reason: 'another service has its turn' },
-  /* 81 */ { kind: 'when', file, line: 424, column: 10, text: 'synchronised() and service == 5', reason: 'another service had its turn' },
-  /* 82 */ { kind: 'when', file, line: 469, column: 16, text: 'node == peer', reason: 'of somebody else' },
-  /* 83 */ { kind: 'if', file, line: 471, column: 14, text: 'not synchronised()' },
-  /* 84 */ { kind: 'assign', file, line: 471, column: 35, text: 'heard := heard + { peer }', field: 'heard' },
-  /* 85 */ { kind: 'if', file, line: 476, column: 49, text: 'registers' },
-  /* 86 */ { kind: 'if', file, line: 481, column: 36, text: 'deviceName == Some(old) and new != ""' },
-  /* 87 */ { kind: 'assign', file, line: 481, column: 76, text: 'deviceName := Some(new)', field: 'deviceName' },
-  /* 88 */ { kind: 'when', file, line: 550, column: 10, text: 'fits', reason: 'too few, or too many for a quorate cluster' },
-  /* 89 */ { kind: 'if', file, line: 557, column: 8, text: 'not heardOf(node)' },
-  /* 90 */ { kind: 'when', file, line: 558, column: 10, text: 'heardOf(node)', reason: 'no such node was ever a member' },
-  /* 91 */ { kind: 'if', file, line: 563, column: 8, text: 'not fits' },
-  /* 92 */ { kind: 'when', file, line: 564, column: 10, text: 'fits', reason: 'so many, or so few, that quorum would be out of reach' },
-  /* 93 */ { kind: 'assign', file, line: 570, column: 5, text: 'deviceVotes := votes', field: 'deviceVotes' },
-  /* 94 */ { kind: 'if', file, line: 573, column: 8, text: 'not fits' },
-  /* 95 */ { kind: 'assign', file, line: 573, column: 19, text: 'deviceVotes := before', field: 'deviceVotes' },
-  /* 96 */ { kind: 'when', file, line: 574, column: 10, text: 'fits', reason: 'so many, or so few, that quorum would be out of reach' },
-  /* 97 */ { kind: 'if', file, line: 589, column: 8, text: 'config.promises is Corosync31' },
-  /* 98 */ { kind: 'if', file, line: 601, column: 8, text: 'succeeded and not usable' },
-  /* 99 */ { kind: 'when', file, line: 605, column: 10, text: 'usable', reason: 'what was configured before goes on' },
-  /* 100 */ { kind: 'assign', file, line: 608, column: 5, text: 'settings := new with { twoNode: pairs }', field: 'settings' },
-  /* 101 */ { kind: 'assign', file, line: 609, column: 5, text: 'operable := new.device == None or not (pairs or standing or config.allowDownscale) and tieBreaker() is Off and deviceFits(new)', field: 'operable' },
-  /* 102 */ { kind: 'if', file, line: 634, column: 8, text: 'config.allowDownscale' },
-  /* 103 */ { kind: 'when', file, line: 644, column: 10, text: 'quorate', reason: 'only a quorate partition lowers its expectations' },
-  /* 104 */ { kind: 'if', file, line: 684, column: 8, text: 'answer is Ok and not registered()' },
-  /* 105 */ { kind: 'assign', file, line: 685, column: 7, text: 'registering := Some(name)', field: 'registering' },
-  /* 106 */ { kind: 'when', file, line: 711, column: 10, text: 'answer is Ok', reason: 'there is no such device' },
-  /* 107 */ { kind: 'assign', file, line: 713, column: 5, text: 'known[self].flags := mine().flags - deviceFlags', field: 'known' },
-  /* 108 */ { kind: 'when', file, line: 726, column: 10, text: 'answer is Ok', reason: 'there is no such device' },
-  /* 109 */ { kind: 'when', file, line: 734, column: 10, text: 'answer is Ok', reason: 'the poll is refused' },
-  /* 110 */ { kind: 'assign', file, line: 735, column: 5, text: 'polledOn := Some(theirs)', field: 'polledOn' },
-  /* 111 */ { kind: 'if', file, line: 739, column: 8, text: 'mine().flags != old' },
-  /* 112 */ { kind: 'when', file, line: 755, column: 10, text: 'answer is Ok', reason: 'there is no such device' },
-  /* 113 */ { kind: 'if', file, line: 758, column: 8, text: 'mine().flags != old' },
-  /* 114 */ { kind: 'assign', file, line: 759, column: 5, text: 'masterWins := allowed', field: 'masterWins' },
-  /* 115 */ { kind: 'when', file, line: 764, column: 10, text: 'DeviceAlive in mine().flags', reason: 'it never spoke' },
-  /* 116 */ { kind: 'assign', file, line: 765, column: 5, text: 'known[self].flags := mine().flags - { DeviceAlive, DeviceCastsVote }', field: 'known' },
-  /* 117 */ { kind: 'if', file, line: 782, column: 8, text: 'heardOf(node)' },
+  /* 0 */ { kind: 'if', file, line: 324, column: 8, text: 'all > mine().expected' },
+  /* 1 */ { kind: 'assign', file, line: 325, column: 7, text: 'known[self].expected := all', field: 'known' },
+  /* 2 */ { kind: 'if', file, line: 328, column: 8, text: 'tracks()' },
+  /* 3 */ { kind: 'assign', file, line: 328, column: 19, text: 'barrier := max(barrier, mine().expected)', field: 'barrier' },
+  /* 4 */ { kind: 'assign', file, line: 331, column: 5, text: 'quorum := kept(majority(if byCount and count > 0 then least else highestExpected(), mayShrink))', field: 'quorum' },
+  /* 5 */ { kind: 'if', file, line: 332, column: 8, text: 'byCount and count > 0' },
+  /* 6 */ { kind: 'assign', file, line: 337, column: 5, text: 'known := { n: if s.member then s with { expected: votes } else s for n, s in known }', field: 'known' },
+  /* 7 */ { kind: 'if', file, line: 341, column: 8, text: 'waits() and waiting' },
+  /* 8 */ { kind: 'when', file, line: 342, column: 12, text: 'total() == mine().expected', reason: 'waiting for all cluster members' },
+  /* 9 */ { kind: 'if', file, line: 346, column: 8, text: 'enough and not config.tieBreaker is Off' },
+  /* 10 */ { kind: 'assign', file, line: 347, column: 7, text: 'lowest := Some(min(keys(members()) + { self }))', field: 'lowest' },
+  /* 11 */ { kind: 'assign', file, line: 348, column: 7, text: 'highest := Some(max(keys(members()) + { self }))', field: 'highest' },
+  /* 12 */ { kind: 'assign', file, line: 352, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 13 */ { kind: 'if', file, line: 354, column: 8, text: 'waits()' },
+  /* 14 */ { kind: 'if', file, line: 355, column: 8, text: 'changed and not syncing' },
+  /* 15 */ { kind: 'assign', file, line: 359, column: 5, text: 'waiting := still', field: 'waiting' },
+  /* 16 */ { kind: 'assign', file, line: 366, column: 7, text: 'known[self].flags := if on then mine().flags + { flag } else mine().flags - { flag }', field: 'known' },
+  /* 17 */ { kind: 'if', file, line: 375, column: 8, text: 'syncing' },
+  /* 18 */ { kind: 'assign', file, line: 383, column: 5, text: 'concluded := RingQuorum(ring: ring, members: current, quorate: acts)', field: 'concluded' },
+  /* 19 */ { kind: 'assign', file, line: 384, column: 5, text: 'concludedVotes := Some(voteCount())', field: 'concludedVotes' },
+  /* 20 */ { kind: 'if', file, line: 460, column: 8, text: 'settings.device is Some(_) or deviceVotes > 0' },
+  /* 21 */ { kind: 'assign', file, line: 467, column: 5, text: 'syncing := false', field: 'syncing' },
+  /* 22 */ { kind: 'assign', file, line: 468, column: 5, text: 'concluded := RingQuorum(ring: Ring(rep: self, seq: 0), members: {}, quorate: false)', field: 'concluded' },
+  /* 23 */ { kind: 'assign', file, line: 469, column: 5, text: 'concludedVotes := None', field: 'concludedVotes' },
+  /* 24 */ { kind: 'if', file, line: 474, column: 8, text: 'syncing and not synchronised() and not awaited and current subset heard' },
+  /* 25 */ { kind: 'if', file, line: 506, column: 8, text: 'believes' },
+  /* 26 */ { kind: 'assign', file, line: 506, column: 19, text: 'known[self].expected := expected', field: 'known' },
+  /* 27 */ { kind: 'assign', file, line: 508, column: 5, text: 'known[peer] := Standing(votes: votes, expected: theirs, flags: flags, member: not leaves)', field: 'known' },
+  /* 28 */ { kind: 'assign', file, line: 509, column: 5, text: 'departed := departed - { peer }', field: 'departed' },
+  /* 29 */ { kind: 'if', file, line: 510, column: 8, text: 'votes > 1' },
+  /* 30 */ { kind: 'assign', file, line: 511, column: 7, text: 'standing := false', field: 'standing' },
+  /* 31 */ { kind: 'if', file, line: 514, column: 8, text: 'peer == self or First in flags or old != get(known, peer)' },
+  /* 32 */ { kind: 'if', file, line: 518, column: 8, text: 'waits() and Quorate in told and WaitingForAll not in told' },
+  /* 33 */ { kind: 'if', file, line: 519, column: 8, text: 'peer == self and leaves' },
+  /* 34 */ { kind: 'when', file, line: 524, column: 10, text: 'peer in keys(known)', reason: 'of a node that has not been heard of' },
+  /* 35 */ { kind: 'when', file, line: 527, column: 10, text: 'now != deviceVotes', reason: 'nothing new' },
+  /* 36 */ { kind: 'assign', file, line: 528, column: 5, text: 'deviceVotes := now', field: 'deviceVotes' },
+  /* 37 */ { kind: 'if', file, line: 538, column: 12, text: 'votes > 0' },
+  /* 38 */ { kind: 'assign', file, line: 540, column: 9, text: 'floor := votes', field: 'floor' },
+  /* 39 */ { kind: 'if', file, line: 541, column: 12, text: 'tracks()' },
+  /* 40 */ { kind: 'assign', file, line: 541, column: 23, text: 'known[self].expected := max(mine().expected, barrier)', field: 'known' },
+  /* 41 */ { kind: 'assign', file, line: 546, column: 19, text: 'deviceVotes := votes', field: 'deviceVotes' },
+  /* 42 */ { kind: 'when', file, line: 548, column: 18, text: 'heardOf(node)', reason: 'of a node that has not been heard of' },
+  /* 43 */ { kind: 'if', file, line: 599, column: 8, text: 'node in keys(known)' },
+  /* 44 */ { kind: 'assign', file, line: 599, column: 30, text: 'known[node].votes := votes', field: 'known' },
+  /* 45 */ { kind: 'assign', file, line: 599, column: 66, text: 'departed[node].votes := votes', field: 'departed' },
+  /* 46 */ { kind: 'assign', file, line: 632, column: 5, text: 'known[self] := old with { votes: ownVotes(settings.votes), expected: tracked(settings) }', field: 'known' },
+  /* 47 */ { kind: 'assign', file, line: 633, column: 5, text: 'floor := mine().expected', field: 'floor' },
+  /* 48 */ { kind: 'assign', file, line: 634, column: 5, text: 'deviceVotes := votesOfDevice(settings) ?? deviceVotes', field: 'deviceVotes' },
+  /* 49 */ { kind: 'if', file, line: 636, column: 8, text: 'not waits()' },
+  /* 50 */ { kind: 'if', file, line: 639, column: 8, text: 'mine().votes != old.votes' },
+  /* 51 */ { kind: 'if', file, line: 642, column: 8, text: 'mine().expected != old.expected' },
+  /* 52 */ { kind: 'assign', file, line: 667, column: 5, text: 'awaited := true', field: 'awaited' },
+  /* 53 */ { kind: 'if', file, line: 674, column: 8, text: 'synchronised()' },
+  /* 54 */ { kind: 'when', file, line: 677, column: 10, text: 'awaited', reason: 'nothing waits for the device' },
+  /* 55 */ { kind: 'assign', file, line: 678, column: 5, text: 'awaited := false', field: 'awaited' },
+  /* 56 */ { kind: 'if', file, line: 679, column: 8, text: 'synchronised()' },
+  /* 57 */ { kind: 'when', file, line: 708, column: 10, text: 'name != ""', reason: 'a device without a name' },
+  /* 58 */ { kind: 'when', file, line: 709, column: 10, text: 'peer != self or registering is Some(_)', reason: 'said of a new ring' },
+  /* 59 */ { kind: 'assign', file, line: 710, column: 5, text: 'deviceName := Some(deviceName ?? name)', field: 'deviceName' },
+  /* 60 */ { kind: 'when', file, line: 711, column: 10, text: 'peer == self', reason: 'of another node\'s connection' },
+  /* 61 */ { kind: 'assign', file, line: 712, column: 5, text: 'registering := None', field: 'registering' },
+  /* 62 */ { kind: 'if', file, line: 713, column: 8, text: 'deviceName == Some(name)' },
+  /* 63 */ { kind: 'if', file, line: 734, column: 8, text: 'no n, s in members(): DeviceRegistered in s.flags' },
+  /* 64 */ { kind: 'assign', file, line: 734, column: 60, text: 'deviceName := None', field: 'deviceName' },
+  /* 65 */ { kind: 'if', file, line: 764, column: 8, text: 'not config.steadyDevice' },
+  /* 66 */ { kind: 'if', file, line: 397, column: 8, text: 'config.promises is Corosync31' },
+  /* 67 */ { kind: 'assign', file, line: 397, column: 40, text: 'barrier := 0', field: 'barrier' },
+  /* 68 */ { kind: 'assign', file, line: 398, column: 5, text: 'known[self].expected := tracked(given())', field: 'known' },
+  /* 69 */ { kind: 'assign', file, line: 399, column: 5, text: 'floor := mine().expected', field: 'floor' },
+  /* 70 */ { kind: 'if', file, line: 405, column: 8, text: 'not syncing' },
+  /* 71 */ { kind: 'assign', file, line: 406, column: 5, text: 'syncing := true', field: 'syncing' },
+  /* 72 */ { kind: 'assign', file, line: 407, column: 5, text: 'heard := {}', field: 'heard' },
+  /* 73 */ { kind: 'assign', file, line: 410, column: 5, text: 'departed := departed + { n: s with { member: false } for n, s in known where n in gone and Leaving not in s.flags }', field: 'departed' },
+  /* 74 */ { kind: 'assign', file, line: 411, column: 5, text: 'known := { n: if n in gone then s with { member: false } else s for n, s in known where n not in gone or Leaving in s.flags }', field: 'known' },
+  /* 75 */ { kind: 'if', file, line: 416, column: 8, text: 'size(view) > 1' },
+  /* 76 */ { kind: 'if', file, line: 420, column: 8, text: 'standing and (someWent or tieHere)' },
+  /* 77 */ { kind: 'assign', file, line: 421, column: 5, text: 'previous := current', field: 'previous' },
+  /* 78 */ { kind: 'assign', file, line: 422, column: 5, text: 'current := view', field: 'current' },
+  /* 79 */ { kind: 'assign', file, line: 423, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 80 */ { kind: 'assign', file, line: 424, column: 5, text: 'awaited := false', field: 'awaited' },
+  /* 81 */ { kind: 'if', file, line: 426, column: 8, text: 'registered() and DeviceAlive in mine().flags' },
+  /* 82 */ { kind: 'if', file, line: 427, column: 8, text: 'config.speaking == AtOnce' },
+  /* 83 */ { kind: 'when', file, line: 430, column: 10, text: 'config.speaking == InTurn', reason: 'its turn comes otherwise' },
+  /* 84 */ { kind: 'when', file, line: 434, column: 10, text: 'synchronised() and service == 5', reason: 'another service has its turn' },
+  /* 85 */ { kind: 'when', file, line: 438, column: 10, text: 'synchronised() and service == 5', reason: 'another service had its turn' },
+  /* 86 */ { kind: 'when', file, line: 484, column: 16, text: 'node == peer', reason: 'of somebody else' },
+  /* 87 */ { kind: 'if', file, line: 486, column: 14, text: 'not synchronised()' },
+  /* 88 */ { kind: 'assign', file, line: 486, column: 35, text: 'heard := heard + { peer }', field: 'heard' },
+  /* 89 */ { kind: 'if', file, line: 491, column: 49, text: 'registers' },
+  /* 90 */ { kind: 'if', file, line: 496, column: 36, text: 'deviceName == Some(old) and new != ""' },
+  /* 91 */ { kind: 'assign', file, line: 496, column: 76, text: 'deviceName := Some(new)', field: 'deviceName' },
+  /* 92 */ { kind: 'when', file, line: 565, column: 10, text: 'fits', reason: 'too few, or too many for a quorate cluster' },
+  /* 93 */ { kind: 'if', file, line: 572, column: 8, text: 'not heardOf(node)' },
+  /* 94 */ { kind: 'when', file, line: 573, column: 10, text: 'heardOf(node)', reason: 'no such node was ever a member' },
+  /* 95 */ { kind: 'if', file, line: 578, column: 8, text: 'not fits' },
+  /* 96 */ { kind: 'when', file, line: 579, column: 10, text: 'fits', reason: 'so many, or so few, that quorum would be out of reach' },
+  /* 97 */ { kind: 'assign', file, line: 585, column: 5, text: 'deviceVotes := votes', field: 'deviceVotes' },
+  /* 98 */ { kind: 'if', file, line: 588, column: 8, text: 'not fits' },
+  /* 99 */ { kind: 'assign', file, line: 588, column: 19, text: 'deviceVotes := before', field: 'deviceVotes' },
+  /* 100 */ { kind: 'when', file, line: 589, column: 10, text: 'fits', reason: 'so many, or so few, that quorum would be out of reach' },
+  /* 101 */ { kind: 'if', file, line: 604, column: 8, text: 'config.promises is Corosync31' },
+  /* 102 */ { kind: 'if', file, line: 616, column: 8, text: 'succeeded and not usable' },
+  /* 103 */ { kind: 'when', file, line: 620, column: 10, text: 'usable', reason: 'what was configured before goes on' },
+  /* 104 */ { kind: 'assign', file, line: 623, column: 5, text: 'settings := new with { twoNode: pairs }', field: 'settings' },
+  /* 105 */ { kind: 'assign', file, line: 624, column: 5, text: 'operable := new.device == None or not (pairs or standing or config.allowDownscale) and tieBreaker() is Off and deviceFits(new)', field: 'operable' },
+  /* 106 */ { kind: 'if', file, line: 649, column: 8, text: 'config.allowDownscale' },
+  /* 107 */ { kind: 'when', file, line: 659, column: 10, text: 'quorate', reason: 'only a quorate partition lowers its expectations' },
+  /* 108 */ { kind: 'if', file, line: 699, column: 8, text: 'answer is Ok and not registered()' },
+  /* 109 */ { kind: 'assign', file, line: 700, column: 7, text: 'registering := Some(name)', field: 'registering' },
+  /* 110 */ { kind: 'when', file, line: 726, column: 10, text: 'answer is Ok', reason: 'there is no such device' },
+  /* 111 */ { kind: 'assign', file, line: 728, column: 5, text: 'known[self].flags := mine().flags - deviceFlags', field: 'known' },
+  /* 112 */ { kind: 'when', file, line: 741, column: 10, text: 'answer is Ok', reason: 'there is no such device' },
+  /* 113 */ { kind: 'when', file, line: 749, column: 10, text: 'answer is Ok', reason: 'the poll is refused' },
+  /* 114 */ { kind: 'assign', file, line: 750, column: 5, text: 'polledOn := Some(theirs)', field: 'polledOn' },
+  /* 115 */ { kind: 'if', file, line: 754, column: 8, text: 'mine().flags != old' },
+  /* 116 */ { kind: 'when', file, line: 770, column: 10, text: 'answer is Ok', reason: 'there is no such device' },
+  /* 117 */ { kind: 'if', file, line: 773, column: 8, text: 'mine().flags != old' },
+  /* 118 */ { kind: 'assign', file, line: 774, column: 5, text: 'masterWins := allowed', field: 'masterWins' },
+  /* 119 */ { kind: 'when', file, line: 779, column: 10, text: 'DeviceAlive in mine().flags', reason: 'it never spoke' },
+  /* 120 */ { kind: 'assign', file, line: 780, column: 5, text: 'known[self].flags := mine().flags - { DeviceAlive, DeviceCastsVote }', field: 'known' },
+  /* 121 */ { kind: 'if', file, line: 797, column: 8, text: 'heardOf(node)' },
 ]
 
 const rules: Rules<VotequorumConfig, VotequorumState> = {
@@ -1979,7 +1998,8 @@ const rules: Rules<VotequorumConfig, VotequorumState> = {
     { name: 'floor', shape: { kind: 'int' }, durable: false },
     { name: 'syncing', shape: { kind: 'bool' }, durable: false },
     { name: 'heard', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
-    { name: 'concluded', shape: { kind: 'option', of: ConclusionShape }, durable: false },
+    { name: 'concluded', shape: RingQuorumShape, durable: false },
+    { name: 'concludedVotes', shape: { kind: 'option', of: VoteCountShape }, durable: false },
     { name: 'deviceVotes', shape: { kind: 'int' }, durable: false },
     { name: 'deviceName', shape: { kind: 'option', of: { kind: 'text' } }, durable: false },
     { name: 'registering', shape: { kind: 'option', of: { kind: 'text' } }, durable: false },
@@ -1993,7 +2013,7 @@ const rules: Rules<VotequorumConfig, VotequorumState> = {
   draft: (before, write) => produce<VotequorumState, Open<VotequorumState>>(before, write),
 }
 
-/** spec/votequorum.mu:139 */
+/** spec/votequorum.mu:138 */
 export const Votequorum: Machine<VotequorumConfig, VotequorumState, {
   hears: Regular
     | Speak
@@ -2030,7 +2050,7 @@ export const Votequorum: Machine<VotequorumConfig, VotequorumState, {
   kind: 'machine',
   name: 'Votequorum',
   module: 'votequorum',
-  hash: '954a8191af55c2547e58069f28a544c132e0e8c7b74f1618e1b5de595205c8e7',
+  hash: 'd04aa1f2d5f1150c36872a1dacb68ba79f0f8c02dd96f071f2780748324e5c7b',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -29,7 +29,6 @@ type NodeState = Member | Dead | Departing
 /// Quorum with the ring on which it was decided.
 type RingQuorum = { ring: Ring, members: set<Node>, quorate: bool }
 type VoteCount = { total: int, quorum: int, expected: int, highestExpected: int }
-type Conclusion = { verdict: RingQuorum, votes: VoteCount }
 
 type Request = SetExpected | SetVotes | ReadConfig | Register | Unregister | Rename | Poll | AllowMasterWins
 /// As cs_error_t of libvotequorum names them.
@@ -205,8 +204,10 @@ machine Votequorum {
     /// Between the installation of a ring and its activation.
     syncing: bool = false
     heard: set<Node> = {}
-    /// Meanwhile, how the last active ring ended.
-    concluded: Conclusion? = None
+    /// Meanwhile, how the last active ring ended. `concluded` is only copied and emitted, never passed through a function: that
+    /// keeps it and `ring` outside the cone of influence, which the checks of configurations rely on.
+    concluded: RingQuorum = RingQuorum(ring: Ring(rep: self, seq: 0), members: {}, quorate: false)
+    concludedVotes: VoteCount? = None
     /// Of the quorum device. A reload may forbid it to operate.
     deviceVotes: int = votesOfDevice(given()) ?? 0
     deviceName: text? = None
@@ -366,15 +367,28 @@ machine Votequorum {
 
   routine announce() {
     emit QuorumChanged(quorate, members: current, total: total(), quorum: quorum, expected: mine().expected)
-    emit QuorumReported(verdict: reported().verdict)
+    report()
   }
 
-  fn reported(): Conclusion =
-    concluded
-      ?? Conclusion(
-        verdict: RingQuorum(ring: ring, members: current, quorate: quorate and current != {}),
-        votes: VoteCount(total: total(), quorum: quorum, expected: mine().expected, highestExpected: highestExpected())
-      )
+  routine report() {
+    let acts = quorate and current != {}
+    if syncing {
+      emit QuorumReported(verdict: concluded)
+    } else {
+      emit QuorumReported(verdict: RingQuorum(ring: ring, members: current, quorate: acts))
+    }
+  }
+  routine conclude() {
+    let acts = quorate and current != {}
+    concluded := RingQuorum(ring: ring, members: current, quorate: acts)
+    concludedVotes := Some(voteCount())
+  }
+  fn voteCount(): VoteCount = VoteCount(
+    total: total(),
+    quorum: quorum,
+    expected: mine().expected,
+    highestExpected: highestExpected()
+  )
 
   // ---------------------------------------------------------------- a new ring
 
@@ -388,7 +402,7 @@ machine Votequorum {
 
   /// A ring is installed: who went no longer counts, and everybody tells everybody what it brings.
   on Regular(ring: installed, members: view) {
-    concluded := Some(reported())
+    if not syncing { conclude() }
     syncing := true
     heard := {}
     let gone = current - view
@@ -408,7 +422,7 @@ machine Votequorum {
     current := view
     ring := installed
     awaited := false
-    emit QuorumReported(verdict: reported().verdict)
+    report()
     if registered() and DeviceAlive in mine().flags { awaitDevice() }
     if config.speaking == AtOnce { introduce() }
   }
@@ -451,7 +465,8 @@ machine Votequorum {
   routine activate() {
     recount(false, false)
     syncing := false
-    concluded := None
+    concluded := RingQuorum(ring: Ring(rep: self, seq: 0), members: {}, quorate: false)
+    concludedVotes := None
     announce()
   }
   /// Without services a ring is active when all have been heard.
@@ -770,9 +785,9 @@ machine Votequorum {
   // ---------------------------------------------------------------- for quorumtool
 
   on GetQuorum {
-    emit QuorumReported(verdict: reported().verdict)
+    report()
     emit VotesReported(
-      votes: reported().votes,
+      votes: concludedVotes ?? voteCount(),
       nodes: { n: stateOf(n, s) for n, s in departed + known },
       undecided: if syncing then Some(RingQuorum(ring: ring, members: current, quorate: false)) else None
     )

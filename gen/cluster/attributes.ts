@@ -621,7 +621,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: '1d126514a67a90915b1fa161f8ed670560aa7350769380220bb47769bb6b2cfd',
+  hash: '5c4a35692ca85f84fce3684b610be6e7415092de2fa1d8e6364514ae2a09b241',
   config: settings.fields,
   phases: ['Collecting', 'Sharing'],
   state: rules.state,

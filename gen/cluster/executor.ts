@@ -387,7 +387,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: '7011471003cb2728a6003492f7d3b1e69b35ab6fa59179fbd2272f0b860a3b1d',
+  hash: 'ade95526e5d19ed306979b88fba6d6e9ff1d765a266db4dd495f3a668007753c',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -366,7 +366,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: '361d28dde714e545e41fdfa2addd7b0f30b8315e61fc84f7fab7b3ba7951dd7d',
+  hash: '6269609e4d93cf2562686e837007d2f04f3851576b621ac0972a30a22e9f07af',
   config: settings.fields,
   phases: [],
   state: rules.state,

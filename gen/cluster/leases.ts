@@ -382,7 +382,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: '39568fddf8b9a17596bb1c27f0de05a28746a7332203e49384ad044cf14a269e',
+  hash: 'b48766f7c9f2d03feb06484b2df0a6ccb9c8f6046f2190e7fe1370f5e8511b02',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -234,7 +234,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'models/cluster-edits',
-  hash: '66e2e2645e41c76255025583ede3d671168c934a41d64cbecc19ea3c15c0b5a8',
+  hash: 'faafc8b464509acbd1c201ef27b8aa4d355fa2def8e172d3c57166d8077c0a11',
   config: settings.fields,
   phases: [],
   state: rules.state,

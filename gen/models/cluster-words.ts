@@ -141,7 +141,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'models/cluster-words',
-  hash: '05415ab8cb4c4327c09ad51eb32f2fd771d3a4f74b597e3bf65c7f3fb22910eb',
+  hash: '6667b18236dd07fb6cec1cf0b9a9e188d385915043ced88cc024c7632047be2f',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -130,7 +130,7 @@ export const Formed: Machine<FormedConfig, FormedState> = {
   kind: 'monitor',
   name: 'Formed',
   module: 'models/conf',
-  hash: '209c0faf9c90206a445317fef8cacff0cc3dd4a114bd133e92f493aa4ce3aab4',
+  hash: '8873247c7991c21b582c873e1fd4cf4d1abf33569dbf0ea3a38d5f940b0a7d56',
   config: settings.fields,
   phases: [],
   state: rules.state,

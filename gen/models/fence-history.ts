@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'models/fence-history',
-  hash: 'c0b808869a32ed34ce120b2840eeb3077bf5a7b7cb557ef8dd871d513cd68f61',
+  hash: '310b0a487a50fb25bfb2daa4d318748d8190b2aaf85e5d518f3a64563a87cd6f',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -140,7 +140,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'models/unowned',
-  hash: 'bac3486bc92ad1a7398c86a92443f27eae08195956cffdc44b5ecd4a447b39d1',
+  hash: '497e455243a4f84ab146e718d3e5af17a18a2824357e7e88291c23197aa79a46',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -179,7 +179,7 @@ export const Attendant: Machine<AttendantConfig, AttendantState, {
   kind: 'machine',
   name: 'Attendant',
   module: 'models/views',
-  hash: 'e673b8ef6ce63e7786728489967846d5f65229953756e1c4e27debd65c549f4f',
+  hash: 'db8cdda02643708d12db01ed05ff4d2985e70a71c1287a105cd7604177b24344',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -45,16 +45,13 @@ mutant DoesNotWait of Votequorum on WaitsForAll {
 
 /// Muster once showed a new ring at once, with the verdict on the ring before.
 mutant ShowsOldQuorumOnNewRing of Votequorum on Kept {
-  change `Some(reported())` to `Some(
-    reported() with { verdict: reported().verdict with { ring: installed, members: view } }
-  )`
+  change `verdict: concluded` to `verdict: concluded with { ring: ring, members: current }`
   caught by decidedOnItsRing
 }
 
 /// A ring that is interrupted before its verdict passes on the quorum that it inherited.
 mutant ShowsQuorumOfInterruptedRing of Votequorum on DeviceTwice {
-  change `concluded := Some(reported())` to `concluded := None
-    concluded := Some(reported())`
+  change `if not syncing { conclude() }` to `conclude()`
   caught by decidedOnItsRing
 }
 
