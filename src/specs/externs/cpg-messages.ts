@@ -62,7 +62,8 @@ export function cpgPayloads(message: ServiceMessage): Value[] {
       return [rec({ kind: 'GroupMcast', ...spoken(message) })]
     case 'CpgPartialMcast': {
       const place = places[message.type]
-      return place ? [rec({ kind: 'GroupFragment', place, ...spoken(message) })] : []
+      const { group, pid, body, size } = spoken(message)
+      return place ? [rec({ kind: 'GroupFragment', group, pid, place, body, size })] : []
     }
     default:
       return []
