@@ -230,7 +230,10 @@ export const systemWords: Vocabulary = {
   sections: [],
 }
 
-export const resourcesWords: Vocabulary = { keys: { watchdog_timeout: number }, sections: ['system', 'process'] }
+export const resourcesWords: Vocabulary = {
+  keys: { watchdog_timeout: number, watchdog_device: text },
+  sections: ['system', 'process'],
+}
 /** Of `resources.system` and `resources.process`, and of what is watched there. */
 export const watchedWords: Vocabulary = {
   keys: { poll_period: long, max: text, recovery: text },

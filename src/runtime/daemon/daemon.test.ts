@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import type { Served } from '../control/control.ts'
 import type { Request } from '../groups/request.ts'
-import { startDaemon } from './daemon.ts'
+import { type Assembly, startDaemon } from './daemon.ts'
 import type { Service } from './service.ts'
 import { realSystem, type System } from './system.ts'
 
-function stage(services: (events: string[]) => readonly Service[], failure?: Error) {
+function stage(services: (events: string[], daemon: Assembly) => readonly Service[], failure?: Error) {
   const events: string[] = []
   let control: Served | undefined
   const system: System = {
@@ -20,7 +20,7 @@ function stage(services: (events: string[]) => readonly Service[], failure?: Err
     { folder: 'state', seed: 1, log: () => undefined, system },
     request => `no ${request.do}`,
     async daemon => {
-      daemon.serve(services(events))
+      daemon.serve(services(events, daemon))
       if (failure) throw failure
     },
   )
@@ -62,6 +62,20 @@ test('services shut down last first, and a second stop hurries one that waits', 
   daemon.stop()
   expect(await daemon.ended).toBe('stopped')
   expect(events).toEqual(['shut down b', 'shut down a', 'close a', 'close b', 'close control'])
+})
+
+test('a SIGTERM after corosync-cfgtool -H still waits for the resources', async () => {
+  let leave = () => {}
+  const { started, events } = stage((events, daemon) => {
+    leave = daemon.leave
+    return [recorded(events, 'ring'), { shutdown: hurried => hurried }]
+  })
+  const daemon = await started
+  for (const ask of [leave, daemon.stop, leave]) ask()
+  await new Promise(setImmediate)
+  expect(events).toEqual([])
+  daemon.stop()
+  expect(await daemon.ended).toBe('stopped')
 })
 
 test('a failed start closes what it had opened', async () => {

@@ -62,7 +62,8 @@ export interface ServedHost extends Host {
 export interface Assembly extends Daemon, Pick<Control, 'tell' | 'deliver'> {
   readonly system: System
   readonly log: Log
-  readonly stopping: () => boolean
+  /** As `stop`, but it never hurries a stop, and the next `stop` counts as the first. */
+  readonly leave: () => void
   /** Closes everything without shutting a service down. */
   readonly kill: () => void
   /** Adds services that take no signals. */
@@ -85,12 +86,14 @@ export async function startDaemon(
   const hosts: Host[] = []
   const [ended, hurried] = [deferred<Exit>(), deferred<void>()]
   let phase: 'starting' | 'running' | 'stopping' | 'over' = 'starting'
+  let stops = 0
+  const leave = (): void => void (phase === 'running' && shutDown())
 
   const daemon: Daemon = {
     status: () => Object.assign({}, ...services.map(one => one.status?.())),
     metrics: () => services.map(one => one.metrics?.() ?? '').join(''),
     reload: async () => (await Promise.all(services.map(one => one.reload?.()))).find(why => why !== undefined),
-    stop: () => (phase === 'running' ? void shutDown() : hurried.resolve()),
+    stop: () => (stops++ === 0 ? leave() : hurried.resolve()),
     ended: ended.promise,
   }
   const handlers: Handlers = {
@@ -154,10 +157,10 @@ export async function startDaemon(
     },
   })
   try {
-    const [stopping, kill] = [() => phase !== 'running', () => void finish('killed')]
+    const kill = () => void finish('killed')
     await assemble({
       ...daemon,
-      stopping,
+      leave,
       kill,
       system,
       log,

@@ -6,7 +6,7 @@ import type { Listener } from '../groups/listeners.ts'
 import type { Host } from '../host/host.ts'
 
 export interface CfgParts {
-  readonly daemon: Pick<Assembly, 'reload' | 'stop' | 'stopping' | 'kill' | 'log' | 'system'>
+  readonly daemon: Pick<Assembly, 'reload' | 'leave' | 'kill' | 'log' | 'system'>
   readonly hear: Host['hear']
   /** Encrypts with the key or cipher that the last reload read. */
   readonly activateKey: () => void
@@ -41,8 +41,7 @@ export function cfgService({ daemon, hear, activateKey, runsResources }: CfgPart
       last = last.then(activateKey)
     },
     KillOrdered: signal => kill(signal as KillOrdered),
-    // A second request to stop would not wait for the resources.
-    ShutdownOrdered: () => soon(() => daemon.stopping() || daemon.stop()),
+    ShutdownOrdered: () => soon(daemon.leave),
     ShutdownAnnounced: signal =>
       log('shutdown', `node ${(signal as ShutdownAnnounced).node} is shut down by an operator`),
     ShutdownVetoed: signal => {
