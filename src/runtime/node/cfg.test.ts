@@ -16,12 +16,12 @@ test('a reload and the first phase of a new key are decoded, the second is not',
   ])
 })
 
-function served(stopping: boolean) {
+function served() {
   const done: string[] = []
   const doing = (what: string) => () => void done.push(what)
   const system = { ...realSystem, clock: { ...realSystem.clock, soon: (run: () => void) => run() } }
   const daemon = {
-    ...{ system, stop: doing('stop'), kill: doing('kill'), stopping: () => stopping, log: () => undefined },
+    ...{ system, leave: doing('leave'), kill: doing('kill'), log: () => undefined },
     reload: () => new Promise<undefined>(resolve => setImmediate(() => resolve(doing('reload')()))),
   }
   const service = cfgService({ daemon, hear: () => true, activateKey: doing('key'), runsResources: true })
@@ -29,14 +29,8 @@ function served(stopping: boolean) {
 }
 
 test('a key is read before it is used', async () => {
-  const { done, order } = served(false)
+  const { done, order } = served()
   order('ReloadOrdered', { from: 2, client: null })
   order('KeyChangeOrdered')
   await vi.waitFor(() => expect(done).toEqual(['reload', 'key']), { interval: 1 })
-})
-
-test('a shutdown does not hurry a node that is stopping its resources', () => {
-  const [running, stopping] = [served(false), served(true)]
-  for (const one of [running, stopping]) one.order('ShutdownOrdered')
-  expect([running.done, stopping.done]).toEqual([['stop'], []])
 })
