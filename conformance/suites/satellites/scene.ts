@@ -3,6 +3,7 @@ import { mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { configureNode } from '../../../src/runtime/control/configure.ts'
 import { type NodeProcess, nodeProcess } from '../../../src/runtime/processes.ts'
+import { withKey } from '../../../src/runtime/satellites/listing.ts'
 import { type SatelliteLive, satelliteConfig, startSatellite } from '../../../src/runtime/satellites/satellite-live.ts'
 import { readSatellitesFile } from '../../../src/runtime/satellites/satellites-file.ts'
 import { packageRoot } from '../../../src/specs/load.ts'
@@ -67,8 +68,7 @@ export async function startScene({ folder, satellites: count, token }: SceneOpti
         ...{
           node: made.node,
           parent,
-          conf,
-          key: file.key,
+          listing: withKey(file),
           folder: folderOf(conf.id),
           trace: traceOf(conf.id),
           seed: 1,
