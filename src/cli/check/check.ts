@@ -3,7 +3,7 @@ import path from 'node:path'
 import { close } from '../../explore/model/close.ts'
 import { replay } from '../../explore/results/path.ts'
 import { Space } from '../../explore/world/space.ts'
-import { notConfiguration, type TargetKind, targetKind } from '../../formats/input/detect.ts'
+import { forConform, notConfiguration, type TargetKind, targetKind } from '../../formats/input/detect.ts'
 import type { TModel } from '../../lang/typed.ts'
 import { checkJson } from '../../report/check-json.ts'
 import { checkText } from '../../report/check-text.ts'
@@ -78,6 +78,10 @@ async function check(targets: readonly string[], options: CheckOptions, leader: 
     if (targets.length > 0) return refuse('--live and --state take no targets')
     leader?.alone('the check of a configuration')
     return (await import('./cib.ts')).run(['live CIB'], { ...options, live: true })
+  }
+  for (const target of targets.filter(one => !/\.mu$/i.test(one))) {
+    const kind = forConform(target)
+    if (kind !== undefined) return refuse(`${target} is ${kind}: use muster conform ${target}`)
   }
   const kinds = targets.map(targetKind)
   const of = (...wanted: readonly TargetKind[]): string[] =>
