@@ -242,7 +242,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster-nodes',
-  hash: 'f4424881a1adee1a6d17bbaa7597c3572300c12bf6c1fab21f6b52a7af97bf81',
+  hash: '2703ab9f91a38742f7ee19a4d809571b299f864799b3b8d218f7eeeaa9dea46a',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -146,7 +146,7 @@ export const machines: Readonly<Record<string, () => Promise<AnyMachine>>> = {
   QuorumOfItsRing: () => import('./quorum-laws.ts').then(one => one.QuorumOfItsRing),
   ParentWords: () => import('./satellite-nodes.ts').then(one => one.ParentWords),
   Satellite: () => import('./satellite.ts').then(one => one.Satellite),
-  Parent: () => import('./satellite.ts').then(one => one.Parent),
+  Parent: () => import('./satellite/parent.ts').then(one => one.Parent),
   Sync: () => import('./sync.ts').then(one => one.Sync),
   TicketLaws: () => import('./ticket-laws.ts').then(one => one.TicketLaws),
   GrantsApart: () => import('./ticket-laws.ts').then(one => one.GrantsApart),

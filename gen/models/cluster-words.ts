@@ -141,7 +141,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'models/cluster-words',
-  hash: '6667b18236dd07fb6cec1cf0b9a9e188d385915043ced88cc024c7632047be2f',
+  hash: '713a2d88c3a983b995fed7a3385624af8c5b88ec2ace1f9689d1b6b417dac88a',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -50,13 +50,8 @@ import {
   QuorumForwardedShape,
   type Reached,
   ReachedShape,
-  type Tell,
-  TellShape,
-  type Told,
-  ToldShape,
-  type Word,
-  WordShape,
 } from '../satellite.ts'
+import { type Tell, TellShape, type Told, ToldShape, type Word, WordShape } from '../satellite/words.ts'
 import {
   type Deliver,
   DeliverShape,
@@ -83,18 +78,18 @@ import { type QuorumChanged, QuorumChangedShape, type RingQuorum, RingQuorumShap
 const file = 'spec/models/satellite.mu'
 const { int, min, valueAt } = partialOps(file)
 
-/** What parents say to each other, and what processes on them say. (spec/models/satellite.mu:9) */
+/** What parents say to each other, and what processes on them say. (spec/models/satellite.mu:11) */
 export type Load =
   | Rec & { readonly kind: 'Words'; readonly word: Word }
   | Rec & { readonly kind: 'Plain'; readonly payload: Payload }
 
-/** spec/models/satellite.mu:10 */
+/** spec/models/satellite.mu:12 */
 export type Carry = Rec & { readonly kind: 'Carry'; readonly ring: Ring; readonly load: Load }
 
-/** spec/models/satellite.mu:11 */
+/** spec/models/satellite.mu:13 */
 export type Ordered = Rec & { readonly kind: 'Ordered'; readonly load: Load; readonly from: NodeId }
 
-/** spec/models/satellite.mu:12 */
+/** spec/models/satellite.mu:14 */
 export type Formed = Rec & {
   readonly kind: 'Formed'
   readonly ring: Ring
@@ -104,14 +99,14 @@ export type Formed = Rec & {
 
 /**
  * Choices of the world: a parent is cut off from the others, which it does not know before its ring tells it; a process of a
- * satellite speaks. (spec/models/satellite.mu:16)
+ * satellite speaks. (spec/models/satellite.mu:18)
  */
 export type Part = Rec & { readonly kind: 'Part'; readonly alone: NodeId }
 
-/** spec/models/satellite.mu:17 */
+/** spec/models/satellite.mu:19 */
 export type Speak = Rec & { readonly kind: 'Speak' }
 
-/** spec/models/satellite.mu:107 */
+/** spec/models/satellite.mu:109 */
 export type Remark = Rec & { readonly from: NodeId; readonly id: number }
 
 export const LoadShape: EnumShape = {
@@ -180,7 +175,7 @@ const Note$ = maker<Payload>('kind', 'id')
 const Multicast$ = maker<Multicast>('kind', 'payload')
 const Remark$ = maker<Remark>('from', 'id')
 
-/** spec/models/satellite.mu:139 */
+/** spec/models/satellite.mu:141 */
 export function comesLater(old: Place | null, new2: Place): boolean {
   if (old === null) return true
   return old.ring.seq < new2.ring.seq || same(old.ring, new2.ring) && old.index < new2.index
@@ -188,14 +183,14 @@ export function comesLater(old: Place | null, new2: Place): boolean {
 
 /**
  * Whoever heard both heard one right after the other, and nothing before what was the first.
- * (spec/models/satellite.mu:180)
+ * (spec/models/satellite.mu:182)
  */
 export function follows(all: List<Remark>, one: Remark | null, next: Remark): boolean {
   return !has(toSet(all), next) ||
     (one === null ? size(before(all, next)) === 0 : !has(toSet(all), one) || same(last(before(all, next)), one))
 }
 
-/** spec/models/satellite.mu:192 */
+/** spec/models/satellite.mu:194 */
 export function own(n: NodeId, all: List<Remark>): List<Remark> {
   return new List<Remark>(all.items.filter(x2 => x2.from === n))
 }
@@ -242,19 +237,19 @@ function reactOfOrder(name: string): Reaction<OrderWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/satellite.mu:30 */
+/** spec/models/satellite.mu:32 */
 function onStart(x: OrderWork): void {
   const { config } = x
   form(x, config.all)
 }
 
-/** spec/models/satellite.mu:31 */
+/** spec/models/satellite.mu:33 */
 function onLost(x: OrderWork, { peer }: Lost): void {
   const { state } = x
   if (!x.asked(2, has(keysOf(state.rings), peer))) return x.refuse(2) // it is no parent
   const others = without(
     setOf<NodeId>(
-      pairs(state.rings).filter(([n, r]) => same(r, valueAt(state.rings, peer, '33:51'))).map(([n, r]) => n),
+      pairs(state.rings).filter(([n, r]) => same(r, valueAt(state.rings, peer, '35:51'))).map(([n, r]) => n),
     ),
     setOf<NodeId>([peer]),
   )
@@ -264,7 +259,7 @@ function onLost(x: OrderWork, { peer }: Lost): void {
   }
 }
 
-/** spec/models/satellite.mu:37 */
+/** spec/models/satellite.mu:39 */
 function onPart(x: OrderWork, { alone }: Part): void {
   const { state } = x
   if (!x.asked(5, size(keysOf(state.rings)) > 1)) return x.refuse(5) // there is nobody else
@@ -272,7 +267,7 @@ function onPart(x: OrderWork, { alone }: Part): void {
   form(x, setOf<NodeId>([alone]))
 }
 
-/** spec/models/satellite.mu:53 */
+/** spec/models/satellite.mu:55 */
 function onCarry(x: OrderWork, { ring, load }: Carry, peer: NodeId): void {
   const { state } = x
   if (!x.asked(6, same(get(state.rings, peer), ring))) return x.refuse(6) // too late: the next ring asks anew
@@ -282,11 +277,11 @@ function onCarry(x: OrderWork, { ring, load }: Carry, peer: NodeId): void {
   )
 }
 
-/** spec/models/satellite.mu:43 */
+/** spec/models/satellite.mu:45 */
 function form(x: OrderWork, view: SortedSet<NodeId>): void {
   const { state } = x
-  state.highest = x.wrote(0, int(state.highest + 1, '44:16'))
-  const ring = Ring$({ rep: min(view, '45:26'), seq: state.highest })
+  state.highest = x.wrote(0, int(state.highest + 1, '46:16'))
+  const ring = Ring$({ rep: min(view, '47:26'), seq: state.highest })
   for (const n of view.items) {
     const along = union(
       only(view, m => get(state.rings, n) !== null && same(get(state.rings, m), get(state.rings, n))),
@@ -306,13 +301,13 @@ const settingsOfOrder: Settings<OrderConfig> = {
 }
 
 const sitesOfOrder: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 44, column: 5, text: 'highest := highest + 1', field: 'highest' },
-  /* 1 */ { kind: 'assign', file, line: 50, column: 5, text: 'rings := rings + { n: ring for n in view }', field: 'rings' },
-  /* 2 */ { kind: 'when', file, line: 32, column: 10, text: 'peer in keys(rings)', reason: 'it is no parent' },
-  /* 3 */ { kind: 'assign', file, line: 34, column: 5, text: 'rings := rings - { peer }', field: 'rings' },
-  /* 4 */ { kind: 'if', file, line: 35, column: 8, text: 'others != {}' },
-  /* 5 */ { kind: 'when', file, line: 38, column: 10, text: 'size(keys(rings)) > 1', reason: 'there is nobody else' },
-  /* 6 */ { kind: 'when', file, line: 54, column: 10, text: 'get(rings, peer) == Some(ring)', reason: 'too late: the next ring asks anew' },
+  /* 0 */ { kind: 'assign', file, line: 46, column: 5, text: 'highest := highest + 1', field: 'highest' },
+  /* 1 */ { kind: 'assign', file, line: 52, column: 5, text: 'rings := rings + { n: ring for n in view }', field: 'rings' },
+  /* 2 */ { kind: 'when', file, line: 34, column: 10, text: 'peer in keys(rings)', reason: 'it is no parent' },
+  /* 3 */ { kind: 'assign', file, line: 36, column: 5, text: 'rings := rings - { peer }', field: 'rings' },
+  /* 4 */ { kind: 'if', file, line: 37, column: 8, text: 'others != {}' },
+  /* 5 */ { kind: 'when', file, line: 40, column: 10, text: 'size(keys(rings)) > 1', reason: 'there is nobody else' },
+  /* 6 */ { kind: 'when', file, line: 56, column: 10, text: 'get(rings, peer) == Some(ring)', reason: 'too late: the next ring asks anew' },
 ]
 
 const rulesOfOrder: Rules<OrderConfig, OrderState> = {
@@ -325,7 +320,7 @@ const rulesOfOrder: Rules<OrderConfig, OrderState> = {
   draft: (before, write) => produce<OrderState, Open<OrderState>>(before, write),
 }
 
-/** spec/models/satellite.mu:19 */
+/** spec/models/satellite.mu:21 */
 export const Order: Machine<OrderConfig, OrderState, {
   hears: Lost | Part,
   emits: never,
@@ -334,7 +329,7 @@ export const Order: Machine<OrderConfig, OrderState, {
   kind: 'machine',
   name: 'Order',
   module: 'models/satellite',
-  hash: 'f7c8eb5b3afa761572781f14771563c91fc481d56575953a697aa1ede0e15faf',
+  hash: '6a0b3776f358ac0b6832908905bd454c3e487165e1f8bf918bc5bad23b6f8093',
   config: settingsOfOrder.fields,
   phases: [],
   state: rulesOfOrder.state,
@@ -391,19 +386,19 @@ function reactOfOrderPort(name: string): Reaction<OrderPortWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/satellite.mu:68 */
+/** spec/models/satellite.mu:70 */
 function onTell(x: OrderPortWork, { word }: Tell): void {
   const { config, state } = x
   x.send(Carry$({ kind: 'Carry', ring: state.current, load: Words$({ kind: 'Words', word }) }), config.order)
 }
 
-/** spec/models/satellite.mu:69 */
+/** spec/models/satellite.mu:71 */
 function onMulticast(x: OrderPortWork, { payload }: Multicast): void {
   const { config, state } = x
   x.send(Carry$({ kind: 'Carry', ring: state.current, load: Plain$({ kind: 'Plain', payload }) }), config.order)
 }
 
-/** spec/models/satellite.mu:70 */
+/** spec/models/satellite.mu:72 */
 function onOrdered(x: OrderPortWork, { load, from: from2 }: Ordered): void {
   if (load.kind === 'Words') {
     const { word } = load
@@ -414,7 +409,7 @@ function onOrdered(x: OrderPortWork, { load, from: from2 }: Ordered): void {
   }
 }
 
-/** spec/models/satellite.mu:76 */
+/** spec/models/satellite.mu:78 */
 function onFormed(x: OrderPortWork, { ring, along, members }: Formed): void {
   const { config, state } = x
   state.current = x.wrote(0, ring)
@@ -427,7 +422,7 @@ function onFormed(x: OrderPortWork, { ring, along, members }: Formed): void {
     members,
     total: votes,
     quorum: config.quorum,
-    expected: int(int(2 * config.quorum, '86:17') - 1, '86:17'),
+    expected: int(int(2 * config.quorum, '88:17') - 1, '88:17'),
   }))
   x.emit(SyncDone$({ kind: 'SyncDone', ring }))
 }
@@ -442,7 +437,7 @@ const settingsOfOrderPort: Settings<OrderPortConfig> = {
 }
 
 const sitesOfOrderPort: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 77, column: 5, text: 'current := ring', field: 'current' },
+  /* 0 */ { kind: 'assign', file, line: 79, column: 5, text: 'current := ring', field: 'current' },
 ]
 
 const rulesOfOrderPort: Rules<OrderPortConfig, OrderPortState> = {
@@ -454,7 +449,7 @@ const rulesOfOrderPort: Rules<OrderPortConfig, OrderPortState> = {
   draft: (before, write) => produce<OrderPortState, Open<OrderPortState>>(before, write),
 }
 
-/** A parent's end of it. (spec/models/satellite.mu:60) */
+/** A parent's end of it. (spec/models/satellite.mu:62) */
 export const OrderPort: Machine<OrderPortConfig, OrderPortState, {
   hears: Tell | Multicast,
   emits: Told | Deliver | Transitional | Regular | QuorumChanged | SyncDone,
@@ -463,7 +458,7 @@ export const OrderPort: Machine<OrderPortConfig, OrderPortState, {
   kind: 'machine',
   name: 'OrderPort',
   module: 'models/satellite',
-  hash: 'bd931ec43c304d2128a347bf04c30fde3f2db32dd03fca7d6ee190b8f107f461',
+  hash: '581c2d06963435da4bb80fd68404e629eda337815b56c4d68f5099e555313b9e',
   config: settingsOfOrderPort.fields,
   phases: [],
   state: rulesOfOrderPort.state,
@@ -514,10 +509,10 @@ function reactOfSatelliteTalker(name: string): Reaction<SatelliteTalkerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/satellite.mu:97 */
+/** spec/models/satellite.mu:99 */
 function onSpeak(x: SatelliteTalkerWork): void {
   const { state } = x
-  state.said = x.wrote(0, int(state.said + 1, '98:13'))
+  state.said = x.wrote(0, int(state.said + 1, '100:13'))
   x.emit(Multicast$({ kind: 'Multicast', payload: Note$({ kind: 'Note', id: state.said }) }))
 }
 
@@ -528,7 +523,7 @@ const settingsOfSatelliteTalker: Settings<SatelliteTalkerConfig> = {
 }
 
 const sitesOfSatelliteTalker: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 98, column: 5, text: 'said := said + 1', field: 'said' },
+  /* 0 */ { kind: 'assign', file, line: 100, column: 5, text: 'said := said + 1', field: 'said' },
 ]
 
 const rulesOfSatelliteTalker: Rules<SatelliteTalkerConfig, SatelliteTalkerState> = {
@@ -540,7 +535,7 @@ const rulesOfSatelliteTalker: Rules<SatelliteTalkerConfig, SatelliteTalkerState>
   draft: (before, write) => produce<SatelliteTalkerState, Open<SatelliteTalkerState>>(before, write),
 }
 
-/** A process that never says the same twice. (spec/models/satellite.mu:93) */
+/** A process that never says the same twice. (spec/models/satellite.mu:95) */
 export const SatelliteTalker: Machine<SatelliteTalkerConfig, SatelliteTalkerState, {
   hears: Speak,
   emits: Multicast,
@@ -549,7 +544,7 @@ export const SatelliteTalker: Machine<SatelliteTalkerConfig, SatelliteTalkerStat
   kind: 'machine',
   name: 'SatelliteTalker',
   module: 'models/satellite',
-  hash: '6ef1316b8882638d7a27184a016cb5ac9b1fc2343c23b9bf315240808aeef78d',
+  hash: 'ca2b8bb1fe93305de887018746cbaa063f5982151f9a565fa5f96530f3236a87',
   config: settingsOfSatelliteTalker.fields,
   phases: [],
   state: rulesOfSatelliteTalker.state,
@@ -605,21 +600,21 @@ function reactOfBonds(name: string): Reaction<BondsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/satellite.mu:115 */
+/** spec/models/satellite.mu:117 */
 function onAttached(x: BondsWork, { parent, bond }: Attached, node: NodeId): void {
   const { state } = x
   x.assert(0, 'later', comesLater(get(state.bonds, node), bond))
   state.bonds = x.wrote(1, put(state.bonds, node, bond))
 }
 
-/** spec/models/satellite.mu:119 */
+/** spec/models/satellite.mu:121 */
 function onReached(x: BondsWork, { place }: Reached, node: NodeId): void {
   const { state } = x
   x.assert(2, 'onwards', comesLater(get(state.reached, node), place))
   state.reached = x.wrote(3, put(state.reached, node, place))
 }
 
-/** spec/models/satellite.mu:123 */
+/** spec/models/satellite.mu:125 */
 function onCrash(x: BondsWork, node: NodeId): void {
   const { state } = x
   state.reached = x.wrote(4, dropKeys(state.reached, setOf<NodeId>([node])))
@@ -632,11 +627,11 @@ const settingsOfBonds: Settings<BondsConfig> = {
 }
 
 const sitesOfBonds: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 116, column: 19, text: 'comesLater(get(bonds, node), bond)' },
-  /* 1 */ { kind: 'assign', file, line: 117, column: 5, text: 'bonds[node] := bond', field: 'bonds' },
-  /* 2 */ { kind: 'assert', file, line: 120, column: 21, text: 'comesLater(get(reached, node), place)' },
-  /* 3 */ { kind: 'assign', file, line: 121, column: 5, text: 'reached[node] := place', field: 'reached' },
-  /* 4 */ { kind: 'assign', file, line: 123, column: 22, text: 'reached := reached - { node }', field: 'reached' },
+  /* 0 */ { kind: 'assert', file, line: 118, column: 19, text: 'comesLater(get(bonds, node), bond)' },
+  /* 1 */ { kind: 'assign', file, line: 119, column: 5, text: 'bonds[node] := bond', field: 'bonds' },
+  /* 2 */ { kind: 'assert', file, line: 122, column: 21, text: 'comesLater(get(reached, node), place)' },
+  /* 3 */ { kind: 'assign', file, line: 123, column: 5, text: 'reached[node] := place', field: 'reached' },
+  /* 4 */ { kind: 'assign', file, line: 125, column: 22, text: 'reached := reached - { node }', field: 'reached' },
 ]
 
 const rulesOfBonds: Rules<BondsConfig, BondsState> = {
@@ -651,13 +646,13 @@ const rulesOfBonds: Rules<BondsConfig, BondsState> = {
 
 /**
  * A satellite has one bond after the other, also over restarts, and goes on in the order.
- * (spec/models/satellite.mu:110)
+ * (spec/models/satellite.mu:112)
  */
 export const Bonds: Machine<BondsConfig, BondsState> = {
   kind: 'monitor',
   name: 'Bonds',
   module: 'models/satellite',
-  hash: '414d79bc901559365fad5bd113e3e1f7fee63e031236571cb150bee7fede3436',
+  hash: '280534d88ef5da77384bcd3096bdf60c9584b205377f021fcaeee86bd47d9521',
   config: settingsOfBonds.fields,
   phases: [],
   state: rulesOfBonds.state,
@@ -709,7 +704,7 @@ function reactOfForwarded(name: string): Reaction<ForwardedWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/satellite.mu:131 */
+/** spec/models/satellite.mu:133 */
 function onQuorumForwarded(x: ForwardedWork, { verdict }: QuorumForwarded, node: NodeId): void {
   const { state } = x
   state.quorate = x.wrote(
@@ -720,7 +715,7 @@ function onQuorumForwarded(x: ForwardedWork, { verdict }: QuorumForwarded, node:
   )
 }
 
-/** spec/models/satellite.mu:136 */
+/** spec/models/satellite.mu:138 */
 function onCrashOfForwarded(x: ForwardedWork, node: NodeId): void {
   const { state } = x
   state.quorate = x.wrote(1, dropKeys(state.quorate, setOf<NodeId>([node])))
@@ -733,8 +728,8 @@ const settingsOfForwarded: Settings<ForwardedConfig> = {
 }
 
 const sitesOfForwarded: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 134, column: 5, text: 'quorate := if verdict.quorate then quorate + { node: verdict } else quorate - { node }', field: 'quorate' },
-  /* 1 */ { kind: 'assign', file, line: 136, column: 22, text: 'quorate := quorate - { node }', field: 'quorate' },
+  /* 0 */ { kind: 'assign', file, line: 136, column: 5, text: 'quorate := if verdict.quorate then quorate + { node: verdict } else quorate - { node }', field: 'quorate' },
+  /* 1 */ { kind: 'assign', file, line: 138, column: 22, text: 'quorate := quorate - { node }', field: 'quorate' },
 ]
 
 const rulesOfForwarded: Rules<ForwardedConfig, ForwardedState> = {
@@ -746,12 +741,12 @@ const rulesOfForwarded: Rules<ForwardedConfig, ForwardedState> = {
   draft: (before, write) => produce<ForwardedState, Open<ForwardedState>>(before, write),
 }
 
-/** What each satellite that is quorate shows its clients. (spec/models/satellite.mu:127) */
+/** What each satellite that is quorate shows its clients. (spec/models/satellite.mu:129) */
 export const Forwarded: Machine<ForwardedConfig, ForwardedState> = {
   kind: 'monitor',
   name: 'Forwarded',
   module: 'models/satellite',
-  hash: 'f3c3d3ad10be01dca9a3dfd778d124e9f5f0130163e1fa80f6d01cd100804402',
+  hash: 'e8d6fd09e9c93f742e03167507f53e6a26d036bc7400fa16fc9ecba980e09a58',
   config: settingsOfForwarded.fields,
   phases: [],
   state: rulesOfForwarded.state,
@@ -821,26 +816,26 @@ function reactOfBeyond(name: string): Reaction<BeyondWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/satellite.mu:154 */
+/** spec/models/satellite.mu:156 */
 function onAttachedOfBeyond(x: BeyondWork, node: NodeId): void {
   const { state } = x
   state.satellites = x.wrote(0, union(state.satellites, setOf<NodeId>([node])))
 }
 
-/** spec/models/satellite.mu:155 */
+/** spec/models/satellite.mu:157 */
 function onMissed(x: BeyondWork, node: NodeId): void {
   const { state } = x
   state.missing = x.wrote(1, union(state.missing, setOf<NodeId>([node])))
   state.unsure = x.wrote(2, union(state.unsure, setOf<NodeId>([node])))
 }
 
-/** spec/models/satellite.mu:159 */
+/** spec/models/satellite.mu:161 */
 function onCrashOfBeyond(x: BeyondWork, node: NodeId): void {
   const { state } = x
   state.unsure = x.wrote(3, union(state.unsure, setOf<NodeId>([node])))
 }
 
-/** spec/models/satellite.mu:160 */
+/** spec/models/satellite.mu:162 */
 function onDeliver(x: BeyondWork, { payload, from: from2 }: Deliver, node: NodeId): void {
   const { state } = x
   if (payload.kind === 'Note') {
@@ -870,15 +865,15 @@ const settingsOfBeyond: Settings<BeyondConfig> = {
 }
 
 const sitesOfBeyond: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 154, column: 25, text: 'satellites := satellites + { node }', field: 'satellites' },
-  /* 1 */ { kind: 'assign', file, line: 156, column: 5, text: 'missing := missing + { node }', field: 'missing' },
-  /* 2 */ { kind: 'assign', file, line: 157, column: 5, text: 'unsure := unsure + { node }', field: 'unsure' },
-  /* 3 */ { kind: 'assign', file, line: 159, column: 22, text: 'unsure := unsure + { node }', field: 'unsure' },
-  /* 4 */ { kind: 'assert', file, line: 165, column: 22, text: 'now not in toSet(mine)' },
-  /* 5 */ { kind: 'assert', file, line: 167, column: 25, text: 'forall x in toSet(mine): x.from == from implies x.id < id' },
-  /* 6 */ { kind: 'assert', file, line: 170, column: 11, text: 'node not in satellites or node in unsure or forall _, theirs in heard: follows(theirs, last(mine), now)' },
-  /* 7 */ { kind: 'assign', file, line: 171, column: 9, text: 'heard[node] := append(mine, now)', field: 'heard' },
-  /* 8 */ { kind: 'assign', file, line: 172, column: 9, text: 'unsure := unsure - { node }', field: 'unsure' },
+  /* 0 */ { kind: 'assign', file, line: 156, column: 25, text: 'satellites := satellites + { node }', field: 'satellites' },
+  /* 1 */ { kind: 'assign', file, line: 158, column: 5, text: 'missing := missing + { node }', field: 'missing' },
+  /* 2 */ { kind: 'assign', file, line: 159, column: 5, text: 'unsure := unsure + { node }', field: 'unsure' },
+  /* 3 */ { kind: 'assign', file, line: 161, column: 22, text: 'unsure := unsure + { node }', field: 'unsure' },
+  /* 4 */ { kind: 'assert', file, line: 167, column: 22, text: 'now not in toSet(mine)' },
+  /* 5 */ { kind: 'assert', file, line: 169, column: 25, text: 'forall x in toSet(mine): x.from == from implies x.id < id' },
+  /* 6 */ { kind: 'assert', file, line: 172, column: 11, text: 'node not in satellites or node in unsure or forall _, theirs in heard: follows(theirs, last(mine), now)' },
+  /* 7 */ { kind: 'assign', file, line: 173, column: 9, text: 'heard[node] := append(mine, now)', field: 'heard' },
+  /* 8 */ { kind: 'assign', file, line: 174, column: 9, text: 'unsure := unsure - { node }', field: 'unsure' },
 ]
 
 const rulesOfBeyond: Rules<BeyondConfig, BeyondState> = {
@@ -897,12 +892,12 @@ const rulesOfBeyond: Rules<BeyondConfig, BeyondState> = {
   draft: (before, write) => produce<BeyondState, Open<BeyondState>>(before, write),
 }
 
-/** What satellites hear of each other. (spec/models/satellite.mu:145) */
+/** What satellites hear of each other. (spec/models/satellite.mu:147) */
 export const Beyond: Machine<BeyondConfig, BeyondState> = {
   kind: 'monitor',
   name: 'Beyond',
   module: 'models/satellite',
-  hash: '11e8e9c62da390ca5c891aefa48d0a87c37069cfe0174990c1d7f8c2f5bd1927',
+  hash: '204d2b044b6cd1400d361c93149a12754d16b5831e1ba318cdd100166f35b426',
   config: settingsOfBeyond.fields,
   phases: [],
   state: rulesOfBeyond.state,
@@ -950,7 +945,7 @@ function reactOfWhole(name: string): Reaction<WholeWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/satellite.mu:189 */
+/** spec/models/satellite.mu:191 */
 function onMissedOfWhole(x: WholeWork, node: NodeId): void {
   x.assert(0, 'whole', false)
 }
@@ -962,7 +957,7 @@ const settingsOfWhole: Settings<WholeConfig> = {
 }
 
 const sitesOfWhole: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 189, column: 37, text: 'false' },
+  /* 0 */ { kind: 'assert', file, line: 191, column: 37, text: 'false' },
 ]
 
 const rulesOfWhole: Rules<WholeConfig, WholeState> = {
@@ -972,12 +967,12 @@ const rulesOfWhole: Rules<WholeConfig, WholeState> = {
   draft: (before, write) => produce<WholeState, Open<WholeState>>(before, write),
 }
 
-/** As long as parents remember enough, nothing is missing, whoever dies. (spec/models/satellite.mu:188) */
+/** As long as parents remember enough, nothing is missing, whoever dies. (spec/models/satellite.mu:190) */
 export const Whole: Machine<WholeConfig, WholeState> = {
   kind: 'monitor',
   name: 'Whole',
   module: 'models/satellite',
-  hash: '6738a7c0e0db3cefe17cb77ce906e921d2e566ac511b774f0281dee723aef55a',
+  hash: '3779057408703dcb564b06745fa57f640ab49659249d15e1e5978453b7f4bd13',
   config: settingsOfWhole.fields,
   phases: [],
   state: rulesOfWhole.state,

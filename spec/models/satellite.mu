@@ -3,7 +3,9 @@
 
 use types: Ring, Payload, SyncDone, Multicast, Deliver, Transitional, Regular
 use votequorum: QuorumChanged, RingQuorum
-use satellite: Satellite, Parent, Place, Whose, Word, Tell, Told, Lost, Attached, Reached, Missed, QuorumForwarded
+use satellite: Satellite, Place, Lost, Attached, Reached, Missed, QuorumForwarded
+use satellite/parent: Parent
+use satellite/words: Whose, Word, Tell, Told
 
 /// What parents say to each other, and what processes on them say.
 type Load = Words(word: Word) | Plain(payload: Payload)

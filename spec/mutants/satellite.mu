@@ -1,6 +1,7 @@
 /// Faults of satellites and their parents.
 
-use satellite: Satellite, Parent
+use satellite: Satellite
+use satellite/parent: Parent
 use models/satellite: Satellites32, SatellitesCut, SatellitesReboot, SatellitesPart, SatellitesForget, SatellitesTwice
 
 /// A claim that was overtaken has the satellite all the same.
@@ -17,36 +18,36 @@ mutant ForgetsWhatItSent of Satellite on Satellites32 {
 
 /// What a satellite has said already is not carried over to the next ring.
 mutant ForgetsWhatWasTold of Parent on Satellites32 {
-  change `k with { whose: kept(s, k.whose), tried: {} }` to `k with { whose: kept(s, k.whose), tried: {}, told: 0 }`
+  change `k with { whose: kept(s, k.whose),` to `k with { told: 0, whose: kept(s, k.whose),`
   caught by once
 }
 
 /// The last news that a satellite had are handed to it again.
 mutant RepeatsTheLast of Parent on Satellites32 {
-  change `earlier(last, entry.place)` to `not earlier(entry.place, last)`
+  change `drop(news, had)` to `drop(news, had - 1)`
   caught by once
 }
 
 /// A parent claims and keeps satellites without quorum.
 mutant NeedsNoQuorum of Parent on SatellitesPart {
-  change `forall _, report in reports: report.quorate` to `true`
+  change `forall _, stance in reports: stance.quorate` to `true`
   caught by quorate
 }
 
 /// A parent has a satellite as soon as it asks for it, and not where all hear of the claim.
 mutant ClaimsAtOnce of Parent on SatellitesTwice {
-  change `if mine != {} { emit Tell(word: Claim(mine)) }` to `
-    for s in mine {
-      sessions[s] := Session(bond: here(), life: 0, last: None, open: false)
+  change `emit Tell(word: Claim(batch))` to `
+    for s in batch {
+      sessions[s] := Session(bond: here(), life: 0, last: None, debt: None)
       send Hello(bond: here()) to s
     }
-    if mine != {} { emit Tell(word: Claim(mine)) }`
+    emit Tell(word: Claim(batch))`
   caught by claimed
 }
 
 /// Nobody is told that something is missing.
 mutant HidesGaps of Parent on SatellitesForget {
-  change `last => snapshot(satellite, last is Some(_))` to `last => snapshot(satellite, false)`
+  change `snapshot(satellite, last is Some(_))` to `snapshot(satellite, false)`
   caught by unbroken
 }
 

@@ -8,7 +8,7 @@ export const corosyncMachines = ['Evs', 'Totempg', 'Sync', 'Cpg', 'Votequorum', 
 
 /** The stacks of `spec/satellite-nodes.mu`: a node of the ring that has satellites, and a satellite. */
 export const parentMachines = [...corosyncMachines, 'ParentWords', 'Parent']
-export const satelliteMachines = ['Satellite', 'Cpg']
+export const satelliteMachines = ['Satellite', 'Cpg', 'Cfg']
 
 const resourceMachines = [
   'ControllerWords',
