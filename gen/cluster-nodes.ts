@@ -242,7 +242,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster-nodes',
-  hash: '2703ab9f91a38742f7ee19a4d809571b299f864799b3b8d218f7eeeaa9dea46a',
+  hash: '9ae05147aa37a06f998d077c3bd9762f5a76c5deaaecea73615b9ce6f1ae7a7d',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -146,7 +146,7 @@ export const ParentWords: Machine<ParentWordsConfig, ParentWordsState, {
   kind: 'machine',
   name: 'ParentWords',
   module: 'satellite-nodes',
-  hash: '60afbd480e59d94058129b0c9f6db44490d40f05be38b1275e895306072ffcac',
+  hash: 'a6b8028ba2242b6936032e0e7f155c7b25532f52102a5174846d11c1b0243d69',
   config: settings.fields,
   phases: [],
   state: rules.state,

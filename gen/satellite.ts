@@ -3,7 +3,7 @@
 import { produce } from 'immer'
 import { match } from 'ts-pattern'
 import type { Machine, Named, NodeId, Site } from '../src/core/machine.ts'
-import { append, emptySet, has, intersect, pairs, size, union, without } from '../src/core/ops.ts'
+import { append, emptyMap, emptySet, get, has, intersect, pairs, put, size, union, without } from '../src/core/ops.ts'
 import { partialOps } from '../src/core/partial.ts'
 import { quickStep } from '../src/core/quick.ts'
 import {
@@ -67,20 +67,26 @@ export type Place = Rec & { readonly ring: Ring; readonly index: number; readonl
 export type Saying = Rec & { readonly number: number; readonly payload: Payload }
 
 /**
- * How far a satellite's sayings have come back to it, how far it has handed them to parents, and which of those that have not
- * come back join or leave a group. (spec/satellite.mu:26)
+ * A satellite's first bond in this life, which names the life even if its state was lost; how far its sayings have come back to
+ * it; and which of the others join or leave a group. (spec/satellite.mu:26)
  */
-export type Debt = Rec & { readonly settled: number; readonly sent: number; readonly changes: List<Saying> }
+export type Debt = Rec & { readonly born: Place; readonly settled: number; readonly changes: List<Saying> }
+
+/**
+ * Names a saying of a satellite for good. One that was told in a part of a ring, or by parents that have all restarted since, is
+ * told again, and whoever has heard it knows it by this. (spec/satellite.mu:30)
+ */
+export type Stamp = Rec & { readonly born: Place; readonly number: number }
 
 /**
  * From a parent: it has claimed the satellite at this place of the order, which names their bond.
- * (spec/satellite.mu:31)
+ * (spec/satellite.mu:35)
  */
 export type Hello = Rec & { readonly kind: 'Hello'; readonly bond: Place }
 
 /**
  * To the parent: the satellite is its own. `life` tells one start of it from the next, `last` is the last place of which it
- * has everything, `own` are its processes as it knows them. (spec/satellite.mu:34)
+ * has everything, `own` are its processes as it knows them. (spec/satellite.mu:38)
  */
 export type Welcome = Rec & {
   readonly kind: 'Welcome'
@@ -90,12 +96,12 @@ export type Welcome = Rec & {
   readonly own: SortedSet<GroupPid>
 }
 
-/** To a parent that comes too late: a later claim has the satellite. (spec/satellite.mu:36) */
+/** To a parent that comes too late: a later claim has the satellite. (spec/satellite.mu:40) */
 export type Taken = Rec & { readonly kind: 'Taken'; readonly bond: Place }
 
 /**
  * From the parent: what a node said, the satellite itself included; then with the number that it gave it, otherwise with 0.
- * (spec/satellite.mu:38)
+ * (spec/satellite.mu:42)
  */
 export type Down = Rec & {
   readonly kind: 'Down'
@@ -107,7 +113,7 @@ export type Down = Rec & {
 
 /**
  * From the parent: the ring, the processes of its groups at this place, and how much of what it said has been told. With `gap`
- * something before this place is missing. (spec/satellite.mu:41)
+ * something before this place is missing. (spec/satellite.mu:45)
  */
 export type Roster = Rec & {
   readonly kind: 'Roster'
@@ -119,85 +125,94 @@ export type Roster = Rec & {
   readonly gap: boolean
 }
 
-/** From the parent: up to this place there was nothing more for the satellite. (spec/satellite.mu:43) */
+/** From the parent: up to this place there was nothing more for the satellite. (spec/satellite.mu:47) */
 export type Mark = Rec & { readonly kind: 'Mark'; readonly place: Place }
 
-/** From the parent: it has no quorum any more, or another one has the satellite. (spec/satellite.mu:45) */
+/** From the parent: it has no quorum any more, or another one has the satellite. (spec/satellite.mu:49) */
 export type Release = Rec & { readonly kind: 'Release' }
 
-/** To the parent: say this to all. (spec/satellite.mu:47) */
+/** To the parent: say this to all. (spec/satellite.mu:51) */
 export type Up = Rec & { readonly kind: 'Up'; readonly saying: Saying }
 
-/** To the parent, before `Welcome`. (spec/satellite.mu:49) */
+/** To the parent, before `Welcome`. (spec/satellite.mu:53) */
 export type Owes = Rec & { readonly kind: 'Owes'; readonly debt: Debt }
 
-/** To the parent: the satellite stops. (spec/satellite.mu:51) */
+/** To the parent: the satellite stops. (spec/satellite.mu:55) */
 export type Leaving = Rec & { readonly kind: 'Leaving' }
 
-/** To both: the connection with this node broke, or could not be made. (spec/satellite.mu:54) */
+/** From the parent, in place of `Down`, if both satellites have sent `Owes`. (spec/satellite.mu:57) */
+export type Relayed = Rec & {
+  readonly kind: 'Relayed'
+  readonly place: Place
+  readonly payload: Payload
+  readonly from: NodeId
+  readonly stamp: Stamp
+}
+
+/** To both: the connection with this node broke, or could not be made. (spec/satellite.mu:60) */
 export type Lost = Rec & { readonly kind: 'Lost'; readonly peer: NodeId }
 
-/** It has a parent, under this bond. (spec/satellite.mu:59) */
+/** It has a parent, under this bond. (spec/satellite.mu:65) */
 export type Attached = Rec & { readonly kind: 'Attached'; readonly parent: NodeId; readonly bond: Place }
 
 /**
  * It has none: what it knows is of the past, and it has no part in a quorate partition.
- * (spec/satellite.mu:61)
+ * (spec/satellite.mu:67)
  */
 export type Detached = Rec & { readonly kind: 'Detached' }
 
 /**
  * Quorum, for clients. Only a quorate parent claims a satellite or sends it a ring, so no message of its own is needed.
- * (spec/satellite.mu:63)
+ * (spec/satellite.mu:69)
  */
 export type QuorumForwarded = Rec & { readonly kind: 'QuorumForwarded'; readonly verdict: RingQuorum }
 
-/** It has heard all that was for it up to this place. (spec/satellite.mu:65) */
+/** It has heard all that was for it up to this place. (spec/satellite.mu:71) */
 export type Reached = Rec & { readonly kind: 'Reached'; readonly place: Place }
 
-/** What was said between the last delivery and this place is missing, for good. (spec/satellite.mu:67) */
+/** What was said between the last delivery and this place is missing, for good. (spec/satellite.mu:73) */
 export type Missed = Rec & { readonly kind: 'Missed'; readonly place: Place }
 
-/** From the host: it is about to stop. And back, when the ring knows or cannot be told. (spec/satellite.mu:69) */
+/** From the host: it is about to stop. And back, when the ring knows or cannot be told. (spec/satellite.mu:75) */
 export type LeaveParent = Rec & { readonly kind: 'LeaveParent' }
 
-/** spec/satellite.mu:70 */
+/** spec/satellite.mu:76 */
 export type ParentLeft = Rec & { readonly kind: 'ParentLeft' }
 
-/** On all parents: which node has a satellite now, and that its connection broke. (spec/satellite.mu:75) */
+/** On all parents: which node has a satellite now, and that its connection broke. (spec/satellite.mu:81) */
 export type Adopted = Rec & { readonly kind: 'Adopted'; readonly satellite: NodeId; readonly parent: NodeId }
 
-/** spec/satellite.mu:76 */
+/** spec/satellite.mu:82 */
 export type Orphaned = Rec & { readonly kind: 'Orphaned'; readonly satellite: NodeId }
 
 /**
  * On all parents: none reaches it or has room for it, or it has said that it stops. Its processes have left their groups.
- * (spec/satellite.mu:78)
+ * (spec/satellite.mu:84)
  */
 export type SatelliteLost = Rec & { readonly kind: 'SatelliteLost'; readonly satellite: NodeId }
 
-/** spec/satellite.mu:79 */
+/** spec/satellite.mu:85 */
 export type SatelliteLeft = Rec & { readonly kind: 'SatelliteLeft'; readonly satellite: NodeId }
 
-/** On its own parent: their session begins, and ends. (spec/satellite.mu:81) */
+/** On its own parent: their session begins, and ends. (spec/satellite.mu:87) */
 export type Linked = Rec & { readonly kind: 'Linked'; readonly satellite: NodeId }
 
-/** spec/satellite.mu:82 */
+/** spec/satellite.mu:88 */
 export type Unlinked = Rec & { readonly kind: 'Unlinked'; readonly satellite: NodeId }
 
-/** A member of the ring has this satellite's id, and keeps it. (spec/satellite.mu:84) */
+/** A member of the ring has this satellite's id, and keeps it. (spec/satellite.mu:90) */
 export type SatelliteIdTaken = Rec & { readonly kind: 'SatelliteIdTaken'; readonly satellite: NodeId }
 
 /**
  * This member speaks an earlier protocol among parents. It is made to release its satellites.
- * (spec/satellite.mu:86)
+ * (spec/satellite.mu:92)
  */
 export type OlderParent = Rec & { readonly kind: 'OlderParent'; readonly node: NodeId }
 
-/** From the host: it has changed the parent's configuration. (spec/satellite.mu:89) */
+/** From the host: it has changed the parent's configuration. (spec/satellite.mu:95) */
 export type SatellitesReloaded = Rec & { readonly kind: 'SatellitesReloaded' }
 
-/** spec/satellite.mu:90 */
+/** spec/satellite.mu:96 */
 export type Steering =
   | Rec & { readonly kind: 'MoveSatellite'; readonly satellite: NodeId; readonly parent: NodeId }
   | Rec & { readonly kind: 'DrainParent'; readonly parent: NodeId }
@@ -206,7 +221,7 @@ export type Steering =
 
 /**
  * From an operator. And back: who is on its way to another parent, or why not all are that should be.
- * (spec/satellite.mu:96)
+ * (spec/satellite.mu:102)
  */
 export type SteerSatellites = Rec & {
   readonly kind: 'SteerSatellites'
@@ -214,7 +229,7 @@ export type SteerSatellites = Rec & {
   readonly steering: Steering
 }
 
-/** spec/satellite.mu:97 */
+/** spec/satellite.mu:103 */
 export type SatellitesSteered = Rec & {
   readonly kind: 'SatellitesSteered'
   readonly request: number
@@ -245,10 +260,17 @@ export const DebtShape: RecordShape = {
   name: 'Debt',
   tag: false,
   fields: [
+    { name: 'born', shape: PlaceShape },
     { name: 'settled', shape: { kind: 'int' } },
-    { name: 'sent', shape: { kind: 'int' } },
     { name: 'changes', shape: { kind: 'list', of: SayingShape } },
   ],
+}
+
+export const StampShape: RecordShape = {
+  kind: 'record',
+  name: 'Stamp',
+  tag: false,
+  fields: [{ name: 'born', shape: PlaceShape }, { name: 'number', shape: { kind: 'int' } }],
 }
 
 export const HelloShape: RecordShape = {
@@ -327,6 +349,18 @@ export const OwesShape: RecordShape = {
 }
 
 export const LeavingShape: RecordShape = { kind: 'record', name: 'Leaving', tag: true, fields: [] }
+
+export const RelayedShape: RecordShape = {
+  kind: 'record',
+  name: 'Relayed',
+  tag: true,
+  fields: [
+    { name: 'place', shape: PlaceShape },
+    { name: 'payload', shape: PayloadShape },
+    { name: 'from', shape: { kind: 'node' } },
+    { name: 'stamp', shape: StampShape },
+  ],
+}
 
 export const LostShape: RecordShape = {
   kind: 'record',
@@ -469,7 +503,7 @@ const GroupPid$ = maker<GroupPid>('group', 'pid')
 const farewell$ = maker<Named>('kind')
 const Ring$ = maker<Ring>('rep', 'seq')
 const Place$ = maker<Place>('ring', 'index', 'part')
-const Debt$ = maker<Debt>('settled', 'sent', 'changes')
+const Debt$ = maker<Debt>('born', 'settled', 'changes')
 const Owes$ = maker<Owes>('kind', 'debt')
 const Welcome$ = maker<Welcome>('kind', 'bond', 'life', 'last', 'own')
 const Attached$ = maker<Attached>('kind', 'parent', 'bond')
@@ -490,7 +524,7 @@ const QuorumForwarded$ = maker<QuorumForwarded>('kind', 'verdict')
 const Saying$ = maker<Saying>('number', 'payload')
 const Up$ = maker<Up>('kind', 'saying')
 
-/** Whether one place comes before another. (spec/satellite.mu:100) */
+/** Whether one place comes before another. (spec/satellite.mu:106) */
 export function earlier(one: Place, other: Place): boolean {
   return one.ring.seq !== other.ring.seq
     ? one.ring.seq < other.ring.seq
@@ -499,7 +533,7 @@ export function earlier(one: Place, other: Place): boolean {
 
 /**
  * A fragment travels in the form in which the ring delivers one, which parents and satellites of all releases read.
- * (spec/satellite.mu:109)
+ * (spec/satellite.mu:115)
  */
 export function asDelivered(payload: Payload): Payload {
   if (payload.kind === 'GroupFragmentOf') {
@@ -509,7 +543,7 @@ export function asDelivered(payload: Payload): Payload {
   return payload
 }
 
-/** spec/satellite.mu:114 */
+/** spec/satellite.mu:120 */
 export function changed(own: SortedSet<GroupPid>, payload: Payload): SortedSet<GroupPid> {
   if (payload.kind === 'ProcJoin') {
     const { group, pid } = payload
@@ -522,9 +556,27 @@ export function changed(own: SortedSet<GroupPid>, payload: Payload): SortedSet<G
   return own
 }
 
-/** spec/satellite.mu:120 */
+/** spec/satellite.mu:126 */
 export function isChange(payload: Payload): boolean {
   return payload.kind === 'ProcJoin' || payload.kind === 'ProcLeave'
+}
+
+/** Joins and leaves are taken again, since they may have been undone. (spec/satellite.mu:129) */
+export function isRepeated(heard: Stamp | null, stamp: Stamp, payload: Payload): boolean {
+  if (heard !== null) return same(heard.born, stamp.born) && stamp.number <= heard.number && !isChange(payload)
+  return false
+}
+
+/** spec/satellite.mu:133 */
+export function furthest(heard: Stamp | null, stamp: Stamp): Stamp {
+  if (heard !== null) {
+    if (same(heard.born, stamp.born) && heard.number > stamp.number) {
+      return heard
+    }
+  }
+  {
+    return stamp
+  }
 }
 
 export type SatellitePhase = 'Alone' | 'Bound'
@@ -546,8 +598,9 @@ export interface SatelliteState {
   /** What its processes said, and what of that has not come back yet. */
   readonly count: number
   readonly owed: List<Saying>
-  /** The last that a parent was handed. */
-  readonly sent: number
+  readonly born: Place | null
+  /** The last of each satellite that was delivered here. */
+  readonly heard: SortedMap<NodeId, Stamp>
   readonly leaving: boolean
   readonly armed: SortedSet<Named>
 }
@@ -572,7 +625,8 @@ function fresh({ self }: SatelliteGiven): SatelliteState {
     own: emptySet<GroupPid>(),
     count: 0,
     owed: List.of<Saying>(),
-    sent: 0,
+    born: null,
+    heard: emptyMap<NodeId, Stamp>(),
     leaving: false,
     armed: emptySet(),
   }
@@ -591,7 +645,8 @@ function copy(state: SatelliteState): Open<SatelliteState> {
     own: state.own,
     count: state.count,
     owed: state.owed,
-    sent: state.sent,
+    born: state.born,
+    heard: state.heard,
     leaving: state.leaving,
     armed: state.armed,
   }
@@ -617,6 +672,10 @@ function react(name: string, phase: SatellitePhase): Reaction<SatelliteWork> {
       .with('Bound', () => (x, { body, from }) => onDown(x, body as Down, from))
       .with('Alone', () => ignoring('it is not of our parent'))
       .exhaustive())
+    .with('Relayed', () => match<SatellitePhase, Reaction<SatelliteWork>>(phase)
+      .with('Bound', () => (x, { body, from }) => onRelayed(x, body as Relayed, from))
+      .with('Alone', () => ignoring('it is not of our parent'))
+      .exhaustive())
     .with('Mark', () => match<SatellitePhase, Reaction<SatelliteWork>>(phase)
       .with('Bound', () => (x, { body, from }) => onMark(x, body as Mark, from))
       .with('Alone', () => ignoring('it is not of our parent'))
@@ -628,36 +687,28 @@ function react(name: string, phase: SatellitePhase): Reaction<SatelliteWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite.mu:147 */
+/** spec/satellite.mu:164 */
 function onStart(x: SatelliteWork): void {
   const { state } = x
-  state.life = x.wrote(9, int(state.life + 1, '147:22'))
+  state.life = x.wrote(8, int(state.life + 1, '164:22'))
 }
 
-/** spec/satellite.mu:149 */
+/** spec/satellite.mu:166 */
 function onHello(x: SatelliteWork, { bond: theirs }: Hello, peer: NodeId): void {
   const { state } = x
-  if (x.asked(10, earlier(state.bond, theirs) && !state.leaving)) {
-    state.bond = x.wrote(11, theirs)
-    if (x.asked(12, state.parent === null && same(theirs.ring, state.latest))) {
+  if (x.asked(9, earlier(state.bond, theirs) && !state.leaving)) {
+    state.bond = x.wrote(10, theirs)
+    if (x.asked(11, state.parent === null && same(theirs.ring, state.latest))) {
       forward(x, true)
     }
-    state.parent = x.wrote(13, peer)
-    x.become(14, 'Bound')
+    state.parent = x.wrote(12, peer)
+    x.become(13, 'Bound')
     const settled: number = size(state.owed) === 0
       ? state.count
-      : int(itemAt(state.owed, 0, '156:51').number - 1, '156:51')
-    x.send(
-      Owes$({
-        kind: 'Owes',
-        debt: Debt$({
-          settled,
-          sent: state.sent,
-          changes: new List<Saying>(state.owed.items.filter(s => isChange(s.payload))),
-        }),
-      }),
-      peer,
-    )
+      : int(itemAt(state.owed, 0, '173:51').number - 1, '173:51')
+    const changes = new List<Saying>(state.owed.items.filter(s => isChange(s.payload)))
+    state.born = x.wrote(14, state.born ?? theirs)
+    x.send(Owes$({ kind: 'Owes', debt: Debt$({ born: state.born ?? theirs, settled, changes }) }), peer)
     x.send(Welcome$({ kind: 'Welcome', bond: theirs, life: state.life, last: state.last, own: state.own }), peer)
     x.emit(Attached$({ kind: 'Attached', parent: peer, bond: theirs }))
     for (const saying of state.owed.items) {
@@ -668,21 +719,21 @@ function onHello(x: SatelliteWork, { bond: theirs }: Hello, peer: NodeId): void 
   }
 }
 
-/** spec/satellite.mu:166 */
+/** spec/satellite.mu:185 */
 function onRelease(x: SatelliteWork, peer: NodeId): void {
   const { state } = x
   if (!x.asked(15, state.parent === peer)) return x.refuse(15) // an earlier parent
   leave(x)
 }
 
-/** spec/satellite.mu:171 */
+/** spec/satellite.mu:190 */
 function onLost(x: SatelliteWork, { peer }: Lost): void {
   const { state } = x
   if (!x.asked(16, state.parent === peer)) return x.refuse(16) // an earlier parent
   leave(x)
 }
 
-/** spec/satellite.mu:188 */
+/** spec/satellite.mu:207 */
 function onLeaveParent(x: SatelliteWork): void {
   const { state } = x
   if (!x.asked(17, !state.leaving)) return x.refuse(17) // it is leaving already
@@ -696,12 +747,12 @@ function onLeaveParent(x: SatelliteWork): void {
   }
 }
 
-/** spec/satellite.mu:199 */
+/** spec/satellite.mu:218 */
 function onFarewell(x: SatelliteWork): void {
   x.emit(ParentLeft$({ kind: 'ParentLeft' }))
 }
 
-/** spec/satellite.mu:207 */
+/** spec/satellite.mu:226 */
 function onMulticast(x: SatelliteWork, { payload }: Multicast): void {
   const { self } = x
   if (payload.kind === 'ShutdownNode') {
@@ -715,7 +766,7 @@ function onMulticast(x: SatelliteWork, { payload }: Multicast): void {
   }
 }
 
-/** spec/satellite.mu:238 */
+/** spec/satellite.mu:254 */
 function onDown(x: SatelliteWork, { place, payload, from: from2, number: number2 }: Down, peer: NodeId): void {
   const { self, state } = x
   if (!x.asked(19, state.parent === peer)) return x.refuse(19) // an earlier parent
@@ -727,46 +778,61 @@ function onDown(x: SatelliteWork, { place, payload, from: from2, number: number2
   x.emit(Deliver$({ kind: 'Deliver', payload, from: from2 }))
 }
 
-/** spec/satellite.mu:252 */
-function onMark(x: SatelliteWork, { place }: Mark, peer: NodeId): void {
-  const { state } = x
+/** spec/satellite.mu:261 */
+function onRelayed(x: SatelliteWork, { place, payload, from: from2, stamp }: Relayed, peer: NodeId): void {
+  const { self, state } = x
   if (!x.asked(22, state.parent === peer)) return x.refuse(22) // an earlier parent
   state.last = x.wrote(23, place)
+  x.emit(Reached$({ kind: 'Reached', place }))
+  // it was delivered before a gap
+  if (!x.asked(24, !isRepeated(get(state.heard, from2), stamp, payload))) return x.refuse(24)
+  state.heard = x.wrote(25, put(state.heard, from2, furthest(get(state.heard, from2), stamp)))
+  if (x.asked(26, from2 === self)) {
+    settle(x, payload, stamp.number)
+  }
+  x.emit(Deliver$({ kind: 'Deliver', payload, from: from2 }))
+}
+
+/** spec/satellite.mu:277 */
+function onMark(x: SatelliteWork, { place }: Mark, peer: NodeId): void {
+  const { state } = x
+  if (!x.asked(27, state.parent === peer)) return x.refuse(27) // an earlier parent
+  state.last = x.wrote(28, place)
 }
 
 /**
  * Groups are synchronised here in one step, with what the nodes of the ring found out in theirs.
- * (spec/satellite.mu:259)
+ * (spec/satellite.mu:284)
  */
 function onRoster(x: SatelliteWork, { place, ring, members: all, processes, told, gap }: Roster, peer: NodeId): void {
   const { self, state } = x
-  if (!x.asked(24, state.parent === peer)) return x.refuse(24) // an earlier parent
-  state.last = x.wrote(25, place)
-  if (x.asked(26, gap)) {
+  if (!x.asked(29, state.parent === peer)) return x.refuse(29) // an earlier parent
+  state.last = x.wrote(30, place)
+  if (x.asked(31, gap)) {
     x.emit(Missed$({ kind: 'Missed', place }))
   }
   for (const saying of state.owed.items) {
-    if (x.asked(27, saying.number <= told)) {
+    if (x.asked(32, saying.number <= told)) {
       settle(x, saying.payload, saying.number)
       x.emit(Deliver$({ kind: 'Deliver', payload: saying.payload, from: self }))
-      if (x.asked(28, gap)) {
+      if (x.asked(33, gap)) {
         x.emit(Missed$({ kind: 'Missed', place }))
       }
     }
   }
   const fresh2 = gap || !same(ring, state.latest)
-  if (x.asked(29, fresh2)) {
+  if (x.asked(34, fresh2)) {
     x.emit(Transitional$({ kind: 'Transitional', ring, members: intersect(state.members, all) }))
     x.emit(Regular$({ kind: 'Regular', ring, members: all }))
   }
-  state.latest = x.wrote(30, ring)
-  state.members = x.wrote(31, all)
+  state.latest = x.wrote(35, ring)
+  state.members = x.wrote(36, all)
   for (const [n, theirs] of pairs(processes)) {
     x.emit(Deliver$({ kind: 'Deliver', payload: JoinList$({ kind: 'JoinList', processes: theirs }), from: n }))
   }
   x.emit(Activate$({ kind: 'Activate', service: 2 }))
   forward(x, true)
-  if (x.asked(32, fresh2)) {
+  if (x.asked(37, fresh2)) {
     x.emit(SyncDone$({ kind: 'SyncDone', ring }))
   }
   for (const saying2 of state.owed.items) {
@@ -774,7 +840,7 @@ function onRoster(x: SatelliteWork, { place, ring, members: all, processes, told
   }
 }
 
-/** spec/satellite.mu:177 */
+/** spec/satellite.mu:196 */
 function leave(x: SatelliteWork): void {
   const { state } = x
   state.parent = x.wrote(0, null)
@@ -787,7 +853,7 @@ function leave(x: SatelliteWork): void {
   }
 }
 
-/** spec/satellite.mu:201 */
+/** spec/satellite.mu:220 */
 function forward(x: SatelliteWork, quorate: boolean): void {
   const { state } = x
   x.emit(QuorumForwarded$({
@@ -798,27 +864,23 @@ function forward(x: SatelliteWork, quorate: boolean): void {
 
 /**
  * Kept until it has come back: whoever is the parent then says it, and what comes twice is dropped by all.
- * (spec/satellite.mu:218)
+ * (spec/satellite.mu:237)
  */
 function owe(x: SatelliteWork, payload: Payload): void {
   const { state } = x
-  state.count = x.wrote(3, int(state.count + 1, '219:14'))
+  state.count = x.wrote(3, int(state.count + 1, '238:14'))
   const saying = Saying$({ number: state.count, payload: asDelivered(payload) })
   state.owed = x.wrote(4, append(state.owed, saying))
   say(x, saying)
 }
 
-/**
- * Not before the first roster: until then no parent need know of this life, and could not tell what was said in it.
- * (spec/satellite.mu:226)
- */
+/** Not before the first roster: it would come back in that, and out of its place. (spec/satellite.mu:245) */
 function say(x: SatelliteWork, saying: Saying): void {
   const { state } = x
   const p = state.parent
   matched: {
     if (p !== null) {
       if (x.asked(5, state.last !== null)) {
-        state.sent = x.wrote(6, Math.max(state.sent, saying.number))
         x.send(Up$({ kind: 'Up', saying }), p)
         break matched
       }
@@ -830,11 +892,11 @@ function say(x: SatelliteWork, saying: Saying): void {
   }
 }
 
-/** spec/satellite.mu:247 */
+/** spec/satellite.mu:272 */
 function settle(x: SatelliteWork, payload: Payload, number2: number): void {
   const { state } = x
-  state.owed = x.wrote(7, new List<Saying>(state.owed.items.filter(s => s.number !== number2)))
-  state.own = x.wrote(8, changed(state.own, payload))
+  state.owed = x.wrote(6, new List<Saying>(state.owed.items.filter(s => s.number !== number2)))
+  state.own = x.wrote(7, changed(state.own, payload))
 }
 
 const settings: Settings<SatelliteConfig> = {
@@ -844,39 +906,44 @@ const settings: Settings<SatelliteConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 178, column: 5, text: 'parent := None', field: 'parent' },
-  /* 1 */ { kind: 'assign', file, line: 179, column: 5, text: 'become Alone', field: 'phase' },
-  /* 2 */ { kind: 'if', file, line: 182, column: 8, text: 'armed(farewell)' },
-  /* 3 */ { kind: 'assign', file, line: 219, column: 5, text: 'count := count + 1', field: 'count' },
-  /* 4 */ { kind: 'assign', file, line: 221, column: 5, text: 'owed := append(owed, saying)', field: 'owed' },
-  /* 5 */ { kind: 'where', file, line: 228, column: 21, text: 'last is Some(_)' },
-  /* 6 */ { kind: 'assign', file, line: 229, column: 9, text: 'sent := max(sent, saying.number)', field: 'sent' },
-  /* 7 */ { kind: 'assign', file, line: 248, column: 5, text: 'owed := [s for s in owed where s.number != number]', field: 'owed' },
-  /* 8 */ { kind: 'assign', file, line: 249, column: 5, text: 'own := changed(own, payload)', field: 'own' },
-  /* 9 */ { kind: 'assign', file, line: 147, column: 14, text: 'life := life + 1', field: 'life' },
-  /* 10 */ { kind: 'if', file, line: 150, column: 8, text: 'earlier(bond, theirs) and not leaving' },
-  /* 11 */ { kind: 'assign', file, line: 151, column: 7, text: 'bond := theirs', field: 'bond' },
-  /* 12 */ { kind: 'if', file, line: 153, column: 10, text: 'parent == None and theirs.ring == latest' },
-  /* 13 */ { kind: 'assign', file, line: 154, column: 7, text: 'parent := Some(peer)', field: 'parent' },
-  /* 14 */ { kind: 'assign', file, line: 155, column: 7, text: 'become Bound', field: 'phase' },
-  /* 15 */ { kind: 'when', file, line: 167, column: 10, text: 'parent == Some(peer)', reason: 'an earlier parent' },
-  /* 16 */ { kind: 'when', file, line: 172, column: 10, text: 'parent == Some(peer)', reason: 'an earlier parent' },
-  /* 17 */ { kind: 'when', file, line: 189, column: 10, text: 'not leaving', reason: 'it is leaving already' },
-  /* 18 */ { kind: 'assign', file, line: 190, column: 5, text: 'leaving := true', field: 'leaving' },
-  /* 19 */ { kind: 'when', file, line: 239, column: 10, text: 'parent == Some(peer)', reason: 'an earlier parent' },
-  /* 20 */ { kind: 'assign', file, line: 240, column: 5, text: 'last := Some(place)', field: 'last' },
-  /* 21 */ { kind: 'if', file, line: 242, column: 8, text: 'from == self' },
-  /* 22 */ { kind: 'when', file, line: 253, column: 10, text: 'parent == Some(peer)', reason: 'an earlier parent' },
-  /* 23 */ { kind: 'assign', file, line: 254, column: 5, text: 'last := Some(place)', field: 'last' },
-  /* 24 */ { kind: 'when', file, line: 260, column: 10, text: 'parent == Some(peer)', reason: 'an earlier parent' },
-  /* 25 */ { kind: 'assign', file, line: 261, column: 5, text: 'last := Some(place)', field: 'last' },
-  /* 26 */ { kind: 'if', file, line: 262, column: 8, text: 'gap' },
-  /* 27 */ { kind: 'if', file, line: 265, column: 10, text: 'saying.number <= told' },
-  /* 28 */ { kind: 'if', file, line: 268, column: 12, text: 'gap' },
-  /* 29 */ { kind: 'if', file, line: 273, column: 8, text: 'fresh' },
-  /* 30 */ { kind: 'assign', file, line: 277, column: 5, text: 'latest := ring', field: 'latest' },
-  /* 31 */ { kind: 'assign', file, line: 278, column: 5, text: 'members := all', field: 'members' },
-  /* 32 */ { kind: 'if', file, line: 282, column: 8, text: 'fresh' },
+  /* 0 */ { kind: 'assign', file, line: 197, column: 5, text: 'parent := None', field: 'parent' },
+  /* 1 */ { kind: 'assign', file, line: 198, column: 5, text: 'become Alone', field: 'phase' },
+  /* 2 */ { kind: 'if', file, line: 201, column: 8, text: 'armed(farewell)' },
+  /* 3 */ { kind: 'assign', file, line: 238, column: 5, text: 'count := count + 1', field: 'count' },
+  /* 4 */ { kind: 'assign', file, line: 240, column: 5, text: 'owed := append(owed, saying)', field: 'owed' },
+  /* 5 */ { kind: 'where', file, line: 247, column: 21, text: 'last is Some(_)' },
+  /* 6 */ { kind: 'assign', file, line: 273, column: 5, text: 'owed := [s for s in owed where s.number != number]', field: 'owed' },
+  /* 7 */ { kind: 'assign', file, line: 274, column: 5, text: 'own := changed(own, payload)', field: 'own' },
+  /* 8 */ { kind: 'assign', file, line: 164, column: 14, text: 'life := life + 1', field: 'life' },
+  /* 9 */ { kind: 'if', file, line: 167, column: 8, text: 'earlier(bond, theirs) and not leaving' },
+  /* 10 */ { kind: 'assign', file, line: 168, column: 7, text: 'bond := theirs', field: 'bond' },
+  /* 11 */ { kind: 'if', file, line: 170, column: 10, text: 'parent == None and theirs.ring == latest' },
+  /* 12 */ { kind: 'assign', file, line: 171, column: 7, text: 'parent := Some(peer)', field: 'parent' },
+  /* 13 */ { kind: 'assign', file, line: 172, column: 7, text: 'become Bound', field: 'phase' },
+  /* 14 */ { kind: 'assign', file, line: 175, column: 7, text: 'born := Some(born ?? theirs)', field: 'born' },
+  /* 15 */ { kind: 'when', file, line: 186, column: 10, text: 'parent == Some(peer)', reason: 'an earlier parent' },
+  /* 16 */ { kind: 'when', file, line: 191, column: 10, text: 'parent == Some(peer)', reason: 'an earlier parent' },
+  /* 17 */ { kind: 'when', file, line: 208, column: 10, text: 'not leaving', reason: 'it is leaving already' },
+  /* 18 */ { kind: 'assign', file, line: 209, column: 5, text: 'leaving := true', field: 'leaving' },
+  /* 19 */ { kind: 'when', file, line: 255, column: 10, text: 'parent == Some(peer)', reason: 'an earlier parent' },
+  /* 20 */ { kind: 'assign', file, line: 256, column: 5, text: 'last := Some(place)', field: 'last' },
+  /* 21 */ { kind: 'if', file, line: 258, column: 8, text: 'from == self' },
+  /* 22 */ { kind: 'when', file, line: 262, column: 10, text: 'parent == Some(peer)', reason: 'an earlier parent' },
+  /* 23 */ { kind: 'assign', file, line: 263, column: 5, text: 'last := Some(place)', field: 'last' },
+  /* 24 */ { kind: 'when', file, line: 265, column: 10, text: 'not isRepeated(get(heard, from), stamp, payload)', reason: 'it was delivered before a gap' },
+  /* 25 */ { kind: 'assign', file, line: 266, column: 5, text: 'heard[from] := furthest(get(heard, from), stamp)', field: 'heard' },
+  /* 26 */ { kind: 'if', file, line: 267, column: 8, text: 'from == self' },
+  /* 27 */ { kind: 'when', file, line: 278, column: 10, text: 'parent == Some(peer)', reason: 'an earlier parent' },
+  /* 28 */ { kind: 'assign', file, line: 279, column: 5, text: 'last := Some(place)', field: 'last' },
+  /* 29 */ { kind: 'when', file, line: 285, column: 10, text: 'parent == Some(peer)', reason: 'an earlier parent' },
+  /* 30 */ { kind: 'assign', file, line: 286, column: 5, text: 'last := Some(place)', field: 'last' },
+  /* 31 */ { kind: 'if', file, line: 287, column: 8, text: 'gap' },
+  /* 32 */ { kind: 'if', file, line: 290, column: 10, text: 'saying.number <= told' },
+  /* 33 */ { kind: 'if', file, line: 293, column: 12, text: 'gap' },
+  /* 34 */ { kind: 'if', file, line: 298, column: 8, text: 'fresh' },
+  /* 35 */ { kind: 'assign', file, line: 302, column: 5, text: 'latest := ring', field: 'latest' },
+  /* 36 */ { kind: 'assign', file, line: 303, column: 5, text: 'members := all', field: 'members' },
+  /* 37 */ { kind: 'if', file, line: 307, column: 8, text: 'fresh' },
 ]
 
 const rules: Rules<SatelliteConfig, SatelliteState> = {
@@ -890,7 +957,8 @@ const rules: Rules<SatelliteConfig, SatelliteState> = {
     { name: 'own', shape: { kind: 'set', of: GroupPidShape }, durable: false },
     { name: 'count', shape: { kind: 'int' }, durable: false },
     { name: 'owed', shape: { kind: 'list', of: SayingShape }, durable: false },
-    { name: 'sent', shape: { kind: 'int' }, durable: false },
+    { name: 'born', shape: { kind: 'option', of: PlaceShape }, durable: false },
+    { name: 'heard', shape: { kind: 'map', key: { kind: 'node' }, of: StampShape }, durable: false },
     { name: 'leaving', shape: { kind: 'bool' }, durable: false },
   ],
   fresh,
@@ -898,7 +966,7 @@ const rules: Rules<SatelliteConfig, SatelliteState> = {
   draft: (before, write) => produce<SatelliteState, Open<SatelliteState>>(before, write),
 }
 
-/** spec/satellite.mu:122 */
+/** spec/satellite.mu:138 */
 export const Satellite: Machine<SatelliteConfig, SatelliteState, {
   hears: Lost | LeaveParent | Multicast,
   emits: Detached
@@ -912,17 +980,17 @@ export const Satellite: Machine<SatelliteConfig, SatelliteState, {
     | Regular
     | Activate
     | SyncDone,
-  messages: Hello | Release | Down | Mark | Roster | Up | Owes | Welcome | Taken | Leaving,
+  messages: Hello | Release | Down | Relayed | Mark | Roster | Up | Owes | Welcome | Taken | Leaving,
 }> = {
   kind: 'machine',
   name: 'Satellite',
   module: 'satellite',
-  hash: '6765e2a8c084031395d4aa6b7624787bb275ea63ec5a3441ddf6d490addc39cb',
+  hash: 'e6a0cba4ffec068b725ac28ad3e8fc8f8848a5a8ce075a4c4b07507395df6e7c',
   config: settings.fields,
   phases: ['Alone', 'Bound'],
   state: rules.state,
   timers: [{ kind: 'record', name: 'farewell', tag: true, fields: [] }],
-  receives: [HelloShape, ReleaseShape, DownShape, MarkShape, RosterShape],
+  receives: [HelloShape, ReleaseShape, DownShape, RelayedShape, MarkShape, RosterShape],
   hears: [LostShape, LeaveParentShape, MulticastShape],
   sends: [UpShape, OwesShape, WelcomeShape, TakenShape, LeavingShape],
   emits: [

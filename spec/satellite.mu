@@ -21,9 +21,13 @@ type Saying = { number: int, payload: Payload }
 /// Which processes there are, by node.
 type Processes = map<Node, set<GroupPid>>
 
-/// How far a satellite's sayings have come back to it, how far it has handed them to parents, and which of those that have not
-/// come back join or leave a group.
-type Debt = { settled: int, sent: int, changes: list<Saying> }
+/// A satellite's first bond in this life, which names the life even if its state was lost; how far its sayings have come back to
+/// it; and which of the others join or leave a group.
+type Debt = { born: Place, settled: int, changes: list<Saying> }
+
+/// Names a saying of a satellite for good. One that was told in a part of a ring, or by parents that have all restarted since, is
+/// told again, and whoever has heard it knows it by this.
+type Stamp = { born: Place, number: int }
 
 // ------------------------------------------------------------------ between a parent and a satellite
 
@@ -49,6 +53,8 @@ message Up(saying: Saying)
 message Owes(debt: Debt)
 /// To the parent: the satellite stops.
 message Leaving
+/// From the parent, in place of `Down`, if both satellites have sent `Owes`.
+message Relayed(place: Place, payload: Payload, from: Node, stamp: Stamp)
 
 /// To both: the connection with this node broke, or could not be made.
 signal Lost(peer: Node)
@@ -119,6 +125,16 @@ fn changed(own: set<GroupPid>, payload: Payload): set<GroupPid> = match payload 
 
 fn isChange(payload: Payload): bool = payload is ProcJoin(_, _) or payload is ProcLeave(_, _, _)
 
+/// Joins and leaves are taken again, since they may have been undone.
+fn isRepeated(heard: Stamp?, stamp: Stamp, payload: Payload): bool = match heard {
+  Some(old) => old.born == stamp.born and stamp.number <= old.number and not isChange(payload)
+  None => false
+}
+fn furthest(heard: Stamp?, stamp: Stamp): Stamp = match heard {
+  Some(old) where old.born == stamp.born and old.number > stamp.number => old
+  _ => stamp
+}
+
 machine Satellite {
   phases Alone, Bound
   durable {
@@ -137,8 +153,9 @@ machine Satellite {
     /// What its processes said, and what of that has not come back yet.
     count: int = 0
     owed: list<Saying> = []
-    /// The last that a parent was handed.
-    sent: int = 0
+    born: Place? = None
+    /// The last of each satellite that was delivered here.
+    heard: map<Node, Stamp> = {}
     leaving: bool = false
   }
   /// A parent may be between rings, or too old to know `Leaving`.
@@ -154,7 +171,9 @@ machine Satellite {
       parent := Some(peer)
       become Bound
       let settled = if owed == [] then count else owed[0].number - 1
-      send Owes(debt: Debt(settled: settled, sent: sent, changes: [s for s in owed where isChange(s.payload)])) to peer
+      let changes = [s for s in owed where isChange(s.payload)]
+      born := Some(born ?? theirs)
+      send Owes(debt: Debt(born: born ?? theirs, settled: settled, changes: changes)) to peer
       send Welcome(bond: theirs, life: life, last: last, own: own) to peer
       emit Attached(parent: peer, bond: theirs)
       for saying in owed { say(saying) }
@@ -222,13 +241,10 @@ machine Satellite {
     say(saying)
   }
 
-  /// Not before the first roster: until then no parent need know of this life, and could not tell what was said in it.
+  /// Not before the first roster: it would come back in that, and out of its place.
   routine say(saying: Saying) {
     match parent {
-      Some(p) where last is Some(_) => {
-        sent := max(sent, saying.number)
-        send Up(saying) to p
-      }
+      Some(p) where last is Some(_) => send Up(saying) to p
       _ => ignore "it waits for a parent and its roster"
     }
   }
@@ -242,7 +258,16 @@ machine Satellite {
     if from == self { settle(payload, number) }
     emit Deliver(payload, from: from)
   }
-  ignore Down in Alone because "it is not of our parent"
+  on Relayed(place, payload, from, stamp) from peer in Bound {
+    when parent == Some(peer) else "an earlier parent"
+    last := Some(place)
+    emit Reached(place)
+    when not isRepeated(get(heard, from), stamp, payload) else "it was delivered before a gap"
+    heard[from] := furthest(get(heard, from), stamp)
+    if from == self { settle(payload, stamp.number) }
+    emit Deliver(payload, from: from)
+  }
+  ignore Down, Relayed in Alone because "it is not of our parent"
 
   routine settle(payload: Payload, number: int) {
     owed := [s for s in owed where s.number != number]
@@ -260,7 +285,7 @@ machine Satellite {
     when parent == Some(peer) else "an earlier parent"
     last := Some(place)
     if gap { emit Missed(place) }
-    // These are not said again. Others have heard them, or were told of a gap, or that their sender was gone.
+    // Others have heard these, with something before and after them that is missing here.
     for saying in owed {
       if saying.number <= told {
         settle(saying.payload, saying.number)

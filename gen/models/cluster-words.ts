@@ -141,7 +141,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'models/cluster-words',
-  hash: '713a2d88c3a983b995fed7a3385624af8c5b88ec2ace1f9689d1b6b417dac88a',
+  hash: '05fa65fc1c8c925c567d6a752fce3ea3b09ae0146f74119d41d9068005e972c4',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -89,7 +89,10 @@ export type Carry = Rec & { readonly kind: 'Carry'; readonly ring: Ring; readonl
 /** spec/models/satellite.mu:13 */
 export type Ordered = Rec & { readonly kind: 'Ordered'; readonly load: Load; readonly from: NodeId }
 
-/** spec/models/satellite.mu:14 */
+/** From a parent that has restarted. (spec/models/satellite.mu:15) */
+export type Rejoin = Rec & { readonly kind: 'Rejoin' }
+
+/** spec/models/satellite.mu:16 */
 export type Formed = Rec & {
   readonly kind: 'Formed'
   readonly ring: Ring
@@ -99,14 +102,14 @@ export type Formed = Rec & {
 
 /**
  * Choices of the world: a parent is cut off from the others, which it does not know before its ring tells it; a process of a
- * satellite speaks. (spec/models/satellite.mu:18)
+ * satellite speaks. (spec/models/satellite.mu:20)
  */
 export type Part = Rec & { readonly kind: 'Part'; readonly alone: NodeId }
 
-/** spec/models/satellite.mu:19 */
+/** spec/models/satellite.mu:21 */
 export type Speak = Rec & { readonly kind: 'Speak' }
 
-/** spec/models/satellite.mu:109 */
+/** spec/models/satellite.mu:124 */
 export type Remark = Rec & { readonly from: NodeId; readonly id: number }
 
 export const LoadShape: EnumShape = {
@@ -131,6 +134,8 @@ export const OrderedShape: RecordShape = {
   tag: true,
   fields: [{ name: 'load', shape: LoadShape }, { name: 'from', shape: { kind: 'node' } }],
 }
+
+export const RejoinShape: RecordShape = { kind: 'record', name: 'Rejoin', tag: true, fields: [] }
 
 export const FormedShape: RecordShape = {
   kind: 'record',
@@ -162,6 +167,7 @@ export const RemarkShape: RecordShape = {
 const Ordered$ = maker<Ordered>('kind', 'load', 'from')
 const Ring$ = maker<Ring>('rep', 'seq')
 const Formed$ = maker<Formed>('kind', 'ring', 'along', 'members')
+const Rejoin$ = maker<Rejoin>('kind')
 const Words$ = maker<Load>('kind', 'word')
 const Carry$ = maker<Carry>('kind', 'ring', 'load')
 const Plain$ = maker<Load>('kind', 'payload')
@@ -175,7 +181,7 @@ const Note$ = maker<Payload>('kind', 'id')
 const Multicast$ = maker<Multicast>('kind', 'payload')
 const Remark$ = maker<Remark>('from', 'id')
 
-/** spec/models/satellite.mu:141 */
+/** spec/models/satellite.mu:156 */
 export function comesLater(old: Place | null, new2: Place): boolean {
   if (old === null) return true
   return old.ring.seq < new2.ring.seq || same(old.ring, new2.ring) && old.index < new2.index
@@ -183,14 +189,14 @@ export function comesLater(old: Place | null, new2: Place): boolean {
 
 /**
  * Whoever heard both heard one right after the other, and nothing before what was the first.
- * (spec/models/satellite.mu:182)
+ * (spec/models/satellite.mu:201)
  */
 export function follows(all: List<Remark>, one: Remark | null, next: Remark): boolean {
   return !has(toSet(all), next) ||
     (one === null ? size(before(all, next)) === 0 : !has(toSet(all), one) || same(last(before(all, next)), one))
 }
 
-/** spec/models/satellite.mu:194 */
+/** spec/models/satellite.mu:213 */
 export function own(n: NodeId, all: List<Remark>): List<Remark> {
   return new List<Remark>(all.items.filter(x2 => x2.from === n))
 }
@@ -233,23 +239,24 @@ function reactOfOrder(name: string): Reaction<OrderWork> {
     .with('start', () => x => onStart(x))
     .with('Lost', () => (x, { body }) => onLost(x, body as Lost))
     .with('Part', () => (x, { body }) => onPart(x, body as Part))
+    .with('Rejoin', () => (x, { from }) => onRejoin(x, from))
     .with('Carry', () => (x, { body, from }) => onCarry(x, body as Carry, from))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/satellite.mu:32 */
+/** spec/models/satellite.mu:34 */
 function onStart(x: OrderWork): void {
   const { config } = x
   form(x, config.all)
 }
 
-/** spec/models/satellite.mu:33 */
+/** spec/models/satellite.mu:35 */
 function onLost(x: OrderWork, { peer }: Lost): void {
   const { state } = x
   if (!x.asked(2, has(keysOf(state.rings), peer))) return x.refuse(2) // it is no parent
   const others = without(
     setOf<NodeId>(
-      pairs(state.rings).filter(([n, r]) => same(r, valueAt(state.rings, peer, '35:51'))).map(([n, r]) => n),
+      pairs(state.rings).filter(([n, r]) => same(r, valueAt(state.rings, peer, '37:51'))).map(([n, r]) => n),
     ),
     setOf<NodeId>([peer]),
   )
@@ -259,7 +266,7 @@ function onLost(x: OrderWork, { peer }: Lost): void {
   }
 }
 
-/** spec/models/satellite.mu:39 */
+/** spec/models/satellite.mu:41 */
 function onPart(x: OrderWork, { alone }: Part): void {
   const { state } = x
   if (!x.asked(5, size(keysOf(state.rings)) > 1)) return x.refuse(5) // there is nobody else
@@ -267,21 +274,28 @@ function onPart(x: OrderWork, { alone }: Part): void {
   form(x, setOf<NodeId>([alone]))
 }
 
-/** spec/models/satellite.mu:55 */
+/** spec/models/satellite.mu:47 */
+function onRejoin(x: OrderWork, peer: NodeId): void {
+  const { state } = x
+  state.rings = x.wrote(6, dropKeys(state.rings, setOf<NodeId>([peer])))
+  form(x, union(keysOf(state.rings), setOf<NodeId>([peer])))
+}
+
+/** spec/models/satellite.mu:62 */
 function onCarry(x: OrderWork, { ring, load }: Carry, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(6, same(get(state.rings, peer), ring))) return x.refuse(6) // too late: the next ring asks anew
+  if (!x.asked(7, same(get(state.rings, peer), ring))) return x.refuse(7) // too late: the next ring asks anew
   x.send(
     Ordered$({ kind: 'Ordered', load, from: peer }),
     setOf<NodeId>(pairs(state.rings).filter(([n, r]) => same(r, ring)).map(([n, r]) => n)),
   )
 }
 
-/** spec/models/satellite.mu:45 */
+/** spec/models/satellite.mu:52 */
 function form(x: OrderWork, view: SortedSet<NodeId>): void {
   const { state } = x
-  state.highest = x.wrote(0, int(state.highest + 1, '46:16'))
-  const ring = Ring$({ rep: min(view, '47:26'), seq: state.highest })
+  state.highest = x.wrote(0, int(state.highest + 1, '53:16'))
+  const ring = Ring$({ rep: min(view, '54:26'), seq: state.highest })
   for (const n of view.items) {
     const along = union(
       only(view, m => get(state.rings, n) !== null && same(get(state.rings, m), get(state.rings, n))),
@@ -301,13 +315,14 @@ const settingsOfOrder: Settings<OrderConfig> = {
 }
 
 const sitesOfOrder: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 46, column: 5, text: 'highest := highest + 1', field: 'highest' },
-  /* 1 */ { kind: 'assign', file, line: 52, column: 5, text: 'rings := rings + { n: ring for n in view }', field: 'rings' },
-  /* 2 */ { kind: 'when', file, line: 34, column: 10, text: 'peer in keys(rings)', reason: 'it is no parent' },
-  /* 3 */ { kind: 'assign', file, line: 36, column: 5, text: 'rings := rings - { peer }', field: 'rings' },
-  /* 4 */ { kind: 'if', file, line: 37, column: 8, text: 'others != {}' },
-  /* 5 */ { kind: 'when', file, line: 40, column: 10, text: 'size(keys(rings)) > 1', reason: 'there is nobody else' },
-  /* 6 */ { kind: 'when', file, line: 56, column: 10, text: 'get(rings, peer) == Some(ring)', reason: 'too late: the next ring asks anew' },
+  /* 0 */ { kind: 'assign', file, line: 53, column: 5, text: 'highest := highest + 1', field: 'highest' },
+  /* 1 */ { kind: 'assign', file, line: 59, column: 5, text: 'rings := rings + { n: ring for n in view }', field: 'rings' },
+  /* 2 */ { kind: 'when', file, line: 36, column: 10, text: 'peer in keys(rings)', reason: 'it is no parent' },
+  /* 3 */ { kind: 'assign', file, line: 38, column: 5, text: 'rings := rings - { peer }', field: 'rings' },
+  /* 4 */ { kind: 'if', file, line: 39, column: 8, text: 'others != {}' },
+  /* 5 */ { kind: 'when', file, line: 42, column: 10, text: 'size(keys(rings)) > 1', reason: 'there is nobody else' },
+  /* 6 */ { kind: 'assign', file, line: 48, column: 5, text: 'rings := rings - { peer }', field: 'rings' },
+  /* 7 */ { kind: 'when', file, line: 63, column: 10, text: 'get(rings, peer) == Some(ring)', reason: 'too late: the next ring asks anew' },
 ]
 
 const rulesOfOrder: Rules<OrderConfig, OrderState> = {
@@ -320,21 +335,21 @@ const rulesOfOrder: Rules<OrderConfig, OrderState> = {
   draft: (before, write) => produce<OrderState, Open<OrderState>>(before, write),
 }
 
-/** spec/models/satellite.mu:21 */
+/** spec/models/satellite.mu:23 */
 export const Order: Machine<OrderConfig, OrderState, {
   hears: Lost | Part,
   emits: never,
-  messages: Carry | Formed | Ordered,
+  messages: Rejoin | Carry | Formed | Ordered,
 }> = {
   kind: 'machine',
   name: 'Order',
   module: 'models/satellite',
-  hash: '6a0b3776f358ac0b6832908905bd454c3e487165e1f8bf918bc5bad23b6f8093',
+  hash: 'b7b85b3f8f908069a18abdf211a96fd43c168bd5a50be91be84e9efbdcb31add',
   config: settingsOfOrder.fields,
   phases: [],
   state: rulesOfOrder.state,
   timers: [],
-  receives: [CarryShape],
+  receives: [RejoinShape, CarryShape],
   hears: [LostShape, PartShape],
   sends: [FormedShape, OrderedShape],
   emits: [],
@@ -348,9 +363,11 @@ export const Order: Machine<OrderConfig, OrderState, {
 export interface OrderPortConfig {
   readonly order: NodeId
   readonly quorum: number
+  readonly rejoins: boolean
 }
 
 export interface OrderPortState {
+  readonly started: boolean
   readonly current: Ring
   readonly armed: SortedSet<Named>
 }
@@ -362,6 +379,7 @@ type OrderPortWork = Work<OrderPortConfig, OrderPortState>
 /** The state before `start`. */
 function freshOfOrderPort({ self }: OrderPortGiven): OrderPortState {
   return {
+    started: false,
     current: Ring$({ rep: self, seq: 0 }),
     armed: emptySet(),
   }
@@ -370,6 +388,7 @@ function freshOfOrderPort({ self }: OrderPortGiven): OrderPortState {
 /** A state to write to. */
 function copyOfOrderPort(state: OrderPortState): Open<OrderPortState> {
   return {
+    started: state.started,
     current: state.current,
     armed: state.armed,
   }
@@ -378,7 +397,7 @@ function copyOfOrderPort(state: OrderPortState): Open<OrderPortState> {
 /** Which handler takes an input of this name, or why none does. */
 function reactOfOrderPort(name: string): Reaction<OrderPortWork> {
   return match<string, Reaction<OrderPortWork>>(name)
-    .with('start', () => () => {})
+    .with('start', () => x => onStartOfOrderPort(x))
     .with('Tell', () => (x, { body }) => onTell(x, body as Tell))
     .with('Multicast', () => (x, { body }) => onMulticast(x, body as Multicast))
     .with('Ordered', () => (x, { body }) => onOrdered(x, body as Ordered))
@@ -386,19 +405,28 @@ function reactOfOrderPort(name: string): Reaction<OrderPortWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/satellite.mu:70 */
+/** spec/models/satellite.mu:81 */
+function onStartOfOrderPort(x: OrderPortWork): void {
+  const { config, state } = x
+  if (x.asked(0, state.started)) {
+    x.send(Rejoin$({ kind: 'Rejoin' }), config.order)
+  }
+  state.started = x.wrote(1, config.rejoins)
+}
+
+/** spec/models/satellite.mu:85 */
 function onTell(x: OrderPortWork, { word }: Tell): void {
   const { config, state } = x
   x.send(Carry$({ kind: 'Carry', ring: state.current, load: Words$({ kind: 'Words', word }) }), config.order)
 }
 
-/** spec/models/satellite.mu:71 */
+/** spec/models/satellite.mu:86 */
 function onMulticast(x: OrderPortWork, { payload }: Multicast): void {
   const { config, state } = x
   x.send(Carry$({ kind: 'Carry', ring: state.current, load: Plain$({ kind: 'Plain', payload }) }), config.order)
 }
 
-/** spec/models/satellite.mu:72 */
+/** spec/models/satellite.mu:87 */
 function onOrdered(x: OrderPortWork, { load, from: from2 }: Ordered): void {
   if (load.kind === 'Words') {
     const { word } = load
@@ -409,10 +437,10 @@ function onOrdered(x: OrderPortWork, { load, from: from2 }: Ordered): void {
   }
 }
 
-/** spec/models/satellite.mu:78 */
+/** spec/models/satellite.mu:93 */
 function onFormed(x: OrderPortWork, { ring, along, members }: Formed): void {
   const { config, state } = x
-  state.current = x.wrote(0, ring)
+  state.current = x.wrote(2, ring)
   x.emit(Transitional$({ kind: 'Transitional', ring, members: along }))
   x.emit(Regular$({ kind: 'Regular', ring, members }))
   const votes = size(members)
@@ -422,7 +450,7 @@ function onFormed(x: OrderPortWork, { ring, along, members }: Formed): void {
     members,
     total: votes,
     quorum: config.quorum,
-    expected: int(int(2 * config.quorum, '88:17') - 1, '88:17'),
+    expected: int(int(2 * config.quorum, '103:17') - 1, '103:17'),
   }))
   x.emit(SyncDone$({ kind: 'SyncDone', ring }))
 }
@@ -431,17 +459,23 @@ const settingsOfOrderPort: Settings<OrderPortConfig> = {
   fields: [
     { name: 'order', shape: { kind: 'node' }, optional: false },
     { name: 'quorum', shape: { kind: 'int' }, optional: false },
+    { name: 'rejoins', shape: { kind: 'bool' }, optional: true },
   ],
-  defaults: {},
+  defaults: {
+    rejoins: () => false,
+  },
   requires: [],
 }
 
 const sitesOfOrderPort: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 79, column: 5, text: 'current := ring', field: 'current' },
+  /* 0 */ { kind: 'if', file, line: 82, column: 8, text: 'started' },
+  /* 1 */ { kind: 'assign', file, line: 83, column: 5, text: 'started := config.rejoins', field: 'started' },
+  /* 2 */ { kind: 'assign', file, line: 94, column: 5, text: 'current := ring', field: 'current' },
 ]
 
 const rulesOfOrderPort: Rules<OrderPortConfig, OrderPortState> = {
   state: [
+    { name: 'started', shape: { kind: 'bool' }, durable: true },
     { name: 'current', shape: RingShape, durable: false },
   ],
   fresh: freshOfOrderPort,
@@ -449,23 +483,23 @@ const rulesOfOrderPort: Rules<OrderPortConfig, OrderPortState> = {
   draft: (before, write) => produce<OrderPortState, Open<OrderPortState>>(before, write),
 }
 
-/** A parent's end of it. (spec/models/satellite.mu:62) */
+/** A parent's end of it. (spec/models/satellite.mu:69) */
 export const OrderPort: Machine<OrderPortConfig, OrderPortState, {
   hears: Tell | Multicast,
   emits: Told | Deliver | Transitional | Regular | QuorumChanged | SyncDone,
-  messages: Ordered | Formed | Carry,
+  messages: Ordered | Formed | Rejoin | Carry,
 }> = {
   kind: 'machine',
   name: 'OrderPort',
   module: 'models/satellite',
-  hash: '581c2d06963435da4bb80fd68404e629eda337815b56c4d68f5099e555313b9e',
+  hash: '8d2f0c9ae922a0c5bbd1e849ca461bae7d5f9d8cbb32d69fdab9841d7be2bcd1',
   config: settingsOfOrderPort.fields,
   phases: [],
   state: rulesOfOrderPort.state,
   timers: [],
   receives: [OrderedShape, FormedShape],
   hears: [TellShape, MulticastShape],
-  sends: [CarryShape],
+  sends: [RejoinShape, CarryShape],
   emits: [ToldShape, DeliverShape, TransitionalShape, RegularShape, QuorumChangedShape, SyncDoneShape],
   sites: sitesOfOrderPort,
   configure: (self, given) => configure(settingsOfOrderPort, self, given),
@@ -509,10 +543,10 @@ function reactOfSatelliteTalker(name: string): Reaction<SatelliteTalkerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/satellite.mu:99 */
+/** spec/models/satellite.mu:114 */
 function onSpeak(x: SatelliteTalkerWork): void {
   const { state } = x
-  state.said = x.wrote(0, int(state.said + 1, '100:13'))
+  state.said = x.wrote(0, int(state.said + 1, '115:13'))
   x.emit(Multicast$({ kind: 'Multicast', payload: Note$({ kind: 'Note', id: state.said }) }))
 }
 
@@ -523,7 +557,7 @@ const settingsOfSatelliteTalker: Settings<SatelliteTalkerConfig> = {
 }
 
 const sitesOfSatelliteTalker: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 100, column: 5, text: 'said := said + 1', field: 'said' },
+  /* 0 */ { kind: 'assign', file, line: 115, column: 5, text: 'said := said + 1', field: 'said' },
 ]
 
 const rulesOfSatelliteTalker: Rules<SatelliteTalkerConfig, SatelliteTalkerState> = {
@@ -535,7 +569,7 @@ const rulesOfSatelliteTalker: Rules<SatelliteTalkerConfig, SatelliteTalkerState>
   draft: (before, write) => produce<SatelliteTalkerState, Open<SatelliteTalkerState>>(before, write),
 }
 
-/** A process that never says the same twice. (spec/models/satellite.mu:95) */
+/** A process that never says the same twice. (spec/models/satellite.mu:110) */
 export const SatelliteTalker: Machine<SatelliteTalkerConfig, SatelliteTalkerState, {
   hears: Speak,
   emits: Multicast,
@@ -544,7 +578,7 @@ export const SatelliteTalker: Machine<SatelliteTalkerConfig, SatelliteTalkerStat
   kind: 'machine',
   name: 'SatelliteTalker',
   module: 'models/satellite',
-  hash: 'ca2b8bb1fe93305de887018746cbaa063f5982151f9a565fa5f96530f3236a87',
+  hash: 'f43efada0238d77da8384e1fbe225f0f95b67331b4b4827b11efd8b9a7b0c06e',
   config: settingsOfSatelliteTalker.fields,
   phases: [],
   state: rulesOfSatelliteTalker.state,
@@ -600,21 +634,21 @@ function reactOfBonds(name: string): Reaction<BondsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/satellite.mu:117 */
+/** spec/models/satellite.mu:132 */
 function onAttached(x: BondsWork, { parent, bond }: Attached, node: NodeId): void {
   const { state } = x
   x.assert(0, 'later', comesLater(get(state.bonds, node), bond))
   state.bonds = x.wrote(1, put(state.bonds, node, bond))
 }
 
-/** spec/models/satellite.mu:121 */
+/** spec/models/satellite.mu:136 */
 function onReached(x: BondsWork, { place }: Reached, node: NodeId): void {
   const { state } = x
   x.assert(2, 'onwards', comesLater(get(state.reached, node), place))
   state.reached = x.wrote(3, put(state.reached, node, place))
 }
 
-/** spec/models/satellite.mu:125 */
+/** spec/models/satellite.mu:140 */
 function onCrash(x: BondsWork, node: NodeId): void {
   const { state } = x
   state.reached = x.wrote(4, dropKeys(state.reached, setOf<NodeId>([node])))
@@ -627,11 +661,11 @@ const settingsOfBonds: Settings<BondsConfig> = {
 }
 
 const sitesOfBonds: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 118, column: 19, text: 'comesLater(get(bonds, node), bond)' },
-  /* 1 */ { kind: 'assign', file, line: 119, column: 5, text: 'bonds[node] := bond', field: 'bonds' },
-  /* 2 */ { kind: 'assert', file, line: 122, column: 21, text: 'comesLater(get(reached, node), place)' },
-  /* 3 */ { kind: 'assign', file, line: 123, column: 5, text: 'reached[node] := place', field: 'reached' },
-  /* 4 */ { kind: 'assign', file, line: 125, column: 22, text: 'reached := reached - { node }', field: 'reached' },
+  /* 0 */ { kind: 'assert', file, line: 133, column: 19, text: 'comesLater(get(bonds, node), bond)' },
+  /* 1 */ { kind: 'assign', file, line: 134, column: 5, text: 'bonds[node] := bond', field: 'bonds' },
+  /* 2 */ { kind: 'assert', file, line: 137, column: 21, text: 'comesLater(get(reached, node), place)' },
+  /* 3 */ { kind: 'assign', file, line: 138, column: 5, text: 'reached[node] := place', field: 'reached' },
+  /* 4 */ { kind: 'assign', file, line: 140, column: 22, text: 'reached := reached - { node }', field: 'reached' },
 ]
 
 const rulesOfBonds: Rules<BondsConfig, BondsState> = {
@@ -646,13 +680,13 @@ const rulesOfBonds: Rules<BondsConfig, BondsState> = {
 
 /**
  * A satellite has one bond after the other, also over restarts, and goes on in the order.
- * (spec/models/satellite.mu:112)
+ * (spec/models/satellite.mu:127)
  */
 export const Bonds: Machine<BondsConfig, BondsState> = {
   kind: 'monitor',
   name: 'Bonds',
   module: 'models/satellite',
-  hash: '280534d88ef5da77384bcd3096bdf60c9584b205377f021fcaeee86bd47d9521',
+  hash: 'f6eb988bf6bab6484390510f19930a57cf0c8baaca06e8238bd15a847f7afa43',
   config: settingsOfBonds.fields,
   phases: [],
   state: rulesOfBonds.state,
@@ -704,7 +738,7 @@ function reactOfForwarded(name: string): Reaction<ForwardedWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/satellite.mu:133 */
+/** spec/models/satellite.mu:148 */
 function onQuorumForwarded(x: ForwardedWork, { verdict }: QuorumForwarded, node: NodeId): void {
   const { state } = x
   state.quorate = x.wrote(
@@ -715,7 +749,7 @@ function onQuorumForwarded(x: ForwardedWork, { verdict }: QuorumForwarded, node:
   )
 }
 
-/** spec/models/satellite.mu:138 */
+/** spec/models/satellite.mu:153 */
 function onCrashOfForwarded(x: ForwardedWork, node: NodeId): void {
   const { state } = x
   state.quorate = x.wrote(1, dropKeys(state.quorate, setOf<NodeId>([node])))
@@ -728,8 +762,8 @@ const settingsOfForwarded: Settings<ForwardedConfig> = {
 }
 
 const sitesOfForwarded: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 136, column: 5, text: 'quorate := if verdict.quorate then quorate + { node: verdict } else quorate - { node }', field: 'quorate' },
-  /* 1 */ { kind: 'assign', file, line: 138, column: 22, text: 'quorate := quorate - { node }', field: 'quorate' },
+  /* 0 */ { kind: 'assign', file, line: 151, column: 5, text: 'quorate := if verdict.quorate then quorate + { node: verdict } else quorate - { node }', field: 'quorate' },
+  /* 1 */ { kind: 'assign', file, line: 153, column: 22, text: 'quorate := quorate - { node }', field: 'quorate' },
 ]
 
 const rulesOfForwarded: Rules<ForwardedConfig, ForwardedState> = {
@@ -741,12 +775,12 @@ const rulesOfForwarded: Rules<ForwardedConfig, ForwardedState> = {
   draft: (before, write) => produce<ForwardedState, Open<ForwardedState>>(before, write),
 }
 
-/** What each satellite that is quorate shows its clients. (spec/models/satellite.mu:129) */
+/** What each satellite that is quorate shows its clients. (spec/models/satellite.mu:144) */
 export const Forwarded: Machine<ForwardedConfig, ForwardedState> = {
   kind: 'monitor',
   name: 'Forwarded',
   module: 'models/satellite',
-  hash: 'e8d6fd09e9c93f742e03167507f53e6a26d036bc7400fa16fc9ecba980e09a58',
+  hash: '72dcbc63e64710e3e495c92ede9ad6bbcf510b1fcf346ecce01a0f67943156ea',
   config: settingsOfForwarded.fields,
   phases: [],
   state: rulesOfForwarded.state,
@@ -816,43 +850,46 @@ function reactOfBeyond(name: string): Reaction<BeyondWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/satellite.mu:156 */
+/** spec/models/satellite.mu:171 */
 function onAttachedOfBeyond(x: BeyondWork, node: NodeId): void {
   const { state } = x
   state.satellites = x.wrote(0, union(state.satellites, setOf<NodeId>([node])))
 }
 
-/** spec/models/satellite.mu:157 */
+/** spec/models/satellite.mu:172 */
 function onMissed(x: BeyondWork, node: NodeId): void {
   const { state } = x
   state.missing = x.wrote(1, union(state.missing, setOf<NodeId>([node])))
   state.unsure = x.wrote(2, union(state.unsure, setOf<NodeId>([node])))
 }
 
-/** spec/models/satellite.mu:161 */
+/** spec/models/satellite.mu:176 */
 function onCrashOfBeyond(x: BeyondWork, node: NodeId): void {
   const { state } = x
   state.unsure = x.wrote(3, union(state.unsure, setOf<NodeId>([node])))
+  if (x.asked(4, !has(state.satellites, node))) {
+    state.heard = x.wrote(5, dropKeys(state.heard, setOf<NodeId>([node])))
+  }
 }
 
-/** spec/models/satellite.mu:162 */
+/** spec/models/satellite.mu:181 */
 function onDeliver(x: BeyondWork, { payload, from: from2 }: Deliver, node: NodeId): void {
   const { state } = x
   if (payload.kind === 'Note') {
     const { id } = payload
     const now = Remark$({ from: from2, id })
     const mine = get(state.heard, node) ?? List.of<Remark>()
-    x.assert(4, 'once', !has(toSet(mine), now))
-    x.assert(5, 'inOrder', toSet(mine).items.every(x2 => !(x2.from === from2) || x2.id < id))
+    x.assert(6, 'once', !has(toSet(mine), now))
+    x.assert(7, 'inOrder', toSet(mine).items.every(x2 => !(x2.from === from2) || x2.id < id))
     x.assert(
-      6,
+      8,
       'unbroken',
       !has(state.satellites, node) ||
         has(state.unsure, node) ||
         state.heard.values.every(theirs => follows(theirs, last(mine), now)),
     )
-    state.heard = x.wrote(7, put(state.heard, node, append(mine, now)))
-    state.unsure = x.wrote(8, without(state.unsure, setOf<NodeId>([node])))
+    state.heard = x.wrote(9, put(state.heard, node, append(mine, now)))
+    state.unsure = x.wrote(10, without(state.unsure, setOf<NodeId>([node])))
   } else {
     x.ignore('of process groups')
   }
@@ -865,15 +902,17 @@ const settingsOfBeyond: Settings<BeyondConfig> = {
 }
 
 const sitesOfBeyond: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 156, column: 25, text: 'satellites := satellites + { node }', field: 'satellites' },
-  /* 1 */ { kind: 'assign', file, line: 158, column: 5, text: 'missing := missing + { node }', field: 'missing' },
-  /* 2 */ { kind: 'assign', file, line: 159, column: 5, text: 'unsure := unsure + { node }', field: 'unsure' },
-  /* 3 */ { kind: 'assign', file, line: 161, column: 22, text: 'unsure := unsure + { node }', field: 'unsure' },
-  /* 4 */ { kind: 'assert', file, line: 167, column: 22, text: 'now not in toSet(mine)' },
-  /* 5 */ { kind: 'assert', file, line: 169, column: 25, text: 'forall x in toSet(mine): x.from == from implies x.id < id' },
-  /* 6 */ { kind: 'assert', file, line: 172, column: 11, text: 'node not in satellites or node in unsure or forall _, theirs in heard: follows(theirs, last(mine), now)' },
-  /* 7 */ { kind: 'assign', file, line: 173, column: 9, text: 'heard[node] := append(mine, now)', field: 'heard' },
-  /* 8 */ { kind: 'assign', file, line: 174, column: 9, text: 'unsure := unsure - { node }', field: 'unsure' },
+  /* 0 */ { kind: 'assign', file, line: 171, column: 25, text: 'satellites := satellites + { node }', field: 'satellites' },
+  /* 1 */ { kind: 'assign', file, line: 173, column: 5, text: 'missing := missing + { node }', field: 'missing' },
+  /* 2 */ { kind: 'assign', file, line: 174, column: 5, text: 'unsure := unsure + { node }', field: 'unsure' },
+  /* 3 */ { kind: 'assign', file, line: 177, column: 5, text: 'unsure := unsure + { node }', field: 'unsure' },
+  /* 4 */ { kind: 'if', file, line: 179, column: 8, text: 'node not in satellites' },
+  /* 5 */ { kind: 'assign', file, line: 179, column: 33, text: 'heard := heard - { node }', field: 'heard' },
+  /* 6 */ { kind: 'assert', file, line: 186, column: 22, text: 'now not in toSet(mine)' },
+  /* 7 */ { kind: 'assert', file, line: 188, column: 25, text: 'forall x in toSet(mine): x.from == from implies x.id < id' },
+  /* 8 */ { kind: 'assert', file, line: 191, column: 11, text: 'node not in satellites or node in unsure or forall _, theirs in heard: follows(theirs, last(mine), now)' },
+  /* 9 */ { kind: 'assign', file, line: 192, column: 9, text: 'heard[node] := append(mine, now)', field: 'heard' },
+  /* 10 */ { kind: 'assign', file, line: 193, column: 9, text: 'unsure := unsure - { node }', field: 'unsure' },
 ]
 
 const rulesOfBeyond: Rules<BeyondConfig, BeyondState> = {
@@ -892,12 +931,12 @@ const rulesOfBeyond: Rules<BeyondConfig, BeyondState> = {
   draft: (before, write) => produce<BeyondState, Open<BeyondState>>(before, write),
 }
 
-/** What satellites hear of each other. (spec/models/satellite.mu:147) */
+/** What satellites hear of each other. (spec/models/satellite.mu:162) */
 export const Beyond: Machine<BeyondConfig, BeyondState> = {
   kind: 'monitor',
   name: 'Beyond',
   module: 'models/satellite',
-  hash: '204d2b044b6cd1400d361c93149a12754d16b5831e1ba318cdd100166f35b426',
+  hash: 'c5ff52e1c2c7c22ec0e633b76351561e65c87a6620b6f8cc2c4bdfbfd2f7d1df',
   config: settingsOfBeyond.fields,
   phases: [],
   state: rulesOfBeyond.state,
@@ -945,7 +984,7 @@ function reactOfWhole(name: string): Reaction<WholeWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/satellite.mu:191 */
+/** spec/models/satellite.mu:210 */
 function onMissedOfWhole(x: WholeWork, node: NodeId): void {
   x.assert(0, 'whole', false)
 }
@@ -957,7 +996,7 @@ const settingsOfWhole: Settings<WholeConfig> = {
 }
 
 const sitesOfWhole: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 191, column: 37, text: 'false' },
+  /* 0 */ { kind: 'assert', file, line: 210, column: 37, text: 'false' },
 ]
 
 const rulesOfWhole: Rules<WholeConfig, WholeState> = {
@@ -967,12 +1006,12 @@ const rulesOfWhole: Rules<WholeConfig, WholeState> = {
   draft: (before, write) => produce<WholeState, Open<WholeState>>(before, write),
 }
 
-/** As long as parents remember enough, nothing is missing, whoever dies. (spec/models/satellite.mu:190) */
+/** As long as parents remember enough, nothing is missing, whoever dies. (spec/models/satellite.mu:209) */
 export const Whole: Machine<WholeConfig, WholeState> = {
   kind: 'monitor',
   name: 'Whole',
   module: 'models/satellite',
-  hash: '3779057408703dcb564b06745fa57f640ab49659249d15e1e5978453b7f4bd13',
+  hash: '1edd9c4384f00d4935c741ff1a12a97400ad7ecc82c1124349c00269e5a8cdd2',
   config: settingsOfWhole.fields,
   phases: [],
   state: rulesOfWhole.state,

@@ -35,6 +35,7 @@ export type News =
     readonly payload: Payload
     readonly from: NodeId
     readonly number: number
+    readonly born: Place | null
     readonly audience: SortedSet<NodeId>
   }
   | Rec & {
@@ -74,6 +75,7 @@ export const NewsShape: EnumShape = {
         { name: 'payload', shape: PayloadShape },
         { name: 'from', shape: { kind: 'node' } },
         { name: 'number', shape: { kind: 'int' } },
+        { name: 'born', shape: { kind: 'option', of: PlaceShape } },
         { name: 'audience', shape: { kind: 'set', of: { kind: 'node' } } },
       ],
     },

@@ -18,6 +18,7 @@ import {
   keepKeys,
   keysOf,
   mapValues,
+  meets,
   merge,
   only,
   pairs,
@@ -68,6 +69,8 @@ import {
   OwesShape,
   type Place,
   PlaceShape,
+  type Relayed,
+  RelayedShape,
   type Release,
   ReleaseShape,
   type Roster,
@@ -83,6 +86,8 @@ import {
   type SatellitesSteered,
   SatellitesSteeredShape,
   type Saying,
+  type Stamp,
+  StampShape,
   type SteerSatellites,
   SteerSatellitesShape,
   type Steering,
@@ -96,7 +101,9 @@ import {
   WelcomeShape,
   changed,
   earlier,
+  furthest,
   isChange,
+  isRepeated,
 } from '../satellite.ts'
 import {
   type Directory,
@@ -124,6 +131,7 @@ import {
   type Known,
   KnownShape,
   type Report,
+  type Reported,
   type Stance,
   StanceShape,
   type Tell,
@@ -207,7 +215,7 @@ const Nobodys$ = maker<Whose>('kind')
 const Retry$ = maker<Word>('kind', 'satellites', 'thorough')
 const Steers$ = maker<Word>('kind', 'request', 'steering')
 const SatellitesSteered$ = maker<SatellitesSteered>('kind', 'request', 'moving', 'refusal')
-const Said$ = maker<News>('kind', 'payload', 'from', 'number', 'audience')
+const Said$ = maker<News>('kind', 'payload', 'from', 'number', 'born', 'audience')
 const JoinList$ = maker<Payload>('kind', 'processes')
 const Deliver$ = maker<Deliver>('kind', 'payload', 'from')
 const Arrival$ = maker<Arrival>('life', 'own', 'resumes', 'debt')
@@ -232,13 +240,15 @@ const SatelliteLost$ = maker<SatelliteLost>('kind', 'satellite')
 const Claim$ = maker<Word>('kind', 'satellites')
 const Session$ = maker<Session>('bond', 'life', 'last', 'debt')
 const Hello$ = maker<Hello>('kind', 'bond')
-const Debt$ = maker<Debt>('settled', 'sent', 'changes')
+const Known$ = maker<Known>('whose', 'tried', 'life', 'told', 'own', 'gone', 'born')
 const Adopted$ = maker<Adopted>('kind', 'satellite', 'parent')
 const Lists$ = maker<Word>('kind', 'prefers')
 const Unlists$ = maker<Word>('kind', 'satellites')
 const Introduced$ = maker<News>('kind', 'satellite', 'ring', 'members', 'processes')
+const Stamp$ = maker<Stamp>('born', 'number')
 const Mark$ = maker<Mark>('kind', 'place')
 const Entry$ = maker<Entry>('place', 'news')
+const Relayed$ = maker<Relayed>('kind', 'place', 'payload', 'from', 'stamp')
 const Down$ = maker<Down>('kind', 'place', 'payload', 'from', 'number')
 const Roster$ = maker<Roster>('kind', 'place', 'ring', 'members', 'processes', 'told', 'gap')
 const Unlinked$ = maker<Unlinked>('kind', 'satellite')
@@ -298,6 +308,8 @@ export interface ParentState {
   readonly sessions: SortedMap<NodeId, Session>
   /** Those of them that have all news up to now. */
   readonly open: SortedSet<NodeId>
+  /** Those that know `Relayed`. */
+  readonly stamping: SortedSet<NodeId>
   /** They move away. Their connections stay until the next parent has them, so that they are never without one. */
   readonly parting: SortedSet<NodeId>
   readonly news: List<Entry>
@@ -309,6 +321,8 @@ export interface ParentState {
   readonly directory: Directory
   /** The processes that members list in a synchronisation. */
   readonly listed: SortedMap<NodeId, SortedSet<GroupPid>>
+  /** The last of each satellite that was delivered on this node. */
+  readonly delivered: SortedMap<NodeId, Stamp>
   readonly requests: SortedSet<number>
   /** The first report says whose are waited for, so that all wait for the same. */
   readonly awaited: SortedSet<NodeId>
@@ -365,6 +379,7 @@ function fresh({ config, self }: ParentGiven): ParentState {
     unlisted: emptySet<NodeId>(),
     sessions: emptyMap<NodeId, Session>(),
     open: emptySet<NodeId>(),
+    stamping: emptySet<NodeId>(),
     parting: emptySet<NodeId>(),
     news: List.of<Entry>(),
     weight: 0,
@@ -376,6 +391,7 @@ function fresh({ config, self }: ParentGiven): ParentState {
       byGroup: emptyMap<string, SortedSet<NodeId>>(),
     }),
     listed: emptyMap<NodeId, SortedSet<GroupPid>>(),
+    delivered: emptyMap<NodeId, Stamp>(),
     requests: emptySet<number>(),
     awaited: emptySet<NodeId>(),
     source: null,
@@ -414,6 +430,7 @@ function copy(state: ParentState): Open<ParentState> {
     unlisted: state.unlisted,
     sessions: state.sessions,
     open: state.open,
+    stamping: state.stamping,
     parting: state.parting,
     news: state.news,
     weight: state.weight,
@@ -422,6 +439,7 @@ function copy(state: ParentState): Open<ParentState> {
     dropped: state.dropped,
     directory: state.directory,
     listed: state.listed,
+    delivered: state.delivered,
     requests: state.requests,
     awaited: state.awaited,
     source: state.source,
@@ -535,78 +553,78 @@ function react(name: string, phase: ParentPhase): Reaction<ParentWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/parent.mu:123 */
+/** spec/satellite/parent.mu:127 */
 function onTransitional(x: ParentWork, { members: along }: Transitional): void {
   const { state } = x
-  state.part = x.wrote(135, first(along))
+  state.part = x.wrote(140, first(along))
 }
 
-/** spec/satellite/parent.mu:124 */
+/** spec/satellite/parent.mu:128 */
 function onRegular(x: ParentWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
-  state.ring = x.wrote(136, installed)
-  state.members = x.wrote(137, all)
-  state.index = x.wrote(138, 0)
-  state.part = x.wrote(139, null)
-  state.listed = x.wrote(140, emptyMap<NodeId, SortedSet<GroupPid>>())
-  state.older = x.wrote(141, emptySet<NodeId>())
+  state.ring = x.wrote(141, installed)
+  state.members = x.wrote(142, all)
+  state.index = x.wrote(143, 0)
+  state.part = x.wrote(144, null)
+  state.listed = x.wrote(145, emptyMap<NodeId, SortedSet<GroupPid>>())
+  state.older = x.wrote(146, emptySet<NodeId>())
   regroup(x)
 }
 
-/** Behind the synchronisation of services, so that all know of their quorum. (spec/satellite/parent.mu:150) */
+/** Behind the synchronisation of services, so that all know of their quorum. (spec/satellite/parent.mu:154) */
 function onSyncDone(x: ParentWork, { ring: done2 }: SyncDone): void {
   const { state } = x
-  if (!x.asked(142, same(done2, state.ring))) return x.refuse(142) // of an earlier ring
+  if (!x.asked(147, same(done2, state.ring))) return x.refuse(147) // of an earlier ring
   report(x)
 }
 
-/** spec/satellite/parent.mu:168 */
+/** spec/satellite/parent.mu:172 */
 function onQuorumChanged(x: ParentWork, { quorate: now }: QuorumChanged): void {
   const { state } = x
-  if (!x.asked(143, now !== state.quorate)) return x.refuse(143) // it is as it was
-  state.quorate = x.wrote(144, now)
-  if (x.asked(145, state.offered !== null)) {
+  if (!x.asked(148, now !== state.quorate)) return x.refuse(148) // it is as it was
+  state.quorate = x.wrote(149, now)
+  if (x.asked(150, state.offered !== null)) {
     x.emit(Tell$({ kind: 'Tell', word: HasQuorum$({ kind: 'HasQuorum', quorate: now }) }))
   }
 }
 
-/** spec/satellite/parent.mu:174 */
+/** spec/satellite/parent.mu:178 */
 function onToldInWaiting(x: ParentWork, { word, from: from2 }: Told): void {
   const { state } = x
-  state.index = x.wrote(146, int(state.index + 1, '175:14'))
+  state.index = x.wrote(151, int(state.index + 1, '179:14'))
   if (word.kind === 'Brings') {
     const { ring: theirs, round: since, stance } = word
     // of an earlier round, or not waited for
-    if (!x.asked(147, same(theirs, state.ring) && since === state.round && state.source === null)) return x.refuse(147)
-    if (x.asked(148, size(state.reports) === 0)) {
+    if (!x.asked(152, same(theirs, state.ring) && since === state.round && state.source === null)) return x.refuse(152)
+    if (x.asked(153, size(state.reports) === 0)) {
       state.awaited = x.wrote(
-        149,
+        154,
         size(stance.parents) === 0 ? state.members : intersect(state.members, stance.parents),
       )
     }
-    state.reports = x.wrote(150, put(state.reports, from2, stance))
+    state.reports = x.wrote(155, put(state.reports, from2, stance))
     compareOfParent(x)
   } else if (word.kind === 'Knows') {
     const { ring: theirs2, round: since2, part: some, complete } = word
     // of an earlier round
     if (!x.asked(
-      151,
+      156,
       same(theirs2, state.ring) && since2 === state.round && state.source === from2,
-    )) return x.refuse(151)
+    )) return x.refuse(156)
     state.incoming = x.wrote(
-      152,
+      157,
       alter(some, {
         known: merge(state.incoming.known, some.known),
         prefers: merge(state.incoming.prefers, some.prefers),
       }),
     )
-    if (x.asked(153, complete)) {
-      settle(x, valueAt(state.reports, from2, '188:30'), state.incoming)
+    if (x.asked(158, complete)) {
+      settle(x, valueAt(state.reports, from2, '192:30'), state.incoming)
     }
   } else if (word.kind === 'Standing') {
     const { ring: theirs3, report: report2 } = word
     hearOlder(x, theirs3, report2, from2)
-    if (x.asked(154, state.source === null)) {
+    if (x.asked(159, state.source === null)) {
       compareOfParent(x)
     }
   } else if (word.kind === 'HasQuorum') {
@@ -617,27 +635,27 @@ function onToldInWaiting(x: ParentWork, { word, from: from2 }: Told): void {
   }
 }
 
-/** spec/satellite/parent.mu:307 */
+/** spec/satellite/parent.mu:311 */
 function onGrace(x: ParentWork): void {
   const { state } = x
   for (const s of keysOf(state.known).items) {
     show(x, s, emptySet<GroupPid>())
   }
   state.known = x.wrote(
-    155,
+    160,
     mapValues(state.known, k => alter(k, { tried: emptySet<NodeId>(), own: emptySet<GroupPid>(), gone: true })),
   )
   forget(x)
 }
 
-/** spec/satellite/parent.mu:314 */
+/** spec/satellite/parent.mu:318 */
 function onToldInIdle(x: ParentWork, { word, from: from2 }: Told): void {
   const { state } = x
-  state.index = x.wrote(156, int(state.index + 1, '315:14'))
+  state.index = x.wrote(161, int(state.index + 1, '319:14'))
   if (word.kind === 'HasQuorum') {
     const { quorate: now } = word
     hearQuorum(x, from2, now)
-    if (x.asked(157, quorum(x))) {
+    if (x.asked(162, quorum(x))) {
       startOver(x)
     }
   } else if (word.kind === 'Regroup') {
@@ -650,11 +668,11 @@ function onToldInIdle(x: ParentWork, { word, from: from2 }: Told): void {
   }
 }
 
-/** spec/satellite/parent.mu:345 */
+/** spec/satellite/parent.mu:349 */
 function onToldInActing(x: ParentWork, { word, from: from2 }: Told): void {
   const { state } = x
-  state.index = x.wrote(158, int(state.index + 1, '346:14'))
-  state.at = x.wrote(159, here(x))
+  state.index = x.wrote(163, int(state.index + 1, '350:14'))
+  state.at = x.wrote(164, here(x))
   matched: {
     if (word.kind === 'Says') {
       const { satellite: s, life, saying } = word
@@ -670,24 +688,24 @@ function onToldInActing(x: ParentWork, { word, from: from2 }: Told): void {
     }
     if (word.kind === 'Binds') {
       const { satellite: s3, bond, arrival } = word
-      if (x.asked(160, same(whose(x, s3), Claimed$({ kind: 'Claimed', parent: from2, bond })))) {
+      if (x.asked(165, same(whose(x, s3), Claimed$({ kind: 'Claimed', parent: from2, bond })))) {
         bound(x, s3, from2, bond, arrival)
         break matched
       }
     }
     if (word.kind === 'Unbind') {
       const { satellite: s4, bond: bond2 } = word
-      if (x.asked(161, hasOfParent(x, from2, s4, bond2))) {
-        if (x.asked(162, whose(x, s4).kind === 'Held')) {
+      if (x.asked(166, hasOfParent(x, from2, s4, bond2))) {
+        if (x.asked(167, whose(x, s4).kind === 'Held')) {
           x.emit(Orphaned$({ kind: 'Orphaned', satellite: s4 }))
         }
         state.known = x.wrote(
-          163,
+          168,
           put(
             state.known,
             s4,
-            alter(valueAt(state.known, s4, '354:9'), {
-              tried: union(valueAt(state.known, s4, '354:27').tried, setOf<NodeId>([from2])),
+            alter(valueAt(state.known, s4, '358:9'), {
+              tried: union(valueAt(state.known, s4, '358:27').tried, setOf<NodeId>([from2])),
             }),
           ),
         )
@@ -698,11 +716,11 @@ function onToldInActing(x: ParentWork, { word, from: from2 }: Told): void {
     }
     if (word.kind === 'Parts') {
       const { satellite: s5, bond: bond3 } = word
-      if (x.asked(164, hasOfParent(x, from2, s5, bond3))) {
+      if (x.asked(169, hasOfParent(x, from2, s5, bond3))) {
         free(x, s5)
         state.known = x.wrote(
-          165,
-          put(state.known, s5, alter(valueAt(state.known, s5, '360:21'), { tried: state.members, gone: true })),
+          170,
+          put(state.known, s5, alter(valueAt(state.known, s5, '364:21'), { tried: state.members, gone: true })),
         )
         x.emit(SatelliteLeft$({ kind: 'SatelliteLeft', satellite: s5 }))
         retryLater(x)
@@ -738,7 +756,7 @@ function onToldInActing(x: ParentWork, { word, from: from2 }: Told): void {
     if (word.kind === 'HasQuorum') {
       const { quorate: now } = word
       hearQuorum(x, from2, now)
-      if (x.asked(166, !quorum(x))) {
+      if (x.asked(171, !quorum(x))) {
         end(x)
       }
       break matched
@@ -757,21 +775,21 @@ function onToldInActing(x: ParentWork, { word, from: from2 }: Told): void {
       break matched
     }
   }
-  if (x.asked(167, state.intact && !same(word, Regroup$({ kind: 'Regroup' })))) {
+  if (x.asked(172, state.intact && !same(word, Regroup$({ kind: 'Regroup' })))) {
     claim(x)
   }
 }
 
-/** spec/satellite/parent.mu:429 */
+/** spec/satellite/parent.mu:433 */
 function onStalled(x: ParentWork): void {
   const { state } = x
-  state.pending = x.wrote(168, emptySet<NodeId>())
+  state.pending = x.wrote(173, emptySet<NodeId>())
   claim(x)
 }
 
 /**
  * The next few in turn, and more for each that answered. Of many, mostly one parent tries each.
- * (spec/satellite/parent.mu:511)
+ * (spec/satellite/parent.mu:532)
  */
 function onAgain(x: ParentWork): void {
   const { config, state } = x
@@ -784,51 +802,51 @@ function onAgain(x: ParentWork): void {
   const most = Math.min(
     2000,
     int(
-      int(4 * state.found, '514:27') + int(config.retries * (thorough ? 1 : size(state.capacity)), '514:39'),
-      '514:27',
+      int(4 * state.found, '535:27') + int(config.retries * (thorough ? 1 : size(state.capacity)), '535:39'),
+      '535:27',
     ),
   )
-  state.found = x.wrote(169, 0)
-  if (!x.asked(170, size(absent) > 0)) return x.refuse(170) // all have a parent
+  state.found = x.wrote(174, 0)
+  if (!x.asked(175, size(absent) > 0)) return x.refuse(175) // all have a parent
   const ahead = new List<NodeId>(
     absent.items.filter(s2 => size(absent) <= most || state.cursor === null || s2 > (state.cursor ?? s2)),
   )
-  state.cursor = x.wrote(171, size(ahead) > most ? itemAt(ahead, int(most - 1, '518:53'), '518:47') : null)
-  if (x.asked(172, size(absent) > config.retries && state.cursor === null)) {
-    state.sweep = x.wrote(173, mod(int(state.sweep + 1, '519:69'), 4, '519:68'))
+  state.cursor = x.wrote(176, size(ahead) > most ? itemAt(ahead, int(most - 1, '539:53'), '539:47') : null)
+  if (x.asked(177, size(absent) > config.retries && state.cursor === null)) {
+    state.sweep = x.wrote(178, mod(int(state.sweep + 1, '540:69'), 4, '540:68'))
   }
   x.emit(Tell$({ kind: 'Tell', word: Retry$({ kind: 'Retry', satellites: toSet(take(ahead, most)), thorough }) }))
   x.arm(again, 5000)
 }
 
-/** spec/satellite/parent.mu:534 */
+/** spec/satellite/parent.mu:555 */
 function onSatellitesReloadedInActing(x: ParentWork): void {
   reread(x)
   announce(x)
 }
 
-/** spec/satellite/parent.mu:538 */
+/** spec/satellite/parent.mu:559 */
 function onSatellitesReloadedInWaiting(x: ParentWork): void {
   reread(x)
 }
 
-/** spec/satellite/parent.mu:539 */
+/** spec/satellite/parent.mu:560 */
 function onSatellitesReloadedInIdle(x: ParentWork): void {
   const { config, state } = x
   reread(x)
-  if (x.asked(174, !same(state.offered, config.parents))) {
+  if (x.asked(179, !same(state.offered, config.parents))) {
     x.emit(Tell$({ kind: 'Tell', word: Regroup$({ kind: 'Regroup' }) }))
   }
 }
 
-/** spec/satellite/parent.mu:574 */
+/** spec/satellite/parent.mu:596 */
 function onSteerSatellitesInActing(x: ParentWork, { request, steering }: SteerSatellites): void {
   const { state } = x
-  state.requests = x.wrote(175, union(state.requests, setOf<number>([request])))
+  state.requests = x.wrote(180, union(state.requests, setOf<number>([request])))
   x.emit(Tell$({ kind: 'Tell', word: Steers$({ kind: 'Steers', request, steering }) }))
 }
 
-/** spec/satellite/parent.mu:578 */
+/** spec/satellite/parent.mu:600 */
 function onSteerSatellitesInWaiting(x: ParentWork, { request }: SteerSatellites): void {
   x.emit(SatellitesSteered$({
     kind: 'SatellitesSteered',
@@ -838,7 +856,7 @@ function onSteerSatellitesInWaiting(x: ParentWork, { request }: SteerSatellites)
   }))
 }
 
-/** spec/satellite/parent.mu:583 */
+/** spec/satellite/parent.mu:605 */
 function onSteerSatellitesInIdle(x: ParentWork, { request }: SteerSatellites): void {
   x.emit(SatellitesSteered$({
     kind: 'SatellitesSteered',
@@ -848,77 +866,82 @@ function onSteerSatellitesInIdle(x: ParentWork, { request }: SteerSatellites): v
   }))
 }
 
-/** spec/satellite/parent.mu:666 */
+/** spec/satellite/parent.mu:697 */
 function onDeliverInWaiting(x: ParentWork, { payload, from: from2 }: Deliver): void {
   const { state } = x
-  if (!x.asked(176, has(state.members, from2))) return x.refuse(176) // a satellite's: it was told in its place
+  if (!x.asked(181, has(state.members, from2))) return x.refuse(181) // a satellite's: it was told in its place
   hearNode(x, payload, from2)
-  if (!x.asked(177, carried(payload))) return x.refuse(177) // satellites do not hear of it
-  state.index = x.wrote(178, int(state.index + 1, '671:14'))
-  if (!x.asked(179, isHeard(x, payload, from2))) return x.refuse(179) // no satellite is to hear it
-  record(x, Said$({ kind: 'Said', payload, from: from2, number: 0, audience: audience(x, payload, from2) }))
+  if (!x.asked(182, carried(payload))) return x.refuse(182) // satellites do not hear of it
+  state.index = x.wrote(183, int(state.index + 1, '702:14'))
+  if (!x.asked(184, isHeard(x, payload, from2))) return x.refuse(184) // no satellite is to hear it
+  record(x, Said$({ kind: 'Said', payload, from: from2, number: 0, born: null, audience: audience(x, payload, from2) }))
 }
 
-/** spec/satellite/parent.mu:675 */
+/** spec/satellite/parent.mu:706 */
 function onDeliverInActing(x: ParentWork, { payload, from: from2 }: Deliver): void {
   const { state } = x
-  if (!x.asked(180, has(state.members, from2))) return x.refuse(180) // a satellite's: it was told in its place
+  if (!x.asked(185, has(state.members, from2))) return x.refuse(185) // a satellite's: it was told in its place
   hearNode(x, payload, from2)
-  if (!x.asked(181, isHeard(x, payload, from2))) return x.refuse(181) // no satellite is to hear it
-  keep(x, Said$({ kind: 'Said', payload, from: from2, number: 0, audience: audience(x, payload, from2) }), state.open)
+  if (!x.asked(186, isHeard(x, payload, from2))) return x.refuse(186) // no satellite is to hear it
+  keep(
+    x,
+    Said$({ kind: 'Said', payload, from: from2, number: 0, born: null, audience: audience(x, payload, from2) }),
+    state.open,
+  )
 }
 
-/** spec/satellite/parent.mu:681 */
+/** spec/satellite/parent.mu:712 */
 function onDeliverInIdle(x: ParentWork, { payload, from: from2 }: Deliver): void {
   const { state } = x
-  if (!x.asked(182, has(state.members, from2))) return x.refuse(182) // a satellite's: it was told in its place
+  if (!x.asked(187, has(state.members, from2))) return x.refuse(187) // a satellite's: it was told in its place
   hearNode(x, payload, from2)
-  if (!x.asked(183, carried(payload))) return x.refuse(183) // satellites do not hear of it
-  state.index = x.wrote(184, int(state.index + 1, '685:14'))
-  if (x.asked(185, isHeard(x, payload, from2))) {
+  if (!x.asked(188, carried(payload))) return x.refuse(188) // satellites do not hear of it
+  state.index = x.wrote(189, int(state.index + 1, '716:14'))
+  if (x.asked(190, isHeard(x, payload, from2))) {
     forget(x)
   }
 }
 
 /**
  * In their synchronisation process groups forget whom no node lists: satellites are listed here.
- * (spec/satellite/parent.mu:700)
+ * (spec/satellite/parent.mu:731)
  */
 function onTurn(x: ParentWork, { service }: Turn): void {
   const { state } = x
-  if (!x.asked(186, service === 2)) return x.refuse(186) // another service has its turn
+  if (!x.asked(191, service === 2)) return x.refuse(191) // another service has its turn
   for (const [s, k] of pairs(state.known)) {
-    if (x.asked(187, size(k.own) !== 0)) {
+    if (x.asked(192, size(k.own) !== 0)) {
       x.emit(Deliver$({ kind: 'Deliver', payload: JoinList$({ kind: 'JoinList', processes: k.own }), from: s }))
     }
   }
 }
 
-/** spec/satellite/parent.mu:706 */
+/** spec/satellite/parent.mu:737 */
 function onActivate(x: ParentWork, { service }: Activate): void {
   const { state } = x
-  if (!x.asked(188, service === 2)) return x.refuse(188) // another service had its turn
+  if (!x.asked(193, service === 2)) return x.refuse(193) // another service had its turn
   for (const n of union(without(keysOf(state.directory.byNode), keysOf(state.known)), keysOf(state.listed)).items) {
-    state.directory = x.wrote(189, withOwn(state.directory, n, get(state.listed, n) ?? emptySet<GroupPid>()))
+    state.directory = x.wrote(194, withOwn(state.directory, n, get(state.listed, n) ?? emptySet<GroupPid>()))
   }
 }
 
-/** spec/satellite/parent.mu:771 */
+/** spec/satellite/parent.mu:809 */
 function onOwes(x: ParentWork, { debt }: Owes, peer: NodeId): void {
   const { state } = x
   // it is not being bound
-  if (!x.asked(190, get(state.sessions, peer) !== null && !has(state.open, peer))) return x.refuse(190)
-  state.sessions = x.wrote(191, put(state.sessions, peer, alter(valueAt(state.sessions, peer, '773:5'), { debt })))
+  if (!x.asked(195, get(state.sessions, peer) !== null && !has(state.open, peer))) return x.refuse(195)
+  state.sessions = x.wrote(196, put(state.sessions, peer, alter(valueAt(state.sessions, peer, '811:5'), { debt })))
+  state.stamping = x.wrote(197, union(state.stamping, setOf<NodeId>([peer])))
 }
 
-/** spec/satellite/parent.mu:775 */
+/** spec/satellite/parent.mu:814 */
 function onWelcome(x: ParentWork, { bond, life, last: last2, own }: Welcome, peer: NodeId): void {
   const { state } = x
   const session = get(state.sessions, peer)
   matched: {
     if (session !== null) {
-      if (x.asked(192, same(session.bond, bond))) {
-        state.sessions = x.wrote(193, put(state.sessions, peer, alter(session, { life, last: last2, debt: null })))
+      if (x.asked(198, same(session.bond, bond))) {
+        state.sessions = x.wrote(199, put(state.sessions, peer, alter(session, { life, last: last2, debt: null })))
         const arrival = Arrival$({ life, own, resumes: last2 !== null, debt: session.debt })
         x.emit(Tell$({ kind: 'Tell', word: Binds$({ kind: 'Binds', satellite: peer, bond, arrival }) }))
         break matched
@@ -931,10 +954,10 @@ function onWelcome(x: ParentWork, { bond, life, last: last2, own }: Welcome, pee
   }
 }
 
-/** spec/satellite/parent.mu:785 */
+/** spec/satellite/parent.mu:824 */
 function onUp(x: ParentWork, { saying }: Up, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(194, carried(saying.payload))) return x.refuse(194) // it is not for satellites to say
+  if (!x.asked(200, carried(saying.payload))) return x.refuse(200) // it is not for satellites to say
   const session = get(state.sessions, peer)
   if (session !== null) {
     x.emit(Tell$({ kind: 'Tell', word: Says$({ kind: 'Says', satellite: peer, life: session.life, saying }) }))
@@ -943,7 +966,7 @@ function onUp(x: ParentWork, { saying }: Up, peer: NodeId): void {
   }
 }
 
-/** spec/satellite/parent.mu:792 */
+/** spec/satellite/parent.mu:831 */
 function onLeaving(x: ParentWork, peer: NodeId): void {
   const { state } = x
   const session = get(state.sessions, peer)
@@ -954,18 +977,18 @@ function onLeaving(x: ParentWork, peer: NodeId): void {
   }
 }
 
-/** spec/satellite/parent.mu:798 */
+/** spec/satellite/parent.mu:837 */
 function onTaken(x: ParentWork, { bond }: Taken, peer: NodeId): void {
   x.send(Release$({ kind: 'Release' }), peer)
   lose(x, peer)
 }
 
-/** spec/satellite/parent.mu:802 */
+/** spec/satellite/parent.mu:841 */
 function onLost(x: ParentWork, { peer }: Lost): void {
   lose(x, peer)
 }
 
-/** spec/satellite/parent.mu:134 */
+/** spec/satellite/parent.mu:138 */
 function regroup(x: ParentWork): void {
   const { state } = x
   x.become(0, 'Waiting')
@@ -982,7 +1005,7 @@ function regroup(x: ParentWork): void {
   abandonRequests(x)
 }
 
-/** spec/satellite/parent.mu:154 */
+/** spec/satellite/parent.mu:158 */
 function report(x: ParentWork): void {
   const { config, self, state } = x
   state.offered = x.wrote(8, config.parents)
@@ -1001,7 +1024,7 @@ function report(x: ParentWork): void {
 
 /**
  * Who knows the latest place tells what goes on; of several the first, since they may have parted there.
- * (spec/satellite/parent.mu:200)
+ * (spec/satellite/parent.mu:204)
  */
 function compareOfParent(x: ParentWork): void {
   const { self, state } = x
@@ -1010,9 +1033,9 @@ function compareOfParent(x: ParentWork): void {
     9,
     size(state.reports) !== 0 && subset(without(state.awaited, state.older), keysOf(state.reports)),
   )) return
-  let best: NodeId = min(keysOf(state.reports), '202:16')
+  let best: NodeId = min(keysOf(state.reports), '206:16')
   for (const [n, theirs] of pairs(state.reports)) {
-    const ours = valueAt(state.reports, best, '204:18')
+    const ours = valueAt(state.reports, best, '208:18')
     if (x.asked(10, earlier(ours.at, theirs.at) || same(ours.at, theirs.at) && earlier(ours.heard, theirs.heard))) {
       best = n
     }
@@ -1020,11 +1043,11 @@ function compareOfParent(x: ParentWork): void {
   if (x.asked(
     11,
     subset(without(state.members, state.older), keysOf(state.reports)) &&
-      state.reports.values.every(one => one.intact && same(one.at, valueAt(state.reports, best, '209:100').at)),
+      state.reports.values.every(one => one.intact && same(one.at, valueAt(state.reports, best, '213:100').at)),
   )) {
     settle(
       x,
-      valueAt(state.reports, best, '210:14'),
+      valueAt(state.reports, best, '214:14'),
       Knowledge$({ known: state.known, prefers: state.prefers, drained: state.drained }),
     )
   } else {
@@ -1033,8 +1056,8 @@ function compareOfParent(x: ParentWork): void {
     const parts = inParts(keysOf(state.known))
     for (const i of indices(parts).items) {
       const some = Knowledge$({
-        known: keepKeys(state.known, itemAt(parts, i, '216:45')),
-        prefers: keepKeys(state.prefers, itemAt(parts, i, '216:74')),
+        known: keepKeys(state.known, itemAt(parts, i, '220:45')),
+        prefers: keepKeys(state.prefers, itemAt(parts, i, '220:74')),
         drained: state.drained,
       })
       x.emit(Tell$({
@@ -1044,14 +1067,14 @@ function compareOfParent(x: ParentWork): void {
           ring: state.ring,
           round: state.round,
           part: some,
-          complete: int(i + 1, '217:73') === size(parts),
+          complete: int(i + 1, '221:73') === size(parts),
         }),
       }))
     }
   }
 }
 
-/** spec/satellite/parent.mu:222 */
+/** spec/satellite/parent.mu:226 */
 function settle(x: ParentWork, best: Stance, all: Knowledge): void {
   const { state } = x
   if (x.asked(14, !same(best.at, state.at) || !same(best.heard, state.came))) {
@@ -1077,19 +1100,19 @@ function settle(x: ParentWork, best: Stance, all: Knowledge): void {
   }
 }
 
-/** spec/satellite/parent.mu:243 */
+/** spec/satellite/parent.mu:247 */
 function hearQuorum(x: ParentWork, from2: NodeId, now: boolean): void {
   const { state } = x
   if (!x.asked(20, has(keysOf(state.reports), from2))) return // of an earlier round
   state.reports = x.wrote(
     21,
-    put(state.reports, from2, alter(valueAt(state.reports, from2, '245:5'), { quorate: now })),
+    put(state.reports, from2, alter(valueAt(state.reports, from2, '249:5'), { quorate: now })),
   )
 }
 
 /**
  * It hears its own report back from us, without quorum, and so releases its satellites and claims none.
- * (spec/satellite/parent.mu:249)
+ * (spec/satellite/parent.mu:253)
  */
 function hearOlder(x: ParentWork, theirs: Ring, report2: Report, from2: NodeId): void {
   const { state } = x
@@ -1107,7 +1130,7 @@ function hearOlder(x: ParentWork, theirs: Ring, report2: Report, from2: NodeId):
           at: never2,
           heard: never2,
           keeps: emptySet<NodeId>(),
-          known: emptyMap<NodeId, Known>(),
+          known: emptyMap<NodeId, Reported>(),
         }),
       }),
     }))
@@ -1116,7 +1139,7 @@ function hearOlder(x: ParentWork, theirs: Ring, report2: Report, from2: NodeId):
   x.emit(OlderParent$({ kind: 'OlderParent', node: from2 }))
 }
 
-/** spec/satellite/parent.mu:259 */
+/** spec/satellite/parent.mu:263 */
 function begin(x: ParentWork): void {
   const { self, state } = x
   x.become(25, 'Acting')
@@ -1159,7 +1182,7 @@ function begin(x: ParentWork): void {
     const it = k.whose
     if (it.kind === 'Held') {
       const { parent, bond } = it
-      state.load = x.wrote(32, put(state.load, parent, int(valueAt(state.load, parent, '281:27') + 1, '281:27')))
+      state.load = x.wrote(32, put(state.load, parent, int(valueAt(state.load, parent, '285:27') + 1, '285:27')))
       if (x.asked(33, parent === self && !has(state.open, s4))) {
         x.emit(Tell$({ kind: 'Tell', word: Unbind$({ kind: 'Unbind', satellite: s4, bond }) }))
       }
@@ -1182,7 +1205,7 @@ function begin(x: ParentWork): void {
 
 /**
  * Satellites go to where quorum is. Quorum may be back at once: only then are they gone to this partition, as lost nodes are.
- * (spec/satellite/parent.mu:299)
+ * (spec/satellite/parent.mu:303)
  */
 function end(x: ParentWork): void {
   const { state } = x
@@ -1196,13 +1219,13 @@ function end(x: ParentWork): void {
   x.arm(grace, 10000)
 }
 
-/** spec/satellite/parent.mu:327 */
+/** spec/satellite/parent.mu:331 */
 function startOver(x: ParentWork): void {
   regroup(x)
   report(x)
 }
 
-/** Process groups on this node learn which processes a satellite has. (spec/satellite/parent.mu:333) */
+/** Process groups on this node learn which processes a satellite has. (spec/satellite/parent.mu:337) */
 function show(x: ParentWork, satellite: NodeId, now: SortedSet<GroupPid>): void {
   const { state } = x
   const was = (get(state.known, satellite) ?? unknown_()).own
@@ -1224,24 +1247,24 @@ function show(x: ParentWork, satellite: NodeId, now: SortedSet<GroupPid>): void 
   state.directory = x.wrote(40, withOwn(state.directory, satellite, now))
 }
 
-/** spec/satellite/parent.mu:385 */
+/** spec/satellite/parent.mu:389 */
 function give(x: ParentWork, satellite: NodeId, now: Whose): void {
   const { self, state } = x
-  const p = parentOf(valueAt(state.known, satellite, '386:20').whose)
+  const p = parentOf(valueAt(state.known, satellite, '390:20').whose)
   if (p !== null) {
-    state.load = x.wrote(41, put(state.load, p, int(valueAt(state.load, p, '387:29') - 1, '387:29')))
+    state.load = x.wrote(41, put(state.load, p, int(valueAt(state.load, p, '391:29') - 1, '391:29')))
   } else {
     // it was nobody's
   }
   const p2 = parentOf(now)
   if (p2 !== null) {
-    state.load = x.wrote(42, put(state.load, p2, int(valueAt(state.load, p2, '391:29') + 1, '391:29')))
+    state.load = x.wrote(42, put(state.load, p2, int(valueAt(state.load, p2, '395:29') + 1, '395:29')))
   } else {
     // it is nobody's
   }
   state.known = x.wrote(
     43,
-    put(state.known, satellite, alter(valueAt(state.known, satellite, '394:5'), { whose: now })),
+    put(state.known, satellite, alter(valueAt(state.known, satellite, '398:5'), { whose: now })),
   )
   if (x.asked(44, same(now, Due$({ kind: 'Due', parent: self })))) {
     state.queue = x.wrote(45, append(state.queue, satellite))
@@ -1250,7 +1273,7 @@ function give(x: ParentWork, satellite: NodeId, now: Whose): void {
 
 /**
  * With a parent that has not tried yet. If there is none, the satellite is lost.
- * (spec/satellite/parent.mu:399)
+ * (spec/satellite/parent.mu:403)
  */
 function place(x: ParentWork, satellite: NodeId): void {
   const { state } = x
@@ -1261,30 +1284,30 @@ function place(x: ParentWork, satellite: NodeId): void {
   }
   const parent = choice(
     room(x),
-    without(takers(x), valueAt(state.known, satellite, '405:37').tried),
-    valueAt(state.prefers, satellite, '405:61'),
+    without(takers(x), valueAt(state.known, satellite, '409:37').tried),
+    valueAt(state.prefers, satellite, '409:61'),
   )
   if (parent !== null) {
     give(x, satellite, Due$({ kind: 'Due', parent }))
   } else {
-    if (x.asked(47, !valueAt(state.known, satellite, '408:16').gone)) {
+    if (x.asked(47, !valueAt(state.known, satellite, '412:16').gone)) {
       x.emit(SatelliteLost$({ kind: 'SatelliteLost', satellite }))
     }
     dismiss(x, satellite)
     state.known = x.wrote(
       48,
-      put(state.known, satellite, alter(valueAt(state.known, satellite, '410:9'), { gone: true })),
+      put(state.known, satellite, alter(valueAt(state.known, satellite, '414:9'), { gone: true })),
     )
     retryLater(x)
   }
 }
 
-/** The next batch, once half of the window is free. (spec/satellite/parent.mu:417) */
+/** The next batch, once half of the window is free. (spec/satellite/parent.mu:421) */
 function claim(x: ParentWork): void {
   const { config, self, state } = x
   if (!x.asked(49, size(state.queue) > 0)) return // none is due to us
   if (x.asked(50, 2 * size(state.pending) <= config.window)) {
-    const most = int(config.window - size(state.pending), '420:18')
+    const most = int(config.window - size(state.pending), '424:18')
     const batch = setOf<NodeId>(
       take(state.queue, most).items.filter(s => same(whose(x, s), Due$({ kind: 'Due', parent: self }))),
     )
@@ -1298,7 +1321,7 @@ function claim(x: ParentWork): void {
   }
 }
 
-/** spec/satellite/parent.mu:435 */
+/** spec/satellite/parent.mu:439 */
 function claimed(x: ParentWork, satellite: NodeId, from2: NodeId): void {
   const { config, self, state } = x
   // it is not due to that parent
@@ -1308,7 +1331,7 @@ function claimed(x: ParentWork, satellite: NodeId, from2: NodeId): void {
     put(
       state.known,
       satellite,
-      alter(valueAt(state.known, satellite, '437:5'), {
+      alter(valueAt(state.known, satellite, '441:5'), {
         whose: Claimed$({ kind: 'Claimed', parent: from2, bond: here(x) }),
       }),
     ),
@@ -1326,7 +1349,7 @@ function claimed(x: ParentWork, satellite: NodeId, from2: NodeId): void {
   }
 }
 
-/** A claim has come to its end, one way or the other. (spec/satellite/parent.mu:449) */
+/** A claim has come to its end, one way or the other. (spec/satellite/parent.mu:453) */
 function settled(x: ParentWork, satellite: NodeId): void {
   const { state } = x
   state.pending = x.wrote(60, without(state.pending, setOf<NodeId>([satellite])))
@@ -1335,16 +1358,26 @@ function settled(x: ParentWork, satellite: NodeId): void {
   }
 }
 
-/** spec/satellite/parent.mu:454 */
+/** spec/satellite/parent.mu:458 */
 function bound(x: ParentWork, satellite: NodeId, parent: NodeId, bond: Place, arrival: Arrival): void {
   const { self, state } = x
-  const prior = valueAt(state.known, satellite, '455:17')
-  const debt = arrival.debt ?? Debt$({ settled: uncounted, sent: uncounted, changes: List.of<Saying>() })
-  const anew = arrival.life !== prior.life || arrival.debt !== null && !arrival.resumes
-  const doubt = arrival.resumes && (anew || debt.settled > prior.told)
-  const told: number = doubt ? debt.sent : anew ? 0 : prior.told
+  const prior = valueAt(state.known, satellite, '459:17')
+  let born: Place | null = null as Place | null
+  let back: number = arrival.resumes ? uncounted : 0
+  let changes: List<Saying> = List.of<Saying>()
+  const debt = arrival.debt
+  if (debt !== null) {
+    born = debt.born
+    back = debt.settled
+    changes = debt.changes
+  } else {
+    // it is of an earlier version
+  }
+  const anew = arrival.life !== prior.life || !same(born, prior.born)
+  const doubt = arrival.resumes && (anew || back > prior.told)
+  const told: number = anew || doubt ? back : prior.told
   let own: SortedSet<GroupPid> = arrival.own
-  for (const change of debt.changes.items) {
+  for (const change of changes.items) {
     if (x.asked(62, change.number <= told)) {
       own = changed(own, change.payload)
     }
@@ -1355,18 +1388,19 @@ function bound(x: ParentWork, satellite: NodeId, parent: NodeId, bond: Place, ar
       tell(x, satellite, ProcJoin$({ kind: 'ProcJoin', group: p.group, pid: p.pid }), 0)
     }
   }
-  const held = Held$({ kind: 'Held', parent, bond })
   state.known = x.wrote(
     64,
     put(
       state.known,
       satellite,
-      alter(valueAt(state.known, satellite, '470:25'), {
-        whose: held,
+      Known$({
+        whose: Held$({ kind: 'Held', parent, bond }),
         tried: emptySet<NodeId>(),
         life: arrival.life,
         told,
+        own: valueAt(state.known, satellite, '488:12').own,
         gone: false,
+        born,
       }),
     ),
   )
@@ -1376,40 +1410,40 @@ function bound(x: ParentWork, satellite: NodeId, parent: NodeId, bond: Place, ar
   if (x.asked(65, parent === self && get(state.sessions, satellite) !== null)) {
     resume(x, satellite, missed)
   }
-  if (x.asked(66, prior.gone && self === min(keysOf(state.reports), '476:31'))) {
+  if (x.asked(66, prior.gone && self === min(keysOf(state.reports), '497:31'))) {
     if (x.asked(67, state.found === 0)) {
       x.arm(again, 250)
     }
-    state.found = x.wrote(68, int(state.found + 1, '478:16'))
+    state.found = x.wrote(68, int(state.found + 1, '499:16'))
   }
   if (x.asked(69, has(state.drained, parent))) {
     moveOn(x, satellite)
   }
 }
 
-/** Sent again to a new parent, it may come twice. (spec/satellite/parent.mu:484) */
+/** Sent again to a new parent, it may come twice. (spec/satellite/parent.mu:505) */
 function hearSaying(x: ParentWork, satellite: NodeId, life: number, saying: Saying): void {
   const { state } = x
   const k = get(state.known, satellite) ?? unknown_()
   if (!x.asked(70, k.life === life && !k.gone)) return // of another life, or of one that is gone
   // it was told already
-  if (!x.asked(71, saying.number === int(k.told + 1, '487:27') || k.told === uncounted)) return
+  if (!x.asked(71, saying.number === int(k.told + 1, '508:27') || k.told === uncounted)) return
   state.known = x.wrote(
     72,
-    put(state.known, satellite, alter(valueAt(state.known, satellite, '488:5'), { told: saying.number })),
+    put(state.known, satellite, alter(valueAt(state.known, satellite, '509:5'), { told: saying.number })),
   )
   tell(x, satellite, saying.payload, saying.number)
 }
 
-/** spec/satellite/parent.mu:492 */
+/** spec/satellite/parent.mu:513 */
 function dismiss(x: ParentWork, satellite: NodeId): void {
   const { state } = x
-  for (const p of valueAt(state.known, satellite, '493:14').own.items) {
+  for (const p of valueAt(state.known, satellite, '514:14').own.items) {
     tell(x, satellite, ProcLeave$({ kind: 'ProcLeave', group: p.group, pid: p.pid, reason: 'NodeDown' }), 0)
   }
 }
 
-/** It is to have no parent. (spec/satellite/parent.mu:497) */
+/** It is to have no parent. (spec/satellite/parent.mu:518) */
 function free(x: ParentWork, satellite: NodeId): void {
   const { state } = x
   if (x.asked(73, get(state.sessions, satellite) !== null)) {
@@ -1420,15 +1454,15 @@ function free(x: ParentWork, satellite: NodeId): void {
   dismiss(x, satellite)
 }
 
-/** spec/satellite/parent.mu:506 */
+/** spec/satellite/parent.mu:527 */
 function retryLater(x: ParentWork): void {
   const { self, state } = x
-  if (x.asked(74, self === min(keysOf(state.reports), '507:16') && !has(state.armed, again))) {
+  if (x.asked(74, self === min(keysOf(state.reports), '528:16') && !has(state.armed, again))) {
     x.arm(again, 5000)
   }
 }
 
-/** spec/satellite/parent.mu:525 */
+/** spec/satellite/parent.mu:546 */
 function retry(x: ParentWork, satellite: NodeId, thorough: boolean): void {
   const { state } = x
   // it has a parent, or is not listed
@@ -1436,19 +1470,19 @@ function retry(x: ParentWork, satellite: NodeId, thorough: boolean): void {
     75,
     get(state.known, satellite) !== null && same(whose(x, satellite), Nobodys$({ kind: 'Nobodys' })),
   )) return
-  const best = choice(room(x), takers(x), valueAt(state.prefers, satellite, '527:41'))
+  const best = choice(room(x), takers(x), valueAt(state.prefers, satellite, '548:41'))
   state.known = x.wrote(
     76,
     put(
       state.known,
       satellite,
-      alter(valueAt(state.known, satellite, '528:5'), { tried: only(takers(x), p => !thorough && p !== best) }),
+      alter(valueAt(state.known, satellite, '549:5'), { tried: only(takers(x), p => !thorough && p !== best) }),
     ),
   )
   place(x, satellite)
 }
 
-/** spec/satellite/parent.mu:543 */
+/** spec/satellite/parent.mu:564 */
 function reread(x: ParentWork): void {
   const { config, state } = x
   state.unlisted = x.wrote(77, without(union(state.unlisted, state.configured), keysOf(config.satellites)))
@@ -1457,7 +1491,7 @@ function reread(x: ParentWork): void {
 
 /**
  * Only a reload removes a satellite: a parent that starts with an old file takes none from the others.
- * (spec/satellite/parent.mu:549)
+ * (spec/satellite/parent.mu:570)
  */
 function announce(x: ParentWork): void {
   const { config, state } = x
@@ -1478,7 +1512,7 @@ function announce(x: ParentWork): void {
   }
 }
 
-/** spec/satellite/parent.mu:559 */
+/** spec/satellite/parent.mu:580 */
 function enlist(x: ParentWork, satellite: NodeId, parents: List<NodeId>): void {
   const { state } = x
   state.prefers = x.wrote(83, put(state.prefers, satellite, parents))
@@ -1487,17 +1521,18 @@ function enlist(x: ParentWork, satellite: NodeId, parents: List<NodeId>): void {
   place(x, satellite)
 }
 
-/** spec/satellite/parent.mu:566 */
+/** spec/satellite/parent.mu:587 */
 function unlist(x: ParentWork, satellite: NodeId): void {
   const { state } = x
   if (!x.asked(86, get(state.known, satellite) !== null)) return // another parent said so first
   free(x, satellite)
   state.known = x.wrote(87, dropKeys(state.known, setOf<NodeId>([satellite])))
   state.prefers = x.wrote(88, dropKeys(state.prefers, setOf<NodeId>([satellite])))
-  state.unlisted = x.wrote(89, without(state.unlisted, setOf<NodeId>([satellite])))
+  state.delivered = x.wrote(89, dropKeys(state.delivered, setOf<NodeId>([satellite])))
+  state.unlisted = x.wrote(90, without(state.unlisted, setOf<NodeId>([satellite])))
 }
 
-/** spec/satellite/parent.mu:588 */
+/** spec/satellite/parent.mu:610 */
 function abandonRequests(x: ParentWork): void {
   const { state } = x
   for (const request of state.requests.items) {
@@ -1508,47 +1543,47 @@ function abandonRequests(x: ParentWork): void {
       refusal: 'the ring has changed: try again',
     }))
   }
-  state.requests = x.wrote(90, emptySet<number>())
+  state.requests = x.wrote(91, emptySet<number>())
 }
 
-/** spec/satellite/parent.mu:595 */
+/** spec/satellite/parent.mu:617 */
 function steer(x: ParentWork, request: number, steering: Steering, from2: NodeId): void {
   const { self, state } = x
   const was = state.known
   let refusal: string | null = objection(x, steering)
-  if (x.asked(91, refusal === null)) {
+  if (x.asked(92, refusal === null)) {
     if (steering.kind === 'MoveSatellite') {
       const { satellite: s, parent } = steering
-      if (x.asked(92, parentOf(whose(x, s)) !== parent)) {
+      if (x.asked(93, parentOf(whose(x, s)) !== parent)) {
         move(x, s, parent)
       }
     } else if (steering.kind === 'DrainParent') {
       const { parent: parent2 } = steering
-      state.drained = x.wrote(93, union(state.drained, setOf<NodeId>([parent2])))
+      state.drained = x.wrote(94, union(state.drained, setOf<NodeId>([parent2])))
       for (const [s2, k] of pairs(state.known)) {
-        if (x.asked(94, parentOf(k.whose) === parent2)) {
+        if (x.asked(95, parentOf(k.whose) === parent2)) {
           moveOn(x, s2)
         }
       }
-      if (x.asked(95, state.known.values.some(k2 => k2.whose.kind === 'Held' && parentOf(k2.whose) === parent2))) {
+      if (x.asked(96, state.known.values.some(k2 => k2.whose.kind === 'Held' && parentOf(k2.whose) === parent2))) {
         refusal = 'the other parents have no room for all of its satellites'
       }
     } else if (steering.kind === 'UndrainParent') {
       const { parent: parent3 } = steering
-      state.drained = x.wrote(96, without(state.drained, setOf<NodeId>([parent3])))
+      state.drained = x.wrote(97, without(state.drained, setOf<NodeId>([parent3])))
     } else {
       for (const s4 of keysOf(state.known).items) {
         moveOn(x, s4)
       }
     }
   }
-  if (!x.asked(97, from2 === self && has(state.requests, request))) return // another node was asked
-  state.requests = x.wrote(98, without(state.requests, setOf<number>([request])))
+  if (!x.asked(98, from2 === self && has(state.requests, request))) return // another node was asked
+  state.requests = x.wrote(99, without(state.requests, setOf<number>([request])))
   x.emit(SatellitesSteered$({
     kind: 'SatellitesSteered',
     request,
     moving: setOf<NodeId>(
-      pairs(state.known).filter(([s5, k3]) => !same(k3.whose, valueAt(was, s5, '616:84').whose)).map(([s5, k3]) => s5),
+      pairs(state.known).filter(([s5, k3]) => !same(k3.whose, valueAt(was, s5, '638:84').whose)).map(([s5, k3]) => s5),
     ),
     refusal,
   }))
@@ -1556,14 +1591,14 @@ function steer(x: ParentWork, request: number, steering: Steering, from2: NodeId
 
 /**
  * To a better parent, if there is one. Who is being claimed is looked at when it is bound.
- * (spec/satellite/parent.mu:632)
+ * (spec/satellite/parent.mu:654)
  */
 function moveOn(x: ParentWork, satellite: NodeId): void {
   const { state } = x
-  if (!x.asked(99, whose(x, satellite).kind !== 'Claimed')) return // it is being claimed
+  if (!x.asked(100, whose(x, satellite).kind !== 'Claimed')) return // it is being claimed
   const holder = parentOf(whose(x, satellite))
   if (holder !== null) {
-    const parent = better(room(x), takers(x), valueAt(state.prefers, satellite, '635:54'), holder)
+    const parent = better(room(x), takers(x), valueAt(state.prefers, satellite, '657:54'), holder)
     if (parent !== null) {
       move(x, satellite, parent)
     } else {
@@ -1574,22 +1609,22 @@ function moveOn(x: ParentWork, satellite: NodeId): void {
   }
 }
 
-/** spec/satellite/parent.mu:643 */
+/** spec/satellite/parent.mu:665 */
 function move(x: ParentWork, satellite: NodeId, parent: NodeId): void {
   const { state } = x
-  if (x.asked(100, get(state.sessions, satellite) !== null)) {
+  if (x.asked(101, get(state.sessions, satellite) !== null)) {
     close(x, satellite)
-    state.parting = x.wrote(101, union(state.parting, setOf<NodeId>([satellite])))
+    state.parting = x.wrote(102, union(state.parting, setOf<NodeId>([satellite])))
   }
   give(x, satellite, Due$({ kind: 'Due', parent }))
 }
 
-/** What a satellite says is said in its name, here and to satellites. (spec/satellite/parent.mu:654) */
+/** What a satellite says is said in its name, here and to satellites. (spec/satellite/parent.mu:676) */
 function tell(x: ParentWork, satellite: NodeId, payload: Payload, number2: number): void {
   const { state } = x
-  const was = valueAt(state.known, satellite, '655:15').own
+  const was = valueAt(state.known, satellite, '677:15').own
   const own = changed(was, payload)
-  if (x.asked(102, isChange(payload) && !subset(groupsOf(own), groupsOf(was)))) {
+  if (x.asked(103, isChange(payload) && !subset(groupsOf(own), groupsOf(was)))) {
     keep(
       x,
       Introduced$({
@@ -1602,77 +1637,116 @@ function tell(x: ParentWork, satellite: NodeId, payload: Payload, number2: numbe
       state.open,
     )
   }
-  state.known = x.wrote(103, put(state.known, satellite, alter(valueAt(state.known, satellite, '660:5'), { own })))
-  state.directory = x.wrote(104, withOwn(state.directory, satellite, own))
+  state.known = x.wrote(104, put(state.known, satellite, alter(valueAt(state.known, satellite, '682:5'), { own })))
+  state.directory = x.wrote(105, withOwn(state.directory, satellite, own))
+  const life = number2 > 0 ? valueAt(state.known, satellite, '684:35').born : null
   keep(
     x,
-    Said$({ kind: 'Said', payload, from: satellite, number: number2, audience: audience(x, payload, satellite) }),
+    Said$({
+      kind: 'Said',
+      payload,
+      from: satellite,
+      number: number2,
+      born: life,
+      audience: audience(x, payload, satellite),
+    }),
     state.open,
   )
+  if (life !== null) {
+    const stamp = Stamp$({ born: life, number: number2 })
+    // it was delivered here on another ring
+    if (!x.asked(106, !isRepeated(get(state.delivered, satellite), stamp, payload))) return
+    state.delivered = x.wrote(107, put(state.delivered, satellite, furthest(get(state.delivered, satellite), stamp)))
+  } else {
+    // parents say it for the satellite, or that is of an earlier version
+  }
   x.emit(Deliver$({ kind: 'Deliver', payload, from: satellite }))
 }
 
-/** spec/satellite/parent.mu:690 */
+/** spec/satellite/parent.mu:721 */
 function hearNode(x: ParentWork, payload: Payload, from2: NodeId): void {
   const { state } = x
   if (payload.kind === 'JoinList') {
     const { processes: theirs } = payload
-    state.listed = x.wrote(105, put(state.listed, from2, theirs))
+    state.listed = x.wrote(108, put(state.listed, from2, theirs))
   } else {
-    if (x.asked(106, isChange(payload))) {
-      state.directory = x.wrote(107, withOwn(state.directory, from2, changed(ownIn(state.directory, from2), payload)))
+    if (x.asked(109, isChange(payload))) {
+      state.directory = x.wrote(110, withOwn(state.directory, from2, changed(ownIn(state.directory, from2), payload)))
     }
   }
 }
 
-/** At a place of its own, and handed to those who are there now. (spec/satellite/parent.mu:721) */
+/** At a place of its own, and handed to those who are there now. (spec/satellite/parent.mu:752) */
 function keep(x: ParentWork, what: News, now: SortedSet<NodeId>): void {
   const { config, state } = x
-  state.index = x.wrote(108, int(state.index + 1, '722:14'))
-  state.at = x.wrote(109, here(x))
+  state.index = x.wrote(111, int(state.index + 1, '753:14'))
+  state.at = x.wrote(112, here(x))
   record(x, what)
-  hand(x, itemAt(state.news, size(state.news) - 1, '725:10'), now)
+  hand(x, itemAt(state.news, size(state.news) - 1, '756:10'), now)
   // all have a place that is still kept
-  if (!x.asked(110, state.unmarked >= config.mark || int(4 * state.unmarkedWeight, '726:37') >= config.weight)) return
+  if (!x.asked(113, state.unmarked >= config.mark || int(4 * state.unmarkedWeight, '757:37') >= config.weight)) return
   x.send(Mark$({ kind: 'Mark', place: state.at }), now)
-  state.unmarked = x.wrote(111, 0)
-  state.unmarkedWeight = x.wrote(112, 0)
+  state.unmarked = x.wrote(114, 0)
+  state.unmarkedWeight = x.wrote(115, 0)
 }
 
-/** spec/satellite/parent.mu:731 */
+/** spec/satellite/parent.mu:762 */
 function record(x: ParentWork, what: News): void {
   const { config, state } = x
-  state.news = x.wrote(113, append(state.news, Entry$({ place: here(x), news: what })))
-  state.weight = x.wrote(114, int(state.weight + weightOf(what), '733:15'))
-  state.unmarked = x.wrote(115, int(state.unmarked + 1, '734:17'))
-  state.unmarkedWeight = x.wrote(116, int(state.unmarkedWeight + weightOf(what), '735:23'))
+  state.news = x.wrote(116, append(state.news, Entry$({ place: here(x), news: what })))
+  state.weight = x.wrote(117, int(state.weight + weightOf(what), '764:15'))
+  state.unmarked = x.wrote(118, int(state.unmarked + 1, '765:17'))
+  state.unmarkedWeight = x.wrote(119, int(state.unmarkedWeight + weightOf(what), '766:23'))
   for (let turn = 0; x.asked(
-    117,
+    120,
     size(state.news) > 1 && (size(state.news) > config.history || state.weight > config.weight),
   ); turn++) {
-    round(turn, 100000, '736:5')
-    state.weight = x.wrote(118, int(state.weight - weightOf(itemAt(state.news, 0, '737:35').news), '737:17'))
-    state.dropped = x.wrote(119, itemAt(state.news, 0, '738:18').place)
-    state.news = x.wrote(120, drop(state.news, 1))
+    round(turn, 100000, '767:5')
+    state.weight = x.wrote(121, int(state.weight - weightOf(itemAt(state.news, 0, '768:35').news), '768:17'))
+    state.dropped = x.wrote(122, itemAt(state.news, 0, '769:18').place)
+    state.news = x.wrote(123, drop(state.news, 1))
   }
 }
 
-/** spec/satellite/parent.mu:742 */
+/** spec/satellite/parent.mu:773 */
 function forget(x: ParentWork): void {
   const { state } = x
-  state.news = x.wrote(121, List.of<Entry>())
-  state.weight = x.wrote(122, 0)
-  state.unmarked = x.wrote(123, 0)
-  state.unmarkedWeight = x.wrote(124, 0)
+  state.news = x.wrote(124, List.of<Entry>())
+  state.weight = x.wrote(125, 0)
+  state.unmarked = x.wrote(126, 0)
+  state.unmarkedWeight = x.wrote(127, 0)
 }
 
-/** spec/satellite/parent.mu:749 */
+/** spec/satellite/parent.mu:780 */
 function hand(x: ParentWork, entry: Entry, whom: SortedSet<NodeId>): void {
+  const { state } = x
   const it = entry.news
   if (it.kind === 'Said') {
-    const { payload, from: from2, number: number2, audience: all } = it
-    const there = size(all) < size(whom) ? intersect(all, whom) : intersect(whom, all)
-    if (x.asked(125, size(there) !== 0)) {
+    const { payload, from: from2, number: number2, born: life, audience: all } = it
+    let there: SortedSet<NodeId> = size(all) < size(whom) ? intersect(all, whom) : intersect(whom, all)
+    matched: {
+      if (life !== null) {
+        if (x.asked(128, meets(there, state.stamping))) {
+          x.send(
+            Relayed$({
+              kind: 'Relayed',
+              place: entry.place,
+              payload,
+              from: from2,
+              stamp: Stamp$({ born: life, number: number2 }),
+            }),
+            intersect(there, state.stamping),
+          )
+          there = without(there, state.stamping)
+          break matched
+        }
+      }
+      {
+        // it goes without a stamp
+        break matched
+      }
+    }
+    if (x.asked(129, size(there) !== 0)) {
       x.send(Down$({ kind: 'Down', place: entry.place, payload, from: from2, number: number2 }), there)
     }
   } else if (it.kind === 'Installed') {
@@ -1693,7 +1767,7 @@ function hand(x: ParentWork, entry: Entry, whom: SortedSet<NodeId>): void {
     }
   } else {
     const { satellite, ring: theirs2, members: all3, processes } = it
-    if (x.asked(126, has(whom, satellite))) {
+    if (x.asked(130, has(whom, satellite))) {
       x.send(
         Roster$({ kind: 'Roster', place: entry.place, ring: theirs2, members: all3, processes, told: 0, gap: false }),
         satellite,
@@ -1702,10 +1776,10 @@ function hand(x: ParentWork, entry: Entry, whom: SortedSet<NodeId>): void {
   }
 }
 
-/** spec/satellite/parent.mu:804 */
+/** spec/satellite/parent.mu:843 */
 function lose(x: ParentWork, satellite: NodeId): void {
   const { state } = x
-  state.parting = x.wrote(127, without(state.parting, setOf<NodeId>([satellite])))
+  state.parting = x.wrote(131, without(state.parting, setOf<NodeId>([satellite])))
   const session = get(state.sessions, satellite)
   if (session === null) {
     // it is not ours
@@ -1715,49 +1789,50 @@ function lose(x: ParentWork, satellite: NodeId): void {
   }
 }
 
-/** spec/satellite/parent.mu:814 */
+/** spec/satellite/parent.mu:853 */
 function release(x: ParentWork, satellite: NodeId): void {
   const { state } = x
   close(x, satellite)
-  state.parting = x.wrote(128, without(state.parting, setOf<NodeId>([satellite])))
+  state.parting = x.wrote(132, without(state.parting, setOf<NodeId>([satellite])))
   x.send(Release$({ kind: 'Release' }), satellite)
 }
 
-/** spec/satellite/parent.mu:819 */
+/** spec/satellite/parent.mu:858 */
 function close(x: ParentWork, satellite: NodeId): void {
   const { state } = x
-  if (x.asked(129, has(state.open, satellite))) {
+  if (x.asked(133, has(state.open, satellite))) {
     x.emit(Unlinked$({ kind: 'Unlinked', satellite }))
   }
-  state.sessions = x.wrote(130, dropKeys(state.sessions, setOf<NodeId>([satellite])))
-  state.open = x.wrote(131, without(state.open, setOf<NodeId>([satellite])))
+  state.sessions = x.wrote(134, dropKeys(state.sessions, setOf<NodeId>([satellite])))
+  state.open = x.wrote(135, without(state.open, setOf<NodeId>([satellite])))
+  state.stamping = x.wrote(136, without(state.stamping, setOf<NodeId>([satellite])))
 }
 
 /**
  * What it has not heard yet, if that is all still here; else how things are now, and that something is missing.
- * (spec/satellite/parent.mu:826)
+ * (spec/satellite/parent.mu:866)
  */
 function resume(x: ParentWork, satellite: NodeId, missed: boolean): void {
   const { state } = x
-  const last2 = valueAt(state.sessions, satellite, '827:16').last
+  const last2 = valueAt(state.sessions, satellite, '867:16').last
   const had = countUpTo(state.news, last2 ?? state.at)
-  if (x.asked(132, !missed && had > 0 && same(itemAt(state.news, int(had - 1, '829:45'), '829:40').place, last2))) {
+  if (x.asked(137, !missed && had > 0 && same(itemAt(state.news, int(had - 1, '869:45'), '869:40').place, last2))) {
     for (const entry of drop(state.news, had).items) {
-      if (x.asked(133, isFor(entry.news, satellite))) {
+      if (x.asked(138, isFor(entry.news, satellite))) {
         hand(x, entry, setOf<NodeId>([satellite]))
       }
     }
   } else {
     snapshot(x, satellite, last2 !== null)
   }
-  state.open = x.wrote(134, union(state.open, setOf<NodeId>([satellite])))
+  state.open = x.wrote(139, union(state.open, setOf<NodeId>([satellite])))
   x.emit(Linked$({ kind: 'Linked', satellite }))
 }
 
-/** spec/satellite/parent.mu:839 */
+/** spec/satellite/parent.mu:879 */
 function snapshot(x: ParentWork, satellite: NodeId, gap: boolean): void {
   const { state } = x
-  const processes = processesIn(state.directory, groupsOf(valueAt(state.known, satellite, '840:53').own))
+  const processes = processesIn(state.directory, groupsOf(valueAt(state.known, satellite, '880:53').own))
   x.send(
     Roster$({
       kind: 'Roster',
@@ -1765,43 +1840,43 @@ function snapshot(x: ParentWork, satellite: NodeId, gap: boolean): void {
       ring: state.ring,
       members: state.members,
       processes,
-      told: valueAt(state.known, satellite, '841:70').told,
+      told: valueAt(state.known, satellite, '881:70').told,
       gap,
     }),
     satellite,
   )
 }
 
-/** spec/satellite/parent.mu:115 */
+/** spec/satellite/parent.mu:119 */
 function here({ state }: ParentReading): Place {
   return Place$({ ring: state.ring, index: state.index, part: state.part })
 }
 
-/** spec/satellite/parent.mu:116 */
+/** spec/satellite/parent.mu:120 */
 function latest({ state }: ParentReading): Place {
-  return size(state.news) === 0 ? state.at : itemAt(state.news, size(state.news) - 1, '116:56').place
+  return size(state.news) === 0 ? state.at : itemAt(state.news, size(state.news) - 1, '120:56').place
 }
 
-/** spec/satellite/parent.mu:117 */
+/** spec/satellite/parent.mu:121 */
 function whose({ state }: ParentReading, satellite: NodeId): Whose {
   return (get(state.known, satellite) ?? unknown_()).whose
 }
 
-/** spec/satellite/parent.mu:118 */
+/** spec/satellite/parent.mu:122 */
 function room({ state }: ParentReading): Room {
   return Room$({ load: state.load, capacity: state.capacity })
 }
 
-/** spec/satellite/parent.mu:119 */
+/** spec/satellite/parent.mu:123 */
 function takers({ state }: ParentReading): SortedSet<NodeId> {
   return without(keysOf(state.capacity), state.drained)
 }
 
-/** spec/satellite/parent.mu:235 */
+/** spec/satellite/parent.mu:239 */
 function kept({ state }: ParentReading, satellite: NodeId, was: Whose): Whose {
   if (was.kind === 'Held') {
     const { parent } = was
-    if (has(keysOf(state.reports), parent) && has(valueAt(state.reports, parent, '236:68').keeps, satellite)) {
+    if (has(keysOf(state.reports), parent) && has(valueAt(state.reports, parent, '240:68').keeps, satellite)) {
       return was
     }
   }
@@ -1810,12 +1885,12 @@ function kept({ state }: ParentReading, satellite: NodeId, was: Whose): Whose {
   }
 }
 
-/** All members see at the same place whether they have quorum. (spec/satellite/parent.mu:241) */
+/** All members see at the same place whether they have quorum. (spec/satellite/parent.mu:245) */
 function quorum({ state }: ParentReading): boolean {
   return state.reports.values.every(stance => stance.quorate)
 }
 
-/** spec/satellite/parent.mu:379 */
+/** spec/satellite/parent.mu:383 */
 function hasOfParent(x: ParentReading, parent: NodeId, satellite: NodeId, bond: Place): boolean {
   return has(
     setOf<Whose>([Claimed$({ kind: 'Claimed', parent, bond }), Held$({ kind: 'Held', parent, bond })]),
@@ -1823,7 +1898,7 @@ function hasOfParent(x: ParentReading, parent: NodeId, satellite: NodeId, bond: 
   )
 }
 
-/** spec/satellite/parent.mu:619 */
+/** spec/satellite/parent.mu:641 */
 function objection(x: ParentReading, steering: Steering): string | null {
   const { state } = x
   if (steering.kind === 'MoveSatellite') {
@@ -1879,14 +1954,14 @@ function objection(x: ParentReading, steering: Steering): string | null {
   }
 }
 
-/** Those with a process in its group, and whoever sent it. (spec/satellite/parent.mu:714) */
+/** Those with a process in its group, and whoever sent it. (spec/satellite/parent.mu:745) */
 function audience({ state }: ParentReading, payload: Payload, from2: NodeId): SortedSet<NodeId> {
   const group = groupOf(payload)
   if (group === null) return keysOf(state.known)
   return union(nodesIn(state.directory, group), setOf<NodeId>([from2]))
 }
 
-/** spec/satellite/parent.mu:718 */
+/** spec/satellite/parent.mu:749 */
 function isHeard(x: ParentReading, payload: Payload, from2: NodeId): boolean {
   const { state } = x
   return carried(payload) && !subset(audience(x, payload, from2), state.members)
@@ -1918,201 +1993,207 @@ const settings: Settings<ParentConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 135, column: 5, text: 'become Waiting', field: 'phase' },
-  /* 1 */ { kind: 'assign', file, line: 136, column: 5, text: 'came := latest()', field: 'came' },
-  /* 2 */ { kind: 'assign', file, line: 137, column: 5, text: 'round := index', field: 'round' },
-  /* 3 */ { kind: 'assign', file, line: 138, column: 5, text: 'offered := None', field: 'offered' },
-  /* 4 */ { kind: 'assign', file, line: 139, column: 5, text: 'reports := {}', field: 'reports' },
-  /* 5 */ { kind: 'assign', file, line: 140, column: 5, text: 'awaited := {}', field: 'awaited' },
-  /* 6 */ { kind: 'assign', file, line: 141, column: 5, text: 'source := None', field: 'source' },
-  /* 7 */ { kind: 'assign', file, line: 142, column: 5, text: 'incoming := nothing', field: 'incoming' },
-  /* 8 */ { kind: 'assign', file, line: 155, column: 5, text: 'offered := Some(config.parents)', field: 'offered' },
-  /* 9 */ { kind: 'when', file, line: 201, column: 10, text: 'reports != {} and awaited - older subset keys(reports)', reason: 'not all have said where they stand' },
-  /* 10 */ { kind: 'if', file, line: 205, column: 10, text: 'earlier(ours.at, theirs.at) or ours.at == theirs.at and earlier(ours.heard, theirs.heard)' },
-  /* 11 */ { kind: 'if', file, line: 209, column: 8, text: 'members - older subset keys(reports) and forall _, one in reports: one.intact and one.at == reports[best].at' },
-  /* 12 */ { kind: 'assign', file, line: 212, column: 7, text: 'source := Some(best)', field: 'source' },
-  /* 13 */ { kind: 'when', file, line: 213, column: 12, text: 'best == self', reason: 'another one knows best' },
-  /* 14 */ { kind: 'if', file, line: 224, column: 8, text: 'best.at != at or best.heard != came' },
-  /* 15 */ { kind: 'assign', file, line: 226, column: 7, text: 'dropped := here()', field: 'dropped' },
-  /* 16 */ { kind: 'assign', file, line: 229, column: 5, text: 'known := { s: k with { whose: kept(s, k.whose), tried: if k.gone then k.tried else {} } for s, k in all.known }', field: 'known' },
-  /* 17 */ { kind: 'assign', file, line: 230, column: 5, text: 'prefers := all.prefers', field: 'prefers' },
-  /* 18 */ { kind: 'assign', file, line: 231, column: 5, text: 'drained := all.drained & members', field: 'drained' },
-  /* 19 */ { kind: 'if', file, line: 232, column: 8, text: 'quorum()' },
-  /* 20 */ { kind: 'when', file, line: 244, column: 10, text: 'from in keys(reports)', reason: 'of an earlier round' },
-  /* 21 */ { kind: 'assign', file, line: 245, column: 5, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 22 */ { kind: 'when', file, line: 250, column: 10, text: 'theirs == ring and report.at.index >= 0', reason: 'of an earlier ring, or an answer like ours' },
-  /* 23 */ { kind: 'if', file, line: 251, column: 8, text: 'older == {}' },
-  /* 24 */ { kind: 'assign', file, line: 255, column: 5, text: 'older := older + { from }', field: 'older' },
-  /* 25 */ { kind: 'assign', file, line: 260, column: 5, text: 'become Acting', field: 'phase' },
-  /* 26 */ { kind: 'assign', file, line: 264, column: 5, text: 'intact := true', field: 'intact' },
-  /* 27 */ { kind: 'assign', file, line: 265, column: 5, text: 'capacity := { p: stance.capacity for p, stance in reports where stance.capacity > 0 }', field: 'capacity' },
-  /* 28 */ { kind: 'assign', file, line: 266, column: 5, text: 'load := { p: 0 for p, _ in reports }', field: 'load' },
-  /* 29 */ { kind: 'if', file, line: 268, column: 10, text: 'whose(s) != Held(parent: self, bond: session.bond)' },
-  /* 30 */ { kind: 'if', file, line: 271, column: 8, text: 'whole' },
-  /* 31 */ { kind: 'if', file, line: 275, column: 8, text: 'not whole' },
-  /* 32 */ { kind: 'assign', file, line: 281, column: 11, text: 'load[parent] := load[parent] + 1', field: 'load' },
-  /* 33 */ { kind: 'if', file, line: 283, column: 14, text: 'parent == self and s not in open' },
-  /* 34 */ { kind: 'if', file, line: 289, column: 10, text: 'k.whose == Nobodys' },
-  /* 35 */ { kind: 'if', file, line: 291, column: 12, text: 'k.tried == {}' },
-  /* 36 */ { kind: 'assign', file, line: 300, column: 5, text: 'become Idle', field: 'phase' },
-  /* 37 */ { kind: 'assign', file, line: 301, column: 5, text: 'intact := false', field: 'intact' },
-  /* 38 */ { kind: 'assign', file, line: 303, column: 5, text: 'known := { s: k with { whose: Nobodys } for s, k in known }', field: 'known' },
-  /* 39 */ { kind: 'when', file, line: 335, column: 10, text: 'was != now', reason: 'they know' },
-  /* 40 */ { kind: 'assign', file, line: 340, column: 5, text: 'directory := withOwn(directory, satellite, now)', field: 'directory' },
-  /* 41 */ { kind: 'assign', file, line: 387, column: 18, text: 'load[p] := load[p] - 1', field: 'load' },
-  /* 42 */ { kind: 'assign', file, line: 391, column: 18, text: 'load[p] := load[p] + 1', field: 'load' },
-  /* 43 */ { kind: 'assign', file, line: 394, column: 5, text: 'known[satellite].whose := now', field: 'known' },
-  /* 44 */ { kind: 'if', file, line: 395, column: 8, text: 'now == Due(self)' },
-  /* 45 */ { kind: 'assign', file, line: 395, column: 27, text: 'queue := append(queue, satellite)', field: 'queue' },
-  /* 46 */ { kind: 'if', file, line: 401, column: 8, text: 'satellite in members' },
-  /* 47 */ { kind: 'if', file, line: 408, column: 12, text: 'not known[satellite].gone' },
-  /* 48 */ { kind: 'assign', file, line: 410, column: 9, text: 'known[satellite].gone := true', field: 'known' },
-  /* 49 */ { kind: 'when', file, line: 418, column: 10, text: 'size(queue) > 0', reason: 'none is due to us' },
-  /* 50 */ { kind: 'if', file, line: 419, column: 8, text: '2 * size(pending) <= config.window' },
-  /* 51 */ { kind: 'assign', file, line: 422, column: 7, text: 'queue := drop(queue, most)', field: 'queue' },
-  /* 52 */ { kind: 'assign', file, line: 423, column: 7, text: 'pending := pending + batch', field: 'pending' },
-  /* 53 */ { kind: 'if', file, line: 427, column: 8, text: 'size(queue) > 0 and not armed(stalled)' },
-  /* 54 */ { kind: 'when', file, line: 436, column: 10, text: 'whose(satellite) == Due(from)', reason: 'it is not due to that parent' },
-  /* 55 */ { kind: 'assign', file, line: 437, column: 5, text: 'known[satellite].whose := Claimed(parent: from, bond: here())', field: 'known' },
-  /* 56 */ { kind: 'when', file, line: 438, column: 10, text: 'from == self', reason: 'it is another\'s' },
-  /* 57 */ { kind: 'if', file, line: 439, column: 8, text: 'get(config.satellites, satellite) == None' },
-  /* 58 */ { kind: 'assign', file, line: 442, column: 7, text: 'parting := parting - { satellite }', field: 'parting' },
-  /* 59 */ { kind: 'assign', file, line: 443, column: 7, text: 'sessions[satellite] := Session(bond: here(), life: 0, last: None, debt: None)', field: 'sessions' },
-  /* 60 */ { kind: 'assign', file, line: 450, column: 5, text: 'pending := pending - { satellite }', field: 'pending' },
-  /* 61 */ { kind: 'if', file, line: 451, column: 8, text: 'satellite in parting' },
-  /* 62 */ { kind: 'if', file, line: 463, column: 10, text: 'change.number <= told' },
-  /* 63 */ { kind: 'if', file, line: 465, column: 8, text: 'anew or doubt or prior.gone' },
-  /* 64 */ { kind: 'assign', file, line: 470, column: 5, text: 'known[satellite] := known[satellite] with { whose: held, tried: {}, life: arrival.life, told: told, gone: false }', field: 'known' },
-  /* 65 */ { kind: 'if', file, line: 475, column: 8, text: 'parent == self and get(sessions, satellite) is Some(_)' },
-  /* 66 */ { kind: 'if', file, line: 476, column: 8, text: 'prior.gone and self == min(keys(reports))' },
-  /* 67 */ { kind: 'if', file, line: 477, column: 10, text: 'found == 0' },
-  /* 68 */ { kind: 'assign', file, line: 478, column: 7, text: 'found := found + 1', field: 'found' },
-  /* 69 */ { kind: 'if', file, line: 480, column: 8, text: 'parent in drained' },
-  /* 70 */ { kind: 'when', file, line: 486, column: 10, text: 'k.life == life and not k.gone', reason: 'of another life, or of one that is gone' },
-  /* 71 */ { kind: 'when', file, line: 487, column: 10, text: 'saying.number == k.told + 1 or k.told == uncounted', reason: 'it was told already' },
-  /* 72 */ { kind: 'assign', file, line: 488, column: 5, text: 'known[satellite].told := saying.number', field: 'known' },
-  /* 73 */ { kind: 'if', file, line: 498, column: 8, text: 'get(sessions, satellite) is Some(_)' },
-  /* 74 */ { kind: 'if', file, line: 507, column: 8, text: 'self == min(keys(reports)) and not armed(again)' },
-  /* 75 */ { kind: 'when', file, line: 526, column: 10, text: 'get(known, satellite) is Some(_) and whose(satellite) == Nobodys', reason: 'it has a parent, or is not listed' },
-  /* 76 */ { kind: 'assign', file, line: 528, column: 5, text: 'known[satellite].tried := { p for p in takers() where not thorough and Some(p) != best }', field: 'known' },
-  /* 77 */ { kind: 'assign', file, line: 544, column: 5, text: 'unlisted := unlisted + configured - keys(config.satellites)', field: 'unlisted' },
-  /* 78 */ { kind: 'assign', file, line: 545, column: 5, text: 'configured := keys(config.satellites)', field: 'configured' },
-  /* 79 */ { kind: 'assign', file, line: 550, column: 5, text: 'unlisted := unlisted & keys(known)', field: 'unlisted' },
-  /* 80 */ { kind: 'if', file, line: 553, column: 10, text: 'some != {}' },
-  /* 81 */ { kind: 'if', file, line: 555, column: 8, text: 'unlisted != {}' },
-  /* 82 */ { kind: 'if', file, line: 556, column: 8, text: 'offered != Some(config.parents)' },
-  /* 83 */ { kind: 'assign', file, line: 560, column: 5, text: 'prefers[satellite] := parents', field: 'prefers' },
-  /* 84 */ { kind: 'when', file, line: 561, column: 10, text: 'get(known, satellite) == None', reason: 'it is known' },
-  /* 85 */ { kind: 'assign', file, line: 562, column: 5, text: 'known[satellite] := unknown()', field: 'known' },
-  /* 86 */ { kind: 'when', file, line: 567, column: 10, text: 'get(known, satellite) is Some(_)', reason: 'another parent said so first' },
-  /* 87 */ { kind: 'assign', file, line: 569, column: 5, text: 'known := known - { satellite }', field: 'known' },
-  /* 88 */ { kind: 'assign', file, line: 570, column: 5, text: 'prefers := prefers - { satellite }', field: 'prefers' },
-  /* 89 */ { kind: 'assign', file, line: 571, column: 5, text: 'unlisted := unlisted - { satellite }', field: 'unlisted' },
-  /* 90 */ { kind: 'assign', file, line: 592, column: 5, text: 'requests := {}', field: 'requests' },
-  /* 91 */ { kind: 'if', file, line: 598, column: 8, text: 'refusal == None' },
-  /* 92 */ { kind: 'if', file, line: 600, column: 40, text: 'parentOf(whose(s)) != Some(parent)' },
-  /* 93 */ { kind: 'assign', file, line: 602, column: 11, text: 'drained := drained + { parent }', field: 'drained' },
-  /* 94 */ { kind: 'if', file, line: 604, column: 16, text: 'parentOf(k.whose) == Some(parent)' },
-  /* 95 */ { kind: 'if', file, line: 606, column: 14, text: 'exists s, k in known: k.whose is Held(_, _) and parentOf(k.whose) == Some(parent)' },
-  /* 96 */ { kind: 'assign', file, line: 610, column: 34, text: 'drained := drained - { parent }', field: 'drained' },
-  /* 97 */ { kind: 'when', file, line: 614, column: 10, text: 'from == self and request in requests', reason: 'another node was asked' },
-  /* 98 */ { kind: 'assign', file, line: 615, column: 5, text: 'requests := requests - { request }', field: 'requests' },
-  /* 99 */ { kind: 'when', file, line: 633, column: 10, text: 'not whose(satellite) is Claimed(_, _)', reason: 'it is being claimed' },
-  /* 100 */ { kind: 'if', file, line: 644, column: 8, text: 'get(sessions, satellite) is Some(_)' },
-  /* 101 */ { kind: 'assign', file, line: 646, column: 7, text: 'parting := parting + { satellite }', field: 'parting' },
-  /* 102 */ { kind: 'if', file, line: 657, column: 8, text: 'isChange(payload) and not groupsOf(own) subset groupsOf(was)' },
-  /* 103 */ { kind: 'assign', file, line: 660, column: 5, text: 'known[satellite].own := own', field: 'known' },
-  /* 104 */ { kind: 'assign', file, line: 661, column: 5, text: 'directory := withOwn(directory, satellite, own)', field: 'directory' },
-  /* 105 */ { kind: 'assign', file, line: 692, column: 27, text: 'listed[from] := theirs', field: 'listed' },
-  /* 106 */ { kind: 'if', file, line: 693, column: 15, text: 'isChange(payload)' },
-  /* 107 */ { kind: 'assign', file, line: 694, column: 9, text: 'directory := withOwn(directory, from, changed(ownIn(directory, from), payload))', field: 'directory' },
-  /* 108 */ { kind: 'assign', file, line: 722, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 109 */ { kind: 'assign', file, line: 723, column: 5, text: 'at := here()', field: 'at' },
-  /* 110 */ { kind: 'when', file, line: 726, column: 10, text: 'unmarked >= config.mark or 4 * unmarkedWeight >= config.weight', reason: 'all have a place that is still kept' },
-  /* 111 */ { kind: 'assign', file, line: 728, column: 5, text: 'unmarked := 0', field: 'unmarked' },
-  /* 112 */ { kind: 'assign', file, line: 729, column: 5, text: 'unmarkedWeight := 0', field: 'unmarkedWeight' },
-  /* 113 */ { kind: 'assign', file, line: 732, column: 5, text: 'news := append(news, Entry(place: here(), news: what))', field: 'news' },
-  /* 114 */ { kind: 'assign', file, line: 733, column: 5, text: 'weight := weight + weightOf(what)', field: 'weight' },
-  /* 115 */ { kind: 'assign', file, line: 734, column: 5, text: 'unmarked := unmarked + 1', field: 'unmarked' },
-  /* 116 */ { kind: 'assign', file, line: 735, column: 5, text: 'unmarkedWeight := unmarkedWeight + weightOf(what)', field: 'unmarkedWeight' },
-  /* 117 */ { kind: 'while', file, line: 736, column: 11, text: 'size(news) > 1 and (size(news) > config.history or weight > config.weight)' },
-  /* 118 */ { kind: 'assign', file, line: 737, column: 7, text: 'weight := weight - weightOf(news[0].news)', field: 'weight' },
-  /* 119 */ { kind: 'assign', file, line: 738, column: 7, text: 'dropped := news[0].place', field: 'dropped' },
-  /* 120 */ { kind: 'assign', file, line: 739, column: 7, text: 'news := drop(news, 1)', field: 'news' },
-  /* 121 */ { kind: 'assign', file, line: 743, column: 5, text: 'news := []', field: 'news' },
-  /* 122 */ { kind: 'assign', file, line: 744, column: 5, text: 'weight := 0', field: 'weight' },
-  /* 123 */ { kind: 'assign', file, line: 745, column: 5, text: 'unmarked := 0', field: 'unmarked' },
-  /* 124 */ { kind: 'assign', file, line: 746, column: 5, text: 'unmarkedWeight := 0', field: 'unmarkedWeight' },
-  /* 125 */ { kind: 'if', file, line: 753, column: 12, text: 'there != {}' },
-  /* 126 */ { kind: 'if', file, line: 763, column: 59, text: 'satellite in whom' },
-  /* 127 */ { kind: 'assign', file, line: 805, column: 5, text: 'parting := parting - { satellite }', field: 'parting' },
-  /* 128 */ { kind: 'assign', file, line: 816, column: 5, text: 'parting := parting - { satellite }', field: 'parting' },
-  /* 129 */ { kind: 'if', file, line: 820, column: 8, text: 'satellite in open' },
-  /* 130 */ { kind: 'assign', file, line: 821, column: 5, text: 'sessions := sessions - { satellite }', field: 'sessions' },
-  /* 131 */ { kind: 'assign', file, line: 822, column: 5, text: 'open := open - { satellite }', field: 'open' },
-  /* 132 */ { kind: 'if', file, line: 829, column: 8, text: 'not missed and had > 0 and Some(news[had - 1].place) == last' },
-  /* 133 */ { kind: 'if', file, line: 831, column: 12, text: 'isFor(entry.news, satellite)' },
-  /* 134 */ { kind: 'assign', file, line: 836, column: 5, text: 'open := open + { satellite }', field: 'open' },
-  /* 135 */ { kind: 'assign', file, line: 123, column: 37, text: 'part := first(along)', field: 'part' },
-  /* 136 */ { kind: 'assign', file, line: 125, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 137 */ { kind: 'assign', file, line: 126, column: 5, text: 'members := all', field: 'members' },
-  /* 138 */ { kind: 'assign', file, line: 127, column: 5, text: 'index := 0', field: 'index' },
-  /* 139 */ { kind: 'assign', file, line: 128, column: 5, text: 'part := None', field: 'part' },
-  /* 140 */ { kind: 'assign', file, line: 129, column: 5, text: 'listed := {}', field: 'listed' },
-  /* 141 */ { kind: 'assign', file, line: 130, column: 5, text: 'older := {}', field: 'older' },
-  /* 142 */ { kind: 'when', file, line: 151, column: 10, text: 'done == ring', reason: 'of an earlier ring' },
-  /* 143 */ { kind: 'when', file, line: 169, column: 10, text: 'now != quorate', reason: 'it is as it was' },
-  /* 144 */ { kind: 'assign', file, line: 170, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 145 */ { kind: 'if', file, line: 171, column: 8, text: 'offered is Some(_)' },
-  /* 146 */ { kind: 'assign', file, line: 175, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 147 */ { kind: 'when', file, line: 178, column: 14, text: 'theirs == ring and since == round and source == None', reason: 'of an earlier round, or not waited for' },
-  /* 148 */ { kind: 'if', file, line: 179, column: 12, text: 'reports == {}' },
-  /* 149 */ { kind: 'assign', file, line: 180, column: 11, text: 'awaited := if stance.parents == {} then members else members & stance.parents', field: 'awaited' },
-  /* 150 */ { kind: 'assign', file, line: 182, column: 9, text: 'reports[from] := stance', field: 'reports' },
-  /* 151 */ { kind: 'when', file, line: 186, column: 14, text: 'theirs == ring and since == round and source == Some(from)', reason: 'of an earlier round' },
-  /* 152 */ { kind: 'assign', file, line: 187, column: 9, text: 'incoming := some with { known: incoming.known + some.known, prefers: incoming.prefers + some.prefers }', field: 'incoming' },
-  /* 153 */ { kind: 'if', file, line: 188, column: 12, text: 'complete' },
-  /* 154 */ { kind: 'if', file, line: 192, column: 12, text: 'source == None' },
-  /* 155 */ { kind: 'assign', file, line: 309, column: 5, text: 'known := { s: k with { tried: {}, own: {}, gone: true } for s, k in known }', field: 'known' },
-  /* 156 */ { kind: 'assign', file, line: 315, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 157 */ { kind: 'if', file, line: 320, column: 12, text: 'quorum()' },
-  /* 158 */ { kind: 'assign', file, line: 346, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 159 */ { kind: 'assign', file, line: 347, column: 5, text: 'at := here()', field: 'at' },
-  /* 160 */ { kind: 'where', file, line: 351, column: 37, text: 'whose(s) == Claimed(parent: from, bond: bond)' },
-  /* 161 */ { kind: 'where', file, line: 352, column: 29, text: 'has(from, s, bond)' },
-  /* 162 */ { kind: 'if', file, line: 353, column: 12, text: 'whose(s) is Held(_, _)' },
-  /* 163 */ { kind: 'assign', file, line: 354, column: 9, text: 'known[s].tried := known[s].tried + { from }', field: 'known' },
-  /* 164 */ { kind: 'where', file, line: 358, column: 28, text: 'has(from, s, bond)' },
-  /* 165 */ { kind: 'assign', file, line: 360, column: 9, text: 'known[s] := known[s] with { tried: members, gone: true }', field: 'known' },
-  /* 166 */ { kind: 'if', file, line: 370, column: 12, text: 'not quorum()' },
-  /* 167 */ { kind: 'if', file, line: 376, column: 8, text: 'intact and word != Regroup' },
-  /* 168 */ { kind: 'assign', file, line: 430, column: 5, text: 'pending := {}', field: 'pending' },
-  /* 169 */ { kind: 'assign', file, line: 515, column: 5, text: 'found := 0', field: 'found' },
-  /* 170 */ { kind: 'when', file, line: 516, column: 10, text: 'size(absent) > 0', reason: 'all have a parent' },
-  /* 171 */ { kind: 'assign', file, line: 518, column: 5, text: 'cursor := if size(ahead) > most then Some(ahead[most - 1]) else None', field: 'cursor' },
-  /* 172 */ { kind: 'if', file, line: 519, column: 8, text: 'size(absent) > config.retries and cursor == None' },
-  /* 173 */ { kind: 'assign', file, line: 519, column: 59, text: 'sweep := (sweep + 1) mod 4', field: 'sweep' },
-  /* 174 */ { kind: 'if', file, line: 541, column: 8, text: 'offered != Some(config.parents)' },
-  /* 175 */ { kind: 'assign', file, line: 575, column: 5, text: 'requests := requests + { request }', field: 'requests' },
-  /* 176 */ { kind: 'when', file, line: 667, column: 10, text: 'from in members', reason: 'a satellite\'s: it was told in its place' },
-  /* 177 */ { kind: 'when', file, line: 669, column: 10, text: 'carried(payload)', reason: 'satellites do not hear of it' },
-  /* 178 */ { kind: 'assign', file, line: 671, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 179 */ { kind: 'when', file, line: 672, column: 10, text: 'isHeard(payload, from)', reason: 'no satellite is to hear it' },
-  /* 180 */ { kind: 'when', file, line: 676, column: 10, text: 'from in members', reason: 'a satellite\'s: it was told in its place' },
-  /* 181 */ { kind: 'when', file, line: 678, column: 10, text: 'isHeard(payload, from)', reason: 'no satellite is to hear it' },
-  /* 182 */ { kind: 'when', file, line: 682, column: 10, text: 'from in members', reason: 'a satellite\'s: it was told in its place' },
-  /* 183 */ { kind: 'when', file, line: 684, column: 10, text: 'carried(payload)', reason: 'satellites do not hear of it' },
-  /* 184 */ { kind: 'assign', file, line: 685, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 185 */ { kind: 'if', file, line: 687, column: 8, text: 'isHeard(payload, from)' },
-  /* 186 */ { kind: 'when', file, line: 701, column: 10, text: 'service == 2', reason: 'another service has its turn' },
-  /* 187 */ { kind: 'if', file, line: 703, column: 10, text: 'k.own != {}' },
-  /* 188 */ { kind: 'when', file, line: 707, column: 10, text: 'service == 2', reason: 'another service had its turn' },
-  /* 189 */ { kind: 'assign', file, line: 710, column: 24, text: 'directory := withOwn(directory, n, get(listed, n) ?? {})', field: 'directory' },
-  /* 190 */ { kind: 'when', file, line: 772, column: 10, text: 'get(sessions, peer) is Some(_) and peer not in open', reason: 'it is not being bound' },
-  /* 191 */ { kind: 'assign', file, line: 773, column: 5, text: 'sessions[peer].debt := Some(debt)', field: 'sessions' },
-  /* 192 */ { kind: 'where', file, line: 777, column: 27, text: 'session.bond == bond' },
-  /* 193 */ { kind: 'assign', file, line: 778, column: 9, text: 'sessions[peer] := session with { life: life, last: last, debt: None }', field: 'sessions' },
-  /* 194 */ { kind: 'when', file, line: 786, column: 10, text: 'carried(saying.payload)', reason: 'it is not for satellites to say' },
+  /* 0 */ { kind: 'assign', file, line: 139, column: 5, text: 'become Waiting', field: 'phase' },
+  /* 1 */ { kind: 'assign', file, line: 140, column: 5, text: 'came := latest()', field: 'came' },
+  /* 2 */ { kind: 'assign', file, line: 141, column: 5, text: 'round := index', field: 'round' },
+  /* 3 */ { kind: 'assign', file, line: 142, column: 5, text: 'offered := None', field: 'offered' },
+  /* 4 */ { kind: 'assign', file, line: 143, column: 5, text: 'reports := {}', field: 'reports' },
+  /* 5 */ { kind: 'assign', file, line: 144, column: 5, text: 'awaited := {}', field: 'awaited' },
+  /* 6 */ { kind: 'assign', file, line: 145, column: 5, text: 'source := None', field: 'source' },
+  /* 7 */ { kind: 'assign', file, line: 146, column: 5, text: 'incoming := nothing', field: 'incoming' },
+  /* 8 */ { kind: 'assign', file, line: 159, column: 5, text: 'offered := Some(config.parents)', field: 'offered' },
+  /* 9 */ { kind: 'when', file, line: 205, column: 10, text: 'reports != {} and awaited - older subset keys(reports)', reason: 'not all have said where they stand' },
+  /* 10 */ { kind: 'if', file, line: 209, column: 10, text: 'earlier(ours.at, theirs.at) or ours.at == theirs.at and earlier(ours.heard, theirs.heard)' },
+  /* 11 */ { kind: 'if', file, line: 213, column: 8, text: 'members - older subset keys(reports) and forall _, one in reports: one.intact and one.at == reports[best].at' },
+  /* 12 */ { kind: 'assign', file, line: 216, column: 7, text: 'source := Some(best)', field: 'source' },
+  /* 13 */ { kind: 'when', file, line: 217, column: 12, text: 'best == self', reason: 'another one knows best' },
+  /* 14 */ { kind: 'if', file, line: 228, column: 8, text: 'best.at != at or best.heard != came' },
+  /* 15 */ { kind: 'assign', file, line: 230, column: 7, text: 'dropped := here()', field: 'dropped' },
+  /* 16 */ { kind: 'assign', file, line: 233, column: 5, text: 'known := { s: k with { whose: kept(s, k.whose), tried: if k.gone then k.tried else {} } for s, k in all.known }', field: 'known' },
+  /* 17 */ { kind: 'assign', file, line: 234, column: 5, text: 'prefers := all.prefers', field: 'prefers' },
+  /* 18 */ { kind: 'assign', file, line: 235, column: 5, text: 'drained := all.drained & members', field: 'drained' },
+  /* 19 */ { kind: 'if', file, line: 236, column: 8, text: 'quorum()' },
+  /* 20 */ { kind: 'when', file, line: 248, column: 10, text: 'from in keys(reports)', reason: 'of an earlier round' },
+  /* 21 */ { kind: 'assign', file, line: 249, column: 5, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 22 */ { kind: 'when', file, line: 254, column: 10, text: 'theirs == ring and report.at.index >= 0', reason: 'of an earlier ring, or an answer like ours' },
+  /* 23 */ { kind: 'if', file, line: 255, column: 8, text: 'older == {}' },
+  /* 24 */ { kind: 'assign', file, line: 259, column: 5, text: 'older := older + { from }', field: 'older' },
+  /* 25 */ { kind: 'assign', file, line: 264, column: 5, text: 'become Acting', field: 'phase' },
+  /* 26 */ { kind: 'assign', file, line: 268, column: 5, text: 'intact := true', field: 'intact' },
+  /* 27 */ { kind: 'assign', file, line: 269, column: 5, text: 'capacity := { p: stance.capacity for p, stance in reports where stance.capacity > 0 }', field: 'capacity' },
+  /* 28 */ { kind: 'assign', file, line: 270, column: 5, text: 'load := { p: 0 for p, _ in reports }', field: 'load' },
+  /* 29 */ { kind: 'if', file, line: 272, column: 10, text: 'whose(s) != Held(parent: self, bond: session.bond)' },
+  /* 30 */ { kind: 'if', file, line: 275, column: 8, text: 'whole' },
+  /* 31 */ { kind: 'if', file, line: 279, column: 8, text: 'not whole' },
+  /* 32 */ { kind: 'assign', file, line: 285, column: 11, text: 'load[parent] := load[parent] + 1', field: 'load' },
+  /* 33 */ { kind: 'if', file, line: 287, column: 14, text: 'parent == self and s not in open' },
+  /* 34 */ { kind: 'if', file, line: 293, column: 10, text: 'k.whose == Nobodys' },
+  /* 35 */ { kind: 'if', file, line: 295, column: 12, text: 'k.tried == {}' },
+  /* 36 */ { kind: 'assign', file, line: 304, column: 5, text: 'become Idle', field: 'phase' },
+  /* 37 */ { kind: 'assign', file, line: 305, column: 5, text: 'intact := false', field: 'intact' },
+  /* 38 */ { kind: 'assign', file, line: 307, column: 5, text: 'known := { s: k with { whose: Nobodys } for s, k in known }', field: 'known' },
+  /* 39 */ { kind: 'when', file, line: 339, column: 10, text: 'was != now', reason: 'they know' },
+  /* 40 */ { kind: 'assign', file, line: 344, column: 5, text: 'directory := withOwn(directory, satellite, now)', field: 'directory' },
+  /* 41 */ { kind: 'assign', file, line: 391, column: 18, text: 'load[p] := load[p] - 1', field: 'load' },
+  /* 42 */ { kind: 'assign', file, line: 395, column: 18, text: 'load[p] := load[p] + 1', field: 'load' },
+  /* 43 */ { kind: 'assign', file, line: 398, column: 5, text: 'known[satellite].whose := now', field: 'known' },
+  /* 44 */ { kind: 'if', file, line: 399, column: 8, text: 'now == Due(self)' },
+  /* 45 */ { kind: 'assign', file, line: 399, column: 27, text: 'queue := append(queue, satellite)', field: 'queue' },
+  /* 46 */ { kind: 'if', file, line: 405, column: 8, text: 'satellite in members' },
+  /* 47 */ { kind: 'if', file, line: 412, column: 12, text: 'not known[satellite].gone' },
+  /* 48 */ { kind: 'assign', file, line: 414, column: 9, text: 'known[satellite].gone := true', field: 'known' },
+  /* 49 */ { kind: 'when', file, line: 422, column: 10, text: 'size(queue) > 0', reason: 'none is due to us' },
+  /* 50 */ { kind: 'if', file, line: 423, column: 8, text: '2 * size(pending) <= config.window' },
+  /* 51 */ { kind: 'assign', file, line: 426, column: 7, text: 'queue := drop(queue, most)', field: 'queue' },
+  /* 52 */ { kind: 'assign', file, line: 427, column: 7, text: 'pending := pending + batch', field: 'pending' },
+  /* 53 */ { kind: 'if', file, line: 431, column: 8, text: 'size(queue) > 0 and not armed(stalled)' },
+  /* 54 */ { kind: 'when', file, line: 440, column: 10, text: 'whose(satellite) == Due(from)', reason: 'it is not due to that parent' },
+  /* 55 */ { kind: 'assign', file, line: 441, column: 5, text: 'known[satellite].whose := Claimed(parent: from, bond: here())', field: 'known' },
+  /* 56 */ { kind: 'when', file, line: 442, column: 10, text: 'from == self', reason: 'it is another\'s' },
+  /* 57 */ { kind: 'if', file, line: 443, column: 8, text: 'get(config.satellites, satellite) == None' },
+  /* 58 */ { kind: 'assign', file, line: 446, column: 7, text: 'parting := parting - { satellite }', field: 'parting' },
+  /* 59 */ { kind: 'assign', file, line: 447, column: 7, text: 'sessions[satellite] := Session(bond: here(), life: 0, last: None, debt: None)', field: 'sessions' },
+  /* 60 */ { kind: 'assign', file, line: 454, column: 5, text: 'pending := pending - { satellite }', field: 'pending' },
+  /* 61 */ { kind: 'if', file, line: 455, column: 8, text: 'satellite in parting' },
+  /* 62 */ { kind: 'if', file, line: 477, column: 10, text: 'change.number <= told' },
+  /* 63 */ { kind: 'if', file, line: 479, column: 8, text: 'anew or doubt or prior.gone' },
+  /* 64 */ { kind: 'assign', file, line: 483, column: 5, text: 'known[satellite] := Known( Held(parent, bond), tried: {}, life: arrival.life, told: told, own: known[satellite].own, gone: false, born: born )', field: 'known' },
+  /* 65 */ { kind: 'if', file, line: 496, column: 8, text: 'parent == self and get(sessions, satellite) is Some(_)' },
+  /* 66 */ { kind: 'if', file, line: 497, column: 8, text: 'prior.gone and self == min(keys(reports))' },
+  /* 67 */ { kind: 'if', file, line: 498, column: 10, text: 'found == 0' },
+  /* 68 */ { kind: 'assign', file, line: 499, column: 7, text: 'found := found + 1', field: 'found' },
+  /* 69 */ { kind: 'if', file, line: 501, column: 8, text: 'parent in drained' },
+  /* 70 */ { kind: 'when', file, line: 507, column: 10, text: 'k.life == life and not k.gone', reason: 'of another life, or of one that is gone' },
+  /* 71 */ { kind: 'when', file, line: 508, column: 10, text: 'saying.number == k.told + 1 or k.told == uncounted', reason: 'it was told already' },
+  /* 72 */ { kind: 'assign', file, line: 509, column: 5, text: 'known[satellite].told := saying.number', field: 'known' },
+  /* 73 */ { kind: 'if', file, line: 519, column: 8, text: 'get(sessions, satellite) is Some(_)' },
+  /* 74 */ { kind: 'if', file, line: 528, column: 8, text: 'self == min(keys(reports)) and not armed(again)' },
+  /* 75 */ { kind: 'when', file, line: 547, column: 10, text: 'get(known, satellite) is Some(_) and whose(satellite) == Nobodys', reason: 'it has a parent, or is not listed' },
+  /* 76 */ { kind: 'assign', file, line: 549, column: 5, text: 'known[satellite].tried := { p for p in takers() where not thorough and Some(p) != best }', field: 'known' },
+  /* 77 */ { kind: 'assign', file, line: 565, column: 5, text: 'unlisted := unlisted + configured - keys(config.satellites)', field: 'unlisted' },
+  /* 78 */ { kind: 'assign', file, line: 566, column: 5, text: 'configured := keys(config.satellites)', field: 'configured' },
+  /* 79 */ { kind: 'assign', file, line: 571, column: 5, text: 'unlisted := unlisted & keys(known)', field: 'unlisted' },
+  /* 80 */ { kind: 'if', file, line: 574, column: 10, text: 'some != {}' },
+  /* 81 */ { kind: 'if', file, line: 576, column: 8, text: 'unlisted != {}' },
+  /* 82 */ { kind: 'if', file, line: 577, column: 8, text: 'offered != Some(config.parents)' },
+  /* 83 */ { kind: 'assign', file, line: 581, column: 5, text: 'prefers[satellite] := parents', field: 'prefers' },
+  /* 84 */ { kind: 'when', file, line: 582, column: 10, text: 'get(known, satellite) == None', reason: 'it is known' },
+  /* 85 */ { kind: 'assign', file, line: 583, column: 5, text: 'known[satellite] := unknown()', field: 'known' },
+  /* 86 */ { kind: 'when', file, line: 588, column: 10, text: 'get(known, satellite) is Some(_)', reason: 'another parent said so first' },
+  /* 87 */ { kind: 'assign', file, line: 590, column: 5, text: 'known := known - { satellite }', field: 'known' },
+  /* 88 */ { kind: 'assign', file, line: 591, column: 5, text: 'prefers := prefers - { satellite }', field: 'prefers' },
+  /* 89 */ { kind: 'assign', file, line: 592, column: 5, text: 'delivered := delivered - { satellite }', field: 'delivered' },
+  /* 90 */ { kind: 'assign', file, line: 593, column: 5, text: 'unlisted := unlisted - { satellite }', field: 'unlisted' },
+  /* 91 */ { kind: 'assign', file, line: 614, column: 5, text: 'requests := {}', field: 'requests' },
+  /* 92 */ { kind: 'if', file, line: 620, column: 8, text: 'refusal == None' },
+  /* 93 */ { kind: 'if', file, line: 622, column: 40, text: 'parentOf(whose(s)) != Some(parent)' },
+  /* 94 */ { kind: 'assign', file, line: 624, column: 11, text: 'drained := drained + { parent }', field: 'drained' },
+  /* 95 */ { kind: 'if', file, line: 626, column: 16, text: 'parentOf(k.whose) == Some(parent)' },
+  /* 96 */ { kind: 'if', file, line: 628, column: 14, text: 'exists s, k in known: k.whose is Held(_, _) and parentOf(k.whose) == Some(parent)' },
+  /* 97 */ { kind: 'assign', file, line: 632, column: 34, text: 'drained := drained - { parent }', field: 'drained' },
+  /* 98 */ { kind: 'when', file, line: 636, column: 10, text: 'from == self and request in requests', reason: 'another node was asked' },
+  /* 99 */ { kind: 'assign', file, line: 637, column: 5, text: 'requests := requests - { request }', field: 'requests' },
+  /* 100 */ { kind: 'when', file, line: 655, column: 10, text: 'not whose(satellite) is Claimed(_, _)', reason: 'it is being claimed' },
+  /* 101 */ { kind: 'if', file, line: 666, column: 8, text: 'get(sessions, satellite) is Some(_)' },
+  /* 102 */ { kind: 'assign', file, line: 668, column: 7, text: 'parting := parting + { satellite }', field: 'parting' },
+  /* 103 */ { kind: 'if', file, line: 679, column: 8, text: 'isChange(payload) and not groupsOf(own) subset groupsOf(was)' },
+  /* 104 */ { kind: 'assign', file, line: 682, column: 5, text: 'known[satellite].own := own', field: 'known' },
+  /* 105 */ { kind: 'assign', file, line: 683, column: 5, text: 'directory := withOwn(directory, satellite, own)', field: 'directory' },
+  /* 106 */ { kind: 'when', file, line: 689, column: 14, text: 'not isRepeated(get(delivered, satellite), stamp, payload)', reason: 'it was delivered here on another ring' },
+  /* 107 */ { kind: 'assign', file, line: 690, column: 9, text: 'delivered[satellite] := furthest(get(delivered, satellite), stamp)', field: 'delivered' },
+  /* 108 */ { kind: 'assign', file, line: 723, column: 27, text: 'listed[from] := theirs', field: 'listed' },
+  /* 109 */ { kind: 'if', file, line: 724, column: 15, text: 'isChange(payload)' },
+  /* 110 */ { kind: 'assign', file, line: 725, column: 9, text: 'directory := withOwn(directory, from, changed(ownIn(directory, from), payload))', field: 'directory' },
+  /* 111 */ { kind: 'assign', file, line: 753, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 112 */ { kind: 'assign', file, line: 754, column: 5, text: 'at := here()', field: 'at' },
+  /* 113 */ { kind: 'when', file, line: 757, column: 10, text: 'unmarked >= config.mark or 4 * unmarkedWeight >= config.weight', reason: 'all have a place that is still kept' },
+  /* 114 */ { kind: 'assign', file, line: 759, column: 5, text: 'unmarked := 0', field: 'unmarked' },
+  /* 115 */ { kind: 'assign', file, line: 760, column: 5, text: 'unmarkedWeight := 0', field: 'unmarkedWeight' },
+  /* 116 */ { kind: 'assign', file, line: 763, column: 5, text: 'news := append(news, Entry(place: here(), news: what))', field: 'news' },
+  /* 117 */ { kind: 'assign', file, line: 764, column: 5, text: 'weight := weight + weightOf(what)', field: 'weight' },
+  /* 118 */ { kind: 'assign', file, line: 765, column: 5, text: 'unmarked := unmarked + 1', field: 'unmarked' },
+  /* 119 */ { kind: 'assign', file, line: 766, column: 5, text: 'unmarkedWeight := unmarkedWeight + weightOf(what)', field: 'unmarkedWeight' },
+  /* 120 */ { kind: 'while', file, line: 767, column: 11, text: 'size(news) > 1 and (size(news) > config.history or weight > config.weight)' },
+  /* 121 */ { kind: 'assign', file, line: 768, column: 7, text: 'weight := weight - weightOf(news[0].news)', field: 'weight' },
+  /* 122 */ { kind: 'assign', file, line: 769, column: 7, text: 'dropped := news[0].place', field: 'dropped' },
+  /* 123 */ { kind: 'assign', file, line: 770, column: 7, text: 'news := drop(news, 1)', field: 'news' },
+  /* 124 */ { kind: 'assign', file, line: 774, column: 5, text: 'news := []', field: 'news' },
+  /* 125 */ { kind: 'assign', file, line: 775, column: 5, text: 'weight := 0', field: 'weight' },
+  /* 126 */ { kind: 'assign', file, line: 776, column: 5, text: 'unmarked := 0', field: 'unmarked' },
+  /* 127 */ { kind: 'assign', file, line: 777, column: 5, text: 'unmarkedWeight := 0', field: 'unmarkedWeight' },
+  /* 128 */ { kind: 'where', file, line: 785, column: 28, text: 'there meets stamping' },
+  /* 129 */ { kind: 'if', file, line: 791, column: 12, text: 'there != {}' },
+  /* 130 */ { kind: 'if', file, line: 801, column: 59, text: 'satellite in whom' },
+  /* 131 */ { kind: 'assign', file, line: 844, column: 5, text: 'parting := parting - { satellite }', field: 'parting' },
+  /* 132 */ { kind: 'assign', file, line: 855, column: 5, text: 'parting := parting - { satellite }', field: 'parting' },
+  /* 133 */ { kind: 'if', file, line: 859, column: 8, text: 'satellite in open' },
+  /* 134 */ { kind: 'assign', file, line: 860, column: 5, text: 'sessions := sessions - { satellite }', field: 'sessions' },
+  /* 135 */ { kind: 'assign', file, line: 861, column: 5, text: 'open := open - { satellite }', field: 'open' },
+  /* 136 */ { kind: 'assign', file, line: 862, column: 5, text: 'stamping := stamping - { satellite }', field: 'stamping' },
+  /* 137 */ { kind: 'if', file, line: 869, column: 8, text: 'not missed and had > 0 and Some(news[had - 1].place) == last' },
+  /* 138 */ { kind: 'if', file, line: 871, column: 12, text: 'isFor(entry.news, satellite)' },
+  /* 139 */ { kind: 'assign', file, line: 876, column: 5, text: 'open := open + { satellite }', field: 'open' },
+  /* 140 */ { kind: 'assign', file, line: 127, column: 37, text: 'part := first(along)', field: 'part' },
+  /* 141 */ { kind: 'assign', file, line: 129, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 142 */ { kind: 'assign', file, line: 130, column: 5, text: 'members := all', field: 'members' },
+  /* 143 */ { kind: 'assign', file, line: 131, column: 5, text: 'index := 0', field: 'index' },
+  /* 144 */ { kind: 'assign', file, line: 132, column: 5, text: 'part := None', field: 'part' },
+  /* 145 */ { kind: 'assign', file, line: 133, column: 5, text: 'listed := {}', field: 'listed' },
+  /* 146 */ { kind: 'assign', file, line: 134, column: 5, text: 'older := {}', field: 'older' },
+  /* 147 */ { kind: 'when', file, line: 155, column: 10, text: 'done == ring', reason: 'of an earlier ring' },
+  /* 148 */ { kind: 'when', file, line: 173, column: 10, text: 'now != quorate', reason: 'it is as it was' },
+  /* 149 */ { kind: 'assign', file, line: 174, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 150 */ { kind: 'if', file, line: 175, column: 8, text: 'offered is Some(_)' },
+  /* 151 */ { kind: 'assign', file, line: 179, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 152 */ { kind: 'when', file, line: 182, column: 14, text: 'theirs == ring and since == round and source == None', reason: 'of an earlier round, or not waited for' },
+  /* 153 */ { kind: 'if', file, line: 183, column: 12, text: 'reports == {}' },
+  /* 154 */ { kind: 'assign', file, line: 184, column: 11, text: 'awaited := if stance.parents == {} then members else members & stance.parents', field: 'awaited' },
+  /* 155 */ { kind: 'assign', file, line: 186, column: 9, text: 'reports[from] := stance', field: 'reports' },
+  /* 156 */ { kind: 'when', file, line: 190, column: 14, text: 'theirs == ring and since == round and source == Some(from)', reason: 'of an earlier round' },
+  /* 157 */ { kind: 'assign', file, line: 191, column: 9, text: 'incoming := some with { known: incoming.known + some.known, prefers: incoming.prefers + some.prefers }', field: 'incoming' },
+  /* 158 */ { kind: 'if', file, line: 192, column: 12, text: 'complete' },
+  /* 159 */ { kind: 'if', file, line: 196, column: 12, text: 'source == None' },
+  /* 160 */ { kind: 'assign', file, line: 313, column: 5, text: 'known := { s: k with { tried: {}, own: {}, gone: true } for s, k in known }', field: 'known' },
+  /* 161 */ { kind: 'assign', file, line: 319, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 162 */ { kind: 'if', file, line: 324, column: 12, text: 'quorum()' },
+  /* 163 */ { kind: 'assign', file, line: 350, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 164 */ { kind: 'assign', file, line: 351, column: 5, text: 'at := here()', field: 'at' },
+  /* 165 */ { kind: 'where', file, line: 355, column: 37, text: 'whose(s) == Claimed(parent: from, bond: bond)' },
+  /* 166 */ { kind: 'where', file, line: 356, column: 29, text: 'has(from, s, bond)' },
+  /* 167 */ { kind: 'if', file, line: 357, column: 12, text: 'whose(s) is Held(_, _)' },
+  /* 168 */ { kind: 'assign', file, line: 358, column: 9, text: 'known[s].tried := known[s].tried + { from }', field: 'known' },
+  /* 169 */ { kind: 'where', file, line: 362, column: 28, text: 'has(from, s, bond)' },
+  /* 170 */ { kind: 'assign', file, line: 364, column: 9, text: 'known[s] := known[s] with { tried: members, gone: true }', field: 'known' },
+  /* 171 */ { kind: 'if', file, line: 374, column: 12, text: 'not quorum()' },
+  /* 172 */ { kind: 'if', file, line: 380, column: 8, text: 'intact and word != Regroup' },
+  /* 173 */ { kind: 'assign', file, line: 434, column: 5, text: 'pending := {}', field: 'pending' },
+  /* 174 */ { kind: 'assign', file, line: 536, column: 5, text: 'found := 0', field: 'found' },
+  /* 175 */ { kind: 'when', file, line: 537, column: 10, text: 'size(absent) > 0', reason: 'all have a parent' },
+  /* 176 */ { kind: 'assign', file, line: 539, column: 5, text: 'cursor := if size(ahead) > most then Some(ahead[most - 1]) else None', field: 'cursor' },
+  /* 177 */ { kind: 'if', file, line: 540, column: 8, text: 'size(absent) > config.retries and cursor == None' },
+  /* 178 */ { kind: 'assign', file, line: 540, column: 59, text: 'sweep := (sweep + 1) mod 4', field: 'sweep' },
+  /* 179 */ { kind: 'if', file, line: 562, column: 8, text: 'offered != Some(config.parents)' },
+  /* 180 */ { kind: 'assign', file, line: 597, column: 5, text: 'requests := requests + { request }', field: 'requests' },
+  /* 181 */ { kind: 'when', file, line: 698, column: 10, text: 'from in members', reason: 'a satellite\'s: it was told in its place' },
+  /* 182 */ { kind: 'when', file, line: 700, column: 10, text: 'carried(payload)', reason: 'satellites do not hear of it' },
+  /* 183 */ { kind: 'assign', file, line: 702, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 184 */ { kind: 'when', file, line: 703, column: 10, text: 'isHeard(payload, from)', reason: 'no satellite is to hear it' },
+  /* 185 */ { kind: 'when', file, line: 707, column: 10, text: 'from in members', reason: 'a satellite\'s: it was told in its place' },
+  /* 186 */ { kind: 'when', file, line: 709, column: 10, text: 'isHeard(payload, from)', reason: 'no satellite is to hear it' },
+  /* 187 */ { kind: 'when', file, line: 713, column: 10, text: 'from in members', reason: 'a satellite\'s: it was told in its place' },
+  /* 188 */ { kind: 'when', file, line: 715, column: 10, text: 'carried(payload)', reason: 'satellites do not hear of it' },
+  /* 189 */ { kind: 'assign', file, line: 716, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 190 */ { kind: 'if', file, line: 718, column: 8, text: 'isHeard(payload, from)' },
+  /* 191 */ { kind: 'when', file, line: 732, column: 10, text: 'service == 2', reason: 'another service has its turn' },
+  /* 192 */ { kind: 'if', file, line: 734, column: 10, text: 'k.own != {}' },
+  /* 193 */ { kind: 'when', file, line: 738, column: 10, text: 'service == 2', reason: 'another service had its turn' },
+  /* 194 */ { kind: 'assign', file, line: 741, column: 24, text: 'directory := withOwn(directory, n, get(listed, n) ?? {})', field: 'directory' },
+  /* 195 */ { kind: 'when', file, line: 810, column: 10, text: 'get(sessions, peer) is Some(_) and peer not in open', reason: 'it is not being bound' },
+  /* 196 */ { kind: 'assign', file, line: 811, column: 5, text: 'sessions[peer].debt := Some(debt)', field: 'sessions' },
+  /* 197 */ { kind: 'assign', file, line: 812, column: 5, text: 'stamping := stamping + { peer }', field: 'stamping' },
+  /* 198 */ { kind: 'where', file, line: 816, column: 27, text: 'session.bond == bond' },
+  /* 199 */ { kind: 'assign', file, line: 817, column: 9, text: 'sessions[peer] := session with { life: life, last: last, debt: None }', field: 'sessions' },
+  /* 200 */ { kind: 'when', file, line: 825, column: 10, text: 'carried(saying.payload)', reason: 'it is not for satellites to say' },
 ]
 
 const rules: Rules<ParentConfig, ParentState> = {
@@ -2144,6 +2225,7 @@ const rules: Rules<ParentConfig, ParentState> = {
     { name: 'unlisted', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'sessions', shape: { kind: 'map', key: { kind: 'node' }, of: SessionShape }, durable: false },
     { name: 'open', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'stamping', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'parting', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'news', shape: { kind: 'list', of: EntryShape }, durable: false },
     { name: 'weight', shape: { kind: 'int' }, durable: false },
@@ -2156,6 +2238,7 @@ const rules: Rules<ParentConfig, ParentState> = {
       shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'set', of: GroupPidShape } },
       durable: false,
     },
+    { name: 'delivered', shape: { kind: 'map', key: { kind: 'node' }, of: StampShape }, durable: false },
     { name: 'requests', shape: { kind: 'set', of: { kind: 'int' } }, durable: false },
     { name: 'awaited', shape: { kind: 'set', of: { kind: 'node' } }, durable: false, phases: ['Waiting'] },
     { name: 'source', shape: { kind: 'option', of: { kind: 'node' } }, durable: false, phases: ['Waiting'] },
@@ -2207,12 +2290,12 @@ export const Parent: Machine<ParentConfig, ParentState, {
     | Linked
     | Orphaned
     | SatelliteLeft,
-  messages: Owes | Welcome | Up | Leaving | Taken | Hello | Mark | Down | Roster | Release,
+  messages: Owes | Welcome | Up | Leaving | Taken | Hello | Mark | Relayed | Down | Roster | Release,
 }> = {
   kind: 'machine',
   name: 'Parent',
   module: 'satellite/parent',
-  hash: '47149177051614e03721b0adfb6fc22b5dd5a2d3f1a82871673989e4fbe1a0bf',
+  hash: 'b333c4a3ce03a3cfbaf61d6d2b9b16e0ff14c158eb8f87a8020b78ef9cd2b367',
   config: settings.fields,
   phases: ['Waiting', 'Acting', 'Idle'],
   state: rules.state,
@@ -2235,7 +2318,7 @@ export const Parent: Machine<ParentConfig, ParentState, {
     ActivateShape,
     LostShape,
   ],
-  sends: [HelloShape, MarkShape, DownShape, RosterShape, ReleaseShape],
+  sends: [HelloShape, MarkShape, RelayedShape, DownShape, RosterShape, ReleaseShape],
   emits: [
     TellShape,
     OlderParentShape,

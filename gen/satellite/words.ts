@@ -35,7 +35,7 @@ export type Whose =
 /**
  * What all parents know of a satellite: whose it is, who tried to reach it in vain since it had a parent, in which life it is,
  * how much of what it said in this life was told, and which processes it has. `gone`: those were told as gone, as nobody
- * reached it. (spec/satellite/words.mu:12)
+ * reached it. `born`: see `Debt`. (spec/satellite/words.mu:12)
  */
 export type Known = Rec & {
   readonly whose: Whose
@@ -44,6 +44,7 @@ export type Known = Rec & {
   readonly told: number
   readonly own: SortedSet<GroupPid>
   readonly gone: boolean
+  readonly born: Place | null
 }
 
 /** All that parents agree on, or a part of it. (spec/satellite/words.mu:18) */
@@ -74,12 +75,22 @@ export type Report = Rec & {
   readonly at: Place
   readonly heard: Place
   readonly keeps: SortedSet<NodeId>
-  readonly known: SortedMap<NodeId, Known>
+  readonly known: SortedMap<NodeId, Reported>
+}
+
+/** spec/satellite/words.mu:34 */
+export type Reported = Rec & {
+  readonly whose: Whose
+  readonly tried: SortedSet<NodeId>
+  readonly life: number
+  readonly told: number
+  readonly own: SortedSet<GroupPid>
+  readonly gone: boolean
 }
 
 /**
  * What a satellite said of itself. It `resumes` if it has had a roster in this life.
- * (spec/satellite/words.mu:36)
+ * (spec/satellite/words.mu:37)
  */
 export type Arrival = Rec & {
   readonly life: number
@@ -90,7 +101,7 @@ export type Arrival = Rec & {
 
 /**
  * A parent of the earlier protocol reads `Standing`, and never acts on a ring on which one of those denies quorum.
- * (spec/satellite/words.mu:39)
+ * (spec/satellite/words.mu:40)
  */
 export type Word =
   | Rec & { readonly kind: 'Standing'; readonly ring: Ring; readonly report: Report }
@@ -114,10 +125,10 @@ export type Word =
   | Rec & { readonly kind: 'Unlists'; readonly satellites: SortedSet<NodeId> }
   | Rec & { readonly kind: 'Steers'; readonly request: number; readonly steering: Steering }
 
-/** Down: say this to all nodes of the ring, ourselves included. Up: one said it. (spec/satellite/words.mu:56) */
+/** Down: say this to all nodes of the ring, ourselves included. Up: one said it. (spec/satellite/words.mu:57) */
 export type Tell = Rec & { readonly kind: 'Tell'; readonly word: Word }
 
-/** spec/satellite/words.mu:57 */
+/** spec/satellite/words.mu:58 */
 export type Told = Rec & { readonly kind: 'Told'; readonly word: Word; readonly from: NodeId }
 
 export const WhoseShape: EnumShape = {
@@ -142,6 +153,7 @@ export const KnownShape: RecordShape = {
     { name: 'told', shape: { kind: 'int' } },
     { name: 'own', shape: { kind: 'set', of: GroupPidShape } },
     { name: 'gone', shape: { kind: 'bool' } },
+    { name: 'born', shape: { kind: 'option', of: PlaceShape } },
   ],
 }
 
@@ -171,6 +183,20 @@ export const StanceShape: RecordShape = {
   ],
 }
 
+export const ReportedShape: RecordShape = {
+  kind: 'record',
+  name: 'Reported',
+  tag: false,
+  fields: [
+    { name: 'whose', shape: WhoseShape },
+    { name: 'tried', shape: { kind: 'set', of: { kind: 'node' } } },
+    { name: 'life', shape: { kind: 'int' } },
+    { name: 'told', shape: { kind: 'int' } },
+    { name: 'own', shape: { kind: 'set', of: GroupPidShape } },
+    { name: 'gone', shape: { kind: 'bool' } },
+  ],
+}
+
 export const ReportShape: RecordShape = {
   kind: 'record',
   name: 'Report',
@@ -180,7 +206,7 @@ export const ReportShape: RecordShape = {
     { name: 'at', shape: PlaceShape },
     { name: 'heard', shape: PlaceShape },
     { name: 'keeps', shape: { kind: 'set', of: { kind: 'node' } } },
-    { name: 'known', shape: { kind: 'map', key: { kind: 'node' }, of: KnownShape } },
+    { name: 'known', shape: { kind: 'map', key: { kind: 'node' }, of: ReportedShape } },
   ],
 }
 
@@ -275,7 +301,7 @@ export const ToldShape: RecordShape = {
 }
 
 const Nobodys$ = maker<Whose>('kind')
-const Known$ = maker<Known>('whose', 'tried', 'life', 'told', 'own', 'gone')
+const Known$ = maker<Known>('whose', 'tried', 'life', 'told', 'own', 'gone', 'born')
 
 /** For `Known.told`, of a satellite that sends no `Owes` and that the parents have forgotten. */
 export const uncounted: number = -1
@@ -283,7 +309,7 @@ export const uncounted: number = -1
 /** So many satellites go into one word, which has to fit into a message of the ring. */
 export const perWord: number = 250
 
-/** spec/satellite/words.mu:59 */
+/** spec/satellite/words.mu:60 */
 export function unknown_(): Known {
   return Known$({
     whose: Nobodys$({ kind: 'Nobodys' }),
@@ -292,10 +318,11 @@ export function unknown_(): Known {
     told: 0,
     own: emptySet<GroupPid>(),
     gone: false,
+    born: null,
   })
 }
 
-/** spec/satellite/words.mu:61 */
+/** spec/satellite/words.mu:62 */
 export function parentOf(whose: Whose): NodeId | null {
   if (whose.kind === 'Nobodys') return null
   if (whose.kind === 'Due') {
@@ -310,12 +337,12 @@ export function parentOf(whose: Whose): NodeId | null {
   return parent3
 }
 
-/** At least one part, perhaps empty. (spec/satellite/words.mu:72) */
+/** At least one part, perhaps empty. (spec/satellite/words.mu:73) */
 export function inParts(satellites: SortedSet<NodeId>): List<SortedSet<NodeId>> {
   const all = toList(satellites)
   return new List<SortedSet<NodeId>>(
-    range(0, div(Math.max(0, size(all) - 1), perWord, '74:71'), '74:65').items.map(
-      i => toSet(take(drop(all, int(i * perWord, '74:32')), perWord))
+    range(0, div(Math.max(0, size(all) - 1), perWord, '75:71'), '75:65').items.map(
+      i => toSet(take(drop(all, int(i * perWord, '75:32')), perWord))
     ),
   )
 }

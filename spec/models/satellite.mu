@@ -5,12 +5,14 @@ use types: Ring, Payload, SyncDone, Multicast, Deliver, Transitional, Regular
 use votequorum: QuorumChanged, RingQuorum
 use satellite: Satellite, Place, Lost, Attached, Reached, Missed, QuorumForwarded
 use satellite/parent: Parent
-use satellite/words: Whose, Word, Tell, Told
+use satellite/words: Whose, Word, Tell, Told, parentOf
 
 /// What parents say to each other, and what processes on them say.
 type Load = Words(word: Word) | Plain(payload: Payload)
 message Carry(ring: Ring, load: Load)
 message Ordered(load: Load, from: Node)
+/// From a parent that has restarted.
+message Rejoin
 message Formed(ring: Ring, along: set<Node>, members: set<Node>)
 
 /// Choices of the world: a parent is cut off from the others, which it does not know before its ring tells it; a process of a
@@ -42,6 +44,11 @@ machine Order {
     form({ alone })
   }
 
+  on Rejoin from peer {
+    rings := rings - { peer }
+    form(keys(rings) + { peer })
+  }
+
   routine form(view: set<Node>) {
     highest := highest + 1
     let ring = Ring(rep: min(view), seq: highest)
@@ -63,9 +70,17 @@ machine OrderPort {
   config {
     order: Node
     quorum: int
+    rejoins: bool = false
+  }
+  durable {
+    started: bool = false
   }
   state {
     current: Ring = Ring(rep: self, seq: 0)
+  }
+  on start {
+    if started { send Rejoin to config.order }
+    started := config.rejoins
   }
   on Tell(word) { send Carry(ring: current, load: Words(word)) to config.order }
   on Multicast(payload) { send Carry(ring: current, load: Plain(payload)) to config.order }
@@ -158,7 +173,11 @@ monitor Beyond {
     missing := missing + { node }
     unsure := unsure + { node }
   }
-  on crash at node { unsure := unsure + { node } }
+  on crash at node {
+    unsure := unsure + { node }
+    // Its clients are others now.
+    if node not in satellites { heard := heard - { node } }
+  }
   on Deliver(payload, from) at node {
     match payload {
       Note(id) => {
@@ -231,6 +250,17 @@ model SatelliteRules {
   always regains:
     forall s in satellites:
       s.up and s.phase == Bound and s.latest == s.bond.ring implies s.id in keys(Forwarded.quorate)
+  /// A parent hands news only to those that the order has given it, and to none without quorum.
+  always serves:
+    forall p in parents:
+      forall s in p.open:
+        p.phase == Waiting
+          or p.phase == Acting and p.known[s].whose is Held(_, _) and parentOf(p.known[s].whose) == Some(p.id)
+  /// No ring and no quorum counts a satellite.
+  always uncounted: forall _, verdict in Forwarded.quorate: no s in satellites: s.id in verdict.members
+  /// A parent keeps a bounded history, and has a bounded number of claims under way.
+  always bounded:
+    forall p in parents: size(p.news) <= p.Parent.config.history and size(p.pending) <= p.Parent.config.window
   sometimes moved: exists s in satellites: s.parent == Some(3) and s.last is Some(_)
 }
 
@@ -317,6 +347,30 @@ model SatellitesTwice of SatellitesPart {
   }
   monitors Bonds, Forwarded, Beyond
   expect holds, distinct 107_521
+}
+
+/// All parents restart, and know nothing: what a satellite says again is not delivered again, and it is heard from then on.
+model SatellitesRestart of SatelliteRules {
+  nodes parents: 1 of ModelParents {
+    OrderPort { order: 4, quorum: 1, rejoins: true },
+    Parent { satellites: { 2: [], 3: [] } }
+  }
+  nodes satellites: 2 of ModelSatellites
+  nodes order: 1 of Orders { all: { 1 } }
+  world {
+    crashes <= 0
+    reboots <= 1
+    operator Speak at { 2 } <= 2
+  }
+  monitors Bonds, Forwarded, Beyond
+  within ring: forall o in order: o.highest <= 2 and o.rings != {} or exists p in parents: p.phase == Waiting
+  within steady: forall s in satellites: s.life == 1
+  always quorate: true
+  always ofQuorateRing: true
+  sometimes moved: Beyond.missing != {}
+  fair weak deliver
+  always eventually heard: forall s in satellites: s.owed == []
+  expect holds
 }
 
 /// All of it together, for walks.

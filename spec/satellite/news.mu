@@ -9,7 +9,7 @@ type Directory = { byNode: Processes, byGroup: map<text, set<Node>> }
 
 /// A node said something; a ring was installed; a satellite enters a group and has to know its members.
 type News =
-  | Said(payload: Payload, from: Node, number: int, audience: set<Node>)
+  | Said(payload: Payload, from: Node, number: int, born: Place?, audience: set<Node>)
   | Installed(ring: Ring, members: set<Node>, directory: Directory)
   | Introduced(satellite: Node, ring: Ring, members: set<Node>, processes: Processes)
 type Entry = { place: Place, news: News }
@@ -64,8 +64,8 @@ fn carried(payload: Payload): bool = groupOf(payload) is Some(_) or payload is N
 
 /// In bytes; what has no body weighs next to nothing.
 fn weightOf(news: News): int = match news {
-  Said(GroupMcast(_, _, _, bytes), _, _, _) => bytes
-  Said(GroupFragment(_, _, _, _, bytes), _, _, _) => bytes
+  Said(GroupMcast(_, _, _, bytes), _, _, _, _) => bytes
+  Said(GroupFragment(_, _, _, _, bytes), _, _, _, _) => bytes
   _ => 0
 }
 
@@ -81,7 +81,7 @@ fn countUpTo(news: list<Entry>, place: Place): int {
 }
 
 fn isFor(news: News, satellite: Node): bool = match news {
-  Said(_, _, _, audience) => satellite in audience
+  Said(_, _, _, _, audience) => satellite in audience
   Installed(_, _, _) => true
   Introduced(whom, _, _, _) => whom == satellite
 }

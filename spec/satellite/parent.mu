@@ -11,8 +11,8 @@
 use types: Ring, GroupPid, Payload, SyncDone, Deliver, Transitional, Regular
 use sync: Turn, Activate
 use votequorum: QuorumChanged
-use satellite: Place, Saying, Debt, Processes, Steering, earlier, changed, isChange
-use satellite: Hello, Welcome, Taken, Down, Roster, Mark, Release, Up, Owes, Leaving, Lost
+use satellite: Place, Saying, Debt, Stamp, Processes, Steering, earlier, changed, isChange, isRepeated, furthest
+use satellite: Hello, Welcome, Taken, Down, Relayed, Roster, Mark, Release, Up, Owes, Leaving, Lost
 use satellite: Adopted, Orphaned, SatelliteLost, SatelliteLeft, Linked, Unlinked, SatelliteIdTaken, OlderParent
 use satellite: SatellitesReloaded, SteerSatellites, SatellitesSteered
 use satellite/news: Directory, News, Entry, groupsOf, ownIn, nodesIn, withOwn, processesIn, byGroups
@@ -73,6 +73,8 @@ machine Parent {
     sessions: map<Node, Session> = {}
     /// Those of them that have all news up to now.
     open: set<Node> = {}
+    /// Those that know `Relayed`.
+    stamping: set<Node> = {}
     /// They move away. Their connections stay until the next parent has them, so that they are never without one.
     parting: set<Node> = {}
 
@@ -85,6 +87,8 @@ machine Parent {
     directory: Directory = Directory(byNode: {}, byGroup: {})
     /// The processes that members list in a synchronisation.
     listed: Processes = {}
+    /// The last of each satellite that was delivered on this node.
+    delivered: map<Node, Stamp> = {}
     requests: set<int> = {}
   }
   state in Waiting {
@@ -453,21 +457,38 @@ machine Parent {
 
   routine bound(satellite: Node, parent: Node, bond: Place, arrival: Arrival) {
     let prior = known[satellite]
-    let debt = arrival.debt ?? Debt(settled: uncounted, sent: uncounted, changes: [])
-    let anew = arrival.life != prior.life or arrival.debt is Some(_) and not arrival.resumes
-    // It has been further than we know: what it handed to a parent may have been told, and is not told again.
-    let doubt = arrival.resumes and (anew or debt.settled > prior.told)
-    let told = if doubt then debt.sent else if anew then 0 else prior.told
+    var born: Place? = None
+    var back = if arrival.resumes then uncounted else 0
+    var changes: list<Saying> = []
+    match arrival.debt {
+      Some(debt) => {
+        born := Some(debt.born)
+        back := debt.settled
+        changes := debt.changes
+      }
+      None => ignore "it is of an earlier version"
+    }
+    let anew = arrival.life != prior.life or born != prior.born
+    // It has been further than we know. Groups see it leave and join, as a node that was on another ring.
+    let doubt = arrival.resumes and (anew or back > prior.told)
+    let told = if anew or doubt then back else prior.told
     var own = arrival.own
-    for change in debt.changes {
+    for change in changes {
       if change.number <= told { own := changed(own, change.payload) }
     }
     if anew or doubt or prior.gone {
       dismiss(satellite)
       for p in own { tell(satellite, ProcJoin(p.group, p.pid), 0) }
     }
-    let held = Held(parent: parent, bond: bond)
-    known[satellite] := known[satellite] with { whose: held, tried: {}, life: arrival.life, told: told, gone: false }
+    known[satellite] := Known(
+      Held(parent, bond),
+      tried: {},
+      life: arrival.life,
+      told: told,
+      own: known[satellite].own,
+      gone: false,
+      born: born
+    )
     emit Adopted(satellite, parent: parent)
     settled(satellite)
     // While it was taken for gone, nothing was kept for it.
@@ -568,6 +589,7 @@ machine Parent {
     free(satellite)
     known := known - { satellite }
     prefers := prefers - { satellite }
+    delivered := delivered - { satellite }
     unlisted := unlisted - { satellite }
   }
 
@@ -659,7 +681,16 @@ machine Parent {
     }
     known[satellite].own := own
     directory := withOwn(directory, satellite, own)
-    keep(Said(payload, from: satellite, number: number, audience: audience(payload, satellite)), open)
+    let life = if number > 0 then known[satellite].born else None
+    keep(Said(payload, from: satellite, number: number, born: life, audience: audience(payload, satellite)), open)
+    match life {
+      Some(born) => {
+        let stamp = Stamp(born: born, number: number)
+        when not isRepeated(get(delivered, satellite), stamp, payload) else "it was delivered here on another ring"
+        delivered[satellite] := furthest(get(delivered, satellite), stamp)
+      }
+      None => ignore "parents say it for the satellite, or that is of an earlier version"
+    }
     emit Deliver(payload, from: satellite)
   }
 
@@ -670,13 +701,13 @@ machine Parent {
     // Counted whatever we know, which may not be what others know.
     index := index + 1
     when isHeard(payload, from) else "no satellite is to hear it"
-    record(Said(payload, from: from, number: 0, audience: audience(payload, from)))
+    record(Said(payload, from: from, number: 0, born: None, audience: audience(payload, from)))
   }
   on Deliver(payload, from) in Acting {
     when from in members else "a satellite's: it was told in its place"
     hearNode(payload, from)
     when isHeard(payload, from) else "no satellite is to hear it"
-    keep(Said(payload, from: from, number: 0, audience: audience(payload, from)), open)
+    keep(Said(payload, from: from, number: 0, born: None, audience: audience(payload, from)), open)
   }
   on Deliver(payload, from) in Idle {
     when from in members else "a satellite's: it was told in its place"
@@ -748,8 +779,15 @@ machine Parent {
 
   routine hand(entry: Entry, whom: set<Node>) {
     match entry.news {
-      Said(payload, from, number, all) => {
-        let there = if size(all) < size(whom) then all & whom else whom & all
+      Said(payload, from, number, life, all) => {
+        var there = if size(all) < size(whom) then all & whom else whom & all
+        match life {
+          Some(born) where there meets stamping => {
+            send Relayed(entry.place, payload, from, stamp: Stamp(born: born, number: number)) to there & stamping
+            there := there - stamping
+          }
+          _ => ignore "it goes without a stamp"
+        }
         if there != {} {
           send Down(place: entry.place, payload: payload, from: from, number: number) to there
         }
@@ -771,6 +809,7 @@ machine Parent {
   on Owes(debt) from peer {
     when get(sessions, peer) is Some(_) and peer not in open else "it is not being bound"
     sessions[peer].debt := Some(debt)
+    stamping := stamping + { peer }
   }
   on Welcome(bond, life, last, own) from peer {
     match get(sessions, peer) {
@@ -820,6 +859,7 @@ machine Parent {
     if satellite in open { emit Unlinked(satellite) }
     sessions := sessions - { satellite }
     open := open - { satellite }
+    stamping := stamping - { satellite }
   }
 
   /// What it has not heard yet, if that is all still here; else how things are now, and that something is missing.

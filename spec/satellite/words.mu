@@ -8,8 +8,8 @@ type Whose = Nobodys | Claimed(parent: Node, bond: Place) | Held(parent: Node, b
 
 /// What all parents know of a satellite: whose it is, who tried to reach it in vain since it had a parent, in which life it is,
 /// how much of what it said in this life was told, and which processes it has. `gone`: those were told as gone, as nobody
-/// reached it.
-type Known = { whose: Whose, tried: set<Node>, life: int, told: int, own: set<GroupPid>, gone: bool }
+/// reached it. `born`: see `Debt`.
+type Known = { whose: Whose, tried: set<Node>, life: int, told: int, own: set<GroupPid>, gone: bool, born: Place? }
 
 /// For `Known.told`, of a satellite that sends no `Owes` and that the parents have forgotten.
 const uncounted: int = -1
@@ -30,7 +30,8 @@ type Stance = {
 }
 
 /// What a parent of the earlier protocol brings.
-type Report = { quorate: bool, at: Place, heard: Place, keeps: set<Node>, known: map<Node, Known> }
+type Report = { quorate: bool, at: Place, heard: Place, keeps: set<Node>, known: map<Node, Reported> }
+type Reported = { whose: Whose, tried: set<Node>, life: int, told: int, own: set<GroupPid>, gone: bool }
 
 /// What a satellite said of itself. It `resumes` if it has had a roster in this life.
 type Arrival = { life: int, own: set<GroupPid>, resumes: bool, debt: Debt? }
@@ -56,7 +57,7 @@ type Word =
 signal Tell(word: Word)
 signal Told(word: Word, from: Node)
 
-fn unknown(): Known = Known(whose: Nobodys, tried: {}, life: 0, told: 0, own: {}, gone: false)
+fn unknown(): Known = Known(whose: Nobodys, tried: {}, life: 0, told: 0, own: {}, gone: false, born: None)
 
 fn parentOf(whose: Whose): Node? = match whose {
   Nobodys => None

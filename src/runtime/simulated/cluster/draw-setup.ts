@@ -4,7 +4,7 @@ import { printXml, type Tag, tag } from '../../../formats/cib/print-xml.ts'
 import { type CorosyncConf, readCorosyncConf } from '../../../formats/corosync-conf.ts'
 import { pairs } from './cib.ts'
 import { drawFencing } from './draw-fencing.ts'
-import { memberResource, replica, type Setup, type SiteSetup } from './setup.ts'
+import { memberResource, replica, type SatellitesSetup, type Setup, type SiteSetup } from './setup.ts'
 
 type Dependents = NonNullable<Setup['booth']>['dependents']
 
@@ -37,9 +37,17 @@ export function drawSetup(r: Random): Setup {
     return drawSite(r, names, drawConf(r, names, i + 1, geo), { geo, dependents, lossPolicy, floating, unowned })
   })
   const conf = geo ? readBoothConf(boothConf(floating, handler), 'booth.conf').conf : undefined
-  const features = Object.entries({ floating, tls, bids, handler, unowned }).flatMap(([name, on]) => (on ? [name] : []))
+  const satellites = geo ? undefined : drawSatellites(r.fork(2))
+  const features = Object.entries({ floating, tls, bids, handler, unowned, satellites }).flatMap(([name, on]) => (on ? [name] : []))
   const summary = [...sites.map(one => one.summary), ...(features.length > 0 ? [features.join(', ')] : [])].join('; ')
-  return { sites, summary, ...(conf && { booth: { conf, dependents, lossPolicy, floating, tls, bids } }) }
+  return { sites, summary, ...(satellites && { satellites }), ...(conf && { booth: { conf, dependents, lossPolicy, floating, tls, bids } }) }
+}
+
+/** With limits small enough for so few to meet them. */
+function drawSatellites(r: Random): SatellitesSetup | undefined {
+  if (!r.chance(0.15)) return undefined
+  const limits = { window: 2, retries: 2, ...r.pick([{}, { history: 12, mark: 3 }]) }
+  return { count: r.between(2, 6), groupSize: 3, speakEvery: r.pick([300, 2000]), preferring: r.chance(0.5), limits }
 }
 
 function drawConf(r: Random, names: readonly string[], site: number, geo: boolean): CorosyncConf {

@@ -51,6 +51,7 @@ export function createOracle(world: World, spec: Spec, excuses: (machine: Machin
     tell(everywhere, { ...signal, validFor: Math.floor(signal.validFor / rate) }, index, text)
   }
   function power(machine: Machine): void {
+    if (!machine.site && machine.nodeid !== 0) return
     const kind = machine.on ? 'PoweredOn' : 'PoweredOff'
     tell(everywhere, { kind, machine: machine.index }, machine.index)
     tellSite(machine, { kind, machine: machine.nodeid })
