@@ -824,8 +824,8 @@ machine Parent {
   on Up(saying) from peer {
     when carried(saying.payload) else "it is not for satellites to say"
     match get(sessions, peer) {
-      Some(session) => emit Tell(word: Says(satellite: peer, life: session.life, saying: saying))
-      None => ignore "it is not ours"
+      Some(session) where session.life > 0 => emit Tell(word: Says(peer, life: session.life, saying: saying))
+      _ => ignore "it is not ours, or has not said in which life it is"
     }
   }
   on Leaving from peer {
