@@ -184,19 +184,21 @@ const Remark$ = maker<Remark>('from', 'id')
 /** spec/models/satellite.mu:156 */
 export function comesLater(old: Place | null, new2: Place): boolean {
   if (old === null) return true
-  return old.ring.seq < new2.ring.seq || same(old.ring, new2.ring) && old.index < new2.index
+  return old.ring.seq < new2.ring.seq ||
+    old.ring.seq === new2.ring.seq && old.ring.rep < new2.ring.rep ||
+    same(old.ring, new2.ring) && old.index < new2.index
 }
 
 /**
  * Whoever heard both heard one right after the other, and nothing before what was the first.
- * (spec/models/satellite.mu:201)
+ * (spec/models/satellite.mu:204)
  */
 export function follows(all: List<Remark>, one: Remark | null, next: Remark): boolean {
   return !has(toSet(all), next) ||
     (one === null ? size(before(all, next)) === 0 : !has(toSet(all), one) || same(last(before(all, next)), one))
 }
 
-/** spec/models/satellite.mu:213 */
+/** spec/models/satellite.mu:216 */
 export function own(n: NodeId, all: List<Remark>): List<Remark> {
   return new List<Remark>(all.items.filter(x2 => x2.from === n))
 }
@@ -344,7 +346,7 @@ export const Order: Machine<OrderConfig, OrderState, {
   kind: 'machine',
   name: 'Order',
   module: 'models/satellite',
-  hash: 'b7b85b3f8f908069a18abdf211a96fd43c168bd5a50be91be84e9efbdcb31add',
+  hash: '787aab27e3861eb29e45ed7667436d692d83532ad3419597d4eb4f7f87aeaf46',
   config: settingsOfOrder.fields,
   phases: [],
   state: rulesOfOrder.state,
@@ -492,7 +494,7 @@ export const OrderPort: Machine<OrderPortConfig, OrderPortState, {
   kind: 'machine',
   name: 'OrderPort',
   module: 'models/satellite',
-  hash: '8d2f0c9ae922a0c5bbd1e849ca461bae7d5f9d8cbb32d69fdab9841d7be2bcd1',
+  hash: '2cdcc5f3686d7a7763276739e591db859f56dddbc76c1be82eb13a0817814163',
   config: settingsOfOrderPort.fields,
   phases: [],
   state: rulesOfOrderPort.state,
@@ -578,7 +580,7 @@ export const SatelliteTalker: Machine<SatelliteTalkerConfig, SatelliteTalkerStat
   kind: 'machine',
   name: 'SatelliteTalker',
   module: 'models/satellite',
-  hash: 'f43efada0238d77da8384e1fbe225f0f95b67331b4b4827b11efd8b9a7b0c06e',
+  hash: 'e24c27df02e6beb2d1b64ddb5e664e2642d6c58b048c624f8808cb70e16523cd',
   config: settingsOfSatelliteTalker.fields,
   phases: [],
   state: rulesOfSatelliteTalker.state,
@@ -686,7 +688,7 @@ export const Bonds: Machine<BondsConfig, BondsState> = {
   kind: 'monitor',
   name: 'Bonds',
   module: 'models/satellite',
-  hash: 'f6eb988bf6bab6484390510f19930a57cf0c8baaca06e8238bd15a847f7afa43',
+  hash: '4a8c5a173c7ab5d63e303bde8546952e076668727cc5d9b3767c927bfcc79151',
   config: settingsOfBonds.fields,
   phases: [],
   state: rulesOfBonds.state,
@@ -780,7 +782,7 @@ export const Forwarded: Machine<ForwardedConfig, ForwardedState> = {
   kind: 'monitor',
   name: 'Forwarded',
   module: 'models/satellite',
-  hash: '72dcbc63e64710e3e495c92ede9ad6bbcf510b1fcf346ecce01a0f67943156ea',
+  hash: 'cc0b3b239d8cc306831bf567047ffdc2d91c82654d074e18f191054af2fd7400',
   config: settingsOfForwarded.fields,
   phases: [],
   state: rulesOfForwarded.state,
@@ -850,20 +852,20 @@ function reactOfBeyond(name: string): Reaction<BeyondWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/satellite.mu:171 */
+/** spec/models/satellite.mu:174 */
 function onAttachedOfBeyond(x: BeyondWork, node: NodeId): void {
   const { state } = x
   state.satellites = x.wrote(0, union(state.satellites, setOf<NodeId>([node])))
 }
 
-/** spec/models/satellite.mu:172 */
+/** spec/models/satellite.mu:175 */
 function onMissed(x: BeyondWork, node: NodeId): void {
   const { state } = x
   state.missing = x.wrote(1, union(state.missing, setOf<NodeId>([node])))
   state.unsure = x.wrote(2, union(state.unsure, setOf<NodeId>([node])))
 }
 
-/** spec/models/satellite.mu:176 */
+/** spec/models/satellite.mu:179 */
 function onCrashOfBeyond(x: BeyondWork, node: NodeId): void {
   const { state } = x
   state.unsure = x.wrote(3, union(state.unsure, setOf<NodeId>([node])))
@@ -872,7 +874,7 @@ function onCrashOfBeyond(x: BeyondWork, node: NodeId): void {
   }
 }
 
-/** spec/models/satellite.mu:181 */
+/** spec/models/satellite.mu:184 */
 function onDeliver(x: BeyondWork, { payload, from: from2 }: Deliver, node: NodeId): void {
   const { state } = x
   if (payload.kind === 'Note') {
@@ -902,17 +904,17 @@ const settingsOfBeyond: Settings<BeyondConfig> = {
 }
 
 const sitesOfBeyond: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 171, column: 25, text: 'satellites := satellites + { node }', field: 'satellites' },
-  /* 1 */ { kind: 'assign', file, line: 173, column: 5, text: 'missing := missing + { node }', field: 'missing' },
-  /* 2 */ { kind: 'assign', file, line: 174, column: 5, text: 'unsure := unsure + { node }', field: 'unsure' },
-  /* 3 */ { kind: 'assign', file, line: 177, column: 5, text: 'unsure := unsure + { node }', field: 'unsure' },
-  /* 4 */ { kind: 'if', file, line: 179, column: 8, text: 'node not in satellites' },
-  /* 5 */ { kind: 'assign', file, line: 179, column: 33, text: 'heard := heard - { node }', field: 'heard' },
-  /* 6 */ { kind: 'assert', file, line: 186, column: 22, text: 'now not in toSet(mine)' },
-  /* 7 */ { kind: 'assert', file, line: 188, column: 25, text: 'forall x in toSet(mine): x.from == from implies x.id < id' },
-  /* 8 */ { kind: 'assert', file, line: 191, column: 11, text: 'node not in satellites or node in unsure or forall _, theirs in heard: follows(theirs, last(mine), now)' },
-  /* 9 */ { kind: 'assign', file, line: 192, column: 9, text: 'heard[node] := append(mine, now)', field: 'heard' },
-  /* 10 */ { kind: 'assign', file, line: 193, column: 9, text: 'unsure := unsure - { node }', field: 'unsure' },
+  /* 0 */ { kind: 'assign', file, line: 174, column: 25, text: 'satellites := satellites + { node }', field: 'satellites' },
+  /* 1 */ { kind: 'assign', file, line: 176, column: 5, text: 'missing := missing + { node }', field: 'missing' },
+  /* 2 */ { kind: 'assign', file, line: 177, column: 5, text: 'unsure := unsure + { node }', field: 'unsure' },
+  /* 3 */ { kind: 'assign', file, line: 180, column: 5, text: 'unsure := unsure + { node }', field: 'unsure' },
+  /* 4 */ { kind: 'if', file, line: 182, column: 8, text: 'node not in satellites' },
+  /* 5 */ { kind: 'assign', file, line: 182, column: 33, text: 'heard := heard - { node }', field: 'heard' },
+  /* 6 */ { kind: 'assert', file, line: 189, column: 22, text: 'now not in toSet(mine)' },
+  /* 7 */ { kind: 'assert', file, line: 191, column: 25, text: 'forall x in toSet(mine): x.from == from implies x.id < id' },
+  /* 8 */ { kind: 'assert', file, line: 194, column: 11, text: 'node not in satellites or node in unsure or forall _, theirs in heard: follows(theirs, last(mine), now)' },
+  /* 9 */ { kind: 'assign', file, line: 195, column: 9, text: 'heard[node] := append(mine, now)', field: 'heard' },
+  /* 10 */ { kind: 'assign', file, line: 196, column: 9, text: 'unsure := unsure - { node }', field: 'unsure' },
 ]
 
 const rulesOfBeyond: Rules<BeyondConfig, BeyondState> = {
@@ -931,12 +933,12 @@ const rulesOfBeyond: Rules<BeyondConfig, BeyondState> = {
   draft: (before, write) => produce<BeyondState, Open<BeyondState>>(before, write),
 }
 
-/** What satellites hear of each other. (spec/models/satellite.mu:162) */
+/** What satellites hear of each other. (spec/models/satellite.mu:165) */
 export const Beyond: Machine<BeyondConfig, BeyondState> = {
   kind: 'monitor',
   name: 'Beyond',
   module: 'models/satellite',
-  hash: 'c5ff52e1c2c7c22ec0e633b76351561e65c87a6620b6f8cc2c4bdfbfd2f7d1df',
+  hash: 'b670a1e6e50e53e77e3c08fe01febc16c57a52c2a4faa7530bf2d9f27b639777',
   config: settingsOfBeyond.fields,
   phases: [],
   state: rulesOfBeyond.state,
@@ -984,7 +986,7 @@ function reactOfWhole(name: string): Reaction<WholeWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/satellite.mu:210 */
+/** spec/models/satellite.mu:213 */
 function onMissedOfWhole(x: WholeWork, node: NodeId): void {
   x.assert(0, 'whole', false)
 }
@@ -996,7 +998,7 @@ const settingsOfWhole: Settings<WholeConfig> = {
 }
 
 const sitesOfWhole: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 210, column: 37, text: 'false' },
+  /* 0 */ { kind: 'assert', file, line: 213, column: 37, text: 'false' },
 ]
 
 const rulesOfWhole: Rules<WholeConfig, WholeState> = {
@@ -1006,12 +1008,12 @@ const rulesOfWhole: Rules<WholeConfig, WholeState> = {
   draft: (before, write) => produce<WholeState, Open<WholeState>>(before, write),
 }
 
-/** As long as parents remember enough, nothing is missing, whoever dies. (spec/models/satellite.mu:209) */
+/** As long as parents remember enough, nothing is missing, whoever dies. (spec/models/satellite.mu:212) */
 export const Whole: Machine<WholeConfig, WholeState> = {
   kind: 'monitor',
   name: 'Whole',
   module: 'models/satellite',
-  hash: '1edd9c4384f00d4935c741ff1a12a97400ad7ecc82c1124349c00269e5a8cdd2',
+  hash: '5645d2119c16de60601b7c2f321bd4e135e75d1a430b325cb06744be95476e64',
   config: settingsOfWhole.fields,
   phases: [],
   state: rulesOfWhole.state,

@@ -808,45 +808,46 @@ function onAgain(x: ParentWork): void {
   )
   state.found = x.wrote(174, 0)
   if (!x.asked(175, size(absent) > 0)) return x.refuse(175) // all have a parent
+  x.arm(again, 5000)
+  if (!x.asked(176, size(withRoom(room(x), takers(x))) !== 0)) return x.refuse(176) // no parent has room
   const ahead = new List<NodeId>(
     absent.items.filter(s2 => size(absent) <= most || state.cursor === null || s2 > (state.cursor ?? s2)),
   )
-  state.cursor = x.wrote(176, size(ahead) > most ? itemAt(ahead, int(most - 1, '539:53'), '539:47') : null)
-  if (x.asked(177, size(absent) > config.retries && state.cursor === null)) {
-    state.sweep = x.wrote(178, mod(int(state.sweep + 1, '540:69'), 4, '540:68'))
+  state.cursor = x.wrote(177, size(ahead) > most ? itemAt(ahead, int(most - 1, '541:53'), '541:47') : null)
+  if (x.asked(178, size(absent) > config.retries && state.cursor === null)) {
+    state.sweep = x.wrote(179, mod(int(state.sweep + 1, '542:69'), 4, '542:68'))
   }
   x.emit(Tell$({ kind: 'Tell', word: Retry$({ kind: 'Retry', satellites: toSet(take(ahead, most)), thorough }) }))
-  x.arm(again, 5000)
 }
 
-/** spec/satellite/parent.mu:555 */
+/** spec/satellite/parent.mu:556 */
 function onSatellitesReloadedInActing(x: ParentWork): void {
   reread(x)
   announce(x)
 }
 
-/** spec/satellite/parent.mu:559 */
+/** spec/satellite/parent.mu:560 */
 function onSatellitesReloadedInWaiting(x: ParentWork): void {
   reread(x)
 }
 
-/** spec/satellite/parent.mu:560 */
+/** spec/satellite/parent.mu:561 */
 function onSatellitesReloadedInIdle(x: ParentWork): void {
   const { config, state } = x
   reread(x)
-  if (x.asked(179, !same(state.offered, config.parents))) {
+  if (x.asked(180, !same(state.offered, config.parents))) {
     x.emit(Tell$({ kind: 'Tell', word: Regroup$({ kind: 'Regroup' }) }))
   }
 }
 
-/** spec/satellite/parent.mu:596 */
+/** spec/satellite/parent.mu:597 */
 function onSteerSatellitesInActing(x: ParentWork, { request, steering }: SteerSatellites): void {
   const { state } = x
-  state.requests = x.wrote(180, union(state.requests, setOf<number>([request])))
+  state.requests = x.wrote(181, union(state.requests, setOf<number>([request])))
   x.emit(Tell$({ kind: 'Tell', word: Steers$({ kind: 'Steers', request, steering }) }))
 }
 
-/** spec/satellite/parent.mu:600 */
+/** spec/satellite/parent.mu:601 */
 function onSteerSatellitesInWaiting(x: ParentWork, { request }: SteerSatellites): void {
   x.emit(SatellitesSteered$({
     kind: 'SatellitesSteered',
@@ -856,7 +857,7 @@ function onSteerSatellitesInWaiting(x: ParentWork, { request }: SteerSatellites)
   }))
 }
 
-/** spec/satellite/parent.mu:605 */
+/** spec/satellite/parent.mu:606 */
 function onSteerSatellitesInIdle(x: ParentWork, { request }: SteerSatellites): void {
   x.emit(SatellitesSteered$({
     kind: 'SatellitesSteered',
@@ -866,23 +867,23 @@ function onSteerSatellitesInIdle(x: ParentWork, { request }: SteerSatellites): v
   }))
 }
 
-/** spec/satellite/parent.mu:697 */
+/** spec/satellite/parent.mu:698 */
 function onDeliverInWaiting(x: ParentWork, { payload, from: from2 }: Deliver): void {
   const { state } = x
-  if (!x.asked(181, has(state.members, from2))) return x.refuse(181) // a satellite's: it was told in its place
+  if (!x.asked(182, has(state.members, from2))) return x.refuse(182) // a satellite's: it was told in its place
   hearNode(x, payload, from2)
-  if (!x.asked(182, carried(payload))) return x.refuse(182) // satellites do not hear of it
-  state.index = x.wrote(183, int(state.index + 1, '702:14'))
-  if (!x.asked(184, isHeard(x, payload, from2))) return x.refuse(184) // no satellite is to hear it
+  if (!x.asked(183, carried(payload))) return x.refuse(183) // satellites do not hear of it
+  state.index = x.wrote(184, int(state.index + 1, '703:14'))
+  if (!x.asked(185, isHeard(x, payload, from2))) return x.refuse(185) // no satellite is to hear it
   record(x, Said$({ kind: 'Said', payload, from: from2, number: 0, born: null, audience: audience(x, payload, from2) }))
 }
 
-/** spec/satellite/parent.mu:706 */
+/** spec/satellite/parent.mu:707 */
 function onDeliverInActing(x: ParentWork, { payload, from: from2 }: Deliver): void {
   const { state } = x
-  if (!x.asked(185, has(state.members, from2))) return x.refuse(185) // a satellite's: it was told in its place
+  if (!x.asked(186, has(state.members, from2))) return x.refuse(186) // a satellite's: it was told in its place
   hearNode(x, payload, from2)
-  if (!x.asked(186, isHeard(x, payload, from2))) return x.refuse(186) // no satellite is to hear it
+  if (!x.asked(187, isHeard(x, payload, from2))) return x.refuse(187) // no satellite is to hear it
   keep(
     x,
     Said$({ kind: 'Said', payload, from: from2, number: 0, born: null, audience: audience(x, payload, from2) }),
@@ -890,58 +891,58 @@ function onDeliverInActing(x: ParentWork, { payload, from: from2 }: Deliver): vo
   )
 }
 
-/** spec/satellite/parent.mu:712 */
+/** spec/satellite/parent.mu:713 */
 function onDeliverInIdle(x: ParentWork, { payload, from: from2 }: Deliver): void {
   const { state } = x
-  if (!x.asked(187, has(state.members, from2))) return x.refuse(187) // a satellite's: it was told in its place
+  if (!x.asked(188, has(state.members, from2))) return x.refuse(188) // a satellite's: it was told in its place
   hearNode(x, payload, from2)
-  if (!x.asked(188, carried(payload))) return x.refuse(188) // satellites do not hear of it
-  state.index = x.wrote(189, int(state.index + 1, '716:14'))
-  if (x.asked(190, isHeard(x, payload, from2))) {
+  if (!x.asked(189, carried(payload))) return x.refuse(189) // satellites do not hear of it
+  state.index = x.wrote(190, int(state.index + 1, '717:14'))
+  if (x.asked(191, isHeard(x, payload, from2))) {
     forget(x)
   }
 }
 
 /**
  * In their synchronisation process groups forget whom no node lists: satellites are listed here.
- * (spec/satellite/parent.mu:731)
+ * (spec/satellite/parent.mu:732)
  */
 function onTurn(x: ParentWork, { service }: Turn): void {
   const { state } = x
-  if (!x.asked(191, service === 2)) return x.refuse(191) // another service has its turn
+  if (!x.asked(192, service === 2)) return x.refuse(192) // another service has its turn
   for (const [s, k] of pairs(state.known)) {
-    if (x.asked(192, size(k.own) !== 0)) {
+    if (x.asked(193, size(k.own) !== 0)) {
       x.emit(Deliver$({ kind: 'Deliver', payload: JoinList$({ kind: 'JoinList', processes: k.own }), from: s }))
     }
   }
 }
 
-/** spec/satellite/parent.mu:737 */
+/** spec/satellite/parent.mu:738 */
 function onActivate(x: ParentWork, { service }: Activate): void {
   const { state } = x
-  if (!x.asked(193, service === 2)) return x.refuse(193) // another service had its turn
+  if (!x.asked(194, service === 2)) return x.refuse(194) // another service had its turn
   for (const n of union(without(keysOf(state.directory.byNode), keysOf(state.known)), keysOf(state.listed)).items) {
-    state.directory = x.wrote(194, withOwn(state.directory, n, get(state.listed, n) ?? emptySet<GroupPid>()))
+    state.directory = x.wrote(195, withOwn(state.directory, n, get(state.listed, n) ?? emptySet<GroupPid>()))
   }
 }
 
-/** spec/satellite/parent.mu:809 */
+/** spec/satellite/parent.mu:810 */
 function onOwes(x: ParentWork, { debt }: Owes, peer: NodeId): void {
   const { state } = x
   // it is not being bound
-  if (!x.asked(195, get(state.sessions, peer) !== null && !has(state.open, peer))) return x.refuse(195)
-  state.sessions = x.wrote(196, put(state.sessions, peer, alter(valueAt(state.sessions, peer, '811:5'), { debt })))
-  state.stamping = x.wrote(197, union(state.stamping, setOf<NodeId>([peer])))
+  if (!x.asked(196, get(state.sessions, peer) !== null && !has(state.open, peer))) return x.refuse(196)
+  state.sessions = x.wrote(197, put(state.sessions, peer, alter(valueAt(state.sessions, peer, '812:5'), { debt })))
+  state.stamping = x.wrote(198, union(state.stamping, setOf<NodeId>([peer])))
 }
 
-/** spec/satellite/parent.mu:814 */
+/** spec/satellite/parent.mu:815 */
 function onWelcome(x: ParentWork, { bond, life, last: last2, own }: Welcome, peer: NodeId): void {
   const { state } = x
   const session = get(state.sessions, peer)
   matched: {
     if (session !== null) {
-      if (x.asked(198, same(session.bond, bond))) {
-        state.sessions = x.wrote(199, put(state.sessions, peer, alter(session, { life, last: last2, debt: null })))
+      if (x.asked(199, same(session.bond, bond))) {
+        state.sessions = x.wrote(200, put(state.sessions, peer, alter(session, { life, last: last2, debt: null })))
         const arrival = Arrival$({ life, own, resumes: last2 !== null, debt: session.debt })
         x.emit(Tell$({ kind: 'Tell', word: Binds$({ kind: 'Binds', satellite: peer, bond, arrival }) }))
         break matched
@@ -954,19 +955,26 @@ function onWelcome(x: ParentWork, { bond, life, last: last2, own }: Welcome, pee
   }
 }
 
-/** spec/satellite/parent.mu:824 */
+/** spec/satellite/parent.mu:825 */
 function onUp(x: ParentWork, { saying }: Up, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(200, carried(saying.payload))) return x.refuse(200) // it is not for satellites to say
+  if (!x.asked(201, carried(saying.payload))) return x.refuse(201) // it is not for satellites to say
   const session = get(state.sessions, peer)
-  if (session !== null) {
-    x.emit(Tell$({ kind: 'Tell', word: Says$({ kind: 'Says', satellite: peer, life: session.life, saying }) }))
-  } else {
-    x.ignore('it is not ours')
+  matched: {
+    if (session !== null) {
+      if (x.asked(202, session.life > 0)) {
+        x.emit(Tell$({ kind: 'Tell', word: Says$({ kind: 'Says', satellite: peer, life: session.life, saying }) }))
+        break matched
+      }
+    }
+    {
+      x.ignore('it is not ours, or has not said in which life it is')
+      break matched
+    }
   }
 }
 
-/** spec/satellite/parent.mu:831 */
+/** spec/satellite/parent.mu:832 */
 function onLeaving(x: ParentWork, peer: NodeId): void {
   const { state } = x
   const session = get(state.sessions, peer)
@@ -977,13 +985,13 @@ function onLeaving(x: ParentWork, peer: NodeId): void {
   }
 }
 
-/** spec/satellite/parent.mu:837 */
+/** spec/satellite/parent.mu:838 */
 function onTaken(x: ParentWork, { bond }: Taken, peer: NodeId): void {
   x.send(Release$({ kind: 'Release' }), peer)
   lose(x, peer)
 }
 
-/** spec/satellite/parent.mu:841 */
+/** spec/satellite/parent.mu:842 */
 function onLost(x: ParentWork, { peer }: Lost): void {
   lose(x, peer)
 }
@@ -1462,7 +1470,7 @@ function retryLater(x: ParentWork): void {
   }
 }
 
-/** spec/satellite/parent.mu:546 */
+/** spec/satellite/parent.mu:547 */
 function retry(x: ParentWork, satellite: NodeId, thorough: boolean): void {
   const { state } = x
   // it has a parent, or is not listed
@@ -1470,19 +1478,19 @@ function retry(x: ParentWork, satellite: NodeId, thorough: boolean): void {
     75,
     get(state.known, satellite) !== null && same(whose(x, satellite), Nobodys$({ kind: 'Nobodys' })),
   )) return
-  const best = choice(room(x), takers(x), valueAt(state.prefers, satellite, '548:41'))
+  const best = choice(room(x), takers(x), valueAt(state.prefers, satellite, '549:41'))
   state.known = x.wrote(
     76,
     put(
       state.known,
       satellite,
-      alter(valueAt(state.known, satellite, '549:5'), { tried: only(takers(x), p => !thorough && p !== best) }),
+      alter(valueAt(state.known, satellite, '550:5'), { tried: only(takers(x), p => !thorough && p !== best) }),
     ),
   )
   place(x, satellite)
 }
 
-/** spec/satellite/parent.mu:564 */
+/** spec/satellite/parent.mu:565 */
 function reread(x: ParentWork): void {
   const { config, state } = x
   state.unlisted = x.wrote(77, without(union(state.unlisted, state.configured), keysOf(config.satellites)))
@@ -1491,7 +1499,7 @@ function reread(x: ParentWork): void {
 
 /**
  * Only a reload removes a satellite: a parent that starts with an old file takes none from the others.
- * (spec/satellite/parent.mu:570)
+ * (spec/satellite/parent.mu:571)
  */
 function announce(x: ParentWork): void {
   const { config, state } = x
@@ -1512,7 +1520,7 @@ function announce(x: ParentWork): void {
   }
 }
 
-/** spec/satellite/parent.mu:580 */
+/** spec/satellite/parent.mu:581 */
 function enlist(x: ParentWork, satellite: NodeId, parents: List<NodeId>): void {
   const { state } = x
   state.prefers = x.wrote(83, put(state.prefers, satellite, parents))
@@ -1521,7 +1529,7 @@ function enlist(x: ParentWork, satellite: NodeId, parents: List<NodeId>): void {
   place(x, satellite)
 }
 
-/** spec/satellite/parent.mu:587 */
+/** spec/satellite/parent.mu:588 */
 function unlist(x: ParentWork, satellite: NodeId): void {
   const { state } = x
   if (!x.asked(86, get(state.known, satellite) !== null)) return // another parent said so first
@@ -1532,7 +1540,7 @@ function unlist(x: ParentWork, satellite: NodeId): void {
   state.unlisted = x.wrote(90, without(state.unlisted, setOf<NodeId>([satellite])))
 }
 
-/** spec/satellite/parent.mu:610 */
+/** spec/satellite/parent.mu:611 */
 function abandonRequests(x: ParentWork): void {
   const { state } = x
   for (const request of state.requests.items) {
@@ -1546,7 +1554,7 @@ function abandonRequests(x: ParentWork): void {
   state.requests = x.wrote(91, emptySet<number>())
 }
 
-/** spec/satellite/parent.mu:617 */
+/** spec/satellite/parent.mu:618 */
 function steer(x: ParentWork, request: number, steering: Steering, from2: NodeId): void {
   const { self, state } = x
   const was = state.known
@@ -1583,7 +1591,7 @@ function steer(x: ParentWork, request: number, steering: Steering, from2: NodeId
     kind: 'SatellitesSteered',
     request,
     moving: setOf<NodeId>(
-      pairs(state.known).filter(([s5, k3]) => !same(k3.whose, valueAt(was, s5, '638:84').whose)).map(([s5, k3]) => s5),
+      pairs(state.known).filter(([s5, k3]) => !same(k3.whose, valueAt(was, s5, '639:84').whose)).map(([s5, k3]) => s5),
     ),
     refusal,
   }))
@@ -1591,14 +1599,14 @@ function steer(x: ParentWork, request: number, steering: Steering, from2: NodeId
 
 /**
  * To a better parent, if there is one. Who is being claimed is looked at when it is bound.
- * (spec/satellite/parent.mu:654)
+ * (spec/satellite/parent.mu:655)
  */
 function moveOn(x: ParentWork, satellite: NodeId): void {
   const { state } = x
   if (!x.asked(100, whose(x, satellite).kind !== 'Claimed')) return // it is being claimed
   const holder = parentOf(whose(x, satellite))
   if (holder !== null) {
-    const parent = better(room(x), takers(x), valueAt(state.prefers, satellite, '657:54'), holder)
+    const parent = better(room(x), takers(x), valueAt(state.prefers, satellite, '658:54'), holder)
     if (parent !== null) {
       move(x, satellite, parent)
     } else {
@@ -1609,7 +1617,7 @@ function moveOn(x: ParentWork, satellite: NodeId): void {
   }
 }
 
-/** spec/satellite/parent.mu:665 */
+/** spec/satellite/parent.mu:666 */
 function move(x: ParentWork, satellite: NodeId, parent: NodeId): void {
   const { state } = x
   if (x.asked(101, get(state.sessions, satellite) !== null)) {
@@ -1619,10 +1627,10 @@ function move(x: ParentWork, satellite: NodeId, parent: NodeId): void {
   give(x, satellite, Due$({ kind: 'Due', parent }))
 }
 
-/** What a satellite says is said in its name, here and to satellites. (spec/satellite/parent.mu:676) */
+/** What a satellite says is said in its name, here and to satellites. (spec/satellite/parent.mu:677) */
 function tell(x: ParentWork, satellite: NodeId, payload: Payload, number2: number): void {
   const { state } = x
-  const was = valueAt(state.known, satellite, '677:15').own
+  const was = valueAt(state.known, satellite, '678:15').own
   const own = changed(was, payload)
   if (x.asked(103, isChange(payload) && !subset(groupsOf(own), groupsOf(was)))) {
     keep(
@@ -1637,9 +1645,9 @@ function tell(x: ParentWork, satellite: NodeId, payload: Payload, number2: numbe
       state.open,
     )
   }
-  state.known = x.wrote(104, put(state.known, satellite, alter(valueAt(state.known, satellite, '682:5'), { own })))
+  state.known = x.wrote(104, put(state.known, satellite, alter(valueAt(state.known, satellite, '683:5'), { own })))
   state.directory = x.wrote(105, withOwn(state.directory, satellite, own))
-  const life = number2 > 0 ? valueAt(state.known, satellite, '684:35').born : null
+  const life = number2 > 0 ? valueAt(state.known, satellite, '685:35').born : null
   keep(
     x,
     Said$({
@@ -1663,7 +1671,7 @@ function tell(x: ParentWork, satellite: NodeId, payload: Payload, number2: numbe
   x.emit(Deliver$({ kind: 'Deliver', payload, from: satellite }))
 }
 
-/** spec/satellite/parent.mu:721 */
+/** spec/satellite/parent.mu:722 */
 function hearNode(x: ParentWork, payload: Payload, from2: NodeId): void {
   const { state } = x
   if (payload.kind === 'JoinList') {
@@ -1676,39 +1684,39 @@ function hearNode(x: ParentWork, payload: Payload, from2: NodeId): void {
   }
 }
 
-/** At a place of its own, and handed to those who are there now. (spec/satellite/parent.mu:752) */
+/** At a place of its own, and handed to those who are there now. (spec/satellite/parent.mu:753) */
 function keep(x: ParentWork, what: News, now: SortedSet<NodeId>): void {
   const { config, state } = x
-  state.index = x.wrote(111, int(state.index + 1, '753:14'))
+  state.index = x.wrote(111, int(state.index + 1, '754:14'))
   state.at = x.wrote(112, here(x))
   record(x, what)
-  hand(x, itemAt(state.news, size(state.news) - 1, '756:10'), now)
+  hand(x, itemAt(state.news, size(state.news) - 1, '757:10'), now)
   // all have a place that is still kept
-  if (!x.asked(113, state.unmarked >= config.mark || int(4 * state.unmarkedWeight, '757:37') >= config.weight)) return
+  if (!x.asked(113, state.unmarked >= config.mark || int(4 * state.unmarkedWeight, '758:37') >= config.weight)) return
   x.send(Mark$({ kind: 'Mark', place: state.at }), now)
   state.unmarked = x.wrote(114, 0)
   state.unmarkedWeight = x.wrote(115, 0)
 }
 
-/** spec/satellite/parent.mu:762 */
+/** spec/satellite/parent.mu:763 */
 function record(x: ParentWork, what: News): void {
   const { config, state } = x
   state.news = x.wrote(116, append(state.news, Entry$({ place: here(x), news: what })))
-  state.weight = x.wrote(117, int(state.weight + weightOf(what), '764:15'))
-  state.unmarked = x.wrote(118, int(state.unmarked + 1, '765:17'))
-  state.unmarkedWeight = x.wrote(119, int(state.unmarkedWeight + weightOf(what), '766:23'))
+  state.weight = x.wrote(117, int(state.weight + weightOf(what), '765:15'))
+  state.unmarked = x.wrote(118, int(state.unmarked + 1, '766:17'))
+  state.unmarkedWeight = x.wrote(119, int(state.unmarkedWeight + weightOf(what), '767:23'))
   for (let turn = 0; x.asked(
     120,
     size(state.news) > 1 && (size(state.news) > config.history || state.weight > config.weight),
   ); turn++) {
-    round(turn, 100000, '767:5')
-    state.weight = x.wrote(121, int(state.weight - weightOf(itemAt(state.news, 0, '768:35').news), '768:17'))
-    state.dropped = x.wrote(122, itemAt(state.news, 0, '769:18').place)
+    round(turn, 100000, '768:5')
+    state.weight = x.wrote(121, int(state.weight - weightOf(itemAt(state.news, 0, '769:35').news), '769:17'))
+    state.dropped = x.wrote(122, itemAt(state.news, 0, '770:18').place)
     state.news = x.wrote(123, drop(state.news, 1))
   }
 }
 
-/** spec/satellite/parent.mu:773 */
+/** spec/satellite/parent.mu:774 */
 function forget(x: ParentWork): void {
   const { state } = x
   state.news = x.wrote(124, List.of<Entry>())
@@ -1717,7 +1725,7 @@ function forget(x: ParentWork): void {
   state.unmarkedWeight = x.wrote(127, 0)
 }
 
-/** spec/satellite/parent.mu:780 */
+/** spec/satellite/parent.mu:781 */
 function hand(x: ParentWork, entry: Entry, whom: SortedSet<NodeId>): void {
   const { state } = x
   const it = entry.news
@@ -1776,7 +1784,7 @@ function hand(x: ParentWork, entry: Entry, whom: SortedSet<NodeId>): void {
   }
 }
 
-/** spec/satellite/parent.mu:843 */
+/** spec/satellite/parent.mu:844 */
 function lose(x: ParentWork, satellite: NodeId): void {
   const { state } = x
   state.parting = x.wrote(131, without(state.parting, setOf<NodeId>([satellite])))
@@ -1789,7 +1797,7 @@ function lose(x: ParentWork, satellite: NodeId): void {
   }
 }
 
-/** spec/satellite/parent.mu:853 */
+/** spec/satellite/parent.mu:854 */
 function release(x: ParentWork, satellite: NodeId): void {
   const { state } = x
   close(x, satellite)
@@ -1797,7 +1805,7 @@ function release(x: ParentWork, satellite: NodeId): void {
   x.send(Release$({ kind: 'Release' }), satellite)
 }
 
-/** spec/satellite/parent.mu:858 */
+/** spec/satellite/parent.mu:859 */
 function close(x: ParentWork, satellite: NodeId): void {
   const { state } = x
   if (x.asked(133, has(state.open, satellite))) {
@@ -1810,13 +1818,13 @@ function close(x: ParentWork, satellite: NodeId): void {
 
 /**
  * What it has not heard yet, if that is all still here; else how things are now, and that something is missing.
- * (spec/satellite/parent.mu:866)
+ * (spec/satellite/parent.mu:867)
  */
 function resume(x: ParentWork, satellite: NodeId, missed: boolean): void {
   const { state } = x
-  const last2 = valueAt(state.sessions, satellite, '867:16').last
+  const last2 = valueAt(state.sessions, satellite, '868:16').last
   const had = countUpTo(state.news, last2 ?? state.at)
-  if (x.asked(137, !missed && had > 0 && same(itemAt(state.news, int(had - 1, '869:45'), '869:40').place, last2))) {
+  if (x.asked(137, !missed && had > 0 && same(itemAt(state.news, int(had - 1, '870:45'), '870:40').place, last2))) {
     for (const entry of drop(state.news, had).items) {
       if (x.asked(138, isFor(entry.news, satellite))) {
         hand(x, entry, setOf<NodeId>([satellite]))
@@ -1829,10 +1837,10 @@ function resume(x: ParentWork, satellite: NodeId, missed: boolean): void {
   x.emit(Linked$({ kind: 'Linked', satellite }))
 }
 
-/** spec/satellite/parent.mu:879 */
+/** spec/satellite/parent.mu:880 */
 function snapshot(x: ParentWork, satellite: NodeId, gap: boolean): void {
   const { state } = x
-  const processes = processesIn(state.directory, groupsOf(valueAt(state.known, satellite, '880:53').own))
+  const processes = processesIn(state.directory, groupsOf(valueAt(state.known, satellite, '881:53').own))
   x.send(
     Roster$({
       kind: 'Roster',
@@ -1840,7 +1848,7 @@ function snapshot(x: ParentWork, satellite: NodeId, gap: boolean): void {
       ring: state.ring,
       members: state.members,
       processes,
-      told: valueAt(state.known, satellite, '881:70').told,
+      told: valueAt(state.known, satellite, '882:70').told,
       gap,
     }),
     satellite,
@@ -1898,7 +1906,7 @@ function hasOfParent(x: ParentReading, parent: NodeId, satellite: NodeId, bond: 
   )
 }
 
-/** spec/satellite/parent.mu:641 */
+/** spec/satellite/parent.mu:642 */
 function objection(x: ParentReading, steering: Steering): string | null {
   const { state } = x
   if (steering.kind === 'MoveSatellite') {
@@ -1954,14 +1962,14 @@ function objection(x: ParentReading, steering: Steering): string | null {
   }
 }
 
-/** Those with a process in its group, and whoever sent it. (spec/satellite/parent.mu:745) */
+/** Those with a process in its group, and whoever sent it. (spec/satellite/parent.mu:746) */
 function audience({ state }: ParentReading, payload: Payload, from2: NodeId): SortedSet<NodeId> {
   const group = groupOf(payload)
   if (group === null) return keysOf(state.known)
   return union(nodesIn(state.directory, group), setOf<NodeId>([from2]))
 }
 
-/** spec/satellite/parent.mu:749 */
+/** spec/satellite/parent.mu:750 */
 function isHeard(x: ParentReading, payload: Payload, from2: NodeId): boolean {
   const { state } = x
   return carried(payload) && !subset(audience(x, payload, from2), state.members)
@@ -2068,71 +2076,71 @@ const sites: readonly Site[] = [
   /* 72 */ { kind: 'assign', file, line: 509, column: 5, text: 'known[satellite].told := saying.number', field: 'known' },
   /* 73 */ { kind: 'if', file, line: 519, column: 8, text: 'get(sessions, satellite) is Some(_)' },
   /* 74 */ { kind: 'if', file, line: 528, column: 8, text: 'self == min(keys(reports)) and not armed(again)' },
-  /* 75 */ { kind: 'when', file, line: 547, column: 10, text: 'get(known, satellite) is Some(_) and whose(satellite) == Nobodys', reason: 'it has a parent, or is not listed' },
-  /* 76 */ { kind: 'assign', file, line: 549, column: 5, text: 'known[satellite].tried := { p for p in takers() where not thorough and Some(p) != best }', field: 'known' },
-  /* 77 */ { kind: 'assign', file, line: 565, column: 5, text: 'unlisted := unlisted + configured - keys(config.satellites)', field: 'unlisted' },
-  /* 78 */ { kind: 'assign', file, line: 566, column: 5, text: 'configured := keys(config.satellites)', field: 'configured' },
-  /* 79 */ { kind: 'assign', file, line: 571, column: 5, text: 'unlisted := unlisted & keys(known)', field: 'unlisted' },
-  /* 80 */ { kind: 'if', file, line: 574, column: 10, text: 'some != {}' },
-  /* 81 */ { kind: 'if', file, line: 576, column: 8, text: 'unlisted != {}' },
-  /* 82 */ { kind: 'if', file, line: 577, column: 8, text: 'offered != Some(config.parents)' },
-  /* 83 */ { kind: 'assign', file, line: 581, column: 5, text: 'prefers[satellite] := parents', field: 'prefers' },
-  /* 84 */ { kind: 'when', file, line: 582, column: 10, text: 'get(known, satellite) == None', reason: 'it is known' },
-  /* 85 */ { kind: 'assign', file, line: 583, column: 5, text: 'known[satellite] := unknown()', field: 'known' },
-  /* 86 */ { kind: 'when', file, line: 588, column: 10, text: 'get(known, satellite) is Some(_)', reason: 'another parent said so first' },
-  /* 87 */ { kind: 'assign', file, line: 590, column: 5, text: 'known := known - { satellite }', field: 'known' },
-  /* 88 */ { kind: 'assign', file, line: 591, column: 5, text: 'prefers := prefers - { satellite }', field: 'prefers' },
-  /* 89 */ { kind: 'assign', file, line: 592, column: 5, text: 'delivered := delivered - { satellite }', field: 'delivered' },
-  /* 90 */ { kind: 'assign', file, line: 593, column: 5, text: 'unlisted := unlisted - { satellite }', field: 'unlisted' },
-  /* 91 */ { kind: 'assign', file, line: 614, column: 5, text: 'requests := {}', field: 'requests' },
-  /* 92 */ { kind: 'if', file, line: 620, column: 8, text: 'refusal == None' },
-  /* 93 */ { kind: 'if', file, line: 622, column: 40, text: 'parentOf(whose(s)) != Some(parent)' },
-  /* 94 */ { kind: 'assign', file, line: 624, column: 11, text: 'drained := drained + { parent }', field: 'drained' },
-  /* 95 */ { kind: 'if', file, line: 626, column: 16, text: 'parentOf(k.whose) == Some(parent)' },
-  /* 96 */ { kind: 'if', file, line: 628, column: 14, text: 'exists s, k in known: k.whose is Held(_, _) and parentOf(k.whose) == Some(parent)' },
-  /* 97 */ { kind: 'assign', file, line: 632, column: 34, text: 'drained := drained - { parent }', field: 'drained' },
-  /* 98 */ { kind: 'when', file, line: 636, column: 10, text: 'from == self and request in requests', reason: 'another node was asked' },
-  /* 99 */ { kind: 'assign', file, line: 637, column: 5, text: 'requests := requests - { request }', field: 'requests' },
-  /* 100 */ { kind: 'when', file, line: 655, column: 10, text: 'not whose(satellite) is Claimed(_, _)', reason: 'it is being claimed' },
-  /* 101 */ { kind: 'if', file, line: 666, column: 8, text: 'get(sessions, satellite) is Some(_)' },
-  /* 102 */ { kind: 'assign', file, line: 668, column: 7, text: 'parting := parting + { satellite }', field: 'parting' },
-  /* 103 */ { kind: 'if', file, line: 679, column: 8, text: 'isChange(payload) and not groupsOf(own) subset groupsOf(was)' },
-  /* 104 */ { kind: 'assign', file, line: 682, column: 5, text: 'known[satellite].own := own', field: 'known' },
-  /* 105 */ { kind: 'assign', file, line: 683, column: 5, text: 'directory := withOwn(directory, satellite, own)', field: 'directory' },
-  /* 106 */ { kind: 'when', file, line: 689, column: 14, text: 'not isRepeated(get(delivered, satellite), stamp, payload)', reason: 'it was delivered here on another ring' },
-  /* 107 */ { kind: 'assign', file, line: 690, column: 9, text: 'delivered[satellite] := furthest(get(delivered, satellite), stamp)', field: 'delivered' },
-  /* 108 */ { kind: 'assign', file, line: 723, column: 27, text: 'listed[from] := theirs', field: 'listed' },
-  /* 109 */ { kind: 'if', file, line: 724, column: 15, text: 'isChange(payload)' },
-  /* 110 */ { kind: 'assign', file, line: 725, column: 9, text: 'directory := withOwn(directory, from, changed(ownIn(directory, from), payload))', field: 'directory' },
-  /* 111 */ { kind: 'assign', file, line: 753, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 112 */ { kind: 'assign', file, line: 754, column: 5, text: 'at := here()', field: 'at' },
-  /* 113 */ { kind: 'when', file, line: 757, column: 10, text: 'unmarked >= config.mark or 4 * unmarkedWeight >= config.weight', reason: 'all have a place that is still kept' },
-  /* 114 */ { kind: 'assign', file, line: 759, column: 5, text: 'unmarked := 0', field: 'unmarked' },
-  /* 115 */ { kind: 'assign', file, line: 760, column: 5, text: 'unmarkedWeight := 0', field: 'unmarkedWeight' },
-  /* 116 */ { kind: 'assign', file, line: 763, column: 5, text: 'news := append(news, Entry(place: here(), news: what))', field: 'news' },
-  /* 117 */ { kind: 'assign', file, line: 764, column: 5, text: 'weight := weight + weightOf(what)', field: 'weight' },
-  /* 118 */ { kind: 'assign', file, line: 765, column: 5, text: 'unmarked := unmarked + 1', field: 'unmarked' },
-  /* 119 */ { kind: 'assign', file, line: 766, column: 5, text: 'unmarkedWeight := unmarkedWeight + weightOf(what)', field: 'unmarkedWeight' },
-  /* 120 */ { kind: 'while', file, line: 767, column: 11, text: 'size(news) > 1 and (size(news) > config.history or weight > config.weight)' },
-  /* 121 */ { kind: 'assign', file, line: 768, column: 7, text: 'weight := weight - weightOf(news[0].news)', field: 'weight' },
-  /* 122 */ { kind: 'assign', file, line: 769, column: 7, text: 'dropped := news[0].place', field: 'dropped' },
-  /* 123 */ { kind: 'assign', file, line: 770, column: 7, text: 'news := drop(news, 1)', field: 'news' },
-  /* 124 */ { kind: 'assign', file, line: 774, column: 5, text: 'news := []', field: 'news' },
-  /* 125 */ { kind: 'assign', file, line: 775, column: 5, text: 'weight := 0', field: 'weight' },
-  /* 126 */ { kind: 'assign', file, line: 776, column: 5, text: 'unmarked := 0', field: 'unmarked' },
-  /* 127 */ { kind: 'assign', file, line: 777, column: 5, text: 'unmarkedWeight := 0', field: 'unmarkedWeight' },
-  /* 128 */ { kind: 'where', file, line: 785, column: 28, text: 'there meets stamping' },
-  /* 129 */ { kind: 'if', file, line: 791, column: 12, text: 'there != {}' },
-  /* 130 */ { kind: 'if', file, line: 801, column: 59, text: 'satellite in whom' },
-  /* 131 */ { kind: 'assign', file, line: 844, column: 5, text: 'parting := parting - { satellite }', field: 'parting' },
-  /* 132 */ { kind: 'assign', file, line: 855, column: 5, text: 'parting := parting - { satellite }', field: 'parting' },
-  /* 133 */ { kind: 'if', file, line: 859, column: 8, text: 'satellite in open' },
-  /* 134 */ { kind: 'assign', file, line: 860, column: 5, text: 'sessions := sessions - { satellite }', field: 'sessions' },
-  /* 135 */ { kind: 'assign', file, line: 861, column: 5, text: 'open := open - { satellite }', field: 'open' },
-  /* 136 */ { kind: 'assign', file, line: 862, column: 5, text: 'stamping := stamping - { satellite }', field: 'stamping' },
-  /* 137 */ { kind: 'if', file, line: 869, column: 8, text: 'not missed and had > 0 and Some(news[had - 1].place) == last' },
-  /* 138 */ { kind: 'if', file, line: 871, column: 12, text: 'isFor(entry.news, satellite)' },
-  /* 139 */ { kind: 'assign', file, line: 876, column: 5, text: 'open := open + { satellite }', field: 'open' },
+  /* 75 */ { kind: 'when', file, line: 548, column: 10, text: 'get(known, satellite) is Some(_) and whose(satellite) == Nobodys', reason: 'it has a parent, or is not listed' },
+  /* 76 */ { kind: 'assign', file, line: 550, column: 5, text: 'known[satellite].tried := { p for p in takers() where not thorough and Some(p) != best }', field: 'known' },
+  /* 77 */ { kind: 'assign', file, line: 566, column: 5, text: 'unlisted := unlisted + configured - keys(config.satellites)', field: 'unlisted' },
+  /* 78 */ { kind: 'assign', file, line: 567, column: 5, text: 'configured := keys(config.satellites)', field: 'configured' },
+  /* 79 */ { kind: 'assign', file, line: 572, column: 5, text: 'unlisted := unlisted & keys(known)', field: 'unlisted' },
+  /* 80 */ { kind: 'if', file, line: 575, column: 10, text: 'some != {}' },
+  /* 81 */ { kind: 'if', file, line: 577, column: 8, text: 'unlisted != {}' },
+  /* 82 */ { kind: 'if', file, line: 578, column: 8, text: 'offered != Some(config.parents)' },
+  /* 83 */ { kind: 'assign', file, line: 582, column: 5, text: 'prefers[satellite] := parents', field: 'prefers' },
+  /* 84 */ { kind: 'when', file, line: 583, column: 10, text: 'get(known, satellite) == None', reason: 'it is known' },
+  /* 85 */ { kind: 'assign', file, line: 584, column: 5, text: 'known[satellite] := unknown()', field: 'known' },
+  /* 86 */ { kind: 'when', file, line: 589, column: 10, text: 'get(known, satellite) is Some(_)', reason: 'another parent said so first' },
+  /* 87 */ { kind: 'assign', file, line: 591, column: 5, text: 'known := known - { satellite }', field: 'known' },
+  /* 88 */ { kind: 'assign', file, line: 592, column: 5, text: 'prefers := prefers - { satellite }', field: 'prefers' },
+  /* 89 */ { kind: 'assign', file, line: 593, column: 5, text: 'delivered := delivered - { satellite }', field: 'delivered' },
+  /* 90 */ { kind: 'assign', file, line: 594, column: 5, text: 'unlisted := unlisted - { satellite }', field: 'unlisted' },
+  /* 91 */ { kind: 'assign', file, line: 615, column: 5, text: 'requests := {}', field: 'requests' },
+  /* 92 */ { kind: 'if', file, line: 621, column: 8, text: 'refusal == None' },
+  /* 93 */ { kind: 'if', file, line: 623, column: 40, text: 'parentOf(whose(s)) != Some(parent)' },
+  /* 94 */ { kind: 'assign', file, line: 625, column: 11, text: 'drained := drained + { parent }', field: 'drained' },
+  /* 95 */ { kind: 'if', file, line: 627, column: 16, text: 'parentOf(k.whose) == Some(parent)' },
+  /* 96 */ { kind: 'if', file, line: 629, column: 14, text: 'exists s, k in known: k.whose is Held(_, _) and parentOf(k.whose) == Some(parent)' },
+  /* 97 */ { kind: 'assign', file, line: 633, column: 34, text: 'drained := drained - { parent }', field: 'drained' },
+  /* 98 */ { kind: 'when', file, line: 637, column: 10, text: 'from == self and request in requests', reason: 'another node was asked' },
+  /* 99 */ { kind: 'assign', file, line: 638, column: 5, text: 'requests := requests - { request }', field: 'requests' },
+  /* 100 */ { kind: 'when', file, line: 656, column: 10, text: 'not whose(satellite) is Claimed(_, _)', reason: 'it is being claimed' },
+  /* 101 */ { kind: 'if', file, line: 667, column: 8, text: 'get(sessions, satellite) is Some(_)' },
+  /* 102 */ { kind: 'assign', file, line: 669, column: 7, text: 'parting := parting + { satellite }', field: 'parting' },
+  /* 103 */ { kind: 'if', file, line: 680, column: 8, text: 'isChange(payload) and not groupsOf(own) subset groupsOf(was)' },
+  /* 104 */ { kind: 'assign', file, line: 683, column: 5, text: 'known[satellite].own := own', field: 'known' },
+  /* 105 */ { kind: 'assign', file, line: 684, column: 5, text: 'directory := withOwn(directory, satellite, own)', field: 'directory' },
+  /* 106 */ { kind: 'when', file, line: 690, column: 14, text: 'not isRepeated(get(delivered, satellite), stamp, payload)', reason: 'it was delivered here on another ring' },
+  /* 107 */ { kind: 'assign', file, line: 691, column: 9, text: 'delivered[satellite] := furthest(get(delivered, satellite), stamp)', field: 'delivered' },
+  /* 108 */ { kind: 'assign', file, line: 724, column: 27, text: 'listed[from] := theirs', field: 'listed' },
+  /* 109 */ { kind: 'if', file, line: 725, column: 15, text: 'isChange(payload)' },
+  /* 110 */ { kind: 'assign', file, line: 726, column: 9, text: 'directory := withOwn(directory, from, changed(ownIn(directory, from), payload))', field: 'directory' },
+  /* 111 */ { kind: 'assign', file, line: 754, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 112 */ { kind: 'assign', file, line: 755, column: 5, text: 'at := here()', field: 'at' },
+  /* 113 */ { kind: 'when', file, line: 758, column: 10, text: 'unmarked >= config.mark or 4 * unmarkedWeight >= config.weight', reason: 'all have a place that is still kept' },
+  /* 114 */ { kind: 'assign', file, line: 760, column: 5, text: 'unmarked := 0', field: 'unmarked' },
+  /* 115 */ { kind: 'assign', file, line: 761, column: 5, text: 'unmarkedWeight := 0', field: 'unmarkedWeight' },
+  /* 116 */ { kind: 'assign', file, line: 764, column: 5, text: 'news := append(news, Entry(place: here(), news: what))', field: 'news' },
+  /* 117 */ { kind: 'assign', file, line: 765, column: 5, text: 'weight := weight + weightOf(what)', field: 'weight' },
+  /* 118 */ { kind: 'assign', file, line: 766, column: 5, text: 'unmarked := unmarked + 1', field: 'unmarked' },
+  /* 119 */ { kind: 'assign', file, line: 767, column: 5, text: 'unmarkedWeight := unmarkedWeight + weightOf(what)', field: 'unmarkedWeight' },
+  /* 120 */ { kind: 'while', file, line: 768, column: 11, text: 'size(news) > 1 and (size(news) > config.history or weight > config.weight)' },
+  /* 121 */ { kind: 'assign', file, line: 769, column: 7, text: 'weight := weight - weightOf(news[0].news)', field: 'weight' },
+  /* 122 */ { kind: 'assign', file, line: 770, column: 7, text: 'dropped := news[0].place', field: 'dropped' },
+  /* 123 */ { kind: 'assign', file, line: 771, column: 7, text: 'news := drop(news, 1)', field: 'news' },
+  /* 124 */ { kind: 'assign', file, line: 775, column: 5, text: 'news := []', field: 'news' },
+  /* 125 */ { kind: 'assign', file, line: 776, column: 5, text: 'weight := 0', field: 'weight' },
+  /* 126 */ { kind: 'assign', file, line: 777, column: 5, text: 'unmarked := 0', field: 'unmarked' },
+  /* 127 */ { kind: 'assign', file, line: 778, column: 5, text: 'unmarkedWeight := 0', field: 'unmarkedWeight' },
+  /* 128 */ { kind: 'where', file, line: 786, column: 28, text: 'there meets stamping' },
+  /* 129 */ { kind: 'if', file, line: 792, column: 12, text: 'there != {}' },
+  /* 130 */ { kind: 'if', file, line: 802, column: 59, text: 'satellite in whom' },
+  /* 131 */ { kind: 'assign', file, line: 845, column: 5, text: 'parting := parting - { satellite }', field: 'parting' },
+  /* 132 */ { kind: 'assign', file, line: 856, column: 5, text: 'parting := parting - { satellite }', field: 'parting' },
+  /* 133 */ { kind: 'if', file, line: 860, column: 8, text: 'satellite in open' },
+  /* 134 */ { kind: 'assign', file, line: 861, column: 5, text: 'sessions := sessions - { satellite }', field: 'sessions' },
+  /* 135 */ { kind: 'assign', file, line: 862, column: 5, text: 'open := open - { satellite }', field: 'open' },
+  /* 136 */ { kind: 'assign', file, line: 863, column: 5, text: 'stamping := stamping - { satellite }', field: 'stamping' },
+  /* 137 */ { kind: 'if', file, line: 870, column: 8, text: 'not missed and had > 0 and Some(news[had - 1].place) == last' },
+  /* 138 */ { kind: 'if', file, line: 872, column: 12, text: 'isFor(entry.news, satellite)' },
+  /* 139 */ { kind: 'assign', file, line: 877, column: 5, text: 'open := open + { satellite }', field: 'open' },
   /* 140 */ { kind: 'assign', file, line: 127, column: 37, text: 'part := first(along)', field: 'part' },
   /* 141 */ { kind: 'assign', file, line: 129, column: 5, text: 'ring := installed', field: 'ring' },
   /* 142 */ { kind: 'assign', file, line: 130, column: 5, text: 'members := all', field: 'members' },
@@ -2169,31 +2177,33 @@ const sites: readonly Site[] = [
   /* 173 */ { kind: 'assign', file, line: 434, column: 5, text: 'pending := {}', field: 'pending' },
   /* 174 */ { kind: 'assign', file, line: 536, column: 5, text: 'found := 0', field: 'found' },
   /* 175 */ { kind: 'when', file, line: 537, column: 10, text: 'size(absent) > 0', reason: 'all have a parent' },
-  /* 176 */ { kind: 'assign', file, line: 539, column: 5, text: 'cursor := if size(ahead) > most then Some(ahead[most - 1]) else None', field: 'cursor' },
-  /* 177 */ { kind: 'if', file, line: 540, column: 8, text: 'size(absent) > config.retries and cursor == None' },
-  /* 178 */ { kind: 'assign', file, line: 540, column: 59, text: 'sweep := (sweep + 1) mod 4', field: 'sweep' },
-  /* 179 */ { kind: 'if', file, line: 562, column: 8, text: 'offered != Some(config.parents)' },
-  /* 180 */ { kind: 'assign', file, line: 597, column: 5, text: 'requests := requests + { request }', field: 'requests' },
-  /* 181 */ { kind: 'when', file, line: 698, column: 10, text: 'from in members', reason: 'a satellite\'s: it was told in its place' },
-  /* 182 */ { kind: 'when', file, line: 700, column: 10, text: 'carried(payload)', reason: 'satellites do not hear of it' },
-  /* 183 */ { kind: 'assign', file, line: 702, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 184 */ { kind: 'when', file, line: 703, column: 10, text: 'isHeard(payload, from)', reason: 'no satellite is to hear it' },
-  /* 185 */ { kind: 'when', file, line: 707, column: 10, text: 'from in members', reason: 'a satellite\'s: it was told in its place' },
-  /* 186 */ { kind: 'when', file, line: 709, column: 10, text: 'isHeard(payload, from)', reason: 'no satellite is to hear it' },
-  /* 187 */ { kind: 'when', file, line: 713, column: 10, text: 'from in members', reason: 'a satellite\'s: it was told in its place' },
-  /* 188 */ { kind: 'when', file, line: 715, column: 10, text: 'carried(payload)', reason: 'satellites do not hear of it' },
-  /* 189 */ { kind: 'assign', file, line: 716, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 190 */ { kind: 'if', file, line: 718, column: 8, text: 'isHeard(payload, from)' },
-  /* 191 */ { kind: 'when', file, line: 732, column: 10, text: 'service == 2', reason: 'another service has its turn' },
-  /* 192 */ { kind: 'if', file, line: 734, column: 10, text: 'k.own != {}' },
-  /* 193 */ { kind: 'when', file, line: 738, column: 10, text: 'service == 2', reason: 'another service had its turn' },
-  /* 194 */ { kind: 'assign', file, line: 741, column: 24, text: 'directory := withOwn(directory, n, get(listed, n) ?? {})', field: 'directory' },
-  /* 195 */ { kind: 'when', file, line: 810, column: 10, text: 'get(sessions, peer) is Some(_) and peer not in open', reason: 'it is not being bound' },
-  /* 196 */ { kind: 'assign', file, line: 811, column: 5, text: 'sessions[peer].debt := Some(debt)', field: 'sessions' },
-  /* 197 */ { kind: 'assign', file, line: 812, column: 5, text: 'stamping := stamping + { peer }', field: 'stamping' },
-  /* 198 */ { kind: 'where', file, line: 816, column: 27, text: 'session.bond == bond' },
-  /* 199 */ { kind: 'assign', file, line: 817, column: 9, text: 'sessions[peer] := session with { life: life, last: last, debt: None }', field: 'sessions' },
-  /* 200 */ { kind: 'when', file, line: 825, column: 10, text: 'carried(saying.payload)', reason: 'it is not for satellites to say' },
+  /* 176 */ { kind: 'when', file, line: 539, column: 10, text: 'withRoom(room(), takers()) != {}', reason: 'no parent has room' },
+  /* 177 */ { kind: 'assign', file, line: 541, column: 5, text: 'cursor := if size(ahead) > most then Some(ahead[most - 1]) else None', field: 'cursor' },
+  /* 178 */ { kind: 'if', file, line: 542, column: 8, text: 'size(absent) > config.retries and cursor == None' },
+  /* 179 */ { kind: 'assign', file, line: 542, column: 59, text: 'sweep := (sweep + 1) mod 4', field: 'sweep' },
+  /* 180 */ { kind: 'if', file, line: 563, column: 8, text: 'offered != Some(config.parents)' },
+  /* 181 */ { kind: 'assign', file, line: 598, column: 5, text: 'requests := requests + { request }', field: 'requests' },
+  /* 182 */ { kind: 'when', file, line: 699, column: 10, text: 'from in members', reason: 'a satellite\'s: it was told in its place' },
+  /* 183 */ { kind: 'when', file, line: 701, column: 10, text: 'carried(payload)', reason: 'satellites do not hear of it' },
+  /* 184 */ { kind: 'assign', file, line: 703, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 185 */ { kind: 'when', file, line: 704, column: 10, text: 'isHeard(payload, from)', reason: 'no satellite is to hear it' },
+  /* 186 */ { kind: 'when', file, line: 708, column: 10, text: 'from in members', reason: 'a satellite\'s: it was told in its place' },
+  /* 187 */ { kind: 'when', file, line: 710, column: 10, text: 'isHeard(payload, from)', reason: 'no satellite is to hear it' },
+  /* 188 */ { kind: 'when', file, line: 714, column: 10, text: 'from in members', reason: 'a satellite\'s: it was told in its place' },
+  /* 189 */ { kind: 'when', file, line: 716, column: 10, text: 'carried(payload)', reason: 'satellites do not hear of it' },
+  /* 190 */ { kind: 'assign', file, line: 717, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 191 */ { kind: 'if', file, line: 719, column: 8, text: 'isHeard(payload, from)' },
+  /* 192 */ { kind: 'when', file, line: 733, column: 10, text: 'service == 2', reason: 'another service has its turn' },
+  /* 193 */ { kind: 'if', file, line: 735, column: 10, text: 'k.own != {}' },
+  /* 194 */ { kind: 'when', file, line: 739, column: 10, text: 'service == 2', reason: 'another service had its turn' },
+  /* 195 */ { kind: 'assign', file, line: 742, column: 24, text: 'directory := withOwn(directory, n, get(listed, n) ?? {})', field: 'directory' },
+  /* 196 */ { kind: 'when', file, line: 811, column: 10, text: 'get(sessions, peer) is Some(_) and peer not in open', reason: 'it is not being bound' },
+  /* 197 */ { kind: 'assign', file, line: 812, column: 5, text: 'sessions[peer].debt := Some(debt)', field: 'sessions' },
+  /* 198 */ { kind: 'assign', file, line: 813, column: 5, text: 'stamping := stamping + { peer }', field: 'stamping' },
+  /* 199 */ { kind: 'where', file, line: 817, column: 27, text: 'session.bond == bond' },
+  /* 200 */ { kind: 'assign', file, line: 818, column: 9, text: 'sessions[peer] := session with { life: life, last: last, debt: None }', field: 'sessions' },
+  /* 201 */ { kind: 'when', file, line: 826, column: 10, text: 'carried(saying.payload)', reason: 'it is not for satellites to say' },
+  /* 202 */ { kind: 'where', file, line: 828, column: 27, text: 'session.life > 0' },
 ]
 
 const rules: Rules<ParentConfig, ParentState> = {
@@ -2295,7 +2305,7 @@ export const Parent: Machine<ParentConfig, ParentState, {
   kind: 'machine',
   name: 'Parent',
   module: 'satellite/parent',
-  hash: 'b333c4a3ce03a3cfbaf61d6d2b9b16e0ff14c158eb8f87a8020b78ef9cd2b367',
+  hash: 'b9c245934deb4e529770488b308d0e94b1232e1b794cd2c51bff56fbad3f787d',
   config: settings.fields,
   phases: ['Waiting', 'Acting', 'Idle'],
   state: rules.state,

@@ -94,12 +94,11 @@ model SatelliteFleetRules of SatelliteRules {
   fair weak deliver
 }
 
-/// An operator moves satellites while one speaks: nothing is missing, none is ever without a parent, and every move ends.
+/// An operator moves a satellite while another speaks: nothing is missing, none is ever without a parent, and every move ends.
 model SatellitesMoved of SatelliteFleetRules {
   world {
-    operator Speak at { 3 } <= 1
+    operator Speak at { 4 } <= 1
     operator AskMove(parent in { 2 }) at { 1 } <= 1
-    operator AskRebalance at { 2 } <= 1
   }
   always seamless: Presence.detached == {} and Presence.departed == {}
   sometimes moved: exists s in satellites: s.id == 3 and s.parent == Some(2)
@@ -112,6 +111,7 @@ model SatellitesMoved of SatelliteFleetRules {
 model SatellitesDrained of SatelliteFleetRules {
   world {
     operator AskDrain at parents <= 2
+    operator AskRebalance at { 1 } <= 1
   }
   sometimes moved: exists p in parents: size(p.open) == 2
   always eventually empty: forall p in parents: p.id in p.drained implies p.open == {} and p.parting == {}
@@ -156,11 +156,11 @@ model SatellitesLeave of SatelliteFleetRules {
   expect holds
 }
 
-/// A member is no parent, a satellite is listed with a member's id, and a stranger speaks.
+/// A member is no parent, and a stranger speaks.
 model SatellitesStrange of SatelliteFleetRules {
   nodes parents: 2 of SteeredParents {
     OrderPort { order: 5, quorum: 1 },
-    Parent { satellites: { 2: [], 3: [2], 4: [] }, parents: { 1: 5 } }
+    Parent { satellites: { 3: [2], 4: [] }, parents: { 1: 5 } }
   }
   nodes satellites: 2 of MemberSatellites
   nodes order: 1 of Orders { all: { 1, 2 } }
@@ -168,8 +168,21 @@ model SatellitesStrange of SatelliteFleetRules {
   world {
     operator Intrude at strangers <= 1
   }
-  always disjoint: forall p in parents: not keys(p.sessions) meets p.Parent.members
   always onlyParents: forall p in parents: p.id == 2 implies p.sessions == {}
   always unmoved: Presence.detached == {} and Beyond.heard == {}
+  expect holds
+}
+
+/// From the very start, with one claim at a time: both satellites are bound, and not the one that has the parent's id.
+model SatellitesAdmitted of SatelliteFleetRules {
+  nodes parents: 1 of SteeredParents {
+    OrderPort { order: 4, quorum: 1 },
+    Parent { satellites: { 1: [], 2: [], 3: [] }, window: 1 }
+  }
+  nodes satellites: 2 of MemberSatellites
+  nodes order: 1 of Orders { all: { 1 } }
+  begins adopted: true
+  always disjoint: forall p in parents: not keys(p.sessions) meets p.Parent.members
+  always eventually admitted: forall s in satellites: s.own != {}
   expect holds
 }

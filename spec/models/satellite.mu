@@ -155,7 +155,10 @@ monitor Forwarded {
 
 fn comesLater(old: Place?, new: Place): bool = match old {
   None => true
-  Some(o) => o.ring.seq < new.ring.seq or o.ring == new.ring and o.index < new.index
+  Some(o) =>
+    o.ring.seq < new.ring.seq
+      or o.ring.seq == new.ring.seq and o.ring.rep < new.ring.rep
+      or o.ring == new.ring and o.index < new.index
 }
 
 /// What satellites hear of each other.

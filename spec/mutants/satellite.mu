@@ -2,6 +2,9 @@
 
 use satellite: Satellite
 use satellite/parent: Parent
+use models/satellite: SatellitesAdopted, SatellitesRestart
+use models/satellite-fleet: SatellitesMoved, SatellitesDrained, SatellitesGrouped, SatellitesFull
+use models/satellite-fleet: SatellitesLeave, SatellitesStrange, SatellitesAdmitted
 use models/satellite: Satellites32, SatellitesCut, SatellitesReboot, SatellitesPart, SatellitesForget, SatellitesTwice
 
 /// A claim that was overtaken has the satellite all the same.
@@ -67,4 +70,94 @@ mutant QuorumOnlyByRoster of Satellite on SatellitesCut {
 mutant QuorumByClaim of Satellite on SatellitesReboot {
   change `parent == None and theirs.ring == latest` to `parent == None`
   caught by ofQuorateRing
+}
+
+/// Parents that have restarted wait for a first saying that came back long ago.
+mutant CountsFromOne of Parent on SatellitesRestart {
+  change `if anew or doubt then back else prior.told` to `if anew then 0 else prior.told`
+  caught by heard
+}
+
+/// What restarted parents tell again is delivered again.
+mutant DeliversAgain of Satellite on SatellitesRestart {
+  change `when not isRepeated(get(heard, from), stamp, payload) else "it was delivered before a gap"` to ``
+  caught by once
+}
+
+/// A saying is told before the parents know in which life it was said.
+mutant TellsBeforeWelcome of Parent on SatellitesRestart {
+  change `session.life > 0` to `true`
+  caught by once
+}
+
+/// Each parent takes a claim for its own.
+mutant ClaimIsOurs of Parent on SatellitesCut {
+  change `known[satellite].whose := Claimed(parent: from,` to `known[satellite].whose := Claimed(parent: self,`
+  caught by agreed
+}
+
+/// A parent goes on serving a satellite that has moved.
+mutant ServesTheMoved of Parent on SatellitesDrained {
+  change `close(satellite) parting := parting + { satellite }` to `parting := parting + { satellite }`
+  caught by serves
+}
+
+/// A satellite that moves is released before the next parent has it.
+mutant ReleasesFirst of Parent on SatellitesMoved {
+  change `close(satellite) parting := parting + { satellite }` to `release(satellite)`
+  caught by seamless
+}
+
+/// A satellite counts itself among the members.
+mutant CountsItself of Satellite on SatellitesCut {
+  change `members: members, quorate: quorate` to `members: members + { self }, quorate: quorate`
+  caught by uncounted
+}
+
+/// A member of the ring is claimed as a satellite.
+mutant ClaimsAMember of Parent on SatellitesAdmitted {
+  change `if satellite in members {` to `if false {`
+  caught by disjoint
+}
+
+/// Claims do not wait for earlier ones.
+mutant ClaimsAll of Parent on SatellitesAdmitted {
+  change `config.window - size(pending)` to `size(queue)`
+  caught by bounded
+}
+
+/// A satellite leaves its groups whenever it changes its parent.
+mutant LeavesOnFailover of Parent on SatellitesGrouped {
+  change `if anew or doubt or prior.gone {` to `if true {`
+  caught by stays
+}
+
+/// A satellite that no parent can take stays in its groups.
+mutant NeverDown of Parent on SatellitesFull {
+  change `dismiss(satellite) known[satellite].gone := true` to `known[satellite].gone := true`
+  caught by down
+}
+
+/// The satellites that a parent keeps over a new ring are not counted.
+mutant Overfills of Parent on SatellitesFull {
+  change `load[parent] := load[parent] + 1` to ``
+  caught by withinCapacity
+}
+
+/// Anybody can release a satellite.
+mutant ObeysStrangers of Satellite on SatellitesStrange {
+  change `on Release from peer in Bound { when parent == Some(peer) else "an earlier parent"` to `on Release from peer in Bound {`
+  caught by unmoved
+}
+
+/// A satellite stops before the ring has heard of it.
+mutant LeavesUnheard of Satellite on SatellitesLeave {
+  change `arm farewell` to `emit ParentLeft`
+  caught by known
+}
+
+/// Nobody adopts the satellites of a dead parent.
+mutant AdoptsNobody of Parent on SatellitesAdopted {
+  change `if k.tried == {} { place(s) } else { retryLater() }` to `if k.life == 0 { place(s) }`
+  caught by adopted
 }

@@ -535,11 +535,12 @@ machine Parent {
     let most = min(2_000, 4 * found + config.retries * (if thorough then 1 else size(capacity)))
     found := 0
     when size(absent) > 0 else "all have a parent"
+    arm again
+    when withRoom(room(), takers()) != {} else "no parent has room"
     let ahead = [s for s in absent where size(absent) <= most or cursor == None or s > cursor ?? s]
     cursor := if size(ahead) > most then Some(ahead[most - 1]) else None
     if size(absent) > config.retries and cursor == None { sweep := (sweep + 1) mod 4 }
     emit Tell(word: Retry(toSet(take(ahead, most)), thorough: thorough))
-    arm again
   }
   ignore again in Waiting, Idle because "nobody is adopted now"
 

@@ -38,9 +38,16 @@ export function drawSetup(r: Random): Setup {
   })
   const conf = geo ? readBoothConf(boothConf(floating, handler), 'booth.conf').conf : undefined
   const satellites = geo ? undefined : drawSatellites(r.fork(2))
-  const features = Object.entries({ floating, tls, bids, handler, unowned, satellites }).flatMap(([name, on]) => (on ? [name] : []))
+  const features = Object.entries({ floating, tls, bids, handler, unowned, satellites }).flatMap(([name, on]) =>
+    on ? [name] : [],
+  )
   const summary = [...sites.map(one => one.summary), ...(features.length > 0 ? [features.join(', ')] : [])].join('; ')
-  return { sites, summary, ...(satellites && { satellites }), ...(conf && { booth: { conf, dependents, lossPolicy, floating, tls, bids } }) }
+  return {
+    sites,
+    summary,
+    ...(satellites && { satellites }),
+    ...(conf && { booth: { conf, dependents, lossPolicy, floating, tls, bids } }),
+  }
 }
 
 /** With limits small enough for so few to meet them. */

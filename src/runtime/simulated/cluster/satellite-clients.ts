@@ -46,7 +46,8 @@ export function runSatelliteClients(world: World, spec: Spec): SatelliteClients 
   function speak(process: Process, me: Client): void {
     const { machine, host, daemon, leaving } = process
     if (daemon && !leaving) {
-      if (me.said === 0 && me.members.size === 0) host?.hear(rec({ kind: 'CpgJoin', client, group: me.group, pid: me.pid }))
+      if (me.said === 0 && me.members.size === 0)
+        host?.hear(rec({ kind: 'CpgJoin', client, group: me.group, pid: me.pid }))
       else host?.hear(rec({ kind: 'CpgMcast', client, body: String(me.said + 1), size: 8 }))
     }
     const ms = daemon ? machine.r.between(1, 2 * speakEvery) : 10
