@@ -556,34 +556,34 @@ function react(name: string, phase: ParentPhase): Reaction<ParentWork> {
 /** spec/satellite/parent.mu:127 */
 function onTransitional(x: ParentWork, { members: along }: Transitional): void {
   const { state } = x
-  state.part = x.wrote(140, first(along))
+  state.part = x.wrote(141, first(along))
 }
 
 /** spec/satellite/parent.mu:128 */
 function onRegular(x: ParentWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
-  state.ring = x.wrote(141, installed)
-  state.members = x.wrote(142, all)
-  state.index = x.wrote(143, 0)
-  state.part = x.wrote(144, null)
-  state.listed = x.wrote(145, emptyMap<NodeId, SortedSet<GroupPid>>())
-  state.older = x.wrote(146, emptySet<NodeId>())
+  state.ring = x.wrote(142, installed)
+  state.members = x.wrote(143, all)
+  state.index = x.wrote(144, 0)
+  state.part = x.wrote(145, null)
+  state.listed = x.wrote(146, emptyMap<NodeId, SortedSet<GroupPid>>())
+  state.older = x.wrote(147, emptySet<NodeId>())
   regroup(x)
 }
 
 /** Behind the synchronisation of services, so that all know of their quorum. (spec/satellite/parent.mu:154) */
 function onSyncDone(x: ParentWork, { ring: done2 }: SyncDone): void {
   const { state } = x
-  if (!x.asked(147, same(done2, state.ring))) return x.refuse(147) // of an earlier ring
+  if (!x.asked(148, same(done2, state.ring))) return x.refuse(148) // of an earlier ring
   report(x)
 }
 
 /** spec/satellite/parent.mu:172 */
 function onQuorumChanged(x: ParentWork, { quorate: now }: QuorumChanged): void {
   const { state } = x
-  if (!x.asked(148, now !== state.quorate)) return x.refuse(148) // it is as it was
-  state.quorate = x.wrote(149, now)
-  if (x.asked(150, state.offered !== null)) {
+  if (!x.asked(149, now !== state.quorate)) return x.refuse(149) // it is as it was
+  state.quorate = x.wrote(150, now)
+  if (x.asked(151, state.offered !== null)) {
     x.emit(Tell$({ kind: 'Tell', word: HasQuorum$({ kind: 'HasQuorum', quorate: now }) }))
   }
 }
@@ -591,40 +591,40 @@ function onQuorumChanged(x: ParentWork, { quorate: now }: QuorumChanged): void {
 /** spec/satellite/parent.mu:178 */
 function onToldInWaiting(x: ParentWork, { word, from: from2 }: Told): void {
   const { state } = x
-  state.index = x.wrote(151, int(state.index + 1, '179:14'))
+  state.index = x.wrote(152, int(state.index + 1, '179:14'))
   if (word.kind === 'Brings') {
     const { ring: theirs, round: since, stance } = word
     // of an earlier round, or not waited for
-    if (!x.asked(152, same(theirs, state.ring) && since === state.round && state.source === null)) return x.refuse(152)
-    if (x.asked(153, size(state.reports) === 0)) {
+    if (!x.asked(153, same(theirs, state.ring) && since === state.round && state.source === null)) return x.refuse(153)
+    if (x.asked(154, size(state.reports) === 0)) {
       state.awaited = x.wrote(
-        154,
+        155,
         size(stance.parents) === 0 ? state.members : intersect(state.members, stance.parents),
       )
     }
-    state.reports = x.wrote(155, put(state.reports, from2, stance))
+    state.reports = x.wrote(156, put(state.reports, from2, stance))
     compareOfParent(x)
   } else if (word.kind === 'Knows') {
     const { ring: theirs2, round: since2, part: some, complete } = word
     // of an earlier round
     if (!x.asked(
-      156,
-      same(theirs2, state.ring) && since2 === state.round && state.source === from2,
-    )) return x.refuse(156)
-    state.incoming = x.wrote(
       157,
+      same(theirs2, state.ring) && since2 === state.round && state.source === from2,
+    )) return x.refuse(157)
+    state.incoming = x.wrote(
+      158,
       alter(some, {
         known: merge(state.incoming.known, some.known),
         prefers: merge(state.incoming.prefers, some.prefers),
       }),
     )
-    if (x.asked(158, complete)) {
+    if (x.asked(159, complete)) {
       settle(x, valueAt(state.reports, from2, '192:30'), state.incoming)
     }
   } else if (word.kind === 'Standing') {
     const { ring: theirs3, report: report2 } = word
     hearOlder(x, theirs3, report2, from2)
-    if (x.asked(159, state.source === null)) {
+    if (x.asked(160, state.source === null)) {
       compareOfParent(x)
     }
   } else if (word.kind === 'HasQuorum') {
@@ -635,27 +635,27 @@ function onToldInWaiting(x: ParentWork, { word, from: from2 }: Told): void {
   }
 }
 
-/** spec/satellite/parent.mu:311 */
+/** spec/satellite/parent.mu:317 */
 function onGrace(x: ParentWork): void {
   const { state } = x
   for (const s of keysOf(state.known).items) {
     show(x, s, emptySet<GroupPid>())
   }
   state.known = x.wrote(
-    160,
+    161,
     mapValues(state.known, k => alter(k, { tried: emptySet<NodeId>(), own: emptySet<GroupPid>(), gone: true })),
   )
   forget(x)
 }
 
-/** spec/satellite/parent.mu:318 */
+/** spec/satellite/parent.mu:324 */
 function onToldInIdle(x: ParentWork, { word, from: from2 }: Told): void {
   const { state } = x
-  state.index = x.wrote(161, int(state.index + 1, '319:14'))
+  state.index = x.wrote(162, int(state.index + 1, '325:14'))
   if (word.kind === 'HasQuorum') {
     const { quorate: now } = word
     hearQuorum(x, from2, now)
-    if (x.asked(162, quorum(x))) {
+    if (x.asked(163, quorum(x))) {
       startOver(x)
     }
   } else if (word.kind === 'Regroup') {
@@ -668,11 +668,11 @@ function onToldInIdle(x: ParentWork, { word, from: from2 }: Told): void {
   }
 }
 
-/** spec/satellite/parent.mu:349 */
+/** spec/satellite/parent.mu:355 */
 function onToldInActing(x: ParentWork, { word, from: from2 }: Told): void {
   const { state } = x
-  state.index = x.wrote(163, int(state.index + 1, '350:14'))
-  state.at = x.wrote(164, here(x))
+  state.index = x.wrote(164, int(state.index + 1, '356:14'))
+  state.at = x.wrote(165, here(x))
   matched: {
     if (word.kind === 'Says') {
       const { satellite: s, life, saying } = word
@@ -688,24 +688,24 @@ function onToldInActing(x: ParentWork, { word, from: from2 }: Told): void {
     }
     if (word.kind === 'Binds') {
       const { satellite: s3, bond, arrival } = word
-      if (x.asked(165, same(whose(x, s3), Claimed$({ kind: 'Claimed', parent: from2, bond })))) {
+      if (x.asked(166, same(whose(x, s3), Claimed$({ kind: 'Claimed', parent: from2, bond })))) {
         bound(x, s3, from2, bond, arrival)
         break matched
       }
     }
     if (word.kind === 'Unbind') {
       const { satellite: s4, bond: bond2 } = word
-      if (x.asked(166, hasOfParent(x, from2, s4, bond2))) {
-        if (x.asked(167, whose(x, s4).kind === 'Held')) {
+      if (x.asked(167, hasOfParent(x, from2, s4, bond2))) {
+        if (x.asked(168, whose(x, s4).kind === 'Held')) {
           x.emit(Orphaned$({ kind: 'Orphaned', satellite: s4 }))
         }
         state.known = x.wrote(
-          168,
+          169,
           put(
             state.known,
             s4,
-            alter(valueAt(state.known, s4, '358:9'), {
-              tried: union(valueAt(state.known, s4, '358:27').tried, setOf<NodeId>([from2])),
+            alter(valueAt(state.known, s4, '364:9'), {
+              tried: union(valueAt(state.known, s4, '364:27').tried, setOf<NodeId>([from2])),
             }),
           ),
         )
@@ -716,11 +716,11 @@ function onToldInActing(x: ParentWork, { word, from: from2 }: Told): void {
     }
     if (word.kind === 'Parts') {
       const { satellite: s5, bond: bond3 } = word
-      if (x.asked(169, hasOfParent(x, from2, s5, bond3))) {
+      if (x.asked(170, hasOfParent(x, from2, s5, bond3))) {
         free(x, s5)
         state.known = x.wrote(
-          170,
-          put(state.known, s5, alter(valueAt(state.known, s5, '364:21'), { tried: state.members, gone: true })),
+          171,
+          put(state.known, s5, alter(valueAt(state.known, s5, '370:21'), { tried: state.members, gone: true })),
         )
         x.emit(SatelliteLeft$({ kind: 'SatelliteLeft', satellite: s5 }))
         retryLater(x)
@@ -756,7 +756,7 @@ function onToldInActing(x: ParentWork, { word, from: from2 }: Told): void {
     if (word.kind === 'HasQuorum') {
       const { quorate: now } = word
       hearQuorum(x, from2, now)
-      if (x.asked(171, !quorum(x))) {
+      if (x.asked(172, !quorum(x))) {
         end(x)
       }
       break matched
@@ -775,21 +775,21 @@ function onToldInActing(x: ParentWork, { word, from: from2 }: Told): void {
       break matched
     }
   }
-  if (x.asked(172, state.intact && !same(word, Regroup$({ kind: 'Regroup' })))) {
+  if (x.asked(173, state.intact && !same(word, Regroup$({ kind: 'Regroup' })))) {
     claim(x)
   }
 }
 
-/** spec/satellite/parent.mu:433 */
+/** spec/satellite/parent.mu:439 */
 function onStalled(x: ParentWork): void {
   const { state } = x
-  state.pending = x.wrote(173, emptySet<NodeId>())
+  state.pending = x.wrote(174, emptySet<NodeId>())
   claim(x)
 }
 
 /**
  * The next few in turn, and more for each that answered. Of many, mostly one parent tries each.
- * (spec/satellite/parent.mu:532)
+ * (spec/satellite/parent.mu:538)
  */
 function onAgain(x: ParentWork): void {
   const { config, state } = x
@@ -802,52 +802,52 @@ function onAgain(x: ParentWork): void {
   const most = Math.min(
     2000,
     int(
-      int(4 * state.found, '535:27') + int(config.retries * (thorough ? 1 : size(state.capacity)), '535:39'),
-      '535:27',
+      int(4 * state.found, '541:27') + int(config.retries * (thorough ? 1 : size(state.capacity)), '541:39'),
+      '541:27',
     ),
   )
-  state.found = x.wrote(174, 0)
-  if (!x.asked(175, size(absent) > 0)) return x.refuse(175) // all have a parent
+  state.found = x.wrote(175, 0)
+  if (!x.asked(176, size(absent) > 0)) return x.refuse(176) // all have a parent
   x.arm(again, 5000)
-  if (!x.asked(176, size(withRoom(room(x), takers(x))) !== 0)) return x.refuse(176) // no parent has room
+  if (!x.asked(177, size(withRoom(room(x), takers(x))) !== 0)) return x.refuse(177) // no parent has room
   const ahead = new List<NodeId>(
     absent.items.filter(s2 => size(absent) <= most || state.cursor === null || s2 > (state.cursor ?? s2)),
   )
-  state.cursor = x.wrote(177, size(ahead) > most ? itemAt(ahead, int(most - 1, '541:53'), '541:47') : null)
-  if (x.asked(178, size(absent) > config.retries && state.cursor === null)) {
-    state.sweep = x.wrote(179, mod(int(state.sweep + 1, '542:69'), 4, '542:68'))
+  state.cursor = x.wrote(178, size(ahead) > most ? itemAt(ahead, int(most - 1, '547:53'), '547:47') : null)
+  if (x.asked(179, size(absent) > config.retries && state.cursor === null)) {
+    state.sweep = x.wrote(180, mod(int(state.sweep + 1, '548:69'), 4, '548:68'))
   }
   x.emit(Tell$({ kind: 'Tell', word: Retry$({ kind: 'Retry', satellites: toSet(take(ahead, most)), thorough }) }))
 }
 
-/** spec/satellite/parent.mu:556 */
+/** spec/satellite/parent.mu:562 */
 function onSatellitesReloadedInActing(x: ParentWork): void {
   reread(x)
   announce(x)
 }
 
-/** spec/satellite/parent.mu:560 */
+/** spec/satellite/parent.mu:566 */
 function onSatellitesReloadedInWaiting(x: ParentWork): void {
   reread(x)
 }
 
-/** spec/satellite/parent.mu:561 */
+/** spec/satellite/parent.mu:567 */
 function onSatellitesReloadedInIdle(x: ParentWork): void {
   const { config, state } = x
   reread(x)
-  if (x.asked(180, !same(state.offered, config.parents))) {
+  if (x.asked(181, !same(state.offered, config.parents))) {
     x.emit(Tell$({ kind: 'Tell', word: Regroup$({ kind: 'Regroup' }) }))
   }
 }
 
-/** spec/satellite/parent.mu:597 */
+/** spec/satellite/parent.mu:603 */
 function onSteerSatellitesInActing(x: ParentWork, { request, steering }: SteerSatellites): void {
   const { state } = x
-  state.requests = x.wrote(181, union(state.requests, setOf<number>([request])))
+  state.requests = x.wrote(182, union(state.requests, setOf<number>([request])))
   x.emit(Tell$({ kind: 'Tell', word: Steers$({ kind: 'Steers', request, steering }) }))
 }
 
-/** spec/satellite/parent.mu:601 */
+/** spec/satellite/parent.mu:607 */
 function onSteerSatellitesInWaiting(x: ParentWork, { request }: SteerSatellites): void {
   x.emit(SatellitesSteered$({
     kind: 'SatellitesSteered',
@@ -857,7 +857,7 @@ function onSteerSatellitesInWaiting(x: ParentWork, { request }: SteerSatellites)
   }))
 }
 
-/** spec/satellite/parent.mu:606 */
+/** spec/satellite/parent.mu:612 */
 function onSteerSatellitesInIdle(x: ParentWork, { request }: SteerSatellites): void {
   x.emit(SatellitesSteered$({
     kind: 'SatellitesSteered',
@@ -867,23 +867,23 @@ function onSteerSatellitesInIdle(x: ParentWork, { request }: SteerSatellites): v
   }))
 }
 
-/** spec/satellite/parent.mu:698 */
+/** spec/satellite/parent.mu:704 */
 function onDeliverInWaiting(x: ParentWork, { payload, from: from2 }: Deliver): void {
   const { state } = x
-  if (!x.asked(182, has(state.members, from2))) return x.refuse(182) // a satellite's: it was told in its place
+  if (!x.asked(183, has(state.members, from2))) return x.refuse(183) // a satellite's: it was told in its place
   hearNode(x, payload, from2)
-  if (!x.asked(183, carried(payload))) return x.refuse(183) // satellites do not hear of it
-  state.index = x.wrote(184, int(state.index + 1, '703:14'))
-  if (!x.asked(185, isHeard(x, payload, from2))) return x.refuse(185) // no satellite is to hear it
+  if (!x.asked(184, carried(payload))) return x.refuse(184) // satellites do not hear of it
+  state.index = x.wrote(185, int(state.index + 1, '709:14'))
+  if (!x.asked(186, isHeard(x, payload, from2))) return x.refuse(186) // no satellite is to hear it
   record(x, Said$({ kind: 'Said', payload, from: from2, number: 0, born: null, audience: audience(x, payload, from2) }))
 }
 
-/** spec/satellite/parent.mu:707 */
+/** spec/satellite/parent.mu:713 */
 function onDeliverInActing(x: ParentWork, { payload, from: from2 }: Deliver): void {
   const { state } = x
-  if (!x.asked(186, has(state.members, from2))) return x.refuse(186) // a satellite's: it was told in its place
+  if (!x.asked(187, has(state.members, from2))) return x.refuse(187) // a satellite's: it was told in its place
   hearNode(x, payload, from2)
-  if (!x.asked(187, isHeard(x, payload, from2))) return x.refuse(187) // no satellite is to hear it
+  if (!x.asked(188, isHeard(x, payload, from2))) return x.refuse(188) // no satellite is to hear it
   keep(
     x,
     Said$({ kind: 'Said', payload, from: from2, number: 0, born: null, audience: audience(x, payload, from2) }),
@@ -891,58 +891,58 @@ function onDeliverInActing(x: ParentWork, { payload, from: from2 }: Deliver): vo
   )
 }
 
-/** spec/satellite/parent.mu:713 */
+/** spec/satellite/parent.mu:719 */
 function onDeliverInIdle(x: ParentWork, { payload, from: from2 }: Deliver): void {
   const { state } = x
-  if (!x.asked(188, has(state.members, from2))) return x.refuse(188) // a satellite's: it was told in its place
+  if (!x.asked(189, has(state.members, from2))) return x.refuse(189) // a satellite's: it was told in its place
   hearNode(x, payload, from2)
-  if (!x.asked(189, carried(payload))) return x.refuse(189) // satellites do not hear of it
-  state.index = x.wrote(190, int(state.index + 1, '717:14'))
-  if (x.asked(191, isHeard(x, payload, from2))) {
+  if (!x.asked(190, carried(payload))) return x.refuse(190) // satellites do not hear of it
+  state.index = x.wrote(191, int(state.index + 1, '723:14'))
+  if (x.asked(192, isHeard(x, payload, from2))) {
     forget(x)
   }
 }
 
 /**
  * In their synchronisation process groups forget whom no node lists: satellites are listed here.
- * (spec/satellite/parent.mu:732)
+ * (spec/satellite/parent.mu:738)
  */
 function onTurn(x: ParentWork, { service }: Turn): void {
   const { state } = x
-  if (!x.asked(192, service === 2)) return x.refuse(192) // another service has its turn
+  if (!x.asked(193, service === 2)) return x.refuse(193) // another service has its turn
   for (const [s, k] of pairs(state.known)) {
-    if (x.asked(193, size(k.own) !== 0)) {
+    if (x.asked(194, size(k.own) !== 0)) {
       x.emit(Deliver$({ kind: 'Deliver', payload: JoinList$({ kind: 'JoinList', processes: k.own }), from: s }))
     }
   }
 }
 
-/** spec/satellite/parent.mu:738 */
+/** spec/satellite/parent.mu:744 */
 function onActivate(x: ParentWork, { service }: Activate): void {
   const { state } = x
-  if (!x.asked(194, service === 2)) return x.refuse(194) // another service had its turn
+  if (!x.asked(195, service === 2)) return x.refuse(195) // another service had its turn
   for (const n of union(without(keysOf(state.directory.byNode), keysOf(state.known)), keysOf(state.listed)).items) {
-    state.directory = x.wrote(195, withOwn(state.directory, n, get(state.listed, n) ?? emptySet<GroupPid>()))
+    state.directory = x.wrote(196, withOwn(state.directory, n, get(state.listed, n) ?? emptySet<GroupPid>()))
   }
 }
 
-/** spec/satellite/parent.mu:810 */
+/** spec/satellite/parent.mu:816 */
 function onOwes(x: ParentWork, { debt }: Owes, peer: NodeId): void {
   const { state } = x
   // it is not being bound
-  if (!x.asked(196, get(state.sessions, peer) !== null && !has(state.open, peer))) return x.refuse(196)
-  state.sessions = x.wrote(197, put(state.sessions, peer, alter(valueAt(state.sessions, peer, '812:5'), { debt })))
-  state.stamping = x.wrote(198, union(state.stamping, setOf<NodeId>([peer])))
+  if (!x.asked(197, get(state.sessions, peer) !== null && !has(state.open, peer))) return x.refuse(197)
+  state.sessions = x.wrote(198, put(state.sessions, peer, alter(valueAt(state.sessions, peer, '818:5'), { debt })))
+  state.stamping = x.wrote(199, union(state.stamping, setOf<NodeId>([peer])))
 }
 
-/** spec/satellite/parent.mu:815 */
+/** spec/satellite/parent.mu:821 */
 function onWelcome(x: ParentWork, { bond, life, last: last2, own }: Welcome, peer: NodeId): void {
   const { state } = x
   const session = get(state.sessions, peer)
   matched: {
     if (session !== null) {
-      if (x.asked(199, same(session.bond, bond))) {
-        state.sessions = x.wrote(200, put(state.sessions, peer, alter(session, { life, last: last2, debt: null })))
+      if (x.asked(200, same(session.bond, bond))) {
+        state.sessions = x.wrote(201, put(state.sessions, peer, alter(session, { life, last: last2, debt: null })))
         const arrival = Arrival$({ life, own, resumes: last2 !== null, debt: session.debt })
         x.emit(Tell$({ kind: 'Tell', word: Binds$({ kind: 'Binds', satellite: peer, bond, arrival }) }))
         break matched
@@ -955,14 +955,14 @@ function onWelcome(x: ParentWork, { bond, life, last: last2, own }: Welcome, pee
   }
 }
 
-/** spec/satellite/parent.mu:825 */
+/** spec/satellite/parent.mu:831 */
 function onUp(x: ParentWork, { saying }: Up, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(201, carried(saying.payload))) return x.refuse(201) // it is not for satellites to say
+  if (!x.asked(202, carried(saying.payload))) return x.refuse(202) // it is not for satellites to say
   const session = get(state.sessions, peer)
   matched: {
     if (session !== null) {
-      if (x.asked(202, session.life > 0)) {
+      if (x.asked(203, session.life > 0)) {
         x.emit(Tell$({ kind: 'Tell', word: Says$({ kind: 'Says', satellite: peer, life: session.life, saying }) }))
         break matched
       }
@@ -974,7 +974,7 @@ function onUp(x: ParentWork, { saying }: Up, peer: NodeId): void {
   }
 }
 
-/** spec/satellite/parent.mu:832 */
+/** spec/satellite/parent.mu:838 */
 function onLeaving(x: ParentWork, peer: NodeId): void {
   const { state } = x
   const session = get(state.sessions, peer)
@@ -985,13 +985,13 @@ function onLeaving(x: ParentWork, peer: NodeId): void {
   }
 }
 
-/** spec/satellite/parent.mu:838 */
+/** spec/satellite/parent.mu:844 */
 function onTaken(x: ParentWork, { bond }: Taken, peer: NodeId): void {
   x.send(Release$({ kind: 'Release' }), peer)
   lose(x, peer)
 }
 
-/** spec/satellite/parent.mu:842 */
+/** spec/satellite/parent.mu:848 */
 function onLost(x: ParentWork, { peer }: Lost): void {
   lose(x, peer)
 }
@@ -1090,43 +1090,48 @@ function settle(x: ParentWork, best: Stance, all: Knowledge): void {
     state.dropped = x.wrote(15, here(x))
   }
   for (const s of union(keysOf(state.known), keysOf(all.known)).items) {
-    show(x, s, (get(all.known, s) ?? unknown_()).own)
+    const ours = get(state.known, s) ?? unknown_()
+    const theirs = get(all.known, s) ?? unknown_()
+    if (x.asked(16, theirs.told > ours.told || !same(theirs.born, ours.born))) {
+      show(x, s, emptySet<GroupPid>())
+    }
+    show(x, s, theirs.own)
   }
   state.known = x.wrote(
-    16,
+    17,
     mapValues(
       all.known,
       (k, s2) => alter(k, { whose: kept(x, s2, k.whose), tried: k.gone ? k.tried : emptySet<NodeId>() }),
     ),
   )
-  state.prefers = x.wrote(17, all.prefers)
-  state.drained = x.wrote(18, intersect(all.drained, state.members))
-  if (x.asked(19, quorum(x))) {
+  state.prefers = x.wrote(18, all.prefers)
+  state.drained = x.wrote(19, intersect(all.drained, state.members))
+  if (x.asked(20, quorum(x))) {
     begin(x)
   } else {
     end(x)
   }
 }
 
-/** spec/satellite/parent.mu:247 */
+/** spec/satellite/parent.mu:253 */
 function hearQuorum(x: ParentWork, from2: NodeId, now: boolean): void {
   const { state } = x
-  if (!x.asked(20, has(keysOf(state.reports), from2))) return // of an earlier round
+  if (!x.asked(21, has(keysOf(state.reports), from2))) return // of an earlier round
   state.reports = x.wrote(
-    21,
-    put(state.reports, from2, alter(valueAt(state.reports, from2, '249:5'), { quorate: now })),
+    22,
+    put(state.reports, from2, alter(valueAt(state.reports, from2, '255:5'), { quorate: now })),
   )
 }
 
 /**
  * It hears its own report back from us, without quorum, and so releases its satellites and claims none.
- * (spec/satellite/parent.mu:253)
+ * (spec/satellite/parent.mu:259)
  */
 function hearOlder(x: ParentWork, theirs: Ring, report2: Report, from2: NodeId): void {
   const { state } = x
   // of an earlier ring, or an answer like ours
-  if (!x.asked(22, same(theirs, state.ring) && report2.at.index >= 0)) return
-  if (x.asked(23, size(state.older) === 0)) {
+  if (!x.asked(23, same(theirs, state.ring) && report2.at.index >= 0)) return
+  if (x.asked(24, size(state.older) === 0)) {
     const never2 = alter(report2.at, { ring: alter(report2.at.ring, { seq: -1 }), index: -1 })
     x.emit(Tell$({
       kind: 'Tell',
@@ -1143,35 +1148,35 @@ function hearOlder(x: ParentWork, theirs: Ring, report2: Report, from2: NodeId):
       }),
     }))
   }
-  state.older = x.wrote(24, union(state.older, setOf<NodeId>([from2])))
+  state.older = x.wrote(25, union(state.older, setOf<NodeId>([from2])))
   x.emit(OlderParent$({ kind: 'OlderParent', node: from2 }))
 }
 
-/** spec/satellite/parent.mu:263 */
+/** spec/satellite/parent.mu:269 */
 function begin(x: ParentWork): void {
   const { self, state } = x
-  x.become(25, 'Acting')
+  x.become(26, 'Acting')
   const since = drop(state.news, countUpTo(state.news, state.at))
   const whole = !earlier(state.at, state.dropped)
-  state.intact = x.wrote(26, true)
+  state.intact = x.wrote(27, true)
   state.capacity = x.wrote(
-    27,
+    28,
     mapOf<NodeId, number>(
       pairs(state.reports).filter(([p, stance]) => stance.capacity > 0).map(
         ([p, stance]) => [p, stance.capacity] as const
       ),
     ),
   )
-  state.load = x.wrote(28, mapValues(state.reports, () => 0))
+  state.load = x.wrote(29, mapValues(state.reports, () => 0))
   for (const [s, session] of pairs(state.sessions)) {
-    if (x.asked(29, !same(whose(x, s), Held$({ kind: 'Held', parent: self, bond: session.bond })))) {
+    if (x.asked(30, !same(whose(x, s), Held$({ kind: 'Held', parent: self, bond: session.bond })))) {
       release(x, s)
     }
   }
   for (const s2 of state.parting.items) {
     release(x, s2)
   }
-  if (x.asked(30, whole)) {
+  if (x.asked(31, whole)) {
     for (const entry of since.items) {
       hand(x, entry, state.open)
     }
@@ -1181,7 +1186,7 @@ function begin(x: ParentWork): void {
     Installed$({ kind: 'Installed', ring: state.ring, members: state.members, directory: state.directory }),
     whole ? state.open : emptySet<NodeId>(),
   )
-  if (x.asked(31, !whole)) {
+  if (x.asked(32, !whole)) {
     for (const s3 of state.open.items) {
       snapshot(x, s3, true)
     }
@@ -1190,8 +1195,8 @@ function begin(x: ParentWork): void {
     const it = k.whose
     if (it.kind === 'Held') {
       const { parent, bond } = it
-      state.load = x.wrote(32, put(state.load, parent, int(valueAt(state.load, parent, '285:27') + 1, '285:27')))
-      if (x.asked(33, parent === self && !has(state.open, s4))) {
+      state.load = x.wrote(33, put(state.load, parent, int(valueAt(state.load, parent, '291:27') + 1, '291:27')))
+      if (x.asked(34, parent === self && !has(state.open, s4))) {
         x.emit(Tell$({ kind: 'Tell', word: Unbind$({ kind: 'Unbind', satellite: s4, bond }) }))
       }
     } else {
@@ -1199,8 +1204,8 @@ function begin(x: ParentWork): void {
     }
   }
   for (const [s5, k2] of pairs(state.known)) {
-    if (x.asked(34, same(k2.whose, Nobodys$({ kind: 'Nobodys' })))) {
-      if (x.asked(35, size(k2.tried) === 0)) {
+    if (x.asked(35, same(k2.whose, Nobodys$({ kind: 'Nobodys' })))) {
+      if (x.asked(36, size(k2.tried) === 0)) {
         place(x, s5)
       } else {
         retryLater(x)
@@ -1213,31 +1218,31 @@ function begin(x: ParentWork): void {
 
 /**
  * Satellites go to where quorum is. Quorum may be back at once: only then are they gone to this partition, as lost nodes are.
- * (spec/satellite/parent.mu:303)
+ * (spec/satellite/parent.mu:309)
  */
 function end(x: ParentWork): void {
   const { state } = x
-  x.become(36, 'Idle')
-  state.intact = x.wrote(37, false)
+  x.become(37, 'Idle')
+  state.intact = x.wrote(38, false)
   for (const s of union(keysOf(state.sessions), state.parting).items) {
     release(x, s)
   }
-  state.known = x.wrote(38, mapValues(state.known, k => alter(k, { whose: Nobodys$({ kind: 'Nobodys' }) })))
+  state.known = x.wrote(39, mapValues(state.known, k => alter(k, { whose: Nobodys$({ kind: 'Nobodys' }) })))
   abandonRequests(x)
   x.arm(grace, 10000)
 }
 
-/** spec/satellite/parent.mu:331 */
+/** spec/satellite/parent.mu:337 */
 function startOver(x: ParentWork): void {
   regroup(x)
   report(x)
 }
 
-/** Process groups on this node learn which processes a satellite has. (spec/satellite/parent.mu:337) */
+/** Process groups on this node learn which processes a satellite has. (spec/satellite/parent.mu:343) */
 function show(x: ParentWork, satellite: NodeId, now: SortedSet<GroupPid>): void {
   const { state } = x
-  const was = (get(state.known, satellite) ?? unknown_()).own
-  if (!x.asked(39, !same(was, now))) return // they know
+  const was = ownIn(state.directory, satellite)
+  if (!x.asked(40, !same(was, now))) return // they know
   for (const p of without(was, now).items) {
     x.emit(Deliver$({
       kind: 'Deliver',
@@ -1252,124 +1257,124 @@ function show(x: ParentWork, satellite: NodeId, now: SortedSet<GroupPid>): void 
       from: satellite,
     }))
   }
-  state.directory = x.wrote(40, withOwn(state.directory, satellite, now))
+  state.directory = x.wrote(41, withOwn(state.directory, satellite, now))
 }
 
-/** spec/satellite/parent.mu:389 */
+/** spec/satellite/parent.mu:395 */
 function give(x: ParentWork, satellite: NodeId, now: Whose): void {
   const { self, state } = x
-  const p = parentOf(valueAt(state.known, satellite, '390:20').whose)
+  const p = parentOf(valueAt(state.known, satellite, '396:20').whose)
   if (p !== null) {
-    state.load = x.wrote(41, put(state.load, p, int(valueAt(state.load, p, '391:29') - 1, '391:29')))
+    state.load = x.wrote(42, put(state.load, p, int(valueAt(state.load, p, '397:29') - 1, '397:29')))
   } else {
     // it was nobody's
   }
   const p2 = parentOf(now)
   if (p2 !== null) {
-    state.load = x.wrote(42, put(state.load, p2, int(valueAt(state.load, p2, '395:29') + 1, '395:29')))
+    state.load = x.wrote(43, put(state.load, p2, int(valueAt(state.load, p2, '401:29') + 1, '401:29')))
   } else {
     // it is nobody's
   }
   state.known = x.wrote(
-    43,
-    put(state.known, satellite, alter(valueAt(state.known, satellite, '398:5'), { whose: now })),
+    44,
+    put(state.known, satellite, alter(valueAt(state.known, satellite, '404:5'), { whose: now })),
   )
-  if (x.asked(44, same(now, Due$({ kind: 'Due', parent: self })))) {
-    state.queue = x.wrote(45, append(state.queue, satellite))
+  if (x.asked(45, same(now, Due$({ kind: 'Due', parent: self })))) {
+    state.queue = x.wrote(46, append(state.queue, satellite))
   }
 }
 
 /**
  * With a parent that has not tried yet. If there is none, the satellite is lost.
- * (spec/satellite/parent.mu:403)
+ * (spec/satellite/parent.mu:409)
  */
 function place(x: ParentWork, satellite: NodeId): void {
   const { state } = x
   give(x, satellite, Nobodys$({ kind: 'Nobodys' }))
-  if (x.asked(46, has(state.members, satellite))) {
+  if (x.asked(47, has(state.members, satellite))) {
     x.emit(SatelliteIdTaken$({ kind: 'SatelliteIdTaken', satellite }))
     return
   }
   const parent = choice(
     room(x),
-    without(takers(x), valueAt(state.known, satellite, '409:37').tried),
-    valueAt(state.prefers, satellite, '409:61'),
+    without(takers(x), valueAt(state.known, satellite, '415:37').tried),
+    valueAt(state.prefers, satellite, '415:61'),
   )
   if (parent !== null) {
     give(x, satellite, Due$({ kind: 'Due', parent }))
   } else {
-    if (x.asked(47, !valueAt(state.known, satellite, '412:16').gone)) {
+    if (x.asked(48, !valueAt(state.known, satellite, '418:16').gone)) {
       x.emit(SatelliteLost$({ kind: 'SatelliteLost', satellite }))
     }
     dismiss(x, satellite)
     state.known = x.wrote(
-      48,
-      put(state.known, satellite, alter(valueAt(state.known, satellite, '414:9'), { gone: true })),
+      49,
+      put(state.known, satellite, alter(valueAt(state.known, satellite, '420:9'), { gone: true })),
     )
     retryLater(x)
   }
 }
 
-/** The next batch, once half of the window is free. (spec/satellite/parent.mu:421) */
+/** The next batch, once half of the window is free. (spec/satellite/parent.mu:427) */
 function claim(x: ParentWork): void {
   const { config, self, state } = x
-  if (!x.asked(49, size(state.queue) > 0)) return // none is due to us
-  if (x.asked(50, 2 * size(state.pending) <= config.window)) {
-    const most = int(config.window - size(state.pending), '424:18')
+  if (!x.asked(50, size(state.queue) > 0)) return // none is due to us
+  if (x.asked(51, 2 * size(state.pending) <= config.window)) {
+    const most = int(config.window - size(state.pending), '430:18')
     const batch = setOf<NodeId>(
       take(state.queue, most).items.filter(s => same(whose(x, s), Due$({ kind: 'Due', parent: self }))),
     )
-    state.queue = x.wrote(51, drop(state.queue, most))
-    state.pending = x.wrote(52, union(state.pending, batch))
+    state.queue = x.wrote(52, drop(state.queue, most))
+    state.pending = x.wrote(53, union(state.pending, batch))
     x.emit(Tell$({ kind: 'Tell', word: Claim$({ kind: 'Claim', satellites: batch }) }))
     x.cancel(stalled)
   }
-  if (x.asked(53, size(state.queue) > 0 && !has(state.armed, stalled))) {
+  if (x.asked(54, size(state.queue) > 0 && !has(state.armed, stalled))) {
     x.arm(stalled, 1000)
   }
 }
 
-/** spec/satellite/parent.mu:439 */
+/** spec/satellite/parent.mu:445 */
 function claimed(x: ParentWork, satellite: NodeId, from2: NodeId): void {
   const { config, self, state } = x
   // it is not due to that parent
-  if (!x.asked(54, same(whose(x, satellite), Due$({ kind: 'Due', parent: from2 })))) return
+  if (!x.asked(55, same(whose(x, satellite), Due$({ kind: 'Due', parent: from2 })))) return
   state.known = x.wrote(
-    55,
+    56,
     put(
       state.known,
       satellite,
-      alter(valueAt(state.known, satellite, '441:5'), {
+      alter(valueAt(state.known, satellite, '447:5'), {
         whose: Claimed$({ kind: 'Claimed', parent: from2, bond: here(x) }),
       }),
     ),
   )
-  if (!x.asked(56, from2 === self)) return // it is another's
-  if (x.asked(57, get(config.satellites, satellite) === null)) {
+  if (!x.asked(57, from2 === self)) return // it is another's
+  if (x.asked(58, get(config.satellites, satellite) === null)) {
     x.emit(Tell$({ kind: 'Tell', word: Unbind$({ kind: 'Unbind', satellite, bond: here(x) }) }))
   } else {
-    state.parting = x.wrote(58, without(state.parting, setOf<NodeId>([satellite])))
+    state.parting = x.wrote(59, without(state.parting, setOf<NodeId>([satellite])))
     state.sessions = x.wrote(
-      59,
+      60,
       put(state.sessions, satellite, Session$({ bond: here(x), life: 0, last: null, debt: null })),
     )
     x.send(Hello$({ kind: 'Hello', bond: here(x) }), satellite)
   }
 }
 
-/** A claim has come to its end, one way or the other. (spec/satellite/parent.mu:453) */
+/** A claim has come to its end, one way or the other. (spec/satellite/parent.mu:459) */
 function settled(x: ParentWork, satellite: NodeId): void {
   const { state } = x
-  state.pending = x.wrote(60, without(state.pending, setOf<NodeId>([satellite])))
-  if (x.asked(61, has(state.parting, satellite))) {
+  state.pending = x.wrote(61, without(state.pending, setOf<NodeId>([satellite])))
+  if (x.asked(62, has(state.parting, satellite))) {
     release(x, satellite)
   }
 }
 
-/** spec/satellite/parent.mu:458 */
+/** spec/satellite/parent.mu:464 */
 function bound(x: ParentWork, satellite: NodeId, parent: NodeId, bond: Place, arrival: Arrival): void {
   const { self, state } = x
-  const prior = valueAt(state.known, satellite, '459:17')
+  const prior = valueAt(state.known, satellite, '465:17')
   let born: Place | null = null as Place | null
   let back: number = arrival.resumes ? uncounted : 0
   let changes: List<Saying> = List.of<Saying>()
@@ -1386,18 +1391,18 @@ function bound(x: ParentWork, satellite: NodeId, parent: NodeId, bond: Place, ar
   const told: number = anew || doubt ? back : prior.told
   let own: SortedSet<GroupPid> = arrival.own
   for (const change of changes.items) {
-    if (x.asked(62, change.number <= told)) {
+    if (x.asked(63, change.number <= told)) {
       own = changed(own, change.payload)
     }
   }
-  if (x.asked(63, anew || doubt || prior.gone)) {
+  if (x.asked(64, anew || doubt || prior.gone)) {
     dismiss(x, satellite)
     for (const p of own.items) {
       tell(x, satellite, ProcJoin$({ kind: 'ProcJoin', group: p.group, pid: p.pid }), 0)
     }
   }
   state.known = x.wrote(
-    64,
+    65,
     put(
       state.known,
       satellite,
@@ -1406,7 +1411,7 @@ function bound(x: ParentWork, satellite: NodeId, parent: NodeId, bond: Place, ar
         tried: emptySet<NodeId>(),
         life: arrival.life,
         told,
-        own: valueAt(state.known, satellite, '488:12').own,
+        own: valueAt(state.known, satellite, '494:12').own,
         gone: false,
         born,
       }),
@@ -1415,46 +1420,46 @@ function bound(x: ParentWork, satellite: NodeId, parent: NodeId, bond: Place, ar
   x.emit(Adopted$({ kind: 'Adopted', satellite, parent }))
   settled(x, satellite)
   const missed = doubt || prior.gone && size(union(own, arrival.own)) !== 0
-  if (x.asked(65, parent === self && get(state.sessions, satellite) !== null)) {
+  if (x.asked(66, parent === self && get(state.sessions, satellite) !== null)) {
     resume(x, satellite, missed)
   }
-  if (x.asked(66, prior.gone && self === min(keysOf(state.reports), '497:31'))) {
-    if (x.asked(67, state.found === 0)) {
+  if (x.asked(67, prior.gone && self === min(keysOf(state.reports), '503:31'))) {
+    if (x.asked(68, state.found === 0)) {
       x.arm(again, 250)
     }
-    state.found = x.wrote(68, int(state.found + 1, '499:16'))
+    state.found = x.wrote(69, int(state.found + 1, '505:16'))
   }
-  if (x.asked(69, has(state.drained, parent))) {
+  if (x.asked(70, has(state.drained, parent))) {
     moveOn(x, satellite)
   }
 }
 
-/** Sent again to a new parent, it may come twice. (spec/satellite/parent.mu:505) */
+/** Sent again to a new parent, it may come twice. (spec/satellite/parent.mu:511) */
 function hearSaying(x: ParentWork, satellite: NodeId, life: number, saying: Saying): void {
   const { state } = x
   const k = get(state.known, satellite) ?? unknown_()
-  if (!x.asked(70, k.life === life && !k.gone)) return // of another life, or of one that is gone
+  if (!x.asked(71, k.life === life && !k.gone)) return // of another life, or of one that is gone
   // it was told already
-  if (!x.asked(71, saying.number === int(k.told + 1, '508:27') || k.told === uncounted)) return
+  if (!x.asked(72, saying.number === int(k.told + 1, '514:27') || k.told === uncounted)) return
   state.known = x.wrote(
-    72,
-    put(state.known, satellite, alter(valueAt(state.known, satellite, '509:5'), { told: saying.number })),
+    73,
+    put(state.known, satellite, alter(valueAt(state.known, satellite, '515:5'), { told: saying.number })),
   )
   tell(x, satellite, saying.payload, saying.number)
 }
 
-/** spec/satellite/parent.mu:513 */
+/** spec/satellite/parent.mu:519 */
 function dismiss(x: ParentWork, satellite: NodeId): void {
   const { state } = x
-  for (const p of valueAt(state.known, satellite, '514:14').own.items) {
+  for (const p of valueAt(state.known, satellite, '520:14').own.items) {
     tell(x, satellite, ProcLeave$({ kind: 'ProcLeave', group: p.group, pid: p.pid, reason: 'NodeDown' }), 0)
   }
 }
 
-/** It is to have no parent. (spec/satellite/parent.mu:518) */
+/** It is to have no parent. (spec/satellite/parent.mu:524) */
 function free(x: ParentWork, satellite: NodeId): void {
   const { state } = x
-  if (x.asked(73, get(state.sessions, satellite) !== null)) {
+  if (x.asked(74, get(state.sessions, satellite) !== null)) {
     release(x, satellite)
   }
   settled(x, satellite)
@@ -1462,85 +1467,85 @@ function free(x: ParentWork, satellite: NodeId): void {
   dismiss(x, satellite)
 }
 
-/** spec/satellite/parent.mu:527 */
+/** spec/satellite/parent.mu:533 */
 function retryLater(x: ParentWork): void {
   const { self, state } = x
-  if (x.asked(74, self === min(keysOf(state.reports), '528:16') && !has(state.armed, again))) {
+  if (x.asked(75, self === min(keysOf(state.reports), '534:16') && !has(state.armed, again))) {
     x.arm(again, 5000)
   }
 }
 
-/** spec/satellite/parent.mu:547 */
+/** spec/satellite/parent.mu:553 */
 function retry(x: ParentWork, satellite: NodeId, thorough: boolean): void {
   const { state } = x
   // it has a parent, or is not listed
   if (!x.asked(
-    75,
+    76,
     get(state.known, satellite) !== null && same(whose(x, satellite), Nobodys$({ kind: 'Nobodys' })),
   )) return
-  const best = choice(room(x), takers(x), valueAt(state.prefers, satellite, '549:41'))
+  const best = choice(room(x), takers(x), valueAt(state.prefers, satellite, '555:41'))
   state.known = x.wrote(
-    76,
+    77,
     put(
       state.known,
       satellite,
-      alter(valueAt(state.known, satellite, '550:5'), { tried: only(takers(x), p => !thorough && p !== best) }),
+      alter(valueAt(state.known, satellite, '556:5'), { tried: only(takers(x), p => !thorough && p !== best) }),
     ),
   )
   place(x, satellite)
 }
 
-/** spec/satellite/parent.mu:565 */
+/** spec/satellite/parent.mu:571 */
 function reread(x: ParentWork): void {
   const { config, state } = x
-  state.unlisted = x.wrote(77, without(union(state.unlisted, state.configured), keysOf(config.satellites)))
-  state.configured = x.wrote(78, keysOf(config.satellites))
+  state.unlisted = x.wrote(78, without(union(state.unlisted, state.configured), keysOf(config.satellites)))
+  state.configured = x.wrote(79, keysOf(config.satellites))
 }
 
 /**
  * Only a reload removes a satellite: a parent that starts with an old file takes none from the others.
- * (spec/satellite/parent.mu:571)
+ * (spec/satellite/parent.mu:577)
  */
 function announce(x: ParentWork): void {
   const { config, state } = x
-  state.unlisted = x.wrote(79, intersect(state.unlisted, keysOf(state.known)))
+  state.unlisted = x.wrote(80, intersect(state.unlisted, keysOf(state.known)))
   const added = setOf<NodeId>(
     pairs(config.satellites).filter(([s, parents]) => !same(get(state.prefers, s), parents)).map(([s, parents]) => s),
   )
   for (const some of inParts(added).items) {
-    if (x.asked(80, size(some) !== 0)) {
+    if (x.asked(81, size(some) !== 0)) {
       x.emit(Tell$({ kind: 'Tell', word: Lists$({ kind: 'Lists', prefers: keepKeys(config.satellites, some) }) }))
     }
   }
-  if (x.asked(81, size(state.unlisted) !== 0)) {
+  if (x.asked(82, size(state.unlisted) !== 0)) {
     x.emit(Tell$({ kind: 'Tell', word: Unlists$({ kind: 'Unlists', satellites: state.unlisted }) }))
   }
-  if (x.asked(82, !same(state.offered, config.parents))) {
+  if (x.asked(83, !same(state.offered, config.parents))) {
     x.emit(Tell$({ kind: 'Tell', word: Regroup$({ kind: 'Regroup' }) }))
   }
 }
 
-/** spec/satellite/parent.mu:581 */
+/** spec/satellite/parent.mu:587 */
 function enlist(x: ParentWork, satellite: NodeId, parents: List<NodeId>): void {
   const { state } = x
-  state.prefers = x.wrote(83, put(state.prefers, satellite, parents))
-  if (!x.asked(84, get(state.known, satellite) === null)) return // it is known
-  state.known = x.wrote(85, put(state.known, satellite, unknown_()))
+  state.prefers = x.wrote(84, put(state.prefers, satellite, parents))
+  if (!x.asked(85, get(state.known, satellite) === null)) return // it is known
+  state.known = x.wrote(86, put(state.known, satellite, unknown_()))
   place(x, satellite)
 }
 
-/** spec/satellite/parent.mu:588 */
+/** spec/satellite/parent.mu:594 */
 function unlist(x: ParentWork, satellite: NodeId): void {
   const { state } = x
-  if (!x.asked(86, get(state.known, satellite) !== null)) return // another parent said so first
+  if (!x.asked(87, get(state.known, satellite) !== null)) return // another parent said so first
   free(x, satellite)
-  state.known = x.wrote(87, dropKeys(state.known, setOf<NodeId>([satellite])))
-  state.prefers = x.wrote(88, dropKeys(state.prefers, setOf<NodeId>([satellite])))
-  state.delivered = x.wrote(89, dropKeys(state.delivered, setOf<NodeId>([satellite])))
-  state.unlisted = x.wrote(90, without(state.unlisted, setOf<NodeId>([satellite])))
+  state.known = x.wrote(88, dropKeys(state.known, setOf<NodeId>([satellite])))
+  state.prefers = x.wrote(89, dropKeys(state.prefers, setOf<NodeId>([satellite])))
+  state.delivered = x.wrote(90, dropKeys(state.delivered, setOf<NodeId>([satellite])))
+  state.unlisted = x.wrote(91, without(state.unlisted, setOf<NodeId>([satellite])))
 }
 
-/** spec/satellite/parent.mu:611 */
+/** spec/satellite/parent.mu:617 */
 function abandonRequests(x: ParentWork): void {
   const { state } = x
   for (const request of state.requests.items) {
@@ -1551,47 +1556,47 @@ function abandonRequests(x: ParentWork): void {
       refusal: 'the ring has changed: try again',
     }))
   }
-  state.requests = x.wrote(91, emptySet<number>())
+  state.requests = x.wrote(92, emptySet<number>())
 }
 
-/** spec/satellite/parent.mu:618 */
+/** spec/satellite/parent.mu:624 */
 function steer(x: ParentWork, request: number, steering: Steering, from2: NodeId): void {
   const { self, state } = x
   const was = state.known
   let refusal: string | null = objection(x, steering)
-  if (x.asked(92, refusal === null)) {
+  if (x.asked(93, refusal === null)) {
     if (steering.kind === 'MoveSatellite') {
       const { satellite: s, parent } = steering
-      if (x.asked(93, parentOf(whose(x, s)) !== parent)) {
+      if (x.asked(94, parentOf(whose(x, s)) !== parent)) {
         move(x, s, parent)
       }
     } else if (steering.kind === 'DrainParent') {
       const { parent: parent2 } = steering
-      state.drained = x.wrote(94, union(state.drained, setOf<NodeId>([parent2])))
+      state.drained = x.wrote(95, union(state.drained, setOf<NodeId>([parent2])))
       for (const [s2, k] of pairs(state.known)) {
-        if (x.asked(95, parentOf(k.whose) === parent2)) {
+        if (x.asked(96, parentOf(k.whose) === parent2)) {
           moveOn(x, s2)
         }
       }
-      if (x.asked(96, state.known.values.some(k2 => k2.whose.kind === 'Held' && parentOf(k2.whose) === parent2))) {
+      if (x.asked(97, state.known.values.some(k2 => k2.whose.kind === 'Held' && parentOf(k2.whose) === parent2))) {
         refusal = 'the other parents have no room for all of its satellites'
       }
     } else if (steering.kind === 'UndrainParent') {
       const { parent: parent3 } = steering
-      state.drained = x.wrote(97, without(state.drained, setOf<NodeId>([parent3])))
+      state.drained = x.wrote(98, without(state.drained, setOf<NodeId>([parent3])))
     } else {
       for (const s4 of keysOf(state.known).items) {
         moveOn(x, s4)
       }
     }
   }
-  if (!x.asked(98, from2 === self && has(state.requests, request))) return // another node was asked
-  state.requests = x.wrote(99, without(state.requests, setOf<number>([request])))
+  if (!x.asked(99, from2 === self && has(state.requests, request))) return // another node was asked
+  state.requests = x.wrote(100, without(state.requests, setOf<number>([request])))
   x.emit(SatellitesSteered$({
     kind: 'SatellitesSteered',
     request,
     moving: setOf<NodeId>(
-      pairs(state.known).filter(([s5, k3]) => !same(k3.whose, valueAt(was, s5, '639:84').whose)).map(([s5, k3]) => s5),
+      pairs(state.known).filter(([s5, k3]) => !same(k3.whose, valueAt(was, s5, '645:84').whose)).map(([s5, k3]) => s5),
     ),
     refusal,
   }))
@@ -1599,14 +1604,14 @@ function steer(x: ParentWork, request: number, steering: Steering, from2: NodeId
 
 /**
  * To a better parent, if there is one. Who is being claimed is looked at when it is bound.
- * (spec/satellite/parent.mu:655)
+ * (spec/satellite/parent.mu:661)
  */
 function moveOn(x: ParentWork, satellite: NodeId): void {
   const { state } = x
-  if (!x.asked(100, whose(x, satellite).kind !== 'Claimed')) return // it is being claimed
+  if (!x.asked(101, whose(x, satellite).kind !== 'Claimed')) return // it is being claimed
   const holder = parentOf(whose(x, satellite))
   if (holder !== null) {
-    const parent = better(room(x), takers(x), valueAt(state.prefers, satellite, '658:54'), holder)
+    const parent = better(room(x), takers(x), valueAt(state.prefers, satellite, '664:54'), holder)
     if (parent !== null) {
       move(x, satellite, parent)
     } else {
@@ -1617,22 +1622,22 @@ function moveOn(x: ParentWork, satellite: NodeId): void {
   }
 }
 
-/** spec/satellite/parent.mu:666 */
+/** spec/satellite/parent.mu:672 */
 function move(x: ParentWork, satellite: NodeId, parent: NodeId): void {
   const { state } = x
-  if (x.asked(101, get(state.sessions, satellite) !== null)) {
+  if (x.asked(102, get(state.sessions, satellite) !== null)) {
     close(x, satellite)
-    state.parting = x.wrote(102, union(state.parting, setOf<NodeId>([satellite])))
+    state.parting = x.wrote(103, union(state.parting, setOf<NodeId>([satellite])))
   }
   give(x, satellite, Due$({ kind: 'Due', parent }))
 }
 
-/** What a satellite says is said in its name, here and to satellites. (spec/satellite/parent.mu:677) */
+/** What a satellite says is said in its name, here and to satellites. (spec/satellite/parent.mu:683) */
 function tell(x: ParentWork, satellite: NodeId, payload: Payload, number2: number): void {
   const { state } = x
-  const was = valueAt(state.known, satellite, '678:15').own
+  const was = valueAt(state.known, satellite, '684:15').own
   const own = changed(was, payload)
-  if (x.asked(103, isChange(payload) && !subset(groupsOf(own), groupsOf(was)))) {
+  if (x.asked(104, isChange(payload) && !subset(groupsOf(own), groupsOf(was)))) {
     keep(
       x,
       Introduced$({
@@ -1645,9 +1650,9 @@ function tell(x: ParentWork, satellite: NodeId, payload: Payload, number2: numbe
       state.open,
     )
   }
-  state.known = x.wrote(104, put(state.known, satellite, alter(valueAt(state.known, satellite, '683:5'), { own })))
-  state.directory = x.wrote(105, withOwn(state.directory, satellite, own))
-  const life = number2 > 0 ? valueAt(state.known, satellite, '685:35').born : null
+  state.known = x.wrote(105, put(state.known, satellite, alter(valueAt(state.known, satellite, '689:5'), { own })))
+  state.directory = x.wrote(106, withOwn(state.directory, satellite, own))
+  const life = number2 > 0 ? valueAt(state.known, satellite, '691:35').born : null
   keep(
     x,
     Said$({
@@ -1663,69 +1668,69 @@ function tell(x: ParentWork, satellite: NodeId, payload: Payload, number2: numbe
   if (life !== null) {
     const stamp = Stamp$({ born: life, number: number2 })
     // it was delivered here on another ring
-    if (!x.asked(106, !isRepeated(get(state.delivered, satellite), stamp, payload))) return
-    state.delivered = x.wrote(107, put(state.delivered, satellite, furthest(get(state.delivered, satellite), stamp)))
+    if (!x.asked(107, !isRepeated(get(state.delivered, satellite), stamp, payload))) return
+    state.delivered = x.wrote(108, put(state.delivered, satellite, furthest(get(state.delivered, satellite), stamp)))
   } else {
     // parents say it for the satellite, or that is of an earlier version
   }
   x.emit(Deliver$({ kind: 'Deliver', payload, from: satellite }))
 }
 
-/** spec/satellite/parent.mu:722 */
+/** spec/satellite/parent.mu:728 */
 function hearNode(x: ParentWork, payload: Payload, from2: NodeId): void {
   const { state } = x
   if (payload.kind === 'JoinList') {
     const { processes: theirs } = payload
-    state.listed = x.wrote(108, put(state.listed, from2, theirs))
+    state.listed = x.wrote(109, put(state.listed, from2, theirs))
   } else {
-    if (x.asked(109, isChange(payload))) {
-      state.directory = x.wrote(110, withOwn(state.directory, from2, changed(ownIn(state.directory, from2), payload)))
+    if (x.asked(110, isChange(payload))) {
+      state.directory = x.wrote(111, withOwn(state.directory, from2, changed(ownIn(state.directory, from2), payload)))
     }
   }
 }
 
-/** At a place of its own, and handed to those who are there now. (spec/satellite/parent.mu:753) */
+/** At a place of its own, and handed to those who are there now. (spec/satellite/parent.mu:759) */
 function keep(x: ParentWork, what: News, now: SortedSet<NodeId>): void {
   const { config, state } = x
-  state.index = x.wrote(111, int(state.index + 1, '754:14'))
-  state.at = x.wrote(112, here(x))
+  state.index = x.wrote(112, int(state.index + 1, '760:14'))
+  state.at = x.wrote(113, here(x))
   record(x, what)
-  hand(x, itemAt(state.news, size(state.news) - 1, '757:10'), now)
+  hand(x, itemAt(state.news, size(state.news) - 1, '763:10'), now)
   // all have a place that is still kept
-  if (!x.asked(113, state.unmarked >= config.mark || int(4 * state.unmarkedWeight, '758:37') >= config.weight)) return
+  if (!x.asked(114, state.unmarked >= config.mark || int(4 * state.unmarkedWeight, '764:37') >= config.weight)) return
   x.send(Mark$({ kind: 'Mark', place: state.at }), now)
-  state.unmarked = x.wrote(114, 0)
-  state.unmarkedWeight = x.wrote(115, 0)
+  state.unmarked = x.wrote(115, 0)
+  state.unmarkedWeight = x.wrote(116, 0)
 }
 
-/** spec/satellite/parent.mu:763 */
+/** spec/satellite/parent.mu:769 */
 function record(x: ParentWork, what: News): void {
   const { config, state } = x
-  state.news = x.wrote(116, append(state.news, Entry$({ place: here(x), news: what })))
-  state.weight = x.wrote(117, int(state.weight + weightOf(what), '765:15'))
-  state.unmarked = x.wrote(118, int(state.unmarked + 1, '766:17'))
-  state.unmarkedWeight = x.wrote(119, int(state.unmarkedWeight + weightOf(what), '767:23'))
+  state.news = x.wrote(117, append(state.news, Entry$({ place: here(x), news: what })))
+  state.weight = x.wrote(118, int(state.weight + weightOf(what), '771:15'))
+  state.unmarked = x.wrote(119, int(state.unmarked + 1, '772:17'))
+  state.unmarkedWeight = x.wrote(120, int(state.unmarkedWeight + weightOf(what), '773:23'))
   for (let turn = 0; x.asked(
-    120,
+    121,
     size(state.news) > 1 && (size(state.news) > config.history || state.weight > config.weight),
   ); turn++) {
-    round(turn, 100000, '768:5')
-    state.weight = x.wrote(121, int(state.weight - weightOf(itemAt(state.news, 0, '769:35').news), '769:17'))
-    state.dropped = x.wrote(122, itemAt(state.news, 0, '770:18').place)
-    state.news = x.wrote(123, drop(state.news, 1))
+    round(turn, 100000, '774:5')
+    state.weight = x.wrote(122, int(state.weight - weightOf(itemAt(state.news, 0, '775:35').news), '775:17'))
+    state.dropped = x.wrote(123, itemAt(state.news, 0, '776:18').place)
+    state.news = x.wrote(124, drop(state.news, 1))
   }
 }
 
-/** spec/satellite/parent.mu:774 */
+/** spec/satellite/parent.mu:780 */
 function forget(x: ParentWork): void {
   const { state } = x
-  state.news = x.wrote(124, List.of<Entry>())
-  state.weight = x.wrote(125, 0)
-  state.unmarked = x.wrote(126, 0)
-  state.unmarkedWeight = x.wrote(127, 0)
+  state.news = x.wrote(125, List.of<Entry>())
+  state.weight = x.wrote(126, 0)
+  state.unmarked = x.wrote(127, 0)
+  state.unmarkedWeight = x.wrote(128, 0)
 }
 
-/** spec/satellite/parent.mu:781 */
+/** spec/satellite/parent.mu:787 */
 function hand(x: ParentWork, entry: Entry, whom: SortedSet<NodeId>): void {
   const { state } = x
   const it = entry.news
@@ -1734,7 +1739,7 @@ function hand(x: ParentWork, entry: Entry, whom: SortedSet<NodeId>): void {
     let there: SortedSet<NodeId> = size(all) < size(whom) ? intersect(all, whom) : intersect(whom, all)
     matched: {
       if (life !== null) {
-        if (x.asked(128, meets(there, state.stamping))) {
+        if (x.asked(129, meets(there, state.stamping))) {
           x.send(
             Relayed$({
               kind: 'Relayed',
@@ -1754,7 +1759,7 @@ function hand(x: ParentWork, entry: Entry, whom: SortedSet<NodeId>): void {
         break matched
       }
     }
-    if (x.asked(129, size(there) !== 0)) {
+    if (x.asked(130, size(there) !== 0)) {
       x.send(Down$({ kind: 'Down', place: entry.place, payload, from: from2, number: number2 }), there)
     }
   } else if (it.kind === 'Installed') {
@@ -1775,7 +1780,7 @@ function hand(x: ParentWork, entry: Entry, whom: SortedSet<NodeId>): void {
     }
   } else {
     const { satellite, ring: theirs2, members: all3, processes } = it
-    if (x.asked(130, has(whom, satellite))) {
+    if (x.asked(131, has(whom, satellite))) {
       x.send(
         Roster$({ kind: 'Roster', place: entry.place, ring: theirs2, members: all3, processes, told: 0, gap: false }),
         satellite,
@@ -1784,10 +1789,10 @@ function hand(x: ParentWork, entry: Entry, whom: SortedSet<NodeId>): void {
   }
 }
 
-/** spec/satellite/parent.mu:844 */
+/** spec/satellite/parent.mu:850 */
 function lose(x: ParentWork, satellite: NodeId): void {
   const { state } = x
-  state.parting = x.wrote(131, without(state.parting, setOf<NodeId>([satellite])))
+  state.parting = x.wrote(132, without(state.parting, setOf<NodeId>([satellite])))
   const session = get(state.sessions, satellite)
   if (session === null) {
     // it is not ours
@@ -1797,50 +1802,50 @@ function lose(x: ParentWork, satellite: NodeId): void {
   }
 }
 
-/** spec/satellite/parent.mu:854 */
+/** spec/satellite/parent.mu:860 */
 function release(x: ParentWork, satellite: NodeId): void {
   const { state } = x
   close(x, satellite)
-  state.parting = x.wrote(132, without(state.parting, setOf<NodeId>([satellite])))
+  state.parting = x.wrote(133, without(state.parting, setOf<NodeId>([satellite])))
   x.send(Release$({ kind: 'Release' }), satellite)
 }
 
-/** spec/satellite/parent.mu:859 */
+/** spec/satellite/parent.mu:865 */
 function close(x: ParentWork, satellite: NodeId): void {
   const { state } = x
-  if (x.asked(133, has(state.open, satellite))) {
+  if (x.asked(134, has(state.open, satellite))) {
     x.emit(Unlinked$({ kind: 'Unlinked', satellite }))
   }
-  state.sessions = x.wrote(134, dropKeys(state.sessions, setOf<NodeId>([satellite])))
-  state.open = x.wrote(135, without(state.open, setOf<NodeId>([satellite])))
-  state.stamping = x.wrote(136, without(state.stamping, setOf<NodeId>([satellite])))
+  state.sessions = x.wrote(135, dropKeys(state.sessions, setOf<NodeId>([satellite])))
+  state.open = x.wrote(136, without(state.open, setOf<NodeId>([satellite])))
+  state.stamping = x.wrote(137, without(state.stamping, setOf<NodeId>([satellite])))
 }
 
 /**
  * What it has not heard yet, if that is all still here; else how things are now, and that something is missing.
- * (spec/satellite/parent.mu:867)
+ * (spec/satellite/parent.mu:873)
  */
 function resume(x: ParentWork, satellite: NodeId, missed: boolean): void {
   const { state } = x
-  const last2 = valueAt(state.sessions, satellite, '868:16').last
+  const last2 = valueAt(state.sessions, satellite, '874:16').last
   const had = countUpTo(state.news, last2 ?? state.at)
-  if (x.asked(137, !missed && had > 0 && same(itemAt(state.news, int(had - 1, '870:45'), '870:40').place, last2))) {
+  if (x.asked(138, !missed && had > 0 && same(itemAt(state.news, int(had - 1, '876:45'), '876:40').place, last2))) {
     for (const entry of drop(state.news, had).items) {
-      if (x.asked(138, isFor(entry.news, satellite))) {
+      if (x.asked(139, isFor(entry.news, satellite))) {
         hand(x, entry, setOf<NodeId>([satellite]))
       }
     }
   } else {
     snapshot(x, satellite, last2 !== null)
   }
-  state.open = x.wrote(139, union(state.open, setOf<NodeId>([satellite])))
+  state.open = x.wrote(140, union(state.open, setOf<NodeId>([satellite])))
   x.emit(Linked$({ kind: 'Linked', satellite }))
 }
 
-/** spec/satellite/parent.mu:880 */
+/** spec/satellite/parent.mu:886 */
 function snapshot(x: ParentWork, satellite: NodeId, gap: boolean): void {
   const { state } = x
-  const processes = processesIn(state.directory, groupsOf(valueAt(state.known, satellite, '881:53').own))
+  const processes = processesIn(state.directory, groupsOf(valueAt(state.known, satellite, '887:53').own))
   x.send(
     Roster$({
       kind: 'Roster',
@@ -1848,7 +1853,7 @@ function snapshot(x: ParentWork, satellite: NodeId, gap: boolean): void {
       ring: state.ring,
       members: state.members,
       processes,
-      told: valueAt(state.known, satellite, '882:70').told,
+      told: valueAt(state.known, satellite, '888:70').told,
       gap,
     }),
     satellite,
@@ -1880,11 +1885,11 @@ function takers({ state }: ParentReading): SortedSet<NodeId> {
   return without(keysOf(state.capacity), state.drained)
 }
 
-/** spec/satellite/parent.mu:239 */
+/** spec/satellite/parent.mu:245 */
 function kept({ state }: ParentReading, satellite: NodeId, was: Whose): Whose {
   if (was.kind === 'Held') {
     const { parent } = was
-    if (has(keysOf(state.reports), parent) && has(valueAt(state.reports, parent, '240:68').keeps, satellite)) {
+    if (has(keysOf(state.reports), parent) && has(valueAt(state.reports, parent, '246:68').keeps, satellite)) {
       return was
     }
   }
@@ -1893,12 +1898,12 @@ function kept({ state }: ParentReading, satellite: NodeId, was: Whose): Whose {
   }
 }
 
-/** All members see at the same place whether they have quorum. (spec/satellite/parent.mu:245) */
+/** All members see at the same place whether they have quorum. (spec/satellite/parent.mu:251) */
 function quorum({ state }: ParentReading): boolean {
   return state.reports.values.every(stance => stance.quorate)
 }
 
-/** spec/satellite/parent.mu:383 */
+/** spec/satellite/parent.mu:389 */
 function hasOfParent(x: ParentReading, parent: NodeId, satellite: NodeId, bond: Place): boolean {
   return has(
     setOf<Whose>([Claimed$({ kind: 'Claimed', parent, bond }), Held$({ kind: 'Held', parent, bond })]),
@@ -1906,7 +1911,7 @@ function hasOfParent(x: ParentReading, parent: NodeId, satellite: NodeId, bond: 
   )
 }
 
-/** spec/satellite/parent.mu:642 */
+/** spec/satellite/parent.mu:648 */
 function objection(x: ParentReading, steering: Steering): string | null {
   const { state } = x
   if (steering.kind === 'MoveSatellite') {
@@ -1962,14 +1967,14 @@ function objection(x: ParentReading, steering: Steering): string | null {
   }
 }
 
-/** Those with a process in its group, and whoever sent it. (spec/satellite/parent.mu:746) */
+/** Those with a process in its group, and whoever sent it. (spec/satellite/parent.mu:752) */
 function audience({ state }: ParentReading, payload: Payload, from2: NodeId): SortedSet<NodeId> {
   const group = groupOf(payload)
   if (group === null) return keysOf(state.known)
   return union(nodesIn(state.directory, group), setOf<NodeId>([from2]))
 }
 
-/** spec/satellite/parent.mu:750 */
+/** spec/satellite/parent.mu:756 */
 function isHeard(x: ParentReading, payload: Payload, from2: NodeId): boolean {
   const { state } = x
   return carried(payload) && !subset(audience(x, payload, from2), state.members)
@@ -2017,193 +2022,194 @@ const sites: readonly Site[] = [
   /* 13 */ { kind: 'when', file, line: 217, column: 12, text: 'best == self', reason: 'another one knows best' },
   /* 14 */ { kind: 'if', file, line: 228, column: 8, text: 'best.at != at or best.heard != came' },
   /* 15 */ { kind: 'assign', file, line: 230, column: 7, text: 'dropped := here()', field: 'dropped' },
-  /* 16 */ { kind: 'assign', file, line: 233, column: 5, text: 'known := { s: k with { whose: kept(s, k.whose), tried: if k.gone then k.tried else {} } for s, k in all.known }', field: 'known' },
-  /* 17 */ { kind: 'assign', file, line: 234, column: 5, text: 'prefers := all.prefers', field: 'prefers' },
-  /* 18 */ { kind: 'assign', file, line: 235, column: 5, text: 'drained := all.drained & members', field: 'drained' },
-  /* 19 */ { kind: 'if', file, line: 236, column: 8, text: 'quorum()' },
-  /* 20 */ { kind: 'when', file, line: 248, column: 10, text: 'from in keys(reports)', reason: 'of an earlier round' },
-  /* 21 */ { kind: 'assign', file, line: 249, column: 5, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 22 */ { kind: 'when', file, line: 254, column: 10, text: 'theirs == ring and report.at.index >= 0', reason: 'of an earlier ring, or an answer like ours' },
-  /* 23 */ { kind: 'if', file, line: 255, column: 8, text: 'older == {}' },
-  /* 24 */ { kind: 'assign', file, line: 259, column: 5, text: 'older := older + { from }', field: 'older' },
-  /* 25 */ { kind: 'assign', file, line: 264, column: 5, text: 'become Acting', field: 'phase' },
-  /* 26 */ { kind: 'assign', file, line: 268, column: 5, text: 'intact := true', field: 'intact' },
-  /* 27 */ { kind: 'assign', file, line: 269, column: 5, text: 'capacity := { p: stance.capacity for p, stance in reports where stance.capacity > 0 }', field: 'capacity' },
-  /* 28 */ { kind: 'assign', file, line: 270, column: 5, text: 'load := { p: 0 for p, _ in reports }', field: 'load' },
-  /* 29 */ { kind: 'if', file, line: 272, column: 10, text: 'whose(s) != Held(parent: self, bond: session.bond)' },
-  /* 30 */ { kind: 'if', file, line: 275, column: 8, text: 'whole' },
-  /* 31 */ { kind: 'if', file, line: 279, column: 8, text: 'not whole' },
-  /* 32 */ { kind: 'assign', file, line: 285, column: 11, text: 'load[parent] := load[parent] + 1', field: 'load' },
-  /* 33 */ { kind: 'if', file, line: 287, column: 14, text: 'parent == self and s not in open' },
-  /* 34 */ { kind: 'if', file, line: 293, column: 10, text: 'k.whose == Nobodys' },
-  /* 35 */ { kind: 'if', file, line: 295, column: 12, text: 'k.tried == {}' },
-  /* 36 */ { kind: 'assign', file, line: 304, column: 5, text: 'become Idle', field: 'phase' },
-  /* 37 */ { kind: 'assign', file, line: 305, column: 5, text: 'intact := false', field: 'intact' },
-  /* 38 */ { kind: 'assign', file, line: 307, column: 5, text: 'known := { s: k with { whose: Nobodys } for s, k in known }', field: 'known' },
-  /* 39 */ { kind: 'when', file, line: 339, column: 10, text: 'was != now', reason: 'they know' },
-  /* 40 */ { kind: 'assign', file, line: 344, column: 5, text: 'directory := withOwn(directory, satellite, now)', field: 'directory' },
-  /* 41 */ { kind: 'assign', file, line: 391, column: 18, text: 'load[p] := load[p] - 1', field: 'load' },
-  /* 42 */ { kind: 'assign', file, line: 395, column: 18, text: 'load[p] := load[p] + 1', field: 'load' },
-  /* 43 */ { kind: 'assign', file, line: 398, column: 5, text: 'known[satellite].whose := now', field: 'known' },
-  /* 44 */ { kind: 'if', file, line: 399, column: 8, text: 'now == Due(self)' },
-  /* 45 */ { kind: 'assign', file, line: 399, column: 27, text: 'queue := append(queue, satellite)', field: 'queue' },
-  /* 46 */ { kind: 'if', file, line: 405, column: 8, text: 'satellite in members' },
-  /* 47 */ { kind: 'if', file, line: 412, column: 12, text: 'not known[satellite].gone' },
-  /* 48 */ { kind: 'assign', file, line: 414, column: 9, text: 'known[satellite].gone := true', field: 'known' },
-  /* 49 */ { kind: 'when', file, line: 422, column: 10, text: 'size(queue) > 0', reason: 'none is due to us' },
-  /* 50 */ { kind: 'if', file, line: 423, column: 8, text: '2 * size(pending) <= config.window' },
-  /* 51 */ { kind: 'assign', file, line: 426, column: 7, text: 'queue := drop(queue, most)', field: 'queue' },
-  /* 52 */ { kind: 'assign', file, line: 427, column: 7, text: 'pending := pending + batch', field: 'pending' },
-  /* 53 */ { kind: 'if', file, line: 431, column: 8, text: 'size(queue) > 0 and not armed(stalled)' },
-  /* 54 */ { kind: 'when', file, line: 440, column: 10, text: 'whose(satellite) == Due(from)', reason: 'it is not due to that parent' },
-  /* 55 */ { kind: 'assign', file, line: 441, column: 5, text: 'known[satellite].whose := Claimed(parent: from, bond: here())', field: 'known' },
-  /* 56 */ { kind: 'when', file, line: 442, column: 10, text: 'from == self', reason: 'it is another\'s' },
-  /* 57 */ { kind: 'if', file, line: 443, column: 8, text: 'get(config.satellites, satellite) == None' },
-  /* 58 */ { kind: 'assign', file, line: 446, column: 7, text: 'parting := parting - { satellite }', field: 'parting' },
-  /* 59 */ { kind: 'assign', file, line: 447, column: 7, text: 'sessions[satellite] := Session(bond: here(), life: 0, last: None, debt: None)', field: 'sessions' },
-  /* 60 */ { kind: 'assign', file, line: 454, column: 5, text: 'pending := pending - { satellite }', field: 'pending' },
-  /* 61 */ { kind: 'if', file, line: 455, column: 8, text: 'satellite in parting' },
-  /* 62 */ { kind: 'if', file, line: 477, column: 10, text: 'change.number <= told' },
-  /* 63 */ { kind: 'if', file, line: 479, column: 8, text: 'anew or doubt or prior.gone' },
-  /* 64 */ { kind: 'assign', file, line: 483, column: 5, text: 'known[satellite] := Known( Held(parent, bond), tried: {}, life: arrival.life, told: told, own: known[satellite].own, gone: false, born: born )', field: 'known' },
-  /* 65 */ { kind: 'if', file, line: 496, column: 8, text: 'parent == self and get(sessions, satellite) is Some(_)' },
-  /* 66 */ { kind: 'if', file, line: 497, column: 8, text: 'prior.gone and self == min(keys(reports))' },
-  /* 67 */ { kind: 'if', file, line: 498, column: 10, text: 'found == 0' },
-  /* 68 */ { kind: 'assign', file, line: 499, column: 7, text: 'found := found + 1', field: 'found' },
-  /* 69 */ { kind: 'if', file, line: 501, column: 8, text: 'parent in drained' },
-  /* 70 */ { kind: 'when', file, line: 507, column: 10, text: 'k.life == life and not k.gone', reason: 'of another life, or of one that is gone' },
-  /* 71 */ { kind: 'when', file, line: 508, column: 10, text: 'saying.number == k.told + 1 or k.told == uncounted', reason: 'it was told already' },
-  /* 72 */ { kind: 'assign', file, line: 509, column: 5, text: 'known[satellite].told := saying.number', field: 'known' },
-  /* 73 */ { kind: 'if', file, line: 519, column: 8, text: 'get(sessions, satellite) is Some(_)' },
-  /* 74 */ { kind: 'if', file, line: 528, column: 8, text: 'self == min(keys(reports)) and not armed(again)' },
-  /* 75 */ { kind: 'when', file, line: 548, column: 10, text: 'get(known, satellite) is Some(_) and whose(satellite) == Nobodys', reason: 'it has a parent, or is not listed' },
-  /* 76 */ { kind: 'assign', file, line: 550, column: 5, text: 'known[satellite].tried := { p for p in takers() where not thorough and Some(p) != best }', field: 'known' },
-  /* 77 */ { kind: 'assign', file, line: 566, column: 5, text: 'unlisted := unlisted + configured - keys(config.satellites)', field: 'unlisted' },
-  /* 78 */ { kind: 'assign', file, line: 567, column: 5, text: 'configured := keys(config.satellites)', field: 'configured' },
-  /* 79 */ { kind: 'assign', file, line: 572, column: 5, text: 'unlisted := unlisted & keys(known)', field: 'unlisted' },
-  /* 80 */ { kind: 'if', file, line: 575, column: 10, text: 'some != {}' },
-  /* 81 */ { kind: 'if', file, line: 577, column: 8, text: 'unlisted != {}' },
-  /* 82 */ { kind: 'if', file, line: 578, column: 8, text: 'offered != Some(config.parents)' },
-  /* 83 */ { kind: 'assign', file, line: 582, column: 5, text: 'prefers[satellite] := parents', field: 'prefers' },
-  /* 84 */ { kind: 'when', file, line: 583, column: 10, text: 'get(known, satellite) == None', reason: 'it is known' },
-  /* 85 */ { kind: 'assign', file, line: 584, column: 5, text: 'known[satellite] := unknown()', field: 'known' },
-  /* 86 */ { kind: 'when', file, line: 589, column: 10, text: 'get(known, satellite) is Some(_)', reason: 'another parent said so first' },
-  /* 87 */ { kind: 'assign', file, line: 591, column: 5, text: 'known := known - { satellite }', field: 'known' },
-  /* 88 */ { kind: 'assign', file, line: 592, column: 5, text: 'prefers := prefers - { satellite }', field: 'prefers' },
-  /* 89 */ { kind: 'assign', file, line: 593, column: 5, text: 'delivered := delivered - { satellite }', field: 'delivered' },
-  /* 90 */ { kind: 'assign', file, line: 594, column: 5, text: 'unlisted := unlisted - { satellite }', field: 'unlisted' },
-  /* 91 */ { kind: 'assign', file, line: 615, column: 5, text: 'requests := {}', field: 'requests' },
-  /* 92 */ { kind: 'if', file, line: 621, column: 8, text: 'refusal == None' },
-  /* 93 */ { kind: 'if', file, line: 623, column: 40, text: 'parentOf(whose(s)) != Some(parent)' },
-  /* 94 */ { kind: 'assign', file, line: 625, column: 11, text: 'drained := drained + { parent }', field: 'drained' },
-  /* 95 */ { kind: 'if', file, line: 627, column: 16, text: 'parentOf(k.whose) == Some(parent)' },
-  /* 96 */ { kind: 'if', file, line: 629, column: 14, text: 'exists s, k in known: k.whose is Held(_, _) and parentOf(k.whose) == Some(parent)' },
-  /* 97 */ { kind: 'assign', file, line: 633, column: 34, text: 'drained := drained - { parent }', field: 'drained' },
-  /* 98 */ { kind: 'when', file, line: 637, column: 10, text: 'from == self and request in requests', reason: 'another node was asked' },
-  /* 99 */ { kind: 'assign', file, line: 638, column: 5, text: 'requests := requests - { request }', field: 'requests' },
-  /* 100 */ { kind: 'when', file, line: 656, column: 10, text: 'not whose(satellite) is Claimed(_, _)', reason: 'it is being claimed' },
-  /* 101 */ { kind: 'if', file, line: 667, column: 8, text: 'get(sessions, satellite) is Some(_)' },
-  /* 102 */ { kind: 'assign', file, line: 669, column: 7, text: 'parting := parting + { satellite }', field: 'parting' },
-  /* 103 */ { kind: 'if', file, line: 680, column: 8, text: 'isChange(payload) and not groupsOf(own) subset groupsOf(was)' },
-  /* 104 */ { kind: 'assign', file, line: 683, column: 5, text: 'known[satellite].own := own', field: 'known' },
-  /* 105 */ { kind: 'assign', file, line: 684, column: 5, text: 'directory := withOwn(directory, satellite, own)', field: 'directory' },
-  /* 106 */ { kind: 'when', file, line: 690, column: 14, text: 'not isRepeated(get(delivered, satellite), stamp, payload)', reason: 'it was delivered here on another ring' },
-  /* 107 */ { kind: 'assign', file, line: 691, column: 9, text: 'delivered[satellite] := furthest(get(delivered, satellite), stamp)', field: 'delivered' },
-  /* 108 */ { kind: 'assign', file, line: 724, column: 27, text: 'listed[from] := theirs', field: 'listed' },
-  /* 109 */ { kind: 'if', file, line: 725, column: 15, text: 'isChange(payload)' },
-  /* 110 */ { kind: 'assign', file, line: 726, column: 9, text: 'directory := withOwn(directory, from, changed(ownIn(directory, from), payload))', field: 'directory' },
-  /* 111 */ { kind: 'assign', file, line: 754, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 112 */ { kind: 'assign', file, line: 755, column: 5, text: 'at := here()', field: 'at' },
-  /* 113 */ { kind: 'when', file, line: 758, column: 10, text: 'unmarked >= config.mark or 4 * unmarkedWeight >= config.weight', reason: 'all have a place that is still kept' },
-  /* 114 */ { kind: 'assign', file, line: 760, column: 5, text: 'unmarked := 0', field: 'unmarked' },
-  /* 115 */ { kind: 'assign', file, line: 761, column: 5, text: 'unmarkedWeight := 0', field: 'unmarkedWeight' },
-  /* 116 */ { kind: 'assign', file, line: 764, column: 5, text: 'news := append(news, Entry(place: here(), news: what))', field: 'news' },
-  /* 117 */ { kind: 'assign', file, line: 765, column: 5, text: 'weight := weight + weightOf(what)', field: 'weight' },
-  /* 118 */ { kind: 'assign', file, line: 766, column: 5, text: 'unmarked := unmarked + 1', field: 'unmarked' },
-  /* 119 */ { kind: 'assign', file, line: 767, column: 5, text: 'unmarkedWeight := unmarkedWeight + weightOf(what)', field: 'unmarkedWeight' },
-  /* 120 */ { kind: 'while', file, line: 768, column: 11, text: 'size(news) > 1 and (size(news) > config.history or weight > config.weight)' },
-  /* 121 */ { kind: 'assign', file, line: 769, column: 7, text: 'weight := weight - weightOf(news[0].news)', field: 'weight' },
-  /* 122 */ { kind: 'assign', file, line: 770, column: 7, text: 'dropped := news[0].place', field: 'dropped' },
-  /* 123 */ { kind: 'assign', file, line: 771, column: 7, text: 'news := drop(news, 1)', field: 'news' },
-  /* 124 */ { kind: 'assign', file, line: 775, column: 5, text: 'news := []', field: 'news' },
-  /* 125 */ { kind: 'assign', file, line: 776, column: 5, text: 'weight := 0', field: 'weight' },
-  /* 126 */ { kind: 'assign', file, line: 777, column: 5, text: 'unmarked := 0', field: 'unmarked' },
-  /* 127 */ { kind: 'assign', file, line: 778, column: 5, text: 'unmarkedWeight := 0', field: 'unmarkedWeight' },
-  /* 128 */ { kind: 'where', file, line: 786, column: 28, text: 'there meets stamping' },
-  /* 129 */ { kind: 'if', file, line: 792, column: 12, text: 'there != {}' },
-  /* 130 */ { kind: 'if', file, line: 802, column: 59, text: 'satellite in whom' },
-  /* 131 */ { kind: 'assign', file, line: 845, column: 5, text: 'parting := parting - { satellite }', field: 'parting' },
-  /* 132 */ { kind: 'assign', file, line: 856, column: 5, text: 'parting := parting - { satellite }', field: 'parting' },
-  /* 133 */ { kind: 'if', file, line: 860, column: 8, text: 'satellite in open' },
-  /* 134 */ { kind: 'assign', file, line: 861, column: 5, text: 'sessions := sessions - { satellite }', field: 'sessions' },
-  /* 135 */ { kind: 'assign', file, line: 862, column: 5, text: 'open := open - { satellite }', field: 'open' },
-  /* 136 */ { kind: 'assign', file, line: 863, column: 5, text: 'stamping := stamping - { satellite }', field: 'stamping' },
-  /* 137 */ { kind: 'if', file, line: 870, column: 8, text: 'not missed and had > 0 and Some(news[had - 1].place) == last' },
-  /* 138 */ { kind: 'if', file, line: 872, column: 12, text: 'isFor(entry.news, satellite)' },
-  /* 139 */ { kind: 'assign', file, line: 877, column: 5, text: 'open := open + { satellite }', field: 'open' },
-  /* 140 */ { kind: 'assign', file, line: 127, column: 37, text: 'part := first(along)', field: 'part' },
-  /* 141 */ { kind: 'assign', file, line: 129, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 142 */ { kind: 'assign', file, line: 130, column: 5, text: 'members := all', field: 'members' },
-  /* 143 */ { kind: 'assign', file, line: 131, column: 5, text: 'index := 0', field: 'index' },
-  /* 144 */ { kind: 'assign', file, line: 132, column: 5, text: 'part := None', field: 'part' },
-  /* 145 */ { kind: 'assign', file, line: 133, column: 5, text: 'listed := {}', field: 'listed' },
-  /* 146 */ { kind: 'assign', file, line: 134, column: 5, text: 'older := {}', field: 'older' },
-  /* 147 */ { kind: 'when', file, line: 155, column: 10, text: 'done == ring', reason: 'of an earlier ring' },
-  /* 148 */ { kind: 'when', file, line: 173, column: 10, text: 'now != quorate', reason: 'it is as it was' },
-  /* 149 */ { kind: 'assign', file, line: 174, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 150 */ { kind: 'if', file, line: 175, column: 8, text: 'offered is Some(_)' },
-  /* 151 */ { kind: 'assign', file, line: 179, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 152 */ { kind: 'when', file, line: 182, column: 14, text: 'theirs == ring and since == round and source == None', reason: 'of an earlier round, or not waited for' },
-  /* 153 */ { kind: 'if', file, line: 183, column: 12, text: 'reports == {}' },
-  /* 154 */ { kind: 'assign', file, line: 184, column: 11, text: 'awaited := if stance.parents == {} then members else members & stance.parents', field: 'awaited' },
-  /* 155 */ { kind: 'assign', file, line: 186, column: 9, text: 'reports[from] := stance', field: 'reports' },
-  /* 156 */ { kind: 'when', file, line: 190, column: 14, text: 'theirs == ring and since == round and source == Some(from)', reason: 'of an earlier round' },
-  /* 157 */ { kind: 'assign', file, line: 191, column: 9, text: 'incoming := some with { known: incoming.known + some.known, prefers: incoming.prefers + some.prefers }', field: 'incoming' },
-  /* 158 */ { kind: 'if', file, line: 192, column: 12, text: 'complete' },
-  /* 159 */ { kind: 'if', file, line: 196, column: 12, text: 'source == None' },
-  /* 160 */ { kind: 'assign', file, line: 313, column: 5, text: 'known := { s: k with { tried: {}, own: {}, gone: true } for s, k in known }', field: 'known' },
-  /* 161 */ { kind: 'assign', file, line: 319, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 162 */ { kind: 'if', file, line: 324, column: 12, text: 'quorum()' },
-  /* 163 */ { kind: 'assign', file, line: 350, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 164 */ { kind: 'assign', file, line: 351, column: 5, text: 'at := here()', field: 'at' },
-  /* 165 */ { kind: 'where', file, line: 355, column: 37, text: 'whose(s) == Claimed(parent: from, bond: bond)' },
-  /* 166 */ { kind: 'where', file, line: 356, column: 29, text: 'has(from, s, bond)' },
-  /* 167 */ { kind: 'if', file, line: 357, column: 12, text: 'whose(s) is Held(_, _)' },
-  /* 168 */ { kind: 'assign', file, line: 358, column: 9, text: 'known[s].tried := known[s].tried + { from }', field: 'known' },
-  /* 169 */ { kind: 'where', file, line: 362, column: 28, text: 'has(from, s, bond)' },
-  /* 170 */ { kind: 'assign', file, line: 364, column: 9, text: 'known[s] := known[s] with { tried: members, gone: true }', field: 'known' },
-  /* 171 */ { kind: 'if', file, line: 374, column: 12, text: 'not quorum()' },
-  /* 172 */ { kind: 'if', file, line: 380, column: 8, text: 'intact and word != Regroup' },
-  /* 173 */ { kind: 'assign', file, line: 434, column: 5, text: 'pending := {}', field: 'pending' },
-  /* 174 */ { kind: 'assign', file, line: 536, column: 5, text: 'found := 0', field: 'found' },
-  /* 175 */ { kind: 'when', file, line: 537, column: 10, text: 'size(absent) > 0', reason: 'all have a parent' },
-  /* 176 */ { kind: 'when', file, line: 539, column: 10, text: 'withRoom(room(), takers()) != {}', reason: 'no parent has room' },
-  /* 177 */ { kind: 'assign', file, line: 541, column: 5, text: 'cursor := if size(ahead) > most then Some(ahead[most - 1]) else None', field: 'cursor' },
-  /* 178 */ { kind: 'if', file, line: 542, column: 8, text: 'size(absent) > config.retries and cursor == None' },
-  /* 179 */ { kind: 'assign', file, line: 542, column: 59, text: 'sweep := (sweep + 1) mod 4', field: 'sweep' },
-  /* 180 */ { kind: 'if', file, line: 563, column: 8, text: 'offered != Some(config.parents)' },
-  /* 181 */ { kind: 'assign', file, line: 598, column: 5, text: 'requests := requests + { request }', field: 'requests' },
-  /* 182 */ { kind: 'when', file, line: 699, column: 10, text: 'from in members', reason: 'a satellite\'s: it was told in its place' },
-  /* 183 */ { kind: 'when', file, line: 701, column: 10, text: 'carried(payload)', reason: 'satellites do not hear of it' },
-  /* 184 */ { kind: 'assign', file, line: 703, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 185 */ { kind: 'when', file, line: 704, column: 10, text: 'isHeard(payload, from)', reason: 'no satellite is to hear it' },
-  /* 186 */ { kind: 'when', file, line: 708, column: 10, text: 'from in members', reason: 'a satellite\'s: it was told in its place' },
-  /* 187 */ { kind: 'when', file, line: 710, column: 10, text: 'isHeard(payload, from)', reason: 'no satellite is to hear it' },
-  /* 188 */ { kind: 'when', file, line: 714, column: 10, text: 'from in members', reason: 'a satellite\'s: it was told in its place' },
-  /* 189 */ { kind: 'when', file, line: 716, column: 10, text: 'carried(payload)', reason: 'satellites do not hear of it' },
-  /* 190 */ { kind: 'assign', file, line: 717, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 191 */ { kind: 'if', file, line: 719, column: 8, text: 'isHeard(payload, from)' },
-  /* 192 */ { kind: 'when', file, line: 733, column: 10, text: 'service == 2', reason: 'another service has its turn' },
-  /* 193 */ { kind: 'if', file, line: 735, column: 10, text: 'k.own != {}' },
-  /* 194 */ { kind: 'when', file, line: 739, column: 10, text: 'service == 2', reason: 'another service had its turn' },
-  /* 195 */ { kind: 'assign', file, line: 742, column: 24, text: 'directory := withOwn(directory, n, get(listed, n) ?? {})', field: 'directory' },
-  /* 196 */ { kind: 'when', file, line: 811, column: 10, text: 'get(sessions, peer) is Some(_) and peer not in open', reason: 'it is not being bound' },
-  /* 197 */ { kind: 'assign', file, line: 812, column: 5, text: 'sessions[peer].debt := Some(debt)', field: 'sessions' },
-  /* 198 */ { kind: 'assign', file, line: 813, column: 5, text: 'stamping := stamping + { peer }', field: 'stamping' },
-  /* 199 */ { kind: 'where', file, line: 817, column: 27, text: 'session.bond == bond' },
-  /* 200 */ { kind: 'assign', file, line: 818, column: 9, text: 'sessions[peer] := session with { life: life, last: last, debt: None }', field: 'sessions' },
-  /* 201 */ { kind: 'when', file, line: 826, column: 10, text: 'carried(saying.payload)', reason: 'it is not for satellites to say' },
-  /* 202 */ { kind: 'where', file, line: 828, column: 27, text: 'session.life > 0' },
+  /* 16 */ { kind: 'if', file, line: 236, column: 10, text: 'theirs.told > ours.told or theirs.born != ours.born' },
+  /* 17 */ { kind: 'assign', file, line: 239, column: 5, text: 'known := { s: k with { whose: kept(s, k.whose), tried: if k.gone then k.tried else {} } for s, k in all.known }', field: 'known' },
+  /* 18 */ { kind: 'assign', file, line: 240, column: 5, text: 'prefers := all.prefers', field: 'prefers' },
+  /* 19 */ { kind: 'assign', file, line: 241, column: 5, text: 'drained := all.drained & members', field: 'drained' },
+  /* 20 */ { kind: 'if', file, line: 242, column: 8, text: 'quorum()' },
+  /* 21 */ { kind: 'when', file, line: 254, column: 10, text: 'from in keys(reports)', reason: 'of an earlier round' },
+  /* 22 */ { kind: 'assign', file, line: 255, column: 5, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 23 */ { kind: 'when', file, line: 260, column: 10, text: 'theirs == ring and report.at.index >= 0', reason: 'of an earlier ring, or an answer like ours' },
+  /* 24 */ { kind: 'if', file, line: 261, column: 8, text: 'older == {}' },
+  /* 25 */ { kind: 'assign', file, line: 265, column: 5, text: 'older := older + { from }', field: 'older' },
+  /* 26 */ { kind: 'assign', file, line: 270, column: 5, text: 'become Acting', field: 'phase' },
+  /* 27 */ { kind: 'assign', file, line: 274, column: 5, text: 'intact := true', field: 'intact' },
+  /* 28 */ { kind: 'assign', file, line: 275, column: 5, text: 'capacity := { p: stance.capacity for p, stance in reports where stance.capacity > 0 }', field: 'capacity' },
+  /* 29 */ { kind: 'assign', file, line: 276, column: 5, text: 'load := { p: 0 for p, _ in reports }', field: 'load' },
+  /* 30 */ { kind: 'if', file, line: 278, column: 10, text: 'whose(s) != Held(parent: self, bond: session.bond)' },
+  /* 31 */ { kind: 'if', file, line: 281, column: 8, text: 'whole' },
+  /* 32 */ { kind: 'if', file, line: 285, column: 8, text: 'not whole' },
+  /* 33 */ { kind: 'assign', file, line: 291, column: 11, text: 'load[parent] := load[parent] + 1', field: 'load' },
+  /* 34 */ { kind: 'if', file, line: 293, column: 14, text: 'parent == self and s not in open' },
+  /* 35 */ { kind: 'if', file, line: 299, column: 10, text: 'k.whose == Nobodys' },
+  /* 36 */ { kind: 'if', file, line: 301, column: 12, text: 'k.tried == {}' },
+  /* 37 */ { kind: 'assign', file, line: 310, column: 5, text: 'become Idle', field: 'phase' },
+  /* 38 */ { kind: 'assign', file, line: 311, column: 5, text: 'intact := false', field: 'intact' },
+  /* 39 */ { kind: 'assign', file, line: 313, column: 5, text: 'known := { s: k with { whose: Nobodys } for s, k in known }', field: 'known' },
+  /* 40 */ { kind: 'when', file, line: 345, column: 10, text: 'was != now', reason: 'they know' },
+  /* 41 */ { kind: 'assign', file, line: 350, column: 5, text: 'directory := withOwn(directory, satellite, now)', field: 'directory' },
+  /* 42 */ { kind: 'assign', file, line: 397, column: 18, text: 'load[p] := load[p] - 1', field: 'load' },
+  /* 43 */ { kind: 'assign', file, line: 401, column: 18, text: 'load[p] := load[p] + 1', field: 'load' },
+  /* 44 */ { kind: 'assign', file, line: 404, column: 5, text: 'known[satellite].whose := now', field: 'known' },
+  /* 45 */ { kind: 'if', file, line: 405, column: 8, text: 'now == Due(self)' },
+  /* 46 */ { kind: 'assign', file, line: 405, column: 27, text: 'queue := append(queue, satellite)', field: 'queue' },
+  /* 47 */ { kind: 'if', file, line: 411, column: 8, text: 'satellite in members' },
+  /* 48 */ { kind: 'if', file, line: 418, column: 12, text: 'not known[satellite].gone' },
+  /* 49 */ { kind: 'assign', file, line: 420, column: 9, text: 'known[satellite].gone := true', field: 'known' },
+  /* 50 */ { kind: 'when', file, line: 428, column: 10, text: 'size(queue) > 0', reason: 'none is due to us' },
+  /* 51 */ { kind: 'if', file, line: 429, column: 8, text: '2 * size(pending) <= config.window' },
+  /* 52 */ { kind: 'assign', file, line: 432, column: 7, text: 'queue := drop(queue, most)', field: 'queue' },
+  /* 53 */ { kind: 'assign', file, line: 433, column: 7, text: 'pending := pending + batch', field: 'pending' },
+  /* 54 */ { kind: 'if', file, line: 437, column: 8, text: 'size(queue) > 0 and not armed(stalled)' },
+  /* 55 */ { kind: 'when', file, line: 446, column: 10, text: 'whose(satellite) == Due(from)', reason: 'it is not due to that parent' },
+  /* 56 */ { kind: 'assign', file, line: 447, column: 5, text: 'known[satellite].whose := Claimed(parent: from, bond: here())', field: 'known' },
+  /* 57 */ { kind: 'when', file, line: 448, column: 10, text: 'from == self', reason: 'it is another\'s' },
+  /* 58 */ { kind: 'if', file, line: 449, column: 8, text: 'get(config.satellites, satellite) == None' },
+  /* 59 */ { kind: 'assign', file, line: 452, column: 7, text: 'parting := parting - { satellite }', field: 'parting' },
+  /* 60 */ { kind: 'assign', file, line: 453, column: 7, text: 'sessions[satellite] := Session(bond: here(), life: 0, last: None, debt: None)', field: 'sessions' },
+  /* 61 */ { kind: 'assign', file, line: 460, column: 5, text: 'pending := pending - { satellite }', field: 'pending' },
+  /* 62 */ { kind: 'if', file, line: 461, column: 8, text: 'satellite in parting' },
+  /* 63 */ { kind: 'if', file, line: 483, column: 10, text: 'change.number <= told' },
+  /* 64 */ { kind: 'if', file, line: 485, column: 8, text: 'anew or doubt or prior.gone' },
+  /* 65 */ { kind: 'assign', file, line: 489, column: 5, text: 'known[satellite] := Known( Held(parent, bond), tried: {}, life: arrival.life, told: told, own: known[satellite].own, gone: false, born: born )', field: 'known' },
+  /* 66 */ { kind: 'if', file, line: 502, column: 8, text: 'parent == self and get(sessions, satellite) is Some(_)' },
+  /* 67 */ { kind: 'if', file, line: 503, column: 8, text: 'prior.gone and self == min(keys(reports))' },
+  /* 68 */ { kind: 'if', file, line: 504, column: 10, text: 'found == 0' },
+  /* 69 */ { kind: 'assign', file, line: 505, column: 7, text: 'found := found + 1', field: 'found' },
+  /* 70 */ { kind: 'if', file, line: 507, column: 8, text: 'parent in drained' },
+  /* 71 */ { kind: 'when', file, line: 513, column: 10, text: 'k.life == life and not k.gone', reason: 'of another life, or of one that is gone' },
+  /* 72 */ { kind: 'when', file, line: 514, column: 10, text: 'saying.number == k.told + 1 or k.told == uncounted', reason: 'it was told already' },
+  /* 73 */ { kind: 'assign', file, line: 515, column: 5, text: 'known[satellite].told := saying.number', field: 'known' },
+  /* 74 */ { kind: 'if', file, line: 525, column: 8, text: 'get(sessions, satellite) is Some(_)' },
+  /* 75 */ { kind: 'if', file, line: 534, column: 8, text: 'self == min(keys(reports)) and not armed(again)' },
+  /* 76 */ { kind: 'when', file, line: 554, column: 10, text: 'get(known, satellite) is Some(_) and whose(satellite) == Nobodys', reason: 'it has a parent, or is not listed' },
+  /* 77 */ { kind: 'assign', file, line: 556, column: 5, text: 'known[satellite].tried := { p for p in takers() where not thorough and Some(p) != best }', field: 'known' },
+  /* 78 */ { kind: 'assign', file, line: 572, column: 5, text: 'unlisted := unlisted + configured - keys(config.satellites)', field: 'unlisted' },
+  /* 79 */ { kind: 'assign', file, line: 573, column: 5, text: 'configured := keys(config.satellites)', field: 'configured' },
+  /* 80 */ { kind: 'assign', file, line: 578, column: 5, text: 'unlisted := unlisted & keys(known)', field: 'unlisted' },
+  /* 81 */ { kind: 'if', file, line: 581, column: 10, text: 'some != {}' },
+  /* 82 */ { kind: 'if', file, line: 583, column: 8, text: 'unlisted != {}' },
+  /* 83 */ { kind: 'if', file, line: 584, column: 8, text: 'offered != Some(config.parents)' },
+  /* 84 */ { kind: 'assign', file, line: 588, column: 5, text: 'prefers[satellite] := parents', field: 'prefers' },
+  /* 85 */ { kind: 'when', file, line: 589, column: 10, text: 'get(known, satellite) == None', reason: 'it is known' },
+  /* 86 */ { kind: 'assign', file, line: 590, column: 5, text: 'known[satellite] := unknown()', field: 'known' },
+  /* 87 */ { kind: 'when', file, line: 595, column: 10, text: 'get(known, satellite) is Some(_)', reason: 'another parent said so first' },
+  /* 88 */ { kind: 'assign', file, line: 597, column: 5, text: 'known := known - { satellite }', field: 'known' },
+  /* 89 */ { kind: 'assign', file, line: 598, column: 5, text: 'prefers := prefers - { satellite }', field: 'prefers' },
+  /* 90 */ { kind: 'assign', file, line: 599, column: 5, text: 'delivered := delivered - { satellite }', field: 'delivered' },
+  /* 91 */ { kind: 'assign', file, line: 600, column: 5, text: 'unlisted := unlisted - { satellite }', field: 'unlisted' },
+  /* 92 */ { kind: 'assign', file, line: 621, column: 5, text: 'requests := {}', field: 'requests' },
+  /* 93 */ { kind: 'if', file, line: 627, column: 8, text: 'refusal == None' },
+  /* 94 */ { kind: 'if', file, line: 629, column: 40, text: 'parentOf(whose(s)) != Some(parent)' },
+  /* 95 */ { kind: 'assign', file, line: 631, column: 11, text: 'drained := drained + { parent }', field: 'drained' },
+  /* 96 */ { kind: 'if', file, line: 633, column: 16, text: 'parentOf(k.whose) == Some(parent)' },
+  /* 97 */ { kind: 'if', file, line: 635, column: 14, text: 'exists s, k in known: k.whose is Held(_, _) and parentOf(k.whose) == Some(parent)' },
+  /* 98 */ { kind: 'assign', file, line: 639, column: 34, text: 'drained := drained - { parent }', field: 'drained' },
+  /* 99 */ { kind: 'when', file, line: 643, column: 10, text: 'from == self and request in requests', reason: 'another node was asked' },
+  /* 100 */ { kind: 'assign', file, line: 644, column: 5, text: 'requests := requests - { request }', field: 'requests' },
+  /* 101 */ { kind: 'when', file, line: 662, column: 10, text: 'not whose(satellite) is Claimed(_, _)', reason: 'it is being claimed' },
+  /* 102 */ { kind: 'if', file, line: 673, column: 8, text: 'get(sessions, satellite) is Some(_)' },
+  /* 103 */ { kind: 'assign', file, line: 675, column: 7, text: 'parting := parting + { satellite }', field: 'parting' },
+  /* 104 */ { kind: 'if', file, line: 686, column: 8, text: 'isChange(payload) and not groupsOf(own) subset groupsOf(was)' },
+  /* 105 */ { kind: 'assign', file, line: 689, column: 5, text: 'known[satellite].own := own', field: 'known' },
+  /* 106 */ { kind: 'assign', file, line: 690, column: 5, text: 'directory := withOwn(directory, satellite, own)', field: 'directory' },
+  /* 107 */ { kind: 'when', file, line: 696, column: 14, text: 'not isRepeated(get(delivered, satellite), stamp, payload)', reason: 'it was delivered here on another ring' },
+  /* 108 */ { kind: 'assign', file, line: 697, column: 9, text: 'delivered[satellite] := furthest(get(delivered, satellite), stamp)', field: 'delivered' },
+  /* 109 */ { kind: 'assign', file, line: 730, column: 27, text: 'listed[from] := theirs', field: 'listed' },
+  /* 110 */ { kind: 'if', file, line: 731, column: 15, text: 'isChange(payload)' },
+  /* 111 */ { kind: 'assign', file, line: 732, column: 9, text: 'directory := withOwn(directory, from, changed(ownIn(directory, from), payload))', field: 'directory' },
+  /* 112 */ { kind: 'assign', file, line: 760, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 113 */ { kind: 'assign', file, line: 761, column: 5, text: 'at := here()', field: 'at' },
+  /* 114 */ { kind: 'when', file, line: 764, column: 10, text: 'unmarked >= config.mark or 4 * unmarkedWeight >= config.weight', reason: 'all have a place that is still kept' },
+  /* 115 */ { kind: 'assign', file, line: 766, column: 5, text: 'unmarked := 0', field: 'unmarked' },
+  /* 116 */ { kind: 'assign', file, line: 767, column: 5, text: 'unmarkedWeight := 0', field: 'unmarkedWeight' },
+  /* 117 */ { kind: 'assign', file, line: 770, column: 5, text: 'news := append(news, Entry(place: here(), news: what))', field: 'news' },
+  /* 118 */ { kind: 'assign', file, line: 771, column: 5, text: 'weight := weight + weightOf(what)', field: 'weight' },
+  /* 119 */ { kind: 'assign', file, line: 772, column: 5, text: 'unmarked := unmarked + 1', field: 'unmarked' },
+  /* 120 */ { kind: 'assign', file, line: 773, column: 5, text: 'unmarkedWeight := unmarkedWeight + weightOf(what)', field: 'unmarkedWeight' },
+  /* 121 */ { kind: 'while', file, line: 774, column: 11, text: 'size(news) > 1 and (size(news) > config.history or weight > config.weight)' },
+  /* 122 */ { kind: 'assign', file, line: 775, column: 7, text: 'weight := weight - weightOf(news[0].news)', field: 'weight' },
+  /* 123 */ { kind: 'assign', file, line: 776, column: 7, text: 'dropped := news[0].place', field: 'dropped' },
+  /* 124 */ { kind: 'assign', file, line: 777, column: 7, text: 'news := drop(news, 1)', field: 'news' },
+  /* 125 */ { kind: 'assign', file, line: 781, column: 5, text: 'news := []', field: 'news' },
+  /* 126 */ { kind: 'assign', file, line: 782, column: 5, text: 'weight := 0', field: 'weight' },
+  /* 127 */ { kind: 'assign', file, line: 783, column: 5, text: 'unmarked := 0', field: 'unmarked' },
+  /* 128 */ { kind: 'assign', file, line: 784, column: 5, text: 'unmarkedWeight := 0', field: 'unmarkedWeight' },
+  /* 129 */ { kind: 'where', file, line: 792, column: 28, text: 'there meets stamping' },
+  /* 130 */ { kind: 'if', file, line: 798, column: 12, text: 'there != {}' },
+  /* 131 */ { kind: 'if', file, line: 808, column: 59, text: 'satellite in whom' },
+  /* 132 */ { kind: 'assign', file, line: 851, column: 5, text: 'parting := parting - { satellite }', field: 'parting' },
+  /* 133 */ { kind: 'assign', file, line: 862, column: 5, text: 'parting := parting - { satellite }', field: 'parting' },
+  /* 134 */ { kind: 'if', file, line: 866, column: 8, text: 'satellite in open' },
+  /* 135 */ { kind: 'assign', file, line: 867, column: 5, text: 'sessions := sessions - { satellite }', field: 'sessions' },
+  /* 136 */ { kind: 'assign', file, line: 868, column: 5, text: 'open := open - { satellite }', field: 'open' },
+  /* 137 */ { kind: 'assign', file, line: 869, column: 5, text: 'stamping := stamping - { satellite }', field: 'stamping' },
+  /* 138 */ { kind: 'if', file, line: 876, column: 8, text: 'not missed and had > 0 and Some(news[had - 1].place) == last' },
+  /* 139 */ { kind: 'if', file, line: 878, column: 12, text: 'isFor(entry.news, satellite)' },
+  /* 140 */ { kind: 'assign', file, line: 883, column: 5, text: 'open := open + { satellite }', field: 'open' },
+  /* 141 */ { kind: 'assign', file, line: 127, column: 37, text: 'part := first(along)', field: 'part' },
+  /* 142 */ { kind: 'assign', file, line: 129, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 143 */ { kind: 'assign', file, line: 130, column: 5, text: 'members := all', field: 'members' },
+  /* 144 */ { kind: 'assign', file, line: 131, column: 5, text: 'index := 0', field: 'index' },
+  /* 145 */ { kind: 'assign', file, line: 132, column: 5, text: 'part := None', field: 'part' },
+  /* 146 */ { kind: 'assign', file, line: 133, column: 5, text: 'listed := {}', field: 'listed' },
+  /* 147 */ { kind: 'assign', file, line: 134, column: 5, text: 'older := {}', field: 'older' },
+  /* 148 */ { kind: 'when', file, line: 155, column: 10, text: 'done == ring', reason: 'of an earlier ring' },
+  /* 149 */ { kind: 'when', file, line: 173, column: 10, text: 'now != quorate', reason: 'it is as it was' },
+  /* 150 */ { kind: 'assign', file, line: 174, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 151 */ { kind: 'if', file, line: 175, column: 8, text: 'offered is Some(_)' },
+  /* 152 */ { kind: 'assign', file, line: 179, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 153 */ { kind: 'when', file, line: 182, column: 14, text: 'theirs == ring and since == round and source == None', reason: 'of an earlier round, or not waited for' },
+  /* 154 */ { kind: 'if', file, line: 183, column: 12, text: 'reports == {}' },
+  /* 155 */ { kind: 'assign', file, line: 184, column: 11, text: 'awaited := if stance.parents == {} then members else members & stance.parents', field: 'awaited' },
+  /* 156 */ { kind: 'assign', file, line: 186, column: 9, text: 'reports[from] := stance', field: 'reports' },
+  /* 157 */ { kind: 'when', file, line: 190, column: 14, text: 'theirs == ring and since == round and source == Some(from)', reason: 'of an earlier round' },
+  /* 158 */ { kind: 'assign', file, line: 191, column: 9, text: 'incoming := some with { known: incoming.known + some.known, prefers: incoming.prefers + some.prefers }', field: 'incoming' },
+  /* 159 */ { kind: 'if', file, line: 192, column: 12, text: 'complete' },
+  /* 160 */ { kind: 'if', file, line: 196, column: 12, text: 'source == None' },
+  /* 161 */ { kind: 'assign', file, line: 319, column: 5, text: 'known := { s: k with { tried: {}, own: {}, gone: true } for s, k in known }', field: 'known' },
+  /* 162 */ { kind: 'assign', file, line: 325, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 163 */ { kind: 'if', file, line: 330, column: 12, text: 'quorum()' },
+  /* 164 */ { kind: 'assign', file, line: 356, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 165 */ { kind: 'assign', file, line: 357, column: 5, text: 'at := here()', field: 'at' },
+  /* 166 */ { kind: 'where', file, line: 361, column: 37, text: 'whose(s) == Claimed(parent: from, bond: bond)' },
+  /* 167 */ { kind: 'where', file, line: 362, column: 29, text: 'has(from, s, bond)' },
+  /* 168 */ { kind: 'if', file, line: 363, column: 12, text: 'whose(s) is Held(_, _)' },
+  /* 169 */ { kind: 'assign', file, line: 364, column: 9, text: 'known[s].tried := known[s].tried + { from }', field: 'known' },
+  /* 170 */ { kind: 'where', file, line: 368, column: 28, text: 'has(from, s, bond)' },
+  /* 171 */ { kind: 'assign', file, line: 370, column: 9, text: 'known[s] := known[s] with { tried: members, gone: true }', field: 'known' },
+  /* 172 */ { kind: 'if', file, line: 380, column: 12, text: 'not quorum()' },
+  /* 173 */ { kind: 'if', file, line: 386, column: 8, text: 'intact and word != Regroup' },
+  /* 174 */ { kind: 'assign', file, line: 440, column: 5, text: 'pending := {}', field: 'pending' },
+  /* 175 */ { kind: 'assign', file, line: 542, column: 5, text: 'found := 0', field: 'found' },
+  /* 176 */ { kind: 'when', file, line: 543, column: 10, text: 'size(absent) > 0', reason: 'all have a parent' },
+  /* 177 */ { kind: 'when', file, line: 545, column: 10, text: 'withRoom(room(), takers()) != {}', reason: 'no parent has room' },
+  /* 178 */ { kind: 'assign', file, line: 547, column: 5, text: 'cursor := if size(ahead) > most then Some(ahead[most - 1]) else None', field: 'cursor' },
+  /* 179 */ { kind: 'if', file, line: 548, column: 8, text: 'size(absent) > config.retries and cursor == None' },
+  /* 180 */ { kind: 'assign', file, line: 548, column: 59, text: 'sweep := (sweep + 1) mod 4', field: 'sweep' },
+  /* 181 */ { kind: 'if', file, line: 569, column: 8, text: 'offered != Some(config.parents)' },
+  /* 182 */ { kind: 'assign', file, line: 604, column: 5, text: 'requests := requests + { request }', field: 'requests' },
+  /* 183 */ { kind: 'when', file, line: 705, column: 10, text: 'from in members', reason: 'a satellite\'s: it was told in its place' },
+  /* 184 */ { kind: 'when', file, line: 707, column: 10, text: 'carried(payload)', reason: 'satellites do not hear of it' },
+  /* 185 */ { kind: 'assign', file, line: 709, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 186 */ { kind: 'when', file, line: 710, column: 10, text: 'isHeard(payload, from)', reason: 'no satellite is to hear it' },
+  /* 187 */ { kind: 'when', file, line: 714, column: 10, text: 'from in members', reason: 'a satellite\'s: it was told in its place' },
+  /* 188 */ { kind: 'when', file, line: 716, column: 10, text: 'isHeard(payload, from)', reason: 'no satellite is to hear it' },
+  /* 189 */ { kind: 'when', file, line: 720, column: 10, text: 'from in members', reason: 'a satellite\'s: it was told in its place' },
+  /* 190 */ { kind: 'when', file, line: 722, column: 10, text: 'carried(payload)', reason: 'satellites do not hear of it' },
+  /* 191 */ { kind: 'assign', file, line: 723, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 192 */ { kind: 'if', file, line: 725, column: 8, text: 'isHeard(payload, from)' },
+  /* 193 */ { kind: 'when', file, line: 739, column: 10, text: 'service == 2', reason: 'another service has its turn' },
+  /* 194 */ { kind: 'if', file, line: 741, column: 10, text: 'k.own != {}' },
+  /* 195 */ { kind: 'when', file, line: 745, column: 10, text: 'service == 2', reason: 'another service had its turn' },
+  /* 196 */ { kind: 'assign', file, line: 748, column: 24, text: 'directory := withOwn(directory, n, get(listed, n) ?? {})', field: 'directory' },
+  /* 197 */ { kind: 'when', file, line: 817, column: 10, text: 'get(sessions, peer) is Some(_) and peer not in open', reason: 'it is not being bound' },
+  /* 198 */ { kind: 'assign', file, line: 818, column: 5, text: 'sessions[peer].debt := Some(debt)', field: 'sessions' },
+  /* 199 */ { kind: 'assign', file, line: 819, column: 5, text: 'stamping := stamping + { peer }', field: 'stamping' },
+  /* 200 */ { kind: 'where', file, line: 823, column: 27, text: 'session.bond == bond' },
+  /* 201 */ { kind: 'assign', file, line: 824, column: 9, text: 'sessions[peer] := session with { life: life, last: last, debt: None }', field: 'sessions' },
+  /* 202 */ { kind: 'when', file, line: 832, column: 10, text: 'carried(saying.payload)', reason: 'it is not for satellites to say' },
+  /* 203 */ { kind: 'where', file, line: 834, column: 27, text: 'session.life > 0' },
 ]
 
 const rules: Rules<ParentConfig, ParentState> = {
@@ -2305,7 +2311,7 @@ export const Parent: Machine<ParentConfig, ParentState, {
   kind: 'machine',
   name: 'Parent',
   module: 'satellite/parent',
-  hash: 'b9c245934deb4e529770488b308d0e94b1232e1b794cd2c51bff56fbad3f787d',
+  hash: '86340b262a249b4f1892072a786924a9f2c23d8064cc9969c6bf07aa45f7e472',
   config: settings.fields,
   phases: ['Waiting', 'Acting', 'Idle'],
   state: rules.state,

@@ -269,7 +269,7 @@ model SatelliteRules {
 
 /// All that is asked of them.
 model Satellites32 of SatelliteRules {
-  expect holds, distinct 127_105
+  expect holds, distinct 121_651
 }
 
 /// A parent is cut off from the others, and still has its satellites for a while: without quorum it keeps none.
@@ -282,14 +282,14 @@ model SatellitesPart of Satellites32 {
   always oneBond:
     forall a, b in parents:
       forall s, mine in a.sessions: a.id != b.id and s in keys(b.sessions) implies b.sessions[s].bond != mine.bond
-  expect holds, distinct 13_385
+  expect holds, distinct 13_865
 }
 
 /// A connection breaks.
 model SatellitesCut of Satellites32 {
   world { crashes <= 0  cuts <= 1 }
   within ring: forall p in parents: forall o in order: connected(p, o)
-  expect holds, distinct 21_200
+  expect holds, distinct 22_544
 }
 
 /// A satellite starts anew.
@@ -307,7 +307,7 @@ model SatellitesAdopted of Satellites32 {
   }
   fair weak deliver
   always eventually adopted: forall s in satellites: s.up implies s.phase == Bound and s.id in keys(Forwarded.quorate)
-  expect holds, distinct 7_288
+  expect holds, distinct 7_506
 }
 
 /// Parents remember one thing: what is missing is told.

@@ -229,7 +229,13 @@ machine Parent {
       forget()
       dropped := here()
     }
-    for s in keys(known) + keys(all.known) { show(s, (get(all.known, s) ?? unknown()).own) }
+    for s in keys(known) + keys(all.known) {
+      let ours = get(known, s) ?? unknown()
+      let theirs = get(all.known, s) ?? unknown()
+      // Groups on this node have missed some of what it said, so to them it has been away.
+      if theirs.told > ours.told or theirs.born != ours.born { show(s, {}) }
+      show(s, theirs.own)
+    }
     known := { s: k with { whose: kept(s, k.whose), tried: if k.gone then k.tried else {} } for s, k in all.known }
     prefers := all.prefers
     drained := all.drained & members
@@ -335,7 +341,7 @@ machine Parent {
 
   /// Process groups on this node learn which processes a satellite has.
   routine show(satellite: Node, now: set<GroupPid>) {
-    let was = (get(known, satellite) ?? unknown()).own
+    let was = ownIn(directory, satellite)
     when was != now else "they know"
     for p in was - now {
       emit Deliver(payload: ProcLeave(p.group, p.pid, NodeDown), from: satellite)
