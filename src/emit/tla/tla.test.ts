@@ -141,9 +141,13 @@ describe('a model as a TLA+ module', () => {
         'ResourcesBeyond',
         'Safe3Crash',
         'Safe3Split',
+        'SatelliteFleetRules',
         'SatelliteRules',
       ],
-      ...['32', 'Adopted', 'Cut', 'Forget', 'Hear', 'Part', 'Reboot', 'Storm', 'Twice'].map(one => `Satellites${one}`),
+      ...modelsIn(shipped)
+        .map(one => one.name)
+        .filter(name => name.startsWith('Satellites'))
+        .sort(),
       ...modelsIn(shipped)
         .map(one => one.name)
         .filter(name => name.startsWith('Sites'))

@@ -65,6 +65,13 @@ test('a cleanup during the first run of a monitor does not block the transition'
   expect((await play(pair(), slow, cleanup)).violation).toBeUndefined()
 })
 
+test('satellites go on when all parents have restarted', async () => {
+  const setup = { ...pair(), satellites: { count: 3, groupSize: 3, speakEvery: 500, preferring: false } }
+  const { violation, log } = await play(setup, { ...kill, at: 5000, on: ['a1', 'a2'], ms: 100 })
+  expect(violation).toBeUndefined()
+  expect(log).toMatch(/adopted satellite 1001.*schedule: kill.*adopted satellite 1001/s)
+})
+
 test('a schedule is shrunk to the fault that matters', async () => {
   const harmless: Fault = { at: 5000, kind: 'clock-step', on: ['a1'], amount: 30, ms: 1000 }
   const trial = { ...drawTrial({ spec, setup: pair({ fencing: false }) }, 1), faults: [harmless, kill] }
