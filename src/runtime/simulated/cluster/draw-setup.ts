@@ -37,7 +37,7 @@ export function drawSetup(r: Random): Setup {
     return drawSite(r, names, drawConf(r, names, i + 1, geo), { geo, dependents, lossPolicy, floating, unowned })
   })
   const conf = geo ? readBoothConf(boothConf(floating, handler), 'booth.conf').conf : undefined
-  const satellites = geo ? undefined : drawSatellites(r.fork(2))
+  const satellites = geo ? undefined : drawSatellites(r.fork(6))
   const features = Object.entries({ floating, tls, bids, handler, unowned, satellites }).flatMap(([name, on]) =>
     on ? [name] : [],
   )
