@@ -376,6 +376,19 @@ model SatellitesRestart of SatelliteRules {
   expect holds
 }
 
+/// A broken connection keeps a saying from its sender, but not from the other satellite; then all parents restart.
+model SatellitesRetold of SatellitesRestart {
+  world {
+    cuts <= 1
+    operator Speak at { 2 } <= 1
+  }
+  within linked:
+    forall p in parents:
+      p.index <= 9 and (forall s in satellites: s.id == 2 or connected(p, s)) and forall o in order: connected(p, o)
+  always eventually heard: true
+  expect holds
+}
+
 /// All of it together, for walks.
 model SatellitesStorm of SatelliteRules {
   world {

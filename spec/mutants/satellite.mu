@@ -2,7 +2,7 @@
 
 use satellite: Satellite
 use satellite/parent: Parent
-use models/satellite: SatellitesAdopted, SatellitesRestart
+use models/satellite: SatellitesAdopted, SatellitesRestart, SatellitesRetold
 use models/satellite-fleet: SatellitesMoved, SatellitesDrained, SatellitesGrouped, SatellitesFull
 use models/satellite-fleet: SatellitesLeave, SatellitesStrange, SatellitesAdmitted
 use models/satellite: Satellites32, SatellitesCut, SatellitesReboot, SatellitesPart, SatellitesForget, SatellitesTwice
@@ -79,7 +79,7 @@ mutant CountsFromOne of Parent on SatellitesRestart {
 }
 
 /// What restarted parents tell again is delivered again.
-mutant DeliversAgain of Satellite on SatellitesRestart {
+mutant DeliversAgain of Satellite on SatellitesRetold {
   change `when not isRepeated(get(heard, from), stamp, payload) else "it was delivered before a gap"` to ``
   caught by once
 }
