@@ -386,7 +386,7 @@ model SatellitesRetold of SatellitesRestart {
     forall p in parents:
       p.index <= 9 and (forall s in satellites: s.id == 2 or connected(p, s)) and forall o in order: connected(p, o)
   always eventually heard: true
-  expect holds
+  expect holds, distinct 71_613
 }
 
 /// All of it together, for walks.
