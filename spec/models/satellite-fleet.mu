@@ -104,7 +104,7 @@ model SatellitesMoved of SatelliteFleetRules {
   sometimes moved: exists s in satellites: s.id == 3 and s.parent == Some(2)
   always eventually arrives:
     forall s in satellites: s.owed == [] and exists p in parents: s.id in p.open and s.parent == Some(p.id)
-  expect holds
+  expect holds, distinct 1_211
 }
 
 /// A drained parent ends without satellites.
@@ -115,7 +115,7 @@ model SatellitesDrained of SatelliteFleetRules {
   }
   sometimes moved: exists p in parents: size(p.open) == 2
   always eventually empty: forall p in parents: p.id in p.drained implies p.open == {} and p.parting == {}
-  expect holds
+  expect holds, distinct 13_420
 }
 
 /// Somebody dies. A satellite leaves its group only if it is the one.
@@ -126,7 +126,7 @@ model SatellitesGrouped of SatelliteFleetRules {
       and forall p in parents: p.cursor == None and not exists s, k in p.known: k.gone and k.tried == {}
   always stays: forall s in satellites: s.up implies s.id not in Presence.departed
   sometimes moved: Presence.departed != {}
-  expect holds
+  expect holds, distinct 2_170
 }
 
 /// Each parent has room for one: the satellite of a dead parent leaves its group, once.
@@ -141,7 +141,7 @@ model SatellitesFull of SatelliteFleetRules {
   within ring: (forall o in order: o.up) and forall s in satellites: s.up
   always eventually down:
     forall p in parents: (p.up and exists q in parents: not q.up) implies size(Presence.members[p.id]) == 1
-  expect holds
+  expect holds, distinct 340
 }
 
 /// A satellite stops: the ring knows before it is told so.
@@ -153,7 +153,7 @@ model SatellitesLeave of SatelliteFleetRules {
   within ring: forall p in parents: no s, k in p.known: k.gone and k.whose != Nobodys
   always known: Presence.stopped subset Presence.departed
   sometimes moved: Presence.stopped != {}
-  expect holds
+  expect holds, distinct 1_186
 }
 
 /// A member is no parent, and a stranger speaks.
@@ -170,7 +170,7 @@ model SatellitesStrange of SatelliteFleetRules {
   }
   always onlyParents: forall p in parents: p.id == 2 implies p.sessions == {}
   always unmoved: Presence.detached == {} and Beyond.heard == {}
-  expect holds
+  expect holds, distinct 65
 }
 
 /// From the very start, with one claim at a time: both satellites are bound, and not the one that has the parent's id.
@@ -184,5 +184,5 @@ model SatellitesAdmitted of SatelliteFleetRules {
   begins adopted: true
   always disjoint: forall p in parents: not keys(p.sessions) meets p.Parent.members
   always eventually admitted: forall s in satellites: s.own != {}
-  expect holds
+  expect holds, distinct 696
 }

@@ -349,7 +349,7 @@ model SatellitesTwice of SatellitesPart {
     operator Part(alone in { 1, 3 }) at order <= 2
   }
   monitors Bonds, Forwarded, Beyond
-  expect holds, distinct 107_521
+  expect holds, distinct 127_423
 }
 
 /// All parents restart, and know nothing: what a satellite says again is not delivered again, and it is heard from then on.
@@ -373,7 +373,7 @@ model SatellitesRestart of SatelliteRules {
   sometimes moved: Beyond.missing != {}
   fair weak deliver
   always eventually heard: forall s in satellites: s.owed == []
-  expect holds
+  expect holds, distinct 6_799
 }
 
 /// A broken connection keeps a saying from its sender, but not from the other satellite; then all parents restart.
