@@ -22,13 +22,13 @@ mutant ForgetsWhatItSent of Satellite on Satellites32 {
 /// What a satellite has said already is not carried over to the next ring.
 mutant ForgetsWhatWasTold of Parent on Satellites32 {
   change `k with { whose: kept(s, k.whose),` to `k with { told: 0, whose: kept(s, k.whose),`
-  caught by once
+  caught by whole
 }
 
 /// The last news that a satellite had are handed to it again.
 mutant RepeatsTheLast of Parent on Satellites32 {
   change `drop(news, had)` to `drop(news, had - 1)`
-  caught by once
+  caught by onwards
 }
 
 /// A parent claims and keeps satellites without quorum.
