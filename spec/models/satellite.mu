@@ -297,7 +297,7 @@ model SatellitesReboot of Satellites32 {
   world { crashes <= 0  reboots <= 1 }
   within ring: forall p in parents: forall o in order: connected(p, o)
   sometimes moved: exists s in satellites: s.life == 2 and s.last is Some(_)
-  expect holds, distinct 506_679
+  expect holds, distinct 618_891
 }
 
 /// Whoever loses its parent gets another.
@@ -325,7 +325,7 @@ model SatellitesForget of Satellites32 {
   }
   monitors Bonds, Forwarded, Beyond
   sometimes told: Beyond.missing != {}
-  expect holds, distinct 363_793
+  expect holds, distinct 381_137
 }
 
 /// A process on a parent speaks while its ring comes and goes.
@@ -339,7 +339,7 @@ model SatellitesHear of SatellitesPart {
   }
   monitors Bonds, Forwarded, Beyond
   sometimes moved: exists s in satellites: s.parent == Some(2) and s.last is Some(_)
-  expect holds, distinct 6_166_968
+  expect holds, distinct 7_838_962
 }
 
 /// One parent after the other is apart from the others: claims overtake each other.

@@ -1,11 +1,10 @@
-import type { NodeId } from '../../../core/machine.ts'
+import type { AnyMachine, NodeId } from '../../../core/machine.ts'
 import { List, mapOf, rec } from '../../../core/value.ts'
 import { satelliteMachines } from '../../../specs/stacks.ts'
 import { configureNode, type MachineConfig } from '../../control/configure.ts'
 import { type Daemon, type DaemonOptions, startDaemon } from '../../daemon/daemon.ts'
 import type { System } from '../../daemon/system.ts'
 import type { Connections } from './connections.ts'
-import type { Spec } from './daemons.ts'
 import type { Machine, Process, World } from './world.ts'
 
 /** Every third satellite of a drawn cluster prefers a parent. */
@@ -38,7 +37,7 @@ export function withSatellites(world: World, connections: Connections, process: 
 /** The host and state file of a satellite. On SIGTERM it leaves its parent first. */
 export function startSimulatedSatellite(
   world: World,
-  spec: Spec,
+  spec: (name: string) => AnyMachine,
   connections: Connections,
   process: Process,
   options: DaemonOptions,
