@@ -141,7 +141,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'models/cluster-words',
-  hash: '05fa65fc1c8c925c567d6a752fce3ea3b09ae0146f74119d41d9068005e972c4',
+  hash: '13204e5686771525a18a29a90ffcd34c1df66a9caaf6b6cafa51899935497e6b',
   config: settings.fields,
   phases: [],
   state: rules.state,

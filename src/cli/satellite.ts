@@ -12,7 +12,7 @@ import {
   type SatellitesFile,
   satellitesIn,
 } from '../runtime/satellites/satellites-file.ts'
-import { parentMachine, satelliteStack } from '../specs/stacks.ts'
+import { parentMachine, remoteStack, satelliteStack } from '../specs/stacks.ts'
 import { logger, ownOf, untilEnded } from './shared/daemon.ts'
 
 export interface SatelliteOptions {
@@ -27,6 +27,7 @@ export interface SatelliteOptions {
   readonly traceLimit?: number
   readonly seed?: number
   readonly corosyncIpc?: boolean
+  readonly resources?: boolean
   /** `[ADDRESS:]PORT` */
   readonly metrics?: string
   readonly json?: boolean
@@ -43,12 +44,12 @@ export async function run(options: SatelliteOptions): Promise<number> {
   if ('wrong' in first) return fail(first.wrong.join('\nmuster satellite: '), misuse)
   const id = options.id ?? ownSatellite(first.file)
   if (id === undefined || !first.file.satellites.has(id)) return fail(noSuchSatellite(first.file, options), misuse)
-  const made = configureNode(await satelliteStack(), id, satelliteConfig)
+  const made = configureNode(await (options.resources ? remoteStack : satelliteStack)(), id, satelliteConfig)
   if ('refused' in made) return fail(made.refused.join('; '), misuse)
   const log = logger(id, `satellite ${id}`, options.json === true)
   try {
     const live = await startSatellite({
-      ...{ node: made.node, parent: await parentMachine(), log },
+      ...{ node: made.node, parent: await parentMachine(options.resources), log },
       listing: { ...first, ...withKey(first.file) },
       reread: async () => {
         const next = await read(options.config)

@@ -71,6 +71,7 @@ export const satellite: Verb = daemon(
     .requiredOption('--config <file>', 'the corosync.conf, or a satellites file')
     .option('--id <nodeid>', 'nodeid of this satellite (default: by its address, else by its host name)', wholeNumber)
     .option('--metrics <[address:]port>', 'serve Prometheus metrics at /metrics (default address: loopback)')
+    .option('--resources', "run the resources that the ring's CIB places here")
     .option('--corosync-ipc', "serve corosync's client libraries, except libvotequorum"),
 ).action(async options => leave((await import('../satellite.ts')).run(options)))
 

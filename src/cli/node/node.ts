@@ -73,8 +73,11 @@ export async function run(given: Partial<NodeOptions>): Promise<number> {
   const folder = options.state ?? path.join('.muster', `node-${self}`)
   // A node that has run before continues with its stored CIB, whatever the file asks for.
   const stored = existsSync(path.join(folder, `kept_${self}`))
+  const isListed = (id: number) => beyond?.satellites.has(id) === true
   const cib =
-    options.cib === undefined ? undefined : await loadCib(options.cib, members, { stored }, stored ? 'lossy' : 'exact')
+    options.cib === undefined
+      ? undefined
+      : await loadCib(options.cib, members, { stored, isListed }, stored ? 'lossy' : 'exact')
   if (cib) process.stderr.write(cib.findings)
   const cluster = cib?.cluster && withEncryptedSource(cib.cluster)
   if (cib && !cluster) return misuse
@@ -126,7 +129,9 @@ export async function run(given: Partial<NodeOptions>): Promise<number> {
       ...(watchdog && { watchdog }),
       ...(metrics && { metrics }),
       ...(cluster && { members }),
-      ...(beyond && { parenthood: { listing: withKey(beyond), satellite: await satelliteMachine() } }),
+      ...(beyond && {
+        parenthood: { listing: withKey(beyond), satellite: await satelliteMachine(cluster !== undefined) },
+      }),
       ...(keyfiles && { sealed: { cipher, keyfiles } }),
       ...(knet && { knet: { settings: knet, packets: packetSizes(conf) } }),
       ...(options.control !== undefined && { control: options.control }),

@@ -1,7 +1,8 @@
-import type { AnyMachine, NodeId } from '../../core/machine.ts'
+import type { NodeId } from '../../core/machine.ts'
 import type { Node } from '../../core/stack.ts'
 import { List, mapOf, rec } from '../../core/value.ts'
 import type { NodeConf } from '../../formats/corosync-conf.ts'
+import { parentEnd, type Receiver, receiverIn } from '../../specs/stacks.ts'
 import type { MachineConfig } from '../control/configure.ts'
 import type { Service } from '../daemon/service.ts'
 import type { Host } from '../host/host.ts'
@@ -22,7 +23,7 @@ export function parentConfig({ satellites }: SatellitesFile): MachineConfig {
 export interface Parenthood {
   readonly listing: Listing
   /** The machine at the other end. */
-  readonly satellite: AnyMachine
+  readonly satellite: Receiver
 }
 
 export interface ParentPorts {
@@ -47,7 +48,7 @@ export function parentService(node: Node, parenthood: Parenthood, { host, counte
   let { listing } = parenthood
   const links = createParentLinks({
     ...{ self: node.self, key: () => listing.key, satellites: () => listing.file.satellites, counters },
-    codecs: { out: codecOf(parenthood.satellite), into: codecOf(parent) },
+    codecs: { out: codecOf(parenthood.satellite), into: codecOf(receiverIn(node.stack, parentEnd)) },
     deliver: (from, message) => void host()?.deliver(from, message),
     lost: (peer: NodeId) => void host()?.hear(rec({ kind: 'Lost', peer })),
   })

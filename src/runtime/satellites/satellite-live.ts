@@ -1,7 +1,8 @@
-import type { AnyMachine, NodeId } from '../../core/machine.ts'
+import type { NodeId } from '../../core/machine.ts'
 import type { Node } from '../../core/stack.ts'
 import { rec } from '../../core/value.ts'
 import type { SatelliteConf } from '../../formats/satellite-options.ts'
+import { type Receiver, receiverIn, satelliteEnd } from '../../specs/stacks.ts'
 import { type Listen, openMetrics } from '../control/metrics-server.ts'
 import type { ConfSource } from '../control/reload.ts'
 import { cfgService } from '../daemon/cfg.ts'
@@ -10,6 +11,7 @@ import { answering, type Service } from '../daemon/service.ts'
 import { shutdownRequests } from '../daemon/shutdown-requests.ts'
 import { createGroups } from '../groups/groups.ts'
 import type { SatelliteContext } from '../ipc/library.ts'
+import type { AgentSystem } from '../resources/agents/program.ts'
 import { counters } from '../ring/counters.ts'
 import { codecOf } from './codec.ts'
 import { createFollower, type Follower } from './follower.ts'
@@ -26,7 +28,7 @@ export interface SatelliteOptions extends DaemonOptions {
   /** Of the stack `CorosyncSatellite`. */
   readonly node: Node
   /** The machine at the other end. */
-  readonly parent: AnyMachine
+  readonly parent: Receiver
   /** It has this satellite. */
   readonly listing: SatelliteListing
   /** For `reload`. Rejects with what is wrong. */
@@ -34,6 +36,8 @@ export interface SatelliteOptions extends DaemonOptions {
   /** Whether to serve corosync's client libraries. */
   readonly corosyncIpc?: boolean
   readonly metrics?: Listen
+  /** For the stack `CorosyncRemote`. Without it, agents are processes of this machine. */
+  readonly agents?: AgentSystem
 }
 
 export type SatelliteLive = Daemon
@@ -56,7 +60,7 @@ export async function startSatellite(options: SatelliteOptions): Promise<Satelli
     const server = await openSatelliteServer({
       ...{ self: node.self, address: conf.address, port: conf.port, counters: count },
       key: () => configured.listing().key,
-      codecs: { out: codecOf(options.parent), into: codecOf(own) },
+      codecs: { out: codecOf(options.parent), into: codecOf(receiverIn(node.stack, satelliteEnd)) },
       deliver: (from, message) => void host?.deliver(from, message),
       lost: peer => void host?.hear(rec({ kind: 'Lost', peer })),
     })
@@ -71,12 +75,17 @@ export async function startSatellite(options: SatelliteOptions): Promise<Satelli
       },
       ...clientServices(daemon, host, follower, configured),
     ])
+    // Behind the others, so that its resources stop before the satellite leaves.
+    if (runsResources(node))
+      host.serve([(await import('../resources/remote/service.ts')).remoteService(daemon, host, options)])
     if (options.corosyncIpc)
       await (await import('../ipc/service.ts')).serveCorosyncIpc({ daemon, host, satellite: configured })
     log('started', `process start ${incarnation + 1} on ${conf.address}:${conf.port}; waiting for a parent`)
     if (metrics) log('metrics', `metrics at ${metrics.url}`)
   })
 }
+
+const runsResources = ({ stack }: Node): boolean => stack.machines.some(one => one.name === 'RemoteExecutor')
 
 function clientServices(daemon: Assembly, host: ServedHost, follower: Follower, configured: Configured): Service[] {
   const { hear, node } = host
@@ -89,7 +98,7 @@ function clientServices(daemon: Assembly, host: ServedHost, follower: Follower, 
   return [
     { ...groups, requests },
     { ...follower, requests: { quorum: follower.quorum, watch: (_, client) => follower.watch(client) } },
-    cfgService({ daemon, hear, activateKey: () => undefined, runsResources: false }),
+    cfgService({ daemon, hear, activateKey: () => undefined, runsResources: runsResources(node) }),
     shutdownRequests(hear, daemon.tell),
     {
       reload: configured.reload,
