@@ -54,8 +54,10 @@ export function supervisor(world: World, spec: Spec): () => void {
       start: unit === 'node' ? ringNode(world, spec, machine, connections) : boothMember(world, spec, machine),
     })),
   )
-  const satellite: Start = process =>
-    startSimulatedSatellite(world, spec, connections, process, optionsOf(world, process, new Map()))
+  const satellite: Start = process => {
+    inherit(process.machine)
+    return startSimulatedSatellite(world, spec, connections, process, optionsOf(world, process, new Map()))
+  }
   for (const machine of world.satellites) units.push({ machine, unit: 'node', start: satellite })
   if (world.setup.booth?.floating) runFloating(world, spec)
   return () => {
@@ -159,14 +161,18 @@ function ringNode(world: World, spec: Spec, machine: Machine, connections: Conne
   const addresses = new Map(conf.nodes.map(one => [one.id, one.address]))
   return process => {
     const options = optionsOf(world, process, new Map(machines.map(one => [one.nodeid, one])))
-    forgetUnrecorded(machine)
-    // A real daemon finds them in its folder `in-flight`.
-    for (const orphan of machine.agents) orphan.kill()
+    inherit(machine)
     const agents = agentsOf(world, process, options.system.clock)
     const system = isParent ? withSatellites(world, connections, process, options.system) : options.system
     const { port } = conf.totem
     return startLive({ ...options, system, agents, node, addresses, members, port, blockUnlisted: true })
   }
+}
+
+function inherit(machine: Machine): void {
+  forgetUnrecorded(machine)
+  // A real daemon finds them in its folder `in-flight`.
+  for (const orphan of machine.agents) orphan.kill()
 }
 
 /** A daemon answers only for those resources of the last one whose record has reached the disk. */

@@ -56,7 +56,20 @@ export function drawSchedule(r: Random, setup: Setup, facts: readonly CibFacts[]
     faults.push(...drawCompanions(r, fault, targets.find(one => one.names.includes(fault.on[0] ?? '')) ?? main))
   faults.push(...drawRegistry(r.fork(1), setup, duration))
   faults.push(...drawSatellites(r.fork(2), setup, duration))
+  faults.push(...drawOnRemotes(r.fork(3), setup, main, duration))
   return faults.sort((a, b) => a.at - b.at)
+}
+
+/** What happens to the resources of satellites. */
+function drawOnRemotes(r: Random, { satellites }: Setup, main: Targets, duration: number): Fault[] {
+  const names = Array.from({ length: satellites?.remotes ?? 0 }, (_, i) => satelliteName(i))
+  const faults: Fault[] = []
+  for (let at = r.between(3000, 20_000); names.length > 0 && at < duration; at += r.between(0, 20_000)) {
+    const kind = r.pick(['agent-slow', 'agent-fails', 'agent-hangs', 'resource-dies', 'standby', 'kill'] as const)
+    const when = r.chance(0.3) && { when: r.pick(Object.keys(triggers) as Trigger[]) }
+    faults.push(...drawFault(r, at, kind, { ...main, names, victim: r.pick(names) }).map(one => ({ ...one, ...when })))
+  }
+  return faults
 }
 
 /** Faults of satellites themselves, and moves. */

@@ -63,7 +63,7 @@ export async function runSchedule(
   async function recover(): Promise<void> {
     await pass(Math.max(...setup.sites.map(({ conf: { totem } }) => totem.token + totem.consensus)))
     let left = recoveryTime + Math.max(...facts.map(one => one.longestInterval))
-    const late = world.machines.flatMap(one =>
+    const late = [...world.machines, ...world.satellites].flatMap(one =>
       [...one.agents].filter(agent => agent.hinders).map(agent => agent.timeout),
     )
     left += Math.max(0, ...late)

@@ -116,7 +116,7 @@ export function runSatelliteClients(world: World, spec: Spec): SatelliteClients 
     for (const machine of machines) {
       const me = clients.get(machine.processes.get('node') as Process)
       if (!me) return `${machine.name} does not run`
-      if (!machine.site && !me.quorate) return `${machine.name} is not quorate`
+      if (satellites.includes(machine) && !me.quorate) return `${machine.name} is not quorate`
       if (me.members.size !== sizes.get(me.group) || [...me.members].some(pid => !alive.has(pid)))
         return `${machine.name} sees ${me.members.size} members in its group of ${sizes.get(me.group)}`
       if (me.said - (me.heard.get(me.pid) ?? 0) > mostUnheard) return `the messages of ${machine.name} do not come back`

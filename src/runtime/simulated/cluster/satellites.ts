@@ -1,9 +1,11 @@
 import type { AnyMachine, NodeId } from '../../../core/machine.ts'
 import { List, mapOf, rec } from '../../../core/value.ts'
-import { satelliteMachines } from '../../../specs/stacks.ts'
+import { remoteMachines, satelliteMachines } from '../../../specs/stacks.ts'
 import { configureNode, type MachineConfig } from '../../control/configure.ts'
 import { type Daemon, type DaemonOptions, startDaemon } from '../../daemon/daemon.ts'
 import type { System } from '../../daemon/system.ts'
+import { remoteService } from '../../resources/remote/service.ts'
+import { agentsOf } from './agents.ts'
 import type { Connections } from './connections.ts'
 import type { Machine, Process, World } from './world.ts'
 
@@ -42,7 +44,10 @@ export function startSimulatedSatellite(
   process: Process,
   options: DaemonOptions,
 ): Promise<Daemon> {
-  const stack = { name: 'CorosyncSatellite', machines: satelliteMachines.map(spec) }
+  const { site } = process.machine
+  const stack = site
+    ? { name: 'CorosyncRemote', machines: remoteMachines.map(spec) }
+    : { name: 'CorosyncSatellite', machines: satelliteMachines.map(spec) }
   const made = configureNode(stack, process.machine.nodeid, { Cpg: { enabled: true } })
   if ('refused' in made) throw new Error(made.refused.join('; '))
   const parent = (id: NodeId) => world.sites[0]?.machines.find(one => one.nodeid === id) as Machine
@@ -58,6 +63,8 @@ export function startSimulatedSatellite(
           host.hear(rec({ kind: 'LeaveParent' }))
         })
       host.serve([{ shutdown, hears: kind => (kind === 'ParentLeft' ? () => left() : undefined) }])
+      const agents = agentsOf(world, process, daemon.system.clock)
+      if (site) host.serve([remoteService(daemon, host, { folder: options.folder, agents })])
     },
   )
 }

@@ -28,10 +28,13 @@ export interface SatellitesSetup {
   readonly groupSize: number
   readonly speakEvery: number
   readonly preferring: boolean
+  /** So many of them, the first, are nodes of the CIB. */
+  readonly remotes?: number
   /** Settings of the machine `Parent`. */
   readonly limits?: Readonly<Record<string, number>>
 }
 
+export const firstSatellite = 1001
 export const satelliteName = (i: number): string => `s${i + 1}`
 
 export interface SiteSetup {

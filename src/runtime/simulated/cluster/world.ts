@@ -8,7 +8,7 @@ import { roughLinks, type SimNet, simNet } from '../sim-net.ts'
 import type { CibFacts } from './cib.ts'
 import { createDisk, type Disk } from './disk.ts'
 import type { Fault, Kind, Unit } from './schedule.ts'
-import { arbitrator, namesIn, type Setup, type SiteSetup, type Supply, satelliteName } from './setup.ts'
+import { arbitrator, firstSatellite, namesIn, type Setup, type SiteSetup, type Supply, satelliteName } from './setup.ts'
 
 /** The ground truth of one run. */
 export interface World {
@@ -17,7 +17,7 @@ export interface World {
   readonly net: SimNet
   readonly sites: readonly Site[]
   readonly machines: readonly Machine[]
-  /** They are not among `machines`, and have no site. */
+  /** They are not among `machines`, and have a site only if they run its resources. */
   readonly satellites: readonly Machine[]
   /** The faults that last right now. */
   readonly faults: Set<Fault>
@@ -35,6 +35,8 @@ export interface Violation {
 
 export interface Site extends SiteSetup, CibFacts {
   readonly machines: Machine[]
+  /** Its satellites that run resources. */
+  readonly remotes: Machine[]
 }
 
 export interface Machine {
@@ -118,8 +120,6 @@ export interface Observer {
   readonly forgot?: (machine: Machine, unit: Unit) => void
 }
 
-const firstSatellite = 1001
-
 export const folders: Readonly<Record<Unit, string>> = { node: '/var/lib/muster', booth: '/var/lib/booth' }
 
 export function createWorld(
@@ -141,7 +141,7 @@ export function createWorld(
   const net = simNet(clock, r.fork(0), links, ({ to, message }) =>
     machines[to]?.processes.get((message as Datagram).unit)?.receive?.(message as Datagram),
   )
-  const sites = setup.sites.map((site, i): Site => ({ ...site, ...(facts[i] as CibFacts), machines: [] }))
+  const sites = setup.sites.map((site, i): Site => ({ ...site, ...(facts[i] as CibFacts), machines: [], remotes: [] }))
   const world: World = {
     ...{ setup, clock, net, sites, machines, satellites, faults: new Set(), observers: [] },
     log: (who, text) => log?.(`${(clock.now() / 1000).toFixed(3).padStart(8)}s ${who}: ${text}`),
@@ -170,7 +170,7 @@ export function createWorld(
       },
     }
     to.push(machine)
-    site?.machines.push(machine)
+    site?.[to === machines ? 'machines' : 'remotes'].push(machine)
   }
   for (const site of sites)
     for (const [i, name] of namesIn(site).entries())
@@ -182,7 +182,13 @@ export function createWorld(
       )
   if (setup.booth) add(arbitrator, undefined, 0, ['booth'])
   for (let i = 0; i < (setup.satellites?.count ?? 0); i++)
-    add(satelliteName(i), undefined, firstSatellite + i, ['node'], satellites)
+    add(
+      satelliteName(i),
+      i < (setup.satellites?.remotes ?? 0) ? sites[0] : undefined,
+      firstSatellite + i,
+      ['node'],
+      satellites,
+    )
   return world
 }
 
