@@ -36,6 +36,7 @@ import type { Cipher } from '../ring/sealing.ts'
 import type { Transport, UdpOptions } from '../ring/udp.ts'
 import { nodeLists } from '../satellites/listing.ts'
 import { type Parenthood, type ParentService, parentService } from '../satellites/parenthood.ts'
+import { steeringService } from '../satellites/steering.ts'
 import { overviewOf } from './overview.ts'
 import { createPeers, type Nodes, type Peers } from './peers.ts'
 import { recentEvents, statusPage } from './status-page.ts'
@@ -153,7 +154,7 @@ function ringServices(
       command: quorum.command,
       relist: nodes => {
         peers.relist(nodes)
-        if (nodes.satellites) satellites?.relist(nodes.satellites)
+        if (nodes.satellites) satellites?.relist(nodes.satellites, [...nodes.addresses.keys()])
       },
       log,
     })
@@ -165,7 +166,7 @@ function ringServices(
     shutdownRequests(hear, tell),
     ...(options.watchdog ? [watchdogService(options.watchdog, host, log)] : []),
     leaveService(host, clock),
-    ...(satellites ? [satellites.service(() => reloads?.source().conf.nodes ?? [])] : []),
+    ...(satellites ? [satellites.service(() => reloads?.source().conf.nodes ?? []), steeringService(hear, log)] : []),
     groupService(createGroups({ hear, tell, deliver })),
     viewService(createViews({ node, hear, tell })),
     quorumService(quorum),

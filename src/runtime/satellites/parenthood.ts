@@ -1,7 +1,9 @@
+import type { ParentState } from '../../../gen/satellite/parent.ts'
 import type { NodeId } from '../../core/machine.ts'
 import type { Node } from '../../core/stack.ts'
 import { List, mapOf, rec } from '../../core/value.ts'
 import type { NodeConf } from '../../formats/corosync-conf.ts'
+import { mostSatellites } from '../../formats/satellite-options.ts'
 import { parentEnd, type Receiver, receiverIn } from '../../specs/stacks.ts'
 import type { MachineConfig } from '../control/configure.ts'
 import type { Service } from '../daemon/service.ts'
@@ -11,12 +13,18 @@ import { codecOf } from './codec.ts'
 import type { Listing } from './listing.ts'
 import { parentMetrics } from './metrics.ts'
 import { createParentLinks, type ParentLinks } from './parent-links.ts'
-import { type ParentView, parentsNow, reportOf } from './report.ts'
+import { parentsNow, reportOf } from './report.ts'
 import type { SatellitesFile } from './satellites-file.ts'
 
 /** What the list of satellites says to the machine `Parent`. */
-export function parentConfig({ satellites }: SatellitesFile): MachineConfig {
-  return { satellites: mapOf([...satellites.values()].map(({ id, parents }) => [id, new List(parents)] as const)) }
+export function parentConfig({ satellites, capacities }: SatellitesFile, ring: readonly NodeId[]): MachineConfig {
+  const all = capacities.size === 0 ? [] : ring.map(id => [id, capacities.get(id) ?? mostSatellites] as const)
+  // Only those that are named are waited for, so the others need not run Muster. To name none would mean all.
+  const parents = all.filter(([, capacity]) => capacity > 0)
+  return {
+    satellites: mapOf([...satellites.values()].map(({ id, parents }) => [id, new List(parents)] as const)),
+    parents: mapOf(parents.length > 0 ? parents : all),
+  }
 }
 
 /** What a node is started with that has satellites. */
@@ -36,7 +44,7 @@ export interface ParentPorts {
 export interface ParentService {
   readonly links: ParentLinks
   readonly listing: () => Listing
-  readonly relist: (listing: Listing) => void
+  readonly relist: (listing: Listing, ring: readonly NodeId[]) => void
   /** `ring`: the nodelist in force. */
   readonly service: (ring: () => readonly NodeConf[]) => Service
 }
@@ -52,11 +60,11 @@ export function parentService(node: Node, parenthood: Parenthood, { host, counte
     deliver: (from, message) => void host()?.deliver(from, message),
     lost: (peer: NodeId) => void host()?.hear(rec({ kind: 'Lost', peer })),
   })
-  const state = () => (host() as Host).state()[index] as unknown as ParentView
+  const state = () => (host() as Host).state()[index] as unknown as ParentState
 
-  function relist(next: Listing): void {
+  function relist(next: Listing, ring: readonly NodeId[]): void {
     listing = next
-    host()?.configure('Parent', parentConfig(next.file))
+    host()?.configure('Parent', parentConfig(next.file, ring))
     host()?.hear(rec({ kind: 'SatellitesReloaded' }))
   }
 

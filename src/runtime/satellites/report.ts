@@ -1,17 +1,8 @@
+import type { ParentState } from '../../../gen/satellite/parent.ts'
+import type { Known } from '../../../gen/satellite/words.ts'
 import type { NodeId } from '../../core/machine.ts'
-import type { SortedMap, SortedSet } from '../../core/value.ts'
 import type { NodeConf } from '../../formats/corosync-conf.ts'
 import type { SatellitesFile } from './satellites-file.ts'
-
-export interface ParentView {
-  readonly phase: string
-  readonly members: SortedSet<NodeId>
-  readonly known: SortedMap<NodeId, Known>
-}
-interface Known {
-  readonly whose: { readonly kind: string; readonly parent?: NodeId }
-  readonly gone: boolean
-}
 
 /** `absent`: no parent reaches it or has room for it, or it has left. */
 export const satelliteStates = ['attached', 'connecting', 'absent'] as const
@@ -47,7 +38,7 @@ export type SatellitesReport = {
   readonly satellites: readonly SatelliteRow[]
 }
 
-export function reportOf(state: ParentView, file: SatellitesFile, ring: readonly NodeConf[]): SatellitesReport {
+export function reportOf(state: ParentState, file: SatellitesFile, ring: readonly NodeConf[]): SatellitesReport {
   const loads = new Map<NodeId, number>()
   const satellites = [...state.known].map(([node, known]): SatelliteRow => {
     const { name, address, port, parents = [] } = file.satellites.get(node) ?? {}
@@ -65,17 +56,21 @@ export function reportOf(state: ParentView, file: SatellitesFile, ring: readonly
     const capacity = file.capacities.get(id)
     return {
       ...{ node: id, ...(name !== undefined && { name }), member: state.members.has(id) },
-      ...{ ...(capacity !== undefined && { capacity }), drained: false, satellites: loads.get(id) ?? 0 },
+      ...{
+        ...(capacity !== undefined && { capacity }),
+        drained: state.drained.has(id),
+        satellites: loads.get(id) ?? 0,
+      },
     }
   })
   return { active: state.phase === 'Acting', parents, satellites }
 }
 
 /** For `muster status`: by satellite its parent, or `null`. */
-export function parentsNow({ known }: ParentView): Readonly<Record<string, NodeId | null>> {
+export function parentsNow({ known }: ParentState): Readonly<Record<string, NodeId | null>> {
   return Object.fromEntries([...known].map(([id, one]) => [id, parentOf(one)]))
 }
 
 function parentOf({ whose }: Known): NodeId | null {
-  return whose.kind === 'Held' ? (whose.parent ?? null) : null
+  return whose.kind === 'Held' ? whose.parent : null
 }

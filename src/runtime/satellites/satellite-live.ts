@@ -73,6 +73,7 @@ export async function startSatellite(options: SatelliteOptions): Promise<Satelli
         status: () => ({ node: node.self, incarnation, counters: count.all() }),
         metrics: () => satelliteMetrics(follower, count.all()),
       },
+      leaveService(host),
       ...clientServices(daemon, host, follower, configured),
     ])
     // Behind the others, so that its resources stop before the satellite leaves.
@@ -86,6 +87,19 @@ export async function startSatellite(options: SatelliteOptions): Promise<Satelli
 }
 
 const runsResources = ({ stack }: Node): boolean => stack.machines.some(one => one.name === 'RemoteExecutor')
+
+/** The parents learn of an orderly stop, and need not try to reach this satellite. The machine limits the wait. */
+function leaveService(host: ServedHost): Service {
+  let left: (() => void) | undefined
+  return {
+    hears: kind => (kind === 'ParentLeft' ? () => left?.() : undefined),
+    shutdown: hurried => {
+      const leaving = new Promise<void>(resolve => (left = resolve))
+      host.hear(rec({ kind: 'LeaveParent' }))
+      return Promise.race([leaving, hurried])
+    },
+  }
+}
 
 function clientServices(daemon: Assembly, host: ServedHost, follower: Follower, configured: Configured): Service[] {
   const { hear, node } = host
