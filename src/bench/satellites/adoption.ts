@@ -63,7 +63,7 @@ export function benchAdoption(line: Line, options: AdoptionOptions): Promise<num
     const reached = await countUntilAll(
       stage,
       crowd => crowd.received(),
-      (_, received) => received.length > 0,
+      (_, received) => received.includes('first'),
     )
     line(`${label}: receive a message`, `${reached}; ${rig.rings.size - rings} ring changes since the start`)
 
