@@ -70,7 +70,7 @@ export const listedSatellite: Scenario = {
     const keys = /nodelist.node.1.name \(str\) = op2.*runtime.satellite \(u8\) = 1.*satellite.0.nodeid \(u32\) = 101/s
     await cluster.prints(host, 'corosync-cmapctl', keys)
     await cluster.prints(host, 'corosync-cfgtool -R', /Done/)
-    await cluster.prints(host, 'corosync-cfgtool -k 1', /error = 19/)
+    await cluster.prints(host, 'corosync-cfgtool -k 1', /CS_ERR_NOT_SUPPORTED/)
     await cluster.sh(host, 'corosync-cfgtool -H')
     await cluster.until('the satellite exits', () => !host.runs('satellite'))
     await cluster.until('its parent logs that', () =>
