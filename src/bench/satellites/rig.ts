@@ -4,6 +4,7 @@ import path from 'node:path'
 import { type ForkedCrowd, forkCrowd } from '../../../conformance/suites/satellites/crowd-process.ts'
 import { createFleet, type Fleet } from '../../../conformance/suites/satellites/fleet.ts'
 import { until } from '../../../conformance/suites/satellites/listener.ts'
+import { measuredNode } from './measured-node.ts'
 
 export type Line = (what: string, value: string) => void
 
@@ -26,7 +27,7 @@ export async function withRig<T>(satellites: readonly number[], run: (rig: Rig) 
   const crowds: Promise<ForkedCrowd>[] = []
   let memory: number[] | undefined
   const fleet = createFleet({
-    ...{ folder, ring: parents, satellites, cli: path.join(import.meta.dirname, 'measured-node.js') },
+    ...{ folder, ring: parents, satellites, cli: measuredNode },
     log: (node, line) => {
       if (line.startsWith('memory ')) memory = line.split(' ').slice(1).map(Number)
       else if (/halted|Error/.test(line)) process.stderr.write(`node ${node}: ${line}\n`)
