@@ -86,7 +86,7 @@ export async function run(given: Partial<NodeOptions>): Promise<number> {
     beyond || cluster
       ? configureNode(await stack(), self, {
           ...machineConfigs(conf, 'Synchronised', promisesOf(options), views),
-          ...(beyond && { Parent: parentConfig(beyond, [...addresses.keys()]) }),
+          ...(beyond && { Parent: parentConfig(beyond) }),
           ...(watchdog && { Watchdog: watchdogConfig(conf, watchdog.timeout) }),
           ...(cluster && {
             Controller: { initial: cluster, reloads: true },

@@ -154,7 +154,7 @@ function ringServices(
       command: quorum.command,
       relist: nodes => {
         peers.relist(nodes)
-        if (nodes.satellites) satellites?.relist(nodes.satellites, [...nodes.addresses.keys()])
+        if (nodes.satellites) satellites?.relist(nodes.satellites)
       },
       log,
     })

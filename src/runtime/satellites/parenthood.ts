@@ -17,7 +17,7 @@ import { parentsNow, reportOf } from './report.ts'
 import type { SatellitesFile } from './satellites-file.ts'
 
 /** What the list of satellites says to the machine `Parent`. */
-export function parentConfig({ satellites, capacities }: SatellitesFile, ring: readonly NodeId[]): MachineConfig {
+export function parentConfig({ satellites, capacities, ring }: SatellitesFile): MachineConfig {
   const all = capacities.size === 0 ? [] : ring.map(id => [id, capacities.get(id) ?? mostSatellites] as const)
   // Only those that are named are waited for, so the others need not run Muster. To name none would mean all.
   const parents = all.filter(([, capacity]) => capacity > 0)
@@ -44,7 +44,7 @@ export interface ParentPorts {
 export interface ParentService {
   readonly links: ParentLinks
   readonly listing: () => Listing
-  readonly relist: (listing: Listing, ring: readonly NodeId[]) => void
+  readonly relist: (listing: Listing) => void
   /** `ring`: the nodelist in force. */
   readonly service: (ring: () => readonly NodeConf[]) => Service
 }
@@ -62,9 +62,9 @@ export function parentService(node: Node, parenthood: Parenthood, { host, counte
   })
   const state = () => (host() as Host).state()[index] as unknown as ParentState
 
-  function relist(next: Listing, ring: readonly NodeId[]): void {
+  function relist(next: Listing): void {
     listing = next
-    host()?.configure('Parent', parentConfig(next.file, ring))
+    host()?.configure('Parent', parentConfig(next.file))
     host()?.hear(rec({ kind: 'SatellitesReloaded' }))
   }
 

@@ -14,6 +14,8 @@ export interface SatellitesFile {
   /** The file of the key that both sides prove to have. */
   readonly key: string
   readonly satellites: ReadonlyMap<NodeId, SatelliteConf>
+  /** The nodelist beside them; empty in a file of their own. */
+  readonly ring: readonly NodeId[]
   /** The ring nodes that take a limited number. */
   readonly capacities: ReadonlyMap<NodeId, number>
 }
@@ -25,9 +27,15 @@ const largest = 2 ** 20
 const highestId = 0xffff_ffff
 
 /** Those of the section `satellites`; none without it. */
-export function satellitesIn({ file, totem, satellites }: CorosyncConf): SatellitesFile {
+export function satellitesIn({ file, totem, nodes: ring, satellites }: CorosyncConf): SatellitesFile {
   const { keyfile = totem.keyfile, nodes = [], capacities = new Map() } = satellites ?? {}
-  return { file, key: keyfile, satellites: new Map(nodes.map(one => [one.id, one])), capacities }
+  return {
+    file,
+    key: keyfile,
+    satellites: new Map(nodes.map(one => [one.id, one])),
+    ring: ring.map(one => one.id),
+    capacities,
+  }
 }
 
 /** A satellites file has no sections. One that cannot be read counts as such a file, whose reader reports that. */
@@ -90,7 +98,7 @@ export function parseSatellites(text: string, file: string): SatellitesFile | Mi
   if (satellites.size === 0)
     return { wrong: [`${file}: missing a satellite line, as in: satellite 101 10.0.1.1:5420 1 2`] }
   if (satellites.size > mostSatellites) return { wrong: [`${file}: more than ${mostSatellites} satellites`] }
-  return { file, key, satellites, capacities: new Map() }
+  return { file, key, satellites, ring: [], capacities: new Map() }
 }
 
 function satelliteOf(
