@@ -30,6 +30,10 @@ export async function commands(stage: Stage): Promise<void> {
     await satellites(2, 'drain op1 --json', 0, /^\{"moved":\[\{"satellite":\d+,"from":1,"to":[23]\}.*"failed":\[\]/)
     const drained = await loads()
     expect(drained === `0,${1.5 * third},${1.5 * third},0`, `after the drain the loads are ${drained}`)
+    const metrics = (await fleet.scrape(2)).split('\n')
+    const attached = `muster_satellites{state="attached"} ${3 * third}`
+    for (const line of [attached, 'muster_parent_drained{parent="1"} 1', 'muster_parent_satellites{parent="1"} 0'])
+      expect(metrics.includes(line), `the metrics lack ${line}`)
     await satellites(3, 'undrain 1', 0, /^moved 0 satellites/)
     await satellites(4, 'rebalance', 0, RegExp(`^moved ${third} satellites; op1 has ${third}, op2 has ${third},`))
     const balanced = await loads()

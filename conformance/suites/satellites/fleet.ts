@@ -14,6 +14,8 @@ export interface Fleet {
   readonly rewrite: (conf: FleetConf) => void
   readonly folderOf: (node: number) => string
   readonly socketOf: (node: number) => string
+  /** Of a node that runs with `--metrics`. */
+  readonly scrape: (node: number) => Promise<string>
   /** By ring id: its members, and when a node first logged it. */
   readonly rings: ReadonlyMap<string, { readonly members: number; readonly at: number }>
   /** By satellite: the last parent that logged its adoption, and when. */
@@ -39,6 +41,8 @@ export function createFleet(options: FleetOptions): Fleet {
   const folderOf = (node: number) => path.join(folder, String(node))
   const rings = new Map<string, { readonly members: number; readonly at: number }>()
   const adopted = new Map<number, { readonly parent: number; readonly at: number }>()
+  const urls = new Map<number, string>()
+  const scrape = async (node: number) => (await fetch(urls.get(node) ?? '')).text()
   writeFileSync(key, randomBytes(256), { mode: 0o600 })
   rewrite(options)
 
@@ -48,6 +52,8 @@ export function createFleet(options: FleetOptions): Fleet {
     if (id !== undefined && !rings.has(id)) rings.set(id, { members: members.split(' ').length, at })
     const [, satellite] = /adopted satellite (\d+)/.exec(line) ?? []
     if (satellite !== undefined) adopted.set(Number(satellite), { parent: node, at })
+    const [, url] = /metrics at (\S+)/.exec(line) ?? []
+    if (url !== undefined) urls.set(node, url)
     options.log?.(node, line)
   }
 
@@ -58,5 +64,15 @@ export function createFleet(options: FleetOptions): Fleet {
       log: line => logged(id, line),
     }),
   )
-  return { config, network, nodes, rewrite, folderOf, socketOf: node => controlPath(folderOf(node)), rings, adopted }
+  return {
+    config,
+    network,
+    nodes,
+    rewrite,
+    folderOf,
+    socketOf: node => controlPath(folderOf(node)),
+    scrape,
+    rings,
+    adopted,
+  }
 }

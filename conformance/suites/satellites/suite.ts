@@ -39,7 +39,13 @@ export async function satellitesLive(): Promise<SuiteResult> {
     looks++
     if (!holds) wrong.set(name, [...(wrong.get(name) ?? []), what])
   }
-  const fleet = createFleet({ ...conf, folder, traces: true, log: (_, line) => log.push(line) })
+  const fleet = createFleet({
+    ...conf,
+    folder,
+    traces: true,
+    more: ['--metrics', '0'],
+    log: (_, line) => log.push(line),
+  })
   const groups = Object.fromEntries(conf.satellites.map(id => [id, group]))
   const crowd = await startCrowd({ config: fleet.config, folder, ids: conf.satellites, groups, traces: true })
   try {
