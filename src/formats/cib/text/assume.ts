@@ -4,11 +4,12 @@ import { mayHold } from '../unsound.ts'
 import { type Draft, top } from './draft.ts'
 import type { Place } from './lines.ts'
 import { append, descendants, type Part, pairsAt, part, section, valuesIn } from './parts.ts'
-
+import { fitToStatus } from './shown.ts'
 import type { Status } from './status.ts'
 
 /** Fills in what a text does not tell, with what is usual and sound: a finding should come from what was posted. */
 export function complete(draft: Draft, status: Status): void {
+  fitToStatus(draft, status)
   namedResources(draft, status)
   shapeResources(draft, status)
   nodes(draft, status)
