@@ -3,7 +3,8 @@ import path from 'node:path'
 import { close } from '../../explore/model/close.ts'
 import { replay } from '../../explore/results/path.ts'
 import { Space } from '../../explore/world/space.ts'
-import { forConform, notConfiguration, type TargetKind, targetKind } from '../../formats/input/detect.ts'
+import { isArchive, isFolder } from '../../formats/input/archive.ts'
+import { forConform, isMembership, notConfiguration, type TargetKind, targetKind } from '../../formats/input/detect.ts'
 import type { TModel } from '../../lang/typed.ts'
 import { checkJson } from '../../report/check-json.ts'
 import { checkText } from '../../report/check-text.ts'
@@ -78,6 +79,19 @@ async function check(targets: readonly string[], options: CheckOptions, leader: 
     if (targets.length > 0) return refuse('--live and --state take no targets')
     leader?.alone('the check of a configuration')
     return (await import('./cib.ts')).run(['live CIB'], { ...options, live: true })
+  }
+  // A folder may be called like a model.
+  const archives = targets.filter(one => isArchive(one) || (isFolder(one) && !/^[A-Z][A-Za-z\d]*$/.test(one)))
+  const statuses = targets.filter(isMembership)
+  if (archives.length + statuses.length > 0) {
+    leader?.alone('the check of a configuration')
+    if (archives.length === targets.length)
+      return (await import('./support.ts')).checkSupport(archives, options.json === true, files =>
+        check(files, options, undefined),
+      )
+    if (archives.length > 0) return refuse(`${archives[0]} is a support archive: check it without other files`)
+    if (options.report !== undefined) return refuse(`--report is not available for ${statuses[0]}; --json is`)
+    return (await import('./status.ts')).checkStatus(targets, options.json === true)
   }
   for (const target of targets.filter(one => !/\.mu$/i.test(one))) {
     const kind = forConform(target)

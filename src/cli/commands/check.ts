@@ -7,6 +7,7 @@ export const check: Verb = new Verb(
   'muster check corosync.conf --fix',
   'muster check cib.xml --faults 2',
   'muster check --live',
+  'muster check pcs-status.txt',
   'muster check booth.conf cib.xml',
   'muster check Raft3211',
 )

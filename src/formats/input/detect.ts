@@ -1,4 +1,3 @@
-import { statSync } from 'node:fs'
 import { largestFile, looksLikeBooth } from '../booth/booth-conf.ts'
 import { looksPosted } from '../cib/recognise.ts'
 import { logLine } from '../corosync-log.ts'
@@ -6,7 +5,7 @@ import { logTime } from '../log-times.ts'
 import { isBzip2 } from '../packed.ts'
 import { captureHead, isCapture } from '../pcap.ts'
 import { encodingOf, textIn } from './decoded.ts'
-import { headOf, isPipe, plainHeadOf } from './files.ts'
+import { headOf, isPipe, plainHeadOf, statsOf } from './files.ts'
 import { plainLine } from './plain-line.ts'
 
 // Detection never fails on a file that is missing or damaged: the reader of its likely format reports that.
@@ -36,7 +35,7 @@ export function targetKind(target: string): TargetKind {
   if (/\.mu$/i.test(target)) return 'spec'
   if (isCib(target)) return 'cib'
   if (cibName.test(target)) {
-    if (!statSync(target, { throwIfNoEntry: false })) return 'cib'
+    if (!statsOf(target)) return 'cib'
   } else if (!/\.conf$|[\\/]/i.test(target)) return 'model'
   return isBooth(target) ? 'booth' : 'corosync'
 }
@@ -100,6 +99,12 @@ function forCheck(file: string): string | undefined {
   return isBooth(file) && /^\s*(?:site|arbitrator)\s*=/m.test(text) ? 'a booth.conf' : undefined
 }
 
+/** Whether a file has such output, and nothing of Pacemaker. */
+export function isMembership(file: string): boolean {
+  const text = textIn(peek(file, inspected.cib))
+  return looksLikeMembership(text) && !isCib(file) && !/^\s*totem\s*\{/m.test(text)
+}
+
 /** Whether a text has the output of corosync-quorumtool, `pvecm status` or corosync-cfgtool. */
 export function looksLikeMembership(text: string): boolean {
   return /^[>\t ]{0,20}(?:(?:Voteq|Q)uorum information|Quorate: +(?:Yes|No)|Local node ID \d|(?:LINK|RING) ID \d)/m.test(
@@ -150,7 +155,7 @@ function isCib(file: string): boolean {
 }
 
 function isBlank(file: string): boolean {
-  const [stats, head] = [statSync(file, { throwIfNoEntry: false }), peek(file, inspected.any)]
+  const [stats, head] = [statsOf(file), peek(file, inspected.any)]
   return stats?.isFile() === true && stats.size === head.length && textIn(head).trim() === ''
 }
 
