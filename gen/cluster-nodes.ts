@@ -242,7 +242,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster-nodes',
-  hash: '6adcaeace369e243b332cfad1776609811c508b4e5784b8b268b6434297a1ef6',
+  hash: '7d2082724fca702e5304e74ebc98099ccd80b1ae5ea632d9cab991010b66c032',
   config: settings.fields,
   phases: [],
   state: rules.state,

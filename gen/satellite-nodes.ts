@@ -146,7 +146,7 @@ export const ParentWords: Machine<ParentWordsConfig, ParentWordsState, {
   kind: 'machine',
   name: 'ParentWords',
   module: 'satellite-nodes',
-  hash: 'a6b8028ba2242b6936032e0e7f155c7b25532f52102a5174846d11c1b0243d69',
+  hash: '5aa0d02adb9b4afd3bbc1cce8389fe840a08743152d56e4f2eaadd800df7cfef',
   config: settings.fields,
   phases: [],
   state: rules.state,

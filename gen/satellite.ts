@@ -54,7 +54,7 @@ const file = 'spec/satellite.mu'
 const { int, itemAt } = partialOps(file)
 
 /**
- * A place in the order of what the nodes of a ring were told, counted from its installation. What a node was told after it had
+ * A place in the order of what the nodes of a ring were told, counted from its synchronisation. What a node was told after it had
  * lost members others may have been told differently: `part` is the least of those who were told the same.
  * (spec/satellite.mu:16)
  */

@@ -11,7 +11,7 @@ use types: Ring, GroupPid, Payload, SyncDone, Multicast, Deliver, Transitional, 
 use sync: Activate
 use votequorum: RingQuorum
 
-/// A place in the order of what the nodes of a ring were told, counted from its installation. What a node was told after it had
+/// A place in the order of what the nodes of a ring were told, counted from its synchronisation. What a node was told after it had
 /// lost members others may have been told differently: `part` is the least of those who were told the same.
 type Place = { ring: Ring, index: int, part: Node? }
 

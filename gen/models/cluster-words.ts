@@ -141,7 +141,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'models/cluster-words',
-  hash: '13204e5686771525a18a29a90ffcd34c1df66a9caaf6b6cafa51899935497e6b',
+  hash: '714cab07abb845da910598f3f1efe73131d4d646273ea11b09c67ab6c6944e3d',
   config: settings.fields,
   phases: [],
   state: rules.state,

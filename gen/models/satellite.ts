@@ -109,7 +109,7 @@ export type Part = Rec & { readonly kind: 'Part'; readonly alone: NodeId }
 /** spec/models/satellite.mu:21 */
 export type Speak = Rec & { readonly kind: 'Speak' }
 
-/** spec/models/satellite.mu:124 */
+/** spec/models/satellite.mu:127 */
 export type Remark = Rec & { readonly from: NodeId; readonly id: number }
 
 export const LoadShape: EnumShape = {
@@ -175,13 +175,14 @@ const Told$ = maker<Told>('kind', 'word', 'from')
 const Deliver$ = maker<Deliver>('kind', 'payload', 'from')
 const Transitional$ = maker<Transitional>('kind', 'ring', 'members')
 const Regular$ = maker<Regular>('kind', 'ring', 'members')
+const Claim$ = maker<Word>('kind', 'satellites')
 const QuorumChanged$ = maker<QuorumChanged>('kind', 'quorate', 'members', 'total', 'quorum', 'expected')
 const SyncDone$ = maker<SyncDone>('kind', 'ring')
 const Note$ = maker<Payload>('kind', 'id')
 const Multicast$ = maker<Multicast>('kind', 'payload')
 const Remark$ = maker<Remark>('from', 'id')
 
-/** spec/models/satellite.mu:156 */
+/** spec/models/satellite.mu:159 */
 export function comesLater(old: Place | null, new2: Place): boolean {
   if (old === null) return true
   return old.ring.seq < new2.ring.seq ||
@@ -191,14 +192,14 @@ export function comesLater(old: Place | null, new2: Place): boolean {
 
 /**
  * Whoever heard both heard one right after the other, and nothing before what was the first.
- * (spec/models/satellite.mu:204)
+ * (spec/models/satellite.mu:207)
  */
 export function follows(all: List<Remark>, one: Remark | null, next: Remark): boolean {
   return !has(toSet(all), next) ||
     (one === null ? size(before(all, next)) === 0 : !has(toSet(all), one) || same(last(before(all, next)), one))
 }
 
-/** spec/models/satellite.mu:216 */
+/** spec/models/satellite.mu:219 */
 export function own(n: NodeId, all: List<Remark>): List<Remark> {
   return new List<Remark>(all.items.filter(x2 => x2.from === n))
 }
@@ -346,7 +347,7 @@ export const Order: Machine<OrderConfig, OrderState, {
   kind: 'machine',
   name: 'Order',
   module: 'models/satellite',
-  hash: '787aab27e3861eb29e45ed7667436d692d83532ad3419597d4eb4f7f87aeaf46',
+  hash: '767b57726799b1f8416a34ef815657e595ae3a9defdf38bc9586a3ed8a9fbffc',
   config: settingsOfOrder.fields,
   phases: [],
   state: rulesOfOrder.state,
@@ -366,6 +367,8 @@ export interface OrderPortConfig {
   readonly order: NodeId
   readonly quorum: number
   readonly rejoins: boolean
+  /** These nodes alone deliver a long message that was begun on the ring before. */
+  readonly stragglers: SortedSet<NodeId>
 }
 
 export interface OrderPortState {
@@ -407,7 +410,7 @@ function reactOfOrderPort(name: string): Reaction<OrderPortWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/satellite.mu:81 */
+/** spec/models/satellite.mu:83 */
 function onStartOfOrderPort(x: OrderPortWork): void {
   const { config, state } = x
   if (x.asked(0, state.started)) {
@@ -416,19 +419,19 @@ function onStartOfOrderPort(x: OrderPortWork): void {
   state.started = x.wrote(1, config.rejoins)
 }
 
-/** spec/models/satellite.mu:85 */
+/** spec/models/satellite.mu:87 */
 function onTell(x: OrderPortWork, { word }: Tell): void {
   const { config, state } = x
   x.send(Carry$({ kind: 'Carry', ring: state.current, load: Words$({ kind: 'Words', word }) }), config.order)
 }
 
-/** spec/models/satellite.mu:86 */
+/** spec/models/satellite.mu:88 */
 function onMulticast(x: OrderPortWork, { payload }: Multicast): void {
   const { config, state } = x
   x.send(Carry$({ kind: 'Carry', ring: state.current, load: Plain$({ kind: 'Plain', payload }) }), config.order)
 }
 
-/** spec/models/satellite.mu:87 */
+/** spec/models/satellite.mu:89 */
 function onOrdered(x: OrderPortWork, { load, from: from2 }: Ordered): void {
   if (load.kind === 'Words') {
     const { word } = load
@@ -439,12 +442,15 @@ function onOrdered(x: OrderPortWork, { load, from: from2 }: Ordered): void {
   }
 }
 
-/** spec/models/satellite.mu:93 */
+/** spec/models/satellite.mu:95 */
 function onFormed(x: OrderPortWork, { ring, along, members }: Formed): void {
-  const { config, state } = x
+  const { config, self, state } = x
   state.current = x.wrote(2, ring)
   x.emit(Transitional$({ kind: 'Transitional', ring, members: along }))
   x.emit(Regular$({ kind: 'Regular', ring, members }))
+  if (x.asked(3, has(config.stragglers, self))) {
+    x.emit(Told$({ kind: 'Told', word: Claim$({ kind: 'Claim', satellites: emptySet<NodeId>() }), from: self }))
+  }
   const votes = size(members)
   x.emit(QuorumChanged$({
     kind: 'QuorumChanged',
@@ -452,7 +458,7 @@ function onFormed(x: OrderPortWork, { ring, along, members }: Formed): void {
     members,
     total: votes,
     quorum: config.quorum,
-    expected: int(int(2 * config.quorum, '103:17') - 1, '103:17'),
+    expected: int(int(2 * config.quorum, '106:17') - 1, '106:17'),
   }))
   x.emit(SyncDone$({ kind: 'SyncDone', ring }))
 }
@@ -462,17 +468,20 @@ const settingsOfOrderPort: Settings<OrderPortConfig> = {
     { name: 'order', shape: { kind: 'node' }, optional: false },
     { name: 'quorum', shape: { kind: 'int' }, optional: false },
     { name: 'rejoins', shape: { kind: 'bool' }, optional: true },
+    { name: 'stragglers', shape: { kind: 'set', of: { kind: 'node' } }, optional: true },
   ],
   defaults: {
     rejoins: () => false,
+    stragglers: () => emptySet<NodeId>(),
   },
   requires: [],
 }
 
 const sitesOfOrderPort: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 82, column: 8, text: 'started' },
-  /* 1 */ { kind: 'assign', file, line: 83, column: 5, text: 'started := config.rejoins', field: 'started' },
-  /* 2 */ { kind: 'assign', file, line: 94, column: 5, text: 'current := ring', field: 'current' },
+  /* 0 */ { kind: 'if', file, line: 84, column: 8, text: 'started' },
+  /* 1 */ { kind: 'assign', file, line: 85, column: 5, text: 'started := config.rejoins', field: 'started' },
+  /* 2 */ { kind: 'assign', file, line: 96, column: 5, text: 'current := ring', field: 'current' },
+  /* 3 */ { kind: 'if', file, line: 99, column: 8, text: 'self in config.stragglers' },
 ]
 
 const rulesOfOrderPort: Rules<OrderPortConfig, OrderPortState> = {
@@ -494,7 +503,7 @@ export const OrderPort: Machine<OrderPortConfig, OrderPortState, {
   kind: 'machine',
   name: 'OrderPort',
   module: 'models/satellite',
-  hash: '2cdcc5f3686d7a7763276739e591db859f56dddbc76c1be82eb13a0817814163',
+  hash: '357efa19c0ac5a626ebfb896f308a23268fcc4308c824c5da50aac8c30bb7066',
   config: settingsOfOrderPort.fields,
   phases: [],
   state: rulesOfOrderPort.state,
@@ -545,10 +554,10 @@ function reactOfSatelliteTalker(name: string): Reaction<SatelliteTalkerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/satellite.mu:114 */
+/** spec/models/satellite.mu:117 */
 function onSpeak(x: SatelliteTalkerWork): void {
   const { state } = x
-  state.said = x.wrote(0, int(state.said + 1, '115:13'))
+  state.said = x.wrote(0, int(state.said + 1, '118:13'))
   x.emit(Multicast$({ kind: 'Multicast', payload: Note$({ kind: 'Note', id: state.said }) }))
 }
 
@@ -559,7 +568,7 @@ const settingsOfSatelliteTalker: Settings<SatelliteTalkerConfig> = {
 }
 
 const sitesOfSatelliteTalker: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 115, column: 5, text: 'said := said + 1', field: 'said' },
+  /* 0 */ { kind: 'assign', file, line: 118, column: 5, text: 'said := said + 1', field: 'said' },
 ]
 
 const rulesOfSatelliteTalker: Rules<SatelliteTalkerConfig, SatelliteTalkerState> = {
@@ -571,7 +580,7 @@ const rulesOfSatelliteTalker: Rules<SatelliteTalkerConfig, SatelliteTalkerState>
   draft: (before, write) => produce<SatelliteTalkerState, Open<SatelliteTalkerState>>(before, write),
 }
 
-/** A process that never says the same twice. (spec/models/satellite.mu:110) */
+/** A process that never says the same twice. (spec/models/satellite.mu:113) */
 export const SatelliteTalker: Machine<SatelliteTalkerConfig, SatelliteTalkerState, {
   hears: Speak,
   emits: Multicast,
@@ -580,7 +589,7 @@ export const SatelliteTalker: Machine<SatelliteTalkerConfig, SatelliteTalkerStat
   kind: 'machine',
   name: 'SatelliteTalker',
   module: 'models/satellite',
-  hash: 'e24c27df02e6beb2d1b64ddb5e664e2642d6c58b048c624f8808cb70e16523cd',
+  hash: '3a48d7f7ecacdb300f8e006ee71a98f4be5ef1d4fd5afaba2c4fae5bea7a0a6f',
   config: settingsOfSatelliteTalker.fields,
   phases: [],
   state: rulesOfSatelliteTalker.state,
@@ -636,21 +645,21 @@ function reactOfBonds(name: string): Reaction<BondsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/satellite.mu:132 */
+/** spec/models/satellite.mu:135 */
 function onAttached(x: BondsWork, { parent, bond }: Attached, node: NodeId): void {
   const { state } = x
   x.assert(0, 'later', comesLater(get(state.bonds, node), bond))
   state.bonds = x.wrote(1, put(state.bonds, node, bond))
 }
 
-/** spec/models/satellite.mu:136 */
+/** spec/models/satellite.mu:139 */
 function onReached(x: BondsWork, { place }: Reached, node: NodeId): void {
   const { state } = x
   x.assert(2, 'onwards', comesLater(get(state.reached, node), place))
   state.reached = x.wrote(3, put(state.reached, node, place))
 }
 
-/** spec/models/satellite.mu:140 */
+/** spec/models/satellite.mu:143 */
 function onCrash(x: BondsWork, node: NodeId): void {
   const { state } = x
   state.reached = x.wrote(4, dropKeys(state.reached, setOf<NodeId>([node])))
@@ -663,11 +672,11 @@ const settingsOfBonds: Settings<BondsConfig> = {
 }
 
 const sitesOfBonds: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 133, column: 19, text: 'comesLater(get(bonds, node), bond)' },
-  /* 1 */ { kind: 'assign', file, line: 134, column: 5, text: 'bonds[node] := bond', field: 'bonds' },
-  /* 2 */ { kind: 'assert', file, line: 137, column: 21, text: 'comesLater(get(reached, node), place)' },
-  /* 3 */ { kind: 'assign', file, line: 138, column: 5, text: 'reached[node] := place', field: 'reached' },
-  /* 4 */ { kind: 'assign', file, line: 140, column: 22, text: 'reached := reached - { node }', field: 'reached' },
+  /* 0 */ { kind: 'assert', file, line: 136, column: 19, text: 'comesLater(get(bonds, node), bond)' },
+  /* 1 */ { kind: 'assign', file, line: 137, column: 5, text: 'bonds[node] := bond', field: 'bonds' },
+  /* 2 */ { kind: 'assert', file, line: 140, column: 21, text: 'comesLater(get(reached, node), place)' },
+  /* 3 */ { kind: 'assign', file, line: 141, column: 5, text: 'reached[node] := place', field: 'reached' },
+  /* 4 */ { kind: 'assign', file, line: 143, column: 22, text: 'reached := reached - { node }', field: 'reached' },
 ]
 
 const rulesOfBonds: Rules<BondsConfig, BondsState> = {
@@ -682,13 +691,13 @@ const rulesOfBonds: Rules<BondsConfig, BondsState> = {
 
 /**
  * A satellite has one bond after the other, also over restarts, and goes on in the order.
- * (spec/models/satellite.mu:127)
+ * (spec/models/satellite.mu:130)
  */
 export const Bonds: Machine<BondsConfig, BondsState> = {
   kind: 'monitor',
   name: 'Bonds',
   module: 'models/satellite',
-  hash: '4a8c5a173c7ab5d63e303bde8546952e076668727cc5d9b3767c927bfcc79151',
+  hash: '2bd83ce5111fef0a610b7ee62b95def6b1ef06343905695c90abb8ef79663cb5',
   config: settingsOfBonds.fields,
   phases: [],
   state: rulesOfBonds.state,
@@ -740,7 +749,7 @@ function reactOfForwarded(name: string): Reaction<ForwardedWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/satellite.mu:148 */
+/** spec/models/satellite.mu:151 */
 function onQuorumForwarded(x: ForwardedWork, { verdict }: QuorumForwarded, node: NodeId): void {
   const { state } = x
   state.quorate = x.wrote(
@@ -751,7 +760,7 @@ function onQuorumForwarded(x: ForwardedWork, { verdict }: QuorumForwarded, node:
   )
 }
 
-/** spec/models/satellite.mu:153 */
+/** spec/models/satellite.mu:156 */
 function onCrashOfForwarded(x: ForwardedWork, node: NodeId): void {
   const { state } = x
   state.quorate = x.wrote(1, dropKeys(state.quorate, setOf<NodeId>([node])))
@@ -764,8 +773,8 @@ const settingsOfForwarded: Settings<ForwardedConfig> = {
 }
 
 const sitesOfForwarded: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 151, column: 5, text: 'quorate := if verdict.quorate then quorate + { node: verdict } else quorate - { node }', field: 'quorate' },
-  /* 1 */ { kind: 'assign', file, line: 153, column: 22, text: 'quorate := quorate - { node }', field: 'quorate' },
+  /* 0 */ { kind: 'assign', file, line: 154, column: 5, text: 'quorate := if verdict.quorate then quorate + { node: verdict } else quorate - { node }', field: 'quorate' },
+  /* 1 */ { kind: 'assign', file, line: 156, column: 22, text: 'quorate := quorate - { node }', field: 'quorate' },
 ]
 
 const rulesOfForwarded: Rules<ForwardedConfig, ForwardedState> = {
@@ -777,12 +786,12 @@ const rulesOfForwarded: Rules<ForwardedConfig, ForwardedState> = {
   draft: (before, write) => produce<ForwardedState, Open<ForwardedState>>(before, write),
 }
 
-/** What each satellite that is quorate shows its clients. (spec/models/satellite.mu:144) */
+/** What each satellite that is quorate shows its clients. (spec/models/satellite.mu:147) */
 export const Forwarded: Machine<ForwardedConfig, ForwardedState> = {
   kind: 'monitor',
   name: 'Forwarded',
   module: 'models/satellite',
-  hash: 'cc0b3b239d8cc306831bf567047ffdc2d91c82654d074e18f191054af2fd7400',
+  hash: '72eb8c96a37e47155a639806ba4a9c29160208993a3ba1655ac923f9aeb9f5d5',
   config: settingsOfForwarded.fields,
   phases: [],
   state: rulesOfForwarded.state,
@@ -852,20 +861,20 @@ function reactOfBeyond(name: string): Reaction<BeyondWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/satellite.mu:174 */
+/** spec/models/satellite.mu:177 */
 function onAttachedOfBeyond(x: BeyondWork, node: NodeId): void {
   const { state } = x
   state.satellites = x.wrote(0, union(state.satellites, setOf<NodeId>([node])))
 }
 
-/** spec/models/satellite.mu:175 */
+/** spec/models/satellite.mu:178 */
 function onMissed(x: BeyondWork, node: NodeId): void {
   const { state } = x
   state.missing = x.wrote(1, union(state.missing, setOf<NodeId>([node])))
   state.unsure = x.wrote(2, union(state.unsure, setOf<NodeId>([node])))
 }
 
-/** spec/models/satellite.mu:179 */
+/** spec/models/satellite.mu:182 */
 function onCrashOfBeyond(x: BeyondWork, node: NodeId): void {
   const { state } = x
   state.unsure = x.wrote(3, union(state.unsure, setOf<NodeId>([node])))
@@ -874,7 +883,7 @@ function onCrashOfBeyond(x: BeyondWork, node: NodeId): void {
   }
 }
 
-/** spec/models/satellite.mu:184 */
+/** spec/models/satellite.mu:187 */
 function onDeliver(x: BeyondWork, { payload, from: from2 }: Deliver, node: NodeId): void {
   const { state } = x
   if (payload.kind === 'Note') {
@@ -904,17 +913,17 @@ const settingsOfBeyond: Settings<BeyondConfig> = {
 }
 
 const sitesOfBeyond: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 174, column: 25, text: 'satellites := satellites + { node }', field: 'satellites' },
-  /* 1 */ { kind: 'assign', file, line: 176, column: 5, text: 'missing := missing + { node }', field: 'missing' },
-  /* 2 */ { kind: 'assign', file, line: 177, column: 5, text: 'unsure := unsure + { node }', field: 'unsure' },
-  /* 3 */ { kind: 'assign', file, line: 180, column: 5, text: 'unsure := unsure + { node }', field: 'unsure' },
-  /* 4 */ { kind: 'if', file, line: 182, column: 8, text: 'node not in satellites' },
-  /* 5 */ { kind: 'assign', file, line: 182, column: 33, text: 'heard := heard - { node }', field: 'heard' },
-  /* 6 */ { kind: 'assert', file, line: 189, column: 22, text: 'now not in toSet(mine)' },
-  /* 7 */ { kind: 'assert', file, line: 191, column: 25, text: 'forall x in toSet(mine): x.from == from implies x.id < id' },
-  /* 8 */ { kind: 'assert', file, line: 194, column: 11, text: 'node not in satellites or node in unsure or forall _, theirs in heard: follows(theirs, last(mine), now)' },
-  /* 9 */ { kind: 'assign', file, line: 195, column: 9, text: 'heard[node] := append(mine, now)', field: 'heard' },
-  /* 10 */ { kind: 'assign', file, line: 196, column: 9, text: 'unsure := unsure - { node }', field: 'unsure' },
+  /* 0 */ { kind: 'assign', file, line: 177, column: 25, text: 'satellites := satellites + { node }', field: 'satellites' },
+  /* 1 */ { kind: 'assign', file, line: 179, column: 5, text: 'missing := missing + { node }', field: 'missing' },
+  /* 2 */ { kind: 'assign', file, line: 180, column: 5, text: 'unsure := unsure + { node }', field: 'unsure' },
+  /* 3 */ { kind: 'assign', file, line: 183, column: 5, text: 'unsure := unsure + { node }', field: 'unsure' },
+  /* 4 */ { kind: 'if', file, line: 185, column: 8, text: 'node not in satellites' },
+  /* 5 */ { kind: 'assign', file, line: 185, column: 33, text: 'heard := heard - { node }', field: 'heard' },
+  /* 6 */ { kind: 'assert', file, line: 192, column: 22, text: 'now not in toSet(mine)' },
+  /* 7 */ { kind: 'assert', file, line: 194, column: 25, text: 'forall x in toSet(mine): x.from == from implies x.id < id' },
+  /* 8 */ { kind: 'assert', file, line: 197, column: 11, text: 'node not in satellites or node in unsure or forall _, theirs in heard: follows(theirs, last(mine), now)' },
+  /* 9 */ { kind: 'assign', file, line: 198, column: 9, text: 'heard[node] := append(mine, now)', field: 'heard' },
+  /* 10 */ { kind: 'assign', file, line: 199, column: 9, text: 'unsure := unsure - { node }', field: 'unsure' },
 ]
 
 const rulesOfBeyond: Rules<BeyondConfig, BeyondState> = {
@@ -933,12 +942,12 @@ const rulesOfBeyond: Rules<BeyondConfig, BeyondState> = {
   draft: (before, write) => produce<BeyondState, Open<BeyondState>>(before, write),
 }
 
-/** What satellites hear of each other. (spec/models/satellite.mu:165) */
+/** What satellites hear of each other. (spec/models/satellite.mu:168) */
 export const Beyond: Machine<BeyondConfig, BeyondState> = {
   kind: 'monitor',
   name: 'Beyond',
   module: 'models/satellite',
-  hash: 'b670a1e6e50e53e77e3c08fe01febc16c57a52c2a4faa7530bf2d9f27b639777',
+  hash: 'df8785bec69c2100c1553da4e9fe6b53880f80cab29f489a438a42eae972e3da',
   config: settingsOfBeyond.fields,
   phases: [],
   state: rulesOfBeyond.state,
@@ -986,7 +995,7 @@ function reactOfWhole(name: string): Reaction<WholeWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/satellite.mu:213 */
+/** spec/models/satellite.mu:216 */
 function onMissedOfWhole(x: WholeWork, node: NodeId): void {
   x.assert(0, 'whole', false)
 }
@@ -998,7 +1007,7 @@ const settingsOfWhole: Settings<WholeConfig> = {
 }
 
 const sitesOfWhole: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 213, column: 37, text: 'false' },
+  /* 0 */ { kind: 'assert', file, line: 216, column: 37, text: 'false' },
 ]
 
 const rulesOfWhole: Rules<WholeConfig, WholeState> = {
@@ -1008,12 +1017,12 @@ const rulesOfWhole: Rules<WholeConfig, WholeState> = {
   draft: (before, write) => produce<WholeState, Open<WholeState>>(before, write),
 }
 
-/** As long as parents remember enough, nothing is missing, whoever dies. (spec/models/satellite.mu:212) */
+/** As long as parents remember enough, nothing is missing, whoever dies. (spec/models/satellite.mu:215) */
 export const Whole: Machine<WholeConfig, WholeState> = {
   kind: 'monitor',
   name: 'Whole',
   module: 'models/satellite',
-  hash: '5645d2119c16de60601b7c2f321bd4e135e75d1a430b325cb06744be95476e64',
+  hash: 'cb8234eafff11c85dd4a0d8f4db90f6baf39f6954e8ec1e62784baf2e952abde',
   config: settingsOfWhole.fields,
   phases: [],
   state: rulesOfWhole.state,

@@ -255,6 +255,12 @@ const Unlinked$ = maker<Unlinked>('kind', 'satellite')
 const Linked$ = maker<Linked>('kind', 'satellite')
 const Room$ = maker<Room>('load', 'capacity')
 
+/**
+ * A long message that was begun on an earlier ring is finished on the new one, and delivered only by those who came along. That is
+ * over when the ring is synchronised: until then places are counted from here, and name their part of the ring.
+ */
+export const unsynchronised: number = -1000000000
+
 export const nothing: Knowledge = Knowledge$({
   known: emptyMap<NodeId, Known>(),
   prefers: emptyMap<NodeId, List<NodeId>>(),
@@ -553,78 +559,80 @@ function react(name: string, phase: ParentPhase): Reaction<ParentWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/parent.mu:127 */
+/** spec/satellite/parent.mu:131 */
 function onTransitional(x: ParentWork, { members: along }: Transitional): void {
   const { state } = x
   state.part = x.wrote(141, first(along))
 }
 
-/** spec/satellite/parent.mu:128 */
+/** spec/satellite/parent.mu:132 */
 function onRegular(x: ParentWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   state.ring = x.wrote(142, installed)
   state.members = x.wrote(143, all)
-  state.index = x.wrote(144, 0)
-  state.part = x.wrote(145, null)
-  state.listed = x.wrote(146, emptyMap<NodeId, SortedSet<GroupPid>>())
-  state.older = x.wrote(147, emptySet<NodeId>())
+  state.index = x.wrote(144, unsynchronised)
+  state.listed = x.wrote(145, emptyMap<NodeId, SortedSet<GroupPid>>())
+  state.older = x.wrote(146, emptySet<NodeId>())
   regroup(x)
 }
 
-/** Behind the synchronisation of services, so that all know of their quorum. (spec/satellite/parent.mu:154) */
+/** Behind the synchronisation of services, so that all know of their quorum. (spec/satellite/parent.mu:157) */
 function onSyncDone(x: ParentWork, { ring: done2 }: SyncDone): void {
   const { state } = x
-  if (!x.asked(148, same(done2, state.ring))) return x.refuse(148) // of an earlier ring
+  if (!x.asked(147, same(done2, state.ring))) return x.refuse(147) // of an earlier ring
+  state.index = x.wrote(148, 0)
+  state.round = x.wrote(149, 0)
+  state.part = x.wrote(150, null)
   report(x)
 }
 
-/** spec/satellite/parent.mu:172 */
+/** spec/satellite/parent.mu:178 */
 function onQuorumChanged(x: ParentWork, { quorate: now }: QuorumChanged): void {
   const { state } = x
-  if (!x.asked(149, now !== state.quorate)) return x.refuse(149) // it is as it was
-  state.quorate = x.wrote(150, now)
-  if (x.asked(151, state.offered !== null)) {
+  if (!x.asked(151, now !== state.quorate)) return x.refuse(151) // it is as it was
+  state.quorate = x.wrote(152, now)
+  if (x.asked(153, state.offered !== null)) {
     x.emit(Tell$({ kind: 'Tell', word: HasQuorum$({ kind: 'HasQuorum', quorate: now }) }))
   }
 }
 
-/** spec/satellite/parent.mu:178 */
+/** spec/satellite/parent.mu:184 */
 function onToldInWaiting(x: ParentWork, { word, from: from2 }: Told): void {
   const { state } = x
-  state.index = x.wrote(152, int(state.index + 1, '179:14'))
+  state.index = x.wrote(154, int(state.index + 1, '185:14'))
   if (word.kind === 'Brings') {
     const { ring: theirs, round: since, stance } = word
     // of an earlier round, or not waited for
-    if (!x.asked(153, same(theirs, state.ring) && since === state.round && state.source === null)) return x.refuse(153)
-    if (x.asked(154, size(state.reports) === 0)) {
+    if (!x.asked(155, same(theirs, state.ring) && since === state.round && state.source === null)) return x.refuse(155)
+    if (x.asked(156, size(state.reports) === 0)) {
       state.awaited = x.wrote(
-        155,
+        157,
         size(stance.parents) === 0 ? state.members : intersect(state.members, stance.parents),
       )
     }
-    state.reports = x.wrote(156, put(state.reports, from2, stance))
+    state.reports = x.wrote(158, put(state.reports, from2, stance))
     compareOfParent(x)
   } else if (word.kind === 'Knows') {
     const { ring: theirs2, round: since2, part: some, complete } = word
     // of an earlier round
     if (!x.asked(
-      157,
+      159,
       same(theirs2, state.ring) && since2 === state.round && state.source === from2,
-    )) return x.refuse(157)
+    )) return x.refuse(159)
     state.incoming = x.wrote(
-      158,
+      160,
       alter(some, {
         known: merge(state.incoming.known, some.known),
         prefers: merge(state.incoming.prefers, some.prefers),
       }),
     )
-    if (x.asked(159, complete)) {
-      settle(x, valueAt(state.reports, from2, '192:30'), state.incoming)
+    if (x.asked(161, complete)) {
+      settle(x, valueAt(state.reports, from2, '198:30'), state.incoming)
     }
   } else if (word.kind === 'Standing') {
     const { ring: theirs3, report: report2 } = word
     hearOlder(x, theirs3, report2, from2)
-    if (x.asked(160, state.source === null)) {
+    if (x.asked(162, state.source === null)) {
       compareOfParent(x)
     }
   } else if (word.kind === 'HasQuorum') {
@@ -635,27 +643,27 @@ function onToldInWaiting(x: ParentWork, { word, from: from2 }: Told): void {
   }
 }
 
-/** spec/satellite/parent.mu:317 */
+/** spec/satellite/parent.mu:323 */
 function onGrace(x: ParentWork): void {
   const { state } = x
   for (const s of keysOf(state.known).items) {
     show(x, s, emptySet<GroupPid>())
   }
   state.known = x.wrote(
-    161,
+    163,
     mapValues(state.known, k => alter(k, { tried: emptySet<NodeId>(), own: emptySet<GroupPid>(), gone: true })),
   )
   forget(x)
 }
 
-/** spec/satellite/parent.mu:324 */
+/** spec/satellite/parent.mu:330 */
 function onToldInIdle(x: ParentWork, { word, from: from2 }: Told): void {
   const { state } = x
-  state.index = x.wrote(162, int(state.index + 1, '325:14'))
+  state.index = x.wrote(164, int(state.index + 1, '331:14'))
   if (word.kind === 'HasQuorum') {
     const { quorate: now } = word
     hearQuorum(x, from2, now)
-    if (x.asked(163, quorum(x))) {
+    if (x.asked(165, quorum(x))) {
       startOver(x)
     }
   } else if (word.kind === 'Regroup') {
@@ -668,11 +676,11 @@ function onToldInIdle(x: ParentWork, { word, from: from2 }: Told): void {
   }
 }
 
-/** spec/satellite/parent.mu:355 */
+/** spec/satellite/parent.mu:361 */
 function onToldInActing(x: ParentWork, { word, from: from2 }: Told): void {
   const { state } = x
-  state.index = x.wrote(164, int(state.index + 1, '356:14'))
-  state.at = x.wrote(165, here(x))
+  state.index = x.wrote(166, int(state.index + 1, '362:14'))
+  state.at = x.wrote(167, here(x))
   matched: {
     if (word.kind === 'Says') {
       const { satellite: s, life, saying } = word
@@ -688,24 +696,24 @@ function onToldInActing(x: ParentWork, { word, from: from2 }: Told): void {
     }
     if (word.kind === 'Binds') {
       const { satellite: s3, bond, arrival } = word
-      if (x.asked(166, same(whose(x, s3), Claimed$({ kind: 'Claimed', parent: from2, bond })))) {
+      if (x.asked(168, same(whose(x, s3), Claimed$({ kind: 'Claimed', parent: from2, bond })))) {
         bound(x, s3, from2, bond, arrival)
         break matched
       }
     }
     if (word.kind === 'Unbind') {
       const { satellite: s4, bond: bond2 } = word
-      if (x.asked(167, hasOfParent(x, from2, s4, bond2))) {
-        if (x.asked(168, whose(x, s4).kind === 'Held')) {
+      if (x.asked(169, hasOfParent(x, from2, s4, bond2))) {
+        if (x.asked(170, whose(x, s4).kind === 'Held')) {
           x.emit(Orphaned$({ kind: 'Orphaned', satellite: s4 }))
         }
         state.known = x.wrote(
-          169,
+          171,
           put(
             state.known,
             s4,
-            alter(valueAt(state.known, s4, '364:9'), {
-              tried: union(valueAt(state.known, s4, '364:27').tried, setOf<NodeId>([from2])),
+            alter(valueAt(state.known, s4, '370:9'), {
+              tried: union(valueAt(state.known, s4, '370:27').tried, setOf<NodeId>([from2])),
             }),
           ),
         )
@@ -716,11 +724,11 @@ function onToldInActing(x: ParentWork, { word, from: from2 }: Told): void {
     }
     if (word.kind === 'Parts') {
       const { satellite: s5, bond: bond3 } = word
-      if (x.asked(170, hasOfParent(x, from2, s5, bond3))) {
+      if (x.asked(172, hasOfParent(x, from2, s5, bond3))) {
         free(x, s5)
         state.known = x.wrote(
-          171,
-          put(state.known, s5, alter(valueAt(state.known, s5, '370:21'), { tried: state.members, gone: true })),
+          173,
+          put(state.known, s5, alter(valueAt(state.known, s5, '376:21'), { tried: state.members, gone: true })),
         )
         x.emit(SatelliteLeft$({ kind: 'SatelliteLeft', satellite: s5 }))
         retryLater(x)
@@ -756,7 +764,7 @@ function onToldInActing(x: ParentWork, { word, from: from2 }: Told): void {
     if (word.kind === 'HasQuorum') {
       const { quorate: now } = word
       hearQuorum(x, from2, now)
-      if (x.asked(172, !quorum(x))) {
+      if (x.asked(174, !quorum(x))) {
         end(x)
       }
       break matched
@@ -775,21 +783,21 @@ function onToldInActing(x: ParentWork, { word, from: from2 }: Told): void {
       break matched
     }
   }
-  if (x.asked(173, state.intact && !same(word, Regroup$({ kind: 'Regroup' })))) {
+  if (x.asked(175, state.intact && !same(word, Regroup$({ kind: 'Regroup' })))) {
     claim(x)
   }
 }
 
-/** spec/satellite/parent.mu:439 */
+/** spec/satellite/parent.mu:445 */
 function onStalled(x: ParentWork): void {
   const { state } = x
-  state.pending = x.wrote(174, emptySet<NodeId>())
+  state.pending = x.wrote(176, emptySet<NodeId>())
   claim(x)
 }
 
 /**
  * The next few in turn, and more for each that answered. Of many, mostly one parent tries each.
- * (spec/satellite/parent.mu:538)
+ * (spec/satellite/parent.mu:544)
  */
 function onAgain(x: ParentWork): void {
   const { config, state } = x
@@ -802,52 +810,52 @@ function onAgain(x: ParentWork): void {
   const most = Math.min(
     2000,
     int(
-      int(4 * state.found, '541:27') + int(config.retries * (thorough ? 1 : size(state.capacity)), '541:39'),
-      '541:27',
+      int(4 * state.found, '547:27') + int(config.retries * (thorough ? 1 : size(state.capacity)), '547:39'),
+      '547:27',
     ),
   )
-  state.found = x.wrote(175, 0)
-  if (!x.asked(176, size(absent) > 0)) return x.refuse(176) // all have a parent
+  state.found = x.wrote(177, 0)
+  if (!x.asked(178, size(absent) > 0)) return x.refuse(178) // all have a parent
   x.arm(again, 5000)
-  if (!x.asked(177, size(withRoom(room(x), takers(x))) !== 0)) return x.refuse(177) // no parent has room
+  if (!x.asked(179, size(withRoom(room(x), takers(x))) !== 0)) return x.refuse(179) // no parent has room
   const ahead = new List<NodeId>(
     absent.items.filter(s2 => size(absent) <= most || state.cursor === null || s2 > (state.cursor ?? s2)),
   )
-  state.cursor = x.wrote(178, size(ahead) > most ? itemAt(ahead, int(most - 1, '547:53'), '547:47') : null)
-  if (x.asked(179, size(absent) > config.retries && state.cursor === null)) {
-    state.sweep = x.wrote(180, mod(int(state.sweep + 1, '548:69'), 4, '548:68'))
+  state.cursor = x.wrote(180, size(ahead) > most ? itemAt(ahead, int(most - 1, '553:53'), '553:47') : null)
+  if (x.asked(181, size(absent) > config.retries && state.cursor === null)) {
+    state.sweep = x.wrote(182, mod(int(state.sweep + 1, '554:69'), 4, '554:68'))
   }
   x.emit(Tell$({ kind: 'Tell', word: Retry$({ kind: 'Retry', satellites: toSet(take(ahead, most)), thorough }) }))
 }
 
-/** spec/satellite/parent.mu:562 */
+/** spec/satellite/parent.mu:568 */
 function onSatellitesReloadedInActing(x: ParentWork): void {
   reread(x)
   announce(x)
 }
 
-/** spec/satellite/parent.mu:566 */
+/** spec/satellite/parent.mu:572 */
 function onSatellitesReloadedInWaiting(x: ParentWork): void {
   reread(x)
 }
 
-/** spec/satellite/parent.mu:567 */
+/** spec/satellite/parent.mu:573 */
 function onSatellitesReloadedInIdle(x: ParentWork): void {
   const { config, state } = x
   reread(x)
-  if (x.asked(181, !same(state.offered, config.parents))) {
+  if (x.asked(183, !same(state.offered, config.parents))) {
     x.emit(Tell$({ kind: 'Tell', word: Regroup$({ kind: 'Regroup' }) }))
   }
 }
 
-/** spec/satellite/parent.mu:603 */
+/** spec/satellite/parent.mu:609 */
 function onSteerSatellitesInActing(x: ParentWork, { request, steering }: SteerSatellites): void {
   const { state } = x
-  state.requests = x.wrote(182, union(state.requests, setOf<number>([request])))
+  state.requests = x.wrote(184, union(state.requests, setOf<number>([request])))
   x.emit(Tell$({ kind: 'Tell', word: Steers$({ kind: 'Steers', request, steering }) }))
 }
 
-/** spec/satellite/parent.mu:607 */
+/** spec/satellite/parent.mu:613 */
 function onSteerSatellitesInWaiting(x: ParentWork, { request }: SteerSatellites): void {
   x.emit(SatellitesSteered$({
     kind: 'SatellitesSteered',
@@ -857,7 +865,7 @@ function onSteerSatellitesInWaiting(x: ParentWork, { request }: SteerSatellites)
   }))
 }
 
-/** spec/satellite/parent.mu:612 */
+/** spec/satellite/parent.mu:618 */
 function onSteerSatellitesInIdle(x: ParentWork, { request }: SteerSatellites): void {
   x.emit(SatellitesSteered$({
     kind: 'SatellitesSteered',
@@ -867,23 +875,23 @@ function onSteerSatellitesInIdle(x: ParentWork, { request }: SteerSatellites): v
   }))
 }
 
-/** spec/satellite/parent.mu:704 */
+/** spec/satellite/parent.mu:710 */
 function onDeliverInWaiting(x: ParentWork, { payload, from: from2 }: Deliver): void {
   const { state } = x
-  if (!x.asked(183, has(state.members, from2))) return x.refuse(183) // a satellite's: it was told in its place
+  if (!x.asked(185, has(state.members, from2))) return x.refuse(185) // a satellite's: it was told in its place
   hearNode(x, payload, from2)
-  if (!x.asked(184, carried(payload))) return x.refuse(184) // satellites do not hear of it
-  state.index = x.wrote(185, int(state.index + 1, '709:14'))
-  if (!x.asked(186, isHeard(x, payload, from2))) return x.refuse(186) // no satellite is to hear it
+  if (!x.asked(186, carried(payload))) return x.refuse(186) // satellites do not hear of it
+  state.index = x.wrote(187, int(state.index + 1, '715:14'))
+  if (!x.asked(188, isHeard(x, payload, from2))) return x.refuse(188) // no satellite is to hear it
   record(x, Said$({ kind: 'Said', payload, from: from2, number: 0, born: null, audience: audience(x, payload, from2) }))
 }
 
-/** spec/satellite/parent.mu:713 */
+/** spec/satellite/parent.mu:719 */
 function onDeliverInActing(x: ParentWork, { payload, from: from2 }: Deliver): void {
   const { state } = x
-  if (!x.asked(187, has(state.members, from2))) return x.refuse(187) // a satellite's: it was told in its place
+  if (!x.asked(189, has(state.members, from2))) return x.refuse(189) // a satellite's: it was told in its place
   hearNode(x, payload, from2)
-  if (!x.asked(188, isHeard(x, payload, from2))) return x.refuse(188) // no satellite is to hear it
+  if (!x.asked(190, isHeard(x, payload, from2))) return x.refuse(190) // no satellite is to hear it
   keep(
     x,
     Said$({ kind: 'Said', payload, from: from2, number: 0, born: null, audience: audience(x, payload, from2) }),
@@ -891,58 +899,58 @@ function onDeliverInActing(x: ParentWork, { payload, from: from2 }: Deliver): vo
   )
 }
 
-/** spec/satellite/parent.mu:719 */
+/** spec/satellite/parent.mu:725 */
 function onDeliverInIdle(x: ParentWork, { payload, from: from2 }: Deliver): void {
   const { state } = x
-  if (!x.asked(189, has(state.members, from2))) return x.refuse(189) // a satellite's: it was told in its place
+  if (!x.asked(191, has(state.members, from2))) return x.refuse(191) // a satellite's: it was told in its place
   hearNode(x, payload, from2)
-  if (!x.asked(190, carried(payload))) return x.refuse(190) // satellites do not hear of it
-  state.index = x.wrote(191, int(state.index + 1, '723:14'))
-  if (x.asked(192, isHeard(x, payload, from2))) {
+  if (!x.asked(192, carried(payload))) return x.refuse(192) // satellites do not hear of it
+  state.index = x.wrote(193, int(state.index + 1, '729:14'))
+  if (x.asked(194, isHeard(x, payload, from2))) {
     forget(x)
   }
 }
 
 /**
  * In their synchronisation process groups forget whom no node lists: satellites are listed here.
- * (spec/satellite/parent.mu:738)
+ * (spec/satellite/parent.mu:744)
  */
 function onTurn(x: ParentWork, { service }: Turn): void {
   const { state } = x
-  if (!x.asked(193, service === 2)) return x.refuse(193) // another service has its turn
+  if (!x.asked(195, service === 2)) return x.refuse(195) // another service has its turn
   for (const [s, k] of pairs(state.known)) {
-    if (x.asked(194, size(k.own) !== 0)) {
+    if (x.asked(196, size(k.own) !== 0)) {
       x.emit(Deliver$({ kind: 'Deliver', payload: JoinList$({ kind: 'JoinList', processes: k.own }), from: s }))
     }
   }
 }
 
-/** spec/satellite/parent.mu:744 */
+/** spec/satellite/parent.mu:750 */
 function onActivate(x: ParentWork, { service }: Activate): void {
   const { state } = x
-  if (!x.asked(195, service === 2)) return x.refuse(195) // another service had its turn
+  if (!x.asked(197, service === 2)) return x.refuse(197) // another service had its turn
   for (const n of union(without(keysOf(state.directory.byNode), keysOf(state.known)), keysOf(state.listed)).items) {
-    state.directory = x.wrote(196, withOwn(state.directory, n, get(state.listed, n) ?? emptySet<GroupPid>()))
+    state.directory = x.wrote(198, withOwn(state.directory, n, get(state.listed, n) ?? emptySet<GroupPid>()))
   }
 }
 
-/** spec/satellite/parent.mu:816 */
+/** spec/satellite/parent.mu:822 */
 function onOwes(x: ParentWork, { debt }: Owes, peer: NodeId): void {
   const { state } = x
   // it is not being bound
-  if (!x.asked(197, get(state.sessions, peer) !== null && !has(state.open, peer))) return x.refuse(197)
-  state.sessions = x.wrote(198, put(state.sessions, peer, alter(valueAt(state.sessions, peer, '818:5'), { debt })))
-  state.stamping = x.wrote(199, union(state.stamping, setOf<NodeId>([peer])))
+  if (!x.asked(199, get(state.sessions, peer) !== null && !has(state.open, peer))) return x.refuse(199)
+  state.sessions = x.wrote(200, put(state.sessions, peer, alter(valueAt(state.sessions, peer, '824:5'), { debt })))
+  state.stamping = x.wrote(201, union(state.stamping, setOf<NodeId>([peer])))
 }
 
-/** spec/satellite/parent.mu:821 */
+/** spec/satellite/parent.mu:827 */
 function onWelcome(x: ParentWork, { bond, life, last: last2, own }: Welcome, peer: NodeId): void {
   const { state } = x
   const session = get(state.sessions, peer)
   matched: {
     if (session !== null) {
-      if (x.asked(200, same(session.bond, bond))) {
-        state.sessions = x.wrote(201, put(state.sessions, peer, alter(session, { life, last: last2, debt: null })))
+      if (x.asked(202, same(session.bond, bond))) {
+        state.sessions = x.wrote(203, put(state.sessions, peer, alter(session, { life, last: last2, debt: null })))
         const arrival = Arrival$({ life, own, resumes: last2 !== null, debt: session.debt })
         x.emit(Tell$({ kind: 'Tell', word: Binds$({ kind: 'Binds', satellite: peer, bond, arrival }) }))
         break matched
@@ -955,14 +963,14 @@ function onWelcome(x: ParentWork, { bond, life, last: last2, own }: Welcome, pee
   }
 }
 
-/** spec/satellite/parent.mu:831 */
+/** spec/satellite/parent.mu:837 */
 function onUp(x: ParentWork, { saying }: Up, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(202, carried(saying.payload))) return x.refuse(202) // it is not for satellites to say
+  if (!x.asked(204, carried(saying.payload))) return x.refuse(204) // it is not for satellites to say
   const session = get(state.sessions, peer)
   matched: {
     if (session !== null) {
-      if (x.asked(203, session.life > 0)) {
+      if (x.asked(205, session.life > 0)) {
         x.emit(Tell$({ kind: 'Tell', word: Says$({ kind: 'Says', satellite: peer, life: session.life, saying }) }))
         break matched
       }
@@ -974,7 +982,7 @@ function onUp(x: ParentWork, { saying }: Up, peer: NodeId): void {
   }
 }
 
-/** spec/satellite/parent.mu:838 */
+/** spec/satellite/parent.mu:844 */
 function onLeaving(x: ParentWork, peer: NodeId): void {
   const { state } = x
   const session = get(state.sessions, peer)
@@ -985,18 +993,18 @@ function onLeaving(x: ParentWork, peer: NodeId): void {
   }
 }
 
-/** spec/satellite/parent.mu:844 */
+/** spec/satellite/parent.mu:850 */
 function onTaken(x: ParentWork, { bond }: Taken, peer: NodeId): void {
   x.send(Release$({ kind: 'Release' }), peer)
   lose(x, peer)
 }
 
-/** spec/satellite/parent.mu:848 */
+/** spec/satellite/parent.mu:854 */
 function onLost(x: ParentWork, { peer }: Lost): void {
   lose(x, peer)
 }
 
-/** spec/satellite/parent.mu:138 */
+/** spec/satellite/parent.mu:141 */
 function regroup(x: ParentWork): void {
   const { state } = x
   x.become(0, 'Waiting')
@@ -1013,7 +1021,7 @@ function regroup(x: ParentWork): void {
   abandonRequests(x)
 }
 
-/** spec/satellite/parent.mu:158 */
+/** spec/satellite/parent.mu:164 */
 function report(x: ParentWork): void {
   const { config, self, state } = x
   state.offered = x.wrote(8, config.parents)
@@ -1032,7 +1040,7 @@ function report(x: ParentWork): void {
 
 /**
  * Who knows the latest place tells what goes on; of several the first, since they may have parted there.
- * (spec/satellite/parent.mu:204)
+ * (spec/satellite/parent.mu:210)
  */
 function compareOfParent(x: ParentWork): void {
   const { self, state } = x
@@ -1041,9 +1049,9 @@ function compareOfParent(x: ParentWork): void {
     9,
     size(state.reports) !== 0 && subset(without(state.awaited, state.older), keysOf(state.reports)),
   )) return
-  let best: NodeId = min(keysOf(state.reports), '206:16')
+  let best: NodeId = min(keysOf(state.reports), '212:16')
   for (const [n, theirs] of pairs(state.reports)) {
-    const ours = valueAt(state.reports, best, '208:18')
+    const ours = valueAt(state.reports, best, '214:18')
     if (x.asked(10, earlier(ours.at, theirs.at) || same(ours.at, theirs.at) && earlier(ours.heard, theirs.heard))) {
       best = n
     }
@@ -1051,11 +1059,11 @@ function compareOfParent(x: ParentWork): void {
   if (x.asked(
     11,
     subset(without(state.members, state.older), keysOf(state.reports)) &&
-      state.reports.values.every(one => one.intact && same(one.at, valueAt(state.reports, best, '213:100').at)),
+      state.reports.values.every(one => one.intact && same(one.at, valueAt(state.reports, best, '219:100').at)),
   )) {
     settle(
       x,
-      valueAt(state.reports, best, '214:14'),
+      valueAt(state.reports, best, '220:14'),
       Knowledge$({ known: state.known, prefers: state.prefers, drained: state.drained }),
     )
   } else {
@@ -1064,8 +1072,8 @@ function compareOfParent(x: ParentWork): void {
     const parts = inParts(keysOf(state.known))
     for (const i of indices(parts).items) {
       const some = Knowledge$({
-        known: keepKeys(state.known, itemAt(parts, i, '220:45')),
-        prefers: keepKeys(state.prefers, itemAt(parts, i, '220:74')),
+        known: keepKeys(state.known, itemAt(parts, i, '226:45')),
+        prefers: keepKeys(state.prefers, itemAt(parts, i, '226:74')),
         drained: state.drained,
       })
       x.emit(Tell$({
@@ -1075,14 +1083,14 @@ function compareOfParent(x: ParentWork): void {
           ring: state.ring,
           round: state.round,
           part: some,
-          complete: int(i + 1, '221:73') === size(parts),
+          complete: int(i + 1, '227:73') === size(parts),
         }),
       }))
     }
   }
 }
 
-/** spec/satellite/parent.mu:226 */
+/** spec/satellite/parent.mu:232 */
 function settle(x: ParentWork, best: Stance, all: Knowledge): void {
   const { state } = x
   if (x.asked(14, !same(best.at, state.at) || !same(best.heard, state.came))) {
@@ -1113,19 +1121,19 @@ function settle(x: ParentWork, best: Stance, all: Knowledge): void {
   }
 }
 
-/** spec/satellite/parent.mu:253 */
+/** spec/satellite/parent.mu:259 */
 function hearQuorum(x: ParentWork, from2: NodeId, now: boolean): void {
   const { state } = x
   if (!x.asked(21, has(keysOf(state.reports), from2))) return // of an earlier round
   state.reports = x.wrote(
     22,
-    put(state.reports, from2, alter(valueAt(state.reports, from2, '255:5'), { quorate: now })),
+    put(state.reports, from2, alter(valueAt(state.reports, from2, '261:5'), { quorate: now })),
   )
 }
 
 /**
  * It hears its own report back from us, without quorum, and so releases its satellites and claims none.
- * (spec/satellite/parent.mu:259)
+ * (spec/satellite/parent.mu:265)
  */
 function hearOlder(x: ParentWork, theirs: Ring, report2: Report, from2: NodeId): void {
   const { state } = x
@@ -1152,7 +1160,7 @@ function hearOlder(x: ParentWork, theirs: Ring, report2: Report, from2: NodeId):
   x.emit(OlderParent$({ kind: 'OlderParent', node: from2 }))
 }
 
-/** spec/satellite/parent.mu:269 */
+/** spec/satellite/parent.mu:275 */
 function begin(x: ParentWork): void {
   const { self, state } = x
   x.become(26, 'Acting')
@@ -1195,7 +1203,7 @@ function begin(x: ParentWork): void {
     const it = k.whose
     if (it.kind === 'Held') {
       const { parent, bond } = it
-      state.load = x.wrote(33, put(state.load, parent, int(valueAt(state.load, parent, '291:27') + 1, '291:27')))
+      state.load = x.wrote(33, put(state.load, parent, int(valueAt(state.load, parent, '297:27') + 1, '297:27')))
       if (x.asked(34, parent === self && !has(state.open, s4))) {
         x.emit(Tell$({ kind: 'Tell', word: Unbind$({ kind: 'Unbind', satellite: s4, bond }) }))
       }
@@ -1218,7 +1226,7 @@ function begin(x: ParentWork): void {
 
 /**
  * Satellites go to where quorum is. Quorum may be back at once: only then are they gone to this partition, as lost nodes are.
- * (spec/satellite/parent.mu:309)
+ * (spec/satellite/parent.mu:315)
  */
 function end(x: ParentWork): void {
   const { state } = x
@@ -1232,13 +1240,13 @@ function end(x: ParentWork): void {
   x.arm(grace, 10000)
 }
 
-/** spec/satellite/parent.mu:337 */
+/** spec/satellite/parent.mu:343 */
 function startOver(x: ParentWork): void {
   regroup(x)
   report(x)
 }
 
-/** Process groups on this node learn which processes a satellite has. (spec/satellite/parent.mu:343) */
+/** Process groups on this node learn which processes a satellite has. (spec/satellite/parent.mu:349) */
 function show(x: ParentWork, satellite: NodeId, now: SortedSet<GroupPid>): void {
   const { state } = x
   const was = ownIn(state.directory, satellite)
@@ -1260,24 +1268,24 @@ function show(x: ParentWork, satellite: NodeId, now: SortedSet<GroupPid>): void 
   state.directory = x.wrote(41, withOwn(state.directory, satellite, now))
 }
 
-/** spec/satellite/parent.mu:395 */
+/** spec/satellite/parent.mu:401 */
 function give(x: ParentWork, satellite: NodeId, now: Whose): void {
   const { self, state } = x
-  const p = parentOf(valueAt(state.known, satellite, '396:20').whose)
+  const p = parentOf(valueAt(state.known, satellite, '402:20').whose)
   if (p !== null) {
-    state.load = x.wrote(42, put(state.load, p, int(valueAt(state.load, p, '397:29') - 1, '397:29')))
+    state.load = x.wrote(42, put(state.load, p, int(valueAt(state.load, p, '403:29') - 1, '403:29')))
   } else {
     // it was nobody's
   }
   const p2 = parentOf(now)
   if (p2 !== null) {
-    state.load = x.wrote(43, put(state.load, p2, int(valueAt(state.load, p2, '401:29') + 1, '401:29')))
+    state.load = x.wrote(43, put(state.load, p2, int(valueAt(state.load, p2, '407:29') + 1, '407:29')))
   } else {
     // it is nobody's
   }
   state.known = x.wrote(
     44,
-    put(state.known, satellite, alter(valueAt(state.known, satellite, '404:5'), { whose: now })),
+    put(state.known, satellite, alter(valueAt(state.known, satellite, '410:5'), { whose: now })),
   )
   if (x.asked(45, same(now, Due$({ kind: 'Due', parent: self })))) {
     state.queue = x.wrote(46, append(state.queue, satellite))
@@ -1286,7 +1294,7 @@ function give(x: ParentWork, satellite: NodeId, now: Whose): void {
 
 /**
  * With a parent that has not tried yet. If there is none, the satellite is lost.
- * (spec/satellite/parent.mu:409)
+ * (spec/satellite/parent.mu:415)
  */
 function place(x: ParentWork, satellite: NodeId): void {
   const { state } = x
@@ -1297,30 +1305,30 @@ function place(x: ParentWork, satellite: NodeId): void {
   }
   const parent = choice(
     room(x),
-    without(takers(x), valueAt(state.known, satellite, '415:37').tried),
-    valueAt(state.prefers, satellite, '415:61'),
+    without(takers(x), valueAt(state.known, satellite, '421:37').tried),
+    valueAt(state.prefers, satellite, '421:61'),
   )
   if (parent !== null) {
     give(x, satellite, Due$({ kind: 'Due', parent }))
   } else {
-    if (x.asked(48, !valueAt(state.known, satellite, '418:16').gone)) {
+    if (x.asked(48, !valueAt(state.known, satellite, '424:16').gone)) {
       x.emit(SatelliteLost$({ kind: 'SatelliteLost', satellite }))
     }
     dismiss(x, satellite)
     state.known = x.wrote(
       49,
-      put(state.known, satellite, alter(valueAt(state.known, satellite, '420:9'), { gone: true })),
+      put(state.known, satellite, alter(valueAt(state.known, satellite, '426:9'), { gone: true })),
     )
     retryLater(x)
   }
 }
 
-/** The next batch, once half of the window is free. (spec/satellite/parent.mu:427) */
+/** The next batch, once half of the window is free. (spec/satellite/parent.mu:433) */
 function claim(x: ParentWork): void {
   const { config, self, state } = x
   if (!x.asked(50, size(state.queue) > 0)) return // none is due to us
   if (x.asked(51, 2 * size(state.pending) <= config.window)) {
-    const most = int(config.window - size(state.pending), '430:18')
+    const most = int(config.window - size(state.pending), '436:18')
     const batch = setOf<NodeId>(
       take(state.queue, most).items.filter(s => same(whose(x, s), Due$({ kind: 'Due', parent: self }))),
     )
@@ -1334,7 +1342,7 @@ function claim(x: ParentWork): void {
   }
 }
 
-/** spec/satellite/parent.mu:445 */
+/** spec/satellite/parent.mu:451 */
 function claimed(x: ParentWork, satellite: NodeId, from2: NodeId): void {
   const { config, self, state } = x
   // it is not due to that parent
@@ -1344,7 +1352,7 @@ function claimed(x: ParentWork, satellite: NodeId, from2: NodeId): void {
     put(
       state.known,
       satellite,
-      alter(valueAt(state.known, satellite, '447:5'), {
+      alter(valueAt(state.known, satellite, '453:5'), {
         whose: Claimed$({ kind: 'Claimed', parent: from2, bond: here(x) }),
       }),
     ),
@@ -1362,7 +1370,7 @@ function claimed(x: ParentWork, satellite: NodeId, from2: NodeId): void {
   }
 }
 
-/** A claim has come to its end, one way or the other. (spec/satellite/parent.mu:459) */
+/** A claim has come to its end, one way or the other. (spec/satellite/parent.mu:465) */
 function settled(x: ParentWork, satellite: NodeId): void {
   const { state } = x
   state.pending = x.wrote(61, without(state.pending, setOf<NodeId>([satellite])))
@@ -1371,10 +1379,10 @@ function settled(x: ParentWork, satellite: NodeId): void {
   }
 }
 
-/** spec/satellite/parent.mu:464 */
+/** spec/satellite/parent.mu:470 */
 function bound(x: ParentWork, satellite: NodeId, parent: NodeId, bond: Place, arrival: Arrival): void {
   const { self, state } = x
-  const prior = valueAt(state.known, satellite, '465:17')
+  const prior = valueAt(state.known, satellite, '471:17')
   let born: Place | null = null as Place | null
   let back: number = arrival.resumes ? uncounted : 0
   let changes: List<Saying> = List.of<Saying>()
@@ -1411,7 +1419,7 @@ function bound(x: ParentWork, satellite: NodeId, parent: NodeId, bond: Place, ar
         tried: emptySet<NodeId>(),
         life: arrival.life,
         told,
-        own: valueAt(state.known, satellite, '494:12').own,
+        own: valueAt(state.known, satellite, '500:12').own,
         gone: false,
         born,
       }),
@@ -1423,40 +1431,40 @@ function bound(x: ParentWork, satellite: NodeId, parent: NodeId, bond: Place, ar
   if (x.asked(66, parent === self && get(state.sessions, satellite) !== null)) {
     resume(x, satellite, missed)
   }
-  if (x.asked(67, prior.gone && self === min(keysOf(state.reports), '503:31'))) {
+  if (x.asked(67, prior.gone && self === min(keysOf(state.reports), '509:31'))) {
     if (x.asked(68, state.found === 0)) {
       x.arm(again, 250)
     }
-    state.found = x.wrote(69, int(state.found + 1, '505:16'))
+    state.found = x.wrote(69, int(state.found + 1, '511:16'))
   }
   if (x.asked(70, has(state.drained, parent))) {
     moveOn(x, satellite)
   }
 }
 
-/** Sent again to a new parent, it may come twice. (spec/satellite/parent.mu:511) */
+/** Sent again to a new parent, it may come twice. (spec/satellite/parent.mu:517) */
 function hearSaying(x: ParentWork, satellite: NodeId, life: number, saying: Saying): void {
   const { state } = x
   const k = get(state.known, satellite) ?? unknown_()
   if (!x.asked(71, k.life === life && !k.gone)) return // of another life, or of one that is gone
   // it was told already
-  if (!x.asked(72, saying.number === int(k.told + 1, '514:27') || k.told === uncounted)) return
+  if (!x.asked(72, saying.number === int(k.told + 1, '520:27') || k.told === uncounted)) return
   state.known = x.wrote(
     73,
-    put(state.known, satellite, alter(valueAt(state.known, satellite, '515:5'), { told: saying.number })),
+    put(state.known, satellite, alter(valueAt(state.known, satellite, '521:5'), { told: saying.number })),
   )
   tell(x, satellite, saying.payload, saying.number)
 }
 
-/** spec/satellite/parent.mu:519 */
+/** spec/satellite/parent.mu:525 */
 function dismiss(x: ParentWork, satellite: NodeId): void {
   const { state } = x
-  for (const p of valueAt(state.known, satellite, '520:14').own.items) {
+  for (const p of valueAt(state.known, satellite, '526:14').own.items) {
     tell(x, satellite, ProcLeave$({ kind: 'ProcLeave', group: p.group, pid: p.pid, reason: 'NodeDown' }), 0)
   }
 }
 
-/** It is to have no parent. (spec/satellite/parent.mu:524) */
+/** It is to have no parent. (spec/satellite/parent.mu:530) */
 function free(x: ParentWork, satellite: NodeId): void {
   const { state } = x
   if (x.asked(74, get(state.sessions, satellite) !== null)) {
@@ -1467,15 +1475,15 @@ function free(x: ParentWork, satellite: NodeId): void {
   dismiss(x, satellite)
 }
 
-/** spec/satellite/parent.mu:533 */
+/** spec/satellite/parent.mu:539 */
 function retryLater(x: ParentWork): void {
   const { self, state } = x
-  if (x.asked(75, self === min(keysOf(state.reports), '534:16') && !has(state.armed, again))) {
+  if (x.asked(75, self === min(keysOf(state.reports), '540:16') && !has(state.armed, again))) {
     x.arm(again, 5000)
   }
 }
 
-/** spec/satellite/parent.mu:553 */
+/** spec/satellite/parent.mu:559 */
 function retry(x: ParentWork, satellite: NodeId, thorough: boolean): void {
   const { state } = x
   // it has a parent, or is not listed
@@ -1483,19 +1491,19 @@ function retry(x: ParentWork, satellite: NodeId, thorough: boolean): void {
     76,
     get(state.known, satellite) !== null && same(whose(x, satellite), Nobodys$({ kind: 'Nobodys' })),
   )) return
-  const best = choice(room(x), takers(x), valueAt(state.prefers, satellite, '555:41'))
+  const best = choice(room(x), takers(x), valueAt(state.prefers, satellite, '561:41'))
   state.known = x.wrote(
     77,
     put(
       state.known,
       satellite,
-      alter(valueAt(state.known, satellite, '556:5'), { tried: only(takers(x), p => !thorough && p !== best) }),
+      alter(valueAt(state.known, satellite, '562:5'), { tried: only(takers(x), p => !thorough && p !== best) }),
     ),
   )
   place(x, satellite)
 }
 
-/** spec/satellite/parent.mu:571 */
+/** spec/satellite/parent.mu:577 */
 function reread(x: ParentWork): void {
   const { config, state } = x
   state.unlisted = x.wrote(78, without(union(state.unlisted, state.configured), keysOf(config.satellites)))
@@ -1504,7 +1512,7 @@ function reread(x: ParentWork): void {
 
 /**
  * Only a reload removes a satellite: a parent that starts with an old file takes none from the others.
- * (spec/satellite/parent.mu:577)
+ * (spec/satellite/parent.mu:583)
  */
 function announce(x: ParentWork): void {
   const { config, state } = x
@@ -1525,7 +1533,7 @@ function announce(x: ParentWork): void {
   }
 }
 
-/** spec/satellite/parent.mu:587 */
+/** spec/satellite/parent.mu:593 */
 function enlist(x: ParentWork, satellite: NodeId, parents: List<NodeId>): void {
   const { state } = x
   state.prefers = x.wrote(84, put(state.prefers, satellite, parents))
@@ -1534,7 +1542,7 @@ function enlist(x: ParentWork, satellite: NodeId, parents: List<NodeId>): void {
   place(x, satellite)
 }
 
-/** spec/satellite/parent.mu:594 */
+/** spec/satellite/parent.mu:600 */
 function unlist(x: ParentWork, satellite: NodeId): void {
   const { state } = x
   if (!x.asked(87, get(state.known, satellite) !== null)) return // another parent said so first
@@ -1545,7 +1553,7 @@ function unlist(x: ParentWork, satellite: NodeId): void {
   state.unlisted = x.wrote(91, without(state.unlisted, setOf<NodeId>([satellite])))
 }
 
-/** spec/satellite/parent.mu:617 */
+/** spec/satellite/parent.mu:623 */
 function abandonRequests(x: ParentWork): void {
   const { state } = x
   for (const request of state.requests.items) {
@@ -1559,7 +1567,7 @@ function abandonRequests(x: ParentWork): void {
   state.requests = x.wrote(92, emptySet<number>())
 }
 
-/** spec/satellite/parent.mu:624 */
+/** spec/satellite/parent.mu:630 */
 function steer(x: ParentWork, request: number, steering: Steering, from2: NodeId): void {
   const { self, state } = x
   const was = state.known
@@ -1596,7 +1604,7 @@ function steer(x: ParentWork, request: number, steering: Steering, from2: NodeId
     kind: 'SatellitesSteered',
     request,
     moving: setOf<NodeId>(
-      pairs(state.known).filter(([s5, k3]) => !same(k3.whose, valueAt(was, s5, '645:84').whose)).map(([s5, k3]) => s5),
+      pairs(state.known).filter(([s5, k3]) => !same(k3.whose, valueAt(was, s5, '651:84').whose)).map(([s5, k3]) => s5),
     ),
     refusal,
   }))
@@ -1604,14 +1612,14 @@ function steer(x: ParentWork, request: number, steering: Steering, from2: NodeId
 
 /**
  * To a better parent, if there is one. Who is being claimed is looked at when it is bound.
- * (spec/satellite/parent.mu:661)
+ * (spec/satellite/parent.mu:667)
  */
 function moveOn(x: ParentWork, satellite: NodeId): void {
   const { state } = x
   if (!x.asked(101, whose(x, satellite).kind !== 'Claimed')) return // it is being claimed
   const holder = parentOf(whose(x, satellite))
   if (holder !== null) {
-    const parent = better(room(x), takers(x), valueAt(state.prefers, satellite, '664:54'), holder)
+    const parent = better(room(x), takers(x), valueAt(state.prefers, satellite, '670:54'), holder)
     if (parent !== null) {
       move(x, satellite, parent)
     } else {
@@ -1622,7 +1630,7 @@ function moveOn(x: ParentWork, satellite: NodeId): void {
   }
 }
 
-/** spec/satellite/parent.mu:672 */
+/** spec/satellite/parent.mu:678 */
 function move(x: ParentWork, satellite: NodeId, parent: NodeId): void {
   const { state } = x
   if (x.asked(102, get(state.sessions, satellite) !== null)) {
@@ -1632,10 +1640,10 @@ function move(x: ParentWork, satellite: NodeId, parent: NodeId): void {
   give(x, satellite, Due$({ kind: 'Due', parent }))
 }
 
-/** What a satellite says is said in its name, here and to satellites. (spec/satellite/parent.mu:683) */
+/** What a satellite says is said in its name, here and to satellites. (spec/satellite/parent.mu:689) */
 function tell(x: ParentWork, satellite: NodeId, payload: Payload, number2: number): void {
   const { state } = x
-  const was = valueAt(state.known, satellite, '684:15').own
+  const was = valueAt(state.known, satellite, '690:15').own
   const own = changed(was, payload)
   if (x.asked(104, isChange(payload) && !subset(groupsOf(own), groupsOf(was)))) {
     keep(
@@ -1650,9 +1658,9 @@ function tell(x: ParentWork, satellite: NodeId, payload: Payload, number2: numbe
       state.open,
     )
   }
-  state.known = x.wrote(105, put(state.known, satellite, alter(valueAt(state.known, satellite, '689:5'), { own })))
+  state.known = x.wrote(105, put(state.known, satellite, alter(valueAt(state.known, satellite, '695:5'), { own })))
   state.directory = x.wrote(106, withOwn(state.directory, satellite, own))
-  const life = number2 > 0 ? valueAt(state.known, satellite, '691:35').born : null
+  const life = number2 > 0 ? valueAt(state.known, satellite, '697:35').born : null
   keep(
     x,
     Said$({
@@ -1676,7 +1684,7 @@ function tell(x: ParentWork, satellite: NodeId, payload: Payload, number2: numbe
   x.emit(Deliver$({ kind: 'Deliver', payload, from: satellite }))
 }
 
-/** spec/satellite/parent.mu:728 */
+/** spec/satellite/parent.mu:734 */
 function hearNode(x: ParentWork, payload: Payload, from2: NodeId): void {
   const { state } = x
   if (payload.kind === 'JoinList') {
@@ -1689,39 +1697,39 @@ function hearNode(x: ParentWork, payload: Payload, from2: NodeId): void {
   }
 }
 
-/** At a place of its own, and handed to those who are there now. (spec/satellite/parent.mu:759) */
+/** At a place of its own, and handed to those who are there now. (spec/satellite/parent.mu:765) */
 function keep(x: ParentWork, what: News, now: SortedSet<NodeId>): void {
   const { config, state } = x
-  state.index = x.wrote(112, int(state.index + 1, '760:14'))
+  state.index = x.wrote(112, int(state.index + 1, '766:14'))
   state.at = x.wrote(113, here(x))
   record(x, what)
-  hand(x, itemAt(state.news, size(state.news) - 1, '763:10'), now)
+  hand(x, itemAt(state.news, size(state.news) - 1, '769:10'), now)
   // all have a place that is still kept
-  if (!x.asked(114, state.unmarked >= config.mark || int(4 * state.unmarkedWeight, '764:37') >= config.weight)) return
+  if (!x.asked(114, state.unmarked >= config.mark || int(4 * state.unmarkedWeight, '770:37') >= config.weight)) return
   x.send(Mark$({ kind: 'Mark', place: state.at }), now)
   state.unmarked = x.wrote(115, 0)
   state.unmarkedWeight = x.wrote(116, 0)
 }
 
-/** spec/satellite/parent.mu:769 */
+/** spec/satellite/parent.mu:775 */
 function record(x: ParentWork, what: News): void {
   const { config, state } = x
   state.news = x.wrote(117, append(state.news, Entry$({ place: here(x), news: what })))
-  state.weight = x.wrote(118, int(state.weight + weightOf(what), '771:15'))
-  state.unmarked = x.wrote(119, int(state.unmarked + 1, '772:17'))
-  state.unmarkedWeight = x.wrote(120, int(state.unmarkedWeight + weightOf(what), '773:23'))
+  state.weight = x.wrote(118, int(state.weight + weightOf(what), '777:15'))
+  state.unmarked = x.wrote(119, int(state.unmarked + 1, '778:17'))
+  state.unmarkedWeight = x.wrote(120, int(state.unmarkedWeight + weightOf(what), '779:23'))
   for (let turn = 0; x.asked(
     121,
     size(state.news) > 1 && (size(state.news) > config.history || state.weight > config.weight),
   ); turn++) {
-    round(turn, 100000, '774:5')
-    state.weight = x.wrote(122, int(state.weight - weightOf(itemAt(state.news, 0, '775:35').news), '775:17'))
-    state.dropped = x.wrote(123, itemAt(state.news, 0, '776:18').place)
+    round(turn, 100000, '780:5')
+    state.weight = x.wrote(122, int(state.weight - weightOf(itemAt(state.news, 0, '781:35').news), '781:17'))
+    state.dropped = x.wrote(123, itemAt(state.news, 0, '782:18').place)
     state.news = x.wrote(124, drop(state.news, 1))
   }
 }
 
-/** spec/satellite/parent.mu:780 */
+/** spec/satellite/parent.mu:786 */
 function forget(x: ParentWork): void {
   const { state } = x
   state.news = x.wrote(125, List.of<Entry>())
@@ -1730,7 +1738,7 @@ function forget(x: ParentWork): void {
   state.unmarkedWeight = x.wrote(128, 0)
 }
 
-/** spec/satellite/parent.mu:787 */
+/** spec/satellite/parent.mu:793 */
 function hand(x: ParentWork, entry: Entry, whom: SortedSet<NodeId>): void {
   const { state } = x
   const it = entry.news
@@ -1789,7 +1797,7 @@ function hand(x: ParentWork, entry: Entry, whom: SortedSet<NodeId>): void {
   }
 }
 
-/** spec/satellite/parent.mu:850 */
+/** spec/satellite/parent.mu:856 */
 function lose(x: ParentWork, satellite: NodeId): void {
   const { state } = x
   state.parting = x.wrote(132, without(state.parting, setOf<NodeId>([satellite])))
@@ -1802,7 +1810,7 @@ function lose(x: ParentWork, satellite: NodeId): void {
   }
 }
 
-/** spec/satellite/parent.mu:860 */
+/** spec/satellite/parent.mu:866 */
 function release(x: ParentWork, satellite: NodeId): void {
   const { state } = x
   close(x, satellite)
@@ -1810,7 +1818,7 @@ function release(x: ParentWork, satellite: NodeId): void {
   x.send(Release$({ kind: 'Release' }), satellite)
 }
 
-/** spec/satellite/parent.mu:865 */
+/** spec/satellite/parent.mu:871 */
 function close(x: ParentWork, satellite: NodeId): void {
   const { state } = x
   if (x.asked(134, has(state.open, satellite))) {
@@ -1823,13 +1831,13 @@ function close(x: ParentWork, satellite: NodeId): void {
 
 /**
  * What it has not heard yet, if that is all still here; else how things are now, and that something is missing.
- * (spec/satellite/parent.mu:873)
+ * (spec/satellite/parent.mu:879)
  */
 function resume(x: ParentWork, satellite: NodeId, missed: boolean): void {
   const { state } = x
-  const last2 = valueAt(state.sessions, satellite, '874:16').last
+  const last2 = valueAt(state.sessions, satellite, '880:16').last
   const had = countUpTo(state.news, last2 ?? state.at)
-  if (x.asked(138, !missed && had > 0 && same(itemAt(state.news, int(had - 1, '876:45'), '876:40').place, last2))) {
+  if (x.asked(138, !missed && had > 0 && same(itemAt(state.news, int(had - 1, '882:45'), '882:40').place, last2))) {
     for (const entry of drop(state.news, had).items) {
       if (x.asked(139, isFor(entry.news, satellite))) {
         hand(x, entry, setOf<NodeId>([satellite]))
@@ -1842,10 +1850,10 @@ function resume(x: ParentWork, satellite: NodeId, missed: boolean): void {
   x.emit(Linked$({ kind: 'Linked', satellite }))
 }
 
-/** spec/satellite/parent.mu:886 */
+/** spec/satellite/parent.mu:892 */
 function snapshot(x: ParentWork, satellite: NodeId, gap: boolean): void {
   const { state } = x
-  const processes = processesIn(state.directory, groupsOf(valueAt(state.known, satellite, '887:53').own))
+  const processes = processesIn(state.directory, groupsOf(valueAt(state.known, satellite, '893:53').own))
   x.send(
     Roster$({
       kind: 'Roster',
@@ -1853,43 +1861,43 @@ function snapshot(x: ParentWork, satellite: NodeId, gap: boolean): void {
       ring: state.ring,
       members: state.members,
       processes,
-      told: valueAt(state.known, satellite, '888:70').told,
+      told: valueAt(state.known, satellite, '894:70').told,
       gap,
     }),
     satellite,
   )
 }
 
-/** spec/satellite/parent.mu:119 */
+/** spec/satellite/parent.mu:123 */
 function here({ state }: ParentReading): Place {
   return Place$({ ring: state.ring, index: state.index, part: state.part })
 }
 
-/** spec/satellite/parent.mu:120 */
+/** spec/satellite/parent.mu:124 */
 function latest({ state }: ParentReading): Place {
-  return size(state.news) === 0 ? state.at : itemAt(state.news, size(state.news) - 1, '120:56').place
+  return size(state.news) === 0 ? state.at : itemAt(state.news, size(state.news) - 1, '124:56').place
 }
 
-/** spec/satellite/parent.mu:121 */
+/** spec/satellite/parent.mu:125 */
 function whose({ state }: ParentReading, satellite: NodeId): Whose {
   return (get(state.known, satellite) ?? unknown_()).whose
 }
 
-/** spec/satellite/parent.mu:122 */
+/** spec/satellite/parent.mu:126 */
 function room({ state }: ParentReading): Room {
   return Room$({ load: state.load, capacity: state.capacity })
 }
 
-/** spec/satellite/parent.mu:123 */
+/** spec/satellite/parent.mu:127 */
 function takers({ state }: ParentReading): SortedSet<NodeId> {
   return without(keysOf(state.capacity), state.drained)
 }
 
-/** spec/satellite/parent.mu:245 */
+/** spec/satellite/parent.mu:251 */
 function kept({ state }: ParentReading, satellite: NodeId, was: Whose): Whose {
   if (was.kind === 'Held') {
     const { parent } = was
-    if (has(keysOf(state.reports), parent) && has(valueAt(state.reports, parent, '246:68').keeps, satellite)) {
+    if (has(keysOf(state.reports), parent) && has(valueAt(state.reports, parent, '252:68').keeps, satellite)) {
       return was
     }
   }
@@ -1898,12 +1906,12 @@ function kept({ state }: ParentReading, satellite: NodeId, was: Whose): Whose {
   }
 }
 
-/** All members see at the same place whether they have quorum. (spec/satellite/parent.mu:251) */
+/** All members see at the same place whether they have quorum. (spec/satellite/parent.mu:257) */
 function quorum({ state }: ParentReading): boolean {
   return state.reports.values.every(stance => stance.quorate)
 }
 
-/** spec/satellite/parent.mu:389 */
+/** spec/satellite/parent.mu:395 */
 function hasOfParent(x: ParentReading, parent: NodeId, satellite: NodeId, bond: Place): boolean {
   return has(
     setOf<Whose>([Claimed$({ kind: 'Claimed', parent, bond }), Held$({ kind: 'Held', parent, bond })]),
@@ -1911,7 +1919,7 @@ function hasOfParent(x: ParentReading, parent: NodeId, satellite: NodeId, bond: 
   )
 }
 
-/** spec/satellite/parent.mu:648 */
+/** spec/satellite/parent.mu:654 */
 function objection(x: ParentReading, steering: Steering): string | null {
   const { state } = x
   if (steering.kind === 'MoveSatellite') {
@@ -1967,14 +1975,14 @@ function objection(x: ParentReading, steering: Steering): string | null {
   }
 }
 
-/** Those with a process in its group, and whoever sent it. (spec/satellite/parent.mu:752) */
+/** Those with a process in its group, and whoever sent it. (spec/satellite/parent.mu:758) */
 function audience({ state }: ParentReading, payload: Payload, from2: NodeId): SortedSet<NodeId> {
   const group = groupOf(payload)
   if (group === null) return keysOf(state.known)
   return union(nodesIn(state.directory, group), setOf<NodeId>([from2]))
 }
 
-/** spec/satellite/parent.mu:756 */
+/** spec/satellite/parent.mu:762 */
 function isHeard(x: ParentReading, payload: Payload, from2: NodeId): boolean {
   const { state } = x
   return carried(payload) && !subset(audience(x, payload, from2), state.members)
@@ -2006,210 +2014,212 @@ const settings: Settings<ParentConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 139, column: 5, text: 'become Waiting', field: 'phase' },
-  /* 1 */ { kind: 'assign', file, line: 140, column: 5, text: 'came := latest()', field: 'came' },
-  /* 2 */ { kind: 'assign', file, line: 141, column: 5, text: 'round := index', field: 'round' },
-  /* 3 */ { kind: 'assign', file, line: 142, column: 5, text: 'offered := None', field: 'offered' },
-  /* 4 */ { kind: 'assign', file, line: 143, column: 5, text: 'reports := {}', field: 'reports' },
-  /* 5 */ { kind: 'assign', file, line: 144, column: 5, text: 'awaited := {}', field: 'awaited' },
-  /* 6 */ { kind: 'assign', file, line: 145, column: 5, text: 'source := None', field: 'source' },
-  /* 7 */ { kind: 'assign', file, line: 146, column: 5, text: 'incoming := nothing', field: 'incoming' },
-  /* 8 */ { kind: 'assign', file, line: 159, column: 5, text: 'offered := Some(config.parents)', field: 'offered' },
-  /* 9 */ { kind: 'when', file, line: 205, column: 10, text: 'reports != {} and awaited - older subset keys(reports)', reason: 'not all have said where they stand' },
-  /* 10 */ { kind: 'if', file, line: 209, column: 10, text: 'earlier(ours.at, theirs.at) or ours.at == theirs.at and earlier(ours.heard, theirs.heard)' },
-  /* 11 */ { kind: 'if', file, line: 213, column: 8, text: 'members - older subset keys(reports) and forall _, one in reports: one.intact and one.at == reports[best].at' },
-  /* 12 */ { kind: 'assign', file, line: 216, column: 7, text: 'source := Some(best)', field: 'source' },
-  /* 13 */ { kind: 'when', file, line: 217, column: 12, text: 'best == self', reason: 'another one knows best' },
-  /* 14 */ { kind: 'if', file, line: 228, column: 8, text: 'best.at != at or best.heard != came' },
-  /* 15 */ { kind: 'assign', file, line: 230, column: 7, text: 'dropped := here()', field: 'dropped' },
-  /* 16 */ { kind: 'if', file, line: 236, column: 10, text: 'theirs.told > ours.told or theirs.born != ours.born' },
-  /* 17 */ { kind: 'assign', file, line: 239, column: 5, text: 'known := { s: k with { whose: kept(s, k.whose), tried: if k.gone then k.tried else {} } for s, k in all.known }', field: 'known' },
-  /* 18 */ { kind: 'assign', file, line: 240, column: 5, text: 'prefers := all.prefers', field: 'prefers' },
-  /* 19 */ { kind: 'assign', file, line: 241, column: 5, text: 'drained := all.drained & members', field: 'drained' },
-  /* 20 */ { kind: 'if', file, line: 242, column: 8, text: 'quorum()' },
-  /* 21 */ { kind: 'when', file, line: 254, column: 10, text: 'from in keys(reports)', reason: 'of an earlier round' },
-  /* 22 */ { kind: 'assign', file, line: 255, column: 5, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 23 */ { kind: 'when', file, line: 260, column: 10, text: 'theirs == ring and report.at.index >= 0', reason: 'of an earlier ring, or an answer like ours' },
-  /* 24 */ { kind: 'if', file, line: 261, column: 8, text: 'older == {}' },
-  /* 25 */ { kind: 'assign', file, line: 265, column: 5, text: 'older := older + { from }', field: 'older' },
-  /* 26 */ { kind: 'assign', file, line: 270, column: 5, text: 'become Acting', field: 'phase' },
-  /* 27 */ { kind: 'assign', file, line: 274, column: 5, text: 'intact := true', field: 'intact' },
-  /* 28 */ { kind: 'assign', file, line: 275, column: 5, text: 'capacity := { p: stance.capacity for p, stance in reports where stance.capacity > 0 }', field: 'capacity' },
-  /* 29 */ { kind: 'assign', file, line: 276, column: 5, text: 'load := { p: 0 for p, _ in reports }', field: 'load' },
-  /* 30 */ { kind: 'if', file, line: 278, column: 10, text: 'whose(s) != Held(parent: self, bond: session.bond)' },
-  /* 31 */ { kind: 'if', file, line: 281, column: 8, text: 'whole' },
-  /* 32 */ { kind: 'if', file, line: 285, column: 8, text: 'not whole' },
-  /* 33 */ { kind: 'assign', file, line: 291, column: 11, text: 'load[parent] := load[parent] + 1', field: 'load' },
-  /* 34 */ { kind: 'if', file, line: 293, column: 14, text: 'parent == self and s not in open' },
-  /* 35 */ { kind: 'if', file, line: 299, column: 10, text: 'k.whose == Nobodys' },
-  /* 36 */ { kind: 'if', file, line: 301, column: 12, text: 'k.tried == {}' },
-  /* 37 */ { kind: 'assign', file, line: 310, column: 5, text: 'become Idle', field: 'phase' },
-  /* 38 */ { kind: 'assign', file, line: 311, column: 5, text: 'intact := false', field: 'intact' },
-  /* 39 */ { kind: 'assign', file, line: 313, column: 5, text: 'known := { s: k with { whose: Nobodys } for s, k in known }', field: 'known' },
-  /* 40 */ { kind: 'when', file, line: 345, column: 10, text: 'was != now', reason: 'they know' },
-  /* 41 */ { kind: 'assign', file, line: 350, column: 5, text: 'directory := withOwn(directory, satellite, now)', field: 'directory' },
-  /* 42 */ { kind: 'assign', file, line: 397, column: 18, text: 'load[p] := load[p] - 1', field: 'load' },
-  /* 43 */ { kind: 'assign', file, line: 401, column: 18, text: 'load[p] := load[p] + 1', field: 'load' },
-  /* 44 */ { kind: 'assign', file, line: 404, column: 5, text: 'known[satellite].whose := now', field: 'known' },
-  /* 45 */ { kind: 'if', file, line: 405, column: 8, text: 'now == Due(self)' },
-  /* 46 */ { kind: 'assign', file, line: 405, column: 27, text: 'queue := append(queue, satellite)', field: 'queue' },
-  /* 47 */ { kind: 'if', file, line: 411, column: 8, text: 'satellite in members' },
-  /* 48 */ { kind: 'if', file, line: 418, column: 12, text: 'not known[satellite].gone' },
-  /* 49 */ { kind: 'assign', file, line: 420, column: 9, text: 'known[satellite].gone := true', field: 'known' },
-  /* 50 */ { kind: 'when', file, line: 428, column: 10, text: 'size(queue) > 0', reason: 'none is due to us' },
-  /* 51 */ { kind: 'if', file, line: 429, column: 8, text: '2 * size(pending) <= config.window' },
-  /* 52 */ { kind: 'assign', file, line: 432, column: 7, text: 'queue := drop(queue, most)', field: 'queue' },
-  /* 53 */ { kind: 'assign', file, line: 433, column: 7, text: 'pending := pending + batch', field: 'pending' },
-  /* 54 */ { kind: 'if', file, line: 437, column: 8, text: 'size(queue) > 0 and not armed(stalled)' },
-  /* 55 */ { kind: 'when', file, line: 446, column: 10, text: 'whose(satellite) == Due(from)', reason: 'it is not due to that parent' },
-  /* 56 */ { kind: 'assign', file, line: 447, column: 5, text: 'known[satellite].whose := Claimed(parent: from, bond: here())', field: 'known' },
-  /* 57 */ { kind: 'when', file, line: 448, column: 10, text: 'from == self', reason: 'it is another\'s' },
-  /* 58 */ { kind: 'if', file, line: 449, column: 8, text: 'get(config.satellites, satellite) == None' },
-  /* 59 */ { kind: 'assign', file, line: 452, column: 7, text: 'parting := parting - { satellite }', field: 'parting' },
-  /* 60 */ { kind: 'assign', file, line: 453, column: 7, text: 'sessions[satellite] := Session(bond: here(), life: 0, last: None, debt: None)', field: 'sessions' },
-  /* 61 */ { kind: 'assign', file, line: 460, column: 5, text: 'pending := pending - { satellite }', field: 'pending' },
-  /* 62 */ { kind: 'if', file, line: 461, column: 8, text: 'satellite in parting' },
-  /* 63 */ { kind: 'if', file, line: 483, column: 10, text: 'change.number <= told' },
-  /* 64 */ { kind: 'if', file, line: 485, column: 8, text: 'anew or doubt or prior.gone' },
-  /* 65 */ { kind: 'assign', file, line: 489, column: 5, text: 'known[satellite] := Known( Held(parent, bond), tried: {}, life: arrival.life, told: told, own: known[satellite].own, gone: false, born: born )', field: 'known' },
-  /* 66 */ { kind: 'if', file, line: 502, column: 8, text: 'parent == self and get(sessions, satellite) is Some(_)' },
-  /* 67 */ { kind: 'if', file, line: 503, column: 8, text: 'prior.gone and self == min(keys(reports))' },
-  /* 68 */ { kind: 'if', file, line: 504, column: 10, text: 'found == 0' },
-  /* 69 */ { kind: 'assign', file, line: 505, column: 7, text: 'found := found + 1', field: 'found' },
-  /* 70 */ { kind: 'if', file, line: 507, column: 8, text: 'parent in drained' },
-  /* 71 */ { kind: 'when', file, line: 513, column: 10, text: 'k.life == life and not k.gone', reason: 'of another life, or of one that is gone' },
-  /* 72 */ { kind: 'when', file, line: 514, column: 10, text: 'saying.number == k.told + 1 or k.told == uncounted', reason: 'it was told already' },
-  /* 73 */ { kind: 'assign', file, line: 515, column: 5, text: 'known[satellite].told := saying.number', field: 'known' },
-  /* 74 */ { kind: 'if', file, line: 525, column: 8, text: 'get(sessions, satellite) is Some(_)' },
-  /* 75 */ { kind: 'if', file, line: 534, column: 8, text: 'self == min(keys(reports)) and not armed(again)' },
-  /* 76 */ { kind: 'when', file, line: 554, column: 10, text: 'get(known, satellite) is Some(_) and whose(satellite) == Nobodys', reason: 'it has a parent, or is not listed' },
-  /* 77 */ { kind: 'assign', file, line: 556, column: 5, text: 'known[satellite].tried := { p for p in takers() where not thorough and Some(p) != best }', field: 'known' },
-  /* 78 */ { kind: 'assign', file, line: 572, column: 5, text: 'unlisted := unlisted + configured - keys(config.satellites)', field: 'unlisted' },
-  /* 79 */ { kind: 'assign', file, line: 573, column: 5, text: 'configured := keys(config.satellites)', field: 'configured' },
-  /* 80 */ { kind: 'assign', file, line: 578, column: 5, text: 'unlisted := unlisted & keys(known)', field: 'unlisted' },
-  /* 81 */ { kind: 'if', file, line: 581, column: 10, text: 'some != {}' },
-  /* 82 */ { kind: 'if', file, line: 583, column: 8, text: 'unlisted != {}' },
-  /* 83 */ { kind: 'if', file, line: 584, column: 8, text: 'offered != Some(config.parents)' },
-  /* 84 */ { kind: 'assign', file, line: 588, column: 5, text: 'prefers[satellite] := parents', field: 'prefers' },
-  /* 85 */ { kind: 'when', file, line: 589, column: 10, text: 'get(known, satellite) == None', reason: 'it is known' },
-  /* 86 */ { kind: 'assign', file, line: 590, column: 5, text: 'known[satellite] := unknown()', field: 'known' },
-  /* 87 */ { kind: 'when', file, line: 595, column: 10, text: 'get(known, satellite) is Some(_)', reason: 'another parent said so first' },
-  /* 88 */ { kind: 'assign', file, line: 597, column: 5, text: 'known := known - { satellite }', field: 'known' },
-  /* 89 */ { kind: 'assign', file, line: 598, column: 5, text: 'prefers := prefers - { satellite }', field: 'prefers' },
-  /* 90 */ { kind: 'assign', file, line: 599, column: 5, text: 'delivered := delivered - { satellite }', field: 'delivered' },
-  /* 91 */ { kind: 'assign', file, line: 600, column: 5, text: 'unlisted := unlisted - { satellite }', field: 'unlisted' },
-  /* 92 */ { kind: 'assign', file, line: 621, column: 5, text: 'requests := {}', field: 'requests' },
-  /* 93 */ { kind: 'if', file, line: 627, column: 8, text: 'refusal == None' },
-  /* 94 */ { kind: 'if', file, line: 629, column: 40, text: 'parentOf(whose(s)) != Some(parent)' },
-  /* 95 */ { kind: 'assign', file, line: 631, column: 11, text: 'drained := drained + { parent }', field: 'drained' },
-  /* 96 */ { kind: 'if', file, line: 633, column: 16, text: 'parentOf(k.whose) == Some(parent)' },
-  /* 97 */ { kind: 'if', file, line: 635, column: 14, text: 'exists s, k in known: k.whose is Held(_, _) and parentOf(k.whose) == Some(parent)' },
-  /* 98 */ { kind: 'assign', file, line: 639, column: 34, text: 'drained := drained - { parent }', field: 'drained' },
-  /* 99 */ { kind: 'when', file, line: 643, column: 10, text: 'from == self and request in requests', reason: 'another node was asked' },
-  /* 100 */ { kind: 'assign', file, line: 644, column: 5, text: 'requests := requests - { request }', field: 'requests' },
-  /* 101 */ { kind: 'when', file, line: 662, column: 10, text: 'not whose(satellite) is Claimed(_, _)', reason: 'it is being claimed' },
-  /* 102 */ { kind: 'if', file, line: 673, column: 8, text: 'get(sessions, satellite) is Some(_)' },
-  /* 103 */ { kind: 'assign', file, line: 675, column: 7, text: 'parting := parting + { satellite }', field: 'parting' },
-  /* 104 */ { kind: 'if', file, line: 686, column: 8, text: 'isChange(payload) and not groupsOf(own) subset groupsOf(was)' },
-  /* 105 */ { kind: 'assign', file, line: 689, column: 5, text: 'known[satellite].own := own', field: 'known' },
-  /* 106 */ { kind: 'assign', file, line: 690, column: 5, text: 'directory := withOwn(directory, satellite, own)', field: 'directory' },
-  /* 107 */ { kind: 'when', file, line: 696, column: 14, text: 'not isRepeated(get(delivered, satellite), stamp, payload)', reason: 'it was delivered here on another ring' },
-  /* 108 */ { kind: 'assign', file, line: 697, column: 9, text: 'delivered[satellite] := furthest(get(delivered, satellite), stamp)', field: 'delivered' },
-  /* 109 */ { kind: 'assign', file, line: 730, column: 27, text: 'listed[from] := theirs', field: 'listed' },
-  /* 110 */ { kind: 'if', file, line: 731, column: 15, text: 'isChange(payload)' },
-  /* 111 */ { kind: 'assign', file, line: 732, column: 9, text: 'directory := withOwn(directory, from, changed(ownIn(directory, from), payload))', field: 'directory' },
-  /* 112 */ { kind: 'assign', file, line: 760, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 113 */ { kind: 'assign', file, line: 761, column: 5, text: 'at := here()', field: 'at' },
-  /* 114 */ { kind: 'when', file, line: 764, column: 10, text: 'unmarked >= config.mark or 4 * unmarkedWeight >= config.weight', reason: 'all have a place that is still kept' },
-  /* 115 */ { kind: 'assign', file, line: 766, column: 5, text: 'unmarked := 0', field: 'unmarked' },
-  /* 116 */ { kind: 'assign', file, line: 767, column: 5, text: 'unmarkedWeight := 0', field: 'unmarkedWeight' },
-  /* 117 */ { kind: 'assign', file, line: 770, column: 5, text: 'news := append(news, Entry(place: here(), news: what))', field: 'news' },
-  /* 118 */ { kind: 'assign', file, line: 771, column: 5, text: 'weight := weight + weightOf(what)', field: 'weight' },
-  /* 119 */ { kind: 'assign', file, line: 772, column: 5, text: 'unmarked := unmarked + 1', field: 'unmarked' },
-  /* 120 */ { kind: 'assign', file, line: 773, column: 5, text: 'unmarkedWeight := unmarkedWeight + weightOf(what)', field: 'unmarkedWeight' },
-  /* 121 */ { kind: 'while', file, line: 774, column: 11, text: 'size(news) > 1 and (size(news) > config.history or weight > config.weight)' },
-  /* 122 */ { kind: 'assign', file, line: 775, column: 7, text: 'weight := weight - weightOf(news[0].news)', field: 'weight' },
-  /* 123 */ { kind: 'assign', file, line: 776, column: 7, text: 'dropped := news[0].place', field: 'dropped' },
-  /* 124 */ { kind: 'assign', file, line: 777, column: 7, text: 'news := drop(news, 1)', field: 'news' },
-  /* 125 */ { kind: 'assign', file, line: 781, column: 5, text: 'news := []', field: 'news' },
-  /* 126 */ { kind: 'assign', file, line: 782, column: 5, text: 'weight := 0', field: 'weight' },
-  /* 127 */ { kind: 'assign', file, line: 783, column: 5, text: 'unmarked := 0', field: 'unmarked' },
-  /* 128 */ { kind: 'assign', file, line: 784, column: 5, text: 'unmarkedWeight := 0', field: 'unmarkedWeight' },
-  /* 129 */ { kind: 'where', file, line: 792, column: 28, text: 'there meets stamping' },
-  /* 130 */ { kind: 'if', file, line: 798, column: 12, text: 'there != {}' },
-  /* 131 */ { kind: 'if', file, line: 808, column: 59, text: 'satellite in whom' },
-  /* 132 */ { kind: 'assign', file, line: 851, column: 5, text: 'parting := parting - { satellite }', field: 'parting' },
-  /* 133 */ { kind: 'assign', file, line: 862, column: 5, text: 'parting := parting - { satellite }', field: 'parting' },
-  /* 134 */ { kind: 'if', file, line: 866, column: 8, text: 'satellite in open' },
-  /* 135 */ { kind: 'assign', file, line: 867, column: 5, text: 'sessions := sessions - { satellite }', field: 'sessions' },
-  /* 136 */ { kind: 'assign', file, line: 868, column: 5, text: 'open := open - { satellite }', field: 'open' },
-  /* 137 */ { kind: 'assign', file, line: 869, column: 5, text: 'stamping := stamping - { satellite }', field: 'stamping' },
-  /* 138 */ { kind: 'if', file, line: 876, column: 8, text: 'not missed and had > 0 and Some(news[had - 1].place) == last' },
-  /* 139 */ { kind: 'if', file, line: 878, column: 12, text: 'isFor(entry.news, satellite)' },
-  /* 140 */ { kind: 'assign', file, line: 883, column: 5, text: 'open := open + { satellite }', field: 'open' },
-  /* 141 */ { kind: 'assign', file, line: 127, column: 37, text: 'part := first(along)', field: 'part' },
-  /* 142 */ { kind: 'assign', file, line: 129, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 143 */ { kind: 'assign', file, line: 130, column: 5, text: 'members := all', field: 'members' },
-  /* 144 */ { kind: 'assign', file, line: 131, column: 5, text: 'index := 0', field: 'index' },
-  /* 145 */ { kind: 'assign', file, line: 132, column: 5, text: 'part := None', field: 'part' },
-  /* 146 */ { kind: 'assign', file, line: 133, column: 5, text: 'listed := {}', field: 'listed' },
-  /* 147 */ { kind: 'assign', file, line: 134, column: 5, text: 'older := {}', field: 'older' },
-  /* 148 */ { kind: 'when', file, line: 155, column: 10, text: 'done == ring', reason: 'of an earlier ring' },
-  /* 149 */ { kind: 'when', file, line: 173, column: 10, text: 'now != quorate', reason: 'it is as it was' },
-  /* 150 */ { kind: 'assign', file, line: 174, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 151 */ { kind: 'if', file, line: 175, column: 8, text: 'offered is Some(_)' },
-  /* 152 */ { kind: 'assign', file, line: 179, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 153 */ { kind: 'when', file, line: 182, column: 14, text: 'theirs == ring and since == round and source == None', reason: 'of an earlier round, or not waited for' },
-  /* 154 */ { kind: 'if', file, line: 183, column: 12, text: 'reports == {}' },
-  /* 155 */ { kind: 'assign', file, line: 184, column: 11, text: 'awaited := if stance.parents == {} then members else members & stance.parents', field: 'awaited' },
-  /* 156 */ { kind: 'assign', file, line: 186, column: 9, text: 'reports[from] := stance', field: 'reports' },
-  /* 157 */ { kind: 'when', file, line: 190, column: 14, text: 'theirs == ring and since == round and source == Some(from)', reason: 'of an earlier round' },
-  /* 158 */ { kind: 'assign', file, line: 191, column: 9, text: 'incoming := some with { known: incoming.known + some.known, prefers: incoming.prefers + some.prefers }', field: 'incoming' },
-  /* 159 */ { kind: 'if', file, line: 192, column: 12, text: 'complete' },
-  /* 160 */ { kind: 'if', file, line: 196, column: 12, text: 'source == None' },
-  /* 161 */ { kind: 'assign', file, line: 319, column: 5, text: 'known := { s: k with { tried: {}, own: {}, gone: true } for s, k in known }', field: 'known' },
-  /* 162 */ { kind: 'assign', file, line: 325, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 163 */ { kind: 'if', file, line: 330, column: 12, text: 'quorum()' },
-  /* 164 */ { kind: 'assign', file, line: 356, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 165 */ { kind: 'assign', file, line: 357, column: 5, text: 'at := here()', field: 'at' },
-  /* 166 */ { kind: 'where', file, line: 361, column: 37, text: 'whose(s) == Claimed(parent: from, bond: bond)' },
-  /* 167 */ { kind: 'where', file, line: 362, column: 29, text: 'has(from, s, bond)' },
-  /* 168 */ { kind: 'if', file, line: 363, column: 12, text: 'whose(s) is Held(_, _)' },
-  /* 169 */ { kind: 'assign', file, line: 364, column: 9, text: 'known[s].tried := known[s].tried + { from }', field: 'known' },
-  /* 170 */ { kind: 'where', file, line: 368, column: 28, text: 'has(from, s, bond)' },
-  /* 171 */ { kind: 'assign', file, line: 370, column: 9, text: 'known[s] := known[s] with { tried: members, gone: true }', field: 'known' },
-  /* 172 */ { kind: 'if', file, line: 380, column: 12, text: 'not quorum()' },
-  /* 173 */ { kind: 'if', file, line: 386, column: 8, text: 'intact and word != Regroup' },
-  /* 174 */ { kind: 'assign', file, line: 440, column: 5, text: 'pending := {}', field: 'pending' },
-  /* 175 */ { kind: 'assign', file, line: 542, column: 5, text: 'found := 0', field: 'found' },
-  /* 176 */ { kind: 'when', file, line: 543, column: 10, text: 'size(absent) > 0', reason: 'all have a parent' },
-  /* 177 */ { kind: 'when', file, line: 545, column: 10, text: 'withRoom(room(), takers()) != {}', reason: 'no parent has room' },
-  /* 178 */ { kind: 'assign', file, line: 547, column: 5, text: 'cursor := if size(ahead) > most then Some(ahead[most - 1]) else None', field: 'cursor' },
-  /* 179 */ { kind: 'if', file, line: 548, column: 8, text: 'size(absent) > config.retries and cursor == None' },
-  /* 180 */ { kind: 'assign', file, line: 548, column: 59, text: 'sweep := (sweep + 1) mod 4', field: 'sweep' },
-  /* 181 */ { kind: 'if', file, line: 569, column: 8, text: 'offered != Some(config.parents)' },
-  /* 182 */ { kind: 'assign', file, line: 604, column: 5, text: 'requests := requests + { request }', field: 'requests' },
-  /* 183 */ { kind: 'when', file, line: 705, column: 10, text: 'from in members', reason: 'a satellite\'s: it was told in its place' },
-  /* 184 */ { kind: 'when', file, line: 707, column: 10, text: 'carried(payload)', reason: 'satellites do not hear of it' },
-  /* 185 */ { kind: 'assign', file, line: 709, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 186 */ { kind: 'when', file, line: 710, column: 10, text: 'isHeard(payload, from)', reason: 'no satellite is to hear it' },
-  /* 187 */ { kind: 'when', file, line: 714, column: 10, text: 'from in members', reason: 'a satellite\'s: it was told in its place' },
+  /* 0 */ { kind: 'assign', file, line: 142, column: 5, text: 'become Waiting', field: 'phase' },
+  /* 1 */ { kind: 'assign', file, line: 143, column: 5, text: 'came := latest()', field: 'came' },
+  /* 2 */ { kind: 'assign', file, line: 144, column: 5, text: 'round := index', field: 'round' },
+  /* 3 */ { kind: 'assign', file, line: 145, column: 5, text: 'offered := None', field: 'offered' },
+  /* 4 */ { kind: 'assign', file, line: 146, column: 5, text: 'reports := {}', field: 'reports' },
+  /* 5 */ { kind: 'assign', file, line: 147, column: 5, text: 'awaited := {}', field: 'awaited' },
+  /* 6 */ { kind: 'assign', file, line: 148, column: 5, text: 'source := None', field: 'source' },
+  /* 7 */ { kind: 'assign', file, line: 149, column: 5, text: 'incoming := nothing', field: 'incoming' },
+  /* 8 */ { kind: 'assign', file, line: 165, column: 5, text: 'offered := Some(config.parents)', field: 'offered' },
+  /* 9 */ { kind: 'when', file, line: 211, column: 10, text: 'reports != {} and awaited - older subset keys(reports)', reason: 'not all have said where they stand' },
+  /* 10 */ { kind: 'if', file, line: 215, column: 10, text: 'earlier(ours.at, theirs.at) or ours.at == theirs.at and earlier(ours.heard, theirs.heard)' },
+  /* 11 */ { kind: 'if', file, line: 219, column: 8, text: 'members - older subset keys(reports) and forall _, one in reports: one.intact and one.at == reports[best].at' },
+  /* 12 */ { kind: 'assign', file, line: 222, column: 7, text: 'source := Some(best)', field: 'source' },
+  /* 13 */ { kind: 'when', file, line: 223, column: 12, text: 'best == self', reason: 'another one knows best' },
+  /* 14 */ { kind: 'if', file, line: 234, column: 8, text: 'best.at != at or best.heard != came' },
+  /* 15 */ { kind: 'assign', file, line: 236, column: 7, text: 'dropped := here()', field: 'dropped' },
+  /* 16 */ { kind: 'if', file, line: 242, column: 10, text: 'theirs.told > ours.told or theirs.born != ours.born' },
+  /* 17 */ { kind: 'assign', file, line: 245, column: 5, text: 'known := { s: k with { whose: kept(s, k.whose), tried: if k.gone then k.tried else {} } for s, k in all.known }', field: 'known' },
+  /* 18 */ { kind: 'assign', file, line: 246, column: 5, text: 'prefers := all.prefers', field: 'prefers' },
+  /* 19 */ { kind: 'assign', file, line: 247, column: 5, text: 'drained := all.drained & members', field: 'drained' },
+  /* 20 */ { kind: 'if', file, line: 248, column: 8, text: 'quorum()' },
+  /* 21 */ { kind: 'when', file, line: 260, column: 10, text: 'from in keys(reports)', reason: 'of an earlier round' },
+  /* 22 */ { kind: 'assign', file, line: 261, column: 5, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 23 */ { kind: 'when', file, line: 266, column: 10, text: 'theirs == ring and report.at.index >= 0', reason: 'of an earlier ring, or an answer like ours' },
+  /* 24 */ { kind: 'if', file, line: 267, column: 8, text: 'older == {}' },
+  /* 25 */ { kind: 'assign', file, line: 271, column: 5, text: 'older := older + { from }', field: 'older' },
+  /* 26 */ { kind: 'assign', file, line: 276, column: 5, text: 'become Acting', field: 'phase' },
+  /* 27 */ { kind: 'assign', file, line: 280, column: 5, text: 'intact := true', field: 'intact' },
+  /* 28 */ { kind: 'assign', file, line: 281, column: 5, text: 'capacity := { p: stance.capacity for p, stance in reports where stance.capacity > 0 }', field: 'capacity' },
+  /* 29 */ { kind: 'assign', file, line: 282, column: 5, text: 'load := { p: 0 for p, _ in reports }', field: 'load' },
+  /* 30 */ { kind: 'if', file, line: 284, column: 10, text: 'whose(s) != Held(parent: self, bond: session.bond)' },
+  /* 31 */ { kind: 'if', file, line: 287, column: 8, text: 'whole' },
+  /* 32 */ { kind: 'if', file, line: 291, column: 8, text: 'not whole' },
+  /* 33 */ { kind: 'assign', file, line: 297, column: 11, text: 'load[parent] := load[parent] + 1', field: 'load' },
+  /* 34 */ { kind: 'if', file, line: 299, column: 14, text: 'parent == self and s not in open' },
+  /* 35 */ { kind: 'if', file, line: 305, column: 10, text: 'k.whose == Nobodys' },
+  /* 36 */ { kind: 'if', file, line: 307, column: 12, text: 'k.tried == {}' },
+  /* 37 */ { kind: 'assign', file, line: 316, column: 5, text: 'become Idle', field: 'phase' },
+  /* 38 */ { kind: 'assign', file, line: 317, column: 5, text: 'intact := false', field: 'intact' },
+  /* 39 */ { kind: 'assign', file, line: 319, column: 5, text: 'known := { s: k with { whose: Nobodys } for s, k in known }', field: 'known' },
+  /* 40 */ { kind: 'when', file, line: 351, column: 10, text: 'was != now', reason: 'they know' },
+  /* 41 */ { kind: 'assign', file, line: 356, column: 5, text: 'directory := withOwn(directory, satellite, now)', field: 'directory' },
+  /* 42 */ { kind: 'assign', file, line: 403, column: 18, text: 'load[p] := load[p] - 1', field: 'load' },
+  /* 43 */ { kind: 'assign', file, line: 407, column: 18, text: 'load[p] := load[p] + 1', field: 'load' },
+  /* 44 */ { kind: 'assign', file, line: 410, column: 5, text: 'known[satellite].whose := now', field: 'known' },
+  /* 45 */ { kind: 'if', file, line: 411, column: 8, text: 'now == Due(self)' },
+  /* 46 */ { kind: 'assign', file, line: 411, column: 27, text: 'queue := append(queue, satellite)', field: 'queue' },
+  /* 47 */ { kind: 'if', file, line: 417, column: 8, text: 'satellite in members' },
+  /* 48 */ { kind: 'if', file, line: 424, column: 12, text: 'not known[satellite].gone' },
+  /* 49 */ { kind: 'assign', file, line: 426, column: 9, text: 'known[satellite].gone := true', field: 'known' },
+  /* 50 */ { kind: 'when', file, line: 434, column: 10, text: 'size(queue) > 0', reason: 'none is due to us' },
+  /* 51 */ { kind: 'if', file, line: 435, column: 8, text: '2 * size(pending) <= config.window' },
+  /* 52 */ { kind: 'assign', file, line: 438, column: 7, text: 'queue := drop(queue, most)', field: 'queue' },
+  /* 53 */ { kind: 'assign', file, line: 439, column: 7, text: 'pending := pending + batch', field: 'pending' },
+  /* 54 */ { kind: 'if', file, line: 443, column: 8, text: 'size(queue) > 0 and not armed(stalled)' },
+  /* 55 */ { kind: 'when', file, line: 452, column: 10, text: 'whose(satellite) == Due(from)', reason: 'it is not due to that parent' },
+  /* 56 */ { kind: 'assign', file, line: 453, column: 5, text: 'known[satellite].whose := Claimed(parent: from, bond: here())', field: 'known' },
+  /* 57 */ { kind: 'when', file, line: 454, column: 10, text: 'from == self', reason: 'it is another\'s' },
+  /* 58 */ { kind: 'if', file, line: 455, column: 8, text: 'get(config.satellites, satellite) == None' },
+  /* 59 */ { kind: 'assign', file, line: 458, column: 7, text: 'parting := parting - { satellite }', field: 'parting' },
+  /* 60 */ { kind: 'assign', file, line: 459, column: 7, text: 'sessions[satellite] := Session(bond: here(), life: 0, last: None, debt: None)', field: 'sessions' },
+  /* 61 */ { kind: 'assign', file, line: 466, column: 5, text: 'pending := pending - { satellite }', field: 'pending' },
+  /* 62 */ { kind: 'if', file, line: 467, column: 8, text: 'satellite in parting' },
+  /* 63 */ { kind: 'if', file, line: 489, column: 10, text: 'change.number <= told' },
+  /* 64 */ { kind: 'if', file, line: 491, column: 8, text: 'anew or doubt or prior.gone' },
+  /* 65 */ { kind: 'assign', file, line: 495, column: 5, text: 'known[satellite] := Known( Held(parent, bond), tried: {}, life: arrival.life, told: told, own: known[satellite].own, gone: false, born: born )', field: 'known' },
+  /* 66 */ { kind: 'if', file, line: 508, column: 8, text: 'parent == self and get(sessions, satellite) is Some(_)' },
+  /* 67 */ { kind: 'if', file, line: 509, column: 8, text: 'prior.gone and self == min(keys(reports))' },
+  /* 68 */ { kind: 'if', file, line: 510, column: 10, text: 'found == 0' },
+  /* 69 */ { kind: 'assign', file, line: 511, column: 7, text: 'found := found + 1', field: 'found' },
+  /* 70 */ { kind: 'if', file, line: 513, column: 8, text: 'parent in drained' },
+  /* 71 */ { kind: 'when', file, line: 519, column: 10, text: 'k.life == life and not k.gone', reason: 'of another life, or of one that is gone' },
+  /* 72 */ { kind: 'when', file, line: 520, column: 10, text: 'saying.number == k.told + 1 or k.told == uncounted', reason: 'it was told already' },
+  /* 73 */ { kind: 'assign', file, line: 521, column: 5, text: 'known[satellite].told := saying.number', field: 'known' },
+  /* 74 */ { kind: 'if', file, line: 531, column: 8, text: 'get(sessions, satellite) is Some(_)' },
+  /* 75 */ { kind: 'if', file, line: 540, column: 8, text: 'self == min(keys(reports)) and not armed(again)' },
+  /* 76 */ { kind: 'when', file, line: 560, column: 10, text: 'get(known, satellite) is Some(_) and whose(satellite) == Nobodys', reason: 'it has a parent, or is not listed' },
+  /* 77 */ { kind: 'assign', file, line: 562, column: 5, text: 'known[satellite].tried := { p for p in takers() where not thorough and Some(p) != best }', field: 'known' },
+  /* 78 */ { kind: 'assign', file, line: 578, column: 5, text: 'unlisted := unlisted + configured - keys(config.satellites)', field: 'unlisted' },
+  /* 79 */ { kind: 'assign', file, line: 579, column: 5, text: 'configured := keys(config.satellites)', field: 'configured' },
+  /* 80 */ { kind: 'assign', file, line: 584, column: 5, text: 'unlisted := unlisted & keys(known)', field: 'unlisted' },
+  /* 81 */ { kind: 'if', file, line: 587, column: 10, text: 'some != {}' },
+  /* 82 */ { kind: 'if', file, line: 589, column: 8, text: 'unlisted != {}' },
+  /* 83 */ { kind: 'if', file, line: 590, column: 8, text: 'offered != Some(config.parents)' },
+  /* 84 */ { kind: 'assign', file, line: 594, column: 5, text: 'prefers[satellite] := parents', field: 'prefers' },
+  /* 85 */ { kind: 'when', file, line: 595, column: 10, text: 'get(known, satellite) == None', reason: 'it is known' },
+  /* 86 */ { kind: 'assign', file, line: 596, column: 5, text: 'known[satellite] := unknown()', field: 'known' },
+  /* 87 */ { kind: 'when', file, line: 601, column: 10, text: 'get(known, satellite) is Some(_)', reason: 'another parent said so first' },
+  /* 88 */ { kind: 'assign', file, line: 603, column: 5, text: 'known := known - { satellite }', field: 'known' },
+  /* 89 */ { kind: 'assign', file, line: 604, column: 5, text: 'prefers := prefers - { satellite }', field: 'prefers' },
+  /* 90 */ { kind: 'assign', file, line: 605, column: 5, text: 'delivered := delivered - { satellite }', field: 'delivered' },
+  /* 91 */ { kind: 'assign', file, line: 606, column: 5, text: 'unlisted := unlisted - { satellite }', field: 'unlisted' },
+  /* 92 */ { kind: 'assign', file, line: 627, column: 5, text: 'requests := {}', field: 'requests' },
+  /* 93 */ { kind: 'if', file, line: 633, column: 8, text: 'refusal == None' },
+  /* 94 */ { kind: 'if', file, line: 635, column: 40, text: 'parentOf(whose(s)) != Some(parent)' },
+  /* 95 */ { kind: 'assign', file, line: 637, column: 11, text: 'drained := drained + { parent }', field: 'drained' },
+  /* 96 */ { kind: 'if', file, line: 639, column: 16, text: 'parentOf(k.whose) == Some(parent)' },
+  /* 97 */ { kind: 'if', file, line: 641, column: 14, text: 'exists s, k in known: k.whose is Held(_, _) and parentOf(k.whose) == Some(parent)' },
+  /* 98 */ { kind: 'assign', file, line: 645, column: 34, text: 'drained := drained - { parent }', field: 'drained' },
+  /* 99 */ { kind: 'when', file, line: 649, column: 10, text: 'from == self and request in requests', reason: 'another node was asked' },
+  /* 100 */ { kind: 'assign', file, line: 650, column: 5, text: 'requests := requests - { request }', field: 'requests' },
+  /* 101 */ { kind: 'when', file, line: 668, column: 10, text: 'not whose(satellite) is Claimed(_, _)', reason: 'it is being claimed' },
+  /* 102 */ { kind: 'if', file, line: 679, column: 8, text: 'get(sessions, satellite) is Some(_)' },
+  /* 103 */ { kind: 'assign', file, line: 681, column: 7, text: 'parting := parting + { satellite }', field: 'parting' },
+  /* 104 */ { kind: 'if', file, line: 692, column: 8, text: 'isChange(payload) and not groupsOf(own) subset groupsOf(was)' },
+  /* 105 */ { kind: 'assign', file, line: 695, column: 5, text: 'known[satellite].own := own', field: 'known' },
+  /* 106 */ { kind: 'assign', file, line: 696, column: 5, text: 'directory := withOwn(directory, satellite, own)', field: 'directory' },
+  /* 107 */ { kind: 'when', file, line: 702, column: 14, text: 'not isRepeated(get(delivered, satellite), stamp, payload)', reason: 'it was delivered here on another ring' },
+  /* 108 */ { kind: 'assign', file, line: 703, column: 9, text: 'delivered[satellite] := furthest(get(delivered, satellite), stamp)', field: 'delivered' },
+  /* 109 */ { kind: 'assign', file, line: 736, column: 27, text: 'listed[from] := theirs', field: 'listed' },
+  /* 110 */ { kind: 'if', file, line: 737, column: 15, text: 'isChange(payload)' },
+  /* 111 */ { kind: 'assign', file, line: 738, column: 9, text: 'directory := withOwn(directory, from, changed(ownIn(directory, from), payload))', field: 'directory' },
+  /* 112 */ { kind: 'assign', file, line: 766, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 113 */ { kind: 'assign', file, line: 767, column: 5, text: 'at := here()', field: 'at' },
+  /* 114 */ { kind: 'when', file, line: 770, column: 10, text: 'unmarked >= config.mark or 4 * unmarkedWeight >= config.weight', reason: 'all have a place that is still kept' },
+  /* 115 */ { kind: 'assign', file, line: 772, column: 5, text: 'unmarked := 0', field: 'unmarked' },
+  /* 116 */ { kind: 'assign', file, line: 773, column: 5, text: 'unmarkedWeight := 0', field: 'unmarkedWeight' },
+  /* 117 */ { kind: 'assign', file, line: 776, column: 5, text: 'news := append(news, Entry(place: here(), news: what))', field: 'news' },
+  /* 118 */ { kind: 'assign', file, line: 777, column: 5, text: 'weight := weight + weightOf(what)', field: 'weight' },
+  /* 119 */ { kind: 'assign', file, line: 778, column: 5, text: 'unmarked := unmarked + 1', field: 'unmarked' },
+  /* 120 */ { kind: 'assign', file, line: 779, column: 5, text: 'unmarkedWeight := unmarkedWeight + weightOf(what)', field: 'unmarkedWeight' },
+  /* 121 */ { kind: 'while', file, line: 780, column: 11, text: 'size(news) > 1 and (size(news) > config.history or weight > config.weight)' },
+  /* 122 */ { kind: 'assign', file, line: 781, column: 7, text: 'weight := weight - weightOf(news[0].news)', field: 'weight' },
+  /* 123 */ { kind: 'assign', file, line: 782, column: 7, text: 'dropped := news[0].place', field: 'dropped' },
+  /* 124 */ { kind: 'assign', file, line: 783, column: 7, text: 'news := drop(news, 1)', field: 'news' },
+  /* 125 */ { kind: 'assign', file, line: 787, column: 5, text: 'news := []', field: 'news' },
+  /* 126 */ { kind: 'assign', file, line: 788, column: 5, text: 'weight := 0', field: 'weight' },
+  /* 127 */ { kind: 'assign', file, line: 789, column: 5, text: 'unmarked := 0', field: 'unmarked' },
+  /* 128 */ { kind: 'assign', file, line: 790, column: 5, text: 'unmarkedWeight := 0', field: 'unmarkedWeight' },
+  /* 129 */ { kind: 'where', file, line: 798, column: 28, text: 'there meets stamping' },
+  /* 130 */ { kind: 'if', file, line: 804, column: 12, text: 'there != {}' },
+  /* 131 */ { kind: 'if', file, line: 814, column: 59, text: 'satellite in whom' },
+  /* 132 */ { kind: 'assign', file, line: 857, column: 5, text: 'parting := parting - { satellite }', field: 'parting' },
+  /* 133 */ { kind: 'assign', file, line: 868, column: 5, text: 'parting := parting - { satellite }', field: 'parting' },
+  /* 134 */ { kind: 'if', file, line: 872, column: 8, text: 'satellite in open' },
+  /* 135 */ { kind: 'assign', file, line: 873, column: 5, text: 'sessions := sessions - { satellite }', field: 'sessions' },
+  /* 136 */ { kind: 'assign', file, line: 874, column: 5, text: 'open := open - { satellite }', field: 'open' },
+  /* 137 */ { kind: 'assign', file, line: 875, column: 5, text: 'stamping := stamping - { satellite }', field: 'stamping' },
+  /* 138 */ { kind: 'if', file, line: 882, column: 8, text: 'not missed and had > 0 and Some(news[had - 1].place) == last' },
+  /* 139 */ { kind: 'if', file, line: 884, column: 12, text: 'isFor(entry.news, satellite)' },
+  /* 140 */ { kind: 'assign', file, line: 889, column: 5, text: 'open := open + { satellite }', field: 'open' },
+  /* 141 */ { kind: 'assign', file, line: 131, column: 37, text: 'part := first(along)', field: 'part' },
+  /* 142 */ { kind: 'assign', file, line: 133, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 143 */ { kind: 'assign', file, line: 134, column: 5, text: 'members := all', field: 'members' },
+  /* 144 */ { kind: 'assign', file, line: 135, column: 5, text: 'index := unsynchronised', field: 'index' },
+  /* 145 */ { kind: 'assign', file, line: 136, column: 5, text: 'listed := {}', field: 'listed' },
+  /* 146 */ { kind: 'assign', file, line: 137, column: 5, text: 'older := {}', field: 'older' },
+  /* 147 */ { kind: 'when', file, line: 158, column: 10, text: 'done == ring', reason: 'of an earlier ring' },
+  /* 148 */ { kind: 'assign', file, line: 159, column: 5, text: 'index := 0', field: 'index' },
+  /* 149 */ { kind: 'assign', file, line: 160, column: 5, text: 'round := 0', field: 'round' },
+  /* 150 */ { kind: 'assign', file, line: 161, column: 5, text: 'part := None', field: 'part' },
+  /* 151 */ { kind: 'when', file, line: 179, column: 10, text: 'now != quorate', reason: 'it is as it was' },
+  /* 152 */ { kind: 'assign', file, line: 180, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 153 */ { kind: 'if', file, line: 181, column: 8, text: 'offered is Some(_)' },
+  /* 154 */ { kind: 'assign', file, line: 185, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 155 */ { kind: 'when', file, line: 188, column: 14, text: 'theirs == ring and since == round and source == None', reason: 'of an earlier round, or not waited for' },
+  /* 156 */ { kind: 'if', file, line: 189, column: 12, text: 'reports == {}' },
+  /* 157 */ { kind: 'assign', file, line: 190, column: 11, text: 'awaited := if stance.parents == {} then members else members & stance.parents', field: 'awaited' },
+  /* 158 */ { kind: 'assign', file, line: 192, column: 9, text: 'reports[from] := stance', field: 'reports' },
+  /* 159 */ { kind: 'when', file, line: 196, column: 14, text: 'theirs == ring and since == round and source == Some(from)', reason: 'of an earlier round' },
+  /* 160 */ { kind: 'assign', file, line: 197, column: 9, text: 'incoming := some with { known: incoming.known + some.known, prefers: incoming.prefers + some.prefers }', field: 'incoming' },
+  /* 161 */ { kind: 'if', file, line: 198, column: 12, text: 'complete' },
+  /* 162 */ { kind: 'if', file, line: 202, column: 12, text: 'source == None' },
+  /* 163 */ { kind: 'assign', file, line: 325, column: 5, text: 'known := { s: k with { tried: {}, own: {}, gone: true } for s, k in known }', field: 'known' },
+  /* 164 */ { kind: 'assign', file, line: 331, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 165 */ { kind: 'if', file, line: 336, column: 12, text: 'quorum()' },
+  /* 166 */ { kind: 'assign', file, line: 362, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 167 */ { kind: 'assign', file, line: 363, column: 5, text: 'at := here()', field: 'at' },
+  /* 168 */ { kind: 'where', file, line: 367, column: 37, text: 'whose(s) == Claimed(parent: from, bond: bond)' },
+  /* 169 */ { kind: 'where', file, line: 368, column: 29, text: 'has(from, s, bond)' },
+  /* 170 */ { kind: 'if', file, line: 369, column: 12, text: 'whose(s) is Held(_, _)' },
+  /* 171 */ { kind: 'assign', file, line: 370, column: 9, text: 'known[s].tried := known[s].tried + { from }', field: 'known' },
+  /* 172 */ { kind: 'where', file, line: 374, column: 28, text: 'has(from, s, bond)' },
+  /* 173 */ { kind: 'assign', file, line: 376, column: 9, text: 'known[s] := known[s] with { tried: members, gone: true }', field: 'known' },
+  /* 174 */ { kind: 'if', file, line: 386, column: 12, text: 'not quorum()' },
+  /* 175 */ { kind: 'if', file, line: 392, column: 8, text: 'intact and word != Regroup' },
+  /* 176 */ { kind: 'assign', file, line: 446, column: 5, text: 'pending := {}', field: 'pending' },
+  /* 177 */ { kind: 'assign', file, line: 548, column: 5, text: 'found := 0', field: 'found' },
+  /* 178 */ { kind: 'when', file, line: 549, column: 10, text: 'size(absent) > 0', reason: 'all have a parent' },
+  /* 179 */ { kind: 'when', file, line: 551, column: 10, text: 'withRoom(room(), takers()) != {}', reason: 'no parent has room' },
+  /* 180 */ { kind: 'assign', file, line: 553, column: 5, text: 'cursor := if size(ahead) > most then Some(ahead[most - 1]) else None', field: 'cursor' },
+  /* 181 */ { kind: 'if', file, line: 554, column: 8, text: 'size(absent) > config.retries and cursor == None' },
+  /* 182 */ { kind: 'assign', file, line: 554, column: 59, text: 'sweep := (sweep + 1) mod 4', field: 'sweep' },
+  /* 183 */ { kind: 'if', file, line: 575, column: 8, text: 'offered != Some(config.parents)' },
+  /* 184 */ { kind: 'assign', file, line: 610, column: 5, text: 'requests := requests + { request }', field: 'requests' },
+  /* 185 */ { kind: 'when', file, line: 711, column: 10, text: 'from in members', reason: 'a satellite\'s: it was told in its place' },
+  /* 186 */ { kind: 'when', file, line: 713, column: 10, text: 'carried(payload)', reason: 'satellites do not hear of it' },
+  /* 187 */ { kind: 'assign', file, line: 715, column: 5, text: 'index := index + 1', field: 'index' },
   /* 188 */ { kind: 'when', file, line: 716, column: 10, text: 'isHeard(payload, from)', reason: 'no satellite is to hear it' },
   /* 189 */ { kind: 'when', file, line: 720, column: 10, text: 'from in members', reason: 'a satellite\'s: it was told in its place' },
-  /* 190 */ { kind: 'when', file, line: 722, column: 10, text: 'carried(payload)', reason: 'satellites do not hear of it' },
-  /* 191 */ { kind: 'assign', file, line: 723, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 192 */ { kind: 'if', file, line: 725, column: 8, text: 'isHeard(payload, from)' },
-  /* 193 */ { kind: 'when', file, line: 739, column: 10, text: 'service == 2', reason: 'another service has its turn' },
-  /* 194 */ { kind: 'if', file, line: 741, column: 10, text: 'k.own != {}' },
-  /* 195 */ { kind: 'when', file, line: 745, column: 10, text: 'service == 2', reason: 'another service had its turn' },
-  /* 196 */ { kind: 'assign', file, line: 748, column: 24, text: 'directory := withOwn(directory, n, get(listed, n) ?? {})', field: 'directory' },
-  /* 197 */ { kind: 'when', file, line: 817, column: 10, text: 'get(sessions, peer) is Some(_) and peer not in open', reason: 'it is not being bound' },
-  /* 198 */ { kind: 'assign', file, line: 818, column: 5, text: 'sessions[peer].debt := Some(debt)', field: 'sessions' },
-  /* 199 */ { kind: 'assign', file, line: 819, column: 5, text: 'stamping := stamping + { peer }', field: 'stamping' },
-  /* 200 */ { kind: 'where', file, line: 823, column: 27, text: 'session.bond == bond' },
-  /* 201 */ { kind: 'assign', file, line: 824, column: 9, text: 'sessions[peer] := session with { life: life, last: last, debt: None }', field: 'sessions' },
-  /* 202 */ { kind: 'when', file, line: 832, column: 10, text: 'carried(saying.payload)', reason: 'it is not for satellites to say' },
-  /* 203 */ { kind: 'where', file, line: 834, column: 27, text: 'session.life > 0' },
+  /* 190 */ { kind: 'when', file, line: 722, column: 10, text: 'isHeard(payload, from)', reason: 'no satellite is to hear it' },
+  /* 191 */ { kind: 'when', file, line: 726, column: 10, text: 'from in members', reason: 'a satellite\'s: it was told in its place' },
+  /* 192 */ { kind: 'when', file, line: 728, column: 10, text: 'carried(payload)', reason: 'satellites do not hear of it' },
+  /* 193 */ { kind: 'assign', file, line: 729, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 194 */ { kind: 'if', file, line: 731, column: 8, text: 'isHeard(payload, from)' },
+  /* 195 */ { kind: 'when', file, line: 745, column: 10, text: 'service == 2', reason: 'another service has its turn' },
+  /* 196 */ { kind: 'if', file, line: 747, column: 10, text: 'k.own != {}' },
+  /* 197 */ { kind: 'when', file, line: 751, column: 10, text: 'service == 2', reason: 'another service had its turn' },
+  /* 198 */ { kind: 'assign', file, line: 754, column: 24, text: 'directory := withOwn(directory, n, get(listed, n) ?? {})', field: 'directory' },
+  /* 199 */ { kind: 'when', file, line: 823, column: 10, text: 'get(sessions, peer) is Some(_) and peer not in open', reason: 'it is not being bound' },
+  /* 200 */ { kind: 'assign', file, line: 824, column: 5, text: 'sessions[peer].debt := Some(debt)', field: 'sessions' },
+  /* 201 */ { kind: 'assign', file, line: 825, column: 5, text: 'stamping := stamping + { peer }', field: 'stamping' },
+  /* 202 */ { kind: 'where', file, line: 829, column: 27, text: 'session.bond == bond' },
+  /* 203 */ { kind: 'assign', file, line: 830, column: 9, text: 'sessions[peer] := session with { life: life, last: last, debt: None }', field: 'sessions' },
+  /* 204 */ { kind: 'when', file, line: 838, column: 10, text: 'carried(saying.payload)', reason: 'it is not for satellites to say' },
+  /* 205 */ { kind: 'where', file, line: 840, column: 27, text: 'session.life > 0' },
 ]
 
 const rules: Rules<ParentConfig, ParentState> = {
@@ -2282,7 +2292,7 @@ const rules: Rules<ParentConfig, ParentState> = {
   draft: (before, write) => produce<ParentState, Open<ParentState>>(before, write),
 }
 
-/** spec/satellite/parent.mu:29 */
+/** spec/satellite/parent.mu:33 */
 export const Parent: Machine<ParentConfig, ParentState, {
   hears: Transitional
     | Regular
@@ -2311,7 +2321,7 @@ export const Parent: Machine<ParentConfig, ParentState, {
   kind: 'machine',
   name: 'Parent',
   module: 'satellite/parent',
-  hash: '86340b262a249b4f1892072a786924a9f2c23d8064cc9969c6bf07aa45f7e472',
+  hash: 'abbcffe914134fa614fc41131506b2652b9dfa30ad8c98cfd907851b375fd3d2',
   config: settings.fields,
   phases: ['Waiting', 'Acting', 'Idle'],
   state: rules.state,

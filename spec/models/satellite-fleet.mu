@@ -186,3 +186,16 @@ model SatellitesAdmitted of SatelliteFleetRules {
   always eventually admitted: forall s in satellites: s.own != {}
   expect holds, distinct 696
 }
+
+/// Parents come from different rings, and one of them first delivers what the other does not.
+model SatellitesMerged of SatelliteFleetRules {
+  nodes parents: 2 of SteeredParents {
+    OrderPort { order: 4, quorum: 1, stragglers: { 2 } },
+    Parent { satellites: { 3: [] } }
+  }
+  nodes satellites: 1 of MemberSatellites
+  nodes order: 1 of Orders { all: { 1, 2 } }
+  begins adopted: true
+  always eventually seen: forall p in parents: p.directory.byNode != {}
+  expect holds, distinct 130
+}

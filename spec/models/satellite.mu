@@ -71,6 +71,8 @@ machine OrderPort {
     order: Node
     quorum: int
     rejoins: bool = false
+    /// These nodes alone deliver a long message that was begun on the ring before.
+    stragglers: set<Node> = {}
   }
   durable {
     started: bool = false
@@ -94,6 +96,7 @@ machine OrderPort {
     current := ring
     emit Transitional(ring, members: along)
     emit Regular(ring, members: members)
+    if self in config.stragglers { emit Told(word: Claim({}), from: self) }
     let votes = size(members)
     emit QuorumChanged(
       quorate: votes >= config.quorum,

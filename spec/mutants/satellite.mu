@@ -4,7 +4,7 @@ use satellite: Satellite
 use satellite/parent: Parent
 use models/satellite: SatellitesAdopted, SatellitesRestart, SatellitesRetold
 use models/satellite-fleet: SatellitesMoved, SatellitesDrained, SatellitesGrouped, SatellitesFull
-use models/satellite-fleet: SatellitesLeave, SatellitesStrange, SatellitesAdmitted
+use models/satellite-fleet: SatellitesMerged, SatellitesLeave, SatellitesStrange, SatellitesAdmitted
 use models/satellite: Satellites32, SatellitesCut, SatellitesReboot, SatellitesPart, SatellitesForget, SatellitesTwice
 
 /// A claim that was overtaken has the satellite all the same.
@@ -160,4 +160,10 @@ mutant LeavesUnheard of Satellite on SatellitesLeave {
 mutant AdoptsNobody of Parent on SatellitesAdopted {
   change `if k.tried == {} { place(s) } else { retryLater() }` to `if k.life == 0 { place(s) }`
   caught by adopted
+}
+
+/// Places are counted from the installation of a ring, although its members deliver different messages at first.
+mutant CountsStragglers of Parent on SatellitesMerged {
+  change `index := 0 round := 0` to `index := index - unsynchronised  round := 0`
+  caught by seen
 }

@@ -24,6 +24,10 @@ use satellite/words: uncounted, unknown, parentOf, inParts
 /// A connection to a satellite that we claimed, and what it said of itself.
 type Session = { bond: Place, life: int, last: Place?, debt: Debt? }
 
+/// A long message that was begun on an earlier ring is finished on the new one, and delivered only by those who came along. That is
+/// over when the ring is synchronised: until then places are counted from here, and name their part of the ring.
+const unsynchronised: int = -1_000_000_000
+
 const nothing: Knowledge = Knowledge(known: {}, prefers: {}, drained: {})
 
 machine Parent {
@@ -128,8 +132,7 @@ machine Parent {
   on Regular(ring: installed, members: all) {
     ring := installed
     members := all
-    index := 0
-    part := None
+    index := unsynchronised
     listed := {}
     older := {}
     regroup()
@@ -153,6 +156,9 @@ machine Parent {
   /// Behind the synchronisation of services, so that all know of their quorum.
   on SyncDone(ring: done) {
     when done == ring else "of an earlier ring"
+    index := 0
+    round := 0
+    part := None
     report()
   }
   routine report() {
