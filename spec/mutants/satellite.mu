@@ -165,5 +165,5 @@ mutant AdoptsNobody of Parent on SatellitesAdopted {
 /// Places are counted from the installation of a ring, although its members deliver different messages at first.
 mutant CountsStragglers of Parent on SatellitesMerged {
   change `index := 0 round := 0` to `index := index - unsynchronised  round := 0`
-  caught by seen
+  caught by agreed
 }
