@@ -68,17 +68,19 @@ function stuck(line: Line): Promise<void> {
     await rig.start()
     const rings = rig.rings.size
     await flood(rig, 'warm-up')
+    let before = await flood(rig, 'free')
     const ratios: number[] = []
     for (const [i, crowd] of crowds.entries()) {
       const group = `g${ids[i]}`
       const watcher = await listen(rig.socketOf(2), group, 2)
       await until(() => watcher.members === 2)
       await watcher.client.close()
-      const before = await flood(rig, 'free')
       crowd.pause()
       const slowed = await flood(rig, group)
       await crowd.stop()
-      ratios.push((2 * slowed) / (before + (await flood(rig, 'free'))))
+      const after = await flood(rig, 'free')
+      ratios.push((2 * slowed) / (before + after))
+      before = after
     }
     const statuses = await Promise.all(rig.nodes.map(node => node.ask({ do: 'status' })))
     const cut = statuses.reduce<number>(
@@ -94,9 +96,9 @@ function stuck(line: Line): Promise<void> {
   })
 }
 
-/** Milliseconds until 60,000 messages of 1 KiB have come back to their sender. */
+/** Milliseconds until 16,000 messages of 1 KiB have come back to their sender. */
 async function flood(rig: Rig, group: string): Promise<number> {
-  const [total, batch, body] = [60_000, 200, new Uint8Array(1024)]
+  const [total, batch, body] = [16_000, 200, new Uint8Array(1024)]
   let received = 0
   const client = await connectGroup({
     socket: rig.socketOf(1),
