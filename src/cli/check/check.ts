@@ -5,6 +5,7 @@ import { replay } from '../../explore/results/path.ts'
 import { Space } from '../../explore/world/space.ts'
 import { isArchive, isFolder } from '../../formats/input/archive.ts'
 import { forConform, isMembership, notConfiguration, type TargetKind, targetKind } from '../../formats/input/detect.ts'
+import { isSbd } from '../../formats/sbd.ts'
 import type { TModel } from '../../lang/typed.ts'
 import { checkJson } from '../../report/check-json.ts'
 import { checkText } from '../../report/check-text.ts'
@@ -97,7 +98,8 @@ async function check(targets: readonly string[], options: CheckOptions, leader: 
     const kind = forConform(target)
     if (kind !== undefined) return refuse(`${target} is ${kind}: use muster conform ${target}`)
   }
-  const kinds = targets.map(targetKind)
+  const sbd = targets.filter(isSbd)
+  const kinds = targets.map(one => (sbd.includes(one) ? undefined : targetKind(one)))
   const of = (...wanted: readonly TargetKind[]): string[] =>
     targets.filter((_, i) => wanted.some(one => one === kinds[i]))
   const [files, names, confs] = [of('spec'), of('model'), of('cib', 'booth', 'corosync')]
@@ -106,14 +108,20 @@ async function check(targets: readonly string[], options: CheckOptions, leader: 
       return refuse('--matrix takes no targets; --nodes and --candidates require --matrix')
     return (await import('./matrix.ts')).run({ ...options, ...provingBy(options) }, leader)
   }
-  if (confs.length > 0) {
+  if (confs.length + sbd.length > 0) {
     if (files.length + names.length > 0) return refuse('configuration files and models must be checked separately')
     leader?.alone('the check of a configuration')
     if (kinds.every(one => one === 'cib')) return (await import('./cib.ts')).run(confs, options)
-    for (const file of kinds.includes('booth') ? of('booth', 'corosync') : confs) {
+    for (const file of of('booth', 'corosync')) {
       const kind = notConfiguration(file)
       if (kind !== undefined) return refuse(`${file} is ${kind}`)
     }
+    if (!kinds.includes('booth') && (sbd.length > 0 || kinds.includes('cib')))
+      return (await import('./cluster.ts')).run(
+        { cibs: of('cib'), confs: of('corosync'), sbd },
+        { ...options, ...provingBy(options) },
+      )
+    if (sbd.length > 0) return refuse("a booth.conf and sbd's settings must be checked separately")
     if (kinds.includes('booth')) return (await import('./booth.ts')).run(confs, options)
     return (await import('./conf.ts')).run(confs, { ...options, ...provingBy(options) })
   }
