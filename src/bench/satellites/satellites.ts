@@ -6,9 +6,16 @@ import { connectGroup } from '../../client/index.ts'
 import type { Status } from '../../runtime/control/narrate.ts'
 import { median } from '../figures.ts'
 import { benchAdoption } from './adoption.ts'
+import { resources } from './resources.ts'
 import { type Line, parents, type Rig, withRig } from './rig.ts'
 
-const rows: Readonly<Record<string, (line: Line, count: number) => Promise<void>>> = { bind, busy, absent, stuck }
+const rows: Readonly<Record<string, (line: Line, count: number) => Promise<void>>> = {
+  bind,
+  busy,
+  absent,
+  stuck,
+  resources,
+}
 
 /** `MUSTER_BENCH=bind,absent` selects rows, and `MUSTER_SATELLITES=400` the size. It needs 6,000 open files a process. */
 export async function benchSatellites(line: Line): Promise<void> {
