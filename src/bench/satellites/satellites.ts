@@ -2,6 +2,7 @@ import { type ChildProcess, spawn } from 'node:child_process'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { satelliteIds } from '../../../conformance/suites/satellites/conf.ts'
 import { listen, until } from '../../../conformance/suites/satellites/listener.ts'
+import { reportOf } from '../../../conformance/suites/satellites/stage.ts'
 import { connectGroup } from '../../client/index.ts'
 import type { Status } from '../../runtime/control/narrate.ts'
 import { median } from '../figures.ts'
@@ -52,9 +53,14 @@ async function busy(line: Line, count: number): Promise<void> {
 
 /** Two clusters at the same time, after the first round of attempts. */
 async function absent(line: Line, count: number): Promise<void> {
-  const [listed, settling, window] = [Math.round(count / 4), 15_000, 20_000]
+  const [listed, settling, window] = [Math.round(count / 4), 5_000, 20_000]
   const share = async (rig: Rig) => {
     await rig.start()
+    const tried = async () => {
+      const { active, satellites } = await reportOf(rig)
+      return active && satellites.every(one => one.state === 'absent')
+    }
+    await until(tried, 60_000, 1_000)
     await sleep(settling)
     const before = rig.cpu()
     await sleep(window)
