@@ -96,6 +96,13 @@ function effortOf({ at, survey }: Scene, faults: number): number {
   return sizeOf(at.cib) * (3 * places) ** faults
 }
 
+/** A resource restarts because the clone beneath it has failed: that is no reason to explore each like part. */
+function restartsWithClone({ violation, events }: Sighting, { survey: { services } }: Scene): boolean {
+  const last = events.at(-1)
+  if (violation.kind !== 'Restarted' || last?.kind !== 'Fails') return false
+  return services.get(last.name)?.cloned === true && services.get(violation.name)?.cloned === false
+}
+
 /** All parts with one fault, then all with two: what ends early has looked at the likelier schedules. */
 async function inParts(
   whole: Scope,
@@ -117,7 +124,7 @@ async function inParts(
       const shape = shapeOf(part, search.start)
       if (sound.has(shape)) continue
       const searched = await search.explore(depth)
-      if (search.sightings.size === 0) sound.add(shape)
+      if ([...search.sightings.values()].every(one => restartsWithClone(one, search.start))) sound.add(shape)
       for (const one of search.sightings.values()) if (one.events.length > 0) keepShortest(found, one)
       if (searched < depth) return depth - 1
     }
