@@ -81,6 +81,11 @@ test.each([
   expect(root && changesOf(decide(root, 1_800_000_000))).toEqual([])
 })
 
+test('a cloned group whose members are not shown is not guessed', () => {
+  const text = `${byNode}Inactive Resources:\n  * Clone Set: pairs [pair]:\n    * Started: [ alpha ]\n`
+  expect(readPosted(text, 'status').diagnostics.map(one => one.code)).toContain('CB008')
+})
+
 test('any mixture of lines, whole or cut, is read without an exception or a gap in a sentence', () => {
   const line = fc.tuple(fc.constantFrom(...cases.flatMap(([text]) => text.split('\n'))), fc.nat(200), fc.string())
   const mixed = fc.property(
