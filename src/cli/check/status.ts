@@ -1,7 +1,9 @@
 import type { CibCheck } from '../../advise/cib/check.ts'
 import { statusText, troublesIn, verdictOf } from '../../advise/status/status.ts'
 import type { StatusText, Trouble } from '../../advise/status/trouble.ts'
+import { isMonitorXml } from '../../formats/cib/recognise.ts'
 import { textIn } from '../../formats/input/decoded.ts'
+import { looksLikeMembership } from '../../formats/input/detect.ts'
 import { bytesOf } from '../../formats/input/files.ts'
 import { refuse } from '../shared/refuse.ts'
 import { exitCodes } from '../shared/verdict-code.ts'
@@ -17,7 +19,10 @@ export function checkStatus(files: readonly string[], json: boolean): number {
     } catch (error) {
       return refuse(`${file} cannot be read: ${(error as Error).message}`)
     }
-  return tellStatus(texts, json)
+  const other = texts.find(
+    ({ text }) => !looksLikeMembership(text) && !isMonitorXml(text) && !text.includes('Current DC: '),
+  )
+  return other ? refuse(`${other.file} is no status: check it separately`) : tellStatus(texts, json)
 }
 
 /** An output that has nothing to tell may have been cut short, so it does not hold. */

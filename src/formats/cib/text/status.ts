@@ -274,7 +274,11 @@ export class StatusReader {
     if (told.includes('Stopped') || told.includes('Starting')) return
     const [promoted, failed] = [told.some(word => /^(?:Master|Promoted|Demoting)$/.test(word)), told.includes('FAILED')]
     const { byNode } = this.status
-    if (byNode.size > 0 && resource.name === 'clone' && !this.#draft.primitivesOf(resource).some(one => byNode.has(one)))
+    if (
+      byNode.size > 0 &&
+      resource.name === 'clone' &&
+      !this.#draft.primitivesOf(resource).some(one => byNode.has(one))
+    )
       throw new NotUnderstood(at, 'a status by node does not show the members of this cloned group')
     for (const node of namesIn(words)) this.status.active.push({ at, resource, instance, node, promoted, failed })
   }
