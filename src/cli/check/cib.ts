@@ -6,6 +6,7 @@ import type { Overview } from '../../advise/cib/overview.ts'
 import { cibJson, cibText, earlyText } from '../../advise/cib/report.ts'
 import { checkedOf } from '../../advise/cib/summary.ts'
 import { readAccepted } from '../../advise/corosync/accepted.ts'
+import { statusText, troublesIn } from '../../advise/status/status.ts'
 import { Intractable } from '../../policy/intractable.ts'
 import { WrongRequest } from '../../policy/wrong-request.ts'
 import { type Checked, junit } from '../../report/junit.ts'
@@ -18,6 +19,7 @@ import { type Watch, watching } from '../../search/watch.ts'
 import { packageRoot } from '../../specs/load.ts'
 import { type OpenedCib, openCib } from '../shared/load-cib.ts'
 import { codeOfWorst, misuse } from '../shared/verdict-code.ts'
+import { withTroubles } from './status.ts'
 
 export interface CheckCibOptions {
   readonly json?: boolean
@@ -91,15 +93,17 @@ export function refusalOf(file: string, error: unknown): string {
 /** Gives the text of the errors when the file is no CIB. */
 export async function checkOpened(
   file: string,
-  { root, diagnostics, findings }: Omit<OpenedCib, 'text'>,
-  { faults = 1, exact, maxStates }: CheckCibOptions,
+  { root, diagnostics, findings, text = '' }: Omit<OpenedCib, 'text'> & { readonly text?: string },
+  { faults = 1, exact, maxStates, json, report = [] }: CheckCibOptions,
   watch: Watch,
   early: (overview: Overview) => void = () => {},
 ): Promise<CibCheck | string> {
   if (!root) return findings
   const accepted = readAccepted(file)
   if (typeof accepted === 'string') return `muster check: ${accepted}\n`
-  return checkCib(file, root, diagnostics, {
+  const now = troublesIn([{ file, text }])
+  if (!json && report.every(one => wantedReport(one)?.file !== undefined)) process.stdout.write(statusText(now))
+  const check = await checkCib(file, root, diagnostics, {
     ...{ faults, now: Math.floor(Date.now() / 1000), ...(exact && { reduced: false }), ...(accepted && { accepted }) },
     early,
     over: async (doing, states) => {
@@ -109,6 +113,7 @@ export async function checkOpened(
       return maxStates !== undefined && states >= maxStates ? 'states' : watch.over()
     },
   })
+  return withTroubles(check, now)
 }
 
 /** Prints first what is wrong now, lest `holds` be taken for good health. */
