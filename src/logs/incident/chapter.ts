@@ -12,6 +12,7 @@ export interface Part {
   readonly node: NodeId
   /** What to call it. */
   readonly self: string
+  readonly host: string | undefined
   readonly episode: Episode
   /** Who was with it before, as far as it told. */
   readonly before: readonly NodeId[]
@@ -29,4 +30,6 @@ export interface Chapter {
   order: number
   readonly ring?: string
   readonly parts: Part[]
+  /** Nodes that left because they were being fenced, and the lines that show it. */
+  readonly fenced: Map<NodeId, Statement>
 }

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../core/machine.ts'
 import { millisecondsOf, timeIn } from '../../formats/log-times.ts'
 import type { LoggedLine } from '../lines.ts'
-import { elsewhere, type Happening, happeningOf } from './happenings.ts'
+import { type Happening, happeningOf } from './happenings.ts'
 
 /** Where a log says it. `at`: milliseconds by the log's own clock. */
 export interface Told {
@@ -142,7 +142,7 @@ export function episodes(): {
 
   return {
     hear: (line, file) => {
-      const found = line.found ? happeningOf(line.found) : elsewhere(line.text)
+      const found = line.found && happeningOf(line.found)
       const what = found?.kind === 'stopped' && found.status !== undefined && said ? { ...found, why: said } : found
       if (line.found) said = reasonIn(line.found.said)
       if (!what) return

@@ -66,20 +66,11 @@ export function sayWhat(what: Happening, { count, same }: Pick<Sign, 'count' | '
       return `packets arrive from another cluster, or with a different authkey${times(count)}`
     case 'too big':
       return `full-size packets are dropped (MTU)${times(count)}`
-    case 'fencing':
-      return `${what.node} ${fencing[what.stage]}`
     case 'machine':
       return what.text
     default:
       return what.kind
   }
-}
-
-const fencing = {
-  wanted: 'is scheduled for fencing',
-  begun: 'is being fenced',
-  done: 'is fenced',
-  failed: 'could not be fenced',
 }
 
 export function capital(text: string): string {
