@@ -21,6 +21,8 @@ import { bestOf, failures } from './resources.ts'
 interface Trigger {
   /** Completes "because …". */
   readonly clause?: string
+  /** No line gives it as the reason. */
+  readonly guessed?: boolean
   readonly chain: readonly Link[]
   readonly first?: Pick<Entry, 'at' | 'told'>
   readonly unknown: readonly string[]
@@ -75,16 +77,21 @@ export function fencingAnswer(run: Run, evidence: Evidence, departures: readonly
   }
 }
 
-function sayDone(run: Run, done: Entry, { clause }: Trigger): string {
+function sayDone(run: Run, done: Entry, trigger: Trigger): string {
+  const { clause } = trigger
   const how = ofKind(run, 'fence-received', 'fence-written') ? ' through sbd' : ''
   const what = done.kind === 'fenced' ? say(done) : `${done.node} was fenced by ${done.by}`
   if (done.by === 'a human') return sentence(`${clause ? `${clause}, and ` : ''}${what}`)
-  return sentence(`${what}${how}${clause ? ` because ${clause}` : '; these logs do not show why'}`)
+  return sentence(`${what}${how}${because(trigger) || '; these logs do not show why'}`)
 }
 
-function sayUndone(run: Run, { clause }: Trigger): string {
+function because({ clause, guessed }: Trigger): string {
+  return clause ? `${guessed ? ', most likely' : ''} because ${clause}` : ''
+}
+
+function sayUndone(run: Run, trigger: Trigger): string {
   const [{ node }] = run
-  const opening = `${node} was to be fenced${clause ? ` because ${clause}` : ''}`
+  const opening = `${node} was to be fenced${because(trigger)}`
   const cause = ofKind(run, 'device-failed') ?? ofKind(run, 'no-device') ?? ofKind(run, 'fence-failed')
   const said = [cause, ofKind(run, 'fence-given-up')].flatMap(one => (one ? say(one) : []))
   if (!ofKind(run, ...failing))
@@ -134,9 +141,10 @@ function triggerOf(run: Run, evidence: Evidence, departures: readonly Departure[
       best,
     ])
     return {
-      clause: `${reason ? '' : 'apparently '}${say(best)}`,
+      clause: say(best),
       chain: [...links(evidence, 'context', hostTrouble(evidence, node, at)), ...(reason ? chain : inferred(chain))],
       first: failed[0] ?? best,
+      guessed: !reason,
       unknown: agent ? [] : [`What the agent of ${best.resource} logged: see the system log of ${node}.`],
     }
   }
@@ -151,8 +159,12 @@ function triggerOf(run: Run, evidence: Evidence, departures: readonly Departure[
       at - one.formed < 3 * minute &&
       idIn(one, node, evidence.timeline) !== undefined,
   )
-  if (!reason && !lost && !ring)
-    return { chain: [], unknown: [`Why ${node} was to be fenced: see "will be fenced" in pacemaker.log of the DC.`] }
+  // A fencing is reported after it has cut the node off: without its request, either may be the cause of the other.
+  if (!reason && !((lost ?? ring) && run[0].kind !== 'fenced' && run[0].kind !== 'fenced-alive'))
+    return {
+      chain: links(evidence, 'context', [lost]),
+      unknown: [`Why ${node} was to be fenced: see "will be fenced" in pacemaker.log of the DC.`],
+    }
   const left = !reason || /no longer part|unexpectedly down/.test(reason)
   const text = `corosync${ring?.witness ? ` on ${ring.witness}` : ''} lost contact with node ${ring && idIn(ring, node, evidence.timeline)}`
   const chain = [
@@ -162,10 +174,11 @@ function triggerOf(run: Run, evidence: Evidence, departures: readonly Departure[
   const first = ring?.first ?? lost
   return {
     clause: left
-      ? `${reason ? '' : 'apparently '}it had left the cluster unexpectedly`
+      ? `it had left the cluster${reason ? ' unexpectedly' : ''}`
       : `its ${reason}`.replace('its peer has', 'it has').replace('its peer process', 'its Pacemaker process'),
     chain: [...links(evidence, 'context', hostTrouble(evidence, node, at)), ...(reason ? chain : inferred(chain))],
     ...(first && { first }),
+    guessed: !reason,
     unknown: [`What happened on ${node}: see the end of its own system log, or its management controller's event log.`],
   }
 }

@@ -12,7 +12,7 @@ export interface Part {
   readonly node: NodeId
   /** What to call it. */
   readonly self: string
-  readonly host: string | undefined
+  host: string | undefined
   readonly episode: Episode
   /** Who was with it before, as far as it told. */
   readonly before: readonly NodeId[]

@@ -3,7 +3,6 @@ import { answersOf } from '../answers/answers.ts'
 import { type Departure, fencingBefore, fencingsIn } from '../answers/fencings.ts'
 import type { Teller } from '../tellers.ts'
 import { type Entry, unnamedHost } from '../timeline/entry.ts'
-import { say } from '../timeline/say.ts'
 import { type Clock, clockFor, timelineOf } from '../timeline/timeline.ts'
 import type { Chapter, Part } from './chapter.ts'
 import type { Told } from './episodes.ts'
@@ -24,6 +23,10 @@ export function layersOf(tellers: readonly Teller[], chapters: readonly Chapter[
   const parts = chapters.flatMap(chapter => chapter.parts)
   const clock = clockFor([...read.map(({ told }) => told), ...parts.flatMap(({ episode }) => episode.end ?? [])])
   if (read.length === 0) return { timeline: [], answers: [], clock, dropped: 0 }
+  // On stderr corosync names no host, but Pacemaker tells the names of the node ids.
+  for (const part of parts)
+    if (tellers.some(({ node, known }) => known && node === part.node))
+      part.host ??= read.find(({ kind, value }) => kind === 'node-id' && Number(value) === part.node)?.node
   const timeline = timelineOf([...read, ...parts.flatMap(ringEntries), ...tellers.flatMap(nameEntries)], clock)
   const fencings = fencingsIn(timeline)
   const departures: Departure[] = []
@@ -41,7 +44,7 @@ export function layersOf(tellers: readonly Teller[], chapters: readonly Chapter[
       departures.push(departure)
       for (const { id, entry } of fencingBefore(departure, fencings, timeline))
         chapter.fenced.set(id, {
-          text: `Node ${id} left after ${say(entry)}: the lost link and token follow from the fencing, and are not its cause.`,
+          text: `Node ${id} (${entry.node}) left while it was being fenced: the loss of contact follows from the fencing, and is not its cause.`,
           told: [entry.told, departure.first.told],
         })
     }

@@ -30,9 +30,10 @@ export function reportIncident(
     return host === undefined || hosts.size < tellers.length ? id : `${host} (${id})`
   })
   const writers = [...new Set(timeline.map(({ host }) => host))].filter(host => !hosts.has(host))
+  const others = writers.length > 0 && who.length > 0 ? `, and the other logs of ${listed(writers.sort())}` : ''
   const lines = answerLines(answers)
   const happened = [
-    `What happened, according to ${listed([...who, ...writers])}:`,
+    `What happened, according to ${listed(who.length > 0 ? who : writers.sort())}${others}:`,
     ...(earlier > 0 || dropped > 0
       ? [`  … ${earlier} earlier events are omitted; --json has ${dropped > 0 ? 'the latest' : 'them'}`]
       : []),

@@ -58,7 +58,7 @@ const clauses: Readonly<Record<EntryKind, (e: Entry) => string>> = {
       : `${e.node} was fenced${optional(' by ', e.by)}`,
   'fence-failed': e => `fencing of ${e.node} failed${optional(' with "', e.reason, '"')}`,
   'device-failed': e => `the device ${e.device} failed to fence ${e.node} (${e.reason})`,
-  'no-device': e => `no fence device was available for ${e.node}`,
+  'no-device': e => `no fence device could fence ${e.node}`,
   'fence-given-up': e => `Pacemaker gave up fencing ${e.node} after ${e.count} failures`,
   'fenced-alive': e => `${e.node} was running when it heard that ${e.by} had fenced it`,
   unfenced: e => `${e.node} was unfenced (action on), which gives it access to storage`,

@@ -5,7 +5,7 @@ function line(kind: Wording[0], pattern: RegExp, fixed?: Wording[2]): Wording {
   const source = pattern.source
     .replace('<operation>', String.raw`<resource>_(?<action>${actions})_\d+`)
     .replace('<resource>', String.raw`(?<resource>[\w.-]+?)(?::\d+)?`)
-    .replace(/(?<!\?)<(node|by|to|device|action)>/g, String.raw`'?(?<$1>\w(?:[\w.-]*\w)?)'?`)
+    .replace(/(?<!\(\?)<(node|by|to|device|action)>/g, String.raw`'?(?<$1>\w(?:[\w.-]*\w)?)'?`)
     .replace('<failure>', failure)
   return [kind, new RegExp(`^${source}`), fixed ?? {}]
 }
@@ -44,7 +44,7 @@ export const pacemaker: Wordings = {
       'planned',
       /(?:Actions: |\* )?(?<action>Move|Migrate|Recover) +<resource>\s+\( *(?:[A-Z][a-z]+ )?<node> -> <to> *\)(?: +due to (?<reason>.*))?/,
     ),
-    line(undefined, /.*\(blocked\)$| - blocked\)$/),
+    line(undefined, /.*blocked\)$/),
     line(
       'planned',
       /(?:Actions: |\* )?(?<action>Stop|Recover|Restart|Promote|Demote) +<resource>\s+\( *(?:\w+ -> \w+ +|[A-Z][a-z]+ +)?<node> *\)(?: +due to (?<reason>.*))?/,
@@ -75,6 +75,7 @@ export const pacemaker: Wordings = {
     line('fence-requested', /Executing (?:reboot|off|poweroff) fencing operation \(\d+\) on <node>/),
     line('fence-requested', /Requesting (?:peer )?fencing \(\w+\) (?:of|targeting) (?:node )?<node>/),
     line('fence-requested', /Client (?<client>[\w-]+)\S* wants to fence \(\w+\) <node>/),
+    line('fence-requested', /\S+ (?:is (?:not )?eligible to|can(?: ?not)?) fence \((?:reboot|off)\) <node>/),
     line('fence-delayed', /Delaying '?\w+'? action targeting <node> (?:on|using) <device> for (?<span>\d+m?s)/),
     line('fence-awaited', /Waiting (?<span>\d+s) for <node> to self-fence/),
     line('no-device', /Couldn't find anyone to fence (?:\(\w+\) )?<node>/),
