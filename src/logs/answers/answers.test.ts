@@ -36,8 +36,17 @@ describe('logs of Pacemaker 2.1.5 show the fault that the lab injected', () => {
     ['power-loss', /./, /^op3 was fenced by op1 because it had left .* vip and web were started on op2/],
     ['power-loss', /op1-pacemaker/, /^op3 was fenced by op1 because it had left the cluster unexpectedly\.$/],
     ['power-loss', /op2-/, /^op3 was fenced by op1, most likely because it had left/],
+    ['hanging-stop', /./, /^op3 was fenced by op1 because the stop of db on op3 timed out after 20 s/],
+    ['hanging-stop', /op1-/, /^op3 was fenced by op1 because the stop of db on op3 had failed/],
+    ['hanging-stop', /op2-/, /^op3 was fenced by op1; these logs do not show why/],
+    ['hanging-stop', /op3-/, /^op3 was to be fenced, most likely because the stop of db on op3 timed out/],
   ])('%s, from %s', async (scenario, files, expected) => {
     expect(await answer(...recorded(scenario, files))).toMatch(expected)
+  })
+  test('a failed stop is one incident, and the network is not blamed', async () => {
+    const { answers, causes, advice } = await incident(...recorded('hanging-stop', /./))
+    expect([answers.length, advice]).toEqual([1, []])
+    expect(causes.map(({ text }) => text)).toEqual([expect.stringContaining('follows from the fencing')])
   })
   test('the chain has every stage, and the outage that the lab measured as 10.8 s', async () => {
     const { answers } = await incident(...recorded('power-loss', /./))

@@ -134,6 +134,9 @@ function triggerOf(run: Run, evidence: Evidence, departures: readonly Departure[
   const best = bestOf(stops.length > 0 ? stops : failed)
   if (best && (reason === undefined || blamed || /resource failure/.test(reason))) {
     for (const one of before(failures, 10 * minute)) if (one.resource === best.resource) evidence.used.add(one)
+    // The attempt to recover it in place, and its ban, are part of this incident.
+    const since = { kinds: ['planned', 'banned'], node, from: failed[0]?.at ?? at, until: at + minute } as const
+    for (const one of within(evidence.timeline, since)) evidence.used.add(one)
     const agent = before(['agent-error'], 10 * minute).findLast(({ resource }) => resource === best.resource)
     const chain = links(evidence, 'trigger', [
       bestOf(failed.filter(({ action }) => action !== best.action)),

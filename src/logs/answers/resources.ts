@@ -51,7 +51,10 @@ function failureAnswer(run: Run, evidence: Evidence): DatedAnswer {
   const bans = near('banned', at, end + minute).filter(
     one => one.resource?.includes(resource ?? '') && run.some(({ node: where }) => sameHost(where, one.node)),
   )
-  const plans = near('planned', at, end + 5_000)
+  const told = new Set(
+    [...evidence.used].flatMap(one => (one.kind === 'planned' && one.resource !== resource ? say(one) : [])),
+  )
+  const plans = near('planned', at, end + 5_000).filter(one => !told.has(say(one)))
   const mine = (one: Entry) => one.resource === resource
   const results = near('operation-done', at, end + 10 * minute).filter(mine)
   const after = results.filter(one => one.at >= end - 1000 && (one.action === 'start' || one.action === 'promote'))
