@@ -33,3 +33,18 @@ export interface Chapter {
   /** Nodes that left because they were being fenced, and the lines that show it. */
   readonly fenced: Map<NodeId, Statement>
 }
+
+export interface IncidentEvent {
+  readonly time?: string
+  /** Milliseconds, by the clock of who tells it first. */
+  readonly at?: number
+  /** Who tells it. */
+  readonly by: readonly NodeId[]
+  readonly text: string
+  readonly told: readonly Told[]
+  /** Of a ring: who is on it. */
+  readonly members?: readonly NodeId[]
+  readonly quorate?: boolean
+  /** Of a ring: who was on the last one, and is not on this. */
+  readonly left?: readonly NodeId[]
+}

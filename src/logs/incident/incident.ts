@@ -7,7 +7,7 @@ import { ringTellers, type Teller } from '../tellers.ts'
 import type { Entry } from '../timeline/entry.ts'
 import { adviceFor } from './advice.ts'
 import { causesOf } from './causes.ts'
-import type { Chapter, Part, Statement } from './chapter.ts'
+import type { Chapter, IncidentEvent, Part, Statement } from './chapter.ts'
 import { type Episode, episodes, type Sign, type Told } from './episodes.ts'
 import { interleaved } from './interleave.ts'
 import { layersOf } from './layers.ts'
@@ -31,21 +31,6 @@ export interface Incident {
   readonly advice: readonly Statement[]
   /** Earlier rings of very long logs that are not told. */
   readonly dropped: number
-}
-
-export interface IncidentEvent {
-  readonly time?: string
-  /** Milliseconds, by the clock of who tells it first. */
-  readonly at?: number
-  /** Who tells it. */
-  readonly by: readonly NodeId[]
-  readonly text: string
-  readonly told: readonly Told[]
-  /** Of a ring: who is on it. */
-  readonly members?: readonly NodeId[]
-  readonly quorate?: boolean
-  /** Of a ring: who was on the last one, and is not on this. */
-  readonly left?: readonly NodeId[]
 }
 
 export async function incidentOf(given: readonly Teller[]): Promise<Incident> {

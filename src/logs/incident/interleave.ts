@@ -1,7 +1,7 @@
 import type { Teller } from '../tellers.ts'
 import { type Entry, type EntryKind, sameHost } from '../timeline/entry.ts'
 import { say } from '../timeline/say.ts'
-import type { IncidentEvent } from './incident.ts'
+import type { IncidentEvent } from './chapter.ts'
 import type { Layers } from './layers.ts'
 
 /** The rings tell these, or they matter only within a chain. */

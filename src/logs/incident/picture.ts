@@ -1,6 +1,7 @@
 import type { NodeId } from '../../core/machine.ts'
 import type { NodePicture, Story, StoryStep } from '../../report/story.ts'
-import type { Incident, IncidentEvent } from './incident.ts'
+import type { IncidentEvent } from './chapter.ts'
+import type { Incident } from './incident.ts'
 
 /** More lanes fit on no screen. */
 const mostLanes = 40

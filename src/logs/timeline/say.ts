@@ -80,7 +80,7 @@ const clauses: Readonly<Record<EntryKind, (e: Entry) => string>> = {
   'qnetd-undecided': e => `qnetd withheld its vote until the membership of ${e.name} was stable`,
   'qnetd-decided': e => `qnetd found the membership of ${e.name} stable`,
   'client-dropped': e => `qnetd dropped ${e.name}, which had been silent for ${spanOf(e)}`,
-  'ticket-unanswered': e => `nobody answered the requests of ${e.node} for ticket ${e.name}`,
+  'ticket-unanswered': e => `no member answered the requests of ${e.node} for ticket ${e.name}`,
   'ticket-handler': e => `the handler ${e.value} of ticket ${e.name} failed on ${e.node}`,
   'ticket-revoked': e => `${e.node} lost the majority for ticket ${e.name} and revoked it`,
   'ticket-lost': e => `ticket ${e.name} was lost at ${e.value}`,
