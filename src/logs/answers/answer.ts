@@ -1,9 +1,9 @@
 import { listed } from '../../report/check-text.ts'
-import type { Statement } from '../incident/chapter.ts'
-import { duration } from '../incident/words.ts'
+import { duration } from '../duration.ts'
 import type { Entry } from '../timeline/entry.ts'
 import { say } from '../timeline/say.ts'
 import { within } from '../timeline/timeline.ts'
+import type { Statement } from '../told.ts'
 
 /** Why something happened to a node, a resource or a ticket. */
 export interface Answer {

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../core/machine.ts'
-import type { Told } from '../incident/episodes.ts'
 import { type Entry, type EntryKind, sameHost } from '../timeline/entry.ts'
 import { lastOf, ofKind, type Run, runsOf, shortName, within } from '../timeline/timeline.ts'
+import type { Told } from '../told.ts'
 import { minute } from './answer.ts'
 
 const beginning: readonly EntryKind[] = ['fence-wanted', 'fence-requested']

@@ -1,7 +1,8 @@
-import type { Chapter, Statement } from './chapter.ts'
-import type { Told } from './episodes.ts'
+import { duration } from '../duration.ts'
+import type { Statement, Told } from '../told.ts'
+import type { Chapter } from './chapter.ts'
 import { signs } from './signs.ts'
-import { clockOf, duration, nodes } from './words.ts'
+import { clockOf, nodes } from './words.ts'
 
 /** What to look at or to change, where lines support it. */
 export function adviceFor(chapters: readonly Chapter[]): Statement[] {

@@ -1,11 +1,6 @@
 import type { NodeId } from '../../core/machine.ts'
-import type { Episode, Told } from './episodes.ts'
-
-/** Something that follows from lines, and from which. */
-export interface Statement {
-  readonly text: string
-  readonly told: readonly Told[]
-}
+import type { Statement, Told } from '../told.ts'
+import type { Episode } from './episodes.ts'
 
 /** What one node tells of a ring. */
 export interface Part {

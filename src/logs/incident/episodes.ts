@@ -1,15 +1,8 @@
 import type { NodeId } from '../../core/machine.ts'
 import { millisecondsOf, timeIn } from '../../formats/log-times.ts'
 import type { LoggedLine } from '../lines.ts'
+import type { Told } from '../told.ts'
 import { type Happening, happeningOf } from './happenings.ts'
-
-/** Where a log says it. `at`: milliseconds by the log's own clock. */
-export interface Told {
-  readonly file: string
-  readonly line: number
-  readonly time?: string
-  readonly at?: number
-}
 
 /** The same thing, said once or many times. */
 export interface Sign {

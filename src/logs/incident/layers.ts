@@ -4,8 +4,8 @@ import { type Departure, fencingBefore, fencingsIn } from '../answers/fencings.t
 import type { Teller } from '../tellers.ts'
 import { type Entry, unnamedHost } from '../timeline/entry.ts'
 import { type Clock, clockFor, timelineOf } from '../timeline/timeline.ts'
+import type { Told } from '../told.ts'
 import type { Chapter, Part } from './chapter.ts'
-import type { Told } from './episodes.ts'
 import { signs } from './signs.ts'
 
 /** What the programs above and below corosync add to its rings. */

@@ -1,8 +1,10 @@
 import type { NodeId } from '../../core/machine.ts'
-import type { Chapter, Part, Statement } from './chapter.ts'
+import { duration } from '../duration.ts'
+import type { Statement } from '../told.ts'
+import type { Chapter, Part } from './chapter.ts'
 import type { Sign } from './episodes.ts'
 import { linksDown, patience, signs, toldBy } from './signs.ts'
-import { capital, duration, nodes } from './words.ts'
+import { capital, nodes } from './words.ts'
 
 /** Why nodes left a ring, by the best that the logs have: their own account, or what others saw of them. */
 export function losses({ parts, fenced }: Chapter, chapters: readonly Chapter[], place: number): Statement[] {

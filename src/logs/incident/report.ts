@@ -1,8 +1,7 @@
 import { listed } from '../../report/check-text.ts'
 import { plain } from '../../report/escape.ts'
 import type { Answer } from '../answers/answer.ts'
-import type { Statement } from './chapter.ts'
-import type { Told } from './episodes.ts'
+import type { Statement, Told } from '../told.ts'
 import type { Incident } from './incident.ts'
 import { clockOf } from './words.ts'
 

@@ -1,4 +1,4 @@
-import type { Told } from '../incident/episodes.ts'
+import type { Told } from '../told.ts'
 
 /** The details of an event, as its line has them. A wording captures them in groups of these names. */
 export interface Details {

@@ -1,4 +1,4 @@
-import { duration } from '../incident/words.ts'
+import { duration } from '../duration.ts'
 import type { Entry, EntryKind } from './entry.ts'
 
 /** An event as a clause that stands by itself. */

@@ -1,4 +1,4 @@
-import type { Told } from '../incident/episodes.ts'
+import type { Told } from '../told.ts'
 import { type Entry, type EntryKind, sameHost } from './entry.ts'
 
 /** Places a line on a scale that all lines of an input share. */
