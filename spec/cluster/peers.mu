@@ -17,11 +17,6 @@ fn isClean(node: NodeEntry): bool = match node.peer {
   None => false
 }
 
-fn isOnline(node: NodeEntry): bool = match node.peer {
-  Some(p) => p.online > 0
-  None => false
-}
-
 fn absenceOf(
   node: NodeEntry,
   seq: int

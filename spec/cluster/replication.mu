@@ -22,8 +22,7 @@ use cluster: Cluster,
   Reconfigured,
   Serving,
   Obey,
-  flag,
-  ringNodesOf
+  flag
 use cluster/edits: Edit, logged, noEdits, tookEffect
 use cluster/revisions: Revision, descends, extended, older
 use cluster/roster: Seating, reseated
@@ -315,7 +314,7 @@ machine Replicator {
     }
     if edit.content == Unchanged {
       // One half of a pair must not outrank the other by changing nothing.
-      if 2 * size(replicas) > size(ringNodesOf(before.cluster)) { confirmEpoch() }
+      if 2 * size(replicas) > size(before.cluster.hosts) { confirmEpoch() }
       return true
     }
     if edit.resolves { forgetConflicts() }

@@ -62,16 +62,9 @@ type Wish = Replace | Redefine | Lenient | Maintain | Resume | Standby | Shutdow
 signal Command(wish: Wish)
 
 /// Every member sends these once, and their order does not matter: a whole round is one step.
-fn isRound(
-  word: CibWord
-): bool =
-  word is Offers(_, _, _) or word is Brings(_, _) or word is Applied(_, _) or word is Misses(_, _) or word is Noted(_)
+fn isRound(word: CibWord): bool = word is Offers(_, _, _) or word is Brings(_, _) or word is Applied(_, _)
 
 machine Room {
-  config {
-    /// Machines that have a power switch, and are in no ring.
-    outside: set<Node> = {}
-  }
   durable {
     highest: int = 0
   }
@@ -80,8 +73,6 @@ machine Room {
     /// By sender, messages that wait for the rest of a round, and those behind them.
     rounds: map<Node, list<CibWord>> = {}
     dying: set<Node> = {}
-    /// Those outside whose daemon runs.
-    present: set<Node> = {}
     torn: set<Node> = {}
     /// Machines that are losing their power, and the fencers that wait for it.
     switched: map<Node, set<Node>> = {}
@@ -97,15 +88,10 @@ machine Room {
       emit PoweredOn(machine: peer)
     }
     send Welcome(boots: get(boots, peer) ?? 0) to peer
-    if peer in config.outside {
-      present := present + { peer }
-    } else {
-      form(keys(rings) + { peer })
-    }
+    form(keys(rings) + { peer })
   }
   on Gone(peer) {
     dying := dying - { peer }
-    present := present - { peer }
     if peer in keys(switched) { darken(peer) }
     if peer in keys(rings) { without(peer) }
   }
@@ -131,8 +117,6 @@ machine Room {
     if node in keys(rings) {
       send KillDaemon to node
       without(node)
-    } else if node in present {
-      if not pending { send KillDaemon to node }
     } else if not pending {
       darken(node)
     }

@@ -49,12 +49,7 @@ export interface Dropped {
   readonly waiting: number
 }
 
-/** Only on a satellite: messages are missing here, since its new parent no longer had them. */
-export interface Missed {
-  readonly event: 'missed'
-}
-
-export type GroupEvent = Delivery | Configuration | RingChange | Slow | Dropped | Missed
+export type GroupEvent = Delivery | Configuration | RingChange | Slow | Dropped
 
 /** What a node refuses a request with, by the names of cs_error_t. */
 export type Refusal = 'TryAgain' | 'Exist' | 'NotExist' | 'Busy' | 'TooBig' | 'NotSupported' | 'InvalidParam' | 'Access'

@@ -1,5 +1,4 @@
-import type { Statement } from '../told.ts'
-import type { Chapter } from './chapter.ts'
+import type { Chapter, Statement } from './chapter.ts'
 import { losses } from './losses.ts'
 import { troubles } from './troubles.ts'
 

@@ -4,11 +4,11 @@ import type { Named, NodeId } from '../../core/machine.ts'
 import type { Authkey } from '../ring/authkey.ts'
 import type { Counters } from '../ring/counters.ts'
 import type { MessageCodec } from './codec.ts'
-import { Link } from './link.ts'
+import { createLink, type Link } from './link.ts'
 import { meetParent } from './meeting.ts'
 
-/** Unauthenticated connections at once. The oldest makes room for a new one, so that they cannot lock a parent out. */
-const mostStrangers = 128
+/** Connections at once, strangers among them: each costs a socket and some bytes until it has proved itself, or its time is up. */
+const mostConnections = 128
 /** A satellite sends libcpg's largest message, of 16 MiB, in one step. */
 const backlog = 24 * 2 ** 20
 
@@ -22,8 +22,7 @@ export interface SatelliteServerOptions {
   readonly self: NodeId
   readonly address: string
   readonly port: number
-  /** The one in force. */
-  readonly key: () => Authkey
+  readonly key: Authkey
   readonly codecs: { readonly out: MessageCodec; readonly into: MessageCodec }
   readonly deliver: (from: NodeId, message: Named) => void
   readonly lost: (parent: NodeId) => void
@@ -39,9 +38,9 @@ export async function openSatelliteServer(options: SatelliteServerOptions): Prom
   const strangers = new Set<Socket>()
 
   async function meet(socket: Socket): Promise<void> {
-    const { parent, sealed } = await meetParent(socket, key(), self, randomBytes(32))
+    const { parent, sealed } = await meetParent(socket, key, self, randomBytes(32))
     links.get(parent)?.finish()
-    const link: Link = new Link({
+    const link: Link = createLink({
       ...{ socket, sealed, backlog },
       take: bytes => {
         const message = codecs.into.decode(bytes)
@@ -61,13 +60,12 @@ export async function openSatelliteServer(options: SatelliteServerOptions): Prom
 
   const server = createServer(socket => {
     socket.on('error', () => undefined)
-    const [oldest] = strangers.size < mostStrangers ? [] : strangers
-    if (oldest && strangers.delete(oldest)) oldest.destroy()
     strangers.add(socket)
     meet(socket)
-      .catch((error: Error) => counters.count(`stranger: ${strangers.has(socket) ? error.message : 'displaced'}`))
+      .catch((error: Error) => counters.count(`stranger: ${error.message}`))
       .finally(() => strangers.delete(socket))
   })
+  server.maxConnections = mostConnections
   await new Promise<void>((resolve, reject) => {
     server.once('error', reject)
     server.listen(port, address, () => {
