@@ -6,9 +6,18 @@ import type { NodeOptions } from './options.ts'
 
 const firstCib = '/etc/muster/cib.xml'
 
-/** Without `--config` a node is the one that is installed on this machine, and runs resources. */
-export function withDefaults({ config, ...given }: Partial<NodeOptions>): NodeOptions {
+/**
+ * Without `--config` a node is the one that is installed on this machine, and runs resources. With `--corosync-ipc` they are
+ * usually Pacemaker's, and a CIB that a takeover left behind must not start a second resource manager.
+ */
+export function withDefaults({ config, ...given }: Partial<NodeOptions>): NodeOptions | { readonly wrong: string } {
   if (config !== undefined) return { config, ...given }
-  const cib = existsSync(firstCib) ? firstCib : path.join(packageRoot(), 'src/install/empty-cib.xml')
-  return { config: '/etc/corosync/corosync.conf', state: systemFolders.node, cib, ...given }
+  const options = { config: '/etc/corosync/corosync.conf', state: systemFolders.node, ...given }
+  if (!given.corosyncIpc || given.cib !== undefined)
+    return { cib: existsSync(firstCib) ? firstCib : path.join(packageRoot(), 'src/install/empty-cib.xml'), ...options }
+  if (!existsSync(path.join(options.state, 'current-cib.xml'))) return options
+  const remedy = `add --cib ${options.state}/current-cib.xml to go on, or remove the folder if Pacemaker runs them now`
+  return {
+    wrong: `--corosync-ipc runs no resources by default, but the node in ${options.state} has run some: ${remedy}`,
+  }
 }

@@ -49,6 +49,7 @@ const boothFlags = [
 /** Runs one node until SIGTERM, SIGINT, `stop` over the control socket (0), until it halts (1), or until a member kills it (255). */
 export async function run(given: Partial<NodeOptions>): Promise<number> {
   const options = withDefaults(given)
+  if ('wrong' in options) return fail(options.wrong, misuse)
   if ((await import('../../formats/input/detect.ts')).isBooth(options.config))
     return options.watchdog === undefined && !options.corosyncIpc
       ? (await import('./booth.ts')).run(options)
@@ -59,7 +60,8 @@ export async function run(given: Partial<NodeOptions>): Promise<number> {
   if (metrics === null)
     return fail(`--metrics: expected [ADDRESS:]PORT such as 127.0.0.1:9664, found ${options.metrics}`, misuse)
   const { conf, diagnostics, text } = await loadCorosyncConf(options.config, 'Muster')
-  process.stderr.write(sayFindings([...diagnostics, ...(conf ? leftOut(conf) : [])], options.config, text))
+  const unused = conf ? leftOut(conf, options.corosyncIpc ? 'served' : 'run') : []
+  process.stderr.write(sayFindings([...diagnostics, ...unused], options.config, text))
   if (!conf) return misuse
   const addresses = await resolveAddresses(conf.nodes, spokenKnet(conf)?.family)
   const self = options.id ?? ownOf(addresses) ?? namedAsHost(conf)
@@ -146,7 +148,11 @@ export async function run(given: Partial<NodeOptions>): Promise<number> {
     process.off('SIGHUP', reload)
     return code
   } catch (error) {
-    return fail((error as Error).message, 1)
+    const { code, syscall, message } = error as NodeJS.ErrnoException
+    return fail(
+      code === 'EADDRINUSE' && syscall === 'bind' ? `${message}: is corosync running, or another node?` : message,
+      1,
+    )
   }
 }
 

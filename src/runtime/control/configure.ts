@@ -156,15 +156,20 @@ const notCounted =
 
 /**
  * The options of a file that nothing here makes use of: warnings where they stand, since they change the outcome. A quorum device is
- * explored with whatever its daemon may do; a node has no daemon.
+ * explored with whatever its daemon may do. A node that has `served` corosync's libraries stands where corosync stood.
  */
-export function leftOut(conf: CorosyncConf, use: 'run' | 'explored' = 'run'): Diagnostic[] {
+export function leftOut(conf: CorosyncConf, use: 'run' | 'served' | 'explored' = 'run'): Diagnostic[] {
   const { quorum, totem, spans } = conf
   const options: readonly (readonly [path: string, on: boolean, message: string])[] = [
     [
       'quorum.device.model',
       quorum.device !== undefined && use === 'run',
-      "Muster has no daemon for device.model: the device's votes are expected, but only a daemon of your own casts them",
+      "the device's votes are expected, but corosync-qdevice can cast them only with --corosync-ipc",
+    ],
+    [
+      'logging.logfile',
+      conf.logging.logfile !== undefined && use === 'served',
+      'Muster logs to stderr, not to this file',
     ],
     [
       'totem.heartbeat_failures_allowed',
@@ -180,6 +185,6 @@ export function leftOut(conf: CorosyncConf, use: 'run' | 'explored' = 'run'): Di
     return on && span ? [warned('CF022', message, span)] : []
   })
   if (use === 'explored' || quorum.provider !== undefined) return found
-  const place = spans.get('quorum') ?? spans.get('nodelist.node.0.ring0_addr') ?? fileStart
+  const place = spans.get('quorum') ?? fileStart
   return [warned('CF020', notCounted, place), ...found]
 }

@@ -56,6 +56,14 @@ test('names that differ in a last NUL are different groups', () => {
   expect(pacemaker.of(responses.deliver)[0]?.latin1(32, 5)).toBe('crmd\0')
 })
 
+test('a client leaves only the group that it names', () => {
+  const { member, rotate } = served()
+  const client = member(1, 'g')
+  expect([client.ask(requests.leave, 160, { 16: 1, 24: 'h' })?.u32(16), rotate()]).toEqual([errors.NotExist, []])
+  client.ask(requests.leave, 160, { 16: 1, 24: 'g' })
+  expect(rotate()).toEqual(['ProcLeave'])
+})
+
 test('the ring is reported at a join only to a client that asks for it', () => {
   const { member } = served()
   expect([0, 1].map(flags => member(flags + 1, 'g', flags).of(responses.totemConfchg).length)).toEqual([0, 1])

@@ -66,6 +66,11 @@ export function cpgLibrary({ host, daemon }: IpcContext): Library {
       )
     }
 
+    function leave(request: Request): Buffer | Promise<Buffer> {
+      if (state().clients.get(client)?.group !== groupAt(request, 16)) return message(responses.leave, 'NotExist')
+      return inTurn(responses.leave, rec({ kind: 'CpgLeave', client }))
+    }
+
     function send(request: Request): undefined {
       const size = request.u32(32)
       outbox.push(mcast({ kind: 'CpgMcast', client, body: request.latin1(40, size), size }), refused)
@@ -86,7 +91,7 @@ export function cpgLibrary({ host, daemon }: IpcContext): Library {
     return {
       requests: {
         [requests.join]: join,
-        [requests.leave]: () => inTurn(responses.leave, rec({ kind: 'CpgLeave', client })),
+        [requests.leave]: leave,
         [requests.mcast]: send,
         [requests.partialMcast]: sendFragment,
         [requests.localGet]: () => message(responses.localGet, 'Ok', 32, { 24: host.node.self }),
