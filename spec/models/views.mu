@@ -55,7 +55,7 @@ model Viewed2 {
   sometimes whole:
     forall n in members:
       n.ViewFilter.phase == Stable and n.ViewFilter.standing == Active and size(n.ViewFilter.members) == 2
-  expect holds, distinct 528_012
+  expect holds, distinct 529_293
 }
 /// And comes back with its state: it is evicted, and begins anew.
 model Viewed2Merges of Viewed2 {
@@ -68,7 +68,7 @@ model Viewed2Merges of Viewed2 {
   within once: forall n in members: n.ours is Some(_) or not n.evicted
   sometimes evicts: exists n in members: n.evicted
   sometimes anew: exists n in members: n.incarnation == 3 and n.ViewFilter.phase == Stable
-  expect holds, distinct 246_754
+  expect holds, distinct 251_458
 }
 
 /// A client leaves, and comes with what it has, at any time.
