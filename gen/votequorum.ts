@@ -968,7 +968,7 @@ function onSetNodeVotes(x: VotequorumWork, { node, votes }: SetNodeVotes): void 
   if (!x.asked(94, heardOf(x, node))) return x.refuse(94) // no such node was ever a member
   const before2 = (get(state.known, node) ?? valueAt(state.departed, node, '574:39')).votes
   setVotes(x, node, votes)
-  const fits = votes >= 0 && inReach(x)
+  const fits = keepsQuorumInReach(x, votes)
   x.emit(Answered$({ kind: 'Answered', request: 'SetVotes', answer: fits ? 'Ok' : 'InvalidParameter' }))
   if (x.asked(95, !fits)) {
     setVotes(x, node, before2)
@@ -985,7 +985,7 @@ function onSetDeviceVotes(x: VotequorumWork, { votes }: SetDeviceVotes): void {
   const { state } = x
   const before2 = state.deviceVotes
   state.deviceVotes = x.wrote(97, votes)
-  const fits = votes >= 0 && inReach(x)
+  const fits = keepsQuorumInReach(x, votes)
   x.emit(Answered$({ kind: 'Answered', request: 'SetVotes', answer: fits ? 'Ok' : 'InvalidParameter' }))
   if (x.asked(98, !fits)) {
     state.deviceVotes = x.wrote(99, before2)
@@ -1748,9 +1748,9 @@ function synchronised({ config }: VotequorumGiven): boolean {
 }
 
 /** spec/votequorum.mu:593 */
-function inReach(x: VotequorumReading): boolean {
+function keepsQuorumInReach(x: VotequorumReading, votes: number): boolean {
   const needed = majority(x, highestExpected(x), true)
-  return needed >= div(total(x), 2, '595:22') && needed <= total(x)
+  return votes >= 0 && needed >= div(total(x), 2, '595:37') && needed <= total(x)
 }
 
 /** spec/votequorum.mu:597 */
@@ -2050,7 +2050,7 @@ export const Votequorum: Machine<VotequorumConfig, VotequorumState, {
   kind: 'machine',
   name: 'Votequorum',
   module: 'votequorum',
-  hash: 'd04aa1f2d5f1150c36872a1dacb68ba79f0f8c02dd96f071f2780748324e5c7b',
+  hash: '3be3a58825fb4b3532a1035bd712b12a2ed55dee977ec3a0a6f04228a13c41ca',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -573,7 +573,7 @@ machine Votequorum {
     when heardOf(node) else "no such node was ever a member"
     let before = (get(known, node) ?? departed[node]).votes
     setVotes(node, votes)
-    let fits = votes >= 0 and inReach()
+    let fits = keepsQuorumInReach(votes)
     emit Answered(request: SetVotes, answer: if fits then Ok else InvalidParameter)
     if not fits { setVotes(node, before) }
     when fits else "so many, or so few, that quorum would be out of reach"
@@ -583,16 +583,16 @@ machine Votequorum {
   on SetDeviceVotes(votes) {
     let before = deviceVotes
     deviceVotes := votes
-    let fits = votes >= 0 and inReach()
+    let fits = keepsQuorumInReach(votes)
     emit Answered(request: SetVotes, answer: if fits then Ok else InvalidParameter)
     if not fits { deviceVotes := before }
     when fits else "so many, or so few, that quorum would be out of reach"
     emit Multicast(payload: Reconfigure(about: None, change: NodeVotes(votes)))
   }
 
-  fn inReach(): bool {
+  fn keepsQuorumInReach(votes: int): bool {
     let needed = majority(highestExpected(), true)
-    return needed >= total() div 2 and needed <= total()
+    return votes >= 0 and needed >= total() div 2 and needed <= total()
   }
   fn heardOf(node: Node): bool = node in keys(known) or node in keys(departed)
   routine setVotes(node: Node, votes: int) {
