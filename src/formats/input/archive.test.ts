@@ -1,5 +1,15 @@
-import { execFileSync } from 'node:child_process'
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { execFileSync, spawnSync } from 'node:child_process'
+import {
+  appendFileSync,
+  linkSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  truncateSync,
+  writeFileSync,
+} from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { gzipSync } from 'node:zlib'
@@ -83,4 +93,88 @@ test('a damaged archive ends in what was read and why the rest was not', async (
   await fc.assert(damage, { seed: 46, numRuns: 30 })
   writeFileSync(at('cut.tar.gz'), readFileSync(at('d.tar.gz')).subarray(0, 200))
   expect((await contentsOf([at('cut.tar.gz')], isLog)).gaps).not.toEqual([])
+})
+
+/** A new folder with these files, each with the text of `log`. */
+function folderWith(name: string, ...files: string[]): string {
+  mkdirSync(at(name))
+  for (const file of files) writeFileSync(at(`${name}/${file}`), log)
+  return at(name)
+}
+
+test.each([
+  ['oldgnu', ['--format=oldgnu']],
+  ['gnu', ['--format=gnu']],
+  ['pax-0.0', ['--format=pax', '--sparse-version=0.0']],
+  ['pax-0.1', ['--format=pax', '--sparse-version=0.1']],
+  ['pax-1.0', ['--format=pax', '--sparse-version=1.0']],
+])('a sparse log in the format %s is a gap, and the next member is read', async (name, flags) => {
+  const sparse = path.join(folderWith(name, 'corosync.log', 'pacemaker.log'), 'corosync.log')
+  truncateSync(sparse, 2 ** 22)
+  appendFileSync(sparse, log)
+  const file = tar(`${name}.tar`, '--sparse', ...flags, `${name}/corosync.log`, `${name}/pacemaker.log`)
+  const { files, gaps } = await contentsOf([file], isLog)
+  expect(files).toEqual([`${file}/${name}/pacemaker.log`])
+  expect(gaps).toEqual([expect.stringContaining(`${file}/${name}/corosync.log was not read: it is sparse`)])
+})
+
+test('a hard link is read if its target was, and is a gap otherwise', async () => {
+  folderWith('hard', 'corosync.log', 'notes')
+  linkSync(at('hard/corosync.log'), at('hard/syslog'))
+  linkSync(at('hard/notes'), at('hard/messages'))
+  const file = tar('hard.tar', ...['corosync.log', 'notes', 'syslog', 'messages'].map(one => `hard/${one}`))
+  const { files, gaps } = await contentsOf([file], isLog)
+  expect(files.map(one => path.basename(one))).toEqual(['corosync.log', 'syslog'])
+  expect(files.map(textOf)).toEqual([log, log])
+  expect(gaps).toEqual([expect.stringContaining('hard/messages was not read: it is a link')])
+})
+
+test('a symbolic link or a pipe with the name of a log is a gap, unless it leads to a log that is read', async () => {
+  const links = folderWith('links', 'pacemaker.log', 'notes')
+  symlinkSync('pacemaker.log', at('links/ha-log.txt'))
+  symlinkSync('ha-log.txt', at('links/cluster-log.txt'))
+  symlinkSync('missing', at('links/other'))
+  symlinkSync('notes', at('links/messages'))
+  symlinkSync('syslog', at('links/syslog'))
+  symlinkSync('../report/alpha/pacemaker.log', at('links/sbd.log'))
+  execFileSync('mkfifo', [at('links/corosync.log')])
+  for (const given of [links, tar('links.tar', 'links')]) {
+    const { files, gaps } = await contentsOf([given], isLog)
+    expect(files.map(one => path.basename(one))).toEqual(['pacemaker.log'])
+    const unread = gaps.map(one => /([\w.]+) was not read/.exec(one)?.[1])
+    expect(unread.sort()).toEqual(['corosync.log', 'messages', 'sbd.log', 'syslog'])
+  }
+})
+
+test('a link to a folder is a gap, unless that folder is given too', async () => {
+  const [first, second] = [folderWith('first'), folderWith('second', 'corosync.log')]
+  symlinkSync(second, path.join(first, 'beta'))
+  expect((await contentsOf([first], isLog)).gaps).toEqual([expect.stringContaining('beta was not read')])
+  expect((await contentsOf([first, second], isLog)).gaps).toEqual([])
+})
+
+function skippableFrame(variant: number, data: Uint8Array): Buffer {
+  const header = Buffer.alloc(8)
+  header.writeUInt32LE(0x184d2a50 + variant)
+  header.writeUInt32LE(data.length, 4)
+  return Buffer.concat([header, data])
+}
+
+for (const program of ['zstd', 'lz4'])
+  test.skipIf(spawnSync(program, ['--version']).error)(`skippable frames of ${program} are skipped`, async () => {
+    const packed = execFileSync(program, ['-c'], { input: log })
+    const frame = fc.tuple(fc.nat(15), fc.uint8Array()).map(([variant, data]) => skippableFrame(variant, data))
+    const file = at(`skippable.${program}`)
+    const property = fc.asyncProperty(fc.array(frame, { maxLength: 3 }), async frames => {
+      writeFileSync(file, Buffer.concat([...frames, packed, ...frames, packed]))
+      expect(isArchive(file)).toBe(true)
+      const { files, gaps } = await contentsOf([file], isLog, archiveLimits, { anyName: true })
+      expect([gaps, files.map(textOf)]).toEqual([[], [log + log]])
+    })
+    await fc.assert(property, { seed: 46, numRuns: 10 })
+  })
+
+test('a skippable frame that is cut off is a gap', async () => {
+  writeFileSync(at('cut.zst'), skippableFrame(0, Buffer.alloc(2 ** 20)).subarray(0, 2 ** 19))
+  expect((await contentsOf([at('cut.zst')], isLog)).gaps).toEqual([expect.stringContaining('skippable frame')])
 })

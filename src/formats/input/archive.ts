@@ -1,4 +1,4 @@
-import { readdirSync, statSync } from 'node:fs'
+import { readdirSync, realpathSync, statSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import path from 'node:path'
 import { Readable, type Writable } from 'node:stream'
@@ -47,9 +47,10 @@ export interface Keeping {
   readonly spare?: (name: string) => boolean
 }
 
-const tarName = /\.(?:tar(?:\.(?:gz|bz2|xz|zstd?))?|tgz|tbz2?|txz|tzst)$/i
+const tarName = /\.(?:tar(?:\.(?:gz|bz2|xz|zstd?|lz4))?|tgz|tbz2?|txz|tzst)$/i
 const logName = /(?:\.log|messages|syslog|journal)[\d.-]*\.bz2$/i
-const deepestFolder = 16
+const deepestFolder = 64
+const longestLinkChain = 40
 /** tar-stream keeps long names and extended headers in memory, however large they claim to be. */
 const mostBetweenEntries = 8 * 2 ** 20
 
@@ -81,7 +82,10 @@ export function isFolder(file: string): boolean {
   return statsOf(file)?.isDirectory() === true
 }
 
-/** Walks folders and tarballs once. Links are not followed. `wanted` is given the path within the folder or archive. */
+/**
+ * Walks folders and tarballs once. `wanted` is given the path within the folder or archive. Symbolic links are not followed.
+ * A wanted name whose content is not read, under this name or another, is reported as a gap.
+ */
 export async function contentsOf(
   given: readonly string[],
   wanted: (name: string) => boolean,
@@ -90,15 +94,42 @@ export async function contentsOf(
 ): Promise<Contents> {
   const walk = new Walk(wanted, limits, keeping)
   for (const one of given) await walk.attempt(one, () => walk.given(one))
+  walk.reportLinks()
   return { files: [...walk.files].sort(), gaps: walk.gaps, spare: walk.spare && [...walk.spare].sort() }
 }
 
 /** Of tar-stream, which has no types. */
+interface Header {
+  readonly name: string
+  /** `null` for a type that tar-stream does not know, such as a sparse file in the old GNU format. */
+  readonly type: string | null
+  readonly size: number
+  readonly linkname: string | null
+  readonly pax: Readonly<Record<string, string>> | null
+}
 interface Entry extends Pieces {
-  readonly header: { readonly name: string; readonly type: string; readonly size: number }
+  readonly header: Header
   resume(): void
 }
 type Extract = Writable & AsyncIterable<Entry>
+
+/** The pax formats 0.0, 0.1 and 1.0 store a sparse file as a regular one without its holes, and with some of these keys. */
+const sparseKeys = ['size', 'numblocks', 'map', 'major', 'realsize'].map(key => `GNU.sparse.${key}`)
+
+function isRegular({ type, pax }: Header): boolean {
+  return (type === 'file' || type === 'contiguous-file') && sparseKeys.every(key => pax?.[key] === undefined)
+}
+
+/** A name is only a label, and may not pose as a file outside the archive. */
+function labelOf(archive: string, name: string): string {
+  return `${archive}${path.posix.join('/', name.slice(0, 1_000).replace(/\p{Cc}/gu, '?'))}`
+}
+
+/** The label of a symbolic link's target; `undefined` if that is above the top of the archive. */
+function targetOf(archive: string, name: string, linkname: string): string | undefined {
+  const target = linkname.startsWith('/') ? linkname : path.posix.join(path.posix.dirname(name), linkname)
+  return target.startsWith('../') ? undefined : labelOf(archive, target)
+}
 
 class Walk {
   readonly files = new Set<string>()
@@ -108,6 +139,10 @@ class Walk {
   readonly #limits: Limits
   readonly #keeping: Keeping
   readonly #used = { entries: 0, unpacked: 0, held: 0, spare: 0 }
+  /** The folders, tarballs and wanted files that were found: by label in an archive, and otherwise by real path. */
+  readonly #found = new Set<string>()
+  /** The target of each link that may hide wanted content, named as in `#found`. */
+  readonly #links = new Map<string, string | undefined>()
 
   constructor(wanted: (name: string) => boolean, limits: Limits, keeping: Keeping) {
     this.#keeping = keeping
@@ -119,8 +154,27 @@ class Walk {
     try {
       await read()
     } catch (error) {
-      if (this.gaps.length < 20) this.gaps.push(`${name} was not read to its end: ${(error as Error).message}`)
+      this.#report(`${name} was not read to its end: ${(error as Error).message}`)
     }
+  }
+
+  /** Called last, since a target may come after its link. */
+  reportLinks(): void {
+    for (const [link, first] of this.#links) {
+      let target = first
+      for (let i = 0; i < longestLinkChain && target !== undefined && !this.#found.has(target); i++)
+        target = this.#links.get(target)
+      if (target === undefined || !this.#found.has(target))
+        this.#report(`${link} was not read: it is a link, and its target is not among the files that were read`)
+    }
+  }
+
+  #report(gap: string): void {
+    if (this.gaps.length < 20) this.gaps.push(gap)
+  }
+
+  #needs(name: string): boolean {
+    return tarName.test(name) || this.#wanted(name)
   }
 
   async given(file: string): Promise<void> {
@@ -130,21 +184,33 @@ class Walk {
   }
 
   async folder(root: string, within: string, depth: number): Promise<void> {
-    if (depth > deepestFolder) return
+    if (depth > deepestFolder) throw new Error(`folders are nested more than ${deepestFolder} deep`)
+    this.#found.add(realpathSync.native(path.join(root, within)))
     for (const entry of readdirSync(path.join(root, within), { withFileTypes: true })) {
       this.#spend('entries', 1)
       const name = path.posix.join(within, entry.name)
       const file = path.join(root, name)
       await this.attempt(file, async () => {
         if (entry.isDirectory()) await this.folder(root, name, depth + 1)
-        else if (!entry.isFile()) return
-        else if (tarName.test(name)) await this.tar(file, streamOf(file), 1)
-        else if (this.#spares(name, 0)) this.spare?.add(file)
-        else if (!this.#wanted(name) || statSync(file).size === 0) return
-        else if (unpackerOf(headOf(file, 6))) await this.#hold(file, streamOf(file))
-        else this.files.add(file)
+        else if (entry.isFile()) await this.#file(file, name)
+        else if (entry.isSymbolicLink()) this.#symbolicLink(file, name)
+        else if (this.#needs(name)) this.#report(`${file} was not read: it is not a regular file`)
       })
     }
+  }
+
+  async #file(file: string, name: string): Promise<void> {
+    if (this.#needs(name)) this.#found.add(realpathSync.native(file))
+    if (tarName.test(name)) await this.tar(file, streamOf(file), 1)
+    else if (this.#spares(name, 0)) this.spare?.add(file)
+    else if (!this.#wanted(name) || statSync(file).size === 0) return
+    else if (unpackerOf(headOf(file, 6))) await this.#hold(file, streamOf(file))
+    else this.files.add(file)
+  }
+
+  #symbolicLink(file: string, name: string): void {
+    const target = statsOf(file)
+    if (target?.isDirectory() || this.#needs(name)) this.#links.set(file, target && realpathSync.native(file))
   }
 
   async tar(archive: string, pieces: Pieces, depth: number): Promise<void> {
@@ -160,11 +226,12 @@ class Walk {
     try {
       for await (const entry of extract) {
         this.#spend('entries', 1)
-        const { name, type, size } = entry.header
+        const { type, size, pax } = entry.header
         allowed = size + mostBetweenEntries
-        // A name is only a label, and may not pose as a file outside the archive.
-        const label = `${archive}${path.posix.join('/', name.slice(0, 1_000).replace(/\p{Cc}/gu, '?'))}`
-        if (type !== 'file' || size === 0) entry.resume()
+        const name = pax?.['GNU.sparse.name'] ?? entry.header.name
+        const label = labelOf(archive, name)
+        if (type !== 'directory' && this.#needs(name)) this.#account(archive, name, entry.header)
+        if (!isRegular(entry.header) || size === 0) entry.resume()
         else if (tarName.test(name)) await this.#member(label, entry, all => this.tar(label, all, depth + 1))
         else if (this.#wanted(name)) await this.#member(label, entry, all => this.#hold(label, all))
         else if (this.#spares(name, size)) await this.#member(label, entry, all => this.#holdAsItIs(label, all))
@@ -173,6 +240,27 @@ class Walk {
     } finally {
       source.destroy()
     }
+  }
+
+  /** Records a member that is needed as found, as a link, or as a gap. */
+  #account(archive: string, name: string, header: Header): void {
+    const label = labelOf(archive, name)
+    const linkname = header.linkname ?? ''
+    this.#spend('held', label.length + Math.min(linkname.length, 1_000) + 100)
+    if (isRegular(header)) this.#found.add(label)
+    else if (header.type === 'symlink') this.#links.set(label, targetOf(archive, name, linkname))
+    else if (header.type === 'link') this.#hardLink(label, labelOf(archive, linkname))
+    else this.#report(`${label} was not read: it is sparse, or not a regular file. Unpack the archive with tar`)
+  }
+
+  /** The content of a hard link is stored once, under the name that comes first in the archive. */
+  #hardLink(label: string, target: string): void {
+    const content = this.files.has(target) ? held.get(target) : undefined
+    if (content) {
+      held.set(label, content)
+      this.files.add(label)
+      this.#found.add(label)
+    } else this.#links.set(label, target)
   }
 
   /** A member that is damaged is skipped to its end, so that those behind it are read. */

@@ -13,19 +13,44 @@ export const pieceBytes: number = 2 ** 18
 export function unpackerOf(head: Uint8Array): readonly [string, ...string[]] | undefined {
   const magic = Buffer.from(head.subarray(0, 6)).toString('hex')
   if (magic === 'fd377a585a00') return ['xz', '-dc', '--memlimit-decompress=128MiB']
-  if (magic.startsWith('28b52ffd')) return ['zstd', '-dc']
+  if (magic.startsWith('28b52ffd') || isSkippable(head)) return ['zstd', '-dc']
+  if (magic.startsWith('04224d18') || magic.startsWith('02214c18')) return ['lz4', '-dc']
   return isBzip2(head) ? ['bzip2', '-dc'] : undefined
 }
 
-/** What gzip, bzip2, xz or zstd has packed, and other bytes as they are. Throws after the last good piece where they are damaged. */
+/** zstd and lz4 share this kind of frame: a magic number, a length, and data that is no part of the content. */
+function isSkippable(head: Uint8Array): boolean {
+  return (head[0] ?? 0) >> 4 === 5 && head[1] === 0x2a && head[2] === 0x4d && head[3] === 0x18
+}
+
+const skippableHeader = 8
+
+/** Reads enough bytes to recognise the format. Skippable frames are dropped: only the next frame tells zstd from lz4. */
+async function firstBytes(rest: AsyncIterator<Uint8Array>): Promise<Buffer> {
+  let head: Buffer = Buffer.alloc(0)
+  let skip = 0
+  let skipped = false
+  for (;;) {
+    const dropped = Math.min(skip, head.length)
+    head = head.subarray(dropped)
+    skip -= dropped
+    if (head.length < skippableHeader) {
+      const next = await rest.next()
+      if (next.done) break
+      head = Buffer.concat([head, next.value])
+    } else if (isSkippable(head)) {
+      skip = skippableHeader + head.readUInt32LE(4)
+      skipped = true
+    } else break
+  }
+  if (skipped && !unpackerOf(head)) throw new Error('no compressed data follows its skippable frame')
+  return head
+}
+
+/** What gzip, bzip2, xz, zstd or lz4 has packed, and other bytes as they are. Throws after the last good piece where they are damaged. */
 export async function* decompressed(pieces: Pieces): AsyncGenerator<Uint8Array> {
   const rest = pieces[Symbol.asyncIterator]()
-  let head = Buffer.alloc(0)
-  while (head.length < 6) {
-    const next = await rest.next()
-    if (next.done) break
-    head = Buffer.concat([head, next.value])
-  }
+  const head = await firstBytes(rest)
   async function* all(): AsyncGenerator<Uint8Array> {
     yield head
     yield* { [Symbol.asyncIterator]: () => rest }

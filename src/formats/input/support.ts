@@ -4,7 +4,7 @@ import path from 'node:path'
 /** What a file of a crm_report, `crm report` or sosreport is good for. */
 export type SupportKind = 'log' | 'status' | 'cib' | 'corosync' | 'sbd'
 
-const rotated = String.raw`(?:[.-]\d[\d-]*)?(?:\.(?:gz|bz2|xz|zst))?`
+const rotated = String.raw`(?:[.-]\d[\d-]*)?(?:\.(?:gz|bz2|xz|zstd?|lz4))?`
 /** As people name the logs that they gather from several nodes. */
 const ofNode = String.raw`[\w.-]{1,80}[_.-]`
 const logs = String.raw`${ofNode}(?:pacemaker|corosync)\.log|(?:pacemaker|muster|corosync|journal(?:_\w+)?|sbd|booth|corosync-q\w+|daemon|kern)\.log|messages|syslog|(?:ha|cluster)-log\.txt`
